@@ -8,6 +8,7 @@ ESLINT  ?= eslint
 TSC     ?= tsc
 BIN     ?= bin
 PREFIX  ?= /usr/local
+SITE    ?= site
 FUZZ    ?= 30s
 RUNS    ?= 5
 SOAK    ?= 10m
@@ -105,9 +106,13 @@ install: build ## install the programs, man pages, completions and manual below 
 	$(GO) run ./scripts/dist -program $(BIN)/gossip -prefix '$(DESTDIR)$(PREFIX)'
 
 .PHONY: dist
-dist: build ## write reproducible archives for PLATFORMS, and their checksums, to dist/
+dist: build ## write reproducible archives for PLATFORMS and of the site, and their checksums, to dist/
 	rm -rf dist
 	$(GO) run ./scripts/dist -program $(BIN)/gossip -platforms '$(PLATFORMS)' -out dist
+
+.PHONY: site
+site: ## write the web UI as a static site into SITE (site), with the lessons in its folder my-lessons
+	$(GO) run ./scripts/dist -site '$(SITE)'
 
 .PHONY: e2e
 e2e: build ## run the tests with real processes only, the long ones too
@@ -126,7 +131,8 @@ lint: ## gofmt, vet (also for macOS), a build for js, staticcheck; ruff, mypy, E
 	@test -z "$$(gofmt -l cmd internal protocol topology scripts)" || { gofmt -l cmd internal protocol topology scripts; echo 'run: make fmt'; exit 1; }
 	$(GO) vet ./...
 	GOOS=darwin $(GO) vet -gcflags='all=-N -l -dwarf=false' ./cmd/... ./internal/... ./protocol/... ./topology/...
-	GOOS=js GOARCH=wasm $(GO) build -gcflags='all=-N -l -dwarf=false' $(PORTABLE_PACKAGES)
+	GOOS=js GOARCH=wasm $(GO) build $(PORTABLE_PACKAGES)
+	GOOS=js GOARCH=wasm $(GO) vet ./internal/web/worker
 	$(GO) run honnef.co/go/tools/cmd/staticcheck ./...
 	@if command -v $(RUFF) >/dev/null; \
 	then $(RUFF) check --no-cache $(PYTHON_SOURCES) && $(RUFF) format --no-cache --diff $(PYTHON_SOURCES); \

@@ -108,3 +108,20 @@ type Settler interface {
 	// IsSettling reports whether the node has yet to adapt to such a change. It changes and sends nothing.
 	IsSettling(e Env) bool
 }
+
+// Describer is a Behavior that tells the web UI why it acts. A simulation asks it after each event of its node.
+type Describer interface {
+	// Describe returns the state of the node. It changes and sends nothing, and does not use Env.Rand.
+	Describe(e Env) State
+}
+
+// State is what the web UI shows of a node.
+type State struct {
+	// Text is a phrase about the node, such as "waits for a reply of node 4", or "" if there is nothing to say. Each
+	// change of it is an event of the node, so it should not contain the time.
+	Text string
+
+	// IsSpreading says that the node passes a message on again and again, until it stops. The web UI marks the nodes
+	// that do so, and those that have stopped.
+	IsSpreading bool
+}

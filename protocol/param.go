@@ -34,6 +34,7 @@ type Param struct {
 	Doc    string // what the parameter does, as a phrase in lower case
 	Source string // where the default comes from
 	Minor  bool   // the web UI shows it among the details
+	Label  string // of its control in the web UI; the default is made of the name
 }
 
 // Values has the value of each parameter. Its methods panic on a name that is not declared with their type.

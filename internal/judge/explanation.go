@@ -17,6 +17,8 @@ type Explanation struct {
 	LostValues []LostValue `json:"lost_values"`
 	Shown      ShownValue  `json:"shown_value"`
 
+	explainer  *explain.Explainer
+	firstValue int64
 	spread     explain.Spread // of the shown value
 	choice     string         // why it is shown
 	isFollowed bool           // see history.History.CanFollow
@@ -66,8 +68,8 @@ type Arrival struct {
 
 func (r *Result) explain(h *history.History) {
 	explainer := explain.New(h)
-	r.Explanation = &Explanation{LostValues: []LostValue{}, isFollowed: h.CanFollow(),
-		Arrivals: ArrivalCounts{explainer.Share.Arrivals, explainer.Share.Explained}}
+	r.Explanation = &Explanation{LostValues: []LostValue{}, isFollowed: h.CanFollow(), explainer: explainer,
+		firstValue: h.FirstValue, Arrivals: ArrivalCounts{explainer.Share.Arrivals, explainer.Share.Explained}}
 	var indexes []int32
 	for _, values := range []history.Set{r.Lost, r.Excused} {
 		for index := range values.All() {
@@ -127,7 +129,28 @@ func (r *Result) WriteTrace(out io.Writer) error {
 	if r.Explanation == nil {
 		return errors.New("no value was submitted")
 	}
+	return r.writeTrace(out, r.spread)
+}
+
+// TracedValues returns the values that WriteTraceOf takes: first the shown one, and then the other lost or excused
+// ones, ascending. The result must have an Explanation.
+func (r *Result) TracedValues() []int64 {
+	values := []int64{r.spread.Value}
+	for index := range r.Lost.Union(r.Excused).All() {
+		if value := r.firstValue + int64(index); value != values[0] {
+			values = append(values, value)
+		}
+	}
+	return values
+}
+
+// WriteTraceOf writes the spread of one of the TracedValues as a trace. Calls must not overlap.
+func (r *Result) WriteTraceOf(value int64, out io.Writer) error {
+	return r.writeTrace(out, r.explainer.Spread(int(value-r.firstValue)))
+}
+
+func (r *Result) writeTrace(out io.Writer, spread explain.Spread) error {
 	return tracefile.Write(out, tracefile.Run{Program: CommandLine(r.cfg.Program), Spec: r.cfg.Spec,
 		Graph: r.cfg.Graph, Names: r.cfg.Names, Network: r.cfg.Network, Faults: r.timeline, End: r.end,
-		Verdict: r.Summary()}, r.spread)
+		Verdict: r.Summary()}, spread)
 }

@@ -31,6 +31,18 @@ type Judged struct {
 	Missing []MissingValue     `json:"missing,omitempty"` // ascending by node
 	Faults  []FaultSpan        `json:"faults,omitempty"`  // those during the trace, except crashes
 	Omitted OmittedPackets     `json:"omitted,omitzero"`
+	Acks    []Ack              `json:"acks,omitempty"` // ascending by Sent
+}
+
+// Ack is an acknowledgement that does not name the value. It is no record, because each packet there counts as a copy.
+type Ack struct {
+	From  int           `json:"from"`
+	To    int           `json:"to"`
+	Sent  time.Duration `json:"sent_ns"`
+	Ended time.Duration `json:"ended_ns"` // when it arrived or was dropped
+	Type  string        `json:"type"`
+	Body  string        `json:"body"`            // its beginning
+	Cause string        `json:"cause,omitempty"` // the fault that dropped it
 }
 
 // MissingValue says why the final read of a node lacks the value.
@@ -96,6 +108,9 @@ func (h TraceHeader) checkJudged() error {
 	for _, span := range h.Judged.Faults {
 		nodes = append(nodes, span.Paused...)
 	}
+	for _, ack := range h.Judged.Acks {
+		nodes = append(nodes, ack.From, ack.To)
+	}
 	if i := slices.IndexFunc(nodes, func(id int) bool { return id < 1 || id > h.NumNodes }); i >= 0 {
 		return fmt.Errorf("unknown node %d: node IDs range from 1 to %d", nodes[i], h.NumNodes)
 	}
@@ -114,7 +129,7 @@ func (r *TraceRecord) checkJudged() error {
 	return nil
 }
 
-// maxCause limits the characters of the cause in the record of a lost packet.
+// maxCause limits the characters of the type of a packet, and of the cause of its loss.
 const maxCause = 250
 
 // WriteJudged writes a record of a judged run. Fields that are zero are left out.
@@ -135,6 +150,9 @@ func (h *Hasher) WriteJudged(r *TraceRecord) {
 	}
 	if r.PacketID != 0 {
 		b = appendField(b, "packet_id", int64(r.PacketID))
+	}
+	if r.Type != "" {
+		b = appendASCII(append(b, `,"type":`...), r.Type, maxCause)
 	}
 	if r.Cause != "" {
 		b = appendASCII(append(b, `,"cause":`...), r.Cause, maxCause)

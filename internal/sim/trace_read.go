@@ -56,6 +56,7 @@ type TraceRecord struct {
 
 	// Only the trace of a judged run has these. There, Cause is the fault that dropped a packet.
 	PacketID      int           `json:"packet_id"`      // from 1; of a delivery: the first copy
+	Type          string        `json:"type"`           // of the body of a packet that is sent
 	SenderUnknown bool          `json:"sender_unknown"` // a delivery without a Peer that is not at the origin
 	After         time.Duration `json:"after"`          // such a delivery happened between After and At
 	Service       string        `json:"service"`        // whose reply named the value for such a delivery

@@ -1,9 +1,6 @@
 package web
 
 import (
-	"encoding/json"
-	"fmt"
-	"net/http"
 	"strings"
 
 	"gossip/internal/plugin/catalog"
@@ -19,6 +16,8 @@ type menus struct {
 	Presets     []presetChoice     `json:"presets"`
 	// PeriodicProtocol replaces a protocol that needs standing links if the membership has none.
 	PeriodicProtocol string `json:"periodicProtocol"`
+	// IsSite says that the page is the static site, whose back end is a worker.
+	IsSite bool `json:"isSite"`
 }
 
 type protocolChoice struct {
@@ -44,8 +43,8 @@ type presetChoice struct {
 	About    []string          `json:"about"`    // paragraphs on its sources, and on what it leaves out
 }
 
-func newMenus() menus {
-	m := menus{PeriodicProtocol: catalog.DefaultPeriodicProtocol}
+func newMenus(isSite bool) menus {
+	m := menus{PeriodicProtocol: catalog.DefaultPeriodicProtocol, IsSite: isSite}
 	for _, info := range catalog.Protocols() {
 		if info.SpreadsMessages() {
 			needsLinks := !info.Periodic
@@ -76,11 +75,4 @@ func aboutPreset(p scenario.Preset) []string {
 	comment, _, _ := strings.Cut(p.Text, "\n\n")
 	unwrap := strings.NewReplacer("\n#\n# ", "\n\n", "\n#     ", " ", "\n#   ", "\n", "\n# ", " ")
 	return strings.Split(unwrap.Replace(comment), "\n\n")[1:]
-}
-
-// serveCatalog serves the menus as a JavaScript module, so that a saved page contains them like any other one.
-func serveCatalog(w http.ResponseWriter, _ *http.Request) {
-	data, _ := json.Marshal(newMenus()) // strings and booleans cannot fail
-	w.Header().Set("Content-Type", "text/javascript; charset=utf-8")
-	fmt.Fprintf(w, "export const catalog = %s;\n", data)
 }

@@ -16,12 +16,16 @@ type nodeMap struct {
 	Y []float64 `json:"y"`
 }
 
-// placeNodes puts the nodes of a recording where gossip plot does.
-func placeNodes(r *http.Request) (placed nodeMap, err error) {
+func serveMap(r *http.Request) (nodeMap, error) {
 	var network recording.Recording // without what happened
 	if err := json.NewDecoder(r.Body).Decode(&network); err != nil {
-		return placed, problem.Usagef("invalid graph in the request: %v", err)
+		return nodeMap{}, problem.Usagef("invalid graph in the request: %v", err)
 	}
+	return placeNodes(&network)
+}
+
+// placeNodes puts the nodes of a recording where gossip plot does.
+func placeNodes(network *recording.Recording) (placed nodeMap, err error) {
 	edges := make([][2]int32, len(network.Edges)/2)
 	for i := range edges {
 		edges[i] = [2]int32{int32(network.Edges[2*i]) + 1, int32(network.Edges[2*i+1]) + 1}

@@ -1,11 +1,12 @@
 package web
 
 import (
+	"context"
 	"embed"
 	"encoding/json"
 	"io/fs"
 	"net/http"
-	"os"
+	"net/url"
 	"strings"
 
 	"gossip/internal/base/problem"
@@ -18,36 +19,52 @@ var assets embed.FS
 
 // Options say what the page shows, and to whom.
 type Options struct {
-	Trace    string       // the file that POST /replay reads; "" if there is none
-	Token    string       // whoever has it may use the page
-	Uploads  *Uploads     // for graph files that the user drops on the page; nil refuses them
-	Lesson   *lesson.File // offered beside the built-in lessons; may be nil
+	Trace    string    // the file that POST /replay reads; "" if there is none
+	Judged   JudgedRun // that POST /replay shows in place of Trace; may be nil
+	Token    string    // whoever has it may use the page
+	Uploads  *Uploads  // for graph files that the user drops on the page; nil refuses them
 	Recorder recording.Recorder
+
+	Lesson       *lesson.File // offered beside the built-in lessons; may be nil
+	LessonFolder string       // has further lessons, see lesson.ReadFolder; "" if there is none
 
 	AddRoutes func(*http.ServeMux) // adds further routes, which need the token too; may be nil
 }
 
 // NewHandler returns the page with all that it asks for.
 func NewHandler(o Options) http.Handler {
-	page, err := fs.Sub(assets, "page")
-	if err != nil {
-		panic(err) // the files are in the program
+	mux := o.routes()
+	mux.Handle("GET /", withoutFolders(http.FileServerFS(pageFiles())))
+	for name, generate := range generatedFiles(false) {
+		mux.Handle("GET /"+name, serveGenerated(name, generate))
 	}
-	mux := http.NewServeMux()
-	mux.Handle("GET /", withoutFolders(http.FileServerFS(page)))
-	mux.HandleFunc("GET /catalog.js", serveCatalog)
-	mux.Handle("POST /run", JSONHandler(o.run))
-	mux.Handle("POST /replay", JSONHandler(o.replay))
-	mux.Handle("POST /map", JSONHandler(placeNodes))
-	mux.Handle("POST /flags", JSONHandler(listFlags))
-	mux.Handle("POST /form", JSONHandler(o.describeSettings))
-	mux.Handle("POST /change", JSONHandler(o.changeSettings))
-	mux.Handle("POST /graph", JSONHandler(o.storeGraph))
-	mux.Handle("POST /lessons", JSONHandler(o.listLessons))
 	if o.AddRoutes != nil {
 		o.AddRoutes(mux)
 	}
 	return guard(o.Token, mux)
+}
+
+// routes returns those that both back ends of the page have: the program, and the worker of the static site.
+func (o Options) routes() *http.ServeMux {
+	mux := http.NewServeMux()
+	mux.Handle("POST /run", JSONHandler(withSettings(o.Recorder.Run)))
+	mux.Handle("POST /measure", JSONHandler(withSettings(o.Recorder.Measure)))
+	mux.Handle("POST /replay", JSONHandler((&replayer{trace: o.Trace, judged: o.Judged}).replay))
+	mux.Handle("POST /map", JSONHandler(serveMap))
+	mux.Handle("POST /flags", JSONHandler(listFlags))
+	mux.Handle("POST /form", JSONHandler(withSettings(o.describeSettings)))
+	mux.Handle("POST /change", JSONHandler(o.changeSettings))
+	mux.Handle("POST /graph", JSONHandler(o.storeGraph))
+	mux.Handle("POST /lessons", JSONHandler(o.listLessons))
+	return mux
+}
+
+func pageFiles() fs.FS {
+	page, err := fs.Sub(assets, "page")
+	if err != nil {
+		panic(err) // the files are in the program
+	}
+	return page
 }
 
 // withoutFolders keeps a file server from listing folders, some of which have the names of routes.
@@ -80,26 +97,21 @@ func JSONHandler[T any](f func(*http.Request) (T, error)) http.Handler {
 	})
 }
 
-// replay records the trace that was handed over.
-func (o Options) replay(*http.Request) (*recording.Recording, error) {
-	if o.Trace == "" {
-		return nil, problem.Usagef("no trace file is loaded").WithHint("run gossip replay FILE")
+// withSettings passes the form in the body of a request to a function.
+func withSettings[T any](f func(context.Context, url.Values) (T, error)) func(*http.Request) (T, error) {
+	return func(r *http.Request) (T, error) {
+		if err := r.ParseForm(); err != nil {
+			return *new(T), problem.Usagef("invalid settings in the request: %v", err)
+		}
+		return f(r.Context(), r.PostForm)
 	}
-	file, err := os.Open(o.Trace)
-	if err != nil {
-		return nil, err
-	}
-	defer file.Close()
-	return recording.ReadTrace(file)
-}
-
-func (o Options) run(r *http.Request) (*recording.Recording, error) {
-	if err := r.ParseForm(); err != nil {
-		return nil, problem.Usagef("invalid settings in the request: %v", err)
-	}
-	return o.Recorder.Run(r.Context(), r.PostForm)
 }
 
 func (o Options) listLessons(r *http.Request) ([]lesson.Lesson, error) {
-	return lesson.List(r.Context(), o.Lesson)
+	lessons, err := lesson.List(r.Context(), o.Lesson)
+	if err != nil || o.LessonFolder == "" {
+		return lessons, err
+	}
+	own, err := lesson.ReadFolder(o.LessonFolder)
+	return append(lessons, own...), err
 }

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"context"
 	"encoding/json"
 	"net/http"
 	"net/url"
@@ -13,13 +14,10 @@ import (
 )
 
 // describeSettings returns the controls for the settings in the request.
-func (o Options) describeSettings(r *http.Request) (form.Form, error) {
-	if err := r.ParseForm(); err != nil {
-		return form.Form{}, problem.Usagef("invalid settings in the request: %v", err)
-	}
-	described, err := form.Describe(r.PostForm)
+func (o Options) describeSettings(_ context.Context, settings url.Values) (form.Form, error) {
+	described, err := form.Describe(settings)
 	if err == nil {
-		described.Commands = form.Commands(o.Uploads.withOwnName(r.PostForm))
+		described.Commands = form.Commands(o.Uploads.withOwnName(settings))
 	}
 	return described, err
 }

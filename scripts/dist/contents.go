@@ -47,7 +47,7 @@ func buildPrograms(ctx context.Context, p platform) ([]file, error) {
 
 // programFiles returns the programs in a directory, and the licence notices of what they contain.
 func programFiles(ctx context.Context, dir string, p platform) ([]file, error) {
-	text, err := notices(ctx, p)
+	text, err := notices(ctx, p, "./cmd/...")
 	if err != nil {
 		return nil, err
 	}

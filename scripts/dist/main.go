@@ -1,7 +1,8 @@
-// Command dist packages gossip. It runs in the root of the project, as make dist and make install do.
+// Command dist packages gossip. It runs in the root of the project, as make dist, make install and make site do.
 //
-//	dist -program bin/gossip -out dist           # an archive for each platform, and SHA256SUMS
+//	dist -program bin/gossip -out dist           # an archive for each platform and for the site, and SHA256SUMS
 //	dist -program bin/gossip -prefix /usr/local  # the files of this platform's archive, below a directory
+//	dist -site site                              # the static site
 //
 // The same commit and the same version of Go give the same archives, byte for byte.
 package main
@@ -18,7 +19,10 @@ import (
 	"strings"
 	"syscall"
 
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/base/version"
+	"gossip/internal/web/lesson"
 )
 
 func main() {
@@ -27,17 +31,21 @@ func main() {
 	platforms := flag.String("platforms", "linux/amd64 linux/arm64 darwin/amd64 darwin/arm64",
 		"`list` of OS/ARCH, with blanks between them")
 	prefix := flag.String("prefix", "", "install below this `directory` instead of writing archives")
+	site := flag.String("site", "", "write the static site into this `directory` instead of writing archives")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	var err error
-	if *prefix != "" {
+	switch {
+	case *site != "":
+		err = writeSite(ctx, *site)
+	case *prefix != "":
 		err = install(ctx, *program, *prefix)
-	} else {
+	default:
 		err = writeArchives(ctx, *program, strings.Fields(*platforms), *out)
 	}
 	if err != nil {
-		fmt.Fprintln(os.Stderr, "error:", err)
+		text.WriteError(os.Stderr, err.Error(), problem.HintOf(err))
 		os.Exit(1)
 	}
 }
@@ -75,13 +83,8 @@ func writeArchives(ctx context.Context, program string, names []string, out stri
 		return err
 	}
 	var checksums strings.Builder
-	for _, p := range platforms {
-		programs, err := buildPrograms(ctx, p)
-		if err != nil {
-			return err
-		}
-		root := strings.Join([]string{"gossip", version.Number, p.os, p.arch}, "-")
-		archive, err := pack(root, append(programs, files...), modified)
+	write := func(name string, files []file) error {
+		archive, err := pack("gossip-"+version.Number+"-"+name, files, modified)
 		if err == nil {
 			err = archive.install(out)
 		}
@@ -90,6 +93,23 @@ func writeArchives(ctx context.Context, program string, names []string, out stri
 		}
 		checksums.WriteString(archive.checksumLine())
 		fmt.Println(filepath.Join(out, archive.path))
+		return nil
+	}
+	for _, p := range platforms {
+		programs, err := buildPrograms(ctx, p)
+		if err == nil {
+			err = write(p.os+"-"+p.arch, append(programs, files...))
+		}
+		if err != nil {
+			return err
+		}
+	}
+	site, err := siteFiles(ctx, lesson.EmptyIndex)
+	if err == nil {
+		err = write("site", site)
+	}
+	if err != nil {
+		return err
 	}
 	return file{path: "SHA256SUMS", content: []byte(checksums.String())}.install(out)
 }

@@ -35,9 +35,9 @@ type component struct {
 	used map[string]bool // the directories in it whose code is linked, and those above them; relative
 }
 
-// notices returns the licence texts of all that is linked into the programs of a platform.
-func notices(ctx context.Context, p platform) ([]byte, error) {
-	components, err := listComponents(ctx, p)
+// notices returns the licence texts of all that is linked into the programs that a pattern of packages names.
+func notices(ctx context.Context, p platform, programs string) ([]byte, error) {
+	components, err := listComponents(ctx, p, programs)
 	if err != nil {
 		return nil, err
 	}
@@ -79,8 +79,8 @@ func asUTF8(text []byte) string {
 
 // listComponents returns the modules that the programs import, Go itself, and the library in the web UI, by
 // name and version.
-func listComponents(ctx context.Context, p platform) (map[string]component, error) {
-	out, err := output(ctx, p.environment(), "go", "list", "-deps", "-json=Dir,Module", "./cmd/...")
+func listComponents(ctx context.Context, p platform, programs string) (map[string]component, error) {
+	out, err := output(ctx, p.environment(), "go", "list", "-deps", "-json=Dir,Module", programs)
 	if err != nil {
 		return nil, err
 	}
@@ -111,7 +111,7 @@ func listComponents(ctx context.Context, p platform) (map[string]component, erro
 			components[name].used[dir] = true
 		}
 		// It has the same LICENSE and PATENTS as Go, whose own files some distributions leave out.
-		if m.Path == "golang.org/x/sys" {
+		if m.Path == "golang.org/x/sync" {
 			components["Go and its standard library"] = component{m.Dir, map[string]bool{".": true}}
 		}
 	}

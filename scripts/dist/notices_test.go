@@ -22,7 +22,7 @@ func TestLongNoticesCoverTheProgram(t *testing.T) {
 	info, err := buildinfo.ReadFile(testenv.Program(t))
 	require.NoError(t, err)
 	t.Chdir("../..")
-	text, err := notices(t.Context(), platform{runtime.GOOS, runtime.GOARCH})
+	text, err := notices(t.Context(), platform{runtime.GOOS, runtime.GOARCH}, "./cmd/...")
 	require.NoError(t, err)
 	assert.True(t, utf8.Valid(text))
 	wanted := []string{"based in part on the work of the FreeType Team", "https://github.com/hashicorp/nomad",

@@ -6,8 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
-	"os"
-	"path/filepath"
 	"strings"
 	"time"
 
@@ -15,6 +13,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/judge"
 	"gossip/internal/judge/verdict"
+	"gossip/internal/web"
 )
 
 // This file reports the verdict on a judged program.
@@ -147,16 +146,7 @@ func (o *judgeOptions) showTrace(ctx context.Context, c *cli, result *judge.Resu
 	if !o.ui {
 		return nil
 	}
-	dir, err := os.MkdirTemp("", "gossip-judge-*") // --trace may be a pipe, or change while the page is open
-	if err != nil {
-		return err
-	}
-	defer os.RemoveAll(dir)
-	trace := filepath.Join(dir, "trace.jsonl")
-	if err := saveFile(trace, result.WriteTrace); err != nil {
-		return fmt.Errorf("write the trace: %w", err)
-	}
-	return o.page.open(ctx, c, trace, url.Values{"show": {"replay"}})
+	return o.page.open(ctx, c, web.Options{Judged: result}, url.Values{"show": {"replay"}})
 }
 
 // nextStep returns the hint for an invalid run.

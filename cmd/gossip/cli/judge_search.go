@@ -115,6 +115,9 @@ func (o *judgeOptions) search(ctx context.Context, c *cli, topology []string) er
 		return o.printJudgment(c, result, &problem.Error{Kind: problem.Inconclusive,
 			Text: "the search is inconclusive", Hint: judge.LoadHint})
 	case result.Failure == nil:
+		if o.trace != "" || o.ui {
+			c.note("note: no run has failed, so there is no trace to write or show")
+		}
 		return o.printJudgment(c, result, nil)
 	}
 	if err := result.Failure.SaveErr; err != nil {

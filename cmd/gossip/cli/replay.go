@@ -24,6 +24,7 @@ import (
 	"gossip/internal/model/settings"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
+	"gossip/internal/web"
 )
 
 const createTraceHint = "create a trace with gossip simulate --trace FILE or gossip judge --trace FILE"
@@ -138,7 +139,7 @@ func showTrace(ctx context.Context, c *cli, file *os.File, opts *replayOptions) 
 			return err
 		}
 		if onPage && suitsWebUI(header) {
-			return opts.page.open(ctx, c, opts.file, url.Values{"show": {"replay"}})
+			return opts.page.open(ctx, c, web.Options{Trace: opts.file}, url.Values{"show": {"replay"}})
 		}
 	}
 	return replayPlain(ctx, c, file, opts)

@@ -150,8 +150,7 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 		return err
 	}
 	if opts.ui {
-		noteTopology(c, d)
-		return opts.page.open(ctx, c, "", d.PageSettings())
+		return opts.openInUI(ctx, c, d)
 	}
 	if err := opts.check(d); err != nil {
 		return err

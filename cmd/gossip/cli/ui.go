@@ -12,6 +12,7 @@ import (
 	"gossip/internal/model/flags"
 	"gossip/internal/real/proc"
 	"gossip/internal/study/scenario"
+	"gossip/internal/web"
 	"gossip/internal/web/form"
 	"gossip/internal/web/lesson"
 	"gossip/internal/web/recording"
@@ -73,15 +74,16 @@ func newUICommand(c *cli) *cobra.Command {
 		},
 		ValidArgsFunction: completeLessonArgument,
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			var shown web.Options
 			if chosen.path != "" {
 				var err error
 				recorder := recording.Recorder{Memory: proc.LimitHeap}
-				if page.lesson, err = lesson.Open(cmd.Context(), chosen.path, recorder); err != nil {
+				if shown.Lesson, err = lesson.Open(cmd.Context(), chosen.path, recorder); err != nil {
 					return err
 				}
 			}
 			settings := firstView(c, chosen, preset.Name, cmd.Flags().Changed("network"))
-			return page.open(cmd.Context(), c, "", settings)
+			return page.open(cmd.Context(), c, shown, settings)
 		},
 	}
 	fs := cmd.Flags()

@@ -21,7 +21,6 @@ import (
 	"gossip/internal/model/flags"
 	"gossip/internal/real/peercred"
 	"gossip/internal/web"
-	"gossip/internal/web/lesson"
 )
 
 // pageFlags are the flags of the commands that open the page.
@@ -29,7 +28,6 @@ type pageFlags struct {
 	noBrowser bool
 	listen    string
 	openNodes nodecmd.OpenFlag // only ui declares the flag
-	lesson    *lesson.File     // only ui sets it
 }
 
 const anyPort = "127.0.0.1:0"
@@ -55,9 +53,8 @@ func readLoopback(text string) (string, error) {
 	return text, nil
 }
 
-// open shows the page with these settings until ctx ends. trace is the name of a file that the page can
-// replay, or "".
-func (p *pageFlags) open(ctx context.Context, c *cli, trace string, settings url.Values) error {
+// open shows the page with these settings until ctx ends. It adds the token and the uploads to page.
+func (p *pageFlags) open(ctx context.Context, c *cli, page web.Options, settings url.Values) error {
 	dir, err := c.findStateDir()
 	if err == nil {
 		dir.Executable, err = os.Executable() // the page runs commands
@@ -65,7 +62,7 @@ func (p *pageFlags) open(ctx context.Context, c *cli, trace string, settings url
 	if err != nil {
 		return err
 	}
-	page := web.Options{Trace: trace, Token: rand.Text(), Lesson: p.lesson, Uploads: new(web.Uploads)}
+	page.Token, page.Uploads = rand.Text(), new(web.Uploads)
 	defer page.Uploads.Remove()
 	options := ui.Options{Page: page, StateDir: dir, Network: c.network}
 	if options.OpenNodes, err = p.openNodes.OnLoopback(c.getenv); err != nil {

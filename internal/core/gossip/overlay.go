@@ -23,6 +23,20 @@ func (n *Node) SplitPeers(topic string) (listed []NodeID, areEager bool) {
 	return nil, false
 }
 
+// DescribesNodes reports whether the Behavior is a protocol.Describer.
+func (p *Protocol) DescribesNodes() bool {
+	_, describes := p.setup.New().(protocol.Describer)
+	return describes
+}
+
+// Describe asks a protocol.Describer, and is zero with another protocol. It may be called between two Steps.
+func (n *Node) Describe() protocol.State {
+	if d, ok := n.behavior.(protocol.Describer); ok {
+		return d.Describe(n.env())
+	}
+	return protocol.State{}
+}
+
 // KeepsMesh reports whether the Behavior is a protocol.Settler.
 func (p *Protocol) KeepsMesh() bool {
 	_, keeps := p.setup.New().(protocol.Settler)

@@ -80,7 +80,7 @@ var (
 	// Sync is one step of a reconciliation.
 	Sync = &PacketKind{Name: "sync", Verb: "/SYNC", Content: SyncContent, Role: protocol.Digest}
 	// Poke asks the receiver to reconcile with the sender, which may have new messages.
-	Poke = &PacketKind{Name: "poke", Verb: "/POKE", Content: SignalContent}
+	Poke = &PacketKind{Name: "poke", Verb: "/POKE", Term: "request to sync", Content: SignalContent}
 	// Offer carries the hash of the sender's shared state.
 	Offer = &PacketKind{Name: "offer", Verb: "/OFFER", Content: StateContent, Role: protocol.Digest}
 	// Pull carries the digest of the sender's shared state. The reply is a Delta.

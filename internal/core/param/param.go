@@ -35,6 +35,7 @@ type Param struct {
 	Optional bool     // 0 is allowed even below Min, and turns the feature off
 	InRounds RoundRule
 	Minor    bool   // the web UI shows it among the details
+	Label    string // of its control in the web UI; "" means the name
 	Doc      string // what the parameter does, as a phrase in lower case
 	Source   string // where the default comes from
 

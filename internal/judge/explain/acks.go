@@ -1,6 +1,8 @@
 package explain
 
 import (
+	"cmp"
+	"slices"
 	"time"
 
 	"gossip/internal/base/lazyre"
@@ -61,6 +63,53 @@ func (e *Explainer) firstOn(from, to int, after time.Duration, fits func(*histor
 	for _, p := range e.links[link{int16(from), int16(to)}] {
 		if p.SentAt > after && fits(p) {
 			return p
+		}
+	}
+	return nil
+}
+
+// acksOf returns the acknowledgements that answer the packets that name a value, and those that the reasons for its
+// loss quote.
+func (e *Explainer) acksOf(index int, naming []*history.Packet, reasons []Reason) (acks []Packet) {
+	isListed := map[*history.Packet]bool{nil: true}
+	add := func(ack *history.Packet) {
+		if !isListed[ack] && !ack.Names.Has(index) {
+			described := e.describePacket(ack)
+			described.Body = ack.Body
+			isListed[ack], acks = true, append(acks, described)
+		}
+	}
+	for _, p := range naming {
+		if p.HasArrived() && !e.isAck[p.Type] {
+			add(e.answerTo(p))
+		}
+	}
+	for _, reason := range reasons {
+		add(reason.ack)
+	}
+	slices.SortStableFunc(acks, func(a, b Packet) int { return cmp.Compare(a.SentAt, b.SentAt) })
+	return acks
+}
+
+var (
+	messageID = lazyre.New(`"msg_id": ?(\d+)[,} ]`)
+	replyID   = lazyre.New(`"in_reply_to": ?(\d+)[,} ]`)
+)
+
+// answerTo returns the first acknowledgement that went back within raceTime after a packet had arrived, or nil. It
+// skips one whose body shows that it answers another packet.
+func (e *Explainer) answerTo(p *history.Packet) *history.Packet {
+	back, id := e.links[link{p.To, p.From}], messageID().FindStringSubmatch(p.Body)
+	first, _ := slices.BinarySearchFunc(back, p.EndedAt, func(q *history.Packet, at time.Duration) int {
+		return cmp.Compare(q.SentAt, at)
+	})
+	for _, q := range back[first:] {
+		if q.SentAt-p.EndedAt >= raceTime {
+			break
+		}
+		if answered := replyID().FindStringSubmatch(q.Body); e.isAck[q.Type] &&
+			(id == nil || answered == nil || answered[1] == id[1]) {
+			return q
 		}
 	}
 	return nil

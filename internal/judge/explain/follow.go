@@ -13,13 +13,15 @@ func (e *Explainer) Spread(index int) Spread {
 	add, value := e.h.Adds[index], history.NewSet(int32(index))
 	s := Spread{Value: e.h.Value(index), Origin: add.Node, At: add.BeganAt, Missing: e.Reasons(value)[index]}
 	positions := make(map[int]int) // in s.Packets, by index in the history
+	var naming []*history.Packet
 	for i := range e.h.Packets {
 		if p := &e.h.Packets[i]; p.From > 0 && p.To > 0 && p.From != p.To && p.Names.Has(index) {
 			positions[i] = len(s.Packets)
-			s.Packets = append(s.Packets, Packet{From: int(p.From), To: int(p.To), SentAt: p.SentAt,
-				EndedAt: p.EndedAt, DroppedBy: e.h.DroppedBy(p)})
+			s.Packets = append(s.Packets, e.describePacket(p))
+			naming = append(naming, p)
 		}
 	}
+	s.Acks = e.acksOf(index, naming, s.Missing)
 	for node := 1; node <= e.h.Nodes; node++ {
 		e.scan(node, value, func(ev *evidence) {
 			if cause := e.cause(ev); cause >= 0 {
@@ -35,6 +37,15 @@ func (e *Explainer) Spread(index int) Spread {
 	slices.SortStableFunc(s.Arrivals, func(a, b Arrival) int { return cmp.Compare(a.At, b.At) })
 	e.countHops(&s)
 	return s
+}
+
+func (e *Explainer) describePacket(p *history.Packet) Packet {
+	described := Packet{From: int(p.From), To: int(p.To), SentAt: p.SentAt, EndedAt: p.EndedAt,
+		DroppedBy: e.h.DroppedBy(p)}
+	if t := e.h.Types[p.Type]; t != nil {
+		described.Type = t.Name
+	}
+	return described
 }
 
 // unexplained returns an arrival whose sender is unknown.

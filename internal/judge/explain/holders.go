@@ -92,6 +92,7 @@ func (e *Explainer) describeDrops(f *facts) string {
 		return words + fmt.Sprintf("; %s sent no value here more than %d times", name, f.tries)
 	}
 	if ack := e.ackNear(f.node, sender, last.SentAt, last.SentAt+max(f.retryInterval, usualRetry)); ack != nil {
+		f.ack = ack
 		words += fmt.Sprintf("; check whether this acknowledgement of another message, at %s, ended the retries: %s",
 			history.Time(ack.EndedAt), ack.Body)
 	}
@@ -118,6 +119,7 @@ func (e *Explainer) describeSilence(f *facts) string {
 			until = min(until, next.SentAt)
 		}
 		if ack := e.ackNear(f.node, holder, at, until); isKnown && ack != nil {
+			f.ack = ack
 			return words + fmt.Sprintf("; %s got it at %s; check whether this acknowledgement, at %s, removed it from "+
 				"what was to be sent: %s", e.h.Names.Name(holder), history.Time(at), history.Time(ack.EndedAt),
 				ack.Body)
@@ -145,6 +147,7 @@ func (e *Explainer) describeReceipt(f *facts) (words string) {
 	isAck := func(p *history.Packet) bool { return e.isAck[p.Type] }
 	ack := e.firstOn(f.node, sender, received.EndedAt, isAck)
 	if ack != nil && ack.SentAt-received.EndedAt < usualRetry {
+		f.ack = ack
 		words += "; it acknowledged with " + ack.Body
 	}
 	return words

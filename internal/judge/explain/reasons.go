@@ -20,7 +20,7 @@ func (e *Explainer) Reasons(values history.Set) map[int][]Reason {
 		facts := e.gather(i+1, missing)
 		for index := range missing.All() {
 			reason := e.reason(facts[index])
-			reason.Node = i + 1
+			reason.Node, reason.ack = i+1, facts[index].ack
 			reasons[index] = append(reasons[index], reason)
 		}
 	}
@@ -45,6 +45,8 @@ type facts struct {
 	// or 0.
 	tries         int
 	retryInterval time.Duration
+
+	ack *history.Packet // the acknowledgement that the reason quotes
 }
 
 // gather returns the facts about the values that a node is missing, by index.

@@ -1,6 +1,10 @@
 package explain
 
-import "time"
+import (
+	"time"
+
+	"gossip/internal/judge/history"
+)
 
 // Spread is how one value spread, and why some nodes lack it. Nodes are numbered from 1, and times count from
 // the first operation.
@@ -10,6 +14,7 @@ type Spread struct {
 	At       time.Duration // when the client did so
 	Arrivals []Arrival     // ascending by At, without that at the origin; a restarted node can have several
 	Packets  []Packet      // between two nodes, that name the value; ascending by SentAt
+	Acks     []Packet      // see acksOf; they do not name the value, and are ascending by SentAt
 	Missing  []Reason      // ascending by node: one for each node whose final read lacks the value
 }
 
@@ -33,6 +38,9 @@ type Packet struct {
 	// DroppedBy is the fault that dropped it as the user wrote it, such as "partition 50% from 5s to 15s" or
 	// "loss 2%". It is "" if the packet was not dropped.
 	DroppedBy string
+
+	Type string // the type field of its body
+	Body string // its beginning; only of an acknowledgement
 }
 
 // Reason says why the final read of a node lacks a value.
@@ -44,6 +52,8 @@ type Reason struct {
 	From  int           // the sender of the packet that Text mentions; 0 if there is none
 	At    time.Duration // the time that Text mentions; 0 if there is none
 	Fault string        // the fault that Text mentions, or ""
+
+	ack *history.Packet // the acknowledgement that Text quotes, or nil
 }
 
 // ReasonKind is a class of reasons. Its values are part of the JSON output and of traces.

@@ -105,3 +105,26 @@ func rankPackets(spread explain.Spread) []importance {
 	}
 	return ranks
 }
+
+// maxAcks keeps the header of a trace below about 1 MB.
+const maxAcks = 5000
+
+// chooseAcks returns the first acknowledgements that have arrived or were dropped. It leaves out those that follow a
+// packet that is sent after last, because the trace lacks that packet.
+func chooseAcks(spread explain.Spread, last time.Duration) (acks []sim.Ack) {
+	type way struct{ from, to int }
+	omittedSince := make(map[way]time.Duration)
+	for _, p := range slices.Backward(spread.Packets) {
+		if p.SentAt > last {
+			omittedSince[way{p.From, p.To}] = p.SentAt
+		}
+	}
+	for _, a := range spread.Acks {
+		since, isOmitted := omittedSince[way{a.To, a.From}]
+		if a.EndedAt > 0 && (!isOmitted || a.SentAt < since) && len(acks) < maxAcks {
+			acks = append(acks, sim.Ack{From: a.From, To: a.To, Sent: a.SentAt, Ended: a.EndedAt, Type: a.Type,
+				Body: a.Body, Cause: a.DroppedBy})
+		}
+	}
+	return acks
+}

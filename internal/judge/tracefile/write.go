@@ -49,6 +49,7 @@ func Write(out io.Writer, run Run, spread explain.Spread) error {
 		Program: text.Excerpt(run.Program, maxText), Value: spread.Value,
 		Verdict: text.Excerpt(run.Verdict, maxText), End: run.End,
 		Faults: describeSpans(spans, run.Names), Omitted: omitted, Names: run.Names,
+		Acks: chooseAcks(spread, last),
 	}
 	for _, reason := range spread.Missing {
 		judged.Missing = append(judged.Missing, sim.MissingValue{
@@ -75,6 +76,7 @@ type event struct {
 	node, peer int
 	packet     int              // the ID in the trace, from 1; 0 if there is none
 	cause      string           // of a lost packet
+	bodyType   string           // of a packet that is sent
 	oneWay     bool             // of a link
 	arrival    *explain.Arrival // of a delivery; nil at the origin
 }
@@ -87,7 +89,8 @@ func spreadEvents(spread explain.Spread, chosen []int) []event {
 	}
 	for position, i := range chosen {
 		p, id := spread.Packets[i], position+1
-		events = append(events, event{at: p.SentAt, kind: sim.Sent, node: p.From, peer: p.To, packet: id})
+		events = append(events, event{at: p.SentAt, kind: sim.Sent, node: p.From, peer: p.To, packet: id,
+			bodyType: p.Type})
 		end := event{at: p.EndedAt, kind: sim.Received, node: p.To, peer: p.From, packet: id}
 		if p.DroppedBy != "" {
 			end.kind, end.node, end.peer, end.cause = sim.Lost, p.From, p.To, p.DroppedBy
@@ -115,7 +118,7 @@ func writeEvents(trace *sim.Hasher, spread explain.Spread, events []event) {
 	pathOf := make(map[int][]gossip.NodeID) // by packet: the path to its sender when it was sent
 	for _, e := range events {
 		record := sim.TraceRecord{At: e.at, Kind: e.kind, Node: gossip.NodeID(e.node),
-			Peer: gossip.NodeID(e.peer), PacketID: e.packet, Cause: e.cause, OneWay: e.oneWay}
+			Peer: gossip.NodeID(e.peer), PacketID: e.packet, Cause: e.cause, OneWay: e.oneWay, Type: e.bodyType}
 		switch {
 		case e.kind == sim.Sent:
 			pathOf[e.packet] = pathTo[e.node]

@@ -36,7 +36,7 @@ func newParams(declared []protocol.Param) ([]param.Param, error) {
 func newParam(d protocol.Param) (param.Param, error) {
 	p := param.Param{
 		Name: d.Name, Choices: d.Choices, Optional: d.ZeroIsOff, Unit: d.Unit, Doc: d.Doc, Source: d.Source,
-		Minor: d.Minor,
+		Minor: d.Minor, Label: d.Label,
 	}
 	if err := setTypeAndBounds(&p, d); err != nil {
 		return p, err

@@ -167,7 +167,7 @@ const detectedCrash = "crash 1 node at 1s"
 // withCrash gives a failure detector something to detect, unless the run has faults.
 func withCrash(settings url.Values) url.Values {
 	crashed := with(settings, "fault", detectedCrash)
-	if settings.Has("fault") || check(crashed) != nil {
+	if settings.Has("fault") || Check(crashed) != nil {
 		return settings
 	}
 	return crashed
@@ -189,7 +189,7 @@ func withUsualTopology(settings url.Values, protocol string) url.Values {
 func withoutUsualTopology(settings url.Values) url.Values {
 	sparse := with(settings, "topology", topology.Random+" 4")
 	usual := withUsualTopology(sparse, protocolOf(settings))
-	if len(Sides(settings)) > 1 || usual.Get("topology") != settings.Get("topology") || check(sparse) != nil {
+	if len(Sides(settings)) > 1 || usual.Get("topology") != settings.Get("topology") || Check(sparse) != nil {
 		return settings
 	}
 	return sparse
@@ -201,7 +201,7 @@ func withTopology(settings url.Values, value string) url.Values {
 	if strings.HasPrefix(value, topology.File+" ") {
 		largest := with(changed, "largest-component", "true")
 		core := url.Values{"topology": {value}}
-		if check(core) != nil && check(with(core, "largest-component", "true")) == nil {
+		if Check(core) != nil && Check(with(core, "largest-component", "true")) == nil {
 			return largest
 		}
 		return changed

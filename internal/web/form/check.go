@@ -2,6 +2,7 @@ package form
 
 import (
 	"net/url"
+	"runtime"
 	"time"
 
 	"gossip/internal/base/problem"
@@ -19,8 +20,11 @@ const (
 	maxProcesses = 100
 )
 
-// check returns why the page cannot show the runs of some settings, or nil.
-func check(settings url.Values) error {
+// hasProcesses is false in the static site, where a browser runs this code.
+const hasProcesses = runtime.GOOS != "js"
+
+// Check returns why the page cannot show the runs of some settings, or nil.
+func Check(settings url.Values) error {
 	_, err := designsOf(settings)
 	return err
 }
@@ -50,7 +54,7 @@ func isAffordable(settings url.Values) bool {
 	designs, err := designsOf(settings)
 	for i, design := range designs {
 		setup := design.Points[0].Setup
-		if UsesProcesses(Sides(settings)[i]) && setup.Topology.N > maxProcesses {
+		if UsesProcesses(Sides(settings)[i]) && (setup.Topology.N > maxProcesses || !hasProcesses) {
 			return false
 		}
 		if setup.Topology.Kind != topology.File && (hasTooManyEdges(setup) || design.RunTime() > maxRunTime) {

@@ -27,7 +27,7 @@ func (d describer) faultKinds() []FaultKind {
 	example := strings.NewReplacer("{nodes}", "30%", "{start}", start, "{length}", length)
 	for _, kind := range fault.Kinds() {
 		offered := newFaultKind(kind)
-		if check(with(d.settings, "fault", example.Replace(offered.Text))) == nil {
+		if Check(with(d.settings, "fault", example.Replace(offered.Text))) == nil {
 			kinds = append(kinds, offered)
 		}
 	}

@@ -70,9 +70,12 @@ func Describe(settings url.Values) (Form, error) {
 		return Form{}, err
 	}
 	d := describer{settings: settings, setup: design.Points[0].Setup, preset: presetOf(settings)}
+	first, third := d.protocolGroup(), d.membershipGroup()
+	if d.setup.Load.Count+len(d.setup.Writes) == 0 { // the protocol has nothing to do
+		first, third = third, first
+	}
 	return Form{
-		Groups: []Group{d.protocolGroup(), d.networkGroup(), d.membershipGroup(), d.messagesGroup(),
-			d.comparisonGroup()},
+		Groups: []Group{first, d.networkGroup(), third, d.messagesGroup(), d.comparisonGroup()},
 		Faults: d.faultKinds(), Lengths: d.faultLengths(), Commands: Commands(settings),
 	}, nil
 }
@@ -85,7 +88,7 @@ func (d describer) flag(name, fallback string) string {
 // flagControls keeps the controls whose flags apply to these settings, and which have a choice.
 func (d describer) flagControls(controls ...Control) []Control {
 	return slices.DeleteFunc(controls, func(c Control) bool {
-		return len(c.Options) < 2 || check(withFlag(d.settings, c.Name, c.Options[1].Value)) != nil
+		return len(c.Options) < 2 || Check(withFlag(d.settings, c.Name, c.Options[1].Value)) != nil
 	})
 }
 

@@ -208,7 +208,7 @@ func TestLongEveryOptionIsValid(t *testing.T) {
 				change := Change{control.Name, option.Value}
 				after, _, err := Apply(settings, change)
 				require.NoError(t, err, "%s: %v", query, change)
-				require.NoError(t, check(after), "%s: %v", query, change)
+				require.NoError(t, Check(after), "%s: %v", query, change)
 				require.True(t, isAffordable(after), "%s: %v", query, change)
 			}
 		}

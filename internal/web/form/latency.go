@@ -47,7 +47,7 @@ func (d describer) latencyControls() (main, more Control) {
 func (d describer) latencySourceMenu(value, random string) Control {
 	options := []Option{{random, "Random", "Each packet takes a random time."}}
 	for _, option := range latencySources() {
-		if check(withFlag(d.settings, "latency", option.Value)) == nil {
+		if Check(withFlag(d.settings, "latency", option.Value)) == nil {
 			options = append(options, option)
 		}
 	}

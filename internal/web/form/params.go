@@ -1,6 +1,7 @@
 package form
 
 import (
+	"cmp"
 	"maps"
 	"net/url"
 	"regexp"
@@ -29,7 +30,7 @@ func (d describer) paramControls(params []param.Param, prefix string) (main, mor
 			continue
 		}
 		c := d.paramControl(p, value)
-		c.Label = paramTitle(strings.TrimPrefix(p.Name, prefix))
+		c.Label = cmp.Or(p.Label, paramTitle(strings.TrimPrefix(p.Name, prefix)))
 		if len(c.Options) < 2 {
 			continue
 		}

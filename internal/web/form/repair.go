@@ -11,11 +11,11 @@ import (
 // others as it can.
 func repair(settings url.Values, changed string) (url.Values, error) {
 	if changed == "seed" { // it was typed, and nothing else depends on it
-		return settings, check(settings)
+		return settings, Check(settings)
 	}
-	if check(settings) != nil {
+	if Check(settings) != nil {
 		kept, rest := splitCore(settings, changed)
-		if err := check(kept); err != nil {
+		if err := Check(kept); err != nil {
 			return nil, err
 		}
 		settings = addWhatFits(kept, rest)
@@ -61,7 +61,7 @@ func addWhatFits(settings, rest url.Values) url.Values {
 		for _, name := range slices.Sorted(maps.Keys(first)) {
 			first[name] = slices.DeleteFunc(slices.Clone(first[name]), func(value string) bool {
 				more := with(settings, name, append(slices.Clone(settings[name]), value)...)
-				if check(more) != nil {
+				if Check(more) != nil {
 					return false
 				}
 				settings = more
@@ -71,7 +71,7 @@ func addWhatFits(settings, rest url.Values) url.Values {
 	}
 	both := without(rest, slices.Collect(maps.Keys(first))...)
 	maps.Copy(both, settings)
-	if check(both) == nil {
+	if Check(both) == nil {
 		return both
 	}
 	return settings

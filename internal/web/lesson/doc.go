@@ -3,4 +3,6 @@
 //
 //	file, err := lesson.Open(ctx, "ring.toml", recording.Recorder{})
 //	all, err := lesson.List(ctx, file)
+//
+// The static site has the lessons of a folder instead; see ReadFolder.
 package lesson

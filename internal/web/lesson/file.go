@@ -122,19 +122,28 @@ func checkUTF8(path, content string) error {
 	return nil
 }
 
-// prepare rewrites the settings as the page needs them, and checks them and the conditions against the
-// simulator. dir is the directory of the lesson file.
-func (s *lessonStep) prepare(ctx context.Context, dir string, recorder recording.Recorder) error {
+// completeSettings rewrites the settings as the page needs them, and returns those of each side. dir is the directory
+// of the lesson file.
+func (s *lessonStep) completeSettings(dir string) ([]url.Values, error) {
 	settings, err := readLessonSettings(s.Settings, dir)
 	if err != nil {
-		return problem.Wrap(err, "settings")
+		return nil, problem.Wrap(err, "settings")
 	}
 	s.Settings = settings.Encode()
 	sides := form.Sides(settings)
 	if len(s.Titles) > 0 && len(s.Titles) != len(sides) {
-		return problem.Usagef("the step has %s, but its settings have %s",
+		return nil, problem.Usagef("the step has %s, but its settings have %s",
 			text.Count(len(s.Titles), "title"), text.Count(len(sides), "side")).
 			WithHint(`give each side one title; settings that begin with "right." make a second side`)
+	}
+	return sides, nil
+}
+
+// prepare completes the settings, and checks them and the conditions against the simulator.
+func (s *lessonStep) prepare(ctx context.Context, dir string, recorder recording.Recorder) error {
+	sides, err := s.completeSettings(dir)
+	if err != nil {
+		return err
 	}
 	if err := tryRuns(ctx, sides, recorder); err != nil {
 		return err

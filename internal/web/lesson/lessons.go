@@ -20,7 +20,7 @@ const FileID = "file"
 
 // Lesson is a lesson file, and what the page gets of it. doc/guides/lessons.md describes the fields.
 type Lesson struct {
-	ID         string       `json:"id" toml:"-"` // in the URL: its number, or FileLessonID
+	ID         string       `json:"id" toml:"-"` // in the URL: its number, FileID, or see ReadFolder
 	Title      string       `json:"title"`
 	Summary    string       `json:"summary,omitempty"`
 	Intro      []lessonStep `json:"intro,omitempty"` // before step 1

@@ -19,7 +19,8 @@ import (
 )
 
 // pageOnlyNames are the parts of a URL of the page that do not describe a run.
-var pageOnlyNames = []string{"token", "show", "lesson", "step", "theme", "projector", "keys", "at"}
+var pageOnlyNames = []string{"token", "show", "lesson", "step", "theme", "projector", "keys", "at", "node",
+	"diagram"}
 
 var percentEscape = regexp.MustCompile(`%[0-9A-Fa-f]{2}`)
 

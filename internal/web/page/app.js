@@ -1,19 +1,25 @@
 // The page: makes runs, and shows one or two of them on one clock. What the user does is in controls.js.
+import { ask, saved } from './base/backend.js';
 import { find } from './base/dom.js';
-import { setText } from './base/words.js';
+import { setText, withFlagHelp } from './base/words.js';
+import { catalog } from './catalog.js';
 import { showExperiment } from './experiment/experiment.js';
 import { addFault, nodeFaults, undoFault } from './experiment/faults.js';
 import { flagsOf, looksOf, runsOf, withDefaults } from './experiment/settings.js';
 import { showSystems } from './experiment/systems.js';
 import { showLesson } from './lessons/lessons.js';
+import { showElsewhere } from './live/elsewhere.js';
 import { showNetwork } from './live/network.js';
 import { Player } from './run/player.js';
 import { paceRepairs } from './run/repairs.js';
 import { sharePace } from './run/scenes.js';
 import { cssColor } from './stage/charts.js';
 import { choose, listen } from './stage/controls.js';
+import { History } from './stage/history.js';
 import { showLegend } from './stage/legend.js';
-import { describeNode, Figures } from './stage/panel.js';
+import { goToMoment } from './stage/moment.js';
+import { describeNode } from './stage/node.js';
+import { Figures } from './stage/panel.js';
 import { Side } from './stage/side.js';
 import { drawArrivals } from './stage/track.js';
 import { describeJudgedNode, drawFaults, showVerdict } from './stage/verdict.js';
@@ -21,11 +27,11 @@ import { showWelcome } from './welcome.js';
 
 const root = document.documentElement;
 const prefersLight = matchMedia('(prefers-color-scheme: light)');
-const saved = window.savedRun; // of a page that was saved: it plays without a server
+const opened = new URLSearchParams(saved?.settings ?? location.search);
 
 // What other modules use. A module for a mode exports one function, which gets this object.
 const page = {
-  settings: withDefaults(saved?.settings ?? location.search),
+  settings: withDefaults(opened),
   sides: [], // one or two, each with its recording and view
   theme: 'dark', // or 'light'
   chosen: -1, // the index of a node
@@ -45,6 +51,8 @@ const page = {
   onframe() {}, // called with the time after each drawn moment
   /** @type {() => void} called when the theme may have changed */
   onrestyle() {},
+  /** @type {(() => Promise<import('./base/backend.js').Saved>) | undefined} replaces the runs in a saved page */
+  contentToSave: undefined,
   choose: (node) => choose(page, node),
   load, show, ask, fail, restyle, takeOver, autoplay,
 };
@@ -56,17 +64,17 @@ const modes = {
   welcome: () => showWelcome(page),
   simulation: () => showExperiment(page),
   systems: () => showSystems(page),
-  network: () => showNetwork(page),
-  replay: async () => show([await ask('/replay')]), // a trace file
+  network: () => catalog.isSite ? showElsewhere(page) : showNetwork(page),
+  replay: () => replay(opened.get('value') ?? ''),
   lesson: () => showLesson(page),
-  saved: () => show(saved.recordings, saved.at),
+  saved: () => show(saved.recordings),
 };
 
 const figures = new Figures(find('numbers'), find('charts'));
+const histories = [new History(seek), new History(seek)];
 let request = new AbortController();
-let openRequests = 0;
 let latest; // sides that show was called for
-let late = 0; // where the colors for times end
+let isAtLink = opened.has('at'); // the page shows the moment of a link, so it does not play by itself
 
 /**
  * load makes the runs of some settings, and shows them.
@@ -79,7 +87,8 @@ async function load(settings, at = 0, { titles = [], play = false } = {}) {
   request.abort();
   const { signal } = request = new AbortController();
   page.settings = withDefaults(settings);
-  page.settings.delete('at');
+  ['at', 'node'].forEach((name) => page.settings.delete(name));
+  isAtLink &&= page.sides.length === 0;
   const isStep = page.simulated && mode !== 'lesson' && location.search !== `?${page.settings}`;
   try {
     const recordings = await Promise.all(runsOf(page.settings).map(async ({ flags, differences }, i) => {
@@ -95,7 +104,7 @@ async function load(settings, at = 0, { titles = [], play = false } = {}) {
       page.settings.set('num-nodes', recordings[0].ids.length);
     }
     takeOver(page.settings, isStep ? 'pushState' : 'replaceState');
-    Object.assign(page, { simulated: true, titles });
+    Object.assign(page, { simulated: !saved, titles });
     page.onload();
     page.layout = at > 0 ? page.layout : '';
     await show(recordings, at);
@@ -114,13 +123,35 @@ async function load(settings, at = 0, { titles = [], play = false } = {}) {
 }
 
 /**
- * autoplay starts the playback, unless the user prefers reduced motion.
+ * autoplay starts the playback, unless the user prefers reduced motion or has opened a link to a moment.
  * @returns {void}
  */
 function autoplay() {
-  if (!matchMedia('(prefers-reduced-motion: reduce)').matches) {
+  if (!isAtLink && !matchMedia('(prefers-reduced-motion: reduce)').matches) {
     page.player.play();
   }
+}
+
+/**
+ * replay shows a trace file, or a value of a judged run.
+ * @param {string} value "" for the first
+ * @returns {Promise<void>}
+ */
+async function replay(value) {
+  const data = await ask('/replay', new URLSearchParams({ value }));
+  takeOver(new URLSearchParams([['show', 'replay'], ...value ? [['value', value]] : [], ...looksOf(page.settings)]));
+  page.player.pause();
+  await show([data]);
+}
+
+/**
+ * seek pauses at a moment.
+ * @param {number} t
+ * @returns {void}
+ */
+function seek(t) {
+  page.player.playing = false;
+  page.player.go(t);
 }
 
 // takeOver shows settings in the address. With pushState, the browser's back button undoes that.
@@ -137,21 +168,22 @@ async function show(recordings, at = 0) {
   page.layout ||= sides[0].usualLayout;
   // After a fault, nodes stay where they are.
   const stays = (side) => at > 0 && side?.layout === page.layout ? side.places : undefined;
-  await Promise.all(sides.map((side, i) => side.place(page.layout, ask, stays(page.sides[i]))));
+  await Promise.all(sides.map((side, i) => side.place(page.layout, stays(page.sides[i]))));
   if (sides !== latest) {
     return; // a map may take so long that something else is shown by then
   }
   const before = page.sides;
   const chosen = before[0]?.recording.ids[page.chosen];
   before.forEach((side) => side.remove());
-  // A color means the same time on both sides, and after a fault the past keeps its colors.
-  late = Math.max(at > 0 ? late : 0, ...sides.map((side) => side.recording.late));
-  sides.forEach(({ box, view }, i) => {
+  const late = Math.max(...sides.map((side) => side.recording.late)); // a color means the same time on both sides
+  sides.forEach(({ box, view, diagram }, i) => {
     view.late = late;
     const { zoom, x, y } = before[i]?.view.camera ?? view.camera;
     Object.assign(view.camera, { zoom, x, y });
     view.onchoose = page.choose;
+    diagram.onseek = seek;
     find('stage').append(box);
+    find('diagrams').append(diagram.box);
   });
   page.sides = sides;
   document.title = `gossip: ${sides.map((side) => `${side.data.title}, ${side.about}`).join(' | ')}`;
@@ -162,7 +194,7 @@ async function show(recordings, at = 0) {
   Object.assign(page.player, { start, pace: sharePace(sides.map((side) => side.recording)), t: at });
   root.classList.toggle('is-judged', Boolean(judged));
   if (judged) {
-    showVerdict(sides[0]);
+    showVerdict(sides[0], replay);
   }
   root.classList.toggle('has-members', sides.some((side) => side.recording.members));
   root.classList.toggle('two', sides.length > 1);
@@ -177,6 +209,8 @@ function restyle() {
   const theme = page.theme = asked === 'light' || (asked !== 'dark' && prefersLight.matches) ? 'light' : 'dark';
   root.classList.toggle('light', theme === 'light');
   root.classList.toggle('projector', settings.has('projector'));
+  root.classList.toggle('with-diagram', settings.has('diagram'));
+  find('diagram').ariaPressed = String(settings.has('diagram'));
   passOnLooks();
   page.onrestyle();
   if (sides.length === 0) {
@@ -226,6 +260,7 @@ function draw(t) {
     sides.forEach((side, i) => setText(find('node').querySelectorAll('p')[i], describe(side, chosen)));
     sides.forEach(({ recording: { members } }, i) =>
       setText(find('opinions').children[i], members?.describe(chosen, t) ?? ''));
+    histories.forEach((each, i) => each.draw(sides[i], chosen));
   }
   const now = sides[0].time(t);
   const { slowdown } = player;
@@ -242,36 +277,18 @@ function draw(t) {
   page.onframe(t);
 }
 
-// ask sends a POST. The body is a form, a file or an object, and the reply an object.
-async function ask(path, body = {}, signal) {
-  const weight = path === '/form' ? 0 : 1; // the picture does not wait for the controls
-  root.classList.toggle('asking', (openRequests += weight) > 0);
-  try {
-    const sent = body instanceof URLSearchParams || body instanceof Blob ? body : JSON.stringify(body);
-    const reply = await fetch(path, { method: 'POST', body: sent, signal }).catch(() => {
-      throw new Error('Cannot reach the server. Restart it with: gossip ui');
-    });
-    const text = await reply.text();
-    if (reply.ok) {
-      return JSON.parse(text);
-    }
-    const { error, hint } = text.startsWith('{') ? JSON.parse(text) : { error: text };
-    throw Object.assign(new Error(error), { hint });
-  } finally {
-    root.classList.toggle('asking', (openRequests -= weight) > 0);
-  }
-}
-
 // fail shows an error, with what to do about it, until the user does something.
 function fail(error) {
-  find('error').textContent = [error.message, error.hint].filter((text) => text).join('\n');
+  find('error').textContent = [error.message, withFlagHelp(error.hint ?? '')].filter((text) => text).join('\n');
   find('error').showPopover();
 }
 
-const shown = saved ? 'saved' : page.settings.get('show');
+const shown = saved?.recordings ? 'saved' : page.settings.get('show');
 const hasFlags = flagsOf(new URLSearchParams(location.search)).size > 0;
 const mode = Object.hasOwn(modes, shown) ? shown : hasFlags ? 'simulation' : 'welcome';
 root.dataset.mode = mode;
+root.classList.toggle('saved', Boolean(saved));
+find('histories').append(...histories.map(({ box }) => box));
 if (saved) {
   document.querySelector('h1').textContent = 'gossip'; // without the link to the first screen
 }
@@ -291,4 +308,7 @@ addEventListener('popstate', () => {
 });
 listen(page);
 restyle();
-modes[mode]();
+await modes[mode]();
+if (mode !== 'welcome' && page.sides.length > 0) {
+  goToMoment(page, opened);
+}

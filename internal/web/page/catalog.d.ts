@@ -4,4 +4,5 @@ export const catalog: {
   memberships: { name: string, summary: string, hasLinks: boolean, fullView: boolean }[],
   presets: { name: string, summary: string, settings: Record<string, string>, latency: string, about: string[] }[],
   periodicProtocol: string,
+  isSite: boolean,
 };

@@ -1,6 +1,8 @@
 // @ts-check
 // The first screen: what gossip is, a message that spreads again and again, and the ways into the other modes.
+import { prepare } from './base/backend.js';
 import { element, find, fromHTML } from './base/dom.js';
+import { catalog } from './catalog.js';
 import { networkStatus, startNetwork } from './live/network_start.js';
 
 const markup = `
@@ -25,8 +27,6 @@ const markup = `
     </div>
   </nav>`;
 
-const flags = 'topology=random 3&num-nodes=100&protocol=dedup&seed=3';
-
 /**
  * @param {import('./app.js').Page} page
  * @returns {Promise<void>}
@@ -39,15 +39,17 @@ export async function showWelcome(page) {
   document.querySelector('header [popovertarget=saving]').remove();
   const { player } = page;
   player.loop = true;
+  const first = await (await fetch('first-run.json')).json(); // it needs no simulator
   let origin = 0;
   /** @type {(node: number) => Promise<void>} */
   const spreadFrom = async (node) => {
     origin = node;
-    const data = await page.ask('/run', new URLSearchParams(`${flags}&from=${node + 1}`));
+    const data = node === 0 ? first.recording
+      : await page.ask('/run', new URLSearchParams(`${first.settings}&from=${node + 1}`));
     if (node === origin) { // else the user has chosen another one meanwhile
       page.layout = 'map';
       page.chosen = -1; // show would select it again
-      await page.show([{ ...data, title: 'Click a node to send a message from it' }]);
+      await page.show([{ ...data, map: first.map, title: 'Click a node to send a message from it' }]);
       page.chosen = origin; // the key N goes on from here
     }
   };
@@ -57,7 +59,12 @@ export async function showWelcome(page) {
   /** @type {HTMLInputElement} */ (find('speed')).value = '1';
   player.go(0.3 * player.end); // the wave has begun
   page.autoplay();
-  await offerNetwork(page);
+  if (catalog.isSite) {
+    find('network-state').textContent = 'Real processes need the program. See how to get it.';
+    prepare();
+  } else {
+    await offerNetwork(page);
+  }
 }
 
 /**

@@ -23,6 +23,21 @@ type judgedRun struct {
 	Causes  []string `json:"causes"`  // the faults that dropped packets
 
 	InFlight []int `json:"in_flight"` // the packets that were in flight at the end; their End is their Start
+
+	Types  []string `json:"types"` // by packet: what the program calls it; "" in a trace of e8844d3
+	Acks   []ack    `json:"acks"`
+	Values []string `json:"values,omitempty"` // that the page can ask for; as numbers, they could lose digits
+}
+
+// ack is a sim.Ack.
+type ack struct {
+	From  int    `json:"from"`
+	To    int    `json:"to"`
+	Start int64  `json:"start"`
+	End   int64  `json:"end"`
+	Type  string `json:"type"`
+	Body  string `json:"body"`
+	Cause string `json:"cause,omitempty"`
 }
 
 // missingNode is a node whose final read lacks the value.
@@ -93,7 +108,7 @@ func newJudgedRecorder(r *Recording, h sim.TraceHeader) *judgedRecorder {
 	r.Title = "value " + strconv.FormatInt(j.Value, 10)
 	r.Judged = &judgedRun{Program: text.Printable(j.Program), Verdict: text.Printable(j.Verdict),
 		Omitted: j.Omitted.Describe(text.Thousands), Missing: []missingNode{}, Faults: []faultSpan{},
-		Drops: []Drop{}, Causes: []string{}, InFlight: []int{}}
+		Drops: []Drop{}, Causes: []string{}, InFlight: []int{}, Types: []string{}, Acks: []ack{}}
 	for _, m := range j.Missing {
 		r.Judged.Missing = append(r.Judged.Missing, missingNode{m.Node - 1, m.Kind, text.Printable(m.Text)})
 	}
@@ -103,6 +118,10 @@ func newJudgedRecorder(r *Recording, h sim.TraceHeader) *judgedRecorder {
 			span.Paused = append(span.Paused, id-1)
 		}
 		r.Judged.Faults = append(r.Judged.Faults, span)
+	}
+	for _, a := range j.Acks {
+		r.Judged.Acks = append(r.Judged.Acks, ack{a.From - 1, a.To - 1, a.Sent.Microseconds(), a.Ended.Microseconds(),
+			text.Printable(a.Type), text.Printable(a.Body), text.Printable(a.Cause)})
 	}
 	r.addJudgedPartitions(j)
 	for _, id := range r.IDs {
@@ -126,6 +145,7 @@ func (r *judgedRecorder) add(record *sim.TraceRecord) error {
 			parent = -1
 		}
 		r.inFlight[record.PacketID] = sentPacket{r.Packets.Add(node, peer, at, at, Control, 0), parent}
+		r.Judged.Types = append(r.Judged.Types, text.Printable(record.Type))
 	case sim.Received, sim.Lost:
 		r.endPacket(record)
 	case sim.Delivered:

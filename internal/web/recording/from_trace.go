@@ -87,6 +87,9 @@ func ReadTrace(in io.Reader) (*Recording, error) {
 		return nil, err
 	}
 	r.keepInFlight()
+	if r.Members != nil && len(r.Messages) == 0 { // the protocol has nothing to do
+		r.Title = h.Membership
+	}
 	return &r.Recording, nil
 }
 
@@ -94,10 +97,8 @@ func ReadTrace(in io.Reader) (*Recording, error) {
 func graphOf(h sim.TraceHeader) (*topology.Graph, topology.Spec, error) {
 	spec := topology.Spec{Kind: h.Topology, N: h.NumNodes, Values: h.Values, Path: h.Path, Seed: h.Seed,
 		File: h.File, ZoneSizes: h.ZoneSizes}
-	if h.NumNodes > MaxNodes {
-		return nil, spec, problem.Usagef("the web UI shows at most %d nodes, but this run has %d",
-			MaxNodes, h.NumNodes).
-			WithHint("use fewer nodes, or run gossip simulate without --ui")
+	if err := CheckSize(h.NumNodes); err != nil {
+		return nil, spec, err
 	}
 	graph, err := topology.Generate(spec)
 	if err == nil && graph.Len() != h.NumNodes {

@@ -6,7 +6,18 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"gossip/internal/base/problem"
 )
+
+// CheckSize refuses a network that has more than MaxNodes.
+func CheckSize(nodes int) error {
+	if nodes > MaxNodes {
+		return problem.Usagef("the web UI shows at most %d nodes, but this run has %d", MaxNodes, nodes).
+			WithHint("use fewer nodes, or run gossip simulate without --ui")
+	}
+	return nil
+}
 
 // fullError says that a recording has as much of something as a browser can show.
 type fullError struct{ things string }

@@ -28,17 +28,16 @@ func (o *overlay) add(node, peer gossip.NodeID, at int64, isEager bool) {
 	o.At, o.Eager = append(o.At, at), append(o.Eager, isEager)
 }
 
-// overlayInspector reads the eager peers from the nodes. The record of an event comes before the node handles
-// it, so the node is read at the next record.
+// overlayInspector reads the eager peers of a node after each of its events.
 type overlayInspector struct {
 	overlay
 	topic  string
 	n      int
 	round  time.Duration // 0 if the run has no rounds
 	worker *sim.Worker   // nil before the first record
-	unread sim.Record    // the last event; its Node is 0 if that has been read
-	nodes  []peerSplit   // by index, as last read
-	marked []bool        // by node ID; all false between two calls of without
+	unread unreadEvent
+	nodes  []peerSplit // by index, as last read
+	marked []bool      // by node ID; all false between two calls of without
 }
 
 // peerSplit is the state of one node.
@@ -52,11 +51,8 @@ func newOverlayInspector(setup *scenario.Setup) inspector {
 	if name == "" {
 		return nil
 	}
-	o := &overlayInspector{overlay: overlay{Name: name}, topic: setup.Load.Topic, n: setup.Topology.N}
-	if setup.Rounds.Synchronous {
-		o.round = sim.RoundLength(setup.Protocol)
-	}
-	return o
+	return &overlayInspector{overlay: overlay{Name: name}, topic: setup.Load.Topic, n: setup.Topology.N,
+		round: roundOf(setup)}
 }
 
 func (o *overlayInspector) inspect(record sim.Record, worker *sim.Worker) {
@@ -66,21 +62,14 @@ func (o *overlayInspector) inspect(record sim.Record, worker *sim.Worker) {
 			o.read(gossip.NodeID(i+1), 0, true)
 		}
 	}
-	o.readUnread()
-	switch record.Kind {
-	case sim.Sent, sim.Doubled, sim.Lost, sim.Delivered: // these follow an event, and change no node
-	case sim.Crashed:
+	o.unread.advance(record, o.readAfter)
+	if record.Kind == sim.Crashed {
 		o.setEager(record.Node, record.At, nil)
-	default:
-		o.unread = record
 	}
 }
 
-func (o *overlayInspector) readUnread() {
-	if event := &o.unread; event.Node != 0 {
-		o.read(event.Node, event.At, event.Kind == sim.ViewChanged || event.Kind == sim.Restarted)
-		event.Node = 0
-	}
+func (o *overlayInspector) readAfter(event sim.Record) {
+	o.read(event.Node, event.At, event.Kind == sim.ViewChanged || event.Kind == sim.Restarted)
 }
 
 // read adds the changes of a node.
@@ -135,7 +124,7 @@ func (o *overlayInspector) without(list, others []gossip.NodeID) (rest []gossip.
 func (o *overlayInspector) isFull() bool { return len(o.At) > maxOverlayChanges }
 
 func (o *overlayInspector) addTo(r *Recording) {
-	o.readUnread()
+	o.unread.flush(o.readAfter)
 	shown, _ := slices.BinarySearch(o.At, r.End+1)
 	if o.isFull() && shown > maxOverlayChanges || len(r.Edges) == 0 && r.Members == nil && o.n > 1 {
 		r.AddNotes("the " + o.Name + " is not shown, because the run has too many links")

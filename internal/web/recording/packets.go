@@ -40,7 +40,7 @@ type Packets struct {
 // packetType describes control packets.
 type packetType struct {
 	Verb string `json:"verb"`
-	Role string `json:"role"` // announcement, digest, request or other
+	Role string `json:"role"` // announcement, digest, request, feedback or other
 }
 
 // Add returns the index of the new packet.
@@ -71,6 +71,8 @@ func roleOf(kind *gossip.PacketKind) string {
 		return "digest"
 	case kind.Role == protocol.Request:
 		return "request"
+	case kind.Role == protocol.Feedback:
+		return "feedback"
 	}
 	return "other"
 }

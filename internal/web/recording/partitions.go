@@ -9,7 +9,6 @@ import (
 	"gossip/internal/files/nodename"
 	"gossip/internal/model/fault"
 	"gossip/internal/sim"
-	"gossip/internal/study/scenario"
 )
 
 // Partition is a time during which the network is divided in one way. Where partition faults overlap, two nodes
@@ -34,20 +33,6 @@ func (r *Recording) addPartitions(line fault.Timeline, timeOf func(time.Duration
 		}
 		r.Divide(timeOf(c.At), active)
 	}
-}
-
-// addSimulatedPartitions adds those of the run that was recorded. Its trace does not name them.
-func (r *Recording) addSimulatedPartitions(setup *scenario.Setup) error {
-	if !setup.Faults.Has(fault.Split) {
-		return nil
-	}
-	cfg, err := setup.Config(r.Seed)
-	if err != nil {
-		return err
-	}
-	clock := traceRecorder{round: time.Duration(sim.NewTraceHeader(cfg, setup.Topology).RoundNS)}
-	r.addPartitions(cfg.Faults, clock.time)
-	return nil
 }
 
 // AddRealPartitions adds those of a run in real processes, whose recording begins at start.

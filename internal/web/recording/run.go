@@ -24,22 +24,12 @@ type Recorder struct {
 
 // Run makes the run that the settings of the page describe. They are flags of gossip simulate, by name.
 func (r Recorder) Run(ctx context.Context, side url.Values) (*Recording, error) {
-	useProcesses := form.UsesProcesses(side)
-	design, err := form.Design(side)
+	design, err := r.design(side)
 	if err != nil {
 		return nil, err
 	}
-	if wait := design.PairTime(); wait > maxWait && !useProcesses {
-		return nil, problem.Usagef("simulating this membership with so many nodes would take about %.0f minutes",
-			wait.Minutes()).WithHint("choose fewer nodes or another membership, or use gossip simulate")
-	}
-	if r.Memory != nil {
-		if err := design.Fit(r.Memory()); err != nil {
-			return nil, err
-		}
-	}
 	run := Simulate
-	if useProcesses {
+	if form.UsesProcesses(side) {
 		run = r.RunProcesses
 	}
 	if run == nil {
@@ -50,6 +40,22 @@ func (r Recorder) Run(ctx context.Context, side url.Values) (*Recording, error) 
 		return nil, err
 	}
 	return recording, checkShowable(recording, design.Points[0].Setup)
+}
+
+// design checks the settings of a run, and refuses one that would take too long or need too much memory.
+func (r Recorder) design(side url.Values) (*experiment.Design, error) {
+	design, err := form.Design(side)
+	if err != nil {
+		return nil, err
+	}
+	if wait := design.PairTime(); wait > maxWait && !form.UsesProcesses(side) {
+		return nil, problem.Usagef("simulating this membership with so many nodes would take about %.0f minutes",
+			wait.Minutes()).WithHint("choose fewer nodes or another membership, or use gossip simulate")
+	}
+	if r.Memory != nil {
+		err = design.Fit(r.Memory())
+	}
+	return design, err
 }
 
 // checkShowable refuses a recording in which nothing happens that the page shows.

@@ -2,9 +2,11 @@ package recording
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"slices"
 	"sync"
+	"time"
 
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
@@ -21,8 +23,39 @@ type inspector interface {
 
 // newInspectors returns those that apply to a run.
 func newInspectors(setup *scenario.Setup) []inspector {
-	all := []inspector{newOverlayInspector(setup), newSuspicionInspector(setup)}
+	all := []inspector{newOverlayInspector(setup), newStateInspector(setup), newSuspicionInspector(setup),
+		&faultInspector{round: roundOf(setup)}}
 	return slices.DeleteFunc(all, func(each inspector) bool { return each == nil })
+}
+
+// roundOf returns the length of a round, or 0 if the run has no rounds.
+func roundOf(setup *scenario.Setup) time.Duration {
+	if setup.Rounds.Synchronous {
+		return sim.RoundLength(setup.Protocol)
+	}
+	return 0
+}
+
+// unreadEvent is the last event, or has the Node 0. The record of an event comes before its node handles it, so an
+// inspector reads the node at the next record.
+type unreadEvent sim.Record
+
+// advance passes the unread event to read, and takes its place with a record that is an event.
+func (u *unreadEvent) advance(record sim.Record, read func(event sim.Record)) {
+	u.flush(read)
+	switch record.Kind {
+	case sim.Sent, sim.Doubled, sim.Lost, sim.Delivered: // these follow an event, and change no node
+	case sim.Crashed: // there is no node to read
+	default:
+		*u = unreadEvent(record)
+	}
+}
+
+func (u *unreadEvent) flush(read func(event sim.Record)) {
+	if u.Node != 0 {
+		read(sim.Record(*u))
+		u.Node = 0
+	}
 }
 
 // Simulate makes a run and records its trace at the same time.
@@ -53,5 +86,8 @@ func Simulate(ctx context.Context, design *experiment.Design) (*Recording, error
 	}
 	recording.AddNotes(slices.Concat(design.NetworkNotes, design.PresetNotes, design.ParamNotes,
 		design.CompressionNotes(), design.ModelNotes)...)
-	return recording, recording.addSimulatedPartitions(setup)
+	if runs := design.Scenario.Runs; runs > 1 {
+		recording.AddNotes(fmt.Sprintf("this is only the first of %d runs; gossip simulate makes them all", runs))
+	}
+	return recording, nil
 }

@@ -30,10 +30,7 @@ func newSuspicionInspector(setup *scenario.Setup) inspector {
 	if !protocol.HasMembership() {
 		return nil
 	}
-	s := new(suspicionInspector)
-	if setup.Rounds.Synchronous {
-		s.round = sim.RoundLength(protocol)
-	}
+	s := &suspicionInspector{round: roundOf(setup)}
 	if threshold := protocol.Detector().Threshold; threshold > 0 {
 		s.phi = newPhiSampler(threshold, protocol.Period())
 	}

@@ -1,6 +1,7 @@
 package bimodal
 
 import (
+	"fmt"
 	"math"
 	"slices"
 
@@ -192,4 +193,16 @@ func (b *bimodal) Measure(_ protocol.Oracle, metric string) float64 {
 		return float64(b.retransmissions)
 	}
 	return math.NaN()
+}
+
+// Describe implements protocol.Describer.
+func (b *bimodal) Describe(e protocol.Env) protocol.State {
+	_, end := e.Stored()
+	switch {
+	case b.firstRecent < end:
+		return protocol.State{Text: fmt.Sprintf("offers its recent messages (%d) in each cycle", end-b.firstRecent)}
+	case end > 0:
+		return protocol.State{Text: "offers nothing: its messages have expired"}
+	}
+	return protocol.State{}
 }

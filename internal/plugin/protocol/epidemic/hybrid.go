@@ -85,3 +85,7 @@ func (h *hybrid) TimerFired(e protocol.Env, timer protocol.Timer) {
 func (*hybrid) Active(protocol.Env) bool { return true }
 
 func (h *hybrid) Pushes(e protocol.Env) bool { return h.pushesRumors && h.Behavior.Active(e) }
+
+func (h *hybrid) Describe(e protocol.Env) protocol.State {
+	return h.Behavior.(protocol.Describer).Describe(e)
+}

@@ -208,3 +208,16 @@ func (s *serf) reconcile(e gossip.InnerEnv) {
 func (*serf) Active(protocol.Env) bool { return true }
 
 func (s *serf) Pushes(protocol.Env) bool { return len(s.queue) > 0 }
+
+// Describe implements protocol.Describer. Of several queued messages it tells of the latest.
+func (s *serf) Describe(e protocol.Env) protocol.State {
+	limit := s.cfg.transmissions(e.Peers().Len() + 1)
+	if len(s.queue) > 0 {
+		sent := s.queue[len(s.queue)-1].sent
+		return protocol.State{Text: fmt.Sprintf("has sent %d of %d copies", sent, limit), IsSpreading: true}
+	}
+	if _, delivered := e.Stored(); delivered > 0 {
+		return protocol.State{Text: "has no more copies to send"}
+	}
+	return protocol.State{}
+}

@@ -2,6 +2,7 @@ package gossipsub
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"gossip/protocol"
@@ -116,4 +117,16 @@ func (m *cachedMessage) servedTo(peer protocol.NodeID) (times int) {
 		}
 	}
 	return times
+}
+
+// Describe implements protocol.Describer. Of several messages it tells of the latest.
+func (r *router) Describe(protocol.Env) protocol.State {
+	if len(r.cache) == 0 {
+		return protocol.State{}
+	}
+	left := r.cache[len(r.cache)-1].beat + r.cfg.cacheGossip - r.beats
+	if left <= 0 {
+		return protocol.State{Text: "announces nothing, but still answers IWANT"}
+	}
+	return protocol.State{Text: fmt.Sprintf("announces its latest message to lazy peers; heartbeats left: %d", left)}
 }

@@ -1,6 +1,9 @@
 package inv
 
 import (
+	"fmt"
+	"strings"
+
 	"gossip/protocol"
 )
 
@@ -144,3 +147,19 @@ func (r *relay) LinkChanged(e protocol.Env, peer protocol.NodeID, change protoco
 }
 
 func (r *relay) Active(protocol.Env) bool { return r.queued > 0 || len(r.wanted) > 0 }
+
+// Describe implements protocol.Describer. Of several wanted messages it tells of the most urgent.
+func (r *relay) Describe(protocol.Env) protocol.State {
+	var facts []string
+	switch {
+	case len(r.requests) == 0:
+	case r.requests[0].awaited != 0:
+		facts = append(facts, fmt.Sprintf("has requested a message from node %d", r.requests[0].awaited))
+	default:
+		facts = append(facts, "delays a request, so that a peer that it has dialed can announce the message too")
+	}
+	if r.queued > 0 {
+		facts = append(facts, fmt.Sprintf("has announcements (%d) that wait for a timer", r.queued))
+	}
+	return protocol.State{Text: strings.Join(facts, "; ")}
+}

@@ -1,6 +1,7 @@
 package plumtree
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
@@ -53,4 +54,19 @@ func (m *missingMessage) ask(key protocol.Key, i int) protocol.Notice {
 
 func includes(announcers []announcer, peer protocol.NodeID) bool {
 	return slices.ContainsFunc(announcers, func(a announcer) bool { return a.peer == peer })
+}
+
+// Describe implements protocol.Describer.
+func (t *plumtree) Describe(protocol.Env) protocol.State {
+	requested := 0
+	for _, m := range t.missing {
+		requested += min(m.grafts, 1)
+	}
+	switch {
+	case requested > 0:
+		return protocol.State{Text: fmt.Sprintf("has asked for overdue messages (%d) with GRAFT", requested)}
+	case len(t.missing) > 0:
+		return protocol.State{Text: fmt.Sprintf("waits for the tree to bring announced messages (%d)", len(t.missing))}
+	}
+	return protocol.State{}
 }

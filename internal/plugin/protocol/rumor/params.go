@@ -40,7 +40,7 @@ const demersTable1 = "Demers et al. 1987, table 1"
 // Protocol declares rumor.
 var Protocol = protocol.Protocol{
 	Name:    "rumor",
-	Summary: "rumor mongering: infective nodes contact random peers until they lose interest",
+	Summary: "rumor mongering: nodes tell random peers a message until they lose interest",
 	Doc: `
 A node that receives a message becomes infective. In each cycle it contacts random peers to push its hot
 rumors, pull theirs, or both, until it loses interest. While replies are overdue, it backs off and sends
@@ -79,7 +79,7 @@ func params() []protocol.Param {
 			Doc: "number of distinct peers that a node contacts per cycle", Source: demersTable1,
 		}, {
 			Name: "mode", Choices: []string{"push", "pull", "pushpull"}, Default: "push",
-			Doc: "direction of an exchange: push (infective nodes send their rumors), pull (every node " +
+			Doc: "direction of an exchange: push (nodes send the rumors that they spread), pull (every node " +
 				"asks for rumors) or pushpull (both)", Source: demersTable1,
 		}, {
 			Name: "feedback", Default: true,
@@ -94,7 +94,7 @@ func params() []protocol.Param {
 				"receiving it k times, which the last nodes never do) or never",
 			Source: demersTable1,
 		}, {
-			Name: "k", Min: 1, Max: 1_000_000, Default: 5,
+			Name: "k", Label: "Stop threshold (k)", Min: 1, Max: 1_000_000, Default: 5,
 			Doc: "threshold of the stop rule: k cycles for counter, probability 1/k for " +
 				"coin, k copies for heard", Source: demersTable1 + ", where k=5 misses 0.1% of the nodes",
 		},

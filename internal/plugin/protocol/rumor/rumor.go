@@ -34,7 +34,8 @@ var (
 	// Request asks the receiver to send its hot messages.
 	Request = &protocol.Kind{Name: "request", Verb: "/REQUEST", Role: protocol.Request}
 	// Feedback tells the sender of a relay whether it was needed: the value of the notice is 1 if so, else 0.
-	Feedback = &protocol.Kind{Name: "feedback", Verb: "/FEEDBACK", Notices: true, Role: protocol.Feedback}
+	Feedback = &protocol.Kind{Name: "feedback", Verb: "/FEEDBACK", Notices: true, Role: protocol.Feedback,
+		Label: "feedback"}
 )
 
 // hotMessage is a message in which the node has not lost interest.

@@ -11,6 +11,7 @@ const colors = { // dark and light
   waitingText: ['#97a6ba', '#566274'],
   name: ['#e6edf3', '#111827'],
   first: ['#ffffff', '#111827'],
+  cursor: ['#ffd84d', '#2447c5'], // the present, in a sequence diagram
   fault: ['#ff7a59', '#c2410c'],
   lost: ['#ff4d6d', '#d6002f'],
   missing: ['#ff4d6d', '#d6002f'],

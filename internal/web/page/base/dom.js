@@ -33,3 +33,19 @@ export function element(tag, properties = {}, ...children) {
   made.append(...children);
   return made;
 }
+
+/**
+ * copyFrom copies the text of an element, or selects it if the browser refuses that.
+ * @param {HTMLElement} source
+ * @param {HTMLElement} button it says what has happened
+ * @returns {Promise<void>}
+ */
+export async function copyFrom(source, button) {
+  try {
+    await navigator.clipboard.writeText(source.textContent);
+    button.textContent = 'Copied';
+  } catch {
+    getSelection().selectAllChildren(source);
+    button.textContent = 'Selected';
+  }
+}

@@ -11,7 +11,8 @@ export class SVGContext {
   elements = [];
 
   constructor(width, height) {
-    Object.assign(this, { width, height });
+    this.width = width;
+    this.height = height;
   }
 
   beginPath = () => this.path = '';

@@ -23,3 +23,36 @@ export const number = new Intl.NumberFormat('en').format;
 export function amount(count, thing) {
   return `${number(count)} ${thing}${count === 1 ? '' : 's'}`;
 }
+
+/**
+ * @param {number} count
+ * @param {number} total
+ * @returns {string} rounded, but 0% only for none and 100% only for all
+ */
+export function percent(count, total) {
+  const rounded = Math.round(100 * count / Math.max(1, total));
+  if (count > 0 && rounded === 0) {
+    return '<1%';
+  }
+  return `${count < total ? Math.min(99, rounded) : rounded}%`;
+}
+
+/**
+ * @param {string} text
+ * @param {number} limit in characters
+ * @returns {string}
+ */
+export function shorten(text, limit) {
+  const characters = [...text];
+  return characters.length > limit ? `${characters.slice(0, limit - 1).join('')}…` : text;
+}
+
+/**
+ * The server writes for the command line. withFlagHelp says where the page has a flag that a text advises.
+ * @param {string} text
+ * @returns {string}
+ */
+export function withFlagHelp(text) {
+  const flag = text.includes('gossip ') ? undefined : text.match(/(?:[;,] |\b(?:add|with|use) )--([a-z][a-z-]+)/)?.[1];
+  return flag ? `${text.replace(/\.$/, '')}. Here, you set --${flag} in Experiment, under "All settings".` : text;
+}

@@ -1,12 +1,12 @@
 // @ts-check
 // The command line that makes the same run as the page shows.
-import { element } from '../base/dom.js';
+import { copyFrom, element } from '../base/dom.js';
 
 export class CommandBox {
   /** @param {...HTMLElement} buttons further ones beside "Copy" */
   constructor(...buttons) {
     this.text = element('pre', { id: 'command' });
-    this.copy = element('button', { id: 'copy-command', onclick: () => this.#copy() }, 'Copy');
+    this.copy = element('button', { id: 'copy-command', onclick: () => copyFrom(this.text, this.copy) }, 'Copy');
     this.box = element('section', { className: 'command', ariaLabel: 'Command line' },
       element('div', { className: 'buttons' }, element('h2', {}, 'Command line'), ...buttons, this.copy), this.text);
   }
@@ -20,16 +20,5 @@ export class CommandBox {
     const parts = commands.join('\n\n').split(/( (?=-)|\n\n)/);
     this.text.replaceChildren(...parts.map((part, i) => i % 2 === 0 ? element('span', {}, part) : part));
     this.copy.textContent = 'Copy';
-  }
-
-  /** @returns {Promise<void>} */
-  async #copy() {
-    try {
-      await navigator.clipboard.writeText(this.text.textContent);
-      this.copy.textContent = 'Copied';
-    } catch { // the browser may refuse the access
-      getSelection().selectAllChildren(this.text);
-      this.copy.textContent = 'Selected';
-    }
   }
 }

@@ -7,11 +7,12 @@ import { FaultForm } from './faultform.js';
 import { FlagTable } from './flags.js';
 import { acceptGraphFiles } from './graphfile.js';
 import { Group } from './groups.js';
+import { Luck } from './luck.js';
 import { flagsOf, withDefaults, withFlags } from './settings.js';
 
 /** @typedef {import('../app.js').Page} Page */
 
-const openAtFirst = ['protocol', 'network'];
+const openAtFirst = 2; // groups
 
 /**
  * @param {Page} page
@@ -20,8 +21,7 @@ const openAtFirst = ['protocol', 'network'];
 export async function showExperiment(page) {
   const experiment = new Experiment(page);
   const { settings } = page;
-  const at = Number(settings.get('at')) || 0;
-  if (await page.load(settings, at, { play: !settings.has('at') }) === false) {
+  if (await page.load(settings, 0, { play: true }) === false) {
     await experiment.recover(settings);
   }
 }
@@ -39,6 +39,7 @@ class Experiment {
     this.page = page;
     this.faults = new FaultForm(page);
     this.table = new FlagTable(page);
+    this.luck = new Luck(page);
     this.graphButton = acceptGraphFiles(page, (topology) => this.change('topology', topology));
     this.list = element('div', { id: 'settings' });
     this.note = element('p', { id: 'adapted', role: 'status' });
@@ -151,7 +152,7 @@ class Experiment {
   #addGroup({ name, title }) {
     const isNetwork = name === 'network';
     const group = new Group(name, title, ...isNetwork ? [this.graphButton] : []);
-    group.box.open = openAtFirst.includes(name) || this.page.settings.has(name);
+    group.box.open = this.groups.size < openAtFirst || name !== 'protocol' && this.page.settings.has(name);
     this.groups.set(name, group);
     this.list.append(group.box, ...isNetwork ? [this.faults.group.box] : []);
     return group;

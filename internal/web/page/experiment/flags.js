@@ -1,6 +1,7 @@
 // @ts-check
 // The table "All settings": every flag of gossip simulate, with a field for each of the two runs.
 import { element, fromHTML } from '../base/dom.js';
+import { catalog } from '../catalog.js';
 import { presetOf, withFlags } from './settings.js';
 
 /** @typedef {{name: string, usage: string, value: string}} Flag */
@@ -45,7 +46,8 @@ export class FlagTable {
     this.flags ??= await this.page.ask('/flags');
     const topology = { name: 'topology', usage: 'kind and parameter, like random 3, or file PATH', value: '' };
     const processes = { name: 'processes', usage: 'run real processes, not the simulator', value: 'false' };
-    const shown = [topology, ...this.flags, processes].filter((flag) => !hidden.includes(flag.name));
+    const shown = [topology, ...this.flags, ...catalog.isSite ? [] : [processes]]
+      .filter((flag) => !hidden.includes(flag.name));
     this.form.querySelector('.rows').replaceChildren(...shown.map((flag) => row(flag, settings)));
     this.form.showPopover();
   }

@@ -3,6 +3,7 @@
 import { element, find, fromHTML } from '../base/dom.js';
 import { catalog } from '../catalog.js';
 import { CommandBox } from './command.js';
+import { Luck } from './luck.js';
 import { flagsOf, looksOf, withFlags } from './settings.js';
 
 /** @typedef {(typeof catalog.presets)[number]} Preset */
@@ -14,6 +15,7 @@ const markup = `
     <fieldset id="detecting"><legend>Detecting a crash</legend></fieldset>
   </div>`;
 
+const firstPreset = 'ethereum'; // it moves at once, while the nodes of bitcoin wait for timers
 const worldNote = ' This run places the nodes in cities around the world.' +
   ' Its times are not those of the real network, which has thousands of nodes that validate each message.';
 
@@ -38,6 +40,7 @@ export async function showSystems(page) {
   const edit = element('a', { id: 'edit-system', className: 'button primary' }, 'Experiment');
   const command = new CommandBox(edit);
   page.panel.append(command.box);
+  new Luck(page);
   page.onload = async () => {
     const preset = presetNamed(page.settings.get('preset'));
     const radio = [...find('systems').querySelectorAll('input')].find(({ value }) => value === preset.name);
@@ -55,7 +58,7 @@ export async function showSystems(page) {
   const asked = new URLSearchParams(location.search);
   const preset = presetNamed(asked.get('preset'));
   if (asked.get('preset') === preset.name && flagsOf(asked).size > 1) {
-    await page.load(asked, 0, { play: true, titles: [preset.name] });
+    await page.load(page.settings, 0, { play: true, titles: [preset.name] });
   } else {
     await run(preset);
   }
@@ -63,10 +66,10 @@ export async function showSystems(page) {
 
 /**
  * @param {string | null} name
- * @returns {Preset} the first one if there is none of that name
+ * @returns {Preset} the firstPreset if there is none of that name
  */
 function presetNamed(name) {
-  return catalog.presets.find((preset) => preset.name === name) ?? catalog.presets[0];
+  return catalog.presets.find((preset) => preset.name === name) ?? presetNamed(firstPreset);
 }
 
 /**

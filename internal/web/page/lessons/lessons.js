@@ -1,8 +1,10 @@
 // @ts-check
 // Lessons: each step explains a run, or lets students predict it, watch it, and compare. The server has the texts.
+import { saved } from '../base/backend.js';
 import { element, find, fromHTML } from '../base/dom.js';
 import { looksOf } from '../experiment/settings.js';
 import { paragraphs, Quiz } from './quiz.js';
+import { lessonToSave, notePrediction, predictionsOf } from './storage.js';
 
 /**
  * @typedef {import('../app.js').Page} Page
@@ -33,7 +35,7 @@ import { paragraphs, Quiz } from './quiz.js';
  * @property {string} label
  */
 
-const fileID = 'file'; // of the lesson of gossip ui --lesson FILE
+const isOwn = (/** @type {Lesson | undefined} */ lesson) => lesson && !/^\d+$/.test(lesson.id); // a user wrote it
 const isStacked = matchMedia('(max-width: 760px)'); // as in layout.css
 const root = document.documentElement;
 
@@ -44,7 +46,7 @@ const markup = `
   <div id="lesson-top" class="lesson">
     <div id="lesson-bar">
       <p id="lesson-name"></p>
-      <button id="all-lessons" aria-expanded="false" aria-controls="lessons">All lessons</button>
+      <button id="all-lessons" class="server" aria-expanded="false" aria-controls="lessons">All lessons</button>
     </div>
     <ol id="lessons" aria-label="All lessons" hidden></ol>
     <div id="lesson-progress"><div aria-hidden="true"></div><small id="step"></small></div>
@@ -77,7 +79,9 @@ export async function showLesson(page) {
   }
   page.panel.append(fromHTML(markup));
   find('selection').prepend(element('button', { id: 'close-node', onclick: () => page.choose(-1) }, 'Close'));
-  await new Lessons(page, lessons).open(page.settings.get('lesson'), page.settings.get('step'));
+  const { settings } = page;
+  const faults = settings.has('at') ? settings.getAll('fault') : []; // a link to a moment needs the same run
+  await new Lessons(page, lessons).open(settings.get('lesson'), settings.get('step'), faults);
 }
 
 /**
@@ -98,8 +102,6 @@ class Lessons {
   screen;
   /** @type {Quiz | undefined} */
   quiz;
-  /** @type {Map<Step, boolean>} whether the first prediction was right */
-  predictions = new Map();
   faults = ''; // of the run as the step has it
 
   /**
@@ -108,7 +110,7 @@ class Lessons {
    */
   constructor(page, lessons) {
     this.page = page;
-    this.lessons = lessons.toSorted((a, b) => Number(b.id === fileID) - Number(a.id === fileID));
+    this.lessons = lessons.toSorted((a, b) => Number(isOwn(b)) - Number(isOwn(a)));
     this.screens = this.lessons.flatMap(screensOf);
     // Where the picture is below the text, a run must not play before the reader gets there.
     this.whenVisible = new IntersectionObserver((entries) => {
@@ -124,26 +126,30 @@ class Lessons {
     find('restore-run').onclick = () => this.show(this.screen);
     page.onframe = () => this.follow();
     page.onrestyle = () => this.linkExperiment();
+    page.contentToSave = () => lessonToSave(page, this.screen);
+    find('save-page').textContent = 'The whole lesson as a page (HTML)';
   }
 
   /**
    * open shows a step, or else the start of its lesson, or else the start of the first lesson.
    * @param {string | null} lesson
    * @param {string | null} [step]
+   * @param {string[]} [faults] see show
    * @returns {Promise<void>}
    */
-  open(lesson, step) {
+  open(lesson, step, faults = []) {
     const own = this.screens.filter((screen) => screen.lesson.id === lesson);
-    return this.show(own.find(({ id }) => id === step) ?? own[0] ?? this.screens[0]);
+    const screen = own.find(({ id }) => id === step);
+    return screen ? this.show(screen, faults) : this.show(own[0] ?? this.screens[0]);
   }
 
   /**
    * @param {1 | -1} direction
-   * @returns {Screen | undefined} the next or the previous screen; a user's lesson leads to no other
+   * @returns {Screen | undefined} the next or the previous screen; a user's lesson leads to no built-in one
    */
   neighbor(direction) {
     const other = this.screens[this.screens.indexOf(this.screen) + direction];
-    return (other?.lesson.id === fileID) === (this.screen.lesson.id === fileID) ? other : undefined;
+    return isOwn(other?.lesson) === isOwn(this.screen.lesson) ? other : undefined;
   }
 
   /**
@@ -161,15 +167,19 @@ class Lessons {
   /**
    * show loads the runs of a screen, and then shows its text.
    * @param {Screen} screen
+   * @param {string[]} [faults] replace those of the step, unless there are none
    * @returns {Promise<void>}
    */
-  async show(screen) {
+  async show(screen, faults = []) {
     const { page } = this;
     const { lesson, step, kind, id } = screen;
     this.whenVisible.disconnect();
     page.player.pause();
     page.choose(-1);
-    const settings = new URLSearchParams(`show=lesson&lesson=${lesson.id}&step=${id}&${step.settings}`);
+    const settings = new URLSearchParams([['show', 'lesson'], ['lesson', lesson.id], ['step', id],
+      ...new URLSearchParams(step.settings)]);
+    const ownFaults = String(settings.getAll('fault'));
+    faults.forEach((fault, i) => settings[i === 0 ? 'set' : 'append']('fault', fault));
     looksOf(page.settings).forEach(([name, value]) => settings.set(name, value));
     if (!await page.load(settings, 0, { titles: step.titles })) {
       return;
@@ -177,7 +187,7 @@ class Lessons {
     const isFirst = !this.screen;
     const asks = kind !== 'end' && Boolean(step.question);
     this.screen = screen;
-    this.faults = String(settings.getAll('fault'));
+    this.faults = ownFaults;
     this.quiz = asks ? new Quiz(step, () => this.watch()) : undefined;
     root.dataset.screen = kind;
     root.classList.toggle('predicting', asks);
@@ -199,7 +209,7 @@ class Lessons {
     const own = this.screens.filter((screen) => screen.lesson === lesson && screen.kind !== 'end');
     const current = kind === 'end' ? own.length : own.indexOf(this.screen);
     const heading = kind === 'end' ? 'Lesson complete' : step.heading || lesson.title;
-    find('lesson-name').textContent = lesson.id === fileID ? lesson.title : `Lesson ${lesson.id}: ${lesson.title}`;
+    find('lesson-name').textContent = isOwn(lesson) ? lesson.title : `Lesson ${lesson.id}: ${lesson.title}`;
     find('lesson-progress').firstElementChild.replaceChildren(...own.map((_, i) =>
       element('i', { className: ['done', 'current', ''][Math.sign(i - current) + 1] })));
     find('step').textContent = label;
@@ -217,12 +227,11 @@ class Lessons {
   /** @returns {HTMLElement[]} the conclusion, the score, and what comes next */
   ending() {
     const { lesson } = this.screen;
-    const results = [...lesson.intro ?? [], ...lesson.steps].filter((step) => this.predictions.has(step))
-      .map((step) => this.predictions.get(step));
+    const results = predictionsOf(lesson);
     const score = `Correct predictions: ${results.filter(Boolean).length} of ${results.length}.`;
     const next = this.neighbor(1)?.lesson;
     const invitation = 'Try it yourself: open the last run with all its controls, and change a setting.';
-    const texts = [lesson.conclusion ?? '', results.length > 0 ? score : '', invitation];
+    const texts = [lesson.conclusion ?? '', results.length > 0 ? score : '', saved ? '' : invitation];
     const preview = next && element('div', { className: 'card' },
       element('h3', {}, `Next: ${next.title}`), element('p', {}, next.summary ?? ''));
     return [...paragraphs(texts.join('\n\n')), ...preview ? [preview] : []];
@@ -241,7 +250,7 @@ class Lessons {
       className: isPredicting ? '' : 'primary',
     });
     Object.assign(find('try-it'), {
-      hidden: isPredicting || this.screen.kind === 'intro',
+      hidden: isPredicting || this.screen.kind === 'intro' || Boolean(saved),
       className: isEnd ? `button ${next ? '' : 'primary'}` : '',
     });
     this.linkExperiment();
@@ -298,12 +307,17 @@ class Lessons {
 
   /** @returns {void} */
   reveal() {
-    const { quiz } = this;
+    const { page, quiz } = this;
     quiz.reveal();
-    if (quiz.chosen >= 0 && !this.predictions.has(quiz.step)) {
-      this.predictions.set(quiz.step, quiz.isCorrect);
+    if (quiz.chosen >= 0) {
+      notePrediction(this.screen.lesson, quiz.step, quiz.isCorrect);
     }
     root.classList.remove('predicting');
+    // A false accusation is taken back before the end, whose picture would hide it.
+    const mistakes = page.sides.filter(({ recording }) => recording.showsDetection)
+      .flatMap(({ recording }) => recording.detection.worstMistake() ?? []);
+    page.player.playing &&= mistakes.length === 0;
+    page.player.go(mistakes[0] ?? page.player.t);
     this.showActions();
     // On a phone, scrolling to the whole explanation would push the result out of view.
     (isStacked.matches ? find('look').querySelector('h3') : find('look')).scrollIntoView({ block: 'nearest' });
@@ -330,9 +344,10 @@ function screensOf(lesson) {
  * @param {() => void} onclick
  * @returns {HTMLElement}
  */
-function overviewItem({ id, title, summary = '' }, onclick) {
+function overviewItem(lesson, onclick) {
+  const { id, title, summary = '' } = lesson;
   return element('li', {}, element('button', { name: 'lesson', value: id, onclick },
-    element('i', {}, id === fileID ? '★' : id), element('b', {}, title), element('small', {}, summary)));
+    element('i', {}, isOwn(lesson) ? '★' : id), element('b', {}, title), element('small', {}, summary)));
 }
 
 /**

@@ -62,9 +62,10 @@ function controlEntries(recordings, theme) {
   /** @type {(role: string) => string[]} */
   const labelOf = (role) => {
     const verbs = new Set(types.filter((type) => type.role === role).map(({ verb }) => verb));
-    return verbs.size > 0 ? [`${role === 'other' ? 'control' : role} (${[...verbs].sort().join(', ')})`] : [];
+    const name = { other: 'control', feedback: 'reply to a copy' }[role] ?? role;
+    return verbs.size > 0 ? [`${name} (${[...verbs].sort().join(', ')})`] : [];
   };
-  const entries = [['announcement', 'digest'], ['request'], ['other']] // those in one list look alike
+  const entries = [['announcement', 'digest'], ['request'], ['other', 'feedback']] // those in one list look alike
     .map((roles) => entry(roles[0], roles.flatMap(labelOf).join(', '))).filter(({ label }) => label);
   if (recordings.some(({ judged, packets }) => judged && packets.kind.includes(kinds.control))) {
     entries.push(entry('other', 'no delivery'));
@@ -85,11 +86,11 @@ function linkEntries(recordings, theme) {
   if (overlays.length > 0) {
     const names = [...new Set(overlays.map(({ name }) => name))].join(', ');
     const isDrawn = overlays.some((overlay) => overlay.isDrawn);
-    const scope = isDrawn ? '' : ' of the selected node';
-    const lazyShape = isDrawn && !overlays.some((overlay) => overlay.isSparse) ? 'thin-line' : 'dotted-line';
+    const showsLazy = overlays.some((overlay) => overlay.showsLazy);
+    const scope = (/** @type {boolean} */ isOfAll) => isOfAll ? '' : ' of the selected node';
     entries.push(
-      { shape: 'line', color: isDrawn ? ink.eager : ink.selected, label: `eager link${scope} (${names})` },
-      { shape: lazyShape, color: isDrawn ? ink.lazy : ink.selected, label: `lazy link${scope}` });
+      { shape: 'line', color: isDrawn ? ink.eager : ink.selected, label: `eager link${scope(isDrawn)} (${names})` },
+      { shape: 'dotted-line', color: ink.lazy, label: `lazy link${scope(showsLazy)}` });
   }
   if (recordings.some(hasCutLinks)) {
     entries.push({ shape: 'dashed-line', color: themes[theme].fault, label: 'cut link' });

@@ -4,8 +4,9 @@ import { inks } from '../base/inks.js';
 import { eagerPeersOf } from '../run/eager.js';
 import { kinds, range } from '../run/recording.js';
 import { repairsOf } from '../run/repairs.js';
+import { bendOf } from './bends.js';
 import { lookOf, looks, refusals, traceShape } from './looks.js';
-import { disc, fill, stroke } from './nodes.js';
+import { cross, disc, fill, stroke } from './nodes.js';
 
 /** @typedef {import('./looks.js').Context} Context */
 /**
@@ -16,6 +17,7 @@ import { disc, fill, stroke } from './nodes.js';
 /** @typedef {import('./view.js').View & {recording: Recording}} View */
 
 const maxTreeNodes = 3000;
+const bentSegments = 16;
 
 // goesAround says that a link joins opposite ends of a torus. It is shown as a stub at both ends.
 const goesAround = ({ x, y, longestLink }, a, b) => Math.hypot(x[b] - x[a], y[b] - y[a]) > longestLink;
@@ -26,18 +28,25 @@ export function placeOnLink(view, a, b, progress) {
   const length = Math.hypot(x[b] - x[a], y[b] - y[a]) || 1;
   const rim = Math.min(0.8 * radius, 0.4 * length);
   let way = rim + progress * (length - 2 * rim);
+  let aside = 0;
   if (goesAround(view, a, b)) {
     way = progress < 0.5 ? -radius * (1 + 2.4 * progress) : length + radius * (3.4 - 2.4 * progress);
+  } else {
+    aside = 4 * bendOf(view, a, b) * (way / length) * (1 - way / length);
   }
-  return [x[a] + (x[b] - x[a]) * way / length, y[a] + (y[b] - y[a]) * way / length];
+  const [right, down] = [(x[b] - x[a]) / length, (y[b] - y[a]) / length];
+  return [x[a] + right * way - down * aside, y[a] + down * way + right * aside];
 }
 
 // traceLink adds a link, or a part of it, to the path that is about to be stroked.
-function traceLink(c, view, a, b, begin = 0, end = 1) {
+export function traceLink(c, view, a, b, begin = 0, end = 1) {
   c.moveTo(...placeOnLink(view, a, b, begin));
   if (begin < 0.5 && end >= 0.5 && goesAround(view, a, b)) {
     c.lineTo(...placeOnLink(view, a, b, 0.499));
     c.moveTo(...placeOnLink(view, a, b, 0.5));
+  } else if (bendOf(view, a, b) !== 0) {
+    range(1, bentSegments).forEach((i) =>
+      c.lineTo(...placeOnLink(view, a, b, begin + (end - begin) * i / bentSegments)));
   }
   c.lineTo(...placeOnLink(view, a, b, end));
 }
@@ -63,6 +72,25 @@ export function workingLinks(recording, links, t) {
   const down = new Set(recording.down(t));
   const broken = new Set(recording.brokenLinks(t).flatMap(([a, b]) => [a * n + b, b * n + a]));
   return links.filter(([a, b]) => !down.has(a) && !down.has(b) && !broken.has(a * n + b));
+}
+
+/**
+ * @param {Recording} recording
+ * @param {number} node
+ * @param {number} t
+ * @returns {number[]} its peers, also those that it cannot reach; none if the recording lacks the graph
+ */
+export function peersOf({ members, edges, n }, node, t) {
+  members?.go(t);
+  if (members) {
+    return members['all_are_peers'] ? range(0, n).filter((peer) => peer !== node)
+      : members.linksOf(node).map(([, peer]) => peer);
+  }
+  const peers = [];
+  for (let end = edges.indexOf(node); end >= 0; end = edges.indexOf(node, end + 1)) {
+    peers.push(edges[end ^ 1]); // they are pairs
+  }
+  return peers;
 }
 
 /**
@@ -112,7 +140,7 @@ export function paintLinks(c, view) {
 }
 
 /**
- * paintEagerAndLazy paints eager links strong, and lazy ones dotted or, if there are many, faint. The two ends can
+ * paintEagerAndLazy paints eager links strong, and the lazy ones of a small tree dotted. The two ends can
  * disagree while a PRUNE or a GRAFT is in flight: then only the half at the node that pushes is strong. The eager
  * links of a dropper are faint, because no message gets any further over them.
  * @param {Context} c
@@ -123,9 +151,9 @@ export function paintLinks(c, view) {
 function paintEagerAndLazy(c, view, links) {
   const { time, radius, recording, recording: { audience } } = view;
   const ink = inks[view.theme];
-  const { isSparse } = eagerPeersOf(recording);
+  const { isSparse, isMesh, showsLazy } = eagerPeersOf(recording);
   const eager = eagerPeersOf(recording).at(time);
-  const lazy = links.filter(([a, b]) => !(eager[a].has(b) && eager[b].has(a)) &&
+  const lazy = links.filter(([a, b]) => showsLazy && !(eager[a].has(b) && eager[b].has(a)) &&
     audience.subscribes(a) && audience.subscribes(b));
   const pushed = links.filter(([a, b]) => eager[a].has(b) || eager[b].has(a));
   const deadEnds = Map.groupBy(pushed, ([a, b]) => audience.drops(a, time) || audience.drops(b, time));
@@ -134,14 +162,15 @@ function paintEagerAndLazy(c, view, links) {
 
   const hairline = 1 / devicePixelRatio;
   const thin = isSparse ? Math.max(0.8, radius / 13) : hairline;
-  c.globalAlpha = isSparse ? 1 : Math.min(0.5, 0.1 + 80 / lazy.length);
-  c.setLineDash(isSparse ? dotted(thin) : []);
+  c.setLineDash(dotted(thin));
   strokeLinks(c, view, lazy, ink.lazy, thin);
   c.setLineDash([]);
   c.globalAlpha = Math.min(0.4, 0.05 + 50 / pushed.length);
   stroke(c, ink.eager, thin, () => trace(deadEnds.get(true) ?? []));
+  c.globalAlpha = isMesh ? Math.min(1, 0.25 + 25 / pushed.length) : 1; // paintOverlay shows the mesh of one node
+  stroke(c, ink.eager, isSparse && !isMesh ? Math.max(1.2, radius / 6.5) : Math.max(1, thin),
+    () => trace(deadEnds.get(false) ?? []));
   c.globalAlpha = 1;
-  stroke(c, ink.eager, isSparse ? Math.max(1.2, radius / 6.5) : 1, () => trace(deadEnds.get(false) ?? []));
 }
 
 /**
@@ -164,8 +193,10 @@ export function paintBrokenLinks(c, view) {
   const all = amongLiving(view, view.recording.brokenLinks(view.time));
   const links = sample(all, Math.ceil(all.length / maxDashedLinks));
   const width = links.length < all.length ? 1 / devicePixelRatio : Math.max(1, view.radius / 9);
-  // Of a link that is cut in one direction, the half at the receiver is broken.
-  const trace = () => links.forEach(([a, b, oneWay]) => traceLink(c, view, a, b, oneWay ? 0.5 : 0));
+  // Of a link that is cut in one direction, the half at the receiver is broken. With a membership, the other half may
+  // not be in the picture, so a cross marks the receiver.
+  const halves = !view.recording.members;
+  const trace = () => links.forEach(([a, b, oneWay]) => traceLink(c, view, a, b, oneWay && halves ? 0.5 : 0));
   // In a judged run, it must stay visible that the value crossed a link before it broke.
   if (!view.recording.judged && links.length === all.length) {
     stroke(c, background, 2 * width, trace);
@@ -173,6 +204,8 @@ export function paintBrokenLinks(c, view) {
   c.setLineDash([3 * width, 4 * width]);
   stroke(c, fault, width, trace);
   c.setLineDash([]);
+  stroke(c, fault, 1.4 * width, () => links.filter(([, , oneWay]) => oneWay && !halves)
+    .forEach(([a, b]) => cross(c, ...placeOnLink(view, a, b, 0.8), 3 * width)));
 }
 
 /**
@@ -201,7 +234,7 @@ export function paintTree(c, view, deliveries) {
     }
     return requested.has(i) ? 'repaired' : 'pushed';
   });
-  const width = Math.max(0.8, radius / 5);
+  const width = Math.max(0.8, radius / (eagerPeersOf(recording)?.isMesh ? 10 : 5));
   strokeLinks(c, view, linksOf(dropped), ink.dropLine, Math.max(0.6, width * 0.35));
   c.globalAlpha = n > 1000 ? 0.5 : 0.85;
   for (const [color, group] of Map.groupBy(pushed, (i) => view.colorOf(i))) {

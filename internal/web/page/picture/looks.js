@@ -77,7 +77,7 @@ function prepare(recording) {
     [kinds.first]: looks.first, [kinds.duplicate]: looks.duplicate, [kinds.lost]: looks.lost,
     [refusals.rejected]: looks.rejected, [refusals.ignored]: looks.ignored,
   };
-  const last = kind.map((each, i) => byKind[each] ?? looks[types?.[type[i]]?.role ?? 'other']);
+  const last = kind.map((each, i) => byKind[each] ?? looks[types?.[type[i]]?.role] ?? looks.other);
   news?.forEach((i) => last[i] = looks.news);
   const since = kind.map((each, i) => {
     if (each !== kinds.duplicate || judged) { // there, the time of a delivery may be unknown

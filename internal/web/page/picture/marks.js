@@ -2,15 +2,17 @@
 // The additional marks in the picture of a judged run: for lost packets, and for the states of nodes.
 import { themes } from '../base/colors.js';
 import { range } from '../run/recording.js';
-import { placeOnLink } from './links.js';
+import { placeOnLink, traceLink } from './links.js';
 import { cross, disc, fill, stroke } from './nodes.js';
 
 /** @typedef {import('./view.js').View & {recording: import('../run/judged.js').JudgedRecording}} JudgedView */
 
 const maxDropMarks = 500; // more would hide the network
+const maxLossLines = 40;
 const labelHeight = 22;
 
-/** @typedef {{x: number, y: number, to: number, cause: string}} Loss x and y are the place of its cross */
+/** @typedef {{x: number, y: number, from: number, to: number, way: number, cause: string}} Loss its cross is at x and
+ *   y, after a part of the way */
 /** @typedef {import('./labels.js').PlacedName} Label */
 
 /**
@@ -26,8 +28,9 @@ function lossesOf(view) {
   const lasts = new Map(drops.map((drop) => [from[drop.packet] * n + to[drop.packet], drop]));
   return [...lasts.values()].slice(-maxDropMarks).map(({ packet: i, cause }) => {
     const length = Math.hypot(x[to[i]] - x[from[i]], y[to[i]] - y[from[i]]);
-    const [markX, markY] = placeOnLink(view, from[i], to[i], Math.max(0.5, 1 - 1.7 * radius / length));
-    return { x: markX, y: markY, to: to[i], cause: shortCause(judged.causes[cause]) };
+    const way = Math.max(0.5, 1 - 1.7 * radius / length);
+    const [markX, markY] = placeOnLink(view, from[i], to[i], way);
+    return { x: markX, y: markY, from: from[i], to: to[i], way, cause: shortCause(judged.causes[cause]) };
   });
 }
 
@@ -41,7 +44,8 @@ function shortCause(fault) {
 }
 
 /**
- * paintDrops leaves a small cross before the receiver of each lost packet, while that lacks the value.
+ * paintDrops leaves a small cross before the receiver of each lost packet, while that lacks the value. A line leads
+ * to it from the sender.
  * @param {import('./view.js').Context} c
  * @param {JudgedView} view
  * @returns {void}
@@ -49,6 +53,8 @@ function shortCause(fault) {
 export function paintDrops(c, view) {
   const arm = Math.max(3, Math.min(7, view.radius * 0.3));
   const losses = lossesOf(view);
+  stroke(c, themes[view.theme].lost, Math.max(1, view.radius / 10), () =>
+    losses.slice(-maxLossLines).forEach(({ from, to, way }) => traceLink(c, view, from, to, 0, way)));
   const trace = () => losses.forEach(({ x, y }) => cross(c, x, y, arm));
   stroke(c, themes[view.theme].background, arm * 0.55 + 3, trace);
   stroke(c, themes[view.theme].lost, arm * 0.55, trace);

@@ -4,6 +4,7 @@ import { countUntil } from '../base/search.js';
 import { range } from '../run/recording.js';
 
 const minOutlined = 5; // the radius of the smallest node that has space for an outline
+const minHollow = 2.5; // the radius of the smallest node that shows that it has stopped
 const minWithHalo = 3; // the halos of smaller nodes are too faint to see, and so many that they take long
 
 // fill fills what trace() adds to the path.
@@ -83,12 +84,27 @@ export function paintWaitingNodes(c, view) {
 function paintCrashedNodes(c, view, nodes) {
   const { x, y, radius } = view;
   const { fault, name, area, background } = themes[view.theme];
-  const arm = Math.max(3, radius * (hasLabels(view) ? 0.8 : 0.55));
+  const arm = Math.max(3, radius * (hasLabels(view) ? 0.9 : 0.55));
   stroke(c, fault, Math.max(1.6, radius * 0.2), () => nodes.forEach((i) => cross(c, x[i], y[i], arm)));
   if (hasLabels(view)) {
     fill(c, view.apart > 0.5 ? area : background, () =>
-      nodes.forEach((i) => c.rect(x[i] - arm, y[i] - radius * 0.4, 2 * arm, radius * 0.8)));
+      nodes.forEach((i) => disc(c, x[i], y[i], radius * 0.74)));
     paintLabels(c, view, nodes, name);
+  }
+}
+
+/**
+ * paintStopped makes the nodes hollow that have stopped spreading the only message of a run.
+ * @param {import('./view.js').Context} c
+ * @param {import('./view.js').View} view
+ * @returns {void}
+ */
+export function paintStopped(c, view) {
+  const { x, y, radius, several, time, recording: { states } } = view;
+  if (states?.hasSpreaders && !several && radius >= minHollow) {
+    const nodes = [...states.stoppedAt(time)];
+    fill(c, themes[view.theme].waiting, () => nodes.forEach((i) => disc(c, x[i], y[i], radius * 0.7)));
+    paintLabels(c, view, nodes, themes[view.theme].name);
   }
 }
 

@@ -1,14 +1,14 @@
 // @ts-check
-// What explains a protocol's use of its links: the eager and lazy peers of the selected node, and the steps of
-// repairs.
+// What explains a protocol's use of its links: the eager and lazy peers of one node, and the steps of repairs.
 import { themes } from '../base/colors.js';
 import { inks } from '../base/inks.js';
 import { nodeText } from '../base/names.js';
+import { amount } from '../base/words.js';
 import { eagerPeersOf } from '../run/eager.js';
 import { repairsOf } from '../run/repairs.js';
-import { dotted, paintAlike, placeOnLink, strokeLinks, workingLinks } from './links.js';
+import { dotted, paintAlike, peersOf, placeOnLink, strokeLinks, workingLinks } from './links.js';
 import { lookOf } from './looks.js';
-import { fill } from './nodes.js';
+import { disc, fill, stroke } from './nodes.js';
 
 /** @typedef {import('./looks.js').Context} Context */
 /** @typedef {import('./links.js').Recording} Recording */
@@ -24,28 +24,62 @@ const maxLabels = 6; // of packets in flight
  * @returns {void}
  */
 export function paintOverlay(c, view) {
-  if (view.chosen >= 0 && eagerPeersOf(view.recording)) {
-    paintSelectedLinks(c, view);
+  if (focusOf(view) >= 0) {
+    paintFocusedLinks(c, view);
   }
   paintRepairs(c, view);
 }
 
 /**
+ * focusOf returns the node whose eager links stand out. In a mesh there always is one, because nobody could count the
+ * links of a node among those of all others.
+ * @param {View} view
+ * @returns {number} the selected node, or else the origin; -1 if there is none
+ */
+function focusOf({ recording, chosen }) {
+  const peers = eagerPeersOf(recording);
+  if (!peers || chosen >= 0) {
+    return peers ? chosen : -1;
+  }
+  return peers.isMesh && peers.isDrawn ? recording.messages[0]?.origin ?? -1 : -1;
+}
+
+/**
+ * paintFocusedLinks paints the eager links of a node with a ring around each of these peers, and if the node is
+ * selected, its lazy links.
  * @param {Context} c
  * @param {View} view
  * @returns {void}
  */
-function paintSelectedLinks(c, view) {
-  const { recording, chosen, time, radius } = view;
-  const { eager, lazy } = splitPeers(recording, chosen, time);
+function paintFocusedLinks(c, view) {
+  const { recording, chosen, time, radius, x, y } = view;
+  const node = focusOf(view);
+  const { eager, lazy } = splitPeers(recording, node, time);
   const color = inks[view.theme].selected;
   const width = Math.max(1.4, radius / 9);
   /** @type {(peers: number[]) => number[][]} */
-  const linksTo = (peers) => peers.map((peer) => [chosen, peer]);
-  strokeLinks(c, view, linksTo(eager), color, width * 1.4);
+  const linksTo = (peers) => peers.map((peer) => [node, peer]);
   c.setLineDash(dotted(width));
-  strokeLinks(c, view, linksTo(lazy), color, width);
+  strokeLinks(c, view, linksTo(chosen < 0 ? [] : lazy), inks[view.theme].lazy, width);
   c.setLineDash([]);
+  strokeLinks(c, view, linksTo(eager), themes[view.theme].background, width * 1.5 + 4);
+  strokeLinks(c, view, linksTo(eager), color, width * 1.5);
+  stroke(c, color, width, () => eager.forEach((peer) => disc(c, x[peer], y[peer], radius * 1.12)));
+}
+
+/**
+ * @param {View} view
+ * @param {number} t
+ * @returns {string} how many peers the mesh that stands out has, or "" if there is none
+ */
+export function describeMesh(view, t) {
+  const { recording } = view;
+  const node = focusOf(view);
+  if (!eagerPeersOf(recording)?.isMesh || !eagerPeersOf(recording).isDrawn || node < 0) {
+    return '';
+  }
+  const { eager, lazy } = splitPeers(recording, node, t);
+  return `Mesh of node ${recording.ids[node]}: ${eager.length} of its ${amount(eager.length + lazy.length, 'peer')}`;
 }
 
 /**
@@ -132,12 +166,8 @@ export function describeLinks(side, node) {
  * @returns {{eager: number[], lazy: number[]}} the peers to which it has a working link, ascending
  */
 function splitPeers(recording, node, t) {
-  const { members, edges, audience } = recording;
-  members?.go(t);
-  const links = members?.linksOf(node) ?? [];
-  for (let i = members ? -1 : edges.indexOf(node); i >= 0; i = edges.indexOf(node, i + 1)) {
-    links.push([node, edges[i % 2 === 0 ? i + 1 : i - 1]]);
-  }
+  const { audience } = recording;
+  const links = peersOf(recording, node, t).map((peer) => [node, peer]);
   const peers = workingLinks(recording, links, t).map(([, peer]) => peer).sort((a, b) => a - b);
   const eager = eagerPeersOf(recording).at(t)[node];
   return {

@@ -15,7 +15,7 @@ import { phiColors, stateColor } from './opinions.js';
  * @typedef {{color: string, width: number, alpha: number, dashes?: number[]}} Look
  */
 
-const colors = {
+export const probeColors = {
   dark: { probe: '#6cb8ff', answer: '#5fd68b', indirect: '#ffd84d', unanswered: '#ff6b81' },
   light: { probe: '#1d64c4', answer: '#14803a', indirect: '#9a6700', unanswered: '#d6002f' },
 };
@@ -29,7 +29,7 @@ const bends = { forth: 0.05, back: 0.12, atEdge: 0.2 };
 const segments = 14; // of a whole curve
 
 /**
- * paintProbes draws routine probes faintly, and those that led to the first suspicion most strongly.
+ * paintProbes draws routine probes faintly, and those of the Probing of the run most strongly.
  * @param {Context} c
  * @param {View} view
  * @returns {void}
@@ -39,7 +39,8 @@ export function paintProbes(c, view) {
   if (!showsDetection) {
     return;
   }
-  const { probes, probeTimes, timeout, leadProbes, lead } = detection;
+  const { probes, probeTimes, timeout, probing, lead } = detection;
+  const leadProbes = probing?.probes ?? [];
   const since = pace.after(time, -fadeSeconds);
   // The request for an indirect probe is on its way before that is sent.
   const near = probes.slice(countUntil(probeTimes, since - timeout - 1), countUntil(probeTimes, time + timeout))
@@ -49,7 +50,7 @@ export function paintProbes(c, view) {
   const limit = view.recording.n > maxSmall ? limits.large : limits.small;
   const shown = [...sample(routine, limit.routine, ({ from }) => from),
     ...sample(groups.get(false) ?? [], limit.troubled, ({ from }) => from)];
-  const isLeading = time >= leadProbes[0]?.sent && since < lead.noticed;
+  const isLeading = time >= leadProbes[0]?.sent && since < probing.end;
   const isFocused = isLeading || time >= lead?.suspected && time < lead.lastSuspected;
   for (const probe of shown) {
     const { from, to, request } = probe;
@@ -59,7 +60,7 @@ export function paintProbes(c, view) {
   if (isLeading) {
     const asked = leadProbes.find(({ request }) => request)?.request.sent;
     leadProbes.forEach((probe) =>
-      paintProbe(c, view, probe, probe.request?.sent > asked ? 0.45 : 1, lead.noticed));
+      paintProbe(c, view, probe, probe.request?.sent > asked ? 0.45 : 1, probing.end));
   }
   paintUpdates(c, view, limit.updates);
   c.globalAlpha = 1;
@@ -90,7 +91,7 @@ function sample(items, limit, keyOf) {
 function paintProbe(c, view, probe, strength, until) {
   const { time, recording: { detection, detection: { flight, timeout } } } = view;
   const { from, to, sent, arrived, answered, request } = probe;
-  const palette = colors[view.theme];
+  const palette = probeColors[view.theme];
   const isUnanswered = detection.isUnanswered(probe);
   const fade = fading(view, until ?? (isUnanswered ? sent + timeout : request?.answered ?? answered ?? Infinity));
   const base = { width: strength === 1 ? 1 : 0.42, alpha: strength * fade };
@@ -135,7 +136,7 @@ function paintUpdates(c, view, limit) {
  * @param {import('../run/members.js').Opinion} opinion
  * @returns {boolean} whether a packet from a known sender has changed the state
  */
-function isTold({ node, by, state, before }) {
+export function isTold({ node, by, state, before }) {
   return by >= 0 && by !== node && state !== before;
 }
 
@@ -181,7 +182,7 @@ function paintPacket(c, view, from, to, progress, { color, width, alpha, dashes 
     c.globalAlpha = Math.min(1, 1.8 * alpha);
     fill(c, color, () => disc(c, x, y, 0.8 * size));
   } else if (isLost) {
-    stroke(c, colors[view.theme].unanswered, pixels, () => cross(c, x, y, 0.75 * size));
+    stroke(c, probeColors[view.theme].unanswered, pixels, () => cross(c, x, y, 0.75 * size));
   } else {
     const [lastX, lastY] = at(0.97);
     const angle = Math.atan2(lastY - y, lastX - x);
@@ -223,7 +224,7 @@ function curve({ x, y, radius, camera }, from, to, gap) {
  * @returns {import('../stage/legend.js').Entry[]} the marks of memberships that these runs have
  */
 export function memberLegend(recordings, theme) {
-  const { probe, answer, indirect, unanswered } = colors[theme];
+  const { probe, answer, indirect, unanswered } = probeColors[theme];
   const { suspect, dead, paused } = themes[theme];
   const shown = recordings.filter(({ showsDetection }) => showsDetection).map(({ detection }) => detection);
   const hasProbe = (/** @type {(each: Probe) => unknown} */ test) => shown.some(({ probes }) => probes.some(test));

@@ -11,7 +11,7 @@ import { paintEarth } from './geo.js';
 import { paintNames, placeNames } from './labels.js';
 import { paintBrokenLinks, paintLinks, paintPackets, paintPath, paintTree, paintView } from './links.js';
 import { paintDrops, paintLossLabels, paintMarks } from './marks.js';
-import { paintArrivals, paintHalos, paintSuspicions, paintWaitingNodes } from './nodes.js';
+import { paintArrivals, paintHalos, paintStopped, paintSuspicions, paintWaitingNodes } from './nodes.js';
 import { paintOpinions } from './opinions.js';
 import { overlayVersion, paintOverlay } from './overlay.js';
 import { paintAreaLabels, paintAreas } from './partitions.js';
@@ -34,7 +34,8 @@ export class View {
   late = 1; // how long after a message was sent the colors for times end, in µs
   chosen = -1; // a node
   reserved = { width: 0, height: 0 }; // the upper left corner, which stays free; call resize after a change
-  onchoose = () => {}; // is called with the node that somebody clicks, or -1
+  /** @type {(node: number) => void} is called with the node that somebody clicks, or -1 */
+  onchoose = () => {};
   time = 0; // of the last picture
   /** @type {import('./labels.js').PlacedName[]} */
   names = [];
@@ -208,6 +209,7 @@ export class View {
       paintPackets(c, this, [kinds.first]);
     }
     paintLayer(this.nodes);
+    paintStopped(c, this);
     if (judged) {
       paintPackets(c, this, [kinds.lost]); // broken links would hide them
       paintDrops(c, this);

@@ -2,6 +2,7 @@
 // The history of failure detection in a recording: who was suspected and declared dead, when, and after which
 // probes. The metrics follow sim.Detection, and a browser test compares the two.
 import { ascending, countUntil } from '../base/search.js';
+import { findProbing, rescueTimes } from './probing.js';
 
 /**
  * Probe is one test of whether a node is alive; see probes.go. A time is absent if that step did not happen.
@@ -70,7 +71,8 @@ export class Detection {
     const flights = this.probes.filter(({ arrived }) => arrived >= 0).map(({ sent, arrived }) => arrived - sent);
     /** The median time that a probe takes to arrive. Packets that have no such time are shown for as long. */
     this.flight = flights.sort(ascending)[flights.length >> 1] || round / 4 || usualFlight;
-    this.leadProbes = this.#findLeadProbes();
+    this.probing = findProbing(this);
+    this.rescueTimes = rescueTimes(this.probes);
     /** @type {Map<number, PhiSeries>} by node */
     this.phi = new Map(phi?.series.map((series) => [series.node, series]));
   }
@@ -160,27 +162,25 @@ export class Detection {
       !this.isDown(opinion.member, opinion.at)).map(({ at }) => at);
   }
 
-  /** @returns {Probe[]} the unanswered probe that led to the first suspicion, and the probes that followed it */
-  #findLeadProbes() {
-    if (!this.lead) {
-      return [];
-    }
-    const { node, accuser, noticed, crashed = 0 } = this.lead;
-    const own = this.probes.slice(0, countUntil(this.probeTimes, noticed - 1)).filter((probe) =>
-      probe.to === node && (probe.request ?? probe).from === accuser);
-    const failed = own.slice(own.findLastIndex((probe) => !this.isUnanswered(probe) && !probe.request) + 1)
-      .filter(({ sent }) => sent >= Math.max(crashed - this.timeout, noticed - 10 * this.timeout));
-    const asked = failed.find(({ request }) => request)?.request.sent ?? noticed;
-    const first = failed.findLastIndex(({ sent, request }) => !request && sent <= asked - this.timeout);
-    return first < 0 ? [] : failed.slice(first);
-  }
-
   /**
    * @param {Probe} probe
    * @returns {boolean} whether its timeout passed without an answer, before the end of the run
    */
   isUnanswered({ sent, answered = this.recording.runEnd }) {
     return answered - sent > this.timeout;
+  }
+
+  /**
+   * @returns {number | undefined} when the most nodes consider a live node dead, or else when the most suspect the last
+   *   live node that they do; undefined if no node errs
+   */
+  worstMistake() {
+    const wrong = this.opinions.filter(({ state, member, at }) => state !== 'alive' && !this.isDown(member, at));
+    const deaths = wrong.filter(({ state }) => state === 'dead');
+    const since = this.episodes.findLast(({ crashed, noticed }) => crashed === undefined && noticed >= 0)?.noticed;
+    const candidates = deaths.length > 0 ? deaths : wrong.filter(({ at }) => at >= since);
+    const count = (/** @type {import('./members.js').Opinion} */ { gone, suspect }) => gone || suspect;
+    return candidates.reduce((worst, each) => count(each) > count(worst) ? each : worst, candidates[0])?.at;
   }
 
   /**

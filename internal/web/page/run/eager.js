@@ -25,6 +25,8 @@ class EagerPeers {
     this.name = name;
     this.isDrawn = links <= maxDrawnLinks; // else only the links of the selected node are
     this.isSparse = links <= maxSparseLinks;
+    this.isMesh = name === 'mesh';
+    this.showsLazy = this.isDrawn && this.isSparse && !this.isMesh; // else they would hide the eager links
     this.#changes = { node, peer, at, eager };
     this.#peers = Array.from({ length: n }, () => new Set());
   }
@@ -35,6 +37,16 @@ class EagerPeers {
    */
   version(t) {
     return countUntil(this.#changes.at, t);
+  }
+
+  /**
+   * @param {number} node
+   * @returns {{at: number, peer: number, isEager: boolean}[]} its changes after the start
+   */
+  changesOf(node) {
+    const { node: nodes, peer, at, eager } = this.#changes;
+    return [...nodes.keys()].filter((i) => nodes[i] === node && at[i] > 0)
+      .map((i) => ({ at: at[i], peer: peer[i], isEager: eager[i] }));
   }
 
   /**

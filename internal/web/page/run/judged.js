@@ -21,7 +21,8 @@ export class JudgedRecording extends Recording {
     const flights = this.#flightsToWatch(typical);
     const margin = Math.ceil(typical / 2);
     this.start = Math.max(0, this.messages[0].at - margin);
-    this.end = this.spreadEnd = flights.reduce((last, [, to]) => Math.max(last, to), data.end) + margin;
+    const ends = [...flights.map(([, to]) => to), ...judged.acks.map(({ end }) => end)];
+    this.end = this.spreadEnd = ends.reduce((last, to) => Math.max(last, to), data.end) + margin;
     this.pace = new Pace(flights, typical, this.start, this.end);
     this.decimals = Math.min(6, Math.max(3, Math.ceil(7 - Math.log10(typical))));
     this.#keepInFlight();

@@ -6,8 +6,10 @@ import { Audience } from './audience.js';
 import { Detection } from './detection.js';
 import { Members } from './members.js';
 import { sharePace } from './scenes.js';
+import { States } from './states.js';
 
 const maxFlying = 2000; // packets in the picture
+const maxWaitForStops = 3; // how many times as long as the spread a run plays, to show its nodes stop
 
 // What packets meant to their receivers. Control packets carry no message.
 export const kinds = { first: 0, duplicate: 1, lost: 2, control: 3 };
@@ -28,6 +30,10 @@ export class Recording {
   showsDetection = false; // it is the subject of the run, alone or beside the messages
   /** @type {import('./pace.js').PiecewisePace | undefined} replaces the even pace of the player */
   pace;
+  /** @type {States | undefined} only if the protocol describes its nodes */
+  states;
+  /** @type {{text: string, from: number, to?: number, nodes?: number[], cut?: number[]}[] | undefined} see faults.go */
+  faults;
 
   constructor(data) {
     Object.assign(this, withoutNulls(data));
@@ -36,10 +42,13 @@ export class Recording {
     this.messages = withNamedColors(this.messages).map((sent) => ({ ...sent, at: Math.max(0, sent.at) }));
     this.packets = withoutNulls(data.packets);
     this.deliveries = withoutNulls(data.deliveries);
-    this.outages = listOutages(withoutNulls(data.changes));
+    this.outages = [...listOutages(withoutNulls(data.changes)), ...(data.faults ?? []).flatMap(cutLinks)]
+      .sort((a, b) => a.from - b.from);
     this.crashes = Map.groupBy(this.outages.filter(isCrash), (outage) => outage.node);
     this.turns = this.outages.flatMap((outage) => [outage.from, outage.to]).sort(ascending);
     const { start, end } = this.packets;
+    /** @type {number[]} by packet */
+    this.sentAt = start;
     // Packets of a round take no time. To be seen, they travel during the round before.
     this.packets.start = start.map((at, i) => at === end[i] ? at - 0.75 * this.round : at);
     this.longestFlight = this.packets.start.reduce((longest, at, i) => Math.max(longest, end[i] - at), 0);
@@ -50,7 +59,9 @@ export class Recording {
       data.conducts?.at(-1).at ?? 0, (data.texts ?? []).reduce((latest, { at }) => Math.max(latest, at), 0));
     this.end = Math.min(data.end, last + this.longestFlight) || 1; // lets packets land that are on their way
     this.spreadEnd = this.end; // after it, only the membership has something to show
-    this.end = Math.max(this.end, data.overlay?.at?.at(-1) ?? 0);
+    this.states = data.states && new States(data.states);
+    const lastStop = Math.min(this.states?.stopTimes.at(-1) ?? 0, maxWaitForStops * this.end);
+    this.end = Math.max(this.end, lastStop, data.overlay?.at?.at(-1) ?? 0);
     this.members = data.members && new Members(data.members, data.ids, data.names);
     if (this.members) {
       this.spreadEnd = this.deliveries.at.at(-1) || this.end;
@@ -113,11 +124,13 @@ export class Recording {
     return replacedAt;
   }
 
-  // late returns how long 98 % of the deliveries took at most: one late node would make all others alike.
+  // late returns how long the deliveries took at most, without the last 2 % if these are far behind: one late node
+  // would make all others alike.
   get late() {
     const { at, message } = this.deliveries;
     const delays = at.map((time, i) => time - this.messages[message[i]].at).sort(ascending);
-    return delays[Math.floor(delays.length * 0.98)] || 1;
+    const usual = delays[Math.floor(delays.length * 0.98)];
+    return (delays.at(-1) < 1.25 * usual ? delays.at(-1) : usual) || 1;
   }
 
   // nextCrash returns when a node loses what it received at time t, or Infinity.
@@ -215,4 +228,15 @@ function listOutages({ node, peer, at, up, one_way }) {
     }
   }
   return outages;
+}
+
+/**
+ * @param {{from: number, to?: number, cut?: number[]}} fault
+ * @returns {object[]} outages for the links that it cuts, which no node reports
+ */
+function cutLinks({ from, to = Infinity, cut = [] }) {
+  const pairs = range(0, cut.length / 2).map((i) => [cut[2 * i], cut[2 * i + 1]]);
+  const isCut = new Set(pairs.map(String));
+  return pairs.map(([node, peer]) => ({ node, peer, oneWay: !isCut.has(`${peer},${node}`), from, to }))
+    .filter(({ node, peer, oneWay }) => oneWay || node < peer);
 }

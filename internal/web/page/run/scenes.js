@@ -53,21 +53,22 @@ function scenesOf(recording) {
  * @param {import('./detection.js').Detection} detection
  * @returns {Scene[]}
  */
-function detectionScenes({ lead, leadProbes, flight }) {
-  if (!lead) {
-    return [];
-  }
-  const probed = leadProbes[0]?.sent;
-  const asked = leadProbes.find(({ request }) => request)?.request.sent;
-  return [
-    [lead.crashed, lead.crashed + flight, 1],
+function detectionScenes({ lead, probing, flight }) {
+  const [probed, asked, answered] = ['probes', 'asks', 'answered']
+    .map((kind) => probing?.steps.find((step) => step.kind === kind)?.at);
+  /** @type {Scene[]} */
+  const probes = [
     [probed, probed + flight, 1.2],
     [probed + flight, asked, 1.5],
-    [asked, asked + 3.5 * flight, 3],
-    [asked + 3.5 * flight, lead.noticed, 1.5],
+    [asked, answered ?? asked + 3.5 * flight, 3],
+    [answered ?? asked + 3.5 * flight, probing?.end, answered ? 3 : 1.5],
+  ];
+  return !lead ? probes : [
+    ...probes,
+    [lead.crashed, lead.crashed + flight, 1],
     [lead.suspected, lead.suspected + flight / 2, 1.2],
     [lead.suspected, lead.lastSuspected, 3],
-    [lead.crashed, lead.noticed, leadProbes.length > 0 ? 0 : 8],
+    [lead.crashed, lead.noticed, probing ? 0 : 8],
     [lead.declared, lead.declared + flight / 2, 1.2],
     [lead.declared, lead.knownToAll ?? lead.lastDeclared, 3.5],
     [lead.refuted, lead.cleared, 3],

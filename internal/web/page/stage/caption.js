@@ -1,7 +1,8 @@
 // @ts-check
 // The caption of a side: a large figure and what it counts, and the text alternative of the picture.
 import { element } from '../base/dom.js';
-import { amount, number, setText } from '../base/words.js';
+import { amount, number, percent, setText } from '../base/words.js';
+import { describeMesh } from '../picture/overlay.js';
 import { partitionAt } from '../picture/partitions.js';
 import { memberHeadline } from './headline.js';
 
@@ -54,6 +55,8 @@ export class Caption {
       const isAtCut = t >= this.side.recording.end;
       setText(this.outcome, isAtCut ? 'The run goes on, but is too large to show.' : '\u00a0');
       this.box.classList.add('failed');
+    } else if (!this.side.data.judged) {
+      setText(this.outcome, describeMesh(this.side.view, t) || describeSpreaders(this.side.recording, t));
     }
     setText(this.figure, figure);
     setText(this.count, count);
@@ -97,15 +100,29 @@ function coverage({ recording, now, data: { judged } }, t) {
     return ['', 'no messages', ''];
   }
   const isSum = finals.length > 1;
-  const total = isSum ? `${number(now.wanted)} deliveries` : amount(now.wanted, audience.noun);
+  const noun = `${recording.down(t).length > 0 ? 'live ' : ''}${audience.noun}`;
+  const total = isSum ? `${number(now.wanted)} deliveries` : amount(now.wanted, noun);
   const verb = now.has === 1 ? 'has' : 'have';
   const value = messages.length > 1 ? 'final value' : 'value';
   const predicate = isSum ? `of ${amount(finals.length, hasKeys ? 'value' : 'message')}`
     : `${verb} the ${hasKeys || judged ? value : 'message'}`;
   const changed = audience.changedAt(t).filter((node) => audience.counts(node)).length;
   return [
-    now.has > 0 && now.coverage < 0.01 ? '<1%' : `${Math.floor(now.coverage * 100)}%`,
+    percent(now.has, now.wanted),
     `${number(now.has)} of ${total}${topic ? ` (topic ${topic})` : ''}`,
     changed > 0 ? `${predicate}, ${amount(changed, 'node')} with a changed text` : predicate,
   ];
+}
+
+/**
+ * @param {import('../run/recording.js').Recording} recording
+ * @param {number} t
+ * @returns {string} how many nodes are spreading a message; "" if the protocol does not tell
+ */
+function describeSpreaders({ states, showsDetection }, t) {
+  if (!states?.hasSpreaders || showsDetection) {
+    return '';
+  }
+  const count = states.spreadingAt(t);
+  return count === 0 ? 'No node is spreading' : `${amount(count, 'node')} ${count === 1 ? 'is' : 'are'} spreading`;
 }

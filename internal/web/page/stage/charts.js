@@ -13,6 +13,8 @@ export function cssColor(name) {
  * @property {string} name
  * @property {string} color as #rrggbb
  * @property {boolean} [isDashed] by default every second line is
+ * @property {boolean} [isBandEdge] it is not drawn itself
+ * @property {boolean} [fillsToPrevious] it is the upper edge of a band
  */
 
 /**
@@ -35,10 +37,12 @@ export class Chart {
    */
   constructor(box, title, options) {
     const { lines, unit = { length: 1000, name: 'ms' }, isTall, hasKey = lines.length > 1 } = options;
-    const isDashed = lines.map((line, i) => line.isDashed ?? i % 2 === 1);
+    const isDashed = lines.map((line, i) => line.isDashed ?? (i % 2 === 1 && !line.isBandEdge));
     this.unit = unit;
-    this.key = lines.map(({ name }, i) => element('li', { className: isDashed[i] ? 'dashed' : '', title: name }, name));
-    const ariaLabel = `${title}: ${lines.map((line) => line.name).join(', ')}`;
+    this.key = lines.map(({ name, isBandEdge }, i) =>
+      element('li', { className: isBandEdge ? 'band' : isDashed[i] ? 'dashed' : '', title: name, hidden: !name },
+        name));
+    const ariaLabel = `${title}: ${lines.map((line) => line.name).filter(Boolean).join(', ')}`;
     this.box = element('div', { className: 'chart', role: 'img', ariaLabel }, element('h2', {}, title),
       element('ul', { className: 'key', hidden: !hasKey }, ...this.key));
     box.append(this.box);
@@ -51,6 +55,8 @@ export class Chart {
       scales: { x: { time: false }, y: { range: options.range ?? (options.isCount ? counts : undefined) } },
       axes: makeAxes(options, unit, letter),
       series: [{}, ...isDashed.map((dashed) => ({ width: 2.25, points: { show: false }, dash: dashed ? [6, 4] : [] }))],
+      bands: lines.flatMap(({ fillsToPrevious, color }, i) =>
+        fillsToPrevious ? [{ series: [i + 1, i], fill: `${color}55` }] : []),
       hooks: { draw: [(plot) => options.limits?.forEach((limit) => drawLimit(plot, limit, letter))] },
     }, [[0], ...lines.map(() => [0])], this.box);
     this.#setColors(lines);
@@ -74,13 +80,13 @@ export class Chart {
   }
 
   /**
-   * @param {{color: string}[]} lines
+   * @param {{color: string, isBandEdge?: boolean}[]} lines
    * @returns {void}
    */
   #setColors(lines) {
-    lines.forEach(({ color }, i) => {
+    lines.forEach(({ color, isBandEdge }, i) => {
       const fill = lines.length === 1 ? color + '22' : null;
-      Object.assign(this.plot.series[i + 1], { stroke: () => color, fill: () => fill });
+      Object.assign(this.plot.series[i + 1], { stroke: () => isBandEdge ? 'transparent' : color, fill: () => fill });
       this.key[i].style.setProperty('--color', color);
     });
   }

@@ -1,7 +1,9 @@
 // What the user can do in every mode: the buttons of the header and of the playback, keys, and the chosen node.
-import { find } from '../base/dom.js';
+import { copyFrom, find } from '../base/dom.js';
 import { nodeText } from '../base/names.js';
-import { savePage, savePicture } from './export.js';
+import { saveDiagram, savePage, savePicture } from './export.js';
+import { showLink } from './moment.js';
+import { hopsOf, stopsOf } from './stops.js';
 
 export function listen(page) {
   find('letter-keys').checked = !page.settings.has('keys');
@@ -15,12 +17,18 @@ export function listen(page) {
       page.layout = page.layout === 'map' ? 'rings' : 'map';
       return page.show(page.sides.map((side) => side.data), page.player.t);
     },
+    'diagram click': () => toggle(page, 'diagram', 'on'),
     'theme click': () => {
       page.settings.set('theme', page.theme === 'light' ? 'dark' : 'light');
       page.takeOver(page.settings);
       page.restyle();
     },
     'save-picture click': () => savePicture(page),
+    'save-diagram click': () => saveDiagram(page),
+    'saving beforetoggle': ({ newState }) => newState === 'open' && showLink(page),
+    'copy-link click': () => copyFrom(find('link'), find('copy-link')),
+    'node-back click': () => step(page, -1),
+    'node-next click': () => step(page, 1),
     'save-page click': () => savePage(page),
     'letter-keys change': () => toggle(page, 'keys', 'off'),
   };
@@ -101,7 +109,7 @@ function needsKey(target, key) {
 }
 
 function step(page, direction, hops = false) {
-  page.player.step(direction, page.sides.flatMap((side) => side.stops(hops)));
+  page.player.step(direction, page.sides.flatMap((side) => hops ? hopsOf(side) : stopsOf(side, page.chosen)));
 }
 
 /**

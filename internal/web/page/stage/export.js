@@ -1,5 +1,7 @@
 // Saving: a still of this moment, and one file with the whole run that plays without the program.
-import { pictureToSVG } from './still.js';
+import { withMoment } from './moment.js';
+import { mapOf } from './side.js';
+import { diagramsToSVG, pictureToSVG } from './still.js';
 
 function download(name, type, text) {
   const link = document.createElement('a');
@@ -33,7 +35,17 @@ export function savePicture(page) {
 }
 
 /**
- * savePage puts the page's own files and the recordings into one file.
+ * @param {import('../app.js').Page} page
+ * @returns {void}
+ */
+export function saveDiagram(page) {
+  if (hasRun(page)) {
+    download('gossip-sequence.svg', 'image/svg+xml', diagramsToSVG(page.sides));
+  }
+}
+
+/**
+ * savePage puts the page's own files and the recordings into one file. In a lesson, these are those of all its steps.
  * @param {import('../app.js').Page} page
  * @returns {Promise<void>}
  */
@@ -41,10 +53,11 @@ export async function savePage(page) {
   if (!hasRun(page)) {
     return;
   }
-  const { sides, settings, player, ask } = page;
-  await Promise.all(sides.map((side) => side.map(ask))); // there is nobody to ask later
-  const saved = { settings: settings.toString(), at: player.t, recordings: sides.map((side) => side.data) };
-  const html = new DOMParser().parseFromString(await read('./'), 'text/html');
+  const recordings = page.sides.map((side) => side.data);
+  /** @type {import('../base/backend.js').Saved} */
+  const saved = await page.contentToSave?.() ?? { settings: String(withMoment(page, page.settings)), recordings };
+  await Promise.all(saved.recordings?.map(mapOf) ?? []); // there is nobody to ask later
+  const html = new DOMParser().parseFromString(await read('index.html'), 'text/html');
   const sheets = [...html.querySelectorAll('[rel=stylesheet]')].map((link) => read(link.getAttribute('href')));
   html.querySelectorAll('script, link').forEach((element) => element.remove());
   const add = (kind, text, type = '') => {

@@ -1,6 +1,7 @@
 // @ts-check
 // What the caption says about failure detection at a moment.
-import { amount, number } from '../base/words.js';
+import { countUntil } from '../base/search.js';
+import { amount, number, percent } from '../base/words.js';
 
 /** @typedef {{figure: string, text: string}} Headline */
 /** @typedef {import('../run/recording.js').Recording} Recording */
@@ -18,7 +19,7 @@ export function memberHeadline({ recording }, t) {
     return undefined;
   }
   const begun = detection.main.filter((episode) => (episode.crashed ?? episode.noticed) <= t);
-  const isProbing = t >= detection.leadProbes[0]?.sent && t < detection.lead.noticed;
+  const isProbing = t >= detection.probing?.steps[0].at && t < detection.probing.end;
   // The final coverage stays for a moment.
   const hasSpread = () => t > spreadEnd && t >= pace.after(spreadEnd, 1);
   const paused = detection.paused(t);
@@ -51,6 +52,17 @@ export function memberHeadline({ recording }, t) {
  * @returns {Headline}
  */
 function describeCalm({ detection }, hasRecovered, t) {
+  const [positives, suspicions, rescues] = [detection.falsePositives, detection.falseSuspicions, detection.rescueTimes]
+    .map((times) => countUntil(times, t));
+  if (positives + suspicions > 0) {
+    const [count, mistake, state] = positives > 0 ? [positives, 'positive', 'considered dead']
+      : [suspicions, 'suspicion', 'suspected'];
+    const text = `${mistake}${count > 1 ? 's' : ''} so far; now no node is ${state}`;
+    return { figure: `${number(count)} false`, text };
+  }
+  if (rescues > 0 && !hasRecovered) {
+    return { figure: '0 false', text: `suspicions, although ${amount(rescues, 'direct probe')} failed` };
+  }
   const figure = `${number(detection.live(t))} live`;
   if (detection.probes.length > 0 && !hasRecovered) {
     return { figure, text: 'Nodes probe each other, and none is suspected' };
@@ -60,15 +72,17 @@ function describeCalm({ detection }, hasRecovered, t) {
 
 /**
  * @param {Recording} recording
- * @param {number} t between the probe that led to the first suspicion and that suspicion
+ * @param {number} t during its probing
  * @returns {string}
  */
-function describeProbing({ ids, detection: { lead, leadProbes } }, t) {
-  const [asker, target] = [ids[lead.accuser], ids[lead.node]];
-  if (leadProbes.some(({ request }) => request?.sent <= t)) {
-    return `Node${space}${asker} asks other nodes to probe node${space}${target}`;
-  }
-  return `Node${space}${asker} probes node${space}${target} and gets no answer`;
+function describeProbing({ ids, detection: { probing } }, t) {
+  const [asker, target, helper] = [probing.asker, probing.target, probing.helper].map((node) => `${space}${ids[node]}`);
+  return {
+    probes: `Node${asker} probes node${target} and gets no answer`,
+    asks: `Node${asker} asks other nodes to probe node${target}`,
+    waits: `No answer of node${target} comes through them either`,
+    answered: `Node${target} answers through node${helper}, so it is not suspected`,
+  }[probing.steps.findLast(({ at }) => at <= t).kind];
 }
 
 /**
@@ -120,17 +134,4 @@ function describeFailed(recording, nodes, t) {
   }
   const text = `${who} ${count === 1 ? 'is' : 'are'} ${dead > 0 ? 'considered dead' : 'suspected'} by some node`;
   return { figure: percent(count, total), text };
-}
-
-/**
- * @param {number} count
- * @param {number} total
- * @returns {string} rounded, but 0% only for none and 100% only for all
- */
-function percent(count, total) {
-  const rounded = Math.round(100 * count / Math.max(1, total));
-  if (count > 0 && rounded === 0) {
-    return '<1%';
-  }
-  return `${count < total ? Math.min(99, rounded) : rounded}%`;
 }

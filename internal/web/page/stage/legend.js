@@ -3,6 +3,7 @@
 import { unitFor } from '../base/axis.js';
 import { maxHues, messageColor, outlineOf, themes } from '../base/colors.js';
 import { element, find } from '../base/dom.js';
+import { shorten, withFlagHelp } from '../base/words.js';
 import { packetLegend } from '../picture/entries.js';
 import { memberLegend } from '../picture/probes.js';
 
@@ -26,6 +27,8 @@ const shapes = {
   'small-dot': '<circle r="2" fill="currentColor"/>',
   'hollow-dot': '<circle r="4"/>',
   'small-square': '<path d="M-2 -2h4v4h-4z" fill="currentColor"/>',
+  disc: '<circle r="6.5" fill="currentColor"/>',
+  'thick-ring': '<circle r="5.8" stroke-width="3"/>',
   ring: '<circle r="6.5"/>',
   'dashed-ring': '<circle r="6.5" stroke-dasharray="2.8 2.3"/>',
   arc: '<path d="M0 -6.5A6.5 6.5 0 1 1 -6.5 0" stroke-width="2"/>',
@@ -97,7 +100,7 @@ function messageList(sides, theme) {
   }
   const count = Math.max(...several.map(({ messages }) => messages.length));
   const entries = Array.from({ length: Math.min(count, maxHues) }, (_, i) => {
-    const texts = new Set(several.flatMap(({ messages }) => messages[i] ? [shorten(messages[i].text)] : []));
+    const texts = new Set(several.flatMap(({ messages }) => messages[i] ? [shorten(messages[i].text, maxLabel)] : []));
     const label = [...texts].join(' / ') + (i + maxHues < count ? ', …' : '');
     const color = several[0].messages[i]?.color?.[theme] ?? messageColor(i, theme);
     return /** @type {Entry} */ ({ shape: 'dot', color, label });
@@ -108,25 +111,20 @@ function messageList(sides, theme) {
 }
 
 /**
- * @param {string} text
- * @returns {string}
- */
-function shorten(text) {
-  const characters = [...text];
-  return characters.length > maxLabel ? `${characters.slice(0, maxLabel - 1).join('')}…` : text;
-}
-
-/**
  * @param {Side[]} sides
  * @param {string} theme
  * @returns {Entry[]}
  */
 function nodeEntries(sides, theme) {
-  const { waitingOutline, fault } = themes[theme];
+  const { waitingOutline, fault, ramp } = themes[theme];
   /** @type {Entry[]} */
   const entries = [];
   if (sides.some(({ recording }) => recording.messages.length > 0)) {
     entries.push({ shape: 'hollow-dot', color: waitingOutline, label: 'not reached' });
+  }
+  if (sides.some(({ recording: { states, finals } }) => states?.hasSpreaders && finals.length === 1)) {
+    entries.push({ shape: 'disc', color: ramp[3], label: 'spreading it' },
+      { shape: 'thick-ring', color: ramp[3], label: 'has it, but has stopped' });
   }
   if (sides.some(({ recording }) => recording.crashes.size > 0)) {
     entries.push({ shape: 'cross', color: fault, label: 'crashed' });
@@ -157,7 +155,7 @@ function judgedEntries({ data: { judged } }, theme) {
  * @returns {string[]} what to know about the runs; a note on only one of two sides begins with its title
  */
 function notes(sides) {
-  const texts = sides.map(({ data }) => data.note ?? '');
+  const texts = sides.map(({ data }) => withFlagHelp(data.note ?? ''));
   const ofRuns = new Set(texts).size === 1 ? texts.slice(0, 1).map((text) => text && `Note: ${text}`)
     : texts.map((text, i) => text && `Note on ${sides[i].data.title}: ${text}`);
   return [...ofRuns, ...new Set(sides.map(mapNote))].filter(Boolean);

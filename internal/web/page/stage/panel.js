@@ -1,9 +1,8 @@
-// The figures beside the picture: a table, curves, and the chosen node.
+// The figures beside the picture: a table and curves.
 import { unitFor } from '../base/axis.js';
 import { maxHues, messageColor, themes } from '../base/colors.js';
 import { amount, number } from '../base/words.js';
 import { phiColors } from '../picture/opinions.js';
-import { describeLinks } from '../picture/overlay.js';
 import { Chart } from './charts.js';
 import { MetricsTable } from './metrics.js';
 import { markFuture } from './track.js';
@@ -193,39 +192,13 @@ function lineOf(side, value) {
 function coverage(sides) {
   const [{ recording, spread, view }] = sides;
   if (sides.length > 1 || recording.messages.length === 1) {
-    return sides.map((side) => lineOf(side, (t) => 100 * side.spread.at(t).coverage));
+    const lines = sides.map((side) => lineOf(side, (t) => 100 * side.spread.at(t).coverage));
+    const color = themes[view.theme].name;
+    const spreading = (t) => 100 * recording.states.spreadingAt(t) / recording.n;
+    return sides.length > 1 || !recording.states?.hasSpreaders ? lines
+      : [{ ...lines[0], name: 'have it' }, { name: 'are spreading it', color, value: spreading }];
   }
   return recording.messages.slice(0, maxHues).map(({ text, color }, i) => (
     { name: text, color: color?.[view.theme] ?? messageColor(i), value: (t) => 100 * spread.coverageOf(i, t) }
   ));
-}
-
-/**
- * @param {import('./side.js').Side} side
- * @param {number} node
- * @returns {string} how the node got the message, and whether it is Byzantine or holds a changed text
- */
-export function describeNode(side, node) {
-  const facts = [describeDelivery(side, node), ...side.recording.audience.describe(node, side.t)].join('; ');
-  return [facts, describeLinks(side, node)].filter((line) => line).join('\n');
-}
-
-// describeDelivery says how a node got the message, or the last one of several.
-function describeDelivery(side, node) {
-  const { t, recording, recording: { deliveries, messages } } = side;
-  const last = recording.deliveryOf(node, -1, t);
-  if (recording.down(t).includes(node)) {
-    return 'crashed';
-  }
-  if (last < 0) {
-    return messages.length > 0 ? 'not reached yet' : 'live';
-  }
-  const message = deliveries.message[last];
-  const name = messages.length > 1 ? messages[message].text : 'the message';
-  if (messages[message].key && deliveries.from[last] < 0 && messages[message].origin !== node) {
-    return `holds ${messages[message].text}`;
-  }
-  const path = recording.path(node, t, message).map((index) => recording.names?.[index] || recording.ids[index]);
-  const way = `after ${amount(path.length - 1, 'hop')}: ${path.join(' → ')}`;
-  return path.length > 1 ? `received ${name} at ${side.time(deliveries.at[last])} ${way}` : `origin of ${name}`;
 }

@@ -1,4 +1,5 @@
 // One side of the picture: a network, and in large figures how many of its nodes have the message.
+import { ask } from '../base/backend.js';
 import { element } from '../base/dom.js';
 import { amount } from '../base/words.js';
 import { placeOnEarth } from '../picture/geo.js';
@@ -6,6 +7,7 @@ import { circle, rings } from '../picture/rings.js';
 import { View } from '../picture/view.js';
 import { JudgedRecording } from '../run/judged.js';
 import { Recording } from '../run/recording.js';
+import { Diagram } from '../sequence/diagram.js';
 import { Caption } from './caption.js';
 import { Spread } from './spread.js';
 
@@ -25,6 +27,7 @@ export class Side {
     this.caption = this.texts.box;
     this.box = element('figure', {}, canvas, this.texts.alternative, this.caption);
     this.view = new View(canvas, this.recording);
+    this.diagram = new Diagram(this);
     this.spread = new Spread(this.recording);
     this.half = this.spread.timeTo(50);
     this.all = this.spread.timeTo(100);
@@ -37,65 +40,26 @@ export class Side {
     this.resized.observe(this.caption);
   }
 
-  // stops returns when something arrived, or members changed. With hops it returns when all have it that ever
-  // get it over one hop, over two, and so on; or the rounds.
-  stops(hops) {
-    const { deliveries: { at, hop }, round, end, members } = this.recording;
-    if (!hops) {
-      return at.concat(members?.turns ?? []);
-    }
-    if (round) {
-      return Array.from({ length: end / round + 1 }, (_, i) => i * round);
-    }
-    const known = hop.map((count, i) => [count, at[i]]).filter(([count]) => count >= 0);
-    return Object.values(Object.fromEntries(known)); // the last one of each
-  }
-
   // usualLayout is a map where one can read it: for few nodes, for regular networks, and on the Earth.
   get usualLayout() {
     return this.recording.n <= 100 || regular.includes(this.data.kind) || this.data.coordinates ? 'map' : 'rings';
   }
 
   // place puts the nodes where they were before, or else where the layout wants them.
-  async place(layout, ask, places) {
+  async place(layout, places) {
     this.layout = layout;
-    this.places = places ?? (layout === 'map' ? await this.map(ask) : rings(this.recording));
+    this.places = places ?? (layout === 'map' ? await mapOf(this.data) : rings(this.recording));
     this.view.place(this.places, layout);
   }
 
-  /**
-   * map puts the nodes at their coordinates, on a circle if each knows all others, or else where gossip plot
-   * does. That it asks the server, and makes a part of the data: a saved page needs it.
-   * @param {(path: string, body: object) => Promise<import('../picture/view.js').Places>} ask
-   * @returns {Promise<import('../picture/view.js').Places>}
-   */
-  async map(ask) {
-    const { kind, seed, groups, ids, edges, coordinates, members } = this.data;
-    if (coordinates) {
-      return placeOnEarth(coordinates, edges ?? []);
-    }
-    if (members?.full_view && ids.length <= maxOnCircle) {
-      return circle(ids.length);
-    }
-    const network = { kind, seed, groups, ids, edges };
-    if (this.data.members && kind === 'line') {
-      network.kind = 'circular'; // on a line all links would lie on each other
-    }
-    const key = JSON.stringify(network);
-    if (!this.data.map && !maps.has(key)) {
-      maps.set(key, ask('/map', network));
-      maps.get(key).catch(() => maps.delete(key)); // to ask again
-    }
-    return this.data.map ??= await maps.get(key);
-  }
-
-  // time writes a moment: rounds where the run has them, and in a judged run as its reasons and faults do.
-  time(t) {
+  // time writes a moment: rounds where the run has them, and in a judged run as its reasons and faults do. An exact
+  // time has milliseconds also after the first second.
+  time(t, isExact = false) {
     const { round, judged, decimals } = this.recording;
     if (round) {
       return `round ${Math.floor(t / round)}`;
     }
-    return judged ? `${(t / 1e6).toFixed(decimals)}s` : timeText(t);
+    return judged ? `${(t / 1e6).toFixed(decimals)}s` : timeText(t, isExact ? 3 : 2);
   }
 
   /**
@@ -116,12 +80,40 @@ export class Side {
     this.now = this.spread.at(t);
     this.view.draw(t);
     this.texts.draw(t);
+    this.diagram.draw();
   }
 
   remove() {
     this.resized.disconnect();
     this.box.remove();
+    this.diagram.remove();
   }
 }
 
-const timeText = (t) => t < 1e6 ? `${(t / 1e3).toFixed(1)} ms` : `${(t / 1e6).toFixed(2)} s`;
+const timeText = (t, decimals = 2) => t < 1e6 ? `${(t / 1e3).toFixed(1)} ms` : `${(t / 1e6).toFixed(decimals)} s`;
+
+/**
+ * mapOf puts the nodes at their coordinates, on a circle if each knows all others, or else where gossip plot does.
+ * That it asks the server, and makes a part of the data: a saved page needs it.
+ * @param {object} data a recording as the server sends it
+ * @returns {Promise<import('../picture/view.js').Places>}
+ */
+export async function mapOf(data) {
+  const { kind, seed, groups, ids, edges, coordinates, members } = data;
+  if (coordinates) {
+    return placeOnEarth(coordinates, edges ?? []);
+  }
+  if (members?.full_view && ids.length <= maxOnCircle) {
+    return circle(ids.length);
+  }
+  const network = { kind, seed, groups, ids, edges };
+  if (members && kind === 'line') {
+    network.kind = 'circular'; // on a line all links would lie on each other
+  }
+  const key = JSON.stringify(network);
+  if (!data.map && !maps.has(key)) {
+    maps.set(key, ask('/map', network));
+    maps.get(key).catch(() => maps.delete(key)); // to ask again
+  }
+  return data.map ??= await maps.get(key);
+}

@@ -1,5 +1,5 @@
 // @ts-check
-// The picture with its captions and its legend as an SVG file, laid out as on the page.
+// SVG files: the picture with its captions and its legend, laid out as on the page, and the sequence diagrams.
 import { themes } from '../base/colors.js';
 import { find } from '../base/dom.js';
 
@@ -41,6 +41,28 @@ export function pictureToSVG(sides, t) {
       ` font-family="${fontFamily.replaceAll('"', "'")}">`,
     `<rect width="100%" height="100%" fill="${themes[sides[0].view.theme].background}"/>`,
     ...parts, '</svg>\n',
+  ].join('\n');
+}
+
+/**
+ * @param {import('./side.js').Side[]} sides
+ * @returns {string} their diagrams beside each other, each below its title
+ */
+export function diagramsToSVG(sides) {
+  const { background, name } = themes[sides[0].view.theme];
+  const diagrams = sides.map((side) => side.diagram.toSVG());
+  const [{ width }] = diagrams;
+  const top = 2 * margin;
+  const parts = sides.flatMap((side, i) => [
+    `<text x="${i * width + margin / 2}" y="${margin + 5}" font-size="15" fill="${name}">` +
+      `${escape(`${side.data.title}: ${side.about}`)}</text>`,
+    String(diagrams[i]).replace('<svg ', `<svg x="${i * width}" y="${top}" `),
+  ]);
+  const height = top + Math.max(...diagrams.map((diagram) => diagram.height));
+  return [
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${sides.length * width} ${height}" ` +
+      'font-family="system-ui, sans-serif">',
+    `<rect width="100%" height="100%" fill="${background}"/>`, ...parts, '</svg>\n',
   ].join('\n');
 }
 

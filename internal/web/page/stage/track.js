@@ -110,7 +110,7 @@ class Track {
     const all = this.#isInstant ? [] : milestones(side);
     const marks = all.filter(({ at }) => this.start <= at && at <= this.end).map((milestone) => ({
       ...milestone, item: element('li', {}, element('b', {}, milestone.label), ' ',
-        element('span', {}, side.time(milestone.at))),
+        element('span', {}, `${side.recording.round ? 'in' : 'at'} ${side.time(milestone.at)}`)),
     }));
     const list = element('ol', { ariaLabel: `Events of ${side.data.title}` }, ...marks.map(({ item }) => item));
     const bar = element('div', { className: 'bar' });

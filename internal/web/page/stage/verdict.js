@@ -12,9 +12,10 @@ const maxListed = 12; // nodes in one row; more are listed without their names i
 /**
  * showVerdict fills the parts of the page that do not depend on the time, and puts them into the panel.
  * @param {JudgedSide} side
+ * @param {(value: string) => unknown} showValue replays another value of the run
  * @returns {void}
  */
-export function showVerdict(side) {
+export function showVerdict(side, showValue) {
   const { recording } = side;
   const { program, verdict, omitted, missing, faults } = recording.judged;
   find('program').textContent = program;
@@ -38,10 +39,31 @@ export function showVerdict(side) {
     element('section', { className: 'judged' }, element('h2', {}, title), ...content);
   const causes = section('Faults', find('spans'), find('drops'));
   causes.hidden = faults.length === 0 && recording.judged.drops.length === 0;
-  find('panel').replaceChildren(section('Verdict on your program', find('judged')), find('missing'), causes);
+  const hadFocus = document.activeElement.id === 'lost-value';
+  find('panel').replaceChildren(section('Verdict on your program', find('judged'), valueMenu(side, showValue)),
+    find('missing'), causes);
+  if (hadFocus) {
+    find('lost-value').focus();
+  }
   if (find('panel').scrollHeight > find('panel').clientHeight) {
     find('panel').tabIndex = 0; // it has no control by which keys could scroll it
   }
+}
+
+/**
+ * @param {JudgedSide} side
+ * @param {(value: string) => unknown} showValue
+ * @returns {HTMLElement | string} a menu of the lost values, or else where to find one
+ */
+function valueMenu({ recording: { judged: { values, missing }, messages } }, showValue) {
+  if (!values) {
+    return missing.length === 0 ? '' : element('p', { className: 'hint' },
+      'A trace has one value. With gossip judge --ui, you can choose any lost one.');
+  }
+  const options = values.toSorted((a, b) => Number(BigInt(a) - BigInt(b)))
+    .map((value) => new Option(value, value, false, messages[0].text === `value ${value}`));
+  const menu = element('select', { id: 'lost-value', onchange: () => showValue(menu.value) }, ...options);
+  return values.length > 1 ? element('label', { id: 'values' }, 'Show the value', menu) : '';
 }
 
 /**

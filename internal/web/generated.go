@@ -1,0 +1,55 @@
+package web
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"mime"
+	"net/http"
+	"net/url"
+	"path"
+
+	"gossip/internal/web/recording"
+)
+
+// generator returns the content of a file.
+type generator func(context.Context) ([]byte, error)
+
+// generatedFiles returns the files of the page that are not in its folder, by name.
+func generatedFiles(isSite bool) map[string]generator {
+	return map[string]generator{
+		"first-run.json": firstRun,
+		// It is a module, so that a saved page contains it like any other one.
+		"catalog.js": func(context.Context) ([]byte, error) {
+			data, err := json.Marshal(newMenus(isSite))
+			return fmt.Appendf(nil, "export const catalog = %s;\n", data), err
+		},
+	}
+}
+
+func serveGenerated(name string, generate generator) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		content, err := generate(r.Context())
+		if err != nil {
+			http.Error(w, err.Error(), http.StatusInternalServerError)
+			return
+		}
+		w.Header().Set("Content-Type", mime.TypeByExtension(path.Ext(name)))
+		_, _ = w.Write(content) // the browser may have gone
+	}
+}
+
+// firstRun returns the run of the first screen. It is a file, so that the static site plays it while its
+// simulator loads.
+func firstRun(ctx context.Context) ([]byte, error) {
+	settings := url.Values{"topology": {"random 3"}, "num-nodes": {"100"}, "protocol": {"dedup"}, "seed": {"3"}}
+	run, err := recording.Recorder{}.Run(ctx, settings)
+	if err != nil {
+		return nil, err
+	}
+	places, err := placeNodes(run)
+	if err != nil {
+		return nil, err
+	}
+	return json.Marshal(map[string]any{"settings": settings.Encode(), "recording": run, "map": places})
+}

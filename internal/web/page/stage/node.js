@@ -1,0 +1,65 @@
+// @ts-check
+// What the page says about the selected node at a moment: how it got the message, and the state of its protocol.
+import { amount, number } from '../base/words.js';
+import { peersOf } from '../picture/links.js';
+import { describeLinks } from '../picture/overlay.js';
+
+/** @typedef {import('./side.js').Side} Side */
+
+/**
+ * @param {Side} side
+ * @param {number} node
+ * @returns {string} a few lines
+ */
+export function describeNode(side, node) {
+  const { recording, t } = side;
+  const facts = [describeDelivery(side, node), ...recording.audience.describe(node, t)].join('; ');
+  return [facts, recording.states?.at(node, t)?.text, describeWait(side, node), describeLinks(side, node)]
+    .filter((line) => line).join('\n');
+}
+
+/**
+ * describeDelivery says how a node got the message, or the last one of several.
+ * @param {Side} side
+ * @param {number} node
+ * @returns {string}
+ */
+function describeDelivery(side, node) {
+  const { t, recording, recording: { deliveries, messages } } = side;
+  const last = recording.deliveryOf(node, -1, t);
+  if (recording.down(t).includes(node)) {
+    return 'crashed';
+  }
+  if (last < 0) {
+    return messages.length === 0 ? 'live' : t < recording.end ? 'not reached yet' : 'not reached';
+  }
+  const message = deliveries.message[last];
+  const name = messages.length > 1 ? messages[message].text : 'the message';
+  if (messages[message].key && deliveries.from[last] < 0 && messages[message].origin !== node) {
+    return `holds ${messages[message].text}`;
+  }
+  const path = recording.path(node, t, message).map((index) => side.data.names?.[index] || recording.ids[index]);
+  const way = `after ${amount(path.length - 1, 'hop')}: ${path.join(' → ')}`;
+  return path.length > 1 ? `received ${name} at ${side.time(deliveries.at[last])} ${way}` : `origin of ${name}`;
+}
+
+/**
+ * @param {Side} side
+ * @param {number} node
+ * @returns {string} for a node that lacks the only message, whether a peer is still spreading that
+ */
+function describeWait({ recording, t }, node) {
+  const { states, messages, lostAt } = recording;
+  const holds = (/** @type {number} */ each) => t < lostAt[recording.deliveryOf(each, 0, t)];
+  const waits = states?.hasSpreaders && messages.length === 1 && !holds(node) && !recording.down(t).includes(node);
+  const peers = waits ? peersOf(recording, node, t) : [];
+  const holders = peers.filter(holds);
+  if (holders.length === 0) {
+    return peers.length > 0 ? `none of its ${amount(peers.length, 'peer')} has the message` : '';
+  }
+  const spreading = holders.filter((peer) => states.at(peer, t)?.is_spreading).length;
+  const activity = spreading > 0 ? `and ${number(spreading)} ${spreading > 1 ? 'are' : 'is'} still spreading it`
+    : `but ${holders.length > 1 ? 'all have' : 'has'} stopped spreading it`;
+  return `${number(holders.length)} of its ${amount(peers.length, 'peer')} ${holders.length > 1 ? 'have' : 'has'} ` +
+    `the message, ${activity}; no copy has reached this node`;
+}

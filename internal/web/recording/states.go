@@ -1,0 +1,98 @@
+package recording
+
+import (
+	"slices"
+	"time"
+
+	"gossip/internal/base/text"
+	"gossip/internal/core/gossip"
+	"gossip/internal/sim"
+	"gossip/internal/study/scenario"
+	"gossip/protocol"
+)
+
+// The limits of the states in a recording: about 6 MB of JSON for the changes, and at most 4 MB for their texts.
+const (
+	maxStateChanges = 300_000
+	maxStates       = 20_000
+	maxStateText    = 200 // characters
+)
+
+// states says what a protocol.Describer has told of each node, as a list of changes. At first each has Known[0].
+type states struct {
+	Node  []int       `json:"node"`
+	At    []int64     `json:"at"`
+	State []int       `json:"state"` // an index in Known
+	Known []nodeState `json:"known"` // the first is the zero value
+}
+
+type nodeState struct {
+	Text        string `json:"text"`
+	IsSpreading bool   `json:"is_spreading,omitempty"`
+}
+
+// stateInspector asks a node for its state after each of its events.
+type stateInspector struct {
+	states
+	round   time.Duration // 0 if the run has no rounds
+	worker  *sim.Worker   // nil before the first record
+	unread  unreadEvent
+	current []int // by node: an index in Known
+	indexes map[protocol.State]int
+}
+
+func newStateInspector(setup *scenario.Setup) inspector {
+	if !setup.Protocol.DescribesNodes() {
+		return nil
+	}
+	return &stateInspector{states: states{Known: []nodeState{{}}}, round: roundOf(setup),
+		current: make([]int, setup.Topology.N), indexes: map[protocol.State]int{{}: 0}}
+}
+
+func (s *stateInspector) inspect(record sim.Record, worker *sim.Worker) {
+	if s.worker == nil {
+		s.worker = worker
+		for i := range s.current {
+			s.read(sim.Record{Node: gossip.NodeID(i + 1)})
+		}
+	}
+	s.unread.advance(record, s.read)
+	if record.Kind == sim.Crashed {
+		s.set(record, protocol.State{})
+	}
+}
+
+func (s *stateInspector) read(event sim.Record) { s.set(event, s.worker.Node(event.Node).Describe()) }
+
+// set adds a change if an event has given its node another state.
+func (s *stateInspector) set(event sim.Record, state protocol.State) {
+	if s.isFull() {
+		return
+	}
+	state.Text = text.Excerpt(state.Text, maxStateText)
+	index, isKnown := s.indexes[state]
+	if !isKnown {
+		index = len(s.Known)
+		s.indexes[state], s.Known = index, append(s.Known, nodeState{state.Text, state.IsSpreading})
+	}
+	if node := int(event.Node) - 1; s.current[node] != index {
+		s.current[node] = index
+		s.Node, s.State = append(s.Node, node), append(s.State, index)
+		s.At = append(s.At, recordingTime(event.At, s.round))
+	}
+}
+
+func (s *stateInspector) isFull() bool {
+	return len(s.At) > maxStateChanges || len(s.Known) > maxStates
+}
+
+func (s *stateInspector) addTo(r *Recording) {
+	s.unread.flush(s.read)
+	shown, _ := slices.BinarySearch(s.At, r.End+1)
+	switch {
+	case s.isFull() && shown == len(s.At):
+		r.AddNotes("the states of the nodes are not shown, because they change too often")
+	case shown > 0:
+		r.States = &states{s.Node[:shown], s.At[:shown], s.State[:shown], s.Known}
+	}
+}

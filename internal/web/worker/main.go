@@ -1,0 +1,49 @@
+//go:build js && wasm
+
+// Command worker is the back end of the static site: the routes of package web, compiled to WebAssembly.
+// page/worker/worker.js runs it, and calls the global function that it defines:
+//
+//	serve(path, contentType, body, (status, reply) => ...)
+package main
+
+import (
+	"bytes"
+	"net/http"
+	"strings"
+	"syscall/js"
+
+	"gossip/internal/web"
+)
+
+func main() {
+	handler := web.NewWorkerHandler()
+	js.Global().Set("serve", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		go func() { // reading a file waits for JavaScript, which must have returned from this call by then
+			reply := post(handler, args[0].String(), args[1].String(), args[2].String())
+			args[3].Invoke(reply.status, reply.String())
+		}()
+		return nil
+	}))
+	select {}
+}
+
+func post(handler http.Handler, path, contentType, body string) *reply {
+	w := &reply{status: http.StatusOK}
+	r, err := http.NewRequest(http.MethodPost, path, strings.NewReader(body))
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusBadRequest)
+		return w
+	}
+	r.Header.Set("Content-Type", contentType)
+	handler.ServeHTTP(w, r)
+	return w
+}
+
+// reply is an http.ResponseWriter that discards the header.
+type reply struct {
+	bytes.Buffer
+	status int
+}
+
+func (*reply) Header() http.Header      { return make(http.Header) }
+func (r *reply) WriteHeader(status int) { r.status = status }

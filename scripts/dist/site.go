@@ -1,0 +1,96 @@
+package main
+
+import (
+	"bytes"
+	"compress/gzip"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"gossip/internal/web"
+	"gossip/internal/web/lesson"
+)
+
+const workerPackage = "gossip/internal/web/worker"
+
+var browser = platform{"js", "wasm"}
+
+// writeSite writes the static site into a directory. It deletes nothing there, and lists the lessons that it finds.
+func writeSite(ctx context.Context, dir string) error {
+	lessons := filepath.Join(dir, web.SiteLessons)
+	index, err := lesson.IndexFolder(ctx, lessons)
+	if err != nil {
+		return err
+	}
+	files, err := siteFiles(ctx, index)
+	if err != nil {
+		return err
+	}
+	for _, f := range files {
+		if err := f.install(dir); err != nil {
+			return fmt.Errorf("write the site: %w; choose another directory with make site SITE=DIR", err)
+		}
+	}
+	fmt.Printf("The site is in %s. To add lessons, put their files into %s, and run this again.\n", dir, lessons)
+	return nil
+}
+
+// siteFiles returns the page, its simulator, the licence notices of both, and an index of lessons.
+func siteFiles(ctx context.Context, index string) ([]file, error) {
+	page, pageErr := web.SiteFiles(ctx)
+	simulator, buildErr := buildSimulator(ctx)
+	loader, loaderErr := readLoader(ctx)
+	licences, noticesErr := notices(ctx, browser, workerPackage)
+	if err := errors.Join(pageErr, buildErr, loaderErr, noticesErr); err != nil {
+		return nil, err
+	}
+	files := []file{
+		{path: "worker/simulator.wasm.gz", content: simulator},
+		{path: "worker/wasm_exec.js", content: loader},
+		{path: "NOTICES.txt", content: licences},
+		{path: web.SiteLessons + "/" + lesson.IndexName, content: []byte(index)},
+	}
+	for path, content := range page {
+		if !strings.HasSuffix(path, ".d.ts") {
+			files = append(files, file{path: path, content: content})
+		}
+	}
+	return files, nil
+}
+
+// buildSimulator returns the program of the worker. It is compressed, because not every web host does that.
+func buildSimulator(ctx context.Context) ([]byte, error) {
+	dir, err := os.MkdirTemp("", "gossip-site-")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(dir)
+	path := filepath.Join(dir, "simulator.wasm")
+	_, err = output(ctx, browser.environment(), "go", "build", "-ldflags=-s -w", "-o", path, workerPackage)
+	if err != nil {
+		return nil, err
+	}
+	program, err := os.ReadFile(path)
+	if err != nil {
+		return nil, err
+	}
+	var compressed bytes.Buffer
+	w := gzip.NewWriter(&compressed)
+	_, err = w.Write(program)
+	if err = errors.Join(err, w.Close()); err != nil {
+		return nil, err
+	}
+	return compressed.Bytes(), nil
+}
+
+// readLoader returns the script with which a browser runs the programs of this version of Go.
+func readLoader(ctx context.Context) ([]byte, error) {
+	root, err := output(ctx, nil, "go", "env", "GOROOT")
+	if err != nil {
+		return nil, err
+	}
+	return os.ReadFile(filepath.Join(strings.TrimSpace(string(root)), "lib", "wasm", "wasm_exec.js"))
+}
