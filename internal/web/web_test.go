@@ -65,8 +65,8 @@ func TestVendoredFilesAreUnchanged(t *testing.T) {
 
 // A script imports only from its own folder and from earlier ones, and no scripts import each other in a circle.
 func TestTheScriptsAreLayered(t *testing.T) {
-	folders := []string{"catalog.js", "base", "run", "picture", "stage", "experiment", "lessons", "live",
-		"welcome.js", "app.js"}
+	folders := []string{"catalog.js", "base", "run", "picture", "sequence", "stage", "experiment", "lessons",
+		"live", "welcome.js", "app.js"}
 	layerOf := func(name string) int { return slices.Index(folders, strings.Split(name, "/")[0]) }
 	imports := regexp.MustCompile(`(?m)^(?:import|export) .* from '(.*)';$`)
 	isDone := map[string]bool{"catalog.js": true} // the server makes it

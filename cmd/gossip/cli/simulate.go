@@ -17,6 +17,7 @@ import (
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/report"
+	"gossip/internal/web"
 )
 
 func newSimulateCommand(c *cli) *cobra.Command {
@@ -150,7 +151,12 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 		return err
 	}
 	if opts.ui {
-		return opts.openInUI(ctx, c, d)
+		shown, err := pageSettings(d)
+		if err != nil {
+			return err
+		}
+		noteTopology(c, d)
+		return opts.page.open(ctx, c, web.Options{}, shown)
 	}
 	if err := opts.check(d); err != nil {
 		return err

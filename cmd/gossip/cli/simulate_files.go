@@ -12,9 +12,6 @@ import (
 	"gossip/internal/model/settings"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/report"
-	"gossip/internal/web"
-	"gossip/internal/web/form"
-	"gossip/internal/web/recording"
 )
 
 type simulateOptions struct {
@@ -27,26 +24,6 @@ type simulateOptions struct {
 	merge bool             // the arguments are parts of shards
 	figureOptions
 	figure report.Figure
-}
-
-// openInUI serves the web UI with the runs of a design, unless it could only show an error.
-func (o *simulateOptions) openInUI(ctx context.Context, c *cli, d *experiment.Design) error {
-	const hint = "omit --ui, or replace it by --plot FILE"
-	if len(d.Points) > 2 {
-		return problem.Usagef("--ui shows one run or compares two, but the sweep has %s points",
-			text.Thousands(len(d.Points))).WithHint("sweep over at most two values, or replace --ui by --plot FILE")
-	}
-	for _, p := range d.Points {
-		if err := recording.CheckSize(p.Setup.Topology.N); err != nil {
-			return err
-		}
-	}
-	settings := d.PageSettings()
-	if err := form.Check(settings); err != nil {
-		return problem.Usagef("%v", err).WithHint(hint)
-	}
-	noteTopology(c, d)
-	return o.page.open(ctx, c, web.Options{}, settings)
 }
 
 // checkFigure refuses a --plot that cannot be drawn.

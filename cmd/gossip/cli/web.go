@@ -14,13 +14,18 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"gossip/internal/base/problem"
+	"gossip/internal/base/text"
 	"gossip/internal/cluster"
 	"gossip/internal/cluster/nodecmd"
 	"gossip/internal/live/exporter"
 	"gossip/internal/live/ui"
 	"gossip/internal/model/flags"
 	"gossip/internal/real/peercred"
+	"gossip/internal/study/experiment"
 	"gossip/internal/web"
+	"gossip/internal/web/form"
+	"gossip/internal/web/recording"
 )
 
 // pageFlags are the flags of the commands that open the page.
@@ -97,6 +102,24 @@ func (p *pageFlags) open(ctx context.Context, c *cli, page web.Options, settings
 	mux := metricsMux(dir, c.network)
 	mux.Handle("/", ui.NewHandler(options))
 	return serve(ctx, listener, mux)
+}
+
+// pageSettings returns the settings with which the web UI shows a design, unless it could only show an error.
+func pageSettings(d *experiment.Design) (url.Values, error) {
+	if len(d.Points) > 2 {
+		return nil, problem.Usagef("--ui shows one run or compares two, but the sweep has %s points",
+			text.Thousands(len(d.Points))).WithHint("sweep over at most two values, or replace --ui by --plot FILE")
+	}
+	for _, p := range d.Points {
+		if err := recording.CheckSize(p.Setup.Topology.N); err != nil {
+			return nil, err
+		}
+	}
+	settings := d.PageSettings()
+	if err := form.Check(settings); err != nil {
+		return nil, problem.Usagef("%v", err).WithHint("omit --ui, or replace it by --plot FILE")
+	}
+	return settings, nil
 }
 
 func metricsMux(dir cluster.StateDir, network string) *http.ServeMux {

@@ -1,10 +1,12 @@
 package explain
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"gossip/internal/judge/history"
 )
@@ -26,6 +28,38 @@ func TestArrivalJustBeforeACrash(t *testing.T) {
 		history.Packet{From: 2, To: 1, Type: 1, SentAt: crashAt - 1, Names: history.NewSet(3)})
 	for index, arrivals := range []int{1, 1, 0, 1} {
 		assert.Len(t, New(h).Spread(index).Arrivals, arrivals, "value %d", index)
+	}
+}
+
+// TestAcksOfAValue: node 1 sends three values at once. Node 2 keeps two, and answers them in the opposite order. Node 1
+// gets a fourth value just before these answers, and never sends it.
+func TestAcksOfAValue(t *testing.T) {
+	const ms = time.Millisecond
+	h := &history.History{Nodes: 2, FirstValue: history.MinFollowedValue,
+		Types: map[uint16]*history.PacketType{0: {Name: "gossip", NamesValues: true}, 1: {Name: "gossip_ok"}}}
+	for node, values := range []history.Set{history.NewSet(0, 1, 2, 3), history.NewSet(0, 1)} {
+		h.Operations = append(h.Operations, &history.Operation{Node: node + 1, Type: "read", Outcome: history.OK,
+			Purpose: history.FinalRead, BeganAt: 9000 * ms, EndedAt: 9001 * ms, Values: values})
+	}
+	for i := range 3 {
+		h.Adds = append(h.Adds, &history.Operation{Node: 1, BeganAt: ms, Argument: i})
+		h.Packets = append(h.Packets, history.Packet{From: 1, To: 2, SentAt: 2 * ms, EndedAt: 100 * ms,
+			Names: history.NewSet(int32(i)), Body: fmt.Sprintf(`{"msg_id": %d}`, i)})
+	}
+	h.Packets[2].Cause, h.DropCause = 1, []string{"loss 1%"}
+	h.Adds = append(h.Adds, &history.Operation{Node: 1, BeganAt: 300 * ms, Argument: 3})
+	for i, id := range []int{1, 0} {
+		h.Packets = append(h.Packets, history.Packet{From: 2, To: 1, Type: 1, SentAt: 101 * ms,
+			EndedAt: time.Duration(301+i) * ms, Body: fmt.Sprintf(`{"in_reply_to":%d}`, id)})
+	}
+	for index, want := range []string{`{"in_reply_to":0}`, `{"in_reply_to":1}`, `{"in_reply_to":1}`, `{"in_reply_to":1}`} {
+		spread := New(h).Spread(index)
+		require.Len(t, spread.Acks, 1, "value %d", index)
+		assert.Equal(t, want, spread.Acks[0].Body, "value %d", index)
+		assert.Equal(t, "gossip_ok", spread.Acks[0].Type)
+		for _, reason := range spread.Missing {
+			assert.Contains(t, reason.Text, want, "it is listed because the reason quotes it")
+		}
 	}
 }
 

@@ -13,7 +13,7 @@ import (
 )
 
 // maxSize is in bytes. It is a little above the present size, so that a library or large data is not added unnoticed.
-const maxSize = 220_000
+const maxSize = 245_000
 
 func TestThePageIsSmall(t *testing.T) {
 	assert.Less(t, gzippedSize(t), maxSize)

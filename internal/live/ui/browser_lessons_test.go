@@ -27,6 +27,8 @@ func testLessons(t *testing.T, ctx context.Context) {
 		"by keyboard":              takeALessonByKeyboard,
 		"on a phone":               takeALessonOnAPhone,
 		"conflicting writes merge": mergeWrites,
+		"a false suspicion":        restOnAFalseSuspicion,
+		"in a saved page":          takeASavedLesson,
 	} {
 		t.Run(name, func(t *testing.T) {
 			own := p
@@ -82,6 +84,9 @@ func takeALessonByKeyboard(p tab) {
 	p.press(kb.End + kb.Tab + kb.Tab + kb.Tab + kb.Tab + kb.Tab + kb.Enter) // past the answers, Back and the link
 	expectStep(p, "4", "Finished")
 	assert.Contains(p, p.text("#lesson-text"), "Correct predictions: 1 of 2.")
+	p.do(chromedp.Reload())
+	expectStep(p, "4", "Finished")
+	assert.Contains(p, p.text("#lesson-text"), "Correct predictions: 1 of 2.", "after a reload")
 	p.click("#step-on")
 	expectStep(p, "5", "Step 1 of 3")
 }
@@ -139,6 +144,31 @@ func compareDefaults(p tab) {
 		assert.Equal(p, settings, lesson.ParseQuery(value[string](p, fmt.Sprintf(
 			"import('./experiment/settings.js').then(({ withDefaults }) => String(withDefaults(%q)))", query))), query)
 	}
+}
+
+func restOnAFalseSuspicion(p tab) {
+	p.open("show=lesson&lesson=8&step=2")
+	expectStep(p, "8", "Step 2 of 4")
+	assert.Equal(p, "0,6,true,1,6,true,2,6,true,3,6,true",
+		value[string](p, "String(gossip.sides[1].recording.brokenLinks(0))"), "while one predicts")
+	p.click("#step-on")
+	captions := strings.ReplaceAll(strings.Join(shownTexts(p, "figcaption"), " | "), "\u00a0", " ")
+	assert.Regexp(p, `11 of 11 other nodes suspect node 7, which is alive \| .*0 falsesuspicions, although \d`, captions)
+	p.press(kb.End)
+	assert.Equal(p, "6 false", p.text(".coverage"))
+}
+
+func takeASavedLesson(p tab) {
+	p.open("show=lesson&lesson=4&step=2")
+	expectStep(p, "4", "Step 2 of 3")
+	p.do(chromedp.Navigate("file://" + saveRun(p)))
+	expectStep(p, "4", "Step 2 of 3")
+	assert.Equal(p, readLessons(p, p.options)[3].Steps[1].Question, p.text("#question"))
+	assert.NotContains(p, shownTexts(p, ".side-row b"), "All reached", "it would tell the answer")
+	p.click("#step-on")
+	p.expect("%s", element("#answers .right"))
+	p.click("#step-on")
+	expectStep(p, "4", "Step 3 of 3")
 }
 
 func mergeWrites(p tab) {

@@ -116,7 +116,7 @@ func checkCaptionAndLegend(p tab) {
 	assert.Equal(p, "Delivery time0 ms80 ms", p.text("#legend .scale"))
 	assert.Contains(p, p.text("#legend"), "crashed")
 	p.press(kb.End)
-	p.expect("/line, 10 nodes.*: 9 of 9 nodes have the message. 1 node crashed.$/.test(" +
+	p.expect("/line, 10 nodes.*: 9 of 9 live nodes have the message. 1 node crashed.$/.test(" +
 		"document.querySelector('figure canvas').ariaLabelledByElements[0].textContent)")
 	assert.Equal(p, start, placesAt(p, math.MaxInt32), "a longer caption does not move the network")
 	assert.Greater(p, start[0].X, 2*value[float64](p, "gossip.sides[0].view.radius"), "space for marks")
@@ -235,7 +235,7 @@ func swipe(p tab, fingers ...[2]point) {
 }
 
 func refuseToSaveNothing(p tab) {
-	for _, save := range []string{"savePage", "savePicture"} {
+	for _, save := range []string{"savePage", "savePicture", "saveDiagram"} {
 		assert.Contains(p, value[string](p, `import('./stage/export.js').then((saving) =>
 			new Promise((tell) => saving.`+save+`({ sides: [], fail: (error) => tell(error.message) })))`),
 			"nothing to save")

@@ -54,7 +54,7 @@ func useOnlyTheKeyboard(p tab) {
 
 // compareWithTheCommand checks what the table says where it cannot agree with the command line.
 func compareWithTheCommand(p tab) {
-	const query = "topology=random 4&num-nodes=12&protocol=rumor&seed=3"
+	const query = "topology=random 4&num-nodes=12&protocol=rumor&param=k=40&seed=3" // it spreads for a long time
 	p.open(query)
 	p.press(kb.End)
 	settings, _ := url.ParseQuery(query + "&runs=1")
@@ -86,7 +86,7 @@ func openRefusedSettings(p tab) {
 func checkThemesAndWidths(p tab) {
 	size := value[[]int64](p, "[innerWidth, innerHeight]")
 	for _, view := range []string{"", "show=systems&preset=consul-lan",
-		"protocol=rumor&fault=crash 2 at 5ms&right.protocol=dedup"} {
+		"protocol=rumor&fault=crash 2 at 5ms&right.protocol=dedup&diagram=on&node=3&at=200000"} {
 		p.open(view)
 		value[bool](p, "document.querySelectorAll('#panel details.group')"+
 			".forEach((group) => group.open = true) ?? true")
@@ -95,7 +95,8 @@ func checkThemesAndWidths(p tab) {
 		p.checkAccessibility()
 		p.prefer("dark", "reduce")
 		p.do(chromedp.EmulateViewport(390, 844))
-		p.expect("gossip.theme === 'dark' && gossip.sides[0].view.width === 390")
+		p.expect("gossip.theme === 'dark' && gossip.sides.reduce((sum, { view }) => sum + view.width, 0) <= 390 && " +
+			"stage.clientWidth === 390")
 		p.checkAccessibility()
 		assert.Less(p, value[float64](p, element("header")+".offsetHeight"), 0.12*844)
 		assert.True(p, value[bool](p, "play.checkVisibility()"))
@@ -144,9 +145,10 @@ func operateSystems(p tab) {
 	value[bool](p, "gossip.load('show=systems&preset=cdn-purge&num-nodes=16')")
 	useCommonControls(p)
 	saveRun(p)
+	runManySeeds(p)
 	crashChosenNode(p)
 	switchMode(p, "systems")
 	follow(p, "#edit-system", "simulation")
-	p.expectRun("--preset bitcoin -n 200 --latency world", "run.protocol === 'inv'")
+	p.expectRun("--preset ethereum -n 40 --latency world", "run.protocol === 'gossipsub'")
 	assert.Contains(p, p.text(`[id="field-latency.source-doc"]`), "Each node is in a random city")
 }

@@ -19,7 +19,8 @@ const auditScript = `{
   const controls = 'button, select, input, textarea, summary, a[href], [tabindex]:not(section), [role=button], ' +
     'figure canvas';
   // One handler serves all items of these, so one item is enough.
-  const lists = '#answers, #sent, #all-settings .rows, #fault-list, #systems fieldset label, header :is(h1, nav)';
+  const lists = '#answers, #sent, #all-settings .rows, #fault-list, #systems fieldset label, header :is(h1, nav), ' +
+    '.histogram';
   const reported = new Set();
 
   /**

@@ -99,11 +99,18 @@ func stepThroughArrivals(p tab) {
 	times := value[[]float64](p, "[...new Set(gossip.sides.flatMap((side) => [...side.data.deliveries.at]))]"+
 		".filter((t) => t > 0).sort((a, b) => a - b)")
 	require.GreaterOrEqual(p, len(times), 2)
+	hasRepairs := value[bool](p, "gossip.sides.some((side) => side.data.packets.requested)")
 	for _, step := range []struct {
 		button string
 		want   float64
 	}{{"#next", times[0]}, {"#next", times[1]}, {"#back", times[0]}, {"#back", 0}} {
+		from := value[float64](p, "gossip.player.t")
 		p.click(step.button)
+		// The packets of repairs are further stops, between the arrivals.
+		for at := value[float64](p, "gossip.player.t"); hasRepairs && (at-from)*(step.want-at) > 0; {
+			p.click(step.button)
+			from, at = at, value[float64](p, "gossip.player.t")
+		}
 		assert.Equal(p, step.want, value[float64](p, "gossip.player.t"), step.button)
 	}
 }

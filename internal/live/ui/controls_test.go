@@ -3,6 +3,7 @@ package ui
 import (
 	"bytes"
 	"context"
+	"encoding/xml"
 	"os"
 	"path/filepath"
 	"strings"
@@ -62,6 +63,8 @@ func operateSimulation(p tab) {
 	useCommonControls(p)
 	saveRun(p)
 	addAndTakeBackFaults(p)
+	runManySeeds(p)
+	p.open(smallRun)
 	useGraphFiles(p)
 	useSettings(p)
 	useAllSettings(p)
@@ -85,7 +88,7 @@ func operateSavedPage(p tab) {
 	at := value[float64](p, "gossip.player.t")
 	p.do(chromedp.Navigate("file://" + saveRun(p)))
 	p.expect("gossip.sides.length === 2")
-	assert.Equal(p, at, value[float64](p, "gossip.player.t"), "it opens at the moment at which it was saved")
+	assert.InDelta(p, at, value[float64](p, "gossip.player.t"), 1, "it opens at the moment at which it was saved")
 	useCommonControls(p)
 }
 
@@ -95,9 +98,67 @@ func useCommonControls(p tab) {
 	usePicture(p)
 	hoverCharts(p, "#charts")
 	switchLayout(p)
+	useDiagram(p)
 	switchTheme(p)
 	showKeys(p)
 	savePicture(p)
+	if mode := value[string](p, "document.documentElement.dataset.mode"); mode != "network" {
+		stepThroughANode(p)
+		if mode != "saved" {
+			copyLink(p)
+		}
+	}
+}
+
+// useDiagram leaves it hidden.
+func useDiagram(p tab) {
+	p.click("#diagram")
+	p.expect("gossip.sides[0].diagram.layout?.arrows.length > 0")
+	p.press(kb.Home)
+	p.clickAt(value[point](p, `{
+		const { canvas } = gossip.sides[0].diagram;
+		canvas.scrollIntoView({ block: 'nearest' });
+		const { x, y } = canvas.getBoundingClientRect();
+		({ X: x + 30, Y: y + 32 + 3 * 20 });
+	}`))
+	p.expect("gossip.player.t === gossip.sides[0].diagram.layout.times[2]")
+	diagram, err := os.ReadFile(save(p, "#save-diagram", "gossip-sequence.svg"))
+	require.NoError(p, err)
+	require.NoError(p, xml.Unmarshal(diagram, new(struct{})))
+	assert.Contains(p, string(diagram), " from a client</text>")
+	p.click("#diagram")
+	p.expect("!diagrams.checkVisibility() && gossip.sides[0].view.height === stage.clientHeight")
+}
+
+// stepThroughANode leaves no node selected.
+func stepThroughANode(p tab) {
+	p.press(kb.Home + "nn")
+	p.click("#node-next")
+	first := value[float64](p, "gossip.player.t")
+	assert.Positive(p, first)
+	assert.Contains(p, p.text("#histories"), "Event 1 of")
+	p.click("#node-back")
+	assert.Less(p, value[float64](p, "gossip.player.t"), first)
+	p.press(kb.Escape)
+}
+
+func copyLink(p tab) {
+	value[bool](p, "navigator.clipboard.writeText = async (text) => { window.copied = text; }, true")
+	p.click("header [popovertarget=saving]")
+	p.click("#copy-link")
+	p.expect("window.copied?.startsWith(location.href) && copied.endsWith('&at=' + Math.floor(gossip.player.t))")
+	p.press(kb.Escape)
+}
+
+// runManySeeds leaves the run of another seed, paused at its start.
+func runManySeeds(p tab) {
+	p.click("#run-seeds")
+	p.wait(element("#run-seeds") + ".hidden")
+	p.pick("#luck-metric", "Time of the last delivery")
+	value[bool](p, "document.activeElement.blur() ?? true")
+	seed := value[string](p, element(".histogram button")+".title.match(/seed (\\d+)/)[1]")
+	p.click(".histogram button")
+	p.expectRun("--seed "+seed+" ", "run.seed === "+seed)
 }
 
 func switchLayout(p tab) {

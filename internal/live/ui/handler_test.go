@@ -37,6 +37,8 @@ func TestBadRequestsAreExplained(t *testing.T) {
 		{"/run", "messages=0&num-nodes=8", "this run has no messages"},
 		{"/run", "messages=0&num-nodes=8&membership=swim&processes=true", "messages is 0"},
 		{"/run", "fault=crash 1..3 nodes", "the settings define 3 points"},
+		{"/measure", "num-nodes=8&processes=true", "only a simulation"},
+		{"/measure", "topology=moebius", "moebius"},
 		{"/do", `["stop-network"]`, "the web UI cannot run the command"},
 		{"/do", "7", "the web UI cannot run the command"},
 		{"/replay", "", "no trace file is loaded"},

@@ -2,6 +2,7 @@ package ui
 
 import (
 	"context"
+	"net/http"
 	"net/http/httptest"
 	"os"
 	"os/exec"
@@ -62,7 +63,13 @@ func startBrowser(t testing.TB) context.Context {
 func newTab(t testing.TB, ctx context.Context, o Options) tab {
 	t.Helper()
 	o.Page.Token = "secret"
-	server := httptest.NewServer(NewHandler(o))
+	return newTabFor(t, ctx, o, NewHandler(o))
+}
+
+// newTabFor is newTab with another server.
+func newTabFor(t testing.TB, ctx context.Context, o Options, handler http.Handler) tab {
+	t.Helper()
+	server := httptest.NewServer(handler)
 	t.Cleanup(server.Close)
 	ctx, closeTab := chromedp.NewContext(ctx)
 	t.Cleanup(closeTab)

@@ -83,6 +83,10 @@ func TestLongInstallation(t *testing.T) {
 			"sha256sum", "--check", filepath.Join(source, "dist", "SHA256SUMS"))
 		archive := strings.Join([]string{"gossip", version.Number, runtime.GOOS, runtime.GOARCH}, "-") + ".tar.gz"
 		shell(l.T, prefix, "tar", "-xzf", filepath.Join(source, "dist", archive), "--strip-components=1")
+		site := shell(l.T, source, "tar", "-tzf", "dist/gossip-"+version.Number+"-site.tar.gz")
+		for _, name := range []string{"index.html", "worker/simulator.wasm.gz", "my-lessons/index.txt", "NOTICES.txt"} {
+			assert.Contains(l, site, "-site/"+name)
+		}
 		require.NoError(l, os.RemoveAll(source))
 		assertInstalled(l.T, prefix)
 		use(l, prefix, handover.NodeProgram)

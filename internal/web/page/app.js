@@ -140,8 +140,12 @@ function autoplay() {
 async function replay(value) {
   const data = await ask('/replay', new URLSearchParams({ value }));
   takeOver(new URLSearchParams([['show', 'replay'], ...value ? [['value', value]] : [], ...looksOf(page.settings)]));
-  page.player.pause();
+  const isChosen = page.sides.length > 0;
   await show([data]);
+  if (isChosen) {
+    isAtLink = false;
+    autoplay();
+  }
 }
 
 /**

@@ -28,14 +28,14 @@ type Recording struct {
 	Coordinates []*[2]float64 `json:"coordinates,omitempty"`
 	Partitions  []Partition   `json:"partitions,omitempty"` // they do not overlap
 
-	Faults []simulatedFault `json:"faults,omitempty"` // only of a simulation that the page has asked for
+	Faults []simulatedFault `json:"fault_spans,omitempty"` // only of a simulation that the page has asked for
 
 	Packets    Packets    `json:"packets"`
 	Deliveries Deliveries `json:"deliveries"`
 	Changes    Changes    `json:"changes"`
-	Members    *Members   `json:"members,omitempty"` // nil for static; else Edges only place the nodes
-	Overlay    *overlay   `json:"overlay,omitempty"` // nil unless the protocol prefers some of its links
-	States     *states    `json:"states,omitempty"`  // nil unless a simulated protocol describes its nodes
+	Members    *Members   `json:"members,omitempty"`         // nil for static; else Edges only place the nodes
+	Overlay    *overlay   `json:"overlay,omitempty"`         // nil unless the protocol prefers some of its links
+	States     *states    `json:"protocol_states,omitempty"` // nil unless a simulated protocol describes its nodes
 	End        int64      `json:"end"`
 	IsReal     bool       `json:"is_real,omitempty"` // the same run in real processes, which record no control packets
 	IsCut      bool       `json:"is_cut,omitempty"`  // the run goes on after End, but is too large to show

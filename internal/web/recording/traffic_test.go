@@ -13,7 +13,7 @@ func TestOnlyAHolderReceivesADuplicate(t *testing.T) {
 		"protocol=antientropy&param=digest=bloom": {"BLOOM", "digest"},
 		"protocol=bimodal&loss=0.3":               {"SOLICIT", "request"},
 		"protocol=inv":                            {"GETDATA", "request"},
-		"protocol=rumor&synchronous=true":         {"FEEDBACK", "other"},
+		"protocol=rumor&synchronous=true":         {"feedback", "feedback"},
 		"protocol=serf":                           {},
 		"protocol=dedup&subscribers=0.7":          {},
 	} {

@@ -33,7 +33,7 @@ export class Recording {
   /** @type {States | undefined} only if the protocol describes its nodes */
   states;
   /** @type {{text: string, from: number, to?: number, nodes?: number[], cut?: number[]}[] | undefined} see faults.go */
-  faults;
+  fault_spans;
 
   constructor(data) {
     Object.assign(this, withoutNulls(data));
@@ -42,7 +42,7 @@ export class Recording {
     this.messages = withNamedColors(this.messages).map((sent) => ({ ...sent, at: Math.max(0, sent.at) }));
     this.packets = withoutNulls(data.packets);
     this.deliveries = withoutNulls(data.deliveries);
-    this.outages = [...listOutages(withoutNulls(data.changes)), ...(data.faults ?? []).flatMap(cutLinks)]
+    this.outages = [...listOutages(withoutNulls(data.changes)), ...(data.fault_spans ?? []).flatMap(cutLinks)]
       .sort((a, b) => a.from - b.from);
     this.crashes = Map.groupBy(this.outages.filter(isCrash), (outage) => outage.node);
     this.turns = this.outages.flatMap((outage) => [outage.from, outage.to]).sort(ascending);
@@ -59,7 +59,7 @@ export class Recording {
       data.conducts?.at(-1).at ?? 0, (data.texts ?? []).reduce((latest, { at }) => Math.max(latest, at), 0));
     this.end = Math.min(data.end, last + this.longestFlight) || 1; // lets packets land that are on their way
     this.spreadEnd = this.end; // after it, only the membership has something to show
-    this.states = data.states && new States(data.states);
+    this.states = data.protocol_states && new States(data.protocol_states);
     const lastStop = Math.min(this.states?.stopTimes.at(-1) ?? 0, maxWaitForStops * this.end);
     this.end = Math.max(this.end, lastStop, data.overlay?.at?.at(-1) ?? 0);
     this.members = data.members && new Members(data.members, data.ids, data.names);

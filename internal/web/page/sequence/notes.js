@@ -92,7 +92,7 @@ function stateNotes(recording, node) {
  * @returns {Band[]}
  */
 export function bandsOf(recording) {
-  const { crashes, faults, judged } = recording;
+  const { crashes, fault_spans: faults, judged } = recording;
   const together = Map.groupBy([...crashes.values()].flat(), ({ from, to }) => `${from} ${to}`);
   const others = faults?.map((fault) => ({ to: Infinity, ...fault })) ??
     judged?.faults.map(({ text, from, until, paused }) =>

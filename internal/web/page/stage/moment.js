@@ -11,7 +11,7 @@ import { find } from '../base/dom.js';
  */
 export function withMoment({ player, chosen, sides }, settings) {
   const linked = new URLSearchParams(settings);
-  linked.set('at', String(Math.round(player.t)));
+  linked.set('at', String(Math.floor(player.t)));
   linked.delete('node');
   if (chosen >= 0) {
     linked.set('node', String(sides[0].recording.ids[chosen]));

@@ -1,0 +1,122 @@
+package ui
+
+import (
+	"fmt"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gossip/internal/test/testenv"
+	"gossip/internal/web"
+)
+
+const sitePath = "/a course/gossip"
+
+// TestLongTheSite serves what make site writes as plain files, below a path. The tab fails the test for a missing file.
+func TestLongTheSite(t *testing.T) {
+	testenv.Long(t)
+	ctx, dir := startBrowser(t), t.TempDir()
+	lessons := filepath.Join(dir, web.SiteLessons)
+	require.NoError(t, os.Mkdir(lessons, 0o700))
+	writeSmallLesson(t, filepath.Join(lessons, "my line.toml"), "topology=line&num-nodes=3", "topology=file line.txt")
+	require.NoError(t, os.WriteFile(filepath.Join(lessons, "line.txt"), []byte("1 2\n2 3\n"), 0o600))
+	out, err := exec.CommandContext(t.Context(), "make", "-C", "../../..", "site", "SITE="+dir).CombinedOutput()
+	require.NoError(t, err, "%s", out)
+
+	files, mayLoad := http.StripPrefix(sitePath, http.FileServer(http.Dir(dir))), make(chan struct{})
+	p := newTabFor(t, ctx, Options{}, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		assert.Equal(t, http.MethodGet, r.Method, r.URL)
+		if strings.HasSuffix(r.URL.Path, ".wasm.gz") {
+			select {
+			case <-mayLoad:
+			case <-r.Context().Done():
+			}
+		}
+		w.Header().Set("Content-Security-Policy", // the browser's console reports a request to another server
+			"default-src 'self' 'wasm-unsafe-eval'; style-src 'self' 'unsafe-inline'")
+		files.ServeHTTP(w, r)
+	}))
+	p.server += sitePath
+
+	p.prefer("dark", "no-preference")
+	p.open("")
+	p.expect("gossip.player.playing && gossip.player.played > 0.35 && document.documentElement.matches('.loading-simulator')")
+	close(mayLoad)
+	p.press("n")
+	p.wait("gossip.sides[0].data.messages[0].origin === 1")
+	p.prefer("dark", "reduce")
+
+	takeATeachersLesson(p)
+	makeTheSameRuns(p)
+	experimentInTheSite(p)
+	p.click("header a[href*=network]")
+	p.expect("document.querySelector('#elsewhere')?.textContent.includes('gossip start-network')")
+	p.checkAccessibility()
+}
+
+func takeATeachersLesson(p tab) {
+	p.open("show=lesson")
+	expectStep(p, "my line.toml", "Step 1 of 2")
+	p.click("#step-on")
+	expectStep(p, "my line.toml", "Step 2 of 2")
+	p.click("#answers button:last-child")
+	p.press(kb.End)
+	assert.Equal(p, "3 of 3 nodes", p.text(".count"), "the graph file beside the lesson")
+	assert.Contains(p, p.text("#answers .right"), "Your answer: correct")
+	p.click("#step-on")
+	expectStep(p, "my line.toml", "Finished")
+	p.click("#all-lessons")
+	p.click("#lessons [value='6']")
+	expectStep(p, "6", "Step 1 of 3")
+	p.click("#step-on")
+	assert.Equal(p, "170 of 200 nodes", p.text(".count"), "as the lesson says")
+}
+
+func makeTheSameRuns(p tab) {
+	for _, query := range []string{
+		"topology=powerlaw&num-nodes=60&protocol=rumor&loss=0.1&latency=exp:10ms",
+		"preset=ethereum&num-nodes=40&latency=world",
+		"preset=bitcoin&num-nodes=150",
+		"topology=circular&num-nodes=12&protocol=hybrid&membership=phi&fault=crash 5 at 1s",
+		"preset=consul-lan&num-nodes=16&messages=0&fault=crash 8 at 2s&loss=0.1",
+	} {
+		query = strings.ReplaceAll(query, " ", "+") + "&seed=1"
+		for _, route := range []string{"/run", "/measure"} {
+			native := post(p, Options{}, route, query)
+			require.Equal(p, http.StatusOK, native.Code, native.Body)
+			assert.JSONEq(p, native.Body.String(), value[string](p,
+				fmt.Sprintf("gossip.ask(%q, new URLSearchParams(%q)).then(JSON.stringify)", route, query)), query)
+		}
+	}
+}
+
+func experimentInTheSite(p tab) {
+	p.open(smallRun)
+	assert.NotContains(p, p.text(field("against")), "Real processes")
+	graph := filepath.Join(p.TempDir(), "my graph.txt")
+	require.NoError(p, os.WriteFile(graph, []byte("1 2\n2 3\n3 4\n"), 0o600))
+	p.do(chromedp.SetUploadFiles(chromedp.CSS("#graph-file"), []string{graph}))
+	p.expectRun("file 'my graph.txt'", "run.ids.length === 4")
+
+	// The first run would take a minute. The second one replaces it and its worker, and still has the file.
+	assert.Equal(p, "undefined true", value[string](p, `(async () => {
+		const dropped = String(gossip.settings);
+		const endless = gossip.ask('/flags').then(() => gossip.load('topology=line&membership=swim&' +
+			'num-nodes=400&messages=0&until=10h'));
+		await gossip.ask('/flags');
+		await new Promise(requestAnimationFrame);
+		const second = await gossip.load(dropped + '&from=2');
+		return await endless + ' ' + second;
+	})()`))
+	assert.False(p, value[bool](p, "gossip.load('topology=moebius')"))
+	assert.Contains(p, p.text("#error"), "moebius")
+	p.click("#error")
+}
