@@ -108,10 +108,10 @@ const writeArrow = "(a) => `${a.from + 1}>${a.to + 1} ${a.label}${a.loss ? ' los
 
 func drawFaultsInADiagram(p tab) {
 	p.open("topology=line&num-nodes=4&protocol=dedup&latency=10ms&fault=cut 3 -> 4 from 0s to 1s&" +
-		"fault=crash 1 at 5ms&until=900ms&diagram=on")
+		"fault=crash 1 at 15ms&until=900ms&diagram=on")
 	assert.Equal(p, []string{"1", "2", "3", "4"}, diagramOf(p, "lanes", "(node) => String(node + 1)"))
 	assert.Subset(p, diagramOf(p, "arrows", writeArrow), []string{"1>2 message", "2>3 message", "3>4 message lost"})
-	assert.Equal(p, []string{"crash 5000 0", "cut 3 -> 4 0 undefined"},
+	assert.Equal(p, []string{"crash 15000 0", "cut 3 -> 4 0 undefined"},
 		diagramOf(p, "bands", "({ text, from, nodes }) => `${text} ${from} ${nodes}`"))
 	assert.NotContains(p, diagramOf(p, "arrows", "(a) => String(a.first < a.last)"), "false", "arrows point downward")
 	p.checkAccessibility()

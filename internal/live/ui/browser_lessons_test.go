@@ -51,7 +51,7 @@ func testLessons(t *testing.T, ctx context.Context) {
 // expectStep waits until the page shows a step, such as "Step 2 of 4".
 func expectStep(p tab, lesson, label string) {
 	p.Helper()
-	p.expect("gossip.settings.get('lesson') === %q && step.textContent === %q", lesson, label)
+	p.expect("gossip.settings.get('lesson') === %q && window.step?.textContent === %q", lesson, label)
 }
 
 func takeALessonByKeyboard(p tab) {

@@ -127,7 +127,7 @@ func checkCaptionAndLegend(p tab) {
 		Texts []string `xml:"text"`
 	}
 	require.NoError(p, xml.Unmarshal([]byte(still), &parsed))
-	assert.Subset(p, parsed.Texts, []string{"100%", "9 of 9 nodes", "Delivery time", "80 ms", "not reached"})
+	assert.Subset(p, parsed.Texts, []string{"100%", "9 of 9 live nodes", "Delivery time", "80 ms", "not reached"})
 
 	showRun(p, "topology=line&num-nodes=4&protocol=dedup&synchronous=true")
 	assert.Equal(p, "Delivery time0 rounds3 rounds", p.text("#legend .scale"))

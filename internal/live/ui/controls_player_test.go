@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -95,6 +96,7 @@ func requireTimeAt(p tab, at point) {
 }
 
 func stepThroughArrivals(p tab) {
+	p.press(kb.Escape) // a selected node has its own events
 	p.drag(p.pointIn("#track", 0.5), p.pointIn("#back", 0.5))
 	times := value[[]float64](p, "[...new Set(gossip.sides.flatMap((side) => [...side.data.deliveries.at]))]"+
 		".filter((t) => t > 0).sort((a, b) => a - b)")

@@ -44,7 +44,7 @@ func TestLongTheSite(t *testing.T) {
 			"default-src 'self' 'wasm-unsafe-eval'; style-src 'self' 'unsafe-inline'")
 		files.ServeHTTP(w, r)
 	}))
-	p.server += sitePath
+	p.server, p.token = p.server+sitePath, ""
 
 	p.prefer("dark", "no-preference")
 	p.open("")
@@ -57,7 +57,7 @@ func TestLongTheSite(t *testing.T) {
 	takeATeachersLesson(p)
 	makeTheSameRuns(p)
 	experimentInTheSite(p)
-	p.click("header a[href*=network]")
+	switchMode(p, "network")
 	p.expect("document.querySelector('#elsewhere')?.textContent.includes('gossip start-network')")
 	p.checkAccessibility()
 }
@@ -100,7 +100,7 @@ func makeTheSameRuns(p tab) {
 
 func experimentInTheSite(p tab) {
 	p.open(smallRun)
-	assert.NotContains(p, p.text(field("against")), "Real processes")
+	assert.NotContains(p, p.text("#field-against"), "Real processes")
 	graph := filepath.Join(p.TempDir(), "my graph.txt")
 	require.NoError(p, os.WriteFile(graph, []byte("1 2\n2 3\n3 4\n"), 0o600))
 	p.do(chromedp.SetUploadFiles(chromedp.CSS("#graph-file"), []string{graph}))

@@ -28,6 +28,7 @@ type tab struct {
 	ctx      context.Context
 	options  Options
 	server   string
+	token    string       // as the beginning of a query
 	refusals *atomic.Bool // see allowRefusals
 }
 
@@ -95,7 +96,7 @@ func newTabFor(t testing.TB, ctx context.Context, o Options, handler http.Handle
 		defer mu.Unlock()
 		assert.Empty(t, console, "the browser's console")
 	})
-	p := tab{t, ctx, o, server.URL, refusals}
+	p := tab{t, ctx, o, server.URL, "token=" + o.Page.Token + "&", refusals}
 	_, err := chromedp.Call(ctx, network.Disable, cdp.Empty{}) // its events cost time for each file of the page
 	require.NoError(t, err)
 	p.prefer("dark", "reduce")
@@ -119,7 +120,7 @@ func (p tab) prefer(scheme, motion string) {
 // open shows the page with these settings, and waits until it has a run.
 func (p tab) open(settings string) {
 	p.Helper()
-	p.do(chromedp.Navigate(p.server + "/?token=secret&" + strings.ReplaceAll(settings, " ", "+")))
+	p.do(chromedp.Navigate(p.server + "/?" + p.token + strings.ReplaceAll(settings, " ", "+")))
 	p.wait("gossip.sides.length > 0 && !document.querySelector('#command:empty')")
 }
 

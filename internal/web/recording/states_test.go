@@ -43,10 +43,13 @@ func TestProtocolsDescribeTheirNodes(t *testing.T) {
 		"protocol=gossipsub":                  {"announces its latest message to lazy peers; heartbeats left: 3", false},
 		"protocol=inv":                        {"has requested a message from node 1", false},
 		"protocol=bimodal":                    {"offers its recent messages (1) in each cycle", false},
-		"protocol=plumtree&messages=3&rate=1&fault=drop 2,3 from 900ms": {
+		"protocol=plumtree&messages=3&rate=1&fault=cut 1 -> 2,3,4,5 from 900ms": {
 			"has asked for overdue messages (1) with GRAFT", false},
 	} {
-		assert.Contains(t, recordSeed1(t, query+"&topology=random 3&num-nodes=8").States.Known, want, query)
+		r := recordSeed1(t, query+"&topology=random 3&num-nodes=8")
+		if assert.NotNil(t, r.States, query) {
+			assert.Contains(t, r.States.Known, want, query)
+		}
 	}
 	assert.Nil(t, recordSeed1(t, "protocol=dedup&num-nodes=8").States)
 }
