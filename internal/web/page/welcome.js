@@ -60,7 +60,7 @@ export async function showWelcome(page) {
   player.go(0.3 * player.end); // the wave has begun
   page.autoplay();
   if (catalog.isSite) {
-    find('network-state').textContent = 'Real processes need the program. See how to get it.';
+    find('network-state').textContent = 'This needs the program. See how to get it.';
     prepare();
   } else {
     await offerNetwork(page);

@@ -82,6 +82,9 @@ export async function showLesson(page) {
   const { settings } = page;
   const faults = settings.has('at') ? settings.getAll('fault') : []; // a link to a moment needs the same run
   await new Lessons(page, lessons).open(settings.get('lesson'), settings.get('step'), faults);
+  if (/\.toml$/i.test(settings.get('lesson')) && !lessons.some(({ id }) => id === settings.get('lesson'))) {
+    page.fail(new Error(`There is no lesson ${settings.get('lesson')}. A site lists its own in my-lessons/index.txt.`));
+  }
 }
 
 /**

@@ -4,6 +4,7 @@
 /** @typedef {import('./view.js').View} View */
 
 const maxNodes = 150;
+const maxOverlayNodes = 64; // of an overlay only the eager links are drawn, so it may have more links
 const maxLinks = 450; // in a denser picture, no single link can be followed anyway
 const clearance = 1.25; // from the center of a node, in radii
 const offsets = [0, 0.8, -0.8, 1.6, -1.6, 2.4, -2.4, 3.4, -3.4]; // of the middle of a link, in radii
@@ -19,7 +20,7 @@ const known = new WeakMap();
  */
 export function bendOf(view, a, b) {
   const { x, recording: { n, edges, overlay } } = view;
-  if (n > maxNodes || edges.length / 2 > maxLinks && !overlay) { // of an overlay, only the eager links are drawn
+  if (n > maxNodes || edges.length / 2 > maxLinks && !(overlay && n <= maxOverlayNodes)) {
     return 0;
   }
   if (a > b) {

@@ -119,10 +119,13 @@ function coverage({ recording, now, data: { judged } }, t) {
  * @param {number} t
  * @returns {string} how many nodes are spreading a message; "" if the protocol does not tell
  */
-function describeSpreaders({ states, showsDetection }, t) {
+function describeSpreaders({ states, showsDetection, runEnd }, t) {
   if (!states?.hasSpreaders || showsDetection) {
     return '';
   }
   const count = states.spreadingAt(t);
+  if (count > 0 && t > runEnd) { // nothing is known of a later time
+    return `The run has ended, with ${number(count)} still spreading`;
+  }
   return count === 0 ? 'No node is spreading' : `${amount(count, 'node')} ${count === 1 ? 'is' : 'are'} spreading`;
 }
