@@ -76,6 +76,10 @@ func openRefusedSettings(p tab) {
 	assert.Contains(p, p.text("#error:popover-open"), "moebius")
 	p.expectRun("simulate random 3 -n 16", "true")
 
+	p.do(chromedp.Navigate(p.server + "/?show=replay"))
+	p.expect("error.textContent.includes('no trace file')")
+	p.open(smallRun)
+
 	// The second load takes over from the first, which is no refusal. A single node allows no fault.
 	assert.Equal(p, "undefined true", value[string](p, "Promise.all([gossip.load('num-nodes=8'), "+
 		"gossip.load('topology=line&num-nodes=1')]).then((results) => results.map(String).join(' '))"))

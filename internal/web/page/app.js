@@ -287,6 +287,14 @@ function fail(error) {
   find('error').showPopover();
 }
 
+/** @returns {Promise<void>} */
+async function start() {
+  await modes[mode]();
+  if (mode !== 'welcome' && page.sides.length > 0) {
+    goToMoment(page, opened);
+  }
+}
+
 const shown = saved?.recordings ? 'saved' : page.settings.get('show');
 const hasFlags = flagsOf(new URLSearchParams(location.search)).size > 0;
 const mode = Object.hasOwn(modes, shown) ? shown : hasFlags ? 'simulation' : 'welcome';
@@ -312,7 +320,4 @@ addEventListener('popstate', () => {
 });
 listen(page);
 restyle();
-await modes[mode]();
-if (mode !== 'welcome' && page.sides.length > 0) {
-  goToMoment(page, opened);
-}
+start(); // its failure is an unhandled rejection, which one awaited here would not be

@@ -9,6 +9,7 @@ package main
 import (
 	"bytes"
 	"net/http"
+	"runtime/debug"
 	"strings"
 	"syscall/js"
 
@@ -16,6 +17,9 @@ import (
 )
 
 func main() {
+	// With the small heap of most requests, the default would collect garbage all the time.
+	debug.SetGCPercent(400)
+	debug.SetMemoryLimit(2 << 30)
 	handler := web.NewWorkerHandler()
 	js.Global().Set("serve", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		go func() { // reading a file waits for JavaScript, which must have returned from this call by then

@@ -57,16 +57,16 @@ const (
 
 func meshParams() []protocol.Param {
 	return []protocol.Param{
-		{Name: "d", Label: "Mesh size (d)", Default: 6, Max: maxPeers, Unit: "peers", Source: library,
+		{Name: "d", Label: "Mesh size", Default: 6, Max: maxPeers, Unit: "peers", Source: library,
 			Doc: "size to which a heartbeat fills or reduces a mesh"},
-		{Name: "d_low", Label: "Smallest mesh (d_low)", Default: 5, Max: maxPeers, AtMost: "d", Unit: "peers",
+		{Name: "d_low", Label: "Smallest mesh", Default: 5, Max: maxPeers, AtMost: "d", Unit: "peers",
 			Source: library, Doc: "size below which a heartbeat fills a mesh"},
-		{Name: "d_high", Label: "Largest mesh (d_high)", Default: 12, Max: maxPeers, AtLeast: "d", Unit: "peers",
+		{Name: "d_high", Label: "Largest mesh", Default: 12, Max: maxPeers, AtLeast: "d", Unit: "peers",
 			Source: library, Doc: "size at which a mesh refuses inbound peers, and a heartbeat reduces it"},
-		{Name: "d_score", Label: "Kept by score (d_score)", Default: 4, Max: maxPeers, AtMost: "d", Unit: "peers",
+		{Name: "d_score", Label: "Peers kept by score", Default: 4, Max: maxPeers, AtMost: "d", Unit: "peers",
 			Source: library, Doc: "peers that stay for their score when a mesh is reduced"},
 		{Name: "d_out", Default: usualOutbound, DefaultFrom: defaultOutbound, Max: maxPeers, AtMost: "d_low",
-			Label: "Outbound peers (d_out)", Unit: "peers",
+			Label: "Outbound peers", Unit: "peers",
 			Doc: "outbound peers that a mesh should have", Source: library},
 		{Name: "heartbeat_interval", Default: time.Second, Min: shortest, Source: library,
 			Doc: "time between two heartbeats of a node"},
@@ -83,7 +83,7 @@ func meshParams() []protocol.Param {
 
 func messageParams() []protocol.Param {
 	return []protocol.Param{
-		{Name: "d_lazy", Label: "Announce to (d_lazy)", Default: 6, Max: maxPeers, Unit: "peers", Source: library,
+		{Name: "d_lazy", Label: "Peers to announce to", Default: 6, Max: maxPeers, Unit: "peers", Source: library,
 			Doc: "minimum number of peers that get IHAVE at a heartbeat"},
 		{Name: "gossip_factor", Default: 0.25, Source: library,
 			Doc: "fraction of the subscribers outside the mesh that get IHAVE, if that is more than d_lazy"},

@@ -51,6 +51,9 @@ export class Simulator {
       return this.#store(new URLSearchParams(path.split('?')[1]).get('name'), body);
     }
     const module = await this.load();
+    if (path === '/form') {
+      await new Promise((resolve) => setTimeout(resolve)); // lets the request for the map go first
+    }
     signal?.throwIfAborted();
     const type = body instanceof URLSearchParams ? 'application/x-www-form-urlencoded' : 'application/json';
     return new Promise((resolve, reject) => {

@@ -53,6 +53,6 @@ export function shorten(text, limit) {
  * @returns {string}
  */
 export function withFlagHelp(text) {
-  const flag = text.includes('gossip ') ? undefined : text.match(/(?:[;,] |\b(?:add|with|use) )--([a-z][a-z-]+)/)?.[1];
-  return flag ? `${text.replace(/\.$/, '')}. Here, you set --${flag} in Experiment, under "All settings".` : text;
+  const advises = /(?:[;,] |\b(?:add|with|use) )--[a-z]/.test(text) && !text.includes('gossip ');
+  return advises ? `${text.replace(/\.$/, '')}. Here, flags are in Experiment, under "All settings".` : text;
 }

@@ -18,15 +18,16 @@ const maxListedPeers = 24;
 const maxLabels = 6; // of packets in flight
 
 /**
- * paintOverlay paints what belongs on top of the nodes.
+ * paintOverlay paints what belongs on top of the nodes: a ring around each eager peer of one node, and repairs.
  * @param {Context} c
  * @param {View} view
  * @returns {void}
  */
 export function paintOverlay(c, view) {
-  if (focusOf(view) >= 0) {
-    paintFocusedLinks(c, view);
-  }
+  const { recording, time, radius, x, y } = view;
+  const peers = focusOf(view) < 0 ? [] : splitPeers(recording, focusOf(view), time).eager;
+  stroke(c, inks[view.theme].selected, Math.max(1.4, radius / 9), () =>
+    peers.forEach((peer) => disc(c, x[peer], y[peer], radius * 1.15)));
   paintRepairs(c, view);
 }
 
@@ -45,15 +46,17 @@ function focusOf({ recording, chosen }) {
 }
 
 /**
- * paintFocusedLinks paints the eager links of a node with a ring around each of these peers, and if the node is
- * selected, its lazy links.
+ * paintFocusedLinks paints the eager links of one node, and if that is selected, its lazy links.
  * @param {Context} c
  * @param {View} view
  * @returns {void}
  */
-function paintFocusedLinks(c, view) {
-  const { recording, chosen, time, radius, x, y } = view;
+export function paintFocusedLinks(c, view) {
+  const { recording, chosen, time, radius } = view;
   const node = focusOf(view);
+  if (node < 0) {
+    return;
+  }
   const { eager, lazy } = splitPeers(recording, node, time);
   const color = inks[view.theme].selected;
   const width = Math.max(1.4, radius / 9);
@@ -64,7 +67,6 @@ function paintFocusedLinks(c, view) {
   c.setLineDash([]);
   strokeLinks(c, view, linksTo(eager), themes[view.theme].background, width * 1.5 + 4);
   strokeLinks(c, view, linksTo(eager), color, width * 1.5);
-  stroke(c, color, width, () => eager.forEach((peer) => disc(c, x[peer], y[peer], radius * 1.12)));
 }
 
 /**

@@ -13,7 +13,7 @@ import { paintBrokenLinks, paintLinks, paintPackets, paintPath, paintTree, paint
 import { paintDrops, paintLossLabels, paintMarks } from './marks.js';
 import { paintArrivals, paintHalos, paintStopped, paintSuspicions, paintWaitingNodes } from './nodes.js';
 import { paintOpinions } from './opinions.js';
-import { overlayVersion, paintOverlay } from './overlay.js';
+import { overlayVersion, paintFocusedLinks, paintOverlay } from './overlay.js';
 import { paintAreaLabels, paintAreas } from './partitions.js';
 import { Placement } from './placement.js';
 import { paintProbes } from './probes.js';
@@ -197,6 +197,7 @@ export class View {
     const { members, judged } = this.recording;
     members?.go(this.time);
     paintLayer(this.links);
+    paintFocusedLinks(c, this);
     if (members) {
       paintView(c, this);
       paintSuspicions(c, this);
