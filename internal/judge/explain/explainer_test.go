@@ -52,8 +52,8 @@ func TestAcksOfAValue(t *testing.T) {
 		h.Packets = append(h.Packets, history.Packet{From: 2, To: 1, Type: 1, SentAt: 101 * ms,
 			EndedAt: time.Duration(301+i) * ms, Body: fmt.Sprintf(`{"in_reply_to":%d}`, id)})
 	}
-	for index, want := range []string{`{"in_reply_to":0}`, `{"in_reply_to":1}`, `{"in_reply_to":1}`, `{"in_reply_to":1}`} {
-		spread := New(h).Spread(index)
+	for index, answered := range []int{0, 1, 1, 1} {
+		spread, want := New(h).Spread(index), fmt.Sprintf(`{"in_reply_to":%d}`, answered)
 		require.Len(t, spread.Acks, 1, "value %d", index)
 		assert.Equal(t, want, spread.Acks[0].Body, "value %d", index)
 		assert.Equal(t, "gossip_ok", spread.Acks[0].Type)

@@ -57,12 +57,13 @@ func followARumor(p tab) {
 	const current = "#histories [aria-current=true] span"
 	p.press(kb.ArrowRight)
 	assert.Equal(p, []string{"sends the message to node 2", "receives feedback from node 2",
-		"is spreading it; counter 0 of 1 useless cycles; a peer needed it"}, shownTexts(p, current))
+		"is spreading it; counter 0 of 1 useless cycles; this one is useful: a peer needed it"}, shownTexts(p, current))
 	p.press(kb.ArrowRight + kb.ArrowRight)
 	assert.Equal(p, "round 3", p.text("#clock b"))
-	assert.Equal(p, []string{"has lost interest: in its last cycle, it reached only nodes that already had the message"},
-		shownTexts(p, current))
-	assert.Equal(p, []int{0, 1}, value[[]int](p, "[...gossip.sides[0].recording.states.stoppedAt(gossip.player.t)].sort()"))
+	assert.Equal(p, "has lost interest: in its last cycle, it reached only nodes that already had the message",
+		p.text(current))
+	assert.Equal(p, []int{0, 1},
+		value[[]int](p, "[...gossip.sides[0].recording.states.stoppedAt(gossip.player.t)].sort()"))
 	p.press(kb.End + "nn")
 	assert.Equal(p, "No node is spreading", p.text(".outcome"))
 	assert.Equal(p, "67%", p.text(".coverage"), "rounded to the nearest")
@@ -95,6 +96,7 @@ func stepThroughSWIM(p tab) {
 		"Node 2 probes node 7 and gets no answer", "Node 2 asks other nodes to probe node 7",
 		"Node 7 answers through node 5, so it is not suspected",
 	}, captionsOfSteps(p, 3))
+	assert.Contains(p, shownTexts(p, ".side-row b"), "Answer through 5")
 }
 
 // diagramOf returns a list of the first diagram's layout, after a function has made a text of each item.
@@ -142,7 +144,8 @@ func compareSeeds(p tab) {
 	p.wait(element("#run-seeds") + ".hidden")
 	assert.Equal(p, "Coverage in 100 runs", p.text("#luck .chart h2"))
 	assert.Equal(p, "coverage", value[string](p, element("#luck-metric")+".value"))
-	const total = "[...document.querySelectorAll('.histogram button')].reduce((sum, bar) => sum + Number(bar.textContent), 0)"
+	const total = "[...document.querySelectorAll('.histogram button')]" +
+		".reduce((sum, bar) => sum + Number(bar.textContent), 0)"
 	assert.Equal(p, 100, value[int](p, total))
 	p.checkAccessibility()
 	p.click(".histogram button")
@@ -159,7 +162,7 @@ func openAMoment(p tab) {
 	defer p.prefer("dark", "reduce")
 	for _, view := range []string{smallRun, "show=systems&preset=ethereum", "show=lesson&lesson=1&step=intro-3"} {
 		p.open(view + "&at=20000&node=5")
-		p.expect("gossip.chosen === 4 && gossip.player.t === 20000")
+		p.expect("gossip.chosen === 4 && gossip.player.t === 20000 && location.search.endsWith('&node=5')")
 		p.press("s")
 		p.expect("link.textContent.endsWith('&at=20000&node=5') && !gossip.player.playing")
 	}
@@ -174,10 +177,10 @@ func bendLinks(p tab) {
 		const { view, view: { x, y, radius }, data: { edges } } = gossip.sides[0];
 		const links = edges.flatMap((a, i) => i % 2 === 0 ? [[a, edges[i + 1]]] : []);
 		const steps = Array.from({ length: 50 }, (_, i) => i / 50);
-		return links.flatMap(([a, b]) => [...x.keys()].filter((node) => node !== a && node !== b && steps.some((part) => {
-			const [px, py] = placeOnLink(view, a, b, part);
-			return Math.hypot(px - x[node], py - y[node]) < radius;
-		})).map((node) => a + '-' + b + ' passes under ' + node));
+		const touches = (a, b, node) => steps.map((part) => placeOnLink(view, a, b, part))
+			.some(([px, py]) => Math.hypot(px - x[node], py - y[node]) < radius);
+		return links.flatMap(([a, b]) => [...x.keys()].filter((node) => node !== a && node !== b && touches(a, b, node))
+			.map((node) => a + '-' + b + ' passes under ' + node));
 	})`))
 }
 

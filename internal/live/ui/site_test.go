@@ -48,7 +48,8 @@ func TestLongTheSite(t *testing.T) {
 
 	p.prefer("dark", "no-preference")
 	p.open("")
-	p.expect("gossip.player.playing && gossip.player.played > 0.35 && document.documentElement.matches('.loading-simulator')")
+	p.expect("gossip.player.playing && gossip.player.played > 0.35 && " +
+		"document.documentElement.matches('.loading-simulator')")
 	close(mayLoad)
 	p.press("n")
 	p.wait("gossip.sides[0].data.messages[0].origin === 1")

@@ -23,11 +23,11 @@ func TestARumorCountsUselessCycles(t *testing.T) {
 	r := recordSeed1(t, "topology=line&num-nodes=2&protocol=rumor&param=k=2&synchronous=true")
 	assert.Equal(t, []string{
 		"0 is spreading it; counter 0 of 2 useless cycles",
-		"100000 is spreading it; counter 0 of 2 useless cycles; a peer needed it",
+		"100000 is spreading it; counter 0 of 2 useless cycles; this one is useful: a peer needed it",
 		"200000 is spreading it; counter 0 of 2 useless cycles",
-		"200000 is spreading it; counter 0 of 2 useless cycles; a peer already had it",
+		"200000 is spreading it; counter 0 of 2 useless cycles; this one is useless so far: a peer had it",
 		"300000 is spreading it; counter 1 of 2 useless cycles",
-		"300000 is spreading it; counter 1 of 2 useless cycles; a peer already had it",
+		"300000 is spreading it; counter 1 of 2 useless cycles; this one is useless so far: a peer had it",
 		"400000 has lost interest: in 2 cycles in a row, it reached only nodes that already had the message",
 	}, statesOf(r, 0))
 }
@@ -40,9 +40,10 @@ func TestProtocolsDescribeTheirNodes(t *testing.T) {
 		"protocol=rumor&param=feedback=false": {"is spreading it; counter 4 of 5 cycles", true},
 		"protocol=hybrid&param=stop=never":    {"is spreading it; it never stops", true},
 		"protocol=serf":                       {"has sent 0 of 4 copies", true},
-		"protocol=gossipsub":                  {"announces its latest message to lazy peers; heartbeats left: 3", false},
-		"protocol=inv":                        {"has requested a message from node 1", false},
-		"protocol=bimodal":                    {"offers its recent messages (1) in each cycle", false},
+		"protocol=gossipsub": {
+			"announces its latest message to lazy peers; heartbeats left: 3", false},
+		"protocol=inv":     {"has requested a message from node 1", false},
+		"protocol=bimodal": {"offers its recent messages (1) in each cycle", false},
 		"protocol=plumtree&messages=3&rate=1&fault=cut 1 -> 2,3,4,5 from 900ms": {
 			"has asked for overdue messages (1) with GRAFT", false},
 	} {

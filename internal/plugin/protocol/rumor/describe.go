@@ -41,9 +41,9 @@ func (c *config) progressOf(h hotMessage) string {
 	counter := fmt.Sprintf("counter %d of %d useless cycles", h.count, c.k)
 	switch {
 	case h.useful:
-		return counter + "; a peer needed it"
+		return counter + "; this one is useful: a peer needed it"
 	case h.contacted:
-		return counter + "; a peer already had it"
+		return counter + "; this one is useless so far: a peer had it"
 	}
 	return counter
 }

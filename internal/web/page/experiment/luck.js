@@ -55,7 +55,7 @@ export class Luck {
       [this.#outcomes, this.#shown] = [[], []];
       this.#stop();
     } else if (this.#outcomes.length > 0) {
-      const shown = await this.#measure();
+      const shown = await this.#measure(settings);
       if (settings === this.page.settings) {
         this.#shown = shown;
         this.#draw();
@@ -64,12 +64,13 @@ export class Luck {
   }
 
   /**
+   * @param {URLSearchParams} settings
    * @param {AbortSignal} [signal]
    * @param {number} [seed] by default those of the sides
    * @returns {Promise<Outcome[]>} one for each side
    */
-  #measure(signal, seed) {
-    return Promise.all(runsOf(this.page.settings).map(async ({ flags }) => {
+  #measure(settings, signal, seed) {
+    return Promise.all(runsOf(settings).map(async ({ flags }) => {
       flags.set('seed', String(seed ?? flags.get('seed')));
       return { ...await ask('/measure', flags, signal), seed: flags.get('seed') };
     }));
@@ -81,15 +82,15 @@ export class Luck {
     const { settings } = this.page;
     try {
       this.#button.textContent = 'Stop';
-      this.#shown = await this.#measure(signal);
+      this.#shown = await this.#measure(settings, signal);
       this.#outcomes = this.#shown.map(() => []);
       for (let seed = 1; seed <= seeds; seed++) {
-        (await this.#measure(signal, seed)).forEach((outcome, i) => this.#outcomes[i].push(outcome));
+        (await this.#measure(settings, signal, seed)).forEach((outcome, i) => this.#outcomes[i].push(outcome));
         this.#button.textContent = `Stop after ${seed} of ${seeds}`;
         if (seed % redrawEvery === 0) {
           this.#draw();
         }
-        if (seed === redrawEvery && settings === this.page.settings) {
+        if (seed === redrawEvery || seed === seeds) {
           this.box.scrollIntoView({ block: 'nearest' });
         }
       }

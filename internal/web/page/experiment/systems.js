@@ -58,7 +58,7 @@ export async function showSystems(page) {
   const asked = new URLSearchParams(location.search);
   const preset = presetNamed(asked.get('preset'));
   if (asked.get('preset') === preset.name && flagsOf(asked).size > 1) {
-    await page.load(page.settings, 0, { play: true, titles: [preset.name] });
+    await page.load(asked, 0, { play: true, titles: [preset.name] });
   } else {
     await run(preset);
   }

@@ -182,7 +182,7 @@ function paintEagerAndLazy(c, view, links) {
  */
 export function paintView(c, view) {
   const { recording, chosen, time } = view;
-  const all = recording.members.linksOf(chosen);
+  const all = recording.members.showsLinks ? recording.members.linksOf(chosen) : [];
   const working = new Set(recording.overlay ? workingLinks(recording, all, time) : []);
   const links = all.filter((link) => !working.has(link));
   strokeLinks(c, view, links, themes[view.theme].link, Math.max(1, view.radius / 9));

@@ -1,5 +1,6 @@
 // What nodes with a membership know of each other at a moment: their peers, and who they think is gone.
 import { nodeText } from '../base/names.js';
+import { amount } from '../base/words.js';
 
 const states = ['suspect', 'dead', 'left'];
 
@@ -148,9 +149,9 @@ export class Members {
     const list = (ids) => ids?.toSorted((a, b) => a - b).map(withName).join(', ');
     const held = Map.groupBy(opinions?.keys() ?? [], (id) => opinions.get(id));
     return [
-      ['peers', this.all_are_peers ? 'all members' : list(this.views[node])],
+      ['peers', this.showsLinks && (this.all_are_peers ? 'all members' : list(this.views[node]))],
       ...states.map((state) => [`considers ${state}`, list(held.get(state))]),
-      ...states.map((state) => [`nodes that consider it ${state}`, counts?.[state]]),
+      ...states.map((state) => [`considered ${state} by`, counts?.[state] && amount(counts[state], 'node')]),
     ].filter(([, value]) => value).map((line) => line.join(': ')).join('\n');
   }
 }

@@ -70,7 +70,7 @@ export function milestones({ recording, all }) {
  * @param {import('./detection.js').Detection} detection
  * @returns {Milestone[]} those that did not happen have no finite time
  */
-function detectionMilestones({ main }) {
+function detectionMilestones({ main, lead, probing, recording: { ids } }) {
   /** @typedef {'suspected' | 'declared' | 'knownToAll' | 'refuted'} Step */
   const first = (/** @type {Step} */ step) => main.reduce((t, each) => Math.min(t, each[step] ?? Infinity), Infinity);
   const last = (/** @type {Step} */ step) => main.reduce((t, each) => Math.max(t, each[step] ?? Infinity), -Infinity);
@@ -80,6 +80,8 @@ function detectionMilestones({ main }) {
     { at: first('suspected'), label: 'Suspected', kind: 'suspect', rank: 3 },
     { at: first('declared'), label: 'Declared dead', kind: 'dead', rank: 1 },
     { at: last('knownToAll'), label: 'Known to all', kind: 'dead', rank: 4 },
-    { at: first('refuted'), label: isRefuted ? 'Refuted' : 'Alive again', kind: 'repair', rank: 3 },
+    { at: lead?.refuted ?? first('refuted'), label: isRefuted ? 'Refuted' : 'Alive again', kind: 'repair', rank: 3 },
+    { at: probing?.steps.find(({ kind }) => kind === 'answered')?.at, kind: 'repair', rank: 1,
+      label: `Answer through ${ids[probing?.helper]}` },
   ];
 }

@@ -148,6 +148,7 @@ function probeArrows({ ids, detection }, probe) {
 function newsArrow({ ids }, { at, by, node, member, state }) {
   const news = `${ids[member]} ${state === 'left' ? 'has' : 'is'} ${state}`;
   return { from: by, to: node, start: at, end: at, label: news, ink: state === 'left' ? 'dead' : state, noun: 'news',
-    sending: (peers) => `tells ${peers} that node ${news}`,
+    sending: (peers) => by === member && state === 'alive' ? `refutes what ${peers} thought: it is alive`
+      : `tells ${peers} that node ${news}`,
     arriving: (peers) => `hears from ${peers} that node ${news}` };
 }

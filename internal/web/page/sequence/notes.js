@@ -63,10 +63,10 @@ function detectorNotes({ ids, detection }) {
   if (!detection) {
     return [];
   }
-  const timeouts = detection.probes.filter((probe) => !probe.request && detection.isUnanswered(probe))
-    .map(({ from, to, sent }) => ({ node: from, at: sent + detection.timeout,
-      text: `has no answer from node ${ids[to]}`, ink: 'unanswered' }))
-    .filter(({ node, at }) => !detection.isDown(node, at));
+  // Not each probe has a timeout: some only check a link. A request shows that one has expired.
+  const requests = detection.probes.filter(({ request }) => request);
+  const timeouts = [...new Map(requests.map(({ to, request: { from, sent } }) => [`${from} ${to} ${sent}`,
+    { node: from, at: sent, text: `has no answer from node ${ids[to]}`, ink: 'unanswered' }])).values()];
   const words = { suspect: 'suspects %', dead: 'declares % dead', left: 'sees % leave', alive: 'considers % alive' };
   const conclusions = detection.opinions.filter(({ node, by, state, before }) => by === node && state !== before)
     .map(({ node, at, member, state }) =>

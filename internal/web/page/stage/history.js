@@ -7,7 +7,7 @@ import { eventsOf } from '../sequence/events.js';
 
 /** @typedef {import('./side.js').Side & {recording: import('../sequence/arrows.js').Recording}} Side */
 
-const shown = { past: 3, future: 1 }; // events
+const shown = { past: 3, pastOfTwo: 1, future: 1 }; // events
 const maxLines = 6; // of one event
 
 export class History {
@@ -53,8 +53,9 @@ export class History {
    */
   #showEvents(side, past) {
     const events = this.#events;
-    const first = Math.max(0, past - shown.past);
-    this.#heading.replaceChildren(past > 0 ? `Event ${number(past)}` : 'No event so far',
+    const isOfTwo = document.documentElement.matches('.two');
+    const first = Math.max(0, past - (isOfTwo ? shown.pastOfTwo : shown.past));
+    this.#heading.replaceChildren(isOfTwo ? `${side.data.title}. ` : '', past > 0 ? `Event ${number(past)}` : 'No event so far',
       element('span', { className: 'later' }, events.length > 0 ? ` of ${number(events.length)}` : ''));
     this.#list.replaceChildren(...events.slice(first, past + shown.future).map(({ at, lines }, i) => {
       const more = lines.length > maxLines ? [`and ${lines.length - maxLines + 1} more`] : [];

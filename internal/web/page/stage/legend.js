@@ -163,9 +163,12 @@ function notes(sides) {
 
 /**
  * @param {Side} side
- * @returns {string} where a map of the Earth differs from the coordinates
+ * @returns {string} what the places of the nodes mean, or where a map of the Earth differs from the coordinates
  */
-function mapNote({ places, data: { coordinates, names, ids } }) {
+function mapNote({ places, data: { coordinates, names, ids, messages } }) {
+  if (places.shape === 'rings' && messages) {
+    return 'Nodes are drawn from the center outward, in the order in which they get the message.';
+  }
   if (!places.projection) {
     return '';
   }

@@ -1,5 +1,6 @@
 // @ts-check
 // A link to a moment: the URL of the page, with the time in µs as "at" and the selected node as "node".
+import { saved } from '../base/backend.js';
 import { find } from '../base/dom.js';
 
 /** @typedef {import('../app.js').Page} Page */
@@ -44,6 +45,10 @@ export function goToMoment(page, link) {
   }
   if (Number(at) > 0) {
     page.player.go(Number(at));
+    find('stage').scrollIntoView({ block: 'nearest' }); // on a phone, the text of a lesson comes first
+    if (!saved) {
+      history.replaceState(null, '', `?${withMoment(page, location.search)}`); // for a reload
+    }
   }
   if (!(Number(at) >= 0)) {
     page.fail(new Error(`The link has at=${at}, but the time must be a number of microseconds.`));

@@ -25,7 +25,8 @@ export function describeNode(side, node) {
  * @returns {string}
  */
 function describeDelivery(side, node) {
-  const { t, recording, recording: { deliveries, messages } } = side;
+  const { t, recording: { deliveries, messages } } = side;
+  const recording = /** @type {import('../run/recording.js').Recording} */ (side.recording);
   const last = recording.deliveryOf(node, -1, t);
   if (recording.down(t).includes(node)) {
     return 'crashed';

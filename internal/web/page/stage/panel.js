@@ -101,7 +101,7 @@ export class Figures {
       ];
     });
     const title = ids.size === 1 ? `Opinions about node ${[...ids][0]} (nodes)`
-      : `Opinions about ${amount(ids.size, 'node')} (pairs)`;
+      : `Opinions about ${amount(ids.size, 'node')}, added up`;
     return lines.length > 0 ? [this.#chart(sides, title, lines, { format: number, isCount: true, hasKey: true })] : [];
   }
 

@@ -63,7 +63,7 @@ function valueMenu({ recording: { judged: { values, missing }, messages } }, sho
   const options = values.toSorted((a, b) => Number(BigInt(a) - BigInt(b)))
     .map((value) => new Option(value, value, false, messages[0].text === `value ${value}`));
   const menu = element('select', { id: 'lost-value', onchange: () => showValue(menu.value) }, ...options);
-  return values.length > 1 ? element('label', { id: 'values' }, 'Show the value', menu) : '';
+  return values.length > 1 ? element('label', { id: 'values', className: 'server' }, 'Show the value', menu) : '';
 }
 
 /**
