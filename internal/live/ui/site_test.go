@@ -108,14 +108,19 @@ func experimentInTheSite(p tab) {
 	p.expectRun("file 'my graph.txt'", "run.ids.length === 4")
 
 	// The first run would take a minute. The second one replaces it and its worker, and still has the file.
-	assert.Equal(p, "undefined true", value[string](p, `(async () => {
-		const dropped = String(gossip.settings);
-		const endless = gossip.ask('/flags').then(() => gossip.load('topology=line&membership=swim&' +
-			'num-nodes=400&messages=0&until=10h'));
-		await gossip.ask('/flags');
-		await new Promise(requestAnimationFrame);
+	assert.Equal(p, "undefined true 1", value[string](p, `(async () => {
+		const [dropped, { postMessage }] = [String(gossip.settings), Worker.prototype];
+		const { promise: hasBegun, resolve } = Promise.withResolvers();
+		let newWorkers = 0;
+		Worker.prototype.postMessage = function (message) {
+			newWorkers += message instanceof WebAssembly.Module;
+			postMessage.call(this, message);
+			if (message.path === '/run') resolve();
+		};
+		const first = gossip.load('topology=line&membership=swim&num-nodes=400&messages=0&until=10h');
+		await hasBegun;
 		const second = await gossip.load(dropped + '&from=2');
-		return await endless + ' ' + second;
+		return [String(await first), second, newWorkers].join(' ');
 	})()`))
 	assert.False(p, value[bool](p, "gossip.load('topology=moebius')"))
 	assert.Contains(p, p.text("#error"), "moebius")

@@ -91,7 +91,7 @@ export class Luck {
           this.#draw();
         }
         if (seed === redrawEvery || seed === seeds) {
-          this.box.scrollIntoView({ block: 'nearest' });
+          this.#histograms.scrollIntoView({ block: 'nearest' });
         }
       }
     } catch (error) {

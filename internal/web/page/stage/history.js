@@ -55,8 +55,9 @@ export class History {
     const events = this.#events;
     const isOfTwo = document.documentElement.matches('.two');
     const first = Math.max(0, past - (isOfTwo ? shown.pastOfTwo : shown.past));
-    this.#heading.replaceChildren(isOfTwo ? `${side.data.title}. ` : '', past > 0 ? `Event ${number(past)}` : 'No event so far',
-      element('span', { className: 'later' }, events.length > 0 ? ` of ${number(events.length)}` : ''));
+    const title = isOfTwo ? `${side.data.title}. ` : '';
+    this.#heading.replaceChildren(title, past > 0 ? `Event ${number(past)}` : 'No event so far',
+      element('span', { className: 'later' }, past > 0 ? ` of ${number(events.length)}` : ''));
     this.#list.replaceChildren(...events.slice(first, past + shown.future).map(({ at, lines }, i) => {
       const more = lines.length > maxLines ? [`and ${lines.length - maxLines + 1} more`] : [];
       const texts = [...lines.slice(0, maxLines - more.length), ...more];
