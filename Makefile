@@ -209,7 +209,7 @@ man: build ## write the man pages to man/
 	$(BIN)/gossip gen-man man
 
 .PHONY: clean
-clean: ## remove what was built
+clean: ## remove what was built, except the site, which may have your lessons
 	rm -rf $(BIN) man dist
 
 .PHONY: help

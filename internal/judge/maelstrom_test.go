@@ -114,6 +114,21 @@ func TestNodesHaveTheGivenNames(t *testing.T) {
 	assert.Contains(t, trace.String(), `"names":["left","right"]`)
 }
 
+func TestEachLostValueHasATrace(t *testing.T) {
+	t.Parallel()
+	r := (&trial{behaviors: with(floods), nodes: 2, faults: []string{"cut 1 -> 2"}}).result(t)
+	values := r.TracedValues()
+	require.Len(t, values, r.Values.Lost)
+	require.Greater(t, len(values), 1)
+	assert.Equal(t, r.Shown.Value, values[0])
+	for _, value := range values {
+		var trace strings.Builder
+		require.NoError(t, r.WriteTraceOf(value, &trace))
+		assert.Contains(t, trace.String(), fmt.Sprintf(`"value":%d,`, value))
+		assert.Contains(t, trace.String(), `"missing":[{"node":2,"kind":"dropped"`)
+	}
+}
+
 func TestEveryMessageIsObserved(t *testing.T) {
 	t.Parallel()
 	counts := make(map[string]int)

@@ -285,14 +285,15 @@ func designed(t *testing.T, args ...string) (*simulateOptions, *experiment.Desig
 	return opts, d, err
 }
 
-// tripwire is a terminal that interrupts the program as soon as it shows progress.
+// tripwire is a terminal that interrupts the program as soon as it shows that a run has finished. On a loaded
+// machine, it shows progress before that.
 type tripwire struct {
 	bytes.Buffer
 	interrupt context.CancelFunc
 }
 
 func (w *tripwire) Write(p []byte) (int, error) {
-	if bytes.Contains(p, []byte(" runs, ")) {
+	if bytes.Contains(p, []byte(" runs, ")) && !bytes.Contains(p, []byte(", 0 of ")) {
 		w.interrupt()
 	}
 	return w.Buffer.Write(p)

@@ -2,7 +2,7 @@
 // The history of failure detection in a recording: who was suspected and declared dead, when, and after which
 // probes. The metrics follow sim.Detection, and a browser test compares the two.
 import { ascending, countUntil } from '../base/search.js';
-import { findProbing, rescueTimes } from './probing.js';
+import { findProbing, indirectAnswers } from './probing.js';
 
 /**
  * Probe is one test of whether a node is alive; see probes.go. A time is absent if that step did not happen.
@@ -72,7 +72,7 @@ export class Detection {
     /** The median time that a probe takes to arrive. Packets that have no such time are shown for as long. */
     this.flight = flights.sort(ascending)[flights.length >> 1] || round / 4 || usualFlight;
     this.probing = findProbing(this);
-    this.rescueTimes = rescueTimes(this.probes);
+    this.indirectAnswers = indirectAnswers(this.probes);
     /** @type {Map<number, PhiSeries>} by node */
     this.phi = new Map(phi?.series.map((series) => [series.node, series]));
   }

@@ -32,16 +32,16 @@ export function findProbing(detection) {
   if (lead) {
     return probingUntil(detection, lead.accuser, lead.node, lead.noticed, lead.crashed);
   }
-  const [rescue] = probes.filter(({ request }) => request?.answered >= 0)
+  const [probe] = probes.filter(({ request }) => request?.answered >= 0)
     .sort((a, b) => a.request.answered - b.request.answered);
-  const probing = rescue && !episodes.some(({ noticed }) => noticed >= 0) &&
-    probingUntil(detection, rescue.request.from, rescue.to, rescue.request.answered);
+  const probing = probe && !episodes.some(({ noticed }) => noticed >= 0) &&
+    probingUntil(detection, probe.request.from, probe.to, probe.request.answered);
   if (!probing) {
     return undefined;
   }
-  const at = rescue.request.answered;
+  const at = probe.request.answered;
   const steps = probing.steps.filter(({ kind }) => kind !== 'waits');
-  return { ...probing, helper: rescue.from, steps: [...steps, { kind: 'answered', at, shown: at }], end: at + timeout };
+  return { ...probing, helper: probe.from, steps: [...steps, { kind: 'answered', at, shown: at }], end: at + timeout };
 }
 
 /**
@@ -79,7 +79,7 @@ function probingUntil(detection, asker, target, end, crashed = 0) {
  * @param {Probe[]} probes
  * @returns {number[]} for each probe that failed and was answered through other nodes, when that first happened
  */
-export function rescueTimes(probes) {
+export function indirectAnswers(probes) {
   const answered = probes.filter(({ request }) => request?.answered >= 0);
   return [...Map.groupBy(answered, ({ to, request }) => `${request.from} ${to} ${request.sent}`).values()]
     .map((group) => Math.min(...group.map(({ request }) => request.answered))).sort(ascending);

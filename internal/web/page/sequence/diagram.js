@@ -95,7 +95,7 @@ export class Diagram {
    */
   #sheetOf(layout, part) {
     const { side } = this;
-    return { ...part, layout, recording: this.#recording, timeText: (t) => side.time(t, true), ruler: this.context,
+    return { ...part, layout, recording: this.#recording, timeText: (t) => side.time(t, true), meter: this.context,
       theme: side.view.theme, future: isPredicting() ? 0 : 0.4 };
   }
 

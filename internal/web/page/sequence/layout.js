@@ -63,7 +63,7 @@ function pathTo(recording, node) {
 
 /**
  * @param {Recording} recording
- * @returns {number} the node with which the story of a large run begins
+ * @returns {number} the node whose packets a large run shows while none is selected
  */
 function usualFocus({ detection, showsDetection, judged, messages }) {
   const accuser = showsDetection ? detection.probing?.asker ?? detection.lead?.accuser : undefined;
@@ -78,8 +78,8 @@ function usualFocus({ detection, showsDetection, judged, messages }) {
  * @returns {number[]} its path, itself and its peers, as many as fit; those with a failure come first
  */
 function lanesAround(recording, focus, path, arrows) {
-  const isTelling = (/** @type {Arrow} */ { loss, ink }) => loss || ink === 'indirect';
-  const ends = [...arrows.filter(isTelling), ...arrows].flatMap(({ from, to }) => [from, to]);
+  const showsFailure = (/** @type {Arrow} */ { loss, ink }) => loss || ink === 'indirect';
+  const ends = [...arrows.filter(showsFailure), ...arrows].flatMap(({ from, to }) => [from, to]);
   return [...new Set([...path, focus, ...ends, ...peersOf(recording, focus, 0)])].slice(0, maxFocusedLanes);
 }
 

@@ -16,7 +16,7 @@ import { probeColors } from '../picture/probes.js';
  * @property {Layout} layout
  * @property {import('./arrows.js').Recording} recording
  * @property {(t: number) => string} timeText
- * @property {CanvasRenderingContext2D} ruler measures texts
+ * @property {CanvasRenderingContext2D} meter measures texts
  * @property {string} theme
  * @property {number} width
  * @property {number} height
@@ -213,10 +213,10 @@ function paintArrow(c, sheet, arrow, color) {
  * @returns {void}
  */
 function paintArrowLabel(c, sheet, arrow, color) {
-  const { ruler, theme, width } = sheet;
+  const { meter, theme, width } = sheet;
   const [startX, , x, y] = endsOf(sheet, arrow);
-  ruler.font = font;
-  const half = ruler.measureText(arrow.label).width / 2 + 2;
+  meter.font = font;
+  const half = meter.measureText(arrow.label).width / 2 + 2;
   const direction = Math.sign(x - startX) || 1;
   const behind = x + direction * (half + 8);
   const fits = behind - half >= timeWidth - 4 && behind + half <= width;
@@ -236,14 +236,14 @@ function paintArrowLabel(c, sheet, arrow, color) {
  * @param {boolean} [isBeside] then a dot marks the place, where packets may begin
  * @returns {void}
  */
-function paintTag(c, { ruler, theme, width }, text, [x, y], color, isBeside = false) {
-  ruler.font = font;
+function paintTag(c, { meter, theme, width }, text, [x, y], color, isBeside = false) {
+  meter.font = font;
   const letters = [...text];
   let shown = text;
-  while (ruler.measureText(shown).width > width - timeWidth - 16 && letters.pop()) {
+  while (meter.measureText(shown).width > width - timeWidth - 16 && letters.pop()) {
     shown = `${letters.join('')}…`;
   }
-  const half = ruler.measureText(shown).width / 2 + 6;
+  const half = meter.measureText(shown).width / 2 + 6;
   const goesRight = x + 2 * half + 10 < width || width - x > x - timeWidth;
   const wanted = isBeside ? x + (goesRight ? 1 : -1) * (half + 7) : x;
   const middle = Math.max(timeWidth + half, Math.min(width - half - 2, wanted));

@@ -52,7 +52,8 @@ export function memberHeadline({ recording }, t) {
  * @returns {Headline}
  */
 function describeCalm({ detection }, hasRecovered, t) {
-  const [positives, suspicions, rescues] = [detection.falsePositives, detection.falseSuspicions, detection.rescueTimes]
+  const { falsePositives, falseSuspicions, indirectAnswers } = detection;
+  const [positives, suspicions, answers] = [falsePositives, falseSuspicions, indirectAnswers]
     .map((times) => countUntil(times, t));
   if (positives + suspicions > 0) {
     const [count, mistake, state] = positives > 0 ? [positives, 'positive', 'considered dead']
@@ -60,8 +61,8 @@ function describeCalm({ detection }, hasRecovered, t) {
     const text = `${mistake}${count > 1 ? 's' : ''} so far; now no node is ${state}`;
     return { figure: `${number(count)} false`, text };
   }
-  if (rescues > 0 && !hasRecovered) {
-    return { figure: '0 false', text: `suspicions, although ${amount(rescues, 'direct probe')} failed` };
+  if (answers > 0 && !hasRecovered) {
+    return { figure: '0 false', text: `suspicions, although ${amount(answers, 'direct probe')} failed` };
   }
   const figure = `${number(detection.live(t))} live`;
   if (detection.probes.length > 0 && !hasRecovered) {
