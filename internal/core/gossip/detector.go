@@ -11,6 +11,9 @@ type Detector struct {
 	// Request, unless nil, asks its receiver for an indirect probe. That is the last Probe which the receiver sends
 	// in the same Step. It passes on the Answer in the Step in which that arrives.
 	Request *PacketKind
+	// ChecksLink, unless nil, reports whether a Probe only tests the link to its receiver. If such a probe fails,
+	// its sender suspects nobody.
+	ChecksLink func(*MemberPacket) bool
 	// Timeout is the time after which a probe counts as unanswered.
 	Timeout time.Duration
 

@@ -71,7 +71,7 @@ func Describe(settings url.Values) (Form, error) {
 	}
 	d := describer{settings: settings, setup: design.Points[0].Setup, preset: presetOf(settings)}
 	first, third := d.protocolGroup(), d.membershipGroup()
-	if d.setup.Load.Count+len(d.setup.Writes) == 0 { // the protocol has nothing to do
+	if d.setup.Load.Count+len(d.setup.Writes) == 0 { // the protocol has nothing to do, so the membership comes first
 		first, third = third, first
 	}
 	return Form{

@@ -25,6 +25,8 @@ type probe struct {
 
 	Request *probeRequest `json:"request,omitempty"` // nil unless the probe is indirect
 
+	ChecksLink bool `json:"checks_link,omitempty"` // see gossip.Detector; a trace does not tell
+
 	serial int // counts the probes of the run
 }
 

@@ -109,3 +109,26 @@ func TestTheProbesBeforeASuspicion(t *testing.T) {
 	assert.Equal(t, 500*ms, m.Probes.Timeout)
 	assert.Nil(t, m.Phi)
 }
+
+// Without its checks, a node sends one probe in each period, and repeats it after the timeout if it fails.
+func TestChecksOfALinkAreToldFromProbes(t *testing.T) {
+	r := recordSeed1(t, "num-nodes=8&membership=swim&messages=0&latency=10ms&fault=cut 1 -> 7&until=30s")
+	const cutOff = 6
+	var checked []int
+	var probes []*probe
+	for _, p := range r.Members.Probes.List {
+		switch {
+		case p.From != 0 || p.Request != nil:
+		case p.ChecksLink:
+			checked = append(checked, p.To)
+		case p.To == cutOff && len(probes) > 0 && p.Sent == probes[len(probes)-1].Sent+r.Members.Probes.Timeout:
+		default:
+			probes = append(probes, p)
+		}
+	}
+	assert.Contains(t, checked, cutOff)
+	require.Len(t, probes, 30)
+	for i, p := range probes {
+		assert.Equal(t, probes[0].Sent+int64(i)*time.Second.Microseconds(), p.Sent)
+	}
+}

@@ -69,6 +69,12 @@ func TestFaultsThatNoNodeNoticesAreRecorded(t *testing.T) {
 	}, r.Faults)
 }
 
+func TestCutLinksOfAMembership(t *testing.T) {
+	const query = "num-nodes=16&messages=0&until=1s&fault=cut 2 -> 3,4&membership="
+	assert.Equal(t, []int{1, 2, 1, 3}, recordSeed1(t, query+"swim").Faults[0].Cut)
+	assert.Empty(t, recordSeed1(t, query+"hyparview").Faults[0].Cut, "most pairs have no link")
+}
+
 func TestMeasuringMakesTheRecordedRun(t *testing.T) {
 	settings, err := url.ParseQuery("topology=random 3&num-nodes=30&protocol=rumor&param=k=1&seed=4&runs=20")
 	require.NoError(t, err)

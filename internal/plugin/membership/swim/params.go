@@ -64,7 +64,7 @@ func prepare(v param.Values) (gossip.MembershipSetup, error) {
 		New: create, Period: cfg.interval, StandingLinks: cfg.rings > 0, SystemSize: memberlistSize,
 		LongestDetection: cfg.longestDetection,
 		Detector: gossip.Detector{
-			Probe: view.Ping, Answer: view.Ack, Request: view.PingFor, Timeout: cfg.timeout,
+			Probe: view.Ping, Answer: view.Ack, Request: view.PingFor, ChecksLink: isCheck, Timeout: cfg.timeout,
 		},
 	}, nil
 }

@@ -47,6 +47,9 @@ const (
 	checkTime = peerFlag - 1
 )
 
+// isCheck reports whether a Ping or its Ack belongs to a check.
+func isCheck(p *gossip.MemberPacket) bool { return p.Number&checkFlag != 0 }
+
 func (r *reach) findSilent(id gossip.NodeID) (int, bool) {
 	i := sort.Search(len(r.silent), func(i int) bool { return r.silent[i].id >= id })
 	return i, i < len(r.silent) && r.silent[i].id == id
@@ -163,7 +166,7 @@ func (s *swim) retrySilent(e gossip.MemberEnv) bool {
 func (s *swim) noteAnswer(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.PacketKind,
 	p *gossip.MemberPacket) {
 	r := &s.reach
-	if kind == view.Ack && p.Number&checkFlag != 0 {
+	if kind == view.Ack && isCheck(p) {
 		took := time.Duration((uint32(e.Now().Milliseconds())-p.Number)&checkTime) * time.Millisecond
 		r.roundTrip = max(min(took, (1+maxHealth)*r.interval), r.roundTrip/2)
 	}

@@ -86,6 +86,7 @@ func (*hybrid) Active(protocol.Env) bool { return true }
 
 func (h *hybrid) Pushes(e protocol.Env) bool { return h.pushesRumors && h.Behavior.Active(e) }
 
+// Describe implements protocol.Describer.
 func (h *hybrid) Describe(e protocol.Env) protocol.State {
 	return h.Behavior.(protocol.Describer).Describe(e)
 }

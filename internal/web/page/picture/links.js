@@ -167,7 +167,7 @@ function paintEagerAndLazy(c, view, links) {
   c.setLineDash([]);
   c.globalAlpha = Math.min(0.4, 0.05 + 50 / pushed.length);
   stroke(c, ink.eager, thin, () => trace(deadEnds.get(true) ?? []));
-  c.globalAlpha = isMesh ? Math.min(1, 0.25 + 25 / pushed.length) : 1; // paintOverlay shows the mesh of one node
+  c.globalAlpha = isMesh ? Math.min(1, 0.25 + 25 / pushed.length) : 1; // see paintFocusedLinks
   stroke(c, ink.eager, isSparse && !isMesh ? Math.max(1.2, radius / 6.5) : Math.max(1, thin),
     () => trace(deadEnds.get(false) ?? []));
   c.globalAlpha = 1;
@@ -175,7 +175,7 @@ function paintEagerAndLazy(c, view, links) {
 
 /**
  * paintView shows the peers of the chosen node, also those that have crashed. With eager and lazy links,
- * paintOverlay shows the live ones.
+ * paintFocusedLinks shows the live ones.
  * @param {Context} c
  * @param {View} view
  * @returns {void}

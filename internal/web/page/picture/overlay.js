@@ -39,10 +39,13 @@ export function paintOverlay(c, view) {
  */
 function focusOf({ recording, chosen }) {
   const peers = eagerPeersOf(recording);
-  if (!peers || chosen >= 0) {
-    return peers ? chosen : -1;
+  if (!peers) {
+    return -1;
   }
-  return peers.isMesh && peers.isDrawn ? recording.messages[0]?.origin ?? -1 : -1;
+  if (chosen < 0 && peers.isMesh && peers.isDrawn) {
+    return recording.messages[0]?.origin ?? -1;
+  }
+  return chosen;
 }
 
 /**

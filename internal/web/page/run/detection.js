@@ -13,6 +13,7 @@ import { findProbing, indirectAnswers } from './probing.js';
  * @property {number} [arrived]
  * @property {number} [answered]
  * @property {{from: number, sent: number, answered?: number}} [request] of an indirect probe
+ * @property {boolean} [checks_link] its failure leads to no suspicion
  */
 
 /**

@@ -55,7 +55,7 @@ export function findProbing(detection) {
 function probingUntil(detection, asker, target, end, crashed = 0) {
   const { timeout, flight } = detection;
   const own = detection.probes.slice(0, countUntil(detection.probeTimes, end - 1)).filter((probe) =>
-    probe.to === target && (probe.request ?? probe).from === asker);
+    !probe.checks_link && probe.to === target && (probe.request ?? probe).from === asker);
   const failed = own.slice(own.findLastIndex((probe) => !detection.isUnanswered(probe) && !probe.request) + 1)
     .filter(({ sent }) => sent >= Math.max(crashed - timeout, end - 10 * timeout));
   const asked = failed.find(({ request }) => request)?.request.sent;

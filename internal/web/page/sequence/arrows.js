@@ -129,8 +129,7 @@ function probeArrows({ ids, detection }, probe) {
     request && { from: request.from, to: from, ...flight(request.sent, sent), label: `please probe ${ids[to]}`,
       ink: 'indirect', noun: 'a request', sending: (peers) => `asks ${peers} to probe ${target}`,
       arriving: (peers) => `is asked by ${peers} to probe ${target}` },
-    { from, to, ...flight(sent, arrived), label: request ? 'indirect probe' : 'probe',
-      ink: request ? 'indirect' : 'probe', noun: 'a probe', sending: (peers) => `probes ${peers}` },
+    { from, to, ...flight(sent, arrived), ...describeProbe(probe) },
     arrived >= 0 && { from: to, to: from, ...flight(arrived, answered), label: 'answer', ink: 'answer',
       noun: 'an answer', sending: (peers) => `answers ${peers}` },
     request?.answered >= 0 && { from, to: request.from, ...flight(answered, request.answered),
@@ -138,6 +137,19 @@ function probeArrows({ ids, detection }, probe) {
       arriving: (peers) => `receives the answer of ${target} through ${peers}, so ${target} is alive` },
   ];
   return arrows.flatMap((arrow) => arrow || []);
+}
+
+/**
+ * @param {Probe} probe
+ * @returns {Pick<Arrow, 'label' | 'ink' | 'noun' | 'sending'>}
+ */
+function describeProbe({ request, checks_link: checksLink }) {
+  if (checksLink) {
+    return { label: 'link check', ink: 'control', noun: 'a link check',
+      sending: (peers) => `checks its link to ${peers}` };
+  }
+  return { label: request ? 'indirect probe' : 'probe', ink: request ? 'indirect' : 'probe', noun: 'a probe',
+    sending: (peers) => `probes ${peers}` };
 }
 
 /**
