@@ -4,6 +4,7 @@
 //	text      formatting and parsing of words, numbers and tables; suggestions after a typo
 //	wait      sleeping and polling with a context
 //	parallel  bounded and interruptible concurrency
+//	minheap   a priority queue
 //	lazyre    regular expressions that are compiled at their first use
 //	version   the version of the program
 //	blame     finds the user's code that has panicked or hangs

@@ -88,7 +88,7 @@ func (e *traceEncoder) appendPacket(b []byte, r *Record) []byte {
 	case gossip.NoticesContent:
 		b = e.appendNotices(b, p.Control.Notices)
 	case gossip.SyncContent:
-		b = appendSync(b, &p.Control.Sync)
+		b = appendSync(b, p.Control.Sync)
 	case gossip.SumWeightContent:
 		b = appendNumber(appendNumber(b, "sum", p.SumWeight.Sum), "weight", p.SumWeight.Weight)
 	case gossip.MembersContent:

@@ -29,15 +29,17 @@ func (n *Node) CheckAt(from NodeID, p *Packet) error {
 		return p.SumWeight.Check()
 	}
 	switch c := p.Control; {
-	case c == nil, p.Kind.Content == StateContent && c.State == nil, p.Kind.Parse != nil && c.Body == nil:
+	case c == nil, p.Kind.Content == StateContent && c.State == nil, p.Kind.Content == SyncContent && c.Sync == nil,
+		p.Kind.Parse != nil && c.Body == nil:
 		return errNoContent
 	case p.Kind.Content == StateContent:
 		return c.State.Check()
 	case p.Kind.OfMembership():
 		return n.checkMembers(from, c.Members)
-	default:
+	case p.Kind.Content == SyncContent:
 		return c.Sync.check()
 	}
+	return nil
 }
 
 func (n *Node) checkMessage(from NodeID, p *Packet) error {

@@ -43,7 +43,7 @@ func TestASlowLiarLosesItsTurnAndThenItsSession(t *testing.T) {
 	net.SetLink(1, 2, true)
 	for range gossip.MaxIdleReplies(1) + 1 {
 		net.Elapse(gossip.SessionTimeout * 9 / 10)
-		net.Receive(1, 9, gossip.Packet{Kind: gossip.Sync, Control: &gossip.Control{Sync: lie}})
+		net.Receive(1, 9, gossip.Packet{Kind: gossip.Sync, Control: &gossip.Control{Sync: &lie}})
 	}
 	require.Equal(t, []string{"missed"}, net.Texts(1))
 	assert.Less(t, net.Node(1).Store().At(0).Arrivals[0].At-began, gossip.MaxTurn+gossip.SessionTimeout)

@@ -42,7 +42,7 @@ type SumWeight struct {
 type Control struct {
 	Notices []Notice
 	Body    any // see protocol.Kind.Body
-	Sync    SyncPacket
+	Sync    *SyncPacket
 	Members *MemberPacket
 	State   *StatePacket
 }

@@ -19,7 +19,7 @@ func (n *Node) receive(from NodeID, p *Packet) {
 		n.arena.received = p
 		n.behavior.Receive(n.env(), from, protocol.Packet{Kind: kind.Declared})
 	case kind == Sync:
-		n.ensureSessions().receive(n, from, &p.Control.Sync)
+		n.ensureSessions().receive(n, from, p.Control.Sync)
 	case kind.Content == StateContent:
 		n.ensureSharedState().receive(n, from, kind, p.Control.State)
 	case kind != Poke || !n.isReliable():

@@ -389,7 +389,7 @@ func TestCheckRefusesMalformedReconciliations(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			assert.Error(t, p.check())
 			n := newTestNode(t, 2)
-			assert.Error(t, n.Check(2, Packet{Kind: Sync, Control: &Control{Sync: p}}))
+			assert.Error(t, n.Check(2, Packet{Kind: Sync, Control: &Control{Sync: &p}}))
 		})
 	}
 }

@@ -174,7 +174,7 @@ func (n *Node) sendSync(s session, reply bool, r *reconciliation) {
 			r.ranges[i].TextHashes = nil
 		}
 	}
-	n.send(s.peer, Packet{Kind: Sync, Control: &Control{Sync: SyncPacket{
+	n.send(s.peer, Packet{Kind: Sync, Control: &Control{Sync: &SyncPacket{
 		Session: s.number, Reply: reply, Push: s.push, Pull: s.pull, Ranges: r.ranges, Want: r.want,
 		Full: n.store.Full(), Interest: r.scope.self.interest,
 	}}})
@@ -237,7 +237,7 @@ func (s *sessions) receive(n *Node, from NodeID, p *SyncPacket) {
 func (n *Node) answerSync(from NodeID, p *SyncPacket, hasForged bool) {
 	if hasForged && !p.Pull {
 		refusal := SyncPacket{Session: p.Session, Reply: true, Push: p.Push, Full: true}
-		n.send(from, Packet{Kind: Sync, Control: &Control{Sync: refusal}})
+		n.send(from, Packet{Kind: Sync, Control: &Control{Sync: &refusal}})
 		return
 	}
 	theirs := session{peer: from, number: p.Session, push: p.Push, pull: p.Pull}

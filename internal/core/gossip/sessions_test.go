@@ -46,7 +46,7 @@ func asked(actions []gossip.Action) (peers []gossip.NodeID) {
 }
 
 func syncPacket(s gossip.SyncPacket) gossip.Packet {
-	return gossip.Packet{Kind: gossip.Sync, Control: &gossip.Control{Sync: s}}
+	return gossip.Packet{Kind: gossip.Sync, Control: &gossip.Control{Sync: &s}}
 }
 
 // ended is the reply that ends a session.

@@ -80,7 +80,7 @@ func TestTheTopicsOfASyncAreInItsLineAndSize(t *testing.T) {
 		{Topics: []string{"a", "/b"}}: `,"topics":["a","/b"]`,
 		{All: true}:                   `,"all_topics":true`,
 	} {
-		p := gossip.Packet{Kind: gossip.Sync, Control: &gossip.Control{Sync: gossip.SyncPacket{Interest: in}}}
+		p := gossip.Packet{Kind: gossip.Sync, Control: &gossip.Control{Sync: &gossip.SyncPacket{Interest: in}}}
 		payload := `{"session":0` + fields + `}`
 		assert.Equal(t, "/SYNC:"+payload+"\n", string(AppendPacket(nil, p)))
 		assert.Equal(t, len("/SYNC:\n")+len(payload), Size(p))

@@ -152,7 +152,7 @@ func TestFingerprintsAreThoseOfTheProtocol(t *testing.T) {
 	v := newTestedNode(t, defaultProtocol())
 	n := v.node.Store().Len()
 	sync := gossip.SyncPacket{Push: true, Pull: true, Ranges: []gossip.Range{{To: gossip.LastBound()}}}
-	packet := gossip.Packet{Kind: gossip.Sync, Control: &gossip.Control{Sync: sync}}
+	packet := gossip.Packet{Kind: gossip.Sync, Control: &gossip.Control{Sync: &sync}}
 	actions, err := v.node.Step(v.now, gossip.Event{Kind: gossip.Receive, Peer: 1, Packet: &packet}, nil)
 	require.NoError(t, err)
 	ranges := actions[len(actions)-1].Packet.Control.Sync.Ranges

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"gossip/internal/core/decimal"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/sample"
 	"gossip/internal/core/tag"
@@ -34,21 +35,12 @@ func appendMembers(b []byte, p gossip.Packet) []byte {
 func membersSize(p gossip.Packet) int {
 	n := len("[]") + digits(int64(p.Control.Members.Number))
 	for _, d := range p.Control.Members.List {
-		n += len(",[,0,,]") + shortDigits(uint32(d.ID)) + shortDigits(d.Number) + shortDigits(uint32(d.Accuser))
+		n += len(",[,0,,]") + decimal.Len(uint32(d.ID)) + decimal.Len(d.Number) + decimal.Len(uint32(d.Accuser))
 	}
 	if p.Kind.Parse != nil {
 		n += len(" ") + bodySize(p)
 	}
 	return n
-}
-
-// shortDigits is digits without a branch that depends on a small number, which the processor could not predict.
-func shortDigits(v uint32) int {
-	if v >= 1e5 {
-		return digits(int64(v))
-	}
-	// A difference wraps around, and so has its highest bit set, if v is larger.
-	return int(1 + (9-v)>>31 + (99-v)>>31 + (999-v)>>31 + (9999-v)>>31)
 }
 
 func parseMembers(parser *Parser, kind *gossip.PacketKind, payload []byte) (gossip.Packet, error) {

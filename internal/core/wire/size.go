@@ -68,7 +68,7 @@ func valueSize(p gossip.Packet) int {
 }
 
 func syncSize(packet gossip.Packet) int {
-	p := &packet.Control.Sync
+	p := packet.Control.Sync
 	n := len(`{"session":}`) + digits(int64(p.Session))
 	if p.Reply {
 		n += len(`,"reply":true`)

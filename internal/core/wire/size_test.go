@@ -43,7 +43,7 @@ func packetsOf(kinds ...*gossip.PacketKind) *rapid.Generator[gossip.Packet] {
 			p.Message = &gossip.Message{Key: key, Text: texts().Draw(t, "text")}
 			p.Path, p.Relays = gossip.NewPath(path), rapid.Uint8Range(1, gossip.MaxRelays).Draw(t, "relays")
 		case gossip.SyncContent:
-			p.Control = &gossip.Control{Sync: syncs().Draw(t, "sync")}
+			p.Control = &gossip.Control{Sync: new(syncs().Draw(t, "sync"))}
 		case gossip.NoticesContent:
 			p.Control = &gossip.Control{Notices: rapid.SliceOf(notices()).Draw(t, "notices")}
 		case gossip.MembersContent:

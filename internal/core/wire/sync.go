@@ -43,7 +43,7 @@ func newKeyJSON(k gossip.Key) keyJSON { return keyJSON{int64(k.Origin), k.Time} 
 func (k keyJSON) key() gossip.Key { return gossip.Key{Origin: gossip.NodeID(k[0]), Time: k[1]} }
 
 func appendSync(b []byte, p gossip.Packet) []byte {
-	b = AppendJSON(b, newSyncJSON(&p.Control.Sync))
+	b = AppendJSON(b, newSyncJSON(p.Control.Sync))
 	return b[:len(b)-1] // without the newline
 }
 
@@ -130,7 +130,7 @@ func parseSync(_ *Parser, _ *gossip.PacketKind, payload []byte) (p gossip.Packet
 		}
 		sync.Ranges = append(sync.Ranges, out)
 	}
-	return gossip.Packet{Control: &gossip.Control{Sync: sync}}, nil
+	return gossip.Packet{Control: &gossip.Control{Sync: &sync}}, nil
 }
 
 func keysOf(in []keyJSON) []gossip.Key {

@@ -137,11 +137,11 @@ func TestNodesSayFewerEntriesThanTheyMay(t *testing.T) {
 	most := 0
 	question := gossip.SyncPacket{Pull: true, Ranges: []gossip.Range{{To: gossip.LastBound()}}}
 	for range 20 {
-		packet := gossip.Packet{Kind: gossip.Sync, Control: &gossip.Control{Sync: question}}
+		packet := gossip.Packet{Kind: gossip.Sync, Control: &gossip.Control{Sync: &question}}
 		actions, err := v.node.Step(v.now, gossip.Event{Kind: gossip.Receive, Peer: 1, Packet: &packet}, nil)
 		require.NoError(t, err)
 		answer := actions[len(actions)-1].Packet.Control.Sync
-		most = max(most, entriesOf(&answer))
+		most = max(most, entriesOf(answer))
 		question.Ranges = nil
 		for _, r := range answer.Ranges {
 			wrongCount := gossip.Range{From: r.From, To: r.To, Count: r.Count + 1}

@@ -39,11 +39,11 @@ func (l *link) forOldPeer(p gossip.Packet) gossip.Packet {
 	if p.Kind != gossip.Sync || !l.isOld {
 		return p
 	}
-	sync := p.Control.Sync
+	sync := *p.Control.Sync
 	sync.Full, sync.Interest, sync.Ranges = false, nil, slices.Clone(sync.Ranges)
 	for i := range sync.Ranges {
 		sync.Ranges[i].TextHashes = nil
 	}
-	p.Control = &gossip.Control{Sync: sync}
+	p.Control = &gossip.Control{Sync: &sync}
 	return p
 }

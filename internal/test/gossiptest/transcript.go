@@ -65,7 +65,7 @@ func describePacket(p gossip.Packet) string {
 		}
 		text += " " + describeMessage(p)
 	case gossip.SyncContent:
-		return describeSync(&p.Control.Sync)
+		return describeSync(p.Control.Sync)
 	case gossip.SumWeightContent:
 		text += fmt.Sprintf(" %v with weight %v", p.SumWeight.Sum, p.SumWeight.Weight)
 	case gossip.ValueContent:

@@ -42,7 +42,7 @@ func (s *swim) askContacts(e gossip.MemberEnv) bool {
 	}
 	var open gossip.PeerList
 	for i := range s.list.contacts.Len() {
-		if id := s.list.contacts.At(i); s.unconfirmed[id] && s.suspicions[id] == nil {
+		if id := s.list.contacts.At(i); s.unconfirmed[id] && !s.isSuspected(id) {
 			open = append(open, id)
 		}
 	}

@@ -1,8 +1,10 @@
 // Package swim is the membership SWIM (Das, Gupta, Motivala, DSN 2002) with Lifeguard (Dadgar, Phillips, Currey,
 // DSN 2018): every node knows all members, and detects failures by probing them.
 //
-//   - swim.go handles events and compares lists, probe.go has the probes, and news.go the suspicions and updates.
-//   - list.go has the list of members, and contacts.go those that a late node has not confirmed yet.
+//   - swim.go handles events and compares lists, probe.go has the probes, and suspicion.go the suspicions.
+//   - news.go receives and sends updates, and queue.go chooses those to send.
+//   - list.go has the list of members, records.go their states, and contacts.go those that a late node has not
+//     confirmed yet.
 //   - roster.go has what the lists of simulated nodes have in common.
 //   - rings.go, bridges.go and direct.go choose the peers.
 //   - reach.go and watch.go find the members that the node cannot reach directly.

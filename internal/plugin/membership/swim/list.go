@@ -19,7 +19,7 @@ type memberList struct {
 	self         gossip.NodeID
 
 	others   []gossip.NodeID // in the order in which the node learned of them
-	changed  []gossip.Member // ascending by ID; a map would take three times the memory
+	changed  records         // of the members that differ from that, or ever have
 	gone     []int32         // positions of the members that are dead or have left, ascending
 	joinedAt time.Duration   // see Member.Since
 	digest   uint32          // the XOR of digestOf of all members
@@ -88,27 +88,42 @@ func (l *memberList) findContact(id gossip.NodeID) (position int, found bool) {
 	return first + i, found
 }
 
-func (l *memberList) findChanged(id gossip.NodeID) (int, bool) {
-	i := sort.Search(len(l.changed), func(i int) bool { return l.changed[i].ID >= id })
-	return i, i < len(l.changed) && l.changed[i].ID == id
-}
-
-func (l *memberList) hasChanged(id gossip.NodeID) bool {
-	_, found := l.findChanged(id)
-	return found
-}
-
 func (l *memberList) get(id gossip.NodeID) (_ gossip.Member, known bool) {
-	if i, known := l.findChanged(id); known {
-		return l.changed[i], true
+	if r, d := l.changed.find(id); r != nil {
+		return gossip.Member{
+			ID: id, Incarnation: r.incarnation, Since: d.since, By: d.by, State: r.state, Cause: r.cause,
+		}, true
 	}
 	_, known = l.findContact(id)
 	return gossip.Member{ID: id, Since: l.joinedAt}, known
 }
 
+// recordOf is get without the details.
+func (l *memberList) recordOf(id gossip.NodeID) (_ record, known bool) {
+	if r, _ := l.changed.find(id); r != nil {
+		return *r, true
+	}
+	_, known = l.findContact(id)
+	return record{id: id}, known
+}
+
+// ensureRecord returns the stored record of a known member. It is valid until another member gets one.
+func (l *memberList) ensureRecord(id gossip.NodeID) (*record, *details) {
+	if r, d := l.changed.find(id); r != nil {
+		return r, d
+	}
+	l.changed.add(record{id: id}, details{since: l.joinedAt})
+	return l.changed.find(id)
+}
+
+func (l *memberList) knows(id gossip.NodeID) bool {
+	_, known := l.positionOf(id)
+	return known
+}
+
 func (l *memberList) lives(id gossip.NodeID) bool {
-	m, known := l.get(id)
-	return known && !m.State.Gone()
+	r, known := l.recordOf(id)
+	return known && !r.state.Gone()
 }
 
 func (l *memberList) all(yield func(gossip.Member) bool) {
@@ -122,6 +137,9 @@ func (l *memberList) all(yield func(gossip.Member) bool) {
 // addContacts is called when the node joins. The roster may be nil.
 func (l *memberList) addContacts(e gossip.MemberEnv, r *roster) {
 	l.self, l.contactCount, l.roster, l.joinedAt = e.ID(), l.contacts.Len(), r, e.Now()
+	if l.contactCount > 0 {
+		l.changed.maxID = l.contacts.At(l.contactCount - 1)
+	}
 	if r != nil {
 		l.digest ^= r.digest ^ digestOf(gossip.Member{ID: l.self})
 		return
@@ -138,11 +156,8 @@ func (l *memberList) set(m gossip.Member) {
 	} else {
 		l.others = append(l.others, m.ID)
 	}
-	if i, found := l.findChanged(m.ID); found {
-		l.changed[i] = m
-	} else {
-		l.changed = slices.Insert(l.changed, i, m)
-	}
+	r, d := l.ensureRecord(m.ID)
+	r.incarnation, r.state, r.cause, d.since, d.by = m.Incarnation, m.State, m.Cause, m.Since, m.By
 	l.digest ^= digestOf(m)
 	if old.State.Gone() == m.State.Gone() {
 		return

@@ -83,8 +83,7 @@ func (s *swim) timedProbeFailed(e gossip.MemberEnv) {
 	p.target = 0
 	s.reach.noteHelper(m.ID, 0)
 	if m.Incarnation == p.incarnation {
-		s.suspect(e, 0, m,
-			gossip.Descriptor{ID: m.ID, Number: m.Incarnation, State: gossip.Suspect, Accuser: e.ID()})
+		s.suspect(e, 0, gossip.Descriptor{ID: m.ID, Number: m.Incarnation, State: gossip.Suspect, Accuser: e.ID()})
 	}
 }
 
@@ -110,33 +109,18 @@ func streamOf(kind *gossip.PacketKind) gossip.Stream {
 	return gossip.SharedStream
 }
 
-// appendBroadcasts appends the updates that are due, also one about the node itself, if the packet is one that
-// memberlist sends over UDP.
-func (s *swim) appendBroadcasts(list []gossip.Descriptor, isUDP bool) []gossip.Descriptor {
-	if !isUDP {
-		return list
-	}
-	for _, id := range s.news.take(s.retransmitLimit(), make([]gossip.NodeID, 0, maxNews)) {
-		if id == s.self.ID {
-			list = append(list, s.self)
-		} else {
-			list = append(list, s.describe(id))
-		}
-	}
-	return list
-}
-
 func (s *swim) noteRecentDead(m gossip.Member) {
 	if s.recentDead = without(s.recentDead, m.ID); m.State == gossip.Dead {
 		s.recentDead = append(s.recentDead, m.ID)
 	}
 }
 
-// isForgotten reports whether memberlist has removed a member. After each pass of probes it removes those that
+// isForgotten reports whether memberlist has removed a dead member. After each pass of probes it removes those that
 // have been dead for its GossipToTheDeadTime. Any report that such a member is alive is news. The node still
 // lists it as dead and tries to reconnect, as Serf does.
-func (s *swim) isForgotten(m gossip.Member) bool {
-	return m.State == gossip.Dead && m.Since < s.forgetBefore
+func (s *swim) isForgotten(dead gossip.NodeID) bool {
+	m, _ := s.list.get(dead)
+	return m.Since < s.forgetBefore
 }
 
 // isForgottenBySender reports whether memberlist would not have sent an entry of a MemberList. Only a node that

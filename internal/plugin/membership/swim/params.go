@@ -9,7 +9,7 @@ import (
 	"gossip/internal/plugin/membership/view"
 )
 
-// config holds the parameters and the rosters; all nodes of an arena share it.
+// config holds the parameters and what follows from them; all nodes of an arena share it.
 type config struct {
 	interval, timeout, gossipInterval, sync, reconnect time.Duration
 	indirect, fanout, retransmit, rings                int
@@ -17,7 +17,8 @@ type config struct {
 	health, confirm, buddy, tcp, verify                bool
 	likeMemberlist                                     bool // see memberlist.go
 
-	rosters rosters
+	rosters  rosters
+	timeouts map[timeoutKey]time.Duration // the results of suspicionTime
 }
 
 // checksReach reports whether nodes look for silent members. SWIM as in the papers does not.
@@ -169,5 +170,6 @@ func newConfig(v param.Values) *config {
 		suspicionMax: v.Int("suspicion_max"), confirmations: v.Int("confirmations"),
 		health: v.Bool("health"), confirm: v.Bool("confirm"), buddy: v.Bool("buddy"), tcp: v.Bool("tcp"),
 		verify: v.Bool("verify"), likeMemberlist: v.Choice("rules") == "memberlist",
+		timeouts: make(map[timeoutKey]time.Duration),
 	}
 }

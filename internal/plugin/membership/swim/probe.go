@@ -103,7 +103,7 @@ func (s *swim) endProbe(e gossip.MemberEnv) {
 	if !s.probe.helped || len(s.probe.helpers) > 0 {
 		s.changeHealth(+1)
 	}
-	s.suspect(e, 0, m, gossip.Descriptor{ID: m.ID, Number: m.Incarnation, State: gossip.Suspect, Accuser: e.ID()})
+	s.suspect(e, 0, gossip.Descriptor{ID: m.ID, Number: m.Incarnation, State: gossip.Suspect, Accuser: e.ID()})
 }
 
 // slowed multiplies a duration by the local health multiplier. Unlike in Lifeguard, it also applies to the

@@ -199,14 +199,14 @@ func (s *swim) drawHelpers(e gossip.MemberEnv, target gossip.NodeID, count int) 
 	}
 	skipped := len(r.silent)
 	if s.cfg.likeMemberlist { // it does not ask suspects
-		skipped += len(s.suspicions)
+		skipped += s.suspects
 	}
 	drawn := e.DrawSome(&s.list, count+min(skipped, maxForOthers), target)
 	if known != 0 {
 		drawn = slices.Insert(without(drawn, known), 0, known)
 	}
 	drawn = slices.DeleteFunc(drawn, func(id gossip.NodeID) bool {
-		return r.isSilent(id) || s.cfg.likeMemberlist && s.suspicions[id] != nil
+		return r.isSilent(id) || s.cfg.likeMemberlist && s.isSuspected(id)
 	})
 	return drawn[:min(count, len(drawn))]
 }

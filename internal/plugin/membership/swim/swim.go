@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"gossip/internal/base/minheap"
 	"gossip/internal/core/gossip"
 	"gossip/internal/plugin/membership/view"
 )
@@ -28,9 +29,10 @@ type swim struct {
 	health     int             // Lifeguard's local health multiplier: 0 is healthy
 	tcpAcks    int             // probes that were answered on a link since the last datagram came
 
-	suspicions map[gossip.NodeID]*suspicion // nil before the first one
-	alarms     []alarm                      // ascending by time
-	news       newsQueue
+	suspects  int                                        // members with a suspicion
+	alarms    minheap.Heap[time.Duration, gossip.NodeID] // when to review a suspicion, which may have ended by then
+	alarmsSet uint32
+	news      newsQueue
 
 	// Only for memberlist's rules.
 	recentDead   []gossip.NodeID // see gossipTargets
@@ -178,7 +180,7 @@ func (s *swim) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossip.Pa
 func (s *swim) learnAll(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.PacketKind, list []gossip.Descriptor) {
 	skipsSender := s.cfg.likeMemberlist && !s.cfg.verify && kind != MemberList
 	for _, d := range list {
-		if d.ID != from && s.isInitialEntry(d) {
+		if d.ID != from && (kind != MemberList && s.list.changed.has(d) || s.isInitialEntry(d)) {
 			continue
 		}
 		if kind == MemberList && s.cfg.likeMemberlist && isForgottenBySender(d) && !s.unconfirmed[d.ID] {
@@ -192,7 +194,7 @@ func (s *swim) learnAll(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.Pac
 		}
 		if skipsSender && d.ID == from && d.State == gossip.Alive { // memberlist's packets lack this entry
 			skipsSender = false
-			if _, known := s.list.get(from); known {
+			if s.list.knows(from) {
 				continue
 			}
 		}
@@ -206,7 +208,7 @@ func (s *swim) isInitialEntry(d gossip.Descriptor) bool {
 	if d.State != gossip.Alive || d.Number != 0 || !s.list.isInRoster(d.ID) {
 		return false
 	}
-	return !s.cfg.likeMemberlist || !s.list.hasChanged(d.ID) // see isForgotten
+	return !s.cfg.likeMemberlist || s.list.lives(d.ID) // see isForgotten
 }
 
 // receiveForPeers handles what a packet says about links, and about who reaches whom.
@@ -266,7 +268,7 @@ func (s *swim) syncInterval() time.Duration {
 // memberlist always exchanges the lists, and each suspect in them counts as a confirmation. With its rules, the
 // hashes are therefore equal only if neither node has a suspect, so that the exchange would change nothing.
 func (s *swim) digest() uint32 {
-	if s.unconfirmed != nil || s.cfg.likeMemberlist && len(s.suspicions) > 0 {
+	if s.unconfirmed != nil || s.cfg.likeMemberlist && s.suspects > 0 {
 		return hashPair(s.self.ID, s.list.digest)
 	}
 	return s.list.digest ^ digestOf(gossip.Member{ID: s.self.ID, Incarnation: s.self.Number})
@@ -281,7 +283,7 @@ func (s *swim) sync(e gossip.MemberEnv) {
 // compareLists begins with a digest. With memberlist's rules, a node that knows that the digests differ sends its list
 // at once, as the library always does: the list then arrives even if no reply does.
 func (s *swim) compareLists(e gossip.MemberEnv, id gossip.NodeID) {
-	if s.cfg.likeMemberlist && len(s.suspicions) > 0 {
+	if s.cfg.likeMemberlist && s.suspects > 0 {
 		s.send(e, MemberList, id, gossip.MemberPacket{List: s.describeAll(), Number: wantsList, Stream: gossip.NewStream})
 		return
 	}
