@@ -17,7 +17,8 @@ func (s *simulation) settle(ctx context.Context) error {
 	usual := time.Duration(protocol.SettlePeriods())*protocol.Period() + protocol.Settle()
 	length := int64(*cmp.Or(s.cfg.Settle, &usual))
 	cfg, carrier := s.cfg, s.carrier
-	s.cfg.Observer, s.cfg.Rounds, s.carrier = nil, settings.Rounds{}, (*asyncCarrier)(s)
+	s.cfg.Observer, s.cfg.Rounds, s.cfg.Faults, s.carrier = nil, settings.Rounds{}, nil, (*asyncCarrier)(s)
+	s.isDirect = sendsDirectly(s.cfg)
 	s.epoch -= time.Duration(length)
 	s.tally.skipSent = s.isDirect // the idle load is that of the second half
 	if s.members.on {
@@ -31,7 +32,7 @@ func (s *simulation) settle(ctx context.Context) error {
 	s.runNodesUntil(ctx, length)
 	s.batches.flush()
 	s.members.idle, s.members.idleLength = s.tally.membership, length-length/2
-	s.cfg, s.carrier = cfg, carrier
+	s.cfg, s.carrier, s.isDirect = cfg, carrier, sendsDirectly(cfg)
 	s.setClockBack(length)
 	s.tally.prepare(s)
 	s.members.detection.endWarmup()

@@ -52,7 +52,7 @@ func heartbeatsRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experime
 	cfg.Observer = sim.ObserverFunc(func(r sim.Record) {
 		if r.Kind == sim.Received && (r.Packet.Kind == phi.Ack || r.Packet.Kind == phi.Ack2) {
 			changes.pass(r.Peer, r.Node, r.At)
-			silences.noteStates(r.Node, phi.BodyOf(&r.Packet).States, r.At)
+			silences.noteHeartbeat(r.Node, phi.BodyOf(&r.Packet).HeartbeatOf(silences.crashed), r.At)
 		} else if r.Kind == sim.MemberChanged && r.State == gossip.Dead && r.Peer == silences.crashed {
 			silences.noteConviction(r.Node, r.At)
 		}
@@ -111,11 +111,9 @@ func newSilences(nodes int, crashed gossip.NodeID) *silences {
 	return &silences{crashed: crashed, heartbeats: make([]uint32, nodes+1), roseAt: make([]time.Duration, nodes+1)}
 }
 
-func (s *silences) noteStates(observer gossip.NodeID, states []phi.State, now time.Duration) {
-	for _, state := range states {
-		if state.ID == s.crashed && state.Heartbeat > s.heartbeats[observer] {
-			s.heartbeats[observer], s.roseAt[observer] = state.Heartbeat, now
-		}
+func (s *silences) noteHeartbeat(observer gossip.NodeID, heartbeat uint32, now time.Duration) {
+	if heartbeat > s.heartbeats[observer] {
+		s.heartbeats[observer], s.roseAt[observer] = heartbeat, now
 	}
 }
 

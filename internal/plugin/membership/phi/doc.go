@@ -3,7 +3,8 @@
 // the tokens that each node has on the ring of keys.
 //
 //   - phi.go has the cycle, and the choice of partners.
-//   - exchange.go has the three packets of an exchange, and body.go their content.
+//   - exchange.go has the three packets of an exchange, and merge.go takes their states.
+//   - body.go and version.go have the content of these packets.
 //   - detector.go declares members dead, and alive again.
 //   - list.go has the list of members, and join.go the entry of a node into a running network.
 //   - tokens.go says who is on the ring, and evicts a member from it.

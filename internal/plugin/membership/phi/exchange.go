@@ -1,9 +1,8 @@
 package phi
 
 import (
-	"cmp"
+	"math/bits"
 	"slices"
-	"time"
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/plugin/membership/view"
@@ -31,10 +30,14 @@ func newKind(name, verb string) *gossip.PacketKind {
 }
 
 func (p *phi) sendSyn(e gossip.MemberEnv, to ...gossip.NodeID) {
-	body := &Body{Versions: make([]Version, 0, len(p.members))}
-	for i := range p.members {
-		if m := &p.members[i]; m.isKnown() {
-			body.Versions = append(body.Versions, m.Version)
+	body, l := new(Body), &p.list
+	if len(p.dead) == 0 || !slices.Contains(l.versions, 0) {
+		body.digest = versionList{l.ids, slices.Clone(l.versions)}
+	} else {
+		for i, v := range l.versions {
+			if v != 0 {
+				body.digest.add(l.ids[i], v)
+			}
 		}
 	}
 	for _, id := range to {
@@ -49,132 +52,145 @@ type reply struct {
 	tokens int
 }
 
-// maxTokensPerPacket keeps a line well below 1 MiB. The states that do not fit follow in later exchanges.
-const maxTokensPerPacket = 1 << 15
-
-// addState adds the state of a member for a node that has an older version of it.
-func (r *reply) addState(p *phi, m *member, theirs Version) {
-	s := State{Version: m.Version, HasLeft: m.state == gossip.Left}
-	if theirs.Generation < m.Generation {
-		s.tokens = p.tokensOf(m)
-		if r.tokens += len(*s.tokens); r.tokens > maxTokensPerPacket {
-			return
-		}
-		r.listed = append(r.listed, gossip.Descriptor{ID: m.ID})
-	}
-	r.States = append(r.States, s)
-}
-
 func (p *phi) sendReply(e gossip.MemberEnv, to gossip.NodeID, kind *gossip.PacketKind, r *reply) {
 	e.SendBody(to, kind, gossip.MemberPacket{List: r.listed, Datagram: p.cfg.datagrams}, &r.Body)
 }
 
-// receiveSyn compares two lists of versions that are both ascending by ID.
-func (p *phi) receiveSyn(e gossip.MemberEnv, from gossip.NodeID, syn *Body) {
-	expected := len(p.members) / 2
-	r := &reply{Body: Body{Versions: make([]Version, 0, expected), States: make([]State, 0, expected)}}
-	rest := syn.Versions
-	for i := range p.members {
-		m, theirs := &p.members[i], Version{}
-		for ; len(rest) > 0 && rest[0].ID < m.ID; rest = rest[1:] {
-			r.Versions = append(r.Versions, Version{ID: rest[0].ID})
-		}
-		if len(rest) > 0 && rest[0].ID == m.ID {
-			theirs, rest = rest[0], rest[1:]
-		}
-		if m.ID == p.self {
-			p.supersede(e, theirs)
-		}
-		switch {
-		case m.isNewerThan(theirs):
-			r.addState(p, m, theirs)
-		case !theirs.isNewerThan(m.Version):
-		case p.cfg.likeChitchat && theirs.Generation == m.Generation && theirs.Heartbeat != lastHeartbeat:
-			p.raiseHeartbeat(e, from, m, State{Version: theirs}) // chitchat takes heartbeats from the digest
-		default:
-			r.Versions = append(r.Versions, m.Version)
-		}
+// workspace is memory for one event. Each slice has an element for each position in the list.
+type workspace struct {
+	theirs       []version
+	newer, older []int32
+}
+
+func (p *phi) workspace() workspace {
+	w, size := &p.cfg.workspace, len(p.list.ids)
+	if len(w.theirs) < size {
+		*w = workspace{make([]version, size), make([]int32, size), make([]int32, size)}
 	}
-	for _, unknown := range rest {
-		r.Versions = append(r.Versions, Version{ID: unknown.ID})
+	return workspace{w.theirs[:size], w.newer[:size], w.older[:size]}
+}
+
+func (p *phi) receiveSyn(e gossip.MemberEnv, from gossip.NodeID, syn *Body) {
+	l, w := &p.list, p.workspace()
+	theirs, unknown := l.align(syn.digest, w.theirs)
+	own, _ := l.index(p.self)
+	p.supersede(e, theirs[own])
+	newer, older := compare(l.versions, theirs, w.newer, w.older)
+	r := p.statesAt(newer, theirs)
+	if p.cfg.likeChitchat {
+		older = p.takeHeartbeats(e, from, older, theirs)
+	}
+	r.digest = l.pick(older)
+	for _, id := range unknown {
+		i, _ := slices.BinarySearch(r.digest.ids, id)
+		r.digest = versionList{slices.Insert(r.digest.ids, i, id), slices.Insert(r.digest.versions, i, 0)}
 	}
 	p.sendReply(e, from, Ack, r)
 }
 
+// align returns the versions of a digest in the positions of the list, if necessary in the memory of space. It also
+// returns the members that the list lacks.
+func (l *memberList) align(digest versionList, space []version) (theirs []version, unknown []gossip.NodeID) {
+	if len(digest.ids) == len(l.ids) && &digest.ids[0] == &l.ids[0] {
+		return digest.versions, nil
+	}
+	clear(space)
+	i := 0
+	for k, id := range digest.ids {
+		for i < len(l.ids) && l.ids[i] < id {
+			i++
+		}
+		if i < len(l.ids) && l.ids[i] == id {
+			space[i] = digest.versions[k]
+		} else {
+			unknown = append(unknown, id)
+		}
+	}
+	return space, unknown
+}
+
+// compare returns the positions at which ours are newer, and those at which they are older, in the memory of the last
+// two arguments. Both cases are equally likely, so the loop has no branch.
+func compare(ours, theirs []version, newer, older []int32) (_, _ []int32) {
+	var newerCount, olderCount uint64
+	for i, v := range theirs[:len(ours)] {
+		newer[newerCount], older[olderCount] = int32(i), int32(i)
+		_, isNewer := bits.Sub64(uint64(v), uint64(ours[i]), 0)
+		_, isOlder := bits.Sub64(uint64(ours[i]), uint64(v), 0)
+		newerCount, olderCount = newerCount+isNewer, olderCount+isOlder
+	}
+	return newer[:newerCount], older[:olderCount]
+}
+
+// pick returns the versions at some positions.
+func (l *memberList) pick(positions []int32) versionList {
+	picked := versionList{make([]gossip.NodeID, len(positions)), make([]version, len(positions))}
+	ids, versions := l.ids, l.versions[:len(l.ids)]
+	for k, i := range positions {
+		picked.ids[k], picked.versions[k] = ids[i], versions[i]
+	}
+	return picked
+}
+
+// statesAt returns the states at some positions, which it overwrites, for a node that has older versions there.
+func (p *phi) statesAt(positions []int32, theirs []version) *reply {
+	l, r := &p.list, new(reply)
+	ours, hasAnyLeft := l.versions, len(p.live)+len(p.dead)+1 < len(l.ids)
+	count := 0
+	for _, i := range positions {
+		isPlain := ours[i].continues(theirs[i]) && !(hasAnyLeft && l.statuses[i].state == gossip.Left)
+		if isPlain || p.addExtra(r, int(i), theirs[i]) {
+			positions[count] = i
+			count++
+		}
+	}
+	r.states = l.pick(positions[:count])
+	return r
+}
+
+// maxTokensPerPacket keeps a line well below 1 MiB. The states that do not fit follow in later exchanges.
+const maxTokensPerPacket = 1 << 15
+
+// addExtra adds what a node with an older version of a member lacks besides the version, if that fits.
+func (p *phi) addExtra(r *reply, position int, theirs version) (fits bool) {
+	m := p.list.at(position)
+	x := extra{id: m.id, hasLeft: m.state == gossip.Left}
+	if theirs.generation() < m.generation() {
+		x.tokens = p.tokensOf(m.id)
+		if r.tokens += len(*x.tokens); r.tokens > maxTokensPerPacket {
+			return false
+		}
+		r.listed = append(r.listed, gossip.Descriptor{ID: m.id})
+	}
+	r.extras = append(r.extras, x)
+	return true
+}
+
+// takeHeartbeats takes the heartbeats at some positions from a digest, as chitchat does. It returns the positions for
+// which the node needs the whole state.
+func (p *phi) takeHeartbeats(e gossip.MemberEnv, from gossip.NodeID, older []int32, theirs []version) []int32 {
+	l, risen, rest := &p.list, &p.cfg.risen, older[:0]
+	risen.ids, risen.versions = risen.ids[:0], risen.versions[:0]
+	for _, i := range older {
+		if theirs[i].continues(l.versions[i]) {
+			risen.add(l.ids[i], theirs[i])
+		} else {
+			rest = append(rest, i)
+		}
+	}
+	p.merge(e, from, &Body{states: *risen}, nil)
+	return rest
+}
+
 // answerRequests sends the Ack2 for an Ack.
 func (p *phi) answerRequests(e gossip.MemberEnv, from gossip.NodeID, ack *Body) {
-	r := &reply{Body: Body{States: make([]State, 0, len(ack.Versions))}}
-	for _, theirs := range ack.Versions {
-		if m := p.find(theirs.ID); m != nil && m.isNewerThan(theirs) {
-			r.addState(p, m, theirs)
+	l, w := &p.list, p.workspace()
+	newer := w.newer[:0]
+	for k, id := range ack.digest.ids {
+		i, found := l.index(id)
+		if theirs := ack.digest.versions[k]; found && l.versions[i] > theirs {
+			newer, w.theirs[i] = append(newer, int32(i)), theirs
 		}
 	}
-	p.sendReply(e, from, Ack2, r)
-}
-
-// merge takes the states of a packet that are newer than those of the node.
-func (p *phi) merge(e gossip.MemberEnv, from gossip.NodeID, packet *gossip.Packet) {
-	for _, s := range BodyOf(packet).States {
-		switch m := p.find(s.ID); {
-		case s.ID == p.self:
-			p.supersede(e, s.Version)
-		case m != nil && !s.isNewerThan(m.Version):
-		case m != nil && s.Generation == m.Generation:
-			p.raiseHeartbeat(e, from, m, s)
-		case s.tokens != nil && !isForged(s.Version, e.Now()) && isListed(packet, s.ID):
-			p.replace(e, from, s)
-		}
-	}
-}
-
-// raiseHeartbeat takes a newer state of the same generation.
-func (p *phi) raiseHeartbeat(e gossip.MemberEnv, from gossip.NodeID, m *member, s State) {
-	m.Heartbeat = s.Heartbeat
-	p.cfg.addArrival(&m.arrivals, e.Now())
-	p.noteRise(e, from, m, s.HasLeft)
-}
-
-// isListed reports whether a packet names a member in its list, whose IDs the core has checked.
-func isListed(packet *gossip.Packet, id gossip.NodeID) bool {
-	_, found := slices.BinarySearchFunc(packet.Control.Members.List, id,
-		func(d gossip.Descriptor, id gossip.NodeID) int { return cmp.Compare(d.ID, id) })
-	return found
-}
-
-// isForged reports whether a generation is higher than any that a process can have. If nodes accepted the
-// largest one, its member could never supersede it.
-func isForged(v Version, now time.Duration) bool {
-	return int64(v.Generation) > int64((now+gossip.MaxClockLead)/time.Second)
-}
-
-// replace takes the state of a new member, or of a new generation.
-func (p *phi) replace(e gossip.MemberEnv, from gossip.NodeID, s State) {
-	m := p.find(s.ID)
-	if m == nil {
-		m = p.add(s.ID)
-	}
-	wasKnown, wasRunning := m.isKnown(), m.state == gossip.Alive && m.Generation != founderGeneration
-	m.Version, m.tokens = s.Version, s.tokens
-	if m.heardAt = e.Now(); m.state != gossip.Alive {
-		m.arrivals = p.cfg.firstArrival(e.Now())
-	}
-	if !wasKnown {
-		m.since, m.by, m.cause = e.Now(), 0, gossip.Unconfirmed
-		if !p.cfg.echo && !s.HasLeft && from != m.ID {
-			return // the state may be of a member that died long ago, so the heartbeat has to rise first
-		}
-	}
-	p.noteRise(e, from, m, s.HasLeft)
-	if wasRunning && m.state == gossip.Alive {
-		m.since, m.by, m.cause = e.Now(), 0, gossip.Restarted
-		e.Notify(m.exported())
-	}
-}
-
-// supersede raises the generation of the node above a version of it that another node has. That version is from
-// an earlier process which started in the same second, or before the clock was set back.
-func (p *phi) supersede(e gossip.MemberEnv, theirs Version) {
-	if own := p.find(p.self); theirs.isNewerThan(own.Version) && !isForged(theirs, e.Now()) {
-		own.Generation = theirs.Generation + 1
-	}
+	p.sendReply(e, from, Ack2, p.statesAt(newer, w.theirs))
 }

@@ -18,7 +18,7 @@ const answerCycles = 2
 func (p *phi) Joined() bool { return p.joining == nil }
 
 // await notes that a request was sent to a member.
-func (p *phi) await(m *member) {
+func (p *phi) await(m member) {
 	if j := p.joining; j != nil && !m.isAwaited {
 		m.isAwaited, j.awaited, j.cycles = true, j.awaited+1, 0
 	}
@@ -26,7 +26,7 @@ func (p *phi) await(m *member) {
 
 // stopAwaiting is called when a member has answered, or cannot be reached.
 func (p *phi) stopAwaiting(e gossip.MemberEnv, id gossip.NodeID) {
-	if m := p.find(id); m != nil && m.isAwaited {
+	if m, found := p.list.find(id); found && m.isAwaited {
 		m.isAwaited = false
 		p.joining.awaited--
 		p.continueJoining(e)
@@ -39,8 +39,8 @@ func (p *phi) expireJoinRequests(e gossip.MemberEnv) {
 		return
 	}
 	if p.joining.cycles++; p.joining.cycles >= answerCycles {
-		for i := range p.members {
-			p.members[i].isAwaited = false
+		for i := range p.list.statuses {
+			p.list.statuses[i].isAwaited = false
 		}
 		p.joining.awaited = 0
 		p.continueJoining(e)
@@ -50,9 +50,9 @@ func (p *phi) expireJoinRequests(e gossip.MemberEnv) {
 func (p *phi) continueJoining(e gossip.MemberEnv) {
 	j := p.joining
 	for ; j.awaited == 0 && j.asked < p.contacts.Len(); j.asked++ {
-		if m := p.find(p.contacts.At(j.asked)); !m.isKnown() {
+		if m := p.ensure(p.contacts.At(j.asked)); !m.isKnown() {
 			p.await(m)
-			p.sendSyn(e, m.ID)
+			p.sendSyn(e, m.id)
 		}
 	}
 	if j.awaited == 0 {

@@ -6,80 +6,117 @@ import (
 	"time"
 
 	"gossip/internal/core/gossip"
-	"gossip/internal/core/ring"
 )
 
-// member is what a node knows of itself or of another node. A simulation has n² of them.
-type member struct {
-	Version
-	arrivals
-	tokens *tokens // nil in the founderGeneration
-	since  time.Duration
-	by     gossip.NodeID
-	state  gossip.MemberState // never Suspect
-	cause  gossip.Cause
+// memberList is what a node knows of itself and of all other nodes, ascending by ID. A simulation has n² entries, and
+// each exchange reads all of two nodes. So each part of the entries has a slice of its own.
+type memberList struct {
+	versionList     // its IDs are shared, and so are replaced instead of changed
+	consecutive int // the first IDs are 1 to this; usually all are
+	statuses    []status
+	histories   []history
+}
+
+// status is what each new heartbeat of a member needs.
+type status struct {
+	heardAt time.Duration // when its heartbeat last rose
+	meanGap time.Duration // between these times, see config.addArrival
+	gaps    uint32        // that the mean covers
+
+	state gossip.MemberState // never Suspect
+	cause gossip.Cause
 
 	hasRisen  bool // it is dead, but its heartbeat has risen since then
 	isAwaited bool // the node waits for its answer to finish joining, see join.go
 }
 
-// tokens is the positions of a member on the ring, ascending. They never change, so simulated nodes share them.
-type tokens []uint64
+// history is what is seldom needed of a member.
+type history struct {
+	since time.Duration
+	by    gossip.NodeID
+}
 
-// The generations that no process has. That of a process is the Unix time of its start, in seconds.
-const (
-	// unknownGeneration is that of a contact of a late node, until the node hears of it.
-	unknownGeneration = 0
-	// founderGeneration is the one that the nodes which start a network assume for each other.
-	founderGeneration = 1
-)
+// member is an entry of the list. It is valid until the next call of add.
+type member struct {
+	id gossip.NodeID
+	*version
+	*status
+	*history
+}
 
-func (m *member) isKnown() bool { return m.Generation != unknownGeneration }
+func (m member) isKnown() bool { return *m.version != 0 }
 
-func (m *member) exported() gossip.Member {
+func (m member) exported() gossip.Member {
 	return gossip.Member{
-		ID: m.ID, Incarnation: m.Generation, Since: m.since, By: m.by, State: m.state, Cause: m.cause,
+		ID: m.id, Incarnation: m.generation(), Since: m.since, By: m.by, State: m.state, Cause: m.cause,
 	}
+}
+
+func (l *memberList) at(i int) member {
+	return member{l.ids[i], &l.versions[i], &l.statuses[i], &l.histories[i]}
 }
 
 // index returns the position that a member has in the list, or would have.
-func (p *phi) index(id gossip.NodeID) (_ int, found bool) {
-	if i := int(id) - 1; i >= 0 && i < len(p.members) && p.members[i].ID == id {
-		return i, true // the list usually has all IDs
+func (l *memberList) index(id gossip.NodeID) (i int, found bool) {
+	if i = int(id) - 1; uint(i) < uint(l.consecutive) {
+		return i, true
 	}
-	i := sort.Search(len(p.members), func(i int) bool { return p.members[i].ID >= id })
-	return i, i < len(p.members) && p.members[i].ID == id
+	return slices.BinarySearch(l.ids, id)
 }
 
-// find returns an entry of the list, or nil. The pointer is valid until the next call of add.
-func (p *phi) find(id gossip.NodeID) *member {
-	if i, found := p.index(id); found {
-		return &p.members[i]
+func (l *memberList) find(id gossip.NodeID) (_ member, found bool) {
+	if i, found := l.index(id); found {
+		return l.at(i), true
 	}
-	return nil
+	return member{}, false
 }
 
-// add inserts a member of which nothing is known yet.
-func (p *phi) add(id gossip.NodeID) *member {
-	i, _ := p.index(id)
-	p.members = slices.Insert(p.members, i, member{Version: Version{ID: id}, state: gossip.Dead})
-	return &p.members[i]
+// ensure returns a member. If the list lacks it, it inserts one of which nothing is known yet.
+func (p *phi) ensure(id gossip.NodeID) member {
+	l := &p.list
+	i, found := l.index(id)
+	if !found {
+		p.setIDs(slices.Insert(slices.Clip(l.ids), i, id))
+		l.versions, l.histories = slices.Insert(l.versions, i, 0), slices.Insert(l.histories, i, history{})
+		l.statuses = slices.Insert(l.statuses, i, status{state: gossip.Dead})
+		setListed(&p.dead, id, true)
+	}
+	return l.at(i)
 }
+
+// setIDs shares the IDs with the node that has set its own last, if they are the same.
+func (p *phi) setIDs(ids []gossip.NodeID) {
+	if !slices.Equal(ids, p.cfg.lastIDs) {
+		p.cfg.lastIDs = ids
+	}
+	p.list.ids = p.cfg.lastIDs
+	p.list.consecutive = sort.Search(len(ids), func(i int) bool { return int(ids[i]) != i+1 })
+}
+
+// own returns the entry of the node itself.
+func (p *phi) own() member { return p.ensure(p.self) }
 
 // setState changes the state of another member, and tells the driver. by is the node that has caused the change,
 // or 0 if this node has detected it.
-func (p *phi) setState(e gossip.MemberEnv, m *member, state gossip.MemberState, by gossip.NodeID) {
+func (p *phi) setState(e gossip.MemberEnv, m member, state gossip.MemberState, by gossip.NodeID) {
 	m.state, m.since, m.by, m.cause, m.hasRisen = state, e.Now(), by, gossip.Told, false
 	if by == 0 {
 		m.cause = gossip.NoHeartbeat
 	}
-	switch i, wasLive := slices.BinarySearch(p.live, m.ID); {
-	case wasLive && state != gossip.Alive:
-		p.live = slices.Delete(p.live, i, i+1)
-	case !wasLive && state == gossip.Alive:
-		p.live = slices.Insert(p.live, i, m.ID)
-	}
+	setListed(&p.live, m.id, state == gossip.Alive)
+	setListed(&p.dead, m.id, state == gossip.Dead)
+	p.watch(m)
 	e.Notify(m.exported())
+}
+
+// setListed adds an ID to an ascending list, or removes it.
+func setListed(list *gossip.PeerList, id gossip.NodeID, isListed bool) {
+	switch i, wasListed := slices.BinarySearch(*list, id); {
+	case wasListed && !isListed:
+		*list = slices.Delete(*list, i, i+1)
+	case !wasListed && isListed:
+		*list = slices.Insert(*list, i, id)
+	}
 }
 
 // Len implements gossip.Peers.
@@ -89,46 +126,27 @@ func (p *phi) Len() int { return len(p.live) }
 func (p *phi) At(i int) gossip.NodeID { return p.live[i] }
 
 func (p *phi) IsPeer(id gossip.NodeID) bool {
-	m := p.findOther(id)
-	return m != nil && m.state == gossip.Alive
+	m, found := p.findOther(id)
+	return found && m.state == gossip.Alive
 }
 
-// findOther returns a known member other than the node itself, or nil.
-func (p *phi) findOther(id gossip.NodeID) *member {
-	if m := p.find(id); m != nil && m.isKnown() && id != p.self {
-		return m
-	}
-	return nil
+// findOther returns a known member other than the node itself.
+func (p *phi) findOther(id gossip.NodeID) (_ member, found bool) {
+	m, found := p.list.find(id)
+	return m, found && m.isKnown() && id != p.self
 }
 
 func (p *phi) Member(id gossip.NodeID) (gossip.Member, bool) {
-	if m := p.findOther(id); m != nil {
+	if m, found := p.findOther(id); found {
 		return m.exported(), true
 	}
 	return gossip.Member{}, false
 }
 
 func (p *phi) Members(yield func(gossip.Member) bool) {
-	for i := range p.members {
-		if m := &p.members[i]; m.isKnown() && m.ID != p.self && !yield(m.exported()) {
+	for i := range p.list.ids {
+		if m := p.list.at(i); m.isKnown() && m.id != p.self && !yield(m.exported()) {
 			return
 		}
 	}
-}
-
-// Tokens implements gossip.TokenKeeper.
-func (p *phi) Tokens(id gossip.NodeID) []uint64 {
-	if m := p.find(id); m != nil && m.state != gossip.Left {
-		return *p.tokensOf(m)
-	}
-	return nil
-}
-
-// tokensOf returns the tokens of a member. The nodes of a network have the same parameters, so they can compute
-// the tokens of a contact that they have not heard yet.
-func (p *phi) tokensOf(m *member) *tokens {
-	if m.tokens == nil {
-		m.tokens = new(tokens(ring.Tokens(p.cfg.tokenSeed, m.ID, p.cfg.tokens)))
-	}
-	return m.tokens
 }

@@ -8,7 +8,7 @@ import (
 	"gossip/internal/core/param"
 )
 
-// config holds the parameters; all nodes share it.
+// config holds the parameters, and the memory that all nodes share.
 type config struct {
 	interval, maxGap, initialGap, maxPause time.Duration
 	fanout, seeds, tokens                  int
@@ -18,6 +18,11 @@ type config struct {
 	gapsPerPhi                             float64 // the silence, in mean gaps, that raises phi by 1
 	echo, datagrams                        bool
 	likeChitchat                           bool
+
+	lastIDs     []gossip.NodeID // see setIDs
+	usualTokens map[gossip.NodeID]*tokens
+	workspace   workspace
+	risen       versionList // see takeHeartbeats
 }
 
 // The systems whose heartbeats, transport and packet sizes the membership can have.
@@ -117,6 +122,7 @@ func newConfig(v param.Values) *config {
 		window: uint32(v.Int("window")), initialGaps: uint32(v.Int("initial_gaps")),
 		threshold: v.Float("threshold"), gapsPerPhi: 1,
 		echo: v.Bool("echo"), datagrams: isChitchat, likeChitchat: isChitchat,
+		usualTokens: make(map[gossip.NodeID]*tokens),
 	}
 	if v.Bool("ln10") {
 		cfg.gapsPerPhi = math.Ln10

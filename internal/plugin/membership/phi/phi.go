@@ -14,37 +14,52 @@ type phi struct {
 	self     gossip.NodeID
 	contacts gossip.Peers
 	seeds    gossip.PeerList // without the node itself
-	members  []member        // ascending by ID, with the node itself
+	list     memberList
 	live     gossip.PeerList // the other members that are alive, ascending
+	dead     gossip.PeerList // ascending, with the contacts of which nothing is known
 	joining  *joining        // nil once the node has joined
+
+	otherTokens map[gossip.NodeID]*tokens // of the members that do not have the usual ones
 
 	cycle      gossip.Alarm
 	quietUntil time.Duration // the node declares no member dead before, because it was paused
+	worst      status        // see watch
 }
 
 func (p *phi) Join(e gossip.MemberEnv, isLate bool) {
-	p.self, p.members = e.ID(), make([]member, 0, p.contacts.Len()+1)
-	for i := range p.contacts.Len() {
-		m := member{Version: Version{ID: p.contacts.At(i)}, state: gossip.Dead}
-		if !isLate {
-			m.Generation, m.state, m.since = founderGeneration, gossip.Alive, e.Now()
-			m.arrivals = p.cfg.firstArrival(e.Now())
-			p.live = append(p.live, m.ID)
-		}
-		p.members = append(p.members, m)
+	p.self = e.ID()
+	others := make(gossip.PeerList, p.contacts.Len())
+	for i := range others {
+		others[i] = p.contacts.At(i)
 	}
-	own := p.add(p.self)
-	own.Generation, own.state = max(uint32(e.Now()/time.Second), founderGeneration+1), gossip.Alive
-	for _, m := range p.members[:min(p.cfg.seeds, len(p.members))] {
-		if m.ID != p.self {
-			p.seeds = append(p.seeds, m.ID)
+	all := slices.Clone(others)
+	setListed(&all, p.self, true)
+	p.setIDs(all)
+	l := &p.list
+	l.versions, l.statuses, l.histories = make([]version, len(all)), make([]status, len(all)), make([]history, len(all))
+	for i := range all {
+		switch m := l.at(i); {
+		case m.id == p.self:
+			*m.version = newVersion(max(uint32(e.Now()/time.Second), founderGeneration+1), 0)
+		case isLate:
+			m.state = gossip.Dead
+		default:
+			*m.version, m.since = newVersion(founderGeneration, 0), e.Now()
+			p.cfg.restartArrivals(m.status, e.Now())
+		}
+	}
+	for _, id := range all[:min(p.cfg.seeds, len(all))] {
+		if id != p.self {
+			p.seeds = append(p.seeds, id)
 		}
 	}
 	p.cycle.Set(e, view.PeriodTimer, e.Within(p.cfg.interval))
-	if isLate {
-		p.joining = new(joining)
-		p.continueJoining(e)
+	if !isLate {
+		p.live = others
+		return
 	}
+	p.dead, p.joining = others, new(joining)
+	p.continueJoining(e)
 }
 
 // departureFanout is the number of members that a leaving node tells. It cannot gossip for a while afterwards,
@@ -53,7 +68,7 @@ const departureFanout = 8
 
 // Quit tells some members that the node leaves. Their gossip tells the others.
 func (p *phi) Quit(e gossip.MemberEnv) {
-	p.find(p.self).state = gossip.Left
+	p.own().state = gossip.Left
 	p.sendLastHeartbeat(e, e.DrawSome(&p.live, departureFanout, 0))
 }
 
@@ -65,12 +80,12 @@ func (p *phi) ShutDown(e gossip.MemberEnv) {
 }
 
 func (p *phi) sendLastHeartbeat(e gossip.MemberEnv, to []gossip.NodeID) {
-	own := p.find(p.self)
-	own.Heartbeat = lastHeartbeat
-	var r reply
-	r.addState(p, own, Version{})
+	own := p.own()
+	*own.version |= lastHeartbeat
+	i, _ := p.list.index(p.self)
+	r := p.statesAt([]int32{int32(i)}, make([]version, i+1))
 	for _, id := range to {
-		p.sendReply(e, id, Ack2, &r)
+		p.sendReply(e, id, Ack2, r)
 	}
 }
 
@@ -80,7 +95,7 @@ func (p *phi) TimerFired(e gossip.MemberEnv, timer gossip.Timer) {
 		return
 	}
 	p.cycle.Set(e, view.PeriodTimer, e.Now()+p.cfg.interval)
-	p.find(p.self).Heartbeat++
+	*p.own().version++
 	p.sendSyn(e, p.drawPartners(e)...)
 	p.notePause(e.Now(), e.Now()-dueAt)
 	p.convict(e)
@@ -92,45 +107,31 @@ func (p *phi) TimerFired(e gossip.MemberEnv, timer gossip.Timer) {
 func (p *phi) drawPartners(e gossip.MemberEnv) []gossip.NodeID {
 	partners := e.DrawSome(&p.live, p.cfg.fanout, 0)
 	hasSeed := slices.ContainsFunc(partners, func(id gossip.NodeID) bool { return slices.Contains(p.seeds, id) })
-	dead := p.deadMembers()
-	if len(dead) > 0 && e.Rand().IntN(len(p.live)+1) < len(dead) {
-		partners = append(partners, e.DrawOne(&dead))
+	if len(p.dead) > 0 && e.Rand().IntN(len(p.live)+1) < len(p.dead) {
+		partners = append(partners, e.DrawOne(&p.dead))
 	}
 	if len(p.seeds) > 0 && (!hasSeed || len(p.live) < len(p.seeds)) &&
-		(len(p.live) == 0 || e.Rand().IntN(len(p.live)+len(dead)) < len(p.seeds)) {
+		(len(p.live) == 0 || e.Rand().IntN(len(p.live)+len(p.dead)) < len(p.seeds)) {
 		partners = append(partners, e.DrawOne(&p.seeds))
 	}
 	return partners
 }
 
-// deadMembers includes the contacts of which nothing is known.
-func (p *phi) deadMembers() (dead gossip.PeerList) {
-	if len(p.live) == len(p.members)-1 {
-		return nil
-	}
-	for i := range p.members {
-		if m := &p.members[i]; m.state == gossip.Dead {
-			dead = append(dead, m.ID)
-		}
-	}
-	return dead
-}
-
 func (p *phi) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossip.Packet) {
 	if p.cfg.likeChitchat {
-		p.find(p.self).Heartbeat++
+		*p.own().version++
 	}
 	switch packet.Kind {
 	case Syn:
 		p.receiveSyn(e, from, BodyOf(packet))
 	case Ack:
-		p.merge(e, from, packet)
+		p.merge(e, from, BodyOf(packet), packet.Control.Members.List)
 		p.answerRequests(e, from, BodyOf(packet))
 		p.stopAwaiting(e, from)
 	case Ack2:
-		p.merge(e, from, packet)
+		p.merge(e, from, BodyOf(packet), packet.Control.Members.List)
 	case Echo:
-		if m := p.findOther(from); m != nil && m.Heartbeat == lastHeartbeat {
+		if m, found := p.findOther(from); found && m.heartbeat() == lastHeartbeat {
 			p.sendSyn(e, from) // it has started again; in a quick rolling restart, gossip would be too late
 		}
 		e.SendMembers(from, Echoed, gossip.MemberPacket{Datagram: p.cfg.datagrams})

@@ -46,9 +46,9 @@ func (n node) tell(from gossip.NodeID, kind *gossip.PacketKind, text string) []g
 	body, err := parseBody([]byte(text))
 	require.NoError(n.t, err)
 	members := new(gossip.MemberPacket)
-	for _, s := range body.(*Body).States {
-		if s.tokens != nil {
-			members.List = append(members.List, gossip.Descriptor{ID: s.ID})
+	for _, x := range body.(*Body).extras {
+		if x.tokens != nil {
+			members.List = append(members.List, gossip.Descriptor{ID: x.id})
 		}
 	}
 	return n.Receive(from, gossip.Packet{Kind: kind, Control: &gossip.Control{Members: members, Body: body}})
@@ -278,7 +278,8 @@ func TestBodyRefusesBadText(t *testing.T) {
 
 func TestSizesInTheRealSystems(t *testing.T) {
 	packet := func(kind *gossip.PacketKind, versions, states int) *gossip.Packet {
-		body := &Body{Versions: make([]Version, versions), States: make([]State, states)}
+		body := new(Body)
+		body.digest.ids, body.states.ids = make([]gossip.NodeID, versions), make([]gossip.NodeID, states)
 		return &gossip.Packet{Kind: kind, Control: &gossip.Control{Members: new(gossip.MemberPacket), Body: body}}
 	}
 	assert.Equal(t, 88+300*15+4*52, cassandraSize(packet(Syn, 300, 0), 300), "four TCP segments")

@@ -28,19 +28,15 @@ func cassandraSize(p *gossip.Packet, _ int) int {
 		size += count
 	}
 	if body, hasBody := p.Control.Body.(*Body); hasBody {
-		size += digest*len(body.Versions) + state*len(body.States) + token*body.countTokens(p)
+		size += digest*len(body.digest.ids) + state*len(body.states.ids) + token*body.countTokens()
 	}
 	return size + gossip.TCPHeaders*ceilDiv(size, mtu-gossip.TCPHeaders)
 }
 
-// countTokens returns the number of tokens in the body of a packet.
-func (b *Body) countTokens(p *gossip.Packet) (count int) {
-	if len(p.Control.Members.List) == 0 {
-		return 0
-	}
-	for _, s := range b.States {
-		if s.tokens != nil {
-			count += len(*s.tokens)
+func (b *Body) countTokens() (count int) {
+	for _, x := range b.extras {
+		if x.tokens != nil {
+			count += len(*x.tokens)
 		}
 	}
 	return count
