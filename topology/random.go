@@ -196,9 +196,9 @@ func (p *pairing) adjacent(u, v int32) bool {
 	if p.matrix != nil {
 		return p.matrix.has(u, v)
 	}
-	begin, end := int(v)*p.degree, (int(v)+1)*p.degree
+	begin := v * int32(p.degree)
 	for _, t := range p.mate[int(u)*p.degree : (int(u)+1)*p.degree] {
-		if begin <= int(t) && int(t) < end {
+		if uint32(t-begin) < uint32(p.degree) { // one comparison, whose result the processor can predict
 			return true
 		}
 	}

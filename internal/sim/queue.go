@@ -93,6 +93,9 @@ func (q *queue) push(e event) {
 	e.at = max(e.at, q.now)
 	q.len++
 	if e.at < q.sorted.until {
+		if q.sorted.insert(e) {
+			return
+		}
 		q.unsort()
 	}
 	q.place(&e)

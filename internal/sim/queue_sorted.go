@@ -1,5 +1,7 @@
 package sim
 
+import "slices"
+
 // sortedSlot holds the events of one slot of the lowest wheels, in the order in which they come out. Sorting
 // them at once takes less time than moving each one through the remaining levels.
 type sortedSlot struct {
@@ -13,6 +15,7 @@ const (
 	maxSortedLevel   = 2       // the times in such a slot differ only in their two low bytes
 	maxSortedEvents  = 1 << 13 // they fit the cache of a processor core
 	maxInsertionSort = 40      // events; for more, a radix sort is faster
+	maxMovedEvents   = 128
 )
 
 func (s *sortedSlot) reset() { s.events, s.read, s.until = s.events[:0], 0, 0 }
@@ -32,6 +35,19 @@ func (s *sortedSlot) fill(list *chunk, until int64) {
 		s.spare = resized(s.spare, cap(s.events))
 		radixSort(s.events, s.spare[:len(s.events)])
 	}
+}
+
+// insert adds an event after those of the same time. It reports false if too many events would have to move.
+func (s *sortedSlot) insert(e event) bool {
+	at := len(s.events)
+	if at-s.read > maxMovedEvents {
+		return false
+	}
+	for at > s.read && s.events[at-1].at > e.at {
+		at--
+	}
+	s.events = slices.Insert(s.events, at, e)
+	return true
 }
 
 func isSorted(events []event) bool {

@@ -36,14 +36,20 @@ type Store struct {
 
 // records is what only a store with several messages needs.
 type records struct {
+	// Most packets are about one of the last messages, or a new one. These fields answer that in one cache line.
+	lastKeys  [3]Key // that of position i is at i%3
+	latest    int64  // no key has a later time
+	forgotten int    // the number of gaps
+
 	rest        slab.Chunks[Record] // all but the first; a gap is a zero Record
 	bytes       int64               // of these, and of the spares
 	repeatBytes int64               // the part of bytes that is due to relay limits above 1, see Record.repeatBytes
 	index       *index              // nil while a scan is faster
 	sorted      keySet              // the keys at the last reconciliation
 	start       int                 // all positions before it are gaps
-	forgotten   int                 // the number of gaps
 	topics      *topicIndex         // nil while no sorted key has had a topic
+
+	_ [24]byte // padding: Go aligns 192 bytes to a cache line
 }
 
 // lastLookup remembers the last Find in the stores of an Arena. A packet is looked up twice: in Check
@@ -127,8 +133,12 @@ func (s *Store) moreRecords() *records {
 	return s.more
 }
 
-// Prefetch reads the last arrival of the first message, so that the processor loads it. The result means nothing.
+// Prefetch reads the last keys, or the last arrival of the only message, so that the processor loads that. The result
+// means nothing.
 func (s *Store) Prefetch() int {
+	if s.more != nil {
+		return int(s.more.latest)
+	}
 	if arrivals := s.first.Arrivals; len(arrivals) > 0 {
 		return int(arrivals[len(arrivals)-1].At)
 	}
@@ -186,10 +196,20 @@ func (s *Store) lookUp(key Key) {
 }
 
 func (s *Store) find(key Key) (int, bool) {
-	if s.more != nil && s.more.index != nil {
-		return s.more.index.find(s, key)
+	if more := s.more; more != nil && s.end > 1 {
+		if key.Time > more.latest {
+			return 0, false
+		}
+		for i := s.end - 1; i >= max(s.end-len(more.lastKeys), 1); i-- {
+			if more.lastKeys[i%len(more.lastKeys)] == key && (more.forgotten == 0 || s.Has(i)) {
+				return i, true
+			}
+		}
+		if more.index != nil {
+			return more.index.find(s, key)
+		}
 	}
-	for i := s.end - 1; i >= 0; i-- { // most packets are about recent messages
+	for i := s.end - 1; i >= 0; i-- {
 		if m := s.record(i).Message; m != nil && m.Key == key {
 			return i, true
 		}
@@ -220,6 +240,10 @@ func (s *Store) add(m *Message, relays uint8) int {
 		return i
 	}
 	more := s.moreRecords()
+	if i == 1 && s.first.Message != nil {
+		more.latest = s.first.Message.Time
+	}
+	more.lastKeys[i%len(more.lastKeys)], more.latest = m.Key, max(more.latest, m.Time)
 	more.rest.Add(r)
 	more.bytes += r.bytes
 	if i == scanLimit {

@@ -1,8 +1,9 @@
 package link
 
 import (
-	"container/heap"
 	"time"
+
+	"gossip/internal/base/minheap"
 )
 
 // FillGaps replaces the gaps in a row of latencies by the times of the shortest routes, by Dijkstra's
@@ -14,44 +15,26 @@ func FillGaps(row []time.Duration, self int, links func(from int, visit func(to 
 	for i, latency := range row {
 		isGap[i] = latency == Gap && i != self
 	}
-	var reached routeHeap
-	var r route
+	var reached minheap.Heap[time.Duration, int]
+	var soFar time.Duration // to the place whose links are visited
 	visit := func(to int, takes time.Duration) {
-		if isGap[to] && (row[to] == Gap || r.takes+takes < row[to]) {
-			row[to] = r.takes + takes
-			heap.Push(&reached, route{to, row[to]})
+		if isGap[to] && (row[to] == Gap || soFar+takes < row[to]) {
+			row[to] = soFar + takes
+			reached.Push(row[to], 0, to)
 		}
 	}
 	for i, latency := range row { // these times are final, so their order does not matter
-		if r = (route{i, latency}); i == self {
-			r.takes = 0
+		if soFar = latency; i == self {
+			soFar = 0
 		}
 		if !isGap[i] {
 			links(i, visit)
 		}
 	}
 	for len(reached) > 0 {
-		if r = heap.Pop(&reached).(route); r.takes == row[r.to] {
-			links(r.to, visit)
+		if next := reached.Pop(); next.Key == row[next.Value] {
+			soFar = next.Key
+			links(next.Value, visit)
 		}
 	}
-}
-
-type route struct {
-	to    int
-	takes time.Duration
-}
-
-// routeHeap implements heap.Interface. The shortest route is the first.
-type routeHeap []route
-
-func (h routeHeap) Len() int           { return len(h) }
-func (h routeHeap) Less(i, j int) bool { return h[i].takes < h[j].takes }
-func (h routeHeap) Swap(i, j int)      { h[i], h[j] = h[j], h[i] }
-func (h *routeHeap) Push(r any)        { *h = append(*h, r.(route)) }
-
-func (h *routeHeap) Pop() any {
-	last := (*h)[len(*h)-1]
-	*h = (*h)[:len(*h)-1]
-	return last
 }

@@ -13,15 +13,29 @@ import (
 type messageCache []cachedMessage
 
 type cachedMessage struct {
-	position   int               // in the store
-	beat       int               // heartbeats before it arrived
+	position int // in the store
+	beat     int // heartbeats before it arrived
+	key      protocol.Key
+	topic    string
+	peers    *messagePeers // nil for most messages
+}
+
+// messagePeers is what peers have done about a message.
+type messagePeers struct {
 	requesters []protocol.NodeID // one entry for each IWANT that was answered
 	deliverers []protocol.NodeID // peers that got credit for it; only with scoring
 }
 
+func (m *cachedMessage) ensurePeers() *messagePeers {
+	if m.peers == nil {
+		m.peers = new(messagePeers)
+	}
+	return m.peers
+}
+
 // add returns the new entry, which is valid until the cache changes.
-func (c *messageCache) add(position, beat int) *cachedMessage {
-	*c = append(*c, cachedMessage{position: position, beat: beat})
+func (c *messageCache) add(position int, m protocol.Message, beat int) *cachedMessage {
+	*c = append(*c, cachedMessage{position: position, beat: beat, key: m.Key, topic: m.Topic})
 	return &(*c)[len(*c)-1]
 }
 
@@ -35,19 +49,22 @@ func (c messageCache) find(position int) *cachedMessage {
 	return &c[at]
 }
 
-// recent returns the messages that arrived after a heartbeat, by topic.
-func (c messageCache) recent(e protocol.Env, after int) (byTopic map[string][]protocol.Notice) {
-	for _, cached := range c {
-		if cached.beat <= after {
-			continue
-		}
-		if byTopic == nil {
-			byTopic = make(map[string][]protocol.Notice)
-		}
-		m := e.Message(cached.position)
-		byTopic[m.Topic] = append(byTopic[m.Topic], protocol.Notice{Key: m.Key})
+// recent returns the messages that the node announces, for each of its meshes. It uses the memory of space.
+func (r *router) recent(space [][]protocol.Notice) [][]protocol.Notice {
+	byMesh := append(space[:0], make([][]protocol.Notice, len(r.meshes))...)
+	first := len(r.cache)
+	for first > 0 && r.cache[first-1].beat > r.beats-r.cfg.cacheGossip {
+		first--
 	}
-	return byTopic
+	if len(r.meshes) == 1 {
+		byMesh[0] = make([]protocol.Notice, 0, len(r.cache)-first)
+	}
+	for i := first; i < len(r.cache); i++ {
+		if at, found := r.findMesh(r.cache[i].topic); found {
+			byMesh[at] = append(byMesh[at], protocol.Notice{Key: r.cache[i].key})
+		}
+	}
+	return byMesh
 }
 
 func (c *messageCache) dropUntil(beat int) {
@@ -87,13 +104,13 @@ func (r *router) receiveIHave(e protocol.Env, from protocol.NodeID, notices []pr
 	if len(lacking) == 0 {
 		return
 	}
-	p := r.peer(from)
-	if allowed := r.cfg.maxIHave - p.requested; len(lacking) > allowed {
+	q := r.quotaOf(from)
+	if allowed := r.cfg.maxIHave - int(q.requested); len(lacking) > allowed {
 		lacking = draw(e, lacking, allowed)
 	}
 	if len(lacking) > 0 {
 		e.Send(from, protocol.Packet{Kind: IWant, Notices: lacking})
-		p.requested, r.requested = p.requested+len(lacking), r.requested+len(lacking)
+		q.requested, r.requested = q.requested+int32(len(lacking)), r.requested+len(lacking)
 	}
 }
 
@@ -103,14 +120,14 @@ func (r *router) receiveIWant(e protocol.Env, from protocol.NodeID, notices []pr
 		if !has {
 			continue
 		}
-		if cached := r.cache.find(i); cached != nil && cached.servedTo(from) < r.cfg.retransmissions {
-			cached.requesters = append(cached.requesters, from)
+		if cached := r.cache.find(i); cached != nil && cached.ensurePeers().servedTo(from) < r.cfg.retransmissions {
+			cached.peers.requesters = append(cached.peers.requesters, from)
 			e.Relay(from, i)
 		}
 	}
 }
 
-func (m *cachedMessage) servedTo(peer protocol.NodeID) (times int) {
+func (m *messagePeers) servedTo(peer protocol.NodeID) (times int) {
 	for _, requester := range m.requesters {
 		if requester == peer {
 			times++

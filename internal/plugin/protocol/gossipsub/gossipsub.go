@@ -16,6 +16,7 @@ type router struct {
 	version   int64                          // of the node's topics, see topicList; 0 if it never had one
 	cache     messageCache
 	unwanted  unwanted
+	quotas    []quota // of the peers that have used some since the last heartbeat
 	scores    scores
 	heartbeat protocol.Alarm
 	beats     int // heartbeats so far
@@ -29,8 +30,13 @@ type peerState struct {
 	topics    []string // ascending
 	version   int64    // of topics
 	confirmed int64    // the latest version of our topics that the peer has
-	requested int      // IDs in our IWANTs since the last heartbeat
-	unwanted  int      // IDs in its IDONTWANTs since the last heartbeat
+}
+
+// quota counts the IDs that are limited for each peer and heartbeat.
+type quota struct {
+	peer      protocol.NodeID
+	requested int32 // in our IWANTs
+	unwanted  int32 // in its IDONTWANTs
 }
 
 func newRouter(cfg *config) *router {
@@ -49,6 +55,15 @@ func (r *router) peer(id protocol.NodeID) *peerState {
 	return p
 }
 
+// quotaOf returns an entry that is valid until the next call.
+func (r *router) quotaOf(peer protocol.NodeID) *quota {
+	at := slices.IndexFunc(r.quotas, func(q quota) bool { return q.peer == peer })
+	if at < 0 {
+		at, r.quotas = len(r.quotas), append(r.quotas, quota{peer: peer})
+	}
+	return &r.quotas[at]
+}
+
 func (r *router) Start(e protocol.Env) {
 	for _, topic := range e.Topics() {
 		r.ensureMesh(topic).isJoined = true
@@ -61,8 +76,9 @@ func (r *router) Start(e protocol.Env) {
 }
 
 func (r *router) publish(e protocol.Env, i int) {
-	r.cache.add(i, r.beats)
-	m := r.ensureMesh(e.Message(i).Topic)
+	message := e.Message(i)
+	r.cache.add(i, message, r.beats)
+	m := r.ensureMesh(message.Topic)
 	if !m.isJoined {
 		m.publishedAt = e.Now()
 		r.fillFanout(e, m)
@@ -72,7 +88,7 @@ func (r *router) publish(e protocol.Env, i int) {
 	if r.cfg.floodPublish {
 		receivers = r.candidates(e, m.topic, func(protocol.NodeID) bool { return true })
 	}
-	r.forward(e, i, receivers, 0)
+	r.forward(e, i, message.Key, receivers, 0)
 }
 
 func (r *router) Receive(e protocol.Env, from protocol.NodeID, p protocol.Packet) {
@@ -108,11 +124,11 @@ func (r *router) Delivered(e protocol.Env, from protocol.NodeID, i int) {
 		r.sendIDontWant(e, from, m, message)
 	}
 	r.scores.firstDelivery(from, m.topic)
-	if cached := r.cache.add(i, r.beats); r.scores.cfg != nil {
-		cached.deliverers = []protocol.NodeID{from}
+	if cached := r.cache.add(i, message, r.beats); r.scores.cfg != nil {
+		cached.ensurePeers().deliverers = []protocol.NodeID{from}
 	}
 	r.fillEarly(e, m)
-	r.forward(e, i, m.peers, from)
+	r.forward(e, i, message.Key, m.peers, from)
 }
 
 // Duplicate gives a peer credit for a timely copy of the message at position i, once.
@@ -126,28 +142,32 @@ func (r *router) Duplicate(e protocol.Env, from protocol.NodeID, i int) {
 		return
 	}
 	if cached := r.cache.find(i); cached != nil {
-		if slices.Contains(cached.deliverers, from) {
+		peers := cached.ensurePeers()
+		if slices.Contains(peers.deliverers, from) {
 			return
 		}
-		cached.deliverers = append(cached.deliverers, from)
+		peers.deliverers = append(peers.deliverers, from)
 	}
 	r.scores.timelyCopy(from, topic)
 }
 
 // forward sends the message at position i to some peers, except to those that are known to have it.
-func (r *router) forward(e protocol.Env, i int, peers []protocol.NodeID, from protocol.NodeID) {
-	key := e.Message(i).Key
+func (r *router) forward(e protocol.Env, i int, key protocol.Key, peers []protocol.NodeID, from protocol.NodeID) {
+	first, end := r.unwanted.span(key)
+	refusals := r.unwanted.refusals[first:end]
 	for _, peer := range peers {
-		if peer != from && peer != key.Origin && !r.unwanted.has(peer, key) {
+		hasRefused := slices.ContainsFunc(refusals, func(r refusal) bool { return r.peer == peer })
+		if peer != from && peer != key.Origin && !hasRefused {
 			e.Relay(peer, i)
 		}
 	}
+	r.unwanted.refusals = slices.Delete(r.unwanted.refusals, first, end)
 }
 
 // Repaired gets the messages of an origin that has left or crashed. Peers may have most of them, so they are
 // only announced.
-func (r *router) Repaired(_ protocol.Env, i int) bool {
-	r.cache.add(i, r.beats)
+func (r *router) Repaired(e protocol.Env, i int) bool {
+	r.cache.add(i, e.Message(i), r.beats)
 	return true
 }
 

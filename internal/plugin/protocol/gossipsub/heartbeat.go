@@ -27,8 +27,8 @@ func (r *router) TimerFired(e protocol.Env, _ protocol.Timer) {
 	}
 	r.scores.decay(e)
 	r.repeatTopics(e)
-	recent := r.cache.recent(e, r.beats-r.cfg.cacheGossip)
-	for _, m := range r.meshes {
+	recent := r.recent(make([][]protocol.Notice, 0, 1))
+	for at, m := range r.meshes {
 		switch {
 		case m.isJoined:
 			r.maintain(e, m)
@@ -38,14 +38,12 @@ func (r *router) TimerFired(e protocol.Env, _ protocol.Timer) {
 			m.peers = nil
 			continue
 		}
-		r.announce(e, m, recent[m.topic])
+		r.announce(e, m, recent[at])
 	}
 	r.beats++
 	r.cache.dropUntil(r.beats - r.cfg.cacheLen)
 	r.unwanted.dropUntil(r.beats - unwantedHeartbeats)
-	for _, p := range r.peers {
-		p.requested, p.unwanted = 0, 0
-	}
+	r.quotas = r.quotas[:0]
 }
 
 func (r *router) hasFanout(e protocol.Env, m *mesh) bool {

@@ -1,7 +1,9 @@
 package gossipsub
 
 import (
+	"cmp"
 	"maps"
+	"slices"
 
 	"gossip/protocol"
 )
@@ -15,21 +17,30 @@ const (
 // maxValidating bounds the messages that a node remembers while it validates them.
 const maxValidating = 1 << 14
 
-// unwanted says who needs no copy of a message that the node has not forwarded yet. The values are the number
-// of heartbeats before an entry was added.
+// unwanted says who needs no copy of a message that the node has not forwarded yet.
 type unwanted struct {
-	byPeers    map[peerMessage]int
-	validating map[protocol.Key]int // messages that have arrived here, and wait for the processing delay
+	refusals []refusal // ascending by the time and the origin of the key
+	// validating has the messages that have arrived here, and wait for the processing delay, with the number of
+	// heartbeats before they arrived.
+	validating map[protocol.Key]int
 }
 
-type peerMessage struct {
-	peer protocol.NodeID
+// refusal is an ID in the IDONTWANT of a peer.
+type refusal struct {
 	key  protocol.Key
+	peer protocol.NodeID
+	beat int // heartbeats before it arrived
 }
 
-func (u *unwanted) has(peer protocol.NodeID, key protocol.Key) bool {
-	_, found := u.byPeers[peerMessage{peer, key}]
-	return found
+// span returns where the refusals of a message are, or belong.
+func (u *unwanted) span(key protocol.Key) (first, end int) {
+	first, _ = slices.BinarySearchFunc(u.refusals, key, func(r refusal, key protocol.Key) int {
+		return cmp.Or(cmp.Compare(r.key.Time, key.Time), cmp.Compare(r.key.Origin, key.Origin))
+	})
+	for end = first; end < len(u.refusals) && u.refusals[end].key == key; {
+		end++
+	}
+	return first, end
 }
 
 func (u *unwanted) validates(key protocol.Key) bool {
@@ -45,7 +56,7 @@ func (u *unwanted) endValidation(key protocol.Key) bool {
 }
 
 func (u *unwanted) dropUntil(beat int) {
-	maps.DeleteFunc(u.byPeers, func(_ peerMessage, added int) bool { return added <= beat })
+	u.refusals = slices.DeleteFunc(u.refusals, func(r refusal) bool { return r.beat <= beat })
 	maps.DeleteFunc(u.validating, func(_ protocol.Key, added int) bool { return added <= beat })
 }
 
@@ -81,13 +92,12 @@ func (r *router) receiveIDontWant(e protocol.Env, from protocol.NodeID, notices 
 		if _, has := e.Find(n.Key); has {
 			continue
 		}
-		p := r.peer(from)
-		if p.unwanted++; p.unwanted > maxUnwanted {
+		q := r.quotaOf(from)
+		if q.unwanted == maxUnwanted {
 			return
 		}
-		if u.byPeers == nil {
-			u.byPeers = make(map[peerMessage]int)
-		}
-		u.byPeers[peerMessage{from, n.Key}] = r.beats
+		q.unwanted++
+		_, end := u.span(n.Key)
+		u.refusals = slices.Insert(u.refusals, end, refusal{n.Key, from, r.beats})
 	}
 }
