@@ -6,8 +6,8 @@ import (
 	"context"
 	"encoding/binary"
 	"slices"
-	"strconv"
 
+	"gossip/internal/core/decimal"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 )
@@ -24,6 +24,9 @@ type batches struct {
 	isAwaited  bool            // the queue has an event of fromBatches
 	compressor *wire.Compressor
 	savings    map[string]int // bytes that compression saves, by the key of a long batch
+
+	last       gossip.Packet // the last short one that was alone in its batch
+	lastSaving int
 
 	// These buffers are reused for each batch.
 	byLink     []*batchedPacket
@@ -152,8 +155,15 @@ const maxSavings = 1 << 14
 // again at each hop would take most of the time of a run. So a batch that differs from an earlier one only in its
 // paths saves the same, which is off by a few bytes for each message.
 func (b *batches) saving(batch []*batchedPacket) int {
+	if len(batch) == 1 && batch[0].packet == b.last {
+		return b.lastSaving // a node sends most packets to several peers
+	}
 	if !b.setKey(batch) {
-		return b.measure(batch)
+		saved := b.measure(batch)
+		if len(batch) == 1 {
+			b.last, b.lastSaving = batch[0].packet, saved
+		}
+		return saved
 	}
 	saved, isKnown := b.savings[string(b.key)]
 	if !isKnown {
@@ -206,8 +216,8 @@ func roughenTimes(lines []byte) []byte {
 			return lines
 		}
 		rest = rest[at:]
-		if ns, err := strconv.ParseUint(string(rest[:digits]), 10, 64); err == nil {
-			strconv.AppendUint(rest[:0], ns+offset+gossip.Scramble(ns)%jitter, 10)
+		if ns, size := decimal.Prefix(rest[:digits]); size == digits {
+			decimal.Append(rest[:0], ns+offset+int64(gossip.Scramble(uint64(ns))%jitter))
 		}
 		rest = rest[len(prefix):]
 	}

@@ -6,8 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"strconv"
 	"sync"
+
+	"gossip/internal/core/shortflate"
 )
 
 // A frame is a line that holds other lines, compressed:
@@ -40,18 +43,31 @@ func PartOfFrame(frame, part, unpacked int) int {
 	return int(int64(frame) * int64(part) / int64(unpacked))
 }
 
-// Compressor makes frames. It takes about 1 MB from its first use on, so all links should share one. The zero
+// Compressor makes frames. It takes up to 1 MB, so all links should share one. The zero
 // value is ready. It is not safe for concurrent use.
 type Compressor struct {
-	writer *flate.Writer
+	short  *shortflate.Encoder
+	writer *flate.Writer // for what short refuses
 	data   bytes.Buffer
 	lines  []byte // of the last frame: most batches go to several peers
 	frame  []byte
 }
 
 // Deflate returns the bare DEFLATE data of b. The result is valid until the next call of any method.
-func (c *Compressor) Deflate(b []byte) []byte {
+func (c *Compressor) Deflate(b []byte) []byte { return c.deflate(b, math.MaxInt) }
+
+// deflate is Deflate, but may return nil if the data would exceed a limit.
+func (c *Compressor) deflate(b []byte, limit int) []byte {
 	c.data.Reset()
+	if c.short == nil {
+		c.short = new(shortflate.Encoder)
+	}
+	if size, ok := c.short.Plan(b); ok && size > limit {
+		return nil
+	} else if ok {
+		c.data.Grow(size)
+		return c.short.Append(c.data.AvailableBuffer())
+	}
 	if c.writer == nil {
 		c.writer, _ = flate.NewWriter(&c.data, level) // the level is valid
 	} else {
@@ -70,27 +86,29 @@ func (c *Compressor) Shorten(lines []byte) []byte {
 	}
 	if !bytes.Equal(lines, c.lines) {
 		c.lines = append(c.lines[:0], lines...)
-		c.frame = appendFrame(c.frame[:0], len(lines), c.Deflate(lines))
+		c.frame = append(strconv.AppendInt(append(c.frame[:0], framePrefix...), int64(len(lines)), 10), '|')
+		data := c.deflate(lines, len(lines)-len(c.frame)-len("\n"))
+		if c.frame = append(appendData(c.frame, data), '\n'); data == nil {
+			c.frame = c.frame[:0]
+		}
 	}
-	if len(c.frame) >= len(lines) {
+	if len(c.frame) == 0 || len(c.frame) >= len(lines) {
 		return lines
 	}
 	return c.frame
 }
 
-func appendFrame(b []byte, size int, data []byte) []byte {
-	b = append(strconv.AppendInt(append(b, framePrefix...), int64(size), 10), '|')
-	for _, c := range data {
+func appendData(b, data []byte) []byte {
+	plainFrom := 0
+	for i, c := range data {
 		switch c {
 		case '\n':
-			b = append(b, '\\', 'n')
+			b, plainFrom = append(append(b, data[plainFrom:i]...), `\n`...), i+1
 		case '\\':
-			b = append(b, '\\', '\\')
-		default:
-			b = append(b, c)
+			b, plainFrom = append(append(b, data[plainFrom:i]...), `\\`...), i+1
 		}
 	}
-	return append(b, '\n')
+	return append(b, data[plainFrom:]...)
 }
 
 // IsFrame reports whether a line begins as a frame does.

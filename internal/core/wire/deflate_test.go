@@ -2,6 +2,7 @@ package wire
 
 import (
 	"bytes"
+	"fmt"
 	"math/rand/v2"
 	"strings"
 	"testing"
@@ -12,7 +13,7 @@ import (
 
 // frameOf returns a frame without its newline, whose declared size may be false.
 func frameOf(c *Compressor, size int, lines string) string {
-	return strings.TrimSuffix(string(appendFrame(nil, size, c.Deflate([]byte(lines)))), "\n")
+	return fmt.Sprintf("%s%d|%s", framePrefix, size, appendData(nil, c.Deflate([]byte(lines))))
 }
 
 func TestAFrameIsOneLineAndNeverLonger(t *testing.T) {
