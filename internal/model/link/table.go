@@ -1,8 +1,10 @@
 package link
 
 import (
+	"encoding/json"
 	"errors"
 	"slices"
+	"sync"
 	"time"
 )
 
@@ -27,7 +29,7 @@ func (t *Table) Between(a, b int) (time.Duration, bool) {
 	switch {
 	case t == nil || max(a, b) >= t.nodes():
 	case t.Regions != nil:
-		latency = t.Regions.Times[t.Regions.RowOf[a]][t.Regions.RowOf[b]]
+		latency = t.Regions.between(t.Regions.RowOf[a], t.Regions.RowOf[b])
 	case t.Edges != nil:
 		latency = t.Edges.between(a, b)
 	default:
@@ -58,6 +60,38 @@ func (t *Table) Validate() error {
 type RegionTimes struct {
 	RowOf []int32           `json:"row_of"`   // by node index
 	Times [][]time.Duration `json:"times_ns"` // from the region of the row to that of the column; -1 for a gap
+
+	routed []func() []time.Duration // by row, see RouteGaps
+}
+
+// RouteGaps replaces the gaps by what route returns for their rows. Most runs use few of them, so route is called
+// for a row when one of its gaps is first needed.
+func (r *RegionTimes) RouteGaps(route func(row int) []time.Duration) {
+	for row := range r.Times {
+		r.routed = append(r.routed, sync.OnceValue(func() []time.Duration { return route(row) }))
+	}
+}
+
+func (r *RegionTimes) between(from, to int32) time.Duration {
+	if latency := r.Times[from][to]; latency != Gap || r.routed == nil || from == to {
+		return latency
+	}
+	return r.routed[from]()[to]
+}
+
+// All returns the Times with all their routes.
+func (r *RegionTimes) All() [][]time.Duration {
+	all := slices.Clone(r.Times)
+	for row, routed := range r.routed {
+		all[row] = routed()
+	}
+	return all
+}
+
+// MarshalJSON includes the routes.
+func (r *RegionTimes) MarshalJSON() ([]byte, error) {
+	type plain RegionTimes
+	return json.Marshal(plain{RowOf: r.RowOf, Times: r.All()})
 }
 
 func (r *RegionTimes) isValid() bool {

@@ -16,11 +16,16 @@ import (
 // without a matrix, if that is given, and else the shortest route through other rows.
 func (in *Inputs) matrixTable(r Request) (*link.Table, string, error) {
 	flag, path := in.matrixFlag()
-	times := in.Matrix.oneWay(flag == RTTMatrixFlag)
+	times := newOneWayTimes(in.Matrix, flag == RTTMatrixFlag)
 	used := slices.Compact(slices.Sorted(slices.Values(r.Placement.rowOf)))
-	measured, gaps := survey(times, used)
+	table := &link.Table{Source: flag + " " + path, Regions: times.among(used, r.Placement.rowOf)}
+	measured, gaps := survey(table.Regions.Times)
+	for i, row := range table.Regions.Times {
+		table.Longest = max(table.Longest, row[i])
+	}
 	notes := []string{r.Placement.how}
 	if len(measured) > 0 {
+		table.Longest = max(table.Longest, slices.Max(measured))
 		notes = append(notes, "the measured latencies are "+spanText(slices.Min(measured), slices.Max(measured))+
 			" one way")
 	}
@@ -31,14 +36,10 @@ func (in *Inputs) matrixTable(r Request) (*link.Table, string, error) {
 	case r.HasLatency && !r.Placement.hasRegions:
 		notes = append(notes, "--latency applies to "+pairs+" without a time")
 	default:
-		if err := in.routeGaps(times, used, r.Placement.hasRegions); err != nil {
+		if err := in.routeGaps(table, times, used, r.Placement.hasRegions); err != nil {
 			return nil, "", err
 		}
 		notes = append(notes, "the shortest route through other rows applies to "+pairs+" without a time")
-	}
-	table := &link.Table{Source: flag + " " + path, Regions: keepRows(times, used, r.Placement.rowOf)}
-	for _, row := range table.Regions.Times {
-		table.Longest = max(table.Longest, slices.Max(row))
 	}
 	if in.Matrix.LacksTimeWithin(r.Placement) {
 		notes = append(notes, "--latency applies within a region")
@@ -54,36 +55,16 @@ func (in *Inputs) matrixTable(r Request) (*link.Table, string, error) {
 	return table, path + ": " + strings.Join(notes, "; "), nil
 }
 
-// oneWay returns a copy of the times in which a gap has the time of the opposite direction.
-func (m *Matrix) oneWay(isRoundTrip bool) [][]time.Duration {
-	times := make([][]time.Duration, m.Size)
-	for from := range times {
-		times[from] = slices.Clone(m.times[from])
-		for to, latency := range times[from] {
-			if latency == gap {
-				latency = m.times[to][from]
-			}
-			if isRoundTrip && latency != gap {
-				latency /= 2
-			}
-			times[from][to] = latency
-		}
-	}
-	return times
-}
-
-// survey returns the times between different used rows, and how many pairs have none.
-func survey(times [][]time.Duration, used []int32) (measured []time.Duration, gaps int) {
-	for _, from := range used {
-		for _, to := range used {
-			if latency := times[from][to]; latency != gap && from != to {
+// survey returns the times between different rows, and how many pairs have none.
+func survey(times [][]time.Duration) (measured []time.Duration, gaps int) {
+	for from, row := range times {
+		for to, latency := range row {
+			if latency != gap && from != to {
 				measured = append(measured, latency)
-			} else if from < to {
-				gaps++
 			}
 		}
 	}
-	return measured, gaps
+	return measured, (len(times)*(len(times)-1) - len(measured)) / 2
 }
 
 // areMostlyTiny reports whether more than half of the times are too short for a network of several sites.
@@ -97,49 +78,31 @@ func areMostlyTiny(times []time.Duration) bool {
 	return 2*tiny > len(times)
 }
 
-// routeGaps fills the gaps in the used rows with the shortest routes.
-func (in *Inputs) routeGaps(times [][]time.Duration, used []int32, hasRegions bool) error {
-	measuredTo := make([][]int32, len(times))
-	for from, row := range times {
-		measuredTo[from] = columnsWhere(row, func(latency time.Duration) bool { return latency != gap })
-	}
-	filled := make(map[int32][]time.Duration) // routes use only measured times, so the rows change last
-	for _, self := range used {
-		row := slices.Clone(times[self])
-		gaps := columnsWhere(row, func(latency time.Duration) bool { return latency == gap })
-		link.FillGaps(row, int(self), func(from int, visit func(int, time.Duration)) {
-			candidates := measuredTo[from]
-			if len(gaps) < len(candidates) { // so that a large matrix with few gaps is quick, too
-				candidates = gaps
-			}
-			for _, to := range candidates {
-				if times[from][to] != gap {
-					visit(int(to), times[from][to])
-				}
-			}
-		})
-		for _, to := range used {
-			if to != self && row[to] == gap {
-				return in.noRouteError(int(self), int(to), hasRegions)
-			}
-			row[to] = min(row[to], link.MaxLatency)
+// routeGaps gives the gaps of a table of some rows the shortest routes.
+func (in *Inputs) routeGaps(table *link.Table, times *oneWayTimes, used []int32, hasRegions bool) error {
+	route := func(i int) []time.Duration {
+		all, row := times.routesFrom(int(used[i]), times.between), make([]time.Duration, len(used))
+		for k, to := range used {
+			row[k] = min(all[to], link.MaxLatency)
 		}
-		filled[self] = row
+		return row
 	}
-	for self, row := range filled {
-		times[self] = row
+	if missing := slices.Index(route(0)[1:], gap); missing >= 0 {
+		return in.noRouteError(int(used[0]), int(used[1+missing]), hasRegions)
+	}
+	table.Regions.RouteGaps(route)
+	if len(used) > maxRowsRoutedAtOnce {
+		table.Longest = max(table.Longest, min(times.boundOfRoutes(used), link.MaxLatency))
+		return nil
+	}
+	for _, row := range table.Regions.All() {
+		table.Longest = max(table.Longest, slices.Max(row))
 	}
 	return nil
 }
 
-func columnsWhere(row []time.Duration, holds func(time.Duration) bool) (columns []int32) {
-	for column, latency := range row {
-		if holds(latency) {
-			columns = append(columns, int32(column))
-		}
-	}
-	return columns
-}
+// maxRowsRoutedAtOnce is the size up to which a table has the exact time of its longest route.
+const maxRowsRoutedAtOnce = 128
 
 func (in *Inputs) noRouteError(from, to int, hasRegions bool) error {
 	flag := "--latency"
@@ -149,21 +112,4 @@ func (in *Inputs) noRouteError(from, to int, hasRegions bool) error {
 	return in.matrixError(fmt.Sprintf("add the time, or give one for all gaps, such as %s 50ms", flag),
 		"it has no time between %s and %s, not even through other rows", in.Matrix.label(from),
 		in.Matrix.label(to))
-}
-
-// keepRows returns the times among the used rows, which are ascending.
-func keepRows(times [][]time.Duration, used, rowOf []int32) *link.RegionTimes {
-	kept := &link.RegionTimes{RowOf: make([]int32, len(rowOf))}
-	newRow := make([]int32, len(times))
-	for i, from := range used {
-		row := make([]time.Duration, len(used))
-		for j, to := range used {
-			row[j] = times[from][to]
-		}
-		newRow[from], kept.Times = int32(i), append(kept.Times, row)
-	}
-	for node, row := range rowOf {
-		kept.RowOf[node] = newRow[row]
-	}
-	return kept
 }

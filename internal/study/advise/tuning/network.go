@@ -133,7 +133,7 @@ func longestInMatrix(table *link.Table) (longest time.Duration) {
 	if table == nil {
 		return 0
 	}
-	times := table.Regions.Times
+	times := table.Regions.All()
 	for a := range times {
 		for b := range a {
 			longest = max(longest, times[a][b]+times[b][a])

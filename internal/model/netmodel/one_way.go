@@ -1,0 +1,104 @@
+package netmodel
+
+import (
+	"slices"
+	"time"
+
+	"gossip/internal/model/link"
+)
+
+// oneWayTimes are the latencies that follow from a matrix. A gap has the time of the opposite direction.
+type oneWayTimes struct {
+	times       [][]time.Duration // of the matrix
+	isRoundTrip bool
+	measuredTo  [][]int32 // by row: the columns that have a latency, in any order
+}
+
+func newOneWayTimes(m *Matrix, isRoundTrip bool) *oneWayTimes {
+	t := &oneWayTimes{m.times, isRoundTrip, make([][]int32, m.Size)}
+	for from, row := range m.times {
+		for to, latency := range row {
+			if latency == gap {
+				continue
+			}
+			if t.measuredTo[from] = append(t.measuredTo[from], int32(to)); m.times[to][from] == gap {
+				t.measuredTo[to] = append(t.measuredTo[to], int32(from))
+			}
+		}
+	}
+	return t
+}
+
+func (t *oneWayTimes) between(from, to int) time.Duration {
+	latency := t.times[from][to]
+	if latency == gap {
+		latency = t.times[to][from]
+	}
+	if t.isRoundTrip && latency != gap {
+		latency /= 2
+	}
+	return latency
+}
+
+// among returns the times among some rows, which are ascending. rowOf has the row of each node.
+func (t *oneWayTimes) among(used, rowOf []int32) *link.RegionTimes {
+	newRow := slices.Repeat([]int32{-1}, len(t.times))
+	for i, row := range used {
+		newRow[row] = int32(i)
+	}
+	kept := &link.RegionTimes{RowOf: make([]int32, len(rowOf))}
+	for _, from := range used {
+		row := slices.Repeat([]time.Duration{gap}, len(used))
+		for _, to := range t.measuredTo[from] {
+			if newRow[to] >= 0 {
+				row[newRow[to]] = t.between(int(from), int(to))
+			}
+		}
+		kept.Times = append(kept.Times, row)
+	}
+	for node, row := range rowOf {
+		kept.RowOf[node] = newRow[row]
+	}
+	return kept
+}
+
+// routesFrom returns a row whose gaps have the shortest routes. takes returns the time between two rows, or a gap.
+func (t *oneWayTimes) routesFrom(self int, takes func(from, to int) time.Duration) []time.Duration {
+	row := slices.Repeat([]time.Duration{gap}, len(t.times))
+	for _, to := range t.measuredTo[self] {
+		row[to] = takes(self, int(to))
+	}
+	var gaps []int32
+	for to, latency := range row {
+		if latency == gap {
+			gaps = append(gaps, int32(to))
+		}
+	}
+	link.FillGaps(row, self, func(from int, visit func(int, time.Duration)) {
+		candidates := t.measuredTo[from]
+		if len(gaps) < len(candidates) { // so that a large matrix with few gaps is quick, too
+			candidates = gaps
+		}
+		for _, to := range candidates {
+			if latency := takes(from, int(to)); latency != gap {
+				visit(int(to), latency)
+			}
+		}
+	})
+	return row
+}
+
+// boundOfRoutes returns a time that no route between some rows exceeds. One way leads through the first of them. A
+// route may take longer by its first link, which has its measured time even if a detour is shorter.
+func (t *oneWayTimes) boundOfRoutes(used []int32) time.Duration {
+	slower := func(a, b int) time.Duration { return max(t.between(a, b), t.between(b, a)) }
+	var farthest, longestLink time.Duration
+	fromFirst := t.routesFrom(int(used[0]), slower)
+	for _, from := range used {
+		farthest = max(farthest, fromFirst[from])
+		for _, to := range t.measuredTo[from] {
+			longestLink = max(longestLink, t.between(int(from), int(to)))
+		}
+	}
+	return 2*farthest + longestLink
+}
