@@ -44,6 +44,7 @@ type tally struct {
 	logChanged  []bool           // whether each delivery had a changed text; empty unless countsChanged
 	logStart    map[uint32]int32 // length of the log when a node ended, by node
 
+	lastControl      sizedPacket
 	lastMessage      *gossip.Message  // of the last payload packet
 	lastMessageBytes int              // size of a relay of lastMessage, without the path
 	longSizes        map[longText]int // the same for all long texts
@@ -119,7 +120,7 @@ func (t *tally) countSent(from, to uint32, p *gossip.Packet) int {
 		}
 	} else if p.Kind.OfMembership() {
 		c = &t.membership
-		c.systemBytes += int64(t.sim.cfg.Protocol.SystemSize(p, size, t.sim.n))
+		c.systemBytes += int64(t.lastControl.systemBytes)
 	}
 	t.addInFlight(p, 1)
 	c.packets++
@@ -137,7 +138,7 @@ func (t *tally) countSent(from, to uint32, p *gossip.Packet) int {
 // size returns the bytes of a packet on the wire. Most packets differ from the one before only in the path.
 func (t *tally) size(p *gossip.Packet) int {
 	if !p.Kind.Payload() {
-		return wire.Size(*p)
+		return t.controlSize(p)
 	}
 	path := p.Path.Digits() + 2*(p.Path.Len()-1)
 	if p.Message != t.lastMessage {
@@ -147,6 +148,27 @@ func (t *tally) size(p *gossip.Packet) int {
 		path += len(gossip.Repair.Verb) - len(gossip.Relay.Verb)
 	}
 	return t.lastMessageBytes + path
+}
+
+// sizedPacket is a packet without a message, and its sizes.
+type sizedPacket struct {
+	packet             gossip.Packet
+	bytes, systemBytes int // see packetCount
+}
+
+// controlSize is size for the other packets. A node sends many of them to several peers.
+func (t *tally) controlSize(p *gossip.Packet) int {
+	if p.Control == nil {
+		return wire.Size(*p)
+	}
+	last := &t.lastControl
+	if p.Control != last.packet.Control || *p != last.packet {
+		last.packet.Set(p)
+		if last.bytes = wire.Size(*p); p.Kind.OfMembership() {
+			last.systemBytes = t.sim.cfg.Protocol.SystemSize(p, last.bytes, t.sim.n)
+		}
+	}
+	return last.bytes
 }
 
 // longText identifies a text that takes long to measure. A changed one has another length.

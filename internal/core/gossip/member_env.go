@@ -14,12 +14,19 @@ func (e MemberEnv) SendMembers(to NodeID, kind *PacketKind, p MemberPacket) {
 
 // SendBody is SendMembers for a kind that has a Parse function, and so a body after its list.
 func (e MemberEnv) SendBody(to NodeID, kind *PacketKind, p MemberPacket, body any) {
+	content := NewMemberContent(p)
+	content.Body = body
+	e.SendPacket(to, &Packet{Kind: kind, Control: content})
+}
+
+// NewMemberContent returns the content of a packet of a membership, which several packets may share.
+func NewMemberContent(p MemberPacket) *Control {
 	both := new(struct { // in one allocation
 		control Control
 		members MemberPacket
 	})
-	both.control.Members, both.control.Body, both.members = &both.members, body, p
-	e.SendPacket(to, &Packet{Kind: kind, Control: &both.control})
+	both.control.Members, both.members = &both.members, p
+	return &both.control
 }
 
 // noMembers is the content of all packets that say no more than their kind. A Control never changes.

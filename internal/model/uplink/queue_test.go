@@ -86,9 +86,10 @@ func TestQueueAgreesWithAFluidModel(t *testing.T) {
 			now = end
 		}
 		var at time.Duration
-		for id := range rapid.IntRange(1, 30).Draw(t, "packets") {
+		scale := rapid.SampledFrom([]int{1, maxFewFlows}).Draw(t, "scale") // with more flows than a scan is for
+		for id := range rapid.IntRange(1, 30).Draw(t, "packets") * min(scale, 8) {
 			at += time.Duration(rapid.IntRange(0, 200).Draw(t, "pause")) * ms
-			flow, size := rapid.IntRange(0, 4).Draw(t, "flow"), rapid.IntRange(1, 500).Draw(t, "size")
+			flow, size := rapid.IntRange(0, 4*scale).Draw(t, "flow"), rapid.IntRange(1, 500).Draw(t, "size")
 			serveUntil(at.Seconds())
 			flows[flow] = append(flows[flow], packet{id, float64(size)})
 			leaving(&q, at, got)
@@ -121,6 +122,8 @@ func TestAFlowOfOnePacketHasNoBacklog(t *testing.T) {
 	q.Add(0, 1, 100, 0)
 	q.Add(0, 2, 100, 0)
 	q.Add(0, 2, 100, 0)
-	assert.Nil(t, q.flows[1])
-	assert.NotNil(t, q.flows[2])
+	single, _ := q.flows.get(1)
+	double, _ := q.flows.get(2)
+	assert.Nil(t, single)
+	assert.NotNil(t, double)
 }

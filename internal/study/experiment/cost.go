@@ -134,6 +134,7 @@ func estimateMembership(s *scenario.Setup) (int64, time.Duration) {
 	const (
 		memoryPerMember, timePerPeriod = 10_000, 20 * time.Microsecond
 		memoryPerNews, timePerNews     = 400, 20 * time.Microsecond
+		memoryPerSuspect               = 120 // at each node, for a member that has refuted a suspicion
 		usualPeriods                   = 40
 	)
 	if !s.Protocol.HasMembership() {
@@ -157,9 +158,16 @@ func estimateMembership(s *scenario.Setup) (int64, time.Duration) {
 	memory := n * (memoryPerMember + hit*memoryPerNews)
 	pairBytes, pairTime := s.Protocol.PairCost(s.Links.LongestLatency())
 	memory += n * n * pairBytes
+	if s.Protocol.Membership().FullView && pairBytes == 0 {
+		memory += n * n * min(periods*failedProbes(s.Links.Loss), 1) * memoryPerSuspect
+	}
 	runTime += n * n * (periods + float64(s.Protocol.SettlePeriods())) * float64(pairTime)
 	return int64(min(memory, 1<<61)), time.Duration(min(runTime, 1<<61))
 }
+
+// failedProbes estimates the fraction of SWIM's probes that fail by loss: the ping or its reply, one of the four
+// packets of each of three helpers, and the same over TCP.
+func failedProbes(loss float64) float64 { return math.Pow(2*loss, 2) * math.Pow(4*loss, 3) }
 
 // RunTime returns the estimated time of the longest run.
 func (d *Design) RunTime() time.Duration { return d.runTime }

@@ -63,7 +63,8 @@ func (s *swim) believe(e gossip.MemberEnv, by gossip.NodeID, d gossip.Descriptor
 	if by == 0 {
 		m.Cause = gossip.NoAnswer
 	}
-	if old, known := s.list.get(d.ID); known && old.State == m.State {
+	old, known := s.list.get(d.ID)
+	if known && old.State == m.State {
 		m.Since = old.Since
 	} else {
 		e.Notify(m)
@@ -73,11 +74,14 @@ func (s *swim) believe(e gossip.MemberEnv, by gossip.NodeID, d gossip.Descriptor
 		s.setSuspicion(d.ID, nil)
 		s.confirm(d.ID)
 	}
-	if s.cfg.likeMemberlist {
+	remainsLive := known && !old.State.Gone() && !m.State.Gone()
+	if s.cfg.likeMemberlist && !remainsLive {
 		s.noteRecentDead(m)
 	}
 	s.announce(e, d.ID)
-	s.updatePeers(e, d.ID)
+	if s.cfg.rings > 0 || !remainsLive {
+		s.updatePeers(e, d.ID)
+	}
 	if d.State == gossip.Alive && s.reach.isSilent(d.ID) {
 		s.reach.planRound(e)
 	}
@@ -85,6 +89,11 @@ func (s *swim) believe(e gossip.MemberEnv, by gossip.NodeID, d gossip.Descriptor
 
 // send sends a packet after adding the node's own entry and updates.
 func (s *swim) send(e gossip.MemberEnv, kind *gossip.PacketKind, to gossip.NodeID, p gossip.MemberPacket) {
+	s.complete(e, kind, to, &p)
+	e.SendMembers(to, kind, p)
+}
+
+func (s *swim) complete(e gossip.MemberEnv, kind *gossip.PacketKind, to gossip.NodeID, p *gossip.MemberPacket) {
 	self := s.self
 	self.Accuser = s.rings.witnessFor(e, to)
 	p.List = append(slices.Grow(p.List, 1+min(len(s.news), maxNews)), self)
@@ -96,7 +105,6 @@ func (s *swim) send(e gossip.MemberEnv, kind *gossip.PacketKind, to gossip.NodeI
 	} else {
 		p.List = s.appendUpdates(p.List, to)
 	}
-	e.SendMembers(to, kind, p)
 }
 
 // appendUpdates appends any accusation against the receiver, and updates. So a member that was declared dead
@@ -188,11 +196,21 @@ func (s *swim) nextGossip(e gossip.MemberEnv) time.Duration {
 	return e.Now() + s.slowed(s.cfg.gossipInterval)
 }
 
+// sendNews sends a round of gossip. Its packets are usually the same, and then share their content.
 func (s *swim) sendNews(e gossip.MemberEnv) {
-	for _, id := range e.DrawSome((*gossipTargets)(s), s.cfg.fanout, 0) {
-		if len(s.news) > 0 {
-			s.send(e, view.News, id, gossip.MemberPacket{Datagram: s.udpPasses()})
-			s.gossipTimer.Set(e, timerGossip, s.nextGossip(e))
+	var targets [8]gossip.NodeID
+	var content *gossip.Control
+	for _, id := range e.DrawSomeInto(targets[:], (*gossipTargets)(s), s.cfg.fanout, 0) {
+		if len(s.news) == 0 {
+			return
 		}
+		p := gossip.MemberPacket{List: s.cfg.listSpace[:0], Datagram: s.udpPasses()}
+		s.complete(e, view.News, id, &p)
+		if content == nil || !slices.Equal(p.List, content.Members.List) {
+			p.List = slices.Clone(p.List)
+			content = gossip.NewMemberContent(p)
+		}
+		e.SendPacket(id, &gossip.Packet{Kind: view.News, Control: content})
+		s.gossipTimer.Set(e, timerGossip, s.nextGossip(e))
 	}
 }

@@ -17,8 +17,9 @@ type config struct {
 	health, confirm, buddy, tcp, verify                bool
 	likeMemberlist                                     bool // see memberlist.go
 
-	rosters  rosters
-	timeouts map[timeoutKey]time.Duration // the results of suspicionTime
+	rosters   rosters
+	timeouts  map[timeoutKey]time.Duration   // the results of suspicionTime
+	listSpace [2 + maxNews]gossip.Descriptor // for sendNews
 }
 
 // checksReach reports whether nodes look for silent members. SWIM as in the papers does not.

@@ -15,6 +15,7 @@ type record struct {
 	accuser     gossip.NodeID // the latest node whose probe the member has missed, while it has a suspicion; or 0
 	state       gossip.MemberState
 	cause       gossip.Cause
+	isFinal     bool // its suspicion has all confirmations that the parameters ask for
 }
 
 // details is what else a node stores of a member.
@@ -27,6 +28,14 @@ type details struct {
 
 func (r *record) descriptor() gossip.Descriptor {
 	return gossip.Descriptor{ID: r.id, Number: r.incarnation, State: r.state, Accuser: r.accuser}
+}
+
+// covers reports whether an update says nothing new about the member, as most do. It may miss some that do not.
+func (r *record) covers(d gossip.Descriptor) bool {
+	if d.Number != r.incarnation {
+		return r.id == d.ID && d.Number < r.incarnation && r.state != gossip.Dead // see isForgotten
+	}
+	return r.id == d.ID && d.State == r.state && (d.Accuser == r.accuser || r.isFinal)
 }
 
 // records is a hash table with linear probing, which never loses an entry. Once it has a slot for each ID, the ID is
@@ -47,19 +56,30 @@ func (t *records) find(id gossip.NodeID) (*record, *details) {
 	return nil, nil
 }
 
-// has reports whether an update only repeats a record, as most do. It does not search, and so may miss the record.
-func (t *records) has(d gossip.Descriptor) bool {
-	return int(d.ID) < len(t.slots) && t.slots[d.ID].descriptor() == d
+// countCovered returns how many of the first updates their records cover, and are not about the sender. It does not
+// search, so that the processor can fetch many records at once.
+func (t *records) countCovered(updates []gossip.Descriptor, sender gossip.NodeID) int {
+	for k, d := range updates {
+		if i := t.home(d.ID); i >= len(t.slots) || !t.slots[i].covers(d) || d.ID == sender {
+			return k
+		}
+	}
+	return len(updates)
+}
+
+// home returns the slot where the search for a member begins, which may be beyond the end.
+func (t *records) home(id gossip.NodeID) int {
+	const goldenRatio = 0x9e3779b9 // Fibonacci hashing
+	if t.isByID {
+		return int(id)
+	}
+	return int(uint64(uint32(id)*goldenRatio) * uint64(len(t.slots)) >> 32)
 }
 
 // slotOf returns the slot of a member, or the free one where it belongs, which may be beyond the end.
 func (t *records) slotOf(id gossip.NodeID) int {
-	if t.isByID || t.used == 0 {
-		return int(id)
-	}
-	const goldenRatio = 0x9e3779b9 // Fibonacci hashing
-	i := int(uint64(uint32(id)*goldenRatio) * uint64(len(t.slots)) >> 32)
-	for t.slots[i].id != id && t.slots[i].id != 0 {
+	i := t.home(id)
+	for i < len(t.slots) && t.slots[i].id != id && t.slots[i].id != 0 {
 		if i++; i == len(t.slots) {
 			i = 0
 		}
@@ -70,7 +90,7 @@ func (t *records) slotOf(id gossip.NodeID) int {
 // add stores the record of a member that has none yet.
 func (t *records) add(r record, d details) {
 	t.used, t.maxID = t.used+1, max(t.maxID, r.id)
-	if t.isByID && int(r.id) >= len(t.slots) || !t.isByID && 4*t.used > 3*len(t.slots) {
+	if t.isByID && int(r.id) >= len(t.slots) || !t.isByID && 2*t.used > len(t.slots) {
 		t.grow()
 	}
 	i := t.slotOf(r.id)
@@ -78,8 +98,8 @@ func (t *records) add(r record, d details) {
 }
 
 func (t *records) grow() {
-	old, size := *t, 2*t.used
-	if t.isByID = 4*t.used > int(t.maxID); t.isByID {
+	old, size := *t, 3*t.used
+	if t.isByID = 5*t.used > int(t.maxID); t.isByID {
 		size = int(t.maxID) + 1 + int(t.maxID)/16 // members that join have the next IDs
 	}
 	t.slots, t.details = make([]record, size), make([]details, size)

@@ -36,7 +36,7 @@ func (s *swim) suspect(e gossip.MemberEnv, by gossip.NodeID, d gossip.Descriptor
 	default:
 		x.confirmers = append(x.confirmers, r.accuser)
 	}
-	r.accuser = d.Accuser
+	r.accuser, r.isFinal = d.Accuser, len(x.confirmers) >= s.cfg.confirmations || !s.cfg.confirm
 	s.announce(e, d.ID)
 	s.setAlarm(e, x, x.start+s.suspicionTime(len(x.confirmers)))
 }
@@ -53,7 +53,7 @@ func (s *swim) setSuspicion(id gossip.NodeID, x *suspicion) {
 	if d.suspicion != nil {
 		s.suspects--
 	}
-	if d.suspicion, r.accuser = x, 0; x != nil {
+	if d.suspicion, r.accuser, r.isFinal = x, 0, false; x != nil {
 		s.suspects++
 	}
 }

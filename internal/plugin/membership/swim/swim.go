@@ -13,36 +13,38 @@ import (
 
 // swim is the membership at one node.
 type swim struct {
+	// The fields that nearly all packets and rounds of gossip need come first, in few cache lines.
 	gossip.Peers // the field direct, or rings.peers if there are rings
 	cfg          *config
 	self         gossip.Descriptor
-	list         memberList
-	rings        rings
-	direct       directPeers
-	reach        reach
+	unconfirmed  map[gossip.NodeID]bool // contacts that are not known to be alive, see contacts.go
+	tcpAcks      int                    // probes that were answered on a link since the last datagram came
+	news         newsQueue
+	gossipTimer  gossip.Alarm
 
-	unconfirmed map[gossip.NodeID]bool // contacts that are not known to be alive, see contacts.go
+	// Only for memberlist's rules.
+	recentDead   []gossip.NodeID // see gossipTargets
+	tickersBegan time.Duration   // see nextTick
+	forgetBefore time.Duration   // see isForgotten
+
+	list   memberList
+	rings  rings
+	direct directPeers
+	reach  reach
 
 	probe      probe
 	forOthers  []indirectProbe // probes sent on behalf of other nodes, oldest first
 	lastNumber uint32          // the Number of the latest Ping of a probe
 	health     int             // Lifeguard's local health multiplier: 0 is healthy
-	tcpAcks    int             // probes that were answered on a link since the last datagram came
 
 	suspects  int                                        // members with a suspicion
 	alarms    minheap.Heap[time.Duration, gossip.NodeID] // when to review a suspicion, which may have ended by then
 	alarmsSet uint32
-	news      newsQueue
 
-	// Only for memberlist's rules.
-	recentDead   []gossip.NodeID // see gossipTargets
-	forgetBefore time.Duration   // see isForgotten
-	tickersBegan time.Duration   // see nextTick
-
-	period, probeTimer, nackTimer, suspicionTimer, gossipTimer gossip.Alarm
-	nextSync, nextCall                                         time.Duration
-	lastCalled                                                 int  // index in list.gone of the last reconnect
-	synced                                                     bool // a member has answered a Digest
+	period, probeTimer, nackTimer, suspicionTimer gossip.Alarm
+	nextSync, nextCall                            time.Duration
+	lastCalled                                    int  // index in list.gone of the last reconnect
+	synced                                        bool // a member has answered a Digest
 }
 
 // The packets that only SWIM has. Each packet of a probe, and News, also carries updates in its list. There a
@@ -179,8 +181,14 @@ func (s *swim) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossip.Pa
 // learnAll handles the list of a packet.
 func (s *swim) learnAll(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.PacketKind, list []gossip.Descriptor) {
 	skipsSender := s.cfg.likeMemberlist && !s.cfg.verify && kind != MemberList
-	for _, d := range list {
-		if d.ID != from && (kind != MemberList && s.list.changed.has(d) || s.isInitialEntry(d)) {
+	for k := 0; k < len(list); k++ {
+		if kind != MemberList {
+			if k += s.list.changed.countCovered(list[k:], from); k == len(list) {
+				break
+			}
+		}
+		d := list[k]
+		if d.ID != from && s.isInitialEntry(d) {
 			continue
 		}
 		if kind == MemberList && s.cfg.likeMemberlist && isForgottenBySender(d) && !s.unconfirmed[d.ID] {
