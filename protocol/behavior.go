@@ -33,7 +33,8 @@ type Behavior interface {
 	// from the start, and a link can go up twice in a row.
 	LinkChanged(e Env, peer NodeID, change LinkChange)
 
-	// SubscriptionChanged is called when a client has changed Env.Topics after Start.
+	// SubscriptionChanged is called when a client has changed Env.Topics after Start. If it has added or removed
+	// several topics at once, Env.Topics has all these changes from the first call on.
 	SubscriptionChanged(e Env, topic string, subscribes bool)
 
 	// Forgot is called when the node has removed old messages (--retain). A protocol that remembers positions must

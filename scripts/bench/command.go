@@ -58,9 +58,12 @@ func costOf(cmd *exec.Cmd) (cost, error) {
 	if _, err := output(cmd); err != nil {
 		return cost{}, err
 	}
-	ended := cmd.ProcessState
-	return cost{wall: time.Since(begin), cpu: ended.UserTime() + ended.SystemTime(),
-		peakBytes: int64(ended.SysUsage().(*syscall.Rusage).Maxrss) << 10}, nil
+	return cost{wall: time.Since(begin), cpu: cpuTimeOf(cmd),
+		peakBytes: int64(cmd.ProcessState.SysUsage().(*syscall.Rusage).Maxrss) << 10}, nil
+}
+
+func cpuTimeOf(ended *exec.Cmd) time.Duration {
+	return ended.ProcessState.UserTime() + ended.ProcessState.SystemTime()
 }
 
 // goBenchmark runs a Go benchmark of package node, and returns its metrics with the given units. The name has

@@ -144,12 +144,20 @@ func (c *contender) prepare(ctx context.Context, dir string) error {
 	if c.module == "" {
 		return nil
 	}
-	if _, err := output(command(ctx, "go", "list", "-C", c.module, "-deps", ".")); err != nil {
-		return fmt.Errorf("%w: %w", errUnavailable, err)
+	if err := findModules(ctx, c.module); err != nil {
+		return err
 	}
 	c.command = []string{filepath.Join(dir, c.name)}
 	_, err := output(command(ctx, "go", "build", "-C", c.module, "-o", c.command[0], "."))
 	return err
+}
+
+// findModules downloads what the module of a library needs.
+func findModules(ctx context.Context, module string) error {
+	if _, err := output(command(ctx, "go", "list", "-C", module, "-deps", "-test", ".")); err != nil {
+		return fmt.Errorf("%w: %w", errUnavailable, err)
+	}
+	return nil
 }
 
 // start starts a network with the graph g, or one of the same size in which all nodes know each other.

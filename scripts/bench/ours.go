@@ -33,6 +33,12 @@ func withNetwork(ctx context.Context, home cluster.StateDir, nodes int, o cluste
 	if err != nil {
 		return err
 	}
+	return withGraph(ctx, home, g, o, use)
+}
+
+// withGraph is withNetwork for any graph.
+func withGraph(ctx context.Context, home cluster.StateDir, g *topology.Graph, o cluster.StartOptions,
+	use func(load.ClusterNetwork) error) error {
 	started, err := startOurs(ctx, home, g, o)
 	if err != nil {
 		return err

@@ -27,12 +27,14 @@ func sections() []section {
 		{name: "machine", measure: (*bench).machine, isAlways: true},
 		{name: "simulator", measure: (*bench).simulator},
 		{name: "scaling", measure: (*bench).scaling},
+		{name: "systems", measure: (*bench).systems},
 		{name: "throughput", measure: (*bench).throughput},
 		{name: "batching", measure: (*bench).batching},
 		{name: "size", measure: (*bench).size},
 		{name: "memory", measure: (*bench).memory},
 		{name: "memberships", measure: (*bench).memberships},
 		{name: "state", measure: (*bench).state},
+		{name: "growth", measure: (*bench).growth},
 		{name: "hosts", measure: (*bench).hosts},
 		{name: "headline", measure: (*bench).headline, isAlways: true},
 	}
@@ -57,23 +59,25 @@ func checkSections(names []string) error {
 
 // sizes are the amounts of work in the sections.
 type sizes struct {
-	compared    []int         // nodes, ascending; the first size is also for the headline and for batching
-	loadTime    time.Duration // approximate length of a measurement of throughput
-	networks    []int         // nodes, ascending
-	idleNodes   int           // for memory and CPU time
-	idleTime    time.Duration
-	keys        int
-	durableKeys []int // the sizes of BenchmarkDurableKeys
-	hostedNodes int
-	simulated   int // nodes
-	members     int // simulated nodes with a membership; swim also gets a tenth and ten times as many
+	compared        []int         // nodes, ascending; the first size is also for the headline and for batching
+	loadTime        time.Duration // approximate length of a measurement of throughput
+	networks        []int         // nodes, ascending
+	idleNodes       int           // for memory and CPU time
+	idleTime        time.Duration
+	keys            int
+	topics          int
+	durableKeys     []int // the sizes of BenchmarkDurableKeys
+	hostedNodes     int
+	simulated       int // nodes
+	members         int // simulated nodes with a membership; swim also gets a tenth and ten times as many
+	memberlistNodes int // for the real library in virtual time
 }
 
 func fullSizes() sizes {
 	return sizes{
 		compared: []int{16}, loadTime: 2 * time.Second, networks: []int{16, 64, 256, 1000},
 		idleNodes: 100, idleTime: 5 * time.Second, keys: 50_000, durableKeys: []int{10_000, 100_000},
-		hostedNodes: 600, simulated: 1_000_000, members: 10_000,
+		hostedNodes: 600, simulated: 1_000_000, members: 10_000, memberlistNodes: 50, topics: 1000,
 	}
 }
 
@@ -81,7 +85,7 @@ func smallSizes() sizes {
 	return sizes{
 		compared: []int{6}, loadTime: 100 * time.Millisecond, networks: []int{4, 8},
 		idleNodes: 6, idleTime: 200 * time.Millisecond, keys: 500, durableKeys: []int{10_000},
-		hostedNodes: 6, simulated: 10_000, members: 100,
+		hostedNodes: 6, simulated: 10_000, members: 100, memberlistNodes: 10, topics: 20,
 	}
 }
 

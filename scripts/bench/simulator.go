@@ -3,7 +3,10 @@ package main
 import (
 	"context"
 	"fmt"
+	"os/exec"
 	"path/filepath"
+	"slices"
+	"strconv"
 	"strings"
 
 	"gossip/internal/base/text"
@@ -76,7 +79,12 @@ func (b *bench) measureSimulation(ctx context.Context, s simulation, bareLoop st
 
 // simulate returns the cost of a simulation with one run.
 func (b *bench) simulate(ctx context.Context, nodes int, args string) (cost, error) {
-	return costOf(b.gossip(ctx, strings.Fields(fmt.Sprintf("simulate %s -n %d --runs 1 --seed 1", args, nodes))...))
+	return costOf(b.simulation(ctx, nodes, strings.Fields(args)...))
+}
+
+func (b *bench) simulation(ctx context.Context, nodes int, args ...string) *exec.Cmd {
+	return b.gossip(ctx, slices.Concat([]string{"simulate"}, args,
+		[]string{"-n", strconv.Itoa(nodes), "--runs", "1", "--seed", "1"})...)
 }
 
 // scaling measures simulated memberships, and how the cost of swim grows with the nodes.

@@ -20,7 +20,7 @@ func (b *bench) state(ctx context.Context) (string, error) {
 	for range b.fewRuns() {
 		measure := func(net load.ClusterNetwork) error {
 			begin := time.Now()
-			if err := b.spreadKeys(ctx); err != nil {
+			if err := b.spreadKeys(ctx, b.sizes.keys); err != nil {
 				return err
 			}
 			spread = append(spread, time.Since(begin).Seconds())
@@ -44,10 +44,10 @@ func (b *bench) state(ctx context.Context) (string, error) {
 		amount(median(spread), 2, "s"), amount(median(restart), 2, "s")) + "\n" + costs, nil
 }
 
-// spreadKeys writes the keys at one node, and waits until all nodes have the last one.
-func (b *bench) spreadKeys(ctx context.Context) error {
+// spreadKeys writes some keys at one node, and waits until all nodes have the last one.
+func (b *bench) spreadKeys(ctx context.Context, keys int) error {
 	var lines strings.Builder
-	for i := 1; i <= b.sizes.keys; i++ {
+	for i := 1; i <= keys; i++ {
 		fmt.Fprintf(&lines, "key%d value%[1]d\n", i)
 	}
 	set := b.gossip(ctx, "set", "-")
@@ -56,7 +56,7 @@ func (b *bench) spreadKeys(ctx context.Context) error {
 		return err
 	}
 	for id := 1; id <= b.sizes.compared[0]; id++ {
-		if err := b.awaitLastKey(ctx, id); err != nil {
+		if err := b.awaitKey(ctx, id, keys); err != nil {
 			return err
 		}
 	}
@@ -69,14 +69,14 @@ func (b *bench) restartWithKeys(ctx context.Context, net load.ClusterNetwork) er
 	if _, err := net.RestartNode(ctx, id); err != nil {
 		return err
 	}
-	return b.awaitLastKey(ctx, id)
+	return b.awaitKey(ctx, id, b.sizes.keys)
 }
 
-func (b *bench) awaitLastKey(ctx context.Context, id int) error {
+func (b *bench) awaitKey(ctx context.Context, id, number int) error {
 	ctx, cancel := context.WithTimeout(ctx, runTimeout)
 	defer cancel()
 	for {
-		_, err := output(b.gossip(ctx, "get", fmt.Sprint("key", b.sizes.keys), "--node", strconv.Itoa(id)))
+		_, err := output(b.gossip(ctx, "get", fmt.Sprint("key", number), "--node", strconv.Itoa(id)))
 		if err == nil {
 			return nil
 		}

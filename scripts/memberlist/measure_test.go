@@ -14,6 +14,7 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -217,7 +218,7 @@ func (c *cluster) measure(t *testing.T, m *member) map[string]float64 {
 	c.udpBytes.Store(0)
 	c.tcpBytes.Store(0)
 	c.largestWrite.Store(0)
-	start := time.Now()
+	start, cpuBefore := time.Now(), cpuSeconds()
 	figures := make(map[string]float64)
 	switch *scenario {
 	case "partition":
@@ -239,7 +240,7 @@ func (c *cluster) measure(t *testing.T, m *member) map[string]float64 {
 	defer c.mu.Unlock()
 	nodeSeconds := float64(*nodes) * length.Seconds()
 	maps.Copy(figures, map[string]float64{
-		"false_positives":  float64(c.falseDeaths),
+		"false_positives": float64(c.falseDeaths), "cpu_seconds": cpuSeconds() - cpuBefore,
 		"member_bandwidth": float64(c.udpBytes.Load()+c.tcpBytes.Load()) / nodeSeconds,
 		"udp_bandwidth":    float64(c.udpBytes.Load()) / nodeSeconds, "state_bytes": float64(c.largestWrite.Load()),
 	})
@@ -256,6 +257,13 @@ func (c *cluster) measure(t *testing.T, m *member) map[string]float64 {
 		}
 	}
 	return figures
+}
+
+// cpuSeconds returns the user and system time of the process.
+func cpuSeconds() float64 {
+	var usage syscall.Rusage
+	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &usage) // the arguments are valid
+	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano()).Seconds()
 }
 
 // suspicionSink counts how often a node's own probe turns a live member into a suspect. The log would also show the

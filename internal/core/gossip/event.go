@@ -48,7 +48,7 @@ type Event struct {
 	Peer     NodeID
 	Packet   *Packet // Receive and Preview: the node may change it, and does not keep it after the Step
 	Text     string  // Publish: UTF-8, not empty
-	Topic    string  // Publish: may be empty; Subscribe and Unsubscribe
+	Topic    string  // Publish: may be empty; Subscribe and Unsubscribe: one or more, separated by spaces
 	Write    *crdt.Write
 	Amount   float64 // AddInput; SetConduct: the claim of a node that lies, see Liar
 }

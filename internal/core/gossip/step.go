@@ -3,6 +3,7 @@ package gossip
 import (
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"gossip/protocol"
@@ -110,7 +111,7 @@ func (n *Node) handle(ev *Event) error {
 	case AddInput:
 		return n.addInput(ev.Amount)
 	case Subscribe, Unsubscribe:
-		return n.setSubscription(ev.Topic, ev.Kind == Subscribe)
+		return n.setSubscriptions(strings.Split(ev.Topic, " "), ev.Kind == Subscribe)
 	case SetConduct:
 		return n.setConduct(ev.Conduct, ev.Amount)
 	default:

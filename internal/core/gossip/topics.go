@@ -85,32 +85,62 @@ func (n *Node) hasDeclined(key Key) bool {
 }
 
 func (n *Node) setFirstTopics(topics []string) error {
-	for _, topic := range topics {
-		if _, err := n.changeTopics(topic, true); err != nil {
-			return err
-		}
+	changed, err := n.topicsToChange(topics, true)
+	if len(changed) > 0 {
+		n.ensureTopics().interest = &Interest{Topics: changed}
 	}
-	return nil
+	return err
 }
 
-func (n *Node) setSubscription(topic string, subscribes bool) error {
-	if !subscribes && topic != "" { // the origins count on these copies
-		n.deliverSparesIf(func(m *Message) bool { return m.Topic == topic })
-	}
-	if changed, err := n.changeTopics(topic, subscribes); !changed {
+// setSubscriptions changes all topics before it tells the protocol of the first. Packets carry the whole list, so
+// one for each topic would take quadratic time.
+func (n *Node) setSubscriptions(topics []string, subscribes bool) error {
+	changed, err := n.topicsToChange(topics, subscribes)
+	if len(changed) == 0 {
 		return err
 	}
-	n.behavior.SubscriptionChanged(n.env(), topic, subscribes)
+	isChanged := (&Interest{Topics: changed}).includes
+	all := slices.Concat(n.Topics(), changed) // a new list, so that packets can share the old one
 	if subscribes {
-		n.extras.topics.declined = nil
-		n.catchUpOn(topic)
+		slices.Sort(all)
+	} else {
+		n.deliverSparesIf(func(m *Message) bool { return isChanged(m.Topic) }) // the origins count on these copies
+		all = slices.DeleteFunc(all, isChanged)
+	}
+	t := n.ensureTopics()
+	if t.interest = nil; len(all) > 0 {
+		t.interest = &Interest{Topics: all}
+	}
+	for _, topic := range changed {
+		n.behavior.SubscriptionChanged(n.env(), topic, subscribes)
+	}
+	if subscribes {
+		t.declined = nil
+		n.catchUpOn(changed)
 	}
 	return nil
 }
 
-// catchUpOn reconciles with all peers after a new subscription, as when their links come up. They may lack
+// topicsToChange returns those of some topics whose subscription differs from the wanted one, ascending.
+func (n *Node) topicsToChange(topics []string, subscribes bool) (changed []string, _ error) {
+	for _, topic := range topics {
+		if err := CheckTopic(topic); err != nil {
+			return nil, err
+		}
+		if n.Subscribes(topic) != subscribes {
+			changed = append(changed, topic)
+		}
+	}
+	slices.Sort(changed)
+	if changed = slices.Compact(changed); subscribes && len(n.Topics())+len(changed) > MaxTopics {
+		return nil, fmt.Errorf("a node can subscribe to at most %d topics", MaxTopics)
+	}
+	return changed, nil
+}
+
+// catchUpOn reconciles with all peers after new subscriptions, as when their links come up. They may lack
 // messages that the node has kept from an earlier subscription.
-func (n *Node) catchUpOn(topic string) {
+func (n *Node) catchUpOn(topics []string) {
 	if !n.isReliable() {
 		return
 	}
@@ -118,31 +148,8 @@ func (n *Node) catchUpOn(topic string) {
 	for k := range n.peers.Len() {
 		s.pullFrom(n, n.peers.At(k))
 	}
-	if n.store.hasTopics() && n.store.more.topics.counts[topic] > 0 {
+	isStored := func(topic string) bool { return n.store.more.topics.counts[topic] > 0 }
+	if n.store.hasTopics() && slices.ContainsFunc(topics, isStored) {
 		s.schedulePoke(n, 0)
 	}
-}
-
-// changeTopics replaces the list of topics, so that packets can share the old one.
-func (n *Node) changeTopics(topic string, subscribes bool) (changed bool, err error) {
-	if err := CheckTopic(topic); err != nil {
-		return false, err
-	}
-	topics := n.Topics()
-	at, found := slices.BinarySearch(topics, topic)
-	switch {
-	case found == subscribes:
-		return false, nil
-	case found:
-		topics = slices.Concat(topics[:at], topics[at+1:])
-	case len(topics) == MaxTopics:
-		return false, fmt.Errorf("a node can subscribe to at most %d topics", MaxTopics)
-	default:
-		topics = slices.Concat(topics[:at], []string{topic}, topics[at:])
-	}
-	t := n.ensureTopics()
-	if t.interest = nil; len(topics) > 0 {
-		t.interest = &Interest{Topics: topics}
-	}
-	return true, nil
 }

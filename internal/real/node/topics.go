@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
@@ -87,11 +88,11 @@ func (d *driver) setTopics(topics []string) error {
 			gossip.MaxTopics)
 	}
 	before := d.core.Topics()
-	for _, topic := range without(before, topics) {
-		d.step(gossip.Event{Kind: gossip.Unsubscribe, Topic: topic})
+	if ended := without(before, topics); len(ended) > 0 {
+		d.step(gossip.Event{Kind: gossip.Unsubscribe, Topic: strings.Join(ended, " ")})
 	}
-	for _, topic := range without(topics, before) {
-		d.step(gossip.Event{Kind: gossip.Subscribe, Topic: topic})
+	if begun := without(topics, before); len(begun) > 0 {
+		d.step(gossip.Event{Kind: gossip.Subscribe, Topic: strings.Join(begun, " ")})
 	}
 	return nil
 }

@@ -10,16 +10,17 @@ import (
 // router is GossipSub at one node.
 type router struct {
 	protocol.Base
-	cfg       *config
-	meshes    []*mesh                        // ascending by topic; the first is that of messages without one
-	peers     map[protocol.NodeID]*peerState // only peers of which there is something to remember
-	version   int64                          // of the node's topics, see topicList; 0 if it never had one
-	cache     messageCache
-	unwanted  unwanted
-	quotas    []quota // of the peers that have used some since the last heartbeat
-	scores    scores
-	heartbeat protocol.Alarm
-	beats     int // heartbeats so far
+	cfg        *config
+	meshes     []*mesh                        // ascending by topic; the first is that of messages without one
+	peers      map[protocol.NodeID]*peerState // only peers of which there is something to remember
+	version    int64                          // of the node's topics, see topicList; 0 if it never had one
+	cache      messageCache
+	unwanted   unwanted
+	quotas     []quota // of the peers that have used some since the last heartbeat
+	scores     scores
+	heartbeat  protocol.Alarm
+	beats      int // heartbeats so far
+	topicCount int // in the version
 
 	announced, requested int // IDs, for the metrics
 }

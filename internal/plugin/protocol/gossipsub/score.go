@@ -24,8 +24,15 @@ const decayToZero = 0.01
 // Without a config, all scores are 0.
 type scores struct {
 	cfg       *scoreConfig
-	byPeer    map[protocol.NodeID][]counters
+	byPeer    map[protocol.NodeID]*peerScore
 	decayedAt time.Duration
+}
+
+// peerScore has the counters of a peer, and keeps their sum: a heartbeat asks for it once for each topic.
+type peerScore struct {
+	topics   []counters
+	sum      float64
+	isSummed bool
 }
 
 // counters describe one peer in one topic.
@@ -39,11 +46,19 @@ type counters struct {
 	graftedAt time.Duration
 }
 
-func (s *scores) of(peer protocol.NodeID) (score float64) {
-	for _, c := range s.byPeer[peer] {
-		score += c.first - s.deficitPenalty(&c) - c.failure
+func (s *scores) of(peer protocol.NodeID) float64 {
+	p := s.byPeer[peer]
+	if p == nil {
+		return 0
 	}
-	return score
+	if !p.isSummed {
+		p.sum, p.isSummed = 0, true
+		for i := range p.topics {
+			c := &p.topics[i]
+			p.sum += c.first - s.deficitPenalty(c) - c.failure
+		}
+	}
+	return p.sum
 }
 
 // deficitPenalty is P3: the square of what a peer's count of timely copies lacks.
@@ -55,21 +70,27 @@ func (s *scores) deficitPenalty(c *counters) float64 {
 	return float64(deficit * deficit) // the conversion forbids a fused multiply-add
 }
 
-// counters returns nil without scoring.
+// counters returns counters that the caller may change before it calls of. It returns nil without scoring.
 func (s *scores) counters(peer protocol.NodeID, topic string) *counters {
 	if s.cfg == nil {
 		return nil
 	}
-	all := s.byPeer[peer]
-	at := slices.IndexFunc(all, func(c counters) bool { return c.topic == topic })
-	if at < 0 {
+	p := s.byPeer[peer]
+	if p == nil {
 		if s.byPeer == nil {
-			s.byPeer = make(map[protocol.NodeID][]counters)
+			s.byPeer = make(map[protocol.NodeID]*peerScore)
 		}
-		at, all = len(all), append(all, counters{topic: topic})
-		s.byPeer[peer] = all
+		p = new(peerScore)
+		s.byPeer[peer] = p
 	}
-	return &all[at]
+	p.isSummed = false
+	for i := range p.topics {
+		if p.topics[i].topic == topic {
+			return &p.topics[i]
+		}
+	}
+	p.topics = append(p.topics, counters{topic: topic})
+	return &p.topics[len(p.topics)-1]
 }
 
 func (s *scores) firstDelivery(peer protocol.NodeID, topic string) {
@@ -100,8 +121,11 @@ func (s *scores) pruned(peer protocol.NodeID, topic string) {
 
 // disconnected ends P3 for a peer, so that its score decays to 0. The library drops the score some time later.
 func (s *scores) disconnected(peer protocol.NodeID) {
-	for i := range s.byPeer[peer] {
-		s.byPeer[peer][i].isActive = false
+	if p := s.byPeer[peer]; p != nil {
+		p.isSummed = false
+		for i := range p.topics {
+			p.topics[i].isActive = false
+		}
 	}
 }
 
@@ -113,17 +137,18 @@ func (s *scores) decay(e protocol.Env) {
 	}
 	intervals := (e.Now() - s.decayedAt) / s.cfg.decayInterval
 	s.decayedAt += intervals * s.cfg.decayInterval
-	for peer, all := range s.byPeer {
-		for i := range all {
-			c := &all[i]
+	for _, p := range s.byPeer {
+		p.isSummed = false
+		for i := range p.topics {
+			c := &p.topics[i]
 			c.isActive = c.isActive || c.inMesh && s.decayedAt-c.graftedAt > s.cfg.activation
 			c.first = decayed(c.first, s.cfg.firstDecay, int64(intervals))
 			c.timely = decayed(c.timely, s.cfg.timelyDecay, int64(intervals))
 			c.failure = decayed(c.failure, s.cfg.failureDecay, int64(intervals))
 		}
-		s.byPeer[peer] = slices.DeleteFunc(all, func(c counters) bool { return !c.inMesh && c.isZero() })
+		p.topics = slices.DeleteFunc(p.topics, func(c counters) bool { return !c.inMesh && c.isZero() })
 	}
-	maps.DeleteFunc(s.byPeer, func(_ protocol.NodeID, all []counters) bool { return len(all) == 0 })
+	maps.DeleteFunc(s.byPeer, func(_ protocol.NodeID, p *peerScore) bool { return len(p.topics) == 0 })
 }
 
 func (c counters) isZero() bool {

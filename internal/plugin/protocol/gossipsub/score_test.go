@@ -8,14 +8,13 @@ import (
 
 func TestAScoreIsP2MinusP3AndP3b(t *testing.T) {
 	s := scores{cfg: &scoreConfig{threshold: 1}}
-	c := s.counters(2, "")
-	*c = counters{first: 0.9, timely: 0.9, inMesh: true}
+	*s.counters(2, "") = counters{first: 0.9, timely: 0.9, inMesh: true}
 	assert.Equal(t, 0.9, s.of(2))
-	c.isActive = true
+	s.counters(2, "").isActive = true
 	assert.InDelta(t, 0.9-0.1*0.1, s.of(2), 1e-12)
 	s.pruned(2, "")
 	assert.InDelta(t, 0.9-2*0.1*0.1, s.of(2), 1e-12, "P3 goes on after a prune, beside P3b")
-	*c = counters{isActive: true}
+	*s.counters(2, "") = counters{isActive: true}
 	assert.Equal(t, -1.0, s.of(2))
 }
 

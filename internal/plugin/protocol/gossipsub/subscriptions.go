@@ -10,7 +10,9 @@ import (
 // it. So a lost packet does not hide a subscriber for good.
 
 func (r *router) SubscriptionChanged(e protocol.Env, topic string, subscribes bool) {
-	r.topicsChanged(e)
+	if len(e.Topics()) != r.topicCount { // a change of several topics calls this for each
+		r.topicsChanged(e)
+	}
 	if subscribes {
 		r.join(e, r.ensureMesh(topic))
 	} else {
@@ -20,7 +22,7 @@ func (r *router) SubscriptionChanged(e protocol.Env, topic string, subscribes bo
 
 // topicsChanged tells all peers the topics. The version is the time, so it also grows across a restart.
 func (r *router) topicsChanged(e protocol.Env) {
-	r.version = max(int64(e.Now()), r.version+1)
+	r.version, r.topicCount = max(int64(e.Now()), r.version+1), len(e.Topics())
 	r.repeatTopics(e)
 }
 
