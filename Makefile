@@ -163,7 +163,7 @@ cover: ## report the test coverage of each package
 	$(GO) test -short -cover ./...
 
 .PHONY: bench
-bench: build ## write the figures of doc/reference/measurements.md and the README from one run; takes 10 to 15 minutes
+bench: build ## write the figures of doc/reference/measurements.md and the README from one run; takes 15 to 25 minutes
 	$(GO) run ./scripts/bench -program $(BIN)/gossip -runs $(RUNS) -write .
 
 .PHONY: bench-go

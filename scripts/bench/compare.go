@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 	"time"
 
 	"gossip/internal/base/text"
@@ -61,8 +62,11 @@ func (c comparison) compare(ctx context.Context, all []contender) (map[string][]
 		messages[who.name] = n
 	}
 	results := make(map[string][]result)
-	for run := range c.runs {
-		if run > 0 && c.budget > 0 && time.Since(begin) > c.budget {
+	for run := range c.runs * steadyFactor {
+		if run == c.runs {
+			all = slices.DeleteFunc(slices.Clone(all), func(who contender) bool { return !who.isSteadied })
+		}
+		if len(all) > 0 && run > 0 && c.budget > 0 && time.Since(begin) > c.budget {
 			note("the budget is used up after %s", text.Count(run, "repetition"))
 			break
 		}
@@ -71,7 +75,7 @@ func (c comparison) compare(ctx context.Context, all []contender) (map[string][]
 			if err != nil {
 				return nil, fmt.Errorf("%s: %w", who.name, err)
 			}
-			note("run %d of %d, %s: %s messages/s for %s s, %s relays per delivery", run+1, c.runs, who.name,
+			note("run %d, %s: %s messages/s for %s s, %s relays per delivery", run+1, who.name,
 				number(r.throughput(), 3), number(r.loaded.Seconds, 2), number(r.relays(), 3))
 			results[who.name] = append(results[who.name], r)
 		}

@@ -26,6 +26,8 @@ const (
 const (
 	// memberlistCapacity is 4,000 messages/s with 16 nodes. It was found by trying.
 	memberlistCapacity = 64_000
+	// steadyFactor is for contender.isSteadied.
+	steadyFactor = 5
 	// meshTime is enough for every node of GossipSub to have a heartbeat after its links are up.
 	meshTime = 1500 * time.Millisecond
 )
@@ -41,6 +43,10 @@ type contender struct {
 	options cluster.StartOptions // of a network of gossip
 	module  string               // the directory of a library's node program
 	command []string             // starts a node of another program, given its ID; see prepare
+
+	// isSteadied says that it gets steadyFactor times the repetitions, because the ratios of single ones differ by
+	// a third.
+	isSteadied bool
 
 	isFull bool          // all its nodes know each other
 	settle time.Duration // between the start of its network and the first message
@@ -96,6 +102,9 @@ func lingering(name string, linger time.Duration) contender {
 func chooseContenders(names []string) ([]contender, error) {
 	all := contenders()
 	if len(names) == 0 {
+		for i := range all {
+			all[i].isSteadied = slices.Contains([]string{"dedup", reference, "flood"}, all[i].name)
+		}
 		return all, nil
 	}
 	chosen := map[string]bool{reference: true}

@@ -71,12 +71,19 @@ func amount(x float64, digits int, unit string) string {
 }
 
 // median returns the median of the values, or NaN if there are none, or one of them is NaN.
-func median(values []float64) float64 {
+func median(values []float64) float64 { return quantile(values, 0.5) }
+
+// quantile is median for any fraction. It interpolates between two values.
+func quantile(values []float64, fraction float64) float64 {
 	sorted := slices.Sorted(slices.Values(values))
 	if len(sorted) == 0 || math.IsNaN(sorted[0]) {
 		return math.NaN()
 	}
-	return (sorted[(len(sorted)-1)/2] + sorted[len(sorted)/2]) / 2
+	below, part := math.Modf(fraction * float64(len(sorted)-1))
+	if part == 0 {
+		return sorted[int(below)]
+	}
+	return (1-part)*sorted[int(below)] + part*sorted[int(below)+1]
 }
 
 // medianOf returns the median of a figure of each run.
@@ -91,9 +98,12 @@ func medianOf[Run any](runs []Run, figure func(Run) float64) float64 {
 // pairedRatio returns the median of the ratios between a figure of each run and that of the baseline's run at
 // the same position. Such runs are close in time, so a change of the machine's speed affects both.
 func pairedRatio[Run any](runs, baseline []Run, figure func(Run) float64) float64 {
-	var ratios []float64
+	return median(pairedRatios(runs, baseline, figure))
+}
+
+func pairedRatios[Run any](runs, baseline []Run, figure func(Run) float64) (ratios []float64) {
 	for i := range min(len(runs), len(baseline)) {
 		ratios = append(ratios, figure(runs[i])/figure(baseline[i]))
 	}
-	return median(ratios)
+	return ratios
 }

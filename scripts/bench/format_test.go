@@ -37,3 +37,9 @@ func TestParseMetrics(t *testing.T) {
 	_, err = parseMetrics(out, []string{"read-ns/key"})
 	assert.ErrorContains(t, err, "want one figure in read-ns/key, got 0")
 }
+
+func TestQuantile(t *testing.T) {
+	values := []float64{4, 1, 3, 2}
+	assert.Equal(t, []float64{1, 1.75, 2.5, 3.25, 4},
+		[]float64{quantile(values, 0), quantile(values, 0.25), median(values), quantile(values, 0.75), quantile(values, 1)})
+}

@@ -30,7 +30,7 @@ func (b *bench) growth(ctx context.Context) (string, error) {
 	}
 	steps := []growthStep{
 		{"Topics of each node", b.sizes.topics, forAll("subscribe", "topic%d")},
-		{"Tags of each node", b.sizes.topics/20 + 10, forAll("set-tag", "tag%d=value")},
+		{"Tags of each node", b.sizes.tags, forAll("set-tag", "tag%d=value")},
 		{"Keys", b.sizes.keys, b.spreadKeys},
 	}
 	few, many := make([][]float64, len(steps)), make([][]float64, len(steps)) // CPU seconds, by step and run

@@ -18,7 +18,9 @@ type quantity int
 const (
 	messagesPerSecond quantity = iota
 	ratioToReference           // of the messages per second
-	ratioToLibrary             // likewise, to go-libp2p-pubsub
+	lowerQuartile              // of that ratio
+	upperQuartile
+	ratioToLibrary // of the messages per second, to go-libp2p-pubsub
 
 	startSeconds // of the largest network, like the next two
 	startToListeners
@@ -45,8 +47,9 @@ func (b *bench) headline(context.Context) (string, error) {
 	value := b.figures.value
 	if x := value(ratioToReference, "dedup"); !math.IsNaN(x) {
 		items += listItem("%d real nodes spread %s messages per second with `dedup`, which is flooding with "+
-			"duplicate suppression. That is %s times the rate of a bare TCP forwarder that stores nothing.",
-			b.sizes.compared[0], number(value(messagesPerSecond, "dedup"), 3), number(x, 2))
+			"duplicate suppression. That is %s times the rate of a bare TCP forwarder that stores nothing "+
+			"(quartiles: %s to %s).", b.sizes.compared[0], number(value(messagesPerSecond, "dedup"), 3), number(x, 2),
+			number(value(lowerQuartile, "dedup"), 2), number(value(upperQuartile, "dedup"), 2))
 	}
 	if x := value(ratioToLibrary, "gossipsub"); !math.IsNaN(x) {
 		items += listItem("`gossipsub` spreads %s times as many messages per second as go-libp2p-pubsub with the "+

@@ -6,6 +6,7 @@ import (
 	"os"
 	"regexp"
 	"runtime"
+	"slices"
 	"strings"
 )
 
@@ -28,11 +29,19 @@ func (b *bench) machine(ctx context.Context) (string, error) {
 	t.add("Memory", amount(memory/(1<<20), 2, "GiB"))
 	t.add("System", fmt.Sprintf("Linux %s, %s", regexp.MustCompile(`^\d+\.\d+`).Find(release), b.fileSystem(ctx)))
 	t.add("Program", strings.TrimSpace(version))
-	t.add("Repetitions", fmt.Sprintf("%d for throughput and network size, otherwise %d", b.runs, b.fewRuns()))
+	t.add("Repetitions", b.repetitions())
 	if b.isSmall {
 		t.add("Sizes", "reduced by `-small`; the figures are not comparable with those of a full run")
 	}
 	return t.String(), nil
+}
+
+func (b *bench) repetitions() string {
+	usual := fmt.Sprintf("%d for throughput and network size, otherwise %d", b.runs, b.fewRuns())
+	if slices.ContainsFunc(b.contenders, func(c contender) bool { return c.isSteadied }) {
+		return fmt.Sprintf("%s; %d for the throughput of `raw`, `dedup` and `flood`", usual, b.runs*steadyFactor)
+	}
+	return usual
 }
 
 // processorName returns the model of the processor, or only its architecture if Linux does not tell more.

@@ -65,7 +65,7 @@ type sizes struct {
 	idleNodes       int           // for memory and CPU time
 	idleTime        time.Duration
 	keys            int
-	topics          int
+	topics, tags    int
 	durableKeys     []int // the sizes of BenchmarkDurableKeys
 	hostedNodes     int
 	simulated       int // nodes
@@ -77,7 +77,7 @@ func fullSizes() sizes {
 	return sizes{
 		compared: []int{16}, loadTime: 2 * time.Second, networks: []int{16, 64, 256, 1000},
 		idleNodes: 100, idleTime: 5 * time.Second, keys: 50_000, durableKeys: []int{10_000, 100_000},
-		hostedNodes: 600, simulated: 1_000_000, members: 10_000, memberlistNodes: 50, topics: 1000,
+		hostedNodes: 600, simulated: 1_000_000, members: 10_000, memberlistNodes: 50, topics: 1000, tags: 60,
 	}
 }
 
@@ -85,7 +85,7 @@ func smallSizes() sizes {
 	return sizes{
 		compared: []int{6}, loadTime: 100 * time.Millisecond, networks: []int{4, 8},
 		idleNodes: 6, idleTime: 200 * time.Millisecond, keys: 500, durableKeys: []int{10_000},
-		hostedNodes: 6, simulated: 10_000, members: 100, memberlistNodes: 10, topics: 20,
+		hostedNodes: 6, simulated: 10_000, members: 100, memberlistNodes: 10, topics: 20, tags: 10,
 	}
 }
 

@@ -73,14 +73,20 @@ func (b *bench) compareAt(ctx context.Context, nodes int, all []contender) (map[
 func throughputTable(all []contender, results map[string][]result, measured figures) string {
 	speed := func(who contender) float64 { return medianOf(results[who.name], result.throughput) }
 	fastestFirst := func(x, y contender) int { return cmp.Compare(speed(y), speed(x)) }
-	t := newTable("Protocol", "Messages/s", "Ratio to `raw`", "Delivered", "Idle latency", "Relays per delivery",
-		"Bytes per delivery", "CPU per delivery")
+	t := newTable("Protocol", "Messages/s", "Ratio to `raw`", "Quartiles", "Delivered", "Idle latency",
+		"Relays per delivery", "Bytes per delivery", "CPU per delivery")
 	for _, who := range slices.SortedStableFunc(slices.Values(all), fastestFirst) {
 		runs := results[who.name]
-		ratio, relays := pairedRatio(runs, results[reference], result.throughput), medianOf(runs, result.relays)
+		ratios, relays := pairedRatios(runs, results[reference], result.throughput), medianOf(runs, result.relays)
+		ratio, lower, upper := median(ratios), quantile(ratios, 0.25), quantile(ratios, 0.75)
+		quartiles := number(lower, 2) + " to " + number(upper, 2)
+		if who.name == reference {
+			quartiles = ""
+		}
 		measured[figure{messagesPerSecond, who.name}] = speed(who)
 		measured[figure{ratioToReference, who.name}] = ratio
-		t.add(who.title, number(speed(who), 3), number(ratio, 2), leastDelivered(runs),
+		measured[figure{lowerQuartile, who.name}], measured[figure{upperQuartile, who.name}] = lower, upper
+		t.add(who.title, number(speed(who), 3), number(ratio, 2), quartiles, leastDelivered(runs),
 			amount(medianOf(runs, result.idleLatencyMS), 2, "ms"), number(relays, 3),
 			number(medianOf(runs, result.bytes), 3), amount(medianOf(runs, result.cpuMicroseconds), 2, "µs"))
 	}
