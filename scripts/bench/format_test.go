@@ -40,6 +40,7 @@ func TestParseMetrics(t *testing.T) {
 
 func TestQuantile(t *testing.T) {
 	values := []float64{4, 1, 3, 2}
-	assert.Equal(t, []float64{1, 1.75, 2.5, 3.25, 4},
-		[]float64{quantile(values, 0), quantile(values, 0.25), median(values), quantile(values, 0.75), quantile(values, 1)})
+	for fraction, want := range map[float64]float64{0: 1, 0.25: 1.75, 0.5: 2.5, 0.75: 3.25, 1: 4} {
+		assert.Equal(t, want, quantile(values, fraction))
+	}
 }

@@ -44,8 +44,9 @@ func (b *bench) growth(ctx context.Context) (string, error) {
 	}
 	t := newTable("Items", "Number", "CPU time", "Number", "CPU time", "Growth")
 	for i, s := range steps {
+		growth := pairedRatio(many[i], few[i], func(seconds float64) float64 { return seconds })
 		t.add(s.title, text.Thousands(s.most/10), amount(median(few[i]), 2, "s"), text.Thousands(s.most),
-			amount(median(many[i]), 2, "s"), number(pairedRatio(many[i], few[i], func(x float64) float64 { return x }), 2))
+			amount(median(many[i]), 2, "s"), number(growth, 2))
 	}
 	return t.String(), nil
 }

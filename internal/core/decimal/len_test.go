@@ -18,5 +18,8 @@ func TestLen(t *testing.T) {
 	}
 	for _, v := range values {
 		assert.Equal(t, len(strconv.FormatUint(uint64(v), 10)), Len(v), "%d", v)
+		for _, other := range values {
+			assert.Equal(t, Len(v) == Len(other), RangeOf(v).Has(other), "%d and %d", v, other)
+		}
 	}
 }

@@ -2,9 +2,11 @@ package netmodel
 
 import (
 	"encoding/json"
+	"fmt"
 	"math"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -202,5 +204,25 @@ func TestADamagedTableIsRefused(t *testing.T) {
 		table := new(link.Table)
 		require.NoError(t, json.Unmarshal([]byte(content), table))
 		assert.Error(t, table.Validate(), content)
+	}
+}
+
+func TestRoutesOfALongList(t *testing.T) {
+	const nodes = 2 * maxRowsRoutedAtOnce
+	var ring strings.Builder
+	for i := range nodes {
+		fmt.Fprintf(&ring, "%d,%d,2\n", i+1, (i+1)%nodes+1)
+	}
+	ring.WriteString("1,3,100\n")
+	table, _, _, err := matrixCase{matrix: ring.String(), flags: "--rtt-matrix FILE", kind: "full"}.table(t)
+	require.NoError(t, err)
+	assert.Equal(t, gap, table.Regions.Times[0][3], "no route is stored before it is needed")
+	const ms = time.Millisecond
+	requireTimes(t, table, map[[2]int]time.Duration{
+		{1, 2}: ms, {1, 3}: 50 * ms, {1, 4}: 51 * ms, {2, 4}: 2 * ms,
+		{10, 138}: 128 * ms, {1, nodes - 1}: 2 * ms, {5, 5}: gap,
+	})
+	for _, row := range table.Regions.All() {
+		assert.GreaterOrEqual(t, table.Longest, slices.Max(row))
 	}
 }

@@ -60,7 +60,7 @@ func TestAClientDoesNotWaitForAnOldPeer(t *testing.T) {
 func TestAPacketForAnOldPeerIsACopy(t *testing.T) {
 	sync := gossip.SyncPacket{Full: true, Ranges: []gossip.Range{{TextHashes: []uint32{1}}}}
 	p := gossip.Packet{Kind: gossip.Sync, Control: &gossip.Control{Sync: &sync}}
-	assert.Equal(t, gossip.SyncPacket{Ranges: []gossip.Range{{}}}, (&link{isOld: true}).forOldPeer(p).Control.Sync)
+	assert.Equal(t, &gossip.SyncPacket{Ranges: []gossip.Range{{}}}, (&link{isOld: true}).forOldPeer(p).Control.Sync)
 	assert.True(t, p.Control.Sync.Full)
 	assert.Len(t, p.Control.Sync.Ranges[0].TextHashes, 1)
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/base/minheap"
 	"gossip/protocol"
 )
 
@@ -100,18 +99,18 @@ func (t *plumtree) isCut(now time.Duration) bool { return now < t.cutUntil }
 // scheduleGraft sets when to ask for a missing message, in place of any earlier time.
 func (t *plumtree) scheduleGraft(key protocol.Key, m *missingMessage, until time.Duration) {
 	m.graftAt = until
-	t.graftQueue.Push(until, 0, key)
+	t.graftQueue.push(graftDue{key, until})
 }
 
 func (t *plumtree) setGraftTimer(e protocol.Env) {
 	if len(t.graftQueue) > 0 {
-		t.graftTimer.Advance(e, timerGraft, t.graftQueue[0].Key)
+		t.graftTimer.Advance(e, timerGraft, t.graftQueue[0].at)
 	}
 }
 
 // current returns the missing message of an entry, or nil if it has arrived or its time was changed.
-func (t *plumtree) current(due minheap.Entry[time.Duration, protocol.Key]) *missingMessage {
-	if m := t.missing[due.Value]; m != nil && m.graftAt == due.Key {
+func (t *plumtree) current(due graftDue) *missingMessage {
+	if m := t.missing[due.key]; m != nil && m.graftAt == due.at {
 		return m
 	}
 	return nil
@@ -138,16 +137,16 @@ func (t *plumtree) graftOverdue(e protocol.Env) {
 	}
 	// With many origins most messages are announced before they arrive. The timer need not fire for each.
 	for t.election.isContested(e.Now()) && len(t.graftQueue) > 0 && t.current(t.graftQueue[0]) == nil {
-		t.graftQueue.Pop()
+		t.graftQueue.pop()
 	}
 	t.setGraftTimer(e)
 }
 
 // takeOverdue chooses whom to ask for the messages that are overdue, and schedules their next requests.
 func (t *plumtree) takeOverdue(e protocol.Env) (requests []request) {
-	for len(t.graftQueue) > 0 && t.graftQueue[0].Key <= e.Now() {
-		next := t.graftQueue.Pop()
-		key, m := next.Value, t.current(next)
+	for len(t.graftQueue) > 0 && t.graftQueue[0].at <= e.Now() {
+		next := t.graftQueue.pop()
+		key, m := next.key, t.current(next)
 		if m == nil {
 			continue
 		}
@@ -189,13 +188,13 @@ func (t *plumtree) shouldGraft(now time.Duration, key protocol.Key, m *missingMe
 // them yet. The peers did not push these messages before, so they will not do it now.
 func (t *plumtree) askForMore(requests []request) {
 	for _, d := range t.graftQueue[:min(len(t.graftQueue), maxExtraChecks)] {
-		m := t.missing[d.Value]
+		m := t.missing[d.key]
 		if m == nil || m.grafts > 0 {
 			continue
 		}
 		if choice := m.askedAnyway(requests); choice >= 0 {
 			r := requestTo(requests, m.announcers[choice].peer)
-			r.notices = append(r.notices, m.ask(d.Value, choice))
+			r.notices = append(r.notices, m.ask(d.key, choice))
 		}
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"gossip/internal/base/minheap"
 	"gossip/protocol"
 )
 
@@ -34,8 +33,8 @@ type plumtree struct {
 	parent        parent
 	announcements []announcement // sent when announceTimer fires
 	announceTimer protocol.Alarm
-	missing       map[protocol.Key]*missingMessage          // announced, but not arrived; nil while there is none
-	graftQueue    minheap.Heap[time.Duration, protocol.Key] // when to ask for them
+	missing       map[protocol.Key]*missingMessage // announced, but not arrived; nil while there is none
+	graftQueue    graftQueue                       // when to ask for them
 	graftTimer    protocol.Alarm
 	// needed has the lazy peers that were asked for a message, until the tree brings one that they announced.
 	needed   []protocol.NodeID

@@ -125,6 +125,20 @@ func TestUnsubscribingPrunesWithAShortBackoff(t *testing.T) {
 	assert.Equal(t, []gossip.NodeID{2}, to(node.Elapse(15*second), Graft))
 }
 
+func TestAChangeOfManyTopicsSendsOneList(t *testing.T) {
+	node := startedNode(t, "", 3, 2, 3)
+	node.subscribers("b", 2)
+	sent := node.Do(gossip.Event{Kind: gossip.Subscribe, Topic: "c a b"})
+	assert.Equal(t, []gossip.NodeID{2, 3}, to(sent, Topics))
+	assert.Regexp(t, `^\d+ \d+ a b c$`, gossiptest.BodyText(sent[0].Packet.Control.Body))
+	assert.Equal(t, []gossip.NodeID{2}, to(sent, Graft))
+
+	sent = node.Do(gossip.Event{Kind: gossip.Unsubscribe, Topic: "a b x"})
+	assert.Equal(t, []gossip.NodeID{2, 3}, to(sent, Topics))
+	assert.Regexp(t, `^\d+ \d+ c$`, gossiptest.BodyText(sent[0].Packet.Control.Body))
+	assert.Equal(t, []gossip.NodeID{2}, to(sent, Prune))
+}
+
 func TestTopicsAreRepeatedUntilThePeerConfirmsThem(t *testing.T) {
 	node := newNode(t, "", 3, "t")
 	assert.Equal(t, []gossip.NodeID{2, 3}, to(node.Do(gossip.Event{Kind: gossip.Start}), Topics))

@@ -103,7 +103,7 @@ func (n *testNode) relayedBy(from gossip.NodeID, m *gossip.Message) []gossip.Act
 
 // counters returns a peer's counts of first and of timely deliveries, and its penalty P3b.
 func (n *testNode) counters(peer gossip.NodeID) []float64 {
-	c := n.state("scores.byPeer").MapIndex(reflect.ValueOf(peer)).Index(0)
+	c := n.state("scores.byPeer").MapIndex(reflect.ValueOf(peer)).Elem().FieldByName("topics").Index(0)
 	return []float64{c.FieldByName("first").Float(), c.FieldByName("timely").Float(), c.FieldByName("failure").Float()}
 }
 
