@@ -120,7 +120,7 @@ func (t *tally) countSent(from, to uint32, p *gossip.Packet) int {
 		}
 	} else if p.Kind.OfMembership() {
 		c = &t.membership
-		c.systemBytes += int64(t.lastControl.systemBytes)
+		c.systemBytes += int64(t.lastControl.systemBytes) // size has set it
 	}
 	t.addInFlight(p, 1)
 	c.packets++

@@ -29,10 +29,9 @@ var headerOrder = [headerSymbols]int{16, 17, 18, 0, 8, 7, 9, 6, 10, 5, 11, 4, 12
 
 // Encoder holds the memory for compressing. The zero value is ready.
 type Encoder struct {
-	matcher matcher
-	matches []match // the last one is empty, and at the end of the data
-
-	literalCount int
+	matcher      matcher
+	matches      []match // the last one is empty, and at the end of the data
+	literalCount int     // bytes outside the matches
 
 	literals, distances, header   alphabet
 	fixedLiterals, fixedDistances *alphabet
@@ -53,7 +52,7 @@ func (e *Encoder) Plan(text []byte) (size int, ok bool) {
 	}
 	extraBits := e.findMatches(text)
 	e.literals.findUsed(0, utf8.RuneSelf)
-	if e.literals.total() != e.literalCount {
+	if isASCII := e.literals.total() == e.literalCount; !isASCII {
 		return 0, false
 	}
 	e.literals.findUsed(endOfBlock, literalSymbols)
@@ -192,7 +191,7 @@ func (e *Encoder) writeData(w bitWriter, literals, distances *alphabet) bitWrite
 	return w.write(literals.bitsOf(symbol{number: endOfBlock}))
 }
 
-// buffer has room for the fixed codes, which take at most a byte for each one, and for the last write.
+// buffer has room for the fixed codes, which take at most 8 bits for each byte, and for the last write.
 type buffer [MaxSize + 16]byte
 
 // bitWriter writes bits to bytes, the lowest first. It is a value, so that it stays in registers.

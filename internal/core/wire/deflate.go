@@ -30,6 +30,7 @@ const (
 	// MinBatch is the size below which lines are not compressed: a frame has about 18 bytes of overhead.
 	MinBatch = 64
 	// level makes frames at most 4 % longer than flate's default of 6, in a third of the time at low entropy.
+	// Package shortflate makes the same choices.
 	level = 5
 	// maxExpansion bounds what one byte of DEFLATE data can expand to: two bits for a match of 258 bytes.
 	maxExpansion = 4 * 258
@@ -43,8 +44,8 @@ func PartOfFrame(frame, part, unpacked int) int {
 	return int(int64(frame) * int64(part) / int64(unpacked))
 }
 
-// Compressor makes frames. It takes up to 1 MB, so all links should share one. The zero
-// value is ready. It is not safe for concurrent use.
+// Compressor makes frames. It takes up to 1 MB, so all links should share one. The zero value is ready. It is not safe
+// for concurrent use.
 type Compressor struct {
 	short  *shortflate.Encoder
 	writer *flate.Writer // for what short refuses
@@ -98,6 +99,7 @@ func (c *Compressor) Shorten(lines []byte) []byte {
 	return c.frame
 }
 
+// appendData escapes the data of a frame.
 func appendData(b, data []byte) []byte {
 	plainFrom := 0
 	for i, c := range data {

@@ -11,10 +11,11 @@ import (
 // merge takes the states of a packet that are newer than those of the node. listed is the members that it names.
 func (p *phi) merge(e gossip.MemberEnv, from gossip.NodeID, body *Body, listed []gossip.Descriptor) {
 	ids, versions, extras := body.states.ids, body.states.versions, body.extras
-	for k := 0; k < len(ids); k++ {
-		end := len(ids)
-		if len(extras) > 0 {
-			end = k + slices.Index(ids[k:], extras[0].id)
+	for k, end := 0, -1; k < len(ids); k++ { // end is the position of the next extra
+		if end < k {
+			if end = len(ids); len(extras) > 0 {
+				end = k + slices.Index(ids[k:], extras[0].id)
+			}
 		}
 		if k += p.mergeHeartbeats(ids[k:end], versions[k:end], e.Now()); k < len(ids) {
 			var x extra

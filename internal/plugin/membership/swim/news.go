@@ -93,6 +93,7 @@ func (s *swim) send(e gossip.MemberEnv, kind *gossip.PacketKind, to gossip.NodeI
 	e.SendMembers(to, kind, p)
 }
 
+// complete is send without sending.
 func (s *swim) complete(e gossip.MemberEnv, kind *gossip.PacketKind, to gossip.NodeID, p *gossip.MemberPacket) {
 	self := s.self
 	self.Accuser = s.rings.witnessFor(e, to)

@@ -7,8 +7,8 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// record is what a node needs of a member to ignore an update about it. Under loss, each packet has
-// dozens of updates, so records are small.
+// record is what a node needs of a member to ignore an update about it. Under loss, each packet has dozens of updates,
+// so records are small.
 type record struct {
 	id          gossip.NodeID // 0 in a free slot
 	incarnation uint32
