@@ -88,8 +88,8 @@ func (t *oneWayTimes) routesFrom(self int, takes func(from, to int) time.Duratio
 	return row
 }
 
-// boundOfRoutes returns a time that no route between some rows exceeds. One way leads through the first of them. A
-// route may take longer by its first link, which has its measured time even if a detour is shorter.
+// boundOfRoutes returns a time that no route between some rows exceeds. Any two rows are connected through the
+// first one. The longest link is added, because the first link of a route keeps its time even if a detour is shorter.
 func (t *oneWayTimes) boundOfRoutes(used []int32) time.Duration {
 	slower := func(a, b int) time.Duration { return max(t.between(a, b), t.between(b, a)) }
 	var farthest, longestLink time.Duration

@@ -11,7 +11,7 @@ import (
 // memberList is what a node knows of itself and of all other nodes, ascending by ID. A simulation has n² entries, and
 // each exchange reads all of two nodes. So each part of the entries has a slice of its own.
 type memberList struct {
-	versionList     // its IDs are shared, and so are replaced instead of changed
+	versionList     // other nodes and packets share its IDs, so that slice never changes
 	consecutive int // the first IDs are 1 to this; usually all are
 	statuses    []status
 	histories   []history
@@ -36,7 +36,7 @@ type history struct {
 	by    gossip.NodeID
 }
 
-// member is an entry of the list. It is valid until the next call of add.
+// member is an entry of the list. It is valid until ensure inserts another one.
 type member struct {
 	id gossip.NodeID
 	*version
@@ -84,7 +84,7 @@ func (p *phi) ensure(id gossip.NodeID) member {
 	return l.at(i)
 }
 
-// setIDs shares the IDs with the node that has set its own last, if they are the same.
+// setIDs replaces the IDs of the list. Simulated nodes with equal IDs share one slice, which lets align skip its work.
 func (p *phi) setIDs(ids []gossip.NodeID) {
 	if !slices.Equal(ids, p.cfg.lastIDs) {
 		p.cfg.lastIDs = ids

@@ -91,7 +91,7 @@ func (s *swim) doubt(e gossip.MemberEnv, by gossip.NodeID, outcome gossip.Descri
 		x := &suspicion{outcome: outcome, by: by, asked: true}
 		s.setSuspicion(outcome.ID, x)
 		if i := s.news.index(outcome.ID); i >= 0 {
-			s.news[i].accuser = 0
+			s.news[i].accuser = 0 // as in the record, of which the update is a copy
 		}
 		s.askItself(e, outcome)
 		s.setAlarm(e, x, e.Now()+s.cfg.timeout)

@@ -16,11 +16,11 @@ type router struct {
 	version    int64                          // of the node's topics, see topicList; 0 if it never had one
 	cache      messageCache
 	unwanted   unwanted
-	quotas     []quota // of the peers that have used some since the last heartbeat
+	quotas     []quota // only of the peers with a count since the last heartbeat
 	scores     scores
 	heartbeat  protocol.Alarm
 	beats      int // heartbeats so far
-	topicCount int // in the version
+	topicCount int // the number of topics when version last changed
 
 	announced, requested int // IDs, for the metrics
 }

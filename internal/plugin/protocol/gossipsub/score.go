@@ -70,7 +70,8 @@ func (s *scores) deficitPenalty(c *counters) float64 {
 	return float64(deficit * deficit) // the conversion forbids a fused multiply-add
 }
 
-// counters returns counters that the caller may change before it calls of. It returns nil without scoring.
+// counters returns those of a peer in a topic, or nil without scoring. It discards the peer's stored sum, so the caller
+// may change them until it next asks for a score.
 func (s *scores) counters(peer protocol.NodeID, topic string) *counters {
 	if s.cfg == nil {
 		return nil
