@@ -168,7 +168,7 @@ func newParamResults(params []param.Param) []paramResult {
 	r := make([]paramResult, len(params))
 	for i, p := range params {
 		r[i] = paramResult{Name: p.Name, Type: p.Type, Unit: p.Unit, Bounds: p.Bounds(),
-			Choices: p.Choices, ZeroOff: p.Optional, Default: p.Default, Doc: p.Doc, Source: p.Source}
+			Choices: p.Choices, ZeroOff: p.ZeroIsOff, Default: p.Default, Doc: p.Doc, Source: p.Source}
 		if p.Type != param.Boolean && p.Type != param.Choice {
 			r[i].Min, r[i].Max = p.Format(p.Min), p.Format(p.Max)
 		}

@@ -51,7 +51,7 @@ const (
 func lingerParam() param.Param {
 	return param.Param{
 		Name: "linger", Type: param.Duration, Min: int64(time.Millisecond), Max: int64(sessionTimeout),
-		Default: "0", Optional: true,
+		Default: "0", ZeroIsOff: true,
 		Doc: "time for which a busy node holds packets to send them in one batch; 0 " +
 			"sends each immediately",
 		Source: "the papers do not batch packets; the idea is Nagle's algorithm, RFC 896",

@@ -26,18 +26,18 @@ const (
 
 // Param declares one parameter of a protocol or a membership.
 type Param struct {
-	Name     string
-	Type     Type
-	Unit     string   // what an Integer counts; with "percent", a value may end in %
-	Min, Max int64    // of an Integer, of a Duration in ns, or of a Fraction or Number in billionths; both are inclusive
-	Choices  []string // of a Choice
-	Default  string   // as a user would type it
-	Optional bool     // 0 is allowed even below Min, and turns the feature off
-	InRounds RoundRule
-	Minor    bool   // the web UI shows it among the details
-	Label    string // of its control in the web UI; "" means the name
-	Doc      string // what the parameter does, as a phrase in lower case
-	Source   string // where the default comes from
+	Name      string
+	Type      Type
+	Unit      string   // what an Integer counts; with "percent", a value may end in %
+	Min, Max  int64    // of an Integer, of a Duration in ns, or of a Fraction or Number in billionths; both are inclusive
+	Choices   []string // of a Choice
+	Default   string   // as a user would type it
+	ZeroIsOff bool     // 0 is allowed even below Min, and turns the feature off
+	InRounds  RoundRule
+	Minor     bool   // the web UI shows it among the details
+	Label     string // of its control in the web UI; "" means the name
+	Doc       string // what the parameter does, as a phrase in lower case
+	Source    string // where the default comes from
 
 	// Advice, unless empty, is added to the hint for a value that is refused.
 	Advice string
@@ -109,7 +109,7 @@ func NewChoice(name string, choices []string, doc, source string) Param {
 
 // OrOff returns the parameter with the additional value 0, which turns its feature off.
 func (p Param) OrOff() Param {
-	p.Optional, p.Doc = true, p.Doc+"; 0 disables this"
+	p.ZeroIsOff, p.Doc = true, p.Doc+"; 0 disables this"
 	return p
 }
 
@@ -158,7 +158,7 @@ func Has(params []Param, name string) bool { return Index(params, name) >= 0 }
 // Bounds says in words which values the parameter can have.
 func (p Param) Bounds() string {
 	off := ""
-	if p.Optional {
+	if p.ZeroIsOff {
 		off = "0 or "
 	}
 	switch p.Type {
@@ -255,5 +255,5 @@ func parseFraction(text string) (billionths int64, ok bool) {
 }
 
 func (p Param) inRange(v int64) bool {
-	return v >= p.Min && v <= p.Max || p.Optional && v == 0
+	return v >= p.Min && v <= p.Max || p.ZeroIsOff && v == 0
 }

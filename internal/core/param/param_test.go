@@ -11,10 +11,10 @@ func TestBoundsAreReadable(t *testing.T) {
 	for want, p := range map[string]Param{
 		"1ms to 1h": {Type: Duration, Min: int64(time.Millisecond), Max: int64(time.Hour)},
 		"0 or 1ms to 1m": {Type: Duration, Min: int64(time.Millisecond), Max: int64(time.Minute),
-			Optional: true},
+			ZeroIsOff: true},
 		"1m30s to 2h30m": {Type: Duration, Min: int64(90 * time.Second), Max: int64(150 * time.Minute)},
 		"0 to 100":       {Type: Integer, Max: 100},
-		"0 or 1 to 9":    {Type: Integer, Min: 1, Max: 9, Optional: true},
+		"0 or 1 to 9":    {Type: Integer, Min: 1, Max: 9, ZeroIsOff: true},
 		"true or false":  {Type: Boolean},
 		"push, pull":     {Type: Choice, Choices: []string{"push", "pull"}},
 		"10s to 10m":     {Type: Duration, Min: int64(10 * time.Second), Max: int64(10 * time.Minute)},

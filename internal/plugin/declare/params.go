@@ -35,7 +35,7 @@ func newParams(declared []protocol.Param) ([]param.Param, error) {
 
 func newParam(d protocol.Param) (param.Param, error) {
 	p := param.Param{
-		Name: d.Name, Choices: d.Choices, Optional: d.ZeroIsOff, Unit: d.Unit, Doc: d.Doc, Source: d.Source,
+		Name: d.Name, Choices: d.Choices, ZeroIsOff: d.ZeroIsOff, Unit: d.Unit, Doc: d.Doc, Source: d.Source,
 		Minor: d.Minor, Label: d.Label,
 	}
 	if err := setTypeAndBounds(&p, d); err != nil {
@@ -114,7 +114,7 @@ func checkWithEarlier(p param.Param, earlier []param.Param) error {
 // the interval of these cycles, or "" for another parameter.
 func intervalOf(p param.Param, suffix string, t param.Type, all []param.Param) string {
 	prefix, hasSuffix := strings.CutSuffix(p.Name, suffix)
-	if !hasSuffix || p.Type != t || p.Min > 0 && !p.Optional {
+	if !hasSuffix || p.Type != t || p.Min > 0 && !p.ZeroIsOff {
 		return ""
 	}
 	if i := param.Index(all, prefix+"interval"); i >= 0 && all[i].Type == param.Duration {

@@ -57,7 +57,7 @@ func checkPercentSign(t testing.TB, p param.Param) {
 
 func checkWrongValues(t testing.TB, s gossip.Selection, p param.Param) {
 	for _, value := range wrongValues(p) {
-		if v, isAllowed := p.Parse(value); isAllowed && v == 0 && p.Optional {
+		if v, isAllowed := p.Parse(value); isAllowed && v == 0 && p.ZeroIsOff {
 			continue // one less than the minimum is 0, which means off
 		}
 		s.Params = map[string]string{p.Name: value}
@@ -105,7 +105,7 @@ func extremeValues(p param.Param) (values []string) {
 	case param.Choice:
 		return p.Choices
 	}
-	if p.Optional {
+	if p.ZeroIsOff {
 		values = []string{"0"}
 	}
 	return append(values, p.Format(p.Min), p.Format(p.Max))

@@ -84,7 +84,7 @@ func ascending[T int | int64 | float64](values []T) []T {
 // paramLabel writes a value of a parameter with its unit.
 func paramLabel(p param.Param, v int64) string {
 	switch {
-	case p.Optional && v == 0:
+	case p.ZeroIsOff && v == 0:
 		return "off"
 	case p.Type == param.Duration:
 		return durationLabel(time.Duration(v))
