@@ -6,6 +6,7 @@
 //	netmodel  latency tables from matrices, edges and coordinates
 //	fault     the syntax of faults, and their timeline
 //	spread    the one definition of coverage, redundancy and delivery times
+//	trace     the events of a run, and the file format that stores them
 //	filler    random texts with a stated entropy, for networks that compress
 //	flags     types of flags
 package model

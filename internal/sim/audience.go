@@ -5,6 +5,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/trace"
 )
 
 // audience says which nodes the metrics count. A node that is Byzantine at any time of the run is not honest,
@@ -60,7 +61,7 @@ func (c Config) Byzantine() []int { return c.faultsInTime().Byzantine() }
 // Audience returns the nodes that the metrics of messages count, ascending: the honest subscribers.
 func (c Config) Audience() (ids []int) {
 	n := c.Graph.Len()
-	for i, isLeftOut := range membersOf(uncounted(n, c.Byzantine(), c.Subscribers), n) {
+	for i, isLeftOut := range membersOf(trace.Uncounted(n, c.Byzantine(), c.Subscribers), n) {
 		if !isLeftOut {
 			ids = append(ids, i+1)
 		}
@@ -71,20 +72,6 @@ func (c Config) Audience() (ids []int) {
 // Subscribes reports whether a node takes the messages of the run.
 func (c Config) Subscribes(id int) bool {
 	return c.Subscribers == nil || isListed(c.Subscribers, id)
-}
-
-// uncounted returns those of n nodes that are not in the Audience, ascending.
-func uncounted(n int, byzantine, subscribers []int) (ids []int) {
-	if subscribers == nil {
-		return slices.Compact(slices.Sorted(slices.Values(byzantine)))
-	}
-	isByzantine, subscribes := membersOf(byzantine, n), membersOf(subscribers, n)
-	for i := range n {
-		if isByzantine[i] || !subscribes[i] {
-			ids = append(ids, i+1)
-		}
-	}
-	return ids
 }
 
 // MeasuresChangedTexts reports whether the result has the metrics of changed texts.
@@ -158,7 +145,7 @@ func (s *simulation) tellConduct(i uint32) {
 	case s.faults.isPaused(i):
 		s.faults.waiting = slices.Insert(s.faults.waiting, 0, func() { s.tellConduct(i) }) // before its packets
 	default:
-		s.observe(ConductChanged, i, 0, nil)
+		s.observe(trace.ConductChanged, i, 0, nil)
 		s.step(i, gossip.Event{Kind: gossip.SetConduct, Conduct: conducts[i], Amount: s.claim(s.liars.active, int(i))})
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/link"
 	"gossip/internal/model/settings"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/topology"
 )
@@ -50,7 +51,7 @@ func BenchmarkMessage(b *testing.B) {
 					})
 					alone += time.Since(began)
 					require.NoError(b, err)
-					require.Equal(b, Covered, result.End)
+					require.Equal(b, trace.Covered, result.End)
 					events, _ := result.Value("events")
 					steps += events
 				}
@@ -77,7 +78,7 @@ func BenchmarkGossipSub(b *testing.B) {
 			Network: link.Settings{Latency: link.Uniform(20*time.Millisecond, 100*time.Millisecond)},
 		})
 		require.NoError(b, err)
-		require.Equal(b, Covered, result.End)
+		require.Equal(b, trace.Covered, result.End)
 	}
 	var m runtime.MemStats
 	runtime.ReadMemStats(&m)

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/model/link"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/topology"
 )
@@ -68,7 +69,7 @@ func TestEveryProtocolHasByzantineFaults(t *testing.T) {
 					cfg.Messages = append(cfg.Messages, Message{Origin: 1, Text: text})
 				}
 				r := run(t, cfg)
-				assert.NotEqual(t, Expired, r.End, faults)
+				assert.NotEqual(t, trace.Expired, r.End, faults)
 				if want == nil {
 					coverage, _ := r.Value("coverage")
 					assert.Positive(t, coverage, "a node that drops still sends its own messages")
@@ -98,7 +99,7 @@ func TestByzantineNodesInAnAggregation(t *testing.T) {
 	cfg := withFaults(t, newProtocol(t, "averaging"), topology.Full, 5, 1, "drop 5")
 	cfg.Messages = nil
 	r := run(t, cfg)
-	assert.Equal(t, Converged, r.End)
+	assert.Equal(t, trace.Converged, r.End)
 	relativeError, _ := r.Value("relative_error")
 	assert.InDelta(t, 0.5/3, relativeError, 0.1)
 
@@ -110,7 +111,7 @@ func TestByzantineNodesInAnAggregation(t *testing.T) {
 
 		cfg = onALine(t, protocol, "drop 2")
 		cfg.Messages = nil
-		assert.NotEqual(t, Expired, run(t, cfg).End, "%s: node 1 never hears of a value", protocol)
+		assert.NotEqual(t, trace.Expired, run(t, cfg).End, "%s: node 1 never hears of a value", protocol)
 	}
 }
 
@@ -120,7 +121,7 @@ func TestByzantineNodesAndTheSharedState(t *testing.T) {
 		cfg.Writes = []Write{writeAt(t, 0, 1, "set a b")}
 		r := run(t, cfg)
 		requireFigures(t, figures{"agreement": want}, r)
-		assert.NotEqual(t, Expired, r.End, faults)
+		assert.NotEqual(t, trace.Expired, r.End, faults)
 	}
 }
 
@@ -130,7 +131,7 @@ func TestMetricsCountSubscribers(t *testing.T) {
 		cfg.Topic, cfg.Subscribers = "news", []int{1, 2, 4, 5}
 		r := run(t, cfg)
 		requireFigures(t, figures{"coverage": 0.5, "ldh": 1}, r)
-		assert.NotEqual(t, Expired, r.End, protocol)
+		assert.NotEqual(t, trace.Expired, r.End, protocol)
 	}
 	cfg := onALine(t, "dedup")
 	cfg.Topic, cfg.Subscribers = "news", []int{2}
@@ -138,16 +139,16 @@ func TestMetricsCountSubscribers(t *testing.T) {
 }
 
 func TestTraceOfByzantineNodes(t *testing.T) {
-	trace := traceOf(t, NewWorker(), onALine(t, "dedup", "corrupt 3 to 1s"))
+	text := traceOf(t, NewWorker(), onALine(t, "dedup", "corrupt 3 to 1s"))
 	for _, part := range []string{
 		`"byzantine":[3]`, `{"t":0,"event":"conduct","node":3,"conduct":"corrupt"}`,
 		`"event":"delivered","node":4,"peer":3,"message":1,"hop":3,"path":[1,2,3,4],"changed":true}`,
 		`"event":"replaced","node":1,"peer":2,"message":1,"changed":true}`, `"conduct":"honest"`,
 	} {
-		assert.Contains(t, trace, part)
+		assert.Contains(t, text, part)
 	}
-	_, err := readTrace(strings.NewReader(trace))
+	err := readTrace(text)
 	require.NoError(t, err)
-	_, err = readTrace(strings.NewReader(strings.Replace(trace, `"byzantine":[3]`, `"byzantine":[6]`, 1)))
+	err = readTrace(strings.Replace(text, `"byzantine":[3]`, `"byzantine":[6]`, 1))
 	require.ErrorContains(t, err, "node IDs from 1 to 5")
 }

@@ -15,6 +15,7 @@ import (
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
 	"gossip/internal/model/settings"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/test/testenv"
 	"gossip/topology"
@@ -129,7 +130,7 @@ func TestStormsThenCoverage(t *testing.T) {
 				if !info.Reliable {
 					continue
 				}
-				require.NotEqual(t, Expired, r.End, again)
+				require.NotEqual(t, trace.Expired, r.End, again)
 				for i, x := range w.sim.tally.messages {
 					if x.original != nil && x.holders > 0 {
 						require.Equal(t, n, x.holders, "message %d of %s", i+1, again)
@@ -207,7 +208,7 @@ func TestAnEmptiedNetwork(t *testing.T) {
 		r := run(t, cfg)
 		assert.Equal(t, 4, r.Living)
 		if info.Reliable {
-			assert.Equal(t, Quiet, r.End, "%s: the first message is lost", info.Name)
+			assert.Equal(t, trace.Quiet, r.End, "%s: the first message is lost", info.Name)
 			requireFigures(t, figures{"accepted": 2, "coverage": 0.5}, r)
 		}
 		cfg.Faults = cfg.Faults[:1]
@@ -227,9 +228,9 @@ func TestWhoCannotBeReached(t *testing.T) {
 			Rounds:   settings.Rounds{Synchronous: true}, Messages: []Message{{Origin: 1}},
 		})
 		covered, _ := r.Value("coverage")
-		assert.Equal(t, covered == 1, r.End == Covered)
-		assert.Equal(t, covered < 1, r.End == Stuck)
-		if r.End == Stuck {
+		assert.Equal(t, covered == 1, r.End == trace.Covered)
+		assert.Equal(t, covered < 1, r.End == trace.Stuck)
+		if r.End == trace.Stuck {
 			stuck++
 		}
 	}
@@ -240,7 +241,7 @@ func TestWhoCannotBeReached(t *testing.T) {
 			Messages: []Message{{Origin: 1}},
 			Faults:   fault.Timeline{{Kind: fault.Split, Groups: [][]int{{1, 2, 3}}}},
 		})
-		assert.Equal(t, Stuck, r.End, protocol)
+		assert.Equal(t, trace.Stuck, r.End, protocol)
 		requireFigures(t, figures{"coverage": 3.0 / 8}, r)
 	}
 }
@@ -253,12 +254,12 @@ type stillness struct {
 	seen     int // records of these nodes
 }
 
-func (s *stillness) Observe(r Record) {
+func (s *stillness) Observe(r trace.Record) {
 	if !slices.Contains(s.nodes, int(r.Node)) {
 		return
 	}
 	s.seen++
-	if r.Kind != Lost && r.At >= s.from && r.At < s.to {
+	if r.Kind != trace.Lost && r.At >= s.from && r.At < s.to {
 		assert.Fail(s.t, "a paused node acts", "node %d, %s at %s", r.Node, r.Kind, r.At)
 	}
 }
@@ -294,9 +295,9 @@ func TestAPausedNodeStandsStill(t *testing.T) {
 			}
 			r := run(t, cfg)
 			assert.Positive(t, still.seen)
-			assert.Equal(t, info.Learns(), r.End == Expired, "%s, synchronous %v", info.Name, synchronous)
+			assert.Equal(t, info.Learns(), r.End == trace.Expired, "%s, synchronous %v", info.Name, synchronous)
 			if info.Reliable {
-				assert.Equal(t, Covered, r.End, "%s, synchronous %v", info.Name, synchronous)
+				assert.Equal(t, trace.Covered, r.End, "%s, synchronous %v", info.Name, synchronous)
 				requireFigures(t, figures{"accepted": 3, "coverage": 1}, r)
 			}
 			if mass, aggregates := r.Value("mass_error"); aggregates {
@@ -317,7 +318,7 @@ func TestNobodyIsPairedWhileItIsPaused(t *testing.T) {
 			Graph: graph(t, topology.Full, 10, 0), Protocol: protocol, Rounds: settings.Rounds{Synchronous: true},
 			Faults: pause(still.from, still.to, still.nodes...), Observer: still,
 		})
-		assert.Equal(t, Converged, r.End)
+		assert.Equal(t, trace.Converged, r.End)
 		requireFigures(t, figures{"mass_error": 0}, r)
 	}
 }
@@ -337,8 +338,8 @@ func TestAPauseWithoutAnEnd(t *testing.T) {
 				r := run(t, cfg)
 				name := fmt.Sprintf("%s, %s, synchronous %v", info.Name, kind, synchronous)
 				assert.Equal(t, 20, r.Living, name)
-				assert.NotEqual(t, Covered, r.End, name)
-				assert.Equal(t, info.Learns(), r.End == Expired, name) // learning has a fixed length
+				assert.NotEqual(t, trace.Covered, r.End, name)
+				assert.Equal(t, info.Learns(), r.End == trace.Expired, name) // learning has a fixed length
 				if info.Reliable {
 					requireFigures(t, figures{"accepted": 1, "coverage": 18.0 / 20}, r)
 				}
@@ -349,15 +350,15 @@ func TestAPauseWithoutAnEnd(t *testing.T) {
 		Graph: graph(t, topology.Full, onDemandFrom, 0), Protocol: newProtocol(t, "antientropy"),
 		Messages: []Message{{Origin: 1}}, Faults: pause(0, 0, 2),
 	}
-	assert.Equal(t, Stuck, run(t, cfg).End)
+	assert.Equal(t, trace.Stuck, run(t, cfg).End)
 	cfg.Graph = graph(t, topology.Full, 20, 0)
 	cfg.Protocol = newProtocol(t, "rumor", "mode", "push", "stop", "never")
-	assert.Equal(t, Stuck, run(t, cfg).End)
+	assert.Equal(t, trace.Stuck, run(t, cfg).End)
 	// A node that began again asks the paused one for ever.
 	cfg.Protocol, cfg.Faults = newProtocol(t, "dedup"), append(pause(time.Second, 0, 2),
 		fault.Change{At: 2 * time.Second, Kind: fault.Down, Nodes: []int{3}},
 		fault.Change{At: 3 * time.Second, Kind: fault.Up, Nodes: []int{3}})
-	assert.Equal(t, Covered, run(t, cfg).End)
+	assert.Equal(t, trace.Covered, run(t, cfg).End)
 }
 
 // TestMassThatIsMissing: mass that a crash took cannot come back, so the estimates settle at another value.
@@ -366,5 +367,5 @@ func TestMassThatIsMissing(t *testing.T) {
 		Graph: graph(t, topology.Full, 16, 1), Protocol: newProtocol(t, "averaging"), Error: 1e-6,
 		Faults: fault.Timeline{{At: 50 * ms, Kind: fault.Down, Nodes: []int{16}}},
 	})
-	assert.Equal(t, Settled, r.End)
+	assert.Equal(t, trace.Settled, r.End)
 }

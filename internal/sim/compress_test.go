@@ -9,6 +9,7 @@ import (
 	"gossip/internal/core/wire"
 	"gossip/internal/model/filler"
 	"gossip/internal/model/link"
+	"gossip/internal/model/trace"
 	"gossip/topology"
 )
 
@@ -53,8 +54,8 @@ type frameSizes struct {
 	sum        int
 }
 
-func (f *frameSizes) Observe(r Record) {
-	if r.Kind == Sent {
+func (f *frameSizes) Observe(r trace.Record) {
+	if r.Kind == trace.Sent {
 		f.sum += len(f.compressor.Shorten(roughenTimes(wire.AppendPacket(nil, r.Packet))))
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
 	"gossip/internal/model/settings"
+	"gossip/internal/model/trace"
 	"gossip/topology"
 )
 
@@ -80,10 +81,10 @@ type Config struct {
 	Newcomers int
 	Evictions []Eviction // in any order
 
-	Curve       bool     // fill in Result.Curve
-	Timeline    bool     // fill in Result.Timeline
-	ThroughWire bool     // pass packets through the line protocol, for tests
-	Observer    Observer // may be nil
+	Curve       bool           // fill in Result.Curve
+	Timeline    bool           // fill in Result.Timeline
+	ThroughWire bool           // pass packets through the line protocol, for tests
+	Observer    trace.Observer // may be nil
 }
 
 // The limits of a run if Config.Until is 0.
@@ -101,21 +102,6 @@ type Message struct {
 
 	IsUrgent bool // see gossip.Priority and Config.NoPriority
 }
-
-// End says why a run ended.
-type End string
-
-const (
-	Quiet     End = "quiet"     // nothing is left to spread
-	Covered   End = "covered"   // every live node has all messages
-	Converged End = "converged" // the estimates are as exact as Config.Error or the protocol demands
-	Settled   End = "settled"   // no estimate changes any more, but not all are as exact as Config.Error
-	Stuck     End = "stuck"     // no node that still spreads something can reach a peer that lacks it
-	Expired   End = "until"     // Until is over
-)
-
-// Ends returns all reasons, in this order.
-func Ends() []End { return []End{Quiet, Covered, Converged, Settled, Stuck, Expired} }
 
 // Validate reports the first thing that is wrong with the config.
 func (c Config) Validate() error {

@@ -13,6 +13,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/topology"
 )
@@ -20,7 +21,7 @@ import (
 // contents is an observer that hashes what packets contain, without their addresses in memory.
 type contents struct{ sum uint64 }
 
-func (c *contents) Observe(r Record) {
+func (c *contents) Observe(r trace.Record) {
 	p := &r.Packet
 	c.add(uint64(r.At), uint64(r.Kind), uint64(r.Node), uint64(r.Peer), uint64(p.Relays),
 		math.Float64bits(p.SumWeight.Sum), math.Float64bits(p.SumWeight.Weight))
@@ -165,11 +166,11 @@ type order struct {
 	overtook int
 }
 
-func (o *order) Observe(r Record) {
+func (o *order) Observe(r trace.Record) {
 	switch link := [2]gossip.NodeID{r.Node, r.Peer}; r.Kind {
-	case Sent:
+	case trace.Sent:
 		o.sent[link] = append(o.sent[link], r.Packet.Path)
-	case Received:
+	case trace.Received:
 		link[0], link[1] = link[1], link[0]
 		for i, path := range o.sent[link] {
 			if path == r.Packet.Path {
@@ -202,16 +203,16 @@ type delays struct {
 	first, second map[[2]gossip.NodeID]time.Duration
 }
 
-func (d *delays) Observe(r Record) {
+func (d *delays) Observe(r trace.Record) {
 	if d.sent == nil {
 		d.sent = map[[2]gossip.NodeID]time.Duration{}
 		d.first = map[[2]gossip.NodeID]time.Duration{}
 		d.second = map[[2]gossip.NodeID]time.Duration{}
 	}
 	switch r.Kind {
-	case Sent:
+	case trace.Sent:
 		d.sent[[2]gossip.NodeID{r.Node, r.Peer}] = r.At
-	case Received:
+	case trace.Received:
 		link, which := [2]gossip.NodeID{r.Peer, r.Node}, d.first
 		if r.At >= time.Second {
 			which = d.second

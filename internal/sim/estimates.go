@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/trace"
 )
 
 // estimates measures how far the estimates of aggregation are from the true result.
@@ -69,7 +70,7 @@ func (e *estimates) weigh(s *simulation) (mean, largest float64) {
 }
 
 // endRound is called after each round. It returns "" if the run goes on.
-func (e *estimates) endRound(s *simulation) End {
+func (e *estimates) endRound(s *simulation) trace.End {
 	e.rounds++
 	if e.rounds%e.varianceEvery == 0 {
 		e.noteVariance(s)
@@ -81,13 +82,13 @@ func (e *estimates) endRound(s *simulation) End {
 	case s.pending(), s.stateSpreads():
 		return ""
 	case s.cfg.Error == 0 && e.allSettled(s):
-		return Converged
+		return trace.Converged
 	case s.cfg.Error > 0 && e.withinError(s):
-		return Converged
+		return trace.Converged
 	case s.cfg.Error > 0 && e.allSettled(s):
-		return Settled
+		return trace.Settled
 	case e.outlastsLiars(s):
-		return Expired
+		return trace.Expired
 	}
 	return ""
 }

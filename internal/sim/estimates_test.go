@@ -10,6 +10,7 @@ import (
 
 	"gossip/internal/model/fault"
 	"gossip/internal/model/settings"
+	"gossip/internal/model/trace"
 	"gossip/topology"
 )
 
@@ -40,7 +41,7 @@ func TestAMeanNextToNothing(t *testing.T) {
 					Values: values, Error: 1e-6, Rounds: settings.Rounds{Synchronous: synchronous},
 				}
 				r := run(t, cfg)
-				assert.Equal(t, Converged, r.End, "%s, %s", name, protocol)
+				assert.Equal(t, trace.Converged, r.End, "%s, %s", name, protocol)
 				for metric, most := range map[string]float64{"relative_error": 1e-6, "mass_error": 1e-14} {
 					value, ok := r.Value(metric)
 					require.True(t, ok, "%s, %s: %s", name, protocol, metric)
@@ -57,7 +58,7 @@ func TestAMeanOfNothing(t *testing.T) {
 		Graph: graph(t, topology.Full, 3, 0), Protocol: newProtocol(t, "pushsum"), Values: make([]float64, 3),
 		Error: 1e-6,
 	})
-	assert.Equal(t, Converged, r.End)
+	assert.Equal(t, trace.Converged, r.End)
 	requireFigures(t, figures{"relative_error": 0}, r)
 	_, ok := r.Value("mass_error")
 	assert.False(t, ok)
@@ -92,7 +93,7 @@ func TestWhereNothingArrivesAllIsSettled(t *testing.T) {
 				}
 				change(&cfg)
 				r := run(t, cfg)
-				assert.Equal(t, Settled, r.End, "%s, %s", name, protocol)
+				assert.Equal(t, trace.Settled, r.End, "%s, %s", name, protocol)
 				requireFigures(t, figures{"rounds": 1, "relative_error": 2.0 / 3}, r)
 			}
 		}

@@ -7,6 +7,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
+	"gossip/internal/model/trace"
 )
 
 // faults is the state of the faults of a run.
@@ -168,7 +169,7 @@ func (f *faults) crash(c *fault.Change) {
 	}
 	for _, id := range c.Nodes {
 		i := uint32(id - 1)
-		f.sim.observe(Crashed, i, 0, nil)
+		f.sim.observe(trace.Crashed, i, 0, nil)
 		f.sim.tally.nodeEnded(i)
 		f.sim.active.note(i, false)
 		f.living--
@@ -191,7 +192,7 @@ func (f *faults) restart(c *fault.Change) {
 	}
 	for _, id := range c.Nodes {
 		i := uint32(id - 1)
-		f.sim.observe(Restarted, i, 0, nil)
+		f.sim.observe(trace.Restarted, i, 0, nil)
 		load := f.sim.nodes[i].DriverCount // that of all lives of the node counts
 		if err := f.sim.create(int(i)); err != nil {
 			panic(err) // the same settings worked before
@@ -299,9 +300,9 @@ func (f *faults) linkDown(from, to uint32) bool {
 
 // notify tells live nodes that their links to peers went up or down.
 func (f *faults) notify(kind gossip.EventKind, links [][2]uint32) {
-	record := LinkWentUp
+	record := trace.LinkWentUp
 	if kind == gossip.LinkDown {
-		record = LinkWentDown
+		record = trace.LinkWentDown
 	}
 	for _, l := range links {
 		switch node, peer := l[0], l[1]; {

@@ -5,22 +5,23 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"gossip/internal/model/trace"
 	"gossip/topology"
 )
 
 func TestARunEndsWhenAProtocolHasGivenUp(t *testing.T) {
 	for _, c := range []struct {
 		name, kind, fault string
-		end               End
+		end               trace.End
 		want              figures
 	}{
-		{"a short partition", topology.Full, "partition 1..4 at 0s for 1s", Covered,
+		{"a short partition", topology.Full, "partition 1..4 at 0s for 1s", trace.Covered,
 			figures{"coverage": 1, "bimodal_missed": 0}},
-		{"a long partition", topology.Full, "partition 1..4 at 0s for 20s", Quiet,
+		{"a long partition", topology.Full, "partition 1..4 at 0s for 20s", trace.Quiet,
 			figures{"coverage": 0.1, "bimodal_missed": 0.9, "bimodal_flushes": 0.9}},
-		{"a partition that stays", topology.Full, "partition 1..4", Quiet,
+		{"a partition that stays", topology.Full, "partition 1..4", trace.Quiet,
 			figures{"coverage": 0.1, "bimodal_missed": 0}},
-		{"the news takes long", topology.Line, "partition 1..4 at 0s for 20s", Quiet,
+		{"the news takes long", topology.Line, "partition 1..4 at 0s for 20s", trace.Quiet,
 			figures{"coverage": 0.1, "bimodal_missed": 0.9}},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/trace"
 )
 
 // guard looks for the mistakes of a user's protocol during a run. Runs of built-in protocols have none.
@@ -120,8 +121,8 @@ func (g *guard) awaitsEnd() bool {
 }
 
 // checkEnd refuses a run that reaches the default time limit with nodes that still act long after the last delivery.
-func (g *guard) checkEnd(end End) error {
-	if half := g.sim.now / 2; end == Expired && g.awaitsEnd() && g.sim.lastChange() < half && g.instant > half {
+func (g *guard) checkEnd(end trace.End) error {
+	if half := g.sim.now / 2; end == trace.Expired && g.awaitsEnd() && g.sim.lastChange() < half && g.instant > half {
 		return g.endlessError()
 	}
 	return nil

@@ -14,6 +14,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/link"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/declare"
 	"gossip/protocol"
 	"gossip/topology"
@@ -163,7 +164,7 @@ func TestAMethodThatDoesNotReturnIsNamed(t *testing.T) {
 func TestWithoutCyclesARunWaitsForAllTimers(t *testing.T) {
 	r, err := delaying().run(t)
 	require.NoError(t, err)
-	assert.Equal(t, Covered, r.End)
+	assert.Equal(t, trace.Covered, r.End)
 	last, _ := r.Value("t_last")
 	assert.Equal(t, 8.0, last, "four hops, each with a second of delay and one of latency")
 }
@@ -182,7 +183,7 @@ func TestARunWaitsForRequests(t *testing.T) {
 	}
 	r, err := s.run(t)
 	require.NoError(t, err)
-	assert.Equal(t, Covered, r.End)
+	assert.Equal(t, trace.Covered, r.End)
 }
 
 func TestAnEndlessProtocolNeedsNoMethodActive(t *testing.T) {
@@ -190,5 +191,5 @@ func TestAnEndlessProtocolNeedsNoMethodActive(t *testing.T) {
 	s.isEndless, s.interval = true, time.Millisecond // so it is idle for far more than idleRounds
 	r, err := s.run(t)
 	require.NoError(t, err)
-	assert.Equal(t, Covered, r.End)
+	assert.Equal(t, trace.Covered, r.End)
 }

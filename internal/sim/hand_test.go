@@ -10,6 +10,7 @@ import (
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
 	"gossip/internal/model/settings"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/topology"
 )
@@ -111,12 +112,12 @@ func TestByHand(t *testing.T) {
 		n        int
 		protocol string
 		change   func(*Config)
-		end      End
+		end      trace.End
 		hops     []int
 		want     figures
 	}{
 		{
-			"a line has no redundancy", topology.Line, 3, "dedup", nil, Covered, []int{1, 1, 1},
+			"a line has no redundancy", topology.Line, 3, "dedup", nil, trace.Covered, []int{1, 1, 1},
 			figures{
 				"coverage": 1, "residue": 0, "rmr": 0, "duplicates": 0, "ldh": 2, "mean_hop": 1,
 				"t_avg": second(3) / 2, "t_last": second(2),
@@ -126,54 +127,54 @@ func TestByHand(t *testing.T) {
 				"traffic": 2.0 / 3, "max_load": 2, "lost": 0, "accepted": 1,
 			},
 		}, {
-			"a perfect tree has none", "tree", 7, "flood", nil, Covered, []int{1, 2, 4},
+			"a perfect tree has none", "tree", 7, "flood", nil, trace.Covered, []int{1, 2, 4},
 			figures{"rmr": 0, "duplicates": 0, "ldh": 2, "messages": 6, "t_avg": second(2*1+4*2) / 6},
 		}, {
-			"a flooded triangle", topology.Full, 3, "flood", nil, Covered, []int{1, 2},
+			"a flooded triangle", topology.Full, 3, "flood", nil, trace.Covered, []int{1, 2},
 			figures{"rmr": 2, "messages": 6, "duplicates": 4.0 / 3, "ldh": 1, "t_last": second(1),
 				"end_time": second(3), "max_load": 4},
 		}, {
-			"a triangle without duplicates", topology.Full, 3, "dedup", nil, Covered, []int{1, 2},
+			"a triangle without duplicates", topology.Full, 3, "dedup", nil, trace.Covered, []int{1, 2},
 			figures{"rmr": 1, "messages": 4, "duplicates": 2.0 / 3, "end_time": second(2)},
 		}, {
-			"everything gets lost", topology.Full, 4, "flood", func(c *Config) { c.Network.Loss = 1 }, Quiet,
+			"everything gets lost", topology.Full, 4, "flood", func(c *Config) { c.Network.Loss = 1 }, trace.Quiet,
 			[]int{1},
 			figures{"coverage": .25, "residue": .75, "lost": 3, "messages": 3, "t_last": 0},
 		}, {
 			"everything comes twice", topology.Line, 2, "dedup", func(c *Config) { c.Network.Duplicate = 1 },
-			Covered, []int{1, 1},
+			trace.Covered, []int{1, 1},
 			figures{"rmr": 1, "messages": 1, "duplicates": .5},
 		}, {
 			"a link sends so many bytes a second", topology.Line, 2, "dedup",
-			func(c *Config) { c.Network.Bandwidth = int64(line) }, Covered, []int{1, 1},
+			func(c *Config) { c.Network.Bandwidth = int64(line) }, trace.Covered, []int{1, 1},
 			figures{"t_last": 1.01},
 		}, {
 			"one packet waits for the one before", topology.Line, 2, "dedup",
 			func(c *Config) {
 				c.Network.Bandwidth = int64(line)
 				c.Messages = []Message{{Origin: 1}, {Origin: 1, Text: "m3"}}
-			}, Covered, []int{2, 2},
+			}, trace.Covered, []int{2, 2},
 			figures{"t_last": 1.51, "accepted": 2},
 		}, {
 			"two messages at two times", topology.Line, 3, "dedup",
-			func(c *Config) { c.Messages = []Message{{Origin: 1}, {At: time.Second, Origin: 2}} }, Covered,
+			func(c *Config) { c.Messages = []Message{{Origin: 1}, {At: time.Second, Origin: 2}} }, trace.Covered,
 			[]int{2, 3, 1},
 			figures{"t_last": second(3) / 2, "ldh": 2, "rmr": 0, "coverage": 1, "traffic": 2.0 / 3,
 				"end_time": 1.01},
 		}, {
 			"a hop is a round", topology.Circular, 8, "dedup",
-			func(c *Config) { c.Rounds.Synchronous = true; c.Network.Latency = link.Latency{} }, Covered,
+			func(c *Config) { c.Rounds.Synchronous = true; c.Network.Latency = link.Latency{} }, trace.Covered,
 			[]int{1, 2, 2, 2, 1},
 			figures{"t_last": 4, "t_avg": 16.0 / 7, "t_50": 2, "messages": 9, "rmr": 2.0 / 7, "end_time": 5},
 		}, {
 			"the middle of a line is gone", topology.Line, 3, "dedup",
 			func(c *Config) { c.Faults = fault.Timeline{{At: 15 * ms, Kind: fault.Down, Nodes: []int{2}}} },
-			Quiet, []int{1},
+			trace.Quiet, []int{1},
 			figures{"coverage": .5, "lost": 1, "t_last": 0},
 		}, {
 			"what came to the dead is nobody's duplicate", topology.Full, 3, "dedup",
 			func(c *Config) { c.Faults = fault.Timeline{{At: 25 * ms, Kind: fault.Down, Nodes: []int{2}}} },
-			Covered, []int{1, 1},
+			trace.Covered, []int{1, 1},
 			figures{"duplicates": 1.0 / 2, "rmr": 1, "messages": 4},
 		}, {
 			// Then one of the others repairs it.
@@ -183,24 +184,24 @@ func TestByHand(t *testing.T) {
 					{At: 25 * ms, Kind: fault.Down, Nodes: []int{2}},
 					{At: 26 * ms, Kind: fault.Up, Nodes: []int{2}},
 				}
-			}, Covered, []int{1, 2},
+			}, trace.Covered, []int{1, 2},
 			figures{"duplicates": 1.0 / 3, "rmr": 5.0/3 - 1},
 		}, {
 			"a slow node", topology.Line, 3, "dedup",
 			func(c *Config) { c.Faults = fault.Timeline{{Kind: fault.Slow, Nodes: []int{3}, Factor: 2.5}} },
-			Covered, []int{1, 1, 1},
+			trace.Covered, []int{1, 1, 1},
 			figures{"t_last": .035},
 		}, {
 			"a node stands still, and passes the message on afterwards", topology.Line, 3, "dedup",
-			func(c *Config) { c.Faults = pause(5*ms, 50*ms, 2) }, Covered, []int{1, 1, 1},
+			func(c *Config) { c.Faults = pause(5*ms, 50*ms, 2) }, trace.Covered, []int{1, 1, 1},
 			figures{"t_last": .06, "t_avg": (.05 + .06) / 2, "messages": 2, "lost": 0, "end_time": .06},
 		}, {
 			"a client waits for a node that stands still", topology.Line, 3, "dedup",
-			func(c *Config) { c.Faults = pause(0, 50*ms, 1) }, Covered, []int{1, 1, 1},
+			func(c *Config) { c.Faults = pause(0, 50*ms, 1) }, trace.Covered, []int{1, 1, 1},
 			figures{"t_last": .02, "accepted": 1, "end_time": .07},
 		}, {
 			"what a node has sent before a pause arrives", topology.Line, 3, "dedup",
-			func(c *Config) { c.Faults = pause(15*ms, 0, 2) }, Covered, []int{1, 1, 1},
+			func(c *Config) { c.Faults = pause(15*ms, 0, 2) }, trace.Covered, []int{1, 1, 1},
 			figures{"t_last": .02, "lost": 0, "end_time": .02},
 		}, {
 			"a pause of the first origin does not prolong the warmup", topology.Line, 3, "dedup",
@@ -208,15 +209,15 @@ func TestByHand(t *testing.T) {
 				c.Faults = pause(900*ms, 2*time.Second, 2)
 				c.Messages, c.Warmup = []Message{{Origin: 1}, {At: time.Second, Origin: 2},
 					{At: 1500 * ms, Origin: 1}}, 1
-			}, Covered, []int{2, 3, 1},
+			}, trace.Covered, []int{2, 3, 1},
 			figures{"accepted": 2, "payload_messages": 4, "rmr": 0},
 		}, {
 			"a node stands still for ever, but lives", topology.Line, 3, "dedup",
-			func(c *Config) { c.Faults = pause(5*ms, 0, 2) }, Quiet, []int{1},
+			func(c *Config) { c.Faults = pause(5*ms, 0, 2) }, trace.Quiet, []int{1},
 			figures{"coverage": 1.0 / 3, "messages": 1, "lost": 1, "end_time": .01},
 		}, {
 			"a client waits for ever", topology.Line, 3, "dedup",
-			func(c *Config) { c.Faults = pause(0, 0, 1) }, Quiet, nil,
+			func(c *Config) { c.Faults = pause(0, 0, 1) }, trace.Quiet, nil,
 			figures{"accepted": 0, "messages": 0, "end_time": 0},
 		}, {
 			"a node stands still until its last pause is over", topology.Line, 3, "dedup",
@@ -227,7 +228,7 @@ func TestByHand(t *testing.T) {
 					{At: 30 * ms, Kind: fault.Resume, Number: 1, Nodes: []int{2, 3}},
 					{At: 50 * ms, Kind: fault.Resume, Nodes: []int{2}},
 				}
-			}, Covered, []int{1, 1, 1},
+			}, trace.Covered, []int{1, 1, 1},
 			figures{"t_last": .06, "lost": 0},
 		}, {
 			"a node that began anew does not stand still", topology.Line, 3, "dedup",
@@ -239,7 +240,7 @@ func TestByHand(t *testing.T) {
 					{At: 50 * ms, Kind: fault.Resume, Nodes: []int{2}},
 				}
 				c.Messages[0].At = 5 * ms
-			}, Covered, []int{1, 1, 1},
+			}, trace.Covered, []int{1, 1, 1},
 			figures{"t_last": .02, "lost": 0},
 		}, {
 			"a crash ends a pause, and loses what waited", topology.Line, 3, "dedup",
@@ -248,7 +249,7 @@ func TestByHand(t *testing.T) {
 					fault.Change{At: 20 * ms, Kind: fault.Down, Nodes: []int{2}},
 					fault.Change{At: 30 * ms, Kind: fault.Up, Nodes: []int{2}})
 				c.Messages = append(c.Messages, Message{At: 40 * ms, Origin: 3})
-			}, Covered, []int{2, 2, 2},
+			}, trace.Covered, []int{2, 2, 2},
 			figures{"accepted": 2, "coverage": 1, "lost": 1},
 		}, {
 			"what waited for a round arrives in it", topology.Line, 3, "dedup",
@@ -256,25 +257,25 @@ func TestByHand(t *testing.T) {
 				c.Rounds.Synchronous, c.Network.Latency = true, link.Latency{}
 				round := RoundLength(c.Protocol)
 				c.Faults = pause(round, 5*round, 2)
-			}, Covered, []int{1, 1, 1},
+			}, trace.Covered, []int{1, 1, 1},
 			figures{"t_last": 6, "t_avg": (5.0 + 6) / 2, "messages": 2},
 		}, {
 			"a client waits for a round", topology.Line, 3, "dedup",
 			func(c *Config) {
 				c.Rounds.Synchronous, c.Network.Latency = true, link.Latency{}
 				c.Faults = pause(0, 5*RoundLength(c.Protocol), 1)
-			}, Covered, []int{1, 1, 1},
+			}, trace.Covered, []int{1, 1, 1},
 			figures{"t_last": 2, "end_time": 7},
 		}, {
 			"nobody is there to take it", topology.Line, 2, "dedup",
-			func(c *Config) { c.Faults = fault.Timeline{{Kind: fault.Down, Nodes: []int{1}}} }, Quiet, nil,
+			func(c *Config) { c.Faults = fault.Timeline{{Kind: fault.Down, Nodes: []int{1}}} }, trace.Quiet, nil,
 			figures{"accepted": 0, "messages": 0},
 		}, {
-			"alone", topology.Line, 1, "flood", nil, Covered, []int{1},
+			"alone", topology.Line, 1, "flood", nil, trace.Covered, []int{1},
 			figures{"coverage": 1, "t_last": 0, "t_100": 0, "messages": 0},
 		}, {
 			"it is over before it arrives", topology.Line, 3, "dedup", func(c *Config) { c.Until = 15 * ms },
-			Expired, []int{1, 1},
+			trace.Expired, []int{1, 1},
 			figures{"coverage": 2.0 / 3, "end_time": .015, "messages": 2},
 		},
 	} {

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
@@ -73,8 +74,8 @@ func checkHealing(t *testing.T, w *sim.Worker, seed uint64, args []string) (fail
 // is a new random sample in each cycle cannot always include the few members that cuts leave to a node.
 func componentsOverTime(t *testing.T, w *sim.Worker, cfg sim.Config) float64 {
 	views := make(sim.Overlay)
-	cfg.Observer = sim.ObserverFunc(func(r sim.Record) {
-		if id := int(r.Node); r.Kind == sim.ViewChanged && r.At >= cfg.Until-spreadingTime {
+	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
+		if id := int(r.Node); r.Kind == trace.ViewChanged && r.At >= cfg.Until-spreadingTime {
 			peers := append(views[id], gossip.PeerIDs(r.Peers)...)
 			slices.Sort(peers)
 			views[id] = slices.Compact(peers)

@@ -1,6 +1,9 @@
 package sim
 
-import "gossip/internal/core/dataset"
+import (
+	"gossip/internal/core/dataset"
+	"gossip/internal/model/trace"
+)
 
 // DefaultLearningCycles is the length of a run of a protocol that learns, if Config.Until is 0.
 const DefaultLearningCycles = 100
@@ -73,7 +76,7 @@ func (l *learning) setMetrics(s *simulation, r *Result) {
 func (s *simulation) worksInCycles() bool { return s.estimates.aggregates || s.learning.on }
 
 // endCycle is called after each cycle of such a run. It returns "" if the run goes on.
-func (s *simulation) endCycle() End {
+func (s *simulation) endCycle() trace.End {
 	if s.learning.on {
 		s.learning.endCycle(s)
 		return ""

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/trace"
 	"gossip/topology"
 )
 
@@ -39,13 +40,13 @@ func TestOneLiarTakesAMeanToItsClaim(t *testing.T) {
 
 func TestRunsWithLiarsEnd(t *testing.T) {
 	r := run(t, amongLiars(t, newProtocol(t, "averaging"), 10, "lie 1,2 from 1s"))
-	assert.Equal(t, Expired, r.End, "the estimates keep moving between the two claims")
+	assert.Equal(t, trace.Expired, r.End, "the estimates keep moving between the two claims")
 	requireFigures(t, figures{"rounds": 10 + LiarRounds}, r)
 
 	cfg := amongLiars(t, newProtocol(t, "averaging"), 10, "lie 1 with 1000 to 500ms")
 	cfg.Error = 1e-6
 	r = run(t, cfg)
-	assert.Equal(t, Settled, r.End)
+	assert.Equal(t, trace.Settled, r.End)
 	assert.InDelta(t, 0.45, valueOf(r, "liar_pull"), 0.25, "the error stays, and grows no further")
 }
 

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/model/fault"
+	"gossip/internal/model/trace"
 	"gossip/topology"
 )
 
@@ -35,8 +36,8 @@ func TestLoadOfAHub(t *testing.T) {
 	observed := 0
 	counted := maxLoad(func(c *Config) {
 		c.Faults = crashAndRestart
-		c.Observer = ObserverFunc(func(r Record) {
-			if r.Node == 1 && (r.Kind == Sent || r.Kind == Received) {
+		c.Observer = trace.ObserverFunc(func(r trace.Record) {
+			if r.Node == 1 && (r.Kind == trace.Sent || r.Kind == trace.Received) {
 				observed++
 			}
 		})

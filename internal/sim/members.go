@@ -7,6 +7,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/trace"
 )
 
 // members is what a run needs if its nodes have a membership. There is no table of links: a node reaches any
@@ -80,15 +81,15 @@ func (s *simulation) noteMember(i uint32, a *gossip.Action) {
 		At: at, Node: int(i + 1), Member: int(a.Peer), State: a.State, IsTold: a.Cause == gossip.Told,
 	})
 	if s.cfg.Observer != nil {
-		s.cfg.Observer.Observe(Record{At: at, Kind: MemberChanged, Node: gossip.NodeID(i + 1), Peer: a.Peer,
+		s.cfg.Observer.Observe(trace.Record{At: at, Kind: trace.MemberChanged, Node: gossip.NodeID(i + 1), Peer: a.Peer,
 			State: a.State, Cause: a.Cause})
 	}
 }
 
 func (s *simulation) observeView(i uint32) {
 	if s.cfg.Observer != nil && s.cfg.Protocol.HasOverlay() {
-		s.cfg.Observer.Observe(Record{At: time.Duration(s.now), Kind: ViewChanged, Node: gossip.NodeID(i + 1),
-			Peers: s.nodes[i].Peers()})
+		s.cfg.Observer.Observe(trace.Record{At: time.Duration(s.now), Kind: trace.ViewChanged,
+			Node: gossip.NodeID(i + 1), Peers: s.nodes[i].Peers()})
 	}
 }
 

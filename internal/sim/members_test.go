@@ -14,6 +14,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/test/testenv"
 	"gossip/topology"
@@ -76,9 +77,9 @@ func TestStormsOverMemberships(t *testing.T) {
 					}
 					r, err := w.Run(t.Context(), cfg)
 					require.NoError(t, err)
-					lost, want := w.sim.tally.heldByNone, Covered // with all the nodes that had them
+					lost, want := w.sim.tally.heldByNone, trace.Covered // with all the nodes that had them
 					if lost > 0 {
-						want = Quiet
+						want = trace.Quiet
 					}
 					require.Equal(t, want, r.End, "seed %d", seed)
 					require.Equal(t, lost, w.sim.tally.incomplete, "seed %d: all others reach every node", seed)
@@ -116,12 +117,12 @@ func TestMembershipsInBothModelsOfTime(t *testing.T) {
 		cfg := withFaults(t, over(t, m.Name, "", params), "random", 20, 1, "crash 3 at 1s for 3s")
 		cfg.Network.Loss, cfg.Until = 0.05, 6*time.Second
 		w := NewWorker()
-		trace := traceOf(t, w, cfg)
+		text := traceOf(t, w, cfg)
 		cfg.ThroughWire = true
-		assert.True(t, trace == traceOf(t, w, cfg), "%s: a seed replays everything", m.Name)
-		assert.Equal(t, cfg.Protocol.HasOverlay(), strings.Contains(trace, `"event":"view"`))
-		assert.Contains(t, trace, `"event":"member"`)
-		_, err := readTrace(strings.NewReader(trace))
+		assert.True(t, text == traceOf(t, w, cfg), "%s: a seed replays everything", m.Name)
+		assert.Equal(t, cfg.Protocol.HasOverlay(), strings.Contains(text, `"event":"view"`))
+		assert.Contains(t, text, `"event":"member"`)
+		err := readTrace(text)
 		assert.NoError(t, err)
 
 		cfg.Network, cfg.Rounds.Synchronous, cfg.Until = link.Settings{}, true, 0
@@ -134,7 +135,7 @@ func TestMembershipsInBothModelsOfTime(t *testing.T) {
 		for _, protocol := range []string{"pushsum", "averaging"} {
 			cfg = withFaults(t, over(t, m.Name, protocol, ""), "line", 20, 1)
 			cfg.Messages, cfg.Error = nil, 1e-6
-			assert.Equal(t, Converged, run(t, cfg).End, "%s over %s", protocol, m.Name)
+			assert.Equal(t, trace.Converged, run(t, cfg).End, "%s over %s", protocol, m.Name)
 		}
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/plugin/membership/swim"
 	"gossip/internal/test/testenv"
@@ -101,8 +102,8 @@ func TestAnyMemberSkipsNoneThatIsAwayOrGone(t *testing.T) {
 			w, timers := NewWorker(), 0
 			cfg := stretchedStorm(t, over(t, membership, "", ""), uint64(seed))
 			cfg.Newcomers = seed % 2
-			cfg.Observer = ObserverFunc(func(r Record) {
-				if r.Kind != TimerFired {
+			cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
+				if r.Kind != trace.TimerFired {
 					return
 				}
 				if timers++; timers%50 == 0 {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gossip/internal/model/settings"
+	"gossip/internal/model/trace"
 )
 
 // Metric is a number that describes a run.
@@ -218,7 +219,7 @@ var metrics = [...]Metric{
 // Result is the result of one run. Times are in rounds in the synchronous model, otherwise in seconds.
 type Result struct {
 	Seed   uint64
-	End    End
+	End    trace.End
 	Time   float64 // when the run ended
 	Living int     // live nodes at the end
 	Hops   []int   // Hops[h] is the number of deliveries at hop h, over all messages

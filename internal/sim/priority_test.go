@@ -13,6 +13,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/filler"
 	"gossip/internal/model/link"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/topology"
 )
@@ -71,8 +72,8 @@ func TestUrgentFramesOvertakeWholeFrames(t *testing.T) {
 			cfg.Messages[i].At, cfg.Messages[i].Text = at, strconv.Itoa(i)+filler.Text(1, i, 500, 4)
 		}
 		order := ""
-		cfg.Observer = ObserverFunc(func(r Record) {
-			if r.Kind == Delivered && r.Node == 2 {
+		cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
+			if r.Kind == trace.Delivered && r.Node == 2 {
 				order += r.Packet.Message.Text[:1]
 			}
 		})
@@ -106,11 +107,11 @@ func TestOnlyTheNoticesOfUrgentMessagesAreUrgent(t *testing.T) {
 		cfg := busyRun(t, topology.Spec{Kind: topology.Circular, N: 4}, protocol, nil, "oouo")
 		var urgent gossip.Key
 		kinds := make(map[*gossip.PacketKind]bool)
-		cfg.Observer = ObserverFunc(func(r Record) {
+		cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
 			switch p := r.Packet; {
-			case r.Kind == Delivered && p.Message.IsUrgent:
+			case r.Kind == trace.Delivered && p.Message.IsUrgent:
 				urgent = p.Message.Key
-			case r.Kind == Sent && p.Kind.Content == gossip.NoticesContent:
+			case r.Kind == trace.Sent && p.Kind.Content == gossip.NoticesContent:
 				for _, notice := range p.Control.Notices {
 					assert.Equal(t, notice.Key == urgent, p.Priority() == gossip.Urgent, p.Kind.Name)
 				}
@@ -128,10 +129,10 @@ func TestOnlyTheNoticesOfUrgentMessagesAreUrgent(t *testing.T) {
 func TestAReconciliationDoesNotPassItsUrgentRepairs(t *testing.T) {
 	cfg := busyRun(t, topology.Spec{Kind: topology.Star, N: 2}, "antientropy", nil, strings.Repeat("u", 100))
 	var sent, received []*gossip.PacketKind
-	cfg.Observer = ObserverFunc(func(r Record) {
-		if r.Kind == Sent && r.Node == 1 {
+	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
+		if r.Kind == trace.Sent && r.Node == 1 {
 			sent = append(sent, r.Packet.Kind)
-		} else if r.Kind == Received && r.Node == 2 {
+		} else if r.Kind == trace.Received && r.Node == 2 {
 			received = append(received, r.Packet.Kind)
 		}
 	})
@@ -145,8 +146,8 @@ func TestAFilterDoesNotPassItsUrgentRepairs(t *testing.T) {
 	params := map[string]string{"digest": "bloom", "mode": "pull"}
 	cfg := busyRun(t, topology.Spec{Kind: topology.Star, N: 2}, "antientropy", params, strings.Repeat("u", 100))
 	repairs := 0
-	cfg.Observer = ObserverFunc(func(r Record) {
-		if r.Kind == Sent && r.Packet.Kind == gossip.Repair {
+	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
+		if r.Kind == trace.Sent && r.Packet.Kind == gossip.Repair {
 			repairs++
 		}
 	})

@@ -11,6 +11,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
+	"gossip/internal/model/trace"
 	"gossip/topology"
 )
 
@@ -23,19 +24,19 @@ func TestWhoHearsNoAnswerIsStranded(t *testing.T) {
 		Faults: fault.Timeline{{At: 2 * time.Second, Kind: fault.Down, Nodes: []int{1}}},
 	}
 	r := run(t, cfg)
-	assert.NotEqual(t, Expired, r.End)
+	assert.NotEqual(t, trace.Expired, r.End)
 	sent, _ := r.Value("messages")
 	assert.Less(t, sent, 1000.0)
 	cfg = Config{
 		Graph: graph(t, topology.Full, 1, 0), Protocol: newProtocol(t, "rumor"),
 		Messages: []Message{{Origin: 1}},
 	}
-	assert.Equal(t, Covered, run(t, cfg).End)
+	assert.Equal(t, trace.Covered, run(t, cfg).End)
 	cfg = Config{
 		Graph: graph(t, topology.Full, 10, 0), Protocol: newProtocol(t, "rumor"),
 		Messages: []Message{{Origin: 1}}, Network: link.Settings{Loss: 1},
 	}
-	assert.Equal(t, Stuck, run(t, cfg).End)
+	assert.Equal(t, trace.Stuck, run(t, cfg).End)
 }
 
 // TestTheEndOfTimeChangesNothingBefore: Config.Until does not change what happens before that time.
@@ -89,14 +90,14 @@ func TestLargeCompleteGraphsHeal(t *testing.T) {
 			Graph: graph(t, topology.Full, n, 0), Protocol: newProtocol(t, "hybrid"), Seed: 3, Faults: faults,
 			Network: link.Settings{Latency: link.Constant(10 * ms)}, Messages: []Message{{Origin: 2000}},
 		})
-		assert.Equal(t, Covered, r.End, name)
+		assert.Equal(t, trace.Covered, r.End, name)
 	}
 	r := run(t, Config{
 		Graph: graph(t, topology.Full, n, 0), Protocol: newProtocol(t, "antientropy"),
 		Messages: []Message{{Origin: 1}},
 		Faults:   fault.Timeline{{Kind: fault.Split, Groups: [][]int{half}}},
 	})
-	assert.Equal(t, Stuck, r.End)
+	assert.Equal(t, trace.Stuck, r.End)
 }
 
 // TestOneDirectionIsNotEnough for requests and reconciliations, but for pushes it is. If a node can never
@@ -108,12 +109,12 @@ func TestOneDirectionIsNotEnough(t *testing.T) {
 	}
 	for name, c := range map[string]struct {
 		protocol *gossip.Protocol
-		want     End
+		want     trace.End
 	}{
-		"reconcile": {newProtocol(t, "antientropy"), Stuck},
-		"pull":      {newProtocol(t, "rumor", "mode", "pull", "stop", "never"), Stuck},
-		"push":      {newProtocol(t, "rumor", "mode", "push", "stop", "never"), Covered},
-		"both":      {newProtocol(t, "hybrid"), Covered},
+		"reconcile": {newProtocol(t, "antientropy"), trace.Stuck},
+		"pull":      {newProtocol(t, "rumor", "mode", "pull", "stop", "never"), trace.Stuck},
+		"push":      {newProtocol(t, "rumor", "mode", "push", "stop", "never"), trace.Covered},
+		"both":      {newProtocol(t, "hybrid"), trace.Covered},
 	} {
 		cfg.Protocol = c.protocol
 		assert.Equal(t, c.want, run(t, cfg).End, name)
@@ -135,15 +136,15 @@ func TestARoundEndsWithItsContext(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	var after int
 	cfg := synchronous(t, 100_000, "rumor", "mode", "pull", "stop", "never")
-	cfg.Observer = observe(func(Record) { cancel(); after++ })
+	cfg.Observer = observe(func(trace.Record) { cancel(); after++ })
 	_, err := Run(ctx, cfg)
 	assert.ErrorIs(t, err, context.Canceled)
 	assert.Less(t, after, 50_000)
 }
 
-type observe func(Record)
+type observe func(trace.Record)
 
-func (o observe) Observe(r Record) { o(r) }
+func (o observe) Observe(r trace.Record) { o(r) }
 
 func TestOneSlownessEndsAndAnotherGoesOn(t *testing.T) {
 	r := run(t, Config{

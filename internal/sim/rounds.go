@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/trace"
 )
 
 // rounds runs the nodes in the synchronous rounds of the papers. A round has these steps:
@@ -133,7 +134,7 @@ func (r *rounds) acceptsContact(peer gossip.NodeID) bool {
 	return true
 }
 
-func (r *rounds) run(ctx context.Context) (End, error) {
+func (r *rounds) run(ctx context.Context) (trace.End, error) {
 	s := r.sim
 	last := int64(s.cfg.until()) / r.length
 	for {
@@ -150,7 +151,7 @@ func (r *rounds) run(ctx context.Context) (End, error) {
 		case r.isOver():
 			return s.endReason(), nil
 		case r.round >= last:
-			return Expired, nil
+			return trace.Expired, nil
 		}
 		s.noteProgress()
 		r.round++

@@ -5,6 +5,7 @@ import (
 	"context"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/trace"
 )
 
 // Run makes one run. If the context ends first, it returns the context's error.
@@ -84,7 +85,7 @@ func (c *asyncCarrier) carry(from, to uint32, p *gossip.Packet) {
 // text or a large model can take milliseconds.
 const contextCheckEvery = 64
 
-func (s *simulation) runQueue(ctx context.Context) (End, error) {
+func (s *simulation) runQueue(ctx context.Context) (trace.End, error) {
 	until := int64(s.cfg.until())
 	if s.worksInCycles() {
 		s.queue.push(event{at: int64(RoundLength(s.cfg.Protocol)), from: fromClock})
@@ -101,7 +102,7 @@ func (s *simulation) runQueue(ctx context.Context) (End, error) {
 		}
 		if !s.queue.due(until) {
 			s.now = until
-			return Expired, nil
+			return trace.Expired, nil
 		}
 		e := s.queue.pop()
 		s.now = e.at
@@ -191,12 +192,12 @@ func (s *simulation) isCutOff() bool {
 func (s *simulation) copiesLinger() bool { return s.links.lingers && s.anyActive() }
 
 // endReason returns why a run ended in which nothing can change any more.
-func (s *simulation) endReason() End {
+func (s *simulation) endReason() trace.End {
 	switch t := &s.tally; {
 	case t.incomplete == 0 && t.accepted > 0 && s.audience.living > 0:
-		return Covered
+		return trace.Covered
 	case t.incomplete > t.heldByNone && (s.active.endless && !s.active.givesUp || s.active.count > 0):
-		return Stuck
+		return trace.Stuck
 	}
-	return Quiet
+	return trace.Quiet
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/model/link"
+	"gossip/internal/model/trace"
 	"gossip/topology"
 )
 
@@ -23,8 +24,8 @@ func meshConfig(t *testing.T) Config {
 // firstSent runs a configuration, and returns when a packet of each kind was first sent.
 func firstSent(t *testing.T, cfg Config) (map[string]time.Duration, Result) {
 	times := make(map[string]time.Duration)
-	cfg.Observer = ObserverFunc(func(r Record) {
-		if r.Kind != Sent {
+	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
+		if r.Kind != trace.Sent {
 			return
 		}
 		if _, seen := times[r.Packet.Kind.Name]; !seen {

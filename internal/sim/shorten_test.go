@@ -12,14 +12,15 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/link"
+	"gossip/internal/model/trace"
 	"gossip/topology"
 )
 
 // deliveriesAt returns when node 2 delivers the messages of a run, and fails if their order has changed.
 func deliveriesAt(t *testing.T, cfg Config) (times []time.Duration) {
 	var published []int64
-	cfg.Observer = ObserverFunc(func(r Record) {
-		if r.Kind == Delivered && r.Node == 2 {
+	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
+		if r.Kind == trace.Delivered && r.Node == 2 {
 			times = append(times, r.At)
 			published = append(published, r.Packet.Message.Time)
 		}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/trace"
 )
 
 // simulation is one run.
@@ -214,7 +215,7 @@ func (s *simulation) publish(i uint32, index int) {
 		return
 	}
 	s.tally.beginPublish(index, s.now)
-	s.observe(Published, i, 0, nil)
+	s.observe(trace.Published, i, 0, nil)
 	s.step(i, gossip.Event{
 		Kind: gossip.Publish, Text: textOf(m, index), Topic: s.cfg.Topic, Relays: max(m.Relays, 1),
 		IsUrgent: m.IsUrgent && !s.cfg.NoPriority,

@@ -8,6 +8,7 @@ import (
 	"gossip/internal/core/crdt"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/trace"
 	"gossip/topology"
 )
 
@@ -26,9 +27,6 @@ func (w Write) Check(n int) error {
 	}
 	return w.Write.Check()
 }
-
-// KeyValue is what a key reads as, see crdt.Replica.Excerpt.
-type KeyValue struct{ Key, Kind, Text string }
 
 // sharing is what a run needs if it has writes. Times are in ns.
 type sharing struct {
@@ -54,9 +52,9 @@ func (s *simulation) noteState(i uint32, a *gossip.Action) {
 		return
 	}
 	for _, key := range a.Packet.Control.State.Changed {
-		r := Record{At: time.Duration(s.now), Kind: KeyChanged, Node: gossip.NodeID(i + 1), Peer: a.Peer}
+		r := trace.Record{At: time.Duration(s.now), Kind: trace.KeyChanged, Node: gossip.NodeID(i + 1), Peer: a.Peer}
 		kind, text := s.nodes[i].State().Excerpt(key)
-		r.Value = &KeyValue{key, kind, text}
+		r.Value = &trace.KeyValue{Key: key, Kind: kind, Text: text}
 		s.cfg.Observer.Observe(r)
 	}
 }
@@ -150,10 +148,10 @@ func (s *simulation) setStateMetrics(r *Result) {
 		r.Set("t_agree", s.inUnits(float64(s.sharing.lastChange-s.sharing.lastWrite)))
 	}
 	switch {
-	case r.End == Expired:
+	case r.End == trace.Expired:
 	case agreeing < living:
-		r.End = Stuck
-	case r.End == Quiet && len(s.cfg.Messages) == 0:
-		r.End = Covered
+		r.End = trace.Stuck
+	case r.End == trace.Quiet && len(s.cfg.Messages) == 0:
+		r.End = trace.Covered
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"gossip/internal/core/crdt"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/link"
+	"gossip/internal/model/trace"
 )
 
 // largeWrites returns writes of 60 kB at node 1, one in each period, to some keys in turn. Each value starts
@@ -36,8 +37,8 @@ func TestHeavyWritesOnASlowLink(t *testing.T) {
 	cfg.Writes = append(largeWrites(count, keys, period), writeAt(t, 12*time.Second, 1, "set small 1"))
 	cfg.Network.Latency = link.Uniform(2*time.Second, 2001*ms)
 	w, arrived := NewWorker(), make(map[gossip.NodeID]time.Duration)
-	cfg.Observer = ObserverFunc(func(r Record) {
-		if r.Kind != KeyChanged || r.Value.Key != "small" && r.Value.Key != "k0" {
+	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
+		if r.Kind != trace.KeyChanged || r.Value.Key != "small" && r.Value.Key != "k0" {
 			return
 		}
 		if r.Value.Key == "small" {
@@ -66,7 +67,7 @@ func TestANarrowLinkIsNotStuck(t *testing.T) {
 	cfg := withFaults(t, newProtocol(t, "dedup"), "line", 2, 1)
 	cfg.Messages, cfg.Writes, cfg.Network.Bandwidth = nil, largeWrites(keys, keys, 0), bandwidth
 	r := run(t, cfg)
-	require.Equal(t, Covered, r.End)
+	require.Equal(t, trace.Covered, r.End)
 	took, _ := r.Value("t_agree")
 	assert.Less(t, took, 1.5*keys*60_000/bandwidth, "few parts are sent twice")
 }
@@ -78,7 +79,7 @@ func TestStateReachesAllPeersOfAHub(t *testing.T) {
 		cfg.Writes = []Write{writeAt(t, 0, 1, "set k v"), writeAt(t, 50*ms, 2, "set other v")}
 		r := run(t, cfg)
 		took, agree := r.Value("t_agree")
-		assert.True(t, agree && r.End == Covered && took < 3, "%s: %v after %v s", kind, r.End, took)
+		assert.True(t, agree && r.End == trace.Covered && took < 3, "%s: %v after %v s", kind, r.End, took)
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"gossip/internal/core/crdt"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/link"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/test/testenv"
 )
@@ -36,7 +37,7 @@ func agreed(t *testing.T, cfg Config) string {
 	w := NewWorker()
 	r, err := w.Run(t.Context(), cfg)
 	require.NoError(t, err)
-	require.Equal(t, Covered, r.End)
+	require.Equal(t, trace.Covered, r.End)
 	var all []string
 	for i := range w.sim.nodes {
 		require.Equal(t, w.sim.nodes[0].State().ReadAll(), w.sim.nodes[i].State().ReadAll())
@@ -55,13 +56,13 @@ type stateAudit struct {
 	digest map[gossip.NodeID]map[crdt.Owner]uint64 // of each node's current life
 }
 
-func (a *stateAudit) Observe(r Record) {
+func (a *stateAudit) Observe(r trace.Record) {
 	switch {
-	case r.Kind == Restarted:
+	case r.Kind == trace.Restarted:
 		delete(a.digest, r.Node)
-	case r.Kind == Sent && r.Packet.Kind == gossip.Delta:
+	case r.Kind == trace.Sent && r.Packet.Kind == gossip.Delta:
 		require.LessOrEqual(a.t, r.Packet.Control.State.Bytes(), a.sim.cfg.Budget, a.again)
-	case r.Kind == KeyChanged:
+	case r.Kind == trace.KeyChanged:
 		replica, now := a.sim.nodes[r.Node-1].State(), make(map[crdt.Owner]uint64)
 		for _, id := range replica.Digest(crdt.Delta{}) {
 			now[id.Owner] = id.Version
@@ -122,14 +123,14 @@ func stateStorm(t *testing.T, protocol *gossip.Protocol, seed uint64) {
 	audit := &stateAudit{t: t, sim: w.sim, again: fmt.Sprint("seed ", seed),
 		digest: make(map[gossip.NodeID]map[crdt.Owner]uint64)}
 	additions := make(map[crdt.ID]bool)
-	cfg.Observer = ObserverFunc(func(r Record) {
-		if audit.Observe(r); r.Kind == KeyChanged && r.Peer == 0 && r.Value.Key == "n" {
+	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
+		if audit.Observe(r); r.Kind == trace.KeyChanged && r.Peer == 0 && r.Value.Key == "n" {
 			additions[w.sim.nodes[r.Node-1].State().Self()] = true
 		}
 	})
 	r, err := w.Run(t.Context(), cfg)
 	require.NoError(t, err)
-	require.NotEqual(t, Expired, r.End, audit.again)
+	require.NotEqual(t, trace.Expired, r.End, audit.again)
 	requireFigures(t, figures{"agreement": 1}, r)
 	first := w.sim.nodes[0].State()
 	for i := range w.sim.nodes {
@@ -165,12 +166,12 @@ func TestDeletedKeysStayDeleted(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			cfg := withWrites(t, 6, writes, faults...)
 			cfg.Until = 3 * hour
-			color := make(map[gossip.NodeID]*KeyValue) // nil while a node knows nothing of it
-			cfg.Observer = ObserverFunc(func(r Record) {
+			color := make(map[gossip.NodeID]*trace.KeyValue) // nil while a node knows nothing of it
+			cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
 				switch before := color[r.Node]; {
-				case r.Kind == Restarted:
+				case r.Kind == trace.Restarted:
 					color[r.Node] = nil
-				case r.Kind != KeyChanged:
+				case r.Kind != trace.KeyChanged:
 				case r.Value.Key == "color":
 					assert.True(t, before == nil || before.Kind != "", "it is back at node %d", r.Node)
 					color[r.Node] = r.Value
@@ -241,8 +242,8 @@ func TestEachEntryComesOnce(t *testing.T) {
 		cfg.Writes = append(cfg.Writes, writeAt(t, time.Duration(i)*ms, 1+i%nodes, text))
 	}
 	sent := 0
-	cfg.Observer = ObserverFunc(func(r Record) {
-		if r.Kind == Sent && r.Packet.Kind == gossip.Delta {
+	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
+		if r.Kind == trace.Sent && r.Packet.Kind == gossip.Delta {
 			sent += len(r.Packet.Control.State.Entries)
 		}
 	})
@@ -266,8 +267,8 @@ func TestAPullEndsWhileWritesGoOn(t *testing.T) {
 		cfg.Writes = append(cfg.Writes, writeAt(t, time.Duration(i)*100*ms, 1, text))
 	}
 	cfg.Network.Latency = link.Uniform(100*ms, 101*ms)
-	cfg.Observer = ObserverFunc(func(r Record) {
-		if r.Kind == KeyChanged && r.Value.Key == "color" {
+	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
+		if r.Kind == trace.KeyChanged && r.Value.Key == "color" {
 			assert.Less(t, r.At, 6*time.Second)
 		}
 	})
@@ -287,5 +288,5 @@ func TestStateInRoundsAndInParts(t *testing.T) {
 
 	r := run(t, withWrites(t, 10, cfg.Writes, "partition 1..3 from 0s"))
 	requireFigures(t, figures{"agreement": .7}, r)
-	assert.Equal(t, Stuck, r.End)
+	assert.Equal(t, trace.Stuck, r.End)
 }

@@ -6,6 +6,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
+	"gossip/internal/model/trace"
 )
 
 // This file passes events to nodes, and carries out their actions.
@@ -67,10 +68,10 @@ func (s *simulation) note(i uint32, a *gossip.Action) {
 	switch a.Kind {
 	case gossip.Deliver:
 		s.tally.addDelivery(i, s.now, a.Packet.Message, a.Packet.Path)
-		s.observe(Delivered, i, uint32(a.Peer)-1, &a.Packet)
+		s.observe(trace.Delivered, i, uint32(a.Peer)-1, &a.Packet)
 	case gossip.Replace:
 		s.tally.textReplaced(i, a.Packet.Message)
-		s.observe(Replaced, i, uint32(a.Peer-1), &a.Packet)
+		s.observe(trace.Replaced, i, uint32(a.Peer-1), &a.Packet)
 	case gossip.Reject:
 		s.tally.countRejected(i, &a.Packet)
 	case gossip.NewPeers:
@@ -111,7 +112,7 @@ func (s *simulation) send(from, to uint32, p *gossip.Packet) {
 	if s.links.lingers && !p.Kind.OfMembership() && s.links.joinsBatch(from, to, s.now) && s.tally.isCounted(from, p) {
 		s.tally.joinedBatch++
 	}
-	s.observe(Sent, from, to, p)
+	s.observe(trace.Sent, from, to, p)
 	if !s.batches.on || !s.batches.add(from, to, p, size) {
 		s.transmit(from, to, p, size)
 	}
@@ -142,19 +143,19 @@ func (s *simulation) transmit(from, to uint32, p *gossip.Packet, size int) {
 	carrier.carry(from, to, p)
 	if s.links.draw(s.links.Conditions(int(from), int(to)).Duplicate) {
 		s.tally.countDuplicate(p)
-		s.observe(Doubled, from, to, p)
+		s.observe(trace.Doubled, from, to, p)
 		carrier.carry(from, to, p)
 	}
 }
 
 func (s *simulation) lose(from, to uint32, p *gossip.Packet) {
 	s.tally.countLost(from, p)
-	s.observe(Lost, from, to, p)
+	s.observe(trace.Lost, from, to, p)
 }
 
 func (s *simulation) receive(from, to uint32, p *gossip.Packet) {
 	s.tally.countReceived(to, p)
-	s.observe(Received, to, from, p)
+	s.observe(trace.Received, to, from, p)
 	actions, err := s.nodes[to].Step(s.clock(),
 		gossip.Event{Kind: gossip.Receive, Peer: gossip.NodeID(from + 1), Packet: p}, s.actions[:0])
 	s.carryOut(to, actions, err)
@@ -175,29 +176,29 @@ func (s *simulation) fireTimer(t nodeTimer) {
 		s.faults.wait(event{to: t.node, index: t.index, breakCount: t.breakCount})
 		return
 	}
-	s.observe(TimerFired, t.node, 0, nil)
+	s.observe(trace.TimerFired, t.node, 0, nil)
 	actions, err := s.nodes[t.node].Step(s.clock(),
 		gossip.Event{Kind: gossip.TimerFired, Timer: gossip.Timer(-1 - t.index)}, s.actions[:0])
 	s.carryOut(t.node, actions, err)
 }
 
 // observe passes a record to the observer, if there is one.
-func (s *simulation) observe(kind RecordKind, node, peer uint32, p *gossip.Packet) {
+func (s *simulation) observe(kind trace.RecordKind, node, peer uint32, p *gossip.Packet) {
 	if s.cfg.Observer != nil {
 		s.record(kind, node, peer, p)
 	}
 }
 
 // record turns indexes of nodes into ids.
-func (s *simulation) record(kind RecordKind, node, peer uint32, p *gossip.Packet) {
-	r := Record{
+func (s *simulation) record(kind trace.RecordKind, node, peer uint32, p *gossip.Packet) {
+	r := trace.Record{
 		At: time.Duration(s.now), Kind: kind, Node: gossip.NodeID(node + 1), Peer: gossip.NodeID(peer + 1),
 	}
 	if p != nil {
 		r.Packet = *p
 		r.IsChanged = s.tally.countsChanged && p.Kind.Payload() && s.tally.isChanged(p.Message)
 	}
-	if kind == ConductChanged {
+	if kind == trace.ConductChanged {
 		r.Conduct = s.audience.conducts[node]
 	}
 	s.cfg.Observer.Observe(r)

@@ -9,6 +9,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/link"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/topology"
 )
@@ -28,7 +29,7 @@ func TestSendingDirectlyChangesNoResult(t *testing.T) {
 			Network: link.Settings{Latency: link.Uniform(1*ms, 40*ms)}, Messages: []Message{{Origin: 1}},
 		}
 		observed := direct
-		observed.Observer = ObserverFunc(func(Record) {})
+		observed.Observer = trace.ObserverFunc(func(trace.Record) {})
 		assert.True(t, sendsDirectly(direct), name)
 		assert.False(t, sendsDirectly(observed), name)
 		assert.Equal(t, metricsOf(t, observed), metricsOf(t, direct), name)

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/trace"
 )
 
 // listedAlive returns the members that a node lists as alive, ascending.
@@ -36,7 +37,7 @@ func TestRestartedSwimNodeNeverListsTheDeadAsAlive(t *testing.T) {
 			cfg := withFaults(t, over(t, "swim", "dedup", ""), "full", nodes, 1, faults...)
 			cfg.Until = 70 * time.Second
 			w := NewWorker()
-			cfg.Observer = ObserverFunc(func(r Record) {
+			cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
 				isBack := r.Node == 1 && r.At >= 41*time.Second
 				if isBack && slices.Contains(listedAlive(&w.sim.nodes[0]), nodes) {
 					require.Fail(t, "node 1 lists the dead node as alive", "at %s", r.At)

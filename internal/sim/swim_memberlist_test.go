@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/membership/swim"
 	"gossip/internal/plugin/membership/view"
 )
@@ -119,8 +120,8 @@ func TestALongPartitionHealsAtOnceBecauseMemberlistForgetsTheDead(t *testing.T) 
 	cfg := withFaults(t, protocol, "full", nodes, 1, "partition 1..15 for 3m")
 	cfg.Until = end + 10*time.Second
 	changes := make(map[gossip.MemberState]int)
-	cfg.Observer = ObserverFunc(func(r Record) {
-		if r.Kind == MemberChanged && r.At > end {
+	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
+		if r.Kind == trace.MemberChanged && r.At > end {
 			changes[r.State]++
 		}
 	})

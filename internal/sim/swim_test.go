@@ -13,6 +13,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/plugin/membership/hyparview"
 	"gossip/internal/plugin/membership/swim"
@@ -23,7 +24,7 @@ import (
 type stage struct {
 	*testing.T
 	simulation
-	records []Record
+	records []trace.Record
 	drops   func(from, to gossip.NodeID, p *gossip.Packet) bool // nil: nothing is dropped
 }
 
@@ -33,7 +34,7 @@ func newStage(t *testing.T, protocol *gossip.Protocol, founders, largest int) *s
 	require.NoError(t, x.prepare(t.Context(), Config{
 		Graph: graph(t, "full", largest, 1), Protocol: protocol, Seed: 1, ThroughWire: true,
 		Network: link.Settings{Latency: link.Uniform(ms, ms)}, Faults: make(fault.Timeline, 1),
-		Observer: ObserverFunc(func(r Record) { x.records = append(x.records, r) }),
+		Observer: trace.ObserverFunc(func(r trace.Record) { x.records = append(x.records, r) }),
 	}))
 	arena, err := gossip.NewArena(gossip.ArenaConfig{MaxNodes: largest, Founders: founders,
 		Protocol: protocol,
@@ -95,16 +96,16 @@ func (x *stage) holds(want gossip.Descriptor) {
 }
 
 // sent returns the packets of a kind that node 1 has sent.
-func (x *stage) sent(kind *gossip.PacketKind) []Record {
-	return slices.DeleteFunc(slices.Clone(x.records), func(r Record) bool {
-		return r.Kind != Sent || r.Node != 1 || r.Packet.Kind != kind
+func (x *stage) sent(kind *gossip.PacketKind) []trace.Record {
+	return slices.DeleteFunc(slices.Clone(x.records), func(r trace.Record) bool {
+		return r.Kind != trace.Sent || r.Node != 1 || r.Packet.Kind != kind
 	})
 }
 
 // said counts how often node 1 has sent a descriptor.
 func (x *stage) said(d gossip.Descriptor) (times int) {
 	for _, r := range x.records {
-		if r.Kind == Sent && r.Node == 1 && slices.Contains(r.Packet.Control.Members.List, d) {
+		if r.Kind == trace.Sent && r.Node == 1 && slices.Contains(r.Packet.Control.Members.List, d) {
 			times++
 		}
 	}
@@ -123,7 +124,7 @@ func (x *stage) periods() (seconds []float64) {
 // changesTo counts how often any node has given any member a state.
 func (x *stage) changesTo(state gossip.MemberState) (count int) {
 	for _, r := range x.records {
-		if r.Kind == MemberChanged && r.State == state {
+		if r.Kind == trace.MemberChanged && r.State == state {
 			count++
 		}
 	}
@@ -180,7 +181,7 @@ func (x *stage) failProbes(withNacks bool) {
 		if from == 1 {
 			p.Control.Members.List = p.Control.Members.List[:1]
 		}
-		helps := p.Kind == view.Ping && slices.ContainsFunc(x.sent(view.PingFor), func(r Record) bool {
+		helps := p.Kind == view.Ping && slices.ContainsFunc(x.sent(view.PingFor), func(r trace.Record) bool {
 			return r.Peer == from && r.At == time.Duration(x.now)-ms
 		})
 		return helps || to == 1 && (p.Kind == view.Ack || p.Kind == swim.Nack && !withNacks)
@@ -257,7 +258,7 @@ func TestSwimScenarios(t *testing.T) {
 			x.drops = func(_, _ gossip.NodeID, p *gossip.Packet) bool { return p.Datagram() }
 			x.wait(30 * second)
 			assert.Zero(x, x.changesTo(gossip.Suspect))
-			saysSo := func(r Record) bool { return r.Cause == gossip.OnlyTCP }
+			saysSo := func(r trace.Record) bool { return r.Cause == gossip.OnlyTCP }
 			assert.True(x, slices.ContainsFunc(x.records, saysSo))
 		}},
 		{"ProbeNode_Awareness_Degraded", "", func(x *stage) {

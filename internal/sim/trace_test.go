@@ -21,6 +21,7 @@ import (
 
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/test/testenv"
 	"gossip/topology"
@@ -28,16 +29,28 @@ import (
 
 var update = flag.Bool("update", false, "write the golden traces anew")
 
+// readTrace reads all records of a trace, and returns the first error.
+func readTrace(text string) error {
+	reader, err := trace.NewReader(strings.NewReader(text))
+	for err == nil {
+		_, err = reader.Next()
+	}
+	if errors.Is(err, io.EOF) {
+		return nil
+	}
+	return err
+}
+
 // traceOf makes a run and returns its trace.
 func traceOf(t testing.TB, w *Worker, cfg Config) string {
 	t.Helper()
 	var out bytes.Buffer
-	trace, err := NewTraceWriter(&out, NewTraceHeader(cfg, topology.Spec{Kind: "circular"}))
+	writer, err := trace.NewWriter(&out, NewTraceHeader(cfg, topology.Spec{Kind: "circular"}))
 	require.NoError(t, err)
-	cfg.Observer = trace
+	cfg.Observer = writer
 	r, err := w.Run(t.Context(), cfg)
 	require.NoError(t, err)
-	require.NoError(t, trace.End(r.End))
+	require.NoError(t, writer.End(r.End))
 	return out.String()
 }
 
@@ -113,9 +126,9 @@ func TestLongTracesAreRead(t *testing.T) {
 	for name, cfg := range tracedRuns(t) {
 		t.Run(name, func(t *testing.T) {
 			text := traceOf(t, NewWorker(), cfg)
-			r, err := NewTraceReader(strings.NewReader(text))
+			r, err := trace.NewReader(strings.NewReader(text))
 			require.NoError(t, err)
-			records, kinds := int64(0), map[RecordKind]int{}
+			records, kinds := int64(0), map[trace.RecordKind]int{}
 			for {
 				record, err := r.Next()
 				if errors.Is(err, io.EOF) {
@@ -126,8 +139,8 @@ func TestLongTracesAreRead(t *testing.T) {
 				kinds[record.Kind]++
 			}
 			assert.Equal(t, records, r.End().Records)
-			arrivedOrNot := kinds[Received] + kinds[Lost] + underway(t, cfg)
-			assert.Equal(t, kinds[Sent]+kinds[Doubled], arrivedOrNot, "%v", kinds)
+			arrivedOrNot := kinds[trace.Received] + kinds[trace.Lost] + underway(t, cfg)
+			assert.Equal(t, kinds[trace.Sent]+kinds[trace.Doubled], arrivedOrNot, "%v", kinds)
 			lines := strings.SplitAfter(text, "\n")
 			sum := sha256.Sum256([]byte(strings.Join(lines[1:len(lines)-2], "")))
 			assert.Equal(t, hex.EncodeToString(sum[:]), r.End().Hash)
@@ -137,8 +150,8 @@ func TestLongTracesAreRead(t *testing.T) {
 			_, err = Run(t.Context(), cfg)
 			require.NoError(t, err)
 			assert.Equal(t, r.End().Hash, hasher.Hex())
-			assert.Equal(t, r.End().Hash, CombineHashes([]string{hasher.Hex()}))
-			assert.NotEqual(t, r.End().Hash, CombineHashes([]string{hasher.Hex(), hasher.Hex()}))
+			assert.Equal(t, r.End().Hash, trace.CombineHashes([]string{hasher.Hex()}))
+			assert.NotEqual(t, r.End().Hash, trace.CombineHashes([]string{hasher.Hex(), hasher.Hex()}))
 		})
 	}
 }
@@ -169,7 +182,7 @@ func TestGoldenTraces(t *testing.T) {
 	var hashes strings.Builder
 	for _, name := range slices.Sorted(maps.Keys(runs)) {
 		got := traceOf(t, NewWorker(), runs[name])
-		reader, err := NewTraceReader(strings.NewReader(got))
+		reader, err := trace.NewReader(strings.NewReader(got))
 		require.NoError(t, err)
 		for err == nil {
 			_, err = reader.Next()
@@ -196,14 +209,14 @@ func golden(t *testing.T, name, got string) {
 }
 
 func TestTraceWriterFails(t *testing.T) {
-	_, err := NewTraceWriter(brokenPipe{}, TraceHeader{})
+	_, err := trace.NewWriter(brokenPipe{}, trace.Header{})
 	require.ErrorIs(t, err, io.ErrClosedPipe)
-	w, err := NewTraceWriter(&brokenLater{}, TraceHeader{})
+	w, err := trace.NewWriter(&brokenLater{}, trace.Header{})
 	require.NoError(t, err)
 	for range 10_000 {
-		w.Observe(Record{Kind: TimerFired, Node: 1})
+		w.Observe(trace.Record{Kind: trace.TimerFired, Node: 1})
 	}
-	require.ErrorIs(t, w.End(Quiet), io.ErrClosedPipe)
+	require.ErrorIs(t, w.End(trace.Quiet), io.ErrClosedPipe)
 }
 
 type brokenPipe struct{}

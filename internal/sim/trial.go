@@ -12,6 +12,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
 	"gossip/internal/model/link"
+	"gossip/internal/model/trace"
 	"gossip/protocol"
 	"gossip/topology"
 )
@@ -89,7 +90,7 @@ func runTrial(cfg Config) (string, error) {
 	cfg.Observer = hasher
 	var r Result
 	err := s.runGuarded(ctx, cfg, func() (err error) {
-		if r, err = s.run(ctx, cfg); err != nil || r.End != Quiet || !s.active.counted {
+		if r, err = s.run(ctx, cfg); err != nil || r.End != trace.Quiet || !s.active.counted {
 			return err
 		}
 		return s.checkIsDone(ctx)

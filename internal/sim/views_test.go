@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/membership/view"
 )
 
@@ -57,8 +58,8 @@ func TestHyParViewUsesTheOnlyLinksThatWork(t *testing.T) {
 
 // urgentRequests counts the requests since a time that may displace a peer.
 func urgentRequests(t *testing.T, cfg Config, since time.Duration) (count int) {
-	cfg.Observer = ObserverFunc(func(r Record) {
-		if r.Kind == Sent && r.At >= since && r.Packet.Kind == view.Neighbor &&
+	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
+		if r.Kind == trace.Sent && r.At >= since && r.Packet.Kind == view.Neighbor &&
 			r.Packet.Control.Members.Number > 0 {
 			count++
 		}

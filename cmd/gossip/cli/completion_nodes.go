@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"gossip/internal/files/nodename"
-	"gossip/internal/sim"
+	"gossip/internal/model/trace"
 	"gossip/internal/study/scenario"
 	"gossip/topology"
 )
@@ -115,11 +115,11 @@ func completeTracedNodes(_ *cobra.Command, args []string, word string) (
 		return nil, nodesDirective
 	}
 	defer file.Close()
-	trace, err := sim.NewTraceReader(file)
+	reader, err := trace.NewReader(file)
 	if err != nil {
 		return nil, nodesDirective
 	}
-	header := trace.Header()
+	header := reader.Header()
 	var inProgram nodename.Table
 	if header.Judged != nil {
 		inProgram = header.Judged.Names.Table(min(header.NumNodes, maxOffers))

@@ -31,7 +31,7 @@ func groups() [][2]string {
 		{"web", toModel + " topology sim study"},
 		{"real", toModel},
 		{"cluster", toModel + " topology real"},
-		{"judge", toModel + " topology sim real"},
+		{"judge", toModel + " topology real"},
 		{"live", toModel + " topology sim study web real cluster"},
 		{"test", "base protocol core plugin"},
 		{"protocoltest", "base protocol sim study test"},

@@ -22,8 +22,8 @@ import (
 	"gossip/internal/core/param"
 	"gossip/internal/model/flags"
 	"gossip/internal/model/settings"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
-	"gossip/internal/sim"
 	"gossip/internal/web"
 )
 
@@ -100,7 +100,7 @@ func runReplay(ctx context.Context, c *cli, opts *replayOptions) error {
 	if err != nil && ctx.Err() != nil {
 		return ctx.Err()
 	}
-	if bad, ok := errors.AsType[*sim.TraceError](err); ok {
+	if bad, ok := errors.AsType[*trace.Error](err); ok {
 		return problem.WithHint(fmt.Errorf("%s, %w", opts.file, bad),
 			"create a valid trace with gossip simulate --trace FILE or gossip judge --trace FILE")
 	}
@@ -147,16 +147,16 @@ func showTrace(ctx context.Context, c *cli, file *os.File, opts *replayOptions) 
 
 // suitsWebUI reports whether a trace has messages, or a membership whose failure detection the web UI can show.
 // That shows nothing of an aggregation.
-func suitsWebUI(h sim.TraceHeader) bool {
+func suitsWebUI(h trace.Header) bool {
 	protocol, err := catalog.LookupProtocol(h.Protocol)
 	return h.Messages > 0 || h.Membership != "" && err == nil && protocol.SpreadsMessages()
 }
 
 // checkTrace fails if a trace was changed or cut off. Otherwise it goes back to its beginning.
-func checkTrace(ctx context.Context, file io.ReadSeeker) (sim.TraceHeader, error) {
-	reader, err := sim.NewTraceReader(file)
+func checkTrace(ctx context.Context, file io.ReadSeeker) (trace.Header, error) {
+	reader, err := trace.NewReader(file)
 	if err != nil {
-		return sim.TraceHeader{}, err
+		return trace.Header{}, err
 	}
 	for err == nil && ctx.Err() == nil {
 		err = reader.Skip()
@@ -168,7 +168,7 @@ func checkTrace(ctx context.Context, file io.ReadSeeker) (sim.TraceHeader, error
 }
 
 // nodeIDs reads the values of --node.
-func (o *replayOptions) nodeIDs(h *sim.TraceHeader) (nodes []gossip.NodeID, err error) {
+func (o *replayOptions) nodeIDs(h *trace.Header) (nodes []gossip.NodeID, err error) {
 	for _, list := range o.nodes {
 		if h.Judged != nil {
 			if list, err = replaceProgramNames(list, h); err != nil {
@@ -199,7 +199,7 @@ type replayWindow struct {
 }
 
 // window reads the filters, and checks them against the trace.
-func (o *replayOptions) window(h *sim.TraceHeader) (w replayWindow, err error) {
+func (o *replayOptions) window(h *trace.Header) (w replayWindow, err error) {
 	w = replayWindow{until: 1<<63 - 1}
 	for _, flag := range []struct {
 		name, text string
@@ -226,7 +226,7 @@ func (o *replayOptions) window(h *sim.TraceHeader) (w replayWindow, err error) {
 }
 
 // parseTraceTime reads a time that the user typed: a round of a synchronous run, or else a duration.
-func parseTraceTime(h *sim.TraceHeader, text string) (time.Duration, error) {
+func parseTraceTime(h *trace.Header, text string) (time.Duration, error) {
 	if h.Synchronous {
 		digits, ok := param.NormalizeInteger(text)
 		round, err := strconv.ParseInt(digits, 10, 64)
@@ -242,7 +242,7 @@ func parseTraceTime(h *sim.TraceHeader, text string) (time.Duration, error) {
 	return d, nil
 }
 
-func (w *replayWindow) includes(r *sim.TraceRecord) bool {
+func (w *replayWindow) includes(r *trace.ParsedRecord) bool {
 	if r.At < w.from {
 		return false
 	}
@@ -252,7 +252,7 @@ func (w *replayWindow) includes(r *sim.TraceRecord) bool {
 
 // replayPlain prints records as lines, and then a summary.
 func replayPlain(ctx context.Context, c *cli, in io.Reader, opts *replayOptions) error {
-	reader, err := sim.NewTraceReader(in)
+	reader, err := trace.NewReader(in)
 	if err != nil {
 		return err
 	}
@@ -302,7 +302,7 @@ func replayPlain(ctx context.Context, c *cli, in io.Reader, opts *replayOptions)
 // replayLines prints records.
 type replayLines struct {
 	*cli
-	header *sim.TraceHeader
+	header *trace.Header
 	page   text.Page
 	tally  *replayTally
 	judged *judgedText // nil for a simulation
@@ -318,7 +318,7 @@ func (l *replayLines) printHeader(line []byte) error {
 	return err
 }
 
-func (l *replayLines) print(r *sim.TraceRecord) error {
+func (l *replayLines) print(r *trace.ParsedRecord) error {
 	if l.wantsJSON() {
 		_, err := l.out.Write(r.Raw)
 		return err
@@ -352,7 +352,7 @@ func (l *replayLines) printEvent(at time.Duration, round int64, description stri
 }
 
 // finish prints the summary; as JSON, it prints the last line of the trace. end is nil if that was not read.
-func (l *replayLines) finish(end *sim.TraceEnd) error {
+func (l *replayLines) finish(end *trace.Footer) error {
 	if !l.wantsJSON() {
 		l.printf("\n")
 		if l.judged != nil {

@@ -12,48 +12,48 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
-	"gossip/internal/sim"
+	"gossip/internal/model/trace"
 )
 
 // judgedText describes the records of a judged run, which follow one value.
 type judgedText struct {
-	header *sim.TraceHeader
+	header *trace.Header
 	page   text.Page
 	value  string       // such as "value 1000003"
 	notes  []judgedNote // those that have not been printed
 }
 
-func newJudgedText(h *sim.TraceHeader, page text.Page) *judgedText {
+func newJudgedText(h *trace.Header, page text.Page) *judgedText {
 	j := &judgedText{header: h, page: page, value: fmt.Sprintf("value %d", h.Judged.Value)}
 	j.notes = j.listNotes()
 	return j
 }
 
-func (j *judgedText) record(r *sim.TraceRecord) string {
+func (j *judgedText) record(r *trace.ParsedRecord) string {
 	node, peer := j.fullName(r.Node), j.fullName(r.Peer)
 	switch {
-	case r.Kind == sim.Published:
+	case r.Kind == trace.Published:
 		return fmt.Sprintf("a client submits %s to %s", j.value, node)
-	case r.Kind == sim.Delivered:
+	case r.Kind == trace.Delivered:
 		return j.delivery(r)
-	case r.Kind == sim.Sent:
+	case r.Kind == trace.Sent:
 		return fmt.Sprintf("%s sends packet %d to %s", node, r.PacketID, peer)
-	case r.Kind == sim.Received:
+	case r.Kind == trace.Received:
 		return fmt.Sprintf("packet %d from %s arrives at %s", r.PacketID, peer, node)
-	case r.Kind == sim.Lost:
+	case r.Kind == trace.Lost:
 		return fmt.Sprintf("packet %d from %s to %s is lost: %s", r.PacketID, node, peer,
 			text.Printable(r.Cause))
-	case r.Kind == sim.LinkWentDown && r.OneWay:
+	case r.Kind == trace.LinkWentDown && r.OneWay:
 		return fmt.Sprintf("the link from %s to %s is cut in this direction", node, peer)
-	case r.Kind == sim.LinkWentUp && r.OneWay:
+	case r.Kind == trace.LinkWentUp && r.OneWay:
 		return fmt.Sprintf("the cut from %s to %s ends", node, peer)
-	case r.Kind == sim.LinkWentDown:
+	case r.Kind == trace.LinkWentDown:
 		return fmt.Sprintf("the link between %s and %s goes down", node, peer)
-	case r.Kind == sim.LinkWentUp:
+	case r.Kind == trace.LinkWentUp:
 		return fmt.Sprintf("the link between %s and %s comes up", node, peer)
-	case r.Kind == sim.Crashed:
+	case r.Kind == trace.Crashed:
 		return node + " crashes"
-	case r.Kind == sim.Restarted:
+	case r.Kind == trace.Restarted:
 		return node + " restarts"
 	}
 	return recordText(r, j.page)
@@ -70,7 +70,7 @@ func (j *judgedText) fullName(id gossip.NodeID) string {
 	return j.name(int(id))
 }
 
-func (j *judgedText) delivery(r *sim.TraceRecord) string {
+func (j *judgedText) delivery(r *trace.ParsedRecord) string {
 	gets := fmt.Sprintf("%s gets %s", j.fullName(r.Node), j.value)
 	switch {
 	case r.SenderUnknown:
@@ -124,7 +124,7 @@ func (j *judgedText) listNotes() (notes []judgedNote) {
 }
 
 // summary describes the run and the records so far. end is nil if the trace was not read to its end.
-func (j *judgedText) summary(t *replayTally, end *sim.TraceEnd) *text.Table {
+func (j *judgedText) summary(t *replayTally, end *trace.Footer) *text.Table {
 	h, judged := j.header, j.header.Judged
 	var table text.Table
 	table.Row("program", text.Printable(judged.Program))
@@ -134,7 +134,7 @@ func (j *judgedText) summary(t *replayTally, end *sim.TraceEnd) *text.Table {
 	for _, span := range judged.Faults {
 		table.Row("fault", text.Printable(span.Text)+" "+spanText(span))
 	}
-	if t.counts[sim.Sent] > 0 {
+	if t.counts[trace.Sent] > 0 {
 		table.Row("packets", t.packets()+" (only those that name the value)")
 	} else {
 		table.Row("packets", "none is known to name the value")
@@ -156,7 +156,7 @@ func (j *judgedText) summary(t *replayTally, end *sim.TraceEnd) *text.Table {
 	return &table
 }
 
-func spanText(span sim.FaultSpan) string {
+func spanText(span trace.FaultSpan) string {
 	from, until := span.From.Round(time.Millisecond), span.Until.Round(time.Millisecond)
 	if span.From == span.Until {
 		return "at " + from.String()
@@ -195,7 +195,7 @@ var programName = lazyre.New(`^n(0|[1-9]\d*)$`)
 
 // replaceProgramNames replaces n0, n1 and so on in a list of nodes by their IDs. They take precedence over
 // equal names in a graph file, which stay available as name:n0.
-func replaceProgramNames(list string, h *sim.TraceHeader) (string, error) {
+func replaceProgramNames(list string, h *trace.Header) (string, error) {
 	items, names := strings.Split(list, ","), h.Judged.Names.Table(h.NumNodes).Names
 	for i, item := range items {
 		ends := strings.Split(item, "..")

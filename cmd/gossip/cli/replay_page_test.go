@@ -5,12 +5,12 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"gossip/internal/sim"
+	"gossip/internal/model/trace"
 )
 
 func TestWhichTracesOpenInTheWebUI(t *testing.T) {
-	assert.True(t, suitsWebUI(sim.TraceHeader{Protocol: "external", Messages: 1}))
-	assert.True(t, suitsWebUI(sim.TraceHeader{Protocol: "flood", Membership: "swim"}))
-	assert.False(t, suitsWebUI(sim.TraceHeader{Protocol: "flood"}))
-	assert.False(t, suitsWebUI(sim.TraceHeader{Protocol: "pushsum", Membership: "sampling"}))
+	assert.True(t, suitsWebUI(trace.Header{Protocol: "external", Messages: 1}))
+	assert.True(t, suitsWebUI(trace.Header{Protocol: "flood", Membership: "swim"}))
+	assert.False(t, suitsWebUI(trace.Header{Protocol: "flood"}))
+	assert.False(t, suitsWebUI(trace.Header{Protocol: "pushsum", Membership: "sampling"}))
 }

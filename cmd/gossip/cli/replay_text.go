@@ -9,13 +9,13 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
 	"gossip/internal/live/observe"
-	"gossip/internal/sim"
+	"gossip/internal/model/trace"
 )
 
 // replayTally sums up the records of a run that were read so far. It follows one message.
 type replayTally struct {
 	records  int
-	counts   map[sim.RecordKind]int
+	counts   map[trace.RecordKind]int
 	at       time.Duration // the time of the last record
 	round    int64
 	accepted int // messages
@@ -30,22 +30,22 @@ type replayTally struct {
 	uncounted map[gossip.NodeID]bool // Byzantine nodes, and those that do not subscribe
 }
 
-func newReplayTally(message int, h *sim.TraceHeader) *replayTally {
+func newReplayTally(message int, h *trace.Header) *replayTally {
 	uncounted := make(map[gossip.NodeID]bool)
 	for _, id := range h.Uncounted() {
 		uncounted[gossip.NodeID(id)] = true
 	}
 	return &replayTally{changed: make(map[gossip.NodeID]bool), uncounted: uncounted,
-		message: message, counts: make(map[sim.RecordKind]int),
+		message: message, counts: make(map[trace.RecordKind]int),
 		holders: make(map[gossip.NodeID]bool), crashed: make(map[gossip.NodeID]bool)}
 }
 
-func (t *replayTally) add(r *sim.TraceRecord) {
+func (t *replayTally) add(r *trace.ParsedRecord) {
 	t.records++
 	t.counts[r.Kind]++
 	t.at, t.round = r.At, r.Round
 	switch r.Kind {
-	case sim.Delivered:
+	case trace.Delivered:
 		t.accepted = max(t.accepted, r.Message)
 		if r.Message == t.message && !t.crashed[r.Node] && !t.uncounted[r.Node] {
 			t.holders[r.Node], t.changed[r.Node] = true, r.IsChanged
@@ -53,20 +53,20 @@ func (t *replayTally) add(r *sim.TraceRecord) {
 		if r.SenderUnknown {
 			t.unknownSenders++
 		}
-	case sim.Replaced:
+	case trace.Replaced:
 		if r.Message == t.message {
 			t.changed[r.Node] = r.IsChanged
 		}
-	case sim.Crashed:
+	case trace.Crashed:
 		t.crashed[r.Node] = true
 		delete(t.holders, r.Node)
-	case sim.Restarted:
+	case trace.Restarted:
 		delete(t.crashed, r.Node)
 	}
 }
 
 // table sums up a run. end is nil if the trace was not read to its end.
-func (t *replayTally) table(h *sim.TraceHeader, end *sim.TraceEnd) *text.Table {
+func (t *replayTally) table(h *trace.Header, end *trace.Footer) *text.Table {
 	var table text.Table
 	table.Row("run", fmt.Sprintf("%s, %s, %s, seed %d",
 		text.Printable(h.Protocol), text.Printable(h.Topology), text.Amount(h.NumNodes, "node"), h.Seed))
@@ -85,7 +85,7 @@ func (t *replayTally) table(h *sim.TraceHeader, end *sim.TraceEnd) *text.Table {
 	table.Row("packets", t.packets())
 	if t.accepted > 0 {
 		table.Row("messages", fmt.Sprintf("%s accepted, delivered %s",
-			text.Thousands(t.accepted), text.Count(t.counts[sim.Delivered], "time")))
+			text.Thousands(t.accepted), text.Count(t.counts[trace.Delivered], "time")))
 		table.Row(fmt.Sprintf("message %d", t.message), t.coverage(h))
 	}
 	if end != nil {
@@ -95,11 +95,11 @@ func (t *replayTally) table(h *sim.TraceHeader, end *sim.TraceEnd) *text.Table {
 }
 
 func (t *replayTally) packets() string {
-	count := func(kind sim.RecordKind) string { return text.Thousands(t.counts[kind]) }
-	return fmt.Sprintf("%s sent, %s received, %s lost", count(sim.Sent), count(sim.Received), count(sim.Lost))
+	count := func(kind trace.RecordKind) string { return text.Thousands(t.counts[kind]) }
+	return fmt.Sprintf("%s sent, %s received, %s lost", count(trace.Sent), count(trace.Received), count(trace.Lost))
 }
 
-func (t *replayTally) coverage(h *sim.TraceHeader) string {
+func (t *replayTally) coverage(h *trace.Header) string {
 	living, changed := h.NumNodes-len(t.uncounted), 0
 	for id := range t.crashed {
 		if !t.uncounted[id] {
@@ -126,7 +126,7 @@ func (t *replayTally) coverage(h *sim.TraceHeader) string {
 	return coverage
 }
 
-func traceTime(h *sim.TraceHeader, at time.Duration, round int64) string {
+func traceTime(h *trace.Header, at time.Duration, round int64) string {
 	if h.Synchronous {
 		return fmt.Sprintf("round %d", round)
 	}
@@ -137,46 +137,46 @@ func traceTime(h *sim.TraceHeader, at time.Duration, round int64) string {
 }
 
 // recordText describes a record.
-func recordText(r *sim.TraceRecord, p text.Page) string {
+func recordText(r *trace.ParsedRecord, p text.Page) string {
 	node, peer := p.Node(int(r.Node)), p.Node(int(r.Peer))
 	switch r.Kind {
-	case sim.Published:
+	case trace.Published:
 		return fmt.Sprintf("a client submits a message to node %s", node)
-	case sim.Delivered:
+	case trace.Delivered:
 		if r.Peer == 0 {
 			return fmt.Sprintf("node %s accepts message %d, \"%s\"%s",
 				node, r.Message, text.Printable(r.Text), observe.MessageSuffix("", r.IsUrgent))
 		}
 		return fmt.Sprintf("node %s delivers %s from %s, hop %d%s",
 			node, messageText(r), peer, r.Hop, pathNote(r.Path, p.Painter))
-	case sim.Sent:
+	case trace.Sent:
 		return fmt.Sprintf("node %s sends %s to %s", node, packetText(r), peer)
-	case sim.Doubled:
+	case trace.Doubled:
 		return fmt.Sprintf("%s from node %s to %s is duplicated", packetText(r), node, peer)
-	case sim.Lost:
+	case trace.Lost:
 		return fmt.Sprintf("%s from node %s to %s is lost", packetText(r), node, peer)
-	case sim.Received:
+	case trace.Received:
 		return fmt.Sprintf("%s from node %s arrives at %s", packetText(r), peer, node)
-	case sim.TimerFired:
+	case trace.TimerFired:
 		return fmt.Sprintf("a timer fires at node %s", node)
-	case sim.LinkWentUp:
+	case trace.LinkWentUp:
 		return fmt.Sprintf("node %s regains its link to %s", node, peer)
-	case sim.LinkWentDown:
+	case trace.LinkWentDown:
 		return fmt.Sprintf("node %s loses its link to %s", node, peer)
-	case sim.ViewChanged:
+	case trace.ViewChanged:
 		peers := text.Ranges(gossip.PeerIDs(new(gossip.PeerList(r.Peers))))
 		return fmt.Sprintf("node %s now has peers: %s", node, cmp.Or(peers, "none"))
-	case sim.MemberChanged:
+	case trace.MemberChanged:
 		return fmt.Sprintf("node %s considers %s %s", node, peer, text.Printable(r.State+" ("+r.Cause+")"))
-	case sim.KeyChanged:
+	case trace.KeyChanged:
 		return text.Printable(text.KeyValue(r.Key, r.ValueKind, r.Text)) + " at node " + node
-	case sim.Replaced:
+	case trace.Replaced:
 		return fmt.Sprintf("node %s replaces its text by that of %s from %s", node, messageText(r), peer)
-	case sim.ConductChanged:
+	case trace.ConductChanged:
 		return "node " + node + " " + conductText(r.Conduct)
-	case sim.Crashed:
+	case trace.Crashed:
 		return fmt.Sprintf("node %s crashes", node)
-	case sim.Restarted:
+	case trace.Restarted:
 		return fmt.Sprintf("node %s restarts", node)
 	}
 	return r.Kind.String()
@@ -200,7 +200,7 @@ func pathNote(path []gossip.NodeID, p text.Painter) string {
 	return ": " + strings.Join(words, " ➜ ")
 }
 
-func messageText(r *sim.TraceRecord) string {
+func messageText(r *trace.ParsedRecord) string {
 	if r.IsChanged {
 		return fmt.Sprintf("changed message %d", r.Message)
 	}
@@ -208,7 +208,7 @@ func messageText(r *sim.TraceRecord) string {
 }
 
 // packetText names a packet and what it carries.
-func packetText(r *sim.TraceRecord) string {
+func packetText(r *trace.ParsedRecord) string {
 	switch r.Packet.Content {
 	case gossip.MessageContent:
 		if r.Packet == gossip.Repair {

@@ -8,7 +8,7 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/files/nodename"
 	"gossip/internal/model/fault"
-	"gossip/internal/sim"
+	"gossip/internal/model/trace"
 	"gossip/topology"
 )
 
@@ -24,9 +24,9 @@ func spansDuring(run Run, first, last time.Duration) []fault.Span {
 	})
 }
 
-func describeSpans(spans []fault.Span, names nodename.InProgram) (described []sim.FaultSpan) {
+func describeSpans(spans []fault.Span, names nodename.InProgram) (described []trace.FaultSpan) {
 	for _, s := range spans {
-		d := sim.FaultSpan{Text: text.Excerpt(s.StringInProgram(names), maxText), From: s.At, Until: s.Until}
+		d := trace.FaultSpan{Text: text.Excerpt(s.StringInProgram(names), maxText), From: s.At, Until: s.Until}
 		if s.Kind == fault.Pause {
 			d.Paused = s.Nodes
 		}
@@ -46,9 +46,9 @@ func crashEvents(faults fault.Timeline, first time.Duration) (events []event) {
 		for _, node := range c.Nodes {
 			switch {
 			case c.Kind == fault.Down:
-				events = append(events, event{at: c.At, kind: sim.Crashed, node: node})
+				events = append(events, event{at: c.At, kind: trace.Crashed, node: node})
 			case c.Kind == fault.Up && c.At > first:
-				events = append(events, event{at: c.At, kind: sim.Restarted, node: node})
+				events = append(events, event{at: c.At, kind: trace.Restarted, node: node})
 			case c.Kind == fault.Up:
 				events = slices.DeleteFunc(events, func(e event) bool { return e.node == node })
 			}
@@ -63,9 +63,9 @@ func linkEvents(graph *topology.Graph, spans []fault.Span) []event {
 	var events []event
 	for _, s := range spans {
 		for _, link := range brokenLinks(graph, s.Change) {
-			down := event{at: s.At, kind: sim.LinkWentDown, node: link.node, peer: link.peer, oneWay: link.oneWay}
+			down := event{at: s.At, kind: trace.LinkWentDown, node: link.node, peer: link.peer, oneWay: link.oneWay}
 			up := down
-			up.at, up.kind = s.Until, sim.LinkWentUp
+			up.at, up.kind = s.Until, trace.LinkWentUp
 			events = append(events, down, up)
 		}
 	}
@@ -73,7 +73,7 @@ func linkEvents(graph *topology.Graph, spans []fault.Span) []event {
 	faultsOn := make(map[direction]int)
 	return slices.DeleteFunc(events, func(e event) bool {
 		l := direction{e.node, e.peer, e.oneWay}
-		if e.kind == sim.LinkWentDown {
+		if e.kind == trace.LinkWentDown {
 			faultsOn[l]++
 			return faultsOn[l] > 1
 		}

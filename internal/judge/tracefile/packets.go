@@ -6,7 +6,7 @@ import (
 
 	"gossip/internal/judge/explain"
 	"gossip/internal/model/fault"
-	"gossip/internal/sim"
+	"gossip/internal/model/trace"
 )
 
 // maxPackets is a fifth of what the web UI can show, so that a trace opens quickly.
@@ -51,9 +51,9 @@ const (
 
 // choosePackets returns the ascending indexes of the packets that were sent until last. If these exceed the
 // limit, it leaves out the latest duplicates, and then the latest of the others that are not essential.
-func choosePackets(spread explain.Spread, last time.Duration, limit int) ([]int, sim.OmittedPackets) {
+func choosePackets(spread explain.Spread, last time.Duration, limit int) ([]int, trace.OmittedPackets) {
 	var byImportance [duplicate + 1][]int
-	var omitted sim.OmittedPackets
+	var omitted trace.OmittedPackets
 	for i, rank := range rankPackets(spread) {
 		if spread.Packets[i].SentAt > last {
 			omitted.Later++
@@ -111,7 +111,7 @@ const maxAcks = 5000
 
 // chooseAcks returns the first acknowledgements that have arrived or were dropped. It leaves out those that follow a
 // packet that is sent after last, because the trace lacks that packet.
-func chooseAcks(spread explain.Spread, last time.Duration) (acks []sim.Ack) {
+func chooseAcks(spread explain.Spread, last time.Duration) (acks []trace.Ack) {
 	type way struct{ from, to int }
 	omittedSince := make(map[way]time.Duration)
 	for _, p := range slices.Backward(spread.Packets) {
@@ -122,7 +122,7 @@ func chooseAcks(spread explain.Spread, last time.Duration) (acks []sim.Ack) {
 	for _, a := range spread.Acks {
 		since, isOmitted := omittedSince[way{a.To, a.From}]
 		if a.EndedAt > 0 && (!isOmitted || a.SentAt < since) && len(acks) < maxAcks {
-			acks = append(acks, sim.Ack{From: a.From, To: a.To, Sent: a.SentAt, Ended: a.EndedAt, Type: a.Type,
+			acks = append(acks, trace.Ack{From: a.From, To: a.To, Sent: a.SentAt, Ended: a.EndedAt, Type: a.Type,
 				Body: a.Body, Cause: a.DroppedBy})
 		}
 	}

@@ -13,7 +13,7 @@ import (
 	"gossip/internal/judge/explain"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/link"
-	"gossip/internal/sim"
+	"gossip/internal/model/trace"
 	"gossip/topology"
 )
 
@@ -45,34 +45,34 @@ func Write(out io.Writer, run Run, spread explain.Spread) error {
 		return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.packet, b.packet))
 	})
 
-	judged := sim.Judged{
+	judged := trace.Judged{
 		Program: text.Excerpt(run.Program, maxText), Value: spread.Value,
 		Verdict: text.Excerpt(run.Verdict, maxText), End: run.End,
 		Faults: describeSpans(spans, run.Names), Omitted: omitted, Names: run.Names,
 		Acks: chooseAcks(spread, last),
 	}
 	for _, reason := range spread.Missing {
-		judged.Missing = append(judged.Missing, sim.MissingValue{
+		judged.Missing = append(judged.Missing, trace.MissingValue{
 			Node: reason.Node, Kind: string(reason.Kind), Text: text.Excerpt(reason.Text, maxText)})
 	}
-	header := sim.NewJudgedHeader(judged, run.Graph, run.Spec, run.Network)
+	header := trace.NewJudgedHeader(judged, run.Graph, run.Spec, run.Network)
 	header.Faults = len(run.Faults)
-	trace, err := sim.NewTraceWriter(out, header)
+	writer, err := trace.NewWriter(out, header)
 	if err != nil {
 		return err
 	}
-	writeEvents(trace, spread, events)
+	writeEvents(writer, spread, events)
 	if len(spread.Missing) > 0 {
-		return trace.End(sim.Expired)
+		return writer.End(trace.Expired)
 	}
-	return trace.End(sim.Covered)
+	return writer.End(trace.Covered)
 }
 
-// event is a compact form of sim.TraceRecord. At equal times, events are in the order of their packets, so that
+// event is a compact form of trace.ParsedRecord. At equal times, events are in the order of their packets, so that
 // a packet arrives before those that it causes are sent.
 type event struct {
 	at         time.Duration
-	kind       sim.RecordKind
+	kind       trace.RecordKind
 	node, peer int
 	packet     int              // the ID in the trace, from 1; 0 if there is none
 	cause      string           // of a lost packet
@@ -84,23 +84,23 @@ type event struct {
 // spreadEvents lists the deliveries, and what happened to the chosen packets.
 func spreadEvents(spread explain.Spread, chosen []int) []event {
 	events := []event{
-		{at: spread.At, kind: sim.Published, node: spread.Origin},
-		{at: spread.At, kind: sim.Delivered, node: spread.Origin},
+		{at: spread.At, kind: trace.Published, node: spread.Origin},
+		{at: spread.At, kind: trace.Delivered, node: spread.Origin},
 	}
 	for position, i := range chosen {
 		p, id := spread.Packets[i], position+1
-		events = append(events, event{at: p.SentAt, kind: sim.Sent, node: p.From, peer: p.To, packet: id,
+		events = append(events, event{at: p.SentAt, kind: trace.Sent, node: p.From, peer: p.To, packet: id,
 			bodyType: p.Type})
-		end := event{at: p.EndedAt, kind: sim.Received, node: p.To, peer: p.From, packet: id}
+		end := event{at: p.EndedAt, kind: trace.Received, node: p.To, peer: p.From, packet: id}
 		if p.DroppedBy != "" {
-			end.kind, end.node, end.peer, end.cause = sim.Lost, p.From, p.To, p.DroppedBy
+			end.kind, end.node, end.peer, end.cause = trace.Lost, p.From, p.To, p.DroppedBy
 		}
 		if p.EndedAt > 0 || p.DroppedBy != "" || p.SentAt == 0 && isFirstCopy(spread, i) {
 			events = append(events, end)
 		}
 	}
 	for i, a := range spread.Arrivals {
-		delivery := event{at: a.At, kind: sim.Delivered, node: a.Node, arrival: &spread.Arrivals[i]}
+		delivery := event{at: a.At, kind: trace.Delivered, node: a.Node, arrival: &spread.Arrivals[i]}
 		if position, found := slices.BinarySearch(chosen, a.Packet); found && a.From != 0 {
 			delivery.peer, delivery.packet = a.From, position+1
 		}
@@ -113,16 +113,16 @@ func isFirstCopy(spread explain.Spread, packet int) bool {
 	return slices.ContainsFunc(spread.Arrivals, func(a explain.Arrival) bool { return a.Packet == packet })
 }
 
-func writeEvents(trace *sim.Hasher, spread explain.Spread, events []event) {
+func writeEvents(writer *trace.Hasher, spread explain.Spread, events []event) {
 	pathTo := make(map[int][]gossip.NodeID) // by node: how it last got the value; nil if that is unknown
 	pathOf := make(map[int][]gossip.NodeID) // by packet: the path to its sender when it was sent
 	for _, e := range events {
-		record := sim.TraceRecord{At: e.at, Kind: e.kind, Node: gossip.NodeID(e.node),
+		record := trace.ParsedRecord{At: e.at, Kind: e.kind, Node: gossip.NodeID(e.node),
 			Peer: gossip.NodeID(e.peer), PacketID: e.packet, Cause: e.cause, OneWay: e.oneWay, Type: e.bodyType}
 		switch {
-		case e.kind == sim.Sent:
+		case e.kind == trace.Sent:
 			pathOf[e.packet] = pathTo[e.node]
-		case e.kind != sim.Delivered:
+		case e.kind != trace.Delivered:
 		case e.arrival == nil:
 			record.Text, record.Path = strconv.FormatInt(spread.Value, 10), []gossip.NodeID{record.Node}
 		case e.peer == 0:
@@ -133,9 +133,9 @@ func writeEvents(trace *sim.Hasher, spread explain.Spread, events []event) {
 				record.Path = append(slices.Clone(before), record.Node)
 			}
 		}
-		if e.kind == sim.Delivered {
+		if e.kind == trace.Delivered {
 			pathTo[e.node] = record.Path
 		}
-		trace.WriteJudged(&record)
+		writer.WriteJudged(&record)
 	}
 }

@@ -15,7 +15,7 @@ import (
 
 	"gossip/internal/judge/explain"
 	"gossip/internal/model/fault"
-	"gossip/internal/sim"
+	"gossip/internal/model/trace"
 	"gossip/topology"
 )
 
@@ -40,12 +40,12 @@ func lineOfFour(t *testing.T, faults ...string) Run {
 }
 
 // writeAndRead returns the header, and each record as its time and the rest of its line without quotes.
-func writeAndRead(t *testing.T, run Run, spread explain.Spread) (header sim.TraceHeader, records []string) {
+func writeAndRead(t *testing.T, run Run, spread explain.Spread) (header trace.Header, records []string) {
 	t.Helper()
 	var file bytes.Buffer
 	require.NoError(t, Write(&file, run, spread))
 	assert.False(t, bytes.ContainsFunc(file.Bytes(), func(r rune) bool { return r > '~' }), "only ASCII")
-	reader, err := sim.NewTraceReader(&file)
+	reader, err := trace.NewReader(&file)
 	require.NoError(t, err)
 	shorten := strings.NewReplacer(`"packet":"relay",`, "", `,"message":1`, "", `"message":1,`, "", `"`, "",
 		"}\n", "")
@@ -93,9 +93,9 @@ func TestPacketsKeepTheirIdentity(t *testing.T) {
 		"30ms received,node:3,peer:1,packet_id:1",
 	}, records)
 	assert.Equal(t, "external", header.Protocol)
-	assert.Equal(t, &sim.Judged{Program: run.Program, Value: 1000007, End: run.End,
-		Missing: []sim.MissingValue{{Node: 2, Kind: "late", Text: "in flight"}},
-		Omitted: sim.OmittedPackets{Later: 1}}, header.Judged)
+	assert.Equal(t, &trace.Judged{Program: run.Program, Value: 1000007, End: run.End,
+		Missing: []trace.MissingValue{{Node: 2, Kind: "late", Text: "in flight"}},
+		Omitted: trace.OmittedPackets{Later: 1}}, header.Judged)
 }
 
 func TestAnUnknownSenderHasNoPath(t *testing.T) {
@@ -130,7 +130,7 @@ func TestFaultsDuringTheSpread(t *testing.T) {
 		"10s delivered,node:4,sender_unknown:true,after:0",
 	}, records)
 	require.Len(t, header.Judged.Faults, 4)
-	assert.Equal(t, sim.FaultSpan{Text: "pause n3", From: 7 * time.Second, Until: 8 * time.Second,
+	assert.Equal(t, trace.FaultSpan{Text: "pause n3", From: 7 * time.Second, Until: 8 * time.Second,
 		Paused: []int{4}}, header.Judged.Faults[3])
 }
 

@@ -9,6 +9,7 @@ import (
 	"gossip/internal/base/problem"
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/link"
+	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
@@ -94,7 +95,7 @@ func (c *Comparison) drawWorkload(cfg *sim.Config) error {
 // compare compares the real metrics with those of the simulator. If the real nodes did not converge, the
 // report has no metrics.
 func (c *Comparison) compare(ctx context.Context, cfg sim.Config, real sim.Result) (Compared, error) {
-	hasAgreed := c.Protocol.Info().Statistic == gossip.Median && real.End != sim.Expired
+	hasAgreed := c.Protocol.Info().Statistic == gossip.Median && real.End != trace.Expired
 	if worst, _ := real.Value("relative_error"); worst > meanTolerance && !hasAgreed {
 		r := newCompared(c, sim.Result{}, nil, nil)
 		r.Agree, r.Metrics = false, []comparedMetric{}

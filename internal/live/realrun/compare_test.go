@@ -14,22 +14,23 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/live/observe"
 	"gossip/internal/model/link"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
 	"gossip/topology"
 )
 
-// arrivalLog is a sim.Observer that records the arrivals of messages, as real nodes do.
+// arrivalLog is a trace.Observer that records the arrivals of messages, as real nodes do.
 type arrivalLog struct {
 	nodes    int
 	messages []observe.Traced
 	index    map[gossip.Key]int // in messages
 }
 
-func (l *arrivalLog) Observe(r sim.Record) {
+func (l *arrivalLog) Observe(r trace.Record) {
 	message, path := r.Packet.Message, r.Packet.Path
 	switch {
-	case r.Kind == sim.Delivered && r.Peer == 0: // it was published here
+	case r.Kind == trace.Delivered && r.Peer == 0: // it was published here
 		l.index[message.Key] = len(l.messages)
 		living := make([]observe.Node, l.nodes)
 		for i := range living {
@@ -37,7 +38,7 @@ func (l *arrivalLog) Observe(r sim.Record) {
 		}
 		l.messages = append(l.messages, observe.Traced{Text: message.Text, AcceptedNS: int64(r.At),
 			Summary: observe.Summary{Origin: int(r.Node)}, Living: living})
-	case r.Kind == sim.Received && r.Packet.Kind.Payload():
+	case r.Kind == trace.Received && r.Packet.Kind.Payload():
 		path = path.Append(r.Node)
 	default:
 		return

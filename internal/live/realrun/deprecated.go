@@ -11,6 +11,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/live/observe"
 	"gossip/internal/model/link"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
 )
@@ -112,9 +113,9 @@ func (r *Compared) addSingleRun(ctx context.Context, cfg sim.Config, real outcom
 // traceSimulation makes a run, and traces its messages as real nodes do. It only counts duplicates.
 func traceSimulation(ctx context.Context, cfg sim.Config) (o outcome, err error) {
 	index := make(map[gossip.Key]int)
-	cfg.Observer = sim.ObserverFunc(func(r sim.Record) {
+	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
 		m := r.Packet.Message
-		if r.Kind != sim.Delivered && (r.Kind != sim.Received || !r.Packet.Kind.Payload()) {
+		if r.Kind != trace.Delivered && (r.Kind != trace.Received || !r.Packet.Kind.Payload()) {
 			return
 		}
 		if _, known := index[m.Key]; !known {
@@ -125,7 +126,7 @@ func traceSimulation(ctx context.Context, cfg sim.Config) (o outcome, err error)
 		traced := &o.messages[index[m.Key]]
 		if node := &traced.Living[r.Node-1]; len(node.Arrivals) > 0 {
 			node.WithoutPath++
-		} else if r.Kind == sim.Delivered {
+		} else if r.Kind == trace.Delivered {
 			node.Arrivals = []observe.Arrival{{Path: r.Packet.Path, At: r.At - time.Duration(traced.AcceptedNS)}}
 		}
 	})

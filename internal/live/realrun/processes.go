@@ -22,6 +22,7 @@ import (
 	"gossip/internal/live/observe"
 	"gossip/internal/model/fault"
 	"gossip/internal/model/settings"
+	"gossip/internal/model/trace"
 	"gossip/internal/real/client"
 	"gossip/internal/real/keytls"
 	"gossip/internal/sim"
@@ -120,9 +121,9 @@ func (p *processes) measure(ctx context.Context) (real outcome, err error) {
 	default:
 		real, err = p.disseminate(ctx)
 	}
-	real.Seed, real.End = p.Seed, sim.Quiet
+	real.Seed, real.End = p.Seed, trace.Quiet
 	if p.expired {
-		real.End = sim.Expired
+		real.End = trace.Expired
 	}
 	for _, node := range p.nodes {
 		if p.running.Alive(node.ID) {

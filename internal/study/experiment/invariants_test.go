@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
 )
@@ -127,22 +128,22 @@ func checkEnd(t *rapid.T, cfg sim.Config, r *sim.Result) {
 	isComplete := (!hasCoverage || coverage == 1) && (!hasAgreement || agreement == 1)
 	relativeError, _ := r.Value("relative_error")
 	switch r.End {
-	case sim.Covered:
+	case trace.Covered:
 		require.True(t, isComplete, "covered")
 		require.True(t, hasCoverage || hasAgreement, "covered without anything to spread")
-	case sim.Quiet, sim.Stuck:
+	case trace.Quiet, trace.Stuck:
 		require.False(t, hasCoverage && isComplete && cfg.Warmup == 0, r.End) // the metrics omit the warm-up
-	case sim.Converged:
+	case trace.Converged:
 		require.LessOrEqual(t, relativeError, cfg.Error)
-	case sim.Settled:
+	case trace.Settled:
 		require.Greater(t, relativeError, cfg.Error)
-	case sim.Expired:
+	case trace.Expired:
 		if limit := cfg.Until.Seconds(); limit > 0 && !cfg.Rounds.Synchronous {
 			require.InDelta(t, limit, r.Time, rounding)
 		}
 	}
 	isUndisturbed := len(cfg.Faults) == 0 && cfg.Network.Loss == 0 && cfg.Subscribers == nil
-	if cfg.Protocol.Info().Reliable && isUndisturbed && r.End != sim.Expired {
-		require.Equal(t, sim.Covered, r.End)
+	if cfg.Protocol.Info().Reliable && isUndisturbed && r.End != trace.Expired {
+		require.Equal(t, trace.Covered, r.End)
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"gossip/internal/base/parallel"
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 )
 
@@ -118,7 +119,7 @@ func RunSeed(seed uint64, run int) uint64 {
 
 // Inspector gets each record of a traced run. During the call it may read the nodes of the worker, for state
 // that no record has.
-type Inspector func(sim.Record, *sim.Worker)
+type Inspector func(trace.Record, *sim.Worker)
 
 // Trace sets up the first run. The returned function makes the run and writes its trace.
 func (d *Design) Trace(inspectors ...Inspector) (write func(context.Context, io.Writer) error, err error) {
@@ -128,13 +129,13 @@ func (d *Design) Trace(inspectors ...Inspector) (write func(context.Context, io.
 		return nil, err
 	}
 	return func(ctx context.Context, out io.Writer) error {
-		trace, err := sim.NewTraceWriter(out, sim.NewTraceHeader(cfg, setup.Topology))
+		writer, err := trace.NewWriter(out, sim.NewTraceHeader(cfg, setup.Topology))
 		if err != nil {
 			return err
 		}
 		worker := sim.NewWorker()
-		cfg.Observer = sim.ObserverFunc(func(r sim.Record) {
-			trace.Observe(r)
+		cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
+			writer.Observe(r)
 			for _, inspect := range inspectors {
 				inspect(r, worker)
 			}
@@ -143,6 +144,6 @@ func (d *Design) Trace(inspectors ...Inspector) (write func(context.Context, io.
 		if err != nil {
 			return err
 		}
-		return trace.End(result.End)
+		return writer.End(result.End)
 	}, nil
 }

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 	"gossip/internal/study/scenario"
 )
@@ -55,7 +56,7 @@ type Part struct {
 
 type partRun struct {
 	Index   int                `json:"index"` // see Shard.indexes
-	End     sim.End            `json:"end"`
+	End     trace.End          `json:"end"`
 	Living  int                `json:"living"`
 	Metrics map[string]float64 `json:"metrics"`
 	Hops    []int              `json:"hops"`

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/base/problem"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
 )
@@ -20,7 +21,7 @@ func firstRunOf(t *testing.T, words ...string) func(metric string) float64 {
 	cfg.ThroughWire = true
 	result, err := sim.NewWorker().Run(t.Context(), cfg)
 	require.NoError(t, err)
-	require.NotEqual(t, sim.Expired, result.End)
+	require.NotEqual(t, trace.Expired, result.End)
 	return func(metric string) float64 {
 		value, isMeasured := result.Value(metric)
 		require.True(t, isMeasured, metric)

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"gossip/internal/files/textfile"
+	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 	"gossip/internal/study/scenario"
 )
@@ -61,7 +62,7 @@ func (r *Report) writePoints(w *textfile.CSVWriter) {
 			head = append(head, m.Name+figure)
 		}
 	}
-	for _, end := range sim.Ends() {
+	for _, end := range trace.Ends() {
 		head = append(head, "end_"+string(end))
 	}
 	for _, m := range compared {
@@ -73,7 +74,7 @@ func (r *Report) writePoints(w *textfile.CSVWriter) {
 		for _, m := range metrics {
 			row = append(row, statCells(p.Metrics[m.Name], p.RunsWith(m.Name))...)
 		}
-		for _, end := range sim.Ends() {
+		for _, end := range trace.Ends() {
 			row = append(row, strconv.Itoa(p.Ends[end]))
 		}
 		for _, m := range compared {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gossip/internal/base/text"
+	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 	"gossip/internal/study/scenario"
 )
@@ -28,15 +29,15 @@ type Result struct {
 
 // pointResult is one combination of values.
 type pointResult struct {
-	Params  text.Object     `json:"params"`
-	Faults  []string        `json:"faults,omitzero"` // with the values of this point, if a fault is swept
-	Runs    int             `json:"runs"`            // finished ones
-	Metrics text.Object     `json:"metrics"`
-	End     map[sim.End]int `json:"end"`               // how many runs ended in which way
-	Hops    []float64       `json:"hops"`              // mean number of deliveries at hop 0, 1, ...
-	Curve   []CyclePoint    `json:"curve,omitempty"`   // only if the protocol learns
-	Flaps   []sim.Flap      `json:"flaps,omitempty"`   // see Summary.Flaps
-	Results []runResult     `json:"results,omitempty"` // with --every-run
+	Params  text.Object       `json:"params"`
+	Faults  []string          `json:"faults,omitzero"` // with the values of this point, if a fault is swept
+	Runs    int               `json:"runs"`            // finished ones
+	Metrics text.Object       `json:"metrics"`
+	End     map[trace.End]int `json:"end"`               // how many runs ended in which way
+	Hops    []float64         `json:"hops"`              // mean number of deliveries at hop 0, 1, ...
+	Curve   []CyclePoint      `json:"curve,omitempty"`   // only if the protocol learns
+	Flaps   []sim.Flap        `json:"flaps,omitempty"`   // see Summary.Flaps
+	Results []runResult       `json:"results,omitempty"` // with --every-run
 
 	Differences text.Object `json:"differences,omitempty"` // from its baseline, by metric
 }
@@ -44,7 +45,7 @@ type pointResult struct {
 type runResult struct {
 	Run     int         `json:"run"` // from 1
 	Seed    uint64      `json:"seed"`
-	End     sim.End     `json:"end"`
+	End     trace.End   `json:"end"`
 	Living  int         `json:"living"` // nodes at the end
 	Metrics text.Object `json:"metrics"`
 	Hops    []int       `json:"hops"`

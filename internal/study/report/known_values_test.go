@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
@@ -54,8 +55,8 @@ func TestAnInterruptEndsARunWithinFewEvents(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	published := 0
-	cfg.Observer = sim.ObserverFunc(func(r sim.Record) {
-		if r.Kind == sim.Published {
+	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
+		if r.Kind == trace.Published {
 			published++
 			cancel()
 		}

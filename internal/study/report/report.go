@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"gossip/internal/base/text"
+	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 )
@@ -62,7 +63,7 @@ func (r *Report) traceHash() string {
 			hashes = append(hashes, run.Hash)
 		}
 	}
-	return sim.CombineHashes(hashes)
+	return trace.CombineHashes(hashes)
 }
 
 // Notes returns what does not fit into CSV.

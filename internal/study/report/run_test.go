@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.uber.org/goleak"
 
+	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 )
@@ -25,7 +26,7 @@ type makeRun = func(context.Context, *sim.Worker, sim.Config) (experiment.Run, e
 // fake returns a run without simulating it. Its time is its seed.
 func fake(_ context.Context, _ *sim.Worker, cfg sim.Config) (experiment.Run, error) {
 	return experiment.Run{Hash: fmt.Sprint(cfg.Seed),
-		Result: sim.Result{Seed: cfg.Seed, End: sim.Quiet, Time: float64(cfg.Seed),
+		Result: sim.Result{Seed: cfg.Seed, End: trace.Quiet, Time: float64(cfg.Seed),
 			Hops: []int{1, int(cfg.Seed % 5)}}}, nil
 }
 

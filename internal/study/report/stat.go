@@ -9,7 +9,7 @@ import (
 	"gonum.org/v1/gonum/stat/distuv"
 
 	"gossip/internal/base/text"
-	"gossip/internal/sim"
+	"gossip/internal/model/trace"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
 )
@@ -67,17 +67,17 @@ func ChanceOfAtMost(succeeded, runs int, each float64) float64 {
 // Summary sums up the runs of a point.
 type Summary struct {
 	*scenario.Point
-	Runs    []experiment.Run // the finished ones, ascending by number
-	Metrics map[string]*Stat // by name; only those that a run has
-	Ends    map[sim.End]int  // how many runs ended in which way
-	Hops    []float64        // Hops[h] is the mean number of deliveries at hop h, over runs with deliveries
+	Runs    []experiment.Run  // the finished ones, ascending by number
+	Metrics map[string]*Stat  // by name; only those that a run has
+	Ends    map[trace.End]int // how many runs ended in which way
+	Hops    []float64         // Hops[h] is the mean number of deliveries at hop h, over runs with deliveries
 
 	baseline *Summary // nil unless --baseline compares the point with another
 }
 
 func summarize(p *scenario.Point, runs []experiment.Run) Summary {
 	values := make(map[string][]float64) // of metrics
-	s := Summary{Point: p, Runs: runs, Metrics: make(map[string]*Stat), Ends: make(map[sim.End]int)}
+	s := Summary{Point: p, Runs: runs, Metrics: make(map[string]*Stat), Ends: make(map[trace.End]int)}
 	spreading := 0 // runs with deliveries
 	for i := range runs {
 		run := &runs[i]
@@ -120,14 +120,14 @@ func (s *Summary) RunsWith(metric string) int {
 }
 
 // endMeaning explains why a run ended.
-func endMeaning(end sim.End) string {
-	return map[sim.End]string{
-		sim.Quiet:     "nothing left to spread",
-		sim.Covered:   "all live nodes reached",
-		sim.Converged: "estimates within the tolerance",
-		sim.Settled:   "estimates stopped changing",
-		sim.Stuck:     "remaining nodes unreachable",
-		sim.Expired:   "time limit reached",
+func endMeaning(end trace.End) string {
+	return map[trace.End]string{
+		trace.Quiet:     "nothing left to spread",
+		trace.Covered:   "all live nodes reached",
+		trace.Converged: "estimates within the tolerance",
+		trace.Settled:   "estimates stopped changing",
+		trace.Stuck:     "remaining nodes unreachable",
+		trace.Expired:   "time limit reached",
 	}[end]
 }
 
@@ -135,7 +135,7 @@ func endMeaning(end sim.End) string {
 // 2 runs until (time limit reached).
 func (r *Report) endsText() string {
 	var parts []string
-	for _, end := range sim.Ends() {
+	for _, end := range trace.Ends() {
 		n := 0
 		for _, p := range r.Points {
 			n += p.Ends[end]

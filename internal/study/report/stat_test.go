@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 )
@@ -90,12 +91,12 @@ func TestCurveInTime(t *testing.T) {
 
 func TestSummarize(t *testing.T) {
 	s := summarize(nil, []experiment.Run{
-		{Result: sim.Result{End: sim.Quiet, Hops: []int{1, 2}}},
-		{Result: sim.Result{End: sim.Quiet, Hops: []int{1, 3, 4}}},
-		{Result: sim.Result{End: sim.Expired, Hops: []int{1}}},
+		{Result: sim.Result{End: trace.Quiet, Hops: []int{1, 2}}},
+		{Result: sim.Result{End: trace.Quiet, Hops: []int{1, 3, 4}}},
+		{Result: sim.Result{End: trace.Expired, Hops: []int{1}}},
 	})
 	assert.Len(t, s.Runs, 3)
-	assert.Equal(t, map[sim.End]int{sim.Quiet: 2, sim.Expired: 1}, s.Ends)
+	assert.Equal(t, map[trace.End]int{trace.Quiet: 2, trace.Expired: 1}, s.Ends)
 	assert.InDeltaSlice(t, []float64{1, 5.0 / 3, 4.0 / 3}, s.Hops, 1e-12)
 	assert.Empty(t, s.Metrics, "no run has a value")
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"gossip/internal/base/text"
-	"gossip/internal/sim"
+	"gossip/internal/model/trace"
 )
 
 func TestMeanText(t *testing.T) {
@@ -37,10 +37,10 @@ func TestHopsText(t *testing.T) {
 }
 
 func TestEndsText(t *testing.T) {
-	for _, end := range sim.Ends() {
+	for _, end := range trace.Ends() {
 		assert.NotEmpty(t, endMeaning(end), end)
 	}
-	r := Report{Made: 90, Points: []Summary{{Ends: map[sim.End]int{sim.Quiet: 89, sim.Covered: 1}}}}
+	r := Report{Made: 90, Points: []Summary{{Ends: map[trace.End]int{trace.Quiet: 89, trace.Covered: 1}}}}
 	assert.Equal(t, "89 runs quiet (nothing left to spread), 1 run covered (all live nodes reached)",
 		strings.ReplaceAll(r.endsText(), text.NoBreak, " "))
 }

@@ -3,6 +3,7 @@ package reproduce
 import (
 	"context"
 
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/protocol/inv"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
@@ -45,8 +46,8 @@ func bitcoin(quick bool) Table {
 // firstInvRun makes a run, and adds its times without the wait of the origin for its first timer.
 func firstInvRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
 	wait := -1.0
-	cfg.Observer = sim.ObserverFunc(func(r sim.Record) {
-		if wait < 0 && r.Kind == sim.Sent && r.Packet.Kind.Declared == inv.Inv {
+	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
+		if wait < 0 && r.Kind == trace.Sent && r.Packet.Kind.Declared == inv.Inv {
 			wait = (r.At - cfg.Messages[0].At).Seconds()
 		}
 	})

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"gossip/internal/core/wire"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/protocol/epidemic"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
@@ -104,12 +105,12 @@ func (c bloomCase) run(ctx context.Context, w *sim.Worker, cfg sim.Config) (run 
 	var bytes, bits, firstPull int
 	var lastAt time.Duration
 	cfg.Messages = slices.Concat(cfg.Messages, slices.Repeat([]sim.Message{{At: idleAt, Origin: 1}}, c.missing))
-	cfg.Observer = sim.ObserverFunc(func(r sim.Record) {
+	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
 		switch {
-		case r.Kind == sim.Sent && r.At == idleAt:
+		case r.Kind == trace.Sent && r.At == idleAt:
 			bytes += wire.Size(r.Packet)
 			bits = max(bits, epidemic.FilterBits(&r.Packet))
-		case r.Kind == sim.Delivered && r.Node == 2:
+		case r.Kind == trace.Delivered && r.Node == 2:
 			if lastAt = r.At; r.At == idleAt+round {
 				firstPull++
 			}

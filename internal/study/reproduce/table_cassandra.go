@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/membership/phi"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
@@ -49,11 +50,11 @@ func cassandra(quick bool) Table {
 func heartbeatsRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
 	n := cfg.Graph.Len()
 	changes, silences := newChanges(n), newSilences(n, gossip.NodeID(cfg.Faults[0].Nodes[0]))
-	cfg.Observer = sim.ObserverFunc(func(r sim.Record) {
-		if r.Kind == sim.Received && (r.Packet.Kind == phi.Ack || r.Packet.Kind == phi.Ack2) {
+	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
+		if r.Kind == trace.Received && (r.Packet.Kind == phi.Ack || r.Packet.Kind == phi.Ack2) {
 			changes.pass(r.Peer, r.Node, r.At)
 			silences.noteHeartbeat(r.Node, phi.BodyOf(&r.Packet).HeartbeatOf(silences.crashed), r.At)
-		} else if r.Kind == sim.MemberChanged && r.State == gossip.Dead && r.Peer == silences.crashed {
+		} else if r.Kind == trace.MemberChanged && r.State == gossip.Dead && r.Peer == silences.crashed {
 			silences.noteConviction(r.Node, r.At)
 		}
 	})

@@ -5,6 +5,7 @@ import (
 	"math"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 )
@@ -62,19 +63,19 @@ func conversationRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experi
 	return experiment.Run{Result: r, Measured: map[string]float64{"conversations": perRound, "one": 1}}, err
 }
 
-// contactCount is a sim.Observer that counts the contacts of nodes: what they send right after their timer
+// contactCount is a trace.Observer that counts the contacts of nodes: what they send right after their timer
 // has fired.
 type contactCount struct {
 	acting   gossip.NodeID // the node whose timer has just fired; 0: none
 	contacts int
 }
 
-func (c *contactCount) Observe(r sim.Record) {
-	if r.Kind == sim.Sent && r.Node == c.acting {
+func (c *contactCount) Observe(r trace.Record) {
+	if r.Kind == trace.Sent && r.Node == c.acting {
 		c.contacts++
 	}
 	c.acting = 0
-	if r.Kind == sim.TimerFired {
+	if r.Kind == trace.TimerFired {
 		c.acting = r.Node
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 )
@@ -39,9 +40,9 @@ func hyParView(quick bool) Table {
 
 func hyParViewRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
 	count, degrees := newMessageCount(len(cfg.Messages)), make([]int, cfg.Graph.Len())
-	cfg.Observer = sim.ObserverFunc(func(r sim.Record) {
+	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
 		count.Observe(r)
-		if r.Kind == sim.ViewChanged {
+		if r.Kind == trace.ViewChanged {
 			degrees[r.Node-1] = r.Peers.Len()
 		}
 	})

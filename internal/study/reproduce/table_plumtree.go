@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"gossip/internal/model/spread"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/protocol/plumtree"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
@@ -74,7 +75,7 @@ func plumtreeRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment
 	return experiment.Run{Result: r, Measured: m}, err
 }
 
-// messageCount is a sim.Observer that counts packets by message. Each message is everywhere before the next
+// messageCount is a trace.Observer that counts packets by message. Each message is everywhere before the next
 // one is published.
 type messageCount struct {
 	now        int // index of the message that was published last
@@ -95,16 +96,16 @@ func (c *messageCount) redundancy(message int) float64 {
 	return rmr
 }
 
-func (c *messageCount) Observe(r sim.Record) {
+func (c *messageCount) Observe(r trace.Record) {
 	switch r.Kind {
-	case sim.Published:
+	case trace.Published:
 		c.now++
-	case sim.Delivered:
+	case trace.Delivered:
 		c.hops[c.now] = max(c.hops[c.now], r.Packet.Path.Len()-1)
 		if r.Peer != 0 {
 			c.deliveries[c.now]++
 		}
-	case sim.Received:
+	case trace.Received:
 		switch {
 		case r.Packet.Kind.Payload():
 			c.copies[c.now]++

@@ -12,6 +12,7 @@ import (
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
 	"gossip/internal/core/ring"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
@@ -128,7 +129,7 @@ type ringChange struct {
 	learned map[gossip.NodeID]time.Duration // since the change
 }
 
-func (c *ringChange) Observe(r sim.Record) {
+func (c *ringChange) Observe(r trace.Record) {
 	if len(c.rings) == 0 && r.At >= ringChangeAt/2 {
 		c.before = c.noteRing(1)
 		for id := range lastNode - 1 {
@@ -136,7 +137,7 @@ func (c *ringChange) Observe(r sim.Record) {
 		}
 	}
 	// In the step in which a node learns of the change, it sends an echo request or notes that the member has left.
-	if r.At < ringChangeAt || r.Kind != sim.Sent && r.Kind != sim.MemberChanged {
+	if r.At < ringChangeAt || r.Kind != trace.Sent && r.Kind != trace.MemberChanged {
 		return
 	}
 	if _, isOld := c.learned[r.Node]; !isOld && c.isJoin == (len(c.worker.Node(r.Node).Tokens(lastNode)) > 0) {

@@ -9,6 +9,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
 	"gossip/internal/plugin/membership/view"
 	"gossip/internal/sim"
@@ -71,11 +72,11 @@ func swim(quick bool) Table {
 func probesRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
 	m := make(map[string]float64)
 	undetected, lastProbe := make(map[gossip.NodeID]bool), make(map[[2]gossip.NodeID]time.Duration)
-	cfg.Observer = sim.ObserverFunc(func(r sim.Record) {
-		if r.Kind == sim.Crashed {
+	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
+		if r.Kind == trace.Crashed {
 			undetected[r.Node] = true
 		}
-		if r.Kind != sim.Sent || r.Packet.Kind != view.Ping {
+		if r.Kind != trace.Sent || r.Packet.Kind != view.Ping {
 			return
 		}
 		if undetected[r.Peer] {
@@ -144,9 +145,9 @@ func lifeguard(quick bool) Table {
 
 func suspicionRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
 	began, shortest := make(map[[2]gossip.NodeID]time.Duration), cfg.Until
-	cfg.Observer = sim.ObserverFunc(func(r sim.Record) {
+	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
 		switch pair := [2]gossip.NodeID{r.Node, r.Peer}; {
-		case r.Kind != sim.MemberChanged || !slices.Contains(cfg.Faults[0].Groups[0], int(r.Node)):
+		case r.Kind != trace.MemberChanged || !slices.Contains(cfg.Faults[0].Groups[0], int(r.Node)):
 		case r.State == gossip.Suspect:
 			began[pair] = r.At
 		case r.Cause == gossip.NoAnswer:
@@ -166,7 +167,7 @@ func lifeguardRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (run exper
 		if cfg.Protocol, err = catalog.NewProtocolOver("swim", "", params); err != nil {
 			return run, err
 		}
-		cfg.Observer = sim.ObserverFunc(func(r sim.Record) {
+		cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
 			declaresDead := r.State == gossip.Dead && r.Cause == gossip.NoAnswer
 			if declaresDead && !slices.Contains(cfg.Faults[0].Nodes, int(r.Peer)) {
 				buried[i]++

@@ -5,7 +5,7 @@ import (
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/fault"
-	"gossip/internal/sim"
+	"gossip/internal/model/trace"
 )
 
 // audience says which nodes of a Recording misbehave, and which ones its figures leave out.
@@ -43,11 +43,11 @@ func (a *audience) SetAudience(byzantine, subscribers []int) {
 }
 
 // addRecord takes a record of a trace if it is about a conduct or a changed text.
-func (a *audience) addRecord(record *sim.TraceRecord, at int64, message int) {
+func (a *audience) addRecord(record *trace.ParsedRecord, at int64, message int) {
 	switch node := int(record.Node) - 1; {
-	case record.Kind == sim.ConductChanged:
+	case record.Kind == trace.ConductChanged:
 		a.Conducts = append(a.Conducts, ConductChange{node, at, record.Conduct})
-	case record.Kind == sim.Replaced, record.Kind == sim.Delivered && record.IsChanged:
+	case record.Kind == trace.Replaced, record.Kind == trace.Delivered && record.IsChanged:
 		a.Texts = append(a.Texts, TextChange{node, message, at, record.IsChanged})
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/model/fault"
+	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 )
 
@@ -45,7 +46,7 @@ type faultInspector struct {
 	faults fault.Timeline
 }
 
-func (f *faultInspector) inspect(_ sim.Record, w *sim.Worker) { f.faults = w.Faults() }
+func (f *faultInspector) inspect(_ trace.Record, w *sim.Worker) { f.faults = w.Faults() }
 
 func (f *faultInspector) addTo(r *Recording) {
 	timeOf := func(at time.Duration) int64 { return recordingTime(at, f.round) }

@@ -6,7 +6,7 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
-	"gossip/internal/sim"
+	"gossip/internal/model/trace"
 )
 
 // judgedRun has the additional data in the recording of a user's program. The only message is the value.
@@ -29,7 +29,7 @@ type judgedRun struct {
 	Values []string `json:"values,omitempty"` // that the page can ask for; as numbers, they could lose digits
 }
 
-// ack is a sim.Ack.
+// ack is a trace.Ack.
 type ack struct {
 	From  int    `json:"from"`
 	To    int    `json:"to"`
@@ -90,20 +90,20 @@ type sentPacket struct {
 }
 
 // readJudged adds a judged run to a recording that has its graph.
-func readJudged(trace *sim.TraceReader, recording *Recording) (*Recording, error) {
-	r := newJudgedRecorder(recording, trace.Header())
-	if err := r.readRecords(trace, r.add); err != nil {
+func readJudged(reader *trace.Reader, recording *Recording) (*Recording, error) {
+	r := newJudgedRecorder(recording, reader.Header())
+	if err := r.readRecords(reader, r.add); err != nil {
 		return nil, err
 	}
-	r.End = trace.End().At.Microseconds()
+	r.End = reader.End().At.Microseconds()
 	// Nothing shows when a node discarded the value, so the node keeps it until its final read.
 	if slices.ContainsFunc(r.Judged.Missing, r.holdsValue) {
-		r.End = max(r.End, trace.Header().Judged.End.Microseconds())
+		r.End = max(r.End, reader.Header().Judged.End.Microseconds())
 	}
 	return recording, r.finish()
 }
 
-func newJudgedRecorder(r *Recording, h sim.TraceHeader) *judgedRecorder {
+func newJudgedRecorder(r *Recording, h trace.Header) *judgedRecorder {
 	j := h.Judged
 	r.Title = "value " + strconv.FormatInt(j.Value, 10)
 	r.Judged = &judgedRun{Program: text.Printable(j.Program), Verdict: text.Printable(j.Verdict),
@@ -136,26 +136,26 @@ func (r *judgedRecorder) holdsValue(m missingNode) bool {
 	return isHeld
 }
 
-func (r *judgedRecorder) add(record *sim.TraceRecord) error {
+func (r *judgedRecorder) add(record *trace.ParsedRecord) error {
 	at, node, peer := record.At.Microseconds(), int(record.Node)-1, int(record.Peer)-1
 	switch record.Kind {
-	case sim.Sent:
+	case trace.Sent:
 		parent, isHeld := r.holding[node]
 		if !isHeld {
 			parent = -1
 		}
 		r.inFlight[record.PacketID] = sentPacket{r.Packets.Add(node, peer, at, at, Control, 0), parent}
 		r.Judged.Types = append(r.Judged.Types, text.Printable(record.Type))
-	case sim.Received, sim.Lost:
+	case trace.Received, trace.Lost:
 		r.endPacket(record)
-	case sim.Delivered:
+	case trace.Delivered:
 		r.deliver(record)
-	case sim.Crashed, sim.Restarted:
+	case trace.Crashed, trace.Restarted:
 		delete(r.holding, node)
-		r.Changes.Add(node, -1, at, record.Kind == sim.Restarted)
+		r.Changes.Add(node, -1, at, record.Kind == trace.Restarted)
 		r.Changes.OneWay = append(r.Changes.OneWay, false)
-	case sim.LinkWentDown, sim.LinkWentUp:
-		r.Changes.Add(node, peer, at, record.Kind == sim.LinkWentUp)
+	case trace.LinkWentDown, trace.LinkWentUp:
+		r.Changes.Add(node, peer, at, record.Kind == trace.LinkWentUp)
 		r.Changes.OneWay = append(r.Changes.OneWay, record.OneWay)
 	}
 	return nil
@@ -163,7 +163,7 @@ func (r *judgedRecorder) add(record *sim.TraceRecord) error {
 
 // endPacket records an arrival or a loss. A packet that reaches a node without the value, and is not its first
 // copy, stays a control packet: it named the value, and did not deliver it.
-func (r *judgedRecorder) endPacket(record *sim.TraceRecord) {
+func (r *judgedRecorder) endPacket(record *trace.ParsedRecord) {
 	packet, isInFlight := r.inFlight[record.PacketID]
 	if !isInFlight {
 		return
@@ -171,7 +171,7 @@ func (r *judgedRecorder) endPacket(record *sim.TraceRecord) {
 	delete(r.inFlight, record.PacketID)
 	at := record.At.Microseconds()
 	r.Packets.End[packet.index] = at
-	if record.Kind == sim.Received {
+	if record.Kind == trace.Received {
 		r.arrived[record.PacketID] = packet
 		if _, isHeld := r.holding[int(record.Node)-1]; isHeld {
 			r.Packets.Kind[packet.index] = Duplicate
@@ -187,7 +187,7 @@ func (r *judgedRecorder) endPacket(record *sim.TraceRecord) {
 	r.Judged.Drops = append(r.Judged.Drops, Drop{packet.index, at, cause})
 }
 
-func (r *judgedRecorder) deliver(record *sim.TraceRecord) {
+func (r *judgedRecorder) deliver(record *trace.ParsedRecord) {
 	at, node, peer := record.At.Microseconds(), int(record.Node)-1, int(record.Peer)-1
 	from := source{Parent: -1, Packet: -1, Unknown: record.SenderUnknown, After: record.After.Microseconds(),
 		Service: text.Printable(record.Service)}

@@ -7,8 +7,8 @@ import (
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
+	"gossip/internal/model/trace"
 	"gossip/internal/plugin/catalog"
-	"gossip/internal/sim"
 	"gossip/internal/web/form"
 	"gossip/topology"
 )
@@ -36,11 +36,11 @@ type traceRecorder struct {
 
 // ReadTrace records what a trace tells.
 func ReadTrace(in io.Reader) (*Recording, error) {
-	trace, err := sim.NewTraceReader(in)
+	reader, err := trace.NewReader(in)
 	if err != nil {
 		return nil, err
 	}
-	h := trace.Header()
+	h := reader.Header()
 	graph, spec, err := graphOf(h)
 	if err != nil {
 		return nil, err
@@ -54,13 +54,13 @@ func ReadTrace(in io.Reader) (*Recording, error) {
 	r.SetGraph(graph, spec)
 	r.SetAudience(h.Byzantine, h.Subscribers)
 	if h.Judged != nil {
-		judged, err := readJudged(trace, &r.Recording)
+		judged, err := readJudged(reader, &r.Recording)
 		if _, ok := errors.AsType[fullError](err); ok { // the verdict needs the whole run
 			err = problem.Usagef("%v", err).WithHint("use fewer nodes, or run gossip replay with --plain")
 		}
 		return judged, err
 	}
-	add := func(record *sim.TraceRecord) error {
+	add := func(record *trace.ParsedRecord) error {
 		r.add(record)
 		return nil
 	}
@@ -74,7 +74,7 @@ func ReadTrace(in io.Reader) (*Recording, error) {
 		}
 	}
 	var last time.Duration
-	err = r.readRecords(trace, func(record *sim.TraceRecord) error {
+	err = r.readRecords(reader, func(record *trace.ParsedRecord) error {
 		last = record.At
 		return add(record)
 	})
@@ -82,7 +82,7 @@ func ReadTrace(in io.Reader) (*Recording, error) {
 		r.End, r.IsCut = r.time(last), true
 		r.AddNotes(full.note(last, r.round))
 	} else if err == nil {
-		r.End = r.time(trace.End().At)
+		r.End = r.time(reader.End().At)
 	} else {
 		return nil, err
 	}
@@ -94,7 +94,7 @@ func ReadTrace(in io.Reader) (*Recording, error) {
 }
 
 // graphOf generates the graph of a trace again.
-func graphOf(h sim.TraceHeader) (*topology.Graph, topology.Spec, error) {
+func graphOf(h trace.Header) (*topology.Graph, topology.Spec, error) {
 	spec := topology.Spec{Kind: h.Topology, N: h.NumNodes, Values: h.Values, Path: h.Path, Seed: h.Seed,
 		File: h.File, ZoneSizes: h.ZoneSizes}
 	if err := CheckSize(h.NumNodes); err != nil {
@@ -109,9 +109,9 @@ func graphOf(h sim.TraceHeader) (*topology.Graph, topology.Spec, error) {
 }
 
 // readRecords passes each record to add, which adds it to the recording.
-func (r *Recording) readRecords(trace *sim.TraceReader, add func(*sim.TraceRecord) error) error {
+func (r *Recording) readRecords(reader *trace.Reader, add func(*trace.ParsedRecord) error) error {
 	for {
-		record, err := trace.Next()
+		record, err := reader.Next()
 		if errors.Is(err, io.EOF) {
 			return nil
 		}
@@ -138,9 +138,9 @@ func recordingTime(at, round time.Duration) int64 {
 	return at.Microseconds()
 }
 
-func (r *traceRecorder) add(record *sim.TraceRecord) {
+func (r *traceRecorder) add(record *trace.ParsedRecord) {
 	at, node, peer := r.time(record.At), int(record.Node)-1, int(record.Peer)-1
-	if record.Kind == sim.Delivered && peer < 0 {
+	if record.Kind == trace.Delivered && peer < 0 {
 		if record.IsUrgent {
 			r.Packets.UrgentMessages = append(r.Packets.UrgentMessages, len(r.Messages))
 		}
@@ -150,27 +150,27 @@ func (r *traceRecorder) add(record *sim.TraceRecord) {
 	message := r.messageOf(record.Message)
 	r.addRecord(record, at, message)
 	switch record.Kind {
-	case sim.Sent, sim.Doubled:
+	case trace.Sent, trace.Doubled:
 		r.send(journey{node, peer, message, record.Packet}, at)
-	case sim.Received:
+	case trace.Received:
 		r.receive(journey{peer, node, message, record.Packet}, at, record)
-	case sim.Lost:
+	case trace.Lost:
 		r.lose(journey{node, peer, message, record.Packet}, at)
-	case sim.Delivered:
+	case trace.Delivered:
 		r.deliver(node, peer, message)
 		r.Deliveries.Add(node, peer, at, record.Hop, message)
-	case sim.KeyChanged:
+	case trace.KeyChanged:
 		label := text.KeyValue(record.Key, record.ValueKind, record.Text)
 		message = r.AddValue(r.held, node, peer, at, record.Key, label)
 		if message >= 0 && peer >= 0 && r.arrived >= 0 {
 			r.Packets.Kind[r.arrived], r.Packets.Message[r.arrived] = FirstCopy, message
 		}
-	case sim.Crashed, sim.Restarted:
+	case trace.Crashed, trace.Restarted:
 		delete(r.held, node)
 		delete(r.delivered, node)
-		r.Changes.Add(node, -1, at, record.Kind == sim.Restarted)
-	case sim.LinkWentDown, sim.LinkWentUp:
-		r.Changes.Add(node, peer, at, record.Kind == sim.LinkWentUp)
+		r.Changes.Add(node, -1, at, record.Kind == trace.Restarted)
+	case trace.LinkWentDown, trace.LinkWentUp:
+		r.Changes.Add(node, peer, at, record.Kind == trace.LinkWentUp)
 	}
 }
 

@@ -2,7 +2,7 @@ package recording
 
 import (
 	"gossip/internal/core/gossip"
-	"gossip/internal/sim"
+	"gossip/internal/model/trace"
 )
 
 // Members says what nodes with a membership know of each other, as a list of changes.
@@ -51,23 +51,23 @@ func (r *Recording) SetMembership(p *gossip.Protocol) {
 
 // addWithMembers is add for a run with a membership. Its packets are not among Packets: they would hide the
 // messages.
-func (r *traceRecorder) addWithMembers(record *sim.TraceRecord) error {
+func (r *traceRecorder) addWithMembers(record *trace.ParsedRecord) error {
 	at, node := r.time(record.At), int(record.Node)-1
 	r.addToProbes(record, at)
 	r.Members.noteCause(record)
 	switch record.Kind {
-	case sim.ViewChanged:
+	case trace.ViewChanged:
 		peers := make([]int, len(record.Peers))
 		for i, id := range record.Peers {
 			peers[i] = int(id)
 		}
 		r.Members.Add(node, at, NewPeers, peers...)
-	case sim.MemberChanged:
+	case trace.MemberChanged:
 		r.Members.Add(node, at, record.State, int(record.Peer))
-	case sim.Crashed:
+	case trace.Crashed:
 		r.Members.Add(node, at, forgetsAll)
 		r.add(record)
-	case sim.LinkWentDown: // it never comes up again, but leaves the view
+	case trace.LinkWentDown: // it never comes up again, but leaves the view
 	default:
 		if record.Packet == nil || !record.Packet.OfMembership() {
 			r.add(record)
@@ -80,7 +80,7 @@ func (r *traceRecorder) addWithMembers(record *sim.TraceRecord) error {
 }
 
 // addToProbes does nothing unless the membership declares probes.
-func (r *traceRecorder) addToProbes(record *sim.TraceRecord, at int64) {
+func (r *traceRecorder) addToProbes(record *trace.ParsedRecord, at int64) {
 	m := r.Members
 	if m.detector.Probe == nil {
 		return
@@ -92,15 +92,15 @@ func (r *traceRecorder) addToProbes(record *sim.TraceRecord, at int64) {
 }
 
 // noteCause extends By if a record is a change.
-func (m *Members) noteCause(record *sim.TraceRecord) {
+func (m *Members) noteCause(record *trace.ParsedRecord) {
 	switch record.Kind {
-	case sim.Received:
+	case trace.Received:
 		m.sender = int(record.Peer) - 1
-	case sim.TimerFired, sim.Published, sim.Restarted, sim.LinkWentDown:
+	case trace.TimerFired, trace.Published, trace.Restarted, trace.LinkWentDown:
 		m.sender = -1
-	case sim.ViewChanged, sim.Crashed:
+	case trace.ViewChanged, trace.Crashed:
 		m.By = append(m.By, -1)
-	case sim.MemberChanged:
+	case trace.MemberChanged:
 		if record.Cause == gossip.Told.String() {
 			m.By = append(m.By, m.sender)
 		} else {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 	"gossip/internal/study/scenario"
 )
@@ -55,7 +56,7 @@ func newOverlayInspector(setup *scenario.Setup) inspector {
 		round: roundOf(setup)}
 }
 
-func (o *overlayInspector) inspect(record sim.Record, worker *sim.Worker) {
+func (o *overlayInspector) inspect(record trace.Record, worker *sim.Worker) {
 	if o.worker == nil {
 		o.worker, o.nodes, o.marked = worker, make([]peerSplit, o.n), make([]bool, o.n+1)
 		for i := range o.n {
@@ -63,13 +64,13 @@ func (o *overlayInspector) inspect(record sim.Record, worker *sim.Worker) {
 		}
 	}
 	o.unread.advance(record, o.readAfter)
-	if record.Kind == sim.Crashed {
+	if record.Kind == trace.Crashed {
 		o.setEager(record.Node, record.At, nil)
 	}
 }
 
-func (o *overlayInspector) readAfter(event sim.Record) {
-	o.read(event.Node, event.At, event.Kind == sim.ViewChanged || event.Kind == sim.Restarted)
+func (o *overlayInspector) readAfter(event trace.Record) {
+	o.read(event.Node, event.At, event.Kind == trace.ViewChanged || event.Kind == trace.Restarted)
 }
 
 // read adds the changes of a node.

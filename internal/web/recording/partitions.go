@@ -8,7 +8,7 @@ import (
 
 	"gossip/internal/files/nodename"
 	"gossip/internal/model/fault"
-	"gossip/internal/sim"
+	"gossip/internal/model/trace"
 )
 
 // Partition is a time during which the network is divided in one way. Where partition faults overlap, two nodes
@@ -41,7 +41,7 @@ func (r *Recording) AddRealPartitions(line fault.Timeline, start time.Duration) 
 }
 
 // addJudgedPartitions adds those among the faults in the header of a judged run.
-func (r *Recording) addJudgedPartitions(j *sim.Judged) {
+func (r *Recording) addJudgedPartitions(j *trace.Judged) {
 	var line fault.Timeline
 	names := j.Names.Table(len(r.IDs))
 	for i, span := range j.Faults {

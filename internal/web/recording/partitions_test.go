@@ -10,7 +10,7 @@ import (
 
 	"gossip/internal/files/nodename"
 	"gossip/internal/model/fault"
-	"gossip/internal/sim"
+	"gossip/internal/model/trace"
 )
 
 // recordQuery returns the recording for a query string with settings.
@@ -65,7 +65,7 @@ func TestAJudgedRunHasThePartitionsThatItsTraceNamesInFull(t *testing.T) {
 		split.String(): nil, split.StringInProgram(nil): nil, split.StringInProgram(names): names,
 	} {
 		r := Recording{IDs: []int{1, 2, 3, 4, 5}}
-		r.addJudgedPartitions(&sim.Judged{Names: names, Faults: []sim.FaultSpan{
+		r.addJudgedPartitions(&trace.Judged{Names: names, Faults: []trace.FaultSpan{
 			{Text: "partition 1,3…", Until: time.Second},
 			{Text: "partition n0,n2…", Until: time.Second},
 			{Text: "partition 9", Until: time.Second},

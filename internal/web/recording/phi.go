@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 )
 
@@ -51,14 +52,14 @@ func newPhiSampler(threshold float64, period time.Duration) *phiSampler {
 
 // inspect takes the samples that are due. A node changes only after a record of its event, so its state is still
 // that of their times.
-func (s *phiSampler) inspect(r sim.Record, w *sim.Worker) {
+func (s *phiSampler) inspect(r trace.Record, w *sim.Worker) {
 	for time.Duration(s.samples)*s.interval < r.At {
 		s.sample(w, time.Duration(s.samples)*s.interval)
 		if s.samples == maxPhiSamples {
 			s.halve()
 		}
 	}
-	if r.Kind == sim.MemberChanged && r.State == gossip.Dead {
+	if r.Kind == trace.MemberChanged && r.State == gossip.Dead {
 		s.follow(r.Peer, maxFailedPhiNodes)
 	}
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"gossip/internal/core/gossip"
-	"gossip/internal/sim"
+	"gossip/internal/model/trace"
 )
 
 // A recording has at most maxRoutineProbes + maxTroubledProbes probes, those that still awaited an answer at the
@@ -71,30 +71,30 @@ func newProbeLog(kinds gossip.Detector, timeout int64) *probeLog {
 }
 
 // add follows the probes through the records of a trace.
-func (l *probeLog) add(record *sim.TraceRecord, at int64) {
+func (l *probeLog) add(record *trace.ParsedRecord, at int64) {
 	node, peer, kind := int(record.Node)-1, int(record.Peer)-1, record.Packet
 	switch record.Kind {
-	case sim.Received, sim.TimerFired, sim.Published, sim.Restarted, sim.LinkWentDown:
+	case trace.Received, trace.TimerFired, trace.Published, trace.Restarted, trace.LinkWentDown:
 		l.cause, l.effect = nil, nil // a new step begins
-	case sim.Crashed:
+	case trace.Crashed:
 		l.failed[node] = true
-	case sim.MemberChanged:
+	case trace.MemberChanged:
 		l.failed[peer] = l.failed[peer] || record.State != gossip.Alive.String()
 	}
 	if kind == nil || kind != l.kinds.Probe && kind != l.kinds.Answer && kind != l.kinds.Request {
 		return
 	}
 	switch way := (probeWay{node, peer, kind}); record.Kind {
-	case sim.Sent:
+	case trace.Sent:
 		l.inFlight[way] = append(l.inFlight[way], l.send(way, at))
-	case sim.Doubled:
+	case trace.Doubled:
 		if packets := l.inFlight[way]; len(packets) > 0 {
 			l.inFlight[way] = append(packets, packets[len(packets)-1])
 		}
-	case sim.Lost:
+	case trace.Lost:
 		packets := l.inFlight[way]
 		l.take(way, len(packets) > 0 && packets[len(packets)-1].sent == at)
-	case sim.Received:
+	case trace.Received:
 		if l.cause = l.take(probeWay{peer, node, kind}, false); l.cause != nil {
 			l.arrive(l.cause, at)
 		}

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/core/gossip"
-	"gossip/internal/sim"
+	"gossip/internal/model/trace"
 )
 
 var testDetector = gossip.Detector{
@@ -17,26 +17,26 @@ var testDetector = gossip.Detector{
 	Request: &gossip.PacketKind{Name: "request"},
 }
 
-func (l *probeLog) note(at int64, kind sim.RecordKind, node, peer gossip.NodeID, packet *gossip.PacketKind) {
-	l.add(&sim.TraceRecord{Kind: kind, Node: node, Peer: peer, Packet: packet}, at)
+func (l *probeLog) note(at int64, kind trace.RecordKind, node, peer gossip.NodeID, packet *gossip.PacketKind) {
+	l.add(&trace.ParsedRecord{Kind: kind, Node: node, Peer: peer, Packet: packet}, at)
 }
 
 // Node 1 cannot reach node 3, but node 2 can. Node 2 first sends a probe of its own to node 4.
 func TestAnIndirectProbeIsFollowedToItsAnswer(t *testing.T) {
 	l, d := newProbeLog(testDetector, 500), testDetector
-	l.note(0, sim.Sent, 1, 3, d.Probe)
-	l.note(0, sim.Lost, 1, 3, d.Probe)
-	l.note(500, sim.Sent, 1, 2, d.Request)
-	l.note(510, sim.Received, 2, 1, d.Request)
-	l.note(510, sim.Sent, 2, 4, d.Probe)
-	l.note(510, sim.Sent, 2, 3, d.Probe)
-	l.note(510, sim.Doubled, 2, 3, d.Probe)
-	l.note(520, sim.Received, 3, 2, d.Probe)
-	l.note(520, sim.Sent, 3, 2, d.Answer)
-	l.note(525, sim.Received, 3, 2, d.Probe)
-	l.note(530, sim.Received, 2, 3, d.Answer)
-	l.note(530, sim.Sent, 2, 1, d.Answer)
-	l.note(540, sim.Received, 1, 2, d.Answer)
+	l.note(0, trace.Sent, 1, 3, d.Probe)
+	l.note(0, trace.Lost, 1, 3, d.Probe)
+	l.note(500, trace.Sent, 1, 2, d.Request)
+	l.note(510, trace.Received, 2, 1, d.Request)
+	l.note(510, trace.Sent, 2, 4, d.Probe)
+	l.note(510, trace.Sent, 2, 3, d.Probe)
+	l.note(510, trace.Doubled, 2, 3, d.Probe)
+	l.note(520, trace.Received, 3, 2, d.Probe)
+	l.note(520, trace.Sent, 3, 2, d.Answer)
+	l.note(525, trace.Received, 3, 2, d.Probe)
+	l.note(530, trace.Received, 2, 3, d.Answer)
+	l.note(530, trace.Sent, 2, 1, d.Answer)
+	l.note(540, trace.Received, 1, 2, d.Answer)
 	assert.Equal(t, []*probe{
 		{From: 0, To: 2, serial: 1},
 		{From: 1, To: 3, Sent: 510, serial: 2},
@@ -47,20 +47,20 @@ func TestAnIndirectProbeIsFollowedToItsAnswer(t *testing.T) {
 
 func TestThinningPrefersProbesOfFailedNodes(t *testing.T) {
 	l, d := newProbeLog(testDetector, 5), testDetector
-	l.note(0, sim.Crashed, 4, 0, nil)
+	l.note(0, trace.Crashed, 4, 0, nil)
 	const periods = 2 * thinEvery
 	for i := range int64(periods) {
 		at := 10 * i
-		l.note(at, sim.Sent, 1, 2, d.Probe)
-		l.note(at+1, sim.Received, 2, 1, d.Probe)
-		l.note(at+1, sim.Sent, 2, 1, d.Answer)
-		l.note(at+2, sim.Received, 1, 2, d.Answer)
+		l.note(at, trace.Sent, 1, 2, d.Probe)
+		l.note(at+1, trace.Received, 2, 1, d.Probe)
+		l.note(at+1, trace.Sent, 2, 1, d.Answer)
+		l.note(at+2, trace.Received, 1, 2, d.Answer)
 		target := gossip.NodeID(3)
 		if i%100 == 0 {
 			target = 4
 		}
-		l.note(at+2, sim.Sent, 1, target, d.Probe)
-		l.note(at+2, sim.Lost, 1, target, d.Probe)
+		l.note(at+2, trace.Sent, 1, target, d.Probe)
+		l.note(at+2, trace.Lost, 1, target, d.Probe)
 	}
 	sentTo := make(map[int][]int64)
 	for _, p := range l.List {

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
@@ -16,7 +17,7 @@ import (
 // inspector reads state that a trace lacks from the nodes of a simulation.
 type inspector interface {
 	// inspect is called for each record, in the goroutine of the simulation.
-	inspect(sim.Record, *sim.Worker)
+	inspect(trace.Record, *sim.Worker)
 	// addTo is called when the simulation has ended. That may be after the end of the recording.
 	addTo(*Recording)
 }
@@ -38,22 +39,22 @@ func roundOf(setup *scenario.Setup) time.Duration {
 
 // unreadEvent is the last event, or has the Node 0. The record of an event comes before its node handles it, so an
 // inspector reads the node at the next record.
-type unreadEvent sim.Record
+type unreadEvent trace.Record
 
 // advance passes the unread event to read, and takes its place with a record that is an event.
-func (u *unreadEvent) advance(record sim.Record, read func(event sim.Record)) {
+func (u *unreadEvent) advance(record trace.Record, read func(event trace.Record)) {
 	u.flush(read)
 	switch record.Kind {
-	case sim.Sent, sim.Doubled, sim.Lost, sim.Delivered: // these follow an event, and change no node
-	case sim.Crashed: // there is no node to read
+	case trace.Sent, trace.Doubled, trace.Lost, trace.Delivered: // these follow an event, and change no node
+	case trace.Crashed: // there is no node to read
 	default:
 		*u = unreadEvent(record)
 	}
 }
 
-func (u *unreadEvent) flush(read func(event sim.Record)) {
+func (u *unreadEvent) flush(read func(event trace.Record)) {
 	if u.Node != 0 {
-		read(sim.Record(*u))
+		read(trace.Record(*u))
 		u.Node = 0
 	}
 }

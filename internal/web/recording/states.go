@@ -6,6 +6,7 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 	"gossip/internal/study/scenario"
 	"gossip/protocol"
@@ -49,23 +50,23 @@ func newStateInspector(setup *scenario.Setup) inspector {
 		current: make([]int, setup.Topology.N), indexes: map[protocol.State]int{{}: 0}}
 }
 
-func (s *stateInspector) inspect(record sim.Record, worker *sim.Worker) {
+func (s *stateInspector) inspect(record trace.Record, worker *sim.Worker) {
 	if s.worker == nil {
 		s.worker = worker
 		for i := range s.current {
-			s.read(sim.Record{Node: gossip.NodeID(i + 1)})
+			s.read(trace.Record{Node: gossip.NodeID(i + 1)})
 		}
 	}
 	s.unread.advance(record, s.read)
-	if record.Kind == sim.Crashed {
+	if record.Kind == trace.Crashed {
 		s.set(record, protocol.State{})
 	}
 }
 
-func (s *stateInspector) read(event sim.Record) { s.set(event, s.worker.Node(event.Node).Describe()) }
+func (s *stateInspector) read(event trace.Record) { s.set(event, s.worker.Node(event.Node).Describe()) }
 
 // set adds a change if an event has given its node another state.
-func (s *stateInspector) set(event sim.Record, state protocol.State) {
+func (s *stateInspector) set(event trace.Record, state protocol.State) {
 	if s.isFull() {
 		return
 	}

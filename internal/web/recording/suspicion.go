@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gossip/internal/core/gossip"
+	"gossip/internal/model/trace"
 	"gossip/internal/sim"
 	"gossip/internal/study/scenario"
 )
@@ -32,11 +33,11 @@ func newSuspicionInspector(setup *scenario.Setup) inspector {
 	return s
 }
 
-func (s *suspicionInspector) inspect(r sim.Record, w *sim.Worker) {
+func (s *suspicionInspector) inspect(r trace.Record, w *sim.Worker) {
 	if s.phi != nil {
 		s.phi.inspect(r, w)
 	}
-	if s.detector.ChecksLink != nil && r.Kind == sim.Sent && r.Packet.Kind == s.detector.Probe {
+	if s.detector.ChecksLink != nil && r.Kind == trace.Sent && r.Packet.Kind == s.detector.Probe {
 		s.probes++
 		if s.detector.ChecksLink(r.Packet.Control.Members) {
 			s.checks = append(s.checks, s.probes)

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"gossip/internal/core/gossip"
-	"gossip/internal/sim"
+	"gossip/internal/model/trace"
 	"gossip/protocol"
 )
 
@@ -24,7 +24,7 @@ type journey struct {
 	kind              *gossip.PacketKind
 }
 
-func newTraffic(h sim.TraceHeader) traffic {
+func newTraffic(h trace.Header) traffic {
 	return traffic{
 		isSigned: h.Signed, onTheWay: make(map[journey][]int), arrived: -1, flight: 10_000,
 		delivered: make(map[int]map[int]bool), requested: make(map[journey]bool),
@@ -45,7 +45,7 @@ func (r *traceRecorder) send(way journey, at int64) {
 }
 
 // receive ends the flight of a packet. One that was sent before the run began is not in the recording.
-func (r *traceRecorder) receive(way journey, at int64, record *sim.TraceRecord) {
+func (r *traceRecorder) receive(way journey, at int64, record *trace.ParsedRecord) {
 	i := r.land(way)
 	if r.arrived = i; i < 0 {
 		return

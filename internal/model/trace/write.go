@@ -1,4 +1,4 @@
-package sim
+package trace
 
 import (
 	"crypto/sha256"
@@ -17,7 +17,7 @@ import (
 // traceBuffer is how many bytes are hashed and written at a time.
 const traceBuffer = 64 << 10
 
-// Hasher is an Observer that computes the SHA-256 of the records in the trace of a run. NewTraceWriter
+// Hasher is an Observer that computes the SHA-256 of the records in the trace of a run. NewWriter
 // returns one that also writes the trace.
 type Hasher struct {
 	encoder    traceEncoder
@@ -30,14 +30,8 @@ type Hasher struct {
 	err        error // of out
 }
 
-// NewHasher returns a Hasher for one run of cfg.
-func NewHasher(cfg Config) *Hasher {
-	round := time.Duration(0)
-	if cfg.Rounds.Synchronous {
-		round = RoundLength(cfg.Protocol)
-	}
-	return newHasher(round, io.Discard)
-}
+// NewHasher returns a Hasher that writes no trace. round is the length of a round, or 0 in an asynchronous run.
+func NewHasher(round time.Duration) *Hasher { return newHasher(round, io.Discard) }
 
 func newHasher(round time.Duration, out io.Writer) *Hasher {
 	return &Hasher{
@@ -90,9 +84,9 @@ func hashOf(b []byte) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// NewTraceWriter writes the header of a trace, and returns a Hasher that writes the records. It writes
+// NewWriter writes the header of a trace, and returns a Hasher that writes the records. It writes
 // large pieces, so out need not be buffered.
-func NewTraceWriter(out io.Writer, header TraceHeader) (*Hasher, error) {
+func NewWriter(out io.Writer, header Header) (*Hasher, error) {
 	line, err := json.Marshal(header)
 	if err != nil {
 		return nil, fmt.Errorf("write the trace header: %w", err)
@@ -116,13 +110,13 @@ func (h *Hasher) End(reason End) error {
 	if h.err != nil {
 		return h.err
 	}
-	end := TraceEnd{At: h.lastAt, Reason: reason, Records: h.records, Header: h.headerHash, Hash: sum}
+	end := Footer{At: h.lastAt, Reason: reason, Records: h.records, Header: h.headerHash, Hash: sum}
 	_, err := h.out.Write(end.Line())
 	return err
 }
 
 // Line returns the last line of a trace.
-func (e TraceEnd) Line() []byte {
+func (e Footer) Line() []byte {
 	b := strconv.AppendInt([]byte(`{"t":`), int64(e.At), 10)
 	b = append(append(append(b, `,"event":"end","reason":"`...), e.Reason...), '"')
 	b = appendField(b, "records", e.Records)

@@ -1,8 +1,9 @@
-package sim
+package trace
 
 import (
 	"errors"
 	"io"
+	"os"
 	"strings"
 	"testing"
 	"testing/iotest"
@@ -13,8 +14,16 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// floodTrace returns a golden trace of the simulator.
+func floodTrace(t testing.TB) string {
+	t.Helper()
+	text, err := os.ReadFile("../../sim/testdata/flood.trace")
+	require.NoError(t, err)
+	return string(text)
+}
+
 func readTrace(in io.Reader) (records int, err error) {
-	r, err := NewTraceReader(in)
+	r, err := NewReader(in)
 	if err != nil {
 		return 0, err
 	}
@@ -108,7 +117,7 @@ func TestBadTraces(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			_, err := readTrace(strings.NewReader(c.text))
 			require.ErrorContains(t, err, c.want)
-			var bad *TraceError
+			var bad *Error
 			assert.ErrorAs(t, err, &bad)
 			_, again := readTrace(iotest.OneByteReader(strings.NewReader(c.text)))
 			assert.Equal(t, err.Error(), again.Error(), "whatever pieces it comes in")
@@ -117,7 +126,7 @@ func TestBadTraces(t *testing.T) {
 }
 
 func TestTraceBehindItsEnd(t *testing.T) {
-	text := traceOf(t, NewWorker(), tracedRuns(t)["flood"])
+	text := floodTrace(t)
 	records, err := readTrace(strings.NewReader(text))
 	require.NoError(t, err)
 	assert.Equal(t, 41, records)
@@ -130,7 +139,7 @@ func TestTraceBehindItsEnd(t *testing.T) {
 }
 
 func TestTraceSavedOnWindows(t *testing.T) {
-	text := traceOf(t, NewWorker(), tracedRuns(t)["flood"])
+	text := floodTrace(t)
 	records, err := readTrace(strings.NewReader("\ufeff" + strings.ReplaceAll(text, "\n", "\r\n")))
 	require.NoError(t, err)
 	assert.Equal(t, 41, records)
@@ -138,7 +147,7 @@ func TestTraceSavedOnWindows(t *testing.T) {
 
 // TestChangedTraces: the reader notices changes that leave a valid trace, such as another seed or time.
 func TestChangedTraces(t *testing.T) {
-	text := traceOf(t, NewWorker(), tracedRuns(t)["flood"])
+	text := floodTrace(t)
 	for name, c := range map[string]struct{ old, with, want string }{
 		"seed":     {`"seed":7`, `"seed":8`, "the header was modified"},
 		"latency":  {`"latency":"5ms..20ms"`, `"latency":"5ms..21ms"`, "the header was modified"},
@@ -150,7 +159,7 @@ func TestChangedTraces(t *testing.T) {
 			require.NotEqual(t, text, changed)
 			_, err := readTrace(strings.NewReader(changed))
 			assert.ErrorContains(t, err, c.want)
-			r, err := NewTraceReader(strings.NewReader(changed))
+			r, err := NewReader(strings.NewReader(changed))
 			for err == nil {
 				err = r.Skip()
 			}
@@ -170,7 +179,7 @@ func TestTraceLinesHaveALimit(t *testing.T) {
 // FuzzTrace reads any text: errors name their line, and records are valid.
 func FuzzTrace(f *testing.F) {
 	f.Add([]byte(goodHeader + goodStart))
-	f.Add([]byte(traceOf(f, NewWorker(), tracedRuns(f)["flood"])))
+	f.Add([]byte(floodTrace(f)))
 	for _, record := range []string{
 		`{"t":5,"event":"sent","node":1,"peer":2,"packet":"push","sum":1.5,"weight":0.5}`,
 		`{"t":5,"event":"lost","node":1,"peer":2,"packet":"graft","messages":[],"values":[]}`,
@@ -178,7 +187,7 @@ func FuzzTrace(f *testing.F) {
 		f.Add([]byte(goodHeader + record + "\n"))
 	}
 	f.Fuzz(func(t *testing.T, text []byte) {
-		r, err := NewTraceReader(strings.NewReader(string(text)))
+		r, err := NewReader(strings.NewReader(string(text)))
 		if err != nil {
 			return
 		}
@@ -186,7 +195,7 @@ func FuzzTrace(f *testing.F) {
 		for {
 			record, err := r.Next()
 			if err != nil {
-				var bad *TraceError
+				var bad *Error
 				if !errors.Is(err, io.EOF) && (!errors.As(err, &bad) || bad.Line < 1) {
 					t.Fatalf("%v", err)
 				}
@@ -203,7 +212,7 @@ func FuzzTrace(f *testing.F) {
 // TestLongEveryByteCounts changes each byte of the records in turn, and cuts the trace after each byte.
 func TestLongEveryByteCounts(t *testing.T) {
 	testenv.Long(t)
-	good := traceOf(t, NewWorker(), tracedRuns(t)["flood"])
+	good := floodTrace(t)
 	for i := range good {
 		_, err := readTrace(strings.NewReader(good[:i]))
 		require.Error(t, err, "cut behind %d bytes", i)

@@ -1,4 +1,4 @@
-package sim
+package trace
 
 import (
 	"bufio"
@@ -18,9 +18,9 @@ import (
 	"gossip/internal/plugin/catalog"
 )
 
-// TraceRecord is a line between the header and the end of a trace. Fields that its kind does not have are
+// ParsedRecord is a line between the header and the end of a trace. Fields that its kind does not have are
 // zero. Slices are valid until the next line is read.
-type TraceRecord struct {
+type ParsedRecord struct {
 	Raw    []byte             `json:"-"` // with its line end
 	Round  int64              `json:"-"` // 0 in an asynchronous run
 	Kind   RecordKind         `json:"-"`
@@ -63,39 +63,39 @@ type TraceRecord struct {
 	OneWay        bool          `json:"one_way"`        // a link changed only from Node to Peer
 }
 
-type TraceError struct {
+type Error struct {
 	Line int // from 1
 	Err  error
 }
 
-func (e *TraceError) Error() string { return fmt.Sprintf("line %d: %v", e.Line, e.Err) }
+func (e *Error) Error() string { return fmt.Sprintf("line %d: %v", e.Line, e.Err) }
 
-func (e *TraceError) Unwrap() error { return e.Err }
+func (e *Error) Unwrap() error { return e.Err }
 
-// TraceReader reads a trace line by line. The hashes at the end show whether the trace was changed.
-type TraceReader struct {
+// Reader reads a trace line by line. The hashes at the end show whether the trace was changed.
+type Reader struct {
 	lines       *bufio.Scanner
 	line        int           // number of the last line that was read
 	at          time.Duration // time of the last record
-	header      TraceHeader
+	header      Header
 	headerLine  []byte
 	packetKinds []*gossip.PacketKind
 	recordsHash hash.Hash
-	record      TraceRecord
-	end         TraceEnd
+	record      ParsedRecord
+	end         Footer
 }
 
 // maxTraceLine limits the memory of a reader, in bytes. A path through a million nodes takes half of it.
 const maxTraceLine = 16 << 20
 
-// NewTraceReader reads the header. The hashes still match if the encoding or the line ends were converted.
-func NewTraceReader(in io.Reader) (*TraceReader, error) {
-	r := &TraceReader{lines: bufio.NewScanner(textfile.NewReader(in)), recordsHash: sha256.New()}
+// NewReader reads the header. The hashes still match if the encoding or the line ends were converted.
+func NewReader(in io.Reader) (*Reader, error) {
+	r := &Reader{lines: bufio.NewScanner(textfile.NewReader(in)), recordsHash: sha256.New()}
 	r.lines.Buffer(make([]byte, traceBuffer), maxTraceLine)
 	r.lines.Split(withLineEnds)
 	line, err := r.nextLine()
 	if errors.Is(err, io.EOF) {
-		return nil, &TraceError{1, errors.New("the file is empty: expected a trace header")}
+		return nil, &Error{1, errors.New("the file is empty: expected a trace header")}
 	}
 	if err != nil {
 		return nil, err
@@ -105,7 +105,7 @@ func NewTraceReader(in io.Reader) (*TraceReader, error) {
 		err = bad // a wrong format explains more than an error of JSON
 	}
 	if err != nil {
-		return nil, &TraceError{1, fmt.Errorf("invalid trace header: %w", err)}
+		return nil, &Error{1, fmt.Errorf("invalid trace header: %w", err)}
 	}
 	r.headerLine, r.packetKinds = slices.Clone(line), packetKindsOf(r.header)
 	return r, nil
@@ -113,7 +113,7 @@ func NewTraceReader(in io.Reader) (*TraceReader, error) {
 
 // packetKindsOf returns the kinds that the packets of a trace can have. Those of its protocol and membership
 // come first, because other rows may use the same names.
-func packetKindsOf(h TraceHeader) []*gossip.PacketKind {
+func packetKindsOf(h Header) []*gossip.PacketKind {
 	protocol, _ := catalog.LookupProtocol(h.Protocol) // an unknown one has no kinds of its own
 	membership, _ := catalog.LookupMembership(h.Membership)
 	return slices.Concat(protocol.Packets, membership.Packets, catalog.PacketKinds())
@@ -131,45 +131,45 @@ func withLineEnds(data []byte, atEnd bool) (int, []byte, error) {
 	return length, data[:length], nil
 }
 
-func (r *TraceReader) Header() TraceHeader { return r.header }
+func (r *Reader) Header() Header { return r.header }
 
 // HeaderLine returns the first line with its line end. It may contain any character.
-func (r *TraceReader) HeaderLine() []byte { return r.headerLine }
+func (r *Reader) HeaderLine() []byte { return r.headerLine }
 
 // End returns the last line. Call it after Next has returned io.EOF.
-func (r *TraceReader) End() TraceEnd { return r.end }
+func (r *Reader) End() Footer { return r.end }
 
 // Next returns the next record, which is valid until the next call, or io.EOF at the end of a complete
-// trace. Other errors are a *TraceError, unless the file could not be read. After an error nothing more can
+// trace. Other errors are a *Error, unless the file could not be read. After an error nothing more can
 // be read.
-func (r *TraceReader) Next() (*TraceRecord, error) {
+func (r *Reader) Next() (*ParsedRecord, error) {
 	line, err := r.advance()
 	if errors.Is(err, io.EOF) && r.end.At != r.at {
-		err = &TraceError{r.line, errors.New("the end record and the last event have different times")}
+		err = &Error{r.line, errors.New("the end record and the last event have different times")}
 	}
 	if err != nil {
 		return nil, err
 	}
 	if err := r.parse(line); err != nil {
-		return nil, &TraceError{r.line, err}
+		return nil, &Error{r.line, err}
 	}
 	return &r.record, nil
 }
 
 // Skip skips a record without parsing it, which is much faster. At the end it checks the hashes as Next
 // does.
-func (r *TraceReader) Skip() error {
+func (r *Reader) Skip() error {
 	_, err := r.advance()
 	return err
 }
 
 // advance returns the next line if it is a record. Otherwise it checks the end.
-func (r *TraceReader) advance() ([]byte, error) {
+func (r *Reader) advance() ([]byte, error) {
 	line, err := r.nextLine()
 	switch {
 	case errors.Is(err, io.EOF):
 		err = errors.New("the trace is truncated after this line: the end record is missing")
-		return nil, &TraceError{r.line, err}
+		return nil, &Error{r.line, err}
 	case err != nil:
 		return nil, err
 	case bytes.Contains(line, []byte(`"event":"end"`)): // inside a text the quotes would have backslashes
@@ -180,15 +180,15 @@ func (r *TraceReader) advance() ([]byte, error) {
 }
 
 // parse reads a record, and refuses what could mislead its user.
-func (r *TraceReader) parse(line []byte) error {
-	r.record = TraceRecord{
+func (r *Reader) parse(line []byte) error {
+	r.record = ParsedRecord{
 		Raw: line, Path: r.record.Path[:0], Messages: r.record.Messages[:0],
 	}
 	parsed := struct {
-		*TraceRecord
+		*ParsedRecord
 		Event      string `json:"event"`
 		PacketKind string `json:"packet"`
-	}{TraceRecord: &r.record}
+	}{ParsedRecord: &r.record}
 	if err := json.Unmarshal(line, &parsed); err != nil {
 		return fmt.Errorf("invalid trace record: %w", err)
 	}
@@ -235,7 +235,7 @@ func (r *TraceReader) parse(line []byte) error {
 }
 
 // checkEnd returns io.EOF if the last line is right.
-func (r *TraceReader) checkEnd(line []byte) error {
+func (r *Reader) checkEnd(line []byte) error {
 	err := json.Unmarshal(line, &r.end)
 	records := int64(r.line - 2) // without the header and the end
 	switch {
@@ -251,16 +251,16 @@ func (r *TraceReader) checkEnd(line []byte) error {
 		err = errors.New("the records were modified: hash mismatch")
 	}
 	if err != nil {
-		return &TraceError{r.line, err}
+		return &Error{r.line, err}
 	}
 	if _, err := r.nextLine(); err != nil {
 		return err
 	}
-	return &TraceError{r.line, errors.New("unexpected data after the end record")}
+	return &Error{r.line, errors.New("unexpected data after the end record")}
 }
 
 // nextLine returns the next line with its line end.
-func (r *TraceReader) nextLine() ([]byte, error) {
+func (r *Reader) nextLine() ([]byte, error) {
 	var line []byte
 	if r.lines.Scan() {
 		line = r.lines.Bytes()
@@ -271,11 +271,11 @@ func (r *TraceReader) nextLine() ([]byte, error) {
 		r.line++
 		return line, nil
 	case errors.Is(err, bufio.ErrTooLong):
-		return nil, &TraceError{r.line + 1, fmt.Errorf("the line is longer than %d bytes", maxTraceLine)}
+		return nil, &Error{r.line + 1, fmt.Errorf("the line is longer than %d bytes", maxTraceLine)}
 	case err != nil:
 		return nil, fmt.Errorf("read the trace after line %d: %w", r.line, err)
 	case len(line) > 0:
-		return nil, &TraceError{r.line + 1, errors.New("the line is truncated")}
+		return nil, &Error{r.line + 1, errors.New("the line is truncated")}
 	}
 	return nil, io.EOF
 }

@@ -1,4 +1,4 @@
-package sim
+package trace
 
 import (
 	"errors"
@@ -84,14 +84,14 @@ func (o OmittedPackets) Describe(format func(int) string) string {
 }
 
 // NewJudgedHeader describes a run of a user's program. The spec is that of the graph, with the seed of the run.
-func NewJudgedHeader(judged Judged, graph *topology.Graph, spec topology.Spec, network link.Settings) TraceHeader {
-	h := describeNetwork(graph, spec, network)
+func NewJudgedHeader(judged Judged, graph *topology.Graph, spec topology.Spec, network link.Settings) Header {
+	h := NewHeader(graph, spec, network)
 	h.Seed, h.Protocol, h.Latency = spec.Seed, judgedProtocol, network.Latency.String()
 	h.Messages, h.Judged = 1, &judged
 	return h
 }
 
-func (h TraceHeader) checkJudged() error {
+func (h Header) checkJudged() error {
 	if h.Synchronous || h.Membership != "" || h.Messages != 1 {
 		return errors.New("a judged run must have one message, no rounds and no membership")
 	}
@@ -117,7 +117,7 @@ func (h TraceHeader) checkJudged() error {
 	return nil
 }
 
-func (r *TraceRecord) checkJudged() error {
+func (r *ParsedRecord) checkJudged() error {
 	switch {
 	case r.Kind.hasPeer() && r.Peer == 0:
 		return errors.New("the peer is missing or 0")
@@ -133,7 +133,7 @@ func (r *TraceRecord) checkJudged() error {
 const maxCause = 250
 
 // WriteJudged writes a record of a judged run. Fields that are zero are left out.
-func (h *Hasher) WriteJudged(r *TraceRecord) {
+func (h *Hasher) WriteJudged(r *ParsedRecord) {
 	b := strconv.AppendInt(append(h.pending, `{"t":`...), int64(r.At), 10)
 	b = append(append(append(b, `,"event":"`...), r.Kind.String()...), '"')
 	b = appendField(b, "node", int64(r.Node))
@@ -161,7 +161,7 @@ func (h *Hasher) WriteJudged(r *TraceRecord) {
 	h.count(r.At)
 }
 
-func appendJudgedDelivery(b []byte, r *TraceRecord) []byte {
+func appendJudgedDelivery(b []byte, r *ParsedRecord) []byte {
 	b = append(b, `,"message":1`...)
 	if r.Text != "" {
 		b = appendExcerpt(append(b, `,"text":`...), r.Text)

@@ -1,0 +1,222 @@
+package trace
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"gossip/internal/core/gossip"
+	"gossip/internal/core/param"
+	"gossip/internal/files/nodename"
+	"gossip/internal/model/link"
+	"gossip/internal/model/settings"
+	"gossip/topology"
+)
+
+// Observer gets everything that happens in a run, in order.
+type Observer interface {
+	Observe(Record)
+}
+
+// ObserverFunc is a function as an Observer.
+type ObserverFunc func(Record)
+
+// Observe implements Observer.
+func (f ObserverFunc) Observe(r Record) { f(r) }
+
+type RecordKind uint8
+
+const (
+	Published      RecordKind = iota + 1 // a client passed a message to Node
+	Sent                                 // Node put Packet on the link to Peer
+	Lost                                 // Packet from Node to Peer got lost
+	Received                             // Packet from Peer arrived at Node
+	Delivered                            // Packet was the first copy at Node, from Peer (0: a client)
+	TimerFired                           // a timer of Node fired
+	LinkWentUp                           // Node learned that the link to Peer is up
+	LinkWentDown                         // Node learned that the link to Peer is down
+	Crashed                              // Node ended without leaving
+	Restarted                            // Node started again, empty
+	Doubled                              // Packet from Node to Peer will arrive twice
+	ViewChanged                          // the membership of Node has chosen Peers
+	MemberChanged                        // Node now thinks that Peer has State, because of Cause
+	KeyChanged                           // a key has Value at Node now, by Peer (0: a client)
+	ConductChanged                       // a fault, or its end, has given Node a Conduct
+	Replaced                             // Node has replaced its text of a message by that of Packet, from Peer
+)
+
+// Record is one thing that happened. Only the fields that its kind mentions are set.
+type Record struct {
+	At     time.Duration // since the start of the run
+	Kind   RecordKind
+	Node   gossip.NodeID
+	Peer   gossip.NodeID
+	Packet gossip.Packet
+	Peers  gossip.Peers // valid only during Observe
+	State  gossip.MemberState
+	Cause  gossip.Cause
+	Value  *KeyValue
+
+	Conduct   gossip.Conduct
+	IsChanged bool // the message of Packet has another text than its origin gave it
+}
+
+// KeyValue is what a key reads as, see crdt.Replica.Excerpt.
+type KeyValue struct{ Key, Kind, Text string }
+
+// traceFormat is the version of the format.
+const traceFormat = "gossip-simulation-2"
+
+// maxHeaderNames keeps the first line of a trace within the length that readers accept, in bytes.
+const maxHeaderNames = maxTraceLine - 1<<20
+
+// Header is the first line of a trace.
+type Header struct {
+	Format   string             `json:"format"`
+	Seed     uint64             `json:"seed"`
+	NumNodes int                `json:"num_nodes"`
+	Topology string             `json:"topology"`
+	Values   map[string]float64 `json:"topology_params,omitempty"` // written in the order of their names
+	Path     string             `json:"topology_path,omitempty"`
+	Protocol string             `json:"protocol"`
+	Module   string             `json:"module,omitempty"` // only with a user's protocol, see version.Module
+	Params   map[string]string  `json:"params"`
+
+	File topology.FileOptions `json:"topology_file,omitzero"`
+
+	Membership string `json:"membership,omitempty"` // "" for static
+	Signed     bool   `json:"signed,omitempty"`
+	Compress   bool   `json:"compress,omitempty"`
+
+	Synchronous     bool   `json:"synchronous"`
+	RoundNS         int64  `json:"round_ns,omitempty"`         // length of a round; only in synchronous runs
+	ConnectionLimit int    `json:"connection_limit,omitempty"` // see Rounds
+	Hunt            int    `json:"hunt,omitempty"`
+	Latency         string `json:"latency,omitempty"` // see link.Settings
+	link.Texts
+	PerLink   bool    `json:"latency_per_link,omitempty"`
+	Loss      float64 `json:"loss,omitempty"`
+	Duplicate float64 `json:"duplicate,omitempty"`
+	Bandwidth int64   `json:"bandwidth,omitempty"`
+	Datagrams bool    `json:"datagrams,omitempty"`
+	ZoneSizes []int   `json:"zone_sizes,omitempty"`
+
+	Links map[string]string `json:"links,omitempty"` // all other link settings, as their flags take them
+
+	Messages int `json:"messages"` // number of texts to publish
+	Faults   int `json:"faults"`   // number of changes by faults
+
+	Byzantine   []int  `json:"byzantine,omitempty"` // see Config.Byzantine
+	Topic       string `json:"topic,omitempty"`
+	Subscribers []int  `json:"subscribers,omitempty"` // absent if all nodes subscribe
+
+	Judged *Judged `json:"judged,omitempty"` // nil in the trace of a simulation
+
+	nodename.Table // empty if it would take more than maxHeaderNames
+}
+
+// NewHeader returns a header with the fields that do not depend on what the nodes run.
+func NewHeader(graph *topology.Graph, spec topology.Spec, network link.Settings) Header {
+	h := Header{
+		Format: traceFormat, NumNodes: graph.Len(), Params: make(map[string]string),
+		Topology: spec.Kind, Values: spec.Values, Path: spec.Path, File: spec.File, ZoneSizes: spec.ZoneSizes,
+		PerLink: network.PerLink, Loss: network.Loss, Duplicate: network.Duplicate,
+		Bandwidth: network.Bandwidth, Datagrams: network.Datagrams, Texts: network.Texts(),
+	}
+	own := link.Settings{Latency: network.Latency, Between: network.Between, Jitter: network.Jitter,
+		Processing: network.Processing, Uploads: network.Uploads, Loss: network.Loss, Duplicate: network.Duplicate}
+	hasField := func(s param.Setting) bool { return slices.Contains(settings.LinkTexts(own), s) }
+	if others := slices.DeleteFunc(settings.LinkTexts(network), hasField); len(others) > 0 {
+		h.Links = param.ByName(others)
+	}
+	names := nodename.FromFile(graph.FileInfo())
+	if encoded, _ := json.Marshal(names); len(encoded) <= maxHeaderNames { // texts and integers cannot fail
+		h.Table = names
+	}
+	return h
+}
+
+// Uncounted returns the nodes that the metrics of messages leave out, ascending: the Byzantine ones, and those
+// that do not subscribe.
+func (h Header) Uncounted() []int { return Uncounted(h.NumNodes, h.Byzantine, h.Subscribers) }
+
+// Uncounted returns the nodes from 1 to n that are Byzantine or do not subscribe, ascending. If subscribers is nil,
+// all nodes subscribe.
+func Uncounted(n int, byzantine, subscribers []int) (ids []int) {
+	if subscribers == nil {
+		return slices.Compact(slices.Sorted(slices.Values(byzantine)))
+	}
+
+	isCounted := make([]bool, n+1) // by node ID
+	for _, id := range subscribers {
+		isCounted[id] = true
+	}
+	for _, id := range byzantine {
+		isCounted[id] = false
+	}
+
+	for id := 1; id <= n; id++ {
+		if !isCounted[id] {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+func (h Header) check() error {
+	isUnknown := func(id int) bool { return id < 1 || id > h.NumNodes }
+	switch {
+	case h.Format != traceFormat:
+		return fmt.Errorf("unsupported format %.40q; this program reads %s", h.Format, traceFormat)
+	case h.NumNodes < 1 || h.NumNodes > gossip.MaxNodeID:
+		return fmt.Errorf("num_nodes is %d, but must be from 1 to %d", h.NumNodes, gossip.MaxNodeID)
+	case h.Topology == "" || h.Protocol == "":
+		return errors.New("the topology or the protocol is missing")
+	case h.Synchronous != (h.RoundNS > 0) || h.RoundNS < 0:
+		return errors.New("round_ns must be positive in a synchronous run, and absent otherwise")
+	case h.Messages < 0 || h.Faults < 0:
+		return errors.New("messages and faults cannot be negative")
+	case slices.ContainsFunc(slices.Concat(h.Byzantine, h.Subscribers), isUnknown):
+		return fmt.Errorf("byzantine and subscribers must list node IDs from 1 to %d", h.NumNodes)
+	case h.Topic != "" && gossip.CheckTopic(h.Topic) != nil:
+		return gossip.CheckTopic(h.Topic)
+	case h.Judged != nil:
+		return h.checkJudged()
+	}
+	return nil
+}
+
+// Footer is the last line of a trace.
+type Footer struct {
+	At      time.Duration `json:"t"`
+	Reason  End           `json:"reason"`
+	Records int64         `json:"records"`
+	Header  string        `json:"header_sha256"` // SHA-256 of the first line, in hexadecimal
+	Hash    string        `json:"sha256"`        // of the lines between the header and this one
+}
+
+// eventNames are the names in a trace.
+var eventNames = [...]string{
+	Published: "published", Sent: "sent", Lost: "lost", Received: "received", Doubled: "doubled",
+	Delivered: "delivered", TimerFired: "timer", LinkWentUp: "link-up", LinkWentDown: "link-down",
+	Crashed: "crashed", Restarted: "restarted", ViewChanged: "view", MemberChanged: "member",
+	KeyChanged: "key", ConductChanged: "conduct", Replaced: "replaced",
+}
+
+// String returns the name in a trace.
+func (k RecordKind) String() string {
+	if int(k) < len(eventNames) && eventNames[k] != "" {
+		return eventNames[k]
+	}
+	return fmt.Sprintf("RecordKind(%d)", uint8(k))
+}
+
+func (k RecordKind) hasPeer() bool {
+	return k.hasPacket() || k == LinkWentUp || k == LinkWentDown || k == MemberChanged
+}
+
+func (k RecordKind) hasPacket() bool {
+	return k == Sent || k == Lost || k == Received || k == Doubled
+}
