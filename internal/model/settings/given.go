@@ -2,6 +2,7 @@ package settings
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -26,7 +27,8 @@ type Given struct {
 	All     []*Flag // in the order of the table
 	Params  flags.Params
 
-	typedNames map[string]string // of the parameters, by their full names
+	rows       []*Row            // all known settings, including those that the command does not have
+	typedNames map[string]string // the names of the parameters as the user typed them, by their full names
 }
 
 // Bind declares a flag for each row that a command supports. The rows in more extend the table. The commands of
@@ -34,12 +36,12 @@ type Given struct {
 // the command has declared already keeps its own meaning.
 func Bind(fs *pflag.FlagSet, c Command, more ...Row) *Given {
 	g := &Given{Command: c, FlagSet: fs, typedNames: make(map[string]string)}
-	rows := slices.Clip(table())
+	g.rows = slices.Clip(table())
 	for i := range more {
-		rows = append(rows, &more[i])
+		g.rows = append(g.rows, &more[i])
 	}
 	for _, section := range Sections() {
-		for _, row := range rows {
+		for _, row := range g.rows {
 			isBound := row.For.Has(c) || AllDrivers.Has(c) && AllDrivers.Has(row.For)
 			if row.Section == section && isBound && fs.Lookup(row.Name) == nil {
 				g.All = append(g.All, g.declare(row))
@@ -86,13 +88,21 @@ func (g *Given) Supports(name string) bool {
 	return f != nil && f.For.Has(g.Command)
 }
 
-// IsGiven reports whether a flag, the scenario file or the preset has a value for a setting.
+// IsGiven reports whether a flag, the scenario file or the preset has a value for a setting. Unlike Text, it accepts
+// any name, because some callers take the name from a file.
 func (g *Given) IsGiven(name string) bool { return g.FlagSet.Changed(name) }
 
-// Text returns the values of a setting as its flag takes them, or "" if it has none.
+// Text returns the values of a setting as its flag takes them. It returns "" if the setting has no value, or if
+// the command does not have the setting. It panics if no setting has that name, because a misspelled name would
+// otherwise read as a setting without a value.
 func (g *Given) Text(name string) string {
 	if f := g.Flag(name); f != nil {
 		return f.String()
+	}
+
+	isKnown := slices.ContainsFunc(g.rows, func(row *Row) bool { return row.Name == name })
+	if !isKnown {
+		panic(fmt.Sprintf("settings: no setting is named %q", name))
 	}
 	return ""
 }
