@@ -53,11 +53,6 @@ func TestNoEdgeIsGuessed(t *testing.T) {
 			tr := trial{behaviors: tt.behaviors, change: func(c *Config) {
 				c.Network.Latency, c.Probe = link.Uniform(20*time.Millisecond, 200*time.Millisecond), tt.probe
 				c.Duration, c.Rate = 3*time.Second, 30
-				if name == "offers with one type" {
-					// The order of the goroutines decides the latencies. In 3 s the fraction is 0.13 ± 0.015, which
-					// is too close to its bound.
-					c.Duration = 10 * time.Second
-				}
 			}}
 			if tt.fault != "" {
 				tr.faults = []string{tt.fault}

@@ -2,6 +2,7 @@ package judgetest
 
 import (
 	"context"
+	"crypto/sha256"
 	"io"
 	"math/rand/v2"
 	"sync"
@@ -17,9 +18,10 @@ type Main func(ctx context.Context, in io.Reader, out io.Writer) error
 
 // Starter returns a starter that calls main for each process.
 func Starter(main Main) program.Starter {
-	return func(string) (program.Process, error) {
+	return func(name string) (program.Process, error) {
 		ctx, cancel := context.WithCancel(context.Background())
-		g := &goroutine{cancel: cancel, exited: make(chan struct{})}
+		random := rand.New(rand.NewChaCha8(sha256.Sum256([]byte(name))))
+		g := &goroutine{cancel: cancel, exited: make(chan struct{}), random: random}
 		g.stdin, g.PipeWriter = io.Pipe()
 		g.PipeReader, g.stdout = io.Pipe()
 		go func() {
@@ -46,6 +48,7 @@ type goroutine struct {
 
 	mu      sync.Mutex
 	resumed chan struct{} // nil unless it is paused
+	random  *rand.Rand    // draws the handling times; seeded with the node's name, so that a run repeats
 }
 
 func (g *goroutine) Read(b []byte) (int, error) {
@@ -63,7 +66,11 @@ func (g *goroutine) Read(b []byte) (int, error) {
 const handlingTime = time.Millisecond
 
 func (g *goroutine) Write(b []byte) (int, error) {
-	time.Sleep(rand.N(handlingTime))
+	g.mu.Lock()
+	delay := time.Duration(g.random.Int64N(int64(handlingTime)))
+	g.mu.Unlock()
+
+	time.Sleep(delay)
 	return g.PipeWriter.Write(b)
 }
 
