@@ -3,8 +3,10 @@ package cli
 import (
 	"encoding/json"
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -95,33 +97,56 @@ func TestFaultsMeanTheSameOnBothDrivers(t *testing.T) {
 	}
 }
 
-// TestLongRealLinksAgreeWithTheSimulator compares 100 real nodes with 100 simulated runs. Links take so long that
-// the processors hardly matter. The test allows twice the range that 95 % of the runs have.
+// writeSeededLatencies writes a matrix with a latency for each direction between n nodes, and returns its path.
 //
-// Real links draw their delays without a seed. For ldh, an integer, the test allows only two values, so the range
-// of latencies is one in which others are rare: 3 of 10,000 simulated runs have one.
+// The latencies are 270 ms plus a multiple of 200 ms. Two paths whose lengths differ by one or two hops thus differ by
+// at least 60 ms, so the scheduling of real processes does not decide which of them delivers first.
+func writeSeededLatencies(t *testing.T, n int) string {
+	t.Helper()
+	random := rand.New(rand.NewPCG(7, 0))
+
+	var matrix strings.Builder
+	for from := range n {
+		row := make([]string, n)
+		for to := range row {
+			row[to] = strconv.Itoa(270 + 200*random.IntN(3))
+		}
+		row[from] = "0"
+		fmt.Fprintln(&matrix, strings.Join(row, ","))
+	}
+
+	path := filepath.Join(t.TempDir(), "latencies.csv")
+	require.NoError(t, os.WriteFile(path, []byte(matrix.String()), 0o600))
+	return path
+}
+
+// TestLongRealLinksAgreeWithTheSimulator compares 100 real nodes with the simulator. Both have the same latencies,
+// which are so long that the processors hardly matter.
 func TestLongRealLinksAgreeWithTheSimulator(t *testing.T) {
 	testenv.Long(t)
-	code, stdout, stderr := execute(t, "compare", "random", "4", "-n", "100", "--latency", "300ms..650ms",
-		"--messages", "10", "--seed", "7", "-o", "json")
+	const nodes = 100
+	code, stdout, stderr := execute(t, "compare", "random", "4", "-n", strconv.Itoa(nodes),
+		"--latency-matrix", writeSeededLatencies(t, nodes), "--messages", "10", "--seed", "7", "-o", "json")
 	require.Equal(t, exitDone, code, "%s\n%s", stdout, stderr)
 	var r realrun.Compared
 	require.NoError(t, json.Unmarshal([]byte(stdout), &r))
-	var outside []string
+
+	const seconds = 0.08 // the time that the processors may add on a whole path
+	tolerances := map[string]float64{
+		"coverage": 0, "ldh": 0, "mean_hop": 0.03,
+		"t_avg": seconds, "t_50": seconds, "t_90": seconds, "t_100": seconds,
+	}
 	compared := 0
 	for _, f := range r.Metrics {
-		switch f.Name {
-		case "coverage", "t_avg", "t_50", "t_90", "t_100", "ldh", "mean_hop":
-			compared++
-			margin := (*f.High - *f.Low) / 2
-			if f.Real < *f.Low-margin || f.Real > *f.High+margin {
-				outside = append(outside,
-					fmt.Sprintf("%s is %g, not in %g to %g", f.Name, f.Real, *f.Low, *f.High))
-			}
+		tolerance, isCompared := tolerances[f.Name]
+		if !isCompared {
+			continue
 		}
+		compared++
+		require.Equal(t, *f.Low, *f.High, "%s is the same in all simulated runs", f.Name)
+		assert.InDelta(t, *f.Low, f.Real, tolerance, f.Name)
 	}
-	require.Equal(t, 7, compared)
-	assert.Empty(t, outside)
+	assert.Len(t, tolerances, compared)
 }
 
 func TestRunAnnouncesManyProcesses(t *testing.T) {

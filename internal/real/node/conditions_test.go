@@ -84,6 +84,25 @@ func TestPacketsTakeTheirLatencyAndKeepTheirOrder(t *testing.T) {
 	}
 }
 
+func TestLatenciesHaveTheirDistribution(t *testing.T) {
+	t.Parallel()
+	p := &peer{id: 1}
+	p.set(wire.Peer{Conditions: wire.Conditions{Latency: "300ms..700ms"}})
+
+	const draws = 100_000
+	var quarters [4]int
+	for range draws {
+		latency := p.drawOneWay()
+		require.True(t, latency >= 300*ms && latency <= 700*ms, latency)
+		quarters[min((latency-300*ms)/(100*ms), 3)]++
+	}
+
+	// The standard deviation of a count is 137, so no run deviates by 2,000 by chance.
+	for _, count := range quarters {
+		assert.InDelta(t, draws/4, count, 2000)
+	}
+}
+
 // carried returns a function that gives a packet to peer 1 of a node at the given time, and one that returns
 // what the writer of the link can take at a time.
 func carried(t *testing.T) (d *driver, put func(at time.Duration, line string), taken func(time.Duration) string) {
