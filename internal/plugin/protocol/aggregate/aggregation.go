@@ -10,38 +10,41 @@ import (
 
 // aggregation is what the protocols of this package have in common.
 //
-// A node that has settled goes on exchanging. If it stopped, it would keep its mass from the peers that
-// have not settled, and they would agree on another result. It may slow down, as max_interval allows.
+// A node that has settled keeps exchanging. If it stopped, it would withhold its mass from the peers that have not
+// settled, and they would agree on a different result. A settled node may slow down, as far as max_interval allows.
 type aggregation struct {
 	protocol.Base
 	cfg        *config
 	cycleTimer protocol.Cycle
 
-	// The next three fields tell whether the estimate has stopped changing. A cycle counts if something arrived.
-	lastEstimate float64 // at the end of the last cycle that counted; NaN: none
-	stableCycles uint16  // consecutive cycles that counted and changed nothing
-	hasHeard     bool    // something arrived in this cycle
+	// The next three fields track whether the estimate has stopped changing. A cycle counts toward that only if the
+	// node received something during the cycle.
+	lastEstimate float64 // the estimate at the end of the last counted cycle; NaN if there is none
+	stableCycles uint16  // the number of consecutive counted cycles that left the estimate unchanged
+	hasHeard     bool    // the node has received something in the current cycle
 
 	isLying bool
-	cycle   uint16 // number of the current cycle, modulo 65,536
+	cycle   uint16 // the number of the current cycle, modulo 65,536
 }
 
 // config holds the parameters; all nodes share it.
 type config struct {
 	timing         protocol.Cycle
 	interval       time.Duration
-	tolerance      float64
-	rounds         uint16
-	oneWeight      bool // pushsum: only node 1 has weight
-	pairedByDriver bool // averaging: the driver draws the pairs
+	tolerance      float64 // a change of the estimate below this amount is ignored
+	rounds         uint16  // the number of stable cycles after which a node has settled
+	oneWeight      bool    // in pushsum, only node 1 starts with a weight
+	pairedByDriver bool    // in averaging, the driver chooses which nodes exchange
 }
 
 const timerCycle protocol.Timer = 0
 
 var cycles = protocol.Cycles{
-	Activity: "exchange", Idle: "a node's estimate is stable", Interval: 100 * time.Millisecond,
-	Source: "our choice: about 1,000 round trips on one machine, so that exchanges rarely overlap",
-	Timer:  timerCycle,
+	Activity: "exchange",
+	Idle:     "a node's estimate is stable",
+	Interval: 100 * time.Millisecond,
+	Source:   "our choice: about 1,000 round trips on one machine, so that exchanges rarely overlap",
+	Timer:    timerCycle,
 }
 
 func aggregationParams() []protocol.Param {
@@ -55,7 +58,8 @@ func aggregationParams() []protocol.Param {
 		}, {
 			Name: "rounds", Unit: "cycles", Min: 1, Max: 1000, Default: 3,
 			Doc: "number of consecutive cycles with a stable estimate after which a node has settled (it " +
-				"keeps exchanging); cycles in which nothing arrived do not count", Source: course,
+				"keeps exchanging); cycles in which nothing arrived do not count",
+			Source: course,
 		},
 		protocol.ContactParam(),
 	}
@@ -64,8 +68,10 @@ func aggregationParams() []protocol.Param {
 
 func newConfig(v protocol.Values) *config {
 	return &config{
-		timing: cycles.New(v), interval: v.Duration("interval"),
-		tolerance: math.Pow10(-v.Int("digits")), rounds: uint16(v.Int("rounds")),
+		timing:    cycles.New(v),
+		interval:  v.Duration("interval"),
+		tolerance: math.Pow10(-v.Int("digits")),
+		rounds:    uint16(v.Int("rounds")),
 	}
 }
 
@@ -73,8 +79,8 @@ func newAggregation(cfg *config) aggregation {
 	return aggregation{cfg: cfg, cycleTimer: cfg.timing}
 }
 
-// isSettled reports whether a node with this estimate has settled. Packets that arrived since its last
-// cycle must not have changed the estimate either.
+// isSettled reports whether the node has settled, given its current estimate. The estimate must have been stable
+// for enough cycles, and the packets that arrived since the last cycle must not have changed it.
 func (a *aggregation) isSettled(estimate float64) bool {
 	return a.stableCycles >= a.cfg.rounds && a.unchanged(estimate)
 }
@@ -85,11 +91,12 @@ func (a *aggregation) Start(e protocol.Env) {
 	}
 }
 
-// startsCycle reports whether the timer starts a new cycle. If so, it first ends the last one.
+// startsCycle reports whether the timer starts a new cycle. If so, it ends the previous cycle and counts the new one.
 func (a *aggregation) startsCycle(e protocol.Env, timer protocol.Timer, estimate float64) bool {
 	if !a.cycleTimer.Due(e, timer) {
 		return false
 	}
+
 	if e.Peers().Len() == 0 {
 		a.hasHeard = true // without peers the estimate is final
 	}
@@ -103,10 +110,10 @@ func (a *aggregation) setNextCycle(e protocol.Env) {
 	a.cycleTimer.Next(e, a.stableCycles >= a.cfg.rounds)
 }
 
-// speedUp ends the longer intervals of a settled node when its estimate changes.
+// speedUp returns a settled node that has slowed down to the normal interval, if its estimate has changed.
 func (a *aggregation) speedUp(e protocol.Env, estimate float64) {
 	if a.cycleTimer.Interval() > a.cfg.interval {
-		a.hurryIfChanged(e, estimate) // a call of its own, so that the usual case is inlined
+		a.hurryIfChanged(e, estimate) // a separate function, so that speedUp is small enough to inline
 	}
 }
 
@@ -116,13 +123,14 @@ func (a *aggregation) hurryIfChanged(e protocol.Env, estimate float64) {
 	}
 }
 
-// endCycle ends a cycle. It does not count if nothing arrived, as in every third cycle of push-sum: then it
-// says nothing about the other nodes.
+// endCycle records whether the estimate stayed stable during the cycle that ends. It ignores a cycle in which nothing
+// arrived, because such a cycle says nothing about the other nodes. In push-sum, about one cycle in three is like that.
 func (a *aggregation) endCycle(estimate float64) {
 	if !a.hasHeard {
 		return
 	}
 	a.hasHeard = false
+
 	if !a.unchanged(estimate) {
 		a.stableCycles = 0
 	} else if a.stableCycles < a.cfg.rounds {
@@ -131,16 +139,18 @@ func (a *aggregation) endCycle(estimate float64) {
 	a.lastEstimate = estimate
 }
 
-// unchanged compares an estimate with the last one. It ignores the last bits, because those of a large number
-// change with every rounding. NaN is always a change.
+// unchanged reports whether an estimate equals lastEstimate, within the tolerance. It ignores the last bits, because
+// in a large number they change with every rounding. NaN always counts as a change.
 func (a *aggregation) unchanged(estimate float64) bool {
-	const lastBits = 1.0 / (1 << 50)
+	const lastBits = 1.0 / (1 << 50) // the relative size of the last three bits
 	return math.Abs(estimate-a.lastEstimate) < max(a.cfg.tolerance, float64(math.Abs(estimate)*lastBits))
 }
 
 func (*aggregation) Active(protocol.Env) bool { return true }
 
 var meanTask = gossip.Task{
-	Work: "computes a mean", Result: "mean", Progress: "estimate",
+	Work:      "computes a mean",
+	Result:    "mean",
+	Progress:  "estimate",
 	Guarantee: "all estimates converge to one value, which is exact if nothing is lost",
 }

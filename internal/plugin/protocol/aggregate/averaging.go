@@ -11,21 +11,23 @@ import (
 // averaging is push-pull averaging (Jelasity, Montresor, Babaoglu, ACM TOCS 2005): in each cycle a node
 // exchanges values with a peer, and both continue with the mean of the two.
 //
-// In the paper exchanges must not overlap: if the value of a node changed between its request and the reply,
-// the reply would overwrite the change. Here the reply is a difference. The peer subtracts it from its value,
-// and the node adds it to the value that it has by then. So the mass stays the same, unless a reply is lost.
+// In the paper, exchanges must not overlap: if the value of a node changed between its request and the reply,
+// the reply would overwrite the change. Here the reply is a difference instead. The peer subtracts the difference from
+// its value, and the node adds it to its own current value. So the total mass stays the same, unless a reply is lost.
 //
 // The values must also converge. A node that sent more requests before the first reply came would correct the
-// same difference several times. If replies took longer than a cycle, the values would grow without bound. So
-// a node waits for one reply at a time, for replyCycles cycles. That is one cycle unless replies are slow, so
-// a lost reply costs no time. If two nodes ask each other at the same time, only one reply changes the
-// values: otherwise the two would just swap them.
+// same difference several times, and if replies took longer than a cycle, the values would grow without bound. So
+// a node waits for one reply at a time, for up to replyCycles cycles. Unless replies are slow, replyCycles is 1, so
+// a lost reply causes no delay.
+//
+// If two nodes send each other a request at the same time, only one of the replies changes the values. Otherwise
+// the two nodes would just swap their values.
 type averaging struct {
 	aggregation
 	value         float64
-	waitingFor    protocol.NodeID // peer that has to reply; 0: none
-	exchangeCycle uint16          // cycle of the latest request; it is the Number of its packets
-	replyCycles   uint16          // cycles that a reply may take
+	waitingFor    protocol.NodeID // the peer whose reply the node waits for; 0 if there is none
+	exchangeCycle uint16          // the cycle of the latest request; the request and its reply carry it as Number
+	replyCycles   uint16          // the number of cycles that the node waits for a reply
 }
 
 // maxReplyCycles is the upper limit of replyCycles.
@@ -37,14 +39,14 @@ var (
 	Exchange = &gossip.PacketKind{
 		Name: "exchange", Verb: "/EXCHANGE", Content: gossip.ValueContent, Phase: gossip.ExchangePhase,
 	}
-	// Correct carries what the receiver has to add to its value.
+	// Correct carries the amount that the receiver has to add to its value.
 	Correct = &gossip.PacketKind{
 		Name: "correction", Verb: "/CORRECT", Content: gossip.ValueContent, Phase: gossip.ExchangePhase,
 		CarriesMass: true,
 	}
 )
 
-// Averaging is the row of the protocol averaging.
+// Averaging is the catalog row of the protocol averaging.
 var Averaging = declare.BuiltIn(protocol.Protocol{
 	Name:    "averaging",
 	Summary: "compute the mean of all nodes' values by pairwise averaging",
@@ -65,14 +67,18 @@ with a link, or a node fails with its value, the result stays too high or too lo
 	}}, aggregationParams()...),
 	Prepare: prepareAveraging,
 }, gossip.Extension{
-	Goal: gossip.Aggregation, Task: meanTask, InnerKinds: []*gossip.PacketKind{Exchange, Correct},
+	Goal:       gossip.Aggregation,
+	Task:       meanTask,
+	InnerKinds: []*gossip.PacketKind{Exchange, Correct},
 	PrepareInner: func(v protocol.Values) gossip.InnerSetup {
 		return gossip.InnerSetup{Pairing: pairings[v.Choice("pairing")]}
 	},
 })
 
 var pairings = map[string]gossip.Pairing{
-	"initiate": gossip.NoPairing, "random": gossip.RandomPairs, "matching": gossip.Matchings,
+	"initiate": gossip.NoPairing,
+	"random":   gossip.RandomPairs,
+	"matching": gossip.Matchings,
 }
 
 func prepareAveraging(v protocol.Values) (protocol.Setup, error) {
@@ -84,12 +90,15 @@ func prepareAveraging(v protocol.Values) (protocol.Setup, error) {
 }
 
 func (a *averaging) SetValue(_ protocol.NodeID, value float64) {
-	a.value, a.lastEstimate, a.replyCycles = value, value, 1
+	a.value = value
+	a.lastEstimate = value
+	a.replyCycles = 1
 }
 
 // SetLying implements gossip.Liar. A liar exchanges like any other node, but keeps its claim as its value.
 func (a *averaging) SetLying(e protocol.Env, isLying bool, claim float64) {
-	if a.isLying = isLying; isLying {
+	a.isLying = isLying
+	if isLying {
 		a.value = claim
 		a.speedUp(e, claim)
 	}
@@ -105,13 +114,16 @@ func (a *averaging) TimerFired(e protocol.Env, timer protocol.Timer) {
 	if !a.startsCycle(e, timer, a.value) {
 		return
 	}
+
 	if a.waitingFor == 0 || a.cycle-a.exchangeCycle >= a.replyCycles {
 		a.waitingFor = 0
 		if peer, ok := gossip.Inner(e).Contact(nil); ok {
-			a.waitingFor, a.exchangeCycle = peer, a.cycle
+			a.waitingFor = peer
+			a.exchangeCycle = a.cycle
 			a.sendExchange(gossip.Inner(e), peer)
 		}
 	}
+
 	a.setNextCycle(e)
 }
 
@@ -128,14 +140,18 @@ func (a *averaging) sendExchange(e gossip.InnerEnv, peer protocol.NodeID) {
 }
 
 func (a *averaging) Receive(e protocol.Env, from protocol.NodeID, _ protocol.Packet) {
-	switch p := gossip.Inner(e).Received(); p.Kind {
+	inner := gossip.Inner(e)
+	p := inner.Received()
+	switch p.Kind {
 	case Exchange:
-		if a.waitingFor == from && e.ID() < from { // both asked: only the peer's reply counts
-			gossip.Inner(e).SendSumWeight(from, Correct, p.Number, gossip.SumWeight{})
+		// If both nodes have sent a request, the node with the lower ID replies with a correction of 0.
+		if a.waitingFor == from && e.ID() < from {
+			inner.SendSumWeight(from, Correct, p.Number, gossip.SumWeight{})
 			return
 		}
+
 		half := float64((a.value - p.SumWeight.Sum) / 2)
-		gossip.Inner(e).SendSumWeight(from, Correct, p.Number, gossip.SumWeight{Sum: half})
+		inner.SendSumWeight(from, Correct, p.Number, gossip.SumWeight{Sum: half})
 		a.AddMass(e, gossip.SumWeight{Sum: -half})
 	case Correct:
 		a.replyReceived(p.Number)
@@ -143,12 +159,12 @@ func (a *averaging) Receive(e protocol.Env, from protocol.NodeID, _ protocol.Pac
 	}
 }
 
-// replyReceived adapts replyCycles to the time that a reply took. A late reply raises it to what would
-// have been enough. A reply in time sets it to half as much again as that reply took.
-func (a *averaging) replyReceived(number uint16) {
-	took := min(a.cycle-number, maxReplyCycles)
+// replyReceived adapts replyCycles to the time that a reply took. A late reply raises replyCycles to a value that would
+// have been enough. A timely reply sets it to 1.5 times the cycles that the reply took, plus one.
+func (a *averaging) replyReceived(requestCycle uint16) {
+	took := min(a.cycle-requestCycle, maxReplyCycles)
 	switch {
-	case number != a.exchangeCycle:
+	case requestCycle != a.exchangeCycle: // a late reply to an earlier request
 		a.replyCycles = max(a.replyCycles, took+1)
 	case a.waitingFor != 0:
 		a.waitingFor = 0
@@ -156,17 +172,19 @@ func (a *averaging) replyReceived(number uint16) {
 	}
 }
 
-// AddMass changes the value. If the driver chooses the pairs, there are no cycles, and each exchange
-// counts as one.
+// AddMass adds s.Sum to the node's value. If the driver chooses the pairs, the node has no cycle timer, and each
+// exchange counts as a cycle.
 func (a *averaging) AddMass(e protocol.Env, s gossip.SumWeight) {
 	value := a.value
 	if !a.isLying {
 		value += s.Sum
 	}
-	if !(math.Abs(value) <= gossip.MaxMass) {
+	if !(math.Abs(value) <= gossip.MaxMass) { // negated, so that NaN is rejected too
 		return // valid values cannot add up to this mass
 	}
-	a.value, a.hasHeard = value, true
+
+	a.value = value
+	a.hasHeard = true
 	if a.cfg.pairedByDriver {
 		a.endCycle(value)
 	} else {
@@ -177,6 +195,7 @@ func (a *averaging) AddMass(e protocol.Env, s gossip.SumWeight) {
 // LinkChanged stops waiting for a reply that was lost with the link.
 func (a *averaging) LinkChanged(_ protocol.Env, peer protocol.NodeID, change protocol.LinkChange) {
 	if change != protocol.WentUp && a.waitingFor == peer {
-		a.waitingFor, a.replyCycles = 0, 1
+		a.waitingFor = 0
+		a.replyCycles = 1
 	}
 }

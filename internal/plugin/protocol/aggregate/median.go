@@ -14,20 +14,20 @@ import (
 // The two peers are drawn independently, so they can be the same. If they had to differ, two groups of a sparse
 // graph could keep different values forever.
 //
-// A node takes only the replies to its own polls, so a liar gains nothing by sending more. If one reply is lost,
-// the node keeps the other one, and polls one more peer. It waits for replies as averaging does.
+// A node accepts only the replies to its own polls, so a liar gains nothing by sending more. If one of the two replies
+// is lost, the node keeps the other value and polls one more peer. It times out replies in the same way as averaging.
 type median struct {
 	aggregation
 	value       float64
 	samples     [2]sample
-	pollCycle   uint16 // cycle of the latest polls; it is the Number of their packets
-	replyCycles uint16 // cycles that a reply may take
+	pollCycle   uint16 // the cycle of the latest polls; the polls and their replies carry it as Number
+	replyCycles uint16 // the number of cycles that the node waits for replies
 }
 
 // sample is one of the two values that a node needs for its next step.
 type sample struct {
 	value      float64
-	waitingFor protocol.NodeID // peer that has to reply; 0: none
+	waitingFor protocol.NodeID // the peer whose reply the node waits for; 0 if there is none
 	hasValue   bool
 }
 
@@ -41,7 +41,7 @@ var (
 	}
 )
 
-// Median is the row of the protocol median.
+// Median is the catalog row of the protocol median.
 var Median = declare.BuiltIn(protocol.Protocol{
 	Name:    "median",
 	Summary: "agree on a value near the median of all nodes' values, even if a few nodes lie",
@@ -55,21 +55,28 @@ liars hardly move it. No messages are spread. A node that starts later adopts th
 	Params: append([]protocol.Param{{
 		Name: "rounds", Unit: "cycles", Min: 1, Max: 1000, Default: 3,
 		Doc: "number of consecutive cycles in which both polled peers have the node's value, after which it " +
-			"has settled (it keeps polling)", Source: "our choice, as for averaging",
+			"has settled (it keeps polling)",
+		Source: "our choice, as for averaging",
 	}}, cycles.Params()...),
 	Prepare: prepareMedian,
 }, gossip.Extension{
-	Goal: gossip.Aggregation, Statistic: gossip.Median, InnerKinds: []*gossip.PacketKind{Poll, Value},
+	Goal:       gossip.Aggregation,
+	Statistic:  gossip.Median,
+	InnerKinds: []*gossip.PacketKind{Poll, Value},
 	Task: gossip.Task{
-		Work: "computes a median", Result: "median", Progress: "estimate",
+		Work:      "computes a median",
+		Result:    "median",
+		Progress:  "estimate",
 		Guarantee: "all nodes agree on one of their values, which is near the median in rank",
 	},
 })
 
 func prepareMedian(v protocol.Values) (protocol.Setup, error) {
 	cfg := &config{
-		timing: cycles.New(v), interval: v.Duration("interval"),
-		tolerance: math.SmallestNonzeroFloat64, rounds: uint16(v.Int("rounds")),
+		timing:    cycles.New(v),
+		interval:  v.Duration("interval"),
+		tolerance: math.SmallestNonzeroFloat64,
+		rounds:    uint16(v.Int("rounds")),
 	}
 	return protocol.Setup{
 		New: func() protocol.Behavior { return &median{aggregation: newAggregation(cfg)} },
@@ -77,12 +84,15 @@ func prepareMedian(v protocol.Values) (protocol.Setup, error) {
 }
 
 func (m *median) SetValue(_ protocol.NodeID, value float64) {
-	m.value, m.lastEstimate, m.replyCycles = value, value, 1
+	m.value = value
+	m.lastEstimate = value
+	m.replyCycles = 1
 }
 
 // SetLying implements gossip.Liar. A liar polls like any other node, but keeps its claim as its value.
 func (m *median) SetLying(e protocol.Env, isLying bool, claim float64) {
-	if m.isLying = isLying; isLying {
+	m.isLying = isLying
+	if isLying {
 		m.value = claim
 		m.speedUp(e, claim)
 	}
@@ -96,6 +106,7 @@ func (m *median) TimerFired(e protocol.Env, timer protocol.Timer) {
 	if !m.startsCycle(e, timer, m.value) {
 		return
 	}
+
 	isWaiting := m.samples[0].waitingFor != 0 || m.samples[1].waitingFor != 0
 	if !isWaiting || m.cycle-m.pollCycle >= m.replyCycles {
 		m.poll(e)
@@ -106,12 +117,15 @@ func (m *median) TimerFired(e protocol.Env, timer protocol.Timer) {
 // poll asks a peer for each sample that is missing. A peer that is drawn twice is asked once.
 func (m *median) poll(e protocol.Env) {
 	m.pollCycle = m.cycle
+
 	var polled protocol.NodeID
 	for i := range m.samples {
 		s := &m.samples[i]
-		if s.waitingFor = 0; s.hasValue {
+		s.waitingFor = 0
+		if s.hasValue {
 			continue
 		}
+
 		peer, ok := gossip.Inner(e).Contact(nil)
 		if !ok {
 			continue
@@ -119,12 +133,14 @@ func (m *median) poll(e protocol.Env) {
 		if peer != polled {
 			gossip.Inner(e).SendSumWeight(peer, Poll, m.cycle, gossip.SumWeight{Sum: m.value})
 		}
-		s.waitingFor, polled = peer, peer
+		s.waitingFor = peer
+		polled = peer
 	}
 }
 
 func (m *median) Receive(e protocol.Env, from protocol.NodeID, _ protocol.Packet) {
-	switch p := gossip.Inner(e).Received(); p.Kind {
+	p := gossip.Inner(e).Received()
+	switch p.Kind {
 	case Poll:
 		gossip.Inner(e).SendSumWeight(from, Value, p.Number, gossip.SumWeight{Sum: m.value})
 		m.speedUp(e, p.SumWeight.Sum)
@@ -133,17 +149,21 @@ func (m *median) Receive(e protocol.Env, from protocol.NodeID, _ protocol.Packet
 	}
 }
 
+// replyReceived stores a polled value, and applies the median rule once the node has both samples. It adapts
+// replyCycles as averaging.replyReceived does.
 func (m *median) replyReceived(e protocol.Env, from protocol.NodeID, p *gossip.Packet) {
 	took := min(m.cycle-p.Number, maxReplyCycles)
-	if p.Number != m.pollCycle {
+	if p.Number != m.pollCycle { // a late reply to an earlier poll
 		m.replyCycles = max(m.replyCycles, took+1)
 		return
 	}
+
 	for i := range m.samples {
 		if m.samples[i].waitingFor == from {
 			m.samples[i] = sample{value: p.SumWeight.Sum, hasValue: true}
 		}
 	}
+
 	if m.samples[0].hasValue && m.samples[1].hasValue {
 		m.replyCycles = took + took/2 + 1
 		m.step(e, m.samples[0].value, m.samples[1].value)
@@ -151,15 +171,19 @@ func (m *median) replyReceived(e protocol.Env, from protocol.NodeID, p *gossip.P
 	}
 }
 
-// step applies the median rule. A node that has seen another value has not settled, even if it keeps its own.
+// step applies the median rule to the polled values a and b. If either differs from the node's value, the node has not
+// settled, even if its own value is the median.
 func (m *median) step(e protocol.Env, a, b float64) {
-	if m.hasHeard = true; a == m.value && b == m.value {
+	m.hasHeard = true
+	if a == m.value && b == m.value {
 		return
 	}
+
 	if !m.isLying {
-		m.value = min(max(m.value, min(a, b)), max(a, b))
+		low, high := min(a, b), max(a, b)
+		m.value = min(max(m.value, low), high)
 	}
-	m.lastEstimate = math.NaN()
+	m.lastEstimate = math.NaN() // so that this cycle counts as a change
 	m.speedUp(e, m.value)
 }
 
@@ -167,7 +191,8 @@ func (m *median) step(e protocol.Env, a, b float64) {
 func (m *median) LinkChanged(_ protocol.Env, peer protocol.NodeID, change protocol.LinkChange) {
 	for i := range m.samples {
 		if change != protocol.WentUp && m.samples[i].waitingFor == peer {
-			m.samples[i].waitingFor, m.replyCycles = 0, 1
+			m.samples[i].waitingFor = 0
+			m.replyCycles = 1
 		}
 	}
 }

@@ -13,7 +13,7 @@ import (
 // weight. In each cycle it sends half of both to a peer. It adds what it receives. Its estimate is the
 // sum divided by the weight.
 //
-// A lost packet takes its mass along, and then the estimates converge to a wrong result. So a node
+// The mass of a lost packet is gone, and the estimates then converge to a wrong result. So a node
 // sends nothing on a link that it knows to be down.
 type pushSum struct {
 	aggregation
@@ -24,7 +24,7 @@ type pushSum struct {
 // Push carries half of the sender's sum and weight.
 var Push = &gossip.PacketKind{Name: "push", Verb: "/PUSH", Content: gossip.SumWeightContent, CarriesMass: true}
 
-// PushSum is the row of the protocol pushsum.
+// PushSum is the catalog row of the protocol pushsum.
 var PushSum = declare.BuiltIn(protocol.Protocol{
 	Name:    "pushsum",
 	Summary: "compute the mean or the sum of all nodes' values by passing on sums and weights",
@@ -60,9 +60,10 @@ func (p *pushSum) SetValue(id protocol.NodeID, value float64) {
 	p.lastEstimate = p.ratio()
 }
 
-// SetLying implements gossip.Liar. A liar holds its claim with the weight 1, whatever it sends and receives.
+// SetLying implements gossip.Liar. A liar always holds its claim with weight 1, whatever it sends and receives.
 func (p *pushSum) SetLying(e protocol.Env, isLying bool, claim float64) {
-	if p.isLying = isLying; isLying {
+	p.isLying = isLying
+	if isLying {
 		p.held = gossip.SumWeight{Sum: claim, Weight: 1}
 		p.speedUp(e, claim)
 	}
@@ -80,9 +81,10 @@ func (p *pushSum) Estimate() (float64, bool) {
 
 func (p *pushSum) Settled() bool { return p.isSettled(p.ratio()) }
 
-// ratio returns the estimate, NaN for none.
+// ratio returns the sum divided by the weight, or NaN if the node has no estimate.
 func (p *pushSum) ratio() float64 {
-	if r := p.held.Sum / p.held.Weight; p.held.Weight > 0 && !math.IsInf(r, 0) {
+	r := p.held.Sum / p.held.Weight
+	if p.held.Weight > 0 && !math.IsInf(r, 0) {
 		return r
 	}
 	return math.NaN()
@@ -92,14 +94,17 @@ func (p *pushSum) TimerFired(e protocol.Env, timer protocol.Timer) {
 	if !p.startsCycle(e, timer, p.ratio()) {
 		return
 	}
+
 	if peer, ok := gossip.Inner(e).Contact(nil); ok && !slices.Contains(p.down, peer) {
 		half := gossip.SumWeight{Sum: float64(p.held.Sum / 2), Weight: float64(p.held.Weight / 2)}
 		if !p.isLying {
-			p.held.Sum -= half.Sum // not = half: the smallest numbers cannot be halved exactly
+			// Subtract instead of assigning half, because the smallest numbers cannot be halved exactly.
+			p.held.Sum -= half.Sum
 			p.held.Weight -= half.Weight
 		}
 		gossip.Inner(e).SendSumWeight(peer, Push, 0, half)
 	}
+
 	p.setNextCycle(e)
 }
 
@@ -111,20 +116,24 @@ func (p *pushSum) AddMass(e protocol.Env, s gossip.SumWeight) {
 	if p.isLying {
 		s = gossip.SumWeight{}
 	}
+
 	held := gossip.SumWeight{Sum: p.held.Sum + s.Sum, Weight: p.held.Weight + s.Weight}
 	if held.Check() != nil {
 		return // valid values cannot add up to this mass
 	}
-	p.held, p.hasHeard = held, true
+
+	p.held = held
+	p.hasHeard = true
 	p.speedUp(e, p.ratio())
 }
 
 func (p *pushSum) LinkChanged(_ protocol.Env, peer protocol.NodeID, change protocol.LinkChange) {
-	up, at := change != protocol.WentDown, slices.Index(p.down, peer)
+	isDown := change == protocol.WentDown
+	at := slices.Index(p.down, peer)
 	switch {
-	case up && at >= 0:
+	case !isDown && at >= 0:
 		p.down = slices.Delete(p.down, at, at+1)
-	case !up && at < 0:
+	case isDown && at < 0:
 		p.down = append(p.down, peer)
 	}
 }

@@ -1,8 +1,8 @@
 // Package learning trains a logistic regression from examples that stay on the nodes.
 //
 // In gossip learning (Ormándi, Hegedűs, Jelasity 2013) each node sends its model to a random peer in every cycle.
-// The receiver merges it with its own, and trains the result on its rows. The other modes are the baselines to
-// compare it with: no merging, federated learning with a server, and learning alone.
+// The receiver merges that model with its own, and trains the result on its own rows. The other modes are baselines
+// for comparison: no merging, federated learning with a server, and learning alone.
 //
 // Every product is rounded before it is added, and the package has its own exponential function, so that a seed
 // gives the same models on all machines.

@@ -7,19 +7,24 @@ import (
 )
 
 // federated is a node of federated learning. The node with the first share of the data is also the server. In each
-// cycle it replaces the global model with the mean of the results that have arrived, and sends it to its peers.
-// Each node trains the global model, and returns the result. The model of a node is the last global one.
+// cycle, the server replaces the global model with the mean of the results that have arrived, and sends the new model
+// to its peers. Each node trains the global model, and returns the result. A node's own model is the last global model
+// that it has received.
 //
-// If the server is not a peer of all nodes, these flood the global model, and pass each result to the peer from
-// which they first got it. So every connected node takes part, in any topology. A result that misses its cycle
-// counts in the next one.
+// If the server is not a peer of every node, the nodes flood the global model. Each node passes results on to its
+// parent: the peer from which it first received the global model. So every connected node takes part, in any topology.
+// A result that arrives too late for its cycle counts in the next cycle.
 type federated struct {
 	learner
-	version time.Duration   // when the server sent the global model; a restarted server continues with a larger one
-	parent  protocol.NodeID // the next node on the way to the server; 0: none yet
 
-	results    average // only at the server, like the next
-	reachesAll bool    // all nodes have been its peers, so none has to forward the model
+	// version identifies the node's global model. It is the time at which the server sent the model, so it keeps
+	// increasing if the server restarts.
+	version time.Duration
+	parent  protocol.NodeID // the next node on the way to the server; 0 if there is none yet
+
+	// Only the server uses the remaining fields.
+	results    average // the results that have arrived in the current cycle
+	reachesAll bool    // the server has had all nodes as peers, so no node has to forward the global model
 }
 
 func (f *federated) isServer() bool { return f.share.Number == 1 }
@@ -32,21 +37,29 @@ func (f *federated) Start(e protocol.Env) {
 }
 
 func (f *federated) TimerFired(e protocol.Env, timer protocol.Timer) {
-	if f.startsCycle(e, timer) {
-		if f.results.count > 0 {
-			f.model, f.results = f.results.model(), average{}
-		}
-		f.sendGlobal(e)
+	if !f.startsCycle(e, timer) {
+		return
 	}
+
+	if f.results.count > 0 {
+		f.model = f.results.model()
+		f.results = average{}
+	}
+	f.sendGlobal(e)
 }
 
+// sendGlobal sends the global model to the server's peers. The server also trains it, like any other node.
 func (f *federated) sendGlobal(e protocol.Env) {
-	f.reachesAll = f.reachesAll || e.Peers().Len() >= f.share.Count-1
+	if e.Peers().Len() >= f.share.Count-1 {
+		f.reachesAll = true
+	}
+
 	global := body{model: f.model, version: e.Now()}
 	if !f.reachesAll {
-		global.hops = min(2*f.share.Count, maxHops) // nodes may have been added
+		global.hops = min(2*f.share.Count, maxHops) // twice the number of shares, because nodes may have been added
 	}
 	floodGlobal(e, global, 0)
+
 	if f.share.Train.Len() > 0 {
 		f.results.add(f.trained(f.model))
 	}
@@ -56,20 +69,39 @@ func (f *federated) Receive(e protocol.Env, from protocol.NodeID, p protocol.Pac
 	if p.Kind != globalKind && p.Kind != resultKind {
 		return
 	}
-	switch received := p.Body.(body); {
-	case !f.accepts(received.model):
-	case p.Kind == resultKind && f.isServer():
-		f.results.add(received.model)
-	case p.Kind == resultKind && f.parent != 0 && received.hops > 0:
-		received.hops-- // after a restart, the parents can form a cycle
-		e.Send(f.parent, protocol.Packet{Kind: resultKind, Body: received})
-	case p.Kind == globalKind && !f.isServer() && (received.version > f.version || f.parent == 0):
+	received := p.Body.(body)
+	if !f.accepts(received.model) {
+		return
+	}
+
+	if p.Kind == resultKind {
+		f.receiveResult(e, received)
+		return
+	}
+
+	isNew := received.version > f.version || f.parent == 0
+	if isNew && !f.isServer() {
 		f.takeGlobal(e, from, received)
 	}
 }
 
+// receiveResult adds a result to the mean if the node is the server. Any other node passes it on toward the server.
+func (f *federated) receiveResult(e protocol.Env, result body) {
+	switch {
+	case f.isServer():
+		f.results.add(result.model)
+	case f.parent != 0 && result.hops > 0:
+		result.hops-- // the hops are limited, because the parents can form a cycle after a restart
+		e.Send(f.parent, protocol.Packet{Kind: resultKind, Body: result})
+	}
+}
+
+// takeGlobal adopts a new global model, floods it if necessary, and replies with the result of training it.
 func (f *federated) takeGlobal(e protocol.Env, from protocol.NodeID, global body) {
-	f.model, f.version, f.parent = global.model, global.version, from
+	f.model = global.model
+	f.version = global.version
+	f.parent = from
+
 	if global.hops > 0 {
 		floodGlobal(e, global, from)
 	}

@@ -12,7 +12,7 @@ import (
 	"gossip/protocol"
 )
 
-// Protocol is the row of the protocol learning.
+// Protocol is the catalog row of the protocol learning.
 var Protocol = declare.BuiltIn(protocol.Protocol{
 	Name:    "learning",
 	Summary: "train a logistic regression by sending and merging models",
@@ -28,9 +28,13 @@ leave their node, and no messages are spread. The other modes are baselines for 
 	},
 	Prepare: prepare,
 }, gossip.Extension{
-	Goal: gossip.Learning, InnerParams: params(), PrepareInner: prepareInner,
+	Goal:         gossip.Learning,
+	InnerParams:  params(),
+	PrepareInner: prepareInner,
 	Task: gossip.Task{
-		Work: "trains a model", Result: "model", Progress: "test error",
+		Work:      "trains a model",
+		Result:    "model",
+		Progress:  "test error",
 		Guarantee: "the test error usually falls, but no level is guaranteed",
 	},
 })
@@ -46,8 +50,9 @@ const (
 )
 
 var cycles = protocol.Cycles{
-	Activity: "learning", Interval: time.Second,
-	Source: "our choice: slow enough to watch real nodes learn, and a time in seconds is a number of cycles",
+	Activity: "learning",
+	Interval: time.Second,
+	Source:   "our choice: slow enough to watch real nodes learn, and a time in seconds is a number of cycles",
 }
 
 const authors = "the authors' Gossip Learning Framework, for Spambase"
@@ -66,16 +71,20 @@ func params() []param.Param {
 		etaParam(),
 		param.NewInteger("batch", "10", 1, 1_000_000, "number of rows in each training step", authors),
 	}
-	return slices.Concat(own, declare.Params(protocol.ContactParam()), declare.Params(cycles.Params()...))
+
+	contactParams := declare.Params(protocol.ContactParam())
+	cycleParams := declare.Params(cycles.Params()...)
+	return slices.Concat(own, contactParams, cycleParams)
 }
 
 func etaParam() param.Param {
 	p := param.NewNumber("eta", "10000", 1e-6, 1e6, "learning rate: a batch changes the weights by eta divided by "+
 		"the model's age, times the summed gradient; capped at 1/lambda", authors)
+
 	p.Adapt = func(v param.Values, _ bool) (int64, string) {
-		const billion = 1e9 // see param.Param.Min
-		eta := v.Float("eta")
-		if lambda := v.Float("lambda"); eta*lambda > 1 {
+		const billion = 1e9 // Adapt returns the value in billionths; see param.Param.Min
+		eta, lambda := v.Float("eta"), v.Float("lambda")
+		if eta*lambda > 1 {
 			eta = 1 / lambda
 		}
 		return int64(math.Round(eta * billion)), "above 1/lambda the weights diverge"
@@ -93,8 +102,10 @@ type config struct {
 func prepare(v protocol.Values) (protocol.Setup, error) {
 	cfg := &config{
 		training: training{eta: v.Float("eta"), lambda: v.Float("lambda"), batch: v.Int("batch")},
-		mode:     v.Choice("mode"), timing: cycles.New(v),
+		mode:     v.Choice("mode"),
+		timing:   cycles.New(v),
 	}
+
 	create := func() protocol.Behavior {
 		l := learner{cfg: cfg, cycleTimer: cfg.timing}
 		if cfg.mode == modeFederated {
@@ -118,12 +129,13 @@ type learner struct {
 	model      *model
 	cycleTimer protocol.Cycle
 
-	tested    *model // the model that testError belongs to
-	testError float64
+	tested    *model  // the model that TestError evaluated last
+	testError float64 // the cached result of that evaluation
 }
 
 func (l *learner) SetExamples(share *dataset.Share) {
-	l.share, l.model = share, newModel(share.Train.Features)
+	l.share = share
+	l.model = newModel(share.Train.Features)
 }
 
 func (l *learner) TestError() (float64, bool) {
@@ -131,7 +143,8 @@ func (l *learner) TestError() (float64, bool) {
 		return 0, false
 	}
 	if l.tested != l.model {
-		l.tested, l.testError = l.model, l.model.errorOn(&l.share.Test)
+		l.tested = l.model
+		l.testError = l.model.errorOn(&l.share.Test)
 	}
 	return l.testError, true
 }
@@ -140,7 +153,7 @@ func (l *learner) Measure(protocol.Oracle, string) float64 { return float64(l.mo
 
 func (*learner) Active(protocol.Env) bool { return true }
 
-// startsCycle reports whether the timer starts a cycle. If so, it sets the next one.
+// startsCycle reports whether the timer starts a cycle. If so, it also schedules the next cycle.
 func (l *learner) startsCycle(e protocol.Env, timer protocol.Timer) bool {
 	isDue := l.cycleTimer.Due(e, timer)
 	if isDue {
@@ -149,13 +162,15 @@ func (l *learner) startsCycle(e protocol.Env, timer protocol.Timer) bool {
 	return isDue
 }
 
-// accepts reports whether a peer's model is for the same features, and small enough for sums to stay finite.
+// accepts reports whether a peer's model has the same number of features as the node's model, and weights that are
+// small enough for sums to stay finite.
 func (l *learner) accepts(m *model) bool {
-	return len(m.weights) == len(l.model.weights) &&
-		!slices.ContainsFunc(m.weights, func(w float64) bool { return w > maxWeight || w < -maxWeight })
+	return len(m.weights) == len(l.model.weights) && !slices.ContainsFunc(m.weights, isTooLarge)
 }
 
-// trained returns a model after one pass over the node's rows.
+func isTooLarge(weight float64) bool { return weight > maxWeight || weight < -maxWeight }
+
+// trained returns the model that results from training m in one pass over the node's rows.
 func (l *learner) trained(m *model) *model { return m.trainedOn(&l.share.Train, l.cfg.training) }
 
 // gossiper is a node in the modes gossip, nomerge and alone.
@@ -166,14 +181,18 @@ type gossiper struct {
 func (g *gossiper) Start(e protocol.Env) { g.cycleTimer.Start(e) }
 
 func (g *gossiper) TimerFired(e protocol.Env, timer protocol.Timer) {
-	switch {
-	case !g.startsCycle(e, timer):
-	case g.cfg.mode == modeAlone || e.Peers().Len() == 0: // no model can arrive that would start the training
+	if !g.startsCycle(e, timer) {
+		return
+	}
+
+	// A node normally trains when a model arrives. If none can arrive, it trains once in each cycle.
+	if g.cfg.mode == modeAlone || e.Peers().Len() == 0 {
 		g.model = g.trained(g.model)
-	default:
-		if peer, ok := gossip.Inner(e).Contact(nil); ok {
-			e.Send(peer, protocol.Packet{Kind: modelKind, Body: body{model: g.model}})
-		}
+		return
+	}
+
+	if peer, ok := gossip.Inner(e).Contact(nil); ok {
+		e.Send(peer, protocol.Packet{Kind: modelKind, Body: body{model: g.model}})
 	}
 }
 
@@ -181,11 +200,15 @@ func (g *gossiper) Receive(_ protocol.Env, _ protocol.NodeID, p protocol.Packet)
 	if p.Kind != modelKind {
 		return
 	}
-	switch received := p.Body.(body).model; {
-	case !g.accepts(received):
-	case g.cfg.mode == modeGossip:
+	received := p.Body.(body).model
+	if !g.accepts(received) {
+		return
+	}
+
+	switch g.cfg.mode {
+	case modeGossip:
 		g.model = g.trained(merged(g.model, received))
-	case g.cfg.mode == modeNoMerge:
+	case modeNoMerge:
 		g.model = g.trained(received)
 	}
 }

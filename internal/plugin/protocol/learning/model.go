@@ -10,10 +10,10 @@ import (
 // model is a logistic regression. It never changes once it is made, so nodes and packets share it.
 type model struct {
 	weights []float64 // one for each feature, and then the bias
-	age     int64     // the number of rows that it was trained on
+	age     int64     // the number of rows that the model was trained on
 }
 
-// Bounds that training cannot reach. They keep sums of the models of faulty peers finite.
+// Training never reaches these bounds. They keep sums finite when faulty peers send extreme models.
 const (
 	maxWeight = 1e100
 	maxAge    = 1 << 53
@@ -21,24 +21,25 @@ const (
 
 func newModel(features int) *model { return &model{weights: make([]float64, features+1)} }
 
-// merged returns the mean of two models, weighted by their ages. It has the larger age.
+// merged returns the mean of two models, weighted by their ages. The result has the larger of the two ages.
 func merged(a, b *model) *model {
 	if a.age+b.age == 0 {
 		return a
 	}
+
 	m := &model{weights: make([]float64, len(a.weights)), age: max(a.age, b.age)}
-	part := float64(b.age) / float64(a.age+b.age)
+	shareOfB := float64(b.age) / float64(a.age+b.age)
 	for i, w := range a.weights {
-		m.weights[i] = float64((1-part)*w) + float64(part*b.weights[i])
+		m.weights[i] = float64((1-shareOfB)*w) + float64(shareOfB*b.weights[i])
 	}
 	return m
 }
 
-// average sums models, for their plain mean in weights and age.
+// average accumulates models, to compute the unweighted mean of their weights and of their ages.
 type average struct {
-	weights []float64
-	age     float64
-	count   float64
+	weights []float64 // the sums of the models' weights
+	age     float64   // the sum of the models' ages
+	count   float64   // the number of models
 }
 
 func (a *average) add(m *model) {
@@ -52,58 +53,69 @@ func (a *average) add(m *model) {
 	a.count++
 }
 
-// model returns the mean. It takes the memory of the sum.
+// model returns the mean of the models. The result takes over the memory of a.weights, so a must be reset afterward.
 func (a *average) model() *model {
 	for i := range a.weights {
 		a.weights[i] /= a.count
 	}
-	return &model{weights: a.weights, age: min(int64(math.Round(a.age/a.count)), maxAge)}
+	meanAge := int64(math.Round(a.age / a.count))
+	return &model{weights: a.weights, age: min(meanAge, maxAge)}
 }
 
 // training holds the parameters of the gradient descent.
 type training struct {
-	eta, lambda float64
-	batch       int
+	eta, lambda float64 // the learning rate, and the strength of the L2 regularization
+	batch       int     // the number of rows in each step
 }
 
-// trainedOn returns the model after one pass over the rows. Each batch adds its size to the age t, and subtracts
-// eta/t times the sum of (σ(w·x) − y) x + lambda w over its rows from the weights w.
+// trainedOn returns the model after one pass over the rows. Each batch first adds its size to the age, and then updates
+// the weights w from its rows x and their classes y:
+//
+//	w ← w − eta/age × Σ ((σ(w·x) − y) x + lambda w)
 func (m *model) trainedOn(rows *dataset.Table, t training) *model {
 	if rows.Len() == 0 {
 		return m
 	}
+
 	next := &model{weights: slices.Clone(m.weights), age: m.age}
-	gradient, bias := make([]float64, len(m.weights)), len(m.weights)-1
+	gradient := make([]float64, len(m.weights))
+	bias := len(m.weights) - 1 // the index of the bias among the weights
 	for begin := 0; begin < rows.Len(); begin += t.batch {
 		size := min(t.batch, rows.Len()-begin)
 		clear(gradient)
 		for i := begin; i < begin+size; i++ {
 			row := rows.Row(i)
-			miss := sigmoid(next.score(row)) - float64(rows.Classes[i])
+			residual := sigmoid(next.score(row)) - float64(rows.Classes[i])
 			for k, x := range row {
-				gradient[k] += float64(miss * x)
+				gradient[k] += float64(residual * x)
 			}
-			gradient[bias] += miss
+			gradient[bias] += residual
 		}
+
 		next.age = min(next.age+int64(size), maxAge)
-		rate, decay := t.eta/float64(next.age), t.lambda*float64(size)
+		rate := t.eta / float64(next.age)
+		decay := t.lambda * float64(size)
 		for k, w := range next.weights {
-			next.weights[k] = w - float64(rate*(gradient[k]+float64(decay*w)))
+			regularized := gradient[k] + float64(decay*w)
+			next.weights[k] = w - float64(rate*regularized)
 		}
 	}
 	return next
 }
 
-// score returns w·x plus the bias. Four sums run in parallel, because each addition waits for the one before.
+// score returns w·x plus the bias, where x is the row. It keeps four independent sums, which the processor can compute
+// in parallel. With a single sum, each addition would wait for the previous one.
 func (m *model) score(row []float64) float64 {
 	w := m.weights[:len(row)]
-	a, b, c, d := m.weights[len(row)], 0.0, 0.0, 0.0
+	a := m.weights[len(row)] // the bias
+	var b, c, d float64
 	for ; len(row) >= 4 && len(w) >= 4; row, w = row[4:], w[4:] {
 		a += float64(w[0] * row[0])
 		b += float64(w[1] * row[1])
 		c += float64(w[2] * row[2])
 		d += float64(w[3] * row[3])
 	}
+
 	for k, x := range row {
 		a += float64(w[k] * x)
 	}
@@ -114,7 +126,8 @@ func (m *model) score(row []float64) float64 {
 func (m *model) errorOn(rows *dataset.Table) float64 {
 	wrong := 0
 	for i, class := range rows.Classes {
-		if m.score(rows.Row(i)) > 0 != (class == 1) {
+		predictsOne := m.score(rows.Row(i)) > 0
+		if predictsOne != (class == 1) {
 			wrong++
 		}
 	}
@@ -130,15 +143,17 @@ func sigmoid(x float64) float64 {
 	return 1 / (1 + small)
 }
 
-// expNegative returns e^-x for x ≥ 0, with a relative error below 1e-14, or 0 where that is below 1e-26. math.Exp
-// has assembly code whose last bits differ between processors.
+// expNegative returns e^-x for x ≥ 0, with a relative error below 1e-14. It returns 0 for x above 60, where e^-x is
+// below 1e-26. It replaces math.Exp, whose assembly code gives results that differ between processors in the last bits.
 func expNegative(x float64) float64 {
 	const cutoff, terms = 60, 13
 	if x > cutoff {
 		return 0
 	}
+
+	// e^-x = e^rest / 2^halvings. The rest is within ±0.35, where the Taylor series converges fast.
 	halvings := math.Round(x / math.Ln2)
-	rest := float64(halvings*math.Ln2) - x // at most 0.35 from 0, where the Taylor series converges fast
+	rest := float64(halvings*math.Ln2) - x
 	sum := 1.0
 	for k := float64(terms); k > 0; k-- {
 		sum = 1 + float64(sum*rest)/k

@@ -14,8 +14,8 @@ import (
 	"gossip/protocol"
 )
 
-// The packets. On the wire each has AGE:VERSION:HOPS:WEIGHTS after its verb, with the weights as little-endian
-// IEEE 754 doubles in base64. So all their bits arrive, and the size does not depend on their values.
+// The packets of learning. On the wire, each has AGE:VERSION:HOPS:WEIGHTS after its verb. The weights are little-endian
+// IEEE 754 doubles in base64, so they arrive exactly, and the size of a packet does not depend on their values.
 var (
 	modelKind  = newKind("model", "/MODEL")   // the sender's model, for merging
 	globalKind = newKind("global", "/GLOBAL") // federated: the model of the server
@@ -28,9 +28,14 @@ func newKind(name, verb string) *protocol.Kind {
 
 // body is the content of all three kinds.
 type body struct {
-	model   *model
-	version time.Duration // federated: identifies the global model
-	hops    int           // federated: how often a result may be forwarded; 0: neither is the global model
+	model *model
+
+	// Only federated learning uses the remaining fields.
+	version time.Duration // the version of the global model
+
+	// hops is the number of times that a result may still be forwarded. In a global model, it is the initial value for
+	// the results, and 0 also means that the global model itself is not forwarded.
+	hops int
 }
 
 const maxHops = 2 * gossip.MaxNodeID
@@ -39,7 +44,8 @@ const weightSize = 8 // bytes
 
 func (b body) appendNumbers(line []byte) []byte {
 	for _, number := range [...]int64{b.model.age, int64(b.version), int64(b.hops)} {
-		line = append(strconv.AppendInt(line, number, 10), ':')
+		line = strconv.AppendInt(line, number, 10)
+		line = append(line, ':')
 	}
 	return line
 }
@@ -49,16 +55,19 @@ func (b body) AppendText(line []byte) ([]byte, error) {
 	for _, w := range b.model.weights {
 		raw = binary.LittleEndian.AppendUint64(raw, math.Float64bits(w))
 	}
-	return base64.StdEncoding.AppendEncode(b.appendNumbers(line), raw), nil
+
+	line = b.appendNumbers(line)
+	return base64.StdEncoding.AppendEncode(line, raw), nil
 }
 
 // WireSize implements gossip.SizedBody.
 func (b body) WireSize() int {
 	var space [64]byte
-	return len(b.appendNumbers(space[:0])) + base64.StdEncoding.EncodedLen(weightSize*len(b.model.weights))
+	numbers := b.appendNumbers(space[:0])
+	return len(numbers) + base64.StdEncoding.EncodedLen(weightSize*len(b.model.weights))
 }
 
-// Corrupted implements gossip.ModelBody. The model with negated weights predicts the opposite class.
+// Corrupted implements gossip.ModelBody. It negates the weights, so that the model predicts the opposite class.
 func (b body) Corrupted() any {
 	negated := &model{weights: make([]float64, len(b.model.weights)), age: b.model.age}
 	for i, w := range b.model.weights {
@@ -78,20 +87,37 @@ func (b *body) UnmarshalText(text []byte) error {
 		if !found || err != nil || int64(number) > largest {
 			return errBody
 		}
-		numbers[i], text = int64(number), rest
+		numbers[i] = int64(number)
+		text = rest
 	}
-	raw, err := base64.StdEncoding.Strict().AppendDecode(nil, text)
-	count := len(raw) / weightSize
-	if err != nil || count < 1 || count > dataset.MaxFeatures+1 || len(raw) != count*weightSize {
-		return errBody
+	age, version, hops := numbers[0], numbers[1], numbers[2]
+
+	weights, err := parseWeights(text)
+	if err != nil {
+		return err
 	}
-	m := &model{weights: make([]float64, count), age: numbers[0]}
-	for i := range m.weights {
-		m.weights[i] = math.Float64frombits(binary.LittleEndian.Uint64(raw[weightSize*i:]))
-		if math.IsNaN(m.weights[i]) || math.IsInf(m.weights[i], 0) {
-			return errBody
-		}
-	}
-	*b = body{model: m, version: time.Duration(numbers[1]), hops: int(numbers[2])}
+	*b = body{model: &model{weights: weights, age: age}, version: time.Duration(version), hops: int(hops)}
 	return nil
+}
+
+// parseWeights decodes the WEIGHTS of a body.
+func parseWeights(text []byte) ([]float64, error) {
+	raw, err := base64.StdEncoding.Strict().AppendDecode(nil, text)
+	if err != nil || len(raw)%weightSize != 0 {
+		return nil, errBody
+	}
+	count := len(raw) / weightSize
+	if count < 1 || count > dataset.MaxFeatures+1 {
+		return nil, errBody
+	}
+
+	weights := make([]float64, count)
+	for i := range weights {
+		w := math.Float64frombits(binary.LittleEndian.Uint64(raw[weightSize*i:]))
+		if math.IsNaN(w) || math.IsInf(w, 0) {
+			return nil, errBody
+		}
+		weights[i] = w
+	}
+	return weights, nil
 }
