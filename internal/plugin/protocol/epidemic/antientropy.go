@@ -16,10 +16,14 @@ type antiEntropy struct {
 	protocol.Base
 	cfg        *antiEntropyConfig
 	cycleTimer protocol.Cycle
-	rotation   *gossip.Rotation // with peers=roundrobin; hybrid must not share it with its rumors
-	lastCount  int              // messages that the node had in the last cycle
 
-	filters *bloomExchanges // nil with ranges
+	// rotation is the order in which the node contacts its peers; nil unless peers=roundrobin. Anti-entropy has its own
+	// rotation, because in hybrid it must visit all peers independently of the rumors.
+	rotation *gossip.Rotation
+
+	lastCount int // the number of messages that the node had delivered at its last cycle
+
+	filters *bloomExchanges // the exchanges that the node has started; nil with digest=ranges
 }
 
 // antiEntropyConfig holds the parameters; all nodes share it.
@@ -27,12 +31,14 @@ type antiEntropyConfig struct {
 	direction
 	timing    protocol.Cycle
 	slowsDown bool // the interval grows while the node is idle
-	rotates   bool
+	rotates   bool // the node contacts its peers in round-robin order
 	usesBloom bool
-	plan      bloom.Plan // with ranges it serves peers that use filters
+
+	// plan sizes the Bloom filters. A node with digest=ranges needs it too, to answer peers that use filters.
+	plan bloom.Plan
 }
 
-// AntiEntropy is the row of the protocol antientropy.
+// AntiEntropy is the catalog row of the protocol antientropy.
 var AntiEntropy = declare.BuiltIn(protocol.Protocol{
 	Name:    "antientropy",
 	Summary: "periodically reconcile all messages with a random peer",
@@ -44,7 +50,7 @@ their IDs instead, and a false positive delays a message until a later cycle.`[1
 	Source:   "Demers et al. 1987, section 1.3; Meyer 2022 (range-based set reconciliation)",
 	Reliable: true,
 	Periodic: true,
-	Params:   append(fixedIntervalForPull(antiEntropyParams(plainCycles)), protocol.ContactParam()),
+	Params:   plainParams(),
 	Kinds:    []*protocol.Kind{Bloom},
 	Prepare: func(v protocol.Values) (protocol.Setup, error) {
 		cfg, err := newAntiEntropyConfig(v, plainCycles)
@@ -57,11 +63,21 @@ their IDs instead, and a false positive delays a message until a later cycle.`[1
 
 var plainCycles = antiEntropyCycles("", 100*time.Millisecond)
 
+// plainParams returns the parameters of antientropy, where anti-entropy runs alone.
+func plainParams() []protocol.Param {
+	params := fixedIntervalForPull(antiEntropyParams(plainCycles))
+	return append(params, protocol.ContactParam())
+}
+
 func antiEntropyCycles(prefix string, interval time.Duration) protocol.Cycles {
 	return protocol.Cycles{
-		Prefix: prefix, Activity: "anti-entropy", Interval: interval, MaxInterval: 2 * time.Second,
-		Idle:   "a node learns nothing new (in push mode: while its peers lack nothing)",
-		Source: "our choice: a few thousand round trips on one machine", Timer: antiEntropyTimer,
+		Prefix:      prefix,
+		Activity:    "anti-entropy",
+		Interval:    interval,
+		MaxInterval: 2 * time.Second,
+		Idle:        "a node learns nothing new (in push mode: while its peers lack nothing)",
+		Source:      "our choice: a few thousand round trips on one machine",
+		Timer:       antiEntropyTimer,
 	}
 }
 
@@ -77,9 +93,12 @@ func antiEntropyParams(cycles protocol.Cycles) []protocol.Param {
 func newAntiEntropyConfig(v protocol.Values, cycles protocol.Cycles) (*antiEntropyConfig, error) {
 	plan, err := newBloomPlan(v)
 	return &antiEntropyConfig{
-		direction: directionOf(v.Choice(cycles.Prefix + "mode")), timing: cycles.New(v),
-		usesBloom: v.Choice(withBloom.Name) == withBloom.Value, plan: plan,
-		slowsDown: v.Duration(cycles.Prefix+"max_interval") > 0, rotates: v.Choice("peers") == "roundrobin",
+		direction: directionOf(v.Choice(cycles.Prefix + "mode")),
+		timing:    cycles.New(v),
+		usesBloom: v.Choice(withBloom.Name) == withBloom.Value,
+		plan:      plan,
+		slowsDown: v.Duration(cycles.Prefix+"max_interval") > 0,
+		rotates:   v.Choice("peers") == "roundrobin",
 	}, err
 }
 
@@ -119,16 +138,18 @@ func (a *antiEntropy) Repaired(e protocol.Env, _ int) bool {
 	return true
 }
 
-// LinkChanged keeps a node that only pushes from waiting for a peer without a link. Both ends reconcile when
-// the link comes up.
+// LinkChanged resets what the node knows about the peer. A node that only pushes slows down once its peers have all its
+// messages. It counts a peer whose link is down as having them all, so that this peer does not keep it busy. The two
+// nodes reconcile when the link comes back up.
 func (a *antiEntropy) LinkChanged(e protocol.Env, peer protocol.NodeID, change protocol.LinkChange) {
 	if !a.cfg.pull {
-		messages := 0
+		peerHas := 0
 		if change == protocol.WentDown {
-			messages = math.MaxInt
+			peerHas = math.MaxInt
 		}
-		gossip.Inner(e).NotePeerHas(peer, messages)
+		gossip.Inner(e).NotePeerHas(peer, peerHas)
 	}
+
 	if a.filters != nil {
 		a.filters.linkChanged(peer)
 	}
@@ -137,7 +158,9 @@ func (a *antiEntropy) LinkChanged(e protocol.Env, peer protocol.NodeID, change p
 func (a *antiEntropy) Receive(env protocol.Env, from protocol.NodeID, p protocol.Packet) {
 	e := gossip.Inner(env)
 	e.EndRepairs(from)
-	if body := p.Body.(*bloomPacket); !body.Reply {
+
+	body := p.Body.(*bloomPacket)
+	if !body.Reply {
 		answerBloom(e, &a.cfg.plan, from, body)
 	} else if a.filters != nil {
 		a.filters.receiveReply(e, from, body)
@@ -149,13 +172,17 @@ func (a *antiEntropy) TimerFired(env protocol.Env, timer protocol.Timer) {
 	if !a.cycleTimer.Due(e, timer) {
 		return
 	}
-	if peer, ok := e.Contact(a.rotation); ok && a.filters != nil {
-		a.filters.cycle(e, peer)
-	} else if ok {
-		e.Reconcile(peer, a.cfg.exchange())
+
+	if peer, ok := e.Contact(a.rotation); ok {
+		if a.filters != nil {
+			a.filters.cycle(e, peer)
+		} else {
+			e.Reconcile(peer, a.cfg.exchange())
+		}
 	}
+
 	idle := e.Store().End() == a.lastCount
-	if !a.cfg.pull { // the node learns nothing here: what counts is whether its peers lack something
+	if !a.cfg.pull { // a node that only pushes learns nothing from its cycles; it is idle if its peers lack nothing
 		idle = e.PeersComplete()
 	}
 	a.lastCount = e.Store().End()

@@ -10,37 +10,39 @@ import (
 	"gossip/protocol"
 )
 
-// bloomExchanges are the exchanges of Bloom filters that a node has started. To pull, it sends its filters. To
-// push, it asks for those of the peer. It sends the next request when it has the reply to the last one, so the
-// outbox of a peer never has more than one reply for it. The peer keeps no state, see answerBloom.
+// bloomExchanges tracks the exchanges of Bloom filters that a node has started. To pull, the node sends its own
+// filters. To push, it asks for the peer's filters. The node sends a request only after the reply to the previous one
+// has arrived, so a peer's outbox never holds more than one reply for the node. The peer keeps no state; see
+// answerBloom.
 //
-// A full node cannot say with a filter which messages it has refused, and would get them in every cycle. Such an
-// exchange uses ranges instead.
+// A node whose store is full cannot express in a filter which messages it has refused, so it would be sent them again
+// in every cycle. An exchange that needs the filter of such a node uses ranges instead.
 type bloomExchanges struct {
 	cfg        *antiEntropyConfig
 	active     []bloomExchange // at most one for each peer, ascending by requestedAt
-	lastNumber uint32          // of the last request
-	abandoned  uint32          // the highest number of a request that was given up
-	replyTime  time.Duration   // how long replies took lately; 0 before the first
+	lastNumber uint32          // the number of the node's last request
+	abandoned  uint32          // the highest number of a request that the node has given up on
+	replyTime  time.Duration   // the recent time from a request to its reply; 0 before the first reply
 }
 
 // bloomExchange is an exchange that waits for a reply.
 type bloomExchange struct {
 	peer        protocol.NodeID
-	number      uint32 // of its last request
+	number      uint32 // the number of the last request in this exchange
 	requestedAt time.Duration
-	offered     int  // Store.End at the start
-	peerLacked  bool // the node has sent the peer a message
-	isProbe     bool // the request was empty, see cycle
+	offered     int  // the node's Store.End when the exchange began
+	peerLacked  bool // the node has sent the peer a missing message in this exchange
+	isProbe     bool // the request was empty; see bloomExchanges.cycle
 }
 
-// A reply is overdue after twice the time that replies took lately. The limits are those of ranges.
+// A reply is overdue after twice the recent reply time. The limits are the same as for a reconciliation by ranges.
 const (
-	firstTimeout = time.Second
+	firstTimeout = time.Second // the timeout until the first reply has arrived
 	maxTimeout   = 30 * time.Second
 )
 
-// maxOverdue is the number of exchanges above which a node forgets the oldest one, if that is overdue.
+// maxOverdue bounds the list of active exchanges. While the list is longer, a node abandons its oldest exchange,
+// provided that the reply is overdue.
 const maxOverdue = 64
 
 func (b *bloomExchanges) timeout() time.Duration {
@@ -51,26 +53,35 @@ func (b *bloomExchanges) indexOf(peer protocol.NodeID) int {
 	return slices.IndexFunc(b.active, func(x bloomExchange) bool { return x.peer == peer })
 }
 
-// cycle starts an exchange with a peer, unless the last one still waits for a reply. If that is overdue, its
-// messages may be queued on a slow link, and another filter would bring them again. So the node first sends an
-// empty request, whose reply arrives after them.
+// cycle starts an exchange with a peer, unless the previous exchange with this peer still waits for a reply.
+//
+// If that reply is overdue, the messages of the previous exchange may still be queued on a slow link, and a new filter
+// would make the peer send them again. So the node first sends a probe: an empty request, whose reply arrives after
+// the queued messages.
 func (b *bloomExchanges) cycle(e gossip.InnerEnv, peer protocol.NodeID) {
-	for len(b.active) > maxOverdue && b.abandonIfOverdue(e, 0) {
+	for len(b.active) > maxOverdue && b.isOverdue(e, 0) {
+		b.abandon(0)
 	}
-	if i := b.indexOf(peer); i < 0 {
+
+	i := b.indexOf(peer)
+	switch {
+	case i < 0:
 		b.start(e, peer)
-	} else if b.abandonIfOverdue(e, i) {
+	case b.isOverdue(e, i):
+		b.abandon(i)
 		b.request(e, bloomExchange{peer: peer, isProbe: true}, nil, nil)
 	}
 }
 
-func (b *bloomExchanges) abandonIfOverdue(e gossip.InnerEnv, i int) bool {
-	if e.Now() < b.active[i].requestedAt+b.timeout() {
-		return false
-	}
+// isOverdue reports whether the reply that b.active[i] waits for is overdue.
+func (b *bloomExchanges) isOverdue(e gossip.InnerEnv, i int) bool {
+	return e.Now() >= b.active[i].requestedAt+b.timeout()
+}
+
+// abandon stops waiting for the reply to b.active[i].
+func (b *bloomExchanges) abandon(i int) {
 	b.abandoned = max(b.abandoned, b.active[i].number)
 	b.active = slices.Delete(b.active, i, i+1)
-	return true
 }
 
 func (b *bloomExchanges) start(e gossip.InnerEnv, peer protocol.NodeID) {
@@ -84,15 +95,19 @@ func (b *bloomExchanges) start(e gossip.InnerEnv, peer protocol.NodeID) {
 	b.request(e, bloomExchange{peer: peer, offered: e.Store().End()}, own, theirs)
 }
 
-// request sends the node's filter at one cursor, and asks for the peer's at another. Either may be nil.
+// request sends the next request of an exchange. The two cursors select the node's own filter to send, and the
+// peer's filter to ask for. Either cursor may be nil.
 func (b *bloomExchanges) request(e gossip.InnerEnv, x bloomExchange, own, theirs *cursor) {
 	if own != nil && e.Store().Full() {
 		e.Reconcile(x.peer, b.cfg.exchange())
 		return
 	}
+
 	b.lastNumber++
-	x.number, x.requestedAt = b.lastNumber, e.Now()
+	x.number = b.lastNumber
+	x.requestedAt = e.Now()
 	b.active = append(b.active, x)
+
 	p := &bloomPacket{Number: x.number, Ask: theirs}
 	if own != nil {
 		p.Filter = newPartFilter(e, &b.cfg.plan, *own)
@@ -103,22 +118,31 @@ func (b *bloomExchanges) request(e gossip.InnerEnv, x bloomExchange, own, theirs
 func (b *bloomExchanges) receiveReply(e gossip.InnerEnv, from protocol.NodeID, p *bloomPacket) {
 	i := b.indexOf(from)
 	if i < 0 || b.active[i].number != p.Number {
-		if p.Number <= b.abandoned { // it is late, and no duplicate: the next ones get more time
+		// A reply to an abandoned request is late rather than a duplicate, so later replies get more time.
+		if p.Number <= b.abandoned {
 			b.replyTime = b.timeout()
 		}
 		return
 	}
+
 	x := b.active[i]
 	b.active = slices.Delete(b.active, i, i+1)
-	b.replyTime = max(e.Now()-x.requestedAt, b.replyTime-b.replyTime/8, 1)
+
+	// replyTime rises at once after a slow reply, but falls by at most an eighth per reply. It never returns to 0.
+	took := e.Now() - x.requestedAt
+	decayed := b.replyTime - b.replyTime/8
+	b.replyTime = max(took, decayed, 1)
+
 	if x.isProbe {
 		b.start(e, from)
 		return
 	}
+
 	if p.Full {
 		e.Reconcile(from, b.cfg.exchange())
 		return
 	}
+
 	var own, theirs *cursor
 	if b.cfg.pull {
 		own = p.Ask
@@ -131,13 +155,19 @@ func (b *bloomExchanges) receiveReply(e gossip.InnerEnv, from protocol.NodeID, p
 	}
 }
 
-// push serves a filter of the peer, and returns the cursor of the next one, or nil.
+// push sends the peer the messages that are not in its filter. It returns the cursor of the peer's next filter, or nil
+// after the last filter.
 func (b *bloomExchanges) push(e gossip.InnerEnv, x *bloomExchange, f *partFilter) *cursor {
 	hasSent, next := f.serve(e, x.peer)
-	x.peerLacked = x.peerLacked || hasSent
+	if hasSent {
+		x.peerLacked = true
+	}
+	if !b.cfg.exchange().TracksPeer {
+		return next
+	}
+
 	switch {
-	case !b.cfg.exchange().TracksPeer:
-	case x.peerLacked: // false positives may have made it seem complete before
+	case x.peerLacked: // false positives may have made the peer seem complete in an earlier exchange
 		e.NotePeerHas(x.peer, 0)
 	case next == nil:
 		e.NotePeerHas(x.peer, x.offered)
@@ -145,19 +175,22 @@ func (b *bloomExchanges) push(e gossip.InnerEnv, x *bloomExchange, f *partFilter
 	return next
 }
 
-// linkChanged ends the exchange with a peer, because its packets may be lost.
+// linkChanged ends the exchange with a peer, because the packets in flight may have been lost.
 func (b *bloomExchanges) linkChanged(peer protocol.NodeID) {
 	b.active = slices.DeleteFunc(b.active, func(x bloomExchange) bool { return x.peer == peer })
 }
 
 // answerBloom replies to a request of a peer.
 func answerBloom(e gossip.InnerEnv, plan *bloom.Plan, from protocol.NodeID, p *bloomPacket) {
-	reply := &bloomPacket{Number: p.Number, Reply: true, Full: p.Ask != nil && e.Store().Full()}
-	if p.Filter != nil && !reply.Full {
-		_, reply.Ask = p.Filter.serve(e, from)
-	}
-	if p.Ask != nil && !reply.Full {
-		reply.Filter = newPartFilter(e, plan, *p.Ask)
+	reply := &bloomPacket{Number: p.Number, Reply: true}
+	reply.Full = p.Ask != nil && e.Store().Full()
+	if !reply.Full {
+		if p.Filter != nil {
+			_, reply.Ask = p.Filter.serve(e, from)
+		}
+		if p.Ask != nil {
+			reply.Filter = newPartFilter(e, plan, *p.Ask)
+		}
 	}
 	e.Send(from, protocol.Packet{Kind: Bloom, Body: reply})
 }

@@ -20,9 +20,13 @@ func digestParams() []param.Param {
 			"grows with the difference) or bloom (a Bloom filter of all IDs, whose cost grows with the store)",
 		"our choice: ranges miss no message, and cost little while nothing differs")
 	digest.Minor = true
+
 	rate := param.NewFraction("bloom_false_positives", "10%",
 		"chance that a filter hides a missing message until a later exchange", solana)
-	rate.Min, rate.Max = rate.Max/1_000_000, rate.Max/10*9
+	whole := rate.Max // 100%
+	rate.Min = whole / 1_000_000
+	rate.Max = whole / 10 * 9
+
 	hashes := param.NewInteger("bloom_hashes", "8", 1, bloom.MaxHashes, "number of hash functions of a filter", solana)
 	size := param.NewInteger("bloom_max_bytes", "16384", 128, bloom.MaxBytes,
 		"size of the largest filter; a store that needs more is split into parts, each with its own round trip",
@@ -30,7 +34,8 @@ func digestParams() []param.Param {
 	return []param.Param{digest, rate.OnlyWith(withBloom), hashes.OnlyWith(withBloom), size.OnlyWith(withBloom)}
 }
 
-// minCapacity is the number of IDs that a filter must hold. With fewer, no split could make all parts fit.
+// minCapacity is the smallest number of IDs that a filter must be able to hold. With a lower capacity, no split could
+// make every part fit into a filter.
 const minCapacity = 16
 
 func newBloomPlan(v protocol.Values) (bloom.Plan, error) {
@@ -47,26 +52,31 @@ func newBloomPlan(v protocol.Values) (bloom.Plan, error) {
 	return plan, nil
 }
 
-// partOf returns the part of a message, if so many bits of its hash number the parts.
+// partOf returns the number of the part that a message belongs to: the leading split bits of the hash of its key.
 func partOf(m gossip.Hashed, split uint8) uint16 { return uint16(m.OfKey >> (64 - split)) }
 
-// firstCursor splits the messages of the node so that each part fits into a filter. It starts at a random part:
-// a lost packet ends an exchange, so the last parts would otherwise seldom be reached.
+// firstCursor splits the messages of the node into parts that each fit into a filter. The cursor starts at a random
+// part, because a lost packet ends an exchange: in a fixed order, the last parts would seldom be reached.
 func firstCursor(e gossip.InnerEnv, plan *bloom.Plan) (c cursor) {
-	if e.Store().Len() <= plan.Capacity() {
+	stored := e.Store().Len()
+	if stored <= plan.Capacity() {
 		return c
 	}
-	for e.Store().Len()>>c.Split > plan.Capacity() && c.Split < maxSplit {
+
+	// Split until the average part fits, which is cheap to compute, and then until the largest part fits.
+	for c.Split < maxSplit && (stored>>c.Split) > plan.Capacity() {
 		c.Split++
 	}
 	for c.Split < maxSplit && largestPart(e, c.Split) > plan.Capacity() {
 		c.Split++
 	}
+
 	c.Last = uint16(e.Rand().IntN(1 << c.Split))
 	c.Part = c.partAfter(c.Last)
 	return c
 }
 
+// largestPart returns the number of messages in the largest part, for a given cursor.Split.
 func largestPart(e gossip.InnerEnv, split uint8) int {
 	counts := make([]int, 1<<split)
 	for m := range e.Held() {
@@ -75,21 +85,29 @@ func largestPart(e gossip.InnerEnv, split uint8) int {
 	return slices.Max(counts)
 }
 
-func (c *cursor) partAfter(part uint16) uint16 { return uint16((int(part) + 1) % (1 << c.Split)) }
+// partAfter returns the part that follows the given one. Part 0 follows the highest part.
+func (c *cursor) partAfter(part uint16) uint16 {
+	parts := 1 << c.Split
+	return uint16((int(part) + 1) % parts)
+}
 
-// newPartFilter returns a filter of the node's messages in the part of a cursor, with a new key. It includes the
-// keys that are done, so that the rate of false positives does not depend on where a reply was cut.
+// newPartFilter returns a filter of the node's messages in the current part of a cursor. Each filter has a new random
+// hash key. The filter also includes the messages before at.From, although they need no more testing, so that the rate
+// of false positives does not depend on where a reply was cut off.
 func newPartFilter(e gossip.InnerEnv, plan *bloom.Plan, at cursor) *partFilter {
 	if at == (cursor{}) {
 		at = firstCursor(e, plan)
 	}
-	f, retained := &partFilter{cursor: at, Topics: e.Topics()}, e.Retained()
+
+	f := &partFilter{cursor: at, Topics: e.Topics()}
+	retained := e.Retained()
 	if retained.From.Time > at.From.bound().Time {
 		f.From = wireKeyOf(retained.From)
 	}
 	if retained.To != gossip.LastBound() {
 		f.Before = retained.To.Time
 	}
+
 	items := make([]uint64, 0, e.Store().Len()>>at.Split)
 	for m := range e.Held() {
 		if partOf(m, at.Split) == at.Part {
@@ -100,7 +118,7 @@ func newPartFilter(e gossip.InnerEnv, plan *bloom.Plan, at cursor) *partFilter {
 	return f
 }
 
-// window returns the keys that the sender of the filter wants.
+// window returns the range of message keys that the sender of the filter wants.
 func (f *partFilter) window() gossip.Window {
 	if f.Before == 0 {
 		return gossip.Window{From: f.From.bound(), To: gossip.LastBound()}
@@ -108,18 +126,24 @@ func (f *partFilter) window() gossip.Window {
 	return gossip.Window{From: f.From.bound(), To: gossip.Bound{Time: f.Before}}
 }
 
-// serve sends a peer the messages that are not in its filter, as far as they fit into one reply. It returns the
-// cursor of the filter that it needs next, or nil after the last part. So an exchange tests each message once.
+// serve sends a peer the messages that are not in its filter, as many as fit into one reply. It returns the cursor of
+// the filter that the peer should send next, or nil after the last part. The cursor continues where the reply ended,
+// so an exchange tests each message only once.
 func (f *partFilter) serve(e gossip.InnerEnv, peer protocol.NodeID) (hasSent bool, next *cursor) {
 	hasSent, rest := e.SendRepairs(peer, func(yield func(int) bool) {
 		for m := range e.SharedWith(peer, f.Topics, f.window()) {
-			if partOf(m, f.Split) == f.Part && !f.Contains(m.OfAll) && !yield(m.Position) {
+			isMissing := partOf(m, f.Split) == f.Part && !f.Contains(m.OfAll)
+			if !isMissing {
+				continue
+			}
+			if !yield(m.Position) {
 				return
 			}
 		}
 	})
+
 	switch {
-	case rest.Valid():
+	case rest.Valid(): // the reply is full, and rest is the first message that did not fit
 		next = &cursor{Split: f.Split, Part: f.Part, Last: f.Last, From: wireKeyOf(rest)}
 	case f.Part != f.Last:
 		next = &cursor{Split: f.Split, Part: f.partAfter(f.Part), Last: f.Last}

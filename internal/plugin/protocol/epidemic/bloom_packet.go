@@ -13,43 +13,50 @@ import (
 	"gossip/protocol"
 )
 
-// Bloom is one step of an exchange of Bloom filters. It follows the repairs that its sender has for the last step.
+// Bloom is a request or a reply in an exchange of Bloom filters. If the previous packet of the exchange had a filter,
+// the sender first sends the messages that are missing from that filter, and then this packet.
 var Bloom = &protocol.Kind{
 	Name: "bloom", Verb: "/BLOOM", Body: &bloomPacket{}, Role: protocol.Digest,
 }
 
-// bloomPacket is the body of a Bloom packet. Like its fields, it never changes after it was sent.
+// bloomPacket is the body of a Bloom packet. Neither the body nor anything that it points to changes after it is sent.
 type bloomPacket struct {
-	Number uint32      `json:"number"` // of the request; the reply repeats it
+	Number uint32      `json:"number"` // the number of the request, which the reply repeats
 	Reply  bool        `json:"reply"`
 	Full   bool        `json:"full"`   // the sender was asked for a filter, but its store is full
-	Ask    *cursor     `json:"ask"`    // the sender asks for this filter
-	Filter *partFilter `json:"filter"` // the sender asks for the messages that are not in it
+	Ask    *cursor     `json:"ask"`    // the sender asks for the receiver's filter at this cursor
+	Filter *partFilter `json:"filter"` // the sender asks for the messages that are not in this filter
 }
 
-// cursor says how far the filters of one node have come. The zero cursor is the start, at which that node decides
-// how to split its messages.
+// cursor is a position in the sequence of filters that one node sends during an exchange. The node splits its messages
+// into parts, and sends a filter for each part. The zero cursor is the start, where the node chooses the split.
 type cursor struct {
-	Split uint8   `json:"split"` // so many leading bits of the hash of a key are the number of its part
+	Split uint8   `json:"split"` // the number of leading bits of a key's hash that select its part
 	Part  uint16  `json:"part"`  // the current part
-	Last  uint16  `json:"last"`  // the last part; part 0 follows the highest one
-	From  wireKey `json:"from"`  // the earlier keys of the current part are done
+	Last  uint16  `json:"last"`  // the part at which the exchange ends; part 0 follows the highest part
+	From  wireKey `json:"from"`  // the first key of the current part that has not been tested yet
 }
 
 // maxSplit is the largest cursor.Split.
 const maxSplit = 16
 
-// wireKey is a bound as [origin, time].
+// wireKey is a gossip.Bound in its JSON form, [origin, time].
 type wireKey [2]int64
 
 func wireKeyOf(b gossip.Bound) wireKey { return wireKey{int64(b.Origin), b.Time} }
 
-// UnmarshalJSON refuses a list of another length, which package json would cut or pad.
+var errWireKey = errors.New("from must be [<origin>, <unix ns>]")
+
+// UnmarshalJSON rejects a list that does not have exactly two elements. Package json would silently cut or pad it.
 func (k *wireKey) UnmarshalJSON(text []byte) error {
 	var list []int64
-	if json.Unmarshal(text, &list) != nil || len(list) != len(k) || min(list[0], list[1]) < 0 ||
-		list[0] > gossip.MaxNodeID {
-		return errors.New("from must be [<origin>, <unix ns>]")
+	if err := json.Unmarshal(text, &list); err != nil || len(list) != len(k) {
+		return errWireKey
+	}
+
+	origin, time := list[0], list[1]
+	if origin < 0 || origin > gossip.MaxNodeID || time < 0 {
+		return errWireKey
 	}
 	*k = wireKey(list)
 	return nil
@@ -60,35 +67,39 @@ func (k wireKey) bound() gossip.Bound { return gossip.Bound{Origin: protocol.Nod
 // partFilter is a filter of the messages that its sender has in the current part of a cursor.
 type partFilter struct {
 	cursor
-	Before int64    `json:"before"` // the sender wants only messages from before this time; 0: all
+	Before int64    `json:"before"` // the sender wants only messages from before this time; 0 means no limit
 	Topics []string `json:"topics"` // the subscriptions of the sender
 	bloom.Filter
 }
 
 // FilterBits returns the size of the Bloom filter in a packet, or 0 if it has none.
 func FilterBits(p *gossip.Packet) int {
-	if p.Kind.Declared == Bloom {
-		if f := p.Control.Body.(*bloomPacket).Filter; f != nil {
-			return f.Size
-		}
+	if p.Kind.Declared != Bloom {
+		return 0
+	}
+	if f := p.Control.Body.(*bloomPacket).Filter; f != nil {
+		return f.Size
 	}
 	return 0
 }
 
-// maxBloomBody is enough for the largest filter and the longest list of topics, in bytes.
+// maxBloomBody is the size limit of a body in bytes. It is enough for the largest filter and the longest topic list.
 const maxBloomBody = 1 << 20
 
 func (p *bloomPacket) UnmarshalText(text []byte) error {
 	if len(text) > maxBloomBody {
 		return fmt.Errorf("it has %d bytes, but the limit is %d", len(text), maxBloomBody)
 	}
-	type fields bloomPacket // without this method, which package json would call
+
+	type fields bloomPacket // a type without UnmarshalText, so that package json does not call this method again
 	decoder := json.NewDecoder(bytes.NewReader(text))
 	decoder.DisallowUnknownFields()
 	if err := decoder.Decode((*fields)(p)); err != nil {
 		return err
 	}
-	if len(bytes.TrimSpace(text[decoder.InputOffset():])) > 0 {
+
+	rest := text[decoder.InputOffset():]
+	if len(bytes.TrimSpace(rest)) > 0 {
 		return errors.New("unexpected data after the object")
 	}
 	return nil
@@ -110,7 +121,7 @@ func (c *cursor) check() error {
 	switch {
 	case c.Split > maxSplit:
 		return fmt.Errorf("split is %d, but the limit is %d", c.Split, maxSplit)
-	case max(c.Part, c.Last)>>c.Split != 0:
+	case (max(c.Part, c.Last) >> c.Split) != 0:
 		return fmt.Errorf("part and last must be less than %d with split %d", 1<<c.Split, c.Split)
 	}
 	return nil
@@ -135,7 +146,8 @@ func (p *bloomPacket) AppendText(b []byte) ([]byte, error) { return p.appendWith
 // WireSize implements gossip.SizedBody.
 func (p *bloomPacket) WireSize() int {
 	var space [256]byte
-	return len(p.appendWith(space[:0], nil)) + base64.StdEncoding.EncodedLen(len(p.bits()))
+	withoutBits := p.appendWith(space[:0], nil)
+	return len(withoutBits) + base64.StdEncoding.EncodedLen(len(p.bits()))
 }
 
 func (p *bloomPacket) bits() []byte {
@@ -145,20 +157,31 @@ func (p *bloomPacket) bits() []byte {
 	return p.Filter.Bits
 }
 
-// appendWith is Append with other bits in place of those of the filter.
+// appendWith appends the packet as JSON, with the given bits in place of the filter's own bits.
 func (p *bloomPacket) appendWith(b, bits []byte) []byte {
-	b = appendNumber(append(b, '{'), "number", int64(p.Number))
+	b = append(b, '{')
+	b = appendNumber(b, "number", int64(p.Number))
 	if p.Reply {
-		b = append(appendName(b, "reply"), "true"...)
+		b = appendName(b, "reply")
+		b = append(b, "true"...)
 	}
 	if p.Full {
-		b = append(appendName(b, "full"), "true"...)
+		b = appendName(b, "full")
+		b = append(b, "true"...)
 	}
+
 	if p.Ask != nil {
-		b = append(p.Ask.appendFields(append(appendName(b, "ask"), '{')), '}')
+		b = appendName(b, "ask")
+		b = append(b, '{')
+		b = p.Ask.appendFields(b)
+		b = append(b, '}')
 	}
+
 	if p.Filter != nil {
-		b = append(p.Filter.appendFields(append(appendName(b, "filter"), '{'), bits), '}')
+		b = appendName(b, "filter")
+		b = append(b, '{')
+		b = p.Filter.appendFields(b, bits)
+		b = append(b, '}')
 	}
 	return append(b, '}')
 }
@@ -167,37 +190,53 @@ func (c *cursor) appendFields(b []byte) []byte {
 	b = appendNumber(b, "split", int64(c.Split))
 	b = appendNumber(b, "part", int64(c.Part))
 	b = appendNumber(b, "last", int64(c.Last))
+
 	if c.From != (wireKey{}) {
-		b = strconv.AppendInt(append(appendName(b, "from"), '['), c.From[0], 10)
-		b = append(strconv.AppendInt(append(b, ','), c.From[1], 10), ']')
+		b = appendName(b, "from")
+		b = append(b, '[')
+		b = strconv.AppendInt(b, c.From[0], 10)
+		b = append(b, ',')
+		b = strconv.AppendInt(b, c.From[1], 10)
+		b = append(b, ']')
 	}
 	return b
 }
 
 func (f *partFilter) appendFields(b, bits []byte) []byte {
-	b = appendNumber(f.cursor.appendFields(b), "before", f.Before)
+	b = f.cursor.appendFields(b)
+	b = appendNumber(b, "before", f.Before)
+
 	if len(f.Topics) > 0 {
-		b = append(appendName(b, "topics"), '[')
+		b = appendName(b, "topics")
+		b = append(b, '[')
 		for _, topic := range f.Topics {
-			b = append(append(append(b, '"'), topic...), '"', ',') // a topic needs no escapes
+			b = append(b, '"')
+			b = append(b, topic...) // a topic needs no escapes
+			b = append(b, '"', ',')
 		}
-		b[len(b)-1] = ']'
+		b[len(b)-1] = ']' // replaces the last comma
 	}
+
 	b = appendNumber(b, "hashes", int64(f.Hashes))
 	b = appendNumber(b, "key", int64(f.Key))
 	if f.Size > 0 {
-		b = appendName(appendNumber(b, "size", int64(f.Size)), "bits")
-		b = append(base64.StdEncoding.AppendEncode(append(b, '"'), bits), '"')
+		b = appendNumber(b, "size", int64(f.Size))
+		b = appendName(b, "bits")
+		b = append(b, '"')
+		b = base64.StdEncoding.AppendEncode(b, bits)
+		b = append(b, '"')
 	}
 	return b
 }
 
-// appendName begins a field of the object that b ends in.
+// appendName appends the name of a field and a colon to the unfinished JSON object at the end of b.
 func appendName(b []byte, name string) []byte {
 	if b[len(b)-1] != '{' {
 		b = append(b, ',')
 	}
-	return append(append(append(b, '"'), name...), '"', ':')
+	b = append(b, '"')
+	b = append(b, name...)
+	return append(b, '"', ':')
 }
 
 // appendNumber appends a field, unless its value is 0.

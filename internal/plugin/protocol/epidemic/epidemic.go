@@ -6,11 +6,11 @@ import (
 	"gossip/protocol"
 )
 
-// The timers differ, because hybrid has both.
+// Rumors and anti-entropy have different timers, because hybrid runs both.
 const (
 	rumorTimer       protocol.Timer = iota // the next cycle of package rumor, or of serf
 	antiEntropyTimer                       // the next cycle of anti-entropy
-	piggybackTimer                         // serf: the next probe or reply
+	piggybackTimer                         // in serf, the next probe or reply of the failure detector
 )
 
 // modes are the choices of the parameter mode.
@@ -21,10 +21,11 @@ type direction struct{ push, pull bool }
 
 func directionOf(mode string) direction { return direction{push: mode != "pull", pull: mode != "push"} }
 
-// fixedIntervalForPull makes 0 the default of max_interval with mode=pull. The nodes that lack a message are the idle
-// ones. If they pull less often, it spreads slowly.
+// fixedIntervalForPull changes params so that max_interval defaults to 0 with mode=pull. The idle nodes are the ones
+// that lack a message, so the message would spread slowly if they pulled less often.
 func fixedIntervalForPull(params []protocol.Param) []protocol.Param {
-	p := &params[slices.IndexFunc(params, func(p protocol.Param) bool { return p.Name == "max_interval" })]
+	at := slices.IndexFunc(params, func(p protocol.Param) bool { return p.Name == "max_interval" })
+	p := &params[at]
 	p.Doc += " and with mode=pull"
 	p.DefaultFrom = func(v protocol.Values) (any, string) {
 		if v.Choice("mode") == "pull" {

@@ -10,15 +10,15 @@ import (
 	"gossip/protocol"
 )
 
-// hybrid spreads messages by rumor mongering, and anti-entropy repairs what that missed (Demers et al.,
-// PODC 1987, section 1.5). A message that anti-entropy brings becomes a hot rumor again.
+// hybrid spreads messages by rumor mongering, and uses anti-entropy to repair what the rumors missed (Demers et al.,
+// PODC 1987, section 1.5). A message that arrives through anti-entropy becomes a hot rumor again.
 type hybrid struct {
-	protocol.Behavior // of package rumor
+	protocol.Behavior // the rumor mongering, from package rumor
 	pushesRumors      bool
 	backstop          *antiEntropy
 }
 
-// Hybrid is the row of the protocol hybrid.
+// Hybrid is the catalog row of the protocol hybrid.
 var Hybrid = declare.BuiltIn(protocol.Protocol{
 	Name:    "hybrid",
 	Summary: "rumor mongering for speed, plus anti-entropy to repair what it misses",
@@ -40,9 +40,12 @@ func prepareHybrid(v protocol.Values) (protocol.Setup, error) {
 	if err != nil {
 		return protocol.Setup{}, err
 	}
+
 	backstopCfg, err := newAntiEntropyConfig(v, backstopCycles)
 	return protocol.Setup{
-		New:     func() protocol.Behavior { return &hybrid{rumors.New(), rumors.Pushes, newAntiEntropy(backstopCfg)} },
+		New: func() protocol.Behavior {
+			return &hybrid{Behavior: rumors.New(), pushesRumors: rumors.Pushes, backstop: newAntiEntropy(backstopCfg)}
+		},
 		Endless: true,
 	}, err
 }
@@ -84,6 +87,7 @@ func (h *hybrid) TimerFired(e protocol.Env, timer protocol.Timer) {
 
 func (*hybrid) Active(protocol.Env) bool { return true }
 
+// Pushes implements gossip.Pusher.
 func (h *hybrid) Pushes(e protocol.Env) bool { return h.pushesRumors && h.Behavior.Active(e) }
 
 // Describe implements protocol.Describer.

@@ -13,7 +13,7 @@ import (
 	"gossip/protocol"
 )
 
-// Serf is the row of the protocol serf.
+// Serf is the catalog row of the protocol serf.
 var Serf = declare.BuiltIn(protocol.Protocol{
 	Name:    "serf",
 	Summary: "user events of Serf and Consul: send each message a fixed number of times",
@@ -31,12 +31,18 @@ peers, as with --preset consul-lan.`[1:],
 
 func newSerfConfig(v protocol.Values) *serfConfig {
 	cfg := &serfConfig{
-		interval: v.Duration("event_interval"), piggyback: v.Duration("event_piggyback"), piggybacked: 2,
-		sync: v.Duration("event_sync"), fanout: v.Int("event_fanout"), retransmit: v.Int("event_retransmit"),
-		isAligned: v.Choice("event_timers") == "aligned",
+		interval:          v.Duration("event_interval"),
+		sync:              v.Duration("event_sync"),
+		piggybackInterval: v.Duration("event_piggyback"),
+		piggybackPackets:  2, // a probe and a reply
+		fanout:            v.Int("event_fanout"),
+		retransmit:        v.Int("event_retransmit"),
+		isAligned:         v.Choice("event_timers") == "aligned",
 	}
+
 	if !cfg.isAligned { // the probe and the reply leave at different times
-		cfg.piggyback, cfg.piggybacked = cfg.piggyback/2, 1
+		cfg.piggybackInterval /= 2
+		cfg.piggybackPackets = 1
 	}
 	return cfg
 }
@@ -45,7 +51,9 @@ func prepareSerf(v protocol.Values) (protocol.Setup, error) {
 	cfg := newSerfConfig(v)
 	return protocol.Setup{
 		New:      func() protocol.Behavior { return &serf{cfg: cfg} },
-		Interval: cfg.interval, Settle: 2 * cfg.interval, Endless: true,
+		Interval: cfg.interval,
+		Settle:   2 * cfg.interval,
+		Endless:  true,
 	}, nil
 }
 
@@ -53,7 +61,7 @@ func prepareSerfInner(v protocol.Values) gossip.InnerSetup {
 	cfg := newSerfConfig(v)
 	setup := gossip.InnerSetup{SlowRepair: cfg.sync}
 	if cfg.isAligned {
-		setup.AlignedPeriod = max(cfg.interval, cfg.piggyback)
+		setup.AlignedPeriod = max(cfg.interval, cfg.piggybackInterval)
 	}
 	return setup
 }
@@ -80,63 +88,76 @@ func serfParams() []param.Param {
 
 // serfConfig holds the parameters; all nodes share it.
 type serfConfig struct {
-	interval, sync     time.Duration
-	piggyback          time.Duration // between the times at which the failure detector sends
-	piggybacked        int           // the packets that it sends each time
+	interval time.Duration // the time between two rounds of gossip
+	sync     time.Duration // the time between two reconciliations in a small cluster; 0 disables them
+
+	// Queued messages are also piggybacked on the packets of the failure detector.
+	piggybackInterval time.Duration // the time between two sends of the failure detector
+	piggybackPackets  int           // the number of packets in each of these sends
+
 	fanout, retransmit int
 	isAligned          bool // the timers of all nodes have the same phase
 }
 
-// transmissions returns how often a node sends a message. ceil(log10(n+1)) is the number of digits of n.
+// transmissions returns how often a node sends a message: the retransmission multiplier times ceil(log10(nodes+1)).
+// The second factor equals the number of decimal digits of nodes.
 func (c *serfConfig) transmissions(nodes int) int { return c.retransmit * len(strconv.Itoa(nodes)) }
 
 // serfNotes says where a run differs from Serf, whose packets have a limited size.
 func serfNotes(v protocol.Values, w gossip.Workload) (notes []string) {
 	const (
-		maxEventBytes, packetBytes = 512, 1400 // Serf's UserEventSizeLimit and memberlist's UDPBufferSize
-		headerBytes                = 35        // an estimate for the encoding of an event with a short name
+		maxEventBytes = 512  // Serf's UserEventSizeLimit
+		packetBytes   = 1400 // memberlist's UDPBufferSize
+		headerBytes   = 35   // an estimate for the encoding of an event with a short name
 	)
+
 	c := newSerfConfig(v)
-	perPacket := float64(packetBytes / (w.Size + headerBytes))
-	packetRate := float64(c.fanout)/c.interval.Seconds() + float64(c.piggybacked)/c.piggyback.Seconds()
-	switch capacity := perPacket * packetRate / float64(c.transmissions(w.Nodes)); {
+	eventsPerPacket := float64(packetBytes / (w.Size + headerBytes))
+	packetRate := float64(c.fanout)/c.interval.Seconds() + float64(c.piggybackPackets)/c.piggybackInterval.Seconds()
+	capacity := eventsPerPacket * packetRate / float64(c.transmissions(w.Nodes)) // in events per second
+
+	switch {
 	case w.Size+headerBytes > maxEventBytes:
 		notes = append(notes, fmt.Sprintf("the model takes messages of any size, but by default Serf refuses an "+
 			"event of more than %d bytes, including its name and encoding", maxEventBytes))
-	case w.Backlog(1/capacity) > perPacket:
+	case w.Backlog(1/capacity) > eventsPerPacket:
 		notes = append(notes, fmt.Sprintf("this load exceeds Serf's capacity of about %.1f such events per second, "+
 			"which the model does not limit; real events would be slower, or get lost", capacity))
 	}
+
 	if w.ChangesTexts {
 		notes = append(notes, "a changed text replaces the original; Serf would deliver both as separate events")
 	}
 	return notes
 }
 
-// serf is the protocol at one node. It sets the timers for sending only while messages are queued, but to the
-// times at which they would fire if they always ran.
+// serf is the protocol at one node. It sets its two timers for sending only while messages are queued. They then fire
+// at the same times as if they had been running all along.
 type serf struct {
 	protocol.Base
-	cfg                                  *serfConfig
-	queue                                []queuedMessage
-	gossipPhase, piggybackPhase          time.Duration // a past time at which each timer would have fired
-	gossipAlarm, piggybackAlarm, syncing protocol.Alarm
-	hasJoined                            bool // the node has begun its first reconciliation
+	cfg   *serfConfig
+	queue []queuedMessage
+
+	// Each phase is a past time at which the timer would have fired.
+	gossipPhase, piggybackPhase time.Duration
+
+	gossipAlarm, piggybackAlarm, syncAlarm protocol.Alarm
+	hasJoined                              bool // the node has begun its first reconciliation
 }
 
 type queuedMessage struct {
-	position int // in the store
-	sent     int
+	position int // the position of the message in the store
+	sent     int // the number of copies sent so far
 }
 
-// Start plans an early reconciliation, because a node of Serf fetches the recent events when it joins.
+// Start schedules an early reconciliation, because a Serf node fetches the recent events when it joins.
 func (s *serf) Start(env protocol.Env) {
 	e := gossip.Inner(env)
 	if !s.cfg.isAligned {
 		s.gossipPhase = e.Within(s.cfg.interval) - s.cfg.interval
-		s.piggybackPhase = e.Within(s.cfg.piggyback) - s.cfg.piggyback
+		s.piggybackPhase = e.Within(s.cfg.piggybackInterval) - s.cfg.piggybackInterval
 	}
-	s.syncing.Set(e, antiEntropyTimer, e.Within(s.cfg.interval))
+	s.syncAlarm.Set(e, antiEntropyTimer, e.Within(s.cfg.interval))
 }
 
 func (s *serf) Delivered(e protocol.Env, _ protocol.NodeID, i int) {
@@ -156,27 +177,31 @@ func (s *serf) TimerFired(e protocol.Env, timer protocol.Timer) {
 	case timer == rumorTimer && s.gossipAlarm.Due(e):
 		s.sendQueue(e, s.cfg.fanout)
 	case timer == piggybackTimer && s.piggybackAlarm.Due(e):
-		s.sendQueue(e, s.cfg.piggybacked)
-	case timer == antiEntropyTimer && s.syncing.Due(e):
+		s.sendQueue(e, s.cfg.piggybackPackets)
+	case timer == antiEntropyTimer && s.syncAlarm.Due(e):
 		s.reconcile(gossip.Inner(e))
 	}
 }
 
+// planSending sets the gossip timer and the piggyback timer to their next ticks, if any message is queued.
 func (s *serf) planSending(e protocol.Env) {
 	next := func(phase, interval time.Duration) time.Duration {
-		return e.Now() + interval - (e.Now()-phase)%interval
+		sinceLastTick := (e.Now() - phase) % interval
+		return e.Now() + interval - sinceLastTick
 	}
 	if len(s.queue) > 0 {
 		s.gossipAlarm.Advance(e, rumorTimer, next(s.gossipPhase, s.cfg.interval))
-		s.piggybackAlarm.Advance(e, piggybackTimer, next(s.piggybackPhase, s.cfg.piggyback))
+		s.piggybackAlarm.Advance(e, piggybackTimer, next(s.piggybackPhase, s.cfg.piggybackInterval))
 	}
 }
 
-// sendQueue sends the queued messages to some peers, and removes those that reach the retransmit limit.
+// sendQueue sends the queued messages to count random peers, and dequeues each message that reaches the retransmit
+// limit.
 func (s *serf) sendQueue(e protocol.Env, count int) {
 	if len(s.queue) == 0 {
 		return
 	}
+
 	limit := s.cfg.transmissions(e.Peers().Len() + 1)
 	for _, peer := range e.Contacts(count) {
 		for i, m := range s.queue {
@@ -188,28 +213,35 @@ func (s *serf) sendQueue(e protocol.Env, count int) {
 	s.planSending(e)
 }
 
+// reconcile starts a reconciliation with a random peer, and schedules the next one.
 func (s *serf) reconcile(e gossip.InnerEnv) {
 	peer, ok := e.Contact(nil)
 	if ok {
 		e.Reconcile(peer, gossip.Exchange{Push: true, Pull: true})
 	}
-	switch interval := s.cfg.sync * time.Duration(1+bits.Len(uint(e.Peers().Len()/32))); {
-	case !ok && !s.hasJoined:
-		s.syncing.Set(e, antiEntropyTimer, e.Now()+s.cfg.interval)
-	case interval == 0:
-	case !s.hasJoined:
+
+	// The interval is twice as long from 32 peers, three times from 64, and so on.
+	scale := 1 + bits.Len(uint(e.Peers().Len()/32))
+	interval := s.cfg.sync * time.Duration(scale)
+
+	switch {
+	case !ok && !s.hasJoined: // no peer to join yet: try again soon
+		s.syncAlarm.Set(e, antiEntropyTimer, e.Now()+s.cfg.interval)
+	case interval == 0: // periodic reconciliations are disabled
+	case !s.hasJoined: // the periodic reconciliations start at a random phase
 		s.hasJoined = true
-		s.syncing.Set(e, antiEntropyTimer, e.Within(interval))
+		s.syncAlarm.Set(e, antiEntropyTimer, e.Within(interval))
 	default:
-		s.syncing.Set(e, antiEntropyTimer, e.Now()+interval)
+		s.syncAlarm.Set(e, antiEntropyTimer, e.Now()+interval)
 	}
 }
 
 func (*serf) Active(protocol.Env) bool { return true }
 
+// Pushes implements gossip.Pusher.
 func (s *serf) Pushes(protocol.Env) bool { return len(s.queue) > 0 }
 
-// Describe implements protocol.Describer. Of several queued messages it tells of the latest.
+// Describe implements protocol.Describer. If several messages are queued, it describes the latest one.
 func (s *serf) Describe(e protocol.Env) protocol.State {
 	limit := s.cfg.transmissions(e.Peers().Len() + 1)
 	if len(s.queue) > 0 {

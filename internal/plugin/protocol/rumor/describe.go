@@ -6,7 +6,7 @@ import (
 	"gossip/protocol"
 )
 
-// Describe implements protocol.Describer. Of several hot messages it tells of the latest.
+// Describe implements protocol.Describer. If several messages are hot, it describes the latest one.
 func (r *rumor) Describe(e protocol.Env) protocol.State {
 	_, delivered := e.Stored()
 	switch {
@@ -17,11 +17,13 @@ func (r *rumor) Describe(e protocol.Env) protocol.State {
 	case len(r.hot) == 0:
 		return protocol.State{Text: "has lost interest: " + r.cfg.reasonToStop()}
 	}
+
 	what := "is spreading it"
 	if delivered > 1 {
 		what = fmt.Sprintf("is spreading %d of its %d messages", len(r.hot), delivered)
 	}
-	return protocol.State{Text: what + "; " + r.cfg.progressOf(r.hot[len(r.hot)-1]), IsSpreading: true}
+	latest := r.hot[len(r.hot)-1]
+	return protocol.State{Text: what + "; " + r.cfg.progressOf(latest), IsSpreading: true}
 }
 
 // progressOf says how near a node is to losing interest in a message.
@@ -38,6 +40,7 @@ func (c *config) progressOf(h hotMessage) string {
 	case !c.feedback:
 		return fmt.Sprintf("counter %d of %d cycles", h.count, c.k)
 	}
+
 	counter := fmt.Sprintf("counter %d of %d useless cycles", h.count, c.k)
 	switch {
 	case h.useful:

@@ -13,10 +13,10 @@ type config struct {
 	fanout     int
 	feedback   bool
 	stop       stopRule
-	k          uint32
+	k          uint32 // the threshold of the stop rule
 }
 
-// usesFeedback reports whether receivers say if they needed a message.
+// usesFeedback reports whether the receiver of a message tells the sender if it needed the message.
 func (c *config) usesFeedback() bool {
 	return c.feedback && (c.stop == stopCounter || c.stop == stopCoin)
 }
@@ -27,12 +27,15 @@ type stopRule uint8
 const (
 	stopCounter stopRule = iota // after k consecutive useless cycles
 	stopCoin                    // with probability 1/k after a useless contact
-	stopHeard                   // after it has received the message k times
+	stopHeard                   // after the node has received the message k times
 	stopNever
 )
 
 var stopRules = map[string]stopRule{
-	"counter": stopCounter, "coin": stopCoin, "heard": stopHeard, "never": stopNever,
+	"counter": stopCounter,
+	"coin":    stopCoin,
+	"heard":   stopHeard,
+	"never":   stopNever,
 }
 
 const demersTable1 = "Demers et al. 1987, table 1"
@@ -54,22 +57,31 @@ node, and nothing repairs that. The protocol hybrid adds that repair.`[1:],
 }
 
 func prepare(v protocol.Values) (protocol.Setup, error) {
+	mode := v.Choice("mode")
 	cfg := &config{
-		push: v.Choice("mode") != "pull", pull: v.Choice("mode") != "push", fanout: v.Int("fanout"),
-		feedback: v.Bool("feedback"), stop: stopRules[v.Choice("stop")], k: uint32(v.Int("k")),
+		push:     mode != "pull",
+		pull:     mode != "push",
+		fanout:   v.Int("fanout"),
+		feedback: v.Bool("feedback"),
+		stop:     stopRules[v.Choice("stop")],
+		k:        uint32(v.Int("k")),
 	}
+
 	cycle := cycles.New(v)
 	return protocol.Setup{
 		New: func() protocol.Behavior { return &rumor{cfg: cfg, cycleTimer: cycle} },
-		// With stop=heard, the last nodes never receive the message often enough.
+		// With stop=heard, the last nodes to receive a message never receive it often enough to stop.
 		Endless: cfg.stop == stopNever || cfg.stop == stopHeard,
 		Pushes:  cfg.push,
 	}, nil
 }
 
 var cycles = protocol.Cycles{
-	Activity: "rumor", Idle: "a node learns nothing new", Interval: 50 * time.Millisecond, MaxInterval: time.Second,
-	Source: "our choice: about 1,000 round trips on one machine",
+	Activity:    "rumor",
+	Idle:        "a node learns nothing new",
+	Interval:    50 * time.Millisecond,
+	MaxInterval: time.Second,
+	Source:      "our choice: about 1,000 round trips on one machine",
 }
 
 func params() []protocol.Param {
@@ -80,7 +92,8 @@ func params() []protocol.Param {
 		}, {
 			Name: "mode", Choices: []string{"push", "pull", "pushpull"}, Default: "push",
 			Doc: "direction of an exchange: push (nodes send the rumors that they spread), pull (every node " +
-				"asks for rumors) or pushpull (both)", Source: demersTable1,
+				"asks for rumors) or pushpull (both)",
+			Source: demersTable1,
 		}, {
 			Name: "feedback", Default: true,
 			Doc: "if true, only contacts with peers that already had the message make a node lose " +
@@ -96,18 +109,21 @@ func params() []protocol.Param {
 		}, {
 			Name: "k", Label: "Stop threshold (k)", Min: 1, Max: 1_000_000, Default: 5,
 			Doc: "threshold of the stop rule: k cycles for counter, probability 1/k for " +
-				"coin, k copies for heard", Source: demersTable1 + ", where k=5 misses 0.1% of the nodes",
+				"coin, k copies for heard",
+			Source: demersTable1 + ", where k=5 misses 0.1% of the nodes",
 		},
 		protocol.ContactParam(),
 	}
 	return append(own, cycleParams()...)
 }
 
-// cycleParams makes 0 the default of max_interval if nodes pull. The nodes that lack a message are the idle ones. If
-// they pull less often, a rumor dies out among the nodes that have it.
+// cycleParams returns the parameters of the cycles, in which max_interval defaults to 0 if nodes pull. The idle nodes
+// are the ones that lack a message. If they pulled less often, a rumor would die out among the nodes that have it.
 func cycleParams() []protocol.Param {
 	all := cycles.Params()
-	p := &all[slices.IndexFunc(all, func(p protocol.Param) bool { return p.Name == "max_interval" })]
+	at := slices.IndexFunc(all, func(p protocol.Param) bool { return p.Name == "max_interval" })
+
+	p := &all[at]
 	p.Doc += " and with mode=pull or pushpull"
 	p.DefaultFrom = func(v protocol.Values) (any, string) {
 		if v.Choice("mode") != "push" {

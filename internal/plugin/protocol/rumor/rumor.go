@@ -10,23 +10,24 @@ import (
 )
 
 // rumor is rumor mongering (Demers et al., PODC 1987, section 1.4). A message is hot at a node until
-// the node loses interest in it. In each cycle the node contacts random peers. In mode push it sends
-// them its hot messages, in mode pull it asks them for theirs.
+// the node loses interest in it. In each cycle the node contacts random peers. In push mode it sends
+// them its hot messages, and in pull mode it asks them for theirs.
 //
-// Two rules settle what the paper's text leaves open. Its tables need them.
+// The paper's text leaves two points open. The following rules are needed to reproduce its tables.
 //
 //   - Whether a contact was needed depends on the state at the start of the receiver's cycle. If two
-//     nodes bring a message in one cycle to a node that lacked it, both contacts were needed.
-//   - The counter counts useless cycles in a row. A cycle with a needed contact resets it. A cycle with
-//     only useless contacts adds one, however many they were. A cycle without feedback changes nothing.
+//     nodes send a message in the same cycle to a node that lacked it, both contacts were needed.
+//   - The counter counts consecutive useless cycles. A cycle with a needed contact resets the counter. A
+//     cycle with only useless contacts adds one, regardless of their number. A cycle without feedback
+//     changes nothing.
 type rumor struct {
 	protocol.Base
 	cfg        *config
 	hot        []hotMessage // ascending by position
 	cycleTimer protocol.Cycle
 	cycleStart time.Duration // when the current cycle began
-	hasNews    bool          // a message was new since the last cycle
-	expected   int32         // the index in hot for which feedback probably comes next
+	hasNews    bool          // a new message has arrived since the last cycle
+	expected   int32         // the index in hot of the message that the next feedback is probably for
 }
 
 // The packets of rumor mongering.
@@ -34,25 +35,26 @@ var (
 	// Request asks the receiver to send its hot messages.
 	Request = &protocol.Kind{Name: "request", Verb: "/REQUEST", Role: protocol.Request}
 	// Feedback tells the sender of a relay whether it was needed: the value of the notice is 1 if so, else 0.
-	Feedback = &protocol.Kind{Name: "feedback", Verb: "/FEEDBACK", Notices: true, Role: protocol.Feedback,
-		Label: "feedback"}
+	Feedback = &protocol.Kind{
+		Name: "feedback", Verb: "/FEEDBACK", Notices: true, Role: protocol.Feedback, Label: "feedback",
+	}
 )
 
 // hotMessage is a message in which the node has not lost interest.
 type hotMessage struct {
-	position  int    // in the store
-	count     uint32 // useless cycles in a row; with stop=heard: copies received
-	waiting   uint16 // cycles since it was sent, while no feedback came
-	contacted bool   // feedback arrived in this cycle; with feedback=false, the message was sent
+	position  int    // the position of the message in the store
+	count     uint32 // the number of consecutive useless cycles; with stop=heard, of copies received
+	waiting   uint16 // the number of cycles that the node has waited for feedback; 0 if it is not waiting
+	contacted bool   // feedback arrived in this cycle or, with feedback=false, the message was sent
 	useful    bool   // a receiver needed the message in this cycle
 }
 
-// lateCycles is how many cycles feedback may be missing because packets were lost. After that the
-// network is slow.
+// lateCycles is the number of cycles for which a node attributes missing feedback to packet loss. After that, it
+// assumes that the network is slow.
 const lateCycles = 4
 
-// due reports whether to send the message in this cycle. While feedback is late, it is sent less and
-// less often, since each copy makes a busy network slower.
+// due reports whether to send the message in this cycle. While feedback is late, the message is sent only when waiting
+// is a power of two, because each copy makes a busy network slower.
 func (h *hotMessage) due() bool {
 	return h.waiting <= lateCycles || bits.OnesCount16(h.waiting) == 1
 }
@@ -68,29 +70,36 @@ func (r *rumor) Delivered(e protocol.Env, from protocol.NodeID, i int) {
 		r.makeHot(e, i, 0)
 		return
 	}
+
 	r.makeHot(e, i, 1)
 	if r.cfg.usesFeedback() {
 		e.SendNotice(from, Feedback, protocol.Notice{Key: e.Message(i).Key, Value: 1})
 	}
 }
 
-// makeHot makes a message hot that was received heard times. The node sends it from its next cycle on.
+// makeHot makes the message at position i hot, so that the node sends it from its next cycle on. heard is the number of
+// copies that the node has received.
 func (r *rumor) makeHot(e protocol.Env, i int, heard uint32) {
 	r.hasNews = true
-	if r.cfg.stop != stopHeard {
-		heard = 0 // the count has another meaning
+
+	h := hotMessage{position: i}
+	if r.cfg.stop == stopHeard {
+		h.count = heard
 	}
-	if heard >= r.cfg.k {
+	if h.count >= r.cfg.k {
 		return
 	}
-	if last := len(r.hot) - 1; last < 0 || r.hot[last].position < i { // the usual case: a new message
-		r.hot = append(r.hot, hotMessage{position: i, count: heard})
+
+	isNewest := len(r.hot) == 0 || r.hot[len(r.hot)-1].position < i
+	if isNewest { // the usual case, which needs no search
+		r.hot = append(r.hot, h)
 	} else if at, found := r.find(i); !found {
-		r.hot = slices.Insert(r.hot, at, hotMessage{position: i, count: heard})
+		r.hot = slices.Insert(r.hot, at, h)
 	}
 	r.cycleTimer.Hurry(e)
 }
 
+// find returns the index in r.hot of the message at store position i, and whether the message is hot.
 func (r *rumor) find(i int) (int, bool) {
 	return slices.BinarySearchFunc(r.hot, i, func(h hotMessage, i int) int {
 		return cmp.Compare(h.position, i)
@@ -122,22 +131,27 @@ func (r *rumor) Receive(e protocol.Env, from protocol.NodeID, p protocol.Packet)
 func (r *rumor) Duplicate(e protocol.Env, from protocol.NodeID, i int) {
 	if r.cfg.stop == stopHeard {
 		if at, hot := r.find(i); hot {
-			if r.hot[at].count++; r.hot[at].count >= r.cfg.k {
+			r.hot[at].count++
+			if r.hot[at].count >= r.cfg.k {
 				r.hot = slices.Delete(r.hot, at, at+1)
 			}
 		}
 	}
+
 	if !r.cfg.usesFeedback() {
 		return
 	}
+
 	notice := protocol.Notice{Key: e.Message(i).Key}
-	if wasNeeded := e.DeliveredAt(i) >= r.cycleStart; wasNeeded {
+	wasNeeded := e.DeliveredAt(i) >= r.cycleStart
+	if wasNeeded {
 		notice.Value = 1
 	}
 	e.SendNotice(from, Feedback, notice)
 }
 
-// Refused tells the sender that a copy of another topic was not needed. Otherwise the message would stay hot there.
+// Refused tells the sender that a copy was not needed, if the node does not subscribe to its topic. Otherwise the
+// message would stay hot at the sender.
 func (r *rumor) Refused(e protocol.Env, from protocol.NodeID, key protocol.Key, why protocol.Refusal) {
 	if why == protocol.OtherTopic && r.cfg.usesFeedback() {
 		e.SendNotice(from, Feedback, protocol.Notice{Key: key})
@@ -149,21 +163,28 @@ func (r *rumor) receiveFeedback(e protocol.Env, notice protocol.Notice) {
 	if !hot {
 		return
 	}
+
 	h := &r.hot[at]
-	h.contacted, r.expected = true, int32(at+1)
+	h.contacted = true
+	r.expected = int32(at + 1)
+
 	switch {
 	case notice.Value != 0:
 		h.useful = true
 	case r.cfg.stop == stopCoin && e.Rand().Uint32N(r.cfg.k) == 0:
-		r.hot, r.expected = slices.Delete(r.hot, at, at+1), int32(at)
+		r.hot = slices.Delete(r.hot, at, at+1)
+		r.expected = int32(at)
 	}
 }
 
-// findKey is find for a key. Feedback comes in the order of the relays, so it rarely has to search.
+// findKey is like find, but takes the key of the message. Feedback arrives in the order of the relays, so the message
+// is usually at r.expected, and no search is needed.
 func (r *rumor) findKey(e protocol.Env, key protocol.Key) (at int, hot bool) {
-	if at := int(r.expected); at < len(r.hot) && e.Message(r.hot[at].position).Key == key {
-		return at, true
+	expected := int(r.expected)
+	if expected < len(r.hot) && e.Message(r.hot[expected].position).Key == key {
+		return expected, true
 	}
+
 	i, known := e.Find(key)
 	if !known {
 		return 0, false
@@ -171,6 +192,8 @@ func (r *rumor) findKey(e protocol.Env, key protocol.Key) (at int, hot bool) {
 	return r.find(i)
 }
 
+// send relays the hot messages that are due to a peer. With feedback=false, each relay counts as a contact, and the
+// coin rule may remove the message at once.
 func (r *rumor) send(e protocol.Env, peer protocol.NodeID) {
 	kept := r.hot[:0]
 	for _, h := range r.hot {
@@ -178,14 +201,15 @@ func (r *rumor) send(e protocol.Env, peer protocol.NodeID) {
 			kept = append(kept, h)
 			continue
 		}
+
 		e.Relay(peer, h.position)
 		if r.cfg.usesFeedback() {
-			h.waiting = max(h.waiting, 1)
+			h.waiting = max(h.waiting, 1) // start waiting for feedback, unless the node already waits
 		}
 		if !r.cfg.feedback {
 			h.contacted = true
 			if r.cfg.stop == stopCoin && e.Rand().Uint32N(r.cfg.k) == 0 {
-				continue
+				continue // the node loses interest
 			}
 		}
 		kept = append(kept, h)
@@ -199,6 +223,7 @@ func (r *rumor) TimerFired(e protocol.Env, timer protocol.Timer) {
 	}
 	r.cycleStart = e.Now()
 	r.endCycle()
+
 	if r.cfg.pull || len(r.hot) > 0 {
 		for _, peer := range e.Contacts(r.cfg.fanout) {
 			if r.cfg.push {
@@ -209,9 +234,11 @@ func (r *rumor) TimerFired(e protocol.Env, timer protocol.Timer) {
 			}
 		}
 	}
+
 	if !r.cfg.pull && len(r.hot) == 0 {
 		return // nothing to do until a new message arrives
 	}
+
 	idle := !r.hasNews && len(r.hot) == 0
 	r.hasNews = false
 	r.cycleTimer.Next(e, idle)
@@ -227,9 +254,10 @@ func (r *rumor) endCycle() {
 				h.count = 0
 			}
 			if h.count >= r.cfg.k {
-				continue
+				continue // the node loses interest
 			}
 		}
+
 		if h.contacted {
 			h.waiting = 0
 		} else if h.waiting > 0 {
@@ -241,5 +269,5 @@ func (r *rumor) endCycle() {
 	r.hot = kept
 }
 
-// Active is false without hot messages: the node may ask its peers for theirs, but has nothing new for them.
+// Active reports whether the node has hot messages. Without any, it may still pull, but has nothing new for its peers.
 func (r *rumor) Active(protocol.Env) bool { return len(r.hot) > 0 }
