@@ -16,16 +16,24 @@ type bimodal struct {
 	ledger     ledger
 	cache      cache
 
-	firstRecent int               // position in the store; the messages before it have expired
-	digest      []protocol.Notice // of all recent messages; nil if these have changed, or do not fit into one
+	// firstRecent is the store position of the oldest message that the node still offers. Earlier ones have expired.
+	firstRecent int
+	// digest caches the notices of all recent messages. It is nil if the recent messages have changed since it was
+	// built, or if they are too many for one packet.
+	digest []protocol.Notice
 
-	sentInCycle, retransmissions int
-	warningCycles                int // cycles left in which the peers may not have heard of a missed message
+	sentInCycle     int // the number of copies retransmitted in the current cycle
+	retransmissions int // the number of copies retransmitted in all
+
+	// warningCycles counts down the cycles after the node has found that it missed a message. Until the count reaches
+	// 0, some peers may not have heard of that message yet.
+	warningCycles int
 }
 
-// Start counts the messages of a journal.
+// Start enters the messages that were restored from a journal into the ledger, and starts the cycles.
 func (b *bimodal) Start(e protocol.Env) {
-	for i, end := e.Stored(); i < end; i++ {
+	first, end := e.Stored()
+	for i := first; i < end; i++ {
 		if e.Has(i) {
 			b.ledger.deliver(e.Message(i))
 		}
@@ -46,9 +54,12 @@ func (b *bimodal) Repaired(e protocol.Env, i int) bool {
 }
 
 func (b *bimodal) addRecent(e protocol.Env, i int) {
-	if m := e.Message(i); b.ledger.deliver(m) {
+	m := e.Message(i)
+	wasMissed := b.ledger.deliver(m)
+	if wasMissed {
 		b.cache.arrivedLate(m.Time)
 	}
+
 	b.digest = nil
 	b.cycleTimer.Hurry(e)
 }
@@ -69,24 +80,28 @@ func (b *bimodal) Receive(e protocol.Env, from protocol.NodeID, p protocol.Packe
 	}
 }
 
-// solicit requests what the node lacks, even if it has asked another peer: that request may be lost.
+// solicit requests the offered messages that the node lacks. It does so even if it has already asked another peer for
+// them, because that request may have been lost.
 func (b *bimodal) solicit(e protocol.Env, peer protocol.NodeID, offered []protocol.Notice) {
 	var lacking []protocol.Notice
 	for k, n := range offered {
 		if k < len(b.digest) && b.digest[k] == n {
-			continue // most nodes deliver in the same order, which saves the search
+			continue // most nodes deliver in the same order, so this comparison usually saves the lookup
 		}
-		if _, has := e.Find(n.Key); !has && !e.Declines(n.Key) && len(lacking) < maxIDsPerPacket {
+		_, has := e.Find(n.Key)
+		isWanted := !has && !e.Declines(n.Key)
+		if isWanted && len(lacking) < maxIDsPerPacket {
 			lacking = append(lacking, protocol.Notice{Key: n.Key})
 		}
 	}
+
 	if len(lacking) > 0 {
 		e.Send(peer, protocol.Packet{Kind: Solicit, Notices: lacking})
 	}
 }
 
-// retransmit sends the newest messages first, so that a node that is far behind stays up to date with
-// those, while it catches up on the others.
+// retransmit sends the requested messages that are still recent. It sends the newest first, so that a peer that is far
+// behind stays up to date with new messages while it catches up on older ones.
 func (b *bimodal) retransmit(e protocol.Env, peer protocol.NodeID, requested []protocol.Notice) {
 	b.expire(e)
 	for _, n := range slices.Backward(requested) {
@@ -101,12 +116,16 @@ func (b *bimodal) retransmit(e protocol.Env, peer protocol.NodeID, requested []p
 	}
 }
 
+// findMissed compares a peer's tallies with the ledger, and records the messages that the node has missed.
 func (b *bimodal) findMissed(e protocol.Env, list tallies) {
 	for _, t := range list {
-		if _, subscribes := slices.BinarySearch(e.Topics(), t.topic); t.topic != "" && !subscribes {
+		_, subscribes := slices.BinarySearch(e.Topics(), t.topic)
+		if t.topic != "" && !subscribes {
 			continue
 		}
-		if revealed := b.ledger.compare(t); revealed > 0 {
+
+		revealed := b.ledger.compare(t)
+		if revealed > 0 {
 			b.warningCycles = noticeCycles
 			b.cache.missed(revealed, t.upTo)
 			b.cycleTimer.Hurry(e)
@@ -118,10 +137,14 @@ func (b *bimodal) TimerFired(e protocol.Env, timer protocol.Timer) {
 	if !b.cycleTimer.Due(e, timer) {
 		return
 	}
+
 	b.expire(e)
 	b.cache.endCycle(e.Now())
-	b.sentInCycle, b.warningCycles = 0, max(b.warningCycles-1, 0)
-	digest, expired := b.nextDigest(e), b.ledger.tallies(e, b.cfg.maxIDs)
+	b.sentInCycle = 0
+	b.warningCycles = max(b.warningCycles-1, 0)
+
+	digest := b.nextDigest(e)
+	expired := b.ledger.tallies(e, b.cfg.maxIDs)
 	if digest != nil || len(expired) > 0 {
 		for _, peer := range e.Contacts(b.cfg.fanout) {
 			if digest != nil {
@@ -132,13 +155,16 @@ func (b *bimodal) TimerFired(e protocol.Env, timer protocol.Timer) {
 			}
 		}
 	}
-	b.cycleTimer.Next(e, digest == nil && b.warningCycles == 0)
+
+	isIdle := digest == nil && b.warningCycles == 0
+	b.cycleTimer.Next(e, isIdle)
 }
 
-// expire ends the offer of the messages whose window is over.
+// expire stops offering the messages whose window has ended.
 func (b *bimodal) expire(e protocol.Env) {
 	first, end := e.Stored()
-	for b.firstRecent = max(b.firstRecent, first); b.firstRecent < end; b.firstRecent++ {
+	b.firstRecent = max(b.firstRecent, first)
+	for ; b.firstRecent < end; b.firstRecent++ {
 		if !e.Has(b.firstRecent) {
 			continue
 		}
@@ -150,14 +176,17 @@ func (b *bimodal) expire(e protocol.Env) {
 	}
 }
 
-// nextDigest returns the notices of a Recent packet, or nil if there is no recent message. If there are too many,
-// the newest ones alone would never repair the beginning of a burst.
+// nextDigest returns the notices of a Recent packet, or nil if there is no recent message.
+//
+// If the recent messages are too many for one digest, half of the digest lists the newest messages, and the other half
+// lists a random range of the older ones. The newest messages alone would never repair the beginning of a burst.
 func (b *bimodal) nextDigest(e protocol.Env) []protocol.Notice {
 	_, end := e.Stored()
 	recent := end - b.firstRecent
 	if recent == 0 || b.digest != nil {
 		return b.digest
 	}
+
 	notices := make([]protocol.Notice, 0, min(recent, b.cfg.maxIDs))
 	add := func(from, to int) {
 		for i := from; i < to; i++ {
@@ -171,16 +200,21 @@ func (b *bimodal) nextDigest(e protocol.Env) []protocol.Notice {
 		b.digest = notices
 		return b.digest
 	}
-	firstNewest, others := end-b.cfg.maxIDs/2, (b.cfg.maxIDs+1)/2
-	from := b.firstRecent + e.Rand().IntN(firstNewest-b.firstRecent)
-	add(b.firstRecent, b.firstRecent+from+others-firstNewest) // the random part wraps around
-	add(from, min(from+others, firstNewest))
+
+	firstNewest := end - b.cfg.maxIDs/2
+	olderCount := (b.cfg.maxIDs + 1) / 2
+	rangeStart := b.firstRecent + e.Rand().IntN(firstNewest-b.firstRecent)
+	rangeEnd := rangeStart + olderCount
+	overflow := rangeEnd - firstNewest // if positive, this many positions wrap around to the oldest messages
+
+	add(b.firstRecent, b.firstRecent+overflow)
+	add(rangeStart, min(rangeEnd, firstNewest))
 	add(firstNewest, end)
 	return notices
 }
 
-// Active reports whether the node has news for its peers that GivesUpAfter does not allow for: on a sparse graph,
-// it takes many cycles until all nodes know that they have missed a message.
+// Active reports whether the node is still telling its peers about a missed message. Setup.GivesUpAfter does not cover
+// this time: on a sparse graph, it takes many cycles until all nodes know that they have missed a message.
 func (b *bimodal) Active(protocol.Env) bool { return b.warningCycles > 0 }
 
 func (b *bimodal) Measure(_ protocol.Oracle, metric string) float64 {

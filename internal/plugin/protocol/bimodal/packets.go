@@ -16,14 +16,14 @@ var (
 	Recent = &protocol.Kind{Name: "recent", Verb: "/RECENT", Notices: true, Role: protocol.Announcement}
 	// Solicit requests messages of a digest, in the order of the digest.
 	Solicit = &protocol.Kind{Name: "solicit", Verb: "/SOLICIT", Notices: true, Role: protocol.Request}
-	// Expired counts the messages that the sender does not offer any more.
+	// Expired reports, for each stream, how many messages the sender has stopped offering.
 	Expired = &protocol.Kind{Name: "expired", Verb: "/EXPIRED", Body: tallies{}}
 )
 
 // tally says that at least count messages of a stream have expired, none of which is later than upTo.
 type tally struct {
 	streamID
-	upTo  int64 // as protocol.Key.Time
+	upTo  int64 // in the unit of protocol.Key.Time
 	count int64
 }
 
@@ -35,11 +35,15 @@ func (list tallies) AppendText(b []byte) ([]byte, error) {
 		if i > 0 {
 			b = append(b, ' ')
 		}
+
 		b = strconv.AppendUint(b, uint64(t.origin), 10)
-		b = strconv.AppendInt(append(b, ','), t.upTo, 10)
-		b = strconv.AppendInt(append(b, ','), t.count, 10)
+		b = append(b, ',')
+		b = strconv.AppendInt(b, t.upTo, 10)
+		b = append(b, ',')
+		b = strconv.AppendInt(b, t.count, 10)
 		if t.topic != "" {
-			b = append(append(b, ','), t.topic...)
+			b = append(b, ',')
+			b = append(b, t.topic...)
 		}
 	}
 	return b, nil
@@ -69,6 +73,7 @@ func parseTally(entry []byte) (tally, error) {
 	if len(fields) < 3 {
 		return tally{}, errTally
 	}
+
 	var numbers [3]int64
 	for i, largest := range [...]int64{math.MaxUint32, math.MaxInt64, maxCount} {
 		n, err := strconv.ParseInt(string(fields[i]), 10, 64)
@@ -77,10 +82,15 @@ func parseTally(entry []byte) (tally, error) {
 		}
 		numbers[i] = n
 	}
-	t := tally{streamID: streamID{origin: protocol.NodeID(numbers[0])}, upTo: numbers[1], count: numbers[2]}
-	if !(protocol.Key{Origin: t.origin, Time: t.upTo}).Valid() {
+
+	origin := protocol.NodeID(numbers[0])
+	upTo, count := numbers[1], numbers[2]
+	key := protocol.Key{Origin: origin, Time: upTo}
+	if !key.Valid() {
 		return tally{}, errTally
 	}
+
+	t := tally{streamID: streamID{origin: origin}, upTo: upTo, count: count}
 	if len(fields) == 3 {
 		return t, nil
 	}

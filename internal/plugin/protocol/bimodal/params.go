@@ -18,8 +18,8 @@ type config struct {
 // maxIDsPerPacket keeps a list of tallies with the longest topics below 1 MiB.
 const maxIDsPerPacket = 4096
 
-// noticeCycles is how many cycles it may take until a node hears of a message that it has missed. Without loss,
-// it hears from no peer for so long with a chance of about e^-32.
+// noticeCycles is the number of cycles that it may take until a node hears of a message that it has missed. Without
+// packet loss, the probability that no peer contacts a node for this many cycles is about e^-32.
 const noticeCycles = 32
 
 // The names of the metrics.
@@ -30,8 +30,10 @@ const (
 )
 
 var cycles = protocol.Cycles{
-	Activity: "digest", Idle: "a node has no recent message", Interval: 100 * time.Millisecond,
-	Source: "our choice, as for the other protocols with cycles",
+	Activity: "digest",
+	Idle:     "a node has no recent message",
+	Interval: 100 * time.Millisecond,
+	Source:   "our choice, as for the other protocols with cycles",
 }
 
 // Protocol declares bimodal.
@@ -79,12 +81,17 @@ emptied.`[1:],
 
 func prepare(v protocol.Values) (protocol.Setup, error) {
 	cfg := &config{
-		timing: cycles.New(v), fanout: v.Int("fanout"), window: v.Duration("window"),
-		maxIDs: v.Int("max_ids"), maxRetransmissions: v.Int("max_retransmissions"),
+		timing:             cycles.New(v),
+		fanout:             v.Int("fanout"),
+		window:             v.Duration("window"),
+		maxIDs:             v.Int("max_ids"),
+		maxRetransmissions: v.Int("max_retransmissions"),
 	}
+
+	longestInterval := max(v.Duration("interval"), v.Duration("max_interval"))
 	return protocol.Setup{
 		New:          func() protocol.Behavior { return &bimodal{cfg: cfg, cycleTimer: cfg.timing} },
 		Endless:      true,
-		GivesUpAfter: cfg.window + noticeCycles*max(v.Duration("interval"), v.Duration("max_interval")),
+		GivesUpAfter: cfg.window + noticeCycles*longestInterval,
 	}, nil
 }

@@ -1,3 +1,3 @@
-// Package dedup relays a message only when it first arrives: the usual form of flooding. A message crosses each link at
-// most once in each direction, and (sum of degrees) - (nodes - 1) times in all.
+// Package dedup relays a message only when it first arrives, which is the usual form of flooding. A message crosses
+// each link at most once in each direction. The total number of relays is (sum of degrees) - (nodes - 1).
 package dedup

@@ -18,23 +18,26 @@ import (
 //   - relays it, on each accepted arrival, to every peer but the one it came from.
 //
 // If the graph is connected and each node has at least 2 peers, the message crosses each link exactly r
-// times in each direction. Every node then records r x degree paths, and the origin one more, its own.
-// A node with one peer has nobody to relay to, so its peer gets nothing from it.
+// times in each direction. Every node then records r x degree paths, and the origin also records its own path.
+// A node with only one peer has nobody to relay to, so it sends nothing back to that peer.
 type flood struct {
 	protocol.Base
-	first   linkCounts                 // of the first message
-	more    *slab.Chunks[linkCounts]   // of the others: message i is at i-1
-	memory  *slab.Allocator[linkCount] // shared with the other nodes of the arena
-	changes uint32                     // how often a link came up or went down
+	first   linkCounts                 // the counters of the message at position 0
+	more    *slab.Chunks[linkCounts]   // the counters of the later messages: message i is at index i-1
+	memory  *slab.Allocator[linkCount] // the allocator of counters, shared with the other nodes of the arena
+	changes uint32                     // the number of times that a link came up or went down
 }
 
 // linkCounts says how often one message crossed each link of the node.
 type linkCounts struct {
-	counts    []linkCount // in the order that the peers had at first
-	fullSince uint32      // 1 + changes when every peer had as many copies as it may get; 0: not yet
+	counts []linkCount // one per peer, in the order of the peer list when the message arrived; later peers follow
+
+	// fullSince is flood.changes + 1 as of the moment when every peer had been sent as many copies as the relay limit
+	// allows, or 0 before that moment. Until the next link change, relay has nothing to send.
+	fullSince uint32
 }
 
-// Flood is the row of the protocol flood.
+// Flood is the catalog row of the protocol flood.
 var Flood = declare.BuiltIn(protocol.Protocol{
 	Name:    "flood",
 	Summary: "relay every accepted copy to all peers but its sender, up to a relay limit",
@@ -56,6 +59,7 @@ type linkCount struct {
 	sent, accepted uint8
 }
 
+// countsOf returns the counters of the message at position i, and creates them on first use.
 func (f *flood) countsOf(e gossip.InnerEnv, i int) *linkCounts {
 	c := &f.first
 	if i > 0 {
@@ -64,6 +68,7 @@ func (f *flood) countsOf(e gossip.InnerEnv, i int) *linkCounts {
 		}
 		c = f.more.At(i - 1)
 	}
+
 	if c.counts == nil {
 		c.counts = f.memory.Take(e.Peers().Len())
 		for k := range c.counts {
@@ -81,18 +86,20 @@ func (f *flood) moreCounts() *slab.Chunks[linkCounts] {
 }
 
 func (f *flood) Forgot(e protocol.Env) {
-	f.moreCounts().DropBefore(gossip.Inner(e).Store().Start() - 1)
+	firstStored := gossip.Inner(e).Store().Start()
+	f.moreCounts().DropBefore(firstStored - 1)
 }
 
-// Up to countScanLimit counters, a scan is faster than a binary search.
+// countScanLimit is the number of counters up to which a linear scan is faster than a binary search.
 const countScanLimit = 16
 
-// at returns the counter for a peer, which is probably at position hint. A long list is most likely in
-// ascending order.
+// at returns the counter for a peer, and adds one if there is none. It tries the index hint first. A long list is
+// usually in ascending order, but not always, so a linear scan follows if the binary search fails.
 func (c *linkCounts) at(peer protocol.NodeID, hint int) *linkCount {
 	if hint < len(c.counts) && c.counts[hint].peer == peer {
 		return &c.counts[hint]
 	}
+
 	if len(c.counts) > countScanLimit {
 		k, found := slices.BinarySearchFunc(c.counts, peer, func(l linkCount, id protocol.NodeID) int {
 			return cmp.Compare(l.peer, id)
@@ -101,16 +108,18 @@ func (c *linkCounts) at(peer protocol.NodeID, hint int) *linkCount {
 			return &c.counts[k]
 		}
 	}
+
 	for k := range c.counts {
 		if c.counts[k].peer == peer {
 			return &c.counts[k]
 		}
 	}
+
 	c.counts = append(c.counts, linkCount{peer: peer})
 	return &c.counts[len(c.counts)-1]
 }
 
-// LinkChanged makes every fullSince invalid: a peer may have joined.
+// LinkChanged invalidates fullSince for all messages, because a new peer may have joined.
 func (f *flood) LinkChanged(_ protocol.Env, _ protocol.NodeID, _ protocol.LinkChange) {
 	f.changes++
 }
@@ -118,53 +127,70 @@ func (f *flood) LinkChanged(_ protocol.Env, _ protocol.NodeID, _ protocol.LinkCh
 // Delivered is called only at the origin.
 func (f *flood) Delivered(env protocol.Env, _ protocol.NodeID, i int) {
 	e := gossip.Inner(env)
-	r := e.Store().At(i)
-	f.relay(e, i, 0, &gossip.Packet{Kind: gossip.Relay, Message: r.Message, Path: r.Arrivals[0].Path, Relays: r.Relays})
+	record := e.Store().At(i)
+	path := record.Arrivals[0].Path
+	p := gossip.Packet{Kind: gossip.Relay, Message: record.Message, Path: path, Relays: record.Relays}
+	f.relay(e, i, 0, &p)
 }
 
+// relay sends p, a copy of the message at position i, to the peers. It skips the peer from, and each peer that has
+// already been sent as many copies as the relay limit allows.
 func (f *flood) relay(e gossip.InnerEnv, i int, from protocol.NodeID, p *gossip.Packet) {
 	c := f.countsOf(e, i)
 	if c.fullSince == f.changes+1 {
 		return
 	}
-	full, peers := true, e.Peers()
+
+	isFull := true
+	peers := e.Peers()
 	for k := range peers.Len() {
 		peer := peers.At(k)
-		l := c.at(peer, k)
-		if peer != from && l.sent < p.Relays {
-			l.sent++
+		link := c.at(peer, k)
+		if peer != from && link.sent < p.Relays {
+			link.sent++
 			e.SendPacket(peer, p)
 		}
-		full = full && l.sent >= p.Relays
+		if link.sent < p.Relays {
+			isFull = false
+		}
 	}
-	if full {
+
+	if isFull {
 		c.fullSince = f.changes + 1
 	}
 }
 
-// Receive gets each copy.
+// Receive handles every copy of a message that a peer sends, whether it is the first copy or a duplicate.
 func (f *flood) Receive(env protocol.Env, from protocol.NodeID, _ protocol.Packet) {
 	e := gossip.Inner(env)
 	p := e.Received()
-	i, limit := e.Store().End(), p.Relays // the position that a new message gets
+
+	// A new message gets the next position and the packet's relay limit. A known message keeps its own.
+	i := e.Store().End()
+	limit := p.Relays
 	if stored, known := e.Find(p.Message.Key); known {
-		i, limit = stored, e.Store().At(stored).Relays
+		i = stored
+		limit = e.Store().At(stored).Relays
 	}
-	c := f.countsOf(e, i).at(from, 0)
-	if c.accepted >= limit {
+
+	link := f.countsOf(e, i).at(from, 0)
+	if link.accepted >= limit {
 		e.Discard(i)
 		return
 	}
-	c.accepted++
-	relay := gossip.Packet{Kind: gossip.Relay, Path: e.AcceptCopy(from, p), Relays: limit}
-	relay.Message = e.Store().At(i).Message
+	link.accepted++
+
+	path := e.AcceptCopy(from, p)
+	relay := gossip.Packet{Kind: gossip.Relay, Message: e.Store().At(i).Message, Path: path, Relays: limit}
 	f.relay(e, i, from, &relay)
 }
 
-// Prefetch reads the counters, so that the simulator can load them in advance.
+// Prefetch reads the counters of the first message, so that the processor loads them into its cache before the
+// simulator needs them. The result has no meaning.
 func (f *flood) Prefetch() int {
-	if len(f.first.counts) == 0 {
+	counts := f.first.counts
+	if len(counts) == 0 {
 		return 0
 	}
-	return int(f.first.counts[0].sent + f.first.counts[len(f.first.counts)-1].sent) // they may be in two cache lines
+	return int(counts[0].sent + counts[len(counts)-1].sent) // the two ends may be in different cache lines
 }
