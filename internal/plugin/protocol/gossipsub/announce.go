@@ -13,17 +13,17 @@ import (
 type messageCache []cachedMessage
 
 type cachedMessage struct {
-	position int // in the store
-	beat     int // heartbeats before it arrived
+	position int // the position of the message in the store
+	beat     int // the value of router.beats when the message arrived
 	key      protocol.Key
 	topic    string
 	peers    *messagePeers // nil for most messages
 }
 
-// messagePeers is what peers have done about a message.
+// messagePeers records which peers have requested or delivered a cached message.
 type messagePeers struct {
-	requesters []protocol.NodeID // one entry for each IWANT that was answered
-	deliverers []protocol.NodeID // peers that got credit for it; only with scoring
+	requesters []protocol.NodeID // the sender of each IWANT that was answered; a peer can appear several times
+	deliverers []protocol.NodeID // the peers that got credit for delivering the message; only with scoring
 }
 
 func (m *cachedMessage) ensurePeers() *messagePeers {
@@ -33,12 +33,13 @@ func (m *cachedMessage) ensurePeers() *messagePeers {
 	return m.peers
 }
 
-// add returns the new entry, which is valid until the cache changes.
+// add appends a message and returns its entry, which is valid until the cache changes.
 func (c *messageCache) add(position int, m protocol.Message, beat int) *cachedMessage {
 	*c = append(*c, cachedMessage{position: position, beat: beat, key: m.Key, topic: m.Topic})
 	return &(*c)[len(*c)-1]
 }
 
+// find returns the entry of the message at a store position, or nil if the message is not cached.
 func (c messageCache) find(position int) *cachedMessage {
 	at, found := slices.BinarySearchFunc(c, position, func(m cachedMessage, position int) int {
 		return cmp.Compare(m.position, position)
@@ -49,16 +50,20 @@ func (c messageCache) find(position int) *cachedMessage {
 	return &c[at]
 }
 
-// recent returns the messages that the node announces, for each of its meshes. It uses the memory of space.
+// recent returns the notices of the messages that the node announces: one list for each element of r.meshes. The
+// result reuses the memory of space.
 func (r *router) recent(space [][]protocol.Notice) [][]protocol.Notice {
-	byMesh := append(space[:0], make([][]protocol.Notice, len(r.meshes))...)
+	// Only the messages of the last mcache_gossip heartbeats are announced.
 	first := len(r.cache)
 	for first > 0 && r.cache[first-1].beat > r.beats-r.cfg.cacheGossip {
 		first--
 	}
+
+	byMesh := append(space[:0], make([][]protocol.Notice, len(r.meshes))...)
 	if len(r.meshes) == 1 {
 		byMesh[0] = make([]protocol.Notice, 0, len(r.cache)-first)
 	}
+
 	for i := first; i < len(r.cache); i++ {
 		if at, found := r.findMesh(r.cache[i].topic); found {
 			byMesh[at] = append(byMesh[at], protocol.Notice{Key: r.cache[i].key})
@@ -67,6 +72,7 @@ func (r *router) recent(space [][]protocol.Notice) [][]protocol.Notice {
 	return byMesh
 }
 
+// dropUntil removes the messages that arrived at or before the given value of router.beats.
 func (c *messageCache) dropUntil(beat int) {
 	*c = slices.DeleteFunc(*c, func(m cachedMessage) bool { return m.beat <= beat })
 }
@@ -75,14 +81,16 @@ func (c *messageCache) dropForgotten(e protocol.Env) {
 	*c = slices.DeleteFunc(*c, func(m cachedMessage) bool { return !e.Has(m.position) })
 }
 
-// announce sends IHAVE to some subscribers outside the mesh. If there are too many messages, each gets another
-// random part of them.
+// announce sends IHAVE to some subscribers outside the mesh. If the messages are too many for one IHAVE, each
+// subscriber gets its own random sample of them.
 func (r *router) announce(e protocol.Env, m *mesh, recent []protocol.Notice) {
 	if len(recent) == 0 {
 		return
 	}
+
 	outside := r.candidates(e, m.topic, func(id protocol.NodeID) bool { return !m.has(id) })
-	for _, peer := range draw(e, outside, max(r.cfg.dLazy, int(r.cfg.gossipFactor*float64(len(outside))))) {
+	count := max(r.cfg.dLazy, int(r.cfg.gossipFactor*float64(len(outside))))
+	for _, peer := range draw(e, outside, count) {
 		notices := recent
 		if len(recent) > r.cfg.maxIHave {
 			notices = slices.Clone(draw(e, recent, r.cfg.maxIHave))
@@ -92,25 +100,29 @@ func (r *router) announce(e protocol.Env, m *mesh, recent []protocol.Notice) {
 	}
 }
 
-// receiveIHave requests all that the node lacks, even if it has asked another peer for it: that one may not
-// answer.
+// receiveIHave requests the announced messages that the node lacks, up to the peer's quota. It does so even if it has
+// already asked another peer for them, because that peer may not answer.
 func (r *router) receiveIHave(e protocol.Env, from protocol.NodeID, notices []protocol.Notice) {
 	var lacking []protocol.Notice
 	for _, n := range notices {
-		if _, has := e.Find(n.Key); !has && !r.unwanted.validates(n.Key) && !e.Declines(n.Key) {
+		_, has := e.Find(n.Key)
+		if !has && !r.unwanted.isValidating(n.Key) && !e.Declines(n.Key) {
 			lacking = append(lacking, protocol.Notice{Key: n.Key})
 		}
 	}
 	if len(lacking) == 0 {
 		return
 	}
+
 	q := r.quotaOf(from)
-	if allowed := r.cfg.maxIHave - int(q.requested); len(lacking) > allowed {
+	allowed := r.cfg.maxIHave - int(q.requested)
+	if len(lacking) > allowed {
 		lacking = draw(e, lacking, allowed)
 	}
 	if len(lacking) > 0 {
 		e.Send(from, protocol.Packet{Kind: IWant, Notices: lacking})
-		q.requested, r.requested = q.requested+int32(len(lacking)), r.requested+len(lacking)
+		q.requested += int32(len(lacking))
+		r.requested += len(lacking)
 	}
 }
 
@@ -120,13 +132,20 @@ func (r *router) receiveIWant(e protocol.Env, from protocol.NodeID, notices []pr
 		if !has {
 			continue
 		}
-		if cached := r.cache.find(i); cached != nil && cached.ensurePeers().servedTo(from) < r.cfg.retransmissions {
-			cached.peers.requesters = append(cached.peers.requesters, from)
+		cached := r.cache.find(i)
+		if cached == nil {
+			continue
+		}
+
+		peers := cached.ensurePeers()
+		if peers.servedTo(from) < r.cfg.retransmissions {
+			peers.requesters = append(peers.requesters, from)
 			e.Relay(from, i)
 		}
 	}
 }
 
+// servedTo returns how many IWANTs of a peer for the message the node has answered.
 func (m *messagePeers) servedTo(peer protocol.NodeID) (times int) {
 	for _, requester := range m.requesters {
 		if requester == peer {
@@ -136,11 +155,12 @@ func (m *messagePeers) servedTo(peer protocol.NodeID) (times int) {
 	return times
 }
 
-// Describe implements protocol.Describer. Of several messages it tells of the latest.
+// Describe implements protocol.Describer. If several messages are cached, it describes the latest one.
 func (r *router) Describe(protocol.Env) protocol.State {
 	if len(r.cache) == 0 {
 		return protocol.State{}
 	}
+
 	left := r.cache[len(r.cache)-1].beat + r.cfg.cacheGossip - r.beats
 	if left <= 0 {
 		return protocol.State{Text: "announces nothing, but still answers IWANT"}

@@ -11,6 +11,6 @@
 //   - score.go rates peers by the messages that they deliver.
 //   - params.go declares the protocol, with its name and parameters.
 //
-// The specification is at https://github.com/libp2p/specs/tree/master/pubsub/gossipsub. Where it leaves a choice,
-// or where go-libp2p-pubsub differs from it, this package does what that library does.
+// The specification is at https://github.com/libp2p/specs/tree/master/pubsub/gossipsub. Where the specification leaves
+// a choice, or where go-libp2p-pubsub differs from it, this package follows go-libp2p-pubsub.
 package gossipsub

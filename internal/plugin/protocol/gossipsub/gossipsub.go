@@ -10,40 +10,47 @@ import (
 // router is GossipSub at one node.
 type router struct {
 	protocol.Base
-	cfg        *config
-	meshes     []*mesh                        // ascending by topic; the first is that of messages without one
-	peers      map[protocol.NodeID]*peerState // only peers of which there is something to remember
-	version    int64                          // of the node's topics, see topicList; 0 if it never had one
-	cache      messageCache
-	unwanted   unwanted
-	quotas     []quota // only of the peers with a count since the last heartbeat
-	scores     scores
-	heartbeat  protocol.Alarm
-	beats      int // heartbeats so far
-	topicCount int // the number of topics when version last changed
+	cfg *config
 
-	announced, requested int // IDs, for the metrics
+	meshes []*mesh                        // ascending by topic; meshes[0] is for messages without a topic
+	peers  map[protocol.NodeID]*peerState // the state of the peers; a peer gets its entry on first use
+
+	// version is the version of the node's topic list; see topicList. It is 0 until the node first sends the list.
+	version int64
+
+	cache    messageCache
+	unwanted unwanted
+	quotas   []quota // one entry for each peer that has used its quota since the last heartbeat
+	scores   scores
+
+	heartbeat  protocol.Alarm
+	beats      int // the number of heartbeats so far
+	topicCount int // the number of the node's topics when version last changed
+
+	announced int // the number of IDs sent in IHAVEs, for the metrics
+	requested int // the number of IDs sent in IWANTs, for the metrics
 }
 
 // peerState is what a node knows of a peer.
 type peerState struct {
 	isDown    bool
-	topics    []string // ascending
-	version   int64    // of topics
-	confirmed int64    // the latest version of our topics that the peer has
+	topics    []string // the topics that the peer subscribes to, ascending
+	version   int64    // the version of the peer's topic list
+	confirmed int64    // the latest version of this node's topic list that the peer has confirmed
 }
 
-// quota counts the IDs that are limited for each peer and heartbeat.
+// quota counts the IDs exchanged with one peer since the last heartbeat. Each count has a limit.
 type quota struct {
 	peer      protocol.NodeID
-	requested int32 // in our IWANTs
-	unwanted  int32 // in its IDONTWANTs
+	requested int32 // the number of IDs in IWANTs sent to the peer
+	unwanted  int32 // the number of IDs in IDONTWANTs received from the peer
 }
 
 func newRouter(cfg *config) *router {
 	return &router{cfg: cfg, meshes: []*mesh{{isJoined: true}}, scores: scores{cfg: cfg.score}}
 }
 
+// peer returns the state of a peer, and creates it on first use.
 func (r *router) peer(id protocol.NodeID) *peerState {
 	p := r.peers[id]
 	if p == nil {
@@ -56,11 +63,12 @@ func (r *router) peer(id protocol.NodeID) *peerState {
 	return p
 }
 
-// quotaOf returns an entry that is valid until the next call.
+// quotaOf returns the quota of a peer, and creates it on first use. The result is valid until the next call.
 func (r *router) quotaOf(peer protocol.NodeID) *quota {
 	at := slices.IndexFunc(r.quotas, func(q quota) bool { return q.peer == peer })
 	if at < 0 {
-		at, r.quotas = len(r.quotas), append(r.quotas, quota{peer: peer})
+		at = len(r.quotas)
+		r.quotas = append(r.quotas, quota{peer: peer})
 	}
 	return &r.quotas[at]
 }
@@ -72,19 +80,23 @@ func (r *router) Start(e protocol.Env) {
 	if len(e.Topics()) > 0 {
 		r.topicsChanged(e)
 	}
+
 	r.scores.decayedAt = e.Now()
-	r.heartbeat.Set(e, timerHeartbeat, e.Now()+1+time.Duration(e.Rand().Int64N(int64(r.cfg.heartbeat))))
+	phase := time.Duration(e.Rand().Int64N(int64(r.cfg.heartbeat)))
+	r.heartbeat.Set(e, timerHeartbeat, e.Now()+1+phase)
 }
 
 func (r *router) publish(e protocol.Env, i int) {
 	message := e.Message(i)
 	r.cache.add(i, message, r.beats)
+
 	m := r.ensureMesh(message.Topic)
 	if !m.isJoined {
 		m.publishedAt = e.Now()
 		r.fillFanout(e, m)
 	}
 	r.fillEarly(e, m)
+
 	receivers := m.peers
 	if r.cfg.floodPublish {
 		receivers = r.candidates(e, m.topic, func(protocol.NodeID) bool { return true })
@@ -115,33 +127,41 @@ func (r *router) Delivered(e protocol.Env, from protocol.NodeID, i int) {
 		r.publish(e, i)
 		return
 	}
+
 	r.scores.decay(e)
 	message := e.Message(i)
 	m := r.joinedMesh(message.Topic)
 	if m == nil {
 		return // the node has not started yet
 	}
-	if !r.unwanted.endValidation(message.Key) {
+
+	wasPreviewed := r.unwanted.endValidation(message.Key)
+	if !wasPreviewed {
 		r.sendIDontWant(e, from, m, message)
 	}
+
 	r.scores.firstDelivery(from, m.topic)
-	if cached := r.cache.add(i, message, r.beats); r.scores.cfg != nil {
+	cached := r.cache.add(i, message, r.beats)
+	if r.scores.cfg != nil {
 		cached.ensurePeers().deliverers = []protocol.NodeID{from}
 	}
+
 	r.fillEarly(e, m)
 	r.forward(e, i, message.Key, m.peers, from)
 }
 
-// Duplicate gives a peer credit for a timely copy of the message at position i, once.
+// Duplicate gives a peer credit for a timely copy of the message at position i. A peer gets credit once per message.
 func (r *router) Duplicate(e protocol.Env, from protocol.NodeID, i int) {
 	if r.scores.cfg == nil {
 		return
 	}
+
 	r.scores.decay(e)
 	topic := e.Message(i).Topic
 	if r.joinedMesh(topic) == nil || e.Now()-e.DeliveredAt(i) > r.scores.cfg.window {
 		return
 	}
+
 	if cached := r.cache.find(i); cached != nil {
 		peers := cached.ensurePeers()
 		if slices.Contains(peers.deliverers, from) {
@@ -152,7 +172,8 @@ func (r *router) Duplicate(e protocol.Env, from protocol.NodeID, i int) {
 	r.scores.timelyCopy(from, topic)
 }
 
-// forward sends the message at position i to some peers, except to those that are known to have it.
+// forward sends the message at position i to the given peers, except to those that are known to have it: the sender,
+// the origin, and the peers that have sent IDONTWANT for it.
 func (r *router) forward(e protocol.Env, i int, key protocol.Key, peers []protocol.NodeID, from protocol.NodeID) {
 	first, end := r.unwanted.span(key)
 	refusals := r.unwanted.refusals[first:end]
@@ -165,8 +186,8 @@ func (r *router) forward(e protocol.Env, i int, key protocol.Key, peers []protoc
 	r.unwanted.refusals = slices.Delete(r.unwanted.refusals, first, end)
 }
 
-// Repaired gets the messages of an origin that has left or crashed. Peers may have most of them, so they are
-// only announced.
+// Repaired receives the messages of an origin that has left or crashed. The peers may already have most of these
+// messages, so the node announces them instead of forwarding them.
 func (r *router) Repaired(e protocol.Env, i int) bool {
 	r.cache.add(i, e.Message(i), r.beats)
 	return true
@@ -174,17 +195,20 @@ func (r *router) Repaired(e protocol.Env, i int) bool {
 
 func (r *router) Forgot(e protocol.Env) { r.cache.dropForgotten(e) }
 
-// LinkChanged takes the peer out of all meshes in any case: the peer does the same, or has restarted. Its
-// backoffs and its counters stay, so that it gains little from a new link.
+// LinkChanged removes the peer from all meshes, whatever the change is: the peer does the same, or has restarted. The
+// node keeps the peer's backoffs and score counters, so that the peer gains little by opening a new link.
 func (r *router) LinkChanged(e protocol.Env, peer protocol.NodeID, change protocol.LinkChange) {
 	for _, m := range r.meshes {
 		r.remove(e, m, peer)
 	}
 	r.scores.disconnected(peer)
+
 	p := r.peer(peer)
-	p.isDown, p.confirmed = change == protocol.WentDown, 0
-	if change == protocol.WentDown {
-		p.topics, p.version = nil, 0
+	p.isDown = change == protocol.WentDown
+	p.confirmed = 0
+	if p.isDown {
+		p.topics = nil
+		p.version = 0
 	}
 	if change == protocol.WentUp && r.version > 0 {
 		r.sendTopics(e, peer)

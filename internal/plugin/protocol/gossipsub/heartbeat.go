@@ -13,8 +13,8 @@ const timerHeartbeat protocol.Timer = 0
 
 // As in go-libp2p-pubsub, a node grafts a pruned peer only after a clean-up has dropped its backoff.
 const (
-	cleanUpEvery = 15              // heartbeats
-	backoffSlack = 2 * time.Second // the peer's backoff may have begun later
+	cleanUpEvery = 15              // the number of heartbeats between two clean-ups
+	backoffSlack = 2 * time.Second // extends a backoff, because it may have begun later at the peer
 )
 
 func (r *router) TimerFired(e protocol.Env, _ protocol.Timer) {
@@ -22,12 +22,14 @@ func (r *router) TimerFired(e protocol.Env, _ protocol.Timer) {
 		return
 	}
 	r.heartbeat.Set(e, timerHeartbeat, e.Now()+r.cfg.heartbeat)
+
 	if (r.beats+1)%cleanUpEvery == 0 {
 		r.cleanUp(e)
 	}
 	r.scores.decay(e)
 	r.repeatTopics(e)
-	recent := r.recent(make([][]protocol.Notice, 0, 1))
+
+	recent := r.recent(make([][]protocol.Notice, 0, 1)) // room for the list of a node with a single mesh
 	for at, m := range r.meshes {
 		switch {
 		case m.isJoined:
@@ -40,63 +42,83 @@ func (r *router) TimerFired(e protocol.Env, _ protocol.Timer) {
 		}
 		r.announce(e, m, recent[at])
 	}
+
 	r.beats++
 	r.cache.dropUntil(r.beats - r.cfg.cacheLen)
 	r.unwanted.dropUntil(r.beats - unwantedHeartbeats)
 	r.quotas = r.quotas[:0]
 }
 
+// hasFanout reports whether the node has published to the topic without subscribing, within the last fanout_ttl.
 func (r *router) hasFanout(e protocol.Env, m *mesh) bool {
 	return m.publishedAt > 0 && e.Now() < m.publishedAt+r.cfg.fanoutTTL
 }
 
 // maintain corrects the size of a mesh, and the number of its outbound peers.
 func (r *router) maintain(e protocol.Env, m *mesh) {
+	// Iterate backward, because prune removes the peer from m.peers.
 	for k := len(m.peers) - 1; k >= 0; k-- {
 		if peer := m.peers[k]; r.scores.of(peer) < 0 {
 			r.prune(e, m, peer, r.cfg.pruneBackoff)
 		}
 	}
+
 	if len(m.peers) < r.cfg.dLow {
 		r.fill(e, m)
 	}
 	if len(m.peers) >= r.cfg.dHigh { // the specification says "more than"
 		r.reduce(e, m)
 	}
-	if lacking := r.cfg.dOut - countOutbound(e, m.peers); lacking > 0 && len(m.peers) >= r.cfg.dLow {
+
+	missingOutbound := r.cfg.dOut - countOutbound(e, m.peers)
+	if missingOutbound > 0 && len(m.peers) >= r.cfg.dLow {
 		fits := func(id protocol.NodeID) bool { return e.Dialed(id) && r.mayGraft(e, m, id) }
-		for _, peer := range draw(e, r.candidates(e, m.topic, fits), lacking) {
+		candidates := r.candidates(e, m.topic, fits)
+		for _, peer := range draw(e, candidates, missingOutbound) {
 			r.graft(e, m, peer)
 		}
 	}
 }
 
-// IsSettling implements protocol.Settler: a peer may lack the node's topics, or the next heartbeat would graft one.
+// IsSettling implements protocol.Settler. The node is settling if a peer has not confirmed its current topics, or if
+// the next heartbeat would graft a peer.
 func (r *router) IsSettling(e protocol.Env) bool {
-	isUntold := func(id protocol.NodeID) bool { return r.peers[id] != nil && r.peers[id].confirmed != r.version }
-	return len(r.candidates(e, "", isUntold)) > 0 || slices.ContainsFunc(r.meshes, func(m *mesh) bool {
-		isSmall, lacksOutbound := len(m.peers) < r.cfg.dLow, countOutbound(e, m.peers) < r.cfg.dOut
-		isWanted := func(id protocol.NodeID) bool {
-			return (isSmall || lacksOutbound && e.Dialed(id)) && r.mayGraft(e, m, id)
-		}
-		return m.isJoined && len(r.candidates(e, m.topic, isWanted)) > 0
-	})
+	isUnconfirmed := func(id protocol.NodeID) bool { return r.peers[id] != nil && r.peers[id].confirmed != r.version }
+	if len(r.candidates(e, "", isUnconfirmed)) > 0 {
+		return true
+	}
+	return slices.ContainsFunc(r.meshes, func(m *mesh) bool { return m.isJoined && r.wouldGraft(e, m) })
 }
 
-// reduce prunes all but d peers. Those with the d_score best scores stay, and others at random. Outbound peers
-// take the places of the last ones until d_out of them stay.
+// wouldGraft reports whether a mesh lacks peers or outbound peers, and a suitable peer is available.
+func (r *router) wouldGraft(e protocol.Env, m *mesh) bool {
+	isSmall := len(m.peers) < r.cfg.dLow
+	lacksOutbound := countOutbound(e, m.peers) < r.cfg.dOut
+	fits := func(id protocol.NodeID) bool {
+		isNeeded := isSmall || (lacksOutbound && e.Dialed(id))
+		return isNeeded && r.mayGraft(e, m, id)
+	}
+	return len(r.candidates(e, m.topic, fits)) > 0
+}
+
+// reduce prunes all but d peers. It keeps the d_score peers with the best scores, and fills the other places at random.
+// If fewer than d_out of the kept peers are outbound, outbound peers replace the last inbound ones.
 func (r *router) reduce(e protocol.Env, m *mesh) {
+	// Sort by score, best first and with ties in random order. Then shuffle all but the d_score best peers.
 	peers := draw(e, slices.Clone(m.peers), len(m.peers))
 	slices.SortStableFunc(peers, func(a, b protocol.NodeID) int {
 		return cmp.Compare(r.scores.of(b), r.scores.of(a))
 	})
 	draw(e, peers[r.cfg.dScore:], len(peers))
+
 	kept, surplus := peers[:r.cfg.d], peers[r.cfg.d:]
 	for k := len(kept) - 1; k >= 0 && countOutbound(e, kept) < r.cfg.dOut; k-- {
-		if j := slices.IndexFunc(surplus, e.Dialed); j >= 0 && !e.Dialed(kept[k]) {
-			kept[k], surplus[j] = surplus[j], kept[k]
+		outbound := slices.IndexFunc(surplus, e.Dialed)
+		if outbound >= 0 && !e.Dialed(kept[k]) {
+			kept[k], surplus[outbound] = surplus[outbound], kept[k]
 		}
 	}
+
 	for _, peer := range surplus {
 		r.prune(e, m, peer, r.cfg.pruneBackoff)
 	}
@@ -113,12 +135,15 @@ func countOutbound(e protocol.Env, peers []protocol.NodeID) (count int) {
 
 // cleanUp drops backoffs that have ended, topics that the node no longer uses, and the state of former peers.
 func (r *router) cleanUp(e protocol.Env) {
-	r.meshes = slices.DeleteFunc(r.meshes, func(m *mesh) bool {
+	for _, m := range r.meshes {
 		maps.DeleteFunc(m.backoffs, func(_ protocol.NodeID, until time.Duration) bool {
 			return e.Now() > until+backoffSlack
 		})
+	}
+	r.meshes = slices.DeleteFunc(r.meshes, func(m *mesh) bool {
 		return !m.isJoined && !r.hasFanout(e, m) && len(m.backoffs) == 0
 	})
+
 	if len(r.peers) > 0 {
 		peers := e.Peers()
 		isPeer := make(map[protocol.NodeID]bool, peers.Len())

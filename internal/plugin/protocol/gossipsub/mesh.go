@@ -11,12 +11,15 @@ import (
 // mesh is the state of one topic at a node.
 type mesh struct {
 	topic    string
-	isJoined bool // the node subscribes
-	// peers get the messages of the topic. If the node does not subscribe they are the specification's fanout:
-	// they get only its own messages, and do not know that they were chosen.
-	peers       []protocol.NodeID
+	isJoined bool // the node subscribes to the topic
+
+	// peers lists the peers to which the node sends the messages of the topic. If the node does not subscribe, they are
+	// what the specification calls the fanout: they get only the node's own messages, and do not know that they were
+	// chosen.
+	peers []protocol.NodeID
+
 	publishedAt time.Duration                     // when the node last published without subscribing
-	backoffs    map[protocol.NodeID]time.Duration // when each ends
+	backoffs    map[protocol.NodeID]time.Duration // the time at which the backoff of each peer ends
 }
 
 func (r *router) findMesh(topic string) (at int, found bool) {
@@ -33,7 +36,7 @@ func (r *router) ensureMesh(topic string) *mesh {
 	return r.meshes[at]
 }
 
-// joinedMesh returns nil unless the node subscribes to the topic.
+// joinedMesh returns the mesh of a topic, or nil if the node does not subscribe to the topic.
 func (r *router) joinedMesh(topic string) *mesh {
 	if at, found := r.findMesh(topic); found && r.meshes[at].isJoined {
 		return r.meshes[at]
@@ -58,10 +61,12 @@ func (m *mesh) backOff(peer protocol.NodeID, until time.Duration) {
 	m.backoffs[peer] = max(m.backoffs[peer], until)
 }
 
-// join starts a mesh, at first with the peers to which the node has published.
+// join starts the mesh of a new subscription. It grafts the fanout peers first, and then random peers.
 func (r *router) join(e protocol.Env, m *mesh) {
 	fanout := m.peers
-	m.isJoined, m.peers = true, nil
+	m.peers = nil
+	m.isJoined = true
+
 	for _, peer := range fanout {
 		if r.mayGraft(e, m, peer) {
 			r.graft(e, m, peer)
@@ -78,11 +83,11 @@ func (r *router) leave(e protocol.Env, m *mesh) {
 }
 
 func (r *router) mayGraft(e protocol.Env, m *mesh, peer protocol.NodeID) bool {
-	_, backsOff := m.backoffs[peer]
-	return !m.has(peer) && !backsOff && r.scores.of(peer) >= 0
+	_, hasBackoff := m.backoffs[peer]
+	return !m.has(peer) && !hasBackoff && r.scores.of(peer) >= 0
 }
 
-// fill grafts random peers until the mesh has d.
+// fill grafts random peers until the mesh has d peers.
 func (r *router) fill(e protocol.Env, m *mesh) {
 	candidates := r.candidates(e, m.topic, func(id protocol.NodeID) bool { return r.mayGraft(e, m, id) })
 	for _, peer := range draw(e, candidates, r.cfg.d-len(m.peers)) {
@@ -90,17 +95,19 @@ func (r *router) fill(e protocol.Env, m *mesh) {
 	}
 }
 
-// fillEarly serves a node that gets a message before its first heartbeat, as in a network that has just started.
+// fillEarly fills a mesh if the node gets a message before its first heartbeat, as in a network that has just started.
 func (r *router) fillEarly(e protocol.Env, m *mesh) {
 	if r.beats == 0 && m.isJoined && len(m.peers) < r.cfg.dLow {
 		r.fill(e, m)
 	}
 }
 
+// fillFanout adds random subscribers to the fanout of a topic until it has d peers. It sends nothing.
 func (r *router) fillFanout(e protocol.Env, m *mesh) {
 	if len(m.peers) < r.cfg.d {
 		candidates := r.candidates(e, m.topic, func(id protocol.NodeID) bool { return !m.has(id) })
-		m.peers = append(m.peers, draw(e, candidates, r.cfg.d-len(m.peers))...)
+		added := draw(e, candidates, r.cfg.d-len(m.peers))
+		m.peers = append(m.peers, added...)
 	}
 }
 
@@ -109,7 +116,7 @@ func (r *router) add(e protocol.Env, m *mesh, peer protocol.NodeID) {
 	r.scores.grafted(peer, m.topic, e.Now())
 }
 
-// remove takes a peer out of a mesh, if it is in it, and sends nothing.
+// remove removes a peer from a mesh, if it is a member. It sends nothing.
 func (r *router) remove(e protocol.Env, m *mesh, peer protocol.NodeID) {
 	if at := slices.Index(m.peers, peer); at >= 0 {
 		m.peers = slices.Delete(m.peers, at, at+1)
@@ -125,24 +132,29 @@ func (r *router) graft(e protocol.Env, m *mesh, peer protocol.NodeID) {
 func (r *router) prune(e protocol.Env, m *mesh, peer protocol.NodeID, backoff time.Duration) {
 	r.remove(e, m, peer)
 	m.backOff(peer, e.Now()+backoff)
-	e.Send(peer, protocol.Packet{Kind: Prune, Body: prune{m.topic, backoff.Truncate(time.Millisecond)}})
+
+	body := prune{topic: m.topic, backoff: backoff.Truncate(time.Millisecond)}
+	e.Send(peer, protocol.Packet{Kind: Prune, Body: body})
 }
 
 func (r *router) receiveGraft(e protocol.Env, from protocol.NodeID, topic string) {
 	m := r.joinedMesh(topic)
-	if m == nil { // the peer has an old list, perhaps from before a restart
+	if m == nil { // the peer has an outdated list of this node's topics, perhaps from before a restart
 		if r.version == 0 {
 			r.version = int64(e.Now())
 		}
 		r.sendTopics(e, from)
 		return
 	}
-	isFull := len(m.peers) >= r.cfg.dHigh && !e.Dialed(from)
-	switch {
-	case m.has(from):
-	case isFull, e.Now() < m.backoffs[from], r.scores.of(from) < 0:
+	if m.has(from) {
+		return
+	}
+
+	isFull := len(m.peers) >= r.cfg.dHigh && !e.Dialed(from) // a full mesh still accepts outbound peers
+	isInBackoff := e.Now() < m.backoffs[from]
+	if isFull || isInBackoff || r.scores.of(from) < 0 {
 		r.prune(e, m, from, r.cfg.pruneBackoff)
-	default:
+	} else {
 		r.add(e, m, from)
 	}
 }

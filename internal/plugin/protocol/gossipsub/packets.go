@@ -12,7 +12,7 @@ import (
 
 // The packets of GossipSub. Notices have the value 0.
 var (
-	// Topics lists the subscriptions of the sender, and confirms those of the receiver.
+	// Topics lists the subscriptions of the sender, and confirms the receiver's latest list.
 	Topics = &protocol.Kind{Name: "topics", Verb: "/GSTOPICS", Label: "SUBSCRIBE", Body: &topicList{}}
 	// Graft says that the sender has added the receiver to a mesh.
 	Graft = &protocol.Kind{Name: "mesh_graft", Verb: "/GSGRAFT", Label: "GRAFT", Body: graft("")}
@@ -51,13 +51,14 @@ type prune struct {
 	backoff time.Duration
 }
 
-// maxBackoff is the longest backoff that a peer can ask for, and the bound of the parameters.
+// maxBackoff is the longest backoff that a peer can ask for. It equals the upper bound of the backoff parameters.
 const maxBackoff = time.Hour
 
 func (p prune) AppendText(b []byte) ([]byte, error) {
 	b = strconv.AppendInt(b, p.backoff.Milliseconds(), 10)
 	if p.topic != "" {
-		b = append(append(b, ' '), p.topic...)
+		b = append(b, ' ')
+		b = append(b, p.topic...)
 	}
 	return b, nil
 }
@@ -68,22 +69,28 @@ func (p *prune) UnmarshalText(text []byte) error {
 	if err != nil || ms < 0 || ms > maxBackoff.Milliseconds() {
 		return fmt.Errorf("expected a backoff of 0 to %d ms, and then the topic", maxBackoff.Milliseconds())
 	}
-	*p = prune{topic, time.Duration(ms) * time.Millisecond}
+
+	*p = prune{topic: topic, backoff: time.Duration(ms) * time.Millisecond}
 	return checkOptionalTopic(topic)
 }
 
 // topicList is the body of a Topics packet: "<version> <confirmed> <topic> <topic>…".
 type topicList struct {
-	version   int64    // grows with each change of the topics; 0: the packet only confirms, and has no topics
-	confirmed int64    // the latest version that the sender has of the receiver's list
-	topics    []string // ascending
+	// version increases with each change of the sender's topics. It is 0 in a packet that only confirms the receiver's
+	// list, and such a packet has no topics.
+	version int64
+
+	confirmed int64    // the latest version of the receiver's list that the sender has
+	topics    []string // the sender's topics, ascending
 }
 
 func (l *topicList) AppendText(b []byte) ([]byte, error) {
 	b = strconv.AppendInt(b, l.version, 10)
-	b = strconv.AppendInt(append(b, ' '), l.confirmed, 10)
+	b = append(b, ' ')
+	b = strconv.AppendInt(b, l.confirmed, 10)
 	for _, topic := range l.topics {
-		b = append(append(b, ' '), topic...)
+		b = append(b, ' ')
+		b = append(b, topic...)
 	}
 	return b, nil
 }
@@ -91,16 +98,24 @@ func (l *topicList) AppendText(b []byte) ([]byte, error) {
 var errTopicList = errors.New("expected a version, the confirmed version, and then the topics")
 
 func (l *topicList) UnmarshalText(text []byte) error {
-	const numbers, maxWords = 2, 4096
-	words := strings.SplitN(string(text), " ", maxWords) // CheckTopics refuses so many
+	const (
+		numbers  = 2    // the words before the first topic
+		maxWords = 4096 // bounds the split; CheckTopics rejects a list of this length
+	)
+	words := strings.SplitN(string(text), " ", maxWords)
 	if len(words) < numbers {
 		return errTopicList
 	}
+
 	version, err := strconv.ParseInt(words[0], 10, 64)
-	confirmed, confirmedErr := strconv.ParseInt(words[1], 10, 64)
-	if err != nil || confirmedErr != nil || version < 0 || confirmed < 0 {
+	if err != nil || version < 0 {
 		return errTopicList
 	}
-	*l = topicList{version, confirmed, words[numbers:]}
+	confirmed, err := strconv.ParseInt(words[1], 10, 64)
+	if err != nil || confirmed < 0 {
+		return errTopicList
+	}
+
+	*l = topicList{version: version, confirmed: confirmed, topics: words[numbers:]}
 	return protocol.CheckTopics(l.topics...)
 }

@@ -131,19 +131,23 @@ func scoreParams() []protocol.Param {
 	}
 }
 
+// usualOutbound is the default of d_out, unless d or d_low is too small for it.
 const usualOutbound = 2
 
 func defaultOutbound(v protocol.Values) (value any, reason string) {
-	return min(usualOutbound, max(mostOutbound(v.Int("d"), v.Int("d_low")), 0)), outboundRule
+	limit := mostOutbound(v.Int("d"), v.Int("d_low"))
+	return min(usualOutbound, max(limit, 0)), outboundRule
 }
 
 const outboundRule = library + " refuses a d_out that is not below both d_low and d/2, rounded down"
 
-// mostOutbound returns the largest d_out that the library accepts, or -1.
+// mostOutbound returns the largest d_out that go-libp2p-pubsub accepts, or -1 if it accepts none.
 func mostOutbound(d, dLow int) int { return min(d/2, dLow) - 1 }
 
+// paramNote returns a warning if go-libp2p-pubsub would refuse d_out, and otherwise "".
 func (c *config) paramNote() string {
-	if c.dHigh > 0 && c.dOut > mostOutbound(c.d, c.dLow) { // it accepts a node without any mesh
+	hasMesh := c.dHigh > 0 // the library exempts a node without any mesh from the rule
+	if hasMesh && c.dOut > mostOutbound(c.d, c.dLow) {
 		return outboundRule
 	}
 	return ""
@@ -157,36 +161,49 @@ type config struct {
 
 	floodPublish    bool
 	gossipFactor    float64
-	cacheLen        int // heartbeats
-	cacheGossip     int // heartbeats
+	cacheLen        int // mcache_len: for how many heartbeats a node serves a message
+	cacheGossip     int // mcache_gossip: for how many heartbeats a node announces a message
 	retransmissions int
 	maxIHave        int
-	largeFrom       int          // bytes of a text from which it causes IDONTWANT; 0: never
+	largeFrom       int          // the smallest text, in bytes, that causes IDONTWANT; 0 disables IDONTWANT
 	score           *scoreConfig // nil without scoring
 
 	candidates []protocol.NodeID // scratch space of router.candidates
 }
 
-// settleHeartbeats is the warm-up: each node fills its mesh at the first heartbeat, and corrects it at the
-// next ones.
+// settleHeartbeats is the length of the warm-up, in heartbeats. Each node fills its mesh at the first heartbeat, and
+// corrects it at the following ones.
 const settleHeartbeats = 3
 
 func prepare(v protocol.Values) (protocol.Setup, error) {
 	cfg := &config{
-		d: v.Int("d"), dLow: v.Int("d_low"), dHigh: v.Int("d_high"), dScore: v.Int("d_score"),
-		dOut: v.Int("d_out"), dLazy: v.Int("d_lazy"),
-		heartbeat: v.Duration("heartbeat_interval"), pruneBackoff: v.Duration("prune_backoff"),
-		unsubscribeBackoff: v.Duration("unsubscribe_backoff"), fanoutTTL: v.Duration("fanout_ttl"),
-		floodPublish: v.Bool("flood_publish"), gossipFactor: v.Float("gossip_factor"),
-		cacheLen: v.Int("mcache_len"), cacheGossip: v.Int("mcache_gossip"),
-		retransmissions: v.Int("gossip_retransmission"), maxIHave: v.Int("max_ihave_length"),
+		d:      v.Int("d"),
+		dLow:   v.Int("d_low"),
+		dHigh:  v.Int("d_high"),
+		dScore: v.Int("d_score"),
+		dOut:   v.Int("d_out"),
+		dLazy:  v.Int("d_lazy"),
+
+		heartbeat:          v.Duration("heartbeat_interval"),
+		pruneBackoff:       v.Duration("prune_backoff"),
+		unsubscribeBackoff: v.Duration("unsubscribe_backoff"),
+		fanoutTTL:          v.Duration("fanout_ttl"),
+
+		floodPublish:    v.Bool("flood_publish"),
+		gossipFactor:    v.Float("gossip_factor"),
+		cacheLen:        v.Int("mcache_len"),
+		cacheGossip:     v.Int("mcache_gossip"),
+		retransmissions: v.Int("gossip_retransmission"),
+		maxIHave:        v.Int("max_ihave_length"),
 	}
+
 	if v.Bool("idontwant") {
 		cfg.largeFrom = v.Int("idontwant_message_threshold")
 	}
 	if v.Bool("scoring") {
 		cfg.score = newScoreConfig(v)
 	}
+
 	return protocol.Setup{
 		New:      func() protocol.Behavior { return newRouter(cfg) },
 		Interval: cfg.heartbeat,

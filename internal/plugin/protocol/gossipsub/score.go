@@ -8,51 +8,59 @@ import (
 	"gossip/protocol"
 )
 
+// scoreConfig holds the parameters of scoring. At each decayInterval, every counter is multiplied by its decay factor.
 type scoreConfig struct {
 	decayInterval          time.Duration
-	firstCap, firstDecay   float64
-	timelyCap, timelyDecay float64
-	threshold              float64 // of timely copies
-	window, activation     time.Duration
-	failureDecay           float64
+	firstCap, firstDecay   float64       // the limit and the decay factor of counters.first
+	timelyCap, timelyDecay float64       // the limit and the decay factor of counters.timely
+	threshold              float64       // the count of timely copies below which P3 is a penalty
+	window                 time.Duration // the time after the first copy of a message in which other copies are timely
+	activation             time.Duration // the time after a graft from which P3 applies
+	failureDecay           float64       // the decay factor of counters.failure
 }
 
 // decayToZero is the value below which a counter becomes 0, as in go-libp2p-pubsub.
 const decayToZero = 0.01
 
 // scores rates the peers of a node with three terms of GossipSub v1.1, summed over the topics: P2 − P3 − P3b.
-// Without a config, all scores are 0.
+// If cfg is nil, scoring is off and all scores are 0.
 type scores struct {
 	cfg       *scoreConfig
 	byPeer    map[protocol.NodeID]*peerScore
 	decayedAt time.Duration
 }
 
-// peerScore has the counters of a peer, and keeps their sum: a heartbeat asks for it once for each topic.
+// peerScore holds the counters of a peer. It caches their sum, because a heartbeat needs the score once for each topic.
 type peerScore struct {
 	topics   []counters
 	sum      float64
-	isSummed bool
+	isSummed bool // sum is up to date
 }
 
-// counters describe one peer in one topic.
+// counters holds the terms of one peer's score in one topic.
 type counters struct {
-	topic     string
-	first     float64 // P2: messages that it delivered first
-	timely    float64 // messages that it delivered first or soon after, while in the mesh
-	failure   float64 // P3b: what P3 was when it left the mesh
-	inMesh    bool
-	isActive  bool // P3 applies; as in the library, a decay begins that, and a prune does not end it
+	topic   string
+	first   float64 // P2: the number of messages that the peer delivered first
+	timely  float64 // the number of messages that the peer delivered first or soon after, while in the mesh
+	failure float64 // P3b: the sum of the P3 penalties that the peer had each time it left the mesh
+	inMesh  bool
+
+	// isActive reports whether P3 applies. As in go-libp2p-pubsub, it is set by the first decay after the activation
+	// time, and a prune does not clear it.
+	isActive  bool
 	graftedAt time.Duration
 }
 
+// of returns the score of a peer.
 func (s *scores) of(peer protocol.NodeID) float64 {
 	p := s.byPeer[peer]
 	if p == nil {
 		return 0
 	}
+
 	if !p.isSummed {
-		p.sum, p.isSummed = 0, true
+		p.sum = 0
+		p.isSummed = true
 		for i := range p.topics {
 			c := &p.topics[i]
 			p.sum += c.first - s.deficitPenalty(c) - c.failure
@@ -61,7 +69,7 @@ func (s *scores) of(peer protocol.NodeID) float64 {
 	return p.sum
 }
 
-// deficitPenalty is P3: the square of what a peer's count of timely copies lacks.
+// deficitPenalty returns P3: the square of the amount by which a peer's count of timely copies is below the threshold.
 func (s *scores) deficitPenalty(c *counters) float64 {
 	if !c.isActive {
 		return 0
@@ -70,12 +78,13 @@ func (s *scores) deficitPenalty(c *counters) float64 {
 	return float64(deficit * deficit) // the conversion forbids a fused multiply-add
 }
 
-// counters returns those of a peer in a topic, or nil without scoring. It discards the peer's stored sum, so the caller
-// may change them until it next asks for a score.
+// counters returns the counters of a peer in a topic, or nil without scoring. It invalidates the peer's cached sum, so
+// the caller may change the counters until the next call of scores.of.
 func (s *scores) counters(peer protocol.NodeID, topic string) *counters {
 	if s.cfg == nil {
 		return nil
 	}
+
 	p := s.byPeer[peer]
 	if p == nil {
 		if s.byPeer == nil {
@@ -84,6 +93,7 @@ func (s *scores) counters(peer protocol.NodeID, topic string) *counters {
 		p = new(peerScore)
 		s.byPeer[peer] = p
 	}
+
 	p.isSummed = false
 	for i := range p.topics {
 		if p.topics[i].topic == topic {
@@ -109,7 +119,9 @@ func (s *scores) timelyCopy(peer protocol.NodeID, topic string) {
 
 func (s *scores) grafted(peer protocol.NodeID, topic string, now time.Duration) {
 	if c := s.counters(peer, topic); c != nil {
-		c.inMesh, c.isActive, c.graftedAt = true, false, now
+		c.inMesh = true
+		c.isActive = false
+		c.graftedAt = now
 	}
 }
 
@@ -120,7 +132,8 @@ func (s *scores) pruned(peer protocol.NodeID, topic string) {
 	}
 }
 
-// disconnected ends P3 for a peer, so that its score decays to 0. The library drops the score some time later.
+// disconnected ends P3 for a peer, so that its score decays to 0. In go-libp2p-pubsub, the score is instead dropped
+// some time later.
 func (s *scores) disconnected(peer protocol.NodeID) {
 	if p := s.byPeer[peer]; p != nil {
 		p.isSummed = false
@@ -130,19 +143,23 @@ func (s *scores) disconnected(peer protocol.NodeID) {
 	}
 }
 
-// decay shrinks the counters once for each decay interval that has passed, and drops those that say nothing.
-// The intervals count from the start of the node, and are independent of its heartbeats.
+// decay shrinks the counters once for each decay interval that has passed, and drops the zero counters of peers outside
+// the mesh. The intervals count from the start of the node, and are independent of its heartbeats.
 func (s *scores) decay(e protocol.Env) {
 	if s.cfg == nil || e.Now()-s.decayedAt < s.cfg.decayInterval {
 		return
 	}
+
 	intervals := (e.Now() - s.decayedAt) / s.cfg.decayInterval
 	s.decayedAt += intervals * s.cfg.decayInterval
+
 	for _, p := range s.byPeer {
 		p.isSummed = false
 		for i := range p.topics {
 			c := &p.topics[i]
-			c.isActive = c.isActive || c.inMesh && s.decayedAt-c.graftedAt > s.cfg.activation
+			if c.inMesh && s.decayedAt-c.graftedAt > s.cfg.activation {
+				c.isActive = true
+			}
 			c.first = decayed(c.first, s.cfg.firstDecay, int64(intervals))
 			c.timely = decayed(c.timely, s.cfg.timelyDecay, int64(intervals))
 			c.failure = decayed(c.failure, s.cfg.failureDecay, int64(intervals))
@@ -156,13 +173,16 @@ func (c counters) isZero() bool {
 	return c.first == 0 && c.timely == 0 && c.failure == 0 && !c.isActive
 }
 
-// decayed returns counter × factor^times. Unlike math.Pow, squaring gives the same result on every machine.
+// decayed returns counter × factor^times, or 0 if that is below decayToZero. It exponentiates by squaring, which unlike
+// math.Pow gives the same result on every machine.
 func decayed(counter, factor float64, times int64) float64 {
-	for ; times > 0; times, factor = times/2, factor*factor {
+	for ; times > 0; times /= 2 {
 		if times%2 == 1 {
 			counter *= factor
 		}
+		factor *= factor
 	}
+
 	if counter < decayToZero {
 		return 0
 	}

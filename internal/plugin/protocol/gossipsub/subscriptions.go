@@ -6,13 +6,15 @@ import (
 	"gossip/protocol"
 )
 
-// A node sends each peer the whole list of its topics, and repeats it at each heartbeat until the peer confirms
-// it. So a lost packet does not hide a subscriber for good.
+// A node sends each peer the whole list of its topics, and repeats the list at each heartbeat until the peer confirms
+// it. So a lost packet does not hide a subscriber permanently.
 
 func (r *router) SubscriptionChanged(e protocol.Env, topic string, subscribes bool) {
-	if len(e.Topics()) != r.topicCount { // a change of several topics calls this for each
+	// If a client changes several topics at once, this method is called for each, but the list is sent only once.
+	if len(e.Topics()) != r.topicCount {
 		r.topicsChanged(e)
 	}
+
 	if subscribes {
 		r.join(e, r.ensureMesh(topic))
 	} else {
@@ -20,16 +22,20 @@ func (r *router) SubscriptionChanged(e protocol.Env, topic string, subscribes bo
 	}
 }
 
-// topicsChanged tells all peers the topics. The version is the time, so it also grows across a restart.
+// topicsChanged gives the topic list a new version, and sends the list to all peers. The version is the current time,
+// so it also increases across a restart.
 func (r *router) topicsChanged(e protocol.Env) {
-	r.version, r.topicCount = max(int64(e.Now()), r.version+1), len(e.Topics())
+	r.version = max(int64(e.Now()), r.version+1)
+	r.topicCount = len(e.Topics())
 	r.repeatTopics(e)
 }
 
+// repeatTopics sends the topic list to each connected peer that has not confirmed its current version.
 func (r *router) repeatTopics(e protocol.Env) {
 	if r.version == 0 {
 		return
 	}
+
 	peers := e.Peers()
 	for k := range peers.Len() {
 		id := peers.At(k)
@@ -40,7 +46,8 @@ func (r *router) repeatTopics(e protocol.Env) {
 }
 
 func (r *router) sendTopics(e protocol.Env, to protocol.NodeID) {
-	e.Send(to, protocol.Packet{Kind: Topics, Body: &topicList{r.version, r.peer(to).version, e.Topics()}})
+	list := &topicList{version: r.version, confirmed: r.peer(to).version, topics: e.Topics()}
+	e.Send(to, protocol.Packet{Kind: Topics, Body: list})
 }
 
 func (r *router) receiveTopics(e protocol.Env, from protocol.NodeID, list *topicList) {
@@ -48,11 +55,14 @@ func (r *router) receiveTopics(e protocol.Env, from protocol.NodeID, list *topic
 	if list.confirmed == r.version {
 		p.confirmed = list.confirmed
 	}
+
 	if list.version == 0 {
-		return
+		return // the packet is only a confirmation
 	}
+
 	if list.version > p.version {
-		p.version, p.topics = list.version, list.topics
+		p.version = list.version
+		p.topics = list.topics
 		for _, m := range r.meshes {
 			if !p.takes(m.topic) {
 				r.remove(e, m, from)
@@ -71,11 +81,14 @@ func (p *peerState) takes(topic string) bool {
 	return !p.isDown && (topic == "" || subscribes)
 }
 
-// candidates returns the peers that take a topic and meet a condition. The list is valid until the next call.
+// candidates returns the peers to which messages of a topic can be sent, and for which fits is true. The list is valid
+// until the next call.
 func (r *router) candidates(e protocol.Env, topic string, fits func(protocol.NodeID) bool) []protocol.NodeID {
-	list, peers := r.cfg.candidates[:0], e.Peers()
+	list := r.cfg.candidates[:0]
+	peers := e.Peers()
 	for k := range peers.Len() {
-		if id := peers.At(k); r.peers[id].takes(topic) && fits(id) {
+		id := peers.At(k)
+		if r.peers[id].takes(topic) && fits(id) {
 			list = append(list, id)
 		}
 	}

@@ -8,20 +8,22 @@ import (
 	"gossip/protocol"
 )
 
-// Limits for IDONTWANT, those of go-libp2p-pubsub.
+// The limits for IDONTWANT, as in go-libp2p-pubsub.
 const (
-	unwantedHeartbeats = 3    // for which it holds
-	maxUnwanted        = 1000 // IDs from one peer between two heartbeats
+	unwantedHeartbeats = 3    // the number of heartbeats for which an IDONTWANT stays in effect
+	maxUnwanted        = 1000 // the most IDs accepted from one peer between two heartbeats
 )
 
 // maxValidating bounds the messages that a node remembers while it validates them.
 const maxValidating = 1 << 14
 
-// unwanted says who needs no copy of a message that the node has not forwarded yet.
+// unwanted tracks who needs no copy of the messages that the node has not forwarded yet: the peers that have sent
+// IDONTWANT, and the node itself while it validates a copy.
 type unwanted struct {
-	refusals []refusal // ascending by the time and the origin of the key
-	// validating has the messages that have arrived here, and wait for the processing delay, with the number of
-	// heartbeats before they arrived.
+	refusals []refusal // ascending by the time of the key, then by its origin
+
+	// validating holds the messages that have arrived at this node and wait out the processing delay. The value is
+	// router.beats at the arrival.
 	validating map[protocol.Key]int
 }
 
@@ -29,44 +31,50 @@ type unwanted struct {
 type refusal struct {
 	key  protocol.Key
 	peer protocol.NodeID
-	beat int // heartbeats before it arrived
+	beat int // the value of router.beats when the IDONTWANT arrived
 }
 
-// span returns where the refusals of a message are, or belong.
+// span returns the range of u.refusals that holds the refusals of a message. If there are none, the range is empty and
+// lies where they would be inserted.
 func (u *unwanted) span(key protocol.Key) (first, end int) {
 	first, _ = slices.BinarySearchFunc(u.refusals, key, func(r refusal, key protocol.Key) int {
 		return cmp.Or(cmp.Compare(r.key.Time, key.Time), cmp.Compare(r.key.Origin, key.Origin))
 	})
-	for end = first; end < len(u.refusals) && u.refusals[end].key == key; {
+
+	end = first
+	for end < len(u.refusals) && u.refusals[end].key == key {
 		end++
 	}
 	return first, end
 }
 
-func (u *unwanted) validates(key protocol.Key) bool {
+func (u *unwanted) isValidating(key protocol.Key) bool {
 	_, found := u.validating[key]
 	return found
 }
 
-// endValidation reports whether Preview has handled the message.
+// endValidation removes a message from u.validating, and reports whether Preview had added it.
 func (u *unwanted) endValidation(key protocol.Key) bool {
-	found := u.validates(key)
+	found := u.isValidating(key)
 	delete(u.validating, key)
 	return found
 }
 
+// dropUntil removes the refusals and validations that arrived at or before the given value of router.beats.
 func (u *unwanted) dropUntil(beat int) {
 	u.refusals = slices.DeleteFunc(u.refusals, func(r refusal) bool { return r.beat <= beat })
 	maps.DeleteFunc(u.validating, func(_ protocol.Key, added int) bool { return added <= beat })
 }
 
-// Preview implements protocol.Previewer. IDONTWANT leaves before the message is validated, because the other
-// copies are sent during that time.
+// Preview implements protocol.Previewer. It sends IDONTWANT before the message is validated, because the peers would
+// send their copies during the validation.
 func (r *router) Preview(e protocol.Env, from protocol.NodeID, message protocol.Message) {
-	u, m := &r.unwanted, r.joinedMesh(message.Topic)
-	if m == nil || u.validates(message.Key) || len(u.validating) >= maxValidating {
+	u := &r.unwanted
+	m := r.joinedMesh(message.Topic)
+	if m == nil || u.isValidating(message.Key) || len(u.validating) >= maxValidating {
 		return
 	}
+
 	if u.validating == nil {
 		u.validating = make(map[protocol.Key]int)
 	}
@@ -85,19 +93,22 @@ func (r *router) sendIDontWant(e protocol.Env, from protocol.NodeID, m *mesh, me
 	}
 }
 
-// receiveIDontWant ignores the messages that the node has: their copies are queued, and are not taken back.
+// receiveIDontWant records a peer's refusals, up to its quota. It ignores the messages that the node already has: their
+// copies are already queued for sending, and are not withdrawn.
 func (r *router) receiveIDontWant(e protocol.Env, from protocol.NodeID, notices []protocol.Notice) {
 	u := &r.unwanted
 	for _, n := range notices {
 		if _, has := e.Find(n.Key); has {
 			continue
 		}
+
 		q := r.quotaOf(from)
 		if q.unwanted == maxUnwanted {
 			return
 		}
 		q.unwanted++
+
 		_, end := u.span(n.Key)
-		u.refusals = slices.Insert(u.refusals, end, refusal{n.Key, from, r.beats})
+		u.refusals = slices.Insert(u.refusals, end, refusal{key: n.Key, peer: from, beat: r.beats})
 	}
 }
