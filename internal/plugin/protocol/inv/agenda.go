@@ -10,7 +10,8 @@ type agenda []*wantedMessage
 
 // schedule sets the deadline of a message, and adds the message unless it is there already.
 func (a *agenda) schedule(m *wantedMessage, deadline time.Duration) {
-	if m.deadline = deadline; m.place == 0 {
+	m.deadline = deadline
+	if m.place == 0 {
 		heap.Push(a, m)
 	} else {
 		heap.Fix(a, m.place-1)
@@ -37,8 +38,12 @@ func (a *agenda) Push(x any) {
 }
 
 func (a *agenda) Pop() any {
-	all, last := *a, len(*a)-1
+	all := *a
+	last := len(all) - 1
 	m := all[last]
-	m.place, all[last], *a = 0, nil, all[:last]
+	m.place = 0
+
+	all[last] = nil
+	*a = all[:last]
 	return m
 }

@@ -10,54 +10,68 @@ import (
 	"gossip/protocol"
 )
 
-// queue holds the transactions that the node has still to announce to one peer.
+// queue holds the transactions that the node has yet to announce to one peer.
 type queue struct {
 	peer       protocol.NodeID
 	isOutbound bool
-	positions  []int // in the store, ascending; queues may share a list of one
+
+	// positions lists the store positions of the transactions, ascending. Several queues may share the same
+	// one-element slice; see enqueue.
+	positions []int
 }
 
-// trickle is the next firing of a timer with exponential gaps, at which queues send an announcement each.
+// trickle is the next firing of an announcement timer. The gaps between firings are exponentially distributed. When a
+// timer fires, each queue that waits for it sends one announcement.
 //
-// Bitcoin Core's timers always run. These run only while a queue waits for them. That is the same to the peers,
-// because the time until the next firing does not depend on the time since the last one.
+// Bitcoin Core's timers always run, whereas these timers run only while a queue waits for them. The peers cannot tell
+// the difference, because the time until the next firing does not depend on the time since the last one.
 type trickle struct {
 	at   time.Duration
-	peer protocol.NodeID // or allInbound
+	peer protocol.NodeID // the peer whose queue waits for the timer, or allInbound
 }
 
-// allInbound is the peer of the one timer that all inbound peers share.
+// allInbound is the trickle.peer of the timer that all inbound peers share.
 const allInbound protocol.NodeID = 0
 
-// announce tells the peers of the message at position i, except for those that are known to hold it. It sorts
-// the holders. A block or an urgent message does not wait for their timers.
+// announce announces the message at position i to all peers except the holders, which are known to have it. It sorts
+// holders in place. A transaction waits for each peer's timer, but a block or an urgent message is announced at once.
 func (r *relay) announce(e protocol.Env, i int, holders []protocol.NodeID) {
 	slices.Sort(holders)
 	m := e.Message(i)
 	notice := protocol.Notice{Key: m.Key, Value: r.cfg.typeOf(len(m.Text))}
+	mayWait := notice.Value == transaction && !m.IsUrgent
 	position := []int{i}
+
 	peers := e.Peers()
 	for k := range peers.Len() {
 		peer := peers.At(k)
-		if _, holds := slices.BinarySearch(holders, peer); holds || r.down[peer] {
+		_, isHolder := slices.BinarySearch(holders, peer)
+		if isHolder || r.down[peer] {
 			continue
 		}
-		if notice.Value == transaction && !m.IsUrgent && r.enqueue(e, peer, position) {
-			continue
+
+		if mayWait {
+			isQueued := r.enqueue(e, peer, position)
+			if isQueued {
+				continue
+			}
 		}
 		r.counts.idsSent++
 		e.SendNotice(peer, Inv, notice)
 	}
+
 	r.setAnnounceAlarm(e)
 }
 
-// enqueue makes a transaction wait for the timer of a peer. It returns false if that timer is turned off. The
-// position is a list of one, which an empty queue takes as it is.
+// enqueue makes a transaction wait for the timer of a peer. It returns false, and queues nothing, if that timer is
+// disabled. position is a one-element slice with the transaction's store position. An empty queue adopts this slice
+// instead of allocating its own.
 func (r *relay) enqueue(e protocol.Env, peer protocol.NodeID, position []int) bool {
 	isOutbound := e.Dialed(peer)
 	if r.cfg.interval(isOutbound) == 0 {
 		return false
 	}
+
 	if r.queues == nil {
 		r.queues = make([]queue, 0, e.Peers().Len())
 	}
@@ -65,11 +79,14 @@ func (r *relay) enqueue(e protocol.Env, peer protocol.NodeID, position []int) bo
 	if !found {
 		r.queues = slices.Insert(r.queues, at, queue{peer: peer})
 	}
+
 	r.queued++
-	if q := &r.queues[at]; len(q.positions) > 0 {
+	q := &r.queues[at]
+	if len(q.positions) > 0 {
 		q.positions = append(q.positions, position...)
 	} else {
-		q.positions, q.isOutbound = position, isOutbound
+		q.positions = position
+		q.isOutbound = isOutbound
 		r.startTimer(e, q)
 	}
 	return true
@@ -88,7 +105,7 @@ func (r *relay) findQueue(peer protocol.NodeID) (at int, found bool) {
 	})
 }
 
-// timerOf returns the peer of the trickle for which a queue waits.
+// timerOf returns the trickle.peer of the timer that a queue waits for.
 func (r *relay) timerOf(q *queue) protocol.NodeID {
 	if !q.isOutbound && r.cfg.sharesTimer {
 		return allInbound
@@ -96,7 +113,7 @@ func (r *relay) timerOf(q *queue) protocol.NodeID {
 	return q.peer
 }
 
-// startTimer starts the timer of a queue, unless that is the shared one and runs already.
+// startTimer starts the timer of a queue, unless the queue uses the shared timer and that timer is already running.
 func (r *relay) startTimer(e protocol.Env, q *queue) {
 	t := trickle{peer: r.timerOf(q)}
 	if t.peer == allInbound {
@@ -105,8 +122,11 @@ func (r *relay) startTimer(e protocol.Env, q *queue) {
 		}
 		r.sharedTimerRuns = true
 	}
-	t.at = e.Now() + 1 + exponential(e.Rand(), r.cfg.interval(q.isOutbound))
-	at, _ := slices.BinarySearchFunc(r.trickles, t, func(a, b trickle) int { return cmp.Compare(b.at, a.at) })
+
+	mean := r.cfg.interval(q.isOutbound)
+	t.at = e.Now() + 1 + exponential(e.Rand(), mean)
+	latestFirst := func(a, b trickle) int { return cmp.Compare(b.at, a.at) }
+	at, _ := slices.BinarySearchFunc(r.trickles, t, latestFirst)
 	r.trickles = slices.Insert(r.trickles, at, t)
 }
 
@@ -118,33 +138,51 @@ func (r *relay) setAnnounceAlarm(e protocol.Env) {
 
 // announceDue sends the announcements of the timers that are due.
 func (r *relay) announceDue(e protocol.Env) {
-	for len(r.trickles) > 0 && r.trickles[len(r.trickles)-1].at <= e.Now() {
-		peer := r.trickles[len(r.trickles)-1].peer
-		r.trickles = r.trickles[:len(r.trickles)-1]
-		if at, isOwn := r.findQueue(peer); isOwn {
-			r.sendQueued(e, &r.queues[at])
-			continue
+	for len(r.trickles) > 0 {
+		last := len(r.trickles) - 1
+		earliest := r.trickles[last]
+		if earliest.at > e.Now() {
+			break
 		}
-		r.sharedTimerRuns = false
-		for at := range r.queues {
-			if q := &r.queues[at]; len(q.positions) > 0 && r.timerOf(q) == allInbound {
-				r.sendQueued(e, q)
-			}
+		r.trickles = r.trickles[:last]
+
+		if at, isOwnTimer := r.findQueue(earliest.peer); isOwnTimer {
+			r.sendQueued(e, &r.queues[at])
+		} else {
+			r.sharedTimerFired(e)
 		}
 	}
+
 	if len(r.trickles) == 0 {
 		r.queues, r.trickles = nil, nil
 	}
 	r.setAnnounceAlarm(e)
 }
 
-// sendQueued announces the oldest transactions of a queue. As in Bitcoin Core, a long queue sends more of them.
+// sharedTimerFired sends an announcement from each queue that waits for the timer of the inbound peers.
+func (r *relay) sharedTimerFired(e protocol.Env) {
+	r.sharedTimerRuns = false
+	for at := range r.queues {
+		q := &r.queues[at]
+		if len(q.positions) > 0 && r.timerOf(q) == allInbound {
+			r.sendQueued(e, q)
+		}
+	}
+}
+
+// sendQueued announces the oldest transactions of a queue, and restarts the timer if any remain.
 func (r *relay) sendQueued(e protocol.Env, q *queue) {
-	count := min(len(q.positions), r.cfg.maxIDs+len(q.positions)/1000*5, maxIDsPerPacket)
+	// As in Bitcoin Core, every 1,000 queued transactions raise the limit by 5.
+	thousands := len(q.positions) / 1000
+	limit := min(r.cfg.maxIDs+5*thousands, maxIDsPerPacket)
+	count := min(len(q.positions), limit)
+
 	r.queued -= count
 	r.counts.idsSent += int64(count)
 	sendTransactions(e, q.peer, q.positions[:count])
-	if q.positions = q.positions[count:]; len(q.positions) > 0 {
+
+	q.positions = q.positions[count:]
+	if len(q.positions) > 0 {
 		r.startTimer(e, q)
 	}
 }
@@ -154,6 +192,7 @@ func sendTransactions(e protocol.Env, peer protocol.NodeID, positions []int) {
 		e.SendNotice(peer, Inv, protocol.Notice{Key: e.Message(positions[0]).Key, Value: transaction})
 		return
 	}
+
 	notices := make([]protocol.Notice, len(positions))
 	for k, i := range positions {
 		notices[k] = protocol.Notice{Key: e.Message(i).Key, Value: transaction}
@@ -161,24 +200,28 @@ func sendTransactions(e protocol.Env, peer protocol.NodeID, positions []int) {
 	e.Send(peer, protocol.Packet{Kind: Inv, Notices: notices})
 }
 
-// skip takes the message at position i from the queue of a peer that turns out to hold it.
+// skip removes the message at position i from the queue of a peer that turns out to have the message already.
 func (r *relay) skip(peer protocol.NodeID, i int) {
 	at, found := r.findQueue(peer)
 	if !found || !r.cfg.skipsKnown {
 		return
 	}
+
 	q := &r.queues[at]
-	switch k, isQueued := slices.BinarySearch(q.positions, i); {
-	case !isQueued:
-	case len(q.positions) == 1:
-		r.clearQueue(q)
-	default:
+	k, isQueued := slices.BinarySearch(q.positions, i)
+	if !isQueued {
+		return
+	}
+
+	if len(q.positions) == 1 {
+		r.clearQueue(q) // the slice may be shared, so it must not be modified
+	} else {
 		q.positions = slices.Delete(q.positions, k, k+1)
 		r.queued--
 	}
 }
 
-// clearQueue empties a queue, and stops its own timer.
+// clearQueue empties a queue, and stops its timer unless that is the shared timer.
 func (r *relay) clearQueue(q *queue) {
 	r.queued -= len(q.positions)
 	q.positions = nil
@@ -193,23 +236,35 @@ func (r *relay) Forgot(e protocol.Env) {
 			r.clearQueue(q)
 			continue
 		}
-		r.queued -= len(q.positions)
+
+		before := len(q.positions)
 		q.positions = slices.DeleteFunc(q.positions, isForgotten)
-		r.queued += len(q.positions)
+		r.queued -= before - len(q.positions)
 	}
 }
 
 // exponential draws a time from the exponential distribution. It uses von Neumann's method, which only compares
-// integers, because math.Log may differ in the last bit between machines: the first number of a descending run is
-// the fraction of the mean if the length of the run is odd, and each run of even length adds one mean.
+// integers, because math.Log may differ in the last bit between machines.
+//
+// The method draws random numbers for as long as they descend. If the length of this run is odd, its first number,
+// read as a fraction of the mean, completes the result. If the length is even, the result grows by one whole mean, and
+// a new run begins.
 func exponential(random *rand.Rand, mean time.Duration) time.Duration {
 	for whole := time.Duration(0); ; whole += mean {
-		first, length := random.Uint64(), 1
-		for last, next := first, random.Uint64(); next < last; last, next = next, random.Uint64() {
+		first := random.Uint64()
+		length := 1
+		previous := first
+		for {
+			next := random.Uint64()
+			if next >= previous {
+				break
+			}
+			previous = next
 			length++
 		}
+
 		if length%2 == 1 {
-			fraction, _ := bits.Mul64(first, uint64(mean))
+			fraction, _ := bits.Mul64(first, uint64(mean)) // mean × first / 2^64
 			return whole + time.Duration(fraction)
 		}
 	}

@@ -34,17 +34,17 @@ type relay struct {
 	protocol.Base
 	cfg *config
 
-	down map[protocol.NodeID]bool // peers without a link, for which nothing is queued; may be nil
+	down map[protocol.NodeID]bool // the peers whose links are down, for which nothing is queued; may be nil
 
-	queues          []queue   // ascending by peer
-	queued          int       // announcements in all queues
-	trickles        []trickle // the timers that run; the earliest comes last
+	queues          []queue   // the announcement queues, ascending by peer
+	queued          int       // the number of transactions in all queues together
+	trickles        []trickle // the running timers; the earliest comes last
 	sharedTimerRuns bool
 	announceAlarm   protocol.Alarm
 
-	wanted       map[protocol.Key]*wantedMessage // announced, but not arrived; nil while there is none
-	announcers   int                             // of all wanted messages
-	requests     agenda
+	wanted       map[protocol.Key]*wantedMessage // the messages that were announced but have not arrived; may be nil
+	announcers   int                             // the number of announcers of all wanted messages together
+	requests     agenda                          // the wanted messages, ordered by deadline
 	requestAlarm protocol.Alarm
 
 	counts counts
@@ -101,17 +101,22 @@ func (r *relay) arrived(e protocol.Env, i int, from protocol.NodeID) {
 		r.forget(m)
 		r.setRequestAlarm(e)
 	}
+
 	if !r.cfg.skipsKnown {
 		holders = nil
 	}
 	r.announce(e, i, holders)
 }
 
-// Refused ends the requests for a message of another topic. If the awaited announcer has sent a forged copy, it asks
-// the next one at once.
+// Refused ends the requests for a message whose topic the node does not subscribe to. If the awaited announcer has
+// instead sent a forged copy, the node asks the next announcer at once.
 func (r *relay) Refused(e protocol.Env, from protocol.NodeID, key protocol.Key, why protocol.Refusal) {
-	switch m := r.wanted[key]; {
-	case m == nil:
+	m := r.wanted[key]
+	if m == nil {
+		return
+	}
+
+	switch {
 	case why == protocol.OtherTopic:
 		r.forget(m)
 		r.setRequestAlarm(e)
@@ -130,15 +135,17 @@ func (r *relay) TimerFired(e protocol.Env, timer protocol.Timer) {
 	}
 }
 
-// LinkChanged forgets a peer whose link has ended, as Bitcoin Core does. A request on the old link may be lost
-// in any case, so the node does not wait for its timeout.
+// LinkChanged forgets a peer whose link has ended, as Bitcoin Core does. Whatever the change is, a request on the old
+// link may have been lost, so the node does not wait for the request to time out.
 func (r *relay) LinkChanged(e protocol.Env, peer protocol.NodeID, change protocol.LinkChange) {
 	if r.down == nil {
 		r.down = make(map[protocol.NodeID]bool)
 	}
-	if delete(r.down, peer); change == protocol.WentDown {
+	delete(r.down, peer)
+	if change == protocol.WentDown {
 		r.down[peer] = true
 	}
+
 	hasEnded := change != protocol.WentUp
 	if at, found := r.findQueue(peer); found && hasEnded {
 		r.clearQueue(&r.queues[at])
@@ -148,16 +155,17 @@ func (r *relay) LinkChanged(e protocol.Env, peer protocol.NodeID, change protoco
 
 func (r *relay) Active(protocol.Env) bool { return r.queued > 0 || len(r.wanted) > 0 }
 
-// Describe implements protocol.Describer. Of several wanted messages it tells of the most urgent.
+// Describe implements protocol.Describer. If several messages are wanted, it describes the one that is due first.
 func (r *relay) Describe(protocol.Env) protocol.State {
 	var facts []string
-	switch {
-	case len(r.requests) == 0:
-	case r.requests[0].awaited != 0:
-		facts = append(facts, fmt.Sprintf("has requested a message from node %d", r.requests[0].awaited))
-	default:
-		facts = append(facts, "delays a request, so that a peer that it has dialed can announce the message too")
+	if len(r.requests) > 0 {
+		if awaited := r.requests[0].awaited; awaited != 0 {
+			facts = append(facts, fmt.Sprintf("has requested a message from node %d", awaited))
+		} else {
+			facts = append(facts, "delays a request, so that a peer that it has dialed can announce the message too")
+		}
 	}
+
 	if r.queued > 0 {
 		facts = append(facts, fmt.Sprintf("has announcements (%d) that wait for a timer", r.queued))
 	}

@@ -11,9 +11,9 @@ const idBytes = 36
 
 // counts is what a node has sent and received since its start.
 type counts struct {
-	idsSent, idsReceived int64 // in Inv packets
-	idsRequested         int64 // in received GetData packets
-	textBytes            int64 // of received messages
+	idsSent, idsReceived int64 // the number of IDs in sent and received Inv packets
+	idsRequested         int64 // the number of IDs in received GetData packets
+	textBytes            int64 // the total size of the texts of received messages
 }
 
 // The names of the metrics.
@@ -40,6 +40,7 @@ func (r *relay) Measure(e protocol.Oracle, metric string) float64 {
 	c := &r.counts
 	announced := float64(idBytes * c.idsReceived)
 	total := float64(idBytes*(c.idsReceived+c.idsRequested) + c.textBytes)
+
 	switch metric {
 	case idsPerLink:
 		_, messages := e.Stored()

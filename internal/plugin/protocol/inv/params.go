@@ -8,7 +8,7 @@ import (
 
 // config holds the parameters; all nodes share it.
 type config struct {
-	blockSize                         int // a text of at least so many bytes is a block
+	blockSize                         int // the smallest text, in bytes, that is relayed as a block
 	outboundInterval, inboundInterval time.Duration
 	sharesTimer, skipsKnown           bool
 	inboundDelay, requestTimeout      time.Duration
@@ -16,7 +16,11 @@ type config struct {
 }
 
 // The values of the parameter relay.
-const bySize, allTransactions, allBlocks = "auto", "transactions", "blocks"
+const (
+	bySize          = "auto"
+	allTransactions = "transactions"
+	allBlocks       = "blocks"
+)
 
 const largestText = 1 << 30 // bytes
 
@@ -82,11 +86,15 @@ that were announced while its links were down.`[1:],
 func prepare(v protocol.Values) (protocol.Setup, error) {
 	cfg := &config{
 		blockSize:        v.Int("block_size"),
-		outboundInterval: v.Duration("outbound_interval"), inboundInterval: v.Duration("inbound_interval"),
-		sharesTimer: v.Bool("shared_timer"), skipsKnown: v.Bool("skip_known"),
-		inboundDelay: v.Duration("inbound_delay"), requestTimeout: v.Duration("request_timeout"),
-		maxIDs: v.Int("max_ids"),
+		outboundInterval: v.Duration("outbound_interval"),
+		inboundInterval:  v.Duration("inbound_interval"),
+		sharesTimer:      v.Bool("shared_timer"),
+		skipsKnown:       v.Bool("skip_known"),
+		inboundDelay:     v.Duration("inbound_delay"),
+		requestTimeout:   v.Duration("request_timeout"),
+		maxIDs:           v.Int("max_ids"),
 	}
+
 	switch v.Choice("relay") {
 	case allTransactions:
 		cfg.blockSize = largestText + 1
@@ -96,7 +104,7 @@ func prepare(v protocol.Values) (protocol.Setup, error) {
 	return protocol.Setup{New: func() protocol.Behavior { return &relay{cfg: cfg} }}, nil
 }
 
-// typeOf returns how a text of so many bytes is relayed.
+// typeOf returns whether a text of the given size in bytes is relayed as a block or as a transaction.
 func (c *config) typeOf(size int) uint32 {
 	if size >= c.blockSize {
 		return block

@@ -19,6 +19,7 @@ type graftDue struct {
 func (q *graftQueue) push(due graftDue) {
 	*q = append(*q, due)
 	heap := *q
+
 	for i := len(heap) - 1; i > 0; {
 		parent := (i - 1) / 2
 		if heap[parent].at <= heap[i].at {
@@ -31,11 +32,16 @@ func (q *graftQueue) push(due graftDue) {
 
 // pop removes the first entry. The queue must not be empty.
 func (q *graftQueue) pop() graftDue {
-	first, last := (*q)[0], len(*q)-1
-	(*q)[0] = (*q)[last]
-	*q = (*q)[:last]
 	heap := *q
-	for i, child := 0, 1; child < len(heap); i, child = child, 2*child+1 {
+	first := heap[0]
+	last := len(heap) - 1
+	heap[0] = heap[last]
+	heap = heap[:last]
+	*q = heap
+
+	// Sift the moved entry down.
+	for i := 0; 2*i+1 < len(heap); {
+		child := 2*i + 1
 		if child+1 < len(heap) && heap[child+1].at < heap[child].at {
 			child++
 		}
@@ -43,6 +49,7 @@ func (q *graftQueue) pop() graftDue {
 			break
 		}
 		heap[i], heap[child] = heap[child], heap[i]
+		i = child
 	}
 	return first
 }

@@ -10,17 +10,17 @@ import (
 
 // missingMessage is a message that peers announced but that has not arrived.
 type missingMessage struct {
-	announcers  []announcer   // in the order in which they are asked; those already asked come last
-	announcedAt time.Duration // the first announcement
-	graftAt     time.Duration // when to ask for it next
-	grafts      int
-	first       [1]announcer // the memory of announcers while there is only one
+	announcers  []announcer   // the peers to ask, in order; those already asked come last
+	announcedAt time.Duration // when the first announcement arrived
+	graftAt     time.Duration // when the node next asks for the message
+	grafts      int           // the number of requests for the message so far
+	first       [1]announcer  // the backing array of announcers while there is only one, to save an allocation
 }
 
 // announcer is a peer that has a missing message.
 type announcer struct {
 	peer  protocol.NodeID
-	hops  uint32 // from the origin to the peer
+	hops  uint32 // the number of hops from the origin to the peer
 	asked bool
 }
 
@@ -29,6 +29,7 @@ func (m *missingMessage) add(a announcer) bool {
 	if includes(m.announcers, a.peer) {
 		return false
 	}
+
 	at := slices.IndexFunc(m.announcers, func(known announcer) bool { return known.asked })
 	if at < 0 {
 		at = len(m.announcers)
@@ -37,8 +38,8 @@ func (m *missingMessage) add(a announcer) bool {
 	return true
 }
 
-// askedAnyway returns the index of the first announcer to which there is a request, or -1. Asking that one
-// gives the tree no needless link.
+// askedAnyway returns the index of the first announcer that already gets one of the requests, or -1. Asking that
+// announcer adds no needless link to the tree.
 func (m *missingMessage) askedAnyway(requests []request) int {
 	return slices.IndexFunc(m.announcers, func(a announcer) bool { return requestTo(requests, a.peer) != nil })
 }
@@ -47,7 +48,8 @@ func (m *missingMessage) askedAnyway(requests []request) int {
 func (m *missingMessage) ask(key protocol.Key, i int) protocol.Notice {
 	a := m.announcers[i]
 	a.asked = true
-	m.announcers = append(slices.Delete(m.announcers, i, i+1), a)
+	m.announcers = slices.Delete(m.announcers, i, i+1)
+	m.announcers = append(m.announcers, a)
 	m.grafts++
 	return protocol.Notice{Key: key, Value: a.hops}
 }
@@ -60,8 +62,11 @@ func includes(announcers []announcer, peer protocol.NodeID) bool {
 func (t *plumtree) Describe(protocol.Env) protocol.State {
 	requested := 0
 	for _, m := range t.missing {
-		requested += min(m.grafts, 1)
+		if m.grafts > 0 {
+			requested++
+		}
 	}
+
 	switch {
 	case requested > 0:
 		return protocol.State{Text: fmt.Sprintf("has asked for overdue messages (%d) with GRAFT", requested)}

@@ -9,7 +9,7 @@ import (
 // config holds the parameters; all nodes share it.
 type config struct {
 	graftTimeout, graftRetry time.Duration
-	graftJitter              int64 // percent of graftTimeout
+	graftJitter              int64 // in percent of the timeout
 	announceDelay            time.Duration
 	threshold                int
 	rootTimeout              time.Duration
@@ -48,7 +48,8 @@ same time, only the messages of one of them, the root, prune links.`[1:],
 	}, {
 		Name: "graft_retry", Max: longest, Default: 100 * time.Millisecond,
 		Doc: "time that a node waits for a requested message before asking the next " +
-			"peer that announced it", Source: defaultsSource + "40ms",
+			"peer that announced it",
+		Source: defaultsSource + "40ms",
 	}, {
 		Name: "announce_delay", Max: longest, Default: 5 * time.Millisecond, ZeroIsOff: true,
 		Doc:    "time for which announcements are held to be sent in one batch; 0 sends each immediately",
@@ -72,9 +73,12 @@ same time, only the messages of one of them, the root, prune links.`[1:],
 
 func prepare(v protocol.Values) (protocol.Setup, error) {
 	cfg := &config{
-		graftTimeout: v.Duration("graft_timeout"), graftRetry: v.Duration("graft_retry"),
-		graftJitter: int64(v.Int("graft_jitter")), announceDelay: v.Duration("announce_delay"),
-		threshold: v.Int("threshold"), rootTimeout: v.Duration("root_timeout"),
+		graftTimeout:  v.Duration("graft_timeout"),
+		graftRetry:    v.Duration("graft_retry"),
+		graftJitter:   int64(v.Int("graft_jitter")),
+		announceDelay: v.Duration("announce_delay"),
+		threshold:     v.Int("threshold"),
+		rootTimeout:   v.Duration("root_timeout"),
 	}
 	return protocol.Setup{New: func() protocol.Behavior { return &plumtree{cfg: cfg} }}, nil
 }

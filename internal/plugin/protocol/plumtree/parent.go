@@ -4,18 +4,19 @@ import (
 	"gossip/protocol"
 )
 
-// parent is the peer that brought the root's newest message first. It got this message earlier, or has a newer one.
-// So the links to the parents have no cycle, and connect all nodes to the root.
+// parent is the peer that delivered the first copy of the root's newest message. That peer either received the message
+// before this node did, or has a newer message. So the links to the parents form no cycle, and connect all nodes to the
+// root.
 //
-// If many messages of the root spread at once, their duplicates can cut a cycle in several places, and late
-// duplicates can cut the link that has repaired this. The tree then has a gap. So while there are several origins,
-// a node keeps the link to its parent eager at both ends.
+// If many messages of the root spread at once, their duplicates can cut a cycle in several places, and late duplicates
+// can also cut the link that was grafted as a repair. The tree then has a gap. So while there are several origins, a
+// node keeps the link to its parent eager at both ends.
 type parent struct {
 	peer   protocol.NodeID // 0 at the root
-	newest protocol.Key
+	newest protocol.Key    // the root's newest message
 }
 
-// isAhead reports whether a newer message of the same origin has arrived before this one.
+// isAhead reports whether the node already has a newer message than key from the same origin.
 func (p parent) isAhead(key protocol.Key) bool {
 	return key.Origin == p.newest.Origin && key.Time < p.newest.Time
 }
@@ -25,16 +26,22 @@ func (t *plumtree) keepsEager(e protocol.Env, peer protocol.NodeID) bool {
 	return peer == t.parent.peer && t.election.isContested(e.Now())
 }
 
-// chooseParent adds the link to the tree that brought the first copy of a message of the root.
+// chooseParent is called when a peer delivers the first copy of a message of the root. It makes the peer the parent,
+// and adds their link to the tree. While there are several origins, it ignores a message that arrives after a
+// newer one.
 func (t *plumtree) chooseParent(e protocol.Env, peer protocol.NodeID, key protocol.Key) {
 	if t.election.isContested(e.Now()) {
 		if t.parent.isAhead(key) {
 			return
 		}
-		if hasMoved := key.Origin == t.parent.newest.Origin && peer != t.parent.peer; hasMoved || t.isLazy(peer) {
-			e.Send(peer, protocol.Packet{Kind: Graft}) // it can be lazy at the peer, which only a timeout would undo
+
+		// The link may be lazy at the peer's end. Without this GRAFT, only a timeout would make it eager again.
+		hasMoved := key.Origin == t.parent.newest.Origin && peer != t.parent.peer
+		if hasMoved || t.isLazy(peer) {
+			e.Send(peer, protocol.Packet{Kind: Graft})
 		}
 	}
-	t.parent = parent{peer, key}
+
+	t.parent = parent{peer: peer, newest: key}
 	t.setEager(e, peer)
 }

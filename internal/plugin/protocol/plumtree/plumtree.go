@@ -11,38 +11,47 @@ import (
 // a tree that builds itself, and announce them on the other links.
 //
 // At first all links are eager: they belong to the tree. A duplicate makes its link lazy (PRUNE). If a
-// message was announced (IHAVE) but does not arrive in time, the node asks for it (GRAFT), and that
-// link becomes eager again: so the tree heals. If an announced path is much shorter than the one by
-// which the message came, the two links change places.
+// message was announced (IHAVE) but does not arrive in time, the node asks for it (GRAFT), and the link
+// to the announcer becomes eager again. This repairs the tree. If an announced path is much shorter than
+// the path by which the message came, the announcer's link replaces the sender's link in the tree.
 //
 // Three rules go beyond the paper. Without them the tree falls apart when many messages spread at once,
 // and takes long to become stable.
 //
-//   - Only the messages of one origin, the root, prune links; see election. The others use its tree,
-//     in which each node keeps the link to its parent.
-//   - If a broken tree leaves several nodes without messages, they ask at different times
-//     (graft_jitter), and for all that they miss. So the first to ask serves the others. If all asked
-//     at once, the new links would form a cycle.
-//   - The time that an announced message may take follows the times that were measured, as in TCP (RFC
-//     6298): a message that waits in a queue is late, not lost.
+//   - Only the messages of one origin, the root, prune links; see election. The other origins use the
+//     root's tree, in which each node keeps the link to its parent.
+//   - If a broken tree leaves several nodes without messages, these nodes ask at different times
+//     (graft_jitter), and each asks for all the messages that it misses. So the first node to ask serves
+//     the others. If all asked at once, the new links would form a cycle.
+//   - The timeout for an announced message adapts to the measured delays, as in TCP (RFC 6298), because
+//     a message that waits in a queue is late, not lost.
 type plumtree struct {
 	protocol.Base
-	cfg           *config
-	lazy          []protocol.NodeID
-	election      election
-	parent        parent
-	announcements []announcement // sent when announceTimer fires
+	cfg *config
+
+	lazy     []protocol.NodeID // the peers whose links are not in the tree
+	election election
+	parent   parent
+
+	announcements []announcement // the announcements to send when announceTimer fires
 	announceTimer protocol.Alarm
-	missing       map[protocol.Key]*missingMessage // announced, but not arrived; nil while there is none
-	graftQueue    graftQueue                       // when to ask for them
-	graftTimer    protocol.Alarm
-	// needed has the lazy peers that were asked for a message, until the tree brings one that they announced.
-	needed   []protocol.NodeID
-	cutUntil time.Duration // see isCut
-	// caughtUp has, for each announcer, when the tree last brought a message that it had announced.
+
+	missing    map[protocol.Key]*missingMessage // the messages that were announced but have not arrived; may be nil
+	graftQueue graftQueue                       // the times at which to ask for the missing messages
+	graftTimer protocol.Alarm
+
+	// needed lists the lazy peers that the node had to ask for a message. A peer stays listed until its link becomes
+	// eager, or until the tree delivers a message that the peer has announced.
+	needed []protocol.NodeID
+
+	// cutUntil is root_timeout after the last loss of a tree link; see isCut.
+	cutUntil time.Duration
+
+	// caughtUp holds, for each announcer, when the tree last delivered a message that this peer had announced.
 	caughtUp []peerTime
 
-	meanDelay, delayDeviation time.Duration // smoothed time from announcement to arrival, and its deviation
+	meanDelay      time.Duration // the smoothed time from the announcement of a message to its arrival
+	delayDeviation time.Duration // the smoothed deviation from meanDelay
 }
 
 // The packets of Plumtree. The value of a notice is the number of hops from the origin to the announcer.
@@ -62,36 +71,39 @@ const (
 
 // announcement is a message that the node will announce to its lazy peers, except to those that have it.
 type announcement struct {
-	position int
-	from     protocol.NodeID
-	holders  []announcer
+	position int             // the position of the message in the store
+	from     protocol.NodeID // the peer that sent the message; 0 if it was published here
+	holders  []announcer     // the peers that have announced the message to this node
 }
 
 func (a announcement) isFor(peer protocol.NodeID) bool {
 	return peer != a.from && !includes(a.holders, peer)
 }
 
-// maxAnnounceAge is the age up to which a message is announced that a reconciliation brought. After an
-// interruption there can be many older ones, and most other peers have them already: these peers are told to
-// reconcile instead.
+// maxAnnounceAge is the age up to which a node announces a message that arrived through a reconciliation. After an
+// interruption there can be many older messages, and most other peers have them already. For those messages, the peers
+// are told to reconcile instead.
 const maxAnnounceAge = 10 * time.Second
 
-// Delivered forwards a new message. If it is the root's, the link that brought it joins the tree.
+// Delivered forwards a new message. If the message is from the root, the link that delivered it joins the tree.
 func (t *plumtree) Delivered(e protocol.Env, from protocol.NodeID, i int) {
-	now, key := e.Now(), e.Message(i).Key
+	now := e.Now()
+	key := e.Message(i).Key
 	a := announcement{position: i, from: from}
 	if from != 0 {
 		a.holders = t.arrived(now, key)
 	}
+
 	t.election.observe(now, t.cfg.rootTimeout, key.Origin)
-	switch {
-	case !t.election.isRoot(now, key.Origin):
-	case from == 0:
-		t.parent = parent{newest: key}
-	default:
-		t.chooseParent(e, from, key)
-		a.holders = nil // the announcers need its hops, see optimize
+	if t.election.isRoot(now, key.Origin) {
+		if from == 0 {
+			t.parent = parent{newest: key}
+		} else {
+			t.chooseParent(e, from, key)
+			a.holders = nil // announce to the holders too, because they need this node's hop count; see optimize
+		}
 	}
+
 	t.spread(e, a)
 }
 
@@ -103,6 +115,7 @@ func (t *plumtree) spread(e protocol.Env, a announcement) {
 			e.Relay(peer, a.position)
 		}
 	}
+
 	if !slices.ContainsFunc(t.lazy, a.isFor) {
 		return
 	}
@@ -128,6 +141,7 @@ func (t *plumtree) announceTo(e protocol.Env, peer protocol.NodeID) {
 		}
 		return
 	}
+
 	notices := make([]protocol.Notice, 0, len(t.announcements))
 	for _, a := range t.announcements {
 		if a.isFor(peer) {
@@ -139,7 +153,7 @@ func (t *plumtree) announceTo(e protocol.Env, peer protocol.NodeID) {
 	}
 }
 
-// hopsNotice names the message at position i, and says how many hops it took to this node.
+// hopsNotice returns a notice for the message at position i, with its number of hops from the origin to this node.
 func hopsNotice(e protocol.Env, i int) protocol.Notice {
 	return protocol.Notice{Key: e.Message(i).Key, Value: uint32(e.Hops(i))}
 }
@@ -162,22 +176,30 @@ func (t *plumtree) Receive(e protocol.Env, from protocol.NodeID, p protocol.Pack
 	}
 }
 
-// Until the nodes agree on the root, each of two links can bring the first copy of one message and a duplicate
-// of another. If a node pruned both, it would get all later messages only after it has waited for announced
-// ones. The next two functions prevent most of this; with one sender they change nothing.
+// Until the nodes agree on the root, each of two links can deliver the first copy of one message and a duplicate of
+// another. If a node pruned both links, it would get every later message only by requesting it after a timeout.
+// Duplicate and receivePrune have rules that prevent most of these cases. With a single origin, the rules have no
+// effect.
 
-// Duplicate prunes the link that brought a duplicate of the root. It keeps the link if that of
-// the first copy was pruned already.
+// Duplicate prunes the link that delivered a duplicate of a message of the root. It keeps the link if the link that
+// delivered the first copy has already been pruned.
 func (t *plumtree) Duplicate(e protocol.Env, peer protocol.NodeID, i int) {
-	if t.election.isRoot(e.Now(), e.Message(i).Origin) && !t.isLazy(e.Sender(i)) && !t.keepsEager(e, peer) {
+	if !t.election.isRoot(e.Now(), e.Message(i).Origin) {
+		return
+	}
+
+	isFirstLinkPruned := t.isLazy(e.Sender(i))
+	if !isFirstLinkPruned && !t.keepsEager(e, peer) {
 		t.prune(e, peer)
 	}
 }
 
-// receivePrune makes the link to a peer lazy. If no eager link is left, the node grafts this one again.
+// receivePrune makes the link to a peer lazy. The node grafts the link again if it was the last eager link, or if
+// keepsEager requires it.
 func (t *plumtree) receivePrune(e protocol.Env, peer protocol.NodeID) {
 	t.setLazy(peer)
-	if len(t.lazy) >= e.Peers().Len() || t.keepsEager(e, peer) {
+	allAreLazy := len(t.lazy) >= e.Peers().Len()
+	if allAreLazy || t.keepsEager(e, peer) {
 		t.setEager(e, peer)
 		e.Send(peer, protocol.Packet{Kind: Graft})
 	}
@@ -196,8 +218,8 @@ func (t *plumtree) setLazy(peer protocol.NodeID) {
 	}
 }
 
-// setEager adds the link to a peer to the tree. It announces the waiting messages to the peer now, because
-// the timer only tells lazy peers.
+// setEager adds the link to a peer to the tree. It sends the peer the waiting announcements at once, because
+// announceTimer sends them only to lazy peers.
 func (t *plumtree) setEager(e protocol.Env, peer protocol.NodeID) {
 	if at := slices.Index(t.lazy, peer); at >= 0 {
 		t.lazy = slices.Delete(t.lazy, at, at+1)
@@ -211,12 +233,14 @@ func (t *plumtree) receiveIHave(e protocol.Env, from protocol.NodeID, notice pro
 		t.optimize(e, i, from, notice)
 		return
 	}
+
 	m := t.missing[notice.Key]
 	if m == nil {
 		if len(t.missing) >= maxMissing {
 			e.PullFrom(from)
 			return
 		}
+
 		if t.missing == nil {
 			t.missing = make(map[protocol.Key]*missingMessage)
 		}
@@ -225,10 +249,11 @@ func (t *plumtree) receiveIHave(e protocol.Env, from protocol.NodeID, notice pro
 		t.missing[notice.Key] = m
 		t.scheduleGraft(notice.Key, m, e.Now()+t.graftTimeout(e))
 	}
+
 	isNew := m.add(announcer{peer: from, hops: notice.Value})
-	next := e.Now() + t.cfg.graftRetry
-	if isNew && m.grafts > 0 && next < m.graftAt {
-		t.scheduleGraft(notice.Key, m, next) // the others have not replied
+	retryAt := e.Now() + t.cfg.graftRetry
+	if isNew && m.grafts > 0 && retryAt < m.graftAt {
+		t.scheduleGraft(notice.Key, m, retryAt) // the earlier announcers have not replied, so ask the new one soon
 	}
 	t.setGraftTimer(e)
 }
@@ -239,14 +264,21 @@ func (t *plumtree) optimize(e protocol.Env, i int, from protocol.NodeID, notice 
 	if t.cfg.threshold == 0 || !t.election.isRoot(e.Now(), notice.Origin) {
 		return
 	}
-	parent, came, offered := e.Sender(i), e.Hops(i), int(notice.Value)+1
-	if parent == 0 || came-offered < t.cfg.threshold || parent == from || t.isLazy(parent) {
+
+	sender := e.Sender(i)
+	if sender == 0 || sender == from || t.isLazy(sender) {
 		return
 	}
+	offeredHops := int(notice.Value) + 1
+	savedHops := e.Hops(i) - offeredHops
+	if savedHops < t.cfg.threshold {
+		return
+	}
+
 	t.parent.peer = from
 	t.setEager(e, from)
 	e.Send(from, protocol.Packet{Kind: Graft})
-	t.prune(e, parent)
+	t.prune(e, sender)
 }
 
 func (t *plumtree) TimerFired(e protocol.Env, timer protocol.Timer) {
@@ -264,6 +296,7 @@ func (t *plumtree) Repaired(e protocol.Env, i int) bool {
 	if e.Now()-time.Duration(key.Time) > maxAnnounceAge {
 		return false
 	}
+
 	from := e.Sender(i)
 	peers := e.Peers()
 	for k := range peers.Len() {
@@ -279,17 +312,22 @@ func (t *plumtree) Forgot(e protocol.Env) {
 	t.announcements = slices.DeleteFunc(t.announcements, isForgotten)
 }
 
-// LinkChanged makes the link eager, as in the paper. A peer without a link is not asked for messages.
+// LinkChanged makes the link eager, as in the paper. If the link has ended, the node also stops asking the peer for
+// missing messages.
 func (t *plumtree) LinkChanged(e protocol.Env, peer protocol.NodeID, change protocol.LinkChange) {
 	if change != protocol.WentUp {
-		if _, end := e.Stored(); !t.isLazy(peer) && end > 0 { // before the first message there is no tree
+		_, delivered := e.Stored()
+		hasTree := delivered > 0 // the tree forms with the first message
+		if hasTree && !t.isLazy(peer) {
 			t.cutUntil = e.Now() + t.cfg.rootTimeout
 		}
+
 		t.caughtUp = slices.DeleteFunc(t.caughtUp, func(c peerTime) bool { return c.peer == peer })
 		for _, m := range t.missing {
 			m.announcers = slices.DeleteFunc(m.announcers, func(a announcer) bool { return a.peer == peer })
 		}
 	}
+
 	t.setEager(e, peer)
 }
 

@@ -9,27 +9,29 @@ import (
 
 // election chooses the root: the origin whose messages prune and graft links.
 //
-// The duplicates of one origin cut each cycle of eager links once. Those of two origins cut it in two places,
-// which splits the tree. So of the origins from which a node got a message within root_timeout, only the one
-// with the lowest rank changes the tree. All nodes get the same messages, so they agree on it without any packets.
-// If they disagree for a while, the tree can get cycles or gaps, but no message is lost.
+// The duplicates of one origin cut each cycle of eager links once. The duplicates of two origins cut a cycle in two
+// places, which splits the tree. So only one origin changes the tree: the one with the lowest rank among the origins
+// from which the node got a message within root_timeout. All nodes get the same messages, so they agree on the root
+// without any extra packets. If they disagree for a while, the tree can get cycles or gaps, but no message is lost.
 type election struct {
-	// candidates has the root, and then the origins that follow it if it stays silent. Ranks and times ascend.
+	// candidates lists the root first, and then the origins that succeed it if it stays silent. The ranks and the
+	// expiry times both ascend along the list.
 	candidates     []candidate
 	contestedUntil time.Duration // see isContested
 }
 
-// candidate is an origin that is the root until some time, unless one with a lower rank is.
+// candidate is a recent origin. The unexpired candidate with the lowest rank is the root.
 type candidate struct {
 	rank  uint32
-	until time.Duration
+	until time.Duration // when the candidate expires
 }
 
-// maxCandidates bounds the list, whose expected length is the logarithm of the number of origins.
+// maxCandidates bounds election.candidates, whose expected length is the logarithm of the number of origins.
 const maxCandidates = 32
 
-// rank scatters the IDs: if nodes published in the order of their ranks, no new message would be the root's.
-// No two IDs have the same rank, because the factor (2^32 divided by the golden ratio) is odd.
+// rank hashes the ID of an origin. The ID itself would be a poor rank: nodes may publish in the order of their IDs, and
+// if they published in the order of their ranks, no new message would be from the root. No two IDs have the same rank,
+// because the factor (2^32 divided by the golden ratio) is odd.
 func rank(origin protocol.NodeID) uint32 { return uint32(origin) * 0x9e3779b1 }
 
 // observe records that the node got a new message from an origin. With the timeout 0 it does nothing, so
@@ -38,13 +40,21 @@ func (el *election) observe(now, timeout time.Duration, origin protocol.NodeID) 
 	if timeout == 0 {
 		return
 	}
-	list, newest := el.candidates, candidate{rank(origin), now + timeout}
+
+	// Drop the candidates that have expired.
+	list := el.candidates
 	for len(list) > 0 && list[0].until <= now {
 		list = slices.Delete(list, 0, 1)
 	}
-	if len(list) > 0 && list[len(list)-1].rank != newest.rank {
-		el.contestedUntil = list[len(list)-1].until
+
+	newest := candidate{rank: rank(origin), until: now + timeout}
+	if len(list) > 0 {
+		if previous := list[len(list)-1]; previous.rank != newest.rank {
+			el.contestedUntil = previous.until
+		}
 	}
+
+	// The newest candidate outlasts all others, so it replaces those that do not have a lower rank.
 	for len(list) > 0 && list[len(list)-1].rank >= newest.rank {
 		list = list[:len(list)-1]
 	}
