@@ -1,8 +1,8 @@
 // Package files groups the readers of users' files.
 //
-//	textfile   encodings, line ends and nesting limits; CSV cells that are no formulas
+//	textfile   encodings, line ends and nesting limits; escaping of CSV cells that look like formulas
 //	table      what graphs, latency matrices and data sets share: gzip, separators, titles, cells and numbers
-//	graphfile  the formats of graphs
-//	datafile   the rows of --data
-//	nodename   the names that nodes have in a graph file: finding them in arguments, and showing them safely
+//	graphfile  the file formats of graphs
+//	datafile   the data set of --data
+//	nodename   the names of nodes in a graph file: resolving them in arguments, and showing them safely
 package files

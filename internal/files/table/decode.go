@@ -14,7 +14,8 @@ import (
 	"gossip/internal/files/textfile"
 )
 
-// A gzip file may expand by maxExpansion, or to freeExpansion bytes. XML expands by about 30.
+// A gzip file may expand by a factor of maxExpansion, or to freeExpansion bytes if that is more. For comparison,
+// XML expands by a factor of about 30.
 const (
 	maxExpansion  = 200
 	freeExpansion = 8 << 20
@@ -26,14 +27,17 @@ type Text struct {
 	latin1 latin1Fallback
 }
 
-// Decode undoes gzip, and converts UTF-16, UTF-32 and Windows-1252. It refuses a file that is not text.
+// Decode decompresses gzip, and converts UTF-16, UTF-32 and Windows-1252. It refuses a file that is not text.
 func Decode(r io.Reader) (*Text, error) {
 	raw, err := decompress(r)
 	if err != nil {
 		return nil, err
 	}
+
 	t := new(Text)
-	decoded := bufio.NewReader(transform.NewReader(textfile.NewReader(raw), &t.latin1))
+	text := transform.NewReader(textfile.NewReader(raw), &t.latin1)
+	decoded := bufio.NewReader(text)
+
 	head, err := decoded.Peek(1024)
 	if err != nil && !errors.Is(err, io.EOF) {
 		return nil, err
@@ -41,6 +45,7 @@ func Decode(r io.Reader) (*Text, error) {
 	if bytes.IndexByte(head, 0) >= 0 {
 		return nil, errNotText()
 	}
+
 	t.Reader = decoded
 	return t, nil
 }
@@ -49,21 +54,22 @@ func errNotText() error {
 	return Hinted("unpack an archive, and save a spreadsheet as CSV", "the file is not text")
 }
 
-// HasLatin1 reports whether some of the bytes so far were not UTF-8.
+// HasLatin1 reports whether some of the bytes read so far were not UTF-8.
 func (t *Text) HasLatin1() bool { return t.latin1.used }
 
 type readerFunc func(p []byte) (int, error)
 
 func (f readerFunc) Read(p []byte) (int, error) { return f(p) }
 
-// decompress undoes gzip, and refuses other kinds of compression.
+// decompress decompresses gzip, passes uncompressed input through, and refuses other kinds of compression.
 func decompress(r io.Reader) (*bufio.Reader, error) {
-	var compressed, expanded int64
+	var compressed, expanded int64 // the bytes read so far, before and after decompression
 	raw := bufio.NewReader(readerFunc(func(p []byte) (int, error) {
 		n, err := r.Read(p)
 		compressed += int64(n)
 		return n, err
 	}))
+
 	magic, err := raw.Peek(10)
 	if err != nil && !errors.Is(err, io.EOF) {
 		return nil, err
@@ -71,6 +77,7 @@ func decompress(r io.Reader) (*bufio.Reader, error) {
 	if !bytes.HasPrefix(magic, []byte("\x1f\x8b")) {
 		return raw, checkCompression(string(magic))
 	}
+
 	unzipped, err := gzip.NewReader(raw)
 	if err != nil {
 		return nil, damagedGzip(err)
@@ -80,8 +87,10 @@ func decompress(r io.Reader) (*bufio.Reader, error) {
 			return 0, Hinted("if the file is what you expect, decompress it first",
 				"the gzip data expands by more than the limit of %d times", maxExpansion)
 		}
+
 		n, err := unzipped.Read(p)
-		if expanded += int64(n); err != nil && !errors.Is(err, io.EOF) {
+		expanded += int64(n)
+		if err != nil && !errors.Is(err, io.EOF) {
 			err = damagedGzip(err)
 		}
 		return n, err
@@ -92,6 +101,7 @@ func damagedGzip(err error) error {
 	return Hinted("download or compress the file again", "the gzip data is damaged or incomplete: %v", err)
 }
 
+// checkCompression returns an error if magic, the first 10 bytes of a file, shows an unsupported compression.
 func checkCompression(magic string) error {
 	kind := ""
 	switch {
@@ -113,7 +123,7 @@ func checkCompression(magic string) error {
 // latin1Fallback converts the bytes that are not UTF-8 from Windows-1252, a superset of printable Latin-1.
 type latin1Fallback struct {
 	transform.NopResetter
-	used bool
+	used bool // some byte was not UTF-8
 }
 
 // Transform implements transform.Transformer.
@@ -121,14 +131,17 @@ func (l *latin1Fallback) Transform(dst, src []byte, atEOF bool) (written, read i
 	if len(src) <= len(dst) && utf8.Valid(src) {
 		return copy(dst, src), len(src), nil
 	}
+
 	for read < len(src) {
 		if !atEOF && !utf8.FullRune(src[read:]) {
 			return written, read, transform.ErrShortSrc
 		}
 		r, size := utf8.DecodeRune(src[read:])
 		if r == utf8.RuneError && size == 1 {
-			r, l.used = fromWindows1252(src[read]), true
+			r = fromWindows1252(src[read])
+			l.used = true
 		}
+
 		if written+utf8.RuneLen(r) > len(dst) {
 			return written, read, transform.ErrShortDst
 		}
@@ -138,7 +151,8 @@ func (l *latin1Fallback) Transform(dst, src []byte, atEOF bool) (written, read i
 	return written, read, nil
 }
 
-// fromWindows1252 decodes a byte. Package charmap would add the tables of all its encodings to each node process.
+// fromWindows1252 decodes a byte. It avoids package charmap, which would add the tables of all its encodings to
+// each node process.
 func fromWindows1252(b byte) rune {
 	const from0x80 = "€\ufffd‚ƒ„…†‡ˆ‰Š‹Œ\ufffdŽ\ufffd\ufffd‘’“”•–—˜™š›œ\ufffdžŸ"
 	if b >= 0x80 && b < 0xa0 {

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// A HintedError also says what to do about the error.
+// A HintedError is an error with a hint that tells the user what to do.
 type HintedError struct {
 	error
 	hint string
@@ -16,7 +16,7 @@ func (e *HintedError) Unwrap() error { return e.error }
 
 func (e *HintedError) Hint() string { return e.hint }
 
-// Hinted returns an error with a hint. Users of the public package topology get it from the method Hint.
+// Hinted returns an error with a hint. Users of the public package topology get the hint from the method Hint.
 func Hinted(hint, format string, args ...any) error {
 	return &HintedError{fmt.Errorf(format, args...), hint}
 }
@@ -31,9 +31,9 @@ func AtLine(line int, err error) error {
 
 // Quote shortens and quotes text from a file for a message.
 func Quote(text string) string {
-	const most = 40
-	if len(text) > most {
-		text = strings.ToValidUTF8(text[:most], "") + "..."
+	const maxLength = 40
+	if len(text) > maxLength {
+		text = strings.ToValidUTF8(text[:maxLength], "") + "..."
 	}
 	return strconv.Quote(text)
 }

@@ -14,18 +14,21 @@ const MaxLine = 16 << 20
 
 // Lines returns the lines of a text, and counts them.
 type Lines struct {
-	src    *bufio.Reader
-	block  string   // complete lines that follow. Their fields share it, which saves an allocation per line.
-	unread []string // lines that were put back
-	number int      // of the last line
+	src *bufio.Reader
 
-	isMarkdown bool // Next removes the outer bars, and the rule below the header
+	// block holds complete lines that were read from src but not returned yet. The lines and their fields are
+	// substrings of the block, which saves an allocation per line.
+	block string
+
+	unread     []string // the lines that were put back
+	number     int      // the number of the last line that Next returned
+	isMarkdown bool     // the text is a Markdown table, so Next removes the outer bars and the rule below the header
 }
 
 // NewLines returns the lines of a text with LF line ends.
 func NewLines(text *bufio.Reader) *Lines { return &Lines{src: text} }
 
-// Number returns that of the last line, from 1.
+// Number returns the number of the last line that Next returned, counting from 1.
 func (l *Lines) Number() int { return l.number }
 
 // Next returns the next line without its end, or io.EOF.
@@ -40,21 +43,25 @@ func (l *Lines) Next() (line string, err error) {
 		}
 		line, l.block, _ = strings.Cut(l.block, "\n")
 	}
-	if l.number++; l.isMarkdown {
+
+	l.number++
+	if l.isMarkdown {
 		line = withoutMarkdown(line)
 	}
 	return line, nil
 }
 
-// putBack makes Next return the lines that it returned last again.
+// putBack undoes the latest calls of Next, which returned the given lines.
 func (l *Lines) putBack(lines []string) {
-	l.unread, l.number = append(lines, l.unread...), l.number-len(lines)
+	l.unread = append(lines, l.unread...)
+	l.number -= len(lines)
 }
 
-// fill reads at least one line.
+// fill reads at least one complete line into l.block.
 func (l *Lines) fill() error {
 	var block strings.Builder
 	for block.Len() <= MaxLine {
+		// Take the buffered bytes up to their last line end. Take all if they have none, or if the input has ended.
 		chunk, err := l.src.Peek(l.src.Size())
 		end := bytes.LastIndexByte(chunk, '\n') + 1
 		if end == 0 || err != nil {
@@ -62,11 +69,15 @@ func (l *Lines) fill() error {
 		}
 		block.Write(chunk[:end])
 		_, _ = l.src.Discard(end) // the bytes are buffered
-		if err != nil && (block.Len() == 0 || !errors.Is(err, io.EOF)) {
+
+		isLastBlock := errors.Is(err, io.EOF) && block.Len() > 0
+		if err != nil && !isLastBlock {
 			return err
 		}
-		if l.block = block.String(); err != nil {
-			l.block = strings.TrimRight(l.block, "\x1a") // DOS marks the end of a file
+
+		l.block = block.String()
+		if isLastBlock {
+			l.block = strings.TrimRight(l.block, "\x1a") // DOS marks the end of a file with Ctrl-Z
 			return nil
 		}
 		if strings.HasSuffix(l.block, "\n") {
@@ -76,7 +87,7 @@ func (l *Lines) fill() error {
 	return fmt.Errorf("line %d is longer than the limit of %d MiB", l.number+1, MaxLine>>20)
 }
 
-// Each calls add for the remaining lines, and adds the line number to its error.
+// Each calls add for each remaining line. If add fails, Each returns the error with the line number.
 func (l *Lines) Each(add func(line string) error) error {
 	for {
 		line, err := l.Next()

@@ -10,48 +10,58 @@ import (
 	"gossip/internal/base/lazyre"
 )
 
-// ParseNumber reads a decimal number as spreadsheets write it: 0.5, 0,5, 1.234,5 or 1,234.5. One that is too large
-// is infinite.
+// ParseNumber reads a decimal number as spreadsheets write it: "0.5", "0,5", "1.234,5" or "1,234.5". A number that
+// is too large becomes infinite.
 func ParseNumber(cell string) (float64, bool) {
 	cell = Normalize(cell)
 	isForeign := func(r rune) bool { return (r < '0' || r > '9') && !strings.ContainsRune("+-.eE", r) }
 	if strings.ContainsFunc(cell, isForeign) { // ParseFloat also reads inf, nan and hexadecimal
 		return 0, false
 	}
+
 	x, err := strconv.ParseFloat(cell, 64)
 	return x, err == nil || math.IsInf(x, 0)
 }
 
-// Normalize rewrites a number, which a unit may follow, as Go writes it.
+// Normalize rewrites a number in Go's notation. A unit may follow the number.
 func Normalize(cell string) string {
 	cell = strings.Map(func(r rune) rune {
 		switch r {
 		case '\u00a0', '\u202f': // the no-break spaces that group digits
 			return -1
-		case '\u2212':
+		case '\u2212': // the minus sign
 			return '-'
 		}
 		return r
 	}, cell)
+
 	if !strings.Contains(cell, ",") {
 		return cell
 	}
 	return withDecimalPoint(cell)
 }
 
-// withDecimalPoint rewrites 0,5 and 1.234,5 and 1,234.5 as Go writes numbers.
+// withDecimalPoint rewrites numbers such as "0,5", "1.234,5" and "1,234.5" in Go's notation. It takes the last comma
+// or point as the decimal mark, and returns the text unchanged if the other separators contradict this.
 func withDecimalPoint(text string) string {
-	at := lastSeparator(text)
-	if at < 0 || strings.IndexByte(text, text[at]) < at {
+	mark := lastSeparator(text)
+	if mark < 0 {
 		return text
 	}
-	groups := strings.FieldsFunc(text[:at], func(r rune) bool { return r == ',' || r == '.' })
-	if len(groups) > 1 && slices.ContainsFunc(groups[1:], func(g string) bool { return len(g) != 3 }) {
+	isRepeated := strings.IndexByte(text, text[mark]) < mark
+	if isRepeated {
 		return text
 	}
-	return strings.Join(groups, "") + "." + text[at+1:]
+
+	groups := strings.FieldsFunc(text[:mark], func(r rune) bool { return r == ',' || r == '.' })
+	hasWrongLength := func(group string) bool { return len(group) != 3 }
+	if len(groups) > 1 && slices.ContainsFunc(groups[1:], hasWrongLength) {
+		return text
+	}
+	return strings.Join(groups, "") + "." + text[mark+1:]
 }
 
+// lastSeparator returns the index of the last comma or point, or -1.
 func lastSeparator(text string) int {
 	return max(strings.LastIndexByte(text, ','), strings.LastIndexByte(text, '.'))
 }
@@ -62,14 +72,15 @@ func IsMissing(cell string) bool {
 	return slices.Contains(spellings, strings.ToLower(cell))
 }
 
-// Marks collects the decimal marks of a file's numbers, to refuse those that may separate thousands. The zero value
-// is ready.
+// Marks collects the decimal marks of a file's numbers, so that Check can refuse marks that may be thousands
+// separators. The zero value is ready to use.
 type Marks struct {
-	point, comma place // the first number with each
-	isDecimal    bool  // some comma cannot be a thousands separator
+	point     place // the first number whose decimal mark is a point
+	comma     place // the first number whose decimal mark is a comma
+	isDecimal bool  // some comma cannot be a thousands separator
 }
 
-// place is a cell and its line, which is 0 if the format has none.
+// A place is a cell and its line number, which is 0 if the format has no lines.
 type place struct {
 	line int
 	cell string
@@ -82,25 +93,31 @@ func (p place) String() string {
 	return fmt.Sprintf("%s in line %d", Quote(p.cell), p.line)
 }
 
+// thousands matches a number such as 1,230, whose only comma could be a thousands separator.
 var thousands = lazyre.New(`^[^\d,]*[1-9]\d{0,2},\d{3}(\D*)$`)
 
-// Add notes a cell with a number.
+// Add records the decimal mark of a cell that holds a number.
 func (m *Marks) Add(line int, cell string) {
 	at := lastSeparator(cell)
 	if at < 0 {
 		return
 	}
+
 	first := &m.point
 	if cell[at] == ',' {
-		first, m.isDecimal = &m.comma, m.isDecimal || !thousands().MatchString(cell)
+		first = &m.comma
+		if !m.isDecimal && !thousands().MatchString(cell) {
+			m.isDecimal = true
+		}
 	}
 	if first.cell == "" {
 		*first = place{line, strings.Clone(cell)}
 	}
 }
 
-// Check refuses numbers with different marks, and commas that all look like that in 1,230. A semicolon between the
-// cells settles the latter, because spreadsheets use it where the comma is the decimal mark.
+// Check refuses a file that mixes decimal points and decimal commas. It also refuses a file in which every comma
+// could be a thousands separator, as in 1,230, unless semicolons separate the cells. Spreadsheets use semicolons in
+// the locales whose decimal mark is the comma.
 func (m *Marks) Check(separator rune) error {
 	const hint = "save the numbers without thousands separators, and with one decimal mark"
 	switch {
@@ -113,7 +130,7 @@ func (m *Marks) Check(separator rune) error {
 	return nil
 }
 
-// Remark says how commas were read, or returns "" if no number has one.
+// Remark says how commas were read, or returns "" if no number has a decimal comma.
 func (m *Marks) Remark() string {
 	if m.comma.cell == "" {
 		return ""

@@ -10,13 +10,20 @@ import (
 	"gossip/internal/base/lazyre"
 )
 
-// A Dialect has what differs between the kinds of tables.
+// A Dialect holds the rules that differ between the kinds of tables.
 type Dialect struct {
-	Separators string                    // besides the space, by precedence
-	IsComment  func(line string) bool    // gets a line that is not empty, without the space around it
-	IsHeader   func(cells []string) bool // only above such a line are titles skipped
+	// Separators lists the possible separators of cells, by precedence. The space is the last resort, and is not
+	// listed.
+	Separators string
+
+	// IsComment reports whether a line is a comment. The line is trimmed and not empty.
+	IsComment func(line string) bool
+
+	// IsHeader reports whether the cells of a line could be a header. Titles are skipped only above a header.
+	IsHeader func(cells []string) bool
 }
 
+// skips reports whether a line is blank or a comment.
 func (d Dialect) skips(line string) bool {
 	line = strings.TrimSpace(line)
 	return line == "" || d.IsComment(line)
@@ -24,51 +31,75 @@ func (d Dialect) skips(line string) bool {
 
 // A Preamble is what precedes the first row of a table.
 type Preamble struct {
-	Separator rune     // declared by a line such as "sep=;", or the bar of a Markdown table; else 0
+	Separator rune     // the separator that a line such as "sep=;" declares; '|' for a Markdown table; else 0
 	Titles    []string // the lines that were skipped above the header
 }
 
 // SkipPreamble reads what spreadsheets and editors put above a table. Call it before Next.
-func (l *Lines) SkipPreamble(d Dialect) (p Preamble, _ error) {
-	const maxTitleLines = 10
-	var lines []string
-	for count, size := 0, 0; count <= maxTitleLines && size < 64<<10; {
-		line, err := l.Next()
-		if errors.Is(err, io.EOF) {
-			break
-		}
-		if err != nil {
-			return p, err
-		}
-		if declared := declaredSeparator(line); declared != 0 && count == 0 && p.Separator == 0 {
-			p.Separator, lines = declared, nil
-			continue
-		}
-		if lines, size = append(lines, line), size+len(line)+1; !d.skips(line) {
-			count++
-		}
+func (l *Lines) SkipPreamble(d Dialect) (Preamble, error) {
+	lines, declared, err := l.readFirstLines(d)
+	p := Preamble{Separator: declared}
+	if err != nil {
+		return p, err
 	}
-	plain := slices.Clone(lines)
-	if l.isMarkdown = d.isMarkdown(lines); l.isMarkdown {
+
+	plain := slices.Clone(lines) // the lines without Markdown
+	l.isMarkdown = d.isMarkdown(lines)
+	if l.isMarkdown {
 		p.Separator = '|'
 		for i, line := range lines {
 			plain[i] = withoutMarkdown(line)
 		}
 	}
-	p.Titles = lines[:d.countTitleLines(plain, p.Separator)]
-	l.putBack(lines[len(p.Titles):])
+
+	titleCount := d.countTitleLines(plain, p.Separator)
+	p.Titles = lines[:titleCount]
+	l.putBack(lines[titleCount:])
 	return p, nil
 }
 
-// declaredSeparator reads a line as Excel writes it. It returns 0 for any other.
-func declaredSeparator(line string) rune {
-	if sep, found := strings.CutPrefix(strings.Trim(line, `"`), "sep="); found && sep != "" &&
-		strings.Contains(",;\t| :", sep[:1]) {
-		return rune(sep[0])
+// readFirstLines reads enough lines to find the titles. If the file begins by declaring a separator, it returns that
+// separator, and only the lines below the declaration.
+func (l *Lines) readFirstLines(d Dialect) (lines []string, declared rune, _ error) {
+	const maxTitleLines, maxSize = 10, 64 << 10
+	rows, size := 0, 0
+	for rows <= maxTitleLines && size < maxSize {
+		line, err := l.Next()
+		if errors.Is(err, io.EOF) {
+			break
+		}
+		if err != nil {
+			return nil, declared, err
+		}
+
+		if rows == 0 && declared == 0 {
+			declared = declaredSeparator(line)
+			if declared != 0 {
+				lines = nil
+				continue
+			}
+		}
+
+		lines = append(lines, line)
+		size += len(line) + 1
+		if !d.skips(line) {
+			rows++
+		}
 	}
-	return 0
+	return lines, declared, nil
 }
 
+// declaredSeparator returns the separator of a line such as "sep=;", which Excel writes. It returns 0 for any other
+// line.
+func declaredSeparator(line string) rune {
+	sep, found := strings.CutPrefix(strings.Trim(line, `"`), "sep=")
+	if !found || sep == "" || !strings.Contains(",;\t| :", sep[:1]) {
+		return 0
+	}
+	return rune(sep[0])
+}
+
+// markdownRule matches the line below the header of a Markdown table, such as "|---|--:|".
 var markdownRule = lazyre.New(`^ *\|?( *:?-{2,}:? *\|)+( *:?-{2,}:? *)? *$`)
 
 func isMarkdownRule(line string) bool {
@@ -77,49 +108,70 @@ func isMarkdownRule(line string) bool {
 
 // isMarkdown reports whether the first lines have the rule of a Markdown table, or all begin with a bar.
 func (d Dialect) isMarkdown(lines []string) bool {
-	lacksBar := func(line string) bool { return !d.skips(line) && strings.TrimSpace(line)[0] != '|' }
-	hasRow := slices.ContainsFunc(lines, func(line string) bool { return !d.skips(line) })
-	return slices.ContainsFunc(lines, isMarkdownRule) || hasRow && !slices.ContainsFunc(lines, lacksBar)
+	if slices.ContainsFunc(lines, isMarkdownRule) {
+		return true
+	}
+
+	isRow := func(line string) bool { return !d.skips(line) }
+	lacksBar := func(line string) bool { return isRow(line) && strings.TrimSpace(line)[0] != '|' }
+	return slices.ContainsFunc(lines, isRow) && !slices.ContainsFunc(lines, lacksBar)
 }
 
+// withoutMarkdown removes the outer bars from a row of a Markdown table. It returns "" for the rule.
 func withoutMarkdown(line string) string {
 	if isMarkdownRule(line) {
 		return ""
 	}
-	return strings.TrimSuffix(strings.TrimPrefix(strings.TrimSpace(line), "|"), "|")
+	line = strings.TrimSpace(line)
+	line = strings.TrimPrefix(line, "|")
+	return strings.TrimSuffix(line, "|")
 }
 
-// aside matches the parts of a title in which a separator does not count: "Links (Europe, 2024)".
+// aside matches the parts of a title in which a separator does not count: text in quotes, a trailing comment, and text
+// in parentheses, as in "Links (Europe, 2024)".
 var aside = lazyre.New(`"[^"]*"|\([^()]*\)| [#%] .*`)
 
-// countTitleLines returns the number of lines above the header, if each has at most one cell.
+func maskAsides(line string) string { return aside().ReplaceAllString(line, "x") }
+
+// countTitleLines returns the number of lines above the header. It returns 0 if none of these lines is a title, or if
+// any of them has several cells.
 func (d Dialect) countTitleLines(lines []string, declared rune) int {
 	for at, line := range lines {
-		separator := cmp.Or(declared, d.separatorOf(aside().ReplaceAllString(line, "x")))
-		if d.skips(line) || separator == ' ' {
+		separator := cmp.Or(declared, d.separatorOf(maskAsides(line)))
+		if !d.beginsWithHeader(lines[at:], separator) {
 			continue
 		}
-		if cells, err := split(line, separator); err != nil || !d.IsHeader(cells) {
-			continue
-		}
-		below := slices.DeleteFunc(slices.Clone(lines[at+1:]), d.skips)
-		if len(below) == 0 || !strings.ContainsRune(below[0], separator) {
-			continue // a row with a stray separator must not turn those above it into titles
-		}
-		titles := 0
+
+		hasTitle := false
 		for _, above := range lines[:at] {
-			cell := strings.TrimRight(aside().ReplaceAllString(above, "x"), " \t"+string(separator))
-			switch {
-			case d.skips(cell):
-			case strings.ContainsRune(cell, separator):
-				return 0
-			default:
-				titles = at
+			title := strings.TrimRight(maskAsides(above), " \t"+string(separator))
+			if d.skips(title) {
+				continue
 			}
+			if strings.ContainsRune(title, separator) {
+				return 0
+			}
+			hasTitle = true
 		}
-		if titles > 0 {
-			return titles
+		if hasTitle {
+			return at
 		}
 	}
 	return 0
+}
+
+// beginsWithHeader reports whether the first of the lines is the header of a table with the given separator, which
+// must not be the space.
+func (d Dialect) beginsWithHeader(lines []string, separator rune) bool {
+	if d.skips(lines[0]) || separator == ' ' {
+		return false
+	}
+	if cells, err := split(lines[0], separator); err != nil || !d.IsHeader(cells) {
+		return false
+	}
+
+	// The next row must have the separator too. Otherwise a row with a stray separator would turn the rows above it
+	// into titles.
+	below := slices.DeleteFunc(slices.Clone(lines[1:]), d.skips)
+	return len(below) > 0 && strings.ContainsRune(below[0], separator)
 }

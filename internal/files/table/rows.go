@@ -13,18 +13,18 @@ import (
 
 // A Table is a text of rows with one separator.
 type Table struct {
-	Preamble // its Separator is the chosen one
+	Preamble // Read sets Preamble.Separator to the separator that it chose
 	text     string
 	dialect  Dialect
 }
 
 // A Row is a line that is neither empty nor a comment. Its cells have no space around them.
 type Row struct {
-	Line  int // from 1
+	Line  int // the line number, from 1
 	Cells []string
 }
 
-// Cell returns "" beyond the end of the row.
+// Cell returns the cell in a column, or "" beyond the end of the row.
 func (r Row) Cell(column int) string {
 	if column < len(r.Cells) {
 		return r.Cells[column]
@@ -32,7 +32,7 @@ func (r Row) Cell(column int) string {
 	return ""
 }
 
-// Width returns the number of cells up to the last that is not empty.
+// Width returns the number of cells, not counting empty cells at the end.
 func (r Row) Width() int {
 	n := len(r.Cells)
 	for n > 0 && r.Cells[n-1] == "" {
@@ -47,8 +47,10 @@ func Read(r io.Reader, d Dialect, maxSize int64) (*Table, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var text strings.Builder
-	switch size, err := io.Copy(&text, io.LimitReader(decoded, maxSize+1)); {
+	size, err := io.Copy(&text, io.LimitReader(decoded, maxSize+1))
+	switch {
 	case err != nil:
 		return nil, err
 	case size > maxSize:
@@ -56,6 +58,7 @@ func Read(r io.Reader, d Dialect, maxSize int64) (*Table, error) {
 	case strings.Contains(text.String(), "\x00"):
 		return nil, errNotText()
 	}
+
 	t := &Table{text: text.String(), dialect: d}
 	lines := t.lines()
 	if t.Preamble, err = lines.SkipPreamble(d); err != nil {
@@ -68,23 +71,36 @@ func Read(r io.Reader, d Dialect, maxSize int64) (*Table, error) {
 // Text returns the whole file.
 func (t *Table) Text() string { return t.text }
 
-func (t *Table) lines() *Lines { return NewLines(bufio.NewReader(strings.NewReader(t.text))) }
+// lines returns the lines of the file, starting from the first.
+func (t *Table) lines() *Lines {
+	text := strings.NewReader(t.text)
+	return NewLines(bufio.NewReader(text))
+}
 
 var quotedText = lazyre.New(`"[^"]*"`)
 
-// chooseSeparator returns that of the first line with several cells. A declared one counts if that line has it.
+// chooseSeparator returns the separator of the first line that has several cells. The declared separator takes
+// precedence if that line contains it.
 func (d Dialect) chooseSeparator(lines *Lines, declared rune) rune {
-	var fallback rune
-	for line, err := lines.Next(); err == nil; line, err = lines.Next() { // Rows reports an error
+	var fallback rune // the separator of an earlier line whose tabs were ambiguous
+	for {
+		line, err := lines.Next()
+		if err != nil { // Rows reports any error other than io.EOF
+			break
+		}
+		if d.skips(line) {
+			continue
+		}
+
 		unquoted := quotedText().ReplaceAllString(strings.TrimSpace(line), "x")
-		switch separator := d.separatorOf(unquoted); {
-		case d.skips(line):
+		separator := d.separatorOf(unquoted)
+		switch {
 		case strings.ContainsRune(unquoted, declared):
 			return declared
 		case fallback != 0 && separator != '\t':
 			return fallback
-			// only the next line shows if these tabs end empty cells
 		case separator != '\t' && strings.Contains(line, "\t"):
+			// The tabs may be mere white space, or may delimit empty cells. The next line decides.
 			fallback = separator
 		case strings.ContainsRune(unquoted, separator):
 			return separator
@@ -103,11 +119,12 @@ func (d Dialect) separatorOf(line string) rune {
 	return ' '
 }
 
-// Rows yields the rows, and ends after an error. A cell in quotes may span lines.
+// Rows yields the rows, and stops after an error. A cell in quotes may span lines.
 func (t *Table) Rows(yield func(Row, error) bool) {
 	const maxQuotedLines = 100
 	lines := t.lines()
 	_, _ = lines.SkipPreamble(t.dialect) // Read has checked it
+
 	for {
 		line, err := lines.Next()
 		if errors.Is(err, io.EOF) {
@@ -116,9 +133,10 @@ func (t *Table) Rows(yield func(Row, error) bool) {
 		if err == nil && t.dialect.skips(line) {
 			continue
 		}
+
 		row := Row{Line: lines.Number()}
-		for i := 0; i < maxQuotedLines && strings.Count(line, `"`)%2 == 1; i++ {
-			more, _ := lines.Next() // without more lines, split fails
+		for i := 0; i < maxQuotedLines && hasOpenQuote(line); i++ {
+			more, _ := lines.Next() // if no line follows, split reports the open quote
 			line += "\n" + more
 		}
 		if err == nil {
@@ -131,15 +149,19 @@ func (t *Table) Rows(yield func(Row, error) bool) {
 	}
 }
 
+func hasOpenQuote(line string) bool { return strings.Count(line, `"`)%2 == 1 }
+
 // split returns the cells of a line.
 func split(line string, separator rune) (cells []string, err error) {
 	if separator == ' ' {
 		line = strings.TrimSpace(strings.ReplaceAll(line, "\t", " "))
 	}
+
 	switch {
 	case strings.Contains(line, `"`):
 		reader := csv.NewReader(strings.NewReader(line))
-		reader.Comma, reader.TrimLeadingSpace = separator, separator != '\t'
+		reader.Comma = separator
+		reader.TrimLeadingSpace = separator != '\t'
 		if cells, err = reader.Read(); err != nil {
 			return nil, Hinted(`quote whole cells, and write "" for a quotation mark within one`,
 				"a quotation mark is misplaced or not closed")
@@ -149,6 +171,7 @@ func split(line string, separator rune) (cells []string, err error) {
 	default:
 		cells = strings.Split(line, string(separator))
 	}
+
 	for i := range cells {
 		cells[i] = strings.TrimSpace(cells[i])
 	}

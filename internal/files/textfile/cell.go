@@ -14,7 +14,7 @@ type CSVWriter struct{ out *csv.Writer }
 // NewCSVWriter returns a writer that buffers its rows until Flush.
 func NewCSVWriter(w io.Writer) *CSVWriter { return &CSVWriter{csv.NewWriter(w)} }
 
-// Write writes a row. Flush reports its error.
+// Write writes a row. If the write fails, Flush returns the error.
 func (w *CSVWriter) Write(row []string) {
 	cells := make([]string, len(row))
 	for i, text := range row {
@@ -29,8 +29,8 @@ func (w *CSVWriter) Flush() error {
 	return w.out.Error()
 }
 
-// EscapeCell returns text for a cell of a CSV file. If a spreadsheet would take it for a formula, it gets an
-// apostrophe in front. So does text that UnescapeCell would change. Numbers stay as they are.
+// EscapeCell returns text as a cell of a CSV file. It prepends an apostrophe if a spreadsheet would take the text
+// for a formula, or if UnescapeCell would otherwise change the text. Numbers stay as they are.
 func EscapeCell(text string) string {
 	if needsEscape(text) {
 		return "'" + text
@@ -46,12 +46,16 @@ func UnescapeCell(cell string) string {
 	return cell
 }
 
+// needsEscape reports whether text, after any apostrophes and spaces, begins like a formula and is not a number.
 func needsEscape(text string) bool {
-	const formulaStarts = "=+-@\t\r\n＝＋－＠" // East Asian spreadsheets also take the full-width signs
-	start := strings.TrimLeft(text, "' ")
-	if first, _ := utf8.DecodeRuneInString(start); !strings.ContainsRune(formulaStarts, first) {
+	const formulaStarts = "=+-@\t\r\n＝＋－＠" // East Asian spreadsheets also accept the full-width signs
+	trimmed := strings.TrimLeft(text, "' ")
+	first, _ := utf8.DecodeRuneInString(trimmed)
+	if !strings.ContainsRune(formulaStarts, first) {
 		return false
 	}
-	_, err := strconv.ParseFloat(start, 64)
-	return err != nil || strings.Trim(start, "+-.0123456789eE") != ""
+
+	_, err := strconv.ParseFloat(trimmed, 64)
+	isDecimalNumber := err == nil && strings.Trim(trimmed, "+-.0123456789eE") == ""
+	return !isDecimalNumber
 }

@@ -12,20 +12,20 @@ import (
 	"golang.org/x/text/transform"
 )
 
-// byteOrderMark is the mark as UTF-8.
+// byteOrderMark is the byte order mark, encoded as UTF-8.
 const byteOrderMark = "\ufeff"
 
-// headSize is how many bytes at most decide the encoding.
+// headSize is the maximum number of bytes that are examined to detect the encoding.
 const headSize = 1024
 
 // A wideEncoding has code units of several bytes.
 type wideEncoding struct {
 	encoding.Encoding
-	unitSize int
+	unitSize int // the size of a code unit, in bytes
 	order    binary.ByteOrder
 }
 
-// wideEncodings lists UTF-32 first, because its little-endian mark begins with that of UTF-16.
+// wideEncodings lists UTF-32 first, because its little-endian byte order mark begins with the mark of UTF-16.
 func wideEncodings() []wideEncoding {
 	return []wideEncoding{
 		{utf32.UTF32(utf32.LittleEndian, utf32.IgnoreBOM), 4, binary.LittleEndian},
@@ -44,7 +44,7 @@ type decoder struct {
 func (d *decoder) Read(p []byte) (int, error) {
 	if d.decoded == nil {
 		head, err := readHead(d.source)
-		if err != nil { // a terminal reports the end only once
+		if err != nil { // keep the error for later, because a terminal reports the end of the input only once
 			d.source = failedReader{err}
 		}
 		d.decoded = decode(head, d.source)
@@ -52,16 +52,18 @@ func (d *decoder) Read(p []byte) (int, error) {
 	return d.decoded.Read(p)
 }
 
+// A failedReader returns err from every read.
 type failedReader struct{ err error }
 
 func (f failedReader) Read([]byte) (int, error) { return 0, f.err }
 
-// readHead reads the first line, and what has arrived with it, up to headSize bytes.
+// readHead reads the first line and any input that arrives together with that line, up to headSize bytes.
 func readHead(r io.Reader) ([]byte, error) {
 	head := make([]byte, 0, headSize)
 	for len(head) < headSize && !hasWholeLine(head) {
 		n, err := io.ReadAtLeast(r, head[len(head):headSize], 1)
-		if head = head[:len(head)+n]; err != nil {
+		head = head[:len(head)+n]
+		if err != nil {
 			return head, err
 		}
 	}
@@ -80,23 +82,26 @@ func hasWholeLine(head []byte) bool {
 	return len(head)%unitSize == 0 && bytes.ContainsAny(head, "\r\n")
 }
 
-// decode returns the text that begins with head.
+// decode detects the encoding from head, and returns head followed by rest as UTF-8 without a byte order mark.
 func decode(head []byte, rest io.Reader) io.Reader {
-	from := func(start int) io.Reader { return io.MultiReader(bytes.NewReader(head[start:]), rest) }
+	inputFrom := func(start int) io.Reader { return io.MultiReader(bytes.NewReader(head[start:]), rest) }
+
 	if bytes.HasPrefix(head, []byte(byteOrderMark)) {
-		return from(len(byteOrderMark))
+		return inputFrom(len(byteOrderMark))
 	}
 	for _, e := range wideEncodings() {
-		if len(head) >= e.unitSize && e.firstUnit(head) == '\ufeff' {
-			return transform.NewReader(from(e.unitSize), e.NewDecoder())
+		hasMark := len(head) >= e.unitSize && e.firstUnit(head) == '\ufeff'
+		if hasMark {
+			return transform.NewReader(inputFrom(e.unitSize), e.NewDecoder())
 		}
 	}
+
 	for _, e := range wideEncodings() {
 		if e.fits(head) {
-			return transform.NewReader(from(0), e.NewDecoder())
+			return transform.NewReader(inputFrom(0), e.NewDecoder())
 		}
 	}
-	return from(0)
+	return inputFrom(0)
 }
 
 func (e wideEncoding) firstUnit(text []byte) uint32 {
@@ -106,13 +111,14 @@ func (e wideEncoding) firstUnit(text []byte) uint32 {
 	return e.order.Uint32(text)
 }
 
-// fits reports whether head, which has no byte order mark, is in this encoding: it begins with a line without
-// control characters, which has a line end or else is mostly ASCII. Both need zero bytes, so UTF-8 without
-// NUL characters never fits.
+// fits reports whether head, which has no byte order mark, is in this encoding. Its first line must have no
+// control characters, and must either have a line end or be mostly ASCII. In a wide encoding, both line ends and
+// ASCII characters contain zero bytes, so UTF-8 without NUL characters never fits.
 func (e wideEncoding) fits(head []byte) bool {
 	units, ascii := 0, 0
 	for ; len(head) >= e.unitSize; head = head[e.unitSize:] {
-		switch unit := e.firstUnit(head); {
+		unit := e.firstUnit(head)
+		switch {
 		case unit == '\n', unit == '\r':
 			return true
 		case unit < ' ' && unit != '\t', unit > utf8.MaxRune:

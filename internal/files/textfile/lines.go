@@ -8,7 +8,7 @@ import (
 	"io"
 )
 
-// maxSkipped is how many bytes of a line that is too long are read in search of its end.
+// maxSkipped limits the search for the end of a line that is too long, in bytes.
 const maxSkipped = 64 << 20
 
 var (
@@ -18,24 +18,26 @@ var (
 	ErrEndlessLine = fmt.Errorf("the line has no end within %d MiB", maxSkipped>>20)
 )
 
-// Lines reads lines of free text, such as messages, in the encodings that NewReader takes. Unlike NewReader,
-// it keeps a CR within a line: lines end with LF or CR LF, and with CR only if no LF ends the first one.
+// Lines reads lines of free text, such as messages, in the encodings that NewReader accepts. Unlike NewReader,
+// it keeps a CR within a line. Lines end with LF or CR LF. They end with a single CR only if the start of the
+// input has no LF.
 type Lines struct {
 	in        *bufio.Reader
-	maxLength int
-	end       byte  // of each line; 0 before the first read
-	number    int   // of the last line that was read
-	inLine    bool  // the last line was too long, and its rest is unread
-	err       error // what ended the input
+	maxLength int // the limit of a line, in bytes
+
+	end    byte  // the byte that ends a line; 0 before the first read
+	number int   // the number of the last line that was read
+	inLine bool  // the last line was too long, and its rest is unread
+	err    error // the error that ended the input
 }
 
-// NewLines returns the lines of r, which may have maxLength bytes each. Its memory is proportional to that.
+// NewLines returns the lines of r, which may have maxLength bytes each. It uses memory proportional to maxLength.
 func NewLines(r io.Reader, maxLength int) *Lines {
 	size := len(byteOrderMark) + maxLength + len("\r\n")
 	return &Lines{in: bufio.NewReaderSize(&decoder{source: r}, size), maxLength: maxLength}
 }
 
-// Number returns the number of the line that Next has returned or refused, from 1. Blank lines count.
+// Number returns the number of the last line that Next returned or refused, counting from 1. Blank lines count.
 func (l *Lines) Number() int { return l.number }
 
 // Next returns the next line that is not blank, without its end, or io.EOF. It returns ErrLineTooLong as
@@ -47,20 +49,20 @@ func (l *Lines) Next() (string, error) {
 	if l.inLine {
 		l.skipRest()
 	}
+
 	for l.err == nil {
 		line, err := l.in.ReadSlice(l.end)
-		if l.inLine = errors.Is(err, bufio.ErrBufferFull); !l.inLine {
+		l.inLine = errors.Is(err, bufio.ErrBufferFull)
+		if !l.inLine {
 			l.err = err
 		}
-		if len(line) == 0 || l.err != nil && l.err != io.EOF {
+		hasFailed := l.err != nil && l.err != io.EOF
+		if len(line) == 0 || hasFailed {
 			break
 		}
+
 		l.number++
-		line = bytes.TrimSuffix(bytes.TrimSuffix(line, []byte("\n")), []byte("\r"))
-		if l.end == '\r' {
-			line = bytes.TrimPrefix(line, []byte("\n")) // of a CR LF
-		}
-		line = bytes.TrimPrefix(line, []byte(byteOrderMark)) // files that were concatenated have one each
+		line = l.trim(line)
 		if l.inLine || len(line) > l.maxLength {
 			return "", ErrLineTooLong
 		}
@@ -71,26 +73,46 @@ func (l *Lines) Next() (string, error) {
 	return "", l.err
 }
 
-// chooseEnd waits for the first LF. Without one, lines end with CR if there is any.
+// trim removes the line end and any byte order mark from a line.
+func (l *Lines) trim(line []byte) []byte {
+	line = bytes.TrimSuffix(line, []byte("\n"))
+	line = bytes.TrimSuffix(line, []byte("\r"))
+	if l.end == '\r' {
+		line = bytes.TrimPrefix(line, []byte("\n")) // the previous line ended with CR LF
+	}
+	return bytes.TrimPrefix(line, []byte(byteOrderMark)) // in concatenated files, each part has its own mark
+}
+
+// chooseEnd sets l.end. It chooses CR only if the start of the input has a CR but no LF.
 func (l *Lines) chooseEnd() {
 	l.end = '\n'
-	for searched := 0; ; {
-		_, err := l.in.Peek(searched + 1)
-		head, _ := l.in.Peek(l.in.Buffered())
-		if bytes.IndexByte(head[searched:], '\n') >= 0 {
-			return
-		}
-		if searched = len(head); err == nil {
-			continue
-		}
-		if bytes.IndexByte(head, '\r') >= 0 && !endsBeforeLF(head, err) {
-			l.end = '\r'
-		}
-		if !errors.Is(err, bufio.ErrBufferFull) { // Peek has consumed the error
-			l.in.Reset(io.MultiReader(bytes.NewReader(bytes.Clone(head)), failedReader{err}))
-		}
+	head, err := l.waitForLF()
+	if err == nil {
 		return
 	}
+
+	if bytes.IndexByte(head, '\r') >= 0 && !endsBeforeLF(head, err) {
+		l.end = '\r'
+	}
+	if !errors.Is(err, bufio.ErrBufferFull) {
+		// Peek has consumed the error. Put it back after the buffered bytes.
+		buffered := bytes.NewReader(bytes.Clone(head))
+		l.in.Reset(io.MultiReader(buffered, failedReader{err}))
+	}
+}
+
+// waitForLF fills the buffer until it contains an LF, and returns the buffered bytes without consuming them.
+// It also returns an error if the buffer becomes full or the input ends before an LF arrives.
+func (l *Lines) waitForLF() (head []byte, err error) {
+	for err == nil {
+		searched := len(head)
+		_, err = l.in.Peek(searched + 1)
+		head, _ = l.in.Peek(l.in.Buffered())
+		if bytes.IndexByte(head[searched:], '\n') >= 0 {
+			return head, nil
+		}
+	}
+	return head, err
 }
 
 // endsBeforeLF reports whether the only CR of a full buffer is its last byte, so that an LF may follow.
@@ -103,7 +125,8 @@ func (l *Lines) skipRest() {
 	l.inLine = false
 	for skipped := l.in.Size(); skipped < maxSkipped; {
 		rest, err := l.in.ReadSlice(l.end)
-		if skipped += len(rest); !errors.Is(err, bufio.ErrBufferFull) {
+		skipped += len(rest)
+		if !errors.Is(err, bufio.ErrBufferFull) {
 			l.err = err
 			return
 		}

@@ -25,14 +25,15 @@ var (
 	errLongKey = fmt.Errorf("a key is longer than %d bytes", maxKeyLength)
 )
 
-// CheckTOML refuses deep nesting and long keys, for which the decoder needs memory that grows with the square
-// of the size. The error begins with the line. Errors of syntax are left to the decoder.
+// CheckTOML refuses deep nesting and long keys, for which the decoder's memory would grow quadratically with the
+// size of the text. The error begins with the line number. Syntax errors are left to the decoder.
 func CheckTOML(text string) error {
 	s := tomlScanner{inKey: true}
 	for at := 0; at < len(text); {
 		token := text[at : at+tomlTokenLength(text[at:])]
 		if err := s.scan(token); err != nil {
-			return fmt.Errorf("line %d: %w", 1+strings.Count(text[:at], "\n"), err)
+			line := 1 + strings.Count(text[:at], "\n")
+			return fmt.Errorf("line %d: %w", line, err)
 		}
 		at += len(token)
 	}
@@ -41,55 +42,74 @@ func CheckTOML(text string) error {
 
 // A tomlScanner follows the structure of a TOML text.
 type tomlScanner struct {
-	open      []tomlLevel
-	inKey     bool // in a key or in the header of a table
-	keyLength int
-	depth     int // at the current token; each part of a dotted key is a level
-	baseDepth int // of the table that the last header named
+	open      []tomlLevel // the open arrays and inline tables, innermost last
+	inKey     bool        // the scanner is in a key or in the header of a table
+	keyLength int         // the length of the current key, in bytes
+	depth     int         // the nesting depth at the current token; each part of a dotted key is a level
+	baseDepth int         // the depth of the table that the last header named
 }
 
 // A tomlLevel is an array or an inline table that is not closed yet.
 type tomlLevel struct {
 	isTable bool
-	depth   int
+	depth   int // the nesting depth of the elements
 }
 
+// scan advances the scanner by one token, and checks the limits.
 func (s *tomlScanner) scan(token string) error {
-	switch c := token[0]; {
-	case c == '#', c == ' ', c == '\t':
-	case c == '\n' && len(s.open) == 0:
-		s.beginKey(s.baseDepth)
-	case c == '\n':
-	case s.inKey && c == '[' && len(s.open) == 0:
-		s.depth = 1
-	case s.inKey && c == ']' && len(s.open) == 0:
-		s.baseDepth = s.depth
-	case c == '[', c == '{':
-		s.depth++
-		s.open = append(s.open, tomlLevel{isTable: c == '{', depth: s.depth})
-		s.inKey, s.keyLength = c == '{', 0
-	case (c == ']' || c == '}') && len(s.open) > 0:
-		last := len(s.open) - 1
-		s.depth, s.open, s.inKey = s.open[last].depth-1, s.open[:last], false
-	case c == ',' && len(s.open) > 0 && s.open[len(s.open)-1].isTable:
-		s.beginKey(s.open[len(s.open)-1].depth)
-	case c == '=':
-		s.inKey = false
-	case s.inKey && c == '.':
-		s.depth++
-	case s.inKey:
-		s.keyLength += len(token)
-	}
+	s.advance(token)
+
+	endsKey := token == "=" || token == "]" // long text that ends otherwise is a syntax error
 	switch {
 	case s.depth > MaxNesting:
 		return ErrTooDeep
-	case s.keyLength > maxKeyLength && (token == "=" || token == "]"): // other text is an error of syntax
+	case s.keyLength > maxKeyLength && endsKey:
 		return errLongKey
 	}
 	return nil
 }
 
-func (s *tomlScanner) beginKey(depth int) { s.inKey, s.keyLength, s.depth = true, 0, depth }
+func (s *tomlScanner) advance(token string) {
+	c := token[0]
+	isNested := len(s.open) > 0
+	innermost := len(s.open) - 1
+
+	switch {
+	case c == '#', c == ' ', c == '\t': // comments and white space change nothing
+	case c == '\n':
+		if !isNested {
+			s.beginKey(s.baseDepth)
+		}
+	case c == '[' && s.inKey && !isNested: // the header of a table begins
+		s.depth = 1
+	case c == ']' && s.inKey && !isNested: // the header ends
+		s.baseDepth = s.depth
+	case c == '[', c == '{':
+		isTable := c == '{'
+		s.depth++
+		s.open = append(s.open, tomlLevel{isTable: isTable, depth: s.depth})
+		s.inKey = isTable
+		s.keyLength = 0
+	case (c == ']' || c == '}') && isNested:
+		s.depth = s.open[innermost].depth - 1
+		s.open = s.open[:innermost]
+		s.inKey = false
+	case c == ',' && isNested && s.open[innermost].isTable:
+		s.beginKey(s.open[innermost].depth)
+	case c == '=':
+		s.inKey = false
+	case c == '.' && s.inKey:
+		s.depth++
+	case s.inKey:
+		s.keyLength += len(token)
+	}
+}
+
+func (s *tomlScanner) beginKey(depth int) {
+	s.inKey = true
+	s.keyLength = 0
+	s.depth = depth
+}
 
 // tomlTokenLength returns the length of the string or the comment with which text begins, or else 1.
 func tomlTokenLength(text string) int {
@@ -103,20 +123,23 @@ func tomlTokenLength(text string) int {
 	return 1
 }
 
+// tomlStringLength returns the length of the string with which text begins, including its quotes.
 func tomlStringLength(text string) int {
 	quote := text[:1]
 	if triple := strings.Repeat(quote, 3); strings.HasPrefix(text, triple) {
 		quote = triple
 	}
+
 	for at := len(quote); at < len(text); at++ {
 		switch {
 		case text[at] == '\\' && quote[0] == '"':
-			at++
-		case !strings.HasPrefix(text[at:], quote):
+			at++ // skip the escaped character
+		case !strings.HasPrefix(text[at:], quote): // the string continues
 		case len(quote) == 1:
 			return at + 1
-		default: // the content may end with quotes
-			return len(text) - len(strings.TrimLeft(text[at:], quote[:1]))
+		default: // the content of a multi-line string may end with quotes, so take all consecutive quotes
+			rest := strings.TrimLeft(text[at:], quote[:1])
+			return len(text) - len(rest)
 		}
 	}
 	return len(text)
@@ -129,20 +152,23 @@ func LimitJSON(r io.Reader) io.Reader { return &jsonLimiter{source: r} }
 func IsLimit(err error) bool { return errors.Is(err, ErrTooDeep) || errors.Is(err, ErrLongValue) }
 
 type jsonLimiter struct {
-	source            io.Reader
-	depth             int
-	tokenLength       int // bytes since the last bracket or comma
-	inString, escaped bool
-	err               error
+	source      io.Reader
+	depth       int // the number of open arrays and objects
+	tokenLength int // the number of bytes since the last bracket or comma
+	inString    bool
+	escaped     bool  // the last byte was a backslash that escapes the next byte
+	err         error // the error of the limit that was exceeded
 }
 
 func (l *jsonLimiter) Read(p []byte) (int, error) {
 	if l.err != nil {
 		return 0, l.err
 	}
+
 	n, err := l.source.Read(p)
 	for i, c := range p[:n] {
-		if l.err = l.scan(c); l.err != nil {
+		l.err = l.scan(c)
+		if l.err != nil {
 			return i, l.err
 		}
 	}
@@ -159,12 +185,15 @@ func (l *jsonLimiter) scan(c byte) error {
 	case l.inString:
 		l.escaped = c == '\\'
 	case c == '[', c == '{':
-		l.depth, l.tokenLength = l.depth+1, 0
+		l.depth++
+		l.tokenLength = 0
 	case c == ']', c == '}':
-		l.depth, l.tokenLength = l.depth-1, 0
+		l.depth--
+		l.tokenLength = 0
 	case c == ',':
 		l.tokenLength = 0
 	}
+
 	switch {
 	case l.depth > MaxNesting:
 		return ErrTooDeep

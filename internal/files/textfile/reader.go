@@ -21,7 +21,9 @@ type reader struct {
 func (r *reader) Read(p []byte) (int, error) {
 	for {
 		n, err := r.decoded.Read(p)
-		if kept := r.replaceCR(p[:n]); kept > 0 || n == 0 || err != nil {
+		kept := r.replaceCR(p[:n])
+		onlyDroppedLF := n > 0 && kept == 0 // read again instead of returning no bytes
+		if !onlyDroppedLF || err != nil {
 			return kept, err
 		}
 	}
@@ -32,16 +34,20 @@ func (r *reader) replaceCR(p []byte) int {
 	if !r.afterCR && bytes.IndexByte(p, '\r') < 0 {
 		return len(p)
 	}
+
 	kept := 0
 	for _, c := range p {
-		skip := c == '\n' && r.afterCR
-		if r.afterCR = c == '\r'; r.afterCR {
+		endsCRLF := c == '\n' && r.afterCR
+		r.afterCR = c == '\r'
+		if endsCRLF {
+			continue
+		}
+
+		if c == '\r' {
 			c = '\n'
 		}
-		if !skip {
-			p[kept] = c
-			kept++
-		}
+		p[kept] = c
+		kept++
 	}
 	return kept
 }
