@@ -9,6 +9,7 @@ import (
 // categories numbers the texts of a categorical column from 0, in the order of the rows.
 type categories map[string]int
 
+// number returns the number of a cell's category, and adds the category if it is new.
 func (c categories) number(cell string) int {
 	if _, isKnown := c[cell]; !isKnown {
 		c[cell] = len(c)
@@ -16,8 +17,8 @@ func (c categories) number(cell string) int {
 	return c[cell]
 }
 
-// features returns how many features the column becomes. Two categories need only one, and so does a numeric column,
-// which has no categories.
+// features returns how many features the column becomes. A column with two categories needs only one feature. So
+// does a numeric column, which has no categories.
 func (c categories) features() int {
 	if len(c) <= 2 {
 		return 1
@@ -25,13 +26,14 @@ func (c categories) features() int {
 	return len(c)
 }
 
-// encodeCategories replaces the number of a category by a feature for each category, of which one is 1 and the others
-// are 0. columns has an element for each feature of the table.
+// encodeCategories applies one-hot encoding to t: it replaces the number of a category by one feature per category,
+// of which one is 1 and the others are 0. columns[i] holds the categories of feature i before the encoding.
 func encodeCategories(t *dataset.Table, columns []categories) error {
 	features := 0
 	for _, c := range columns {
 		features += c.features()
 	}
+
 	if features == t.Features {
 		return nil
 	}
@@ -41,7 +43,9 @@ func encodeCategories(t *dataset.Table, columns []categories) error {
 			text.Thousands(dataset.MaxFeatures), text.Thousands(dataset.MaxCells)).
 			WithHint("remove the columns with the most categories, or " + sampleHint)
 	}
-	values, at := make([]float64, features*t.Len()), 0
+
+	values := make([]float64, features*t.Len())
+	at := 0
 	for i, x := range t.Values {
 		width := columns[i%len(columns)].features()
 		if width == 1 {
@@ -51,6 +55,8 @@ func encodeCategories(t *dataset.Table, columns []categories) error {
 		}
 		at += width
 	}
-	t.Features, t.Values = features, values
+
+	t.Features = features
+	t.Values = values
 	return nil
 }

@@ -33,7 +33,7 @@ func isNumber(cell string) bool {
 	return ok
 }
 
-// canonicalLabel returns the same text for 1, +1 and 1.0.
+// canonicalLabel returns a class label in a form that is the same for all spellings of a number, such as 1, +1 and 1.0.
 func canonicalLabel(cell string) string {
 	if x, ok := table.ParseNumber(cell); ok && math.Abs(x) <= dataset.MaxValue {
 		return strconv.FormatFloat(x+0, 'g', -1, 64) // adding 0 turns -0 into 0

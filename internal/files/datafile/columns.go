@@ -15,10 +15,10 @@ import (
 type role int
 
 const (
-	numeric     role = iota // it is one feature
-	categorical             // it has texts, each of which becomes a feature of 0 and 1
-	key                     // it identifies the rows, and is left out
-	class
+	numeric     role = iota // the column is one feature
+	categorical             // the column has texts, which are one-hot encoded
+	key                     // the column identifies the rows, and is left out
+	class                   // the column has the class labels
 )
 
 // keyName matches names such as patient_id, PassengerId and "Sample code number".
@@ -26,62 +26,80 @@ var keyName = lazyre.New(`[a-z]I[dD]$|(?i:(^|\PL)(id|uuid|guid)(\PL|$)|` +
 	`(^|\PL|row|user|patient|sample|customer)(id|idx|index|key|code|no|nr|number)\.?$|^(#|row)$)`)
 
 const (
-	maxNumericCategories = 20 // that look like numbers, such as 10-19
-	manyRows             = 50 // among which the texts of a category would recur
+	// maxNumericCategories limits the categories of a column whose cells look like numbers, such as 10-19.
+	maxNumericCategories = 20
+	// manyRows is the number of rows from which the texts of a categorical column can be expected to recur.
+	manyRows = 50
 )
 
 // A sample is the first cells of a column, below the header.
 type sample struct {
 	cells    []string
-	distinct int
+	distinct int // the number of different cells
 }
 
 func newSample(rows []table.Row, column int) (s sample) {
 	seen := make(map[string]bool)
 	for _, row := range rows {
-		s.cells, seen[row.Cell(column)] = append(s.cells, row.Cell(column)), true
+		cell := row.Cell(column)
+		s.cells = append(s.cells, cell)
+		seen[cell] = true
 	}
 	s.distinct = len(seen)
 	return s
 }
 
-// roleOf decides a column that does not have the classes.
+// roleOf chooses the role of a column other than the column of the class labels.
 func (l layout) roleOf(column int, s sample) role {
 	name := ""
 	if column < len(l.names) {
 		name = l.names[column]
 	}
+
 	isSavedIndex := strings.HasPrefix(strings.ToLower(name), "unnamed: 0") // pandas has read the index as a column
-	mostlyDiffer := 2*s.distinct > len(s.cells)
-	switch {
-	case strings.EqualFold(name, "id"), isSavedIndex, column == 0 && l.names != nil && name == "", s.countsRows(column):
+	isUnnamedIndex := column == 0 && l.names != nil && name == ""
+	if strings.EqualFold(name, "id") || isSavedIndex || isUnnamedIndex || s.countsRows(column) {
 		return key
-	case s.isText() && !mostlyDiffer, s.mixesCategories():
+	}
+
+	isText := s.isText()
+	mostlyDiffer := 2*s.distinct > len(s.cells)
+	if (isText && !mostlyDiffer) || s.mixesCategories() {
 		return categorical
-	case s.isText() && (s.isUnique() || len(s.cells) >= manyRows),
-		keyName().MatchString(name) && mostlyDiffer && (!slices.ContainsFunc(s.cells, isFeature) || s.integers() != nil),
-		column == 0 && (name == "" || isNumber(name)) && s.looksLikeIDs():
+	}
+
+	// Weaker signs of a key count only if the column is not categorical.
+	hasRealName := name != "" && !isNumber(name)
+	switch {
+	case isText && (s.isUnique() || len(s.cells) >= manyRows):
+		return key
+	case keyName().MatchString(name) && mostlyDiffer && s.couldBeKeys():
+		return key
+	case column == 0 && !hasRealName && s.looksLikeIDs():
 		return key
 	}
 	return numeric
 }
 
-// isText reports whether no cell is a number. Many different cells such as 45% or $3 are rather numbers that need a
-// correction.
+// isText reports whether a column has texts and no numbers. If no cell begins with a letter, the column must have
+// only a few different cells: many different cells such as 45% or $3 are probably numbers that need a correction.
 func (s sample) isText() bool {
+	if slices.ContainsFunc(s.cells, isFeature) {
+		return false
+	}
+
 	beginsWithLetter := func(cell string) bool {
 		first, _ := utf8.DecodeRuneInString(cell)
 		return unicode.IsLetter(first) && !isMissing(cell)
 	}
-	if slices.ContainsFunc(s.cells, isFeature) {
-		return false
+	if slices.ContainsFunc(s.cells, beginsWithLetter) {
+		return true
 	}
-	return slices.ContainsFunc(s.cells, beginsWithLetter) ||
-		s.distinct > 1 && s.distinct <= min(maxNumericCategories, len(s.cells)/2)
+	return s.distinct > 1 && s.hasFewValues()
 }
 
 // mixesCategories reports whether a column has a few different numbers and texts, such as 2, 3, 4 and 5more. The texts
-// are too frequent to be mistakes.
+// must be too frequent to be mistakes.
 func (s sample) mixesCategories() bool {
 	texts := 0
 	for _, cell := range s.cells {
@@ -89,13 +107,26 @@ func (s sample) mixesCategories() bool {
 			texts++
 		}
 	}
-	return texts > 2 && 10*texts >= len(s.cells) && s.distinct <= min(maxNumericCategories, len(s.cells)/2)
+
+	textsAreFrequent := texts > 2 && 10*texts >= len(s.cells)
+	return textsAreFrequent && s.hasFewValues()
 }
 
-// isUnique reports whether hardly any cell is repeated. Some tables have a few subjects twice.
+// hasFewValues reports whether the different cells are few enough to be categories, even if they look like numbers.
+func (s sample) hasFewValues() bool {
+	return s.distinct <= min(maxNumericCategories, len(s.cells)/2)
+}
+
+// couldBeKeys reports whether a column has either no numbers or only unsigned integers.
+func (s sample) couldBeKeys() bool {
+	return !slices.ContainsFunc(s.cells, isFeature) || s.integers() != nil
+}
+
+// isUnique reports whether at least 90% of the cells differ. It tolerates repeats, because some tables list a few
+// subjects twice.
 func (s sample) isUnique() bool { return 10*s.distinct >= 9*len(s.cells) }
 
-// integers returns nil unless all cells are integers without a sign.
+// integers returns the cells as numbers, or nil unless all cells are unsigned integers.
 func (s sample) integers() []uint64 {
 	numbers := make([]uint64, len(s.cells))
 	for i, cell := range s.cells {
@@ -107,12 +138,13 @@ func (s sample) integers() []uint64 {
 	return numbers
 }
 
-// countsRows reports whether the column has the numbers of the rows. The first may start again, as the index of
-// joined tables does.
+// countsRows reports whether the column holds the row numbers. In the first column, the count may restart after
+// minRowsOfPart rows, as the index of concatenated tables does.
 func (s sample) countsRows(column int) bool {
-	const minRows, minRowsOfPart = 4, 50 // fewer could do so by chance
+	const minRows, minRowsOfPart = 4, 50 // fewer rows could be consecutive by chance
 	if column == 0 {
-		return len(s.cells) >= minRows && isCount(s.cells[:min(len(s.cells), minRowsOfPart)])
+		firstPart := s.cells[:min(len(s.cells), minRowsOfPart)]
+		return len(s.cells) >= minRows && isCount(firstPart)
 	}
 	return len(s.cells) >= 2*minRows && isCount(s.cells)
 }
@@ -125,12 +157,16 @@ func (s sample) looksLikeIDs() bool {
 	if len(ids) < minRows || !s.isUnique() {
 		return false
 	}
+
 	ascents := 0
 	for i := 1; i < len(ids); i++ {
 		if ids[i] > ids[i-1] {
 			ascents++
 		}
 	}
+	mostlyAscend := 4*ascents >= 3*len(ids)
+
 	slices.Sort(ids)
-	return 4*ascents >= 3*len(ids) || ids[len(ids)/2] >= smallestLongID
+	median := ids[len(ids)/2]
+	return mostlyAscend || median >= smallestLongID
 }

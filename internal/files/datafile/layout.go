@@ -12,19 +12,22 @@ import (
 	"gossip/internal/files/table"
 )
 
-// layout says what the columns of a table are. They count from 0.
+// A layout describes the columns of a table. Columns count from 0.
 type layout struct {
-	width int
-	label int
-	names []string // nil without a header
-	roles []role
+	width int      // the number of columns
+	label int      // the column of the class labels
+	names []string // the names of the columns; nil without a header
+	roles []role   // the role of each column
 
-	twoValued []int // the columns besides label whose first rows have two values, so that they could be the classes
+	// twoValued lists the columns, other than label, that have exactly two values in the first rows. Any of them
+	// could hold the class labels.
+	twoValued []int
 }
 
 // layoutRows is how many rows decide the layout.
 const layoutRows = 1000
 
+// findLayout derives the layout from the first rows. label is the value of --label.
 func findLayout(rows *records, label string) (l layout, err error) {
 	head, err := rows.first(layoutRows)
 	if err != nil {
@@ -33,25 +36,33 @@ func findLayout(rows *records, label string) (l layout, err error) {
 	if len(head) < 2 {
 		return l, problem.Usagef("the table has %s", text.Amount(len(head), "row")).WithHint(tableHint)
 	}
+
 	first, rest := head[0], head[1:]
 	l.width = max(first.Width(), rest[0].Width())
 	if l.width < 2 {
 		return l, problem.Usagef("line %d has only one column", first.Line).WithHint(tableHint)
 	}
-	hasKeys := !isNumber(rest[0].Cells[0]) || couldNumberRows(rest)
-	if first.Width() == l.width-1 && !hasNumber(first.Cells) && hasKeys {
-		first.Cells = slices.Insert(first.Cells, 0, "") // R's write.table has no name for the row names
+
+	// R's write.table omits the header cell above the row names.
+	hasRowNames := !isNumber(rest[0].Cells[0]) || couldNumberRows(rest)
+	isShortHeader := first.Width() == l.width-1 && !hasNumber(first.Cells)
+	if isShortHeader && hasRowNames {
+		first.Cells = slices.Insert(first.Cells, 0, "")
 	}
+
 	if l.label, err = findLabel(first, l.width, label); err != nil {
 		return l, err
 	}
-	isNamed := label != "" && !isColumnNumber(label)
-	if isNamed || l.isHeader(first, rest, rows) {
-		l.names, head = first.Cells, rest
+	labelIsName := label != "" && !isColumnNumber(label)
+	dataRows := head
+	if labelIsName || l.isHeader(first, rest, rows) {
+		l.names = first.Cells
+		dataRows = rest
 	}
+
 	features := l.width - 1
-	if features <= 2*dataset.MaxFeatures { // else it is not worth examining each column
-		l.assignRoles(head)
+	if features <= 2*dataset.MaxFeatures { // a wider table is refused without examining each column
+		l.assignRoles(dataRows)
 		features = len(l.columns(numeric, categorical))
 	}
 	if features > dataset.MaxFeatures {
@@ -61,7 +72,7 @@ func findLayout(rows *records, label string) (l layout, err error) {
 	return l, nil
 }
 
-// assignRoles decides the columns from the first rows. At least one is a feature.
+// assignRoles chooses the role of each column from the first rows. At least one column becomes a feature.
 func (l *layout) assignRoles(rows []table.Row) {
 	l.roles = make([]role, l.width)
 	for column := range l.roles {
@@ -69,17 +80,23 @@ func (l *layout) assignRoles(rows []table.Row) {
 			l.roles[column] = class
 			continue
 		}
+
 		s := newSample(rows, column)
-		if l.roles[column] = l.roleOf(column, s); s.distinct == 2 {
+		l.roles[column] = l.roleOf(column, s)
+		if s.distinct == 2 {
 			l.twoValued = append(l.twoValued, column)
 		}
 	}
-	if keys := l.columns(key); len(keys) == l.width-1 {
-		l.roles[keys[len(keys)-1]] = numeric
+
+	keys := l.columns(key)
+	hasNoFeature := len(keys) == l.width-1
+	if hasNoFeature {
+		lastKey := keys[len(keys)-1]
+		l.roles[lastKey] = numeric
 	}
 }
 
-// columns returns those that have one of some roles.
+// columns returns the columns that have one of the given roles.
 func (l layout) columns(roles ...role) (columns []int) {
 	for column, r := range l.roles {
 		if slices.Contains(roles, r) {
@@ -95,8 +112,9 @@ func (l layout) labelHint() string {
 	if len(l.twoValued) == 0 {
 		return hint + "correct the labels, or keep the rows of two classes"
 	}
-	return fmt.Sprintf("%sif they are in %s, which has two values, use --label %d", hint, l.columnName(l.twoValued[0]),
-		l.twoValued[0]+1)
+	column := l.twoValued[0]
+	return fmt.Sprintf("%sif they are in %s, which has two values, use --label %d", hint, l.columnName(column),
+		column+1)
 }
 
 // columnName names a column in messages.
@@ -117,6 +135,7 @@ func findLabel(first table.Row, width int, label string) (int, error) {
 	if label == "" {
 		return width - 1, nil
 	}
+
 	if number, err := strconv.Atoi(label); err == nil {
 		if number < 1 || number > width {
 			return 0, problem.Usagef("--label %d: the table has the columns 1 to %d", number, width).
@@ -124,6 +143,7 @@ func findLabel(first table.Row, width int, label string) (int, error) {
 		}
 		return number - 1, nil
 	}
+
 	column := slices.Index(first.Cells, label)
 	switch {
 	case column >= 0 && slices.Contains(first.Cells[column+1:], label):
@@ -132,6 +152,7 @@ func findLabel(first table.Row, width int, label string) (int, error) {
 	case column >= 0:
 		return column, nil
 	}
+
 	hint := "give a name from the header, or the number of the column, from 1"
 	if near := text.Nearest(label, first.Cells); len(near) > 0 {
 		hint = "did you mean " + quote(near[0]) + "?"
@@ -141,37 +162,55 @@ func findLabel(first table.Row, width int, label string) (int, error) {
 }
 
 // isHeader reports whether the first row names the columns. A row of data with one bad cell must not pass for a
-// header, because it would be skipped silently. So a header has a label that no other row has, and besides
-// that a name for a feature, or the numbers that pandas gives to columns.
+// header, because it would be skipped silently. So a header must meet two conditions: it names the features, and no
+// other row has its cell in the column of the class labels.
 func (l layout) isHeader(first table.Row, rest []table.Row, rows *records) bool {
-	var others []string
-	for column := range l.width {
-		if column != l.label {
-			others = append(others, first.Cell(column))
-		}
-	}
-	isName := func(cell string) bool { return !isNumber(cell) && !isMissing(cell) }
-	if !slices.ContainsFunc(others, isName) && !isCount(slices.DeleteFunc(others, isMissing)) {
+	if !l.namesFeatures(first) {
 		return false
 	}
+
 	label := canonicalLabel(first.Cell(l.label))
-	if isNumber(label) && strings.Contains(label, ".") {
+	isFraction := isNumber(label) && strings.Contains(label, ".")
+	if isFraction {
 		return false
 	}
-	if label == "0" && numbersColumnsOf(first.Cells[:min(l.label, len(first.Cells))], rest[0]) {
-		return true // pandas.concat numbers the column of the labels from 0 again
+	beforeLabel := first.Cells[:min(l.label, len(first.Cells))]
+	if label == "0" && numbersColumnsOf(beforeLabel, rest[0]) {
+		return true // pandas.concat restarts the column numbers at 0 for the column of the labels
 	}
+
 	for row, err := range rows.all {
-		if err == nil && row.Line >= rest[0].Line && canonicalLabel(row.Cell(l.label)) == label {
-			return slices.Equal(row.Cells, first.Cells) && !hasNumber(first.Cells) // a repeated header
+		if err != nil || row.Line < rest[0].Line {
+			continue
+		}
+		if canonicalLabel(row.Cell(l.label)) == label {
+			isRepeatedHeader := slices.Equal(row.Cells, first.Cells) && !hasNumber(first.Cells)
+			return isRepeatedHeader
 		}
 	}
 	return true
 }
 
+// namesFeatures reports whether a row has a name for at least one feature, or has the consecutive numbers that pandas
+// gives to unnamed columns.
+func (l layout) namesFeatures(row table.Row) bool {
+	var cells []string
+	for column := range l.width {
+		if column != l.label {
+			cells = append(cells, row.Cell(column))
+		}
+	}
+
+	isName := func(cell string) bool { return !isNumber(cell) && !isMissing(cell) }
+	if slices.ContainsFunc(cells, isName) {
+		return true
+	}
+	return isCount(slices.DeleteFunc(cells, isMissing))
+}
+
 // numbersColumnsOf reports whether the cells are 0, 1, 2 and so on, above a row of numbers with decimal marks.
 func numbersColumnsOf(cells []string, row table.Row) bool {
-	const minColumns = 3 // fewer could do so by chance
+	const minColumns = 3 // fewer cells could be consecutive by chance
 	for column := range cells {
 		if !strings.ContainsAny(row.Cell(column), ".,") {
 			return false
@@ -180,7 +219,8 @@ func numbersColumnsOf(cells []string, row table.Row) bool {
 	return len(cells) >= minColumns && cells[0] == "0" && isCount(cells)
 }
 
-// couldNumberRows reports whether the first column has distinct integers, as it has after rows were sampled.
+// couldNumberRows reports whether the first column has distinct integers, like the row numbers of a random sample of
+// a table.
 func couldNumberRows(rows []table.Row) bool {
 	seen := make(map[int]bool)
 	for _, row := range rows {
@@ -197,6 +237,7 @@ func isCount(cells []string) bool {
 	if len(cells) > 0 && cells[0] == "1" {
 		start = 1
 	}
+
 	for i, cell := range cells {
 		if cell != strconv.Itoa(start+i) {
 			return false
@@ -209,5 +250,6 @@ func hasNumber(cells []string) bool { return slices.ContainsFunc(cells, isNumber
 
 // quote shows a cell in a message.
 func quote(cell string) string {
-	return `"` + text.Printable(text.Excerpt(strings.ToValidUTF8(cell, "\uFFFD"), 40)) + `"`
+	valid := strings.ToValidUTF8(cell, "\uFFFD")
+	return `"` + text.Printable(text.Excerpt(valid, 40)) + `"`
 }

@@ -38,6 +38,7 @@ func Read(in io.Reader, label string) (File, error) {
 	if err != nil {
 		return File{}, err
 	}
+
 	var b builder
 	if b.layout, err = findLayout(rows, label); err != nil {
 		return File{}, err
@@ -47,12 +48,17 @@ func Read(in io.Reader, label string) (File, error) {
 	for range b.features {
 		b.categories = append(b.categories, make(categories))
 	}
-	isHeader := b.names != nil
+
+	skipHeader := b.names != nil
 	for row, err := range rows.all {
-		if err == nil && !isHeader {
-			err = b.add(row)
+		if err != nil {
+			return File{}, err
 		}
-		if isHeader = false; err != nil {
+		if skipHeader {
+			skipHeader = false
+			continue
+		}
+		if err := b.add(row); err != nil {
 			return File{}, err
 		}
 	}
@@ -62,16 +68,18 @@ func Read(in io.Reader, label string) (File, error) {
 // builder collects the rows of a table.
 type builder struct {
 	layout
-	features   []int        // their columns
-	categories []categories // by feature
+	features   []int        // the column of each feature
+	categories []categories // the categories of each feature; empty for a numeric feature
 
 	table  dataset.Table
-	labels []string // by class, as canonicalLabel returns them
+	labels []string // the label of each class, as canonicalLabel returns it
 	marks  table.Marks
 }
 
 func (b *builder) add(row table.Row) error {
-	if count := max(row.Width(), min(len(row.Cells), b.width)); count != b.width {
+	// Empty cells at the end of the row count only as far as the table has columns.
+	count := max(row.Width(), min(len(row.Cells), b.width))
+	if count != b.width {
 		return problem.Usagef("line %d has %s, but the table has %d", row.Line, text.Amount(count, "column"),
 			b.width).WithHint("each row needs a cell for every column; quote a cell that contains the separator")
 	}
@@ -79,10 +87,15 @@ func (b *builder) add(row table.Row) error {
 		return problem.Usagef("line %d: the table has more than %s numbers", row.Line,
 			text.Thousands(dataset.MaxCells)).WithHint(sampleHint)
 	}
+
 	for i, column := range b.features {
-		if cell := row.Cells[column]; b.roles[column] == categorical {
-			b.table.Values = append(b.table.Values, float64(b.categories[i].number(cell)))
-		} else if err := b.addFeature(row.Line, column, cell); err != nil {
+		cell := row.Cells[column]
+		if b.roles[column] == categorical {
+			category := b.categories[i].number(cell)
+			b.table.Values = append(b.table.Values, float64(category))
+			continue
+		}
+		if err := b.addFeature(row.Line, column, cell); err != nil {
 			return err
 		}
 	}
@@ -110,6 +123,7 @@ func (b *builder) addLabel(line int, cell string) error {
 	if isMissing(cell) {
 		return b.missingError(line, b.label, cell)
 	}
+
 	label := canonicalLabel(cell)
 	if !slices.Contains(b.labels, label) {
 		if len(b.labels) == 2 {
@@ -118,7 +132,9 @@ func (b *builder) addLabel(line int, cell string) error {
 		}
 		b.labels = append(b.labels, label)
 	}
-	b.table.Classes = append(b.table.Classes, uint8(slices.Index(b.labels, label)))
+
+	classNumber := slices.Index(b.labels, label)
+	b.table.Classes = append(b.table.Classes, uint8(classNumber))
 	return nil
 }
 
@@ -139,6 +155,7 @@ func (b *builder) finish(p table.Preamble) (File, error) {
 		return File{}, problem.Usagef("all rows have the class %s in %s", quote(b.labels[0]),
 			b.columnName(b.label)).WithHint(b.labelHint())
 	}
+
 	if err := encodeCategories(&b.table, b.categories); err != nil {
 		return File{}, err
 	}
@@ -147,8 +164,16 @@ func (b *builder) finish(p table.Preamble) (File, error) {
 		err = problem.Usagef("the classes are %s and %s: %v", quote(b.labels[0]), quote(b.labels[1]), err).
 			WithHint("add rows, or correct the label if it is mistyped")
 	}
+
+	marksErr := problem.AsUsage(b.marks.Check(p.Separator))
+	return File{Set: set, Description: b.describe(p)}, cmp.Or(marksErr, err)
+}
+
+// describe returns the text of File.Description.
+func (b *builder) describe(p table.Preamble) string {
 	description := fmt.Sprintf("classes %s and %s in %s", quote(b.labels[0]), quote(b.labels[1]),
 		b.columnName(b.label))
+
 	for _, column := range b.columns(key) {
 		description += "; " + b.columnName(column) + " identifies the rows, and is left out"
 	}
@@ -156,11 +181,12 @@ func (b *builder) finish(p table.Preamble) (File, error) {
 		description += fmt.Sprintf("; one-hot encoded the categories in %s, starting with %s",
 			text.Amount(len(columns), "column"), b.columnName(columns[0]))
 	}
+
 	if len(p.Titles) > 0 {
 		description += "; skipped " + text.Amount(len(p.Titles), "line") + " above the header"
 	}
 	if remark := b.marks.Remark(); remark != "" {
 		description += "; " + remark
 	}
-	return File{Set: set, Description: description}, cmp.Or(problem.AsUsage(b.marks.Check(p.Separator)), err)
+	return description
 }

@@ -9,34 +9,41 @@ import (
 	"gossip/internal/files/table"
 )
 
-// maxFileSize is in bytes. It is enough for dataset.MaxCells numbers with all their digits.
+// maxFileSize limits a file, in bytes. It is enough for dataset.MaxCells numbers with all their digits.
 const maxFileSize = 128 << 20
 
-// separators are those besides the space, by precedence. With the first three, a comma can be part of a number.
+// separators lists the separators of cells other than the space, by precedence. If one of the first three separates
+// the cells, a comma can be part of a number.
 const separators = "\t;|,"
 
-// records are the rows of a file that have some text.
+// records are the rows of a file that have at least one cell that is not empty.
 type records struct{ *table.Table }
 
 func readRecords(in io.Reader) (*records, error) {
 	isHeader := func(cells []string) bool {
 		return table.Row{Cells: cells}.Width() > 1 && !slices.ContainsFunc(cells, isFeature)
 	}
-	t, err := table.Read(in, table.Dialect{Separators: separators, IsComment: isComment, IsHeader: isHeader},
-		maxFileSize)
+	dialect := table.Dialect{Separators: separators, IsComment: isComment, IsHeader: isHeader}
+	t, err := table.Read(in, dialect, maxFileSize)
 	return &records{t}, problem.AsUsage(err)
 }
 
-// isComment is false for a row that begins with a cell such as #N/A, #id or ####.
+// isComment reports whether a line is a comment. A row that begins with a cell such as #N/A, #id or #### is not.
 func isComment(line string) bool {
+	if !strings.HasPrefix(line, "#") {
+		return false
+	}
 	rest := strings.TrimLeft(line, "#")
-	return len(rest) < len(line) && (!strings.ContainsAny(rest, separators) || rest[0] == ' ')
+	return strings.HasPrefix(rest, " ") || !strings.ContainsAny(rest, separators)
 }
 
-// all yields the rows. After an error it ends.
+// all yields the rows, and stops after an error.
 func (r *records) all(yield func(table.Row, error) bool) {
 	for row, err := range r.Rows {
-		if (err != nil || row.Width() > 0) && !yield(row, problem.AsUsage(err)) {
+		if err == nil && row.Width() == 0 {
+			continue
+		}
+		if !yield(row, problem.AsUsage(err)) {
 			return
 		}
 	}
@@ -48,7 +55,8 @@ func (r *records) first(count int) (rows []table.Row, _ error) {
 		if err != nil {
 			return nil, err
 		}
-		if rows = append(rows, row); len(rows) == count {
+		rows = append(rows, row)
+		if len(rows) == count {
 			break
 		}
 	}

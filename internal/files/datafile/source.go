@@ -14,7 +14,7 @@ type Source struct {
 	Label string // the name or number of a column; "" means the last
 }
 
-// Read reads the file, or without one returns the synthetic data. Its error is a usage error.
+// Read reads the file, or returns the synthetic data if Path is empty. Every error is a usage error.
 func (s Source) Read() (File, error) {
 	if s.Path == "" && s.Label != "" {
 		return File{}, problem.Usagef("--label names a column of --data, but no file is given").
@@ -23,15 +23,18 @@ func (s Source) Read() (File, error) {
 	if s.Path == "" {
 		return File{Set: dataset.Synthetic(), Description: "two classes with nearly normal features"}, nil
 	}
+
 	const fileHint = "give a CSV or TSV file, or /dev/stdin for a pipe; without --data, the data is synthetic"
 	in, err := os.Open(s.Path)
 	if err != nil {
 		return File{}, problem.Usagef("--data: %v", err).WithHint(fileHint)
 	}
 	defer in.Close()
+
 	file, err := Read(in, s.Label)
 	if err != nil {
-		return file, problem.Usagef("--data %s: %v", s.Path, err).WithHint(cmp.Or(problem.HintOf(err), fileHint))
+		hint := cmp.Or(problem.HintOf(err), fileHint)
+		return file, problem.Usagef("--data %s: %v", s.Path, err).WithHint(hint)
 	}
 	return file, nil
 }

@@ -1,7 +1,7 @@
 // Package nodename translates between node IDs and the names that a graph file gives to its nodes.
 //
-// A number always means a node ID. Any other word is a name, and so is everything after "name:", which
-// reaches names that are numbers or keywords, and the IDs that the nodes have in the file.
+// A number always means a node ID. Any other word is a name, and so is everything after "name:". This prefix
+// lets users refer to a name that is a number or a keyword, and to the ID that a node has in the file.
 //
 //	names := nodename.FromFile(graph.FileInfo())
 //	id, err := names.Find("Berlin")                      // 1

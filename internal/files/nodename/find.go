@@ -3,6 +3,7 @@ package nodename
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,71 +13,93 @@ import (
 )
 
 // Find returns the node that a word means: an ID, Gossip-Node-ID, or a name. It does not check whether the
-// network has a node with that ID. An unknown name is a problem.NoSuchNode; other errors are about usage.
+// network has a node with that ID. An unknown name is a problem.NoSuchNode; all other errors are usage errors.
 func (t Table) Find(word string) (int, error) {
 	id, err := text.ParseNode(word)
 	if err == nil {
 		return id, nil
 	}
+
 	name, hasPrefix := strings.CutPrefix(word, Prefix)
-	if !hasPrefix && (t.Len() == 0 || word == "" || isDigits(word)) {
-		return 0, problem.WithHint(err, cmp.Or(t.NumberHint(word), problem.HintOf(err)))
+	couldBeName := t.Len() > 0 && word != "" && !isDigits(word)
+	if !hasPrefix && !couldBeName {
+		hint := cmp.Or(t.NumberHint(word), problem.HintOf(err))
+		return 0, problem.WithHint(err, hint)
 	}
+
 	ids := t.lookup(name)
-	if inner, isQuoted := unquote(name); isQuoted && len(ids) == 0 {
-		return t.Find(strings.TrimSuffix(word, name) + inner)
+	if unquoted, isQuoted := unquote(name); isQuoted && len(ids) == 0 {
+		prefix := strings.TrimSuffix(word, name)
+		return t.Find(prefix + unquoted)
 	}
+
 	switch len(ids) {
 	case 0:
 		return 0, t.unknownError(name)
 	case 1:
 		return ids[0], nil
 	}
-	return 0, problem.Usagef("%d nodes have the name %q: %s", len(ids), text.Excerpt(name, maxLabel),
-		text.Excerpt(text.Nodes(ids), 200)).WithHint(fmt.Sprintf("use the ID of one of them, such as %d", ids[0]))
+	nodes := text.Excerpt(text.Nodes(ids), 200)
+	return 0, problem.Usagef("%d nodes have the name %q: %s", len(ids), text.Excerpt(name, maxLabel), nodes).
+		WithHint(fmt.Sprintf("use the ID of one of them, such as %d", ids[0]))
 }
 
-// lookup returns the nodes with a name, ascending. The ID in the file of a node that also has a name counts
-// only if no node has that number as its name.
+// lookup returns the nodes that have a name, in ascending order. If the name is a number that is no node's name,
+// lookup returns the nodes that have this number as their ID in the file.
 func (t Table) lookup(name string) []int {
 	if name == "" {
 		return nil
 	}
+
 	ids := t.matching(func(id int) bool { return t.fileName(id) == name })
-	if len(ids) == 0 && isDigits(name) {
-		ids = t.matching(func(id int) bool { return t.fileID(id) == name })
+	if len(ids) > 0 || !isDigits(name) {
+		return ids
 	}
-	if id, err := text.ParseNode(name); len(ids) == 0 && err == nil && isDigits(name) {
-		if keptItsID := t.IDs == nil && t.fileName(id) == "" && (t.Len() == 0 || id <= t.Len()); keptItsID {
-			return []int{id}
-		}
+	ids = t.matching(func(id int) bool { return t.fileID(id) == name })
+	if len(ids) > 0 {
+		return ids
 	}
-	return ids
+
+	// If the nodes were not renumbered, the ID in the file of a node without a name is its node ID.
+	id, err := text.ParseNode(name)
+	if err != nil {
+		return nil
+	}
+	isInRange := t.Len() == 0 || id <= t.Len()
+	if t.IDs == nil && t.fileName(id) == "" && isInRange {
+		return []int{id}
+	}
+	return nil
 }
 
-// matching returns the nodes that match. Removed nodes count only if no other node does.
+// matching returns the nodes that match. It returns removed nodes only if no present node matches.
 func (t Table) matching(matches func(id int) bool) []int {
 	var present, removed []int
 	for id := 1; id <= t.Len(); id++ {
-		switch {
-		case !matches(id):
-		case t.has(id):
+		if !matches(id) {
+			continue
+		}
+		if t.has(id) {
 			present = append(present, id)
-		default:
+		} else {
 			removed = append(removed, id)
 		}
 	}
+
 	if present == nil {
 		return removed
 	}
 	return present
 }
 
-// NumberHint is for a number that is not the ID of any node. If the file calls a node so, the hint says how to
-// reach that node. Otherwise it is "".
+// NumberHint returns a hint for a number that is not the ID of any node. If the graph file uses that number for a
+// node, the hint says how to refer to that node. Otherwise the hint is "".
 func (t Table) NumberHint(number string) string {
 	ids := t.lookup(number)
-	if !isDigits(number) || len(ids) == 0 || strconv.Itoa(ids[0]) == number || !t.has(ids[0]) {
+	if !isDigits(number) || len(ids) == 0 {
+		return ""
+	}
+	if strconv.Itoa(ids[0]) == number || !t.has(ids[0]) {
 		return ""
 	}
 	return fmt.Sprintf("a number is a node ID; write %s%s for the node that the graph file calls %[2]s (%s)",
@@ -84,11 +107,14 @@ func (t Table) NumberHint(number string) string {
 }
 
 func (t Table) unknownError(name string) error {
-	err := &problem.Error{Kind: problem.NoSuchNode,
-		Text: fmt.Sprintf("no node has the name %q", text.Excerpt(name, maxLabel))}
+	err := &problem.Error{
+		Kind: problem.NoSuchNode,
+		Text: fmt.Sprintf("no node has the name %q", text.Excerpt(name, maxLabel)),
+	}
 	if near := t.nearest(name); len(near) > 0 {
 		return err.WithHint("did you mean " + text.Or(near) + "?")
 	}
+
 	const examples = 3
 	var words []string
 	for id := 1; id <= t.Len() && len(words) < examples; id++ {
@@ -96,44 +122,56 @@ func (t Table) unknownError(name string) error {
 			words = append(words, suggestion(t.Argument(id)))
 		}
 	}
+
 	if len(words) == 0 {
 		return err.WithHint("the nodes have no names; use a node ID")
 	}
 	return err.WithHint("use a node ID, or a name such as " + text.Or(words))
 }
 
-// nearest returns up to three names that a mistyped one may stand for: those with the fewest typos, or else
-// those that contain it.
+// nearest returns up to three names that the user may have meant. It prefers the names with the fewest typos, and
+// falls back to the names that contain the typed text.
 func (t Table) nearest(typed string) (near []string) {
 	if typed == "" || isDigits(typed) { // a similar number is not a similar node
 		return nil
 	}
-	const suggestions = 3
+
+	const maxSuggestions = 3
 	typed = strings.ToLower(typed)
-	maxTypos := min(2, len(typed)/3+1)
-	best := maxTypos + 1
+	best := math.MaxInt
 	for id := 1; id <= t.Len(); id++ {
-		name, word := strings.ToLower(t.Name(id)), t.Argument(id)
+		word := t.Argument(id)
 		if word == "" || !t.has(id) {
 			continue
 		}
-		distance := maxTypos + 2
-		if strings.Contains(name, typed) {
-			distance--
+		distance, isNear := nameDistance(typed, strings.ToLower(t.Name(id)))
+		if !isNear {
+			continue
 		}
-		if max(len(name)-len(typed), len(typed)-len(name)) <= maxTypos && len(name) <= 4*maxLabel {
-			if typos := text.EditDistance(typed, name); typos <= maxTypos {
-				distance = typos
-			}
-		}
+
 		if distance < best {
-			best, near = distance, nil
+			best = distance
+			near = nil
 		}
-		if distance == best && len(near) < suggestions && !slices.Contains(near, suggestion(word)) {
+		if distance == best && len(near) < maxSuggestions && !slices.Contains(near, suggestion(word)) {
 			near = append(near, suggestion(word))
 		}
 	}
 	return near
 }
 
+// nameDistance returns the number of typos that turn name into typed, and whether name is near enough to suggest.
+// A name that has too many typos but contains typed is near too, and ranks last.
+func nameDistance(typed, name string) (distance int, isNear bool) {
+	maxTypos := min(2, len(typed)/3+1)
+	lengthDifference := max(len(name)-len(typed), len(typed)-len(name))
+	if lengthDifference <= maxTypos && len(name) <= 4*maxLabel {
+		if typos := text.EditDistance(typed, name); typos <= maxTypos {
+			return typos, true
+		}
+	}
+	return maxTypos + 1, strings.Contains(name, typed)
+}
+
+// suggestion shortens and quotes a word for a hint.
 func suggestion(word string) string { return quote(text.Excerpt(word, maxLabel)) }

@@ -10,25 +10,32 @@ import (
 	"gossip/internal/base/text"
 )
 
-// maxCommas is the largest number of commas in a name that a list may have without quotes.
+// maxCommas is the largest number of commas that a name in a list may contain without being quoted.
 const maxCommas = 7
 
 // ReplaceNames returns a comma-separated list of nodes and ranges with each name replaced by its ID. It leaves
-// numbers and the keywords, in any case, to the parser of the caller, and so every word if there are no names.
+// numbers and the keywords unchanged for the caller to parse; the case of a keyword does not matter. If the table has
+// no names, it changes only the words that begin with Prefix.
+//
 // A comma does not separate two items if the text around it is a name, such as (0, 1).
 func (t Table) ReplaceNames(list string, keywords ...string) (string, error) {
 	var items []string
-	for pieces := Split(list, ","); len(pieces) > 0; {
+	pieces := Split(list, ",")
+	for len(pieces) > 0 {
 		n := t.piecesOfName(pieces)
 		item := strings.Join(pieces[:n], ",")
-		if word := strings.TrimSpace(item); !slices.Contains(keywords, strings.ToLower(word)) {
+		pieces = pieces[n:]
+
+		word := strings.TrimSpace(item)
+		isKeyword := slices.Contains(keywords, strings.ToLower(word))
+		if !isKeyword {
 			ids, err := t.replaceItem(word)
 			if err != nil {
 				return "", err
 			}
 			item = strings.Replace(item, word, ids, 1)
 		}
-		items, pieces = append(items, item), pieces[n:]
+		items = append(items, item)
 	}
 	return strings.Join(items, ","), nil
 }
@@ -40,11 +47,17 @@ func (t Table) piecesOfName(pieces []string) int {
 	}
 	for n := min(len(pieces), maxCommas+1); n > 1; n-- {
 		name := strings.TrimSpace(strings.Join(pieces[:n], ","))
-		if len(t.lookup(strings.TrimPrefix(name, Prefix))) > 0 {
+		if t.isName(name) {
 			return n
 		}
 	}
 	return 1
+}
+
+// isName reports whether a word, with or without Prefix, is the name of some node.
+func (t Table) isName(word string) bool {
+	name := strings.TrimPrefix(word, Prefix)
+	return len(t.lookup(name)) > 0
 }
 
 // replaceItem is ReplaceNames for one node or range.
@@ -55,14 +68,16 @@ func (t Table) replaceItem(word string) (string, error) {
 		return word, nil
 	case isNumeric(word):
 		return word, t.checkNumbers(word, ends)
-	case len(ends) == 2 && len(t.lookup(strings.TrimPrefix(word, Prefix))) == 0:
+	case len(ends) == 2 && !t.isName(word):
 		return t.replaceRange(strings.TrimSpace(ends[0]), strings.TrimSpace(ends[1]))
 	}
+
 	id, err := t.Find(word)
 	return strconv.Itoa(id), err
 }
 
-// checkNumbers refuses a number that is not the ID of a node, but the name of one.
+// checkNumbers refuses a number that is not the ID of a node but is the name of a node. word is a number or a range
+// of numbers, and ends holds that number or the two ends of that range.
 func (t Table) checkNumbers(word string, ends []string) error {
 	for _, end := range ends {
 		if id, err := text.ParseNode(end); err == nil && t.has(id) {
@@ -72,7 +87,9 @@ func (t Table) checkNumbers(word string, ends []string) error {
 			return problem.Usagef("there is no node %s", end).WithHint(hint)
 		}
 	}
-	if !isDigits(word) && len(ends) == 1 && !strings.HasSuffix(word, "%") && len(t.lookup(word)) > 0 {
+
+	isOtherNumber := len(ends) == 1 && !isDigits(word) && !strings.HasSuffix(word, "%") // such as -1 or 2.5
+	if isOtherNumber && len(t.lookup(word)) > 0 {
 		return problem.Usagef("%q is not a node ID", word).
 			WithHint("write " + Prefix + word + " for the node with that name")
 	}
@@ -85,6 +102,7 @@ func (t Table) replaceRange(from, to string) (string, error) {
 		return "", problem.Usagef("the range %q has a name at one end and an ID at the other", from+".."+to).
 			WithHint("write two IDs, or two names such as " + Prefix + "0.." + Prefix + "5")
 	}
+
 	first, err := t.Find(from)
 	if err != nil {
 		return "", err
@@ -97,11 +115,12 @@ func (t Table) replaceRange(from, to string) (string, error) {
 	return strconv.Itoa(first) + ".." + strconv.Itoa(last), err
 }
 
-// FindAll returns the nodes of a comma-separated list of nodes and ranges, in its order.
+// FindAll returns the nodes of a comma-separated list of nodes and ranges, in the order of the list.
 func (t Table) FindAll(list string) (ids []int, err error) {
 	if list, err = t.ReplaceNames(list); err != nil {
 		return nil, err
 	}
+
 	for item := range strings.SplitSeq(list, ",") {
 		from, to, isRange := strings.Cut(item, "..")
 		if !isRange {
@@ -115,6 +134,7 @@ func (t Table) FindAll(list string) (ids []int, err error) {
 		if err != nil {
 			return nil, err
 		}
+
 		if last < first {
 			return nil, problem.Usagef("the range %d..%d ends before it begins", first, last).
 				WithHint("write " + strconv.Itoa(last) + ".." + strconv.Itoa(first))

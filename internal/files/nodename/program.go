@@ -7,8 +7,8 @@ import (
 	"gossip/internal/base/text"
 )
 
-// InProgram holds what a judged program calls its nodes, by node ID - 1. If it is empty, node 1 is n0, node 2 is n1,
-// and so on.
+// InProgram holds the names that a judged program uses for its nodes, indexed by node ID - 1. If it is empty, node 1
+// is n0, node 2 is n1, and so on.
 type InProgram []string
 
 // Name returns the name of a node.
@@ -19,7 +19,7 @@ func (p InProgram) Name(id int) string {
 	return p[id-1]
 }
 
-// List names ascending nodes, as in "n0..n2, n6".
+// List returns the names of the nodes, which must be in ascending order, as in "n0..n2, n6".
 func (p InProgram) List(ids ...int) string {
 	items := strings.Split(text.Ranges(ids), ", ")
 	for i, item := range items {

@@ -2,28 +2,32 @@ package nodename
 
 import "strings"
 
-// The characters that may precede an opening quote, and after a closing one. Elsewhere a quote is part of
-// a name, as in O'Hare.
+// beforeName lists the characters that may precede an opening quote, and afterName lists the characters that may
+// follow a closing quote. Elsewhere a quote is part of a name, as in O'Hare.
 const (
 	beforeName = " \t,|>."
 	afterName  = " \t,|-.:"
 )
 
-// Mask returns a text of the same length in which quoted names and the prefixes of names are replaced by
-// underscores. Searching it finds the separators and keywords that are not part of a name.
+// Mask returns a text of the same length as s, in which quoted names and the Prefix of names are replaced by
+// underscores. A search in the result finds only the separators and keywords that are not part of a name.
 func Mask(s string) string {
 	masked := []byte(s)
 	for i := 0; i < len(s); i++ {
-		if i > 0 && !strings.Contains(beforeName, s[i-1:i]) {
+		mayBeginName := i == 0 || strings.Contains(beforeName, s[i-1:i])
+		if !mayBeginName {
 			continue
 		}
+
 		length := 0
 		if strings.HasPrefix(s[i:], Prefix) {
 			length = len(Prefix)
 		}
 		length += quotedLength(s[i+length:])
-		copy(masked[i:], strings.Repeat("_", length))
-		i += max(length-1, 0)
+		if length > 0 {
+			copy(masked[i:], strings.Repeat("_", length))
+			i += length - 1 // continue after the masked text
+		}
 	}
 	return string(masked)
 }
@@ -31,17 +35,19 @@ func Mask(s string) string {
 // quotedLength returns the length of the quoted name with which a text begins, including its quotes; 0 if there
 // is none.
 func quotedLength(s string) int {
-	if s == "" || s[0] != '"' && s[0] != '\'' {
+	if s == "" || (s[0] != '"' && s[0] != '\'') {
 		return 0
 	}
+
 	for i := 1; i < len(s); i++ {
-		switch {
-		case s[i] == '\\':
-			i++
-		case s[i] != s[0]:
-		case i+1 == len(s) || strings.Contains(afterName, s[i+1:i+2]):
-			return i + 1
-		default:
+		switch s[i] {
+		case '\\':
+			i++ // skip the escaped character
+		case s[0]: // the closing quote, which must end the name
+			end := i + 1
+			if end == len(s) || strings.Contains(afterName, s[end:end+1]) {
+				return end
+			}
 			return 0
 		}
 	}
@@ -59,10 +65,11 @@ func Split(s, separator string) []string {
 	return parts
 }
 
-// CutAtKeyword returns the text before the first word that is one of the keywords, in any case and outside
-// quotes, and the rest.
+// CutAtKeyword splits s before the first word that is one of the keywords. It ignores case, and the words within
+// quoted names. If s has no keyword, rest is "".
 func CutAtKeyword(s string, keywords ...string) (before, rest string) {
-	masked, at := Mask(s), 0
+	masked := Mask(s)
+	at := 0
 	for word := range strings.FieldsSeq(masked) {
 		at += strings.Index(masked[at:], word)
 		for _, keyword := range keywords {

@@ -15,16 +15,19 @@ const Prefix = "name:"
 // NoID is the element of Table.IDs for a node that is not from the file.
 const NoID = -1
 
-// maxLabel is the number of characters of a name that a label shows.
+// maxLabel is the maximum number of characters of a name that a label shows.
 const maxLabel = 40
 
-// Table holds what a graph file calls the nodes. Its slices are indexed by node ID - 1, and may be shorter
-// than the network. The zero value has no names.
+// Table holds the names and IDs that the nodes have in a graph file. Names and IDs are indexed by node ID - 1, and
+// may have fewer elements than the network has nodes. The zero value has no names.
 type Table struct {
-	Names []string `json:"file_names,omitempty"` // "" for a node without a name
-	IDs   []int    `json:"file_ids,omitempty"`   // in the file, if the nodes were renumbered; else NoID
+	// Names holds the names of the nodes; "" for a node without a name.
+	Names []string `json:"file_names,omitempty"`
 
-	present []int // see Among
+	// IDs holds the IDs in the file, if the nodes were renumbered; NoID for a node that is not from the file.
+	IDs []int `json:"file_ids,omitempty"`
+
+	present []int // the nodes that the network has, in ascending order; nil unless Among has set them
 }
 
 // File is the part of topology.FileInfo that this package needs. A node process links this package, and must not
@@ -39,8 +42,8 @@ func FromFile(file File) Table {
 	return Table{Names: names, IDs: ids}
 }
 
-// Among returns the table for a network that has only these nodes, in ascending order. A repeated name then
-// means the one node of that name that is left.
+// Among returns the table for a network that has only the given nodes, which must be in ascending order. If several
+// nodes share a name and only one of them is left, the name then means that node.
 func (t Table) Among(ids []int) Table {
 	t.present = ids
 	return t
@@ -49,6 +52,7 @@ func (t Table) Among(ids []int) Table {
 // Len returns the highest node ID that the table covers; 0 if it has no names.
 func (t Table) Len() int { return max(len(t.Names), len(t.IDs)) }
 
+// has reports whether a node is present in the network.
 func (t Table) has(id int) bool {
 	if t.present == nil {
 		return id <= t.Len()
@@ -57,8 +61,8 @@ func (t Table) has(id int) bool {
 	return found
 }
 
-// Name returns the name of a node as the file has it, or else its ID in the file. It returns "" if there is
-// neither, or if that is the ID of the node.
+// Name returns the name of a node in the file, or else its ID in the file. It returns "" if the node has neither,
+// or if the result would only repeat the node ID.
 func (t Table) Name(id int) string {
 	if name := t.fileName(id); name != strconv.Itoa(id) {
 		return name
@@ -66,18 +70,21 @@ func (t Table) Name(id int) string {
 	return ""
 }
 
-// fileName is Name, also if that equals the ID. Exports label the nodes that have no name Gossip-Node-N; such
-// a label is not a name.
+// fileName is like Name, but also returns a name that equals the node ID. Exported graphs label unnamed nodes
+// Gossip-Node-N; such a label is not a name.
 func (t Table) fileName(id int) string {
-	if id >= 1 && id <= len(t.Names) && t.Names[id-1] != "" {
-		digits, isDefault := strings.CutPrefix(t.Names[id-1], text.NodePrefix)
-		if !isDefault || !isDigits(digits) {
-			return t.Names[id-1]
+	if id >= 1 && id <= len(t.Names) {
+		name := t.Names[id-1]
+		number, hasNodePrefix := strings.CutPrefix(name, text.NodePrefix)
+		isDefaultLabel := hasNodePrefix && isDigits(number)
+		if name != "" && !isDefaultLabel {
+			return name
 		}
 	}
 	return t.fileID(id)
 }
 
+// fileID returns the ID that a renumbered node has in the file, or "" if it has none.
 func (t Table) fileID(id int) string {
 	if id < 1 || id > len(t.IDs) || t.IDs[id-1] == NoID {
 		return ""
@@ -85,7 +92,7 @@ func (t Table) fileID(id int) string {
 	return strconv.Itoa(t.IDs[id-1])
 }
 
-// ByID returns the results of Name that are not empty; nil if there are none.
+// ByID maps node IDs to the results of Name, omitting empty names. It returns nil if no node has a name.
 func (t Table) ByID() (names map[int]string) {
 	for id := 1; id <= t.Len(); id++ {
 		if name := t.Name(id); name != "" {
@@ -98,8 +105,8 @@ func (t Table) ByID() (names map[int]string) {
 	return names
 }
 
-// Label returns the name of a node for people to read: printable, shortened if it is long, and with the prefix
-// if it could be taken for an ID. It returns "" for a node without a name.
+// Label returns the name of a node for people to read. The label is printable, is shortened if the name is long, and
+// begins with Prefix if the name could be taken for an ID. Label returns "" for a node without a name.
 func (t Table) Label(id int) string {
 	name := t.Name(id)
 	if isDigits(name) {
@@ -113,6 +120,7 @@ func (t Table) Labels(ids []int) []string {
 	if !slices.ContainsFunc(ids, func(id int) bool { return t.Name(id) != "" }) {
 		return nil
 	}
+
 	labels := make([]string, len(ids))
 	for i, id := range ids {
 		labels[i] = t.Label(id)
@@ -120,13 +128,14 @@ func (t Table) Labels(ids []int) []string {
 	return labels
 }
 
-// Argument returns the word for which Find returns the node: its name, or "" if it has none that is printable.
-// It does not check whether the name is repeated.
+// Argument returns the name of a node as Find accepts it, with Prefix if necessary. It returns "" if the node has no
+// printable name. It does not check whether other nodes have the same name.
 func (t Table) Argument(id int) string {
 	name := t.Name(id)
 	if name == "" || name != text.Printable(name) {
 		return ""
 	}
+
 	isKeyword := slices.Contains([]string{"all", "rest", "random"}, strings.ToLower(name))
 	if isKeyword || isNumeric(name) || strings.HasPrefix(name, Prefix) {
 		return Prefix + name
@@ -139,25 +148,29 @@ func (t Table) Ambiguous() map[string]bool {
 	isRepeated := make(map[string]bool)
 	for id := 1; id <= t.Len(); id++ {
 		if name := t.fileName(id); name != "" && t.has(id) {
-			_, isRepeated[name] = isRepeated[name]
+			_, wasSeen := isRepeated[name]
+			isRepeated[name] = wasSeen
 		}
 	}
 	return isRepeated
 }
 
-// needsNoQuotes matches the names that have no separator of a list or a fault. "5 nodes" would be a count.
+// needsNoQuotes matches the names that contain none of the separators of a list or a fault. A name that begins with a
+// digit must also have no space, because "5 nodes" would be read as a count.
 var needsNoQuotes = lazyre.New(
 	`^(name:)?(\pL([-./ ]?[\pL\pM\pN_])*|[\pN_]([-./]?[\pL\pM\pN_])*)$`)
 
-// Spell returns a printable word for a node that ReplaceNames reads, also in a fault: its name, in quotes if it
-// needs them, or else its ID.
+// Spell returns a printable word for a node that ReplaceNames can read, even within a fault. The word is the node's
+// name, in quotes if necessary. If the node has no printable name of its own, the word is its ID.
 func (t Table) Spell(id int) string {
-	if t.Argument(id) == "" || len(t.lookup(t.Name(id))) > 1 {
+	word := t.Argument(id)
+	if word == "" || len(t.lookup(t.Name(id))) > 1 {
 		return strconv.Itoa(id)
 	}
-	word := t.Argument(id)
+
 	_, fromKeyword := CutAtKeyword(word, "at", "by", "every", "for", "from", "on", "to", "with")
-	if fromKeyword != "" || !needsNoQuotes().MatchString(word) {
+	hasKeyword := fromKeyword != ""
+	if hasKeyword || !needsNoQuotes().MatchString(word) {
 		return quote(word)
 	}
 	return word
