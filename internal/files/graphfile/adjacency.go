@@ -19,12 +19,13 @@ func (t *textTable) readAdjacencyList() error {
 // readSIF reads the simple interaction format of Cytoscape: lines of a node, a kind of edge, and its neighbors.
 func (t *textTable) readSIF() error { return t.readNeighbors(2) }
 
-// readNeighbors reads lines that begin with a node, and have its neighbors from the given field on.
+// readNeighbors reads lines that begin with a node, and list its neighbors from the field firstNeighbor on.
 func (t *textTable) readNeighbors(firstNeighbor int) error {
 	first := 0
 	if t.opts.Header == HeaderYes {
 		first = 1
 	}
+
 	return t.each(first, func(r record) error {
 		if r.dictionary != "" {
 			return table.Hinted("add --graph-format edgelist", "%s has no dictionaries", t.format.title())
@@ -33,38 +34,49 @@ func (t *textTable) readNeighbors(firstNeighbor int) error {
 			return table.Hinted("if each line has just two nodes, add --graph-format edgelist",
 				"a line of SIF needs a node, a kind of edge and further nodes, but this one has two fields")
 		}
+
 		from, err := t.node(r.fields[0])
-		for i := firstNeighbor; err == nil && i < len(r.fields); i++ {
-			var to int32
-			if to, err = t.node(r.fields[i]); err == nil {
-				err = t.join(from, to)
+		if err != nil {
+			return err
+		}
+		for i := firstNeighbor; i < len(r.fields); i++ {
+			to, err := t.node(r.fields[i])
+			if err != nil {
+				return err
+			}
+			if err := t.join(from, to); err != nil {
+				return err
 			}
 		}
-		return err
+		return nil
 	})
 }
 
-// readMultilineList reads the layout of isMultiline.
+// readMultilineList reads a multiline adjacency list of networkx; see isMultiline.
 func (t *textTable) readMultilineList() error {
-	node, remaining := "", 0
+	node := ""
+	remaining := 0 // the number of neighbors of node that are still to come
 	err := t.each(0, func(r record) (err error) {
-		if remaining > 0 && len(r.fields) == 1 {
+		if remaining > 0 {
+			if len(r.fields) != 1 {
+				return fmt.Errorf("expected another neighbor of %s", table.Quote(node))
+			}
 			remaining--
 			if err := t.edge(node, r.fields[0]); err != nil {
 				return err
 			}
 			return t.setDictionary(r.dictionary)
 		}
-		if remaining > 0 {
-			return fmt.Errorf("expected another neighbor of %s", table.Quote(node))
-		}
+
 		node = r.fields[0]
-		if remaining, err = strconv.Atoi(r.fields[len(r.fields)-1]); err != nil || len(r.fields) != 2 {
+		remaining, err = strconv.Atoi(r.fields[len(r.fields)-1])
+		if err != nil || len(r.fields) != 2 {
 			return errors.New("expected a node and its number of neighbors")
 		}
 		_, err = t.node(node)
 		return err
 	})
+
 	if err == nil && remaining > 0 {
 		return fmt.Errorf("the file ends before the last neighbor of %s", table.Quote(node))
 	}

@@ -8,21 +8,23 @@ import (
 	"gossip/internal/files/table"
 )
 
-// A builder collects the nodes and edges of a file as they come, and makes the Graph at the end.
+// A builder collects the nodes and edges in the order of the file, and makes the Graph at the end. It refers to
+// nodes by their handles; see nodeTable.
 type builder struct {
 	src       *source
 	opts      Options
 	format    Format
-	extension string // of the file, in lower case
+	extension string // the extension of the file name, in lower case
 
 	nodes   nodeTable
-	edges   [][2]int32 // of node handles, with self-loops and repetitions
+	edges   [][2]int32 // pairs of node handles, including self-loops and repeated edges
 	numbers edgeNumbers
 
-	undirected []bool // by edge: the file says that it has no direction; it may be shorter
+	// undirected[i] reports whether the file says that edge i has no direction. Missing elements are false.
+	undirected []bool
 
-	groups   []int32 // the nodes that contain others
-	mentions int64   // of nodes, see countMention
+	groups   []int32 // the nodes that contain other nodes
+	mentions int64   // how often the file has named a node; see countMention
 	directed bool    // the file says that some edge has a direction
 	remarks  []string
 }
@@ -41,15 +43,18 @@ func (b *builder) node(text string) (int32, error) {
 	return b.nodes.add(text)
 }
 
-// countMention tells the source that the file has named a node, unless it only repeats its nodes endlessly.
+// countMention records that the file has named a node. A mention counts as progress for the source, unless the
+// mentions far outnumber the nodes and edges, as in a file that repeats its nodes endlessly.
 func (b *builder) countMention() {
-	const perElement = 8
-	if b.mentions++; b.mentions/perElement <= int64(b.nodes.len()+len(b.edges)) {
+	const maxPerElement = 8
+	b.mentions++
+	elements := int64(b.nodes.len() + len(b.edges))
+	if b.mentions/maxPerElement <= elements {
 		b.src.idleBytes = 0
 	}
 }
 
-// declare is node for the element that defines a node, which a file may have only once.
+// declare is like node, but for the element that defines a node. A file may define each node only once.
 func (b *builder) declare(text string) (int32, error) {
 	node, err := b.node(text)
 	if err != nil {
@@ -87,14 +92,18 @@ func (b *builder) join(from, to int32) error {
 
 // setDirected records whether the last edge has a direction.
 func (b *builder) setDirected(isDirected bool) {
-	if b.directed = b.directed || isDirected; !isDirected {
+	if isDirected {
+		b.directed = true
+	} else {
 		b.markUndirected(len(b.edges) - 1)
 	}
 }
 
-// markUndirected records that the edges from an index on have no direction, so their numbers hold for both.
+// markUndirected records that the edges from the index first on have no direction, so their numbers apply to both
+// directions.
 func (b *builder) markUndirected(first int) {
-	b.undirected = extended(extended(b.undirected, first, false), len(b.edges), true)
+	b.undirected = extended(b.undirected, first, false)
+	b.undirected = extended(b.undirected, len(b.edges), true)
 }
 
 // doubled ensures capacity for one more element. Unlike append, it also doubles large slices, so that each element
@@ -108,7 +117,8 @@ func doubled[T any](list []T) []T {
 
 // setEdgeAttribute sets an attribute of the last edge.
 func (b *builder) setEdgeAttribute(name, text string) error {
-	return b.numbers.set(b.numbers.column(name, text), len(b.edges)-1, text)
+	column := b.numbers.column(name, text)
+	return b.numbers.set(column, len(b.edges)-1, text)
 }
 
 // setEdgeAttributes sets attributes of the last edge.
@@ -118,68 +128,80 @@ func (b *builder) setEdgeAttributes(attributes []attribute) error {
 
 func (b *builder) setAttributesOf(edge int, attributes []attribute) error {
 	for _, a := range attributes {
-		if err := b.numbers.set(b.numbers.column(a.name, a.text), edge, a.text); err != nil {
+		column := b.numbers.column(a.name, a.text)
+		if err := b.numbers.set(column, edge, a.text); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// setEdgeNumber sets the number that the last edge has by its position in a line, such as the third column.
+// setEdgeNumber gives the last edge a number that has no title, such as the third column of a line.
 func (b *builder) setEdgeNumber(text string) error {
 	return b.numbers.set(b.numbers.positional(), len(b.edges)-1, text)
 }
 
 // graph numbers the nodes, and makes the graph simple.
 func (b *builder) graph() (*Graph, error) {
-	if b.removeGroups(); b.nodes.len() == 0 {
+	b.removeGroups()
+	if b.nodes.len() == 0 {
 		return nil, errors.New("the file has no nodes")
 	}
+
 	g := &Graph{Format: b.format}
 	indexes := b.nodes.number(g)
 	if err := b.checkDeclared(indexes, g.Nodes); err != nil {
 		return nil, err
 	}
-	if ignored := b.nodes.setPositions(g, indexes); ignored > 0 {
+	ignored := b.nodes.setPositions(g, indexes)
+	if ignored > 0 {
 		b.remark("ignored the incomplete or impossible coordinates of %s", amount(ignored, "node"))
 	}
-	remarks, err := b.numbers.choose(g, len(b.edges))
+
+	numberRemarks, err := b.numbers.choose(g, len(b.edges))
 	if err != nil {
 		return nil, err
 	}
+	b.remarks = append(b.remarks, numberRemarks...)
+
 	for k, e := range b.edges {
 		b.edges[k] = [2]int32{indexes[e[0]], indexes[e[1]]}
 	}
 	g.Edges = b.edges
-	merges := g.simplify(b.undirected)
-	switch b.remarks = append(b.remarks, remarks...); {
+	mergeRemarks := g.simplify(b.undirected)
+
+	switch {
 	case g.Reverse != nil:
 		b.remark("each direction of an edge keeps its own number for --latency edges")
 	case b.directed:
 		b.remark("ignored the direction of the edges")
 	}
-	g.Remarks = append(b.remarks, merges...)
+	g.Remarks = append(b.remarks, mergeRemarks...)
 	return g, nil
 }
 
-// removeGroups removes the nodes that only contain others, as the groups of yEd do. A group with an edge stays.
+// removeGroups removes the nodes that only contain other nodes, as the groups of yEd do. A group with an edge stays.
 func (b *builder) removeGroups() {
 	if len(b.groups) == 0 {
 		return
 	}
-	isContainer, before := make([]bool, b.nodes.len()), b.nodes.len()
+
+	isContainer := make([]bool, b.nodes.len())
 	for _, node := range b.groups {
 		isContainer[node] = true
 	}
 	for _, e := range b.edges {
 		isContainer[e[0]], isContainer[e[1]] = false, false
 	}
-	if b.removeNodes(func(node int32) bool { return isContainer[node] }); b.nodes.len() < before {
-		b.remark("left out %s without edges", amount(before-b.nodes.len(), "group"))
+
+	before := b.nodes.len()
+	b.removeNodes(func(node int32) bool { return isContainer[node] })
+	if removed := before - b.nodes.len(); removed > 0 {
+		b.remark("left out %s without edges", amount(removed, "group"))
 	}
 }
 
-// removeNodes removes nodes that have no edges. The others get new handles.
+// removeNodes removes the nodes for which isRemoved is true, which must have no edges. The other nodes get new handles.
 func (b *builder) removeNodes(isRemoved func(node int32) bool) {
 	var handles []int32
 	b.nodes, handles = b.nodes.without(isRemoved)
@@ -188,24 +210,29 @@ func (b *builder) removeNodes(isRemoved func(node int32) bool) {
 	}
 }
 
-// checkDeclared looks for nodes that only an edge names, in a format that lists its nodes. XML may have them,
-// as in networkx.
+// checkDeclared refuses a node that only an edge names, if the file has a list of nodes. GraphML and GEXF may have
+// such nodes, which networkx accepts too. indexes maps each handle to the index of its node.
 func (b *builder) checkDeclared(indexes []int32, nodes int) error {
 	if !slices.Contains(b.nodes.declared, true) {
 		return nil
 	}
-	declared := make([]bool, nodes) // a node may have several spellings
+
+	declared := make([]bool, nodes) // by index, because a node may have several spellings, and thus several handles
 	for node, i := range indexes {
-		declared[i] = declared[i] || b.nodes.declared[node]
+		if b.nodes.declared[node] {
+			declared[i] = true
+		}
 	}
+
 	missing := 0
 	for node, i := range indexes {
 		if declared[i] {
 			continue
 		}
 		if b.format != GraphML && b.format != GEXF {
+			name := b.nodes.text(int32(node))
 			return table.Hinted("add the node to the list of nodes, or correct the edge",
-				"an edge names the node %s, which does not exist", table.Quote(b.nodes.text(int32(node))))
+				"an edge names the node %s, which does not exist", table.Quote(name))
 		}
 		missing++
 	}

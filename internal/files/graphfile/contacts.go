@@ -9,33 +9,48 @@ import (
 	"gossip/internal/files/table"
 )
 
-// A contact list has a time and two nodes in each line, as SocioPatterns publishes it. Without a header, only the
-// values tell it from an edge list with weights.
+// A contact list has a time and two nodes in each line, as in the data sets of SocioPatterns. Without a header, only
+// the values distinguish it from an edge list with weights.
 
 // timestamp matches a date, a time of day, both, or a Unix time in seconds or milliseconds.
 var timestamp = lazyre.New(`^((\d{4}[-/]\d\d[-/]\d\d|\d\d?[./]\d\d?[./]\d{4})([T ]\d\d?:\d\d.*)?|` +
 	`\d\d?:\d\d:\d\d(\.\d+)?|1\d{9}(\d{3}|\.\d+)?)$`)
 
-// findContacts chooses the columns of the nodes if times certainly precede them. It reports whether the first
-// column may have times although that is not certain.
-func (t *textTable) findContacts() (isDoubtful bool) {
+// A likelihood says how sure it is that the first column has times.
+type likelihood int
+
+const (
+	unlikely likelihood = iota
+	possible
+	certain
+)
+
+// findContacts detects a contact list. If the lines certainly begin with times, it chooses the next two columns as
+// the nodes. If the first column possibly has times, it reports that the table is ambiguous.
+func (t *textTable) findContacts() (isAmbiguous bool) {
 	rows := t.sample
-	if len(rows) > 1 && (t.header != nil || t.opts.Header == HeaderYes) {
+	hasHeader := t.header != nil || t.opts.Header == HeaderYes
+	if hasHeader && len(rows) > 1 {
 		rows = rows[1:]
 	}
-	times := countTimestampColumns(rows)
-	if least, most := widths(rows); times == 0 && least == most && least >= 3 {
-		var isCertain bool
-		if isCertain, isDoubtful = beginsWithTimes(rows); isCertain {
-			times = 1
+
+	timeColumns := countTimestampColumns(rows)
+	if timeColumns == 0 {
+		switch likelihoodOfTimes(rows) {
+		case unlikely:
+			return false
+		case possible:
+			return true
+		case certain:
+			timeColumns = 1
 		}
 	}
-	if times > 0 {
-		t.opts.NodeColumns = fmt.Sprintf("%d,%d", times+1, times+2)
-		t.remark("the lines begin with a time, so the nodes are in columns %d and %d (to choose others, add "+
-			"--node-columns)", times+1, times+2)
-	}
-	return isDoubtful
+
+	source, target := timeColumns+1, timeColumns+2
+	t.opts.NodeColumns = fmt.Sprintf("%d,%d", source, target)
+	t.remark("the lines begin with a time, so the nodes are in columns %d and %d (to choose others, add "+
+		"--node-columns)", source, target)
+	return false
 }
 
 func errContactsOrEdges() error {
@@ -43,60 +58,118 @@ func errContactsOrEdges() error {
 		"has two nodes and a number", "the first column can have times or nodes")
 }
 
-// countTimestampColumns returns the number of leading columns of timestamps, if two other columns follow.
+// countTimestampColumns returns the number of leading columns of timestamps. It returns 0 unless two columns that
+// could be nodes follow them.
 func countTimestampColumns(rows []record) (count int) {
 	isOther := func(field string) bool { return !timestamp().MatchString(field) }
 	least, _ := widths(rows)
 	for count < least && !columnHas(rows, count, isOther) {
 		count++
 	}
-	if count == 0 || count+2 > least || columnHas(rows, count, timestamp().MatchString) ||
-		count > 1 && isID(rows[0].fields[0]) && overlap(rows, count, count+1) == 0 { // long IDs and two numbers
+	if count == 0 || count+2 > least || columnHas(rows, count, timestamp().MatchString) {
+		return 0
+	}
+
+	// Long node IDs look like Unix times. If the next two columns share no value, they are numbers of the edges.
+	areLongIDs := count > 1 && isID(rows[0].fields[0]) && overlap(rows, count, count+1) == 0
+	if areLongIDs {
 		return 0
 	}
 	return count
 }
 
-// beginsWithTimes judges rows of at least three fields. In a contact list, the second and third columns share many
-// nodes, but no line has the same node in both. A column of weights rarely has both properties.
-func beginsWithTimes(rows []record) (isCertain, isDoubtful bool) {
-	const minRows = 8 // fewer can look like contacts by chance
-	times, second, third := columnNumbers(rows, 0), columnNumbers(rows, 1), columnNumbers(rows, 2)
-	selfContacts := 0
-	for _, r := range rows {
-		if r.fields[1] == r.fields[2] {
-			selfContacts++
+// likelihoodOfTimes judges whether the first column has times, although it has plain numbers instead of timestamps.
+// In a contact list, the second and third columns share many nodes, but hardly any line has the same node in both.
+// A column of weights rarely has both properties.
+func likelihoodOfTimes(rows []record) likelihood {
+	least, most := widths(rows)
+	if least != most || least < 3 {
+		return unlikely
+	}
+	times := columnNumbers(rows, 0)
+	selfContacts := countSelfContacts(rows)
+	if len(times) < len(rows) || 100*selfContacts > len(rows) {
+		return unlikely
+	}
+
+	first := examineFirstColumn(rows, times)
+	overlapAsEdges := overlap(rows, 0, 1)
+	overlapAsContacts := overlap(rows, 1, 2)
+	sharesNodes := overlapAsContacts >= 1.0/3 && overlapAsContacts > overlapAsEdges
+	differsFromNodes := !first.couldBeIDs && overlapAsEdges < 0.1 // the first column is unlike the second
+
+	switch {
+	case sharesNodes && differsFromNodes:
+		// Consecutive numbers may also be one side of a bipartite graph. In a contact list, pairs of nodes recur.
+		contactsRecur := 10*countRepeatedPairs(rows, 1) > len(rows)
+		couldBeBipartite := first.isConsecutive && !first.isConstant && !contactsRecur
+		if first.isSeries && !couldBeBipartite {
+			return certain
+		}
+		return possible
+
+	case sharesNodes:
+		isUnlikeEdgeList := first.repeatsEdges || !first.couldBeIDs
+		if first.isSeries && selfContacts == 0 && isUnlikeEdgeList {
+			return possible
+		}
+
+	case differsFromNodes:
+		// With few contacts among many nodes, the two columns share hardly any node, but their ranges are similar.
+		second, third := columnNumbers(rows, 1), columnNumbers(rows, 2)
+		if first.isSeries && haveSimilarRanges(second, third) {
+			return possible
 		}
 	}
-	if len(times) < len(rows) || 100*selfContacts > len(rows) {
-		return false, false
-	}
-	isSeries := len(rows) >= minRows && slices.IsSorted(times)
-	repeatsEdges := countRepeatedPairs(rows, 0) > 0 // if the first two columns were the nodes
-	// A sorted edge list begins with consecutive IDs, which the second column may lack.
-	first, last, distinct := slices.Min(times), slices.Max(times), len(columnSet(rows, 0))
-	ids := slices.Concat(second, third)
-	isConsecutive := last-first < float64(2*distinct)
-	couldBeIDs := isConsecutive && (distinct == 1 && !repeatsEdges ||
-		ids != nil && last >= slices.Min(ids)-1 && last <= slices.Max(ids)+1)
-
-	shared, sharedWithFirst := overlap(rows, 1, 2), overlap(rows, 0, 1)
-	isApart := !couldBeIDs && sharedWithFirst < 0.1
-	switch {
-	case shared < 1.0/3 || shared <= sharedWithFirst: // a few contacts among many nodes share hardly any
-		return false, isApart && isSeries && haveSimilarRanges(second, third)
-	case isApart: // consecutive numbers may also be one side of a bipartite graph, but contacts recur
-		isCertain = isSeries && (!isConsecutive || distinct == 1 || 10*countRepeatedPairs(rows, 1) > len(rows))
-		return isCertain, !isCertain
-	}
-	return false, isSeries && selfContacts == 0 && (repeatsEdges || !couldBeIDs)
+	return unlikely
 }
 
-// countRepeatedPairs returns how many rows repeat an earlier one in the columns i and i+1.
+// A firstColumn holds the signs of whether the numbers in the first column are times or node IDs.
+type firstColumn struct {
+	isSeries      bool // the numbers ascend, over too many rows for that to be chance
+	isConstant    bool // all rows have the same number
+	isConsecutive bool // the numbers fill more than half of their range
+	repeatsEdges  bool // if the first two columns were the nodes, some edge would be repeated
+	couldBeIDs    bool // the numbers look like the first IDs of a sorted edge list
+}
+
+// examineFirstColumn examines rows of at least three fields. numbers holds the first field of each row.
+func examineFirstColumn(rows []record, numbers []float64) firstColumn {
+	const minRows = 8 // fewer rows can look like contacts by chance
+	smallest, largest := slices.Min(numbers), slices.Max(numbers)
+	distinct := len(columnSet(rows, 0))
+	c := firstColumn{
+		isSeries:      len(rows) >= minRows && slices.IsSorted(numbers),
+		isConstant:    distinct == 1,
+		isConsecutive: largest-smallest < float64(2*distinct),
+		repeatsEdges:  countRepeatedPairs(rows, 0) > 0,
+	}
+
+	// A sorted edge list begins with consecutive IDs, which the second column may lack. Either the rows are the edges
+	// of one hub, or the IDs reach the range of the numbers in the next two columns.
+	isOneHub := c.isConstant && !c.repeatsEdges
+	others := slices.Concat(columnNumbers(rows, 1), columnNumbers(rows, 2))
+	reachesOthers := len(others) > 0 && largest >= slices.Min(others)-1 && largest <= slices.Max(others)+1
+	c.couldBeIDs = c.isConsecutive && (isOneHub || reachesOthers)
+	return c
+}
+
+// countSelfContacts returns how many rows have the same field in the second and third columns.
+func countSelfContacts(rows []record) (count int) {
+	for _, r := range rows {
+		if r.fields[1] == r.fields[2] {
+			count++
+		}
+	}
+	return count
+}
+
+// countRepeatedPairs returns how many rows repeat an earlier row in the columns i and i+1.
 func countRepeatedPairs(rows []record, i int) int {
 	pairs := make(map[[2]string]bool)
 	for _, r := range rows {
-		pairs[[2]string(r.fields[i:])] = true
+		pair := [2]string{r.fields[i], r.fields[i+1]}
+		pairs[pair] = true
 	}
 	return len(rows) - len(pairs)
 }
@@ -111,15 +184,20 @@ func columnNumbers(rows []record, i int) (numbers []float64) {
 	return numbers
 }
 
-// haveSimilarRanges reports whether the ranges of two lists have more than a quarter in common.
+// haveSimilarRanges reports whether the ranges of two lists overlap in more than a quarter of their combined range.
 func haveSimilarRanges(a, b []float64) bool {
 	if a == nil || b == nil {
 		return false
 	}
-	common := min(slices.Max(a), slices.Max(b)) - max(slices.Min(a), slices.Min(b))
-	return 4*common > max(slices.Max(a), slices.Max(b))-min(slices.Min(a), slices.Min(b))
+
+	minA, maxA := slices.Min(a), slices.Max(a)
+	minB, maxB := slices.Min(b), slices.Max(b)
+	common := min(maxA, maxB) - max(minA, minB)
+	combined := max(maxA, maxB) - min(minA, minB)
+	return 4*common > combined
 }
 
+// columnSet returns the distinct fields of column i.
 func columnSet(rows []record, i int) map[string]bool {
 	set := make(map[string]bool)
 	for _, r := range rows {
@@ -130,8 +208,8 @@ func columnSet(rows []record, i int) map[string]bool {
 	return set
 }
 
-// overlap returns the fraction of the distinct fields of a column that another column has, too. Of the two columns,
-// it takes the one with more distinct fields.
+// overlap returns the number of distinct fields that the columns i and j share, as a fraction of the distinct fields
+// of whichever column has more.
 func overlap(rows []record, i, j int) float64 {
 	a, b := columnSet(rows, i), columnSet(rows, j)
 	shared := 0

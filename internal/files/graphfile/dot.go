@@ -16,28 +16,33 @@ const maxGroupEdges = 10_000_000
 type dotParser struct {
 	*builder
 	scanner
-	ahead       token
-	depth       int
-	groupEdges  int
+
+	ahead       token            // the next token
+	depth       int              // the number of open blocks
+	groupEdges  int              // the number of edges to and from groups so far; see maxGroupEdges
 	strictEdges map[[2]int32]int // the index of each edge by its ends; nil unless the graph is strict
 }
 
-// A subgraph is a block in braces, or the list of nodes at one end of an edge. A block with a name continues the
-// earlier ones of that name within the same parent.
+// A subgraph is a block in braces, or the list of nodes at one end of an edge. A named block continues any earlier
+// block that has the same name and the same parent.
 type subgraph struct {
-	nodes     []int32 // with repetitions, and with those of its own subgraphs; the root keeps none
-	own       defaults
-	subgraphs map[string]*subgraph
+	// nodes lists the nodes of the subgraph and of the subgraphs within it, with repetitions. The root graph keeps
+	// only the nodes of its current statement.
+	nodes []int32
+
+	own       defaults             // the defaults that the subgraph itself has set
+	subgraphs map[string]*subgraph // the named subgraphs directly within this one
 }
 
-// defaults are the attributes of the nodes and edges that are created later.
+// defaults are the attributes that new nodes and new edges get.
 type defaults struct{ node, edge []attribute }
 
 func parseDOT(src *source, b *builder) error {
 	p := dotParser{builder: b, scanner: scanner{src: src, line: 1}}
 	p.nodes.idsAreStrings = true
-	p.next()
-	return p.result(p.file())
+	p.next() // scan the first token
+	err := p.file()
+	return p.result(err)
 }
 
 func (p *dotParser) file() error {
@@ -46,18 +51,22 @@ func (p *dotParser) file() error {
 		p.strictEdges = make(map[[2]int32]int)
 	}
 	kind := p.next()
-	if p.directed = kind.is("digraph"); !p.directed && !kind.is("graph") {
+	p.directed = kind.is("digraph")
+	if !p.directed && !kind.is("graph") {
 		return kind.unexpected("graph or digraph")
 	}
 	if p.ahead.isText() {
-		p.next()
+		p.next() // skip the name of the graph
 	}
+
 	if err := p.block(new(subgraph), defaults{}); err != nil {
 		return err
 	}
-	if p.accept(';'); !p.directed {
+	p.accept(';')
+	if !p.directed {
 		p.markUndirected(0)
 	}
+
 	switch {
 	case p.ahead.is("strict") || p.ahead.is("graph") || p.ahead.is("digraph"):
 		return errSeveralGraphs()
@@ -67,104 +76,145 @@ func (p *dotParser) file() error {
 	return nil
 }
 
-// block reads statements in braces. It inherits the defaults of the enclosing block, unless it has its own.
+// block reads the statements of g, which are in braces. The defaults that g has set override the inherited defaults.
 func (p *dotParser) block(g *subgraph, inherited defaults) (err error) {
 	if !p.accept('{') {
 		return p.ahead.unexpected("an opening brace")
 	}
-	if p.depth++; p.depth > maxDepth {
+	p.depth++
+	if p.depth > maxDepth {
 		return errTooDeep()
 	}
-	d := defaults{overridden(inherited.node, g.own.node), overridden(inherited.edge, g.own.edge)}
+
+	current := defaults{
+		node: overridden(inherited.node, g.own.node),
+		edge: overridden(inherited.edge, g.own.edge),
+	}
 	for err == nil && !p.accept('}') {
 		switch {
-		case p.accept(';'), p.accept(','):
+		case p.accept(';'), p.accept(','): // skip a separator
 		case p.ahead.is("edge"):
-			err = p.changeDefaults(&g.own.edge, &d.edge)
+			err = p.changeDefaults(&g.own.edge, &current.edge)
 		case p.ahead.is("node"):
-			err = p.changeDefaults(&g.own.node, &d.node)
+			err = p.changeDefaults(&g.own.node, &current.node)
 		case p.ahead.is("graph"):
 			p.next()
 			_, err = p.attributes()
 		default:
-			err = p.statement(g, d)
+			err = p.statement(g, current)
 		}
-		if p.depth == 1 {
+
+		if p.depth == 1 { // the root graph is never an end of an edge, so it needs no list of nodes
 			g.nodes = g.nodes[:0]
 		}
 	}
+
 	p.depth--
 	return err
 }
 
-// changeDefaults reads a statement such as "edge [weight=2]".
+// changeDefaults reads a statement such as "edge [weight=2]", and applies it to both lists of defaults.
 func (p *dotParser) changeDefaults(own, current *[]attribute) error {
 	p.next()
 	changes, err := p.attributes()
-	*own, *current = overridden(*own, changes), overridden(*current, changes)
+	*own = overridden(*own, changes)
+	*current = overridden(*current, changes)
 	return cmp.Or(err, checkAttributeCount(*current))
 }
 
-// statement reads nodes, a subgraph, a chain of edges between these, or an attribute of the graph.
+// statement reads a list of nodes, a subgraph, a chain of edges between such operands, or an attribute of the graph.
 func (p *dotParser) statement(g *subgraph, d defaults) error {
 	beginsWithNodes := p.ahead.isText() && !p.ahead.is("subgraph")
 	var chain []*subgraph
-	for more := true; more; more = p.accept('-') {
+	for {
 		operand, err := p.operand(g, d)
 		if err != nil || operand == nil {
 			return err
 		}
 		chain = append(chain, operand)
+		if !p.accept('-') {
+			break
+		}
 	}
+
 	attributes, err := p.attributes()
+	if err != nil {
+		return err
+	}
+
 	if beginsWithNodes && len(chain) == 1 {
 		for _, node := range chain[0].nodes {
 			p.setNodeAttributes(node, attributes)
 		}
 	}
-	for i := 1; i < len(chain) && err == nil; i++ {
-		err = p.joinAll(chain[i-1], chain[i], d.edge, attributes)
+	for i := 1; i < len(chain); i++ {
+		if err := p.joinAll(chain[i-1], chain[i], d.edge, attributes); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }
 
-// operand reads a subgraph or a list of nodes within g. For name=value it returns nil.
+// operand reads a subgraph or a list of nodes, and also adds its nodes to the parent g. It returns nil if it finds
+// name=value instead, which is an attribute of the graph.
 func (p *dotParser) operand(g *subgraph, d defaults) (*subgraph, error) {
 	if p.ahead.kind == '{' || p.ahead.is("subgraph") {
-		inner := new(subgraph)
-		if p.ahead.kind != '{' && p.next().isText() && p.ahead.isText() {
-			inner = g.named(p.next().text)
-		}
-		earlier := len(inner.nodes)
-		err := p.block(inner, d)
-		g.nodes = append(g.nodes, inner.nodes[earlier:]...)
-		return inner, err
+		return p.innerGraph(g, d)
 	}
+	return p.nodeList(g, d)
+}
+
+// innerGraph reads a block in braces, which the keyword subgraph and a name may precede.
+func (p *dotParser) innerGraph(g *subgraph, d defaults) (*subgraph, error) {
+	inner := new(subgraph)
+	if p.ahead.is("subgraph") {
+		p.next()
+		if p.ahead.isText() {
+			name := p.next()
+			inner = g.named(name.text)
+		}
+	}
+
+	earlier := len(inner.nodes)
+	err := p.block(inner, d)
+	g.nodes = append(g.nodes, inner.nodes[earlier:]...)
+	return inner, err
+}
+
+// nodeList reads nodes that are separated by commas. It returns nil for name=value.
+func (p *dotParser) nodeList(g *subgraph, d defaults) (*subgraph, error) {
 	list := new(subgraph)
-	for more := true; more; more = p.accept(',') && p.ahead.isText() {
+	for {
 		id := p.next()
 		if !id.isText() {
 			return nil, id.unexpected("a node or a closing brace")
 		}
 		if p.accept('=') {
-			p.next()
+			p.next() // skip the value
 			return nil, nil
 		}
+
 		node, err := p.nodeWithDefaults(id, d.node)
 		if err != nil {
 			return nil, err
 		}
-		if list.nodes, g.nodes = append(list.nodes, node), append(g.nodes, node); len(g.nodes) > MaxEdges {
+		list.nodes = append(list.nodes, node)
+		g.nodes = append(g.nodes, node)
+		if len(g.nodes) > MaxEdges {
 			return nil, fmt.Errorf("a statement names more than %d nodes", MaxEdges)
 		}
+
 		for p.accept(':') {
-			p.next()
+			p.next() // skip the port
+		}
+		hasComma := p.accept(',')
+		if !hasComma || !p.ahead.isText() {
+			return list, nil
 		}
 	}
-	return list, nil
 }
 
-// named returns the subgraph of g with a name, which may be new.
+// named returns the subgraph of g that has the given name, and creates it if it is new.
 func (g *subgraph) named(name string) *subgraph {
 	if g.subgraphs == nil {
 		g.subgraphs = make(map[string]*subgraph)
@@ -177,9 +227,9 @@ func (g *subgraph) named(name string) *subgraph {
 
 // nodeWithDefaults returns the node with an ID. Only a new node gets the defaults.
 func (p *dotParser) nodeWithDefaults(id token, defaults []attribute) (int32, error) {
-	known := p.nodes.len()
+	nextHandle := p.nodes.len()
 	node, err := p.node(id.text)
-	if err == nil && int(node) == known {
+	if err == nil && int(node) == nextHandle {
 		p.nodes.setAttribute(node, "name", shown(id))
 		p.setNodeAttributes(node, defaults)
 	}
@@ -189,7 +239,8 @@ func (p *dotParser) nodeWithDefaults(id token, defaults []attribute) (int32, err
 func (p *dotParser) setNodeAttributes(node int32, attributes []attribute) {
 	for _, a := range attributes {
 		if a.name == "label" {
-			a.text = strings.Replace(cmp.Or(a.text, ownID), ownID, p.nodes.text(node), 1)
+			label := cmp.Or(a.text, ownID)
+			a.text = strings.Replace(label, ownID, p.nodes.text(node), 1)
 		}
 		p.nodes.setAttribute(node, a.name, a.text)
 	}
@@ -200,16 +251,20 @@ func (p *dotParser) joinAll(left, right *subgraph, defaults, attributes []attrib
 	if len(left.nodes) == 0 || len(right.nodes) == 0 {
 		return nil
 	}
+
 	if len(left.nodes) > 1 || len(right.nodes) > 1 {
 		for _, g := range []*subgraph{left, right} {
 			slices.Sort(g.nodes)
 			g.nodes = slices.Compact(g.nodes)
 		}
-		if float64(p.groupEdges)+float64(len(left.nodes))*float64(len(right.nodes)) > maxGroupEdges {
+
+		newEdges := float64(len(left.nodes)) * float64(len(right.nodes)) // a 32-bit int could overflow
+		if float64(p.groupEdges)+newEdges > maxGroupEdges {
 			return fmt.Errorf("the edges between groups exceed the limit of %d", maxGroupEdges)
 		}
 		p.groupEdges += len(left.nodes) * len(right.nodes)
 	}
+
 	all := overridden(defaults, attributes)
 	for _, from := range left.nodes {
 		for _, to := range right.nodes {
@@ -221,7 +276,8 @@ func (p *dotParser) joinAll(left, right *subgraph, defaults, attributes []attrib
 	return nil
 }
 
-// addEdge adds an edge with all attributes. If a strict graph has the edge already, it changes only the own ones.
+// addEdge adds an edge. own holds the attributes of its statement, and all also includes the defaults. If a strict
+// graph already has the edge, addEdge only applies own to the existing edge.
 func (p *dotParser) addEdge(from, to int32, all, own []attribute) error {
 	if p.strictEdges != nil {
 		ends := [2]int32{from, to}
@@ -233,6 +289,7 @@ func (p *dotParser) addEdge(from, to int32, all, own []attribute) error {
 		}
 		p.strictEdges[ends] = len(p.edges)
 	}
+
 	if err := p.join(from, to); err != nil {
 		return err
 	}
@@ -246,22 +303,35 @@ func (p *dotParser) attributes() (list []attribute, _ error) {
 			if p.accept(',') || p.accept(';') {
 				continue
 			}
-			name, value := p.next(), token{kind: wordToken}
-			if !name.isText() {
-				return nil, name.unexpected("an attribute or a closing bracket")
+
+			a, err := p.attribute()
+			if err != nil {
+				return nil, err
 			}
-			if p.accept('=') {
-				if value = p.next(); !value.isText() {
-					return nil, value.unexpected("a value for " + table.Quote(name.text))
-				}
-			}
-			list = overridden(list, []attribute{{name.text, shown(value)}})
+			list = overridden(list, []attribute{a})
 			if err := checkAttributeCount(list); err != nil {
 				return nil, err
 			}
 		}
 	}
 	return list, nil
+}
+
+// attribute reads name=value, or a name without a value.
+func (p *dotParser) attribute() (attribute, error) {
+	name := p.next()
+	if !name.isText() {
+		return attribute{}, name.unexpected("an attribute or a closing bracket")
+	}
+	if !p.accept('=') {
+		return attribute{name: name.text}, nil
+	}
+
+	value := p.next()
+	if !value.isText() {
+		return attribute{}, value.unexpected("a value for " + table.Quote(name.text))
+	}
+	return attribute{name: name.text, text: shown(value)}, nil
 }
 
 // overridden returns a list of attributes with some changes. It modifies neither argument.
@@ -276,9 +346,9 @@ func overridden(list, changes []attribute) []attribute {
 }
 
 func checkAttributeCount(list []attribute) error {
-	const most = 200 // Graphviz defines fewer, and each takes time for every node or edge
-	if len(list) > most {
-		return fmt.Errorf("a node or an edge has more than %d attributes", most)
+	const limit = 200 // Graphviz defines fewer attributes, and each attribute takes time for every node or edge
+	if len(list) > limit {
+		return fmt.Errorf("a node or an edge has more than %d attributes", limit)
 	}
 	return nil
 }

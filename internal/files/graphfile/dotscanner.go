@@ -11,7 +11,8 @@ import (
 // ownID stands for \N, the ID of a node within its label.
 const ownID = "\x00"
 
-// A string has only the escapes of stringEscapes. The others count in labels, but not when IDs are compared.
+// stringEscapes resolves the escapes that apply to every string, including IDs. labelEscapes resolves the escapes that
+// apply only when a string is displayed as a label.
 var (
 	stringEscapes = sync.OnceValue(func() *strings.Replacer {
 		return strings.NewReplacer(`\"`, `"`, `\\`, `\\`, "\\\n", "")
@@ -22,7 +23,7 @@ var (
 	htmlTag = lazyre.New(`<[^>]*>`)
 )
 
-// accept moves past the next token if it is the given sign.
+// accept moves past the next token if that token is the given punctuation sign, and reports whether it did.
 func (p *dotParser) accept(sign byte) bool {
 	if p.ahead.kind != sign {
 		return false
@@ -31,16 +32,19 @@ func (p *dotParser) accept(sign byte) bool {
 	return true
 }
 
-// next returns the token ahead, and scans the one after it. Both edge operators have the kind '-'.
+// next returns the token in p.ahead, and scans the following token into p.ahead. Both edge operators, -- and ->, have
+// the kind '-'.
 func (p *dotParser) next() (current token) {
 	current = p.ahead
 	p.skipBlanks()
+
 	switch c := p.peek(0); {
 	case c == endOfText:
 		p.ahead = token{}
 	case p.atEdgeOperator():
 		p.take()
-		p.ahead = token{'-', "-" + string(rune(p.take()))}
+		second := p.take()
+		p.ahead = token{'-', "-" + string(rune(second))}
 	case c == '"':
 		p.ahead = token{stringToken, p.quoted()}
 	case c == '<':
@@ -49,7 +53,8 @@ func (p *dotParser) next() (current token) {
 		word := p.takeWhile(func(c int) bool { return isDOTLetter(c) && !p.atEdgeOperator() })
 		p.ahead = token{wordToken, word}
 	default:
-		p.ahead = token{byte(p.take()), string(rune(c))}
+		p.take()
+		p.ahead = token{byte(c), string(rune(c))}
 	}
 	return current
 }
@@ -58,12 +63,14 @@ func (p *dotParser) atEdgeOperator() bool {
 	return p.peek(0) == '-' && (p.peek(1) == '-' || p.peek(1) == '>')
 }
 
+// isDOTLetter reports whether a byte can be part of a word without quotes.
 func isDOTLetter(c int) bool {
-	return c >= 0x80 || 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || '0' <= c && c <= '9' ||
-		c == '_' || c == '.' || c == '-'
+	isLetter := ('a' <= c && c <= 'z') || ('A' <= c && c <= 'Z') || c >= 0x80
+	isDigit := '0' <= c && c <= '9'
+	return isLetter || isDigit || c == '_' || c == '.' || c == '-'
 }
 
-// quoted reads strings in double quotes that plus signs join.
+// quoted reads a string in double quotes, or several such strings that are joined by plus signs.
 func (p *dotParser) quoted() string {
 	var text strings.Builder
 	for p.peek(0) == '"' {
@@ -74,7 +81,9 @@ func (p *dotParser) quoted() string {
 			return belongs
 		})
 		text.WriteString(stringEscapes().Replace(raw))
-		if p.skipBlanks(); p.peek(0) != '+' {
+
+		p.skipBlanks()
+		if p.peek(0) != '+' {
 			break
 		}
 		p.take()
@@ -97,10 +106,12 @@ func (p *dotParser) markup() string {
 	})
 }
 
-// shown returns a string as Graphviz displays it in a label. The ID of the node is left as ownID.
+// shown returns a string as Graphviz displays it in a label. The escape \N becomes ownID, for the caller to replace.
 func shown(t token) string {
 	if t.kind == markupToken {
-		return strings.Join(strings.Fields(html.UnescapeString(htmlTag().ReplaceAllString(t.text, " "))), " ")
+		withoutTags := htmlTag().ReplaceAllString(t.text, " ")
+		words := strings.Fields(html.UnescapeString(withoutTags))
+		return strings.Join(words, " ")
 	}
 	return labelEscapes().Replace(t.text)
 }

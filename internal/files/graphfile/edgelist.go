@@ -9,7 +9,7 @@ import (
 
 // An edgeList is a table with one edge in each record.
 //
-//	# a comment, up to the end of the line; % begins one, too
+//	# a comment, up to the end of the line; % also begins a comment
 //	1 2
 //	3,4
 //	7          a line with one ID is a node, which may have no neighbors
@@ -20,9 +20,9 @@ import (
 type edgeList struct {
 	*textTable
 	plan      columnPlan
-	maxFields int // in a record; 0 for any number
+	maxFields int // the maximum number of fields in a record; 0 for no limit
 	spellings spellings
-	loneRows  int // under a header, without a target
+	loneRows  int // the number of rows below a header that have no second node
 }
 
 const (
@@ -40,27 +40,34 @@ func (t *textTable) readEdgeList() error {
 	if err := l.planColumns(rows); err != nil {
 		return err
 	}
+
 	if err := l.each(len(held), l.add); err != nil {
 		return err
 	}
 	if err := l.resolveHeld(held); err != nil {
 		return err
 	}
+
 	if l.hints.konect && !l.directed {
 		l.markUndirected(0)
 	}
 	if l.hints.bipartite {
 		l.remark("the graph is bipartite, so its nodes are named left1, right1 and so on")
 	}
-	// SNAP may count an edge once and list it in both directions.
-	if declared := l.hints.edges; declared > len(l.edges) ||
-		l.hints.konect && declared > 0 && declared < len(l.edges) {
+
+	// Extra edges deserve a remark only in KONECT, because SNAP may count an edge once and list both directions.
+	declared := l.hints.edges
+	hasTooFew := len(l.edges) < declared
+	hasTooMany := l.hints.konect && declared > 0 && len(l.edges) > declared
+	if hasTooFew || hasTooMany {
 		l.remark("the file declares %s, but lists %d", amount(declared, "edge"), len(l.edges))
 	}
 	if l.loneRows > 0 {
 		l.remark("found no second node in %s", amount(l.loneRows, "line"))
 	}
-	return l.spellings.check(&l.nodes, l.splitter.separator != 0)
+
+	hasSeparator := l.splitter.separator != 0
+	return l.spellings.check(&l.nodes, hasSeparator)
 }
 
 func isID(text string) bool {
@@ -68,6 +75,7 @@ func isID(text string) bool {
 	return ok
 }
 
+// field returns field i, or "" beyond the end of the record.
 func (r record) field(i int) string {
 	if i >= len(r.fields) {
 		return ""
@@ -80,35 +88,55 @@ func (l *edgeList) add(r record) error {
 	if err := l.checkWidth(r); err != nil {
 		return err
 	}
-	if len(r.fields) == 1 && l.plan.titles == nil || l.plan.titles != nil && r.field(l.plan.ends[1]) == "" {
+
+	isLoneNode := len(r.fields) == 1
+	if l.plan.titles != nil {
+		isLoneNode = r.field(l.plan.ends[1]) == ""
+	}
+	if isLoneNode {
 		return l.addLoneNode(r)
 	}
+
 	from, err := l.addEnd(r, 0)
 	if err != nil {
 		return err
 	}
-	to, err := l.addEnd(r, 1)
-	if err == nil {
-		err = l.join(from, to)
-	}
-	for _, f := range l.plan.numbers {
-		if err == nil && f.index < len(r.fields) {
-			err = l.numbers.set(f.column, len(l.edges)-1, r.fields[f.index])
+	if err := l.addEdgeFrom(from, r); err != nil {
+		if l.plan.titles == nil && isWord(r.fields[0]) {
+			return table.Hinted(blanksHint+"; otherwise choose the columns with --node-columns and --edge-column "+
+				"(none for no numbers), or add --graph-format adjlist", "%v", err)
 		}
-	}
-	if err != nil && l.plan.titles == nil && isWord(r.fields[0]) {
-		return table.Hinted(blanksHint+"; otherwise choose the columns with --node-columns and --edge-column "+
-			"(none for no numbers), or add --graph-format adjlist", "%v", err)
-	}
-	if err != nil {
 		return err
 	}
 	return l.setDictionary(r.dictionary)
 }
 
+// addEdgeFrom adds the target of a record, the edge to that target, and the numbers of the edge.
+func (l *edgeList) addEdgeFrom(from int32, r record) error {
+	to, err := l.addEnd(r, 1)
+	if err != nil {
+		return err
+	}
+	if err := l.join(from, to); err != nil {
+		return err
+	}
+
+	for _, f := range l.plan.numbers {
+		if f.index >= len(r.fields) {
+			continue
+		}
+		if err := l.numbers.set(f.column, len(l.edges)-1, r.fields[f.index]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// checkWidth refuses a record that has too many fields.
 func (l *edgeList) checkWidth(r record) error {
+	hasFieldsBeforeDictionary := r.dictionary != "" && len(r.fields) > 2
 	switch {
-	case r.dictionary != "" && len(r.fields) > 2 && l.splitter.separator != 0 && l.plan.titles == nil:
+	case hasFieldsBeforeDictionary && l.splitter.separator != 0 && l.plan.titles == nil:
 		return table.Hinted(blanksHint, "more than two fields precede the dictionary")
 	case l.maxFields == 0 || len(r.fields) <= l.maxFields:
 		return nil
@@ -119,22 +147,31 @@ func (l *edgeList) checkWidth(r record) error {
 	return table.Hinted(layoutHint+"; "+blanksHint, "%d fields are too many for an edge and its number", len(r.fields))
 }
 
-// addLoneNode refuses a single name, which is more likely a title, a footer or part of another format than a
-// node. In CSV with a header, a single ID needs the empty cells of the other columns, as exports write them.
+// addLoneNode adds the node of a record that has no second node. It refuses a single name, which is more likely a
+// title, a footer or part of another format than a node. In CSV with a header, the empty cells of the other columns
+// must follow a single ID, as they do in exports.
 func (l *edgeList) addLoneNode(r record) error {
-	if l.plan.titles == nil && (r.dictionary != "" || !isID(r.fields[0]) && !l.spellings.unchecked) {
+	isChecked := !l.spellings.unchecked
+	isName := !isID(r.fields[0])
+	isSuspect := r.dictionary != "" || (isName && isChecked)
+	if isSuspect && l.plan.titles == nil {
 		return table.Hinted("write two nodes per line, with the same separator in every line, and begin other text "+
 			"with #; or choose another format with --graph-format", "%s is not a node ID or an edge",
 			table.Quote(r.fields[0]))
 	}
+
 	hasCSVHeader := l.header != nil && l.splitter.separator != ' '
-	if hasCSVHeader && !l.spellings.unchecked && len(r.fields) == 1 && (r.unpadded || !isID(r.fields[0])) {
+	isStrayCell := len(r.fields) == 1 && (r.unpadded || isName)
+	if hasCSVHeader && isChecked && isStrayCell {
 		return table.Hinted("delete the line or begin it with #; if it is a node without edges, add --graph-format "+
 			"edgelist", "%s is the only cell of the line, but an edge needs two nodes", table.Quote(r.fields[0]))
 	}
-	if slices.ContainsFunc(l.plan.numbers, func(f numberField) bool { return r.field(f.index) != "" }) {
+
+	hasNumber := slices.ContainsFunc(l.plan.numbers, func(f numberField) bool { return r.field(f.index) != "" })
+	if hasNumber {
 		return table.Hinted("correct or delete the line", "the line has a number, but no second node")
 	}
+
 	if l.plan.titles != nil || hasCSVHeader {
 		l.loneRows++
 	}
@@ -146,14 +183,18 @@ func (l *edgeList) addLoneNode(r record) error {
 func (l *edgeList) addEnd(r record, end int) (int32, error) {
 	text := r.field(l.plan.ends[end])
 	if l.hints.bipartite && text != "" {
-		return l.node([]string{"left", "right"}[end] + text)
+		side := []string{"left", "right"}[end]
+		return l.node(side + text)
 	}
+
 	node, err := l.node(text)
 	if err != nil {
 		return 0, err
 	}
+
 	for _, f := range l.plan.attributes {
-		if value := r.field(f.index); f.end == end && value != "" {
+		value := r.field(f.index)
+		if f.end == end && value != "" {
 			l.nodes.setAttribute(node, f.name, textfile.UnescapeCell(value))
 		}
 	}

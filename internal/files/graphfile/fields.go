@@ -12,13 +12,13 @@ import (
 // A splitter splits the lines of a table into fields. Unlike encoding/csv, it knows spaces as separators,
 // comments, and the tuples and dictionaries of Python.
 //
-// As long as the lines begin with integers, spaces, commas and semicolons all separate fields. Names may
-// contain these, so the first other line chooses one separator for the rest of the file.
+// As long as the lines begin with integers, spaces, commas and semicolons all separate fields. Names may contain
+// these characters, so the first line of any other form fixes one separator for the rest of the file.
 type splitter struct {
-	separator rune     // a tab, a semicolon, a comma, a bar, or a space for any spaces; 0 if none is chosen
-	columns   int      // of the header, if that cannot be an edge; else 0
+	separator rune     // a tab, a semicolon, a comma, a bar, or a space for any white space; 0 until one is chosen
+	columns   int      // the number of columns in the header; 0 unless the first line is certainly a header
 	plainCSV  bool     // there are no tuples, no dictionaries, and no comments after a field
-	fields    []string // reused for every line
+	fields    []string // the buffer for the fields, which is reused for every line
 }
 
 // split returns the fields of a line, without empty ones at the end, and the Python dictionary that follows
@@ -35,15 +35,21 @@ func (s *splitter) split(line string) (fields []string, dictionary string, err e
 	return s.fields, dictionary, err
 }
 
-// areIDs reports whether splitNumbers has split a line correctly. A comma among more than three fields may be
-// a decimal comma.
+// areIDs reports whether splitNumbers has split a line correctly, which requires that the nodes are integers.
 func areIDs(fields []string, line string) bool {
 	n := len(fields)
-	return n == 0 || isInteger(fields[0]) && (n == 1 || isInteger(fields[1])) &&
-		(n < 3 || !strings.HasPrefix(fields[2], `"`)) && (n <= 3 || !strings.Contains(line, ","))
+	switch {
+	case n >= 1 && !isInteger(fields[0]), n >= 2 && !isInteger(fields[1]):
+		return false
+	case n >= 3 && strings.HasPrefix(fields[2], `"`): // a quoted field may contain separators
+		return false
+	case n > 3 && strings.Contains(line, ","): // the comma may be a decimal comma
+		return false
+	}
+	return true
 }
 
-// splitNumbers appends the fields of a line that has no names.
+// splitNumbers appends the fields of a line that has no names. It also returns the dictionary that follows them.
 func splitNumbers(fields []string, line string) (_ []string, dictionary string) {
 	if at := strings.IndexAny(line, "#%{"); at >= 0 {
 		if line[at] == '{' {
@@ -51,13 +57,16 @@ func splitNumbers(fields []string, line string) (_ []string, dictionary string) 
 		}
 		line = line[:at]
 	}
+
 	line = strings.TrimRight(line, " \t\r,;")
 	if !strings.ContainsAny(line, ",;") {
 		return slices.AppendSeq(fields, strings.FieldsSeq(line)), dictionary
 	}
+
 	for part := range strings.SplitSeq(strings.ReplaceAll(line, ";", ","), ",") {
 		before := len(fields)
-		if fields = slices.AppendSeq(fields, strings.FieldsSeq(part)); len(fields) == before {
+		fields = slices.AppendSeq(fields, strings.FieldsSeq(part))
+		if len(fields) == before {
 			fields = append(fields, "") // an ID is missing
 		}
 	}
@@ -66,38 +75,57 @@ func splitNumbers(fields []string, line string) (_ []string, dictionary string) 
 
 // chooseSeparator returns the first of tab, semicolon, comma and bar that splits the line, or else a space.
 func chooseSeparator(line string) rune {
-	candidates := "\t;,|"
-	if regexp.MustCompile(`^\s*([^\s,;]+ +){2}-?\d+,\d+(\s|$)`).MatchString(line) { // a decimal comma
-		candidates = "\t;"
-	} else if regexp.MustCompile(`^\d+\|\d+\|`).MatchString(line) { // CAIDA, whose last column is a list
-		candidates = "|"
-	} else if hasEncodedBlanks(line) {
-		candidates = "\t"
-	} else if strings.Contains(strings.TrimSpace(line), " ") && !strings.Contains(line, " | ") {
-		candidates = "\t;," // names such as gi|123
-	}
-	for _, separator := range candidates {
-		fields, _, err := (&splitter{separator: separator}).splitAt(nil, line)
-		if err == nil && len(fields) >= 2 && strings.TrimRight(fields[0], ",;") == fields[0] {
+	for _, separator := range separatorCandidates(line) {
+		trial := splitter{separator: separator}
+		fields, _, err := trial.splitAt(nil, line)
+		if err != nil || len(fields) < 2 {
+			continue
+		}
+		endsWithSeparator := strings.HasSuffix(fields[0], ",") || strings.HasSuffix(fields[0], ";")
+		if !endsWithSeparator {
 			return separator
 		}
 	}
 	return ' '
 }
 
+// separatorCandidates returns the separators that are worth trying for a line, by precedence.
+func separatorCandidates(line string) string {
+	matches := func(pattern string) bool { return regexp.MustCompile(pattern).MatchString(line) }
+	hasSpace := strings.Contains(strings.TrimSpace(line), " ")
+
+	switch {
+	case matches(`^\s*([^\s,;]+ +){2}-?\d+,\d+(\s|$)`): // two nodes, and a number with a decimal comma
+		return "\t;"
+	case matches(`^\d+\|\d+\|`): // the format of CAIDA, whose last column is a list
+		return "|"
+	case hasEncodedBlanks(line):
+		return "\t"
+	case hasSpace && !strings.Contains(line, " | "): // a bar can be part of a name such as gi|123
+		return "\t;,"
+	}
+	return "\t;,|"
+}
+
 // hasEncodedBlanks reports whether spaces separate names in which a plus sign stands for the space after each
 // comma, as in Rocketfuel's "San+Jose,+CA4062 Anaheim,+CA4101 4".
 func hasEncodedBlanks(line string) bool {
 	commas := strings.Count(line, ",")
-	return commas > 0 && len(strings.Fields(line)) > 1 &&
-		commas == len(regexp.MustCompile(`,\+\pL`).FindAllStringIndex(line, -1))
+	if commas == 0 || len(strings.Fields(line)) < 2 {
+		return false
+	}
+	encoded := regexp.MustCompile(`,\+\pL`).FindAllStringIndex(line, -1)
+	return len(encoded) == commas
 }
 
-// splitAt appends the fields of a line that has one kind of separator.
+// splitAt appends the fields of a line, which it splits at s.separator. It also returns the dictionary that follows
+// them.
 func (s *splitter) splitAt(fields []string, line string) (_ []string, dictionary string, err error) {
 	isPadding := func(r rune) bool { return unicode.IsSpace(r) && (r != '\t' || s.separator != '\t') }
 	for {
-		if line = strings.TrimLeftFunc(line, isPadding); line == "" || len(fields) == 0 && beginsComment(line) {
+		line = strings.TrimLeftFunc(line, isPadding)
+		isCommentLine := len(fields) == 0 && beginsComment(line)
+		if line == "" || isCommentLine {
 			break
 		}
 		endsFields := s.beginsTrailer(len(fields))
@@ -107,24 +135,30 @@ func (s *splitter) splitAt(fields []string, line string) (_ []string, dictionary
 			}
 			break
 		}
+
 		var field string
-		if line[0] != '"' && s.plainCSV {
+		switch {
+		case line[0] == '"':
+			field, line, err = cutQuotedField(line, s.separator, endsFields)
+			if err != nil {
+				return nil, "", err
+			}
+		case s.plainCSV:
 			field, line, _ = strings.Cut(line, string(s.separator))
-		} else if line[0] != '"' {
+		default:
 			field, line = cutField(line, s.separator, endsFields)
-		} else if field, line, err = cutQuotedField(line, s.separator, endsFields); err != nil {
-			return nil, "", err
 		}
 		fields = append(fields, strings.TrimSpace(field))
 	}
+
 	for len(fields) > 0 && fields[len(fields)-1] == "" {
 		fields = fields[:len(fields)-1]
 	}
 	return fields, dictionary, nil
 }
 
-// beginsTrailer returns a test for whether the rest of a line, in the given column, is a comment or a
-// dictionary. Unless spaces separate the fields, it is strict, because #N/A, Room #1 and {x} are values in CSV.
+// beginsTrailer returns a test for whether the rest of a line, in the given column, is a comment or a dictionary.
+// The test is strict unless spaces separate the fields, because #N/A, Room #1 and {x} are values in CSV.
 func (s *splitter) beginsTrailer(column int) func(rest string) bool {
 	return func(rest string) bool {
 		switch {
@@ -135,7 +169,7 @@ func (s *splitter) beginsTrailer(column int) func(rest string) bool {
 		case column < s.columns-1 && strings.ContainsRune(rest, s.separator): // further columns follow
 			return false
 		case rest[0] == '{':
-			return strings.IndexAny(rest, `'"}`) == 1
+			return strings.IndexAny(rest, `'"}`) == 1 // a dictionary is empty or begins with a quoted key
 		}
 		return !isGlued(rest)
 	}
@@ -143,16 +177,17 @@ func (s *splitter) beginsTrailer(column int) func(rest string) bool {
 
 func beginsComment(text string) bool { return text != "" && (text[0] == '#' || text[0] == '%') }
 
-// isGlued reports whether no space follows the comment sign with which a text begins.
+// isGlued reports whether the comment sign at the start of a text is directly followed by more text, as in #go.
 func isGlued(text string) bool { return len(text) > 1 && text[1] != ' ' && text[1] != '\t' }
 
 // cutField cuts a line at its first separator outside a pair of parentheses, so that a tuple is one field. A
 // comment or a dictionary ends the field only after a space, so that C# is a name.
 func cutField(line string, separator rune, beginsTrailer func(string) bool) (field, rest string) {
-	tupleEnd, afterBlank := 0, false
+	tupleEnd := 0
+	afterBlank := false
 	for i, r := range line {
 		switch {
-		case i < tupleEnd:
+		case i < tupleEnd: // within a tuple
 		case r == '(':
 			tupleEnd = i + tupleLength(line[i:])
 		case r == separator, separator == ' ' && unicode.IsSpace(r):
@@ -165,7 +200,8 @@ func cutField(line string, separator rune, beginsTrailer func(string) bool) (fie
 	return line, ""
 }
 
-// tupleLength returns the length of a text up to the parenthesis that closes its first; 0 if none does soon.
+// tupleLength returns the length of the tuple with which text begins, including the closing parenthesis. It returns 0
+// if the tuple is not closed within maxLength bytes.
 func tupleLength(text string) int {
 	const maxLength = 1024 // so that a line of open parentheses takes linear time
 	depth := 0
@@ -174,7 +210,8 @@ func tupleLength(text string) int {
 		case '(':
 			depth++
 		case ')':
-			if depth--; depth == 0 {
+			depth--
+			if depth == 0 {
 				return i + 1
 			}
 		}
@@ -188,7 +225,7 @@ var errOpenQuote = errors.New("a closing quote is missing")
 // cutQuotedField is cutField for a field in double quotes, within which a quote is doubled, as in CSV.
 func cutQuotedField(line string, separator rune, beginsTrailer func(string) bool) (
 	field, rest string, err error) {
-	end := 1
+	end := 1 // becomes the index after the closing quote
 	for {
 		at := strings.IndexByte(line[end:], '"')
 		if at < 0 {
@@ -198,8 +235,9 @@ func cutQuotedField(line string, separator rune, beginsTrailer func(string) bool
 		if !strings.HasPrefix(line[end:], `"`) {
 			break
 		}
-		end++
+		end++ // skip the second half of a doubled quote
 	}
+
 	extra, rest := cutField(line[end:], separator, beginsTrailer)
 	if strings.TrimSpace(extra) != "" {
 		return "", "", errors.New(`text follows a closing quote: use one kind of separator, and write "" for ` +
@@ -210,7 +248,13 @@ func cutQuotedField(line string, separator rune, beginsTrailer func(string) bool
 
 // setDictionary gives the last edge the entries of a Python dictionary as attributes.
 func (b *builder) setDictionary(dictionary string) error {
-	depth, start, key := 0, 1, ""
+	if dictionary == "" {
+		return nil
+	}
+
+	depth := 0
+	key := ""  // the key of the current entry; "" until its colon
+	start := 1 // the index at which the current key or value begins
 	for i := 0; i < len(dictionary); i++ {
 		c := dictionary[i]
 		switch c {
@@ -219,28 +263,44 @@ func (b *builder) setDictionary(dictionary string) error {
 		case '}', ']', ')':
 			depth--
 		case '\'', '"':
-			for i++; i < len(dictionary) && dictionary[i] != c; i++ {
-				if dictionary[i] == '\\' {
-					i++
-				}
-			}
+			i = closingQuote(dictionary, i)
 		}
-		if depth == 1 && c == ':' && key == "" {
-			key, start = strings.Trim(dictionary[start:i], ` '"`), i+1
-		} else if depth == 1 && c == ',' || depth == 0 {
-			if key != "" {
-				if err := b.setEdgeAttribute(key, strings.Trim(dictionary[start:i], ` '"`)); err != nil {
-					return err
-				}
+
+		endsKey := depth == 1 && c == ':' && key == ""
+		endsEntry := (depth == 1 && c == ',') || depth == 0
+		if !endsKey && !endsEntry {
+			continue
+		}
+		text := strings.Trim(dictionary[start:i], ` '"`)
+		start = i + 1
+		if endsKey {
+			key = text
+			continue
+		}
+
+		if key != "" {
+			if err := b.setEdgeAttribute(key, text); err != nil {
+				return err
 			}
-			key, start = "", i+1
 		}
 		if depth == 0 {
 			return nil
 		}
+		key = ""
 	}
-	if dictionary != "" {
-		return errors.New("the closing brace of the dictionary is missing")
+	return errors.New("the closing brace of the dictionary is missing")
+}
+
+// closingQuote returns the index of the quote that closes the Python string that begins at text[open]. If the string
+// has no end, it returns len(text).
+func closingQuote(text string, open int) int {
+	for i := open + 1; i < len(text); i++ {
+		switch text[i] {
+		case text[open]:
+			return i
+		case '\\':
+			i++ // skip the escaped character
+		}
 	}
-	return nil
+	return len(text)
 }

@@ -7,20 +7,25 @@ import (
 	"gossip/internal/files/table"
 )
 
-// countHeldRecords returns how many records at the top may be titles or counts, and wait for the end.
+// countHeldRecords returns how many records at the top may be a header or the counts of nodes and edges. These records
+// are held back until the rest of the file shows what they are.
 func (l *edgeList) countHeldRecords() int {
-	isCount := func(r record, n int) bool {
-		return len(r.fields) == n && r.dictionary == "" &&
-			!slices.ContainsFunc(r.fields, func(f string) bool { return !isInteger(f) })
+	hasIntegers := func(r record, count int) bool {
+		isOther := func(field string) bool { return !isInteger(field) }
+		return len(r.fields) == count && r.dictionary == "" && !slices.ContainsFunc(r.fields, isOther)
 	}
-	switch first := l.sample[0]; {
+
+	first := l.sample[0]
+	switch {
 	case l.header != nil || l.opts.Header == HeaderYes:
 		return 1
 	case l.opts.Header == HeaderNo || l.hints.konect || len(l.sample) == 1:
 		return 0
-	case isCount(first, 1) && isCount(l.sample[1], 1):
+	case hasIntegers(first, 1) && hasIntegers(l.sample[1], 1): // each count has its own line
 		return 2
-	case isCount(first, 1), isCount(first, 2), isCount(first, 3) && first.fields[0] == first.fields[1]:
+	case hasIntegers(first, 1), hasIntegers(first, 2):
+		return 1
+	case hasIntegers(first, 3) && first.fields[0] == first.fields[1]: // the rows, columns and entries of a matrix
 		return 1
 	}
 	return 0
@@ -30,7 +35,7 @@ func (l *edgeList) countHeldRecords() int {
 func (l *edgeList) resolveHeld(held []record) (err error) {
 	isData := false
 	switch {
-	case len(held) == 0 || l.plan.titles != nil:
+	case len(held) == 0 || l.plan.titles != nil: // nothing is held, or the held record is certainly a header
 	case l.opts.Header == HeaderYes:
 		l.remark("line %d was read as a header", held[0].line)
 	case l.header != nil:
@@ -38,24 +43,35 @@ func (l *edgeList) resolveHeld(held []record) (err error) {
 	default:
 		isData = l.resolveCounts(held)
 	}
-	for i := 0; isData && err == nil && i < len(held); i++ {
-		l.numbers.line = held[i].line
-		err = table.AtLine(held[i].line, l.add(held[i]))
+	if err != nil || !isData {
+		return err
 	}
-	return err
+
+	for _, r := range held {
+		l.numbers.line = r.line
+		if err := l.add(r); err != nil {
+			return table.AtLine(r.line, err)
+		}
+	}
+	return nil
 }
 
-// resolveHeader reports whether a first line of names is an edge. It is if one of the names occurs again, or
-// if it is the only line. Otherwise the edge would be disconnected from the rest: then it is a header if its
-// titles are recognized or all nodes have IDs, and else ambiguous.
+// resolveHeader reports whether a first line of names is an edge. The line is an edge if one of its names occurs
+// again, or if it is the only line and has no known titles.
+//
+// Otherwise the edge would be disconnected from the rest of the graph. The line is then a header if it has known titles
+// or if all other nodes have IDs. In the remaining case it is ambiguous, which is an error.
 func (l *edgeList) resolveHeader() (isEdge bool, err error) {
 	h := l.header
-	source, target := l.sample[0].field(l.plan.ends[0]), l.sample[0].field(l.plan.ends[1])
+	first := l.sample[0]
+	source, target := first.field(l.plan.ends[0]), first.field(l.plan.ends[1])
 	_, hasSource := l.nodes.find(source)
 	_, hasTarget := l.nodes.find(target)
+	isOnlyLine := l.nodes.len() == 0
 	_, most := widths(l.sample)
+
 	switch {
-	case hasSource || hasTarget || l.nodes.len() == 0 && !h.recognized:
+	case hasSource, hasTarget, isOnlyLine && !h.recognized:
 		return true, nil
 	case !h.recognized && l.spellings.hasWords():
 		err = table.Hinted(headerHint, "%s and %s occur in no other line, so this is either a header or an edge that "+
@@ -64,40 +80,57 @@ func (l *edgeList) resolveHeader() (isEdge bool, err error) {
 		err = table.Hinted("give every column a title, such as source, target and weight",
 			"the header has %d fields, but other lines have %d", len(h.titles), most)
 	}
+
 	l.remark("line %d was read as a header", h.line)
 	return false, table.AtLine(h.line, err)
 }
 
-// resolveCounts reports whether the first numbers are an edge or nodes, and not the numbers of nodes and
-// edges. They are counts if they are right, and if they would otherwise add a node or a self-loop. The number of
-// nodes may include some without edges.
+// resolveCounts reports whether the held numbers are data, that is, an edge or single nodes. The alternative is that
+// they are the counts of the nodes and edges. They are taken as counts if they match the rest of the file, and if as
+// data they would add a node or a self-loop. The count of the nodes may include nodes without edges.
 func (l *edgeList) resolveCounts(held []record) (isData bool) {
 	last := held[len(held)-1]
-	nodes, edges := held[0].fields[0], last.fields[len(last.fields)-1]
-	n, _ := strconv.Atoi(nodes)
-	m, _ := strconv.Atoi(edges)
-	_, hasN := l.nodes.find(nodes)
-	_, hasM := l.nodes.find(edges)
-	inRange := l.spellings.largestID <= n && len(l.edges) > 0
-	nodesMatch := inRange && n == l.nodes.len()
-	edgesMatch := inRange && (m == len(l.edges) || 2*m == len(l.edges)) // the file may list both directions
+	nodesText := held[0].fields[0]
+	edgesText := last.fields[len(last.fields)-1]
+	nodeCount, _ := strconv.Atoi(nodesText)
+	edgeCount, _ := strconv.Atoi(edgesText)
+	_, nodeCountIsID := l.nodes.find(nodesText)
+	_, edgeCountIsID := l.nodes.find(edgesText)
 	_, hasZero := l.nodes.find("0")
-	isNextID := max(n, m) == l.nodes.len()+1 && !hasZero // then the line may well be an edge to one more node
-	isCounts := edgesMatch && (nodesMatch || n > l.nodes.len() && !isNextID) &&
-		(!hasN || !hasM || nodes == last.field(1))
-	if len(last.fields) == 1 { // single IDs are nodes, unless the IDs are from 0 to n-1, or names
-		isCounts = nodesMatch && !hasN && (hasZero || l.spellings.hasWords()) && (len(held) == 1 || edgesMatch)
+
+	// Compare the numbers with the rest of the file, which may list each edge in both directions.
+	nodes, edges := l.nodes.len(), len(l.edges)
+	isPlausible := l.spellings.largestID <= nodeCount && edges > 0
+	nodesMatch := isPlausible && nodeCount == nodes
+	edgesMatch := isPlausible && (edgeCount == edges || 2*edgeCount == edges)
+
+	var areCounts, couldBeCounts bool
+	if len(last.fields) == 1 {
+		// A single number is a node, unless the other nodes have names or IDs that start at 0.
+		isUnlikeNodes := !nodeCountIsID && (hasZero || l.spellings.hasWords())
+		areCounts = nodesMatch && isUnlikeNodes && (len(held) == 1 || edgesMatch)
+	} else {
+		// If the larger number is the next unused ID, the line may well be an edge to one more node.
+		isNextID := max(nodeCount, edgeCount) == nodes+1 && !hasZero
+		countsUnlistedNodes := nodeCount > nodes && !isNextID
+		wouldAddNode := !nodeCountIsID || !edgeCountIsID
+		wouldAddLoop := nodesText == last.field(1)
+		areCounts = edgesMatch && (nodesMatch || countsUnlistedNodes) && (wouldAddNode || wouldAddLoop)
+
+		isFarFromIDs := !edgeCountIsID && edgeCount > nodeCount+1
+		couldBeCounts = (edgesMatch && nodeCount >= nodes) || (nodesMatch && isFarFromIDs)
 	}
+
 	switch {
-	case isCounts:
+	case areCounts:
 		l.remark("skipped the counts of nodes and edges in line %d (to read them as data, add --graph-header no)",
 			last.line)
-		if n > l.nodes.len() {
-			l.remark("left out %s that no line names", amount(n-l.nodes.len(), "node"))
+		if nodeCount > nodes {
+			l.remark("left out %s that no line names", amount(nodeCount-nodes, "node"))
 		}
-	case len(last.fields) > 1 && (edgesMatch && n >= l.nodes.len() || nodesMatch && !hasM && m > n+1):
+	case couldBeCounts:
 		l.remark("line %d was read as an edge (if it has the counts of nodes and edges, add --graph-header yes)",
 			last.line)
 	}
-	return !isCounts
+	return !areCounts
 }

@@ -8,7 +8,7 @@ import (
 	"gossip/internal/files/table"
 )
 
-// checkForeign refuses a table in a format that is not read, because its lines would be taken for edges.
+// checkForeign refuses a table in an unsupported format, whose lines would otherwise be taken for edges.
 func (t *textTable) checkForeign() error {
 	matches := func(pattern string) bool { return regexp.MustCompile(pattern).MatchString(t.src.beginning) }
 	name := ""
@@ -30,8 +30,8 @@ func (t *textTable) checkForeign() error {
 		"the file is in the %s format, which is not supported", name)
 }
 
-// isMETIS reports whether the first line has the numbers of nodes and edges, and line i after it has the
-// neighbors of node i, each of which lists node i in turn.
+// isMETIS reports whether the table is in the format of METIS. There, the first line has the numbers of nodes and
+// edges, and line i after it lists the neighbors of node i. Each edge is thus listed in both directions.
 func (t *textTable) isMETIS() bool {
 	counts, rows := t.sample[0], t.sample[1:]
 	nodes, _ := strconv.Atoi(counts.fields[0])
@@ -39,25 +39,36 @@ func (t *textTable) isMETIS() bool {
 	if len(rows) < 2 {
 		return false
 	}
-	lists, ends, mutual := make(map[[2]int]bool), 0, 0
+
+	isListed := make(map[[2]int]bool) // by node and neighbor
+	entries := 0
 	for _, r := range rows {
 		node := r.line - counts.line
 		for _, field := range r.fields {
 			neighbor, _ := strconv.Atoi(field)
-			if neighbor < 1 || neighbor > nodes || neighbor == node || node > nodes {
+			isOtherNode := neighbor >= 1 && neighbor <= nodes && neighbor != node
+			if node > nodes || !isOtherNode {
 				return false
 			}
-			lists[[2]int{node, neighbor}] = true
+			isListed[[2]int{node, neighbor}] = true
 		}
-		ends += len(r.fields)
+		entries += len(r.fields)
 	}
+
+	// The reverse of an edge may be missing only if the line of the neighbor is beyond the sample.
 	lastNode := rows[len(rows)-1].line - counts.line
-	for pair := range lists {
-		if lists[[2]int{pair[1], pair[0]}] {
-			mutual++
-		} else if t.complete || pair[1] <= lastNode {
+	hasMutualEdge := false
+	for pair := range isListed {
+		node, neighbor := pair[0], pair[1]
+		if isListed[[2]int{neighbor, node}] {
+			hasMutualEdge = true
+		} else if t.complete || neighbor <= lastNode {
 			return false
 		}
 	}
-	return t.complete && ends == 2*edges || !t.complete && mutual > 0
+
+	if t.complete {
+		return entries == 2*edges
+	}
+	return hasMutualEdge
 }

@@ -5,8 +5,8 @@ import (
 	"encoding/xml"
 )
 
-// gexfElement reads an element within gexf, of version 1.1 to 1.3. Times are ignored, so a dynamic graph has
-// all its nodes and edges.
+// gexfElement reads a child of the root element of GEXF 1.1 to 1.3. Times are ignored, so a dynamic graph gets
+// all the nodes and edges that it ever has.
 func (p *xmlParser) gexfElement(graph xml.StartElement) error {
 	if graph.Name.Local != "graph" {
 		return nil
@@ -14,7 +14,8 @@ func (p *xmlParser) gexfElement(graph xml.StartElement) error {
 	if err := p.beginGraph(); err != nil {
 		return err
 	}
-	edgeType := xmlAttribute(graph, "defaultedgetype")
+
+	defaultType := xmlAttribute(graph, "defaultedgetype")
 	var visit func(xml.StartElement) error
 	visit = func(e xml.StartElement) error {
 		switch e.Name.Local {
@@ -25,21 +26,25 @@ func (p *xmlParser) gexfElement(graph xml.StartElement) error {
 		case "node":
 			return p.gexfNode(e, visit)
 		case "edge":
-			return p.gexfEdge(e, cmp.Or(xmlAttribute(e, "type"), edgeType) == "directed")
+			edgeType := cmp.Or(xmlAttribute(e, "type"), defaultType)
+			return p.gexfEdge(e, edgeType == "directed")
 		}
 		return nil
 	}
 	return p.each(visit)
 }
 
+// gexfAttributes reads the declarations of the attributes of nodes or of edges.
 func (p *xmlParser) gexfAttributes(list xml.StartElement) error {
 	keys := &p.nodeKeys
 	if xmlAttribute(list, "class") == "edge" {
 		keys = &p.edgeKeys
 	}
+
 	return p.each(func(e xml.StartElement) error {
 		id := xmlAttribute(e, "id")
-		return p.declareKey(id, cmp.Or(xmlAttribute(e, "title"), id), keys)
+		title := cmp.Or(xmlAttribute(e, "title"), id)
+		return p.declareKey(id, title, keys)
 	})
 }
 
@@ -49,6 +54,7 @@ func (p *xmlParser) gexfNode(element xml.StartElement, visit func(xml.StartEleme
 	if err != nil {
 		return err
 	}
+
 	return p.each(func(e xml.StartElement) error {
 		if e.Name.Local != "attvalues" {
 			return visit(e)
@@ -75,6 +81,7 @@ func (p *xmlParser) gexfEdge(element xml.StartElement, isDirected bool) error {
 // gexfValues reads the content of attvalues. Early files have "id" instead of "for".
 func (p *xmlParser) gexfValues(keys xmlKeys, set func(name, text string) error) error {
 	return p.each(func(e xml.StartElement) error {
-		return set(keys.title(cmp.Or(xmlAttribute(e, "for"), xmlAttribute(e, "id"))), xmlAttribute(e, "value"))
+		id := cmp.Or(xmlAttribute(e, "for"), xmlAttribute(e, "id"))
+		return set(keys.title(id), xmlAttribute(e, "value"))
 	})
 }

@@ -13,7 +13,7 @@ import (
 type gmlParser struct {
 	*builder
 	scanner
-	depth int
+	depth int // the number of open lists, including the top level
 }
 
 func parseGML(src *source, b *builder) error {
@@ -23,17 +23,24 @@ func parseGML(src *source, b *builder) error {
 		if key != "graph" {
 			return p.list(nil, nil)
 		}
-		if graphs++; graphs > 1 {
+		graphs++
+		if graphs > 1 {
 			return errSeveralGraphs()
 		}
-		return p.list(func(a attribute) {
-			p.directed = p.directed || strings.EqualFold(a.name, "directed") && a.text == "1"
-		}, p.element)
+		return p.list(p.graphAttribute, p.element)
 	})
+
 	if !p.directed {
 		p.markUndirected(0)
 	}
 	return p.result(err)
+}
+
+// graphAttribute handles a plain value of the graph. Only "directed" has an effect.
+func (p *gmlParser) graphAttribute(a attribute) {
+	if strings.EqualFold(a.name, "directed") && a.text == "1" {
+		p.directed = true
+	}
 }
 
 func (p *gmlParser) next() token {
@@ -42,30 +49,41 @@ func (p *gmlParser) next() token {
 	case endOfText:
 		return token{}
 	case '[', ']':
-		return token{byte(p.take()), string(rune(c))}
+		p.take()
+		return token{byte(c), string(rune(c))}
 	case '"':
-		return token{stringToken, html.UnescapeString(p.takeEnclosed(func(c int) bool { return c != '"' }))}
+		text := p.takeEnclosed(func(c int) bool { return c != '"' })
+		return token{stringToken, html.UnescapeString(text)}
 	}
-	return token{wordToken, p.takeWhile(func(c int) bool { return c > ' ' && c != '[' && c != ']' && c != '"' })}
+
+	word := p.takeWhile(func(c int) bool { return c > ' ' && c != '[' && c != ']' && c != '"' })
+	return token{wordToken, word}
 }
 
-// list reads the rest of a list. It passes plain values to visit, and calls enter after the opening bracket of
-// an inner list, with its key in lower case. Either may be nil.
+// list reads the rest of a list. It passes each plain value to visit. After the opening bracket of an inner list, it
+// calls enter with the key in lower case, and enter must read that list. If visit or enter is nil, the plain values or
+// the inner lists are skipped.
 func (p *gmlParser) list(visit func(attribute), enter func(key string) error) error {
-	if p.depth++; p.depth > maxDepth {
+	p.depth++
+	if p.depth > maxDepth {
 		return errTooDeep()
 	}
+
 	for {
 		key := p.next()
-		if key.kind == ']' && p.depth > 1 || key.kind == 0 && p.depth == 1 {
+		endsInnerList := key.kind == ']' && p.depth > 1
+		endsFile := key.kind == 0 && p.depth == 1
+		if endsInnerList || endsFile {
 			p.depth--
 			return nil
 		}
 		if key.kind != wordToken {
 			return key.unexpected("a key or a closing bracket")
 		}
+
 		var err error
-		switch value := p.next(); {
+		value := p.next()
+		switch {
 		case value.kind == '[' && enter != nil:
 			err = enter(strings.ToLower(key.text))
 		case value.kind == '[':
@@ -81,7 +99,7 @@ func (p *gmlParser) list(visit func(attribute), enter func(key string) error) er
 	}
 }
 
-// element reads a list within the graph.
+// element reads a list within the graph, and adds it if it is a node or an edge. kind is the key of the list.
 func (p *gmlParser) element(kind string) error {
 	var id, source, target string
 	var attributes []attribute
@@ -97,23 +115,34 @@ func (p *gmlParser) element(kind string) error {
 			attributes = append(attributes, a)
 		}
 	}, nil)
-	switch {
-	case err != nil || kind != "node" && kind != "edge":
+	if err != nil {
 		return err
+	}
+
+	switch {
+	case kind != "node" && kind != "edge":
+		return nil
 	case len(attributes) > maxAttributes:
 		return errTooManyAttributes()
-	case kind == "edge":
-		if err := p.edge(source, target); err != nil {
-			return err
-		}
-		return p.setEdgeAttributes(attributes)
+	case kind == "node":
+		return p.addNode(id, attributes)
 	}
+
+	if err := p.edge(source, target); err != nil {
+		return err
+	}
+	return p.setEdgeAttributes(attributes)
+}
+
+func (p *gmlParser) addNode(id string, attributes []attribute) error {
 	node, err := p.declare(id)
 	if err != nil {
 		return err
 	}
+
 	for _, a := range attributes {
-		if p.nodes.setAttribute(node, a.name, a.text); a == (attribute{"isGroup", "1"}) { // yEd
+		p.nodes.setAttribute(node, a.name, a.text)
+		if a.name == "isGroup" && a.text == "1" { // yEd marks its groups this way
 			p.groups = append(p.groups, node)
 		}
 	}

@@ -7,15 +7,14 @@ import (
 	"gossip/internal/files/table"
 )
 
-// graphMLElement reads an element within graphml.
+// graphMLElement reads a child of the root element of GraphML.
 func (p *xmlParser) graphMLElement(e xml.StartElement) error {
 	switch e.Name.Local {
 	case "key":
-		owners := map[string][]*xmlKeys{
-			"node": {&p.nodeKeys}, "edge": {&p.edgeKeys}, "all": {&p.nodeKeys, &p.edgeKeys},
-		}[cmp.Or(xmlAttribute(e, "for"), "all")]
 		id := xmlAttribute(e, "id")
-		return p.declareKey(id, cmp.Or(xmlAttribute(e, "attr.name"), id), owners...)
+		title := cmp.Or(xmlAttribute(e, "attr.name"), id)
+		owners := p.keyOwners(xmlAttribute(e, "for"))
+		return p.declareKey(id, title, owners...)
 	case "graph":
 		if err := p.beginGraph(); err != nil {
 			return err
@@ -25,16 +24,30 @@ func (p *xmlParser) graphMLElement(e xml.StartElement) error {
 	return nil
 }
 
+// keyOwners returns the sets of keys to which a key belongs, given the value of its attribute "for".
+func (p *xmlParser) keyOwners(domain string) []*xmlKeys {
+	switch domain {
+	case "node":
+		return []*xmlKeys{&p.nodeKeys}
+	case "edge":
+		return []*xmlKeys{&p.edgeKeys}
+	case "all", "":
+		return []*xmlKeys{&p.nodeKeys, &p.edgeKeys}
+	}
+	return nil
+}
+
 // graphMLGraph reads a graph, which may be within a node.
 func (p *xmlParser) graphMLGraph(graph xml.StartElement) error {
-	directed := xmlAttribute(graph, "edgedefault") == "directed"
+	directedByDefault := xmlAttribute(graph, "edgedefault") == "directed"
 	return p.each(func(e xml.StartElement) error {
 		switch e.Name.Local {
 		case "node":
 			return p.graphMLNode(e)
 		case "edge":
-			own := xmlAttribute(e, "directed")
-			return p.graphMLEdge(e, own == "true" || directed && own == "")
+			directed := xmlAttribute(e, "directed")
+			isDirected := directed == "true" || (directed == "" && directedByDefault)
+			return p.graphMLEdge(e, isDirected)
 		case "hyperedge":
 			return table.Hinted("replace it with edges between two nodes each", "hyperedges are not supported")
 		}
@@ -47,7 +60,9 @@ func (p *xmlParser) graphMLNode(element xml.StartElement) error {
 	if err != nil {
 		return err
 	}
-	var findLabel func(xml.StartElement) error // yEd has the label within the description of the shape
+
+	// yEd nests the label within the description of the shape.
+	var findLabel func(xml.StartElement) error
 	findLabel = func(e xml.StartElement) error {
 		text, err := p.children(findLabel)
 		if e.Name.Local == "NodeLabel" {
@@ -55,6 +70,7 @@ func (p *xmlParser) graphMLNode(element xml.StartElement) error {
 		}
 		return err
 	}
+
 	return p.each(func(e xml.StartElement) error {
 		switch e.Name.Local {
 		case "graph":
@@ -62,7 +78,8 @@ func (p *xmlParser) graphMLNode(element xml.StartElement) error {
 			return p.graphMLGraph(e)
 		case "data":
 			text, err := p.children(findLabel)
-			p.nodes.setAttribute(node, p.nodeKeys.title(xmlAttribute(e, "key")), text)
+			title := p.nodeKeys.title(xmlAttribute(e, "key"))
+			p.nodes.setAttribute(node, title, text)
 			return err
 		}
 		return nil
@@ -73,14 +90,17 @@ func (p *xmlParser) graphMLEdge(element xml.StartElement, isDirected bool) error
 	if err := p.beginEdge(element, isDirected); err != nil {
 		return err
 	}
+
 	return p.each(func(e xml.StartElement) error {
 		if e.Name.Local == "graph" {
 			return errSeveralGraphs()
 		}
+
 		text, err := p.children(nil)
 		if err != nil || e.Name.Local != "data" {
 			return err
 		}
-		return p.setEdgeAttribute(p.edgeKeys.title(xmlAttribute(e, "key")), text)
+		title := p.edgeKeys.title(xmlAttribute(e, "key"))
+		return p.setEdgeAttribute(title, text)
 	})
 }

@@ -10,40 +10,57 @@ import (
 	"gossip/internal/files/table"
 )
 
-// A header is the first record of an edge list if that may have the titles of the columns. Unless that is
-// certain, it may also be an edge between names, which only the rest of the file can show.
+// A header is a first record of an edge list that may have the titles of the columns. The record may also be an edge
+// between two names, and often only the rest of the file shows which it is.
 type header struct {
 	line       int
 	titles     []string
-	recognized bool // it has known titles for the columns of the nodes
-	certain    bool
+	recognized bool // the record has known titles for the columns of the nodes
+	certain    bool // the record is certainly a header, and not an edge
 }
 
-// newHeader returns nil if a record cannot have titles.
+// newHeader returns the header for the first record, or nil if that record cannot have titles.
 func newHeader(r record, opts Options) *header {
+	if opts.Header == HeaderNo || len(r.fields) < 2 || r.dictionary != "" {
+		return nil
+	}
 	h := &header{line: r.line, titles: r.fields}
 	_, _, h.recognized = findNodeTitles(r.fields)
-	isChosen := func(title string) bool {
-		return isWord(title) && (strings.EqualFold(title, opts.EdgeColumn) ||
-			slices.Contains(strings.Split(strings.ToLower(opts.NodeColumns), ","), strings.ToLower(title)))
-	}
-	switch {
-	case opts.Header == HeaderNo || len(r.fields) < 2 || r.dictionary != "":
-		return nil
-	case opts.Header == HeaderYes:
-		if h.certain = true; !slices.ContainsFunc(r.fields, func(f string) bool { return !isNumber(f) }) {
-			return nil // counts, or the column numbers of pandas
+
+	if opts.Header == HeaderYes {
+		hasText := slices.ContainsFunc(r.fields, func(field string) bool { return !isNumber(field) })
+		if !hasText {
+			return nil // the line has counts, or the column numbers of pandas
 		}
-	case h.recognized && len(r.fields) > 2 && !isValue(r.fields[2]), r.fields[0] == "" && len(r.fields) > 2,
-		slices.ContainsFunc(r.fields, isChosen):
 		h.certain = true
-	case slices.ContainsFunc(r.fields, func(f string) bool { return isValue(f) || checkName(f) != nil }):
+		return h
+	}
+
+	hasThirdTitle := h.recognized && len(r.fields) > 2 && !isValue(r.fields[2])
+	hasUntitledIndex := r.fields[0] == "" && len(r.fields) > 2
+	if hasThirdTitle || hasUntitledIndex || slices.ContainsFunc(r.fields, opts.choosesTitle) {
+		h.certain = true
+		return h
+	}
+
+	cannotBeTitle := func(field string) bool { return isValue(field) || checkName(field) != nil }
+	if slices.ContainsFunc(r.fields, cannotBeTitle) {
 		return nil
 	}
 	return h
 }
 
-// plainNodeTitle returns "from" for FromNodeId, and "1" for node_1 and for the node1_pub of lnd.
+// choosesTitle reports whether EdgeColumn or NodeColumns names a column by this title, in any case.
+func (o Options) choosesTitle(title string) bool {
+	if !isWord(title) {
+		return false
+	}
+	nodeTitles := strings.Split(strings.ToLower(o.NodeColumns), ",")
+	return strings.EqualFold(title, o.EdgeColumn) || slices.Contains(nodeTitles, strings.ToLower(title))
+}
+
+// plainNodeTitle removes the filler words from a title. It returns "from" for FromNodeId, and "1" both for node_1 and
+// for node1_pub, which lnd writes.
 func plainNodeTitle(title string) string {
 	title = strings.ToLower(title)
 	for _, filler := range []string{"node", "vertex", "id", "pub", "_", "-", ".", " ", ":"} {
@@ -52,19 +69,23 @@ func plainNodeTitle(title string) string {
 	return title
 }
 
-// findNodeTitles returns the indexes of known titles for the two nodes, and whether there are such.
+// findNodeTitles looks for a known pair of titles for the two nodes, and returns their indexes.
 func findNodeTitles(titles []string) (source, target int, found bool) {
-	plain := make([]string, min(len(titles), 1000))
+	const maxTitles = 1000
+	plain := make([]string, min(len(titles), maxTitles))
 	for i := range plain {
 		if isWord(titles[i]) {
 			plain[i] = plainNodeTitle(titles[i])
 		}
 	}
-	for _, pair := range [][2]string{
-		{"source", "target"}, {"source", "destination"}, {"source", "dest"}, {"src", "dst"}, {"src", "dest"},
-		{"src", "tgt"}, {"src", "trg"}, {"from", "to"}, {"origin", "destination"}, {"1", "2"},
+
+	knownPairs := [][2]string{
+		{"source", "target"}, {"source", "destination"}, {"source", "dest"},
+		{"src", "dst"}, {"src", "dest"}, {"src", "tgt"}, {"src", "trg"},
+		{"from", "to"}, {"origin", "destination"}, {"1", "2"},
 		{"sender", "receiver"}, {"sender", "recipient"},
-	} {
+	}
+	for _, pair := range knownPairs {
 		source, target = slices.Index(plain, pair[0]), slices.Index(plain, pair[1])
 		if source >= 0 && target >= 0 {
 			return source, target, true
@@ -73,7 +94,8 @@ func findNodeTitles(titles []string) (source, target int, found bool) {
 	return 0, 0, false
 }
 
-// nodeAttribute returns the end (0 or 1) and the attribute that a title such as source_label stands for, or "".
+// nodeAttribute splits a title such as source_label into the end of the edge (0 or 1) and the name of the attribute.
+// For any other title, the name is "".
 func nodeAttribute(title string) (end int, name string) {
 	owner, name, _ := strings.Cut(strings.ToLower(title), "_")
 	end = slices.Index([]string{"source", "target"}, owner)
@@ -90,24 +112,41 @@ func (h *header) hasNodeAttributes() bool {
 	})
 }
 
-// isOfNodes reports whether the titles are those of a table of nodes, which Gephi exports beside the edges.
+// isOfNodes reports whether the header belongs to a table of nodes, which Gephi exports beside the table of edges.
 func (h *header) isOfNodes() bool {
 	return !h.recognized && strings.EqualFold(h.titles[0], "id") &&
 		slices.Contains([]string{"label", "name"}, strings.ToLower(h.titles[1]))
 }
 
-// confirm makes the header certain if the rows below show that it is one.
+// confirm sets h.certain if the rows below the header show that it is not an edge.
 func (h *header) confirm(rows []record) {
-	hasRowNames := len(rows) > 0 && rows[0].quoted && isInteger(rows[0].fields[0]) ||
-		firstColumnCounts(rows, 1)
-	if least, most := widths(rows); least == most && most == len(h.titles)+1 && hasRowNames {
-		h.titles, h.certain = append([]string{""}, h.titles...), true // R has no title above the row names
+	// R writes no title above the row names, so its header is one field short.
+	least, most := widths(rows)
+	isOneShort := least == most && most == len(h.titles)+1
+	beginsWithQuotedNumber := len(rows) > 0 && rows[0].quoted && isInteger(rows[0].fields[0])
+	hasRowNames := beginsWithQuotedNumber || firstColumnCounts(rows, 1)
+	if isOneShort && hasRowNames {
+		h.titles = append([]string{""}, h.titles...)
+		h.certain = true
 	}
+	if h.certain {
+		return
+	}
+
+	// A word above a column of numbers is a title. If one of the first two titles recurs as a node, the word must
+	// also be a known name such as "weight".
 	isTitle := func(field string) bool { return slices.Contains(h.titles[:2], field) }
-	hasNodes := columnHas(rows, 0, isTitle) || columnHas(rows, 1, isTitle)
-	for i := 2; i < len(h.titles) && !h.certain; i++ { // a word above numbers
-		h.certain = isWord(h.titles[i]) && columnHas(rows, i, isValue) && !columnHas(rows, i, isWord) &&
-			(!hasNodes || slices.Contains(valueNames(), plainTitle(h.titles[i])))
+	recursAsNode := columnHas(rows, 0, isTitle) || columnHas(rows, 1, isTitle)
+	for i := 2; i < len(h.titles); i++ {
+		title := h.titles[i]
+		isWordAboveNumbers := isWord(title) && columnHas(rows, i, isValue) && !columnHas(rows, i, isWord)
+		if !isWordAboveNumbers {
+			continue
+		}
+		if !recursAsNode || slices.Contains(valueNames(), plainTitle(title)) {
+			h.certain = true
+			return
+		}
 	}
 }
 
@@ -116,32 +155,36 @@ func columnHas(rows []record, i int, test func(string) bool) bool {
 	return slices.ContainsFunc(rows, func(r record) bool { return i < len(r.fields) && test(r.fields[i]) })
 }
 
-// A columnPlan says what the fields of an edge list are, by their indexes.
+// A columnPlan says what each column of an edge list holds.
 type columnPlan struct {
-	titles     []string // nil without a header
-	ends       [2]int
+	titles     []string // the titles of the columns; nil without a header
+	ends       [2]int   // the indexes of the columns of the source and the target
 	numbers    []numberField
 	attributes []attributeField
 }
 
+// A numberField is a field that holds a number of the edge.
 type numberField struct {
-	index  int
-	column *column
+	index  int     // the index of the field in a record
+	column *column // the column that stores the numbers; nil if they are not kept
 }
 
-// An attributeField has an attribute of one end of the edge.
+// An attributeField is a field that holds an attribute of one end of the edge.
 type attributeField struct {
-	index, end int
-	name       string
+	index int // the index of the field in a record
+	end   int // 0 for the source, 1 for the target
+	name  string
 }
 
-// findColumn returns the index of the column with a title or a number, which a flag has given.
+// findColumn returns the index of the column that a flag names by its title, or by its number from 1.
 func (p *columnPlan) findColumn(flag, name string) (int, error) {
 	name = strings.TrimSpace(name)
 	number, err := strconv.Atoi(name)
-	if err == nil && number >= 1 && (p.titles == nil || number <= len(p.titles)) {
+	isInRange := number >= 1 && (p.titles == nil || number <= len(p.titles))
+	if err == nil && isInRange {
 		return number - 1, nil
 	}
+
 	hasName := func(title string) bool { return strings.EqualFold(title, name) }
 	if i := slices.IndexFunc(p.titles, hasName); i >= 0 {
 		return i, nil
@@ -153,54 +196,68 @@ func (p *columnPlan) findColumn(flag, name string) (int, error) {
 var leadingTitle = lazyre.New(`(?i)^(|id|index|unnamed: 0|weight|t|ts|` +
 	`(.*[_ .])?(date|time|datetime)(stamp|step|[_ .].*)?)$`)
 
-// findEnds chooses the columns of the nodes. If their titles are unknown, they are the first two after an
-// index, a time or a weight.
+// findEnds chooses the columns of the nodes. chosen is the value of --node-columns. Without that flag and without known
+// titles, the nodes are in the first two columns, not counting a leading index, time or weight.
 func (p *columnPlan) findEnds(chosen string) (err error) {
-	source, target, found := findNodeTitles(p.titles)
-	switch first, second, _ := strings.Cut(chosen, ","); {
-	case chosen != "":
-		if source, err = p.findColumn("--node-columns", first); err == nil {
-			target, err = p.findColumn("--node-columns", second)
+	if chosen != "" {
+		first, second, _ := strings.Cut(chosen, ",")
+		if p.ends[0], err = p.findColumn("--node-columns", first); err != nil {
+			return err
 		}
-	case found:
-	case len(p.titles) > 2 && leadingTitle().MatchString(p.titles[0]):
-		source, target = 1, 2
-	default:
-		source, target = 0, 1
+		p.ends[1], err = p.findColumn("--node-columns", second)
+		return err
 	}
-	p.ends = [2]int{source, target}
-	return err
+
+	source, target, found := findNodeTitles(p.titles)
+	switch {
+	case found:
+		p.ends = [2]int{source, target}
+	case len(p.titles) > 2 && leadingTitle().MatchString(p.titles[0]):
+		p.ends = [2]int{1, 2}
+	default:
+		p.ends = [2]int{0, 1}
+	}
+	return nil
 }
 
-// findTitled plans the other columns under a header, and returns a remark that names those it ignores.
+// findTitled plans the columns other than the nodes, in a table that has a header in the given line. It returns a
+// remark on the header.
 func (p *columnPlan) findTitled(numbers *edgeNumbers, line int) (remark string, err error) {
-	chosen := -1
+	chosen := -1 // the index of the column that --edge-column names
 	if numbers.chosen != "" && numbers.chosen != NoColumn {
 		if chosen, err = p.findColumn("--edge-column", numbers.chosen); err != nil {
 			return "", err
 		}
 	}
+
 	var ignored []string
 	for i, title := range p.titles {
-		switch end, name := nodeAttribute(title); {
+		end, name := nodeAttribute(title)
+		switch {
 		case i == chosen:
 			p.numbers = append(p.numbers, numberField{i, numbers.named(weightName, title)})
-		case i == p.ends[0], i == p.ends[1], title == "":
+		case i == p.ends[0], i == p.ends[1], title == "": // skip the nodes, and any column without a title
 		case name != "":
-			p.attributes = append(p.attributes, attributeField{i, end, name})
+			p.attributes = append(p.attributes, attributeField{index: i, end: end, name: name})
 		case chosen < 0 && numbers.column(title, "") != nil:
 			p.numbers = append(p.numbers, numberField{i, numbers.column(title, "")})
 		default:
 			ignored = append(ignored, title)
 		}
 	}
-	remark = fmt.Sprintf("line %d was read as a header", line)
-	if _, _, found := findNodeTitles(p.titles); !found && len(p.titles) > 2 {
-		remark += fmt.Sprintf(" with the nodes in %s and %s", table.Quote(p.titles[p.ends[0]]),
-			table.Quote(p.titles[p.ends[1]]))
+	return p.headerRemark(line, ignored), nil
+}
+
+// headerRemark says how the header in the given line was read, and names the ignored columns.
+func (p *columnPlan) headerRemark(line int, ignored []string) string {
+	remark := fmt.Sprintf("line %d was read as a header", line)
+	_, _, hasKnownTitles := findNodeTitles(p.titles)
+	if !hasKnownTitles && len(p.titles) > 2 {
+		source, target := p.titles[p.ends[0]], p.titles[p.ends[1]]
+		remark += fmt.Sprintf(" with the nodes in %s and %s", table.Quote(source), table.Quote(target))
 	}
 	if len(ignored) > 0 {
 		remark += " (ignored columns: " + quoteAll(ignored) + ")"
 	}
-	return remark, nil
+	return remark
 }

@@ -14,31 +14,40 @@ import (
 // maxJSON is the size of the largest JSON file, in bytes. Reading takes several times as much memory.
 const maxJSON = 512 << 20
 
-// decodeNodeLink reads the whole text. An array at the top is the list of edges.
+// decodeNodeLink reads the whole text. If the top-level value is an array, that array is the list of edges.
 func decodeNodeLink(src *source) (file nodeLinkFile, err error) {
 	text, err := readJSON(src)
 	if err != nil {
 		return file, err
 	}
+
 	if bytes.HasPrefix(bytes.TrimSpace(text), []byte("[")) {
 		err = json.Unmarshal(text, &file.Links)
-	} else if err = json.Unmarshal(text, &file); err == nil {
-		err = file.findLists(text)
+	} else {
+		err = json.Unmarshal(text, &file)
+		if err == nil {
+			err = file.findLists(text)
+		}
 	}
+
 	if wrong, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
 		return file, fmt.Errorf("unexpected %s at %q", wrong.Value, wrong.Field)
 	}
 	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
-		line := 1 + bytes.Count(text[:min(int(syntax.Offset), len(text))], []byte("\n"))
+		offset := min(int(syntax.Offset), len(text))
+		line := 1 + bytes.Count(text[:offset], []byte("\n"))
 		return file, fmt.Errorf("line %d: invalid JSON: %w", line, err)
 	}
 	return file, err
 }
 
-// readJSON reads a text, and checks its size and nesting on the way. It stops soon after the first value.
+// readJSON reads a text, and checks its size and nesting while reading. If more text follows the first value, it
+// stops at the end of the current block.
 func readJSON(src *source) ([]byte, error) {
-	var blocks [][]byte // unlike one growing slice, they take no more memory than the text
-	filter, buffer := jsonFilter{src: src}, make([]byte, src.Size())
+	var blocks [][]byte // unlike one growing slice, the blocks take no more memory than the text
+	filter := jsonFilter{src: src}
+	buffer := make([]byte, src.Size())
+
 	for size := 0; size <= maxJSON; {
 		n, readErr := src.Read(buffer)
 		if readErr != nil && !errors.Is(readErr, io.EOF) {
@@ -48,7 +57,10 @@ func readJSON(src *source) ([]byte, error) {
 		if err != nil {
 			return nil, err
 		}
-		if blocks, size = append(blocks, block), size+n; readErr != nil || filter.hasExcess {
+
+		blocks = append(blocks, block)
+		size += n
+		if readErr != nil || filter.hasExcess {
 			return bytes.Join(blocks, nil), nil
 		}
 	}
@@ -58,35 +70,54 @@ func readJSON(src *source) ([]byte, error) {
 // A jsonFilter follows the nesting of a text, and quotes NaN and Infinity, which Python writes although JSON
 // lacks them.
 type jsonFilter struct {
-	src                       *source
-	depth                     int
-	inString, escaped, inWord bool
-	hasEnded, hasExcess       bool   // the first value is complete; more than spaces follows it
-	hash, previousHash        uint64 // of the text of the current and the previous node or edge
+	src *source
+
+	depth     int // the number of open objects and arrays
+	inString  bool
+	escaped   bool // the last byte was a backslash that escapes the next byte
+	inWord    bool // the filter is in NaN or Infinity, and has inserted the opening quote
+	hasEnded  bool // the first value is complete
+	hasExcess bool // something other than white space follows the first value
+
+	hash         uint64 // the hash of the text of the current node or edge
+	previousHash uint64 // the hash of the text of the previous node or edge
 }
 
-// convert returns a copy of the next block of the text.
+// convert returns a copy of the next block of the text, with quotes around NaN and Infinity.
 func (f *jsonFilter) convert(block []byte) ([]byte, error) {
-	text, copied := make([]byte, 0, len(block)), 0
-	insert := func(at int, s string) { text, copied = append(append(text, block[copied:at]...), s...), at }
+	text := make([]byte, 0, len(block))
+	copied := 0 // the number of bytes of block that are already in text
+	insertQuote := func(at int) {
+		text = append(text, block[copied:at]...)
+		text = append(text, '"')
+		copied = at
+	}
+
 	for i, c := range block {
-		if f.inWord && (c < 'A' || c > 'z' || c == ']') {
-			insert(i, `"`)
+		endsWord := f.inWord && (c < 'A' || c > 'z' || c == ']')
+		if endsWord {
+			insertQuote(i)
 			f.inWord = false
 		}
-		switch f.hash = 131*f.hash + uint64(c); {
+
+		f.hash = 131*f.hash + uint64(c)
+		switch {
+		case f.escaped:
+			f.escaped = false
 		case f.inString:
-			f.inString, f.escaped = f.escaped || c != '"', !f.escaped && c == '\\'
-		case f.inWord, c <= ' ':
+			f.inString = c != '"'
+			f.escaped = c == '\\'
+		case f.inWord, c <= ' ': // letters of a word and white space change nothing
 		case f.hasEnded:
 			f.hasExcess = true
 		case c == '"':
 			f.inString = true
-		case c == 'N', c == 'I', c == '-' && f.follows(block[i+1:], 'I'):
-			insert(i, `"`)
+		case c == 'N', c == 'I', c == '-' && f.follows(block[i+1:], 'I'): // NaN, Infinity or -Infinity
+			insertQuote(i)
 			f.inWord = true
 		case c == '{' || c == '[':
-			if f.depth++; f.depth > maxDepth {
+			f.depth++
+			if f.depth > maxDepth {
 				return nil, errTooDeep()
 			}
 		case c == '}' || c == ']':
@@ -96,7 +127,8 @@ func (f *jsonFilter) convert(block []byte) ([]byte, error) {
 	return append(text, block[copied:]...), nil
 }
 
-// follows reports whether c is the next byte, which is in the source if the rest of the block is empty.
+// follows reports whether the next byte is c. rest is the rest of the block; if it is empty, the next byte comes from
+// the source.
 func (f *jsonFilter) follows(rest []byte, c byte) bool {
 	if len(rest) == 0 {
 		rest, _ = f.src.Peek(1)
@@ -104,16 +136,21 @@ func (f *jsonFilter) follows(rest []byte, c byte) bool {
 	return len(rest) > 0 && rest[0] == c
 }
 
-// close ends an object or an array. A node or an edge counts as progress unless it repeats the previous one.
+// close ends an object or an array. A node or an edge counts as progress for the source, unless it repeats the
+// previous node or edge.
 func (f *jsonFilter) close() {
-	const elementDepth = 2
-	if f.depth--; f.depth > elementDepth {
+	const elementDepth = 2 // nodes and edges are in an array within the top-level object
+	f.depth--
+	if f.depth > elementDepth {
 		return
 	}
+
 	if f.hash != f.previousHash {
 		f.src.idleBytes = 0
 	}
-	f.hash, f.previousHash, f.hasEnded = 0, f.hash, f.depth <= 0
+	f.previousHash = f.hash
+	f.hash = 0
+	f.hasEnded = f.depth <= 0
 }
 
 // hasElements reports whether a value is present, and is neither null nor an empty array.
@@ -121,15 +158,18 @@ func hasElements(list json.RawMessage) bool {
 	return len(bytes.Trim(list, "[] \t\n")) > 0 && string(list) != "null"
 }
 
-// eachElement calls add for the elements of the array with a name, which may be missing.
+// eachElement calls add for each element of an array, which may be missing. Errors refer to the array by name.
 func eachElement(name string, list json.RawMessage, add func(json.RawMessage) error) error {
 	if !hasElements(list) {
 		return nil
 	}
+
 	decoder := json.NewDecoder(bytes.NewReader(list))
-	if start, _ := decoder.Token(); start != json.Delim('[') {
+	start, _ := decoder.Token()
+	if start != json.Delim('[') {
 		return fmt.Errorf("%q is not an array", name)
 	}
+
 	var element json.RawMessage
 	for i := 1; decoder.More(); i++ {
 		err := decoder.Decode(&element)
@@ -143,8 +183,8 @@ func eachElement(name string, list json.RawMessage, add func(json.RawMessage) er
 	return nil
 }
 
-// jsonText returns a value as text, or "" if it is missing. An array becomes the tuple that it stands for, as
-// Python prints it, so that a node has the same name as in an edge list.
+// jsonText returns a value as text, or "" if the value is missing. An array becomes a tuple as Python prints it, so
+// that a node has the same name as in an edge list.
 func jsonText(value json.RawMessage) string {
 	switch {
 	case len(value) == 0 || string(value) == "null":
@@ -156,14 +196,17 @@ func jsonText(value json.RawMessage) string {
 	case value[0] != '[' || len(value) > maxName:
 		return string(value)
 	}
+
 	var list []json.RawMessage
 	_ = json.Unmarshal(value, &list)
 	texts := make([]string, len(list))
 	for i, element := range list {
-		if texts[i] = jsonText(element); element[0] == '"' {
+		texts[i] = jsonText(element)
+		if element[0] == '"' {
 			texts[i] = "'" + strings.ReplaceAll(texts[i], "'", `\'`) + "'"
 		}
 	}
+
 	if len(texts) == 1 {
 		return "(" + texts[0] + ",)"
 	}

@@ -12,10 +12,10 @@ import (
 	"gossip/internal/files/table"
 )
 
-// This file finds the edges, their ends and the IDs of the nodes in JSON whose keys are not those of networkx.
+// This file finds the edges, their ends and the IDs of the nodes in JSON that uses other keys than networkx does.
 
-// findLists looks for the lists in the object "elements", as Cytoscape has them. If there is still no list of edges,
-// it takes the only other array of objects, such as "channels".
+// findLists looks for the edges of a file that has neither "links" nor "edges". Cytoscape has the lists in the object
+// "elements". Without such an object, the edges are in the only array of objects besides the nodes, such as "channels".
 func (f *nodeLinkFile) findLists(text []byte) error {
 	if f.Links != nil || f.Edges != nil {
 		return nil
@@ -23,13 +23,18 @@ func (f *nodeLinkFile) findLists(text []byte) error {
 	if bytes.HasPrefix(f.Elements, []byte("{")) {
 		return json.Unmarshal(slices.Clone(f.Elements), f)
 	}
+
 	var all map[string]json.RawMessage
 	if err := json.Unmarshal(text, &all); err != nil {
 		return err
 	}
+
 	maps.DeleteFunc(all, func(key string, value json.RawMessage) bool {
-		return strings.EqualFold(key, "nodes") || key == "elements" ||
-			!bytes.HasPrefix(firstElement(value), []byte("{"))
+		if strings.EqualFold(key, "nodes") || key == "elements" {
+			return true
+		}
+		isArrayOfObjects := bytes.HasPrefix(firstElement(value), []byte("{"))
+		return !isArrayOfObjects
 	})
 	if len(all) == 1 {
 		f.Edges = slices.Collect(maps.Values(all))[0]
@@ -37,7 +42,7 @@ func (f *nodeLinkFile) findLists(text []byte) error {
 	return nil
 }
 
-// firstElement returns nil unless a value is an array with elements.
+// firstElement returns the first element of an array. It returns nil for an empty array and for any other value.
 func firstElement(list json.RawMessage) (first json.RawMessage) {
 	_ = eachElement("", list, func(element json.RawMessage) error {
 		first = element
@@ -46,17 +51,21 @@ func firstElement(list json.RawMessage) (first json.RawMessage) {
 	return first
 }
 
-// ends returns the values of the two ends of an edge. Their keys are those of --node-columns, or else known titles.
+// ends returns the values of the two ends of an edge. It looks under the keys that --node-columns names, or else
+// under known titles.
 func (p *nodeLinkParser) ends(edge jsonObject) (source, target json.RawMessage, err error) {
 	sourceKey, targetKey, isChosen := strings.Cut(p.opts.NodeColumns, ",")
 	if isChosen {
-		source, target = edge.first(strings.TrimSpace(sourceKey)), edge.first(strings.TrimSpace(targetKey))
+		source = edge.first(strings.TrimSpace(sourceKey))
+		target = edge.first(strings.TrimSpace(targetKey))
 	} else {
-		source, target = edge.first("source", "from"), edge.first("target", "to")
+		source = edge.first("source", "from")
+		target = edge.first("target", "to")
 	}
 	if source != nil && target != nil {
 		return source, target, nil
 	}
+
 	keys := slices.Sorted(maps.Keys(edge))
 	if i, j, found := findNodeTitles(keys); found && !isChosen {
 		return edge[keys[i]], edge[keys[j]], nil
@@ -65,40 +74,52 @@ func (p *nodeLinkParser) ends(edge jsonObject) (source, target json.RawMessage, 
 		"a node ID is missing: the edge has the keys %s", quoteAll(keys))
 }
 
-// findIDKey returns the key, such as "pub_key", under which some node has the source of the first edge. It returns ""
-// if the nodes have the usual keys. A number that can be a position in the list needs a key such as "node_id".
-func (p *nodeLinkParser) findIDKey(nodes, edges json.RawMessage) (idKey string) {
+// findIDKey finds the key that identifies the nodes, such as "pub_key": the key under which some node has the source
+// of the first edge. It returns "" if the nodes have the usual keys, or if the edges refer to the nodes by name or by
+// position in the list.
+func (p *nodeLinkParser) findIDKey(nodes, edges json.RawMessage) string {
 	node, edge := firstElement(nodes), firstElement(edges)
 	if node == nil || edge == nil {
 		return ""
 	}
+
 	nodeFields, _ := jsonFields(node, "id") // errors are reported when the lists are read
 	edgeFields, _ := jsonFields(edge, "source", "target", weightName)
 	source, _, _ := p.ends(edgeFields)
 	if nodeFields.first("id", "key") != nil || source == nil {
 		return ""
 	}
-	position, isNumeric := smallID(string(source))
-	count, hasName, anyKey := 0, false, ""
+
+	// If several keys have the source as their value, the alphabetically last key wins.
+	anyKey := ""
+	idLikeKey := "" // a key such as "node_id"
+	sourceIsName := false
+	count := 0
 	_ = eachElement("", nodes, func(element json.RawMessage) error {
-		fields, _ := jsonFields(element, "id")
 		count++
-		hasName = hasName || bytes.Equal(fields.first("name", "label"), source)
+		fields, _ := jsonFields(element, "id")
+		if !sourceIsName {
+			sourceIsName = bytes.Equal(fields.first("name", "label"), source)
+		}
+
 		for key, value := range fields {
 			if !bytes.Equal(value, source) {
 				continue
 			}
-			if anyKey = max(anyKey, key); plainNodeTitle(key) == "" {
-				idKey = max(idKey, key)
+			anyKey = max(anyKey, key)
+			if plainNodeTitle(key) == "" {
+				idLikeKey = max(idLikeKey, key)
 			}
 		}
 		return nil
 	})
+
+	position, isNumeric := smallID(string(source))
 	switch {
-	case hasName: // resolveEnds finds the nodes by their names
+	case sourceIsName: // resolveEnds finds the nodes by their names
 		return ""
-	case isNumeric && position < count:
-		return idKey
+	case isNumeric && position < count: // the source may be a position in the list, so only an ID-like key counts
+		return idLikeKey
 	}
-	return cmp.Or(idKey, anyKey)
+	return cmp.Or(idLikeKey, anyKey)
 }

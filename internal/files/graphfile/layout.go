@@ -10,26 +10,35 @@ import (
 const layoutHint = "add --graph-format adjlist if each line has a node and its neighbors, or " +
 	"--graph-format edgelist if each line has one edge"
 
-// chooseLayout sets the format of a table, unless it is known.
+// chooseLayout sets the format of a table, unless the format is already known.
 func (t *textTable) chooseLayout() error {
 	if t.format != "" {
 		return nil
 	}
-	t.format = EdgeList
-	switch h := t.header; {
-	case t.hints.konect, t.opts.NodeColumns != "", h != nil && h.recognized, t.mayHaveTimes && !t.isMatrix():
+
+	hasNodeTitles := t.header != nil && t.header.recognized
+	hasChosenNumbers := t.opts.EdgeColumn != "" && t.opts.EdgeColumn != NoColumn
+	switch {
+	case t.hints.konect, t.opts.NodeColumns != "", hasNodeTitles:
+		t.format = EdgeList
+	case t.mayHaveTimes && !t.isMatrix():
+		t.format = EdgeList
 	case t.hints.adjacency, t.hasColons, t.isMultiline():
 		t.format = AdjacencyList
-	case t.opts.EdgeColumn != "" && t.opts.EdgeColumn != NoColumn:
+	case hasChosenNumbers:
+		t.format = EdgeList
 	case t.isMatrix():
-		if t.format = Matrix; !t.isBinaryMatrix() {
+		t.format = Matrix
+		if !t.isBinaryMatrix() {
 			return table.Hinted("pass round-trip times with --rtt-matrix FILE or latencies with --latency-matrix "+
 				"FILE, and choose a topology such as full; if each number other than 0 is an edge, add "+
 				"--graph-format matrix", "the file is a matrix of numbers, not a list of edges")
 		}
 		t.remark("each 1 is an edge")
-	case hasRelationColumn(t.sample): // planUntitled refuses it
+	case hasRelationColumn(t.sample):
+		t.format = EdgeList // planUntitled refuses the relation column, with a hint
 	default:
+		t.format = EdgeList
 		return t.detectAdjacencyList()
 	}
 	return nil
@@ -38,20 +47,23 @@ func (t *textTable) chooseLayout() error {
 // widths returns the smallest and the largest number of fields.
 func widths(records []record) (least, most int) {
 	for i, r := range records {
-		if most = max(most, len(r.fields)); i == 0 || len(r.fields) < least {
+		most = max(most, len(r.fields))
+		if i == 0 || len(r.fields) < least {
 			least = len(r.fields)
 		}
 	}
 	return least, most
 }
 
-// detectAdjacencyList tells an adjacency list from an edge list with further columns. Up to three columns are
-// an edge list unless that is very unlikely.
+// detectAdjacencyList changes the format to AdjacencyList if the table is not an edge list with further columns. It
+// returns an error if the table can be either. A table of up to three columns is an edge list, unless that is very
+// unlikely.
 func (t *textTable) detectAdjacencyList() error {
 	records := t.sample
 	if t.opts.Header == HeaderYes {
 		records = records[1:]
 	}
+
 	least, most := widths(records)
 	if most < 3 {
 		return nil
@@ -60,77 +72,118 @@ func (t *textTable) detectAdjacencyList() error {
 	if neighbors == nil {
 		return nil
 	}
-	closed, symmetric := t.complete, t.complete // every neighbor has a line; that line has the node
-	for node, set := range neighbors {
-		for other := range set {
-			closed, symmetric = closed && neighbors[other] != nil, symmetric && neighbors[other][node]
-		}
+
+	closed, symmetric := false, false // only the whole file can show these properties
+	if t.complete {
+		closed, symmetric = checkNeighbors(neighbors)
 	}
 	ragged := least < most
-	isLikely := closed && least == 1 || symmetric && len(records) > 3
-	switch {
-	case most > 3 && (symmetric || ragged && (closed || !t.complete && isInteger(records[0].fields[0]))):
-		t.format = AdjacencyList
-		t.remark("each line has a node and its neighbors (if it has one edge, add --graph-format edgelist)")
-	case most > 3 && !ragged && hasCommonThirdField(records):
-	case most > 3 && (ragged || closed || !t.complete), isLikely && !isSimpleEdgeList(records):
-		return table.Hinted(layoutHint, "the file can be an adjacency list, or an edge list with further columns")
-	case isLikely, symmetric,
-		ragged && isInteger(records[0].fields[0]) && (!t.complete || thirdFieldsAreNodes(records)):
+	hasIDs := isInteger(records[0].fields[0])
+
+	if most > 3 {
+		switch {
+		case symmetric, ragged && closed, ragged && hasIDs && !t.complete:
+			t.format = AdjacencyList
+			t.remark("each line has a node and its neighbors (if it has one edge, add --graph-format edgelist)")
+		case !ragged && hasCommonThirdField(records): // an edge list with weights
+		case ragged, closed, !t.complete:
+			return errAdjacencyOrEdges()
+		}
+		return nil
+	}
+
+	isLikely := (closed && least == 1) || (symmetric && len(records) > 3)
+	if isLikely && !isSimpleEdgeList(records) {
+		return errAdjacencyOrEdges()
+	}
+	thirdMayBeNeighbor := ragged && hasIDs && (!t.complete || thirdFieldsAreNodes(records))
+	if isLikely || symmetric || thirdMayBeNeighbor {
 		t.remark("the third column has the numbers of the edges (if it has further neighbors, add " +
 			"--graph-format adjlist)")
 	}
 	return nil
 }
 
-// neighborSets reads records as an adjacency list. It returns nil if a node would have two lines or a
-// neighbor twice, or if the fields are not all IDs or all names.
+func errAdjacencyOrEdges() error {
+	return table.Hinted(layoutHint, "the file can be an adjacency list, or an edge list with further columns")
+}
+
+// checkNeighbors examines an adjacency list. The list is closed if every neighbor has its own line. It is symmetric if
+// that line also lists the node in return.
+func checkNeighbors(neighbors map[string]map[string]bool) (closed, symmetric bool) {
+	symmetric = true
+	for node, set := range neighbors {
+		for other := range set {
+			if neighbors[other] == nil {
+				return false, false
+			}
+			if !neighbors[other][node] {
+				symmetric = false
+			}
+		}
+	}
+	return true, symmetric
+}
+
+// neighborSets reads records as an adjacency list, and returns the neighbors of each node. It returns nil if a node
+// would have two lines or the same neighbor twice, or if the fields are neither all IDs nor all names.
 func neighborSets(records []record) map[string]map[string]bool {
-	sets, hasIDs := make(map[string]map[string]bool), isInteger(records[0].fields[0])
+	isNode := isWord
+	if isInteger(records[0].fields[0]) {
+		isNode = isInteger
+	}
+
+	sets := make(map[string]map[string]bool)
 	for _, r := range records {
-		if sets[r.fields[0]] != nil || r.dictionary != "" {
+		node := r.fields[0]
+		if !isNode(node) || sets[node] != nil || r.dictionary != "" {
 			return nil
 		}
+
 		set := make(map[string]bool)
-		for i, field := range r.fields {
-			if set[field] || hasIDs && !isInteger(field) || !hasIDs && !isWord(field) {
+		for _, neighbor := range r.fields[1:] {
+			if !isNode(neighbor) || set[neighbor] {
 				return nil
 			}
-			if i > 0 {
-				set[field] = true
-			}
+			set[neighbor] = true
 		}
-		sets[r.fields[0]] = set
+		sets[node] = set
 	}
 	return sets
 }
 
 // isSimpleEdgeList reports whether records of up to three fields are a simple graph with positive IDs and
-// weights. Exports have this form, so it is never refused.
+// weights. Exported graphs have this form, so it is never refused.
 func isSimpleEdgeList(records []record) bool {
 	weights := make(map[[2]int]int)
 	for _, r := range records {
-		numbers := [3]int{2: 1}
+		numbers := [3]int{0, 0, 1} // the weight is 1 if the record has none
 		for i, field := range r.fields {
-			if numbers[i], _ = strconv.Atoi(field); numbers[i] < 1 {
+			numbers[i], _ = strconv.Atoi(field)
+			if numbers[i] < 1 {
 				return false
 			}
 		}
-		edge := [2]int{min(numbers[0], numbers[1]), max(numbers[0], numbers[1])}
-		if earlier, found := weights[edge]; edge[0] == edge[1] || found && earlier != numbers[2] {
+
+		source, target, weight := numbers[0], numbers[1], numbers[2]
+		edge := [2]int{min(source, target), max(source, target)}
+		earlierWeight, isRepeated := weights[edge]
+		if source == target || (isRepeated && earlierWeight != weight) {
 			return false
 		}
-		weights[edge] = numbers[2]
+		weights[edge] = weight
 	}
 	return true
 }
 
-// hasCommonThirdField reports whether most of many records have the same third field, as ratings and weights
-// do. In an adjacency list with equal degrees, no node is the neighbor of so many others.
+// hasCommonThirdField reports whether most records have the same third field, as is common with ratings and weights.
+// In an adjacency list with equal degrees, no node is the neighbor of more nodes than a line has fields.
 func hasCommonThirdField(records []record) bool {
 	counts := make(map[string]int)
 	for _, r := range records {
-		if counts[r.fields[2]]++; counts[r.fields[2]] > max(len(records)/2, len(r.fields)) {
+		third := r.fields[2]
+		counts[third]++
+		if counts[third] > max(len(records)/2, len(r.fields)) {
 			return true
 		}
 	}
@@ -145,13 +198,19 @@ func thirdFieldsAreNodes(records []record) bool {
 			nodes[field] = true
 		}
 	}
-	return !slices.ContainsFunc(records, func(r record) bool {
+
+	for _, r := range records {
 		if len(r.fields) < 3 {
+			continue
+		}
+		third := r.fields[2]
+		id, _ := strconv.Atoi(third)
+		isTooLarge := !nodes[third] && id > len(nodes)+len(records)
+		if third == r.fields[0] || isTooLarge {
 			return false
 		}
-		id, _ := strconv.Atoi(r.fields[2])
-		return r.fields[2] == r.fields[0] || !nodes[r.fields[2]] && id > len(nodes)+len(records)
-	})
+	}
+	return true
 }
 
 // isWord reports whether a field is neither a number nor a missing value.
@@ -163,11 +222,13 @@ func isWord(field string) bool {
 // isMultiline reports whether the table is a multiline adjacency list of networkx: a node and its degree, and
 // then a line for each neighbor, with a dictionary.
 func (t *textTable) isMultiline() bool {
-	return len(t.sample[0].fields) == 2 && t.sample[0].dictionary == "" &&
-		slices.ContainsFunc(t.sample, func(r record) bool { return len(r.fields) == 1 && r.dictionary != "" })
+	first := t.sample[0]
+	isNeighborLine := func(r record) bool { return len(r.fields) == 1 && r.dictionary != "" }
+	return len(first.fields) == 2 && first.dictionary == "" && slices.ContainsFunc(t.sample, isNeighborLine)
 }
 
-// firstColumnCounts reports whether the first fields are first, first+1 and so on.
+// firstColumnCounts reports whether there are at least three records, and their first fields are first, first+1 and
+// so on.
 func firstColumnCounts(records []record, first int) bool {
 	for i, r := range records {
 		if r.fields[0] != strconv.Itoa(first+i) {

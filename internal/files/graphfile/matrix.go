@@ -11,24 +11,39 @@ import (
 
 // A matrixShape says where the numbers of a table are if it is a matrix.
 type matrixShape struct {
-	titleRows, labelColumns int      // 0 or 1
-	titles                  []string // of the columns of numbers; nil if there are none
-	size                    int      // the number of these columns
+	titleRows    int      // 1 if the first row has the titles of the columns, else 0
+	labelColumns int      // 1 if the first column has the labels of the rows, else 0
+	titles       []string // the titles of the columns of numbers; nil if there are none
+	size         int      // the number of columns of numbers
 }
 
+// matrixShape returns the shape that the table has if it is a matrix. The corner is the cell that is above the labels
+// of the rows, and to the left of the titles of the columns.
 func (t *textTable) matrixShape() (m matrixShape) {
-	first, second := t.sample[0].fields, t.sample[min(1, len(t.sample)-1)].fields
-	hasCorner := first[0] == "" || isWord(first[0]) && len(first) > 1 && first[1] == second[0]
-	hasTitles := hasCorner || slices.ContainsFunc(first[1:], isWord)
-	if t.opts.Header == HeaderYes || t.opts.Header == "" && hasTitles {
-		m.titleRows, m.titles = 1, first
+	first := t.sample[0].fields
+	second := first
+	if len(t.sample) > 1 {
+		second = t.sample[1].fields
 	}
+
+	hasNamedCorner := isWord(first[0]) && len(first) > 1 && first[1] == second[0]
+	hasCorner := first[0] == "" || hasNamedCorner
+	hasTitles := hasCorner || slices.ContainsFunc(first[1:], isWord)
+	if t.opts.Header == HeaderYes || (t.opts.Header == "" && hasTitles) {
+		m.titleRows = 1
+		m.titles = first
+	}
+
 	_, width := widths(t.sample[m.titleRows:])
-	if isWord(second[0]) || m.titleRows == 1 && (hasCorner || width > len(first)) {
+	titlesLeaveRoom := m.titleRows == 1 && (hasCorner || width > len(first))
+	if isWord(second[0]) || titlesLeaveRoom {
 		m.labelColumns = 1
 	}
-	if m.titles != nil && m.labelColumns == 1 && first[0] != second[0] && width <= len(first) {
-		m.titles = first[1:] // R writes no corner
+
+	// Drop the corner from the titles, unless the file omits the corner, as R does.
+	omitsCorner := first[0] == second[0] || width > len(first)
+	if m.titles != nil && m.labelColumns == 1 && !omitsCorner {
+		m.titles = first[1:]
 	}
 	m.size = max(width-m.labelColumns, len(m.titles))
 	return m
@@ -38,7 +53,9 @@ func (t *textTable) matrixShape() (m matrixShape) {
 // square shape with the smallest numbers on the diagonal.
 func (t *textTable) isMatrix() bool {
 	m := t.matrixShape()
-	rows, titled, fitting := t.sample[m.titleRows:], 0, 0
+	rows := t.sample[m.titleRows:]
+	titled := 0  // the number of rows whose label is also the title of a column
+	fitting := 0 // the number of rows for which fitsDiagonal holds
 	for i, r := range rows {
 		cells := r.fields[m.labelColumns:]
 		if r.dictionary != "" || slices.ContainsFunc(cells, isWord) {
@@ -51,38 +68,55 @@ func (t *textTable) isMatrix() bool {
 			fitting++
 		}
 	}
+
 	if titled >= 2 && 2*titled >= len(rows) {
 		return true
 	}
-	fits := fitting == len(rows) || m.size >= 8 && 2*fitting > len(rows) // measurements have outliers
-	return fits && m.size >= 3 && (len(rows) == m.size || !t.complete && len(rows) < m.size)
+
+	mostRowsFit := m.size >= 8 && 2*fitting > len(rows) // measurements have outliers
+	hasDiagonal := fitting == len(rows) || mostRowsFit
+	couldBeSquare := len(rows) == m.size || (!t.complete && len(rows) < m.size)
+	return m.size >= 3 && hasDiagonal && couldBeSquare
 }
 
-// fitsDiagonal reports whether a row has no distance from its own node, or, unless it could be an edge with a
-// weight, the smallest one.
+// fitsDiagonal reports whether cells could be the given row of a matrix of distances. The cell on the diagonal is the
+// distance from a node to itself, so it must be missing, not positive, or the smallest positive number of the row.
 func fitsDiagonal(cells []string, row, size int) bool {
+	isFullRow := len(cells) >= size-1 // an empty cell at the end of the line is cut off
 	if row >= len(cells) {
-		return len(cells) >= size-1 // the empty cell at the end is cut off
+		return isFullRow
 	}
-	own, _ := parseNumber(cells[row])
-	if len(cells) < size-1 && len(cells) != row+1 { // neither a full row nor one of a triangle
+	isRowOfTriangle := len(cells) == row+1
+	if !isFullRow && !isRowOfTriangle {
 		return false
 	}
-	return !(own > 0) || size > 3 && !slices.ContainsFunc(cells, func(cell string) bool {
+
+	diagonal, _ := parseNumber(cells[row])
+	if diagonal <= 0 || math.IsNaN(diagonal) {
+		return true
+	}
+	if size <= 3 { // the row could be an edge with a weight
+		return false
+	}
+	isSmaller := func(cell string) bool {
 		x, _ := parseNumber(cell)
-		return x > 0 && x < own
-	})
+		return x > 0 && x < diagonal
+	}
+	return !slices.ContainsFunc(cells, isSmaller)
 }
 
-// isBinaryMatrix reports whether the sample has only 0 and 1, and is therefore no matrix of times.
+// isBinaryMatrix reports whether the sample has no numbers other than 0 and 1, and is therefore not a matrix of times.
 func (t *textTable) isBinaryMatrix() bool {
 	m := t.matrixShape()
-	return !slices.ContainsFunc(t.sample[m.titleRows:], func(r record) bool {
-		return slices.ContainsFunc(r.fields[m.labelColumns:], func(cell string) bool {
+	for _, r := range t.sample[m.titleRows:] {
+		for _, cell := range r.fields[m.labelColumns:] {
 			x, _ := parseNumber(cell)
-			return x != 0 && x != 1 && !math.IsNaN(x)
-		})
-	})
+			if x != 0 && x != 1 && !math.IsNaN(x) {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 // readMatrix reads an adjacency matrix.
@@ -92,28 +126,34 @@ func (t *textTable) readMatrix() error {
 	if err != nil {
 		return table.AtLine(t.sample[0].line, err)
 	}
-	rows, byLabel := 0, m.titles != nil && m.labelColumns == 1
-	err = t.each(m.titleRows, func(r record) (err error) {
-		var from int32
+
+	byLabel := m.titles != nil && m.labelColumns == 1 // the label of a row names its node; else its position does
+	rows := 0
+	err = t.each(m.titleRows, func(r record) error {
+		rows++
 		cells := r.fields[m.labelColumns:]
-		switch rows++; {
-		case len(cells) > len(columns):
-			return fmt.Errorf("the matrix has %s, but this line has %d", amount(len(columns), "column"),
-				len(cells))
-		case byLabel:
-			from, err = t.node(r.fields[0])
-		case rows > len(columns):
-			return nil // reported below
-		default:
-			if from = columns[rows-1]; m.labelColumns == 1 {
-				t.nodes.setAttribute(from, "label", r.fields[0])
+		if len(cells) > len(columns) {
+			return fmt.Errorf("the matrix has %s, but this line has %d", amount(len(columns), "column"), len(cells))
+		}
+
+		if byLabel {
+			from, err := t.node(r.fields[0])
+			if err != nil {
+				return err
 			}
+			return t.addMatrixRow(from, columns, cells)
 		}
-		for i := 0; err == nil && i < len(cells); i++ {
-			err = t.addCell(from, columns[i], cells[i])
+
+		if rows > len(columns) {
+			return nil // the extra rows are reported below
 		}
-		return err
+		from := columns[rows-1]
+		if m.labelColumns == 1 {
+			t.nodes.setAttribute(from, "label", r.fields[0])
+		}
+		return t.addMatrixRow(from, columns, cells)
 	})
+
 	if err == nil && !byLabel && rows != len(columns) {
 		return table.Hinted("if the first line has titles, add --graph-header yes", "the matrix has %s, but %s",
 			amount(rows, "row"), amount(len(columns), "column"))
@@ -121,12 +161,25 @@ func (t *textTable) readMatrix() error {
 	return err
 }
 
-// matrixColumns adds the node of each column.
+// addMatrixRow adds the edges of the node from. columns holds the node of each cell.
+func (t *textTable) addMatrixRow(from int32, columns []int32, cells []string) error {
+	for i, cell := range cells {
+		if err := t.addCell(from, columns[i], cell); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// matrixColumns adds a node for each column, and returns their handles. Columns without titles get IDs from 1.
 func (t *textTable) matrixColumns(m matrixShape) ([]int32, error) {
 	titles := m.titles
-	for id := 1; m.titles == nil && id <= m.size; id++ {
-		titles = append(titles, strconv.Itoa(id))
+	if titles == nil {
+		for id := 1; id <= m.size; id++ {
+			titles = append(titles, strconv.Itoa(id))
+		}
 	}
+
 	columns := make([]int32, len(titles))
 	for i, title := range titles {
 		if _, found := t.nodes.find(title); found {

@@ -11,21 +11,22 @@ import (
 	"gossip/internal/files/table"
 )
 
-// A matrixMarketParser reads a matrix in the Matrix Market exchange format (NIST IR 5935). A square matrix
-// is an adjacency matrix, and any other joins the nodes of its rows to those of its columns.
+// A matrixMarketParser reads a matrix in the Matrix Market exchange format (NIST IR 5935). A square matrix is an
+// adjacency matrix. Any other matrix is a bipartite graph, with a node for each row and a node for each column.
 type matrixMarketParser struct {
 	*builder
-	banner []string // its words in lower case
-	fields []string
+	banner []string // the words of the %%MatrixMarket line, in lower case
+	fields []string // the fields of the current line
 
-	commentedSize []string // the last comment that looks like the size of a square matrix
+	commentedSize []string // the words of the last comment that looks like the size of a square matrix
 
-	sized         bool
+	sized         bool // the size of the matrix has been read
 	rows, columns int
-	offset        int32 // the handle of the first column
-	entries, read int64
+	offset        int32 // the handle of the node of the first column
+	entries       int64 // the number of entries that the file declares
+	read          int64 // the number of entries that have been read
 
-	row, column int // of the next entry of an array
+	row, column int // the position of the next entry, if the matrix is an array
 }
 
 func parseMatrixMarket(src *source, b *builder) error {
@@ -40,6 +41,7 @@ func parseMatrixMarket(src *source, b *builder) error {
 	return nil
 }
 
+// has reports whether the banner has a word.
 func (p *matrixMarketParser) has(word string) bool { return slices.Contains(p.banner, word) }
 
 func (p *matrixMarketParser) addLine(line string) error {
@@ -48,33 +50,51 @@ func (p *matrixMarketParser) addLine(line string) error {
 	case len(p.fields) == 0:
 		return nil
 	case beginsComment(p.fields[0]):
-		if p.banner == nil && isMatrixMarketBanner(line) {
-			p.banner = strings.Fields(strings.ToLower(line))
-		}
-		if words := strings.Fields(strings.TrimLeft(line, "% ")); isSquareSize(words) {
-			p.commentedSize = words
-		}
+		p.readComment(line)
 		return nil
-	case !p.sized && p.commentedSize != nil && !p.has("array") && !isSquareSize(p.fields):
-		p.sized, p.fields = true, p.commentedSize // as in some files of the Network Repository
-		p.remark("took the size of the matrix from a comment")
-		if err := p.setSize(); err != nil {
-			return err
-		}
-		return p.addLine(line)
-	case !p.sized:
-		p.sized = true
+	case p.sized:
+		return p.addEntry()
+	}
+
+	p.sized = true
+	sizeIsInComment := p.commentedSize != nil && !p.has("array") && !isSquareSize(p.fields)
+	if !sizeIsInComment {
 		return p.setSize()
-	case p.read == p.entries:
+	}
+
+	// Some files of the Network Repository have the size only in a comment, so this line is already an entry.
+	p.fields = p.commentedSize
+	p.remark("took the size of the matrix from a comment")
+	if err := p.setSize(); err != nil {
+		return err
+	}
+	return p.addLine(line)
+}
+
+// readComment keeps the banner, and a comment that may have the size of the matrix.
+func (p *matrixMarketParser) readComment(line string) {
+	if p.banner == nil && isMatrixMarketBanner(line) {
+		p.banner = strings.Fields(strings.ToLower(line))
+	}
+	if words := strings.Fields(strings.TrimLeft(line, "% ")); isSquareSize(words) {
+		p.commentedSize = words
+	}
+}
+
+// addEntry adds the entry in p.fields.
+func (p *matrixMarketParser) addEntry() error {
+	if p.read == p.entries {
 		return fmt.Errorf("the file has more than the %d entries that it declares", p.entries)
 	}
-	if p.read++; p.has("array") {
-		if len(p.fields) > 1 && !p.has("complex") {
-			return errors.New("an array has one entry per line")
-		}
-		return p.addArrayEntry()
+	p.read++
+
+	if !p.has("array") {
+		return p.addCoordinates()
 	}
-	return p.addCoordinates()
+	if len(p.fields) > 1 && !p.has("complex") {
+		return errors.New("an array has one entry per line")
+	}
+	return p.addArrayEntry()
 }
 
 // isSquareSize reports whether fields can be the numbers of rows, columns and entries of a square matrix.
@@ -82,10 +102,16 @@ func isSquareSize(fields []string) bool {
 	return len(fields) == 3 && fields[0] == fields[1] && isInteger(fields[0]) && isInteger(fields[2])
 }
 
+// setSize reads the size of the matrix from p.fields, and adds the nodes.
 func (p *matrixMarketParser) setSize() (err error) {
-	if len(p.fields) != 3 && !p.has("array") || len(p.fields) != 2 && p.has("array") {
+	wantedFields := 3
+	if p.has("array") {
+		wantedFields = 2
+	}
+	if len(p.fields) != wantedFields {
 		return errors.New("expected the numbers of rows and columns, and of entries unless the matrix is an array")
 	}
+
 	if p.rows, err = parseNodeCount(p.fields[0]); err != nil {
 		return err
 	}
@@ -95,6 +121,7 @@ func (p *matrixMarketParser) setSize() (err error) {
 	if err := p.setEntries(); err != nil {
 		return err
 	}
+
 	if p.has("complex") {
 		p.remark("took the real parts of the complex numbers")
 	}
@@ -109,12 +136,14 @@ func (p *matrixMarketParser) setSize() (err error) {
 	return p.addNumberedNodes(int(p.offset) + p.columns)
 }
 
+// setEntries sets the number of entries that must follow. An array implies it, and any other matrix declares it.
 func (p *matrixMarketParser) setEntries() (err error) {
 	p.row = p.firstRow()
-	switch n := int64(p.rows); {
+	n := int64(p.rows)
+	switch {
 	case !p.has("array"):
-		if p.entries, err = strconv.ParseInt(p.fields[2], 10, 64); err != nil || p.entries < 0 ||
-			p.entries > MaxEdges {
+		p.entries, err = strconv.ParseInt(p.fields[2], 10, 64)
+		if err != nil || p.entries < 0 || p.entries > MaxEdges {
 			return fmt.Errorf("the number of entries is %s, but must be from 0 to %d", table.Quote(p.fields[2]),
 				MaxEdges)
 		}
@@ -122,17 +151,20 @@ func (p *matrixMarketParser) setEntries() (err error) {
 		p.entries = n * int64(p.columns)
 	case p.rows != p.columns:
 		return errors.New("a symmetric matrix must be square")
-	default:
-		p.entries = n*(n+1)/2 - n*int64(p.row)
+	case p.has("skew-symmetric"): // the triangle below the diagonal
+		p.entries = n * (n - 1) / 2
+	default: // the triangle that includes the diagonal
+		p.entries = n * (n + 1) / 2
 	}
 	return nil
 }
 
+// isTriangular reports whether the file has only the lower triangle of the matrix.
 func (p *matrixMarketParser) isTriangular() bool {
 	return p.has("symmetric") || p.has("hermitian") || p.has("skew-symmetric")
 }
 
-// firstRow returns the row at which an array begins the current column.
+// firstRow returns the first row that an array stores for the current column.
 func (p *matrixMarketParser) firstRow() int {
 	switch {
 	case p.has("skew-symmetric"):
@@ -143,9 +175,12 @@ func (p *matrixMarketParser) firstRow() int {
 	return 0
 }
 
+// addArrayEntry adds the next entry of an array, which lists its entries column by column.
 func (p *matrixMarketParser) addArrayEntry() error {
 	err := p.addCell(int32(p.row), p.offset+int32(p.column), p.fields[0])
-	if p.row++; p.row == p.rows {
+
+	p.row++
+	if p.row == p.rows {
 		p.column++
 		p.row = p.firstRow()
 	}
@@ -156,6 +191,7 @@ func (p *matrixMarketParser) addCoordinates() error {
 	if len(p.fields) < 2 {
 		return errors.New("a node ID is missing")
 	}
+
 	row, err := parseIndex(p.fields[0], p.rows)
 	if err != nil {
 		return err
@@ -164,8 +200,12 @@ func (p *matrixMarketParser) addCoordinates() error {
 	if err != nil {
 		return err
 	}
-	if err := p.join(row, p.offset+column); err != nil || len(p.fields) == 2 {
+
+	if err := p.join(row, p.offset+column); err != nil {
 		return err
+	}
+	if len(p.fields) == 2 {
+		return nil
 	}
 	return p.setEdgeNumber(p.fields[2])
 }
@@ -200,12 +240,14 @@ func (b *builder) addNumberedNodes(n int) error {
 
 // addCell adds the edge for a cell of a full matrix, unless the cell is 0 or has a missing value.
 func (b *builder) addCell(from, to int32, text string) error {
-	switch x, err := parseNumber(text); {
-	case err != nil:
+	x, err := parseNumber(text)
+	if err != nil {
 		return fmt.Errorf("%s is not a number", table.Quote(text))
-	case x == 0 || math.IsNaN(x):
+	}
+	if x == 0 || math.IsNaN(x) {
 		return nil
 	}
+
 	if err := b.join(from, to); err != nil {
 		return err
 	}

@@ -20,9 +20,9 @@ type nodeLinkFile struct {
 	Directed *bool           `json:"directed"`
 	Nodes    json.RawMessage `json:"nodes"`
 	Links    json.RawMessage `json:"links"`
-	Edges    json.RawMessage `json:"edges"` // the same: networkx has this key from 3.6 on, and "links" before
+	Edges    json.RawMessage `json:"edges"` // networkx writes "edges" from version 3.6 on, and "links" before
 
-	Adjacency, Elements json.RawMessage // these have the edges in other kinds of JSON
+	Adjacency, Elements json.RawMessage // other kinds of JSON have the edges under these keys
 }
 
 func (f nodeLinkFile) hasNoLists() bool { return f.Nodes == nil && f.Links == nil && f.Edges == nil }
@@ -30,12 +30,12 @@ func (f nodeLinkFile) hasNoLists() bool { return f.Nodes == nil && f.Links == ni
 // A nodeLinkParser reads the nodes and one list of edges.
 type nodeLinkParser struct {
 	*builder
-	idKey  string   // of the nodes, if it is neither "id" nor "key"
-	listed int      // nodes in the list; their handles are their indexes
-	hasIDs bool     // the first node has one, so all must
-	names  []string // of the listed nodes, if all have one
+	idKey  string   // the key that identifies a node, if it is neither "id" nor "key"
+	listed int      // the number of nodes in the list; the handle of a listed node is its index
+	hasIDs bool     // the first node has an ID, so all nodes must have one
+	names  []string // the names of the listed nodes; indexed by handle only if every node has a name
 
-	indexesOnly bool // all ends of the edges are numbers that could be indexes of the list
+	indexesOnly bool // all ends of the edges are numbers that could be indexes into the list of nodes
 }
 
 func parseNodeLink(src *source, b *builder) error {
@@ -43,10 +43,15 @@ func parseNodeLink(src *source, b *builder) error {
 	if err != nil {
 		return err
 	}
-	if err := addLists(b, file); err != nil || file.Directed == nil {
+	if err := addLists(b, file); err != nil {
 		return err
 	}
-	if b.directed = *file.Directed; !b.directed {
+
+	if file.Directed == nil {
+		return nil
+	}
+	b.directed = *file.Directed
+	if !b.directed {
 		b.markUndirected(0)
 	}
 	return nil
@@ -54,8 +59,12 @@ func parseNodeLink(src *source, b *builder) error {
 
 // addLists adds the nodes, and the edges from "links", "edges" or both.
 func addLists(b *builder, file nodeLinkFile) error {
-	switch hasLinks, hasEdges := hasElements(file.Links), hasElements(file.Edges); {
-	case !hasLinks && !hasEdges && (file.Adjacency != nil || file.Elements != nil || file.hasNoLists()):
+	hasLinks := hasElements(file.Links)
+	hasEdges := hasElements(file.Edges)
+	isOtherKind := file.Adjacency != nil || file.Elements != nil || file.hasNoLists()
+
+	switch {
+	case !hasLinks && !hasEdges && isOtherKind:
 		return table.Hinted("write it with networkx's node_link_data, or as GraphML",
 			`the JSON has neither "links" nor "edges"`)
 	case !hasEdges:
@@ -67,7 +76,8 @@ func addLists(b *builder, file nodeLinkFile) error {
 		}
 		if areDisjoint {
 			b.remark(`took the edges of both "links" and "edges", which have none in common`)
-			file.Edges = slices.Concat(file.Links[:len(file.Links)-1], []byte(","), file.Edges[1:])
+			openLinks := file.Links[:len(file.Links)-1] // without the closing bracket
+			file.Edges = slices.Concat(openLinks, []byte(","), file.Edges[1:])
 		}
 	}
 	return addNodeLink(b, file.Nodes, "edges", file.Edges)
@@ -75,7 +85,7 @@ func addLists(b *builder, file nodeLinkFile) error {
 
 // compareLists fails unless "links" and "edges" give the same graph, or have no edge in common.
 func compareLists(b *builder, file nodeLinkFile) (areDisjoint bool, err error) {
-	var lists [2][]string
+	var lists [2][]string // the edges of each list with their weights, as text
 	seen := make(map[[2]int32]bool)
 	edges := []json.RawMessage{file.Links, file.Edges}
 	for i, name := range []string{"links", "edges"} {
@@ -87,14 +97,17 @@ func compareLists(b *builder, file nodeLinkFile) (areDisjoint bool, err error) {
 		if err != nil {
 			return false, err
 		}
+
 		for k, e := range g.Edges {
 			weight := 1.0
 			if g.Weights != nil && !math.IsNaN(g.Weights[k]) {
 				weight = g.Weights[k]
 			}
-			lists[i], seen[e] = append(lists[i], fmt.Sprint(e, weight)), true
+			lists[i] = append(lists[i], fmt.Sprint(e, weight))
+			seen[e] = true
 		}
 	}
+
 	areDisjoint = len(seen) == len(lists[0])+len(lists[1])
 	if !areDisjoint && !slices.Equal(lists[0], lists[1]) {
 		return false, table.Hinted("delete one of the two lists", `"links" and "edges" differ`)
@@ -102,6 +115,7 @@ func compareLists(b *builder, file nodeLinkFile) (areDisjoint bool, err error) {
 	return areDisjoint, nil
 }
 
+// addNodeLink adds the nodes and one list of edges. name is the key of that list, for error messages.
 func addNodeLink(b *builder, nodes json.RawMessage, name string, edges json.RawMessage) error {
 	p := nodeLinkParser{builder: b, indexesOnly: true}
 	p.idKey = p.findIDKey(nodes, edges)
@@ -114,13 +128,15 @@ func addNodeLink(b *builder, nodes json.RawMessage, name string, edges json.RawM
 	return p.resolveEnds()
 }
 
-// addNode adds an object, or a plain ID. Nodes without IDs get their indexes.
+// addNode adds a node that is given as an object or as a plain ID. If the nodes have no IDs, their indexes are used.
 func (p *nodeLinkParser) addNode(element json.RawMessage) error {
 	fields, err := jsonFields(element, "id")
 	if err != nil {
 		return err
 	}
-	id := jsonText(fields.first(cmp.Or(p.idKey, "id"), "key"))
+
+	idValue := fields.first(cmp.Or(p.idKey, "id"), "key")
+	id := jsonText(idValue)
 	if p.listed == 0 {
 		p.hasIDs = id != ""
 	}
@@ -130,23 +146,27 @@ func (p *nodeLinkParser) addNode(element json.RawMessage) error {
 	if !p.hasIDs {
 		id = strconv.Itoa(p.listed)
 	}
+
 	node, err := p.declare(id)
 	if err != nil {
 		return err
 	}
 	p.listed++
+
 	if name := jsonText(fields.first("name", "label")); name != "" {
 		p.names = append(p.names, name)
 	}
 	for _, key := range slices.Sorted(maps.Keys(fields)) {
-		if value := fields[key]; value[0] != '{' && value[0] != '[' {
+		value := fields[key]
+		isPlain := value[0] != '{' && value[0] != '['
+		if isPlain {
 			p.nodes.setAttribute(node, key, jsonText(value))
 		}
 	}
 	return nil
 }
 
-// addLink adds an object, or an array of two nodes and an optional weight.
+// addLink adds an edge that is given as an object, or as an array of two nodes and an optional weight.
 func (p *nodeLinkParser) addLink(element json.RawMessage) error {
 	fields, err := jsonFields(element, "source", "target", weightName)
 	if err != nil {
@@ -156,10 +176,14 @@ func (p *nodeLinkParser) addLink(element json.RawMessage) error {
 	if err != nil {
 		return err
 	}
-	if err := p.edge(p.end(source), p.end(target)); err != nil {
+
+	from := p.end(source)
+	to := p.end(target)
+	if err := p.edge(from, to); err != nil {
 		return err
 	}
-	if len(fields) == 2 {
+
+	if len(fields) == 2 { // the edge has no attributes
 		return nil
 	}
 	for _, key := range slices.Sorted(maps.Keys(fields)) {
@@ -172,43 +196,57 @@ func (p *nodeLinkParser) addLink(element json.RawMessage) error {
 	return nil
 }
 
-// end returns the ID at the end of an edge. A d3 simulation replaces it with the whole node.
+// end returns the ID at one end of an edge, and updates p.indexesOnly. The value may be the whole node, because a d3
+// simulation replaces the ID with the node.
 func (p *nodeLinkParser) end(value json.RawMessage) string {
 	if len(value) > 0 && value[0] == '{' {
 		node, _ := jsonFields(value) // the text is valid
 		value = node.first("id", "index", "name")
 	}
+
 	index, isSmall := smallID(string(value))
-	p.indexesOnly = p.indexesOnly && isSmall && index < p.listed
+	if !isSmall || index >= p.listed {
+		p.indexesOnly = false
+	}
 	return jsonText(value)
 }
 
-// resolveEnds handles edges whose ends are not the IDs of listed nodes, but their indexes or names.
+// resolveEnds corrects the edges if their ends are the indexes or the names of the listed nodes, instead of their IDs.
+// Such ends have been added as further nodes, which resolveEnds removes.
 func (p *nodeLinkParser) resolveEnds() error {
 	if p.listed == 0 || p.nodes.len() == p.listed {
 		return nil
 	}
-	listedNode := make([]int32, p.nodes.len()) // by handle
+
 	byName := make(map[string]int32)
 	for i, name := range p.names {
 		byName[name] = int32(i)
 	}
+	namesAreUnique := len(byName) == p.listed
+
+	listedNode := make([]int32, p.nodes.len()) // maps the handle of an end to the handle of its listed node
 	for _, e := range p.edges {
 		for _, node := range e {
-			index, found := byName[p.nodes.text(node)]
+			text := p.nodes.text(node)
 			if p.indexesOnly {
-				i, _ := smallID(p.nodes.text(node))
-				index = int32(i)
-			} else if !found || len(byName) < p.listed {
+				index, _ := smallID(text)
+				listedNode[node] = int32(index)
+				continue
+			}
+
+			index, found := byName[text]
+			if !found || !namesAreUnique {
 				return nil // the builder reports the unknown node
 			}
 			listedNode[node] = index
 		}
 	}
+
 	for k, e := range p.edges {
 		p.edges[k] = [2]int32{listedNode[e[0]], listedNode[e[1]]}
 	}
-	if p.removeNodes(func(node int32) bool { return int(node) >= p.listed }); p.indexesOnly {
+	p.removeNodes(func(node int32) bool { return int(node) >= p.listed })
+	if p.indexesOnly {
 		p.remark(`read "source" and "target" as positions in "nodes", from 0, because they are not all IDs`)
 	}
 	return nil
@@ -217,18 +255,21 @@ func (p *nodeLinkParser) resolveEnds() error {
 // jsonObject holds the values of an object by their keys.
 type jsonObject map[string]json.RawMessage
 
-// jsonFields returns the fields of an object. The elements of an array, or a plain value, get the given keys.
+// jsonFields returns the fields of an object. If the value is an array and there are several keys, its elements get
+// these keys, in order. Any other value gets the first key.
 func jsonFields(value json.RawMessage, keys ...string) (jsonObject, error) {
 	fields := make(jsonObject)
 	if value[0] == '{' {
 		err := json.Unmarshal(value, &fields)
 		data := fields["data"]
-		if bytes.HasPrefix(data, []byte("{")) && fields.first("id", "key", "source", "from") == nil {
-			err = json.Unmarshal(data, &fields) // Cytoscape has all fields there
+		hasNestedData := bytes.HasPrefix(data, []byte("{"))
+		if hasNestedData && fields.first("id", "key", "source", "from") == nil {
+			err = json.Unmarshal(data, &fields) // Cytoscape nests all fields in "data"
 		}
 		fields.liftAttributes()
 		return fields, err
 	}
+
 	list := []json.RawMessage{value}
 	if value[0] == '[' && len(keys) > 1 {
 		if err := json.Unmarshal(value, &list); err != nil {
@@ -238,27 +279,34 @@ func jsonFields(value json.RawMessage, keys ...string) (jsonObject, error) {
 	if len(list) > len(keys) || string(value) == "null" {
 		return nil, errors.New("expected an object")
 	}
+
 	for i, element := range list {
 		fields[keys[i]] = element
 	}
 	return fields, nil
 }
 
-// liftAttributes adds the fields of the object "attributes", in which graphology and Gephi have the labels and
-// weights. They cannot identify a node.
+// liftAttributes copies the fields of the nested object "attributes" into o. graphology and Gephi keep the labels and
+// weights there. Fields that would identify a node are not copied.
 func (o jsonObject) liftAttributes() {
-	var inner jsonObject
-	if text := o["attributes"]; text == nil || json.Unmarshal(text, &inner) != nil {
+	text := o["attributes"]
+	if text == nil {
 		return
 	}
+	var inner jsonObject
+	if err := json.Unmarshal(text, &inner); err != nil {
+		return
+	}
+
 	for key, value := range inner {
-		if o[key] == nil && !slices.Contains([]string{"id", "key", "source", "target"}, strings.ToLower(key)) {
+		identifiesNode := slices.Contains([]string{"id", "key", "source", "target"}, strings.ToLower(key))
+		if o[key] == nil && !identifiesNode {
 			o[key] = value
 		}
 	}
 }
 
-// first returns the value of the first of some keys that the object has, in any case, or nil.
+// first returns the value of the first of the keys that the object has, ignoring case. It returns nil if it has none.
 func (o jsonObject) first(keys ...string) json.RawMessage {
 	for _, key := range keys {
 		if value, found := o[key]; found {

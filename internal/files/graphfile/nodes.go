@@ -11,24 +11,31 @@ import (
 	"gossip/internal/files/table"
 )
 
-// A nodeTable gives each spelling of a node a handle: 0, 1, 2 and so on, in the order of the file.
+// A nodeTable gives each spelling of a node a handle: 0, 1, 2 and so on, in the order of the file. A spelling is the
+// text by which the file names a node, so 7 and 007 have different handles.
 type nodeTable struct {
-	keys     []int32 // by handle: a small ID, or -1-i for byText.entries[i]
-	declared []bool  // by handle: the file defines the node, and does not only name it in an edge
+	// keys holds the spelling of each handle. A key of 0 or more is a small ID; see smallID. The key -1-i stands
+	// for the text in byText.entries[i].
+	keys []int32
 
-	idsAreStrings bool // as in DOT, where 1 and 1.0 are two nodes
+	// declared reports for each handle whether the file defines the node, instead of only naming it in an edge.
+	declared []bool
 
-	bySmallID  []int32 // the handle plus 1, or 0 for none
-	byText     textSet
-	prefetched int // keeps the compiler from removing the loads of prefetch
+	idsAreStrings bool // 1 and 1.0 are two nodes, as in DOT
 
-	labels      []label      // by handle; it may be shorter
-	coordinates [][2]float64 // by handle, NaN for none; it may be shorter
+	bySmallID  []int32 // the handle of each small ID, plus 1; 0 if the ID is unused
+	byText     textSet // the handles of all other spellings
+	prefetched int     // keeps the compiler from removing the loads of prefetch
+
+	// These slices are indexed by handle, and may lack the elements of the last nodes.
+	labels      []label
+	coordinates [][2]float64 // latitude and longitude; NaN if missing
 }
 
+// A label is the text that is displayed for a node.
 type label struct {
 	text    string
-	isLabel bool // it is from the attribute label, which takes precedence over name
+	isLabel bool // the text is from the attribute "label", which takes precedence over the attribute "name"
 }
 
 // maxSmallID bounds the IDs that need no map, and thus the size of bySmallID.
@@ -39,7 +46,7 @@ const maxName = 1024
 
 func (t *nodeTable) len() int { return len(t.keys) }
 
-// find returns the handle of a spelling, and whether there is one.
+// find returns the handle of a spelling, and whether the table has that spelling.
 func (t *nodeTable) find(text string) (int32, bool) {
 	id, isSmall := smallID(text)
 	if !isSmall {
@@ -51,13 +58,15 @@ func (t *nodeTable) find(text string) (int32, bool) {
 	return t.bySmallID[id] - 1, t.bySmallID[id] > 0
 }
 
-// add returns the handle of a spelling, which may be new.
+// add returns the handle of a spelling, and adds the spelling if it is new.
 func (t *nodeTable) add(text string) (int32, error) {
 	if node, found := t.find(text); found {
 		return node, nil
 	}
+
 	node := int32(len(t.keys))
-	switch id, isSmall := smallID(text); {
+	id, isSmall := smallID(text)
+	switch {
 	case node == MaxNodes:
 		return 0, fmt.Errorf("the file exceeds the limit of %d nodes", MaxNodes)
 	case text == "":
@@ -65,26 +74,31 @@ func (t *nodeTable) add(text string) (int32, error) {
 	case len(text) > maxName:
 		return 0, fmt.Errorf("the node %s is longer than the limit of %d bytes", table.Quote(text), maxName)
 	case isSmall:
-		if id >= len(t.bySmallID) {
-			t.bySmallID = append(t.bySmallID, make([]int32, id+1-len(t.bySmallID))...)
+		if missing := id + 1 - len(t.bySmallID); missing > 0 {
+			t.bySmallID = append(t.bySmallID, make([]int32, missing)...)
 		}
-		t.bySmallID[id], t.keys = node+1, append(t.keys, int32(id))
+		t.bySmallID[id] = node + 1
+		t.keys = append(t.keys, int32(id))
 	default:
+		entry := len(t.byText.entries)
 		t.byText.add(text, node)
-		t.keys = append(t.keys, int32(-len(t.byText.entries)))
+		t.keys = append(t.keys, int32(-1-entry))
 	}
+
 	t.declared = append(t.declared, false)
 	return node, nil
 }
 
-// without returns a table that lacks some nodes, and the new handles of the others by their old ones.
+// without returns a table that lacks the nodes for which isRemoved is true. handles maps the old handles of the
+// remaining nodes to their new handles.
 func (t *nodeTable) without(isRemoved func(node int32) bool) (kept nodeTable, handles []int32) {
 	handles = make([]int32, t.len())
 	for node := range int32(t.len()) {
 		if isRemoved(node) {
 			continue
 		}
-		handles[node], _ = kept.add(t.text(node)) // it was accepted before
+
+		handles[node], _ = kept.add(t.text(node)) // t has accepted this spelling, so there is no error
 		kept.declared[handles[node]] = t.declared[node]
 		if int(node) < len(t.labels) {
 			kept.labels = append(kept.labels, t.labels[node])
@@ -96,20 +110,24 @@ func (t *nodeTable) without(isRemoved func(node int32) bool) (kept nodeTable, ha
 	return kept, handles
 }
 
-// prefetch brings into the processor's cache what find needs for some texts, see textSet.
+// prefetch loads the memory that find will need for these texts into the processor's cache; see textSet.
 func (t *nodeTable) prefetch(texts []string) {
-	const cachedNodes = 10_000
+	const cachedNodes = 10_000 // a smaller table stays in the cache anyway
 	if t.len() < cachedNodes {
 		return
 	}
-	ids, hashes := make([]int, 0, batchFields), make([]uint32, 0, batchFields)
+
+	ids := make([]int, 0, batchFields)
+	hashes := make([]uint32, 0, batchFields)
 	for _, text := range texts[:min(len(texts), batchFields)] {
-		if id, isSmall := smallID(text); isSmall && id < len(t.bySmallID) {
+		id, isSmall := smallID(text)
+		if isSmall && id < len(t.bySmallID) {
 			ids = append(ids, id)
 		} else if !isSmall && t.byText.slots != nil {
 			hashes = append(hashes, t.byText.hash(text))
 		}
 	}
+
 	sum := t.byText.prefetch(hashes)
 	for _, id := range ids {
 		sum += int(t.bySmallID[id])
@@ -117,16 +135,20 @@ func (t *nodeTable) prefetch(texts []string) {
 	t.prefetched = sum
 }
 
-// smallID returns the number below maxSmallID that a text spells in the usual way, and whether there is one.
+// smallID parses an ID that is below maxSmallID and has the usual spelling, without a sign or leading zeros.
 func smallID(text string) (id int, ok bool) {
-	if text == "" || len(text) > 8 || text[0] == '0' && len(text) > 1 {
+	const maxDigits = 8
+	hasLeadingZero := len(text) > 1 && text[0] == '0'
+	if text == "" || len(text) > maxDigits || hasLeadingZero {
 		return 0, false
 	}
+
 	for i := range len(text) {
-		if text[i]-'0' > 9 {
+		digit := text[i] - '0' // a byte below '0' wraps around
+		if digit > 9 {
 			return 0, false
 		}
-		id = 10*id + int(text[i]-'0')
+		id = 10*id + int(digit)
 	}
 	return id, id < maxSmallID
 }
@@ -141,19 +163,11 @@ func (t *nodeTable) text(node int32) string {
 
 // setAttribute keeps an attribute of a node if it is a label or a coordinate.
 func (t *nodeTable) setAttribute(node int32, name, text string) {
-	switch name = strings.ToLower(name); name {
-	case "label", "name":
-		if text = CleanName(text); text == t.text(node) && name == "label" && int(node) < len(t.labels) &&
-			t.labels[node].isLabel {
-			t.labels[node] = label{} // it replaces a default
-		}
-		if text == "" || text == t.text(node) || IsDefaultLabel(text) {
-			return
-		}
-		t.labels = extended(t.labels, int(node)+1, label{})
-		if name == "label" || !t.labels[node].isLabel {
-			t.labels[node] = label{strings.Clone(text), name == "label"}
-		}
+	switch strings.ToLower(name) {
+	case "label":
+		t.setLabel(node, label{text: CleanName(text), isLabel: true})
+	case "name":
+		t.setLabel(node, label{text: CleanName(text)})
 	case "latitude", "lat":
 		t.setCoordinate(node, 0, text)
 	case "longitude", "lon", "lng", "long":
@@ -161,10 +175,29 @@ func (t *nodeTable) setAttribute(node int32, name, text string) {
 	}
 }
 
+// setLabel keeps a label, unless it is empty, repeats the ID of the node, or is the default label of an export.
+func (t *nodeTable) setLabel(node int32, l label) {
+	repeatsID := l.text == t.text(node)
+	hasLabel := int(node) < len(t.labels) && t.labels[node].isLabel
+	if repeatsID && l.isLabel && hasLabel {
+		t.labels[node] = label{} // the new label overrides an earlier one, such as a default of the file
+	}
+	if l.text == "" || repeatsID || IsDefaultLabel(l.text) {
+		return
+	}
+
+	if l.isLabel || !hasLabel {
+		l.text = strings.Clone(l.text)
+		t.labels = extended(t.labels, int(node)+1, label{})
+		t.labels[node] = l
+	}
+}
+
+// setCoordinate sets the latitude (axis 0) or the longitude (axis 1) of a node.
 func (t *nodeTable) setCoordinate(node int32, axis int, text string) {
 	x, err := parseNumber(text)
 	if err != nil {
-		x = math.Inf(1) // setPositions counts it
+		x = math.Inf(1) // setPositions counts the position as invalid
 	}
 	t.coordinates = extended(t.coordinates, int(node)+1, noPosition())
 	t.coordinates[node][axis] = x
@@ -172,7 +205,7 @@ func (t *nodeTable) setCoordinate(node int32, axis int, text string) {
 
 func noPosition() [2]float64 { return [2]float64{math.NaN(), math.NaN()} }
 
-// extended returns the list with at least n elements.
+// extended appends filler to a list until the list has at least n elements.
 func extended[T any](list []T, n int, filler T) []T {
 	for len(list) < n {
 		list = append(doubled(list), filler)
@@ -180,32 +213,36 @@ func extended[T any](list []T, n int, filler T) []T {
 	return list
 }
 
-// setPositions gives the graph the valid coordinates, and returns how many nodes have others.
+// setPositions gives the graph the valid coordinates, and returns how many nodes have incomplete or impossible
+// coordinates. indexes maps each handle to the index of its node.
 func (t *nodeTable) setPositions(g *Graph, indexes []int32) (ignored int) {
 	for node, p := range t.coordinates {
+		latitude, longitude := p[0], p[1]
 		switch {
-		case math.Abs(p[0]) <= 90 && math.Abs(p[1]) <= 360:
+		case math.Abs(latitude) <= 90 && math.Abs(longitude) <= 360:
 			g.Positions = extended(g.Positions, g.Nodes, noPosition())
 			g.Positions[indexes[node]] = p
-		case !math.IsNaN(p[0]) || !math.IsNaN(p[1]):
+		case !math.IsNaN(latitude) || !math.IsNaN(longitude):
 			ignored++
 		}
 	}
 	return ignored
 }
 
-// CleanName returns a name as one line without control characters, of a limited length.
+// CleanName returns a name as one line without control characters. It cuts a name that is longer than maxName bytes.
 func CleanName(text string) string {
-	text = strings.ToValidUTF8(text[:min(len(text), maxName)], "")
-	return strings.TrimSpace(strings.Map(func(r rune) rune {
+	text = text[:min(len(text), maxName)]
+	text = strings.ToValidUTF8(text, "")
+	text = strings.Map(func(r rune) rune {
 		if unicode.IsControl(r) || r == 0xfffe || r == 0xffff {
 			return ' '
 		}
 		return r
-	}, text))
+	}, text)
+	return strings.TrimSpace(text)
 }
 
-// IsDefaultLabel reports whether a label is the one that exports give to a node without a name.
+// IsDefaultLabel reports whether text has the form Gossip-Node-N, the label that exports give to a node without a name.
 func IsDefaultLabel(text string) bool {
 	number, found := strings.CutPrefix(text, "Gossip-Node-")
 	return found && number != "" && leadingDigits(number) == len(number)

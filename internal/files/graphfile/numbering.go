@@ -9,38 +9,34 @@ import (
 	"strings"
 )
 
-// A sortKey is what decides the position of a handle among the nodes.
+// A sortKey determines the position of a handle among the nodes.
 type sortKey struct {
 	node  int32
 	class keyClass
-	id    int    // if the class is fitsInt
-	text  string // else the digits or the name
+	id    int    // the ID, if the class is fitsInt
+	text  string // the digits of a huge ID, or the name
 
-	prefix [24]byte // of a name, see namePrefix
+	prefix [24]byte // the result of namePrefix, if the class is named
 }
 
-// The classes are in ascending order.
+// A keyClass is a kind of ID or name. The nodes are sorted by class first, in the order of the constants.
 type keyClass uint8
 
 const (
-	hugeNegative keyClass = iota
-	fitsInt
-	hugePositive
-	named
+	hugeNegative keyClass = iota // an integer that is too small for an int
+	fitsInt                      // an integer that fits an int
+	hugePositive                 // an integer that is too large for an int
+	named                        // any other text
 )
 
-// number gives the graph its nodes with their IDs and names, and returns the index of each handle. Spellings
-// of one integer, such as 7, 007 and 7.0, are one node, unless the file defines more than one of them, or has more
-// than one and its IDs are strings.
+// number sorts the nodes, and gives the graph their IDs and names. It returns the index of the node of each handle.
+// Spellings of the same integer, such as 7, 007 and 7.0, become one node, unless the file distinguishes them.
 func (t *nodeTable) number(g *Graph) (indexes []int32) {
 	keys := t.sortKeys(true)
-	for i := 1; i < len(keys); i++ {
-		if compareKeys(keys[i-1], keys[i]) == 0 &&
-			(t.idsAreStrings || t.declared[keys[i-1].node] && t.declared[keys[i].node]) {
-			keys = t.sortKeys(false)
-			break
-		}
+	if t.distinguishesSpellings(keys) {
+		keys = t.sortKeys(false)
 	}
+
 	indexes = make([]int32, t.len())
 	distinct := keys[:0]
 	for _, key := range keys {
@@ -49,6 +45,7 @@ func (t *nodeTable) number(g *Graph) (indexes []int32) {
 		}
 		indexes[key.node] = int32(len(distinct) - 1)
 	}
+
 	g.Nodes = len(distinct)
 	g.setIDs(distinct)
 	for node, label := range t.labels {
@@ -61,18 +58,35 @@ func (t *nodeTable) number(g *Graph) (indexes []int32) {
 	return indexes
 }
 
-// sortKeys returns the keys of all handles, ascending. Without anySpelling, texts such as 007 are names.
+// distinguishesSpellings reports whether the file uses two spellings of the same integer for different nodes: either it
+// defines both, or its IDs are strings. The keys must be sorted.
+func (t *nodeTable) distinguishesSpellings(keys []sortKey) bool {
+	for i := 1; i < len(keys); i++ {
+		if compareKeys(keys[i-1], keys[i]) != 0 {
+			continue
+		}
+		definesBoth := t.declared[keys[i-1].node] && t.declared[keys[i].node]
+		if definesBoth || t.idsAreStrings {
+			return true
+		}
+	}
+	return false
+}
+
+// sortKeys returns the keys of all handles, in ascending order. If anySpelling is false, unusual spellings of integers,
+// such as 007, are names.
 func (t *nodeTable) sortKeys(anySpelling bool) []sortKey {
 	keys := make([]sortKey, 0, t.len())
-	for id, node := range t.bySmallID {
-		if node > 0 {
-			keys = append(keys, sortKey{node: node - 1, class: fitsInt, id: id})
+	for id, handlePlusOne := range t.bySmallID {
+		if handlePlusOne > 0 {
+			keys = append(keys, sortKey{node: handlePlusOne - 1, class: fitsInt, id: id})
 		}
 	}
 	for _, entry := range t.byText.entries {
 		keys = append(keys, newSortKey(entry.node, entry.text, anySpelling))
 	}
-	if len(t.byText.entries) > 0 {
+
+	if len(t.byText.entries) > 0 { // the small IDs are already in order
 		slices.SortFunc(keys, compareKeys)
 	}
 	return keys
@@ -80,9 +94,10 @@ func (t *nodeTable) sortKeys(anySpelling bool) []sortKey {
 
 func newSortKey(node int32, text string, anySpelling bool) sortKey {
 	digits, isID := integerDigits(text)
-	if !isID || !anySpelling && digits != text {
+	if !isID || (!anySpelling && digits != text) {
 		return sortKey{node: node, class: named, text: text, prefix: namePrefix(text)}
 	}
+
 	if id, err := strconv.Atoi(digits); err == nil {
 		return sortKey{node: node, class: fitsInt, id: id}
 	}
@@ -106,7 +121,7 @@ func compareKeys(a, b sortKey) int {
 	return compareNames(a.text, b.text)
 }
 
-// setIDs sets the IDs if all nodes have one, and else the names.
+// setIDs sets g.IDs if all nodes have IDs that fit an int, and g.Names otherwise. The keys must be sorted.
 func (g *Graph) setIDs(keys []sortKey) {
 	if keys[0].class == fitsInt && keys[len(keys)-1].class == fitsInt {
 		g.IDs = make([]int, len(keys))
@@ -115,32 +130,38 @@ func (g *Graph) setIDs(keys []sortKey) {
 		}
 		return
 	}
+
 	g.Names = make([]string, len(keys))
 	for i, key := range keys {
-		if g.Names[i] = CleanName(key.text); key.class == fitsInt {
+		if key.class == fitsInt {
 			g.Names[i] = strconv.Itoa(key.id)
+		} else {
+			g.Names[i] = CleanName(key.text)
 		}
 	}
 }
 
-// dropCountingLabels makes the labels 1 to n the IDs. networkx writes the nodes of GML as labels, next to IDs
-// of its own.
+// dropCountingLabels turns the names into IDs if they are 1, 2, 3 and so on. In GML, networkx writes the original
+// nodes as labels, next to IDs of its own.
 func (g *Graph) dropCountingLabels() {
+	if g.Names == nil {
+		return
+	}
 	for i, name := range g.Names {
 		if name != strconv.Itoa(i+1) {
 			return
 		}
 	}
-	if g.Names != nil {
-		g.Names, g.IDs = nil, make([]int, g.Nodes)
-		for i := range g.IDs {
-			g.IDs[i] = i + 1
-		}
+
+	g.Names = nil
+	g.IDs = make([]int, g.Nodes)
+	for i := range g.IDs {
+		g.IDs[i] = i + 1
 	}
 }
 
-// integerDigits returns the usual spelling of the integer that a text is, and whether it is one. NumPy and
-// pandas write 7.0 or 7.000e+00, and R writes 1e+05. A text such as 1e35 is a name.
+// integerDigits reports whether a text is an integer, and returns its usual spelling. It accepts 7.0 and 7.000e+00,
+// which NumPy and pandas write, and 1e+05, which R writes. A text such as 1e35 is a name.
 func integerDigits(text string) (string, bool) {
 	if isInteger(text) {
 		digits := cmp.Or(strings.TrimLeft(text, "+-0"), "0")
@@ -149,56 +170,71 @@ func integerDigits(text string) (string, bool) {
 		}
 		return digits, true
 	}
-	if text == "" || text[0] > '9' { // most names
+	if text == "" || text[0] > '9' { // a shortcut for most names
 		return "", false
 	}
-	if whole, zeros, _ := strings.Cut(text, "."); isInteger(whole) && strings.Trim(zeros, "0") == "" {
+
+	whole, fraction, _ := strings.Cut(text, ".")
+	if isInteger(whole) && strings.Trim(fraction, "0") == "" {
 		return integerDigits(whole)
 	}
-	if !strings.Contains(text, "e+") && !strings.Contains(text, "E+") || !isNumber(text) {
+
+	hasExponent := strings.Contains(text, "e+") || strings.Contains(text, "E+")
+	if !hasExponent || !isNumber(text) {
 		return "", false
 	}
 	x, _ := strconv.ParseFloat(text, 64)
-	return strconv.FormatInt(int64(x), 10), x == math.Trunc(x) && math.Abs(x) <= 1<<53
+	isExactInteger := x == math.Trunc(x) && math.Abs(x) <= 1<<53
+	return strconv.FormatInt(int64(x), 10), isExactInteger
 }
 
 // compareNames orders names by their bytes, and runs of digits by their values.
 func compareNames(a, b string) int {
-	x, y := a, b
-	for x != "" && y != "" {
-		i, j := leadingDigits(x), leadingDigits(y)
-		order := cmp.Compare(x[0], y[0])
-		if i > 0 && j > 0 {
-			m, n := strings.TrimLeft(x[:i], "0"), strings.TrimLeft(y[:j], "0")
-			order = cmp.Or(cmp.Compare(len(m), len(n)), strings.Compare(m, n))
+	restA, restB := a, b
+	for restA != "" && restB != "" {
+		runA, runB := leadingDigits(restA), leadingDigits(restB)
+		order := cmp.Compare(restA[0], restB[0])
+		if runA > 0 && runB > 0 {
+			digitsA := strings.TrimLeft(restA[:runA], "0")
+			digitsB := strings.TrimLeft(restB[:runB], "0")
+			order = cmp.Or(cmp.Compare(len(digitsA), len(digitsB)), strings.Compare(digitsA, digitsB))
 		}
 		if order != 0 {
 			return order
 		}
-		x, y = x[max(i, 1):], y[max(j, 1):]
+
+		restA = restA[max(runA, 1):]
+		restB = restB[max(runB, 1):]
 	}
-	return cmp.Or(cmp.Compare(len(x), len(y)), strings.Compare(a, b))
+	return cmp.Or(cmp.Compare(len(restA), len(restB)), strings.Compare(a, b))
 }
 
-// namePrefix returns bytes whose order is that of compareNames, unless they are equal. Comparing them saves
-// loading the names from memory. A run of digits becomes a zero, its length, and its digits.
+// namePrefix encodes the beginning of a name for sorting. If two prefixes differ, their bytes have the order that
+// compareNames gives the names, so the names need not be loaded from memory. A run of digits is encoded as '0', the
+// length of the number, and its digits without leading zeros.
 func namePrefix(name string) (prefix [24]byte) {
 	for at := 0; name != "" && at < len(prefix); {
 		run := leadingDigits(name)
 		if run == 0 {
-			prefix[at], at, name = name[0], at+1, name[1:]
+			prefix[at] = name[0]
+			at++
+			name = name[1:]
 			continue
 		}
+
 		digits := strings.TrimLeft(name[:run], "0")
-		at += copy(prefix[at:], []byte{'0', byte(min(len(digits), math.MaxUint8))})
-		if len(digits) >= math.MaxUint8 {
+		length := byte(min(len(digits), math.MaxUint8))
+		at += copy(prefix[at:], []byte{'0', length})
+		if length == math.MaxUint8 { // the length may be capped, and then the digits do not give the order
 			break
 		}
-		at, name = at+copy(prefix[at:], digits), name[run:]
+		at += copy(prefix[at:], digits)
+		name = name[run:]
 	}
 	return prefix
 }
 
+// leadingDigits returns the number of digits with which a text begins.
 func leadingDigits(text string) int {
 	n := 0
 	for n < len(text) && '0' <= text[n] && text[n] <= '9' {
@@ -216,7 +252,8 @@ func isInteger(text string) bool {
 
 // isNumber reports whether a text is a decimal number. Words such as Infinity and Nan are not.
 func isNumber(text string) bool {
-	if leadingDigits(strings.TrimLeft(text, "+-.")) == 0 || strings.ContainsAny(text, "_xX") {
+	beginsWithDigit := leadingDigits(strings.TrimLeft(text, "+-.")) > 0
+	if !beginsWithDigit || strings.ContainsAny(text, "_xX") {
 		return false
 	}
 	x, err := strconv.ParseFloat(text, 64)

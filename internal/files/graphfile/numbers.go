@@ -16,48 +16,53 @@ import (
 
 const weightName = "weight"
 
-// valueNames lists the attributes that can be the values of the edges, the preferred one first. Only
-// weightName also gives them weights.
+// valueNames lists the attributes that can be the values of the edges, in order of preference. Only weightName also
+// gives the edges their weights.
 func valueNames() []string {
 	return []string{"latency", "delay", "rtt", weightName, "value", "cost", "distance", "dist", "length"}
 }
 
-// edgeNumbers collects the attributes of the edges that may become their weights or values. Which one does is
-// known only at the end, because most formats do not declare them.
+// edgeNumbers collects the attributes of the edges that may become their weights or values. The choice is made only
+// at the end of the file, because most formats do not declare their attributes.
 type edgeNumbers struct {
-	chosen  string // Options.EdgeColumn
-	columns []*column
-	byTitle map[string]*column // nil for an attribute that is not kept
-	ignored []string           // titles of the first attributes that have numbers, but are not kept
+	chosen  string             // the value of Options.EdgeColumn
+	columns []*column          // the attributes that are kept
+	byTitle map[string]*column // the column of each title seen so far; nil for an attribute that is not kept
+	ignored []string           // the titles of the first attributes that have numbers but are not kept
 
 	marks     table.Marks
-	line      int  // that is being read; 0 unless the file is a table
-	separator rune // of the cells of a table
+	line      int  // the number of the line that is being read; 0 unless the file is a table
+	separator rune // the separator of the cells, if the file is a table
 }
 
 // A column holds one attribute of all edges.
 type column struct {
 	name    string    // one of valueNames
-	title   string    // as the file has it
-	numbers []float64 // by edge, NaN for none; it may be shorter
-	badCell string    // describes the first value that is no number; the column is then not used
+	title   string    // the title as the file spells it
+	numbers []float64 // the number of each edge, or NaN; the elements of the last edges may be missing
+	badCell string    // describes the first value that is not a number; if it is set, the column is not used
 }
 
-// column returns the column of an attribute, or nil if it is not kept. The text is one of its values.
+// column returns the column of an attribute, or nil if the attribute is not kept. text is one value of the attribute,
+// which shows whether an ignored attribute has numbers.
 func (n *edgeNumbers) column(title, text string) *column {
 	const maxTitles = 1000
 	c, known := n.byTitle[title]
 	if known || n.chosen == NoColumn {
 		return c
 	}
-	switch name := plainTitle(title); {
+
+	name := plainTitle(title)
+	isIdentifier := name == "id" || name == "key"
+	switch {
 	case n.chosen != "" && strings.EqualFold(title, n.chosen):
 		c = n.named(weightName, title)
 	case n.chosen == "" && slices.Contains(valueNames(), name):
 		c = n.named(name, title)
-	case len(n.byTitle) < maxTitles && isNumber(text) && name != "id" && name != "key":
+	case len(n.byTitle) < maxTitles && isNumber(text) && !isIdentifier:
 		n.ignored = append(n.ignored, strings.Clone(title))
 	}
+
 	if n.byTitle == nil {
 		n.byTitle = make(map[string]*column)
 	}
@@ -73,7 +78,7 @@ func plainTitle(title string) string {
 	return strings.Trim(strings.TrimSuffix(title, "ms"), " _-.([")
 }
 
-// positional returns the column of numbers that have no title, or nil if it is not kept.
+// positional returns the column for numbers that have no title, or nil if these numbers are not kept.
 func (n *edgeNumbers) positional() *column {
 	if n.chosen != "" && n.chosen != weightName && !isInteger(n.chosen) {
 		return nil
@@ -81,34 +86,40 @@ func (n *edgeNumbers) positional() *column {
 	return n.named(weightName, weightName)
 }
 
-// named returns the column with a name, which may be new.
+// named returns the column that has the given name, and adds that column if it is new.
 func (n *edgeNumbers) named(name, title string) *column {
 	for _, c := range n.columns {
 		if c.name == name {
 			return c
 		}
 	}
-	n.columns = append(n.columns, &column{name: name, title: strings.Clone(title)})
-	return n.columns[len(n.columns)-1]
+
+	c := &column{name: name, title: strings.Clone(title)}
+	n.columns = append(n.columns, c)
+	return c
 }
 
-// set stores the number of an edge in a column, which may be nil.
+// set stores the number of an edge in a column. It does nothing if the column is nil.
 func (n *edgeNumbers) set(c *column, edge int, text string) error {
 	if c == nil || c.badCell != "" {
 		return nil
 	}
+
 	x, err := parseNumber(text)
 	switch {
 	case err != nil && c.name == weightName:
 		return table.Hinted("correct it, choose another column with --edge-column, or add --edge-column none",
 			"%s is not a number, such as 2.5", table.Quote(text))
 	case err != nil:
-		c.badCell, c.numbers = fmt.Sprintf("edge %d has %s", edge+1, table.Quote(text)), nil
+		place := fmt.Sprintf("edge %d", edge+1)
 		if n.line > 0 {
-			c.badCell = fmt.Sprintf("line %d has %s", n.line, table.Quote(text))
+			place = fmt.Sprintf("line %d", n.line)
 		}
+		c.badCell = place + " has " + table.Quote(text)
+		c.numbers = nil
 		return nil
 	}
+
 	c.numbers = extended(c.numbers, edge+1, math.NaN())
 	c.numbers[edge] = x
 	n.marks.Add(n.line, withoutNumPyType(text))
@@ -120,6 +131,7 @@ func (n *edgeNumbers) choose(g *Graph, edges int) (remarks []string, err error) 
 	if n.chosen != "" && n.chosen != NoColumn && len(n.columns) == 0 {
 		return nil, errNoColumn("--edge-column", n.chosen, n.ignored)
 	}
+
 	slices.SortFunc(n.columns, func(a, b *column) int {
 		return slices.Index(valueNames(), a.name) - slices.Index(valueNames(), b.name)
 	})
@@ -131,16 +143,23 @@ func (n *edgeNumbers) choose(g *Graph, edges int) (remarks []string, err error) 
 		if countNaN(c.numbers) == len(c.numbers) {
 			continue
 		}
-		if c.numbers = extended(c.numbers, edges, math.NaN()); c.name == weightName {
+
+		c.numbers = extended(c.numbers, edges, math.NaN())
+		isWeight := c.name == weightName
+		if isWeight {
 			g.Weights = c.numbers
 		}
-		if g.Values == nil {
-			if g.Values, g.valuesAreWeights = c.numbers, c.name == weightName; !g.valuesAreWeights {
+
+		if g.Values == nil { // the most preferred column with numbers gives the values
+			g.Values = c.numbers
+			g.valuesAreWeights = isWeight
+			if !isWeight {
 				remarks = append(remarks, "took the numbers of the edges from "+table.Quote(c.title))
 			}
 			remarks = append(remarks, latencyRemarks(c.title)...)
 		}
 	}
+
 	if remark := n.marks.Remark(); remark != "" {
 		remarks = append(remarks, remark)
 	}
@@ -155,11 +174,12 @@ var (
 	roundTripInTitle = lazyre.New(`(?i)(^|\PL)(rtt|ping|round.?trip)(\PL|$)`)
 )
 
-// latencyRemarks says where a title differs from what --latency edges assumes: one way, in milliseconds.
+// latencyRemarks warns if a title contradicts what --latency edges assumes: one-way latencies in milliseconds.
 func latencyRemarks(title string) (remarks []string) {
-	if unit := unitInTitle().FindStringSubmatch(title); unit != nil {
-		remarks = append(remarks, fmt.Sprintf("--latency edges needs --latency-unit %s for %s",
-			strings.Replace(strings.ToLower(unit[1]), "µ", "u", 1), table.Quote(title)))
+	if match := unitInTitle().FindStringSubmatch(title); match != nil {
+		unit := strings.Replace(strings.ToLower(match[1]), "µ", "u", 1)
+		remark := fmt.Sprintf("--latency edges needs --latency-unit %s for %s", unit, table.Quote(title))
+		remarks = append(remarks, remark)
 	}
 	if roundTripInTitle().MatchString(title) {
 		remarks = append(remarks, "--latency edges takes "+table.Quote(title)+" as one way (--rtt-matrix halves "+
@@ -177,14 +197,16 @@ func errNoColumn(flag, name string, titles []string) error {
 	return table.Hinted(hint, "the edges have no column or attribute %s", table.Quote(name))
 }
 
-// parseNumber reads a number, which may have a decimal comma or a type of NumPy. It converts a duration such
-// as 1.5s to milliseconds. It returns NaN for the usual spellings of a missing value, and for infinity.
+// parseNumber reads a number, which may have a decimal comma or be wrapped in a NumPy type. It converts a duration
+// such as 1.5s to milliseconds. It returns NaN for the usual spellings of a missing value, and for infinity.
 func parseNumber(text string) (float64, error) {
 	x, err := strconv.ParseFloat(text, 64)
 	if err != nil {
-		text = table.Normalize(withoutNumPyType(strings.TrimSpace(text)))
+		text = withoutNumPyType(strings.TrimSpace(text))
+		text = table.Normalize(text)
 		x, err = strconv.ParseFloat(text, 64)
 	}
+
 	switch {
 	case math.IsInf(x, 0):
 		return math.NaN(), nil
@@ -193,14 +215,15 @@ func parseNumber(text string) (float64, error) {
 	case table.IsMissing(text):
 		return math.NaN(), nil
 	}
-	if d, err := time.ParseDuration(strings.Replace(text, " ", "", 1)); err == nil &&
-		strings.HasSuffix(text, "s") { // 5m may be meters
+
+	d, err := time.ParseDuration(strings.Replace(text, " ", "", 1))
+	if err == nil && strings.HasSuffix(text, "s") { // the unit must end in s, because 5m may mean meters
 		return float64(d) / float64(time.Millisecond), nil
 	}
 	return 0, errors.New("not a number")
 }
 
-// isValue reports whether a text is a number, in any spelling that parseNumber reads, and not a missing one.
+// isValue reports whether a text is a number in any spelling that parseNumber reads. A missing value is not a number.
 func isValue(text string) bool {
 	x, err := parseNumber(text)
 	return err == nil && !math.IsNaN(x)

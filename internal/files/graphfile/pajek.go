@@ -13,11 +13,11 @@ import (
 // A pajekParser reads a Pajek network: sections that begin with a line such as *Vertices 3 or *Edges.
 type pajekParser struct {
 	*builder
-	section  string // in lower case
-	vertices int    // -1 before *Vertices
-	rows     int    // the vertices of the first mode of a two-mode network; else 0
-	cells    int64  // of the current matrix that have been read
-	fields   []string
+	section  string   // the name of the current section, in lower case
+	vertices int      // the number of vertices; -1 before *Vertices
+	rows     int      // the number of vertices in the first mode of a two-mode network; else 0
+	cells    int64    // the number of cells that have been read from the current matrix
+	fields   []string // the fields of the current line
 }
 
 func parsePajek(src *source, b *builder) error {
@@ -31,12 +31,15 @@ func parsePajek(src *source, b *builder) error {
 
 func (p *pajekParser) addLine(line string) error {
 	line = strings.TrimSpace(line)
-	if p.split(line); len(p.fields) == 0 || strings.HasPrefix(line, "%") || strings.HasPrefix(line, "/*") {
+	p.split(line)
+	isComment := strings.HasPrefix(line, "%") || strings.HasPrefix(line, "/*")
+	if len(p.fields) == 0 || isComment {
 		return nil
 	}
 	if strings.HasPrefix(p.fields[0], "*") {
 		return p.beginSection(strings.ToLower(p.fields[0]))
 	}
+
 	switch p.section {
 	case "", "*network":
 		if beginsComment(p.fields[0]) || strings.HasPrefix(p.fields[0], "/") {
@@ -55,19 +58,22 @@ func (p *pajekParser) addLine(line string) error {
 	return nil
 }
 
-// split splits a line at spaces outside double quotes.
+// split sets p.fields to the fields of a line, which it splits at the spaces outside double quotes.
 func (p *pajekParser) split(line string) {
 	p.fields = p.fields[:0]
-	for ; line != ""; line = strings.TrimLeft(line, " \t") {
+	for line != "" {
 		var field string
 		if line[0] == '"' {
 			field, line, _ = strings.Cut(line[1:], `"`)
 		} else if end := strings.IndexAny(line, " \t"); end >= 0 {
 			field, line = line[:end], line[end:]
 		} else {
-			field, line = line, ""
+			field = line
+			line = ""
 		}
+
 		p.fields = append(p.fields, field)
+		line = strings.TrimLeft(line, " \t")
 	}
 }
 
@@ -75,27 +81,32 @@ func (p *pajekParser) beginSection(name string) error {
 	if err := p.endSection(); err != nil {
 		return err
 	}
+
 	switch name {
 	case "*vertices":
 		if p.section == "*partition" {
-			return nil // it counts the lines of the partition
+			return nil // here *Vertices only gives the number of lines of the partition
 		}
 		p.section = name
 		return p.declareVertices()
-	case "*partition", "*vector", "*permutation", "*cluster", "*hierarchy": // further parts of a project file
-		name = "*partition"
+	case "*partition", "*vector", "*permutation", "*cluster", "*hierarchy":
+		name = "*partition" // these further parts of a project file are all skipped in the same way
 	case "*description":
 		return nil
-	case "*network", "*edges", "*arcs", "*edgeslist", "*arcslist", "*matrix":
+	case "*network", "*edges", "*arcs", "*edgeslist", "*arcslist", "*matrix": // addLine reads these sections
 	default:
 		return fmt.Errorf("unknown section %s", table.Quote(p.fields[0]))
 	}
-	p.section, p.cells = name, 0
+
+	p.section = name
+	p.cells = 0
 	return nil
 }
 
+// endSection checks that a matrix is complete.
 func (p *pajekParser) endSection() error {
-	if rows, columns := p.matrixSize(); p.section == "*matrix" && p.cells != rows*columns {
+	rows, columns := p.matrixSize()
+	if p.section == "*matrix" && p.cells != rows*columns {
 		return fmt.Errorf("the matrix has %d numbers instead of %d", p.cells, rows*columns)
 	}
 	return nil
@@ -108,11 +119,13 @@ func (p *pajekParser) declareVertices() (err error) {
 	if len(p.fields) < 2 {
 		return errors.New("the number of vertices is missing")
 	}
+
 	if p.vertices, err = parseNodeCount(p.fields[1]); err != nil {
 		return err
 	}
-	if len(p.fields) > 2 {
-		if rows, err := strconv.Atoi(p.fields[2]); err == nil && rows > 0 && rows < p.vertices {
+	if len(p.fields) > 2 { // a two-mode network also declares the size of its first mode
+		rows, err := strconv.Atoi(p.fields[2])
+		if err == nil && rows > 0 && rows < p.vertices {
 			p.rows = rows
 		}
 	}
@@ -122,12 +135,14 @@ func (p *pajekParser) declareVertices() (err error) {
 // vertex returns the handle of the vertex with a number.
 func (p *pajekParser) vertex(text string) (int32, error) { return parseIndex(text, max(p.vertices, 0)) }
 
-// addVertex reads a number, a label, and the layout. Among the layout, networkx writes names and values.
+// addVertex reads the number of a vertex, its label, and its layout. networkx writes further attributes among the
+// fields of the layout, as pairs of a name and a value.
 func (p *pajekParser) addVertex() error {
 	node, err := p.vertex(p.fields[0])
 	if err != nil || len(p.fields) == 1 {
 		return err
 	}
+
 	p.countMention()
 	p.nodes.setAttribute(node, "label", html.UnescapeString(p.fields[1]))
 	for i := 2; i+1 < len(p.fields); i++ {
@@ -141,22 +156,33 @@ func (p *pajekParser) addVertex() error {
 // addEdge reads two vertices, an optional weight, and pairs of names and values.
 func (p *pajekParser) addEdge() error {
 	fields := p.fields
-	if strings.HasSuffix(fields[0], ":") { // the number of a relation
+	if strings.HasSuffix(fields[0], ":") { // skip the number of a relation
 		fields = fields[1:]
 	}
 	if len(fields) < 2 {
 		return errors.New("a node ID is missing")
 	}
-	err := p.joinVertices(fields[0], fields[1])
-	if fields = fields[2:]; err == nil && len(fields) > 0 && isValue(fields[0]) {
-		err, fields = p.setEdgeNumber(fields[0]), fields[1:]
+	if err := p.joinVertices(fields[0], fields[1]); err != nil {
+		return err
 	}
-	for ; err == nil && len(fields) >= 2; fields = fields[2:] {
-		err = p.setEdgeAttribute(fields[0], fields[1])
+	fields = fields[2:]
+
+	if len(fields) > 0 && isValue(fields[0]) {
+		if err := p.setEdgeNumber(fields[0]); err != nil {
+			return err
+		}
+		fields = fields[1:]
 	}
-	return err
+
+	for ; len(fields) >= 2; fields = fields[2:] {
+		if err := p.setEdgeAttribute(fields[0], fields[1]); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
+// addList reads a vertex and its neighbors.
 func (p *pajekParser) addList() error {
 	for _, neighbor := range p.fields[1:] {
 		if err := p.joinVertices(p.fields[0], strings.TrimPrefix(neighbor, "-")); err != nil {
@@ -175,6 +201,7 @@ func (p *pajekParser) joinVertices(source, target string) error {
 	if err != nil {
 		return err
 	}
+
 	if err := p.join(from, to); err != nil {
 		return err
 	}
@@ -186,17 +213,21 @@ func (p *pajekParser) matrixSize() (rows, columns int64) {
 	if p.rows > 0 {
 		return int64(p.rows), int64(p.vertices - p.rows)
 	}
-	return int64(max(p.vertices, 0)), int64(max(p.vertices, 0))
+	n := int64(max(p.vertices, 0))
+	return n, n
 }
 
-// addCells reads numbers of a matrix, whose rows may be wrapped.
+// addCells reads a line of numbers of a matrix. A row of the matrix may span several lines.
 func (p *pajekParser) addCells() error {
 	rows, columns := p.matrixSize()
 	for _, text := range p.fields {
 		if p.cells == rows*columns {
 			return fmt.Errorf("the matrix has more than %d numbers", p.cells)
 		}
-		if err := p.addCell(int32(p.cells/columns), int32(p.cells%columns)+int32(p.rows), text); err != nil {
+
+		from := int32(p.cells / columns)
+		to := int32(p.cells%columns) + int32(p.rows) // in a two-mode network, the columns are the second mode
+		if err := p.addCell(from, to, text); err != nil {
 			return err
 		}
 		p.cells++

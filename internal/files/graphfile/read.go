@@ -16,8 +16,8 @@ const (
 	MaxNodes = 10_000_000
 	MaxEdges = 1 << 28 // before repeated edges are merged
 
-	maxDepth = 100           // of XML elements, brackets and braces
-	maxLine  = table.MaxLine // bytes of a line or a token
+	maxDepth = 100           // the nesting of XML elements, brackets and braces
+	maxLine  = table.MaxLine // the length of a line or a token, in bytes
 )
 
 // A Format is the name of a file format, as --graph-format takes it.
@@ -45,11 +45,20 @@ func Formats() []Format {
 
 // title names the format in a sentence.
 func (f Format) title() string {
-	return map[Format]string{
-		EdgeList: "an edge list", AdjacencyList: "an adjacency list", Matrix: "an adjacency matrix",
-		GraphML: "GraphML", GEXF: "GEXF", GML: "GML", DOT: "DOT", Pajek: "Pajek", MatrixMarket: "Matrix Market",
-		NodeLink: "node-link JSON", SIF: "SIF",
-	}[f]
+	titles := map[Format]string{
+		EdgeList:      "an edge list",
+		AdjacencyList: "an adjacency list",
+		Matrix:        "an adjacency matrix",
+		GraphML:       "GraphML",
+		GEXF:          "GEXF",
+		GML:           "GML",
+		DOT:           "DOT",
+		Pajek:         "Pajek",
+		MatrixMarket:  "Matrix Market",
+		NodeLink:      "node-link JSON",
+		SIF:           "SIF",
+	}
+	return titles[f]
 }
 
 // The values of Options.Header and Options.EdgeColumn that have a special meaning.
@@ -59,35 +68,52 @@ const (
 	NoColumn  = "none"
 )
 
-// Options decide how a file is read. What is left empty is detected.
+// Options decide how a file is read. If an option is empty, Read detects it.
 type Options struct {
-	Format      Format
-	Header      string // whether the first line of a table has titles or counts: HeaderYes or HeaderNo
-	NodeColumns string // two titles or numbers from 1 in an edge list, such as "2,3", or two keys in JSON
-	EdgeColumn  string // the title, number or attribute of the weights and values, or NoColumn
+	Format Format
+
+	// Header says whether the first line of a table has titles or counts: HeaderYes or HeaderNo.
+	Header string
+
+	// NodeColumns names the two ends of the edges. In an edge list, these are two titles or two column numbers from
+	// 1, such as "2,3". In JSON, they are two keys.
+	NodeColumns string
+
+	// EdgeColumn names the column or attribute that has the weights and values of the edges, by its title or its
+	// number. NoColumn means that the edges get no numbers.
+	EdgeColumn string
 }
 
-// A Graph is a simple, undirected graph. Nodes with integer IDs come first, ascending, and then those with
-// names, in the order of compareNames.
+// A Graph is a simple, undirected graph. The nodes with integer IDs come first, in ascending order. The nodes with
+// names follow, in the order of compareNames.
 type Graph struct {
 	Format Format
-	Nodes  int
+	Nodes  int // the number of nodes
 
-	IDs       []int        // by index; nil unless all nodes have IDs that fit an int
-	Names     []string     // by index, "" for a node without one; nil if no node has one
-	Positions [][2]float64 // latitude and longitude by index, NaN for none; nil if no node has one
+	// These slices are indexed by node.
+	IDs       []int        // nil unless all nodes have IDs that fit an int
+	Names     []string     // "" for a node without a name; nil if no node has a name
+	Positions [][2]float64 // latitude and longitude, NaN if missing; nil if no node has a position
 
-	Edges   [][2]int32 // indexes a < b, ascending
-	Weights []float64  // by edge, NaN for none; nil if no edge has one. They may be 0 or negative.
-	Values  []float64  // like Weights, and the same slice unless the edges have another number
+	// Edges holds pairs of node indexes a < b, in ascending order.
+	Edges [][2]int32
 
-	// Reverse is nil unless some edge has a value for each direction. Then it has the values from b to a, and Values
-	// has those from a to b. An edge has one weight, the smallest that the file gives it.
+	// Weights holds the weight of each edge, or NaN if the edge has none. A weight may be 0 or negative. The slice is
+	// nil if no edge has a weight.
+	Weights []float64
+
+	// Values is like Weights, but holds the preferred number of each edge, such as its latency; see valueNames. If
+	// that number is the weight, Values is the same slice as Weights.
+	Values []float64
+
+	// Reverse is nil unless some edge has different values in its two directions. Then Reverse holds the values from
+	// b to a, and Values holds the values from a to b. An edge still has only one weight, the smallest that the file
+	// gives it.
 	Reverse []float64
 
 	Remarks []string // what was dropped or assumed
 
-	valuesAreWeights bool
+	valuesAreWeights bool // the values and the weights come from the same attribute
 }
 
 // Read reads a graph. The path may be empty; its extension is used if the content does not show the format.
@@ -99,17 +125,21 @@ func Read(r io.Reader, path string, opts Options) (*Graph, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	b := newBuilder(src, opts)
 	b.extension = extension(path)
-	if b.format = opts.Format; b.format == "" {
+	b.format = opts.Format
+	if b.format == "" {
 		b.format = detect(src.beginning, path)
 	}
+
 	if err := parse(src, b); err != nil {
-		if src.failure != nil { // the parser has only seen the text break off
+		if src.failure != nil { // a read error is the cause; the parser has only seen the text end early
 			return nil, src.failure
 		}
 		return nil, err
 	}
+
 	if src.text.HasLatin1() {
 		b.remark("the text is not UTF-8 and was read as Latin-1")
 	}
@@ -117,38 +147,57 @@ func Read(r io.Reader, path string, opts Options) (*Graph, error) {
 }
 
 func parse(src *source, b *builder) error {
-	parser, isStructured := map[Format]func(*source, *builder) error{
-		GraphML: parseXML, GEXF: parseXML, GML: parseGML, DOT: parseDOT, Pajek: parsePajek,
-		MatrixMarket: parseMatrixMarket, NodeLink: parseNodeLink,
-	}[b.format]
+	parsers := map[Format]func(*source, *builder) error{
+		GraphML:      parseXML,
+		GEXF:         parseXML,
+		GML:          parseGML,
+		DOT:          parseDOT,
+		Pajek:        parsePajek,
+		MatrixMarket: parseMatrixMarket,
+		NodeLink:     parseNodeLink,
+	}
+	parser, isStructured := parsers[b.format]
 	if !isStructured {
 		return parseTable(src, b)
 	}
-	if b.opts.Header != "" || b.opts.NodeColumns != "" && b.format != NodeLink {
+
+	misusesNodeColumns := b.opts.NodeColumns != "" && b.format != NodeLink
+	if b.opts.Header != "" || misusesNodeColumns {
 		return table.Hinted("omit --graph-header and --node-columns",
 			"the file is %s, which has no header line and no columns", b.format.title())
 	}
-	err := parser(src, b)
-	if _, hasHint := errors.AsType[*table.HintedError](err); err != nil && !hasHint {
-		alternative := "choose another format with --graph-format"
-		if b.format == MatrixMarket {
-			alternative = "add --graph-format edgelist to read each line as an edge, and --graph-header yes " +
-				"if the first has the size"
-		}
-		return table.Hinted("the file was read as "+b.format.title()+"; correct it, or "+alternative, "%w", err)
+
+	if err := parser(src, b); err != nil {
+		return withFormatHint(err, b.format)
 	}
-	return err
+	return nil
+}
+
+// withFormatHint gives an error that has no hint yet a hint that names the format in which the file was read.
+func withFormatHint(err error, format Format) error {
+	if _, hasHint := errors.AsType[*table.HintedError](err); hasHint {
+		return err
+	}
+
+	alternative := "choose another format with --graph-format"
+	if format == MatrixMarket {
+		alternative = "add --graph-format edgelist to read each line as an edge, and --graph-header yes " +
+			"if the first has the size"
+	}
+	return table.Hinted("the file was read as "+format.title()+"; correct it, or "+alternative, "%w", err)
 }
 
 // Validate checks what can be checked without the file.
 func (o Options) Validate() error {
 	columns := strings.Split(o.NodeColumns, ",")
+	namesTwoColumns := len(columns) == 2 && !slices.Contains(columns, "") && columns[0] != columns[1]
+
 	switch {
 	case o.Format != "" && o.Format.title() == "":
 		return fmt.Errorf("%q is not a graph format", string(o.Format))
 	case o.Header != "" && o.Header != HeaderYes && o.Header != HeaderNo:
 		return fmt.Errorf("the header option must be %s or %s, not %q", HeaderYes, HeaderNo, o.Header)
-	case o.NodeColumns != "" && (len(columns) != 2 || slices.Contains(columns, "") || columns[0] == columns[1]):
+	case o.NodeColumns != "" && !namesTwoColumns:
 		return errors.New("it must name two different columns, like 2,3 or sender,receiver")
 	}
 	return nil
@@ -174,12 +223,12 @@ func amount(n int, noun string) string {
 
 // quoteAll quotes the first few texts of a list.
 func quoteAll(texts []string) string {
-	const most = 8
+	const maxShown = 8
 	var list []string
-	for _, text := range texts[:min(len(texts), most)] {
+	for _, text := range texts[:min(len(texts), maxShown)] {
 		list = append(list, table.Quote(text))
 	}
-	if len(texts) > most {
+	if len(texts) > maxShown {
 		list = append(list, "...")
 	}
 	return strings.Join(list, ", ")

@@ -19,7 +19,7 @@ type scanner struct {
 
 const endOfText = -1
 
-// A token is a word, a string or a sign. The zero value is the end of the text.
+// A token is a word, a string or a punctuation sign. The zero value is the end of the text.
 type token struct {
 	kind byte // wordToken, stringToken, markupToken, or the sign itself
 	text string
@@ -35,7 +35,7 @@ func (t token) isText() bool {
 	return t.kind == wordToken || t.kind == stringToken || t.kind == markupToken
 }
 
-// is reports whether the token is a keyword, in any case.
+// is reports whether the token is the given keyword, ignoring case.
 func (t token) is(keyword string) bool {
 	return t.kind == wordToken && strings.EqualFold(t.text, keyword)
 }
@@ -47,11 +47,12 @@ func (t token) unexpected(expected string) error {
 	return fmt.Errorf("expected %s, but found %s", expected, table.Quote(t.text))
 }
 
-// peek returns the byte at an offset from the next one, or endOfText.
+// peek returns a byte without consuming it, or endOfText. The offset 0 means the next byte.
 func (s *scanner) peek(offset int) int {
 	if s.err != nil {
 		return endOfText
 	}
+
 	ahead, err := s.src.Peek(offset + 1)
 	if err != nil {
 		if !errors.Is(err, io.EOF) {
@@ -66,7 +67,7 @@ func (s *scanner) peek(offset int) int {
 func (s *scanner) take() int {
 	c := s.peek(0)
 	if c != endOfText {
-		_, _ = s.src.ReadByte() // it is buffered
+		_, _ = s.src.ReadByte() // the byte is buffered, so there is no error
 	}
 	if c == '\n' {
 		s.line++
@@ -74,29 +75,34 @@ func (s *scanner) take() int {
 	return c
 }
 
-// takeWhile returns the bytes up to the first one that does not belong.
+// takeWhile consumes and returns the bytes up to the first byte for which belongs is false.
 func (s *scanner) takeWhile(belongs func(c int) bool) string {
 	s.buffer = s.buffer[:0]
 	for c := s.peek(0); c != endOfText && belongs(c); c = s.peek(0) {
-		if s.buffer = append(s.buffer, byte(s.take())); len(s.buffer) > maxLine {
+		s.take()
+		s.buffer = append(s.buffer, byte(c))
+		if len(s.buffer) > maxLine {
 			s.err = fmt.Errorf("a word or a string is longer than the limit of %d MiB", maxLine>>20)
 		}
 	}
 	return string(s.buffer)
 }
 
-// takeEnclosed is takeWhile between an opening and a closing sign, which it drops.
+// takeEnclosed is like takeWhile, but also consumes an opening and a closing sign, which it does not return.
 func (s *scanner) takeEnclosed(belongs func(c int) bool) string {
-	line := s.line
+	firstLine := s.line
 	s.take()
 	text := s.takeWhile(belongs)
-	if s.take() == endOfText && s.err == nil {
-		s.line, s.err = line, errors.New("a string has no end")
+
+	closing := s.take()
+	if closing == endOfText && s.err == nil {
+		s.line = firstLine
+		s.err = errors.New("a string has no end")
 	}
 	return text
 }
 
-// skipBlanks skips spaces and comments: those from # to the end of the line, and those of C.
+// skipBlanks skips white space and comments. A comment extends from # or // to the end of the line, or from /* to */.
 func (s *scanner) skipBlanks() {
 	for {
 		switch c := s.peek(0); {
@@ -107,19 +113,29 @@ func (s *scanner) skipBlanks() {
 				c = s.take()
 			}
 		case c == '/' && s.peek(1) == '*':
-			s.take()
-			s.take()
-			for c = s.take(); c != endOfText && (c != '*' || s.peek(0) != '/'); {
-				c = s.take()
-			}
-			s.take()
+			s.skipBlockComment()
 		default:
 			return
 		}
 	}
 }
 
-// result returns the error of a parser with its line. A failure of the scanner is the cause of any other.
+// skipBlockComment skips a comment from /* to */, or to the end of the text.
+func (s *scanner) skipBlockComment() {
+	s.take()
+	s.take()
+
+	for {
+		c := s.take()
+		if c == endOfText || (c == '*' && s.peek(0) == '/') {
+			break
+		}
+	}
+	s.take()
+}
+
+// result adds the line number to the error of a parser. If the scanner has failed, result returns that failure instead,
+// because it is the cause of the parser's error.
 func (s *scanner) result(err error) error {
 	if s.err != nil {
 		err = s.err

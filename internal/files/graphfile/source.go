@@ -10,20 +10,21 @@ import (
 )
 
 const (
-	// maxIdleBytes is how much text may pass without a node or an edge. It ends endless comments and blank
-	// lines, and bounds the tokens of encoding/xml.
+	// maxIdleBytes is how much text may pass without a node or an edge. It stops the reading of endless comments
+	// and blank lines, and bounds the tokens of encoding/xml.
 	maxIdleBytes = 2 * maxLine
 
-	beginningSize = 64 << 10 // bytes from which the format is detected
+	// beginningSize is the number of bytes from which the format is detected.
+	beginningSize = 64 << 10
 )
 
 // A source is the text of a file, as UTF-8 with LF line ends.
 type source struct {
 	*bufio.Reader
-	beginning string // of the text; it is still to be read
+	beginning string // a copy of the beginning of the text, which the Reader still returns
 	text      *table.Text
-	idleBytes int   // read since the builder last got a node or an edge
-	failure   error // why the text ended early
+	idleBytes int   // the number of bytes read since the builder last got a node or an edge
+	failure   error // the error that ended the text early
 }
 
 func openSource(r io.Reader) (*source, error) {
@@ -31,10 +32,12 @@ func openSource(r io.Reader) (*source, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	s := &source{text: text}
 	s.Reader = bufio.NewReaderSize(watcher{s}, beginningSize)
 	beginning, _ := s.Peek(beginningSize)
 	s.beginning = string(beginning)
+
 	switch {
 	case s.failure != nil:
 		return nil, s.failure
@@ -56,6 +59,7 @@ func (w watcher) Read(p []byte) (int, error) {
 	if s.failure != nil {
 		return 0, s.failure
 	}
+
 	n, err := s.text.Read(p)
 	s.idleBytes += n
 	if err != nil && !errors.Is(err, io.EOF) {

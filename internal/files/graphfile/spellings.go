@@ -11,14 +11,16 @@ import (
 
 const forceHint = "correct it, or add --graph-format edgelist to accept every field as a node"
 
-// spellings finds nodes of an edge list that are probably errors, because any text can be a name.
+// spellings finds the nodes of an edge list that are probably mistakes. The parser cannot refuse them by their
+// syntax, because any text can be a name.
 type spellings struct {
-	unchecked bool // the user has said that the file is an edge list
+	unchecked bool // the user has said that the file is an edge list, so every name is accepted
 
-	checked    int32  // the handles below it
-	words, ids [2]int // how often each column has these
-	largestID  int
-	stray      error // for the first name, which is an error in a file of IDs
+	checked   int32  // the names whose handles are below this value have been checked
+	words     [2]int // the number of names in the columns of the sources and of the targets
+	ids       [2]int // the number of IDs in the columns of the sources and of the targets
+	largestID int
+	stray     error // the error about the first name, which check returns if the file has mostly IDs
 }
 
 // add counts the source (0) or the target (1) of a record.
@@ -26,29 +28,37 @@ func (s *spellings) add(node int32, text string, end int, r record) error {
 	id, isID := smallID(text)
 	if !isID {
 		var digits string
-		if digits, isID = integerDigits(text); isID {
-			id, _ = strconv.Atoi(digits) // out of range, it is the largest or smallest int
+		digits, isID = integerDigits(text)
+		if isID {
+			id, _ = strconv.Atoi(digits) // if the ID is out of range, Atoi returns the largest or smallest int
 		}
 	}
+
 	if isID {
 		s.ids[end]++
 		s.largestID = max(s.largestID, id)
 		return nil
 	}
-	if s.words[end]++; s.unchecked || node < s.checked {
+
+	s.words[end]++
+	if s.unchecked || node < s.checked {
 		return nil
 	}
 	s.checked = node + 1
 	return s.checkWord(text, r)
 }
 
+// checkWord refuses a node that is neither an integer nor a plausible name.
 func (s *spellings) checkWord(text string, r record) error {
-	if isNumber(text) && strings.Contains(text, ".") || strings.Trim(text, "0123456789, ") == "" {
+	hasDecimalPoint := isNumber(text) && strings.Contains(text, ".")
+	hasOnlyDigitsAndCommas := strings.Trim(text, "0123456789, ") == ""
+	if hasDecimalPoint || hasOnlyDigitsAndCommas {
 		return table.Hinted("choose the columns of the nodes with --node-columns, or add --graph-format edgelist to "+
 			"accept every field as a node", "%s is not a node ID: IDs are integers, such as 3, or names",
 			table.Quote(text))
 	}
-	if s.stray == nil && r.dictionary == "" { // before a dictionary, a name is certainly meant
+
+	if s.stray == nil && r.dictionary == "" { // a name before a dictionary is certainly intended
 		s.stray = table.AtLine(r.line, table.Hinted(forceHint,
 			"%s is not a node ID, but at least half of the nodes in the file are numbers", table.Quote(text)))
 	}
@@ -68,33 +78,47 @@ func checkName(text string) error {
 
 func (s *spellings) hasWords() bool { return s.words != [2]int{} }
 
-// check refuses names in a column of mostly IDs, where they are more likely typing errors, missing values such
-// as NA, or a repeated header. It also refuses a file that has both 01 and 1, which may be codes of two nodes,
-// unless it is a plain list of IDs from 1.
+// check refuses names in a column of mostly IDs, where they are more likely typos, missing values such as NA, or a
+// repeated header.
+//
+// It also refuses a file that has both 01 and 1, which may be the codes of two nodes. The exception is a plain list
+// of IDs from 1: a file without the ID 0, for which the splitter has not had to choose a separator.
 func (s *spellings) check(nodes *nodeTable, hasSeparator bool) error {
 	if s.unchecked {
 		return nil
 	}
-	mixed := s.words[0] > 0 && s.ids[0] > 0 || s.words[1] > 0 && s.ids[1] > 0
-	if mixed && s.words[0]+s.words[1] <= s.ids[0]+s.ids[1] && s.stray != nil {
+
+	sourcesAreMixed := s.words[0] > 0 && s.ids[0] > 0
+	targetsAreMixed := s.words[1] > 0 && s.ids[1] > 0
+	hasMostlyIDs := s.words[0]+s.words[1] <= s.ids[0]+s.ids[1]
+	if (sourcesAreMixed || targetsAreMixed) && hasMostlyIDs && s.stray != nil {
 		return s.stray
 	}
-	padded := make(map[string]bool)
-	_, hasZero := nodes.find("0")
+	return checkLeadingZeros(nodes, hasSeparator)
+}
+
+// checkLeadingZeros refuses an ID with leading zeros that also has another spelling, except in a plain list of IDs
+// from 1.
+func checkLeadingZeros(nodes *nodeTable, hasSeparator bool) error {
 	var conflict error
+	padded := make(map[string]bool) // the IDs that have occurred with leading zeros
 	for _, entry := range nodes.byText.entries {
 		text := entry.text
 		if text[0] != '0' || !isInteger(text) {
 			continue
 		}
+
 		digits, _ := integerDigits(text)
-		if _, found := nodes.find(digits); conflict == nil && (found || padded[digits]) {
+		_, hasUsualSpelling := nodes.find(digits)
+		if conflict == nil && (hasUsualSpelling || padded[digits]) {
 			conflict = table.Hinted("use one spelling, or begin the names of different nodes with a letter",
 				"the ID %s is also written as %s", table.Quote(digits), table.Quote(text))
 		}
-		padded[digits], hasZero = true, hasZero || digits == "0"
+		padded[digits] = true
 	}
-	if hasSeparator || hasZero {
+
+	_, hasZero := nodes.find("0")
+	if hasSeparator || hasZero || padded["0"] {
 		return conflict
 	}
 	return nil

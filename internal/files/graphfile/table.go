@@ -22,26 +22,30 @@ type textTable struct {
 	complete bool     // the sample is the whole file
 	header   *header  // the first record, if it may be a header
 
-	hints           commentHints
-	hasColons       bool // a colon follows the first node of each line
-	mayHaveTimes    bool // the table can be a contact list or an edge list with numbers
-	doubtfulComment int  // the first comment line that could begin with a name, such as #go; 0 if none
+	hints        commentHints
+	hasColons    bool // a colon follows the first node of each line
+	mayHaveTimes bool // the table can be a contact list or an edge list with numbers
+
+	// doubtfulComment is the number of the first comment line that could instead begin with a name, such as #go.
+	// It is 0 if there is no such line.
+	doubtfulComment int
 }
 
 // A record is a line with fields.
 type record struct {
 	line       int
 	fields     []string
-	dictionary string
-	quoted     bool // its first field is
-	unpadded   bool // it has one field, and no separator follows it
+	dictionary string // the Python dictionary after the fields; "" if there is none
+	quoted     bool   // the first field is in quotes
+	unpadded   bool   // the record has one field, and no separator follows that field
 }
 
-// commentHints is what the comments above the first record say about the file.
+// commentHints holds what the comments above the first record say about the file.
 type commentHints struct {
-	konect, bipartite bool
-	edges             int  // that KONECT or SNAP declares; 0 if unknown
-	adjacency         bool // networkx has written an adjacency list
+	konect    bool // the file is from the KONECT collection
+	bipartite bool // KONECT declares the graph bipartite
+	edges     int  // the number of edges that KONECT or SNAP declares; 0 if unknown
+	adjacency bool // the file is an adjacency list that networkx has written
 }
 
 func parseTable(src *source, b *builder) error {
@@ -49,12 +53,14 @@ func parseTable(src *source, b *builder) error {
 	if err := t.readPreamble(); err != nil {
 		return err
 	}
-	if t.format == SIF && strings.Contains(src.beginning, "\t") { // the first line may be a single node
+	// If the first line of SIF is a single node, it does not show that tabs are the separator.
+	if t.format == SIF && strings.Contains(src.beginning, "\t") {
 		t.splitter.separator = '\t'
 	}
 	if err := t.readSample(); err != nil || len(t.sample) == 0 {
 		return err
 	}
+
 	if t.opts.Format == "" {
 		if err := t.checkForeign(); err != nil {
 			return err
@@ -63,109 +69,164 @@ func parseTable(src *source, b *builder) error {
 	if t.mayLackNodeColumns() {
 		t.mayHaveTimes = t.findContacts()
 	}
-	err := t.chooseLayout()
-	switch {
-	case err != nil:
-	case t.format != EdgeList && t.opts.NodeColumns != "":
-		err = table.Hinted("omit --node-columns", "the file is %s, which has no node columns", t.format.title())
-	case t.format == AdjacencyList:
-		err = t.readAdjacencyList()
-	case t.format == SIF:
-		err = t.readSIF()
-	case t.format == Matrix:
-		err = t.readMatrix()
-	default:
-		err = t.readEdgeList()
+	if err := t.chooseLayout(); err != nil {
+		return err
+	}
+
+	if err := t.readRecords(); err != nil {
+		return err
 	}
 	t.numbers.separator = t.splitter.separator
 	if t.doubtfulComment > 0 {
 		t.remark("lines that begin with # or %%, such as line %d, were read as comments (put such a name in "+
 			"double quotes)", t.doubtfulComment)
 	}
-	return err
+	return nil
 }
 
-// mayLackNodeColumns reports whether the table may be an edge list, and neither it nor a flag says where the nodes are.
+// readRecords reads the table in the format that chooseLayout has set.
+func (t *textTable) readRecords() error {
+	if t.format != EdgeList && t.opts.NodeColumns != "" {
+		return table.Hinted("omit --node-columns", "the file is %s, which has no node columns", t.format.title())
+	}
+
+	switch t.format {
+	case AdjacencyList:
+		return t.readAdjacencyList()
+	case SIF:
+		return t.readSIF()
+	case Matrix:
+		return t.readMatrix()
+	default:
+		return t.readEdgeList()
+	}
+}
+
+// mayLackNodeColumns reports whether the table may be an edge list in which neither the file nor a flag says which
+// columns have the nodes.
 func (t *textTable) mayLackNodeColumns() bool {
-	return (t.format == "" || t.format == EdgeList) && t.opts.NodeColumns == "" && !t.hints.konect &&
-		!t.hints.adjacency && !t.hasColons && (t.header == nil || !t.header.recognized)
+	mayBeEdgeList := (t.format == "" || t.format == EdgeList) && !t.hints.adjacency && !t.hasColons
+	hasNodeTitles := t.header != nil && t.header.recognized
+	knowsNodeColumns := t.opts.NodeColumns != "" || t.hints.konect || hasNodeTitles
+	return mayBeEdgeList && !knowsNodeColumns
 }
 
 // readPreamble skips a line such as "sep=;", and the titles above a header that names the columns of the nodes.
 func (t *textTable) readPreamble() error {
-	p, err := t.lines.SkipPreamble(table.Dialect{Separators: "\t;,|", IsComment: beginsComment,
-		IsHeader: func(cells []string) bool {
-			_, _, found := findNodeTitles(cells)
-			return found && t.opts.Header != HeaderNo
-		}})
-	if t.splitter.separator = p.Separator; len(p.Titles) > 0 {
+	isHeader := func(cells []string) bool {
+		_, _, found := findNodeTitles(cells)
+		return found && t.opts.Header != HeaderNo
+	}
+	dialect := table.Dialect{Separators: "\t;,|", IsComment: beginsComment, IsHeader: isHeader}
+	p, err := t.lines.SkipPreamble(dialect)
+	if err != nil {
+		return err
+	}
+
+	t.splitter.separator = p.Separator
+	if len(p.Titles) > 0 {
 		t.remark("skipped %s above the header", amount(len(p.Titles), "line"))
 	}
-	return err
+	return nil
 }
 
+// readSample reads the first records into t.sample, and examines whether the first of them may be a header.
 func (t *textTable) readSample() error {
-	const maxRecords, maxFields = 1000, 100_000
-	for fields := 0; len(t.sample) < maxRecords && (fields < maxFields || len(t.sample) < 3) &&
-		t.src.idleBytes < maxLine; {
+	const minRecords, maxRecords, maxFields = 3, 1000, 100_000
+	fields := 0
+	for len(t.sample) < maxRecords && t.src.idleBytes < maxLine {
+		if fields >= maxFields && len(t.sample) >= minRecords {
+			break
+		}
+
 		r, err := t.next()
-		if t.complete = errors.Is(err, io.EOF); t.complete {
-			return nil
+		if errors.Is(err, io.EOF) {
+			t.complete = true
+			break
 		}
 		if err != nil {
 			return err
 		}
+
 		r.fields = slices.Clone(r.fields)
-		if t.sample, fields = append(t.sample, r), fields+len(r.fields); len(t.sample) == 1 {
-			t.header = newHeader(r, t.opts)
-			if h := t.header; h != nil && h.certain {
-				t.splitter.columns = len(h.titles)
-				t.splitter.plainCSV = h.hasNodeAttributes() && t.splitter.separator != ' '
-			}
+		t.sample = append(t.sample, r)
+		fields += len(r.fields)
+		if len(t.sample) == 1 {
+			t.setHeader(r)
 		}
 	}
 	return nil
 }
 
-// each calls add for the records of the sample from the given one on, and for the rest of the file. The fields
-// are valid during the call.
+// setHeader sets t.header from the first record. If that is certainly a header, it also configures the splitter for
+// the following lines.
+func (t *textTable) setHeader(first record) {
+	t.header = newHeader(first, t.opts)
+	if t.header != nil && t.header.certain {
+		t.splitter.columns = len(t.header.titles)
+		t.splitter.plainCSV = t.header.hasNodeAttributes() && t.splitter.separator != ' '
+	}
+}
+
+// each calls add for the records of the sample from the index from on, and then for the rest of the file. The fields
+// of a record are valid only during the call.
 func (t *textTable) each(from int, add func(record) error) error {
+	if err := t.addAll(t.sample[from:], add); err != nil {
+		return err
+	}
+
 	var batch []record
 	var fields []string
-	var end error
-	for records := t.sample[from:]; ; records = batch {
-		for _, r := range records {
-			t.numbers.line = r.line
-			if err := add(r); err != nil {
-				return table.AtLine(r.line, err)
-			}
+	for {
+		var readErr error
+		batch, fields, readErr = t.readBatch(batch[:0], fields[:0])
+		t.nodes.prefetch(fields)
+		if err := t.addAll(batch, add); err != nil {
+			return err
 		}
-		if errors.Is(end, io.EOF) {
+
+		if errors.Is(readErr, io.EOF) {
 			return nil
 		}
-		if end != nil {
-			return end
+		if readErr != nil {
+			return readErr
 		}
-		batch, fields, end = t.readBatch(batch[:0], fields[:0])
-		t.nodes.prefetch(fields)
 	}
+}
+
+// addAll calls add for each record, and adds the line number to its error.
+func (t *textTable) addAll(records []record, add func(record) error) error {
+	for _, r := range records {
+		t.numbers.line = r.line
+		if err := add(r); err != nil {
+			return table.AtLine(r.line, err)
+		}
+	}
+	return nil
 }
 
 // batchFields is the number of fields whose nodes are prefetched together.
 const batchFields = 512
 
-// readBatch appends some records, and the fields that they refer to. It returns both also with an error.
+// readBatch appends the next records to batch, and their fields to fields. After an error, it still returns the
+// records that precede the error.
 func (t *textTable) readBatch(batch []record, fields []string) ([]record, []string, error) {
-	for len(fields) < batchFields && t.src.idleBytes < maxLine/2 || len(batch) == 0 {
+	for {
 		r, err := t.next()
 		if err != nil {
 			return batch, fields, err
 		}
+
+		// Copy the fields, because the splitter reuses its buffer.
+		start := len(fields)
 		fields = append(fields, r.fields...)
-		r.fields = fields[len(fields)-len(r.fields):]
+		r.fields = fields[start:]
 		batch = append(batch, r)
+
+		if len(fields) >= batchFields || t.src.idleBytes >= maxLine/2 {
+			return batch, fields, nil
+		}
 	}
-	return batch, fields, nil
 }
 
 // next returns the next record with at least one field, or io.EOF.
@@ -175,33 +236,49 @@ func (t *textTable) next() (record, error) {
 		if err != nil {
 			return record{}, err
 		}
+
 		r := record{line: t.lines.Number(), quoted: strings.HasPrefix(line, `"`)}
-		if r.fields, r.dictionary, err = t.split(line); err == nil && len(r.fields) == 0 {
-			if r.dictionary != "" {
-				err = errors.New("a node ID is missing before the dictionary")
-			} else if err = t.readComment(strings.TrimSpace(line)); err == nil {
-				continue
-			}
+		r.fields, r.dictionary, err = t.split(line)
+		if err != nil {
+			return record{}, table.AtLine(r.line, err)
 		}
-		r.unpadded = len(r.fields) == 1 &&
-			!strings.ContainsRune(line[strings.LastIndexByte(line, '"')+1:], t.splitter.separator)
-		return r, table.AtLine(r.line, err)
+		if len(r.fields) == 1 {
+			afterQuotes := line[strings.LastIndexByte(line, '"')+1:]
+			r.unpadded = !strings.ContainsRune(afterQuotes, t.splitter.separator)
+		}
+		if len(r.fields) > 0 {
+			return r, nil
+		}
+
+		if r.dictionary != "" {
+			return record{}, table.AtLine(r.line, errors.New("a node ID is missing before the dictionary"))
+		}
+		if err := t.readComment(strings.TrimSpace(line)); err != nil {
+			return record{}, table.AtLine(r.line, err)
+		}
 	}
 }
 
-// split splits a line, together with the following ones into which a field in quotes extends.
+// split splits a line into fields. If a quoted field is still open at the end of the line, split also consumes the
+// lines in which that field continues.
 func (t *textTable) split(line string) (fields []string, dictionary string, err error) {
-	const maxLines, maxBytes = 100, 64 << 10
-	if t.sample == nil && t.opts.Format != EdgeList && strings.Contains(line, ":") && !beginsComment(line) {
+	mayBeFirstRecord := t.sample == nil && !beginsComment(line)
+	if mayBeFirstRecord && t.opts.Format != EdgeList && strings.Contains(line, ":") {
 		t.hasColons = regexp.MustCompile(`^\s*\w+ ?:(\s*$|\s+[\w\[])`).MatchString(line)
 	}
 	if t.hasColons {
 		return t.splitAfterColon(line)
 	}
+
 	fields, dictionary, err = t.splitter.split(line)
-	for i := 0; err != nil && errors.Is(err, errOpenQuote) && i < maxLines && len(line) < maxBytes; i++ {
-		more, end := t.lines.Next()
-		if end != nil {
+	if err == nil {
+		return fields, dictionary, nil
+	}
+
+	const maxLines, maxBytes = 100, 64 << 10
+	for i := 0; errors.Is(err, errOpenQuote) && i < maxLines && len(line) < maxBytes; i++ {
+		more, readErr := t.lines.Next()
+		if readErr != nil {
 			break
 		}
 		line += " " + more
@@ -212,12 +289,14 @@ func (t *textTable) split(line string) (fields []string, dictionary string, err 
 
 // splitAfterColon splits a line such as "1: 2, 3" or "1: [2, 3]".
 func (t *textTable) splitAfterColon(line string) (fields []string, dictionary string, err error) {
-	fields, dictionary, err = t.splitter.split(strings.Map(func(r rune) rune {
+	withoutSigns := strings.Map(func(r rune) rune {
 		if strings.ContainsRune(":,[]", r) {
 			return ' '
 		}
 		return r
-	}, line))
+	}, line)
+
+	fields, dictionary, err = t.splitter.split(withoutSigns)
 	if len(fields) > 0 && !strings.Contains(line, ":") {
 		err = table.Hinted("if the first line is a title, begin it with #",
 			"the first line has a colon after its node, but this line has none")
@@ -225,7 +304,7 @@ func (t *textTable) splitAfterColon(line string) (fields []string, dictionary st
 	return fields, dictionary, err
 }
 
-// readComment looks at a line without fields.
+// readComment examines a line without fields, which may describe a node or have a hint about the file.
 func (t *textTable) readComment(line string) error {
 	if !beginsComment(line) {
 		return nil
@@ -233,43 +312,60 @@ func (t *textTable) readComment(line string) error {
 	if rest, found := strings.CutPrefix(line, NodeComment); found {
 		return t.readNodeComment(rest)
 	}
+
 	if t.splitter.separator != 0 && isGlued(line) {
 		t.doubtfulComment = cmp.Or(t.doubtfulComment, t.lines.Number())
 	}
-	if t.sample != nil {
-		return nil
-	}
-	switch words := strings.Fields(strings.TrimLeft(line, "#%")); {
-	case len(words) == 0:
-	case line[0] == '%' && len(words) <= 3 && slices.Contains([]string{"sym", "asym", "bip"}, words[0]):
-		t.hints.konect, t.hints.bipartite, t.directed = true, words[0] == "bip", words[0] == "asym"
-	case t.hints.konect && len(words) == 3 && isInteger(words[0]):
-		t.hints.edges, _ = strconv.Atoi(words[0])
-	case len(words) == 4 && words[0] == "Nodes:" && words[2] == "Edges:": // SNAP
-		t.hints.edges, _ = strconv.Atoi(words[3])
-	case strings.HasPrefix(line, "# GMT ") && t.lines.Number() == 2:
-		t.hints.adjacency = true
-	case strings.HasPrefix(line, "# Directed graph"): // SNAP
-		t.directed = true
+	if t.sample == nil {
+		t.readHint(line)
 	}
 	return nil
 }
 
-// NodeComment begins a comment of an edge list that describes a node. The ID follows, and then the attributes
-// as name="value", with the quotes of Go:
+// readHint updates t.hints from a comment above the first record.
+func (t *textTable) readHint(line string) {
+	words := strings.Fields(strings.TrimLeft(line, "#%"))
+	if len(words) == 0 {
+		return
+	}
+
+	switch {
+	case line[0] == '%' && len(words) <= 3 && slices.Contains([]string{"sym", "asym", "bip"}, words[0]): // KONECT
+		t.hints.konect = true
+		t.hints.bipartite = words[0] == "bip"
+		t.directed = words[0] == "asym"
+	case t.hints.konect && len(words) == 3 && isInteger(words[0]):
+		t.hints.edges, _ = strconv.Atoi(words[0])
+	case len(words) == 4 && words[0] == "Nodes:" && words[2] == "Edges:": // SNAP
+		t.hints.edges, _ = strconv.Atoi(words[3])
+	case strings.HasPrefix(line, "# GMT ") && t.lines.Number() == 2: // networkx
+		t.hints.adjacency = true
+	case strings.HasPrefix(line, "# Directed graph"): // SNAP
+		t.directed = true
+	}
+}
+
+// NodeComment is the prefix of a comment that describes a node in an edge list. The ID follows, and then the
+// attributes as name="value", with each value quoted as in Go:
 //
 //	# node 1 label="New York" latitude="40.7" longitude="-74"
 const NodeComment = "# node "
 
-// readNodeComment leaves a text of any other form as a comment.
+// readNodeComment reads the text after NodeComment. It ignores any text that does not have the expected form.
 func (t *textTable) readNodeComment(text string) error {
 	id, text, _ := strings.Cut(text, " ")
-	for isInteger(id) {
+	if !isInteger(id) {
+		return nil
+	}
+
+	for {
 		name, rest, _ := strings.Cut(strings.TrimSpace(text), "=")
 		literal, err := strconv.QuotedPrefix(rest)
-		if err != nil || !slices.Contains([]string{"label", "latitude", "longitude"}, name) {
-			break
+		isAttribute := err == nil && slices.Contains([]string{"label", "latitude", "longitude"}, name)
+		if !isAttribute {
+			return nil
 		}
+
 		node, err := t.node(id)
 		if err != nil {
 			return err
@@ -278,5 +374,4 @@ func (t *textTable) readNodeComment(text string) error {
 		t.nodes.setAttribute(node, name, value)
 		text = rest[len(literal):]
 	}
-	return nil
 }

@@ -5,17 +5,17 @@ import (
 	"strings"
 )
 
-// A textSet finds the handle of a text. Unlike a map, it can load the memory of many lookups at once. Among a
-// million nodes, waiting for memory would otherwise take most of the time of reading.
+// A textSet is a hash table from texts to handles. Unlike a map, it can prefetch the memory for many lookups at once.
+// With a million nodes, waiting for memory would otherwise take most of the time of reading a file.
 type textSet struct {
 	seed    maphash.Seed
-	slots   []textSlot // open addressing; the length is a power of two, and at most half are used
+	slots   []textSlot // uses open addressing; the length is a power of two, and at most half of the slots are used
 	entries []textEntry
 }
 
 type textSlot struct {
 	hash  uint32
-	entry int32 // its index plus 1, or 0 for an empty slot
+	entry int32 // the index in entries plus 1, or 0 for an empty slot
 }
 
 type textEntry struct {
@@ -25,16 +25,25 @@ type textEntry struct {
 
 func (s *textSet) hash(text string) uint32 { return uint32(maphash.String(s.seed, text)) }
 
-func (s *textSet) slot(at uint32) *textSlot { return &s.slots[at&uint32(len(s.slots)-1)] }
+// slot returns the slot at a position, modulo the number of slots.
+func (s *textSet) slot(at uint32) *textSlot {
+	mask := uint32(len(s.slots) - 1)
+	return &s.slots[at&mask]
+}
 
 func (s *textSet) find(text string) (node int32, found bool) {
 	if s.slots == nil {
 		return 0, false
 	}
+
 	hash := s.hash(text)
 	for at := hash; s.slot(at).entry != 0; at++ {
-		if slot := s.slot(at); slot.hash == hash && s.entries[slot.entry-1].text == text {
-			return s.entries[slot.entry-1].node, true
+		slot := s.slot(at)
+		if slot.hash != hash {
+			continue
+		}
+		if entry := &s.entries[slot.entry-1]; entry.text == text {
+			return entry.node, true
 		}
 	}
 	return 0, false
@@ -52,37 +61,46 @@ func (s *textSet) add(text string, node int32) {
 			s.place(slot)
 		}
 	}
-	s.entries = append(doubled(s.entries), textEntry{strings.Clone(text), node})
-	s.place(textSlot{s.hash(text), int32(len(s.entries))})
+
+	s.entries = append(doubled(s.entries), textEntry{text: strings.Clone(text), node: node})
+	s.place(textSlot{hash: s.hash(text), entry: int32(len(s.entries))})
 }
 
+// place stores a slot at the first free position from its hash on. It ignores an empty slot.
 func (s *textSet) place(slot textSlot) {
+	if slot.entry == 0 {
+		return
+	}
+
 	at := slot.hash
-	for slot.entry != 0 && s.slot(at).entry != 0 {
+	for s.slot(at).entry != 0 {
 		at++
 	}
-	if slot.entry != 0 {
-		*s.slot(at) = slot
-	}
+	*s.slot(at) = slot
 }
 
-// prefetch reads what find will read for the texts with these hashes, which it overwrites. The loads of each
-// loop do not wait for each other. The result means nothing.
+// prefetch loads the memory that find will read for the texts with these hashes: first the slots, then the entries,
+// then the texts. Each step has its own loop, so that its loads do not wait for each other.
+//
+// prefetch overwrites hashes. Its result only keeps the compiler from removing the loads.
 func (s *textSet) prefetch(hashes []uint32) (sum int) {
 	for _, hash := range hashes {
 		sum += int(s.slot(hash).entry)
 	}
+
+	entries := hashes // each hash is replaced by the index of its entry, or by 0 if it has none
 	for i, hash := range hashes {
 		at := hash
 		for s.slot(at).entry != 0 && s.slot(at).hash != hash {
 			at++
 		}
-		hashes[i] = uint32(max(s.slot(at).entry, 1) - 1)
+		entries[i] = uint32(max(s.slot(at).entry, 1) - 1)
 	}
-	for _, entry := range hashes {
+
+	for _, entry := range entries {
 		sum += int(s.entries[entry].node)
 	}
-	for _, entry := range hashes {
+	for _, entry := range entries {
 		sum += int(s.entries[entry].text[0])
 	}
 	return sum

@@ -15,15 +15,15 @@ import (
 type xmlParser struct {
 	*builder
 	decoder *xml.Decoder
-	depth   int
-	graphs  int // at the top level
+	depth   int // the number of open elements
+	graphs  int // the number of graphs at the top level
 
 	nodeKeys, edgeKeys xmlKeys
 }
 
 // xmlKeys are the declared attributes of nodes or of edges.
 type xmlKeys struct {
-	titles   map[string]string // by ID
+	titles   map[string]string // the title of each attribute, by its ID
 	defaults []attribute
 }
 
@@ -32,14 +32,17 @@ type attribute struct{ name, text string }
 
 func parseXML(src *source, b *builder) error {
 	p := xmlParser{builder: b, decoder: xml.NewDecoder(src)}
-	p.nodeKeys.titles, p.edgeKeys.titles = make(map[string]string), make(map[string]string)
+	p.nodeKeys.titles = make(map[string]string)
+	p.edgeKeys.titles = make(map[string]string)
+
 	p.decoder.Entity = xml.HTMLEntity
 	p.decoder.CharsetReader = func(charset string, text io.Reader) (io.Reader, error) {
 		if !regexp.MustCompile(`(?i)utf|ascii|8859.?1$|latin.?1$|1252`).MatchString(charset) {
 			return nil, errors.New("save the file as UTF-8")
 		}
-		return text, nil // the source has converted it
+		return text, nil // the source has already converted the text to UTF-8
 	}
+
 	_, err := p.children(p.root)
 	if syntax, ok := errors.AsType[*xml.SyntaxError](err); ok {
 		return fmt.Errorf("line %d: invalid XML: %s", syntax.Line, CleanName(syntax.Msg))
@@ -61,18 +64,21 @@ func (p *xmlParser) root(e xml.StartElement) error {
 		"the root element is %s, and not graphml or gexf", table.Quote(e.Name.Local))
 }
 
-// children calls visit for each element within the open one, and returns the text between them. What visit
-// does not read of an element is skipped.
+// children reads the rest of the open element. It calls visit, unless that is nil, for each child element, and skips
+// whatever visit leaves unread of the child. It returns the text between the children.
 func (p *xmlParser) children(visit func(xml.StartElement) error) (string, error) {
 	var text []byte
-	for depth := p.depth; p.depth >= depth; {
+	depth := p.depth
+	for p.depth >= depth {
 		token, err := p.decoder.Token()
 		if errors.Is(err, io.EOF) { // the decoder reports open elements as a syntax error
 			break
 		}
+
 		switch token := token.(type) {
 		case xml.StartElement:
-			if p.depth++; p.depth > maxDepth {
+			p.depth++
+			if p.depth > maxDepth {
 				err = errTooDeep()
 			} else if p.depth == depth+1 && visit != nil {
 				err = visit(token)
@@ -91,7 +97,7 @@ func (p *xmlParser) children(visit func(xml.StartElement) error) (string, error)
 	return strings.TrimSpace(string(text)), nil
 }
 
-// each is children without the text.
+// each is like children, but discards the text.
 func (p *xmlParser) each(visit func(xml.StartElement) error) error {
 	_, err := p.children(visit)
 	return err
@@ -108,7 +114,8 @@ func xmlAttribute(e xml.StartElement, name string) string {
 
 // beginGraph counts a graph at the top level.
 func (p *xmlParser) beginGraph() error {
-	if p.graphs++; p.graphs > 1 {
+	p.graphs++
+	if p.graphs > 1 {
 		return errSeveralGraphs()
 	}
 	return nil
@@ -118,12 +125,13 @@ func errSeveralGraphs() error {
 	return table.Hinted("save each graph in a file of its own", "the file has more than one graph")
 }
 
-// declareKey reads the declaration of an attribute, with its default.
+// declareKey reads the declaration of an attribute, and adds its title and any default value to each of the owners.
 func (p *xmlParser) declareKey(id, title string, owners ...*xmlKeys) error {
-	const maxDefaults = 100 // each takes time for every node or edge
+	const maxDefaults = 100 // each default takes time for every node or edge
 	for _, keys := range owners {
 		keys.titles[id] = title
 	}
+
 	return p.each(func(e xml.StartElement) error {
 		text, err := p.children(nil)
 		for _, keys := range owners {
@@ -152,6 +160,7 @@ func (p *xmlParser) beginNode(e xml.StartElement) (int32, error) {
 	if err != nil {
 		return 0, err
 	}
+
 	for _, a := range p.nodeKeys.defaults {
 		p.nodes.setAttribute(node, a.name, a.text)
 	}
@@ -165,8 +174,10 @@ func (p *xmlParser) beginEdge(e xml.StartElement, isDirected bool) error {
 		return err
 	}
 	p.setDirected(isDirected)
+
+	attributes := p.edgeKeys.defaults
 	if weight := xmlAttribute(e, weightName); weight != "" {
-		return p.setEdgeAttributes(append(p.edgeKeys.defaults, attribute{weightName, weight}))
+		attributes = append(attributes, attribute{weightName, weight})
 	}
-	return p.setEdgeAttributes(p.edgeKeys.defaults)
+	return p.setEdgeAttributes(attributes)
 }
