@@ -14,9 +14,11 @@ type attributes struct {
 	isUrgent         bool
 }
 
-func attributesOf(m *gossip.Message) attributes { return attributes{m.Topic, m.Signature, m.IsUrgent} }
+func attributesOf(m *gossip.Message) attributes {
+	return attributes{topic: m.Topic, signature: m.Signature, isUrgent: m.IsUrgent}
+}
 
-// belongTo reports whether a message has these attributes.
+// belongTo reports whether m has these attributes.
 func (a *attributes) belongTo(m *gossip.Message) bool {
 	return a.topic == m.Topic && a.signature == m.Signature && a.isUrgent == m.IsUrgent
 }
@@ -28,26 +30,32 @@ func appendAttributes(b []byte, m *gossip.Message) []byte {
 	if attributesOf(m) == (attributes{}) {
 		return b
 	}
+
 	b = append(b, ", {"...)
 	if m.Topic != "" {
-		b = AppendString(append(b, `"topic": `...), m.Topic)
+		b = append(b, `"topic": `...)
+		b = AppendString(b, m.Topic)
 	}
-	if m.Topic != "" && m.Signature != "" {
-		b = append(b, ", "...)
-	}
+
 	if m.Signature != "" {
-		b = base64.StdEncoding.AppendEncode(append(b, `"signature": "`...), []byte(m.Signature))
+		if m.Topic != "" {
+			b = append(b, ", "...)
+		}
+		b = append(b, `"signature": "`...)
+		b = base64.StdEncoding.AppendEncode(b, []byte(m.Signature))
 		b = append(b, '"')
 	}
-	if m.IsUrgent && b[len(b)-1] != '{' {
-		b = append(b, ", "...)
-	}
+
 	if m.IsUrgent {
+		if m.Topic != "" || m.Signature != "" {
+			b = append(b, ", "...)
+		}
 		b = append(b, `"urgent": true`...)
 	}
 	return append(b, '}')
 }
 
+// attributesSize returns the length of what appendAttributes writes.
 func attributesSize(m *gossip.Message) (n int) {
 	if m.Topic != "" {
 		n += len(`, "topic": ""`) + stringSize(m.Topic)
@@ -58,6 +66,7 @@ func attributesSize(m *gossip.Message) (n int) {
 	if m.IsUrgent {
 		n += len(`, "urgent": true`)
 	}
+
 	if n > 0 {
 		n += len("{}")
 	}
@@ -69,6 +78,7 @@ func (s *scanner) attributes() (a attributes, err error) {
 	if !s.take('{') {
 		return a, errors.New("expected the end of the list after the path, or an object with attributes")
 	}
+
 	for {
 		if err := s.attribute(&a); err != nil {
 			return a, err
@@ -82,7 +92,7 @@ func (s *scanner) attributes() (a attributes, err error) {
 	}
 }
 
-// attribute reads "<name>": "<value>", or "urgent": true.
+// attribute reads one attribute into a. It has the form "<name>": "<value>", or is "urgent": true.
 func (s *scanner) attribute(a *attributes) error {
 	name, err := s.str()
 	if err != nil {
@@ -91,12 +101,15 @@ func (s *scanner) attribute(a *attributes) error {
 	if !s.take(':') {
 		return errors.New("missing colon after the name of an attribute")
 	}
+
 	if string(name) == "urgent" && !a.isUrgent {
-		if a.isUrgent = s.takeWord("true"); !a.isUrgent {
+		if !s.takeWord("true") {
 			return errors.New(`the attribute "urgent" must be true or absent`)
 		}
+		a.isUrgent = true
 		return nil
 	}
+
 	value, err := s.str()
 	if err != nil {
 		return err

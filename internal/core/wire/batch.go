@@ -10,23 +10,32 @@ import (
 type Batch struct {
 	Writes []crdt.Write
 
-	size, lists, commas int
+	size   int // the estimated size of Writes in bytes, including entryOverhead
+	lists  int // the number of opening brackets and braces in the JSON of Writes
+	commas int // the number of commas in the JSON of Writes, plus one per write
 }
 
-// entryOverhead is about what a write grows by when it is stored or sent to a peer, in bytes.
+// entryOverhead estimates how many bytes a write grows by when it is stored or sent to a peer.
 const entryOverhead = 256
 
-// Add adds a write, unless the batch would exceed a size in bytes or the limits of ParseLists. An empty batch
-// takes any write.
+// Add adds a write, unless the batch would then exceed maxSize bytes or the limits of ParseLists. An empty batch
+// accepts any write.
 func (b *Batch) Add(w crdt.Write, maxSize int) (added bool) {
 	text := AppendJSON(nil, w)
 	count := func(c string) int { return bytes.Count(text, []byte(c)) }
 	size := b.size + len(text) + entryOverhead
-	lists, commas := b.lists+count("[")+count("{"), b.commas+count(",")+1
-	const ownLists = len(`{[`) // of the request
-	if len(b.Writes) > 0 && (size > maxSize || lists+ownLists > maxLists || commas > 2*maxLists) {
+	lists := b.lists + count("[") + count("{")
+	commas := b.commas + count(",") + 1
+
+	const requestLists = len(`{[`) // the object and the list that enclose the writes
+	exceedsLimit := size > maxSize || lists+requestLists > maxLists || commas > 2*maxLists
+	if exceedsLimit && len(b.Writes) > 0 {
 		return false
 	}
-	b.Writes, b.size, b.lists, b.commas = append(b.Writes, w), size, lists, commas
+
+	b.Writes = append(b.Writes, w)
+	b.size = size
+	b.lists = lists
+	b.commas = commas
 	return true
 }

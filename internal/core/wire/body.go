@@ -6,7 +6,7 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// AppendBody appends the body of a packet. It panics if the protocol has sent one that cannot be encoded.
+// AppendBody appends the body of a packet. It panics if the protocol has sent a body that cannot be encoded.
 func AppendBody(b []byte, p gossip.Packet) []byte {
 	b, err := gossip.EncodeBody(b, p.Control.Body)
 	if err != nil {

@@ -20,55 +20,64 @@ import (
 // The escapes add 0.8 % to the data; base64 would add a third.
 const framePrefix = VerbDeflate + ":"
 
-// Deflate is the value of the field compress with which both ends of a link agree on frames.
+// Deflate is the value of the JSON field "compress" by which both ends of a link agree to exchange frames.
 const Deflate = "deflate"
 
 const (
 	// MaxBatch is the largest unpacked size of a frame with several lines. DEFLATE looks back only 32 KiB, so
 	// larger frames would save next to nothing.
 	MaxBatch = 64 << 10
+
 	// MinBatch is the size below which lines are not compressed: a frame has about 18 bytes of overhead.
 	MinBatch = 64
-	// level makes frames at most 4 % longer than flate's default of 6, in a third of the time at low entropy.
-	// Package shortflate makes the same choices.
+
+	// level is the compression level. Compared with flate's default of 6, frames are at most 4 % longer, and take a
+	// third of the time if the lines have low entropy. Package shortflate makes the same choices as this level.
 	level = 5
+
 	// maxExpansion bounds what one byte of DEFLATE data can expand to: two bits for a match of 258 bytes.
 	maxExpansion = 4 * 258
 )
 
-// FitsBatch reports whether a line may join a batch that has size bytes so far.
+// FitsBatch reports whether a line of the given length may join a batch that has size bytes so far.
 func FitsBatch(size, line int) bool { return size+line <= MaxBatch }
 
-// PartOfFrame returns how many bytes of a frame count for a part of its unpacked size.
+// PartOfFrame returns the share of a frame's size that is attributed to a part of its lines, in proportion to the
+// unpacked size. All values are in bytes.
 func PartOfFrame(frame, part, unpacked int) int {
 	return int(int64(frame) * int64(part) / int64(unpacked))
 }
 
-// Compressor makes frames. It takes up to 1 MB, so all links should share one. The zero value is ready. It is not safe
-// for concurrent use.
+// Compressor makes frames. A Compressor takes up to 1 MB of memory, so all links should share one. The zero value is
+// ready to use. It is not safe for concurrent use.
 type Compressor struct {
-	short  *shortflate.Encoder
-	writer *flate.Writer // for what short refuses
-	data   bytes.Buffer
-	lines  []byte // of the last frame: most batches go to several peers
-	frame  []byte
+	short  *shortflate.Encoder // compresses short inputs
+	writer *flate.Writer       // compresses the inputs that shortflate refuses
+	data   bytes.Buffer        // the memory for the result of deflate
+
+	// Most batches go to several peers, so Shorten remembers its last input and the frame for it.
+	lines []byte
+	frame []byte // empty if deflate found that the frame would be too long
 }
 
 // Deflate returns the bare DEFLATE data of b. The result is valid until the next call of any method.
 func (c *Compressor) Deflate(b []byte) []byte { return c.deflate(b, math.MaxInt) }
 
-// deflate is Deflate, but may return nil if the data would exceed a limit.
+// deflate is like Deflate, but may return nil if the data would exceed limit bytes.
 func (c *Compressor) deflate(b []byte, limit int) []byte {
 	c.data.Reset()
 	if c.short == nil {
 		c.short = new(shortflate.Encoder)
 	}
-	if size, ok := c.short.Plan(b); ok && size > limit {
-		return nil
-	} else if ok {
+
+	if size, ok := c.short.Plan(b); ok {
+		if size > limit {
+			return nil
+		}
 		c.data.Grow(size)
 		return c.short.Append(c.data.AvailableBuffer())
 	}
+
 	if c.writer == nil {
 		c.writer, _ = flate.NewWriter(&c.data, level) // the level is valid
 	} else {
@@ -79,19 +88,16 @@ func (c *Compressor) deflate(b []byte, limit int) []byte {
 	return c.data.Bytes()
 }
 
-// Shorten returns a frame with whole lines, or the lines themselves if the frame would not be shorter. Several
-// lines must not exceed MaxBatch. A frame is valid until the next call.
+// Shorten compresses complete lines into a frame. It returns the lines themselves if the frame would not be shorter.
+// If there are several lines, they must not exceed MaxBatch together. The frame is valid until the next call.
 func (c *Compressor) Shorten(lines []byte) []byte {
 	if len(lines) < MinBatch {
 		return lines
 	}
+
 	if !bytes.Equal(lines, c.lines) {
 		c.lines = append(c.lines[:0], lines...)
-		c.frame = append(strconv.AppendInt(append(c.frame[:0], framePrefix...), int64(len(lines)), 10), '|')
-		data := c.deflate(lines, len(lines)-len(c.frame)-len("\n"))
-		if c.frame = append(appendData(c.frame, data), '\n'); data == nil {
-			c.frame = c.frame[:0]
-		}
+		c.frame = c.appendFrame(c.frame[:0], lines)
 	}
 	if len(c.frame) == 0 || len(c.frame) >= len(lines) {
 		return lines
@@ -99,25 +105,44 @@ func (c *Compressor) Shorten(lines []byte) []byte {
 	return c.frame
 }
 
-// appendData escapes the data of a frame.
+// appendFrame appends the frame for lines to an empty buffer. It may leave the buffer empty if the frame would be
+// longer than the lines.
+func (c *Compressor) appendFrame(b, lines []byte) []byte {
+	b = append(b, framePrefix...)
+	b = strconv.AppendInt(b, int64(len(lines)), 10)
+	b = append(b, '|')
+
+	data := c.deflate(lines, len(lines)-len(b)-len("\n"))
+	if data == nil {
+		return b[:0]
+	}
+	b = appendData(b, data)
+	return append(b, '\n')
+}
+
+// appendData appends the data of a frame, with newlines and backslashes escaped.
 func appendData(b, data []byte) []byte {
 	plainFrom := 0
 	for i, c := range data {
 		switch c {
 		case '\n':
-			b, plainFrom = append(append(b, data[plainFrom:i]...), `\n`...), i+1
+			b = append(b, data[plainFrom:i]...)
+			b = append(b, `\n`...)
+			plainFrom = i + 1
 		case '\\':
-			b, plainFrom = append(append(b, data[plainFrom:i]...), `\\`...), i+1
+			b = append(b, data[plainFrom:i]...)
+			b = append(b, `\\`...)
+			plainFrom = i + 1
 		}
 	}
 	return append(b, data[plainFrom:]...)
 }
 
-// IsFrame reports whether a line begins as a frame does.
+// IsFrame reports whether a line begins with the prefix of a frame.
 func IsFrame(line []byte) bool { return bytes.HasPrefix(line, []byte(framePrefix)) }
 
-// Unpack returns the lines in a frame, each with its newline. The frame comes without its own newline, and
-// lineLimit is as for NewReader. Unpack checks the declared size first, and decompresses no more than that.
+// Unpack returns the lines in a frame, each with its newline. The caller passes the frame without its own newline.
+// lineLimit is like the limit of NewReader. Unpack checks the declared size first, and decompresses no more than that.
 func Unpack(frame []byte, lineLimit int) ([]byte, error) {
 	lines, err := unpack(bytes.TrimPrefix(frame, []byte(framePrefix)), lineLimit+len("\n"))
 	if err != nil {
@@ -127,8 +152,10 @@ func Unpack(frame []byte, lineLimit int) ([]byte, error) {
 }
 
 func unpack(payload []byte, limit int) ([]byte, error) {
+	const maxDigits = 21 // more than a uint64 has, so a longer number still fails to parse
 	digits, data, found := bytes.Cut(payload, []byte("|"))
-	size, err := strconv.ParseUint(string(digits[:min(len(digits), 21)]), 10, 64)
+	digits = digits[:min(len(digits), maxDigits)]
+	size, err := strconv.ParseUint(string(digits), 10, 64)
 	switch {
 	case !found || err != nil || digits[0] == '0':
 		return nil, fmt.Errorf("expected <unpacked size>|<data>, not %s", excerpt(payload))
@@ -137,11 +164,14 @@ func unpack(payload []byte, limit int) ([]byte, error) {
 	case size > uint64(len(data))*maxExpansion:
 		return nil, fmt.Errorf("%d bytes of data cannot unpack to %d", len(data), size)
 	}
+
 	lines := make([]byte, size)
 	if err := inflate(lines, data); err != nil {
 		return nil, err
 	}
-	switch last := len(lines) - 1; {
+
+	last := len(lines) - 1
+	switch {
 	case lines[last] != '\n':
 		return nil, errors.New("the last line has no newline")
 	case size > MaxBatch && bytes.IndexByte(lines, '\n') < last:
@@ -152,10 +182,10 @@ func unpack(payload []byte, limit int) ([]byte, error) {
 	return lines, nil
 }
 
-// inflaters holds decompressors of about 40 KB, so that idle links have none.
+// inflaters pools the decompressors, which take about 40 KB each, so that an idle link holds none.
 var inflaters = sync.Pool{New: func() any { return flate.NewReader(nil) }}
 
-// inflate fills lines from escaped data, which must unpack to exactly that size.
+// inflate unpacks the escaped data of a frame into lines. The data must unpack to exactly len(lines) bytes.
 func inflate(lines, escaped []byte) error {
 	in := &unescaper{escaped}
 	reader := inflaters.Get().(io.Reader)
@@ -164,10 +194,13 @@ func inflate(lines, escaped []byte) error {
 		inflaters.Put(reader)
 	}()
 	_ = reader.(flate.Resetter).Reset(in, nil) // it never fails
+
 	_, err := io.ReadFull(reader, lines)
 	if err == io.EOF || err == io.ErrUnexpectedEOF {
 		return fmt.Errorf("the data ends before the declared %d bytes", len(lines))
 	}
+
+	// The data must end here, so reading one more byte must return io.EOF.
 	if err == nil {
 		_, err = io.ReadFull(reader, make([]byte, 1))
 	}
@@ -182,24 +215,31 @@ func inflate(lines, escaped []byte) error {
 	return nil
 }
 
-// unescaper reads the data of a frame. It implements flate.Reader, so the decompressor does not read ahead.
+// unescaper reads the data of a frame and undoes its escapes. It implements flate.Reader, so that the decompressor
+// does not read ahead.
 type unescaper struct{ rest []byte }
 
 func (u *unescaper) ReadByte() (byte, error) {
 	if len(u.rest) == 0 {
 		return 0, io.EOF
 	}
-	c, width := u.rest[0], 1
-	if c == '\\' {
-		switch width = 2; string(u.rest[:min(len(u.rest), width)]) {
-		case `\n`:
-			c = '\n'
-		case `\\`:
-		default:
-			return 0, errors.New("a backslash must be followed by n or a backslash")
-		}
+
+	c := u.rest[0]
+	if c != '\\' {
+		u.rest = u.rest[1:]
+		return c, nil
 	}
-	u.rest = u.rest[width:]
+
+	const escapeLen = 2
+	switch string(u.rest[:min(len(u.rest), escapeLen)]) {
+	case `\n`:
+		c = '\n'
+	case `\\`:
+		c = '\\'
+	default:
+		return 0, errors.New("a backslash must be followed by n or a backslash")
+	}
+	u.rest = u.rest[escapeLen:]
 	return c, nil
 }
 

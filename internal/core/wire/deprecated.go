@@ -10,7 +10,7 @@ type deprecatedTraffic struct {
 	RepairsSent int64 `json:"repairs_sent"`
 }
 
-// CountRelay counts a packet with a message as sent.
+// CountRelay counts a sent packet that carries a message.
 func (t *Traffic) CountRelay(kind *gossip.PacketKind) {
 	t.RelaysSent++
 	if kind == gossip.Repair {

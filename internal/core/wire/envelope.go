@@ -11,11 +11,12 @@ import (
 // maxEnvelope is the length in bytes of the longest envelope that is remembered.
 const maxEnvelope = 1 << 10
 
-// An envelope is a relay without the ID of its message: the bytes before and after the ID, and what they mean.
-// Under load the messages of one origin arrive in a row and by the same path, so a Parser and an Encoder
-// remember the last envelope, and handle only the ID if the next relay has the same one.
+// An envelope is a relay without the ID of its message: the bytes before and after the ID, and their parsed values.
+// Under load, the messages of one origin arrive one after another and by the same path. So a Parser and an Encoder
+// remember the last envelope, and process only the ID if the next relay has the same envelope.
 type envelope struct {
-	head, tail []byte // up to and from the quotes around the ID; empty if nothing is remembered
+	head []byte // the bytes before the ID, including its opening quote; empty if nothing is remembered
+	tail []byte // the bytes after the ID, including its closing quote
 
 	kind       *gossip.PacketKind
 	path       *gossip.Path
@@ -24,30 +25,37 @@ type envelope struct {
 	attributes attributes
 }
 
-// remember takes the envelope from the encoding of a packet, whose last tailSize bytes begin with the quote
-// after the ID.
+// remember stores the envelope of p, unless it is longer than maxEnvelope. encoded is the encoding of p, and its last
+// tailSize bytes begin with the closing quote of the ID.
 func (e *envelope) remember(encoded []byte, tailSize int, p *gossip.Packet) {
 	headSize := bytes.IndexByte(encoded, '"') + 1
 	if headSize+tailSize > maxEnvelope {
 		return
 	}
+
 	e.head = append(e.head[:0], encoded[:headSize]...)
 	e.tail = append(e.tail[:0], encoded[len(encoded)-tailSize:]...)
-	e.kind, e.path, e.relays = p.Kind, p.Path, p.Relays
-	e.origin, e.attributes = p.Message.Origin, attributesOf(p.Message)
+	e.kind = p.Kind
+	e.path = p.Path
+	e.relays = p.Relays
+	e.origin = p.Message.Origin
+	e.attributes = attributesOf(p.Message)
 }
 
-// idIn returns the ID if the input is this envelope around an ID without escapes, and otherwise nil.
+// idIn returns the ID if the input consists of this envelope around an ID without escapes. Otherwise it returns nil.
 func (e *envelope) idIn(input []byte) []byte {
-	end := len(input) - len(e.tail)
-	if len(e.head) == 0 || end <= len(e.head) ||
-		!bytes.Equal(input[end:], e.tail) || !bytes.Equal(input[:len(e.head)], e.head) {
+	start, end := len(e.head), len(input)-len(e.tail)
+	if start == 0 || end <= start {
 		return nil
 	}
-	if rest := input[len(e.head):]; plainPrefix(rest) == end-len(e.head) {
-		return input[len(e.head):end]
+	if !bytes.Equal(input[end:], e.tail) || !bytes.Equal(input[:start], e.head) {
+		return nil
 	}
-	return nil
+	if plainPrefix(input[start:]) != end-start {
+		return nil
+	}
+	return input[start:end]
+
 }
 
 // parseInEnvelope parses a relay into p if it has the given envelope and a valid ID. Otherwise it returns false.
@@ -60,63 +68,89 @@ func (parser *Parser) parseInEnvelope(e *envelope, input []byte, p *gossip.Packe
 	if err != nil || !parser.Paths.Reuse(e.path) {
 		return false
 	}
+
 	*p = gossip.Packet{}
-	p.Kind, p.Path, p.Relays = e.kind, e.path, e.relays
+	p.Kind = e.kind
+	p.Path = e.path
+	p.Relays = e.relays
 	p.Message = parser.message(gossip.Key{Origin: e.origin, Time: ns}, text, &e.attributes)
+
 	if len(id) <= maxEnvelope {
-		parser.lastID.message, parser.lastID.encoded = p.Message, append(parser.lastID.encoded[:0], id...)
+		parser.lastID.message = p.Message
+		parser.lastID.encoded = append(parser.lastID.encoded[:0], id...)
 	}
 	return true
 }
 
-// An encodedID is what appendID writes for a message.
+// An encodedID is a message together with the bytes that appendID writes for it.
 type encodedID struct {
 	message *gossip.Message
 	encoded []byte
 }
 
-// Encoder writes the packets that one node sends. It is for one goroutine. The zero value is ready.
+// Encoder writes the packets that one node sends. It is not safe for concurrent use. The zero value is ready to use.
 type Encoder struct {
-	// Parser is optional. The Encoder copies the ID of the message that it has just read.
+	// Parser is optional. When the node relays the message that Parser has just read, the Encoder copies the ID from
+	// Parser instead of encoding it again.
 	Parser *Parser
 
-	last envelope
+	last envelope // the envelope of the last relay
 }
 
-// Append is AppendPacket, and faster for relays in a row.
+// Append is like AppendPacket, but faster for consecutive relays with the same envelope.
 func (enc *Encoder) Append(b []byte, p *gossip.Packet) []byte {
 	if p.Kind.Content != gossip.MessageContent {
 		return AppendPacket(b, *p)
 	}
+
 	e, m := &enc.last, p.Message
-	if e.path != p.Path || e.kind != p.Kind || e.relays != p.Relays || !e.attributes.belongTo(m) {
-		start := len(b)
-		b = appendID(appendRelayHead(append(append(b, p.Kind.Verb...), ':'), p.Relays), m)
-		idEnd := len(b)
-		b = append(appendRelayTail(b, p), '\n')
-		e.remember(b[start:], len(b)-idEnd, p)
-		return b
+	isSameEnvelope := e.path == p.Path && e.kind == p.Kind && e.relays == p.Relays && e.attributes.belongTo(m)
+	if !isSameEnvelope {
+		return enc.appendAndRemember(b, p)
 	}
+
 	b = append(b, e.head...)
 	if enc.Parser != nil && enc.Parser.lastID.message == m {
-		return append(append(b, enc.Parser.lastID.encoded...), e.tail...)
+		b = append(b, enc.Parser.lastID.encoded...)
+	} else {
+		b = appendID(b, m)
 	}
-	return append(appendID(b, m), e.tail...)
+	return append(b, e.tail...)
 }
 
-// appendRelayHead appends the payload of a relay up to the quote before the ID.
+// appendAndRemember appends the line of a relay, and remembers its envelope.
+func (enc *Encoder) appendAndRemember(b []byte, p *gossip.Packet) []byte {
+	start := len(b)
+	b = append(b, p.Kind.Verb...)
+	b = append(b, ':')
+	b = appendRelayHead(b, p.Relays)
+	b = appendID(b, p.Message)
+
+	idEnd := len(b)
+	b = appendRelayTail(b, p)
+	b = append(b, '\n')
+
+	enc.last.remember(b[start:], len(b)-idEnd, p)
+	return b
+}
+
+// appendRelayHead appends the payload of a relay up to and including the opening quote of the ID.
 func appendRelayHead(b []byte, relays uint8) []byte {
 	return append(strconv.AppendUint(b, uint64(relays), 10), `|["`...)
 }
 
 // appendID appends the ID of a message as a JSON string without its quotes.
 func appendID(b []byte, m *gossip.Message) []byte {
-	return decimal.Append(append(appendEscaped(b, m.Text), '_'), m.Time)
+	b = appendEscaped(b, m.Text)
+	b = append(b, '_')
+	return decimal.Append(b, m.Time)
 }
 
-// appendRelayTail appends the payload of a relay from the quote after the ID.
+// appendRelayTail appends the rest of the payload of a relay, beginning with the closing quote of the ID.
 func appendRelayTail(b []byte, p *gossip.Packet) []byte {
 	var ids [16]gossip.NodeID // long enough for most paths
-	b = appendPath(append(b, `", `...), p.Path.AppendIDs(ids[:0]))
-	return append(appendAttributes(b, p.Message), ']')
+	b = append(b, `", `...)
+	b = appendPath(b, p.Path.AppendIDs(ids[:0]))
+	b = appendAttributes(b, p.Message)
+	return append(b, ']')
 }

@@ -8,13 +8,17 @@ import (
 
 // ErrorReply is the reply to a request that failed.
 type ErrorReply struct {
-	Error   string `json:"error"`
-	Applied *int   `json:"applied,omitempty"` // only for a RefusedWrite
-	// FirstAddr is in the refusal of a link whose peer ID an older process has: where that one listens.
+	Error string `json:"error"`
+
+	// Applied is set only if the error is a RefusedWrite. It counts the writes that the node applied.
+	Applied *int `json:"applied,omitempty"`
+
+	// FirstAddr is set if the node refuses a link because an older process already has the peer's ID. It is the
+	// address on which that older process listens.
 	FirstAddr string `json:"first_addr,omitempty"`
 }
 
-// BeforeExample separates the reason in ErrorReply.Error from a request that works, if the error shows one.
+// BeforeExample separates the reason in ErrorReply.Error from an example of a valid request, if the error has one.
 const BeforeExample = "; for example: "
 
 // Reason returns the error without its example, which is of no use to someone who has not typed the request.
@@ -34,22 +38,23 @@ func NewErrorReply(err error) ErrorReply {
 	return reply
 }
 
-// RefusedWrite is the error of a /WRITE of which the node refused a write, and those after it.
+// RefusedWrite is the error of a /WRITE in which the node refused a write. The later writes were not applied either.
 type RefusedWrite struct {
 	Reason  error
-	Applied int // the writes before it
+	Applied int // the number of writes that were applied before the refused one
 }
 
 func (e *RefusedWrite) Error() string { return e.Reason.Error() + appliedNote(e.Applied) }
 
 func (e *RefusedWrite) Unwrap() error { return e.Reason }
 
-// RefusedWrite returns the error that the reply was made from, or nil if that was of another kind.
+// RefusedWrite returns the error from which the reply was made, or nil if that error was not a RefusedWrite.
 func (r ErrorReply) RefusedWrite() *RefusedWrite {
 	if r.Applied == nil {
 		return nil
 	}
-	return &RefusedWrite{errors.New(strings.TrimSuffix(r.Error, appliedNote(*r.Applied))), *r.Applied}
+	reason := strings.TrimSuffix(r.Error, appliedNote(*r.Applied))
+	return &RefusedWrite{Reason: errors.New(reason), Applied: *r.Applied}
 }
 
 func appliedNote(applied int) string {

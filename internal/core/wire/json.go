@@ -9,38 +9,41 @@ import (
 
 const hexDigits = "0123456789abcdef"
 
-// AppendString appends s as a JSON string of pure ASCII. So a client that decodes a stream in pieces never
+// AppendString appends s as a JSON string of pure ASCII, so that a client that decodes a stream in pieces never
 // splits a character.
 func AppendString(b []byte, s string) []byte {
-	return append(appendEscaped(append(b, '"'), s), '"')
+	b = appendEscaped(append(b, '"'), s)
+	return append(b, '"')
 }
 
 // appendEscaped is AppendString without the quotes.
 func appendEscaped(b []byte, s string) []byte {
-	start := 0
+	start := 0 // s[start:i] needs no escapes, and has not been appended yet
 	for i := plainStringPrefix(s); i < len(s); {
 		c := s[i]
-		if c < utf8.RuneSelf {
-			if c >= 0x20 && c != '"' && c != '\\' && c != 0x7f {
-				i++
-				continue
-			}
-			b = append(b, s[start:i]...)
-			b = appendEscape(b, c)
+		if isPlain(c) {
 			i++
-			start = i
 			continue
 		}
+
 		b = append(b, s[start:i]...)
-		r, size := utf8.DecodeRuneInString(s[i:])
-		b = appendRune(b, r)
-		i += size
+		if c < utf8.RuneSelf {
+			b = appendEscape(b, c)
+			i++
+		} else {
+			r, size := utf8.DecodeRuneInString(s[i:])
+			b = appendRune(b, r)
+			i += size
+		}
 		start = i
 	}
 	return append(b, s[start:]...)
 }
 
-// plainStringPrefix is plainPrefix for a string, but it only counts whole groups of eight bytes.
+// isPlain reports whether a byte needs no escape: it is printable ASCII, and neither a quote nor a backslash.
+func isPlain(c byte) bool { return c >= 0x20 && c < 0x7f && c != '"' && c != '\\' }
+
+// plainStringPrefix is like plainPrefix for a string, but counts only whole groups of eight bytes.
 func plainStringPrefix(s string) int {
 	size := len(s)
 	for ; len(s) >= 8; s = s[8:] {
@@ -53,6 +56,7 @@ func plainStringPrefix(s string) int {
 	return size - len(s)
 }
 
+// appendEscape appends the escape sequence for an ASCII character.
 func appendEscape(b []byte, c byte) []byte {
 	switch c {
 	case '"', '\\':
@@ -81,11 +85,11 @@ func appendRune(b []byte, r rune) []byte {
 
 // appendCodeUnit appends one UTF-16 code unit as \uXXXX.
 func appendCodeUnit(b []byte, r rune) []byte {
-	return append(b, '\\', 'u', hexDigits[r>>12&15], hexDigits[r>>8&15], hexDigits[r>>4&15], hexDigits[r&15])
+	return append(b, '\\', 'u', hexDigits[(r>>12)&15], hexDigits[(r>>8)&15], hexDigits[(r>>4)&15], hexDigits[r&15])
 }
 
-// appendASCII appends valid JSON and escapes what is not ASCII. Only strings can have that, so no parsing is
-// needed.
+// appendASCII appends valid JSON, and escapes the characters that are not ASCII. They can occur only in strings, so
+// the JSON need not be parsed.
 func appendASCII(b, json []byte) []byte {
 	for i := 0; i < len(json); {
 		if c := json[i]; c < utf8.RuneSelf {
@@ -93,6 +97,7 @@ func appendASCII(b, json []byte) []byte {
 			i++
 			continue
 		}
+
 		r, size := utf8.DecodeRune(json[i:])
 		b = appendRune(b, r)
 		i += size
@@ -100,17 +105,20 @@ func appendASCII(b, json []byte) []byte {
 	return b
 }
 
-// errLoneSurrogate refuses half of a surrogate pair: the JSON decoder would replace it by U+FFFD.
+// errLoneSurrogate is the error for half of a surrogate pair, which the JSON decoder would replace by U+FFFD.
 var errLoneSurrogate = errors.New(`not valid UTF-8: it contains an unpaired surrogate such as \ud800`)
 
-// lostSurrogate reports whether the JSON decoder replaced half of a surrogate pair: then the text has more
-// U+FFFD than its JSON.
+// lostSurrogate reports whether the JSON decoder replaced half of a surrogate pair when it decoded text from json. In
+// that case, U+FFFD occurs more often in text than in json.
 func lostSurrogate(text string, json []byte) bool {
 	const replacement = string(utf8.RuneError)
 	n := strings.Count(text, replacement)
 	if n == 0 {
 		return false
 	}
-	source := strings.ToLower(strings.ReplaceAll(string(json), `\\`, "")) // \\ufffd is not U+FFFD
+
+	// Escaped backslashes are removed first, because \\ufffd is not U+FFFD.
+	source := strings.ReplaceAll(string(json), `\\`, "")
+	source = strings.ToLower(source)
 	return n > strings.Count(source, replacement)+strings.Count(source, `\ufffd`)
 }

@@ -26,7 +26,9 @@ func appendMembers(b []byte, p gossip.Packet) []byte {
 		b = strconv.AppendUint(append(b, ','), uint64(d.Accuser), 10)
 		b = append(b, ']')
 	}
-	if b = append(b, ']'); p.Kind.Parse != nil {
+	b = append(b, ']')
+
+	if p.Kind.Parse != nil {
 		b = AppendBody(append(b, ' '), p)
 	}
 	return b
@@ -44,64 +46,87 @@ func membersSize(p gossip.Packet) int {
 }
 
 func parseMembers(parser *Parser, kind *gossip.PacketKind, payload []byte) (gossip.Packet, error) {
-	s, ok := scanner{rest: payload}, true
-	numberAfter := func(before byte, maxValue int64) (v int64) {
-		if ok = ok && s.take(before); ok {
-			v, ok = s.number(maxValue)
-		}
-		ok = ok && v <= maxValue
-		return v
-	}
-	p := &gossip.MemberPacket{Number: uint32(numberAfter('[', math.MaxUint32))}
-	for ok && s.take(',') {
-		p.List = append(p.List, gossip.Descriptor{
-			ID:      gossip.NodeID(numberAfter('[', gossip.MaxNodeID)),
-			State:   gossip.MemberState(numberAfter(',', int64(gossip.Left))),
-			Number:  uint32(numberAfter(',', math.MaxUint32)),
-			Accuser: gossip.NodeID(numberAfter(',', gossip.MaxNodeID)),
-		})
-		ok = ok && s.take(']')
-	}
-	ok = ok && s.take(']')
-	if body, hasBody := bytes.CutPrefix(s.rest, []byte(" ")); ok && hasBody && kind.Parse != nil {
+	s := scanner{rest: payload}
+	members, ok := s.members()
+
+	body, hasBody := bytes.CutPrefix(s.rest, []byte(" "))
+	if ok && hasBody && kind.Parse != nil {
 		packet, err := parseBody(parser, kind, body)
 		if err == nil {
-			packet.Control.Members = p
+			packet.Control.Members = members
 		}
 		return packet, err
 	}
+
 	if !ok || s.end() != nil {
 		return gossip.Packet{}, fmt.Errorf("invalid payload %s; "+
 			"%s takes [<number>, [<node>, <state>, <number>, <node>], ...]", excerpt(payload), kind.Verb)
 	}
-	return gossip.Packet{Control: &gossip.Control{Members: p}}, nil
+	return gossip.Packet{Control: &gossip.Control{Members: members}}, nil
 }
 
-// Member is what a node knows of another one.
+// members reads [number,[id,state,number,accuser],...].
+func (s *scanner) members() (_ *gossip.MemberPacket, ok bool) {
+	number, ok := s.numberAfter('[', math.MaxUint32)
+	if !ok {
+		return nil, false
+	}
+
+	p := &gossip.MemberPacket{Number: uint32(number)}
+	for s.take(',') {
+		d, ok := s.descriptor()
+		if !ok {
+			return nil, false
+		}
+		p.List = append(p.List, d)
+	}
+	return p, s.take(']')
+}
+
+// descriptor reads [id,state,number,accuser].
+func (s *scanner) descriptor() (_ gossip.Descriptor, ok bool) {
+	id, hasID := s.numberAfter('[', gossip.MaxNodeID)
+	state, hasState := s.numberAfter(',', int64(gossip.Left))
+	number, hasNumber := s.numberAfter(',', math.MaxUint32)
+	accuser, hasAccuser := s.numberAfter(',', gossip.MaxNodeID)
+	isClosed := s.take(']')
+
+	d := gossip.Descriptor{
+		ID:      gossip.NodeID(id),
+		State:   gossip.MemberState(state),
+		Number:  uint32(number),
+		Accuser: gossip.NodeID(accuser),
+	}
+	return d, hasID && hasState && hasNumber && hasAccuser && isClosed
+}
+
+// Member is what a node knows about another node.
 type Member struct {
 	ID          int      `json:"id"`
 	Addr        string   `json:"addr"`
 	State       string   `json:"state"`    // see gossip.MemberState
-	SinceNS     int64    `json:"since_ns"` // Unix ns
-	By          int      `json:"by"`       // who told of it; 0 if nobody did
+	SinceNS     int64    `json:"since_ns"` // when the member entered its state, in Unix ns
+	By          int      `json:"by"`       // the node that reported the state; 0 if none did
 	Cause       string   `json:"cause"`    // see gossip.Cause
-	Peer        bool     `json:"peer"`     // the protocol sends to it
+	Peer        bool     `json:"peer"`     // the protocol sends to this member
 	Age         uint32   `json:"age"`      // see gossip.Node.Age
 	Incarnation uint32   `json:"incarnation,omitempty"`
 	Phi         *float64 `json:"phi,omitempty"` // see gossip.Node.Phi
-	NodeTags             // none if it is dead or has left
+	NodeTags             // empty if the member is dead or has left
 }
 
 // MembersReply is the reply to /MEMBERS.
 type MembersReply struct {
 	Node    int      `json:"node"`
-	Members []Member `json:"members"` // ascending by id, with the node itself
+	Members []Member `json:"members"` // ascending by ID; includes the node itself
 }
 
-// MemberSummary is the short form of a MembersReply, in a Status. It is without the node itself.
+// MemberSummary is the short form of a MembersReply that a Status contains. It leaves out the node itself.
 type MemberSummary struct {
-	Alive   int   `json:"alive"`
-	Suspect []int `json:"suspect"` // ascending, as the next two
+	Alive int `json:"alive"` // the number of live members
+
+	// Each list has the IDs of the members in that state, in ascending order.
+	Suspect []int `json:"suspect"`
 	Dead    []int `json:"dead"`
 	Left    []int `json:"left"`
 }
@@ -120,7 +145,7 @@ type SampleQuery struct {
 	Filter tag.Filter
 }
 
-// ParseSample parses the payload of /SAMPLE. It asks for one uniform peer unless it says otherwise.
+// ParseSample parses the payload of /SAMPLE. The default is one peer, chosen uniformly.
 func ParseSample(payload []byte) (SampleQuery, error) {
 	orders := sample.Orders()
 	r := SampleRequest{Count: 1, By: orders[sample.Uniform]}
@@ -129,13 +154,14 @@ func ParseSample(payload []byte) (SampleQuery, error) {
 			return SampleQuery{}, err
 		}
 	}
-	i := slices.Index(orders, r.By)
-	if r.Count < 1 || i < 0 {
+
+	order := slices.Index(orders, r.By)
+	if r.Count < 1 || order < 0 {
 		return SampleQuery{}, errors.New(`"count" must be at least 1, and "by" must be one of ` +
 			strings.Join(orders, ", "))
 	}
 	filter, err := tag.Filter{}.With(r.Tags...)
-	return SampleQuery{r.Count, sample.Order(i), filter}, err
+	return SampleQuery{Count: r.Count, Order: sample.Order(order), Filter: filter}, err
 }
 
 // SampleReply is the reply to /SAMPLE.
@@ -143,12 +169,12 @@ type SampleReply struct {
 	Node  int           `json:"node"`
 	Peers []SampledPeer `json:"peers"`
 
-	// These are set only if the request has tags.
+	// The following fields are set only if the request has tags.
 	Tags       []string `json:"tags,omitempty"`       // the filter that the node has applied
-	Incomplete bool     `json:"incomplete,omitempty"` // as in ReadReply
+	Incomplete bool     `json:"incomplete,omitempty"` // see ReadReply.Incomplete
 }
 
-// SampledPeer is a member to talk to.
+// SampledPeer is a member that /SAMPLE has chosen.
 type SampledPeer struct {
 	ID   int    `json:"id"`
 	Addr string `json:"addr"`

@@ -11,15 +11,17 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// codec writes and parses the payloads of packets. size returns the length of what append writes: a
-// simulation counts the bytes of millions of packets without writing them.
+// codec writes and parses the payloads of packets with one type of content.
 type codec struct {
 	append func(b []byte, p gossip.Packet) []byte
 	parse  func(parser *Parser, kind *gossip.PacketKind, payload []byte) (gossip.Packet, error)
-	size   func(p gossip.Packet) int
+
+	// size returns the length of what append writes. A simulation uses it to count the bytes of millions of packets
+	// without writing them.
+	size func(p gossip.Packet) int
 }
 
-// codecs has a codec for each content.
+// codecs is indexed by PacketKind.Content.
 var codecs = [...]codec{
 	gossip.SignalContent:    {appendSignal, parseSignal, signalSize},
 	gossip.MessageContent:   {appendRelay, (*Parser).parseRelay, relaySize},
@@ -49,11 +51,12 @@ func (parser *Parser) Line(line []byte) (p gossip.Packet, err error) {
 	return p, err
 }
 
-// Read is Line for a packet that the caller provides.
+// Read is like Line, but parses into a packet that the caller provides.
 func (parser *Parser) Read(line []byte, p *gossip.Packet) error {
 	if parser.parseInEnvelope(&parser.lastLine, line, p) {
 		return nil
 	}
+
 	verb, payload, err := split(line)
 	if err != nil {
 		return err
@@ -62,8 +65,10 @@ func (parser *Parser) Read(line []byte, p *gossip.Packet) error {
 	if kind == nil {
 		return fmt.Errorf("unknown verb %.40q on a link", verb)
 	}
+
 	*p, err = codecs[kind.Content].parse(parser, kind, payload)
-	if p.Kind = kind; err == nil && kind.Content == gossip.MessageContent {
+	p.Kind = kind
+	if err == nil && kind.Content == gossip.MessageContent {
 		parser.lastLine.remember(line, parser.tailSize, p)
 	}
 	return err
@@ -78,7 +83,7 @@ func (parser *Parser) kindOf(verb []byte) *gossip.PacketKind {
 	return nil
 }
 
-// droppedPayload is the payload of a Poke that follows dropped packets.
+// droppedPayload is the payload of a Poke that a node sends after it has dropped packets.
 const droppedPayload = "dropped"
 
 func appendSignal(b []byte, p gossip.Packet) []byte {
@@ -126,18 +131,20 @@ func appendNotices(b []byte, p gossip.Packet) []byte {
 
 func parseNotices(_ *Parser, kind *gossip.PacketKind, payload []byte) (gossip.Packet, error) {
 	s := scanner{rest: payload}
-	mark := gossip.Ordinary
+	priority := gossip.Ordinary
 	if s.takeWord(urgentNotices) {
-		mark = gossip.Urgent
+		priority = gossip.Urgent
 	}
+
 	notices, err := s.notices()
 	if err != nil {
 		err = fmt.Errorf("%w in %s; %s takes [[<origin>, <unix ns>, <number>], ...]",
 			err, excerpt(payload), kind.Verb)
 	}
-	return gossip.Packet{Control: &gossip.Control{Notices: notices}, ControlPriority: mark}, err
+	return gossip.Packet{Control: &gossip.Control{Notices: notices}, ControlPriority: priority}, err
 }
 
+// notices reads a list of notices, which must be the rest of the input.
 func (s *scanner) notices() ([]gossip.Notice, error) {
 	if !s.take('[') {
 		return nil, errors.New("expected a list")
@@ -146,8 +153,11 @@ func (s *scanner) notices() ([]gossip.Notice, error) {
 	if s.take(']') {
 		return notices, s.end()
 	}
+
+	// Each notice has a bracket. The second bound keeps a payload of mere brackets from taking much memory.
 	const shortest = len("[1,1,0],")
-	notices = make([]gossip.Notice, 0, min(bytes.Count(s.rest, []byte("[")), len(s.rest)/shortest))
+	brackets := bytes.Count(s.rest, []byte("["))
+	notices = make([]gossip.Notice, 0, min(brackets, len(s.rest)/shortest))
 	for {
 		n, err := s.notice()
 		if err != nil {
@@ -169,6 +179,7 @@ func (s *scanner) notice() (gossip.Notice, error) {
 	if !s.take('[') {
 		return n, errors.New("expected a list of three numbers")
 	}
+
 	var v [3]int64
 	for i, maxValue := range []int64{gossip.MaxNodeID, math.MaxInt64, math.MaxUint32} {
 		if i > 0 && !s.take(',') {
@@ -179,14 +190,17 @@ func (s *scanner) notice() (gossip.Notice, error) {
 			return n, errors.New("invalid number")
 		}
 	}
-	if v[0] < 1 || v[1] < 1 || !s.take(']') {
+
+	origin, ns, value := v[0], v[1], v[2]
+	if origin < 1 || ns < 1 || !s.take(']') {
 		return n, errors.New("expected three numbers with a positive origin and time")
 	}
-	return gossip.Notice{Key: gossip.Key{Origin: gossip.NodeID(v[0]), Time: v[1]}, Value: uint32(v[2])}, nil
+	return gossip.Notice{Key: gossip.Key{Origin: gossip.NodeID(origin), Time: ns}, Value: uint32(value)}, nil
 }
 
-// Decode parses and checks a packet from a peer, so that the node can handle it in Step. The newline may be
-// missing. The packet shares no memory with the line. It is faster to keep a Parser and to call Check.
+// Decode parses and checks a packet from a peer, so that the node can handle it in Step. The line's newline is
+// optional. The packet shares no memory with the line. For many packets, it is faster to keep a Parser and to call
+// gossip.Node.Check.
 func Decode(line []byte, from gossip.NodeID, to *gossip.Node) (*gossip.Packet, error) {
 	p, err := NewParser(to).Line(bytes.TrimSuffix(line, []byte("\n")))
 	if err == nil {

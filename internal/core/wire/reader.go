@@ -14,17 +14,18 @@ var (
 	ErrUnterminated = errors.New("the stream ended in the middle of a line")
 )
 
-// A node acknowledges the messages of one read together, so maxIdleBuffer takes a client's usual window.
+// Sizes of a Reader's buffer, in bytes. A node acknowledges the messages of one read together, so maxIdleBuffer is
+// large enough for the requests that a client usually sends before it waits for replies.
 const (
-	minBuffer      = 512       // the buffer of a silent connection
+	minBuffer      = 512       // the initial size, which a silent connection keeps
 	maxIdleBuffer  = 16 << 10  // a client's larger buffer is freed when it is empty and no input waits
 	maxKeptBuffer  = 64 << 10  // a larger buffer is freed whenever it is empty
 	unbudgetedSize = minBuffer // this much of each buffer does not count against the budget
 )
 
-// Budget limits the memory of all Readers of a node for incomplete lines. It is safe for concurrent use.
+// Budget limits the total memory that the Readers of a node use for incomplete lines. It is safe for concurrent use.
 type Budget struct {
-	left atomic.Int64
+	left atomic.Int64 // in bytes
 }
 
 // NewBudget returns a budget of the given size in bytes.
@@ -34,6 +35,7 @@ func NewBudget(bytes int64) *Budget {
 	return b
 }
 
+// reserve takes n bytes from the budget, and reports whether it had that many.
 func (b *Budget) reserve(n int) bool {
 	if b.left.Add(-int64(n)) >= 0 {
 		return true
@@ -46,30 +48,34 @@ func (b *Budget) release(n int) { b.left.Add(int64(n)) }
 
 // Reader splits a stream into lines of limited length.
 type Reader struct {
-	stream       io.Reader
-	buf          []byte
-	start, end   int // the unread bytes are buf[start:end]
-	searched     int // buf[start:searched] has no newline
-	limit        int
-	budget       *Budget
-	reserved     int
-	filledBuffer bool // by the last read, so there is probably more input
-	err          error
+	stream io.Reader
+
+	buf        []byte
+	start, end int // the unread bytes are buf[start:end]
+	searched   int // buf[start:searched] has no newline
+
+	limit    int     // the maximum length of a line, without its newline
+	budget   *Budget // nil if the memory is unlimited
+	reserved int     // the bytes that buf has taken from the budget
+
+	filledBuffer bool  // the last read filled buf, so there is probably more input
+	err          error // the error that all further calls of Line return
 }
 
 // NewReader returns a Reader for lines of at most limit bytes without the newline. A nil budget is
-// unlimited. The caller must call Release at the end.
+// unlimited. The caller must call Release when it is done with the Reader.
 func NewReader(stream io.Reader, limit int, budget *Budget) *Reader {
 	return &Reader{stream: stream, limit: limit, budget: budget}
 }
 
-// Line returns the next line without its newline. It is valid until the next call. At the end of the stream
-// the error is io.EOF, or ErrUnterminated together with a last line that has no newline. After an error
-// there are no more lines.
+// Line returns the next line without its newline. The line is valid until the next call. At the end of the stream,
+// Line returns io.EOF. If the last line has no newline, Line returns that line together with ErrUnterminated instead.
+// After an error there are no more lines.
 func (r *Reader) Line() ([]byte, error) {
 	if r.err != nil {
 		return nil, r.err
 	}
+
 	for {
 		if i := bytes.IndexByte(r.buf[r.searched:r.end], '\n'); i >= 0 {
 			line := r.buf[r.start : r.searched+i]
@@ -81,11 +87,13 @@ func (r *Reader) Line() ([]byte, error) {
 			}
 			return line, nil
 		}
+
 		r.searched = r.end
 		if r.end-r.start > r.limit {
 			r.err = ErrTooLong
 			return nil, r.err
 		}
+
 		if err := r.fill(); err != nil {
 			r.err = err
 			if err == io.EOF && r.end > r.start {
@@ -97,7 +105,7 @@ func (r *Reader) Line() ([]byte, error) {
 	}
 }
 
-// Ready reports whether Line can return at once.
+// Ready reports whether Line can return without blocking.
 func (r *Reader) Ready() bool {
 	if i := bytes.IndexByte(r.buf[r.searched:r.end], '\n'); i >= 0 {
 		r.searched += i // so that Line does not search again
@@ -107,7 +115,7 @@ func (r *Reader) Ready() bool {
 	return r.err != nil
 }
 
-// Wait waits for input. It returns an error if no more can come.
+// Wait blocks until there is unread input. It returns an error if no more input can come.
 func (r *Reader) Wait() error {
 	if r.start < r.end {
 		return nil
@@ -115,7 +123,7 @@ func (r *Reader) Wait() error {
 	return r.fill()
 }
 
-// Exempt removes the Reader from its budget. So a link still works when clients have used up the budget.
+// Exempt removes the Reader from its budget, so that a link still works when clients have used up the budget.
 func (r *Reader) Exempt() {
 	r.releaseBudget()
 	r.budget = nil
@@ -130,31 +138,24 @@ func (r *Reader) releaseBudget() {
 
 // Release frees the buffer. The Reader must not be used afterwards.
 func (r *Reader) Release() {
+	r.freeBuffer()
+	r.err = io.EOF
+}
+
+func (r *Reader) freeBuffer() {
 	r.releaseBudget()
-	r.buf, r.err = nil, io.EOF
+	r.buf = nil
 	r.start, r.end, r.searched = 0, 0, 0
 }
 
-// fill makes room and reads more bytes.
+// fill makes room in the buffer and reads more bytes.
 func (r *Reader) fill() error {
-	idle := r.budget != nil && len(r.buf) > maxIdleBuffer && !r.filledBuffer
-	if r.start == r.end && (idle || len(r.buf) > maxKeptBuffer) {
-		r.releaseBudget()
-		r.buf = nil
-		r.start, r.end, r.searched = 0, 0, 0
+	if err := r.makeRoom(); err != nil {
+		return err
 	}
-	if r.start > 0 {
-		copy(r.buf, r.buf[r.start:r.end])
-		r.end -= r.start
-		r.searched -= r.start
-		r.start = 0
-	}
-	if r.end == len(r.buf) || r.filledBuffer && len(r.buf) < maxKeptBuffer {
-		if err := r.grow(); err != nil && r.end == len(r.buf) {
-			return err
-		}
-	}
-	for range 100 {
+
+	const maxEmptyReads = 100
+	for range maxEmptyReads {
 		n, err := r.stream.Read(r.buf[r.end:])
 		r.end += n
 		r.filledBuffer = r.end == len(r.buf)
@@ -168,9 +169,36 @@ func (r *Reader) fill() error {
 	return io.ErrNoProgress
 }
 
+// makeRoom adapts the size of the buffer to the input, and moves the unread bytes to its beginning.
+func (r *Reader) makeRoom() error {
+	isIdleClient := r.budget != nil && !r.filledBuffer
+	isTooLarge := len(r.buf) > maxKeptBuffer || (isIdleClient && len(r.buf) > maxIdleBuffer)
+	if r.start == r.end && isTooLarge {
+		r.freeBuffer()
+	}
+
+	if r.start > 0 {
+		copy(r.buf, r.buf[r.start:r.end])
+		r.end -= r.start
+		r.searched -= r.start
+		r.start = 0
+	}
+
+	mustGrow := r.end == len(r.buf)
+	shouldGrow := r.filledBuffer && len(r.buf) < maxKeptBuffer
+	if mustGrow || shouldGrow {
+		if err := r.grow(); err != nil && mustGrow {
+			return err
+		}
+	}
+	return nil
+}
+
+// grow doubles the buffer, up to the size of the longest line. It returns ErrBusy if the budget does not allow that.
 func (r *Reader) grow() error {
 	size := max(2*len(r.buf), minBuffer)
 	size = min(size, max(r.limit+1, minBuffer))
+
 	need := size - unbudgetedSize
 	if more := need - r.reserved; more > 0 && r.budget != nil {
 		if !r.budget.reserve(more) {
@@ -178,6 +206,7 @@ func (r *Reader) grow() error {
 		}
 		r.reserved = need
 	}
+
 	buf := make([]byte, size)
 	copy(buf, r.buf[:r.end])
 	r.buf = buf

@@ -10,21 +10,22 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// RecordWriter writes stored messages into replies. It does so in small pieces, so that a slow reader holds
-// no copy of a text. Errors stay in the bufio.Writer.
+// RecordWriter writes stored messages into replies. It writes in small pieces, so that the node holds no copy of a
+// whole text while it waits for a slow client. Its methods return no errors; the bufio.Writer keeps the first one.
 type RecordWriter struct {
 	*bufio.Writer
-	piece []byte
-	ids   []gossip.NodeID
+	piece []byte          // reused memory for the piece that is being written
+	ids   []gossip.NodeID // reused memory for the nodes of a path
 }
 
-// Paths writes one entry of the reply to /GET: the id of a message and its selected paths.
+// Paths writes one entry of the reply to /GET: the ID of a message and its selected paths.
 //
 //	"Hello World_1700000000000000001": [[1, 10], [1, 14, 12, 10]]
 func (w *RecordWriter) Paths(r gossip.Record, selection string) {
 	w.id(r.Message)
 	w.WriteString(": ")
-	w.paths(SelectPaths(r.Arrivals, func(a gossip.Arrival) int { return a.Path.Len() }, selection), ", ")
+	pathLen := func(a gossip.Arrival) int { return a.Path.Len() }
+	w.paths(SelectPaths(r.Arrivals, pathLen, selection), ", ")
 }
 
 // Stored writes a StoredMessage.
@@ -44,6 +45,7 @@ func (w *RecordWriter) Traced(r gossip.Record) {
 		w.path(r.Arrivals[i].Path, ",")
 		fmt.Fprintf(w, `,"at_ns":%d}`, r.Arrivals[i].At)
 	})
+
 	if r.IsReplaced {
 		w.WriteString(`,"replaced":true`)
 	}
@@ -54,15 +56,19 @@ func (w *RecordWriter) Traced(r gossip.Record) {
 func (w *RecordWriter) Delivery(r gossip.Record) {
 	arrivals := int64(len(r.Arrivals)) + int64(r.WithoutPath)
 	d := Delivery{int64(r.Message.Origin), r.Message.Time, int64(r.Arrivals[0].At), arrivals}
-	b, separator := w.piece[:0], byte('[')
-	for _, n := range d {
-		b, separator = decimal.Append(append(b, separator), n), ','
+
+	b := append(w.piece[:0], '[')
+	for i, n := range d {
+		if i > 0 {
+			b = append(b, ',')
+		}
+		b = decimal.Append(b, n)
 	}
 	w.piece = append(b, ']')
 	w.Write(w.piece)
 }
 
-// List writes a JSON list of n elements.
+// List writes a JSON list of n elements that are separated by comma. It calls element to write each one.
 func (w *RecordWriter) List(n int, comma string, element func(i int)) {
 	w.WriteString("[")
 	for i := range n {
@@ -104,8 +110,10 @@ func (w *RecordWriter) escaped(text string) {
 		for end < len(text) && !utf8.RuneStart(text[end]) {
 			end++
 		}
-		w.piece, text = AppendString(w.piece[:0], text[:end]), text[end:]
+
+		w.piece = AppendString(w.piece[:0], text[:end])
 		w.Write(w.piece[1 : len(w.piece)-1])
+		text = text[end:]
 	}
 }
 

@@ -12,14 +12,17 @@ import (
 //
 //	1|["Hello World_1700000000000000001", [1, 8]]
 //
-// A message with a topic or a signature, or an urgent one, has a third element, see appendAttributes.
+// The list has a third element if the message has a topic or a signature, or is urgent; see appendAttributes.
 func appendRelay(b []byte, p gossip.Packet) []byte {
-	return appendRelayTail(appendID(appendRelayHead(b, p.Relays), p.Message), &p)
+	b = appendRelayHead(b, p.Relays)
+	b = appendID(b, p.Message)
+	return appendRelayTail(b, &p)
 }
 
-// AppendKeep appends a /KEEP line. Its payload is that of /RELAY.
+// AppendKeep appends a /KEEP line, which has the same payload as /RELAY.
 func AppendKeep(b []byte, p gossip.Packet) []byte {
-	return append(appendRelay(append(b, VerbKeep+":"...), p), '\n')
+	b = appendRelay(append(b, VerbKeep+":"...), p)
+	return append(b, '\n')
 }
 
 // appendPath appends a JSON list with a space after each comma, like the original Python program.
@@ -34,28 +37,33 @@ func appendPath(b []byte, ids []gossip.NodeID) []byte {
 	return append(b, ']')
 }
 
-// Parser parses the packets that one node receives. It allocates no Message that the node already has. It is
-// for one goroutine. All fields are optional, except that Line needs Kinds.
+// Parser parses the packets that one node receives. It does not allocate a Message that the node already has. It is
+// not safe for concurrent use. All fields are optional, except that Line needs Kinds.
 type Parser struct {
 	// Kinds are the packets that Line accepts; see gossip.Protocol.Kinds.
 	Kinds []*gossip.PacketKind
-	// Known returns the message of the node with this key and this text, or nil.
+	// Known returns the node's stored message with this key and this text, or nil if there is none.
 	Known func(key gossip.Key, text []byte) *gossip.Message
 	// Paths allocates the paths of the packets; see gossip.Node.Paths.
 	Paths *gossip.PathAllocator
 	// MaxPath returns the length of the longest path for a relay limit; see gossip.Node.MaxPath.
 	MaxPath func(relays uint8) int
 
-	ids                   []gossip.NodeID // of the last path
-	tailSize              int             // of the last relay, see envelope.remember
-	lastLine, lastPayload envelope        // for Read and for Relay
-	lastID                encodedID       // of the last relay in a known envelope
+	ids      []gossip.NodeID // the nodes of the last path that was parsed
+	tailSize int             // the length of the last relay from the closing quote of its ID; see envelope.remember
+
+	lastLine    envelope  // the envelope of the last relay that Read parsed
+	lastPayload envelope  // the envelope of the last payload that Relay parsed
+	lastID      encodedID // the ID of the last relay that matched a remembered envelope
 }
 
 // NewParser returns a Parser for the packets that a node receives.
 func NewParser(node *gossip.Node) *Parser {
 	return &Parser{
-		Kinds: node.Protocol().Kinds(), Known: node.Store().Known, Paths: node.Paths(), MaxPath: node.MaxPath,
+		Kinds:   node.Protocol().Kinds(),
+		Known:   node.Store().Known,
+		Paths:   node.Paths(),
+		MaxPath: node.MaxPath,
 	}
 }
 
@@ -66,8 +74,10 @@ func (parser *Parser) Relay(payload []byte) (gossip.Packet, error) {
 	if parser.parseInEnvelope(&parser.lastPayload, payload, &p) {
 		return p, nil
 	}
+
 	p, err := parser.parseRelay(gossip.Relay, payload)
-	if p.Kind = gossip.Relay; err == nil {
+	p.Kind = gossip.Relay
+	if err == nil {
 		parser.lastPayload.remember(payload, parser.tailSize, &p)
 	}
 	return p, err
@@ -82,6 +92,7 @@ func (parser *Parser) parseRelay(_ *gossip.PacketKind, payload []byte) (p gossip
 	if p.Relays, err = parseRelays(digits); err != nil {
 		return p, err
 	}
+
 	id, attributes, err := parser.scanMessage(&s)
 	if err != nil {
 		return p, fmt.Errorf(`%w in %s; /RELAY takes <relay limit>|["<id>", [<path>]]`, err, excerpt(payload))
@@ -94,6 +105,7 @@ func (parser *Parser) parseRelay(_ *gossip.PacketKind, payload []byte) (p gossip
 		return p, fmt.Errorf("the path has %d nodes, but the limit in this network is %d",
 			len(parser.ids), parser.MaxPath(p.Relays))
 	}
+
 	if parser.Paths == nil {
 		parser.Paths = new(gossip.PathAllocator)
 	}
@@ -102,7 +114,7 @@ func (parser *Parser) parseRelay(_ *gossip.PacketKind, payload []byte) (p gossip
 	return p, nil
 }
 
-// message returns the message of the node that has this content, or else a new one.
+// message returns the node's stored message if it has this key, text and attributes. Otherwise it returns a new one.
 func (parser *Parser) message(key gossip.Key, text []byte, a *attributes) *gossip.Message {
 	if parser.Known != nil {
 		if m := parser.Known(key, text); m != nil && a.belongTo(m) {
@@ -110,11 +122,16 @@ func (parser *Parser) message(key gossip.Key, text []byte, a *attributes) *gossi
 		}
 	}
 	return &gossip.Message{
-		Key: key, Text: string(text), Topic: a.topic, Signature: a.signature, IsUrgent: a.isUrgent,
+		Key:       key,
+		Text:      string(text),
+		Topic:     a.topic,
+		Signature: a.signature,
+		IsUrgent:  a.isUrgent,
 	}
 }
 
-// scanMessage reads ["<id>", [<path>]], with optional attributes after the path. The id may alias the input.
+// scanMessage reads ["<id>", [<path>]], with optional attributes after the path. It leaves the path in parser.ids, and
+// sets parser.tailSize. The ID may alias the input.
 func (parser *Parser) scanMessage(s *scanner) (id []byte, a attributes, err error) {
 	if !s.take('[') {
 		return nil, a, errors.New("expected a list")
@@ -123,12 +140,14 @@ func (parser *Parser) scanMessage(s *scanner) (id []byte, a attributes, err erro
 		return nil, a, err
 	}
 	parser.tailSize = len(`"`) + len(s.rest)
+
 	if !s.take(',') {
 		return nil, a, errors.New("missing comma after the ID")
 	}
 	if parser.ids, err = s.path(parser.ids[:0]); err != nil {
 		return nil, a, err
 	}
+
 	if s.take(',') {
 		if a, err = s.attributes(); err != nil {
 			return nil, a, err
@@ -140,11 +159,12 @@ func (parser *Parser) scanMessage(s *scanner) (id []byte, a attributes, err erro
 	return id, a, nil
 }
 
-// path reads a JSON list of node ids and appends them to ids.
+// path reads a JSON list of node IDs and appends them to ids.
 func (s *scanner) path(ids []gossip.NodeID) ([]gossip.NodeID, error) {
 	if !s.take('[') {
 		return ids, errors.New("missing path")
 	}
+
 	for {
 		id, ok := s.nodeID()
 		if !ok {

@@ -21,17 +21,19 @@ func AppendPeers(b []byte, peers []PeerStatus, name func(id int) string) []byte 
 		}
 		b = strconv.AppendInt(append(b, '['), int64(p.ID), 10)
 		b = append(b, ", "...)
-		b = append(AppendString(b, fmt.Sprintf("%s (%s)", name(p.ID), p.Addr)), ']')
+		b = AppendString(b, fmt.Sprintf("%s (%s)", name(p.ID), p.Addr))
+		b = append(b, ']')
 	}
 	return append(b, "]\n"...)
 }
 
-// SelectPaths returns the paths that a selection of /GET asks for. ShortestAndLongest returns the shortest
+// SelectPaths returns the paths that a selection of /GET asks for. For ShortestAndLongest, it returns the shortest
 // paths and then the longest, so a path that is both appears twice.
 func SelectPaths[T any](paths []T, length func(T) int, selection string) []T {
 	if selection == All || len(paths) == 0 {
 		return paths
 	}
+
 	var selected []T
 	selectLength := func(wanted int) {
 		for _, path := range paths {
@@ -40,17 +42,21 @@ func SelectPaths[T any](paths []T, length func(T) int, selection string) []T {
 			}
 		}
 	}
+
 	byLength := func(a, b T) int { return length(a) - length(b) }
 	if selection != Longest {
-		selectLength(length(slices.MinFunc(paths, byLength)))
+		shortest := slices.MinFunc(paths, byLength)
+		selectLength(length(shortest))
 	}
 	if selection != Shortest {
-		selectLength(length(slices.MaxFunc(paths, byLength)))
+		longest := slices.MaxFunc(paths, byLength)
+		selectLength(length(longest))
 	}
 	return selected
 }
 
-// AppendPostReply appends a PostReply. Clients publish many messages, so it is made faster than AppendJSON.
+// AppendPostReply appends a PostReply. It is faster than AppendJSON, which matters because clients publish many
+// messages.
 func AppendPostReply(b []byte, r PostReply) []byte {
 	b = AppendString(append(b, `{"id":`...), r.ID)
 	b = strconv.AppendInt(append(b, `,"node":`...), int64(r.Node), 10)
@@ -58,22 +64,25 @@ func AppendPostReply(b []byte, r PostReply) []byte {
 	return append(b, "}\n"...)
 }
 
-// ParsePostReply parses a reply to /NEW or /POST that is no ErrorReply.
+// ParsePostReply parses a reply to /NEW or /POST that is not an ErrorReply. It reads the form that AppendPostReply
+// writes without encoding/json.
 func ParsePostReply(line []byte) (PostReply, error) {
 	if rest, ok := bytes.CutPrefix(line, []byte(`{"id":`)); ok {
 		s := scanner{rest: rest}
 		id, err := s.str()
-		node, holders := s.field(`,"node":`), s.field(`,"holders":`)
+		node := s.field(`,"node":`)
+		holders := s.field(`,"holders":`)
 		if err == nil && node > 0 && holders > 0 && s.take('}') {
 			return PostReply{ID: string(id), Node: node, Holders: holders}, nil
 		}
 	}
+
 	var reply PostReply
 	err := json.Unmarshal(line, &reply)
 	return reply, err
 }
 
-// field reads a prefix and a number up to gossip.MaxNodeID. It returns 0 if they are not there.
+// field reads a prefix and then a number up to gossip.MaxNodeID. It returns the number, or 0 if either is missing.
 func (s *scanner) field(prefix string) int {
 	rest, ok := bytes.CutPrefix(s.rest, []byte(prefix))
 	if !ok {

@@ -9,7 +9,7 @@ import (
 // blanks are the characters that may surround the payload of a request.
 const blanks = " \t"
 
-// defaultRelayLimit begins the payload of a /NEW or /RELAY that has no relay limit.
+// defaultRelayLimit is prepended to the payload of a /NEW or /RELAY that has no relay limit.
 const defaultRelayLimit = "1|"
 
 // ParseRequest splits the line of a client, without its newline. Unlike a peer, a client may be a person. So the
@@ -54,7 +54,7 @@ func isDigits(b []byte) bool {
 	return len(b) > 0 && len(bytes.TrimLeft(b, "0123456789")) == 0
 }
 
-// complete fills in the defaults of any verb but /NEW.
+// complete fills in the defaults in the payload of any verb except /NEW.
 func complete(verb string, payload []byte) []byte {
 	switch {
 	case verb == VerbGet:
@@ -69,7 +69,8 @@ func complete(verb string, payload []byte) []byte {
 	return payload
 }
 
-// completeGet returns both filters of /GET in lower case. Either may be omitted, and a blank may separate them.
+// completeGet returns the message filter and the path filter of /GET in lower case, separated by "|". In the payload,
+// either filter may be omitted, and a blank may separate them.
 func completeGet(payload []byte) []byte {
 	filters := strings.ToLower(string(payload))
 	if filters == "" || isPathFilter(filters) {
@@ -83,7 +84,7 @@ func completeGet(payload []byte) []byte {
 	return []byte(which + "|" + paths)
 }
 
-// completeMessages returns the filter of /MESSAGES in lower case, and the topic, if any, as it is.
+// completeMessages returns the payload of /MESSAGES with its filter in lower case. A topic keeps its letter case.
 func completeMessages(payload string) []byte {
 	which, topic, hasTopic := cutFilter(payload)
 	if !hasTopic {
@@ -92,7 +93,7 @@ func completeMessages(payload string) []byte {
 	return []byte(strings.ToLower(which) + "|" + topic)
 }
 
-// cutFilter splits a payload after its first word, which blanks or one "|" end.
+// cutFilter splits a payload after its first word. The separator consists of blanks, one "|", or both.
 func cutFilter(payload string) (first, rest string, hasRest bool) {
 	end := strings.IndexAny(payload, "|"+blanks)
 	if end < 0 {
@@ -103,7 +104,8 @@ func cutFilter(payload string) (first, rest string, hasRest bool) {
 	return payload[:end], strings.TrimLeft(rest, blanks), true
 }
 
-// defaultPayload returns what a verb means by itself; "" if the verb takes no payload or has no default.
+// defaultPayload returns the payload that a verb has if the client omits it. The result is "" if the verb takes no
+// payload or has no default.
 func defaultPayload(verb string) string {
 	switch verb {
 	case VerbMessages:

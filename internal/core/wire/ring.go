@@ -12,11 +12,12 @@ import (
 	"gossip/internal/core/ring"
 )
 
-// MaxLocateKeys is the most keys of one /LOCATE. The request then fits into a line, whatever the keys contain.
+// MaxLocateKeys is the maximum number of keys in one /LOCATE. Such a request fits into a line, whatever the keys
+// contain.
 const MaxLocateKeys = 256
 
 // Position is a token or the position of a key on the ring. In JSON it is a string of 16 hexadecimal digits,
-// because many parsers round numbers of 64 bits.
+// because many parsers round 64-bit numbers.
 type Position uint64
 
 func (p Position) String() string { return fmt.Sprintf("%016x", uint64(p)) }
@@ -46,6 +47,7 @@ func ParseLocate(payload []byte) (LocateRequest, error) {
 	if err := ParseJSON(payload, &r); err != nil {
 		return r, fmt.Errorf(`%w; %s takes {"keys":["<key>", ...]}`, err, VerbLocate)
 	}
+
 	switch {
 	case len(r.Keys) == 0:
 		return r, errors.New(`"keys" must list at least one key`)
@@ -57,7 +59,7 @@ func ParseLocate(payload []byte) (LocateRequest, error) {
 	return r, CheckRingKeys(r.Keys)
 }
 
-// CheckRingKeys returns an error if /LOCATE does not take the keys.
+// CheckRingKeys returns an error if /LOCATE does not accept the keys.
 func CheckRingKeys(keys []string) error {
 	if len(keys) > MaxLocateKeys {
 		return fmt.Errorf("at most %d keys can be located at once, not %d", MaxLocateKeys, len(keys))
@@ -79,7 +81,7 @@ type LocateReply struct {
 	Placements []Placement `json:"placements"` // one for each key, in the order of the request
 }
 
-// Placement is a ring.Placement with the position of its key. No list is null.
+// Placement is a ring.Placement with the position of its key. In JSON, its lists are never null.
 type Placement struct {
 	Position Position        `json:"position"`
 	Nodes    []gossip.NodeID `json:"preference_list"`
@@ -89,32 +91,42 @@ type Placement struct {
 
 // NewPlacement locates a key on a ring.
 func NewPlacement(r ring.Ring, key string, replicas int) Placement {
-	position, none := ring.Position(key), []gossip.NodeID{}
+	position := ring.Position(key)
 	p := r.Locate(position, replicas)
-	return Placement{Position(position), append(none, p.Nodes...), append(none, p.Down...),
-		append(none, p.StandIns...)}
+	return Placement{
+		Position: Position(position),
+		Nodes:    append([]gossip.NodeID{}, p.Nodes...),
+		Down:     append([]gossip.NodeID{}, p.Down...),
+		StandIns: append([]gossip.NodeID{}, p.StandIns...),
+	}
 }
 
 // RingRequest is the payload of /RING.
 type RingRequest struct {
-	Tokens bool `json:"tokens"` // the reply includes the tokens
+	Tokens bool `json:"tokens"` // include the tokens in the reply
 }
 
 // RingReply is the reply to /RING.
 type RingReply struct {
 	Node    int             `json:"node"`
 	Digest  Position        `json:"digest"`           // see ring.Digest
-	Members []gossip.NodeID `json:"members"`          // those with tokens, ascending
-	Down    []gossip.NodeID `json:"down"`             // ascending
-	Tokens  [][]Position    `json:"tokens,omitempty"` // Tokens[i] are those of Members[i]
+	Members []gossip.NodeID `json:"members"`          // the nodes that have tokens, ascending
+	Down    []gossip.NodeID `json:"down"`             // the members that are down, ascending
+	Tokens  [][]Position    `json:"tokens,omitempty"` // Tokens[i] lists the tokens of Members[i]
 }
 
-// NewRingReply describes the members of a ring, which are ascending by ID.
+// NewRingReply describes the members of a ring, which must be sorted by ID.
 func NewRingReply(node int, members []ring.Member, withTokens bool) RingReply {
-	r := RingReply{Node: node, Digest: Position(ring.Digest(members)), Members: []gossip.NodeID{},
-		Down: []gossip.NodeID{}}
+	r := RingReply{
+		Node:    node,
+		Digest:  Position(ring.Digest(members)),
+		Members: []gossip.NodeID{},
+		Down:    []gossip.NodeID{},
+	}
+
 	for _, m := range members {
-		if r.Members = append(r.Members, m.ID); m.IsDown {
+		r.Members = append(r.Members, m.ID)
+		if m.IsDown {
 			r.Down = append(r.Down, m.ID)
 		}
 		if withTokens {
@@ -128,7 +140,7 @@ func NewRingReply(node int, members []ring.Member, withTokens bool) RingReply {
 	return r
 }
 
-// Ring returns the ring of a reply with tokens. No member of it is down.
+// Ring builds the ring from a reply that includes the tokens. It ignores Down, so all members of the ring are up.
 func (r RingReply) Ring() ring.Ring {
 	members := make([]ring.Member, min(len(r.Members), len(r.Tokens)))
 	for i := range members {

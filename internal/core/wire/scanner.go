@@ -13,10 +13,10 @@ import (
 
 // scanner reads simple JSON faster than encoding/json.
 type scanner struct {
-	rest []byte
+	rest []byte // the input that has not been read yet
 }
 
-// until returns the input before the next c and skips both. It returns nil if there is no c.
+// until returns the input before the next c, and advances past that c. It returns nil if there is no c.
 func (s *scanner) until(c byte) []byte {
 	i := bytes.IndexByte(s.rest, c)
 	if i < 0 {
@@ -42,6 +42,7 @@ func (s *scanner) peek() byte {
 	return 0
 }
 
+// take skips white space, and consumes the next byte if it is c. It reports whether it was.
 func (s *scanner) take(c byte) bool {
 	if s.peek() != c {
 		return false
@@ -50,7 +51,7 @@ func (s *scanner) take(c byte) bool {
 	return true
 }
 
-// takeWord is take for several bytes.
+// takeWord is like take for several bytes.
 func (s *scanner) takeWord(word string) (found bool) {
 	s.peek()
 	s.rest, found = bytes.CutPrefix(s.rest, []byte(word))
@@ -62,12 +63,16 @@ func (s *scanner) str() ([]byte, error) {
 	if s.peek() != '"' {
 		return nil, errors.New("expected a string")
 	}
+
+	// Most strings have no escapes, and need no copy.
 	i := 1 + plainPrefix(s.rest[1:])
 	if i < len(s.rest) && s.rest[i] == '"' {
 		token := s.rest[1:i]
 		s.rest = s.rest[i+1:]
 		return token, nil
 	}
+
+	// Find the closing quote, and let encoding/json decode the escapes.
 	for ; i < len(s.rest); i++ {
 		switch c := s.rest[i]; {
 		case c == '\\':
@@ -77,42 +82,52 @@ func (s *scanner) str() ([]byte, error) {
 		case c == '"':
 			token := s.rest[:i+1]
 			s.rest = s.rest[i+1:]
-			var text string
-			if err := json.Unmarshal(token, &text); err != nil {
-				return nil, errors.New("invalid escape sequence")
-			}
-			if lostSurrogate(text, token) {
-				return nil, errLoneSurrogate
-			}
-			return []byte(text), nil
+			return unquote(token)
 		}
 	}
 	return nil, errors.New("unterminated string")
 }
 
-// plainPrefix returns how many bytes at the beginning of b need no escape: printable ASCII but quotes and
-// backslashes. It checks eight at a time.
+// unquote decodes a JSON string, which includes its quotes.
+func unquote(token []byte) ([]byte, error) {
+	var text string
+	if err := json.Unmarshal(token, &text); err != nil {
+		return nil, errors.New("invalid escape sequence")
+	}
+	if lostSurrogate(text, token) {
+		return nil, errLoneSurrogate
+	}
+	return []byte(text), nil
+}
+
+// plainPrefix returns how many bytes at the beginning of b need no escape; see isPlain. It checks eight at a time.
 func plainPrefix(b []byte) int {
 	n := 0
-	for rest := b; len(rest) >= 8; rest, n = rest[8:], n+8 {
+	for rest := b; len(rest) >= 8; rest = rest[8:] {
 		if special := specialBytes(binary.LittleEndian.Uint64(rest)); special != 0 {
 			return n + bits.TrailingZeros64(special)/8
 		}
+		n += 8
 	}
-	for n < len(b) && b[n] >= 0x20 && b[n] < 0x7f && b[n] != '"' && b[n] != '\\' {
+
+	for n < len(b) && isPlain(b[n]) {
 		n++
 	}
 	return n
 }
 
-// specialBytes returns 0 if none of the eight bytes in w needs an escape. Otherwise its lowest set bit is in the
-// first such byte: only such a byte borrows from the next one in a subtraction, or carries in the addition.
+// specialBytes returns 0 if none of the eight bytes in w needs an escape. Otherwise the lowest set bit of the result is
+// in the first byte that needs one.
+//
+// The four terms set the high bit of a byte that is 0x7f or above, below 0x20, a quote, or a backslash. A carry or a
+// borrow may also mark a later byte, but it can only start at a byte that needs an escape.
 func specialBytes(w uint64) uint64 {
 	const ones, high = 0x0101010101010101, 0x8080808080808080
-	quote, backslash := w^(ones*'"'), w^(ones*'\\')
+	quote, backslash := w^(ones*'"'), w^(ones*'\\') // a byte of these is 0 where w has that character
 	return ((w + ones) | (w - ones*0x20) | (quote - ones) | (backslash - ones)) & high
 }
 
+// end returns an error unless only white space is left.
 func (s *scanner) end() error {
 	if s.peek() != 0 {
 		return errors.New("unexpected data after the list")
@@ -120,17 +135,21 @@ func (s *scanner) end() error {
 	return nil
 }
 
-// nodeID reads a node id. It is faster than number for what our own nodes write.
+// nodeID reads a node ID. It is faster than number for the format that our own nodes write.
 func (s *scanner) nodeID() (int64, bool) {
 	if len(s.rest) > 1 && s.rest[0] == ' ' {
-		s.rest = s.rest[1:] // the space that they write after a comma
+		s.rest = s.rest[1:] // our nodes write a space after a comma
 	}
+
+	const maxDigits = 8
 	v, n := int64(0), 0
-	for n < len(s.rest) && n < 8 && s.rest[n] >= '0' && s.rest[n] <= '9' {
+	for n < len(s.rest) && n < maxDigits && s.rest[n] >= '0' && s.rest[n] <= '9' {
 		v = 10*v + int64(s.rest[n]-'0')
 		n++
 	}
-	if n == 0 || n == 8 || s.rest[0] == '0' || v > gossip.MaxNodeID {
+
+	// Unusual input is left to number, which either reads or refuses it.
+	if n == 0 || n == maxDigits || s.rest[0] == '0' || v > gossip.MaxNodeID {
 		v, ok := s.number(gossip.MaxNodeID)
 		return v, ok && v > 0
 	}
@@ -138,7 +157,15 @@ func (s *scanner) nodeID() (int64, bool) {
 	return v, true
 }
 
-// number reads a whole number from 0 to maxValue, without leading zeros.
+// numberAfter reads the byte c, and then a number from 0 to maxValue.
+func (s *scanner) numberAfter(c byte, maxValue int64) (int64, bool) {
+	if !s.take(c) {
+		return 0, false
+	}
+	return s.number(maxValue)
+}
+
+// number reads an integer from 0 to maxValue, without leading zeros.
 func (s *scanner) number(maxValue int64) (int64, bool) {
 	s.peek()
 	v, n := decimal.Prefix(s.rest)

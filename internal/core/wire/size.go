@@ -8,8 +8,9 @@ import (
 
 func relaySize(p gossip.Packet) int {
 	const punctuation = len(`|["_", []]`)
-	return punctuation + digits(int64(p.Relays)) + stringSize(p.Message.Text) + digits(p.Message.Time) +
-		p.Path.Digits() + len(", ")*max(p.Path.Len()-1, 0) + attributesSize(p.Message)
+	idSize := stringSize(p.Message.Text) + digits(p.Message.Time)
+	pathSize := p.Path.Digits() + len(", ")*max(p.Path.Len()-1, 0)
+	return punctuation + digits(int64(p.Relays)) + idSize + pathSize + attributesSize(p.Message)
 }
 
 // stringSize returns the length of what AppendString writes, without the quotes.
@@ -23,8 +24,10 @@ func stringSize(s string) int {
 			i++
 			continue
 		}
+
 		r, size := utf8.DecodeRuneInString(s[i:])
-		if n += codeUnitSize; r > 0xffff {
+		n += codeUnitSize
+		if r > 0xffff {
 			n += codeUnitSize // a surrogate pair
 		}
 		i += size
@@ -82,6 +85,7 @@ func syncSize(packet gossip.Packet) int {
 	if p.Full {
 		n += len(`,"full":true`)
 	}
+
 	if len(p.Ranges) > 0 {
 		n += len(`,"ranges":`) + len("[]") + len(p.Ranges) - 1
 		var last gossip.Bound
@@ -112,7 +116,7 @@ func interestSize(in *gossip.Interest) (n int) {
 	return n
 }
 
-// rangeSize returns the length of a rangeJSON. last is the end of the range before it.
+// rangeSize returns the length of a rangeJSON. last is the end of the previous range.
 func rangeSize(r *gossip.Range, last gossip.Bound) int {
 	n := len("{}") - len(",") // the first field has no comma
 	if r.From != last {
@@ -121,16 +125,18 @@ func rangeSize(r *gossip.Range, last gossip.Bound) int {
 	if r.To != gossip.LastBound() {
 		n += len(`,"to":`) + keySize(r.To)
 	}
+
 	if len(r.TextHashes) > 0 {
-		n += len(`,"hashes":""`) + 8*len(r.TextHashes)
+		n += len(`,"hashes":""`) + 2*hashSize*len(r.TextHashes)
 	}
+
 	if r.List {
 		return n + len(`,"keys":`) + keysSize(r.Keys)
 	}
 	if r.Count != 0 {
 		n += len(`,"count":`) + digits(int64(r.Count))
 	}
-	return n + len(`,"fingerprint":""`) + 2*16
+	return n + len(`,"fingerprint":""`) + 2*fingerprintSize
 }
 
 func keysSize(keys []gossip.Key) int {
@@ -153,6 +159,7 @@ func digits(v int64) int {
 		v /= 1e9
 		d += 9
 	}
+
 	for bound := int64(10); v >= bound; bound *= 10 {
 		d++
 	}

@@ -19,7 +19,8 @@ func stateSize(p gossip.Packet) int { return len(appendState(nil, p)) }
 
 func parseState(_ *Parser, _ *gossip.PacketKind, payload []byte) (gossip.Packet, error) {
 	state := new(gossip.StatePacket)
-	return gossip.Packet{Control: &gossip.Control{State: state}}, ParseLists(payload, state)
+	err := ParseLists(payload, state)
+	return gossip.Packet{Control: &gossip.Control{State: state}}, err
 }
 
 // WriteRequest is the payload of /WRITE.
@@ -35,7 +36,8 @@ func ParseWrites(payload []byte, r *WriteRequest) error {
 	if len(r.Writes) == 0 {
 		return errors.New(`the request has no "writes"`)
 	}
-	var texts strings.Builder // that may have lost a surrogate
+
+	var texts strings.Builder // the keys and values that may have lost a surrogate
 	for _, w := range r.Writes {
 		if err := w.Check(); err != nil {
 			return err
@@ -53,22 +55,22 @@ func ParseWrites(payload []byte, r *WriteRequest) error {
 // WriteReply is the reply to /WRITE.
 type WriteReply struct {
 	Node    int `json:"node"`
-	Writes  int `json:"writes"`
-	Holders int `json:"holders"` // as in PostReply
+	Writes  int `json:"writes"`  // the number of writes
+	Holders int `json:"holders"` // see PostReply.Holders
 
-	Incomplete bool `json:"incomplete,omitempty"` // as in ReadReply
+	Incomplete bool `json:"incomplete,omitempty"` // see ReadReply.Incomplete
 }
 
 // ReadRequest is the payload of /READ.
 type ReadRequest struct {
-	Key string `json:"key,omitempty"` // "" means all
+	Key string `json:"key,omitempty"` // "" means all keys
 }
 
 // ReadReply is the reply to /READ.
 type ReadReply struct {
 	Node       int          `json:"node"`
 	Incomplete bool         `json:"incomplete,omitempty"` // the node may lack state from before its start
-	Values     []crdt.Value `json:"values"`               // ascending by key; only of keys that have a value
+	Values     []crdt.Value `json:"values"`               // the keys that have a value, ascending by key
 }
 
 // InputRequest is the payload of /INPUT. The reply is a ChangeReply.

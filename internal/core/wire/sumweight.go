@@ -10,7 +10,8 @@ import (
 // appendSumWeight appends [sum,weight].
 func appendSumWeight(b []byte, p gossip.Packet) []byte {
 	b = appendFloat(append(b, '['), p.SumWeight.Sum)
-	return append(appendFloat(append(b, ','), p.SumWeight.Weight), ']')
+	b = appendFloat(append(b, ','), p.SumWeight.Weight)
+	return append(b, ']')
 }
 
 func parseSumWeight(_ *Parser, _ *gossip.PacketKind, payload []byte) (p gossip.Packet, err error) {
@@ -21,19 +22,21 @@ func parseSumWeight(_ *Parser, _ *gossip.PacketKind, payload []byte) (p gossip.P
 // appendValue appends [value,number].
 func appendValue(b []byte, p gossip.Packet) []byte {
 	b = appendFloat(append(b, '['), p.SumWeight.Sum)
-	return append(strconv.AppendUint(append(b, ','), uint64(p.Number), 10), ']')
+	b = strconv.AppendUint(append(b, ','), uint64(p.Number), 10)
+	return append(b, ']')
 }
 
 func parseValue(_ *Parser, _ *gossip.PacketKind, payload []byte) (p gossip.Packet, err error) {
 	value, number, err := parsePair(payload)
-	p.SumWeight.Sum, p.Number = value, uint16(number)
+	p.SumWeight.Sum = value
+	p.Number = uint16(number)
 	if err == nil && float64(p.Number) != number {
 		err = fmt.Errorf("exchange number %v in %s is not an integer between 0 and 65535", number, excerpt(payload))
 	}
 	return p, err
 }
 
-// appendFloat appends a finite number as JSON. It has enough digits to restore the same bits.
+// appendFloat appends a finite number as JSON, with enough digits that parsing restores the same bits.
 func appendFloat(b []byte, x float64) []byte { return strconv.AppendFloat(b, x, 'g', -1, 64) }
 
 func parsePair(payload []byte) (first, second float64, err error) {

@@ -24,13 +24,19 @@ type syncJSON struct {
 	AllTopics bool     `json:"all_topics,omitempty"`
 }
 
-// rangeJSON is one range of keys. Without From it begins where the range before it ends, or with the first
-// key. Without To it ends with the last key. It has either Keys, or Count and Fingerprint.
+// Sizes in bytes of the values that a rangeJSON has in hexadecimal.
+const (
+	hashSize        = 4
+	fingerprintSize = 16
+)
+
+// rangeJSON is one range of keys. Without From, it begins where the previous range ends, or at the first key if it is
+// the first range. Without To, it ends with the last key. It has either Keys, or Count and Fingerprint.
 type rangeJSON struct {
 	From        *keyJSON   `json:"from,omitempty"`
 	To          *keyJSON   `json:"to,omitempty"`
 	Keys        *[]keyJSON `json:"keys,omitempty"`
-	Hashes      string     `json:"hashes,omitempty"` // of the texts: 8 hex digits for each key
+	Hashes      string     `json:"hashes,omitempty"` // the hashes of the texts: 8 hex digits for each key
 	Count       uint32     `json:"count,omitempty"`
 	Fingerprint string     `json:"fingerprint,omitempty"` // 32 hex digits
 }
@@ -50,32 +56,14 @@ func appendSync(b []byte, p gossip.Packet) []byte {
 func newSyncJSON(p *gossip.SyncPacket) syncJSON {
 	s := syncJSON{Session: p.Session, Reply: p.Reply, Give: p.Push, Take: p.Pull, Full: p.Full}
 	if p.Interest != nil {
-		s.Topics, s.AllTopics = p.Interest.Topics, p.Interest.All
+		s.Topics = p.Interest.Topics
+		s.AllTopics = p.Interest.All
 	}
+
 	var last gossip.Bound
-	for _, r := range p.Ranges {
-		var out rangeJSON
-		if r.From != last {
-			from := newKeyJSON(r.From)
-			out.From = &from
-		}
-		if r.To != gossip.LastBound() {
-			to := newKeyJSON(r.To)
-			out.To = &to
-		}
-		last = r.To
-		if r.List {
-			keys := make([]keyJSON, len(r.Keys))
-			for i, k := range r.Keys {
-				keys[i] = newKeyJSON(k)
-			}
-			hashes, _ := binary.Append(nil, binary.BigEndian, r.TextHashes) // numbers cannot fail
-			out.Keys, out.Hashes = &keys, hex.EncodeToString(hashes)
-		} else {
-			out.Count = uint32(r.Count)
-			out.Fingerprint = fmt.Sprintf("%016x%016x", r.Fingerprint[0], r.Fingerprint[1])
-		}
-		s.Ranges = append(s.Ranges, out)
+	for i := range p.Ranges {
+		s.Ranges = append(s.Ranges, newRangeJSON(&p.Ranges[i], last))
+		last = p.Ranges[i].To
 	}
 	for _, k := range p.Want {
 		s.Want = append(s.Want, newKeyJSON(k))
@@ -83,54 +71,100 @@ func newSyncJSON(p *gossip.SyncPacket) syncJSON {
 	return s
 }
 
+// newRangeJSON converts a range. last is the end of the previous range.
+func newRangeJSON(r *gossip.Range, last gossip.Bound) rangeJSON {
+	var out rangeJSON
+	if r.From != last {
+		from := newKeyJSON(r.From)
+		out.From = &from
+	}
+	if r.To != gossip.LastBound() {
+		to := newKeyJSON(r.To)
+		out.To = &to
+	}
+
+	if !r.List {
+		out.Count = uint32(r.Count)
+		out.Fingerprint = fmt.Sprintf("%016x%016x", r.Fingerprint[0], r.Fingerprint[1])
+		return out
+	}
+
+	keys := make([]keyJSON, len(r.Keys))
+	for i, k := range r.Keys {
+		keys[i] = newKeyJSON(k)
+	}
+	out.Keys = &keys
+	hashes, _ := binary.Append(nil, binary.BigEndian, r.TextHashes) // encoding integers cannot fail
+	out.Hashes = hex.EncodeToString(hashes)
+	return out
+}
+
 func parseSync(_ *Parser, _ *gossip.PacketKind, payload []byte) (p gossip.Packet, err error) {
-	// A list that grows while it is decoded takes five times its size.
-	in := syncJSON{Ranges: make([]rangeJSON, 0, min(bytes.Count(payload, []byte("{")), maxLists))}
+	// Ranges is allocated in advance, because a slice that grows during decoding allocates five times its final size.
+	objects := bytes.Count(payload, []byte("{"))
+	in := syncJSON{Ranges: make([]rangeJSON, 0, min(objects, maxLists))}
 	if err := ParseLists(payload, &in); err != nil {
 		return p, err
 	}
+
 	sync := gossip.SyncPacket{
-		Session: in.Session, Reply: in.Reply, Push: in.Give, Pull: in.Take, Full: in.Full,
-		Want: keysOf(in.Want),
+		Session: in.Session,
+		Reply:   in.Reply,
+		Push:    in.Give,
+		Pull:    in.Take,
+		Full:    in.Full,
+		Want:    keysOf(in.Want),
 	}
 	if len(in.Topics) > 0 || in.AllTopics {
 		sync.Interest = &gossip.Interest{Topics: in.Topics, All: in.AllTopics}
 	}
+
 	sync.Ranges = slices.Grow(sync.Ranges, len(in.Ranges))
 	var last gossip.Bound
-	for i, r := range in.Ranges {
-		out := gossip.Range{From: last, To: gossip.LastBound(), Count: int(r.Count), List: r.Keys != nil}
-		if r.From != nil {
-			out.From = r.From.key()
+	for i := range in.Ranges {
+		r, err := parseRange(&in.Ranges[i], last, i+1, payload)
+		if err != nil {
+			return p, err
 		}
-		if r.To != nil {
-			out.To = r.To.key()
-		}
-		last = out.To
-		sum, err := hex.DecodeString(r.Fingerprint)
-		both := out.List && (r.Fingerprint != "" || r.Count > 0)
-		neither := !out.List && (err != nil || len(sum) != 16)
-		switch {
-		case both, neither:
-			return p, fmt.Errorf("range %d in %s must have either keys, "+
-				"or a fingerprint of 32 hex digits and a count", i+1, excerpt(payload))
-		case out.List:
-			out.Keys = keysOf(*r.Keys)
-			hashes, err := hex.DecodeString(r.Hashes)
-			if err != nil || len(hashes)%4 != 0 {
-				return p, fmt.Errorf("the hashes of range %d in %s must have 8 hex digits each",
-					i+1, excerpt(payload))
-			}
-			for hash := range slices.Chunk(hashes, 4) {
-				out.TextHashes = append(out.TextHashes, binary.BigEndian.Uint32(hash))
-			}
-		default:
-			out.Fingerprint[0] = binary.BigEndian.Uint64(sum)
-			out.Fingerprint[1] = binary.BigEndian.Uint64(sum[8:])
-		}
-		sync.Ranges = append(sync.Ranges, out)
+		sync.Ranges = append(sync.Ranges, r)
+		last = r.To
 	}
 	return gossip.Packet{Control: &gossip.Control{Sync: &sync}}, nil
+}
+
+// parseRange checks and converts a range. last is the end of the previous range. An error names the range by its
+// number, and quotes the payload.
+func parseRange(in *rangeJSON, last gossip.Bound, number int, payload []byte) (gossip.Range, error) {
+	r := gossip.Range{From: last, To: gossip.LastBound(), Count: int(in.Count), List: in.Keys != nil}
+	if in.From != nil {
+		r.From = in.From.key()
+	}
+	if in.To != nil {
+		r.To = in.To.key()
+	}
+
+	fingerprint, err := hex.DecodeString(in.Fingerprint)
+	hasBoth := r.List && (in.Fingerprint != "" || in.Count > 0)
+	hasNeither := !r.List && (err != nil || len(fingerprint) != fingerprintSize)
+	if hasBoth || hasNeither {
+		return r, fmt.Errorf("range %d in %s must have either keys, "+
+			"or a fingerprint of 32 hex digits and a count", number, excerpt(payload))
+	}
+	if !r.List {
+		r.Fingerprint[0] = binary.BigEndian.Uint64(fingerprint)
+		r.Fingerprint[1] = binary.BigEndian.Uint64(fingerprint[8:])
+		return r, nil
+	}
+
+	r.Keys = keysOf(*in.Keys)
+	hashes, err := hex.DecodeString(in.Hashes)
+	if err != nil || len(hashes)%hashSize != 0 {
+		return r, fmt.Errorf("the hashes of range %d in %s must have 8 hex digits each", number, excerpt(payload))
+	}
+	for hash := range slices.Chunk(hashes, hashSize) {
+		r.TextHashes = append(r.TextHashes, binary.BigEndian.Uint32(hash))
+	}
+	return r, nil
 }
 
 func keysOf(in []keyJSON) []gossip.Key {

@@ -24,21 +24,21 @@ type UntagRequest struct {
 	Recorded bool     `json:"recorded,omitempty"` // see tag.Change
 }
 
-// TagsReply is the reply to /TAG and /UNTAG. A renewal is no change.
+// TagsReply is the reply to /TAG and /UNTAG. Renewing a tag does not count as a change.
 type TagsReply struct {
 	ChangeReply
 	NodeTags
-	Holders    int  `json:"holders"`              // as in PostReply
-	Incomplete bool `json:"incomplete,omitempty"` // as in ReadReply
+	Holders    int  `json:"holders"`              // see PostReply.Holders
+	Incomplete bool `json:"incomplete,omitempty"` // see ReadReply.Incomplete
 }
 
 // NodeTags are the tags of a node.
 type NodeTags struct {
 	Tags  []string         `json:"tags,omitempty"`       // NAME=VALUE, ascending
-	TTLMS map[string]int64 `json:"tag_ttl_ms,omitempty"` // the time left of those that expire, by name
+	TTLMS map[string]int64 `json:"tag_ttl_ms,omitempty"` // the remaining time of each tag that expires, by name
 }
 
-// NewNodeTags describes tags at a time at which none of them has expired.
+// NewNodeTags describes tags at the time now. None of them may have expired by then.
 func NewNodeTags(tags []tag.Tag, now time.Duration) NodeTags {
 	result := NodeTags{Tags: tag.Texts(tags)}
 	for _, t := range tags {
@@ -53,7 +53,7 @@ func NewNodeTags(tags []tag.Tag, now time.Duration) NodeTags {
 	return result
 }
 
-// What has happened to the tag of a TagEvent.
+// The values of Event.Change, which says what has happened to the tag of a TagEvent.
 const (
 	TagSet     = "set"
 	TagRemoved = "removed"
@@ -69,19 +69,22 @@ func ParseTag(payload []byte) (c tag.Change, err error) {
 	if r.Tags == nil {
 		return c, errors.New(`the request has no "tags"`)
 	}
+
 	if r.TTLMS != nil {
-		if low, high := tag.MinTTL.Milliseconds(), tag.MaxTTL.Milliseconds(); *r.TTLMS < low || *r.TTLMS > high {
+		low, high := tag.MinTTL.Milliseconds(), tag.MaxTTL.Milliseconds()
+		if *r.TTLMS < low || *r.TTLMS > high {
 			return c, fmt.Errorf(`"ttl_ms" must be from %d to %d; omit it for tags that do not expire`, low, high)
 		}
 		c.TTL = time.Duration(*r.TTLMS) * time.Millisecond
 	}
+
 	c.Recorded = r.Recorded
 	c.Set, err = tag.Add(nil, r.Tags...)
 	return c, err
 }
 
 // ParseUntag parses the payload of /UNTAG.
-func ParseUntag(payload []byte) (c tag.Change, _ error) {
+func ParseUntag(payload []byte) (c tag.Change, err error) {
 	var r UntagRequest
 	if err := parseKnownFields(payload, &r); err != nil {
 		return c, err
@@ -89,18 +92,19 @@ func ParseUntag(payload []byte) (c tag.Change, _ error) {
 	if r.Names == nil {
 		return c, errors.New(`the request has no "names"`)
 	}
+
 	c.Recorded = r.Recorded
-	var err error
 	c.Remove, err = tag.DistinctNames(r.Names)
 	return c, err
 }
 
-// parseKnownFields is ParseLists, but refuses unknown fields. A misspelled "ttl_ms" would otherwise give a tag
+// parseKnownFields is like ParseLists, but refuses unknown fields. A misspelled "ttl_ms" would otherwise give a tag
 // that never expires.
 func parseKnownFields(payload []byte, v any) error {
 	if err := ParseLists(payload, v); err != nil {
 		return err
 	}
+
 	strict := json.NewDecoder(bytes.NewReader(payload))
 	strict.DisallowUnknownFields()
 	if err := strict.Decode(v); err != nil {

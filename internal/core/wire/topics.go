@@ -9,7 +9,7 @@ import (
 // TopicsRequest is the payload of /SUBSCRIBE and /UNSUBSCRIBE.
 type TopicsRequest struct {
 	Topics []string `json:"topics"`
-	Only   bool     `json:"only,omitempty"` // /SUBSCRIBE: all other subscriptions end
+	Only   bool     `json:"only,omitempty"` // for /SUBSCRIBE: end all other subscriptions
 }
 
 // TopicsReply is the reply to /SUBSCRIBE and /UNSUBSCRIBE.
@@ -18,8 +18,8 @@ type TopicsReply struct {
 	Topics []string `json:"topics"` // all subscriptions of the node, ascending
 }
 
-// ParsePublish parses the payload of /PUBLISH, which is that of /POST with a topic. It has a verb of its own
-// because a node without topics would ignore the field, and spread the message to all.
+// ParsePublish parses the payload of /PUBLISH, which is the payload of /POST plus a topic. Topics need their own verb
+// because a node that does not support them would ignore the field, and spread the message to all nodes.
 func ParsePublish(payload []byte) (PostRequest, error) {
 	post, err := parsePostRequest(payload)
 	if err != nil {
@@ -31,7 +31,8 @@ func ParsePublish(payload []byte) (PostRequest, error) {
 // ParseMessages parses the payload of /MESSAGES: <all|unread|read>, or with a topic <all|unread|read>|<topic>.
 func ParseMessages(payload []byte) (which, topic string, err error) {
 	first, rest, hasTopic := bytes.Cut(payload, []byte("|"))
-	if which, err = ParseWhich(first); err == nil && hasTopic {
+	which, err = ParseWhich(first)
+	if err == nil && hasTopic {
 		err = gossip.CheckTopic(string(rest))
 	}
 	return which, string(rest), err

@@ -6,8 +6,8 @@ import (
 	"math"
 )
 
-// TraceRequest is the payload of /TRACE: an id, or a text that several messages can have. Without both it is
-// for the latest messages.
+// TraceRequest is the payload of /TRACE. It selects one message by its ID, or the messages that have a text. If both
+// fields are empty, it selects the latest messages.
 type TraceRequest struct {
 	ID   string `json:"id,omitempty"`
 	Text string `json:"text,omitempty"`
@@ -16,7 +16,7 @@ type TraceRequest struct {
 // TraceReply is the reply to /TRACE.
 type TraceReply struct {
 	Node     int             `json:"node"`
-	Messages []TracedMessage `json:"messages"` // the latest, at most MaxTraced, in order of delivery
+	Messages []TracedMessage `json:"messages"` // at most the latest MaxTraced, in order of delivery
 }
 
 // MaxTraced limits the messages in a TraceReply.
@@ -30,9 +30,9 @@ type TracedMessage struct {
 	Origin      int       `json:"origin"`
 	TimeNS      int64     `json:"time_ns"`
 	IsUrgent    bool      `json:"urgent,omitempty"`
-	Arrivals    []Arrival `json:"arrivals"`           // the first is the delivery
-	WithoutPath int       `json:"unkept"`             // further arrivals, whose paths were not kept
-	Replaced    bool      `json:"replaced,omitempty"` // the text has replaced the one that was delivered
+	Arrivals    []Arrival `json:"arrivals"`           // the first arrival is the delivery
+	WithoutPath int       `json:"unkept"`             // the number of further arrivals, whose paths were not kept
+	Replaced    bool      `json:"replaced,omitempty"` // Text has replaced the text that was delivered
 }
 
 // Arrival is the arrival of one copy of a message.
@@ -46,13 +46,13 @@ type DeliveriesRequest struct {
 	From int `json:"from"` // position in the order of delivery, from 0
 }
 
-// DeliveriesReply is the reply to /DELIVERIES: at most MaxDeliveries, in order of delivery.
+// DeliveriesReply is the reply to /DELIVERIES. It has at most MaxDeliveries entries, in order of delivery.
 type DeliveriesReply struct {
 	Node       int        `json:"node"`
 	From       int        `json:"from"`
-	Total      int        `json:"total"` // all messages of the node, with the forgotten ones
+	Total      int        `json:"total"` // the number of the node's messages, including forgotten ones
 	Deliveries []Delivery `json:"deliveries"`
-	Next       int        `json:"next"` // the position from which to go on
+	Next       int        `json:"next"` // the value of From for the next request
 }
 
 // MaxDeliveries limits the deliveries in a DeliveriesReply.
@@ -61,34 +61,62 @@ const MaxDeliveries = 50_000
 // Delivery is [origin, origination time, time of the first arrival, number of arrivals]. Times are Unix ns.
 type Delivery [4]int64
 
-// ParseDeliveriesReply parses a reply to /DELIVERIES that is no ErrorReply. A benchmark fetches millions of
+// ParseDeliveriesReply parses a reply to /DELIVERIES that is not an ErrorReply. A benchmark fetches millions of
 // deliveries, so the form that nodes write is read without encoding/json.
 func ParseDeliveriesReply(line []byte) (DeliveriesReply, error) {
 	s := scanner{rest: line}
 	if reply, ok := s.deliveriesReply(); ok {
 		return reply, nil
 	}
+
 	var reply DeliveriesReply
 	err := json.Unmarshal(line, &reply)
 	return reply, err
 }
 
+// deliveriesReply reads a DeliveriesReply whose fields are in the order in which nodes write them.
 func (s *scanner) deliveriesReply() (r DeliveriesReply, ok bool) {
-	ok = true
-	numberAfter := func(prefix string) int64 {
-		hasPrefix := s.takeWord(prefix)
-		n, isNumber := s.number(math.MaxInt64)
-		ok = ok && hasPrefix && isNumber
-		return n
+	node, hasNode := s.intField(`{"node":`)
+	from, hasFrom := s.intField(`,"from":`)
+	total, hasTotal := s.intField(`,"total":`)
+	if !hasNode || !hasFrom || !hasTotal || !s.takeWord(`,"deliveries":[`) {
+		return r, false
 	}
-	r.Node, r.From = int(numberAfter(`{"node":`)), int(numberAfter(`,"from":`))
-	r.Total, r.Deliveries = int(numberAfter(`,"total":`)), make([]Delivery, 0, bytes.Count(s.rest, []byte("[")))
-	ok = ok && s.takeWord(`,"deliveries":[`)
-	for ok && !s.take(']') {
-		ok = len(r.Deliveries) == 0 || s.take(',')
-		d := Delivery{numberAfter("["), numberAfter(","), numberAfter(","), numberAfter(",")}
-		r.Deliveries, ok = append(r.Deliveries, d), ok && s.take(']')
+
+	deliveries := make([]Delivery, 0, bytes.Count(s.rest, []byte("[")))
+	for !s.take(']') {
+		if len(deliveries) > 0 && !s.take(',') {
+			return r, false
+		}
+		d, ok := s.delivery()
+		if !ok {
+			return r, false
+		}
+		deliveries = append(deliveries, d)
 	}
-	r.Next = int(numberAfter(`,"next":`))
-	return r, ok && s.take('}') && s.end() == nil
+
+	next, hasNext := s.intField(`,"next":`)
+	if !hasNext || !s.take('}') || s.end() != nil {
+		return r, false
+	}
+	return DeliveriesReply{Node: node, From: from, Total: total, Deliveries: deliveries, Next: next}, true
+}
+
+// intField reads a prefix, and then an integer that is not negative.
+func (s *scanner) intField(prefix string) (_ int, ok bool) {
+	if !s.takeWord(prefix) {
+		return 0, false
+	}
+	n, ok := s.number(math.MaxInt64)
+	return int(n), ok
+}
+
+// delivery reads a list of four numbers.
+func (s *scanner) delivery() (d Delivery, ok bool) {
+	for i, before := range [...]byte{'[', ',', ',', ','} {
+		if d[i], ok = s.numberAfter(before, math.MaxInt64); !ok {
+			return d, false
+		}
+	}
+	return d, s.take(']')
 }

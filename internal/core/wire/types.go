@@ -13,7 +13,7 @@ type Identity struct {
 	Node    int    `json:"node"`
 	Name    string `json:"name"`
 	Network string `json:"network"`
-	StartID string `json:"run"` // token of this start of the network; "" for a node started by hand
+	StartID string `json:"run"` // identifies this start of the network; "" for a node started by hand
 	PID     int    `json:"pid"`
 	Version string `json:"version"`
 }
@@ -36,9 +36,9 @@ type OpenRequest struct {
 	Network string `json:"network,omitempty"`
 	StartID string `json:"run,omitempty"`
 
-	// These tell two processes with the same ID apart.
+	// Addr and StartedNS distinguish two processes that have the same ID.
 	Addr      string `json:"addr,omitempty"`       // where the peer listens
-	StartedNS int64  `json:"started_ns,omitempty"` // Unix ns
+	StartedNS int64  `json:"started_ns,omitempty"` // when the peer started, in Unix ns
 
 	Compress string `json:"compress,omitempty"` // Deflate if the peer wants to exchange frames
 	Empty    bool   `json:"empty,omitempty"`    // the peer has never had a message
@@ -47,20 +47,24 @@ type OpenRequest struct {
 // LinkReply is the reply to the /OPEN of a peer.
 type LinkReply struct {
 	Identity
-	Compress string `json:"compress,omitempty"` // that of the request, if the node agrees
-	Empty    bool   `json:"empty,omitempty"`    // the request says so, and it is true of the node too
+	Compress string `json:"compress,omitempty"` // the value from the request, if the node agrees to it
+	Empty    bool   `json:"empty,omitempty"`    // neither the peer nor the node has ever had a message
 }
 
 // Peer is a peer of a node, with the address where it listens.
 type Peer struct {
 	ID     int     `json:"id"`
 	Addr   string  `json:"addr"`             // host:port
-	Weight float64 `json:"weight,omitempty"` // for peers=weighted; 0 means 1
-	// Direction says which of the two has dialed in the modeled network; "" if that is not known. It does not
-	// decide which process opens the connection.
+	Weight float64 `json:"weight,omitempty"` // the weight of the link for peers=weighted; 0 means 1
+
+	// Direction says whether the node or the peer has dialed in the modeled network; "" if that is not known. It does
+	// not decide which process opens the connection.
 	Direction Direction `json:"direction,omitempty"`
-	// OnlyConditions is for a node with a membership: this is no contact, but the node may meet it.
+
+	// OnlyConditions tells a node with a membership that this peer is not one of its contacts. The entry only provides
+	// the Conditions that apply if the node discovers the peer.
 	OnlyConditions bool `json:"only_conditions,omitempty"`
+
 	Conditions
 }
 
@@ -73,42 +77,42 @@ const (
 	Inbound  Direction = "inbound"  // the peer has dialed the node
 )
 
-// Valid reports whether the direction is one of these, or not known.
+// Valid reports whether the direction is Outbound, Inbound, or "" for unknown.
 func (d Direction) Valid() bool { return d == "" || d == Outbound || d == Inbound }
 
-// Conditions are what a node does to the packets that it sends to a peer, as a bad network would. The zero
-// value does nothing.
+// Conditions describe how a node delays or drops the packets that it sends to a peer, to emulate a bad network. The
+// zero value has no effect.
 type Conditions struct {
-	Latency   string  `json:"latency,omitempty"`   // how long they take, as link.ParseLatency reads it
-	Loss      float64 `json:"loss,omitempty"`      // chance that a packet gets lost; 1 cuts the link
-	Separated bool    `json:"separated,omitempty"` // there is no link
+	Latency   string  `json:"latency,omitempty"`   // the delay of a packet, in the syntax of link.ParseLatency
+	Loss      float64 `json:"loss,omitempty"`      // the probability that a packet is lost; 1 cuts the link
+	Separated bool    `json:"separated,omitempty"` // the node and the peer have no link
 	RecentConditions
 
-	// ReturnLoss is the Loss of the opposite direction. It is for the handshakes of a membership.
+	// ReturnLoss is the Loss of the opposite direction. The emulation of a membership's TCP handshakes needs it.
 	ReturnLoss float64 `json:"return_loss,omitempty"`
-	// Processing is how long the node takes to process a packet with data from the peer, written as Latency is.
+	// Processing is how long the node takes to process a packet with data from the peer, in the syntax of Latency.
 	Processing string `json:"processing,omitempty"`
-	// Upload is the rate in bytes per second that the node shares among all peers with this field; 0 means
-	// unlimited. It must be the same for all of them.
+	// Upload is the node's upload rate in bytes per second; 0 means unlimited. All peers that have a rate share it, and
+	// must have the same value.
 	Upload int64 `json:"upload,omitempty"`
 
-	// Conduct is that of the node itself, toward all peers. It must be the same for all of them.
+	// Conduct is how the node itself behaves toward its peers. All peers must have the same value.
 	Conduct gossip.Conduct `json:"conduct,omitempty"`
-	// Byzantine says that the peer misbehaves. It is for metrics and for the choice of a second holder: the
-	// protocol does not know it.
+	// Byzantine says that the peer misbehaves. The node uses it for metrics, and to choose the peer that holds the
+	// second copy of a new message. The protocol does not see it.
 	Byzantine bool `json:"byzantine,omitempty"`
-	// Liar says that the peer lies. It is for metrics, and for the other liars.
+	// Liar says that the peer lies. The node uses it for metrics, and to recognize other liars if it lies itself.
 	Liar bool `json:"liar,omitempty"`
-	// Claim is the number that the node itself reports while it lies, as fault.ParseValue reads it; "" means its
-	// input. It must be the same for all peers.
+	// Claim is the number that the node itself reports while it lies, in the syntax of fault.ParseValue; "" means the
+	// node's input. All peers must have the same value.
 	Claim string `json:"claim,omitempty"`
 }
 
 // RecentConditions are the conditions that the nodes of earlier releases ignore. Commands refuse them for such nodes.
 type RecentConditions struct {
 	Duplicate    float64       `json:"duplicate,omitempty"`     // probability that a packet arrives twice
-	DatagramLoss float64       `json:"datagram_loss,omitempty"` // a further probability that a datagram gets lost
-	Lag          time.Duration `json:"lag_ns,omitempty"`        // added to the latency, but not to that of a handshake
+	DatagramLoss float64       `json:"datagram_loss,omitempty"` // additional probability that a datagram is lost
+	Lag          time.Duration `json:"lag_ns,omitempty"`        // added to the latency, except in handshakes
 }
 
 // PeerStatus is a peer with the state of its link.
@@ -126,57 +130,67 @@ const (
 // Status is the reply to /STATUS.
 type Status struct {
 	Identity
-	Addr        string       `json:"addr"`
-	StartedNS   int64        `json:"started_ns"` // Unix ns
-	Messages    int          `json:"messages"`
-	Unread      int          `json:"unread"`
-	StoredBytes int64        `json:"stored_bytes"`
-	Forgotten   int          `json:"forgotten,omitempty"`   // messages that became too old
-	Full        bool         `json:"full,omitempty"`        // the last new message found no room
-	StateBytes  int64        `json:"state_bytes,omitempty"` // of the shared state
-	StateFull   bool         `json:"state_full,omitempty"`  // no room for writes, or for a peer's state
-	Damage      string       `json:"damage,omitempty"`      // what was wrong with its journal at the start
-	Peers       []PeerStatus `json:"peers"`                 // ascending by id
-	Draining    bool         `json:"draining"`              // the node is stopping
-	Dropped     int          `json:"dropped"`               // relays whose path was too long for a line
-	Uploading   int          `json:"uploading,omitempty"`   // relays that wait because of Conditions.Upload
-	Protocol    string       `json:"protocol"`
-	Params      []Param      `json:"params"`           // all, in the order of the protocol's declaration
-	Signed      bool         `json:"signed,omitempty"` // the node signs and verifies messages
-	Traffic     Traffic      `json:"traffic"`
-	Counts      *Counts      `json:"counts,omitempty"` // nil from a node of an older release
-	Refused     Refused      `json:"refused,omitzero"`
-	Topics      []string     `json:"topics,omitempty"`     // to which the node subscribes, ascending
-	Estimate    *float64     `json:"estimate,omitempty"`   // nil: none yet, or the protocol has none
-	TestError   *float64     `json:"test_error,omitempty"` // nil unless the protocol learns
+	Addr      string `json:"addr"`
+	StartedNS int64  `json:"started_ns"` // when the node started, in Unix ns
 
-	// Pending says that the node waits for a timer to send or request a message, see gossip.ProtocolInfo.Waits.
+	Messages    int   `json:"messages"`
+	Unread      int   `json:"unread"`
+	StoredBytes int64 `json:"stored_bytes"`
+	Forgotten   int   `json:"forgotten,omitempty"` // the number of messages that were removed for their age
+	Full        bool  `json:"full,omitempty"`      // the store had no room for the last new message
+
+	StateBytes int64  `json:"state_bytes,omitempty"` // the size of the shared state
+	StateFull  bool   `json:"state_full,omitempty"`  // the shared state has no room for writes, or for a peer's state
+	Damage     string `json:"damage,omitempty"`      // what was wrong with the node's journal at its start
+
+	Peers     []PeerStatus `json:"peers"`               // ascending by ID
+	Draining  bool         `json:"draining"`            // the node is stopping
+	Dropped   int          `json:"dropped"`             // the number of relays whose path was too long for a line
+	Uploading int          `json:"uploading,omitempty"` // the number of relays that wait for Conditions.Upload
+
+	Protocol string  `json:"protocol"`
+	Params   []Param `json:"params"`           // all parameters, in the order in which the protocol declares them
+	Signed   bool    `json:"signed,omitempty"` // the node signs and verifies messages
+
+	Traffic Traffic `json:"traffic"`
+	Counts  *Counts `json:"counts,omitempty"` // nil if the node is of an older release
+	Refused Refused `json:"refused,omitzero"`
+
+	Topics    []string `json:"topics,omitempty"`     // the topics that the node subscribes to, ascending
+	Estimate  *float64 `json:"estimate,omitempty"`   // nil if there is no estimate yet, or the protocol makes none
+	TestError *float64 `json:"test_error,omitempty"` // nil unless the protocol learns
+
+	// Pending says that the node waits for a timer to send or request a message; see gossip.ProtocolInfo.Waits.
 	Pending bool `json:"pending,omitempty"`
-	Timers  int  `json:"timers"` // that the protocol has set, and that have not fired yet
-
-	Spreading bool `json:"spreading,omitempty"` // a protocol without a guarantee of delivery still offers a message
-	Grafting  bool `json:"grafting,omitempty"`  // see gossip.MeshKeeper
+	// Timers counts the timers that the protocol has set and that have not fired yet.
+	Timers int `json:"timers"`
+	// Spreading says that a protocol without a guarantee of delivery still offers a message to peers.
+	Spreading bool `json:"spreading,omitempty"`
+	Grafting  bool `json:"grafting,omitempty"` // see gossip.Node.IsGrafting
 
 	Metrics map[string]float64 `json:"metrics,omitempty"` // see gossip.Node.Measurements
 	Conduct gossip.Conduct     `json:"conduct,omitempty"` // absent if the node is honest
 
 	Compress bool `json:"compress,omitempty"` // the node compresses batches for peers that agree
 
-	Membership string         `json:"membership,omitempty"` // "" for static
-	Members    *MemberSummary `json:"members,omitempty"`    // nil for static
+	Membership string         `json:"membership,omitempty"` // "" for the static membership
+	Members    *MemberSummary `json:"members,omitempty"`    // nil for the static membership
 }
 
-// Counts are totals since the process of a node started. They never fall, and leave out the messages that it
-// restored from its journal.
+// Counts are totals since the process of a node started. They never decrease, and leave out the messages that the
+// node restored from its journal.
 type Counts struct {
-	Accepted     int64   `json:"accepted"`      // messages from clients
-	Duplicates   int64   `json:"duplicates"`    // relays of messages that were in the store
-	DelaySeconds float64 `json:"delay_seconds"` // Traffic.DelaySum, which stops at 292 years, without a limit
+	Accepted   int64 `json:"accepted"`   // messages from clients
+	Duplicates int64 `json:"duplicates"` // relays of messages that were already in the store
+
+	// DelaySeconds is the same sum as Traffic.DelaySum, but without the limit of 292 years that a Duration has.
+	DelaySeconds float64 `json:"delay_seconds"`
 
 	Rejected int64 `json:"rejected,omitempty"` // copies of messages without a valid signature
 }
 
-// Refused counts what a node has refused since it started because the caller was not known to be its owner.
+// Refused counts the connections and requests that a node has refused since it started, because it could not
+// establish that the caller is its owner.
 type Refused struct {
 	OtherUsers   int64 `json:"other_users"`  // connections of other users
 	Unidentified int64 `json:"unidentified"` // requests of callers that hung up before they were identified
@@ -188,7 +202,7 @@ type Param struct {
 	Value string `json:"value"`
 }
 
-// Traffic counts the packets between a node and its peers since it started. Bytes are those of whole lines,
+// Traffic counts the packets between a node and its peers since the node started. Bytes are counted for whole lines,
 // after any compression. Dropped packets are not counted.
 type Traffic struct {
 	deprecatedTraffic
@@ -197,21 +211,25 @@ type Traffic struct {
 	BytesSent        int64 `json:"bytes_sent"`
 	ControlBytesSent int64 `json:"control_bytes_sent"` // part of BytesSent
 	RelaysReceived   int64 `json:"relays_received"`
-	Repaired         int64 `json:"repaired"` // messages that reconciliation brought
+	Repaired         int64 `json:"repaired"` // messages that arrived through reconciliation
 	ControlReceived  int64 `json:"control_received"`
 	Overflows        int64 `json:"overflows"` // how often the outbox of a link became full
 
 	OtherTopics int64 `json:"other_topics,omitempty"` // relays dropped for their topic; part of RelaysReceived
-	BytesSaved  int64 `json:"bytes_saved,omitempty"`  // by compression; not part of BytesSent
+	BytesSaved  int64 `json:"bytes_saved,omitempty"`  // bytes that compression saved; not part of BytesSent
 
-	MemberSent      int64 `json:"member_sent,omitempty"` // packets of the membership; in none of the above
+	// The packets of the membership are counted only here, and in none of the fields above.
+	MemberSent      int64 `json:"member_sent,omitempty"`
 	MemberBytesSent int64 `json:"member_bytes_sent,omitempty"`
 
-	Delays   [len(DelayBounds) + 1]int64 `json:"delays"` // messages from peers, by their age at the first arrival
-	DelaySum time.Duration               `json:"delay_sum_ns"`
+	// Delays is a histogram of the age that messages from peers had at their first arrival; see DelayBounds.
+	Delays [len(DelayBounds) + 1]int64 `json:"delays"`
+	// DelaySum is the sum of those ages.
+	DelaySum time.Duration `json:"delay_sum_ns"`
 }
 
-// DelayBounds are the largest delays that count in each of Traffic.Delays but the last, which has the rest.
+// DelayBounds are the inclusive upper bounds of the buckets in Traffic.Delays. The last bucket has no bound, and counts
+// all longer delays.
 var DelayBounds = [...]time.Duration{
 	ms, 2 * ms, 5 * ms, 10 * ms, 20 * ms, 50 * ms, 100 * ms, 200 * ms, 500 * ms,
 	time.Second, 2 * time.Second, 5 * time.Second, 10 * time.Second, time.Minute,
@@ -225,10 +243,10 @@ type StoredMessage struct {
 	Text       string  `json:"text"`
 	Topic      string  `json:"topic,omitempty"`
 	Origin     int     `json:"origin"`
-	TimeNS     int64   `json:"time_ns"` // origination, Unix ns
+	TimeNS     int64   `json:"time_ns"` // when the origin accepted the message, in Unix ns
 	IsUrgent   bool    `json:"urgent,omitempty"`
-	ReceivedNS int64   `json:"received_ns"` // first arrival here, Unix ns
-	Unread     bool    `json:"unread"`      // before this reply
+	ReceivedNS int64   `json:"received_ns"` // the first arrival at this node, in Unix ns
+	Unread     bool    `json:"unread"`      // the message was unread before this reply
 	Relays     int     `json:"relays"`      // the relay limit
 	Paths      [][]int `json:"paths"`       // in order of arrival
 }
@@ -250,15 +268,18 @@ type PostRequest struct {
 
 // PostReply is the reply to /NEW, /POST, /PUBLISH and /URGENT.
 type PostReply struct {
-	ID      string `json:"id"`
-	Node    int    `json:"node"`
-	Holders int    `json:"holders"` // nodes known to hold it; from 2 on it survives the death of this one
+	ID   string `json:"id"`
+	Node int    `json:"node"`
+
+	// Holders counts the nodes that are known to hold the message. With 2 or more, the message survives the death of
+	// this node.
+	Holders int `json:"holders"`
 }
 
 // ChangeReply is the reply to /CONNECT, /REMOVE and /REPLACE.
 type ChangeReply struct {
 	Node    int  `json:"node"`
-	Changed bool `json:"changed"` // false: there was nothing to change
+	Changed bool `json:"changed"` // false if there was nothing to change
 }
 
 // ReadyRequest is the payload of /READY.
@@ -275,7 +296,7 @@ type ReadyReply struct {
 // OptionalID is a message ID in a request, or "" if the request has none.
 type OptionalID string
 
-// UnmarshalJSON refuses an empty ID and null. They would make a request that waits for nothing.
+// UnmarshalJSON refuses an empty ID and null, because a request with either would wait for nothing.
 func (id *OptionalID) UnmarshalJSON(data []byte) error {
 	if json.Unmarshal(data, (*string)(id)) != nil || *id == "" {
 		return errors.New("a message ID must be a string that is not empty")
@@ -283,11 +304,13 @@ func (id *OptionalID) UnmarshalJSON(data []byte) error {
 	return nil
 }
 
-// AwaitRequest is the payload of /AWAIT. It asks for one message, by ID or by Origin and TimeNS, or for a
-// number of Messages. With Origin, FromNS and ToNS only those count that this origin accepted in this time,
-// inclusive, and that have this Topic.
+// AwaitRequest is the payload of /AWAIT. It waits for one of the following:
+//
+//   - One message, which is given by ID, or by Origin and TimeNS.
+//   - A number of messages, which is given by Messages.
+//   - A number of messages that Origin accepted from FromNS to ToNS, inclusive, and that have the given Topic.
 type AwaitRequest struct {
-	// Message IDs stand for TimeNS, FromNS and ToNS, which clients without 64-bit integers would round.
+	// These message IDs can replace TimeNS, FromNS and ToNS, which clients without 64-bit integers would round.
 	ID     OptionalID `json:"id,omitempty"`
 	FromID OptionalID `json:"from_id,omitempty"`
 	ToID   OptionalID `json:"to_id,omitempty"`
@@ -305,11 +328,15 @@ type AwaitRequest struct {
 // AwaitReply is the reply to /AWAIT.
 type AwaitReply struct {
 	Node int  `json:"node"`
-	Held bool `json:"held"` // false: not in time
-	// ReceivedNS is the first arrival (Unix ns) of the one message, or of the one that completed the number
-	// from an origin. Else it is 0.
+	Held bool `json:"held"` // the node had the requested messages before the timeout
+
+	// ReceivedNS is when the requested message first arrived, in Unix ns. For a request with a time range, it refers to
+	// the message that completed the requested number. Otherwise it is 0.
 	ReceivedNS int64 `json:"received_ns"`
-	Messages   int   `json:"messages"` // that the node has now; with FromNS and ToNS, those that count
+
+	// Messages is the number of messages that the node has. For a request with a time range, it counts only the
+	// matching messages.
+	Messages int `json:"messages"`
 }
 
 // WatchRequest is the payload of /WATCH.
@@ -336,35 +363,44 @@ const (
 	MissedEvent   = "missed"
 )
 
-// Event is one line that a node sends to a watcher.
+// Event is one line that a node sends to a watcher. Each kind of event sets only some of the fields.
 type Event struct {
-	Event  string `json:"event"`
+	Event  string `json:"event"` // the kind of the event, such as DeliveryEvent
 	Node   int    `json:"node"`
-	TimeNS int64  `json:"time_ns"`          // Unix ns
-	ID     string `json:"id,omitempty"`     // delivery
-	Text   string `json:"text,omitempty"`   // delivery
-	Topic  string `json:"topic,omitempty"`  // delivery
-	Origin int    `json:"origin,omitempty"` // delivery
-	From   int    `json:"from,omitempty"`   // delivery, state: the peer that sent it; 0 at the origin
-	Hops   int    `json:"hops,omitempty"`   // delivery
-	Repair bool   `json:"repair,omitempty"` // delivery: a reconciliation brought it
-	Urgent bool   `json:"urgent,omitempty"` // delivery
-	Peer   int    `json:"peer,omitempty"`   // link, member, tag
-	Member string `json:"member,omitempty"` // member: the new state of Peer
-	Cause  string `json:"cause,omitempty"`  // member; From is who told of it
-	Peers  []int  `json:"peers,omitempty"`  // view: all peers, ascending
-	Link   string `json:"link,omitempty"`   // link: LinkUp or LinkDown
-	Missed int    `json:"missed,omitempty"` // missed: how many events the slow watcher missed
+	TimeNS int64  `json:"time_ns"` // Unix ns
 
-	Key      string   `json:"key,omitempty"`      // state
-	Kind     string   `json:"kind,omitempty"`     // state: see crdt.Value; "" if the key has no value now
-	Value    string   `json:"value,omitempty"`    // state: the beginning of the value, as text
-	Estimate *float64 `json:"estimate,omitempty"` // estimate
+	// A DeliveryEvent describes the delivered message.
+	ID     string `json:"id,omitempty"`
+	Text   string `json:"text,omitempty"`
+	Topic  string `json:"topic,omitempty"`
+	Origin int    `json:"origin,omitempty"`
 
-	TestError *float64 `json:"test_error,omitempty"` // model
+	// From is the peer that sent the message of a DeliveryEvent or the change of a StateEvent; 0 at the origin. In a
+	// MemberEvent, it is the node that reported the new state.
+	From int `json:"from,omitempty"`
 
-	Tag    string `json:"tag,omitempty"`    // tag: NAME=VALUE, of Peer
-	Change string `json:"change,omitempty"` // tag: TagSet, TagRemoved or TagExpired
+	// A DeliveryEvent also describes how the message arrived.
+	Hops   int  `json:"hops,omitempty"`
+	Repair bool `json:"repair,omitempty"` // the message arrived through reconciliation
+	Urgent bool `json:"urgent,omitempty"`
+
+	Peer   int    `json:"peer,omitempty"`   // the node that a LinkEvent, MemberEvent or TagEvent is about
+	Member string `json:"member,omitempty"` // MemberEvent: the new state of Peer
+	Cause  string `json:"cause,omitempty"`  // MemberEvent: why the state changed; see gossip.Cause
+	Peers  []int  `json:"peers,omitempty"`  // ViewEvent: all peers, ascending
+	Link   string `json:"link,omitempty"`   // LinkEvent: LinkUp or LinkDown
+	Missed int    `json:"missed,omitempty"` // MissedEvent: how many events the slow watcher missed
+
+	// A StateEvent describes the key that has changed.
+	Key   string `json:"key,omitempty"`
+	Kind  string `json:"kind,omitempty"`  // see crdt.Value; "" if the key is left without a value
+	Value string `json:"value,omitempty"` // the beginning of the value, as text
+
+	Estimate  *float64 `json:"estimate,omitempty"`   // EstimateEvent: the node's estimate
+	TestError *float64 `json:"test_error,omitempty"` // ModelEvent: the test error of the node's model
+
+	Tag    string `json:"tag,omitempty"`    // TagEvent: the tag of Peer, as NAME=VALUE
+	Change string `json:"change,omitempty"` // TagEvent: TagSet, TagRemoved or TagExpired
 }
 
 // WatchReply is the reply to /WATCH. The events follow.
@@ -383,9 +419,9 @@ type StopRequest struct {
 // StopReply is the reply to /STOP.
 type StopReply struct {
 	Node   int `json:"node"`
-	Unsent int `json:"unsent"` // bytes that peers did not take in time
+	Unsent int `json:"unsent"` // the bytes that peers did not read in time
 
-	// HandedOn reports whether a peer has all messages. If not, those that only this node had are lost. It is
-	// also true if there were none, or if the whole network stops.
+	// HandedOn reports whether each of the node's messages is also at a peer. If not, the messages that only this node
+	// had are lost. It is also true if the node had no messages, or if the whole network stops.
 	HandedOn bool `json:"handed_on"`
 }

@@ -106,11 +106,13 @@ func ParseNew(payload []byte) (relays uint8, text string, err error) {
 	return relays, string(rest), nil
 }
 
-// ParsePost parses the payload of /POST. The relay limit is 1 by default. It is not checked.
+// ParsePost parses the payload of /POST. The relay limit is 1 by default. ParsePost does not check the limit, and
+// returns 0 for one that does not fit into a uint8.
 func ParsePost(payload []byte) (relays uint8, text string, err error) {
 	if relays, text, ok := parsePlainPost(payload); ok {
 		return relays, text, nil
 	}
+
 	post, err := parsePostRequest(payload)
 	if err == nil && post.Topic != "" {
 		return 0, "", fmt.Errorf("%s takes no topic; use %s", VerbPost, VerbPublish)
@@ -129,8 +131,8 @@ func (p PostRequest) Verb() string {
 	return VerbPost
 }
 
-// ParseUrgent parses the payload of /URGENT, which is that of /POST with an optional topic. It has a verb of its
-// own because a node without priorities would ignore a field.
+// ParseUrgent parses the payload of /URGENT, which is the payload of /POST plus an optional topic. Urgent messages need
+// their own verb because a node that does not support priorities would ignore an additional field.
 func ParseUrgent(payload []byte) (PostRequest, error) {
 	post, err := parsePostRequest(payload)
 	if err != nil {
@@ -149,7 +151,7 @@ func parsePostRequest(payload []byte) (PostRequest, error) {
 		return PostRequest{}, fmt.Errorf("the text is %w", errLoneSurrogate)
 	}
 	if post.Relays < 0 || post.Relays > 255 {
-		post.Relays = 0 // also invalid
+		post.Relays = 0 // a conversion to uint8 could make the limit valid, whereas 0 stays invalid
 	}
 	return post, nil
 }
@@ -160,11 +162,13 @@ func parsePlainPost(payload []byte) (relays uint8, text string, ok bool) {
 	if !ok {
 		return 0, "", false
 	}
+
 	s := scanner{rest: rest}
 	b, err := s.str()
 	if err != nil {
 		return 0, "", false
 	}
+
 	if s.rest, ok = bytes.CutPrefix(s.rest, []byte(`,"relays":`)); !ok {
 		return 0, "", false
 	}
@@ -185,7 +189,7 @@ func parseRelays(digits []byte) (uint8, error) {
 	return uint8(n), nil
 }
 
-// ParseNodeID parses a node id: a decimal number without sign, 1 to gossip.MaxNodeID.
+// ParseNodeID parses a node ID: a decimal number without sign, 1 to gossip.MaxNodeID.
 func ParseNodeID(digits []byte) (gossip.NodeID, error) {
 	n, err := strconv.ParseUint(string(digits), 10, 32)
 	if err != nil || n < 1 || n > gossip.MaxNodeID {
@@ -213,6 +217,7 @@ func ParseGet(payload []byte) (which, paths string, err error) {
 		const form = "<all|unread|read>|<all|shortest|longest|shortest & longest>"
 		return "", "", fmt.Errorf(`missing "|" in %s; /GET takes `+form, excerpt(payload))
 	}
+
 	if _, err = ParseWhich([]byte(which)); err != nil {
 		return "", "", err
 	}
@@ -248,11 +253,13 @@ func ParseJSON(payload []byte, v any) error {
 	return nil
 }
 
-// maxLists limits the lists and objects of a payload, and half its commas. An element, even an invalid one,
-// takes more memory than its text. Our own nodes send at most half as many.
+// maxLists limits the number of lists and objects in a payload. A payload may have twice as many commas. The limit is
+// needed because a decoded element, even an invalid one, takes more memory than its text. Our own nodes send at most
+// half of the limit.
 const maxLists = 1 << 17
 
-// ParseLists is ParseJSON for payloads with long lists and without texts. It limits their memory.
+// ParseLists is like ParseJSON, but limits the memory that long lists take; see maxLists. It also counts brackets and
+// commas inside strings, so it is not suitable for payloads with the texts of messages.
 func ParseLists(payload []byte, v any) error {
 	count := func(c string) int { return bytes.Count(payload, []byte(c)) }
 	if count("[")+count("{") > maxLists || count(",") > 2*maxLists {
@@ -271,7 +278,7 @@ func AppendJSON(b []byte, v any) []byte {
 	return append(appendASCII(b, out), '\n')
 }
 
-// AppendReply is AppendJSON for lines that a person may read: it does not escape <, > and &. Packets and journals
+// AppendReply is like AppendJSON, for lines that a person may read: it does not escape <, > and &. Packets and journals
 // keep these escapes, because simulated traffic counts their bytes.
 func AppendReply(b []byte, v any) []byte {
 	var line bytes.Buffer
@@ -285,15 +292,18 @@ func AppendReply(b []byte, v any) []byte {
 
 // AppendRequest appends one request line whose payload is v as JSON.
 func AppendRequest(b []byte, verb string, v any) []byte {
-	return AppendJSON(append(append(b, verb...), ':'), v)
+	b = append(b, verb...)
+	b = append(b, ':')
+	return AppendJSON(b, v)
 }
 
-// explainJSONError replaces the Go types in an error of the JSON decoder by words of JSON.
+// explainJSONError rewrites an error of the JSON decoder so that it names JSON types instead of Go types.
 func explainJSONError(err error) error {
 	wrong, ok := errors.AsType[*json.UnmarshalTypeError](err)
 	if !ok {
 		return err
 	}
+
 	subject := "the payload"
 	if wrong.Field != "" {
 		subject = wrong.Field
@@ -318,7 +328,7 @@ func describeValue(value string) string {
 	return "a " + value
 }
 
-// describeType describes the JSON that a Go type takes.
+// describeType describes the JSON values that can be decoded into a Go type.
 func describeType(t reflect.Type) string {
 	switch t.Kind() {
 	case reflect.Bool:
@@ -337,8 +347,8 @@ func describeType(t reflect.Type) string {
 	return "an object"
 }
 
-// ReservedVerbs returns the verbs of this package, which no protocol or membership may give to a kind of packet.
-// /HELP is not among them: it never occurs on a link, and users' protocols were allowed to have it.
+// ReservedVerbs returns the verbs of this package, which no protocol or membership may use for a kind of packet.
+// /HELP is not reserved: it never occurs on a link, and existing protocols of users may have that verb.
 func ReservedVerbs() []string {
 	return []string{
 		VerbNew, VerbRelay, VerbGet, VerbPeers, VerbRemove, VerbOpen, VerbStatus, VerbPost, VerbMessages, VerbConnect,
