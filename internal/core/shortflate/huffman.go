@@ -1,37 +1,43 @@
 package shortflate
 
 import (
+	"math"
 	"math/bits"
 	"unicode/utf8"
 )
 
 // alphabet counts symbols, and gives them a Huffman code.
 type alphabet struct {
-	counts  [fixedSymbols]uint16
-	lengths [fixedSymbols]uint8  // of the codes; 0 for a symbol that does not occur
-	codes   [fixedSymbols]uint16 // with the first bit as the lowest
-	used    []uint16             // the symbols that occur, ascending
-	space   [fixedSymbols]uint16 // for used
+	// These arrays are indexed by symbol.
+	counts  [fixedSymbols]uint16 // how often the symbol occurs
+	lengths [fixedSymbols]uint8  // the length of the symbol's code in bits; 0 if the symbol does not occur
+	codes   [fixedSymbols]uint16 // the symbol's code, with its first bit as the lowest
+
+	used  []uint16             // the symbols that occur, ascending
+	space [fixedSymbols]uint16 // the backing array of used
 }
 
 const (
+	// maxCodeLength is the length in bits of the longest code that DEFLATE allows.
 	maxCodeLength = 15
-	maxUsed       = utf8.RuneSelf + literalSymbols - endOfBlock
+	// maxUsed is the most symbols that can occur in an alphabet: the ASCII bytes, endOfBlock, and the match lengths.
+	maxUsed = utf8.RuneSelf + literalSymbols - endOfBlock
 )
 
-// reset forgets the counts and the code of the first symbols.
+// reset clears the counts and the code lengths of an alphabet that has the given number of symbols.
 func (a *alphabet) reset(symbols int) {
 	clear(a.counts[:symbols])
 	clear(a.lengths[:symbols])
 	a.used = a.space[:0]
 }
 
-// findUsed adds the symbols of a range that occur to the used ones.
+// findUsed appends to a.used each symbol from first to end-1 that occurs.
 func (a *alphabet) findUsed(first, end int) {
 	count := len(a.used)
 	for i, occurrences := range a.counts[first:end] {
 		a.space[count] = uint16(first + i)
-		count += int(-uint32(occurrences) >> 31) // a branch could not be predicted
+		// This adds 1 if the symbol occurs. It avoids a branch, which the processor could not predict.
+		count += int(-uint32(occurrences) >> 31)
 	}
 	a.used = a.space[:count]
 }
@@ -44,7 +50,7 @@ func (a *alphabet) total() (sum int) {
 	return sum
 }
 
-// setLengths makes a code for the used symbols. It reports false if a code is longer than the limit.
+// setLengths computes the lengths of a Huffman code for the used symbols. It reports false if one exceeds the limit.
 func (a *alphabet) setLengths(limit uint8) bool {
 	count := len(a.used)
 	if count <= 2 {
@@ -53,61 +59,82 @@ func (a *alphabet) setLengths(limit uint8) bool {
 		}
 		return true
 	}
+
 	var sorted, weights [maxUsed + 1]uint16
 	a.sortByCount(sorted[:count])
 	for i, s := range sorted[:count] {
 		weights[i] = a.counts[s]
 	}
-	for i, depth := range leafDepths(weights[:count+1]) {
+
+	depths := leafDepths(weights[:count+1])
+	for i, depth := range depths {
 		a.lengths[sorted[i]] = uint8(depth)
 	}
-	return weights[0] <= uint16(limit)
+	return depths[0] <= uint16(limit) // the rarest symbol has the longest code
 }
 
-// sortByCount sorts the used symbols by their counts, and equals by their numbers. Most counts are small.
+// sortByCount fills sorted with the used symbols, ordered by their counts and then by their numbers. Most counts are
+// small, so it uses a counting sort. All large counts share the last bucket, which an insertion sort keeps in order.
 func (a *alphabet) sortByCount(sorted []uint16) {
 	const largeCount = 31
-	var places [largeCount + 2]uint16
+	var places [largeCount + 2]uint16 // the next free index of sorted for each bucket, once the sums are formed
 	for _, s := range a.used {
 		places[min(a.counts[s], largeCount)+1]++
 	}
 	for count := range largeCount {
 		places[count+1] += places[count]
 	}
+
 	firstLarge := int(places[largeCount])
 	for _, s := range a.used {
-		place := &places[min(a.counts[s], largeCount)]
-		i := int(*place)
-		for *place++; i > firstLarge && a.counts[sorted[i-1]] > a.counts[s]; i-- {
+		bucket := min(a.counts[s], largeCount)
+		i := int(places[bucket])
+		places[bucket]++
+
+		for i > firstLarge && a.counts[sorted[i-1]] > a.counts[s] {
 			sorted[i] = sorted[i-1]
+			i--
 		}
 		sorted[i] = s
 	}
 }
 
-// leafDepths replaces ascending weights by the depths of their leaves in a Huffman tree, and returns these. The slice
-// has one more element. Of equal weights, a tree is merged before a leaf.
+// leafDepths builds a Huffman tree, and returns the depth of each leaf. The argument holds the weights of the leaves in
+// ascending order, followed by one spare element. The result overwrites the weights. If a subtree and a leaf have equal
+// weights, the subtree is merged first.
 func leafDepths(leaves []uint16) []uint16 {
-	const none = 1<<16 - 1
+	const none = math.MaxUint16 // a weight that marks the end of a queue
 	count := len(leaves) - 1
-	var trees, parents, leafParents [maxUsed + 1]uint16 // trees arise in the order of their weights
 	leaves[count] = none
-	leaf, tree := 0, 0 // the first ones without a parent
+
+	// The subtrees are created in ascending order of weight. So the lightest node without a parent is always the next
+	// leaf or the next subtree.
+	var trees [maxUsed + 1]uint16                    // the weight of each subtree
+	var treeParents, leafParents [maxUsed + 1]uint16 // indexes into trees
+	leaf, tree := 0, 0                               // the first leaf and the first subtree without a parent
 	for next := range count - 1 {
 		trees[next] = none
 		var sum uint16
-		for range 2 { // both become children, and the heavier one does so again later
+		for range 2 {
+			// To avoid a branch, both candidates get the parent, but only the lighter one leaves its queue. The parent
+			// of the heavier one is overwritten later.
 			leafWeight, treeWeight := leaves[leaf], trees[tree]
-			leafParents[leaf], parents[tree] = uint16(next), uint16(next)
-			isLeaf := int((uint32(leafWeight) - uint32(treeWeight)) >> 31)
-			sum, leaf, tree = sum+min(leafWeight, treeWeight), leaf+isLeaf, tree+1-isLeaf
+			leafParents[leaf] = uint16(next)
+			treeParents[tree] = uint16(next)
+
+			isLeaf := int((uint32(leafWeight) - uint32(treeWeight)) >> 31) // 1 if the leaf is lighter, or else 0
+			sum += min(leafWeight, treeWeight)
+			leaf += isLeaf
+			tree += 1 - isLeaf
 		}
 		trees[next] = sum
 	}
+
+	// The last subtree is the root. The depths of the subtrees reuse the memory of their weights.
 	depths := trees[:count-1]
 	depths[count-2] = 0
 	for i := count - 3; i >= 0; i-- {
-		depths[i] = depths[parents[i]] + 1
+		depths[i] = depths[treeParents[i]] + 1
 	}
 	for i, parent := range leafParents[:count] {
 		leaves[i] = depths[parent] + 1
@@ -124,6 +151,7 @@ func (a *alphabet) setCodes() {
 	for length := range maxCodeLength {
 		next[length+1] = (next[length] + counts[length]) << 1
 	}
+
 	for _, s := range a.used {
 		length := a.lengths[s]
 		a.codes[s] = bits.Reverse16(next[length]) >> (16 - length)
@@ -131,13 +159,13 @@ func (a *alphabet) setCodes() {
 	}
 }
 
-// bitsOf returns the code of a symbol followed by its extra bits, and their number.
+// bitsOf returns the code of a symbol followed by its extra bits, and the total number of these bits.
 func (a *alphabet) bitsOf(s symbol) (uint32, uint8) {
 	length := a.lengths[s.number]
-	return uint32(a.codes[s.number]) | uint32(s.extra)<<(length%32), length + s.extraBits
+	return uint32(a.codes[s.number]) | (uint32(s.extra) << (length % 32)), length + s.extraBits
 }
 
-// size returns the bits that the counted symbols take with the code of some alphabet.
+// size returns how many bits the symbols that a has counted take with the code of the given alphabet.
 func (a *alphabet) size(code *alphabet) (size int) {
 	for _, s := range a.used {
 		size += int(a.counts[s]) * int(code.lengths[s])
@@ -148,12 +176,20 @@ func (a *alphabet) size(code *alphabet) (size int) {
 // end returns the number of the last used symbol, plus 1.
 func (a *alphabet) end() int { return int(a.used[len(a.used)-1]) + 1 }
 
-// fixedAlphabet returns an alphabet with a code. Each range is a number of symbols, and the length of their codes.
-func fixedAlphabet(ranges ...[2]int) *alphabet {
+// codeRange is a number of consecutive symbols whose codes have the same length.
+type codeRange struct {
+	symbols int
+	length  uint8
+}
+
+// fixedAlphabet returns an alphabet whose code has the given lengths, starting at symbol 0.
+func fixedAlphabet(ranges []codeRange) *alphabet {
 	a := new(alphabet)
 	for _, r := range ranges {
-		for range r[0] {
-			a.lengths[len(a.used)], a.used = uint8(r[1]), append(a.used, uint16(len(a.used)))
+		for range r.symbols {
+			s := uint16(len(a.used))
+			a.lengths[s] = r.length
+			a.used = append(a.used, s)
 		}
 	}
 	a.setCodes()

@@ -7,49 +7,66 @@ import (
 
 // The limits of the search for matches.
 const (
-	minMatch, maxMatch = 4, 258
-	maxCandidates      = 32
-	niceMatch          = 32 // a match of this length ends the search
-	lazyMatch          = 16 // a match of this length is taken without a look at the next position
-
-	hashBits, tableBits = 17, 12
+	minMatch, maxMatch = 4, 258 // the lengths of a match, in bytes
+	maxCandidates      = 32     // how many earlier positions with the same hash are compared
+	niceMatch          = 32     // a match of this length ends the search
+	lazyMatch          = 16     // a match of this length is taken without trying the next position
 )
 
-// matcher finds repetitions in the data.
+const (
+	hashBits  = 17 // the size of a hash
+	tableBits = 12 // the most leading bits of a hash that select its bucket
+)
+
+// matcher finds repetitions in the data. It puts each position into a bucket, by the hash of the four bytes that begin
+// there. Both tables store a position plus 1, so that 0 means none.
 type matcher struct {
 	data     []byte
-	last     [1 << tableBits]uint16 // by the first bits of a hash: the last position with it, plus 1
-	previous [MaxSize]uint16        // by position: the one before it with the same first bits, plus 1
+	last     [1 << tableBits]uint16 // for each bucket, its last position
+	previous [MaxSize]uint16        // for each position, the previous position in its bucket
 }
 
-func hashOf(data []byte) uint32 { return binary.BigEndian.Uint32(data) * 0x1e35a7bd >> (32 - hashBits) }
+// hashOf returns the hash of the first four bytes of data.
+func hashOf(data []byte) uint32 {
+	return (binary.BigEndian.Uint32(data) * 0x1e35a7bd) >> (32 - hashBits)
+}
 
+// index fills the tables for new data.
 func (m *matcher) index(data []byte) {
 	m.data = data
-	shift := hashBits - min(uint(bits.Len(uint(len(data))))+3, tableBits)
-	clear(m.last[:1<<hashBits>>shift])
+
+	// Short data uses fewer buckets, so that there is less to clear.
+	lengthBits := uint(bits.Len(uint(len(data))))
+	bucketBits := min(lengthBits+3, tableBits)
+	clear(m.last[:1<<bucketBits])
 	previous := m.previous[:len(data)]
-	clear(previous[max(len(data)-minMatch, 0):])
-	for i := 0; len(data) >= minMatch; i, data = i+1, data[1:] {
-		last := &m.last[hashOf(data)>>(shift%32)%(1<<tableBits)]
-		previous[i], *last = *last, uint16(i+1)
+	clear(previous[max(len(data)-minMatch, 0):]) // the last positions have too few bytes for a hash
+
+	shift := hashBits - bucketBits
+	for i := 0; len(data) >= minMatch; i++ {
+		// The remainders change no value, but let the compiler omit its checks of the shift and the index.
+		bucket := (hashOf(data) >> (shift % 32)) % (1 << tableBits)
+		previous[i] = m.last[bucket]
+		m.last[bucket] = uint16(i + 1)
+		data = data[1:]
 	}
 }
 
-// match is a repetition of earlier data at some position.
+// match says that the length bytes at position repeat the bytes that begin distance bytes earlier.
 type match struct{ position, length, distance int }
 
-// next returns the first match from a position on that the following position does not surpass. If there is none, it
-// is empty and at the end of the data.
+// next returns the first match at or after from. It prefers the match at the following position if that is longer
+// (lazy matching). If there is no match, it returns an empty one at the end of the data.
 func (m *matcher) next(from int) match {
-	for position, previous := range m.previous[from:len(m.data)] {
+	for offset, previous := range m.previous[from:len(m.data)] {
 		if previous == 0 {
 			continue
 		}
-		best := m.longestAt(from + position)
+		best := m.longestAt(from + offset)
 		if best.length == 0 {
 			continue
 		}
+
 		for best.length < lazyMatch {
 			later := m.longestAt(best.position + 1)
 			if later.length <= best.length {
@@ -62,24 +79,36 @@ func (m *matcher) next(from int) match {
 	return match{position: len(m.data)}
 }
 
-// longestAt returns the nearest of the longest matches at a position, or one of the length 0.
+// longestAt returns the longest match at a position, and the nearest one if several are equally long. If there is no
+// match, the result has the length 0.
 func (m *matcher) longestAt(position int) match {
-	best, rest := match{position: position}, m.data[position:min(position+maxMatch, len(m.data))]
-	for i, tries := int(m.previous[position])-1, 0; i >= 0 && tries < maxCandidates; i = int(m.previous[i]) - 1 {
+	best := match{position: position}
+	rest := m.data[position:min(position+maxMatch, len(m.data))]
+
+	tries := 0
+	for i := m.before(position); i >= 0 && tries < maxCandidates; i = m.before(i) {
 		if hashOf(m.data[i:]) != hashOf(rest) {
 			continue
 		}
 		tries++
-		if length := commonPrefix(rest, m.data[i:]); length >= minMatch && length > best.length {
-			if best.length, best.distance = length, position-i; length >= min(niceMatch, len(rest)) {
-				break
-			}
+
+		length := commonPrefix(rest, m.data[i:])
+		if length < minMatch || length <= best.length {
+			continue
+		}
+		best.length = length
+		best.distance = position - i
+		if length >= min(niceMatch, len(rest)) {
+			break
 		}
 	}
 	return best
 }
 
-// commonPrefix returns how many bytes of a are also the beginning of b, which is longer.
+// before returns the previous position in the bucket of a position, or -1 if there is none.
+func (m *matcher) before(position int) int { return int(m.previous[position]) - 1 }
+
+// commonPrefix returns the length of the common prefix of a and b. b must be at least as long as a.
 func commonPrefix(a, b []byte) int {
 	i := 0
 	for ; i+8 <= len(a); i += 8 {
@@ -95,23 +124,26 @@ func commonPrefix(a, b []byte) int {
 
 // symbol is a symbol of an alphabet, and the extra bits that follow its code.
 type symbol struct {
-	number, extra uint16
-	extraBits     uint8
+	number    uint16 // the index of the symbol in its alphabet
+	extra     uint16 // the value of the extra bits
+	extraBits uint8  // the number of extra bits
 }
 
-// lengthSymbol and distanceSymbol compute the tables of section 3.2.5, in which each group of four or two symbols has
-// one more extra bit.
+// lengthSymbol returns the symbol of the literal alphabet for the length of the match.
 func (m match) lengthSymbol() symbol {
 	if m.length == maxMatch {
 		return symbol{number: literalSymbols - 1}
 	}
-	return groupedSymbol(endOfBlock+1, 2, m.length-3)
+	return groupedSymbol(endOfBlock+1, 2, m.length-3) // the first symbol means a length of 3
 }
 
+// distanceSymbol returns the symbol of the distance alphabet for the distance of the match.
 func (m match) distanceSymbol() symbol { return groupedSymbol(0, 1, m.distance-1) }
 
+// groupedSymbol computes an entry of the tables in section 3.2.5, where the symbol first stands for the value 0. The
+// symbols come in groups of 2^groupBits. The first two groups have no extra bits, and each further group has one more.
 func groupedSymbol(first, groupBits, value int) symbol {
 	extraBits := max(bits.Len(uint(value))-groupBits-1, 0)
-	number := first + extraBits<<groupBits + value>>extraBits
-	return symbol{uint16(number), uint16(value & (1<<extraBits - 1)), uint8(extraBits)}
+	number := first + (extraBits << groupBits) + (value >> extraBits)
+	return symbol{number: uint16(number), extra: uint16(value & ((1 << extraBits) - 1)), extraBits: uint8(extraBits)}
 }
