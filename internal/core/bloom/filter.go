@@ -12,15 +12,15 @@ const (
 	MaxBytes  = 512 << 10
 )
 
-// Filter is a Bloom filter. One with the Size 0 contains nothing.
+// Filter is a Bloom filter. A filter of Size 0 contains nothing.
 type Filter struct {
 	Hashes int    // number of hash functions, 1 to MaxHashes
 	Key    uint32 // selects the hash functions
 	Size   int    // in bits
-	Bits   []byte // bit i is Bits[i/8] >> (i%8) & 1
+	Bits   []byte // bit i is (Bits[i/8] >> (i%8)) & 1
 }
 
-// Check reports why a filter from outside is invalid. The other methods need a valid one.
+// Check returns an error if a received filter is invalid. The other methods require a valid filter.
 func (f *Filter) Check() error {
 	switch {
 	case f.Hashes < 1 || f.Hashes > MaxHashes:
@@ -29,7 +29,7 @@ func (f *Filter) Check() error {
 		return fmt.Errorf("the filter has %d bits, but must have 0 to %d", f.Size, 8*MaxBytes)
 	case len(f.Bits) != bytesFor(f.Size):
 		return fmt.Errorf("a filter of %d bits takes %d bytes, not %d", f.Size, bytesFor(f.Size), len(f.Bits))
-	case f.Size%8 != 0 && f.Bits[f.Size/8]>>(f.Size%8) != 0:
+	case f.Size%8 != 0 && (f.Bits[f.Size/8]>>(f.Size%8)) != 0:
 		return errors.New("the filter has set bits beyond its size")
 	}
 	return nil
@@ -37,21 +37,23 @@ func (f *Filter) Check() error {
 
 func bytesFor(size int) int { return (size + 7) / 8 }
 
-// Contains reports whether an item may be in the set. If not, it certainly is not.
+// Contains reports whether an item may be in the set. If it returns false, the item is certainly not in the set.
 func (f *Filter) Contains(item uint64) bool {
 	if f.Size == 0 {
 		return false
 	}
+
 	start := f.start(item)
 	for i := range f.Hashes {
-		if at := f.position(start, i); f.Bits[at/8]>>(at%8)&1 == 0 {
+		at := f.position(start, i)
+		if (f.Bits[at/8]>>(at%8))&1 == 0 {
 			return false
 		}
 	}
 	return true
 }
 
-// FalsePositiveRate returns the chance that the filter contains an item that is not in its set.
+// FalsePositiveRate returns the probability that the filter contains an item that is not in its set.
 func (f *Filter) FalsePositiveRate() float64 {
 	ones := 0
 	for _, b := range f.Bits {
@@ -60,9 +62,10 @@ func (f *Filter) FalsePositiveRate() float64 {
 	return rateOf(ones, max(f.Size, 1), f.Hashes)
 }
 
-// rateOf returns the false-positive rate of a filter in which so many bits are set.
+// rateOf returns the false-positive rate of a filter that has size bits, of which ones are set.
 func rateOf(ones, size, hashes int) float64 {
-	fill, rate := float64(ones)/float64(size), 1.0
+	fill := float64(ones) / float64(size)
+	rate := 1.0
 	for range hashes {
 		rate = float64(rate * fill)
 	}
@@ -77,18 +80,21 @@ func (f *Filter) add(item uint64) {
 	}
 }
 
+// start returns the value from which position derives the bits of an item.
 func (f *Filter) start(item uint64) uint64 { return mix(item ^ uint64(f.Key)) }
 
-// position returns the bit of the i-th hash function. Each has its own round of mixing: with the usual
-// a + i×b, the positions in a small filter would depend on each other, which raises its rate.
+// position returns the index of the bit that the i-th hash function selects. Each function has its own round of mixing.
+// With the usual a + i×b, the positions in a small filter would be correlated, which raises the false-positive rate.
 func (f *Filter) position(start uint64, i int) uint64 {
-	at, _ := bits.Mul64(mix(start+uint64(i+1)*0x9e3779b97f4a7c15), uint64(f.Size))
+	const gamma = 0x9e3779b97f4a7c15 // the increment of SplitMix64
+	hash := mix(start + uint64(i+1)*gamma)
+	at, _ := bits.Mul64(hash, uint64(f.Size)) // the high word of the product is below Size
 	return at
 }
 
 // mix is the output function of SplitMix64.
 func mix(x uint64) uint64 {
-	x = (x ^ x>>30) * 0xbf58476d1ce4e5b9
-	x = (x ^ x>>27) * 0x94d049bb133111eb
-	return x ^ x>>31
+	x = (x ^ (x >> 30)) * 0xbf58476d1ce4e5b9
+	x = (x ^ (x >> 27)) * 0x94d049bb133111eb
+	return x ^ (x >> 31)
 }

@@ -7,9 +7,9 @@ import (
 
 // Plan builds filters that have a given false-positive rate.
 type Plan struct {
-	rate        float64
-	hashes      int
-	maxSize     int     // bits
+	rate        float64 // the planned false-positive rate
+	hashes      int     // the number of hash functions
+	maxSize     int     // in bits
 	fill        float64 // the fraction of set bits that gives the rate
 	bitsPerItem float64
 }
@@ -20,30 +20,34 @@ type Plan struct {
 const (
 	maxExtraBits = 16
 	maxKeys      = 32
-	tolerance    = 1.08 // see Plan.mismatch
+	tolerance    = 1.08 // the largest acceptable result of Plan.mismatch
 )
 
 // NewPlan returns a plan for a false-positive rate between 0 and 1, both exclusive. The filters have 1 to MaxHashes
 // hash functions, and at most maxBytes, which must be 1 to MaxBytes.
 func NewPlan(rate float64, hashes, maxBytes int) Plan {
-	// The last digits of Pow and Log differ between processors.
+	// The results of Pow and Log are rounded, because their last digits differ between processors.
 	rounded := func(x float64) float64 { return math.Round(x*1e7) / 1e7 }
 	fill := rounded(math.Pow(rate, 1/float64(hashes)))
 	return Plan{
-		rate: rate, hashes: hashes, maxSize: 8 * maxBytes, fill: fill,
+		rate:        rate,
+		hashes:      hashes,
+		maxSize:     8 * maxBytes,
+		fill:        fill,
 		bitsPerItem: rounded(-float64(hashes) / math.Log(1-fill)),
 	}
 }
 
-// BitsPerItem returns the size of a large filter for each item: −k / ln(1 − p^(1/k)) for k hash functions and
+// BitsPerItem returns how many bits a large filter needs per item: −k / ln(1 − p^(1/k)) for k hash functions and
 // the rate p.
 func (p *Plan) BitsPerItem() float64 { return p.bitsPerItem }
 
-// Capacity returns the most items that a filter can have at the planned rate.
+// Capacity returns the maximum number of items that a filter can hold at the planned rate.
 func (p *Plan) Capacity() int { return int(float64(p.maxSize) / p.bitsPerItem) }
 
-// Build returns a filter of distinct items, with a random key. With more items than Capacity, its rate is higher
-// than planned. With so few that no filter has the planned rate, it has the nearest one that Build finds.
+// Build returns a filter of distinct items, with a random key. With more items than Capacity, the filter's rate is
+// higher than planned. With very few items, no filter may have the planned rate, and Build returns the nearest one
+// that it finds.
 func (p *Plan) Build(items []uint64, random *rand.Rand) Filter {
 	if len(items) == 0 {
 		return Filter{Hashes: p.hashes}
@@ -51,15 +55,17 @@ func (p *Plan) Build(items []uint64, random *rand.Rand) Filter {
 	if len(items) > p.Capacity() {
 		return p.filterOf(items, p.maxSize, random.Uint32())
 	}
+
 	size := p.sizeFor(len(items))
 	var best Filter
-	var least float64
+	var leastMismatch float64
 	for try := range maxKeys {
 		f := p.filterOf(items, size, random.Uint32())
-		if mismatch := p.mismatch(f.FalsePositiveRate()); try == 0 || mismatch < least {
-			best, least = f, mismatch
+		mismatch := p.mismatch(f.FalsePositiveRate())
+		if try == 0 || mismatch < leastMismatch {
+			best, leastMismatch = f, mismatch
 		}
-		if least <= tolerance {
+		if leastMismatch <= tolerance {
 			break
 		}
 	}
@@ -74,23 +80,30 @@ func (p *Plan) filterOf(items []uint64, size int, key uint32) Filter {
 	return f
 }
 
-// sizeFor returns the first size, from that of the formula on, at which a whole number of set bits gives the
-// planned rate. If there is none, it returns the size that comes nearest.
+// sizeFor returns the size in bits of a filter for a number of items. It starts with the size that the formula gives,
+// and adds bits until a whole number of set bits gives the planned rate. If no size up to maxExtraBits larger does, it
+// returns the size that comes nearest.
 func (p *Plan) sizeFor(items int) int {
-	first := min(int(math.Ceil(float64(items)*p.bitsPerItem)), p.maxSize)
-	best, least := first, math.Inf(1)
-	for size := first; size <= min(first+maxExtraBits, p.maxSize) && least > tolerance; size++ {
-		ones := min(int(math.Round(float64(size)*p.fill)), items*p.hashes, size-1)
-		if mismatch := p.mismatch(rateOf(ones, size, p.hashes)); mismatch < least {
-			best, least = size, mismatch
+	formulaSize := int(math.Ceil(float64(items) * p.bitsPerItem))
+	first := min(formulaSize, p.maxSize)
+	last := min(first+maxExtraBits, p.maxSize)
+
+	best, leastMismatch := first, math.Inf(1)
+	for size := first; size <= last && leastMismatch > tolerance; size++ {
+		plannedOnes := int(math.Round(float64(size) * p.fill))
+		ones := min(plannedOnes, items*p.hashes, size-1)
+		if mismatch := p.mismatch(rateOf(ones, size, p.hashes)); mismatch < leastMismatch {
+			best, leastMismatch = size, mismatch
 		}
 	}
 	return best
 }
 
-// mismatch returns the factor, 1 or more, between the odds of a false positive at a rate and at the planned one.
-// It is infinite for a filter that contains everything.
+// mismatch compares the odds of a false positive at a rate with the odds at the planned rate. It returns the larger
+// odds divided by the smaller, so the result is at least 1. It is infinite for a filter that contains everything.
 func (p *Plan) mismatch(rate float64) float64 {
-	factor := rate / (1 - rate) / (p.rate / (1 - p.rate))
+	odds := rate / (1 - rate)
+	plannedOdds := p.rate / (1 - p.rate)
+	factor := odds / plannedOdds
 	return max(factor, 1/factor)
 }

@@ -7,39 +7,49 @@ import (
 	"slices"
 )
 
-// Share is what one node has of a Set. The zero value has no rows and no features.
+// Share is the part of a Set that one node has. The zero value has no rows and no features.
 type Share struct {
-	Number int   // from 1
-	Count  int   // of all shares; a node that joins later has a Number above it, and no training rows
-	Train  Table // only this node has these rows
-	Test   Table // the same for all nodes, and used only to measure
+	// Number identifies the share, and starts at 1. A node that joins later has a Number above Count, and no training
+	// rows.
+	Number int
+
+	Count int   // the total number of shares
+	Train Table // the training rows, which only this node has
+	Test  Table // the test rows, which all nodes have and use only to measure their error
 }
 
 // Deal is a division of the training rows among nodes.
 type Deal struct {
 	set  *Set
-	rows [][]int // by share, from 0
+	rows [][]int // rows[i] lists the training rows of the share with the number i+1
 }
 
-// dealStream keeps the draws of a Deal apart from others with the same seed.
+// dealStream separates the random numbers of a Deal from those of other generators with the same seed.
 const dealStream = 0x6465616c
 
 // Deal shuffles the training rows and divides them into shares whose sizes differ by one at most.
 //
 // skew is the fraction of each share that is drawn from rows sorted by class. With 0 every share is a random
-// sample. With 1 each has only one class, except one that has both. Which shares get which class is random.
+// sample. With 1 each share has only one class, except for one share that has both. Which shares get which class is
+// random.
 func (s *Set) Deal(shares int, skew float64, seed uint64) Deal {
 	draws := rand.New(rand.NewPCG(seed, dealStream))
 	order := draws.Perm(s.Train.Len())
+
+	// sortedAmong returns how many of the first n rows that are dealt come from the sorted rows.
 	const billion = 1_000_000_000
-	sortedBefore := func(rows int) int { return partOf(rows, int(math.Round(skew*billion)), billion) }
-	sorted, mixed := order[:sortedBefore(len(order))], order[sortedBefore(len(order)):]
+	skewInBillionths := int(math.Round(skew * billion))
+	sortedAmong := func(n int) int { return partOf(n, skewInBillionths, billion) }
+
+	split := sortedAmong(len(order))
+	sorted, mixed := order[:split], order[split:]
 	slices.SortStableFunc(sorted, func(a, b int) int { return cmp.Compare(s.Train.Classes[a], s.Train.Classes[b]) })
+
 	d := Deal{set: s, rows: make([][]int, shares)}
 	for k, share := range draws.Perm(shares) {
 		begin, end := partOf(len(order), k, shares), partOf(len(order), k+1, shares)
-		low, high := sortedBefore(begin), sortedBefore(end)
-		rows := slices.Concat(sorted[low:high], mixed[begin-low:end-high])
+		sortedBegin, sortedEnd := sortedAmong(begin), sortedAmong(end)
+		rows := slices.Concat(sorted[sortedBegin:sortedEnd], mixed[begin-sortedBegin:end-sortedEnd])
 		draws.Shuffle(len(rows), func(i, j int) { rows[i], rows[j] = rows[j], rows[i] })
 		d.rows[share] = rows
 	}
@@ -49,7 +59,8 @@ func (s *Set) Deal(shares int, skew float64, seed uint64) Deal {
 // partOf returns total × k / parts, rounded down.
 func partOf(total, k, parts int) int { return int(int64(total) * int64(k) / int64(parts)) }
 
-// Share returns a share by its number. It keeps no other training rows in memory.
+// Share returns a share by its number. The share has a copy of its training rows, so it does not keep the other
+// training rows in memory.
 func (d Deal) Share(number int) *Share {
 	var rows []int
 	if number <= len(d.rows) {

@@ -1,7 +1,7 @@
 // Package dataset holds the examples from which nodes learn a classifier with two classes.
 //
 //   - New divides a Table into training and test rows, and standardizes the features.
-//   - Synthetic is the Set that serves without a file; package datafile reads the others.
+//   - Synthetic is the Set that is used if the user gives no file. Package datafile reads files.
 //   - Set.Deal gives each node a Share of the training rows.
 //   - Set.Encode and Decode pass a Set to node processes.
 //

@@ -7,17 +7,24 @@ import (
 	"math"
 )
 
-// magic begins an encoded Set, and has the version of the format.
+// magic is the beginning of an encoded Set, and includes the version of the format.
 const magic = "gossip-data-1\n"
 
-// Encode returns the Set as bytes: magic; the numbers of features, training rows and test rows; for the training
-// and then the test rows, a byte for each class and then all values as IEEE 754 doubles; and the CRC-32 of all
-// that. Numbers are little-endian, and integers have 32 bits.
+// Encode returns the Set as bytes, in this order:
+//
+//   - magic
+//   - the numbers of features, training rows and test rows
+//   - the training rows: one byte for the class of each row, and then all values as IEEE 754 doubles
+//   - the test rows, in the same form
+//   - the CRC-32 of all preceding bytes
+//
+// Numbers are little-endian, and integers have 32 bits.
 func (s *Set) Encode() []byte {
 	b := []byte(magic)
 	for _, count := range []int{s.Train.Features, s.Train.Len(), s.Test.Len()} {
 		b = binary.LittleEndian.AppendUint32(b, uint32(count))
 	}
+
 	for _, t := range []*Table{&s.Train, &s.Test} {
 		b = append(b, t.Classes...)
 		for _, x := range t.Values {
@@ -31,20 +38,26 @@ var errDamaged = errors.New("it is damaged, or from a later version of gossip")
 
 // Decode reads what Encode wrote.
 func Decode(b []byte) (*Set, error) {
-	const header, checksum = len(magic) + 3*4, 4
-	end := len(b) - checksum
-	if end < header || string(b[:len(magic)]) != magic ||
-		crc32.ChecksumIEEE(b[:end]) != binary.LittleEndian.Uint32(b[end:]) {
+	const headerSize, checksumSize = len(magic) + 3*4, 4
+	end := len(b) - checksumSize
+	if end < headerSize || string(b[:len(magic)]) != magic {
 		return nil, errDamaged
 	}
+	if crc32.ChecksumIEEE(b[:end]) != binary.LittleEndian.Uint32(b[end:]) {
+		return nil, errDamaged
+	}
+
 	count := func(k int) int64 { return int64(binary.LittleEndian.Uint32(b[len(magic)+4*k:])) }
-	features, train, test := count(0), count(1), count(2)
-	if features > MaxFeatures || (train+test)*(1+8*features) != int64(end-header) {
+	features, trainRows, testRows := count(0), count(1), count(2)
+	rowSize := 1 + 8*features
+	if features > MaxFeatures || (trainRows+testRows)*rowSize != int64(end-headerSize) {
 		return nil, errDamaged
 	}
-	s, rest := new(Set), b[header:end]
-	s.Train, rest = decodeTable(rest, int(train), int(features))
-	s.Test, _ = decodeTable(rest, int(test), int(features))
+
+	s := new(Set)
+	rest := b[headerSize:end]
+	s.Train, rest = decodeTable(rest, int(trainRows), int(features))
+	s.Test, _ = decodeTable(rest, int(testRows), int(features))
 	return s, nil
 }
 
@@ -53,8 +66,10 @@ func decodeTable(b []byte, rows, features int) (t Table, rest []byte) {
 	for i := range t.Classes {
 		t.Classes[i] = b[i] & 1
 	}
+
+	values := b[rows:]
 	for i := range t.Values {
-		t.Values[i] = math.Float64frombits(binary.LittleEndian.Uint64(b[rows+8*i:]))
+		t.Values[i] = math.Float64frombits(binary.LittleEndian.Uint64(values[8*i:]))
 	}
-	return t, b[rows+8*len(t.Values):]
+	return t, values[8*len(t.Values):]
 }

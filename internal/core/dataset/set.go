@@ -5,10 +5,10 @@ import (
 	"math"
 )
 
-// Table is a list of examples. The zero value has none.
+// Table is a list of examples, one per row. The zero value is empty.
 type Table struct {
-	Features int
-	Values   []float64 // row by row
+	Features int       // the number of values in each row
+	Values   []float64 // the values of all rows, row by row
 	Classes  []uint8   // 0 or 1, one for each row
 }
 
@@ -19,16 +19,23 @@ func (t *Table) Len() int { return len(t.Classes) }
 func (t *Table) Row(i int) []float64 { return t.Values[i*t.Features : (i+1)*t.Features] }
 
 func (t *Table) addRow(from *Table, i int) {
-	t.Values, t.Classes = append(t.Values, from.Row(i)...), append(t.Classes, from.Classes[i])
+	t.Values = append(t.Values, from.Row(i)...)
+	t.Classes = append(t.Classes, from.Classes[i])
 }
 
-// pick returns a table with a copy of some rows.
+// pick returns a table with a copy of the given rows.
 func (t *Table) pick(rows []int) Table {
 	picked := Table{Features: t.Features, Values: make([]float64, 0, len(rows)*t.Features)}
 	for _, i := range rows {
 		picked.addRow(t, i)
 	}
 	return picked
+}
+
+func (t *Table) swapClasses() {
+	for i := range t.Classes {
+		t.Classes[i] ^= 1
+	}
 }
 
 func (t *Table) countClasses() (counts [2]int) {
@@ -47,7 +54,7 @@ const (
 
 // Set is a Table that is ready for learning. It never changes, so goroutines may share it.
 //
-// Class 0 is the more frequent class of the training rows, so that a model without weights predicts that one.
+// Class 0 is the more frequent class of the training rows, so that a model without weights predicts that class.
 type Set struct {
 	Train, Test Table
 }
@@ -55,39 +62,42 @@ type Set struct {
 // testEvery is the distance between two test rows.
 const testEvery = 10
 
-// New makes a Set. Rows 1, 11, 21 and so on are the test rows. If they misrepresent the classes, as in a table
-// whose classes alternate, every tenth row of each class is one instead. Each class needs two rows.
+// New makes a Set. Rows 1, 11, 21 and so on are the test rows. If these misrepresent the classes, as in a table whose
+// classes alternate, the test rows are every tenth row of each class instead. Each class needs at least two rows.
 func New(all *Table) (*Set, error) {
 	if counts := all.countClasses(); min(counts[0], counts[1]) < 2 {
 		return nil, fmt.Errorf("each class needs a row for training and one for testing, but they have %d and %d",
 			counts[0], counts[1])
 	}
+
 	s := divide(all, false)
 	if !s.hasTypicalTest() {
 		s = divide(all, true)
 	}
+
 	if counts := s.Train.countClasses(); counts[1] > counts[0] {
-		for _, classes := range [][]uint8{s.Train.Classes, s.Test.Classes} {
-			for i := range classes {
-				classes[i] ^= 1
-			}
-		}
+		s.Train.swapClasses()
+		s.Test.swapClasses()
 	}
+
 	for column := range all.Features {
 		s.standardize(column)
 	}
 	return s, nil
 }
 
+// divide makes every tenth row a test row. With byClass, it counts the rows of each class separately.
 func divide(all *Table, byClass bool) *Set {
 	var train, test []int
-	var seen [2]int
+	var seen [2]int // the number of rows so far, by class
 	for i, class := range all.Classes {
 		position := i
 		if byClass {
 			position = seen[class]
 		}
-		if seen[class]++; position%testEvery == 0 {
+		seen[class]++
+
+		if position%testEvery == 0 {
 			test = append(test, i)
 		} else {
 			train = append(train, i)
@@ -96,11 +106,14 @@ func divide(all *Table, byClass bool) *Set {
 	return &Set{Train: all.pick(train), Test: all.pick(test)}
 }
 
-// hasTypicalTest reports whether the test rows are between a twentieth and a fifth of each class.
+// hasTypicalTest reports whether, for each class, between a twentieth and a fifth of its rows are test rows.
 func (s *Set) hasTypicalTest() bool {
 	train := s.Train.countClasses()
-	for class, count := range s.Test.countClasses() {
-		if all := count + train[class]; 2*testEvery*count < all || testEvery*count > 2*all {
+	for class, testRows := range s.Test.countClasses() {
+		allRows := testRows + train[class]
+		isTooFew := 2*testEvery*testRows < allRows
+		isTooMany := testEvery*testRows > 2*allRows
+		if isTooFew || isTooMany {
 			return false
 		}
 	}
@@ -113,29 +126,41 @@ const maxDeviations = 1e6
 // standardize gives a feature the mean 0 and the standard deviation 1 over the training rows. A feature that is
 // constant there becomes 0.
 func (s *Set) standardize(column int) {
-	train, count := &s.Train, float64(s.Train.Len())
-	first, sum, squares := train.Values[column], 0.0, 0.0
-	for i := range train.Len() {
-		sum += train.Row(i)[column] - first // so that the mean of equal values is exact
-	}
-	mean := first + sum/count
-	for i := range train.Len() {
-		distance := train.Row(i)[column] - mean
-		squares += float64(distance * distance)
-	}
-	deviation := math.Sqrt(squares / count)
-	for _, t := range []*Table{train, &s.Test} {
+	mean, deviation := s.Train.meanAndDeviation(column)
+	for _, t := range []*Table{&s.Train, &s.Test} {
 		for i := range t.Len() {
-			if x := &t.Row(i)[column]; deviation == 0 {
-				*x = 0
-			} else {
-				*x = min(max((*x-mean)/deviation, -maxDeviations), maxDeviations)
+			row := t.Row(i)
+			if deviation == 0 {
+				row[column] = 0
+				continue
 			}
+			standardized := (row[column] - mean) / deviation
+			row[column] = min(max(standardized, -maxDeviations), maxDeviations)
 		}
 	}
 }
 
-// Size is how large a Set is.
+// meanAndDeviation returns the mean and the standard deviation of a feature.
+func (t *Table) meanAndDeviation(column int) (mean, deviation float64) {
+	count := float64(t.Len())
+
+	// The sum is relative to the first value, so that the mean of equal values is exact.
+	first := t.Values[column]
+	sum := 0.0
+	for i := range t.Len() {
+		sum += t.Row(i)[column] - first
+	}
+	mean = first + sum/count
+
+	squares := 0.0
+	for i := range t.Len() {
+		distance := t.Row(i)[column] - mean
+		squares += float64(distance * distance)
+	}
+	return mean, math.Sqrt(squares / count)
+}
+
+// Size holds the dimensions of a Set.
 type Size struct {
 	TrainingRows int `json:"training_rows"`
 	TestRows     int `json:"test_rows"`
@@ -143,7 +168,9 @@ type Size struct {
 }
 
 // Size returns the numbers of rows and features.
-func (s *Set) Size() Size { return Size{s.Train.Len(), s.Test.Len(), s.Train.Features} }
+func (s *Set) Size() Size {
+	return Size{TrainingRows: s.Train.Len(), TestRows: s.Test.Len(), Features: s.Train.Features}
+}
 
 // BaselineError returns the test error of always predicting the more frequent class.
 func (s *Set) BaselineError() float64 {

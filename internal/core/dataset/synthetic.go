@@ -11,7 +11,7 @@ const (
 	syntheticFeatures = 40
 	syntheticSeed     = 1
 	rareClassFraction = 0.4
-	largestShift      = 0.8 // between the means of the classes in one feature, in standard deviations
+	largestShift      = 0.8 // the largest difference between the class means of a feature, in standard deviations
 )
 
 // Synthetic returns the same Set on every call and machine. Its features are independent and nearly normal, and
@@ -28,17 +28,19 @@ var synthetic = sync.OnceValue(func() *Set {
 			class = 1
 		}
 		all.Classes = append(all.Classes, class)
+
 		for column := range syntheticFeatures {
 			shift := largestShift * float64(int(class)*(column+1)) / syntheticFeatures
 			all.Values = append(all.Values, nearlyNormal(draws)+shift)
 		}
 	}
+
 	set, _ := New(all) // both classes have many rows
 	return set
 })
 
-// nearlyNormal returns a number with mean 0 and variance 1. Rand.NormFloat64 uses math.Log and math.Exp, whose
-// last bits differ between processors.
+// nearlyNormal returns a random number with mean 0 and variance 1, as the sum of 12 uniform numbers. It avoids
+// Rand.NormFloat64, which uses math.Log and math.Exp, whose last bits differ between processors.
 func nearlyNormal(draws *rand.Rand) float64 {
 	const terms, steps = 12, 1 << 16
 	sum := 0

@@ -1,5 +1,5 @@
-// Package decimal reads and writes whole numbers eight digits at a time. Every relay and every notice on a link
-// has a time in nanoseconds, with 19 digits, which strconv handles one or two digits at a time. Len and Range
+// Package decimal reads and writes integers eight digits at a time, whereas strconv handles one or two at a time. That
+// matters because every relay and every notice on a link has a time in nanoseconds, with 19 digits. Len and Range
 // count digits for the sizes of packets.
 //
 //	b := decimal.Append(nil, 1700000000000000001)

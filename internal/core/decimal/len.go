@@ -5,30 +5,36 @@ import (
 	"math/bits"
 )
 
-// Len returns the number of digits. It has no branch, which the processor could not predict in a list of numbers.
+// Len returns the number of decimal digits of v. It avoids branches, because the processor could not predict them in
+// a list of numbers.
 func Len(v uint32) int {
-	// 1233/4096 is about log10(2), so the number has this many digits, or one more.
-	least := bits.Len64(2*uint64(v)+1) * 1233 >> 12
-	return least + int((nines[least]-uint64(v|1))>>63) // the difference wraps around if v is larger
+	// 1233/4096 is about log10(2), so v has either least or least+1 digits.
+	least := (bits.Len64(2*uint64(v)+1) * 1233) >> 12
+	// If v exceeds nines[least], the difference wraps around, and its highest bit is 1. v|1 gives 0 one digit.
+	return least + int((nines[least]-uint64(v|1))>>63)
 }
 
-// nines has the largest number with some digits.
+// nines[i] is the largest number with i digits.
 var nines = [...]uint64{0, 9, 99, 999, 9999, 99999, 999999, 9999999, 99999999, 999999999}
 
-// Range is the numbers with Len digits.
+// Range is the set of numbers that have Len digits.
 type Range struct {
-	Len         int
-	least, span uint32
+	Len   int
+	least uint32 // the smallest number in the range
+	span  uint32 // the largest number minus the smallest
 }
 
 // RangeOf returns the numbers that have as many digits as v.
 func RangeOf(v uint32) Range {
 	digits := Len(v)
-	least, most := nines[digits-1]+min(uint64(digits-1), 1), uint64(math.MaxUint32)
+	least, most := uint64(0), uint64(math.MaxUint32)
+	if digits > 1 {
+		least = nines[digits-1] + 1
+	}
 	if digits < len(nines) {
 		most = nines[digits]
 	}
-	return Range{digits, uint32(least), uint32(most - least)}
+	return Range{Len: digits, least: uint32(least), span: uint32(most - least)}
 }
 
 // Has reports whether a number is in the range.

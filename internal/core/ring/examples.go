@@ -6,20 +6,22 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// maxExamples limits the search for a key. A node with a millionth of the ring still owns one of these keys more
-// often than not.
+// maxExamples is the number of ExampleKeys, and so limits the search for a key. A node with a millionth of the ring
+// still owns one of these keys more often than not.
 const maxExamples = 1 << 20
 
 // ExampleKeys yields key-1, key-2 and so on, each with its position.
 func ExampleKeys(yield func(string, uint64) bool) {
 	for i := 1; i <= maxExamples; i++ {
-		if key := "key-" + strconv.Itoa(i); !yield(key, Position(key)) {
+		key := "key-" + strconv.Itoa(i)
+		if !yield(key, Position(key)) {
 			return
 		}
 	}
 }
 
-// OwnedKeys returns the first of the ExampleKeys that each member owns. A member with a tiny share may have none.
+// OwnedKeys returns, for each member, the first of the ExampleKeys that it owns. A member with a tiny share may be
+// missing from the result.
 func (r Ring) OwnedKeys() map[gossip.NodeID]string {
 	keys := make(map[gossip.NodeID]string, len(r.members))
 	for key, position := range ExampleKeys {
@@ -33,7 +35,7 @@ func (r Ring) OwnedKeys() map[gossip.NodeID]string {
 	return keys
 }
 
-// DisputedKey returns the first of the ExampleKeys whose preference list differs among some rings, or "".
+// DisputedKey returns the first of the ExampleKeys whose preference list is not the same in all rings, or "".
 func DisputedKey(replicas int, rings ...Ring) string {
 	for key, position := range ExampleKeys {
 		if ListsDiffer(position, replicas, rings...) {

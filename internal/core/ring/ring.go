@@ -23,17 +23,17 @@ type Member struct {
 	IsDown bool
 }
 
-// MembersOf returns the ring as a node sees it, ascending by ID. The node must keep tokens.
+// MembersOf returns the members of the ring as a node sees them, ascending by ID. The node must keep tokens.
 func MembersOf(node *gossip.Node) (members []Member) {
 	for id := range node.TokenOwners() {
 		m, isKnown := node.Member(id)
 		isDown := id != node.ID() && (!isKnown || m.State.Gone())
-		members = append(members, Member{id, slices.Clone(node.Tokens(id)), isDown})
+		members = append(members, Member{ID: id, Tokens: slices.Clone(node.Tokens(id)), IsDown: isDown})
 	}
 	return members
 }
 
-// Digest returns a hash of the IDs and tokens of members. It does not depend on which are down.
+// Digest returns a hash of the IDs and tokens of members. It does not depend on which members are down.
 func Digest(members []Member) (digest uint64) {
 	for _, m := range members {
 		for _, token := range m.Tokens {
@@ -45,21 +45,23 @@ func Digest(members []Member) (digest uint64) {
 
 func byID(a, b Member) int { return cmp.Compare(a.ID, b.ID) }
 
-// Ring is the tokens of some nodes. It does not change.
+// Ring holds the tokens of a set of nodes. It is immutable.
 type Ring struct {
-	members []Member // ascending by ID; each has a token
-	tokens  []token  // ascending; of equal tokens, that of the lowest ID comes first
+	members []Member // ascending by ID; each member has at least one token
+	tokens  []token  // ascending by position, and then by the ID of the member
 }
 
 type token struct {
 	position uint64
-	member   int // an index of Ring.members
+	member   int // an index into Ring.members
 }
 
-// New returns the ring of members with different IDs. It leaves out those without tokens.
+// New returns the ring of members, which must have distinct IDs. It leaves out the members that have no tokens.
 func New(members []Member) Ring {
-	r := Ring{members: slices.DeleteFunc(slices.Clone(members), func(m Member) bool { return len(m.Tokens) == 0 })}
+	hasNoTokens := func(m Member) bool { return len(m.Tokens) == 0 }
+	r := Ring{members: slices.DeleteFunc(slices.Clone(members), hasNoTokens)}
 	slices.SortFunc(r.members, byID)
+
 	for i, m := range r.members {
 		for _, position := range m.Tokens {
 			r.tokens = append(r.tokens, token{position, i})
@@ -77,8 +79,9 @@ func (r Ring) Members() []Member { return r.members }
 // Placement says which nodes store a key.
 type Placement struct {
 	Nodes []gossip.NodeID // the preference list, which begins with the owner
-	Down  []gossip.NodeID // those of Nodes that are down, in the same order
-	// StandIns[i] takes the writes for Down[i] (hinted handoff). It is shorter if too few nodes are up.
+	Down  []gossip.NodeID // the nodes of the preference list that are down, in the same order
+
+	// StandIns[i] takes the writes for Down[i] (hinted handoff). StandIns is shorter than Down if too few nodes are up.
 	StandIns []gossip.NodeID
 }
 
@@ -88,7 +91,8 @@ func (r Ring) Locate(position uint64, replicas int) (p Placement) {
 	for m := range r.clockwise(position) {
 		switch {
 		case len(p.Nodes) < replicas:
-			if p.Nodes = append(p.Nodes, m.ID); m.IsDown {
+			p.Nodes = append(p.Nodes, m.ID)
+			if m.IsDown {
 				p.Down = append(p.Down, m.ID)
 			}
 		case len(p.StandIns) == len(p.Down):
@@ -116,20 +120,25 @@ func (r Ring) next(position uint64) int {
 	return i % len(r.tokens)
 }
 
-// clockwise yields each member once, in the order of their first tokens from a position on.
+// clockwise yields each member once, in the order in which a clockwise walk from a position meets their tokens.
 func (r Ring) clockwise(position uint64) iter.Seq[Member] {
 	return func(yield func(Member) bool) {
 		if len(r.tokens) == 0 {
 			return
 		}
+
 		seen := make([]bool, len(r.members))
-		for i, left := r.next(position), len(r.members); left > 0; i = (i + 1) % len(r.tokens) {
-			if k := r.tokens[i].member; !seen[k] {
-				if !yield(r.members[k]) {
-					return
-				}
-				seen[k], left = true, left-1
+		unseen := len(r.members)
+		for i := r.next(position); unseen > 0; i = (i + 1) % len(r.tokens) {
+			member := r.tokens[i].member
+			if seen[member] {
+				continue
 			}
+			if !yield(r.members[member]) {
+				return
+			}
+			seen[member] = true
+			unseen--
 		}
 	}
 }

@@ -10,7 +10,7 @@ import (
 // Share is how much of the ring a node has, as fractions of all keys.
 type Share struct {
 	Owned  float64 // the keys whose preference list begins with the node
-	Stored float64 // the keys whose preference list contains it
+	Stored float64 // the keys whose preference list contains the node
 }
 
 // Shares returns the share of each member.
@@ -19,7 +19,8 @@ func (r Ring) Shares(replicas int) map[gossip.NodeID]Share {
 	for end, length := range arcs(r) {
 		for i, id := range r.Locate(end, replicas).Nodes {
 			share := shares[id]
-			if share.Stored += length; i == 0 {
+			share.Stored += length
+			if i == 0 {
 				share.Owned += length
 			}
 			shares[id] = share
@@ -28,16 +29,17 @@ func (r Ring) Shares(replicas int) map[gossip.NodeID]Share {
 	return shares
 }
 
-// Difference is how rings differ, as fractions of all keys. It does not depend on which nodes are down.
+// Difference measures how rings differ, as fractions of all keys. It does not depend on which nodes are down.
 type Difference struct {
 	Owners float64 // the keys that do not have the same owner in all rings
-	Lists  float64 // the keys that do not have the same preference list
+	Lists  float64 // the keys that do not have the same preference list in all rings
 }
 
-// Compare returns how some rings differ.
+// Compare returns how the given rings differ.
 func Compare(replicas int, rings ...Ring) (d Difference) {
 	for end, length := range arcs(rings...) {
-		if slices.ContainsFunc(rings[1:], func(r Ring) bool { return r.Owner(end) != rings[0].Owner(end) }) {
+		hasOtherOwner := func(r Ring) bool { return r.Owner(end) != rings[0].Owner(end) }
+		if slices.ContainsFunc(rings[1:], hasOtherOwner) {
 			d.Owners += length
 		}
 		if ListsDiffer(end, replicas, rings...) {
@@ -47,7 +49,7 @@ func Compare(replicas int, rings ...Ring) (d Difference) {
 	return d
 }
 
-// ListsDiffer reports whether a position has different preference lists in some rings.
+// ListsDiffer reports whether the rings disagree on the preference list of a position.
 func ListsDiffer(position uint64, replicas int, rings ...Ring) bool {
 	if len(rings) < 2 {
 		return false
@@ -58,7 +60,7 @@ func ListsDiffer(position uint64, replicas int, rings ...Ring) bool {
 	})
 }
 
-// Gains returns for each node the fraction of all keys that it owns in one ring, and did not own in an earlier one.
+// Gains returns, for each node, the fraction of all keys that it owns in the ring after, but not in the ring before.
 func Gains(before, after Ring) map[gossip.NodeID]float64 {
 	gains := make(map[gossip.NodeID]float64)
 	for end, length := range arcs(before, after) {
@@ -69,8 +71,8 @@ func Gains(before, after Ring) map[gossip.NodeID]float64 {
 	return gains
 }
 
-// arcs cuts the ring at the tokens of some rings, and yields the last position of each arc with its fraction of
-// the ring. In each of the rings, all positions of an arc have the same placement.
+// arcs cuts the ring into arcs at the tokens of all given rings. It yields the last position of each arc, and its
+// length as a fraction of the ring. Within each given ring, all positions of an arc have the same placement.
 func arcs(rings ...Ring) iter.Seq2[uint64, float64] {
 	var ends []uint64
 	for _, r := range rings {
@@ -80,11 +82,13 @@ func arcs(rings ...Ring) iter.Seq2[uint64, float64] {
 	}
 	slices.Sort(ends)
 	ends = slices.Compact(ends)
+
 	return func(yield func(uint64, float64) bool) {
 		for i, end := range ends {
-			length := fraction(end) - fraction(ends[(i+len(ends)-1)%len(ends)])
-			if i == 0 { // the arc that passes 0
-				length++
+			previous := ends[(i+len(ends)-1)%len(ends)]
+			length := fraction(end) - fraction(previous)
+			if i == 0 {
+				length++ // the first arc wraps around position 0
 			}
 			if !yield(end, length) {
 				return

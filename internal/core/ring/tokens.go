@@ -10,9 +10,10 @@ import (
 // arguments, so a node that restarts without any stored state has the same tokens. With one seed, no two nodes
 // share a token.
 func Tokens(seed uint64, id gossip.NodeID, count int) []uint64 {
-	tokens, offset := make([]uint64, count), gossip.Scramble(seed)
+	offset := gossip.Scramble(seed)
+	tokens := make([]uint64, count)
 	for k := range tokens {
-		tokens[k] = gossip.Scramble(offset + uint64(id)<<32 + uint64(k))
+		tokens[k] = gossip.Scramble(offset + (uint64(id) << 32) + uint64(k))
 	}
 	slices.Sort(tokens)
 	return tokens

@@ -1,3 +1,3 @@
-// Package sample draws members of a view by their age: at random, the youngest or the oldest. It serves the
-// command sample-peers, and the membership sampling when it chooses partners.
+// Package sample draws members of a view: at random, or the youngest or the oldest first. The command sample-peers
+// uses it, and so does the membership named sampling when it chooses partners.
 package sample

@@ -13,15 +13,15 @@ type Order uint8
 
 // The orders. Members of the same age are in random order.
 const (
-	Uniform Order = iota
-	Head          // the youngest
-	Tail          // the oldest
+	Uniform Order = iota // all members in random order
+	Head                 // the youngest first
+	Tail                 // the oldest first
 )
 
 // Orders returns the names of the orders.
 func Orders() []string { return []string{Uniform: "uniform", Head: "head", Tail: "tail"} }
 
-// SortByAge puts members into an order.
+// SortByAge arranges members in the given order.
 func SortByAge[M any](members []M, order Order, age func(M) uint32, random *rand.Rand) {
 	random.Shuffle(len(members), func(i, j int) { members[i], members[j] = members[j], members[i] })
 	if order != Uniform {
@@ -38,46 +38,49 @@ type Candidate struct {
 	Age uint32 // see gossip.Node.Age
 }
 
-// Sampler chooses members for other programs to talk to. The zero value is ready.
+// Sampler chooses members for other programs to contact. The zero value is ready to use.
 type Sampler struct {
-	dealt map[gossip.NodeID]bool
+	returned map[gossip.NodeID]bool // the members that uniform samples have returned in the current round
 }
 
-// Sample returns up to count different members. With Uniform it repeats none until it has returned all. It
-// reorders the argument.
+// Sample returns up to count distinct members. With Uniform, it works in rounds: successive calls repeat no member
+// until they have returned all members. Sample reorders the members argument.
 func (s *Sampler) Sample(members []Candidate, count int, order Order, random *rand.Rand) []Candidate {
 	SortByAge(members, order, func(c Candidate) uint32 { return c.Age }, random)
 	count = min(count, len(members))
 	if order != Uniform {
 		return members[:count]
 	}
-	var fresh, dealt []Candidate
+
+	var fresh, returned []Candidate
 	for _, m := range members {
-		if s.dealt[m.ID] {
-			dealt = append(dealt, m)
+		if s.returned[m.ID] {
+			returned = append(returned, m)
 		} else {
 			fresh = append(fresh, m)
 		}
 	}
-	sample := slices.Concat(fresh, dealt)[:count]
-	dealt = append(dealt, sample...)
-	if count >= len(fresh) {
-		dealt = sample[len(fresh):] // a new round has begun
+	sample := slices.Concat(fresh, returned)[:count]
+
+	if count < len(fresh) {
+		returned = append(returned, sample...)
+	} else {
+		returned = sample[len(fresh):] // the round is complete, and the rest of the sample begins the next one
 	}
-	s.dealt = make(map[gossip.NodeID]bool)
-	for _, m := range dealt {
-		s.dealt[m.ID] = true
+	s.returned = make(map[gossip.NodeID]bool)
+	for _, m := range returned {
+		s.returned[m.ID] = true
 	}
 	return sample
 }
 
-// maxSamplers bounds the memory that clients can make a node spend on the rounds of their queries.
+// maxSamplers limits the Samplers that a node keeps, and so the memory that the queries of its clients can take.
 const maxSamplers = 256
 
-// Samplers has a Sampler for each kind of query, so that each is fair however they interleave. Beyond 256 kinds,
-// it forgets the one that was unused for the longest time. The zero value is ready.
+// Samplers has a Sampler for each kind of query, so that each kind gets fair samples however the queries interleave.
+// Beyond 256 kinds, it forgets the least recently used Sampler. The zero value is ready to use.
 type Samplers struct {
-	byUse []namedSampler // the most recent last
+	byUse []namedSampler // ordered from the least to the most recently used
 }
 
 type namedSampler struct {

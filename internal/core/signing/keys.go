@@ -34,7 +34,7 @@ func DeriveKey(secret []byte, node gossip.NodeID) PrivateKey {
 	return PrivateKey(mac.Sum(nil))
 }
 
-// privateLabel tells the file of a private key from other files with 32 bytes in base64.
+// privateLabel distinguishes the file of a private key from other files with 32 bytes in base64.
 const privateLabel = "ed25519-private-key"
 
 // ParsePrivateKey reads what PrivateKey.Encode writes. Its error does not quote the text.
@@ -49,12 +49,14 @@ func ParsePrivateKey(text []byte) (PrivateKey, error) {
 
 // Encode returns the content of a file with the key.
 func (k PrivateKey) Encode() []byte {
-	return append(base64.StdEncoding.AppendEncode([]byte(privateLabel+" "), k[:]), '\n')
+	text := base64.StdEncoding.AppendEncode([]byte(privateLabel+" "), k[:])
+	return append(text, '\n')
 }
 
 // Public returns the public half of the key pair.
 func (k PrivateKey) Public() [ed25519.PublicKeySize]byte {
-	return [ed25519.PublicKeySize]byte(k.expand().Public().(ed25519.PublicKey))
+	public := k.expand().Public().(ed25519.PublicKey)
+	return [ed25519.PublicKeySize]byte(public)
 }
 
 func (k PrivateKey) expand() ed25519.PrivateKey { return ed25519.NewKeyFromSeed(k[:]) }
@@ -68,22 +70,25 @@ type PublicKey struct {
 // PublicKeys lists the keys of the nodes of a network, ascending by node.
 type PublicKeys []PublicKey
 
-// ParsePublicKeys reads what PublicKeys.Encode writes. The lines may have any order. It skips blank lines and
-// those that begin with #.
+// ParsePublicKeys reads what PublicKeys.Encode writes. The lines may be in any order. It skips blank lines, and lines
+// that begin with #.
 func ParsePublicKeys(text []byte) (PublicKeys, error) {
 	keys := make(PublicKeys, 0, bytes.Count(text, []byte("\n")))
 	number := 0
 	for line := range bytes.Lines(text) {
 		number++
-		if line = bytes.TrimSpace(line); len(line) == 0 || line[0] == '#' {
+		line = bytes.TrimSpace(line)
+		if len(line) == 0 || line[0] == '#' {
 			continue
 		}
+
 		key, ok := parsePublicKey(line)
 		if !ok {
 			return nil, fmt.Errorf("line %d is not a node ID followed by 32 bytes in base64", number)
 		}
 		keys = append(keys, key)
 	}
+
 	slices.SortFunc(keys, func(a, b PublicKey) int { return cmp.Compare(a.Node, b.Node) })
 	for i := 1; i < len(keys); i++ {
 		if keys[i].Node == keys[i-1].Node {
@@ -98,16 +103,20 @@ func parsePublicKey(line []byte) (_ PublicKey, ok bool) {
 	if len(words) != 2 {
 		return PublicKey{}, false
 	}
+
 	id, err := strconv.ParseUint(string(words[0]), 10, 32)
-	key, ok := decodeKey(words[1])
-	return PublicKey{gossip.NodeID(id), key}, ok && err == nil && id >= 1 && id <= gossip.MaxNodeID
+	isValidID := err == nil && id >= 1 && id <= gossip.MaxNodeID
+	key, isValidKey := decodeKey(words[1])
+	return PublicKey{Node: gossip.NodeID(id), Key: key}, isValidID && isValidKey
 }
 
 // Encode returns one line for each key: the ID of the node, a space, and the key in base64.
 func (p PublicKeys) Encode() (text []byte) {
 	for _, k := range p {
-		text = append(strconv.AppendUint(text, uint64(k.Node), 10), ' ')
-		text = append(base64.StdEncoding.AppendEncode(text, k.Key[:]), '\n')
+		text = strconv.AppendUint(text, uint64(k.Node), 10)
+		text = append(text, ' ')
+		text = base64.StdEncoding.AppendEncode(text, k.Key[:])
+		text = append(text, '\n')
 	}
 	return text
 }

@@ -14,8 +14,8 @@ type Keyring struct {
 	public  PublicKeys
 }
 
-// NewKeyring returns the Signer of a node. It fails unless the public keys have that of the private key for the
-// node, because all peers would reject its messages.
+// NewKeyring returns the Signer of a node. It fails unless the node's entry in the public keys matches the private key,
+// because all peers would otherwise reject the node's messages.
 func NewKeyring(node gossip.NodeID, key PrivateKey, public PublicKeys) (*Keyring, error) {
 	private := key.expand()
 	switch listed := public.of(node); {
@@ -36,9 +36,12 @@ func (k *Keyring) Verify(m *gossip.Message) bool { return verify(k.public.of(m.O
 // Simulated is the gossip.Signer of all nodes of a simulation. It derives the key of an origin at its first use,
 // and verifies each distinct message once, however many nodes receive it.
 type Simulated struct {
-	secret   []byte
-	keys     map[gossip.NodeID]ed25519.PrivateKey
-	verdicts map[gossip.Key][]verdict // by key, so that a lookup need not hash a long text
+	secret []byte
+	keys   map[gossip.NodeID]ed25519.PrivateKey
+
+	// verdicts caches the results of Verify. It is indexed by the key of a message, so that a lookup need not hash a
+	// long text.
+	verdicts map[gossip.Key][]verdict
 }
 
 type verdict struct {
@@ -65,7 +68,9 @@ func (s *Simulated) Verify(m *gossip.Message) bool {
 			return v.isAuthentic
 		}
 	}
-	isAuthentic := verify(s.keyOf(m.Origin).Public().(ed25519.PublicKey), m)
+
+	public := s.keyOf(m.Origin).Public().(ed25519.PublicKey)
+	isAuthentic := verify(public, m)
 	s.verdicts[m.Key] = append(s.verdicts[m.Key], verdict{m, isAuthentic})
 	return isAuthentic
 }
@@ -89,11 +94,13 @@ func verify(key ed25519.PublicKey, m *gossip.Message) bool {
 // signedBytes returns what the origin signs. Only the text can contain a newline, and it comes last, so two
 // different messages never have the same bytes.
 func signedBytes(m *gossip.Message) []byte {
-	const header = 64 // bytes, at most
-	b := make([]byte, 0, header+len(m.Topic)+len(m.Text))
 	title := "gossip message"
 	if m.IsUrgent {
 		title = "gossip urgent message"
 	}
-	return append(fmt.Appendf(b, "%s\n%d\n%d\n%s\n", title, m.Origin, m.Time, m.Topic), m.Text...)
+
+	const maxHeaderSize = 64 // the title, the origin, the time and the newlines, in bytes
+	b := make([]byte, 0, maxHeaderSize+len(m.Topic)+len(m.Text))
+	b = fmt.Appendf(b, "%s\n%d\n%d\n%s\n", title, m.Origin, m.Time, m.Topic)
+	return append(b, m.Text...)
 }

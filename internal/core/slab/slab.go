@@ -2,15 +2,16 @@ package slab
 
 import "slices"
 
-// Allocator allocates small slices from large blocks, which saves allocations for data that lives long. The size
-// of the blocks doubles from one element up to slabSize, so that a small network takes little memory. The
-// zero value is ready.
+// Allocator allocates small slices from large blocks, which saves allocations for long-lived data. The size of the
+// blocks doubles from one element up to slabSize, so that a small network takes little memory. The zero value is
+// ready to use.
 type Allocator[T any] struct {
-	free []T
-	size int32
+	free []T   // the unused rest of the current block
+	size int32 // the regular number of elements in a block, which grows with each block
 }
 
-// slabSize fits the sizes in which Go allocates: beyond 512 bytes, 8 of them are Go's own.
+// slabSize is the largest regular number of elements in a block. It is one less than a power of two, so that a block
+// fits a size class of Go's allocator together with the 8-byte header that Go adds to objects above 512 bytes.
 const slabSize = 255
 
 // Take returns a slice of n zero elements, without spare capacity.
@@ -24,18 +25,21 @@ func (s *Allocator[T]) Take(n int) []T {
 	return taken
 }
 
-// Chunks is a list that moves no more than ChunkSize elements when it grows, and that can free its beginning.
+// Chunks is a list that copies at most ChunkSize elements when it grows, and that can free its first elements.
 type Chunks[T any] struct {
-	list    [][]T // all but the last are full
-	dropped int   // chunks before the list
-	len     int   // elements, with the dropped ones
+	list    [][]T // the chunks in memory; all but the last are full
+	dropped int   // the number of freed chunks, which precede list
+	len     int   // the number of elements, including the dropped ones
 }
 
 // ChunkSize is the number of elements that Chunks allocates and frees together.
 const ChunkSize = 256
 
 // At returns the i-th element. The pointer is valid until the next Add.
-func (c *Chunks[T]) At(i int) *T { return &c.list[int(uint(i)/ChunkSize)-c.dropped][uint(i)%ChunkSize] }
+func (c *Chunks[T]) At(i int) *T {
+	// Unsigned division is faster, because it needs no correction for negative numbers.
+	return &c.list[int(uint(i)/ChunkSize)-c.dropped][uint(i)%ChunkSize]
+}
 
 // Len returns the number of elements, including the dropped ones.
 func (c *Chunks[T]) Len() int { return c.len }
@@ -46,7 +50,7 @@ func (c *Chunks[T]) Held() int { return len(c.list) }
 // Add appends an element.
 func (c *Chunks[T]) Add(element T) {
 	if c.len%ChunkSize == 0 {
-		// The first chunk grows as needed: many lists are short.
+		// The first chunk starts without capacity and grows as needed, because many lists are short.
 		c.list = append(c.list, make([]T, 0, min(c.len, ChunkSize)))
 	}
 	last := &c.list[len(c.list)-1]
@@ -54,9 +58,10 @@ func (c *Chunks[T]) Add(element T) {
 	c.len++
 }
 
-// DropBefore frees the chunks before that of the i-th element. The other elements keep their numbers.
+// DropBefore frees the chunks that precede the chunk of the i-th element. The other elements keep their indexes.
 func (c *Chunks[T]) DropBefore(i int) {
-	whole := i / ChunkSize
-	c.list = slices.Delete(c.list, 0, min(whole-c.dropped, len(c.list)))
-	c.dropped, c.len = whole, max(c.len, whole*ChunkSize)
+	firstKept := i / ChunkSize
+	c.list = slices.Delete(c.list, 0, min(firstKept-c.dropped, len(c.list)))
+	c.dropped = firstKept
+	c.len = max(c.len, firstKept*ChunkSize)
 }

@@ -10,20 +10,20 @@ import (
 	"gossip/internal/core/crdt"
 )
 
-// Owner is a node that writes its own tags. Its methods take its shared state, which may be nil.
+// Owner is a node that writes its own tags. Its methods take the node's replica of the shared state, which may be nil.
 type Owner struct {
 	Node  int
-	Start []string // the tags of its command line, ascending
+	Start []string // the start tags, which are on the node's command line; ascending
 }
 
-// Change sets or removes some tags. Their names are valid and distinct.
+// Change sets or removes tags. Their names must be valid and distinct.
 type Change struct {
-	Set    []string      // NAME=VALUE
-	TTL    time.Duration // after which the tags of Set expire; 0 means never
-	Remove []string      // names
+	Set    []string      // the tags to set, as NAME=VALUE
+	TTL    time.Duration // the time after which the tags in Set expire; 0 means never
+	Remove []string      // the names of the tags to remove
 
-	// Recorded says that the command line of the node's next start has the change, too. For a tag with a TTL
-	// that means that the command line has no tag of its name.
+	// Recorded says that the change also applies to the command line of the node's next start. A tag with a TTL is not
+	// put on that command line, but removes the start tag of the same name.
 	Recorded bool
 }
 
@@ -36,7 +36,7 @@ func (c Change) Names() []string {
 	return names
 }
 
-// StartTags returns what a recorded change makes of the tags of a command line.
+// StartTags applies a recorded change to the tags of a command line, and returns the new start tags.
 func (c Change) StartTags(before []string) ([]string, error) {
 	rest := Remove(before, c.Names()...)
 	if c.TTL != 0 {
@@ -45,9 +45,12 @@ func (c Change) StartTags(before []string) ([]string, error) {
 	return Add(rest, c.Set...)
 }
 
-// CheckCount fails if the change gives a node, which has some tags, more than MaxCount.
+// CheckCount fails if the change would leave a node, which has the given tags, with more than MaxCount tags. A node
+// that is already above the limit may make a change that does not add to its number of tags.
 func (c Change) CheckCount(node int, tags []string) error {
-	if count := len(Remove(tags, c.Names()...)) + len(c.Set); count > max(MaxCount, len(tags)) {
+	unchanged := Remove(tags, c.Names()...)
+	count := len(unchanged) + len(c.Set)
+	if count > max(MaxCount, len(tags)) {
 		return fmt.Errorf("node %d would have %d tags, but the limit is %d; remove some first", node, count, MaxCount)
 	}
 	return nil
@@ -55,7 +58,8 @@ func (c Change) CheckCount(node int, tags []string) error {
 
 // Tags returns the tags that the node has at a time, ascending.
 func (o Owner) Tags(state *crdt.Replica, now time.Duration) []Tag {
-	return apply(o.Start, slices.DeleteFunc(overrides(state, o.Node), o.isOutdated), now)
+	current := slices.DeleteFunc(overrides(state, o.Node), o.isOutdated)
+	return apply(o.Start, current, now)
 }
 
 // Announce returns the writes that make other nodes see what Tags returns. They are needed after a start, and
@@ -67,60 +71,86 @@ func (o Owner) Announce(state *crdt.Replica) (writes []crdt.Write) {
 			writes = append(writes, o.deletion(old.name))
 		}
 	}
-	return append(writes, o.list(state, slices.DeleteFunc(all, o.isOutdated))...)
+
+	current := slices.DeleteFunc(all, o.isOutdated)
+	return append(writes, o.list(state, current)...)
 }
 
-// Prepare returns the writes that make a change at a time, and the owner after them. isComplete says that the
-// state has all earlier writes of the node.
+// Prepare returns the writes that make a change at the time now, and the Owner as it is after these writes.
+// isComplete says that the state has all earlier writes of the node.
 func (o Owner) Prepare(state *crdt.Replica, now time.Duration, c Change, isComplete bool) (
 	next Owner, writes []crdt.Write, err error) {
-	if err = c.CheckCount(o.Node, Texts(o.Tags(state, now))); err != nil {
+	tags := Texts(o.Tags(state, now))
+	if err = c.CheckCount(o.Node, tags); err != nil {
 		return o, nil, err
 	}
-	if next = o; c.Recorded {
+
+	next = o
+	if c.Recorded {
 		if next.Start, err = c.StartTags(o.Start); err != nil {
 			return o, nil, err
 		}
 	}
-	names, before := c.Names(), overrides(state, o.Node)
+
+	// The overrides of other names stay, unless they have become useless.
+	names := c.Names()
+	before := overrides(state, o.Node)
 	var after []override
 	for _, old := range before {
-		switch {
-		case slices.Contains(names, old.name):
+		if slices.Contains(names, old.name) {
+			continue
+		}
 		// An expired override is still needed if it hides a start tag, and an incomplete state may lack its renewal.
-		case next.isOutdated(old), isComplete && old.Over == "" && !old.isInForce(now):
+		hasNoEffect := isComplete && old.Over == "" && !old.isInForce(now)
+		if hasNoEffect || next.isOutdated(old) {
 			writes = append(writes, o.deletion(old.name))
-		default:
+		} else {
 			after = append(after, old)
 		}
 	}
+
+	// A changed name needs an override unless its start tag already says the same. Only a complete state can show that
+	// a write is unnecessary.
 	for _, name := range names {
 		changed := override{name: name, Tag: Find(c.Set, name), Over: Find(next.Start, name)}
 		if changed.Tag != "" && c.TTL != 0 {
 			changed.Expires = now + c.TTL
 		}
-		exists := slices.ContainsFunc(before, func(old override) bool { return old.name == name })
-		if changed.Tag != changed.Over || changed.Expires != 0 {
-			if after = append(after, changed); !isComplete || !slices.Contains(before, changed) {
-				value, _ := json.Marshal(changed) // cannot fail: it has only texts and a number
-				writes = append(writes, crdt.Write{Op: crdt.Set, Key: overrideKey(o.Node, name), Value: string(value)})
+
+		needsOverride := changed.Tag != changed.Over || changed.Expires != 0
+		if needsOverride {
+			after = append(after, changed)
+			if !isComplete || !slices.Contains(before, changed) {
+				writes = append(writes, o.assignment(changed))
 			}
-		} else if exists || !isComplete {
+		} else if !isComplete || hasOverride(before, name) {
 			writes = append(writes, o.deletion(name))
 		}
 	}
 	return next, append(writes, next.list(state, after)...), nil
 }
 
+// isOutdated reports whether the start tag of the override's name has changed since the override was made.
 func (o Owner) isOutdated(old override) bool { return old.Over != Find(o.Start, old.name) }
 
+// assignment returns the write that stores an override.
+func (o Owner) assignment(changed override) crdt.Write {
+	value, _ := json.Marshal(changed) // cannot fail: an override has only strings and a number
+	return crdt.Write{Op: crdt.Set, Key: overrideKey(o.Node, changed.name), Value: string(value)}
+}
+
+// deletion returns the write that deletes the override of a name.
 func (o Owner) deletion(name string) crdt.Write {
 	return crdt.Write{Op: crdt.Delete, Key: overrideKey(o.Node, name)}
 }
 
-// list returns the write of the register with the tags that do not expire, unless it is right already.
+// list returns the write that updates the register with the tags that do not expire. It returns nil if that register
+// is up to date.
 func (o Owner) list(state *crdt.Replica, overrides []override) []crdt.Write {
-	texts := Texts(slices.DeleteFunc(apply(o.Start, overrides, 0), func(t Tag) bool { return t.Expires != 0 }))
+	tags := apply(o.Start, overrides, 0)
+	permanent := slices.DeleteFunc(tags, func(t Tag) bool { return t.Expires != 0 })
+	texts := Texts(permanent)
+
 	switch {
 	case slices.Equal(texts, announced(state, o.Node)):
 		return nil

@@ -11,7 +11,7 @@ import (
 	"gossip/internal/core/crdt"
 )
 
-// Prefix begins the keys of the shared state that hold tags.
+// Prefix is the prefix of the keys in the shared state that hold tags.
 const Prefix = "@tags/"
 
 // Tag is a tag that a node has.
@@ -20,7 +20,7 @@ type Tag struct {
 	Expires time.Duration // since the Unix epoch, by the clock of its owner; 0 means never
 }
 
-// HasExpired reports whether the tag has ended at a time since the Unix epoch.
+// HasExpired reports whether the tag has expired at the time now, which is measured since the Unix epoch.
 func (t Tag) HasExpired(now time.Duration) bool { return t.Expires != 0 && t.Expires <= now }
 
 // Texts returns NAME=VALUE of each tag.
@@ -36,14 +36,16 @@ func Of(state *crdt.Replica, node int, now time.Duration) []Tag {
 	return apply(announced(state, node), overrides(state, node), now)
 }
 
-// NodeOf returns the node whose tags a key of the shared state holds, or 0, and whether the key is an override.
+// NodeOf returns the node whose tags are stored under a key of the shared state, and whether the key is an override.
+// The node is 0 if the key holds no tags.
 func NodeOf(key string) (node int, isOverride bool) {
 	rest, isTags := strings.CutPrefix(key, Prefix)
 	digits, _, isOverride := strings.Cut(rest, "/")
-	if node, err := strconv.Atoi(digits); isTags && err == nil && node > 0 {
-		return node, isOverride
+	node, err := strconv.Atoi(digits)
+	if !isTags || err != nil || node <= 0 {
+		return 0, false
 	}
-	return 0, false
+	return node, isOverride
 }
 
 // Nodes returns the nodes that may have tags, ascending.
@@ -61,20 +63,28 @@ func Nodes(state *crdt.Replica) (nodes []int) {
 type override struct {
 	name string
 
-	Tag     string        `json:"tag,omitempty"` // "" if the tag is removed
-	Expires time.Duration `json:"expires_ns,omitempty"`
-	// Over is the start tag of this name at the time of the change. A start with another one ends the override.
+	Tag     string        `json:"tag,omitempty"`        // the new NAME=VALUE; "" if the tag is removed
+	Expires time.Duration `json:"expires_ns,omitempty"` // see Tag.Expires
+
+	// Over is the start tag that the node had for this name when the change was made; "" if it had none. If the node
+	// starts with a different one, the override is outdated.
 	Over string `json:"over,omitempty"`
 }
 
+// isInForce reports whether the override sets a tag that has not expired.
 func (o override) isInForce(now time.Duration) bool {
 	return o.Tag != "" && !Tag{o.Tag, o.Expires}.HasExpired(now)
+}
+
+func hasOverride(overrides []override, name string) bool {
+	return slices.ContainsFunc(overrides, func(o override) bool { return o.name == name })
 }
 
 func listKey(node int) string { return Prefix + strconv.Itoa(node) }
 
 func overrideKey(node int, name string) string { return listKey(node) + "/" + name }
 
+// announced returns the tags in the register that lists a node's tags that do not expire.
 func announced(state *crdt.Replica, node int) []string {
 	if state == nil {
 		return nil
@@ -83,12 +93,15 @@ func announced(state *crdt.Replica, node int) []string {
 	return strings.Fields(text)
 }
 
-// overrides leaves out registers that no owner would write.
+// overrides returns the overrides of a node. It skips malformed registers, which no Owner would write.
 func overrides(state *crdt.Replica, node int) (all []override) {
 	prefix := overrideKey(node, "")
 	for key, value := range registers(state, prefix) {
 		o := override{name: key[len(prefix):]}
-		if json.Unmarshal([]byte(value), &o) == nil && (o.Tag == "" || strings.HasPrefix(o.Tag, o.name+"=")) {
+		if err := json.Unmarshal([]byte(value), &o); err != nil {
+			continue
+		}
+		if o.Tag == "" || strings.HasPrefix(o.Tag, o.name+"=") {
 			all = append(all, o)
 		}
 	}
@@ -102,10 +115,10 @@ func registers(state *crdt.Replica, prefix string) iter.Seq2[string, string] {
 	return state.Registers(prefix)
 }
 
-// apply returns what overrides make of some tags at a time, ascending.
+// apply applies overrides to the tags in texts, and returns the tags that result at the time now, ascending.
 func apply(texts []string, overrides []override, now time.Duration) (tags []Tag) {
 	for _, text := range texts {
-		if !slices.ContainsFunc(overrides, func(o override) bool { return o.name == Name(text) }) {
+		if !hasOverride(overrides, Name(text)) {
 			tags = append(tags, Tag{Text: text})
 		}
 	}
@@ -114,6 +127,7 @@ func apply(texts []string, overrides []override, now time.Duration) (tags []Tag)
 			tags = append(tags, Tag{o.Tag, o.Expires})
 		}
 	}
+
 	slices.SortFunc(tags, func(a, b Tag) int { return strings.Compare(a.Text, b.Text) })
 	return tags
 }

@@ -11,8 +11,8 @@ import (
 
 // The limits of tags.
 const (
-	MaxCount = 64  // of one node, and of a filter
-	MaxBytes = 256 // of NAME=VALUE
+	MaxCount = 64  // the number of tags of one node, and of conditions in a filter
+	MaxBytes = 256 // the length of NAME=VALUE
 
 	MinTTL = time.Millisecond
 	MaxTTL = 365 * 24 * time.Hour
@@ -29,7 +29,7 @@ func Name(tag string) string {
 	return name
 }
 
-// Check reports why a text is no tag.
+// Check returns an error if a text is not a valid tag.
 func Check(tag string) error {
 	switch {
 	case len(tag) > MaxBytes:
@@ -41,7 +41,7 @@ func Check(tag string) error {
 	return nil
 }
 
-// CheckName reports why a text is not the name of a tag.
+// CheckName returns an error if a text is not a valid name for a tag.
 func CheckName(name string) error {
 	if len(name) >= MaxBytes || !namePattern().MatchString(name) {
 		return fmt.Errorf("%.40q is not the name of a tag: a name, such as role, has 1 to %d ASCII letters, "+
@@ -50,38 +50,43 @@ func CheckName(name string) error {
 	return nil
 }
 
-// DistinctNames checks the names of one change, and returns them ascending, each once.
+// DistinctNames checks the names of one change, and returns them sorted and without duplicates.
 func DistinctNames(names []string) ([]string, error) {
 	for _, name := range names {
 		if err := CheckName(name); err != nil {
 			return nil, err
 		}
 	}
-	if names = slices.Compact(slices.Sorted(slices.Values(names))); len(names) > MaxCount {
+
+	names = slices.Sorted(slices.Values(names))
+	names = slices.Compact(names)
+	if len(names) > MaxCount {
 		return nil, fmt.Errorf("%d tags are named, but the limit is %d", len(names), MaxCount)
 	}
 	return names, nil
 }
 
-// Add returns ascending tags with some more. Each replaces an earlier one of the same name.
+// Add checks the tags in more, and returns them together with tags, ascending. Each new tag replaces an earlier tag of
+// the same name.
 func Add(tags []string, more ...string) ([]string, error) {
 	for _, tag := range more {
 		if err := Check(tag); err != nil {
 			return nil, err
 		}
-		if tags = append(Remove(tags, Name(tag)), tag); len(tags) > MaxCount {
+		tags = append(Remove(tags, Name(tag)), tag)
+		if len(tags) > MaxCount {
 			return nil, fmt.Errorf("cannot add the tag %s: a node can have at most %d tags", tag, MaxCount)
 		}
 	}
 	return slices.Sorted(slices.Values(tags)), nil
 }
 
-// Remove returns a copy of some tags without those of the given names.
+// Remove returns a copy of tags without the tags that have one of the given names.
 func Remove(tags []string, names ...string) []string {
 	return slices.DeleteFunc(slices.Clone(tags), func(tag string) bool { return slices.Contains(names, Name(tag)) })
 }
 
-// Find returns the tag with a name, or "".
+// Find returns the tag that has the given name, or "".
 func Find(tags []string, name string) string {
 	if i := slices.IndexFunc(tags, func(tag string) bool { return Name(tag) == name }); i >= 0 {
 		return tags[i]
@@ -89,11 +94,12 @@ func Find(tags []string, name string) string {
 	return ""
 }
 
-// Filter selects the nodes that meet all its conditions. A condition is NAME=VALUE, or NAME for any value. They
-// are ascending, with one for each name, so filters that mean the same are equal.
+// Filter selects the nodes that meet all its conditions. A condition is NAME=VALUE, or NAME for any value. The
+// conditions are sorted, and each name has only one, so filters that mean the same are equal.
 type Filter []string
 
-// With returns a filter with some more conditions. A value replaces an earlier one for the same name.
+// With returns the filter with additional conditions. A condition with a value replaces an earlier condition for the
+// same name.
 func (f Filter) With(conditions ...string) (Filter, error) {
 	for _, condition := range conditions {
 		name, _, hasValue := strings.Cut(condition, "=")
@@ -104,6 +110,7 @@ func (f Filter) With(conditions ...string) (Filter, error) {
 		if err := check(condition); err != nil {
 			return nil, err
 		}
+
 		if hasValue || Find(f, name) == "" {
 			f = append(Remove(f, name), condition)
 		}
@@ -117,7 +124,8 @@ func (f Filter) With(conditions ...string) (Filter, error) {
 // Matches reports whether the tags of a node meet all conditions.
 func (f Filter) Matches(tags []string) bool {
 	for _, condition := range f {
-		if !slices.Contains(tags, condition) && Find(tags, condition) == "" {
+		isMet := slices.Contains(tags, condition) || Find(tags, condition) != "" // as NAME=VALUE, or as NAME
+		if !isMet {
 			return false
 		}
 	}
