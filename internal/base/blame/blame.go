@@ -24,15 +24,16 @@ func Panic(protocolName string, cause any) *problem.Error {
 	return &problem.Error{Text: fmt.Sprintf("protocol %s panicked: %v", protocolName, cause), Hint: PlaceOfPanic()}
 }
 
-// PlaceOfPanic returns the user's calls that have led to a panic, or else the whole stack trace. It must be called from
-// the deferred function.
+// PlaceOfPanic returns the calls in the user's code that have led to a panic, or the whole stack trace if there are
+// none. It must be called from the deferred function.
 func PlaceOfPanic() string {
 	stack := string(debug.Stack())
 	_, belowPanic, _ := strings.Cut(stack, "\npanic(")
 	return cmp.Or(usersCalls(belowPanic), stack)
 }
 
-// LogPanic is deferred by a real node. It logs a panic before any client sees its connection close, and lets it go on.
+// LogPanic is deferred by a real node. It logs a panic before any client sees its connection close, and then panics
+// again.
 func LogPanic(log *slog.Logger, protocolName string) {
 	if cause := recover(); cause != nil {
 		err := Panic(protocolName, cause)
@@ -54,56 +55,72 @@ func PanicInLog(log []byte) error {
 	return &problem.Error{Text: text, Hint: place}
 }
 
-// Watchdog runs work that calls a protocol.
+// Watchdog runs work that calls a protocol, and detects when the protocol hangs.
 type Watchdog struct {
 	ProtocolName string
-	Limit        time.Duration // for one call of the protocol
-	progress     atomic.Int64
+	Limit        time.Duration // how long one call of the protocol may take
+	progress     atomic.Int64  // the number of calls that have returned
 }
 
 // Progress tells the watchdog that a call of the protocol has returned.
 func (w *Watchdog) Progress() { w.progress.Add(1) }
 
-// Run returns the result of work, or an error if the protocol hangs. Go cannot stop a goroutine, so the work is then
-// abandoned with its memory. The work has to end by itself when ctx ends, which only shortens the Limit.
+// Run returns the result of work, or an error if the protocol hangs. Go cannot stop a goroutine, so hanging work is
+// abandoned, and its memory is never freed.
+//
+// The work itself must return when ctx ends. For Run, the end of ctx only means that it gives up on a stalled protocol
+// without waiting for the whole Limit.
 func (w *Watchdog) Run(ctx context.Context, work func() error) error {
-	const checks = 20 // counted instead of the time, because the process may be suspended
-	headers, done := make(chan string, 1), make(chan error, 1)
+	headers := make(chan string, 1)
+	done := make(chan error, 1)
 	go func() {
 		header, _, _ := strings.Cut(string(debug.Stack()), "[") // "goroutine 7 "
 		headers <- header
 		done <- work()
 	}()
-	header, ticker := <-headers, time.NewTicker(w.Limit/checks)
+	header := <-headers
+
+	// Run counts checks instead of measuring the time, because the process may be suspended.
+	const checksPerLimit = 20
+	ticker := time.NewTicker(w.Limit / checksPerLimit)
 	defer ticker.Stop()
-	for last, stalled := int64(0), 0; ; {
+
+	var lastProgress int64
+	stalledChecks := 0
+	for {
 		select {
 		case err := <-done:
 			return err
 		case <-ticker.C:
 		}
-		place := ""
-		if now := w.progress.Load(); now != last {
-			last = now
-		} else {
-			place = usersCalls(stackOf(header))
+
+		if progress := w.progress.Load(); progress != lastProgress {
+			lastProgress = progress
+			stalledChecks = 0
+			continue
 		}
-		switch stalled++; {
-		case place == "":
-			stalled = 0
-		case ctx.Err() != nil:
+		place := usersCalls(stackOf(header))
+		if place == "" { // the work is not in the user's code
+			stalledChecks = 0
+			continue
+		}
+
+		if ctx.Err() != nil {
 			return ctx.Err()
-		case stalled == checks:
-			return &problem.Error{Hint: place,
-				Text: fmt.Sprintf("protocol %s hangs: a method has not returned for %v", w.ProtocolName, w.Limit)}
+		}
+		stalledChecks++
+		if stalledChecks == checksPerLimit {
+			text := fmt.Sprintf("protocol %s hangs: a method has not returned for %v", w.ProtocolName, w.Limit)
+			return &problem.Error{Text: text, Hint: place}
 		}
 	}
 }
 
-// stackOf returns the stack trace of the goroutine with a header.
+// stackOf returns the stack trace of the goroutine whose trace begins with header.
 func stackOf(header string) string {
 	all := make([]byte, 1<<20)
-	_, stack, _ := strings.Cut(string(all[:runtime.Stack(all, true)]), "\n"+header)
+	size := runtime.Stack(all, true)
+	_, stack, _ := strings.Cut(string(all[:size]), "\n"+header)
 	stack, _, _ = strings.Cut(stack, "\n\n")
 	return stack
 }
@@ -111,20 +128,28 @@ func stackOf(header string) string {
 // frame matches the function and the position of a call in a stack trace.
 var frame = lazyre.New(`(?m)^(\S+)\(.*\)\n\t(.+:\d+)`)
 
-// usersCalls lists the calls in a stack trace that lie outside this module, and that the core has led to.
+// usersCalls lists the calls of the user's code in a stack trace, innermost first. These are the calls outside this
+// module, or in a test, that the core has made directly or indirectly.
 func usersCalls(stack string) string {
-	const maxCalls = 8
 	var calls []string
-	led := 0
+	calledByCore := 0 // how many of the calls are nested in a call of the core
 	for _, match := range frame().FindAllStringSubmatch(stack, -1) {
-		switch function, position := match[1], match[2]; {
-		case strings.HasPrefix(function, "runtime."), function == "panic":
-		case !strings.HasPrefix(function, "gossip/") || strings.Contains(position, "_test.go:"):
+		function, position := match[1], match[2]
+		isRuntime := strings.HasPrefix(function, "runtime.") || function == "panic"
+		isUsers := !strings.HasPrefix(function, "gossip/") || strings.Contains(position, "_test.go:")
+		isCore := strings.HasPrefix(function, "gossip/internal/core/") || strings.Contains(function, "/plugin/declare.")
+
+		switch {
+		case isRuntime:
+			continue
+		case isUsers:
 			calls = append(calls, "in "+function+" at "+position)
-		case strings.HasPrefix(function, "gossip/internal/core/"), strings.Contains(function, "/plugin/declare."):
-			led = len(calls)
+		case isCore:
+			calledByCore = len(calls)
 		}
 	}
-	calls = slices.Compact(calls[:led])
+
+	const maxCalls = 8
+	calls = slices.Compact(calls[:calledByCore])
 	return strings.Join(calls[:min(len(calls), maxCalls)], "\n")
 }

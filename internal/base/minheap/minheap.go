@@ -10,29 +10,42 @@ type Heap[K cmp.Ordered, V any] []Entry[K, V]
 // Entry is a value with its priority.
 type Entry[K cmp.Ordered, V any] struct {
 	Key   K
-	Order uint32 // decides between equal keys
+	Order uint32 // breaks ties between equal keys, the lowest first
 	Value V
 }
 
 func (e *Entry[K, V]) isBefore(other *Entry[K, V]) bool {
-	return e.Key < other.Key || e.Key == other.Key && e.Order < other.Order
+	return e.Key < other.Key || (e.Key == other.Key && e.Order < other.Order)
 }
 
 // Push adds an entry.
 func (h *Heap[K, V]) Push(key K, order uint32, value V) {
-	e, i := Entry[K, V]{key, order, value}, len(*h)
+	e := Entry[K, V]{Key: key, Order: order, Value: value}
+	i := len(*h)
 	all := append(*h, e)
-	for ; i > 0 && e.isBefore(&all[(i-1)/2]); i = (i - 1) / 2 {
-		all[i] = all[(i-1)/2]
+
+	// Move the parents down until i is the place of the new entry.
+	for i > 0 {
+		parent := (i - 1) / 2
+		if !e.isBefore(&all[parent]) {
+			break
+		}
+		all[i] = all[parent]
+		i = parent
 	}
-	all[i], *h = e, all
+	all[i] = e
+	*h = all
 }
 
-// Pop removes the least entry. The heap must not be empty.
+// Pop removes and returns the least entry. The heap must not be empty.
 func (h *Heap[K, V]) Pop() Entry[K, V] {
-	all, last := *h, len(*h)-1
+	all := *h
 	first := all[0]
-	all[0], all[last], *h = all[last], Entry[K, V]{}, all[:last]
+
+	last := len(all) - 1
+	all[0] = all[last]
+	all[last] = Entry[K, V]{}
+	*h = all[:last]
 	if last > 0 {
 		h.FixFirst()
 	}
@@ -41,8 +54,11 @@ func (h *Heap[K, V]) Pop() Entry[K, V] {
 
 // FixFirst restores the order after the entry at position 0 has changed.
 func (h Heap[K, V]) FixFirst() {
-	e, i := h[0], 0
-	for child := 1; child < len(h); i, child = child, 2*child+1 {
+	e := h[0]
+
+	// Move the lesser children up until i is the place of e.
+	i := 0
+	for child := 1; child < len(h); child = 2*i + 1 {
 		if child+1 < len(h) && h[child+1].isBefore(&h[child]) {
 			child++
 		}
@@ -50,6 +66,7 @@ func (h Heap[K, V]) FixFirst() {
 			break
 		}
 		h[i] = h[child]
+		i = child
 	}
 	h[i] = e
 }

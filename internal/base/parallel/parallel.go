@@ -9,12 +9,12 @@ const Limit = 128
 func Each[T, A any](list []T, ask func(T) A) []A {
 	results := make([]A, len(list))
 	var workers sync.WaitGroup
-	free := make(chan struct{}, Limit)
-	for i, one := range list {
-		free <- struct{}{}
+	slots := make(chan struct{}, Limit) // holds one value for each running call
+	for i, element := range list {
+		slots <- struct{}{}
 		workers.Go(func() {
-			results[i] = ask(one)
-			<-free
+			results[i] = ask(element)
+			<-slots
 		})
 	}
 	workers.Wait()

@@ -1,7 +1,7 @@
-// Package private has what the public package protocol shares with the core, but does not publish.
+// Package private holds the definitions that the public package protocol shares with the core, but does not export.
 package private
 
-// Sealed is embedded in a public interface that only this module implements, so that it can gain methods.
+// Sealed is embedded in a public interface that only this module may implement, so that the interface can gain methods.
 type Sealed interface{ sealed() }
 
 // Seal implements Sealed. It takes no memory as the first field of a struct.
@@ -12,8 +12,8 @@ func (Seal) sealed() {}
 // MaxNodeID is the largest ID that a node can have.
 const MaxNodeID = 1 << 24
 
-// Limits for topics. Ethereum has names of about 60 bytes, and nodes with about 200 topics.
+// Limits for topics. For comparison, Ethereum's topic names have about 60 bytes, and its nodes have about 200 topics.
 const (
-	MaxTopicLength = 128  // bytes
+	MaxTopicLength = 128  // in bytes
 	MaxTopics      = 1024 // subscriptions of one node
 )

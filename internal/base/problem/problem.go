@@ -23,24 +23,37 @@ const (
 
 func (k Kind) Error() string {
 	return [...]string{
-		Failed: "failed", NotRunning: "network not running", Busy: "busy", NoSuchNode: "no such node",
-		TimedOut: "timed out", Invalid: "invalid request", Missed: "goal not met", Inconclusive: "inconclusive",
+		Failed:       "failed",
+		NotRunning:   "network not running",
+		Busy:         "busy",
+		NoSuchNode:   "no such node",
+		TimedOut:     "timed out",
+		Invalid:      "invalid request",
+		Missed:       "goal not met",
+		Inconclusive: "inconclusive",
 	}[k]
 }
 
 // ExitCode returns the exit code of a program that fails with this kind of error.
 func (k Kind) ExitCode() int {
 	return [...]int{
-		Failed: 1, Invalid: 2, Missed: 3, TimedOut: 4, Inconclusive: 5, NotRunning: 10, Busy: 11, NoSuchNode: 12,
+		Failed:       1,
+		Invalid:      2,
+		Missed:       3,
+		TimedOut:     4,
+		Inconclusive: 5,
+		NotRunning:   10,
+		Busy:         11,
+		NoSuchNode:   12,
 	}[k]
 }
 
 // Error says what went wrong and why, and what to do next.
 type Error struct {
 	Kind Kind
-	Text string // what and why, lower case, no full stop
+	Text string // what went wrong and why, in lower case and without a period
 	Hint string // what to do next, one or more lines; may be empty
-	Err  error  // the cause, or nil; Error appends it to Text
+	Err  error  // the cause, or nil; the Error method appends it to Text
 }
 
 func (e *Error) Error() string {
@@ -73,7 +86,7 @@ func Usagef(format string, args ...any) *Error {
 	return &Error{Kind: Invalid, Text: fmt.Sprintf(format, args...)}
 }
 
-// AsUsage turns an error into one about a wrong request, and keeps its hint. Nil stays nil.
+// AsUsage converts an error to the kind Invalid, and keeps its text and hint. It returns nil for nil.
 func AsUsage(err error) error {
 	if err == nil {
 		return nil
@@ -81,7 +94,7 @@ func AsUsage(err error) error {
 	return &Error{Kind: Invalid, Text: err.Error(), Hint: HintOf(err)}
 }
 
-// Wrap says what failed because of err, and keeps its kind and hint.
+// Wrap prefixes err with a description of what failed, and keeps the kind and the hint of err.
 func Wrap(err error, format string, args ...any) *Error {
 	return &Error{Kind: KindOf(err), Text: fmt.Sprintf(format, args...), Hint: HintOf(err), Err: err}
 }
@@ -91,7 +104,8 @@ func WithHint(err error, hint string) error {
 	return &Error{Kind: KindOf(err), Hint: hint, Err: err}
 }
 
-// Flatten returns an error without causes, so that JSON can carry it to another process. Nil stays nil.
+// Flatten returns an Error that has the full text of err and no cause, so that JSON can carry it to another process.
+// It returns nil for nil.
 func Flatten(err error) *Error {
 	if err == nil {
 		return nil
@@ -104,17 +118,19 @@ func HintOf(err error) string {
 	if e, ok := errors.AsType[*Error](err); ok && e.Hint != "" {
 		return e.Hint
 	}
-	if h, ok := errors.AsType[interface {
+
+	type hinter interface {
 		error
 		Hint() string
-	}](err); ok {
+	}
+	if h, ok := errors.AsType[hinter](err); ok {
 		return h.Hint()
 	}
 	return ""
 }
 
-// KindOf returns the kind of an error. Every expired deadline is TimedOut: contexts and sockets have
-// different errors for it.
+// KindOf returns the kind of an error. An expired deadline is TimedOut, whether it is the deadline of a context or of
+// a socket, which have different errors.
 func KindOf(err error) Kind {
 	if e, ok := errors.AsType[*Error](err); ok {
 		return e.Kind

@@ -8,8 +8,9 @@ func EditDistance(a, b string) int {
 	for j := range row {
 		row[j] = j
 	}
+
 	for i := range len(a) {
-		diagonal := row[0]
+		diagonal := row[0] // the value of row[j] before a[i] was read
 		row[0]++
 		for j := range len(b) {
 			replaced := diagonal

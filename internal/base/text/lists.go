@@ -27,21 +27,22 @@ func join[T ~string](words []T, last string) string {
 	return text
 }
 
-// Ranges writes ascending numbers in short, as faults and sweeps take them: 1..11, 13, 14.
+// Ranges abbreviates ascending numbers in the syntax that faults and sweeps accept: 1..11, 13, 14.
 func Ranges(ids []int) string {
 	var parts []string
 	for len(ids) > 0 {
-		n := 1
-		for n < len(ids) && ids[n] == ids[0]+n {
-			n++
+		consecutive := 1
+		for consecutive < len(ids) && ids[consecutive] == ids[0]+consecutive {
+			consecutive++
 		}
-		if n > 2 {
-			parts = append(parts, fmt.Sprintf("%d..%d", ids[0], ids[n-1]))
+
+		if consecutive > 2 {
+			parts = append(parts, fmt.Sprintf("%d..%d", ids[0], ids[consecutive-1]))
+			ids = ids[consecutive:]
 		} else {
-			n = 1
 			parts = append(parts, strconv.Itoa(ids[0]))
+			ids = ids[1:]
 		}
-		ids = ids[n:]
 	}
 	return strings.Join(parts, ", ")
 }

@@ -7,7 +7,7 @@ const maxTypos = 2
 
 // Nearest returns the names that a mistyped word may stand for, in the order in which they are given. A name
 // matches if it differs from the word by a few typos, if it begins with the word, or if the word is the part
-// after its first hyphen, as nodes is in num-nodes. Case is ignored.
+// after its first hyphen, as "nodes" is in "num-nodes". Case is ignored.
 func Nearest(word string, names []string) []string {
 	var near []string
 	word = strings.ToLower(word)

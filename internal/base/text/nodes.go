@@ -9,7 +9,7 @@ import (
 	"gossip/internal/base/problem"
 )
 
-// NodePrefix and a number make the name of a node.
+// NodePrefix is the part of a node's name that precedes its number.
 const NodePrefix = "Gossip-Node-"
 
 // MaxNodeID equals gossip.MaxNodeID, which this package cannot import.
@@ -23,14 +23,13 @@ func ParseNode(s string) (int, error) {
 	digits := strings.TrimPrefix(s, NodePrefix)
 	n, err := strconv.ParseUint(digits, 10, 32)
 	if err != nil || n < 1 || n > MaxNodeID {
-		return 0, problem.Usagef("invalid node %q: it must be an ID from 1 to %d, or a name such as %s3", s,
-			MaxNodeID, NodePrefix).
-			WithHint(NodesHint)
+		const format = "invalid node %q: it must be an ID from 1 to %d, or a name such as %s3"
+		return 0, problem.Usagef(format, s, MaxNodeID, NodePrefix).WithHint(NodesHint)
 	}
 	return int(n), nil
 }
 
-// Painter colors text about a node as drawings color the node. A nil Painter leaves it as it is.
+// Painter gives text the color that a node has in drawings. A nil Painter leaves the text unchanged.
 type Painter func(node int, text string) string
 
 // Paint returns text in the color of a node.
@@ -64,7 +63,7 @@ func (p Page) NodeLabel(node int) string {
 	return p.Label(node)
 }
 
-// withLabel adds the name that a node has in its graph file, if any, to a word for that node.
+// withLabel appends a node's label, if it has one, to a word that names the node.
 func (p Page) withLabel(node int, word string) string {
 	if label := p.NodeLabel(node); label != "" {
 		return word + " (" + label + ")"
@@ -79,7 +78,7 @@ func (p Page) Node(node int) string { return p.withLabel(node, p.Number(node)) }
 // program prints use Name instead.
 func (p Page) FullName(node int) string { return p.withLabel(node, p.Name(node)) }
 
-// NodeList is Ranges, but lists a few nodes with their labels.
+// NodeList lists nodes with their labels. If there are many nodes, or none has a label, it returns Ranges instead.
 func (p Page) NodeList(nodes []int) string {
 	const maxLabeled = 12
 	if len(nodes) > maxLabeled || !p.HasLabels(nodes) {
@@ -97,7 +96,7 @@ func (p Page) HasLabels(nodes []int) bool {
 	return slices.ContainsFunc(nodes, func(node int) bool { return p.NodeLabel(node) != "" })
 }
 
-// Nodes names nodes: node 3, nodes 3, 4.
+// Nodes returns a phrase such as "node 3" or "nodes 3, 4".
 func Nodes(ids []int) string {
 	if len(ids) == 1 {
 		return fmt.Sprintf("node %d", ids[0])
@@ -105,7 +104,7 @@ func Nodes(ids []int) string {
 	return "nodes " + Ranges(ids)
 }
 
-// NodesAre is Nodes with a verb: node 3 is, nodes 3, 4 are.
+// NodesAre is like Nodes, but adds a verb: "node 3 is" or "nodes 3, 4 are".
 func NodesAre(ids []int) string {
 	if len(ids) == 1 {
 		return Nodes(ids) + " is"

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// Rounded writes a number with three digits, or as an integer from 100 on.
+// Rounded writes a number with three significant digits, or as an integer if its magnitude is at least 100.
 func Rounded(x float64) string {
 	if math.Abs(x) >= 100 {
 		return withCommas(strconv.FormatFloat(x, 'f', 0, 64))
@@ -20,7 +20,7 @@ func Rounded(x float64) string {
 	return text
 }
 
-// Number writes a number with up to four decimals, and a very small one with three digits.
+// Number writes a number with up to four decimals. A very small number gets three significant digits instead.
 func Number(x float64) string {
 	if x != 0 && x < 0.001 && x > -0.001 {
 		return strconv.FormatFloat(x, 'g', 3, 64)
@@ -34,7 +34,8 @@ func Percent(part, whole int) string {
 	if whole == 0 {
 		return "0%"
 	}
-	return strconv.FormatFloat(float64(part*1000/whole)/10, 'f', -1, 64) + "%"
+	permille := part * 1000 / whole
+	return strconv.FormatFloat(float64(permille)/10, 'f', -1, 64) + "%"
 }
 
 // Thousands writes a number with commas: 12,345.
@@ -70,7 +71,7 @@ func Amount(n int, thing string) string { return strconv.Itoa(n) + " " + plural(
 // Count writes a number of things with commas: 1 node, 2,000 nodes.
 func Count(n int, thing string) string { return Thousands(n) + " " + plural(n, thing) }
 
-// CountWere is Count with a verb: 1 line was, 2 lines were.
+// CountWere is like Count, but adds a verb: "1 line was" or "2 lines were".
 func CountWere(n int, thing string) string {
 	if n == 1 {
 		return Count(n, thing) + " was"
@@ -99,7 +100,7 @@ func ShortTime(d time.Duration) string {
 // Milliseconds returns a duration in ms, for JSON.
 func Milliseconds(d time.Duration) float64 { return float64(d) / float64(time.Millisecond) }
 
-// FourDigits writes a number with four significant digits, or as an integer from 1,000 on.
+// FourDigits writes a number with four significant digits, or as an integer if its magnitude is at least 1,000.
 func FourDigits(x float64) string {
 	if math.Abs(x) >= 999.95 && math.Abs(x) < 1e15 {
 		return Thousands(int(math.Round(x)))
@@ -107,11 +108,11 @@ func FourDigits(x float64) string {
 	return strconv.FormatFloat(x, 'g', 4, 64)
 }
 
-// ParseShare reads a number that may be a share, written like 2% or 0.02. The caller checks its bounds.
+// ParseShare reads a fraction that is written like 2% or 0.02. The caller checks its bounds.
 func ParseShare(text string) (float64, error) {
 	text = strings.TrimSpace(text)
 	if percent, ok := strings.CutSuffix(text, "%"); ok {
-		text = strings.TrimSpace(percent) + "e-2" // a division by 100 would round once more
+		text = strings.TrimSpace(percent) + "e-2" // dividing by 100 instead would add a rounding error
 	}
 	return strconv.ParseFloat(text, 64)
 }

@@ -20,10 +20,14 @@ func (o Object) MarshalJSON() ([]byte, error) {
 		if err != nil {
 			return nil, err
 		}
+
 		if i > 0 {
 			object = append(object, ',')
 		}
-		object = append(append(append(object, name...), ':'), value...) // the encoder removes the line breaks
+		// The name and the value end in newlines, which encoding/json removes from the result of MarshalJSON.
+		object = append(object, name...)
+		object = append(object, ':')
+		object = append(object, value...)
 	}
 	return append(object, '}'), nil
 }

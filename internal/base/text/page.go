@@ -8,15 +8,19 @@ import (
 	"strings"
 )
 
-// Page is where a result is written as text. Write errors are found when the stream behind it is flushed.
+// Page is where a result is written as text. Write errors are reported when the underlying stream is flushed.
 type Page struct {
 	io.Writer
 	Painter
-	Label func(node int) string // the printable name of a node in its graph file, or ""; may be nil
-	Typed map[string]string     // the settings of the command as the user typed them, by flag
+
+	// Label returns the printable name that a node has in its graph file, or "". Label may be nil.
+	Label func(node int) string
+	// Typed holds the settings of the command as the user typed them, by flag name.
+	Typed map[string]string
 }
 
-// AsTyped returns the value of a setting in the user's unit, if the user has given it.
+// AsTyped returns a setting as the user typed it, and so in the user's unit. If the user has not given the flag, it
+// returns value.
 func (p Page) AsTyped(flag, value string) string { return cmp.Or(p.Typed[flag], value) }
 
 // Printf writes a part of the result.
@@ -27,11 +31,15 @@ func (p Page) Paragraph(text string) {
 	p.Printf("  %s\n", strings.Join(Wrap(text, Width-4), "\n  "))
 }
 
-// Table prints rows in aligned columns. The last cell of a row is folded if it is too wide.
+// columnGap is the number of spaces between two columns.
+const columnGap = 2
+
+// Table prints rows in aligned columns. The last cell of a row is wrapped if it is too wide.
 type Table struct {
-	// Keys is how many first columns name what a row is about. If it is not 0, columns that do not fit go
-	// into another table below, after the same first columns.
+	// Keys is the number of leading columns that identify a row. If it is not 0, the columns that do not fit into
+	// Width go into a second table below, which repeats the key columns.
 	Keys int
+
 	rows [][]string
 }
 
@@ -44,11 +52,17 @@ func (t *Table) Write(w io.Writer) error {
 	for _, row := range t.rows {
 		widths.Fit(row...)
 	}
-	for i, end := 0, 0; i < len(widths) && t.Keys > 0; i++ {
-		if end += widths[i]; end-2 > Width && i > t.Keys {
-			return t.writeParts(w, i)
+
+	if t.Keys > 0 {
+		end := 0
+		for i, width := range widths {
+			end += width
+			if i > t.Keys && end-columnGap > Width {
+				return t.writeParts(w, i)
+			}
 		}
 	}
+
 	var b strings.Builder
 	for _, row := range t.rows {
 		b.WriteString(widths.Line(row...))
@@ -64,13 +78,14 @@ func (t *Table) writeParts(w io.Writer, n int) error {
 		first.Row(row[:n]...)
 		rest.Row(slices.Concat(row[:t.Keys], row[n:])...)
 	}
-	_ = first.Write(w) // the other write fails, too
+
+	_ = first.Write(w) // if this write fails, the last one fails too
 	fmt.Fprintln(w)
 	return rest.Write(w)
 }
 
-// Columns has the widths of the columns of a table, each with the two spaces that follow it. It prints a
-// table that is too large for a Table: call Fit for all rows, and then Line for each.
+// Columns holds the widths of the columns of a table, each including the gap that follows it. Use it to print a table
+// that is too large to keep in a Table: call Fit for all rows, and then Line for each row.
 type Columns []int
 
 // Fit widens the columns for a row.
@@ -79,23 +94,25 @@ func (c *Columns) Fit(cells ...string) {
 		if i == len(*c) {
 			*c = append(*c, 0)
 		}
-		(*c)[i] = max((*c)[i], columns(cell)+2)
+		(*c)[i] = max((*c)[i], columns(cell)+columnGap)
 	}
 }
 
 // Line returns the text of a row, with its newline.
 func (c Columns) Line(cells ...string) string {
 	var b strings.Builder
-	start := 0
+	start := 0 // the screen column at which the cell begins
 	for i, cell := range cells {
 		if i < len(cells)-1 {
 			cell += strings.Repeat(" ", c[i]-columns(cell))
 		} else if start+columns(cell) > Width {
-			cell = strings.Join(Wrap(cell, Width-start), "\n"+strings.Repeat(" ", start))
+			indent := strings.Repeat(" ", start)
+			cell = strings.Join(Wrap(cell, Width-start), "\n"+indent)
 		}
 		b.WriteString(cell)
 		start += c[i]
 	}
+
 	b.WriteByte('\n')
 	return strings.ReplaceAll(b.String(), NoBreak, " ")
 }

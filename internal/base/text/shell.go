@@ -2,7 +2,7 @@ package text
 
 import "strings"
 
-// ShellWord quotes a word for a shell, if it needs that. The result may need Printable.
+// ShellWord quotes a word for a shell if necessary. It does not escape control characters; use Printable for that.
 func ShellWord(word string) string {
 	if word != "" && !strings.ContainsAny(word, " \t\n\"'\\$`&|;<>()*?[]{}#~!") {
 		return word
@@ -10,7 +10,7 @@ func ShellWord(word string) string {
 	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }
 
-// ShellArgument is ShellWord for the last argument of a command. It puts -- before one that looks like a flag.
+// ShellArgument is like ShellWord, for the last argument of a command. It puts -- before a word that looks like a flag.
 func ShellArgument(word string) string {
 	if strings.HasPrefix(word, "-") {
 		return "-- " + ShellWord(word)

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"math/big"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -15,12 +16,20 @@ type sizeUnit struct {
 	bytes  int64
 }
 
-// sizeUnits lists the units that ParseSize reads. FormatSize and RoundSize use the first three.
+// binaryUnits lists the powers of 1,024, the largest first.
+func binaryUnits() []sizeUnit {
+	return []sizeUnit{{"GiB", 1 << 30}, {"MiB", 1 << 20}, {"KiB", 1 << 10}}
+}
+
+// decimalUnits lists the powers of 1,000, the largest first.
+func decimalUnits() []sizeUnit {
+	return []sizeUnit{{"GB", 1e9}, {"MB", 1e6}, {"kB", 1e3}}
+}
+
+// sizeUnits lists the units that ParseSize reads. "B" comes last, because all other units end in it.
 func sizeUnits() []sizeUnit {
-	return []sizeUnit{
-		{"GiB", 1 << 30}, {"MiB", 1 << 20}, {"KiB", 1 << 10},
-		{"GB", 1e9}, {"MB", 1e6}, {"kB", 1e3}, {"KB", 1e3}, {"kiB", 1 << 10}, {"B", 1},
-	}
+	others := []sizeUnit{{"KB", 1e3}, {"kiB", 1 << 10}, {"B", 1}}
+	return slices.Concat(binaryUnits(), decimalUnits(), others)
 }
 
 // ParseSize reads a number of bytes, at least 1, with an optional unit. With a unit it may have decimals.
@@ -51,8 +60,8 @@ func ParseRate(s string) (int64, error) {
 	return n, nil
 }
 
-// RateUnit returns the unit of a rate that ParseRate reads, such as Mbit, and its bytes. A plain number has the
-// unit "".
+// RateUnit returns the unit of a rate that ParseRate reads, such as Mbit, and the size of that unit in bytes. A plain
+// number has the unit "".
 func RateUnit(rate string) (suffix string, bytes int64) {
 	rate = strings.TrimSuffix(bitsSuffix().ReplaceAllString(rate, "bit"), "/s")
 	for _, u := range append(bitUnits(), sizeUnits()...) {
@@ -63,13 +72,15 @@ func RateUnit(rate string) (suffix string, bytes int64) {
 	return "", 1
 }
 
-// FormatRate writes bytes per second exactly, in the unit of an example that ParseRate reads.
+// FormatRate writes a number of bytes per second exactly. It uses the unit of example, which is a rate that ParseRate
+// reads.
 func FormatRate(n int64, example string) string {
 	suffix, bytes := RateUnit(example)
 	return strconv.FormatFloat(float64(n)/float64(bytes), 'f', -1, 64) + suffix
 }
 
-// isShortNumber reports whether a text has only the characters of a decimal number, and is quick to compute with.
+// isShortNumber reports whether a text has only the characters of a decimal number, and has few enough digits that
+// exact arithmetic on it is fast.
 func isShortNumber(number string) bool {
 	const maxDigits, maxExponentLength = 40, 3
 	digits, exponent, _ := strings.Cut(strings.ToLower(number), "e")
@@ -77,7 +88,8 @@ func isShortNumber(number string) bool {
 		strings.Trim(digits+exponent, "+-.0123456789") == ""
 }
 
-// parseAmount reads a number with one of some units or none, and returns whole bytes, at least 1.
+// parseAmount reads a number that may be followed by one of the units. It returns the amount in bytes, rounded to an
+// integer, and reports false if that is less than 1.
 func parseAmount(s string, units []sizeUnit) (int64, bool) {
 	number, factor := s, int64(1)
 	for _, u := range units {
@@ -86,20 +98,26 @@ func parseAmount(s string, units []sizeUnit) (int64, bool) {
 			break
 		}
 	}
+
 	if !isShortNumber(number) {
 		return 0, false
 	}
 	x, ok := new(big.Rat).SetString(number)
-	if !ok || factor == 1 && !x.IsInt() {
+	if !ok {
 		return 0, false
 	}
-	n, err := strconv.ParseInt(x.Mul(x, big.NewRat(factor, 1)).FloatString(0), 10, 64)
+	if factor == 1 && !x.IsInt() {
+		return 0, false
+	}
+
+	x.Mul(x, big.NewRat(factor, 1))
+	n, err := strconv.ParseInt(x.FloatString(0), 10, 64)
 	return n, err == nil && n >= 1
 }
 
 // FormatSize writes a number of bytes exactly, as ParseSize reads it.
 func FormatSize(n int64) string {
-	for _, u := range sizeUnits()[:3] {
+	for _, u := range binaryUnits() {
 		if n >= u.bytes && n%u.bytes == 0 {
 			return fmt.Sprintf("%d%s", n/u.bytes, u.suffix)
 		}
@@ -109,7 +127,7 @@ func FormatSize(n int64) string {
 
 // DecimalSize writes a number of bytes exactly, in the largest power of 1,000 that divides it.
 func DecimalSize(n int64) string {
-	for _, u := range sizeUnits()[3:6] {
+	for _, u := range decimalUnits() {
 		if n >= u.bytes && n%u.bytes == 0 {
 			return fmt.Sprintf("%d%s", n/u.bytes, u.suffix)
 		}
@@ -119,7 +137,7 @@ func DecimalSize(n int64) string {
 
 // RoundSize writes a number of bytes, rounded for people.
 func RoundSize(n int64) string {
-	for _, u := range sizeUnits()[:3] {
+	for _, u := range binaryUnits() {
 		if n >= u.bytes {
 			value := float64(n) / float64(u.bytes)
 			if value < 10 {

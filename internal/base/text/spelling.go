@@ -10,9 +10,11 @@ import (
 // Erdős–Rényi and erdos_renyi do.
 func SameName(a, b string) bool { return strings.Map(foldLetter, a) == strings.Map(foldLetter, b) }
 
-// foldLetter knows only the accents in our names. Unicode's tables would add to the memory of every node process.
+// foldLetter maps a letter to lower case without its accent, and drops separators. It knows only the accents that occur
+// in this program's names, because Unicode's tables would add to the memory of every node process.
 func foldLetter(r rune) rune {
-	switch r = unicode.ToLower(r); r {
+	r = unicode.ToLower(r)
+	switch r {
 	case '-', '–', '_', ' ', '\u0301', '\u0308', '\u030b': // separators and combining accents
 		return -1
 	case 'á':
@@ -25,7 +27,8 @@ func foldLetter(r rune) rune {
 	return r
 }
 
-// Respell returns the name of which a word is another spelling, or else the word.
+// Respell returns the name that word is a different spelling of; see SameName. It returns word itself if word is one of
+// the names, or if it matches none.
 func Respell[T ~string](word T, names []T) T {
 	i := slices.IndexFunc(names, func(name T) bool { return SameName(string(word), string(name)) })
 	if i < 0 || slices.Contains(names, word) {

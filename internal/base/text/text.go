@@ -17,20 +17,23 @@ import (
 // Width is the longest line of text that we write, however wide the terminal is.
 const Width = 80
 
-// NoBreak is a space at which Wrap breaks no line.
+// NoBreak is a space at which Wrap does not break a line.
 const NoBreak = "\u00a0"
 
 // Wrap breaks a text into lines of at most width columns. A longer word gets a line of its own.
 func Wrap(text string, width int) []string {
+	isSeparator := func(r rune) bool { return r == ' ' || r == '\n' }
+
 	var lines []string
 	line := ""
-	for _, word := range strings.FieldsFunc(text, func(r rune) bool { return r == ' ' || r == '\n' }) {
+	for _, word := range strings.FieldsFunc(text, isSeparator) {
 		word = strings.ReplaceAll(word, NoBreak, " ")
 		switch {
 		case line == "":
 			line = word
 		case columns(line)+1+columns(word) > width:
-			lines, line = append(lines, line), word
+			lines = append(lines, line)
+			line = word
 		default:
 			line += " " + word
 		}
@@ -38,17 +41,23 @@ func Wrap(text string, width int) []string {
 	return append(lines, line)
 }
 
-// FoldCommand breaks a command before its flags, so that it can still be pasted into a shell.
+// FoldCommand wraps a long command so that it can still be pasted into a shell. It breaks lines only before flags.
 func FoldCommand(command string) string {
-	words := shellWordPattern().FindAllString(command, -1)
-	for i, word := range words {
-		if words[i] = strings.ReplaceAll(word, " ", NoBreak); i > 0 && word[0] == '-' {
-			words[i] = " " + words[i]
-		} else if i > 0 {
-			words[i] = NoBreak + words[i]
+	// Only the spaces before flags stay ordinary ones, at which Wrap may break.
+	var b strings.Builder
+	for i, word := range shellWordPattern().FindAllString(command, -1) {
+		switch {
+		case i > 0 && word[0] == '-':
+			b.WriteString(" ")
+		case i > 0:
+			b.WriteString(NoBreak)
 		}
+		b.WriteString(strings.ReplaceAll(word, " ", NoBreak))
 	}
-	return strings.Join(Wrap(strings.Join(words, ""), Width-6), " \\\n    ")
+
+	const continuation, indent = ` \`, "    "
+	lines := Wrap(b.String(), Width-len(continuation)-len(indent))
+	return strings.Join(lines, continuation+"\n"+indent)
 }
 
 // shellWordPattern matches a word with its quoted parts, within which a line must not break.
@@ -73,12 +82,13 @@ func Printable(s string) string {
 	var b strings.Builder
 	for i, r := range s {
 		switch {
-		case r == utf8.RuneError && !strings.HasPrefix(s[i:], string(utf8.RuneError)):
+		case r == utf8.RuneError && !strings.HasPrefix(s[i:], string(utf8.RuneError)): // a byte of invalid UTF-8
 			fmt.Fprintf(&b, `\x%02x`, s[i])
 		case !controlsTerminal(r):
 			b.WriteRune(r)
 		case r == '\n', r == '\r', r == '\t':
-			b.WriteString(strings.Trim(strconv.QuoteRune(r), "'"))
+			quoted := strconv.QuoteRune(r)
+			b.WriteString(strings.Trim(quoted, "'"))
 		case r < utf8.RuneSelf:
 			fmt.Fprintf(&b, `\x%02x`, r)
 		default:
@@ -104,10 +114,10 @@ func Capitalized(words string) string {
 	return strings.ToUpper(words[:size]) + words[size:]
 }
 
-// Words turns the name of a parameter into words: edge_probability becomes edge probability.
+// Words turns the name of a parameter into words: "edge_probability" becomes "edge probability".
 func Words(name string) string { return strings.ReplaceAll(name, "_", " ") }
 
-// Excerpt returns the beginning of a text with more characters than the limit, and an ellipsis.
+// Excerpt shortens a text to limit characters followed by an ellipsis. It returns a text within the limit unchanged.
 func Excerpt(text string, limit int) string {
 	if utf8.RuneCountInString(text) <= limit {
 		return text
@@ -115,12 +125,13 @@ func Excerpt(text string, limit int) string {
 	return string([]rune(text)[:limit]) + "…"
 }
 
-// KeyValue says in short what a key of the shared state reads as. Without a kind it has no value.
+// KeyValue briefly describes a key of the shared state and its value. An empty kind means that the key has no value.
 func KeyValue(key, kind, value string) string {
+	const limit = 24
 	if kind == "" {
-		return Excerpt(key, 24) + " deleted"
+		return Excerpt(key, limit) + " deleted"
 	}
-	return Excerpt(key, 24) + " = " + Excerpt(value, 24)
+	return Excerpt(key, limit) + " = " + Excerpt(value, limit)
 }
 
 // JSONLine returns v as one line of JSON. Characters that could act on a terminal are written as \uXXXX; they
@@ -132,10 +143,12 @@ func JSONLine(v any) ([]byte, error) {
 	if err := enc.Encode(v); err != nil {
 		return nil, err
 	}
+
 	harmful := func(r rune) bool { return r != '\n' && controlsTerminal(r) }
 	if !bytes.ContainsFunc(b.Bytes(), harmful) {
 		return b.Bytes(), nil
 	}
+
 	var line []byte
 	for _, r := range b.String() {
 		if harmful(r) {

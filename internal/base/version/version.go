@@ -13,11 +13,11 @@ import (
 // Number is the version of gossip. Nodes tell it to each other.
 const Number = "0.1.0"
 
-// Build describes a program. Its fields are the JSON of gossip version.
+// Build describes the build of a program. Its fields are the JSON output of the command "gossip version".
 type Build struct {
 	Version  string `json:"version"`
-	Module   string `json:"module,omitempty"` // see Module; the commit is then one of that module
-	Commit   string `json:"commit,omitempty"` // of the source, if it was built from a repository
+	Module   string `json:"module,omitempty"` // see Module; if it is set, Commit refers to that module
+	Commit   string `json:"commit,omitempty"` // the commit of the source, if it was built from a repository
 	Modified bool   `json:"modified"`         // the source was changed since that commit
 	Go       string `json:"go"`
 	Platform string `json:"platform"`
@@ -25,8 +25,13 @@ type Build struct {
 
 // Current returns the build of the running program.
 func Current() Build {
-	build := Build{Version: Number, Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH}
-	build.Module = Module()
+	build := Build{
+		Version:  Number,
+		Module:   Module(),
+		Go:       runtime.Version(),
+		Platform: runtime.GOOS + "/" + runtime.GOARCH,
+	}
+
 	if info, ok := debug.ReadBuildInfo(); ok {
 		for _, setting := range info.Settings {
 			switch setting.Key {
@@ -45,7 +50,8 @@ func Current() Build {
 func Module() string { return module() }
 
 var module = sync.OnceValue(func() string {
-	switch info, ok := debug.ReadBuildInfo(); {
+	info, ok := debug.ReadBuildInfo()
+	switch {
 	case !ok || info.Main.Path == "gossip":
 		return ""
 	case strings.HasPrefix(info.Main.Version, "v"):
@@ -55,7 +61,8 @@ var module = sync.OnceValue(func() string {
 	}
 })
 
-// Source names the source of the running program. It leaves out the platform, which changes no simulation.
+// Source identifies the source code of the running program. It leaves out the platform, which does not affect the
+// results of a simulation.
 func Source() string {
 	b := Current()
 	words := fmt.Sprintf("%s %s %.12s", b.Version, b.Module, b.Commit)
@@ -68,11 +75,11 @@ func Source() string {
 // String returns what --version prints after the name of the program.
 func (b Build) String() string {
 	source := ""
-	if b.Commit != "" {
-		source = fmt.Sprintf(" (%.12s)", b.Commit)
-	}
-	if b.Commit != "" && b.Modified {
+	switch {
+	case b.Commit != "" && b.Modified:
 		source = fmt.Sprintf(" (%.12s, modified)", b.Commit)
+	case b.Commit != "":
+		source = fmt.Sprintf(" (%.12s)", b.Commit)
 	}
 	if b.Module != "" {
 		source = " in module " + b.Module + source

@@ -8,7 +8,8 @@ import (
 // Interval is the time from one check of Until to the next.
 const Interval = 10 * time.Millisecond
 
-// Until returns nil once done returns true, or the cause of the end of ctx. It calls done at least once.
+// Until polls done, and returns nil once it reports true. If ctx ends first, Until returns context.Cause(ctx). It calls
+// done at least once.
 func Until(ctx context.Context, done func() bool) error {
 	tick := time.NewTicker(Interval)
 	defer tick.Stop()
