@@ -16,7 +16,7 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// commonChecks are for both protocols and memberships.
+// commonChecks returns the checks for both protocols and memberships.
 func commonChecks() []check {
 	return []check{
 		{"setup", checkSetup, once, allVariants},
@@ -25,37 +25,46 @@ func commonChecks() []check {
 	}
 }
 
-// checkDeterminism runs the same schedule twice, and then without the wire format. The transcripts must be
+// checkDeterminism runs the same schedule twice without the wire format, and then once with it. The transcripts must be
 // equal.
 func checkDeterminism(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	const minLength = 1000
 	record := func(seed uint64, wireFormat *codec) string {
 		s := newSchedule(t, protocol, seed)
-		s.codec, s.isLossy = wireFormat, true
+		s.codec = wireFormat
+		s.isLossy = true
 		s.StartTranscript()
 		for attempts := 0; attempts < 10 && s.transcript.Len() <= minLength; attempts++ {
 			s.run(20)
 		}
 		return s.Transcript()
 	}
+
 	first := record(seed, nil)
 	require.Greater(t, len(first), minLength, "the nodes do nearly nothing")
-	requireSameTranscript(t, first, record(seed, nil), "two runs with the same seed differ: use only Env.Now "+
+
+	again := record(seed, nil)
+	requireSameTranscript(t, first, again, "two runs with the same seed differ: use only Env.Now "+
 		"and Env.Rand, do not range over a map where the order can reach an action, and keep no global state")
-	requireSameTranscript(t, first, record(seed, new(codec)), "the nodes act differently when packets pass "+
+
+	encoded := record(seed, new(codec))
+	requireSameTranscript(t, first, encoded, "the nodes act differently when packets pass "+
 		"through the wire format: do not change notices or a body after they were sent or received, and "+
 		"encode all that Receive reads")
-	require.True(t, first != record(seed+100, nil), "another seed must give another run")
+
+	otherSeed := record(seed+100, nil)
+	require.True(t, first != otherSeed, "another seed must give another run")
 }
 
 func requireSameTranscript(t testing.TB, a, b, advice string) {
 	if a == b {
 		return
 	}
+
 	linesA, linesB := strings.Split(a, "\n"), strings.Split(b, "\n")
 	i := 0
 	for linesA[i] == linesB[i] {
-		i++ // only the last line of a transcript is empty, so they differ there at the latest
+		i++ // only the last line of a transcript is empty, so the loop ends there at the latest
 	}
 	t.Fatalf("%s\nline %d of one transcript: %s\nand of the other: %s", advice, i+1, linesA[i], linesB[i])
 }
@@ -70,9 +79,11 @@ func checkBadInput(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	s.restoreAll()
 	s.publishAt(s.drawNode())
 	s.Elapse(2 * max(time.Second, protocol.MaxInterval(), protocol.Period()))
+
 	examples := slices.DeleteFunc(slices.Clone(s.codec.examples), func(e example) bool {
-		return e.kind != gossip.Relay && slices.Contains(gossip.CoreKinds(), e.kind) // package wire tests these
+		return e.kind != gossip.Relay && slices.Contains(gossip.CoreKinds(), e.kind) // package wire tests these kinds
 	})
+
 	stranger := gossip.NodeID(len(s.nodes) + 1)
 	for _, e := range examples {
 		s.Crash(e.to)
@@ -86,6 +97,7 @@ func checkBadInput(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 		}
 		s.Elapse(20 * time.Millisecond)
 	}
+
 	s.Elapse(2 * max(protocol.MaxInterval(), protocol.Period(), time.Second))
 	for _, e := range examples {
 		s.inject(e.route, e.line)
@@ -102,6 +114,7 @@ func (s *schedule) inject(r route, line []byte) {
 				line, r.from, r.to, cause, blame.PlaceOfPanic())
 		}
 	}()
+
 	if r.from == r.to {
 		return // drivers accept no link from the node itself
 	}
@@ -119,20 +132,30 @@ var extremeNumbers = []string{
 
 // mutations returns damaged copies of a line. They keep its verb.
 func mutations(random *rand.Rand, line []byte) (lines [][]byte) {
-	const perMethod, replacements = 8, `09-,:[]{}" x`
+	const perMethod = 8 // how often each method of damaging is applied
+	const replacements = `09-,:[]{}" x`
 	start := bytes.IndexByte(line, ':') + 1
 	replace := func(from, to int, with string) {
 		lines = append(lines, slices.Concat(line[:from], []byte(with), line[to:]))
 	}
-	for _, payload := range []string{"", "[]", "{}", "null", "0", string(line[start:]) + string(line[start:])} {
+
+	// Replace the whole payload.
+	doubled := string(line[start:]) + string(line[start:])
+	for _, payload := range []string{"", "[]", "{}", "null", "0", doubled} {
 		replace(start, len(line), payload)
 	}
+
+	// At a random position, truncate the line, delete some bytes, or replace one byte.
 	for i := 0; i < perMethod && start < len(line); i++ {
 		at := start + random.IntN(len(line)-start)
 		replace(at, len(line), "")
-		replace(at, at+1+random.IntN(len(line)-at), "")
-		replace(at, at+1, string(replacements[random.IntN(len(replacements))]))
+		deleted := 1 + random.IntN(len(line)-at)
+		replace(at, at+deleted, "")
+		replacement := replacements[random.IntN(len(replacements))]
+		replace(at, at+1, string(replacement))
 	}
+
+	// Replace some of the numbers by extreme ones.
 	numbers := numberPattern.FindAllIndex(line, -1)
 	random.Shuffle(len(numbers), func(i, j int) { numbers[i], numbers[j] = numbers[j], numbers[i] })
 	for _, bounds := range numbers[:min(len(numbers), perMethod)] {

@@ -10,9 +10,9 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// massChecks are for an aggregation that computes a mean.
+// massChecks returns the checks for an aggregation that computes a mean.
 func massChecks() []check {
-	agreement := func(isLossy bool) func(testing.TB, *gossip.Protocol, uint64) {
+	agreement := func(isLossy bool) checkFunc {
 		return inEachComponent(isLossy, (*schedule).requireAgreement, (*schedule).requireMass)
 	}
 	return []check{
@@ -23,23 +23,25 @@ func massChecks() []check {
 }
 
 // inEachComponent returns a check that runs a random schedule, and then checks each component and the whole network.
-func inEachComponent(isLossy bool, ofComponent func(*schedule, []gossip.NodeID), ofNetwork func(*schedule)) func(
-	testing.TB, *gossip.Protocol, uint64) {
+func inEachComponent(isLossy bool, checkComponent func(*schedule, []gossip.NodeID),
+	checkNetwork func(*schedule)) checkFunc {
 	return func(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 		s := newSchedule(t, protocol, seed)
 		s.isLossy = isLossy
 		s.run(40)
+
 		for _, component := range s.components() {
-			ofComponent(s, component)
+			checkComponent(s, component)
 		}
-		ofNetwork(s)
+		checkNetwork(s)
 	}
 }
 
-// massBalance is the mass that must be in a network: what came with nodes and with duplicated packets, minus
-// what was lost with nodes and packets.
+// massBalance is the mass that must be in a network: the mass that starting nodes and duplicated packets have added,
+// minus the mass of crashed nodes and lost packets.
 type massBalance struct {
 	gossip.SumWeight
+
 	// peak is the largest sum or weight so far, and the scale of rounding errors. Duplicated packets can make
 	// the mass grow a billionfold, and crashes can remove nearly all of it again.
 	peak float64
@@ -66,14 +68,17 @@ func checkMass(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	s.requireSafety()
 }
 
-// massAt returns the mass that some nodes hold, together with that in flight to them.
+// massAt returns the mass that the given nodes hold, together with the mass of the packets in flight to them.
 func (s *schedule) massAt(ids []gossip.NodeID) gossip.SumWeight {
 	var held massBalance
 	for _, id := range ids {
 		held.add(s.Node(id).SumWeight())
 	}
 	for _, l := range s.sortedLinks() {
-		for i := 0; i < len(l.packets) && slices.Contains(ids, l.to); i++ {
+		if !slices.Contains(ids, l.to) {
+			continue
+		}
+		for i := range l.packets {
 			held.add(l.packets[i].Mass())
 		}
 	}
@@ -88,12 +93,13 @@ func (s *schedule) requireMass() {
 	require.InDelta(s.t, s.mass.Weight, held.Weight, 1e-9*s.mass.peak, advice)
 }
 
-// requireAgreement waits until all nodes of a component have settled on the ratio of its mass.
+// requireAgreement waits until all nodes of a component have settled on the sum of its mass divided by the weight.
 func (s *schedule) requireAgreement(component []gossip.NodeID) {
 	held := s.massAt(component)
 	if held.Weight == 0 {
 		return // only a node in another component had a weight
 	}
+
 	want := held.Sum / held.Weight
 	agrees := func(id gossip.NodeID) bool {
 		estimate, ok := s.Node(id).Estimate()
@@ -101,8 +107,9 @@ func (s *schedule) requireAgreement(component []gossip.NodeID) {
 	}
 	isUnfinished := func(id gossip.NodeID) bool {
 		// A node without reachable peers receives nothing, so it does not settle.
-		return !agrees(id) || len(component) > 1 && !s.Node(id).Settled()
+		return !agrees(id) || (len(component) > 1 && !s.Node(id).Settled())
 	}
+
 	s.ElapseUntil(func() bool { return !slices.ContainsFunc(component, isUnfinished) })
 	for _, id := range component {
 		estimate, _ := s.Node(id).Estimate()

@@ -3,19 +3,19 @@ package gossiptest
 import (
 	"math"
 	"slices"
-	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"gossip/internal/core/gossip"
 )
 
-// aggregationChecks are for the goal Aggregation.
+// aggregationChecks returns the checks for the goal Aggregation.
 func aggregationChecks(statistic gossip.Statistic) []check {
 	if statistic == gossip.Mean {
 		return massChecks()
 	}
-	consensus := func(isLossy bool) func(testing.TB, *gossip.Protocol, uint64) {
+
+	consensus := func(isLossy bool) checkFunc {
 		return inEachComponent(isLossy, (*schedule).requireConsensus, (*schedule).requireSafety)
 	}
 	return []check{
@@ -31,9 +31,10 @@ func (s *schedule) requireConsensus(component []gossip.NodeID) {
 		return value
 	}
 	isUnfinished := func(id gossip.NodeID) bool {
-		return estimate(id) != estimate(component[0]) || len(component) > 1 && !s.Node(id).Settled()
+		return estimate(id) != estimate(component[0]) || (len(component) > 1 && !s.Node(id).Settled())
 	}
 	s.ElapseUntil(func() bool { return !slices.ContainsFunc(component, isUnfinished) })
+
 	agreed := estimate(component[0])
 	require.True(s.t, agreed >= 1 && agreed == math.Trunc(agreed), "no node had the input %v", agreed)
 	for _, id := range component {

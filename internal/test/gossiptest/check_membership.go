@@ -23,10 +23,13 @@ func checkForeignMembership(t testing.TB, protocol *gossip.Protocol, seed uint64
 	s := newSchedule(t, protocol, seed)
 	s.requireOverlay()
 	peers := s.peersOf(1)
+
 	kind := &gossip.PacketKind{Name: "foreign", Verb: "/FOREIGN", Content: gossip.MembersContent}
 	clear(s.Sent)
 	s.Receive(1, peers[0], gossip.Packet{Kind: kind, Control: &gossip.Control{Members: new(gossip.MemberPacket)}})
-	require.True(t, len(s.Sent) == 0 && slices.Equal(peers, s.peersOf(1)), "the node reacts to a packet of "+
+
+	isIgnored := len(s.Sent) == 0 && slices.Equal(peers, s.peersOf(1))
+	require.True(t, isIgnored, "the node reacts to a packet of "+
 		"another membership: Receive must compare Packet.Kind with its own kinds, and ignore all others")
 }
 
@@ -56,12 +59,14 @@ func checkJoinsAndDepartures(t testing.TB, protocol *gossip.Protocol, seed uint6
 func checkMembersWithFaults(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	s := newSchedule(t, protocol, seed)
 	s.requireOverlay()
+
 	s.isLossy = true
 	for range 4 {
 		s.run(10)
 		s.requireSoundPeers()
 	}
 	s.requireSafety()
+
 	s.restoreAll()
 	s.requireCoverageOfNewMessage()
 }
@@ -81,6 +86,7 @@ func (s *schedule) requireOverlay() {
 	}
 }
 
+// overlayDefect returns the reason why the live nodes do not form one overlay, or nil if they do.
 func (s *schedule) overlayDefect() error {
 	for _, id := range s.IDs() {
 		if !s.Node(id).Joined() || s.Node(id).Peers().Len() == 0 {
@@ -93,6 +99,7 @@ func (s *schedule) overlayDefect() error {
 			}
 		}
 	}
+
 	if components := s.components(); len(components) > 1 {
 		return fmt.Errorf("the overlay is split into %v: nodes must try lost members or their contacts again",
 			components)
@@ -105,13 +112,16 @@ func (s *schedule) requireSoundPeers() {
 	for _, id := range s.IDs() {
 		node, peers := s.Node(id), s.peersOf(id)
 		require.NotContains(s.t, peers, id, "a node must not be its own peer")
-		require.Len(s.t, slices.Compact(slices.Sorted(slices.Values(peers))), len(peers),
-			"node %d has a peer twice: %v", id, peers)
+		distinct := slices.Sorted(slices.Values(peers))
+		distinct = slices.Compact(distinct)
+		require.Len(s.t, distinct, len(peers), "node %d has a peer twice: %v", id, peers)
+
 		for _, other := range s.allIDs() {
 			if other != id && node.IsPeer(other) != slices.Contains(peers, other) {
 				s.t.Fatalf("IsPeer(%d) of node %d disagrees with its peers %v", other, id, peers)
 			}
 		}
+
 		for m := range node.Members() {
 			if _, isKnown := node.Member(m.ID); !isKnown || m.ID == id {
 				s.t.Fatalf("Members of node %d yields %d: it must yield only other nodes that Member finds",

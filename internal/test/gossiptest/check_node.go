@@ -12,9 +12,11 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// singleNodeChecks give one node of a protocol events, and look at its actions.
+// singleNodeChecks returns the checks that give events to one node of a protocol, and inspect its actions.
 func singleNodeChecks(row gossip.ProtocolInfo) []check {
-	if row.IsAdded { // these checks are about the core, or about conventions that package protocol does not require
+	// A user's protocol is exempt, because these checks are about the core, or about conventions that package protocol
+	// does not require.
+	if row.IsAdded {
 		return nil
 	}
 	return []check{
@@ -36,18 +38,22 @@ func startSingleNode(t testing.TB, protocol *gossip.Protocol, peers ...gossip.No
 	return node
 }
 
-// checkOutdatedTimers fires all timers three times at the same moment. By the third time none can be due.
+// checkOutdatedTimers fires all timers three times at the same moment. By the third time no timer can be due, so the
+// node must send nothing.
 func checkOutdatedTimers(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	node := startSingleNode(t, protocol, 2)
 	node.Publish("x")
 	node.Now += 2 * time.Minute
+
 	for round := range 3 {
 		timers := slices.Sorted(maps.Keys(node.dueAt)) // these include timers of the core
 		for timer := range gossip.FirstMembershipTimer {
 			timers = append(timers, timer)
 		}
+
 		for _, timer := range timers {
-			if sent := node.Fire(timer); round == 2 && len(sent) > 0 {
+			sent := node.Fire(timer)
+			if round == 2 && len(sent) > 0 {
 				t.Fatalf("the node sends a packet of kind %s when timer %d fires without being due: "+
 					"TimerFired must check Alarm.Due", sent[0].Packet.Kind, timer)
 			}
@@ -59,13 +65,15 @@ func checkOutdatedTimers(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 func foreignPackets() (packets []gossip.Packet) {
 	notices := []gossip.Notice{{Key: gossip.Key{Origin: 2, Time: int64(startTime)}, Value: 1}}
 	mass := gossip.SumWeight{Sum: 2, Weight: 1}
-	for content, p := range []gossip.Packet{
+	byContent := []gossip.Packet{
 		gossip.SignalContent:    {},
 		gossip.NoticesContent:   {Control: &gossip.Control{Notices: notices}},
 		gossip.BodyContent:      {Control: &gossip.Control{Body: "foreign"}},
 		gossip.SumWeightContent: {SumWeight: mass},
 		gossip.ValueContent:     {SumWeight: mass},
-	} {
+	}
+
+	for content, p := range byContent {
 		p.Kind = &gossip.PacketKind{Name: "foreign", Verb: "/FOREIGN", Content: gossip.Content(content)}
 		packets = append(packets, p)
 	}
@@ -93,29 +101,33 @@ func RequireIgnored(t testing.TB, protocol *gossip.Protocol, p gossip.Packet) {
 		protocol.Info().Name, p.Kind)
 }
 
-// checkContacts compares Protocol.ContactsPeers with what a node does with a message of its own and one of a
-// peer, until its tenth timer.
+// checkContacts checks that Protocol.ContactsPeers is true exactly if CountContacts finds that a node contacts peers.
 func checkContacts(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	assert.Equal(t, protocol.ContactsPeers(), CountContacts(t, protocol) > 0, "a protocol must choose peers "+
 		"with Env.Contacts if, and only if, it is Periodic; connection limits need that")
 }
 
-// CountContacts returns how often a node asks ArenaConfig.AcceptsContact. The node gets a message from a
+// CountContacts returns how often a node calls ArenaConfig.AcceptsContact. The node gets a message from a
 // client and one from a peer, and then up to ten timers fire.
 func CountContacts(t testing.TB, protocol *gossip.Protocol) (contacts int) {
 	t.Helper()
-	arena, err := gossip.NewArena(gossip.ArenaConfig{
-		Protocol: protocol, Rand: NewRand(), AcceptsContact: func(gossip.NodeID) bool { contacts++; return true },
-	})
+	acceptsContact := func(gossip.NodeID) bool {
+		contacts++
+		return true
+	}
+	config := gossip.ArenaConfig{Protocol: protocol, Rand: NewRand(), AcceptsContact: acceptsContact}
+	arena, err := gossip.NewArena(config)
 	require.NoError(t, err)
 	node := new(gossip.Node)
 	require.NoError(t, arena.Init(node, gossip.NodeConfig{ID: 1, Peers: &gossip.PeerList{2, 3, 4}}))
+
 	actions := MustStep(node, 0, gossip.Event{Kind: gossip.Start}, nil)
 	actions = MustStep(node, 1, gossip.Event{Kind: gossip.Publish, Relays: 1, Text: "b"}, actions)
 	if protocol.Info().SpreadsMessages() {
 		relay := MessagePacket(gossip.Relay, "a", 5, 2)
 		actions = MustStep(node, 2, gossip.Event{Kind: gossip.Receive, Peer: 2, Packet: &relay}, actions)
 	}
+
 	now := time.Duration(2)
 	for range 10 {
 		i := slices.IndexFunc(actions, func(a gossip.Action) bool { return a.Kind == gossip.SetTimer })
@@ -130,7 +142,8 @@ func CountContacts(t testing.TB, protocol *gossip.Protocol) (contacts int) {
 }
 
 func checkDrainedLink(t testing.TB, protocol *gossip.Protocol, _ uint64) {
-	sent := startSingleNode(t, protocol, 2, 3).Do(gossip.Event{Kind: gossip.LinkDrained, Peer: 3})
+	node := startSingleNode(t, protocol, 2, 3)
+	sent := node.Do(gossip.Event{Kind: gossip.LinkDrained, Peer: 3})
 	if protocol.Info().Reliable {
 		assert.Equal(t, []gossip.NodeID{3}, Receivers(sent, gossip.Poke), "the peer must be asked to reconcile")
 	} else {
@@ -140,6 +153,6 @@ func checkDrainedLink(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 
 func checkNoPairing(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	node := startSingleNode(t, protocol, 2)
-	assert.Empty(t, MustStep(node.Node, node.Now, gossip.Event{Kind: gossip.ExchangeWith, Peer: 2}, nil),
-		"ExchangeWith must do nothing without a Pairing")
+	actions := MustStep(node.Node, node.Now, gossip.Event{Kind: gossip.ExchangeWith, Peer: 2}, nil)
+	assert.Empty(t, actions, "ExchangeWith must do nothing without a Pairing")
 }

@@ -15,7 +15,8 @@ import (
 	"gossip/internal/core/param"
 )
 
-// checkParams checks some parameters of a selection, given by their full names.
+// checkParams checks the declarations of parameters, and how the selection treats wrong and extreme values for them.
+// The parameters must have their full names.
 func checkParams(t testing.TB, s gossip.Selection, params []param.Param) {
 	for i, p := range params {
 		assert.Regexp(t, namePattern, p.Name, "set the Name of each parameter to one word in lower case")
@@ -26,14 +27,17 @@ func checkParams(t testing.TB, s gossip.Selection, params []param.Param) {
 		for _, bound := range []string{p.NotAbove, p.NotBelow} {
 			require.True(t, bound == "" || param.Has(params[:i], bound), "declare %s before %s", bound, p.Name)
 		}
+
 		_, isAllowed := p.Parse(p.Default)
 		require.True(t, isAllowed, "the Default %q of %s must be %s", p.Default, p.Name, p.Bounds())
 		assert.NotEmpty(t, p.Bounds(), "set the Choices of %s", p.Name)
 		assert.NotEmpty(t, p.Doc, "set the Doc of %s", p.Name)
 		assert.NotEmpty(t, p.Source, "set the Source of %s: where its default comes from", p.Name)
 	}
+
 	_, err := gossip.NewProtocol(s)
 	require.NoError(t, err, "Prepare must accept the defaults")
+
 	for _, p := range params {
 		checkPercentSign(t, p)
 		checkWrongValues(t, s, p)
@@ -47,10 +51,12 @@ func checkPercentSign(t testing.TB, p param.Param) {
 	if p.Type == param.Fraction {
 		return // 25% is 0.25
 	}
+
 	withSign, isAllowed := p.Parse(strings.TrimSuffix(p.Default, "%") + "%")
 	assert.Equal(t, p.Unit == "percent", isAllowed, "%s must take %% if, and only if, it is an Integer with "+
 		"the Unit percent", p.Name)
-	if plain, _ := p.Parse(p.Default); isAllowed {
+	if isAllowed {
+		plain, _ := p.Parse(p.Default)
 		assert.Equal(t, plain, withSign)
 	}
 }
@@ -60,6 +66,7 @@ func checkWrongValues(t testing.TB, s gossip.Selection, p param.Param) {
 		if v, isAllowed := p.Parse(value); isAllowed && v == 0 && p.ZeroIsOff {
 			continue // one less than the minimum is 0, which means off
 		}
+
 		s.Params = map[string]string{p.Name: value}
 		_, err := gossip.NewProtocol(s)
 		refusal := RequireParamError(t, err)
@@ -111,14 +118,16 @@ func extremeValues(p param.Param) (values []string) {
 	return append(values, p.Format(p.Min), p.Format(p.Max))
 }
 
-// checkExtremeValue checks that a node runs with a value of a parameter.
+// checkExtremeValue checks that a protocol accepts a value of a parameter, and that a node runs with it.
 func checkExtremeValue(t testing.TB, s gossip.Selection, params []param.Param, setting param.Setting) {
 	protocol, err := protocolWith(s, params, setting)
 	require.NoError(t, err, "Prepare refuses %s=%s with all bounds of the other parameters: narrow the bounds "+
 		"of %[1]s", setting.Name, setting.Value)
+
 	p := params[param.Index(params, setting.Name)]
 	v, isAllowed := p.Parse(setting.Value)
 	require.True(t, isAllowed, "the Min of %s must not exceed its Max", p.Name)
+
 	applied := p.Format(v)
 	for _, a := range protocol.Adaptations() {
 		if a.Name == p.Name {
@@ -128,6 +137,7 @@ func checkExtremeValue(t testing.TB, s gossip.Selection, params []param.Param, s
 	}
 	assert.Contains(t, protocol.Settings(), param.Setting{Name: p.Name, Value: applied},
 		"%s must keep its value, or Adapt must give a reason", p.Name)
+
 	node := startSingleNode(t, protocol, 2)
 	if !protocol.HasMembership() {
 		node.Do(gossip.Event{Kind: gossip.LinkUp, Peer: 2})
@@ -135,8 +145,9 @@ func checkExtremeValue(t testing.TB, s gossip.Selection, params []param.Param, s
 	node.Publish("x")
 }
 
-// protocolWith returns the protocol with a setting. If the setting contradicts the defaults, as an interval
-// above max_interval does, it also sets other parameters to their bounds: one at a time, and then all.
+// protocolWith returns the protocol with a setting. The setting may contradict the defaults, as an interval above
+// max_interval does. In that case protocolWith also sets the other parameters to their bounds: first one at a time, and
+// then all together.
 func protocolWith(s gossip.Selection, params []param.Param, setting param.Setting) (*gossip.Protocol, error) {
 	attempts := []map[string]string{{}}
 	lowest, highest := map[string]string{}, map[string]string{}
@@ -145,12 +156,16 @@ func protocolWith(s gossip.Selection, params []param.Param, setting param.Settin
 			attempts = append(attempts, map[string]string{other.Name: value})
 		}
 		if other.Type == param.Integer || other.Type == param.Duration {
-			lowest[other.Name], highest[other.Name] = other.Format(other.Min), other.Format(other.Max)
+			lowest[other.Name] = other.Format(other.Min)
+			highest[other.Name] = other.Format(other.Max)
 		}
 	}
+	attempts = append(attempts, lowest, highest)
+
 	var firstErr error
-	for _, s.Params = range append(attempts, lowest, highest) {
-		s.Params[setting.Name] = setting.Value
+	for _, attempt := range attempts {
+		attempt[setting.Name] = setting.Value
+		s.Params = attempt
 		protocol, err := gossip.NewProtocol(s)
 		if err == nil {
 			return protocol, nil

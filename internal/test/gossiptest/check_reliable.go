@@ -12,7 +12,8 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// reliableChecks check that a protocol with the goal Reliable works together with what the core does for it.
+// reliableChecks returns the checks that a protocol with the goal Reliable cooperates with the core's reconciliation,
+// limits and spares.
 func reliableChecks() []check {
 	return []check{
 		{"reported losses", checkReportedLosses, seedCounts{quick: 10, total: 10}, onlyDefaults},
@@ -25,17 +26,19 @@ func reliableChecks() []check {
 	}
 }
 
-// checkReportedLosses has links that keep losing packets, including repairs. Once a second the receivers learn
-// of their losses.
+// checkReportedLosses checks that all messages arrive over links that keep losing packets, including repairs. Once a
+// second, the receivers learn of their losses.
 func checkReportedLosses(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	const messages = 10
 	n := emptyNetwork(t, protocol, seed)
 	n.startGraph(RandomRegular(12, 3, seed))
 	n.Faults.Loss = 20
+
 	for i := range messages {
 		n.Publish(gossip.NodeID(1+i), "x", 1)
 		n.Elapse(100 * time.Millisecond)
 	}
+
 	lacksSome := func(id gossip.NodeID) bool { return n.Node(id).Store().Len() < messages }
 	for seconds := 0; slices.ContainsFunc(n.IDs(), lacksSome); seconds++ {
 		require.Less(t, seconds, 60, "messages are missing after a minute, although all losses were reported")
@@ -51,6 +54,7 @@ func checkBurst(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	for range messages {
 		n.Publish(1, "x", 1)
 	}
+
 	for seconds := 0; n.Node(3).Store().Len() < messages; seconds++ {
 		require.Less(t, seconds, 60, "a node lacks messages a minute after a burst of %d: call Env.PullFrom for "+
 			"what the protocol has no room to remember", messages)
@@ -72,21 +76,25 @@ func checkFullNode(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 		}
 		n.Elapse(25 * time.Second)
 	}
+
 	store := n.Node(2).Store()
 	assert.True(t, store.Full())
 	assert.LessOrEqual(t, store.Bytes(), int64(smallStore))
 	assert.Equal(t, 3, store.Len())
 	assert.Len(t, n.Texts(3), 6, "messages must pass a node whose store is full")
+
 	publish := gossip.Event{Kind: gossip.Publish, Text: strings.Repeat("c", largeText), Relays: 1}
 	_, err := n.Node(2).Step(n.Now, publish, nil)
 	assert.Equal(t, gossip.ErrFull, err)
 
-	n.Elapse(15 * time.Second) // the first three are forgotten
+	n.Elapse(15 * time.Second) // the nodes forget the first three messages
 	assert.False(t, store.Full())
-	assert.Equal(t, slices.Repeat([]string{strings.Repeat("b", largeText)}, 3), n.Texts(2))
+	secondText := strings.Repeat("b", largeText)
+	assert.Equal(t, slices.Repeat([]string{secondText}, 3), n.Texts(2))
 }
 
-// checkFullPeer checks that a peer without room gets no message twice, and takes none from a node that leaves.
+// checkFullPeer checks that a peer whose store is full is not sent the same messages again, and that a leaving node
+// does not count its messages as handed on to that peer.
 func checkFullPeer(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	n := newLine(t, protocol)
 	n.RestartWithLimits(gossip.Limits{Store: smallStore}, 2)
@@ -94,6 +102,7 @@ func checkFullPeer(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 		n.Publish(1, strings.Repeat("x", largeText), 1)
 	}
 	n.Elapse(10 * time.Second)
+
 	clear(n.Sent)
 	n.Step(1, gossip.Event{Kind: gossip.Leave})
 	n.Elapse(10 * time.Second)
@@ -102,21 +111,24 @@ func checkFullPeer(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	n.Publish(2, "a short text still fits", 1)
 }
 
-// checkConflictingTexts checks that all nodes keep the same of two texts with one key.
+// checkConflictingTexts checks that, of two texts with the same key, all nodes keep the same one.
 func checkConflictingTexts(t testing.TB, protocol *gossip.Protocol, _ uint64) {
-	for _, others := range []int{0, 100} { // a reconciliation lists the keys, or compares fingerprints
+	// With few other messages a reconciliation lists the keys, and with many it compares fingerprints.
+	for _, others := range []int{0, 100} {
 		n := newLine(t, protocol)
 		for range others {
 			n.Publish(2, "x", 1)
 		}
 		n.ElapseUntil(func() bool { return n.Deliveries(1) == others && n.Deliveries(3) == others })
 		n.Elapse(5 * time.Second)
+
 		n.SetLink(1, 2, false)
 		n.Receive(1, 9, MessagePacket(gossip.Relay, "one", 7, 9))
 		n.Receive(3, 9, MessagePacket(gossip.Relay, "two", 7, 9))
 		n.Elapse(10 * time.Second)
 		n.SetLink(1, 2, true)
 		n.Elapse(max(5*time.Second, 2*protocol.MaxInterval()))
+
 		for _, id := range n.IDs() {
 			assert.Equal(t, []string{"one"}, n.Texts(id)[others:], "node %d", id)
 		}
@@ -131,6 +143,7 @@ func checkSpare(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 		n.Node(2).KeepSpare(MessagePacket(gossip.Relay, text, key.Time, 1))
 	}
 	patience := max(5*time.Second, 2*protocol.MaxInterval())
+
 	publishWithSpare("arrives")
 	require.Len(t, slices.Collect(n.Node(2).Spares()), 1)
 	assert.Empty(t, n.Texts(2))

@@ -17,7 +17,7 @@ import (
 
 var namePattern = regexp.MustCompile(`^[a-z][a-z0-9_-]*$`)
 
-// checkProtocolRow checks what package declare does not.
+// checkProtocolRow checks the properties of a protocol's row that package declare does not check itself.
 func checkProtocolRow(t testing.TB, row gossip.ProtocolInfo) {
 	checkTexts(t, rowTexts{name: row.Name, summary: row.Summary, doc: row.Doc, source: row.Source})
 	checkMetrics(t, row.Name, row.Metrics)
@@ -25,6 +25,7 @@ func checkProtocolRow(t testing.TB, row gossip.ProtocolInfo) {
 	for _, kind := range row.InnerKinds {
 		assert.True(t, kind.Aggregates(), "%s carries no SumWeight: make it a protocol.Kind", kind)
 	}
+
 	checkParams(t, gossip.Selection{Protocol: row}, row.AllParams())
 	assert.Empty(t, NewProtocol(t, row, "").Pairing(),
 		"real nodes cannot be paired, so Pairing must be NoPairing with the default parameters")
@@ -38,6 +39,7 @@ func checkMembershipRow(t testing.TB, row gossip.MembershipInfo, protocol gossip
 		assert.True(t, kind.OfMembership(), "set the Content of %s to MembersContent, or the protocol will "+
 			"receive it; a kind with Parse carries a Body too", kind)
 	}
+
 	checkMetrics(t, row.Name, row.Metrics)
 	if row.Prepare == nil {
 		assert.Zero(t, len(row.Params)+len(row.Packets)+len(row.Metrics),
@@ -58,7 +60,7 @@ func checkTexts(t testing.TB, row rowTexts) {
 	assert.NotEmpty(t, row.source, "set Source: where it was published")
 }
 
-// checkKinds checks the kinds of a row. The others are those that a node has besides them.
+// checkKinds checks the packet kinds of a row. others lists the kinds that a node has in addition to these.
 func checkKinds(t testing.TB, kinds, others []*gossip.PacketKind) {
 	for i, kind := range kinds {
 		assert.NoError(t, declare.CheckKind(kind, slices.Concat(others, kinds[:i])), "kind %s", kind)
@@ -69,7 +71,8 @@ func checkKinds(t testing.TB, kinds, others []*gossip.PacketKind) {
 func checkMetrics(t testing.TB, owner string, metrics []gossip.Metric) {
 	var names []string
 	for _, m := range metrics {
-		assert.True(t, strings.HasPrefix(m.Name, owner+"_") && namePattern.MatchString(m.Name),
+		isValidName := strings.HasPrefix(m.Name, owner+"_") && namePattern.MatchString(m.Name)
+		assert.True(t, isValidName,
 			"the name of the metric %q must be in lower case, and start with %q", m.Name, owner+"_")
 		assert.NotContains(t, names, m.Name, "Metrics lists %s twice", m.Name)
 		assert.NotEmpty(t, m.Doc, "set the Doc of the metric %s", m.Name)
@@ -77,6 +80,7 @@ func checkMetrics(t testing.TB, owner string, metrics []gossip.Metric) {
 	}
 }
 
+// measurer names the interface for require.Implements. Inside checkSetup, a parameter shadows package protocol.
 var measurer *protocol.Measurer
 
 // checkSetup checks that what Prepare returns agrees with the rows.
@@ -85,22 +89,27 @@ func checkSetup(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	_, hasInterval := protocol.Interval()
 	assert.True(t, hasInterval || !row.Periodic,
 		"the protocol is Periodic, so Prepare must set Setup.Interval")
+
 	if protocol.Membership().Prepare != nil {
 		require.True(t, protocol.HasMembership(), "Prepare must set MembershipSetup.New")
 		require.Positive(t, protocol.Period(), "Prepare must set MembershipSetup.Period")
 		require.True(t, protocol.StandingLinks() || row.Periodic,
 			"the membership has no standing links, so pass CheckMembership a Periodic protocol")
 	}
+
 	node := NewSingleNode(t, protocol, 2)
 	_, isAggregator := node.Behavior().(gossip.Aggregator)
 	require.Equal(t, row.Aggregates(), isAggregator,
 		"%T must implement gossip.Aggregator if, and only if, the goal is Aggregation", node.Behavior())
+
 	_, holdsMass := node.Behavior().(gossip.MassHolder)
 	require.Equal(t, isAggregator && row.Statistic == gossip.Mean, holdsMass,
 		"%T must implement gossip.MassHolder if, and only if, it computes a mean", node.Behavior())
+
 	_, isLearner := node.Behavior().(gossip.Learner)
 	require.Equal(t, row.Learns(), isLearner,
 		"%T must implement gossip.Learner if, and only if, the goal is Learning", node.Behavior())
+
 	if len(row.Metrics) > 0 {
 		require.Implements(t, measurer, node.Behavior(), "the row has Metrics: add Measure")
 	}

@@ -12,7 +12,8 @@ import (
 	"gossip/internal/core/slab"
 )
 
-// spreadingChecks are for all protocols that spread messages. They require coverage only of the goal Reliable.
+// spreadingChecks returns the checks for all protocols that spread messages. They require full coverage only from
+// protocols with the goal Reliable.
 func spreadingChecks() []check {
 	return []check{
 		{"no faults", checkWithoutFaults, manySeeds(), allVariants},
@@ -25,7 +26,8 @@ func spreadingChecks() []check {
 	}
 }
 
-// checkWithoutFaults has no link changes, so the core starts no reconciliation that could hide a defect.
+// checkWithoutFaults checks that messages spread when no link changes. The core then starts no reconciliation, which
+// could hide a defect of the protocol.
 func checkWithoutFaults(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	const messages = 10
 	s := newSchedule(t, protocol, seed)
@@ -34,6 +36,7 @@ func checkWithoutFaults(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 		s.publishAt(s.drawNode())
 		s.Elapse(s.drawSpan(20 * time.Millisecond))
 	}
+
 	hasSpread := func() bool {
 		deliveries := 0
 		for _, id := range s.IDs() {
@@ -47,13 +50,14 @@ func checkWithoutFaults(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	s.requireSafety()
 }
 
-// checkLossyLinks has links that lose, duplicate and reorder packets. Nodes do not notice that, so at the end
-// each link goes down and comes up once.
+// checkLossyLinks uses links that lose, duplicate and reorder packets. Nodes do not notice these faults, so at the end
+// each link goes down and comes up once, which makes the nodes reconcile.
 func checkLossyLinks(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	s := newSchedule(t, protocol, seed)
 	s.isLossy = true
 	s.run(40)
 	s.requireSafety()
+
 	for _, id := range s.crashedIDs() {
 		s.Restart(id)
 	}
@@ -61,12 +65,13 @@ func checkLossyLinks(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 		s.SetLink(e[0], e[1], false)
 		s.SetLink(e[0], e[1], true)
 	}
+
 	s.requireCoverage()
 	s.Elapse(3 * time.Second)
 	s.requireSafety()
 }
 
-// checkReliableLinks has the links that drivers promise: they are ordered and reliable while they are up, and
+// checkReliableLinks uses the links that drivers promise: they are ordered and reliable while they are up, and
 // a full outbox is reported. Links that are up at the end are not reset. Some other links come up again, and
 // some nodes stay dead.
 func checkReliableLinks(t testing.TB, protocol *gossip.Protocol, seed uint64) {
@@ -74,13 +79,15 @@ func checkReliableLinks(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	for range 2 {
 		s.run(30)
 		s.requireSafety()
+
 		for _, id := range s.crashedIDs() {
 			if s.random.IntN(2) == 0 {
 				s.Restart(id)
 			}
 		}
 		for _, e := range s.edges {
-			if !s.IsLinkUp(e[0], e[1]) && !s.isDown(e[0]) && !s.isDown(e[1]) && s.random.IntN(4) > 0 {
+			canComeUp := !s.IsLinkUp(e[0], e[1]) && !s.isDown(e[0]) && !s.isDown(e[1])
+			if canComeUp && s.random.IntN(4) > 0 {
 				s.SetLink(e[0], e[1], true)
 			}
 		}
@@ -89,7 +96,7 @@ func checkReliableLinks(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	s.requireSafety()
 }
 
-// checkLeaving lets a node leave that is the only one to have some messages. All other nodes must get them.
+// checkLeaving makes a node leave while it is the only holder of some messages. All other nodes must get them.
 func checkLeaving(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	s := newSchedule(t, protocol, seed)
 	id := s.drawNode()
@@ -101,12 +108,14 @@ func checkLeaving(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 		s.publishAt(id)
 	}
 	s.Elapse(time.Duration(s.random.IntN(20)) * time.Second)
+
 	for _, peer := range peers {
 		s.SetLink(id, peer, true)
 	}
 	s.publishAt(id)
 	s.leave(id)
 	s.requireCoverage()
+
 	wasPeer := func(other gossip.NodeID) bool { return slices.Contains(peers, other) }
 	for _, component := range s.components() {
 		require.True(t, slices.ContainsFunc(component, wasPeer), "the node had a link to each component")
@@ -117,55 +126,64 @@ func checkLeaving(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	s.requireSafety()
 }
 
-// checkEndless compares Endless with what nodes do long after a message was published. Requests for messages
-// may go on in any case. Some parameters make a protocol endless only in large networks, so an endless one
-// has to keep sending only with its defaults.
+// checkEndless compares Protocol.Endless with what nodes do long after a message was published. Requests for messages
+// may continue in any case. Some parameters make a protocol endless only in large networks, so the check requires an
+// endless protocol to keep sending only if it has its default parameters.
 func checkEndless(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	defaults := NewProtocol(t, protocol.Info(), "")
 	if protocol.Endless() && !slices.Equal(protocol.Settings(), defaults.Settings()) {
 		return
 	}
+
 	n := emptyNetwork(t, protocol, seed)
 	n.startGraph(Triangle())
 	n.Publish(1, "x", 1)
 	n.Elapse(5 * time.Minute)
 	clear(n.Sent)
 	n.Elapse(5 * time.Minute)
+
 	if protocol.Endless() {
 		assert.NotEmpty(t, n.Sent, "the nodes stop sending, so do not set Setup.Endless")
 		return
 	}
+
 	if _, hasCycles := protocol.Interval(); !hasCycles {
-		assert.True(t, len(n.Sent) == 0 && !n.hasTimerBy(n.Now+time.Minute), "nodes still send packets or set timers "+
+		isIdle := len(n.Sent) == 0 && !n.hasTimerBy(n.Now+time.Minute)
+		assert.True(t, isIdle, "nodes still send packets or set timers "+
 			"after 5 minutes, so a simulation would not end: stop them, or set Setup.Interval")
 	}
+
 	isActive := func(id gossip.NodeID) bool { return n.Node(id).Active() }
-	assert.True(t, n.Sent[gossip.Relay]+n.Sent[gossip.Sync] == 0 && !slices.ContainsFunc(n.IDs(), isActive),
+	hasStoppedSpreading := n.Sent[gossip.Relay]+n.Sent[gossip.Sync] == 0 && !slices.ContainsFunc(n.IDs(), isActive)
+	assert.True(t, hasStoppedSpreading,
 		"nodes still offer a message or are Active after 5 minutes, so a simulation would not end: "+
 			"set Setup.Endless")
 }
 
-// checkForgetting has two nodes that forget messages after a second, and one that keeps and offers them. The
+// checkForgetting uses two nodes that forget messages after a second, and one that keeps and offers them. The
 // Network fails the test if a forgotten message is delivered again.
 func checkForgetting(t testing.TB, protocol *gossip.Protocol, _ uint64) {
-	const chunkSize = slab.ChunkSize // stores and protocols free their memory in such steps
+	const chunkSize = slab.ChunkSize // stores and protocols free their memory in chunks of this many messages
 	n := newLine(t, protocol)
 	n.RestartWithLimits(gossip.Limits{Retain: time.Second}, 1, 2)
 	for i := range 3 * (chunkSize + 1) {
 		n.Publish(gossip.NodeID(1+i%3), "x", 1)
 		n.Elapse(5 * time.Millisecond)
 	}
+
 	n.Receive(2, 1, MessagePacket(gossip.Relay, "it would stay for ever", int64(n.Now+time.Hour), 1))
 	assert.Greater(t, n.Node(2).Store().End(), chunkSize)
 	assert.LessOrEqual(t, n.Node(2).Store().Len(), 220, "the store must have only the messages of 1.1 s")
+
 	n.Elapse(2 * time.Second)
 	n.SetLink(2, 3, false)
 	n.SetLink(2, 3, true)
 	maxPackets := 10_000
 	if protocol.Info().IsAdded {
-		maxPackets *= 1000 // it may be wasteful
+		maxPackets *= 1000 // a user's protocol may be wasteful
 	}
 	n.Settle(maxPackets)
+
 	for _, id := range []gossip.NodeID{1, 2} {
 		assert.Zero(t, n.Node(id).Store().Len())
 		assert.Zero(t, n.Node(id).Store().Bytes())

@@ -11,8 +11,8 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// checkTopics has the subscribers 2 and 3 between the nodes 1 and 4, which do not subscribe. Node 5 subscribes,
-// but can be reached only through node 4.
+// checkTopics checks that the messages of a topic reach only its subscribers. Nodes 2 and 3 subscribe to the topic "a",
+// and lie between nodes 1 and 4, which do not. Node 5 subscribes too, but can be reached only through node 4.
 func checkTopics(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	const messages = 6
 	n := emptyNetwork(t, protocol, seed)
@@ -20,20 +20,24 @@ func checkTopics(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	n.startGraph(append(Line(1, 5), Edge{2, 4}))
 	n.Subscribe("a", 2, 3, 5)
 	n.Subscribe("b", 3, 4)
-	n.Publish(4, "for all", 1) // protocols that prune links do so now
+	n.Publish(4, "for all", 1) // lets a protocol that prunes links do so before the topics are used
 	n.Elapse(3 * time.Second)
+
 	for i := range messages {
 		n.PublishTo("a", gossip.NodeID(1+i%2), "a")
 	}
 	n.PublishTo("nobody", 5, "nobody")
+
 	held := func(id gossip.NodeID) int {
-		return len(slices.DeleteFunc(n.Texts(id), func(text string) bool { return text != "a" }))
+		heldOfTopic := slices.DeleteFunc(n.Texts(id), func(text string) bool { return text != "a" })
+		return len(heldOfTopic)
 	}
 	hasSpread := func() bool { return held(2) > messages/2 || held(3) > 0 }
 	if protocol.Info().Reliable {
 		hasSpread = func() bool { return held(3) == messages }
 	}
 	require.True(t, n.ElapseUntil(hasSpread), "a subscriber lacks messages")
+
 	n.Elapse(5 * time.Second)
 	clear(n.Sent)
 	n.Elapse(5 * time.Second)
@@ -43,10 +47,14 @@ func checkTopics(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 		assert.Zero(t, n.Sent[gossip.Relay], "nodes go on sending messages that their receivers drop: see "+
 			"Env.Declines and Behavior.Refused")
 	}
+
 	isActive := func(id gossip.NodeID) bool { return n.Node(id).Active() }
 	isQuiet := func() bool { return !slices.ContainsFunc(n.IDs(), isActive) }
-	require.True(t, protocol.Endless() || n.ElapseUntil(isQuiet), "nodes stay Active because of a peer that "+
-		"does not subscribe: see Behavior.Refused")
+	if !protocol.Endless() {
+		require.True(t, n.ElapseUntil(isQuiet), "nodes stay Active because of a peer that "+
+			"does not subscribe: see Behavior.Refused")
+	}
+
 	assert.Equal(t, messages/2, held(1), "an origin that does not subscribe keeps only its own messages")
 	assert.Zero(t, held(4)+held(5), "a node that does not subscribe stores no copy, and forwards none")
 	assert.NotContains(t, n.Texts(4), "nobody")
@@ -54,7 +62,7 @@ func checkTopics(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 
 // checkLateSubscriber checks that a new subscriber gets the older messages, and passes them on.
 func checkLateSubscriber(t testing.TB, protocol *gossip.Protocol, _ uint64) {
-	const messages = 40 // a reconciliation compares fingerprints
+	const messages = 40 // enough that a reconciliation compares fingerprints
 	n := newLine(t, protocol)
 	n.Subscribe("a", 1, 3)
 	for range messages {
@@ -62,6 +70,7 @@ func checkLateSubscriber(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	}
 	n.Elapse(5 * time.Second)
 	require.Empty(t, n.Texts(3))
+
 	n.Subscribe("a", 2)
 	require.True(t, n.ElapseUntil(func() bool { return n.Deliveries(3) == messages }),
 		"older messages do not pass a node that has subscribed since")

@@ -10,10 +10,11 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// codec passes packets through the wire format, as between real nodes. It keeps some lines of each kind.
+// codec passes packets through the wire format, as between real nodes. It keeps two example lines of each kind.
 type codec struct {
-	line, again []byte
-	examples    []example
+	line     []byte    // the encoding of the current packet
+	again    []byte    // a copy of line for the decoder, and then the encoding of the decoded packet
+	examples []example // two adjacent entries for each kind; see keep
 }
 
 // example is a line that a node has sent.
@@ -35,28 +36,33 @@ func (c *codec) roundTrip(t testing.TB, from gossip.NodeID, to *gossip.Node, p g
 		t.Fatalf("wire.Size is %d for the %d bytes of %q: AppendText must append the same text each time",
 			size, len(c.line), c.line)
 	}
+
 	c.again = append(c.again[:0], c.line...)
 	decoded, err := wire.Decode(c.again, from, to)
-	if err != nil && p.Kind.Parse == nil {
+	switch {
+	case err != nil && p.Kind.Parse == nil:
 		t.Fatalf("the receiver refuses the packet %q: %v; if the node took this content from a body, the "+
 			"method Validate of that body must refuse it", text, err)
-	} else if err != nil {
+	case err != nil:
 		t.Fatalf("the receiver refuses the packet %q: %v; UnmarshalText and Validate must accept all that "+
 			"is sent", text, err)
 	}
+
 	clear(c.again) // real nodes reuse their buffers too
-	if c.again = wire.AppendPacket(c.again[:0], *decoded); !bytes.Equal(c.again, c.line) {
+	c.again = wire.AppendPacket(c.again[:0], *decoded)
+	if !bytes.Equal(c.again, c.line) {
 		t.Fatalf("the packet %q becomes %q when it is parsed and written again: UnmarshalText must restore "+
 			"all that AppendText writes, and must not keep its argument", c.line, c.again)
 	}
+
 	if p.Datagram() {
 		decoded.Control.Members.Datagram = true
 	}
-	c.keep(example{route{from, to.ID()}, p.Kind, text})
+	c.keep(example{route: route{from, to.ID()}, kind: p.Kind, line: text})
 	return *decoded
 }
 
-// keep keeps the first line of each kind, and the longest of the later ones.
+// keep records two examples of each kind: the first line, and the longest line so far.
 func (c *codec) keep(e example) {
 	i := slices.IndexFunc(c.examples, func(other example) bool { return other.kind == e.kind })
 	switch {

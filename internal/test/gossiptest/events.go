@@ -15,7 +15,7 @@ type pendingTimer struct {
 	timer gossip.Timer
 }
 
-// maxTimersAtOnce is the number of timers in a row at which a protocol is taken to set them without end.
+// maxTimersAtOnce is how many timers may fire in a row. Beyond that, the protocol is assumed to set them endlessly.
 const maxTimersAtOnce = 100_000
 
 // Step gives a node an event, and carries out its actions. The node must accept the event.
@@ -26,11 +26,12 @@ func (n *Network) Step(id gossip.NodeID, ev gossip.Event) {
 	if err != nil {
 		n.t.Fatalf("node %d refuses an event: %v", id, err)
 	}
-	var unreachable []gossip.NodeID
+
+	var unreachable []gossip.NodeID // the peers to which the membership could not open a link
 	for i := range actions {
 		switch a := &actions[i]; a.Kind {
 		case gossip.SetTimer:
-			n.setTimer(pendingTimer{a.At, node, a.Timer})
+			n.setTimer(pendingTimer{at: a.At, node: node, timer: a.Timer})
 		case gossip.Deliver:
 			n.deliver(id, &a.Packet)
 		case gossip.Send:
@@ -44,6 +45,7 @@ func (n *Network) Step(id gossip.NodeID, ev gossip.Event) {
 			}
 		}
 	}
+
 	for _, peer := range slices.Compact(unreachable) {
 		n.Step(id, gossip.Event{Kind: gossip.LinkDown, Peer: peer})
 	}
@@ -110,11 +112,13 @@ func (n *Network) Settle(maxPackets int) {
 
 // Elapse lets time pass. Timers fire, and each link delivers about one packet per millisecond.
 func (n *Network) Elapse(span time.Duration) {
-	for end := n.Now + span; ; {
+	end := n.Now + span
+	for {
 		n.fireDueTimers()
 		switch {
 		case len(n.busy) > 0:
-			n.Now += time.Duration(n.random.IntN(1 + int(2*time.Millisecond)/len(n.busy)))
+			maxGap := int(2*time.Millisecond) / len(n.busy)
+			n.Now += time.Duration(n.random.IntN(1 + maxGap))
 			n.arriveAtRandom()
 		case n.hasTimerBy(end):
 			n.Now = n.timers[0].at
@@ -127,17 +131,19 @@ func (n *Network) Elapse(span time.Duration) {
 	}
 }
 
-// maxWait returns the virtual time that ElapseUntil waits. It is far more than any protocol of the catalog needs,
-// also if only its slowest cycle repairs a loss.
+// maxWait returns the longest virtual time that ElapseUntil waits. It is far more than any protocol of the catalog
+// needs, even if only the protocol's slowest cycle repairs a loss.
 func (n *Network) maxWait() time.Duration { return max(3*time.Minute, 40*n.protocol.MaxInterval()) }
 
 // ElapseUntil lets time pass until a condition holds, for maxWait at most. It reports whether the
 // condition holds.
 func (n *Network) ElapseUntil(condition func() bool) bool {
-	for end := n.Now + n.maxWait(); !condition(); n.Elapse(250 * time.Millisecond) {
+	end := n.Now + n.maxWait()
+	for !condition() {
 		if n.Now >= end {
 			return false
 		}
+		n.Elapse(250 * time.Millisecond)
 	}
 	return true
 }

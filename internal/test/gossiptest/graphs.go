@@ -24,24 +24,33 @@ func Line(first, last gossip.NodeID) (edges []Edge) {
 // RandomRegular returns a connected random graph in which each of n nodes has the same degree. The degree must
 // be from 3 to n-2, and n must be even if the degree is odd.
 //
-// It is a ring with random chords. Package topology has better generators, but takes long to link.
+// The graph is a ring with random chords. Package topology has better generators, but importing it makes tests slow to
+// link.
 func RandomRegular(n, degree int, seed uint64) []Edge {
+	// Connect each node to its nearest nodes on the ring, and for an odd degree also to the opposite node.
 	var edges []Edge
 	for distance := 1; distance <= degree/2; distance++ {
 		for i := range n {
 			edges = append(edges, Edge{gossip.NodeID(i + 1), gossip.NodeID((i+distance)%n + 1)})
 		}
 	}
-	for i := 0; degree%2 == 1 && i < n/2; i++ {
-		edges = append(edges, Edge{gossip.NodeID(i + 1), gossip.NodeID(i + 1 + n/2)})
+	if degree%2 == 1 {
+		for i := range n / 2 {
+			edges = append(edges, Edge{gossip.NodeID(i + 1), gossip.NodeID(i + 1 + n/2)})
+		}
 	}
+
+	// Swap the ends of random pairs of chords, which changes no degree. The first n edges, the ring, stay.
 	isNew := func(e Edge) bool { return e[0] != e[1] && !hasEdge(edges, e[0], e[1]) }
-	random, chords := rand.New(rand.NewPCG(seed, 3)), edges[n:]
-	for range 10 * len(chords) { // two chords that swap their ends change no degree
-		a, b := &chords[random.IntN(len(chords))], &chords[random.IntN(len(chords))]
+	random := rand.New(rand.NewPCG(seed, 3))
+	chords := edges[n:]
+	for range 10 * len(chords) {
+		a := &chords[random.IntN(len(chords))]
+		b := &chords[random.IntN(len(chords))]
 		slices.Reverse(a[:])
-		if x, y := (Edge{a[0], b[1]}), (Edge{b[0], a[1]}); isNew(x) && isNew(y) {
-			*a, *b = x, y
+		newA, newB := Edge{a[0], b[1]}, Edge{b[0], a[1]}
+		if isNew(newA) && isNew(newB) {
+			*a, *b = newA, newB
 		}
 	}
 	return edges
@@ -55,10 +64,13 @@ func hasEdge(edges []Edge, a, b gossip.NodeID) bool {
 func randomConnected(random *rand.Rand, n int) []Edge {
 	var edges []Edge
 	for i := 2; i <= n; i++ {
-		edges = append(edges, Edge{gossip.NodeID(1 + random.IntN(i-1)), gossip.NodeID(i)})
+		parent := gossip.NodeID(1 + random.IntN(i-1))
+		edges = append(edges, Edge{parent, gossip.NodeID(i)})
 	}
+
 	for range random.IntN(2 * n) {
-		a, b := gossip.NodeID(1+random.IntN(n)), gossip.NodeID(1+random.IntN(n))
+		a := gossip.NodeID(1 + random.IntN(n))
+		b := gossip.NodeID(1 + random.IntN(n))
 		if a < b && !hasEdge(edges, a, b) {
 			edges = append(edges, Edge{a, b})
 		}

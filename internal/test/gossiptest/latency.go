@@ -8,7 +8,7 @@ type FixedLatency struct {
 	network   *Network
 	latency   time.Duration
 	arrivals  []plannedArrival // ascending by time
-	scheduled map[*link]int    // the packets of each link that are among the arrivals
+	scheduled map[*link]int    // for each link, how many of its packets are in arrivals
 }
 
 type plannedArrival struct {
@@ -24,8 +24,10 @@ func (n *Network) WithLatency(latency time.Duration) *FixedLatency {
 // Elapse lets time pass. Timers fire, and packets arrive after the latency.
 func (f *FixedLatency) Elapse(span time.Duration) {
 	n := f.network
-	for end := n.Now + span; ; {
+	end := n.Now + span
+	for {
 		f.scheduleNewPackets()
+
 		nextTimer, nextArrival := end, end
 		if len(n.timers) > 0 {
 			nextTimer = n.timers[0].at
@@ -33,6 +35,7 @@ func (f *FixedLatency) Elapse(span time.Duration) {
 		if len(f.arrivals) > 0 {
 			nextArrival = f.arrivals[0].at
 		}
+
 		next := min(nextTimer, nextArrival, end)
 		n.Now = max(n.Now, next)
 		switch next {
@@ -51,8 +54,9 @@ func (f *FixedLatency) Elapse(span time.Duration) {
 
 func (f *FixedLatency) scheduleNewPackets() {
 	for _, l := range f.network.busy {
-		for ; f.scheduled[l] < len(l.packets); f.scheduled[l]++ {
-			f.arrivals = append(f.arrivals, plannedArrival{f.network.Now + f.latency, l})
+		for f.scheduled[l] < len(l.packets) {
+			f.arrivals = append(f.arrivals, plannedArrival{at: f.network.Now + f.latency, link: l})
+			f.scheduled[l]++
 		}
 	}
 }

@@ -14,14 +14,14 @@ type route struct{ from, to gossip.NodeID }
 // link is the state of one direction of a link.
 type link struct {
 	route
-	packets       []gossip.Packet // in flight, in the order in which they were sent
+	packets       []gossip.Packet // the packets in flight, in the order in which they were sent
 	isUp          bool
 	isOutboxFull  bool // see FillOutbox
 	isHeld        bool // see Hold
-	hasLostPacket bool // because of PacketFaults, see ReportLosses
+	hasLostPacket bool // PacketFaults has dropped a packet; see ReportLosses
 }
 
-// maxInFlight is the number of packets on one link at which a protocol is taken to multiply them without end.
+// maxInFlight is how many packets one link may hold. Beyond that, the protocol is assumed to multiply them endlessly.
 const maxInFlight = 100_000
 
 func (n *Network) link(from, to gossip.NodeID) *link {
@@ -45,19 +45,21 @@ func (n *Network) IsLinkUp(a, b gossip.NodeID) bool { return n.link(a, b).isUp }
 
 // SetLink brings a link up or down, and tells both nodes. When it goes down, its packets are lost.
 //
-// With a membership, a link that is down cannot be opened and carries no datagrams. Nodes are not told when
-// that ends.
+// With a membership, a link that is down cannot be opened and carries no datagrams. Nodes are not told when it comes up
+// again.
 func (n *Network) SetLink(a, b gossip.NodeID, isUp bool) {
 	ends := []*link{n.link(a, b), n.link(b, a)}
 	for _, l := range ends {
 		l.isUp = isUp
 	}
+
 	if n.protocol.HasMembership() {
 		if !isUp {
 			n.breakLink(a, b)
 		}
 		return
 	}
+
 	kind := gossip.LinkUp
 	if !isUp {
 		kind = gossip.LinkDown
@@ -71,7 +73,7 @@ func (n *Network) SetLink(a, b gossip.NodeID, isUp bool) {
 	}
 }
 
-// FillOutbox drops all that one node sends to another, until DrainOutbox. The link stays up.
+// FillOutbox drops all packets that one node sends to another, until DrainOutbox is called. The link stays up.
 func (n *Network) FillOutbox(from, to gossip.NodeID) { n.link(from, to).isOutboxFull = true }
 
 // DrainOutbox ends FillOutbox, and gives the sender the event LinkDrained.
@@ -117,15 +119,18 @@ func (n *Network) send(l *link, p gossip.Packet) (isOpen bool) {
 		n.mass.remove(p.Mass())
 		return false
 	}
+
 	n.Sent[p.Kind]++
 	if c := p.Control; c != nil {
 		n.Notices[p.Kind] += len(c.Notices)
 	}
+
 	if n.random.IntN(100) < n.Faults.Loss && n.mayGoWrong(&p) {
 		n.mass.remove(p.Mass())
 		l.hasLostPacket = true
 		return true
 	}
+
 	if len(l.packets) == 0 && !l.isHeld {
 		n.busy = append(n.busy, l)
 	}
@@ -134,6 +139,7 @@ func (n *Network) send(l *link, p gossip.Packet) (isOpen bool) {
 		l.packets = append(l.packets, p)
 		n.mass.add(p.Mass())
 	}
+
 	if len(l.packets) > maxInFlight {
 		n.t.Fatalf("%d packets are in flight from node %d to node %d, the last of kind %s: "+
 			"the nodes send packets faster than they arrive", len(l.packets), l.from, l.to, p.Kind)
@@ -148,28 +154,33 @@ func (n *Network) mayGoWrong(p *gossip.Packet) bool {
 
 // arriveAtRandom delivers one packet of a random link.
 func (n *Network) arriveAtRandom() {
-	l, position := n.busy[n.random.IntN(len(n.busy))], 0
+	l := n.busy[n.random.IntN(len(n.busy))]
+	position := 0
 	if n.random.IntN(100) < n.Faults.Reordering {
-		if k := n.random.IntN(len(l.packets)); n.mayGoWrong(&l.packets[k]) {
+		k := n.random.IntN(len(l.packets))
+		if n.mayGoWrong(&l.packets[k]) {
 			position = k
 		}
 	}
 	n.arrive(l, position)
 }
 
-// arrive delivers the packet at a position of a link.
+// arrive removes the packet at a position from a link, and delivers it.
 func (n *Network) arrive(l *link, position int) {
 	p := l.packets[position]
 	copy(l.packets[1:], l.packets[:position])
-	if l.packets = l.packets[1:]; len(l.packets) == 0 {
+	l.packets = l.packets[1:]
+	if len(l.packets) == 0 {
 		n.busy = slices.DeleteFunc(n.busy, func(other *link) bool { return other == l })
 	}
+
 	if err := n.Node(l.to).Check(l.from, p); err != nil {
 		n.t.Fatalf("node %d refuses a packet of kind %s from node %d: %v", l.to, p.Kind, l.from, err)
 	}
 	if n.codec != nil {
 		p = n.codec.roundTrip(n.t, l.from, n.Node(l.to), p)
 	}
+
 	if n.transcript != nil {
 		n.Logf("%d > %d: %s", l.from, l.to, describePacket(p))
 	}

@@ -7,8 +7,8 @@ import (
 )
 
 // startMembers starts nodes with a membership. The contacts of a node are its neighbors in the graph, whose
-// nodes must be numbered from 1. If the membership has a FullView, they are all other nodes. The nodes have
-// sent their first packets, but none has arrived.
+// nodes must be numbered from 1. If the membership has a FullView, the contacts are all other nodes. When startMembers
+// returns, the nodes have sent their first packets, but none has arrived.
 func (n *Network) startMembers(edges []Edge) {
 	for _, e := range edges {
 		for _, id := range e {
@@ -18,6 +18,7 @@ func (n *Network) startMembers(edges []Edge) {
 		}
 		n.addEdge(e[0], e[1])
 	}
+
 	n.limits.Nodes = len(n.nodes)
 	for _, id := range n.allIDs() {
 		contacts := sortedPeers(n.nodes[id].neighbors)
@@ -26,6 +27,7 @@ func (n *Network) startMembers(edges []Edge) {
 		}
 		n.create(id, contacts)
 	}
+
 	for _, id := range n.allIDs() {
 		n.Step(id, gossip.Event{Kind: gossip.Join})
 		n.Step(id, gossip.Event{Kind: gossip.Start})
@@ -43,21 +45,29 @@ func (n *Network) JoinLate(id gossip.NodeID, contacts ...gossip.NodeID) {
 }
 
 func sortedPeers(ids []gossip.NodeID) gossip.Peers {
-	return new(gossip.PeerList(slices.Sorted(slices.Values(ids))))
+	sorted := slices.Sorted(slices.Values(ids))
+	return new(gossip.PeerList(sorted))
 }
 
-// breakLink loses the packets between two members. If they had a link, both get LinkDown. They have one while
-// it carries packets, and with standing links while one is a peer of the other.
+// breakLink drops the packets between two members. If their link was open, both get LinkDown. A link is open while it
+// carries packets other than datagrams. With standing links, it is also open while one member is a peer of the other.
 func (n *Network) breakLink(a, b gossip.NodeID) {
-	ends, wasOpen := []*link{n.link(a, b), n.link(b, a)}, false
+	ends := []*link{n.link(a, b), n.link(b, a)}
+	wasOpen := false
 	for _, l := range ends {
 		isStanding := n.protocol.StandingLinks() && !n.isDown(l.from) && n.Node(l.from).IsPeer(l.to)
 		isInUse := slices.ContainsFunc(l.packets, func(p gossip.Packet) bool { return !p.Datagram() })
-		wasOpen = wasOpen || isStanding || isInUse
+		if isStanding || isInUse {
+			wasOpen = true
+		}
 		n.dropPackets(l)
 	}
+	if !wasOpen {
+		return
+	}
+
 	for _, l := range ends {
-		if wasOpen && !n.isDown(l.from) {
+		if !n.isDown(l.from) {
 			n.Step(l.from, gossip.Event{Kind: gossip.LinkDown, Peer: l.to})
 		}
 	}

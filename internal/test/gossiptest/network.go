@@ -31,26 +31,27 @@ type Network struct {
 	t        testing.TB
 	random   *rand.Rand
 	protocol *gossip.Protocol
-	limits   gossip.Limits // of the nodes that start next
-	nodes    map[gossip.NodeID]*process
-	links    map[route]*link
-	busy     []*link        // those whose packets may arrive, in a fixed order
-	timers   []pendingTimer // ascending by time
+	limits   gossip.Limits // the limits for nodes that start from now on
+
+	nodes  map[gossip.NodeID]*process
+	links  map[route]*link
+	busy   []*link        // the links whose packets may arrive, in a deterministic order
+	timers []pendingTimer // ascending by time
 
 	mass       massBalance
-	transcript *strings.Builder // nil unless one is recorded
+	transcript *strings.Builder // nil unless a transcript is recorded
 	codec      *codec           // nil if packets are handed over directly
 }
 
-// PacketFaults says how many percent of the packets go wrong on links that are up. Nodes are not told of it.
-// With a membership it applies only to datagrams.
+// PacketFaults gives the percentages of packets that are lost, duplicated and reordered on links that are up. Nodes are
+// not told of these faults. With a membership, they apply only to datagrams.
 type PacketFaults struct{ Loss, Duplication, Reordering int }
 
-// process is a node with what the driver knows of it.
+// process is a node together with what the driver knows about it.
 type process struct {
 	node      *gossip.Node
-	neighbors gossip.PeerList // in the graph
-	delivered map[gossip.Key]bool
+	neighbors gossip.PeerList     // the node's neighbors in the graph
+	delivered map[gossip.Key]bool // the messages that the node has delivered since it started
 	isCrashed bool
 }
 
@@ -62,7 +63,8 @@ func NewNetwork(t testing.TB, row gossip.ProtocolInfo, params string, seed uint6
 	return n
 }
 
-// NewNetworkOf is NewNetwork for a protocol that may have a membership. The graph then gives the contacts.
+// NewNetworkOf is like NewNetwork, for a protocol that may have a membership. With a membership, the graph gives the
+// contacts of each node.
 func NewNetworkOf(t testing.TB, protocol *gossip.Protocol, seed uint64, edges []Edge) *Network {
 	t.Helper()
 	n := emptyNetwork(t, protocol, seed)
@@ -76,9 +78,14 @@ func NewNetworkOf(t testing.TB, protocol *gossip.Protocol, seed uint64, edges []
 
 func emptyNetwork(t testing.TB, protocol *gossip.Protocol, seed uint64) *Network {
 	return &Network{
-		Now: startTime, Sent: map[*gossip.PacketKind]int{}, Notices: map[*gossip.PacketKind]int{},
-		t: t, random: rand.New(rand.NewPCG(seed, 1)), protocol: protocol,
-		nodes: map[gossip.NodeID]*process{}, links: map[route]*link{},
+		Now:      startTime,
+		Sent:     map[*gossip.PacketKind]int{},
+		Notices:  map[*gossip.PacketKind]int{},
+		t:        t,
+		random:   rand.New(rand.NewPCG(seed, 1)),
+		protocol: protocol,
+		nodes:    map[gossip.NodeID]*process{},
+		links:    map[route]*link{},
 	}
 }
 
@@ -200,9 +207,11 @@ func (n *Network) Crash(id gossip.NodeID) {
 // Restart starts a crashed node again, without messages. Its links to live nodes come up.
 func (n *Network) Restart(id gossip.NodeID) {
 	if n.protocol.HasMembership() {
-		n.JoinLate(id, slices.DeleteFunc(n.allIDs(), func(other gossip.NodeID) bool { return other == id })...)
+		others := slices.DeleteFunc(n.allIDs(), func(other gossip.NodeID) bool { return other == id })
+		n.JoinLate(id, others...)
 		return
 	}
+
 	n.start(id)
 	for _, peer := range n.nodes[id].neighbors {
 		if !n.isDown(peer) {
@@ -247,24 +256,36 @@ func (n *Network) create(id gossip.NodeID, peers gossip.Peers) {
 	if p.node != nil {
 		topics = p.node.Topics()
 	}
+
+	random := rand.New(rand.NewPCG(uint64(id), n.random.Uint64()))
 	node, err := gossip.New(gossip.Config{
-		ID: id, Peers: peers, Protocol: n.protocol, Value: float64(id), Topics: topics, Limits: n.limits,
-		Rand: rand.New(rand.NewPCG(uint64(id), n.random.Uint64())), Examples: examplesOf(id),
+		ID:       id,
+		Peers:    peers,
+		Protocol: n.protocol,
+		Value:    float64(id),
+		Topics:   topics,
+		Limits:   n.limits,
+		Rand:     random,
+		Examples: examplesOf(id),
 	})
 	require.NoError(n.t, err)
-	p.node, p.delivered, p.isCrashed = node, map[gossip.Key]bool{}, false
+
+	p.node = node
+	p.delivered = map[gossip.Key]bool{}
+	p.isCrashed = false
 	n.mass.add(node.SumWeight())
 }
 
 // RequireTruePaths checks that each stored path leads from the origin to the node that stores it. Without a
-// membership it must follow the edges of the graph.
+// membership, the path must also follow the edges of the graph.
 func (n *Network) RequireTruePaths(t require.TestingT) {
 	var path []gossip.NodeID
 	for _, id := range n.IDs() {
 		for _, r := range n.Node(id).Store().From(0) {
 			for _, a := range r.Arrivals {
 				path = a.Path.AppendIDs(path[:0])
-				if path[0] != r.Message.Origin || path[len(path)-1] != id || !n.followsEdges(path) {
+				hasTrueEnds := path[0] == r.Message.Origin && path[len(path)-1] == id
+				if !hasTrueEnds || !n.followsEdges(path) {
 					require.FailNow(t, "false path", "node %d stores the path %v for a message of node %d",
 						id, path, r.Message.Origin)
 				}
@@ -273,8 +294,12 @@ func (n *Network) RequireTruePaths(t require.TestingT) {
 	}
 }
 
+// followsEdges reports whether each hop of a path is an edge of the graph. With a membership, any hop is allowed.
 func (n *Network) followsEdges(path []gossip.NodeID) bool {
-	for k := 1; k < len(path) && !n.protocol.HasMembership(); k++ {
+	if n.protocol.HasMembership() {
+		return true
+	}
+	for k := 1; k < len(path); k++ {
 		if p := n.nodes[path[k]]; p == nil || !slices.Contains(p.neighbors, path[k-1]) {
 			return false
 		}

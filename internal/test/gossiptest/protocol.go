@@ -30,13 +30,13 @@ func Params(text string) map[string]string {
 // Row returns the row of a built-in protocol that has no Extension.
 func Row(p protocol.Protocol) gossip.ProtocolInfo { return declare.BuiltIn(p, gossip.Extension{}) }
 
-// KindOf returns what a row has made of one of its kinds.
+// KindOf returns the PacketKind of the core that corresponds to one of the kinds that a row declares.
 func KindOf(row gossip.ProtocolInfo, kind *protocol.Kind) *gossip.PacketKind {
 	return row.Packets[slices.Index(row.Kinds, kind)]
 }
 
-// State returns a field of a node's Behavior, such as "scores.byPeer". It is for the tests of the protocols that users
-// copy, which are outside their packages.
+// State returns a field of a node's Behavior, such as "scores.byPeer". The protocols that users copy have their tests
+// outside their packages, so these tests can reach unexported fields only by reflection.
 func State(node *gossip.Node, path string) reflect.Value {
 	v := reflect.ValueOf(node.Behavior())
 	for name := range strings.SplitSeq(path, ".") {
@@ -51,13 +51,14 @@ func NewProtocol(t testing.TB, row gossip.ProtocolInfo, params string) *gossip.P
 	return NewProtocolOver(t, gossip.MembershipInfo{}, row, params)
 }
 
-// NewProtocolOver is NewProtocol with a membership, whose parameters have their full names.
+// NewProtocolOver is like NewProtocol, but adds a membership. The parameters of the membership have their full names.
 func NewProtocolOver(t testing.TB, membership gossip.MembershipInfo, row gossip.ProtocolInfo,
 	params string) *gossip.Protocol {
 	t.Helper()
 	given := Params(params)
 	p, err := gossip.NewProtocol(gossip.Selection{Protocol: row, Membership: membership, Params: given})
 	require.NoError(t, err, "parameters %q", params)
+
 	for _, name := range slices.Sorted(maps.Keys(given)) {
 		require.True(t, param.Has(p.Params(), name), "%s has no parameter %q", row.Name, name)
 	}
@@ -67,7 +68,7 @@ func NewProtocolOver(t testing.TB, membership gossip.MembershipInfo, row gossip.
 // NewRand returns a random number generator that always yields the same numbers.
 func NewRand() *rand.Rand { return rand.New(rand.NewPCG(1, 2)) }
 
-// MustStep is Node.Step for an event that the node must accept. It panics otherwise.
+// MustStep calls Node.Step, and panics if the node refuses the event.
 func MustStep(node *gossip.Node, now time.Duration, ev gossip.Event, actions []gossip.Action) []gossip.Action {
 	actions, err := node.Step(now, ev, actions)
 	if err != nil {

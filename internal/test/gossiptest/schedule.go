@@ -16,23 +16,28 @@ import (
 // wire format.
 type schedule struct {
 	*Network
-	random    *rand.Rand // the Network has its own
-	edges     []Edge     // on which faults happen
-	published map[gossip.Key]string
-	isLossy   bool // links lose, duplicate and reorder packets while they are up
+	random    *rand.Rand            // draws the schedule; the Network has a separate generator
+	edges     []Edge                // the pairs of nodes between which faults happen
+	published map[gossip.Key]string // the text of each published message
+	isLossy   bool                  // links lose, duplicate and reorder packets while they are up
 }
 
 func newSchedule(t testing.TB, protocol *gossip.Protocol, seed uint64) *schedule {
 	s := &schedule{
-		Network: emptyNetwork(t, protocol, seed), random: rand.New(rand.NewPCG(seed, 99)),
+		Network:   emptyNetwork(t, protocol, seed),
+		random:    rand.New(rand.NewPCG(seed, 99)),
 		published: map[gossip.Key]string{},
 	}
 	s.codec = new(codec)
+
 	if !protocol.HasMembership() {
-		s.edges = randomConnected(s.random, 2+s.random.IntN(9))
+		size := 2 + s.random.IntN(9)
+		s.edges = randomConnected(s.random, size)
 		s.startGraph(s.edges)
 		return s
 	}
+
+	// Members can open links to each other freely, so faults may happen between any two of them.
 	size := 6 + s.random.IntN(5)
 	s.startMembers(randomConnected(s.random, size))
 	for _, a := range s.IDs() {
@@ -48,7 +53,9 @@ func (s *schedule) run(events int) {
 	for range events {
 		if s.isLossy {
 			s.Faults = PacketFaults{
-				Loss: s.random.IntN(40), Duplication: s.random.IntN(20), Reordering: s.random.IntN(50),
+				Loss:        s.random.IntN(40),
+				Duplication: s.random.IntN(20),
+				Reordering:  s.random.IntN(50),
 			}
 		}
 		s.runEvent()
@@ -57,14 +64,17 @@ func (s *schedule) run(events int) {
 	s.Faults = PacketFaults{}
 }
 
+// runEvent runs one random event. If the drawn event is impossible, the next possible case applies.
 func (s *schedule) runEvent() {
-	edge, live := s.edges[s.random.IntN(len(s.edges))], s.IDs()
+	edge := s.edges[s.random.IntN(len(s.edges))]
 	a, b := edge[0], edge[1]
 	if s.random.IntN(2) == 0 {
 		a, b = b, a
 	}
-	switch percent := s.random.IntN(100); {
-	case percent < 40 && len(live) > 0:
+
+	percent := s.random.IntN(100)
+	switch {
+	case percent < 40 && len(s.IDs()) > 0:
 		s.publishAt(s.drawNode())
 	case percent < 55 && !s.isDown(a) && !s.isDown(b):
 		s.SetLink(a, b, !s.IsLinkUp(a, b))
@@ -95,7 +105,9 @@ func (s *schedule) drawNode() gossip.NodeID {
 
 func (s *schedule) publishAt(id gossip.NodeID) {
 	text := fmt.Sprint("m", len(s.published))
-	s.published[s.Publish(id, text, uint8(1+s.random.IntN(3)))] = text
+	relays := uint8(1 + s.random.IntN(3))
+	key := s.Publish(id, text, relays)
+	s.published[key] = text
 }
 
 // overflow drops the packets in one direction of a link, and reports that the link has room again. With a
@@ -109,19 +121,23 @@ func (s *schedule) overflow(from, to gossip.NodeID) {
 	s.DrainOutbox(from, to)
 }
 
-// leave ends a node in good order: it gets Leave, and ends when its last packets have arrived.
+// leave shuts a node down gracefully: the node gets Leave, and ends when its last packets have arrived.
 func (s *schedule) leave(id gossip.NodeID) {
 	s.Step(id, gossip.Event{Kind: gossip.Leave})
-	for end := s.Now + 30*time.Second; s.Node(id).Leaving(); s.Elapse(time.Millisecond) {
+	end := s.Now + 30*time.Second
+	for s.Node(id).Leaving() {
 		if s.Now >= end {
 			s.t.Fatalf("node %d has not handed on its messages 30 s after Leave", id)
 		}
+		s.Elapse(time.Millisecond)
 	}
+
 	if s.protocol.HasMembership() {
 		s.Step(id, gossip.Event{Kind: gossip.Quit})
 	}
 	for _, other := range s.IDs() {
-		for l := s.link(id, other); len(l.packets) > 0; {
+		l := s.link(id, other)
+		for len(l.packets) > 0 {
 			s.arrive(l, 0)
 		}
 	}
@@ -140,8 +156,11 @@ func (s *schedule) requireSafety() {
 			s.requireSoundRecord(id, r)
 		}
 		require.Equal(s.t, node.Store().Len(), s.Deliveries(id), "node %d must deliver all that it stores", id)
-		// A driver may call these between any two events.
-		_, _, _ = node.Measurements(), node.Active(), node.Pushes()
+
+		// A driver may call these methods between any two events, so they must not panic.
+		node.Measurements()
+		node.Active()
+		node.Pushes()
 	}
 }
 
@@ -149,18 +168,20 @@ func (s *schedule) requireSoundRecord(id gossip.NodeID, r gossip.Record) {
 	if text, isPublished := s.published[r.Message.Key]; !isPublished || text != r.Message.Text {
 		s.t.Fatalf("node %d stores a message that nobody published: %v", id, r.Message)
 	}
+
 	limit := pathsKept
 	if s.protocol.Info().RelaysDuplicates {
 		peers := len(s.nodes[id].neighbors)
 		if s.protocol.HasMembership() {
 			peers = len(s.nodes) - 1
 		}
-		limit = int(r.Relays)*peers + 2 // with the origin's own path, and that of a repair
+		limit = int(r.Relays)*peers + 2 // plus the origin's own path, and the path of a repair
 	}
 	if len(r.Arrivals) > limit {
 		s.t.Fatalf("node %d stores %d paths of %v, and the limit is %d: a protocol that calls AcceptCopy "+
 			"must bound the copies itself", id, len(r.Arrivals), r.Message, limit)
 	}
+
 	for k := 1; k < len(r.Arrivals); k++ {
 		if r.Arrivals[k].At < r.Arrivals[k-1].At {
 			s.t.Fatalf("node %d stores the arrivals of %v out of order", id, r.Message)
@@ -170,14 +191,18 @@ func (s *schedule) requireSoundRecord(id gossip.NodeID, r gossip.Record) {
 
 // components returns the connected components that the live nodes form with their peers.
 func (s *schedule) components() (components [][]gossip.NodeID) {
-	live, isSeen := s.IDs(), map[gossip.NodeID]bool{}
 	arePeers := func(a, b gossip.NodeID) bool {
 		return slices.Contains(s.peersOf(a), b) || slices.Contains(s.peersOf(b), a)
 	}
+
+	live := s.IDs()
+	isSeen := map[gossip.NodeID]bool{}
 	for _, id := range live {
 		if isSeen[id] {
 			continue
 		}
+
+		// Search breadth-first from id, with the component as the queue.
 		isSeen[id] = true
 		component := []gossip.NodeID{id}
 		for i := 0; i < len(component); i++ {
@@ -193,12 +218,13 @@ func (s *schedule) components() (components [][]gossip.NodeID) {
 	return components
 }
 
-// requireCoverage waits until each message has reached all nodes of a component if one of them has it. It does
-// nothing unless the goal is Reliable.
+// requireCoverage waits until each message that any node of a component has delivered has reached all nodes of that
+// component. It does nothing unless the goal is Reliable.
 func (s *schedule) requireCoverage() {
 	if !s.protocol.Info().Reliable {
 		return
 	}
+
 	for _, component := range s.components() {
 		held := map[gossip.Key]bool{}
 		for _, id := range component {
@@ -206,6 +232,7 @@ func (s *schedule) requireCoverage() {
 				held[key] = true
 			}
 		}
+
 		lacksSome := func(id gossip.NodeID) bool { return s.Deliveries(id) < len(held) }
 		s.ElapseUntil(func() bool { return !slices.ContainsFunc(component, lacksSome) })
 		for _, id := range component {

@@ -14,18 +14,22 @@ import (
 type SingleNode struct {
 	*gossip.Node
 	Now      time.Duration   // since the Unix epoch
-	SetTimes []time.Duration // the time of each SetTimer action so far
+	SetTimes []time.Duration // the time to which each SetTimer action so far has set its timer
 
 	t       testing.TB
-	pending gossip.Timers
-	dueAt   map[gossip.Timer]time.Duration // the last setting of each timer
+	pending gossip.Timers                  // the timers that Elapse has yet to fire
+	dueAt   map[gossip.Timer]time.Duration // the time to which each timer was last set
 }
 
 // NewSingleNode returns a node with the given peers. With a membership they are its contacts.
 func NewSingleNode(t testing.TB, protocol *gossip.Protocol, peers ...gossip.NodeID) *SingleNode {
 	t.Helper()
 	node, err := gossip.New(gossip.Config{
-		ID: 1, Peers: new(gossip.PeerList(peers)), Protocol: protocol, Value: 1, Rand: NewRand(),
+		ID:       1,
+		Peers:    new(gossip.PeerList(peers)),
+		Protocol: protocol,
+		Value:    1,
+		Rand:     NewRand(),
 		Examples: examplesOf(1),
 	})
 	require.NoError(t, err)
@@ -68,7 +72,7 @@ func (s *SingleNode) Fire(timer gossip.Timer) []gossip.Action {
 	return s.Do(gossip.Event{Kind: gossip.TimerFired, Timer: timer})
 }
 
-// FireWhenDue sets the clock to the last setting of a timer, and fires only that timer.
+// FireWhenDue sets the clock to the time to which a timer was last set, and fires only that timer.
 func (s *SingleNode) FireWhenDue(timer gossip.Timer) []gossip.Action {
 	s.Now = s.DueAt(timer)
 	return s.Fire(timer)
@@ -77,7 +81,11 @@ func (s *SingleNode) FireWhenDue(timer gossip.Timer) []gossip.Action {
 // Elapse lets time pass, fires all timers when they are due, and returns the Send actions.
 func (s *SingleNode) Elapse(span time.Duration) (sent []gossip.Action) {
 	end := s.Now + span
-	for at, isSet := s.pending.Next(); isSet && at < end; at, isSet = s.pending.Next() {
+	for {
+		at, isSet := s.pending.Next()
+		if !isSet || at >= end {
+			break
+		}
 		s.Now = max(s.Now, at)
 		timer, _ := s.pending.Due(s.Now)
 		sent = append(sent, s.Fire(timer)...)
@@ -86,7 +94,7 @@ func (s *SingleNode) Elapse(span time.Duration) (sent []gossip.Action) {
 	return sent
 }
 
-// Receivers returns to whom Send actions carry a packet of a kind, in their order.
+// Receivers returns the receivers of the Send actions that carry a packet of a kind, in the order of the actions.
 func Receivers(sent []gossip.Action, kind *gossip.PacketKind) (peers []gossip.NodeID) {
 	for _, a := range sent {
 		if a.Packet.Kind == kind {

@@ -17,7 +17,8 @@ import (
 	"gossip/internal/test/testenv"
 )
 
-// flags returns where the flags of this package belong. A user's tests may declare flags with the same names.
+// flags returns the set in which this package registers its flags. In a user's module that is a private set, because
+// the user's tests may declare flags with the same names.
 func flags() *flag.FlagSet {
 	if version.Module() != "" {
 		return new(flag.FlagSet)
@@ -52,19 +53,22 @@ func CheckMembership(t *testing.T, row gossip.MembershipInfo, protocol gossip.Pr
 	membershipSuite(row, protocol, variants).run(t)
 }
 
-// suite is all that is checked of one row.
+// suite holds all checks of one row.
 type suite struct {
-	checkRow    func(t testing.TB) // the other checks run only if this one passes
-	variants    []string           // the first is empty, for the defaults
+	checkRow    func(t testing.TB) // checks the row itself; the other checks run only if it passes
+	variants    []string           // the parameters of each variant; the first is empty, for the defaults
 	checks      []check
-	isAdded     bool // the row is a user's
+	isAdded     bool // the row describes a user's protocol
 	newProtocol func(t testing.TB, variant string) *gossip.Protocol
 }
+
+// checkFunc runs a check on a protocol with one seed.
+type checkFunc = func(t testing.TB, protocol *gossip.Protocol, seed uint64)
 
 // check is one test of the suite.
 type check struct {
 	name  string
-	run   func(t testing.TB, protocol *gossip.Protocol, seed uint64)
+	run   checkFunc
 	seeds seedCounts
 	scope scope
 }
@@ -95,6 +99,7 @@ func protocolSuite(row gossip.ProtocolInfo, variants []string) suite {
 			return NewProtocol(t, row, variant)
 		},
 	}
+
 	switch {
 	case row.Aggregates():
 		s.checks = append(s.checks, aggregationChecks(row.Statistic)...)
@@ -104,6 +109,7 @@ func protocolSuite(row gossip.ProtocolInfo, variants []string) suite {
 		s.variants = append(s.variants, lingerVariant)
 		s.checks = append(s.checks, spreadingChecks()...)
 	}
+
 	if row.Reliable {
 		s.checks = append(s.checks, reliableChecks()...)
 	}
@@ -118,8 +124,10 @@ func membershipSuite(row gossip.MembershipInfo, protocol gossip.ProtocolInfo, va
 			return NewProtocolOver(t, row, protocol, variant)
 		},
 	}
+
 	if row.Prepare != nil { // with fixed peers there is nothing to run
-		s.variants, s.checks = []string{""}, slices.Concat(commonChecks(), membershipChecks())
+		s.variants = []string{""}
+		s.checks = slices.Concat(commonChecks(), membershipChecks())
 		s.addVariants(variants)
 	}
 	return s
@@ -135,29 +143,44 @@ func (s *suite) addVariants(variants []string) {
 
 func (s suite) run(t *testing.T) {
 	t.Helper()
+
+	// The row is checked only in the quick test, which is the one that runs the checks with a single seed.
 	isQuick := len(s.seeds(t, once)) > 0
-	if isQuick && !t.Run("row", func(t *testing.T) { failOnPanic(t, func() { s.checkRow(t) }) }) {
-		return
+	if isQuick {
+		hasPassed := t.Run("row", func(t *testing.T) {
+			failOnPanic(t, func() { s.checkRow(t) })
+		})
+		if !hasPassed {
+			return
+		}
 	}
+
 	var hasFailed atomic.Bool
 	for _, variant := range s.variants {
 		t.Run(cmp.Or(variant, "defaults"), func(t *testing.T) {
 			t.Parallel()
-			protocol := s.newProtocol(t, variant)
-			for c, seed := range s.cases(t, variant) {
-				if s.isAdded && hasFailed.Load() {
-					return // one mistake makes most checks fail
+			s.runVariant(t, variant, &hasFailed)
+		})
+	}
+}
+
+// runVariant runs the checks of one variant as subtests. All variants share hasFailed, which records that any check
+// has failed.
+func (s suite) runVariant(t *testing.T, variant string, hasFailed *atomic.Bool) {
+	protocol := s.newProtocol(t, variant)
+	for c, seed := range s.cases(t, variant) {
+		if s.isAdded && hasFailed.Load() {
+			return // one mistake in a user's protocol makes most checks fail
+		}
+
+		t.Run(fmt.Sprintf("%s/seed %d", c.name, seed), func(t *testing.T) {
+			t.Cleanup(func() {
+				if t.Failed() {
+					hasFailed.Store(true)
+					s.logCommand(t)
 				}
-				t.Run(fmt.Sprintf("%s/seed %d", c.name, seed), func(t *testing.T) {
-					t.Cleanup(func() {
-						if t.Failed() {
-							hasFailed.Store(true)
-							s.logCommand(t)
-						}
-					})
-					failOnPanic(t, func() { c.run(t, protocol, seed) })
-				})
-			}
+			})
+			failOnPanic(t, func() { c.run(t, protocol, seed) })
 		})
 	}
 }
@@ -178,12 +201,18 @@ func (s suite) cases(t testing.TB, variant string) func(yield func(check, uint64
 	}
 }
 
-// seeds returns the seeds of the running test. A user has one test for all of them.
+// seeds returns the seeds of the running test. For a built-in row, they are split between a quick and a long test. A
+// user has only one test, which runs all seeds, or only the quick ones under -short.
 func (s suite) seeds(t testing.TB, counts seedCounts) (numbers []int) {
 	if !s.isAdded {
 		return testenv.Cases(t, counts.quick, counts.total)
 	}
-	for i := 0; i < counts.quick || i < counts.total && !testing.Short(); i++ {
+
+	count := counts.quick
+	if !testing.Short() {
+		count = max(count, counts.total)
+	}
+	for i := range count {
 		numbers = append(numbers, i)
 	}
 	return numbers
@@ -205,5 +234,8 @@ func (s suite) logCommand(t *testing.T) {
 	if !s.isAdded {
 		args += fmt.Sprint(" -seeds ", *seeds)
 	}
-	t.Logf("to repeat: go test %s -run '^%s$'", args, strings.ReplaceAll(regexp.QuoteMeta(t.Name()), "/", "$/^"))
+
+	// Each level of the test's name is anchored, so that the pattern matches no other test.
+	pattern := strings.ReplaceAll(regexp.QuoteMeta(t.Name()), "/", "$/^")
+	t.Logf("to repeat: go test %s -run '^%s$'", args, pattern)
 }

@@ -46,11 +46,13 @@ func (n *Network) Note(text string) { n.Logf("-- %s", text) }
 // flag -update it writes that file.
 func (n *Network) CheckTranscript() {
 	n.t.Helper()
-	file := filepath.Join("testdata", strings.NewReplacer("/", "_", ",", "").Replace(n.t.Name())+".txt")
+	name := strings.NewReplacer("/", "_", ",", "").Replace(n.t.Name())
+	file := filepath.Join("testdata", name+".txt")
 	if *update {
 		require.NoError(n.t, os.MkdirAll("testdata", 0o755))
 		require.NoError(n.t, os.WriteFile(file, []byte(n.Transcript()), 0o644))
 	}
+
 	want, err := os.ReadFile(file)
 	require.NoError(n.t, err, "go test -update writes the transcript")
 	assert.Equal(n.t, string(want), n.Transcript(), "if the difference is intended, run go test -update")
@@ -71,6 +73,7 @@ func describePacket(p gossip.Packet) string {
 	case gossip.ValueContent:
 		text += fmt.Sprint(" ", p.SumWeight.Sum)
 	}
+
 	if p.Control != nil {
 		text += describeControl(p.Control)
 	}
@@ -102,6 +105,7 @@ func describeSync(p *gossip.SyncPacket) string {
 	if p.Reply {
 		text = fmt.Sprintf("answer %d:", p.Session)
 	}
+
 	for _, r := range p.Ranges {
 		if r.List {
 			text += fmt.Sprintf(" a list of %d", len(r.Keys))

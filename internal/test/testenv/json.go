@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// LookUp returns the value at a path of a JSON value as text: strings as they are, other values as JSON, and
-// "missing" if there is nothing. In a path, * means all elements of a list, and len its length.
+// LookUp returns the value at a path of a decoded JSON value as text. It returns a string as it is, any other value as
+// JSON, and "missing" if the path leads nowhere. In a path, "*" means all elements of a list, and "len" its length.
 func LookUp(v any, path []string) string {
 	if len(path) == 0 {
 		if text, ok := v.(string); ok {
@@ -19,6 +19,7 @@ func LookUp(v any, path []string) string {
 		}
 		return string(text)
 	}
+
 	switch v := v.(type) {
 	case map[string]any:
 		if inner, ok := v[path[0]]; ok {

@@ -5,8 +5,8 @@ import (
 	"testing"
 )
 
-// Long skips a test under -short, as make test runs it. make test-long selects these tests by name, so the
-// name must begin with TestLong.
+// Long skips a test under -short, which "make test" passes. "make test-long" selects these tests by name, so the name
+// must begin with TestLong.
 func Long(t testing.TB) {
 	t.Helper()
 	if !isLong(t) {
@@ -17,8 +17,8 @@ func Long(t testing.TB) {
 	}
 }
 
-// Cases splits the numbers below total between two runs of one test. By itself the test gets the first quick
-// of them. As a subtest of a long test it gets the others, so that no case runs twice.
+// Cases splits the numbers from 0 to total-1 between two runs of one test, so that no case runs twice. When the test
+// runs by itself, it gets the numbers below quick. As a subtest of a long test, it gets the remaining numbers.
 func Cases(t testing.TB, quick, total int) (numbers []int) {
 	from, to := 0, min(quick, total)
 	if isLong(t) {

@@ -11,13 +11,13 @@ import (
 	"testing"
 )
 
-// programVariable names a gossip program that is built already, with gossip-node beside it. make sets it, so
-// that all packages share one build.
+// programVariable is the environment variable with the path of an already built gossip program, which has gossip-node
+// beside it. The Makefile sets it, so that all packages share one build.
 const programVariable = "GOSSIP_TEST_PROGRAM"
 
-var buildDir string // set by Run
+var buildDir string // the directory for the built programs; set by Run
 
-// Run runs the tests of a package that calls Program, and then removes what that has built.
+// Run runs the tests of a package that calls Program, and then removes the programs that Program has built.
 func Run(m *testing.M) int {
 	dir, err := os.MkdirTemp("", "gossip-test-")
 	if err != nil {
@@ -25,18 +25,20 @@ func Run(m *testing.M) int {
 		return 1
 	}
 	defer os.RemoveAll(dir)
+
 	buildDir = dir
-	_ = os.Unsetenv("GOGC") // make raises it for the tests, but the programs must run as they do for users
+	_ = os.Unsetenv("GOGC") // the Makefile raises GOGC for the tests, but the programs must run as they do for users
 	return m.Run()
 }
 
 // Program returns the path of the gossip program, which has gossip-node beside it. Both are built once,
-// without the race detector: that would make their processes several times as large and as slow.
+// without the race detector, which would make their processes several times as large and as slow.
 func Program(t testing.TB) string {
 	t.Helper()
 	if path := os.Getenv(programVariable); path != "" {
 		return path
 	}
+
 	if buildDir == "" {
 		t.Fatal("the TestMain of this package must call testenv.Run")
 	}

@@ -9,8 +9,8 @@ import (
 	"time"
 )
 
-// Patience returns a context that limits a single wait of a test. The limit only ends a hang: it is far more
-// than a busy machine needs.
+// Patience returns a context that limits a single wait of a test. The limit serves only to end a test that hangs: it is
+// far more than a busy machine needs.
 func Patience(t testing.TB) context.Context {
 	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
 	t.Cleanup(cancel)
@@ -35,9 +35,13 @@ func Until(t testing.TB, check func() error) {
 	}
 }
 
-// IsRunning reports whether a process runs. One that has ended, but whose exit status was not collected yet,
-// does not.
+// IsRunning reports whether a process is running. A zombie, which has ended but whose exit status has not been
+// collected yet, does not count as running.
 func IsRunning(pid int) bool {
 	state, err := exec.Command("ps", "-o", "stat=", "-p", strconv.Itoa(pid)).Output()
-	return err == nil && !strings.HasPrefix(strings.TrimSpace(string(state)), "Z")
+	if err != nil {
+		return false
+	}
+	isZombie := strings.HasPrefix(strings.TrimSpace(string(state)), "Z")
+	return !isZombie
 }
