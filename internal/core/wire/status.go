@@ -1,0 +1,117 @@
+package wire
+
+import (
+	"time"
+
+	"gossip/internal/core/gossip"
+)
+
+// Status is the reply to /STATUS.
+type Status struct {
+	Identity
+	Addr      string `json:"addr"`
+	StartedNS int64  `json:"started_ns"` // when the node started, in Unix ns
+
+	Messages    int   `json:"messages"`
+	Unread      int   `json:"unread"`
+	StoredBytes int64 `json:"stored_bytes"`
+	Forgotten   int   `json:"forgotten,omitempty"` // the number of messages that were removed for their age
+	Full        bool  `json:"full,omitempty"`      // the store had no room for the last new message
+
+	StateBytes int64  `json:"state_bytes,omitempty"` // the size of the shared state
+	StateFull  bool   `json:"state_full,omitempty"`  // the shared state has no room for writes, or for a peer's state
+	Damage     string `json:"damage,omitempty"`      // what was wrong with the node's journal at its start
+
+	Peers     []PeerStatus `json:"peers"`               // ascending by ID
+	Draining  bool         `json:"draining"`            // the node is stopping
+	Dropped   int          `json:"dropped"`             // the number of relays whose path was too long for a line
+	Uploading int          `json:"uploading,omitempty"` // the number of relays that wait for Conditions.Upload
+
+	Protocol string  `json:"protocol"`
+	Params   []Param `json:"params"`           // all parameters, in the order in which the protocol declares them
+	Signed   bool    `json:"signed,omitempty"` // the node signs and verifies messages
+
+	Traffic Traffic `json:"traffic"`
+	Counts  *Counts `json:"counts,omitempty"` // nil if the node is of an older release
+	Refused Refused `json:"refused,omitzero"`
+
+	Topics    []string `json:"topics,omitempty"`     // the topics that the node subscribes to, ascending
+	Estimate  *float64 `json:"estimate,omitempty"`   // nil if there is no estimate yet, or the protocol makes none
+	TestError *float64 `json:"test_error,omitempty"` // nil unless the protocol learns
+
+	// Pending says that the node waits for a timer to send or request a message; see gossip.ProtocolInfo.Waits.
+	Pending bool `json:"pending,omitempty"`
+	// Timers counts the timers that the protocol has set and that have not fired yet.
+	Timers int `json:"timers"`
+	// Spreading says that a protocol without a guarantee of delivery still offers a message to peers.
+	Spreading bool `json:"spreading,omitempty"`
+	Grafting  bool `json:"grafting,omitempty"` // see gossip.Node.IsGrafting
+
+	Metrics map[string]float64 `json:"metrics,omitempty"` // see gossip.Node.Measurements
+	Conduct gossip.Conduct     `json:"conduct,omitempty"` // absent if the node is honest
+
+	Compress bool `json:"compress,omitempty"` // the node compresses batches for peers that agree
+
+	Membership string         `json:"membership,omitempty"` // "" for the static membership
+	Members    *MemberSummary `json:"members,omitempty"`    // nil for the static membership
+}
+
+// Counts are totals since the process of a node started. They never decrease, and leave out the messages that the
+// node restored from its journal.
+type Counts struct {
+	Accepted   int64 `json:"accepted"`   // messages from clients
+	Duplicates int64 `json:"duplicates"` // relays of messages that were already in the store
+
+	// DelaySeconds is the same sum as Traffic.DelaySum, but without the limit of 292 years that a Duration has.
+	DelaySeconds float64 `json:"delay_seconds"`
+
+	Rejected int64 `json:"rejected,omitempty"` // copies of messages without a valid signature
+}
+
+// Refused counts the connections and requests that a node has refused since it started, because it could not
+// establish that the caller is its owner.
+type Refused struct {
+	OtherUsers   int64 `json:"other_users"`  // connections of other users
+	Unidentified int64 `json:"unidentified"` // requests of callers that hung up before they were identified
+}
+
+// Param is a parameter of the protocol.
+type Param struct {
+	Name  string `json:"name"`
+	Value string `json:"value"`
+}
+
+// Traffic counts the packets between a node and its peers since the node started. Bytes are counted for whole lines,
+// after any compression. Dropped packets are not counted.
+type Traffic struct {
+	deprecatedTraffic
+	RelaysSent       int64 `json:"relays_sent"` // /RELAY and /REPAIR
+	ControlSent      int64 `json:"control_sent"`
+	BytesSent        int64 `json:"bytes_sent"`
+	ControlBytesSent int64 `json:"control_bytes_sent"` // part of BytesSent
+	RelaysReceived   int64 `json:"relays_received"`
+	Repaired         int64 `json:"repaired"` // messages that arrived through reconciliation
+	ControlReceived  int64 `json:"control_received"`
+	Overflows        int64 `json:"overflows"` // how often the outbox of a link became full
+
+	OtherTopics int64 `json:"other_topics,omitempty"` // relays dropped for their topic; part of RelaysReceived
+	BytesSaved  int64 `json:"bytes_saved,omitempty"`  // bytes that compression saved; not part of BytesSent
+
+	// The packets of the membership are counted only here, and in none of the fields above.
+	MemberSent      int64 `json:"member_sent,omitempty"`
+	MemberBytesSent int64 `json:"member_bytes_sent,omitempty"`
+
+	// Delays is a histogram of the age that messages from peers had at their first arrival; see DelayBounds.
+	Delays [len(DelayBounds) + 1]int64 `json:"delays"`
+	// DelaySum is the sum of those ages.
+	DelaySum time.Duration `json:"delay_sum_ns"`
+}
+
+// DelayBounds are the inclusive upper bounds of the buckets in Traffic.Delays. The last bucket has no bound, and counts
+// all longer delays.
+var DelayBounds = [...]time.Duration{
+	ms, 2 * ms, 5 * ms, 10 * ms, 20 * ms, 50 * ms, 100 * ms, 200 * ms, 500 * ms,
+	time.Second, 2 * time.Second, 5 * time.Second, 10 * time.Second, time.Minute,
+}
+
+const ms = time.Millisecond
