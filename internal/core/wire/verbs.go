@@ -353,7 +353,7 @@ func ReservedVerbs() []string {
 	return []string{
 		VerbNew, VerbRelay, VerbGet, VerbPeers, VerbRemove, VerbOpen, VerbStatus, VerbPost, VerbMessages, VerbConnect,
 		VerbReplace, VerbReady, VerbStop, VerbAwait, VerbTrace, VerbDeliveries, VerbWatch, VerbMembers, VerbSample,
-		VerbWrite, VerbRead, VerbInput, VerbKeep, VerbAt, VerbFrom, VerbPublish, VerbSubscribe, VerbUnsubscribe, VerbTag,
-		VerbUntag, VerbUrgent, VerbLocate, VerbRing, VerbEvict, VerbDeflate,
+		VerbWrite, VerbRead, VerbInput, VerbKeep, VerbAt, VerbFrom, VerbPublish, VerbSubscribe, VerbUnsubscribe,
+		VerbTag, VerbUntag, VerbUrgent, VerbLocate, VerbRing, VerbEvict, VerbDeflate,
 	}
 }
