@@ -21,7 +21,7 @@ import (
 	"gossip/internal/plugin/protocol/rumor"
 )
 
-// Protocols returns all protocols, in the order of the help. The caller must not change the list.
+// Protocols returns all protocols, in the order in which the help lists them. The caller must not change the list.
 func Protocols() []gossip.ProtocolInfo { return protocols }
 
 var protocols = []gossip.ProtocolInfo{
@@ -43,10 +43,11 @@ var protocols = []gossip.ProtocolInfo{
 	learning.Protocol,
 }
 
-// Add adds a user's protocol, before the program does anything else. It takes the place of a protocol with the same
-// name, so that a new built-in one breaks no user's program.
+// Add adds a user's protocol. It must be called before the program does anything else. The row replaces any protocol
+// with the same name, so that adding a built-in protocol cannot break a user's program.
 func Add(row gossip.ProtocolInfo) {
-	if i := slices.IndexFunc(protocols, func(p gossip.ProtocolInfo) bool { return p.Name == row.Name }); i >= 0 {
+	i := slices.IndexFunc(protocols, func(p gossip.ProtocolInfo) bool { return p.Name == row.Name })
+	if i >= 0 {
 		protocols[i] = row
 	} else {
 		protocols = append(protocols, row)
@@ -58,7 +59,7 @@ func HasAdded() bool {
 	return slices.ContainsFunc(protocols, func(p gossip.ProtocolInfo) bool { return p.IsAdded })
 }
 
-// Memberships returns all memberships, in the order of the help.
+// Memberships returns all memberships, in the order in which the help lists them.
 func Memberships() []gossip.MembershipInfo {
 	return []gossip.MembershipInfo{
 		static,
@@ -69,15 +70,20 @@ func Memberships() []gossip.MembershipInfo {
 	}
 }
 
-// DefaultProtocol is the name of the protocol that runs if none is named. Over a membership without standing
-// links, it is DefaultPeriodicProtocol.
-var DefaultProtocol, DefaultPeriodicProtocol = flood.Flood.Name, epidemic.Hybrid.Name
+var (
+	// DefaultProtocol is the name of the protocol that runs if the user names none.
+	DefaultProtocol = flood.Flood.Name
+
+	// DefaultPeriodicProtocol replaces DefaultProtocol if the membership keeps no standing links.
+	DefaultPeriodicProtocol = epidemic.Hybrid.Name
+)
 
 // Static is the name of the default membership, which keeps the peers of the topology.
 const Static = "static"
 
 var static = gossip.MembershipInfo{
-	Name: Static, Summary: "fixed peers from the topology, without failure detection",
-	Doc:    "A node's peers are its neighbors in the topology. Dead peers are not replaced.",
-	Source: "the Python program gossip-network-example",
+	Name:    Static,
+	Summary: "fixed peers from the topology, without failure detection",
+	Doc:     "A node's peers are its neighbors in the topology. Dead peers are not replaced.",
+	Source:  "the Python program gossip-network-example",
 }

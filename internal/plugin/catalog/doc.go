@@ -1,7 +1,7 @@
 // Package catalog lists the protocols and the memberships, and finds them by name.
 //
-// Each has one row in catalog.go. The commands, their help and completion, the simulator, the trace reader and
-// the web UI all take the list from here:
+// Each protocol and each membership has one row in catalog.go. The commands, their help and completion, the
+// simulator, the trace reader and the web UI all take their lists from this package:
 //
 //	protocol, err := catalog.NewProtocolOver("hyparview", "plumtree", map[string]string{"threshold": "3"})
 //	node, err := gossip.New(gossip.Config{ID: 1, Peers: contacts, Protocol: protocol, Rand: random})

@@ -6,12 +6,14 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// CheckLie returns an error if the fault lie, or the value that it claims, would have no effect.
+// CheckLie returns an error if the fault "lie" would have no effect. hasValue says that the fault names a value for
+// the liars to claim. Only protocols use such a value.
 func CheckLie(protocol gossip.ProtocolInfo, membership gossip.MembershipInfo, hasValue bool) error {
-	if protocol.CanLie() || membership.CanLie() && !hasValue {
+	if protocol.CanLie() || (membership.CanLie() && !hasValue) {
 		return nil
 	}
-	var protocols, memberships []string
+
+	var protocols []string
 	for _, info := range Protocols() {
 		if info.CanLie() {
 			protocols = append(protocols, info.Name)
@@ -21,6 +23,8 @@ func CheckLie(protocol gossip.ProtocolInfo, membership gossip.MembershipInfo, ha
 		return problem.Usagef("the value of the fault lie has no effect with protocol %s", protocol.Name).
 			WithHint(`omit "with" and the value, or use --protocol ` + text.Or(protocols))
 	}
+
+	var memberships []string
 	for _, info := range Memberships() {
 		if info.CanLie() {
 			memberships = append(memberships, info.Name)

@@ -25,17 +25,19 @@ func LookupProtocol(name string) (gossip.ProtocolInfo, error) {
 	}
 }
 
-// ParseProtocol is LookupProtocol for a name that a user has typed. It refuses an empty name, and its usage
-// error suggests similar names.
+// ParseProtocol is LookupProtocol for a name that a user has typed. It refuses an empty name, and for an unknown name
+// it returns a usage error that suggests similar names.
 func ParseProtocol(name string) (gossip.ProtocolInfo, error) {
 	if name == "" {
 		return gossip.ProtocolInfo{}, problem.Usagef("the protocol name cannot be empty").
 			WithHint("the protocols are " + strings.Join(protocolNames(), ", "))
 	}
+
 	info, err := LookupProtocol(SpellProtocol(name))
 	if err == nil {
 		return info, nil
 	}
+
 	if mode, ok := rumorMode(name); ok {
 		return info, problem.Usagef("%s is a mode of protocol rumor", name).
 			WithHint("use --protocol rumor --param mode=" + mode + "; see gossip describe-protocol rumor")
@@ -68,7 +70,7 @@ func LookupMembership(name string) (gossip.MembershipInfo, error) {
 	}
 }
 
-// ProtocolsWith returns the names of the protocols that have a parameter.
+// ProtocolsWith returns the names of the protocols that have the named parameter.
 func ProtocolsWith(paramName string) (names []string) {
 	for _, info := range Protocols() {
 		if info.HasParam(paramName) {
@@ -88,19 +90,20 @@ func MembershipsWithTokens() (names []string) {
 	return names
 }
 
-// PacketKinds returns the packet kinds of the core and of all rows, each once.
+// PacketKinds returns the packet kinds of the core, of all protocols and of all memberships, without duplicates.
 func PacketKinds() []*gossip.PacketKind {
 	kinds := gossip.CoreKinds()
 	add := func(more []*gossip.PacketKind) {
 		for _, kind := range more {
-			isShared := func(k *gossip.PacketKind) bool {
-				return k == kind || k.Declared != nil && k.Declared == kind.Declared
+			isSame := func(k *gossip.PacketKind) bool {
+				return k == kind || (k.Declared != nil && k.Declared == kind.Declared)
 			}
-			if !slices.ContainsFunc(kinds, isShared) {
+			if !slices.ContainsFunc(kinds, isSame) {
 				kinds = append(kinds, kind)
 			}
 		}
 	}
+
 	for _, info := range Protocols() {
 		add(info.Packets)
 	}

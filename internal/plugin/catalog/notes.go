@@ -8,8 +8,8 @@ import (
 	"gossip/protocol"
 )
 
-// This file has gossip.Extension.Notes of the protocols that import only package protocol. The notes compare a model
-// with its real system, so they would not hold for a user's variant.
+// This file has the gossip.Extension.Notes functions of the protocols that import only package protocol. The notes
+// compare a model with the real system, so they would not be true of a user's variant of the protocol.
 
 func rumorNotes(v protocol.Values, w gossip.Workload) []string {
 	if v.Bool("feedback") && w.LosesPackets {
@@ -18,11 +18,11 @@ func rumorNotes(v protocol.Values, w gossip.Workload) []string {
 	return nil
 }
 
-// The default limits of go-libp2p-pubsub, which gossipsub does not have.
+// The default limits of go-libp2p-pubsub. The protocol gossipsub does not model them.
 const (
 	library        = "go-libp2p-pubsub"
-	libraryQueue   = 32      // packets that wait for one peer
-	libraryMaxSize = 1 << 20 // bytes of a packet
+	libraryQueue   = 32      // the number of packets that may wait for one peer
+	libraryMaxSize = 1 << 20 // the size of a packet, in bytes
 )
 
 func gossipsubNotes(v protocol.Values, w gossip.Workload) (notes []string) {
@@ -40,13 +40,18 @@ func gossipsubNotes(v protocol.Values, w gossip.Workload) (notes []string) {
 	return notes
 }
 
-// secondsPerCopy estimates the time that a message takes on a link of the slowest node, whose mesh shares its upload.
+// secondsPerCopy estimates the time that the slowest node needs to send one copy of a message over one link. The
+// links of its mesh share its upload bandwidth.
 func secondsPerCopy(v protocol.Values, w gossip.Workload) (seconds float64) {
 	const headerBytes = 40
-	bytes, links := float64(w.Size+headerBytes), min(float64(v.Int("d")+v.Int("d_high"))/2, w.Degree)
+	bytes := float64(w.Size + headerBytes)
+
+	meshDegree := float64(v.Int("d")+v.Int("d_high")) / 2
+	links := min(meshDegree, w.Degree)
 	if v.Bool("flood_publish") {
 		links = w.Degree
 	}
+
 	if w.Upload > 0 {
 		seconds = links * bytes / float64(w.Upload)
 	}
@@ -57,8 +62,8 @@ func secondsPerCopy(v protocol.Values, w gossip.Workload) (seconds float64) {
 }
 
 const (
-	compactBlockSize = 20_000           // bytes: about 3,000 transaction IDs of 6 bytes (BIP 152)
-	coreBlockTimeout = 10 * time.Minute // the least that Bitcoin Core waits for a block
+	compactBlockSize = 20_000           // in bytes: about 3,000 transaction IDs of 6 bytes (BIP 152)
+	coreBlockTimeout = 10 * time.Minute // the minimum time that Bitcoin Core waits for a block
 )
 
 // invNotes says where a run differs from Bitcoin Core.
@@ -68,13 +73,16 @@ func invNotes(v protocol.Values, w gossip.Workload) (notes []string) {
 		isBlock = w.Size >= v.Int("block_size")
 		notes = append(notes, sizeNote(isBlock, v.Int("block_size")))
 	}
+
 	if isBlock && w.Size > 2*compactBlockSize {
 		notes = append(notes, "blocks are sent whole, but Bitcoin Core sends compact blocks, which are much faster; "+
 			"--size 20KB --param relay=blocks approximates them")
 	}
-	if isBlock && (w.HasOutages || w.LosesPackets) && v.Duration("request_timeout") < coreBlockTimeout {
+	mayLoseBlocks := isBlock && (w.HasOutages || w.LosesPackets)
+	if mayLoseBlocks && v.Duration("request_timeout") < coreBlockTimeout {
 		notes = append(notes, "Bitcoin Core waits longer for a requested block; use --param request_timeout=10m")
 	}
+
 	if w.HasOutages {
 		notes = append(notes, "a lost announcement is not repeated; in Bitcoin Core, nodes fetch missed blocks, and "+
 			"an origin announces its transaction again every 10 to 15 minutes until a peer requests it")

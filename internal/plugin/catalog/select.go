@@ -18,20 +18,24 @@ func NewProtocol(name string, params map[string]string) (*gossip.Protocol, error
 	return NewProtocolOver(Static, name, params)
 }
 
-// NewProtocolOver is NewProtocol with a membership. The parameters are for both, see FullParamName.
+// NewProtocolOver is NewProtocol with a membership. The given parameters are those of both the protocol and the
+// membership; see FullParamName.
 func NewProtocolOver(membership, name string, given map[string]string) (_ *gossip.Protocol, err error) {
 	s := gossip.Selection{Params: make(map[string]string), OtherKinds: PacketKinds()}
 	if s.Membership, err = LookupMembership(membership); err != nil {
 		return nil, err
 	}
+
 	for paramName, value := range given {
 		s.Params[FullParamName(s.Membership, name, paramName)] = value
 	}
 	if len(s.Params) < len(given) {
 		return nil, &param.Error{
-			Text: "a parameter is given twice", Advice: "use only one of its names",
+			Text:   "a parameter is given twice",
+			Advice: "use only one of its names",
 		}
 	}
+
 	setup, err := s.Membership.Setup(s.Params)
 	if err != nil {
 		return nil, err
@@ -42,41 +46,47 @@ func NewProtocolOver(membership, name string, given map[string]string) (_ *gossi
 	if s.Protocol, err = LookupProtocol(name); err != nil {
 		return nil, err
 	}
+
 	if err := checkParamNames(s); err != nil {
 		return nil, err
 	}
 	p, err := gossip.NewProtocol(s)
-	if err == nil {
-		err = checkCombination(p)
-	}
 	if err != nil {
+		return nil, err
+	}
+	if err := checkCombination(p); err != nil {
 		return nil, err
 	}
 	return p, nil
 }
 
-// FullParamName returns the full name of a parameter. A short name belongs to the protocol if that has such a
-// parameter, and otherwise to the membership. So does one of the membership's OtherNames.
+// FullParamName returns the full name of a parameter. If the protocol has a parameter with this name, the name is
+// already complete. Otherwise a short name of the membership, or one of its OtherNames, is expanded to the full name
+// of the membership's parameter. An unknown name is returned unchanged.
 func FullParamName(membership gossip.MembershipInfo, protocol, paramName string) string {
 	info, _ := LookupProtocol(protocol) // an unknown protocol has no parameters of its own
-	switch short, isOtherName := membership.OtherNames.Find(paramName); {
-	case info.HasParam(paramName):
-	case param.Has(membership.Params, paramName):
+	if info.HasParam(paramName) {
+		return paramName
+	}
+
+	if param.Has(membership.Params, paramName) {
 		return membership.FullName(paramName)
-	case isOtherName:
+	}
+	if short, isOtherName := membership.OtherNames.Find(paramName); isOtherName {
 		return membership.FullName(short)
 	}
 	return paramName
 }
 
-// adviceForOtherMemberships says which memberships have a parameter, or a counterpart of a real system's
-// setting. It returns "" if none has.
+// adviceForOtherMemberships returns a line of advice for each membership that knows the name, either as one of its
+// parameters or as a setting of a real system. It returns "" if no membership knows the name.
 func adviceForOtherMemberships(name string) string {
 	const needs = "needs --membership %s, or a preset with that membership"
 	var lines []string
 	for _, m := range Memberships() {
 		short, isOtherName := m.OtherNames.Find(name)
-		switch advice := m.OtherNames.Advice[strings.ToLower(name)]; {
+		advice := m.OtherNames.Advice[strings.ToLower(name)]
+		switch {
 		case param.Has(m.FullParams(), name):
 			lines = append(lines, fmt.Sprintf("%s "+needs, name, m.Name))
 		case isOtherName:
@@ -98,10 +108,12 @@ func checkParamNames(s gossip.Selection) error {
 	for _, p := range slices.Concat(s.Protocol.AllParams(), s.Membership.FullParams()) {
 		declared = append(declared, p.Name)
 	}
+
 	for _, name := range slices.Sorted(maps.Keys(s.Params)) {
 		if slices.Contains(declared, name) {
 			continue
 		}
+
 		advice := "its parameters are " + strings.Join(declared, ", ")
 		if others := ProtocolsWith(name); others != nil {
 			advice += fmt.Sprintf("\nprotocols that have %s: %s", name, strings.Join(others, ", "))

@@ -17,14 +17,17 @@ var (
 	jsonUnmarshaler = reflect.TypeFor[json.Unmarshaler]()
 )
 
-// newParser returns the inverse of gossip.EncodeBody for a type. It refuses a type that would lose something on the
-// wire, which simulated nodes would not notice: they share bodies.
+// newParser returns the inverse of gossip.EncodeBody for bodies of type t. It refuses a type that would lose data on
+// the wire. A simulation would not reveal that loss, because simulated nodes share bodies instead of encoding them.
 func newParser(t reflect.Type) (func(text []byte) (any, error), error) {
-	target, decode := t, json.Unmarshal
+	target := t // the type of the value that is decoded
 	if t.Kind() == reflect.Pointer {
 		target = t.Elem()
 	}
-	switch pointer := reflect.PointerTo(target); {
+	pointer := reflect.PointerTo(target)
+
+	decode := json.Unmarshal
+	switch {
 	case t.Implements(textAppender) && pointer.Implements(textUnmarshaler):
 		decode = func(text []byte, body any) error { return body.(encoding.TextUnmarshaler).UnmarshalText(text) }
 	case pointer.Implements(textAppender):
@@ -34,12 +37,14 @@ func newParser(t reflect.Type) (func(text []byte) (any, error), error) {
 			return nil, fmt.Errorf("its Body does not survive the wire as JSON: %w", err)
 		}
 	}
+
 	return func(text []byte) (any, error) {
 		body := reflect.New(target)
 		err := decode(text, body.Interface())
 		if v, validates := body.Interface().(interface{ Validate() error }); validates && err == nil {
 			err = v.Validate()
 		}
+
 		if target == t {
 			body = body.Elem()
 		}
@@ -47,17 +52,21 @@ func newParser(t reflect.Type) (func(text []byte) (any, error), error) {
 	}, nil
 }
 
-// checkJSON finds a part of a type that JSON cannot restore. The path names the type in the error.
+// checkJSON returns an error if JSON cannot restore some part of a type. The path names the type in that error.
 func checkJSON(t reflect.Type, path string, seen map[reflect.Type]bool) error {
-	if p := reflect.PointerTo(t); seen[t] || p.Implements(jsonUnmarshaler) || p.Implements(textUnmarshaler) {
+	pointer := reflect.PointerTo(t)
+	decodesItself := pointer.Implements(jsonUnmarshaler) || pointer.Implements(textUnmarshaler)
+	if seen[t] || decodesItself {
 		return nil
 	}
+
 	seen[t] = true
 	switch t.Kind() {
 	case reflect.Interface, reflect.Func, reflect.Chan, reflect.Complex64, reflect.Complex128, reflect.UnsafePointer:
 		return fmt.Errorf("%s has the type %v", path, t)
 	case reflect.Map:
-		if _, err := json.Marshal(reflect.MakeMap(t).Interface()); err != nil {
+		emptyMap := reflect.MakeMap(t).Interface()
+		if _, err := json.Marshal(emptyMap); err != nil {
 			return fmt.Errorf("%s is a map with keys of type %v; use a slice", path, t.Key())
 		}
 		return checkJSON(t.Elem(), path, seen)
@@ -67,7 +76,8 @@ func checkJSON(t reflect.Type, path string, seen map[reflect.Type]bool) error {
 		for i := range t.NumField() {
 			f := t.Field(i)
 			isPromoted := f.Anonymous && f.Type.Kind() == reflect.Struct
-			if !f.IsExported() && !isPromoted || f.Tag.Get("json") == "-" {
+			isEncoded := (f.IsExported() || isPromoted) && f.Tag.Get("json") != "-"
+			if !isEncoded {
 				return fmt.Errorf("the field %s.%s is not exported", path, f.Name)
 			}
 			if err := checkJSON(f.Type, path+"."+f.Name, seen); err != nil {
@@ -88,6 +98,7 @@ func CheckContent(p gossip.Packet) error {
 	if p.Kind.Content != gossip.BodyContent {
 		return nil
 	}
+
 	text, err := gossip.EncodeBody(nil, p.Control.Body)
 	if err != nil {
 		return err
@@ -95,6 +106,7 @@ func CheckContent(p gossip.Packet) error {
 	if bytes.ContainsAny(text, "\r\n") || !utf8.Valid(text) {
 		return fmt.Errorf("%.80q is not one line of valid UTF-8", text)
 	}
+
 	received, err := p.Kind.Parse(text)
 	if err != nil {
 		return fmt.Errorf("the receiver refuses %.80q: %w", text, err)
@@ -107,29 +119,44 @@ func CheckContent(p gossip.Packet) error {
 
 // isSame is reflect.DeepEqual, except that a nil slice or map equals an empty one.
 func isSame(a, b reflect.Value) bool {
-	if !a.IsValid() || !b.IsValid() || a.Type() != b.Type() {
-		return !a.IsValid() && !b.IsValid()
+	if !a.IsValid() || !b.IsValid() {
+		return a.IsValid() == b.IsValid()
 	}
-	same := true
+	if a.Type() != b.Type() {
+		return false
+	}
+
 	switch a.Kind() {
 	case reflect.Pointer, reflect.Interface:
-		same = isSame(a.Elem(), b.Elem())
+		return isSame(a.Elem(), b.Elem())
 	case reflect.Struct:
 		for i := range a.NumField() {
-			same = same && isSame(a.Field(i), b.Field(i))
+			if !isSame(a.Field(i), b.Field(i)) {
+				return false
+			}
 		}
+		return true
 	case reflect.Slice, reflect.Array:
-		same = a.Len() == b.Len()
+		if a.Len() != b.Len() {
+			return false
+		}
 		for i := range a.Len() {
-			same = same && isSame(a.Index(i), b.Index(i))
+			if !isSame(a.Index(i), b.Index(i)) {
+				return false
+			}
 		}
+		return true
 	case reflect.Map:
-		same = a.Len() == b.Len()
-		for _, key := range a.MapKeys() {
-			same = same && isSame(a.MapIndex(key), b.MapIndex(key))
+		if a.Len() != b.Len() {
+			return false
 		}
+		for _, key := range a.MapKeys() {
+			if !isSame(a.MapIndex(key), b.MapIndex(key)) {
+				return false
+			}
+		}
+		return true
 	default:
-		same = a.Comparable() && a.Equal(b)
+		return a.Comparable() && a.Equal(b)
 	}
-	return same
 }

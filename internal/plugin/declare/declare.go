@@ -14,29 +14,37 @@ import (
 	"gossip/protocol"
 )
 
-// BuiltIn returns the row of a protocol of this module. It panics on a mistake.
+// BuiltIn returns the catalog row of a protocol of this module. It panics if the declaration has a mistake.
 func BuiltIn(p protocol.Protocol, x gossip.Extension) gossip.ProtocolInfo { return must(newRow(p, x)) }
 
-// Added returns the row of a user's protocol. The error names the protocol and the mistake.
+// Added returns the catalog row of a user's protocol. The error names the protocol and the mistake in its declaration.
 func Added(p protocol.Protocol) (row gossip.ProtocolInfo, err error) {
 	if row, err = newRow(withTexts(p), gossip.Extension{}); err != nil {
 		return row, fmt.Errorf("protocol %q: %w", p.Name, err)
 	}
-	row.IsAdded, row.Prepare = true, checked(row)
-	defer reportPanic(p.Name, &err) // of a DefaultFrom
+	row.Prepare = checkedPrepare(row)
+	row.IsAdded = true
+
+	// Try the protocol with its default parameters. This calls the user's DefaultFrom functions, which may panic.
+	defer reportPanic(p.Name, &err)
 	_, err = gossip.NewProtocol(gossip.Selection{Protocol: row})
 	return row, err
 }
 
-// withTexts fills the optional texts, so that the help and the web UI have no gaps.
+// withTexts gives the optional texts of a protocol default values, so that the help and the web UI have no gaps.
 func withTexts(p protocol.Protocol) protocol.Protocol {
 	const noDoc, noSource = "not described", "no source given"
-	p.Summary, p.Source = cmp.Or(p.Summary, "added by this program"), cmp.Or(p.Source, noSource)
+	p.Summary = cmp.Or(p.Summary, "added by this program")
+	p.Source = cmp.Or(p.Source, noSource)
 	p.Doc = cmp.Or(p.Doc, "It has no further description.")
-	p.Params, p.Metrics = slices.Clone(p.Params), slices.Clone(p.Metrics)
+
+	p.Params = slices.Clone(p.Params)
 	for i, d := range p.Params {
-		p.Params[i].Doc, p.Params[i].Source = cmp.Or(d.Doc, noDoc), cmp.Or(d.Source, noSource)
+		p.Params[i].Doc = cmp.Or(d.Doc, noDoc)
+		p.Params[i].Source = cmp.Or(d.Source, noSource)
 	}
+
+	p.Metrics = slices.Clone(p.Metrics)
 	for i, m := range p.Metrics {
 		p.Metrics[i].Doc = cmp.Or(m.Doc, noDoc)
 	}
@@ -54,28 +62,38 @@ func newRow(p protocol.Protocol, x gossip.Extension) (row gossip.ProtocolInfo, e
 	case p.Reliable && p.KeepsFirstText:
 		return row, errors.New("a Reliable protocol cannot set KeepsFirstText")
 	}
+
 	params, paramErr := newParams(p.Params)
 	kinds, kindErr := newKinds(p.Kinds)
 	metrics, metricErr := newMetrics(p.Name, p.Metrics)
+
 	row = gossip.ProtocolInfo{
-		Protocol: p, Extension: x, Metrics: metrics,
-		Params: slices.Concat(params, x.InnerParams), Packets: slices.Concat(kinds, x.InnerKinds),
+		Protocol:  p,
+		Extension: x,
+		Metrics:   metrics,
+		Params:    slices.Concat(params, x.InnerParams),
+		Packets:   slices.Concat(kinds, x.InnerKinds),
 	}
-	row.Prepare = completed(p, row.Params)
+	row.Prepare = prepareWithDefaults(p, row.Params)
 	return row, cmp.Or(checkName(p.Name), paramErr, kindErr, metricErr)
 }
 
 type prepareFunc = func(protocol.Values) (protocol.Setup, error)
 
-// completed returns the Prepare of a row, which adds what package protocol promises by default.
-func completed(p protocol.Protocol, params []param.Param) prepareFunc {
+// prepareWithDefaults returns the Prepare function of a row. That function checks the intervals, and fills in the
+// defaults of a Setup that package protocol documents.
+func prepareWithDefaults(p protocol.Protocol, params []param.Param) prepareFunc {
 	return func(v protocol.Values) (setup protocol.Setup, err error) {
 		if err := checkIntervals(params, v); err != nil {
 			return setup, err
 		}
-		if setup.New = p.New; p.Prepare != nil {
+
+		if p.Prepare != nil {
 			setup, err = p.Prepare(v)
+		} else {
+			setup.New = p.New
 		}
+
 		if p.Periodic {
 			setup.Interval = cmp.Or(setup.Interval, v.(param.Values).DurationOrZero("interval"))
 		}
@@ -83,11 +101,14 @@ func completed(p protocol.Protocol, params []param.Param) prepareFunc {
 	}
 }
 
-// checked returns the Prepare of a user's row, whose errors name the protocol.
-func checked(row gossip.ProtocolInfo) prepareFunc {
+// checkedPrepare wraps the Prepare function of a user's row. The wrapper checks the Setup, turns a panic into an error,
+// and names the protocol in its errors.
+func checkedPrepare(row gossip.ProtocolInfo) prepareFunc {
 	return func(v protocol.Values) (setup protocol.Setup, err error) {
 		defer reportPanic(row.Name, &err)
-		if setup, err = row.Prepare(v); err == nil {
+
+		setup, err = row.Prepare(v)
+		if err == nil {
 			err = checkSetup(row.Protocol, setup)
 		}
 		if err != nil {
@@ -101,6 +122,7 @@ func checkSetup(p protocol.Protocol, setup protocol.Setup) error {
 	if setup.New == nil {
 		return errors.New("its Prepare must set Setup.New")
 	}
+
 	behavior := setup.New()
 	_, measures := behavior.(protocol.Measurer)
 	_, splits := behavior.(protocol.Splitter)
@@ -119,7 +141,7 @@ func checkSetup(p protocol.Protocol, setup protocol.Setup) error {
 	return nil
 }
 
-// reportPanic is deferred by functions that call a user's code.
+// reportPanic recovers from a panic and stores it in *err. Functions that call a user's code defer it.
 func reportPanic(protocolName string, err *error) {
 	if cause := recover(); cause != nil {
 		*err = blame.Panic(protocolName, cause)
@@ -129,30 +151,42 @@ func reportPanic(protocolName string, err *error) {
 func newMetrics(owner string, declared []protocol.Metric) (metrics []gossip.Metric, err error) {
 	var names []string
 	for _, m := range declared {
-		metric := gossip.Metric{Name: owner + "_" + m.Name, Unit: m.Unit, Doc: m.Doc}
-		switch err = checkName(m.Name); {
-		case slices.Contains(names, m.Name):
-			err = errTwice
-		case m.Ratio == [2]string{}:
-		case !slices.Contains(names, m.Ratio[0]) || !slices.Contains(names, m.Ratio[1]):
-			err = errors.New("its Ratio must name two earlier metrics")
-		default:
-			metric.Ratio = [2]string{owner + "_" + m.Ratio[0], owner + "_" + m.Ratio[1]}
-		}
-		if err != nil {
+		if err := checkMetric(m, names); err != nil {
 			return nil, fmt.Errorf("metric %q: %w", m.Name, err)
 		}
-		metrics, names = append(metrics, metric), append(names, m.Name)
+
+		metric := gossip.Metric{Name: owner + "_" + m.Name, Unit: m.Unit, Doc: m.Doc}
+		if isRatio(m) {
+			metric.Ratio = [2]string{owner + "_" + m.Ratio[0], owner + "_" + m.Ratio[1]}
+		}
+		metrics = append(metrics, metric)
+		names = append(names, m.Name)
 	}
 	return metrics, nil
 }
+
+func checkMetric(m protocol.Metric, earlierNames []string) error {
+	if slices.Contains(earlierNames, m.Name) {
+		return errTwice
+	}
+	if isRatio(m) {
+		numerator, denominator := m.Ratio[0], m.Ratio[1]
+		if !slices.Contains(earlierNames, numerator) || !slices.Contains(earlierNames, denominator) {
+			return errors.New("its Ratio must name two earlier metrics")
+		}
+	}
+	return checkName(m.Name)
+}
+
+func isRatio(m protocol.Metric) bool { return m.Ratio != [2]string{} }
 
 var errTwice = errors.New("it is declared twice")
 
 const nameCharacters = "abcdefghijklmnopqrstuvwxyz0123456789_-"
 
 func checkName(name string) error {
-	if name == "" || name[0] < 'a' || strings.Trim(name, nameCharacters) != "" {
+	hasOnlyNameCharacters := strings.Trim(name, nameCharacters) == ""
+	if name == "" || name[0] < 'a' || !hasOnlyNameCharacters {
 		return errors.New(`a name must begin with a lower-case letter, and have only such letters, digits, "_" and "-"`)
 	}
 	return nil

@@ -20,9 +20,11 @@ func newParams(declared []protocol.Param) ([]param.Param, error) {
 	params := make([]param.Param, len(declared))
 	for i, d := range declared {
 		p, err := newParam(d)
-		if err = cmp.Or(checkName(d.Name), err, checkWithEarlier(p, params[:i])); err != nil {
+		err = cmp.Or(checkName(d.Name), err, checkWithEarlier(p, params[:i]))
+		if err != nil {
 			return nil, fmt.Errorf("parameter %q: %w", d.Name, err)
 		}
+
 		if intervalOf(p, "max_interval", param.Duration, params) != "" {
 			p.InRounds = param.ZeroByDefault
 		} else if intervalOf(p, "jitter", param.Integer, params) != "" {
@@ -35,18 +37,26 @@ func newParams(declared []protocol.Param) ([]param.Param, error) {
 
 func newParam(d protocol.Param) (param.Param, error) {
 	p := param.Param{
-		Name: d.Name, Choices: d.Choices, ZeroIsOff: d.ZeroIsOff, Unit: d.Unit, Doc: d.Doc, Source: d.Source,
-		Minor: d.Minor, Label: d.Label,
+		Name:      d.Name,
+		Choices:   d.Choices,
+		ZeroIsOff: d.ZeroIsOff,
+		Unit:      d.Unit,
+		Doc:       d.Doc,
+		Source:    d.Source,
+		Minor:     d.Minor,
+		Label:     d.Label,
 	}
 	if err := setTypeAndBounds(&p, d); err != nil {
 		return p, err
 	}
+
 	byDefault, isAllowed := p.Parse(fmt.Sprint(d.Default))
 	if !isAllowed {
 		return p, fmt.Errorf("its Default is %v, but must be %s; change it, or Min, Max or Choices",
 			d.Default, p.Bounds())
 	}
 	p.Default = p.Format(byDefault)
+
 	if d.AtLeast != "" {
 		p = p.AtLeast(d.AtLeast)
 	}
@@ -63,33 +73,42 @@ func newParam(d protocol.Param) (param.Param, error) {
 }
 
 func setTypeAndBounds(p *param.Param, d protocol.Param) error {
-	var least, most any
+	var defaultMin, defaultMax any
 	switch d.Default.(type) {
 	case int:
-		p.Type, least, most = param.Integer, 0, 1_000_000
+		p.Type = param.Integer
+		defaultMin, defaultMax = 0, 1_000_000
 	case float64:
-		p.Type, least, most = param.Number, 0, 1
+		p.Type = param.Number
+		defaultMin, defaultMax = 0, 1
 	case time.Duration:
-		p.Type, least, most = param.Duration, time.Millisecond, time.Hour
+		p.Type = param.Duration
+		defaultMin, defaultMax = time.Millisecond, time.Hour
 	case bool:
 		p.Type = param.Boolean
 		return nil
 	case string:
-		if p.Type = param.Choice; len(d.Choices) == 0 {
+		p.Type = param.Choice
+		if len(d.Choices) == 0 {
 			return errors.New("its Default is a string, so it needs Choices")
 		}
 		return nil
 	default:
 		return fmt.Errorf("its Default has the type %T; use int, float64, time.Duration, bool or string", d.Default)
 	}
+
 	unbounded := param.Param{Type: p.Type, Min: math.MinInt64, Max: math.MaxInt64}
-	var hasMin, hasMax bool
-	p.Min, hasMin = unbounded.Parse(fmt.Sprint(cmp.Or(d.Min, least)))
-	p.Max, hasMax = unbounded.Parse(fmt.Sprint(cmp.Or(d.Max, most)))
-	if !hasMin || !hasMax || p.Min > p.Max {
+	minText := fmt.Sprint(cmp.Or(d.Min, defaultMin))
+	maxText := fmt.Sprint(cmp.Or(d.Max, defaultMax))
+	var isMinValid, isMaxValid bool
+	p.Min, isMinValid = unbounded.Parse(minText)
+	p.Max, isMaxValid = unbounded.Parse(maxText)
+	if !isMinValid || !isMaxValid || p.Min > p.Max {
 		return fmt.Errorf("its Min and Max must be a range of %T, the type of its Default", d.Default)
 	}
-	if one, _ := unbounded.Parse("1"); p.Type == param.Number && p.Min >= 0 && p.Max <= one {
+
+	one, _ := unbounded.Parse("1") // the bounds of a Number are fixed-point values
+	if p.Type == param.Number && p.Min >= 0 && p.Max <= one {
 		p.Type = param.Fraction
 	}
 	return nil
@@ -102,6 +121,7 @@ func checkWithEarlier(p param.Param, earlier []param.Param) error {
 	case gossip.ProtocolInfo{}.HasParam(p.Name):
 		return errors.New("every protocol has it already")
 	}
+
 	for _, bound := range []string{p.NotBelow, p.NotAbove} {
 		if bound != "" && !param.Has(earlier, bound) {
 			return fmt.Errorf("its bound %q must be an earlier parameter", bound)
@@ -110,13 +130,15 @@ func checkWithEarlier(p param.Param, earlier []param.Param) error {
 	return nil
 }
 
-// intervalOf recognizes a parameter of protocol.Cycles by the end of its name and by its type. It returns the name of
-// the interval of these cycles, or "" for another parameter.
+// intervalOf recognizes a parameter of protocol.Cycles: its name ends in suffix, it has the type t, and it may be 0.
+// It returns the name of the interval parameter with the same prefix, or "" if p is not such a parameter.
 func intervalOf(p param.Param, suffix string, t param.Type, all []param.Param) string {
 	prefix, hasSuffix := strings.CutSuffix(p.Name, suffix)
-	if !hasSuffix || p.Type != t || p.Min > 0 && !p.ZeroIsOff {
+	allowsZero := p.Min <= 0 || p.ZeroIsOff
+	if !hasSuffix || p.Type != t || !allowsZero {
 		return ""
 	}
+
 	if i := param.Index(all, prefix+"interval"); i >= 0 && all[i].Type == param.Duration {
 		return all[i].Name
 	}
@@ -126,12 +148,16 @@ func intervalOf(p param.Param, suffix string, t param.Type, all []param.Param) s
 // checkIntervals refuses a max_interval below its interval.
 func checkIntervals(params []param.Param, v protocol.Values) error {
 	for _, p := range params {
-		interval := intervalOf(p, "max_interval", param.Duration, params)
-		if interval != "" && v.Duration(p.Name) != 0 && v.Duration(p.Name) < v.Duration(interval) {
+		intervalName := intervalOf(p, "max_interval", param.Duration, params)
+		if intervalName == "" {
+			continue
+		}
+
+		maxInterval, interval := v.Duration(p.Name), v.Duration(intervalName)
+		if maxInterval != 0 && maxInterval < interval {
 			return &param.Error{
 				Text: fmt.Sprintf("%s=%s is shorter than %s=%s",
-					p.Name, param.FormatDuration(v.Duration(p.Name)),
-					interval, param.FormatDuration(v.Duration(interval))),
+					p.Name, param.FormatDuration(maxInterval), intervalName, param.FormatDuration(interval)),
 				Advice: fmt.Sprintf("raise it, or set %s=0 to keep the interval fixed", p.Name),
 			}
 		}

@@ -1,3 +1,3 @@
-// Package tests has the tests of the protocols that users copy, as far as they need running nodes. Inside a protocol's
-// directory they would not compile in a copy, because they import internal packages.
+// Package tests has the tests that need running nodes, for the protocols that users copy. These tests import internal
+// packages, so if they were in the directory of a protocol, a user's copy of that directory would not compile.
 package tests
