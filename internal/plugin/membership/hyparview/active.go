@@ -7,17 +7,22 @@ import (
 	"gossip/internal/plugin/membership/view"
 )
 
-// How members enter and leave the active view of HyParView.
+// This file has the steps by which members enter and leave the active view.
 
 func (h *hyParView) receiveNeighbor(e gossip.MemberEnv, from gossip.NodeID, priority uint32) {
 	if !h.makeRoom(e, from, priority) {
 		e.Signal(from, view.Disconnect)
 		return
 	}
-	e.Signal(from, view.Accept) // it must precede the packets that the protocol sends on the link
+
+	e.Signal(from, view.Accept) // the Accept must precede the packets that the protocol sends on the link
 	h.promote(e, from, priority)
+	if priority != joining {
+		return
+	}
+
 	for _, peer := range h.active {
-		if priority == joining && peer.ID != from {
+		if peer.ID != from {
 			e.SendMembers(peer.ID, ForwardJoin,
 				gossip.MemberPacket{List: view.Descriptors(from), Number: h.cfg.activeWalk})
 		}
@@ -25,14 +30,20 @@ func (h *hyParView) receiveNeighbor(e gossip.MemberEnv, from gossip.NodeID, prio
 }
 
 func (h *hyParView) receiveAccept(e gossip.MemberEnv, from gossip.NodeID) {
-	switch asked, wasAsked := h.asked.Find(from); {
-	case h.active.Has(from):
-	case wasAsked && h.makeRoom(e, from, asked.Data.priority):
-		h.promote(e, from, asked.Data.priority)
-	default:
-		h.asked.Remove(from)
-		e.Signal(from, view.Disconnect)
+	if h.active.Has(from) {
+		return // the Accept is a heartbeat
 	}
+
+	if asked, wasAsked := h.asked.Find(from); wasAsked {
+		priority := asked.Data.priority
+		if h.makeRoom(e, from, priority) {
+			h.promote(e, from, priority)
+			return
+		}
+	}
+
+	h.asked.Remove(from)
+	e.Signal(from, view.Disconnect)
 }
 
 func (h *hyParView) receiveDisconnect(e gossip.MemberEnv, from gossip.NodeID) {
@@ -51,15 +62,17 @@ func (h *hyParView) makeRoom(e gossip.MemberEnv, id gossip.NodeID, priority uint
 	if priority == view.IfRoom {
 		return false
 	}
-	others := slices.DeleteFunc(slices.Clone(h.active), func(m view.Entry[peerState]) bool {
+
+	droppable := slices.DeleteFunc(slices.Clone(h.active), func(m view.Entry[peerState]) bool {
 		return slices.Contains(h.bridges, m.ID)
 	})
-	if len(others) == 0 {
+	if len(droppable) == 0 {
 		return priority == bridging && len(h.active) < h.cfg.active+maxExtraBridges
 	}
-	other := e.DrawOne(&others)
-	h.demote(e, other)
-	e.Signal(other, view.Disconnect)
+
+	dropped := e.DrawOne(&droppable)
+	h.demote(e, dropped)
+	e.Signal(dropped, view.Disconnect)
 	return true
 }
 
@@ -87,8 +100,8 @@ func (h *hyParView) unlink(e gossip.MemberEnv, id gossip.NodeID) bool {
 	return h.active.Unlink(e, id)
 }
 
-// LinkFailed declares a member dead and looks for a replacement. It ignores a node that is in no view, which
-// this node has only probed or answered.
+// LinkFailed declares a member dead and looks for a replacement. It ignores a node that is in none of the lists,
+// because this node has only probed or answered such a node.
 func (h *hyParView) LinkFailed(e gossip.MemberEnv, id gossip.NodeID) {
 	if h.knows(id) || h.asked.Has(id) {
 		h.drop(e, id, gossip.Dead, gossip.LinkLost)
@@ -101,7 +114,10 @@ func (h *hyParView) drop(e gossip.MemberEnv, id gossip.NodeID, state gossip.Memb
 	h.asked.Remove(id)
 	h.passive.Remove(id)
 	if h.unlink(e, id) {
-		h.Lost[h.Lost.Index(id)].Data.WasPeer = true
+		i := h.Lost.Index(id)
+		h.Lost[i].Data.WasPeer = true
 	}
-	h.tries, h.forced = maxRefusals, 0
+
+	h.tries = maxRefusals
+	h.forced = 0
 }

@@ -8,31 +8,37 @@ import (
 	"gossip/internal/plugin/membership/view"
 )
 
-// hyParView is HyParView (Leitão, Pereira, Rodrigues, DSN 2007). The peers are a small active view, which is
-// the same at both ends of a link. Shuffles keep a larger passive view fresh, and that replaces lost peers.
+// hyParView is HyParView (Leitão, Pereira, Rodrigues, DSN 2007). The peers are a small active view, which is symmetric:
+// the two ends of a link have each other in it. Shuffles refresh a larger passive view, whose members replace lost
+// peers.
 //
 // Four rules go beyond the paper:
 //
 //   - No member enters the active view before it has answered, so forged entries displace no peer.
-//   - A node repeats its Accept to all peers in each cycle. That reveals unresponsive peers, and links of
-//     which only one end knows because a packet was lost.
-//   - A request is urgent not only for a node without peers, but also to a peer that was lost, and if two
-//     places stay empty. That mixes the parts of a network after a partition, though their views are full.
+//   - A node repeats its Accept to all peers in each cycle, as a heartbeat. That reveals unresponsive peers, and links
+//     that only one end knows about because a packet was lost.
+//   - A request is urgent not only if the node has no peers, but also if it goes to a lost peer that is back, or if two
+//     places of the active view stay empty. That mixes the parts of a network after a partition, even if their views
+//     are full.
 //   - Nodes find out whether the overlay is split, and then join its parts with a bridge: a link that no
 //     request displaces. See split.go.
 type hyParView struct {
-	cfg        *config
-	active     view.List[peerState]
-	passive    view.List[view.NoData] // in the order in which they are asked
-	asked      view.List[request]     // members with an unanswered Neighbor request, oldest first
-	offered    []gossip.Descriptor    // the members that the last shuffle offered
-	tries      int                    // how many more members may refuse before the node waits for the next cycle
-	forced     int                    // urgent requests to fill the view, in this cycle
-	evictions  int                    // how often peers have dropped this node since its view was last nearly full
-	returned   gossip.NodeID          // a peer that was lost, and is still to be asked; 0 if there is none
-	nextReturn time.Duration          // when such a member may take a peer's place again
-	bridges    []gossip.NodeID        // the peers whose links have joined parts of the overlay
-	nextBridge time.Duration          // when the node may ask for another bridge
+	cfg     *config
+	active  view.List[peerState]
+	passive view.List[view.NoData] // the candidates for peers, in the order in which they will be asked
+	asked   view.List[request]     // the members with an unanswered Neighbor request, oldest first
+	offered []gossip.Descriptor    // the members that the last shuffle offered
+
+	// These counters limit the search for peers; see fill.
+	tries     int // how many more members the node may ask before it waits for the next cycle
+	forced    int // the number of urgent requests sent since the cycle began or a member was lost
+	evictions int // how often peers have dropped this node since its active view was last nearly full
+
+	returned   gossip.NodeID // a lost peer that is back, and has not been asked yet; 0 if there is none
+	nextReturn time.Duration // the earliest time at which the node may ask another returned peer
+
+	bridges    []gossip.NodeID // the peers whose links have joined parts of the overlay
+	nextBridge time.Duration   // the earliest time at which the node may ask for another bridge
 	root       rootElection
 
 	view.Partial
@@ -40,11 +46,11 @@ type hyParView struct {
 
 // The priorities of a Neighbor request, besides view.IfRoom and view.Urgent.
 const (
-	joining  = 2 // urgent, and the receiver tells others of the sender: JOIN in the paper
-	bridging = 3 // the link joins two parts of the overlay: the receiver exceeds its view if it must
+	joining  = 2 // urgent, and the receiver announces the sender to its peers: JOIN in the paper
+	bridging = 3 // the link joins two parts of the overlay, so the receiver's view may exceed its size
 )
 
-// ForwardJoin announces that the first member of the list has joined. Number is the hops still to go.
+// ForwardJoin announces that the first member of the list has joined. Number is the number of hops that remain.
 var ForwardJoin = view.NewKind("forward-join", "/FORWARDJOIN")
 
 // peerState is what a node keeps about each member of its active view.
@@ -61,8 +67,9 @@ type request struct {
 // each request opens a link that is then refused.
 const maxRefusals = 12
 
-// Nodes that lack peers and can reach only one member push each other out of its view. maxForced bounds their
-// urgent requests in a cycle, and after maxEvictions they send none, so that the overlay becomes stable.
+// Nodes that lack peers and can all reach only the same member push each other out of that member's view. So that the
+// overlay becomes stable, a node sends at most maxForced urgent requests in a cycle, and none after maxEvictions
+// evictions.
 const (
 	maxForced    = 3
 	maxEvictions = 6
@@ -95,19 +102,22 @@ func (h *hyParView) knows(id gossip.NodeID) bool {
 	return h.active.Has(id) || h.passive.Has(id) || h.Lost.Has(id)
 }
 
-// Join first fills the passive view in the quick cycles. If all nodes of a line joined their neighbors at
-// once, they would form islands.
+// Join starts the quick cycles, which fill the passive view before the node asks for its first peer. If all nodes of a
+// line topology joined through their neighbors at once, the overlay would fall into disconnected parts.
 func (h *hyParView) Join(e gossip.MemberEnv, _ bool) {
 	h.root.claim(e, h.cfg)
 	h.addContacts(e)
 	h.StartCycles(e, h.cfg.interval, h.cfg.quickStart+1) // the extra cycle requests the first peer
-	for _, m := range h.passive {                        // all contacts at once, because most may be dead
+
+	// Try all contacts at once, because most of them may be dead.
+	for _, m := range h.passive {
 		h.shuffle(e, m.ID, gossip.MemberPacket{Datagram: true})
 	}
 }
 
 func (h *hyParView) addContacts(e gossip.MemberEnv) {
-	h.addPassive(e, 0, view.Descriptors(e.DrawSome(h.Contacts, h.cfg.passive, 0)...), nil)
+	contacts := e.DrawSome(h.Contacts, h.cfg.passive, 0)
+	h.addPassive(e, 0, view.Descriptors(contacts...), nil)
 }
 
 func (h *hyParView) Quit(e gossip.MemberEnv) {
@@ -120,6 +130,7 @@ func (h *hyParView) TimerFired(e gossip.MemberEnv, _ gossip.Timer) {
 	if !h.Period.Due(e) {
 		return
 	}
+
 	if len(h.passive) == 0 {
 		h.addContacts(e)
 	}
@@ -132,15 +143,43 @@ func (h *hyParView) TimerFired(e gossip.MemberEnv, _ gossip.Timer) {
 	default:
 		h.shuffle(e, e.DrawOne(&h.passive), gossip.MemberPacket{Datagram: true})
 	}
+
 	h.SetNextCycle(e, h.cfg.interval)
-	h.tries, h.forced = maxRefusals, 0
+	h.tries = maxRefusals
+	h.forced = 0
 	h.fill(e)
 }
 
+// cycle runs a regular cycle, as opposed to a quick one.
 func (h *hyParView) cycle(e gossip.MemberEnv) {
+	h.dropSilentMembers(e)
+	h.root.cycle(e, h.cfg)
+	h.sendHeartbeats(e, 0)
+	if !h.lacksPeers() {
+		h.evictions = 0
+	}
+
+	if view.TakeTurn(e, &h.NextCall, h.cfg.reconnect) {
+		lost := h.callLost(e)
+		probed := h.probe(e)
+		h.ReferMembers(e, lost, probed)
+	}
+	h.askReturned(e)
+
+	if len(h.active) > 0 {
+		h.shuffle(e, e.DrawOne(h), gossip.MemberPacket{Number: h.cfg.activeWalk})
+	} else if len(h.passive) > 0 {
+		h.shuffle(e, e.DrawOne(&h.passive), gossip.MemberPacket{Datagram: true})
+	}
+}
+
+// dropSilentMembers declares dead the members that have not answered a Neighbor request within one interval, and the
+// peers that have been silent for too many cycles. It counts one more silent cycle for the other peers.
+func (h *hyParView) dropSilentMembers(e gossip.MemberEnv) {
 	for len(h.asked) > 0 && e.Now()-h.asked[0].Since >= h.cfg.interval {
 		h.drop(e, h.asked[0].ID, gossip.Dead, gossip.NoAnswer)
 	}
+
 	for i, peer := range slices.Backward(h.active) {
 		if peer.Data.silentCycles >= h.cfg.silence {
 			h.drop(e, peer.ID, gossip.Dead, gossip.NoAnswer)
@@ -149,28 +188,18 @@ func (h *hyParView) cycle(e gossip.MemberEnv) {
 		}
 		h.active[i].Data.silentCycles++
 	}
-	h.root.cycle(e, h.cfg)
-	h.sendHeartbeats(e, 0)
-	if !h.lacksPeers() {
-		h.evictions = 0
-	}
-	if view.TakeTurn(e, &h.NextCall, h.cfg.reconnect) {
-		h.ReferMembers(e, h.callLost(e), h.probe(e))
-	}
-	h.askReturned(e)
-	if len(h.active) > 0 {
-		h.shuffle(e, e.DrawOne(h), gossip.MemberPacket{Number: h.cfg.activeWalk})
-	} else if len(h.passive) > 0 {
-		h.shuffle(e, e.DrawOne(&h.passive), gossip.MemberPacket{Datagram: true})
-	}
 }
 
 // lacksPeers reports whether at least two places of the active view are empty.
 func (h *hyParView) lacksPeers() bool { return h.cfg.active-len(h.active) >= 2 }
 
-// askReturned asks the latest peer that was lost and is back, unless the node has just asked another one.
+// askReturned asks the lost peer that came back last to be a peer again. The node sends at most one such request per
+// reconnect interval.
 func (h *hyParView) askReturned(e gossip.MemberEnv) {
-	if h.passive.Has(h.returned) && view.TakeTurn(e, &h.nextReturn, h.cfg.reconnect) {
+	if !h.passive.Has(h.returned) {
+		return
+	}
+	if view.TakeTurn(e, &h.nextReturn, h.cfg.reconnect) {
 		h.ask(e, h.returned, view.Urgent)
 		h.returned = 0
 	}
@@ -192,13 +221,18 @@ func (h *hyParView) fill(e gossip.MemberEnv) {
 		if empty <= 0 || h.tries <= 0 || h.QuickCycles > 0 {
 			return
 		}
+
+		// Rotate the passive view, so that its members are asked in turn.
 		next := h.passive[0]
 		h.passive = append(slices.Delete(h.passive, 0, 1), next)
 		if h.asked.Has(next.ID) {
 			continue
 		}
+
 		h.tries--
-		isUrgent := empty == h.cfg.active || h.tries == 0 && h.lacksPeers()
+		isAlone := empty == h.cfg.active
+		isLastTry := h.tries == 0
+		isUrgent := isAlone || (isLastTry && h.lacksPeers())
 		if isUrgent && h.forced < maxForced && h.evictions < maxEvictions {
 			h.forced++
 			h.ask(e, next.ID, view.Urgent)
@@ -208,19 +242,25 @@ func (h *hyParView) fill(e gossip.MemberEnv) {
 	}
 }
 
-// ask asks a member to be a peer.
+// ask asks a member to be a peer, unless too many requests are unanswered.
 func (h *hyParView) ask(e gossip.MemberEnv, id gossip.NodeID, priority uint32) {
-	if id != e.ID() && !h.active.Has(id) && !h.asked.Has(id) && len(h.asked) < 2*h.cfg.active {
-		h.asked = append(h.asked, view.Entry[request]{ID: id, Since: e.Now(), Data: request{priority}})
-		e.SendMembers(id, view.Neighbor, gossip.MemberPacket{Number: priority})
+	if id == e.ID() || h.active.Has(id) || h.asked.Has(id) {
+		return
 	}
+	if len(h.asked) >= 2*h.cfg.active {
+		return
+	}
+
+	h.asked = append(h.asked, view.Entry[request]{ID: id, Since: e.Now(), Data: request{priority}})
+	e.SendMembers(id, view.Neighbor, gossip.MemberPacket{Number: priority})
 }
 
 func (h *hyParView) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossip.Packet) {
 	kind, p := packet.Kind, packet.Control.Members
-	if kind != view.PingFor && len(p.List) > 1+h.cfg.shuffleActive+h.cfg.shufflePassive {
+	if kind != view.PingFor && len(p.List) > h.cfg.shuffleLength() {
 		return
 	}
+
 	if i := h.active.Index(from); i >= 0 {
 		h.active[i].Data.silentCycles = 0
 	}
@@ -228,9 +268,11 @@ func (h *hyParView) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *goss
 		h.receiveDeparture(e, from, id, hops)
 		return
 	}
+
 	lost, wasLost := h.Lost.Find(from)
 	h.NoteHeard(e, from)
 	h.Reserve(from)
+
 	switch kind {
 	case view.Neighbor:
 		h.receiveNeighbor(e, from, p.Number)
@@ -254,14 +296,15 @@ func (h *hyParView) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *goss
 		}
 		h.Hurry(e)
 	}
+
 	if wasLost {
 		h.readmit(e, lost)
 	}
 	h.fill(e)
 }
 
-// readmit handles a lost member that has sent a packet. Only a former peer may displace another one, or
-// else each request that gets lost would change the overlay.
+// readmit handles a lost member that has sent a packet. Only a former peer may displace a current peer. Otherwise
+// every request that gets lost would change the overlay.
 func (h *hyParView) readmit(e gossip.MemberEnv, m view.Entry[view.Loss]) {
 	h.addPassive(e, m.ID, view.Descriptors(m.ID), nil)
 	if m.Data.WasPeer {
@@ -280,9 +323,10 @@ func (h *hyParView) receiveDeparture(e gossip.MemberEnv, from, id gossip.NodeID,
 	h.fill(e)
 }
 
-// shuffle offers the node itself and some of both views.
+// shuffle sends a Shuffle that offers the node itself and some members of both views. The caller sets the fields of p
+// other than List.
 func (h *hyParView) shuffle(e gossip.MemberEnv, to gossip.NodeID, p gossip.MemberPacket) {
-	p.List = make([]gossip.Descriptor, 1, 1+h.cfg.shuffleActive+h.cfg.shufflePassive)
+	p.List = make([]gossip.Descriptor, 1, h.cfg.shuffleLength())
 	p.List[0].ID = e.ID()
 	p.List = appendDrawn(e, p.List, h, h.cfg.shuffleActive, 0)
 	p.List = appendDrawn(e, p.List, &h.passive, h.cfg.shufflePassive, 0)
@@ -295,6 +339,7 @@ func appendDrawn(e gossip.MemberEnv, list []gossip.Descriptor, from gossip.Peers
 	except gossip.NodeID) []gossip.Descriptor {
 	var space [16]gossip.NodeID
 	drawn := e.DrawSomeInto(space[:], from, count, except)
+
 	end := len(list)
 	list = append(list, make([]gossip.Descriptor, len(drawn))...)
 	for i, id := range drawn {
@@ -303,17 +348,21 @@ func appendDrawn(e gossip.MemberEnv, list []gossip.Descriptor, from gossip.Peers
 	return list
 }
 
-// walk passes a ForwardJoin or a Shuffle to a random peer, or handles it if its walk ends here.
+// walk forwards a ForwardJoin or a Shuffle to a random peer, or handles the packet if its random walk ends here.
 func (h *hyParView) walk(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.PacketKind,
 	p *gossip.MemberPacket) {
 	if len(p.List) == 0 {
 		return
 	}
+
+	origin := p.List[0].ID
+	hops := min(p.Number, h.cfg.activeWalk)
 	var space [2]gossip.NodeID
-	origin, hops, next := p.List[0].ID, min(p.Number, h.cfg.activeWalk), e.DrawSomeInto(space[:], h, 1, from)
+	next := e.DrawSomeInto(space[:], h, 1, from)
 	if kind == ForwardJoin && hops == h.cfg.passiveWalk {
 		h.addPassive(e, from, p.List, nil)
 	}
+
 	switch {
 	case hops > 0 && len(next) > 0:
 		e.SendMembers(next[0], kind, gossip.MemberPacket{List: p.List, Number: hops - 1})
@@ -327,23 +376,31 @@ func (h *hyParView) walk(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.Pa
 	}
 }
 
-// addPassive adds unknown members to the passive view. If the view is full, it first drops the members that
-// were sent to the other node, and then random ones.
+// addPassive adds the unknown members of a list, which the node by has named, to the passive view. If the view is full,
+// it makes room by dropping the members in sent, which this node has sent in the same shuffle, and then random members.
 func (h *hyParView) addPassive(e gossip.MemberEnv, by gossip.NodeID, list, sent []gossip.Descriptor) {
 	var known view.Filter
 	h.active.AddTo(&known)
 	h.passive.AddTo(&known)
 	h.Lost.AddTo(&known)
+
 	for _, d := range list {
-		if known.MayHave(d.ID) && h.knows(d.ID) || d.ID == e.ID() || !h.Verify(e, by, d.ID) {
+		isKnown := known.MayHave(d.ID) && h.knows(d.ID)
+		if isKnown || d.ID == e.ID() {
 			continue
 		}
-		for ; len(h.passive) == h.cfg.passive && len(sent) > 0; sent = sent[1:] {
+		if !h.Verify(e, by, d.ID) {
+			continue
+		}
+
+		for len(h.passive) == h.cfg.passive && len(sent) > 0 {
 			h.passive.Remove(sent[0].ID)
+			sent = sent[1:]
 		}
 		if len(h.passive) == h.cfg.passive {
 			h.passive.Remove(e.DrawOne(&h.passive))
 		}
+
 		h.passive.Add(e, by, d.ID)
 		known.Add(d.ID)
 	}

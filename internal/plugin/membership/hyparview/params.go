@@ -15,14 +15,17 @@ type config struct {
 	interval, reconnect                                        time.Duration
 }
 
+// shuffleLength returns the maximum number of members in a Shuffle, including the node that starts it.
+func (c *config) shuffleLength() int { return 1 + c.shuffleActive + c.shufflePassive }
+
 const maxPassiveSize = 256
 
 const paper = "Leitão et al. 2007, for 10,000 nodes"
 
 // Membership is the row of the membership hyparview.
 var Membership = gossip.MembershipInfo{
-	Name: "hyparview", Summary: "a small active view of peers, and a passive " +
-		"view to replace them",
+	Name:    "hyparview",
+	Summary: "a small active view of peers, and a passive view to replace them",
 	Doc: `
 Each node has a small active view and a larger passive view. The members of the active view are its
 peers, to which it keeps persistent links. The passive view is refreshed by shuffles with other nodes.
@@ -49,7 +52,8 @@ designed for it.`[1:],
 			"our choice: keeps an idle network cheap"),
 		param.NewInteger("silence", "3", 2, 1000, "number of cycles after which a silent peer is declared dead",
 			"our choice; the paper detects only broken links"),
-		view.ReconnectParam(), view.QuickStartParam(),
+		view.ReconnectParam(),
+		view.QuickStartParam(),
 	},
 	Packets: []*gossip.PacketKind{
 		view.Shuffle, view.Shuffled, view.Neighbor, view.Accept, view.Disconnect, ForwardJoin,
@@ -60,16 +64,24 @@ designed for it.`[1:],
 
 func prepare(v param.Values) (gossip.MembershipSetup, error) {
 	cfg := &config{
-		active: v.Int("active"), passive: v.Int("passive"), quickStart: v.Int("quick_start"),
-		shuffleActive: v.Int("shuffle_active"), shufflePassive: v.Int("shuffle_passive"),
-		activeWalk: uint32(v.Int("active_walk")), passiveWalk: uint32(v.Int("passive_walk")),
-		silence: uint32(v.Int("silence")), interval: v.Duration("interval"),
-		reconnect: v.Duration("reconnect"),
+		active:         v.Int("active"),
+		passive:        v.Int("passive"),
+		quickStart:     v.Int("quick_start"),
+		shuffleActive:  v.Int("shuffle_active"),
+		shufflePassive: v.Int("shuffle_passive"),
+		activeWalk:     uint32(v.Int("active_walk")),
+		passiveWalk:    uint32(v.Int("passive_walk")),
+		silence:        uint32(v.Int("silence")),
+		interval:       v.Duration("interval"),
+		reconnect:      v.Duration("reconnect"),
 	}
+
 	create := func(contacts gossip.Peers) gossip.Membership {
 		return &hyParView{
-			cfg: cfg, Partial: view.Partial{Contacts: contacts},
-			active: make(view.List[peerState], 0, cfg.active), passive: make(view.List[view.NoData], 0, cfg.passive),
+			cfg:     cfg,
+			Partial: view.Partial{Contacts: contacts},
+			active:  make(view.List[peerState], 0, cfg.active),
+			passive: make(view.List[view.NoData], 0, cfg.passive),
 		}
 	}
 	return gossip.MembershipSetup{New: create, Period: cfg.interval, StandingLinks: true}, nil

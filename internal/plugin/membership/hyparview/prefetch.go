@@ -7,18 +7,22 @@ import (
 	"gossip/internal/plugin/membership/view"
 )
 
-// PrefetchFields is for the simulator, see sim/members_prefetch.go.
+// PrefetchFields reads the node's own fields into the cache, for the simulator; see sim/members_prefetch.go.
 func (h *hyParView) PrefetchFields() int {
 	return h.Prefetch() + len(h.active) + len(h.asked) + h.tries + int(h.root.current.ID)
 }
 
-// PrefetchLists is for the simulator, too. Heartbeats and most steps of a walk do not need the passive view.
+// PrefetchLists reads the lists that a packet, or a timer if p is nil, will need; see sim/members_prefetch.go.
+// Heartbeats and most steps of a walk do not need the passive view.
 func (h *hyParView) PrefetchLists(p *gossip.Packet, at time.Duration) int {
 	switch {
 	case p == nil && !h.IsCycleDue(at):
 		return 0
-	case p == nil, p.Kind == view.Shuffle && p.Control.Members.Number == 0, p.Kind == view.Shuffled,
-		p.Kind == view.Disconnect, p.Kind == view.Neighbor:
+	case p == nil,
+		p.Kind == view.Shuffle && p.Control.Members.Number == 0, // the last step of a walk
+		p.Kind == view.Shuffled,
+		p.Kind == view.Disconnect,
+		p.Kind == view.Neighbor:
 		return h.active.Prefetch() + h.passive.Prefetch()
 	}
 	return h.active.Prefetch()

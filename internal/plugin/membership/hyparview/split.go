@@ -8,40 +8,47 @@ import (
 	"gossip/internal/plugin/membership/view"
 )
 
-// How HyParView finds and repairs a split overlay.
+// This file finds and repairs a split overlay.
 //
-// Each connected part of the overlay elects its lowest ID as its root, with the heartbeats that peers send
-// each other anyway. Now and then a node probes a member that is not its peer. If that member has another
-// root, the two are in different parts, and they link. In a connected overlay all nodes have the same root,
-// so probes change no view.
+// Each connected part of the overlay elects the node with the lowest ID as its root, using the heartbeats that peers
+// send each other anyway. Periodically, a node probes a member that is not its peer. If that member has a different
+// root, the two nodes are in different parts, and they open a link. In a connected overlay all nodes have the same
+// root, so probes change no view.
 //
-// Such a link is a bridge. It may displace another link and so split off another part, but no request
-// displaces a bridge. So the bridges only grow, and the repair ends, however few pairs of nodes can reach each
-// other.
+// Such a link is called a bridge. A bridge may displace another link and so split off another part, but no request
+// displaces a bridge. So the set of bridges only grows, and the repair ends, even if few pairs of nodes can reach
+// each other.
 
 const (
 	// maxExtraBridges is the number of bridges by which an active view may exceed its size.
 	maxExtraBridges = 64
+
 	// probesIfLacking is the number of members of the reserve that a node probes at once if it lacks peers.
 	probesIfLacking = 4
-	// settledCycles is the number of cycles for which a node keeps its root before it compares it with others.
+
+	// settledCycles is the number of cycles for which a node's root must stay the same before the node compares it
+	// with the roots of other nodes.
 	settledCycles = 2
+
 	// maxAnnouncements bounds the changes of the root that a node announces between two heartbeats.
 	maxAnnouncements = 8
-	// A node remembers up to maxExpired roots that fell silent, each for expiredCycles. That is long enough
-	// for their last beats to cross any overlay.
+
+	// A node remembers up to maxExpired roots that fell silent, each for expiredCycles. That is long enough for their
+	// last beats to cross any overlay.
 	maxExpired    = 8
 	expiredCycles = 32
 )
 
 // rootElection is what a node knows of the root of its part of the overlay.
 type rootElection struct {
-	// current is the root. Its Number is the latest beat: the root's time in cycles, which may wrap around.
-	current       gossip.Descriptor
-	silentCycles  uint32 // since the last new beat
-	cycles        uint32 // since the root changed, up to settledCycles
-	announcements int    // in this cycle
-	expired       view.List[expiredRoot]
+	// current is the root. Its Number is the root's latest beat, which is the root's clock time in cycles, and may
+	// wrap around.
+	current gossip.Descriptor
+
+	silentCycles  uint32                 // the number of cycles since the last new beat
+	cycles        uint32                 // the number of cycles since the root changed, up to settledCycles
+	announcements int                    // the number of changes of the root that the node has announced in this cycle
+	expired       view.List[expiredRoot] // the roots that fell silent, oldest first
 }
 
 // expiredRoot is what a node remembers about a root that fell silent.
@@ -51,53 +58,78 @@ type expiredRoot struct {
 
 // claim makes the node its own root, with a new beat.
 func (r *rootElection) claim(e gossip.MemberEnv, cfg *config) {
-	r.adopt(gossip.Descriptor{ID: e.ID(), Number: uint32(e.Now() / cfg.interval)})
+	beat := uint32(e.Now() / cfg.interval)
+	r.adopt(gossip.Descriptor{ID: e.ID(), Number: beat})
 }
 
 func (r *rootElection) adopt(root gossip.Descriptor) (changed bool) {
-	if changed = root.ID != r.current.ID; changed {
+	changed = root.ID != r.current.ID
+	if changed {
 		r.cycles = 0
 	}
-	r.current, r.silentCycles = gossip.Descriptor{ID: root.ID, Number: root.Number}, 0
+	r.current = gossip.Descriptor{ID: root.ID, Number: root.Number}
+	r.silentCycles = 0
 	return changed
 }
 
 // cycle renews the beat if the node is the root, and otherwise gives up a root whose beats have stopped.
 func (r *rootElection) cycle(e gossip.MemberEnv, cfg *config) {
-	r.cycles, r.silentCycles, r.announcements = min(r.cycles+1, settledCycles), r.silentCycles+1, 0
+	r.cycles = min(r.cycles+1, settledCycles)
+	r.silentCycles++
+	r.announcements = 0
+
 	r.expired = slices.DeleteFunc(r.expired, func(m view.Entry[expiredRoot]) bool {
 		return e.Now()-m.Since > time.Duration(expiredCycles+cfg.silence)*cfg.interval
 	})
+
 	switch {
 	case r.current.ID == e.ID():
 		r.claim(e, cfg)
 	case r.silentCycles > cfg.silence:
-		r.expired.Remove(r.current.ID)
-		r.expired = append(r.expired[max(len(r.expired)+1-maxExpired, 0):],
-			view.Entry[expiredRoot]{ID: r.current.ID, Data: expiredRoot{r.current.Number}, Since: e.Now()})
+		r.expireCurrent(e)
 		r.claim(e, cfg)
 	}
+}
+
+// expireCurrent adds the current root to the expired roots, and forgets the oldest of them if there are too many.
+func (r *rootElection) expireCurrent(e gossip.MemberEnv) {
+	r.expired.Remove(r.current.ID)
+	excess := max(len(r.expired)+1-maxExpired, 0)
+	r.expired = append(r.expired[excess:], view.Entry[expiredRoot]{
+		ID:    r.current.ID,
+		Data:  expiredRoot{lastBeat: r.current.Number},
+		Since: e.Now(),
+	})
 }
 
 // hear adopts the root that a peer reports if it has a lower ID, or is the same root with a later beat. It
 // reports whether the root has changed.
 func (r *rootElection) hear(e gossip.MemberEnv, root gossip.Descriptor) bool {
-	isBetter := root.ID < r.current.ID || root.ID == r.current.ID && isLaterBeat(root.Number, r.current.Number)
-	return isBetter && root.ID != e.ID() && !r.hasExpired(root) && r.adopt(root)
+	isBetter := root.ID < r.current.ID || (root.ID == r.current.ID && isLaterBeat(root.Number, r.current.Number))
+	if !isBetter || root.ID == e.ID() || r.hasExpired(root) {
+		return false
+	}
+	return r.adopt(root)
 }
 
-// hasExpired reports whether the node has given up this root, and the beat is no later than the last one that
-// it knew.
+// hasExpired reports whether the node has given up this root, and the root's beat is no later than the last beat that
+// the node knew.
 func (r *rootElection) hasExpired(root gossip.Descriptor) bool {
 	m, found := r.expired.Find(root.ID)
 	return found && !isLaterBeat(root.Number, m.Data.lastBeat)
 }
 
+// isLaterBeat reports whether beat a is later than beat b, allowing for wraparound.
 func isLaterBeat(a, b uint32) bool { return int32(a-b) > 0 }
 
-// differsFrom reports whether another node's root shows a split, and not just an election that is under way.
+// differsFrom reports whether the root of another node shows a split, and not just an election that is under way. The
+// list is that of a Ping or an Ack, whose only entry is the sender's root.
 func (r *rootElection) differsFrom(list []gossip.Descriptor) bool {
-	return len(list) == 1 && list[0].ID != r.current.ID && r.isSettled() && !r.hasExpired(list[0])
+	if len(list) != 1 || !r.isSettled() {
+		return false
+	}
+	other := list[0]
+	return other.ID != r.current.ID && !r.hasExpired(other)
 }
 
 func (r *rootElection) isSettled() bool { return r.cycles == settledCycles }
@@ -109,27 +141,34 @@ func (h *hyParView) sendHeartbeats(e gossip.MemberEnv, except gossip.NodeID) {
 		members gossip.MemberPacket
 		list    [1]gossip.Descriptor
 	})
-	heartbeat.control.Members, heartbeat.members.List = &heartbeat.members, heartbeat.list[:]
+	heartbeat.control.Members = &heartbeat.members
+	heartbeat.members.List = heartbeat.list[:]
 	heartbeat.list[0] = h.root.current
+
 	e.SendToPeers(gossip.Packet{Kind: view.Accept, Control: &heartbeat.control}, except)
 }
 
-// receiveHeartbeat announces a new root at once. So the nodes of a part agree long before they are settled,
-// and after one bridge the other nodes see no reason for more.
+// receiveHeartbeat handles the root that a peer reports, and announces a new root at once. So the nodes of a part agree
+// on their root long before they are settled, and once a bridge exists, other nodes see no reason to ask for another.
 func (h *hyParView) receiveHeartbeat(e gossip.MemberEnv, from gossip.NodeID, list []gossip.Descriptor) {
-	if len(list) == 1 && h.active.Has(from) && h.root.hear(e, list[0]) &&
-		h.root.announcements < maxAnnouncements {
+	if len(list) != 1 || !h.active.Has(from) {
+		return
+	}
+
+	hasNewRoot := h.root.hear(e, list[0])
+	if hasNewRoot && h.root.announcements < maxAnnouncements {
 		h.root.announcements++
 		h.sendHeartbeats(e, from)
 	}
 }
 
-// probe asks a member whether it has another root. A node that lacks peers asks several, because it is more
+// probe asks a member whether it has a different root. A node that lacks peers asks several members, because it is more
 // likely to be cut off. probe returns the first of these members, or 0.
 func (h *hyParView) probe(e gossip.MemberEnv) gossip.NodeID {
 	if !h.root.isSettled() {
 		return 0
 	}
+
 	members := []gossip.NodeID{h.NextToProbe(e, h.IsPeer)}
 	if h.lacksPeers() {
 		for range probesIfLacking - 1 {
@@ -137,6 +176,7 @@ func (h *hyParView) probe(e gossip.MemberEnv) gossip.NodeID {
 		}
 		members = append(members, e.DrawSome(&h.passive, 1, 0)...)
 	}
+
 	for i, id := range members {
 		if id != 0 && !slices.Contains(members[:i], id) {
 			e.SendMembers(id, view.Ping,
@@ -146,8 +186,8 @@ func (h *hyParView) probe(e gossip.MemberEnv) gossip.NodeID {
 	return members[0]
 }
 
-// answerProbe names the root only if it differs. The prober then asks for the bridge, since only the reply
-// shows that packets arrive in both directions.
+// answerProbe answers a Ping. If the Ping names a root, the node answers only if its own root differs. The prober is
+// the one that then asks for the bridge, since only the reply shows that packets arrive in both directions.
 func (h *hyParView) answerProbe(e gossip.MemberEnv, from gossip.NodeID, list []gossip.Descriptor) {
 	switch {
 	case len(list) == 0: // the sender verifies that this node exists
@@ -160,8 +200,10 @@ func (h *hyParView) answerProbe(e gossip.MemberEnv, from gossip.NodeID, list []g
 
 func (h *hyParView) receiveAck(e gossip.MemberEnv, from gossip.NodeID, list []gossip.Descriptor) {
 	h.addPassive(e, from, view.Descriptors(from), nil)
-	if h.root.differsFrom(list) && !h.active.Has(from) && !h.asked.Has(from) &&
-		view.TakeTurn(e, &h.nextBridge, h.cfg.reconnect) {
+	if !h.root.differsFrom(list) || h.active.Has(from) || h.asked.Has(from) {
+		return
+	}
+	if view.TakeTurn(e, &h.nextBridge, h.cfg.reconnect) {
 		h.ask(e, from, bridging)
 	}
 }

@@ -9,15 +9,17 @@ import (
 )
 
 var liarMetric = gossip.Metric{
-	Name: "sampling_liar_fraction", Unit: "fraction", OfLiars: true,
-	Doc: "with a lie fault, the fraction of the entries in a node's view that name liars",
+	Name:    "sampling_liar_fraction",
+	Unit:    "fraction",
+	OfLiars: true,
+	Doc:     "with a lie fault, the fraction of the entries in a node's view that name liars",
 }
 
-// SetLying implements gossip.Liar. A liar starts no more exchanges than other nodes, but offers only liars. It
-// admits none to its own view, so that its exchanges are with honest nodes.
+// SetLying implements gossip.Liar. A liar starts no more exchanges than other nodes, but offers only liars. It admits
+// no other liar to its own view, so that its exchanges are with honest nodes.
 func (s *sampling) SetLying(_ protocol.Env, isLying bool, _ float64) { s.isLying = isLying }
 
-// isAccomplice reports to a liar whether another node lies, too.
+// isAccomplice reports whether another node is a liar. Only liars may call it.
 func isAccomplice(e gossip.MemberEnv, id gossip.NodeID) bool {
 	_, lies := slices.BinarySearch(*e.Liars(), id)
 	return lies
@@ -29,7 +31,7 @@ func (s *sampling) offerLiars(e gossip.MemberEnv) []gossip.Descriptor {
 	return append(view.Descriptors(e.ID()), view.Descriptors(others...)...)
 }
 
-// Measure returns liarMetric, which is NaN for an empty view.
+// Measure returns the value of liarMetric, which is NaN for an empty view.
 func (s *sampling) Measure(o protocol.Oracle, _ string) float64 {
 	liars := 0
 	for _, m := range s.view {

@@ -12,13 +12,14 @@ import (
 // config holds the parameters; all nodes of an arena share it.
 type config struct {
 	size, heal, swap, fanout, quickStart int
-	order                                sample.Order // in which members are chosen as exchange partners
+	order                                sample.Order // the order in which members are chosen as exchange partners
 	push, pull, movesRefreshed           bool
 	interval, timeout, reconnect         time.Duration
 
-	// The nodes of an arena run on one goroutine, and so can share the memory that they need within an event.
-	merged   view.List[aged] // a view with its excess
-	shuffled view.List[aged] // it changes places with the view that is shuffled
+	// The nodes of an arena run on one goroutine, so they can share these buffers, which they need only within an
+	// event.
+	merged   view.List[aged] // holds a view during a merge, when the view may exceed its size
+	shuffled view.List[aged] // receives a shuffled view, and is then swapped with the old view
 }
 
 const maxViewSize = 256
@@ -27,7 +28,8 @@ const paper = "Jelasity et al. 2007"
 
 // Membership is the row of the membership sampling.
 var Membership = gossip.MembershipInfo{
-	Name: "sampling", Summary: "peer sampling with a small random view that changes with every exchange",
+	Name:    "sampling",
+	Summary: "peer sampling with a small random view that changes with every exchange",
 	Doc: `
 Each node has a partial view of the network, in which every member has an age. In each cycle it
 exchanges half of its view with one of these members, so the view remains a random sample of the
@@ -57,7 +59,9 @@ The default protocol is hybrid.`[1:],
 			"time after which a partner that has not replied is removed from the view",
 			"our choice: without a timeout, select=tail keeps contacting dead "+
 				"members; the paper uses 0").OrOff(),
-		view.ReconnectParam(), view.QuickStartParam(), refreshParam(),
+		view.ReconnectParam(),
+		view.QuickStartParam(),
+		refreshParam(),
 	},
 	Packets: []*gossip.PacketKind{
 		view.Shuffle, view.Shuffled, view.Goodbye, view.Ping, view.Ack, view.PingFor, view.News,
@@ -79,17 +83,31 @@ var orders = map[string]sample.Order{"rand": sample.Uniform, "head": sample.Head
 
 func prepare(v param.Values) (gossip.MembershipSetup, error) {
 	cfg := &config{
-		size: v.Int("size"), heal: v.Int("heal"), swap: v.Int("swap"), fanout: v.Int("fanout"),
-		order: orders[v.Choice("select")], push: v.Choice("mode") != "pull", pull: v.Choice("mode") != "push",
-		interval: v.Duration("interval"), timeout: v.Duration("timeout"),
-		reconnect: v.Duration("reconnect"), quickStart: v.Int("quick_start"),
+		size:           v.Int("size"),
+		heal:           v.Int("heal"),
+		swap:           v.Int("swap"),
+		fanout:         v.Int("fanout"),
+		order:          orders[v.Choice("select")],
+		push:           v.Choice("mode") != "pull",
+		pull:           v.Choice("mode") != "push",
+		interval:       v.Duration("interval"),
+		timeout:        v.Duration("timeout"),
+		reconnect:      v.Duration("reconnect"),
+		quickStart:     v.Int("quick_start"),
 		movesRefreshed: v.Choice("refresh") == "append",
 	}
-	cfg.merged, cfg.shuffled = make(view.List[aged], 0, cfg.size+cfg.size/2), make(view.List[aged], 0, cfg.size)
+	cfg.merged = make(view.List[aged], 0, cfg.size+cfg.size/2)
+	cfg.shuffled = make(view.List[aged], 0, cfg.size)
+
 	create := func(contacts gossip.Peers) gossip.Membership {
-		return &sampling{cfg: cfg, Partial: view.Partial{Contacts: contacts}, view: make(view.List[aged], 0, cfg.size)}
+		return &sampling{
+			cfg:     cfg,
+			Partial: view.Partial{Contacts: contacts},
+			view:    make(view.List[aged], 0, cfg.size),
+		}
 	}
 	return gossip.MembershipSetup{New: create, Period: cfg.interval}, nil
 }
 
+// noticesSilence reports whether a node expects replies, and drops a partner that sends none.
 func (c *config) noticesSilence() bool { return c.pull && c.timeout > 0 }

@@ -13,12 +13,13 @@ import (
 //
 // Both sides age their views after the merge; see exchange.
 type sampling struct {
-	view     view.List[aged]
-	cfg      *config
-	asked    view.List[view.NoData] // partners that have not answered, and since when
-	mustAge  bool                   // the view has not grown older for the last request yet
-	replied  gossip.NodeID          // the last partner that has answered; 0 if none has
-	timedOut bool                   // a request has got no answer since the last reconnect
+	view view.List[aged]
+	cfg  *config
+
+	asked    view.List[view.NoData] // the partners that have not replied yet, with the times of the requests
+	mustAge  bool                   // the view has not yet been aged for the last request
+	replied  gossip.NodeID          // the last partner that has replied; 0 if none has
+	timedOut bool                   // a request has timed out since the last reconnect
 	isLying  bool
 
 	view.Partial
@@ -26,7 +27,7 @@ type sampling struct {
 
 // aged is what a node keeps about each member of its view.
 type aged struct {
-	age uint32 // in exchanges; it travels as the Number of a descriptor
+	age uint32 // counted in exchanges; packets carry it as the Number of a descriptor
 }
 
 // maxAge keeps a forged age from overflowing.
@@ -60,7 +61,8 @@ func (s *sampling) Age(id gossip.NodeID) uint32 {
 }
 
 func (s *sampling) Join(e gossip.MemberEnv, _ bool) {
-	s.merge(e, 0, view.Descriptors(e.DrawSome(s.Contacts, s.cfg.size, 0)...))
+	contacts := e.DrawSome(s.Contacts, s.cfg.size, 0)
+	s.merge(e, 0, view.Descriptors(contacts...))
 	s.StartCycles(e, s.cfg.interval, s.cfg.quickStart)
 }
 
@@ -76,6 +78,7 @@ func (s *sampling) TimerFired(e gossip.MemberEnv, _ gossip.Timer) {
 		return
 	}
 	s.SetNextCycle(e, s.cfg.interval)
+
 	if s.mustAge {
 		s.raiseAges()
 	}
@@ -86,6 +89,18 @@ func (s *sampling) TimerFired(e gossip.MemberEnv, _ gossip.Timer) {
 	if view.TakeTurn(e, &s.NextCall, s.cfg.reconnect) {
 		s.reconnect(e)
 	}
+
+	s.startExchanges(e)
+	if s.cfg.pull {
+		s.mustAge = true // the view ages when a reply arrives, or else in the next cycle
+	} else {
+		s.mustAge = false
+		s.raiseAges()
+	}
+}
+
+// startExchanges selects the partners of a cycle, and sends a request to each.
+func (s *sampling) startExchanges(e gossip.MemberEnv) {
 	if s.cfg.order == sample.Uniform {
 		s.shuffleView(e)
 	} else {
@@ -95,29 +110,30 @@ func (s *sampling) TimerFired(e gossip.MemberEnv, _ gossip.Timer) {
 	for i := range min(s.cfg.fanout, len(s.view)) {
 		partners = append(partners, s.view[i].ID)
 	}
+
 	for _, partner := range partners {
 		s.request(e, partner)
 		if s.cfg.noticesSilence() && !s.asked.Has(partner) {
 			s.asked = append(s.asked, view.Entry[view.NoData]{ID: partner, Since: e.Now()})
 		}
 	}
-	s.mustAge = s.cfg.pull
-	if !s.cfg.pull {
-		s.raiseAges()
-	}
 }
 
-// reconnect begins exchanges with members outside the view. One exchange joins two parts of an overlay. It
-// also calls a contact if the node is alone, or cannot know whom it has lost.
+// reconnect begins exchanges with members outside the view. One exchange is enough to join two parts of an overlay.
+// The node also begins an exchange with a contact if its view is empty, or if it cannot detect lost members.
 func (s *sampling) reconnect(e gossip.MemberEnv) {
-	lost, probed := s.NextLost(), s.NextToProbe(e, s.IsPeer)
+	lost := s.NextLost()
+	probed := s.NextToProbe(e, s.IsPeer)
 	s.request(e, lost)
 	s.request(e, probed)
 	s.ReferMembers(e, lost, probed)
-	if s.timedOut && !s.view.Has(s.replied) { // it may be the only member that the node can reach
+
+	// The partner that replied last may be the only member that the node can reach.
+	if s.timedOut && !s.view.Has(s.replied) {
 		s.request(e, s.replied)
 	}
 	s.timedOut = false
+
 	if s.Contacts.Len() > 0 && (len(s.view) == 0 || !s.cfg.noticesSilence()) {
 		s.request(e, e.DrawOne(s.Contacts))
 	}
@@ -128,6 +144,7 @@ func (s *sampling) request(e gossip.MemberEnv, partner gossip.NodeID) {
 	if partner == 0 {
 		return
 	}
+
 	p := gossip.MemberPacket{Datagram: true}
 	if s.cfg.push {
 		p.List = s.offer(e)
@@ -135,18 +152,21 @@ func (s *sampling) request(e gossip.MemberEnv, partner gossip.NodeID) {
 	e.SendMembers(partner, view.Shuffle, p)
 }
 
-// offer returns the node itself and half of its view, if possible without the oldest. What it returns is at
-// the head of the view afterwards.
+// offer returns the list that a node sends in an exchange: the node itself and random members, size/2 entries in all.
+// It avoids the oldest members (H in the paper) if it can. Afterwards the offered members are at the head of the view.
 func (s *sampling) offer(e gossip.MemberEnv) []gossip.Descriptor {
 	s.shuffleView(e)
 	if s.isLying {
 		return s.offerLiars(e)
 	}
 	s.moveOldestToEnd(min(s.cfg.heal, len(s.view)))
+
 	list := make([]gossip.Descriptor, min(s.cfg.size/2, 1+len(s.view)))
 	list[0].ID = e.ID()
-	for i := range list[1:] {
-		list[1+i].ID, list[1+i].Number = s.view[i].ID, s.view[i].Data.age
+	others := list[1:]
+	for i := range others {
+		others[i].ID = s.view[i].ID
+		others[i].Number = s.view[i].Data.age
 	}
 	return list
 }
@@ -155,33 +175,42 @@ func (s *sampling) offer(e gossip.MemberEnv) []gossip.Descriptor {
 // each entry once.
 func (s *sampling) shuffleView(e gossip.MemberEnv) {
 	var space [maxViewSize]uint8
-	positions, random := space[:len(s.view)], e.Rand()
+	positions := space[:len(s.view)]
 	for i := range positions {
 		positions[i] = uint8(i)
 	}
+
+	random := e.Rand()
 	for i := len(positions) - 1; i > 0; i-- {
 		j := random.IntN(i + 1)
 		positions[i], positions[j] = positions[j], positions[i]
 	}
-	old, shuffled := s.view, s.cfg.shuffled[:len(positions)]
+
+	shuffled := s.cfg.shuffled[:len(positions)]
+	old := s.view
 	for i, position := range positions {
 		shuffled[i] = old[position]
 	}
-	s.view, s.cfg.shuffled = shuffled, old
+	s.view = shuffled
+	s.cfg.shuffled = old
 }
 
-// moveOldestToEnd moves the oldest members to the end of the view, and keeps the order of the others.
+// moveOldestToEnd moves the count oldest members to the end of the view, and keeps the order of the others.
 func (s *sampling) moveOldestToEnd(count int) {
-	for rest := s.view; count > 0; count, rest = count-1, rest[:len(rest)-1] {
-		at, age := 0, uint32(0)
+	rest := s.view
+	for range count {
+		at, highestAge := 0, uint32(0)
 		for i := range rest {
-			if rest[i].Data.age > age {
-				at, age = i, rest[i].Data.age
+			if rest[i].Data.age > highestAge {
+				at = i
+				highestAge = rest[i].Data.age
 			}
 		}
+
 		oldest := rest[at]
 		copy(rest[at:], rest[at+1:])
 		rest[len(rest)-1] = oldest
+		rest = rest[:len(rest)-1]
 	}
 }
 
@@ -196,6 +225,7 @@ func (s *sampling) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossi
 		}
 		return
 	}
+
 	s.asked.Remove(from)
 	if kind == view.Shuffled {
 		s.replied = from
@@ -203,6 +233,7 @@ func (s *sampling) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossi
 	if s.NoteHeard(e, from) {
 		s.request(e, s.NextLost()) // a partition may be over
 	}
+
 	switch {
 	case kind == view.Ping:
 		e.SendMembers(from, view.Ack, gossip.MemberPacket{Datagram: true})
@@ -217,10 +248,10 @@ func (s *sampling) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossi
 
 // exchange handles a request or its reply.
 //
-// Both sides must age their views after the merge. If the initiator aged its view when it sends, the members
-// that it receives would stay one cycle younger than the same members at its partner. Healing keeps the
-// youngest, so it would favor members that are contacted often, and these would be contacted even more often.
-// That skews the distribution of in-degrees.
+// Both sides must age their views after the merge. If the initiator aged its view when it sent the request, the
+// members that it receives would stay one cycle younger than the same members at its partner. Healing keeps the
+// youngest members, so it would favor members that are contacted often, and these would be contacted even more often.
+// That would skew the distribution of in-degrees.
 func (s *sampling) exchange(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.PacketKind,
 	p *gossip.MemberPacket) {
 	if kind == view.Shuffle && s.cfg.pull {
@@ -229,43 +260,63 @@ func (s *sampling) exchange(e gossip.MemberEnv, from gossip.NodeID, kind *gossip
 		s.mustAge = false
 		s.Hurry(e)
 	}
+
 	s.merge(e, from, p.List)
 	s.raiseAges()
 }
 
-// merge adds members to the view, and cuts it back to its size.
+// merge adds the members of a received list to the view, and then cuts the view back to its size. These are the steps
+// of view.select(c, H, S, buffer) in the paper.
 func (s *sampling) merge(e gossip.MemberEnv, from gossip.NodeID, list []gossip.Descriptor) {
-	own := s.view
-	s.view = append(s.cfg.merged[:0], own...)
-	var known view.Filter
-	s.view.AddTo(&known)
-	s.Lost.AddTo(&known)
-	for _, d := range list {
-		switch {
-		case d.ID == e.ID() || s.isLying && isAccomplice(e, d.ID):
-		case known.MayHave(d.ID) && (s.Lost.Has(d.ID) || s.refresh(e, from, d)):
-		case s.Verify(e, from, d.ID):
-			known.Add(d.ID)
-			s.view.Add(e, from, d.ID).Data.age = min(d.Number, maxAge)
-		}
-	}
-	excess := max(len(s.view)-s.cfg.size, 0)
-	healed := min(s.cfg.heal, excess)
-	s.moveOldestToEnd(healed)
-	s.view = s.view[min(s.cfg.swap, excess-healed) : len(s.view)-healed]
-	for len(s.view) > s.cfg.size {
-		s.view.Remove(e.DrawOne(s))
-	}
-	s.view = append(own[:0], s.view...)
+	// Work in the shared buffer, because the node's own array has no room for the excess.
+	ownArray := s.view[:0]
+	s.view = append(s.cfg.merged[:0], s.view...)
+
+	s.appendWithoutDuplicates(e, from, list)
+	s.removeOldest(min(s.cfg.heal, s.excess()))
+	s.removeHead(min(s.cfg.swap, s.excess()))
+	s.removeAtRandom(e, s.excess())
+
+	s.view = append(ownArray, s.view...)
 	e.PeersChanged()
 }
 
-// refresh replaces the entry of a member if the descriptor is younger. It reports whether the view has an entry.
-func (s *sampling) refresh(e gossip.MemberEnv, from gossip.NodeID, d gossip.Descriptor) bool {
-	i := s.view.Index(d.ID)
-	if i < 0 || s.view[i].Data.age <= d.Number {
-		return i >= 0
+// appendWithoutDuplicates appends the new members of a list to the view. For a member that is already in the view, it
+// keeps the younger entry. It skips lost members, and members that are not known to exist.
+func (s *sampling) appendWithoutDuplicates(e gossip.MemberEnv, from gossip.NodeID, list []gossip.Descriptor) {
+	var known view.Filter
+	s.view.AddTo(&known)
+	s.Lost.AddTo(&known)
+
+	for _, d := range list {
+		if d.ID == e.ID() || (s.isLying && isAccomplice(e, d.ID)) {
+			continue
+		}
+
+		if known.MayHave(d.ID) {
+			if s.Lost.Has(d.ID) {
+				continue
+			}
+			if i := s.view.Index(d.ID); i >= 0 {
+				s.refresh(e, from, i, d)
+				continue
+			}
+		}
+
+		if s.Verify(e, from, d.ID) {
+			known.Add(d.ID)
+			m := s.view.Add(e, from, d.ID)
+			m.Data.age = min(d.Number, maxAge)
+		}
 	}
+}
+
+// refresh replaces the entry at index i of the view if d, which names the same member, is younger.
+func (s *sampling) refresh(e gossip.MemberEnv, from gossip.NodeID, i int, d gossip.Descriptor) {
+	if s.view[i].Data.age <= d.Number {
+		return
+	}
+
 	m := view.NewEntry[aged](e, from, d.ID)
 	m.Data.age = min(d.Number, maxAge)
 	if s.cfg.movesRefreshed {
@@ -273,7 +324,24 @@ func (s *sampling) refresh(e gossip.MemberEnv, from gossip.NodeID, d gossip.Desc
 	} else {
 		s.view[i] = m
 	}
-	return true
+}
+
+// excess returns the number of members by which the view exceeds its size.
+func (s *sampling) excess() int { return max(len(s.view)-s.cfg.size, 0) }
+
+// removeOldest is the healing step of merge: the oldest members are the most likely to be dead.
+func (s *sampling) removeOldest(count int) {
+	s.moveOldestToEnd(count)
+	s.view = s.view[:len(s.view)-count]
+}
+
+// removeHead is the swapping step of merge: offer has left the members that it sent at the head of the view.
+func (s *sampling) removeHead(count int) { s.view = s.view[count:] }
+
+func (s *sampling) removeAtRandom(e gossip.MemberEnv, count int) {
+	for range count {
+		s.view.Remove(e.DrawOne(s))
+	}
 }
 
 func (s *sampling) raiseAges() {

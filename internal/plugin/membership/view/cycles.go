@@ -7,7 +7,7 @@ import (
 	"gossip/internal/core/param"
 )
 
-// PeriodTimer starts the next cycle of a membership. A membership numbers its other timers from here on.
+// PeriodTimer starts the next cycle of a membership. The other timers of a membership have the numbers after it.
 const PeriodTimer = gossip.FirstMembershipTimer
 
 // ReconnectParam declares the parameter reconnect.
@@ -17,7 +17,8 @@ func ReconnectParam() param.Param {
 		"our choice: short enough to watch a partition heal; serf uses 30s").OrOff()
 }
 
-// TakeTurn reports whether a periodic task is due, and if so sets its next time. An interval of 0 means never.
+// TakeTurn reports whether a periodic task is due. If so, it sets *next to the time at which the task is due again.
+// A task with an interval of 0 is never due.
 func TakeTurn(e gossip.MemberEnv, next *time.Duration, interval time.Duration) bool {
 	if interval == 0 || e.Now() < *next {
 		return false

@@ -1,7 +1,8 @@
-// Package view has what the memberships share.
+// Package view has the code that the memberships share.
 //
-//   - List is a short list of members, with data of the membership for each. Filter saves lookups in such lists.
-//   - Partial is the common state of memberships in which a node knows only some others: its cycles, its
-//     lost members, a reserve of former ones, and the news of departures.
-//   - The packet kinds here are used by more than one membership.
+//   - List is a short list of members, with membership-specific data for each. Filter avoids most lookups in such
+//     lists.
+//   - Partial is the common state of the memberships in which a node knows only some other nodes: the node's cycles,
+//     its lost members, a reserve of former members, and the news of departures.
+//   - The packet kinds of this package are used by more than one membership.
 package view

@@ -2,9 +2,9 @@ package view
 
 import "gossip/internal/core/gossip"
 
-// Filter is a Bloom filter of IDs with one hash function. A node that looks up all members of a packet in its
-// lists, where it seldom finds one, scans the lists once to fill a Filter and skips most lookups. The zero value
-// is empty.
+// Filter is a Bloom filter of IDs with one hash function. A node has to look up all members of a packet in its lists,
+// but seldom finds one there. By scanning the lists once to fill a Filter, it can skip most of these lookups. The zero
+// value is empty.
 type Filter [filterSize]bool
 
 const filterSize = 1024

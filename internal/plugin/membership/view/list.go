@@ -20,7 +20,8 @@ type Entry[T any] struct {
 // NoData is the Data of a list that needs none.
 type NoData struct{}
 
-// NewEntry returns a live member that a node has just reported. The reporter 0 stands for the list of contacts.
+// NewEntry returns an entry for the live member id, which the node by has just reported. If by is 0, the member comes
+// from the list of contacts.
 func NewEntry[T any](e gossip.MemberEnv, by, id gossip.NodeID) Entry[T] {
 	return Entry[T]{ID: id, Since: e.Now(), By: by, Cause: causeOf(by)}
 }
@@ -77,11 +78,15 @@ func (l List[T]) Members(yield func(gossip.Member) bool) bool {
 	return true
 }
 
-// Add appends the NewEntry of a member, and returns it for its Data. The pointer is valid until the list changes.
+// Add appends an entry like that of NewEntry, and returns a pointer to it so that the caller can set its Data. The
+// pointer is valid until the list changes.
 func (l *List[T]) Add(e gossip.MemberEnv, by, id gossip.NodeID) *Entry[T] {
 	*l = append(*l, Entry[T]{})
 	m := &(*l)[len(*l)-1]
-	m.ID, m.Since, m.By, m.Cause = id, e.Now(), by, causeOf(by)
+	m.ID = id
+	m.Since = e.Now()
+	m.By = by
+	m.Cause = causeOf(by)
 	return m
 }
 
@@ -94,7 +99,8 @@ func (l *List[T]) Remove(id gossip.NodeID) bool {
 	return i >= 0
 }
 
-// Prefetch reads each cache line of the list. The result means nothing, but keeps the reads.
+// Prefetch reads each cache line of the list. The result is meaningless, but keeps the compiler from removing the
+// reads.
 func (l List[T]) Prefetch() (sum int) {
 	for i := len(l) - 1; i >= 0; i -= 2 {
 		sum += int(l[i].ID)
@@ -102,7 +108,8 @@ func (l List[T]) Prefetch() (sum int) {
 	return sum
 }
 
-// Link adds a peer to a list of standing links. If it is in the list already, its link is a new one.
+// Link adds a peer to a list of standing links. If the peer is already in the list, Link resets its link and reports
+// it as a new one.
 func (l *List[T]) Link(e gossip.MemberEnv, id gossip.NodeID) {
 	if l.Has(id) {
 		e.ResetLink(id)

@@ -9,7 +9,8 @@ func NewKind(name, verb string) *gossip.PacketKind {
 
 // The packet kinds that several memberships use. List and Number are the fields of gossip.MemberPacket.
 var (
-	// Shuffle offers some members. The first one wants others in return. Number is the hops still to go.
+	// Shuffle offers some members. The first member of the List wants other members in return. Number is the number
+	// of hops that remain.
 	Shuffle = NewKind("shuffle", "/SHUFFLE")
 	// Shuffled is the reply to a Shuffle.
 	Shuffled = NewKind("shuffled", "/SHUFFLED")
@@ -19,13 +20,13 @@ var (
 	Accept = NewKind("accept", "/ACCEPT")
 	// Disconnect says that the receiver is not a peer of the sender.
 	Disconnect = NewKind("disconnect", "/DISCONNECT")
-	// Goodbye says that the sender leaves the network.
+	// Goodbye says that the sender is leaving the network.
 	Goodbye = NewKind("goodbye", "/GOODBYE")
 	// Ping asks for an Ack with the same Number.
 	Ping = NewKind("ping", "/PING")
 	// Ack shows that a member is alive.
 	Ack = NewKind("ack", "/ACK")
-	// PingFor names members that the receiver should contact, because the sender may not reach them.
+	// PingFor names members that the receiver should contact, because the sender may be unable to reach them.
 	PingFor = NewKind("ping-for", "/PINGFOR")
 	// News carries changes of members, and needs no reply.
 	News = NewKind("news", "/NEWS")
@@ -34,10 +35,10 @@ var (
 // The priorities of a Neighbor request.
 const (
 	IfRoom = 0 // the receiver accepts only if it has room
-	Urgent = 1 // the receiver makes room if it must
+	Urgent = 1 // the receiver drops a peer if it has no room
 )
 
-// Descriptors returns a list that only names members.
+// Descriptors returns a list of descriptors that have only their IDs set.
 func Descriptors(ids ...gossip.NodeID) []gossip.Descriptor {
 	list := make([]gossip.Descriptor, len(ids))
 	for i, id := range ids {

@@ -9,30 +9,30 @@ import (
 	"gossip/internal/core/param"
 )
 
-// Partial is the common state of the memberships in which a node knows only some others: their cycles, and
-// what a node remembers of members outside its views.
+// Partial is the common state of the memberships in which a node knows only some other nodes. It holds the schedule of
+// the node's cycles, and what the node remembers about members outside its views.
 type Partial struct {
-	Contacts    gossip.Peers
+	Contacts    gossip.Peers  // the nodes through which this node joins
 	Lost        List[Loss]    // members that are gone, in the order of the next attempts to reconnect
 	Period      gossip.Alarm  // the alarm of PeriodTimer
-	QuickCycles int           // the number of quick cycles that remain
+	QuickCycles int           // the number of quick cycles that remain; see quickPause
 	NextCall    time.Duration // the time of the next attempt to reconnect
 
-	met      map[gossip.NodeID]bool          // members that have sent to this node, except founders
-	departed map[gossip.NodeID]time.Duration // members that are said to have left, and when that was last news
+	met      map[gossip.NodeID]bool          // the members that have sent a packet to this node, except founders
+	departed map[gossip.NodeID]time.Duration // the members that are said to have left, with the time of the last news
 	reserve  reserve
 }
 
 // Loss is what a node remembers about a lost member.
 type Loss struct {
-	WasPeer bool // the node had a standing link to it
+	WasPeer bool // the node had a standing link to the member
 }
 
-// A new node knows only its contacts, and would be cut off if these died. So its first cycles follow each
-// other quickly: the next one comes quickPause after an answer, and quickWait after a request without one.
+// A new node knows only its contacts, and would be cut off if they died. So its first cycles are quick cycles, which
+// do not wait for the usual interval.
 const (
-	quickPause = 20 * time.Millisecond
-	quickWait  = 500 * time.Millisecond
+	quickPause = 20 * time.Millisecond  // the time from a reply to the next quick cycle
+	quickWait  = 500 * time.Millisecond // the time from a request to the next quick cycle, if no reply arrives
 )
 
 // QuickStartParam declares the parameter quick_start.
@@ -43,18 +43,20 @@ func QuickStartParam() param.Param {
 		"our choice: enough to mix the views of a line topology; the papers use 0")
 }
 
-// maxLost bounds the lost members that a node remembers. One that answers is enough to heal a partition.
+// maxLost is the maximum number of lost members that a node remembers. A reply from one of them is enough to heal a
+// partition.
 const maxLost = 32
 
-// StartCycles sets the first cycle.
+// StartCycles schedules the first cycle.
 func (v *Partial) StartCycles(e gossip.MemberEnv, interval time.Duration, quickCycles int) {
 	if v.Contacts.Len() > 0 && quickCycles > 0 {
-		v.QuickCycles, interval = quickCycles, quickPause
+		v.QuickCycles = quickCycles
+		interval = quickPause
 	}
 	v.Period.Set(e, PeriodTimer, e.Within(interval))
 }
 
-// SetNextCycle schedules the next cycle, and counts down the quick ones. It is called in each cycle.
+// SetNextCycle schedules the next cycle, and counts down the quick cycles. It is called in each cycle.
 func (v *Partial) SetNextCycle(e gossip.MemberEnv, interval time.Duration) {
 	at := e.Now() + interval
 	switch {
@@ -63,6 +65,7 @@ func (v *Partial) SetNextCycle(e gossip.MemberEnv, interval time.Duration) {
 	case v.QuickCycles == 1:
 		at = e.Within(interval)
 	}
+
 	v.QuickCycles = max(v.QuickCycles-1, 0)
 	v.Period.Set(e, PeriodTimer, at)
 }
@@ -83,9 +86,11 @@ func (v *Partial) NoteLost(e gossip.MemberEnv, id gossip.NodeID, state gossip.Me
 	if v.hasLeft(id) {
 		state, cause = gossip.Left, gossip.Told
 	}
+
 	if len(v.Lost) == maxLost {
 		v.Lost.Remove(e.DrawOne(&v.Lost))
 	}
+
 	m := Entry[Loss]{ID: id, Since: e.Now(), State: state, Cause: cause}
 	if cause == gossip.Told {
 		m.By = id
@@ -102,9 +107,11 @@ func (v *Partial) NoteHeard(e gossip.MemberEnv, id gossip.NodeID) bool {
 		}
 		v.met[id] = true
 	}
+
 	if len(v.departed) > 0 {
 		delete(v.departed, id)
 	}
+
 	wasLost := v.Lost.Remove(id)
 	if wasLost {
 		e.Notify(NewEntry[NoData](e, id, id).Member())
@@ -112,9 +119,9 @@ func (v *Partial) NoteHeard(e gossip.MemberEnv, id gossip.NodeID) bool {
 	return wasLost
 }
 
-// Verify reports whether a member that the node by has named is known to exist. If not, it pings the member,
-// which enters the view with its Ack. So forged entries, and members that have left, displace no other
-// member.
+// Verify reports whether the member id, which the node by has named, is known to exist. If so, it adds the member to
+// the reserve. If not, it pings the member, which enters the view when its Ack arrives. So neither forged entries nor
+// members that have left can displace another member.
 func (v *Partial) Verify(e gossip.MemberEnv, by, id gossip.NodeID) bool {
 	exists := !v.hasLeft(id) && (by == 0 || e.IsFounder(id) || v.met[id])
 	if exists {
@@ -143,23 +150,28 @@ func (v *Partial) NextLost() gossip.NodeID {
 	return first.ID
 }
 
-// reserveSize is the number of members in a reserve. A node of a smaller network forgets no member.
+// reserveSize is the number of slots in a reserve. In a network with fewer nodes, a node forgets no member.
 const reserveSize = 64
 
 // reserve holds members that a node has known. Views forget members, so two parts of a network can end up
 // with views that name nobody in the other part. A member stays in the reserve until another one takes its
 // slot, and a small part has too few members to take all slots.
 type reserve struct {
-	slots [reserveSize]gossip.NodeID // by ID modulo the size; 0 is empty
-	turn  int                        // counts through the slots, and one more for the contacts
+	// slots holds each member at the index ID modulo reserveSize. An empty slot holds 0.
+	slots [reserveSize]gossip.NodeID
+
+	// turn is the position of NextToProbe in a round, which has a turn for each slot and one for the contacts.
+	turn int
 }
 
 func (r *reserve) add(id gossip.NodeID) { r.slots[id%reserveSize] = id }
 
-// Prefetch reads the fields that most events need. The result means nothing, but keeps the reads.
+// Prefetch reads the fields that most events need. The result is meaningless, but keeps the compiler from removing the
+// reads.
 func (v *Partial) Prefetch() int { return len(v.Lost) + int(v.Period.At()) + int(v.NextCall) }
 
-// IsCycleDue reports whether a timer that fires at some time will start a cycle, unless that is set again before.
+// IsCycleDue reports whether a timer that fires at the given time will start a cycle, provided that the cycle is not
+// rescheduled before then.
 func (v *Partial) IsCycleDue(at time.Duration) bool { return at >= v.Period.At() }
 
 // Reserve puts a member into the reserve.
@@ -171,16 +183,20 @@ func (v *Partial) InReserve(id gossip.NodeID) bool { return v.reserve.slots[id%r
 // NextToProbe returns the member of the reserve whose turn it is, or once in each round a random contact. It
 // skips peers and lost members, which are contacted anyway, and returns 0 if there is no other member.
 func (v *Partial) NextToProbe(e gossip.MemberEnv, isPeer func(gossip.NodeID) bool) gossip.NodeID {
+	const turns = reserveSize + 1
 	r := &v.reserve
-	for range reserveSize + 1 {
-		// Each node starts at another slot, so that a network probes all its members in each cycle.
-		r.turn = (r.turn + 1) % (reserveSize + 1)
+	for range turns {
+		// Each node starts at a different slot, so that the network as a whole probes all members in each cycle.
+		r.turn = (r.turn + 1) % turns
+		slot := (r.turn + int(e.ID())) % turns
+
 		var id gossip.NodeID
-		if slot := (r.turn + int(e.ID())) % (reserveSize + 1); slot < reserveSize {
+		if slot < reserveSize {
 			id = r.slots[slot]
 		} else if v.Contacts.Len() > 0 {
 			id = e.DrawOne(v.Contacts)
 		}
+
 		if id != 0 && id != e.ID() && !isPeer(id) && !v.Lost.Has(id) {
 			return id
 		}
@@ -188,20 +204,25 @@ func (v *Partial) NextToProbe(e gossip.MemberEnv, isPeer func(gossip.NodeID) boo
 	return 0
 }
 
-// ReferMembers tells a random peer of two members that the node has just tried to contact. It does so only if
-// the node has lost a member. After links were cut, that peer may be the only node that can reach the two,
-// and may never have heard of them.
+// ReferMembers tells a random peer about the two members that the node has just tried to contact: a lost member, and a
+// probed member unless that is 0. It does nothing if lost is 0. After links were cut, that peer may be the only node
+// that can reach the two members, and may never have heard of them.
 func (v *Partial) ReferMembers(e gossip.MemberEnv, lost, probed gossip.NodeID) {
-	if lost != 0 && e.Peers().Len() > 0 {
-		list := Descriptors(lost, cmp.Or(probed, lost))
-		e.SendMembers(e.DrawOne(e.Peers()), PingFor,
-			gossip.MemberPacket{List: slices.Compact(list), Datagram: true})
+	if lost == 0 || e.Peers().Len() == 0 {
+		return
 	}
+
+	list := Descriptors(lost, cmp.Or(probed, lost))
+	list = slices.Compact(list)
+	peer := e.DrawOne(e.Peers())
+	e.SendMembers(peer, PingFor, gossip.MemberPacket{List: list, Datagram: true})
 }
 
-// ReceiveReferral puts the members of ReferMembers into the reserve, where they wait for their turn.
+// ReceiveReferral handles the list that a peer has sent with ReferMembers. It puts the members into the reserve, where
+// they wait for their turn to be probed.
 func (v *Partial) ReceiveReferral(e gossip.MemberEnv, from gossip.NodeID, list []gossip.Descriptor) {
-	for _, d := range list[:min(len(list), 2)] {
+	const maxReferred = 2
+	for _, d := range list[:min(len(list), maxReferred)] {
 		if d.ID != e.ID() {
 			v.Verify(e, from, d.ID)
 		}
