@@ -12,8 +12,8 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// Body is the content of a Syn, an Ack or an Ack2. It has a digest of versions, and states. Both are ascending by ID.
-// Its text is
+// Body is the content of a Syn, an Ack or an Ack2. It has two lists, both ascending by ID: a digest, which has only
+// the versions of members, and the states of members. Its text is
 //
 //	<id>:<generation>:<heartbeat>,...;<id>:<generation>:<heartbeat>:<has left>[:<tokens>],...
 //
@@ -23,14 +23,15 @@ type Body struct {
 	extras         []extra // ascending by ID
 }
 
-// extra is what a state has besides its version. Most states have nothing.
+// extra is what the state of a member has besides its version. Most states have no extra.
 type extra struct {
 	id      gossip.NodeID
 	hasLeft bool
 	tokens  *tokens // nil if the receiver knows this generation
 }
 
-// takeExtra returns the extra of the next state in a list, and the extras of the later ones.
+// takeExtra is for walking through the states of a body and their extras together. It returns the extra of the state
+// with the given ID, or an empty one, and the extras that remain for the later states.
 func takeExtra(extras []extra, id gossip.NodeID) (extra, []extra) {
 	if len(extras) > 0 && extras[0].id == id {
 		return extras[0], extras[1:]
@@ -57,11 +58,17 @@ func (b *Body) AppendText(text []byte) ([]byte, error) {
 		text = b.digest.appendItem(text, i)
 	}
 	text = append(text, ';')
-	x, extras := extra{}, b.extras
+
+	extras := b.extras
 	for i, id := range b.states.ids {
+		var x extra
 		x, extras = takeExtra(extras, id)
-		if text = append(b.states.appendItem(text, i), ":0"...); x.hasLeft {
-			text[len(text)-1] = '1'
+
+		text = b.states.appendItem(text, i)
+		if x.hasLeft {
+			text = append(text, ":1"...)
+		} else {
+			text = append(text, ":0"...)
 		}
 		if x.tokens != nil {
 			text = append(text, ':')
@@ -88,33 +95,44 @@ var errBody = errors.New("expected <id>:<generation>:<heartbeat>,...;" +
 	"<id>:<generation>:<heartbeat>:<0 or 1>[:<tokens>],... with ascending IDs")
 
 func parseBody(text []byte) (any, error) {
-	versions, states, hasBoth := strings.Cut(string(text), ";")
+	digest, states, hasBoth := strings.Cut(string(text), ";")
+	if !hasBoth {
+		return nil, errBody
+	}
+
 	b := new(Body)
-	ok := hasBoth && parseItems(versions, func(id gossip.NodeID, v version, rest string) bool {
-		b.digest.add(id, v)
-		return rest == ""
-	}) && parseItems(states, func(id gossip.NodeID, v version, rest string) bool {
-		b.states.add(id, v)
-		x, ok := parseExtra(id, rest)
-		if x.hasLeft || x.tokens != nil {
-			b.extras = append(b.extras, x)
-		}
-		return ok && v.generation() != unknownGeneration
-	})
-	if !ok {
+	if !parseItems(digest, b.addDigestItem) || !parseItems(states, b.addStateItem) {
 		return nil, errBody
 	}
 	return b, nil
 }
 
-// parseItems passes the ID and the version of each item of a list to take, with the fields that follow it.
+// addDigestItem adds a parsed item to the digest, and reports whether the item is valid.
+func (b *Body) addDigestItem(id gossip.NodeID, v version, rest string) bool {
+	b.digest.add(id, v)
+	return rest == ""
+}
+
+// addStateItem adds a parsed item to the states, and reports whether the item is valid.
+func (b *Body) addStateItem(id gossip.NodeID, v version, rest string) bool {
+	b.states.add(id, v)
+	x, ok := parseExtra(id, rest)
+	if x.hasLeft || x.tokens != nil {
+		b.extras = append(b.extras, x)
+	}
+	return ok && v.generation() != unknownGeneration
+}
+
+// parseItems calls take for each item of a list, with the item's ID, its version and its remaining fields. It reports
+// whether the list is well formed and take has accepted all items.
 func parseItems(list string, take func(id gossip.NodeID, v version, rest string) bool) bool {
 	if list == "" {
 		return true
 	}
+
 	var last gossip.NodeID
 	for rest := range strings.SplitSeq(list, ",") {
-		var numbers [3]uint64
+		var numbers [3]uint64 // the ID, the generation and the heartbeat
 		for i := range numbers {
 			var field string
 			var err error
@@ -123,8 +141,17 @@ func parseItems(list string, take func(id gossip.NodeID, v version, rest string)
 				return false
 			}
 		}
-		id, v := gossip.NodeID(numbers[0]), newVersion(uint32(numbers[1]), uint32(numbers[2]))
-		if id > gossip.MaxNodeID || id <= last || v.generation() == unknownGeneration && v != 0 || !take(id, v, rest) {
+
+		id := gossip.NodeID(numbers[0])
+		v := newVersion(uint32(numbers[1]), uint32(numbers[2]))
+		if id > gossip.MaxNodeID || id <= last {
+			return false
+		}
+		if v.generation() == unknownGeneration && v.heartbeat() != 0 {
+			return false
+		}
+
+		if !take(id, v, rest) {
 			return false
 		}
 		last = id
@@ -141,10 +168,15 @@ func parseExtra(id gossip.NodeID, fields string) (extra, bool) {
 	if !hasTokens {
 		return x, true
 	}
+
 	data, err := hex.DecodeString(digits)
-	if err != nil || len(data) == 0 || len(data)%tokenBytes != 0 || len(data) > maxTokens*tokenBytes {
+	if err != nil {
 		return x, false
 	}
+	if len(data) == 0 || len(data)%tokenBytes != 0 || len(data) > maxTokens*tokenBytes {
+		return x, false
+	}
+
 	x.tokens = new(make(tokens, len(data)/tokenBytes))
 	for i := range *x.tokens {
 		(*x.tokens)[i] = binary.BigEndian.Uint64(data[i*tokenBytes:])

@@ -3,10 +3,10 @@
 // the tokens that each node has on the ring of keys.
 //
 //   - phi.go has the cycle, and the choice of partners.
-//   - exchange.go has the three packets of an exchange, and merge.go takes their states.
+//   - exchange.go has the three packets of an exchange, and merge.go merges their states into the list.
 //   - body.go and version.go have the content of these packets.
 //   - detector.go declares members dead, and alive again.
-//   - list.go has the list of members, and join.go the entry of a node into a running network.
-//   - tokens.go says who is on the ring, and evicts a member from it.
+//   - list.go has the list of members, and join.go lets a node join a running network.
+//   - tokens.go has the owners of the tokens on the ring, and evicts members from the ring.
 //   - size.go estimates the sizes that the packets have in the real systems.
 package phi

@@ -8,16 +8,17 @@ import (
 	"gossip/internal/plugin/membership/view"
 )
 
-// The packets of the membership. The first three are an exchange, and have a Body. Their list of members names
-// those whose state has tokens, so that the driver adds their addresses.
+// The packets of the membership. The first three form an exchange, and have a Body. Their MemberPacket.List names the
+// members whose states include tokens, so that the driver adds the addresses of these members.
 var (
 	// Syn has the versions of all members that the sender knows.
 	Syn = newKind("syn", "/SYN")
-	// Ack has the states that are newer than in a Syn, and the sender's versions of those that are older.
+	// Ack answers a Syn. It has the states for which the sender's version is newer. Its digest requests the states for
+	// which the sender's version is older.
 	Ack = newKind("syn-ack", "/SYNACK")
 	// Ack2 has the states that an Ack has asked for.
 	Ack2 = newKind("ack2", "/ACKTWO")
-	// Echo asks a dead member whose heartbeat has risen for an Echoed.
+	// Echo goes to a dead member whose heartbeat has risen, and asks it for an Echoed.
 	Echo = view.NewKind("echo", "/ECHO")
 	// Echoed shows that the sender can be reached directly.
 	Echoed = view.NewKind("echoed", "/ECHOED")
@@ -30,9 +31,11 @@ func newKind(name, verb string) *gossip.PacketKind {
 }
 
 func (p *phi) sendSyn(e gossip.MemberEnv, to ...gossip.NodeID) {
-	body, l := new(Body), &p.list
+	l := &p.list
+	body := new(Body)
+	// The digest omits unknown members, which have the version 0. These are all listed as dead.
 	if len(p.dead) == 0 || !slices.Contains(l.versions, 0) {
-		body.digest = versionList{l.ids, slices.Clone(l.versions)}
+		body.digest = versionList{ids: l.ids, versions: slices.Clone(l.versions)}
 	} else {
 		for i, v := range l.versions {
 			if v != 0 {
@@ -40,6 +43,7 @@ func (p *phi) sendSyn(e gossip.MemberEnv, to ...gossip.NodeID) {
 			}
 		}
 	}
+
 	for _, id := range to {
 		e.SendBody(id, Syn, gossip.MemberPacket{Datagram: p.cfg.datagrams}, body)
 	}
@@ -48,52 +52,60 @@ func (p *phi) sendSyn(e gossip.MemberEnv, to ...gossip.NodeID) {
 // reply is an Ack or an Ack2 under construction.
 type reply struct {
 	Body
-	listed []gossip.Descriptor
-	tokens int
+	listed []gossip.Descriptor // the members whose states include tokens
+	tokens int                 // the number of tokens counted against maxTokensPerPacket
 }
 
 func (p *phi) sendReply(e gossip.MemberEnv, to gossip.NodeID, kind *gossip.PacketKind, r *reply) {
 	e.SendBody(to, kind, gossip.MemberPacket{List: r.listed, Datagram: p.cfg.datagrams}, &r.Body)
 }
 
-// workspace is memory for one event. Each slice has an element for each position in the list.
+// workspace is scratch memory for one event. Each slice has an element for each position in the member list.
 type workspace struct {
-	theirs       []version
-	newer, older []int32
+	theirs       []version // the versions that the other node of an exchange has
+	newer, older []int32   // the positions at which this node's version is newer, or older
 }
 
 func (p *phi) workspace() workspace {
-	w, size := &p.cfg.workspace, len(p.list.ids)
+	w := &p.cfg.workspace
+	size := len(p.list.ids)
 	if len(w.theirs) < size {
-		*w = workspace{make([]version, size), make([]int32, size), make([]int32, size)}
+		*w = workspace{theirs: make([]version, size), newer: make([]int32, size), older: make([]int32, size)}
 	}
-	return workspace{w.theirs[:size], w.newer[:size], w.older[:size]}
+	return workspace{theirs: w.theirs[:size], newer: w.newer[:size], older: w.older[:size]}
 }
 
 func (p *phi) receiveSyn(e gossip.MemberEnv, from gossip.NodeID, syn *Body) {
-	l, w := &p.list, p.workspace()
+	l := &p.list
+	w := p.workspace()
 	theirs, unknown := l.align(syn.digest, w.theirs)
 	own, _ := l.index(p.self)
 	p.supersede(e, theirs[own])
+
 	newer, older := compare(l.versions, theirs, w.newer, w.older)
 	r := p.statesAt(newer, theirs)
 	if p.cfg.likeChitchat {
 		older = p.takeHeartbeats(e, from, older, theirs)
 	}
+
+	// Request the states that are newer at the other node, and with the version 0 those of unknown members.
 	r.digest = l.pick(older)
 	for _, id := range unknown {
 		i, _ := slices.BinarySearch(r.digest.ids, id)
-		r.digest = versionList{slices.Insert(r.digest.ids, i, id), slices.Insert(r.digest.versions, i, 0)}
+		r.digest.ids = slices.Insert(r.digest.ids, i, id)
+		r.digest.versions = slices.Insert(r.digest.versions, i, 0)
 	}
 	p.sendReply(e, from, Ack, r)
 }
 
-// align returns the versions of a digest in the positions of the list, if necessary in the memory of space. It also
-// returns the members that the list lacks.
+// align rearranges the versions of a digest, so that theirs[i] is the version of the member at position i of the list,
+// or 0. The result may use the memory of space. align also returns the members of the digest that the list lacks.
 func (l *memberList) align(digest versionList, space []version) (theirs []version, unknown []gossip.NodeID) {
-	if len(digest.ids) == len(l.ids) && &digest.ids[0] == &l.ids[0] {
+	sharesIDs := len(digest.ids) == len(l.ids) && &digest.ids[0] == &l.ids[0]
+	if sharesIDs {
 		return digest.versions, nil
 	}
+
 	clear(space)
 	i := 0
 	for k, id := range digest.ids {
@@ -109,41 +121,54 @@ func (l *memberList) align(digest versionList, space []version) (theirs []versio
 	return space, unknown
 }
 
-// compare returns the positions at which ours are newer, and those at which they are older, in the memory of the last
-// two arguments. Both cases are equally likely, so the loop has no branch.
+// compare returns the positions at which our version is newer, and the positions at which it is older. The results use
+// the memory of newer and older.
+//
+// Both cases are equally likely, so the loop avoids branches, which the processor could not predict. It writes each
+// position to both results, and keeps it by advancing the count. The borrow of a - b is 1 if a < b, and otherwise 0.
 func compare(ours, theirs []version, newer, older []int32) (_, _ []int32) {
 	var newerCount, olderCount uint64
 	for i, v := range theirs[:len(ours)] {
-		newer[newerCount], older[olderCount] = int32(i), int32(i)
+		newer[newerCount] = int32(i)
+		older[olderCount] = int32(i)
 		_, isNewer := bits.Sub64(uint64(v), uint64(ours[i]), 0)
 		_, isOlder := bits.Sub64(uint64(ours[i]), uint64(v), 0)
-		newerCount, olderCount = newerCount+isNewer, olderCount+isOlder
+		newerCount += isNewer
+		olderCount += isOlder
 	}
 	return newer[:newerCount], older[:olderCount]
 }
 
-// pick returns the versions at some positions.
+// pick returns the IDs and the versions at the given positions.
 func (l *memberList) pick(positions []int32) versionList {
-	picked := versionList{make([]gossip.NodeID, len(positions)), make([]version, len(positions))}
-	ids, versions := l.ids, l.versions[:len(l.ids)]
+	picked := versionList{ids: make([]gossip.NodeID, len(positions)), versions: make([]version, len(positions))}
+	ids, versions := l.ids, l.versions[:len(l.ids)] // equal lengths save a bounds check
 	for k, i := range positions {
 		picked.ids[k], picked.versions[k] = ids[i], versions[i]
 	}
 	return picked
 }
 
-// statesAt returns the states at some positions, which it overwrites, for a node that has older versions there.
+// statesAt returns a reply with the states at the given positions, for a node whose versions at these positions are
+// older. It overwrites positions.
 func (p *phi) statesAt(positions []int32, theirs []version) *reply {
-	l, r := &p.list, new(reply)
-	ours, hasAnyLeft := l.versions, len(p.live)+len(p.dead)+1 < len(l.ids)
+	l := &p.list
+	ours := l.versions
+	hasAnyLeft := len(p.live)+len(p.dead)+1 < len(l.ids) // the 1 is the node itself
+
+	r := new(reply)
 	count := 0
 	for _, i := range positions {
-		isPlain := ours[i].continues(theirs[i]) && !(hasAnyLeft && l.statuses[i].state == gossip.Left)
-		if isPlain || p.addExtra(r, int(i), theirs[i]) {
-			positions[count] = i
-			count++
+		needsExtra := !ours[i].continues(theirs[i]) || (hasAnyLeft && l.statuses[i].state == gossip.Left)
+		if needsExtra {
+			if fits := p.addExtra(r, int(i), theirs[i]); !fits {
+				continue
+			}
 		}
+		positions[count] = i
+		count++
 	}
+
 	r.states = l.pick(positions[:count])
 	return r
 }
@@ -151,13 +176,15 @@ func (p *phi) statesAt(positions []int32, theirs []version) *reply {
 // maxTokensPerPacket keeps a line well below 1 MiB. The states that do not fit follow in later exchanges.
 const maxTokensPerPacket = 1 << 15
 
-// addExtra adds what a node with an older version of a member lacks besides the version, if that fits.
+// addExtra adds the extra of a member to a reply, for a node that has the older version theirs. If the member's tokens
+// do not fit into the packet, it adds nothing and returns false.
 func (p *phi) addExtra(r *reply, position int, theirs version) (fits bool) {
 	m := p.list.at(position)
 	x := extra{id: m.id, hasLeft: m.state == gossip.Left}
 	if theirs.generation() < m.generation() {
 		x.tokens = p.tokensOf(m.id)
-		if r.tokens += len(*x.tokens); r.tokens > maxTokensPerPacket {
+		r.tokens += len(*x.tokens)
+		if r.tokens > maxTokensPerPacket {
 			return false
 		}
 		r.listed = append(r.listed, gossip.Descriptor{ID: m.id})
@@ -166,11 +193,14 @@ func (p *phi) addExtra(r *reply, position int, theirs version) (fits bool) {
 	return true
 }
 
-// takeHeartbeats takes the heartbeats at some positions from a digest, as chitchat does. It returns the positions for
-// which the node needs the whole state.
+// takeHeartbeats merges heartbeats straight from a digest, as chitchat does. older has the positions at which the
+// digest has a newer version than this node. It returns the positions for which the node still needs the whole state.
 func (p *phi) takeHeartbeats(e gossip.MemberEnv, from gossip.NodeID, older []int32, theirs []version) []int32 {
-	l, risen, rest := &p.list, &p.cfg.risen, older[:0]
+	l := &p.list
+	risen := &p.cfg.risen
 	risen.ids, risen.versions = risen.ids[:0], risen.versions[:0]
+
+	rest := older[:0]
 	for _, i := range older {
 		if theirs[i].continues(l.versions[i]) {
 			risen.add(l.ids[i], theirs[i])
@@ -178,19 +208,24 @@ func (p *phi) takeHeartbeats(e gossip.MemberEnv, from gossip.NodeID, older []int
 			rest = append(rest, i)
 		}
 	}
+
 	p.merge(e, from, &Body{states: *risen}, nil)
 	return rest
 }
 
 // answerRequests sends the Ack2 for an Ack.
 func (p *phi) answerRequests(e gossip.MemberEnv, from gossip.NodeID, ack *Body) {
-	l, w := &p.list, p.workspace()
+	l := &p.list
+	w := p.workspace()
 	newer := w.newer[:0]
 	for k, id := range ack.digest.ids {
 		i, found := l.index(id)
-		if theirs := ack.digest.versions[k]; found && l.versions[i] > theirs {
-			newer, w.theirs[i] = append(newer, int32(i)), theirs
+		theirs := ack.digest.versions[k]
+		if found && l.versions[i] > theirs {
+			newer = append(newer, int32(i))
+			w.theirs[i] = theirs
 		}
 	}
+
 	p.sendReply(e, from, Ack2, p.statesAt(newer, w.theirs))
 }

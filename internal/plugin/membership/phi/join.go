@@ -2,17 +2,17 @@ package phi
 
 import "gossip/internal/core/gossip"
 
-// joining is the state of a node that enters a running network. It asks its contacts for their members, one
-// after the other and without waiting for its cycles, and skips those that it has heard of meanwhile. It has
+// joining is the state of a node that is joining a running network. The node asks its contacts for their members, one
+// after the other and without waiting for its cycles. It skips the contacts that it has heard of meanwhile. It has
 // joined when it has no contact left to ask, and awaits no answer to a Syn or an Echo.
 type joining struct {
-	asked   int // position of the next contact
-	awaited int // members with isAwaited
-	cycles  int // since the node last sent a request
+	asked   int // the position of the next contact to ask
+	awaited int // the number of members whose isAwaited is set
+	cycles  int // the number of cycles since the node last sent a request
 }
 
-// answerCycles is the number of cycles that begin before the node gives up on its requests. Two make sure that
-// it waits for at least one interval.
+// answerCycles is the number of cycles that must begin before the node gives up on its requests. With two, the node
+// waits for at least one full interval.
 const answerCycles = 2
 
 func (p *phi) Joined() bool { return p.joining == nil }
@@ -20,7 +20,9 @@ func (p *phi) Joined() bool { return p.joining == nil }
 // await notes that a request was sent to a member.
 func (p *phi) await(m member) {
 	if j := p.joining; j != nil && !m.isAwaited {
-		m.isAwaited, j.awaited, j.cycles = true, j.awaited+1, 0
+		m.isAwaited = true
+		j.awaited++
+		j.cycles = 0
 	}
 }
 
@@ -33,12 +35,15 @@ func (p *phi) stopAwaiting(e gossip.MemberEnv, id gossip.NodeID) {
 	}
 }
 
-// expireJoinRequests is called in each cycle.
+// expireJoinRequests gives up on the unanswered requests of a joining node after answerCycles. It is called in each
+// cycle.
 func (p *phi) expireJoinRequests(e gossip.MemberEnv) {
 	if p.joining == nil {
 		return
 	}
-	if p.joining.cycles++; p.joining.cycles >= answerCycles {
+
+	p.joining.cycles++
+	if p.joining.cycles >= answerCycles {
 		for i := range p.list.statuses {
 			p.list.statuses[i].isAwaited = false
 		}
@@ -47,14 +52,19 @@ func (p *phi) expireJoinRequests(e gossip.MemberEnv) {
 	}
 }
 
+// continueJoining asks the next unknown contact, unless the node awaits an answer. If no such contact is left, the node
+// has joined.
 func (p *phi) continueJoining(e gossip.MemberEnv) {
 	j := p.joining
-	for ; j.awaited == 0 && j.asked < p.contacts.Len(); j.asked++ {
-		if m := p.ensure(p.contacts.At(j.asked)); !m.isKnown() {
+	for j.awaited == 0 && j.asked < p.contacts.Len() {
+		m := p.ensure(p.contacts.At(j.asked))
+		if !m.isKnown() {
 			p.await(m)
 			p.sendSyn(e, m.id)
 		}
+		j.asked++
 	}
+
 	if j.awaited == 0 {
 		p.joining = nil
 	}

@@ -9,34 +9,38 @@ import (
 )
 
 // memberList is what a node knows of itself and of all other nodes, ascending by ID. A simulation has n² entries, and
-// each exchange reads all of two nodes. So each part of the entries has a slice of its own.
+// each exchange reads the entire lists of two nodes. So the entries are split into parallel slices.
 type memberList struct {
-	versionList     // other nodes and packets share its IDs, so that slice never changes
-	consecutive int // the first IDs are 1 to this; usually all are
-	statuses    []status
-	histories   []history
+	// The slice of IDs is shared with other nodes and with packets, so it is replaced instead of changed.
+	versionList
+
+	// consecutive is the number of IDs at the start of the list that are 1, 2, 3 and so on. Usually all IDs are.
+	consecutive int
+
+	statuses  []status
+	histories []history
 }
 
-// status is what each new heartbeat of a member needs.
+// status is the part of an entry that each new heartbeat of the member reads or changes.
 type status struct {
-	heardAt time.Duration // when its heartbeat last rose
-	meanGap time.Duration // between these times, see config.addArrival
-	gaps    uint32        // that the mean covers
+	heardAt time.Duration // when the member's heartbeat last rose
+	meanGap time.Duration // the mean time between two rises; see config.addArrival
+	gaps    uint32        // the number of gaps that meanGap covers
 
 	state gossip.MemberState // never Suspect
 	cause gossip.Cause
 
-	hasRisen  bool // it is dead, but its heartbeat has risen since then
-	isAwaited bool // the node waits for its answer to finish joining, see join.go
+	hasRisen  bool // the member is dead, but its heartbeat has risen since it was declared dead
+	isAwaited bool // the node needs an answer from the member to finish joining; see join.go
 }
 
-// history is what is seldom needed of a member.
+// history is the part of an entry that is seldom needed. The fields are those of gossip.Member.
 type history struct {
 	since time.Duration
 	by    gossip.NodeID
 }
 
-// member is an entry of the list. It is valid until ensure inserts another one.
+// member points to the parts of one entry of the list. It is valid until ensure inserts another entry.
 type member struct {
 	id gossip.NodeID
 	*version
@@ -48,17 +52,23 @@ func (m member) isKnown() bool { return *m.version != 0 }
 
 func (m member) exported() gossip.Member {
 	return gossip.Member{
-		ID: m.id, Incarnation: m.generation(), Since: m.since, By: m.by, State: m.state, Cause: m.cause,
+		ID:          m.id,
+		Incarnation: m.generation(),
+		Since:       m.since,
+		By:          m.by,
+		State:       m.state,
+		Cause:       m.cause,
 	}
 }
 
 func (l *memberList) at(i int) member {
-	return member{l.ids[i], &l.versions[i], &l.statuses[i], &l.histories[i]}
+	return member{id: l.ids[i], version: &l.versions[i], status: &l.statuses[i], history: &l.histories[i]}
 }
 
 // index returns the position that a member has in the list, or would have.
 func (l *memberList) index(id gossip.NodeID) (i int, found bool) {
-	if i = int(id) - 1; uint(i) < uint(l.consecutive) {
+	i = int(id) - 1
+	if uint(i) < uint(l.consecutive) { // as a uint, the -1 of ID 0 is out of range too
 		return i, true
 	}
 	return slices.BinarySearch(l.ids, id)
@@ -71,13 +81,15 @@ func (l *memberList) find(id gossip.NodeID) (_ member, found bool) {
 	return member{}, false
 }
 
-// ensure returns a member. If the list lacks it, it inserts one of which nothing is known yet.
+// ensure returns the entry of a member. If the list has none, it inserts an entry for a dead, unknown member.
 func (p *phi) ensure(id gossip.NodeID) member {
 	l := &p.list
 	i, found := l.index(id)
 	if !found {
-		p.setIDs(slices.Insert(slices.Clip(l.ids), i, id))
-		l.versions, l.histories = slices.Insert(l.versions, i, 0), slices.Insert(l.histories, i, history{})
+		shared := slices.Clip(l.ids) // without spare capacity, Insert makes a copy
+		p.setIDs(slices.Insert(shared, i, id))
+		l.versions = slices.Insert(l.versions, i, 0)
+		l.histories = slices.Insert(l.histories, i, history{})
 		l.statuses = slices.Insert(l.statuses, i, status{state: gossip.Dead})
 		setListed(&p.dead, id, true)
 	}
@@ -99,10 +111,15 @@ func (p *phi) own() member { return p.ensure(p.self) }
 // setState changes the state of another member, and tells the driver. by is the node that has caused the change,
 // or 0 if this node has detected it.
 func (p *phi) setState(e gossip.MemberEnv, m member, state gossip.MemberState, by gossip.NodeID) {
-	m.state, m.since, m.by, m.cause, m.hasRisen = state, e.Now(), by, gossip.Told, false
+	m.state = state
+	m.since = e.Now()
+	m.by = by
+	m.hasRisen = false
+	m.cause = gossip.Told
 	if by == 0 {
 		m.cause = gossip.NoHeartbeat
 	}
+
 	setListed(&p.live, m.id, state == gossip.Alive)
 	setListed(&p.dead, m.id, state == gossip.Dead)
 	p.watch(m)
@@ -111,7 +128,8 @@ func (p *phi) setState(e gossip.MemberEnv, m member, state gossip.MemberState, b
 
 // setListed adds an ID to an ascending list, or removes it.
 func setListed(list *gossip.PeerList, id gossip.NodeID, isListed bool) {
-	switch i, wasListed := slices.BinarySearch(*list, id); {
+	i, wasListed := slices.BinarySearch(*list, id)
+	switch {
 	case wasListed && !isListed:
 		*list = slices.Delete(*list, i, i+1)
 	case !wasListed && isListed:
@@ -145,7 +163,11 @@ func (p *phi) Member(id gossip.NodeID) (gossip.Member, bool) {
 
 func (p *phi) Members(yield func(gossip.Member) bool) {
 	for i := range p.list.ids {
-		if m := p.list.at(i); m.isKnown() && m.id != p.self && !yield(m.exported()) {
+		m := p.list.at(i)
+		if !m.isKnown() || m.id == p.self {
+			continue
+		}
+		if !yield(m.exported()) {
 			return
 		}
 	}

@@ -8,31 +8,46 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// merge takes the states of a packet that are newer than those of the node. listed is the members that it names.
+// merge adopts the states of a body that are newer than the node's own. listed is the MemberPacket.List of the packet.
+//
+// Runs of states without an extra take the fast path, mergeHeartbeats. The state that ends a run goes to mergeState.
 func (p *phi) merge(e gossip.MemberEnv, from gossip.NodeID, body *Body, listed []gossip.Descriptor) {
 	ids, versions, extras := body.states.ids, body.states.versions, body.extras
-	for k, end := 0, -1; k < len(ids); k++ { // end is the position of the next extra
-		if end < k {
-			if end = len(ids); len(extras) > 0 {
-				end = k + slices.Index(ids[k:], extras[0].id)
+	nextExtra := -1 // the position of the next state that has an extra, or len(ids) if there is none
+	for k := 0; k < len(ids); k++ {
+		if nextExtra < k {
+			nextExtra = len(ids)
+			if len(extras) > 0 {
+				nextExtra = k + slices.Index(ids[k:], extras[0].id)
 			}
 		}
-		if k += p.mergeHeartbeats(ids[k:end], versions[k:end], e.Now()); k < len(ids) {
-			var x extra
-			x, extras = takeExtra(extras, ids[k])
-			p.mergeState(e, from, versions[k], x, listed)
+
+		k += p.mergeHeartbeats(ids[k:nextExtra], versions[k:nextExtra], e.Now())
+		if k == len(ids) {
+			return
 		}
+
+		var x extra
+		x, extras = takeExtra(extras, ids[k])
+		p.mergeState(e, from, versions[k], x, listed)
 	}
 }
 
-// mergeHeartbeats is mergeState for the usual states, which only raise the heartbeat of a live member, or are not new.
-// It stops at the first other one, and returns its position.
+// mergeHeartbeats is a fast mergeState for the usual states, which either are not new or only raise the heartbeat of a
+// live member. It stops at the first state of another sort, and returns the number of states that it has handled.
 func (p *phi) mergeHeartbeats(ids []gossip.NodeID, versions []version, now time.Duration) int {
-	cfg, self, leastGap := p.cfg, p.self, p.worst.meanGap
+	cfg, self := p.cfg, p.self
+	minGap := p.worst.meanGap
+
+	// A member with a consecutive ID is at the position ID - 1. Slices of equal length save bounds checks.
 	known := p.list.versions[:p.list.consecutive]
-	statuses, versions, k := p.list.statuses[:len(known)], versions[:len(ids)], 0
+	statuses := p.list.statuses[:len(known)]
+	versions = versions[:len(ids)]
+
+	k := 0
 	for ; k < len(ids); k++ {
-		i, v := uint(ids[k])-1, versions[k]
+		i := uint(ids[k]) - 1
+		v := versions[k]
 		if i >= uint(len(known)) || ids[k] == self {
 			break
 		}
@@ -43,25 +58,37 @@ func (p *phi) mergeHeartbeats(ids []gossip.NodeID, versions []version, now time.
 		if !v.continues(known[i]) || s.state != gossip.Alive {
 			break
 		}
+
 		known[i] = v
 		cfg.addArrival(s, now)
-		leastGap = min(leastGap, s.meanGap)
+		minGap = min(minGap, s.meanGap)
 	}
-	p.worst.meanGap = leastGap
+
+	p.worst.meanGap = minGap
 	return k
 }
 
+// mergeState adopts the state of one member, which consists of v and x, if it is newer than the node's own.
 func (p *phi) mergeState(e gossip.MemberEnv, from gossip.NodeID, v version, x extra, listed []gossip.Descriptor) {
-	switch m, found := p.list.find(x.id); {
-	case x.id == p.self:
+	if x.id == p.self {
 		p.supersede(e, v)
-	case found && v <= *m.version:
-	case found && v.generation() == m.generation():
+		return
+	}
+
+	m, found := p.list.find(x.id)
+	if found && v <= *m.version {
+		return
+	}
+	if found && v.generation() == m.generation() {
 		*m.version = v
 		p.cfg.addArrival(m.status, e.Now())
 		p.watch(m)
 		p.noteRise(e, from, m, x.hasLeft)
-	case x.tokens != nil && !isForged(v, e.Now()) && isListed(listed, x.id):
+		return
+	}
+
+	// The member is new, or has a new generation.
+	if x.tokens != nil && !isForged(v, e.Now()) && isListed(listed, x.id) {
 		p.replace(e, from, v, x)
 	}
 }
@@ -73,39 +100,50 @@ func isListed(list []gossip.Descriptor, id gossip.NodeID) bool {
 	return found
 }
 
-// isForged reports whether a generation is higher than any that a process can have. If nodes accepted the
-// largest one, its member could never supersede it.
+// isForged reports whether the generation of a version is higher than any that a process can have. If nodes accepted
+// the largest possible generation for a member, that member could never supersede it.
 func isForged(v version, now time.Duration) bool {
-	return int64(v.generation()) > int64((now+gossip.MaxClockLead)/time.Second)
+	maxGeneration := int64((now + gossip.MaxClockLead) / time.Second)
+	return int64(v.generation()) > maxGeneration
 }
 
-// replace takes the state of a new member, or of a new generation.
+// replace adopts the state of a new member, or of a member's new generation.
 func (p *phi) replace(e gossip.MemberEnv, from gossip.NodeID, v version, x extra) {
 	m := p.ensure(x.id)
-	wasKnown, wasRunning := m.isKnown(), m.state == gossip.Alive && m.generation() != founderGeneration
+	wasKnown := m.isKnown()
+	wasRunning := m.state == gossip.Alive && m.generation() != founderGeneration
+
 	*m.version = v
 	p.setTokens(m.id, x.tokens)
-	if m.heardAt = e.Now(); m.state != gossip.Alive {
+	m.heardAt = e.Now()
+	if m.state != gossip.Alive {
 		p.cfg.restartArrivals(m.status, e.Now())
 	}
 	p.watch(m)
+
 	if !wasKnown {
-		m.since, m.by, m.cause = e.Now(), 0, gossip.Unconfirmed
+		m.since = e.Now()
+		m.by = 0
+		m.cause = gossip.Unconfirmed
 		if !p.cfg.echo && !x.hasLeft && from != m.id {
 			return // the state may be of a member that died long ago, so the heartbeat has to rise first
 		}
 	}
+
 	p.noteRise(e, from, m, x.hasLeft)
 	if wasRunning && m.state == gossip.Alive {
-		m.since, m.by, m.cause = e.Now(), 0, gossip.Restarted
+		m.since = e.Now()
+		m.by = 0
+		m.cause = gossip.Restarted
 		e.Notify(m.exported())
 	}
 }
 
-// supersede raises the generation of the node above a version of it that another node has. That version is from
-// an earlier process which started in the same second, or before the clock was set back.
+// supersede raises the node's own generation if another node has a newer version of this node. Such a version is from
+// an earlier process, which started in the same second or before the clock was set back.
 func (p *phi) supersede(e gossip.MemberEnv, theirs version) {
-	if own := p.own(); theirs > *own.version && !isForged(theirs, e.Now()) {
+	own := p.own()
+	if theirs > *own.version && !isForged(theirs, e.Now()) {
 		*own.version = newVersion(theirs.generation()+1, own.heartbeat())
 	}
 }

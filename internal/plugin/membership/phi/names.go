@@ -18,10 +18,17 @@ func otherNames() gossip.NameTable {
 			"tokens":    {"num_tokens", ""},
 		},
 		Advice: map[string]string{
-			"cassandra.fd_max_interval_ms": maxGap, "fd_max_interval_ms": maxGap, "max_interval": maxGap,
-			"cassandra.fd_initial_value_ms": initialGap, "fd_initial_value_ms": initialGap,
-			"initial_interval":                initialGap,
-			"cassandra.max_local_pause_in_ms": maxPause, "max_local_pause_in_ms": maxPause,
+			"cassandra.fd_max_interval_ms": maxGap,
+			"fd_max_interval_ms":           maxGap,
+			"max_interval":                 maxGap,
+
+			"cassandra.fd_initial_value_ms": initialGap,
+			"fd_initial_value_ms":           initialGap,
+			"initial_interval":              initialGap,
+
+			"cassandra.max_local_pause_in_ms": maxPause,
+			"max_local_pause_in_ms":           maxPause,
+
 			"seed_nodes":         "phi_seeds is the number of seed nodes; they are the contacts with the lowest IDs",
 			"replication_factor": "the ring stores no values; gossip locate --replicas sets the length of its lists",
 		},

@@ -19,24 +19,25 @@ type config struct {
 	echo, datagrams                        bool
 	likeChitchat                           bool
 
-	lastIDs     []gossip.NodeID // see setIDs
-	usualTokens map[gossip.NodeID]*tokens
+	lastIDs     []gossip.NodeID           // the slice of IDs that nodes share; see setIDs
+	usualTokens map[gossip.NodeID]*tokens // the cache of usualTokensOf
 	workspace   workspace
-	risen       versionList // see takeHeartbeats
+	risen       versionList // scratch memory of takeHeartbeats
 }
 
-// The systems whose heartbeats, transport and packet sizes the membership can have.
+// The systems whose heartbeat rules, transport and packet sizes the membership can model.
 const (
 	cassandra = "cassandra"
 	chitchat  = "chitchat"
 )
 
-// maxTokens is the most tokens that a node can have. It is Cassandra's limit for num_tokens.
+// maxTokens is the maximum number of tokens of a node. It is Cassandra's limit for num_tokens.
 const maxTokens = 1536
 
 // Membership is the row of the membership phi.
 var Membership = gossip.MembershipInfo{
-	Name: "phi", Summary: "every node gossips heartbeats and judges all members by phi accrual",
+	Name:    "phi",
+	Summary: "every node gossips heartbeats and judges all members by phi accrual",
 	Doc: `
 In each cycle a node raises its heartbeat, and exchanges the heartbeats of all members with a random one
 (SYN, ACK, ACK2). It declares a member dead when phi exceeds a threshold. Phi is the time since the member's
@@ -48,28 +49,39 @@ other, regardless of the topology. All live members are peers.`[1:],
 	Params:   params(),
 	Packets:  []*gossip.PacketKind{Syn, Ack, Ack2, Echo, Echoed},
 	Metrics: []gossip.Metric{{
-		Name: "phi_mean_gap", Unit: "s",
-		Doc: "mean gap between two arrivals of a live member's heartbeat, as the detector estimates it",
+		Name: "phi_mean_gap",
+		Unit: "s",
+		Doc:  "mean gap between two arrivals of a live member's heartbeat, as the detector estimates it",
 	}},
 	OtherNames: otherNames(),
 	Prepare:    prepare,
 }
 
-// warmupCycles is long enough for Cassandra's initial gap to change the mean gap by less than 1 %.
+// warmupCycles is a warm-up after which Cassandra's initial gap changes the mean gap by less than 1 %.
 const warmupCycles = 100
 
 func prepare(v param.Values) (gossip.MembershipSetup, error) {
-	const pairBytes, bytesPerPartner, timePerPartner = 140, 60, 80 * time.Nanosecond // measured
+	// The measured cost of a simulation, for each ordered pair of nodes.
+	const (
+		pairBytes       = 140
+		bytesPerPartner = 60
+		timePerPartner  = 80 * time.Nanosecond
+	)
+
 	cfg := newConfig(v)
 	setup := gossip.MembershipSetup{
-		New:    func(contacts gossip.Peers) gossip.Membership { return &phi{cfg: cfg, contacts: contacts} },
-		Period: cfg.interval, SettlePeriods: warmupCycles, SystemSize: cassandraSize,
+		New:              func(contacts gossip.Peers) gossip.Membership { return &phi{cfg: cfg, contacts: contacts} },
+		Period:           cfg.interval,
+		SettlePeriods:    warmupCycles,
+		SystemSize:       cassandraSize,
 		LongestDetection: cfg.longestDetection,
-		PairBytes:        pairBytes, PairBytesSent: bytesPerPartner * cfg.fanout,
-		PairTime:      timePerPartner * time.Duration(cfg.fanout),
-		ListExchanges: cfg.fanout,
-		Detector:      gossip.Detector{Threshold: cfg.threshold},
+		PairBytes:        pairBytes,
+		PairBytesSent:    bytesPerPartner * cfg.fanout,
+		PairTime:         timePerPartner * time.Duration(cfg.fanout),
+		ListExchanges:    cfg.fanout,
+		Detector:         gossip.Detector{Threshold: cfg.threshold},
 	}
+
 	if cfg.likeChitchat {
 		setup.SystemSize = chitchatSize
 	} else if cfg.threshold < 5 || cfg.threshold > 16 {
@@ -84,6 +96,7 @@ func params() []param.Param {
 		p.Unit = "cycles"
 		return p
 	}
+
 	return []param.Param{
 		param.NewDuration("interval", "1s", "time between a node's cycles", source),
 		param.NewInteger("fanout", "1", 1, 64, "number of live members that a node contacts in each cycle", source),
@@ -114,15 +127,25 @@ func params() []param.Param {
 }
 
 func newConfig(v param.Values) *config {
-	interval, isChitchat := v.Duration("interval"), v.Choice("system") == chitchat
+	interval := v.Duration("interval")
+	isChitchat := v.Choice("system") == chitchat
 	cfg := &config{
-		interval: interval, maxPause: v.Duration("max_pause"),
-		maxGap: interval * time.Duration(v.Int("max_gap")), initialGap: interval * time.Duration(v.Int("initial_gap")),
-		fanout: v.Int("fanout"), seeds: v.Int("seeds"), tokens: v.Int("tokens"), tokenSeed: uint64(v.Int("token_seed")),
-		window: uint32(v.Int("window")), initialGaps: uint32(v.Int("initial_gaps")),
-		threshold: v.Float("threshold"), gapsPerPhi: 1,
-		echo: v.Bool("echo"), datagrams: isChitchat, likeChitchat: isChitchat,
-		usualTokens: make(map[gossip.NodeID]*tokens),
+		interval:     interval,
+		maxPause:     v.Duration("max_pause"),
+		maxGap:       interval * time.Duration(v.Int("max_gap")),
+		initialGap:   interval * time.Duration(v.Int("initial_gap")),
+		fanout:       v.Int("fanout"),
+		seeds:        v.Int("seeds"),
+		tokens:       v.Int("tokens"),
+		tokenSeed:    uint64(v.Int("token_seed")),
+		window:       uint32(v.Int("window")),
+		initialGaps:  uint32(v.Int("initial_gaps")),
+		threshold:    v.Float("threshold"),
+		gapsPerPhi:   1,
+		echo:         v.Bool("echo"),
+		datagrams:    isChitchat,
+		likeChitchat: isChitchat,
+		usualTokens:  make(map[gossip.NodeID]*tokens),
 	}
 	if v.Bool("ln10") {
 		cfg.gapsPerPhi = math.Ln10

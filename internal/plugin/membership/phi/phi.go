@@ -13,17 +13,18 @@ type phi struct {
 	cfg      *config
 	self     gossip.NodeID
 	contacts gossip.Peers
-	seeds    gossip.PeerList // without the node itself
-	list     memberList
-	live     gossip.PeerList // the other members that are alive, ascending
-	dead     gossip.PeerList // ascending, with the contacts of which nothing is known
-	joining  *joining        // nil once the node has joined
+	seeds    gossip.PeerList // the seed nodes, without the node itself
 
-	otherTokens map[gossip.NodeID]*tokens // of the members that do not have the usual ones
+	list    memberList
+	live    gossip.PeerList // the other members that are alive, ascending
+	dead    gossip.PeerList // the dead members and the contacts of which nothing is known, ascending
+	joining *joining        // nil once the node has joined
+
+	otherTokens map[gossip.NodeID]*tokens // the tokens of the members for which usualTokensOf is wrong
 
 	cycle      gossip.Alarm
-	quietUntil time.Duration // the node declares no member dead before, because it was paused
-	worst      status        // see watch
+	quietUntil time.Duration // the time before which no member is declared dead; see notePause
+	worst      status        // a status whose phi is at least that of any member; see watch
 }
 
 func (p *phi) Join(e gossip.MemberEnv, isLate bool) {
@@ -34,45 +35,60 @@ func (p *phi) Join(e gossip.MemberEnv, isLate bool) {
 	}
 	all := slices.Clone(others)
 	setListed(&all, p.self, true)
-	p.setIDs(all)
-	l := &p.list
-	l.versions, l.statuses, l.histories = make([]version, len(all)), make([]status, len(all)), make([]history, len(all))
-	for i := range all {
-		switch m := l.at(i); {
-		case m.id == p.self:
-			*m.version = newVersion(max(uint32(e.Now()/time.Second), founderGeneration+1), 0)
-		case isLate:
-			m.state = gossip.Dead
-		default:
-			*m.version, m.since = newVersion(founderGeneration, 0), e.Now()
-			p.cfg.restartArrivals(m.status, e.Now())
-		}
-	}
+	p.initList(e, all, isLate)
+
 	for _, id := range all[:min(p.cfg.seeds, len(all))] {
 		if id != p.self {
 			p.seeds = append(p.seeds, id)
 		}
 	}
 	p.cycle.Set(e, view.PeriodTimer, e.Within(p.cfg.interval))
+
 	if !isLate {
 		p.live = others
 		return
 	}
-	p.dead, p.joining = others, new(joining)
+	p.dead = others
+	p.joining = new(joining)
 	p.continueJoining(e)
 }
 
-// departureFanout is the number of members that a leaving node tells. It cannot gossip for a while afterwards,
-// as a decommissioned Cassandra node does.
+// initList creates the entries of the node itself and of its contacts. A late node knows nothing about its contacts
+// yet, but the nodes that start a network assume that all of them are alive.
+func (p *phi) initList(e gossip.MemberEnv, ids []gossip.NodeID, isLate bool) {
+	p.setIDs(ids)
+	l := &p.list
+	l.versions = make([]version, len(ids))
+	l.statuses = make([]status, len(ids))
+	l.histories = make([]history, len(ids))
+
+	for i := range ids {
+		m := l.at(i)
+		switch {
+		case m.id == p.self:
+			generation := max(uint32(e.Now()/time.Second), founderGeneration+1)
+			*m.version = newVersion(generation, 0)
+		case isLate:
+			m.state = gossip.Dead
+		default:
+			*m.version = newVersion(founderGeneration, 0)
+			m.since = e.Now()
+			p.cfg.restartArrivals(m.status, e.Now())
+		}
+	}
+}
+
+// departureFanout is the number of members that a leaving node tells. Unlike a decommissioned Cassandra node, the node
+// cannot keep gossiping for a while afterwards.
 const departureFanout = 8
 
-// Quit tells some members that the node leaves. Their gossip tells the others.
+// Quit tells some members that the node is leaving. Their gossip tells the others.
 func (p *phi) Quit(e gossip.MemberEnv) {
 	p.own().state = gossip.Left
 	p.sendLastHeartbeat(e, e.DrawSome(&p.live, departureFanout, 0))
 }
 
-// ShutDown implements gossip.TokenKeeper. Cassandra tells all live members, and chitchat none.
+// ShutDown implements gossip.TokenKeeper. Cassandra announces a shutdown to all live members, but chitchat to none.
 func (p *phi) ShutDown(e gossip.MemberEnv) {
 	if !p.cfg.likeChitchat {
 		p.sendLastHeartbeat(e, p.live)
@@ -82,8 +98,10 @@ func (p *phi) ShutDown(e gossip.MemberEnv) {
 func (p *phi) sendLastHeartbeat(e gossip.MemberEnv, to []gossip.NodeID) {
 	own := p.own()
 	*own.version |= lastHeartbeat
+
 	i, _ := p.list.index(p.self)
-	r := p.statesAt([]int32{int32(i)}, make([]version, i+1))
+	theirs := make([]version, i+1) // all 0, so that the state is complete even for a node that does not know this one
+	r := p.statesAt([]int32{int32(i)}, theirs)
 	for _, id := range to {
 		p.sendReply(e, id, Ack2, r)
 	}
@@ -94,33 +112,44 @@ func (p *phi) TimerFired(e gossip.MemberEnv, timer gossip.Timer) {
 	if timer != view.PeriodTimer || !p.cycle.Due(e) {
 		return
 	}
+
 	p.cycle.Set(e, view.PeriodTimer, e.Now()+p.cfg.interval)
-	*p.own().version++
+	*p.own().version++ // raises the heartbeat
 	p.sendSyn(e, p.drawPartners(e)...)
+
 	p.notePause(e.Now(), e.Now()-dueAt)
 	p.convict(e)
 	p.expireJoinRequests(e)
 }
 
-// drawPartners returns the members that get a Syn in this cycle: live ones, and with some probability a dead one
-// and a seed node. The probabilities are such that all nodes together contact each of those about once.
+// drawPartners returns the members that get a Syn in this cycle: live members, and with some probability a dead member
+// and a seed node. The probabilities are such that all nodes together contact each dead member and each seed node about
+// once per cycle.
 func (p *phi) drawPartners(e gossip.MemberEnv) []gossip.NodeID {
 	partners := e.DrawSome(&p.live, p.cfg.fanout, 0)
 	hasSeed := slices.ContainsFunc(partners, func(id gossip.NodeID) bool { return slices.Contains(p.seeds, id) })
-	if len(p.dead) > 0 && e.Rand().IntN(len(p.live)+1) < len(p.dead) {
+
+	live, dead := len(p.live), len(p.dead)
+	if dead > 0 && withChance(e, dead, live+1) {
 		partners = append(partners, e.DrawOne(&p.dead))
 	}
-	if len(p.seeds) > 0 && (!hasSeed || len(p.live) < len(p.seeds)) &&
-		(len(p.live) == 0 || e.Rand().IntN(len(p.live)+len(p.dead)) < len(p.seeds)) {
+
+	seeds := len(p.seeds)
+	needsSeed := seeds > 0 && (!hasSeed || live < seeds)
+	if needsSeed && (live == 0 || withChance(e, seeds, live+dead)) {
 		partners = append(partners, e.DrawOne(&p.seeds))
 	}
 	return partners
 }
 
+// withChance draws a random number, and returns true with the probability k/n.
+func withChance(e gossip.MemberEnv, k, n int) bool { return e.Rand().IntN(n) < k }
+
 func (p *phi) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossip.Packet) {
 	if p.cfg.likeChitchat {
-		*p.own().version++
+		*p.own().version++ // raises the heartbeat
 	}
+
 	switch packet.Kind {
 	case Syn:
 		p.receiveSyn(e, from, BodyOf(packet))
@@ -132,7 +161,8 @@ func (p *phi) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossip.Pac
 		p.merge(e, from, BodyOf(packet), packet.Control.Members.List)
 	case Echo:
 		if m, found := p.findOther(from); found && m.heartbeat() == lastHeartbeat {
-			p.sendSyn(e, from) // it has started again; in a quick rolling restart, gossip would be too late
+			// The member has started again. In a quick rolling restart, gossip would bring that news too late.
+			p.sendSyn(e, from)
 		}
 		e.SendMembers(from, Echoed, gossip.MemberPacket{Datagram: p.cfg.datagrams})
 	case Echoed:

@@ -10,14 +10,15 @@ const mtu = 1500
 // cassandraSize is gossip.MembershipSetup.SystemSize for Cassandra 4.
 func cassandraSize(p *gossip.Packet, _ int) int {
 	const (
-		envelope = 25 // the header of a message, and its frame; an estimate
-		names    = 59 // of the cluster and of the partitioner, as in the default cassandra.yaml
-		count    = 4  // before a list
+		envelope = 25 // the header and the frame of a message; an estimate
+		names    = 59 // the names of the cluster and of the partitioner, as in the default cassandra.yaml
+		count    = 4  // the length that precedes a list
 		address  = 7
-		digest   = address + 4 + 4         // with the generation and the version
-		state    = address + 4 + 4 + count // the same, and no application state
+		digest   = address + 4 + 4         // an address, a generation and a version
+		state    = address + 4 + 4 + count // like a digest, plus an empty list of application state
 		token    = 4 + 8
 	)
+
 	size := envelope
 	switch p.Kind {
 	case Syn:
@@ -27,6 +28,7 @@ func cassandraSize(p *gossip.Packet, _ int) int {
 	case Ack2:
 		size += count
 	}
+
 	if body, hasBody := p.Control.Body.(*Body); hasBody {
 		size += digest*len(body.digest.ids) + state*len(body.states.ids) + token*body.countTokens()
 	}
@@ -42,15 +44,16 @@ func (b *Body) countTokens() (count int) {
 	return count
 }
 
-// chitchatSize is gossip.MembershipSetup.SystemSize for chitchat. It carries the heartbeats in its digests, and
-// sends a whole digest in both of the first two packets. IP fragments these datagrams.
+// chitchatSize is gossip.MembershipSetup.SystemSize for chitchat. Chitchat carries the heartbeats in its digests, and
+// sends a whole digest in both the Syn and the Ack. IP splits these datagrams into fragments.
 func chitchatSize(p *gossip.Packet, nodes int) int {
 	const (
-		envelope = 20             // with the name of the cluster; an estimate
+		envelope = 20             // the header, including the name of the cluster; an estimate
 		identity = 2 + 10 + 8 + 7 // a name of 10 bytes, the generation and the address
-		digest   = identity + 3*8 // with the heartbeat and two versions
+		digest   = identity + 3*8 // an identity, the heartbeat and two versions
 		ipHeader = 20
 	)
+
 	size := gossip.UDPHeaders - ipHeader + envelope
 	if p.Kind == Syn || p.Kind == Ack {
 		size += digest * nodes

@@ -8,7 +8,7 @@ import (
 	"gossip/internal/core/ring"
 )
 
-// tokens is the positions of a member on the ring, ascending. They never change, so simulated nodes share them.
+// tokens holds the positions of a member on the ring, ascending. They never change, so simulated nodes share them.
 type tokens []uint64
 
 // Tokens implements gossip.TokenKeeper.
@@ -28,43 +28,53 @@ func (p *phi) tokensOf(id gossip.NodeID) *tokens {
 
 // setTokens stores the tokens that a member has announced.
 func (p *phi) setTokens(id gossip.NodeID, t *tokens) {
-	if usual := p.cfg.usualTokensOf(id); t == usual || slices.Equal(*t, *usual) {
+	usual := p.cfg.usualTokensOf(id)
+	if t == usual || slices.Equal(*t, *usual) {
 		delete(p.otherTokens, id)
 		return
 	}
+
 	if p.otherTokens == nil {
 		p.otherTokens = make(map[gossip.NodeID]*tokens)
 	}
 	p.otherTokens[id] = t
 }
 
-// usualTokensOf returns the tokens of a member that has the same parameters, as the nodes of a network do. So a node
-// can compute the tokens of a contact that it has not heard yet.
+// usualTokensOf returns the tokens that a member has if it uses the same parameters as this node, as the nodes of a
+// network do. So a node can compute the tokens of a contact that it has not heard from yet.
 func (c *config) usualTokensOf(id gossip.NodeID) *tokens {
 	t := c.usualTokens[id]
 	if t == nil {
-		t = new(tokens(ring.Tokens(c.tokenSeed, id, c.tokens)))
+		drawn := tokens(ring.Tokens(c.tokenSeed, id, c.tokens))
+		t = &drawn
 		c.usualTokens[id] = t
 	}
 	return t
 }
 
 // TokenOwners implements gossip.TokenKeeper. It includes the contacts of which nothing is known yet, so a node
-// that restarts has the whole ring at once. A Cassandra node reads it from its disk.
+// that restarts has the whole ring at once. A Cassandra node reads the ring from its disk.
 func (p *phi) TokenOwners(yield func(gossip.NodeID) bool) {
 	for i, id := range p.list.ids {
-		if p.list.statuses[i].state != gossip.Left && !yield(id) {
+		if p.list.statuses[i].state == gossip.Left {
+			continue
+		}
+		if !yield(id) {
 			return
 		}
 	}
 }
 
-// Evict implements gossip.TokenKeeper. Like nodetool removenode, it gossips a new generation of the member in
-// which that has left. The generation is above that of any process that has started so far, because other nodes
-// may know a later one than this node.
+// Evict implements gossip.TokenKeeper. Like nodetool removenode, it gossips a new generation of the member, in which
+// the member has left. That generation is above the generation of any process that has started so far, because other
+// nodes may know a later generation than this node does.
 func (p *phi) Evict(e gossip.MemberEnv, id gossip.NodeID) {
-	if m := p.ensure(id); id != p.self && m.state != gossip.Left {
-		*m.version = newVersion(max(m.generation(), uint32(e.Now()/time.Second))+1, lastHeartbeat)
-		p.setState(e, m, gossip.Left, p.self)
+	m := p.ensure(id)
+	if id == p.self || m.state == gossip.Left {
+		return
 	}
+
+	latest := max(m.generation(), uint32(e.Now()/time.Second))
+	*m.version = newVersion(latest+1, lastHeartbeat)
+	p.setState(e, m, gossip.Left, p.self)
 }

@@ -9,9 +9,9 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// version says how recent the state of a member is. It consists of a generation, which rises with each start of the
-// member, and a heartbeat, which rises in each of its cycles, and with chitchat for each packet that it gets. A newer
-// version is a larger number, and 0 is that of an unknown member.
+// version says how recent the state of a member is. Its high 32 bits are a generation, which rises with each start of
+// the member. Its low 32 bits are a heartbeat, which rises in each of the member's cycles, and with chitchat also for
+// each packet that the member receives. A newer version is a larger number. An unknown member has the version 0.
 type version uint64
 
 func newVersion(generation, heartbeat uint32) version {
@@ -21,18 +21,20 @@ func newVersion(generation, heartbeat uint32) version {
 func (v version) generation() uint32 { return uint32(v >> 32) }
 func (v version) heartbeat() uint32  { return uint32(v) }
 
-// The generations that no process has. That of a process is the Unix time of its start, in seconds.
+// The generation of a process is the Unix time of its start, in seconds. No process has one of these generations.
 const (
-	// unknownGeneration is that of a contact of a late node, until the node hears of it.
+	// unknownGeneration is the generation that a late node gives a contact until it hears of that contact.
 	unknownGeneration = 0
-	// founderGeneration is the one that the nodes which start a network assume for each other.
+	// founderGeneration is the generation that the nodes which start a network assume for each other.
 	founderGeneration = 1
 )
 
-// lastHeartbeat is that of a process that has shut down or left. No heartbeat that is still spreading exceeds it.
+// lastHeartbeat is the heartbeat of a process that has shut down or left. No heartbeat that is still spreading can
+// exceed it.
 const lastHeartbeat = math.MaxUint32
 
-// continues reports whether a newer version says no more than that the process of an older one still runs.
+// continues reports whether v differs from an older version only by an ordinary heartbeat, so that it merely shows that
+// the same process is still running.
 func (v version) continues(older version) bool {
 	return v.generation() == older.generation() && v.heartbeat() != lastHeartbeat
 }
@@ -44,7 +46,8 @@ type versionList struct {
 }
 
 func (l *versionList) add(id gossip.NodeID, v version) {
-	l.ids, l.versions = append(l.ids, id), append(l.versions, v)
+	l.ids = append(l.ids, id)
+	l.versions = append(l.versions, v)
 }
 
 // appendItem appends the text of the i-th item, after a comma unless it is the first.
@@ -53,25 +56,46 @@ func (l *versionList) appendItem(text []byte, i int) []byte {
 		text = append(text, ',')
 	}
 	text = strconv.AppendUint(text, uint64(l.ids[i]), 10)
-	text = strconv.AppendUint(append(text, ':'), uint64(l.versions[i].generation()), 10)
-	return strconv.AppendUint(append(text, ':'), uint64(l.versions[i].heartbeat()), 10)
+	text = append(text, ':')
+	text = strconv.AppendUint(text, uint64(l.versions[i].generation()), 10)
+	text = append(text, ':')
+	return strconv.AppendUint(text, uint64(l.versions[i].heartbeat()), 10)
 }
 
 // textSize returns the length of what appendItem writes for all items.
 func (l *versionList) textSize() int {
-	size := len(l.ids)*len("::") + max(len(l.ids)-1, 0)
-	for rest, least := l.ids, gossip.NodeID(1); len(rest) > 0; least *= 10 {
-		shorter, _ := slices.BinarySearch(rest, least)
-		rest = rest[shorter:]
-		size += len(rest) // each of these IDs has one more digit
+	colons := len(l.ids) * len("::")
+	commas := max(len(l.ids)-1, 0)
+	return colons + commas + countIDDigits(l.ids) + countVersionDigits(l.versions)
+}
+
+// countIDDigits returns the total number of decimal digits in ascending IDs. An ID has one digit for each power of ten
+// that it reaches.
+func countIDDigits(ids []gossip.NodeID) (digits int) {
+	for power := gossip.NodeID(1); len(ids) > 0; power *= 10 {
+		below, _ := slices.BinarySearch(ids, power)
+		ids = ids[below:]
+		digits += len(ids)
 	}
-	for rest := l.versions; len(rest) > 0; { // nearly all versions have as many digits as the one before
-		generation, heartbeat := decimal.RangeOf(rest[0].generation()), decimal.RangeOf(rest[0].heartbeat())
-		count := 1
-		for count < len(rest) && generation.Has(rest[count].generation()) && heartbeat.Has(rest[count].heartbeat()) {
-			count++
+	return digits
+}
+
+// countVersionDigits returns the total number of decimal digits in the generations and the heartbeats. Nearly every
+// version has as many digits as the version before it, so the function counts runs of such versions.
+func countVersionDigits(versions []version) (digits int) {
+	for len(versions) > 0 {
+		generations := decimal.RangeOf(versions[0].generation())
+		heartbeats := decimal.RangeOf(versions[0].heartbeat())
+		run := 1
+		for _, v := range versions[1:] {
+			if !generations.Has(v.generation()) || !heartbeats.Has(v.heartbeat()) {
+				break
+			}
+			run++
 		}
-		size, rest = size+count*(generation.Len+heartbeat.Len), rest[count:]
+
+		digits += run * (generations.Len + heartbeats.Len)
+		versions = versions[run:]
 	}
-	return size
+	return digits
 }
