@@ -8,13 +8,14 @@ import (
 	"gossip/internal/plugin/membership/view"
 )
 
-// Skipping silent members does not always connect the rings: the one working link between two groups
-// need not join neighbors. Bridges do.
+// Skipping silent members does not always connect the rings, because the only working link between two groups of nodes
+// may be between two nodes that are not ring neighbors. A bridge is an additional link for that case.
 //
-// In each packet, a node names its witness for the receiver: of its peers on the shorter arc of the first
-// ring between the two, the one nearest to the receiver. Two nodes link if neither reaches the witness of the
-// other. So two nodes that reach each other are either peers, or one has a peer that is nearer to the other
-// and reaches it. By induction over the distance, the overlay connects them.
+// In each packet, a node names its witness for the receiver. To choose the witness, the node looks at its peers on the
+// shorter arc of the first ring between itself and the receiver, and takes the peer nearest to the receiver. Two nodes
+// open a bridge if neither can reach the other's witness. So two nodes that can reach each other are either peers, or
+// one of them has a peer that is nearer to the other node and can reach it. By induction over the distance, the overlay
+// connects the two nodes.
 
 // bridge is a possible link to a member whose witness the node may be unable to reach. It is removed when the
 // witness answers.
@@ -22,11 +23,11 @@ type bridge struct {
 	id       gossip.NodeID
 	asked    bool // a Neighbor request was sent in this period
 	witness  gossip.NodeID
-	isNeeded bool          // this witness, or an earlier one, is silent
+	isNeeded bool          // the member's current witness is silent, or an earlier witness was
 	nextAsk  time.Duration // the earliest time of the next request after a refusal
 }
 
-// refusalPeriods is how long a node does not repeat a refused request for a bridge, in protocol periods.
+// refusalPeriods is the number of protocol periods that a node waits before it repeats a refused request for a bridge.
 const refusalPeriods = 30
 
 func (r *rings) findBridge(id gossip.NodeID) int {
@@ -38,29 +39,46 @@ func (r *rings) witnessFor(e gossip.MemberEnv, id gossip.NodeID) (witness gossip
 	if len(r.peers) == 0 {
 		return 0
 	}
-	there := ringPosition(0, id)
-	nearest, direction := ringPosition(0, e.ID())-there, uint64(1)
-	if -nearest < nearest {
-		nearest, direction = -nearest, -direction
+
+	// Distances are measured from the member, in the direction of the shorter arc to this node. Like the ring, the
+	// unsigned arithmetic wraps around, so -d is the distance in the other direction.
+	origin := ringPosition(0, id)
+	nearest := ringPosition(0, e.ID()) - origin
+	isDownward := -nearest < nearest
+	if isDownward {
+		nearest = -nearest
 	}
+
 	for _, peer := range r.peers {
-		if distance := (ringPosition(0, peer.ID) - there) * direction; distance < nearest && peer.ID != id {
-			witness, nearest = peer.ID, distance
+		distance := ringPosition(0, peer.ID) - origin
+		if isDownward {
+			distance = -distance
+		}
+		if distance < nearest && peer.ID != id {
+			witness = peer.ID
+			nearest = distance
 		}
 	}
 	return witness
 }
 
-// noteWitness starts a check of the witness that a member names. It assumes that a live witness that is not
-// silent is reachable, unless the member requests a bridge.
+// noteWitness starts a check of the witness that a member names. A live witness that is not silent is assumed to be
+// reachable and is not checked, unless the member requests a bridge or already has an entry in r.bridges.
 func (r *rings) noteWitness(e gossip.MemberEnv, from, witness gossip.NodeID, isRequest bool) {
-	i, isSilent := r.findBridge(from), r.reach.isSilent(witness)
-	if witness == e.ID() || i < 0 && !isSilent && !isRequest && r.members.lives(witness) {
+	if witness == e.ID() {
 		return
 	}
+
+	isSilent := r.reach.isSilent(witness)
+	i := r.findBridge(from)
 	if i < 0 {
-		i, r.bridges = len(r.bridges), append(r.bridges, bridge{id: from})
+		if !isSilent && !isRequest && r.members.lives(witness) {
+			return
+		}
+		i = len(r.bridges)
+		r.bridges = append(r.bridges, bridge{id: from})
 	}
+
 	r.bridges[i].witness = witness
 	r.reach.check(e, witness)
 	if isSilent && !r.bridges[i].isNeeded {
@@ -69,16 +87,22 @@ func (r *rings) noteWitness(e gossip.MemberEnv, from, witness gossip.NodeID, isR
 	}
 }
 
-// askForBridges asks the members to which the node needs a bridge, and names its own witnesses.
+// askForBridges sends a Neighbor request to each member to which the node needs a bridge. The request names the node's
+// witness for that member.
 func (r *rings) askForBridges(e gossip.MemberEnv) {
 	for i, b := range r.bridges {
 		isDue := b.isNeeded && !b.asked && e.Now() >= b.nextAsk
-		if isDue && !r.peers.Has(b.id) && r.isUsable(b.id) && !r.isNearest(b.id) {
-			r.bridges[i].asked = true
-			r.reach.check(e, b.id)
-			self := gossip.Descriptor{ID: e.ID(), Accuser: r.witnessFor(e, b.id)}
-			e.SendMembers(b.id, view.Neighbor, gossip.MemberPacket{List: []gossip.Descriptor{self}})
+		if !isDue || r.peers.Has(b.id) {
+			continue
 		}
+		if !r.isUsable(b.id) || r.isNearest(b.id) {
+			continue
+		}
+
+		r.bridges[i].asked = true
+		r.reach.check(e, b.id)
+		self := gossip.Descriptor{ID: e.ID(), Accuser: r.witnessFor(e, b.id)}
+		e.SendMembers(b.id, view.Neighbor, gossip.MemberPacket{List: []gossip.Descriptor{self}})
 	}
 }
 
@@ -90,10 +114,12 @@ func (r *rings) noteRefusal(e gossip.MemberEnv, from gossip.NodeID) {
 	}
 }
 
-// needBridges marks the bridges as needed whose witness has become silent.
+// needBridges is called when a witness has become silent. It marks the bridges with that witness as needed.
 func (r *rings) needBridges(witness gossip.NodeID) {
 	for i := range r.bridges {
-		r.bridges[i].isNeeded = r.bridges[i].isNeeded || r.bridges[i].witness == witness
+		if r.bridges[i].witness == witness {
+			r.bridges[i].isNeeded = true
+		}
 	}
 }
 

@@ -2,11 +2,11 @@ package swim
 
 import "gossip/internal/core/gossip"
 
-// The nodes that start a network know that their contacts live. A node that joins later does not, since some
-// may have died long ago. It probes them like other members, but neither lists them nor tells others of them
-// until it hears that they live, or declares them dead.
+// The nodes that start a network know that their contacts are alive. A node that joins later does not, since some of
+// its contacts may have died long ago. These contacts are unconfirmed until the node hears that they are alive, or
+// declares them dead. The node probes them like other members, but neither lists them nor tells other nodes about them.
 
-// maxAskedContacts is how many unconfirmed contacts a node asks at once.
+// maxAskedContacts is the maximum number of unconfirmed contacts that a node pings at once.
 const maxAskedContacts = 16
 
 // markUnconfirmed marks all contacts as unconfirmed.
@@ -18,7 +18,8 @@ func (s *swim) markUnconfirmed() {
 }
 
 func (s *swim) confirm(id gossip.NodeID) {
-	if delete(s.unconfirmed, id); len(s.unconfirmed) == 0 {
+	delete(s.unconfirmed, id)
+	if len(s.unconfirmed) == 0 {
 		s.unconfirmed = nil // frees its memory
 	}
 }
@@ -27,31 +28,42 @@ func (s *swim) confirm(id gossip.NodeID) {
 // only their sender, because the list of a PingFor names a member that may be dead.
 func (s *swim) confirmContacts(from gossip.NodeID, kind *gossip.PacketKind, p *gossip.MemberPacket) {
 	s.confirm(from)
+	if kind != MemberList {
+		return
+	}
 	for _, d := range p.List {
-		if kind == MemberList && d.State == gossip.Alive {
+		if d.State == gossip.Alive {
 			s.confirm(d.ID)
 		}
 	}
 }
 
 // askContacts pings some of the contacts that are still unconfirmed after a MemberList, and reports whether
-// it has pinged all of them. The list can be incomplete, because its sender may have joined late, too.
+// it has pinged all of them. A MemberList can be incomplete, because its sender may have joined late, too.
 func (s *swim) askContacts(e gossip.MemberEnv) bool {
 	if s.unconfirmed == nil {
 		return true
 	}
-	var open gossip.PeerList
+
+	var pending gossip.PeerList
 	for i := range s.list.contacts.Len() {
-		if id := s.list.contacts.At(i); s.unconfirmed[id] && !s.isSuspected(id) {
-			open = append(open, id)
+		id := s.list.contacts.At(i)
+		if s.unconfirmed[id] && !s.isSuspected(id) {
+			pending = append(pending, id)
 		}
 	}
-	for _, id := range e.DrawSome(&open, maxAskedContacts, 0) {
-		s.askItself(e, gossip.Descriptor{ID: id})
+
+	for _, id := range e.DrawSome(&pending, maxAskedContacts, 0) {
+		s.askDirectly(e, gossip.Descriptor{ID: id})
 	}
-	return len(open) <= maxAskedContacts
+	return len(pending) <= maxAskedContacts
 }
 
 func (s *swim) Members(yield func(gossip.Member) bool) {
-	s.list.all(func(m gossip.Member) bool { return s.unconfirmed[m.ID] || yield(m) })
+	s.list.all(func(m gossip.Member) bool {
+		if s.unconfirmed[m.ID] {
+			return true // skip the member, and go on
+		}
+		return yield(m)
+	})
 }

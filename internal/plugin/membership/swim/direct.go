@@ -6,11 +6,11 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// directPeers is the peers of a node without rings: the members that are neither gone nor silent. A node that
-// reaches few members would otherwise spend nearly all cycles of its protocol on the others.
+// directPeers holds the peers of a node without rings: the members that are neither gone nor silent. If silent members
+// were peers, a node that can reach only a few members would waste nearly all cycles of its protocol on the others.
 type directPeers struct {
 	list    *memberList
-	skipped []int32 // positions in the list, ascending
+	skipped []int32 // the positions in the list of the members that are not peers, ascending
 }
 
 // Len implements gossip.Peers.
@@ -28,12 +28,18 @@ func (s *swim) updatePeers(e gossip.MemberEnv, id gossip.NodeID) {
 		s.rings.update(e, id)
 		return
 	}
+
 	position, known := s.list.positionOf(id)
-	switch i, wasSkipped := slices.BinarySearch(s.direct.skipped, position); {
-	case !known:
-	case wasSkipped && s.isDirectPeer(id):
+	if !known {
+		return
+	}
+
+	i, wasSkipped := slices.BinarySearch(s.direct.skipped, position)
+	isPeer := s.isDirectPeer(id)
+	switch {
+	case wasSkipped && isPeer:
 		s.direct.skipped = slices.Delete(s.direct.skipped, i, i+1)
-	case !wasSkipped && !s.isDirectPeer(id):
+	case !wasSkipped && !isPeer:
 		s.direct.skipped = slices.Insert(s.direct.skipped, i, position)
 	}
 }

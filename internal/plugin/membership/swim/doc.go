@@ -2,10 +2,10 @@
 // DSN 2018): every node knows all members, and detects failures by probing them.
 //
 //   - swim.go handles events and compares lists, probe.go has the probes, and suspicion.go the suspicions.
-//   - news.go receives and sends updates, and queue.go chooses those to send.
-//   - list.go has the list of members, records.go their states, and contacts.go those that a late node has not
+//   - news.go receives and sends updates, and queue.go chooses the updates to send.
+//   - list.go has the list of members, records.go their states, and contacts.go the contacts that a late node has not
 //     confirmed yet.
-//   - roster.go has what the lists of simulated nodes have in common.
+//   - roster.go has the part of the list that simulated nodes share.
 //   - rings.go, bridges.go and direct.go choose the peers.
 //   - reach.go and watch.go find the members that the node cannot reach directly.
 //   - memberlist.go has the rules of hashicorp/memberlist, size.go its packet sizes, and names.go its settings.

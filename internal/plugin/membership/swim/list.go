@@ -9,24 +9,27 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// memberList is all members that a node knows: its contacts, and after them the others. It stores only what
-// differs from "the contacts are alive", since 10,000 simulated nodes know 10,000 members each. As Peers it
-// is the members that are not gone.
+// memberList holds all members that a node knows. Each member has a fixed position: the contacts come first, and the
+// other members follow. Since 10,000 simulated nodes know 10,000 members each, the list stores only what differs from
+// the initial assumption that all contacts are alive. As gossip.Peers, it holds the members that are not gone.
 type memberList struct {
 	contacts     gossip.Peers // ascending
 	contactCount int          // 0 until the node joins
-	roster       *roster      // of the contacts and the node itself; nil if there is none
+	roster       *roster      // the roster of the contacts and the node itself; nil if there is none
 	self         gossip.NodeID
 
-	others   []gossip.NodeID // in the order in which the node learned of them
-	changed  records         // of the members that differ from that, or ever have
-	gone     []int32         // positions of the members that are dead or have left, ascending
-	joinedAt time.Duration   // see Member.Since
+	others   []gossip.NodeID // the members that are not contacts, in the order in which the node learned of them
+	changed  records         // the records of the members that have ever differed from the initial assumption
+	gone     []int32         // the positions of the members that are dead or have left, ascending
+	joinedAt time.Duration   // the Member.Since of the contacts that have no record
 	digest   uint32          // the XOR of digestOf of all members
 
-	// A pass of probes visits all positions in steps of stride. That needs no shuffled list.
-	passSize, passLeft, position, stride int
-	passes                               int // that have begun
+	// A pass of probes visits all positions in steps of stride, so it needs no shuffled copy of the list.
+	passSize int // the size of the list when the current pass began
+	passLeft int // the number of positions that the pass has yet to visit
+	position int // the position that was visited last
+	stride   int // coprime to passSize, so that the pass visits each position once
+	passes   int // the number of passes that have begun
 }
 
 // Len implements gossip.Peers.
@@ -37,6 +40,8 @@ func (l *memberList) At(i int) gossip.NodeID { return l.idAt(positionWithout(l.g
 
 // positionWithout returns the i-th position that is not in skipped, which must be ascending.
 func positionWithout(skipped []int32, i int) int {
+	// skipped[k] - k is the number of positions before skipped[k] that are not skipped. So the search counts the
+	// skipped positions that precede the result.
 	return i + sort.Search(len(skipped), func(k int) bool { return int(skipped[k])-k > i })
 }
 
@@ -65,7 +70,7 @@ func (l *memberList) rosterCount() int {
 	return l.contactCount
 }
 
-// isInRoster reports whether the list has a roster, and a node is one of the contacts in it.
+// isInRoster reports whether the list has a roster, and id is one of the contacts in that roster.
 func (l *memberList) isInRoster(id gossip.NodeID) bool {
 	return l.roster != nil && id != 0 && id != l.self && int(id) <= l.roster.size
 }
@@ -74,16 +79,23 @@ func (l *memberList) isInRoster(id gossip.NodeID) bool {
 // are few if the contacts are nearly all IDs.
 func (l *memberList) findContact(id gossip.NodeID) (position int, found bool) {
 	count := l.contactCount
-	switch {
-	case count == 0:
+	if count == 0 {
 		return 0, false
-	case l.roster != nil && id < l.self:
-		return int(id) - 1, l.isInRoster(id)
-	case l.roster != nil:
+	}
+
+	// With a roster, the contacts are all IDs from 1 on, except the node's own.
+	if l.roster != nil {
+		if id < l.self {
+			return int(id) - 1, l.isInRoster(id)
+		}
 		return int(id) - 2, l.isInRoster(id)
 	}
-	missing := int(l.contacts.At(count-1)) - count
-	first, end := max(int(id)-1-missing, 0), min(int(id), count)
+
+	// The position is id - 1, less the number of lower IDs that are not contacts.
+	highestID := int(l.contacts.At(count - 1))
+	missing := highestID - count
+	first := max(int(id)-1-missing, 0)
+	end := min(int(id), count)
 	i, found := sort.Find(end-first, func(i int) int { return int(id) - int(l.contacts.At(first+i)) })
 	return first + i, found
 }
@@ -91,7 +103,12 @@ func (l *memberList) findContact(id gossip.NodeID) (position int, found bool) {
 func (l *memberList) get(id gossip.NodeID) (_ gossip.Member, known bool) {
 	if r, d := l.changed.find(id); r != nil {
 		return gossip.Member{
-			ID: id, Incarnation: r.incarnation, Since: d.since, By: d.by, State: r.state, Cause: r.cause,
+			ID:          id,
+			Incarnation: r.incarnation,
+			Since:       d.since,
+			By:          d.by,
+			State:       r.state,
+			Cause:       r.cause,
 		}, true
 	}
 	_, known = l.findContact(id)
@@ -107,7 +124,8 @@ func (l *memberList) recordOf(id gossip.NodeID) (_ record, known bool) {
 	return record{id: id}, known
 }
 
-// ensureRecord returns the stored record of a known member. It is valid until another member gets one.
+// ensureRecord returns the stored record of a known member, which it adds if necessary. The pointers are valid until
+// another record is added.
 func (l *memberList) ensureRecord(id gossip.NodeID) (*record, *details) {
 	if r, d := l.changed.find(id); r != nil {
 		return r, d
@@ -128,7 +146,8 @@ func (l *memberList) lives(id gossip.NodeID) bool {
 
 func (l *memberList) all(yield func(gossip.Member) bool) {
 	for position := range l.size() {
-		if m, _ := l.get(l.idAt(position)); !yield(m) {
+		m, _ := l.get(l.idAt(position))
+		if !yield(m) {
 			return
 		}
 	}
@@ -136,12 +155,16 @@ func (l *memberList) all(yield func(gossip.Member) bool) {
 
 // addContacts is called when the node joins. The roster may be nil.
 func (l *memberList) addContacts(e gossip.MemberEnv, r *roster) {
-	l.self, l.contactCount, l.roster, l.joinedAt = e.ID(), l.contacts.Len(), r, e.Now()
+	l.self = e.ID()
+	l.contactCount = l.contacts.Len()
+	l.roster = r
+	l.joinedAt = e.Now()
 	if l.contactCount > 0 {
 		l.changed.maxID = l.contacts.At(l.contactCount - 1)
 	}
+
 	if r != nil {
-		l.digest ^= r.digest ^ digestOf(gossip.Member{ID: l.self})
+		l.digest ^= r.digest ^ digestOf(gossip.Member{ID: l.self}) // the roster includes the node itself
 		return
 	}
 	for i := range l.contactCount {
@@ -156,9 +179,15 @@ func (l *memberList) set(m gossip.Member) {
 	} else {
 		l.others = append(l.others, m.ID)
 	}
+
 	r, d := l.ensureRecord(m.ID)
-	r.incarnation, r.state, r.cause, d.since, d.by = m.Incarnation, m.State, m.Cause, m.Since, m.By
+	r.incarnation = m.Incarnation
+	r.state = m.State
+	r.cause = m.Cause
+	d.since = m.Since
+	d.by = m.By
 	l.digest ^= digestOf(m)
+
 	if old.State.Gone() == m.State.Gone() {
 		return
 	}
@@ -180,20 +209,18 @@ func digestOf(m gossip.Member) uint32 {
 }
 
 func hashPair(id gossip.NodeID, number uint32) uint32 {
-	return uint32(gossip.Scramble(uint64(id)<<32 | uint64(number)))
+	pair := (uint64(id) << 32) | uint64(number)
+	return uint32(gossip.Scramble(pair))
 }
 
 // nextTarget returns the member to probe, or 0 if there is no live member. Each member is probed once in a
-// pass, and each pass has another order (Das et al. 2002, section 4.3).
+// pass, and each pass has a different order (Das et al. 2002, section 4.3).
 func (l *memberList) nextTarget(random *rand.Rand) gossip.NodeID {
 	for l.Len() > 0 {
 		if l.passLeft == 0 {
-			l.passes++
-			l.passSize, l.passLeft, l.position, l.stride = l.size(), l.size(), random.IntN(l.size()), 0
-			for gcd(l.stride, l.passSize) != 1 {
-				l.stride = random.IntN(l.passSize)
-			}
+			l.beginPass(random)
 		}
+
 		l.passLeft--
 		l.position = (l.position + l.stride) % l.passSize
 		if id := l.idAt(l.position); l.lives(id) {
@@ -201,6 +228,19 @@ func (l *memberList) nextTarget(random *rand.Rand) gossip.NodeID {
 		}
 	}
 	return 0
+}
+
+// beginPass draws the first position and the stride of a pass.
+func (l *memberList) beginPass(random *rand.Rand) {
+	l.passes++
+	l.passSize = l.size()
+	l.passLeft = l.passSize
+
+	l.position = random.IntN(l.passSize)
+	l.stride = 0
+	for gcd(l.stride, l.passSize) != 1 {
+		l.stride = random.IntN(l.passSize)
+	}
 }
 
 func gcd(a, b int) int {

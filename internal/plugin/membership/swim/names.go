@@ -30,6 +30,7 @@ func otherNames() gossip.NameTable {
 	for _, name := range SettingNames() {
 		table.Names[name.Param] = []string{name.Memberlist, name.Consul}
 	}
+
 	table.Advice = map[string]string{
 		"disabletcppings":        "use swim_tcp=false for DisableTcpPings",
 		"awarenessmaxmultiplier": "it is 8 with swim_rules=memberlist, and 1 with swim_health=false",

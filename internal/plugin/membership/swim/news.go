@@ -9,9 +9,9 @@ import (
 	"gossip/internal/plugin/membership/view"
 )
 
-// isForged reports whether an incarnation is higher than any that a member can have. The bound is the Unix
-// time in seconds, and a little more for a refutation. A fixed bound would allow an accusation with the
-// largest incarnation, which could not be refuted.
+// isForged reports whether an incarnation is higher than any that a member can have. The bound is the Unix time in
+// seconds, and a little higher for a refutation. With a fixed bound, an accusation with the largest allowed incarnation
+// could not be refuted.
 func isForged(d gossip.Descriptor, now time.Duration) bool {
 	if d.State == gossip.Alive {
 		now += gossip.MaxClockLead
@@ -19,37 +19,66 @@ func isForged(d gossip.Descriptor, now time.Duration) bool {
 	return int64(d.Number) > int64(now/time.Second)
 }
 
-// learn handles what a node says about a member.
+// learn handles what the node from says about a member.
 func (s *swim) learn(e gossip.MemberEnv, from gossip.NodeID, d gossip.Descriptor) {
-	isTrusted := from == d.ID || !s.cfg.verify
+	if isForged(d, e.Now()) {
+		return
+	}
+	if d.ID == e.ID() {
+		s.refute(e, d)
+		return
+	}
+
 	old, known := s.list.recordOf(d.ID)
 	if d.State == gossip.Alive && old.state == gossip.Dead && s.isForgotten(d.ID) {
-		old, known = record{}, false
+		known = false
 	}
+	if !known {
+		s.learnOfUnknown(e, from, d)
+		return
+	}
+	if d.Number < old.incarnation {
+		return
+	}
+
 	switch {
-	case isForged(d, e.Now()):
-	case d.ID == e.ID():
-		s.refute(e, d)
-	case !known && d.State != gossip.Alive, d.Number < old.incarnation:
-	case !known && !isTrusted:
-		s.askItself(e, d)
 	case d.State == gossip.Alive:
-		if !known || d.Number > old.incarnation {
+		if d.Number > old.incarnation {
 			s.believe(e, from, d)
 		}
 	case d.State == gossip.Suspect:
 		s.suspect(e, from, d)
-	case d.State <= old.state:
-	case isTrusted || old.state.Gone():
-		s.believe(e, from, d)
-	default:
-		s.doubt(e, from, d)
+	case d.State > old.state: // it is news that the member is dead or has left
+		if s.trusts(from, d) || old.state.Gone() {
+			s.believe(e, from, d)
+		} else {
+			s.doubt(e, from, d)
+		}
 	}
 }
 
-// refute answers an accusation, or an incarnation of an earlier process of this node, with a higher one.
+// learnOfUnknown is learn for a member that the node does not know. It ignores the report unless the member is alive.
+func (s *swim) learnOfUnknown(e gossip.MemberEnv, from gossip.NodeID, d gossip.Descriptor) {
+	if d.State != gossip.Alive {
+		return
+	}
+	if s.trusts(from, d) {
+		s.believe(e, from, d)
+	} else {
+		s.askDirectly(e, d)
+	}
+}
+
+// trusts reports whether the node accepts a report without asking the member that the report is about.
+func (s *swim) trusts(from gossip.NodeID, d gossip.Descriptor) bool {
+	return from == d.ID || !s.cfg.verify
+}
+
+// refute raises the node's incarnation if d accuses the node, or has a higher incarnation, which an earlier process of
+// this node has used.
 func (s *swim) refute(e gossip.MemberEnv, d gossip.Descriptor) {
-	if d.Number > s.self.Number || d.Number == s.self.Number && d.State != gossip.Alive {
+	isAccused := d.Number == s.self.Number && d.State != gossip.Alive
+	if isAccused || d.Number > s.self.Number {
 		s.self.Number = d.Number + 1
 		s.changeHealth(+1)
 		s.announce(e, e.ID())
@@ -63,6 +92,7 @@ func (s *swim) believe(e gossip.MemberEnv, by gossip.NodeID, d gossip.Descriptor
 	if by == 0 {
 		m.Cause = gossip.NoAnswer
 	}
+
 	old, known := s.list.get(d.ID)
 	if known && old.State == m.State {
 		m.Since = old.Since
@@ -74,6 +104,7 @@ func (s *swim) believe(e gossip.MemberEnv, by gossip.NodeID, d gossip.Descriptor
 		s.setSuspicion(d.ID, nil)
 		s.confirm(d.ID)
 	}
+
 	remainsLive := known && !old.State.Gone() && !m.State.Gone()
 	if s.cfg.likeMemberlist && !remainsLive {
 		s.noteRecentDead(m)
@@ -87,19 +118,22 @@ func (s *swim) believe(e gossip.MemberEnv, by gossip.NodeID, d gossip.Descriptor
 	}
 }
 
-// send sends a packet after adding the node's own entry and updates.
+// send sends a packet after adding the node's own entry and updates to its list.
 func (s *swim) send(e gossip.MemberEnv, kind *gossip.PacketKind, to gossip.NodeID, p gossip.MemberPacket) {
 	s.complete(e, kind, to, &p)
 	e.SendMembers(to, kind, p)
 }
 
-// complete is send without sending.
+// complete appends the node's own entry and updates to the list of a packet. With memberlist's rules, it also chooses
+// the packet's stream.
 func (s *swim) complete(e gossip.MemberEnv, kind *gossip.PacketKind, to gossip.NodeID, p *gossip.MemberPacket) {
 	self := s.self
 	self.Accuser = s.rings.witnessFor(e, to)
-	p.List = append(slices.Grow(p.List, 1+min(len(s.news), maxNews)), self)
+	p.List = slices.Grow(p.List, 1+min(len(s.news), maxNews))
+	p.List = append(p.List, self)
+
 	if s.cfg.likeMemberlist {
-		if kind == view.News || p.Datagram { // the packets that it sends over UDP
+		if kind == view.News || p.Datagram { // the packets that memberlist sends over UDP
 			p.List = s.appendNews(p.List)
 		}
 		p.Stream = cmp.Or(p.Stream, streamOf(kind))
@@ -108,31 +142,33 @@ func (s *swim) complete(e gossip.MemberEnv, kind *gossip.PacketKind, to gossip.N
 	}
 }
 
-// appendUpdates appends any accusation against the receiver, and updates. So a member that was declared dead
-// learns of it with the first reply that it gets.
+// appendUpdates appends any accusation against the receiver, and then the queued updates. So a member that was declared
+// dead learns of that with the first reply that it gets.
 func (s *swim) appendUpdates(list []gossip.Descriptor, to gossip.NodeID) []gossip.Descriptor {
-	if d := s.describe(to); d.State.Gone() || d.State == gossip.Suspect && s.cfg.buddy {
+	d := s.describe(to)
+	if d.State.Gone() || (d.State == gossip.Suspect && s.cfg.buddy) {
 		list = append(list, d)
 	}
 	return s.appendNews(list)
 }
 
-// appendNews appends the updates that are due. Only memberlist's rules need that about the node itself, whose own
-// entry otherwise counts.
+// appendNews appends the queued updates that are due. An update about the node itself is sent only with memberlist's
+// rules. Otherwise the node's own entry, which every packet has, makes that update unnecessary.
 func (s *swim) appendNews(list []gossip.Descriptor) []gossip.Descriptor {
 	if len(s.news) == 0 {
 		return list
 	}
+
 	first := len(list)
 	list = s.news.take(list, s.retransmitLimit())
 	for i := first; i < len(list); i++ {
-		switch {
-		case list[i].ID != s.self.ID:
-		case s.cfg.likeMemberlist:
-			list[i] = s.self
-		default:
+		if list[i].ID != s.self.ID {
+			continue
+		}
+		if !s.cfg.likeMemberlist {
 			return slices.Delete(list, i, i+1)
 		}
+		list[i] = s.self
 	}
 	return list
 }
@@ -146,16 +182,20 @@ func (s *swim) describe(id gossip.NodeID) gossip.Descriptor {
 
 // describeAll returns the entries of a MemberList. It leaves room for what send appends.
 func (s *swim) describeAll() []gossip.Descriptor {
-	list := make([]gossip.Descriptor, s.list.size(), s.list.size()+2+maxNews)
+	list := make([]gossip.Descriptor, s.list.size(), s.list.size()+maxAppended)
 	for position := range list {
 		list[position].ID = s.list.idAt(position)
 	}
+
 	describeAt := func(position int, r *record) {
-		if list[position] = r.descriptor(); r.state == gossip.Dead && s.isForgotten(r.id) {
+		list[position] = r.descriptor()
+		if r.state == gossip.Dead && s.isForgotten(r.id) {
 			list[position].Accuser = s.self.ID // see isForgottenBySender
 		}
 	}
-	for r := range s.list.changed.all() { // the other contacts are alive, with the incarnation 0
+
+	// A contact without a record is alive and has the incarnation 0, so its entry is complete.
+	for r := range s.list.changed.all() {
 		if position, isContact := s.list.findContact(r.id); isContact {
 			describeAt(position, r)
 		}
@@ -164,13 +204,15 @@ func (s *swim) describeAll() []gossip.Descriptor {
 		r, _ := s.list.changed.find(list[position].ID)
 		describeAt(position, r)
 	}
+
 	if s.unconfirmed == nil {
 		return list
 	}
 	return slices.DeleteFunc(list, func(d gossip.Descriptor) bool { return s.unconfirmed[d.ID] })
 }
 
-// retransmitLimit is retransmit x ceil(log10(members + 1)), which is the number of digits.
+// retransmitLimit returns how often a node sends each update: retransmit x ceil(log10(n + 1)) for n members. The second
+// factor is the number of decimal digits of n.
 func (s *swim) retransmitLimit() int {
 	digits := 1
 	for rest := s.clusterSize(); rest >= 10; rest /= 10 {
@@ -179,14 +221,18 @@ func (s *swim) retransmitLimit() int {
 	return s.cfg.retransmit * digits
 }
 
+// announce queues an update with the current state of a member, and schedules a round of gossip if none is scheduled.
 func (s *swim) announce(e gossip.MemberEnv, id gossip.NodeID) {
 	s.news.add(s.describe(id))
-	switch {
-	case s.cfg.fanout == 0, s.gossipTimer.At() != 0:
-	case s.cfg.likeMemberlist:
+	if s.cfg.fanout == 0 || s.gossipTimer.At() != 0 {
+		return
+	}
+
+	if s.cfg.likeMemberlist {
 		s.gossipTimer.Set(e, timerGossip, s.nextGossip(e))
-	default:
-		s.gossipTimer.Set(e, timerGossip, e.Within(s.slowed(s.cfg.gossipInterval)))
+	} else {
+		interval := s.slowed(s.cfg.gossipInterval)
+		s.gossipTimer.Set(e, timerGossip, e.Within(interval))
 	}
 }
 
@@ -197,20 +243,24 @@ func (s *swim) nextGossip(e gossip.MemberEnv) time.Duration {
 	return e.Now() + s.slowed(s.cfg.gossipInterval)
 }
 
-// sendNews sends a round of gossip. Its packets are usually the same, and then share their content.
+// sendNews sends a round of gossip. The packets of a round are usually equal, and then share their content.
 func (s *swim) sendNews(e gossip.MemberEnv) {
-	var targets [8]gossip.NodeID
+	var space [8]gossip.NodeID
+	targets := e.DrawSomeInto(space[:], (*gossipTargets)(s), s.cfg.fanout, 0)
+
 	var content *gossip.Control
-	for _, id := range e.DrawSomeInto(targets[:], (*gossipTargets)(s), s.cfg.fanout, 0) {
+	for _, id := range targets {
 		if len(s.news) == 0 {
 			return
 		}
+
 		p := gossip.MemberPacket{List: s.cfg.listSpace[:0], Datagram: s.udpPasses()}
 		s.complete(e, view.News, id, &p)
 		if content == nil || !slices.Equal(p.List, content.Members.List) {
 			p.List = slices.Clone(p.List)
 			content = gossip.NewMemberContent(p)
 		}
+
 		e.SendPacket(id, &gossip.Packet{Kind: view.News, Control: content})
 		s.gossipTimer.Set(e, timerGossip, s.nextGossip(e))
 	}

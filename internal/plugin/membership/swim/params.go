@@ -9,7 +9,7 @@ import (
 	"gossip/internal/plugin/membership/view"
 )
 
-// config holds the parameters and what follows from them; all nodes of an arena share it.
+// config holds the parameters, and the caches and buffers that all nodes of an arena share.
 type config struct {
 	interval, timeout, gossipInterval, sync, reconnect time.Duration
 	tcpTimeout                                         time.Duration
@@ -19,27 +19,29 @@ type config struct {
 	likeMemberlist                                     bool // see memberlist.go
 
 	rosters   rosters
-	timeouts  map[timeoutKey]time.Duration   // the results of suspicionTime
-	listSpace [2 + maxNews]gossip.Descriptor // for sendNews
+	timeouts  map[timeoutKey]time.Duration   // the cache of suspicionTime
+	listSpace [maxAppended]gossip.Descriptor // scratch memory of sendNews
 }
 
-// checksReach reports whether nodes look for silent members. SWIM as in the papers does not.
+// checksReach reports whether nodes look for silent members. The SWIM of the papers does not.
 func (c *config) checksReach() bool { return c.rings > 0 || c.verify }
 
-// longestDetection returns the periods of an unconfirmed suspicion, and some for the probe before it.
+// longestDetection returns the timeout of an unconfirmed suspicion in periods, plus some periods for the probe that
+// precedes the suspicion.
 func (c *config) longestDetection(nodes int) float64 {
 	const probePeriods = 4
-	return probePeriods + float64(c.suspicionMax)*c.leastSuspicion(nodes)
+	return probePeriods + float64(c.suspicionMax)*c.minSuspicion(nodes)
 }
 
-// leastSuspicion returns the periods of a confirmed suspicion.
-func (c *config) leastSuspicion(nodes int) float64 {
+// minSuspicion returns the timeout of a fully confirmed suspicion, in periods.
+func (c *config) minSuspicion(nodes int) float64 {
 	return float64(c.suspicion) * max(1, math.Log10(float64(nodes)))
 }
 
 // Membership is the row of the membership swim.
 var Membership = gossip.MembershipInfo{
-	Name: "swim", Summary: "every node knows all members and detects failures by probing",
+	Name:    "swim",
+	Summary: "every node knows all members and detects failures by probing",
 	Doc: `
 In each protocol period a node probes one member over UDP. If there is no reply, it asks other members
 to probe indirectly, and then suspects the member. A suspect that does not refute the suspicion in time
@@ -63,17 +65,29 @@ func prepare(v param.Values) (gossip.MembershipSetup, error) {
 		cfg.rosters.nodes++
 		return newSwim(cfg, contacts)
 	}
+
 	return gossip.MembershipSetup{
-		New: create, Period: cfg.interval, StandingLinks: cfg.rings > 0, SystemSize: memberlistSize,
-		LongestDetection: cfg.longestDetection, TCPTimeout: cfg.tcpTimeoutOf,
+		New:              create,
+		Period:           cfg.interval,
+		StandingLinks:    cfg.rings > 0,
+		SystemSize:       memberlistSize,
+		LongestDetection: cfg.longestDetection,
+		TCPTimeout:       cfg.tcpTimeoutOf,
 		Detector: gossip.Detector{
-			Probe: view.Ping, Answer: view.Ack, Request: view.PingFor, ChecksLink: isCheck, Timeout: cfg.timeout,
+			Probe:      view.Ping,
+			Answer:     view.Ack,
+			Request:    view.PingFor,
+			ChecksLink: isCheck,
+			Timeout:    cfg.timeout,
 		},
 	}, nil
 }
 
 // The sources of defaults.
-const lan, lifeguard = "memberlist's LAN configuration", "Dadgar et al. 2018"
+const (
+	lan       = "memberlist's LAN configuration"
+	lifeguard = "Dadgar et al. 2018"
+)
 
 const maxSuspicion = 1000
 
@@ -145,6 +159,7 @@ func timeoutParam() param.Param {
 		"indirectly; half of swim_interval replaces a larger default, and a value that is not below swim_interval",
 		lan)
 	p.Min /= 2 // half of the shortest interval
+
 	p.Adapt = func(v param.Values, isGiven bool) (int64, string) {
 		timeout, interval := v.Duration("timeout"), v.Duration("interval")
 		switch {
@@ -173,14 +188,25 @@ func confirmationsParam() param.Param {
 
 func newConfig(v param.Values) *config {
 	return &config{
-		interval: v.Duration("interval"), timeout: v.Duration("timeout"),
-		gossipInterval: v.Duration("gossip_interval"), sync: v.Duration("sync"),
-		reconnect: v.Duration("reconnect"), indirect: v.Int("indirect"), fanout: v.Int("fanout"),
-		retransmit: v.Int("retransmit"), rings: v.Int("rings"), suspicion: v.Int("suspicion"),
-		suspicionMax: v.Int("suspicion_max"), confirmations: v.Int("confirmations"),
-		health: v.Bool("health"), confirm: v.Bool("confirm"), buddy: v.Bool("buddy"), tcp: v.Bool("tcp"),
-		verify: v.Bool("verify"), likeMemberlist: v.Choice("rules") == "memberlist",
-		tcpTimeout: v.Duration("tcp_timeout"),
-		timeouts:   make(map[timeoutKey]time.Duration),
+		interval:       v.Duration("interval"),
+		timeout:        v.Duration("timeout"),
+		gossipInterval: v.Duration("gossip_interval"),
+		sync:           v.Duration("sync"),
+		reconnect:      v.Duration("reconnect"),
+		indirect:       v.Int("indirect"),
+		fanout:         v.Int("fanout"),
+		retransmit:     v.Int("retransmit"),
+		rings:          v.Int("rings"),
+		suspicion:      v.Int("suspicion"),
+		suspicionMax:   v.Int("suspicion_max"),
+		confirmations:  v.Int("confirmations"),
+		health:         v.Bool("health"),
+		confirm:        v.Bool("confirm"),
+		buddy:          v.Bool("buddy"),
+		tcp:            v.Bool("tcp"),
+		verify:         v.Bool("verify"),
+		likeMemberlist: v.Choice("rules") == "memberlist",
+		tcpTimeout:     v.Duration("tcp_timeout"),
+		timeouts:       make(map[timeoutKey]time.Duration),
 	}
 }

@@ -6,18 +6,19 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// PrefetchFields is for the simulator, see sim/members_prefetch.go.
+// PrefetchFields reads the node's own fields into the cache, for the simulator; see sim/members_prefetch.go.
 func (s *swim) PrefetchFields() int {
 	return int(s.self.ID) + s.list.contactCount + s.list.changed.used + s.list.passLeft +
 		len(s.rings.nearest) + len(s.rings.watches) + len(s.reach.checks) + len(s.reach.silent) +
 		int(s.probe.target) + len(s.forOthers) + s.health + len(s.news) + int(s.period.At()) + int(s.nextSync)
 }
 
-// PrefetchLists is for the simulator, too.
+// PrefetchLists reads the lists that a packet, or a timer if p is nil, will need; see sim/members_prefetch.go.
 func (s *swim) PrefetchLists(p *gossip.Packet, at time.Duration) int {
 	if p == nil && at < s.period.At() && len(s.news) == 0 {
 		return 0 // most likely the timer of a probe that was answered
 	}
+
 	r := &s.rings
 	sum := r.peers.Prefetch() + s.list.contacts.Len()
 	if last := len(r.watches) - 1; last >= 0 {

@@ -10,29 +10,31 @@ import (
 
 // probe is the probe of the current period.
 type probe struct {
-	target  gossip.NodeID // 0 once the probe is answered
-	number  uint32
-	helpers []gossip.NodeID // members that were sent a PingFor and have not sent a Nack
+	target  gossip.NodeID   // 0 once the probe is answered
+	number  uint32          // the Number of the probe's Ping
+	helpers []gossip.NodeID // the members that were sent a PingFor and have not sent a Nack
 	helped  bool            // the node has sent at least one PingFor
 
 	// Only for memberlist's rules.
-	incarnation uint32 // of the target at the start
+	incarnation uint32 // the target's incarnation when the probe began
 	deadline    time.Duration
 	triesTCP    bool // a Ping was sent on a link
-	hasTCPAck   bool
-	isNextDue   bool // a period has begun meanwhile
+	hasTCPAck   bool // an Ack has arrived on a link before the deadline
+	isNextDue   bool // a new period has begun, whose probe waits for this one to end
 }
 
-// indirectProbe is a Ping that the node has sent for another one.
+// indirectProbe is a Ping that the node has sent on behalf of another node.
 type indirectProbe struct {
-	asker               gossip.NodeID
-	number, askerNumber uint32
-	nackAt              time.Duration // 0 if no Nack is to be sent
+	asker       gossip.NodeID
+	number      uint32        // the Number of this node's Ping
+	askerNumber uint32        // the Number of the asker's PingFor
+	nackAt      time.Duration // when to send a Nack; 0 if no Nack is to be sent
 }
 
 const (
-	maxHealth    = 8  // S in the Lifeguard paper
-	maxForOthers = 64 // indirect probes that a node remembers
+	maxHealth    = 8  // the worst local health: S in the Lifeguard paper
+	maxForOthers = 64 // the maximum number of indirect probes that a node remembers
+
 	// UDP counts as blocked after minTCPAcks probes in a row were answered only on a link. One such probe is
 	// not enough: it also happens on a busy machine, where more links would add to the load.
 	minTCPAcks = 3
@@ -42,9 +44,10 @@ const (
 func (s *swim) udpPasses() bool { return s.tcpAcks < minTCPAcks || s.cfg.likeMemberlist }
 
 func (s *swim) startProbe(e gossip.MemberEnv) {
-	s.probe = probe{target: s.list.nextTarget(e.Rand())}
-	if s.probe.target != 0 {
-		s.probe.number = s.ping(e, s.probe.target)
+	target := s.list.nextTarget(e.Rand())
+	s.probe = probe{target: target}
+	if target != 0 {
+		s.probe.number = s.ping(e, target)
 		s.probeTimer.Set(e, timerProbe, e.Now()+s.slowed(s.cfg.timeout))
 	}
 	s.period.Set(e, view.PeriodTimer, e.Now()+s.slowed(s.cfg.interval))
@@ -57,18 +60,21 @@ func (s *swim) ping(e gossip.MemberEnv, id gossip.NodeID, list ...gossip.Descrip
 	return s.lastNumber
 }
 
+// askForHelp starts the indirect probes for a target that has not answered in time, and retries the probe over TCP.
 func (s *swim) askForHelp(e gossip.MemberEnv) {
 	p := &s.probe
 	if p.helped {
 		s.askForMoreHelp(e)
 		return
 	}
+
 	p.helpers = s.drawHelpers(e, p.target, s.cfg.indirect)
 	p.helped = len(p.helpers) > 0
 	for _, id := range p.helpers {
 		s.send(e, view.PingFor, id,
 			gossip.MemberPacket{Number: p.number, List: view.Descriptors(p.target), Datagram: true})
 	}
+
 	if s.cfg.tcp {
 		p.triesTCP = true
 		s.send(e, view.Ping, p.target, gossip.MemberPacket{Number: p.number})
@@ -76,9 +82,13 @@ func (s *swim) askForHelp(e gossip.MemberEnv) {
 	if s.cfg.checksReach() {
 		s.reach.check(e, p.target)
 	}
+
 	isSlow := s.health > 0 || s.reach.roundTrip > s.cfg.timeout // more helpers would only add to the load
-	if m, _ := s.list.get(p.target); s.cfg.verify && p.helped && !isSlow && m.State == gossip.Alive {
-		s.probeTimer.Set(e, timerProbe, e.Now()+(s.cfg.interval-s.cfg.timeout)/2)
+	m, _ := s.list.get(p.target)
+	wantsMoreHelp := s.cfg.verify && p.helped && !isSlow && m.State == gossip.Alive
+	if wantsMoreHelp {
+		restOfPeriod := s.cfg.interval - s.cfg.timeout
+		s.probeTimer.Set(e, timerProbe, e.Now()+restOfPeriod/2)
 	}
 }
 
@@ -98,6 +108,7 @@ func (s *swim) endProbe(e gossip.MemberEnv) {
 	if s.probe.target == 0 {
 		return
 	}
+
 	m, _ := s.list.get(s.probe.target)
 	s.reach.noteHelper(m.ID, 0)
 	if !s.probe.helped || len(s.probe.helpers) > 0 {
@@ -106,8 +117,8 @@ func (s *swim) endProbe(e gossip.MemberEnv) {
 	s.suspect(e, 0, gossip.Descriptor{ID: m.ID, Number: m.Incarnation, State: gossip.Suspect, Accuser: e.ID()})
 }
 
-// slowed multiplies a duration by the local health multiplier. Unlike in Lifeguard, it also applies to the
-// interval of updates: on an overloaded machine, updates would cause more suspicions, and these more updates.
+// slowed multiplies a duration by the local health multiplier. Unlike in Lifeguard, the multiplier also applies to the
+// gossip interval: on an overloaded machine, updates would cause more suspicions, which would cause more updates.
 func (s *swim) slowed(d time.Duration) time.Duration { return d * time.Duration(1+s.health) }
 
 func (s *swim) changeHealth(by int) {
@@ -120,26 +131,35 @@ func (s *swim) changeHealth(by int) {
 	}
 }
 
+// receiveAck handles an Ack for the node's own probe, or for a probe on behalf of another node.
 func (s *swim) receiveAck(e gossip.MemberEnv, from gossip.NodeID, p *gossip.MemberPacket) {
 	if p.Number == s.probe.number && s.probe.target != 0 {
-		if !p.Datagram {
-			s.tcpAcks++
-		}
-		if m, _ := s.list.get(from); s.tcpAcks == minTCPAcks && m.State == gossip.Alive {
-			e.Notify(gossip.Member{ID: from, Cause: gossip.OnlyTCP})
-		}
-		s.reach.noteHelper(s.probe.target, from)
-		if s.cfg.likeMemberlist {
-			s.receiveTimedAck(e, p)
-		} else {
-			s.probeSucceeded(e)
-		}
+		s.receiveOwnAck(e, from, p)
 	}
+
 	i := slices.IndexFunc(s.forOthers, func(o indirectProbe) bool { return o.number == p.Number })
 	if i >= 0 {
-		s.send(e, view.Ack, s.forOthers[i].asker,
-			gossip.MemberPacket{Number: s.forOthers[i].askerNumber, Datagram: true})
+		o := s.forOthers[i]
+		s.send(e, view.Ack, o.asker, gossip.MemberPacket{Number: o.askerNumber, Datagram: true})
 		s.forOthers = slices.Delete(s.forOthers, i, i+1)
+	}
+}
+
+func (s *swim) receiveOwnAck(e gossip.MemberEnv, from gossip.NodeID, p *gossip.MemberPacket) {
+	if !p.Datagram {
+		s.tcpAcks++
+	}
+	if s.tcpAcks == minTCPAcks {
+		if m, _ := s.list.get(from); m.State == gossip.Alive {
+			e.Notify(gossip.Member{ID: from, Cause: gossip.OnlyTCP})
+		}
+	}
+
+	s.reach.noteHelper(s.probe.target, from)
+	if s.cfg.likeMemberlist {
+		s.receiveTimedAck(e, p)
+	} else {
+		s.probeSucceeded(e)
 	}
 }
 
@@ -149,17 +169,23 @@ func (s *swim) probeSucceeded(e gossip.MemberEnv) {
 	s.changeHealth(-1)
 }
 
+// probeFor handles a PingFor: it pings the target on behalf of the asker.
 func (s *swim) probeFor(e gossip.MemberEnv, asker gossip.NodeID, p *gossip.MemberPacket) {
 	if len(p.List) == 0 || p.List[0].ID == e.ID() {
 		return
 	}
+
+	// This entry tells the target that it has missed a probe of the asker; see receiveForPeers.
 	missed := gossip.Descriptor{ID: p.List[0].ID, Accuser: asker}
-	o := indirectProbe{asker: asker, number: s.ping(e, missed.ID, missed), askerNumber: p.Number}
+	number := s.ping(e, missed.ID, missed)
+	o := indirectProbe{asker: asker, number: number, askerNumber: p.Number}
 	if s.cfg.health {
 		o.nackAt = e.Now() + s.cfg.nackDelay()
 		s.nackTimer.Advance(e, timerNack, o.nackAt)
 	}
-	s.forOthers = append(s.forOthers[max(len(s.forOthers)-maxForOthers+1, 0):], o)
+
+	excess := max(len(s.forOthers)+1-maxForOthers, 0)
+	s.forOthers = append(s.forOthers[excess:], o)
 }
 
 func (s *swim) sendNacks(e gossip.MemberEnv) {
@@ -171,13 +197,15 @@ func (s *swim) sendNacks(e gossip.MemberEnv) {
 			s.forOthers[i].nackAt = 0
 		}
 	}
-	if s.cfg.likeMemberlist { // it passes on no Ack after its Nack
+
+	if s.cfg.likeMemberlist { // memberlist forwards no Ack after it has sent a Nack
 		s.forOthers = slices.DeleteFunc(s.forOthers, func(o indirectProbe) bool { return o.nackAt == 0 })
 	}
 }
 
-// nackDelay returns how long a helper waits for an Ack. With Lifeguard's rules its Nack arrives before the end
-// of the asker's period. With memberlist's defaults it does so only if that period is extended.
+// nackDelay returns how long a helper waits for an Ack before it sends a Nack. With Lifeguard's rules, the Nack arrives
+// before the end of the asker's period. With memberlist's defaults, it is in time only if the asker's health has
+// extended the deadline of its probe.
 func (c *config) nackDelay() time.Duration {
 	if c.likeMemberlist {
 		return c.timeout

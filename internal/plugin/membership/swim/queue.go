@@ -6,11 +6,12 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// newsQueue has the updates that a node passes on, at most one for each member. Those that were sent most often come
-// first, and among equals those that were sent or added last come last. It is nil if no update is waiting.
+// newsQueue has the updates that a node forwards, at most one for each member. It is ordered by the number of
+// transmissions, highest first. Among updates with equal numbers, the most recently sent or added comes last. So the
+// next updates to send are at the end. The queue is nil if no update is waiting.
 type newsQueue []update
 
-// update is a gossip.Descriptor, and how often the node has sent it.
+// update is a gossip.Descriptor with the number of times that the node has sent it.
 type update struct {
 	id, accuser gossip.NodeID
 	incarnation uint32
@@ -21,7 +22,11 @@ type update struct {
 // maxNews is the number of updates that fit into a datagram, together with the addresses of their members.
 const maxNews = 24
 
-// add queues an update, in place of any earlier one about the member.
+// maxAppended is the maximum number of entries that swim.send appends to a list: the node's own entry, an accusation
+// against the receiver, and the updates.
+const maxAppended = 2 + maxNews
+
+// add queues an update, which replaces any earlier update about the same member.
 func (q *newsQueue) add(d gossip.Descriptor) {
 	if i := q.index(d.ID); i >= 0 {
 		*q = slices.Delete(*q, i, i+1)
@@ -29,7 +34,8 @@ func (q *newsQueue) add(d gossip.Descriptor) {
 	*q = append(*q, update{id: d.ID, accuser: d.Accuser, incarnation: d.Number, state: d.State})
 }
 
-// index returns the position of the update about a member, or -1. An update is usually replaced soon, if at all.
+// index returns the position of the update about a member, or -1. It searches from the end, because an update that is
+// replaced at all is usually replaced soon.
 func (q newsQueue) index(id gossip.NodeID) int {
 	i := len(q) - 1
 	for i >= 0 && q[i].id != id {
@@ -38,41 +44,54 @@ func (q newsQueue) index(id gossip.NodeID) int {
 	return i
 }
 
-// take appends the updates that were sent least often to a list, and counts one more transmission for each. It removes
-// those that reach limit transmissions.
+// take appends to a list up to maxNews of the updates that were sent least often, and counts one more transmission for
+// each. It removes the updates that reach limit transmissions.
 func (q *newsQueue) take(list []gossip.Descriptor, limit int) []gossip.Descriptor {
 	all := *q
-	first, end := len(all), len(all) // of the last updates taken, which had all been sent equally often
-	for least := max(len(all)-maxNews, 0); first > least && int(all[first-1].sent) < limit; {
+	lowest := max(len(all)-maxNews, 0) // the updates before this position do not fit
+
+	// Take the updates from the end, in groups that were sent equally often. The latest group is all[first:end].
+	first, end := len(all), len(all)
+	for first > lowest && int(all[first-1].sent) < limit {
 		end = first
-		for first--; first > least && all[first-1].sent == all[end-1].sent; {
+		sent := all[end-1].sent
+		for first > lowest && all[first-1].sent == sent {
 			first--
 		}
+
 		for i := first; i < end; i++ {
 			u := &all[i]
 			u.sent++
 			list = append(list, gossip.Descriptor{ID: u.id, Number: u.incarnation, Accuser: u.accuser, State: u.state})
 		}
 	}
-	if first < end && int(all[first].sent) == limit {
-		all = slices.Delete(all, first, end)
-	} else if first < end {
-		all.moveForward(first, end)
+
+	// Only the last group can have reached the limit, or be out of order because only a part of it was taken.
+	if first < end {
+		if int(all[first].sent) == limit {
+			all = slices.Delete(all, first, end)
+		} else {
+			all.moveForward(first, end)
+		}
 	}
-	if *q = all; len(all) == 0 || int(all[len(all)-1].sent) >= limit {
-		*q = nil
+
+	if len(all) == 0 || int(all[len(all)-1].sent) >= limit {
+		all = nil // no update is left to send
 	}
+	*q = all
 	return list
 }
 
-// moveForward moves the updates from first to end before those that were sent less often.
+// moveForward moves the updates q[first:end] in front of the preceding updates that were sent less often.
 func (q newsQueue) moveForward(first, end int) {
 	to := first
 	for to > 0 && q[to-1].sent < q[first].sent {
 		to--
 	}
+
 	if to < first {
-		moved := append(make([]update, 0, maxNews), q[first:end]...)
+		moved := make([]update, 0, maxNews) // a constant capacity keeps the copy on the stack
+		moved = append(moved, q[first:end]...)
 		copy(q[to+len(moved):], q[to:first])
 		copy(q[to:], moved)
 	}

@@ -9,42 +9,49 @@ import (
 	"gossip/internal/plugin/membership/view"
 )
 
-// reach is what a node knows about the members that it cannot reach directly. The failure detector does not
-// need this, because an indirect probe shows that such a member is alive. But the member is useless as a
-// peer, because the packets of the protocol are not forwarded.
+// reach is what a node knows about the members that it cannot reach directly. The failure detector does not need this
+// information, because an indirect probe shows that such a member is alive. But the member is useless as a peer,
+// because other nodes do not forward the packets of the protocol in that way.
 //
-// A check is a few Pings, one in each round. A member that answers none is silent until it answers again.
-// Checks never make a member a suspect.
+// A check of a member consists of a few Pings, one in each round. A member that answers none of them is called silent
+// until it answers again. Checks never make a member a suspect.
 type reach struct {
-	interval  time.Duration
-	checks    []check
+	interval  time.Duration  // the protocol period
+	checks    []check        // the checks in progress
 	silent    []silentMember // ascending by ID; includes members that were declared dead
 	timer     gossip.Alarm
 	roundTrip time.Duration // the recent round-trip time of checks
 
-	nextSurveyed, nextRetried int // positions in the member list, and in silent
+	lastSurveyed int // the position in the member list that survey visited last
+	lastRetried  int // the position in silent that retrySilent visited last
 }
 
 type check struct {
 	id    gossip.NodeID
-	pings int // sent so far
+	pings int // the number of Pings sent so far
 }
 
 type silentMember struct {
 	id     gossip.NodeID
-	helper gossip.NodeID // the node through which it last answered an indirect probe; 0 if there is none
+	helper gossip.NodeID // the node through which the member last answered an indirect probe; 0 if there is none
 }
 
 const (
+	// checkPings is the number of Pings that a member must miss to become silent.
 	checkPings = 3
-	// maxSurveyed is how many members a node with silent members checks in a round, in search of more.
-	maxSurveyed = 4
-	manyHelpers = 16
 
-	// The Number of the Ping of a check has two flags, and the time of sending in ms.
-	checkFlag = 1 << 31
-	peerFlag  = 1 << 30 // the sender has the receiver as a peer
-	checkTime = peerFlag - 1
+	// maxSurveyed is the maximum number of members that survey starts to check in a round.
+	maxSurveyed = 4
+
+	// manyHelpers is the number of helpers of an indirect probe if few members may be able to reach the target.
+	manyHelpers = 16
+)
+
+// The Number of a check's Ping consists of two flags and the time at which the Ping was sent.
+const (
+	checkFlag = 1 << 31      // the Ping belongs to a check
+	peerFlag  = 1 << 30      // the sender has the receiver as a peer
+	checkTime = peerFlag - 1 // the mask of the time, which is in milliseconds
 )
 
 // isCheck reports whether a Ping or its Ack belongs to a check.
@@ -64,7 +71,7 @@ func (r *reach) findCheck(id gossip.NodeID) int {
 	return slices.IndexFunc(r.checks, func(c check) bool { return c.id == id })
 }
 
-// check begins a check in the next round, unless the member answers before.
+// check begins a check of a member in the next round, unless the member answers before then.
 func (r *reach) check(e gossip.MemberEnv, id gossip.NodeID) {
 	if !r.isSilent(id) && r.findCheck(id) < 0 {
 		r.checks = append(r.checks, check{id: id})
@@ -72,39 +79,52 @@ func (r *reach) check(e gossip.MemberEnv, id gossip.NodeID) {
 	}
 }
 
-// planRound schedules the next round of checks. It ignores the local health multiplier, because that is high
+// planRound schedules the next round of checks. It ignores the local health multiplier, because the multiplier is high
 // at exactly those nodes whose links are cut.
 func (r *reach) planRound(e gossip.MemberEnv) {
-	r.timer.Advance(e, timerCheck, e.Now()+min(max(r.interval, r.roundTrip), (1+maxHealth)*r.interval))
+	delay := min(max(r.interval, r.roundTrip), r.maxDelay())
+	r.timer.Advance(e, timerCheck, e.Now()+delay)
 }
 
-// runChecks runs one round: it pings each member that is being checked, and marks those as silent that have
-// missed checkPings of them.
+// maxDelay returns the upper bound of the time between two rounds, and of roundTrip.
+func (r *reach) maxDelay() time.Duration { return (1 + maxHealth) * r.interval }
+
+// runChecks runs one round: it pings each member that is being checked, and marks a member as silent if it has missed
+// checkPings Pings.
 func (s *swim) runChecks(e gossip.MemberEnv) {
 	r := &s.reach
 	s.rings.checkQuietPeers(e)
 	s.survey(e)
+
 	var failed []gossip.NodeID
-	for i, c := range r.checks {
-		if r.checks[i].pings++; c.pings == checkPings {
-			failed = append(failed, c.id)
+	for i := range r.checks {
+		id, missed := r.checks[i].id, r.checks[i].pings
+		r.checks[i].pings++ // for a failed check, this exceeds checkPings and so marks it for removal
+		if missed == checkPings {
+			failed = append(failed, id)
 			continue
 		}
-		// Every second Ping to a peer is a datagram, because that overtakes the packets on a congested link.
-		s.sendCheck(e, c.id, s.udpPasses() && (!s.rings.peers.Has(c.id) || c.pings%2 == 1))
+
+		// Every second Ping to a peer is a datagram, because a datagram overtakes the packets on a congested link.
+		usesLink := s.rings.peers.Has(id) && missed%2 == 0
+		s.sendCheck(e, id, s.udpPasses() && !usesLink)
 	}
+
 	for _, id := range failed {
 		s.noteSilent(e, id)
 	}
 	r.checks = slices.DeleteFunc(r.checks, func(c check) bool { return c.pings > checkPings })
-	if s.retrySilent(e) || len(r.checks) > 0 {
+
+	hasRetried := s.retrySilent(e)
+	if hasRetried || len(r.checks) > 0 {
 		r.planRound(e)
 	}
 	s.rings.rebuild(e)
 }
 
 func (s *swim) sendCheck(e gossip.MemberEnv, id gossip.NodeID, asDatagram bool) {
-	number := checkFlag | uint32(e.Now().Milliseconds())&checkTime
+	sentAt := uint32(e.Now().Milliseconds()) & checkTime
+	number := checkFlag | sentAt
 	if !asDatagram && s.rings.peers.Has(id) {
 		number |= peerFlag
 	}
@@ -117,6 +137,7 @@ func (s *swim) noteSilent(e gossip.MemberEnv, id gossip.NodeID) {
 	i, _ := s.reach.findSilent(id)
 	s.reach.silent = slices.Insert(s.reach.silent, i, silentMember{id: id})
 	s.rings.needBridges(id)
+
 	if s.rings.peers.Has(id) {
 		for _, helper := range s.drawHelpers(e, id, max(s.cfg.indirect, 1)) {
 			s.send(e, view.PingFor, helper,
@@ -126,35 +147,40 @@ func (s *swim) noteSilent(e gossip.MemberEnv, id gossip.NodeID) {
 			s.reach.check(e, peer.ID)
 		}
 	}
+
 	if s.cfg.rings == 0 { // runChecks rebuilds the rings at the end of the round
 		s.updatePeers(e, id)
 	}
 }
 
-// survey checks all members in turn while some silent one is considered alive, which means that links are
-// cut. The probes alone would take too long to find the few members that the node still reaches.
+// survey checks all members in turn as long as some silent member is considered alive, which means that links are cut.
+// The probes alone would take too long to find the few members that the node can still reach. Each round checks one
+// member for each such silent member, up to maxSurveyed.
 func (s *swim) survey(e gossip.MemberEnv) {
-	r, count := &s.reach, 0
+	r := &s.reach
+	count := 0
 	for i := 0; i < len(r.silent) && count < maxSurveyed; i++ {
 		if m, known := s.list.get(r.silent[i].id); known && m.State == gossip.Alive {
 			count++
 		}
 	}
+
 	for range count {
-		r.nextSurveyed = (r.nextSurveyed + 1) % s.list.size()
-		m, _ := s.list.get(s.list.idAt(r.nextSurveyed))
-		if !m.State.Gone() || m.State == gossip.Dead && s.cfg.reconnect > 0 {
+		r.lastSurveyed = (r.lastSurveyed + 1) % s.list.size()
+		m, _ := s.list.get(s.list.idAt(r.lastSurveyed))
+		mayReconnect := m.State == gossip.Dead && s.cfg.reconnect > 0
+		if !m.State.Gone() || mayReconnect {
 			r.check(e, m.ID)
 		}
 	}
 }
 
-// retrySilent pings the next silent member that lives, and reports whether there is one.
+// retrySilent pings the next silent member that is not gone, and reports whether there is such a member.
 func (s *swim) retrySilent(e gossip.MemberEnv) bool {
 	r := &s.reach
 	for range r.silent {
-		r.nextRetried = (r.nextRetried + 1) % len(r.silent)
-		if id := r.silent[r.nextRetried].id; s.list.lives(id) {
+		r.lastRetried = (r.lastRetried + 1) % len(r.silent)
+		if id := r.silent[r.lastRetried].id; s.list.lives(id) {
 			s.sendCheck(e, id, s.udpPasses())
 			return true
 		}
@@ -162,23 +188,30 @@ func (s *swim) retrySilent(e gossip.MemberEnv) bool {
 	return false
 }
 
-// noteAnswer is called for a packet that shows that both directions between the node and a member work.
+// noteAnswer is called for a packet which shows that the node and a member can reach each other in both directions.
 func (s *swim) noteAnswer(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.PacketKind,
 	p *gossip.MemberPacket) {
 	r := &s.reach
 	if kind == view.Ack && isCheck(p) {
-		took := time.Duration((uint32(e.Now().Milliseconds())-p.Number)&checkTime) * time.Millisecond
-		r.roundTrip = max(min(took, (1+maxHealth)*r.interval), r.roundTrip/2)
+		// The mask removes the flags, and allows for a time that has wrapped around.
+		nowMillis := uint32(e.Now().Milliseconds())
+		tookMillis := (nowMillis - p.Number) & checkTime
+		took := min(time.Duration(tookMillis)*time.Millisecond, r.maxDelay())
+		r.roundTrip = max(took, r.roundTrip/2)
 	}
+
 	if i := r.findCheck(from); i >= 0 {
 		r.checks = slices.Delete(r.checks, i, i+1)
 	}
 	s.rings.noteHeard(e, from)
 	hadBridges := s.rings.dropBridges(from)
+
 	i, wasSilent := r.findSilent(from)
 	if wasSilent {
 		r.silent = slices.Delete(r.silent, i, i+1)
-		s.retrySilent(e) // a cut may have ended
+
+		// A cut may have ended, so try two more silent members.
+		s.retrySilent(e)
 		s.retrySilent(e)
 	}
 	if wasSilent || hadBridges {
@@ -186,32 +219,37 @@ func (s *swim) noteAnswer(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.P
 	}
 }
 
-// drawHelpers returns count members for an indirect probe, and skips silent ones. Few members may be able to
-// reach a silent target. So the result begins with the helper that reached it last, or has manyHelpers
-// members if there is no such helper.
+// drawHelpers returns up to count members for an indirect probe, and skips silent members. If the target is silent, few
+// members may be able to reach it. The result then begins with the helper that reached the target last. If there is no
+// such helper, count is raised to manyHelpers.
 func (s *swim) drawHelpers(e gossip.MemberEnv, target gossip.NodeID, count int) []gossip.NodeID {
 	r := &s.reach
-	var known gossip.NodeID
-	if i, found := r.findSilent(target); found && s.list.lives(r.silent[i].helper) {
-		known = r.silent[i].helper
-	} else if found && count > 0 {
-		count = max(count, manyHelpers)
+	var lastHelper gossip.NodeID
+	if i, isSilent := r.findSilent(target); isSilent {
+		if s.list.lives(r.silent[i].helper) {
+			lastHelper = r.silent[i].helper
+		} else if count > 0 {
+			count = max(count, manyHelpers)
+		}
 	}
-	skipped := len(r.silent)
-	if s.cfg.likeMemberlist { // it does not ask suspects
-		skipped += s.suspects
+
+	// Draw additional members, to make up for the unsuitable ones that are removed below.
+	unsuitable := len(r.silent)
+	if s.cfg.likeMemberlist { // memberlist does not ask suspects
+		unsuitable += s.suspects
 	}
-	drawn := e.DrawSome(&s.list, count+min(skipped, maxForOthers), target)
-	if known != 0 {
-		drawn = slices.Insert(without(drawn, known), 0, known)
+	drawn := e.DrawSome(&s.list, count+min(unsuitable, maxForOthers), target)
+	if lastHelper != 0 {
+		drawn = slices.Insert(without(drawn, lastHelper), 0, lastHelper)
 	}
+
 	drawn = slices.DeleteFunc(drawn, func(id gossip.NodeID) bool {
-		return r.isSilent(id) || s.cfg.likeMemberlist && s.isSuspected(id)
+		return r.isSilent(id) || (s.cfg.likeMemberlist && s.isSuspected(id))
 	})
 	return drawn[:min(count, len(drawn))]
 }
 
-// noteHelper records who has passed on the Ack of a probe; 0 if nobody has.
+// noteHelper records, for a silent target, the node that has forwarded the Ack of a probe. helper is 0 if no node has.
 func (r *reach) noteHelper(target, helper gossip.NodeID) {
 	if i, found := r.findSilent(target); found {
 		r.silent[i].helper = helper

@@ -7,22 +7,22 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// record is what a node needs of a member to ignore an update about it. Under loss, each packet has dozens of updates,
-// so records are small.
+// record is the part of a member's state that a node needs to decide that an update is not new. Records are kept small,
+// because under packet loss each packet has dozens of updates.
 type record struct {
 	id          gossip.NodeID // 0 in a free slot
 	incarnation uint32
-	accuser     gossip.NodeID // the latest node whose probe the member has missed, while it has a suspicion; or 0
+	accuser     gossip.NodeID // while the member is suspected, the latest node whose probe it has missed; or 0
 	state       gossip.MemberState
 	cause       gossip.Cause
-	isFinal     bool // its suspicion has all confirmations that the parameters ask for
+	isFinal     bool // the member's suspicion has all confirmations that the parameters ask for
 }
 
-// details is what else a node stores of a member.
+// details is the rest of a member's state, besides its record.
 type details struct {
 	since     time.Duration
 	by        gossip.NodeID
-	alarm     uint32     // the number of its alarm; those with other numbers have been replaced
+	alarm     uint32     // the number of the member's current alarm; its other alarms have been replaced
 	suspicion *suspicion // nil if there is none
 }
 
@@ -30,25 +30,29 @@ func (r *record) descriptor() gossip.Descriptor {
 	return gossip.Descriptor{ID: r.id, Number: r.incarnation, State: r.state, Accuser: r.accuser}
 }
 
-// covers reports whether an update says nothing new about the member, as most do. It may miss some that do not.
+// covers reports whether an update says nothing new about the member, as is true of most updates. It may return false
+// even for an update that is not new.
 func (r *record) covers(d gossip.Descriptor) bool {
-	if d.Number != r.incarnation {
-		return r.id == d.ID && d.Number < r.incarnation && r.state != gossip.Dead // see isForgotten
+	if r.id != d.ID {
+		return false
 	}
-	return r.id == d.ID && d.State == r.state && (d.Accuser == r.accuser || r.isFinal)
+	if d.Number != r.incarnation {
+		return d.Number < r.incarnation && r.state != gossip.Dead // for dead members, see isForgotten
+	}
+	return d.State == r.state && (d.Accuser == r.accuser || r.isFinal)
 }
 
-// records is a hash table with linear probing, which never loses an entry. Once it has a slot for each ID, the ID is
-// the position. The zero value is empty.
+// records is a hash table with linear probing, from which entries are never removed. When it holds a large fraction of
+// all IDs, it becomes an array that is indexed by ID. The zero value is empty.
 type records struct {
 	slots   []record
-	details []details // in the same order
-	used    int
-	maxID   gossip.NodeID // of the members, as far as it is known
-	isByID  bool
+	details []details     // details[i] belongs to slots[i]
+	used    int           // the number of records
+	maxID   gossip.NodeID // the highest ID of a member, as far as it is known
+	isByID  bool          // the slot of a member is its ID
 }
 
-// find returns the record of a member and its details, or nil. They are valid until the next add.
+// find returns the record of a member and its details, or nil. The pointers are valid until the next add.
 func (t *records) find(id gossip.NodeID) (*record, *details) {
 	if i := t.slotOf(id); i < len(t.slots) && t.slots[i].id != 0 {
 		return &t.slots[i], &t.details[i]
@@ -56,31 +60,36 @@ func (t *records) find(id gossip.NodeID) (*record, *details) {
 	return nil, nil
 }
 
-// countCovered returns how many of the first updates their records cover, and are not about the sender. It does not
-// search, so that the processor can fetch many records at once.
+// countCovered returns the number of leading updates that are covered by their records and are not about the sender.
+// It looks only at the home slot of each member, so that the processor can fetch many records at once.
 func (t *records) countCovered(updates []gossip.Descriptor, sender gossip.NodeID) int {
 	for k, d := range updates {
-		if i := t.home(d.ID); i >= len(t.slots) || !t.slots[i].covers(d) || d.ID == sender {
+		i := t.home(d.ID)
+		if i >= len(t.slots) || !t.slots[i].covers(d) || d.ID == sender {
 			return k
 		}
 	}
 	return len(updates)
 }
 
-// home returns the slot where the search for a member begins, which may be beyond the end.
+// home returns the slot where the search for a member begins. That slot may be beyond the end of the table.
 func (t *records) home(id gossip.NodeID) int {
 	const goldenRatio = 0x9e3779b9 // Fibonacci hashing
 	if t.isByID {
 		return int(id)
 	}
-	return int(uint64(uint32(id)*goldenRatio) * uint64(len(t.slots)) >> 32)
+
+	hash := uint64(uint32(id) * goldenRatio)
+	return int((hash * uint64(len(t.slots))) >> 32) // scales the 32-bit hash to the number of slots
 }
 
-// slotOf returns the slot of a member, or the free one where it belongs, which may be beyond the end.
+// slotOf returns the slot of a member, or the free slot where the member belongs. That slot may be beyond the end of
+// the table.
 func (t *records) slotOf(id gossip.NodeID) int {
 	i := t.home(id)
 	for i < len(t.slots) && t.slots[i].id != id && t.slots[i].id != 0 {
-		if i++; i == len(t.slots) {
+		i++
+		if i == len(t.slots) {
 			i = 0
 		}
 	}
@@ -89,20 +98,34 @@ func (t *records) slotOf(id gossip.NodeID) int {
 
 // add stores the record of a member that has none yet.
 func (t *records) add(r record, d details) {
-	t.used, t.maxID = t.used+1, max(t.maxID, r.id)
-	if t.isByID && int(r.id) >= len(t.slots) || !t.isByID && 2*t.used > len(t.slots) {
+	t.used++
+	t.maxID = max(t.maxID, r.id)
+	if t.mustGrowFor(r.id) {
 		t.grow()
 	}
+
 	i := t.slotOf(r.id)
 	t.slots[i], t.details[i] = r, d
 }
 
-func (t *records) grow() {
-	old, size := *t, 3*t.used
-	if t.isByID = 5*t.used > int(t.maxID); t.isByID {
-		size = int(t.maxID) + 1 + int(t.maxID)/16 // members that join have the next IDs
+func (t *records) mustGrowFor(id gossip.NodeID) bool {
+	if t.isByID {
+		return int(id) >= len(t.slots)
 	}
-	t.slots, t.details = make([]record, size), make([]details, size)
+	return 2*t.used > len(t.slots) // more than half full
+}
+
+func (t *records) grow() {
+	old := *t
+	t.isByID = 5*t.used > int(t.maxID) // more than a fifth of all IDs have records
+	size := 3 * t.used
+	if t.isByID {
+		spare := int(t.maxID) / 16 // for members that join, which get the next IDs
+		size = int(t.maxID) + 1 + spare
+	}
+
+	t.slots = make([]record, size)
+	t.details = make([]details, size)
 	for r, d := range old.all() {
 		i := t.slotOf(r.id)
 		t.slots[i], t.details[i] = *r, *d
@@ -113,7 +136,10 @@ func (t *records) grow() {
 func (t *records) all() iter.Seq2[*record, *details] {
 	return func(yield func(*record, *details) bool) {
 		for i := range t.slots {
-			if t.slots[i].id != 0 && !yield(&t.slots[i], &t.details[i]) {
+			if t.slots[i].id == 0 {
+				continue
+			}
+			if !yield(&t.slots[i], &t.details[i]) {
 				return
 			}
 		}

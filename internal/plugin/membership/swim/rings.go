@@ -7,21 +7,24 @@ import (
 	"gossip/internal/plugin/membership/view"
 )
 
-// rings chooses a few peers from all members. Each ring orders the members by another hash of their IDs, and
-// a node links with the next one on either side. So nodes with equal lists choose each other, and one ring
-// alone connects all of them.
+// rings chooses a few peers from all members. Each ring orders the members by a different hash of their IDs, and a node
+// links with the next member on either side. So nodes with equal lists choose each other, and one ring alone connects
+// all of them.
 //
-// A node skips a member that is silent, or to which it cannot open a link. So the rings close long before a
-// crashed member is declared dead. The next member on the ring may have a nearer neighbor, but it still
-// accepts an urgent request.
+// A node skips a member that is silent, or to which it cannot open a link. So the rings close long before a crashed
+// member is declared dead. The member after the skipped one may still consider the skipped one its neighbor, but it
+// accepts an urgent request anyway.
 type rings struct {
-	members     *memberList
-	reach       *reach
-	nearest     []ringNeighbor // two for each ring
+	members *memberList
+	reach   *reach
+
+	// nearest has the two neighbors on each ring, at the index 2*ring + side. Side 0 is toward the higher positions.
+	nearest []ringNeighbor
+
 	bridges     []bridge
 	peers       view.List[view.NoData]
 	watches     []watch    // one for each peer
-	unreachable orderedSet // members to which a link has failed
+	unreachable orderedSet // the members to which a link has failed
 }
 
 type ringNeighbor struct {
@@ -32,10 +35,12 @@ type ringNeighbor struct {
 }
 
 func ringPosition(ring int, id gossip.NodeID) uint64 {
-	return gossip.Scramble(uint64(2*ring)<<32 | uint64(id))
+	key := (uint64(2*ring) << 32) | uint64(id)
+	return gossip.Scramble(key)
 }
 
-// ringDistances returns how far a member is from a node: towards the higher positions, and towards the lower ones.
+// ringDistances returns how far a member is from a node on each side: toward the higher positions, and toward the
+// lower positions.
 func ringDistances(ring int, self, id gossip.NodeID) [2]uint64 {
 	ahead := ringPosition(ring, id) - ringPosition(ring, self)
 	return [...]uint64{ahead, -ahead}
@@ -45,21 +50,27 @@ func (r *rings) isNearest(id gossip.NodeID) bool {
 	return slices.ContainsFunc(r.nearest, func(near ringNeighbor) bool { return near.id == id })
 }
 
+// wants reports whether the node needs a link to a member, as a ring neighbor or as a bridge.
 func (r *rings) wants(id gossip.NodeID) bool {
+	if r.isNearest(id) {
+		return true
+	}
 	i := r.findBridge(id)
-	return r.isNearest(id) || i >= 0 && r.bridges[i].isNeeded && r.isUsable(id)
+	return i >= 0 && r.bridges[i].isNeeded && r.isUsable(id)
 }
 
+// lacks reports whether the link to a ring neighbor is missing.
 func (r *rings) lacks(near ringNeighbor) bool { return near.id != 0 && !r.peers.Has(near.id) }
 
-func (r *rings) complete() bool { return !slices.ContainsFunc(r.nearest, r.lacks) }
+func (r *rings) isComplete() bool { return !slices.ContainsFunc(r.nearest, r.lacks) }
 
-// consider makes a member the neighbor on each side of each ring where it is nearer than the current one.
+// consider makes a member the neighbor on each side of each ring where it is nearer than the current neighbor.
 func (r *rings) consider(e gossip.MemberEnv, id gossip.NodeID) {
 	for ring := range len(r.nearest) / 2 {
 		for side, distance := range ringDistances(ring, e.ID(), id) {
 			near := &r.nearest[2*ring+side]
-			if (near.id == 0 || distance < near.distance) && r.isUsable(id) {
+			isNearer := near.id == 0 || distance < near.distance
+			if isNearer && r.isUsable(id) {
 				*near = ringNeighbor{id: id, distance: distance}
 			}
 		}
@@ -85,10 +96,14 @@ func (r *rings) rebuild(e gossip.MemberEnv) {
 	hasGap := false
 	for i, near := range r.nearest {
 		if !r.isUsable(near.id) {
-			r.nearest[i], hasGap = r.nextInRoster(i, near.id), true
+			r.nearest[i] = r.nextInRoster(i, near.id)
+			hasGap = true
 		}
 	}
-	if list := r.members; hasGap {
+
+	// A member outside the roster may be nearer than the replacements.
+	if hasGap {
+		list := r.members
 		for position := list.rosterCount(); position < list.size(); position++ {
 			r.consider(e, list.idAt(position))
 		}
@@ -96,16 +111,20 @@ func (r *rings) rebuild(e gossip.MemberEnv) {
 	r.relink(e)
 }
 
-// nextInRoster returns the nearest usable contact in the roster for nearest[i], if there is one. consider is called
-// for each member that becomes usable. So none is up to the previous neighbor, and none at all if that is 0.
+// nextInRoster returns the nearest usable contact in the roster for nearest[i], or the zero value if there is none.
+//
+// The search starts after the previous neighbor. No nearer contact can be usable, because consider is called for each
+// member that becomes usable. For the same reason, no contact at all is usable if previous is 0.
 func (r *rings) nextInRoster(i int, previous gossip.NodeID) ringNeighbor {
-	list, ring, side := r.members, i/2, i%2
+	list := r.members
 	if list.roster == nil || previous == 0 {
 		return ringNeighbor{}
 	}
 	if !list.isInRoster(previous) {
 		previous = list.self
 	}
+
+	ring, side := i/2, i%2
 	for id := range list.roster.walk(ring, side, previous) {
 		if id == list.self {
 			break
@@ -138,6 +157,7 @@ func (r *rings) relink(e gossip.MemberEnv) {
 			e.Signal(w.id, view.Disconnect)
 		}
 	}
+
 	for i, near := range r.nearest {
 		if r.lacks(near) && !near.asked {
 			r.nearest[i].asked = true
@@ -159,11 +179,13 @@ func (r *rings) ask(e gossip.MemberEnv, near ringNeighbor) {
 // retry repeats the link requests that were refused or did not arrive. It is called once in each period.
 func (r *rings) retry(e gossip.MemberEnv) {
 	for i, near := range r.nearest {
-		r.nearest[i].isUrgent, r.nearest[i].asked = near.asked && r.lacks(near), false
+		r.nearest[i].isUrgent = near.asked && r.lacks(near)
+		r.nearest[i].asked = false
 	}
 	for i := range r.bridges {
 		r.bridges[i].asked = false
 	}
+
 	r.relink(e)
 	for _, id := range r.unreachable.ids {
 		e.Signal(id, view.Neighbor)
@@ -171,7 +193,7 @@ func (r *rings) retry(e gossip.MemberEnv) {
 	r.checkQuietPeers(e)
 }
 
-// link adds a peer, or renews its link. It is not known yet that packets reach the peer.
+// link adds a peer, or renews its link. At this point the node does not know yet whether its packets reach the peer.
 func (r *rings) link(e gossip.MemberEnv, id gossip.NodeID) {
 	if !r.peers.Has(id) {
 		r.watches = append(r.watches, watch{id: id, isInbound: !r.wants(id), sentAt: e.Now()})
@@ -197,14 +219,16 @@ func (r *rings) receive(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.Pac
 	p *gossip.MemberPacket) {
 	r.unreachable.remove(from)
 	r.consider(e, from)
+
 	switch {
 	case kind == view.Disconnect:
 		r.noteRefusal(e, from)
 		r.unlink(e, from)
-	case kind == view.Neighbor && (r.wants(from) || p.Number == view.Urgent && r.isUsable(from)):
-		e.Signal(from, view.Accept) // it must precede the packets that the protocol sends on the link
+	case kind == view.Neighbor && r.accepts(from, p.Number):
+		e.Signal(from, view.Accept) // the Accept must precede the packets that the protocol sends on the link
 		r.link(e, from)
 	case kind == view.Accept && r.peers.Has(from):
+		// The link exists already.
 	case kind == view.Accept && r.wants(from):
 		r.link(e, from)
 		r.noteHeard(e, from)
@@ -212,5 +236,11 @@ func (r *rings) receive(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.Pac
 		r.unlink(e, from)
 		e.Signal(from, view.Disconnect)
 	}
+
 	r.relink(e)
+}
+
+// accepts reports whether the node accepts a Neighbor request with the given priority.
+func (r *rings) accepts(from gossip.NodeID, priority uint32) bool {
+	return r.wants(from) || (priority == view.Urgent && r.isUsable(from))
 }

@@ -2,8 +2,8 @@ package swim
 
 import "gossip/internal/core/gossip"
 
-// orderedSet is a set of members in the order in which they were added. That of a node which is cut off holds
-// all members. The zero value is empty.
+// orderedSet is a set of members in the order in which they were added. It can be large: for a node that is cut off,
+// all members are unreachable. The zero value is empty.
 type orderedSet struct {
 	ids      []gossip.NodeID
 	contains map[gossip.NodeID]bool
@@ -16,7 +16,8 @@ func (s *orderedSet) add(id gossip.NodeID) {
 		s.contains = make(map[gossip.NodeID]bool)
 	}
 	if !s.contains[id] {
-		s.ids, s.contains[id] = append(s.ids, id), true
+		s.ids = append(s.ids, id)
+		s.contains[id] = true
 	}
 }
 

@@ -1,7 +1,6 @@
 package swim
 
 import (
-	"cmp"
 	"math/bits"
 	"slices"
 	"time"
@@ -14,11 +13,11 @@ import (
 // swim is the membership at one node.
 type swim struct {
 	// The fields that nearly all packets and rounds of gossip need come first, in few cache lines.
-	gossip.Peers // the field direct, or rings.peers if there are rings
+	gossip.Peers // points to rings.peers, or to direct if there are no rings
 	cfg          *config
 	self         gossip.Descriptor
-	unconfirmed  map[gossip.NodeID]bool // contacts that are not known to be alive, see contacts.go
-	tcpAcks      int                    // probes that were answered on a link since the last datagram came
+	unconfirmed  map[gossip.NodeID]bool // the contacts that are not known to be alive; see contacts.go
+	tcpAcks      int                    // the number of probes answered on a link since the last datagram arrived
 	news         newsQueue
 	gossipTimer  gossip.Alarm
 
@@ -35,27 +34,33 @@ type swim struct {
 	probe      probe
 	forOthers  []indirectProbe // probes sent on behalf of other nodes, oldest first
 	lastNumber uint32          // the Number of the latest Ping of a probe
-	health     int             // Lifeguard's local health multiplier: 0 is healthy
+	health     int             // Lifeguard's local health multiplier; 0 is healthy
 
-	suspects  int                                        // members with a suspicion
-	alarms    minheap.Heap[time.Duration, gossip.NodeID] // when to review a suspicion, which may have ended by then
-	alarmsSet uint32
+	suspects int // the number of members with a suspicion
+
+	// alarms has the times at which to review the suspicions of members. A suspicion may have ended by then.
+	alarms    minheap.Heap[time.Duration, gossip.NodeID]
+	alarmsSet uint32 // the number of alarms set so far, which is also the number of the latest alarm
 
 	period, probeTimer, nackTimer, suspicionTimer gossip.Alarm
-	nextSync, nextCall                            time.Duration
-	lastCalled                                    int  // index in list.gone of the last reconnect
-	synced                                        bool // a member has answered a Digest
+
+	nextSync   time.Duration // the time of the next comparison of member lists
+	nextCall   time.Duration // the time of the next attempt to reconnect
+	lastCalled int           // the index in list.gone of the last attempt to reconnect, modulo the length of that list
+	synced     bool          // a MemberList has arrived, and all unconfirmed contacts have been pinged
 }
 
-// The packets that only SWIM has. Each packet of a probe, and News, also carries updates in its list. There a
-// descriptor's Number is the incarnation of the member, and the sender's own Accuser is its witness, see
-// bridges.go.
+// The packets that only SWIM has.
+//
+// News and all packets of a probe also carry updates in their lists. In these lists, the Number of a descriptor is the
+// incarnation of the member. The Accuser in the sender's own descriptor is the sender's witness; see bridges.go.
 var (
 	// Nack tells the sender of a PingFor that its target has not replied so far.
 	Nack = view.NewKind("nack", "/NACK")
 	// Digest has a hash of the sender's member list as its Number. The reply is a MemberList.
 	Digest = view.NewKind("digest", "/DIGEST")
-	// MemberList has all members if the lists differ, and else none. Its Number is wantsList or 0.
+	// MemberList has all members if the lists of the two nodes differ, and otherwise none. Its Number is wantsList
+	// or 0.
 	MemberList = view.NewKind("list", "/LIST")
 )
 
@@ -70,8 +75,16 @@ const (
 func newSwim(cfg *config, contacts gossip.Peers) *swim {
 	s := &swim{cfg: cfg, list: memberList{contacts: contacts}}
 	s.reach.interval = cfg.interval
-	s.rings = rings{members: &s.list, reach: &s.reach, nearest: make([]ringNeighbor, 2*cfg.rings)}
-	s.rings.peers, s.rings.watches = make(view.List[view.NoData], 0, 2*cfg.rings), make([]watch, 0, 2*cfg.rings)
+
+	neighbors := 2 * cfg.rings
+	s.rings = rings{
+		members: &s.list,
+		reach:   &s.reach,
+		nearest: make([]ringNeighbor, neighbors),
+		peers:   make(view.List[view.NoData], 0, neighbors),
+		watches: make([]watch, 0, neighbors),
+	}
+
 	s.direct.list = &s.list
 	s.Peers = &s.direct
 	if cfg.rings > 0 {
@@ -84,11 +97,11 @@ func (s *swim) Member(id gossip.NodeID) (gossip.Member, bool)   { return s.list.
 func (s *swim) LinkFailed(e gossip.MemberEnv, id gossip.NodeID) { s.rings.linkFailed(e, id) }
 
 func (s *swim) Joined() bool {
-	return s.list.Len() == 0 || s.synced && s.rings.complete()
+	return s.list.Len() == 0 || (s.synced && s.rings.isComplete())
 }
 
 func (s *swim) IsPeer(id gossip.NodeID) bool {
-	return s.rings.peers.Has(id) || s.cfg.rings == 0 && s.isDirectPeer(id)
+	return s.rings.peers.Has(id) || (s.cfg.rings == 0 && s.isDirectPeer(id))
 }
 
 func (s *swim) Join(e gossip.MemberEnv, isLate bool) {
@@ -96,10 +109,13 @@ func (s *swim) Join(e gossip.MemberEnv, isLate bool) {
 		s.markUnconfirmed()
 	}
 	s.self.ID = e.ID()
-	s.list.addContacts(e, s.cfg.rosters.find(e.ID(), s.list.contacts, s.cfg.rings))
+	shared := s.cfg.rosters.find(e.ID(), s.list.contacts, s.cfg.rings)
+	s.list.addContacts(e, shared)
+
 	s.sync(e)
 	s.rings.join(e)
-	s.nextSync = e.Within(1 + s.syncInterval())
+
+	s.nextSync = e.Within(1 + s.syncInterval()) // the 1 ns keeps the range from being empty if sync is off
 	s.period.Set(e, view.PeriodTimer, e.Within(s.cfg.interval))
 	s.tickersBegan = s.period.At() - s.cfg.interval
 }
@@ -117,29 +133,52 @@ func (s *swim) Quit(e gossip.MemberEnv) {
 }
 
 func (s *swim) TimerFired(e gossip.MemberEnv, timer gossip.Timer) {
-	switch {
-	case timer == view.PeriodTimer && s.period.Due(e):
-		if s.cfg.likeMemberlist {
-			s.tick(e)
-		} else {
-			s.endProbe(e)
-			s.startProbe(e)
+	switch timer {
+	case view.PeriodTimer:
+		if s.period.Due(e) {
+			s.beginPeriod(e)
 		}
-		s.mend(e)
-	case timer == timerProbe && s.probeTimer.Due(e) && s.probe.target != 0:
-		if s.cfg.likeMemberlist {
-			s.continueTimedProbe(e)
-		} else {
-			s.askForHelp(e)
+	case timerProbe:
+		if s.probeTimer.Due(e) {
+			s.probeTimedOut(e)
 		}
-	case timer == timerNack && s.nackTimer.Due(e):
-		s.sendNacks(e)
-	case timer == timerSuspicion && s.suspicionTimer.Due(e):
-		s.endSuspicions(e)
-	case timer == timerGossip && s.gossipTimer.Due(e):
-		s.sendNews(e)
-	case timer == timerCheck && s.reach.timer.Due(e):
-		s.runChecks(e)
+	case timerNack:
+		if s.nackTimer.Due(e) {
+			s.sendNacks(e)
+		}
+	case timerSuspicion:
+		if s.suspicionTimer.Due(e) {
+			s.endSuspicions(e)
+		}
+	case timerGossip:
+		if s.gossipTimer.Due(e) {
+			s.sendNews(e)
+		}
+	case timerCheck:
+		if s.reach.timer.Due(e) {
+			s.runChecks(e)
+		}
+	}
+}
+
+func (s *swim) beginPeriod(e gossip.MemberEnv) {
+	if s.cfg.likeMemberlist {
+		s.tick(e)
+	} else {
+		s.endProbe(e)
+		s.startProbe(e)
+	}
+	s.repair(e)
+}
+
+func (s *swim) probeTimedOut(e gossip.MemberEnv) {
+	if s.probe.target == 0 {
+		return
+	}
+	if s.cfg.likeMemberlist {
+		s.continueTimedProbe(e)
+	} else {
+		s.askForHelp(e)
 	}
 }
 
@@ -148,10 +187,13 @@ func (s *swim) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossip.Pa
 	if p.Datagram {
 		s.tcpAcks = 0
 	}
-	reconnects := s.isReconnect(from, kind)
-	if s.cfg.likeMemberlist && kind == MemberList && p.Number == wantsList { // memberlist replies before it merges
+	reconnects := s.isReconnect(from, kind) // before the packet changes the state of its sender
+
+	// memberlist replies with its own list before it merges the received one.
+	if s.cfg.likeMemberlist && kind == MemberList && p.Number == wantsList {
 		s.send(e, MemberList, from, gossip.MemberPacket{List: s.describeAll()})
 	}
+
 	s.learnAll(e, from, kind, p.List)
 	if s.unconfirmed != nil {
 		s.confirmContacts(from, kind, p)
@@ -159,6 +201,7 @@ func (s *swim) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossip.Pa
 	if s.cfg.checksReach() {
 		s.receiveForPeers(e, from, kind, p)
 	}
+
 	switch kind {
 	case view.Ping:
 		s.send(e, view.Ack, from, gossip.MemberPacket{Number: p.Number, Datagram: p.Datagram})
@@ -173,17 +216,22 @@ func (s *swim) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossip.Pa
 	case Digest, MemberList:
 		s.receiveSync(e, from, kind, p)
 	}
+
 	if reconnects {
 		e.LinkUp(from)
 	}
 }
 
-// learnAll handles the list of a packet.
+// learnAll calls learn for the entries of a packet's list that may be new.
 func (s *swim) learnAll(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.PacketKind, list []gossip.Descriptor) {
-	skipsSender := s.cfg.likeMemberlist && !s.cfg.verify && kind != MemberList
+	isFullList := kind == MemberList
+	// memberlist's packets lack the sender's own entry, so with its rules that entry is skipped for a known sender.
+	skipsOwnEntry := s.cfg.likeMemberlist && !s.cfg.verify && !isFullList
+
 	for k := 0; k < len(list); k++ {
-		if kind != MemberList {
-			if k += s.list.changed.countCovered(list[k:], from); k == len(list) {
+		if !isFullList {
+			k += s.list.changed.countCovered(list[k:], from)
+			if k == len(list) {
 				break
 			}
 		}
@@ -191,17 +239,14 @@ func (s *swim) learnAll(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.Pac
 		if d.ID != from && s.isInitialEntry(d) {
 			continue
 		}
-		if kind == MemberList && s.cfg.likeMemberlist && isForgottenBySender(d) && !s.unconfirmed[d.ID] {
+
+		if isFullList {
+			s.learnFromFullList(e, from, d)
 			continue
 		}
-		if kind == MemberList && d.State == gossip.Dead && !s.cfg.verify {
-			d.State = gossip.Suspect // after a partition each side lists the other as dead
-		}
-		if kind == MemberList && d.State == gossip.Suspect && s.cfg.likeMemberlist {
-			d.Accuser = e.ID() // memberlist's lists name no accusers
-		}
-		if skipsSender && d.ID == from && d.State == gossip.Alive { // memberlist's packets lack this entry
-			skipsSender = false
+
+		if skipsOwnEntry && d.ID == from && d.State == gossip.Alive {
+			skipsOwnEntry = false // a later entry about the sender is an update
 			if s.list.knows(from) {
 				continue
 			}
@@ -210,8 +255,23 @@ func (s *swim) learnAll(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.Pac
 	}
 }
 
-// isInitialEntry reports whether an entry says only what the node has assumed of a contact from its start, and
-// so changes nothing. Nearly all entries of a long MemberList do.
+// learnFromFullList is learn for an entry of a MemberList.
+func (s *swim) learnFromFullList(e gossip.MemberEnv, from gossip.NodeID, d gossip.Descriptor) {
+	if s.cfg.likeMemberlist && isForgottenBySender(d) && !s.unconfirmed[d.ID] {
+		return
+	}
+
+	if d.State == gossip.Dead && !s.cfg.verify {
+		d.State = gossip.Suspect // after a partition, each side lists the other side as dead
+	}
+	if d.State == gossip.Suspect && s.cfg.likeMemberlist {
+		d.Accuser = e.ID() // memberlist's lists name no accusers
+	}
+	s.learn(e, from, d)
+}
+
+// isInitialEntry reports whether an entry only repeats what the node has assumed about a contact from the start, and so
+// changes nothing. That is true of nearly all entries of a long MemberList.
 func (s *swim) isInitialEntry(d gossip.Descriptor) bool {
 	if d.State != gossip.Alive || d.Number != 0 || !s.list.isInRoster(d.ID) {
 		return false
@@ -219,64 +279,98 @@ func (s *swim) isInitialEntry(d gossip.Descriptor) bool {
 	return !s.cfg.likeMemberlist || s.list.lives(d.ID) // see isForgotten
 }
 
-// receiveForPeers handles what a packet says about links, and about who reaches whom.
+// receiveForPeers handles what a packet says about links, and about which nodes can reach each other.
 func (s *swim) receiveForPeers(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.PacketKind,
 	p *gossip.MemberPacket) {
 	r := &s.rings
-	if kind == view.Ack || kind == Nack || kind == MemberList || kind == view.Accept {
+	isAnswer := kind == view.Ack || kind == Nack || kind == MemberList || kind == view.Accept
+	if isAnswer {
 		s.noteAnswer(e, from, kind, p)
 	}
+
 	for _, d := range p.List {
+		if d.State != gossip.Alive || d.Accuser == 0 {
+			continue
+		}
 		switch {
-		case d.State != gossip.Alive || d.Accuser == 0:
-		case d.ID == from:
+		case d.ID == from: // the Accuser is the sender's witness
 			r.noteWitness(e, from, d.Accuser, kind == view.Neighbor)
 		case d.ID == e.ID() && r.peers.Has(d.Accuser): // this node has missed a probe of that peer
 			s.reach.check(e, d.Accuser)
 		}
 	}
+
 	if kind == view.Neighbor || kind == view.Accept || kind == view.Disconnect {
 		r.receive(e, from, kind, p)
 	}
-	switch {
-	case kind == view.Ping && p.Number&peerFlag != 0 && !r.peers.Has(from) && !r.wants(from):
-		e.Signal(from, view.Disconnect)
-	case kind == view.Neighbor && (s.reach.isSilent(from) || p.Number == view.Urgent && !s.list.lives(from)):
-		s.sendCheck(e, from, false) // an answer would make the sender usable as a peer
+
+	switch kind {
+	case view.Ping:
+		isPeerOfSender := p.Number&peerFlag != 0
+		if isPeerOfSender && !r.peers.Has(from) && !r.wants(from) {
+			e.Signal(from, view.Disconnect)
+		}
+	case view.Neighbor:
+		isUrgentButGone := p.Number == view.Urgent && !s.list.lives(from)
+		if s.reach.isSilent(from) || isUrgentButGone {
+			s.sendCheck(e, from, false) // an answer would make the sender usable as a peer
+		}
 	}
 }
 
-// mend repairs what updates have missed: it compares member lists, contacts members that are gone, and
+// repair repairs what updates have missed: it compares member lists, contacts members that are gone, and
 // requests missing links.
-func (s *swim) mend(e gossip.MemberEnv) {
-	if view.TakeTurn(e, &s.nextSync, s.syncInterval()) || !s.synced {
+func (s *swim) repair(e gossip.MemberEnv) {
+	isSyncDue := view.TakeTurn(e, &s.nextSync, s.syncInterval())
+	if isSyncDue || !s.synced {
 		s.sync(e)
 	}
-	if s.cfg.likeMemberlist && len(s.list.gone) > 0 {
-		s.resumeReconnecting(e)
-	}
-	if gone := s.list.gone; len(gone) > 0 && view.TakeTurn(e, &s.nextCall, s.cfg.reconnect) {
-		// The probability is such that all nodes together contact each gone member about once.
-		if i := e.Rand().IntN(max(len(gone), s.list.Len())); i < len(gone) {
-			s.lastCalled = cmp.Or(s.lastCalled, i) + 1 // in turn, because only one may be reachable
-			id := s.list.idAt(int(gone[s.lastCalled%len(gone)]))
-			s.compareLists(e, id)
-		}
+	if len(s.list.gone) > 0 {
+		s.reconnect(e)
 	}
 	s.rings.retry(e)
 }
 
+// reconnect compares lists with one of the members that are gone, if an attempt is due.
+func (s *swim) reconnect(e gossip.MemberEnv) {
+	if s.cfg.likeMemberlist {
+		s.resumeReconnecting(e)
+	}
+	if !view.TakeTurn(e, &s.nextCall, s.cfg.reconnect) {
+		return
+	}
+
+	// The probability of an attempt is such that all nodes together contact each gone member about once.
+	gone := s.list.gone
+	drawn := e.Rand().IntN(max(len(gone), s.list.Len()))
+	if drawn >= len(gone) {
+		return
+	}
+
+	// After a random start, the members are contacted in turn, because only one of them may be reachable.
+	if s.lastCalled == 0 {
+		s.lastCalled = drawn
+	}
+	s.lastCalled++
+	position := gone[s.lastCalled%len(gone)]
+	s.compareLists(e, s.list.idAt(int(position)))
+}
+
+// syncInterval returns the time between two comparisons of lists. It is the parameter sync, twice that from 32 other
+// members, three times that from 64, and so on.
 func (s *swim) syncInterval() time.Duration {
-	return s.cfg.sync * time.Duration(1+bits.Len(uint(s.list.Len()/32)))
+	factor := 1 + bits.Len(uint(s.list.Len()/32))
+	return s.cfg.sync * time.Duration(factor)
 }
 
 // digest returns a hash of the live members. Two nodes have the same hash if they agree on these members and
 // have no unconfirmed contacts.
 //
-// memberlist always exchanges the lists, and each suspect in them counts as a confirmation. With its rules, the
-// hashes are therefore equal only if neither node has a suspect, so that the exchange would change nothing.
+// memberlist always exchanges the lists, and each suspect in them counts as a confirmation. With memberlist's rules,
+// the hashes are therefore equal only if neither node has a suspect. Only then would the exchange change nothing.
 func (s *swim) digest() uint32 {
-	if s.unconfirmed != nil || s.cfg.likeMemberlist && s.suspects > 0 {
+	mustDiffer := s.unconfirmed != nil || (s.cfg.likeMemberlist && s.suspects > 0)
+	if mustDiffer {
 		return hashPair(s.self.ID, s.list.digest)
 	}
 	return s.list.digest ^ digestOf(gossip.Member{ID: s.self.ID, Incarnation: s.self.Number})
@@ -288,31 +382,35 @@ func (s *swim) sync(e gossip.MemberEnv) {
 	}
 }
 
-// compareLists begins with a digest. With memberlist's rules, a node that knows that the digests differ sends its list
-// at once, as the library always does: the list then arrives even if no reply does.
+// compareLists begins a comparison of member lists by sending a Digest. With memberlist's rules, a node that knows that
+// the digests differ sends its list at once, as the library always does. The list then arrives even if no reply does.
 func (s *swim) compareLists(e gossip.MemberEnv, id gossip.NodeID) {
 	if s.cfg.likeMemberlist && s.suspects > 0 {
-		s.send(e, MemberList, id, gossip.MemberPacket{List: s.describeAll(), Number: wantsList, Stream: gossip.NewStream})
+		p := gossip.MemberPacket{List: s.describeAll(), Number: wantsList, Stream: gossip.NewStream}
+		s.send(e, MemberList, id, p)
 		return
 	}
 	s.send(e, Digest, id, gossip.MemberPacket{Number: s.digest()})
 }
 
-// wantsList is the Number of a MemberList whose receiver should send its own.
+// wantsList is the Number of a MemberList whose receiver should reply with its own list.
 const wantsList = 1
 
 // receiveSync exchanges whole lists if the digests differ.
 func (s *swim) receiveSync(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.PacketKind,
 	p *gossip.MemberPacket) {
 	if kind == MemberList {
-		s.synced = s.askContacts(e) || s.synced
+		if askedAll := s.askContacts(e); askedAll {
+			s.synced = true
+		}
 	}
+
 	switch {
 	case kind == Digest && p.Number == s.digest():
 		s.send(e, MemberList, from, gossip.MemberPacket{})
 	case kind == Digest:
 		s.send(e, MemberList, from, gossip.MemberPacket{List: s.describeAll(), Number: wantsList})
-	case p.Number == wantsList && !s.cfg.likeMemberlist:
+	case p.Number == wantsList && !s.cfg.likeMemberlist: // with memberlist's rules, Receive has replied already
 		s.send(e, MemberList, from, gossip.MemberPacket{List: s.describeAll()})
 	}
 }

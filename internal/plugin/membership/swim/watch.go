@@ -7,19 +7,22 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// A node notices a silent peer without heartbeats, so an idle network sends nothing but its probes. It checks
-// a peer that has missed a probe, a peer whose probe it has missed, and a peer to which it has sent packets
-// of the protocol or of the shared state without hearing anything back.
+// A node notices a silent peer without heartbeats, so an idle network sends nothing but its probes. The node checks a
+// peer in three cases:
+//
+//   - The peer has missed a probe of the node.
+//   - The node has missed a probe of the peer.
+//   - The node has sent the peer packets of the protocol or of the shared state, and has heard nothing back.
 
 // watch is what a node knows about the link to one peer.
 type watch struct {
 	id        gossip.NodeID
 	isInbound bool          // only the peer wants the link
 	heardAt   time.Duration // when the peer last sent an answer, or a packet of the protocol or the core
-	sentAt    time.Duration // when the node first sent it such a packet after heardAt; 0 if it has not
+	sentAt    time.Duration // when the node first sent the peer a protocol or core packet after heardAt; 0 if never
 }
 
-// quietPeriods is the least time between two checks of a link that works, in protocol periods.
+// quietPeriods is the minimum time between two checks of a working link, in protocol periods.
 const quietPeriods = 10
 
 func (r *rings) watchOf(id gossip.NodeID) *watch {
@@ -35,18 +38,22 @@ func (s *swim) AfterEvent(e gossip.MemberEnv, ev gossip.Event, actions []gossip.
 	if ev.Kind == gossip.Receive && ev.Packet != nil && !ev.Packet.Kind.OfMembership() {
 		r.noteHeard(e, ev.Peer)
 	}
+
 	for i := range actions {
-		if a := &actions[i]; a.Kind == gossip.Send && !a.Packet.Kind.OfMembership() {
-			if w := r.watchOf(a.Peer); w != nil && w.sentAt == 0 {
-				w.sentAt = e.Now()
-			}
+		a := &actions[i]
+		if a.Kind != gossip.Send || a.Packet.Kind.OfMembership() {
+			continue
+		}
+		if w := r.watchOf(a.Peer); w != nil && w.sentAt == 0 {
+			w.sentAt = e.Now()
 		}
 	}
 }
 
 func (r *rings) noteHeard(e gossip.MemberEnv, id gossip.NodeID) {
 	if w := r.watchOf(id); w != nil {
-		w.heardAt, w.sentAt = e.Now(), 0
+		w.heardAt = e.Now()
+		w.sentAt = 0
 	}
 }
 
