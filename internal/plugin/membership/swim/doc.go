@@ -1,7 +1,8 @@
 // Package swim is the membership SWIM (Das, Gupta, Motivala, DSN 2002) with Lifeguard (Dadgar, Phillips, Currey,
 // DSN 2018): every node knows all members, and detects failures by probing them.
 //
-//   - swim.go handles events and compares lists, probe.go has the probes, and suspicion.go the suspicions.
+//   - swim.go handles events, probe.go has the probes, and suspicion.go the suspicions.
+//   - sync.go compares member lists with other nodes, including nodes that are gone.
 //   - news.go receives and sends updates, and queue.go chooses the updates to send.
 //   - list.go has the list of members, records.go their states, and contacts.go the contacts that a late node has not
 //     confirmed yet.
