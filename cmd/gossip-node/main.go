@@ -1,6 +1,6 @@
 // Command gossip-node runs one node, like `gossip node`, with the same flags. It lacks the other commands and
-// their libraries, so its processes take less memory. gossip starts nodes from it if it is in the same
-// directory and of the same version.
+// their libraries, so its processes take less memory. gossip starts its nodes with gossip-node if both programs
+// are in the same directory and have the same version.
 package main
 
 import (
@@ -11,5 +11,6 @@ import (
 
 func main() {
 	ctx, process := nodecmd.NewProcess()
-	process.Exit(nodecmd.Main(ctx, os.Args[1:], process.Stdout, process.Stderr))
+	code := nodecmd.Main(ctx, os.Args[1:], process.Stdout, process.Stderr)
+	process.Exit(code)
 }

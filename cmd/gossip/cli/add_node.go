@@ -27,9 +27,16 @@ type startedNodeResult struct {
 	Topics []string `json:"topics,omitempty"`
 }
 
-func newStartedNode(of *record.Network, node record.Node, peers []int) startedNodeResult {
-	return startedNodeResult{node.ID, node.Addr, node.PID, peers, of.HostName(node.ID), of.File.Name(node.ID),
-		node.TopicList()}
+func newStartedNode(rec *record.Network, node record.Node, peers []int) startedNodeResult {
+	return startedNodeResult{
+		ID:     node.ID,
+		Addr:   node.Addr,
+		PID:    node.PID,
+		Peers:  peers,
+		Host:   rec.HostName(node.ID),
+		Name:   rec.File.Name(node.ID),
+		Topics: node.TopicList(),
+	}
 }
 
 // WriteText writes the line that the original Python program prints.
@@ -38,16 +45,22 @@ func (r startedNodeResult) WriteText(p text.Page) error {
 	return nil
 }
 
-// printPeers writes a line that ends with the peers of a node. Without peers it has no space at its end.
+// printPeers writes a line that ends with the peers of a node. If there are no peers, the line has no trailing spaces.
 func printPeers(p text.Page, intro string, peers []int) {
-	p.Printf("%s\n", strings.TrimRight(intro+" peers:   "+p.Numbers(peers, ", "), " "))
+	line := intro + " peers:   " + p.Numbers(peers, ", ")
+	p.Printf("%s\n", strings.TrimRight(line, " "))
+}
+
+// addNodeOptions are the flags of add-node.
+type addNodeOptions struct {
+	cluster.AddOptions
+	peerList string
+	seed     flags.Seed
+	port     int
 }
 
 func newAddNodeCommand(c *cli) *cobra.Command {
-	var opts cluster.AddOptions
-	var peerList string
-	var seed flags.Seed
-	var port int
+	var opts addNodeOptions
 	cmd := &cobra.Command{
 		Use:   "add-node [--peers 3,7 | --degree 3]",
 		Short: "Add a node to the running network",
@@ -62,52 +75,56 @@ The new node has dialed its peers. In the topology dial, it chooses among the re
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode),
 		Example: "  gossip add-node\n  gossip add-node --peers 3,7\n  gossip add-node --degree 4 --seed 7",
 		Args:    wants(),
-		RunE: func(cmd *cobra.Command, _ []string) (err error) {
-			if cmd.Flags().Changed("port") {
-				opts.Port = &port
-			}
-			var peers []int
-			if cmd.Flags().Changed("peers") {
-				if peers, err = c.parseNodeList(peerList); err != nil {
-					return problem.Wrap(err, "invalid value %q for --peers", peerList)
-				}
-			}
-			network, err := c.open(peers...)
-			if err != nil {
-				return err
-			}
-			seedIsRandom := len(peers) == 0 && !seed.Given
-			if seedIsRandom {
-				seed.Value = rand.Uint64N(randomSeedLimit)
-			}
-			opts.Peers, opts.Seed = peers, seed.Value
-			report, err := network.AddNode(cmd.Context(), opts)
-			if err != nil {
-				return err
-			}
-			if seedIsRandom {
-				c.noteRandomSeed(seed.Value)
-			}
-			rec := network.Record()
-			if rec.LatencyTable != nil {
-				c.noteUnlessJSON("note: the latency table has no times for the new node, so --latency applies " +
-					"to its links")
-			}
-			return c.print(newStartedNode(&rec, report.Node, report.Peers), rec)
-		},
+		RunE:    func(cmd *cobra.Command, _ []string) error { return runAddNode(cmd, c, &opts) },
 	}
+
 	fs := cmd.Flags()
-	fs.StringVar(&peerList, "peers", "", "comma-separated `IDs` or names of the new node's peers, such as 3,7")
+	fs.StringVar(&opts.peerList, "peers", "", "comma-separated `IDs` or names of the new node's peers, such as 3,7")
 	fs.Var(flags.Int(&opts.Degree, 0, 1, gossip.MaxNodeID), "degree",
 		"number of peers to choose at random (default: the network's mean degree, or the outbound of dial)")
-	fs.Lookup("degree").DefValue = "0" // the usage text says the default
-	fs.Var(&seed, "seed", "seed for the random choice of peers (default: random)")
-	fs.Var(flags.Int(&port, 0, 0, 65535), "port",
+	fs.Lookup("degree").DefValue = "0" // the usage text describes the default
+	fs.Var(&opts.seed, "seed", "seed for the random choice of peers (default: random)")
+	fs.Var(flags.Int(&opts.port, 0, 0, 65535), "port",
 		"`port` that the new node listens on; 0 picks a free port (default: the next port in sequence; "+
 			"if that is busy after --ports-origin 0, a free one)")
 	nodecmd.AddSubscribeFlag(fs, &opts.Topics)
 	nodecmd.AddTagFlag(fs, &opts.Tags, "tag of the new node, as `NAME=VALUE`; can be repeated")
+
 	markExclusive(cmd, "peers", "degree")
 	registerCompletions(cmd, map[string]completer{"peers": c.completeNodeList, "subscribe": c.completeTopics})
 	return cmd
+}
+
+func runAddNode(cmd *cobra.Command, c *cli, opts *addNodeOptions) (err error) {
+	if cmd.Flags().Changed("port") {
+		opts.Port = &opts.port
+	}
+	if cmd.Flags().Changed("peers") {
+		if opts.Peers, err = c.parseNodeList(opts.peerList); err != nil {
+			return problem.Wrap(err, "invalid value %q for --peers", opts.peerList)
+		}
+	}
+	network, err := c.open(opts.Peers...)
+	if err != nil {
+		return err
+	}
+
+	opts.Seed = opts.seed.Value
+	seedIsRandom := len(opts.Peers) == 0 && !opts.seed.Given
+	if seedIsRandom {
+		opts.Seed = rand.Uint64N(randomSeedLimit)
+	}
+	report, err := network.AddNode(cmd.Context(), opts.AddOptions)
+	if err != nil {
+		return err
+	}
+
+	if seedIsRandom {
+		c.noteRandomSeed(opts.Seed)
+	}
+	rec := network.Record()
+	if rec.LatencyTable != nil {
+		c.noteUnlessJSON("note: the latency table has no times for the new node, so --latency applies to its links")
+	}
+	return c.print(newStartedNode(&rec, report.Node, report.Peers), rec)
 }

@@ -20,16 +20,7 @@ import (
 	"gossip/topology"
 )
 
-func newAdviseCommand(c *cli) *cobra.Command {
-	var q advise.Question
-	var o advise.Options
-	var members membershipAdvice
-	var given scenarioArgs
-	seed := flags.Seed{Value: experiment.DefaultSeed, Given: true}
-	cmd := &cobra.Command{
-		Use:   "advise",
-		Short: "Recommend a protocol, or settings for failure detection",
-		Long: `
+const adviseHelp = `
 Recommend a protocol and its settings, so that a message reaches every live node with the given probability
 despite packet loss and crashed nodes. With --membership swim or --fault, recommend settings for failure detection instead.
 
@@ -63,7 +54,24 @@ With an incident, given as --fault or in a --scenario, the command replays it wi
 healthy member is declared dead. A member is healthy if no fault names it. The command reports the cost in detection
 time. If no setting helps, it exits with 3.
 
-` + exitStatusWith(map[int]string{exitGoal: "goal not met: no protocol or settings achieve it"}, exitGoal),
+`
+
+// adviseOptions are the flags of advise. It gives two kinds of advice: on a protocol, and on failure detection.
+type adviseOptions struct {
+	question   advise.Question  // the question for advice on a protocol
+	membership membershipAdvice // the question for advice on failure detection
+	network    scenarioArgs
+	seed       flags.Seed
+	theory     bool
+}
+
+func newAdviseCommand(c *cli) *cobra.Command {
+	opts := &adviseOptions{seed: flags.Seed{Value: experiment.DefaultSeed, Given: true}}
+	cmd := &cobra.Command{
+		Use:   "advise",
+		Short: "Recommend a protocol, or settings for failure detection",
+		Long: adviseHelp +
+			exitStatusWith(map[int]string{exitGoal: "goal not met: no protocol or settings achieve it"}, exitGoal),
 		Example: `  gossip advise --num-nodes 1000 --reliability 0.9999
   gossip advise --num-nodes 1000 --loss 5% --crash 10% --reliability 0.9999
   gossip advise --num-nodes 200 --crash 30% --topology full --prefer time
@@ -73,98 +81,125 @@ time. If no setting helps, it exits with 3.
   gossip advise --membership swim --zone-sizes 50,30,20 --latency 1ms \
     --latency-between 40ms --pause 15s --false-alarms 1/cluster/week`,
 		Args: wants(),
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			if err := given.readFile(cmd.Context()); err != nil {
-				return err
-			}
-			c.noteNetwork(given.InputNotes...)
-			var network settings.Network
-			given.Apply(&network, nil)
-			o.Seed, q.Loss = seed.Value, network.Links.Loss
-			isForMembership, err := members.isWanted(cmd.Flags())
-			if err != nil {
-				return err
-			}
-			if !isForMembership {
-				return runAdvise(cmd.Context(), c, q, o)
-			}
-			if cmd.Flags().Changed("num-nodes") || q.Nodes != defaultAdviceNodes {
-				members.question.Nodes = q.Nodes
-			}
-			members.question.Loss = q.Loss
-			members.takeSettings(given.Scenario)
-			return runMembershipAdvice(cmd.Context(), c, members.question,
-				tuning.Options{Seed: o.Seed, Theory: o.Theory})
-		},
+		RunE: func(cmd *cobra.Command, _ []string) error { return opts.run(cmd, c) },
 	}
-	chance := func(value *float64, name string, preset, low, high float64, usage string) {
-		cmd.Flags().Var(flags.Number(value, preset, low, high, "fraction",
-			"a fraction (like 0.02 or 2%)"), name, usage)
-	}
+	opts.addFlags(cmd)
+	return cmd
+}
+
+func (o *adviseOptions) addFlags(cmd *cobra.Command) {
 	fs := cmd.Flags()
+	q := &o.question
 	fs.VarP(flags.New(&q.Nodes, defaultAdviceNodes, "int", parseAdviceNodes, strconv.Itoa), "num-nodes", "n",
 		"number of nodes, including crashed ones")
 	addNodesAlias(cmd, &q.Nodes)
-	given.Scenario = scenario.New(fs, settings.Advise)
-	given.addFileFlag(cmd)
-	chance(&q.Crash, "crash", 0, 0, advise.MaxChance,
+	o.network.Scenario = scenario.New(fs, settings.Advise)
+	o.network.addFileFlag(cmd)
+
+	addFraction := func(value *float64, name string, initial, low, high float64, usage string) {
+		fs.Var(flags.Number(value, initial, low, high, "fraction", "a fraction (like 0.02 or 2%)"), name, usage)
+	}
+	addFraction(&q.Crash, "crash", 0, 0, advise.MaxChance,
 		"fraction of the nodes that have crashed, like 10% or 0.1")
-	chance(&q.Reliability, "reliability", 0.9999, advise.MinReliability, advise.MaxReliability,
+	addFraction(&q.Reliability, "reliability", 0.9999, advise.MinReliability, advise.MaxReliability,
 		"required `probability` that a message reaches all live nodes")
+
 	fs.Var(flags.New(&q.Topology, topology.Random, "name", readAdvisedTopology, strings.Clone), "topology",
 		"`kind` of topology: random (a random regular graph) or full (a complete graph)")
 	fs.Var(flags.Int(&q.Degree, 0, 0, advise.MaxDegree), "degree",
 		"number of peers per node in the random topology (default: as many as each protocol needs)")
 	fs.Var(flags.Choice(&q.Prefer, advise.PreferMessages, advise.PreferTime), "prefer",
 		"`cost` to minimize: messages (fewest packets) or time (fastest delivery)")
-	fs.Var(&seed, "seed", "random seed for the simulations; the same seed gives the same results")
-	fs.BoolVar(&o.Theory, "theory", false,
+
+	fs.Var(&o.seed, "seed", "random seed for the simulations; the same seed gives the same results")
+	fs.BoolVar(&o.theory, "theory", false,
 		"print only the predictions and their formulas; run no simulations")
 	registerCompletions(cmd, map[string]completer{
 		"topology": completeWords(topology.Random, topology.Full),
 		"prefer":   completeWords(string(advise.PreferMessages), string(advise.PreferTime)),
 	})
-	members.addFlags(cmd)
-	settings.MarkEveryday(cmd.Flags(), "num-nodes", "crash", "reliability", "membership", "preset", "detect", "theory",
+	o.membership.addFlags(cmd)
+
+	settings.MarkEveryday(fs, "num-nodes", "crash", "reliability", "membership", "preset", "detect", "theory",
 		"scenario")
-	groupFlags(cmd, flagGroup{"Flags:", ""}, flagGroup{"Protocol Flags:", protocolAdviceFlags},
+	groupFlags(cmd,
+		flagGroup{"Flags:", ""},
+		flagGroup{"Protocol Flags:", protocolAdviceFlags},
 		flagGroup{"Failure Detection Flags:", "membership " + detectionGoalFlags + " " + latencyAdviceFlags})
-	return cmd
+}
+
+// run gives the kind of advice that the flags ask for.
+func (o *adviseOptions) run(cmd *cobra.Command, c *cli) error {
+	ctx := cmd.Context()
+	if err := o.network.readFile(ctx); err != nil {
+		return err
+	}
+	c.noteEach(o.network.InputNotes...)
+	var network settings.Network
+	o.network.Apply(&network, nil)
+	o.question.Loss = network.Links.Loss
+
+	isForMembership, err := o.membership.isWanted(cmd.Flags())
+	if err != nil {
+		return err
+	}
+	if !isForMembership {
+		return runAdvise(ctx, c, o.question, advise.Options{Seed: o.seed.Value, Theory: o.theory})
+	}
+
+	// The number of nodes can also come from the hidden flag --nodes, which does not mark --num-nodes as changed.
+	if cmd.Flags().Changed("num-nodes") || o.question.Nodes != defaultAdviceNodes {
+		o.membership.question.Nodes = o.question.Nodes
+	}
+	o.membership.question.Loss = o.question.Loss
+	o.membership.takeSettings(o.network.Scenario)
+	return runMembershipAdvice(ctx, c, o.membership.question, tuning.Options{Seed: o.seed.Value, Theory: o.theory})
 }
 
 const defaultAdviceNodes = 1000
 
-// parseAdviceNodes also accepts the small networks that only advice for a membership allows.
+// parseAdviceNodes parses --num-nodes. It accepts the range of advice on failure detection, which allows smaller
+// networks than advice on a protocol does. Its error names the range for a protocol.
 func parseAdviceNodes(arg string) (nodes int, err error) {
-	if flags.Int(&nodes, 0, tuning.MinNodes, advise.MaxNodes).Set(arg) == nil {
+	if err := flags.Int(&nodes, 0, tuning.MinNodes, advise.MaxNodes).Set(arg); err == nil {
 		return nodes, nil
 	}
 	return 0, checkProtocolNodes(arg)
 }
 
+// checkProtocolNodes checks that arg is a number of nodes that advice on a protocol supports.
 func checkProtocolNodes(arg string) error {
 	return flags.Int(new(int), 0, advise.MinNodes, advise.MaxNodes).Set(arg)
 }
 
+// runAdvise recommends a protocol.
 func runAdvise(ctx context.Context, c *cli, q advise.Question, o advise.Options) error {
 	if err := checkProtocolNodes(strconv.Itoa(q.Nodes)); err != nil {
 		return problem.Usagef(`invalid value "%d" for --num-nodes: %v`, q.Nodes, err).
 			WithHint("the formulas of the protocols do not hold for fewer nodes; use gossip simulate")
 	}
+
 	c.setGCPercent(experiment.GCSmallRuns)
-	o.Progress, o.Memory = adviceProgress(c), proc.LimitHeap()
+	o.Progress = adviceProgress(c)
+	o.Memory = proc.LimitHeap()
 	o.CanStart = func(nodes, links int) bool { return host.Cost{Nodes: nodes, Links: links}.Check() == nil }
 	answer, err := advise.Run(ctx, q, o)
 	c.eraseProgress()
 	if err != nil {
 		return err
 	}
-	err = c.print(answer)
-	if err == nil && answer.Recommended == nil {
-		err = &problem.Error{Kind: problem.Missed, Text: "no protocol meets the reliability target",
-			Hint: "lower --reliability, or allow a higher --degree"}
+
+	if err := c.print(answer); err != nil {
+		return err
 	}
-	return err
+	if answer.Recommended == nil {
+		return &problem.Error{
+			Kind: problem.Missed,
+			Text: "no protocol meets the reliability target",
+			Hint: "lower --reliability, or allow a higher --degree",
+		}
+	}
+	return nil
 }
 
 func readAdvisedTopology(name string) (string, error) {

@@ -38,34 +38,43 @@ type membershipAdvice struct {
 }
 
 func (m *membershipAdvice) addFlags(cmd *cobra.Command) {
-	fs, goals := cmd.Flags(), &m.question.Goals
+	fs := cmd.Flags()
 	fs.Var(flags.Text(&m.membership, "", "the name of a membership"), "membership",
 		"recommend settings for the failure detection of the membership with this `name` ("+tuning.Membership()+
 			") instead of a protocol")
+
 	var presets []string
 	for _, p := range tuning.Presets() {
 		presets = append(presets, p.Name)
 	}
 	fs.Var(scenario.PresetVar(&m.question.Preset), "preset",
 		"`name` of the settings to start from: "+text.Or(presets)+" (default "+tuning.DefaultPreset+")")
-	fs.Var(duration(&goals.Detect, time.Millisecond), "detect",
+
+	goals := &m.question.Goals
+	fs.Var(durationFlag(&goals.Detect, time.Millisecond), "detect",
 		"goal: the mean `time` from a crash until the last node has declared the node dead, like 10s")
 	fs.Var(flags.New(&goals.FalseAlarms, tuning.Rate{}, "rate", tuning.ParseRate, tuning.Rate.String), "false-alarms",
 		"goal: the highest `rate` at which live nodes are declared dead, per node and hour (0.001), or like "+
 			"1/cluster/day or 1/node/year")
-	fs.Var(duration(&goals.Pause, time.Millisecond), "pause",
+	fs.Var(durationFlag(&goals.Pause, time.Millisecond), "pause",
 		"goal: the `time` for which a node may stall without being declared dead, like 15s")
+
 	registerCompletions(cmd, map[string]completer{
-		"membership": completeWords(tuning.Membership()), "preset": completeWords(presets...),
-		"param": completeAdviceParams, "latency-per": completeWords("message", "link"),
-		"latency": completeWords(string(settings.FromWorld)),
+		"membership":  completeWords(tuning.Membership()),
+		"preset":      completeWords(presets...),
+		"param":       completeAdviceParams,
+		"latency-per": completeWords("message", "link"),
+		"latency":     completeWords(string(settings.FromWorld)),
 	})
 }
 
-// takeSettings puts the network and the incident into the question, which passes them on to its simulations.
+// takeSettings copies the settings of the network and the faults into the question, for its simulations.
 func (m *membershipAdvice) takeSettings(given *scenario.Scenario) {
-	m.question.Params, m.question.Topology = given.Params, given.Topology
-	m.question.Faults, m.question.Until = given.FaultTexts(), given.Text("until")
+	m.question.Params = given.Params
+	m.question.Topology = given.Topology
+	m.question.Faults = given.FaultTexts()
+	m.question.Until = given.Text("until")
+
 	given.FlagSet.Visit(func(f *pflag.Flag) {
 		if slices.Contains(strings.Fields(latencyAdviceFlags), f.Name) {
 			m.question.Network = append(m.question.Network, param.Setting{Name: f.Name, Value: given.Text(f.Name)})
@@ -83,15 +92,9 @@ func completeAdviceParams(_ *cobra.Command, _ []string, word string) ([]cobra.Co
 	return words, cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveNoSpace
 }
 
-// isWanted reports whether the advice is for a membership. It refuses flags that belong to the other kind.
+// isWanted reports whether the flags ask for advice on failure detection rather than on a protocol. It refuses the
+// flags that belong to the other kind of advice. --fault without --preset selects the supported membership.
 func (m *membershipAdvice) isWanted(fs *pflag.FlagSet) (bool, error) {
-	firstGiven := func(names string) string {
-		all := strings.Fields(names)
-		if i := slices.IndexFunc(all, fs.Changed); i >= 0 {
-			return all[i]
-		}
-		return ""
-	}
 	preset := m.question.Preset
 	if fs.Changed("fault") && preset.Name == "" {
 		m.membership = cmp.Or(m.membership, tuning.Membership())
@@ -100,60 +103,87 @@ func (m *membershipAdvice) isWanted(fs *pflag.FlagSet) (bool, error) {
 	if err != nil {
 		return false, problem.AsUsage(err)
 	}
-	wanted := "--membership " + tuning.Membership()
-	switch flag := firstGiven(detectionGoalFlags + " " + latencyAdviceFlags); {
+
+	switch {
 	case info.Name == tuning.Membership():
-		if flag := firstGiven(protocolAdviceFlags); flag != "" {
-			return false, problem.Usagef("--%s is for choosing a protocol, and cannot be used with %s", flag, wanted).
+		if flag := firstChanged(fs, protocolAdviceFlags); flag != "" {
+			return false, problem.Usagef("--%s is for choosing a protocol, and cannot be used with --membership %s",
+				flag, tuning.Membership()).
 				WithHint("omit it; the goals of failure detection are --detect, --false-alarms and --pause")
 		}
 		return true, nil
 	case info.Name != catalog.Static:
-		chosen := "--membership " + info.Name
-		if m.membership == "" {
-			chosen = "--preset " + preset.Name
-		}
-		return false, problem.Usagef("advise has no formulas for membership %s, only for %s", info.Name,
-			tuning.Membership()).WithHint(fmt.Sprintf("gossip describe-membership %s lists its parameters; to sweep "+
-			"over one, add --param NAME=A,B,C to\ngossip simulate %s -n 100 --fault 'crash 1 node'\n"+
-			"for false alarms, use --fault 'pause 1 node for 15s' instead", info.Name, chosen))
+		return false, m.noFormulasError(info.Name)
 	case preset.Name != "" && preset.Flag("membership") == "":
 		return false, problem.Usagef("advise takes a preset only for failure detection, and %s has none", preset.Name).
 			WithHint("omit --preset to choose a protocol, or run gossip simulate --preset " + preset.Name)
-	case flag != "" && m.membership != "":
-		return false, problem.Usagef("--%s is for failure detection, and membership %s detects no failures", flag,
-			info.Name).WithHint("use " + wanted)
-	case flag != "":
-		return false, problem.Usagef("--%s applies only to advice on failure detection", flag).
-			WithHint("add " + wanted + ", or omit --" + flag + " to choose a protocol")
 	}
-	return false, nil
+
+	flag := firstChanged(fs, detectionGoalFlags+" "+latencyAdviceFlags)
+	if flag == "" {
+		return false, nil
+	}
+	neededFlag := "--membership " + tuning.Membership()
+	if m.membership != "" {
+		return false, problem.Usagef("--%s is for failure detection, and membership %s detects no failures", flag,
+			info.Name).WithHint("use " + neededFlag)
+	}
+	return false, problem.Usagef("--%s applies only to advice on failure detection", flag).
+		WithHint("add " + neededFlag + ", or omit --" + flag + " to choose a protocol")
 }
 
-func runMembershipAdvice(ctx context.Context, c *cli, q tuning.Question, o tuning.Options) error {
-	switch hasIncident := len(q.Faults) > 0; {
-	case hasIncident && o.Theory:
-		return problem.Usagef("--theory has no formulas for faults").WithHint("omit --theory to simulate the incident")
-	case !hasIncident && q.Until != "":
-		c.noteNetwork("--until has no effect without --fault")
+// noFormulasError returns the error for a membership that advise does not support.
+func (m *membershipAdvice) noFormulasError(membership string) error {
+	chosenBy := "--membership " + membership
+	if m.membership == "" {
+		chosenBy = "--preset " + m.question.Preset.Name
 	}
+
+	hint := fmt.Sprintf("gossip describe-membership %s lists its parameters; to sweep "+
+		"over one, add --param NAME=A,B,C to\ngossip simulate %s -n 100 --fault 'crash 1 node'\n"+
+		"for false alarms, use --fault 'pause 1 node for 15s' instead", membership, chosenBy)
+	return problem.Usagef("advise has no formulas for membership %s, only for %s", membership, tuning.Membership()).
+		WithHint(hint)
+}
+
+// firstChanged returns the first of the space-separated flag names that was given, or "" if none was.
+func firstChanged(fs *pflag.FlagSet, names string) string {
+	for name := range strings.FieldsSeq(names) {
+		if fs.Changed(name) {
+			return name
+		}
+	}
+	return ""
+}
+
+// runMembershipAdvice recommends settings for failure detection.
+func runMembershipAdvice(ctx context.Context, c *cli, q tuning.Question, o tuning.Options) error {
+	hasIncident := len(q.Faults) > 0
+	if hasIncident && o.Theory {
+		return problem.Usagef("--theory has no formulas for faults").WithHint("omit --theory to simulate the incident")
+	}
+	if !hasIncident && q.Until != "" {
+		c.noteEach("--until has no effect without --fault")
+	}
+
 	c.setGCPercent(experiment.GCSmallRuns)
 	o.Progress = adviceProgress(c)
-	advice, err := parallel.Interruptible(ctx, func() (tuning.Advice, error) { // it may read from a pipe
+	advice, err := parallel.Interruptible(ctx, func() (tuning.Advice, error) { // reading an input from a pipe may block
 		return tuning.Run(ctx, q, o)
 	})
 	c.eraseProgress()
 	if err != nil {
 		return err
 	}
-	c.noteNetwork(advice.Notes...)
+
+	c.noteEach(advice.Notes...)
 	if err := c.print(advice); err != nil {
 		return err
 	}
 	return advice.Err()
 }
 
-// adviceProgress shows which simulation is running.
+// adviceProgress returns a function that shows which simulation is running.
 func adviceProgress(c *cli) func(what string, done, total int, running float64) {
 	show := c.progress()
 	return func(what string, done, total int, running float64) {

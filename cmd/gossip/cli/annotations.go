@@ -46,21 +46,22 @@ func signedArgument(cmd *cobra.Command) (index int, ok bool) {
 	return index, err == nil
 }
 
-// markExclusive declares that at most one of the named flags may be given. Cobra uses its own record of the
-// group for shell completion, but its error does not expose the flags, so checkExclusive needs a second one.
+// markExclusive declares that at most one of the named flags may be given. It records the group twice: with cobra,
+// for shell completion, and in an annotation for checkExclusive, because cobra's error does not expose the flags.
 func markExclusive(cmd *cobra.Command, names ...string) {
 	cmd.MarkFlagsMutuallyExclusive(names...) // it panics if a flag does not exist
 	first := cmd.Flags().Lookup(names[0])
-	first.Annotations[exclusiveAnnotation] = append(first.Annotations[exclusiveAnnotation],
-		strings.Join(names, " "))
+	group := strings.Join(names, " ")
+	first.Annotations[exclusiveAnnotation] = append(first.Annotations[exclusiveAnnotation], group)
 }
 
-// checkExclusive returns an error if two flags of a group of markExclusive were given. If that is so in
-// several groups, it reports the first in alphabetical order.
+// checkExclusive returns an error if two flags of a group of markExclusive were given. If several groups have such a
+// conflict, it reports the first group in alphabetical order.
 func checkExclusive(fs *pflag.FlagSet) error {
 	var groups []string
 	fs.VisitAll(func(f *pflag.Flag) { groups = append(groups, f.Annotations[exclusiveAnnotation]...) })
 	slices.Sort(groups)
+
 	for _, group := range groups {
 		given := slices.DeleteFunc(strings.Fields(group), func(name string) bool { return !fs.Changed(name) })
 		if len(given) > 1 {

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"context"
 	"math"
 	"strings"
@@ -66,6 +65,7 @@ left out of all figures, unless --from names one.
 			return runBench(cmd.Context(), c, plan, given)
 		},
 	}
+
 	given = settings.Bind(cmd.Flags(), settings.Bench)
 	addPlanFlags(cmd.Flags(), &plan)
 	cmd.Flags().Var(flags.Text(&from, "all", `"all" or a node ID`), "from",
@@ -84,7 +84,7 @@ func addPlanFlags(fs *pflag.FlagSet, plan *load.Plan) {
 		"maximum time to wait for deliveries after the last message is sent")
 }
 
-// checkPlan checks what single flags cannot check.
+// checkPlan checks the flags of the plan beyond what their parsers check.
 func checkPlan(plan load.Plan, given *settings.Given) error {
 	if given.IsGiven("rate") && given.IsGiven("window") {
 		return problem.Usagef("--rate and --window cannot be used together").
@@ -98,15 +98,19 @@ func checkPlan(plan load.Plan, given *settings.Given) error {
 
 func runBench(ctx context.Context, c *cli, plan load.Plan, given *settings.Given) error {
 	network, err := c.open()
-	if err == nil && plan.From != 0 {
-		err = network.CheckNode(plan.From)
-	}
 	if err != nil {
 		return err
 	}
+	if plan.From != 0 {
+		if err := network.CheckNode(plan.From); err != nil {
+			return err
+		}
+	}
+
 	if err := setLoad(c, &plan, given, network.Record()); err != nil {
 		return err
 	}
+
 	result, err := load.Run(ctx, load.ClusterNetwork{Network: network}, plan, c.note)
 	if err != nil {
 		return err
@@ -117,11 +121,17 @@ func runBench(ctx context.Context, c *cli, plan load.Plan, given *settings.Given
 	return ctx.Err() // an interrupted command has an exit code of its own
 }
 
-// setLoad checks the settings against the running network, and puts them into the plan.
+// setLoad copies the settings of the load into the plan, and checks them against the running network.
 func setLoad(c *cli, plan *load.Plan, given *settings.Given, rec record.Network) error {
 	n := &settings.Network{Node: rec.NodeSettings()}
 	given.Apply(n, nil)
-	plan.Rate, plan.Size, plan.Entropy = n.Load.Rate, n.Load.Size, *cmp.Or(n.Load.Entropy, new(filler.DefaultEntropy))
+
+	plan.Rate = n.Load.Rate
+	plan.Size = n.Load.Size
+	plan.Entropy = filler.DefaultEntropy
+	if n.Load.Entropy != nil {
+		plan.Entropy = *n.Load.Entropy
+	}
 	if typed := given.Flag("size").Text; strings.HasSuffix(typed, "B") {
 		plan.SizeText = typed
 	}
@@ -130,8 +140,9 @@ func setLoad(c *cli, plan *load.Plan, given *settings.Given, rec record.Network)
 	} else {
 		n.Load.Count = math.MaxInt // as many as the time allows
 	}
+
 	notes, err := given.Check(n)
-	c.noteNetwork(notes...)
+	c.noteEach(notes...)
 	return err
 }
 
@@ -143,7 +154,7 @@ func (c *cli) completeOrigins(cmd *cobra.Command, args []string, word string) (
 	return append([]cobra.Completion{all}, ids...), directive
 }
 
-// parseOrigin reads which node gets the messages; 0 means all nodes.
+// parseOrigin parses the value of --from. It returns the node that gets the messages, or 0 for all nodes.
 func (c *cli) parseOrigin(arg string) (int, error) {
 	if arg == "all" {
 		return 0, nil

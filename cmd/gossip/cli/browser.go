@@ -9,9 +9,10 @@ import (
 	"gossip/internal/real/proc"
 )
 
-// openBrowser opens a URL in the browser. It may return only when the browser ends.
+// openBrowser opens a URL in the browser. It may block until the browser exits.
 func openBrowser(url string, getenv func(string) string) error {
 	proc.WithholdInheritedFiles() // the browser may outlive this command
+
 	err := errors.New("there is no display")
 	for _, opener := range browserOpeners(runtime.GOOS, getenv) {
 		cmd := exec.Command(opener[0], append(opener[1:], url)...)
@@ -28,15 +29,19 @@ func browserOpeners(system string, getenv func(string) string) (openers [][]stri
 	if system == "darwin" {
 		return [][]string{{"open"}}
 	}
+
+	hasChosenBrowser := getenv("BROWSER") != ""
+	isWSL := getenv("WSL_DISTRO_NAME") != "" || getenv("WSL_INTEROP") != ""
+	hasDisplay := getenv("DISPLAY") != "" || getenv("WAYLAND_DISPLAY") != ""
+
 	desktop := []string{"xdg-open"}
-	if getenv("BROWSER") != "" {
+	if hasChosenBrowser {
 		openers = append(openers, desktop)
 	}
-	// WSL sets DISPLAY too, but the browser is a Windows program.
-	if getenv("WSL_DISTRO_NAME")+getenv("WSL_INTEROP") != "" {
+	if isWSL { // WSL sets DISPLAY too, but the browser is a Windows program
 		openers = append(openers, []string{"wslview"}, []string{"rundll32.exe", "url.dll,FileProtocolHandler"})
 	}
-	if getenv("BROWSER") == "" && getenv("DISPLAY")+getenv("WAYLAND_DISPLAY") != "" {
+	if hasDisplay && !hasChosenBrowser {
 		openers = append(openers, desktop)
 	}
 	return openers

@@ -7,7 +7,6 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
-	"regexp"
 	"runtime/debug"
 	"strings"
 	"sync"
@@ -27,15 +26,16 @@ import (
 	"gossip/internal/model/flags"
 )
 
-// streams is what a command uses of its process.
+// streams holds the standard streams and the environment of a command.
 type streams struct {
 	in          io.Reader     // may be nil if the command reads nothing
-	out         *bufio.Writer // results
-	err         io.Writer     // everything else
-	outTerminal bool
-	errTerminal bool
-	getenv      func(string) string
-	process     *nodecmd.Process // nil if the streams are not those of the process
+	out         *bufio.Writer // standard output, for results
+	err         io.Writer     // standard error, for errors, notes and progress
+	outTerminal bool          // standard output is a terminal
+	errTerminal bool          // standard error is a terminal
+
+	getenv  func(string) string
+	process *nodecmd.Process // nil if the streams are not those of the process
 }
 
 func processStreams(process *nodecmd.Process) streams {
@@ -50,7 +50,8 @@ func processStreams(process *nodecmd.Process) streams {
 	}
 }
 
-// holdSignals keeps a second signal from ending the process until release is called.
+// holdSignals keeps a second signal, such as a repeated Ctrl-C, from ending the process until release is called.
+// It gives an interrupted command time to clean up.
 func holdSignals() (release func()) {
 	signals := make(chan os.Signal, 1)
 	signal.Notify(signals, nodecmd.EndingSignals()...)
@@ -59,7 +60,7 @@ func holdSignals() (release func()) {
 
 type outputFormat string
 
-// All commands take text and json. Those that take more have an --output flag of their own.
+// All commands support text and json. A command that supports further formats declares its own --output flag.
 const (
 	outputText     outputFormat = "text"
 	outputJSON     outputFormat = "json"
@@ -71,22 +72,23 @@ const (
 	outputDOT      outputFormat = "dot"
 )
 
-// cli has the streams, and the values of the flags that all commands share.
+// cli is the state that all commands share: the streams, the values of the global flags, and open connections.
 type cli struct {
 	streams
+
 	network  string
 	stateDir string
 	output   outputFormat
 	noColor  bool
-	quiet    bool // see addListFlags
-	verbose  bool
+	quiet    bool // the value of --quiet, for the commands that call addListFlags
+	verbose  bool // the value of --verbose, for the commands that call addListFlags
 
 	args   []string       // the command line
-	flags  *pflag.FlagSet // of the command, once it has begun
+	flags  *pflag.FlagSet // the flags of the running command; nil until begin has set them
 	parsed bool           // the command line is valid, and the command has begun
 
 	hasOpened atomic.Bool // the command has opened the network
-	warnings  sync.Map    // see warnOnce
+	warnings  sync.Map    // the set of warnings that warnOnce has printed
 	slicePool *slice.Pool // the connections to other hosts; runCommandLine closes it
 }
 
@@ -120,7 +122,9 @@ func (c *cli) begin(cmd *cobra.Command, _ []string) error {
 	if err := record.ValidName(c.network); err != nil {
 		return problem.AsUsage(err)
 	}
-	c.flags, c.parsed = cmd.Flags(), true
+
+	c.flags = cmd.Flags()
+	c.parsed = true
 	return nil
 }
 
@@ -129,7 +133,9 @@ func (c *cli) wantsJSON() bool { return c.output == outputJSON }
 
 // findStateDir returns the directory with the state of all networks.
 func (c *cli) findStateDir() (dir cluster.StateDir, err error) {
-	dir.Warn, dir.Slices = c.warnOnce, c.slicePool
+	dir.Warn = c.warnOnce
+	dir.Slices = c.slicePool
+
 	if c.stateDir != "" {
 		dir.Path, err = filepath.Abs(c.stateDir)
 	} else {
@@ -140,7 +146,7 @@ func (c *cli) findStateDir() (dir cluster.StateDir, err error) {
 
 // warnOnce prints a warning unless it was printed before. Any goroutine may call it.
 func (c *cli) warnOnce(warning string) {
-	if _, isOld := c.warnings.LoadOrStore(warning, true); !isOld {
+	if _, wasPrinted := c.warnings.LoadOrStore(warning, true); !wasPrinted {
 		fmt.Fprintf(c.err, "warning: %s\n", text.Printable(warning))
 	}
 }
@@ -156,6 +162,7 @@ func (c *cli) open(ids ...int) (*cluster.Network, error) {
 		return nil, err
 	}
 	c.hasOpened.Store(true)
+
 	for _, id := range ids {
 		if err := network.CheckNode(id); err != nil {
 			return nil, err
@@ -164,16 +171,34 @@ func (c *cli) open(ids ...int) (*cluster.Network, error) {
 	return network, nil
 }
 
-// setGCPercent sets by how many percent the heap may grow before garbage is collected. GOGC has precedence.
+// setGCPercent sets by how many percent the heap may grow before garbage is collected, unless GOGC is set.
 func (c *cli) setGCPercent(percent int) {
 	if c.getenv("GOGC") == "" {
 		debug.SetGCPercent(percent)
 	}
 }
 
-// asksForJSON finds -o json in a command line that could not be parsed.
+// asksForJSON reports whether a command line has -o json, in any of its spellings. It serves where the flags have not
+// been parsed, or could not be.
 func asksForJSON(args []string) bool {
-	const gap = "\x00" // no argument contains it
-	flags, _, _ := strings.Cut(gap+strings.Join(args, gap)+gap, gap+"--"+gap)
-	return regexp.MustCompile(`\x00(-o[=\x00]?|--output[=\x00])(?i:json)(\x00|$)`).MatchString(flags)
+	for i, arg := range args {
+		format := ""
+		switch {
+		case arg == "--": // no flags follow
+			return false
+		case arg == "-o" || arg == "--output":
+			if i+1 < len(args) {
+				format = args[i+1]
+			}
+		case strings.HasPrefix(arg, "-o=") || strings.HasPrefix(arg, "--output="):
+			_, format, _ = strings.Cut(arg, "=")
+		case strings.HasPrefix(arg, "-o"):
+			format = strings.TrimPrefix(arg, "-o")
+		}
+
+		if strings.EqualFold(format, string(outputJSON)) {
+			return true
+		}
+	}
+	return false
 }

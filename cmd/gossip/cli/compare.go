@@ -68,13 +68,16 @@ With protocol learning, both sides learn for 10 cycles, and the test errors are 
 		},
 		ValidArgsFunction: completeTopology,
 	}
+
 	fs := cmd.Flags()
 	opts.network.addTo(cmd, settings.Compare)
 	fs.DurationVar(&opts.Timeout, "timeout", 30*time.Second,
 		"maximum time to wait for each message to reach every node and for the network to become idle; the "+
 			"default does not count long timers of the protocol")
 	opts.open.AddTo(fs)
-	groupFlags(cmd, scenarioFlagGroups(map[settings.Section]string{settings.RunSection: "scenario * timeout open"})...)
+
+	sections := map[settings.Section]string{settings.RunSection: "scenario * timeout open"}
+	groupFlags(cmd, scenarioFlagGroups(sections)...)
 	return cmd
 }
 
@@ -83,12 +86,17 @@ func (o *compareOptions) parse(ctx context.Context, args []string) error {
 	if err := o.network.read(ctx, args, 0); err != nil {
 		return err
 	}
-	o.Setup, o.Graph, o.Patient = *o.network.setup, o.network.graph, !o.network.IsGiven("timeout")
-	switch info := o.Protocol.Info(); {
+	o.Setup = *o.network.setup
+	o.Graph = o.network.graph
+	hasTimeout := o.network.IsGiven("timeout")
+	o.Patient = !hasTimeout
+
+	info := o.Protocol.Info()
+	switch {
 	case o.Nodes > scenario.MaxComparedNodes && o.Topology.Kind != topology.File:
 		return problem.Usagef("the matrix or the zones have %d nodes, but compare starts at most %d",
 			o.Nodes, scenario.MaxComparedNodes).WithHint("give --zone-sizes with percentages, and a smaller -n")
-	case info.Learns() && !o.Patient:
+	case info.Learns() && hasTimeout:
 		return problem.Usagef("protocol %s trains a model, so --timeout does not apply", info.Name).
 			WithHint("omit it; both sides learn for 10 cycles, whose length --param interval sets")
 	case o.Timeout <= 0:
@@ -101,16 +109,24 @@ func runCompare(ctx context.Context, c *cli, opts *compareOptions) (err error) {
 	if opts.Options.Open, err = opts.open.OnLoopback(c.getenv); err != nil {
 		return err
 	}
+
 	opts.network.printNotes(c)
-	c.noteNetwork(opts.Protocol.Notes(gossip.Workload{
-		Nodes: opts.Nodes, Messages: min(opts.Load.Count, 1), Size: opts.Load.Size, // they are published in turn
-		LosesPackets: opts.Links.LosesPackets(), ChangesTexts: opts.Faults.Has(fault.Corrupt) && !opts.Node.Signed,
-	})...)
-	defer holdSignals()() // until the network is stopped
+	workload := gossip.Workload{
+		Nodes:        opts.Nodes,
+		Messages:     min(opts.Load.Count, 1), // the messages are published one at a time
+		Size:         opts.Load.Size,
+		LosesPackets: opts.Links.LosesPackets(),
+		ChangesTexts: opts.Faults.Has(fault.Corrupt) && !opts.Node.Signed,
+	}
+	c.noteEach(opts.Protocol.Notes(workload)...)
+
+	release := holdSignals() // the temporary network must be stopped
+	defer release()
 	report, err := opts.Run(ctx)
 	if err != nil {
 		return err
 	}
+
 	if err := c.print(report); err != nil {
 		return err
 	}

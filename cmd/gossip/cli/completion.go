@@ -44,28 +44,30 @@ names, and topologies. To enable it, run the line for your shell:
 		Args:    wants("a shell: bash, zsh, fish or powershell"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			root, shell := cmd.Root(), args[0]
-			generate, ok := map[string]func(io.Writer) error{
+			generators := map[string]func(io.Writer) error{
 				"bash":       func(w io.Writer) error { return root.GenBashCompletionV2(w, true) },
 				"zsh":        root.GenZshCompletion,
 				"fish":       func(w io.Writer) error { return root.GenFishCompletion(w, true) },
 				"powershell": root.GenPowerShellCompletionWithDesc,
-			}[shell]
+			}
+			generate, ok := generators[shell]
 			if !ok {
 				return problem.Usagef("unsupported shell %q", shell).
 					WithHint("the supported shells are bash, zsh, fish and powershell")
 			}
+
 			var script bytes.Buffer
 			if err := generate(&script); err != nil {
 				return fmt.Errorf("write the completion script: %w", err)
 			}
 			return c.print(completionResult{shell, script.String()})
 		},
-		ValidArgsFunction: completeFirst(completeWords("bash", "zsh", "fish", "powershell")),
+		ValidArgsFunction: completeByPosition(completeWords("bash", "zsh", "fish", "powershell")),
 	}
 }
 
-// completer returns the words that fit at a place of the command line. The shell calls it while the user
-// types, so it never fails: it offers nothing instead.
+// A completer returns the words that the shell offers at one position of the command line. It runs while the user
+// types, so it reports no errors: after a failure it offers nothing.
 type completer = func(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective)
 
 // completeWords offers fixed words.
@@ -73,8 +75,8 @@ func completeWords(words ...string) completer {
 	return cobra.FixedCompletions(words, cobra.ShellCompDirectiveNoFileComp)
 }
 
-// completeFirst takes a completer for each argument, in order. It offers nothing after the last one.
-func completeFirst(each ...completer) completer {
+// completeByPosition combines one completer for each argument, in order. It offers nothing for further arguments.
+func completeByPosition(each ...completer) completer {
 	return func(cmd *cobra.Command, args []string, word string) (
 		[]cobra.Completion, cobra.ShellCompDirective) {
 		if len(args) >= len(each) {
@@ -104,11 +106,12 @@ func registerCompletions(cmd *cobra.Command, flags map[string]completer) {
 // completeNetworks offers the networks that are running.
 func (c *cli) completeNetworks(cmd *cobra.Command, _ []string, _ string) (
 	[]cobra.Completion, cobra.ShellCompDirective) {
-	var names []cobra.Completion
 	var networks []cluster.Summary
 	if stateDir, err := c.findStateDir(); err == nil {
 		networks, _ = stateDir.Networks(cmd.Context())
 	}
+
+	var names []cobra.Completion
 	for _, network := range networks {
 		if network.Condition == cluster.Running || network.Condition == cluster.PartlyRunning {
 			names = append(names, network.Network)
@@ -117,12 +120,14 @@ func (c *cli) completeNetworks(cmd *cobra.Command, _ []string, _ string) (
 	return names, cobra.ShellCompDirectiveNoFileComp
 }
 
-// prepareCompletion lets the flags that collect a list accept a value again, if the arguments are a request of a
-// completion script. For those, cobra parses the flags twice, and a list refuses duplicates.
+// prepareCompletion makes the flags that collect a list ignore a repeated value, if the command line is a request from
+// a completion script. Cobra parses the flags of such a request twice, and a list would refuse the duplicates.
 func prepareCompletion(root *cobra.Command, args []string) {
-	if len(args) == 0 || args[0] != cobra.ShellCompRequestCmd && args[0] != cobra.ShellCompNoDescRequestCmd {
+	isRequest := len(args) > 0 && (args[0] == cobra.ShellCompRequestCmd || args[0] == cobra.ShellCompNoDescRequestCmd)
+	if !isRequest {
 		return
 	}
+
 	for _, cmd := range root.Commands() {
 		cmd.Flags().VisitAll(func(f *pflag.Flag) {
 			if setting, ok := f.Value.(*settings.Flag); ok && setting.IsList() {
@@ -132,7 +137,7 @@ func prepareCompletion(root *cobra.Command, args []string) {
 	}
 }
 
-// distinctValue ignores a text that it was set to before.
+// distinctValue wraps the value of a flag, and passes each distinct text on to it only once.
 type distinctValue struct {
 	pflag.Value
 	seen []string

@@ -24,30 +24,33 @@ func (c *cli) completeNodes(_ *cobra.Command, args []string, _ string) (
 	return c.nodesExcept(args, ""), nodesDirective
 }
 
-// completeNodeList completes a list of nodes by one more. The list may go on after it.
+// completeNodeList offers the next node of a comma-separated list. The shell adds no space, so the list can go on.
 func (c *cli) completeNodeList(_ *cobra.Command, _ []string, word string) (
 	[]cobra.Completion, cobra.ShellCompDirective) {
 	listed := listBefore(word)
 	return c.nodesExcept(strings.Split(listed, ","), listed), nodesDirective | cobra.ShellCompDirectiveNoSpace
 }
 
-// listBefore returns a list without the item that is being typed.
+// listBefore returns a comma-separated list up to its last comma, that is, without the item that is being typed.
 func listBefore(word string) string { return word[:strings.LastIndexByte(word, ',')+1] }
 
-// nodesExcept lists the IDs and then the names of the nodes that are not in words, each after a prefix. It reads
-// the recorded state and asks no node.
+// nodesExcept offers the IDs and then the names of all nodes, except the nodes that words name. Each offer begins
+// with prefix. It reads only the recorded state, and contacts no node.
 func (c *cli) nodesExcept(words []string, prefix string) (offers []cobra.Completion) {
 	network, err := c.open()
 	if err != nil {
 		return nil
 	}
+
 	rec := network.Record()
-	names, ids := rec.Names(), rec.IDs()
+	names := rec.Names()
+	ids := rec.IDs()
 	for _, word := range words {
 		if named, err := names.Find(strings.TrimSpace(word)); err == nil {
 			ids = slices.DeleteFunc(slices.Clone(ids), func(id int) bool { return id == named })
 		}
 	}
+
 	for _, id := range ids {
 		node, _ := rec.Node(id)
 		about := cmp.Or(names.Label(id), node.Addr)
@@ -56,31 +59,36 @@ func (c *cli) nodesExcept(words []string, prefix string) (offers []cobra.Complet
 	return append(offers, offerNames(names, prefix, ids)...)
 }
 
-const maxOffers = 10_000 // shells take too long for more
+const maxOffers = 10_000 // shells are too slow with more offers
 
-// offerNames lists the names of some nodes, or of all if ids is nil, each after a prefix. It omits names
-// that are ambiguous.
+// offerNames offers the names of the nodes in ids, which is ascending, or of all nodes if ids is nil. Each offer
+// begins with prefix. It omits names that are ambiguous.
 func offerNames(names nodename.Table, prefix string, ids []int) (offers []cobra.Completion) {
 	isAmbiguous := names.Ambiguous()
 	for id := 1; id <= names.Len() && len(offers) < maxOffers; id++ {
-		_, isWanted := slices.BinarySearch(ids, id)
-		if (isWanted || ids == nil) && names.Argument(id) != "" && !isAmbiguous[names.Name(id)] {
-			offers = append(offers, cobra.CompletionWithDesc(prefix+names.Argument(id), "node "+strconv.Itoa(id)))
+		_, isListed := slices.BinarySearch(ids, id)
+		if ids != nil && !isListed {
+			continue
+		}
+		if argument := names.Argument(id); argument != "" && !isAmbiguous[names.Name(id)] {
+			offers = append(offers, cobra.CompletionWithDesc(prefix+argument, "node "+strconv.Itoa(id)))
 		}
 	}
 	return offers
 }
 
-// completeSimulatedOrigins offers the values of simulate --from, with the names in the file of the topology.
+// completeSimulatedOrigins offers the values of simulate --from, including the node names of a graph file.
 func completeSimulatedOrigins(cmd *cobra.Command, args []string, word string) (
 	[]cobra.Completion, cobra.ShellCompDirective) {
 	offers := []cobra.Completion{"all", "random", "1"}
 	if len(args) != 2 || !isSmallFile(args[1]) {
 		return offers, cobra.ShellCompDirectiveNoFileComp
 	}
+
 	if kind, err := topology.Lookup(args[0]); err == nil && kind.Name == topology.File {
 		if graph, err := topology.Load(args[1], typedGraphFlags(cmd)); err == nil {
-			offers = append(offers, offerNames(nodename.FromFile(graph.FileInfo()), listBefore(word), nil)...)
+			names := nodename.FromFile(graph.FileInfo())
+			offers = append(offers, offerNames(names, listBefore(word), nil)...)
 		}
 	}
 	return offers, cobra.ShellCompDirectiveNoFileComp
@@ -88,20 +96,21 @@ func completeSimulatedOrigins(cmd *cobra.Command, args []string, word string) (
 
 // typedGraphFlags returns the values of the flags that decide how a graph file is read.
 func typedGraphFlags(cmd *cobra.Command) topology.FileOptions {
-	own := scenario.Simulation()
+	simulation := scenario.Simulation()
 	cmd.Flags().Visit(func(f *pflag.Flag) {
-		_ = own.FlagSet.Set(f.Name, f.Value.String()) // it fails only for the other flags
+		_ = simulation.FlagSet.Set(f.Name, f.Value.String()) // it fails only for flags that do not matter here
 	})
-	return own.GraphOptions()
+	return simulation.GraphOptions()
 }
 
-// isSmallFile reports whether a file can be read while the user types.
+// isSmallFile reports whether a file is small enough to read while the user types.
 func isSmallFile(path string) bool {
+	const maxSize = 4 << 20 // bytes
 	info, err := os.Stat(path)
-	return err == nil && info.Mode().IsRegular() && info.Size() <= 4<<20
+	return err == nil && info.Mode().IsRegular() && info.Size() <= maxSize
 }
 
-// completeTracedNodes offers the names in the trace file of replay.
+// completeTracedNodes offers the values of replay --node: the node names in the trace file.
 func completeTracedNodes(_ *cobra.Command, args []string, word string) (
 	[]cobra.Completion, cobra.ShellCompDirective) {
 	if len(args) == 0 {
@@ -110,20 +119,25 @@ func completeTracedNodes(_ *cobra.Command, args []string, word string) (
 	if info, err := os.Stat(args[0]); err != nil || !info.Mode().IsRegular() { // a pipe would block
 		return nil, nodesDirective
 	}
+
 	file, err := os.Open(args[0])
 	if err != nil {
 		return nil, nodesDirective
 	}
 	defer file.Close()
+
 	reader, err := trace.NewReader(file)
 	if err != nil {
 		return nil, nodesDirective
 	}
+
 	header := reader.Header()
-	var inProgram nodename.Table
+	var programNames nodename.Table // the names that a judged program uses for its nodes
 	if header.Judged != nil {
-		inProgram = header.Judged.Names.Table(min(header.NumNodes, maxOffers))
+		programNames = header.Judged.Names.Table(min(header.NumNodes, maxOffers))
 	}
 	prefix := listBefore(word)
-	return append(offerNames(inProgram, prefix, nil), offerNames(header.Table, prefix, nil)...), nodesDirective
+	offers := offerNames(programNames, prefix, nil)
+	offers = append(offers, offerNames(header.Table, prefix, nil)...)
+	return offers, nodesDirective
 }

@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"context"
+
 	"github.com/spf13/cobra"
 
 	"gossip/internal/base/problem"
@@ -30,42 +32,58 @@ func edgeCommand(c *cli, connect bool, name, short, long string) *cobra.Command 
 		Example: "  gossip " + name + " 3 9",
 		Args:    wants("a node ID", "a second node ID"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			a, err := c.parseNode(args[0])
-			if err != nil {
-				return err
-			}
-			b, err := c.parseNode(args[1])
-			if err != nil {
-				return err
-			}
-			if a == b {
-				return problem.Usagef("node %d cannot be its own peer: specify two different nodes", a).
-					WithHint(text.NodesHint)
-			}
-			network, err := c.open(a, b)
-			if err != nil {
-				return err
-			}
-			change, outcome, already := network.Disconnect, "disconnected", "not connected"
-			if connect {
-				change, outcome, already = network.Connect, "connected", "already connected"
-			}
-			report, err := change(cmd.Context(), a, b)
-			if err != nil {
-				return err
-			}
-			c.noteDead(report.Dead)
-			c.noteSplit(report.Components, report.Split)
-			if c.wantsJSON() {
-				return c.printJSON(report)
-			}
-			if !report.Changed {
-				outcome = already
-			}
-			p := c.page(network.Record())
-			p.Printf("%s and %s are %s\n", p.FullName(a), p.FullName(b), outcome)
-			return nil
+			return runEdgeChange(cmd.Context(), c, connect, args)
 		},
-		ValidArgsFunction: completeFirst(c.completeNodes, c.completeNodes),
+		ValidArgsFunction: completeByPosition(c.completeNodes, c.completeNodes),
 	}
+}
+
+// runEdgeChange connects or disconnects the two nodes that args name.
+func runEdgeChange(ctx context.Context, c *cli, connect bool, args []string) error {
+	a, err := c.parseNode(args[0])
+	if err != nil {
+		return err
+	}
+	b, err := c.parseNode(args[1])
+	if err != nil {
+		return err
+	}
+	if a == b {
+		return problem.Usagef("node %d cannot be its own peer: specify two different nodes", a).
+			WithHint(text.NodesHint)
+	}
+
+	network, err := c.open(a, b)
+	if err != nil {
+		return err
+	}
+	change := network.Disconnect
+	if connect {
+		change = network.Connect
+	}
+	report, err := change(ctx, a, b)
+	if err != nil {
+		return err
+	}
+
+	c.noteDead(report.Dead)
+	c.noteSplit(report.Components, report.Split)
+	if c.wantsJSON() {
+		return c.printJSON(report)
+	}
+	p := c.page(network.Record())
+	p.Printf("%s and %s are %s\n", p.FullName(a), p.FullName(b), edgeOutcome(connect, report.Changed))
+	return nil
+}
+
+func edgeOutcome(connect, changed bool) string {
+	switch {
+	case connect && changed:
+		return "connected"
+	case connect:
+		return "already connected"
+	case changed:
+		return "disconnected"
+	}
+	return "not connected"
 }

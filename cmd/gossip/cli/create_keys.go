@@ -21,7 +21,7 @@ import (
 
 type createKeysResult struct {
 	Directory  string `json:"directory"`
-	PublicKeys string `json:"public_keys"` // the path of that file
+	PublicKeys string `json:"public_keys"` // the path of the file with the public keys
 	Created    []int  `json:"created"`     // the nodes that got a key
 }
 
@@ -56,16 +56,19 @@ Nodes that are already in DIR/public-keys keep their keys, so you can repeat the
 		},
 		ValidArgsFunction: completeFiles(),
 	}
+
 	cmd.Flags().VarP(flags.Int(&nodes, 16, 1, cluster.MaxSignedIDs), "num-nodes", "n",
 		"`number` of nodes, which have the IDs from 1")
 	return cmd
 }
 
+// createKeys creates the keys of those nodes from 1 to nodes that the file of public keys in dir does not list yet.
 func createKeys(dir string, nodes int) (createKeysResult, error) {
 	r := createKeysResult{Directory: dir, PublicKeys: filepath.Join(dir, "public-keys"), Created: []int{}}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return r, err
 	}
+
 	public, err := nodecmd.ReadPublicKeys(r.PublicKeys)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return r, err
@@ -74,6 +77,7 @@ func createKeys(dir string, nodes int) (createKeysResult, error) {
 	for _, key := range public {
 		listed[key.Node] = true
 	}
+
 	for id := 1; id <= nodes; id++ {
 		if listed[gossip.NodeID(id)] {
 			continue
@@ -85,15 +89,19 @@ func createKeys(dir string, nodes int) (createKeysResult, error) {
 		public = append(public, signing.PublicKey{Node: gossip.NodeID(id), Key: key.Public()})
 		r.Created = append(r.Created, id)
 	}
+
 	slices.SortFunc(public, func(a, b signing.PublicKey) int { return int(a.Node) - int(b.Node) })
-	aside := r.PublicKeys + ".new" // a full disk must not cut off the keys that are in use
-	if err := os.WriteFile(aside, public.Encode(), 0o644); err != nil {
+
+	// Write a new file and rename it, so that a full disk cannot truncate the keys that are in use.
+	newFile := r.PublicKeys + ".new"
+	if err := os.WriteFile(newFile, public.Encode(), 0o644); err != nil {
 		return r, err
 	}
-	return r, os.Rename(aside, r.PublicKeys)
+	return r, os.Rename(newFile, r.PublicKeys)
 }
 
-// ensurePrivateKey never replaces a file. An interrupted command may have left the key.
+// ensurePrivateKey reads the private key at path, or creates it if the file does not exist. It never replaces a file,
+// because an interrupted command may have left the key there.
 func ensurePrivateKey(path string) (signing.PrivateKey, error) {
 	key, err := nodecmd.ReadPrivateKey(path)
 	if !errors.Is(err, fs.ErrNotExist) {

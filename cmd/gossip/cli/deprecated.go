@@ -11,12 +11,13 @@ import (
 // This file has the flags that exist only for scripts written for release 7dd5df4. No help
 // text mentions them.
 
-// addNodesAlias adds --nodes to advise, as a hidden alias of --num-nodes, whose variable is nodes.
+// addNodesAlias adds --nodes to advise, as a hidden alias of --num-nodes. nodes is the variable of --num-nodes.
 func addNodesAlias(cmd *cobra.Command, nodes *int) {
 	var alias int
 	fs := cmd.Flags()
 	fs.Var(flags.Int(&alias, 0, advise.MinNodes, advise.MaxNodes), "nodes", "")
 	fs.Lookup("nodes").Hidden = true
+
 	cmd.PreRunE = func(*cobra.Command, []string) error {
 		if !fs.Changed("nodes") {
 			return nil

@@ -15,7 +15,7 @@ import (
 type membershipResult struct {
 	description
 	Params []paramResult `json:"params"`
-	// OtherNames has the names of parameters in real systems, by system and then by our full name.
+	// OtherNames holds the names that real systems use for the parameters, as OtherNames[system][our full name].
 	OtherNames map[string]map[string]string `json:"other_names,omitempty"`
 
 	systems []string // the keys of OtherNames, in the order of the columns
@@ -52,13 +52,14 @@ gossip help simulate-metrics.
 				}
 				return c.print(list)
 			}
+
 			info, err := catalog.LookupMembership(args[0])
 			if err != nil {
 				return problem.AsUsage(err)
 			}
 			return c.print(newMembershipResult(info))
 		},
-		ValidArgsFunction: completeFirst(completeMemberships),
+		ValidArgsFunction: completeByPosition(completeMemberships),
 	}
 }
 
@@ -66,8 +67,10 @@ func newMembershipResult(info gossip.MembershipInfo) membershipResult {
 	r := membershipResult{
 		description: description{Name: info.Name, Summary: info.Summary, Doc: info.Doc, Source: info.Source},
 		Params:      newParamResults(info.FullParams()),
-		OtherNames:  make(map[string]map[string]string), systems: info.OtherNames.Systems,
+		OtherNames:  make(map[string]map[string]string),
+		systems:     info.OtherNames.Systems,
 	}
+
 	for i, system := range r.systems {
 		r.OtherNames[system] = make(map[string]string)
 		for short, names := range info.OtherNames.Names {
@@ -79,13 +82,18 @@ func newMembershipResult(info gossip.MembershipInfo) membershipResult {
 	return r
 }
 
-// otherNameRows has a row for each parameter that a real system has: our name, and one for each system or "-".
+// otherNameRows returns a row for each parameter that some real system has. A row holds our name, and then the name
+// in each system, or "-" if that system lacks the parameter.
 func (r membershipResult) otherNameRows() (rows [][]string) {
 	for _, p := range r.Params {
-		row, hasOtherName := []string{p.Name}, false
+		row := []string{p.Name}
+		hasOtherName := false
 		for _, system := range r.systems {
 			name := r.OtherNames[system][p.Name]
-			row, hasOtherName = append(row, cmp.Or(name, "-")), hasOtherName || name != ""
+			row = append(row, cmp.Or(name, "-"))
+			if name != "" {
+				hasOtherName = true
+			}
 		}
 		if hasOtherName {
 			rows = append(rows, row)
@@ -108,16 +116,21 @@ func (r membershipResult) WriteText(p text.Page) error {
 	var head text.Table
 	head.Row("source", r.Source)
 	head.Write(p)
-	if err := writeParams(p, r.Params); err != nil || len(r.systems) == 0 {
+	if err := writeParams(p, r.Params); err != nil {
 		return err
 	}
-	p.Printf("\n--param also accepts the names of %s:\n\n", text.And(r.systems))
-	var names text.Table
-	heads := []string{"PARAMETER"}
-	for _, system := range r.systems {
-		heads = append(heads, strings.ToUpper(system))
+	if len(r.systems) == 0 {
+		return nil
 	}
-	names.Row(heads...)
+
+	p.Printf("\n--param also accepts the names of %s:\n\n", text.And(r.systems))
+	header := []string{"PARAMETER"}
+	for _, system := range r.systems {
+		header = append(header, strings.ToUpper(system))
+	}
+
+	var names text.Table
+	names.Row(header...)
 	for _, row := range r.otherNameRows() {
 		names.Row(row...)
 	}

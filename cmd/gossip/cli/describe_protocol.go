@@ -44,7 +44,7 @@ type paramResult struct {
 	Choices []string   `json:"choices,omitempty"`
 	Default string     `json:"default"`
 	Doc     string     `json:"doc"`
-	Source  string     `json:"source"` // of the default
+	Source  string     `json:"source"` // where the default comes from
 }
 
 func newDescribeProtocolCommand(c *cli) *cobra.Command {
@@ -74,13 +74,14 @@ values, or trains a model.
 				}
 				return c.print(list)
 			}
+
 			info, err := catalog.ParseProtocol(args[0])
 			if err != nil {
 				return err
 			}
 			return c.print(newProtocolResult(info))
 		},
-		ValidArgsFunction: completeFirst(completeProtocols),
+		ValidArgsFunction: completeByPosition(completeProtocols),
 	}
 }
 
@@ -115,13 +116,14 @@ func writeParagraphs(p text.Page, texts ...string) {
 	}
 }
 
-// writeParams writes a table of parameters. Their meaning and the sources of their defaults stand below it,
+// writeParams writes a table of parameters. Their descriptions and the sources of their defaults follow the table,
 // because they are too long for a column.
 func writeParams(p text.Page, params []paramResult) error {
 	if len(params) == 0 {
 		p.Printf("\nIt has no parameters.\n")
 		return nil
 	}
+
 	p.Printf("\n")
 	var t text.Table
 	t.Row("PARAMETER", "TYPE", "DEFAULT", "VALUES")
@@ -133,6 +135,7 @@ func writeParams(p text.Page, params []paramResult) error {
 		t.Row(param.Name, kind, param.Default, param.Bounds)
 	}
 	t.Write(p)
+
 	for _, param := range params {
 		p.Printf("\n%s\n", param.Name)
 		p.Paragraph(param.Doc)
@@ -154,9 +157,12 @@ func (r protocolResult) guarantee() string {
 
 func newProtocolResult(info gossip.ProtocolInfo) protocolResult {
 	r := protocolResult{
-		description: description{Name: info.Name, Summary: info.Summary, Doc: info.Doc, Source: info.Source},
-		IsReliable:  info.Reliable, IsAggregation: info.Aggregates(), Learns: info.Learns(),
-		Params: newParamResults(info.AllParams()), task: info.Task,
+		description:   description{Name: info.Name, Summary: info.Summary, Doc: info.Doc, Source: info.Source},
+		IsReliable:    info.Reliable,
+		IsAggregation: info.Aggregates(),
+		Learns:        info.Learns(),
+		Params:        newParamResults(info.AllParams()),
+		task:          info.Task,
 	}
 	if r.IsAggregation {
 		r.Statistic = info.Task.Result
@@ -167,8 +173,17 @@ func newProtocolResult(info gossip.ProtocolInfo) protocolResult {
 func newParamResults(params []param.Param) []paramResult {
 	r := make([]paramResult, len(params))
 	for i, p := range params {
-		r[i] = paramResult{Name: p.Name, Type: p.Type, Unit: p.Unit, Bounds: p.Bounds(),
-			Choices: p.Choices, ZeroOff: p.ZeroIsOff, Default: p.Default, Doc: p.Doc, Source: p.Source}
+		r[i] = paramResult{
+			Name:    p.Name,
+			Type:    p.Type,
+			Unit:    p.Unit,
+			ZeroOff: p.ZeroIsOff,
+			Bounds:  p.Bounds(),
+			Choices: p.Choices,
+			Default: p.Default,
+			Doc:     p.Doc,
+			Source:  p.Source,
+		}
 		if p.Type != param.Boolean && p.Type != param.Choice {
 			r[i].Min, r[i].Max = p.Format(p.Min), p.Format(p.Max)
 		}

@@ -20,7 +20,7 @@ import (
 type describeTopologyResult struct {
 	Topology record.Topology `json:"topology"`
 	topology.Description
-	Largest *componentSummary `json:"largest,omitempty"` // if the graph is not connected
+	Largest *componentSummary `json:"largest,omitempty"` // the largest component; nil if the graph is connected
 
 	FileIDs   []int    `json:"file_ids,omitempty"` // see topology.FileInfo
 	FileNames []string `json:"file_names,omitempty"`
@@ -63,8 +63,9 @@ and marked with "about", unless you pass --exact.
 			if err != nil {
 				return err
 			}
-			c.noteNetwork(layout.InputNotes...)
+			c.noteEach(layout.InputNotes...)
 			layout.noteSeed(c)
+
 			r, err := parallel.Interruptible(cmd.Context(), func() (*describeTopologyResult, error) {
 				return measure(spec, exact)
 			})
@@ -76,6 +77,7 @@ and marked with "about", unless you pass --exact.
 		},
 		ValidArgsFunction: completeTopology,
 	}
+
 	fs := cmd.Flags()
 	layout.addTo(cmd, settings.DescribeTopology)
 	fs.BoolVar(&exact, "exact", false, "compute every metric exactly, however long it takes")
@@ -85,9 +87,10 @@ and marked with "about", unless you pass --exact.
 // measure generates the graph and describes it, which can take minutes.
 func measure(spec topology.Spec, exact bool) (*describeTopologyResult, error) {
 	generate := topology.Generate
-	if spec.Kind == topology.File { // its graph need not be connected
+	if spec.Kind == topology.File { // unlike Generate, Load accepts a graph that is not connected
 		generate = func(s topology.Spec) (*topology.Graph, error) { return topology.Load(s.Path, s.File) }
 	}
+
 	graph, err := generate(spec)
 	if err != nil {
 		return nil, problem.AsUsage(err)
@@ -96,12 +99,22 @@ func measure(spec topology.Spec, exact bool) (*describeTopologyResult, error) {
 		return nil, problem.Usagef("the graph has too many edges for a 32-bit program to count").
 			WithHint("use at most 65536 nodes, or a 64-bit build")
 	}
+
 	file := graph.FileInfo()
-	r := &describeTopologyResult{Topology: layout.TopologyOf(spec), Description: topology.Describe(graph, exact),
-		FileIDs: file.IDs, FileNames: file.Names, FileNote: file.Note()}
+	r := &describeTopologyResult{
+		Topology:    layout.TopologyOf(spec),
+		Description: topology.Describe(graph, exact),
+		FileIDs:     file.IDs,
+		FileNames:   file.Names,
+		FileNote:    file.Note(),
+	}
 	if r.Components > 1 {
 		largest := topology.LargestComponent(graph)
-		r.Largest = &componentSummary{largest.Len(), largest.EdgeCount(), topology.Diameter(largest, exact)}
+		r.Largest = &componentSummary{
+			Nodes:    largest.Len(),
+			Edges:    largest.EdgeCount(),
+			Diameter: topology.Diameter(largest, exact),
+		}
 	}
 	return r, nil
 }
@@ -117,6 +130,7 @@ func (r *describeTopologyResult) WriteText(p text.Page) error {
 		t.Row("largest component", fmt.Sprintf("%s, %s, diameter %s", text.Amount(r.Largest.Nodes, "node"),
 			text.Amount(r.Largest.Edges, "edge"), figureText(r.Largest.Diameter)))
 	}
+
 	t.Row("diameter", figureText(r.Diameter))
 	t.Row("mean path length", figureText(r.MeanPathLength))
 	t.Row("clustering", figureText(r.Clustering))
@@ -126,7 +140,7 @@ func (r *describeTopologyResult) WriteText(p text.Page) error {
 	return t.Write(p)
 }
 
-// topologyText writes a topology in words: random, degree 3, seed 7.
+// topologyText describes a topology in words, such as "random, degree 3, seed 7".
 func topologyText(t record.Topology) string {
 	parts := []string{t.Kind}
 	kind, _ := topology.Lookup(t.Kind) // the kind is known to exist
@@ -138,6 +152,7 @@ func topologyText(t record.Topology) string {
 			parts = append(parts, text.Printable(value))
 		}
 	}
+
 	if sizes, ok := t.Params["zone_sizes"].(string); ok {
 		parts = append(parts, "zone sizes "+sizes)
 	}
@@ -147,16 +162,18 @@ func topologyText(t record.Topology) string {
 	return strings.Join(parts, ", ")
 }
 
-// degreeText writes a degree distribution in one line.
+// degreeText describes a degree distribution in one line.
 func degreeText(d topology.DegreeSummary) string {
-	const shown = 8
+	const maxListed = 8 // more degrees than this are only counted
 	if len(d.Counts) == 1 {
 		return fmt.Sprintf("%d at every node", d.Min)
 	}
+
 	summary := fmt.Sprintf("%d to %d, mean %s", d.Min, d.Max, text.Number(d.Mean))
-	if len(d.Counts) > shown {
+	if len(d.Counts) > maxListed {
 		return summary + fmt.Sprintf(" (%d different degrees)", len(d.Counts))
 	}
+
 	var counts []string
 	for _, count := range d.Counts {
 		counts = append(counts, fmt.Sprintf("%d of degree %d", count.Nodes, count.Degree))
@@ -164,7 +181,7 @@ func degreeText(d topology.DegreeSummary) string {
 	return summary + " (" + strings.Join(counts, ", ") + ")"
 }
 
-// figureText writes a figure, whether it is exact, and how it was found.
+// figureText formats the value of a graph metric. It marks an estimate with "about", and says how it was found.
 func figureText(f topology.Figure) string {
 	formatted := text.Number(f.Value)
 	if !f.Exact {

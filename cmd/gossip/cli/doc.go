@@ -2,14 +2,22 @@
 // gossip/protocol.
 package cli
 
-// Each command has a file, or a few whose names begin with its own. A constructor declares the arguments and
-// flags; a run function calls the package that does the work, and prints the result. To add a command, write
-// such a file and add its name and constructor to the table in root.go.
+// Each command has its own file, or a few files whose names begin with the name of the command. A constructor declares
+// the arguments and flags; a run function calls the package that does the work, and prints the result. To add a
+// command, write such a file and add its name and constructor to the table in root.go.
 //
-// Commands share these files: cli.go finds the network, page.go prints results, exit.go maps errors to exit
-// codes, annotations.go records what a command declares about its command line, completion.go completes words
-// in the shell, scenario_args.go reads how a network is built, graph_file.go draws one,
-// help.go and topics.go explain. No files use each other in a circle, so you can read from main.go down.
+// The commands share these files:
 //
-// Results go to stdout, everything else to stderr. Errors on the command line are found before any network is
-// opened, and exit with 2.
+//   - cli.go holds the global flags, and opens the network.
+//   - page.go prints results, notes and progress.
+//   - exit.go maps errors to exit codes.
+//   - annotations.go records what a command declares about its command line.
+//   - completion.go completes words in the shell.
+//   - scenario_args.go reads the settings of a network.
+//   - graph_file.go draws or exports a network.
+//   - help.go and topics.go write the help.
+//
+// The dependencies between the files have no cycles, so you can read from main.go down.
+//
+// Results go to stdout, everything else to stderr. A mistake on the command line is found before any network is
+// opened, and has the exit code 2.

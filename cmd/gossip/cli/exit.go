@@ -36,41 +36,59 @@ const (
 type exitCode struct {
 	Code    int    `json:"code"`
 	Meaning string `json:"meaning"` // must not change: programs may match on it
-	Text    string `json:"-"`       // the meaning as the help words it
+	Text    string `json:"-"`       // the wording of the meaning in the help
 }
 
 // exitCodes lists every exit code, ascending.
 func exitCodes() []exitCode {
 	return []exitCode{
-		{exitDone, "done", "success"},
-		{exitFailed, "failed", "failure"},
-		{exitUsage, "wrong command line: nothing was touched",
-			"usage error: the command line is invalid, and nothing was changed"},
-		{exitGoal, "goal not met: too few nodes were reached, or figures differ",
-			"goal not met: too few nodes were reached, or the results differ"},
-		{exitTimedOut, "timed out", "timeout"},
-		{exitInconclusive, "inconclusive", "inconclusive: the machine was too loaded for a verdict"},
-		{exitNotRunning, "network not running", "the network is not running"},
-		{exitBusy, "busy: the port is taken, the network is running already or being changed",
-			"busy: a port is in use, or the network is already running or locked"},
-		{exitNoSuchNode, "no such node or message", "no such node or message"},
-		{exitInterrupted, "interrupted", "interrupted by Ctrl-C (SIGINT), SIGTERM or SIGHUP"},
+		{Code: exitDone, Meaning: "done", Text: "success"},
+		{Code: exitFailed, Meaning: "failed", Text: "failure"},
+		{
+			Code:    exitUsage,
+			Meaning: "wrong command line: nothing was touched",
+			Text:    "usage error: the command line is invalid, and nothing was changed",
+		},
+		{
+			Code:    exitGoal,
+			Meaning: "goal not met: too few nodes were reached, or figures differ",
+			Text:    "goal not met: too few nodes were reached, or the results differ",
+		},
+		{Code: exitTimedOut, Meaning: "timed out", Text: "timeout"},
+		{
+			Code:    exitInconclusive,
+			Meaning: "inconclusive",
+			Text:    "inconclusive: the machine was too loaded for a verdict",
+		},
+		{Code: exitNotRunning, Meaning: "network not running", Text: "the network is not running"},
+		{
+			Code:    exitBusy,
+			Meaning: "busy: the port is taken, the network is running already or being changed",
+			Text:    "busy: a port is in use, or the network is already running or locked",
+		},
+		{Code: exitNoSuchNode, Meaning: "no such node or message", Text: "no such node or message"},
+		{
+			Code:    exitInterrupted,
+			Meaning: "interrupted",
+			Text:    "interrupted by Ctrl-C (SIGINT), SIGTERM or SIGHUP",
+		},
 	}
 }
 
-// exitStatus returns the EXIT STATUS section of a command's help: the codes that all commands have, and more.
-func exitStatus(more ...int) string { return exitStatusWith(nil, more...) }
+// exitStatus returns the EXIT STATUS section of a command's help. It lists the codes that all commands have, and the
+// given extra codes.
+func exitStatus(extra ...int) string { return exitStatusWith(nil, extra...) }
 
-// exitStatusWith is exitStatus for a command that has more exact words for some of its codes.
-func exitStatusWith(own map[int]string, more ...int) string {
-	codes := append([]int{exitDone, exitFailed, exitUsage, exitInterrupted}, more...)
-	text := "EXIT STATUS"
+// exitStatusWith is like exitStatus, but ownTexts replaces the general descriptions of some codes.
+func exitStatusWith(ownTexts map[int]string, extra ...int) string {
+	codes := append([]int{exitDone, exitFailed, exitUsage, exitInterrupted}, extra...)
+	section := "EXIT STATUS"
 	for _, c := range exitCodes() {
 		if slices.Contains(codes, c.Code) {
-			text += fmt.Sprintf("\n  %3d  %s", c.Code, cmp.Or(own[c.Code], c.Text))
+			section += fmt.Sprintf("\n  %3d  %s", c.Code, cmp.Or(ownTexts[c.Code], c.Text))
 		}
 	}
-	return text
+	return section
 }
 
 // errorReport is an error as users see it. Its JSON form must not change.
@@ -87,42 +105,49 @@ type incompleteError struct{ error }
 
 func (e incompleteError) Unwrap() error { return e.error }
 
-// settledError is the result of a command that has finished its work. It keeps its exit code after Ctrl-C, which
-// is also how the user closes the web UI.
+// settledError is the error of a command that has already finished its work. Ctrl-C does not change its exit code,
+// because Ctrl-C is also how the user closes the web UI that shows the result.
 type settledError struct{ error }
 
 func (e settledError) Unwrap() error { return e.error }
 
-// diagnose turns an error into a report. Its kind decides the exit code.
+// diagnose turns an error into a report. The kind of the error decides the exit code.
 func diagnose(err error) errorReport {
 	if errors.Is(err, context.Canceled) {
 		return errorReport{Error: "interrupted", Code: exitInterrupted}
 	}
+
 	kind := problem.KindOf(err)
 	if errors.Is(err, problem.Invalid) || errors.As(err, new(*topology.ParamError)) {
 		kind = problem.Invalid
 	}
-	return errorReport{Error: err.Error(), Hint: problem.HintOf(err), Code: kind.ExitCode(),
-		Incomplete: errors.As(err, new(incompleteError))}
+	return errorReport{
+		Error:      err.Error(),
+		Hint:       problem.HintOf(err),
+		Code:       kind.ExitCode(),
+		Incomplete: errors.As(err, new(incompleteError)),
+	}
 }
 
 func (r errorReport) printText(w io.Writer) { text.WriteError(w, r.Error, r.Hint) }
 
 // printJSON prints the error as one JSON line.
 func (r errorReport) printJSON(w io.Writer) {
-	line, _ := text.JSONLine(r) // cannot fail: it has only texts and a number
+	line, _ := text.JSONLine(r) // cannot fail: the report has only plain fields
 	_, _ = w.Write(line)        // a failure could not be reported either
 }
 
-// wants checks the number of arguments. Names in brackets are optional arguments.
+// wants returns a check of the number of arguments. Each name describes one argument for the error message, such as
+// "a node ID". A name in brackets marks an optional argument.
 func wants(names ...string) cobra.PositionalArgs {
 	isOptional := func(name string) bool { return strings.HasPrefix(name, "[") }
 	needed := len(slices.DeleteFunc(slices.Clone(names), isOptional))
+
 	return func(cmd *cobra.Command, args []string) error {
 		hint := fmt.Sprintf("%s --help", cmd.CommandPath())
 		switch {
 		case len(args) < needed:
-			if needed > 1 { // the argument that was given may be the one that we ask for
+			if needed > 1 { // the user may have omitted an earlier argument than the one that the error names
 				hint = "usage: " + cmd.UseLine() + "\n" + hint
 			}
 			return problem.Usagef("%s needs %s", cmd.Name(), names[len(args)]).WithHint(hint)
@@ -138,47 +163,51 @@ func (c *cli) flagError(cmd *cobra.Command, err error) error {
 	if !cmd.HasParent() && cmd.Flags().NArg() > 0 {
 		return unknownCommand(cmd, cmd.Flags().Arg(0))
 	}
-	const dashHint = `put -- before an argument that begins with "-"`
-	hint := fmt.Sprintf("%s --help", cmd.CommandPath())
+
 	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
-		return problem.Usagef("invalid value %q for --%s: %v", invalid.GetValue(), invalid.GetFlag().Name,
-			flags.ExplainError(invalid.GetFlag(), errors.Unwrap(invalid))).
-			WithHint(helpHint(cmd, invalid.GetFlag().Name))
+		flag := invalid.GetFlag()
+		reason := flags.ExplainError(flag, errors.Unwrap(invalid))
+		return problem.Usagef("invalid value %q for --%s: %v", invalid.GetValue(), flag.Name, reason).
+			WithHint(helpHint(cmd, flag.Name))
 	}
 	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
-		hint = helpHint(cmd, flagNames(cmd.LocalFlags())...)
-		digits := unknown.GetSpecifiedShortnames()
-		takesArgs := takesArguments(cmd)
-		if takesArgs && digits != "" && '0' <= digits[0] && digits[0] <= '9' { // a negative number
+		return c.unknownFlagError(cmd, unknown)
+	}
+	return problem.Usagef("%v", err).WithHint(cmd.CommandPath() + " --help")
+}
+
+// unknownFlagError returns the error for a flag that a command does not have.
+func (c *cli) unknownFlagError(cmd *cobra.Command, unknown *pflag.NotExistError) error {
+	const dashHint = `put -- before an argument that begins with "-"`
+	hint := helpHint(cmd, flagNames(cmd.LocalFlags())...)
+	shorthands := unknown.GetSpecifiedShortnames() // the characters after a single dash; empty for a long flag
+
+	if takesArguments(cmd) {
+		isNegativeNumber := shorthands != "" && '0' <= shorthands[0] && shorthands[0] <= '9'
+		if isNegativeNumber {
 			what := "a node ID: node IDs are positive"
 			if takesTopology(cmd) {
 				what = "a parameter: topology parameters cannot be negative"
 			}
-			return problem.Usagef("-%s is neither a flag nor %s", digits, what).
-				WithHint(dashHint)
+			return problem.Usagef("-%s is neither a flag nor %s", shorthands, what).WithHint(dashHint)
 		}
-		if takesArgs {
-			hint += "\n" + dashHint
-		}
-		if digits == "" {
-			hint = c.meantFlag(cmd, unknown.GetSpecifiedName(), hint)
-		}
+		hint += "\n" + dashHint
 	}
-	return problem.Usagef("%v", err).WithHint(hint)
+
+	if shorthands == "" {
+		hint = cmp.Or(c.suggestForFlag(cmd, unknown.GetSpecifiedName()), hint)
+	}
+	return problem.Usagef("%v", unknown).WithHint(hint)
 }
 
-// takesArguments reports whether a command accepts arguments. None needs more than two.
+// takesArguments reports whether a command accepts arguments. It tries one and two, since no command requires more.
 func takesArguments(cmd *cobra.Command) bool {
 	return cmd.ValidateArgs([]string{"1"}) == nil || cmd.ValidateArgs([]string{"1", "2"}) == nil
 }
 
-// meantFlag returns a hint to what an unknown flag may stand for.
-func (c *cli) meantFlag(cmd *cobra.Command, name, otherwise string) string {
-	_, rest, _ := strings.Cut(strings.Join(c.args, "=")+"=", "--"+name+"=")
-	value, _, _ := strings.Cut(rest, "=") // what was typed after the flag
-	if value == "" || value[0] == '-' {
-		value = "VALUE"
-	}
+// suggestForFlag returns a hint that says what the user may have meant by an unknown long flag, or "" if it has none.
+func (c *cli) suggestForFlag(cmd *cobra.Command, name string) string {
+	value := typedValue(c.args, name)
 	if protocols := catalog.ProtocolsWith(name); protocols != nil && cmd.Flag("param") != nil {
 		return fmt.Sprintf("%s is a parameter of protocols such as %s: use --param %s=%s",
 			name, protocols[0], name, value)
@@ -186,39 +215,63 @@ func (c *cli) meantFlag(cmd *cobra.Command, name, otherwise string) string {
 	if name == "topology" && takesTopology(cmd) {
 		return "the topology is an argument, not a flag: write " + value + " without --topology"
 	}
+
 	for _, sub := range cmd.Commands() {
 		if cmd.HasParent() && sub.Flag(name) != nil {
 			return fmt.Sprintf("--%s is a flag of %s; see %s", name, sub.CommandPath(), fullHelpCommand(sub))
 		}
 	}
+
+	isMeant := func(p topology.Param) bool { return p.Positional() && p.Name == name }
 	for _, kind := range topology.Kinds() {
-		isMeant := func(p topology.Param) bool { return p.Positional() && p.Name == name }
 		if takesTopology(cmd) && slices.ContainsFunc(kind.Params, isMeant) {
 			return fmt.Sprintf("it is an argument of the topology: write %s %s %s", cmd.CommandPath(), kind.Name, value)
 		}
 	}
-	shown := slices.DeleteFunc(flagNames(cmd.Flags()), func(name string) bool { return cmd.Flag(name).Hidden })
-	near := text.Nearest(name, shown)
-	const prefix = 3 // letters, as uplink shares with upload
-	if len(near) == 0 && len(name) > prefix {
-		near = slices.DeleteFunc(shown, func(flag string) bool { return !strings.HasPrefix(flag, name[:prefix]) })
+
+	if similar := similarFlags(cmd, name); len(similar) > 0 {
+		return "did you mean --" + strings.Join(similar, " or --") + "?"
 	}
-	if len(near) > 0 {
-		return "did you mean --" + strings.Join(near, " or --") + "?"
-	}
-	return otherwise
+	return ""
 }
 
-// unknownCommand returns the error for an unknown command. It suggests similar ones, and those that other
-// programs call so (SuggestFor).
+// typedValue returns the value that follows a long flag on the command line, or else the placeholder VALUE.
+func typedValue(args []string, flagName string) string {
+	// Joining the arguments with = gives "--flag value" and "--flag=value" the same form.
+	line := strings.Join(args, "=") + "="
+	_, afterFlag, _ := strings.Cut(line, "--"+flagName+"=")
+	value, _, _ := strings.Cut(afterFlag, "=")
+	if value == "" || value[0] == '-' {
+		return "VALUE"
+	}
+	return value
+}
+
+// similarFlags returns the visible flags of a command whose spelling is closest to name. If no flag is close, it
+// returns the flags that begin with the same letters.
+func similarFlags(cmd *cobra.Command, name string) []string {
+	const prefixLength = 3 // enough to suggest --upload for --uplink
+	visible := slices.DeleteFunc(flagNames(cmd.Flags()), func(flag string) bool { return cmd.Flag(flag).Hidden })
+	nearest := text.Nearest(name, visible)
+	if len(nearest) > 0 || len(name) <= prefixLength {
+		return nearest
+	}
+
+	prefix := name[:prefixLength]
+	return slices.DeleteFunc(visible, func(flag string) bool { return !strings.HasPrefix(flag, prefix) })
+}
+
+// unknownCommand returns the error for an unknown command. It suggests commands and help topics with a similar
+// spelling, and commands that have the word in their SuggestFor.
 func unknownCommand(root *cobra.Command, word string) error {
-	hint := "gossip --help lists the commands"
 	near := root.SuggestionsFor(word)
 	for _, cmd := range root.Commands() { // cobra does not suggest topics
 		if cmd.IsAdditionalHelpTopicCommand() && len(text.Nearest(word, []string{cmd.Name()})) > 0 {
 			near = append(near, "help "+cmd.Name())
 		}
 	}
+
+	hint := "gossip --help lists the commands"
 	if word != "" && len(near) > 0 {
 		hint = "did you mean " + text.Or(near) + "?"
 	}

@@ -27,8 +27,8 @@ type faultsResult struct {
 	names  nodename.Table
 }
 
-func newFaultsResult(of record.Network, faults ...record.Fault) faultsResult {
-	return faultsResult{text.OrEmpty(faults), of.Names()}
+func newFaultsResult(rec record.Network, faults ...record.Fault) faultsResult {
+	return faultsResult{Faults: text.OrEmpty(faults), names: rec.Names()}
 }
 
 // WriteText writes a line for each fault that was injected or cleared.
@@ -61,19 +61,24 @@ func (r activeFaultsResult) WriteText(p text.Page) error {
 
 func injectionTime(f record.Fault) string { return time.Unix(0, f.SinceNS).Format(time.TimeOnly) }
 
-// noteLoss warns if packets get lost and the protocol does not make up for that.
-func (c *cli) noteLoss(of record.Network) {
-	info := of.ProtocolInfo()
-	if of.Links().LosesPackets() && info.SpreadsMessages() && !info.RepairsLoss() {
+// noteLoss warns if the links lose packets and the protocol does not repair the losses.
+func (c *cli) noteLoss(rec record.Network) {
+	info := rec.ProtocolInfo()
+	if rec.Links().LosesPackets() && info.SpreadsMessages() && !info.RepairsLoss() {
 		c.note("warning: nodes will miss messages because protocol %s does not recover from packet loss; "+
 			"start the network with --protocol hybrid to avoid this", info.Name)
 	}
 }
 
+// faultOptions are the flags of fault.
+type faultOptions struct {
+	links  *settings.Given // the flags for link settings, such as --latency
+	length time.Duration   // the value of --for
+	seed   flags.Seed
+}
+
 func newFaultCommand(c *cli) *cobra.Command {
-	var given *settings.Given
-	var length time.Duration
-	seed := flags.Seed{Value: rand.Uint64N(randomSeedLimit)}
+	opts := faultOptions{seed: flags.Seed{Value: rand.Uint64N(randomSeedLimit)}}
 	cmd := &cobra.Command{
 		Use:   "fault ['FAULT' [--for TIME]] [--latency DELAY] [--loss FRACTION]",
 		Short: "Inject a fault into the running network",
@@ -104,72 +109,91 @@ of 0 also clears it. --for does not apply to them. A slow fault multiplies the l
   gossip heal cut slow latency loss`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			text, links := strings.Join(args, " "), given.Names()
-			if latency, _ := settings.ParseLatency(given.Text("latency")); latency.Source != "" {
-				return problem.Usagef("--latency %s can be set only when a network starts", latency.Source).
-					WithHint("give the flag to gossip start-network")
-			}
-			if err := checkFaultArgs(args, links, cmd.Flags().Changed("for")); err != nil {
+			plan, err := opts.parse(c, args, cmd.Flags().Changed("for"))
+			if err != nil {
 				return err
 			}
-			if cmd.Flags().Changed("for") {
-				text += " for " + length.String()
-			}
-			var plan fault.Plan
-			if text != "" || links == nil {
-				f, err := withNodeNames(c, func(names nodename.Table) (fault.Fault, error) {
-					return fault.ParseWithNames(text, fault.Clock{}, names)
-				})
-				if err != nil {
-					return err
-				}
-				plan = fault.Plan{f}
-			}
-			return runFault(cmd.Context(), c, given, plan, seed.Value)
+			return runFault(cmd.Context(), c, opts.links, plan, opts.seed.Value)
 		},
 	}
-	given = settings.Bind(cmd.Flags(), settings.Fault)
-	cmd.Flags().DurationVar(&length, "for", 0, "clear FAULT after this time, such as 10s")
-	cmd.Flags().Var(&seed, "seed", "seed for the random choice of affected nodes (default: random)")
+
+	opts.links = settings.Bind(cmd.Flags(), settings.Fault)
+	cmd.Flags().DurationVar(&opts.length, "for", 0, "clear FAULT after this time, such as 10s")
+	cmd.Flags().Var(&opts.seed, "seed", "seed for the random choice of affected nodes (default: random)")
 	settings.MarkEveryday(cmd.Flags(), "for")
 	return cmd
 }
 
-// setLinks gives the running network the link settings of the flags.
+// parse checks the arguments and flags, and returns a plan with the fault. The plan is nil if only link settings were
+// given. timed says whether --for was given.
+func (o *faultOptions) parse(c *cli, args []string, timed bool) (fault.Plan, error) {
+	linkFlags := o.links.Names()
+	if latency, _ := settings.ParseLatency(o.links.Text("latency")); latency.Source != "" {
+		return nil, problem.Usagef("--latency %s can be set only when a network starts", latency.Source).
+			WithHint("give the flag to gossip start-network")
+	}
+	if err := checkFaultArgs(args, linkFlags, timed); err != nil {
+		return nil, err
+	}
+
+	phrase := strings.Join(args, " ")
+	if timed {
+		phrase += " for " + o.length.String()
+	}
+	if phrase == "" && linkFlags != nil {
+		return nil, nil
+	}
+
+	f, err := withNodeNames(c, func(names nodename.Table) (fault.Fault, error) {
+		return fault.ParseWithNames(phrase, fault.Clock{}, names)
+	})
+	if err != nil {
+		return nil, err
+	}
+	return fault.Plan{f}, nil
+}
+
+// setLinks applies the link settings of the flags to the running network.
 func setLinks(ctx context.Context, c *cli, network *cluster.Network, given *settings.Given, seed uint64) error {
 	rec := network.Record()
 	n := &settings.Network{Links: rec.Links(), TopologyKind: rec.Topology.Kind, HasZones: rec.Topology.HasZones()}
 	given.Apply(n, nil)
 	notes, err := given.Check(n)
-	if err == nil {
-		n.Upload, err = n.Upload.ResolveNames(rec.Names())
-	}
-	if err == nil {
-		n.Links.Uploads, err = n.Upload.Assign(rec.NextID-1, seed)
-	}
 	if err != nil {
 		return err
 	}
-	changed, err := network.SetLinks(ctx, n.Links, given.Names()...)
-	if err := errors.Join(err, c.print(newFaultsResult(network.Record(), changed...))); err != nil {
+	if n.Upload, err = n.Upload.ResolveNames(rec.Names()); err != nil {
 		return err
 	}
-	c.noteNetwork(notes...)
+	if n.Links.Uploads, err = n.Upload.Assign(rec.NextID-1, seed); err != nil {
+		return err
+	}
+
+	changed, setErr := network.SetLinks(ctx, n.Links, given.Names()...)
+	printErr := c.print(newFaultsResult(network.Record(), changed...))
+	if err := errors.Join(setErr, printErr); err != nil {
+		return err
+	}
+
+	c.noteEach(notes...)
 	c.noteLoss(network.Record())
-	if rec.LatencyTable != nil &&
-		slices.ContainsFunc(changed, func(f record.Fault) bool { return f.Latency != "" && !f.Over }) {
+	setsLatency := func(f record.Fault) bool { return f.Latency != "" && !f.Over }
+	if rec.LatencyTable != nil && slices.ContainsFunc(changed, setsLatency) {
 		c.note("note: the latency applies only where the latency table has no time; " +
 			"gossip heal latency-table removes the table")
 	}
 	return nil
 }
 
-// checkFaultArgs checks that the arguments of gossip fault go with its link settings and with --for.
+// checkFaultArgs checks the arguments of gossip fault against its flags. links names the link settings that were
+// given, and timed says whether --for was given.
 func checkFaultArgs(args []string, links []string, timed bool) error {
 	text := strings.Join(args, " ")
-	switch err := settings.CheckFaultNames(text); {
-	case err != nil:
+	if err := settings.CheckFaultNames(text); err != nil {
 		return err
+	}
+
+	switch {
 	case len(args) > 1:
 		return problem.Usagef("the fault must be a single argument, but there are %d", len(args)).
 			WithHint("quote it, which also protects | and > from the shell: gossip fault '" +
@@ -193,7 +217,8 @@ func faultNames(faults []record.Fault) (names []string) {
 	return names
 }
 
-// nothingHealed says why heal without a name cleared nothing. Only link settings can be active then.
+// nothingHealed explains why heal without a name has cleared nothing. In that case, the only faults that can still be
+// active are link settings.
 func nothingHealed(active []record.Fault) string {
 	if len(active) == 0 {
 		return "nothing to heal: no faults are active"
@@ -204,31 +229,37 @@ func nothingHealed(active []record.Fault) string {
 		text.And(names), strings.Join(names, " "))
 }
 
-// runFault changes the link settings that are given, and then makes the faults.
+// runFault applies the given link settings, and then injects the faults of the plan on schedule.
 func runFault(ctx context.Context, c *cli, given *settings.Given, plan fault.Plan, seed uint64) error {
 	c.process.OnClosedPipe(nodecmd.PipeWaits) // an experiment must not depend on who reads the output
 	network, err := c.open()
 	if err != nil {
 		return err
 	}
-	defer holdSignals()() // until it has undone what it began
+
+	release := holdSignals() // an interrupted command must clear the faults that it has injected
+	defer release()
 	if given.Names() != nil {
 		if err := setLinks(ctx, c, network, given, seed); err != nil {
 			return err
 		}
 	}
-	line, err := network.Timeline(plan, seed)
+
+	timeline, err := network.Timeline(plan, seed)
 	if err != nil {
 		return err
 	}
-	if len(line) == 0 && plan != nil {
+	if len(timeline) == 0 && plan != nil {
 		c.noteUnlessJSON("nothing to do: the fault affects no nodes; gossip list-nodes shows their state")
 	}
-	if rec := network.Record(); slices.ContainsFunc(plan, fault.Fault.IsOnUDP) && !rec.HasMembership() {
-		c.noteNetwork(fault.NoDatagramsNote)
+	if slices.ContainsFunc(plan, fault.Fault.IsOnUDP) && !network.Record().HasMembership() {
+		c.noteEach(fault.NoDatagramsNote)
 	}
-	return network.RunFaults(ctx, line, func(f record.Fault) {
-		_ = errors.Join(c.print(newFaultsResult(network.Record(), f)), c.out.Flush()) // errors come again
+
+	return network.RunFaults(ctx, timeline, func(f record.Fault) {
+		// A write error is reported by the last flush.
+		_ = c.print(newFaultsResult(network.Record(), f))
+		_ = c.out.Flush()
 	})
 }
 
@@ -246,10 +277,13 @@ func newFaultsCommand(c *cli) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if len(network.Record().Faults) == 0 {
+
+			rec := network.Record()
+			if len(rec.Faults) == 0 {
 				c.noteUnlessJSON("no active faults")
 			}
-			return c.print(activeFaultsResult(newFaultsResult(network.Record(), network.Record().Faults...)))
+			result := newFaultsResult(rec, rec.Faults...)
+			return c.print(activeFaultsResult(result))
 		},
 	}
 }
@@ -272,12 +306,15 @@ To clear those, name them explicitly.
 			if err != nil {
 				return err
 			}
-			defer holdSignals()() // so that the change is complete
+
+			release := holdSignals() // the change must not be left incomplete
+			defer release()
 			healed, err := network.Heal(cmd.Context(), names...)
 			if healed == nil && err == nil {
 				c.noteUnlessJSON("%s", nothingHealed(network.Record().Faults))
 			}
-			return errors.Join(err, c.print(newFaultsResult(network.Record(), healed...)))
+			printErr := c.print(newFaultsResult(network.Record(), healed...))
+			return errors.Join(err, printErr)
 		},
 	}
 }

@@ -22,7 +22,7 @@ const figureFlagNames = "plot-size title subtitle caption x-label y-label legend
 
 // figureOptions are the flags for a figure with curves.
 type figureOptions struct {
-	plot string // the file; "": none
+	plot string // the file of --plot; empty if no plot is wanted
 	figureStyle
 }
 
@@ -53,7 +53,7 @@ func (s *figureStyle) addFlags(fs *pflag.FlagSet) {
 	s.logX.addScaleFlag(fs, "x")
 }
 
-// addCurveFlags declares the other flags, for a chart whose y axis has numbers.
+// addCurveFlags declares the remaining flags, which apply only to a chart with a numeric y axis.
 func (s *figureStyle) addCurveFlags(fs *pflag.FlagSet) {
 	s.logY.addScaleFlag(fs, "y")
 	fs.Var(flags.New(&s.size, render.Size{}, "size", render.ParseSize, render.Size.String), "plot-size",
@@ -61,31 +61,43 @@ func (s *figureStyle) addCurveFlags(fs *pflag.FlagSet) {
 			"readable, and the default caption, subtitle and title are omitted if the plot would be too small")
 	fs.StringArrayVar(&s.legend, "legend", nil, "comma-separated `names` of the curves, in the order of the legend; "+
 		"repeat the flag instead if a name has a comma; '' omits the legend")
-	fs.VarPF(&s.bands, "bands", "", "draw the confidence intervals, or omit them with --bands=false "+
-		"(default true)").NoOptDefVal = "true"
+	bands := fs.VarPF(&s.bands, "bands", "", "draw the confidence intervals, or omit them with --bands=false "+
+		"(default true)")
+	bands.NoOptDefVal = "true"
 }
 
-// firstGiven returns the name of a flag that was given, or "".
+// firstGiven returns the name of the first style flag that was given, or "" if none was.
 func (s *figureStyle) firstGiven() string {
-	given := []bool{s.size != render.Size{}, s.title.given, s.subtitle.given, s.caption.given, s.xLabel.given,
-		s.yLabel.given, s.legend != nil, s.bands.given, s.logX.given, s.logY.given}
-	for i, name := range strings.Fields(figureFlagNames) {
-		if given[i] {
+	isGiven := map[string]bool{
+		"plot-size": s.size != render.Size{},
+		"title":     s.title.given,
+		"subtitle":  s.subtitle.given,
+		"caption":   s.caption.given,
+		"x-label":   s.xLabel.given,
+		"y-label":   s.yLabel.given,
+		"legend":    s.legend != nil,
+		"bands":     s.bands.given,
+		"log-x":     s.logX.given,
+		"log-y":     s.logY.given,
+	}
+	for name := range strings.FieldsSeq(figureFlagNames) {
+		if isGiven[name] {
 			return name
 		}
 	}
 	return ""
 }
 
-// checkPlot refuses, before any run, a figure that could not be written.
+// checkPlot checks, before any run is made, that the plot can be written and that no style flag lacks a --plot.
 func (o *figureOptions) checkPlot() error {
-	_, err := render.FormatFromPath(o.plot)
-	switch given := o.firstGiven(); {
-	case o.plot == "" && given == "":
+	if o.plot == "" {
+		if name := o.firstGiven(); name != "" {
+			return problem.Usagef("--%s requires --plot", name).WithHint("add --plot FILE")
+		}
 		return nil
-	case o.plot == "":
-		return problem.Usagef("--%s requires --plot", given).WithHint("add --plot FILE")
-	case err != nil && !o.plotsCSV():
+	}
+
+	if _, err := render.FormatFromPath(o.plot); err != nil && !o.plotsCSV() {
 		return problem.Usagef("cannot plot to %q: unsupported file extension", o.plot).
 			WithHint("use .svg, .png or .pdf, or .csv for the points")
 	}
@@ -99,44 +111,55 @@ func (o *figureOptions) savePlot(c *cli, chart render.Chart) error {
 	if o.plotsCSV() {
 		return saveFile(o.plot, chart.WriteCSV)
 	}
-	chart.X.Log, chart.Y.Log = o.logX.or(chart.X.Log), o.logY.or(chart.Y.Log)
+
+	chart.X.Log = o.logX.or(chart.X.Log)
+	chart.Y.Log = o.logY.or(chart.Y.Log)
 	for _, note := range chart.FitLogAxes() {
 		chart.Caption += " " + text.Capitalized(note) + "."
 		if o.logX.isOn || o.logY.isOn || o.caption.given {
 			c.note("note: %s", note)
 		}
 	}
-	chart.Title, chart.Subtitle = o.title.or(chart.Title), o.subtitle.or(chart.Subtitle)
-	chart.X.Label, chart.Y.Label = o.xLabel.or(chart.X.Label), o.yLabel.or(chart.Y.Label)
-	chart.Caption, chart.Warn = o.caption.or(chart.Caption), c.warnOnce
+
+	chart.Title = o.title.or(chart.Title)
+	chart.Subtitle = o.subtitle.or(chart.Subtitle)
+	chart.X.Label = o.xLabel.or(chart.X.Label)
+	chart.Y.Label = o.yLabel.or(chart.Y.Label)
+	chart.Caption = o.caption.or(chart.Caption)
+	chart.Warn = c.warnOnce
 	chart.Size = o.size
 	o.omitDefaultTexts(c, &chart)
+
 	format, _ := render.FormatFromPath(o.plot) // checkPlot has found it valid
 	return saveFile(o.plot, func(w io.Writer) error { return render.DrawChart(w, chart, format) })
 }
 
-// omitDefaultTexts removes the default texts that crowd a small chart, and prints them for the caption in a paper.
+// omitDefaultTexts removes default texts while the chart is too small for them. It prints the removed texts, so that
+// the user can put them into the caption in a paper.
 func (s *figureStyle) omitDefaultTexts(c *cli, chart *render.Chart) {
-	var omitted []string
-	for _, each := range []struct {
-		words *string
-		flag  plotText
-	}{{&chart.Caption, s.caption}, {&chart.Subtitle, s.subtitle}, {&chart.Title, s.title}} {
-		if !each.flag.given && chart.IsCrowded() {
-			omitted, *each.words = slices.Insert(omitted, 0, text.Printable(*each.words)), ""
+	var omitted []string // in the order of the chart, from top to bottom
+	omitIfCrowded := func(words *string, flag plotText) {
+		if !flag.given && chart.IsCrowded() {
+			omitted = slices.Insert(omitted, 0, text.Printable(*words))
+			*words = ""
 		}
 	}
+	omitIfCrowded(&chart.Caption, s.caption)
+	omitIfCrowded(&chart.Subtitle, s.subtitle)
+	omitIfCrowded(&chart.Title, s.title)
+
 	if omitted != nil {
-		lines := text.Wrap(strings.Join(omitted, ". "), text.Width-2)
-		c.note("note: this text does not fit into the plot; put it into your caption:\n%s",
-			text.Indent(strings.Join(lines, "\n")))
+		const indentWidth = 2
+		lines := text.Wrap(strings.Join(omitted, ". "), text.Width-indentWidth)
+		indented := text.Indent(strings.Join(lines, "\n"))
+		c.note("note: this text does not fit into the plot; put it into your caption:\n%s", indented)
 	}
 }
 
-// maxPlotText bounds a text of a figure, in characters, because the figure grows with it.
+// maxPlotText is the maximum length of a text in a figure, in characters. The figure grows with its texts.
 const maxPlotText = 2000
 
-// plotText is a flag that replaces a text of a figure. An empty one omits the text.
+// plotText is a flag that replaces a text of a figure. An empty value omits the text.
 type plotText struct {
 	text  string
 	given bool
@@ -146,18 +169,19 @@ func (t *plotText) Set(text string) error {
 	if utf8.RuneCountInString(text) > maxPlotText {
 		return fmt.Errorf("it must have at most %d characters", maxPlotText)
 	}
-	t.text, t.given = text, true
+	t.text = text
+	t.given = true
 	return nil
 }
 
 func (t *plotText) String() string { return t.text }
 func (t *plotText) Type() string   { return "string" }
 
-// or returns the text of the flag, or else the default.
-func (t *plotText) or(preset string) string {
+// or returns the text of the flag, or fallback if the flag was not given.
+func (t *plotText) or(fallback string) string {
 	switch {
 	case !t.given:
-		return preset
+		return fallback
 	case t.text == "":
 		return " " // for a drawing, "" would select its default
 	}
@@ -170,7 +194,8 @@ type plotSwitch struct{ isOn, given bool }
 func (s *plotSwitch) addScaleFlag(fs *pflag.FlagSet, axis string) {
 	usage := fmt.Sprintf("make the %s axis of the plot logarithmic, or linear with --log-%[1]s=false "+
 		"(default: chosen from the values)", axis)
-	fs.VarPF(s, "log-"+axis, "", usage).NoOptDefVal = "true"
+	flag := fs.VarPF(s, "log-"+axis, "", usage)
+	flag.NoOptDefVal = "true"
 }
 
 func (s *plotSwitch) Set(text string) (err error) {
@@ -183,10 +208,10 @@ func (s *plotSwitch) String() string   { return strconv.FormatBool(s.isOn) }
 func (s *plotSwitch) Type() string     { return "bool" }
 func (s *plotSwitch) IsBoolFlag() bool { return true }
 
-// or returns the value of the flag, or else the default.
-func (s *plotSwitch) or(preset bool) bool {
+// or returns the value of the flag, or fallback if the flag was not given.
+func (s *plotSwitch) or(fallback bool) bool {
 	if s.given {
 		return s.isOn
 	}
-	return preset
+	return fallback
 }

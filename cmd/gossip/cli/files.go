@@ -13,68 +13,88 @@ import (
 	"gossip/internal/base/problem"
 )
 
-// fileNoun says in errors what the value of a flag for a file must be.
+// fileNoun describes the value of a file flag in error messages.
 const fileNoun = "a file name"
 
-// checkWritable fails if the file at path cannot be created or replaced. The error names it by what, such as
-// "the trace". Nothing is left behind.
+// checkWritable fails if the file at path cannot be created or replaced. what names the file in the error, such as
+// "the trace". The check leaves no file behind.
 func checkWritable(what, path string) error {
-	info, err := os.Stat(path)
-	switch {
-	case err == nil && info.IsDir():
-		err = fmt.Errorf("%s is a directory", path)
-	case err == nil && !info.Mode().IsRegular():
-		return nil
-	default:
-		var probe *os.File
-		if probe, err = os.CreateTemp(filepath.Dir(path), ".gossip-*"); err == nil {
-			probe.Close()
-			return os.Remove(probe.Name())
+	if info, err := os.Stat(path); err == nil {
+		if info.IsDir() {
+			return unwritableError(what, fmt.Errorf("%s is a directory", path))
 		}
-		if failure, ok := errors.AsType[*fs.PathError](err); ok {
-			err = fmt.Errorf("directory %s: %w", filepath.Dir(path), failure.Err)
+		if !info.Mode().IsRegular() {
+			return nil // saveFile writes it in place
 		}
 	}
-	return problem.Usagef("cannot write %s: %v", what, err).
+
+	dir := filepath.Dir(path)
+	probe, err := os.CreateTemp(dir, ".gossip-*")
+	if err != nil {
+		if failure, ok := errors.AsType[*fs.PathError](err); ok {
+			err = fmt.Errorf("directory %s: %w", dir, failure.Err)
+		}
+		return unwritableError(what, err)
+	}
+	probe.Close()
+	return os.Remove(probe.Name())
+}
+
+func unwritableError(what string, reason error) error {
+	return problem.Usagef("cannot write %s: %v", what, reason).
 		WithHint("choose a file in an existing, writable directory")
 }
 
-// saveFile writes a temporary file and renames it, so that path never has half a file. What is not a regular
-// file, such as /dev/stdout, is written in place.
+// saveFile writes a temporary file and renames it, so that path never holds a partial file. If path is not a regular
+// file, such as /dev/stdout, it is written in place.
 func saveFile(path string, write func(io.Writer) error) error {
-	open := func() (*os.File, error) { return os.CreateTemp(filepath.Dir(path), ".gossip-*") }
-	info, err := os.Stat(path)
-	inPlace := err == nil && !info.Mode().IsRegular()
-	if inPlace {
-		open = func() (*os.File, error) { return os.OpenFile(path, os.O_WRONLY, 0) }
+	if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() {
+		file, err := os.OpenFile(path, os.O_WRONLY, 0)
+		if err != nil {
+			return err
+		}
+		return writeAndClose(file, write)
 	}
-	file, err := open()
+
+	temp, err := os.CreateTemp(filepath.Dir(path), ".gossip-*")
 	if err != nil {
 		return err
 	}
-	if !inPlace {
-		defer os.Remove(file.Name()) // fails after the rename, which is fine
-	}
-	w := bufio.NewWriter(file)
-	if err := cmp.Or(write(w), w.Flush(), file.Close()); err != nil || inPlace {
+	defer os.Remove(temp.Name()) // fails after the rename, which is fine
+	if err := writeAndClose(temp, write); err != nil {
 		return err
 	}
+
 	const everybodyReads = 0o644
-	if err := os.Chmod(file.Name(), everybodyReads); err != nil {
+	if err := os.Chmod(temp.Name(), everybodyReads); err != nil {
 		return err
 	}
-	return os.Rename(file.Name(), path)
+	return os.Rename(temp.Name(), path)
 }
 
-// sameFile reports whether writing to one path replaces the file at the other. Terminals, pipes and /dev/null
-// can be used twice: nothing is lost in them.
+// writeAndClose calls write with a buffer for the file, and then always closes the file. It returns the first error.
+func writeAndClose(file *os.File, write func(io.Writer) error) error {
+	buffered := bufio.NewWriter(file)
+	writeErr := write(buffered)
+	flushErr := buffered.Flush()
+	closeErr := file.Close()
+	return cmp.Or(writeErr, flushErr, closeErr)
+}
+
+// sameFile reports whether writing to one path would replace the file at the other path. It is false for terminals,
+// pipes and /dev/null, because using them twice loses nothing.
 func sameFile(a, b string) bool {
 	infoA, errA := os.Stat(a)
 	infoB, errB := os.Stat(b)
-	switch {
-	case errA == nil && errB == nil:
+	if errA == nil && errB == nil {
 		return infoA.Mode().IsRegular() && os.SameFile(infoA, infoB)
-	case errA == nil || errB == nil || filepath.Base(a) != filepath.Base(b):
+	}
+	if errA == nil || errB == nil { // only one of the files exists
+		return false
+	}
+
+	// Neither file exists yet, so compare their names and their directories.
+	if filepath.Base(a) != filepath.Base(b) {
 		return false
 	}
 	dirA, errA := os.Stat(filepath.Dir(a))

@@ -38,12 +38,15 @@ has no value, the exit code is 1.
 		Example: "  gossip get color --node 9\n  gossip get -o json",
 		Args:    wants("[a key]"),
 	}
+
 	node := c.addNodeFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		key := ""
 		if len(args) > 0 {
 			key = args[0]
-			if err := (crdt.Write{Op: crdt.Delete, Key: key}).Check(); err != nil {
+			// Check the key as a part of a deletion, which is the write that has no value.
+			deletion := crdt.Write{Op: crdt.Delete, Key: key}
+			if err := deletion.Check(); err != nil {
 				return problem.AsUsage(err)
 			}
 		}
@@ -52,11 +55,13 @@ has no value, the exit code is 1.
 	return cmd
 }
 
+// runGet prints the value of a key at a node, or all keys if key is empty.
 func runGet(ctx context.Context, c *cli, node, key string) error {
 	id, network, err := c.openNodeForState(ctx, node)
 	if err != nil {
 		return err
 	}
+
 	fetch := func(from *client.Client, ctx context.Context) (*client.Reply, error) {
 		return from.FetchValues(ctx, key)
 	}
@@ -65,6 +70,7 @@ func runGet(ctx context.Context, c *cli, node, key string) error {
 		return err
 	}
 	defer reply.Close()
+
 	switch {
 	case key != "":
 		err = c.printKey(ctx, reply, key)
@@ -73,18 +79,23 @@ func runGet(ctx context.Context, c *cli, node, key string) error {
 	default:
 		err = writeKeys(ctx, c.page(network.Record()), reply)
 	}
-	if err == nil || !c.wantsJSON() { // an error in JSON has the field, and is alone on stderr
+
+	// An error in JSON must be the only output on stderr. It has a field that replaces this warning.
+	if err == nil || !c.wantsJSON() {
 		c.noteIncomplete(id, reply.Incomplete)
 	}
 	return err
 }
 
 func (c *cli) printKey(ctx context.Context, reply *client.Reply, key string) error {
-	found, out := false, jsonStream{s: &c.streams}
+	found := false
+	out := jsonStream{s: &c.streams}
 	err := reply.EachValue(ctx, func(v client.Value) {
-		switch found = true; {
+		found = true
+		switch {
 		case c.wantsJSON():
-			printValueAsJSON(&out, getResult{reply.Node, reply.Incomplete, withoutElements(v)}, v)
+			result := getResult{Node: reply.Node, Incomplete: reply.Incomplete, Value: withoutElements(v)}
+			printValueAsJSON(&out, result, v)
 		case v.Scalar != nil:
 			c.printValue(fmt.Sprint(v.Scalar))
 		default:
@@ -93,19 +104,24 @@ func (c *cli) printKey(ctx context.Context, reply *client.Reply, key string) err
 			}
 		}
 	})
-	if err == nil && !found {
+	if err != nil {
+		return err
+	}
+
+	if !found {
 		return errNoKey(reply, key)
 	}
-	if err == nil && c.wantsJSON() {
+	if c.wantsJSON() {
 		c.printf("\n")
 	}
-	return err
+	return nil
 }
 
 func errNoKey(reply *client.Reply, key string) error {
-	err := &problem.Error{Text: fmt.Sprintf("node %d has no key %q", reply.Node, key),
-		Hint: "the key was never written, was deleted, or has not reached this node yet; " +
-			"gossip get lists all keys"}
+	err := &problem.Error{
+		Text: fmt.Sprintf("node %d has no key %q", reply.Node, key),
+		Hint: "the key was never written, was deleted, or has not reached this node yet; gossip get lists all keys",
+	}
 	if !reply.Incomplete {
 		return err
 	}
@@ -113,7 +129,7 @@ func errNoKey(reply *client.Reply, key string) error {
 		"the shared state; choose another with --node")}
 }
 
-// printValue gives scripts the exact bytes, and protects a terminal from them.
+// printValue prints a value on a line. A script gets its exact bytes; on a terminal, control characters are escaped.
 func (c *cli) printValue(value string) {
 	if c.outTerminal {
 		value = text.Printable(value)
@@ -131,7 +147,8 @@ func (c *cli) printKeysAsJSON(ctx context.Context, reply *client.Reply) error {
 	return err
 }
 
-// printValueAsJSON prints an object that ends with withoutElements(v), and fills in the elements of a set.
+// printValueAsJSON prints an object whose last fields are those of withoutElements(v). If v is a set, it streams the
+// elements into the object's empty list.
 func printValueAsJSON(out *jsonStream, object any, v client.Value) {
 	if v.Scalar != nil {
 		out.value(object)
@@ -144,6 +161,7 @@ func printValueAsJSON(out *jsonStream, object any, v client.Value) {
 	out.close()
 }
 
+// withoutElements converts a value to its JSON form. A set gets an empty list, which printValueAsJSON fills.
 func withoutElements(v client.Value) crdt.Value {
 	if v.Scalar == nil {
 		return crdt.Value{Key: v.Key, Kind: v.Kind, Value: []string{}}
@@ -158,10 +176,12 @@ func writeKeys(ctx context.Context, p text.Page, reply *client.Reply) error {
 	if err != nil {
 		return err
 	}
+
 	if widths == nil {
 		p.Printf("%s has no keys\n", p.FullName(reply.Node))
 		return nil
 	}
+
 	widths.Fit("KEY", "KIND", "VALUE")
 	p.Printf("%s", widths.Line("KEY", "KIND", "VALUE"))
 	return reply.EachValue(ctx, func(v client.Value) {
@@ -175,9 +195,11 @@ func excerptOf(v client.Value) string {
 	if v.Scalar != nil {
 		return text.Excerpt(fmt.Sprint(v.Scalar), limit)
 	}
+
 	var first []string
 	for element := range v.Elements.All() {
-		if first = append(first, text.Excerpt(element, limit)); len(first) == limit {
+		first = append(first, text.Excerpt(element, limit))
+		if len(first) == limit {
 			break
 		}
 	}

@@ -20,7 +20,7 @@ import (
 type getMessagesOptions struct {
 	node     int
 	which    string // wire.All, wire.Unread or wire.Read
-	topic    string // "" shows all messages
+	topic    string // the topic whose messages are shown; empty for all messages
 	path     int    // how often -p was given
 	allPaths bool
 	time     int // how often -t was given
@@ -29,7 +29,9 @@ type getMessagesOptions struct {
 // messageResult is a message in JSON.
 type messageResult struct {
 	wire.StoredMessage
-	Relays *int `json:"relays,omitempty"` // always nil: hides the field of StoredMessage, which is for nodes
+
+	// Relays is always nil. It hides the field of the same name in StoredMessage, which only nodes need.
+	Relays *int `json:"relays,omitempty"`
 }
 
 func newGetMessagesCommand(c *cli) *cobra.Command {
@@ -72,8 +74,9 @@ The timestamp is the time at which the origin accepted the message, in the local
 			}
 			return runGetMessages(cmd.Context(), c, opts)
 		},
-		ValidArgsFunction: completeFirst(c.completeNodes, completeWords(wire.Unread, wire.Read, wire.All)),
+		ValidArgsFunction: completeByPosition(c.completeNodes, completeWords(wire.Unread, wire.Read, wire.All)),
 	}
+
 	fs := cmd.Flags()
 	fs.CountVarP(&opts.path, "path", "p",
 		"show only the shortest paths (-p), the longest (-pp), or both (-ppp)")
@@ -101,9 +104,10 @@ func (o getMessagesOptions) validate() error {
 	return nil
 }
 
-// selection returns which paths to show, as a word of package wire.
+// selection returns which paths -p selects, as one of the constants of package wire.
 func (o getMessagesOptions) selection() string {
-	return [...]string{wire.All, wire.Shortest, wire.Longest, wire.ShortestAndLongest}[o.path]
+	byCount := [...]string{wire.All, wire.Shortest, wire.Longest, wire.ShortestAndLongest}
+	return byCount[o.path]
 }
 
 func runGetMessages(ctx context.Context, c *cli, opts getMessagesOptions) error {
@@ -111,14 +115,17 @@ func runGetMessages(ctx context.Context, c *cli, opts getMessagesOptions) error 
 	if err != nil {
 		return err
 	}
+
 	reply, err := observe.Messages(ctx, network, opts.node, opts.which, opts.topic)
 	if err != nil {
 		return err
 	}
 	defer reply.Close()
+
 	if c.wantsJSON() {
 		return opts.printJSON(ctx, c, reply)
 	}
+
 	count, err := opts.writeText(ctx, c.page(network.Record()), reply)
 	if err == nil && count == 0 {
 		c.note("(no messages)")
@@ -126,17 +133,20 @@ func runGetMessages(ctx context.Context, c *cli, opts getMessagesOptions) error 
 	return err
 }
 
+// printJSON prints the messages of a reply one at a time, because the reply can be very large.
 func (o getMessagesOptions) printJSON(ctx context.Context, c *cli, reply *client.Reply) error {
 	out := jsonStream{s: &c.streams}
 	out.open(wire.MessagesReply{Node: o.node, Messages: []wire.StoredMessage{}})
+
 	err := reply.EachMessage(ctx, func(m client.Message) {
-		m.Paths = [][]int{}
+		m.Paths = [][]int{} // out.open needs an empty list; the selected paths follow
 		out.open(messageResult{StoredMessage: m.StoredMessage})
 		for path := range m.SelectPaths(o.selection()) {
 			out.value(path)
 		}
 		out.close()
 	})
+
 	if err == nil {
 		out.end()
 	}
@@ -146,6 +156,7 @@ func (o getMessagesOptions) printJSON(ctx context.Context, c *cli, reply *client
 // writeText writes the messages like the original Python program, and returns their number.
 func (o getMessagesOptions) writeText(ctx context.Context, p text.Page, reply *client.Reply) (int, error) {
 	p.Printf("Fetched %s messages from %s; showing %s path(s):\n", o.which, p.Name(o.node), o.selection())
+
 	count := 0
 	err := reply.EachMessage(ctx, func(m client.Message) {
 		count++
@@ -170,9 +181,9 @@ func labeledPath(p text.Page, path []int) string {
 	return strings.Join(words, " ➜ ")
 }
 
-// stamped adds the time to a text. The form is how often -t was given.
-func stamped(text string, at time.Time, form int) string {
-	switch form {
+// stamped adds a timestamp to a text. count, the number of times that -t was given, selects the format.
+func stamped(text string, at time.Time, count int) string {
+	switch count {
 	case 1:
 		return text + at.Format(" [15:04:05]")
 	case 2:

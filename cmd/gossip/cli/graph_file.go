@@ -15,10 +15,10 @@ import (
 	"gossip/topology"
 )
 
-// drawingEndings lists the endings of files for drawings.
+// drawingEndings lists the file extensions for drawings.
 func drawingEndings() []string { return []string{"svg", "png", "pdf"} }
 
-// graphFileEndings lists the endings of files that a network can be drawn or exported to.
+// graphFileEndings lists the file extensions for drawings and exports of a network.
 func graphFileEndings() []string {
 	return append(drawingEndings(), "csv", "tsv", "txt", "dot", "gexf", "gml", "graphml", "json")
 }
@@ -26,16 +26,17 @@ func graphFileEndings() []string {
 // graphFile is a file to which a network is drawn or exported. The zero value means no file.
 type graphFile struct {
 	path    string
-	render  render.Format   // for a drawing
-	export  topology.Format // for an export
+	render  render.Format   // the format of a drawing
+	export  topology.Format // the format of an export; empty for a drawing
 	gzipped bool            // the export is compressed
 }
 
-// newGraphFile returns the file for a path, whose ending chooses the format. It fails if the file cannot be
+// newGraphFile returns the graphFile for a path, whose extension chooses the format. It fails if the file cannot be
 // written.
 func newGraphFile(path string) (f graphFile, err error) {
 	f.path = path
-	if f.render, err = render.FormatFromPath(path); err != nil {
+	f.render, err = render.FormatFromPath(path)
+	if err != nil { // not a drawing, so it must be an export
 		var plain string
 		plain, f.gzipped = strings.CutSuffix(strings.ToLower(path), ".gz")
 		f.export, err = topology.FormatFromPath(plain)
@@ -48,29 +49,38 @@ func newGraphFile(path string) (f graphFile, err error) {
 	return f, checkWritable("the plot", path)
 }
 
-// save draws or exports a graph. The state completes the options of a drawing.
+// save draws or exports the graph of a network. o applies only to a drawing.
 func (f graphFile) save(rec record.Network, graph *topology.Graph, o render.Options) error {
 	if f.path == "" {
 		return nil
 	}
 	return saveFile(f.path, func(w io.Writer) error {
-		if f.gzipped {
+		switch {
+		case f.gzipped:
 			compressed := gzip.NewWriter(w)
-			return cmp.Or(topology.Write(compressed, graph, f.export, exportOptions(rec)), compressed.Close())
-		}
-		if f.export != "" {
+			writeErr := topology.Write(compressed, graph, f.export, exportOptions(rec))
+			closeErr := compressed.Close()
+			return cmp.Or(writeErr, closeErr)
+		case f.export != "":
 			return topology.Write(w, graph, f.export, exportOptions(rec))
 		}
-		o.Kind, o.Seed = rec.Topology.Kind, rec.Topology.Seed
-		o.Title = cmp.Or(o.Title, fmt.Sprintf("Gossip network %q: %s", rec.Network, o.Kind))
-		o.Names = rec.File.Labels(slices.Collect(graph.IDs()))
-		if hasGroups(rec) {
-			for id := range graph.IDs() {
-				o.Groups = append(o.Groups, rec.Group(id))
-			}
-		}
-		return render.Draw(w, graph, f.render, o)
+		return render.Draw(w, graph, f.render, drawingOptions(rec, graph, o))
 	})
+}
+
+// drawingOptions completes the options of a drawing from the record of the network.
+func drawingOptions(rec record.Network, graph *topology.Graph, o render.Options) render.Options {
+	o.Kind = rec.Topology.Kind
+	o.Seed = rec.Topology.Seed
+	o.Title = cmp.Or(o.Title, fmt.Sprintf("Gossip network %q: %s", rec.Network, o.Kind))
+	o.Names = rec.File.Labels(slices.Collect(graph.IDs()))
+
+	if hasGroups(rec) {
+		for id := range graph.IDs() {
+			o.Groups = append(o.Groups, rec.Group(id))
+		}
+	}
+	return o
 }
 
 // exportOptions returns what an export has besides nodes and edges: how the network was made, and the name,
@@ -85,15 +95,19 @@ func exportOptions(rec record.Network) topology.WriteOptions {
 			facts[name] = number
 		}
 	}
+
 	grouped := hasGroups(rec)
-	return topology.WriteOptions{Name: rec.Network, Facts: facts, Node: func(id int) topology.NodeInfo {
-		color := render.Color(colorGroup(id, rec)).String()
-		info := topology.NodeInfo{Label: cmp.Or(rec.File.Name(id), fmt.Sprint(text.NodePrefix, id)), Color: color}
+	describeNode := func(id int) topology.NodeInfo {
+		info := topology.NodeInfo{
+			Label: cmp.Or(rec.File.Name(id), fmt.Sprint(text.NodePrefix, id)),
+			Color: render.Color(colorGroup(id, rec)).String(),
+		}
 		if grouped {
 			info.Group = rec.Group(id)
 		}
 		return info
-	}}
+	}
+	return topology.WriteOptions{Name: rec.Network, Facts: facts, Node: describeNode}
 }
 
 // hasGroups reports whether the topology has partitions.

@@ -20,7 +20,7 @@ type helpResult struct {
 type helpCommand struct {
 	Name    string `json:"name"`
 	Summary string `json:"summary"`
-	Topic   bool   `json:"topic,omitempty"` // it has only a text
+	Topic   bool   `json:"topic,omitempty"` // the entry is a help topic, which cannot be run
 }
 
 type helpFlagResult struct {
@@ -29,22 +29,26 @@ type helpFlagResult struct {
 	Value     string `json:"value,omitempty"` // the kind of its value; empty if it takes none
 	Default   string `json:"default"`
 	Doc       string `json:"doc"`
-	Shared    bool   `json:"shared,omitempty"` // all commands have it
+	Shared    bool   `json:"shared,omitempty"` // all commands have this flag
 }
 
-// setHelp gives the help two depths, and makes it obey -o json, which always has everything.
+// setHelp installs the help: gossip help shows the full text, and --help a short form. With -o json, both print
+// everything.
 func setHelp(c *cli, root *cobra.Command) {
 	help := newHelpCommand(c)
 	root.SetHelpCommand(help)
-	groupFlags(root, flagGroup{title: "Flags:"}) // commands inherit it
+	groupFlags(root, flagGroup{title: "Flags:"}) // the subcommands inherit this
+
 	writeFullHelp := root.HelpFunc()
 	root.SetHelpFunc(func(cmd *cobra.Command, args []string) {
 		intro := introduction(cmd.Long)
 		cmd.Long = reflow(cmd.Long)
+
+		isHelpCommand := help.CalledAs() != ""
 		switch {
 		case c.wantsJSON():
 			_ = c.printJSON(newHelpResult(cmd))
-		case help.CalledAs() != "" || !cmd.Runnable():
+		case isHelpCommand || !cmd.Runnable():
 			writeFullHelp(cmd, args)
 		case cmd.HasParent():
 			writeShortHelp(c.out, cmd, intro)
@@ -55,29 +59,47 @@ func setHelp(c *cli, root *cobra.Command) {
 }
 
 func newHelpResult(cmd *cobra.Command) helpResult {
-	r := helpResult{Command: cmd.CommandPath(), Usage: cmd.UseLine(), Summary: cmd.Short,
-		Description: cmd.Long, Examples: cmd.Example, Flags: []helpFlagResult{}}
+	r := helpResult{
+		Command:     cmd.CommandPath(),
+		Usage:       cmd.UseLine(),
+		Summary:     cmd.Short,
+		Description: cmd.Long,
+		Examples:    cmd.Example,
+		Flags:       []helpFlagResult{},
+	}
 	for _, sub := range cmd.Commands() {
-		topic := sub.IsAdditionalHelpTopicCommand()
-		if topic || sub.IsAvailableCommand() {
-			r.Commands = append(r.Commands, helpCommand{sub.Name(), sub.Short, topic})
+		isTopic := sub.IsAdditionalHelpTopicCommand()
+		if isTopic || sub.IsAvailableCommand() {
+			r.Commands = append(r.Commands, helpCommand{Name: sub.Name(), Summary: sub.Short, Topic: isTopic})
 		}
 	}
-	add := func(flags *pflag.FlagSet, shared bool) {
-		flags.VisitAll(func(f *pflag.Flag) {
-			if f.Hidden {
-				return
-			}
-			value, doc := pflag.UnquoteUsage(f)
-			if f.Value.Type() == "count" {
-				value = ""
-			}
-			r.Flags = append(r.Flags, helpFlagResult{f.Name, f.Shorthand, value, f.DefValue, doc, shared})
-		})
-	}
-	add(cmd.LocalFlags(), !cmd.HasParent())
-	add(cmd.InheritedFlags(), true)
+
+	isRoot := !cmd.HasParent() // the flags of the root are those that all commands share
+	r.addFlags(cmd.LocalFlags(), isRoot)
+	r.addFlags(cmd.InheritedFlags(), true)
 	return r
+}
+
+// addFlags adds the visible flags of a set to the result.
+func (r *helpResult) addFlags(flags *pflag.FlagSet, shared bool) {
+	flags.VisitAll(func(f *pflag.Flag) {
+		if f.Hidden {
+			return
+		}
+		value, doc := pflag.UnquoteUsage(f)
+		if f.Value.Type() == "count" {
+			value = ""
+		}
+
+		r.Flags = append(r.Flags, helpFlagResult{
+			Name:      f.Name,
+			Shorthand: f.Shorthand,
+			Value:     value,
+			Default:   f.DefValue,
+			Doc:       doc,
+			Shared:    shared,
+		})
+	})
 }
 
 // newHelpCommand replaces cobra's own help, which does not fail on an unknown topic.
@@ -99,7 +121,7 @@ object with its usage, description, examples and flags, and the topics exit-code
 			}
 			return about.Help()
 		},
-		ValidArgsFunction: completeFirst(completeHelp),
+		ValidArgsFunction: completeByPosition(completeHelp),
 	}
 }
 

@@ -18,8 +18,9 @@ import (
 // flagGroup is a section of the flags in a command's help.
 type flagGroup struct {
 	title string
-	// flags has their names, in order. "*" stands for the settings whose section has this title, and "" for all
-	// flags that no other group names.
+	// flags lists the names of the group's flags, in order and separated by spaces. The name "*" stands for the
+	// settings whose section has this title, except those that a group names. An empty list stands for all flags that
+	// no group names.
 	flags string
 }
 
@@ -31,8 +32,8 @@ func groupFlags(cmd *cobra.Command, groups ...flagGroup) {
 	})
 }
 
-// writeUsage writes the help below the description. A template would be shorter, but makes the linker keep
-// all methods: the program would have 20 MB instead of 14.
+// writeUsage writes the part of the help that follows the description. A template would be shorter, but would make
+// the linker keep all methods: the program would grow from 14 MB to 20 MB.
 func writeUsage(cmd *cobra.Command, groups []flagGroup) {
 	out := cmd.OutOrStdout()
 	if cmd.HasParent() {
@@ -45,27 +46,39 @@ func writeUsage(cmd *cobra.Command, groups []flagGroup) {
 		fmt.Fprint(out, "Run \"gossip help NAME\" to read about a command or a topic.\n\n")
 	}
 	fmt.Fprintf(out, "Examples:\n%s\n", cmd.Example)
+
 	var named []string
 	for _, group := range groups {
 		named = append(named, strings.Fields(group.flags)...)
 	}
 	local := cmd.LocalFlags()
 	for _, group := range groups {
-		names := strings.Fields(group.flags)
-		if group.flags == "" {
-			names = slices.DeleteFunc(flagNames(local), func(name string) bool { return slices.Contains(named, name) })
-		}
-		if i := slices.Index(names, "*"); i >= 0 {
-			names = slices.Replace(names, i, i+1, slices.DeleteFunc(flagNames(local), func(name string) bool {
-				return slices.Contains(named, name) || string(settings.SectionOf(local.Lookup(name))) != group.title
-			})...)
-		}
-		writeFlags(out, group.title, local, names)
+		writeFlags(out, group.title, local, group.resolve(local, named))
 	}
 	writeFlags(out, "Global Flags:", cmd.InheritedFlags(), flagNames(cmd.InheritedFlags()))
 }
 
-// writeFlags lists those of the named flags that are in the set under a title, unless there are none.
+// resolve returns the names of the group's flags, with "*" or an empty list replaced by flags of the set. named
+// lists the flags that any group names explicitly.
+func (g flagGroup) resolve(set *pflag.FlagSet, named []string) []string {
+	unnamed := slices.DeleteFunc(flagNames(set), func(name string) bool { return slices.Contains(named, name) })
+	if g.flags == "" {
+		return unnamed
+	}
+
+	names := strings.Fields(g.flags)
+	star := slices.Index(names, "*")
+	if star < 0 {
+		return names
+	}
+	inSection := slices.DeleteFunc(unnamed, func(name string) bool {
+		return string(settings.SectionOf(set.Lookup(name))) != g.title
+	})
+	return slices.Replace(names, star, star+1, inSection...)
+}
+
+// writeFlags lists the named flags under a title. It skips names that the set lacks, and writes nothing if no visible
+// flag remains.
 func writeFlags(out io.Writer, title string, set *pflag.FlagSet, names []string) {
 	shown := &pflag.FlagSet{} // unsorted
 	for _, name := range names {
@@ -81,8 +94,11 @@ func writeFlags(out io.Writer, title string, set *pflag.FlagSet, names []string)
 // flagAsShown changes a copy of a flag so that pflag prints an optional value as --plot [FILE], and omits a
 // default of 0s as it does for its own durations.
 func flagAsShown(f pflag.Flag) *pflag.Flag {
-	if placeholder, usage := pflag.UnquoteUsage(&f); f.NoOptDefVal != "" && placeholder != "" {
-		f.NoOptDefVal, f.Value, f.Usage = "", optionalValue{f.Value, placeholder}, usage
+	placeholder, usage := pflag.UnquoteUsage(&f)
+	if f.NoOptDefVal != "" && placeholder != "" {
+		f.NoOptDefVal = ""
+		f.Value = optionalValue{f.Value, placeholder}
+		f.Usage = usage
 	}
 	if f.DefValue == "0s" {
 		f.DefValue = "0"

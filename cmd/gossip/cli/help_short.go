@@ -24,6 +24,7 @@ func writeOverview(out io.Writer, root *cobra.Command) {
 	for _, group := range root.Groups()[:describedGroups] {
 		writeCommands(out, group.Title, root, inGroup(group))
 	}
+
 	writeNames := func(title string, selected func(*cobra.Command) bool) {
 		var names []string
 		for _, cmd := range root.Commands() {
@@ -33,11 +34,13 @@ func writeOverview(out io.Writer, root *cobra.Command) {
 		}
 		fmt.Fprint(out, entry(title, strings.Join(names, ", ")))
 	}
+
 	fmt.Fprintln(out, "More:")
 	for _, group := range root.Groups()[describedGroups:] {
 		writeNames(group.Title, inGroup(group))
 	}
 	writeNames("Help Topics:", (*cobra.Command).IsAdditionalHelpTopicCommand)
+
 	fmt.Fprint(out, `
 "gossip COMMAND --help" shows examples and the everyday flags.
 "gossip help NAME" shows everything about a command or a topic.
@@ -48,6 +51,7 @@ func writeOverview(out io.Writer, root *cobra.Command) {
 // writeShortHelp writes what a command does, its examples and its everyday flags.
 func writeShortHelp(out io.Writer, cmd *cobra.Command, intro string) {
 	fmt.Fprintf(out, "%s\n\nUsage:\n  %s\n\nExamples:\n%s\n", intro, cmd.UseLine(), cmd.Example)
+
 	everyday, others := splitFlags(cmd)
 	writeFlags(out, "Flags:", cmd.LocalFlags(), everyday)
 	more := "global flags"
@@ -62,25 +66,26 @@ func fullHelpCommand(cmd *cobra.Command) string {
 	return strings.Replace(cmd.CommandPath(), " ", " help ", 1)
 }
 
-// splitFlags returns the names of the flags that --help lists, and of the others. A command with few flags marks
-// none as everyday, and lists all.
+// splitFlags returns the names of the everyday flags, which --help lists, and of the other visible flags. If a command
+// marks no flag as everyday, all its flags count as everyday flags.
 func splitFlags(cmd *cobra.Command) (everyday, others []string) {
 	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
 		switch {
-		case f.Hidden:
+		case f.Hidden: // in neither list
 		case settings.IsEveryday(f):
 			everyday = append(everyday, f.Name)
 		default:
 			others = append(others, f.Name)
 		}
 	})
+
 	if everyday == nil {
 		return others, nil
 	}
 	return everyday, others
 }
 
-// helpHint returns the shortest help that explains all the flags that were given, and the named ones.
+// helpHint returns the command for the shortest help that explains both the flags that were given and the named flags.
 func helpHint(cmd *cobra.Command, named ...string) string {
 	_, others := splitFlags(cmd)
 	isUsed := func(name string) bool { return cmd.Flags().Changed(name) || slices.Contains(named, name) }

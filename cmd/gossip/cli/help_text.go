@@ -10,7 +10,8 @@ import (
 
 // This file lays out the descriptions of commands and topics.
 
-// detailsMarker is a line in the description of a command whose introduction has several paragraphs.
+// detailsMarker is the line that ends the introduction of a command. Only an introduction of several paragraphs
+// needs it.
 const detailsMarker = "[details]\n"
 
 // introduction returns the part of a description that --help shows: up to detailsMarker, or else the first paragraph.
@@ -31,13 +32,17 @@ func reflow(help string) string {
 	})
 }
 
-// entry returns the lines of a list in a help text: a name, and beside or below it what it means.
+// entry formats one entry of a list in a help text: a name, with its meaning beside it, or below it if the name is
+// too long.
 func entry(name, meaning string) string {
+	const indent = 2
 	const column = 22 // where the meaning begins
+	const nameWidth = column - indent
+
 	lines := text.Wrap(meaning, text.Width-column)
 	nextLine := "\n" + strings.Repeat(" ", column)
-	if len(name) >= column-2 {
+	if len(name) >= nameWidth {
 		name += nextLine
 	}
-	return fmt.Sprintf("  %-*s%s\n", column-2, name, strings.Join(lines, nextLine))
+	return fmt.Sprintf("  %-*s%s\n", nameWidth, name, strings.Join(lines, nextLine))
 }

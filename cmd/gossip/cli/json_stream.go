@@ -6,36 +6,38 @@ import (
 	"gossip/internal/base/text"
 )
 
-// jsonStream prints a large JSON result in pieces, with the same bytes as printJSON. Write errors are found
-// by flush.
+// jsonStream prints a large JSON result in pieces, with the same bytes as printJSON. Write errors are reported by
+// the next flush.
 type jsonStream struct {
 	s        *streams
-	needsSep bool // the next value follows another one in its list
+	needsSep bool // the next value needs a comma, because it is not the first in its list
 }
 
 // value prints a whole value.
 func (j *jsonStream) value(v any) { j.print(v, "\n") }
 
-// open prints a value that ends with an empty list, without that list's end: its elements follow.
+// open prints an object whose last field is an empty list, but leaves the list and the object unclosed. The values
+// that are printed next become the elements of the list.
 func (j *jsonStream) open(v any) {
 	j.print(v, "]}\n")
 	j.needsSep = false
 }
 
-// close ends the value of the last open.
+// close closes the list and the object of the matching call of open.
 func (j *jsonStream) close() {
 	j.s.out.WriteString("]}")
 	j.needsSep = true
 }
 
-// end ends the result.
+// end closes the outermost list and object, and ends the line.
 func (j *jsonStream) end() { j.s.out.WriteString("]}\n") }
 
-func (j *jsonStream) print(v any, without string) {
+// print prints a value as a line of JSON without the given suffix.
+func (j *jsonStream) print(v any, suffix string) {
 	line, _ := text.JSONLine(v) // cannot fail: the values were decoded from JSON
 	if j.needsSep {
 		j.s.out.WriteByte(',')
 	}
-	j.s.out.Write(bytes.TrimSuffix(line, []byte(without)))
+	j.s.out.Write(bytes.TrimSuffix(line, []byte(suffix)))
 	j.needsSep = true
 }

@@ -54,6 +54,7 @@ gossip judge test takes the command lines of Maelstrom; see gossip help judge te
 		},
 		ValidArgsFunction: completeJudge,
 	}
+
 	o.addFlags(cmd, c)
 	cmd.AddCommand(newJudgeTestCommand(c))
 	return cmd
@@ -62,7 +63,8 @@ gossip judge test takes the command lines of Maelstrom; see gossip help judge te
 // checkJudgeArguments requires a program after --, and at most a topology before it.
 func checkJudgeArguments(cmd *cobra.Command, args []string) error {
 	const hint = "put -- before the program and its arguments, as in gossip judge -- python3 node.py"
-	switch dash := cmd.ArgsLenAtDash(); {
+	dash := cmd.ArgsLenAtDash() // how many arguments precede --; -1 if there is no --
+	switch {
 	case dash < 0 || dash == len(args):
 		return problem.Usagef("judge needs a PROGRAM after --").WithHint(hint)
 	case dash > 2:
@@ -71,25 +73,34 @@ func checkJudgeArguments(cmd *cobra.Command, args []string) error {
 	return nil
 }
 
-// joinSearchRuns rewrites --search RUNS as --search=RUNS, which the parser needs for an optional value.
+// joinSearchRuns rewrites judge --search RUNS as --search=RUNS, because the flag parser accepts an optional value only
+// after an equals sign.
 func joinSearchRuns(args []string) []string {
-	i := slices.IndexFunc(args, func(arg string) bool { return arg == "--search" || arg == "--" })
-	if i < 0 || i+1 == len(args) || args[i] == "--" || !slices.Contains(args[:i], "judge") {
+	i := slices.Index(args, "--search")
+	if i < 0 || i+1 == len(args) {
 		return args
 	}
+	isFlagOfJudge := slices.Contains(args[:i], "judge") && !slices.Contains(args[:i], "--")
+	if !isFlagOfJudge {
+		return args
+	}
+
 	if _, err := strconv.Atoi(args[i+1]); err != nil {
 		return args
 	}
 	return slices.Replace(slices.Clone(args), i, i+2, args[i]+"="+args[i+1])
 }
 
-// completeJudge offers topologies, and after -- files. Cobra appends a -- of its own while it completes, so only
-// the command line of the process shows whether the user typed one.
+// completeJudge offers topologies before --, and files after it.
 func completeJudge(cmd *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
-	if dash := cmd.ArgsLenAtDash(); dash >= 0 && dash < len(args) || hasDash(os.Args) {
+	dash := cmd.ArgsLenAtDash()
+	hasArgsAfterDash := dash >= 0 && dash < len(args)
+	// Cobra appends a -- of its own while it completes, so only os.Args shows whether the user has just typed one.
+	if hasArgsAfterDash || hasDash(os.Args) {
 		return nil, cobra.ShellCompDirectiveDefault
 	}
 	return completeTopology(cmd, args, word)
 }
 
+// hasDash reports whether -- occurs before the last argument, which is the word that is being completed.
 func hasDash(args []string) bool { return slices.Contains(args[:len(args)-1], "--") }

@@ -21,21 +21,24 @@ import (
 	"gossip/internal/model/settings"
 )
 
+// judgeOptions are the arguments and flags of judge. complete turns them into the Config.
 type judgeOptions struct {
 	judge.Config
 	network    networkArgs
 	firstValue int
-	logs       string
-	trace      string
-	ui         bool
-	page       pageFlags
-	echo       echoed
-	searchRuns int // 0 without --search
+
+	logs  string // the directory of --logs
+	trace string // the file of --trace
+	ui    bool
+	page  pageFlags
+	echo  echoed
+
+	searchRuns int // the number of runs of --search; 0 without that flag
 	crashes    bool
-	began      time.Time
+	began      time.Time // when the command began, for the JUnit report
 }
 
-// echoed says what is printed while the program runs.
+// echoed says what is printed while the program runs: the standard error of the nodes, and their messages.
 type echoed struct{ stderr, sent, received bool }
 
 const (
@@ -58,9 +61,10 @@ func (o *judgeOptions) addFlags(cmd *cobra.Command, c *cli) {
 	o.addWorkloadFlags(fs)
 	o.network.addTo(cmd, settings.Judge)
 	o.addLimitFlags(fs)
-	fs.Var(optional(&o.Value, "number", readInteger), "value",
+
+	fs.Var(optionalFlag(&o.Value, "number", readInteger), "value",
 		"`value` to explain and show (default: the first lost one, or else the slowest)")
-	fs.Var(duration(&o.Probe, 0), "probe", "also read every node at this `interval`, to narrow down when values "+
+	fs.Var(durationFlag(&o.Probe, 0), "probe", "also read every node at this `interval`, to narrow down when values "+
 		"arrive; these reads affect no figure")
 	fs.Var(flags.Text(&o.trace, "", fileNoun), "trace",
 		"write the spread of that value to a `file` for gossip replay")
@@ -69,36 +73,45 @@ func (o *judgeOptions) addFlags(cmd *cobra.Command, c *cli) {
 	fs.Var(flags.Text(&o.logs, "", "a directory"), "logs",
 		"keep each node's standard error (n0.log and so on) and all messages in this `directory`; with --search, "+
 			"those of the failure")
-	fs.VarPF(flags.Int(&o.searchRuns, 0, 1, judge.MaxOperations), "search", "",
-		"look for a failure in this number of short `RUNS` with random faults (default "+
-			strconv.Itoa(search.DefaultRuns)+")").NoOptDefVal = strconv.Itoa(search.DefaultRuns)
+
+	defaultRuns := strconv.Itoa(search.DefaultRuns)
+	searchFlag := fs.VarPF(flags.Int(&o.searchRuns, 0, 1, judge.MaxOperations), "search", "",
+		"look for a failure in this number of short `RUNS` with random faults (default "+defaultRuns+")")
+	searchFlag.NoOptDefVal = defaultRuns
 	fs.BoolVar(&o.crashes, "crashes", false, "let the search also crash a node, which restarts empty")
 	fs.VarP(flags.Choice(&c.output, outputText, outputJSON, outputJUnit), "output", "o",
 		"output `format`: text, json or junit")
+
 	settings.MarkEveryday(cmd.Flags(), "workload", "rate", "duration", "search", "ui", "logs")
-	groupFlags(cmd, scenarioFlagGroups(map[settings.Section]string{
+	sections := map[settings.Section]string{
 		settings.ProtocolSection: "*",
 		settings.WorkloadSection: "workload rate duration concurrency recovery timeout init-timeout first-value " +
 			"queue-clients *",
 		settings.RunSection: "search crashes scenario preset *",
-	},
+	}
+	groupFlags(cmd, scenarioFlagGroups(sections,
 		flagGroup{"Grading Flags:", gradingFlags + " output"},
 		flagGroup{"Explanation Flags:", explanationFlags})...)
-	registerCompletions(cmd, map[string]completer{"workload": completeWords(judge.Workloads()...),
-		"trace": completeFiles(), "logs": completeFiles(), "output": completeWords("text", "json", "junit")})
+	registerCompletions(cmd, map[string]completer{
+		"workload": completeWords(judge.Workloads()...),
+		"trace":    completeFiles(),
+		"logs":     completeFiles(),
+		"output":   completeWords("text", "json", "junit"),
+	})
 }
 
 func (o *judgeOptions) addWorkloadFlags(fs *pflag.FlagSet) {
 	fs.StringVarP(&o.Workload, "workload", "w", o.Workload, "`name` of the workload: "+text.Or(judge.Workloads()))
 	fs.Var(flags.Number(&o.Rate, o.Rate, 0, judge.MaxOperations, "number", "a number of operations per second"),
 		"rate", "`number` of operations per second, of all clients together")
-	fs.Var(duration(&o.Duration, time.Millisecond), "duration", "`time` for which clients send requests")
-	fs.Var(duration(&o.Recovery, 0), "recovery",
+	fs.Var(durationFlag(&o.Duration, time.Millisecond), "duration", "`time` for which clients send requests")
+	fs.Var(durationFlag(&o.Recovery, 0), "recovery",
 		"longest `time` from the last request and fault to the final reads")
+
 	fs.Var(flags.New(&o.Concurrency, judge.Concurrency{}, "clients", judge.ParseConcurrency, judge.Concurrency.String),
 		"concurrency", "number of `clients`, or with n their number for each node, such as 2n")
-	fs.Var(duration(&o.Timeout, time.Millisecond), "timeout", "`time` that a client waits for a reply")
-	fs.Var(duration(&o.InitTimeout, time.Millisecond), "init-timeout",
+	fs.Var(durationFlag(&o.Timeout, time.Millisecond), "timeout", "`time` that a client waits for a reply")
+	fs.Var(durationFlag(&o.InitTimeout, time.Millisecond), "init-timeout",
 		"`time` that a node may take to start and answer init")
 	fs.Var(flags.Int(&o.firstValue, int(o.FirstValue), 0, judge.MaxFirstValue), "first-value",
 		"first `value` that clients submit; Maelstrom starts at 0, but small values cannot be followed")
@@ -108,14 +121,15 @@ func (o *judgeOptions) addWorkloadFlags(fs *pflag.FlagSet) {
 
 func (o *judgeOptions) addLimitFlags(fs *pflag.FlagSet) {
 	number := func(to **float64, high float64, noun string) pflag.Value {
-		return optional(to, "number", func(arg string) (x float64, err error) {
+		return optionalFlag(to, "number", func(arg string) (x float64, err error) {
 			err = flags.Number(&x, 0, 0, high, "number", noun).Set(arg)
 			return x, err
 		})
 	}
 	latency := func(to **time.Duration) pflag.Value {
-		return optional(to, "time", func(arg string) (time.Duration, error) { return readDuration(arg, 0) })
+		return optionalFlag(to, "time", func(arg string) (time.Duration, error) { return readDuration(arg, 0) })
 	}
+
 	l := &o.Limits
 	fs.Var(number(&l.MaxMessagesPerOp, 1e9, "a number of messages"), "max-messages-per-op",
 		"fail if the nodes send more than this `number` of messages per operation")
@@ -127,17 +141,19 @@ func (o *judgeOptions) addLimitFlags(fs *pflag.FlagSet) {
 		"fail if a smaller `fraction` of the operations succeeds than this, such as 100%")
 }
 
-// optional is a flag whose variable is nil unless the flag is given.
-func optional[T any](to **T, kind string, read func(string) (T, error)) pflag.Value {
-	return flags.New(to, nil, kind, func(arg string) (*T, error) {
+// optionalFlag returns a flag value whose variable is nil unless the flag is given.
+func optionalFlag[T any](to **T, kind string, read func(string) (T, error)) pflag.Value {
+	readPointer := func(arg string) (*T, error) {
 		value, err := read(arg)
 		return &value, err
-	}, func(value *T) string {
+	}
+	format := func(value *T) string {
 		if value == nil {
 			return ""
 		}
 		return fmt.Sprint(*value)
-	})
+	}
+	return flags.New(to, nil, kind, readPointer, format)
 }
 
 func readInteger(arg string) (int64, error) {
@@ -146,15 +162,17 @@ func readInteger(arg string) (int64, error) {
 	return int64(n), err
 }
 
-// duration is a flag for a time of at least low. The variable has the default.
-func duration(to *time.Duration, low time.Duration) pflag.Value {
-	return flags.New(to, *to, "time", func(arg string) (time.Duration, error) { return readDuration(arg, low) },
-		time.Duration.String)
+// durationFlag returns a flag value for a duration of at least low. The current value of the variable is the default.
+func durationFlag(to *time.Duration, low time.Duration) pflag.Value {
+	read := func(arg string) (time.Duration, error) { return readDuration(arg, low) }
+	return flags.New(to, *to, "time", read, time.Duration.String)
 }
 
 func readDuration(arg string, low time.Duration) (time.Duration, error) {
 	d, err := time.ParseDuration(arg)
-	if _, notNumber := strconv.ParseUint(arg, 10, 32); err != nil && notNumber == nil {
+	_, numberErr := strconv.ParseUint(arg, 10, 32)
+	lacksUnit := err != nil && numberErr == nil
+	if lacksUnit {
 		return 0, fmt.Errorf("it needs a unit, as in %ss or %[1]sms", arg)
 	}
 	if err != nil || d < low || d > judge.MaxTime {
@@ -165,18 +183,25 @@ func readDuration(arg string, low time.Duration) (time.Duration, error) {
 
 // complete turns the arguments before -- and the flags into a valid config.
 func (o *judgeOptions) complete(ctx context.Context, c *cli, args []string) error {
-	if o.began = time.Now(); o.crashes && o.searchRuns == 0 {
+	o.began = time.Now()
+	if o.crashes && o.searchRuns == 0 {
 		return problem.Usagef("--crashes needs --search").
 			WithHint("add --search, or give --fault 'crash n1 at 5s for 2s'")
 	}
-	if !o.network.Seed.Given { // the requests need one with any topology; a scenario file replaces it
+
+	// The requests need a seed even if the topology does not. The seed of a scenario file replaces this one.
+	if !o.network.Seed.Given {
 		o.network.Seed = flags.Seed{Value: rand.Uint64N(randomSeedLimit), Given: true}
 	}
 	if err := o.network.read(ctx, args, 0); err != nil {
 		return err
 	}
-	o.Spec, o.Graph, o.Network = o.network.setup.Topology, o.network.graph, o.network.setup.Links
+
+	o.Spec = o.network.setup.Topology
+	o.Graph = o.network.graph
+	o.Network = o.network.setup.Links
 	o.FirstValue = int64(o.firstValue)
+
 	for _, words := range o.network.FaultTexts() {
 		f, err := o.parseFault(words)
 		if err != nil {
@@ -184,6 +209,7 @@ func (o *judgeOptions) complete(ctx context.Context, c *cli, args []string) erro
 		}
 		o.Faults = append(o.Faults, f)
 	}
+
 	if err := o.Validate(); err != nil {
 		return err
 	}
@@ -191,18 +217,21 @@ func (o *judgeOptions) complete(ctx context.Context, c *cli, args []string) erro
 	return o.checkOutputs()
 }
 
-// parseFault reads a fault whose nodes have the names of the program, or else those of the graph file. As in the
-// report and in gossip replay, n0 is node 1 even if the file has that name too; name:n0 is the node in the file.
+// parseFault parses a fault that names nodes as the program does, or else as the graph file does. As in the report and
+// in gossip replay, n0 is node 1 even if the file has a node named n0; name:n0 refers to the node in the file.
 func (o *judgeOptions) parseFault(words string) (fault.Fault, error) {
-	clock, inFile := fault.Clock{End: o.Duration}, nodename.FromFile(o.Graph.FileInfo())
+	clock := fault.Clock{End: o.Duration}
 	f, err := fault.ParseWithNames(words, clock, o.Names.Table(o.Graph.Len()))
-	if inFile.Len() > 0 && (err != nil || strings.Contains(words, nodename.Prefix)) {
-		return fault.ParseWithNames(words, clock, inFile)
+
+	fileNames := nodename.FromFile(o.Graph.FileInfo())
+	needsFileNames := err != nil || strings.Contains(words, nodename.Prefix)
+	if needsFileNames && fileNames.Len() > 0 {
+		return fault.ParseWithNames(words, clock, fileNames)
 	}
 	return f, err
 }
 
-// checkOutputs refuses a trace or a web UI that cannot be made.
+// checkOutputs checks, before the run, that the trace can be written and that the web UI can show it.
 func (o *judgeOptions) checkOutputs() error {
 	switch {
 	case (o.ui || o.trace != "") && !o.HasValues():
@@ -215,6 +244,7 @@ func (o *judgeOptions) checkOutputs() error {
 		return problem.Usagef("--trace cannot write to standard output (-)").
 			WithHint("the report goes to standard output; give a file name for the trace")
 	}
+
 	if err := o.network.checkOverwrite("--trace", o.trace, o.Program...); err != nil {
 		return err
 	}

@@ -26,33 +26,37 @@ import (
 // maelstromTest holds the flags of maelstrom test, and translates them into those of judge.
 type maelstromTest struct {
 	*judgeOptions
-	judgeFlags *pflag.FlagSet
+	judgeFlags *pflag.FlagSet // the flags of judge, which translate sets
 
-	bin          string
-	nodeCount    int
-	nodes        []string
-	nodesFile    string
-	timeLimit    float64 // seconds
-	latency      float64 // milliseconds
-	latencyDist  string
-	topology     string
+	bin       string
+	nodeCount int
+	nodes     []string
+	nodesFile string
+
+	timeLimit   float64 // seconds
+	latency     float64 // milliseconds
+	latencyDist string
+	topology    string
+
 	nemesis      []string
-	interval     float64 // of the nemesis, in seconds
+	interval     float64 // the value of --nemesis-interval, in seconds
 	availability *float64
 	testCount    int
 }
 
-// The flags of judge that judge test has too.
+// These flags of judge are also flags of judge test. Maelstrom has the first list too, but not the second.
 const (
 	sharedWorkloadFlags = "workload rate concurrency"
 	ownJudgeFlags       = "seed search crashes fault loss duplicate duration recovery timeout init-timeout " +
 		"first-value queue-clients " + gradingFlags + " " + explanationFlags + " output"
 )
 
-// newMaelstromTest returns Maelstrom's defaults for the flags that judge has too.
+// newMaelstromTest returns the options of judge test. The flags that it shares with judge have Maelstrom's defaults.
 func newMaelstromTest() *maelstromTest {
 	m := &maelstromTest{judgeOptions: &judgeOptions{Config: judge.DefaultConfig()}}
-	m.Workload, m.Rate, m.QueuesClients = "", 5, true
+	m.Workload = ""
+	m.Rate = 5
+	m.QueuesClients = true
 	return m
 }
 
@@ -82,53 +86,72 @@ differences from Maelstrom.
 }
 
 func (m *maelstromTest) addFlags(cmd *cobra.Command, c *cli) {
-	fs, judgeCmd := cmd.Flags(), &cobra.Command{}
+	// The flags of judge are declared on a separate command, and only some of them are shared with this one.
+	judgeCmd := &cobra.Command{}
 	m.judgeOptions.addFlags(judgeCmd, c)
 	m.judgeFlags = judgeCmd.Flags()
+
+	fs := cmd.Flags()
 	share := func(names string) {
 		for name := range strings.FieldsSeq(names) {
 			fs.AddFlag(m.judgeFlags.Lookup(name))
 		}
 	}
+	topologies := append([]string{"grid"}, slices.Sorted(maps.Keys(maelstromTopologies()))...)
+
+	share(sharedWorkloadFlags)
+	m.addMaelstromFlags(fs, topologies)
+	groupFlags(cmd,
+		flagGroup{"Maelstrom's Flags:", strings.Join(flagNames(fs), " ")}, // all flags that are declared so far
+		flagGroup{"Flags of gossip judge:", ownJudgeFlags})
+	share(ownJudgeFlags)
+	addIgnoredMaelstromFlags(fs)
+
+	markExclusive(cmd, "time-limit", "duration")
+	settings.MarkEveryday(fs, "bin", "node-count", "time-limit", "latency", "nemesis")
+	registerCompletions(cmd, map[string]completer{
+		"bin":        completeFiles(),
+		"nodes-file": completeFiles(),
+		"topology":   completeWords(topologies...),
+		"nemesis":    completeWords(judge.NemesisKinds()...),
+	})
+}
+
+// addMaelstromFlags declares the flags of Maelstrom that judge lacks, or that have another form there.
+func (m *maelstromTest) addMaelstromFlags(fs *pflag.FlagSet, topologies []string) {
 	seconds := func(to *float64, initial float64) pflag.Value {
 		return flags.Number(to, initial, 0.001, judge.MaxTime.Seconds(), "seconds", "a number of seconds")
 	}
-	share(sharedWorkloadFlags)
+
 	fs.Var(flags.Text(&m.bin, "", fileNoun), "bin", "the `file` of the program; arguments after -- are passed to it")
 	fs.Var(flags.Int(&m.nodeCount, 0, 1, judge.MaxNodes), "node-count",
 		"`number` of nodes, which are called n0, n1 and so on (default: five, n1 to n5)")
 	fs.StringSliceVar(&m.nodes, "nodes", nil, "`names` of the nodes, such as n1,n2; --node-count overrides them")
 	fs.VarP(fs.Lookup("nodes").Value, "node", "n", "`name` of a node; can be repeated")
 	fs.Var(flags.Text(&m.nodesFile, "", fileNoun), "nodes-file", "`file` with the name of a node on each line")
+
 	fs.Var(seconds(&m.timeLimit, 60), "time-limit", "`seconds` for which clients send requests")
 	fs.Var(flags.Number(&m.latency, 0, 0, 3_600_000, "ms", "a number of milliseconds"), "latency",
 		"mean delay of a message between nodes, in `ms`")
 	fs.Var(flags.Choice(&m.latencyDist, "constant", "uniform", "exponential"), "latency-dist",
 		"`distribution` of that delay: constant, uniform or exponential")
-	topologies := append([]string{"grid"}, slices.Sorted(maps.Keys(maelstromTopologies()))...)
 	fs.Var(flags.Choice(&m.topology, topologies...), "topology", "`name` of the topology: "+text.Or(topologies))
+
 	fs.StringSliceVar(&m.nemesis, "nemesis", nil, "`kinds` of random faults: "+text.And(judge.NemesisKinds()))
 	fs.Var(seconds(&m.interval, 10), "nemesis-interval",
 		"mean `seconds` for which such a fault lasts, and until the next")
-	fs.Var(optional(&m.availability, "fraction", readAvailability), "availability",
+	fs.Var(optionalFlag(&m.availability, "fraction", readAvailability), "availability",
 		"`fraction` of the operations that must succeed, or total")
+
 	fs.Var(flags.Int(&m.testCount, 1, 1, judge.MaxOperations), "test-count",
 		"`number` of runs, with consecutive seeds; the first that is not valid ends them")
 	fs.BoolVar(&m.echo.stderr, "log-stderr", false, "print the standard error of the nodes")
 	fs.BoolVar(&m.echo.sent, "log-net-send", false, "print each message that a node sends")
 	fs.BoolVar(&m.echo.received, "log-net-recv", false, "print each message that reaches a node or is dropped")
-	groupFlags(cmd, flagGroup{"Maelstrom's Flags:", strings.Join(flagNames(fs), " ")},
-		flagGroup{"Flags of gossip judge:", ownJudgeFlags})
-	share(ownJudgeFlags)
-	addIgnoredMaelstromFlags(fs)
-	markExclusive(cmd, "time-limit", "duration")
-	settings.MarkEveryday(fs, "bin", "node-count", "time-limit", "latency", "nemesis")
-	registerCompletions(cmd, map[string]completer{"bin": completeFiles(), "nodes-file": completeFiles(),
-		"topology": completeWords(topologies...), "nemesis": completeWords(judge.NemesisKinds()...)})
 }
 
-// addIgnoredMaelstromFlags accepts the flags that have no effect on our workloads in Maelstrom either: those of its
-// other workloads, and those that it inherits from Jepsen.
+// addIgnoredMaelstromFlags accepts and ignores the flags that Maelstrom also ignores for our workloads: the flags of
+// its other workloads, and the flags that it inherits from Jepsen.
 func addIgnoredMaelstromFlags(fs *pflag.FlagSet) {
 	for name := range strings.FieldsSeq("consistency-models key-count max-txn-length max-writes-per-key " +
 		"username password ssh-private-key") {
@@ -141,10 +164,16 @@ func addIgnoredMaelstromFlags(fs *pflag.FlagSet) {
 	}
 }
 
-// maelstromTopologies returns our arguments for those of Maelstrom's topologies that are not the default.
+// maelstromTopologies maps Maelstrom's topologies, other than the default, to our arguments TOPOLOGY [PARAM].
 func maelstromTopologies() map[string]string {
-	return map[string]string{"line": "line", "total": "full", "tree": "tree 2", "tree2": "tree 2", "tree3": "tree 3",
-		"tree4": "tree 4"}
+	return map[string]string{
+		"line":  "line",
+		"total": "full",
+		"tree":  "tree 2",
+		"tree2": "tree 2",
+		"tree3": "tree 3",
+		"tree4": "tree 4",
+	}
 }
 
 func readAvailability(arg string) (fraction float64, err error) {
@@ -161,58 +190,91 @@ func (m *maelstromTest) run(cmd *cobra.Command, c *cli, args []string) error {
 	if err != nil {
 		return err
 	}
+
 	if m.searchRuns > 0 {
 		return m.judgeOptions.run(cmd, c, topology)
 	}
 	if err := m.complete(ctx, c, topology); err != nil {
 		return err
 	}
+
 	result, err := m.runTests(ctx, c)
 	return m.conclude(ctx, c, result, err)
 }
 
-// translate sets the flags of judge, and returns its topology. A search draws the settings that were not given.
+// translate sets the options of judge from Maelstrom's flags, and returns the arguments TOPOLOGY [PARAM] for judge.
 func (m *maelstromTest) translate(fs *pflag.FlagSet, args []string) (topology []string, err error) {
 	if err := m.checkRequired(); err != nil {
 		return nil, err
 	}
-	if m.Program = append([]string{m.bin}, args...); isLocalFile(m.bin) {
+
+	m.Program = append([]string{m.bin}, args...)
+	if isLocalFile(m.bin) {
 		m.Program[0] = "./" + m.bin
 	}
+
 	if err := m.readNames(); err != nil {
 		return nil, err
 	}
+
 	m.Limits.MinAvailability = cmp.Or(m.availability, m.Limits.MinAvailability)
-	mean := time.Duration(m.latency * float64(time.Millisecond))
-	latency := link.Constant(mean)
-	if mean > 0 {
-		latency = map[string]link.Latency{"constant": latency, "uniform": link.Uniform(0, 2*mean),
-			"exponential": link.Exponential(mean)}[m.latencyDist]
+	if err := m.setJudgeFlags(fs); err != nil {
+		return nil, problem.AsUsage(err)
 	}
-	for _, row := range [][3]string{
-		{"node-count", "num-nodes", strconv.Itoa(cmp.Or(m.nodeCount, len(m.Names)))},
-		{"time-limit", "duration", secondsOf(m.timeLimit).String()},
-		{"latency", "latency", latency.String()},
-	} {
-		if fs.Changed(row[0]) || m.searchRuns == 0 && !m.judgeFlags.Changed(row[1]) {
-			err = errors.Join(err, m.judgeFlags.Set(row[1], row[2]))
+
+	if m.searchRuns > 0 {
+		m.Names = nil
+		if !fs.Changed("queue-clients") {
+			m.QueuesClients = false
+		}
+		if slices.Contains(m.nemesis, "kill") {
+			m.crashes = true
 		}
 	}
-	if m.searchRuns > 0 {
-		m.Names, m.QueuesClients = nil, m.QueuesClients && fs.Changed("queue-clients")
-		m.crashes = m.crashes || slices.Contains(m.nemesis, "kill")
-	}
+
 	if fs.Changed("topology") {
 		topology = strings.Fields(cmp.Or(maelstromTopologies()[m.topology], m.topology))
 	}
-	return topology, problem.AsUsage(err)
+	return topology, nil
+}
+
+// setJudgeFlags passes the number of nodes, the duration and the latency on to the flags of judge. In a search, it
+// passes on only the values that were given, so that the search draws the others.
+func (m *maelstromTest) setJudgeFlags(fs *pflag.FlagSet) (err error) {
+	translations := []struct{ maelstromFlag, judgeFlag, value string }{
+		{"node-count", "num-nodes", strconv.Itoa(cmp.Or(m.nodeCount, len(m.Names)))},
+		{"time-limit", "duration", secondsOf(m.timeLimit).String()},
+		{"latency", "latency", m.linkLatency().String()},
+	}
+
+	for _, t := range translations {
+		needsDefault := m.searchRuns == 0 && !m.judgeFlags.Changed(t.judgeFlag)
+		if fs.Changed(t.maelstromFlag) || needsDefault {
+			setErr := m.judgeFlags.Set(t.judgeFlag, t.value)
+			err = errors.Join(err, setErr)
+		}
+	}
+	return err
+}
+
+// linkLatency returns the latency that --latency and --latency-dist describe.
+func (m *maelstromTest) linkLatency() link.Latency {
+	mean := time.Duration(m.latency * float64(time.Millisecond))
+	switch {
+	case mean > 0 && m.latencyDist == "uniform":
+		return link.Uniform(0, 2*mean)
+	case mean > 0 && m.latencyDist == "exponential":
+		return link.Exponential(mean)
+	}
+	return link.Constant(mean)
 }
 
 func secondsOf(seconds float64) time.Duration {
 	return time.Duration(seconds * float64(time.Second)).Round(time.Millisecond)
 }
 
-// checkRequired checks the workload first, because no other flag helps with one that needs Maelstrom.
+// checkRequired checks -w, --bin and --nemesis. The workload comes first: if it needs Maelstrom itself, correcting
+// the other flags would not help.
 func (m *maelstromTest) checkRequired() error {
 	if m.Workload == "" {
 		return problem.Usagef("judge test needs -w: Maelstrom's default workload, lin-kv, needs Maelstrom itself").
@@ -221,10 +283,12 @@ func (m *maelstromTest) checkRequired() error {
 	if err := judge.CheckWorkload(m.Workload); err != nil {
 		return err
 	}
+
 	if m.bin == "" {
 		return problem.Usagef("judge test needs --bin with the file of the program").
 			WithHint("write --bin ./node, or --bin python3 -- node.py")
 	}
+
 	for _, kind := range m.nemesis {
 		if !slices.Contains(judge.NemesisKinds(), kind) {
 			return problem.Usagef("unknown --nemesis %q", kind).
@@ -242,37 +306,54 @@ func (m *maelstromTest) readNames() error {
 	for _, name := range m.nodes {
 		m.Names = append(m.Names, strings.TrimSpace(name))
 	}
+
 	if m.nodesFile != "" {
-		const maxSize = 1 << 20
-		content, err := nodecmd.ReadInput(m.nodesFile, maxSize)
-		names := strings.Fields(strings.TrimPrefix(string(content), "\uFEFF"))
-		if err == nil && len(names) == 0 {
-			err = fmt.Errorf("%q is empty", m.nodesFile)
-		}
+		names, err := readNodesFile(m.nodesFile)
 		if err != nil {
 			return problem.Usagef("--nodes-file: %v", err).WithHint("give a file with the name of a node on each line")
 		}
 		m.Names = append(m.Names, names...)
 	}
+
 	if m.Names == nil {
 		m.Names = []string{"n1", "n2", "n3", "n4", "n5"}
 	}
 	return judge.CheckNames(m.Names)
 }
 
-// runTests makes the runs of --test-count, each with its own random faults, and returns the last.
+// readNodesFile returns the names in the file of --nodes-file. It fails if there are none.
+func readNodesFile(path string) ([]string, error) {
+	const maxSize = 1 << 20 // bytes
+	content, err := nodecmd.ReadInput(path, maxSize)
+	if err != nil {
+		return nil, err
+	}
+
+	const byteOrderMark = "\uFEFF"
+	names := strings.Fields(strings.TrimPrefix(string(content), byteOrderMark))
+	if len(names) == 0 {
+		return nil, fmt.Errorf("%q is empty", path)
+	}
+	return names, nil
+}
+
+// runTests makes the runs of --test-count, each with its own random faults. It stops at the first run that is not
+// valid, and returns the result of the last run that it made.
 func (m *maelstromTest) runTests(ctx context.Context, c *cli) (*judge.Result, error) {
-	given, nemesis := m.Faults, judge.Nemesis{Kinds: m.nemesis, Interval: secondsOf(m.interval)}
+	given := m.Faults
+	nemesis := judge.Nemesis{Kinds: m.nemesis, Interval: secondsOf(m.interval)}
 	for number := 1; ; number++ {
 		drawn, err := nemesis.Draw(&m.Config)
 		if err != nil {
 			return nil, err
 		}
 		m.Faults = slices.Concat(given, drawn)
+
 		result, err := m.judge(ctx, c)
 		if err != nil || !result.IsValid || number == m.testCount {
 			return result, err
 		}
+
 		c.noteUnlessJSON("run %d of %d, with seed %d, is valid", number, m.testCount, m.Spec.Seed)
 		m.Spec.Seed++
 	}

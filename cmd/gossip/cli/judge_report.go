@@ -24,27 +24,38 @@ type judgment interface {
 	Summary() string
 }
 
-// conclude prints the result of a run, or the error that ended it. It returns the error for the exit code.
+// conclude prints the result of a run, or the error that ended it. It returns the error that decides the exit code.
 func (o *judgeOptions) conclude(ctx context.Context, c *cli, result *judge.Result, err error) error {
 	if err != nil {
 		return o.printJudgment(c, nil, err)
 	}
+
+	var verdictErr error
 	switch result.Outcome {
 	case judge.Invalid:
-		err = &problem.Error{Kind: problem.Missed, Text: "the run is invalid", Hint: o.nextStep(result)}
+		verdictErr = &problem.Error{Kind: problem.Missed, Text: "the run is invalid", Hint: o.nextStep(result)}
 	case judge.Inconclusive:
-		err = &problem.Error{Kind: problem.Inconclusive, Hint: judge.LoadHint,
-			Text: "the run is inconclusive: the load of the machine may have caused its problems"}
+		verdictErr = &problem.Error{
+			Kind: problem.Inconclusive,
+			Text: "the run is inconclusive: the load of the machine may have caused its problems",
+			Hint: judge.LoadHint,
+		}
 	}
-	return o.showValue(ctx, c, result, o.printJudgment(c, result, err))
+
+	err = o.printJudgment(c, result, verdictErr)
+	return o.showValue(ctx, c, result, err)
 }
 
-// printJudgment prints a result, which may be nil, in the format of -o. err is why the program has not passed; it is
-// returned unless printing fails.
+// printJudgment prints a result, which may be nil, in the format of -o. err says why the program has not passed.
+// printJudgment returns err, unless printing fails.
 func (o *judgeOptions) printJudgment(c *cli, result judgment, err error) error {
+	hasNoVerdict := errors.Is(err, context.Canceled) || errors.Is(err, problem.Invalid)
+	if hasNoVerdict {
+		return err
+	}
+
 	var printErr error
 	switch {
-	case errors.Is(err, context.Canceled) || errors.Is(err, problem.Invalid):
 	case c.output == outputJUnit:
 		printErr = o.printJUnit(c, result, err)
 	case result != nil:
@@ -82,45 +93,65 @@ type junitMessage struct {
 
 // printJUnit prints an invalid run as a failure, a broken protocol as an error, and an inconclusive run as skipped.
 func (o *judgeOptions) printJUnit(c *cli, result judgment, err error) error {
-	var report strings.Builder
-	message := &junitMessage{}
-	if result != nil {
-		if err := result.WriteText(text.Page{Writer: &report}); err != nil {
-			return err
-		}
-		message.Summary = result.Summary()
-	} else {
-		message.Summary = judge.Summarize(nil, err)
+	message, reportErr := newJUnitMessage(result, err)
+	if reportErr != nil {
+		return reportErr
 	}
-	if err != nil && !errors.Is(err, problem.Missed) {
-		text.WriteError(&report, err.Error(), problem.HintOf(err))
-	}
-	message.Text = report.String()
+
 	suite := junitSuite{Name: "gossip judge", Tests: 1}
 	test := &suite.Test
-	test.Class, test.Name = judge.CommandLine(o.Program), text.Respell(o.Workload, judge.Workloads())
-	if test.Seconds = fmt.Sprintf("%.3f", time.Since(o.began).Seconds()); o.searchRuns > 0 {
+	test.Class = judge.CommandLine(o.Program)
+	test.Name = text.Respell(o.Workload, judge.Workloads())
+	if o.searchRuns > 0 {
 		test.Name += " search"
 	}
+	test.Seconds = fmt.Sprintf("%.3f", time.Since(o.began).Seconds())
+
 	switch {
 	case err == nil:
 		test.Output = &junitMessage{Text: message.Text}
 	case errors.Is(err, problem.Missed):
-		suite.Failures, test.Failure = 1, message
+		suite.Failures = 1
+		test.Failure = message
 	case errors.Is(err, problem.Inconclusive):
-		suite.Skipped, test.Skipped = 1, message
+		suite.Skipped = 1
+		test.Skipped = message
 	default:
-		suite.Errors, test.Error = 1, message
+		suite.Errors = 1
+		test.Error = message
 	}
+
 	encoded, err := xml.MarshalIndent(suite, "  ", "  ")
-	if err == nil {
-		c.printf("%s<testsuites>\n%s\n</testsuites>\n", xml.Header, encoded)
+	if err != nil {
+		return err
 	}
-	return err
+	c.printf("%s<testsuites>\n%s\n</testsuites>\n", xml.Header, encoded)
+	return nil
 }
 
-// showValue writes the trace, and shows it in the web UI until ctx ends, if these were asked for. Unless that fails, it
-// returns the error for the verdict, which keeps its exit code after Ctrl-C.
+// newJUnitMessage returns the summary and the text report of a result, which may be nil. runErr says why the program
+// has not passed.
+func newJUnitMessage(result judgment, runErr error) (*junitMessage, error) {
+	var report strings.Builder
+	message := &junitMessage{}
+	if result != nil {
+		if err := result.WriteText(text.Page{Writer: &report}); err != nil {
+			return nil, err
+		}
+		message.Summary = result.Summary()
+	} else {
+		message.Summary = judge.Summarize(nil, runErr)
+	}
+
+	if runErr != nil && !errors.Is(runErr, problem.Missed) {
+		text.WriteError(&report, runErr.Error(), problem.HintOf(runErr))
+	}
+	message.Text = report.String()
+	return message, nil
+}
+
+// showValue handles --trace and --ui, which show how one value spread. If that succeeds, it returns verdictErr,
+// wrapped so that closing the web UI with Ctrl-C does not change the exit code.
 func (o *judgeOptions) showValue(ctx context.Context, c *cli, result *judge.Result, verdictErr error) error {
 	if o.trace != "" || o.ui {
 		if err := o.showTrace(ctx, c, result); err != nil {
@@ -133,16 +164,19 @@ func (o *judgeOptions) showValue(ctx context.Context, c *cli, result *judge.Resu
 	return settledError{verdictErr}
 }
 
+// showTrace writes the file of --trace. With --ui, it then serves the web UI until ctx ends.
 func (o *judgeOptions) showTrace(ctx context.Context, c *cli, result *judge.Result) error {
 	if result == nil || result.Explanation == nil {
 		c.note("warning: no value was submitted, so there is no trace to write or show")
 		return nil
 	}
+
 	if o.trace != "" {
 		if err := saveFile(o.trace, result.WriteTrace); err != nil {
 			return fmt.Errorf("write the trace: %w", err)
 		}
 	}
+
 	if !o.ui {
 		return nil
 	}

@@ -35,6 +35,7 @@ func (o *judgeOptions) run(cmd *cobra.Command, c *cli, topology []string) error 
 	if err := o.complete(ctx, c, topology); err != nil {
 		return err
 	}
+
 	if o.searchRuns > 0 {
 		return o.search(ctx, c, topology)
 	}
@@ -42,29 +43,43 @@ func (o *judgeOptions) run(cmd *cobra.Command, c *cli, topology []string) error 
 	return o.conclude(ctx, c, result, err)
 }
 
-// checkSearchFlags refuses the flags of a command that a search cannot obey.
-func checkSearchFlags(own *pflag.FlagSet) (err error) {
-	own.VisitAll(func(f *pflag.Flag) {
-		if f.Changed && err == nil && !slices.Contains(strings.Fields(searchFlags), f.Name) {
-			err = problem.Usagef("--search does not take --%s, which is for a single run", f.Name).
-				WithHint("omit --" + f.Name + " or --search")
+// checkSearchFlags refuses the flags that do not apply to a search.
+func checkSearchFlags(fs *pflag.FlagSet) error {
+	allowed := strings.Fields(searchFlags)
+	for _, name := range flagNames(fs) {
+		if fs.Changed(name) && !slices.Contains(allowed, name) {
+			return problem.Usagef("--search does not take --%s, which is for a single run", name).
+				WithHint("omit --" + name + " or --search")
 		}
-	})
-	if err == nil && own.Changed("latency-dist") && !own.Changed("latency") {
+	}
+
+	if fs.Changed("latency-dist") && !fs.Changed("latency") {
 		return problem.Usagef("with --search, --latency-dist needs --latency").
 			WithHint("add --latency, or omit both so that the search draws them")
 	}
-	return err
+	return nil
 }
 
-// searchOptions turns completed options into those of a search. Settings that were given stay fixed.
+// searchOptions returns the options of a search. Call complete first. The settings that the user gave stay fixed.
 func (o *judgeOptions) searchOptions(topology []string) (search.Options, error) {
 	isGiven := o.network.IsGiven
-	s := search.Options{Base: o.Config, Runs: o.searchRuns, Crashes: o.crashes, RecordDir: o.logs,
-		Cores: runtime.GOMAXPROCS(0),
-		Fixed: search.Fixed{Nodes: isGiven("num-nodes"), Duration: isGiven("duration"), Rate: isGiven("rate"),
-			Concurrency: isGiven("concurrency"), Latency: isGiven("latency"), Loss: isGiven("loss"),
-			Recovery: isGiven("recovery")}}
+	s := search.Options{
+		Base:      o.Config,
+		Runs:      o.searchRuns,
+		Crashes:   o.crashes,
+		RecordDir: o.logs,
+		Cores:     runtime.GOMAXPROCS(0),
+		Fixed: search.Fixed{
+			Nodes:       isGiven("num-nodes"),
+			Duration:    isGiven("duration"),
+			Rate:        isGiven("rate"),
+			Concurrency: isGiven("concurrency"),
+			Latency:     isGiven("latency"),
+			Loss:        isGiven("loss"),
+			Recovery:    isGiven("recovery"),
+		},
+	}
+
 	if len(topology) > 0 {
 		s.Fixed.Topology = topology
 	}
@@ -74,11 +89,13 @@ func (o *judgeOptions) searchOptions(topology []string) (search.Options, error) 
 	if !isGiven("timeout") {
 		s.Base.Timeout = search.DefaultTimeout
 	}
+
 	if o.Network.Table != nil {
 		return s, problem.Usagef("--search does not take --latency %s", o.network.Text("latency")).
 			WithHint("give a delay such as 100ms, or omit --latency")
 	}
-	// The program and the directory are checked now, rather than after minutes.
+
+	// Check the program and the log directory at once, so that the search does not fail after minutes.
 	group, err := program.Open(program.Command{Args: o.Program, LogDir: o.logs})
 	if err != nil {
 		return s, err
@@ -95,6 +112,7 @@ func (o *judgeOptions) search(ctx context.Context, c *cli, topology []string) er
 	opts.Judge = func(ctx context.Context, cfg judge.Config, logs string) (*judge.Result, error) {
 		return o.runProgram(ctx, c, cfg, logs)
 	}
+
 	show := c.progress()
 	opts.Progress = func(status string, isMilestone bool) {
 		if !isMilestone {
@@ -104,37 +122,52 @@ func (o *judgeOptions) search(ctx context.Context, c *cli, topology []string) er
 		c.eraseProgress()
 		c.noteUnlessJSON("%s", status)
 	}
+
 	c.noteUnlessJSON("searching with seed %d: %s, up to %d at once", o.Spec.Seed, text.Count(opts.Runs, "run"),
 		opts.Parallel())
 	result, err := search.Run(ctx, opts)
 	c.eraseProgress()
-	switch {
-	case err != nil:
+	if err != nil {
 		return o.printJudgment(c, nil, err)
+	}
+	return o.concludeSearch(ctx, c, result)
+}
+
+// concludeSearch prints the result of a search. It returns the error that decides the exit code.
+func (o *judgeOptions) concludeSearch(ctx context.Context, c *cli, result *search.Result) error {
+	switch {
 	case result.Outcome == judge.Inconclusive:
-		return o.printJudgment(c, result, &problem.Error{Kind: problem.Inconclusive,
-			Text: "the search is inconclusive", Hint: judge.LoadHint})
+		return o.printJudgment(c, result, &problem.Error{
+			Kind: problem.Inconclusive,
+			Text: "the search is inconclusive",
+			Hint: judge.LoadHint,
+		})
 	case result.Failure == nil:
 		if o.trace != "" || o.ui {
 			c.note("note: no run has failed, so there is no trace to write or show")
 		}
 		return o.printJudgment(c, result, nil)
 	}
+
 	if err := result.Failure.SaveErr; err != nil {
 		c.note("warning: the record was not saved: %s; choose a directory with --logs", text.Printable(err.Error()))
 	}
-	return o.showValue(ctx, c, result.Failure.Result, o.printJudgment(c, result, searchError(result)))
+	err := o.printJudgment(c, result, searchError(result))
+	return o.showValue(ctx, c, result.Failure.Result, err)
 }
 
 // searchError returns the error for a search that has found a failure.
 func searchError(result *search.Result) error {
-	f := result.Failure
-	if f.Err != nil {
-		return f.Err
+	failure := result.Failure
+	if failure.Err != nil {
+		return failure.Err
 	}
+
 	hint := fmt.Sprintf("after a fix, run the command above, and then search again with --seed %d", result.Seed)
-	trace := filepath.Join(f.Record, search.TraceFile)
-	if _, err := os.Stat(trace); err == nil && f.Record != "" && len(f.Result.Lost) > 0 {
+	trace := filepath.Join(failure.Record, search.TraceFile)
+	_, err := os.Stat(trace)
+	hasTrace := err == nil && failure.Record != ""
+	if hasTrace && len(failure.Result.Lost) > 0 {
 		hint = replayHint(trace) + "\n" + hint
 	}
 	return &problem.Error{Kind: problem.Missed, Text: "the search found an invalid run", Hint: hint}

@@ -58,23 +58,35 @@ command warns if the node may lack tags, as gossip get does for keys.
 			if len(tags) > 0 {
 				return runListTagged(cmd.Context(), c, args, tags)
 			}
-			ids, network, err := c.openNodeOrAll(args)
-			for _, id := range ids {
-				var members wire.MembersReply
-				members, err = observe.Ask(cmd.Context(), network, id, (*client.Client).Members)
-				if err == nil {
-					return c.print(listMembersResult{MembersReply: members}, network.Record())
-				}
-			}
-			return err
+			return runListMembers(cmd.Context(), c, args)
 		},
-		ValidArgsFunction: completeFirst(c.completeNodes),
+		ValidArgsFunction: completeByPosition(c.completeNodes),
 	}
 	c.addTagFilterFlag(cmd, &tags)
 	return cmd
 }
 
-// runListTagged lists the members with tags, which are a part of the shared state.
+// runListMembers lists the members that the node in args knows. Without an argument, it uses the first node that
+// responds.
+func runListMembers(ctx context.Context, c *cli, args []string) error {
+	ids, network, err := c.openNodeOrAll(args)
+	if err != nil {
+		return err
+	}
+
+	var lastErr error
+	for _, id := range ids {
+		members, err := observe.Ask(ctx, network, id, (*client.Client).Members)
+		if err == nil {
+			return c.print(listMembersResult{MembersReply: members}, network.Record())
+		}
+		lastErr = err
+	}
+	return lastErr
+}
+
+// runListTagged lists the members that have the given tags. Tags are part of the shared state, so it prefers a node
+// that has fetched that state.
 func runListTagged(ctx context.Context, c *cli, args []string, tags tag.Filter) error {
 	node := ""
 	if len(args) > 0 {
@@ -87,16 +99,19 @@ func runListTagged(ctx context.Context, c *cli, args []string, tags tag.Filter) 
 	if err != nil {
 		return err
 	}
+
 	ask := func(from *client.Client, ctx context.Context) (r listMembersResult, err error) {
-		if r.Incomplete, err = from.FetchState(ctx); err == nil {
-			r.MembersReply, err = from.Members(ctx)
+		if r.Incomplete, err = from.FetchState(ctx); err != nil {
+			return r, err
 		}
+		r.MembersReply, err = from.Members(ctx)
 		return r, err
 	}
 	result, err := observe.Ask(ctx, network, id, ask)
 	if err != nil {
 		return err
 	}
+
 	result.Members = slices.DeleteFunc(result.Members, func(m wire.Member) bool { return !tags.Matches(m.Tags) })
 	result.filter = tags
 	defer c.noteIncomplete(id, result.Incomplete)
@@ -112,6 +127,7 @@ func (c *cli) openNodeOrAll(args []string) (ids []int, network *cluster.Network,
 		}
 		return []int{id}, network, nil
 	}
+
 	if network, err = c.open(); err != nil {
 		return nil, nil, err
 	}
@@ -126,6 +142,7 @@ func (r listMembersResult) WriteText(p text.Page) error {
 		p.Printf("%s knows no member that is tagged %s\n", p.FullName(r.Node), text.And(r.filter))
 		return nil
 	}
+
 	p.Printf("%s knows these members:\n", p.FullName(r.Node))
 	hasPhi := slices.ContainsFunc(r.Members, func(m wire.Member) bool { return m.Phi != nil })
 	hasTags := slices.ContainsFunc(r.Members, func(m wire.Member) bool { return len(m.Tags) > 0 })
@@ -135,11 +152,13 @@ func (r listMembersResult) WriteText(p text.Page) error {
 		if hasPhi {
 			row = append(row, phi)
 		}
-		if row = append(row, since, peer, reason); hasTags {
+		row = append(row, since, peer, reason)
+		if hasTags {
 			row = append(row, tags)
 		}
 		t.Row(row...)
 	}
+
 	addRow("MEMBER", "ADDRESS", "STATE", "PHI", "SINCE", "PEER", "REASON", "TAGS")
 	for _, m := range r.Members {
 		peer, phi := "-", "-"
@@ -149,9 +168,10 @@ func (r listMembersResult) WriteText(p text.Page) error {
 		if m.Phi != nil {
 			phi = strconv.FormatFloat(*m.Phi, 'f', 2, 64)
 		}
-		addRow(p.Node(m.ID), text.Printable(m.Addr), text.Printable(m.State), phi,
-			time.Unix(0, m.SinceNS).Format(time.TimeOnly), peer, observe.Why(r.Node, m),
-			cmp.Or(formatTags(m.NodeTags), "-"))
+		since := time.Unix(0, m.SinceNS).Format(time.TimeOnly)
+		reason := observe.Why(r.Node, m)
+		tags := cmp.Or(formatTags(m.NodeTags), "-")
+		addRow(p.Node(m.ID), text.Printable(m.Addr), text.Printable(m.State), phi, since, peer, reason, tags)
 	}
 	return t.Write(p)
 }

@@ -48,6 +48,7 @@ job could not be removed. The list then says so (holds_hosts in JSON), and gossi
 			if err != nil {
 				return err
 			}
+
 			for _, n := range networks {
 				if n.Problem != "" {
 					c.noteUnlessJSON("network %q: %s", n.Network, text.Printable(n.Problem))
@@ -69,27 +70,29 @@ func (r listNetworksResult) WriteText(p text.Page) error {
 	if len(r.Networks) == 0 {
 		return nil
 	}
+
 	var t text.Table
 	t.Row("NETWORK", "STATE", "NODES", "TOPOLOGY", "PORTS", "STARTED")
 	for _, n := range r.Networks {
-		nodes := strconv.Itoa(n.Nodes)
 		state := string(n.Condition)
 		if n.HoldsHosts {
 			state += ", holds hosts"
 		}
-		switch {
-		case n.CreatedNS == 0: // there is no state file to tell the rest
+		if n.CreatedNS == 0 { // without a state file, the other columns are unknown
 			t.Row(n.Network, state, "-", "-", "-", "-")
 			continue
-		case n.Condition == cluster.PartlyRunning:
+		}
+
+		nodes := strconv.Itoa(n.Nodes)
+		if n.Condition == cluster.PartlyRunning {
 			nodes = fmt.Sprintf("%d of %d", n.Alive, n.Nodes)
 		}
 		ports := fmt.Sprintf("%s:%d+", n.Host, n.PortsOrigin)
 		if len(n.Hosts) > 0 {
 			ports = "on " + text.Count(len(n.Hosts), "host")
 		}
-		t.Row(n.Network, state, nodes, n.Topology.Kind, ports,
-			time.Unix(0, n.CreatedNS).Format(time.DateTime))
+		started := time.Unix(0, n.CreatedNS).Format(time.DateTime)
+		t.Row(n.Network, state, nodes, n.Topology.Kind, ports, started)
 	}
 	return t.Write(p)
 }

@@ -13,6 +13,7 @@ import (
 
 	"gossip/internal/base/text"
 	"gossip/internal/cluster"
+	"gossip/internal/cluster/record"
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
 	"gossip/internal/live/observe"
@@ -27,17 +28,20 @@ type listNodesResult struct {
 	Signed     bool              `json:"signed,omitempty"`
 	Compress   bool              `json:"compress,omitempty"`
 	Scenario   map[string]string `json:"scenario"` // see settings.Network.Texts
-	Nodes      []nodeResult      `json:"nodes"`
-	Opinions   observe.Opinions  `json:"opinions,omitempty"`
+
+	Nodes    []nodeResult     `json:"nodes"`
+	Opinions observe.Opinions `json:"opinions,omitempty"`
 	faultsResult
-	*metricsResult      // only with --metrics
-	aggregates     bool // the protocol computes a mean
-	learns         bool // it trains a model
+	*metricsResult // only with --metrics
+
+	aggregates bool // the protocol computes a mean or a median
+	learns     bool // the protocol trains a model
+
 }
 
 type nodeResult struct {
 	cluster.NodeInfo
-	Conduct  gossip.Conduct `json:"conduct,omitempty"` // by the active faults; absent if the node is honest
+	Conduct  gossip.Conduct `json:"conduct,omitempty"` // the conduct under the active faults; absent if honest
 	UptimeMS int64          `json:"uptime_ms"`
 	Estimate any            `json:"estimate,omitempty"` // only if the protocol aggregates; null if the node has none
 
@@ -90,35 +94,49 @@ has the values of each node. gossip help simulate-metrics defines them.
 			if err != nil {
 				return err
 			}
+
 			rec := network.Record()
-			r := listNodesResult{Network: rec.Network, aggregates: rec.ProtocolInfo().Aggregates(),
-				learns: rec.ProtocolInfo().Learns(), faultsResult: newFaultsResult(rec, rec.Faults...)}
-			r.Protocol, r.Params = rec.Settings()
-			r.Membership = cmp.Or(rec.Membership, catalog.Static)
-			r.Signed, r.Compress, r.Scenario = rec.NodeSettings().Signed, rec.NodeSettings().Compress, rec.Scenario()
-			r.Opinions = observe.OpinionsOf(nodes)
-			for _, n := range nodes {
-				node := nodeResult{NodeInfo: n, Conduct: rec.Conduct(n.ID), UptimeMS: n.Uptime.Milliseconds()}
-				if r.aggregates {
-					node.Estimate = n.Status.Estimate // a nil pointer becomes null in JSON
-				}
-				if r.learns {
-					node.TestError = n.Status.TestError
-				}
-				r.Nodes = append(r.Nodes, node)
-			}
+			r := newListNodesResult(rec, nodes)
 			if withMetrics {
 				r.addMetrics()
 			}
 			return c.print(r, rec)
 		},
 	}
+
 	cmd.Flags().BoolVar(&withMetrics, "metrics", false,
 		"also show the current metrics of the protocol and the membership")
 	return cmd
 }
 
-// addMetrics adds what each node measures, and the means over the honest nodes.
+func newListNodesResult(rec record.Network, nodes []cluster.NodeInfo) listNodesResult {
+	r := listNodesResult{
+		Network:      rec.Network,
+		Membership:   cmp.Or(rec.Membership, catalog.Static),
+		Signed:       rec.NodeSettings().Signed,
+		Compress:     rec.NodeSettings().Compress,
+		Scenario:     rec.Scenario(),
+		Opinions:     observe.OpinionsOf(nodes),
+		faultsResult: newFaultsResult(rec, rec.Faults...),
+		aggregates:   rec.ProtocolInfo().Aggregates(),
+		learns:       rec.ProtocolInfo().Learns(),
+	}
+	r.Protocol, r.Params = rec.Settings()
+
+	for _, n := range nodes {
+		node := nodeResult{NodeInfo: n, Conduct: rec.Conduct(n.ID), UptimeMS: n.Uptime.Milliseconds()}
+		if r.aggregates {
+			node.Estimate = n.Status.Estimate // a nil pointer becomes null in JSON
+		}
+		if r.learns {
+			node.TestError = n.Status.TestError
+		}
+		r.Nodes = append(r.Nodes, node)
+	}
+	return r
+}
+
+// addMetrics adds the metrics of each node, and their means over the honest nodes.
 func (r *listNodesResult) addMetrics() {
 	var honest []map[string]float64
 	for i, n := range r.Nodes {
@@ -131,78 +149,113 @@ func (r *listNodesResult) addMetrics() {
 }
 
 func (r listNodesResult) WriteText(p text.Page) error {
+	tableErr := r.writeTable(p)
+	opinionsErr := r.Opinions.WriteText(p)
+
+	var faultsErr error
+	if len(r.Faults) > 0 {
+		p.Printf("\nActive faults:\n")
+		faultsErr = activeFaultsResult(r.faultsResult).WriteText(p)
+	}
+
+	r.writeRejected(p)
+	r.writeRefusals(p)
+	metricsErr := r.writeMetrics(p)
+	return errors.Join(tableErr, opinionsErr, faultsErr, metricsErr)
+}
+
+// writeTable writes a row for each node. The columns NAME and HOST appear only if the nodes have names or hosts.
+func (r listNodesResult) writeTable(p text.Page) error {
 	var t text.Table
-	holds := "MESSAGES"
-	if r.aggregates {
-		holds = "ESTIMATE"
-	} else if r.learns {
-		holds = "TEST_ERROR"
-	}
 	hasNames := slices.ContainsFunc(r.Nodes, func(n nodeResult) bool { return n.Name != "" })
-	row := func(node, name, host string, cells ...string) {
-		if host != "" {
-			cells = slices.Insert(cells, 0, text.Printable(host))
-		}
+	addRow := func(node, name, host string, rest ...string) {
+		row := []string{node}
 		if hasNames {
-			cells = slices.Insert(cells, 0, cmp.Or(name, "-"))
+			row = append(row, cmp.Or(name, "-"))
 		}
-		t.Row(slices.Insert(cells, 0, node)...)
+		if host != "" {
+			row = append(row, text.Printable(host))
+		}
+		t.Row(append(row, rest...)...)
 	}
-	hostHead := ""
+
+	hostTitle := ""
 	if len(r.Nodes) > 0 && r.Nodes[0].Host != "" {
-		hostHead = "HOST"
+		hostTitle = "HOST"
 	}
-	row("NODE", "NAME", hostHead, "ADDRESS", "PID", "STATE", holds, "MEMORY", "UPTIME", "PEERS")
+	addRow("NODE", "NAME", hostTitle, "ADDRESS", "PID", "STATE", r.contentTitle(), "MEMORY", "UPTIME", "PEERS")
+
 	for _, n := range r.Nodes {
-		memory, uptime, peers, holds := "-", "-", "-", "-"
+		memory, uptime, peers := "-", "-", "-"
 		if n.PSSBytes > 0 {
 			memory = text.RoundSize(n.PSSBytes)
 		}
 		if n.State == cluster.NodeRunning {
-			uptime, peers = shortDuration(n.Uptime), n.peerText()
-			holds = strconv.Itoa(n.Messages)
+			uptime = shortDuration(n.Uptime)
+			peers = n.peerText()
 		}
-		if n.Full {
-			holds += text.NoBreak + "(full)"
-		}
-		if r.aggregates || r.learns {
-			holds = "-"
-		}
-		if x, ok := n.TestError.(*float64); ok && x != nil {
-			holds = strconv.FormatFloat(*x, 'f', 4, 64)
-		}
-		if x, ok := n.Estimate.(*float64); ok && x != nil {
-			holds = strconv.FormatFloat(*x, 'g', 10, 64)
-		}
-		if n.StateFull {
-			holds += text.NoBreak + "(state" + text.NoBreak + "full)"
-		}
-		state := string(n.State)
-		if n.Conduct != gossip.Honest {
-			state += text.NoBreak + "(" + n.Conduct.String() + ")"
-		}
-		row(p.Number(n.ID), p.NodeLabel(n.ID), n.Host, n.Addr, strconv.Itoa(n.PID), state,
-			holds, memory, uptime, peers)
+		addRow(p.Number(n.ID), p.NodeLabel(n.ID), n.Host, n.Addr, strconv.Itoa(n.PID), n.stateText(),
+			r.contentText(n), memory, uptime, peers)
 	}
-	err := errors.Join(t.Write(p), r.Opinions.WriteText(p))
-	if len(r.Faults) > 0 {
-		p.Printf("\nActive faults:\n")
-		err = errors.Join(err, activeFaultsResult(r.faultsResult).WriteText(p))
-	}
-	r.writeRejected(p)
-	r.writeRefusals(p)
-	return errors.Join(err, r.writeMetrics(p))
+	return t.Write(p)
 }
 
-// writeRejected reports the copies that the nodes of a signed network have rejected.
+// contentTitle returns the title of the column that shows what each node holds, which depends on the protocol.
+func (r listNodesResult) contentTitle() string {
+	switch {
+	case r.aggregates:
+		return "ESTIMATE"
+	case r.learns:
+		return "TEST_ERROR"
+	}
+	return "MESSAGES"
+}
+
+// contentText returns a node's cell in the column of contentTitle.
+func (r listNodesResult) contentText(n nodeResult) string {
+	estimate, _ := n.Estimate.(*float64)
+	testError, _ := n.TestError.(*float64)
+
+	content := "-"
+	switch {
+	case estimate != nil:
+		content = strconv.FormatFloat(*estimate, 'g', 10, 64)
+	case testError != nil:
+		content = strconv.FormatFloat(*testError, 'f', 4, 64)
+	case !r.aggregates && !r.learns:
+		if n.State == cluster.NodeRunning {
+			content = strconv.Itoa(n.Messages)
+		}
+		if n.Full {
+			content += text.NoBreak + "(full)"
+		}
+	}
+
+	if n.StateFull {
+		content += text.NoBreak + "(state" + text.NoBreak + "full)"
+	}
+	return content
+}
+
+// stateText returns the state of a node, followed by its conduct if it is Byzantine.
+func (n nodeResult) stateText() string {
+	if n.Conduct == gossip.Honest {
+		return string(n.State)
+	}
+	return string(n.State) + text.NoBreak + "(" + n.Conduct.String() + ")"
+}
+
+// writeRejected reports how many copies of messages the nodes have rejected for lack of a valid signature.
 func (r listNodesResult) writeRejected(p text.Page) {
 	var total int64
 	var nodes []int
 	for _, n := range r.Nodes {
 		if n.Rejected > 0 {
-			total, nodes = total+n.Rejected, append(nodes, n.ID)
+			total += n.Rejected
+			nodes = append(nodes, n.ID)
 		}
 	}
+
 	if total > 0 {
 		sentence := fmt.Sprintf("Rejected by %s: %s without a valid signature", text.Nodes(nodes),
 			text.Count(int(total), "message"))
@@ -210,8 +263,8 @@ func (r listNodesResult) writeRejected(p text.Page) {
 	}
 }
 
-// writeRefusals reports what nodes have refused for lack of identity. A client that does not read replies
-// learns of it in no other way.
+// writeRefusals reports the connections and requests that nodes have refused because they could not identify the
+// caller as their owner. The user of a client that does not read replies has no other way to learn of them.
 func (r listNodesResult) writeRefusals(p text.Page) {
 	var total wire.Refused
 	var byOtherUsers, byUnidentified []int
@@ -225,9 +278,11 @@ func (r listNodesResult) writeRefusals(p text.Page) {
 			byUnidentified = append(byUnidentified, n.ID)
 		}
 	}
+
 	if total == (wire.Refused{}) {
 		return
 	}
+
 	p.Printf("\n")
 	write := func(count int64, thing, whose string, nodes []int) {
 		if count > 0 {
@@ -236,18 +291,20 @@ func (r listNodesResult) writeRefusals(p text.Page) {
 			p.Printf("%s\n", strings.Join(text.Wrap(sentence, text.Width), "\n"))
 		}
 	}
+
 	write(total.OtherUsers, "connection", "from other users", byOtherUsers)
 	write(total.Unidentified, "request",
 		"from callers that disconnected before they were identified, or are unknown to the kernel", byUnidentified)
 	p.Printf("hint: start-network --open accepts any caller; gossip logs has the details\n")
 }
 
-// peerText lists the peers of a node, or counts them if they are many. A ! marks those without a link.
+// peerText lists the peers of a node, or counts them if they are many. A "!" marks a peer whose link is down.
 func (n nodeResult) peerText() string {
-	const shown = 6
-	if len(n.Peers) > shown {
+	const maxListed = 6
+	if len(n.Peers) > maxListed {
 		return fmt.Sprintf("%d"+text.NoBreak+"(%d"+text.NoBreak+"down)", len(n.Peers), len(n.Down))
 	}
+
 	var words []string
 	for _, id := range n.Peers {
 		word := strconv.Itoa(id)
@@ -259,9 +316,10 @@ func (n nodeResult) peerText() string {
 	return strings.Join(words, ",")
 }
 
-// shortDuration writes a duration in its two largest units.
+// shortDuration formats a duration in its two largest units.
 func shortDuration(d time.Duration) string {
-	switch hours := int(d.Hours()); {
+	hours := int(d.Hours())
+	switch {
 	case hours >= 24:
 		return fmt.Sprintf("%dd%dh", hours/24, hours%24)
 	case hours >= 1:

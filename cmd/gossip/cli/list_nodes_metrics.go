@@ -12,7 +12,7 @@ type metricsResult struct {
 	Metrics map[string]float64 `json:"metrics"`
 
 	means sim.Result
-	nodes int // how many have reported a value
+	nodes int // the number of honest nodes that have reported metrics
 }
 
 // newMetricsResult computes the means of what the honest nodes measure, as a simulation does.
@@ -33,6 +33,7 @@ func (r *metricsResult) writeMetrics(p text.Page) error {
 		p.Printf("\nNo honest node reports metrics of its protocol or membership.\n")
 		return nil
 	}
+
 	p.Printf("\nMeans over %s:\n", text.Amount(r.nodes, "honest node"))
 	var t text.Table
 	t.Row("METRIC", "VALUE", "UNIT")

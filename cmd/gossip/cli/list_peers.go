@@ -10,6 +10,7 @@ import (
 func newListPeersCommand(c *cli) *cobra.Command {
 	const maxDepth = 1_000_000 // no network has longer paths
 	var depth int
+
 	cmd := &cobra.Command{
 		Use:        "list-peers NODE [--depth K]",
 		Short:      "List the peers of a node",
@@ -29,14 +30,16 @@ is expanded only once; where it appears again, it is marked with an ellipsis (â€
 			if err != nil {
 				return err
 			}
+
 			peers, err := observe.Peers(cmd.Context(), network, id, depth)
 			if err != nil {
 				return err
 			}
 			return c.print(peers, network.Record())
 		},
-		ValidArgsFunction: completeFirst(c.completeNodes),
+		ValidArgsFunction: completeByPosition(c.completeNodes),
 	}
+
 	cmd.Flags().Var(flags.Int(&depth, 1, 1, maxDepth), "depth", "number of levels of peers to list")
 	return cmd
 }

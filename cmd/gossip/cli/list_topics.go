@@ -23,6 +23,7 @@ subscribe again when they restart.
 			if err != nil {
 				return err
 			}
+
 			topics := observe.TopicsOf(network)
 			if len(topics.Topics) == 0 {
 				c.noteUnlessJSON("(no subscriptions)")

@@ -21,7 +21,7 @@ import (
 // locateOptions are the arguments and flags of locate.
 type locateOptions struct {
 	query   wire.LocateRequest
-	nodes   string // "" for all
+	nodes   string // the nodes to ask, from --node; empty for all nodes
 	ownedBy string
 	waits   bool
 	timeout time.Duration
@@ -69,6 +69,7 @@ A KEY is UTF-8 text of 1 to 1,024 bytes. The network needs a membership with tok
 			return runLocate(cmd.Context(), c, opts)
 		},
 	}
+
 	fs := cmd.Flags()
 	fs.Var(flags.Int(&opts.query.Replicas, ring.DefaultReplicas, 1, gossip.MaxNodeID), "replicas",
 		"`number` of nodes in a preference list")
@@ -77,8 +78,9 @@ A KEY is UTF-8 text of 1 to 1,024 bytes. The network needs a membership with tok
 	fs.Var(flags.Text(&opts.ownedBy, "", "a node"), "owned-by", "find a key that this `node` owns, and locate it")
 	fs.BoolVar(&opts.waits, "wait", false, "ask until the nodes agree")
 	fs.DurationVar(&opts.timeout, "timeout", time.Minute, "with --wait, the maximum time to wait")
+
 	completeOwner := func(cmd *cobra.Command, _ []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
-		return c.completeNodes(cmd, nil, word) // the arguments are keys
+		return c.completeNodes(cmd, nil, word) // pass no arguments: those of locate are keys, not nodes
 	}
 	registerCompletions(cmd, map[string]completer{"node": c.completeNodeList, "owned-by": completeOwner})
 	return cmd
@@ -87,11 +89,12 @@ A KEY is UTF-8 text of 1 to 1,024 bytes. The network needs a membership with tok
 func runLocate(ctx context.Context, c *cli, opts locateOptions) error {
 	keys := opts.query.Keys
 	if opts.ownedBy != "" {
-		keys = append(slices.Clone(keys), "key") // it counts for the limit
+		keys = append(slices.Clone(keys), "key") // a placeholder, because the owned key counts toward the limit
 	}
 	if err := wire.CheckRingKeys(keys); err != nil {
 		return problem.AsUsage(err)
 	}
+
 	network, nodes, err := openRing(c, opts.nodes)
 	if err != nil {
 		return err
@@ -103,10 +106,12 @@ func runLocate(ctx context.Context, c *cli, opts locateOptions) error {
 		}
 		opts.query.Keys = append(opts.query.Keys, key)
 	}
+
 	ask := observe.CompareRings(nodes, opts.query.Replicas)
 	if len(opts.query.Keys) > 0 {
 		ask = observe.Locate(nodes, opts.query)
 	}
+
 	if opts.waits {
 		return awaitAgreement(ctx, c, network, ask, opts.timeout)
 	}
@@ -117,13 +122,15 @@ func runLocate(ctx context.Context, c *cli, opts locateOptions) error {
 	return c.print(answers, network.Record())
 }
 
-// openRing opens a network whose membership has tokens, and returns the nodes of a list; nil for all.
+// openRing opens the network, which must have a membership with tokens. It also returns the nodes that list names,
+// or nil for all nodes.
 func openRing(c *cli, list string) (network *cluster.Network, nodes []int, err error) {
 	if list != "" && list != "all" {
 		if nodes, err = c.parseNodeList(list); err != nil {
 			return nil, nil, err
 		}
 	}
+
 	if network, err = c.open(nodes...); err != nil {
 		return nil, nil, err
 	}
@@ -135,44 +142,53 @@ func openRing(c *cli, list string) (network *cluster.Network, nodes []int, err e
 	return network, nodes, nil
 }
 
+// findOwnedKey returns a key that belongs to the node that arg names.
 func findOwnedKey(ctx context.Context, c *cli, network *cluster.Network, arg string) (string, error) {
 	owner, err := c.parseNode(arg)
-	if err == nil {
-		err = network.CheckNode(owner)
-	}
 	if err != nil {
+		return "", err
+	}
+	if err := network.CheckNode(owner); err != nil {
 		return "", err
 	}
 	return observe.KeyOwnedBy(ctx, network, owner)
 }
 
-// awaitAgreement prints the last answers. As text, the first answers and each change come before them.
+// awaitAgreement repeats a question until the nodes agree, and prints their last answers. In text output, it first
+// prints their initial answers if these disagree, and then each change as it happens.
 func awaitAgreement(ctx context.Context, c *cli, network *cluster.Network, ask observe.Question,
 	timeout time.Duration) error {
-	page, hasChanged := c.page(network.Record()), false
-	show := func(write func(text.Page) error, after string) {
+	page := c.page(network.Record())
+	showAtOnce := func(write func(text.Page) error, suffix string) {
 		if !c.wantsJSON() {
 			_ = write(page) // the last flush returns the error again
-			c.printf("%s", after)
+			c.printf("%s", suffix)
 			_ = c.flush()
 		}
 	}
-	answers, missed := observe.Await(ctx, network, ask, observe.AwaitOptions{
+
+	hasChanged := false
+	answers, waitErr := observe.Await(ctx, network, ask, observe.AwaitOptions{
 		Timeout:  timeout,
-		Disagree: func(first observe.Answers) { show(first.WriteGroups, "\n") },
-		Changed:  func(change observe.Change) { show(change.WriteText, ""); hasChanged = true },
+		Disagree: func(first observe.Answers) { showAtOnce(first.WriteGroups, "\n") },
+		Changed: func(change observe.Change) {
+			showAtOnce(change.WriteText, "")
+			hasChanged = true
+		},
 	})
 	if answers == nil {
-		return missed
+		return waitErr
 	}
-	if hasChanged && !c.wantsJSON() {
-		c.printf("\n")
-	}
-	if missed != nil && !hasChanged && !c.wantsJSON() { // the first answers still hold
-		return missed
+
+	if !c.wantsJSON() {
+		if hasChanged {
+			c.printf("\n")
+		} else if waitErr != nil {
+			return waitErr // the initial answers have been printed, and are still current
+		}
 	}
 	if err := c.print(answers, network.Record()); err != nil {
 		return err
 	}
-	return missed
+	return waitErr
 }

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -12,9 +13,15 @@ import (
 	"gossip/internal/model/flags"
 )
 
+// logsOptions are the argument and flags of logs.
+type logsOptions struct {
+	node     int // 0 for all nodes
+	follow   bool
+	maxLines int // 0 for all lines
+}
+
 func newLogsCommand(c *cli) *cobra.Command {
-	var follow bool
-	var maxLines int // 0 for all
+	var opts logsOptions
 	cmd := &cobra.Command{
 		Use:   "logs [NODE]",
 		Short: "Show the logs of one node or of all nodes",
@@ -35,59 +42,72 @@ trace, has its content in the field "text":
 		Example: "  gossip logs 3\n  gossip logs -n 20 -f",
 		Args:    wants("[a node ID]"),
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
-			node := 0 // all of them
 			if len(args) > 0 {
-				if node, err = c.parseNode(args[0]); err != nil {
+				if opts.node, err = c.parseNode(args[0]); err != nil {
 					return err
 				}
 			}
-			stateDir, err := c.findStateDir()
-			if err != nil {
-				return err
-			}
-			for _, err := range stateDir.CopyLogs(cmd.Context(), c.network) {
-				c.note("warning: some logs could not be fetched: %s", text.Printable(err.Error()))
-			}
-			logs, err := observe.OpenLogs(stateDir, c.network, node)
-			if err != nil {
-				return err
-			}
-			names, _ := c.nodeNames() // logs are also wanted if the state file is damaged
-			for {
-				lines, err := logs.Read()
-				if err != nil {
-					return err
-				}
-				if maxLines > 0 {
-					lines = lines[max(0, len(lines)-maxLines):]
-					maxLines = 0 // show all that is logged from now on
-				}
-				err = printLog(c, names, node == 0, lines)
-				if err != nil || !follow || !wait.Sleep(cmd.Context(), 200*time.Millisecond) {
-					return err
-				}
-				stateDir.CopyLogs(cmd.Context(), c.network) // the lines of a silent host come later
-			}
+			return runLogs(cmd.Context(), c, opts)
 		},
-		ValidArgsFunction: completeFirst(c.completeNodes),
+		ValidArgsFunction: completeByPosition(c.completeNodes),
 	}
-	cmd.Flags().BoolVarP(&follow, "follow", "f", false, "keep printing new log lines as they are written")
-	cmd.Flags().VarP(flags.Int(&maxLines, 0, 0, 1<<30), "lines", "n",
+
+	cmd.Flags().BoolVarP(&opts.follow, "follow", "f", false, "keep printing new log lines as they are written")
+	cmd.Flags().VarP(flags.Int(&opts.maxLines, 0, 0, 1<<30), "lines", "n",
 		"show only the last `N` lines; 0 shows all lines")
 	return cmd
 }
 
-// printLog prints lines; if named is true, each with the name of its node.
-func printLog(c *cli, names nodename.Table, named bool, lines []observe.LogLine) error {
+func runLogs(ctx context.Context, c *cli, opts logsOptions) error {
+	const pollInterval = 200 * time.Millisecond
+	stateDir, err := c.findStateDir()
+	if err != nil {
+		return err
+	}
+	for _, err := range stateDir.CopyLogs(ctx, c.network) {
+		c.note("warning: some logs could not be fetched: %s", text.Printable(err.Error()))
+	}
+
+	logs, err := observe.OpenLogs(stateDir, c.network, opts.node)
+	if err != nil {
+		return err
+	}
+	names, _ := c.nodeNames() // logs are also wanted if the state file is damaged
+
+	for isFirstRead := true; ; isFirstRead = false {
+		lines, err := logs.Read()
+		if err != nil {
+			return err
+		}
+		if isFirstRead && opts.maxLines > 0 { // the limit does not apply to lines that are logged later
+			lines = lines[max(0, len(lines)-opts.maxLines):]
+		}
+		if err := printLog(c, names, opts.node == 0, lines); err != nil {
+			return err
+		}
+
+		if !opts.follow {
+			return nil
+		}
+		if !wait.Sleep(ctx, pollInterval) { // interrupted
+			return nil
+		}
+		stateDir.CopyLogs(ctx, c.network) // if a host does not reply, a later pass fetches its lines
+	}
+}
+
+// printLog prints log lines. With showsNode, each line of text begins with the name of its node.
+func printLog(c *cli, names nodename.Table, showsNode bool, lines []observe.LogLine) error {
 	p := c.page()
 	p.Label = names.Label
+
 	for _, line := range lines {
 		switch {
 		case c.wantsJSON():
 			if err := c.printJSON(line); err != nil {
 				return err
 			}
-		case named:
+		case showsNode:
 			c.printf("%s | %s\n", p.FullName(line.Node), text.Printable(line.Text))
 		default:
 			c.printf("%s\n", text.Printable(line.Text))

@@ -60,11 +60,12 @@ doc/reference/judge.md has the command line for Maelstrom.
 			return runMaelstrom(cmd.Context(), c, o, args)
 		},
 	}
+
 	fs := cmd.Flags()
 	fs.BoolVar(&o.counter, "counter", false,
 		"for the g-counter and pn-counter workloads: answer reads with 0 instead of [] before the first add")
 	o.layout.addTo(cmd, settings.Maelstrom)
-	o.layout.Seed.Given = true // each node generates the graph, so none may draw a seed
+	o.layout.Seed.Given = true // each node generates the graph itself, so all must use the same seed
 	registerCompletions(cmd, map[string]completer{"protocol": completeProtocols, "param": completeParams})
 	return cmd
 }
@@ -74,30 +75,20 @@ func runMaelstrom(ctx context.Context, c *cli, o maelstromOptions, args []string
 	if cfg.Protocol, err = o.parseProtocol(); err != nil {
 		return err
 	}
-	if args = scenario.JoinTopologyName(args); len(args) == 0 {
+
+	args = scenario.JoinTopologyName(args)
+	if len(args) == 0 {
 		args = []string{maelstromTopology}
 	}
-	if args[0] != givenTopology {
-		if _, err := topology.Lookup(args[0]); err != nil {
-			hint := problem.HintOf(err) + "\nto use the topology that Maelstrom sends, choose given"
-			return problem.Usagef("%v", err).WithHint(hint)
+	if args[0] == givenTopology {
+		if len(args) > 1 || slices.ContainsFunc(o.layout.Names(), o.shapesGraph) {
+			return problem.Usagef("topology %s takes no parameters", givenTopology).
+				WithHint("choose the topology with Maelstrom's own --topology flag")
 		}
-		spec, err := o.layout.spec(args)
-		if err != nil {
-			return err
-		}
-		var graph *topology.Graph
-		cfg.Peers = func(id, n int) (_ []int, err error) {
-			if graph, err = maelstromGraph(c, spec, n); err != nil {
-				return nil, err
-			}
-			return graph.NeighborIDs(id), nil
-		}
-		cfg.Dialer = func(a, b int) int { return graph.Dialer(a, b) }
-	} else if len(args) > 1 || slices.ContainsFunc(o.layout.Names(), o.shapesGraph) {
-		return problem.Usagef("topology %s takes no parameters", givenTopology).
-			WithHint("choose the topology with Maelstrom's own --topology flag")
+	} else if err := o.useOwnTopology(c, &cfg, args); err != nil {
+		return err
 	}
+
 	c.noteAdaptations(cfg.Protocol)
 	if c.errTerminal {
 		c.note("waiting for Maelstrom messages on standard input; see gossip maelstrom --help")
@@ -105,11 +96,35 @@ func runMaelstrom(ctx context.Context, c *cli, o maelstromOptions, args []string
 	return maelstrom.Run(ctx, cfg, c.in, c.out)
 }
 
+// useOwnTopology makes the node take its peers from the graph that args describe, instead of from Maelstrom.
+func (o *maelstromOptions) useOwnTopology(c *cli, cfg *maelstrom.Config, args []string) error {
+	if _, err := topology.Lookup(args[0]); err != nil {
+		hint := problem.HintOf(err) + "\nto use the topology that Maelstrom sends, choose given"
+		return problem.Usagef("%v", err).WithHint(hint)
+	}
+	spec, err := o.layout.spec(args)
+	if err != nil {
+		return err
+	}
+
+	// Peers generates the graph, because only Maelstrom knows the number of nodes. Dialer then uses the same graph.
+	var graph *topology.Graph
+	cfg.Peers = func(id, n int) (_ []int, err error) {
+		if graph, err = maelstromGraph(c, spec, n); err != nil {
+			return nil, err
+		}
+		return graph.NeighborIDs(id), nil
+	}
+	cfg.Dialer = func(a, b int) int { return graph.Dialer(a, b) }
+	return nil
+}
+
 func (o *maelstromOptions) parseProtocol() (*gossip.Protocol, error) {
 	if info, _ := catalog.LookupProtocol(o.layout.Text("protocol")); !info.SpreadsMessages() {
 		return nil, problem.Usagef("protocol %s %s and spreads no messages", info.Name, info.Task.Work).
 			WithHint("choose another protocol, or omit --protocol")
 	}
+
 	if !o.layout.Params.Has("linger") {
 		o.layout.Params = append(o.layout.Params, param.Setting{Name: "linger", Value: maelstromLinger})
 	}
@@ -123,6 +138,7 @@ func maelstromGraph(c *cli, spec topology.Spec, n int) (*topology.Graph, error) 
 	if err != nil {
 		return nil, problem.AsUsage(err)
 	}
+
 	if graph.Len() != n {
 		return nil, problem.Usagef("the topology file has %s, but the test has %d",
 			text.Amount(graph.Len(), "node"), n).WithHint("change Maelstrom's --node-count")

@@ -17,52 +17,74 @@ import (
 	"gossip/protocol"
 )
 
-// Main is the program gossip with further protocols. It executes the command line of the process, and exits. Real nodes
-// are processes of the same program, so the caller should do nothing else. A protocol with the name of a built-in one
-// replaces it. If a declaration has a mistake, Main reports that and exits with 1.
+// Main runs the gossip program with additional protocols. It executes the command line of the process, and exits. Real
+// nodes are processes of the same program, so the caller should do nothing else. A protocol with the name of a built-in
+// protocol replaces it. If the declaration of a protocol is invalid, Main reports the error and exits with code 1.
 func Main(protocols ...protocol.Protocol) {
 	if len(os.Args) > 1 && os.Args[1] == nomad.HelperArgument {
 		os.Exit(nomad.RunHelper(os.Args[2:]))
 	}
+
 	replaced, err := addProtocols(protocols)
 	if err != nil {
-		text.WriteError(os.Stderr, err.Error(), cmp.Or(problem.HintOf(err), "see go doc -all gossip/protocol"))
+		hint := cmp.Or(problem.HintOf(err), "see go doc -all gossip/protocol")
+		text.WriteError(os.Stderr, err.Error(), hint)
 		os.Exit(exitFailed)
 	}
 	if len(replaced) > 0 && !asksForJSON(os.Args[1:]) {
 		fmt.Fprintf(os.Stderr, "note: this program replaces the built-in %s; to compare them, change Protocol.Name\n",
 			text.And(replaced))
 	}
-	cobra.EnableCommandSorting = false // the table in root.go has the order of the help
+
+	cobra.EnableCommandSorting = false // the help lists the commands in the order of the table in root.go
 	ctx, process := nodecmd.NewProcess()
-	process.Exit(runCommandLine(ctx, os.Args[1:], processStreams(process)))
+	code := runCommandLine(ctx, os.Args[1:], processStreams(process))
+	process.Exit(code)
 }
 
-// runCommandLine executes the command line and returns the exit code. The end of ctx interrupts the command.
+// runCommandLine executes the command line and returns the exit code. Canceling ctx interrupts the command.
 func runCommandLine(ctx context.Context, args []string, s streams) int {
 	if len(args) > 0 && args[0] == "--version" {
 		args = append([]string{"version"}, args[1:]...)
 	}
+
 	c := newCLI(s)
-	c.args, c.slicePool = args, slice.NewPool()
+	c.args = args
+	c.slicePool = slice.NewPool()
 	defer c.slicePool.Close()
+
 	root := newRootCommand(c, commandGroups(args))
 	prepareCompletion(root, args)
-	root.SetArgs(joinSearchRuns(joinPlotFile(root, allowNegative(root, args))))
+	root.SetArgs(rewriteForParser(root, args))
 	cmd, err := root.ExecuteContextC(ctx)
 	if err != nil && !c.parsed && !errors.Is(err, problem.Invalid) {
 		err = problem.Usagef("%v", err) // cobra's own errors about the command line
 	}
+
 	c.warnOfPanic()
-	if flushErr := c.flush(); err == nil {
+	flushErr := c.flush()
+	if err == nil {
 		err = flushErr
 	}
+
 	if err == nil {
 		return exitDone
 	}
 	if s.process.IsDueToClosedPipe(err) {
 		return exitFailed
 	}
+	return c.reportError(ctx, cmd, err)
+}
+
+// rewriteForParser rewrites the convenient forms of a command line that the flag parser does not accept.
+func rewriteForParser(root *cobra.Command, args []string) []string {
+	args = allowNegative(root, args)
+	args = joinPlotFile(root, args)
+	return joinSearchRuns(args)
+}
+
+// reportError prints the error with which a command has ended, and returns the exit code.
+func (c *cli) reportError(ctx context.Context, cmd *cobra.Command, err error) int {
 	report := diagnose(err)
 	report.Hint = c.nameNetwork(report.Hint)
 	if ctx.Err() != nil && !errors.As(err, new(settledError)) {
@@ -71,7 +93,8 @@ func runCommandLine(ctx context.Context, args []string, s streams) int {
 	if report.Code == exitUsage && report.Hint == "" {
 		report.Hint = helpHint(cmd)
 	}
-	if c.wantsJSON() || !c.parsed && asksForJSON(args) {
+
+	if c.wantsJSON() || (!c.parsed && asksForJSON(c.args)) {
 		report.printJSON(c.err)
 	} else {
 		report.printText(c.err)

@@ -11,17 +11,20 @@ import (
 	"gossip/protocol"
 )
 
-// addProtocols adds a user's protocols to the catalog. It returns the names of the built-in ones that they replace.
+// addProtocols adds a user's protocols to the catalog. It returns the names of the built-in protocols that they
+// replace.
 func addProtocols(protocols []protocol.Protocol) (replaced []string, _ error) {
 	for _, p := range protocols {
 		row, err := scenario.DeclareProtocol(p)
 		if err != nil {
 			return nil, err
 		}
-		switch other, err := catalog.LookupProtocol(p.Name); {
-		case other.IsAdded:
+
+		existing, err := catalog.LookupProtocol(p.Name)
+		if existing.IsAdded {
 			return nil, fmt.Errorf("protocol %s is passed to cli.Main twice; give each one its own Name", p.Name)
-		case err == nil:
+		}
+		if err == nil {
 			replaced = append(replaced, p.Name)
 		}
 		catalog.Add(row)
@@ -29,15 +32,18 @@ func addProtocols(protocols []protocol.Protocol) (replaced []string, _ error) {
 	return replaced, nil
 }
 
-// warnOfPanic says if a user's protocol has ended a node of the network that the command has opened.
+// warnOfPanic warns if a panic in a user's protocol has ended a node of the network that the command has opened.
 func (c *cli) warnOfPanic() {
 	if !c.hasOpened.Load() || !catalog.HasAdded() {
 		return
 	}
-	if network, err := c.open(); err == nil {
-		if err := network.ProtocolPanic(); err != nil {
-			place, _, _ := strings.Cut(problem.HintOf(err), "\n")
-			c.noteUnlessJSON("warning: %s\n  %s", text.Printable(err.Error()), text.Printable(place))
-		}
+	network, err := c.open()
+	if err != nil {
+		return
+	}
+
+	if err := network.ProtocolPanic(); err != nil {
+		place, _, _ := strings.Cut(problem.HintOf(err), "\n")
+		c.noteUnlessJSON("warning: %s\n  %s", text.Printable(err.Error()), text.Printable(place))
 	}
 }

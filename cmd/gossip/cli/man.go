@@ -39,17 +39,21 @@ func runGenMan(c *cli, root *cobra.Command, dir string) error {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return fmt.Errorf("create the directory of the man pages: %w", err)
 	}
+
 	var result genManResult
 	for _, cmd := range commandTree(root) {
 		if cmd.Hidden || cmd.Name() == "help" {
 			continue
 		}
 		name := strings.ReplaceAll(cmd.CommandPath(), " ", "-")
-		if err := os.WriteFile(filepath.Join(dir, name+".1"), []byte(manPage(name, cmd)), 0o644); err != nil {
+		file := name + ".1"
+		content := manPage(name, cmd)
+		if err := os.WriteFile(filepath.Join(dir, file), []byte(content), 0o644); err != nil {
 			return fmt.Errorf("write a man page: %w", err)
 		}
-		result.Files = append(result.Files, name+".1")
+		result.Files = append(result.Files, file)
 	}
+
 	return c.print(result)
 }
 
@@ -60,17 +64,13 @@ func manPage(name string, cmd *cobra.Command) string {
 	if cmd.Runnable() {
 		text += "\n" + cmd.UsageString()
 	}
+
 	// A heading is in capitals, or it is a few words and a colon.
 	heading := regexp.MustCompile(`(?m)^([A-Z][A-Z ]+|[A-Z]\w*( \w+){0,2}:)$`)
 	text = heading.ReplaceAllStringFunc(roff(text), func(line string) string {
 		return ".SH " + strings.ToUpper(strings.TrimSuffix(line, ":")) + "\n.nf"
 	})
-	fallback := ""
-	for _, pair := range [][2]string{{"ő", "o"}, {"á", "a"}, {"ã", "a"}, {"é", "e"}, {"…", "..."}} {
-		if strings.Contains(text, roff(pair[0])) { // some devices of groff lack it
-			fallback += ".fchar " + roff(pair[0]) + " " + pair[1] + "\n"
-		}
-	}
+
 	return fmt.Sprintf(`.TH %s 1 "" "gossip %s" "gossip manual"
 %s.SH NAME
 %s \- %s
@@ -79,11 +79,23 @@ func manPage(name string, cmd *cobra.Command) string {
 %s
 .SH SEE ALSO
 gossip(1), gossip\-exit\-codes(1)
-`, roff(strings.ToUpper(name)), version.Number, fallback, roff(name), roff(cmd.Short), text)
+`, roff(strings.ToUpper(name)), version.Number, roffFallbacks(text), roff(name), roff(cmd.Short), text)
 }
 
-// roff escapes text for a man page: backslashes, hyphens, what would be a request at the beginning of a line,
-// and all that is not ASCII, which groff would read as Latin-1.
+// roffFallbacks returns the requests that define ASCII replacements for the special characters in escaped text. Some
+// output devices of groff lack these characters.
+func roffFallbacks(escaped string) (requests string) {
+	fallbacks := []struct{ char, ascii string }{{"ő", "o"}, {"á", "a"}, {"ã", "a"}, {"é", "e"}, {"…", "..."}}
+	for _, f := range fallbacks {
+		if strings.Contains(escaped, roff(f.char)) {
+			requests += ".fchar " + roff(f.char) + " " + f.ascii + "\n"
+		}
+	}
+	return requests
+}
+
+// roff escapes text for a man page. It escapes backslashes, hyphens, a leading period or apostrophe, which would make
+// its line a request, and all characters outside ASCII, which groff would read as Latin-1.
 func roff(text string) string {
 	text = strings.NewReplacer(`\`, `\e`, `-`, `\-`).Replace(text)
 	text = regexp.MustCompile(`[[:^ascii:]]`).ReplaceAllStringFunc(text, func(char string) string {

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"errors"
 
 	"github.com/spf13/cobra"
@@ -29,40 +30,48 @@ The metrics of simulations are a different set; see gossip help simulate-metrics
 		Example: "  gossip metrics\n  gossip metrics -o text | grep links_down",
 		Args:    wants(),
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			network, err := c.open()
-			if problem.KindOf(err) == problem.NotRunning {
-				err = problem.WithHint(err,
-					problem.HintOf(err)+"\nfor the metrics of simulations, see gossip help simulate-metrics")
-			}
-			if err != nil {
-				return err
-			}
-			if c.wantsJSON() {
-				nodes, err := network.Nodes(cmd.Context())
-				if err != nil {
-					return err
-				}
-				return c.printJSON(nodes)
-			}
-			dir, err := c.findStateDir()
-			if err != nil {
-				return err
-			}
-			if cmd.Flags().Changed("output") {
-				return exporter.Write(cmd.Context(), c.out, dir, c.network)
-			}
-			listener, err := nodecmd.Listen(cmd.Context(), addr)
-			if err != nil {
-				return err
-			}
-			c.printf("Serving metrics of network %s at http://%s/metrics\n", c.network, listener.Addr())
-			if err := c.flush(); err != nil {
-				return errors.Join(err, listener.Close())
-			}
-			return serve(cmd.Context(), listener, metricsMux(dir, c.network))
+			return runMetrics(cmd.Context(), c, addr, cmd.Flags().Changed("output"))
 		},
 	}
 	cmd.Flags().StringVar(&addr, "listen", "127.0.0.1:9464",
 		"`address` to serve the metrics on, as HOST:PORT; port 0 picks a free port")
 	return cmd
+}
+
+// runMetrics serves the metrics at addr, or prints them once if -o was given.
+func runMetrics(ctx context.Context, c *cli, addr string, hasOutputFlag bool) error {
+	network, err := c.open()
+	if problem.KindOf(err) == problem.NotRunning {
+		hint := problem.HintOf(err) + "\nfor the metrics of simulations, see gossip help simulate-metrics"
+		err = problem.WithHint(err, hint)
+	}
+	if err != nil {
+		return err
+	}
+
+	if c.wantsJSON() {
+		nodes, err := network.Nodes(ctx)
+		if err != nil {
+			return err
+		}
+		return c.printJSON(nodes)
+	}
+
+	dir, err := c.findStateDir()
+	if err != nil {
+		return err
+	}
+	if hasOutputFlag {
+		return exporter.Write(ctx, c.out, dir, c.network)
+	}
+
+	listener, err := nodecmd.Listen(ctx, addr)
+	if err != nil {
+		return err
+	}
+	c.printf("Serving metrics of network %s at http://%s/metrics\n", c.network, listener.Addr())
+	if err := c.flush(); err != nil {
+		return errors.Join(err, listener.Close())
+	}
+	return serve(ctx, listener, metricsMux(dir, c.network))
 }

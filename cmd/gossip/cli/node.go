@@ -54,6 +54,7 @@ With --open, it accepts any caller. GOSSIP_OPEN=1 has the same effect, but only 
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			o.Network = c.network
 			o.StateDir = c.stateDir
+
 			if err := preset.SetFlags(o.Settings); err != nil {
 				return err
 			}
@@ -62,14 +63,16 @@ With --open, it accepts any caller. GOSSIP_OPEN=1 has the same effect, but only 
 			return o.Run(cmd.Context(), c.err)
 		},
 	}
+
 	o.AddFlags(cmd.Flags())
 	cmd.Flags().Var(scenario.PresetVar(&preset.Preset), "preset",
 		"`name` of a real system whose protocol, membership and parameters to use; "+
 			"other flags override it; see gossip presets")
 	registerCompletions(cmd, map[string]completer{"preset": completePresets})
 	registerProtocolCompletions(cmd)
+
 	for _, name := range nodecmd.RequiredFlags() {
-		_ = cmd.MarkFlagRequired(name) // the flag is there
+		_ = cmd.MarkFlagRequired(name) // it fails only if the flag does not exist
 	}
 	settings.MarkEveryday(cmd.Flags(), "id", "listen", "peer")
 	return cmd

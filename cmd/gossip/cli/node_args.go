@@ -21,24 +21,29 @@ func (c *cli) nodeNames() (nodename.Table, error) {
 	if err != nil {
 		return nodename.Table{}, err
 	}
-	return statedir.NetworkDir{Root: stateDir.Path, Network: c.network, Warn: c.warnOnce}.ReadNames()
+	dir := statedir.NetworkDir{Root: stateDir.Path, Network: c.network, Warn: c.warnOnce}
+	return dir.ReadNames()
 }
 
-// withNodeNames parses an argument that may contain names. If there is no such network, it has no names.
+// withNodeNames calls parse with the node names of --network, and returns its result. If there is no such network,
+// parse gets an empty table.
 func withNodeNames[T any](c *cli, parse func(nodename.Table) (T, error)) (result T, _ error) {
 	names, err := c.nodeNames()
-	isMissing := errors.Is(err, fs.ErrNotExist)
-	if err != nil && !isMissing {
+	networkIsMissing := errors.Is(err, fs.ErrNotExist)
+	if err != nil && !networkIsMissing {
 		return result, err
 	}
-	if result, err = parse(names); err != nil && isMissing && problem.HintOf(err) == text.NodesHint {
+
+	result, err = parse(names)
+	if err != nil && networkIsMissing && problem.HintOf(err) == text.NodesHint {
 		err = problem.WithHint(err, fmt.Sprintf("names from a graph file need a running network, and there is "+
 			"none named %q\n%s", c.network, text.NodesHint))
 	}
 	return result, err
 }
 
-// parseNode returns the node that an argument names. It reads the state of the network only for a name.
+// parseNode returns the node that an argument names. It reads the state of the network only if the argument is
+// not an ID.
 func (c *cli) parseNode(arg string) (int, error) {
 	if id, err := text.ParseNode(arg); err == nil {
 		return id, nil
@@ -51,14 +56,21 @@ func (c *cli) parseNodeList(arg string) ([]int, error) {
 	return withNodeNames(c, func(names nodename.Table) ([]int, error) { return names.FindAll(arg) })
 }
 
-// parseNodes returns the nodes of several arguments. Each is a node, or else a list as for parseNodeList.
+// parseNodes returns the nodes of several arguments. Each argument is a node, or else a list as for parseNodeList.
 func (c *cli) parseNodes(args []string) (ids []int, _ error) {
 	for _, arg := range args {
-		id, err := c.parseNode(arg) // a name may contain a comma
-		listed := []int{id}
-		if err != nil && (strings.Contains(arg, ",") || strings.Contains(arg, "..")) {
-			listed, err = c.parseNodeList(arg)
+		// Try a single node first, because the name of a node may contain a comma.
+		id, err := c.parseNode(arg)
+		if err == nil {
+			ids = append(ids, id)
+			continue
 		}
+		looksLikeList := strings.Contains(arg, ",") || strings.Contains(arg, "..")
+		if !looksLikeList {
+			return nil, err
+		}
+
+		listed, err := c.parseNodeList(arg)
 		if err != nil {
 			return nil, err
 		}
@@ -69,9 +81,10 @@ func (c *cli) parseNodes(args []string) (ids []int, _ error) {
 
 // openNode returns the node that an argument names, and its network.
 func (c *cli) openNode(arg string) (id int, network *cluster.Network, err error) {
-	if id, err = c.parseNode(arg); err == nil {
-		network, err = c.open(id)
+	if id, err = c.parseNode(arg); err != nil {
+		return id, nil, err
 	}
+	network, err = c.open(id)
 	return id, network, err
 }
 
@@ -81,13 +94,14 @@ func cutTag(arg string) (nodes, tag string) {
 	return nodes, strings.TrimPrefix(arg[len(nodes):], ":")
 }
 
-// openAndChoose opens the network, and returns the nodes of an argument such as 3,7 or 30%, ascending, and
-// whether the seed has drawn them.
+// openAndChoose opens the network, and returns the nodes that an argument such as 3,7 or 30% selects, ascending.
+// isDrawn reports whether they were chosen at random, with the seed.
 func (c *cli) openAndChoose(nodes string, seed uint64) (_ *cluster.Network, ids []int, isDrawn bool, _ error) {
 	network, err := c.open()
 	if err != nil {
 		return nil, nil, false, err
 	}
+
 	rec := network.Record()
 	if ids, isDrawn, err = fault.ChooseNodes(nodes, rec.Names(), rec.IDs(), seed); err != nil {
 		return nil, nil, false, problem.AsUsage(err)

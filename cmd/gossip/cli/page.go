@@ -12,10 +12,10 @@ import (
 	"gossip/topology"
 )
 
-// printf prints a part of the result. Write errors are found by flush.
+// printf prints a part of the result. A write error is reported by the next flush.
 func (s *streams) printf(format string, args ...any) { fmt.Fprintf(s.out, format, args...) }
 
-// note prints a line to stderr: a hint, a warning or progress.
+// note prints a hint, a warning or progress as a line on stderr. It flushes the result first, to keep the order.
 func (c *cli) note(format string, args ...any) {
 	c.out.Flush() //nolint:errcheck // the last flush returns the error again
 	fmt.Fprintln(c.err, c.nameNetwork(fmt.Sprintf(format, args...)))
@@ -39,8 +39,8 @@ func (s *streams) printJSON(v any) error {
 	return err
 }
 
-// print prints a result as JSON or text. Text about a network has the colors of its drawings and the names of
-// its nodes, if its state is given.
+// print prints a result as JSON or text. For a result about a network, pass the network's record as the optional
+// argument; see page.
 func (c *cli) print(result interface{ WriteText(text.Page) error }, of ...record.Network) error {
 	if c.wantsJSON() {
 		return c.printJSON(result)
@@ -48,7 +48,8 @@ func (c *cli) print(result interface{ WriteText(text.Page) error }, of ...record
 	return result.WriteText(c.page(of...))
 }
 
-// page returns where a result is written as text, in color if the terminal shows colors.
+// page returns the writer for a result as text. It uses colors if the terminal shows them. With the optional record of
+// a network, nodes have the names from its graph file, and the same colors as in its drawings.
 func (c *cli) page(of ...record.Network) text.Page {
 	p := text.Page{Writer: c.out}
 	if c.flags != nil {
@@ -57,22 +58,25 @@ func (c *cli) page(of ...record.Network) text.Page {
 	for _, rec := range of {
 		p.Label = rec.File.Label
 	}
-	if !c.noColor && c.outTerminal && c.getenv("NO_COLOR") == "" && c.getenv("TERM") != "dumb" {
+
+	usesColor := !c.noColor && c.outTerminal && c.getenv("NO_COLOR") == "" && c.getenv("TERM") != "dumb"
+	if usesColor {
 		p.Painter = func(node int, label string) string { return render.ANSI(colorGroup(node, of...), label) }
 	}
 	return p
 }
 
-// colorGroup returns the group whose color a node has, in drawings and on the terminal.
+// colorGroup returns the group whose color a node has, in drawings and on the terminal. The record of the node's
+// network is optional.
 func colorGroup(id int, of ...record.Network) int {
 	group := record.NoGroup
-	for _, state := range of {
-		group = state.Group(id)
+	for _, rec := range of {
+		group = rec.Group(id)
 	}
 	return render.NodeGroup(id, group)
 }
 
-// noteUnlessJSON prints a note about something that JSON results have in a field.
+// noteUnlessJSON prints a note, except with -o json. Use it for facts that the JSON result has in a field.
 func (c *cli) noteUnlessJSON(format string, args ...any) {
 	if !c.wantsJSON() {
 		c.note(format, args...)
@@ -106,7 +110,7 @@ func (c *cli) noteMessagesLost(node int, lost bool) {
 	}
 }
 
-// noteDamage warns if something was wrong with the journal of a node.
+// noteDamage warns that the journal of a node was damaged, unless the description of the damage is empty.
 func (c *cli) noteDamage(node int, damage string) {
 	if damage != "" {
 		c.note("warning: the journal of %s%d was damaged: %s; "+
@@ -115,25 +119,26 @@ func (c *cli) noteDamage(node int, damage string) {
 	}
 }
 
-// noteGraphFile says how the graph differs from the file of the topology, such as in the IDs of its nodes.
+// noteGraphFile says how a graph differs from the file that it was read from, such as in the IDs of its nodes.
 func noteGraphFile(c *cli, file topology.FileInfo) {
 	if note := file.Note(); note != "" && !c.quiet {
 		c.noteUnlessJSON("note: %s", note)
 	}
 }
 
-// noteRandomSeed prints a seed that we chose.
+// noteRandomSeed prints a seed that was chosen at random, so that the user can repeat the command.
 func (c *cli) noteRandomSeed(seed uint64) {
 	c.noteUnlessJSON("seed: %d (repeat with --seed %d)", seed, seed)
 }
 
-// progress returns a function that shows progress on a terminal, in place of what it showed before. It writes
-// at most once in 100 ms, so that short work shows nothing. eraseProgress removes the text.
+// progress returns a function that shows a line of progress on a terminal, replacing the previous line. The function
+// writes at most once in 100 ms, so that short work shows nothing. eraseProgress removes the line.
 func (c *cli) progress() func(format string, args ...any) {
 	const pause = 100 * time.Millisecond
 	last := time.Now()
 	return func(format string, args ...any) {
-		if now := time.Now(); c.errTerminal && now.Sub(last) >= pause {
+		now := time.Now()
+		if c.errTerminal && now.Sub(last) >= pause {
 			last = now
 			c.eraseProgress()
 			fmt.Fprintf(c.err, format, args...)
@@ -141,19 +146,26 @@ func (c *cli) progress() func(format string, args ...any) {
 	}
 }
 
-// runProgress shows how many runs have ended, and how long the others will take.
+// runProgress returns a function that shows how many runs have ended, and estimates the time for the remaining runs.
 func (c *cli) runProgress() experiment.Progress {
-	show, started := c.progress(), time.Now()
+	show := c.progress()
+	started := time.Now()
 	return func(done, total int, running float64) {
-		words, elapsed := runsText(done, total, running), time.Since(started)
-		if made := float64(done) + running; made > 0 {
-			show("%s, %v left", words, time.Duration(float64(elapsed)/made*(float64(total)-made)).Round(time.Second))
+		status := runsText(done, total, running)
+		elapsed := time.Since(started)
+
+		completed := float64(done) + running // in runs, including the fractions of unfinished runs
+		if completed > 0 {
+			timePerRun := float64(elapsed) / completed
+			left := time.Duration(timePerRun * (float64(total) - completed))
+			show("%s, %v left", status, left.Round(time.Second))
 		} else {
-			show("%s, %v so far", words, elapsed.Round(time.Second))
+			show("%s, %v so far", status, elapsed.Round(time.Second))
 		}
 	}
 }
 
+// runsText formats the arguments of an experiment.Progress, as in "45%, 4 of 10 runs".
 func runsText(done, total int, running float64) string {
 	percent := int(100 * (float64(done) + running) / float64(max(total, 1)))
 	return fmt.Sprintf("%d%%, %s of %s", percent, text.Thousands(done), text.Count(total, "run"))
@@ -166,8 +178,9 @@ func (c *cli) eraseProgress() {
 	}
 }
 
-// noteNetwork says what was read for the latencies, also with JSON: it changes every result.
-func (c *cli) noteNetwork(notes ...string) {
+// noteEach prints each text as a note. It does so with -o json, too, because these notes affect how the results
+// must be read, as when they say which latencies were used.
+func (c *cli) noteEach(notes ...string) {
 	for _, note := range notes {
 		c.note("note: %s", text.Printable(note))
 	}

@@ -13,15 +13,16 @@ import (
 	"gossip/internal/files/textfile"
 )
 
-// maxPairLine is the longest line of set - that is read, in bytes. It has room to spare, so that a value that
-// is a little too long is refused with its size.
+// maxPairLine is the maximum length of an input line of "set -", in bytes. It is generous, so that a value that is
+// only a little too long is still read, and the error can give its size.
 const maxPairLine = 2 * crdt.MaxValue
 
 const pairHint = "each line must be a key, a space or tab, and a value of up to 64 KiB"
 
-// readPairs passes on each line of the input of set - as a write, until use fails.
+// readPairs parses each input line of "set -" as a write, and passes it to use. It stops at the first error.
 func readPairs(in io.Reader, use func(line int, w crdt.Write) error) error {
-	for lines := textfile.NewLines(in, maxPairLine); ; {
+	lines := textfile.NewLines(in, maxPairLine)
+	for {
 		line, err := lines.Next()
 		switch {
 		case errors.Is(err, io.EOF):
@@ -33,17 +34,18 @@ func readPairs(in io.Reader, use func(line int, w crdt.Write) error) error {
 			return problem.Usagef("read standard input: %v", cmp.Or(errors.Unwrap(err), err)).
 				WithHint("redirect a file (gossip set - <pairs) or use a pipe (echo color green | gossip set -)")
 		}
+
 		w, err := parsePair(lines.Number(), line)
-		if err == nil {
-			err = use(lines.Number(), w)
-		}
 		if err != nil {
+			return err
+		}
+		if err := use(lines.Number(), w); err != nil {
 			return err
 		}
 	}
 }
 
-// countPairs checks the input of set -, and returns the number of its writes.
+// countPairs checks the input of "set -", and returns the number of its writes.
 func countPairs(ctx context.Context, in io.Reader) (total int, _ error) {
 	err := readPairs(in, func(int, crdt.Write) error {
 		total++
@@ -61,6 +63,7 @@ func parsePair(number int, line string) (crdt.Write, error) {
 		}
 		return crdt.Write{}, err
 	}
+
 	w := crdt.Write{Op: crdt.Set, Key: line[:gap], Value: line[gap+1:]}
 	if err := w.Check(); err != nil {
 		return w, problem.Usagef("line %d: %v", number, err).WithHint(pairHint)

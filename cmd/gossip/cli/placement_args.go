@@ -21,13 +21,14 @@ import (
 	"gossip/internal/real/node"
 )
 
+// slicePort is the default port of a slice.
 const slicePort = "7400"
 
 // placementArgs are the flags that put a network on other machines.
 type placementArgs struct {
 	slices   []string
 	keyFile  string
-	engine   string
+	engine   string // the scheduler that --on names
 	job      record.Job
 	printJob bool
 }
@@ -38,9 +39,11 @@ func (p *placementArgs) addFlags(cmd *cobra.Command) {
 		"each must be running gossip slice", p.addSlices)
 	fs.StringVar(&p.keyFile, "key-file", "",
 		"`file` with the network key, for --slices (default: .keys/NETWORK in the state directory)")
+
 	fs.Func("on", "run the nodes on machines chosen by this `scheduler`; only nomad is supported, "+
 		"and it requires --hosts", func(name string) error {
-		if p.engine = name; name != "nomad" {
+		p.engine = name
+		if name != "nomad" {
 			return errors.New("it must be nomad; with another scheduler, run gossip slice and use --slices")
 		}
 		return nil
@@ -53,9 +56,10 @@ func (p *placementArgs) addFlags(cmd *cobra.Command) {
 	fs.Var(flags.Size(&p.job.MemoryBytes, 0), "host-memory",
 		"memory to reserve on each machine, for --on nomad, such as 2GiB; at least 10MiB "+
 			"(default: an estimate)")
-	fs.Lookup("host-memory").DefValue = "0" // the usage text says the default
+	fs.Lookup("host-memory").DefValue = "0" // the usage text describes the default
 	fs.BoolVar(&p.printJob, "print-job", false,
 		"with --on nomad, print the Nomad job as JSON instead of starting the network")
+
 	for _, local := range []string{"host", "open"} {
 		markExclusive(cmd, "slices", "on", local)
 	}
@@ -80,7 +84,7 @@ func (p *placementArgs) addSlices(list string) error {
 	return nil
 }
 
-// parse checks that the flags go together.
+// parse checks that the flags fit together, and returns the placement that they describe.
 func (p *placementArgs) parse(c *cli, given func(flag string) bool) (cluster.Placement, error) {
 	none := cluster.Placement{}
 	for _, name := range []string{"hosts", "node-pool", "program", "host-memory", "print-job"} {
@@ -88,6 +92,7 @@ func (p *placementArgs) parse(c *cli, given func(flag string) bool) (cluster.Pla
 			return none, problem.Usagef("--%s requires --on nomad", name).WithHint("gossip help slice")
 		}
 	}
+
 	switch {
 	case given("key-file") && p.slices == nil:
 		return none, problem.Usagef("--key-file requires --slices").
@@ -99,6 +104,7 @@ func (p *placementArgs) parse(c *cli, given func(flag string) bool) (cluster.Pla
 	case p.slices == nil:
 		return none, nil
 	}
+
 	dir, err := c.findStateDir()
 	if err != nil {
 		return none, err
@@ -107,6 +113,7 @@ func (p *placementArgs) parse(c *cli, given func(flag string) bool) (cluster.Pla
 	return cluster.Placement{Slices: p.slices, KeyFile: keyFile}, err
 }
 
+// printJob prints the Nomad job that would start a network, for --print-job.
 func printJob(ctx context.Context, c *cli, dir cluster.StateDir, o cluster.StartOptions) error {
 	job, err := dir.PrintJob(ctx, o)
 	if err != nil {

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"fmt"
 
 	"github.com/spf13/cobra"
@@ -20,9 +21,14 @@ type plotResult struct {
 	Edges   int    `json:"edges"`
 }
 
+// plotOptions are the flags of plot.
+type plotOptions struct {
+	message string // the ID or text of the message whose spread is drawn; empty for the topology alone
+	header  headings
+}
+
 func newPlotCommand(c *cli) *cobra.Command {
-	var message string
-	var header headings
+	var opts plotOptions
 	cmd := &cobra.Command{
 		Use:        "plot [FILE]",
 		Short:      "Plot the network, or how a message spread",
@@ -53,70 +59,93 @@ such a file.
   gossip plot -N demo demo.gexf`,
 		Args: wants("[file]"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			target := plotFlag(plotDefault)
-			if len(args) > 0 {
-				if err := target.Set(args[0]); err != nil {
-					return problem.Usagef("FILE is empty: %v", err).
-						WithHint("omit FILE to write <network>.svg")
-				}
-			}
-			file, err := target.graphFile(c.network)
+			file, err := opts.parse(c, args)
 			if err != nil {
 				return err
 			}
-			if message != "" && file.export != "" {
-				return problem.Usagef("--message requires an image format, but %q is graph data", file.path).
-					WithHint("use .svg, .png or .pdf, or export the tree with gossip trace MESSAGE -o dot")
-			}
-			if header != (headings{}) && file.export != "" {
-				return problem.Usagef("--title and --subtitle require an image format, but %q is graph data",
-					file.path).WithHint("use .svg, .png or .pdf")
-			}
-			network, err := c.open()
-			if err != nil {
-				return err
-			}
-			graph, stalled, err := network.Graph(cmd.Context())
-			if err != nil {
-				return err
-			}
-			options := render.Options{Hollow: stalled}
-			if message != "" {
-				traced, err := observe.Trace(cmd.Context(), network, message)
-				if err != nil {
-					return err
-				}
-				options = spreadOptions(traced, network.Record().Names())
-			}
-			options.Title, options.Subtitle = header.title.or(options.Title), header.subtitle.or(options.Subtitle)
-			options.Warn = c.warnOnce
-			if err := file.save(network.Record(), graph, options); err != nil {
-				return err
-			}
-			if c.wantsJSON() {
-				return c.printJSON(plotResult{c.network, file.path, graph.Len(), graph.EdgeCount()})
-			}
-			c.printf("Gossip network plotted to %s (%s, %s)\n", text.Printable(file.path),
-				text.Amount(graph.Len(), "node"), text.Amount(graph.EdgeCount(), "edge"))
-			return nil
+			return runPlot(cmd.Context(), c, opts, file)
 		},
-		ValidArgsFunction: completeFirst(completeFiles(graphFileEndings()...)),
+		ValidArgsFunction: completeByPosition(completeFiles(graphFileEndings()...)),
 	}
-	cmd.Flags().Var(flags.Text(&message, "", "a message ID or text"), "message",
+
+	cmd.Flags().Var(flags.Text(&opts.message, "", "a message ID or text"), "message",
 		"plot how this `message` spread, given by its ID or its text")
-	header.addFlags(cmd.Flags())
+	opts.header.addFlags(cmd.Flags())
 	return cmd
 }
 
-// spreadOptions say how to draw the way of a message.
-func spreadOptions(t observe.Traced, names nodename.Table) render.Options {
-	o, last := render.Options{Deliveries: make(map[int]render.Delivery), LastHop: t.LDH}, observe.Moment{}
-	for _, d := range t.Deliveries {
-		o.Deliveries[d.Node], last = render.Delivery{From: d.From, Hop: d.Hop}, d.Moment
+// parse returns the file that the arguments name, and checks that the flags fit its format.
+func (o plotOptions) parse(c *cli, args []string) (graphFile, error) {
+	target := plotFlag(plotDefault)
+	if len(args) > 0 {
+		if err := target.Set(args[0]); err != nil {
+			return graphFile{}, problem.Usagef("FILE is empty: %v", err).WithHint("omit FILE to write <network>.svg")
+		}
 	}
-	o.Title = fmt.Sprintf(`"%s" from node %s`, text.Printable(text.Excerpt(t.Text, 200)),
-		text.Page{Label: names.Label}.Node(t.Origin))
+	file, err := target.graphFile(c.network)
+	if err != nil {
+		return file, err
+	}
+
+	isExport := file.export != ""
+	if isExport && o.message != "" {
+		return file, problem.Usagef("--message requires an image format, but %q is graph data", file.path).
+			WithHint("use .svg, .png or .pdf, or export the tree with gossip trace MESSAGE -o dot")
+	}
+	if isExport && o.header != (headings{}) {
+		return file, problem.Usagef("--title and --subtitle require an image format, but %q is graph data", file.path).
+			WithHint("use .svg, .png or .pdf")
+	}
+	return file, nil
+}
+
+func runPlot(ctx context.Context, c *cli, opts plotOptions, file graphFile) error {
+	network, err := c.open()
+	if err != nil {
+		return err
+	}
+	graph, stalled, err := network.Graph(ctx)
+	if err != nil {
+		return err
+	}
+
+	drawing := render.Options{Hollow: stalled}
+	if opts.message != "" {
+		traced, err := observe.Trace(ctx, network, opts.message)
+		if err != nil {
+			return err
+		}
+		drawing = spreadOptions(traced, network.Record().Names())
+	}
+	drawing.Title = opts.header.title.or(drawing.Title)
+	drawing.Subtitle = opts.header.subtitle.or(drawing.Subtitle)
+	drawing.Warn = c.warnOnce
+	if err := file.save(network.Record(), graph, drawing); err != nil {
+		return err
+	}
+
+	if c.wantsJSON() {
+		result := plotResult{Network: c.network, File: file.path, Nodes: graph.Len(), Edges: graph.EdgeCount()}
+		return c.printJSON(result)
+	}
+	c.printf("Gossip network plotted to %s (%s, %s)\n", text.Printable(file.path),
+		text.Amount(graph.Len(), "node"), text.Amount(graph.EdgeCount(), "edge"))
+	return nil
+}
+
+// spreadOptions returns the options for a drawing that shows how a message spread.
+func spreadOptions(t observe.Traced, names nodename.Table) render.Options {
+	o := render.Options{Deliveries: make(map[int]render.Delivery), LastHop: t.LDH}
+	var lastDelivery observe.Moment
+	for _, d := range t.Deliveries {
+		o.Deliveries[d.Node] = render.Delivery{From: d.From, Hop: d.Hop}
+		lastDelivery = d.Moment
+	}
+
+	excerpt := text.Printable(text.Excerpt(t.Text, 200))
+	origin := text.Page{Label: names.Label}.Node(t.Origin)
+	o.Title = fmt.Sprintf(`"%s" from node %s`, excerpt, origin)
 	o.Subtitle = fmt.Sprintf("Reached %d of %s in %s, %s", t.Reached, text.Amount(t.Nodes, "node"),
-		text.Amount(t.LDH, "hop"), text.ShortTime(last.At()))
+		text.Amount(t.LDH, "hop"), text.ShortTime(lastDelivery.At()))
 	return o
 }

@@ -17,9 +17,9 @@ type presetResult struct {
 	Topology   string            `json:"topology"`
 	Protocol   string            `json:"protocol"`
 	Membership string            `json:"membership"`
-	Settings   map[string]string `json:"settings"` // all flags that it sets, by name
+	Settings   map[string]string `json:"settings"` // all flags that the preset sets, by name
 	Params     map[string]string `json:"params"`
-	Scenario   string            `json:"scenario"` // the text of the file
+	Scenario   string            `json:"scenario"` // the preset as the text of a scenario file
 }
 
 type presetList []presetResult
@@ -54,20 +54,28 @@ topology, the command adapts the topology and prints a note. A preset never sets
 				}
 				return c.print(list)
 			}
+
 			p, err := scenario.LookupPreset(args[0])
 			if err != nil {
 				return err
 			}
 			return c.print(newPresetResult(p))
 		},
-		ValidArgsFunction: completeFirst(completePresets),
+		ValidArgsFunction: completeByPosition(completePresets),
 	}
 }
 
 func newPresetResult(p scenario.Preset) presetResult {
-	return presetResult{Name: p.Name, Summary: p.Summary, Topology: p.Topology, Protocol: p.Flag("protocol"),
+	return presetResult{
+		Name:       p.Name,
+		Summary:    p.Summary,
+		Topology:   p.Topology,
+		Protocol:   p.Flag("protocol"),
 		Membership: cmp.Or(p.Flag("membership"), catalog.Static),
-		Settings:   param.ByName(p.Flags), Params: param.ByName(p.Params), Scenario: p.Text}
+		Settings:   param.ByName(p.Flags),
+		Params:     param.ByName(p.Params),
+		Scenario:   p.Text,
+	}
 }
 
 func (l presetList) WriteText(p text.Page) error {

@@ -15,17 +15,19 @@ import (
 
 func registerProtocolCompletions(cmd *cobra.Command) {
 	registerCompletions(cmd, map[string]completer{
-		"protocol": completeProtocols, "membership": completeMemberships, "param": completeParams,
+		"protocol":   completeProtocols,
+		"membership": completeMemberships,
+		"param":      completeParams,
 	})
 }
 
-// noteAdaptations says which parameters do not have the given value, or their default, and which the real
-// system refuses.
+// noteAdaptations prints a note for each parameter whose given or default value was changed, and for the values that
+// the real system would refuse.
 func (c *cli) noteAdaptations(protocol *gossip.Protocol) {
 	for _, a := range protocol.Adaptations() {
-		c.noteNetwork(a.String())
+		c.noteEach(a.String())
 	}
-	c.noteNetwork(protocol.ParamNotes()...)
+	c.noteEach(protocol.ParamNotes()...)
 }
 
 func completeProtocols(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
@@ -44,31 +46,31 @@ func completeMemberships(*cobra.Command, []string, string) ([]cobra.Completion, 
 	return words, cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveKeepOrder
 }
 
-// completeParams offers the parameters of the chosen protocol and membership, and after the = values.
+// completeParams offers the parameters of the chosen protocol and membership. After NAME=, it offers the values of
+// that parameter.
 func completeParams(cmd *cobra.Command, _ []string, word string) (
 	[]cobra.Completion, cobra.ShellCompDirective) {
-	name, _, chosen := strings.Cut(word, "=")
-	given, _ := cmd.Flag("param").Value.(*flags.Params)
+	const directive = cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveKeepOrder
 	var words []cobra.Completion
-	for _, p := range chosenParams(cmd) {
-		if !chosen {
-			if !given.Has(p.Name) {
-				words = append(words, cobra.CompletionWithDesc(p.Name+"=", p.Doc))
+
+	if name, _, hasName := strings.Cut(word, "="); hasName {
+		for _, p := range chosenParams(cmd) {
+			if p.Name == name {
+				for _, value := range offeredValues(p) {
+					words = append(words, name+"="+value)
+				}
 			}
-			continue
 		}
-		if p.Name != name {
-			continue
-		}
-		for _, value := range offeredValues(p) {
-			words = append(words, name+"="+value)
+		return words, directive
+	}
+
+	given, _ := cmd.Flag("param").Value.(*flags.Params)
+	for _, p := range chosenParams(cmd) {
+		if !given.Has(p.Name) {
+			words = append(words, cobra.CompletionWithDesc(p.Name+"=", p.Doc))
 		}
 	}
-	directive := cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveKeepOrder
-	if !chosen {
-		directive |= cobra.ShellCompDirectiveNoSpace
-	}
-	return words, directive
+	return words, directive | cobra.ShellCompDirectiveNoSpace
 }
 
 // chosenParams returns the parameters of the protocols and memberships that the flags or their preset select.
@@ -80,6 +82,7 @@ func chosenParams(cmd *cobra.Command) (params []param.Param) {
 			}
 		}
 	}
+
 	for _, name := range chosenNames(cmd, "protocol") {
 		if info, err := catalog.LookupProtocol(name); err == nil {
 			add(info.AllParams())
@@ -93,15 +96,17 @@ func chosenParams(cmd *cobra.Command) (params []param.Param) {
 	return params
 }
 
-// chosenNames returns the list in a flag. Unless the flag was given, a preset that sets it counts.
+// chosenNames returns the comma-separated names in a flag. If the flag was not given, the preset's value replaces the
+// default.
 func chosenNames(cmd *cobra.Command, flagName string) []string {
 	flag := cmd.Flag(flagName)
 	if flag == nil {
 		return nil
 	}
+
 	list := flag.Value.String()
 	if presetFlag := cmd.Flag("preset"); presetFlag != nil && !flag.Changed {
-		preset, _ := scenario.LookupPreset(presetFlag.Value.String()) // without one, it sets nothing
+		preset, _ := scenario.LookupPreset(presetFlag.Value.String()) // without a preset, the result sets no flags
 		list = cmp.Or(preset.Flag(flagName), list)
 	}
 	return strings.Split(list, ",")

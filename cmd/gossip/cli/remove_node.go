@@ -14,20 +14,20 @@ import (
 type removeNodeResult struct {
 	Node         int           `json:"node"`             // the first of Nodes
 	Nodes        []int         `json:"nodes"`            // the removed nodes, ascending
-	Neighbors    []int         `json:"neighbors"`        // the remaining nodes that had one of them as a peer
-	NotInformed  []int         `json:"untold"`           // neighbors that are dead or did not reply
+	Neighbors    []int         `json:"neighbors"`        // the remaining nodes that had a removed node as a peer
+	NotInformed  []int         `json:"untold"`           // the neighbors that are dead or did not reply
 	Rewire       *rewireResult `json:"rewire,omitempty"` // what --rewire changed
-	Components   [][]int       `json:"components"`       // the parts of the remaining network
+	Components   [][]int       `json:"components"`       // the connected components of the remaining network
 	Stopped      bool          `json:"stopped"`          // no live node remained, so the network was stopped
-	MessagesLost bool          `json:"forsaken"`         // no peer took the messages of a node, so some are lost
+	MessagesLost bool          `json:"forsaken"`         // a removed node could not hand over its messages to a peer
 }
 
 // rewireResult is a topology.Plan as JSON.
 type rewireResult struct {
-	Add        [][2]int `json:"add"`
-	Remove     [][2]int `json:"remove"` // always empty, but part of the JSON form
-	Unrestored []int    `json:"unrestored"`
-	Raised     []int    `json:"raised"`
+	Add        [][2]int `json:"add"`        // the new links, as pairs of node IDs
+	Remove     [][2]int `json:"remove"`     // always empty, but part of the JSON form
+	Unrestored []int    `json:"unrestored"` // the nodes whose lost peer was not replaced
+	Raised     []int    `json:"raised"`     // the nodes that got an extra peer to keep the network connected
 }
 
 func (r removeNodeResult) WriteText(p text.Page) error {
@@ -68,13 +68,14 @@ locate. If a node has missed the removal and still lists these tokens, run the c
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode),
 		Example: "  gossip remove-node 9\n  gossip remove-node 3 5 9..12\n  gossip remove-node 9 --rewire",
 		Args: func(cmd *cobra.Command, args []string) error {
-			return wants("a node ID")(cmd, args[:min(len(args), 1)])
+			return wants("a node ID")(cmd, args[:min(len(args), 1)]) // any number of further nodes may follow
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return runRemoveNode(cmd.Context(), c, args, opts)
 		},
 		ValidArgsFunction: c.completeNodes,
 	}
+
 	cmd.Flags().BoolVar(&opts.Rewire, "rewire", false, "link the peers of each removed node to each other")
 	return cmd
 }
@@ -89,7 +90,7 @@ func runRemoveNode(ctx context.Context, c *cli, args []string, opts cluster.Remo
 		return err
 	}
 
-	before := network.Record() // it still has the colors of the nodes
+	before := network.Record() // the result needs the colors of the nodes that are about to be removed
 	report, removeErr := network.RemoveNodes(ctx, ids, opts)
 	if len(report.Removed) == 0 {
 		return removeErr
@@ -110,10 +111,15 @@ func newRemoveNodeResult(report cluster.Removals, opts cluster.RemoveOptions) re
 		Stopped:      report.Stopped,
 		MessagesLost: len(report.WithLostMessages) > 0,
 	}
+
 	if opts.Rewire {
 		plan := report.Plan
-		r.Rewire = &rewireResult{text.OrEmpty(plan.Add), [][2]int{}, text.OrEmpty(plan.Unrestored),
-			text.OrEmpty(plan.Raised)}
+		r.Rewire = &rewireResult{
+			Add:        text.OrEmpty(plan.Add),
+			Remove:     [][2]int{},
+			Unrestored: text.OrEmpty(plan.Unrestored),
+			Raised:     text.OrEmpty(plan.Raised),
+		}
 	}
 	return r
 }
@@ -128,12 +134,14 @@ func (c *cli) noteRemoval(report cluster.Removals) {
 		c.noteUnlessJSON("warning: %s dead or not responding, and may still list %s",
 			text.NodesAre(report.NotInformed), removed)
 	}
+
 	if unrestored := report.Plan.Unrestored; len(unrestored) > 0 {
 		c.noteUnlessJSON("note: %s lost a peer that --rewire could not replace", text.Nodes(unrestored))
 	}
 	if raised := report.Plan.Raised; len(raised) > 0 {
 		c.noteUnlessJSON("note: %s gained an extra peer to keep the network connected", text.Nodes(raised))
 	}
+
 	for _, id := range report.WithLostMessages {
 		c.noteMessagesLost(id, true)
 	}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"net/url"
 	"os"
 	"slices"
@@ -33,7 +34,7 @@ type replayOptions struct {
 	file        string
 	plain       bool
 	page        pageFlags
-	from, until string // "" for the start and the end
+	from, until string // the values of --from and --until; empty for the start and the end of the trace
 	nodes       []string
 	message     int
 }
@@ -69,8 +70,9 @@ A trace that was modified or truncated is reported as an error.
 			}
 			return runReplay(cmd.Context(), c, &opts)
 		},
-		ValidArgsFunction: completeFirst(completeFiles()),
+		ValidArgsFunction: completeByPosition(completeFiles()),
 	}
+
 	fs := cmd.Flags()
 	fs.BoolVar(&opts.plain, "plain", false, "print the events as text instead of opening the web UI")
 	fs.Var(flags.Text(&opts.from, "", "a time or a round number"), "from",
@@ -88,14 +90,18 @@ A trace that was modified or truncated is reported as an error.
 
 func runReplay(ctx context.Context, c *cli, opts *replayOptions) error {
 	opts.nodes = slices.DeleteFunc(opts.nodes, func(list string) bool { return list == "" })
+
 	file, err := openTrace(ctx, opts.file)
 	if err != nil {
 		return err
 	}
 	defer file.Close()
-	defer context.AfterFunc(ctx, func() {
+
+	stop := context.AfterFunc(ctx, func() {
 		file.SetReadDeadline(time.Now()) //nolint:errcheck // only pipes have deadlines, and only they block
-	})()
+	})
+	defer stop()
+
 	err = showTrace(ctx, c, file, opts)
 	if err != nil && ctx.Err() != nil {
 		return ctx.Err()
@@ -119,7 +125,7 @@ func openTrace(ctx context.Context, path string) (*os.File, error) {
 	return file, nil
 }
 
-// showTrace opens the page or prints text. What only the text can do asks for text.
+// showTrace shows a trace in the web UI, or prints it.
 func showTrace(ctx context.Context, c *cli, file *os.File, opts *replayOptions) error {
 	info, err := file.Stat()
 	if err != nil {
@@ -129,35 +135,46 @@ func showTrace(ctx context.Context, c *cli, file *os.File, opts *replayOptions) 
 		return problem.Usagef("%s is a directory", opts.file).
 			WithHint("give a trace file written by gossip simulate --trace or gossip judge --trace")
 	}
-	onPage := opts.page.given() || c.outTerminal && !c.wantsJSON()
-	if opts.plain || opts.from+opts.until != "" || len(opts.nodes) > 0 || opts.message != 1 {
-		onPage = false
-	}
+
 	if info.Mode().IsRegular() { // a pipe can be read only once
 		header, err := checkTrace(ctx, file)
 		if err != nil {
 			return err
 		}
-		if onPage && suitsWebUI(header) {
+		if opts.wantsWebUI(c) && suitsWebUI(header) {
 			return opts.page.open(ctx, c, web.Options{Trace: opts.file}, url.Values{"show": {"replay"}})
 		}
 	}
 	return replayPlain(ctx, c, file, opts)
 }
 
-// suitsWebUI reports whether a trace has messages, or a membership whose failure detection the web UI can show.
-// That shows nothing of an aggregation.
-func suitsWebUI(h trace.Header) bool {
-	protocol, err := catalog.LookupProtocol(h.Protocol)
-	return h.Messages > 0 || h.Membership != "" && err == nil && protocol.SpreadsMessages()
+// wantsWebUI reports whether the flags and the terminal call for the web UI. A flag that only the text output
+// supports selects text.
+func (o *replayOptions) wantsWebUI(c *cli) bool {
+	hasFilter := o.from != "" || o.until != "" || len(o.nodes) > 0
+	if o.plain || hasFilter || o.message != 1 {
+		return false
+	}
+	return o.page.given() || (c.outTerminal && !c.wantsJSON())
 }
 
-// checkTrace fails if a trace was changed or cut off. Otherwise it goes back to its beginning.
+// suitsWebUI reports whether a trace has messages, or a membership whose failure detection the web UI can show.
+// The view of failure detection shows nothing of an aggregation, so the protocol must be one that spreads messages.
+func suitsWebUI(h trace.Header) bool {
+	if h.Messages > 0 {
+		return true
+	}
+	protocol, err := catalog.LookupProtocol(h.Protocol)
+	return h.Membership != "" && err == nil && protocol.SpreadsMessages()
+}
+
+// checkTrace reads a whole trace, and fails if it was modified or truncated. Otherwise it rewinds the file.
 func checkTrace(ctx context.Context, file io.ReadSeeker) (trace.Header, error) {
 	reader, err := trace.NewReader(file)
 	if err != nil {
 		return trace.Header{}, err
 	}
+
 	for err == nil && ctx.Err() == nil {
 		err = reader.Skip()
 	}
@@ -167,7 +184,7 @@ func checkTrace(ctx context.Context, file io.ReadSeeker) (trace.Header, error) {
 	return reader.Header(), cmp.Or(ctx.Err(), err)
 }
 
-// nodeIDs reads the values of --node.
+// nodeIDs returns the nodes that the values of --node name.
 func (o *replayOptions) nodeIDs(h *trace.Header) (nodes []gossip.NodeID, err error) {
 	for _, list := range o.nodes {
 		if h.Judged != nil {
@@ -175,13 +192,15 @@ func (o *replayOptions) nodeIDs(h *trace.Header) (nodes []gossip.NodeID, err err
 				return nil, err
 			}
 		}
+
 		ids, err := h.FindAll(list)
-		if problem.HintOf(err) == text.NodesHint { // there is no network to list
+		if problem.HintOf(err) == text.NodesHint { // that hint is about a running network, and a replay has none
 			err = problem.WithHint(err, fmt.Sprintf("the node IDs of this trace are 1 to %d", h.NumNodes))
 		}
 		if err != nil {
 			return nil, problem.AsUsage(err)
 		}
+
 		for _, id := range ids {
 			if id > h.NumNodes {
 				return nil, problem.Usagef("--node %d: node IDs range from 1 to %d", id, h.NumNodes)
@@ -195,26 +214,26 @@ func (o *replayOptions) nodeIDs(h *trace.Header) (nodes []gossip.NodeID, err err
 // replayWindow says which records are printed.
 type replayWindow struct {
 	from, until time.Duration
-	nodes       []gossip.NodeID // nil for all
+	nodes       []gossip.NodeID // nil for all nodes
 }
 
-// window reads the filters, and checks them against the trace.
+// window parses --from, --until and --node, and checks them and --message against the trace.
 func (o *replayOptions) window(h *trace.Header) (w replayWindow, err error) {
-	w = replayWindow{until: 1<<63 - 1}
-	for _, flag := range []struct {
-		name, text string
-		to         *time.Duration
-	}{{"--from", o.from, &w.from}, {"--until", o.until, &w.until}} {
-		if flag.text == "" {
-			continue
+	w = replayWindow{until: math.MaxInt64}
+	if o.from != "" {
+		if w.from, err = parseTraceTime(h, o.from); err != nil {
+			return w, problem.Usagef("--from: %v", err)
 		}
-		if *flag.to, err = parseTraceTime(h, flag.text); err != nil {
-			return w, problem.Usagef("%s: %v", flag.name, err)
+	}
+	if o.until != "" {
+		if w.until, err = parseTraceTime(h, o.until); err != nil {
+			return w, problem.Usagef("--until: %v", err)
 		}
 	}
 	if w.from > w.until {
 		return w, problem.Usagef("--from %s is after --until %s", o.from, o.until)
 	}
+
 	if w.nodes, err = o.nodeIDs(h); err != nil {
 		return w, err
 	}
@@ -225,16 +244,18 @@ func (o *replayOptions) window(h *trace.Header) (w replayWindow, err error) {
 	return w, nil
 }
 
-// parseTraceTime reads a time that the user typed: a round of a synchronous run, or else a duration.
+// parseTraceTime parses a time that the user typed: a round number if the run is synchronous, or else a duration.
 func parseTraceTime(h *trace.Header, text string) (time.Duration, error) {
 	if h.Synchronous {
+		const maxTime = 1 << 62 // in nanoseconds; the limit keeps the time of the round from overflowing
 		digits, ok := param.NormalizeInteger(text)
 		round, err := strconv.ParseInt(digits, 10, 64)
-		if !ok || err != nil || round < 0 || round > (1<<62)/h.RoundNS {
+		if !ok || err != nil || round < 0 || round > maxTime/h.RoundNS {
 			return 0, fmt.Errorf("%q must be a round number, because the run is synchronous", text)
 		}
 		return time.Duration(round * h.RoundNS), nil
 	}
+
 	d, err := time.ParseDuration(text)
 	if err != nil || d < 0 {
 		return 0, fmt.Errorf("%q must be a time since the start, like 12ms or 1.5s", text)
@@ -242,6 +263,7 @@ func parseTraceTime(h *trace.Header, text string) (time.Duration, error) {
 	return d, nil
 }
 
+// includes reports whether a record is printed. It ignores until, because the caller stops reading there.
 func (w *replayWindow) includes(r *trace.ParsedRecord) bool {
 	if r.At < w.from {
 		return false
@@ -261,45 +283,54 @@ func replayPlain(ctx context.Context, c *cli, in io.Reader, opts *replayOptions)
 	if err != nil {
 		return err
 	}
+
 	lines := replayLines{cli: c, header: &header, page: c.page(), tally: newReplayTally(opts.message, &header)}
 	lines.page.Label = header.Label
 	if header.Judged != nil {
 		lines.judged = newJudgedText(&header, lines.page)
 	}
+
 	if c.wantsJSON() {
 		if err := lines.printHeader(reader.HeaderLine()); err != nil {
 			return err
 		}
 	}
+
+	return lines.printRecords(ctx, reader, &w)
+}
+
+// printRecords prints the records in the window, and then the summary.
+func (l *replayLines) printRecords(ctx context.Context, reader *trace.Reader, w *replayWindow) error {
 	for {
 		record, err := reader.Next()
 		switch {
 		case errors.Is(err, io.EOF):
-			lines.printNotes(w.until, &w)
+			l.printNotes(w.until, w)
 			end := reader.End()
-			return lines.finish(&end)
+			return l.finish(&end)
 		case err != nil:
-			c.out.Flush() //nolint:errcheck // the last flush returns the error again
+			l.out.Flush() //nolint:errcheck // the last flush returns the error again
 			return err
 		case record.At > w.until:
-			lines.printNotes(w.until, &w)
-			return lines.finish(nil)
+			l.printNotes(w.until, w)
+			return l.finish(nil)
 		}
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
-		lines.printNotes(record.At, &w)
-		lines.tally.add(record)
+
+		l.printNotes(record.At, w)
+		l.tally.add(record)
 		if !w.includes(record) {
 			continue
 		}
-		if err := lines.print(record); err != nil {
+		if err := l.print(record); err != nil {
 			return err
 		}
 	}
 }
 
-// replayLines prints records.
+// replayLines prints the records of a trace, one per line.
 type replayLines struct {
 	*cli
 	header *trace.Header
@@ -308,8 +339,8 @@ type replayLines struct {
 	judged *judgedText // nil for a simulation
 }
 
-// printHeader prints the first line unchanged, so that its hash still matches, unless that could control a
-// terminal.
+// printHeader prints the first line of the trace unchanged, so that the hash of the trace still matches. If the line
+// has characters that could control a terminal, it prints the header encoded anew.
 func (l *replayLines) printHeader(line []byte) error {
 	if content := strings.TrimSuffix(string(line), "\n"); text.Printable(content) != content {
 		return l.printJSON(l.header)
@@ -323,6 +354,7 @@ func (l *replayLines) print(r *trace.ParsedRecord) error {
 		_, err := l.out.Write(r.Raw)
 		return err
 	}
+
 	var description string
 	if l.judged != nil {
 		description = l.judged.record(r)
@@ -333,15 +365,19 @@ func (l *replayLines) print(r *trace.ParsedRecord) error {
 	return nil
 }
 
-// printNotes prints the notes up to a time that are in the window and have not been printed.
+// printNotes prints the pending notes of a judged run up to the time until, except those outside the window.
 func (l *replayLines) printNotes(until time.Duration, w *replayWindow) {
 	if l.judged == nil || l.wantsJSON() {
 		return
 	}
+
 	isSelected := func(node int) bool { return slices.Contains(w.nodes, gossip.NodeID(node)) }
-	for j := l.judged; len(j.notes) > 0 && j.notes[0].at <= until; j.notes = j.notes[1:] {
-		if note := j.notes[0]; note.at >= w.from &&
-			(w.nodes == nil || slices.ContainsFunc(note.nodes, isSelected)) {
+	for len(l.judged.notes) > 0 && l.judged.notes[0].at <= until {
+		note := l.judged.notes[0]
+		l.judged.notes = l.judged.notes[1:]
+
+		hasSelectedNode := w.nodes == nil || slices.ContainsFunc(note.nodes, isSelected)
+		if note.at >= w.from && hasSelectedNode {
 			l.printEvent(note.at, 0, note.text)
 		}
 	}
@@ -351,17 +387,19 @@ func (l *replayLines) printEvent(at time.Duration, round int64, description stri
 	l.printf("%14s  %s\n", traceTime(l.header, at, round), description)
 }
 
-// finish prints the summary; as JSON, it prints the last line of the trace. end is nil if that was not read.
+// finish prints the summary, or with -o json the last line of the trace. end is nil if the trace was not read to its
+// end.
 func (l *replayLines) finish(end *trace.Footer) error {
-	if !l.wantsJSON() {
-		l.printf("\n")
-		if l.judged != nil {
-			return l.judged.summary(l.tally, end).Write(l.out)
+	if l.wantsJSON() {
+		if end != nil {
+			l.out.Write(end.Line()) //nolint:errcheck // the last flush returns the error again
 		}
-		return l.tally.table(l.header, end).Write(l.out)
+		return nil
 	}
-	if end != nil {
-		l.out.Write(end.Line()) //nolint:errcheck // the last flush returns the error again
+
+	l.printf("\n")
+	if l.judged != nil {
+		return l.judged.summary(l.tally, end).Write(l.out)
 	}
-	return nil
+	return l.tally.table(l.header, end).Write(l.out)
 }

@@ -15,12 +15,12 @@ import (
 	"gossip/internal/model/trace"
 )
 
-// judgedText describes the records of a judged run, which follow one value.
+// judgedText describes the records of a judged run. The trace of such a run follows one value.
 type judgedText struct {
 	header *trace.Header
 	page   text.Page
-	value  string       // such as "value 1000003"
-	notes  []judgedNote // those that have not been printed
+	value  string       // the name of the traced value, such as "value 1000003"
+	notes  []judgedNote // the notes that have not been printed yet, ascending by time
 }
 
 func newJudgedText(h *trace.Header, page text.Page) *judgedText {
@@ -29,6 +29,7 @@ func newJudgedText(h *trace.Header, page text.Page) *judgedText {
 	return j
 }
 
+// record describes a record.
 func (j *judgedText) record(r *trace.ParsedRecord) string {
 	node, peer := j.fullName(r.Node), j.fullName(r.Peer)
 	switch {
@@ -62,14 +63,18 @@ func (j *judgedText) record(r *trace.ParsedRecord) string {
 // name returns what the program calls a node, in the color of that node.
 func (j *judgedText) name(id int) string { return j.page.Paint(id, j.nodeList([]int{id})) }
 
-// fullName adds the name that the node has in a graph file.
+// fullName is like name, but adds the name that the node has in the graph file if it differs.
 func (j *judgedText) fullName(id gossip.NodeID) string {
-	if inFile := j.header.Label(int(id)); inFile != "" && inFile != j.nodeList([]int{int(id)}) {
-		return j.name(int(id)) + " (" + inFile + ")"
+	name := j.name(int(id))
+	inProgram := j.nodeList([]int{int(id)})
+	inFile := j.header.Label(int(id))
+	if inFile != "" && inFile != inProgram {
+		return name + " (" + inFile + ")"
 	}
-	return j.name(int(id))
+	return name
 }
 
+// delivery describes a record in which a node gets the value.
 func (j *judgedText) delivery(r *trace.ParsedRecord) string {
 	gets := fmt.Sprintf("%s gets %s", j.fullName(r.Node), j.value)
 	switch {
@@ -83,6 +88,7 @@ func (j *judgedText) delivery(r *trace.ParsedRecord) string {
 	case r.Peer == 0:
 		return gets + " from the client"
 	}
+
 	gets += fmt.Sprintf(" from %s with packet %d", j.fullName(r.Peer), r.PacketID)
 	if r.Hop == 0 {
 		return gets + ", hop count unknown"
@@ -95,7 +101,7 @@ func (j *judgedText) delivery(r *trace.ParsedRecord) string {
 // or the end of a fault, or the result of the final reads.
 type judgedNote struct {
 	at    time.Duration
-	nodes []int // --node selects the note by these
+	nodes []int // the nodes that the note is about, for --node
 	text  string
 }
 
@@ -105,27 +111,34 @@ func (j *judgedText) listNotes() (notes []judgedNote) {
 	for _, span := range judged.Faults {
 		name := text.Printable(span.Text)
 		if span.From == span.Until {
-			notes = append(notes, judgedNote{span.From, nil, "a fault occurs: " + name})
+			notes = append(notes, judgedNote{at: span.From, text: "a fault occurs: " + name})
 			continue
 		}
-		notes = append(notes, judgedNote{span.From, span.Paused, "a fault begins: " + name},
-			judgedNote{span.Until, span.Paused, "a fault ends: " + name})
+		notes = append(notes,
+			judgedNote{at: span.From, nodes: span.Paused, text: "a fault begins: " + name},
+			judgedNote{at: span.Until, nodes: span.Paused, text: "a fault ends: " + name})
 	}
+
 	var lacking []int
 	for _, missing := range judged.Missing {
 		lacking = append(lacking, missing.Node)
 	}
 	if len(lacking) > 0 {
-		notes = append(notes, judgedNote{judged.End, lacking,
-			"the final reads end, and " + j.value + " is missing at " + j.nodeList(lacking)})
+		notes = append(notes, judgedNote{
+			at:    judged.End,
+			nodes: lacking,
+			text:  "the final reads end, and " + j.value + " is missing at " + j.nodeList(lacking),
+		})
 	}
+
 	slices.SortStableFunc(notes, func(a, b judgedNote) int { return cmp.Compare(a.at, b.at) })
 	return notes
 }
 
 // summary describes the run and the records so far. end is nil if the trace was not read to its end.
 func (j *judgedText) summary(t *replayTally, end *trace.Footer) *text.Table {
-	h, judged := j.header, j.header.Judged
+	h := j.header
+	judged := h.Judged
 	var table text.Table
 	table.Row("program", text.Printable(judged.Program))
 	table.Row("network", fmt.Sprintf("%s, %s, seed %d", text.Printable(h.Topology),
@@ -134,6 +147,7 @@ func (j *judgedText) summary(t *replayTally, end *trace.Footer) *text.Table {
 	for _, span := range judged.Faults {
 		table.Row("fault", text.Printable(span.Text)+" "+spanText(span))
 	}
+
 	if t.counts[trace.Sent] > 0 {
 		table.Row("packets", t.packets()+" (only those that name the value)")
 	} else {
@@ -145,6 +159,7 @@ func (j *judgedText) summary(t *replayTally, end *trace.Footer) *text.Table {
 	if t.unknownSenders > 0 {
 		table.Row("senders", fmt.Sprintf("unknown for %s", text.Amount(t.unknownSenders, "arrival")))
 	}
+
 	if end == nil {
 		table.Row("ended", "stopped by --until, "+traceTime(h, t.at, 0))
 		table.Row(j.value, t.coverage(h))
@@ -157,23 +172,26 @@ func (j *judgedText) summary(t *replayTally, end *trace.Footer) *text.Table {
 }
 
 func spanText(span trace.FaultSpan) string {
-	from, until := span.From.Round(time.Millisecond), span.Until.Round(time.Millisecond)
+	from := span.From.Round(time.Millisecond)
+	until := span.Until.Round(time.Millisecond)
 	if span.From == span.Until {
 		return "at " + from.String()
 	}
 	return fmt.Sprintf("from %v to %v", from, until)
 }
 
-// addMissing adds the result of the final reads, and a row for each different reason.
+// addMissing adds the result of the final reads to the table, and a row for each reason why nodes lack the value.
 func (j *judgedText) addMissing(table *text.Table) {
 	missing := j.header.Judged.Missing
 	if len(missing) == 0 {
 		table.Row("final reads", "none lacks "+j.value)
 		return
 	}
+
 	table.Row("final reads", fmt.Sprintf("%s is missing at %s of %s", j.value, text.Thousands(len(missing)),
 		text.Amount(j.header.NumNodes, "node")))
-	var reasons []string
+
+	var reasons []string // in the order of their first occurrence
 	nodesWith := make(map[string][]int)
 	for _, m := range missing {
 		if nodesWith[m.Text] == nil {
@@ -181,11 +199,13 @@ func (j *judgedText) addMissing(table *text.Table) {
 		}
 		nodesWith[m.Text] = append(nodesWith[m.Text], m.Node)
 	}
+
 	for _, reason := range reasons {
 		table.Row("missing", j.nodeList(nodesWith[reason])+": "+text.Printable(reason))
 	}
 }
 
+// nodeList lists nodes by the names that the program uses, as in "n0..n2, n6".
 func (j *judgedText) nodeList(nodes []int) string {
 	return text.Printable(j.header.Judged.Names.List(nodes...))
 }
@@ -196,18 +216,22 @@ var programName = lazyre.New(`^n(0|[1-9]\d*)$`)
 // replaceProgramNames replaces n0, n1 and so on in a list of nodes by their IDs. They take precedence over
 // equal names in a graph file, which stay available as name:n0.
 func replaceProgramNames(list string, h *trace.Header) (string, error) {
-	items, names := strings.Split(list, ","), h.Judged.Names.Table(h.NumNodes).Names
+	programNames := h.Judged.Names.Table(h.NumNodes).Names
+	items := strings.Split(list, ",")
 	for i, item := range items {
-		ends := strings.Split(item, "..")
+		ends := strings.Split(item, "..") // one node, or the two ends of a range
 		for k, word := range ends {
 			word = strings.TrimSpace(word)
-			id := 1 + slices.Index(names, word)
-			switch {
-			case id > 0:
-				ends[k] = strconv.Itoa(id)
-			case programName().MatchString(word) && !slices.Contains(h.Names, word):
+			if index := slices.Index(programNames, word); index >= 0 {
+				ends[k] = strconv.Itoa(index + 1)
+				continue
+			}
+
+			isInGraphFile := slices.Contains(h.Names, word)
+			if programName().MatchString(word) && !isInGraphFile {
+				first, last := programNames[0], programNames[len(programNames)-1]
 				return "", problem.Usagef("--node %s: the program's nodes are %s to %s", word,
-					text.Printable(names[0]), text.Printable(names[len(names)-1]))
+					text.Printable(first), text.Printable(last))
 			}
 		}
 		items[i] = strings.Join(ends, "..")

@@ -12,22 +12,22 @@ import (
 	"gossip/internal/model/trace"
 )
 
-// replayTally sums up the records of a run that were read so far. It follows one message.
+// replayTally summarizes the records that have been read so far. It also tracks the coverage of one message.
 type replayTally struct {
 	records  int
 	counts   map[trace.RecordKind]int
 	at       time.Duration // the time of the last record
-	round    int64
-	accepted int // messages
+	round    int64         // the round of the last record
+	accepted int           // the number of messages that were accepted
 
-	unknownSenders int // deliveries in a judged run
+	unknownSenders int // the number of deliveries whose sender is unknown, in a judged run
 
-	message int                    // the number of the message that is followed
-	holders map[gossip.NodeID]bool // the live nodes that have it
-	crashed map[gossip.NodeID]bool
-	changed map[gossip.NodeID]bool // the holders with a changed text
+	message int                    // the number of the tracked message
+	holders map[gossip.NodeID]bool // the live nodes that have the tracked message
+	crashed map[gossip.NodeID]bool // the nodes that are down
+	changed map[gossip.NodeID]bool // whether a holder has a changed text of the message
 
-	uncounted map[gossip.NodeID]bool // Byzantine nodes, and those that do not subscribe
+	uncounted map[gossip.NodeID]bool // the nodes that coverage leaves out: Byzantine nodes and non-subscribers
 }
 
 func newReplayTally(message int, h *trace.Header) *replayTally {
@@ -35,20 +35,29 @@ func newReplayTally(message int, h *trace.Header) *replayTally {
 	for _, id := range h.Uncounted() {
 		uncounted[gossip.NodeID(id)] = true
 	}
-	return &replayTally{changed: make(map[gossip.NodeID]bool), uncounted: uncounted,
-		message: message, counts: make(map[trace.RecordKind]int),
-		holders: make(map[gossip.NodeID]bool), crashed: make(map[gossip.NodeID]bool)}
+
+	return &replayTally{
+		counts:    make(map[trace.RecordKind]int),
+		message:   message,
+		holders:   make(map[gossip.NodeID]bool),
+		crashed:   make(map[gossip.NodeID]bool),
+		changed:   make(map[gossip.NodeID]bool),
+		uncounted: uncounted,
+	}
 }
 
 func (t *replayTally) add(r *trace.ParsedRecord) {
 	t.records++
 	t.counts[r.Kind]++
-	t.at, t.round = r.At, r.Round
+	t.at = r.At
+	t.round = r.Round
+
 	switch r.Kind {
 	case trace.Delivered:
 		t.accepted = max(t.accepted, r.Message)
 		if r.Message == t.message && !t.crashed[r.Node] && !t.uncounted[r.Node] {
-			t.holders[r.Node], t.changed[r.Node] = true, r.IsChanged
+			t.holders[r.Node] = true
+			t.changed[r.Node] = r.IsChanged
 		}
 		if r.SenderUnknown {
 			t.unknownSenders++
@@ -65,23 +74,26 @@ func (t *replayTally) add(r *trace.ParsedRecord) {
 	}
 }
 
-// table sums up a run. end is nil if the trace was not read to its end.
+// table returns the summary of a simulated run. end is nil if the trace was not read to its end.
 func (t *replayTally) table(h *trace.Header, end *trace.Footer) *text.Table {
 	var table text.Table
 	table.Row("run", fmt.Sprintf("%s, %s, %s, seed %d",
 		text.Printable(h.Protocol), text.Printable(h.Topology), text.Amount(h.NumNodes, "node"), h.Seed))
 	table.Row("records", text.Thousands(t.records))
+
 	ended := "stopped by --until"
 	if end != nil {
 		ended = string(end.Reason)
 	}
 	table.Row("ended", fmt.Sprintf("%s, %s", ended, traceTime(h, t.at, t.round)))
+
 	if len(t.crashed) > 0 {
 		table.Row("crashed", text.Thousands(len(t.crashed))+" at the end")
 	}
 	if len(h.Byzantine) > 0 {
 		table.Row("Byzantine", text.Count(len(h.Byzantine), "node")+", not counted")
 	}
+
 	table.Row("packets", t.packets())
 	if t.accepted > 0 {
 		table.Row("messages", fmt.Sprintf("%s accepted, delivered %s",
@@ -99,18 +111,22 @@ func (t *replayTally) packets() string {
 	return fmt.Sprintf("%s sent, %s received, %s lost", count(trace.Sent), count(trace.Received), count(trace.Lost))
 }
 
+// coverage says how many of the live nodes have the tracked message.
 func (t *replayTally) coverage(h *trace.Header) string {
-	living, changed := h.NumNodes-len(t.uncounted), 0
+	living := h.NumNodes - len(t.uncounted)
 	for id := range t.crashed {
 		if !t.uncounted[id] {
 			living--
 		}
 	}
+
+	changed := 0
 	for id := range t.holders {
 		if t.changed[id] {
 			changed++
 		}
 	}
+
 	counted := "nodes"
 	if h.Subscribers != nil {
 		counted = "subscribers"
@@ -118,6 +134,7 @@ func (t *replayTally) coverage(h *trace.Header) string {
 	if len(h.Byzantine) > 0 {
 		counted = "honest " + counted
 	}
+
 	coverage := fmt.Sprintf("at %s of %s live %s (%s)",
 		text.Thousands(len(t.holders)), text.Thousands(living), counted, text.Percent(len(t.holders), living))
 	if changed > 0 {
@@ -164,7 +181,8 @@ func recordText(r *trace.ParsedRecord, p text.Page) string {
 	case trace.LinkWentDown:
 		return fmt.Sprintf("node %s loses its link to %s", node, peer)
 	case trace.ViewChanged:
-		peers := text.Ranges(gossip.PeerIDs(new(gossip.PeerList(r.Peers))))
+		list := gossip.PeerList(r.Peers)
+		peers := text.Ranges(gossip.PeerIDs(&list))
 		return fmt.Sprintf("node %s now has peers: %s", node, cmp.Or(peers, "none"))
 	case trace.MemberChanged:
 		return fmt.Sprintf("node %s considers %s %s", node, peer, text.Printable(r.State+" ("+r.Cause+")"))
@@ -182,16 +200,18 @@ func recordText(r *trace.ParsedRecord, p text.Page) string {
 	return r.Kind.String()
 }
 
-// pathNote writes a path. It shortens a long one in the middle.
+// pathNote formats a path as the suffix of a line. It omits the middle of a long path.
 func pathNote(path []gossip.NodeID, p text.Painter) string {
-	const shown = 12
+	const shown = 12 // the maximum number of nodes, half of them from each end
 	if len(path) == 0 {
 		return ""
 	}
+
 	words := make([]string, 0, shown+1)
 	for i, id := range path {
+		isNearEnd := i < shown/2 || i >= len(path)-shown/2
 		switch {
-		case len(path) <= shown || i < shown/2 || i >= len(path)-shown/2:
+		case len(path) <= shown || isNearEnd:
 			words = append(words, p.Number(int(id)))
 		case i == shown/2:
 			words = append(words, "…")
@@ -223,6 +243,7 @@ func packetText(r *trace.ParsedRecord) string {
 		return fmt.Sprintf("sync: %s, %s, %s requested",
 			text.Amount(r.Ranges, "range"), text.Amount(r.Keys, "key"), text.Amount(r.Want, "message"))
 	}
+
 	about := ""
 	switch n := len(r.Messages); {
 	case r.Body != "":
@@ -235,7 +256,7 @@ func packetText(r *trace.ParsedRecord) string {
 	return r.Packet.String() + about
 }
 
-// conductText says what a node does that has got a conduct.
+// conductText describes the change of a node to a new conduct.
 func conductText(c gossip.Conduct) string {
 	switch {
 	case c == gossip.Honest:

@@ -44,50 +44,64 @@ func newReproduceCommand(c *cli) *cobra.Command {
 			if list {
 				return c.print(tableList(tables))
 			}
-			if figure.plot != "" && len(tables) > 1 {
-				return problem.Usagef("--plot can show only one experiment, not %d", len(tables)).
-					WithHint("choose one: gossip reproduce " + tables[0].Name + " --plot " + text.ShellWord(figure.plot))
-			}
-			if dataPath != "" && sameFile(figure.plot, dataPath) {
-				return problem.Usagef("--plot would overwrite %s", dataPath).WithHint("choose a different file for --plot")
-			}
-			if err := figure.checkPlot(); err != nil {
+
+			if err := checkReproducePlot(&figure, tables, dataPath); err != nil {
 				return err
 			}
 			return runReproduce(cmd.Context(), c, tables, figure)
 		},
 		ValidArgsFunction: completeTables,
 	}
+
 	fs := cmd.Flags()
 	fs.Var(flags.Int(&opts.Runs, 0, 1, maxReproduceRuns), "runs",
 		"number of runs per series (default: depends on the experiment)")
-	fs.Lookup("runs").DefValue = "" // the usage text says the default
+	fs.Lookup("runs").DefValue = "" // the usage text describes the default
 	fs.Var(&seed, "seed", "random seed; the same seed gives the same results")
 	fs.BoolVar(&opts.Quick, "quick", false, "use smaller networks and fewer runs, to finish in seconds")
+
 	fs.Var(flags.Text(&dataPath, "", fileNoun), "data", "`file` with the Spambase data, for "+
 		text.And(reproduce.TablesWithSpambase())+"; from "+reproduce.SpambaseURL)
 	fs.BoolVar(&list, "list", false, "list the experiments and their sources without running them")
 	fs.Var(flags.Text(&figure.plot, "", fileNoun), "plot",
 		"write a plot of one experiment's results against its targets to `file` (.svg, .png, .pdf or .csv)")
 	figure.addFlags(fs)
-	registerCompletions(cmd, map[string]completer{"plot": completeFiles(drawingEndings()...),
-		"data": completeFiles()})
+
+	registerCompletions(cmd, map[string]completer{
+		"plot": completeFiles(drawingEndings()...),
+		"data": completeFiles(),
+	})
 	settings.MarkEveryday(cmd.Flags(), "list", "quick", "plot")
 	return cmd
 }
 
-// readSpambase reads the file of --data, and refuses it if none of the named tables uses it.
+// checkReproducePlot checks, before any run is made, that the plot can be drawn and written.
+func checkReproducePlot(figure *figureOptions, tables []reproduce.Table, dataPath string) error {
+	if figure.plot != "" && len(tables) > 1 {
+		return problem.Usagef("--plot can show only one experiment, not %d", len(tables)).
+			WithHint("choose one: gossip reproduce " + tables[0].Name + " --plot " + text.ShellWord(figure.plot))
+	}
+	if dataPath != "" && sameFile(figure.plot, dataPath) {
+		return problem.Usagef("--plot would overwrite %s", dataPath).WithHint("choose a different file for --plot")
+	}
+	return figure.checkPlot()
+}
+
+// readSpambase reads the file of --data into opts. It refuses the flag if none of the named tables uses the data.
 func readSpambase(opts *reproduce.Options, path string, names []string) (err error) {
-	users := reproduce.TablesWithSpambase()
-	switch {
-	case path == "":
+	if path == "" {
 		return nil
-	case len(names) > 0 && !slices.ContainsFunc(names, func(name string) bool { return slices.Contains(users, name) }):
-		if _, err := findTables(names, *opts); err != nil {
+	}
+
+	withData := reproduce.TablesWithSpambase()
+	usesData := func(name string) bool { return slices.Contains(withData, name) }
+	if len(names) > 0 && !slices.ContainsFunc(names, usesData) {
+		if _, err := findTables(names, *opts); err != nil { // report a wrong name first
 			return err
 		}
-		return problem.Usagef("--data applies only to the experiments %s", text.And(users)).WithHint("omit it")
+		return problem.Usagef("--data applies only to the experiments %s", text.And(withData)).WithHint("omit it")
 	}
+
 	opts.Spambase, err = reproduce.ReadSpambase(path)
 	return err
 }
@@ -101,6 +115,7 @@ func reproduceHelp() string {
 		entry("INDEPENDENT", "values from "+reproduce.IndependentSource+", not from a published table") +
 		entry("TARGET", "replaces these if each target has its own tolerance; KIND then says whether it is "+
 			"published, measured on the real library, a formula, or from that reimplementation")
+
 	var b strings.Builder
 	fmt.Fprintf(&b, `
 Run experiments from the gossip literature in the simulator, and compare our results with target values.
@@ -123,6 +138,7 @@ exclamation mark, and the exit code is %d.
 
 TABLES
 `, columns, reproduce.MaxDeviation, reproduce.MaxMiss, exitGoal)
+
 	for _, t := range reproduce.Tables(reproduce.Options{}) {
 		b.WriteString(entry(t.Name, t.Title))
 	}
@@ -146,6 +162,7 @@ func findTables(names []string, o reproduce.Options) ([]reproduce.Table, error) 
 	if len(names) == 0 {
 		return reproduce.Tables(o), nil
 	}
+
 	var tables []reproduce.Table
 	for i, name := range names {
 		t, err := reproduce.Lookup(name, o)
@@ -172,6 +189,7 @@ func runReproduce(ctx context.Context, c *cli, tables []reproduce.Table, figure 
 		if err != nil {
 			return err
 		}
+
 		if !c.wantsJSON() {
 			if i > 0 {
 				c.printf("\n")
@@ -181,21 +199,26 @@ func runReproduce(ctx context.Context, c *cli, tables []reproduce.Table, figure 
 				return err
 			}
 		}
+
 		result.Add(report)
 		if report.Interrupted {
 			break
 		}
 	}
+
 	if c.wantsJSON() {
 		if err := c.printJSON(result); err != nil {
 			return err
 		}
 	}
-	if first := result.Tables[0]; figure.plot != "" && len(first.Rows) > 0 {
+
+	first := result.Tables[0] // with --plot, it is the only table
+	if figure.plot != "" && len(first.Rows) > 0 {
 		if err := figure.savePlot(c, first.Chart()); err != nil {
 			return fmt.Errorf("the plot was not written: %w", err)
 		}
 	}
+
 	if result.Interrupted {
 		return ctx.Err() // an interrupted command has an exit code of its own
 	}

@@ -40,6 +40,7 @@ the new process fails to start, nothing is changed. A node that has tokens on a 
 			if err != nil {
 				return err
 			}
+
 			err = c.print(restartNodeResult{r}, network.Record())
 			switch {
 			case len(r.Unreachable) > 0:
@@ -53,6 +54,6 @@ the new process fails to start, nothing is changed. A node that has tokens on a 
 			c.noteMessagesLost(id, r.MessagesLost)
 			return err
 		},
-		ValidArgsFunction: completeFirst(c.completeNodes),
+		ValidArgsFunction: completeByPosition(c.completeNodes),
 	}
 }

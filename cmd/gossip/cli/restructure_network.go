@@ -30,6 +30,7 @@ place that has its name, and the other nodes get the remaining places and names 
 			if err != nil {
 				return err
 			}
+
 			network, err := c.open()
 			if err != nil {
 				return err
@@ -38,6 +39,7 @@ place that has its name, and the other nodes get the remaining places and names 
 			if err != nil {
 				return err
 			}
+
 			layout.noteSeed(c)
 			if note := network.Record().File.Note; note != "" && !c.quiet {
 				c.noteUnlessJSON("note: %s", text.Printable(note))
@@ -47,6 +49,7 @@ place that has its name, and the other nodes get the remaining places and names 
 		},
 		ValidArgsFunction: completeTopology,
 	}
+
 	layout.addTo(cmd, settings.Restructure)
 	c.addListFlags(cmd)
 	return cmd

@@ -101,13 +101,15 @@ func allCommands() []commandGroup {
 	}
 }
 
-// commandGroups returns the commands that a command line needs. If it begins with the name of a command, it
-// needs only that one. Building all commands with their help texts takes longer than most of them run.
+// commandGroups returns the commands that a command line needs. A command line that begins with the name of a command
+// needs only that command. This saves time: building all commands with their help texts takes longer than running
+// most commands.
 func commandGroups(args []string) []commandGroup {
 	groups := allCommands()
 	if len(args) == 0 || args[0] == "gen-man" { // gen-man describes all commands
 		return groups
 	}
+
 	for _, group := range groups {
 		for _, row := range group.commands {
 			if row.name == args[0] {
@@ -144,32 +146,44 @@ of nodes.`,
 			return cmd.Help()
 		},
 	}
+
 	root.SetOut(c.out)
 	root.SetErr(c.err)
 	root.SetFlagErrorFunc(c.flagError)
 	setHelp(c, root)
 	root.SetHelpCommandGroupID(groups[len(groups)-1].id)
+
 	for _, group := range groups {
-		root.AddGroup(&cobra.Group{ID: group.id, Title: group.title})
-		for _, row := range group.commands {
-			cmd := row.construct(c)
-			cmd.CompletionOptions.SetDefaultShellCompDirective(cobra.ShellCompDirectiveNoFileComp)
-			if cmd.Runnable() {
-				cmd.GroupID = group.id
-			}
-			cmd.Flags().SortFlags = false
-			cmd.DisableFlagsInUseLine = true
-			root.AddCommand(cmd)
-		}
+		addGroup(c, root, group)
 	}
 	for _, cmd := range commandTree(root) {
 		cmd.InitDefaultHelpFlag()
-		cmd.Flags().Lookup("help").Hidden = true // who reads it knows it
+		cmd.Flags().Lookup("help").Hidden = true // a user who reads the help already knows this flag
 	}
+
+	// The global flags come last, because they reset c.output to text. Declaring a command's own --output flag has
+	// set it to the default of that command.
 	root.PersistentFlags().SortFlags = false
-	c.addFlags(root.PersistentFlags()) // last: commands with their own --output have changed the preset
+	c.addFlags(root.PersistentFlags())
 	registerCompletions(root, map[string]completer{
-		"network": c.completeNetworks, "state-dir": completeFiles(), "output": completeWords("text", "json"),
+		"network":   c.completeNetworks,
+		"state-dir": completeFiles(),
+		"output":    completeWords("text", "json"),
 	})
 	return root
+}
+
+// addGroup builds the commands of a group, and adds them to root.
+func addGroup(c *cli, root *cobra.Command, group commandGroup) {
+	root.AddGroup(&cobra.Group{ID: group.id, Title: group.title})
+	for _, row := range group.commands {
+		cmd := row.construct(c)
+		cmd.CompletionOptions.SetDefaultShellCompDirective(cobra.ShellCompDirectiveNoFileComp)
+		if cmd.Runnable() { // help topics are listed separately
+			cmd.GroupID = group.id
+		}
+		cmd.Flags().SortFlags = false
+		cmd.DisableFlagsInUseLine = true
+		root.AddCommand(cmd)
+	}
 }

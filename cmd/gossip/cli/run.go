@@ -42,12 +42,14 @@ Aggregation protocols cannot be combined with --fault. A run of protocol learnin
 			return wants("the name of a scenario file")(cmd, args)
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if opts.file = ""; len(args) > 0 {
+			opts.file = "" // FILE replaces the value of --scenario
+			if len(args) > 0 {
 				opts.file = args[0]
 			}
 			if err := opts.read(cmd.Context()); err != nil {
 				return err
 			}
+
 			for _, name := range []string{"scenario", "trace-hash"} {
 				if cmd.Flags().Changed(name) {
 					c.note("note: --%s works only with gossip simulate, and is ignored", name)
@@ -56,16 +58,20 @@ Aggregation protocols cannot be combined with --fault. A run of protocol learnin
 			if opts.Preset.Name != "" {
 				opts.SetDefaultNodes(presetProcesses)
 			}
-			defer holdSignals()() // until the network is stopped
+
+			release := holdSignals() // the temporary network must be stopped
+			defer release()
 			return runSimulate(cmd.Context(), c, opts)
 		},
 		ValidArgsFunction: completeFiles(),
 	}
+
 	opts.addFlags(cmd, settings.Run)
 	opts.open.AddTo(cmd.Flags())
 	for _, name := range []string{"trace", "trace-hash", "scenario"} {
-		cmd.Flags().Lookup(name).Hidden = true // earlier releases accepted them
+		cmd.Flags().Lookup(name).Hidden = true // they are declared only because earlier releases accepted them
 	}
+
 	groupFlags(cmd, sweepFlagGroups()...)
 	c.addTableFormats(cmd)
 	return cmd

@@ -24,9 +24,6 @@ type samplePeersResult wire.SampleReply
 func newSamplePeersCommand(c *cli) *cobra.Command {
 	var query wire.SampleRequest
 	count := flags.Int(&query.Count, 1, 1, gossip.MaxNodeID)
-	request := func(node *client.Client, ctx context.Context) (wire.SampleReply, error) {
-		return node.Sample(ctx, query)
-	}
 	cmd := &cobra.Command{
 		Use:        "sample-peers NODE [COUNT] [--by ORDER] [--tag NAME[=VALUE]]...",
 		Short:      "Query a node's peer sampling service",
@@ -62,22 +59,11 @@ among the members that it knows (see list-members), and warns if it may lack tag
 						WithHint("gossip sample-peers 4 3")
 				}
 			}
-			id, network, err := c.openNode(args[0])
-			if err != nil {
-				return err
-			}
-			peers, err := observe.Ask(cmd.Context(), network, id, request)
-			if err != nil {
-				return err
-			}
-			if len(peers.Tags) > 0 && len(peers.Peers) == 0 {
-				return errNoneTagged(peers)
-			}
-			defer c.noteIncomplete(id, peers.Incomplete)
-			return c.print(samplePeersResult(peers), network.Record())
+			return runSamplePeers(cmd.Context(), c, args[0], query)
 		},
-		ValidArgsFunction: completeFirst(c.completeNodes),
+		ValidArgsFunction: completeByPosition(c.completeNodes),
 	}
+
 	cmd.Flags().Var(flags.Choice(&query.By, sample.Orders()...), "by",
 		"`order` in which members are chosen: uniform, head or tail")
 	c.addTagFilterFlag(cmd, (*tag.Filter)(&query.Tags))
@@ -85,13 +71,38 @@ among the members that it knows (see list-members), and warns if it may lack tag
 	return cmd
 }
 
+func runSamplePeers(ctx context.Context, c *cli, node string, query wire.SampleRequest) error {
+	id, network, err := c.openNode(node)
+	if err != nil {
+		return err
+	}
+
+	request := func(from *client.Client, ctx context.Context) (wire.SampleReply, error) {
+		return from.Sample(ctx, query)
+	}
+	reply, err := observe.Ask(ctx, network, id, request)
+	if err != nil {
+		return err
+	}
+	if len(reply.Tags) > 0 && len(reply.Peers) == 0 {
+		return errNoneTagged(reply)
+	}
+
+	defer c.noteIncomplete(id, reply.Incomplete)
+	return c.print(samplePeersResult(reply), network.Record())
+}
+
 func errNoneTagged(reply wire.SampleReply) error {
-	err := &problem.Error{Kind: problem.Missed,
+	err := &problem.Error{
+		Kind: problem.Missed,
 		Text: fmt.Sprintf("node %d knows no live member that is tagged %s", reply.Node, text.And(reply.Tags)),
-		Hint: fmt.Sprintf("gossip list-members %d shows the members that it knows, and their tags", reply.Node)}
-	if slices.ContainsFunc(reply.Tags, func(condition string) bool { return strings.Contains(condition, ",") }) {
+		Hint: fmt.Sprintf("gossip list-members %d shows the members that it knows, and their tags", reply.Node),
+	}
+	hasComma := func(condition string) bool { return strings.Contains(condition, ",") }
+	if slices.ContainsFunc(reply.Tags, hasComma) {
 		err.Hint = "a comma is part of the value; repeat --tag to require several tags\n" + err.Hint
 	}
+
 	if !reply.Incomplete {
 		return err
 	}

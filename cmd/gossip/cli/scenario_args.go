@@ -25,17 +25,20 @@ import (
 // scenarioArgs describe a whole network: the arguments, the settings and --scenario.
 type scenarioArgs struct {
 	topologyArgs
-	file string
+	file string // the scenario file; empty if there is none
 }
 
-// addTo declares the flags. Declare a flag of the command first if a setting has the same name.
+// addTo declares the flags. If the command has its own flag with the name of a setting, declare that flag first.
 func (a *scenarioArgs) addTo(cmd *cobra.Command, command settings.Command) {
 	a.topologyArgs.addTo(cmd, command)
 	a.addFileFlag(cmd)
 	registerProtocolCompletions(cmd)
-	registerCompletions(cmd, map[string]completer{"values": completeFiles(),
-		"data": completeFiles(), "preset": completePresets,
-		"latency": completeWords(string(settings.FromWorld), string(settings.FromGeo), string(settings.FromEdges))})
+	registerCompletions(cmd, map[string]completer{
+		"values":  completeFiles(),
+		"data":    completeFiles(),
+		"preset":  completePresets,
+		"latency": completeWords(string(settings.FromWorld), string(settings.FromGeo), string(settings.FromEdges)),
+	})
 }
 
 func (a *scenarioArgs) addFileFlag(cmd *cobra.Command) {
@@ -58,10 +61,12 @@ func (a *scenarioArgs) readFile(ctx context.Context) error {
 	if a.file == "" {
 		return nil
 	}
+
 	maxSize := int64(1 << 20) // bytes
 	if strings.EqualFold(filepath.Ext(a.file), ".json") {
 		maxSize = 1 << 30 // results can have a million runs
 	}
+
 	content, err := parallel.Interruptible(ctx, func() ([]byte, error) { return nodecmd.ReadInput(a.file, maxSize) })
 	if ctx.Err() != nil {
 		return ctx.Err()
@@ -90,23 +95,29 @@ func (a *networkArgs) read(ctx context.Context, args []string, hosts int) (err e
 	if err := a.readSettings(ctx); err != nil {
 		return err
 	}
-	if a.sweep, err = parallel.Interruptible(ctx, a.Single); err != nil { // it may read from pipes
+	a.sweep, err = parallel.Interruptible(ctx, a.Single) // reading an input from a pipe may block
+	if err != nil {
 		return err
 	}
+
 	a.setup = a.sweep.Points[0].Setup
 	if err := cluster.CheckSize(a.setup.Topology, hosts); err != nil {
 		return err
 	}
-	a.graph, err = a.setup.Draw(a.chooseSeed(a.setup.Topology.Kind, netmodel.IsWorld(a.setup.Links.Table)))
+
+	drawsCities := netmodel.IsWorld(a.setup.Links.Table)
+	seed := a.chooseSeed(a.setup.Topology.Kind, drawsCities)
+	a.graph, err = a.setup.Draw(seed)
 	return err
 }
 
-// checkOverwrite refuses the output file of a flag if it is an input of the network, or one of some other inputs.
+// checkOverwrite fails if output, the file that a flag writes, is an input file of the network or one of others.
 func (a *networkArgs) checkOverwrite(flag, output string, others ...string) error {
 	inputs := append([]string{a.setup.Topology.Path, a.file}, others...)
 	for _, input := range a.InputFiles() {
 		inputs = append(inputs, input.Path)
 	}
+
 	for _, input := range inputs {
 		if _, err := os.Stat(input); err == nil && sameFile(output, input) {
 			return problem.Usagef("%s would overwrite %s", flag, input).WithHint("choose a different file for " + flag)
@@ -117,42 +128,49 @@ func (a *networkArgs) checkOverwrite(flag, output string, others ...string) erro
 
 // printNotes says how the settings were understood.
 func (a *networkArgs) printNotes(c *cli) {
-	w := a.sweep
-	c.noteNetwork(slices.Concat(a.InputNotes, w.UnusedNotes, w.ParamNotes)...)
+	sweep := a.sweep
+	c.noteEach(slices.Concat(a.InputNotes, sweep.UnusedNotes, sweep.ParamNotes)...)
 	if a.setup.Data != nil {
-		c.noteNetwork(cmp.Or(a.Text("data"), "the synthetic data") + " has " + a.Data.Summary)
+		c.noteEach(cmp.Or(a.Text("data"), "the synthetic data") + " has " + a.Data.Summary)
 	}
+
 	if c.quiet {
 		return
 	}
-	c.noteNetwork(w.NetworkNotes...)
-	for _, note := range w.Notes {
+
+	c.noteEach(sweep.NetworkNotes...)
+	for _, note := range sweep.Notes {
 		c.noteUnlessJSON("note: %s", note)
 	}
 	notePreset(c, &a.Preset, a.Topology)
-	if w.TopologyNote != "" {
-		c.noteNetwork(w.TopologyNote)
+	if sweep.TopologyNote != "" {
+		c.noteEach(sweep.TopologyNote)
 	}
+
 	a.noteSeed(c)
 	noteGraphFile(c, a.graph.FileInfo())
 }
 
-// notePreset says which settings a preset has led to, with the arguments TOPOLOGY [PARAM].
+// notePreset prints the settings that a preset has chosen. args are the arguments TOPOLOGY [PARAM], which come first.
 func notePreset(c *cli, preset *scenario.PresetUse, args []string) {
 	if preset.Name == "" {
 		return
 	}
-	c.noteNetwork(preset.Notes...)
-	line := "preset " + preset.Name + ": " + text.Printable(strings.Join(slices.Concat(args, preset.Words()), " "))
-	c.noteUnlessJSON("%s", strings.ReplaceAll(strings.Join(text.Wrap(line, text.Width), "\n"), text.NoBreak, " "))
+	c.noteEach(preset.Notes...)
+
+	words := slices.Concat(args, preset.Words())
+	line := "preset " + preset.Name + ": " + text.Printable(strings.Join(words, " "))
+	wrapped := strings.Join(text.Wrap(line, text.Width), "\n")
+	c.noteUnlessJSON("%s", strings.ReplaceAll(wrapped, text.NoBreak, " "))
 }
 
-// scenarioFlagGroups returns the sections of the settings for the help. own has the command's other flags in these
-// sections, as flagGroup.flags takes them.
+// scenarioFlagGroups returns the flag groups of a command's help: one for each section of the settings, and then more.
+// own replaces the flag list of a section, to place the command's own flags in it; see flagGroup.flags for the format.
 func scenarioFlagGroups(own map[settings.Section]string, more ...flagGroup) (groups []flagGroup) {
 	usual := map[settings.Section]string{settings.ProtocolSection: "preset *", settings.RunSection: "scenario *"}
 	for _, section := range settings.Sections() {
-		groups = append(groups, flagGroup{string(section), cmp.Or(own[section], usual[section], "*")})
+		names := cmp.Or(own[section], usual[section], "*")
+		groups = append(groups, flagGroup{title: string(section), flags: names})
 	}
 	return append(groups, more...)
 }

@@ -18,18 +18,7 @@ import (
 	"gossip/internal/model/flags"
 )
 
-func newSendMessageCommand(c *cli) *cobra.Command {
-	var opts observe.PublishOptions
-	var waits bool
-	show := c.progress()
-	wait := observe.WaitOptions{Coverage: 1, Progress: func(reached, living int) {
-		show("reached %d of %s", reached, text.Amount(living, "node"))
-	}}
-	cmd := &cobra.Command{
-		Use:        "send-message NODE TEXT | send-message NODE -",
-		Short:      "Send a message, or a stream of messages, to a node",
-		SuggestFor: []string{"publish", "post"},
-		Long: `
+const sendMessageHelp = `
 Send a message to a node, which spreads it through the network. The command returns as soon as another node
 also holds the message, and warns if no peer confirms it.
 
@@ -57,7 +46,22 @@ With --urgent, the message overtakes the ordinary ones that wait for a limited u
 hop, and does not wait for the parameter linger. A packet that has begun is finished first. Ordinary messages
 keep a tenth of each link, however many urgent ones there are.
 
-` + exitStatusWith(map[int]string{
+`
+
+func newSendMessageCommand(c *cli) *cobra.Command {
+	var opts observe.PublishOptions
+	var waits bool
+	show := c.progress()
+	wait := observe.WaitOptions{
+		Coverage: 1,
+		Progress: func(reached, living int) { show("reached %d of %s", reached, text.Amount(living, "node")) },
+	}
+
+	cmd := &cobra.Command{
+		Use:        "send-message NODE TEXT | send-message NODE -",
+		Short:      "Send a message, or a stream of messages, to a node",
+		SuggestFor: []string{"publish", "post"},
+		Long: sendMessageHelp + exitStatusWith(map[int]string{
 			exitGoal:     "goal not met: with --wait, the message reached too few nodes in time",
 			exitTimedOut: "timeout: NODE itself did not respond, for example because it is paused",
 		}, exitGoal, exitTimedOut, exitNotRunning, exitNoSuchNode),
@@ -68,19 +72,13 @@ keep a tenth of each link, however many urgent ones there are.
   gossip send-message 1 "block 7" --topic blocks --wait
   gossip send-message 1 alarm --urgent
   seq 100000 | gossip send-message 1 - --wait`,
-		Args: func(cmd *cobra.Command, args []string) error {
-			err := wants("a node ID", "a message text")(cmd, args)
-			if len(args) <= 2 {
-				return err
-			}
-			quoted := text.Printable(text.ShellWord(args[0])+" "+text.ShellArgument(strings.Join(args[1:], " "))) + "\n"
-			return problem.WithHint(err, "quote the text: gossip send-message "+quoted+problem.HintOf(err))
-		},
+		Args: checkSendArguments,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			node, err := c.parseNode(args[0])
 			if err != nil {
 				return err
 			}
+
 			if err := checkWait(cmd.Flags(), waits, wait.Timeout); err != nil {
 				return err
 			}
@@ -90,14 +88,17 @@ keep a tenth of each link, however many urgent ones there are.
 				wait.AwaitsHeal = hasTimeout
 				opts.Wait = &wait
 			}
-			dash := cmd.ArgsLenAtDash() // how many arguments precede --
-			if args[1] == "-" && (dash < 0 || dash == len(args)) {
+
+			dash := cmd.ArgsLenAtDash() // how many arguments precede --; -1 if there is no --
+			textFollowsDash := dash >= 0 && dash != len(args)
+			if args[1] == "-" && !textFollowsDash {
 				return runSendLines(cmd.Context(), c, node, opts)
 			}
 			return runSendMessage(cmd.Context(), c, node, args[1], opts)
 		},
-		ValidArgsFunction: completeFirst(c.completeNodes),
+		ValidArgsFunction: completeByPosition(c.completeNodes),
 	}
+
 	fs := cmd.Flags()
 	fs.VarP(flags.Int(&opts.Relays, 1, 1, gossip.MaxRelays), "relays", "r",
 		"maximum number of times a node forwards the message to each peer, from 1 to 64")
@@ -111,6 +112,19 @@ keep a tenth of each link, however many urgent ones there are.
 	return cmd
 }
 
+// checkSendArguments requires a node and a text. If the text has several words, the error suggests quotes.
+func checkSendArguments(cmd *cobra.Command, args []string) error {
+	err := wants("a node ID", "a message text")(cmd, args)
+	if len(args) <= 2 {
+		return err
+	}
+
+	node := text.ShellWord(args[0])
+	quotedText := text.ShellArgument(strings.Join(args[1:], " "))
+	hint := "quote the text: gossip send-message " + text.Printable(node+" "+quotedText)
+	return problem.WithHint(err, hint+"\n"+problem.HintOf(err))
+}
+
 func runSendMessage(ctx context.Context, c *cli, node int, text string, opts observe.PublishOptions) error {
 	if err := observe.CheckText(text); err != nil {
 		return err
@@ -119,42 +133,49 @@ func runSendMessage(ctx context.Context, c *cli, node int, text string, opts obs
 	if err != nil {
 		return err
 	}
+
 	opts.Note = c.note
-	opts.Accepted = func(holders int) error { // printed now, because waiting may take long
+	// The acceptance is printed at once, because the wait that follows may be long.
+	opts.Accepted = func(holders int) error {
 		defer c.noteHolders(network.Record(), node, holders, "the message")
 		if !c.wantsJSON() {
 			c.printf("Message sent to %s\n", c.page(network.Record()).Name(node))
 		}
 		return c.flush()
 	}
-	published, missed := observe.Publish(ctx, network, node, text, opts)
+
+	published, publishErr := observe.Publish(ctx, network, node, text, opts)
 	c.eraseProgress()
-	if published.ID == "" {
-		return missed
+	if published.ID == "" { // the node has not accepted the message
+		return publishErr
 	}
+
+	// The result is also printed if the wait has failed.
 	if err := c.print(published, network.Record()); err != nil {
 		return err
 	}
-	return missed
+	return publishErr
 }
 
-// noteHolders warns if what a node has accepted is safe at no other.
-func (c *cli) noteHolders(of record.Network, node, holders int, what string) {
+// noteHolders warns if no peer has confirmed the data that a node has accepted. holders is the number of nodes that
+// are known to store the data, and what names the data, such as "the message".
+func (c *cli) noteHolders(rec record.Network, node, holders int, what string) {
+	if holders != 1 {
+		return
+	}
+
 	risk := "dies"
-	if of.Durable {
+	if rec.Durable {
 		risk = "loses its journal"
 	}
-	if holders == 1 {
-		c.note("warning: no peer has confirmed %s, which may be lost if %s%d %s",
-			what, text.NodePrefix, node, risk)
-	}
+	c.note("warning: no peer has confirmed %s, which may be lost if %s%d %s", what, text.NodePrefix, node, risk)
 }
 
-// sendLines shows what becomes of messages from standard input.
+// sendLines reports the refusals and the summary of send-message NODE -, which sends the lines of standard input.
 type sendLines struct {
 	c       *cli
-	name    string   // of the node, in its color
-	reasons []string // of the first refusals, each with its line number
+	name    string   // the name of the node, in the node's color
+	reasons []string // why the first lines were refused; each reason has its line number
 }
 
 // runSendLines sends each line of standard input to a node. With opts.Wait, it then waits until enough nodes
@@ -164,36 +185,43 @@ func runSendLines(ctx context.Context, c *cli, to int, opts observe.PublishOptio
 	if err != nil {
 		return err
 	}
+
 	l := &sendLines{c: c, name: c.page(network.Record()).Name(to)}
 	show := c.progress()
-	sent, broken := load.Lines(ctx, c.in, network, to, load.LineOptions{
-		Relays: opts.Relays, Topic: opts.Topic, IsUrgent: opts.IsUrgent, Wait: opts.Wait, Note: c.note,
-		Refused: l.reportRefusal, Sent: l.printSummary,
+	sent, streamErr := load.Lines(ctx, c.in, network, to, load.LineOptions{
+		Relays:   opts.Relays,
+		Topic:    opts.Topic,
+		IsUrgent: opts.IsUrgent,
+		Wait:     opts.Wait,
+		Note:     c.note,
+		Refused:  l.reportRefusal,
+		Sent:     l.printSummary,
 		Shown: func(accepted, perSecond int) {
-			sent := text.Count(accepted, "message")
-			show("%s sent to %s (%s/s)", sent, l.name, text.Thousands(perSecond))
+			show("%s sent to %s (%s/s)", text.Count(accepted, "message"), l.name, text.Thousands(perSecond))
 		},
 	})
 	c.eraseProgress()
-	if sent.Node == 0 {
-		return broken
+	if sent.Node == 0 { // the node could not be reached
+		return streamErr
 	}
+
 	c.noteHolders(network.Record(), to, sent.Holders, "some of the messages")
 	if err := c.print(sent, network.Record()); err != nil {
 		return err
 	}
-	return l.finalError(sent.Refused, broken)
+	return l.finalError(sent.Refused, streamErr)
 }
 
 // maxRefusalsShown is how many refused lines are reported one by one.
 const maxRefusalsShown = 10
 
-// reportRefusal reports a refused line at once, since a stream may go on for hours. In JSON the final error
-// has the reasons.
+// reportRefusal reports a refused line at once, since a stream may go on for hours. With -o json, it only records
+// the reason for finalError.
 func (l *sendLines) reportRefusal(line int, why error) {
 	if len(l.reasons) == maxRefusalsShown {
 		return
 	}
+
 	reason := fmt.Sprintf("line %d: %v", line, why)
 	l.reasons = append(l.reasons, reason)
 	if !l.c.wantsJSON() {
@@ -202,23 +230,28 @@ func (l *sendLines) reportRefusal(line int, why error) {
 	}
 }
 
-// finalError returns the error that ended the stream or the wait too early, or an error if lines were
-// refused. In JSON it has both, because refusals were not reported before.
-func (l *sendLines) finalError(refused int, broken error) error {
-	if refused == 0 || broken != nil && !l.c.wantsJSON() {
-		return broken
+// finalError returns the error of the command: streamErr, which ended the stream or the wait early, or else an error
+// that counts the refused lines. With -o json it combines the two, because the refusals have not been reported yet.
+func (l *sendLines) finalError(refused int, streamErr error) error {
+	if refused == 0 {
+		return streamErr
 	}
+	if streamErr != nil && !l.c.wantsJSON() {
+		return streamErr
+	}
+
 	message := text.CountWere(refused, "line") + " refused"
 	if l.c.wantsJSON() {
 		message += ": " + strings.Join(l.reasons, "; ")
 	}
-	if broken != nil {
-		return fmt.Errorf("%w; %s", broken, message)
+
+	if streamErr != nil {
+		return fmt.Errorf("%w; %s", streamErr, message)
 	}
 	return errors.New(message)
 }
 
-// printSummary prints how many messages were sent, before we wait for them.
+// printSummary prints how many messages were sent. It is called before the wait for their delivery begins.
 func (l *sendLines) printSummary(sent load.Sent) error {
 	l.c.eraseProgress()
 	if !l.c.wantsJSON() {

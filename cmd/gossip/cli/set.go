@@ -91,7 +91,8 @@ element deletes the key.`,
 	})
 }
 
-// newWriteCommand completes a command that has the name of a crdt.Op.
+// newWriteCommand adds the help, the flag and the action that all write commands share. The name of cmd must be a
+// crdt.Op.
 func newWriteCommand(c *cli, cmd *cobra.Command) *cobra.Command {
 	cmd.Long += `
 
@@ -100,11 +101,13 @@ The command returns as soon as another node also holds the write, and warns if n
 ` + incompleteHelp + `
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitNoSuchNode)
+
 	node := c.addNodeFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if cmd.Name() == string(crdt.Set) && len(args) == 1 {
 			return runSetLines(cmd.Context(), c, *node)
 		}
+
 		w, err := crdt.ParseWrite(append([]string{cmd.Name()}, args...))
 		if err != nil {
 			return problem.AsUsage(err)
@@ -126,20 +129,24 @@ func runWrite(ctx context.Context, c *cli, node string, w crdt.Write) error {
 	return c.printWritten(network, reply)
 }
 
+// runSetLines sends each line of standard input as a write, for "set -".
 func runSetLines(ctx context.Context, c *cli, node string) error {
+	// Check all lines before the first write, so that a bad line changes nothing.
 	var input spool.Spool
 	defer input.Close()
-	total, err := countPairs(ctx, io.TeeReader(c.in, &input)) // first, so that a bad line changes nothing
+	total, err := countPairs(ctx, io.TeeReader(c.in, &input))
 	if err != nil {
 		return err
 	}
+
 	id, network, err := c.openNodeForState(ctx, node)
 	if err != nil {
 		return err
 	}
+
 	show := c.progress()
 	w := batchWriter{
-		result: wire.WriteReply{Node: id, Holders: 2},
+		result: wire.WriteReply{Node: id, Holders: 2}, // with 2 holders, an empty input causes no warning
 		send: func(writes []crdt.Write) (wire.WriteReply, error) {
 			return sendWrites(ctx, network, id, writes)
 		},
@@ -147,8 +154,10 @@ func runSetLines(ctx context.Context, c *cli, node string) error {
 			show("%s of %s accepted", text.Thousands(applied), text.Count(total, "write"))
 		},
 	}
+
 	err = w.writeAll(input.Reader())
-	if c.eraseProgress(); err != nil {
+	c.eraseProgress()
+	if err != nil {
 		return err
 	}
 	return c.printWritten(network, w.result)

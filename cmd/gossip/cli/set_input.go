@@ -35,6 +35,7 @@ that computes a median reads the inputs only when the nodes start, and refuses t
 			"  gossip set-input 1000 --node 3",
 		Args: wants("a number"),
 	}
+
 	markSignedArgument(cmd, 0)
 	node := c.addNodeFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -42,29 +43,39 @@ that computes a median reads the inputs only when the nodes start, and refuses t
 		if err != nil {
 			return problem.Usagef("invalid input %q: %v", args[0], err)
 		}
-		id, network, err := c.openNodeOrFirst(cmd.Context(), *node)
-		if err != nil {
-			return err
-		}
-		if info := network.Record().ProtocolInfo(); !info.Aggregates() {
-			return &problem.Error{
-				Text: fmt.Sprintf("protocol %s does not compute a mean, so nodes have no input", info.Name),
-				Hint: "gossip start-network --protocol pushsum starts a network that computes a mean"}
-		} else if info.Statistic != gossip.Mean {
-			return &problem.Error{
-				Text: fmt.Sprintf("protocol %s reads the inputs only when the nodes start", info.Name),
-				Hint: fmt.Sprintf("set them with gossip start-network --values; gossip fault 'lie %d with %s' "+
-					"makes the node report this value", id, fault.FormatValue(input))}
-		}
-		set := func(to *client.Client, ctx context.Context) (wire.ChangeReply, error) {
-			return to.SetInput(ctx, input)
-		}
-		if _, err := observe.Ask(cmd.Context(), network, id, set); err != nil {
-			return err
-		}
-		return c.print(setInputResult{id, input}, network.Record())
+		return runSetInput(cmd.Context(), c, *node, input)
 	}
 	return cmd
+}
+
+func runSetInput(ctx context.Context, c *cli, node string, input float64) error {
+	id, network, err := c.openNodeOrFirst(ctx, node)
+	if err != nil {
+		return err
+	}
+
+	info := network.Record().ProtocolInfo()
+	if !info.Aggregates() {
+		return &problem.Error{
+			Text: fmt.Sprintf("protocol %s does not compute a mean, so nodes have no input", info.Name),
+			Hint: "gossip start-network --protocol pushsum starts a network that computes a mean",
+		}
+	}
+	if info.Statistic != gossip.Mean {
+		return &problem.Error{
+			Text: fmt.Sprintf("protocol %s reads the inputs only when the nodes start", info.Name),
+			Hint: fmt.Sprintf("set them with gossip start-network --values; gossip fault 'lie %d with %s' "+
+				"makes the node report this value", id, fault.FormatValue(input)),
+		}
+	}
+
+	set := func(to *client.Client, ctx context.Context) (wire.ChangeReply, error) {
+		return to.SetInput(ctx, input)
+	}
+	if _, err := observe.Ask(ctx, network, id, set); err != nil {
+		return err
+	}
+	return c.print(setInputResult{Node: id, Input: input}, network.Record())
 }
 
 func (r setInputResult) WriteText(p text.Page) error {

@@ -14,27 +14,27 @@ import (
 	"gossip/internal/real/client"
 )
 
-// Sizes of a batch of writes, in bytes. A peer fetches the smallest in a round trip or two, and the largest
-// fits into the line that a node takes.
+// The bounds on the size limit of a batch of writes, in bytes. A peer fetches a batch of minBatch in a round trip or
+// two, and a batch of maxBatch fits into the longest line that a node accepts.
 const (
 	minBatch = 1280 << 10
 	maxBatch = 4 * minBatch
 )
 
-// batchWriter sends the lines of set - in batches, one at a time. The node replies when a peer holds a batch,
-// so the writes keep their order and do not outrun the network.
+// batchWriter sends the input lines of "set -" in batches, one batch at a time. The node replies only when a peer holds
+// the batch, so the writes keep their order and are not sent faster than the network takes them.
 type batchWriter struct {
 	send     func([]crdt.Write) (wire.WriteReply, error)
 	progress func(applied int)
 
 	batch   wire.Batch
-	lines   []int // of the writes in the batch
-	maxSize int
-	result  wire.WriteReply // so far
+	lines   []int           // the line number of each write in the batch
+	maxSize int             // the current size limit of a batch, in bytes
+	result  wire.WriteReply // the combined replies to the batches that have been sent
 }
 
-// writeAll sends the lines of an input. An interrupt ends it when send fails, so that the error has the
-// count.
+// writeAll sends the lines of an input. It does not check for an interrupt itself: an interrupt makes send fail, so
+// that the error says how many writes were applied.
 func (w *batchWriter) writeAll(in io.Reader) error {
 	w.maxSize = minBatch
 	if err := readPairs(in, w.add); err != nil {
@@ -57,45 +57,64 @@ func (w *batchWriter) flush() error {
 	if len(w.lines) == 0 {
 		return nil
 	}
+
 	started := time.Now()
 	reply, err := w.send(w.batch.Writes)
 	if err != nil {
 		return w.explain(err)
 	}
+
 	w.result.Writes += reply.Writes
 	w.result.Holders = reply.Holders // a peer that holds this batch holds the earlier ones
-	w.result.Incomplete = w.result.Incomplete || reply.Incomplete
-	w.batch, w.lines, w.maxSize = wire.Batch{}, w.lines[:0], nextBatchSize(w.maxSize, time.Since(started))
+	if reply.Incomplete {
+		w.result.Incomplete = true
+	}
+
+	w.batch = wire.Batch{}
+	w.lines = w.lines[:0]
+	w.maxSize = nextBatchSize(w.maxSize, time.Since(started))
 	w.progress(w.result.Writes)
 	return nil
 }
 
-// nextBatchSize makes batches larger if they wait for a slow link, but keeps them within the 5 s for which a
-// node waits for a peer. On a fast link they stay small, which saves memory at the node.
+// nextBatchSize returns the size limit of the next batch, from the limit of the last batch and the time that it took.
+// On a slow link, batches grow, but stay within the 5 s for which a node waits for a peer. On a fast link they stay
+// small, which saves memory at the node.
 func nextBatchSize(size int, took time.Duration) int {
-	const quick, aim = 200 * time.Millisecond, 3500 * time.Millisecond
+	const quick = 200 * time.Millisecond
+	const target = 3500 * time.Millisecond
 	if took < quick {
 		return size
 	}
-	return min(max(int(float64(size)*aim.Seconds()/took.Seconds()), minBatch), maxBatch)
+
+	scaled := int(float64(size) * target.Seconds() / took.Seconds())
+	return min(max(scaled, minBatch), maxBatch)
 }
 
-// explain says what was applied before the batch failed, and where to continue.
+// explain returns the error for a failed batch. It says how many writes were applied, and at which line to continue.
 func (w *batchWriter) explain(err error) error {
-	applied, line := w.result.Writes, w.lines[0]
-	unknown := fmt.Sprintf(", and up to %s more may have been", text.Thousands(len(w.lines)))
 	failure := &problem.Error{Kind: problem.KindOf(err), Text: err.Error()}
 	if errors.Is(err, context.Canceled) {
 		failure.Text = "interrupted"
 	}
+
+	applied := w.result.Writes
+	line := w.lines[0] // the line at which to continue
+	uncertainty := fmt.Sprintf(", and up to %s more may have been", text.Thousands(len(w.lines)))
 	if remote, ok := errors.AsType[*client.RemoteError](err); ok && remote.Write != nil {
+		// The node has said how many writes of the batch it applied before it refused one.
 		if n := remote.Write.Applied; n >= 0 && n < len(w.lines) {
-			applied, line, unknown = applied+n, w.lines[n], ""
+			applied += n
+			line = w.lines[n]
+			uncertainty = ""
 			failure.Text = fmt.Sprintf("line %d: %v", line, remote.Write.Reason)
 		}
 	}
-	failure.Text += fmt.Sprintf("; %s applied%s", text.CountWere(applied, "write"), unknown)
-	if failure.Hint = problem.HintOf(err); failure.Hint != "" {
+	failure.Text += fmt.Sprintf("; %s applied%s", text.CountWere(applied, "write"), uncertainty)
+
+	failure.Hint = problem.HintOf(err)
+	if failure.Hint != "" {
+
 		failure.Hint += "\n"
 	}
 	failure.Hint += fmt.Sprintf("to continue at line %d, use tail -n +%[1]d FILE | gossip set -", line)

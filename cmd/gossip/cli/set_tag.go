@@ -19,7 +19,12 @@ import (
 
 func newSetTagCommand(c *cli) *cobra.Command {
 	var ttl time.Duration
-	cmd := tagCommand(c, &cobra.Command{
+	parse := func(args []string) (tag.Change, error) {
+		tags, err := tag.Add(nil, args...)
+		return tag.Change{Set: tags, TTL: ttl}, err
+	}
+
+	cmd := &cobra.Command{
 		Use:        "set-tag NODES NAME=VALUE... [--ttl DURATION]",
 		Short:      "Set or renew tags of nodes",
 		SuggestFor: []string{"tag", "tags", "add-tag", "register"},
@@ -33,13 +38,13 @@ them back. They are not recorded, but are as safe as any write to the shared sta
 the nodes that respond, and fails if one of the nodes does not.`,
 		Example: `  gossip set-tag 1..4 service=web port=8080
   gossip set-tag 3 healthy=yes --ttl 10s`,
-	}, "a tag", c.completeTags, func(args []string) (tag.Change, error) {
-		tags, err := tag.Add(nil, args...)
-		return tag.Change{Set: tags, TTL: ttl}, err
-	})
+	}
+	addTagAction(c, cmd, "a tag", c.completeTags, parse)
+
 	const usage = "`duration` after which the tags expire, such as 10s (default: they do not expire)"
 	cmd.Flags().Func("ttl", usage, func(value string) (err error) {
-		if ttl, err = time.ParseDuration(value); err != nil || ttl < tag.MinTTL || ttl > tag.MaxTTL {
+		ttl, err = time.ParseDuration(value)
+		if err != nil || ttl < tag.MinTTL || ttl > tag.MaxTTL {
 			return errors.New("it must be a duration from 1ms to 8760h, such as 10s")
 		}
 		ttl = ttl.Truncate(time.Millisecond)
@@ -49,7 +54,12 @@ the nodes that respond, and fails if one of the nodes does not.`,
 }
 
 func newRemoveTagCommand(c *cli) *cobra.Command {
-	return tagCommand(c, &cobra.Command{
+	parse := func(args []string) (tag.Change, error) {
+		names, err := tag.DistinctNames(args)
+		return tag.Change{Remove: names}, err
+	}
+
+	cmd := &cobra.Command{
 		Use:        "remove-tag NODES NAME...",
 		Short:      "Remove tags from nodes",
 		SuggestFor: []string{"untag", "delete-tag", "deregister"},
@@ -57,16 +67,16 @@ func newRemoveTagCommand(c *cli) *cobra.Command {
 Remove the tags with the given names from nodes, whether or not they expire. It is not an error if a node has
 no such tag.`,
 		Example: "  gossip remove-tag 3 healthy\n  gossip remove-tag all service port",
-	}, "the name of a tag", c.completeTagNames, func(args []string) (tag.Change, error) {
-		names, err := tag.DistinctNames(args)
-		return tag.Change{Remove: names}, err
-	})
+	}
+	addTagAction(c, cmd, "the name of a tag", c.completeTagNames, parse)
+	return cmd
 }
 
-// tagCommand completes the command set-tag or remove-tag. second, completeRest and parse are for the arguments
-// after the nodes.
-func tagCommand(c *cli, cmd *cobra.Command, second string, completeRest completer,
-	parse func([]string) (tag.Change, error)) *cobra.Command {
+// addTagAction adds the help, the flag and the action that set-tag and remove-tag share. The last three parameters
+// handle the arguments that follow the nodes: noun describes one of them in errors, completeRest completes them, and
+// parse turns them into the change.
+func addTagAction(c *cli, cmd *cobra.Command, noun string, completeRest completer,
+	parse func([]string) (tag.Change, error)) {
 	seed := flags.Seed{Value: rand.Uint64N(randomSeedLimit)}
 	cmd.Long += `
 
@@ -75,13 +85,15 @@ NODES is all, a list of IDs, ranges and names such as 3,7,10..20, a percentage s
 is recorded, so it survives restarts, and a dead or paused node gets it when it comes back.
 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode)
+
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
 		if len(args) == 1 && strings.Contains(args[0], "=") { // a tag alone, or in the form of start-network --tag
-			return problem.Usagef("%s needs nodes, and then %s as a separate argument", cmd.Name(), second).
+			return problem.Usagef("%s needs nodes, and then %s as a separate argument", cmd.Name(), noun).
 				WithHint("usage: " + cmd.UseLine())
 		}
-		return wants("nodes", second)(cmd, args[:min(len(args), 2)])
+		return wants("nodes", noun)(cmd, args[:min(len(args), 2)]) // any number of further arguments may follow
 	}
+
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		change, err := parse(args[1:])
 		if err != nil {
@@ -89,6 +101,7 @@ is recorded, so it survives restarts, and a dead or paused node gets it when it 
 		}
 		return runTagChange(cmd.Context(), c, args[0], change, seed)
 	}
+
 	cmd.ValidArgsFunction = func(cmd *cobra.Command, args []string, word string) (
 		[]cobra.Completion, cobra.ShellCompDirective) {
 		if len(args) == 0 {
@@ -96,8 +109,8 @@ is recorded, so it survives restarts, and a dead or paused node gets it when it 
 		}
 		return completeRest(cmd, args, word)
 	}
+
 	cmd.Flags().Var(&seed, "seed", "seed for the random choice of nodes (default: random)")
-	return cmd
 }
 
 func runTagChange(ctx context.Context, c *cli, nodes string, change tag.Change, seed flags.Seed) error {
@@ -105,11 +118,13 @@ func runTagChange(ctx context.Context, c *cli, nodes string, change tag.Change, 
 	if err != nil {
 		return err
 	}
+
 	rec := network.Record()
 	report, err := network.ChangeTags(ctx, ids, change)
 	if err != nil {
 		return err
 	}
+
 	if isDrawn && !seed.Given {
 		c.noteRandomSeed(seed.Value)
 	}
@@ -121,12 +136,25 @@ func runTagChange(ctx context.Context, c *cli, nodes string, change tag.Change, 
 		c.note("warning: no peer has confirmed the tags of %s", text.Nodes(report.Unconfirmed))
 	}
 	if change.TTL != 0 && len(rec.Hosts) > 1 {
-		if clocks := network.Clocks(ctx); clocks.Spread-clocks.Uncertainty > change.TTL/10 {
-			c.note("warning: the clocks of the hosts differ by %s, so the tags can expire that much early or late",
-				text.ShortTime(clocks.Spread))
-		}
+		warnOfClockSpread(ctx, c, network, change.TTL)
 	}
-	return c.print(tagChangeResult{report, change.Set, change.TTL.Milliseconds(), change.Remove}, rec)
+
+	result := tagChangeResult{
+		TagsReport: report,
+		Tags:       change.Set,
+		TTLMS:      change.TTL.Milliseconds(),
+		Removed:    change.Remove,
+	}
+	return c.print(result, rec)
+}
+
+// warnOfClockSpread warns if the clocks of the hosts certainly differ by more than a tenth of the TTL.
+func warnOfClockSpread(ctx context.Context, c *cli, network *cluster.Network, ttl time.Duration) {
+	clocks := network.Clocks(ctx)
+	if clocks.Spread-clocks.Uncertainty > ttl/10 {
+		c.note("warning: the clocks of the hosts differ by %s, so the tags can expire that much early or late",
+			text.ShortTime(clocks.Spread))
+	}
 }
 
 type tagChangeResult struct {
@@ -137,19 +165,22 @@ type tagChangeResult struct {
 }
 
 func (r tagChangeResult) WriteText(p text.Page) error {
-	nodes, end := "no node", ""
+	nodes := "no node"
 	if len(r.Nodes) > 0 {
 		nodes = text.Nodes(r.Nodes)
 	}
+
+	suffix := ""
 	if r.TTLMS != 0 {
-		end = " for " + param.FormatDuration(time.Duration(r.TTLMS)*time.Millisecond)
+		suffix = " for " + param.FormatDuration(time.Duration(r.TTLMS)*time.Millisecond)
 	} else if len(r.Changed) == 0 {
-		end = " (no change)"
+		suffix = " (no change)"
 	}
+
 	if len(r.Removed) > 0 {
-		p.Printf("Removed %s from %s%s\n", text.And(r.Removed), nodes, end)
+		p.Printf("Removed %s from %s%s\n", text.And(r.Removed), nodes, suffix)
 	} else {
-		p.Printf("Tagged %s with %s%s\n", nodes, text.And(r.Tags), end)
+		p.Printf("Tagged %s with %s%s\n", nodes, text.And(r.Tags), suffix)
 	}
 	return nil
 }

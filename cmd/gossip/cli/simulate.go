@@ -65,6 +65,7 @@ and CSV have all metrics unless --metrics names some.
 				return problem.Usagef("--shard prints JSON, not %s", c.output).
 					WithHint("omit -o here, and pass it to --merge instead")
 			}
+
 			opts.Topology = args
 			if err := opts.read(cmd.Context()); err != nil {
 				return err
@@ -73,6 +74,7 @@ and CSV have all metrics unless --metrics names some.
 		},
 		ValidArgsFunction: completeTopology,
 	}
+
 	opts.addFlags(cmd, settings.Simulate)
 	cmd.Flags().BoolVar(&opts.ui, "ui", false, "open the simulation in the web UI; see gossip help ui")
 	opts.page.addTo(cmd.Flags())
@@ -81,6 +83,7 @@ and CSV have all metrics unless --metrics names some.
 		f := cmd.Flags().Lookup(name)
 		f.Usage = "with --ui: " + f.Usage
 	}
+
 	groupFlags(cmd, sweepFlagGroups()...)
 	c.addTableFormats(cmd)
 	for _, other := range []string{"trace", "plot", "output", "among"} {
@@ -89,7 +92,7 @@ and CSV have all metrics unless --metrics names some.
 	return cmd
 }
 
-// addTableFormats replaces the --output that all commands share.
+// addTableFormats replaces the global --output flag by one that also accepts the table formats.
 func (c *cli) addTableFormats(cmd *cobra.Command) {
 	cmd.Flags().VarP(flags.Choice(&c.output, outputText, outputJSON, outputCSV, outputLaTeX, outputMarkdown),
 		"output", "o", "output format: text, json, csv, latex or markdown")
@@ -110,28 +113,37 @@ func (o *simulateOptions) addFlags(cmd *cobra.Command, command settings.Command)
 	o.addTo(cmd, command)
 	fs.Var(flags.Text(&o.trace, "", fileNoun), "trace",
 		"write every event of the first run to a trace `file` for gossip replay")
+
 	o.figureStyle.addFlags(fs)
 	o.figureStyle.addCurveFlags(fs)
 	fs.Var(flags.Text(&o.plot, "", fileNoun), "plot",
 		"write a plot to `file` (.svg, .png or .pdf), or its points (.csv); --chart chooses what it shows")
 	settings.MarkEveryday(fs, "plot")
+
 	charts := []string{report.SweepChart, report.CoverageChart, report.TimelineChart}
 	fs.Var(flags.Choice(&o.Chart, charts...), "chart",
 		"`kind` of --plot: sweep has a metric against the first numeric setting that varies; cdf has the distribution "+
 			"of the delivery times, with a curve for each point; timeline has the members that are suspected and "+
 			"declared dead over time, with a panel for each point (default: sweep if a number varies, timeline for "+
 			"swim or phi with faults, loss or no messages, and otherwise cdf)")
-	o.Chart, fs.Lookup("chart").DefValue = "", ""
+	o.Chart = "" // flags.Choice has made the first kind the default, but the default depends on the runs
+	fs.Lookup("chart").DefValue = ""
+
 	fs.Var(flags.Text(&o.Metric, "", "the name of a metric"), "metric",
 		"`name` of the one metric on the y axis of --plot in a numeric sweep (default: the first of "+
 			"--metrics). Without either flag, the plot shows detect_dead for a membership with a crash, "+
 			"end_time for aggregation, t_agree for writes, coverage if a swept fault lowers it, and "+
 			"otherwise t_last")
+
 	registerCompletions(cmd, map[string]completer{
-		"trace": completeFiles(), "chart": completeWords(charts...),
+		"trace":       completeFiles(),
+		"chart":       completeWords(charts...),
 		"among":       completeWords("affected", "unaffected", "reachable", "unreachable"),
-		"latency-per": completeWords("message", "link"), "from": completeSimulatedOrigins,
-		"plot": completeFiles(append(drawingEndings(), "csv")...), "metric": completeMetrics, "metrics": completeMetrics,
+		"latency-per": completeWords("message", "link"),
+		"from":        completeSimulatedOrigins,
+		"plot":        completeFiles(append(drawingEndings(), "csv")...),
+		"metric":      completeMetrics,
+		"metrics":     completeMetrics,
 	})
 }
 
@@ -145,19 +157,15 @@ func completeMetrics(*cobra.Command, []string, string) ([]cobra.Completion, cobr
 
 // runSimulate makes the runs of an experiment and prints the results.
 func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
-	c.noteNetwork(opts.InputNotes...)
-	d, err := parallel.Interruptible(ctx, opts.design) // it may read from pipes
+	c.noteEach(opts.InputNotes...)
+	d, err := parallel.Interruptible(ctx, opts.design) // reading an input from a pipe may block
 	if err != nil {
 		return err
 	}
 	if opts.ui {
-		shown, err := pageSettings(d)
-		if err != nil {
-			return err
-		}
-		noteTopology(c, d)
-		return opts.page.open(ctx, c, web.Options{}, shown)
+		return opts.openWebUI(ctx, c, d)
 	}
+
 	if err := opts.check(d); err != nil {
 		return err
 	}
@@ -169,14 +177,33 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 			return err
 		}
 	}
+
 	c.setGCPercent(d.GCPercent())
 	opts.printNotes(c, d)
 	if err := opts.writeTrace(ctx, d); err != nil {
 		return err
 	}
+
 	if opts.shard.Count > 0 {
 		return runShard(ctx, c, d, opts.shard)
 	}
+
+	return opts.runSweep(ctx, c, d)
+}
+
+// openWebUI shows the experiment in the web UI, which makes the runs itself.
+func (o *simulateOptions) openWebUI(ctx context.Context, c *cli, d *experiment.Design) error {
+	query, err := pageSettings(d)
+	if err != nil {
+		return err
+	}
+	noteTopology(c, d)
+	return o.page.open(ctx, c, web.Options{}, query)
+}
+
+// runSweep makes all runs of the experiment, prints the results, and writes the plot. After an interrupt, it reports
+// the runs that have ended.
+func (o *simulateOptions) runSweep(ctx context.Context, c *cli, d *experiment.Design) error {
 	results, err := report.Run(ctx, d, c.runProgress())
 	c.eraseProgress()
 	if err != nil {
@@ -185,14 +212,16 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 	if results.Made == 0 {
 		return ctx.Err()
 	}
-	if err := opts.print(c, results); err != nil {
+
+	if err := o.print(c, results); err != nil {
 		return err
 	}
-	opts.noteUnmeasured(c, results)
-	if err := opts.saveFigure(c, results); err != nil {
+	o.noteUnmeasured(c, results)
+	if err := o.saveFigure(c, results); err != nil {
 		return problem.WithHint(fmt.Errorf("the plot was not written: %w", err),
 			"the same --seed repeats the same runs")
 	}
+
 	if results.Interrupted {
 		return ctx.Err() // an interrupted command has an exit code of its own
 	}
@@ -201,8 +230,9 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 
 // runMerge prints the results of a sweep whose runs were made in shards.
 func runMerge(ctx context.Context, c *cli, opts *simulateOptions, paths []string) error {
-	typed := opts.firstGiven() + opts.Metric + opts.Chart
-	results, err := parallel.Interruptible(ctx, func() (*report.Report, error) { // it may read from pipes
+	// This must be read before the merge, which fills in the options from the files of the shards.
+	hasFigureFlag := opts.firstGiven() != "" || opts.Metric != "" || opts.Chart != ""
+	results, err := parallel.Interruptible(ctx, func() (*report.Report, error) { // reading from a pipe may block
 		d, made, err := experiment.Merge(opts.Scenario, paths)
 		if err != nil {
 			return nil, err
@@ -212,13 +242,17 @@ func runMerge(ctx context.Context, c *cli, opts *simulateOptions, paths []string
 	if err != nil {
 		return err
 	}
-	if opts.plot == "" && typed == "" {
-		// The parts have these for a figure, and none is wanted.
-		opts.figureStyle, opts.Metric, opts.Chart = figureStyle{}, "", ""
+
+	if opts.plot == "" && !hasFigureFlag {
+		// No figure is wanted, so drop the figure options that the shards have recorded.
+		opts.figureStyle = figureStyle{}
+		opts.Metric, opts.Chart = "", ""
 	}
+
 	if err := opts.check(results.Design()); err != nil {
 		return err
 	}
+
 	opts.printNotes(c, results.Design())
 	if err := opts.print(c, results); err != nil {
 		return err
@@ -238,26 +272,30 @@ func (o *simulateOptions) print(c *cli, r *report.Report) error {
 	case outputText:
 		return r.WriteText(c.page())
 	}
+
 	for _, note := range r.TableNotes() {
 		c.note("%s", note)
 	}
 	if o.IsOn("every-run") {
 		c.note("note: -o %s has no rows for single runs; -o csv has them", c.output)
 	}
+
 	if c.output == outputLaTeX {
 		return r.WriteLaTeX(c.out)
 	}
 	return r.WriteMarkdown(c.out)
 }
 
-// check refuses, before any run, what could not be shown or written afterwards.
+// check verifies, before any run is made, that the results can be shown and written as the flags ask.
 func (o *simulateOptions) check(d *experiment.Design) error {
 	if o.shard.Count > 0 {
 		return o.checkShard(d)
 	}
-	for _, check := range []func(*experiment.Design) error{
+
+	checks := []func(*experiment.Design) error{
 		o.checkFiles, (*experiment.Design).CheckMetrics, o.checkFigure, o.checkTrace,
-	} {
+	}
+	for _, check := range checks {
 		if err := check(d); err != nil {
 			return err
 		}
@@ -268,10 +306,14 @@ func (o *simulateOptions) check(d *experiment.Design) error {
 // printNotes prints what users should know and the result does not say.
 func (o *simulateOptions) printNotes(c *cli, d *experiment.Design) {
 	noteTopology(c, d)
+
 	isPlot := func(arg string) bool { return arg == "--plot" || strings.HasPrefix(arg, "--plot=") }
-	if first := slices.IndexFunc(c.args, isPlot); first >= 0 && slices.ContainsFunc(c.args[first+1:], isPlot) {
-		c.noteNetwork("only the last --plot is written, " + o.plot)
+	first := slices.IndexFunc(c.args, isPlot)
+	isPlotRepeated := first >= 0 && slices.ContainsFunc(c.args[first+1:], isPlot)
+	if isPlotRepeated {
+		c.noteEach("only the last --plot is written, " + o.plot)
 	}
+
 	if !c.wantsJSON() {
 		if !o.Seed.Given {
 			c.noteRandomSeed(o.Seed.Value)
@@ -280,19 +322,20 @@ func (o *simulateOptions) printNotes(c *cli, d *experiment.Design) {
 			c.note("note: %s", note)
 		}
 	}
+
 	noteGraphFile(c, d.File)
-	c.noteNetwork(d.NetworkNotes...)
-	c.noteNetwork(d.UnusedNotes...)
+	c.noteEach(d.NetworkNotes...)
+	c.noteEach(d.UnusedNotes...)
 }
 
-// noteTopology says if the topology is not the default, and how a preset was adapted. It does so with JSON too,
-// because that changes every result.
+// noteTopology says if the topology is not the usual default, and how a preset and the parameters were adapted. It
+// does so with -o json, too, because these changes affect every result.
 func noteTopology(c *cli, d *experiment.Design) {
 	if d.TopologyNote != "" {
 		c.note("note: %s", d.TopologyNote)
 	}
-	c.noteNetwork(d.PresetNotes...)
-	c.noteNetwork(d.ParamNotes...)
+	c.noteEach(d.PresetNotes...)
+	c.noteEach(d.ParamNotes...)
 }
 
 // read fills the scenario from its file and the flags. Without --seed it chooses a seed.
@@ -306,6 +349,7 @@ func (o *simulateOptions) read(ctx context.Context) error {
 	return nil
 }
 
+// design checks the settings, and returns the experiment that they describe.
 func (o *simulateOptions) design() (*experiment.Design, error) {
 	sweep, err := o.Sweep()
 	if err != nil {

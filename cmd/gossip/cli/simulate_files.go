@@ -14,16 +14,19 @@ import (
 	"gossip/internal/study/report"
 )
 
+// simulateOptions are the arguments and flags of simulate and run.
 type simulateOptions struct {
 	scenarioArgs
-	trace string
-	ui    bool // show it on the page instead of running it here
+	trace string // the file of --trace
+	ui    bool   // show the experiment in the web UI instead of running it in this command
 	page  pageFlags
-	open  nodecmd.OpenFlag // only for run
-	shard experiment.Shard // zero: all runs
-	merge bool             // the arguments are parts of shards
+	open  nodecmd.OpenFlag // only gossip run declares this flag
+
+	shard experiment.Shard // the shard to run; the zero value means all runs
+	merge bool             // the arguments are the files that --shard has written
+
 	figureOptions
-	figure report.Figure
+	figure report.Figure // the figure for --plot, as chooseFigure has chosen it
 }
 
 // checkFigure refuses a --plot that cannot be drawn.
@@ -35,8 +38,12 @@ func (o *simulateOptions) checkFigure(d *experiment.Design) error {
 	if o.plot == "" && o.Chart != "" {
 		return problem.Usagef("--chart needs --plot").WithHint("add --plot FILE")
 	}
-	if err := o.checkPlot(); err != nil || o.plot == "" {
+
+	if err := o.checkPlot(); err != nil {
 		return err
+	}
+	if o.plot == "" {
+		return nil
 	}
 	return o.chooseFigure(d)
 }
@@ -45,7 +52,8 @@ func (o *simulateOptions) chooseFigure(d *experiment.Design) (err error) {
 	if o.figure, err = report.ChooseFigure(d); err != nil {
 		return err
 	}
-	o.figure.OmitsBands = !o.bands.or(true) && !o.plotsCSV()
+	drawsBands := o.bands.or(true)
+	o.figure.OmitsBands = !drawsBands && !o.plotsCSV()
 	return o.figure.NameCurves(d, o.legend)
 }
 
@@ -85,12 +93,14 @@ func (o *simulateOptions) writeTrace(ctx context.Context, d *experiment.Design) 
 	if o.trace == "" {
 		return nil
 	}
+
 	trace, err := parallel.Interruptible(ctx, func() (func(context.Context, io.Writer) error, error) {
 		return d.Trace()
 	})
 	if err != nil {
 		return err
 	}
+
 	err = saveFile(o.trace, func(out io.Writer) error { return trace(ctx, out) })
 	if err != nil && ctx.Err() == nil {
 		return fmt.Errorf("write the trace: %w", err)
@@ -98,20 +108,29 @@ func (o *simulateOptions) writeTrace(ctx context.Context, d *experiment.Design) 
 	return err
 }
 
-// checkFiles refuses to overwrite a file that is read, and to write two things to one file.
+// checkFiles refuses an output file that is also an input file or another output file.
 func (o *simulateOptions) checkFiles(d *experiment.Design) error {
 	type file struct {
 		what, path string
 		written    bool
 	}
-	files := []file{{"--scenario", o.file, false}, {"the topology file", d.Points[0].Setup.Topology.Path, false}}
-	for _, input := range o.InputFiles() {
-		files = append(files, file{"--" + input.Flag, input.Path, false})
+	files := []file{
+		{what: "--scenario", path: o.file},
+		{what: "the topology file", path: d.Points[0].Setup.Topology.Path},
 	}
-	files = append(files, file{"--trace", o.trace, true}, file{"--plot", o.plot, true})
+	for _, input := range o.InputFiles() {
+		files = append(files, file{what: "--" + input.Flag, path: input.Path})
+	}
+	files = append(files,
+		file{what: "--trace", path: o.trace, written: true},
+		file{what: "--plot", path: o.plot, written: true})
+
 	for i, f := range files {
+		if !f.written || f.path == "" {
+			continue
+		}
 		for _, other := range files[:i] {
-			if f.written && f.path != "" && other.path != "" && sameFile(f.path, other.path) {
+			if other.path != "" && sameFile(f.path, other.path) {
 				return problem.Usagef("%s and %s are the same file, %s", other.what, f.what, f.path).
 					WithHint("choose a different file for " + f.what)
 			}

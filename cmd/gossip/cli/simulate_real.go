@@ -17,28 +17,31 @@ func (o *simulateOptions) useProcesses(c *cli, d *experiment.Design) error {
 		return err
 	}
 	realrun.Prepare(d, o.Runs > 0, realrun.NodeOptions{Open: isOpen})
-	const many = 200
-	most := 0
+
+	const manyProcesses = 200
+	maxNodes := 0
 	for _, p := range d.Points {
-		most = max(most, p.Setup.Nodes)
+		maxNodes = max(maxNodes, p.Setup.Nodes)
 	}
-	if !o.IsGiven("num-nodes") && strconv.Itoa(most) == o.Flag("num-nodes").Default {
-		c.note("note: starting %d processes, the default; -n or the key num-nodes sets their number", most)
-	} else if most >= many {
-		c.note("note: starting %d processes; gossip simulate takes the same settings, and needs none", most)
+
+	isDefault := !o.IsGiven("num-nodes") && strconv.Itoa(maxNodes) == o.Flag("num-nodes").Default
+	if isDefault {
+		c.note("note: starting %d processes, the default; -n or the key num-nodes sets their number", maxNodes)
+	} else if maxNodes >= manyProcesses {
+		c.note("note: starting %d processes; gossip simulate takes the same settings, and needs none", maxNodes)
 	}
 	return nil
 }
 
-// noteUnmeasured names the chosen metrics that real processes have only with other settings. A crashed process, for
-// example, takes its counters with it.
+// noteUnmeasured names each chosen metric that real processes can measure, but for which these runs gave no value.
+// For example, the counters of a crashed process are lost.
 func (o *simulateOptions) noteUnmeasured(c *cli, r *report.Report) {
 	if o.Command != settings.Run {
 		return
 	}
 	for _, m := range o.Metrics {
-		isExplained := func(p report.Summary) bool { return p.Metrics[m.Name] != nil || !p.Expects(m) }
-		if !m.IsSimulatedOnly() && !slices.ContainsFunc(r.Points, isExplained) {
+		isPresentOrUnexpected := func(p report.Summary) bool { return p.Metrics[m.Name] != nil || !p.Expects(m) }
+		if !m.IsSimulatedOnly() && !slices.ContainsFunc(r.Points, isPresentOrUnexpected) {
 			c.noteUnlessJSON("note: real processes gave no value for %s with these settings; try gossip simulate",
 				m.Name)
 		}

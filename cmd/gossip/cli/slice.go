@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"context"
 	"log/slog"
 	"net"
 	"path/filepath"
@@ -45,32 +46,42 @@ In both cases the nodes listen on free ports, unless you pass --ports-origin to 
   gossip start-network random 3 -n 600 --slices hosta:7400,hostb:7400
   gossip start-network random 3 -n 3000 --on nomad --hosts 5`,
 		Args: wants(),
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			dir, err := c.findStateDir()
-			if err != nil {
-				return err
-			}
-			o := slice.Options{Dir: statedir.NetworkDir{Root: dir.Path, Network: c.network, Warn: dir.Warn},
-				Log: slog.New(slog.NewTextHandler(c.err, nil))}
-			if o.KeyFile, err = filepath.Abs(cmp.Or(keyFile, dir.DefaultKeyFile(c.network))); err != nil {
-				return err
-			}
-			if created, err := keytls.CreateKey(o.KeyFile); err != nil {
-				return problem.Wrap(err, "create the key file").WithHint("choose another file with --key-file")
-			} else if created {
-				o.Log.Info("made a new key: all hosts and commands need this one", "key_file", o.KeyFile)
-			}
-			listener, err := nodecmd.Listen(cmd.Context(), addr)
-			if err != nil {
-				return err
-			}
-			o.Listener = listener.(*net.TCPListener)
-			return slice.Run(cmd.Context(), o)
-		},
+		RunE: func(cmd *cobra.Command, _ []string) error { return runSlice(cmd.Context(), c, addr, keyFile) },
 	}
+
 	cmd.Flags().StringVar(&addr, "listen", ":"+slicePort, "`address` to listen on, as HOST:PORT")
 	cmd.Flags().StringVar(&keyFile, "key-file", "",
 		"`file` with the network key (default: .keys/NETWORK in the state directory)")
 	registerCompletions(cmd, map[string]completer{"key-file": completeFiles()})
 	return cmd
+}
+
+func runSlice(ctx context.Context, c *cli, addr, keyFile string) error {
+	dir, err := c.findStateDir()
+	if err != nil {
+		return err
+	}
+	o := slice.Options{
+		Dir: statedir.NetworkDir{Root: dir.Path, Network: c.network, Warn: dir.Warn},
+		Log: slog.New(slog.NewTextHandler(c.err, nil)),
+	}
+
+	keyFile = cmp.Or(keyFile, dir.DefaultKeyFile(c.network))
+	if o.KeyFile, err = filepath.Abs(keyFile); err != nil {
+		return err
+	}
+	created, err := keytls.CreateKey(o.KeyFile)
+	if err != nil {
+		return problem.Wrap(err, "create the key file").WithHint("choose another file with --key-file")
+	}
+	if created {
+		o.Log.Info("made a new key: all hosts and commands need this one", "key_file", o.KeyFile)
+	}
+
+	listener, err := nodecmd.Listen(ctx, addr)
+	if err != nil {
+		return err
+	}
+	o.Listener = listener.(*net.TCPListener)
+	return slice.Run(ctx, o)
 }

@@ -25,13 +25,15 @@ import (
 	"gossip/internal/study/render"
 )
 
+// startNetworkOptions are the arguments and flags of start-network. parse turns them into the StartOptions.
 type startNetworkOptions struct {
 	cluster.StartOptions
+
 	network    networkArgs
 	placement  placementArgs
 	plot       plotFlag
-	tags       []string // NODES:NAME=VALUE
-	subscribe  []string // TOPIC[=NODES]
+	tags       []string // the values of --tag, each NODES:NAME=VALUE
+	subscribe  []string // the values of --subscribe, each TOPIC[=NODES]
 	open       nodecmd.OpenFlag
 	resume     bool
 	foreground bool
@@ -78,128 +80,171 @@ To run the nodes on several machines, use --slices or --on nomad; see gossip hel
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			started := time.Now()
-			opts.Network, opts.Progress = c.network, c.readyProgress()
+			opts.Network = c.network
+			opts.Progress = c.readyProgress()
 			if opts.ReadyTimeout < 0 {
 				return problem.Usagef("--timeout cannot be negative: %v", opts.ReadyTimeout).
 					WithHint("omit it to use a timeout that grows with the size of the network")
 			}
+
 			if opts.resume {
 				return runResume(cmd, c, &opts, started)
 			}
-			file, err := opts.parse(cmd.Context(), c, args)
+
+			plotFile, err := opts.parse(cmd.Context(), c, args)
 			if err != nil {
 				return err
 			}
-			return runStartNetwork(cmd.Context(), c, &opts, file, started)
+			return runStartNetwork(cmd.Context(), c, &opts, plotFile, started)
 		},
 		ValidArgsFunction: completeTopology,
 	}
+	opts.addFlags(cmd, c)
+	return cmd
+}
+
+func (o *startNetworkOptions) addFlags(cmd *cobra.Command, c *cli) {
 	fs := cmd.Flags()
-	opts.network.addTo(cmd, settings.StartNetwork)
-	plot := fs.VarPF(&opts.plot, "plot", "P",
+	o.network.addTo(cmd, settings.StartNetwork)
+	plot := fs.VarPF(&o.plot, "plot", "P",
 		"plot the topology to FILE (.svg, .png or .pdf); --plot alone writes "+plotDefault)
 	plot.NoOptDefVal = plotDefault
-	fs.Var(flags.Int(&opts.PortsOrigin, 7000, 0, 65534), "ports-origin",
+
+	fs.Var(flags.Int(&o.PortsOrigin, 7000, 0, 65534), "ports-origin",
 		"base `port`: node N listens on this port plus N; 0 picks free ports")
-	fs.StringVar(&opts.Host, "host", "127.0.0.1", "IP `address` that the nodes listen on")
+	fs.StringVar(&o.Host, "host", "127.0.0.1", "IP `address` that the nodes listen on")
+
 	c.addListFlags(cmd)
-	fs.BoolVar(&opts.foreground, "foreground", false, "stay in the foreground, and stop the network on Ctrl-C")
-	fs.DurationVar(&opts.ReadyTimeout, "timeout", 0,
+	fs.BoolVar(&o.foreground, "foreground", false, "stay in the foreground, and stop the network on Ctrl-C")
+	fs.DurationVar(&o.ReadyTimeout, "timeout", 0,
 		"maximum time to wait for the nodes to start (default: 10s, plus 20ms per node and 1ms per link)")
-	fs.StringArrayVar(&opts.tags, "tag", nil,
+
+	fs.StringArrayVar(&o.tags, "tag", nil,
 		"`tag` for a set of nodes, as NODES:NAME=VALUE, such as 1..4:role=cache; can be repeated")
-	fs.StringArrayVar(&opts.subscribe, "subscribe", nil,
+	fs.StringArrayVar(&o.subscribe, "subscribe", nil,
 		"subscribe nodes to a `topic`, as TOPIC for all nodes or TOPIC=NODES, such as blocks=1..4 or "+
 			"blocks=30%; can be repeated")
-	fs.BoolVar(&opts.Durable, "durable", false,
+
+	fs.BoolVar(&o.Durable, "durable", false,
 		"store messages and shared state on disk, so that they survive a restart")
-	fs.BoolVar(&opts.resume, "resume", false, "restart a durable network with its saved settings and data")
-	opts.open.AddTo(fs)
-	opts.placement.addFlags(cmd)
+	fs.BoolVar(&o.resume, "resume", false, "restart a durable network with its saved settings and data")
+	o.open.AddTo(fs)
+	o.placement.addFlags(cmd)
+
 	settings.MarkEveryday(fs, "plot", "ports-origin")
-	groupFlags(cmd, scenarioFlagGroups(map[settings.Section]string{
+	sections := map[settings.Section]string{
 		settings.WorkloadSection: "subscribe tag *",
 		settings.LinkSection:     "* ports-origin host open",
 		settings.StorageSection:  "durable resume *",
 		settings.RunSection:      "scenario * foreground timeout",
 		settings.OutputSection:   "plot quiet verbose",
-	}, flagGroup{"Cluster Flags:", "slices key-file on hosts node-pool program host-memory print-job"})...)
+	}
+	clusterFlags := flagGroup{"Cluster Flags:", "slices key-file on hosts node-pool program host-memory print-job"}
+	groupFlags(cmd, scenarioFlagGroups(sections, clusterFlags)...)
 	registerCompletions(cmd, map[string]completer{"plot": completeFiles(graphFileEndings()...)})
-	return cmd
 }
 
-// parse reads the arguments, checks the flags, and returns the file to draw to.
-func (o *startNetworkOptions) parse(ctx context.Context, c *cli, args []string) (file graphFile, err error) {
-	given := o.network.IsGiven
+// parse reads the arguments, checks the flags, and fills in the StartOptions. It returns the file of --plot.
+func (o *startNetworkOptions) parse(ctx context.Context, c *cli, args []string) (plotFile graphFile, err error) {
+	if err := o.parseHosts(c); err != nil {
+		return plotFile, err
+	}
+	if plotFile, err = o.plot.graphFile(c.network); err != nil {
+		return plotFile, err
+	}
+
+	if err := o.network.read(ctx, args, o.Hosts()); err != nil {
+		return plotFile, err
+	}
+	if err := o.network.checkOverwrite("--plot", plotFile.path); err != nil {
+		return plotFile, err
+	}
+
+	o.passSettings()
+	if o.Topics, err = chooseSubscribers(o.subscribe, o.Graph, o.Spec.Seed); err != nil {
+		return plotFile, err
+	}
+	return plotFile, o.passTags()
+}
+
+// parseHosts decides where the nodes run, and which callers they accept.
+func (o *startNetworkOptions) parseHosts(c *cli) (err error) {
 	if net.ParseIP(o.Host) == nil && o.Host != "localhost" {
-		return file, problem.Usagef("--host must be an IP address of this machine, not %q", o.Host).
+		return problem.Usagef("--host must be an IP address of this machine, not %q", o.Host).
 			WithHint("the default is 127.0.0.1; use 0.0.0.0 for all interfaces, or --slices for other machines")
 	}
-	if o.Placement, err = o.placement.parse(c, given); err != nil {
-		return file, err
+	if o.Placement, err = o.placement.parse(c, o.network.IsGiven); err != nil {
+		return err
 	}
-	if o.Open = o.open.IsSet(); o.Hosts() == 0 && node.IsLoopback(o.Host) {
+
+	o.Open = o.open.IsSet()
+	if o.Hosts() == 0 && node.IsLoopback(o.Host) {
 		if o.Open, err = o.open.OnLoopback(c.getenv); err != nil {
-			return file, err
+			return err
 		}
 	}
 	o.TLS = !node.IsLoopback(o.Host) && !o.Open
-	if o.Hosts() > 0 && !given("ports-origin") {
-		o.PortsOrigin = 0 // others use these machines too, and node 400 would get the port of a slice
+
+	if o.Hosts() > 0 && !o.network.IsGiven("ports-origin") {
+		// Use free ports: the hosts are shared with other users, and node 400 would get 7400, the port of a slice.
+		o.PortsOrigin = 0
 	}
-	if file, err = o.plot.graphFile(c.network); err != nil {
-		return file, err
-	}
-	if err := o.network.read(ctx, args, o.Hosts()); err != nil {
-		return file, err
-	}
-	if err := o.network.checkOverwrite("--plot", file.path); err != nil {
-		return file, err
-	}
-	o.passSettings()
-	if o.Topics, err = chooseSubscribers(o.subscribe, o.Graph, o.Spec.Seed); err != nil {
-		return file, err
-	}
-	return file, o.passTags()
+	return nil
 }
 
-// passSettings copies the network that the settings describe into the options.
+// passSettings copies the parsed settings of the network into the StartOptions.
 func (o *startNetworkOptions) passSettings() {
-	s := o.network.setup
-	o.Spec, o.Graph, o.Node, o.Links = s.Topology, o.network.graph, s.Node, s.Links
-	o.Protocol, o.Membership, o.Params = s.Protocol.Info().Name, s.Protocol.Membership().Name, o.network.Params.Values()
-	o.Data, o.DataSeed = s.Data, o.Spec.Seed
+	setup := o.network.setup
+	o.Spec = setup.Topology
+	o.Graph = o.network.graph
+	o.Node = setup.Node
+	o.Links = setup.Links
+
+	o.Protocol = setup.Protocol.Info().Name
+	o.Membership = setup.Protocol.Membership().Name
+	o.Params = o.network.Params.Values()
+
+	o.Data = setup.Data
+	o.DataSeed = o.Spec.Seed
 	o.OwnArgs = make(map[int][]string)
-	for i, x := range s.Values.ForNodes(o.Graph.Len(), o.Spec.Seed) {
-		o.OwnArgs[o.Graph.ID(i)] = []string{fmt.Sprintf("--value=%g", x)}
+	for i, value := range setup.Values.ForNodes(o.Graph.Len(), o.Spec.Seed) {
+		o.OwnArgs[o.Graph.ID(i)] = []string{fmt.Sprintf("--value=%g", value)}
 	}
 }
 
-// passTags gives each node its tags. Later ones replace earlier ones of the same name.
+// passTags adds the tags of --tag to the arguments of their nodes. A tag replaces an earlier tag of the same name.
 func (o *startNetworkOptions) passTags() error {
-	tags := make(map[int][]string)
-	for _, text := range o.tags {
-		which, added := cutTag(text)
-		which, err := nodename.FromFile(o.Graph.FileInfo()).ReplaceNames(which, "all")
+	tags := make(map[int][]string) // the tags of each node, by node ID
+	for _, arg := range o.tags {
+		nodes, newTag := cutTag(arg)
+		idList, err := nodename.FromFile(o.Graph.FileInfo()).ReplaceNames(nodes, "all")
 		if err != nil {
-			return problem.Wrap(problem.AsUsage(err), "--tag %s", text)
+			return problem.Wrap(problem.AsUsage(err), "--tag %s", arg)
 		}
-		ids, err := fault.ParseIDs(which, o.Graph.Len())
-		for i := 0; i < len(ids) && err == nil; i++ {
-			tags[ids[i]], err = tag.Add(tags[ids[i]], added)
-		}
+
+		ids, err := fault.ParseIDs(idList, o.Graph.Len())
 		if err != nil {
-			return problem.Usagef("--tag %s: %v", text, err).
-				WithHint("use NODES:NAME=VALUE, such as 1..4:role=cache or all:zone=a")
+			return invalidTagError(arg, err)
+		}
+		for _, id := range ids {
+			if tags[id], err = tag.Add(tags[id], newTag); err != nil {
+				return invalidTagError(arg, err)
+			}
 		}
 	}
+
 	for id := range tags {
 		o.OwnArgs[id] = append(o.OwnArgs[id], record.TagArgs(tags[id])...)
 	}
 	return nil
 }
 
-func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions, file graphFile,
+func invalidTagError(arg string, err error) error {
+	return problem.Usagef("--tag %s: %v", arg, err).
+		WithHint("use NODES:NAME=VALUE, such as 1..4:role=cache or all:zone=a")
+}
+
+func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions, plotFile graphFile,
 	started time.Time) error {
 	stateDir, err := c.findStateDir()
 	if err != nil {
@@ -208,22 +253,29 @@ func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions, fil
 	if opts.placement.printJob {
 		return printJob(ctx, c, stateDir, opts.StartOptions)
 	}
+
 	network, err := stateDir.Start(ctx, opts.StartOptions)
 	c.eraseProgress()
 	if err != nil {
 		return err
 	}
+
 	opts.network.printNotes(c)
-	result := startNetworkResult{ReadyMS: time.Since(started).Milliseconds(), FileIDs: opts.Graph.FileIDs(),
-		Preset: opts.network.Preset.Name}
+	result := startNetworkResult{
+		ReadyMS: time.Since(started).Milliseconds(),
+		FileIDs: opts.Graph.FileIDs(),
+		Preset:  opts.network.Preset.Name,
+	}
 	if err := announceStart(ctx, c, network, result, opts.foreground); err != nil {
 		return err
 	}
-	plotErr := file.save(network.Record(), opts.Graph, render.Options{Warn: c.warnOnce})
+
+	plotErr := plotFile.save(network.Record(), opts.Graph, render.Options{Warn: c.warnOnce})
 	if plotErr != nil {
 		plotErr = fmt.Errorf("the network is running, but the plot could not be written: %w", plotErr)
 		plotErr = problem.WithHint(plotErr, "run gossip plot to try again")
 	}
+
 	if opts.foreground {
 		if plotErr != nil {
 			c.note("warning: %s", text.Printable(plotErr.Error()))
@@ -233,17 +285,10 @@ func runStartNetwork(ctx context.Context, c *cli, opts *startNetworkOptions, fil
 	return plotErr
 }
 
+// runResume restarts a durable network, for --resume.
 func runResume(cmd *cobra.Command, c *cli, opts *startNetworkOptions, started time.Time) error {
-	allowed := strings.Fields("resume durable open ports-origin foreground timeout quiet verbose")
-	extra := cmd.Flags().Args()
-	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
-		if f.Changed && !slices.Contains(allowed, f.Name) {
-			extra = append(extra, "--"+f.Name)
-		}
-	})
-	if len(extra) > 0 {
-		return problem.Usagef("--resume restarts a network with its saved settings, and cannot change them").
-			WithHint("omit " + text.Printable(strings.Join(extra, " ")))
+	if err := checkResumeFlags(cmd); err != nil {
+		return err
 	}
 	stateDir, err := c.findStateDir()
 	if err != nil {
@@ -252,32 +297,56 @@ func runResume(cmd *cobra.Command, c *cli, opts *startNetworkOptions, started ti
 	if opts.Open, err = opts.open.OnLoopback(c.getenv); err != nil {
 		return err
 	}
+
 	network, damaged, err := stateDir.Resume(cmd.Context(), cluster.ResumeOptions{
-		StartOptions: opts.StartOptions, MovePorts: cmd.Flags().Changed("ports-origin"),
-		SetAccess: cmd.Flags().Changed("open")})
+		StartOptions: opts.StartOptions,
+		MovePorts:    cmd.Flags().Changed("ports-origin"),
+		SetAccess:    cmd.Flags().Changed("open"),
+	})
 	c.eraseProgress()
 	if err != nil {
 		return err
 	}
+
 	if opts.open.IsSet() && network.Record().KeyFile != "" {
 		c.note("note: --open is ignored: the network uses TLS, and serves callers that have its key")
 	}
 	for _, d := range damaged {
 		c.noteDamage(d.Node, d.What)
 	}
+
 	result := startNetworkResult{ReadyMS: time.Since(started).Milliseconds(), Damaged: damaged}
-	err = announceStart(cmd.Context(), c, network, result, opts.foreground)
-	if err != nil || !opts.foreground {
+	if err := announceStart(cmd.Context(), c, network, result, opts.foreground); err != nil {
 		return err
 	}
-	return stayInForeground(cmd.Context(), c, network)
+	if opts.foreground {
+		return stayInForeground(cmd.Context(), c, network)
+	}
+	return nil
+}
+
+// checkResumeFlags refuses the arguments and flags that would change the saved settings of a network.
+func checkResumeFlags(cmd *cobra.Command) error {
+	allowed := strings.Fields("resume durable open ports-origin foreground timeout quiet verbose")
+	refused := cmd.Flags().Args()
+	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
+		if f.Changed && !slices.Contains(allowed, f.Name) {
+			refused = append(refused, "--"+f.Name)
+		}
+	})
+
+	if len(refused) > 0 {
+		return problem.Usagef("--resume restarts a network with its saved settings, and cannot change them").
+			WithHint("omit " + text.Printable(strings.Join(refused, " ")))
+	}
+	return nil
 }
 
 // readyProgress returns a function that shows how many nodes are ready.
 func (c *cli) readyProgress() func(ready, total int) {
 	show := c.progress()
 	return func(ready, total int) {
-		const minNodes = 100 // fewer start too fast to see it
+		const minNodes = 100 // a smaller network starts too fast for its progress to be seen
 		if total >= minNodes && !c.wantsJSON() && !c.quiet {
 			show("%d of %s are ready", ready, text.Amount(total, "node"))
 		}

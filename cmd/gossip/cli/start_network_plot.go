@@ -12,17 +12,17 @@ import (
 	"gossip/topology"
 )
 
-// plotDefault is the value of --plot without a file, as the help shows it.
+// plotDefault is the value of --plot when no file name follows it. It is written as the help shows it.
 const plotDefault = "<network>.svg"
 
-// plotFlag is the file of --plot[=FILE]; "" means no drawing.
+// plotFlag is the value of --plot[=FILE]. It is empty if no plot is wanted.
 type plotFlag string
 
 func (f *plotFlag) Set(s string) error { return flags.Text((*string)(f), "", fileNoun).Set(s) }
 func (f *plotFlag) String() string     { return string(*f) }
 func (f *plotFlag) Type() string       { return "FILE" }
 
-// graphFile returns the file that was asked for.
+// graphFile returns the file that the flag names, or the zero graphFile if no plot is wanted.
 func (f plotFlag) graphFile(network string) (graphFile, error) {
 	switch f {
 	case "":
@@ -33,32 +33,41 @@ func (f plotFlag) graphFile(network string) (graphFile, error) {
 	return newGraphFile(string(f))
 }
 
-// joinPlotFile rewrites --plot FILE as --plot=FILE, which the parser needs for an optional value. A word without an
-// extension stays an argument, and so does the path of a topology: in "file --plot edges.txt" it is the input.
+// joinPlotFile rewrites --plot FILE as --plot=FILE, because the flag parser accepts an optional value only after
+// an equals sign. The word after --plot stays an argument if it has no file extension, or if the topology needs it
+// as its path, as in "start-network file --plot edges.txt".
 func joinPlotFile(root *cobra.Command, args []string) []string {
 	cmd, _, _ := root.Find(args)
 	if f := cmd.Flags().Lookup("plot"); f == nil || f.NoOptDefVal == "" {
 		return args
 	}
-	plot, file := regexp.MustCompile(`^(--plot|-[qv]*P)$`), regexp.MustCompile(`^[^-].*\.\pL+$`)
-	i := slices.IndexFunc(args, plot.MatchString)
-	if i < 0 || i+1 == len(args) || !file.MatchString(args[i+1]) {
+
+	plotOption := regexp.MustCompile(`^(--plot|-[qv]*P)$`) // -P may be combined with -q or -v
+	fileName := regexp.MustCompile(`^[^-].*\.\pL+$`)       // not a flag, and ends in an extension
+	i := slices.IndexFunc(args, plotOption.MatchString)
+	if i < 0 || i+1 == len(args) || !fileName.MatchString(args[i+1]) {
 		return args
 	}
+
 	joined := slices.Replace(slices.Clone(args), i, i+2, args[i]+"="+args[i+1])
-	if words := positionalArgs(cmd, joined); len(words) == 2 && words[1] == topology.File {
+	words := positionalArgs(cmd, joined)
+	topologyLacksPath := len(words) == 2 && words[1] == topology.File
+	if topologyLacksPath {
 		return args
 	}
 	return joined
 }
 
-// positionalArgs returns the name of a command and its arguments, without setting any flag.
+// positionalArgs returns the words of a command line that are not flags: the name of the command, and then its
+// arguments. It sets no flag.
 func positionalArgs(cmd *cobra.Command, args []string) []string {
 	var fs pflag.FlagSet
 	fs.SetInterspersed(true)
 	fs.SetOutput(io.Discard)
 	fs.AddFlagSet(cmd.Flags())
 	fs.AddFlagSet(cmd.InheritedFlags())
-	_ = fs.ParseAll(args, func(*pflag.Flag, string) error { return nil }) // the command reports errors
+
+	ignoreFlag := func(*pflag.Flag, string) error { return nil }
+	_ = fs.ParseAll(args, ignoreFlag) // errors are reported later, when cobra parses the command line
 	return fs.Args()
 }

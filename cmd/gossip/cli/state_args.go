@@ -22,8 +22,8 @@ func (c *cli) addNodeFlag(cmd *cobra.Command) *string {
 	return node
 }
 
-// openNodeOrFirst is openNode, but without an argument it returns the first node that answers. It only dials:
-// a write that was tried at several nodes might count twice.
+// openNodeOrFirst is like openNode, but for an empty argument it returns the first node that accepts a connection.
+// It only dials, and sends no request: a write that was tried at several nodes might be applied twice.
 func (c *cli) openNodeOrFirst(ctx context.Context, arg string) (int, *cluster.Network, error) {
 	if arg != "" {
 		return c.openNode(arg)
@@ -32,30 +32,34 @@ func (c *cli) openNodeOrFirst(ctx context.Context, arg string) (int, *cluster.Ne
 	if err != nil {
 		return 0, nil, err
 	}
+
+	var lastErr error
 	for _, node := range network.Record().Nodes {
-		connected, failed := network.Dial(ctx, node.ID)
-		if err = failed; err == nil {
-			return node.ID, network, connected.Close()
+		conn, err := network.Dial(ctx, node.ID)
+		if err == nil {
+			return node.ID, network, conn.Close()
 		}
+		lastErr = err
 	}
-	return 0, nil, err
+	return 0, nil, lastErr
 }
 
 // incompleteHelp is a paragraph of the help of the commands that call openNodeForState.
 const incompleteHelp = `A restarted node that cannot reach its peers may lack keys. The command then warns, and
 its JSON has "incomplete":true. Unless you name a node, it prefers one that has the shared state.`
 
-// openNodeForState is openNodeOrFirst, but prefers a node that has fetched the shared state.
+// openNodeForState is like openNodeOrFirst, but prefers a node that has fetched the shared state.
 func (c *cli) openNodeForState(ctx context.Context, arg string) (int, *cluster.Network, error) {
-	const searchTime = 10 * time.Second // a node takes up to half of it to give up on its peers
+	const searchTime = 10 * time.Second // one node can take half of this time to give up on its peers
 	first, network, err := c.openNodeOrFirst(ctx, arg)
 	if err != nil || arg != "" {
 		return first, network, err
 	}
+
 	search, cancel := context.WithTimeout(ctx, searchTime)
 	defer cancel()
 	for _, node := range network.Record().Nodes {
-		if node.ID < first || search.Err() != nil {
+		if node.ID < first || search.Err() != nil { // the nodes before first did not respond
 			continue
 		}
 		incomplete, err := observe.Ask(search, network, node.ID, (*client.Client).FetchState)
@@ -74,17 +78,22 @@ func (c *cli) noteIncomplete(node int, incomplete bool) {
 	}
 }
 
-// allowNegative lets a command with a signed argument take -3 without a -- before it. It puts a space before
-// such a number, so that the parser does not take it for a flag.
+// allowNegative lets a command with a signed argument take a number such as -3 without a -- before it. It puts a space
+// before the number, so that the parser does not mistake it for a flag.
 func allowNegative(root *cobra.Command, args []string) []string {
 	cmd, _, _ := root.Find(args)
 	index, ok := signedArgument(cmd)
 	if !ok {
 		return args
 	}
-	first := slices.Index(args, cmd.Name()) + 1 + index
-	args, negative := slices.Clone(args), regexp.MustCompile(`^-[\d.]`)
-	for i := first; i < len(args) && !slices.Contains(args[:i], "--"); i++ {
+
+	negative := regexp.MustCompile(`^-[\d.]`)
+	first := slices.Index(args, cmd.Name()) + 1 + index // the earliest position of the signed argument
+	args = slices.Clone(args)
+	for i := first; i < len(args); i++ {
+		if slices.Contains(args[:i], "--") { // the parser finds no flags after it
+			break
+		}
 		if negative.MatchString(args[i]) {
 			args[i] = " " + args[i]
 		}

@@ -54,6 +54,7 @@ restarted, renamed or removed, --forget records its network as stopped, without 
 				return problem.Usagef("--all and --network cannot be used together").
 					WithHint("use --all to stop every network, or -N NAME to stop one")
 			}
+
 			c.process.OnClosedPipe(nodecmd.PipeWaits)
 			if all {
 				return c.stopAll(cmd.Context())
@@ -64,12 +65,14 @@ restarted, renamed or removed, --forget records its network as stopped, without 
 			return c.print(stopNetworkResult{Stopped: []string{c.network}})
 		},
 	}
+
 	cmd.Flags().BoolVar(&all, "all", false, "stop every network")
 	cmd.Flags().BoolVar(&forget, "forget", false, "record a network of another machine as stopped")
 	markExclusive(cmd, "all", "forget")
 	return cmd
 }
 
+// stopOne stops the network of --network. With forget, a network of another machine is only recorded as stopped.
 func (c *cli) stopOne(ctx context.Context, forget bool) error {
 	stateDir, err := c.findStateDir()
 	if err != nil {
@@ -78,6 +81,7 @@ func (c *cli) stopOne(ctx context.Context, forget bool) error {
 	if !forget {
 		return stateDir.Stop(ctx, c.network)
 	}
+
 	machine, err := stateDir.Forget(ctx, c.network)
 	if err == nil && machine != "" {
 		c.noteUnlessJSON("note: the network is only recorded as stopped; no process on %s was ended",
@@ -91,12 +95,15 @@ func (c *cli) stopAll(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	stopped, err := stateDir.StopAll(ctx)
-	if stopped == nil {
+	if stopped == nil { // the networks could not be listed
 		return err
 	}
+
 	if len(stopped) == 0 && err == nil {
 		c.noteUnlessJSON("no network is running")
 	}
-	return errors.Join(err, c.print(stopNetworkResult{Stopped: stopped, all: true}))
+	printErr := c.print(stopNetworkResult{Stopped: stopped, all: true})
+	return errors.Join(err, printErr)
 }

@@ -47,7 +47,7 @@ func subscriptionCommand(c *cli, subscribes bool, name, short, long string) *cob
 		Long:    long + subscriberNodesHelp + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode),
 		Example: "  gossip " + name + " 1..4 blocks\n  gossip " + name + " 30% blocks votes --seed 7",
 		Args: func(cmd *cobra.Command, args []string) error {
-			return wants("nodes", "a topic")(cmd, args[:min(len(args), 2)])
+			return wants("nodes", "a topic")(cmd, args[:min(len(args), 2)]) // any number of further topics may follow
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return runSubscription(cmd.Context(), c, subscribes, args[0], args[1:], seed)
@@ -60,6 +60,7 @@ func subscriptionCommand(c *cli, subscribes bool, name, short, long string) *cob
 			return c.completeTopics(cmd, args, word)
 		},
 	}
+
 	cmd.Flags().Var(&seed, "seed", "seed for the random choice of nodes (default: random)")
 	return cmd
 }
@@ -71,19 +72,23 @@ func runSubscription(ctx context.Context, c *cli, subscribes bool, nodes string,
 			return problem.Usagef("%v", err).WithHint("give each topic as an argument of its own, after the nodes")
 		}
 	}
+
 	network, ids, isDrawn, err := c.openAndChoose(nodes, seed.Value)
 	if err != nil {
 		return err
 	}
+
 	rec := network.Record()
 	change := network.Unsubscribe
 	if subscribes {
 		change = network.Subscribe
 	}
-	report, err := change(ctx, ids, slices.Compact(slices.Sorted(slices.Values(topics))))
+	distinctTopics := slices.Compact(slices.Sorted(slices.Values(topics)))
+	report, err := change(ctx, ids, distinctTopics)
 	if err != nil {
 		return err
 	}
+
 	if isDrawn && !seed.Given {
 		c.noteRandomSeed(seed.Value)
 	}
@@ -103,6 +108,7 @@ func (r subscriptionResult) WriteText(p text.Page) error {
 	if r.subscribes {
 		done, preposition = "Subscribed", "to"
 	}
+
 	nodes, unchanged := "no node", ""
 	if len(r.Nodes) > 0 {
 		nodes = text.Nodes(r.Nodes)
@@ -110,6 +116,7 @@ func (r subscriptionResult) WriteText(p text.Page) error {
 	if len(r.Changed) == 0 {
 		unchanged = " (no change)"
 	}
+
 	p.Printf("%s %s %s %s%s\n", done, nodes, preposition, text.And(r.Topics), unchanged)
 	return nil
 }

@@ -24,7 +24,8 @@ func (c *cli) addTagFilterFlag(cmd *cobra.Command, filter *tag.Filter) {
 	registerCompletions(cmd, map[string]completer{"tag": c.completeTags})
 }
 
-// completeTags offers the recorded tags of all nodes. It asks no node, so it lacks those that expire.
+// completeTags offers the recorded tags of all nodes. It contacts no node, so it omits tags with a TTL, which are not
+// recorded.
 func (c *cli) completeTags(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	var tags []cobra.Completion
 	if network, err := c.open(); err == nil {
@@ -47,14 +48,15 @@ func (c *cli) completeTagNames(cmd *cobra.Command, args []string, word string) (
 	return slices.Compact(names), directive
 }
 
-// formatTags writes the tags of a node in a line, each with the time that it has left.
+// formatTags formats the tags of a node as one line. A tag that expires is followed by its remaining time.
 func formatTags(tags wire.NodeTags) string {
 	var words []string
 	for _, t := range tags.Tags {
 		words = append(words, text.Printable(t))
 		if ms, expires := tags.TTLMS[tag.Name(t)]; expires {
-			left := (time.Duration(ms)*time.Millisecond + time.Second - 1).Truncate(time.Second)
-			words = append(words, "("+param.FormatDuration(left)+")")
+			left := time.Duration(ms) * time.Millisecond
+			roundedUp := (left + time.Second - 1).Truncate(time.Second)
+			words = append(words, "("+param.FormatDuration(roundedUp)+")")
 		}
 	}
 	return strings.Join(words, " ")

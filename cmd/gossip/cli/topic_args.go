@@ -36,6 +36,7 @@ func (c *cli) completeTopics(_ *cobra.Command, args []string, _ string) (
 	if err != nil {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
+
 	subscribers := network.Record().Subscribers()
 	for _, given := range args[min(len(args), 1):] { // the first argument names nodes
 		delete(subscribers, given)
@@ -43,11 +44,13 @@ func (c *cli) completeTopics(_ *cobra.Command, args []string, _ string) (
 	return slices.Sorted(maps.Keys(subscribers)), cobra.ShellCompDirectiveNoFileComp
 }
 
-// chooseSubscribers reads the values of start-network --subscribe, and returns the topics of each node. Each
-// topic has a draw of its own, which the other values do not change.
+// chooseSubscribers parses the values of start-network --subscribe, and returns the topics of each node. Each topic
+// draws its nodes with its own seed, so that the other values do not affect the choice.
 func chooseSubscribers(values []string, graph *topology.Graph, seed uint64) (map[int][]string, error) {
 	topics := make(map[int][]string)
-	names, all := nodename.FromFile(graph.FileInfo()), slices.Collect(graph.IDs())
+	names := nodename.FromFile(graph.FileInfo())
+	all := slices.Collect(graph.IDs())
+
 	for _, arg := range values {
 		topic, which, hasNodes := strings.Cut(arg, "=")
 		if !hasNodes {
@@ -57,10 +60,13 @@ func chooseSubscribers(values []string, graph *topology.Graph, seed uint64) (map
 			return nil, problem.Usagef("--subscribe %q: %v", arg, err).
 				WithHint("use TOPIC or TOPIC=NODES, such as blocks=1..4, and repeat the flag for several topics")
 		}
-		ids, _, err := fault.ChooseNodes(which, names, all, seed^uint64(crc32.ChecksumIEEE([]byte(topic))))
+
+		topicSeed := seed ^ uint64(crc32.ChecksumIEEE([]byte(topic)))
+		ids, _, err := fault.ChooseNodes(which, names, all, topicSeed)
 		if err != nil {
 			return nil, problem.Wrap(problem.AsUsage(err), "--subscribe %q", arg)
 		}
+
 		for _, id := range ids {
 			if _, exists := graph.Index(id); !exists {
 				return nil, problem.Usagef("--subscribe %q: there is no node %d", arg, id).

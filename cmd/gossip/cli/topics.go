@@ -14,8 +14,8 @@ import (
 	"gossip/topology"
 )
 
-// newTopic returns a help topic: a command that cannot run. With -o json it prints the data behind its text,
-// if there are any.
+// newTopic returns a help topic: a command that cannot run. With -o json, it prints data instead of its text, unless
+// data is nil.
 func newTopic(c *cli, name, summary, text string, data any) *cobra.Command {
 	cmd := &cobra.Command{Use: name, Short: summary, Long: text}
 	cmd.SetHelpFunc(func(cmd *cobra.Command, args []string) {
@@ -60,12 +60,14 @@ ambiguous, the error names the flag that decides it: --graph-format, --graph-hea
 func newTopologiesTopic(c *cli) *cobra.Command {
 	help := "A topology is the graph that determines the peers of each node. These kinds are available; " +
 		"n is the number of nodes. Their usual names work too, such as ring, random-regular, power-law or Turán.\n\n"
+
 	for _, kind := range topology.Kinds() {
 		summary := kind.Summary
 		if kind.Nodes != "any number" {
 			summary += "; nodes: " + kind.Nodes
 		}
 		help += entry(kind.Synopsis(), summary)
+
 		for _, param := range kind.Params {
 			name := text.Words(param.Name)
 			if !param.Positional() {
@@ -77,6 +79,7 @@ func newTopologiesTopic(c *cli) *cobra.Command {
 			help += entry("", fmt.Sprintf("%s: %s; %s", name, param.Doc, param.Bounds))
 		}
 	}
+
 	return newTopic(c, "topologies", "The kinds of graph that connect the nodes",
 		help+graphFileHelp+"\nRun gossip describe-topology TOPOLOGY to see the properties of a graph.", nil)
 }
@@ -163,27 +166,36 @@ gossip presets prints the built-in scenario files of real systems.`, nil)
 // metricGroup holds the metrics that the same kinds of run report.
 type metricGroup struct {
 	title   string
-	prefix  string // of the definitions; the title makes it redundant
+	prefix  string // a prefix of the metrics' definitions that the title makes redundant
 	metrics []sim.Metric
 }
 
 // metricGroups returns all metrics of the simulator, each in one group.
 func metricGroups() []metricGroup {
-	const spreading, aggregation, learning, all, membership, writes, ofRows = 0, 1, 2, 3, 4, 5, 6
+	const (
+		spreading = iota
+		aggregation
+		learning
+		all
+		membership
+		writes
+		ownedByPlugin
+	)
 	groups := []metricGroup{
-		spreading:   {title: "Protocols that spread messages"},
-		aggregation: {title: "Protocols that compute a mean or a median", prefix: "aggregation: "},
-		learning:    {title: "Protocols that train a model", prefix: "learning: "},
-		all:         {title: "All protocols"},
-		membership:  {title: "Runs with a membership other than static", prefix: "membership: "},
-		writes:      {title: "Runs that write shared state", prefix: "shared state: "},
-		ofRows:      {title: "Single protocols and memberships"},
+		spreading:     {title: "Protocols that spread messages"},
+		aggregation:   {title: "Protocols that compute a mean or a median", prefix: "aggregation: "},
+		learning:      {title: "Protocols that train a model", prefix: "learning: "},
+		all:           {title: "All protocols"},
+		membership:    {title: "Runs with a membership other than static", prefix: "membership: "},
+		writes:        {title: "Runs that write shared state", prefix: "shared state: "},
+		ownedByPlugin: {title: "Single protocols and memberships"},
 	}
+
 	for _, m := range sim.Metrics() {
 		i := all
 		switch {
 		case m.Owner() != "":
-			i = ofRows
+			i = ownedByPlugin
 		case m.HasNeed(settings.Membership):
 			i = membership
 		case m.HasNeed(settings.Learning):
@@ -195,6 +207,7 @@ func metricGroups() []metricGroup {
 		case m.HasNeed(settings.Spreading):
 			i = spreading
 		}
+
 		m.Doc = strings.TrimPrefix(m.Doc, groups[i].prefix)
 		groups[i].metrics = append(groups[i].metrics, m)
 	}
@@ -209,6 +222,7 @@ func newMetricsTopic(c *cli) *cobra.Command {
 		"node is never reached. With -o json, each metric also has the source of its definition.\n\n" +
 		"For failure detection, see detect_first, detect_dead, detect_last, false_positives and " +
 		"false_alarm_rate under \"Runs with a membership other than static\".\n"
+
 	for _, group := range metricGroups() {
 		text += "\n" + group.title + ":\n\n"
 		for _, m := range group.metrics {

@@ -23,13 +23,13 @@ type topologyArgs struct {
 
 // addTo declares the arguments and flags on a command.
 func (t *topologyArgs) addTo(cmd *cobra.Command, command settings.Command) {
-	if command != settings.Run { // its argument is a file
+	if command != settings.Run { // the argument of gossip run is a scenario file
 		markTakesTopology(cmd)
 	}
 	t.Scenario = scenario.New(cmd.Flags(), command)
 }
 
-// spec returns the graph that the arguments describe, see scenario.Scenario.Spec.
+// spec returns the specification of the graph that the arguments describe; see scenario.Scenario.Spec.
 func (t *topologyArgs) spec(args []string) (topology.Spec, error) {
 	t.Topology = args
 	spec, err := t.Spec()
@@ -37,10 +37,14 @@ func (t *topologyArgs) spec(args []string) (topology.Spec, error) {
 	return spec, err
 }
 
-// chooseSeed returns the given seed, or else a random one if a kind of topology or the cities of the nodes need it.
+// chooseSeed returns the given seed. If none was given, it draws a seed, provided that the network needs one: for a
+// random kind of topology, or to draw the cities of the nodes.
 func (t *topologyArgs) chooseSeed(kindName string, drawsCities bool) uint64 {
-	if kind, _ := topology.Lookup(kindName); (kind.Random || drawsCities) && !t.Seed.Given {
-		t.Seed.Value, t.seedIsRandom = rand.Uint64N(randomSeedLimit), true
+	kind, _ := topology.Lookup(kindName)
+	needsSeed := kind.Random || drawsCities
+	if needsSeed && !t.Seed.Given {
+		t.Seed.Value = rand.Uint64N(randomSeedLimit)
+		t.seedIsRandom = true
 	}
 	return t.Seed.Value
 }
@@ -62,6 +66,7 @@ func completeTopology(_ *cobra.Command, args []string, _ string) (
 		}
 		return offers, cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveKeepOrder
 	}
+
 	kind, err := topology.Lookup(args[0])
 	if err != nil || len(args) > 1 {
 		return nil, cobra.ShellCompDirectiveNoFileComp
@@ -72,7 +77,7 @@ func completeTopology(_ *cobra.Command, args []string, _ string) (
 		}
 		if param.Positional() {
 			doc := text.Words(param.Name) + ": " + param.Doc
-			value, _, _ := strings.Cut(param.Default, ",") // an exception may follow
+			value, _, _ := strings.Cut(param.Default, ",") // after a comma, the default may describe an exception
 			offers = append(offers, cobra.CompletionWithDesc(value, doc))
 		}
 	}
@@ -87,7 +92,7 @@ func kindNames() []string {
 	return names
 }
 
-// wantsTopology is wants for the arguments TOPOLOGY [PARAM], of which the first may have two words.
+// wantsTopology is like wants, for the arguments TOPOLOGY [PARAM]. The name of a topology may have two words.
 func wantsTopology(first string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		return wants(first, "[the parameter of the topology]")(cmd, scenario.JoinTopologyName(args))

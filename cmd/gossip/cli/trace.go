@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"unicode/utf8"
 
 	"github.com/spf13/cobra"
@@ -59,37 +60,46 @@ at the origin. If the nodes have names from a graph file, "node_names" has them 
 			case !utf8.ValidString(args[0]):
 				return problem.Usagef("the message ID or text is not valid UTF-8")
 			}
-			network, err := c.open()
-			if err != nil {
-				return err
-			}
-			traced, err := observe.Trace(cmd.Context(), network, args[0])
-			if err != nil {
-				return err
-			}
-			switch c.output {
-			case outputJSON:
-				return c.printJSON(traced)
-			case outputDOT:
-				rec := network.Record()
-				color := func(node int) string { return render.Color(colorGroup(node, rec)).String() }
-				err = traced.WriteDOT(c.out, color)
-			default:
-				page := c.page(network.Record())
-				if err = traced.WriteText(page); err == nil && duplicates {
-					err = traced.WriteDuplicates(page)
-				}
-			}
-			for _, note := range traced.Notes() {
-				c.note("%s", note)
-			}
-			return err
+			return runTrace(cmd.Context(), c, args[0], duplicates)
 		},
 	}
+
 	cmd.Flags().BoolVar(&duplicates, "duplicates", false, "also list the duplicates that each node received")
 	// This flag replaces the one that all commands share.
 	format := flags.Choice(&c.output, outputTree, outputText, outputJSON, outputDOT)
 	cmd.Flags().VarP(format, "output", "o", "output format: tree, json or dot")
 	registerCompletions(cmd, map[string]completer{"output": completeWords("tree", "json", "dot")})
 	return cmd
+}
+
+// runTrace prints how a message spread. message is its ID or its text.
+func runTrace(ctx context.Context, c *cli, message string, duplicates bool) error {
+	network, err := c.open()
+	if err != nil {
+		return err
+	}
+	traced, err := observe.Trace(ctx, network, message)
+	if err != nil {
+		return err
+	}
+
+	switch c.output {
+	case outputJSON:
+		return c.printJSON(traced)
+	case outputDOT:
+		rec := network.Record()
+		color := func(node int) string { return render.Color(colorGroup(node, rec)).String() }
+		err = traced.WriteDOT(c.out, color)
+	default:
+		page := c.page(network.Record())
+		err = traced.WriteText(page)
+		if err == nil && duplicates {
+			err = traced.WriteDuplicates(page)
+		}
+	}
+
+	for _, note := range traced.Notes() {
+		c.note("%s", note)
+	}
+	return err
 }

@@ -64,10 +64,12 @@ func newUICommand(c *cli) *cobra.Command {
   gossip simulate random 3 -n 100 --protocol rumor --ui
   gossip replay run.jsonl`,
 		Args: func(cmd *cobra.Command, args []string) error {
-			if chosen.number != 1 || len(args) != 1 {
+			// Without an equals sign, --lesson 2 is parsed as a bare --lesson, which means lesson 1, and an argument.
+			isLessonArgument := chosen.number == 1 && len(args) == 1
+			if !isLessonArgument {
 				return wants()(cmd, args)
 			}
-			if err := cmd.Flags().Set("lesson", args[0]); err != nil { // as in --lesson 2, without the =
+			if err := cmd.Flags().Set("lesson", args[0]); err != nil {
 				return c.flagError(cmd, err)
 			}
 			return nil
@@ -82,24 +84,28 @@ func newUICommand(c *cli) *cobra.Command {
 					return err
 				}
 			}
+
 			settings := firstView(c, chosen, preset.Name, cmd.Flags().Changed("network"))
 			return page.open(cmd.Context(), c, shown, settings)
 		},
 	}
+
 	fs := cmd.Flags()
 	fs.Var(flags.New(&chosen, lessonChoice{}, "lesson", readLessonChoice, lessonChoice.String), "lesson",
 		fmt.Sprintf("open a lesson, given as `N|FILE`: a built-in one from 1 to %d, or your own file "+
 			"(default: the first)", lesson.Count()))
-	fs.Lookup("lesson").NoOptDefVal, fs.Lookup("lesson").DefValue = "1", ""
+	fs.Lookup("lesson").NoOptDefVal = "1"
+	fs.Lookup("lesson").DefValue = ""
 	fs.Var(scenario.PresetVar(&preset), "preset", "simulate the real system with this `name`; see gossip presets")
 	registerCompletions(cmd, map[string]completer{"preset": completePresets, "lesson": completeFiles("toml")})
 	markExclusive(cmd, "lesson", "preset")
+
 	page.addTo(fs)
 	page.openNodes.AddTo(fs)
 	return cmd
 }
 
-// firstView returns the settings with which the page opens.
+// firstView returns the URL query with which the web UI opens. namesNetwork says whether --network was given.
 func firstView(c *cli, chosen lessonChoice, preset string, namesNetwork bool) url.Values {
 	switch {
 	case chosen.path != "":
@@ -111,6 +117,7 @@ func firstView(c *cli, chosen lessonChoice, preset string, namesNetwork bool) ur
 	case preset != "":
 		return url.Values{"preset": {preset}}
 	}
+
 	_, err := c.open()
 	if err == nil {
 		return url.Values{"show": {"network"}}
@@ -128,9 +135,11 @@ type lessonChoice struct {
 }
 
 func readLessonChoice(arg string) (lessonChoice, error) {
-	if strings.Trim(arg, "+-0123456789") != "" {
+	looksLikeNumber := strings.Trim(arg, "+-0123456789") == ""
+	if !looksLikeNumber {
 		return lessonChoice{path: arg}, nil
 	}
+
 	number, err := strconv.Atoi(arg)
 	if err != nil || number < 1 || number > lesson.Count() {
 		return lessonChoice{}, fmt.Errorf("it must be an integer from 1 to %d, or the path of a lesson file",
@@ -147,5 +156,5 @@ func completeLessonArgument(cmd *cobra.Command, args []string, word string) (
 	if !cmd.Flags().Changed("lesson") {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
-	return completeFirst(completeFiles("toml"))(cmd, args, word)
+	return completeByPosition(completeFiles("toml"))(cmd, args, word)
 }

@@ -17,6 +17,7 @@ func checkWait(given *pflag.FlagSet, waits bool, timeout time.Duration) error {
 				WithHint(fmt.Sprintf("add --wait, or omit --%s", name))
 		}
 	}
+
 	if timeout <= 0 {
 		return problem.Usagef("--timeout must be positive, not %v", timeout).
 			WithHint("the default is " + given.Lookup("timeout").DefValue)

@@ -18,15 +18,21 @@ import (
 )
 
 type watchOptions struct {
-	wire.WatchRequest               // none means all but views
-	duration          time.Duration // 0: until Ctrl-C
+	wire.WatchRequest               // the kinds of event; if none is selected, all except views are shown
+	duration          time.Duration // how long to watch; 0 means until Ctrl-C
 }
 
 // query returns which events the nodes are asked for.
 func (o watchOptions) query() wire.WatchRequest {
 	if o.WatchRequest == (wire.WatchRequest{}) {
-		return wire.WatchRequest{Deliveries: true, Links: true, Members: true, State: true, Estimates: true,
-			Tags: true}
+		return wire.WatchRequest{
+			Deliveries: true,
+			Links:      true,
+			Members:    true,
+			State:      true,
+			Estimates:  true,
+			Tags:       true,
+		}
 	}
 	return o.WatchRequest
 }
@@ -67,13 +73,14 @@ With -o json, each event is an object. Its fields include:
   gossip watch --messages --for 10s -o json`,
 		Args: wants(),
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if opts.duration < 0 || opts.duration == 0 && cmd.Flags().Changed("for") {
+			if cmd.Flags().Changed("for") && opts.duration <= 0 {
 				return problem.Usagef("--for must be positive, not %v", opts.duration).
 					WithHint("omit --for to watch until Ctrl-C")
 			}
 			return runWatch(cmd.Context(), c, opts)
 		},
 	}
+
 	cmd.Flags().BoolVar(&opts.Deliveries, "messages", false, "show message deliveries")
 	cmd.Flags().BoolVar(&opts.Links, "links", false, "show links going up or down")
 	cmd.Flags().BoolVar(&opts.Members, "members", false,
@@ -93,11 +100,13 @@ func runWatch(ctx context.Context, c *cli, opts watchOptions) error {
 	if err != nil {
 		return err
 	}
+
 	if opts.duration > 0 {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, opts.duration)
 		defer cancel()
 	}
+
 	c.process.OnClosedPipe(nodecmd.PipeIsIgnored) // gossip watch | head is an ordinary way to end it
 	rec := network.Record()
 	err = observe.Watch(ctx, network, observe.WatchOptions{
@@ -107,7 +116,7 @@ func runWatch(ctx context.Context, c *cli, opts watchOptions) error {
 		Over:  func() { c.note("the network was stopped by another command") },
 	})
 	if errors.Is(err, syscall.EPIPE) {
-		c.out.Reset(io.Discard) // forgets the error
+		c.out.Reset(io.Discard) // clear the writer's error, so that the last flush succeeds
 		return nil
 	}
 	return err
@@ -124,10 +133,10 @@ func (o watchOptions) noteStart(c *cli, nodes int, unreachable []int) {
 	}
 }
 
-func printEvents(c *cli, of record.Network, events []observe.Event) (err error) {
-	page := c.page(of)
+func printEvents(c *cli, rec record.Network, events []observe.Event) (err error) {
+	page := c.page(rec)
 	for _, event := range events {
-		event.Name = of.File.Name(event.Node)
+		event.Name = rec.File.Name(event.Node)
 		if c.wantsJSON() {
 			err = c.printJSON(event)
 		} else {

@@ -28,11 +28,11 @@ import (
 	"gossip/internal/web/recording"
 )
 
-// pageFlags are the flags of the commands that open the page.
+// pageFlags are the flags of the commands that open the web UI.
 type pageFlags struct {
 	noBrowser bool
 	listen    string
-	openNodes nodecmd.OpenFlag // only ui declares the flag
+	openNodes nodecmd.OpenFlag // only gossip ui declares this flag
 }
 
 const anyPort = "127.0.0.1:0"
@@ -45,53 +45,75 @@ func (p *pageFlags) addTo(fs *pflag.FlagSet) {
 
 func (p *pageFlags) given() bool { return p.noBrowser || p.listen != anyPort }
 
-// readLoopback reads an address that only this machine can reach: who uses the page can start programs.
+// readLoopback parses an address that only this machine can reach. The restriction matters because a user of the web
+// UI can start programs.
 func readLoopback(text string) (string, error) {
 	host, _, err := net.SplitHostPort(text)
 	if err != nil {
 		return "", errors.New("it must be HOST:PORT, such as 127.0.0.1:8080")
 	}
-	if addr, err := netip.ParseAddr(host); host != "localhost" && (err != nil || !addr.IsLoopback()) {
+
+	addr, err := netip.ParseAddr(host)
+	isLoopback := host == "localhost" || (err == nil && addr.IsLoopback())
+	if !isLoopback {
 		return "", errors.New("it must be a loopback address, such as 127.0.0.1:8080; " +
 			"to reach the web UI from another machine, use ssh -L 8080:127.0.0.1:8080")
 	}
 	return text, nil
 }
 
-// open shows the page with these settings until ctx ends. It adds the token and the uploads to page.
+// open serves the web UI until ctx ends, and opens it in a browser, with settings as the query of its URL. It fills
+// in page.Token and page.Uploads.
 func (p *pageFlags) open(ctx context.Context, c *cli, page web.Options, settings url.Values) error {
 	dir, err := c.findStateDir()
-	if err == nil {
-		dir.Executable, err = os.Executable() // the page runs commands
-	}
 	if err != nil {
 		return err
 	}
-	page.Token, page.Uploads = rand.Text(), new(web.Uploads)
+	if dir.Executable, err = os.Executable(); err != nil { // the web UI runs commands
+		return err
+	}
+
+	page.Token = rand.Text()
+	page.Uploads = new(web.Uploads)
 	defer page.Uploads.Remove()
 	options := ui.Options{Page: page, StateDir: dir, Network: c.network}
 	if options.OpenNodes, err = p.openNodes.OnLoopback(c.getenv); err != nil {
 		return err
 	}
+
 	listener, err := nodecmd.Listen(ctx, p.listen)
 	if err != nil {
 		return err
 	}
-	// Other users of the machine could take the token: they can read the command line of a browser, and
-	// browsers send cookies to all ports of a host. Where they cannot be told apart, the token has to do.
+	// Accept only the owner's connections. Other users of the machine could obtain the token: they can read the
+	// command line of a browser, and browsers send cookies to all ports of a host. On a system that cannot identify
+	// callers, the token is the only protection.
 	if peercred.Check(listener) == nil {
 		listener = peercred.OwnerListener{Listener: listener}
 	}
+
 	address := fmt.Sprintf("http://%s/?token=%s&%s", listener.Addr(), page.Token, settings.Encode())
 	address = strings.TrimSuffix(address, "&")
+	if err := p.announce(c, address); err != nil {
+		return errors.Join(err, listener.Close())
+	}
+
+	mux := metricsMux(dir, c.network)
+	mux.Handle("/", ui.NewHandler(options))
+	return serve(ctx, listener, mux)
+}
+
+// announce prints the URL of the web UI, and opens it in a browser unless --no-browser was given.
+func (p *pageFlags) announce(c *cli, address string) error {
 	if c.wantsJSON() {
 		fmt.Fprintf(c.out, "{\"url\":%q}\n", address)
 	} else {
 		fmt.Fprintln(c.out, "The web UI is at", address)
 	}
 	if err := c.flush(); err != nil {
-		return errors.Join(err, listener.Close())
+		return err
 	}
+
 	if !p.noBrowser {
 		go func() {
 			if err := openBrowser(address, c.getenv); err != nil {
@@ -99,12 +121,11 @@ func (p *pageFlags) open(ctx context.Context, c *cli, page web.Options, settings
 			}
 		}()
 	}
-	mux := metricsMux(dir, c.network)
-	mux.Handle("/", ui.NewHandler(options))
-	return serve(ctx, listener, mux)
+	return nil
 }
 
-// pageSettings returns the settings with which the web UI shows a design, unless it could only show an error.
+// pageSettings returns the URL query with which the web UI shows an experiment. It fails if the web UI could only
+// show an error.
 func pageSettings(d *experiment.Design) (url.Values, error) {
 	if len(d.Points) > 2 {
 		return nil, problem.Usagef("--ui shows one run or compares two, but the sweep has %s points",
@@ -115,6 +136,7 @@ func pageSettings(d *experiment.Design) (url.Values, error) {
 			return nil, err
 		}
 	}
+
 	settings := d.PageSettings()
 	if err := form.Check(settings); err != nil {
 		return nil, problem.Usagef("%v", err).WithHint("omit --ui, or replace it by --plot FILE")
@@ -128,13 +150,15 @@ func metricsMux(dir cluster.StateDir, network string) *http.ServeMux {
 	return mux
 }
 
-// serve answers requests until ctx ends, which is no error. That also ends what is still being answered, like
-// a run in real processes.
+// serve answers requests until ctx ends, which is not an error. The end of ctx also cancels the requests in progress,
+// such as a run in real processes.
 func serve(ctx context.Context, listener net.Listener, handler http.Handler) error {
 	server := http.Server{Handler: handler, BaseContext: func(net.Listener) context.Context { return ctx }}
 	ended := make(chan error, 1)
 	context.AfterFunc(ctx, func() { ended <- server.Shutdown(context.Background()) })
-	if err := server.Serve(listener); ctx.Err() == nil {
+
+	err := server.Serve(listener)
+	if ctx.Err() == nil { // the server has failed
 		return err
 	}
 	return <-ended
