@@ -15,14 +15,15 @@ import (
 var errNotOwner = errors.New(
 	"permission denied: without --open, a node serves only the user who started it and root")
 
-// asksKernel reports whether the node learns from the kernel who calls. That works only on loopback.
+// asksKernel reports whether the node asks the kernel to identify its callers. That works only on a loopback address.
 func (c Config) asksKernel() bool { return !c.Open && c.TLS == nil }
 
-// checkAccess fails if the node has to tell its owner from others, and cannot.
+// checkAccess fails if the node must identify its callers but cannot do so.
 func (c Config) checkAccess() error {
 	if !c.asksKernel() {
 		return nil
 	}
+
 	if addr, ok := c.Listener.Addr().(*net.TCPAddr); !ok || !addr.IP.IsLoopback() {
 		return fmt.Errorf("a node cannot identify callers at %s: listen on a loopback address, "+
 			"use --key-file, or allow all callers with --open", c.Addr)
@@ -40,15 +41,16 @@ func (n *Node) callerOf(conn net.Conn) peercred.Kind {
 	return peercred.Of(conn)
 }
 
-// refusals counts what the node has refused because it did not know the caller to be its owner.
+// refusals counts the connections and requests that the node refused because it could not confirm that the caller
+// was its owner.
 type refusals struct{ otherUsers, unidentified atomic.Int64 }
 
 func (r *refusals) status() wire.Refused {
 	return wire.Refused{OtherUsers: r.otherUsers.Load(), Unidentified: r.unidentified.Load()}
 }
 
-// identify asks who holds the other end of a new connection. If that is another user, it refuses the
-// connection and returns nil. It never waits.
+// identify asks the kernel who holds the other end of a new connection. If the caller is another user, identify
+// refuses the connection and returns nil. It never blocks.
 func (n *Node) identify(conn net.Conn) *connection {
 	who := n.callerOf(conn)
 	if who == peercred.Stranger {
@@ -56,12 +58,14 @@ func (n *Node) identify(conn net.Conn) *connection {
 		n.refuse(conn, errNotOwner)
 		return nil
 	}
+
 	c := newConnection(newRawConn(conn))
-	c.unidentified, c.foreign = who != peercred.Owner, who == peercred.Foreign
+	c.unidentified = who != peercred.Owner
+	c.foreign = who == peercred.Foreign
 	return c
 }
 
-// admitWithKey admits a caller once it has proven the key.
+// admitWithKey admits a caller once the TLS handshake has proven that the caller holds the network's key.
 func (n *Node) admitWithKey(plain net.Conn) {
 	conn, err := n.cfg.TLS.Accept(n.ctx, newRawConn(plain))
 	if err == nil {
@@ -74,14 +78,15 @@ func (n *Node) admitWithKey(plain net.Conn) {
 // admit starts to serve a connection, unless there are too many. It never waits for the caller.
 func (n *Node) admit(c *connection) {
 	if err := n.conns.add(c, n.connectionLimit()); err != nil {
-		if c.unidentified { // a known caller could have replaced a silent connection
+		if c.unidentified { // an identified caller could have evicted a silent connection
 			n.refused.unidentified.Add(1)
 		}
 		n.refuse(c, err)
 		return
 	}
-	// A request that has arrived is read before the next connection is admitted. So a burst does not fill the
-	// limits before any of it is counted.
+
+	// If the first request has already arrived, it is read before the next connection is admitted. Otherwise a burst
+	// of connections could fill the limits before any of their requests is counted.
 	read := make(chan struct{})
 	c.markRead = sync.OnceFunc(func() { close(read) })
 	n.tasks.Go(func() {
@@ -98,7 +103,7 @@ func (n *Node) admit(c *connection) {
 
 func (n *Node) refuse(conn net.Conn, why error) {
 	n.cfg.Log.Warn("connection refused", "remote_addr", conn.RemoteAddr(), "err", why)
-	// So short a line fits into the socket.
+	// The write does not block, because the short line fits into the socket's buffer.
 	_, _ = conn.Write(wire.AppendReply(nil, wire.ErrorReply{Error: why.Error()}))
 	_ = conn.Close()
 }

@@ -10,26 +10,27 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// A node answers a client only when a peer has confirmed that it holds the message, too. It sends the peer a
-// /KEEP line for each message, and then this request. These lines are no packets: the protocol does not see
-// them, and the latency and loss of a fault do not apply. So a message spreads as it does in the simulator.
+// A node replies to a client's message only when a peer has confirmed that it holds the message too. The node sends
+// the peer a /KEEP line for each message and then keptRequest, which the peer answers with keptAll or keptNotAll.
+// These lines are not packets: the protocol does not see them, and the latency and loss of a fault do not apply to
+// them. So a message spreads as it does in the simulator.
 const (
 	keptRequest = "/KEPT:"
 	keptAll     = `{"kept":true}`
 	keptNotAll  = `{"kept":false}`
 )
 
-// The lines for urgent messages overtake the others, so they have requests and answers of their own.
+// The lines for urgent messages overtake ordinary lines, so they have their own request and answers.
 const (
 	urgentKeptRequest = "/KEPT:urgent"
 	urgentKeptAll     = `{"kept":true,"urgent":true}`
 	urgentKeptNotAll  = `{"kept":false,"urgent":true}`
 )
 
-// keeps is the state of the requests for one class of messages on a link.
+// keeps is the state of the /KEPT requests on a link for one class of messages, ordinary or urgent.
 type keeps struct {
-	keepRequests []*confirmation // the requests that the peer has not answered, oldest first; nil for a probe
-	refusedKeep  bool            // this node has refused a /KEEP since the peer's last request
+	keepRequests []*confirmation // the unanswered requests, oldest first; a nil element is a probe
+	refusedKeep  bool            // whether this node has refused a /KEEP since the peer's last request
 }
 
 func (l *link) keepsOf(isUrgent bool) *keeps {
@@ -39,7 +40,8 @@ func (l *link) keepsOf(isUrgent bool) *keeps {
 	return &l.keeps
 }
 
-// keepGroup names the messages that share a request. Only the subscribers of a topic can confirm it.
+// keepGroup identifies the messages that share one request. Messages are grouped by topic because only a subscriber
+// of the topic can confirm them.
 type keepGroup struct {
 	topic    string
 	isUrgent bool
@@ -47,44 +49,50 @@ type keepGroup struct {
 
 func groupOf(m *gossip.Message) keepGroup { return keepGroup{m.Topic, m.IsUrgent} }
 
-// maxConfirmRounds bounds the wait for a peer that talks but does not answer, in units of Config.StallTime.
+// maxConfirmRounds bounds the wait for a peer that keeps sending lines but does not answer a request. Its unit is
+// Config.StallTime.
 const maxConfirmRounds = 10
 
-// confirmation is the search for a second holder of some messages.
+// confirmation tracks the search for a peer that will hold a copy of a group of messages.
 type confirmation struct {
-	asked   []*link
-	waiting []*link // the asked links that can still answer
-	holders int     // counts this node and the peers that have confirmed
+	asked   []*link // the links on which the request was sent
+	waiting []*link // the links on which an answer is still expected
+	holders int     // the number of nodes that hold the messages, including this node
 
 	isUrgent bool
 }
 
 func (c *confirmation) isSettled(*driver) bool { return c.holders > 1 || len(c.waiting) == 0 }
 
-// acknowledge answers the messages that a client has published since the last call. They share one round trip
-// to a peer, and one fsync.
+// acknowledge replies to the messages that a client has published since the last call. These messages share one
+// round trip to a peer and one fsync.
 func (n *Node) acknowledge(c *connection, out *bufio.Writer) {
 	holders, diskErr := n.replicate(c.accepted)
 	n.replyAccepted(c, out, holders, diskErr)
 }
 
-// replicate waits until a peer holds the messages, if one can, and until they are on the disk of a durable
-// node. It returns the number of holders by group.
+// replicate waits until a peer holds the messages, unless no peer is able to. A durable node also waits until the
+// messages are on disk. replicate returns the number of holders of each group.
 func (n *Node) replicate(accepted []gossip.Packet) (holders map[keepGroup]int, diskErr error) {
 	if len(accepted) == 0 {
 		return nil, nil
 	}
+
 	holders = make(map[keepGroup]int, 1)
 	for i, p := range accepted {
 		group := groupOf(p.Message)
 		if holders[group] > 0 {
 			continue
 		}
-		if holders[group] = 1; !n.cfg.NoSpares {
-			holders[group] = n.findHolders(n.keepRequest(accepted[i:], group), group.isUrgent)
+		holders[group] = 1
+		if !n.cfg.NoSpares {
+			request := n.keepRequest(accepted[i:], group)
+			holders[group] = n.findHolders(request, group.isUrgent)
 		}
 	}
-	if disk := n.driver.journal; disk != nil { // it never changes, and has locks of its own
+
+	// Node.mu is not needed here: the field never changes, and the journal has its own locks.
+	if disk := n.driver.journal; disk != nil {
 		diskErr = disk.Sync()
 	}
 	return holders, diskErr
@@ -92,13 +100,14 @@ func (n *Node) replicate(accepted []gossip.Packet) (holders map[keepGroup]int, d
 
 // keepRequest returns the lines that ask a peer to hold the messages of one group.
 func (n *Node) keepRequest(accepted []gossip.Packet, group keepGroup) (request []byte) {
-	const usualOverhead = 64 // bytes of a line without its text
+	const usualOverhead = 64 // the typical size of a line without its text, in bytes
 	size := 0
 	for _, p := range accepted {
 		if groupOf(p.Message) == group {
 			size += len(p.Message.Text) + usualOverhead
 		}
 	}
+
 	request = make([]byte, 0, size)
 	here := gossip.NewPath([]gossip.NodeID{gossip.NodeID(n.cfg.ID)})
 	for _, p := range accepted {
@@ -107,16 +116,17 @@ func (n *Node) keepRequest(accepted []gossip.Packet, group keepGroup) (request [
 			request = wire.AppendKeep(request, p)
 		}
 	}
+
 	if group.isUrgent {
 		return append(request, urgentKeptRequest+"\n"...)
 	}
 	return append(request, keptRequest+"\n"...)
 }
 
-// maxKeptAccepted is the capacity up to which a connection reuses its list of accepted messages.
+// maxKeptAccepted is the largest capacity at which a connection keeps its slice of accepted messages for reuse.
 const maxKeptAccepted = 128
 
-// replyAccepted writes the replies to the messages of a connection, with the results of replicate.
+// replyAccepted writes a reply for each accepted message of a connection. holders and diskErr come from replicate.
 func (n *Node) replyAccepted(c *connection, out *bufio.Writer, holders map[keepGroup]int, diskErr error) {
 	for _, p := range c.accepted {
 		if diskErr != nil {
@@ -126,6 +136,7 @@ func (n *Node) replyAccepted(c *connection, out *bufio.Writer, holders map[keepG
 		r := wire.PostReply{ID: p.Message.ID(), Node: n.cfg.ID, Holders: holders[groupOf(p.Message)]}
 		_, _ = out.Write(wire.AppendPostReply(out.AvailableBuffer(), r)) // Flush returns the error
 	}
+
 	clear(c.accepted) // so that an idle connection keeps no message in memory
 	c.accepted = c.accepted[:0]
 	if cap(c.accepted) > maxKeptAccepted {
@@ -133,27 +144,35 @@ func (n *Node) replyAccepted(c *connection, out *bufio.Writer, holders map[keepG
 	}
 }
 
-// findHolders asks the peer that has confirmed last. If that one refuses or is slow, it asks all others.
+// findHolders sends the request to the peer that confirmed most recently. If that peer refuses or is slow,
+// findHolders asks all other peers. It returns the number of holders, including this node.
 func (n *Node) findHolders(request []byte, isUrgent bool) (holders int) {
 	c := &confirmation{holders: 1, isUrgent: isUrgent}
 	n.do(func(d *driver) {
-		if !d.askToKeep(d.peer(d.keeper), c, request) {
+		if isAsked := d.askToKeep(d.peer(d.keeper), c, request); !isAsked {
 			d.askAllToKeep(c, request)
 		}
 	})
-	for round, settled := 1, false; !settled; round++ {
+
+	for round := 1; ; round++ {
 		ctx, cancel := context.WithTimeout(n.ctx, n.cfg.StallTime)
 		n.await(ctx, c.isSettled)
 		cancel()
+
+		isLastRound := round >= maxConfirmRounds
+		var isSettled bool
 		n.do(func(d *driver) {
 			if c.holders == 1 {
-				d.giveUpSilent(c, round >= maxConfirmRounds)
+				d.giveUpSilent(c, isLastRound)
 				d.askAllToKeep(c, request)
 			}
-			holders, settled = c.holders, c.isSettled(d) || round >= maxConfirmRounds
+			holders = c.holders
+			isSettled = c.isSettled(d)
 		})
+		if isSettled || isLastRound {
+			return holders
+		}
 	}
-	return holders
 }
 
 func (d *driver) askAllToKeep(c *confirmation, request []byte) {
@@ -167,24 +186,32 @@ func (d *driver) askToKeep(p *peer, c *confirmation, request []byte) bool {
 	if !p.isReachable() {
 		return false
 	}
-	l, k := p.link, p.link.keepsOf(c.isUrgent)
-	isOld := l.isOld || c.isUrgent && l.lacksPriority
-	waiting := len(k.keepRequests)
+
+	l := p.link
+	k := l.keepsOf(c.isUrgent)
+	isUnsupported := l.isOld || (c.isUrgent && l.lacksPriority)
+	unanswered := len(k.keepRequests)
 	if !c.isUrgent {
-		waiting -= len(l.probes.sentAt)
+		unanswered -= len(l.probes.sentAt) // probes share the list, but do not count toward the limit
 	}
-	if l.givenUp || isOld || waiting >= d.cfg.MaxConnections || slices.Contains(c.asked, l) {
+	isUnresponsive := l.givenUp || unanswered >= d.cfg.MaxConnections
+	if isUnsupported || isUnresponsive || slices.Contains(c.asked, l) {
 		return false
 	}
-	if !l.out.ofClass(c.isUrgent).overtake(request, d.cfg.OutboxLimit) {
+
+	out := l.out.ofClass(c.isUrgent)
+	if isQueued := out.overtake(request, d.cfg.OutboxLimit); !isQueued {
 		return false
 	}
+
 	k.keepRequests = append(k.keepRequests, c)
-	c.asked, c.waiting = append(c.asked, l), append(c.waiting, l)
+	c.asked = append(c.asked, l)
+	c.waiting = append(c.waiting, l)
 	return true
 }
 
-// giveUpSilent ends the wait for the peers from which nothing has come for StallTime, or for all.
+// giveUpSilent stops waiting for the peers that have sent nothing for StallTime. If all is true, it stops waiting for
+// every peer.
 func (d *driver) giveUpSilent(c *confirmation, all bool) {
 	c.waiting = slices.DeleteFunc(c.waiting, func(l *link) bool {
 		l.givenUp = all || d.clock.now-l.heardAt >= d.cfg.StallTime
@@ -192,20 +219,24 @@ func (d *driver) giveUpSilent(c *confirmation, all bool) {
 	})
 }
 
-// receiveKept handles a peer's answer to its oldest request of a class.
+// receiveKept handles a peer's answer to the oldest unanswered request of a class.
 func (d *driver) receiveKept(l *link, isUrgent, kept bool) {
 	k := l.keepsOf(isUrgent)
 	if len(k.keepRequests) == 0 {
 		return
 	}
+
 	c := k.keepRequests[0]
-	k.keepRequests, l.givenUp = slices.Delete(k.keepRequests, 0, 1), false
-	if c == nil {
-		if l.probes.answered(d.clock.now) > backlogLag {
+	k.keepRequests = slices.Delete(k.keepRequests, 0, 1)
+	l.givenUp = false
+	if c == nil { // the request was a probe
+		lag := l.probes.answered(d.clock.now)
+		if lag > backlogLag {
 			d.noteBacklog(l)
 		}
 		return
 	}
+
 	c.waiting = slices.DeleteFunc(c.waiting, func(other *link) bool { return other == l })
 	if kept {
 		c.holders++
@@ -213,7 +244,7 @@ func (d *driver) receiveKept(l *link, isUrgent, kept bool) {
 	}
 }
 
-// refuseKeeps answers the open requests of a link that has ended.
+// refuseKeeps treats all unanswered requests as refused. It is called for a link that has ended.
 func (d *driver) refuseKeeps(l *link) {
 	d.refuseKeepsOf(l, false)
 	d.refuseKeepsOf(l, true)
@@ -232,42 +263,59 @@ func (d *driver) keep(l *link, payload []byte) error {
 	if err == nil {
 		err = d.core.Check(l.peer, p)
 	}
+
+	// A node that is stopping or misbehaving refuses, because it would not pass the message on.
 	kept, isNew := false, false
-	if err == nil && !d.draining && d.core.Conduct() == gossip.Honest { // else it would not pass the message on
+	if err == nil && !d.draining && d.core.Conduct() == gossip.Honest {
 		kept, isNew = d.core.KeepSpare(p)
 	}
 	if err == nil && !kept && !d.core.IsAuthentic(p.Message) {
 		d.noteRejected(l.peer, p.Message)
 	}
+
 	if isNew {
 		p.Path = p.Path.Append(d.core.ID())
 		d.persist(p)
 	}
-	if !kept && (p.Message == nil || p.Message.IsUrgent) { // a malformed line may be of either class
-		l.urgentKeeps.refusedKeep = true
-	}
-	if !kept && (p.Message == nil || !p.Message.IsUrgent) {
-		l.refusedKeep = true
+
+	if !kept {
+		isMalformed := p.Message == nil // such a line may be of either class
+		if isMalformed || p.Message.IsUrgent {
+			l.urgentKeeps.refusedKeep = true
+		}
+		if isMalformed || !p.Message.IsUrgent {
+			l.refusedKeep = true
+		}
 	}
 	return err
 }
 
-// replyKept tells a peer whether this node has kept all that it was asked to since its last request of
-// that class.
+// replyKept answers a peer's /KEPT request of one class. The answer says whether this node has kept the messages of
+// all /KEEP lines since the previous request of that class.
 func (d *driver) replyKept(l *link, isUrgent bool) {
 	d.sendFeedback() // the answer to a probe follows the replies to earlier lines
-	k, answer, refusal := l.keepsOf(isUrgent), keptAll, keptNotAll
+
+	k := l.keepsOf(isUrgent)
+	answer, refusal := keptAll, keptNotAll
 	if isUrgent {
 		answer, refusal = urgentKeptAll, urgentKeptNotAll
 	} else {
 		l.backlog.noteRequest(d.clock.now)
 	}
-	if k.refusedKeep || d.journal != nil && d.journal.Flush() != nil {
+	if k.refusedKeep {
+		answer = refusal
+	} else if isFlushed := d.tryFlushJournal(); !isFlushed {
 		answer = refusal
 	}
 	k.refusedKeep = false
+
 	out := l.out.ofClass(isUrgent)
-	if !out.overtake([]byte(answer+"\n"), 2*d.cfg.OutboxLimit+2*d.cfg.lineLimit()) && !out.closed {
-		l.abort() // the peer asks and does not read; after a dropped answer it would mistake all others
+	limit := 2*d.cfg.OutboxLimit + 2*d.cfg.lineLimit()
+	isQueued := out.overtake([]byte(answer+"\n"), limit)
+	if !isQueued && !out.closed {
+		// The peer keeps asking but does not read. If one answer were dropped, the peer would match all later
+		// answers to the wrong requests.
+		l.abort()
 	}
+
 }

@@ -11,32 +11,39 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// storeWaiter is the wait of a client for messages in the store, with the reply so far.
+// storeWaiter is the state of an /AWAIT request: a client waits for messages to appear in the store.
 type storeWaiter struct {
 	wanted wire.AwaitRequest
-	text   string       // the text of the message, if it is wanted by its ID
-	seen   int          // positions of the store that were checked; only for a span of time or an ID
-	keys   []gossip.Key // the keys with the time of the ID; a conflict may still bring the wanted text
-	wire.AwaitReply
+	text   string // the text of the wanted message, if the request names the message by ID
+	seen   int    // the store position up to which messages were checked; used only for a time range or an ID
+
+	// keys holds the keys of the messages whose time matches the wanted ID. A message with another text is included,
+	// because a conflict may still replace that text with the wanted one.
+	keys []gossip.Key
+
+	wire.AwaitReply // the reply so far
 }
 
-// newStoreWaiter checks a request, and replaces its IDs by their times.
+// newStoreWaiter validates a request, and converts the message IDs in it to times.
 func newStoreWaiter(wanted wire.AwaitRequest) (*storeWaiter, error) {
-	w := new(storeWaiter)
 	if wanted.ID != "" && wanted.Messages != 0 {
 		return nil, errors.New("/AWAIT takes either id for one message, or messages for a count")
 	}
 	if wanted.FromID != "" && wanted.ToID == "" && wanted.ToNS == 0 {
 		return nil, errors.New("/AWAIT needs to_id with from_id")
 	}
-	for _, f := range []struct {
-		name, id, timeName string
-		ns                 *int64
+
+	w := new(storeWaiter)
+	idFields := []struct {
+		name, id string // the name and the value of a field with a message ID
+		timeName string // the name of the field for which the ID is a substitute
+		ns       *int64 // the value of that field
 	}{
 		{"id", string(wanted.ID), "time_ns", &wanted.TimeNS},
 		{"from_id", string(wanted.FromID), "from_ns", &wanted.FromNS},
 		{"to_id", string(wanted.ToID), "to_ns", &wanted.ToNS},
-	} {
+	}
+	for _, f := range idFields {
 		if f.id == "" {
 			continue
 		}
@@ -47,10 +54,12 @@ func newStoreWaiter(wanted wire.AwaitRequest) (*storeWaiter, error) {
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", f.name, err)
 		}
-		if *f.ns = ns; f.name == "id" {
+		*f.ns = ns
+		if f.name == "id" {
 			w.text = text
 		}
 	}
+
 	if wanted.Topic != "" && !hasSpan(wanted) {
 		return nil, errors.New("/AWAIT takes a topic only with a time range")
 	}
@@ -58,62 +67,82 @@ func newStoreWaiter(wanted wire.AwaitRequest) (*storeWaiter, error) {
 	return w, checkAwait(wanted)
 }
 
-// satisfied reports whether the store has what the client waits for. For a span of time it resumes where the
-// last call stopped, so that a wait costs little per delivery.
+// satisfied updates the reply, and reports whether the store has what the client waits for.
 func (w *storeWaiter) satisfied(store *gossip.Store) bool {
-	origin := gossip.NodeID(w.wanted.Origin)
-	if w.wanted.ID != "" {
+	switch {
+	case w.wanted.ID != "":
 		return w.holdsID(store)
+	case hasSpan(w.wanted):
+		return w.holdsSpan(store)
+	case w.wanted.TimeNS != 0:
+		return w.holdsKey(store)
 	}
-	if !hasSpan(w.wanted) {
-		w.Messages, w.Held = store.End(), store.End() >= w.wanted.Messages
-		if w.wanted.TimeNS != 0 {
-			var at int
-			if at, w.Held = store.Find(gossip.Key{Origin: origin, Time: w.wanted.TimeNS}); w.Held {
-				w.ReceivedNS = int64(store.At(at).Arrivals[0].At)
-			}
-		}
-		return w.Held
+
+	w.Messages = store.End()
+	w.Held = w.Messages >= w.wanted.Messages
+	return w.Held
+}
+
+// holdsKey implements satisfied for a request that names one message by its origin and time.
+func (w *storeWaiter) holdsKey(store *gossip.Store) bool {
+	at, found := store.Find(gossip.Key{Origin: gossip.NodeID(w.wanted.Origin), Time: w.wanted.TimeNS})
+	w.Messages = store.End()
+	w.Held = found
+	if found {
+		w.ReceivedNS = int64(store.At(at).Arrivals[0].At)
 	}
+	return w.Held
+}
+
+// holdsSpan implements satisfied for a request that counts the messages in a time range. It resumes where the last
+// call stopped, so that a wait costs little per delivery.
+func (w *storeWaiter) holdsSpan(store *gossip.Store) bool {
+	origin := gossip.NodeID(w.wanted.Origin)
 	for _, r := range store.From(w.seen) {
 		inSpan := r.Message.Time >= w.wanted.FromNS && r.Message.Time <= w.wanted.ToNS
 		if r.Message.Origin != origin || !inSpan || r.Message.Topic != w.wanted.Topic {
 			continue
 		}
-		if w.Messages++; w.Messages == w.wanted.Messages {
+		w.Messages++
+		if w.Messages == w.wanted.Messages {
 			w.ReceivedNS = int64(r.Arrivals[0].At)
 		}
 	}
-	w.seen, w.Held = store.End(), w.Messages >= w.wanted.Messages
+
+	w.seen = store.End()
+	w.Held = w.Messages >= w.wanted.Messages
 	return w.Held
 }
 
-// holdsID is satisfied for a message ID. That does not name the origin, so the store is searched, unless the
-// request does.
+// holdsID implements satisfied for a request that names one message by its ID. An ID does not include the origin, so
+// holdsID searches the store unless the request gives the origin too.
 func (w *storeWaiter) holdsID(store *gossip.Store) bool {
 	if w.wanted.Origin != 0 {
 		w.keys = append(w.keys[:0], gossip.Key{Origin: gossip.NodeID(w.wanted.Origin), Time: w.wanted.TimeNS})
 	} else {
 		w.searchKeys(store)
 	}
+
 	w.Messages = store.End()
 	for _, key := range w.keys {
 		if at, found := store.Find(key); found && store.At(at).Message.Text == w.text {
-			w.Held, w.ReceivedNS = true, int64(store.At(at).Arrivals[0].At)
+			w.Held = true
+			w.ReceivedNS = int64(store.At(at).Arrivals[0].At)
 		}
 	}
 	return w.Held
 }
 
-// searchKeys adds the keys with the wanted time from the positions that are new. It begins with the latest,
-// which clients mostly ask for.
+// searchKeys adds to w.keys the keys that have the wanted time. It checks only the messages stored since the last
+// call, and the newest first, because clients mostly ask for a recent message.
 func (w *storeWaiter) searchKeys(store *gossip.Store) {
 	for i := store.End() - 1; i >= max(w.seen, store.Start()); i-- {
 		if !store.Has(i) {
 			continue
 		}
 		if m := store.At(i).Message; m.Time == w.wanted.TimeNS {
-			if w.keys = append(w.keys, m.Key); m.Text == w.text {
+			w.keys = append(w.keys, m.Key)
+			if m.Text == w.text {
 				break
 			}
 		}
@@ -124,9 +153,9 @@ func (w *storeWaiter) searchKeys(store *gossip.Store) {
 func hasSpan(wanted wire.AwaitRequest) bool { return wanted.FromNS != 0 || wanted.ToNS != 0 }
 
 func checkAwait(wanted wire.AwaitRequest) error {
-	negative := min(wanted.TimeNS, wanted.FromNS, wanted.ToNS) < 0 || wanted.Messages < 0 || wanted.Origin < 0
-	oneSpan := wanted.TimeNS == 0 && wanted.Origin > 0 && wanted.FromNS <= wanted.ToNS
-	if negative || wanted.Origin > gossip.MaxNodeID || hasSpan(wanted) && !oneSpan {
+	hasNegative := min(wanted.TimeNS, wanted.FromNS, wanted.ToNS) < 0 || wanted.Messages < 0 || wanted.Origin < 0
+	isValidSpan := wanted.TimeNS == 0 && wanted.Origin > 0 && wanted.FromNS <= wanted.ToNS
+	if hasNegative || wanted.Origin > gossip.MaxNodeID || (hasSpan(wanted) && !isValidSpan) {
 		return errors.New("/AWAIT takes origin and time_ns for one message, or messages for a count; " +
 			"origin, from_ns and to_ns restrict the count to a time range; no value may be negative; " +
 			"id, from_id and to_id can replace the times")
@@ -139,15 +168,15 @@ func (n *Node) awaitMessages(ctx context.Context, w *storeWaiter) wire.AwaitRepl
 	w.Node = n.cfg.ID
 	satisfied := func(d *driver) bool { return w.satisfied(d.core.Store()) }
 	if !n.await(ctx, satisfied) {
-		n.do(func(d *driver) { satisfied(d) }) // for the reply
+		n.do(func(d *driver) { satisfied(d) }) // brings the reply up to date
 	}
 	return w.AwaitReply
 }
 
-// maxWaitMS is the longest time that a client may let a node wait, in ms.
+// maxWaitMS is the longest timeout that a request may have, in milliseconds.
 const maxWaitMS = 10 * 60 * 1000
 
-// waitContext returns a context that ends after the timeout of a request, in ms.
+// waitContext returns a context that ends after a request's timeout of ms milliseconds.
 func waitContext(ctx context.Context, ms int64) (_ context.Context, cancel context.CancelFunc, _ error) {
 	if ms < 0 || ms > maxWaitMS {
 		return nil, nil, invalid(fmt.Errorf("timeout_ms must be between 0 and %d", maxWaitMS))
@@ -156,29 +185,31 @@ func waitContext(ctx context.Context, ms int64) (_ context.Context, cancel conte
 	return ctx, cancel, nil
 }
 
-// requestContext returns the context of a request that may wait. It ends when the node stops, the connection
-// is evicted, or, unless in is nil, the client hangs up. Until then the connection counts as silent. Call the
-// returned function before reading from the connection again.
+// requestContext returns the context for a request that may block. The context ends when the node stops or the
+// connection is evicted. If in is not nil, it also ends when the client hangs up. The connection counts as silent
+// during the request. Call the returned function before reading from the connection again.
 func (n *Node) requestContext(c *connection, in *wire.Reader) (context.Context, func()) {
 	ctx, cancel := context.WithCancel(n.ctx)
 	c.cancelRequest.Store(&cancel)
 	c.silentSince.Store(time.Now().UnixNano())
 	_ = c.SetReadDeadline(time.Time{})
-	if c.evicted.Load() { // perhaps before cancelRequest was set
+	if c.evicted.Load() { // evict may have run before cancelRequest was set
 		cancel()
 	}
+
 	var listening sync.WaitGroup
-	if in != nil { // with one request per connection, the client may close its side after it
+	if in != nil { // a one-shot client may close its side and still wait for the reply
 		listening.Go(func() {
 			if in.Wait() != nil {
 				cancel()
 			}
 		})
 	}
+
 	return ctx, func() {
 		c.silentSince.Store(0)
 		c.cancelRequest.Store(nil)
-		_ = c.SetReadDeadline(time.Unix(1, 0))
+		_ = c.SetReadDeadline(longAgo)
 		listening.Wait()
 		cancel()
 	}

@@ -5,29 +5,32 @@ import (
 	"time"
 )
 
-// In a tree, the nodes with many links have the most work, and one of them can fall behind while all others keep
-// up. Only the peer before it notices that, and the messages come from the whole subtree behind this peer. So
-// the peer sends backlogLine into the subtree, and the clients of all these nodes wait.
+// backlogLine tells a peer to slow down its clients.
+//
+// In a tree, the nodes with many links have the most work, and one of them can fall behind while all others keep up.
+// Only the peer that sends to the slow node notices the backlog, but the messages come from the whole subtree behind
+// that peer. So the peer sends backlogLine into its subtree, and the clients of all nodes there wait.
 const backlogLine = `{"backlog":true}`
 
 const (
-	// An answer to a probe that is more than backlogLag late shows a backlog. Clients then wait as long.
+	// backlogLag is how late the answer to a probe must be to indicate a backlog. It is also how long clients then
+	// wait.
 	backlogLag = 125 * time.Millisecond
-	// backlogRepeat is the shortest time between two of these lines on a link.
+	// backlogRepeat is the shortest interval between two backlogLines on one link.
 	backlogRepeat = backlogLag / 4
-	// Only a peer that has sent a probe within busyTime gets the line. Other peers send little, or are of a
-	// release that does not know the line. This also stops the line from circling if the tree has a cycle.
+	// busyTime is how long after its last probe a peer still gets backlogLine. Other peers send little, or run a
+	// release that does not know the line. This rule also stops the line from circling if the tree has a cycle.
 	busyTime = time.Second
 )
 
 // backlogNotices decides whether a link may carry backlogLine.
 type backlogNotices struct {
 	hasKeepLines  bool          // the peer has sent /KEEP since its last keptRequest
-	peerBusyUntil time.Duration // see busyTime
-	nextAt        time.Duration // see backlogRepeat
+	peerBusyUntil time.Duration // the time of the peer's last probe plus busyTime
+	nextAt        time.Duration // the earliest time for the next backlogLine
 }
 
-// noteRequest notes a keptRequest of the peer, which is a probe unless /KEEP lines came before it.
+// noteRequest records a keptRequest from the peer. The request is a probe unless /KEEP lines came before it.
 func (b *backlogNotices) noteRequest(now time.Duration) {
 	if !b.hasKeepLines {
 		b.peerBusyUntil = now + busyTime
@@ -39,17 +42,19 @@ func (b *backlogNotices) isDue(now time.Duration) bool {
 	return now < b.peerBusyUntil && now >= b.nextAt
 }
 
-// noteBacklog is called if messages queue up at the peer of a link, or behind that peer. The link may be lazy by
-// now, since a tree avoids slow links.
-func (d *driver) noteBacklog(at *link) {
+// noteBacklog makes this node's clients wait, and sends backlogLine to its other eager peers. It is called when
+// messages queue up at the peer of the slow link, or beyond that peer. The slow link may already be lazy, since a
+// tree avoids slow links.
+func (d *driver) noteBacklog(slow *link) {
 	if !d.protocol.FormsTree {
 		return
 	}
+
 	now := d.clock.now
 	d.backlogUntil = now + backlogLag
 	for _, p := range d.peers {
 		l := p.link
-		if l == nil || l == at || !l.backlog.isDue(now) || !d.isEager(l) {
+		if l == nil || l == slow || !l.backlog.isDue(now) || !d.isEager(l) {
 			continue
 		}
 		l.backlog.nextAt = now + backlogRepeat
@@ -57,6 +62,7 @@ func (d *driver) noteBacklog(at *link) {
 	}
 }
 
+// isEager reports whether a link is part of the tree. The core lists either the eager peers or the lazy ones.
 func (d *driver) isEager(l *link) bool {
 	listed, areEager := d.core.SplitPeers("")
 	return slices.Contains(listed, l.peer) == areEager

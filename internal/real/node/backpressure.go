@@ -2,28 +2,31 @@ package node
 
 import "context"
 
-// Clients that publish wait while at least half of the links have more than highWater bytes in their
-// outboxes. So one slow peer does not hold them up: its outbox overflows, and it reconciles later. Stalled
-// links do not count. Urgent and ordinary messages each wait only for their own class.
+// Clients that publish wait while at least half of the links have more than highWater bytes in their outboxes. So a
+// single slow peer does not delay clients: its outbox overflows, and it reconciles later. Stalled links do not
+// count. A message waits only for the outboxes of its own class, ordinary or urgent.
 const highWater = 128 << 10
 
 const (
 	// Clients also wait while half of the links lag by more than Config.StallTime / lagsPerStall.
 	lagsPerStall = 4
-	// maxWaitStalls bounds the wait of one message, in units of Config.StallTime. So a client can tell an
-	// overloaded node from a dead one, and the traffic of other nodes cannot shut it out.
+	// maxWaitStalls bounds the wait of one message, in units of Config.StallTime. The bound lets a client tell an
+	// overloaded node from a dead one, and keeps the traffic of other nodes from starving the client.
 	maxWaitStalls = 3
 )
 
 // keepsUp reports whether the network keeps up with the messages that clients have published. Urgent messages
-// do not wait for the lag, which ordinary ones may have caused.
+// ignore the lag of the links, because ordinary messages may have caused it.
 func (d *driver) keepsUp(isUrgent bool) bool {
 	now := d.clock.now
 	defersWork := d.spreadsInCycles() && !d.protocol.Multicasts
 	if defersWork && !d.paceOf(isUrgent).admits(now, d.postponed.total(now)) {
 		return false
 	}
-	return isUrgent || now >= d.backlogUntil && !d.peersLag(d.cfg.StallTime/lagsPerStall, now)
+	if isUrgent {
+		return true
+	}
+	return now >= d.backlogUntil && !d.peersLag(d.cfg.StallTime/lagsPerStall, now)
 }
 
 func (d *driver) paceOf(isUrgent bool) *pace {
@@ -33,7 +36,8 @@ func (d *driver) paceOf(isUrgent bool) *pace {
 	return &d.pace
 }
 
-// congested returns the links for which clients must wait, with the bytes that were ever written to each.
+// congested returns the links for which clients must wait, each with the total number of bytes written to it so far.
+// It returns nil if fewer than half of the links are above the high-water mark.
 func (d *driver) congested(isUrgent bool) map[*link]int64 {
 	var full map[*link]int64 // nil nearly always
 	links := 0
@@ -42,36 +46,42 @@ func (d *driver) congested(isUrgent bool) map[*link]int64 {
 			continue
 		}
 		links++
-		if out := p.link.out.ofClass(isUrgent); out.backlog()+out.uploading > min(highWater, d.cfg.OutboxLimit/2) {
+
+		out := p.link.out.ofClass(isUrgent)
+		if out.backlog()+out.uploading > min(highWater, d.cfg.OutboxLimit/2) {
 			if full == nil {
 				full = map[*link]int64{}
 			}
 			full[p.link] = p.link.out.totalWritten()
 		}
 	}
+
 	if 2*len(full) < links {
 		return nil
 	}
 	return full
 }
 
-// doIfRoom is do if a client may publish a message of a class now. It reports whether it called f.
+// doIfRoom calls f under the lock, like do, but only if a client may publish a message of the given class now. It
+// reports whether it called f.
 func (n *Node) doIfRoom(isUrgent bool, f func(*driver)) (hasRoom bool) {
 	n.do(func(d *driver) {
-		if hasRoom = d.draining || d.keepsUp(isUrgent) && len(d.congested(isUrgent)) == 0; hasRoom {
+		hasRoom = d.draining || (d.keepsUp(isUrgent) && len(d.congested(isUrgent)) == 0)
+		if hasRoom {
 			f(d)
 		}
 	})
 	return hasRoom
 }
 
-// doWhenRoom is do as soon as a client may publish, or has waited long enough. Only the wait for a limited
-// upload has no bound: that is slow on purpose, and must lose nothing.
+// doWhenRoom calls f under the lock, like do, as soon as a client may publish or has waited for maxWaitStalls. The
+// wait is unbounded only while packets wait for a limited upload rate: such an upload is slow on purpose, and must
+// lose nothing.
 func (n *Node) doWhenRoom(isUrgent bool, f func(*driver)) {
 	ctx, cancel := context.WithTimeout(n.ctx, maxWaitStalls*n.cfg.StallTime)
 	defer cancel()
 	for ctx.Err() == nil {
-		tick, cancel := context.WithTimeout(ctx, paceTick/4) // time alone can end the wait
+		tick, cancel := context.WithTimeout(ctx, paceTick/4) // poll, since keepsUp can become true without an event
 		keepsUp := n.await(tick, func(d *driver) bool { return d.keepsUp(isUrgent) })
 		cancel()
 		if keepsUp {
@@ -81,6 +91,7 @@ func (n *Node) doWhenRoom(isUrgent bool, f func(*driver)) {
 			return
 		}
 	}
+
 	isUploading := false
 	n.do(func(d *driver) { _, isUploading = d.uplink.Next() })
 	if isUploading {
@@ -89,7 +100,8 @@ func (n *Node) doWhenRoom(isUrgent bool, f func(*driver)) {
 	n.do(f)
 }
 
-// waitForOutboxes waits until no link is congested, or ctx ends. Links on which nothing moves become stalled.
+// waitForOutboxes waits until no link is congested, or ctx ends. It marks a link as stalled if nothing was written
+// to it for StallTime.
 func (n *Node) waitForOutboxes(ctx context.Context, isUrgent bool) {
 	for ctx.Err() == nil {
 		var full map[*link]int64
@@ -97,15 +109,19 @@ func (n *Node) waitForOutboxes(ctx context.Context, isUrgent bool) {
 		if len(full) == 0 {
 			return
 		}
+
 		stall, cancel := context.WithTimeout(ctx, n.cfg.StallTime)
 		hasRoom := n.await(stall, func(d *driver) bool { return len(d.congested(isUrgent)) == 0 })
 		cancel()
 		if hasRoom || ctx.Err() != nil {
 			continue // too early to say that a link has stalled
 		}
+
 		n.do(func(*driver) {
 			for l, written := range full {
-				l.stalled = l.stalled || l.out.totalBacklog() > 0 && l.out.totalWritten() == written
+				if l.out.totalBacklog() > 0 && l.out.totalWritten() == written {
+					l.stalled = true
+				}
 			}
 		})
 	}

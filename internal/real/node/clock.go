@@ -2,11 +2,11 @@ package node
 
 import "time"
 
-// clock is the machine's clock, except that it never goes back. If the machine's clock is set back, this one
-// runs on, so that timers are not late.
+// clock follows the machine's clock, except that it never goes back. If the machine's clock is set back, the node's
+// clock keeps advancing, so that timers are not late.
 type clock struct {
-	now  time.Duration // since the Unix epoch, at the last tick
-	last time.Time     // the machine's time then, with its monotonic reading
+	now  time.Duration // the time of the last tick, since the Unix epoch
+	last time.Time     // the machine's time at the last tick, with its monotonic reading
 }
 
 func (c *clock) tick() time.Duration {
@@ -15,9 +15,12 @@ func (c *clock) tick() time.Duration {
 	if !c.last.IsZero() {
 		passed = t.Sub(c.last)
 	}
-	c.now, c.last = monotonicTime(c.now, passed, time.Duration(t.UnixNano())), t
+
+	c.now = monotonicTime(c.now, passed, time.Duration(t.UnixNano()))
+	c.last = t
 	return c.now
 }
 
-// monotonicTime returns the time when passed has gone by since now, and the machine's clock shows wall.
+// monotonicTime returns the next reading of a clock. now is its previous reading, passed is the time elapsed since
+// then, and wall is the machine's current time.
 func monotonicTime(now, passed, wall time.Duration) time.Duration { return max(now+passed, wall) }

@@ -11,37 +11,44 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// With Config.Compress, packets wait in batches before their outbox. The writer of the link compresses one
-// batch at a time, without the lock of the core. Only then are its bytes counted, and its upload and its latency
-// begin. So a batch has the packets that the node sent at once, and any that came while the writer was busy.
-// Urgent packets have batches of their own, in outbox.priority.
+// With Config.Compress, packets are collected in batches before they enter the outbox. The link's writer compresses
+// one batch at a time, without holding Node.mu. Only then are the batch's bytes counted, and only then do its upload
+// and its latency begin. So a batch holds the packets that the node sent together, and any packets that were added
+// while the writer was busy. Urgent packets have their own batches, in outbox.priority.
 
-// batch is consecutive packets for one link. Node.mu guards it; once it is complete, only its delay changes.
+// batch is a sequence of consecutive packets for one link. Node.mu guards it. Once a batch is complete, only its
+// delay changes.
 type batch struct {
-	lines    []byte
-	arriving []byte // the lines that the peer gets; only if isAltered
-	control  int    // bytes of lines that belong to control packets
-	relays   int    // counts the packets that carry a message
-	number   uint64 // ascends among the batches of a link
+	lines    []byte // the encoded packets
+	arriving []byte // the lines that the peer gets after loss and duplication; set only if isAltered
+	control  int    // the number of bytes in lines that belong to control packets
+	relays   int    // the number of packets that carry a message
+	number   uint64 // the sequence number among the batches of the link
 
-	priority   gossip.Priority // of all its packets
-	isAltered  bool            // the link loses or duplicates some of its lines
-	ofMembers  bool            // a packet of the membership, which is here only to keep its place: it stays plain
-	delay      time.Duration   // of that packet, see drawFate
-	isComplete bool            // it takes no more packets
+	priority  gossip.Priority // the priority that all packets of the batch have
+	isAltered bool            // the link loses or duplicates some of the lines
 
-	traffic *wire.Traffic // where its bytes count
+	// isMembership is true if the batch is a single packet of the membership. Such a packet is batched only to keep
+	// its place in the order, and is not compressed.
+	isMembership bool
+	delay        time.Duration // the delay that TCP adds to a packet of the membership; see drawFate
+	isComplete   bool          // the batch accepts no more packets
+
+	traffic *wire.Traffic // the counters to which countSent adds the batch's bytes
 }
 
+// add appends the line of a packet. copies is the number of times that the packet arrives.
 func (b *batch) add(line []byte, kind *gossip.PacketKind, copies int) {
 	if copies != 1 && !b.isAltered {
-		b.isAltered, b.arriving = true, bytes.Clone(b.lines)
+		b.isAltered = true
+		b.arriving = bytes.Clone(b.lines)
 	}
 	if b.isAltered {
 		for range copies {
 			b.arriving = append(b.arriving, line...)
 		}
 	}
+
 	b.lines = append(b.lines, line...)
 	if kind.Payload() {
 		b.relays++
@@ -58,9 +65,9 @@ func (b *batch) plain() []byte {
 	return b.lines
 }
 
-// countSent counts the batch as sent, with the size that all its lines take on the link.
+// countSent counts the batch as sent. size is the number of bytes that its lines take on the link.
 func (b *batch) countSent(size int) {
-	if b.ofMembers {
+	if b.isMembership {
 		return // sendOfMembership has counted it
 	}
 	b.traffic.BytesSent += int64(size)
@@ -68,30 +75,42 @@ func (b *batch) countSent(size int) {
 	b.traffic.BytesSaved += int64(len(b.lines) - size)
 }
 
-// joinsBatch reports whether a packet for a link has to wait for its writer. Whether the peer takes frames
-// is known only when the link is open.
+// joinsBatch reports whether a packet must go into a batch instead of directly into the link's outbox.
 func (d *driver) joinsBatch(l *link, kind *gossip.PacketKind) bool {
-	return d.cfg.Compress && (l.out.hasBatches() || (l.compresses || l.conn == nil) && !kind.OfMembership())
-}
-
-// addToBatch is carry for a packet that joins a batch.
-func (d *driver) addToBatch(p *peer, packet *gossip.Packet, priority gossip.Priority, limit int) bool {
-	o := p.link.out.ofClass(priority == gossip.Urgent)
-	if o.closed || o.lacksRoom(len(d.line), limit) && !(priority == gossip.Immediate && o.batched < limit) {
+	if !d.cfg.Compress {
 		return false
 	}
+	mayCompress := l.compresses || l.conn == nil // whether the peer accepts frames is unknown until the link is open
+	return l.out.hasBatches() || (mayCompress && !kind.OfMembership())
+}
+
+// addToBatch does the work of carry for a packet that joins a batch. It reports false if the outbox is closed or full.
+func (d *driver) addToBatch(p *peer, packet *gossip.Packet, priority gossip.Priority, limit int) bool {
+	o := p.link.out.ofClass(priority == gossip.Urgent)
+	mayOvertake := priority == gossip.Immediate && o.batched < limit
+	if o.closed || (o.lacksRoom(len(d.line), limit) && !mayOvertake) {
+		return false
+	}
+
 	var b *batch
 	if len(o.batches) > 0 {
 		b = o.batches[len(o.batches)-1]
 	}
-	ofMembers := packet.Kind.OfMembership()
-	if b == nil || b.isComplete || ofMembers || b.priority != priority || !wire.FitsBatch(len(b.lines), len(d.line)) {
+	isMembership := packet.Kind.OfMembership()
+	fitsLast := b != nil && !b.isComplete && b.priority == priority && wire.FitsBatch(len(b.lines), len(d.line))
+	if isMembership || !fitsLast {
 		turns := &p.link.out.batchTurns
 		turns.added++
-		b = &batch{number: turns.added, priority: priority, ofMembers: ofMembers, traffic: &d.traffic,
-			isComplete: ofMembers || priority == gossip.AfterUrgent}
+		b = &batch{
+			number:       turns.added,
+			priority:     priority,
+			isMembership: isMembership,
+			isComplete:   isMembership || priority == gossip.AfterUrgent,
+			traffic:      &d.traffic,
+		}
 		o.batches = append(o.batches, b)
 	}
+
 	copies, delay := d.drawFate(p, packet)
 	b.add(d.line, packet.Kind, copies)
 	b.delay = delay
@@ -106,12 +125,13 @@ func (o *outbox) hasBatches() bool { return len(o.batches)+len(o.priority.batche
 // takeBatch removes the oldest batch.
 func (o *outbox) takeBatch() *batch {
 	b := o.batches[0]
-	o.batches[0], o.batches = nil, o.batches[1:]
+	o.batches[0] = nil
+	o.batches = o.batches[1:]
 	o.batched -= len(b.lines)
 	return b
 }
 
-// releaseBatches lets the writer have the batches as they are.
+// releaseBatches hands all batches to the writer uncompressed.
 func (o *outbox) releaseBatches() {
 	for len(o.batches) > 0 {
 		b := o.takeBatch()
@@ -120,7 +140,7 @@ func (o *outbox) releaseBatches() {
 	}
 }
 
-// sendBatch compresses the next batch of a link, if there is one, and passes it on. The writer calls it.
+// sendBatch compresses the next batch of a link, if there is one, and transmits it. The link's writer calls it.
 func (n *Node) sendBatch(l *link) {
 	n.mu.Lock()
 	b := l.out.nextBatch()
@@ -131,23 +151,20 @@ func (n *Node) sendBatch(l *link) {
 	if b == nil {
 		return
 	}
+
 	sent := transmission{lines: b.plain(), size: len(b.lines), relays: b.relays, priority: b.priority}
-	if l.compresses && !b.ofMembers {
-		sent.lines = n.compressor.shorten(b.lines)
-		if sent.size = len(sent.lines); b.isAltered {
-			sent.lines = b.arriving
-			if len(b.arriving) <= len(b.lines) { // with duplicates, they may exceed the limit of a frame
-				sent.lines = n.compressor.shorten(b.arriving)
-			}
-		}
+	if l.compresses && !b.isMembership {
+		sent.lines, sent.size = n.compressBatch(b)
 	}
+
 	n.do(func(d *driver) {
 		out := l.out.ofClass(b.priority == gossip.Urgent)
 		if len(out.batches) == 0 || out.batches[0] != b {
 			return // releaseBatches was faster
 		}
+
 		out.takeBatch()
-		out.signal() // for the next one
+		out.signal() // wakes the writer for the next batch
 		if p := d.peer(l.peer); p != nil && p.link == l {
 			b.countSent(sent.size)
 			sent.delay = b.delay
@@ -156,13 +173,27 @@ func (n *Node) sendBatch(l *link) {
 	})
 }
 
+// compressBatch returns the bytes that the peer gets for a complete batch, and the number of bytes that the sender
+// uploads. The two differ if the link loses or duplicates some lines.
+func (n *Node) compressBatch(b *batch) (arriving []byte, uploadSize int) {
+	compressed := n.compressor.shorten(b.lines)
+	switch {
+	case !b.isAltered:
+		return compressed, len(compressed)
+	case len(b.arriving) > len(b.lines): // with duplicates, the lines may exceed the size limit of a frame
+		return b.arriving, len(compressed)
+	default:
+		return n.compressor.shorten(b.arriving), len(compressed)
+	}
+}
+
 // compressor is shared by the writers of all links.
 type compressor struct {
 	mu sync.Mutex
 	wire.Compressor
 }
 
-// shorten is wire.Compressor.Shorten with a result that stays valid.
+// shorten is like wire.Compressor.Shorten, but its result stays valid after the next call.
 func (c *compressor) shorten(lines []byte) []byte {
 	if len(lines) < wire.MinBatch {
 		return lines
@@ -172,7 +203,7 @@ func (c *compressor) shorten(lines []byte) []byte {
 	return bytes.Clone(c.Shorten(lines))
 }
 
-// compression returns the value of the field compress in this node's /OPEN.
+// compression returns the value of the "compress" field in this node's /OPEN.
 func (c Config) compression() string {
 	if c.Compress {
 		return wire.Deflate
@@ -180,19 +211,20 @@ func (c Config) compression() string {
 	return ""
 }
 
-// agreesOn reports whether a link carries frames, given the field compress from its other end.
+// agreesOn reports whether a link carries compressed frames, given the "compress" field that the other end sent.
 func (c Config) agreesOn(compression string) bool { return c.Compress && compression == wire.Deflate }
 
 var errNoFrames = errors.New(wire.VerbDeflate + " is not allowed on this link: both ends must agree on " +
 	"compression in " + wire.VerbOpen)
 
-// receiveFrame handles the lines in a frame as if they had come one by one. It unpacks them without the lock.
+// receiveFrame handles the lines in a frame as if they had arrived one by one. It unpacks them without the lock.
 func (n *Node) receiveFrame(l *link, frame []byte) {
 	var lines []byte
 	err := errNoFrames
 	if l.compresses {
 		lines, err = wire.Unpack(frame, n.cfg.lineLimit())
 	}
+
 	n.do(func(d *driver) {
 		if err != nil && !l.isForgotten {
 			d.refuseLine(l, err)

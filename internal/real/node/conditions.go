@@ -12,17 +12,20 @@ import (
 	linkmodel "gossip/internal/model/link"
 )
 
-// carry puts the packet in d.line into the outbox of a peer, or loses it, as the conditions say. It reports
-// false if the outbox is full. What gets lost counts as sent: the sender does not notice.
+// carry puts the packet encoded in d.line into the outbox of a peer, and applies the conditions of the link. It
+// reports false if the outbox is full. A lost packet counts as sent, because a sender would not notice the loss.
 func (d *driver) carry(p *peer, packet *gossip.Packet, priority gossip.Priority, limit int) bool {
 	kind := packet.Kind
 	if d.joinsBatch(p.link, kind) {
 		return d.addToBatch(p, packet, priority, limit)
 	}
-	if out := p.link.out; !p.hasConditions() && !out.holdsAny(d.clock.now) {
+
+	out := p.link.out
+	if !p.hasConditions() && !out.holdsAny(d.clock.now) {
 		p.link.sentAt = d.clock.now
 		return out.ofClass(priority == gossip.Urgent).append(d.line, limit)
 	}
+
 	copies, delay := d.drawFate(p, packet)
 	sent := transmission{size: len(d.line), priority: priority, delay: delay}
 	if copies == 1 {
@@ -38,47 +41,62 @@ func (d *driver) carry(p *peer, packet *gossip.Packet, priority gossip.Priority,
 
 // transmission is a packet or a batch on its way to an outbox.
 type transmission struct {
-	lines    []byte // what arrives; empty if all gets lost
-	size     int    // bytes for the upload, including what gets lost
-	relays   int    // counts the packets that carry a message
+	lines    []byte // the bytes that arrive; empty if everything is lost
+	size     int    // the number of bytes to upload, including lost packets
+	relays   int    // the number of packets that carry a message
 	priority gossip.Priority
-	delay    time.Duration // by TCP, see drawFate
+	delay    time.Duration // the delay that TCP adds; see drawFate
 }
 
-// transmit applies the upload and the latency. It reports false if the outbox is full.
+// transmit applies the upload limit and the latency to a transmission. It reports false if the outbox is full.
 func (d *driver) transmit(p *peer, sent transmission, limit int) bool {
-	isLost, isUrgent := len(sent.lines) == 0, sent.priority == gossip.Urgent
+	isLost := len(sent.lines) == 0
+	isUrgent := sent.priority == gossip.Urgent
 	out := p.link.out.ofClass(isUrgent)
 	if !d.limitsUpload(p) {
 		now := d.clock.now
 		p.link.sentAt = now + d.drawLatency(p) + sent.delay
-		return isLost || out.hold(sent.lines, limit, now, p.link.out.arrival(isUrgent, p.link.sentAt)-now)
+		if isLost {
+			return true
+		}
+		arrivesAt := p.link.out.arrival(isUrgent, p.link.sentAt)
+		return out.hold(sent.lines, limit, now, arrivesAt-now)
 	}
+
 	p.link.sentAt = max(p.link.sentAt, d.clock.now)
-	packet := upload{to: p.id, link: p.link, part: noPart, relays: sent.relays, priority: sent.priority,
-		delay: sent.delay}
+	packet := upload{
+		to:       p.id,
+		link:     p.link,
+		part:     noPart,
+		relays:   sent.relays,
+		priority: sent.priority,
+		delay:    sent.delay,
+	}
 	switch {
-	case isLost:
+	case isLost: // it uses upload time, but there is nothing to hold
 	case sent.priority == gossip.Immediate:
 		packet.line = bytes.Clone(sent.lines)
 	default:
-		var fits bool
-		if packet.part, fits = out.holdForUpload(sent.lines, limit); !fits {
+		part, fits := out.holdForUpload(sent.lines, limit)
+		if !fits {
 			return false
 		}
+		packet.part = part
 	}
-	d.addUpload(p.link.flow(&d.uplink), p.Upload, sent.size, packet)
+
+	flow := p.link.flow(&d.uplink)
+	d.addUpload(flow, p.Upload, sent.size, packet)
 	return true
 }
 
-// hasConditions reports whether the link to the peer does anything to packets.
+// hasConditions reports whether the link to the peer loses, duplicates or delays packets.
 func (p *peer) hasConditions() bool {
 	return p.Loss > 0 || p.ReturnLoss > 0 || p.Latency != "" || p.Upload > 0 ||
 		p.RecentConditions != wire.RecentConditions{}
 }
 
-// drawFate draws how many times a packet on a link arrives, and how long TCP delays one of the membership. A datagram
-// that has to take the link is lost like any other datagram.
+// drawFate draws how many times a packet on a link arrives. For a packet of the membership, it also draws the delay
+// that TCP adds. A datagram that has to use the link is lost as often as any other datagram.
 func (d *driver) drawFate(p *peer, packet *gossip.Packet) (copies int, delay time.Duration) {
 	switch {
 	case !packet.Kind.OfMembership():
@@ -86,9 +104,16 @@ func (d *driver) drawFate(p *peer, packet *gossip.Packet) (copies int, delay tim
 	case packet.Datagram():
 		return p.drawCopies(p.lossOfDatagrams()), 0
 	}
-	tcp := linkmodel.TCP{Loss: p.Loss, ReturnLoss: p.ReturnLoss, RoundTrip: p.drawOneWay() + p.drawOneWay(),
-		Dials: packet.Control.Members.Stream == gossip.NewStream, Timeout: d.cfg.Protocol.TCPTimeout(packet.Kind)}
-	switch delay, arrives := tcp.Delay(happens); {
+
+	tcp := linkmodel.TCP{
+		Loss:       p.Loss,
+		ReturnLoss: p.ReturnLoss,
+		RoundTrip:  p.drawOneWay() + p.drawOneWay(),
+		Dials:      packet.Control.Members.Stream == gossip.NewStream,
+		Timeout:    d.cfg.Protocol.TCPTimeout(packet.Kind),
+	}
+	delay, arrives := tcp.Delay(happens)
+	switch {
 	case !arrives:
 		return 0, 0
 	case d.draining:
@@ -113,13 +138,14 @@ func (p *peer) drawCopies(loss float64) int {
 
 func happens(probability float64) bool { return probability > 0 && rand.Float64() < probability }
 
-// checkConditions refuses conditions that no link can have.
+// checkConditions fails if a condition is malformed or out of range.
 func checkConditions(c wire.Conditions) error {
 	for _, loss := range []float64{c.Loss, c.DatagramLoss, c.ReturnLoss} {
 		if !(loss >= 0 && loss <= 1) {
 			return fmt.Errorf("the loss %g is not between 0 and 1", loss)
 		}
 	}
+
 	if c.Lag < 0 || c.Lag > linkmodel.MaxLag {
 		return fmt.Errorf("the lag %v is not between 0s and %v", c.Lag, linkmodel.MaxLag)
 	}
@@ -135,7 +161,7 @@ func checkConditions(c wire.Conditions) error {
 	return nil
 }
 
-// drawLatency draws how long a packet to a peer takes. A node that stops sends at once.
+// drawLatency draws the latency of a packet to a peer. A stopping node sends without latency.
 func (d *driver) drawLatency(p *peer) time.Duration {
 	if d.draining {
 		return 0
@@ -150,7 +176,8 @@ func (p *peer) drawOneWay() time.Duration {
 	return time.Duration(p.latency.Draw(rand.Uint64()))
 }
 
-// peerOrPlaceholder returns the peer with an ID. If there is none, it returns one that has only the conditions.
+// peerOrPlaceholder returns the peer with an ID. If there is no such peer, it returns a placeholder that holds only
+// the ID and the conditions of the link.
 func (d *driver) peerOrPlaceholder(id gossip.NodeID) *peer {
 	if p := d.peer(id); p != nil {
 		return p

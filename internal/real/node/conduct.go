@@ -11,38 +11,42 @@ import (
 	"gossip/internal/plugin/catalog"
 )
 
-// lies is what the conditions of its peers tell a node about the fault lie.
+// lies holds what a node knows about an active "lie" fault. The node learns it from the conditions of its peers.
 type lies struct {
-	liars gossip.PeerList // the others, ascending; the core has a pointer to it
+	liars gossip.PeerList // the other lying nodes, ascending; the core has a pointer to this list
 	claim string          // see wire.Conditions.Claim
 }
 
-// followConduct gives the core the conduct that the conditions of its peers ask for. It comes before the
+// followConduct gives the core the conduct that the conditions of the peers specify. Call it before applying the
 // peers themselves, so that no packet leaves with the old conduct.
 func (d *driver) followConduct(peers []wire.Peer) {
 	conduct := gossip.Honest
 	d.lies = lies{}
 	for _, p := range peers {
-		conduct, d.lies.claim = conduct.And(p.Conduct), cmp.Or(d.lies.claim, p.Claim)
+		conduct = conduct.And(p.Conduct)
+		d.lies.claim = cmp.Or(d.lies.claim, p.Claim)
 		if p.Liar {
 			d.lies.liars = append(d.lies.liars, gossip.NodeID(p.ID))
 		}
-		if p.Liar && p.Conduct.IsLying() && d.overlay != nil { // it offers this peer, and may never have met it
+		if p.Liar && p.Conduct.IsLying() && d.overlay != nil {
+			// A liar advertises the other liars, so it needs their addresses even if it has never met them.
 			d.overlay.directory.set(gossip.NodeID(p.ID), p.Addr)
 		}
 	}
 	slices.Sort(d.lies.liars)
-	if conduct != d.core.Conduct() {
+
+	hasChanged := conduct != d.core.Conduct()
+	if hasChanged {
 		d.cfg.Log.Warn("a fault changes the conduct", "conduct", conduct.String())
-	} else if !conduct.IsLying() { // else its claim may have changed
-		return
 	}
-	d.setConduct(conduct)
+	if hasChanged || conduct.IsLying() { // a node that keeps lying may have a new claim
+		d.setConduct(conduct)
+	}
 }
 
 func (d *driver) setConduct(conduct gossip.Conduct) {
 	claim, err := fault.ParseValue(d.lies.claim)
-	if err != nil { // there is none
+	if err != nil { // no claim is set
 		claim = d.cfg.value()
 	}
 	d.step(gossip.Event{Kind: gossip.SetConduct, Conduct: conduct, Amount: claim})
@@ -55,6 +59,7 @@ func (c Config) checkLies(peers []wire.Peer) error {
 			return fmt.Errorf("peer %d: invalid claim: %w", p.ID, err)
 		}
 	}
+
 	i := slices.IndexFunc(peers, func(p wire.Peer) bool { return p.Conduct.IsLying() })
 	if i < 0 || c.Protocol == nil {
 		return nil

@@ -19,52 +19,58 @@ import (
 // Config describes one node. Start from DefaultConfig.
 type Config struct {
 	ID       int
-	Addr     string       // where other nodes reach this one, host:port
-	Listener net.Listener // accepts on Addr; the node closes it
-	Peers    []wire.Peer  // with a membership: the contacts
-	Network  string
-	StartID  string // token of this start of the network; keeps two networks apart, and is no secret
-	Version  string
+	Addr     string       // the host:port at which other nodes reach this node
+	Listener net.Listener // the listener on Addr; the node closes it
+	Peers    []wire.Peer  // the static peers, or the contacts if the node has a membership
+
+	Network string
+	StartID string // the token of this start of the network; it keeps two networks apart, and is not secret
+	Version string
+
 	Protocol *gossip.Protocol // the protocol with its parameters; nil means the default
-	Value    *float64         // the start value of this node in an aggregation; nil means the id
-	Examples *dataset.Share   // from which the node learns, if its protocol does
-	Tags     []string         // those that it starts with: NAME=VALUE without spaces, ascending
-	Topics   []string         // to which the node subscribes at its start
-	Seed     uint64           // of the protocol's random choices; 0 means a random one
-	MaxNodes int              // see gossip.Config
+	Value    *float64         // the node's initial value in an aggregation; nil means its ID
+	Examples *dataset.Share   // the node's training data, if the protocol learns
+	Tags     []string         // the initial tags, each NAME=VALUE without spaces, ascending
+	Topics   []string         // the topics that the node subscribes to initially
+	Seed     uint64           // the seed for the protocol's random choices; 0 means a random seed
+	MaxNodes int              // the largest node ID in the network; see gossip.Config
 	Log      *slog.Logger
 
-	// Datagrams is the UDP socket at Addr, for a membership; the node closes it. Without it all packets take
-	// links.
+	// Datagrams is the UDP socket at Addr, which a membership uses. The node closes it. If it is nil, all packets
+	// are sent over links.
 	Datagrams net.PacketConn
-	// Key signs datagrams. It is the same at all nodes, and a secret.
+	// Key is the secret key that signs datagrams. All nodes of a network have the same key.
 	Key []byte
-	// TLS, unless nil, is the key that both ends of every connection prove. The kernel is not asked then.
+	// TLS, unless nil, is the key that both ends of every connection must prove they hold. The node then does not
+	// ask the kernel to identify callers.
 	TLS *keytls.Key
 	// Signer, unless nil, signs the messages of this node, and verifies those of all others.
 	Signer gossip.Signer
-	// Compress makes the node exchange compressed batches with the peers that also have it.
+	// Compress makes the node exchange compressed batches with the peers that also set Compress.
 	Compress bool
 	// Open makes the node serve everybody, not only its own user and root.
 	Open bool
-	// DurableDir is the directory for the journal of the node's messages. Without it none is written.
+
+	// DurableDir is the directory for the journal of the node's messages. If it is empty, no journal is written.
 	DurableDir string
 	// OnLargeState is called with true when the shared state has grown to take most of the node's memory, and
-	// with false when the messages have. It must not block, and may be nil.
+	// with false when the messages take most of it again. It must not block, and may be nil.
 	OnLargeState func(isLarge bool)
-	// Founder says that the node starts together with all others, and with its journal if it had one. It has
-	// then missed nothing of the shared state.
+
+	// Founder says that the node starts together with all other nodes, and still has its journal if it had one.
+	// Such a node has missed nothing of the shared state.
 	Founder bool
-	// HiddenNodes says that a fault may keep some nodes out of reach, also beyond the peers of this
-	// node's peers. It holds until the node's peers or their conditions change.
+	// HiddenNodes says that a fault may make some nodes unreachable, including nodes more than two hops away. It
+	// stays in effect until the node's peers or their conditions change.
 	HiddenNodes bool
 	// NotBefore is the earliest time at which the node's clock starts, since the Unix epoch. If the machine's
-	// clock was set back, this keeps the node from using the message times of its earlier process again.
+	// clock was set back, NotBefore keeps a restarted node from reusing the message times of its earlier process.
 	NotBefore time.Duration
-	// JoinsLate says that the network may have run without this process, so contacts may be dead, and its
-	// ID may be in use.
+	// JoinsLate says that the network may already have run without this process. So the contacts may be dead, and
+	// another process may be using the node's ID.
 	JoinsLate bool
-	// Nodes is the size of the network at its start. It bounds paths, see gossip.Node.MaxPath.
+
+	// Nodes is the initial size of the network. It bounds the length of paths; see gossip.Node.MaxPath.
 	Nodes int
 	// Retain is the age at which messages are forgotten; 0 means never.
 	Retain time.Duration
@@ -73,32 +79,35 @@ type Config struct {
 	// TextLimit is the size of the largest text that the node accepts, in bytes.
 	TextLimit int
 	// StoreLimit bounds the stored messages, in bytes as estimated by gossip.Store. A full node refuses
-	// messages from clients, and passes those of peers on without keeping them.
+	// messages from clients, and forwards messages from peers without storing them.
 	StoreLimit int64
 	// NoSpares makes the node acknowledge a message without asking a peer to hold a spare copy. The message is
 	// then lost if the node dies first, as in the simulator.
 	NoSpares bool
 
-	// OutboxLimit bounds what waits for one link, in bytes. If an outbox is full, the node drops everything
-	// until it is empty, and then tells the peer to reconcile. An empty outbox accepts any line.
+	// OutboxLimit bounds the bytes that wait for one link. If an outbox is full, the node drops all packets for it
+	// until it is empty, and then tells the peer to reconcile. An empty outbox accepts a line of any size.
 	OutboxLimit int
-	// InputBudget bounds the incomplete lines of all connections together, in bytes. Links do not count.
+	// InputBudget bounds the total size of the incomplete lines of all connections, in bytes. Links do not count.
 	InputBudget int64
-	// MaxConnections bounds the connections that are not links. One more replaces the one that has been
-	// silent, or has not read its reply, for the longest time. A process with few files takes fewer.
+	// MaxConnections bounds the number of connections that are not links. At the limit, a new connection evicts the
+	// one that has been silent, or has not read its reply, for the longest time. A low limit on open files reduces
+	// this bound.
 	MaxConnections int
-	// RequestTimeout is how long a client may take to send one request. It may take as long to read its
-	// reply, and a second longer for each 64 KiB.
+
+	// RequestTimeout is how long a client may take to send one request. The client has the same time to read the
+	// reply, plus one second for each 64 KiB.
 	RequestTimeout time.Duration
 	// IdleTimeout is how long a connection may be silent before its first request, or between requests.
 	IdleTimeout time.Duration
-	// StallTime is how long clients wait for a link on which nothing moves. The default is far above a round
+	// StallTime is how long clients wait for a link that makes no progress. The default is far above a round
 	// trip to a busy node, and still short for a client.
 	StallTime time.Duration
-	// StopTimeout is how long a stopping node waits for its peers to take what it has for them, and then for
-	// its clients to take their replies.
+	// StopTimeout is how long a stopping node waits for its peers to read its remaining packets. The node then
+	// waits up to the same time for its clients to read their replies.
 	StopTimeout time.Duration
-	// RedialMin and RedialMax bound the pause between attempts to reach a peer. It doubles, with jitter.
+	// RedialMin and RedialMax bound the pause between attempts to reach a peer. The pause doubles after each failed
+	// attempt, and has jitter.
 	RedialMin, RedialMax time.Duration
 }
 
@@ -140,6 +149,7 @@ func (c Config) Validate() error {
 		c.RedialMax < c.RedialMin:
 		return errors.New("every timeout of a node must be positive")
 	}
+
 	_, err := c.checkPeers(c.Peers)
 	return cmp.Or(err, c.checkAccess(), c.checkJournal(), c.checkSigner())
 }
@@ -148,28 +158,49 @@ func (c Config) newCore(peers gossip.Peers, d *driver) (*gossip.Node, error) {
 	if pairing := c.Protocol.Pairing(); pairing != "" {
 		return nil, fmt.Errorf("pairing=%s works only in the simulator, which chooses the pairs", pairing)
 	}
+
 	seed := cmp.Or(c.Seed, rand.Uint64())
 	return gossip.New(gossip.Config{
+		ID:       gossip.NodeID(max(c.ID, 0)), // a negative ID becomes 0, which gossip.New refuses
+		Peers:    peers,
+		MaxNodes: c.MaxNodes,
+		Protocol: c.Protocol,
 		Examples: c.Examples,
-		ID:       gossip.NodeID(max(c.ID, 0)), // gossip.New refuses 0
-		Peers:    peers, MaxNodes: c.MaxNodes, Protocol: c.Protocol, Value: c.value(), Topics: c.Topics,
-		Limits: gossip.Limits{Text: c.TextLimit, Store: c.StoreLimit, Retain: c.Retain, Nodes: c.Nodes,
-			Grace: c.Grace},
-		Rand: rand.New(rand.NewPCG(seed, uint64(c.ID))), Signer: c.Signer,
-		IsByzantine: d.isByzantine, IsLiar: d.isLiar, Liars: &d.lies.liars, EncodesPackets: true,
+		Value:    c.value(),
+		Topics:   c.Topics,
+		Limits: gossip.Limits{
+			Text:   c.TextLimit,
+			Store:  c.StoreLimit,
+			Retain: c.Retain,
+			Nodes:  c.Nodes,
+			Grace:  c.Grace,
+		},
+		Rand:           rand.New(rand.NewPCG(seed, uint64(c.ID))),
+		Signer:         c.Signer,
+		IsByzantine:    d.isByzantine,
+		IsLiar:         d.isLiar,
+		Liars:          &d.lies.liars,
+		EncodesPackets: true,
 	})
 }
 
-func (c Config) value() float64 { return *cmp.Or(c.Value, new(float64(c.ID))) }
+// value returns the node's input to an aggregation.
+func (c Config) value() float64 {
+	if c.Value != nil {
+		return *c.Value
+	}
+	return float64(c.ID)
+}
 
 func (c Config) hasMembership() bool { return c.Protocol != nil && c.Protocol.HasMembership() }
 
 func (c Config) largestID() int { return cmp.Or(c.MaxNodes, gossip.DefaultMaxNodes) }
 
-// checkDegree refuses more peers than the network can have other nodes, or the process can have links.
+// checkDegree fails if the number of peers exceeds the number of other nodes that the network can have, or the number
+// of links that the process can open.
 func (c Config) checkDegree(peers int) error {
 	limit := c.largestID() - 1
-	if !c.hasMembership() { // contacts take no links
+	if !c.hasMembership() { // with a membership the peers are contacts, which need no links
 		limit = min(limit, max(socketLimit()-minConnections, 0))
 	}
 	if peers > limit {
@@ -179,11 +210,12 @@ func (c Config) checkDegree(peers int) error {
 	return nil
 }
 
-// checkPeers checks a list of peers, and returns them by id.
+// checkPeers validates a list of peers, and returns them by ID.
 func (c Config) checkPeers(peers []wire.Peer) (map[gossip.NodeID]wire.Peer, error) {
 	if err := cmp.Or(c.checkDegree(len(peers)), c.checkLies(peers)); err != nil {
 		return nil, err
 	}
+
 	byID := make(map[gossip.NodeID]wire.Peer, len(peers))
 	for _, p := range peers {
 		if p.ID < 1 || p.ID > gossip.MaxNodeID {
@@ -198,6 +230,7 @@ func (c Config) checkPeers(peers []wire.Peer) (map[gossip.NodeID]wire.Peer, erro
 		if _, twice := byID[gossip.NodeID(p.ID)]; twice {
 			return nil, fmt.Errorf("peer %d is listed twice", p.ID)
 		}
+
 		if err := CheckAddr(p.Addr); err != nil {
 			return nil, fmt.Errorf("peer %d: the address %.80q %w", p.ID, p.Addr, err)
 		}
@@ -214,6 +247,7 @@ func (c Config) checkPeers(peers []wire.Peer) (map[gossip.NodeID]wire.Peer, erro
 		if p.Upload < 0 {
 			return nil, fmt.Errorf("peer %d: the upload %d is negative", p.ID, p.Upload)
 		}
+
 		byID[gossip.NodeID(p.ID)] = p
 	}
 	return byID, nil
@@ -234,6 +268,6 @@ func CheckAddr(addr string) error {
 
 func nameOf(id int) string { return fmt.Sprintf("Gossip-Node-%d", id) }
 
-// lineLimit is the longest line that the node reads. It has room for a text with every byte escaped, and for
-// the longest path that the largest relay limit allows among ten thousand nodes.
-func (c Config) lineLimit() int { return 6*c.TextLimit + 2<<20 }
+// lineLimit returns the size of the longest line that the node reads. It has room for a text in which every byte is
+// escaped as six bytes, plus 2 MiB for the longest path that the largest relay limit allows among ten thousand nodes.
+func (c Config) lineLimit() int { return 6*c.TextLimit + (2 << 20) }

@@ -14,19 +14,27 @@ import (
 	"gossip/internal/core/gossip"
 )
 
+// longAgo is a deadline in the past. Setting it interrupts a blocked read or write.
+var longAgo = time.Unix(1, 0)
+
 // connection is a TCP connection that is not a link.
 type connection struct {
 	net.Conn
-	unidentified  bool            // it has hung up before the node could ask who it was, or is foreign
-	foreign       bool            // see peercred.Foreign
-	markRead      func()          // tells admit that the first request is read and counted; may be called again
-	accepted      []gossip.Packet // messages that are published and whose reply is pending
-	silentSince   atomic.Int64    // Unix ns; 0 while the node works for the client
+	unidentified bool // the caller is foreign, or hung up before the node could identify it
+	foreign      bool // the caller's socket is in another kernel; see peercred.Foreign
+
+	// markRead tells admit that the first request has been read and counted. It may be called more than once.
+	markRead func()
+	accepted []gossip.Packet // the published messages whose replies are pending
+
+	// silentSince is when the node began to wait for the client, in Unix nanoseconds. It is 0 while the node works
+	// on a request.
+	silentSince   atomic.Int64
 	evicted       atomic.Bool
-	cancelRequest atomic.Pointer[context.CancelFunc] // nil if no request waits
+	cancelRequest atomic.Pointer[context.CancelFunc] // cancels the waiting request; nil if no request waits
 
 	mu            sync.Mutex // guards the write deadline
-	writeDeadline time.Time  // for all writes; zero until the node stops
+	writeDeadline time.Time  // the final deadline for all writes; zero until finish is called
 }
 
 func newConnection(conn net.Conn) *connection {
@@ -35,29 +43,30 @@ func newConnection(conn net.Conn) *connection {
 	return c
 }
 
-// evict makes the connection end soon. It cuts off a reply that is being sent; otherwise the client can still
-// be told why.
+// evict makes the connection end soon. A reply that is being sent is cut off. If no reply is being sent, the client
+// can still be told why the connection ends.
 func (c *connection) evict() {
 	c.mu.Lock()
 	c.evicted.Store(true)
-	_ = c.SetWriteDeadline(time.Unix(1, 0))
+	_ = c.SetWriteDeadline(longAgo)
 	c.mu.Unlock()
-	_ = c.SetReadDeadline(time.Unix(1, 0))
+
+	_ = c.SetReadDeadline(longAgo)
 	if cancel := c.cancelRequest.Load(); cancel != nil {
 		(*cancel)()
 	}
 }
 
-// finish ends the connection because the node stops. The client must take its reply within the grace.
+// finish ends the connection because the node stops. The client must read its reply within the grace period.
 func (c *connection) finish(grace time.Duration) {
 	c.mu.Lock()
 	c.writeDeadline = time.Now().Add(grace)
 	_ = c.SetWriteDeadline(c.writeDeadline)
 	c.mu.Unlock()
-	_ = c.SetReadDeadline(time.Unix(1, 0))
+	_ = c.SetReadDeadline(longAgo)
 }
 
-// allowWrite lets the next write last until the given time, but no longer than finish allows.
+// allowWrite sets the deadline for the next write, but never beyond the deadline that finish has set.
 func (c *connection) allowWrite(until time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -67,22 +76,28 @@ func (c *connection) allowWrite(until time.Time) {
 	_ = c.SetWriteDeadline(until)
 }
 
+// connections is the set of a node's open connections, without its links.
 type connections struct {
 	mu    sync.Mutex
 	limit int // the limit that the last call of add was given
 	all   map[*connection]struct{}
 }
 
-// add adds a connection. At the limit it evicts others, or fails. A caller that has hung up evicts nobody.
+// add adds a connection. At the limit, it evicts other connections to make room, and fails if none can be evicted. An
+// unidentified caller never evicts another one.
 func (cs *connections) add(c *connection, limit int) error {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()
 	cs.limit = limit
 	for len(cs.all) >= limit {
-		if c.unidentified || !cs.evictOne() {
+		if c.unidentified {
+			return errTooMany(limit)
+		}
+		if !cs.evictOne() {
 			return errTooMany(limit)
 		}
 	}
+
 	if cs.all == nil {
 		cs.all = make(map[*connection]struct{})
 	}
@@ -90,28 +105,31 @@ func (cs *connections) add(c *connection, limit int) error {
 	return nil
 }
 
-// evictOne evicts a caller that has hung up, or else the one that has been silent longest. It returns false
-// if none is silent. The caller holds mu.
+// evictOne evicts an unidentified caller if there is one, and otherwise the connection that has been silent longest.
+// It returns false if there is neither. cs.mu must be held.
 func (cs *connections) evictOne() bool {
 	var oldest *connection
 	var oldestSince int64
 	for c := range cs.all {
 		since := c.silentSince.Load()
 		if c.unidentified {
-			since = 1
+			since = 1 // earlier than any real time
 		}
 		if since > 0 && (oldest == nil || since < oldestSince) {
 			oldest, oldestSince = c, since
 		}
 	}
-	if oldest != nil {
-		delete(cs.all, oldest)
-		oldest.evict()
+
+	if oldest == nil {
+		return false
 	}
-	return oldest != nil
+	delete(cs.all, oldest)
+	oldest.evict()
+	return true
 }
 
-// makeRoom is for a process that has no file left for a new connection.
+// makeRoom evicts one connection, and reports whether it could. It is called when the process has no file descriptor
+// left for a new connection.
 func (cs *connections) makeRoom() bool {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()
@@ -134,14 +152,14 @@ func errTooMany(limit int) error {
 	return fmt.Errorf("too many connections (the limit is %d); try again later", limit)
 }
 
-// Open files that are not for links.
+// These numbers of file descriptors are reserved, and cannot be used for links.
 const (
-	ownFiles       = 20 // listener, log, journal, those of Go's runtime, and closing connections
-	minConnections = 4
+	ownFiles       = 20 // for the listener, the log, the journal, Go's runtime, and connections that are closing
+	minConnections = 4  // for clients
 )
 
-// socketLimit returns how many links and connections the process can have open. That can change while it
-// runs.
+// socketLimit returns how many links and connections the process can have open. The limit can change while the
+// process runs.
 func socketLimit() int {
 	var files syscall.Rlimit
 	if syscall.Getrlimit(syscall.RLIMIT_NOFILE, &files) != nil {
@@ -150,35 +168,38 @@ func socketLimit() int {
 	return int(min(files.Cur, math.MaxInt32)) - ownFiles
 }
 
-// connectionLimit leaves a file for each link, and for each connection that waits to be admitted.
+// connectionLimit returns how many connections the node serves at once. It reserves a file descriptor for each link,
+// and for each connection that can wait to be admitted.
 func (n *Node) connectionLimit() int {
 	var peers int
 	n.do(func(d *driver) { peers = len(d.peers) })
-	return min(n.cfg.MaxConnections, max(socketLimit()-peers-n.queueLength, minConnections))
+	available := socketLimit() - peers - n.queueLength
+	return min(n.cfg.MaxConnections, max(available, minConnections))
 }
 
 // minReadRate is how fast a client must read a reply, in bytes per second. Even slow terminals are much
 // faster.
 const minReadRate = 64 << 10
 
-// replyWriter writes replies to a client. The client may keep the node waiting for the timeout, and a second
-// longer for each minReadRate bytes that it takes. While the node waits, the client counts as silent.
+// replyWriter writes replies to a client. The client may keep the node waiting for the timeout, plus one second for
+// every minReadRate bytes that it reads. While the node waits, the client counts as silent.
 type replyWriter struct {
 	c       *connection
 	timeout time.Duration
-	left    time.Duration // what the client has not used up of the timeout
+	left    time.Duration // the part of the timeout that the client has not used up
 }
 
 func newReplyWriter(c *connection, timeout time.Duration) *replyWriter {
 	return &replyWriter{c: c, timeout: timeout, left: timeout}
 }
 
-// Write implements io.Writer. It writes in chunks, so that a client that does not read is noticed as soon
-// with a long reply as with a short one.
+// Write implements io.Writer. It writes in chunks, so that the time to detect a client that does not read is the same
+// for long and short replies.
 func (w *replyWriter) Write(b []byte) (written int, err error) {
 	for err == nil && written < len(b) {
+		end := min(len(b), written+minReadRate)
 		var n int
-		n, err = w.writeChunk(b[written:min(len(b), written+minReadRate)])
+		n, err = w.writeChunk(b[written:end])
 		written += n
 	}
 	return written, err
@@ -187,15 +208,17 @@ func (w *replyWriter) Write(b []byte) (written int, err error) {
 func (w *replyWriter) writeChunk(b []byte) (int, error) {
 	start := time.Now()
 	w.left += time.Duration(len(b)) * time.Second / minReadRate
+
 	w.c.silentSince.Store(start.UnixNano())
 	w.c.allowWrite(start.Add(w.left))
 	n, err := w.c.Write(b)
 	w.c.silentSince.Store(0)
+
 	w.left = min(w.timeout, w.left-time.Since(start))
 	return n, err
 }
 
-// send writes events to a watcher. It fails if the watcher does not take a chunk within the timeout.
+// send writes events to a watcher. It fails if the watcher does not read a chunk within the timeout.
 func (c *connection) send(b []byte, timeout time.Duration) error {
 	for chunk := range slices.Chunk(b, minReadRate) {
 		c.allowWrite(time.Now().Add(timeout))

@@ -19,8 +19,8 @@ func (d *driver) countReceived(p *gossip.Packet) {
 	}
 }
 
-// countNeedless counts a copy of a stored message or of another topic. With -1 it takes that back, for a
-// rejected copy.
+// countNeedless counts copies of a message that the node did not need, because it already stores the message or does
+// not subscribe to the topic. For a copy that the core then rejects, a second call with -1 undoes the count.
 func (d *driver) countNeedless(m *gossip.Message, copies int64) {
 	if _, isStored := d.core.Store().Find(m.Key); isStored {
 		d.counts.Duplicates += copies
@@ -29,14 +29,15 @@ func (d *driver) countNeedless(m *gossip.Message, copies int64) {
 	}
 }
 
-// countDelay counts a message from a peer by its age at the first arrival.
+// countDelay adds a message from a peer to the histogram of delays. delay is the message's age at its first arrival.
 func (d *driver) countDelay(delay time.Duration) {
 	i := 0
 	for i < len(wire.DelayBounds) && delay > wire.DelayBounds[i] {
 		i++
 	}
 	d.traffic.Delays[i]++
-	// A million messages that are three hours old would overflow the sum.
+
+	// The sum saturates, because a million messages that are three hours old would overflow it.
 	d.traffic.DelaySum += min(delay, math.MaxInt64-d.traffic.DelaySum)
 	d.counts.DelaySeconds += delay.Seconds()
 }

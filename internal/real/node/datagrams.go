@@ -16,44 +16,55 @@ import (
 )
 
 const (
-	// maxDatagram fits into one frame of most networks, in bytes.
+	// maxDatagram is the size of the largest datagram, in bytes. It fits into one frame of most networks.
 	maxDatagram = 1400
-	// MinKeySize is the least size of Config.Key, in bytes.
+	// MinKeySize is the minimum size of Config.Key, in bytes.
 	MinKeySize = 16
 )
 
-// header returns the first line of a datagram. Anybody can catch those for a dead node. So the MAC also
-// covers the receiver, the start of the network and the time: they are of no use elsewhere, or when the node
-// is back.
+// header returns the first line of a datagram, which holds the sender, the time and a MAC. Any user can bind the port
+// of a dead node and capture the datagrams sent to it. So the MAC covers not only the sender and the body, but also
+// the receiver, the start ID and the time. A captured datagram then cannot be replayed to another node or network, or
+// to the same node after a restart.
 func (c Config) header(from, to gossip.NodeID, at time.Duration, body []byte) []byte {
 	mac := hmac.New(sha256.New, c.Key)
 	fmt.Fprintf(mac, "%d %d %d %s\n%s", from, to, at, c.StartID, body)
 	return fmt.Appendf(nil, "%s:%d,%d,%x\n", wire.VerbFrom, from, at, mac.Sum(nil))
 }
 
-// sendOfMembership sends a packet of the membership. On a link it gets room beyond the limit: a peer that is
-// slow must not take this node for dead.
+// sendOfMembership sends a packet of the membership. On a link, the packet may exceed the usual limit of the outbox,
+// because a slow peer must not conclude that this node is dead.
 func (d *driver) sendOfMembership(to gossip.NodeID, p gossip.Packet) {
 	d.traffic.MemberSent++
 	d.traffic.MemberBytesSent += int64(wire.Size(p))
-	d.line = wire.AppendPacket(d.appendAddresses(d.line[:0], p.Control.Members.List), p)
+	d.line = d.appendAddresses(d.line[:0], p.Control.Members.List)
+	d.line = wire.AppendPacket(d.line, p)
 	d.encoded = gossip.Packet{}
-	if !p.Datagram() || !d.sendDatagram(to, d.line) {
-		d.carry(d.reach(to), &p, p.Priority(), 2*d.cfg.OutboxLimit)
+
+	if p.Datagram() {
+		if isSent := d.sendDatagram(to, d.line); isSent {
+			return
+		}
 	}
+	remote := d.reach(to)
+	d.carry(remote, &p, p.Priority(), 2*d.cfg.OutboxLimit)
+
 }
 
-// sendDatagram reports false if the lines have to take a link instead.
+// sendDatagram sends the lines in body as a datagram. It reports false if they must be sent over a link instead.
 func (d *driver) sendDatagram(to gossip.NodeID, body []byte) bool {
-	socket, known := d.cfg.Datagrams, d.overlay.directory.addr(to)
+	known := d.overlay.directory.addr(to)
 	if known == "" {
-		return d.peer(to) == nil // else it is lost
+		return d.peer(to) == nil // with neither an address nor a link, the packet is lost
 	}
-	addr, err := netip.ParseAddrPort(known) // to look up a name could block
+
+	socket := d.cfg.Datagrams
+	addr, err := netip.ParseAddrPort(known) // host names are not resolved, because that could block
 	datagram := append(d.cfg.header(d.core.ID(), to, d.clock.now, body), body...)
 	if socket == nil || err != nil || len(datagram) > maxDatagram {
 		return false
 	}
+
 	remote := d.peerOrPlaceholder(to)
 	copies := remote.drawCopies(remote.lossOfDatagrams())
 	write := func() {
@@ -61,15 +72,18 @@ func (d *driver) sendDatagram(to gossip.NodeID, body []byte) bool {
 			_, _ = socket.WriteTo(datagram, net.UDPAddrFromAddrPort(addr)) // it may get lost
 		}
 	}
-	switch isLost, delay := copies == 0, d.drawLatency(remote); {
-	case remote.Separated:
+	isLost := copies == 0
+	delay := d.drawLatency(remote)
+
+	switch {
+	case remote.Separated: // nothing is sent
 	case d.limitsUpload(remote):
 		packet := upload{to: to, part: noPart}
 		if !isLost {
 			packet.write = write
 		}
 		d.addUpload(datagramFlows+uint64(to), remote.Upload, len(body), packet)
-	case isLost:
+	case isLost: // nothing is sent
 	case delay > 0:
 		d.datagrams.add(to, d.clock.now, d.clock.now+delay, write)
 	default:
@@ -78,7 +92,8 @@ func (d *driver) sendDatagram(to gossip.NodeID, body []byte) bool {
 	return true
 }
 
-// delayedDatagrams lists the datagrams that wait for their latency, and some that have been written. Node.mu guards it.
+// delayedDatagrams lists the datagrams that wait for their latency. Datagrams that have been written stay in the list
+// until it is full. Node.mu guards it.
 type delayedDatagrams []delayedDatagram
 
 type delayedDatagram struct {
@@ -87,16 +102,18 @@ type delayedDatagram struct {
 	timer *time.Timer // writes the datagram
 }
 
-// add calls write when a datagram is due.
+// add schedules a call of write for the time dueAt.
 func (list *delayedDatagrams) add(to gossip.NodeID, now, dueAt time.Duration, write func()) {
 	if len(*list) == cap(*list) {
 		*list = slices.DeleteFunc(*list, func(d delayedDatagram) bool { return d.dueAt <= now })
-		*list = slices.Grow(*list, len(*list)) // so that the next search is far away
+		*list = slices.Grow(*list, len(*list)) // so that the next cleanup is not needed soon
 	}
-	*list = append(*list, delayedDatagram{to, dueAt, time.AfterFunc(dueAt-now, write)})
+	timer := time.AfterFunc(dueAt-now, write)
+	*list = append(*list, delayedDatagram{to: to, dueAt: dueAt, timer: timer})
 }
 
-// readDatagrams serves the UDP socket until it is closed. Strangers get no answer, and never take the lock.
+// readDatagrams serves the UDP socket until it is closed. A datagram without a valid MAC gets no answer, and is
+// refused without taking the lock.
 func (n *Node) readDatagrams() {
 	buffer := make([]byte, maxDatagram)
 	for {
@@ -116,17 +133,20 @@ func (n *Node) readDatagrams() {
 func (n *Node) receiveDatagram(datagram []byte) error {
 	end := bytes.IndexByte(datagram, '\n') + 1
 	header, body := datagram[:end], datagram[end:]
+
 	var from gossip.NodeID
 	var at time.Duration
 	_, err := fmt.Sscanf(string(header), wire.VerbFrom+":%d,%d,", &from, &at)
 	if err != nil || !hmac.Equal(header, n.cfg.header(from, gossip.NodeID(n.cfg.ID), at, body)) {
 		return errors.New("the datagram is not signed with the network's key")
 	}
+
 	n.do(func(d *driver) {
 		if at < d.overlay.createdAt {
-			return
+			return // the datagram was meant for an earlier process of this node
 		}
-		if addr := senderAddr(from, body); d.hasMoved(from, addr) {
+		addr := senderAddr(from, body)
+		if d.hasMoved(from, addr) {
 			n.holdDatagram(d, from, addr, bytes.Clone(body))
 		} else {
 			err = d.receiveSigned(from, body)
@@ -135,20 +155,25 @@ func (n *Node) receiveDatagram(datagram []byte) error {
 	return err
 }
 
-// senderAddr returns the first address in the /AT line of a datagram; "" if that is not the sender's.
+// senderAddr returns the first address in the /AT line of a datagram, or "" if that address is not the sender's.
 func senderAddr(from gossip.NodeID, body []byte) string {
-	rest, found := bytes.CutPrefix(body, fmt.Appendf(nil, "%s:%d=", wire.VerbAt, from))
-	if end := bytes.IndexAny(rest, " \n"); found && end >= 0 {
-		return string(rest[:end])
+	prefix := fmt.Appendf(nil, "%s:%d=", wire.VerbAt, from)
+	rest, found := bytes.CutPrefix(body, prefix)
+	end := bytes.IndexAny(rest, " \n")
+	if !found || end < 0 {
+		return ""
 	}
-	return ""
+	return string(rest[:end])
 }
 
+// receiveSigned handles the body of a datagram whose MAC has been verified: an /AT line followed by one packet.
 func (d *driver) receiveSigned(from gossip.NodeID, body []byte) error {
-	addresses, line, _ := bytes.Cut(bytes.TrimPrefix(body, []byte(wire.VerbAt+":")), []byte("\n"))
+	body = bytes.TrimPrefix(body, []byte(wire.VerbAt+":"))
+	addresses, line, _ := bytes.Cut(body, []byte("\n"))
 	if err := d.learnAddresses(from, addresses); err != nil {
 		return err
 	}
+
 	packet, err := d.parser.Line(bytes.TrimSuffix(line, []byte("\n")))
 	if err != nil {
 		return err

@@ -7,21 +7,25 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// This file lets a node exchange messages with a peer of release 7dd5df4. Such a peer refuses the fields and
-// verbs that were added later, and has the same version number. So only its errors identify it. The same
-// goes for the releases without urgent messages.
+// This file lets a node exchange messages with a peer of release 7dd5df4, which refuses the fields and verbs that
+// were added later. That release has the same version number, so only its error messages identify it. The releases
+// without urgent messages are recognized in the same way.
 
-// noteOldPeer adapts a link if an error line from its peer is one of that release.
+// noteOldPeer adapts a link to an older release if the peer's error line, complaint, comes from such a release.
 func (d *driver) noteOldPeer(l *link, complaint []byte) {
 	says := func(text string) bool { return bytes.Contains(complaint, []byte(text)) }
+	refusesNewSyntax := says("is unknown, comes twice, or has no value") || says("is no verb of a link")
+	refusesUrgency := l.out.priority.written > 0 && (says("/RELAY takes") || says(" takes [["))
 	switch {
-	case !l.isOld && (says("is unknown, comes twice, or has no value") || says("is no verb of a link")):
-		l.isOld, l.lacksPriority = true, true
-	case !l.lacksPriority && l.out.priority.written > 0 && (says("/RELAY takes") || says(" takes [[")):
+	case !l.isOld && refusesNewSyntax:
+		l.isOld = true
+		l.lacksPriority = true
+	case !l.lacksPriority && refusesUrgency:
 		l.lacksPriority = true
 	default:
 		return
 	}
+
 	d.refuseKeepsOf(l, true)
 	if l.isOld {
 		d.refuseKeepsOf(l, false)
@@ -29,18 +33,22 @@ func (d *driver) noteOldPeer(l *link, complaint []byte) {
 	d.step(gossip.Event{Kind: gossip.LinkDrained, Peer: l.peer}) // both ends repeat the refused reconciliation
 }
 
-// forOldPeer returns a packet without the optional fields that such a peer refuses.
+// forOldPeer returns a packet without the optional fields that the older release at the other end refuses.
 func (l *link) forOldPeer(p gossip.Packet) gossip.Packet {
 	p.ControlPriority = gossip.Ordinary
 	if p.Kind.Payload() && p.Message.IsUrgent && p.Message.Signature == "" { // a signature covers the urgency
 		ordinary := *p.Message
-		ordinary.IsUrgent, p.Message = false, &ordinary
+		ordinary.IsUrgent = false
+		p.Message = &ordinary
 	}
 	if p.Kind != gossip.Sync || !l.isOld {
 		return p
 	}
+
 	sync := *p.Control.Sync
-	sync.Full, sync.Interest, sync.Ranges = false, nil, slices.Clone(sync.Ranges)
+	sync.Full = false
+	sync.Interest = nil
+	sync.Ranges = slices.Clone(sync.Ranges)
 	for i := range sync.Ranges {
 		sync.Ranges[i].TextHashes = nil
 	}

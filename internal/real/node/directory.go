@@ -13,13 +13,13 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// directory has the addresses of members. The core knows only their ids.
+// directory holds the addresses of members. The core knows only their IDs.
 type directory struct {
-	entries []address // ascending by id
+	entries []address // ascending by ID
 	swept   int       // the number of entries after the last sweep
 }
 
-// address takes 16 bytes, since a node may know thousands.
+// address is an entry of the directory. It is kept to 16 bytes, since a node may know thousands of members.
 type address struct {
 	id   gossip.NodeID
 	port uint16
@@ -45,23 +45,24 @@ func (d *directory) addr(id gossip.NodeID) string {
 func (d *directory) set(id gossip.NodeID, addr string) {
 	host, digits, _ := net.SplitHostPort(addr)
 	port, _ := strconv.Atoi(digits)
+
 	i, known := d.find(id)
 	if !known {
 		d.entries = slices.Insert(d.entries, i, address{})
 	}
-	d.entries[i] = address{id, uint16(port), unique.Make(host)}
+	d.entries[i] = address{id: id, port: uint16(port), host: unique.Make(host)}
 }
 
-// sweep forgets the addresses that are not needed, if some have come since the last time.
+// sweep forgets the addresses that are not needed. It does nothing unless entries were added since the last sweep.
 func (d *directory) sweep(isNeeded func(gossip.NodeID) bool) {
 	if len(d.entries) > d.swept {
 		needed := slices.DeleteFunc(d.entries, func(a address) bool { return !isNeeded(a.id) })
-		d.entries = slices.Clone(needed) // frees the rest
+		d.entries = slices.Clone(needed) // frees the unused capacity
 		d.swept = len(d.entries)
 	}
 }
 
-// appendAddresses appends the /AT line that goes before a packet: where this node and the members listen.
+// appendAddresses appends the /AT line that precedes a packet. It lists the addresses of this node and the members.
 func (d *driver) appendAddresses(b []byte, members []gossip.Descriptor) []byte {
 	b = fmt.Appendf(b, "%s:%d=%s", wire.VerbAt, d.cfg.ID, d.cfg.Addr)
 	for _, m := range members {
@@ -84,6 +85,7 @@ func (d *driver) learnAddresses(from gossip.NodeID, payload []byte) error {
 		if d.cfg.asksKernel() && !IsLoopback(host) {
 			return fmt.Errorf("%.40q is not a loopback address, and this node runs without --open", word)
 		}
+
 		_, known := d.overlay.directory.find(id)
 		mayChange := id == from && !net.ParseIP(host).IsUnspecified() // 0.0.0.0 would lead to this machine
 		if int(id) != d.cfg.ID && (!known || mayChange) {

@@ -15,39 +15,44 @@ import (
 // driver passes events to the protocol core and carries out its actions. It holds everything that changes
 // while a node runs. Node.mu guards it: see Node.do.
 type driver struct {
-	cfg        Config
-	core       *gossip.Node
-	protocol   gossip.ProtocolInfo
-	params     []wire.Param
-	maxLine    int      // Config.lineLimit
-	peers      peerList // ascending by id; the core has a pointer to it, unless there is an overlay
-	overlay    *overlay // nil without a membership
-	samplers   sample.Samplers
-	clock      clock
-	timers     gossip.Timers
-	alarm      *time.Timer // calls fireTimers when the first timer is due
-	repairLog  *time.Timer // calls logRepaired
-	repaired   int         // counts the messages that reconciliation has brought since the last logRepaired
+	cfg      Config
+	core     *gossip.Node
+	protocol gossip.ProtocolInfo
+	params   []wire.Param
+	maxLine  int // the cached result of Config.lineLimit
+
+	peers    peerList // ascending by ID; the core has a pointer to this list unless there is an overlay
+	overlay  *overlay // nil without a membership
+	samplers sample.Samplers
+
+	clock     clock
+	timers    gossip.Timers
+	alarm     *time.Timer // calls fireTimers when the first timer is due
+	repairLog *time.Timer // calls logRepaired
+	repaired  int         // the number of messages that reconciliation has brought since the last logRepaired
+
 	uplink     uploader
 	processing processing
 	datagrams  delayedDatagrams
 	parser     *wire.Parser
 	encoder    wire.Encoder
-	marks      readMarks
-	dropped    int // counts the relays that were too long for a line
-	traffic    wire.Traffic
-	counts     wire.Counts
-	waits      []*wait
-	watchers   []*watcher
-	tagWatch   tagWatch
-	lies       lies
 
-	claims map[gossip.NodeID]*idClaims // see duplicates.go
+	marks   readMarks
+	dropped int // the number of relays that were too long for a line
+	traffic wire.Traffic
+	counts  wire.Counts
+
+	waits    []*wait
+	watchers []*watcher
+	tagWatch tagWatch
+	lies     lies
+
+	claims map[gossip.NodeID]*idClaims // the processes that claim each node ID; see duplicates.go
 
 	keeper gossip.NodeID // the peer that confirmed the latest /KEEP
 
-	postponed        postponement  // see cycles.go
-	backlogUntil     time.Duration // see backlog.go
+	postponed        postponement  // how long cycles have waited for peers; see cycles.go
+	backlogUntil     time.Duration // the time until which clients wait because of a backlog; see backlog.go
 	pace, urgentPace pace
 	feedback         feedback
 
@@ -78,11 +83,14 @@ func newDriver(cfg Config) (_ *driver, err error) {
 			return nil, err
 		}
 	}
+
 	d := &driver{cfg: cfg, protocol: cfg.Protocol.Info(), params: []wire.Param{}, maxLine: cfg.lineLimit()}
-	d.pace, d.urgentPace = newPace(cfg.Nodes), newPace(cfg.Nodes)
+	d.pace = newPace(cfg.Nodes)
+	d.urgentPace = newPace(cfg.Nodes)
 	for _, setting := range cfg.Protocol.Settings() {
 		d.params = append(d.params, wire.Param(setting))
 	}
+
 	var peers gossip.Peers = &d.peers
 	if cfg.hasMembership() {
 		d.overlay = new(overlay)
@@ -93,11 +101,13 @@ func newDriver(cfg Config) (_ *driver, err error) {
 	}
 	d.parser = wire.NewParser(d.core)
 	d.encoder.Parser = d.parser
+
 	d.clock.now = cfg.NotBefore
 	d.clock.tick()
 	if d.overlay != nil {
 		d.overlay.createdAt = d.clock.now
 	}
+
 	if cfg.DurableDir != "" {
 		err = d.openJournal()
 	}
@@ -123,17 +133,18 @@ func (d *driver) fireTimers() {
 }
 
 func (d *driver) setAlarm() {
-	if at, waits := d.timers.Next(); waits {
+	if at, hasTimer := d.timers.Next(); hasTimer {
 		d.alarm.Reset(at - d.clock.now)
 	}
 }
 
-// step passes an event to the core and carries out its actions. It returns the first message that was
-// delivered, nil if there was none. Only a client's request can cause an error.
+// step passes an event to the core and carries out the resulting actions. It returns the first message that was
+// delivered, or nil if there was none. Only a client's request can cause an error.
 func (d *driver) step(ev gossip.Event) (delivered *gossip.Message, err error) {
 	if d.actions, err = d.core.Step(d.clock.now, ev, d.actions[:0]); err != nil {
 		return nil, err
 	}
+
 	hasNewPeers, hasNewState := false, false
 	for i := range d.actions {
 		a := &d.actions[i]
@@ -142,7 +153,7 @@ func (d *driver) step(ev gossip.Event) (delivered *gossip.Message, err error) {
 			d.deliver(a)
 			delivered = cmp.Or(delivered, a.Packet.Message)
 		case gossip.SetTimer:
-			if d.timers.Set(a.At, a.Timer) {
+			if isFirst := d.timers.Set(a.At, a.Timer); isFirst {
 				d.setAlarm()
 			}
 		case gossip.DropTimer:
@@ -166,7 +177,8 @@ func (d *driver) step(ev gossip.Event) (delivered *gossip.Message, err error) {
 			d.noteState(a)
 		}
 	}
-	clear(d.actions) // so that they keep no path in memory
+
+	clear(d.actions) // so that the buffer keeps no path in memory
 	d.encoded = gossip.Packet{}
 	if hasNewPeers {
 		d.followPeers()
@@ -200,20 +212,31 @@ func (d *driver) deliver(a *gossip.Action) {
 	for _, w := range d.watchers {
 		w.delivered(d.cfg.ID, d.clock.now, a)
 	}
+
 	if a.Peer == 0 {
 		d.counts.Accepted++ // a client published it here
 		return
 	}
-	delay := max(0, d.clock.now-time.Duration(a.Packet.Message.Time)) // the clocks of two machines differ
+
+	delay := max(0, d.clock.now-time.Duration(a.Packet.Message.Time)) // the origin's clock may be ahead
 	d.countDelay(delay)
 	if a.Packet.Kind == gossip.Repair {
-		d.traffic.Repaired++
-		isRoutine := d.protocol.RepairsLoss() && delay <= 10*time.Second
-		if !isRoutine {
-			if d.repaired++; d.repaired == 1 {
-				d.repairLog.Reset(time.Second) // one line for all that come until then
-			}
-		}
+		d.noteRepaired(delay)
+	}
+}
+
+// noteRepaired counts a message that reconciliation has brought, and logs it unless the repair is routine. delay is
+// the age of the message.
+func (d *driver) noteRepaired(delay time.Duration) {
+	d.traffic.Repaired++
+	isRoutine := d.protocol.RepairsLoss() && delay <= 10*time.Second
+	if isRoutine {
+		return
+	}
+
+	d.repaired++
+	if d.repaired == 1 {
+		d.repairLog.Reset(time.Second) // one log line covers all repairs of the next second
 	}
 }
 

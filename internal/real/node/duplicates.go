@@ -15,20 +15,21 @@ import (
 	"gossip/internal/real/peercred"
 )
 
-// Nodes that are run by hand can share an ID by mistake. A node that hears of a known ID from another address
-// asks the old address who is there. If nobody with that ID is, the node has moved. Otherwise the process
-// that started first keeps the ID, so all nodes decide alike, and the other ends when a link is refused.
+// Nodes that are started by hand can share an ID by mistake. When a node sees a known ID at a new address, it sends
+// an inquiry, a /STATUS request, to the old address. If no node with that ID runs there, the node has moved. Otherwise
+// the process that started first keeps the ID, so that all nodes decide alike. The later process exits when a peer
+// refuses its link.
 
 const (
-	// inquiryTimeout bounds how long a node that has moved waits for a host that is gone.
+	// inquiryTimeout bounds an inquiry. A node that has moved waits this long if its old host does not respond.
 	inquiryTimeout = 2 * time.Second
 	// After an inquiry, a node ignores the datagrams of a duplicate for inquiryPause without asking again.
 	inquiryPause = 5 * time.Second
-	// warningPause is the least time between two warnings about one ID.
+	// warningPause is the shortest interval between two warnings about one ID.
 	warningPause = time.Minute
 )
 
-// DuplicateError says that two live nodes have the same ID. Node.Run returns it at the later one.
+// DuplicateError says that two live nodes have the same ID. Node.Run returns it in the process that started later.
 type DuplicateError struct {
 	ID           int
 	First, Later string // the addresses of the two processes
@@ -39,20 +40,20 @@ func (e *DuplicateError) Error() string {
 		e.ID, e.First, e.Later)
 }
 
-// process is one process that has a node ID.
+// process identifies a process that uses a node ID.
 type process struct {
 	addr      string
 	startedNS int64
 }
 
-// idClaims is what a node remembers about the processes that have the ID of another node.
+// idClaims is what a node remembers about the processes that claim one node ID.
 type idClaims struct {
 	holder      process       // the process admitted last, if it came from an unexpected address
 	nextInquiry time.Duration // the earliest time at which a datagram may cause another inquiry
-	nextWarning time.Duration
+	nextWarning time.Duration // the earliest time for another warning about a duplicate
 }
 
-// claimsOf must get only IDs that the network can have.
+// claimsOf returns the claims to an ID, and creates the entry if needed. The ID must be valid in this network.
 func (d *driver) claimsOf(id gossip.NodeID) *idClaims {
 	if d.claims == nil {
 		d.claims = make(map[gossip.NodeID]*idClaims)
@@ -63,32 +64,42 @@ func (d *driver) claimsOf(id gossip.NodeID) *idClaims {
 	return d.claims[id]
 }
 
-// mayDial reports whether an address that a peer gives as its own leads to that peer.
+// mayDial reports whether the address that a peer advertises can be used to reach that peer.
 func (c Config) mayDial(addr string) bool {
+	if CheckAddr(addr) != nil {
+		return false
+	}
 	host, _, _ := net.SplitHostPort(addr)
-	return CheckAddr(addr) == nil && !net.ParseIP(host).IsUnspecified() &&
-		(!c.asksKernel() || IsLoopback(host))
+	if net.ParseIP(host).IsUnspecified() {
+		return false
+	}
+	return !c.asksKernel() || IsLoopback(host)
 }
 
-// otherAddrOf returns the address of another process that may have the ID of a claimant, or "".
+// otherAddrOf returns the address of another process that may hold the ID that the claimant uses. It returns "" if
+// there is no such address.
 func (d *driver) otherAddrOf(id gossip.NodeID, claimant process) (addr string) {
 	var holder process
 	if c := d.claims[id]; c != nil {
 		holder = c.holder
 	}
+
 	switch {
 	case d.overlay != nil:
 		addr = d.overlay.directory.addr(id)
-		if addr == "" && int(id) <= d.cfg.largestID() && int(id) != d.cfg.ID && d.cfg.mayDial(claimant.addr) {
-			d.overlay.directory.set(id, claimant.addr) // before a second claimant comes
+		isValidID := int(id) <= d.cfg.largestID() && int(id) != d.cfg.ID
+		if addr == "" && isValidID && d.cfg.mayDial(claimant.addr) {
+			d.overlay.directory.set(id, claimant.addr) // record it now, so that a second claimant is noticed
 		}
-	case d.peer(id) == nil:
+	case d.peer(id) == nil: // no address is known
 	case d.cfg.mayDial(holder.addr):
 		addr = holder.addr
 	default:
 		addr = d.peer(id).Addr
 	}
-	if addr == claimant.addr || holder == claimant && !d.cfg.mayDial(claimant.addr) {
+
+	isUndialableHolder := holder == claimant && !d.cfg.mayDial(claimant.addr)
+	if addr == claimant.addr || isUndialableHolder {
 		return ""
 	}
 	return addr
@@ -101,6 +112,7 @@ func (n *Node) admitProcess(id gossip.NodeID, claimant process) (refusal error) 
 	if other.addr == "" {
 		return nil
 	}
+
 	status, lives := n.inquire(int(id), other.addr)
 	other.startedNS = status.StartedNS
 	n.do(func(d *driver) {
@@ -108,9 +120,11 @@ func (n *Node) admitProcess(id gossip.NodeID, claimant process) (refusal error) 
 			refusal = d.noteDuplicate(id, other, claimant)
 			return
 		}
-		if lives && other.startedNS > claimant.startedNS { // equal times mean one process
-			d.endLinksTo(id, d.noteDuplicate(id, claimant, other))
+		if lives && other.startedNS > claimant.startedNS { // equal times mean that both are the same process
+			duplicate := d.noteDuplicate(id, claimant, other)
+			d.endLinksTo(id, duplicate)
 		}
+
 		d.claimsOf(id).holder = claimant
 		if d.overlay != nil && d.cfg.mayDial(claimant.addr) {
 			d.overlay.directory.set(id, claimant.addr)
@@ -119,11 +133,14 @@ func (n *Node) admitProcess(id gossip.NodeID, claimant process) (refusal error) 
 	return refusal
 }
 
-// endLinksTo makes the later of two processes open a new link, which is refused. Without a membership, the
-// link of the first one replaces its link anyway.
+// endLinksTo ends the links to a duplicate ID. The later process then opens a new link, which is refused. Without a
+// membership there is nothing to do, because the link of the first process replaces that of the later one.
 func (d *driver) endLinksTo(id gossip.NodeID, why error) {
-	if d.overlay != nil && len(d.overlay.linksTo(id)) > 0 {
-		d.endLink(d.overlay.linksTo(id)[0], why)
+	if d.overlay == nil {
+		return
+	}
+	if links := d.overlay.linksTo(id); len(links) > 0 {
+		d.endLink(links[0], why) // this ends the other links to the node too
 	}
 }
 
@@ -136,31 +153,33 @@ func (d *driver) noteDuplicate(id gossip.NodeID, first, later process) *Duplicat
 	return &DuplicateError{ID: int(id), First: first.addr, Later: later.addr}
 }
 
-// hasMoved reports whether a member gives another address than it had.
+// hasMoved reports whether a member advertises a usable address that differs from its known address.
 func (d *driver) hasMoved(id gossip.NodeID, addr string) bool {
 	known := d.overlay.directory.addr(id)
 	return known != "" && known != addr && d.cfg.mayDial(addr)
 }
 
-// holdDatagram handles a datagram once the new address of its sender is admitted. Others that come from there
-// meanwhile are lost.
+// holdDatagram holds a datagram from a new address of its sender, and handles it once that address is admitted.
+// Further datagrams from the new address are dropped in the meantime.
 func (n *Node) holdDatagram(d *driver, from gossip.NodeID, addr string, body []byte) {
 	c := d.claimsOf(from)
 	if d.clock.now < c.nextInquiry || n.ctx.Err() != nil {
 		return
 	}
+
 	c.nextInquiry = d.clock.now + inquiryPause
 	n.tasks.Go(func() {
 		status, lives := n.inquire(int(from), addr)
 		if !lives {
-			status.StartedNS = math.MaxInt64 // it may move, but not displace a live node
+			status.StartedNS = math.MaxInt64 // the sender may move, but must not displace a live node
 		}
-		if n.admitProcess(from, process{addr, status.StartedNS}) == nil {
-			n.do(func(d *driver) {
-				c.nextInquiry = 0
-				_ = d.receiveSigned(from, body) // an invalid one counts as lost
-			})
+		if err := n.admitProcess(from, process{addr, status.StartedNS}); err != nil {
+			return
 		}
+		n.do(func(d *driver) {
+			c.nextInquiry = 0
+			_ = d.receiveSigned(from, body) // an invalid datagram counts as lost
+		})
 	})
 }
 
@@ -174,28 +193,38 @@ func (n *Node) inquire(id int, addr string) (status wire.Status, lives bool) {
 		return status, false
 	}
 	defer conn.Close()
-	defer context.AfterFunc(ctx, func() { _ = conn.SetDeadline(time.Unix(1, 0)) })()
+	stop := context.AfterFunc(ctx, func() { _ = conn.SetDeadline(longAgo) })
+	defer stop()
+
 	in := wire.NewReader(conn, n.cfg.lineLimit(), nil)
 	defer in.Release()
-	_, _ = io.WriteString(conn, wire.VerbOpen+":{}\n"+wire.VerbStatus+":\n") // or else reading fails
+	_, _ = io.WriteString(conn, wire.VerbOpen+":{}\n"+wire.VerbStatus+":\n") // if this fails, the next read fails too
 	if _, err := in.Line(); err != nil || n.callerOf(conn) != peercred.Owner {
 		return status, false
 	}
 	line, err := in.Line()
-	return status, err == nil && json.Unmarshal(line, &status) == nil && !status.Draining &&
-		status.Node == id && status.Network == n.cfg.Network && status.StartID == n.cfg.StartID
+	if err != nil {
+		return status, false
+	}
+	if err := json.Unmarshal(line, &status); err != nil {
+		return status, false
+	}
+
+	isSameNode := status.Node == id && status.Network == n.cfg.Network && status.StartID == n.cfg.StartID
+	return status, isSameNode && !status.Draining
 }
 
 // giveUpID ends Run, because an older process has the ID of this node.
 func (n *Node) giveUpID(firstAddr string) {
 	select {
 	case n.displaced <- &DuplicateError{ID: n.cfg.ID, First: firstAddr, Later: n.cfg.Addr}:
-	default: // another peer has refused it already
+	default: // another peer has already reported the duplicate
 	}
 }
 
-// awaitDialers is for a node without a membership. Peers with lower IDs open its links, so they would never
-// hear of a duplicate. The node asks each of them whom it dials, until it has had a link from it.
+// awaitDialers detects whether this node is a duplicate, if it has no membership. Peers with lower IDs dial the node,
+// so they would never hear from a duplicate. The node therefore asks each such peer which address it dials, and
+// repeats the question until that peer has opened a link.
 func (n *Node) awaitDialers(dialers []wire.Peer) {
 	tick := time.NewTicker(n.cfg.RedialMax)
 	defer tick.Stop()
@@ -209,7 +238,8 @@ func (n *Node) awaitDialers(dialers []wire.Peer) {
 	}
 }
 
-// checkDialer reports whether there is nothing left to ask of a peer.
+// checkDialer asks a peer which address it dials for this node's ID. If an older process with that ID runs there, this
+// node gives up the ID. checkDialer reports true if the peer need not be asked again.
 func (n *Node) checkDialer(dialer wire.Peer) (isDone bool) {
 	n.do(func(d *driver) {
 		p := d.peer(gossip.NodeID(dialer.ID))
@@ -218,13 +248,21 @@ func (n *Node) checkDialer(dialer wire.Peer) (isDone bool) {
 	if isDone {
 		return true
 	}
+
 	status, lives := n.inquire(dialer.ID, dialer.Addr)
 	i := slices.IndexFunc(status.Peers, func(p wire.PeerStatus) bool { return p.ID == n.cfg.ID })
-	if !lives || i < 0 || status.Peers[i].Addr == n.cfg.Addr || !n.cfg.mayDial(status.Peers[i].Addr) {
+	if !lives || i < 0 {
 		return false
 	}
-	self, other := process{n.cfg.Addr, n.started.UnixNano()}, process{addr: status.Peers[i].Addr}
-	switch status, lives = n.inquire(n.cfg.ID, other.addr); {
+	dialedAddr := status.Peers[i].Addr
+	if dialedAddr == n.cfg.Addr || !n.cfg.mayDial(dialedAddr) {
+		return false
+	}
+
+	self := process{addr: n.cfg.Addr, startedNS: n.started.UnixNano()}
+	other := process{addr: dialedAddr}
+	status, lives = n.inquire(n.cfg.ID, other.addr)
+	switch {
 	case lives && status.StartedNS < self.startedNS:
 		n.giveUpID(other.addr)
 	case lives && status.StartedNS > self.startedNS:

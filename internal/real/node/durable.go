@@ -16,11 +16,13 @@ import (
 	"gossip/internal/real/journal"
 )
 
-// checkJournal fails if there is a journal that cannot be opened. Another process may still be using it.
+// checkJournal fails if the journal exists but cannot be opened, or if its directory is missing. It does not read the
+// journal, because another process may still be using it.
 func (c Config) checkJournal() error {
 	if c.DurableDir == "" {
 		return nil
 	}
+
 	file, err := os.OpenFile(journal.Path(c.DurableDir, c.ID), os.O_RDWR, 0)
 	if errors.Is(err, fs.ErrNotExist) {
 		_, err = os.Stat(c.DurableDir)
@@ -37,7 +39,8 @@ func (d *driver) openJournal() (err error) {
 	if d.journal, d.damage, err = journal.Open(path, restore); err != nil {
 		return fmt.Errorf("open the journal: %w", err)
 	}
-	if d.damage != "" { // the header may be lost, and with it the format
+
+	if d.damage != "" { // the header, which records the format, may be lost
 		for _, r := range d.core.Store().From(0) {
 			d.extendJournalFor(r.Message)
 		}
@@ -46,75 +49,107 @@ func (d *driver) openJournal() (err error) {
 		d.damage += fmt.Sprintf(" (messages without a valid signature: %d)", d.counts.Rejected)
 		d.counts.Rejected = 0
 	}
-	switch replica := d.core.State(); {
-	case replica == nil:
-	case d.damage == "":
-		replica.MarkOwnWritesComplete()
-	case len(d.cfg.Peers) > 0:
-		replica.TrimDigest()
-	}
-	if d.damage != "" {
-		kept, err := d.journal.KeepCopy()
-		if err != nil {
-			return errors.Join(fmt.Errorf("the journal %s is damaged (%s), and keeping a copy failed: %w; "+
-				"make room in its directory, or move the file away", path, d.damage, err), d.journal.Close())
+
+	if replica := d.core.State(); replica != nil {
+		if d.damage == "" {
+			replica.MarkOwnWritesComplete()
+		} else if len(d.cfg.Peers) > 0 {
+			replica.TrimDigest()
 		}
-		d.cfg.Log.Warn("the journal is damaged", "file", path, "damage", d.damage,
-			"messages", d.core.Store().Len(), "copy", kept)
-		d.damage += "; the damaged file is kept as " + kept
 	}
+
+	if d.damage != "" {
+		if err := d.keepDamagedJournal(path); err != nil {
+			return err
+		}
+	}
+
 	if d.damage != "" || d.journal.IsOutdated() {
 		d.rewriteJournal()
 	}
 	return nil
 }
 
-// journalRecord returns the time of the first arrival of a message, a space, and a /RELAY line with its path.
-func journalRecord(m *gossip.Message, relays uint8, first gossip.Arrival) []byte {
-	b := strconv.AppendInt(make([]byte, 0, 128+len(m.Text)), int64(first.At), 10)
-	p := gossip.Packet{Kind: gossip.Relay, Message: m, Relays: relays, Path: first.Path}
-	return wire.AppendPacket(append(b, ' '), p)
+// keepDamagedJournal saves a copy of a damaged journal, and logs the damage. If that fails, it closes the journal.
+func (d *driver) keepDamagedJournal(path string) error {
+	kept, err := d.journal.KeepCopy()
+	if err != nil {
+		err = fmt.Errorf("the journal %s is damaged (%s), and keeping a copy failed: %w; "+
+			"make room in its directory, or move the file away", path, d.damage, err)
+		return errors.Join(err, d.journal.Close())
+	}
+
+	d.cfg.Log.Warn("the journal is damaged", "file", path, "damage", d.damage,
+		"messages", d.core.Store().Len(), "copy", kept)
+	d.damage += "; the damaged file is kept as " + kept
+	return nil
 }
 
-// restore gives the core the content of a record.
+// journalRecord returns the journal's record for a message. It consists of the time of the first arrival, a space,
+// and a /RELAY line with the path of that arrival.
+func journalRecord(m *gossip.Message, relays uint8, first gossip.Arrival) []byte {
+	b := make([]byte, 0, 128+len(m.Text))
+	b = strconv.AppendInt(b, int64(first.At), 10)
+	b = append(b, ' ')
+	p := gossip.Packet{Kind: gossip.Relay, Message: m, Relays: relays, Path: first.Path}
+	return wire.AppendPacket(b, p)
+}
+
+// restore gives the core the content of a journal record, which holds either shared state or a message.
 func (d *driver) restore(record []byte, format1 *format1Reader) error {
 	if bytes.HasPrefix(record, []byte("{")) {
-		parse := parseStateRecord
-		if bytes.HasPrefix(record, []byte(format1Prefix)) {
-			parse = format1.parse
-		}
-		delta, err := parse(record)
-		if err == nil {
-			d.core.RestoreState(d.clock.now, delta)
-			d.noteStateSize()
-		}
+		return d.restoreState(record, format1)
+	}
+	return d.restoreMessage(record)
+}
+
+func (d *driver) restoreState(record []byte, format1 *format1Reader) error {
+	parse := parseStateRecord
+	if bytes.HasPrefix(record, []byte(format1Prefix)) {
+		parse = format1.parse
+	}
+	delta, err := parse(record)
+	if err != nil {
 		return err
 	}
+
+	d.core.RestoreState(d.clock.now, delta)
+	d.noteStateSize()
+	return nil
+}
+
+func (d *driver) restoreMessage(record []byte) error {
 	digits, payload, _ := bytes.Cut(record, []byte(" "+wire.VerbRelay+":"))
 	at, err := strconv.ParseInt(string(digits), 10, 64)
 	if err != nil {
 		return err
 	}
-	p, err := (&wire.Parser{Paths: d.core.Paths()}).Relay(payload)
-	if err == nil && !d.core.IsAuthentic(p.Message) {
+
+	parser := &wire.Parser{Paths: d.core.Paths()}
+	p, err := parser.Relay(payload)
+	if err != nil {
+		return err
+	}
+	if !d.core.IsAuthentic(p.Message) {
 		d.counts.Rejected++
-		err = gossip.ErrNotAuthentic // so the journal counts as damaged, and a copy of it is kept
+		return gossip.ErrNotAuthentic // so the journal counts as damaged, and a copy of it is kept
 	}
-	if err == nil {
-		d.core.Restore(p.Message, p.Relays, gossip.Arrival{Path: p.Path, At: time.Duration(at)})
-	}
-	return err
+
+	d.core.Restore(p.Message, p.Relays, gossip.Arrival{Path: p.Path, At: time.Duration(at)})
+	return nil
 }
 
 // persist appends a message to the journal, if the node has one. The path of the packet ends at this node.
 func (d *driver) persist(p gossip.Packet) {
 	if d.journal != nil {
 		d.extendJournalFor(p.Message)
-		d.journal.Append(journalRecord(p.Message, p.Relays, gossip.Arrival{Path: p.Path, At: d.clock.now}))
+		arrival := gossip.Arrival{Path: p.Path, At: d.clock.now}
+		d.journal.Append(journalRecord(p.Message, p.Relays, arrival))
 	}
 }
 
-// extendJournalFor makes versions that do not know an attribute of a message refuse a journal that has it.
+// extendJournalFor raises the journal's format if the message is urgent, signed or has a topic. Releases that do not
+// know the attribute then refuse the journal.
 func (d *driver) extendJournalFor(m *gossip.Message) {
 	if m.IsUrgent {
 		d.journal.Extend(journal.UrgentFormat)
@@ -123,20 +158,31 @@ func (d *driver) extendJournalFor(m *gossip.Message) {
 	}
 }
 
-// flushJournal writes what was appended, and keeps the file from growing with what is forgotten or replaced.
+// flushJournal writes the appended records to the file. If forgotten or replaced records have made the file much
+// larger than its live content, flushJournal rewrites it first.
 func (d *driver) flushJournal() {
 	const slack = 1 << 20
-	size, content := d.journal.Size(), d.core.Store().Bytes()+d.stateUsage().Total
-	// Escapes can make a text larger in the file than in the store, so the file must have grown, too.
-	if size > 2*max(content, d.rewrittenSize)+slack && d.clock.now >= d.nextRewrite {
+	size := d.journal.Size()
+	content := d.core.Store().Bytes() + d.stateUsage().Total
+	// Escapes can make a text larger in the file than in the store, so the file must also have doubled since the
+	// last rewrite.
+	isBloated := size > 2*max(content, d.rewrittenSize)+slack
+	if isBloated && d.clock.now >= d.nextRewrite {
 		d.rewriteJournal()
 	}
-	before := d.diskErr
-	if d.diskErr = d.journal.Flush(); d.diskErr != nil && before == nil {
+
+	wasWritable := d.diskErr == nil
+	d.diskErr = d.journal.Flush()
+	if d.diskErr != nil && wasWritable {
 		d.cfg.Log.Error("cannot write the journal: the node refuses new messages", "err", d.diskErr)
 	}
 }
 
+// tryFlushJournal writes the appended records to the file, and reports whether that succeeded. It reports true for a
+// node without a journal.
+func (d *driver) tryFlushJournal() bool { return d.journal == nil || d.journal.Flush() == nil }
+
+// rewriteJournal replaces the journal with one that holds only the current shared state, messages and spares.
 func (d *driver) rewriteJournal() {
 	err := d.journal.Rewrite(func(yield func([]byte) bool) {
 		if replica := d.core.State(); replica != nil {
@@ -146,11 +192,13 @@ func (d *driver) rewriteJournal() {
 				}
 			}
 		}
+
 		for _, r := range d.core.Store().From(0) {
 			if !yield(journalRecord(r.Message, r.Relays, r.Arrivals[0])) {
 				return
 			}
 		}
+
 		for p := range d.core.Spares() {
 			here := gossip.Arrival{Path: p.Path.Append(d.core.ID()), At: d.clock.now}
 			if !yield(journalRecord(p.Message, p.Relays, here)) {
@@ -166,12 +214,17 @@ func (d *driver) rewriteJournal() {
 	d.rewrittenSize = d.journal.Size()
 }
 
-// markVolatile keeps a packet from confirming what the node holds while its journal lacks some of it.
+// markVolatile marks an outgoing packet if the journal cannot be written. The peer then does not take the packet as a
+// confirmation that this node holds the data.
 func (d *driver) markVolatile(p gossip.Packet) {
 	isState := p.Kind == gossip.Offer || p.Kind == gossip.Delta
-	if d.journal == nil || !isState && p.Kind != gossip.Sync || d.journal.Flush() == nil {
+	if !isState && p.Kind != gossip.Sync {
 		return
 	}
+	if isFlushed := d.tryFlushJournal(); isFlushed {
+		return
+	}
+
 	if isState {
 		p.Control.State.Volatile = true
 	} else {

@@ -9,27 +9,29 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// stateRecord is a record of the shared state in a journal: one piece of crdt.Delta.Split. It can be read
-// without the others. If it is lost, the node knows that it lacks these versions, and gets them from a peer.
+// stateRecord is a record of the shared state in a journal: one piece of crdt.Delta.Split. Each record can be read
+// on its own. If a record is lost, the node knows which versions it lacks, and gets them from a peer.
 type stateRecord struct {
-	crdt.Entry        // only its ID if the range has no entry
+	crdt.Entry        // only the ID is set if the range of versions has no entry
 	After      uint64 `json:"after,omitempty"` // the record covers the versions above this one
 	Forgotten  uint64 `json:"forgotten,omitempty"`
 	Reset      bool   `json:"reset,omitempty"` // other entries of the range are deleted
 }
 
-// stateRecords yields the records of a delta. Each is valid until the next.
+// stateRecords yields the records of a delta. A record is valid only until the next one is yielded.
 func stateRecords(d crdt.Delta) iter.Seq[[]byte] {
 	return func(yield func([]byte) bool) {
 		var line []byte
 		for row, e := range d.Split() {
 			if e != nil {
-				line = wire.AppendJSON(line[:0], stateRecord{*e, row.After, row.Forgotten, d.Reset})
+				record := stateRecord{Entry: *e, After: row.After, Forgotten: row.Forgotten, Reset: d.Reset}
+				line = wire.AppendJSON(line[:0], record)
 			} else {
-				line = wire.AppendJSON(line[:0], struct {
+				emptyRange := struct {
 					crdt.Seen
 					Reset bool `json:"reset,omitempty"`
-				}{row, d.Reset})
+				}{row, d.Reset}
+				line = wire.AppendJSON(line[:0], emptyRange)
 			}
 			if !yield(line) {
 				return
@@ -41,7 +43,9 @@ func stateRecords(d crdt.Delta) iter.Seq[[]byte] {
 func parseStateRecord(line []byte) (crdt.Delta, error) {
 	var r stateRecord
 	err := json.Unmarshal(line, &r)
-	d := crdt.Delta{Seen: []crdt.Seen{{ID: r.ID, After: r.After, Forgotten: r.Forgotten}}, Reset: r.Reset}
+
+	row := crdt.Seen{ID: r.ID, After: r.After, Forgotten: r.Forgotten}
+	d := crdt.Delta{Seen: []crdt.Seen{row}, Reset: r.Reset}
 	if e := r.Entry; e.Op != "" {
 		d.Entries = []*crdt.Entry{&e}
 	}
@@ -51,22 +55,30 @@ func parseStateRecord(line []byte) (crdt.Delta, error) {
 // format1Prefix starts a record of the shared state in a journal of format 1.
 const format1Prefix = `{"number":`
 
-// format1Reader reads those records. Each is a numbered delta, whose rows say only where they end. After a
-// missing record, nothing says where they start, so only the entries count.
+// format1Reader reads the state records of a journal of format 1. Each record is a numbered delta whose rows give
+// only the end of their range of versions. After a missing record, the start of the ranges is unknown, so the reader
+// keeps only the entries.
 type format1Reader struct {
-	number int
-	hasGap bool
+	number int  // the number of the last record
+	hasGap bool // a record was missing
 }
 
 func (r *format1Reader) parse(line []byte) (crdt.Delta, error) {
 	var record struct {
-		Number int `json:"number"` // from 1
+		Number int `json:"number"` // the first record has the number 1
 		crdt.Delta
 	}
-	if err := cmp.Or(json.Unmarshal(line, &record), record.Check()); err != nil {
+	if err := json.Unmarshal(line, &record); err != nil {
 		return crdt.Delta{}, err
 	}
-	r.number, r.hasGap = record.Number, r.hasGap || record.Number != r.number+1
+	if err := record.Check(); err != nil {
+		return crdt.Delta{}, err
+	}
+
+	if record.Number != r.number+1 {
+		r.hasGap = true
+	}
+	r.number = record.Number
 	if r.hasGap && !record.Reset { // a reset has all versions
 		record.Seen = nil
 	}

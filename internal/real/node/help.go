@@ -13,8 +13,8 @@ import (
 
 // This file shows clients how to write requests: in the reply to /HELP, and in errors.
 
-// invalidError is the error of a request that the client has written wrongly. Its reply shows an example. An error
-// that is due to the state of the node, such as a full store, gets none, because the example would fail too.
+// invalidError is the error for a malformed request. The reply adds an example of a valid request. An error that is
+// due to the state of the node, such as a full store, gets no example, because the example would fail too.
 type invalidError struct{ error }
 
 func (e invalidError) Unwrap() error { return e.error }
@@ -27,7 +27,7 @@ func invalid(err error) error {
 	return invalidError{err}
 }
 
-// withExample appends a request that works to an invalidError of a verb. It returns other errors unchanged.
+// withExample appends the handler's example to an invalidError. It returns other errors unchanged.
 func (n *Node) withExample(h handler, err error) error {
 	if _, isInvalid := errors.AsType[invalidError](err); !isInvalid {
 		return err
@@ -35,10 +35,12 @@ func (n *Node) withExample(h handler, err error) error {
 	return fmt.Errorf("%w%s%s", err, wire.BeforeExample, h.exampleRequest(n.placeholders()))
 }
 
-// notARequest is the error for a line that does not begin with a known verb. Its example has the verb that
-// differs from the line's first word by at most one typo, or else /NEW.
+// notARequest returns the error for a line that does not begin with a known verb. The error shows an example of the
+// verb that differs from the line's first word by at most one typo, or of /NEW if there is no such verb.
 func (n *Node) notARequest(line []byte, reason error) error {
-	typed := "/" + strings.ToUpper(strings.TrimLeft(firstWord(line), "/"))
+	word := strings.TrimLeft(firstWord(line), "/")
+	typed := "/" + strings.ToUpper(word)
+
 	meant, _ := handlerOf(wire.VerbNew)
 	for _, h := range verbs {
 		if text.EditDistance(typed, h.verb) <= 1 {
@@ -60,14 +62,16 @@ func errUnknownVerb(line []byte) error {
 // firstWord returns the beginning of a line, up to a colon or a blank, as it was typed.
 func firstWord(line []byte) string {
 	const maxLength = 40 // longer than any verb
-	word := strings.TrimLeft(string(line[:min(len(line), maxLength)]), " \t")
+	start := line[:min(len(line), maxLength)]
+	word := strings.TrimLeft(string(start), " \t")
 	if end := strings.IndexAny(word, ": \t\r"); end >= 0 {
 		return word[:end]
 	}
 	return word
 }
 
-// placeholders fills in the examples with a peer and the run token of this node, so that they work as they stand.
+// placeholders returns a replacer that puts one of this node's peers and its run token into the examples, so that a
+// user can send them unchanged.
 func (n *Node) placeholders() *strings.Replacer {
 	peer := wire.Peer{ID: n.cfg.ID + 1, Addr: "127.0.0.1:7002"} // for a node without peers
 	n.do(func(d *driver) {

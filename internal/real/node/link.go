@@ -22,51 +22,53 @@ import (
 // link is the connection to a peer.
 type link struct {
 	peer gossip.NodeID
-	conn net.Conn // nil while overlay.dial opens it
+	conn net.Conn // nil while overlay.dial is opening the connection
 	in   *wire.Reader
 
-	compresses bool // both ends have agreed on frames; it is set together with conn
-	beganEmpty bool // both ends have said in the handshake that they have no message
+	compresses bool // both ends have agreed on compressed frames; set together with conn
+	beganEmpty bool // both ends said in the handshake that they have no messages
 
-	// Guarded by Node.mu.
+	// Node.mu guards all the following fields.
+
 	out      *outbox
-	dropping bool  // the outbox was full: everything is dropped until it is empty
-	stalled  bool  // nothing moved for Config.StallTime: clients do not wait for it
+	dropping bool  // the outbox was full, so ordinary packets are dropped until it is empty
+	stalled  bool  // nothing was written for Config.StallTime, so clients do not wait for this link
 	ended    error // why the link ended; io.EOF if either side ended it on purpose
 
-	isForgotten bool          // the core knows that the link has ended, and gets no more of its packets
-	sentAt      time.Duration // when the last packet leaves
-	flowID      uint64        // its flow in the uplink; 0 before its first packet there
-	unprocessed int           // counts its packets that wait for the processing delay
-	processedAt time.Duration // when the last of them is due
+	isForgotten bool          // the core knows that the link has ended, and gets no more packets from it
+	sentAt      time.Duration // when the last packet is due to be written
+	flowID      uint64        // the link's flow in the uplink; 0 until the link first uses the uplink
+	unprocessed int           // the number of received packets that wait for the processing delay
+	processedAt time.Duration // when the last packet that waits for the processing delay is due
 	isOld       bool          // the peer runs an earlier release; see noteOldPeer
 
-	droppingUrgent bool // dropping, for outbox.priority
+	droppingUrgent bool // outbox.priority was full, so urgent packets are dropped until it is empty
 	lacksPriority  bool // the peer runs a release without urgent messages; see noteOldPeer
 
-	// acknowledge.go uses these fields. Node.mu guards them, too.
-	heardAt     time.Duration // when the last line came
-	givenUp     bool          // the peer is not asked again before it answers
-	keeps                     // of ordinary messages
-	urgentKeeps keeps
+	// The state of /KEPT requests; see acknowledge.go.
+	heardAt     time.Duration // when the last line arrived
+	givenUp     bool          // a request has timed out, so the peer is not asked again until it answers
+	keeps                     // the requests for ordinary messages
+	urgentKeeps keeps         // the requests for urgent messages
 
 	probes     probes
 	backlog    backlogNotices
-	hasSkipped bool // see repairSkipped
+	hasSkipped bool // a relay was skipped for lack of room; see repairSkipped
 }
 
 func newLink(peer gossip.NodeID, conn net.Conn, in *wire.Reader) *link {
 	return &link{peer: peer, conn: conn, in: in, out: newOutbox()}
 }
 
-// leaving is the last line on a link that a side ends on purpose. Without it the other side logs a lost link.
+// leaving is the last line that a node sends when it ends a link on purpose. Without this line, the other side logs
+// a lost link.
 const leaving = `{"leaving":true}`
 
 // abort ends the link at once.
 func (l *link) abort() { _ = l.conn.Close() }
 
-// closeWhenSent ends the link when the peer has taken what waits and has closed its side. After the grace the
-// node reads no more, and the peer has as long again to take the rest.
+// closeWhenSent ends the link once the peer has read the waiting bytes and has closed its side. After the grace period
+// the node stops reading, and the peer has one more such period to read the rest.
 func (l *link) closeWhenSent(grace time.Duration) {
 	l.ended = io.EOF
 	l.out.releaseAll()
@@ -75,7 +77,7 @@ func (l *link) closeWhenSent(grace time.Duration) {
 	_ = l.conn.SetReadDeadline(time.Now().Add(grace))
 }
 
-// dial keeps a link to a peer of higher id until ctx ends. It reconnects with exponential backoff and jitter.
+// dial maintains a link to a peer with a higher ID until ctx ends. It reconnects with exponential backoff and jitter.
 func (n *Node) dial(ctx context.Context, id gossip.NodeID, addr string) {
 	pause := n.cfg.RedialMin
 	for ctx.Err() == nil {
@@ -87,8 +89,10 @@ func (n *Node) dial(ctx context.Context, id gossip.NodeID, addr string) {
 		if ctx.Err() != nil {
 			return
 		}
+
 		n.cfg.Log.Debug("no link", "peer", id, "err", err, "retry_in", pause)
-		wait := time.NewTimer(pause/2 + rand.N(pause/2+1))
+		jitter := rand.N(pause/2 + 1)
+		wait := time.NewTimer(pause/2 + jitter)
 		select {
 		case <-ctx.Done():
 		case <-wait.C:
@@ -98,7 +102,8 @@ func (n *Node) dial(ctx context.Context, id gossip.NodeID, addr string) {
 	}
 }
 
-// handshake connects to a peer and introduces this node. The reader may already hold the first packets.
+// handshake connects to a peer and introduces this node. The reader of the returned link may already hold the peer's
+// first packets.
 func (n *Node) handshake(ctx context.Context, id gossip.NodeID, addr string) (*link, error) {
 	ctx, cancel := context.WithTimeout(ctx, n.cfg.RequestTimeout)
 	defer cancel()
@@ -106,40 +111,52 @@ func (n *Node) handshake(ctx context.Context, id gossip.NodeID, addr string) (*l
 	if err != nil {
 		return nil, err
 	}
+
 	conn = newRawConn(conn)
-	stop := context.AfterFunc(ctx, func() { _ = conn.SetDeadline(time.Unix(1, 0)) })
+	stop := context.AfterFunc(ctx, func() { _ = conn.SetDeadline(longAgo) })
 	l := newLink(id, conn, wire.NewReader(conn, n.cfg.lineLimit(), nil))
 	err = n.introduce(l)
-	if !stop() && err == nil {
+	isExpired := !stop()
+	if isExpired && err == nil {
 		err = ctx.Err()
 	}
 	if err != nil {
 		l.in.Release()
 		_ = conn.SetWriteDeadline(time.Now().Add(time.Second))
-		_, _ = io.WriteString(conn, leaving+"\n") // a busy peer may accept the link only later
+		_, _ = io.WriteString(conn, leaving+"\n") // a busy peer may still accept the link later
 		_ = conn.Close()
 		return nil, fmt.Errorf("open a link to node %d at %s: %w", id, addr, err)
 	}
 	return l, nil
 }
 
+// introduce sends /OPEN on a new link, and checks that the reply comes from the expected peer.
 func (n *Node) introduce(l *link) error {
-	conn, in, id := l.conn, l.in, l.peer
-	open := wire.OpenRequest{Peer: n.cfg.ID, Network: n.cfg.Network, StartID: n.cfg.StartID,
-		Addr: n.cfg.Addr, StartedNS: n.started.UnixNano(), Compress: n.cfg.compression(), Empty: n.isEmpty()}
-	if _, err := conn.Write(wire.AppendRequest(nil, wire.VerbOpen, open)); err != nil {
+	open := wire.OpenRequest{
+		Peer:      n.cfg.ID,
+		Network:   n.cfg.Network,
+		StartID:   n.cfg.StartID,
+		Addr:      n.cfg.Addr,
+		StartedNS: n.started.UnixNano(),
+		Compress:  n.cfg.compression(),
+		Empty:     n.isEmpty(),
+	}
+	if _, err := l.conn.Write(wire.AppendRequest(nil, wire.VerbOpen, open)); err != nil {
 		return err
 	}
-	line, err := in.Line()
+	line, err := l.in.Line()
 	if err != nil {
 		return err
 	}
-	if who := n.callerOf(conn); who != peercred.Owner { // anybody can take the port of a dead peer
+
+	if who := n.callerOf(l.conn); who != peercred.Owner { // any user can bind the port of a dead peer
+
 		if who == peercred.Stranger {
-			n.cfg.Log.Warn("another user has the port of a peer", "peer", id)
+			n.cfg.Log.Warn("another user has the port of a peer", "peer", l.peer)
 		}
 		return errNotOwner
 	}
+
 	var reply struct {
 		wire.LinkReply
 		wire.ErrorReply
@@ -147,20 +164,22 @@ func (n *Node) introduce(l *link) error {
 	if err := json.Unmarshal(line, &reply); err != nil {
 		return errors.New("the reply is not from a gossip node")
 	}
-	if CheckAddr(reply.FirstAddr) == nil {
+	if CheckAddr(reply.FirstAddr) == nil { // the peer knows an older process with this node's ID
 		n.giveUpID(reply.FirstAddr)
 	}
 	if reply.Error != "" {
 		return errors.New(reply.Error)
 	}
-	if reply.Node != int(id) {
+	if reply.Node != int(l.peer) {
 		return fmt.Errorf("the address belongs to node %d", reply.Node)
 	}
-	l.compresses, l.beganEmpty = n.cfg.agreesOn(reply.Compress), open.Empty && reply.Empty
+
+	l.compresses = n.cfg.agreesOn(reply.Compress)
+	l.beganEmpty = open.Empty && reply.Empty
 	return nil
 }
 
-// accept serves a link that a peer opened, until it ends. It returns a refusedError if the node refuses it.
+// accept serves a link that a peer opened, until the link ends. It returns a refusedError if the node refuses the link.
 func (n *Node) accept(conn net.Conn, in *wire.Reader, open wire.OpenRequest, joined func()) error {
 	if open.Network != n.cfg.Network || open.StartID != n.cfg.StartID {
 		return &refusedError{errOtherRun(n.cfg)}
@@ -168,28 +187,34 @@ func (n *Node) accept(conn net.Conn, in *wire.Reader, open wire.OpenRequest, joi
 	if open.Peer < 0 || open.Peer > gossip.MaxNodeID {
 		return &refusedError{fmt.Errorf("%d is not a node ID", open.Peer)}
 	}
-	if CheckAddr(open.Addr) == nil { // older versions send none
+	if CheckAddr(open.Addr) == nil { // older releases send no address
 		if err := n.admitProcess(gossip.NodeID(open.Peer), process{open.Addr, open.StartedNS}); err != nil {
 			return &refusedError{err}
 		}
 	}
+
 	l := newLink(gossip.NodeID(open.Peer), conn, in)
 	l.beganEmpty = open.Empty && n.isEmpty()
+	l.compresses = n.cfg.agreesOn(open.Compress)
 	reply := wire.LinkReply{Identity: n.identity, Empty: l.beganEmpty}
-	if l.compresses = n.cfg.agreesOn(open.Compress); l.compresses {
+	if l.compresses {
 		reply.Compress = open.Compress
 	}
 	return n.runLink(n.ctx, l, wire.AppendJSON(nil, reply), joined)
 }
 
-// runLink attaches a link to its peer, calls joined under the lock, and serves the link until it ends. If the
-// node refuses it, runLink returns a refusedError, and closes the connection if there is no greeting.
+// runLink attaches a link to its peer, calls joined under the lock, and serves the link until it ends. greeting is
+// the reply to the peer's /OPEN, or nil if this node has dialed.
+//
+// If the node refuses the link, runLink returns a refusedError. It then closes a connection that this node has dialed,
+// and leaves an accepted connection open, so that the caller can send the error.
 func (n *Node) runLink(ctx context.Context, l *link, greeting []byte, joined func()) error {
 	var refused error
 	n.do(func(d *driver) {
-		if refused = d.attach(l, greeting); refused == nil {
+		refused = d.attach(l, greeting)
+		if refused == nil {
 			joined()
-			_ = l.conn.SetDeadline(time.Time{}) // here, because ending a link sets one
+			_ = l.conn.SetDeadline(time.Time{}) // under the lock, so as not to clear the deadline of closeWhenSent
 		}
 	})
 	if refused != nil {
@@ -200,7 +225,7 @@ func (n *Node) runLink(ctx context.Context, l *link, greeting []byte, joined fun
 		return &refusedError{refused}
 	}
 	defer l.in.Release()
-	l.in.Exempt() // a peer has only one link, which bounds the memory anyway
+	l.in.Exempt() // exempt from the input budget: a peer has only one link, which bounds the memory anyway
 
 	var writer sync.WaitGroup
 	writer.Go(func() { n.writeLink(l) })
@@ -209,11 +234,13 @@ func (n *Node) runLink(ctx context.Context, l *link, greeting []byte, joined fun
 	})
 	err := n.readLink(l)
 	stop()
+
 	n.do(func(d *driver) {
 		l.ended = cmp.Or(l.ended, err, errors.New("closed without notice: the peer may have crashed"))
 		d.detach(l)
 		l.out.close()
 	})
+
 	_ = l.conn.SetWriteDeadline(time.Now().Add(n.cfg.StopTimeout))
 	writer.Wait()
 	n.do(func(*driver) { l.out.discard() })
@@ -225,9 +252,11 @@ func errOtherRun(c Config) error {
 	return fmt.Errorf("network or run token does not match: this is node %d of network %q", c.ID, c.Network)
 }
 
+// refusedError is the reason why this node has refused a link.
 type refusedError struct{ error }
 
-// writeLink sends the outbox. When that is closed and empty, writeLink closes this side of the connection.
+// writeLink writes the outbox to the connection. Once the outbox is closed and empty, writeLink closes this side of
+// the connection.
 func (n *Node) writeLink(l *link) {
 	for range l.out.wake {
 		chunk, closed := n.nextChunk(l, 0)
@@ -243,22 +272,27 @@ func (n *Node) writeLink(l *link) {
 			break
 		}
 	}
+
 	if half, ok := l.conn.(interface{ CloseWrite() error }); ok {
 		_ = half.CloseWrite()
 	}
 	_ = l.conn.SetReadDeadline(time.Now().Add(n.cfg.StopTimeout))
 }
 
-// nextChunk records how much of the last chunk was written. It returns the next one, and whether to end then.
+// nextChunk records how much of the last chunk was written. It returns the next chunk, and whether the outbox is
+// closed.
 func (n *Node) nextChunk(l *link, written int) (chunk []byte, closed bool) {
 	if n.cfg.Compress {
 		n.sendBatch(l)
 	}
+
 	n.do(func(d *driver) {
 		l.out.release(d.clock.now)
 		l.out.shrink(d.clock.now)
 		d.probe(l)
-		chunk, closed = l.out.nextByPriority(written), l.out.closed
+
+		chunk = l.out.nextByPriority(written)
+		closed = l.out.closed
 		if len(chunk) == 0 {
 			l.stalled = false
 		}
@@ -267,7 +301,7 @@ func (n *Node) nextChunk(l *link, written int) (chunk []byte, closed bool) {
 	return chunk, closed
 }
 
-// readLink handles what the peer sends. It takes the lock once for all lines that are already there.
+// readLink handles what the peer sends. It takes the lock once for all lines that have already arrived.
 func (n *Node) readLink(l *link) error {
 	for {
 		line, err := l.in.Line()
@@ -277,16 +311,19 @@ func (n *Node) readLink(l *link) error {
 		if err != nil {
 			return err
 		}
+
+		frame := line
 		if !wire.IsFrame(line) {
-			n.do(func(d *driver) { line = d.receiveReady(l, line) })
+			n.do(func(d *driver) { frame = d.receiveReady(l, line) })
 		}
-		if line != nil {
-			n.receiveFrame(l, line)
+		if frame != nil {
+			n.receiveFrame(l, frame)
 		}
 	}
 }
 
-// receiveReady handles a line and those that have arrived after it. It stops at a frame, and returns that.
+// receiveReady handles a line, and all following lines that have already arrived. If it meets a compressed frame, it
+// stops and returns the frame. Otherwise it returns nil.
 func (d *driver) receiveReady(l *link, line []byte) (frame []byte) {
 	d.beginFeedback(l.peer)
 	defer d.endFeedback()

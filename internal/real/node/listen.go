@@ -9,15 +9,16 @@ import (
 	"time"
 )
 
-// maxQueueLength bounds the connections that are identified and wait to be admitted. Each takes a file.
+// maxQueueLength bounds the number of identified connections that wait to be admitted. Each uses a file descriptor.
 const maxQueueLength = 512
 
-// listen accepts connections until the node stops. The kernel soon forgets who a caller was that has hung up.
-// So listen only identifies callers, and leaves all that may wait to admitInOrder.
+// listen accepts connections until the node stops. The kernel soon forgets the identity of a caller that has hung up.
+// So listen only identifies callers, and leaves every step that may block to admitInOrder.
 func (n *Node) listen() error {
 	queue := make(chan *connection, n.queueLength)
 	defer close(queue)
 	n.tasks.Go(func() { n.admitInOrder(queue) })
+
 	pause := time.Millisecond
 	for {
 		conn, err := n.cfg.Listener.Accept()
@@ -35,51 +36,56 @@ func (n *Node) listen() error {
 			return nil
 		case errors.Is(err, net.ErrClosed):
 			return err
-		case errors.Is(err, syscall.EMFILE) && n.conns.makeRoom():
-			pause = time.Millisecond
+		case errors.Is(err, syscall.EMFILE):
+			if madeRoom := n.conns.makeRoom(); madeRoom {
+				pause = time.Millisecond
+			}
 		}
+
 		n.cfg.Log.Error("cannot accept a connection", "err", err, "retry_in", pause)
 		select {
 		case <-n.ctx.Done():
 			return nil
-		case <-time.After(pause): // probably too many open files: some will be closed
+		case <-time.After(pause): // the likely cause is too many open files, and some will be closed
 		}
 		pause = min(2*pause, time.Second)
 	}
 }
 
-// admitInOrder admits the connections of the queue, no faster than the node handles their messages. A client
-// that does not read replies would never learn that it was refused at a limit, so it waits in the kernel's
-// queue instead.
+// admitInOrder admits the connections of the queue, no faster than the node handles their messages. Excess clients
+// wait in the kernel's queue instead of being refused, because a client that does not read replies would never learn
+// of the refusal.
 func (n *Node) admitInOrder(queue <-chan *connection) {
 	for c := range queue {
-		n.requests.waitBelow(max(n.connectionLimit()/2, 1), n.cfg.InputBudget/8)
+		maxRequests := max(n.connectionLimit()/2, 1)
+		n.requests.waitBelow(maxRequests, n.cfg.InputBudget/8)
 		n.admit(c)
 	}
 }
 
-// requestLoad counts the one-shot requests that have published a message, or are about to, and wait for the
-// node's peers or its disk. They end without anything from their clients.
+// requestLoad counts the one-shot requests that have published a message, or are about to, and wait for the node's
+// peers or its disk. Such requests finish without further input from their clients.
 type requestLoad struct {
 	mu       sync.Mutex
 	changed  sync.Cond
 	requests int
-	bytes    int64 // of their lines
+	bytes    int64 // the total size of the requests' lines
 }
 
-// add counts a request with a line of this size until done is called.
+// add counts a request whose line has the given size, until done is called.
 func (l *requestLoad) add(size int) (done func()) {
 	change := func(by int) {
 		l.mu.Lock()
 		defer l.mu.Unlock()
-		l.requests, l.bytes = l.requests+by, l.bytes+int64(by*size)
+		l.requests += by
+		l.bytes += int64(by * size)
 		l.changed.Signal()
 	}
 	change(1)
 	return func() { change(-1) }
 }
 
-// waitBelow waits until the load is below both bounds, or there is none. Only one goroutine may wait.
+// waitBelow waits until the load is below both bounds, or no request is left. Only one goroutine may wait.
 func (l *requestLoad) waitBelow(requests int, bytes int64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

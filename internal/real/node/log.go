@@ -7,17 +7,17 @@ import (
 	"time"
 )
 
-// A node logs the same thing at most maxRepeats times in a repeatPeriod.
+// A node logs the same message at most maxRepeats times in a repeatPeriod.
 const (
 	maxRepeats   = 10
 	repeatPeriod = 10 * time.Second
 )
 
-// repeatCounter is a slog.Handler that counts repeated lines instead of writing them. Debug lines all pass.
+// repeatCounter is a slog.Handler that counts repeated lines instead of writing them. Debug lines are always written.
 type repeatCounter struct {
 	slog.Handler
 	mu     sync.Mutex
-	counts map[string]int // in this period, by the constant text of the line
+	counts map[string]int // how often each log message has occurred in the current period
 }
 
 func newRepeatCounter(next slog.Handler) *repeatCounter {
@@ -32,7 +32,8 @@ func (c *repeatCounter) Handle(ctx context.Context, r slog.Record) error {
 		if len(c.counts) == 0 {
 			time.AfterFunc(repeatPeriod, c.report)
 		}
-		if c.counts[r.Message]++; c.counts[r.Message] > maxRepeats {
+		c.counts[r.Message]++
+		if c.counts[r.Message] > maxRepeats {
 			return nil
 		}
 	}

@@ -29,24 +29,24 @@ type Node struct {
 
 	compressor compressor
 
-	queueLength int // how many identified connections may wait to be admitted
+	queueLength int // the number of identified connections that may wait to be admitted
 	requests    requestLoad
 	refused     refusals
 
-	// What unidentified callers may cost, see unidentified.go.
+	// These limit the resources that unidentified callers may use; see unidentified.go.
 	unidentifiedInput *wire.Budget
 	unidentifiedBurst *rate.Limiter
 
 	mu     sync.Mutex // guards driver
 	driver *driver
 
-	tasks   sync.WaitGroup // listener, connections, dialers
-	stop    sync.Once
-	stopped chan struct{} // closed when the node has carried out a /STOP
+	tasks   sync.WaitGroup // the goroutines of the listener, the connections and the dialers
+	stop    sync.Once      // closes stopped
+	stopped chan struct{}  // closed when the node has carried out a /STOP
 
-	displaced chan *DuplicateError // see giveUpID
+	displaced chan *DuplicateError // receives an error if an older process has this node's ID; see giveUpID
 
-	ctx    context.Context // ends the tasks
+	ctx    context.Context // canceled to end the tasks
 	cancel context.CancelFunc
 }
 
@@ -55,12 +55,15 @@ func New(cfg Config) (*Node, error) {
 	if err := cfg.Validate(); err != nil {
 		return nil, err
 	}
+
 	repeats := newRepeatCounter(cfg.Log.Handler())
-	cfg.Log, cfg.Datagrams = slog.New(repeats), newRawDatagrams(cfg.Datagrams)
+	cfg.Log = slog.New(repeats)
+	cfg.Datagrams = newRawDatagrams(cfg.Datagrams)
 	d, err := newDriver(cfg)
 	if err != nil {
 		return nil, err
 	}
+
 	n := &Node{
 		cfg:     cfg,
 		driver:  d,
@@ -76,6 +79,7 @@ func New(cfg Config) (*Node, error) {
 		unidentifiedBurst: cfg.unidentifiedBurst(),
 	}
 	n.requests.changed.L = &n.requests.mu
+
 	if d.overlay != nil {
 		d.overlay.dial = n.dialOnce
 		n.cfg.Peers = nil // the driver keeps the contacts until it starts
@@ -84,24 +88,36 @@ func New(cfg Config) (*Node, error) {
 			n.addPeer(d, p)
 		}
 	}
-	d.alarm = time.AfterFunc(math.MaxInt64, func() { n.do((*driver).fireTimers) })
-	d.uplink.alarm = time.AfterFunc(math.MaxInt64, func() { n.do((*driver).finishUploads) })
-	d.processing.alarm = time.AfterFunc(math.MaxInt64, func() { n.do((*driver).finishProcessing) })
-	d.repairLog = time.AfterFunc(math.MaxInt64, func() { n.do((*driver).logRepaired) })
+
+	d.alarm = n.newAlarm((*driver).fireTimers)
+	d.uplink.alarm = n.newAlarm((*driver).finishUploads)
+	d.processing.alarm = n.newAlarm((*driver).finishProcessing)
+	d.repairLog = n.newAlarm((*driver).logRepaired)
+
 	n.ctx, n.cancel = context.WithCancel(context.Background())
 	n.identity = wire.Identity{
-		Node: cfg.ID, Name: nameOf(cfg.ID), Network: cfg.Network, StartID: cfg.StartID,
-		PID: os.Getpid(), Version: cfg.Version,
+		Node:    cfg.ID,
+		Name:    nameOf(cfg.ID),
+		Network: cfg.Network,
+		StartID: cfg.StartID,
+		PID:     os.Getpid(),
+		Version: cfg.Version,
 	}
 	return n, nil
 }
 
-// ErrAbandoned is a cause for the end of the context of Run: nobody needs the messages of this node.
+// newAlarm returns a timer that calls f under the lock. The timer does not fire until it is Reset.
+func (n *Node) newAlarm(f func(*driver)) *time.Timer {
+	return time.AfterFunc(math.MaxInt64, func() { n.do(f) })
+}
+
+// ErrAbandoned is a cause with which to cancel the context of Run. It says that nobody needs the messages of this
+// node, so the node does not hand them on to its peers.
 var ErrAbandoned = errors.New("the node is abandoned")
 
-// Run serves until ctx ends or a client says /STOP. Then it hands on what the node accepted, and returns when
-// all connections are closed. It returns an error only if the listener or the journal fails, or a
-// DuplicateError.
+// Run serves until ctx ends or a client sends /STOP. The node then hands its messages on to its peers, and Run returns
+// when all connections are closed. Run returns an error only if the listener or the journal fails, or if an older
+// process has the node's ID (a DuplicateError).
 func (n *Node) Run(ctx context.Context) error {
 	peers := len(n.driver.cfg.Peers)
 	n.do(n.start)
@@ -111,6 +127,7 @@ func (n *Node) Run(ctx context.Context) error {
 	if n.cfg.JoinsLate && !n.cfg.hasMembership() {
 		n.tasks.Go(func() { n.awaitDialers(slices.Clone(n.cfg.Peers)) })
 	}
+
 	failed := make(chan error, 1)
 	n.tasks.Go(func() { failed <- n.listen() })
 	n.cfg.Log.Info("node started", "node", n.cfg.ID, "addr", n.cfg.Addr, "peers", peers,
@@ -119,26 +136,30 @@ func (n *Node) Run(ctx context.Context) error {
 	var err error
 	select {
 	case <-ctx.Done():
-		n.drain(departure{whole: errors.Is(context.Cause(ctx), ErrAbandoned), mayReturn: true})
+		isAbandoned := errors.Is(context.Cause(ctx), ErrAbandoned)
+		n.drain(departure{whole: isAbandoned, mayReturn: true})
 	case <-n.stopped:
 	case err = <-failed:
 	case err = <-n.displaced:
-		n.drain(departure{whole: true}) // a goodbye would be taken for that of the other node
+		n.drain(departure{whole: true}) // do not announce a leave: peers would attribute it to the older process
 	}
+
 	n.do(func(*driver) { n.cancel() }) // under the lock, so that no task begins after it
 	_ = n.cfg.Listener.Close()
 	if n.cfg.Datagrams != nil {
 		_ = n.cfg.Datagrams.Close()
 	}
 	n.tasks.Wait()
+
 	n.do(func(d *driver) {
 		d.alarm.Stop()
 		d.processing.alarm.Stop()
 		d.processing.waiting = nil
 		d.uplink.alarm.Stop()
 		d.uplink.Queue = uplink.Queue[upload]{}
-		d.timers = gossip.Timers{} // if the alarm is waiting for the lock, it must not set the next one
+		d.timers = gossip.Timers{} // an alarm that is already waiting for the lock must find no timer to rearm for
 	})
+
 	if n.driver.journal != nil {
 		err = errors.Join(err, n.driver.journal.Close())
 	}
@@ -147,14 +168,15 @@ func (n *Node) Run(ctx context.Context) error {
 	return err
 }
 
-// start starts the core. The core expects links to be up, so start tells it that they are down.
+// start starts the core. The core assumes that all links are up, so start tells it that they are down.
 func (n *Node) start(d *driver) {
 	static := d.peers
 	d.followConduct(d.cfg.Peers)
 	if d.overlay != nil {
 		d.join(d.cfg.Peers)
-		d.cfg.Peers = nil // they may be thousands
+		d.cfg.Peers = nil // frees the list, which may have thousands of contacts
 	}
+
 	d.started = true
 	d.step(gossip.Event{Kind: gossip.Start})
 	for _, p := range static {
@@ -170,6 +192,7 @@ func (n *Node) do(f func(d *driver)) {
 	if n.driver.protocol.IsAdded {
 		defer blame.LogPanic(n.cfg.Log, n.driver.protocol.Name)
 	}
+
 	n.driver.clock.tick()
 	f(n.driver)
 	n.driver.reportTags()
@@ -179,8 +202,8 @@ func (n *Node) do(f func(d *driver)) {
 	n.driver.endWaits()
 }
 
-// Ready waits until the node has its links or has joined, or ctx ends. It returns the ids of peers without a
-// link.
+// Ready waits until the node has all its links or, with a membership, has joined the network. If ctx ends first,
+// Ready returns the IDs of the peers without a link.
 func (n *Node) Ready(ctx context.Context) []int {
 	down := []int{}
 	if !n.await(ctx, (*driver).isReady) {
@@ -189,7 +212,7 @@ func (n *Node) Ready(ctx context.Context) []int {
 	return down
 }
 
-// wait is a call of Node.await.
+// wait is a pending call of Node.await.
 type wait struct {
 	until func(*driver) bool
 	over  chan struct{} // closed when until returned true
@@ -197,7 +220,7 @@ type wait struct {
 
 // await waits until a condition holds. It reports false if ctx or the node ended first.
 func (n *Node) await(ctx context.Context, until func(*driver) bool) bool {
-	w := &wait{until, make(chan struct{})}
+	w := &wait{until: until, over: make(chan struct{})}
 	n.do(func(d *driver) { d.waits = append(d.waits, w) })
 	select {
 	case <-w.over:
@@ -205,47 +228,55 @@ func (n *Node) await(ctx context.Context, until func(*driver) bool) bool {
 	case <-ctx.Done():
 	case <-n.ctx.Done():
 	}
+
 	n.do(func(d *driver) {
 		d.waits = slices.DeleteFunc(d.waits, func(other *wait) bool { return other == w })
 	})
 	return false
 }
 
+// endWaits wakes and removes the waits whose condition holds.
 func (d *driver) endWaits() {
 	d.waits = slices.DeleteFunc(d.waits, func(w *wait) bool {
-		held := w.until(d)
-		if held {
+		isOver := w.until(d)
+		if isOver {
 			close(w.over)
 		}
-		return held
+		return isOver
 	})
 }
 
 // departure says why a node ends.
 type departure struct {
 	whole     bool // the whole network stops
-	mayReturn bool // the node restarts or got a signal, so it must not release its tokens by announcing a leave
+	mayReturn bool // the node restarts or got a signal, so it must not announce a leave, which releases its tokens
 }
 
-// drain makes the node refuse new messages, and hands on what it has, for at most StopTimeout. It returns the
-// bytes that are left in outboxes, and whether a peer has all messages now. If the whole network stops, the
-// node only empties its outboxes.
+// drain makes the node refuse new messages, and hands its messages on to its peers, for at most StopTimeout. It returns
+// the number of bytes left in the outboxes, and whether each message is now held by a peer. If the whole network
+// stops, the node only empties its outboxes.
 func (n *Node) drain(why departure) (unsent int, handedOn bool) {
 	ctx, cancel := context.WithTimeout(context.Background(), n.cfg.StopTimeout)
 	defer cancel()
+
 	n.do(func(d *driver) { d.leave(why.whole) })
 	n.await(ctx, func(d *driver) bool { return !d.core.Leaving() })
+
 	n.do(func(d *driver) {
 		switch {
-		case !n.cfg.hasMembership() || why.whole:
+		case !n.cfg.hasMembership() || why.whole: // there is nobody to notify
 		case why.mayReturn:
 			d.step(gossip.Event{Kind: gossip.ShutDown})
 		default:
 			d.step(gossip.Event{Kind: gossip.Quit})
 		}
 	})
+
 	n.await(ctx, func(d *driver) bool { return d.backlog() == 0 })
-	n.do(func(d *driver) { unsent, handedOn = d.backlog(), why.whole || d.core.HandedOn() })
+	n.do(func(d *driver) {
+		unsent = d.backlog()
+		handedOn = why.whole || d.core.HandedOn()
+	})
 	if unsent > 0 || !handedOn {
 		n.cfg.Log.Warn("stopping with messages that peers did not take",
 			"bytes", unsent, "handed_on", handedOn)
@@ -264,10 +295,10 @@ func (d *driver) backlog() int {
 	return waiting
 }
 
-// leave starts to hand on messages that only this node may have: outboxes may have been full, or links down,
-// when the protocol sent them.
+// leave starts to hand on the messages that only this node may have. Such messages exist if an outbox was full, or a
+// link was down, when the protocol sent them. whole is true if the whole network stops.
 func (d *driver) leave(whole bool) {
-	again := d.draining
+	wasDraining := d.draining
 	d.processAll()
 	d.draining = true
 	for _, p := range d.peers {
@@ -275,9 +306,12 @@ func (d *driver) leave(whole bool) {
 			p.link.out.releaseAll()
 		}
 	}
-	if again || whole || d.core.Store().Bytes() == 0 && !d.core.HasState() {
+
+	hasData := d.core.Store().Bytes() != 0 || d.core.HasState()
+	if wasDraining || whole || !hasData {
 		return
 	}
+
 	d.step(gossip.Event{Kind: gossip.Leave})
 	for _, p := range d.peers {
 		if p.link == nil { // the core need not wait for this peer

@@ -6,54 +6,59 @@ import (
 	"time"
 )
 
-// outbox holds the bytes that wait for a link. One buffer is filled while the other is sent; then they change
-// places. Node.mu guards it.
+// outbox holds the bytes that wait for a link. It has two buffers: one is filled while the writer sends the other, and
+// then they are swapped. Node.mu guards the outbox.
 type outbox struct {
-	wake    chan struct{} // capacity 1: there are bytes to send, or the outbox was closed
+	wake    chan struct{} // signals the writer that there are bytes to send, or that the outbox is closed; capacity 1
 	filling []byte
 	sending []byte
-	sent    int   // bytes of sending that were written
-	written int64 // bytes that were ever written
-	closed  bool  // append refuses everything
+	sent    int   // the number of bytes of sending that have been written
+	written int64 // the total number of bytes written so far
+	closed  bool  // the outbox accepts no more bytes
 
-	neededAt time.Duration // when a buffer above minSpare was last filled to a quarter
+	neededAt time.Duration // when a buffer larger than minSpare was last at least a quarter full
 
-	held      []byte // by a latency or by the uplink; counts towards the limit, but not as backlog
-	due       []due  // when each part of held may leave, if those before it have left
-	firstPart int64  // the number of due[0] among all parts that were ever held
-	uploading int    // bytes of held that wait for the uplink
+	// held has the bytes that a latency or the uplink delays. They count toward the limit, but not as backlog.
+	held []byte
+	// parts divides held into its packets or batches. A part leaves when it is due and all earlier parts have left.
+	parts     []heldPart
+	firstPart int64 // the sequence number of parts[0] among all parts that were ever held
+	uploading int   // the number of bytes of held that wait for the uplink
 
-	urgent []urgentLine // of Immediate packets; held by a latency, but not behind the parts of held
+	// immediate has the lines of Immediate packets that a latency delays. They do not wait for the parts of held.
+	immediate []immediateLine
 
-	// See priority.go.
-	priority    *outbox // shares wake; nil in that outbox itself
+	// priority is the outbox for urgent lines; see priority.go. It shares wake, and its own priority is nil.
+	priority    *outbox
 	turns       turns
-	lastArrival time.Duration // the latest time for which a packet is held
+	lastArrival time.Duration // the latest time until which a packet is held
 
-	batches    []*batch // wait for the writer to compress them, see compress.go
-	batched    int      // bytes of their lines
+	batches    []*batch // the batches that wait for the writer to compress them; see compress.go
+	batched    int      // the total size of the lines in batches, in bytes
 	batchTurns batchTurns
 }
 
-type urgentLine struct {
-	at   time.Duration
+type immediateLine struct {
+	at   time.Duration // when the line may be written
 	line []byte
 }
 
-type due struct {
-	at   time.Duration
-	size int
+type heldPart struct {
+	at   time.Duration // when the part may be written; awaitsUpload while it is in the uplink
+	size int           // in bytes
 }
 
 const (
-	// maxWrite bounds one write, so that a slow peer completes some within Config.StallTime.
+	// maxWrite bounds the size of one write, so that even a write to a slow peer completes within Config.StallTime.
 	maxWrite = 256 << 10
-	// minSpare is the size up to which it is not worth while to let a buffer go.
+	// minSpare is the capacity up to which a buffer is always kept, because freeing it is not worthwhile.
 	minSpare = 256 << 10
-	// spareTime is how long a larger one is kept. A periodic protocol fills it again in one of its next cycles.
+	// spareTime is how long a larger buffer is kept while it is not needed. A periodic protocol fills the buffer
+	// again in one of its next cycles.
 	spareTime = 2 * time.Second
-	// maxUrgentBacklog is the backlog from which urgent lines are dropped: they would come too late to be of use.
-	maxUrgentBacklog = 4 << 20
+	// maxImmediateBacklog is the backlog, in bytes, at which the lines of Immediate packets are dropped. They would
+	// arrive too late to be of use.
+	maxImmediateBacklog = 4 << 20
 )
 
 func newOutbox() *outbox {
@@ -65,101 +70,118 @@ func newOutbox() *outbox {
 // outbox accepts any size, so that every line can be sent.
 func (o *outbox) append(b []byte, limit int) bool { return o.hold(b, limit, 0, 0) }
 
-// hold is an append that takes effect only after a delay, and after all that is held already.
+// hold is like append, but the writer gets the bytes only after a delay, and after all bytes that are already held.
 func (o *outbox) hold(b []byte, limit int, now, delay time.Duration) bool {
 	if o.closed || o.lacksRoom(len(b), limit) {
 		return false
 	}
-	if delay > 0 || len(o.due) > 0 {
-		o.held, o.due = append(o.held, b...), append(o.due, due{now + delay, len(b)})
+	if delay > 0 || len(o.parts) > 0 {
+		o.held = append(o.held, b...)
+		o.parts = append(o.parts, heldPart{at: now + delay, size: len(b)})
 		time.AfterFunc(delay, o.signal) // the writer calls release
 		return true
 	}
 	return o.overtake(b, math.MaxInt)
 }
 
-// holdForUpload holds bytes until uploaded is called with the number that it returns. Like hold, it reports
-// false if the outbox is closed or full.
+// holdForUpload holds bytes until uploaded is called with the returned part number. Like hold, it reports false if
+// the outbox is closed or full.
 func (o *outbox) holdForUpload(b []byte, limit int) (part int64, fits bool) {
 	if o.closed || o.lacksRoom(len(b), limit) {
 		return 0, false
 	}
-	o.held, o.due = append(o.held, b...), append(o.due, due{awaitsUpload, len(b)})
+
+	o.held = append(o.held, b...)
+	o.parts = append(o.parts, heldPart{at: awaitsUpload, size: len(b)})
 	o.uploading += len(b)
-	return o.firstPart + int64(len(o.due)) - 1, true
+	return o.firstPart + int64(len(o.parts)) - 1, true
 }
 
-// awaitsUpload is the time of a part that is still in the uplink.
+// awaitsUpload is the due time of a part that is still in the uplink.
 const awaitsUpload = math.MaxInt64
 
-// uploaded sets when a part may leave, unless it has been released or lost meanwhile.
+// uploaded sets the due time of a part that has left the uplink. It ignores a part that was already released or lost.
 func (o *outbox) uploaded(part int64, now, at time.Duration) {
 	if part < o.firstPart {
 		return
 	}
-	d := &o.due[part-o.firstPart]
-	d.at, o.uploading = at, o.uploading-d.size
+	p := &o.parts[part-o.firstPart]
+	p.at = at
+	o.uploading -= p.size
 	time.AfterFunc(at-now, o.signal)
 }
 
-// holdUrgent holds a line that has left the uplink until a time. If the peer reads too slowly, it is dropped.
-func (o *outbox) holdUrgent(line []byte, now, at time.Duration) {
-	if !o.closed && len(o.urgent) < maxUnheld && o.backlog() < maxUrgentBacklog {
-		o.urgent = append(o.urgent, urgentLine{at, line})
+// holdImmediate holds the line of an Immediate packet, which has left the uplink, until the time at. If the peer
+// reads too slowly, the line is dropped.
+func (o *outbox) holdImmediate(line []byte, now, at time.Duration) {
+	if !o.closed && len(o.immediate) < maxUnheld && o.backlog() < maxImmediateBacklog {
+		o.immediate = append(o.immediate, immediateLine{at, line})
 		time.AfterFunc(at-now, o.signal)
 	}
 }
 
-// overtake adds bytes ahead of those that are held. It reports false if the outbox is closed, or if more than
+// overtake adds bytes ahead of the held bytes. It reports false if the outbox is closed, or if more than
 // limit bytes wait already.
 func (o *outbox) overtake(b []byte, limit int) bool {
 	if o.closed || o.backlog() > limit {
 		return false
 	}
+
 	if len(b) > cap(o.filling)-len(o.filling) { // append alone would grow a large buffer in small steps
 		o.filling = slices.Grow(o.filling, len(o.filling)+len(b))
 	}
-	if len(o.filling) == 0 { // otherwise the writer has had a signal, and does not rest before it has sent all
+	if len(o.filling) == 0 { // otherwise the writer was already signaled, and continues until it has sent everything
 		o.signal()
 	}
 	o.filling = append(o.filling, b...)
 	return true
 }
 
+// lacksRoom reports whether adding size bytes would exceed the limit. An empty outbox always has room.
 func (o *outbox) lacksRoom(size, limit int) bool {
 	waiting := o.backlog() + len(o.held)
 	return waiting > 0 && waiting > limit-size
 }
 
-// release lets the writer have what was held until now.
+// release hands the held bytes that are due to the writer.
 func (o *outbox) release(now time.Duration) {
 	o.releaseParts(now)
 	o.priority.releaseParts(now)
-	for len(o.urgent) > 0 && o.urgent[0].at <= now {
-		o.filling, o.urgent = append(o.filling, o.urgent[0].line...), o.urgent[1:]
+	for len(o.immediate) > 0 && o.immediate[0].at <= now {
+		o.filling = append(o.filling, o.immediate[0].line...)
+		o.immediate = o.immediate[1:]
 	}
 }
 
 func (o *outbox) releaseParts(now time.Duration) {
 	size := 0
-	for len(o.due) > 0 && o.due[0].at <= now {
-		size += o.due[0].size
-		o.due, o.firstPart = o.due[1:], o.firstPart+1
+	for len(o.parts) > 0 && o.parts[0].at <= now {
+		size += o.parts[0].size
+		o.parts = o.parts[1:]
+		o.firstPart++
 	}
 	if size == 0 {
 		return
 	}
+
 	o.filling = append(o.filling, o.held[:size]...)
-	if o.held = o.held[size:]; len(o.held) == 0 {
-		o.held, o.due, o.uploading = nil, nil, 0 // to free the memory
+	o.held = o.held[size:]
+	if len(o.held) == 0 { // free the memory
+		o.held = nil
+		o.parts = nil
+		o.uploading = 0
 	}
 }
 
-// loseHeld drops what a latency holds: it is on its way when a link breaks.
+// loseHeld drops the held bytes of both classes. They stand for packets that are in transit when a link breaks.
 func (o *outbox) loseHeld() {
-	for _, o := range [...]*outbox{o, o.priority} {
-		o.firstPart += int64(len(o.due))
-		o.held, o.due, o.uploading, o.urgent, o.lastArrival = nil, nil, 0, nil, 0
+	for _, class := range [...]*outbox{o, o.priority} {
+		class.firstPart += int64(len(class.parts))
+		class.held = nil
+		class.parts = nil
+		class.uploading = 0
+		class.immediate = nil
+		class.lastArrival = 0
 	}
 }
 
@@ -168,7 +190,8 @@ func (o *outbox) releaseAll() {
 	o.release(math.MaxInt64)
 	o.releaseBatches()
 	o.priority.releaseBatches()
-	o.lastArrival, o.priority.lastArrival = 0, 0
+	o.lastArrival = 0
+	o.priority.lastArrival = 0
 	o.signal()
 }
 
@@ -182,40 +205,49 @@ func (o *outbox) signal() {
 	}
 }
 
-// next records how much of the last chunk was written, and returns the next chunk, empty if nothing waits.
-// The writer may read the chunk without the lock until it calls next again.
+// next records how much of the last chunk was written, and returns the next chunk, which is empty if nothing waits.
+// The writer may read the chunk without the lock until its following call of next.
 func (o *outbox) next(written int) []byte {
 	o.sent += written
 	o.written += int64(written)
 	if o.sent == len(o.sending) {
-		o.sending, o.filling, o.sent = o.filling, o.sending[:0], 0
+		o.sending, o.filling = o.filling, o.sending[:0]
+		o.sent = 0
 	}
 	rest := o.sending[o.sent:]
 	return rest[:min(len(rest), maxWrite)]
 }
 
-// shrink lets a large buffer go if the backlog for which it was needed has been over for spareTime.
+// shrink frees a large buffer once it has been less than a quarter full for spareTime.
 func (o *outbox) shrink(now time.Duration) {
-	for _, o := range [...]*outbox{o, o.priority} {
-		switch size := cap(o.filling); {
-		case size <= minSpare:
-		case size <= 4*max(len(o.filling), len(o.sending)):
-			o.neededAt = now
-		case now-o.neededAt > spareTime:
-			o.filling = append([]byte(nil), o.filling...)
+	for _, class := range [...]*outbox{o, o.priority} {
+		capacity := cap(class.filling)
+		if capacity <= minSpare {
+			continue
+		}
+
+		used := max(len(class.filling), len(class.sending))
+		if capacity <= 4*used {
+			class.neededAt = now
+		} else if now-class.neededAt > spareTime {
+			class.filling = append([]byte(nil), class.filling...)
 		}
 	}
 }
 
-// close lets the writer end when it has sent what waits.
+// close makes the outbox refuse new bytes. The writer ends when it has sent the waiting bytes.
 func (o *outbox) close() {
-	o.closed, o.priority.closed = true, true
+	o.closed = true
+	o.priority.closed = true
 	o.releaseAll()
 }
 
-// discard closes the outbox and drops what waits.
+// discard closes the outbox and drops the waiting bytes.
 func (o *outbox) discard() {
 	o.close()
-	o.filling, o.sending, o.sent = nil, nil, 0
-	o.priority.filling, o.priority.sending, o.priority.sent = nil, nil, 0
+	for _, class := range [...]*outbox{o, o.priority} {
+		class.filling = nil
+		class.sending = nil
+		class.sent = 0
+	}
 }

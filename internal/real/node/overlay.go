@@ -14,24 +14,26 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// overlay is the links of a node with a membership. The core chooses the peers, and may send to any node:
-// the first packet opens a link. So driver.peers holds not the peers of the core, but the nodes to which there
-// is a link. If two nodes dial each other at once, each sends on its own link and reads both.
+// overlay holds the links of a node with a membership. The core chooses the peers, and may send to any node: the
+// first packet to a node opens a link. So with an overlay, driver.peers lists the nodes to which there is a link,
+// rather than the peers of the core. If two nodes dial each other at once, each sends on its own link and reads both.
 type overlay struct {
-	contacts   gossip.PeerList // the core has a pointer to it
+	contacts   gossip.PeerList // the nodes through which to join; the core has a pointer to this list
 	directory  directory
-	conditions map[gossip.NodeID]wire.Conditions // has only the conditions that affect a link
-	links      []*link                           // includes links that are being opened or closed
-	standing   []int                             // the peers of the core, if it has standing links
-	dial       func(l *link, addr string)        // opens and serves a link in the background
-	createdAt  time.Duration                     // older datagrams were not for this process
-	nextSweep  time.Duration
+	conditions map[gossip.NodeID]wire.Conditions // the conditions of the links, by node; zero values are left out
+
+	links    []*link                    // all links, including those that are being opened or closed
+	standing []int                      // the peers of the core, if the membership keeps a standing link to each peer
+	dial     func(l *link, addr string) // opens and serves a link in the background
+
+	createdAt time.Duration // when this process started; older datagrams were not meant for it
+	nextSweep time.Duration
 }
 
 const (
-	// idleTime is how long a link stays that is not needed. It has to outlast a request and its answer.
+	// idleTime is how long an unused link stays open. It has to outlast a request and its answer.
 	idleTime = 2 * time.Second
-	// maxLinksToOne allows for one in each direction, and for as many that are being closed.
+	// maxLinksToOne bounds the links to one node. It allows one link in each direction, and two that are being closed.
 	maxLinksToOne = 4
 )
 
@@ -47,16 +49,18 @@ func (d *driver) join(peers []wire.Peer) {
 		}
 	}
 	slices.Sort(o.contacts)
+
 	d.setConditions(peers)
 	d.step(gossip.Event{Kind: gossip.Join, IsLate: d.cfg.JoinsLate})
-	if d.journal != nil && !d.cfg.Protocol.StandingLinks() { // else followPeers does it
+	if d.journal != nil && !d.cfg.Protocol.StandingLinks() { // with standing links, followPeers catches up
 		for _, p := range d.keepers() {
 			d.catchUp(p.id)
 		}
 	}
 }
 
-// setConditions sets the conditions on the way to all nodes. A link is made again after a cut, as in addPeer.
+// setConditions replaces the conditions of the links to all nodes, and reports whether they changed. When a cut ends,
+// the link is closed so that a new one is opened, as in addPeer.
 func (d *driver) setConditions(peers []wire.Peer) (changed bool) {
 	o := d.overlay
 	before := o.conditions
@@ -66,47 +70,60 @@ func (d *driver) setConditions(peers []wire.Peer) (changed bool) {
 			o.conditions[gossip.NodeID(p.ID)] = p.Conditions
 		}
 	}
+
 	for id, old := range before {
 		d.shortenDelays(id, old, o.conditions[id])
 	}
 	for _, p := range d.peers {
 		p.set(wire.Peer{ID: p.ID, Conditions: o.conditions[p.id]})
 	}
+
 	for _, l := range slices.Clone(o.links) {
-		if now := o.conditions[l.peer]; now.Separated || before[l.peer].Loss == 1 && now.Loss < 1 {
+		after := o.conditions[l.peer]
+		endsCut := before[l.peer].Loss == 1 && after.Loss < 1
+		if after.Separated || endsCut {
 			d.endLink(l, errors.New("closed by an injected fault"))
 		}
 	}
 	return !maps.Equal(before, o.conditions)
 }
 
-// reach returns a node with a link to it. If the link cannot be opened, the core learns that later.
+// reach returns the peer with an ID, and starts to open a link to it if there is none. If the link cannot be opened,
+// the core learns that later.
 func (d *driver) reach(id gossip.NodeID) *peer {
 	if p := d.peer(id); p != nil {
 		return p
 	}
-	l, addr := newLink(id, nil, nil), d.overlay.directory.addr(id)
+
+	l := newLink(id, nil, nil)
+	addr := d.overlay.directory.addr(id)
 	if d.checkNewLink(id) != nil {
-		addr = ""
+		addr = "" // makes the dial fail
 	}
 	d.addLink(l)
 	d.overlay.dial(l, addr)
 	return d.peer(id)
 }
 
-// dialOnce is overlay.dial. Without an address it fails.
+// dialOnce implements overlay.dial. It makes a single attempt, which fails if addr is empty.
 func (n *Node) dialOnce(l *link, addr string) {
 	if n.ctx.Err() != nil {
 		return
 	}
+
 	n.tasks.Go(func() {
 		opened, err := n.handshake(n.ctx, l.peer, addr)
 		if err != nil {
 			n.do(func(d *driver) { d.endLink(l, err) })
 			return
 		}
-		n.do(func(*driver) { l.conn, l.in, l.compresses = opened.conn, opened.in, opened.compresses })
-		_ = n.runLink(n.ctx, l, nil, func() {}) // it ends with endLink
+
+		n.do(func(*driver) {
+			l.conn = opened.conn
+			l.in = opened.in
+			l.compresses = opened.compresses
+		})
+		_ = n.runLink(n.ctx, l, nil, func() {}) // endLink handles the error
 	})
 }
 
@@ -126,7 +143,7 @@ func (o *overlay) linksTo(id gossip.NodeID) []*link {
 	return slices.DeleteFunc(slices.Clone(o.links), func(l *link) bool { return l.peer != id })
 }
 
-// attachToOverlay is attach for a node with a membership. It takes a link from any node of the network.
+// attachToOverlay implements attach for a node with a membership. It accepts a link from any node of the network.
 func (d *driver) attachToOverlay(l *link, greeting []byte) error {
 	if greeting == nil { // this node has dialed, and may have given up since
 		return l.ended
@@ -149,38 +166,45 @@ func (d *driver) addLink(l *link) {
 	}
 }
 
-// stopSending makes the next packet open a new link.
+// stopSending removes the peer that uses the link, so that the next packet to that node opens a new link.
 func (d *driver) stopSending(l *link) {
 	d.peers = slices.DeleteFunc(d.peers, func(p *peer) bool { return p.link == l })
 }
 
-// endLink is called when a link has ended: with io.EOF on purpose. Else it takes all links to that node with
-// it, so that both ends learn of the failure, and nothing older arrives after it.
+// endLink removes a link that has ended. why is io.EOF if the link was closed on purpose. After any other error, all
+// links to the same node end too, so that both ends learn of the failure and no older packet arrives afterward.
 func (d *driver) endLink(l *link, why error) {
 	if l.isForgotten {
 		return
 	}
+
 	if why == io.EOF {
 		d.removeLink(l)
 		d.step(gossip.Event{Kind: gossip.LinkClosed, Peer: l.peer})
-		if slices.Contains(d.overlay.standing, int(l.peer)) && !d.draining {
-			// The other end did not know yet that it is a peer, and may have missed packets.
+		if d.isStandingPeer(l.peer) && !d.draining {
+			// The other end closed the link because it did not yet know that it is a peer. It may have missed packets.
 			d.reach(l.peer)
 			d.step(gossip.Event{Kind: gossip.LinkDrained, Peer: l.peer})
 		}
 		return
 	}
-	for _, l := range d.overlay.linksTo(l.peer) {
-		d.removeLink(l)
-		l.ended = cmp.Or(l.ended, why)
-		if l.conn != nil {
-			l.abort()
+
+	for _, each := range d.overlay.linksTo(l.peer) {
+		d.removeLink(each)
+		each.ended = cmp.Or(each.ended, why)
+		if each.conn != nil {
+			each.abort()
 		}
 	}
-	if slices.Contains(d.overlay.standing, int(l.peer)) && l.conn != nil && !d.draining {
+	if d.isStandingPeer(l.peer) && l.conn != nil && !d.draining {
 		d.cfg.Log.Warn("link lost", "peer", l.peer, "err", why)
 	}
 	d.step(gossip.Event{Kind: gossip.LinkDown, Peer: l.peer})
+}
+
+// isStandingPeer reports whether the link to a node must stay open even while it is idle.
+func (d *driver) isStandingPeer(id gossip.NodeID) bool {
+	return slices.Contains(d.overlay.standing, int(id))
 }
 
 func (d *driver) removeLink(l *link) {
@@ -191,42 +215,49 @@ func (d *driver) removeLink(l *link) {
 	d.refuseKeeps(l)
 }
 
-// followPeers is called after a step in which the core has changed its peers.
+// followPeers reports the core's new peers to the watchers, and opens standing links to them. It is called after a
+// step in which the core has changed its peers.
 func (d *driver) followPeers() {
-	before, now := d.overlay.standing, gossip.PeerIDs(d.core.Peers())
-	d.report(wire.Event{Event: wire.ViewEvent, Peers: now}, func(q wire.WatchRequest) bool { return q.Views })
+	before := d.overlay.standing
+	after := gossip.PeerIDs(d.core.Peers())
+	d.report(wire.Event{Event: wire.ViewEvent, Peers: after}, func(q wire.WatchRequest) bool { return q.Views })
 	if !d.cfg.Protocol.StandingLinks() {
 		return
 	}
-	d.overlay.standing = now
+
+	d.overlay.standing = after
 	for _, id := range before {
-		if !slices.Contains(now, id) {
+		if !slices.Contains(after, id) {
 			d.reportLink(gossip.NodeID(id), wire.LinkDown)
 		}
 	}
-	for _, id := range now {
+	for _, id := range after {
 		if !slices.Contains(before, id) {
 			d.reportLink(gossip.NodeID(id), wire.LinkUp)
-			d.catchUp(d.reach(gossip.NodeID(id)).id)
+			p := d.reach(gossip.NodeID(id))
+			d.catchUp(p.id)
 		}
 	}
 }
 
-// sweep closes the links that are not needed, and forgets such addresses.
+// sweep closes idle links, and forgets the addresses that are not needed.
 func (d *driver) sweep() {
 	o := d.overlay
 	if d.clock.now < o.nextSweep {
 		return
 	}
 	o.nextSweep = d.clock.now + idleTime/2
+
 	for _, l := range o.links {
-		isBusy := d.clock.now-max(l.heardAt, l.sentAt) < idleTime || !l.out.isEmpty() ||
-			!l.out.priority.isEmpty() || l.unprocessed > 0
-		if !isBusy && l.conn != nil && l.ended == nil && !slices.Contains(o.standing, int(l.peer)) {
+		wasUsedRecently := d.clock.now-max(l.heardAt, l.sentAt) < idleTime
+		hasPackets := !l.out.isEmpty() || !l.out.priority.isEmpty() || l.unprocessed > 0
+		isOpen := l.conn != nil && l.ended == nil
+		if isOpen && !wasUsedRecently && !hasPackets && !d.isStandingPeer(l.peer) {
 			d.stopSending(l)
 			l.closeWhenSent(d.cfg.StopTimeout)
 		}
 	}
+
 	o.directory.sweep(func(id gossip.NodeID) bool {
 		_, isMember := d.core.Member(id)
 		_, isContact := slices.BinarySearch(o.contacts, id)
@@ -234,17 +265,20 @@ func (d *driver) sweep() {
 	})
 }
 
-// keepers returns the peers that may be asked to hold a message. Without standing links they are a few random
-// ones, since each takes a new link.
+// keepers returns the peers that may be asked to hold a message. With a membership that has no standing links, it
+// returns only a few random peers, since each of them needs a new link.
 func (d *driver) keepers() (keepers []*peer) {
 	const few = 3
 	if d.overlay == nil {
 		return d.peers
 	}
+
 	peers := d.core.Peers()
 	for _, i := range rand.Perm(peers.Len()) {
-		if len(keepers) < few && !d.isByzantine(peers.At(i)) || d.cfg.Protocol.StandingLinks() {
-			keepers = append(keepers, d.reach(peers.At(i)))
+		id := peers.At(i)
+		isWanted := len(keepers) < few && !d.isByzantine(id)
+		if isWanted || d.cfg.Protocol.StandingLinks() {
+			keepers = append(keepers, d.reach(id))
 		}
 	}
 	return keepers

@@ -14,18 +14,18 @@ import (
 	linkmodel "gossip/internal/model/link"
 )
 
-// peer is a node that this one sends to.
+// peer is a node that this node sends to.
 type peer struct {
 	wire.Peer
-	id         gossip.NodeID      // Peer.ID as the core takes it
+	id         gossip.NodeID      // Peer.ID, converted to the core's type
 	latency    linkmodel.Sampler  // Peer.Latency, parsed
 	processing linkmodel.Sampler  // Peer.Processing, parsed
 	link       *link              // nil while the link is down
-	stop       context.CancelFunc // ends the dialer; nil if the peer dials
-	since      time.Duration      // when its link came up or went down
+	stop       context.CancelFunc // ends the dialer; nil if this node does not dial the peer
+	since      time.Duration      // when the link last came up or went down
 
-	isVolatile      bool  // its last packet of the shared state said that it cannot write its journal
-	removalRequests int64 // counts the requests of unidentified callers that wait for the peer to die
+	isVolatile      bool  // the peer's last Offer or Delta said that the peer cannot write its journal
+	removalRequests int64 // the number of /REMOVE requests from unidentified callers that wait for the peer to die
 }
 
 // isReachable reports whether packets to the peer can arrive. p may be nil.
@@ -40,7 +40,8 @@ func (l *peerList) At(i int) gossip.NodeID { return (*l)[i].id }
 
 // Weight returns the weight of a peer in millionths.
 func (l *peerList) Weight(i int) uint64 {
-	return uint64(math.Round(cmp.Or((*l)[i].Weight, 1) / wire.MinWeight))
+	weight := cmp.Or((*l)[i].Weight, 1)
+	return uint64(math.Round(weight / wire.MinWeight))
 }
 
 func (l *peerList) Dialed(id gossip.NodeID) (dialed, known bool) {
@@ -52,7 +53,7 @@ func (l *peerList) Dialed(id gossip.NodeID) (dialed, known bool) {
 	return direction == wire.Outbound, direction != ""
 }
 
-// find returns the position of a peer, or where to insert it, and whether there is one.
+// find returns the position of a peer, or the position at which to insert it, and whether the peer is in the list.
 func (l *peerList) find(id gossip.NodeID) (int, bool) {
 	return slices.BinarySearchFunc(*l, id, func(p *peer, id gossip.NodeID) int {
 		return cmp.Compare(p.id, id)
@@ -62,7 +63,7 @@ func (l *peerList) find(id gossip.NodeID) (int, bool) {
 // Up to fewPeers, a linear search is faster than a binary one.
 const fewPeers = 8
 
-// peer returns the peer of the given id, nil if there is none.
+// peer returns the peer with the given ID, or nil if there is none.
 func (d *driver) peer(id gossip.NodeID) *peer {
 	if len(d.peers) <= fewPeers {
 		for _, p := range d.peers {
@@ -78,7 +79,13 @@ func (d *driver) peer(id gossip.NodeID) *peer {
 	return nil
 }
 
-// linksDown returns the ids of the peers without a link, ascending. Those that are separated need none.
+// isCurrentLink reports whether the node sends to the link's peer on this link, and not on another one.
+func (d *driver) isCurrentLink(l *link) bool {
+	p := d.peer(l.peer)
+	return p != nil && p.link == l
+}
+
+// linksDown returns the IDs of the peers without a link, ascending. It leaves out separated peers, which need no link.
 func (d *driver) linksDown() []int {
 	down := []int{}
 	for _, p := range d.peers {
@@ -89,7 +96,7 @@ func (d *driver) linksDown() []int {
 	return down
 }
 
-// isReady reports whether the node has all its links; with a membership, whether it has joined.
+// isReady reports whether the node has all its links or, with a membership, whether it has joined the network.
 func (d *driver) isReady() bool {
 	if d.overlay != nil {
 		return d.core.Joined()
@@ -97,12 +104,13 @@ func (d *driver) isReady() bool {
 	return len(d.linksDown()) == 0
 }
 
-// attach makes l the link to its peer, and sends the greeting. It replaces an older link: the peer would not
-// open a second one if the first still worked.
+// attach makes l the link to its peer, and sends the greeting. The new link replaces an older one, because the peer
+// would not open a second link if the first still worked.
 func (d *driver) attach(l *link, greeting []byte) error {
 	if d.overlay != nil {
 		return d.attachToOverlay(l, greeting)
 	}
+
 	p := d.peer(l.peer)
 	if p == nil {
 		return errNoPeer(l.peer, d.cfg.ID)
@@ -110,14 +118,17 @@ func (d *driver) attach(l *link, greeting []byte) error {
 	if p.Separated {
 		return errSeparated(d.cfg.ID, l.peer)
 	}
+
 	if old := p.link; old != nil {
 		old.closeWhenSent(d.cfg.StopTimeout)
 		d.detach(old)
 	}
-	p.link, p.since = l, d.clock.now
+	p.link = l
+	p.since = d.clock.now
 	if len(greeting) > 0 {
 		d.write(l, greeting)
 	}
+
 	d.step(gossip.Event{Kind: gossip.LinkUp, Peer: p.id, AreEmpty: l.beganEmpty})
 	if l.beganEmpty && !d.isEmpty() { // a message came during the handshake, and was not sent to this peer
 		d.step(gossip.Event{Kind: gossip.LinkDrained, Peer: p.id})
@@ -145,14 +156,15 @@ func errSeparated(node int, peer gossip.NodeID) error {
 	return fmt.Errorf("node %d is separated from node %d by an active fault", node, peer)
 }
 
-// catchUp fetches what the journal may lack. Protocols that guarantee delivery ask anyway.
+// catchUp makes a durable node fetch from a peer the messages that its journal may lack. A protocol that guarantees
+// delivery fetches them anyway.
 func (d *driver) catchUp(from gossip.NodeID) {
 	if d.journal != nil && !d.protocol.Reliable {
 		d.step(gossip.Event{Kind: gossip.CatchUp, Peer: from})
 	}
 }
 
-// detach takes a link from its peer, unless another one has replaced it.
+// detach removes a link from its peer, unless another link has already replaced it.
 func (d *driver) detach(l *link) {
 	if d.overlay != nil {
 		d.endLink(l, l.ended)
@@ -162,9 +174,13 @@ func (d *driver) detach(l *link) {
 	if p == nil || p.link != l {
 		return
 	}
-	p.link, p.since, l.isForgotten = nil, d.clock.now, true
+
+	p.link = nil
+	p.since = d.clock.now
+	l.isForgotten = true
 	d.stopUpload(l)
 	d.refuseKeeps(l)
+
 	d.step(gossip.Event{Kind: gossip.LinkDown, Peer: p.id})
 	if l.ended != io.EOF {
 		d.cfg.Log.Warn("link lost", "peer", p.id, "err", l.ended)
@@ -172,31 +188,38 @@ func (d *driver) detach(l *link) {
 	d.reportLink(p.id, wire.LinkDown)
 }
 
-// addPeer adds or changes a peer. Like dropPeer and setPeers, it reports whether that changed anything. A
-// link that is cut stays up, with a loss of 1. It is made again after the cut, so that both ends reconcile.
+// addPeer adds or changes a peer. Like dropPeer and setPeers, it reports whether anything changed.
+//
+// A link that a fault cuts stays up, with a loss of 1. When the cut ends, the link is closed and opened again, so that
+// both ends reconcile.
 func (n *Node) addPeer(d *driver, added wire.Peer) bool {
 	id := gossip.NodeID(added.ID)
 	i, known := d.peers.find(id)
 	if known {
-		have := d.peers[i]
-		d.shortenDelays(id, have.Conditions, added.Conditions)
-		beginsCut, endsCut := have.Loss < 1 && added.Loss == 1, have.Loss == 1 && added.Loss < 1
-		needsNewLink := added.Addr != have.Addr || added.Separated != have.Separated || endsCut
-		if beginsCut || endsCut || added.Separated != have.Separated {
+		existing := d.peers[i]
+		d.shortenDelays(id, existing.Conditions, added.Conditions)
+
+		beginsCut := existing.Loss < 1 && added.Loss == 1
+		endsCut := existing.Loss == 1 && added.Loss < 1
+		changesSeparation := added.Separated != existing.Separated
+		if beginsCut || endsCut || changesSeparation {
 			d.cfg.Log.Warn("a fault changes the link", "peer", id,
 				"cut", added.Loss == 1, "separated", added.Separated)
-			if have.link != nil {
-				d.stopUpload(have.link)
-				have.link.out.loseHeld()
+			if existing.link != nil {
+				d.stopUpload(existing.link)
+				existing.link.out.loseHeld()
 			}
 		}
+
+		needsNewLink := added.Addr != existing.Addr || changesSeparation || endsCut
 		if !needsNewLink {
-			changed := added != have.Peer
-			have.set(added)
+			changed := added != existing.Peer
+			existing.set(added)
 			return changed
 		}
 		n.dropPeer(d, id)
 	}
+
 	p := &peer{id: id, since: d.clock.now}
 	p.set(added)
 	d.peers = slices.Insert(d.peers, i, p)
@@ -206,9 +229,11 @@ func (n *Node) addPeer(d *driver, added wire.Peer) bool {
 	return true
 }
 
-// set changes the weight and the conditions of a peer. For the packets that are held already, see shortenDelays.
+// set changes the weight and the conditions of a peer. It does not affect packets that are already held; see
+// shortenDelays.
 func (p *peer) set(to wire.Peer) {
-	if p.Peer = to; to.Latency != "" {
+	p.Peer = to
+	if to.Latency != "" {
 		latency, _ := linkmodel.ParseLatency(to.Latency) // checkPeers accepted it
 		p.latency = latency.Sampler()
 	}
@@ -218,14 +243,14 @@ func (p *peer) set(to wire.Peer) {
 	}
 }
 
-// expectLink tells the core that the link to a peer is down, and dials the peer if its id is higher and it is
-// not separated.
+// expectLink tells the core that the link to a peer is down. It starts to dial the peer if the peer has the higher ID
+// and is not separated.
 func (n *Node) expectLink(d *driver, p *peer) {
 	d.step(gossip.Event{Kind: gossip.LinkDown, Peer: p.id})
 	if int(p.id) > d.cfg.ID && !p.Separated {
 		ctx, cancel := context.WithCancel(n.ctx)
 		p.stop = cancel
-		addr := p.Addr // the goroutine has no lock to read it
+		addr := p.Addr // copied here, because the goroutine does not hold the lock
 		n.tasks.Go(func() { n.dial(ctx, p.id, addr) })
 	}
 }
@@ -235,12 +260,13 @@ func (n *Node) dropPeer(d *driver, id gossip.NodeID) bool {
 	if !known {
 		return false
 	}
+
 	p := d.peers[i]
 	if p.stop != nil {
 		p.stop()
 	}
 	if l := p.link; l != nil {
-		l.closeWhenSent(d.cfg.StopTimeout) // what waits is still sent
+		l.closeWhenSent(d.cfg.StopTimeout) // the waiting packets are still sent
 		d.detach(l)
 	}
 	d.peers = slices.Delete(d.peers, i, i+1)
@@ -250,12 +276,18 @@ func (n *Node) dropPeer(d *driver, id gossip.NodeID) bool {
 func (n *Node) setPeers(d *driver, peers map[gossip.NodeID]wire.Peer) bool {
 	changed := false
 	for _, p := range slices.Clone(d.peers) {
-		if _, stays := peers[p.id]; !stays {
-			changed = n.dropPeer(d, p.id) || changed
+		if _, stays := peers[p.id]; stays {
+			continue
+		}
+		if isDropped := n.dropPeer(d, p.id); isDropped {
+			changed = true
 		}
 	}
+
 	for _, p := range peers {
-		changed = n.addPeer(d, p) || changed
+		if isChanged := n.addPeer(d, p); isChanged {
+			changed = true
+		}
 	}
 	return changed
 }

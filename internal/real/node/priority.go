@@ -9,10 +9,10 @@ import (
 )
 
 // The lines that concern urgent messages wait in a second outbox, outbox.priority. Each outbox has its own
-// size limit, so an overflow of one class drops no lines of the other. The writer of the link switches between the
-// two at the ends of lines, by the rule of the uplink.
+// size limit, so an overflow of one class drops no lines of the other. The link's writer switches between the two
+// outboxes only at the end of a line. uplink.Share decides when ordinary lines get a turn although urgent lines wait.
 
-// turns says from which of its two outboxes a link writes.
+// turns records which of its two outboxes a link writes from.
 type turns struct {
 	isUrgent bool // the last chunk was from outbox.priority
 	share    uplink.Share
@@ -26,7 +26,7 @@ func (o *outbox) ofClass(isUrgent bool) *outbox {
 	return o
 }
 
-// droppingOf returns the flag that says whether the link drops a class of lines, because their outbox was full.
+// droppingOf returns a pointer to the flag that is set while the link drops the lines of a class after an overflow.
 func (l *link) droppingOf(isUrgent bool) *bool {
 	if isUrgent {
 		return &l.droppingUrgent
@@ -34,10 +34,10 @@ func (l *link) droppingOf(isUrgent bool) *bool {
 	return &l.dropping
 }
 
-// totalBacklog is backlog for both classes.
+// totalBacklog returns the backlog of both classes together.
 func (o *outbox) totalBacklog() int { return o.backlog() + o.priority.backlog() }
 
-// totalWritten returns the bytes of both classes that were ever written.
+// totalWritten returns the number of bytes of both classes that have been written so far.
 func (o *outbox) totalWritten() int64 { return o.written + o.priority.written }
 
 // isEmpty reports whether no line of this class waits or is held.
@@ -48,8 +48,8 @@ func (o *outbox) holdsAny(now time.Duration) bool {
 	return max(o.lastArrival, o.priority.lastArrival) > now
 }
 
-// arrival returns when a line may be written whose latency ends at the given time. It does not pass a line of
-// the other class that is on its way: only packets that wait can be overtaken.
+// arrival records and returns the time at which a line may be written. at is the end of the line's latency. The result
+// is later if a line of the other class is still in transit, because only queued packets can be overtaken.
 func (o *outbox) arrival(isUrgent bool, at time.Duration) time.Duration {
 	own := o.ofClass(isUrgent)
 	at = max(at, o.ofClass(!isUrgent).lastArrival)
@@ -57,52 +57,74 @@ func (o *outbox) arrival(isUrgent bool, at time.Duration) time.Duration {
 	return at
 }
 
-// nextByPriority is next for both classes.
+// nextByPriority is like next, but chooses the chunk from either outbox. Urgent lines go first, except for the share
+// that ordinary lines get.
 func (o *outbox) nextByPriority(written int) []byte {
 	t := &o.turns
 	o.ofClass(t.isUrgent).next(written)
-	urgent, ordinary := o.priority.next(0), o.next(0)
+	urgent := o.priority.next(0)
+	ordinary := o.next(0)
+
 	t.isUrgent = false
-	switch {
-	case len(urgent) == 0:
+	if len(urgent) == 0 {
 		t.share = uplink.Share{}
 		return ordinary
-	case len(ordinary) == 0:
-	case o.isInLine() || o.totalWritten() == 0: // the first line may be the reply to /OPEN
-		return ordinary[:lineLength(ordinary)]
-	case !o.priority.isInLine() && !o.closed: // the last ordinary line of a closed link ends it
-		if size := o.takeShare(); size > 0 {
-			return ordinary[:min(size, len(ordinary))]
+	}
+	if len(ordinary) > 0 {
+		if size := o.takeOrdinaryTurn(ordinary); size > 0 {
+			return ordinary[:size]
 		}
 	}
+
+	t.isUrgent = true
 	if end := bytes.LastIndexByte(urgent, '\n'); end >= 0 {
 		urgent = urgent[:end+1]
 	}
-	if t.isUrgent = true; len(ordinary) > 0 {
+	if len(ordinary) > 0 {
 		t.share.Overtake(bytes.Count(urgent, []byte("\n")), len(urgent))
 	}
 	return urgent
 }
 
-// takeShare returns the bytes of the ordinary lines that are due although urgent ones wait.
+// takeOrdinaryTurn returns how many bytes of the ordinary chunk to write although urgent lines wait. It returns 0 if
+// the urgent lines go first.
+func (o *outbox) takeOrdinaryTurn(ordinary []byte) int {
+	switch {
+	case o.isMidLine():
+		return lineLength(ordinary)
+	case o.totalWritten() == 0: // the first line may be the reply to /OPEN
+		return lineLength(ordinary)
+	case o.priority.isMidLine():
+		return 0
+	case o.closed: // the last ordinary line ends the link, so all urgent lines must precede it
+		return 0
+	}
+	size := o.takeShare()
+	return min(size, len(ordinary))
+}
+
+// takeShare returns the size of the ordinary lines that are due although urgent lines wait, and counts them as served.
 func (o *outbox) takeShare() (size int) {
-	rest, share := o.sending[o.sent:], &o.turns.share
-	for length := lineLength(rest); size < maxWrite && length > 0 && share.IsDue(length); {
+	share := &o.turns.share
+	rest := o.sending[o.sent:]
+	length := lineLength(rest)
+	for size < maxWrite && length > 0 && share.IsDue(length) {
 		size += length
-		next := lineLength(rest[size:])
-		share.Serve(length, next)
-		length = next
+		nextLength := lineLength(rest[size:])
+		share.Serve(length, nextLength)
+		length = nextLength
 	}
 	return size
 }
 
-// batchTurns says in which order a link compresses the batches of its two outboxes.
+// batchTurns decides in which order a link compresses the batches of its two outboxes.
 type batchTurns struct {
-	added uint64 // counts the batches
+	added uint64 // the number of batches created so far
 	share uplink.Share
 }
 
-// nextBatch chooses the batch to compress, by the rule of the uplink. It returns nil if none waits.
+// nextBatch chooses the next batch to compress. Urgent batches go first, except for the share that ordinary batches
+// get. It returns nil if no batch waits.
 func (o *outbox) nextBatch() *batch {
 	share := &o.batchTurns.share
 	switch {
@@ -114,12 +136,14 @@ func (o *outbox) nextBatch() *batch {
 		*share = uplink.Share{}
 		return o.batches[0]
 	}
+
 	urgent, ordinary := o.priority.batches[0], o.batches[0]
 	mustFollow := ordinary.priority == gossip.AfterUrgent && urgent.number < ordinary.number
 	if mustFollow || !share.IsDue(len(ordinary.lines)) {
 		share.Overtake(1, len(urgent.lines))
 		return urgent
 	}
+
 	nextSize := 0
 	if len(o.batches) > 1 {
 		nextSize = len(o.batches[1].lines)
@@ -128,8 +152,8 @@ func (o *outbox) nextBatch() *batch {
 	return ordinary
 }
 
-// isInLine reports whether a line has been written in part.
-func (o *outbox) isInLine() bool { return o.sent > 0 && o.sending[o.sent-1] != '\n' }
+// isMidLine reports whether a line has been written only in part.
+func (o *outbox) isMidLine() bool { return o.sent > 0 && o.sending[o.sent-1] != '\n' }
 
 // lineLength returns the length of the first line with its newline, or of all bytes if there is none.
 func lineLength(b []byte) int {

@@ -12,14 +12,15 @@ import (
 	"gossip/internal/model/uplink"
 )
 
-// processing holds the packets that have arrived, for the delay in wire.Conditions.Processing. Node.mu guards it.
+// processing holds received packets for the delay given by wire.Conditions.Processing. Node.mu guards it.
 type processing struct {
-	waiting []arrivedLine // ascending by time, and in the order of arrival at equal times
-	bytes   int           // of all lines
-	alarm   *time.Timer   // calls finishProcessing when the first one is due
+	waiting []arrivedLine // ascending by due time; lines with equal times are in the order of arrival
+	bytes   int           // the memory that the waiting lines use, in bytes
+	alarm   *time.Timer   // calls finishProcessing when the first line is due
 }
 
-// arrivedLine is a packet that waits. It is kept as its line, because a parsed packet refers to the store.
+// arrivedLine is a packet that waits for its processing delay. It is kept as an unparsed line, because a parsed packet
+// refers to the store.
 type arrivedLine struct {
 	dueAt   time.Duration
 	link    *link
@@ -33,50 +34,60 @@ func (d *driver) delaysProcessing(l *link) bool {
 	return p == nil || p.Processing != "" || l.unprocessed > 0
 }
 
-// startProcessing holds a packet back for its delay, and behind the earlier packets of its link. It reports
-// false if the core can have it now.
+// startProcessing holds a packet back until its delay is over and the earlier packets of its link are processed. It
+// reports false if the packet need not wait, in which case the caller must pass it to the core.
 func (d *driver) startProcessing(l *link, line []byte, packet gossip.Packet) bool {
 	kind := packet.Kind
 	dueAt := max(d.clock.now, l.processedAt)
 	remote := d.peerOrPlaceholder(l.peer)
 	if remote.Processing != "" && !d.draining && uplink.IsProcessed(kind) {
-		dueAt = max(dueAt, d.clock.now+time.Duration(remote.processing.Draw(rand.Uint64())))
+		delay := time.Duration(remote.processing.Draw(rand.Uint64()))
+		dueAt = max(dueAt, d.clock.now+delay)
 	} else if l.unprocessed == 0 {
 		return false
 	}
+
 	if d.core.Previews(kind) && d.core.Check(l.peer, packet) == nil {
 		d.packet = packet
 		d.step(gossip.Event{Kind: gossip.Preview, Peer: l.peer, Packet: &d.packet})
 		d.packet = gossip.Packet{}
 	}
-	p := &d.processing
-	at, _ := slices.BinarySearchFunc(p.waiting, dueAt, func(a arrivedLine, dueAt time.Duration) int {
-		if a.dueAt <= dueAt {
-			return -1
-		}
-		return 1
-	})
-	p.waiting = slices.Insert(p.waiting, at, arrivedLine{dueAt, l, bytes.Clone(line), kind.Payload()})
-	p.bytes, l.unprocessed, l.processedAt = p.bytes+len(line)+arrivedLineBytes, l.unprocessed+1, dueAt
+
+	d.processing.insert(arrivedLine{dueAt: dueAt, link: l, line: bytes.Clone(line), isRelay: kind.Payload()})
+	l.unprocessed++
+	l.processedAt = dueAt
 	d.finishProcessing()
 	return true
 }
 
-// arrivedLineBytes is the memory of an arrivedLine without its line.
+// insert adds a line behind all waiting lines that are due at the same time or earlier.
+func (p *processing) insert(a arrivedLine) {
+	at, _ := slices.BinarySearchFunc(p.waiting, a.dueAt, func(other arrivedLine, dueAt time.Duration) int {
+		if other.dueAt <= dueAt {
+			return -1
+		}
+		return 1
+	})
+	p.waiting = slices.Insert(p.waiting, at, a)
+	p.bytes += len(a.line) + arrivedLineBytes
+}
+
+// arrivedLineBytes is the memory that an arrivedLine uses in addition to its line.
 const arrivedLineBytes = 64
 
 func (d *driver) finishProcessing() { d.processUntil(d.clock.now) }
 
-// processAll ends all delays. A node that stops must have the messages to hand them on.
+// processAll ends all delays. A stopping node must process the waiting messages in order to hand them on.
 func (d *driver) processAll() { d.processUntil(math.MaxInt64) }
 
-// processRestOf ends the delays on a link that the peer closes on purpose, if packets other than messages
-// would be dropped with the link.
+// processRestOf ends the delays on a link that the peer closes on purpose. It does so only if a packet other than a
+// relay is waiting, because such a packet would be dropped with the link.
 func (d *driver) processRestOf(l *link) {
 	p := &d.processing
 	if !slices.ContainsFunc(p.waiting, func(a arrivedLine) bool { return a.link == l && !a.isRelay }) {
 		return
 	}
+
 	for i := range p.waiting {
 		if p.waiting[i].link == l {
 			p.waiting[i].dueAt = 0
@@ -91,15 +102,19 @@ func (p *processing) sort() {
 	slices.SortStableFunc(p.waiting, func(a, b arrivedLine) int { return cmp.Compare(a.dueAt, b.dueAt) })
 }
 
-// processUntil passes the packets that are due to the core, and more if they take too much memory.
+// processUntil passes the packets that are due by end to the core. While the waiting packets use too much memory, it
+// passes later packets too.
 func (d *driver) processUntil(end time.Duration) {
 	p := &d.processing
 	for len(p.waiting) > 0 && (p.waiting[0].dueAt <= end || p.bytes > 4*d.cfg.OutboxLimit) {
 		a := p.waiting[0]
-		p.waiting[0], p.waiting = arrivedLine{}, p.waiting[1:]
-		p.bytes, a.link.unprocessed = p.bytes-len(a.line)-arrivedLineBytes, a.link.unprocessed-1
+		p.waiting[0] = arrivedLine{}
+		p.waiting = p.waiting[1:]
+		p.bytes -= len(a.line) + arrivedLineBytes
+		a.link.unprocessed--
 		d.process(a)
 	}
+
 	if len(p.waiting) > 0 {
 		p.alarm.Reset(p.waiting[0].dueAt - d.clock.now)
 	}
@@ -111,6 +126,7 @@ func (d *driver) process(a arrivedLine) {
 	if a.link.isForgotten && !a.isRelay {
 		return
 	}
+
 	packet, err := d.parser.Line(a.line)
 	if err == nil {
 		err = d.receivePacket(a.link.peer, packet)

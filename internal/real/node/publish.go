@@ -19,7 +19,8 @@ func withoutTopic(parse func([]byte) (relays uint8, text string, err error)) par
 	}
 }
 
-// publish accepts a text from a client, who waits while the node is overloaded. Node.acknowledge answers later.
+// publish accepts a text from a client, and blocks while the node is overloaded. Node.acknowledge sends the reply
+// later.
 func (n *Node) publish(c *connection, parse parseText, payload []byte, out *bufio.Writer) error {
 	post, err := parse(payload)
 	if err == nil {
@@ -31,7 +32,7 @@ func (n *Node) publish(c *connection, parse parseText, payload []byte, out *bufi
 
 	var m *gossip.Message
 	accept := func(d *driver) { m, err = d.publish(post) }
-	if !n.doIfRoom(post.IsUrgent, accept) {
+	if hasRoom := n.doIfRoom(post.IsUrgent, accept); !hasRoom {
 		n.acknowledge(c, out) // replies to earlier requests need not wait
 		_ = out.Flush()
 		n.doWhenRoom(post.IsUrgent, accept)
@@ -54,21 +55,30 @@ func (d *driver) publish(post wire.PostRequest) (*gossip.Message, error) {
 	case d.diskErr != nil:
 		return nil, errDisk(d.cfg.ID, d.diskErr)
 	}
+
 	m, err := d.step(gossip.Event{
-		Kind: gossip.Publish, Text: post.Text, Topic: post.Topic, Relays: uint8(post.Relays),
+		Kind:     gossip.Publish,
+		Text:     post.Text,
+		Topic:    post.Topic,
+		Relays:   uint8(post.Relays),
 		IsUrgent: post.IsUrgent,
 	})
+	if err == gossip.ErrFull {
+		return nil, d.errStoreFull()
+	}
 	if err == nil {
 		d.paceOf(post.IsUrgent).charge(len(post.Text))
 	}
-	if err != gossip.ErrFull {
-		return m, err
-	}
+	return m, err
+}
+
+// errStoreFull returns the error for a message that does not fit into the store.
+func (d *driver) errStoreFull() error {
 	why := "is full"
 	if !d.core.Store().Full() {
 		why = "has no room for a text of this size"
 	}
-	return nil, fmt.Errorf("node %d %s: its messages use %d bytes, and the limit is %d; "+
+	return fmt.Errorf("node %d %s: its messages use %d bytes, and the limit is %d; "+
 		"start a network with a larger --store-limit or a short --retain",
 		d.cfg.ID, why, d.core.Store().Bytes(), d.cfg.StoreLimit)
 }

@@ -12,9 +12,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// rawConn is a TCP connection that reads and writes without telling Go's scheduler. The scheduler would wake
-// a thread of its own for each system call, in case the call blocks. That took longer than all other work on
-// a message. These calls never block.
+// rawConn is a TCP connection whose reads and writes bypass Go's scheduler. For an ordinary system call, the
+// scheduler wakes another thread in case the call blocks, which takes longer than all other work on a message. The
+// reads and writes of this socket never block.
 type rawConn struct {
 	*net.TCPConn
 	conn       syscall.RawConn
@@ -30,7 +30,8 @@ func newRawConn(conn net.Conn) net.Conn {
 	return conn
 }
 
-// notifyBeforeWait has notify called when a Read first finds no input, or at once if conn cannot tell that.
+// notifyBeforeWait arranges for notify to be called when a Read first finds no input. If conn is not a rawConn, it
+// calls notify at once.
 func notifyBeforeWait(conn net.Conn, notify func()) {
 	if raw, ok := conn.(*rawConn); ok {
 		raw.beforeWait = notify
@@ -41,7 +42,7 @@ func notifyBeforeWait(conn net.Conn, notify func()) {
 
 // Read implements io.Reader.
 func (c *rawConn) Read(b []byte) (n int, err error) {
-	closed := c.conn.Read(func(fd uintptr) bool {
+	waitErr := c.conn.Read(func(fd uintptr) bool {
 		n, err = rawCall(syscall.SYS_READ, fd, b)
 		if err == syscall.EAGAIN && c.beforeWait != nil {
 			c.beforeWait()
@@ -49,9 +50,10 @@ func (c *rawConn) Read(b []byte) (n int, err error) {
 		}
 		return err != syscall.EAGAIN
 	})
-	if closed != nil {
-		return 0, closed
+	if waitErr != nil {
+		return 0, waitErr
 	}
+
 	if n == 0 && err == nil && len(b) > 0 {
 		err = io.EOF
 	}
@@ -60,7 +62,7 @@ func (c *rawConn) Read(b []byte) (n int, err error) {
 
 // Write implements io.Writer.
 func (c *rawConn) Write(b []byte) (written int, err error) {
-	closed := c.conn.Write(func(fd uintptr) bool {
+	waitErr := c.conn.Write(func(fd uintptr) bool {
 		for written < len(b) && err == nil {
 			var n int
 			n, err = rawCall(syscall.SYS_WRITE, fd, b[written:])
@@ -68,52 +70,62 @@ func (c *rawConn) Write(b []byte) (written int, err error) {
 		}
 		if err == syscall.EAGAIN {
 			err = nil
-			return false
+			return false // wait until the socket is writable, and try again
 		}
 		return true
 	})
-	if closed != nil {
-		err = closed
+	if waitErr != nil {
+		err = waitErr
 	}
 	return written, err
 }
 
-// rawDatagrams is the same for a UDP socket of IPv4. An idle node does little else than use it.
+// rawDatagrams is an IPv4 UDP socket that bypasses Go's scheduler, like rawConn. Most of an idle node's work is
+// sending and receiving datagrams.
 type rawDatagrams struct {
 	net.PacketConn
-	raw rawConn // only to read
+	raw rawConn // provides Read and the file descriptor; its TCPConn is nil
 }
 
 func newRawDatagrams(conn net.PacketConn) net.PacketConn {
-	if udp, ok := conn.(*net.UDPConn); ok && udp.LocalAddr().(*net.UDPAddr).IP.To4() != nil {
-		if raw, err := udp.SyscallConn(); err == nil {
-			return &rawDatagrams{conn, rawConn{conn: raw}}
-		}
+	udp, isUDP := conn.(*net.UDPConn)
+	if !isUDP || udp.LocalAddr().(*net.UDPAddr).IP.To4() == nil {
+		return conn
 	}
-	return conn
+	raw, err := udp.SyscallConn()
+	if err != nil {
+		return conn
+	}
+	return &rawDatagrams{PacketConn: conn, raw: rawConn{conn: raw}}
 }
 
-// ReadFrom implements net.PacketConn, without the sender's address: anybody can forge that.
+// ReadFrom implements net.PacketConn, but does not return the sender's address, which anybody can forge.
 func (c *rawDatagrams) ReadFrom(b []byte) (int, net.Addr, error) {
 	n, err := c.raw.Read(b)
 	return n, nil, err
 }
 
-// WriteTo implements net.PacketConn. It does not wait for room, and does not say if the datagram is lost.
+// WriteTo implements net.PacketConn. It does not wait for room in the socket's buffer, and does not report a datagram
+// that could not be sent.
 func (c *rawDatagrams) WriteTo(b []byte, addr net.Addr) (int, error) {
 	udp := addr.(*net.UDPAddr)
-	to := syscall.RawSockaddrInet4{Family: syscall.AF_INET,
-		Port: binary.NativeEndian.Uint16([]byte{byte(udp.Port >> 8), byte(udp.Port)})}
-	if copy(to.Addr[:], udp.IP.To4()) == 0 {
+	bigEndianPort := []byte{byte(udp.Port >> 8), byte(udp.Port)}
+	to := syscall.RawSockaddrInet4{Family: syscall.AF_INET, Port: binary.NativeEndian.Uint16(bigEndianPort)}
+	ip := udp.IP.To4()
+	if ip == nil {
 		return 0, syscall.EAFNOSUPPORT
 	}
+
+	copy(to.Addr[:], ip)
+
 	return len(b), c.raw.conn.Control(func(fd uintptr) {
 		_, _, _ = syscall.RawSyscall6(unix.SYS_SENDTO, fd, uintptr(unsafe.Pointer(unsafe.SliceData(b))),
 			uintptr(len(b)), 0, uintptr(unsafe.Pointer(&to)), unsafe.Sizeof(to))
 	})
 }
 
-// rawCall reads into b, or writes b. The error is a syscall.Errno.
+// rawCall makes the system call with the given number, SYS_READ or SYS_WRITE, on the buffer b. It retries after EINTR.
+// The error is a syscall.Errno.
 func rawCall(number, fd uintptr, b []byte) (int, error) {
 	for {
 		n, _, errno := syscall.RawSyscall(number, fd,

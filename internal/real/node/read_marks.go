@@ -6,31 +6,42 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// readMarks say which messages clients have read. A copy stays as it is when the original changes.
+// readMarks record which messages clients have read. A copy of readMarks is a snapshot, because mark replaces the map
+// instead of changing it.
 type readMarks struct {
-	all     int            // all messages before this position in the store
-	byTopic map[string]int // and those of a topic before a later position
+	all     int            // the store position before which all messages are read
+	byTopic map[string]int // the later positions before which the messages of individual topics are read
 }
 
 func (r readMarks) isUnread(position int, m *gossip.Message) bool {
 	return position >= r.all && position >= r.byTopic[m.Topic]
 }
 
-// mark marks the stored messages of a topic as read, or with "" all messages.
+// mark marks the stored messages of a topic as read. If topic is "", it marks all messages.
 func (r *readMarks) mark(store *gossip.Store, topic string) {
 	if topic == "" {
 		*r = readMarks{all: store.End()}
 		return
 	}
+
+	// A topic gets a mark only if it has an unread message, so there are no more marks than stored topics.
+	if !r.hasUnread(store, topic) {
+		return
+	}
+	marks := map[string]int{}
+	maps.Copy(marks, r.byTopic)
+	maps.DeleteFunc(marks, func(_ string, position int) bool { return position <= store.Start() })
+	marks[topic] = store.End()
+	r.byTopic = marks
+}
+
+func (r readMarks) hasUnread(store *gossip.Store, topic string) bool {
 	for _, record := range store.From(max(r.all, r.byTopic[topic])) {
-		if record.Message.Topic == topic { // so there are no more marks than stored topics
-			marks := map[string]int{}
-			maps.Copy(marks, r.byTopic)
-			maps.DeleteFunc(marks, func(_ string, position int) bool { return position <= store.Start() })
-			marks[topic], r.byTopic = store.End(), marks
-			return
+		if record.Message.Topic == topic {
+			return true
 		}
 	}
+	return false
 }
 
 func (r readMarks) countUnread(store *gossip.Store) (unread int) {

@@ -10,10 +10,11 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// receive handles a line from a link. The peer gets an error for a bad one. Its own errors are only logged.
+// receive handles a line from a link. It answers an invalid line with an error. An error line from the peer is logged,
+// and gets no answer.
 func (d *driver) receive(l *link, line []byte) {
 	if l.isForgotten {
-		return // the link was replaced, or its peer removed: the next link makes up for it
+		return // the link was replaced or its peer removed; a new link recovers the lost packets
 	}
 	l.heardAt = d.clock.now
 	if err := d.handleLine(l, line); err != nil {
@@ -27,7 +28,8 @@ func (d *driver) refuseLine(l *link, err error) {
 }
 
 func (d *driver) handleLine(l *link, line []byte) error {
-	switch payload, isKeep := bytes.CutPrefix(line, []byte(wire.VerbKeep+":")); {
+	payload, isKeep := bytes.CutPrefix(line, []byte(wire.VerbKeep+":"))
+	switch {
 	case isKeep && utf8.Valid(payload):
 		return d.keep(l, payload)
 	case d.overlay != nil && bytes.HasPrefix(line, []byte(wire.VerbAt+":")):
@@ -43,9 +45,10 @@ func (d *driver) handleLine(l *link, line []byte) error {
 		l.ended = io.EOF
 	case string(line) == backlogLine:
 		d.noteBacklog(l)
-	case string(line) == uploadingLine:
+	case string(line) == uploadingLine: // its only purpose is to update heardAt
 	case len(line) > 0 && line[0] == '{':
-		d.cfg.Log.Warn("a peer complains", "peer", l.peer, "line", string(line[:min(len(line), 200)]))
+		excerpt := line[:min(len(line), 200)]
+		d.cfg.Log.Warn("a peer complains", "peer", l.peer, "line", string(excerpt))
 		d.noteOldPeer(l, line)
 	default:
 		return d.handlePacketLine(l, line)
@@ -56,10 +59,16 @@ func (d *driver) handleLine(l *link, line []byte) error {
 // handlePacketLine handles a line that has a packet for the core.
 func (d *driver) handlePacketLine(l *link, line []byte) error {
 	err := d.parser.Read(line, &d.packet)
-	if err == nil && !(d.delaysProcessing(l) && d.startProcessing(l, line, d.packet)) {
-		err = d.handlePacket(l.peer)
+	if err == nil {
+		isHeld := false
+		if d.delaysProcessing(l) {
+			isHeld = d.startProcessing(l, line, d.packet)
+		}
+		if !isHeld {
+			err = d.handlePacket(l.peer)
+		}
 	}
-	d.packet.Control = nil // it can be large
+	d.packet.Control = nil // frees the control data, which can be large
 	return err
 }
 
@@ -71,12 +80,13 @@ func (d *driver) receivePacket(from gossip.NodeID, packet gossip.Packet) error {
 	return err
 }
 
-// handlePacket is receivePacket for d.packet. Keeping the packet in the driver saves an allocation.
+// handlePacket checks d.packet and passes it to the core. Keeping the packet in the driver saves an allocation.
 func (d *driver) handlePacket(from gossip.NodeID) error {
 	packet := &d.packet
 	if err := d.core.CheckAt(from, packet); err != nil {
 		return err
 	}
+
 	d.countReceived(packet)
 	ev := gossip.Event{Kind: gossip.Receive, Peer: from, Packet: packet}
 	if packet.Kind == gossip.Offer || packet.Kind == gossip.Delta {
@@ -89,7 +99,7 @@ func (d *driver) handlePacket(from gossip.NodeID) error {
 }
 
 // parseOneShotRelay parses a relay that did not come over a link. Its sender is the last node of its path,
-// which must be a peer. In a signed network it must be authentic.
+// which must be a peer. In a signed network, the message must have a valid signature.
 func (d *driver) parseOneShotRelay(payload []byte) (gossip.Packet, error) {
 	packet, err := d.parser.Relay(payload)
 	if err != nil {

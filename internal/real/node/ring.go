@@ -17,7 +17,8 @@ func errNoTokens() error {
 		catalog.MembershipsWithTokens()[0])
 }
 
-// ringMembers returns the nodes whose tokens this one knows. The caller sorts the tokens without the lock.
+// ringMembers returns the nodes whose tokens this node knows. It leaves sorting the tokens to the caller, so that the
+// lock is not held for that.
 func (n *Node) ringMembers() (members []ring.Member, err error) {
 	n.do(func(d *driver) {
 		if d.core.KeepsTokens() {
@@ -38,7 +39,9 @@ func handleLocate(_ context.Context, n *Node, payload []byte, out *bufio.Writer)
 	if err != nil {
 		return err
 	}
-	r, result := ring.New(members), wire.LocateReply{Node: n.cfg.ID}
+
+	r := ring.New(members)
+	result := wire.LocateReply{Node: n.cfg.ID}
 	for _, key := range query.Keys {
 		result.Placements = append(result.Placements, wire.NewPlacement(r, key, query.Replicas))
 	}
@@ -57,7 +60,9 @@ func evictMember(_ context.Context, n *Node, query wire.EvictRequest) (_ any, er
 	case query.ID == n.cfg.ID:
 		return nil, errors.New("a node cannot evict itself; " + wire.VerbStop + " makes it leave")
 	}
-	id, result := gossip.NodeID(query.ID), wire.ChangeReply{Node: n.cfg.ID}
+
+	id := gossip.NodeID(query.ID)
+	result := wire.ChangeReply{Node: n.cfg.ID}
 	n.do(func(d *driver) {
 		switch {
 		case !d.core.KeepsTokens():

@@ -17,15 +17,18 @@ func handleSample(ctx context.Context, n *Node, payload []byte, out *bufio.Write
 	if err != nil {
 		return invalid(err)
 	}
+
 	result := wire.SampleReply{Node: n.cfg.ID, Peers: []wire.SampledPeer{}, Tags: query.Filter}
 	if len(query.Filter) > 0 {
 		result.Incomplete = n.fetchState(ctx)
 	}
+
 	n.do(func(d *driver) {
 		candidates := d.candidates(query.Filter)
 		if len(candidates) == 0 {
 			return
 		}
+
 		sampler := d.samplers.For(strings.Join(query.Filter, " "))
 		for _, m := range sampler.Sample(candidates, query.Count, query.Order, d.core.Rand()) {
 			peer := wire.SampledPeer{ID: int(m.ID), Addr: d.cfg.Addr, Age: m.Age, NodeTags: d.describeTags(int(m.ID))}
@@ -38,8 +41,8 @@ func handleSample(ctx context.Context, n *Node, payload []byte, out *bufio.Write
 	return reply(out, result)
 }
 
-// candidates returns the live members that a filter selects. With a filter the node itself is one of them,
-// since it can offer a service like any other.
+// candidates returns the live members that a filter selects. If the filter is not empty, the node itself is a
+// candidate too, since it can offer a service like any other node.
 func (d *driver) candidates(filter tag.Filter) (living []sample.Candidate) {
 	for _, m := range d.members() {
 		if m.State == gossip.Alive {
@@ -49,10 +52,12 @@ func (d *driver) candidates(filter tag.Filter) (living []sample.Candidate) {
 	if len(filter) == 0 {
 		return living
 	}
+
 	if !d.draining {
 		living = append(living, sample.Candidate{ID: d.core.ID()})
 	}
 	return slices.DeleteFunc(living, func(m sample.Candidate) bool {
-		return !filter.Matches(tag.Texts(d.tagsOf(int(m.ID))))
+		tags := d.tagsOf(int(m.ID))
+		return !filter.Matches(tag.Texts(tags))
 	})
 }

@@ -2,22 +2,27 @@ package node
 
 import "gossip/internal/core/gossip"
 
-// send puts a packet into the outbox of a peer, or drops it if there is no link or no room. The core makes up
-// for it when the link is up and has room again.
+// send puts a packet into the outbox of a peer, or drops it if there is no link or no room. The core recovers dropped
+// packets when the link is up and has room again.
 func (d *driver) send(a *gossip.Action) {
 	if a.Packet.Kind.OfMembership() {
 		d.sendOfMembership(a.Peer, a.Packet)
 		return
 	}
+
 	p := d.peer(a.Peer)
 	if p == nil && d.overlay != nil {
 		p = d.reach(a.Peer)
 	}
 	priority := a.Packet.Priority()
 	isUrgent := priority == gossip.Urgent
-	if p == nil || p.link == nil || *p.link.droppingOf(isUrgent) || d.collectFeedback(p, &a.Packet) {
+	if p == nil || p.link == nil || *p.link.droppingOf(isUrgent) {
 		return
 	}
+	if isCollected := d.collectFeedback(p, &a.Packet); isCollected {
+		return
+	}
+
 	if a.Packet.Control != nil {
 		d.markIncomplete(a.Packet)
 		d.markVolatile(a.Packet)
@@ -25,38 +30,46 @@ func (d *driver) send(a *gossip.Action) {
 	if p.link.isOld || p.link.lacksPriority {
 		a.Packet = p.link.forOldPeer(a.Packet)
 	}
+
 	limit := d.cfg.OutboxLimit
-	resent := d.resentNextCycle(a.Packet.Kind)
-	if resent {
+	isResent := d.resentNextCycle(a.Packet.Kind)
+	if isResent {
 		limit /= 2 // the other half is for packets that are sent only once
 		if p.link.out.ofClass(isUrgent).lacksRoom(len(a.Packet.Message.Text), limit) {
 			p.link.hasSkipped = true
-			return // before encoding it
+			return // this early check saves encoding the packet
 		}
 	}
-	if d.encoded != a.Packet { // most relays go to several peers
+
+	if d.encoded != a.Packet { // most relays go to several peers, and are encoded only once
 		d.line = d.encoder.Append(d.line[:0], &a.Packet)
 		d.encoded = a.Packet
 	}
-	switch {
-	case len(d.line) > d.maxLine:
+	if len(d.line) > d.maxLine {
 		d.dropped++
 		d.cfg.Log.Error("relay dropped: no peer takes so long a line", "peer", p.id, "bytes", len(d.line))
-	case d.carry(p, &a.Packet, priority, limit):
+		return
+	}
+
+	fits := d.carry(p, &a.Packet, priority, limit)
+	switch {
+	case fits:
 		d.countSent(p.link, a.Packet.Kind)
-	case !resent:
+	case !isResent:
 		d.overflow(p.link, isUrgent)
 	default:
 		p.link.hasSkipped = true
 	}
 }
 
-// countSent counts the packet in d.line as sent. The bytes of a batch count when it is compressed.
+// countSent counts the packet in d.line as sent. The bytes of a batched packet are counted later, when the batch is
+// compressed.
 func (d *driver) countSent(l *link, kind *gossip.PacketKind) {
 	size := int64(len(d.line))
 	if l.out.hasBatches() {
 		size = 0
 	}
+
 	d.traffic.BytesSent += size
 	if !kind.Payload() {
 		d.traffic.ControlSent++
@@ -66,19 +79,24 @@ func (d *driver) countSent(l *link, kind *gossip.PacketKind) {
 	d.traffic.CountRelay(kind)
 }
 
-// resentNextCycle reports whether such packets are sent again in the next cycle, so that one may be dropped.
+// resentNextCycle reports whether the protocol sends packets of this kind again in its next cycle. Such a packet may
+// be dropped.
 func (d *driver) resentNextCycle(kind *gossip.PacketKind) bool {
 	return d.protocol.Periodic && kind == gossip.Relay
 }
 
+// write adds a line that is not a packet to the outbox of a link.
 func (d *driver) write(l *link, b []byte) {
-	if !l.dropping && !l.out.append(b, d.cfg.OutboxLimit) {
+	if l.dropping {
+		return
+	}
+	if fits := l.out.append(b, d.cfg.OutboxLimit); !fits {
 		d.overflow(l, false)
 	}
 }
 
-// overflow is called when an outbox refused bytes. If it is closed, the link is about to end. If it is full,
-// the link drops everything of that class until it is empty.
+// overflow is called when an outbox has refused bytes. If the outbox is closed, the link is about to end anyway. If
+// the outbox is full, the link drops all packets of that class until the outbox is empty.
 func (d *driver) overflow(l *link, isUrgent bool) {
 	if l.out.closed {
 		return
@@ -89,8 +107,8 @@ func (d *driver) overflow(l *link, isUrgent bool) {
 		"peer", l.peer, "limit_bytes", d.cfg.OutboxLimit)
 }
 
-// drained is called when the writer of a link has made progress. If packets were dropped, the core must know
-// when the peer has all others of their class.
+// drained is called when the writer of a link has made progress. If an outbox that had overflowed is empty, drained
+// stops the dropping and tells the core, which can then recover the dropped packets.
 func (d *driver) drained(l *link) {
 	d.repairSkipped(l)
 	for _, isUrgent := range [...]bool{false, true} {
@@ -98,8 +116,9 @@ func (d *driver) drained(l *link) {
 		if !*dropping || !l.out.ofClass(isUrgent).isEmpty() {
 			continue
 		}
+
 		*dropping = false
-		if p := d.peer(l.peer); p != nil && p.link == l {
+		if d.isCurrentLink(l) {
 			d.step(gossip.Event{Kind: gossip.LinkDrained, Peer: l.peer})
 		}
 	}

@@ -15,8 +15,8 @@ import (
 
 var errDisconnected = errors.New("the connection was closed")
 
-// The sizes of the buffer for replies. On a persistent connection it takes the replies to about a hundred
-// short messages, so that one write acknowledges them all.
+// These are the sizes of the buffer for replies. On a persistent connection, the buffer holds the replies to about a
+// hundred short messages, so that one write acknowledges them all.
 const (
 	replyBuffer           = 4 << 10
 	persistentReplyBuffer = 16 << 10
@@ -56,7 +56,8 @@ func (n *Node) serve(c *connection) {
 	}
 }
 
-// publishOneShot publishes the message of a connection that has only this request, and counts it as load.
+// publishOneShot publishes the message of a one-shot connection, which carries only this request. The request counts
+// toward Node.requests until its reply is ready.
 func (n *Node) publishOneShot(c *connection, r request, out *bufio.Writer) error {
 	done := n.requests.add(len(r.payload))
 	c.markRead()
@@ -67,8 +68,8 @@ func (n *Node) publishOneShot(c *connection, r request, out *bufio.Writer) error
 	return err
 }
 
-// firstLine returns the first line of a connection. A terminal sends nothing until its user has typed the whole line,
-// so a client that has not begun gets as long as between the requests of a persistent connection.
+// firstLine returns the first line of a connection. A terminal sends nothing until its user has typed the whole line.
+// So a client that has sent nothing yet gets the IdleTimeout, as between the requests of a persistent connection.
 func (n *Node) firstLine(c *connection, in *wire.Reader) ([]byte, error) {
 	n.expectInput(c, n.cfg.RequestTimeout)
 	if errors.Is(in.Wait(), os.ErrDeadlineExceeded) {
@@ -89,12 +90,13 @@ func (n *Node) next(c *connection, in *wire.Reader, timeout time.Duration) ([]by
 func (n *Node) expectInput(c *connection, timeout time.Duration) {
 	c.silentSince.Store(time.Now().UnixNano())
 	_ = c.SetReadDeadline(time.Now().Add(timeout))
-	if n.ctx.Err() != nil || c.evicted.Load() { // they set a deadline, which may just have been overwritten
-		_ = c.SetReadDeadline(time.Unix(1, 0))
+	if n.ctx.Err() != nil || c.evicted.Load() { // restore the deadline of finish or evict, if it was just overwritten
+		_ = c.SetReadDeadline(longAgo)
 	}
 }
 
-// readLine returns the next line, or the error for the client. The timeout is the one that expectInput has set.
+// readLine returns the next line, or an error to send to the client. The deadline must already be set by expectInput;
+// timeout is used only in the error message.
 func (n *Node) readLine(c *connection, in *wire.Reader, timeout time.Duration) ([]byte, error) {
 	line, err := in.Line()
 	c.silentSince.Store(0)
@@ -117,7 +119,7 @@ func (n *Node) readLine(c *connection, in *wire.Reader, timeout time.Duration) (
 	return nil, errDisconnected
 }
 
-// handle carries out one request. in is nil if the connection is for one request only.
+// handle carries out one request. The reader in is nil on a one-shot connection.
 func (n *Node) handle(c *connection, r request, in *wire.Reader, out *bufio.Writer) (err error) {
 	defer func() { err = n.withExample(r.handler, err) }()
 	if r.parseText != nil {
@@ -136,30 +138,33 @@ func (n *Node) handle(c *connection, r request, in *wire.Reader, out *bufio.Writ
 	}
 
 	_ = out.Flush()                   // replies to earlier requests need not wait
-	payload := bytes.Clone(r.payload) // the reader reads on, to notice if the client hangs up
+	payload := bytes.Clone(r.payload) // the reader's buffer is reused while it watches for a hang-up
 	ctx, done := n.requestContext(c, in)
 	defer done()
 	return r.run(ctx, n, payload, out)
 }
 
-// keepOpen serves a connection that stays open: a client's, or a link.
+// keepOpen serves a connection that began with /OPEN: a client's persistent connection, or a link. stop unregisters
+// the call of c.finish at shutdown, which a link does not need.
 func (n *Node) keepOpen(c *connection, in *wire.Reader, out *bufio.Writer, r request, stop func() bool) {
 	var open wire.OpenRequest
 	if err := wire.ParseJSON(r.payload, &open); err != nil {
 		n.hangUp(c, in, out, n.withExample(r.handler, invalid(err)))
 		return
 	}
-	if open.Peer != 0 {
-		err := n.accept(c.Conn, in, open, func() {
-			n.conns.remove(c)
-			stop()
-		})
-		if refused := (*refusedError)(nil); errors.As(err, &refused) {
-			n.hangUp(c, in, out, refused.error)
-		}
+
+	if open.Peer == 0 {
+		n.serveClient(c, in)
 		return
 	}
-	n.serveClient(c, in)
+
+	err := n.accept(c.Conn, in, open, func() {
+		n.conns.remove(c)
+		stop()
+	})
+	if refused, isRefused := errors.AsType[*refusedError](err); isRefused {
+		n.hangUp(c, in, out, refused.error)
+	}
 }
 
 // serveClient serves the persistent connection of a client.
@@ -167,14 +172,15 @@ func (n *Node) serveClient(c *connection, in *wire.Reader) {
 	out := bufio.NewWriterSize(newReplyWriter(c, n.cfg.RequestTimeout), persistentReplyBuffer)
 	_, _ = out.Write(wire.AppendReply(nil, n.identity))
 	for {
-		_, failed := out.Write(nil)
-		if failed == nil && !in.Ready() {
+		_, writeErr := out.Write(nil) // returns the error of an earlier write
+		if writeErr == nil && !in.Ready() {
 			n.acknowledge(c, out)
-			failed = out.Flush()
+			writeErr = out.Flush()
 		}
-		if failed != nil {
-			return // the client takes no more replies
+		if writeErr != nil {
+			return // the client accepts no more replies
 		}
+
 		line, err := n.next(c, in, n.cfg.IdleTimeout)
 		if err == wire.ErrUnterminated {
 			err = errors.New("the stream ended in the middle of a line")
@@ -199,18 +205,23 @@ func (n *Node) serveClient(c *connection, in *wire.Reader) {
 }
 
 // hangUp ends a connection. It sends the error, if there is one, and then reads until the client closes its
-// side: closing a connection with unread input would destroy the reply on its way.
+// side, because closing a connection with unread input would discard the reply in transit.
 func (n *Node) hangUp(c *connection, in *wire.Reader, out *bufio.Writer, err error) {
 	if err == errDisconnected {
 		return
 	}
+
 	n.acknowledge(c, out)
 	if err != nil {
 		replyError(out, err)
 	}
-	if out.Flush() != nil || c.evicted.Load() || n.ctx.Err() != nil {
+	if out.Flush() != nil {
 		return
 	}
+	if c.evicted.Load() || n.ctx.Err() != nil {
+		return
+	}
+
 	in.Release()
 	c.silentSince.Store(time.Now().UnixNano()) // before the client can have the whole reply
 	if half, ok := c.Conn.(interface{ CloseWrite() error }); ok {

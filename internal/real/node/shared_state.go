@@ -17,8 +17,8 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// awaitPeer waits for something that needs a peer, unless none can be reached. It reports false if the time
-// was over first.
+// awaitPeer waits until a condition holds that depends on a peer, or until no peer is reachable. It reports false if
+// the wait timed out.
 func (n *Node) awaitPeer(ctx context.Context, until func(*driver) bool) bool {
 	ctx, cancel := context.WithTimeout(ctx, maxConfirmRounds*n.cfg.StallTime)
 	defer cancel()
@@ -27,12 +27,14 @@ func (n *Node) awaitPeer(ctx context.Context, until func(*driver) bool) bool {
 	})
 }
 
-// writeState makes writes until one is refused. It replies when they are safe, like acknowledge.
+// writeState applies the writes of a request, and stops at the first one that is refused. Like acknowledge, it replies
+// only when a peer and the journal hold the writes.
 func writeState(ctx context.Context, n *Node, payload json.RawMessage) (_ any, err error) {
 	var query wire.WriteRequest
 	if err := wire.ParseWrites(payload, &query); err != nil {
 		return nil, invalid(err)
 	}
+
 	incomplete := n.fetchState(ctx)
 	var version uint64
 	applied := 0
@@ -48,16 +50,17 @@ func writeState(ctx context.Context, n *Node, payload json.RawMessage) (_ any, e
 	if applied == 0 {
 		return nil, err
 	}
+
 	holders, diskErr := n.awaitHolders(ctx, version)
 	if diskErr != nil {
 		return nil, diskErr
 	}
 	result := wire.WriteReply{Node: n.cfg.ID, Writes: len(query.Writes), Holders: holders, Incomplete: incomplete}
-	return result, err // the writes before a refused one are as safe as any
+	return result, err // after a refused write, the earlier writes have still been replicated
 }
 
-// awaitHolders waits until a peer, if one can, and the journal hold the writes of this node up to a version. It
-// returns how many nodes are known to hold them.
+// awaitHolders waits until the writes of this node up to a version are held by a peer, unless no peer can confirm
+// them. A durable node also waits until they are on disk. It returns how many nodes are known to hold the writes.
 func (n *Node) awaitHolders(ctx context.Context, version uint64) (int, error) {
 	holders := 1
 	n.awaitPeer(ctx, func(d *driver) bool {
@@ -67,7 +70,9 @@ func (n *Node) awaitHolders(ctx context.Context, version uint64) (int, error) {
 		canConfirm := func(p *peer) bool { return p.isReachable() && !p.isVolatile }
 		return holders == 2 || !slices.ContainsFunc(d.peers, canConfirm)
 	})
-	if disk := n.driver.journal; disk != nil { // it never changes, and has locks of its own
+
+	// Node.mu is not needed here: the field never changes, and the journal has its own locks.
+	if disk := n.driver.journal; disk != nil {
 		if err := disk.Sync(); err != nil {
 			return holders, fmt.Errorf("%w; the write may still spread", errDisk(n.cfg.ID, err))
 		}
@@ -75,7 +80,7 @@ func (n *Node) awaitHolders(ctx context.Context, version uint64) (int, error) {
 	return holders, nil
 }
 
-// checkWritable reports why the node takes no writes from clients.
+// checkWritable returns the reason why the node accepts no writes from clients, or nil if it accepts them.
 func (d *driver) checkWritable() error {
 	switch {
 	case d.draining:
@@ -94,6 +99,7 @@ func (d *driver) writeForClient(w *crdt.Write) error {
 	if err := d.checkWritable(); err != nil {
 		return err
 	}
+
 	_, err := d.step(gossip.Event{Kind: gossip.Write, Write: w})
 	if err == gossip.ErrFull {
 		return d.errStateFull()
@@ -101,10 +107,12 @@ func (d *driver) writeForClient(w *crdt.Write) error {
 	return err
 }
 
-// errStateFull says what would make room. A deleted key keeps a tombstone, so deleting helps at once only if
-// the values are large.
+// errStateFull returns the error for a write that does not fit, with advice on how to make room. A deleted key leaves
+// a tombstone, so deleting helps at once only if the values are large.
 func (d *driver) errStateFull() error {
-	usage, grace := d.stateUsage(), param.FormatDuration(cmp.Or(d.cfg.Grace, gossip.DefaultGrace))
+	usage := d.stateUsage()
+	grace := param.FormatDuration(cmp.Or(d.cfg.Grace, gossip.DefaultGrace))
+
 	text := fmt.Sprintf("node %d is full: its keys have reached the limit of %d bytes",
 		d.cfg.ID, d.cfg.StoreLimit)
 	if usage.Tombstones > 0 {
@@ -121,32 +129,39 @@ func (d *driver) stateUsage() crdt.Usage {
 	return d.core.State().Usage()
 }
 
-// noteStateSize calls Config.OnLargeState when the shared state, or the messages, have grown to take most of
-// the memory.
+// noteStateSize calls Config.OnLargeState when the shared state has outgrown the messages, or the reverse. It makes no
+// call while both are small.
 func (d *driver) noteStateSize() {
-	const large = 4 << 20
-	state, messages := d.stateUsage().Total+d.core.PulledBytes(), d.core.Store().Bytes()
-	if isLarge := state > messages; max(state, messages) > large && isLarge != d.stateIsLarge {
-		if d.stateIsLarge = isLarge; d.cfg.OnLargeState != nil {
-			d.cfg.OnLargeState(isLarge)
-		}
+	const smallBytes = 4 << 20
+	stateBytes := d.stateUsage().Total + d.core.PulledBytes()
+	messageBytes := d.core.Store().Bytes()
+	isLarge := stateBytes > messageBytes
+	if max(stateBytes, messageBytes) <= smallBytes || isLarge == d.stateIsLarge {
+		return
+	}
+
+	d.stateIsLarge = isLarge
+	if d.cfg.OnLargeState != nil {
+		d.cfg.OnLargeState(isLarge)
 	}
 }
 
-// noteStatePacket is called after the core has had an Offer or a Delta.
+// noteStatePacket is called after the core has handled an Offer or a Delta.
 func (d *driver) noteStatePacket(from gossip.NodeID, packet *gossip.StatePacket) {
 	if p := d.peer(from); p != nil {
 		p.isVolatile = packet.Volatile
 	}
+
 	d.noteStateSize()
-	before := d.stateOverflows
-	if d.stateOverflows = d.core.StateOverflows(); d.stateOverflows && !before {
+	overflowedBefore := d.stateOverflows
+	d.stateOverflows = d.core.StateOverflows()
+	if d.stateOverflows && !overflowedBefore {
 		d.cfg.Log.Warn("no room for the shared state of a peer: delete keys, or raise --store-limit",
 			"peer", from, "state_bytes", d.stateUsage().Total, "limit_bytes", d.cfg.StoreLimit)
 	}
 }
 
-// noteState tells the journal and the watchers of a change.
+// noteState passes a change of the shared state to the journal and the watchers.
 func (d *driver) noteState(a *gossip.Action) {
 	news := a.Packet.Control.State
 	if d.journal != nil {
@@ -157,13 +172,15 @@ func (d *driver) noteState(a *gossip.Action) {
 	d.limitReaders()
 	d.noteStateSize()
 	d.tagWatch.noteKeys(news.Changed)
+
 	wants := func(q wire.WatchRequest) bool { return q.State }
 	if !slices.ContainsFunc(d.watchers, func(w *watcher) bool { return wants(w.query) }) {
 		return
 	}
+
 	for _, key := range news.Changed {
 		if _, isOverride := tag.NodeOf(key); isOverride {
-			continue // each renewal changes it; watchers get tag events instead
+			continue // each renewal of a tag changes this key; watchers get tag events instead
 		}
 		e := wire.Event{Event: wire.StateEvent, From: int(a.Peer), Key: key}
 		e.Kind, e.Value = d.core.State().Excerpt(key)
@@ -171,22 +188,24 @@ func (d *driver) noteState(a *gossip.Action) {
 	}
 }
 
-// setInput changes the value that the node brings to an aggregation.
+// setInput changes the node's input to an aggregation.
 func setInput(_ context.Context, n *Node, query wire.InputRequest) (any, error) {
 	if query.Input == nil || math.Abs(*query.Input) > gossip.MaxValue {
 		return nil, invalid(errors.New("input must be a number from -1e290 to 1e290"))
 	}
+
 	return n.change(func(d *driver) (bool, error) {
 		if d.lies.claim != "" {
 			return false, errors.New("a lie fault sets the value of this node; gossip heal clears it")
 		}
+
 		amount := *query.Input - d.cfg.value()
 		_, err := d.step(gossip.Event{Kind: gossip.AddInput, Amount: amount})
 		if err == nil {
 			d.cfg.Value = query.Input
 		}
 		if conduct := d.core.Conduct(); conduct.IsLying() {
-			d.setConduct(conduct) // it may claim its input
+			d.setConduct(conduct) // a liar without an explicit claim reports its input, which has changed
 		}
 		return amount != 0, err
 	})

@@ -9,22 +9,23 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// When a delay gets shorter, the packets that it holds get a deadline: the time at which a packet would be due that
-// comes now. All packets of a link get the same deadline, so they keep their order, and new packets do not wait for the
-// old delay.
+// When a delay of a link gets shorter, the packets that are already delayed get a deadline: the time at which a new
+// packet would be due. All packets of a link get the same deadline, so they keep their order, and new packets do not
+// wait behind the old delay.
 
-// shortenDelays sets these deadlines when the conditions of the link to another node change.
+// shortenDelays applies such deadlines when the conditions of the link to another node change.
 func (d *driver) shortenDelays(id gossip.NodeID, before, after wire.Conditions) {
 	if before == after {
 		return
 	}
-	var was, is peer
-	was.set(wire.Peer{Conditions: before})
-	is.set(wire.Peer{Conditions: after})
+
+	var oldPeer, newPeer peer
+	oldPeer.set(wire.Peer{Conditions: before})
+	newPeer.set(wire.Peer{Conditions: after})
 	now := d.clock.now
 
-	if is.Lag < was.Lag || is.latency.IsShorterThan(was.latency.Latency) {
-		deadline := now + d.drawLatency(&is)
+	if newPeer.Lag < oldPeer.Lag || newPeer.latency.IsShorterThan(oldPeer.latency.Latency) {
+		deadline := now + d.drawLatency(&newPeer)
 		for _, l := range d.linksTo(id) {
 			l.sentAt = min(l.sentAt, deadline)
 			l.out.shorten(now, deadline)
@@ -33,20 +34,21 @@ func (d *driver) shortenDelays(id gossip.NodeID, before, after wire.Conditions) 
 		d.forgetStreamDelays(id)
 	}
 
-	if is.processing.IsShorterThan(was.processing.Latency) {
-		deadline := now + time.Duration(is.processing.Draw(rand.Uint64()))
+	if newPeer.processing.IsShorterThan(oldPeer.processing.Latency) {
+		deadline := now + time.Duration(newPeer.processing.Draw(rand.Uint64()))
 		d.processing.shorten(id, now, deadline)
 	}
 }
 
-// forgetStreamDelays is for the packets to a node that still wait for the uplink or for compression. They get their
-// latency later, but their delay by TCP has the round trips of the slower link.
+// forgetStreamDelays clears the TCP delay of the packets to a node that still wait for the uplink or for compression.
+// Their latency is drawn later, but their TCP delay was computed from the round trips of the old, slower link.
 func (d *driver) forgetStreamDelays(to gossip.NodeID) {
 	d.uplink.Update(func(packet *upload) {
 		if packet.to == to {
 			packet.delay = 0
 		}
 	})
+
 	for _, l := range d.linksTo(to) {
 		for _, b := range slices.Concat(l.out.batches, l.out.priority.batches) {
 			b.delay = 0
@@ -65,23 +67,25 @@ func (d *driver) linksTo(id gossip.NodeID) []*link {
 	return nil
 }
 
-// shorten holds no line of either class beyond the deadline. Lines that wait for the uplink have no latency yet.
+// shorten makes the held lines of both classes due by the deadline. It skips the lines that wait for the uplink,
+// because they have no latency yet.
 func (o *outbox) shorten(now, deadline time.Duration) {
 	for _, class := range [...]*outbox{o, o.priority} {
 		class.lastArrival = min(class.lastArrival, deadline)
-		for i, part := range class.due {
+		for i, part := range class.parts {
 			if part.at != awaitsUpload {
-				class.due[i].at = min(part.at, deadline)
+				class.parts[i].at = min(part.at, deadline)
 			}
 		}
 	}
-	for i, line := range o.urgent {
-		o.urgent[i].at = min(line.at, deadline)
+
+	for i, line := range o.immediate {
+		o.immediate[i].at = min(line.at, deadline)
 	}
 	time.AfterFunc(deadline-now, o.signal)
 }
 
-// shorten writes the datagrams to a node by the deadline.
+// shorten makes the delayed datagrams to a node due by the deadline.
 func (list delayedDatagrams) shorten(to gossip.NodeID, now, deadline time.Duration) {
 	for i := range list {
 		d := &list[i]
@@ -95,12 +99,13 @@ func (list delayedDatagrams) shorten(to gossip.NodeID, now, deadline time.Durati
 	}
 }
 
-// shorten makes the packets from a node due by the deadline. It leaves even those that are due now to the alarm,
+// shorten makes the packets from a node due by the deadline. Even packets that are due now are left to the alarm,
 // because the core must not run while the peers change.
 func (p *processing) shorten(from gossip.NodeID, now, deadline time.Duration) {
 	if len(p.waiting) == 0 {
 		return
 	}
+
 	for i := range p.waiting {
 		if a := &p.waiting[i]; a.link.peer == from {
 			a.dueAt = min(a.dueAt, deadline)

@@ -13,15 +13,16 @@ func (c Config) checkSigner() error {
 	return nil
 }
 
-// noteRejected counts and logs a copy that is not authentic. The log has none of its text, which is the
-// sender's choice. repeatCounter limits the number of lines.
+// noteRejected counts and logs a message without a valid signature. The text is not logged, because the sender
+// controls it. repeatCounter limits the number of log lines.
 func (d *driver) noteRejected(from gossip.NodeID, m *gossip.Message) {
 	d.counts.Rejected++
 	d.cfg.Log.Warn("rejected a message without a valid signature", "peer", from, "origin", m.Origin,
 		"time_ns", m.Time, "has_signature", m.Signature != "")
 }
 
-// checkAuthentic is for a relay that did not come over a link. Its caller gets an error if it is rejected.
+// checkAuthentic verifies the signature of a relay that did not come over a link. Unlike a peer, the client that sent
+// the relay gets an error if it is rejected.
 func (d *driver) checkAuthentic(p gossip.Packet) error {
 	if d.core.IsAuthentic(p.Message) {
 		return nil

@@ -7,31 +7,36 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// stateFetch tracks whether a node has the shared state that the network had before the node started. Such a
-// node is complete, and stays so. doc/spec/wire-protocol.md has the rules.
+// stateFetch tracks whether a node has the shared state that the network had before the node started. A node that has
+// this state is called complete, and stays complete. doc/spec/wire-protocol.md has the rules.
 type stateFetch struct {
 	isComplete     bool
 	stateRequested bool // the shared state has been requested from at least one peer
 	hadPeers       bool // the node knew of another node during at least one request of a client
 	gaveUp         bool // a wait for the shared state has failed, so later requests do not wait
 
-	// confirms has the peers that were asked last. It is true for those that answered and are not cut off.
+	// confirms has an entry for each peer that was asked in the latest round. The value is true if the peer has sent
+	// its state and is not cut off.
 	confirms map[gossip.NodeID]bool
 }
 
-// fetchState gets the shared state from peers before a client sees it: the node may have been restarted. A
-// node that is cut off answers with what it has. It reports whether the node is still incomplete.
+// fetchState gets the shared state from peers before a client sees it, because the node may have been restarted. It
+// asks a few peers first, and all keepers if that does not make the node complete. A node that is cut off serves the
+// state that it has. fetchState reports whether the node is still incomplete.
 func (n *Node) fetchState(ctx context.Context) (incomplete bool) {
-	const few = 3 // the peer that has offered first may lack the last writes
+	const few = 3 // one peer is not enough, because the first to answer may lack the latest writes
 	n.do(func(d *driver) {
 		if !d.fetch.gaveUp && !d.hasFetched() {
-			peers := slices.DeleteFunc(slices.Clone(d.keepers()), isUnreachable)
+			peers := slices.Clone(d.keepers())
+			peers = slices.DeleteFunc(peers, isUnreachable)
 			d.askForState(peers[:min(len(peers), few)])
 		}
 	})
 	n.awaitFetch(ctx)
+
 	n.do(func(d *driver) {
-		if incomplete = !d.isComplete(); incomplete {
+		incomplete = !d.isComplete()
+		if incomplete {
 			d.askForState(d.keepers())
 		}
 	})
@@ -39,7 +44,12 @@ func (n *Node) fetchState(ctx context.Context) (incomplete bool) {
 		n.awaitFetch(ctx)
 		n.do(func(d *driver) { incomplete = !d.isComplete() })
 	}
-	n.do(func(d *driver) { incomplete = incomplete || d.core.StateOverflows() })
+
+	n.do(func(d *driver) {
+		if d.core.StateOverflows() {
+			incomplete = true
+		}
+	})
 	return incomplete
 }
 
@@ -60,7 +70,8 @@ func (d *driver) askForState(peers []*peer) {
 	before := d.fetch.confirms
 	d.fetch.confirms = make(map[gossip.NodeID]bool, len(peers))
 	for _, p := range slices.Clone(peers) { // a step can change the list
-		if d.fetch.confirms[p.id] = before[p.id]; p.isReachable() {
+		d.fetch.confirms[p.id] = before[p.id]
+		if p.isReachable() {
 			d.fetch.stateRequested = true
 			d.step(gossip.Event{Kind: gossip.FetchState, Peer: p.id})
 		}
@@ -69,37 +80,61 @@ func (d *driver) askForState(peers []*peer) {
 
 func (n *Node) awaitFetch(ctx context.Context) {
 	isOver := func(d *driver) bool { return d.fetch.gaveUp || d.hasFetched() || !d.isFetching() }
-	if !n.awaitPeer(ctx, isOver) && ctx.Err() == nil {
+	timedOut := !n.awaitPeer(ctx, isOver)
+	if timedOut && ctx.Err() == nil {
 		n.do(func(d *driver) { d.fetch.gaveUp = true })
 	}
 }
 
-// isComplete decides whether the node is complete. Without a complete peer it is so if there is nobody else
-// to ask, as in a network of one node, or after all nodes were restarted.
+// isComplete updates and returns whether the node is complete. Even if no peer is complete, the node becomes complete
+// when there is nobody else to ask, as in a network of one node, or after all nodes were restarted.
 func (d *driver) isComplete() bool {
 	f := &d.fetch
 	if f.isComplete {
 		return true
 	}
-	f.hadPeers = f.hadPeers || len(d.cfg.Peers)+len(d.peers)+len(d.members()) > 0 ||
-		d.overlay != nil && len(d.overlay.contacts) > 0
-	allConfirm := len(f.confirms) > 0 && !d.isCutOff()
-	for _, confirms := range f.confirms {
-		allConfirm = allConfirm && confirms
+
+	if !f.hadPeers {
+		f.hadPeers = d.knowsOtherNodes()
 	}
-	if d.overlay == nil {
-		allConfirm = allConfirm && !d.cfg.HiddenNodes &&
-			!slices.ContainsFunc(d.peers, func(p *peer) bool { return !f.confirms[p.id] })
-	}
-	f.isComplete = allConfirm || !f.hadPeers
+	f.isComplete = d.allPeersConfirm() || !f.hadPeers
 	return f.isComplete
 }
 
-// isCutOff reports whether the node knows of a node that it should reach and cannot.
+// knowsOtherNodes reports whether the node has any peer, member or contact.
+func (d *driver) knowsOtherNodes() bool {
+	if len(d.cfg.Peers) > 0 || len(d.peers) > 0 || len(d.members()) > 0 {
+		return true
+	}
+	return d.overlay != nil && len(d.overlay.contacts) > 0
+}
+
+// allPeersConfirm reports whether all peers that were asked have sent their state, and neither they nor this node are
+// cut off. A node without a membership must have asked all its peers.
+func (d *driver) allPeersConfirm() bool {
+	confirms := d.fetch.confirms
+	if len(confirms) == 0 || d.isCutOff() {
+		return false
+	}
+	for _, hasConfirmed := range confirms {
+		if !hasConfirmed {
+			return false
+		}
+	}
+	if d.overlay != nil {
+		return true
+	}
+
+	isUnconfirmed := func(p *peer) bool { return !confirms[p.id] }
+	return !d.cfg.HiddenNodes && !slices.ContainsFunc(d.peers, isUnconfirmed)
+}
+
+// isCutOff reports whether this node knows of another node that it should be able to reach but cannot.
 func (d *driver) isCutOff() bool {
 	if d.overlay == nil {
 		return slices.ContainsFunc(d.peers, isUnreachable)
 	}
+
 	for _, c := range d.overlay.conditions {
 		if c.Separated || c.Loss == 1 {
 			return true
@@ -113,20 +148,26 @@ func (d *driver) isCutOff() bool {
 	return false
 }
 
-// markIncomplete makes an Offer or a Delta that an incomplete node sends say so.
+// markIncomplete sets the Incomplete flag on an outgoing Offer or Delta if the node may lack some of the shared state.
 func (d *driver) markIncomplete(p gossip.Packet) {
-	if (!d.fetch.isComplete || d.stateOverflows) && (p.Kind == gossip.Offer || p.Kind == gossip.Delta) {
+	mayLackState := !d.fetch.isComplete || d.stateOverflows
+	isState := p.Kind == gossip.Offer || p.Kind == gossip.Delta
+	if mayLackState && isState {
 		p.Control.State.Incomplete = true
 		p.Control.State.CutOff = p.Kind == gossip.Delta && (d.stateOverflows || d.isCutOff())
 	}
 }
 
-// receiveState passes an Offer or a Delta to the core, and notes if the node then has all that the peer has.
+// receiveState passes an Offer or a Delta to the core, and records whether the node then has the peer's whole state.
 func (d *driver) receiveState(ev gossip.Event) {
-	kind, p, wasPulling := ev.Packet.Kind, ev.Packet.Control.State, d.core.IsPulling(ev.Peer)
+	kind := ev.Packet.Kind
+	p := ev.Packet.Control.State
+	wasPulling := d.core.IsPulling(ev.Peer)
 	d.step(ev)
-	isFetched := kind == gossip.Delta && !p.More && wasPulling && !d.core.IsPulling(ev.Peer) &&
-		!d.core.StateOverflows()
+
+	isLastDelta := kind == gossip.Delta && !p.More
+	hasPullEnded := wasPulling && !d.core.IsPulling(ev.Peer)
+	isFetched := isLastDelta && hasPullEnded && !d.core.StateOverflows()
 	isEqual := kind == gossip.Offer && d.core.HasState() && p.Hash == d.core.State().Hash()
 	if (isFetched || isEqual) && !p.Incomplete {
 		d.fetch.isComplete = true

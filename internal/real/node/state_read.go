@@ -14,11 +14,14 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// stateReader is a /READ in progress. It reads a snapshot of the shared state page by page, so that a slow
-// client has no copy of the state. Node.mu guards it.
+// stateReader is a /READ in progress. It reads a snapshot of the shared state page by page, so that the node need not
+// keep a full copy of the state for a slow client. Node.mu guards it.
 type stateReader struct {
-	cursor   crdt.Cursor
-	snapshot *crdt.Replica // nil before the second page, and if it kept too many replaced entries in memory
+	cursor crdt.Cursor
+
+	// snapshot is taken after the first page, if more pages follow. limitReaders resets it to nil if it keeps too
+	// many replaced entries in memory.
+	snapshot *crdt.Replica
 }
 
 // nextPage returns the next values. They share their strings with the state.
@@ -28,6 +31,7 @@ func (d *driver) nextPage(r *stateReader) (page []crdt.Value, isLast bool) {
 	if source == nil {
 		return nil, true
 	}
+
 	page = r.cursor.Next(source, pageSize)
 	if r.snapshot == nil && !r.cursor.Done() {
 		r.snapshot = source.Clone()
@@ -46,20 +50,25 @@ func (d *driver) limitReaders() {
 	})
 }
 
-// handleRead writes a wire.ReadReply with one key, or with all but those of tags.
+// handleRead writes a wire.ReadReply with the requested key. Without a key in the request, the reply has all keys
+// except those that store tags.
 func handleRead(ctx context.Context, n *Node, payload []byte, out *bufio.Writer) error {
 	var query wire.ReadRequest
 	if err := wire.ParseJSON(payload, &query); err != nil {
 		return invalid(err)
 	}
+
 	incomplete := n.fetchState(ctx)
 	fmt.Fprintf(out, `{"node":%d,`, n.cfg.ID)
 	if incomplete {
 		fmt.Fprint(out, `"incomplete":true,`)
 	}
 	fmt.Fprint(out, `"values":[`)
-	r, w := &stateReader{cursor: crdt.Cursor{Only: query.Key}}, valueWriter{out: out}
-	for isLast := false; !isLast && w.err == nil; { // Flush returns the error
+
+	r := &stateReader{cursor: crdt.Cursor{Only: query.Key}}
+	w := valueWriter{out: out}
+	isLast := false
+	for !isLast && w.err == nil { // the later Flush of out reports a write error
 		var page []crdt.Value
 		n.do(func(d *driver) { page, isLast = d.nextPage(r) })
 		for _, v := range page {
@@ -68,6 +77,7 @@ func handleRead(ctx context.Context, n *Node, payload []byte, out *bufio.Writer)
 			}
 		}
 	}
+
 	n.do(func(d *driver) {
 		d.readers = slices.DeleteFunc(d.readers, func(other *stateReader) bool { return other == r })
 	})
@@ -75,7 +85,8 @@ func handleRead(ctx context.Context, n *Node, payload []byte, out *bufio.Writer)
 	return nil
 }
 
-// valueWriter writes the elements of a JSON list of values, and joins the pieces of a set.
+// valueWriter writes the elements of a JSON list of values. A set can arrive as several consecutive values with the
+// same key, which valueWriter joins into one element.
 type valueWriter struct {
 	out *bufio.Writer
 	key string // the key of the last value
@@ -85,16 +96,12 @@ type valueWriter struct {
 }
 
 func (w *valueWriter) write(v crdt.Value) {
-	separator := ","
+	separator := "," // precedes the next element of a set
 	if v.Key != w.key {
-		if w.buf = append(w.buf, w.end...); w.key != "" {
-			w.buf = append(w.buf, ',')
-		}
-		w.buf = wire.AppendString(append(w.buf, `{"key":`...), v.Key)
-		w.buf = wire.AppendString(append(w.buf, `,"kind":`...), v.Kind)
-		w.buf = append(w.buf, `,"value":`...)
-		w.key, w.end, separator = v.Key, "}", "["
+		w.beginValue(v)
+		separator = "["
 	}
+
 	switch value := v.Value.(type) {
 	case string:
 		w.buf = wire.AppendString(w.buf, value)
@@ -102,11 +109,30 @@ func (w *valueWriter) write(v crdt.Value) {
 		w.buf = strconv.AppendInt(w.buf, value, 10)
 	case []string:
 		for _, element := range value {
-			w.buf, w.end, separator = wire.AppendString(append(w.buf, separator...), element), "]}", ","
+			w.buf = append(w.buf, separator...)
+			w.buf = wire.AppendString(w.buf, element)
+			w.end = "]}"
+			separator = ","
 			w.flush()
 		}
 	}
 	w.flush()
+}
+
+// beginValue closes the previous value, and appends the JSON object for v up to the colon after "value".
+func (w *valueWriter) beginValue(v crdt.Value) {
+	w.buf = append(w.buf, w.end...)
+	if w.key != "" {
+		w.buf = append(w.buf, ',')
+	}
+
+	w.buf = append(w.buf, `{"key":`...)
+	w.buf = wire.AppendString(w.buf, v.Key)
+	w.buf = append(w.buf, `,"kind":`...)
+	w.buf = wire.AppendString(w.buf, v.Kind)
+	w.buf = append(w.buf, `,"value":`...)
+	w.key = v.Key
+	w.end = "}"
 }
 
 func (w *valueWriter) flush() {

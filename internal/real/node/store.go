@@ -11,36 +11,45 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// span is a range of positions in the store, without its end.
+// span is a half-open range of positions in the store.
 type span struct {
 	from, to int
-	skips    func(position int, m *gossip.Message) bool // nil skips none
+	skips    func(position int, m *gossip.Message) bool // reports whether to leave out a message; may be nil
 }
 
-// fetch selects all, read or unread messages, of one topic or with "" of any. It also returns which messages
-// had been read. The selected ones are read now.
+// fetch selects the messages of a topic, or of all topics if topic is "", and marks them as read. which is wire.All,
+// wire.Read or wire.Unread. fetch also returns the read marks as they were before the call.
 func (n *Node) fetch(which, topic string) (wanted span, before readMarks) {
 	n.do(func(d *driver) {
-		wanted.to, before = d.core.Store().End(), d.marks
+		wanted.to = d.core.Store().End()
+		before = d.marks
 		if which != wire.Read {
 			d.marks.mark(d.core.Store(), topic)
 		}
 	})
+
 	if which == wire.Unread {
 		wanted.from = max(before.all, before.byTopic[topic])
 	}
 	wanted.skips = func(position int, m *gossip.Message) bool {
-		return topic != "" && m.Topic != topic ||
-			which != wire.All && before.isUnread(position, m) != (which == wire.Unread)
+		if topic != "" && m.Topic != topic {
+			return true
+		}
+		if which == wire.All {
+			return false
+		}
+		wantsUnread := which == wire.Unread
+		return before.isUnread(position, m) != wantsUnread
 	}
 	return wanted, before
 }
 
-// writeRecords calls write for the messages of a span. It takes them from the store a few at a time, so that
-// a slow reader has no list of its own.
+// writeRecords calls write for each message of a span, and writes comma between the messages. It copies the messages
+// from the store a page at a time, so that the node need not keep a full list for a slow reader.
 func (n *Node) writeRecords(w *wire.RecordWriter, wanted span, comma string, write func(int, gossip.Record)) {
 	const pageSize = 32
-	for separator := ""; wanted.from < wanted.to; wanted.from += pageSize {
+	separator := ""
+	for ; wanted.from < wanted.to; wanted.from += pageSize {
 		var page [pageSize]gossip.Record
 		n.do(func(d *driver) {
 			store := d.core.Store()
@@ -49,14 +58,16 @@ func (n *Node) writeRecords(w *wire.RecordWriter, wanted span, comma string, wri
 				page[k] = store.At(wanted.from + k)
 			}
 		})
+
 		for k, r := range page {
-			if r.Message == nil || wanted.skips != nil && wanted.skips(wanted.from+k, r.Message) {
+			position := wanted.from + k
+			if r.Message == nil || (wanted.skips != nil && wanted.skips(position, r.Message)) {
 				continue
 			}
 			if _, err := w.WriteString(separator); err != nil {
 				return // Flush returns the error
 			}
-			write(wanted.from+k, r)
+			write(position, r)
 			separator = comma
 		}
 	}
@@ -67,6 +78,7 @@ func handleGet(_ context.Context, n *Node, payload []byte, out *bufio.Writer) er
 	if err != nil {
 		return invalid(err)
 	}
+
 	wanted, _ := n.fetch(which, "")
 	w := &wire.RecordWriter{Writer: out}
 	fmt.Fprint(w, "{")
@@ -80,6 +92,7 @@ func handleMessages(_ context.Context, n *Node, payload []byte, out *bufio.Write
 	if err != nil {
 		return invalid(err)
 	}
+
 	wanted, read := n.fetch(which, topic)
 	w := &wire.RecordWriter{Writer: out}
 	fmt.Fprintf(w, `{"node":%d,"messages":[`, n.cfg.ID)
@@ -90,14 +103,19 @@ func handleMessages(_ context.Context, n *Node, payload []byte, out *bufio.Write
 
 func handleTrace(_ context.Context, n *Node, payload []byte, out *bufio.Writer) error {
 	var query wire.TraceRequest
-	err := wire.ParseJSON(payload, &query)
-	text, ns := query.Text, int64(0)
-	if err == nil && query.ID != "" {
-		text, ns, err = gossip.ParseID(query.ID)
-	}
-	if err != nil {
+	if err := wire.ParseJSON(payload, &query); err != nil {
 		return invalid(err)
 	}
+
+	text := query.Text
+	var ns int64
+	if query.ID != "" {
+		var err error
+		if text, ns, err = gossip.ParseID(query.ID); err != nil {
+			return invalid(err)
+		}
+	}
+
 	found := n.records(text, ns)
 	w := &wire.RecordWriter{Writer: out}
 	fmt.Fprintf(w, `{"node":%d,"messages":`, n.cfg.ID)
@@ -106,8 +124,9 @@ func handleTrace(_ context.Context, n *Node, payload []byte, out *bufio.Writer) 
 	return nil
 }
 
-// records returns the latest messages; with a text or a time (Unix ns), only those that have it. A
-// forged text matches the one that it has replaced; if a time is given, it matches any text.
+// records returns the latest messages, oldest first. If a text or a time (Unix ns) is given, it returns only the
+// messages that match. A forged text matches the text that it replaced. If a time is given, a forged text matches any
+// text with that time.
 func (n *Node) records(text string, ns int64) []gossip.Record {
 	var found []gossip.Record
 	wantsForged := gossip.IsForged(text)
@@ -118,6 +137,7 @@ func (n *Node) records(text string, ns int64) []gossip.Record {
 		}
 		return text == "" || m.Text == text || r.WasForgedFrom(text)
 	}
+
 	n.do(func(d *driver) {
 		store := d.core.Store()
 		for i := store.End() - 1; i >= store.Start() && len(found) < wire.MaxTraced; i-- {
@@ -139,10 +159,15 @@ func handleDeliveries(_ context.Context, n *Node, payload []byte, out *bufio.Wri
 	if query.From < 0 {
 		return invalid(errors.New(`"from" must not be negative`))
 	}
+
 	var start, end int
-	n.do(func(d *driver) { start, end = d.core.Store().Start(), d.core.Store().End() })
+	n.do(func(d *driver) {
+		store := d.core.Store()
+		start, end = store.Start(), store.End()
+	})
 	from := min(max(query.From, start), end)
 	wanted := span{from: from, to: min(from+wire.MaxDeliveries, end)}
+
 	w := &wire.RecordWriter{Writer: out}
 	fmt.Fprintf(w, `{"node":%d,"from":%d,"total":%d,"deliveries":[`, n.cfg.ID, query.From, end)
 	n.writeRecords(w, wanted, ",", func(_ int, r gossip.Record) { w.Delivery(r) })

@@ -14,7 +14,7 @@ import (
 
 func (d *driver) tagOwner() tag.Owner { return tag.Owner{Node: d.cfg.ID, Start: d.cfg.Tags} }
 
-// tagsOf returns the tags that this node or another one has now.
+// tagsOf returns the current tags of a node, which may be this node.
 func (d *driver) tagsOf(id int) []tag.Tag {
 	if id == d.cfg.ID {
 		return d.tagOwner().Tags(d.core.State(), d.clock.now)
@@ -26,7 +26,7 @@ func (d *driver) describeTags(id int) wire.NodeTags {
 	return wire.NewNodeTags(d.tagsOf(id), d.clock.now)
 }
 
-// announceTags replaces the start tags of an earlier process of this node.
+// announceTags writes the node's start tags to the shared state, where they replace those of an earlier process.
 func (d *driver) announceTags() {
 	if d.draining {
 		return
@@ -36,44 +36,54 @@ func (d *driver) announceTags() {
 	}
 }
 
-// changesTags handles a verb that changes tags. It replies when the change is as safe as a write.
+// changesTags returns the handler for a verb that changes tags. Like writeState, the handler replies only when a peer
+// and the journal hold the change.
 func changesTags(parse func([]byte) (tag.Change, error)) run {
 	return inJSON(func(ctx context.Context, n *Node, payload json.RawMessage) (any, error) {
 		change, err := parse(payload)
 		if err != nil {
 			return nil, invalid(err)
 		}
+
 		if change.TTL != 0 { // a silent peer must not delay the client's next renewal
 			var cancel context.CancelFunc
 			ctx, cancel = context.WithTimeout(ctx, max(change.TTL/4, n.cfg.StallTime))
 			defer cancel()
 		}
-		result := wire.TagsReply{ChangeReply: wire.ChangeReply{Node: n.cfg.ID}, Incomplete: n.fetchState(ctx)}
+
+		result := wire.TagsReply{ChangeReply: wire.ChangeReply{Node: n.cfg.ID}}
+		result.Incomplete = n.fetchState(ctx)
 		var version uint64
 		n.do(func(d *driver) {
 			before := d.tagsOf(d.cfg.ID)
 			err = d.changeTags(change, !result.Incomplete)
 			result.Changed = !slices.EqualFunc(before, d.tagsOf(d.cfg.ID), isSameButRenewed)
-			if result.NodeTags = d.describeTags(d.cfg.ID); d.core.State() != nil {
+			result.NodeTags = d.describeTags(d.cfg.ID)
+			if d.core.State() != nil {
 				version = d.core.State().Self().Version
 			}
 		})
-		if result.Holders = 1; err == nil && version > 0 {
+
+		result.Holders = 1
+		if err == nil && version > 0 {
 			result.Holders, err = n.awaitHolders(ctx, version)
 		}
 		return result, err
 	})
 }
 
+// isSameButRenewed reports whether two tags are equal, apart from a renewal that has moved the expiry time.
 func isSameButRenewed(a, b tag.Tag) bool {
-	return a.Text == b.Text && (a.Expires == 0) == (b.Expires == 0)
+	aExpires, bExpires := a.Expires != 0, b.Expires != 0
+	return a.Text == b.Text && aExpires == bExpires
 }
 
-// changeTags makes all of a change, or nothing.
+// changeTags applies a change completely or not at all.
 func (d *driver) changeTags(c tag.Change, isComplete bool) error {
 	if err := d.checkWritable(); err != nil {
 		return err
 	}
+
 	next, writes, err := d.tagOwner().Prepare(d.core.State(), d.clock.now, c, isComplete)
 	if err != nil {
 		return err
@@ -81,6 +91,7 @@ func (d *driver) changeTags(c tag.Change, isComplete bool) error {
 	if len(writes) > 0 && d.stateUsage().Total+crdt.MaxGrowth(writes) >= d.cfg.StoreLimit {
 		return fmt.Errorf("cannot change the tags: %w", d.errStateFull())
 	}
+
 	d.cfg.Tags = next.Start
 	for i := range writes {
 		if _, err := d.step(gossip.Event{Kind: gossip.Write, Write: &writes[i]}); err != nil {

@@ -1,7 +1,6 @@
 package node
 
 import (
-	"math"
 	"slices"
 	"time"
 
@@ -9,26 +8,27 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// tagWatch turns the shared state into events about tags. It is empty while no watcher wants them.
+// tagWatch turns changes of the shared state into tag events. It is the zero value while no watcher wants tag events.
 type tagWatch struct {
-	reported map[int][]tag.Tag // by node, as the watchers know them
-	changed  []int             // the nodes whose tags may differ from these
+	reported map[int][]tag.Tag // the tags of each node as last reported to the watchers, by node ID
+	changed  []int             // the nodes whose tags may have changed since the last report
 	alarm    *time.Timer       // calls noteExpiredTags when the first reported tag expires
 }
 
 func wantsTags(q wire.WatchRequest) bool { return q.Tags }
 
-// startTagWatch notes the current tags of all nodes, unless another watcher has started the watch.
+// startTagWatch records the current tags of all nodes, unless another watcher has already started the watch.
 func (n *Node) startTagWatch(d *driver) {
 	w := &d.tagWatch
 	if w.reported != nil {
 		return
 	}
+
 	w.reported = make(map[int][]tag.Tag)
 	for _, id := range append(tag.Nodes(d.core.State()), d.cfg.ID) {
 		w.reported[id] = d.tagsOf(id)
 	}
-	w.alarm = time.AfterFunc(math.MaxInt64, func() { n.do((*driver).noteExpiredTags) })
+	w.alarm = n.newAlarm((*driver).noteExpiredTags)
 	d.setTagAlarm()
 }
 
@@ -40,7 +40,7 @@ func (d *driver) stopTagWatchIfUnused() {
 	}
 }
 
-// noteKeys notes keys of the shared state that have changed.
+// noteKeys records the nodes whose tags are stored under the given keys, which have changed.
 func (w *tagWatch) noteKeys(keys []string) {
 	if w.reported == nil {
 		return
@@ -64,38 +64,49 @@ func (d *driver) noteExpiredTags() {
 	}
 }
 
-// reportTags tells the watchers of the changes since its last call. One change can take several writes, so it
-// runs after all of them. A renewal is no event.
+// reportTags tells the watchers which tags have changed since the last call. Node.do calls it at its end, because one
+// change can take several writes.
 func (d *driver) reportTags() {
 	w := &d.tagWatch
 	if len(w.changed) == 0 {
 		return
 	}
+
 	slices.Sort(w.changed)
 	for _, id := range slices.Compact(w.changed) {
-		before, after, now := w.reported[id], d.tagsOf(id), d.clock.now
-		report := func(t tag.Tag, change string) {
-			d.report(wire.Event{Event: wire.TagEvent, Peer: id, Tag: t.Text, Change: change}, wantsTags)
-		}
-		for _, old := range before {
-			if old.HasExpired(now) {
-				report(old, wire.TagExpired)
-			} else if tag.Find(tag.Texts(after), tag.Name(old.Text)) == "" {
-				report(old, wire.TagRemoved)
-			}
-		}
-		for _, t := range after {
-			continues := func(old tag.Tag) bool { return old.Text == t.Text && !old.HasExpired(now) }
-			if !slices.ContainsFunc(before, continues) {
-				report(t, wire.TagSet)
-			}
-		}
+		after := d.tagsOf(id)
+		d.reportTagChanges(id, w.reported[id], after)
 		w.reported[id] = after
 	}
+
 	w.changed = w.changed[:0]
 	d.setTagAlarm()
 }
 
+// reportTagChanges reports the differences between the old and the new tags of a node. A renewal causes no event.
+func (d *driver) reportTagChanges(id int, before, after []tag.Tag) {
+	now := d.clock.now
+	report := func(t tag.Tag, change string) {
+		d.report(wire.Event{Event: wire.TagEvent, Peer: id, Tag: t.Text, Change: change}, wantsTags)
+	}
+
+	for _, old := range before {
+		if old.HasExpired(now) {
+			report(old, wire.TagExpired)
+		} else if tag.Find(tag.Texts(after), tag.Name(old.Text)) == "" {
+			report(old, wire.TagRemoved)
+		}
+	}
+
+	for _, t := range after {
+		isSameAndLive := func(old tag.Tag) bool { return old.Text == t.Text && !old.HasExpired(now) }
+		if !slices.ContainsFunc(before, isSameAndLive) {
+			report(t, wire.TagSet)
+		}
+	}
+}
+
+// setTagAlarm sets the alarm to the time at which the first reported tag expires.
 func (d *driver) setTagAlarm() {
 	var first time.Duration
 	for _, tags := range d.tagWatch.reported {

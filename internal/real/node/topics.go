@@ -36,7 +36,7 @@ func unsubscribeTopics(_ context.Context, n *Node, payload json.RawMessage) (any
 	return n.changeTopics(func(topics []string) []string { return without(topics, request.Topics) })
 }
 
-// parseTopics returns a request whose topics are valid and ascending.
+// parseTopics parses a request, validates its topics, and sorts them.
 func parseTopics(payload []byte) (request wire.TopicsRequest, _ error) {
 	if err := wire.ParseLists(payload, &request); err != nil {
 		return request, err
@@ -44,6 +44,7 @@ func parseTopics(payload []byte) (request wire.TopicsRequest, _ error) {
 	if request.Topics == nil {
 		return request, errors.New(`the request has no "topics"`)
 	}
+
 	for _, topic := range request.Topics {
 		if err := gossip.CheckTopic(topic); err != nil {
 			return request, err
@@ -53,7 +54,7 @@ func parseTopics(payload []byte) (request wire.TopicsRequest, _ error) {
 	return request, nil
 }
 
-// without returns the topics that are not in an ascending list of others.
+// without returns the topics that are not in others, which must be sorted.
 func without(topics, others []string) []string {
 	return slices.DeleteFunc(slices.Clone(topics), func(topic string) bool {
 		_, found := slices.BinarySearch(others, topic)
@@ -61,7 +62,7 @@ func without(topics, others []string) []string {
 	})
 }
 
-// changeTopics replaces the subscriptions of the node by a function of them. After an error they are unchanged.
+// changeTopics replaces the node's subscriptions with the result of change. After an error, they are unchanged.
 func (n *Node) changeTopics(change func(topics []string) []string) (_ any, err error) {
 	result := wire.TopicsReply{ChangeReply: wire.ChangeReply{Node: n.cfg.ID}, Topics: []string{}}
 	n.do(func(d *driver) {
@@ -69,14 +70,16 @@ func (n *Node) changeTopics(change func(topics []string) []string) (_ any, err e
 		result.Topics = append(result.Topics, change(before)...)
 		slices.Sort(result.Topics)
 		result.Topics = slices.Compact(result.Topics)
-		if result.Changed = !slices.Equal(before, result.Topics); result.Changed {
+
+		result.Changed = !slices.Equal(before, result.Topics)
+		if result.Changed {
 			err = d.setTopics(result.Topics)
 		}
 	})
 	return result, err
 }
 
-// setTopics subscribes the node to exactly the given topics, which are valid and ascending.
+// setTopics subscribes the node to exactly the given topics, which must be valid and sorted.
 func (d *driver) setTopics(topics []string) error {
 	switch {
 	case d.draining:
@@ -87,12 +90,13 @@ func (d *driver) setTopics(topics []string) error {
 		return fmt.Errorf("node %d would have %d topics, but the limit is %d", d.cfg.ID, len(topics),
 			gossip.MaxTopics)
 	}
+
 	before := d.core.Topics()
-	if ended := without(before, topics); len(ended) > 0 {
-		d.step(gossip.Event{Kind: gossip.Unsubscribe, Topic: strings.Join(ended, " ")})
+	if removed := without(before, topics); len(removed) > 0 {
+		d.step(gossip.Event{Kind: gossip.Unsubscribe, Topic: strings.Join(removed, " ")})
 	}
-	if begun := without(topics, before); len(begun) > 0 {
-		d.step(gossip.Event{Kind: gossip.Subscribe, Topic: strings.Join(begun, " ")})
+	if added := without(topics, before); len(added) > 0 {
+		d.step(gossip.Event{Kind: gossip.Subscribe, Topic: strings.Join(added, " ")})
 	}
 	return nil
 }

@@ -14,42 +14,44 @@ import (
 )
 
 // The client of the Python program sends /NEW, /RELAY or /REMOVE and hangs up. On kernels before 6.17, or if
-// the node is late, the caller can then no longer be identified: it may be the owner or any other user. Such
-// a caller may add messages to an eighth of the store, and remove a peer that is dead.
+// the node is slow to accept, the caller can then no longer be identified: it may be the owner or any other user. Such
+// a caller may fill up to an eighth of the store with messages, and may remove a peer that is dead.
 const (
-	// maxUnidentifiedInput bounds the incomplete lines of all unidentified callers together, in bytes.
+	// maxUnidentifiedInput bounds the total size of the incomplete lines of all unidentified callers, in bytes.
 	maxUnidentifiedInput = 8 << 20
-	// messageOverhead is about what a message takes in a store besides its text and its further paths.
+	// messageOverhead is roughly how many bytes a stored message uses, apart from its text and its additional paths.
 	messageOverhead = 256
-	// maxRepairAge is the age, at the start of a node, up to which a message may still be on its way to it.
+	// maxRepairAge is how long before a node's start a message may have been published and still reach the node.
 	maxRepairAge = 24 * time.Hour
-	// deathProbeInterval is the first pause between two attempts to connect to a peer that is expected to die.
+	// deathProbeInterval is the initial pause between attempts to connect to a peer that is expected to die.
 	deathProbeInterval = 20 * time.Millisecond
 )
 
-// unidentifiedBurst bounds the bytes that the node accepts from unidentified callers at once. The share of
-// the store alone is no bound: each node could accept its whole share before it hears of the others' messages,
-// and eight nodes would fill every store. With this limiter all nodes together accept half a store.
+// unidentifiedBurst returns the limiter for the bytes that the node accepts from unidentified callers at once. The
+// quota of an eighth of the store is not enough: each node could accept its whole quota before it hears of the other
+// nodes' messages, so eight nodes would fill every store. With this limiter, all nodes together accept half a store.
 func (c Config) unidentifiedBurst() *rate.Limiter {
 	burst := max(c.StoreLimit/2/int64(c.Nodes), 16*messageOverhead)
 	return rate.NewLimiter(rate.Limit(burst/16), int(burst))
 }
 
-// needsOwnerError is the refusal of a request that the node would have carried out for its owner.
+// needsOwnerError is the error for a request that is refused only because the caller may not be the node's owner.
 type needsOwnerError struct{ error }
 
 var errUnidentified = errors.New("permission denied: the kernel cannot identify this caller, as for a " +
 	"Windows program that calls into WSL 2; start the network with --open or GOSSIP_OPEN=1 to serve it")
 
-// serveUnidentified handles the request of an unidentified caller. Most have gone, so refusals are logged, and
-// counted if the owner would have been served. A caller with its socket in another kernel may wait, even after
-// it has closed its half of the connection, so it is told too.
+// serveUnidentified handles the request of an unidentified caller. Most such callers have hung up, so a refusal is
+// logged. It is also counted if the owner would have been served. The error is still sent, because a foreign caller
+// may be waiting for the reply, even after it has closed its half of the connection.
 func (n *Node) serveUnidentified(c *connection) {
 	defer c.Close()
 	defer n.conns.remove(c)
-	defer context.AfterFunc(n.ctx, c.evict)()
+	stop := context.AfterFunc(n.ctx, c.evict)
+	defer stop()
 	in := wire.NewReader(c, n.cfg.lineLimit(), n.unidentifiedInput)
 	defer in.Release()
+
 	line, err := n.next(c, in, n.cfg.RequestTimeout)
 	switch {
 	case err == nil || err == wire.ErrUnterminated:
@@ -60,13 +62,15 @@ func (n *Node) serveUnidentified(c *connection) {
 	if err == nil || err == errDisconnected {
 		return
 	}
+
 	reply := err
 	if _, needsOwner := errors.AsType[needsOwnerError](err); needsOwner {
 		n.refused.unidentified.Add(1)
 		reply = errUnidentified
 	}
-	// So short a line fits into the socket.
+	// The write does not block, because the short line fits into the socket's buffer.
 	_, _ = c.Write(wire.AppendReply(nil, wire.ErrorReply{Error: reply.Error()}))
+
 	if c.foreign {
 		n.cfg.Log.Warn("refused a caller that the kernel cannot identify", "remote_addr", c.RemoteAddr(),
 			"err", reply)
@@ -80,6 +84,7 @@ func (n *Node) handleUnidentified(c *connection, line []byte, rest *wire.Reader)
 	if err != nil {
 		return err
 	}
+
 	switch verb {
 	case wire.VerbNew:
 		n.do(func(d *driver) { err = n.publishUnidentified(d, payload) })
@@ -96,36 +101,43 @@ func (n *Node) handleUnidentified(c *connection, line []byte, rest *wire.Reader)
 	return err
 }
 
-// hasGivenUp reports whether an /OPEN comes from a peer, or from a client that has sent no request. Both
-// hang up if a stalled node does not reply, and lose nothing.
+// hasGivenUp reports whether an /OPEN comes from a peer, or from a client that has sent no request after it. Such
+// callers hang up if a stalled node does not reply, and lose nothing by that.
 func hasGivenUp(payload []byte, rest *wire.Reader) bool {
 	var open wire.OpenRequest
-	return wire.ParseJSON(payload, &open) == nil && open.Peer != 0 || rest.Wait() != nil
+	if err := wire.ParseJSON(payload, &open); err == nil && open.Peer != 0 {
+		return true
+	}
+	return rest.Wait() != nil
 }
 
 func (n *Node) publishUnidentified(d *driver, payload []byte) error {
 	relays, text, err := wire.ParseNew(payload)
-	if err == nil {
-		err = n.reserveUnidentified(d, len(text))
+	if err != nil {
+		return err
 	}
-	if err == nil {
-		_, err = d.publish(wire.PostRequest{Text: text, Relays: int(relays)})
+	if err := n.reserveUnidentified(d, len(text)); err != nil {
+		return err
 	}
+	_, err = d.publish(wire.PostRequest{Text: text, Relays: int(relays)})
 	return err
 }
 
 func (n *Node) relayUnidentified(d *driver, payload []byte) error {
 	packet, err := d.parseOneShotRelay(payload)
-	from := packet.Path.Last()
-	if err == nil {
-		err = d.core.Check(from, packet)
-	}
 	if err != nil {
 		return err
 	}
-	if packet, err = d.core.Unverified(packet, n.started.Add(-maxRepairAge).UnixNano()); err != nil {
+	from := packet.Path.Last()
+	if err := d.core.Check(from, packet); err != nil {
+		return err
+	}
+
+	sinceNS := n.started.Add(-maxRepairAge).UnixNano()
+	if packet, err = d.core.Unverified(packet, sinceNS); err != nil {
 		return needsOwnerError{err}
 	}
+
 	const pathElementBytes = 24
 	size := len(packet.Message.Text) + len(packet.Message.Topic) + packet.Path.Len()*pathElementBytes
 	if err := n.reserveUnidentified(d, size); err != nil {
@@ -137,21 +149,25 @@ func (n *Node) relayUnidentified(d *driver, payload []byte) error {
 // reserveUnidentified fails unless unidentified callers may add a message of this size.
 func (n *Node) reserveUnidentified(d *driver, size int) error {
 	size += messageOverhead
-	// With a high relay limit the paths of a few hundred messages can take the whole share. They count only
-	// towards a second, larger bound, so that the owner loses no messages to them.
-	store, share := d.core.Store(), d.cfg.StoreLimit/8
-	if store.BytesWithoutRepeats()+int64(size) > share || store.Bytes()+int64(size) > 3*share {
+
+	// With a high relay limit, the paths of a few hundred messages can use the whole quota. So additional paths count
+	// only toward a second, larger bound. Otherwise they would make the node refuse messages that the owner sent.
+	store := d.core.Store()
+	quota := d.cfg.StoreLimit / 8
+	exceedsQuota := store.BytesWithoutRepeats()+int64(size) > quota
+	if exceedsQuota || store.Bytes()+int64(size) > 3*quota {
 		return needsOwnerError{errors.New("store quota exceeded for callers that do not wait for the reply")}
 	}
+
 	if !n.unidentifiedBurst.AllowN(time.Now(), size) {
 		return needsOwnerError{errors.New("rate limit exceeded for callers that do not wait for the reply")}
 	}
 	return nil
 }
 
-// removeUnidentified removes a peer as soon as it is found dead. The Python program signals a node and asks
-// its peers at once, so the death may be a moment away. Until then the request counts as refused. The wait
-// takes no connection, and one goroutine for each peer.
+// removeUnidentified removes a peer as soon as it is found dead. The Python program signals a node and immediately
+// asks the node's peers to remove it, so the node may die only a moment later. Until then the request counts as
+// refused. The wait keeps no connection open, and uses one goroutine per peer.
 func (n *Node) removeUnidentified(d *driver, payload []byte) error {
 	id, err := wire.ParseNodeID(payload)
 	if err != nil {
@@ -164,27 +180,31 @@ func (n *Node) removeUnidentified(d *driver, payload []byte) error {
 	if p == nil {
 		return errNoPeer(id, n.cfg.ID)
 	}
+
 	n.refused.unidentified.Add(1)
-	if p.removalRequests++; p.removalRequests == 1 {
+	p.removalRequests++
+	if p.removalRequests == 1 {
 		addr := p.Addr
 		n.tasks.Go(func() { n.removeWhenDead(p, addr) })
 	}
 	return nil
 }
 
-// removeWhenDead serves the removal requests for a peer. Those that come during one wait get another.
+// removeWhenDead serves the removal requests for a peer. Requests that arrive during a wait cause one more wait.
 func (n *Node) removeWhenDead(p *peer, addr string) {
-	for waiting := int64(1); waiting > 0; {
+	waiting := int64(1) // the number of requests that the current wait serves
+	for waiting > 0 {
 		isDead := n.awaitDeath(p, addr)
 		n.do(func(d *driver) {
 			if isDead && p.link == nil && d.peer(p.id) == p {
 				n.dropPeer(d, p.id)
 			}
-			if d.peer(p.id) != p { // removed here, or by the owner
+			if d.peer(p.id) != p { // the peer was removed, either just now or by the owner
 				n.refused.unidentified.Add(-p.removalRequests)
 				waiting = 0
 				return
 			}
+
 			n.cfg.Log.Warn("refused to remove a living peer for a caller that had hung up", "peer", p.id)
 			p.removalRequests -= waiting
 			waiting = p.removalRequests
@@ -197,6 +217,7 @@ func (n *Node) removeWhenDead(p *peer, addr string) {
 func (n *Node) awaitDeath(p *peer, addr string) bool {
 	ctx, cancel := context.WithTimeout(n.ctx, 2*n.cfg.StopTimeout+n.cfg.StallTime)
 	defer cancel()
+
 	pause := deathProbeInterval
 	for n.await(ctx, func(*driver) bool { return p.link == nil }) {
 		conn, err := new(net.Dialer).DialContext(ctx, "tcp", addr)
@@ -206,6 +227,7 @@ func (n *Node) awaitDeath(p *peer, addr string) bool {
 		if err == nil {
 			_ = conn.Close()
 		}
+
 		select {
 		case <-ctx.Done():
 			return false

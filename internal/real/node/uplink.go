@@ -10,46 +10,47 @@ import (
 	"gossip/internal/model/uplink"
 )
 
-// uploader limits the upload of a node, by the same model as the simulator. The bytes of a packet wait in the
-// outbox of their link, and the uplink says when they may leave. Node.mu guards it.
+// uploader limits the upload rate of a node, with the same model as the simulator. The bytes of a packet wait in the
+// outbox of their link, and the uplink decides when they may leave. Node.mu guards the uploader.
 type uploader struct {
 	uplink.Queue[upload]
 	alarm       *time.Timer   // calls finishUploads when the next packet has left
-	lastFlow    uint64        // counts the links that have used the uplink
-	relays      int           // counts the waiting packets that carry a message
-	unheld      int           // counts the waiting packets that no outbox holds
-	checkedAt   time.Duration // when popUploads ran last
+	lastFlow    uint64        // the last flow ID that was given to a link
+	relays      int           // the number of waiting packets that carry a message
+	unheld      int           // the number of waiting packets whose bytes are not held in an outbox
+	checkedAt   time.Duration // when popUploads last ran
 	announcedAt time.Duration // when announceUploads last wrote to the links
 }
 
-// upload is a packet in the uplink.
+// upload is a packet, or a batch of packets, in the uplink.
 type upload struct {
 	to     gossip.NodeID
 	link   *link  // nil for a datagram
-	part   int64  // its number in the outbox; noPart if it gets lost, is Immediate or is a datagram
-	write  func() // sends a datagram; nil if it gets lost
-	relays int    // counts the packets in it that carry a message
+	part   int64  // the part number in the outbox; noPart if the packet is lost, is Immediate, or is a datagram
+	write  func() // sends the datagram; nil if the datagram is lost, or the packet uses a link
+	relays int    // the number of packets in the upload that carry a message
 
 	priority gossip.Priority
-	delay    time.Duration // see transmission
-	line     []byte        // of an Immediate packet; nil if it gets lost
+	delay    time.Duration // the delay that TCP adds; see drawFate
+	line     []byte        // the line of an Immediate packet; nil for other packets, and if the packet is lost
 }
 
 const (
+	// noPart is the part number of an upload whose bytes are not held in an outbox.
 	noPart = -1
-	// maxUnheld bounds the memory of the packets that no outbox limits. Beyond it they are dropped, as by a
-	// full socket buffer.
+	// maxUnheld bounds the number of packets to which no outbox limit applies. Further packets are dropped, as a full
+	// socket buffer would drop them.
 	maxUnheld = 1 << 14
-	// datagramFlows is added to the ID of a node for the flow of the datagrams to it.
+	// datagramFlows plus the ID of a node is the flow ID of the datagrams to that node.
 	datagramFlows = 1 << 63
 
-	// While packets wait, the node looks at them every uploadTick. If it misses that for more than maxUploadGap,
-	// its process was suspended, and that time does not count.
+	// While packets wait, the node checks the uplink every uploadTick. A gap of more than maxUploadGap between two
+	// checks means that the process was suspended. Nothing is uploaded during a suspension.
 	uploadTick   = 50 * time.Millisecond
 	maxUploadGap = 5 * uploadTick
 )
 
-// flow returns the number of the link in the uplink.
+// flow returns the link's flow ID in the uplink. It assigns the ID on the first call.
 func (l *link) flow(u *uploader) uint64 {
 	if l.flowID == 0 {
 		u.lastFlow++
@@ -58,7 +59,7 @@ func (l *link) flow(u *uploader) uint64 {
 	return l.flowID
 }
 
-// limitsUpload reports whether packets to a peer go through the uplink. A node that stops sends at once.
+// limitsUpload reports whether packets to a peer go through the uplink. A stopping node sends without a limit.
 func (d *driver) limitsUpload(p *peer) bool { return p.Upload > 0 && !d.draining }
 
 func (d *driver) addUpload(flow uint64, rate int64, size int, packet upload) {
@@ -66,6 +67,7 @@ func (d *driver) addUpload(flow uint64, rate int64, size int, packet upload) {
 	if packet.part == noPart && u.unheld >= maxUnheld {
 		return
 	}
+
 	d.popUploads()
 	u.SetRates(d.clock.now, rate, 0)
 	u.AddWith(packet.priority, d.clock.now, flow, size, packet)
@@ -80,10 +82,10 @@ func (u *uploader) count(packet upload, change int) {
 	}
 }
 
-// finishUploads passes on the packets that have left, and sets the alarm for the next one.
+// finishUploads passes on the packets that have left the uplink, and sets the alarm for the next packet.
 func (d *driver) finishUploads() {
 	d.popUploads()
-	if at, waits := d.uplink.Next(); waits {
+	if at, hasPackets := d.uplink.Next(); hasPackets {
 		d.uplink.alarm.Reset(min(at-d.clock.now, uploadTick))
 		d.announceUploads()
 	}
@@ -92,12 +94,13 @@ func (d *driver) finishUploads() {
 // uploadingLine tells a peer that a packet for it is on its way.
 const uploadingLine = `{"uploading":true}`
 
-// announceUploads keeps the peers of a node with a membership from closing links as idle. Over a real slow
-// link they would see the bytes come in, but here a packet is written only when all of it has left.
+// announceUploads sends uploadingLine, which keeps the peers of a node with a membership from closing links as idle.
+// On a real slow link they would see bytes arrive, but here a packet is written only when all of it is uploaded.
 func (d *driver) announceUploads() {
 	if d.overlay == nil || d.clock.now-d.uplink.announcedAt < idleTime/4 {
 		return
 	}
+
 	d.uplink.announcedAt = d.clock.now
 	for _, l := range d.overlay.links {
 		if l.out.uploading+l.out.priority.uploading > 0 {
@@ -106,11 +109,13 @@ func (d *driver) announceUploads() {
 	}
 }
 
-// popUploads starts the latency of the packets that have left. It counts from when each did, so a late alarm
-// does not slow the upload.
+// popUploads starts the latency of the packets that have left the uplink. The latency counts from the time at which
+// each packet left, so a late alarm does not slow down the upload.
 func (d *driver) popUploads() {
 	now := d.clock.now
-	if suspendedAt := d.uplink.checkedAt + uploadTick; now-d.uplink.checkedAt > maxUploadGap {
+	wasSuspended := now-d.uplink.checkedAt > maxUploadGap
+	if wasSuspended {
+		suspendedAt := d.uplink.checkedAt + uploadTick
 		d.popUploadsUntil(suspendedAt)
 		d.uplink.Skip(suspendedAt, now)
 	}
@@ -120,43 +125,56 @@ func (d *driver) popUploads() {
 
 func (d *driver) popUploadsUntil(end time.Duration) {
 	now := d.clock.now
-	for packet, leftAt, ok := d.uplink.Pop(end); ok; packet, leftAt, ok = d.uplink.Pop(end) {
+	for {
+		packet, leftAt, ok := d.uplink.Pop(end)
+		if !ok {
+			return
+		}
 		d.uplink.count(packet, -1)
-		switch arrives := leftAt + packet.delay + d.drawLatency(d.peerOrPlaceholder(packet.to)); {
+
+		latency := d.drawLatency(d.peerOrPlaceholder(packet.to))
+		arrivesAt := leftAt + packet.delay + latency
+		switch {
 		case packet.write != nil:
-			d.datagrams.add(packet.to, now, arrives, packet.write)
+			d.datagrams.add(packet.to, now, arrivesAt, packet.write)
 		case packet.line != nil:
-			packet.link.out.holdUrgent(packet.line, now, arrives)
+			packet.link.out.holdImmediate(packet.line, now, arrivesAt)
 		case packet.part != noPart:
-			packet.link.sentAt = arrives
-			out, isUrgent := packet.link.out, packet.priority == gossip.Urgent
-			out.ofClass(isUrgent).uploaded(packet.part, now, out.arrival(isUrgent, arrives))
+			packet.link.sentAt = arrivesAt
+			out := packet.link.out
+			isUrgent := packet.priority == gossip.Urgent
+			dueAt := out.arrival(isUrgent, arrivesAt)
+			out.ofClass(isUrgent).uploaded(packet.part, now, dueAt)
 		}
 	}
 }
 
-// stopUpload gives the share of a link that has ended or is cut to the others.
+// stopUpload removes the packets of an ended or cut link from the uplink, so that the other links get its bandwidth.
 func (d *driver) stopUpload(l *link) {
 	if l.flowID == 0 {
 		return
 	}
+
 	d.popUploads()
-	for _, packet := range d.uplink.DropFlows(d.clock.now, func(flow uint64) bool { return flow == l.flowID }) {
+	dropped := d.uplink.DropFlows(d.clock.now, func(flow uint64) bool { return flow == l.flowID })
+	for _, packet := range dropped {
 		d.uplink.count(packet, -1)
 	}
 	d.finishUploads()
 }
 
-// followUploadRate applies the rate in a new list of peers to the packets that wait already. Without a rate,
-// they leave at once.
+// followUploadRate applies the upload rate in a new list of peers to the packets that are already waiting. If the list
+// sets no rate, the packets leave at once.
 func (d *driver) followUploadRate(peers []wire.Peer) {
-	if _, waits := d.uplink.Next(); !waits {
+	if _, hasPackets := d.uplink.Next(); !hasPackets {
 		return
 	}
+
 	rate := int64(math.MaxInt64)
 	if i := slices.IndexFunc(peers, func(p wire.Peer) bool { return p.Upload > 0 }); i >= 0 {
 		rate = peers[i].Upload
 	}
+
 	d.popUploads()
 	d.uplink.SetRates(d.clock.now, rate, 0)
 	d.finishUploads()

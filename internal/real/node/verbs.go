@@ -12,7 +12,7 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// A handler describes a verb of clients, and carries it out.
+// A handler describes a verb that clients can send, and carries it out.
 type handler struct {
 	verb string
 	// example is a payload that works. $PEER and $ADDR stand for the ID and the address of a peer, and $RUN for
@@ -21,14 +21,14 @@ type handler struct {
 	summary string // what the example does
 
 	run       run
-	waits     bool      // run may wait for long, until ctx ends
+	waits     bool      // run may block for a long time, until ctx ends
 	parseText parseText // replaces run if the verb publishes
 }
 
 // run carries out a request. It writes the reply, or returns what was wrong with the request.
 type run func(ctx context.Context, n *Node, payload []byte, out *bufio.Writer) error
 
-// verbs has all verbs of clients in the order of /HELP. The five before /HELP itself are the main ones.
+// verbs lists all verbs that clients can send, in the order of /HELP. The first five are the main verbs.
 var verbs = []handler{
 	{verb: wire.VerbNew, parseText: withoutTopic(wire.ParseNew),
 		example: "hello", summary: "publish a message"},
@@ -109,13 +109,13 @@ func handlerOf(verb string) (h handler, isKnown bool) {
 	return verbs[i], true
 }
 
-// A request is a line of a client with a known verb.
+// A request is a client's line that begins with a known verb.
 type request struct {
 	handler
-	payload []byte // in its full form; valid until the next line is read
+	payload []byte // the payload in its full form, see wire.ParseRequest; valid until the next line is read
 }
 
-// parseRequest finds the handler of a line. Its error shows a request that works.
+// parseRequest finds the handler for a line. If there is none, the error includes an example of a valid request.
 func (n *Node) parseRequest(line []byte) (request, error) {
 	verb, payload, err := wire.ParseRequest(line)
 	if err != nil {
@@ -129,7 +129,7 @@ func (n *Node) parseRequest(line []byte) (request, error) {
 	return request{h, payload}, nil
 }
 
-// inJSON handles a verb whose payload and reply are JSON.
+// inJSON returns the run function for a verb whose payload and reply are JSON.
 func inJSON[Q any](handle func(ctx context.Context, n *Node, query Q) (any, error)) run {
 	return func(ctx context.Context, n *Node, payload []byte, out *bufio.Writer) error {
 		var query Q
@@ -144,12 +144,12 @@ func inJSON[Q any](handle func(ctx context.Context, n *Node, query Q) (any, erro
 	}
 }
 
-// misplaced refuses a verb that is allowed only elsewhere in a connection.
+// misplaced returns a run function that always refuses, for a verb that is allowed only elsewhere in a connection.
 func misplaced(why string) run {
 	return func(context.Context, *Node, []byte, *bufio.Writer) error { return errors.New(why) }
 }
 
-// reply writes v as a line of JSON. It always returns nil: Flush returns the error.
+// reply writes v as a line of JSON. It always returns nil, because the later Flush of out reports a write error.
 func reply(out *bufio.Writer, v any) error {
 	_, _ = out.Write(wire.AppendReply(nil, v))
 	return nil
@@ -157,7 +157,7 @@ func reply(out *bufio.Writer, v any) error {
 
 func replyError(out *bufio.Writer, err error) {
 	r := wire.NewErrorReply(err)
-	if duplicate := (*DuplicateError)(nil); errors.As(err, &duplicate) {
+	if duplicate, isDuplicate := errors.AsType[*DuplicateError](err); isDuplicate {
 		r.FirstAddr = duplicate.First
 	}
 	_ = reply(out, r)
@@ -166,7 +166,8 @@ func replyError(out *bufio.Writer, err error) {
 func handleRelay(_ context.Context, n *Node, payload []byte, _ *bufio.Writer) (err error) {
 	n.do(func(d *driver) {
 		var packet gossip.Packet
-		if packet, err = d.parseOneShotRelay(payload); err == nil {
+		packet, err = d.parseOneShotRelay(payload)
+		if err == nil {
 			err = d.receivePacket(packet.Path.Last(), packet)
 		}
 	})
@@ -188,6 +189,7 @@ func handleRemove(_ context.Context, n *Node, payload []byte, out *bufio.Writer)
 	if err != nil {
 		return invalid(err)
 	}
+
 	changed := false
 	n.do(func(d *driver) { changed = n.dropPeer(d, id) })
 	if !changed {
@@ -203,9 +205,11 @@ func connectPeer(_ context.Context, n *Node, p wire.Peer) (any, error) {
 	if _, err := n.cfg.checkPeers([]wire.Peer{p}); err != nil {
 		return nil, invalid(err)
 	}
+
 	return n.change(func(d *driver) (bool, error) {
 		if known := d.peer(gossip.NodeID(p.ID)); known != nil {
-			p.Weight, p.Direction = cmp.Or(p.Weight, known.Weight), cmp.Or(p.Direction, known.Direction)
+			p.Weight = cmp.Or(p.Weight, known.Weight)
+			p.Direction = cmp.Or(p.Direction, known.Direction)
 		} else if err := d.cfg.checkDegree(len(d.peers) + 1); err != nil {
 			return false, err
 		}
@@ -222,6 +226,7 @@ func replacePeers(_ context.Context, n *Node, payload json.RawMessage) (any, err
 	if err != nil {
 		return nil, invalid(err)
 	}
+
 	return n.change(func(d *driver) (bool, error) {
 		d.followUploadRate(list)
 		d.followConduct(list)
@@ -232,6 +237,7 @@ func replacePeers(_ context.Context, n *Node, payload json.RawMessage) (any, err
 	})
 }
 
+// change calls apply under the lock, unless the node is stopping, and returns the wire.ChangeReply for the client.
 func (n *Node) change(apply func(*driver) (changed bool, err error)) (_ any, err error) {
 	result := wire.ChangeReply{Node: n.cfg.ID}
 	n.do(func(d *driver) {
@@ -240,7 +246,9 @@ func (n *Node) change(apply func(*driver) (changed bool, err error)) (_ any, err
 			return
 		}
 		result.Changed, err = apply(d)
-		d.cfg.HiddenNodes = d.cfg.HiddenNodes && !result.Changed
+		if result.Changed {
+			d.cfg.HiddenNodes = false
+		}
 	})
 	return result, err
 }
@@ -248,7 +256,9 @@ func (n *Node) change(apply func(*driver) (changed bool, err error)) (_ any, err
 func handleStatus(_ context.Context, n *Node, _ []byte, out *bufio.Writer) error {
 	var status wire.Status
 	n.do(func(d *driver) { status = d.status() })
-	status.Identity, status.StartedNS, status.Refused = n.identity, n.started.UnixNano(), n.refused.status()
+	status.Identity = n.identity
+	status.StartedNS = n.started.UnixNano()
+	status.Refused = n.refused.status()
 	return reply(out, status)
 }
 
@@ -258,9 +268,13 @@ func ready(ctx context.Context, n *Node, wait wire.ReadyRequest) (any, error) {
 		return nil, err
 	}
 	defer cancel()
-	var r wire.ReadyReply
+
 	n.Ready(ctx)
-	n.do(func(d *driver) { r.Ready, r.Down = d.isReady(), d.linksDown() })
+	var r wire.ReadyReply
+	n.do(func(d *driver) {
+		r.Ready = d.isReady()
+		r.Down = d.linksDown()
+	})
 	return r, nil
 }
 
@@ -272,6 +286,7 @@ func handleStop(_ context.Context, n *Node, payload []byte, out *bufio.Writer) e
 	if stop.StartID != n.cfg.StartID {
 		return errOtherRun(n.cfg)
 	}
+
 	unsent, handedOn := n.drain(departure{whole: stop.WholeNetwork, mayReturn: stop.Restarts})
 	err := reply(out, wire.StopReply{Node: n.cfg.ID, Unsent: unsent, HandedOn: handedOn})
 	_ = out.Flush()
@@ -322,6 +337,7 @@ func (d *driver) status() wire.Status {
 		Counts:      new(d.counts),
 		Metrics:     d.core.Measurements(),
 	}
+
 	for i, p := range d.peers {
 		status.Peers[i] = wire.PeerStatus{Peer: p.Peer, Link: wire.LinkDown}
 		if p.link != nil {
@@ -331,6 +347,7 @@ func (d *driver) status() wire.Status {
 	if d.overlay != nil {
 		d.describeMembers(&status)
 	}
+
 	if estimate, ok := d.core.Estimate(); ok {
 		status.Estimate = &estimate
 	}

@@ -14,48 +14,52 @@ import (
 )
 
 const (
-	watcherLimit = 2 << 20 // bytes of events that wait for one watcher
-	maxWatchers  = 64      // because watchers, unlike other clients, are never evicted
+	watcherLimit = 2 << 20 // the maximum size of the events that wait for one watcher, in bytes
+	maxWatchers  = 64      // watchers need their own limit because, unlike other clients, they are never evicted
 )
 
-// watcher is a client that subscribed to events. They wait here until its connection can take them.
+// watcher is a client that has subscribed to events. It buffers the events until the client's connection accepts them.
 type watcher struct {
 	query wire.WatchRequest
-	wake  chan struct{} // capacity 1: events wait; closed when no more will come
+	wake  chan struct{} // signals that events wait; has capacity 1, and is closed when no more events will come
 
 	estimate *float64 // the last estimate or test error that the client was sent; Node.mu guards it
 
-	mu     sync.Mutex
-	lines  []byte     // the events that wait
-	missed wire.Event // counts the events after them that did not fit
+	mu     sync.Mutex // guards lines and missed
+	lines  []byte     // the encoded events that wait
+	missed wire.Event // the MissedEvent that counts the later events, which did not fit
 }
 
-// add adds an event. If it does not fit, add only counts it, and all others until the next take.
+// add queues an event. Once an event does not fit, add only counts it and all later events, until the next take.
 func (w *watcher) add(e wire.Event) {
 	line := wire.AppendReply(nil, e)
 	w.mu.Lock()
-	if w.missed.Missed > 0 || len(w.lines) > 0 && len(w.lines)+len(line) > watcherLimit {
+	isFull := len(w.lines) > 0 && len(w.lines)+len(line) > watcherLimit
+	if w.missed.Missed > 0 || isFull {
 		missed := w.missed.Missed + 1
 		w.missed = wire.Event{Event: wire.MissedEvent, Node: e.Node, TimeNS: e.TimeNS, Missed: missed}
 	} else {
 		w.lines = append(w.lines, line...)
 	}
 	w.mu.Unlock()
+
 	select {
 	case w.wake <- struct{}{}:
 	default:
 	}
 }
 
-// take removes and returns the events that wait. The last one says how many were missed, if any.
+// take removes and returns the waiting events. If events were missed, a final event says how many.
 func (w *watcher) take() []byte {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+
 	lines := w.lines
 	if w.missed.Missed > 0 {
 		lines = wire.AppendReply(lines, w.missed)
 	}
-	w.lines, w.missed = nil, wire.Event{}
+	w.lines = nil
+	w.missed = wire.Event{}
 	return lines
 }
 
@@ -63,11 +67,20 @@ func (w *watcher) delivered(node int, now time.Duration, a *gossip.Action) {
 	if !w.query.Deliveries {
 		return
 	}
+
 	m := a.Packet.Message
 	w.add(wire.Event{
-		Event: wire.DeliveryEvent, Node: node, TimeNS: int64(now), ID: m.ID(), Text: m.Text, Topic: m.Topic,
-		Origin: int(m.Origin), From: int(a.Peer), Hops: a.Packet.Path.Len() - 1,
-		Repair: a.Packet.Kind == gossip.Repair, Urgent: m.IsUrgent,
+		Event:  wire.DeliveryEvent,
+		Node:   node,
+		TimeNS: int64(now),
+		ID:     m.ID(),
+		Text:   m.Text,
+		Topic:  m.Topic,
+		Origin: int(m.Origin),
+		From:   int(a.Peer),
+		Hops:   a.Packet.Path.Len() - 1,
+		Repair: a.Packet.Kind == gossip.Repair,
+		Urgent: m.IsUrgent,
 	})
 }
 
@@ -76,38 +89,52 @@ func (d *driver) reportLink(peer gossip.NodeID, state string) {
 	d.report(e, func(q wire.WatchRequest) bool { return q.Links })
 }
 
-// reportEstimate tells watchers of an estimate that has changed in its first six digits.
+// reportEstimate sends the node's estimate to the watchers if it has changed in its first six digits.
 func (d *driver) reportEstimate() {
-	now, exists := d.core.Estimate()
+	estimate, exists := d.core.Estimate()
+	tolerance := 1e-6*math.Abs(estimate) + 1e-12
 	for _, w := range d.watchers {
-		isNew := w.estimate == nil || math.Abs(now-*w.estimate) > 1e-6*math.Abs(now)+1e-12
+		isNew := w.estimate == nil || math.Abs(estimate-*w.estimate) > tolerance
 		if exists && isNew && w.query.Estimates {
-			w.estimate = new(now)
-			w.add(wire.Event{Event: wire.EstimateEvent, Node: d.cfg.ID, TimeNS: int64(d.clock.now),
-				Estimate: w.estimate})
+			w.estimate = new(estimate)
+			w.add(wire.Event{
+				Event:    wire.EstimateEvent,
+				Node:     d.cfg.ID,
+				TimeNS:   int64(d.clock.now),
+				Estimate: w.estimate,
+			})
 		}
 	}
 }
 
-// reportTestError tells watchers of a test error that has changed. Without a watcher, no model is tested.
+// reportTestError sends the test error of the node's model to the watchers if it has changed. The model is evaluated
+// only if a watcher wants the result.
 func (d *driver) reportTestError() {
 	for _, w := range d.watchers {
 		if !w.query.Estimates {
 			continue
 		}
-		if now, exists := d.core.TestError(); exists && (w.estimate == nil || now != *w.estimate) {
-			w.estimate = new(now)
-			w.add(wire.Event{Event: wire.ModelEvent, Node: d.cfg.ID, TimeNS: int64(d.clock.now),
-				TestError: w.estimate})
+
+		testError, exists := d.core.TestError()
+		isNew := w.estimate == nil || testError != *w.estimate
+		if exists && isNew {
+			w.estimate = new(testError)
+			w.add(wire.Event{
+				Event:     wire.ModelEvent,
+				Node:      d.cfg.ID,
+				TimeNS:    int64(d.clock.now),
+				TestError: w.estimate,
+			})
 		}
 	}
 }
 
-// report passes an event of this moment to the watchers that want it.
+// report stamps an event with this node's ID and the current time, and passes it to the watchers that want it.
 func (d *driver) report(e wire.Event, wants func(wire.WatchRequest) bool) {
 	for _, w := range d.watchers {
 		if wants(w.query) {
-			e.Node, e.TimeNS = d.cfg.ID, int64(d.clock.tick())
+			e.Node = d.cfg.ID
+			e.TimeNS = int64(d.clock.tick())
 			w.add(e)
 		}
 	}
@@ -115,36 +142,42 @@ func (d *driver) report(e wire.Event, wants func(wire.WatchRequest) bool) {
 
 // watch sends events to a client until the client hangs up or the node stops.
 func (n *Node) watch(c *connection, in *wire.Reader, out *bufio.Writer, payload []byte) error {
-	// The reply waits like an event, so that it is sent only after the subscription has begun.
+	// The reply is queued like an event, so that it is sent only after the subscription has begun.
 	subscribed := wire.AppendReply(nil, wire.WatchReply{Node: n.cfg.ID, Watching: true})
 	w := &watcher{wake: make(chan struct{}, 1), lines: subscribed}
 	w.wake <- struct{}{}
 	if err := wire.ParseJSON(payload, &w.query); err != nil {
 		return invalid(err)
 	}
-	if out.Flush() != nil { // the replies to earlier requests
+
+	if out.Flush() != nil { // sends the replies to earlier requests
 		return errDisconnected
 	}
+
 	var refused error
 	n.do(func(d *driver) {
-		if refused = d.subscribe(w); refused == nil && w.query.Tags {
+		refused = d.subscribe(w)
+		if refused == nil && w.query.Tags {
 			n.startTagWatch(d)
 		}
 	})
 	if refused != nil {
 		return refused
 	}
+
 	_ = c.SetReadDeadline(time.Time{})
 	if n.ctx.Err() != nil { // the deadline of finish may just have been overwritten
-		_ = c.SetReadDeadline(time.Unix(1, 0))
+		_ = c.SetReadDeadline(longAgo)
 	}
+
 	var reading sync.WaitGroup
 	reading.Go(func() {
 		in.Release()
 		_, _ = io.Copy(io.Discard, c.Conn) // until the client hangs up, or the node stops
 		n.do(func(d *driver) { d.removeWatcher(w) })
-		c.finish(n.cfg.StopTimeout) // the client may still take the last events
+		c.finish(n.cfg.StopTimeout) // the client may still read the last events
 	})
+
 	for range w.wake {
 		if c.send(w.take(), n.cfg.RequestTimeout) != nil {
 			break
@@ -160,13 +193,14 @@ func (d *driver) subscribe(w *watcher) error {
 		return fmt.Errorf("node %d has reached the limit of %d watchers; stop one and try again",
 			d.cfg.ID, maxWatchers)
 	}
+
 	d.watchers = append(d.watchers, w)
 	d.reportEstimate()
 	d.reportTestError()
 	return nil
 }
 
-// removeWatcher ends a subscription. The watcher can still take the events that wait.
+// removeWatcher ends a subscription. The watcher can still take the events that are already queued.
 func (d *driver) removeWatcher(w *watcher) {
 	d.watchers = slices.DeleteFunc(d.watchers, func(other *watcher) bool { return other == w })
 	d.stopTagWatchIfUnused()
