@@ -54,10 +54,10 @@ func (e *ClosedError) Hint() string {
 		"gossip list-nodes shows whether it is still running; gossip restart-node %d restarts it", e.Node)
 }
 
-// Dial connects to a node and asks it who it is.
+// Dial connects to a node and asks for its identity.
 func Dial(ctx context.Context, addr string) (*Client, error) { return DialWithKey(ctx, addr, nil) }
 
-// DialWithKey is Dial over TLS, unless the key is nil.
+// DialWithKey is like Dial, but uses TLS unless the key is nil.
 func DialWithKey(ctx context.Context, addr string, key *keytls.Key) (*Client, error) {
 	conn, err := key.Dial(ctx, addr)
 	if ctx.Err() != nil && err != nil {
@@ -66,6 +66,7 @@ func DialWithKey(ctx context.Context, addr string, key *keytls.Key) (*Client, er
 	if err != nil {
 		return nil, err
 	}
+
 	c := NewForeign(conn, Codec{})
 	c.codec.Append = appendPublishRequest
 	c.codec.Read = func(*bufio.Reader) (wire.PostReply, error) { return c.readPostReply() }
@@ -82,7 +83,7 @@ type Codec struct {
 	Read   func(in *bufio.Reader) (wire.PostReply, error)
 }
 
-// NewForeign returns a client for a node of another program. Only PublishStream works with it.
+// NewForeign returns a client for a node of another program. Such a client supports only PublishStream.
 func NewForeign(conn net.Conn, codec Codec) *Client {
 	return &Client{conn: conn, in: bufio.NewReaderSize(conn, 16<<10), codec: codec}
 }
@@ -90,7 +91,7 @@ func NewForeign(conn net.Conn, codec Codec) *Client {
 // Close ends the connection.
 func (c *Client) Close() error { return c.conn.Close() }
 
-// Identity returns what the node said about itself.
+// Identity returns the identity that the node reported when the connection was opened.
 func (c *Client) Identity() wire.Identity { return c.identity }
 
 // Status returns the state of the node.
@@ -100,15 +101,15 @@ func (c *Client) Status(ctx context.Context) (wire.Status, error) {
 	return s, err
 }
 
-// Publish gives the node a text with a relay limit of 1 to 64. It returns once the node has acknowledged it.
+// Publish publishes a text with a relay limit of 1 to 64. It returns once the node has acknowledged the message.
 func (c *Client) Publish(ctx context.Context, text string, relays int) (wire.PostReply, error) {
 	var reply wire.PostReply
 	err := c.call(ctx, wire.VerbPost, wire.PostRequest{Text: text, Relays: relays}, &reply)
 	return reply, err
 }
 
-// Messages returns messages (wire.All, wire.Unread or wire.Read) in order of delivery. The node marks them as
-// read.
+// Messages returns the node's messages in order of delivery. which is wire.All, wire.Unread or wire.Read. The node
+// marks the returned messages as read.
 func (c *Client) Messages(ctx context.Context, which string) ([]wire.StoredMessage, error) {
 	var reply wire.MessagesReply
 	err := c.send(ctx, messagesRequest(which, ""), &reply)
@@ -122,12 +123,13 @@ func messagesRequest(which, topic string) []byte {
 	return []byte(wire.VerbMessages + ":" + which + "\n")
 }
 
-// Peers returns the peers of the node, ascending by id.
+// Peers returns the peers of the node, ascending by ID.
 func (c *Client) Peers(ctx context.Context) ([]wire.Peer, error) {
 	s, err := c.Status(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	peers := make([]wire.Peer, len(s.Peers))
 	for i, p := range s.Peers {
 		peers[i] = p.Peer
@@ -142,7 +144,7 @@ func (c *Client) Members(ctx context.Context) (wire.MembersReply, error) {
 	return reply, err
 }
 
-// Sample returns some members to talk to.
+// Sample returns a sample of the members that the node knows.
 func (c *Client) Sample(ctx context.Context, query wire.SampleRequest) (wire.SampleReply, error) {
 	var reply wire.SampleReply
 	err := c.call(ctx, wire.VerbSample, query, &reply)
@@ -158,9 +160,10 @@ func (c *Client) Write(ctx context.Context, writes []crdt.Write) (reply wire.Wri
 	return reply, err
 }
 
-// Read returns a key of the shared state, or with "" all. The value of a counter is a json.Number.
+// Read returns one key of the shared state, or all keys if key is "". The value of a counter is a json.Number.
 func (c *Client) Read(ctx context.Context, key string) (reply wire.ReadReply, _ error) {
-	err := c.exchange(ctx, wire.AppendRequest(nil, wire.VerbRead, wire.ReadRequest{Key: key}), func() error {
+	request := wire.AppendRequest(nil, wire.VerbRead, wire.ReadRequest{Key: key})
+	err := c.exchange(ctx, request, func() error {
 		return c.decodeLine(func(d *decoder) error {
 			exact := json.NewDecoder(d.in)
 			exact.UseNumber()
@@ -173,11 +176,11 @@ func (c *Client) Read(ctx context.Context, key string) (reply wire.ReadReply, _ 
 // FetchState makes the node fetch the shared state from its peers, unless it has done so. It reports whether
 // the node is still incomplete.
 func (c *Client) FetchState(ctx context.Context) (incomplete bool, _ error) {
-	reply, err := c.Read(ctx, "@tags/0") // any read does it, and this key never has a value
+	reply, err := c.Read(ctx, "@tags/0") // any read triggers the fetch, and this key never has a value
 	return reply.Incomplete, err
 }
 
-// SetInput changes the number that the node brings to an aggregation.
+// SetInput changes the node's input to an aggregation.
 func (c *Client) SetInput(ctx context.Context, input float64) (reply wire.ChangeReply, _ error) {
 	err := c.call(ctx, wire.VerbInput, wire.InputRequest{Input: &input}, &reply)
 	return reply, err
@@ -201,13 +204,14 @@ func (c *Client) Ready(ctx context.Context) (down []int, err error) {
 		left := time.Until(deadline)
 		wait = max(left-left/10, time.Millisecond) // leave time for the reply
 	}
+
 	var reply wire.ReadyReply
 	err = c.call(ctx, wire.VerbReady, wire.ReadyRequest{TimeoutMS: wait.Milliseconds()}, &reply)
 	return reply.Down, err
 }
 
-// Stop makes the node refuse new messages, hand on what it accepted, and exit. It returns when the node has
-// handed everything on or given up; the reply says which.
+// Stop makes the node refuse new messages, hand its messages on to its peers, and exit. It returns when the node has
+// handed everything on or has given up; the reply says which.
 func (c *Client) Stop(ctx context.Context, stop wire.StopRequest) (wire.StopReply, error) {
 	var reply wire.StopReply
 	err := c.call(ctx, wire.VerbStop, stop, &reply)
@@ -228,10 +232,13 @@ func (c *Client) exchange(ctx context.Context, request []byte, read func() error
 	if err := ctx.Err(); err != nil {
 		return c.explain(ctx, err)
 	}
-	defer c.interruptWhenDone(ctx)()
+
+	release := c.interruptWhenDone(ctx)
+	defer release()
 	if _, err := c.conn.Write(request); err != nil {
 		return c.explain(ctx, err)
 	}
+
 	err := read()
 	_, refused := errors.AsType[*RemoteError](err)
 	if err == nil || refused {
@@ -243,11 +250,13 @@ func (c *Client) exchange(ctx context.Context, request []byte, read func() error
 // interruptWhenDone makes reads and writes fail once ctx ends, until release is called.
 func (c *Client) interruptWhenDone(ctx context.Context) (release func() bool) {
 	_ = c.conn.SetDeadline(time.Time{}) // if the connection is closed, its next use fails
-	return context.AfterFunc(ctx, func() { _ = c.conn.SetDeadline(time.Unix(1, 0)) })
+	return context.AfterFunc(ctx, func() {
+		_ = c.conn.SetDeadline(time.Unix(1, 0)) // a deadline in the past
+	})
 }
 
-// explain returns the error of ctx if it has ended, and a ClosedError if the other side closed the
-// connection. Other errors stay as they are.
+// explain replaces an I/O error with its cause: the error of ctx if ctx has ended, or a ClosedError if the other side
+// closed the connection. It returns other errors unchanged.
 func (c *Client) explain(ctx context.Context, err error) error {
 	if ctx.Err() != nil {
 		return fmt.Errorf("no answer from %s: %w", c.conn.RemoteAddr(), context.Cause(ctx))
@@ -258,8 +267,8 @@ func (c *Client) explain(ctx context.Context, err error) error {
 	return err
 }
 
-// closedByNode reports whether the other side closed the connection. Which error we get depends on what it
-// had read, and on what we do next.
+// closedByNode reports whether an error means that the other side closed the connection. Which error occurs depends
+// on how much the other side had read, and on whether this side reads or writes next.
 func closedByNode(err error) bool {
 	return err == io.EOF || err == io.ErrUnexpectedEOF ||
 		errors.Is(err, syscall.EPIPE) || errors.Is(err, syscall.ECONNRESET)

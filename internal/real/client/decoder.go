@@ -14,14 +14,14 @@ import (
 // long for a reply with many small values.
 type decoder struct {
 	in     *bufio.Reader
-	offset int64  // bytes read
-	raw    []byte // the last value of readRaw
+	offset int64  // the number of bytes read so far
+	raw    []byte // the text of the value that readRaw read last
 }
 
 func newDecoder(r io.Reader) *decoder { return &decoder{in: bufio.NewReaderSize(r, 16<<10)} }
 
-// peek skips white space, and returns the byte that follows. A value is never complete at the end of the
-// input.
+// peek skips white space, and returns the next byte without consuming it. The end of the input is always an error,
+// because peek is called only where a value is incomplete.
 func (d *decoder) peek() (byte, error) {
 	for {
 		c, err := d.readByte()
@@ -36,7 +36,8 @@ func (d *decoder) peek() (byte, error) {
 
 func (d *decoder) readByte() (byte, error) {
 	c, err := d.in.ReadByte()
-	if d.offset++; err == io.EOF {
+	d.offset++
+	if err == io.EOF {
 		err = io.ErrUnexpectedEOF
 	}
 	return c, err
@@ -59,7 +60,7 @@ func (d *decoder) expect(wanted byte) error {
 	return err
 }
 
-// object calls field for each field of an object. That has to read the value.
+// object calls field for each field of an object. The callback must read the field's value.
 func (d *decoder) object(field func(name string) error) error {
 	var name string
 	return d.sequence('{', '}', func() error {
@@ -73,34 +74,48 @@ func (d *decoder) object(field func(name string) error) error {
 	})
 }
 
-// list calls element for each element of a list. That has to read it.
+// list calls element for each element of a list. The callback must read the element.
 func (d *decoder) list(element func() error) error { return d.sequence('[', ']', element) }
 
+// sequence reads a comma-separated sequence between two brackets, and calls element to read each of its elements.
 func (d *decoder) sequence(opening, closing byte, element func() error) error {
-	for separator := opening; ; separator = ',' {
-		if err := d.expect(separator); err != nil {
+	if err := d.expect(opening); err != nil {
+		return err
+	}
+	if c, _ := d.peek(); c == closing {
+		return d.expect(closing)
+	}
+
+	for {
+		if err := element(); err != nil {
 			return err
-		}
-		if c, _ := d.peek(); c != closing || separator != opening {
-			if err := element(); err != nil {
-				return err
-			}
 		}
 		if c, err := d.peek(); err != nil || c == closing {
 			return d.expect(closing)
 		}
+		if err := d.expect(','); err != nil {
+			return err
+		}
+		_, _ = d.peek() // skips white space; element reports an error
 	}
 }
 
-// readRaw reads the text of one value into d.raw, without checking it.
+// readRaw reads the text of one value into d.raw, without validating it.
 func (d *decoder) readRaw() error {
 	d.raw = d.raw[:0]
 	_, err := d.peek()
-	for depth, inString, isEscaped := 0, false, false; err == nil; {
+
+	depth := 0
+	inString, isEscaped := false, false
+	for err == nil {
 		var c byte
-		switch c, err = d.readByte(); {
+		c, err = d.readByte()
+		switch {
+		case isEscaped:
+			isEscaped = false
 		case inString:
-			inString, isEscaped = c != '"' || isEscaped, c == '\\' && !isEscaped
+			isEscaped = c == '\\'
+			inString = c != '"'
 		case c == '"':
 			inString = true
 		case c == '[' || c == '{':
@@ -117,11 +132,12 @@ func (d *decoder) readRaw() error {
 
 func (d *decoder) skip() error { return d.decode(new(json.RawMessage)) }
 
-// decode reads a value in an object or a list, like json.Unmarshal. It has shortcuts for the common ones.
+// decode reads a value inside an object or a list, like json.Unmarshal. It has fast paths for the common types.
 func (d *decoder) decode(v any) (err error) {
 	if err := d.readRaw(); err != nil {
 		return err
 	}
+
 	isDone := false
 	switch v := v.(type) {
 	case *string:
@@ -141,11 +157,12 @@ func (d *decoder) decode(v any) (err error) {
 	return json.Unmarshal(d.raw, v)
 }
 
-// plainString decodes a string of ASCII without escapes.
+// plainString decodes a string that has only printable ASCII characters and no escapes.
 func plainString(raw []byte) (_ string, ok bool) {
 	isSpecial := func(c byte) bool { return c < ' ' || c > '~' || c == '\\' || c == '"' }
 	last := len(raw) - 1
-	if last < 1 || raw[0] != '"' || raw[last] != '"' || slices.ContainsFunc(raw[1:last], isSpecial) {
+	isQuoted := last >= 1 && raw[0] == '"' && raw[last] == '"'
+	if !isQuoted || slices.ContainsFunc(raw[1:last], isSpecial) {
 		return "", false
 	}
 	return string(raw[1:last]), true
@@ -157,6 +174,7 @@ func plainNumbers(raw []byte) (_ []int, ok bool) {
 	if last < 1 || raw[0] != '[' || raw[last] != ']' {
 		return nil, false
 	}
+
 	numbers := make([]int, 0, bytes.Count(raw, []byte(","))+1)
 	for digits := range bytes.SplitSeq(raw[1:last], []byte(",")) {
 		n, err := strconv.Atoi(string(digits))

@@ -4,6 +4,6 @@
 //	defer c.Close()
 //	accepted, err := c.Publish(ctx, "Hello World", 1)
 //
-// Use a Client in one goroutine at a time. Every call ends with its context. After any error except a
-// RemoteError the connection cannot be used any more.
+// Use a Client in one goroutine at a time. Every call returns when its context ends. After any error except a
+// RemoteError, the connection cannot be used any more.
 package client

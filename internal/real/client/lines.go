@@ -31,12 +31,13 @@ func (c *Client) readLine() ([]byte, error) {
 	return line, err
 }
 
-// readStart is readLine, but returns only the start of a long line, with bufio.ErrBufferFull.
+// readStart is like readLine, but returns only the start of a long line, together with bufio.ErrBufferFull.
 func (c *Client) readStart() ([]byte, error) {
 	line, err := c.in.ReadSlice('\n')
 	if !bytes.HasPrefix(line, []byte(`{"error":`)) {
 		return line, err
 	}
+
 	if err == bufio.ErrBufferFull {
 		line, err = c.readRest(line)
 	}
@@ -47,18 +48,20 @@ func (c *Client) readStart() ([]byte, error) {
 	return line, err
 }
 
+// readRest reads the remainder of a line whose start was already read, and returns the whole line.
 func (c *Client) readRest(start []byte) ([]byte, error) {
 	start = bytes.Clone(start)
 	rest, err := c.in.ReadBytes('\n')
 	return append(start, rest...), err
 }
 
-// lineReader reads one line from the node, without holding it. A refusal becomes a *RemoteError.
+// lineReader streams one line from the node, without keeping the whole line in memory. A refusal becomes a
+// *RemoteError.
 type lineReader struct {
 	c     *Client
-	piece []byte // received, and not read yet
-	state error  // of the last read: nil at the end of the line, bufio.ErrBufferFull before it
-	begun bool
+	piece []byte // the bytes that were received but not yet returned by Read
+	state error  // the result of the last read: nil if the line is complete, bufio.ErrBufferFull if more follows
+	begun bool   // the start of the line has been read
 }
 
 // Read implements io.Reader. It returns io.EOF only at the end of a whole line.
@@ -69,6 +72,7 @@ func (r *lineReader) Read(b []byte) (int, error) {
 	} else if len(r.piece) == 0 && r.state == bufio.ErrBufferFull {
 		r.piece, r.state = r.c.in.ReadSlice('\n')
 	}
+
 	if err := r.failure(); err != nil {
 		return 0, err
 	}
@@ -80,7 +84,7 @@ func (r *lineReader) Read(b []byte) (int, error) {
 	return n, nil
 }
 
-// failure returns why the line could not be read, if so.
+// failure returns the error that kept the line from being read, or nil if there was none.
 func (r *lineReader) failure() error {
 	switch r.state {
 	case bufio.ErrBufferFull:
@@ -91,15 +95,15 @@ func (r *lineReader) failure() error {
 	return r.state
 }
 
-// decodeLine lets decode read one line from the node while it arrives.
+// decodeLine calls decode to read one line from the node as the line arrives. It discards the rest of the line.
 func (c *Client) decodeLine(decode func(*decoder) error) error {
 	line := &lineReader{c: c}
-	wrong := decode(newDecoder(line))
+	decodeErr := decode(newDecoder(line))
 	if _, err := io.Copy(io.Discard, line); err != nil {
 		return err
 	}
-	if wrong != nil {
-		return c.unexpectedReply(wrong)
+	if decodeErr != nil {
+		return c.unexpectedReply(decodeErr)
 	}
 	return nil
 }

@@ -13,22 +13,22 @@ import (
 	"gossip/internal/real/spool"
 )
 
-// Reply is a whole reply to /MESSAGES or /READ, which may be larger than the memory. It can be read
-// repeatedly, and after the Client is closed. Close it.
+// Reply is a whole reply to /MESSAGES or /READ, which may be too large for memory. It can be read repeatedly, even
+// after the Client is closed. The caller must close the Reply.
 type Reply struct {
 	Node       int
 	Incomplete bool // see wire.ReadReply
 
 	text    spool.Spool
-	listErr error // see List.All
+	listErr error // the error that List.All met while reading a long list
 }
 
-// FetchMessages is Messages with a Reply.
+// FetchMessages is like Messages, but returns a Reply.
 func (c *Client) FetchMessages(ctx context.Context, which string) (*Reply, error) {
 	return c.FetchTopic(ctx, which, "")
 }
 
-// FetchTopic is FetchMessages for the messages of one topic, or with "" for all.
+// FetchTopic is like FetchMessages, but returns only the messages of one topic. If topic is "", it returns all.
 func (c *Client) FetchTopic(ctx context.Context, which, topic string) (*Reply, error) {
 	if topic != "" {
 		if err := c.CheckTopics(ctx); err != nil {
@@ -38,33 +38,21 @@ func (c *Client) FetchTopic(ctx context.Context, which, topic string) (*Reply, e
 	return c.fetch(ctx, messagesRequest(which, topic), "messages")
 }
 
-// FetchValues is Read with a Reply.
+// FetchValues is like Read, but returns a Reply.
 func (c *Client) FetchValues(ctx context.Context, key string) (*Reply, error) {
-	return c.fetch(ctx, wire.AppendRequest(nil, wire.VerbRead, wire.ReadRequest{Key: key}), "values")
+	request := wire.AppendRequest(nil, wire.VerbRead, wire.ReadRequest{Key: key})
+	return c.fetch(ctx, request, "values")
 }
 
-// fetch receives a reply, and reads the fields that precede the list with the given name.
+// fetch sends a request and spools the reply. list is the name of the field that holds the reply's list.
 func (c *Client) fetch(ctx context.Context, request []byte, list string) (*Reply, error) {
 	r := new(Reply)
 	err := c.exchange(ctx, request, func() error {
 		if _, err := io.Copy(&r.text, &lineReader{c: c}); err != nil {
 			return err
 		}
-		d, hasList := newDecoder(r.text.Reader()), false
-		err := d.object(func(name string) error {
-			switch name {
-			case "node":
-				return d.decode(&r.Node)
-			case "incomplete":
-				return d.decode(&r.Incomplete)
-			case list:
-				hasList = true
-				return io.EOF
-			}
-			return d.skip()
-		})
-		if !hasList {
-			return c.unexpectedReply(cmp.Or(err, fmt.Errorf("the reply has no %q", list)))
+		if err := r.readHead(list); err != nil {
+			return c.unexpectedReply(err)
 		}
 		return nil
 	})
@@ -73,6 +61,28 @@ func (c *Client) fetch(ctx context.Context, request []byte, list string) (*Reply
 		return nil, err
 	}
 	return r, nil
+}
+
+// readHead decodes the fields that precede the list with the given name. It fails if the reply has no such list.
+func (r *Reply) readHead(list string) error {
+	d := newDecoder(r.text.Reader())
+	hasList := false
+	err := d.object(func(name string) error {
+		switch name {
+		case "node":
+			return d.decode(&r.Node)
+		case "incomplete":
+			return d.decode(&r.Incomplete)
+		case list:
+			hasList = true
+			return io.EOF // stops the decoding
+		}
+		return d.skip()
+	})
+	if !hasList {
+		return cmp.Or(err, fmt.Errorf("the reply has no %q", list))
+	}
+	return nil
 }
 
 // Close frees the reply.
@@ -85,7 +95,10 @@ func (r *Reply) each(ctx context.Context, list string, element func(*decoder) er
 		if name != list {
 			return d.skip()
 		}
-		return d.list(func() error { return cmp.Or(element(d), r.listErr, ctx.Err()) })
+		return d.list(func() error {
+			err := element(d)
+			return cmp.Or(err, r.listErr, ctx.Err())
+		})
 	})
 	if err != nil {
 		return fmt.Errorf("read the reply of node %d: %w", r.Node, err)
@@ -93,22 +106,32 @@ func (r *Reply) each(ctx context.Context, list string, element func(*decoder) er
 	return nil
 }
 
-// Message is a message in a Reply. The Paths of its StoredMessage are nil.
+// Message is a message in a Reply. Its StoredMessage.Paths is nil; use SelectPaths instead.
 type Message struct {
 	wire.StoredMessage
 	paths             List[[]int]
-	shortest, longest int // nodes in a path
+	shortest, longest int // the number of nodes in the shortest and in the longest path
 }
 
-// EachMessage passes on the messages of a reply to /MESSAGES.
+// EachMessage calls use for each message of a reply to /MESSAGES.
 func (r *Reply) EachMessage(ctx context.Context, use func(Message)) error {
 	var m Message
-	fields := map[string]any{"id": &m.ID, "text": &m.Text, "origin": &m.Origin, "time_ns": &m.TimeNS,
-		"received_ns": &m.ReceivedNS, "unread": &m.Unread, "relays": &m.Relays, "topic": &m.Topic,
-		"urgent": &m.IsUrgent}
-	measure := func(path []int) {
-		m.shortest, m.longest = min(m.shortest, len(path)), max(m.longest, len(path))
+	fields := map[string]any{
+		"id":          &m.ID,
+		"text":        &m.Text,
+		"origin":      &m.Origin,
+		"time_ns":     &m.TimeNS,
+		"received_ns": &m.ReceivedNS,
+		"unread":      &m.Unread,
+		"relays":      &m.Relays,
+		"topic":       &m.Topic,
+		"urgent":      &m.IsUrgent,
 	}
+	measure := func(path []int) {
+		m.shortest = min(m.shortest, len(path))
+		m.longest = max(m.longest, len(path))
+	}
+
 	return r.each(ctx, "messages", func(d *decoder) error {
 		m = Message{shortest: math.MaxInt}
 		err := d.object(func(name string) (err error) {
@@ -141,10 +164,14 @@ func (m Message) SelectPaths(selection string) iter.Seq[[]int] {
 	default:
 		lengths = []int{m.shortest, m.longest}
 	}
+
 	return func(yield func([]int) bool) {
 		for _, length := range lengths {
 			for path := range m.paths.All() {
-				if len(path) == length && !yield(path) {
+				if len(path) != length {
+					continue
+				}
+				if !yield(path) {
 					return
 				}
 			}
@@ -152,14 +179,14 @@ func (m Message) SelectPaths(selection string) iter.Seq[[]int] {
 	}
 }
 
-// Value is a key of the shared state in a Reply, see crdt.Value.
+// Value is a key of the shared state and its value, as read from a Reply. See crdt.Value.
 type Value struct {
 	Key, Kind string
-	Scalar    any // a string, or the json.Number of a counter; nil for a set
-	Elements  List[string]
+	Scalar    any          // a string, or the json.Number of a counter; nil for a set
+	Elements  List[string] // the elements of a set
 }
 
-// EachValue passes on the values of a reply to /READ.
+// EachValue calls use for each value of a reply to /READ.
 func (r *Reply) EachValue(ctx context.Context, use func(Value)) error {
 	var v Value
 	return r.each(ctx, "values", func(d *decoder) error {
@@ -183,7 +210,8 @@ func (r *Reply) EachValue(ctx context.Context, use func(Value)) error {
 }
 
 func (r *Reply) readValue(d *decoder, v *Value) (err error) {
-	switch first, _ := d.peek(); first {
+	first, _ := d.peek() // after an error, decode fails too
+	switch first {
 	case '[':
 		v.Elements, err = readList(r, d, func(string) {})
 	case '"':

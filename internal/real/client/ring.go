@@ -18,7 +18,7 @@ func (c *Client) Ring(ctx context.Context, query wire.RingRequest) (reply wire.R
 	return reply, err
 }
 
-// Evict tells the node that a member has left for good, which releases its tokens.
+// Evict tells the node that a member has left permanently, which releases the member's tokens.
 func (c *Client) Evict(ctx context.Context, id int) (reply wire.ChangeReply, _ error) {
 	err := c.call(ctx, wire.VerbEvict, wire.EvictRequest{ID: id}, &reply)
 	return reply, err

@@ -20,46 +20,52 @@ type PublishRequest struct {
 	IsUrgent bool
 }
 
-// PublishStream publishes what comes out of requests until that channel is closed. At most window requests
-// wait for a reply at a time. It calls answered for each reply, in order; a *RemoteError means that the node
-// refused the text. It returns when all are answered, or with the error that broke the connection.
+// PublishStream publishes the requests from a channel until the channel is closed. At most window requests wait for a
+// reply at a time. It calls answered for each reply, in order; a *RemoteError there means that the node refused the
+// text. PublishStream returns when all requests are answered, or with the error that broke the connection.
 func (c *Client) PublishStream(ctx context.Context, requests <-chan PublishRequest, window int,
 	answered func(PublishRequest, wire.PostReply, error)) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	defer c.interruptWhenDone(ctx)()
+	release := c.interruptWhenDone(ctx)
+	defer release()
+
 	pending := make(chan PublishRequest, max(window, 1)) // its capacity is the window
-	written := make(chan error, 1)
+	writerDone := make(chan error, 1)
 	go func() {
 		err := c.writeRequests(ctx, requests, pending)
 		close(pending)
 		if err != nil {
 			cancel() // no more replies will come
 		}
-		written <- err
+		writerDone <- err
 	}()
-	var broken error
+
+	var readErr error
 	for request := range pending {
-		if broken != nil {
-			continue
+		if readErr != nil {
+			continue // drain the channel until the writer closes it
 		}
 		reply, err := c.codec.Read(c.in)
 		if _, refused := err.(*RemoteError); err != nil && !refused {
-			broken = c.explain(ctx, err)
+			readErr = c.explain(ctx, err)
 			cancel()
 			continue
 		}
 		answered(request, reply, err)
 	}
-	// If reading failed first, the writer only knows that it was cancelled.
-	err := <-written
-	if err == nil || broken != nil && errors.Is(err, context.Canceled) {
-		return broken
+
+	// If reading failed first, the writer reports only that it was canceled.
+	writeErr := <-writerDone
+	readFailedFirst := readErr != nil && errors.Is(writeErr, context.Canceled)
+	if writeErr == nil || readFailedFirst {
+		return readErr
 	}
-	return err
+	return writeErr
 }
 
-// writeRequests writes the requests. It flushes when no more are ready, or when the window is full.
+// writeRequests writes the requests, and adds each to pending. It flushes when no further request is ready, or when
+// the window is full.
 func (c *Client) writeRequests(ctx context.Context, requests <-chan PublishRequest,
 	pending chan<- PublishRequest) error {
 	out := bufio.NewWriterSize(c.conn, 64<<10)
@@ -74,14 +80,17 @@ func (c *Client) writeRequests(ctx context.Context, requests <-chan PublishReque
 		if !open {
 			return nil
 		}
+
 		request.Sent = time.Now()
-		_, err := out.Write(c.codec.Append(out.AvailableBuffer(), request))
+		line := c.codec.Append(out.AvailableBuffer(), request)
+		_, err := out.Write(line)
 		if err == nil && (len(requests) == 0 || len(pending) == cap(pending)) {
 			err = out.Flush()
 		}
 		if err != nil {
 			return c.explain(ctx, err)
 		}
+
 		select {
 		case pending <- request:
 		case <-ctx.Done():
@@ -90,7 +99,7 @@ func (c *Client) writeRequests(ctx context.Context, requests <-chan PublishReque
 	}
 }
 
-// Await returns when the node holds what is wanted, or when the timeout in the request is over.
+// Await returns when the node holds the wanted messages, or when the timeout in the request has expired.
 func (c *Client) Await(ctx context.Context, wanted wire.AwaitRequest) (wire.AwaitReply, error) {
 	var reply wire.AwaitReply
 	err := c.call(ctx, wire.VerbAwait, wanted, &reply)
@@ -102,8 +111,8 @@ func (c *Client) Trace(ctx context.Context, query wire.TraceRequest) ([]wire.Tra
 	return c.TraceSharing(ctx, query, func(text string) string { return text })
 }
 
-// TraceSharing is Trace, but keeps each ID and text as the equal string that share returns. All nodes send
-// the same texts, and a caller that asks many needs only one copy.
+// TraceSharing is like Trace, but replaces each ID and text with the equal string that share returns. All nodes send
+// the same texts, so a caller that queries many nodes can keep a single copy of each.
 func (c *Client) TraceSharing(ctx context.Context, query wire.TraceRequest,
 	share func(string) string) (traced []wire.TracedMessage, _ error) {
 	read := func(d *decoder) error {
@@ -120,6 +129,7 @@ func (c *Client) TraceSharing(ctx context.Context, query wire.TraceRequest,
 			})
 		})
 	}
+
 	request := wire.AppendRequest(nil, wire.VerbTrace, query)
 	if err := c.exchange(ctx, request, func() error { return c.decodeLine(read) }); err != nil {
 		return nil, err
@@ -140,6 +150,7 @@ func (c *Client) Deliveries(ctx context.Context, from int) ([]wire.Delivery, err
 		if err := c.exchange(ctx, request, read); err != nil {
 			return nil, err
 		}
+
 		all = append(all, page.Deliveries...)
 		if page.Next <= from || page.Next >= page.Total {
 			return all, nil
@@ -148,14 +159,15 @@ func (c *Client) Deliveries(ctx context.Context, from int) ([]wire.Delivery, err
 	}
 }
 
-// Watch passes on the events of the node until ctx ends or the connection does. Afterwards the client cannot
-// be used any more.
+// Watch calls event for each event of the node, until ctx or the connection ends. The client cannot be used afterward.
 func (c *Client) Watch(ctx context.Context, query wire.WatchRequest, event func(wire.Event)) error {
 	var reply wire.WatchReply
 	if err := c.call(ctx, wire.VerbWatch, query, &reply); err != nil {
 		return err
 	}
-	defer c.interruptWhenDone(ctx)()
+
+	release := c.interruptWhenDone(ctx)
+	defer release()
 	for {
 		var e wire.Event
 		if err := c.readReply(&e); err != nil {
@@ -168,7 +180,7 @@ func (c *Client) Watch(ctx context.Context, query wire.WatchRequest, event func(
 // readPostReply reads the reply to one PublishRequest.
 func (c *Client) readPostReply() (wire.PostReply, error) { return parseReply(c, wire.ParsePostReply) }
 
-// parseReply is readReply for a reply that has a parser of its own.
+// parseReply is like readReply, for a reply that has its own parser.
 func parseReply[R any](c *Client, parse func(line []byte) (R, error)) (reply R, err error) {
 	line, err := c.readLine()
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// FixedTagsError says that a node runs a release that neither changes tags nor samples by them.
+// FixedTagsError says that a node runs a release that can neither change tags nor sample by them.
 type FixedTagsError struct{ Node int }
 
 func (e *FixedTagsError) Error() string {
@@ -20,10 +20,11 @@ func (e *FixedTagsError) Error() string {
 // Hint says what to do next.
 func (e *FixedTagsError) Hint() string { return restartHint(e.Node) }
 
-// ChangeTags makes a change that either sets or removes tags. An empty one only returns the tags of the node.
+// ChangeTags either sets or removes tags. An empty change only returns the current tags of the node.
 func (c *Client) ChangeTags(ctx context.Context, change tag.Change) (reply wire.TagsReply, err error) {
 	if len(change.Remove) > 0 {
-		err = c.call(ctx, wire.VerbUntag, wire.UntagRequest{Names: change.Remove, Recorded: change.Recorded}, &reply)
+		request := wire.UntagRequest{Names: change.Remove, Recorded: change.Recorded}
+		err = c.call(ctx, wire.VerbUntag, request, &reply)
 	} else {
 		request := wire.TagRequest{Tags: append([]string{}, change.Set...), Recorded: change.Recorded}
 		if change.TTL != 0 {
@@ -31,6 +32,7 @@ func (c *Client) ChangeTags(ctx context.Context, change tag.Change) (reply wire.
 		}
 		err = c.call(ctx, wire.VerbTag, request, &reply)
 	}
+
 	if refused, ok := errors.AsType[*RemoteError](err); ok && strings.HasPrefix(refused.Text, "unknown verb") {
 		return reply, &FixedTagsError{c.identity.Node}
 	}

@@ -37,13 +37,14 @@ func (c *Client) SetTopics(ctx context.Context, topics []string) (bool, error) {
 	if err := c.CheckTopics(ctx); err != nil {
 		return false, err
 	}
+
 	var reply wire.TopicsReply
 	request := wire.TopicsRequest{Topics: append([]string{}, topics...), Only: true}
 	err := c.call(ctx, wire.VerbSubscribe, request, &reply)
 	return reply.Changed, err
 }
 
-// Post is Publish for a message that may have a topic, or be urgent.
+// Post is like Publish, but the message may have a topic or be urgent.
 func (c *Client) Post(ctx context.Context, post wire.PostRequest) (wire.PostReply, error) {
 	var reply wire.PostReply
 	err := c.call(ctx, post.Verb(), post, &reply)

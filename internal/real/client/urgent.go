@@ -21,7 +21,8 @@ func (e *NoPriorityError) Hint() string { return restartHint(e.Node) }
 
 // CheckUrgent returns a *NoPriorityError if the node does not know urgent messages.
 func (c *Client) CheckUrgent(ctx context.Context) error {
-	err := c.call(ctx, wire.VerbUrgent, wire.PostRequest{}, new(wire.PostReply)) // no node takes an empty text
+	// Every node refuses an empty text, so nothing is published. The error tells whether the node knows the verb.
+	err := c.call(ctx, wire.VerbUrgent, wire.PostRequest{}, new(wire.PostReply))
 	refusal, refused := errors.AsType[*RemoteError](err)
 	switch {
 	case !refused:

@@ -9,8 +9,8 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// heartbeatInterval is how often a link carries a batch at least, so that the loss of the last one is
-// noticed. It is our choice: Maelstrom gives nodes 10 s to recover from a partition.
+// heartbeatInterval is the longest time between two batches on a link. The heartbeats let the receiver notice that
+// the last batch was lost. The value is our choice: Maelstrom gives nodes 10 s to recover from a partition.
 const heartbeatInterval = time.Second
 
 // driver drives one core over a network that delays, reorders and loses messages.
@@ -20,21 +20,22 @@ type driver struct {
 	timers gossip.Timers
 
 	began time.Time
-	now   time.Duration // since the Unix epoch; it never decreases
+	now   time.Duration // the time of the last tick, since the Unix epoch; it never decreases
 }
 
 // link is what the driver knows of one peer.
 type link struct {
-	packets        []string // for the next batch
-	sent, received int      // the numbers of the last batches
-	sentAt         time.Duration
-	hasGap         bool          // a number was missing since reportedAt
-	reportedAt     time.Duration // when the core last heard of a gap
+	packets        []string      // the packets for the next batch
+	sent, received int           // the numbers of the last batch sent and the last batch received
+	sentAt         time.Duration // when the last batch was sent
+	hasGap         bool          // a batch number was missing since reportedAt
+	reportedAt     time.Duration // when the core was last told of a gap
 }
 
-// batch is one message between two nodes: packets as lines of the wire protocol. A heartbeat has none.
+// batch is one message between two nodes. It holds packets as lines of the wire protocol. A heartbeat is a batch
+// without packets.
 type batch struct {
-	Number  int      `json:"number,omitempty"` // counts the batches of one direction of a link, from 1
+	Number  int      `json:"number,omitempty"` // the sequence number in one direction of a link, starting at 1
 	Packets []string `json:"packets,omitempty"`
 }
 
@@ -44,6 +45,7 @@ func newDriver(cfg gossip.Config) (*driver, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	d := &driver{core: core, links: make(map[gossip.NodeID]*link), began: time.Now()}
 	d.tick()
 	for k := range cfg.Peers.Len() {
@@ -52,16 +54,20 @@ func newDriver(cfg gossip.Config) (*driver, error) {
 	return d, d.step(gossip.Event{Kind: gossip.Start})
 }
 
-// tick reads the clock, and fires the timers that are due. The events until the next tick have the same time.
+// tick reads the clock, and fires the timers that are due. All events until the next tick get the same time.
 func (d *driver) tick() {
 	d.now = time.Duration(d.began.UnixNano()) + time.Since(d.began)
-	for timer, due := d.timers.Due(d.now); due; timer, due = d.timers.Due(d.now) {
+	for {
+		timer, isDue := d.timers.Due(d.now)
+		if !isDue {
+			return
+		}
 		_ = d.step(gossip.Event{Kind: gossip.TimerFired, Timer: timer})
 	}
 }
 
-// step gives an event to the core, and carries out its actions. Only those of clients can be refused.
-// The other kinds of actions inform a driver, which may ignore them.
+// step gives an event to the core, and carries out the resulting actions. The core can refuse only an event that comes
+// from a client. Actions other than Send and SetTimer are informational, and a driver may ignore them.
 func (d *driver) step(ev gossip.Event) error {
 	actions, err := d.core.Step(d.now, ev, nil)
 	for _, a := range actions {
@@ -76,19 +82,24 @@ func (d *driver) step(ev gossip.Event) error {
 	return err
 }
 
-// receive handles a batch. The core takes links for reliable, so it must hear of a gap in the numbers: then
-// both nodes fetch what they lack. Batches that overtake each other make many gaps, and one report a second
-// is enough.
+// receive handles a batch. The core assumes that links are reliable, so it must be told of a gap in the batch numbers.
+// Both nodes then fetch what they lack. Reordered batches cause many gaps, and one report per second is enough.
 func (d *driver) receive(from gossip.NodeID, b batch) error {
 	l := d.links[from]
 	if l == nil {
 		return errors.New("the sender is not a peer")
 	}
-	l.hasGap, l.received = l.hasGap || b.Number != l.received+1, b.Number
+
+	if b.Number != l.received+1 {
+		l.hasGap = true
+	}
+	l.received = b.Number
 	if l.hasGap && d.now >= l.reportedAt+time.Second {
-		l.hasGap, l.reportedAt = false, d.now
+		l.hasGap = false
+		l.reportedAt = d.now
 		_ = d.step(gossip.Event{Kind: gossip.LinkDrained, Peer: from})
 	}
+
 	for _, line := range b.Packets {
 		packet, err := wire.Decode([]byte(line), from, d.core)
 		if err != nil {
@@ -107,11 +118,13 @@ func (d *driver) flush(send func(to gossip.NodeID, b batch)) time.Duration {
 		if len(l.packets) > 0 || d.now >= l.sentAt+heartbeatInterval {
 			l.sent++
 			send(peer, batch{l.sent, l.packets})
-			l.packets, l.sentAt = nil, d.now
+			l.packets = nil
+			l.sentAt = d.now
 		}
 		wakeAt = min(wakeAt, l.sentAt+heartbeatInterval)
 	}
-	if at, waits := d.timers.Next(); waits {
+
+	if at, hasTimer := d.timers.Next(); hasTimer {
 		wakeAt = min(wakeAt, at)
 	}
 	return wakeAt - d.now

@@ -18,31 +18,32 @@ import (
 	"gossip/internal/files/textfile"
 )
 
-// Config describes a node. All nodes of a test need the same.
+// Config describes a node. All nodes of a test need the same configuration.
 type Config struct {
-	Protocol *gossip.Protocol // without a membership
-	Log      *slog.Logger     // gets the messages that the node ignores
+	Protocol *gossip.Protocol // the protocol, which must not have a membership
+	Log      *slog.Logger     // the log for the messages that the node ignores
 
-	// Counter says that the workload is g-counter or pn-counter. Without it a node finds that out by the
-	// first addition, and until then takes a read for one of g-set.
+	// Counter says that the workload is g-counter or pn-counter. If it is false, the node detects such a workload at
+	// the first addition, and until then answers a read as for g-set.
 	Counter bool
 
-	// Peers returns the peers of a node among the nodes 1 to n. With nil the node waits for Maelstrom's
+	// Peers returns the peers of a node among the nodes 1 to n. If it is nil, the node waits for Maelstrom's
 	// topology.
 	Peers func(id, n int) ([]int, error)
-	// Dialer, unless nil, returns which of two peers has dialed the other, or 0. It is called only after Peers.
+	// Dialer, unless nil, returns which of two peers has dialed the other, or 0 if that is unknown. It is called only
+	// after Peers.
 	Dialer func(a, b int) int
 }
 
-// node is one program of a test.
+// node is the state of one process in a Maelstrom test.
 type node struct {
 	cfg         Config
 	name        string
-	names       []string // names[i] is what Maelstrom calls node i+1
+	names       []string // names[i] is Maelstrom's name for node i+1
 	driver      *driver  // nil until the node knows its peers
-	isBroadcast bool     // a topology came: only the workload broadcast sends one
+	isBroadcast bool     // a topology has arrived, which only the broadcast workload sends
 	out         *json.Encoder
-	err         error // ends the node
+	err         error // a fatal error, which ends Run
 }
 
 // message is one line of Maelstrom's protocol.
@@ -54,7 +55,7 @@ type message struct {
 
 // batchBody is the body of the messages between our nodes.
 type batchBody struct {
-	Type string `json:"type"` // batchType
+	Type string `json:"type"` // always batchType
 	batch
 }
 
@@ -63,13 +64,15 @@ const batchType = "gossip"
 // maxLine bounds a line of the input, in bytes.
 const maxLine = 64 << 20
 
-// Run serves the messages from in, until in or ctx ends. It fails if Config.Peers does. A read from in may
-// outlast it, since nothing can interrupt one.
+// Run serves the messages from in, until the input or ctx ends. It fails if Config.Peers fails. A read from the input
+// may still be blocked after Run has returned, since a read cannot be interrupted.
 func Run(ctx context.Context, cfg Config, in io.Reader, out *bufio.Writer) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	lines, ended := make(chan []byte), make(chan error, 1)
+	lines := make(chan []byte)
+	ended := make(chan error, 1)
 	go func() { ended <- readLines(ctx, in, lines) }()
+
 	n := &node{cfg: cfg, out: json.NewEncoder(out)}
 	n.out.SetEscapeHTML(false)
 	var alarm <-chan time.Time
@@ -83,6 +86,7 @@ func Run(ctx context.Context, cfg Config, in io.Reader, out *bufio.Writer) error
 		case line = <-lines:
 		case <-alarm:
 		}
+
 		if n.driver != nil {
 			n.driver.tick()
 		}
@@ -90,9 +94,11 @@ func Run(ctx context.Context, cfg Config, in io.Reader, out *bufio.Writer) error
 			cfg.Log.Warn("ignored a message", "err", err, "line", fmt.Sprintf("%.200s", line))
 		}
 		if n.driver != nil {
-			alarm = time.After(n.driver.flush(n.sendBatch))
+			sleep := n.driver.flush(n.sendBatch)
+			alarm = time.After(sleep)
 		}
-		n.err = cmp.Or(n.err, out.Flush())
+		flushErr := out.Flush()
+		n.err = cmp.Or(n.err, flushErr)
 	}
 	return n.err
 }
@@ -100,7 +106,10 @@ func Run(ctx context.Context, cfg Config, in io.Reader, out *bufio.Writer) error
 func readLines(ctx context.Context, in io.Reader, lines chan<- []byte) error {
 	scanner := bufio.NewScanner(textfile.NewReader(in))
 	scanner.Buffer(nil, maxLine)
-	searched := 0 // bytes of the current line; searching them again would take seconds for a long one
+
+	// searched is the number of bytes of the current line that are known to have no newline. Searching them again
+	// after each read would take seconds for a long line.
+	searched := 0
 	scanner.Split(func(data []byte, atEnd bool) (int, []byte, error) {
 		if !atEnd && bytes.IndexByte(data[searched:], '\n') < 0 {
 			searched = len(data)
@@ -109,6 +118,7 @@ func readLines(ctx context.Context, in io.Reader, lines chan<- []byte) error {
 		searched = 0
 		return bufio.ScanLines(data, atEnd)
 	})
+
 	number := 1
 	for ; scanner.Scan(); number++ {
 		select {
@@ -117,34 +127,39 @@ func readLines(ctx context.Context, in io.Reader, lines chan<- []byte) error {
 			return ctx.Err()
 		}
 	}
-	switch err := scanner.Err(); {
-	case errors.Is(err, bufio.ErrTooLong):
+
+	err := scanner.Err()
+	if errors.Is(err, bufio.ErrTooLong) {
 		return fmt.Errorf("line %d is too long: a message must be one line of at most %d MiB",
 			number, maxLine>>20)
-	case err != nil:
+	}
+	if err != nil {
 		return fmt.Errorf("read line %d: %w", number, err)
 	}
 	return nil
 }
 
-// handle handles one line. It returns an error only if there is nobody to tell.
+// handle handles one line. It returns an error only if there is no client to send the error to.
 func (n *node) handle(line []byte) error {
 	if len(bytes.TrimSpace(line)) == 0 {
 		return nil
 	}
+
 	var r request
 	m := message{Body: &r}
 	err := json.Unmarshal(line, &m)
-	if wrong, ok := errors.AsType[*json.UnmarshalTypeError](err); ok { // the other fields are set
+	if wrong, ok := errors.AsType[*json.UnmarshalTypeError](err); ok { // the other fields were still decoded
 		field := wrong.Field[strings.LastIndex(wrong.Field, ".")+1:]
 		err = fmt.Errorf("%s cannot be of type %s", cmp.Or(field, "a message"), wrong.Value)
 	}
+
 	if r.Type == batchType && err == nil {
 		if n.driver == nil {
-			return nil // the sender was ready first; its next batch shows the gap
+			return nil // the sender was ready first; its next batch will reveal the gap
 		}
 		return n.driver.receive(n.id(m.Src), r.batch)
 	}
+
 	if m.Src == "" || r.ID == nil {
 		return cmp.Or(err, errNoRequest)
 	}
@@ -159,11 +174,14 @@ func (n *node) handle(line []byte) error {
 	return nil
 }
 
-// id returns the id of a node, 0 if there is none of this name.
+// id returns the ID of the node with a name, or 0 if there is no such node.
 func (n *node) id(name string) gossip.NodeID { return gossip.NodeID(slices.Index(n.names, name) + 1) }
 
 func (n *node) sendBatch(to gossip.NodeID, b batch) {
 	n.write(message{Src: n.name, Dest: n.names[to-1], Body: batchBody{batchType, b}})
 }
 
-func (n *node) write(m message) { n.err = cmp.Or(n.err, n.out.Encode(m)) }
+func (n *node) write(m message) {
+	err := n.out.Encode(m)
+	n.err = cmp.Or(n.err, err)
+}

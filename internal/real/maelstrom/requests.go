@@ -2,7 +2,6 @@ package maelstrom
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -12,7 +11,7 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// request has the fields of all bodies that a node can get.
+// request is the union of the fields of all message bodies that a node can receive.
 type request struct {
 	Type     string              `json:"type"`
 	ID       json.RawMessage     `json:"msg_id"`
@@ -21,11 +20,11 @@ type request struct {
 	Topology map[string][]string `json:"topology"`
 	Message  json.RawMessage     `json:"message"`
 	Element  json.RawMessage     `json:"element"`
-	Delta    json.RawMessage     `json:"delta"` // of the workloads with counters
+	Delta    json.RawMessage     `json:"delta"` // the amount to add, in the workloads with counters
 	batch
 }
 
-// reply is the answer to a request. Maelstrom refuses one with a field that it does not expect.
+// reply is the answer to a request. Maelstrom refuses a reply that has an unexpected field.
 type reply struct {
 	Type      string            `json:"type"`
 	InReplyTo json.RawMessage   `json:"in_reply_to"`
@@ -44,7 +43,7 @@ var (
 		"sends; for other workloads, choose a TOPOLOGY other than given")
 )
 
-// codeOf returns Maelstrom's code for an error. Each says that the request had no effect.
+// codeOf returns Maelstrom's code for an error. All these codes mean that the request had no effect.
 func codeOf(err error) int {
 	switch err {
 	case errUnsupported:
@@ -72,32 +71,46 @@ func (n *node) serve(r request, answer *reply) error {
 		return n.publish("element", r.Element)
 	case r.Type == "add":
 		return n.add(r.Delta)
-	case r.Type == "read" && (n.cfg.Counter || n.count() != nil):
-		answer.Value = cmp.Or(n.count(), any(0))
-	case r.Type == "read" && n.isBroadcast:
-		answer.Messages = n.read()
 	case r.Type == "read":
-		answer.Value = n.read()
+		n.answerRead(answer)
+		return nil
 	default:
 		return errUnsupported
 	}
-	return nil
 }
 
-// init numbers the nodes in the order of node_ids, which is the same at all of them.
+// answerRead adds the result of a read to the answer, in the form that the workload expects.
+func (n *node) answerRead(answer *reply) {
+	count := n.count()
+	switch {
+	case count != nil:
+		answer.Value = count
+	case n.cfg.Counter:
+		answer.Value = 0
+	case n.isBroadcast:
+		answer.Messages = n.read()
+	default:
+		answer.Value = n.read()
+	}
+}
+
+// init numbers the nodes in the order of node_ids, which is the same at all nodes.
 func (n *node) init(name string, names []string) error {
 	switch {
 	case n.name != "":
 		return fmt.Errorf("the node is already initialized as %s", n.name)
 	case name == "" || !slices.Contains(names, name):
 		return fmt.Errorf("node_id %q is not among the node_ids", name)
-	case len(slices.Compact(slices.Sorted(slices.Values(names)))) < len(names):
+	case hasDuplicate(names):
 		return errors.New("node_ids contains a duplicate")
 	}
-	n.name, n.names = name, names
+
+	n.name = name
+	n.names = names
 	if n.cfg.Peers == nil {
 		return nil
 	}
+
 	ids, err := n.cfg.Peers(int(n.id(name)), len(names))
 	if err != nil {
 		n.err = err // the test cannot go on
@@ -110,17 +123,24 @@ func (n *node) init(name string, names []string) error {
 	return n.start(peers)
 }
 
-// takeTopology starts the core, unless it runs: the node has its own topology, or another client has sent
-// this one.
+func hasDuplicate(names []string) bool {
+	sorted := slices.Sorted(slices.Values(names))
+	return len(slices.Compact(sorted)) < len(names)
+}
+
+// takeTopology starts the core with the peers from Maelstrom's topology. The core is already running if the node has
+// its own topology, or if another client has sent the topology first. The new topology is then ignored.
 func (n *node) takeTopology(topology map[string][]string) error {
 	n.isBroadcast = true
 	if n.driver != nil {
 		return nil
 	}
+
 	neighbors, isListed := topology[n.name]
 	if !isListed {
 		return fmt.Errorf("node %s is missing from the topology", n.name)
 	}
+
 	var peers gossip.PeerList
 	for _, name := range neighbors {
 		id := n.id(name)
@@ -149,17 +169,20 @@ func (p *dialedPeers) Dialed(peer gossip.NodeID) (dialed, known bool) {
 }
 
 func (n *node) start(peers gossip.PeerList) (err error) {
+	id := n.id(n.name)
 	n.driver, err = newDriver(gossip.Config{
-		ID: n.id(n.name), Peers: &dialedPeers{peers, int(n.id(n.name)), n.cfg.Dialer},
-		MaxNodes: len(n.names), Protocol: n.cfg.Protocol,
+		ID:       id,
+		Peers:    &dialedPeers{PeerList: peers, self: int(id), dialer: n.cfg.Dialer},
+		MaxNodes: len(n.names),
+		Protocol: n.cfg.Protocol,
 	})
 	return err
 }
 
-// publish makes a message of the value of a field. Its text is that value as JSON.
+// publish publishes the value of a request's field as a message. The text of the message is the value as JSON.
 func (n *node) publish(field string, value json.RawMessage) error {
 	var text bytes.Buffer
-	if json.Compact(&text, value) != nil {
+	if err := json.Compact(&text, value); err != nil {
 		return fmt.Errorf("the field %s is missing", field)
 	}
 	return n.driver.step(gossip.Event{Kind: gossip.Publish, Text: text.String(), Relays: 1})
@@ -176,7 +199,7 @@ func (n *node) add(delta json.RawMessage) error {
 	return n.driver.step(gossip.Event{Kind: gossip.Write, Write: &w})
 }
 
-// count returns nil until an addition has reached the node.
+// count returns the value of the counter, or nil until an addition has reached the node.
 func (n *node) count() any {
 	if state := n.driver.core.State(); state != nil {
 		return state.Read(counterKey).Value
@@ -186,9 +209,11 @@ func (n *node) count() any {
 
 // read returns the values of all messages, each once.
 func (n *node) read() []json.RawMessage {
-	values, seen := []json.RawMessage{}, make(map[string]bool)
+	values := []json.RawMessage{}
+	seen := make(map[string]bool)
 	for _, record := range n.driver.core.Store().From(0) {
-		if text := record.Message.Text; !seen[text] && json.Valid([]byte(text)) {
+		text := record.Message.Text
+		if !seen[text] && json.Valid([]byte(text)) {
 			seen[text] = true
 			values = append(values, json.RawMessage(text))
 		}
