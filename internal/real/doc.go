@@ -6,6 +6,6 @@
 //	journal    the append-only file of a durable node
 //	keytls     identifying a caller by TLS
 //	peercred   identifying a caller by the kernel
-//	proc       identifying and signalling a process; the limits of the machine
+//	proc       identifying and signaling a process; the limits of the machine
 //	spool      large data in temporary files
 package real

@@ -17,32 +17,33 @@ import (
 // Journal is an open journal. It is safe for concurrent use.
 type Journal struct {
 	path   string
-	format int // at Open; 0 if the header was broken
+	format int // the format that the file had at Open; 0 if the header was broken
 
-	syncing sync.Mutex // held during an fsync, and before mu; guards synced
-	synced  int64      // the size at the last fsync
+	syncing sync.Mutex // guards synced, and is held during an fsync; lock it before mu
+	synced  int64      // the size of the file at the last fsync
 
 	mu      sync.Mutex
-	file    *os.File // changes only under both locks
-	size    int64    // up to the end of the last line
-	pending []byte   // lines that are not written yet
-	broken  error    // why records are lost; only Rewrite ends that
+	file    *os.File // replaced only while both locks are held
+	size    int64    // the size of the file, up to the end of the last line
+	pending []byte   // the lines that are not written yet
+	broken  error    // the error that caused records to be lost; only Rewrite clears it
 
-	extendedTo int // see Extend; it counts only above Format
+	extendedTo int // the format that Extend has requested; it has an effect only if it is above Format
 }
 
 const (
-	maxBuffered = 1 << 20  // bytes that Append keeps without trying to write them
-	maxPending  = 64 << 20 // bytes that wait for room on the disk
+	maxBuffered = 1 << 20  // the number of pending bytes at which Append tries to write them
+	maxPending  = 64 << 20 // the number of bytes that may wait for room on the disk before they are dropped
 )
 
-// Open opens or creates a journal, and calls read for each sound record. damage says what was wrong with the
-// others, or with the file; "" if nothing. It stays in the file until Rewrite.
+// Open opens or creates a journal, and calls read for each intact record. damage describes what was wrong with the
+// other records or with the file, and is "" if nothing was. The damage stays in the file until Rewrite.
 func Open(path string, read func(record []byte) error) (j *Journal, damage string, err error) {
 	j = &Journal{path: path, format: Format}
 	j.file, err = openLocked(path, 0)
 	if errors.Is(err, fs.ErrNotExist) {
-		return j, "", j.Rewrite(slices.Values([][]byte{}))
+		noRecords := slices.Values([][]byte{})
+		return j, "", j.Rewrite(noRecords)
 	}
 	if err == nil {
 		damage, err = j.load(read)
@@ -53,39 +54,54 @@ func Open(path string, read func(record []byte) error) (j *Journal, damage strin
 	return j, damage, err
 }
 
+// openLocked opens a file and locks it. It fails if another process holds the lock, and ignores other errors of flock.
 func openLocked(path string, flags int) (*os.File, error) {
 	file, err := os.OpenFile(path, os.O_RDWR|flags, 0o600)
-	if err == nil && syscall.Flock(int(file.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) == syscall.EWOULDBLOCK {
+	if err != nil {
+		return nil, err
+	}
+
+	lockErr := syscall.Flock(int(file.Fd()), syscall.LOCK_EX|syscall.LOCK_NB)
+	if lockErr == syscall.EWOULDBLOCK {
 		return nil, errors.Join(fmt.Errorf("%s is in use by another process", path), file.Close())
 	}
-	return file, err
+	return file, nil
 }
 
-// Append adds a record: one line, with its newline. It can stay in memory until Flush.
+// Append adds a record, which must be one line with its newline. The record can stay in memory until Flush.
 func (j *Journal) Append(record []byte) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	if j.broken != nil {
 		return
 	}
-	if j.pending = append(appendSum(j.pending, record), record...); len(j.pending) >= maxBuffered {
-		_ = j.flush() // Flush gets the error again
+
+	j.addPending(record)
+	if len(j.pending) >= maxBuffered {
+		_ = j.flush() // the next Flush reports the error
 	}
 }
 
-// Extend gives the file at least this format before the next record is written. The caller says so that it has
-// records which a reader of an earlier format would take for damage. Such a reader then refuses the whole file.
+// addPending adds the line for a record to the pending lines.
+func (j *Journal) addPending(record []byte) {
+	j.pending = appendSum(j.pending, record)
+	j.pending = append(j.pending, record...)
+}
+
+// Extend raises the file to at least the given format before the next record is written. Call it before appending a
+// record that a reader of an earlier format would mistake for damage. Such a reader then refuses the whole file.
 func (j *Journal) Extend(format int) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	if format > j.extendedTo {
 		j.extendedTo = format
-		_ = j.writeHeader() // the next write does it again, and reports the error
+		_ = j.writeHeader() // the next write retries, and reports the error
 	}
 }
 
 func (j *Journal) writeHeader() error {
-	_, err := j.file.WriteAt(header(max(Format, j.extendedTo), j.size), 0)
+	format := max(Format, j.extendedTo)
+	_, err := j.file.WriteAt(header(format, j.size), 0)
 	return err
 }
 
@@ -101,24 +117,29 @@ func (j *Journal) flush() error {
 	if j.broken != nil || len(j.pending) == 0 {
 		return j.broken
 	}
+
 	err := j.write()
 	if len(j.pending) > maxPending {
-		j.pending, j.broken = nil, err
+		j.pending = nil
+		j.broken = err
 	}
 	return err
 }
 
 func (j *Journal) write() error {
-	// Unlike WriteAt, Write says how much it has written before an error.
+	// This uses Seek and Write because, unlike WriteAt, Write reports how much it wrote before an error.
 	if _, err := j.file.Seek(j.size, io.SeekStart); err != nil {
 		return err
 	}
+
 	n, err := j.file.Write(j.pending)
-	j.size, j.pending = j.size+int64(n), j.pending[n:]
+	j.size += int64(n)
+	j.pending = j.pending[n:]
 	if err == nil {
 		err = j.writeHeader()
 	}
-	// Leave out the name of the file, which may be that from before a rename.
+
+	// Strip the file name from the error, because it may be the temporary name from before Rewrite renamed the file.
 	return cmp.Or(errors.Unwrap(err), err)
 }
 
@@ -126,12 +147,15 @@ func (j *Journal) write() error {
 func (j *Journal) Sync() error {
 	j.syncing.Lock()
 	defer j.syncing.Unlock()
+
 	err := j.Flush()
 	size := j.Size()
 	if err != nil || size == j.synced {
 		return err
 	}
-	// The kernel drops what it could not write, so a second try would lie.
+
+	// A failed fsync breaks the journal: the kernel drops the data that it could not write, so a retry would succeed
+	// without saving that data.
 	if err = j.file.Sync(); err != nil {
 		j.mu.Lock()
 		j.broken = err
@@ -144,47 +168,56 @@ func (j *Journal) Sync() error {
 // IsOutdated reports whether the file had an earlier format when it was opened.
 func (j *Journal) IsOutdated() bool { return j.format < Format }
 
-// Size returns the bytes of the file.
+// Size returns the size of the file in bytes.
 func (j *Journal) Size() int64 {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	return j.size
 }
 
-// Rewrite replaces all records, also the appended ones. A crash leaves the old file or the new one.
+// Rewrite replaces all records, including those not yet flushed. A crash leaves either the old file or the new one.
 func (j *Journal) Rewrite(records iter.Seq[[]byte]) error {
 	j.syncing.Lock()
 	defer j.syncing.Unlock()
 	j.mu.Lock()
 	defer j.mu.Unlock()
-	aside := j.path + ".new"
-	file, err := openLocked(aside, os.O_CREATE|os.O_TRUNC)
+
+	tempPath := j.path + ".new"
+	file, err := openLocked(tempPath, os.O_CREATE|os.O_TRUNC)
 	if err != nil {
 		return err
 	}
+
 	next := &Journal{file: file, size: headerSize, extendedTo: j.extendedTo}
-	if err = next.fill(records); err == nil {
-		err = os.Rename(aside, j.path)
+	err = next.fill(records)
+	if err == nil {
+		err = os.Rename(tempPath, j.path)
 	}
 	if err != nil {
-		return errors.Join(err, file.Close(), os.Remove(aside))
+		return errors.Join(err, file.Close(), os.Remove(tempPath))
 	}
+
 	_ = j.file.Close()
-	j.file, j.size, j.synced, j.pending = file, next.size, next.size, nil
+	j.file = file
+	j.size = next.size
+	j.synced = next.size
+	j.pending = nil
 	j.broken = SyncPath(filepath.Dir(j.path))
 	return j.broken
 }
 
+// fill writes the records to the new file of a Rewrite, and syncs the file.
 func (j *Journal) fill(records iter.Seq[[]byte]) error {
 	for record := range records {
-		if j.pending = append(appendSum(j.pending, record), record...); len(j.pending) < maxBuffered {
+		j.addPending(record)
+		if len(j.pending) < maxBuffered {
 			continue
 		}
 		buffer := j.pending
 		if err := j.write(); err != nil {
 			return err
 		}
-		j.pending = buffer[:0]
+		j.pending = buffer[:0] // reuse the buffer
 	}
 	return cmp.Or(j.write(), j.file.Sync())
 }
@@ -192,12 +225,12 @@ func (j *Journal) fill(records iter.Seq[[]byte]) error {
 // Close syncs and closes the journal.
 func (j *Journal) Close() error { return cmp.Or(j.Sync(), j.file.Close()) }
 
-// Path returns where a node has its journal in a directory.
+// Path returns the path of a node's journal in a directory.
 func Path(dir string, node int) string {
 	return filepath.Join(dir, fmt.Sprintf("node-%d.journal", node))
 }
 
-// SyncPath returns when a file is on the disk, or the names in a directory.
+// SyncPath calls fsync on a file or a directory. For a directory, that makes the names of its files durable.
 func SyncPath(path string) error {
 	file, err := os.Open(path)
 	if err != nil {

@@ -15,11 +15,11 @@ import (
 	"strings"
 )
 
-// The versions that this package writes. It also reads version 1, whose header has no checksum.
+// These are the formats that this package writes. It also reads format 1, whose header has no checksum.
 const (
 	Format         = 2
-	ExtendedFormat = 3 // for topics and signatures, see Journal.Extend
-	UrgentFormat   = 4 // for urgent messages, too
+	ExtendedFormat = 3 // adds topics and signatures; see Journal.Extend
+	UrgentFormat   = 4 // adds urgent messages
 )
 
 const (
@@ -35,10 +35,11 @@ func header(format int, size int64) []byte {
 	return fmt.Appendf(line, " %08x\n", crc32.ChecksumIEEE(line))
 }
 
-// parseHeader returns the format 0 if the header is broken.
+// parseHeader returns the format and the file size that a header records. The format is 0 if the header is broken.
 func parseHeader(line []byte) (format int, size int64) {
 	var digits string
-	_, _ = fmt.Sscanf(string(line), "gossip journal %d %s", &format, &digits) // the comparison below checks it
+	_, _ = fmt.Sscanf(string(line), "gossip journal %d %s", &format, &digits) // validated by the comparison below
+
 	base := 16
 	if format == 1 {
 		base = 10
@@ -54,63 +55,74 @@ func appendSum(b, record []byte) []byte { return fmt.Appendf(b, "%08x ", crc32.C
 
 // load reads all records, and sets the size of the journal to the end of the last line.
 func (j *Journal) load(read func(record []byte) error) (damage string, err error) {
-	var found []string
 	first := make([]byte, headerSize)
-	_, _ = j.file.ReadAt(first, 0) // the zeros after a short read are no header
-	format, wanted := parseHeader(first)
+	_, _ = j.file.ReadAt(first, 0) // a short read leaves zeros, which parseHeader refuses
+	format, recordedSize := parseHeader(first)
 	if format > UrgentFormat {
 		return "", fmt.Errorf("%s has format %d, which only a later version of gossip can read", j.path, format)
 	}
+	j.format = format
 	j.extendedTo = format
-	if j.format = format; format == 0 {
-		found = append(found, "its first line is broken")
-	}
 	j.size = headerSize
-	in, unreadable := bufio.NewReaderSize(io.NewSectionReader(j.file, headerSize, math.MaxInt64), 64<<10), 0
+
+	body := io.NewSectionReader(j.file, headerSize, math.MaxInt64)
+	in := bufio.NewReaderSize(body, 64<<10)
+	unreadable := 0
 	line, err := j.readLine(in)
-	for ; err == nil; line, err = j.readLine(in) {
+	for err == nil {
 		j.size += int64(len(line))
 		unreadable += readRecords(line, read)
+		line, err = j.readLine(in)
 	}
 	if err != io.EOF {
 		return "", err
 	}
+
+	var found []string
+	if format == 0 {
+		found = append(found, "its first line is broken")
+	}
 	if unreadable > 0 {
 		found = append(found, fmt.Sprintf("%d bytes are unreadable", unreadable))
 	}
-	if len(line) > 0 || j.size < wanted {
+	hasPartialLine := len(line) > 0
+	if hasPartialLine || j.size < recordedSize {
 		found = append(found, "its end is cut off")
 	}
 	return strings.Join(found, ", and "), nil
 }
 
-// readLine returns the line that starts at j.size. It reads a long line twice, in order to allocate it once.
+// readLine returns the line that starts at j.size. It reads a long line twice: first to measure it, and then into a
+// buffer of that size. So the line is allocated only once.
 func (j *Journal) readLine(in *bufio.Reader) ([]byte, error) {
 	piece, err := in.ReadSlice('\n')
 	if err != bufio.ErrBufferFull {
 		return bytes.Clone(piece), err
 	}
+
 	length := len(piece)
 	for err == bufio.ErrBufferFull {
 		piece, err = in.ReadSlice('\n')
 		length += len(piece)
 	}
 	if err != nil {
-		return []byte{0}, err // only that there is a rest matters
+		return []byte{0}, err // the caller needs to know only that there is a partial line
 	}
+
 	line := make([]byte, length)
 	_, err = j.file.ReadAt(line, j.size)
 	return line, err
 }
 
-// readRecords passes the record of a line to read, and returns how many bytes were damaged. A line has several
-// records if the newline between them was hit.
+// readRecords passes the records of a line to read, and returns how many bytes were damaged. A line has several
+// records if the newline between them was corrupted.
 func readRecords(line []byte, read func(record []byte) error) (unreadable int) {
 	for len(line) > 0 {
 		length := firstRecord(line)
 		if length == 0 {
 			return unreadable + readLastRecord(line, read)
 		}
+
 		if line[length-1] != '\n' {
 			line[length-1] = '\n'
 			unreadable++
@@ -123,50 +135,72 @@ func readRecords(line []byte, read func(record []byte) error) (unreadable int) {
 	return unreadable
 }
 
-// firstRecord returns the length of the first record of a line with its checksum, or 0 if it is damaged.
+// firstRecord returns the length of the first record of a line, including its checksum. It returns 0 if that record
+// is damaged.
 func firstRecord(line []byte) int {
 	record := line[min(sumSize, len(line)):]
 	if bytes.HasPrefix(line, appendSum(nil, record)) {
 		return len(line)
 	}
-	sum, summed, newline := uint32(0), 0, []byte("\n")
-	for end := 0; end+sumSize < len(record); end++ { // where the newline would be
+
+	// The record's newline may be corrupted. Try each position that is followed by what could be the next checksum.
+	var sum uint32 // the CRC-32 of record[:summed]
+	summed := 0
+	for end := 0; end+sumSize < len(record); end++ {
 		if record[end+sumSize] != ' ' {
 			continue // no checksum follows
 		}
-		sum, summed = crc32.Update(sum, crc32.IEEETable, record[summed:end]), end
-		if bytes.HasPrefix(line, fmt.Appendf(nil, "%08x ", crc32.Update(sum, crc32.IEEETable, newline))) {
+		sum = crc32.Update(sum, crc32.IEEETable, record[summed:end])
+		summed = end
+		sumWithNewline := crc32.Update(sum, crc32.IEEETable, []byte("\n"))
+		if bytes.HasPrefix(line, fmt.Appendf(nil, "%08x ", sumWithNewline)) {
 			return sumSize + end + 1
 		}
 	}
 	return 0
 }
 
-// readLastRecord looks for a sound record at the end of a damaged line, and returns how many bytes precede it.
+// readLastRecord looks for an intact record at the end of a damaged line, and returns how many bytes precede that
+// record. If there is none, it returns the length of the line.
 func readLastRecord(line []byte, read func(record []byte) error) (unreadable int) {
-	const maxTries = 100 // each reads the rest of the line
-	for start, tries := 1, 0; start+sumSize < len(line) && tries < maxTries; start++ {
+	const maxTries = 100 // each try computes a checksum over the rest of the line
+	tries := 0
+	for start := 1; start+sumSize < len(line) && tries < maxTries; start++ {
 		sum, record := line[start:start+sumSize], line[start+sumSize:]
-		if sum[sumSize-1] != ' ' || len(bytes.Trim(sum[:sumSize-1], "0123456789abcdef")) > 0 {
+		if !looksLikeSum(sum) {
 			continue
 		}
-		if tries++; bytes.Equal(sum, appendSum(nil, record)) && read(record) == nil {
+
+		tries++
+		if !bytes.Equal(sum, appendSum(nil, record)) {
+			continue
+		}
+		if err := read(record); err == nil {
 			return start
 		}
 	}
 	return len(line)
 }
 
-// KeepCopy copies the file to a new one beside it, and returns the path of that. If the disk is too full, it
-// makes a hard link, which takes no space, but also gets the records that are appended until Rewrite.
+// looksLikeSum reports whether sumSize bytes are hexadecimal digits followed by a space.
+func looksLikeSum(b []byte) bool {
+	digits, last := b[:sumSize-1], b[sumSize-1]
+	return last == ' ' && len(bytes.Trim(digits, "0123456789abcdef")) == 0
+}
+
+// KeepCopy copies the journal to a new file beside it, and returns the path of the copy. If the disk is too full,
+// KeepCopy makes a hard link instead. A link takes no space, but also gets the records that are appended until Rewrite.
 func (j *Journal) KeepCopy() (path string, err error) {
 	for number := 1; ; number++ {
 		path = fmt.Sprintf("%s.damaged-%d", j.path, number)
-		if err = j.copyTo(path); errors.Is(err, fs.ErrExist) {
+		err = j.copyTo(path)
+		if errors.Is(err, fs.ErrExist) {
 			continue
 		}
-		if err != nil && os.Link(j.path, path) != nil {
-			return "", err
+		if err != nil {
+			if linkErr := os.Link(j.path, path); linkErr != nil {
+				return "", err
+			}
 		}
 		return path, SyncPath(filepath.Dir(path))
 	}
@@ -177,8 +211,10 @@ func (j *Journal) copyTo(path string) error {
 	if err != nil {
 		return err
 	}
+
 	_, err = io.Copy(file, io.NewSectionReader(j.file, 0, math.MaxInt64))
-	if err = errors.Join(err, file.Sync(), file.Close()); err != nil {
+	err = errors.Join(err, file.Sync(), file.Close())
+	if err != nil {
 		_ = os.Remove(path)
 	}
 	return err

@@ -12,11 +12,11 @@ import (
 )
 
 const (
-	// maxSilence is how long another machine may acknowledge nothing. TCP alone tries for a quarter of an
-	// hour, with ever longer pauses, and so it is also late to notice that the machine is back.
+	// maxSilence is how long another machine may acknowledge nothing before the connection breaks. By default, TCP
+	// retries for a quarter of an hour with ever longer pauses, so it is also slow to notice that the machine is back.
 	maxSilence = 4 * time.Second
 
-	// What callers may take before they have proven the key.
+	// These limit the callers that have not yet proven the key: how long each may take, and how many there may be.
 	handshakeTimeout = 10 * time.Second
 	maxUnproven      = 256
 )
@@ -25,12 +25,14 @@ const (
 const needsTLS = `{"error":"this port needs TLS and the key of its network; ` +
 	`for plain clients such as nc, start the nodes with --open"}` + "\n"
 
-// Dial connects to somebody who has the key. A nil Key makes a plain connection.
+// Dial opens a TLS connection to a server that has the same key. A nil Key makes a plain TCP connection.
 func (k *Key) Dial(ctx context.Context, addr string) (net.Conn, error) {
 	if k == nil {
 		return new(net.Dialer).DialContext(ctx, "tcp", addr)
 	}
-	plain, err := (&net.Dialer{Timeout: maxSilence}).DialContext(ctx, "tcp", addr)
+
+	dialer := &net.Dialer{Timeout: maxSilence}
+	plain, err := dialer.DialContext(ctx, "tcp", addr)
 	if err != nil {
 		return nil, err
 	}
@@ -42,11 +44,12 @@ func IsHangUp(err error) bool {
 	return errors.Is(err, io.EOF) || errors.Is(err, syscall.ECONNRESET) || errors.Is(err, syscall.EPIPE)
 }
 
-// Accept lets a caller prove the key, and closes the connection if it does not. If too many are at it, the
-// oldest has to go: callers that say nothing must not keep others out.
+// Accept performs the handshake in which a caller proves the key, and closes the connection if that fails. If too many
+// handshakes are in progress, Accept closes the oldest, so that silent callers cannot keep others out.
 func (k *Key) Accept(ctx context.Context, plain net.Conn) (net.Conn, error) {
 	k.mu.Lock()
-	if k.unproven = append(k.unproven, plain); len(k.unproven) > maxUnproven {
+	k.unproven = append(k.unproven, plain)
+	if len(k.unproven) > maxUnproven {
 		_ = k.unproven[0].Close()
 		k.unproven = k.unproven[1:]
 	}
@@ -56,6 +59,7 @@ func (k *Key) Accept(ctx context.Context, plain net.Conn) (net.Conn, error) {
 		defer k.mu.Unlock()
 		k.unproven = slices.DeleteFunc(k.unproven, func(c net.Conn) bool { return c == plain })
 	}()
+
 	ctx, cancel := context.WithTimeout(ctx, handshakeTimeout)
 	defer cancel()
 	return handshake(ctx, tls.Server(plain, k.config()))
@@ -67,6 +71,7 @@ func handshake(ctx context.Context, c *tls.Conn) (net.Conn, error) {
 	if err == nil {
 		return conn{c}, nil
 	}
+
 	if noTLS, ok := errors.AsType[tls.RecordHeaderError](err); ok && noTLS.Conn != nil {
 		_, _ = io.WriteString(noTLS.Conn, needsTLS)
 	}
@@ -74,8 +79,8 @@ func handshake(ctx context.Context, c *tls.Conn) (net.Conn, error) {
 	return nil, err
 }
 
-// limitSilence sets maxSilence, but not within one machine: that would also break the link to a suspended
-// node, once its buffers are full.
+// limitSilence makes a connection break after maxSilence. It skips connections within one machine, where the limit
+// would also break the link to a suspended node once that node's buffers are full.
 func limitSilence(plain net.Conn) {
 	tcp, ok := plain.(interface {
 		syscall.Conn
@@ -84,13 +89,23 @@ func limitSilence(plain net.Conn) {
 	if !ok {
 		return
 	}
-	here, there := plain.LocalAddr().(*net.TCPAddr).IP, plain.RemoteAddr().(*net.TCPAddr).IP
-	if socket, err := tcp.SyscallConn(); err == nil && !there.IsLoopback() && !there.Equal(here) {
-		const probes = 2
-		_ = tcp.SetKeepAliveConfig(net.KeepAliveConfig{
-			Enable: true, Idle: maxSilence - probes*time.Second, Interval: time.Second, Count: probes})
-		_ = socket.Control(limitRetransmission)
+
+	localIP := plain.LocalAddr().(*net.TCPAddr).IP
+	remoteIP := plain.RemoteAddr().(*net.TCPAddr).IP
+	isSameMachine := remoteIP.IsLoopback() || remoteIP.Equal(localIP)
+	socket, err := tcp.SyscallConn()
+	if err != nil || isSameMachine {
+		return
 	}
+
+	const probes = 2
+	_ = tcp.SetKeepAliveConfig(net.KeepAliveConfig{
+		Enable:   true,
+		Idle:     maxSilence - probes*time.Second,
+		Interval: time.Second,
+		Count:    probes,
+	})
+	_ = socket.Control(limitRetransmission)
 }
 
 // conn is a TLS connection whose Close never waits for the other end.

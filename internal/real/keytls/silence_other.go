@@ -2,5 +2,6 @@
 
 package keytls
 
-// limitRetransmission does nothing: here only idle connections notice a silent machine in time.
+// limitRetransmission does nothing on this system. So only an idle connection, through its keep-alive probes, notices
+// a silent machine within maxSilence.
 func limitRetransmission(uintptr) {}

@@ -32,34 +32,35 @@ type (
 	}
 	response struct {
 		unix.NlMsghdr
-		Family, State, _, _ uint8 // or a negative errno, if the type is NLMSG_ERROR
+		Family, State, _, _ uint8 // if the type is NLMSG_ERROR, these four bytes are a negative errno
 		ID                  socketID
 		_                   [3]uint32
 		User, Inode         uint32
 	}
 )
 
-// The socket to the kernel stays open, so that a process that is short of files can still ask.
+// The socket to the kernel stays open, so that a process that is out of file descriptors can still identify callers.
 var (
 	kernelSocket = sync.OnceValues(func() (int, error) {
 		return unix.Socket(unix.AF_NETLINK, unix.SOCK_DGRAM|unix.SOCK_CLOEXEC, unix.NETLINK_SOCK_DIAG)
 	})
-	asking sync.Mutex // one request at a time
+	asking sync.Mutex // allows one request at a time
 )
 
-// userOf returns the user of the socket with exactly these addresses. It does not ask for a dump, as
-// libraries do: that compares only ports, and anybody can have the same port at 127.0.0.2.
+// userOf returns the user of the socket with exactly these addresses. Unlike common libraries, it does not request a
+// dump of sockets. A dump is filtered only by port, and another user can bind the same port at 127.0.0.2.
 func userOf(local, remote netip.AddrPort) (int, error) {
-	const loopback = 1 // its index in every network namespace
+	const loopback = 1 // the index of the loopback interface in every network namespace
 	return userOn(loopback, local, remote)
 }
 
-// userOnAnyInterface is userOf for a socket that may be bound to any network interface.
+// userOnAnyInterface is like userOf, for a socket that may be bound to any network interface.
 func userOnAnyInterface(local, remote netip.AddrPort) (int, error) {
 	interfaces, err := net.Interfaces()
 	if err != nil {
 		return 0, err
 	}
+
 	for _, i := range interfaces {
 		if user, err := userOn(i.Index, local, remote); err != errNoSocket {
 			return user, err
@@ -68,25 +69,30 @@ func userOnAnyInterface(local, remote netip.AddrPort) (int, error) {
 	return 0, errNoSocket
 }
 
-// userOn finds a socket that is bound to the network interface with this index, or to none.
+// userOn returns the user of a socket that is bound to the network interface with this index, or to no interface.
 func userOn(index int, local, remote netip.AddrPort) (int, error) {
 	q := request{Family: unix.AF_INET6, Protocol: unix.IPPROTO_TCP, States: math.MaxUint32}
-	q.Len, q.Type, q.Flags = uint32(binary.Size(q)), unix.SOCK_DIAG_BY_FAMILY, unix.NLM_F_REQUEST
+	q.Len = uint32(binary.Size(q))
+	q.Type = unix.SOCK_DIAG_BY_FAMILY
+	q.Flags = unix.NLM_F_REQUEST
 	if local.Addr().Is4() {
 		q.Family = unix.AF_INET
 	}
-	q.ID.Cookie, q.ID.Interface = math.MaxUint64, uint32(index) // any cookie
+
+	q.ID.Cookie = math.MaxUint64 // matches any cookie
+	q.ID.Interface = uint32(index)
 	binary.BigEndian.PutUint16(q.ID.LocalPort[:], local.Port())
 	binary.BigEndian.PutUint16(q.ID.RemotePort[:], remote.Port())
 	copy(q.ID.Local[:], local.Addr().AsSlice())
 	copy(q.ID.Remote[:], remote.Addr().AsSlice())
+
 	r, err := ask(q)
 	switch {
 	case err == unix.ENOENT:
 		return 0, errNoSocket
 	case err != nil:
 		return 0, err
-	case r.ID.RemotePort != q.ID.RemotePort: // the kernel has found a listener at its port instead
+	case r.ID.RemotePort != q.ID.RemotePort: // the kernel has found a listener on the local port instead
 		return 0, errNoSocket
 	case !r.hasUser(keepsUserAfterClose()):
 		return 0, errNoUser
@@ -94,13 +100,14 @@ func userOn(index int, local, remote netip.AddrPort) (int, error) {
 	return int(r.User), nil
 }
 
-// mayBeForeign reports whether a connection can come from another kernel: it is open at both ends, and an
-// interface admits packets with loopback addresses, which Linux drops by default.
+// mayBeForeign reports whether a connection can come from another kernel. That requires that the connection is open at
+// both ends, and that an interface admits packets with loopback addresses, which Linux drops by default.
 func mayBeForeign(conn net.Conn) bool {
 	if !isEstablished(conn) {
 		return false
 	}
-	settings, _ := filepath.Glob("/proc/sys/net/ipv4/conf/*/route_localnet") // the pattern is right
+
+	settings, _ := filepath.Glob("/proc/sys/net/ipv4/conf/*/route_localnet") // the pattern is valid
 	return slices.ContainsFunc(settings, func(path string) bool {
 		value, _ := os.ReadFile(path)
 		return string(value) == "1\n"
@@ -109,54 +116,66 @@ func mayBeForeign(conn net.Conn) bool {
 
 // isEstablished reports whether the other end has neither closed nor reset the connection.
 func isEstablished(conn net.Conn) bool {
-	const established = 1
-	return holds(conn, func(socket int) bool {
+	const established = 1 // TCP_ESTABLISHED
+	return testSocket(conn, func(socket int) bool {
 		info, err := unix.GetsockoptTCPInfo(socket, unix.IPPROTO_TCP, unix.TCP_INFO)
 		return err == nil && info.State == established
 	})
 }
 
 // finWait1 is the state of a socket whose FIN is not acknowledged yet. On loopback it lasts about 40 ms, the
-// time of a delayed acknowledgement.
+// time of a delayed acknowledgment.
 const finWait1 = 4
 
-// hasUser reports whether the field User is valid. Where it is not, it reads like root. A socket without an
-// inode is closed, or not accepted yet.
+// hasUser reports whether the field User is valid. An invalid User is 0, which looks like root. A socket without an
+// inode is closed, or not accepted yet. keptAfterClose says whether the kernel keeps the user of a closed socket.
 func (r response) hasUser(keptAfterClose bool) bool {
-	return r.Inode != 0 || keptAfterClose && r.State == finWait1
+	return r.Inode != 0 || (keptAfterClose && r.State == finWait1)
 }
 
 var keepsUserAfterClose = sync.OnceValue(func() bool {
 	var system unix.Utsname
-	return unix.Uname(&system) == nil && releaseKeepsUser(unix.ByteSliceToString(system.Release[:]))
+	if err := unix.Uname(&system); err != nil {
+		return false
+	}
+	return releaseKeepsUser(unix.ByteSliceToString(system.Release[:]))
 })
 
-// releaseKeepsUser reports whether a kernel still tells the user of a closed socket. Linux does so from 6.17
-// on.
+// releaseKeepsUser reports whether a kernel release still reports the user of a closed socket, as Linux 6.17 and later
+// do.
 func releaseKeepsUser(release string) bool {
 	var major, minor int
-	_, err := fmt.Sscanf(release, "%d.%d", &major, &minor)
-	return err == nil && (major > 6 || major == 6 && minor >= 17)
+	if _, err := fmt.Sscanf(release, "%d.%d", &major, &minor); err != nil {
+		return false
+	}
+	return major > 6 || (major == 6 && minor >= 17)
 }
 
+// ask sends a request to the kernel, and returns the kernel's response.
 func ask(q request) (r response, err error) {
 	socket, err := kernelSocket()
 	if err != nil {
 		return r, err
 	}
+
 	asking.Lock()
 	defer asking.Unlock()
-	b := make([]byte, binary.Size(r)) // the kernel cuts off what follows
+	b := make([]byte, binary.Size(r)) // the kernel truncates a longer response
 	size, _ := binary.Encode(b, binary.NativeEndian, q)
 	if _, err = unix.Write(socket, b[:size]); err != nil {
 		return r, err
 	}
-	// The kernel has replied during the write.
+
+	// The kernel has already replied during the write, so there is no need to wait.
 	if _, _, err = unix.Recvfrom(socket, b, unix.MSG_DONTWAIT); err != nil {
 		return r, err
 	}
-	if _, err = binary.Decode(b, binary.NativeEndian, &r); err == nil && r.Type == unix.NLMSG_ERROR {
-		err = unix.Errno(-int32(binary.NativeEndian.Uint32(b[unix.NLMSG_HDRLEN:])))
+	if _, err = binary.Decode(b, binary.NativeEndian, &r); err != nil {
+		return r, err
 	}
-	return r, err
+	if r.Type == unix.NLMSG_ERROR {
+		negativeErrno := int32(binary.NativeEndian.Uint32(b[unix.NLMSG_HDRLEN:]))
+		return r, unix.Errno(-negativeErrno)
+	}
+	return r, nil
 }

@@ -5,12 +5,12 @@ import (
 	"time"
 )
 
-// OwnerListener accepts connections of this user and of root, and closes those of other users. It also accepts
-// Foreign callers, since nothing is known about them, so the server still needs a secret of its own.
+// OwnerListener accepts the connections of this user and of root, and closes those of other users. It also accepts
+// Foreign callers, since nothing is known about them. So the server still needs a secret of its own.
 type OwnerListener struct{ net.Listener }
 
-// resetDelay is far longer than a reset takes on loopback. Until it arrives, a local socket that was closed
-// with one looks Foreign.
+// resetDelay is far longer than a TCP reset takes on loopback. A local socket that was closed with a reset looks
+// Foreign until the reset arrives.
 const resetDelay = 20 * time.Millisecond
 
 // Accept implements net.Listener.
@@ -20,6 +20,7 @@ func (l OwnerListener) Accept() (net.Conn, error) {
 		if err != nil {
 			return nil, err
 		}
+
 		who := Of(conn)
 		if who == Foreign {
 			time.Sleep(resetDelay)

@@ -8,25 +8,29 @@ import (
 	"sync"
 )
 
-// isAmbiguous reports whether the ID of root or of this process's user can mean several users. A user namespace
-// shows all users that it does not map with the overflow ID, see user_namespaces(7).
+// isAmbiguous reports whether a user ID, which must be root's or this process's, can stand for several users. A user
+// namespace shows all users that it does not map under one ID, the overflow ID; see user_namespaces(7).
 func isAmbiguous(user int) bool {
 	overflow, inUse := overflowUser()
 	return inUse && user == overflow
 }
 
+// overflowUser returns the overflow ID. inUse is true if that ID is root's or this process's, and the namespace leaves
+// some users unmapped.
 var overflowUser = sync.OnceValues(func() (user int, inUse bool) {
-	user = 65534
+	user = 65534 // the kernel's default
 	text, _ := os.ReadFile("/proc/sys/kernel/overflowuid")
 	_, _ = fmt.Sscan(string(text), &user) // on failure the default stays
 	if user != 0 && user != os.Geteuid() {
 		return user, false // callers with that ID are refused anyway
 	}
+
 	mapping, err := os.ReadFile("/proc/self/uid_map")
 	return user, err == nil && !mapsAllUsers(string(mapping))
 })
 
-// mapsAllUsers reads the text of a uid_map. Its ranges never overlap.
+// mapsAllUsers reports whether the text of a uid_map covers all user IDs. It adds up the sizes of the ranges, which
+// never overlap.
 func mapsAllUsers(mapping string) bool {
 	var total uint64
 	for line := range strings.Lines(mapping) {

@@ -15,7 +15,7 @@ type Kind int
 // The kinds of callers.
 const (
 	Stranger Kind = iota // another user, or the kernel cannot be asked
-	HungUp               // it is closed, and the kernel no longer knows whose it was
+	HungUp               // the caller has closed its socket, and the kernel no longer knows its user
 	Owner                // the user of this process, or root
 	// Foreign is a caller at a loopback address whose socket is in another kernel or network namespace, such as
 	// a Windows program that calls into WSL 2.
@@ -28,30 +28,32 @@ var (
 	errUnmapped = errors.New("this user namespace shows the user with the same ID as all unmapped users")
 )
 
-// Of returns who holds the other end of a connection. If this end has dialed, ask after the other one has
-// answered: a socket belongs to nobody until it is accepted.
+// Of returns who holds the other end of a connection. If this end has dialed, call Of only after the other end has
+// answered, because a socket has no user until it is accepted.
 func Of(conn net.Conn) Kind {
 	const root = 0
 	from, to := addrPort(conn.RemoteAddr()), addrPort(conn.LocalAddr())
 	user, err := userOf(from, to)
 	if err == errNoSocket && mayBeForeign(conn) {
-		if user, err = userOnAnyInterface(from, to); err == errNoSocket {
+		user, err = userOnAnyInterface(from, to)
+		if err == errNoSocket {
 			return Foreign
 		}
 	}
+
 	switch {
 	case err == errNoSocket, err == errNoUser:
 		return HungUp
 	case err != nil, user != root && user != os.Geteuid(), isAmbiguous(user):
 		return Stranger
 	case !isConnected(conn):
-		// After a reset the addresses are free, and the owner's next connection may have them.
+		// After a reset the addresses are free, so the kernel may have found a newer connection of the owner.
 		return HungUp
 	}
 	return Owner
 }
 
-// Check returns an error if this system cannot tell who calls. It tries that with the listener itself.
+// Check returns an error if this system cannot identify callers. As a test, it looks up the listener's own socket.
 func Check(l net.Listener) error {
 	_, err := userOf(addrPort(l.Addr()), netip.AddrPort{})
 	if err == nil && isAmbiguous(os.Geteuid()) {
@@ -63,7 +65,8 @@ func Check(l net.Listener) error {
 	return nil
 }
 
-// CheckSystem is Check for a program that has no listener yet. It is nil if there is no loopback address to try.
+// CheckSystem is like Check, for a program that has no listener yet. It returns nil if there is no loopback address
+// to test with.
 func CheckSystem() error {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -75,18 +78,19 @@ func CheckSystem() error {
 
 func addrPort(addr net.Addr) netip.AddrPort {
 	tcp, _ := addr.(*net.TCPAddr)
-	return netip.AddrPortFrom(tcp.AddrPort().Addr().Unmap(), tcp.AddrPort().Port())
+	ap := tcp.AddrPort()
+	return netip.AddrPortFrom(ap.Addr().Unmap(), ap.Port())
 }
 
 func isConnected(conn net.Conn) bool {
-	return holds(conn, func(socket int) bool {
+	return testSocket(conn, func(socket int) bool {
 		_, err := syscall.Getpeername(socket)
 		return err == nil
 	})
 }
 
-// holds applies a test to the socket of a connection. It is false for a closed one.
-func holds(conn net.Conn, test func(socket int) bool) (result bool) {
+// testSocket applies a test to the socket of a connection. It returns false if the connection is closed.
+func testSocket(conn net.Conn, test func(socket int) bool) (result bool) {
 	if raw, err := conn.(syscall.Conn).SyscallConn(); err == nil {
 		_ = raw.Control(func(fd uintptr) { result = test(int(fd)) })
 	}

@@ -13,10 +13,10 @@ import (
 	"strings"
 )
 
-// cgroups are the control groups of a process, version 1 or 2. Containers, batch jobs and logins under
-// systemd are limited by them. Each method returns math.MaxInt64 if there is no limit.
+// cgroups are the control groups of a process, version 1 or 2. They limit containers, batch jobs, and logins under
+// systemd. Each method returns math.MaxInt64 if there is no limit.
 type cgroups struct {
-	root       string // where they are mounted
+	root       string // the directory at which the groups are mounted
 	membership string // the text of /proc/<pid>/cgroup
 }
 
@@ -25,8 +25,8 @@ func ownCgroups() cgroups {
 	return cgroups{"/sys/fs/cgroup", string(membership)}
 }
 
-// memoryLeft returns the bytes that are not in use. Cached files do not count: they make room when memory
-// is short.
+// memoryLeft returns how many bytes of the memory limit are not in use. The file cache does not count as in use,
+// because the kernel frees it when memory is short.
 func (c cgroups) memoryLeft() int64 {
 	left := func(limitFile, usageFile, cacheEntry string) int64 {
 		return c.least("memory", func(dir string) (int64, bool) {
@@ -36,8 +36,10 @@ func (c cgroups) memoryLeft() int64 {
 			return limit - max(0, used-cached), ok
 		})
 	}
-	return min(left("memory.max", "memory.current", "file"),
-		left("memory.limit_in_bytes", "memory.usage_in_bytes", "total_cache"))
+
+	version2 := left("memory.max", "memory.current", "file")
+	version1 := left("memory.limit_in_bytes", "memory.usage_in_bytes", "total_cache")
+	return min(version2, version1)
 }
 
 func (c cgroups) tasksLeft() int64 {
@@ -53,9 +55,10 @@ func (c cgroups) cores() int64 {
 	return c.least("cpu", func(dir string) (int64, bool) {
 		quota, _ := readNumber(filepath.Join(dir, "cpu.cfs_quota_us")) // -1 if there is none
 		period, _ := readNumber(filepath.Join(dir, "cpu.cfs_period_us"))
-		if both, err := os.ReadFile(filepath.Join(dir, "cpu.max")); err == nil {
-			_, _ = fmt.Sscan(string(both), &quota, &period) // "max" leaves them at 0
+		if text, err := os.ReadFile(filepath.Join(dir, "cpu.max")); err == nil { // version 2 has both in one file
+			_, _ = fmt.Sscan(string(text), &quota, &period) // the quota "max" leaves both at 0
 		}
+
 		if quota <= 0 || period <= 0 {
 			return 0, false
 		}
@@ -63,20 +66,26 @@ func (c cgroups) cores() int64 {
 	})
 }
 
-// least returns the smallest value among the groups of a controller and all groups above them. In a container
-// the group may be mounted as the root, so that only the last of these directories exists.
+// least returns the smallest value that read finds in the process's groups of a controller and in all their ancestors.
+// In a container, the group may be mounted as the root, so that only the topmost of these directories exists.
 func (c cgroups) least(controller string, read func(dir string) (value int64, isLimited bool)) int64 {
 	least := int64(math.MaxInt64)
 	for line := range strings.Lines(c.membership) {
 		fields := strings.SplitN(strings.TrimSpace(line), ":", 3) // number, controllers, path
-		if len(fields) < 3 || fields[1] != "" && !slices.Contains(strings.Split(fields[1], ","), controller) {
+		if len(fields) < 3 {
 			continue
 		}
+		controllers, path := fields[1], fields[2]
+
 		mount := c.root
-		if isVersion1 := fields[1] != ""; isVersion1 {
+		if isVersion1 := controllers != ""; isVersion1 {
+			if !slices.Contains(strings.Split(controllers, ","), controller) {
+				continue
+			}
 			mount = filepath.Join(c.root, controller)
 		}
-		for dir := filepath.Join(mount, fields[2]); strings.HasPrefix(dir, mount); dir = filepath.Dir(dir) {
+
+		for dir := filepath.Join(mount, path); strings.HasPrefix(dir, mount); dir = filepath.Dir(dir) {
 			if value, isLimited := read(dir); isLimited {
 				least = min(least, max(0, value))
 			}
@@ -92,7 +101,7 @@ func readNumber(path string) (int64, bool) {
 	return n, err == nil
 }
 
-// readEntry reads the number after a name from a file with one name on each line.
+// readEntry returns the number that follows a name, in a file whose lines each have a name and a number.
 func readEntry(path, name string) (int64, bool) {
 	text, _ := os.ReadFile(path)
 	for line := range bytes.Lines(text) {

@@ -1,6 +1,6 @@
 // Package proc identifies, signals and measures the process of one node, and reads the limits of this process.
 //
-// A process ID alone does not identify a process, because the system uses it again. A Process therefore also
+// A process ID alone does not identify a process, because the system reuses IDs. A Process therefore also
 // has the start time, and a signal goes only to a Handle, which Find returns if the start time matches. On
 // Linux the handle is a pidfd, which can never refer to another process.
 //
@@ -9,6 +9,7 @@
 //		err = process.SignalAndWait(unix.SIGSTOP)
 //	}
 //
-// Linux, macOS and other Unix systems each have their own files. The build tag "portable" selects those of the
-// other systems on Linux, so that they can be tested. It reads processes from /proc, and leaves ps to one test.
+// Linux, macOS and other Unix systems each have their own source files. On Linux, the build tag "portable" selects the
+// code for the other systems, so that it can be tested. That build reads processes from /proc, and only one test runs
+// ps.
 package proc

@@ -11,30 +11,33 @@ import (
 	"gossip/internal/base/wait"
 )
 
-// A Handle allows signals to one process. On Linux it never refers to another process that got the same ID.
-// Its owner closes it.
+// A Handle sends signals to one process. On Linux it never refers to another process that got the same ID. The owner
+// of a Handle must close it.
 type Handle struct {
 	Process
 	system *os.Process
 }
 
-// Find returns a handle on the process if the one that has its ID is provably the same: by its start time or,
-// where that is unknown, because the node has just reported this ID over its port (hasIdentifiedItself). If
-// the process has ended, the error is ErrEnded.
+// Find returns a handle on the process, provided that the process which now has its ID is provably the same one. The
+// proof is the start time. If the start time is unknown, hasIdentifiedItself serves as the proof: it says that the node
+// has just reported this process ID over its port. If the process has ended, the error is ErrEnded.
 func (p Process) Find(hasIdentifiedItself bool) (*Handle, error) {
-	// The handle comes first: if the check succeeds afterwards, the handle refers to the right process.
+	// Get the handle before the check. If the check then succeeds, the handle refers to the right process.
 	system, err := os.FindProcess(p.PID)
 	if err != nil {
 		return nil, err
 	}
-	if _, err := p.read(); err != nil && (err != errNoStartTime || !hasIdentifiedItself) {
-		_ = system.Release()
-		if err == errNoStartTime && !p.Inspect().Alive {
-			err = ErrEnded
-		}
-		return nil, err
+
+	_, err = p.read()
+	if err == nil || (err == errNoStartTime && hasIdentifiedItself) {
+		return &Handle{Process: p, system: system}, nil
 	}
-	return &Handle{Process: p, system: system}, nil
+
+	_ = system.Release()
+	if err == errNoStartTime && !p.Inspect().Alive {
+		return nil, ErrEnded
+	}
+	return nil, err
 }
 
 // Adopt returns a handle on a child that was just started for a node. It kills a child that it cannot
@@ -48,14 +51,16 @@ func Adopt(child *os.Process, node int, addr string) (*Handle, error) {
 		}
 		return nil, errors.Join(problem.Wrap(err, "identify the process of node %d", node), killErr)
 	}
-	return &Handle{Process: Process{Node: node, PID: child.Pid, StartTime: start, Addr: addr}, system: child}, nil
+
+	process := Process{Node: node, PID: child.Pid, StartTime: start, Addr: addr}
+	return &Handle{Process: process, system: child}, nil
 }
 
-// Wait returns nil once the process has ended, or the cause of the end of ctx.
+// Wait returns nil once the process has ended. If ctx ends first, Wait returns the context's cause.
 func (h *Handle) Wait(ctx context.Context) error {
 	return wait.Until(ctx, func() bool {
 		// Polling the handle is a cheap first test: hundreds of nodes may be ending at once.
-		ready := 1
+		ready := 1 // stays 1 on systems without handles
 		_ = h.system.WithHandle(func(handle uintptr) {
 			ready, _ = unix.Poll([]unix.PollFd{{Fd: int32(handle), Events: unix.POLLIN}}, 0)
 		})
@@ -75,5 +80,5 @@ func (h *Handle) Signal(sig os.Signal) error {
 	return err
 }
 
-// Close releases the handle. The process runs on.
+// Close releases the handle. The process keeps running.
 func (h *Handle) Close() { _ = h.system.Release() }

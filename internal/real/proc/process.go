@@ -21,17 +21,18 @@ type Process struct {
 	Node      int // the ID of the node, for error messages
 	PID       int
 	StartTime uint64 // see the function StartTime; 0 where unknown
-	Addr      string // where the node listens, which identifies it if the start time cannot
+	Addr      string // the node's address, which identifies the process if the start time cannot
 }
 
-// Status describes a process at one moment. Slices send it as JSON, so its fields keep their names.
+// Status describes a process at one moment. Slices (package cluster/slice) send it as JSON, so do not rename its
+// fields.
 type Status struct {
 	Alive     bool
 	Suspended bool
 	CPUTicks  uint64 // grows while the process uses a processor; 0 where unknown
 }
 
-// Inspect returns the status of the process. One that cannot be identified is alive if its port is open.
+// Inspect returns the status of the process. A process that cannot be identified counts as alive if its port is open.
 func (p Process) Inspect() Status {
 	info, err := p.read()
 	if err != nil {
@@ -48,26 +49,30 @@ func (p Process) HasEnded() bool {
 
 // Each operating system has its own version of these functions:
 //
-//	BootID() string                        names this boot of the machine; "" where unknown
+//	BootID() string                        identifies this boot of the machine; "" where unknown
 //	readProcess(pid) (processInfo, error)  returns ErrEnded if no process has the ID
 
-// processInfo is what the system tells about a process.
+// processInfo is what the system reports about a process.
 type processInfo struct {
-	start     uint64 // in a unit of the system; differs between processes that get the same ID
-	suspended bool   // by SIGSTOP
-	zombie    bool   // it has ended, but its parent has not read its exit status yet
-	command   string // its command line, on systems where setting the clock changes start; else ""
+	start     uint64 // the start time in a system-specific unit; it differs between processes that get the same ID
+	suspended bool   // the process is stopped by SIGSTOP
+	zombie    bool   // the process has ended, but its parent has not read its exit status yet
+	command   string // the command line, on systems where setting the clock changes start; otherwise ""
 	cpuTicks  uint64 // grows while the process uses a processor; 0 where unknown
 }
 
-// read asks the system about the process. If the process has ended, the error is ErrEnded, and its exit status
-// is collected; after any other error it may still run.
+// read asks the system about the process. If the process has ended, read collects its exit status and returns
+// ErrEnded. After any other error, the process may still be running.
 func (p Process) read() (processInfo, error) {
 	info, err := readProcess(p.PID)
-	switch hasStartTime := p.StartTime != 0 || startTimesAlwaysRecorded; {
-	case err != nil:
+	if err != nil {
 		return info, err
-	case hasStartTime && info.start != p.StartTime && !strings.Contains(info.command, " --listen "+p.Addr+" "):
+	}
+
+	hasStartTime := p.StartTime != 0 || startTimesAlwaysRecorded
+	startDiffers := hasStartTime && info.start != p.StartTime
+	switch {
+	case startDiffers && !strings.Contains(info.command, " --listen "+p.Addr+" "):
 		return processInfo{}, ErrEnded // another process has the ID
 	case info.zombie:
 		Reap(p.PID)
@@ -86,7 +91,7 @@ func refusesConnections(addr string) bool {
 	return errors.Is(err, unix.ECONNREFUSED)
 }
 
-// StartTime returns when a process started, in a unit of the system. It differs between processes that get
+// StartTime returns when a process started, in a system-specific unit. The value differs between processes that get
 // the same ID.
 func StartTime(pid int) (uint64, error) {
 	info, err := readProcess(pid)

@@ -8,14 +8,14 @@ import (
 
 const startTimesAlwaysRecorded = false
 
-// BootID names this boot of the machine. After a reboot no recorded process can be alive.
+// BootID identifies this boot of the machine. After a reboot no recorded process can be alive.
 func BootID() string {
 	id, _ := unix.Sysctl("kern.bootsessionuuid")
 	return id
 }
 
-// readProcess has the start time in microseconds. The kernel stores it at the fork, so it stays when the clock
-// is set.
+// readProcess reports the start time in microseconds. The kernel stores that time at the fork, so setting the clock
+// does not change it.
 func readProcess(pid int) (processInfo, error) {
 	const stopped, zombie = 4, 5 // SSTOP and SZOMB of <sys/proc.h>
 	// SysctlKinfoProc would return EIO for a process that does not exist.
@@ -26,7 +26,11 @@ func readProcess(pid int) (processInfo, error) {
 	if len(found) == 0 {
 		return processInfo{}, ErrEnded
 	}
+
 	p := &found[0].Proc
-	return processInfo{start: uint64(p.P_starttime.Nano() / 1000), suspended: p.P_stat == stopped,
-		zombie: p.P_stat == zombie}, nil
+	return processInfo{
+		start:     uint64(p.P_starttime.Nano() / 1000),
+		suspended: p.P_stat == stopped,
+		zombie:    p.P_stat == zombie,
+	}, nil
 }

@@ -7,11 +7,11 @@ import (
 	"strings"
 )
 
-// startTimesAlwaysRecorded is true if every state file of this system has start times, so that 0 is a real
-// one.
+// startTimesAlwaysRecorded is true if every state file on this system records start times. A start time of 0 is then
+// a real value, and does not mean "unknown".
 const startTimesAlwaysRecorded = true
 
-// BootID names this boot of the machine. After a reboot no recorded process can be alive.
+// BootID identifies this boot of the machine. After a reboot no recorded process can be alive.
 func BootID() string {
 	id, _ := os.ReadFile("/proc/sys/kernel/random/boot_id")
 	return strings.TrimSpace(string(id))

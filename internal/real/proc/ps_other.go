@@ -13,12 +13,14 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// askPS is readProcess for any Unix. It has the start time in seconds. That moves when the clock is set.
+// askPS implements readProcess for any Unix by running ps. It reports the start time in seconds. That time changes
+// when the clock is set.
 func askPS(pid int) (processInfo, error) {
 	isGone := func() bool { return pid <= 0 || errors.Is(unix.Kill(pid, 0), unix.ESRCH) }
 	if isGone() {
 		return processInfo{}, ErrEnded
 	}
+
 	ps := exec.Command("ps", "-ww", "-o", "stat=", "-o", "lstart=", "-o", "args=", "-p", strconv.Itoa(pid))
 	ps.Env = []string{"LC_ALL=C", "TZ=UTC0"}
 	line, err := ps.Output()
@@ -28,13 +30,21 @@ func askPS(pid int) (processInfo, error) {
 	if err != nil {
 		return processInfo{}, fmt.Errorf("ask ps about process %d: %w", pid, err)
 	}
-	words := append(strings.Fields(string(line)), make([]string, 6)...) // a short line fails to parse
+
+	// The state is followed by five words for the start time. With the padding, a short line fails to parse instead
+	// of causing a panic.
+	words := append(strings.Fields(string(line)), make([]string, 6)...)
 	state := words[0]
 	start, err := time.Parse("Mon Jan 2 15:04:05 2006", strings.Join(words[1:6], " "))
 	if err != nil {
 		return processInfo{}, fmt.Errorf("cannot read the start time of process %d from %q", pid, line)
 	}
-	// The state Zl is that of a process whose first thread has ended before the others.
-	return processInfo{start: uint64(start.Unix()), suspended: state[0] == 'T',
-		zombie: state[0] == 'Z' && !strings.Contains(state, "l"), command: string(line)}, nil
+
+	// The state Zl means that the first thread has ended while other threads still run.
+	return processInfo{
+		start:     uint64(start.Unix()),
+		suspended: state[0] == 'T',
+		zombie:    state[0] == 'Z' && !strings.Contains(state, "l"),
+		command:   string(line),
+	}, nil
 }

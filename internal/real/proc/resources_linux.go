@@ -13,10 +13,11 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// TasksPerNode is what a node counts against the limits on processes. Linux counts its 7 to 9 threads.
+// TasksPerNode is how much one node counts against the limits on processes. Linux counts each of its 7 to 9 threads.
 const TasksPerNode = 9
 
-// NodeAttributes lets a suspended node go on when its parent dies, so that it notices and ends, too.
+// NodeAttributes returns the attributes with which to start a node's process. With endWithParent, a suspended node is
+// resumed when its parent dies, so that it notices the death and ends too.
 func NodeAttributes(endWithParent bool) *syscall.SysProcAttr {
 	if endWithParent {
 		return &syscall.SysProcAttr{Setsid: true, Pdeathsig: syscall.SIGCONT}
@@ -24,26 +25,28 @@ func NodeAttributes(endWithParent bool) *syscall.SysProcAttr {
 	return &syscall.SysProcAttr{Setsid: true}
 }
 
-// MemoryOf returns the memory of a process in bytes, shared pages in proportion (PSS). It is 0 where
-// unknown.
+// MemoryOf returns the memory of a process in bytes, as its proportional set size (PSS). It returns 0 where unknown.
 func MemoryOf(pid int) int64 {
 	kib, _ := readEntry(fmt.Sprintf("/proc/%d/smaps_rollup", pid), "Pss:")
 	return kib << 10
 }
 
-// ProcessorTime returns the processor time of a process; 0 if it has ended, or the system does not tell.
-// It reads the clock of the process, because /proc counts in steps of 10 ms, too large for a short run.
+// ProcessorTime returns the processor time of a process, or 0 if the process has ended or the system does not report
+// the time. It reads the CPU clock of the process, because /proc counts in steps of 10 ms, too coarse for a short run.
 func ProcessorTime(pid int) time.Duration {
 	const schedClock = 2 // CPUCLOCK_SCHED: user and system time, as the scheduler saw it
+	// This is the kernel's encoding of the ID of a process's CPU clock.
+	clockID := ((^pid) << 3) | schedClock
+
 	var used unix.Timespec
-	if unix.ClockGettime(int32(^pid<<3|schedClock), &used) != nil {
+	if err := unix.ClockGettime(int32(clockID), &used); err != nil {
 		return 0
 	}
 	return time.Duration(used.Nano())
 }
 
-// MemoryAvailable returns how many bytes the machine, or the control group of this process, can give
-// without swapping.
+// MemoryAvailable returns how many bytes this process can use without swapping, within the memory of the machine and
+// the limit of its control group.
 func MemoryAvailable() int64 {
 	available := ownCgroups().memoryLeft()
 	if kib, ok := readEntry("/proc/meminfo", "MemAvailable:"); ok {
@@ -53,20 +56,24 @@ func MemoryAvailable() int64 {
 }
 
 // LimitHeap returns how many more bytes this process can allocate: MemoryAvailable, or less under ulimit -v or -d.
-// Exceeding these two is fatal, so it also makes the garbage collector stay below them.
+// Exceeding either ulimit is fatal, so LimitHeap also makes the garbage collector stay below them.
 func LimitHeap() int64 {
 	left := int64(math.MaxInt64)
-	for resource, entry := range map[int]string{unix.RLIMIT_AS: "VmSize:", unix.RLIMIT_DATA: "VmData:"} {
+	usageEntries := map[int]string{unix.RLIMIT_AS: "VmSize:", unix.RLIMIT_DATA: "VmData:"}
+	for resource, entry := range usageEntries {
 		var limit unix.Rlimit
-		if unix.Getrlimit(resource, &limit) == nil && limit.Cur < math.MaxInt64 {
-			kib, _ := readEntry("/proc/self/status", entry)
-			left = min(left, max(int64(limit.Cur)-kib<<10, 0))
+		if err := unix.Getrlimit(resource, &limit); err != nil || limit.Cur >= math.MaxInt64 {
+			continue
 		}
+		usedKiB, _ := readEntry("/proc/self/status", entry)
+		unused := int64(limit.Cur) - (usedKiB << 10)
+		left = min(left, max(unused, 0))
 	}
+
 	if left < math.MaxInt64 {
 		var heap runtime.MemStats
 		runtime.ReadMemStats(&heap)
-		left = (left + int64(heap.HeapIdle)) / 4 * 3 // the rest is for fragmentation
+		left = (left + int64(heap.HeapIdle)) / 4 * 3 // the last quarter is reserved for fragmentation
 		debug.SetMemoryLimit(left + int64(heap.Sys-heap.HeapIdle))
 	}
 	return min(left, MemoryAvailable())
@@ -83,8 +90,11 @@ func TasksAvailable() int {
 	return int(min(tasks, math.MaxInt))
 }
 
-// FilesPerProcess returns no limit: the hard resource limit is the one that counts.
+// FilesPerProcess returns math.MaxInt, because only the hard resource limit applies on this system.
 func FilesPerProcess() int { return math.MaxInt }
 
 // CoreQuota returns the CPU quota of the control group in cores, rounded up.
-func CoreQuota() int { return int(min(ownCgroups().cores(), math.MaxInt)) }
+func CoreQuota() int {
+	cores := ownCgroups().cores()
+	return int(min(cores, math.MaxInt))
+}

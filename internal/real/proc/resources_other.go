@@ -11,22 +11,27 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// TasksPerNode is what a node counts against the limit on processes. Its threads do not count here.
+// TasksPerNode is how much one node counts against the limit on processes. This system does not count threads.
 const TasksPerNode = 1
 
-// NodeAttributes lets a suspended node go on when its parent dies, so that it ends, too: POSIX sends SIGHUP
-// and SIGCONT to a process group that loses the last parent in its session.
+// NodeAttributes returns the attributes with which to start a node's process. With endWithParent, even a suspended
+// node ends when its parent dies: POSIX sends SIGHUP and SIGCONT to a process group that loses the last parent in its
+// session.
 func NodeAttributes(endWithParent bool) *syscall.SysProcAttr {
 	return &syscall.SysProcAttr{Setpgid: endWithParent, Setsid: !endWithParent}
 }
 
-// MemoryOf returns 0: this system does not tell the memory of a process.
+// MemoryOf returns 0, because this system does not report the memory of a process.
 func MemoryOf(int) int64 { return 0 }
 
-// ProcessorTime returns the processor time of this process, and 0 for any other: the system does not tell it.
+// ProcessorTime returns the processor time of this process. For any other process it returns 0, because this system
+// does not report the time.
 func ProcessorTime(pid int) time.Duration {
+	if pid != os.Getpid() {
+		return 0
+	}
 	var used unix.Rusage
-	if pid != os.Getpid() || unix.Getrusage(unix.RUSAGE_SELF, &used) != nil {
+	if err := unix.Getrusage(unix.RUSAGE_SELF, &used); err != nil {
 		return 0
 	}
 	return time.Duration(used.Utime.Nano() + used.Stime.Nano())
@@ -38,8 +43,8 @@ func MemoryAvailable() int64 { return installedMemory() }
 // LimitHeap returns MemoryAvailable.
 func LimitHeap() int64 { return MemoryAvailable() }
 
-// TasksAvailable returns no limit: only that of the user counts.
+// TasksAvailable returns math.MaxInt, because only the user's resource limit applies on this system.
 func TasksAvailable() int { return math.MaxInt }
 
-// CoreQuota returns no limit.
+// CoreQuota returns math.MaxInt, which means that there is no quota.
 func CoreQuota() int { return math.MaxInt }

@@ -17,19 +17,20 @@ const (
 	// KillWait limits the wait after SIGKILL. Only a process that hangs inside the kernel needs longer than a
 	// moment.
 	KillWait = 5 * time.Second
-	// termGrace is how long a node may take after SIGTERM to hand on what it accepted and to exit.
+	// termGrace is how long a node may take after SIGTERM to hand its messages on to its peers and to exit.
 	termGrace = 3 * time.Second
 )
 
 const blockedHint = "inspect the process with ps; it may be blocked in the kernel, or held by a debugger"
 
-// SignalAndWait sends a signal, and waits until the process has ended after SIGKILL, is suspended after
-// SIGSTOP, or runs after SIGCONT. Signal 0 only checks that signals can be sent. SIGTERM is as in End. A
-// process that has ended is no error.
+// SignalAndWait sends a signal and waits for its effect: the process has ended after SIGKILL, is suspended after
+// SIGSTOP, or runs after SIGCONT. Signal 0 only checks that signals can be sent. For SIGTERM, it calls End. It returns
+// nil if the process has already ended.
 func (p Process) SignalAndWait(sig unix.Signal) error {
 	if sig == unix.SIGTERM {
 		return p.End(context.Background(), EndOptions{})
 	}
+
 	h, err := p.Find(false)
 	if err != nil {
 		return p.signalError(err)
@@ -38,29 +39,46 @@ func (p Process) SignalAndWait(sig unix.Signal) error {
 	if err := h.Signal(sig); err != nil || sig == 0 {
 		return p.signalError(err)
 	}
+
 	ctx, cancel := context.WithTimeout(context.Background(), KillWait)
 	defer cancel()
-	if wait.Until(ctx, func() bool {
-		return p.HasEnded() || sig != unix.SIGKILL && p.Inspect().Suspended == (sig == unix.SIGSTOP)
-	}) == nil {
+	if err := wait.Until(ctx, func() bool { return p.hasReactedTo(sig) }); err == nil {
 		return nil
 	}
-	return &problem.Error{Kind: problem.TimedOut, Hint: blockedHint, Text: fmt.Sprintf(
-		"node %d (process %d) did not react to %s within %v", p.Node, p.PID, unix.SignalName(sig), KillWait)}
+	return &problem.Error{
+		Kind: problem.TimedOut,
+		Text: fmt.Sprintf("node %d (process %d) did not react to %s within %v",
+			p.Node, p.PID, unix.SignalName(sig), KillWait),
+		Hint: blockedHint,
+	}
 }
 
-// EndOptions say how End asks a process to exit before it sends signals. With the zero value it does not ask.
+// hasReactedTo reports whether a signal has taken effect, or the process has ended.
+func (p Process) hasReactedTo(sig unix.Signal) bool {
+	switch {
+	case p.HasEnded():
+		return true
+	case sig == unix.SIGKILL:
+		return false
+	case sig == unix.SIGSTOP:
+		return p.Inspect().Suspended
+	default:
+		return !p.Inspect().Suspended
+	}
+}
+
+// EndOptions say how End asks a process to exit before sending signals. With the zero value, End does not ask.
 type EndOptions struct {
 	HasIdentifiedItself bool // see Find
-	// Request, unless nil, asks the node to exit, and reports whether the node has accepted that.
+	// Request, unless nil, asks the node to exit, and reports whether the node has accepted the request.
 	Request func(ctx context.Context) (isAccepted bool)
 	// Grace is how long the request and the exit may take together.
 	Grace time.Duration
 }
 
-// End ends the process and waits for that. It first makes the request of the options, then sends SIGTERM, and
-// at last SIGKILL. It omits SIGTERM if the process has accepted the request or is suspended. A process that
-// has ended is no error.
+// End ends the process and waits until it is gone. It first calls o.Request, then sends SIGTERM, and finally SIGKILL.
+// It omits SIGTERM if the process has accepted the request or is suspended. It returns nil if the process has already
+// ended.
 func (p Process) End(ctx context.Context, o EndOptions) error {
 	h, err := p.Find(o.HasIdentifiedItself)
 	if errors.Is(err, ErrEnded) {
@@ -73,14 +91,17 @@ func (p Process) End(ctx context.Context, o EndOptions) error {
 	if ctx.Err() != nil { // the node may not have had the time to reply
 		return problem.Wrap(context.Cause(ctx), "stop node %d", p.Node)
 	}
+
 	isAccepted := false
 	if o.Request != nil {
 		draining, cancel := context.WithTimeout(ctx, o.Grace)
 		defer cancel()
-		if isAccepted = o.Request(draining); isAccepted && h.Wait(draining) == nil {
+		isAccepted = o.Request(draining)
+		if isAccepted && h.Wait(draining) == nil {
 			return nil
 		}
 	}
+
 	if !isAccepted && !p.Inspect().Suspended {
 		if hasEnded, err := h.endBy(ctx, unix.SIGTERM, termGrace); hasEnded || err != nil {
 			return err
@@ -91,8 +112,11 @@ func (p Process) End(ctx context.Context, o EndOptions) error {
 			return err
 		}
 	}
-	return &problem.Error{Kind: problem.TimedOut,
-		Text: fmt.Sprintf("node %d (process %d) did not exit", p.Node, p.PID), Hint: blockedHint}
+	return &problem.Error{
+		Kind: problem.TimedOut,
+		Text: fmt.Sprintf("node %d (process %d) did not exit", p.Node, p.PID),
+		Hint: blockedHint,
+	}
 }
 
 // endBy sends the process a signal and reports whether it has ended within the grace period. It fails only if
@@ -110,11 +134,13 @@ func (h *Handle) endBy(ctx context.Context, sig unix.Signal, grace time.Duration
 func KillAll(handles []*Handle) error {
 	var failed error
 	for _, h := range handles {
-		failed = cmp.Or(failed, h.signalError(h.Signal(unix.SIGKILL)))
+		err := h.Signal(unix.SIGKILL)
+		failed = cmp.Or(failed, h.signalError(err))
 	}
 	if failed != nil {
 		return failed
 	}
+
 	ctx, cancel := context.WithTimeout(context.Background(), KillWait)
 	defer cancel()
 	for _, h := range handles {
@@ -125,7 +151,7 @@ func KillAll(handles []*Handle) error {
 	return nil
 }
 
-// signalError explains why a signal could not be sent. It is nil if err is, or if the process has ended.
+// signalError explains why a signal could not be sent. It returns nil if err is nil, or if the process has ended.
 func (p Process) signalError(err error) error {
 	if err == nil || errors.Is(err, ErrEnded) {
 		return nil

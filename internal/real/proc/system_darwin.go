@@ -6,7 +6,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// installedMemory returns the bytes of memory that the machine has.
+// installedMemory returns the size of the machine's memory in bytes.
 func installedMemory() int64 {
 	bytes, err := unix.SysctlUint64("hw.memsize")
 	if err != nil {

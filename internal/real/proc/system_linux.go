@@ -8,7 +8,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// installedMemory returns the bytes of memory that the machine has, so that this build behaves as that for macOS.
+// installedMemory returns the size of the machine's memory in bytes, so that this build behaves like the macOS build.
 func installedMemory() int64 {
 	var info unix.Sysinfo_t
 	if unix.Sysinfo(&info) != nil {
@@ -17,5 +17,5 @@ func installedMemory() int64 {
 	return int64(info.Totalram) * int64(info.Unit)
 }
 
-// FilesPerProcess returns no limit: the hard resource limit is the one that counts.
+// FilesPerProcess returns math.MaxInt, because only the hard resource limit applies on this system.
 func FilesPerProcess() int { return math.MaxInt }

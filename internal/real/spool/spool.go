@@ -9,19 +9,21 @@ import (
 // memoryLimit is how many bytes a Spool keeps in memory. Most streams are shorter, and need no file.
 const memoryLimit = 1 << 20
 
-// Spool holds what is written to it, in a temporary file that has no name. If that cannot be written, it
-// holds the rest in memory. The zero value is empty.
+// Spool stores what is written to it in an unnamed temporary file. If the file cannot be written, the Spool keeps the
+// remaining data in memory. The zero value is an empty Spool.
 type Spool struct {
 	file   *os.File // nil while everything is in memory
-	inFile int64    // bytes
-	tail   []byte   // what follows them
-	failed bool     // the file takes no more
+	inFile int64    // the number of bytes in the file
+	tail   []byte   // the bytes that follow those in the file
+	failed bool     // writing to the file has failed, so all further bytes stay in tail
 }
 
 // Write implements io.Writer. It never fails.
 func (s *Spool) Write(b []byte) (int, error) {
 	if len(s.tail)+len(b) > memoryLimit && !s.failed {
-		s.failed = s.flush() != nil
+		if err := s.flush(); err != nil {
+			s.failed = true
+		}
 	}
 	s.tail = append(s.tail, b...)
 	return len(b), nil
@@ -36,22 +38,27 @@ func (s *Spool) flush() (err error) {
 			return err
 		}
 	}
+
 	if _, err := s.file.Write(s.tail); err != nil {
 		return err
 	}
-	s.inFile, s.tail = s.inFile+int64(len(s.tail)), s.tail[:0]
+	s.inFile += int64(len(s.tail))
+	s.tail = s.tail[:0]
 	return nil
 }
 
 // ReadAt implements io.ReaderAt.
 func (s *Spool) ReadAt(b []byte, offset int64) (n int, err error) {
 	if offset < s.inFile {
-		n, err = s.file.ReadAt(b[:min(int64(len(b)), s.inFile-offset)], offset)
+		size := min(int64(len(b)), s.inFile-offset)
+		n, err = s.file.ReadAt(b[:size], offset)
 		if err != nil || n == len(b) {
 			return n, err
 		}
 	}
-	more, err := bytes.NewReader(s.tail).ReadAt(b[n:], offset+int64(n)-s.inFile)
+
+	tailOffset := offset + int64(n) - s.inFile
+	more, err := bytes.NewReader(s.tail).ReadAt(b[n:], tailOffset)
 	return n + more, err
 }
 
