@@ -13,50 +13,66 @@ import (
 	"gossip/topology"
 )
 
-// AssignNodes returns which of the given nodes becomes each node of a new graph. A node whose name is in the
-// graph keeps that name. The others are assigned in order.
+// AssignNodes maps the nodes of a new graph to the given node IDs: element i of the result is the ID for node i of the
+// graph. A node whose name is in the graph keeps that name. The other nodes are assigned in order.
 func AssignNodes(r *record.Network, g *topology.Graph, ids []int) []int {
+	oldNames := nodename.Table{Names: r.File.Names}
 	byName := make(map[string][]int)
 	for _, id := range ids {
-		if name := (nodename.Table{Names: r.File.Names}).Name(id); name != "" {
+		if name := oldNames.Name(id); name != "" {
 			byName[name] = append(byName[name], id)
 		}
 	}
-	assigned, isTaken := make([]int, len(ids)), make(map[int]bool)
+
+	assigned := make([]int, len(ids))
+	isTaken := make(map[int]bool)
 	for i, name := range g.FileInfo().Names {
-		if same := byName[name]; len(same) > 0 {
-			assigned[i], isTaken[same[0]], byName[name] = same[0], true, same[1:]
+		if candidates := byName[name]; len(candidates) > 0 {
+			id := candidates[0]
+			assigned[i] = id
+			isTaken[id] = true
+			byName[name] = candidates[1:]
 		}
 	}
+
 	others := slices.DeleteFunc(slices.Clone(ids), func(id int) bool { return isTaken[id] })
 	for i := range assigned {
 		if assigned[i] == 0 {
-			assigned[i], others = others[0], others[1:]
+			assigned[i] = others[0]
+			others = others[1:]
 		}
 	}
 	return assigned
 }
 
-// setFile records what the file of a graph says about its nodes, which get the given IDs. Names and positions
-// belong to the nodes, so they stay unless the file has its own.
+// setFile records what the file of a graph says about its nodes, which get the given IDs. The nodes keep their old
+// names and positions unless the file has new ones.
 func setFile(r *record.Network, spec topology.Spec, g *topology.Graph, ids []int) {
-	r.File.Note, r.File.EdgeValues = "", nil
+	r.File.Note = ""
+	r.File.EdgeValues = nil
 	if spec.Kind != topology.File {
 		return
 	}
+
 	info := g.FileInfo()
-	r.File.Note, r.File.EdgeValues = noteOf(info, ids), edgeValuesOf(g, ids)
+	r.File.Note = noteOf(info, ids)
+	r.File.EdgeValues = edgeValuesOf(g, ids)
 	r.File.IDs = byNodeID(info.IDs, ids, nil, nodename.NoID)
+
 	positions := positionsOf(g, ids)
-	if (nodename.Table{Names: info.Names}).ByID() != nil {
-		kept := slices.Clone(r.File.Names) // of the nodes that are dead or removed
+	hasNames := nodename.Table{Names: info.Names}.ByID() != nil
+	if hasNames {
+		// Dead and removed nodes keep their old names, unless the new file uses these names.
+		kept := slices.Clone(r.File.Names)
 		for i, name := range kept {
 			if slices.Contains(info.Names, name) {
 				kept[i] = ""
 			}
 		}
+
 		maps.Copy(positions, positionsThatStay(r, info.Names, ids, positions))
-		r.File.Names, r.File.Positions = byNodeID(info.Names, ids, kept, ""), nil
+		r.File.Names = byNodeID(info.Names, ids, kept, "")
+		r.File.Positions = nil
 	}
 	if len(positions) > 0 {
 		r.File.Positions = positions
@@ -68,16 +84,17 @@ func positionsThatStay(r *record.Network, names []string, ids []int,
 	given map[int][2]float64) map[int][2]float64 {
 	staying := make(map[int][2]float64)
 	for i, id := range ids {
-		position, had := r.File.Positions[id]
-		if _, isGiven := given[id]; had && !isGiven && r.File.Name(id) == names[i] {
+		position, hadPosition := r.File.Positions[id]
+		_, isGiven := given[id]
+		if hadPosition && !isGiven && r.File.Name(id) == names[i] {
 			staying[id] = position
 		}
 	}
 	return staying
 }
 
-// byNodeID puts values[i] at the index ids[i]-1 of a list, which grows by elements with the value none. It
-// returns nil if there are no values.
+// byNodeID stores each values[i] in list at the index ids[i]-1, and returns the list. It pads the list with none as
+// needed. It returns nil if there are no values.
 func byNodeID[T any](values []T, ids []int, list []T, none T) []T {
 	if len(values) == 0 {
 		return nil
@@ -91,13 +108,15 @@ func byNodeID[T any](values []T, ids []int, list []T, none T) []T {
 	return list
 }
 
-// noteOf returns the note about a file. The file's own says how the nodes were numbered from 1, which is wrong
-// if they get other IDs.
+// noteOf returns the note about how a file was read. The file's own note says that its nodes were numbered from 1.
+// That is wrong if the nodes get other IDs, so noteOf then replaces that part of the note.
 func noteOf(info topology.FileInfo, ids []int) string {
-	isFromOne := slices.IsSorted(ids) && ids[len(ids)-1] == len(ids)
-	if isFromOne || info.Names == nil && info.IDs == nil {
+	isNumberedFromOne := slices.IsSorted(ids) && ids[len(ids)-1] == len(ids)
+	hasOwnLabels := info.Names != nil || info.IDs != nil
+	if isNumberedFromOne || !hasOwnLabels {
 		return info.Note()
 	}
+
 	info.Names, info.IDs = nil, nil
 	const note = "gossip list-nodes shows which node of the file each node is"
 	return strings.TrimPrefix(info.Note()+"; "+note, "; ")
@@ -113,17 +132,21 @@ func positionsOf(g *topology.Graph, ids []int) map[int][2]float64 {
 	return positions
 }
 
+// edgeValuesOf returns the edge values of a graph in the format of record.GraphFile.EdgeValues.
 func edgeValuesOf(g *topology.Graph, ids []int) map[int]string {
 	if !g.HasEdgeValues() {
 		return nil
 	}
-	values, isDirected := make(map[int]string), g.HasDirectedEdgeValues()
+
+	values := make(map[int]string)
+	isDirected := g.HasDirectedEdgeValues()
 	for i, id := range ids {
 		var words []string
 		for k := range g.Degree(i) {
 			peer := ids[g.Neighbors(i).At(k)]
-			if x, ok := g.EdgeValue(i, k); ok && (peer > id || isDirected) {
-				words = append(words, fmt.Sprintf("%d=%g", peer, x))
+			value, hasValue := g.EdgeValue(i, k)
+			if hasValue && (peer > id || isDirected) {
+				words = append(words, fmt.Sprintf("%d=%g", peer, value))
 			}
 		}
 		if words != nil {
@@ -133,13 +156,13 @@ func edgeValuesOf(g *topology.Graph, ids []int) map[int]string {
 	return values
 }
 
-// WithFile returns a graph of the nodes of a network with the positions and edge values of its file. The graph
-// must store its edges.
+// WithFile returns g, a graph of the nodes of a network, with the positions and edge values from the network's file.
+// The graph must store its edges.
 func WithFile(g *topology.Graph, f record.GraphFile) *topology.Graph {
 	if len(f.Positions) > 0 {
 		positions := make([]topology.Position, g.Len())
 		for i := range positions {
-			positions[i].Latitude = math.NaN()
+			positions[i].Latitude = math.NaN() // the position is unknown unless the file has it
 			if p, ok := f.Positions[g.ID(i)]; ok {
 				positions[i] = topology.Position{Latitude: p[0], Longitude: p[1]}
 			}
@@ -149,22 +172,30 @@ func WithFile(g *topology.Graph, f record.GraphFile) *topology.Graph {
 	if len(f.EdgeValues) == 0 {
 		return g
 	}
-	values := make(map[[2]int]float64)
-	for id, text := range f.EdgeValues {
-		for word := range strings.FieldsSeq(text) {
-			digits, number, _ := strings.Cut(word, "=")
-			peer, _ := strconv.Atoi(digits)
-			if x, err := strconv.ParseFloat(number, 64); err == nil {
-				values[[2]int{id, peer}] = x
-			}
-		}
-	}
+
+	values := parseEdgeValues(f.EdgeValues)
 	return g.WithDirectedEdgeValues(func(from, to int) float64 {
-		for _, pair := range [][2]int{{from, to}, {to, from}} {
-			if x, ok := values[pair]; ok {
-				return x
-			}
+		if value, ok := values[[2]int{from, to}]; ok {
+			return value
+		}
+		if value, ok := values[[2]int{to, from}]; ok {
+			return value
 		}
 		return math.NaN()
 	})
+}
+
+// parseEdgeValues parses record.GraphFile.EdgeValues. The keys of the result are pairs of a node and its peer.
+func parseEdgeValues(texts map[int]string) map[[2]int]float64 {
+	values := make(map[[2]int]float64)
+	for id, text := range texts {
+		for word := range strings.FieldsSeq(text) {
+			peerText, valueText, _ := strings.Cut(word, "=")
+			peer, _ := strconv.Atoi(peerText)
+			if value, err := strconv.ParseFloat(valueText, 64); err == nil {
+				values[[2]int{id, peer}] = value
+			}
+		}
+	}
+	return values
 }

@@ -11,21 +11,27 @@ import (
 	"gossip/topology"
 )
 
-// SetGraph records a graph and its spec. Its nodes get the given IDs, in order.
+// SetGraph records a graph and its spec. Node i of the graph gets the ID ids[i].
 func SetGraph(r *record.Network, spec topology.Spec, g *topology.Graph, ids []int) {
 	r.Topology = TopologyOf(spec)
 	setFile(r, spec, g, ids)
+
 	groups := topology.Groups(spec, g)
 	for i, id := range ids {
 		if groups != nil {
 			at, _ := r.Position(id)
 			r.Nodes[at].Group = groups[i]
 		}
-		ns := g.Neighbors(i)
-		peers := make([]wire.Peer, ns.Len())
+
+		neighbors := g.Neighbors(i)
+		peers := make([]wire.Peer, neighbors.Len())
 		for k := range peers {
-			peers[k] = wire.Peer{ID: ids[ns.At(k)], Weight: g.Weight(i, k),
-				Direction: directionIn(g, g.ID(i), g.ID(ns.At(k)))}
+			neighbor := neighbors.At(k)
+			peers[k] = wire.Peer{
+				ID:        ids[neighbor],
+				Weight:    g.Weight(i, k),
+				Direction: directionIn(g, g.ID(i), g.ID(neighbor)),
+			}
 		}
 		r.SetPeers(id, peers)
 	}
@@ -42,17 +48,19 @@ func directionIn(g *topology.Graph, id, neighbor int) wire.Direction {
 	return ""
 }
 
-// TopologyOf returns the topology in the form of the state file and of JSON.
+// TopologyOf returns a spec in the form that the state file and JSON output use.
 func TopologyOf(spec topology.Spec) record.Topology {
 	t := record.Topology{Kind: spec.Kind, Seed: spec.Seed, Params: make(map[string]any)}
 	for name, value := range spec.Values {
 		t.Params[name] = value
 	}
+
 	if spec.Path != "" {
 		t.Params["path"] = spec.Path
 	}
 	if len(spec.ZoneSizes) > 0 {
-		t.Params[record.ZoneSizesParam] = strings.ReplaceAll(strings.Trim(fmt.Sprint(spec.ZoneSizes), "[]"), " ", ",")
+		sizes := strings.Trim(fmt.Sprint(spec.ZoneSizes), "[]") // separated by spaces
+		t.Params[record.ZoneSizesParam] = strings.ReplaceAll(sizes, " ", ",")
 	}
 	for _, option := range spec.File.Settings() {
 		t.Params[option.Name] = option.Value

@@ -8,26 +8,27 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// Dial is Connect for a link that node a opens. An edge that exists keeps its direction.
+// Dial is like Connect, but also records that node a has opened the link. An existing edge keeps its direction.
 func (r *Network) Dial(a, b int) {
 	r.connect(wire.Peer{ID: a, Direction: wire.Inbound}, wire.Peer{ID: b, Direction: wire.Outbound})
 }
 
-// Outbound returns how many links each node dials, if the topology is topology.Dial, and else 0.
+// Outbound returns how many links each node dials if the topology is topology.Dial. Otherwise it returns 0.
 func (t Topology) Outbound() int {
 	outbound, _ := t.Params["outbound"].(float64)
 	return int(outbound)
 }
 
-// AcceptsLinks reports whether a new node may dial a node. If the topology has unreachable nodes, it must be one
-// that others have dialed.
+// AcceptsLinks reports whether a new node may dial the given node. If the topology has unreachable nodes, only a node
+// that others have dialed is known to be reachable.
 func (r *Network) AcceptsLinks(id int) bool {
 	node, _ := r.Node(id)
 	reachable, isLimited := r.Topology.Params["reachable"].(float64)
 	return !isLimited || reachable == 1 || node.Inbound != ""
 }
 
-// setDirections sets the direction of those peers that a list has, see Node.Outbound. The peers are ascending.
+// setDirections gives a direction to the peers whose IDs are in list, which has the format of Node.Outbound. The peers
+// must be ascending by ID.
 func setDirections(peers []wire.Peer, list string, direction wire.Direction) {
 	for word := range strings.FieldsSeq(list) {
 		id, _ := strconv.Atoi(word)

@@ -17,21 +17,23 @@ import (
 
 // Fault is an active fault.
 type Fault struct {
-	Name            string `json:"name"`  // its kind, with a number if that is taken
-	Text            string `json:"fault"` // as users write it, with the nodes that were drawn
-	SinceNS         int64  `json:"since_ns"`
-	wire.Conditions        // of all links, if it is a link setting
-	fault.Change           // of other faults
-	Run             int64  `json:"run,omitempty"`   // identifies the command that began it
-	IsTimed         bool   `json:"timed,omitempty"` // the fault has an end time, at which that command clears it
-	Over            bool   `json:"over,omitempty"`  // never true in a record
+	Name    string `json:"name"`     // the kind of the fault, with a number if that name is taken
+	Text    string `json:"fault"`    // the fault as users write it, with the nodes that were drawn
+	SinceNS int64  `json:"since_ns"` // when the fault began, in Unix ns
 
-	// ReplaceFaults moves these to the network, so that lists of faults do not show them.
+	wire.Conditions // the conditions of all links, if the fault is a link setting
+	fault.Change    // the change that began the fault; zero if the fault is a link setting
+
+	Run     int64 `json:"run,omitempty"`   // identifies the command that began the fault
+	IsTimed bool  `json:"timed,omitempty"` // the fault has an end time, at which that command clears it
+	Over    bool  `json:"over,omitempty"`  // marks an ended fault in a list of changes; never true in a record
+
+	// The data of a link setting. ReplaceFaults moves it to the Network, so that lists of faults do not show it.
 	table   *link.Table
 	uploads *link.Uploads
 }
 
-// Including returns the fault with further nodes where it has all or rest.
+// Including returns the fault with the given nodes added to each of its lists that was written as "all" or "rest".
 func (f Fault) Including(ids ...int) Fault {
 	if f.NodesGrow || f.OthersGrow {
 		f.Change = f.Change.Including(ids...)
@@ -51,13 +53,18 @@ func (f Fault) TextWithNames(names nodename.Table) string {
 	return f.StringWithNames(names)
 }
 
-// Blocks reports whether the fault keeps packets from live nodes.
+// Blocks reports whether the fault prevents packets from reaching live nodes.
 func (f Fault) Blocks() bool {
-	return f.Kind == fault.Split || f.Kind == fault.Cut || f.Kind == fault.Lose && !f.IsOnUDP || f.Kind == fault.Pause ||
-		f.Kind.Conduct().Forwarding() != gossip.Honest
+	switch {
+	case f.Kind == fault.Split, f.Kind == fault.Cut, f.Kind == fault.Pause:
+		return true
+	case f.Kind == fault.Lose && !f.IsOnUDP:
+		return true
+	}
+	return f.Kind.Conduct().Forwarding() != gossip.Honest
 }
 
-// HidesNodes reports whether an active fault may keep nodes out of the reach of some that are starting.
+// HidesNodes reports whether an active fault may prevent the starting nodes from reaching some other nodes.
 func (r *Network) HidesNodes(starting []int) bool {
 	staysAway := func(id int) bool { return !slices.Contains(starting, id) }
 	return slices.ContainsFunc(r.Faults, func(f Fault) bool {
@@ -68,31 +75,43 @@ func (r *Network) HidesNodes(starting []int) bool {
 	})
 }
 
-// ReplaceFaults ends some faults and begins others, each with a name of its own, and returns both.
+// ReplaceFaults ends the faults that isOver selects, and begins the given ones, each under a unique name. It returns
+// the faults that have ended, followed by the faults that have begun.
 func (r *Network) ReplaceFaults(isOver func(Fault) bool, begin []Fault, now time.Time) (changed []Fault) {
 	for _, f := range r.Faults {
-		if f.Over = isOver(f); f.Over {
+		f.Over = isOver(f)
+		if f.Over {
 			changed = append(changed, f)
-			r.setData(Fault{Name: f.Name})
+			r.setData(Fault{Name: f.Name}) // clears the data of a link setting
 		}
 	}
 	r.Faults = slices.DeleteFunc(r.Faults, isOver)
+
 	for _, f := range begin {
 		r.setData(f)
 		f.table, f.uploads = nil, nil
-		kind := f.Name
-		for i := 2; slices.ContainsFunc(r.Faults, func(old Fault) bool { return old.Name == f.Name }); i++ {
-			f.Name = fmt.Sprintf("%s-%d", kind, i)
-		}
+		f.Name = r.unusedFaultName(f.Name)
 		f.SinceNS = now.UnixNano()
-		r.Faults, changed = append(r.Faults, f), append(changed, f)
+		r.Faults = append(r.Faults, f)
+		changed = append(changed, f)
 	}
+
 	r.followConditions()
 	return changed
 }
 
-// IncludeInFaults makes a new node subject to the active faults that have all or rest. A crash is no such fault: it
-// has ended the processes that ran at its time.
+// unusedFaultName returns the first of kind, kind-2, kind-3 and so on that is not the name of an active fault.
+func (r *Network) unusedFaultName(kind string) string {
+	name := kind
+	hasName := func(f Fault) bool { return f.Name == name }
+	for i := 2; slices.ContainsFunc(r.Faults, hasName); i++ {
+		name = fmt.Sprintf("%s-%d", kind, i)
+	}
+	return name
+}
+
+// IncludeInFaults makes a new node subject to the active faults that were written with "all" or "rest". Crashes are
+// the exception: a crash ends only the processes that run when it begins.
 func (r *Network) IncludeInFaults(id int) {
 	for i, f := range r.Faults {
 		if f.Kind != fault.Down {
@@ -101,7 +120,7 @@ func (r *Network) IncludeInFaults(id int) {
 	}
 }
 
-// HitUnlike lists the nodes that faults of a kind hit in this record, but not in the other.
+// HitUnlike lists the nodes that are subject to a fault of the given kind in this record, but not in the other record.
 func (r *Network) HitUnlike(other Network, kind fault.ChangeKind) []int {
 	return slices.DeleteFunc(r.IDs(), func(id int) bool {
 		return !r.InFault(kind, id) || other.InFault(kind, id)
@@ -125,7 +144,7 @@ func (r *Network) Conduct(id int) (conduct gossip.Conduct) {
 	return conduct
 }
 
-// claim returns the value that the active faults make a node report, or "" if they have none for it.
+// claim returns the value that the active faults make a node report, or "" if no fault sets a value for the node.
 func (r *Network) claim(id int) string {
 	for _, f := range slices.Backward(r.Faults) {
 		if f.Value != nil && slices.Contains(f.Nodes, id) {
@@ -149,13 +168,15 @@ func (r *Network) Byzantine() []int {
 	return slices.DeleteFunc(r.IDs(), func(id int) bool { return r.Conduct(id) == gossip.Honest })
 }
 
-// EndOutage removes nodes from crashes and pauses: their processes are new, or the nodes are removed.
+// EndOutage removes nodes from the crash and pause faults, because they have new processes or have left the network.
+// A fault that has no nodes left ends.
 func (r *Network) EndOutage(ids ...int) {
 	isOver := func(id int) bool { return slices.Contains(ids, id) }
 	for i, f := range r.Faults {
 		if f.Kind == fault.Down || f.Kind == fault.Pause {
 			f.Nodes = slices.DeleteFunc(slices.Clone(f.Nodes), isOver)
-			f.Text, f.Over = f.String(), len(f.Nodes) == 0
+			f.Text = f.String()
+			f.Over = len(f.Nodes) == 0
 			r.Faults[i] = f
 		}
 	}

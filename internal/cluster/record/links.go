@@ -13,7 +13,7 @@ import (
 	"gossip/internal/model/settings"
 )
 
-// The record stores each link setting as a fault with the name of its row, so that gossip heal can clear it. The
+// The record stores each link setting as a fault with the name of the setting, so that gossip heal can clear it. The
 // exception is the jitter, which belongs to the fault of the latency table.
 const (
 	latencyTable  = "latency-table"
@@ -31,23 +31,28 @@ func LinkFaults(s link.Settings) (faults []Fault) {
 		case upload:
 			f.uploads = s.Uploads
 		default:
-			alone := link.NewModel(settings.ParseLinks(setting), []int{0, 1})
-			f.Conditions = alone.Wire(0, 1)
+			// The conditions are those of a link that has only this setting, between two nodes in different zones.
+			model := link.NewModel(settings.ParseLinks(setting), []int{0, 1})
+			f.Conditions = model.Wire(0, 1)
 		}
 		faults = append(faults, f)
 	}
 	if s.Table == nil {
 		return faults
 	}
+
 	f := Fault{Name: latencyTable, Text: s.Table.Source, table: s.Table}
-	if f.Latency = s.Jitter.TextOrEmpty(); f.Latency != "" {
+	f.Latency = s.Jitter.TextOrEmpty()
+	if f.Latency != "" {
 		f.Text += ", jitter " + f.Latency
 	}
-	latencies := settings.LinkTexts(link.Settings{Latency: s.Latency, Between: s.Between}) // they come first
+
+	// The fault of the table goes after the faults of the other latencies, which begin the list.
+	latencies := settings.LinkTexts(link.Settings{Latency: s.Latency, Between: s.Between})
 	return slices.Insert(faults, len(latencies), f)
 }
 
-// setData gives the network the table or the rates of a link setting.
+// setData stores the latency table or the upload rates of a fault in the network, if it is such a fault.
 func (r *Network) setData(f Fault) {
 	switch f.Name {
 	case latencyTable:
@@ -63,16 +68,19 @@ func (r *Network) Links() link.Settings {
 	for _, f := range r.Faults {
 		if f.Name == latencyTable {
 			texts = append(texts, param.Setting{Name: latencyJitter, Value: f.Latency})
-		} else if f.Kind == 0 {
+		} else if f.Kind == 0 { // any other link setting
 			texts = append(texts, param.Setting{Name: f.Name, Value: strings.TrimPrefix(f.Text, f.Name+" ")})
 		}
 	}
+
 	s := settings.ParseLinks(texts...)
-	s.Table, s.Uploads = r.LatencyTable, r.Uploads
+	s.Table = r.LatencyTable
+	s.Uploads = r.Uploads
 	return s
 }
 
-// LongestLatency returns a time that hardly a packet exceeds on its link unless a node is slow.
+// LongestLatency returns a latency that hardly any packet exceeds, unless a fault makes a node slow. It does not
+// include the processing time.
 func (r *Network) LongestLatency() time.Duration {
 	links := r.Links()
 	return links.LongestLatency() - links.Processing.Longest()
@@ -88,6 +96,7 @@ func (r *Network) LinkModel() *link.Model {
 			zones[node.ID-1] = node.Group
 		}
 	}
+
 	model := link.NewModel(links, zones)
 	for _, f := range r.Faults {
 		if rule, ok := f.Rule(); ok {
@@ -105,24 +114,33 @@ func (r *Network) conditionsFrom(from int) func(to int) wire.Conditions {
 	if len(r.Faults) == 0 {
 		return func(int) wire.Conditions { return wire.Conditions{} }
 	}
-	model, conduct, claim := r.LinkModel(), r.Conduct(from), r.claim(from)
+
+	model := r.LinkModel()
+	conduct := r.Conduct(from)
+	claim := r.claim(from)
 	return func(to int) wire.Conditions {
 		c := model.Wire(from-1, to-1)
 		if r.HasMembership() {
 			c.ReturnLoss = model.Wire(to-1, from-1).Loss
 		}
-		c.Conduct, c.Claim = conduct, claim
-		c.Byzantine, c.Liar = r.Conduct(to) != gossip.Honest, r.InFault(fault.Lie, to)
+		c.Conduct = conduct
+		c.Claim = claim
+		c.Byzantine = r.Conduct(to) != gossip.Honest
+		c.Liar = r.InFault(fault.Lie, to)
 		return c
 	}
 }
 
 // HasRecentConditions reports whether earlier releases would ignore or misread the fault.
 func (f Fault) HasRecentConditions() bool {
-	return f.RecentConditions != wire.RecentConditions{} || f.Kind == fault.Lose || f.Kind == fault.Lag || f.IsBothWays
+	if f.RecentConditions != (wire.RecentConditions{}) {
+		return true
+	}
+	return f.Kind == fault.Lose || f.Kind == fault.Lag || f.IsBothWays
 }
 
-// followConditions keeps earlier releases away from the network while they would drop a fault.
+// followConditions raises the format of the record while it has a fault that earlier releases would drop, so that
+// they refuse to use the network. It lowers the format again when no such fault is left.
 func (r *Network) followConditions() {
 	if slices.ContainsFunc(r.Faults, Fault.HasRecentConditions) {
 		r.Format = ConditionsFormat

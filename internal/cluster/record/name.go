@@ -6,7 +6,7 @@ import (
 	"gossip/internal/base/problem"
 )
 
-// MaxNameLength limits the names of networks: they become file names.
+// MaxNameLength is the maximum length of the name of a network. There is a limit because the name becomes a file name.
 const MaxNameLength = 64
 
 // ValidName checks the name of a network. A valid name is one harmless path element, and is never taken
@@ -21,6 +21,7 @@ func ValidName(name string) error {
 	case name[0] == '.' || name[0] == '-':
 		return problem.Usagef("the name of a network cannot begin with %q", name[:1]).WithHint(hint)
 	}
+
 	for _, r := range name {
 		if !strings.ContainsRune("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789._-", r) {
 			return problem.Usagef("the name of a network cannot contain %q", r).WithHint(hint)

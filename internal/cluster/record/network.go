@@ -11,15 +11,18 @@ import (
 	"gossip/internal/model/link"
 )
 
-// The values of Network.Format that this version writes. They are raised when older versions must not change
-// the network.
+// The values of Network.Format that this version writes. A network gets a higher format when older versions must not
+// change it.
 const (
+	// PlainFormat is the format of a network that needs none of the following.
 	PlainFormat = 4
-	TLSFormat   = 5 // of networks with a KeyFile, which older versions cannot reach
-	// TopicsFormat is that of networks in which a node has or had a subscription, which older versions would drop.
+	// TLSFormat is the format of a network with a KeyFile, which older versions cannot reach.
+	TLSFormat = 5
+	// TopicsFormat is the format of a network in which a node has or had a subscription, which older versions would
+	// drop.
 	TopicsFormat = 6
-	// ConditionsFormat is that of networks while they have wire.RecentConditions. The first field that is added
-	// to those after a release needs a new format.
+	// ConditionsFormat is the format of a network while its links have wire.RecentConditions. The first field that is
+	// added to that struct after a release needs a new format.
 	ConditionsFormat = 7
 
 	LatestFormat = ConditionsFormat
@@ -28,66 +31,79 @@ const (
 // Network is what is recorded about a network: enough to find and identify its processes, and to give each
 // node its peers. Its JSON is the state file.
 type Network struct {
-	Format      int               `json:"format"`
-	Network     string            `json:"network"`
-	StartID     string            `json:"run"`              // random, different for each start
-	BootID      string            `json:"boot_id"`          // of the machine at the start; empty where unknown
-	BootNS      int64             `json:"boot_ns"`          // the boot time of that machine, as seen at the start
-	Machine     Machine           `json:"machine,omitzero"` // zero with Hosts, or if unknown
-	CreatedNS   int64             `json:"created_ns"`
-	EndedNS     int64             `json:"ended_ns,omitempty"`  // 0 while it runs
-	Died        bool              `json:"died,omitempty"`      // its processes ended without a stop
-	Forgotten   bool              `json:"forgotten,omitempty"` // a user on another machine declared it stopped
-	Host        string            `json:"host"`
-	PortsOrigin int               `json:"ports_origin"`        // node i listens on this + i, unless told otherwise
-	AnyPorts    bool              `json:"any_ports,omitempty"` // the user has left the choice of PortsOrigin to us
-	Topology    Topology          `json:"topology"`
-	File        GraphFile         `json:"graph_file,omitzero"`
-	Protocol    string            `json:"protocol,omitempty"`
-	Membership  string            `json:"membership,omitempty"`
-	Params      map[string]string `json:"params,omitempty"` // of both, as given
-	NextID      int               `json:"next_id"`          // IDs are never used twice
-	MaxNodes    int               `json:"max_nodes"`        // the largest ID of any node; fixed at the start
-	StartNodes  int               `json:"start_nodes"`      // the number of nodes at the start
-	Durable     bool              `json:"durable,omitempty"`
-	Resumed     bool              `json:"resumed,omitempty"`
-	NodeArgs    []string          `json:"node_args,omitempty"`
-	OwnArgs     map[int][]string  `json:"own_args,omitempty"` // clones share it, see ChangeTags
-	Nodes       []Node            `json:"nodes"`              // ascending by ID
-	Faults      []Fault           `json:"faults,omitempty"`   // in force, in the order in which they began
+	Format  int    `json:"format"`
+	Network string `json:"network"`
+	StartID string `json:"run"` // random, different for each start
 
-	// These belong to the faults latency-table and upload, and are nil unless those are in force.
+	// The machine on which the network was started.
+	BootID  string  `json:"boot_id"`          // the machine's boot ID at the start; empty where unknown
+	BootNS  int64   `json:"boot_ns"`          // the machine's boot time, as seen at the start
+	Machine Machine `json:"machine,omitzero"` // zero if the network has Hosts, or if unknown
+
+	CreatedNS int64 `json:"created_ns"`
+	EndedNS   int64 `json:"ended_ns,omitempty"`  // 0 while the network runs
+	Died      bool  `json:"died,omitempty"`      // the processes ended without a stop
+	Forgotten bool  `json:"forgotten,omitempty"` // a user on another machine declared the network stopped
+
+	Host        string `json:"host"`                // the address on which the nodes listen
+	PortsOrigin int    `json:"ports_origin"`        // by default, node i listens on port PortsOrigin + i
+	AnyPorts    bool   `json:"any_ports,omitempty"` // the user has left the choice of PortsOrigin to gossip
+
+	Topology   Topology  `json:"topology"`
+	File       GraphFile `json:"graph_file,omitzero"`
+	Protocol   string    `json:"protocol,omitempty"`
+	Membership string    `json:"membership,omitempty"`
+	// Params has the parameters of the protocol and the membership, as the user gave them.
+	Params map[string]string `json:"params,omitempty"`
+
+	NextID     int  `json:"next_id"`     // the ID of the next new node; IDs are never used twice
+	MaxNodes   int  `json:"max_nodes"`   // the largest ID that a node can get; fixed at the start
+	StartNodes int  `json:"start_nodes"` // the number of nodes at the start
+	Durable    bool `json:"durable,omitempty"`
+	Resumed    bool `json:"resumed,omitempty"`
+
+	// NodeArgs has further arguments of every node.
+	NodeArgs []string `json:"node_args,omitempty"`
+	// OwnArgs has further arguments of individual nodes, by node ID. Clones of the record share the map, so
+	// ChangeTags replaces it instead of changing it.
+	OwnArgs map[int][]string `json:"own_args,omitempty"`
+
+	Nodes  []Node  `json:"nodes"`            // ascending by ID
+	Faults []Fault `json:"faults,omitempty"` // the active faults, in the order in which they began
+
+	// The data of the faults latency-table and upload. Each field is nil unless its fault is active.
 	LatencyTable *link.Table   `json:"latency_table,omitempty"`
 	Uploads      *link.Uploads `json:"uploads,omitempty"`
 
-	// These are set only for a network beyond loopback.
-	KeyFile string `json:"key_file,omitempty"` // all connections prove it, by TLS
-	Hosts   []Host `json:"hosts,omitempty"`    // none if all nodes run on this machine
-	Job     *Job   `json:"job,omitempty"`
+	// KeyFile is the path of the key that every connection must prove by TLS. It is empty without TLS.
+	KeyFile string `json:"key_file,omitempty"`
+	Hosts   []Host `json:"hosts,omitempty"` // empty if all nodes run on this machine
+	Job     *Job   `json:"job,omitempty"`   // nil unless Nomad runs the slices
 
-	// These say what a command is in the middle of. If it is killed, the next one completes that: see package
-	// cluster.
+	// The operation that a command is in the middle of. If the command is killed, the next command completes the
+	// operation; see package cluster.
 	Changing bool `json:"changing,omitempty"`
-	Removing int  `json:"removing,omitempty"` // the ID of a node
+	Removing int  `json:"removing,omitempty"` // the ID of the node that is being removed, or 0
 	Stopping bool `json:"stopping,omitempty"`
 }
 
 // Node is what is recorded about one node.
 type Node struct {
-	ID          int    `json:"id"`
-	Addr        string `json:"addr"` // host:port
-	PID         int    `json:"pid"`
-	StartTime   uint64 `json:"start_time"`       // of the process, see proc.StartTime; 0 where unknown
-	Group       int    `json:"group"`            // e.g. the Turán partition, from 0; NoGroup if none
-	Peers       string `json:"peers"`            // see Network.Peers
-	NotInformed bool   `json:"untold,omitempty"` // the node may not know these peers and topics
-	Topics      string `json:"topics,omitempty"` // its subscriptions, ascending and separated by commas
+	ID        int    `json:"id"`
+	Addr      string `json:"addr"` // host:port
+	PID       int    `json:"pid"`
+	StartTime uint64 `json:"start_time"` // the start time of the process, see proc.StartTime; 0 where unknown
 
-	// PendingTags has the names of tags whose recorded change the node may not know, with spaces between them.
+	Group       int    `json:"group"`            // the node's group, such as its Turán partition, from 0; or NoGroup
+	Peers       string `json:"peers"`            // see Network.Peers
+	NotInformed bool   `json:"untold,omitempty"` // the node may not know its recorded peers and topics
+	Topics      string `json:"topics,omitempty"` // the subscribed topics, ascending and separated by commas
+
+	// PendingTags has the names of the tags whose recorded changes the node may not have received, separated by spaces.
 	PendingTags string `json:"pending_tags,omitempty"`
 
-	// Outbound has the IDs of the peers that the node has dialed, with spaces between them, and Inbound those that
-	// have dialed it. Of the other peers that is not known.
+	// Outbound has the IDs of the peers that the node has dialed, and Inbound has the IDs of the peers that have
+	// dialed the node. The IDs are separated by spaces. For a peer in neither list, the direction is unknown.
 	Outbound string `json:"outbound,omitempty"`
 	Inbound  string `json:"inbound,omitempty"`
 }
@@ -141,6 +157,7 @@ func (r *Network) Validate(network string) error {
 	if r.Network != network {
 		return fmt.Errorf("it belongs to network %q", r.Network)
 	}
+
 	last := 0
 	for _, n := range r.Nodes {
 		if n.ID <= last || n.ID >= r.NextID {
@@ -157,8 +174,8 @@ func (r *Network) Validate(network string) error {
 	return r.LatencyTable.Validate()
 }
 
-// WasStopped reports whether a network without processes was stopped. Otherwise it has died.
-func (r *Network) WasStopped() bool { return r.HasEnded() && !r.Died || r.Stopping }
+// WasStopped reports whether a network without processes was stopped, or is being stopped. Otherwise it has died.
+func (r *Network) WasStopped() bool { return (r.HasEnded() && !r.Died) || r.Stopping }
 
 // IDs returns the IDs of all nodes, ascending.
 func (r *Network) IDs() []int { return IDsOf(r.Nodes) }
@@ -173,13 +190,15 @@ func IDsOf(nodes []Node) []int {
 }
 
 // SetProcesses copies the process IDs and start times of some nodes into the record.
-func (r *Network) SetProcesses(of []Node) {
-	for _, node := range of {
+func (r *Network) SetProcesses(nodes []Node) {
+	for _, node := range nodes {
 		if at, found := r.Position(node.ID); found {
-			r.Nodes[at].PID, r.Nodes[at].StartTime = node.PID, node.StartTime
+			r.Nodes[at].PID = node.PID
+			r.Nodes[at].StartTime = node.StartTime
 		}
 	}
 }
 
-// JournalsName names the directory of the journals. A later network of the same name has another one.
+// JournalsName returns the name of the directory of the journals. A later network of the same name gets a different
+// directory.
 func (r *Network) JournalsName() string { return fmt.Sprint("journals-", r.CreatedNS) }

@@ -12,39 +12,52 @@ import (
 	"gossip/internal/plugin/catalog"
 )
 
-// Peers returns the recorded peers of a node, ascending by ID, with what faults do to the links. The state
-// file has them as a text, which is read fastest: "2-4 7@2.5" are nodes 2, 3 and 4, and node 7 with a weight
-// of 2.5.
+// Peers returns the recorded peers of a node, ascending by ID, with the conditions that faults give their links.
+//
+// The state file has the peers as a string, which is the fastest form to read. "2-4 7@2.5" means nodes 2, 3 and 4,
+// and node 7 with a weight of 2.5.
 func (r *Network) Peers(id int) []wire.Peer {
 	node, _ := r.Node(id)
-	var peers []wire.Peer
 	conditions := r.conditionsFrom(id)
+
+	var peers []wire.Peer
 	for word := range strings.FieldsSeq(node.Peers) {
-		run, weight, _ := strings.Cut(word, "@")
-		from, to, _ := strings.Cut(run, "-")
-		first, _ := strconv.Atoi(from)
-		last, _ := strconv.Atoi(cmp.Or(to, from))
-		each, _ := strconv.ParseFloat(cmp.Or(weight, "0"), 64)
-		for number := first; number <= min(last, r.NextID-1); number++ {
-			peer, _ := r.Node(number)
-			peers = append(peers, wire.Peer{ID: number, Addr: peer.Addr, Weight: each,
-				Conditions: conditions(number)})
+		first, last, weight := parsePeerRange(word)
+		for peerID := first; peerID <= min(last, r.NextID-1); peerID++ {
+			peer, _ := r.Node(peerID)
+			peers = append(peers, wire.Peer{ID: peerID, Addr: peer.Addr, Weight: weight,
+				Conditions: conditions(peerID)})
 		}
 	}
+
 	setDirections(peers, node.Outbound, wire.Outbound)
 	setDirections(peers, node.Inbound, wire.Inbound)
 	return peers
 }
 
+// parsePeerRange parses one word of Node.Peers, which has the form FIRST[-LAST][@WEIGHT]. It ignores errors, because
+// CheckPeers detects malformed words.
+func parsePeerRange(word string) (first, last int, weight float64) {
+	idsText, weightText, _ := strings.Cut(word, "@")
+	firstText, lastText, _ := strings.Cut(idsText, "-")
+
+	first, _ = strconv.Atoi(firstText)
+	last, _ = strconv.Atoi(cmp.Or(lastText, firstText))
+	weight, _ = strconv.ParseFloat(cmp.Or(weightText, "0"), 64)
+	return first, last, weight
+}
+
 func comparePeers(a, b wire.Peer) int { return cmp.Compare(a.ID, b.ID) }
 
-// CheckPeers refuses peers that this program has not written: a node that is restarted with them might not
-// start.
+// CheckPeers refuses peer lists that this program would not have written, because a node that is restarted with them
+// might not start.
 func (r *Network) CheckPeers() error {
 	if r.Format < PlainFormat {
 		return errors.New("it was started by an older version of gossip")
 	}
-	rewritten, weights := r.Clone(), make(map[[2]int]float64)
+
+	rewritten := r.Clone()
+	weights := make(map[[2]int]float64) // weights[{a, b}] is set if node a has b as a peer
 	for _, node := range r.Nodes {
 		peers := r.Peers(node.ID)
 		for _, p := range peers {
@@ -52,13 +65,16 @@ func (r *Network) CheckPeers() error {
 		}
 		rewritten.SetPeers(node.ID, peers)
 	}
+
 	for edge, weight := range weights {
-		back := weights[[2]int{edge[1], edge[0]}]
+		a, b := edge[0], edge[1]
+		reverseWeight := weights[[2]int{b, a}]
 		inRange := weight >= wire.MinWeight && weight <= wire.MaxWeight
-		if edge[0] == edge[1] || back != weight || !inRange {
-			return fmt.Errorf("the peer lists of nodes %d and %d are inconsistent", edge[0], edge[1])
+		if a == b || reverseWeight != weight || !inRange {
+			return fmt.Errorf("the peer lists of nodes %d and %d are inconsistent", a, b)
 		}
 	}
+
 	if !slices.Equal(rewritten.Nodes, r.Nodes) {
 		return errors.New("the peer lists are malformed")
 	}
@@ -69,12 +85,28 @@ func (r *Network) CheckPeers() error {
 func (r *Network) SetPeers(id int, peers []wire.Peer) {
 	slices.SortFunc(peers, comparePeers)
 	peers = slices.CompactFunc(peers, func(a, b wire.Peer) bool { return a.ID == b.ID })
+
+	at, _ := r.Position(id)
+	node := &r.Nodes[at]
+	before := *node
+	node.Peers = formatPeers(peers)
+	node.Outbound = listDirection(peers, wire.Outbound)
+	node.Inbound = listDirection(peers, wire.Inbound)
+	if *node != before {
+		node.NotInformed = true
+	}
+}
+
+// formatPeers returns ascending peers in the format of Node.Peers.
+func formatPeers(peers []wire.Peer) string {
 	var words []string
 	for i := 0; i < len(peers); i++ {
+		// Consecutive IDs with the same weight form one range. Advance i to the last peer of the range.
 		first := peers[i]
 		for i+1 < len(peers) && peers[i+1].ID == peers[i].ID+1 && peers[i+1].Weight == first.Weight {
 			i++
 		}
+
 		word := strconv.Itoa(first.ID)
 		if last := peers[i].ID; last > first.ID {
 			word += "-" + strconv.Itoa(last)
@@ -84,12 +116,7 @@ func (r *Network) SetPeers(id int, peers []wire.Peer) {
 		}
 		words = append(words, word)
 	}
-	at, _ := r.Position(id)
-	node := &r.Nodes[at]
-	before := *node
-	node.Peers = strings.Join(words, " ")
-	node.Outbound, node.Inbound = listDirection(peers, wire.Outbound), listDirection(peers, wire.Inbound)
-	node.NotInformed = node.NotInformed || *node != before
+	return strings.Join(words, " ")
 }
 
 // PeerIDs returns the IDs of the recorded peers of a node, ascending.
@@ -117,20 +144,30 @@ func (r *Network) Disconnect(a, b int) {
 	r.SetPeers(b, slices.DeleteFunc(r.Peers(b), func(p wire.Peer) bool { return p.ID == a }))
 }
 
-// PeersToSend returns what a node is told of others. With a membership that is its contacts, and the faults
-// on the way to any node. A node that comes back gets all as contacts, since its own may be dead.
+// PeersToSend returns what a node is told about other nodes. Without a membership, that is its peers. With a
+// membership, it is the node's contacts, and the link conditions toward any other node that a fault affects. If the
+// node comes back after a restart, all nodes are its contacts, since its own contacts may be dead.
 func (r *Network) PeersToSend(id int, comesBack bool) (peers []wire.Peer) {
 	if !r.HasMembership() {
 		return r.Peers(id)
 	}
+
 	membership, _ := catalog.LookupMembership(r.Membership)
-	knowsAll, contacts := comesBack || r.Resumed || membership.FullView && id <= r.StartNodes, r.PeerIDs(id)
+	startsWithFullView := membership.FullView && id <= r.StartNodes
+	knowsAll := comesBack || r.Resumed || startsWithFullView
+	contacts := r.PeerIDs(id)
 	conditions := r.conditionsFrom(id)
+
 	for _, other := range r.Nodes {
 		_, isContact := slices.BinarySearch(contacts, other.ID)
-		p := wire.Peer{ID: other.ID, Addr: other.Addr, Conditions: conditions(other.ID),
-			OnlyConditions: !isContact && !knowsAll}
-		if p.ID != id && (!p.OnlyConditions || p.Conditions != wire.Conditions{}) {
+		p := wire.Peer{
+			ID:             other.ID,
+			Addr:           other.Addr,
+			Conditions:     conditions(other.ID),
+			OnlyConditions: !isContact && !knowsAll,
+		}
+		saysNothing := p.OnlyConditions && p.Conditions == wire.Conditions{}
+		if p.ID != id && !saysNothing {
 			peers = append(peers, p)
 		}
 	}

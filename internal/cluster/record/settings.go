@@ -18,7 +18,8 @@ func (r Network) ProtocolInfo() gossip.ProtocolInfo {
 	return row
 }
 
-// SpreadsMessages returns an error if the nodes compute something instead, and so refuse messages.
+// SpreadsMessages returns an error if the protocol does not spread messages. Its nodes then compute something
+// instead, and refuse messages.
 func (r Network) SpreadsMessages() error {
 	row := r.ProtocolInfo()
 	if row.SpreadsMessages() {
@@ -30,13 +31,14 @@ func (r Network) SpreadsMessages() error {
 			"with another --protocol"}
 }
 
-// Settings returns the name of the protocol and all its parameters. What this version does not know stays
-// as recorded.
+// Settings returns the name of the protocol and all its parameters, including the defaults. If this version does not
+// accept the protocol or its parameters, Settings returns them as they are recorded.
 func (r Network) Settings() (protocol string, params map[string]string) {
 	p, err := catalog.NewProtocolOver(r.Membership, r.Protocol, r.Params)
 	if err != nil {
 		return r.Protocol, maps.Collect(maps.All(r.Params)) // a copy that is never nil: JSON shows an object
 	}
+
 	params = make(map[string]string)
 	for _, setting := range p.Settings() {
 		params[setting.Name] = setting.Value
@@ -44,8 +46,8 @@ func (r Network) Settings() (protocol string, params map[string]string) {
 	return p.Info().Name, params
 }
 
-// RepairInterval returns the longest time between two cycles of a protocol that repairs losses in cycles. A node
-// that a message has missed may wait that long for it. For other protocols it is 0.
+// RepairInterval returns the longest time between two cycles, if the protocol repairs losses in cycles. A node that
+// has missed a message may wait that long for it. For other protocols, the result is 0.
 func (r Network) RepairInterval() time.Duration {
 	p, err := catalog.NewProtocolOver(r.Membership, r.Protocol, r.Params)
 	if err != nil || !p.Info().RepairsLoss() {
@@ -89,16 +91,17 @@ func (r *Network) SetOpen(isOpen bool) {
 	}
 }
 
-// NodeSettings returns the settings that all nodes have. They are stored only in NodeArgs: an older version refuses
-// an argument that it does not know, and so cannot add a node without it.
+// NodeSettings returns the settings that all nodes have. They are stored only in NodeArgs, because an older version
+// refuses an argument that it does not know. So it cannot add a node that lacks one of the settings.
 func (r Network) NodeSettings() settings.Node { return settings.ParseNode(r.NodeArgs) }
 
 // Scenario returns the settings of the nodes and the links, see settings.Network.Texts.
 func (r Network) Scenario() map[string]string {
-	return (&settings.Network{Node: r.NodeSettings(), Links: r.Links()}).Texts()
+	network := &settings.Network{Node: r.NodeSettings(), Links: r.Links()}
+	return network.Texts()
 }
 
-// DataFlag is among the NodeArgs of a network whose nodes learn from data that their starter passes them.
+// DataFlag is among the NodeArgs of a network whose nodes inherit training data from the process that starts them.
 const DataFlag = "--inherit-data"
 
 // HasData reports whether the directory of the network has the file DataName.

@@ -40,12 +40,17 @@ func (r *Network) ChangeTags(ids []int, c tag.Change) error {
 		if err != nil {
 			return problem.Usagef("node %d: %v", id, err)
 		}
-		if all[id] = append(slices.DeleteFunc(slices.Clone(all[id]), isTagArg), TagArgs(tags)...); len(all[id]) == 0 {
+
+		otherArgs := slices.DeleteFunc(slices.Clone(all[id]), isTagArg)
+		all[id] = append(otherArgs, TagArgs(tags)...)
+		if len(all[id]) == 0 {
 			delete(all, id)
 		}
 	}
-	if r.OwnArgs = all; len(all) == 0 {
-		r.OwnArgs = nil // as it is read from a file
+
+	r.OwnArgs = all
+	if len(all) == 0 {
+		r.OwnArgs = nil // as in a record that is read from a file
 	}
 	return nil
 }
@@ -56,10 +61,11 @@ func (n Node) PendingTagNames() []string { return strings.Fields(n.PendingTags) 
 // SetPendingTags replaces the PendingTags of a node that exists.
 func (r *Network) SetPendingTags(id int, names []string) {
 	at, _ := r.Position(id)
-	r.Nodes[at].PendingTags = strings.Join(slices.Compact(slices.Sorted(slices.Values(names))), " ")
+	names = slices.Sorted(slices.Values(names))
+	r.Nodes[at].PendingTags = strings.Join(slices.Compact(names), " ")
 }
 
-// PendingTagChanges returns the changes that make the pending tags of a node what the record says: removals
+// PendingTagChanges returns the changes that bring the pending tags of a node in line with the record. Removals come
 // first, so that the limit on tags is not exceeded.
 func (r *Network) PendingTagChanges(node Node) (changes []tag.Change) {
 	var set, removed []string
@@ -70,6 +76,7 @@ func (r *Network) PendingTagChanges(node Node) (changes []tag.Change) {
 			removed = append(removed, name)
 		}
 	}
+
 	for names := range slices.Chunk(removed, tag.MaxCount) {
 		changes = append(changes, tag.Change{Remove: names, Recorded: true})
 	}

@@ -17,7 +17,7 @@ func (n Node) TopicList() []string {
 	return strings.Split(n.Topics, ",")
 }
 
-// Subscribes reports whether the node takes the messages of a topic. Every node takes those without one.
+// Subscribes reports whether the node takes the messages of a topic. Every node takes messages without a topic.
 func (n Node) Subscribes(topic string) bool {
 	return topic == "" || slices.Contains(n.TopicList(), topic)
 }
@@ -42,6 +42,7 @@ func (r *Network) SetTopics(id int, topics []string) error {
 	if len(topics) > gossip.MaxTopics {
 		return problem.Usagef("node %d would have %d topics, but the limit is %d", id, len(topics), gossip.MaxTopics)
 	}
+
 	if len(topics) > 0 {
 		if row := r.ProtocolInfo(); !row.SpreadsMessages() {
 			return problem.Usagef("protocol %s does not spread messages, so it has no topics", row.Name).
@@ -49,6 +50,7 @@ func (r *Network) SetTopics(id int, topics []string) error {
 		}
 		r.Format = max(r.Format, TopicsFormat)
 	}
+
 	at, _ := r.Position(id)
 	r.Nodes[at].Topics = strings.Join(topics, ",")
 	return nil
@@ -65,19 +67,21 @@ func (r Network) Subscribers() map[string][]int {
 	return byTopic
 }
 
-// CutOff returns those of some subscribers that no path of these subscribers connects to an origin. It follows
-// the recorded links, so its result means nothing with a membership.
+// CutOff returns the subscribers that no path from origin reaches, if paths may pass only through the given
+// subscribers. It follows the recorded links, so its result means nothing with a membership.
 func (r Network) CutOff(origin int, subscribers []int) []int {
-	isLeft := make(map[int]bool, len(subscribers))
+	isUnreached := make(map[int]bool, len(subscribers))
 	for _, id := range subscribers {
-		isLeft[id] = id != origin
+		isUnreached[id] = id != origin
 	}
+
 	for queue := []int{origin}; len(queue) > 0; queue = queue[1:] {
 		for _, peer := range r.PeerIDs(queue[0]) {
-			if isLeft[peer] {
-				isLeft[peer], queue = false, append(queue, peer)
+			if isUnreached[peer] {
+				isUnreached[peer] = false
+				queue = append(queue, peer)
 			}
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(subscribers), func(id int) bool { return !isLeft[id] })
+	return slices.DeleteFunc(slices.Clone(subscribers), func(id int) bool { return !isUnreached[id] })
 }

@@ -9,7 +9,7 @@ import (
 type Topology struct {
 	Kind   string
 	Seed   uint64
-	Params map[string]any // by the names of topology.Param
+	Params map[string]any // the parameters of the topology, by the name of their topology.Param
 }
 
 // ZoneSizesParam is the name under which Topology.Params has the sizes of the zones.
@@ -27,7 +27,8 @@ func (t Topology) HasZones() bool { return t.Kind == zonesKind || t.Params[ZoneS
 // MarshalJSON writes kind, seed and the parameters into one flat object.
 func (t Topology) MarshalJSON() ([]byte, error) {
 	flat := maps.Collect(maps.All(t.Params))
-	flat["kind"], flat["seed"] = t.Kind, t.Seed
+	flat["kind"] = t.Kind
+	flat["seed"] = t.Seed
 	return json.Marshal(flat)
 }
 
@@ -40,7 +41,10 @@ func (t *Topology) UnmarshalJSON(data []byte) error {
 	if err := json.Unmarshal(data, &named); err != nil {
 		return err
 	}
-	t.Kind, t.Seed, t.Params = named.Kind, named.Seed, nil
+	t.Kind = named.Kind
+	t.Seed = named.Seed
+
+	t.Params = nil
 	if err := json.Unmarshal(data, &t.Params); err != nil {
 		return err
 	}
