@@ -1,5 +1,5 @@
-// Package handover defines what a spawned node inherits from the process that starts it, and has the node's
-// side of the start. It is the only part of starting networks that the program of a node needs.
+// Package handover defines what a spawned node inherits from its starter, the process that starts it. It also has the
+// node's side of the start, which is the only part of starting networks that the program of a node needs.
 //
 // The starter runs `gossip-node --inherit ...`, or else `gossip node`, with the open Files and with an Info in
 // the environment. The node takes them over, and reports once whether it can run:
@@ -9,7 +9,7 @@
 //	err = in.Ready() // when it serves in.Listener and has its links
 //
 // When all nodes are ready, the starter writes the state file, and then one byte for each node into the
-// lifeline. From then on the nodes run without the starter. If the starter dies before, the lifeline ends, and
-// the nodes exit unless the state file has them. With Info.EndWithParent they always end with their starter.
-// A node that runs by itself ends when the state of its network is deleted, see Handover.AwaitDeletedState.
+// lifeline. From then on the nodes run without the starter. If the starter dies earlier, the lifeline is closed, and
+// the nodes exit unless they are in the state file. With Info.EndWithParent they always end with their starter.
+// A node that has outlived its starter ends when the state of its network is deleted, see Handover.AwaitDeletedState.
 package handover

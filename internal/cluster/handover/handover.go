@@ -24,7 +24,7 @@ import (
 type Handover struct {
 	Listener net.Listener
 	info     Info
-	report   *os.File // nil after the one line
+	report   *os.File // the pipe to the starter; nil after the node has written its report
 }
 
 // TakeOver opens the files that the starter of this process prepared.
@@ -40,16 +40,18 @@ func TakeOver() (*Handover, error) {
 		return nil, problem.Usagef(
 			"--inherit is only for nodes launched by start-network, which passes them an open port")
 	}
+
 	in.report = os.NewFile(reportFD, "report")
 	return in, nil
 }
 
-// Contacts returns the peers of the node with the faults of their links, or with a membership its contacts.
-// If the starter has passed none, it returns the peers of the command line.
+// Contacts returns the peers of the node or, with a membership, its contacts. They include the conditions that faults
+// give their links. If the starter has passed no such list, Contacts returns the peers of the command line.
 func (in *Handover) Contacts(commandLine []wire.Peer) (contacts []wire.Peer, _ error) {
 	if !in.info.HasContacts {
 		return commandLine, nil
 	}
+
 	list := os.NewFile(contactsFD, "contacts")
 	defer list.Close()
 	if err := json.NewDecoder(list).Decode(&contacts); err != nil {
@@ -65,9 +67,9 @@ func (in *Handover) Datagrams() (net.PacketConn, error) {
 	return net.FilePacketConn(socket)
 }
 
-// AwaitOthers tells the starter that this process is ready, and waits until all are, or the starter has
-// ended. Nodes with a membership begin together: else the first would declare those dead
-// that do not run yet.
+// AwaitOthers tells the starter that this process is ready, and waits until all processes are ready or the starter
+// has ended. Nodes with a membership must begin together. Otherwise the first nodes would declare the others dead
+// before these run.
 func (in *Handover) AwaitOthers() error {
 	if err := in.Ready(); err != nil {
 		return err
@@ -78,8 +80,8 @@ func (in *Handover) AwaitOthers() error {
 	return err
 }
 
-// Now returns the time of the network, since the Unix epoch. It is later than that of the
-// machine if the machine's clock was set back.
+// Now returns the time of the network, since the Unix epoch. It is later than the time of the machine if the
+// machine's clock was set back.
 func (in *Handover) Now() time.Duration { return time.Duration(in.info.BootNS) + proc.Uptime() }
 
 // Log returns the log of the node.
@@ -87,8 +89,8 @@ func (in *Handover) Log() io.Writer {
 	return in.dir().RotatingLog(os.Stderr, in.info.Before.ID)
 }
 
-// IsSuccessor reports whether this process replaces another one of the same node. Then it calls AwaitTurn
-// before it runs the node.
+// IsSuccessor reports whether this process replaces an earlier process of the same node. If so, the caller must call
+// AwaitTurn before it runs the node.
 func (in *Handover) IsSuccessor() bool { return in.info.Before.PID != 0 }
 
 // IsFounder reports whether this process starts together with all other nodes, and has lost no journal.
@@ -97,12 +99,13 @@ func (in *Handover) IsFounder() bool { return in.info.Founder }
 // HasHiddenNodes reports whether an active fault may keep some nodes out of reach when this process starts.
 func (in *Handover) HasHiddenNodes() bool { return in.info.HiddenNodes }
 
-// AwaitTurn tells the starter that this process is ready, and waits until it is recorded and the old one has
-// ended. It returns the recorded peers, so that the node has them even if the starter dies.
+// AwaitTurn tells the starter that this process is ready, and waits until this process is recorded and the old process
+// has ended. It returns the recorded peers, so that the node has them even if the starter dies.
 func (in *Handover) AwaitTurn(ctx context.Context) ([]wire.Peer, error) {
 	if err := in.Ready(); err != nil {
 		return nil, err
 	}
+
 	var rec *record.Network
 	err := wait.Until(ctx, func() bool {
 		if statedir.ProcessOf(in.info.Before).HasEnded() {
@@ -116,7 +119,7 @@ func (in *Handover) AwaitTurn(ctx context.Context) ([]wire.Peer, error) {
 	return rec.PeersToSend(in.info.Before.ID, true), nil
 }
 
-// recordedIn returns the record of the network if it has this process, else nil.
+// recordedIn returns the record of the network if this process is in it. Otherwise it returns nil.
 func (in *Handover) recordedIn() *record.Network {
 	return in.dir().RecordWith(in.info.Before.ID, os.Getpid())
 }
@@ -126,28 +129,33 @@ func (in *Handover) Ready() error { return in.writeReport(ReportReady, "") }
 
 // Failed tells the starter why the node cannot run, and returns the reason.
 func (in *Handover) Failed(reason error) error {
-	return errors.Join(reason, in.writeReport(ReportFailed, strings.ReplaceAll(reason.Error(), "\n", " ")))
+	line := strings.ReplaceAll(reason.Error(), "\n", " ")
+	reportErr := in.writeReport(ReportFailed, line)
+	return errors.Join(reason, reportErr)
 }
 
-// writeReport writes one line, once. It is short enough not to mix with those of other nodes.
+// writeReport writes the report of this node; later calls do nothing. The line is short enough not to be interleaved
+// with the reports of other nodes.
 func (in *Handover) writeReport(verb, reason string) error {
 	report := in.report
 	if report == nil {
 		return nil
 	}
 	in.report = nil
+
 	if _, err := fmt.Fprintf(report, "%s %d %.300s\n", verb, in.info.Before.ID, reason); err != nil {
 		return fmt.Errorf("report to start-network: %w", err)
 	}
 	return report.Close()
 }
 
-// Released waits until the node may outlive its starter. If the starter dies before, the state file decides:
-// a recorded process stays, and ends the one that it replaces. For any other Released fails.
+// Released waits until the node may outlive its starter. If the starter dies first, the state file decides. If this
+// process is recorded there, it stays, and ends the process that it replaces. Otherwise Released fails.
 func (in *Handover) Released() error {
 	lifeline := os.NewFile(lifelineFD, "lifeline")
 	defer lifeline.Close()
-	if _, err := lifeline.Read(make([]byte, 1)); err != nil { // one byte: the others are for other nodes
+
+	if _, err := lifeline.Read(make([]byte, 1)); err != nil { // one byte: the other bytes are for other nodes
 		if in.recordedIn() == nil || in.info.EndWithParent {
 			return fmt.Errorf("the process that started this node exited before detaching it: %w", err)
 		}
@@ -158,6 +166,7 @@ func (in *Handover) Released() error {
 			}
 		}
 	}
+
 	return syscall.Close(lockFD)
 }
 

@@ -15,17 +15,22 @@ func (in *Handover) Keyring() (*signing.Keyring, error) {
 	if !in.info.HasKeys {
 		return nil, errors.New("the starter has passed none, because it is an older version of gossip")
 	}
-	privateFile, publicFile := os.NewFile(privateKeyFD, "private key"), os.NewFile(publicKeysFD, "public keys")
+
+	privateFile := os.NewFile(privateKeyFD, "private key")
+	publicFile := os.NewFile(publicKeysFD, "public keys")
 	defer privateFile.Close()
 	defer publicFile.Close()
+
 	privateText, err := io.ReadAll(privateFile)
 	if err != nil {
 		return nil, err
 	}
-	publicText, err := io.ReadAll(io.NewSectionReader(publicFile, 0, math.MaxInt64)) // nodes share the offset
+	// All nodes share the offset of this file, so read it without moving that offset.
+	publicText, err := io.ReadAll(io.NewSectionReader(publicFile, 0, math.MaxInt64))
 	if err != nil {
 		return nil, err
 	}
+
 	private, privateErr := signing.ParsePrivateKey(privateText)
 	public, publicErr := signing.ParsePublicKeys(publicText)
 	if err := errors.Join(privateErr, publicErr); err != nil {

@@ -14,7 +14,7 @@ import (
 )
 
 // stateCheckInterval is how often a node checks that its network still has a state file. Notifications of the file
-// system would save the polling, but Linux allows them for only 128 processes of a user by default.
+// system would avoid the polling, but by default Linux allows them for only 128 processes of a user.
 const stateCheckInterval = 3 * time.Second
 
 // AwaitDeletedState returns an error as soon as the state of the network is deleted. No command could find or stop
@@ -28,14 +28,14 @@ func (in *Handover) AwaitDeletedState(ctx context.Context) error {
 
 	for wait.Sleep(ctx, stateCheckInterval) {
 		isDeleted := isPresenceDeleted() || (dir != nil && lacksRecord(dir))
-		if isDeleted && in.recordedIn() == nil { // the user may have put a copy in its place
+		if isDeleted && in.recordedIn() == nil { // the user may have replaced the state with a copy
 			return fmt.Errorf("the state of its network in %s was deleted", in.dir().Path())
 		}
 	}
 	return nil
 }
 
-// isPresenceDeleted reports whether the presence file that this node has inherited has lost its name. That shows a
+// isPresenceDeleted reports whether the presence file that this node has inherited has been unlinked. That shows a
 // deletion even if a new network has taken the directory since.
 func isPresenceDeleted() bool {
 	var info syscall.Stat_t

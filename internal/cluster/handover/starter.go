@@ -12,7 +12,7 @@ import (
 // NodeProgram is the name of the optional program that only runs a node, with less memory than gossip.
 const NodeProgram = "gossip-node"
 
-// The numbers of the files of a spawned node.
+// The file descriptors that a spawned node inherits, after the three standard streams.
 const (
 	listenerFD = 3 + iota
 	reportFD
@@ -39,33 +39,47 @@ type Files struct {
 
 	Contacts  *os.File // nil unless Info.HasContacts is true
 	Datagrams *os.File // the bound UDP port; nil without a membership, or with TLS
-	Gate      *os.File // a pipe that ends when all nodes are ready; nil without a membership
+	Gate      *os.File // a pipe that is closed when all nodes are ready; nil without a membership
 
 	PrivateKey *os.File // a pipe with the signing key of the node; nil unless Info.HasKeys is true
-	PublicKeys *os.File // a file that all nodes share; nil unless Info.HasKeys is true
+	PublicKeys *os.File // the public keys, in a file that all nodes share; nil unless Info.HasKeys is true
 
-	Data *os.File // a file that all nodes share; nil unless Info.HasData is true
+	Data *os.File // the training data, in a file that all nodes share; nil unless Info.HasData is true
 }
 
-// ByNumber returns the files as os.ProcAttr takes them.
+// ByNumber returns the files indexed by their descriptors, as os.ProcAttr takes them.
 func (f Files) ByNumber() []*os.File {
-	return []*os.File{f.Input, f.Log, f.Log, listenerFD: f.Listener, reportFD: f.Report,
-		lifelineFD: f.Lifeline, lockFD: f.Lock, datagramsFD: f.Datagrams, contactsFD: f.Contacts,
-		gateFD: f.Gate, presenceFD: f.Presence, privateKeyFD: f.PrivateKey, publicKeysFD: f.PublicKeys,
-		dataFD: f.Data}
+	return []*os.File{
+		0: f.Input,
+		1: f.Log,
+		2: f.Log,
+
+		listenerFD:   f.Listener,
+		reportFD:     f.Report,
+		lifelineFD:   f.Lifeline,
+		lockFD:       f.Lock,
+		datagramsFD:  f.Datagrams,
+		contactsFD:   f.Contacts,
+		gateFD:       f.Gate,
+		presenceFD:   f.Presence,
+		privateKeyFD: f.PrivateKey,
+		publicKeysFD: f.PublicKeys,
+		dataFD:       f.Data,
+	}
 }
 
 // infoVariable is the environment variable that has the Info, as JSON.
 const infoVariable = "GOSSIP_HANDOVER"
 
-// Info is what a node needs to know about the command that starts it. Its fields keep their names, because a
+// Info is what a node needs to know about the command that starts it. Its fields must not be renamed, because a
 // slice may start a program that was updated while the slice ran.
 type Info struct {
-	Dir           struct{ Path string } // the state directory
-	Network       string
-	Before        record.Node // the node as it was recorded; its PID is 0 if it had no process yet
-	BootNS        int64       // see record.Network
-	EndWithParent bool
+	Dir     struct{ Path string } // the state directory
+	Network string
+	Before  record.Node // the node as it was recorded; its PID is 0 if it had no process yet
+	BootNS  int64       // see record.Network
+
+	EndWithParent bool // the node ends when its starter does
 	Founder       bool // see Handover.IsFounder
 	HiddenNodes   bool // see Handover.HasHiddenNodes
 	HasContacts   bool // see Handover.Contacts

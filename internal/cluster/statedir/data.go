@@ -9,10 +9,11 @@ import (
 	"gossip/internal/cluster/record"
 )
 
-// WriteData keeps the data from which the nodes of a network learn, so that nodes can be added and restarted when
-// the user's file has changed.
+// WriteData keeps a copy of the training data of a network, so that nodes can be added and restarted even after the
+// user's file has changed.
 func (d NetworkDir) WriteData(rec *record.Network, encoded []byte) error {
-	return WrapError(replaceFile(filepath.Join(d.Path(), rec.DataName()), encoded), "write the data of the nodes")
+	path := filepath.Join(d.Path(), rec.DataName())
+	return WrapError(replaceFile(path, encoded), "write the data of the nodes")
 }
 
 // ReadData returns what WriteData wrote, or nil for a network without data.
@@ -30,10 +31,10 @@ func (d NetworkDir) ReadData(rec *record.Network) ([]byte, error) {
 
 // RemoveOtherData removes the data of an earlier durable network of the same name.
 func (d NetworkDir) RemoveOtherData(rec *record.Network) {
-	names, _ := fs.Glob(os.DirFS(d.Path()), "dataset-*") // the pattern is right
+	names, _ := fs.Glob(os.DirFS(d.Path()), "dataset-*") // only a malformed pattern is an error
 	for _, name := range names {
 		if name != rec.DataName() && ownName().MatchString(name) {
-			_ = os.Remove(filepath.Join(d.Path(), name)) // or the next start does
+			_ = os.Remove(filepath.Join(d.Path(), name)) // if this fails, the next start tries again
 		}
 	}
 }

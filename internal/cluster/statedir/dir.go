@@ -13,7 +13,7 @@ import (
 
 // A NetworkDir is the directory with the state file, the lock and the logs of one network. It need not exist.
 type NetworkDir struct {
-	Root    string // the state directory; absolute
+	Root    string // the absolute path of the state directory
 	Network string // the name of the network, see record.ValidName
 	// Warn, unless nil, is called each time that the backup is read in place of a damaged state file.
 	Warn func(text string)
@@ -31,27 +31,29 @@ func (d NetworkDir) create() error {
 	return WrapError(os.Chmod(dir, 0o700), "protect the state directory of network %q", d.Network)
 }
 
-// Empty removes the files of a network from its directory, except the given names and the lock, which the
-// caller holds. Files of the user stay.
+// Empty removes the files of a network from its directory, except the given names and the lock file. It never removes
+// the user's own files. The caller holds the lock.
 func (d NetworkDir) Empty(except ...string) error {
 	dir := d.Path()
 	entries, err := os.ReadDir(dir)
 	for _, e := range entries {
-		if name := e.Name(); err == nil && ownName().MatchString(name) && name != lockFile &&
-			!slices.Contains(except, name) {
+		name := e.Name()
+		isKept := !ownName().MatchString(name) || name == lockFile || slices.Contains(except, name)
+		if err == nil && !isKept {
 			err = os.RemoveAll(filepath.Join(dir, name))
 		}
 	}
 	return WrapError(err, "clean the state directory of network %q", d.Network)
 }
 
-// remove removes the directory of a network; the caller holds its lock. The lock file goes last: a
-// command that waits for it then begins again, see TryLock. If another one has created a new lock by then,
-// or the user has files there, the directory stays.
+// remove removes the directory of a network; the caller holds its lock. The lock file is removed last, and a command
+// that waits for the lock then starts over, see TryLock. The directory stays if another command has created a new lock
+// file by then, or if the user has files there.
 func (d NetworkDir) remove() error {
 	if err := d.Empty(); err != nil {
 		return err
 	}
+
 	dir := d.Path()
 	if err := os.Remove(filepath.Join(dir, lockFile)); err != nil {
 		return WrapError(err, "remove the lock of network %q", d.Network)
@@ -69,6 +71,7 @@ func DefaultRoot(getenv func(string) string) (string, error) {
 		}
 		return abs, nil
 	}
+
 	// The XDG specification says that a relative path is to be ignored.
 	if dir := getenv("XDG_STATE_HOME"); filepath.IsAbs(dir) {
 		return filepath.Join(dir, "gossip"), nil
@@ -89,9 +92,11 @@ func Networks(root string) ([]string, error) {
 	if err != nil {
 		return nil, WrapError(err, "read the state directory")
 	}
+
 	var names []string
 	for _, e := range entries {
-		if e.IsDir() && record.ValidName(e.Name()) == nil && (NetworkDir{Root: root, Network: e.Name()}).isInUse() {
+		dir := NetworkDir{Root: root, Network: e.Name()}
+		if e.IsDir() && record.ValidName(e.Name()) == nil && dir.isInUse() {
 			names = append(names, e.Name())
 		}
 	}
@@ -111,20 +116,23 @@ func WrapError(err error, format string, args ...any) error {
 	return e
 }
 
-// replaceFile writes aside, flushes and renames. The name aside is fixed, so that killed writers leave at
-// most one file.
+// replaceFile replaces a file atomically: it writes a temporary file, flushes it and renames it. The temporary name is
+// fixed, so that killed writers leave at most one file behind.
 func replaceFile(path string, data []byte) error {
-	aside := path + ".new"
-	f, err := os.OpenFile(aside, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
+	temporary := path + ".new"
+	f, err := os.OpenFile(temporary, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
 	if err != nil {
 		return err
 	}
-	_, err = f.Write(data)
-	if err = errors.Join(err, f.Sync(), f.Close()); err == nil {
-		err = os.Rename(aside, path)
+
+	_, writeErr := f.Write(data)
+	syncErr := f.Sync()
+	err = errors.Join(writeErr, syncErr, f.Close())
+	if err == nil {
+		err = os.Rename(temporary, path)
 	}
 	if err != nil {
-		os.Remove(aside)
+		os.Remove(temporary)
 	}
 	return err
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // HostsFile exists while a network holds something on other machines: a job, or nodes that outlive this
-// process. It is written first, so that the next command can release what a killed one has left.
+// process. It is written before the state file, so that the next command can release what a killed command has left.
 const HostsFile = "hosts.json"
 
 func (d NetworkDir) hostsPath() string {
@@ -25,10 +25,15 @@ func (d NetworkDir) HoldsHosts() bool {
 
 // RecordHosts writes the part of a record that is needed to release its hosts.
 func (d NetworkDir) RecordHosts(rec *record.Network) error {
-	hosts := record.Network{Network: rec.Network, StartID: rec.StartID, KeyFile: rec.KeyFile,
-		Hosts: rec.Hosts, Job: rec.Job}
-	return WrapError(replaceFile(d.hostsPath(), wire.AppendJSON(nil, hosts)),
-		"record the hosts of network %q", rec.Network)
+	hosts := record.Network{
+		Network: rec.Network,
+		StartID: rec.StartID,
+		KeyFile: rec.KeyFile,
+		Hosts:   rec.Hosts,
+		Job:     rec.Job,
+	}
+	err := replaceFile(d.hostsPath(), wire.AppendJSON(nil, hosts))
+	return WrapError(err, "record the hosts of network %q", rec.Network)
 }
 
 // ReadHosts returns what RecordHosts has written; the error is fs.ErrNotExist if the network holds nothing.

@@ -21,9 +21,9 @@ func (d NetworkDir) JournalPath(rec *record.Network, id int) string {
 	return journal.Path(d.JournalDir(rec), id)
 }
 
-// JournalDirs returns the names of the directories with journals, also of earlier networks of that name.
+// JournalDirs returns the names of the journal directories, including those of earlier networks of the same name.
 func (d NetworkDir) JournalDirs() []string {
-	names, _ := fs.Glob(os.DirFS(d.Path()), "journals-*") // the pattern is right
+	names, _ := fs.Glob(os.DirFS(d.Path()), "journals-*") // only a malformed pattern is an error
 	return slices.DeleteFunc(names, func(name string) bool { return !ownName().MatchString(name) })
 }
 
@@ -34,7 +34,7 @@ func (d NetworkDir) RemoveOtherJournals(rec *record.Network) {
 	}
 	for _, name := range d.JournalDirs() {
 		if name != rec.JournalsName() {
-			_ = os.RemoveAll(filepath.Join(d.Path(), name)) // or the next start does
+			_ = os.RemoveAll(filepath.Join(d.Path(), name)) // if this fails, the next start tries again
 		}
 	}
 }
@@ -55,8 +55,8 @@ func (d NetworkDir) hasJournalDir(rec *record.Network) bool {
 	return rec.Durable && exists(d.JournalDir(rec))
 }
 
-// newestJournals returns the last directory with journals of a network that was recorded; "" if there is
-// none.
+// newestJournals returns the path of the newest directory that has journals and whose network was recorded. It returns
+// "" if there is none.
 func (d NetworkDir) newestJournals() string {
 	for _, name := range slices.Backward(d.JournalDirs()) {
 		dir := filepath.Join(d.Path(), name)

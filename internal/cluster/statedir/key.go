@@ -21,7 +21,7 @@ func ReadKey(path string) (*keytls.Key, error) {
 	return key, nil
 }
 
-// KeyOf reads the key that all connections of a network prove. It returns nil for a network without TLS.
+// KeyOf reads the key that every connection of a network must prove. It returns nil for a network without TLS.
 func KeyOf(rec *record.Network) (*keytls.Key, error) {
 	if rec.KeyFile == "" {
 		return nil, nil
@@ -32,7 +32,8 @@ func KeyOf(rec *record.Network) (*keytls.Key, error) {
 // KeyPath returns the path of the key that WriteNewKey makes.
 func (d NetworkDir) KeyPath() string { return filepath.Join(d.Path(), KeyFile) }
 
-// SharedKeyPath returns the default path of the key of slices, and of nodes that are run by hand. No start replaces it.
+// SharedKeyPath returns the default path of the key for slices, and for nodes that are run by hand. Unlike the key at
+// KeyPath, this key is not replaced when a network starts.
 func (d NetworkDir) SharedKeyPath() string { return filepath.Join(d.Root, ".keys", d.Network) }
 
 // WriteNewKey makes a new key for the network.
@@ -45,7 +46,7 @@ const SigningSecretFile = "signing-secret"
 
 func (d NetworkDir) signingSecretPath() string { return filepath.Join(d.Path(), SigningSecretFile) }
 
-// EnsureSigningSecret makes the secret unless there is one, which an earlier durable network may still need.
+// EnsureSigningSecret creates the secret unless it exists. An earlier durable network may still need the old secret.
 func (d NetworkDir) EnsureSigningSecret() error {
 	if _, err := d.ReadSigningSecret(); err == nil {
 		return nil

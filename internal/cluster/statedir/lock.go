@@ -26,16 +26,17 @@ const (
 	StopLockWait = 15 * time.Second
 )
 
-// Lock is the lock of a network. The nodes that a command starts share it: if the command is killed, the
-// next one waits until each of them has decided to stay, or has ended.
+// Lock is the lock of a network. The nodes that a command starts share it. So if the command is killed, the next
+// command waits until each of these nodes has either decided to stay or has ended.
 type Lock struct{ *os.File }
 
-// Close releases the lock, also for those nodes.
+// Close releases the lock, also for the nodes that share it.
 func (l *Lock) Close() error {
-	return errors.Join(unix.Flock(int(l.Fd()), unix.LOCK_UN), l.File.Close())
+	unlockErr := unix.Flock(int(l.Fd()), unix.LOCK_UN)
+	return errors.Join(unlockErr, l.File.Close())
 }
 
-// Lock takes the lock of a network until it is closed or the process ends. It creates the
+// Lock takes the lock of a network, and holds it until the Lock is closed or the process ends. It creates the
 // network's directory if it is missing. If the lock is not free in time, the error is Busy.
 func (d NetworkDir) Lock(ctx context.Context, timeout time.Duration) (held *Lock, err error) {
 	waiting, cancel := context.WithTimeout(ctx, timeout)
@@ -44,6 +45,7 @@ func (d NetworkDir) Lock(ctx context.Context, timeout time.Duration) (held *Lock
 		held, err = d.TryLock()
 		return held != nil || err != nil
 	})
+
 	switch {
 	case held != nil || err != nil:
 		return held, err
@@ -59,18 +61,20 @@ func (d NetworkDir) TryLock() (*Lock, error) {
 	if err := d.checkForeignKey(); err != nil {
 		return nil, err
 	}
+
 	var file *os.File
 	err := d.create()
 	if err == nil {
 		file, err = os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600)
 	}
-	// MkdirAll returns ErrExist if the directory was removed while it looked.
+	// MkdirAll returns ErrExist if the directory was removed while MkdirAll was examining it.
 	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, fs.ErrExist) {
 		return nil, nil // another command is removing the directory: try again
 	}
 	if err != nil {
 		return nil, WrapError(err, "open the lock of network %q", d.Network)
 	}
+
 	if err := unix.Flock(int(file.Fd()), unix.LOCK_EX|unix.LOCK_NB); err != nil {
 		file.Close()
 		if errors.Is(err, unix.EWOULDBLOCK) {
@@ -79,9 +83,10 @@ func (d NetworkDir) TryLock() (*Lock, error) {
 		return nil, WrapError(err, "lock network %q", d.Network)
 	}
 	if !sameFile(file, path) {
-		file.Close() // the file was removed while we waited for it: its lock excludes nobody
+		file.Close() // the file was removed after we opened it, so its lock excludes nobody
 		return nil, nil
 	}
+
 	if file.Truncate(0) == nil {
 		fmt.Fprintf(file, "%d\n", os.Getpid())
 	}
@@ -95,14 +100,15 @@ func (d NetworkDir) IsLocked() bool {
 		return false
 	}
 	defer file.Close()
-	return errors.Is(unix.Flock(int(file.Fd()), unix.LOCK_SH|unix.LOCK_NB), unix.EWOULDBLOCK)
+	err = unix.Flock(int(file.Fd()), unix.LOCK_SH|unix.LOCK_NB)
+	return errors.Is(err, unix.EWOULDBLOCK)
 }
 
 // sameFile reports whether path still names this open file.
 func sameFile(file *os.File, path string) bool {
-	ours, _ := file.Stat()
-	there, _ := os.Stat(path)
-	return os.SameFile(ours, there) // false if one of them is nil
+	opened, _ := file.Stat()
+	named, _ := os.Stat(path)
+	return os.SameFile(opened, named) // false if either is nil
 }
 
 // lockHolder returns the process that has taken the lock last; 0 if that is unknown.
@@ -112,14 +118,19 @@ func (d NetworkDir) lockHolder() int {
 	return pid
 }
 
-// IsBeingChanged reports whether a running command holds the lock. If the command was killed, it
-// waits at most the given time for its nodes to release the lock.
+// IsBeingChanged reports whether a running command holds the lock. If that command was killed, its nodes may still
+// share the lock, and IsBeingChanged waits at most the given time for them to release it.
 func (d NetworkDir) IsBeingChanged(timeout time.Duration) (locked bool) {
 	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
+
 	_ = wait.Until(ctx, func() bool {
 		locked = d.IsLocked()
-		return !locked || unix.Kill(d.lockHolder(), 0) != unix.ESRCH
+		if !locked {
+			return true
+		}
+		isHolderAlive := unix.Kill(d.lockHolder(), 0) != unix.ESRCH
+		return isHolderAlive
 	})
 	return locked
 }

@@ -18,15 +18,15 @@ const (
 	maxLogSize    = 1 << 20
 )
 
-// RotatingLog returns a writer for the log of a node, which the node has open as file.
+// RotatingLog returns a writer for the log of a node. file is the node's open log file.
 func (d NetworkDir) RotatingLog(file *os.File, id int) io.Writer {
-	return rotatingLog{file, d.LogPath(id)}
+	return rotatingLog{file: file, path: d.LogPath(id)}
 }
 
-// rotatingLog is a log whose lines move to a second file at maxLogSize. It copies them and does not rename
-// the file, because that is also the standard error, to which Go writes a crash.
+// rotatingLog is a log whose lines move to a second file when it reaches maxLogSize. It copies the lines instead of
+// renaming the file, because the file is also the standard error, to which Go writes a crash report.
 type rotatingLog struct {
-	file *os.File // open to append
+	file *os.File // opened for appending
 	path string
 }
 
@@ -34,7 +34,7 @@ type rotatingLog struct {
 func (l rotatingLog) Write(b []byte) (int, error) {
 	if info, err := l.file.Stat(); err == nil && info.Size()+int64(len(b)) > maxLogSize {
 		if older, err := os.ReadFile(l.path); err == nil {
-			_ = replaceFile(l.path+RotatedSuffix, older) // on a full disk they are lost
+			_ = replaceFile(l.path+RotatedSuffix, older) // on a full disk, the older lines are lost
 		}
 		_ = l.file.Truncate(0)
 	}

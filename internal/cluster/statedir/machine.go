@@ -17,8 +17,10 @@ import (
 func CurrentMachine() (m record.Machine) {
 	m.Name, _ = os.Hostname()
 	if id, _ := os.ReadFile("/etc/machine-id"); len(id) > 0 {
-		m.ID = fmt.Sprintf("%.8x", sha256.Sum256(append([]byte("gossip "), id...)))
+		sum := sha256.Sum256(append([]byte("gossip "), id...))
+		m.ID = fmt.Sprintf("%.8x", sum)
 	}
+
 	pids, _ := os.Readlink("/proc/self/ns/pid")
 	times, _ := os.Readlink("/proc/self/ns/time")
 	m.Namespaces = strings.TrimSpace(pids + " " + times)
@@ -29,15 +31,15 @@ func CurrentMachine() (m record.Machine) {
 // ElsewhereError means that a network may run, but that its processes cannot be seen from here.
 type ElsewhereError struct {
 	Record  *record.Network
-	Where   string // a sentence about the network
-	IsAlive bool   // its nodes are known to run
+	Where   string // a sentence that says where the network is
+	IsAlive bool   // the nodes of the network are known to run
 }
 
 func (e *ElsewhereError) Error() string {
 	return fmt.Sprintf("network %q is out of reach: %s", e.Record.Network, e.Where)
 }
 
-// Hint is for problem.HintOf.
+// Hint returns the hint that problem.HintOf finds for this error.
 func (e *ElsewhereError) Hint() string {
 	hint := "run the command there, or use another network name (-N) or --state-dir here"
 	if !e.IsAlive {
@@ -46,21 +48,23 @@ func (e *ElsewhereError) Hint() string {
 	return hint
 }
 
-// vantage says from where this process looks at a network, relative to where that was started.
+// vantage says where this process runs, relative to where a network was started.
 type vantage int
 
 const (
 	sameProcesses vantage = iota // the recorded process IDs are valid here
-	sameKernel                   // they may be those of another container
+	sameKernel                   // the same kernel, but the process IDs may belong to another container
 	afterReboot                  // the machine has been restarted
 	anotherMachine
 )
 
-// vantageOf assumes this machine if the record names none.
+// vantageOf returns where this process runs relative to a network. If the record names no machine, vantageOf assumes
+// that the network was started on this one.
 func (d NetworkDir) vantageOf(rec *record.Network) vantage {
 	here, there := CurrentMachine(), rec.Machine
 	isNamed := there != record.Machine{}
 	isThisBoot := rec.BootID == proc.BootID() && rec.BootID != ""
+
 	switch {
 	case !isThisBoot && isNamed && !d.isSameMachine(here, there):
 		return anotherMachine
@@ -75,24 +79,31 @@ func (d NetworkDir) vantageOf(rec *record.Network) vantage {
 // locate returns an ElsewhereError unless this process can tell whether the network runs. If the record says
 // that the network has died or was forgotten, but its processes run, locate corrects the record.
 func (d NetworkDir) locate(rec *record.Network) error {
-	if len(rec.Hosts) > 0 || rec.HasEnded() && !rec.Died && !rec.Forgotten {
+	hasEndedForCertain := rec.HasEnded() && !rec.Died && !rec.Forgotten
+	if len(rec.Hosts) > 0 || hasEndedForCertain {
 		return nil
 	}
-	from, isUnnamed := d.vantageOf(rec), rec.Machine == record.Machine{}
+	from := d.vantageOf(rec)
 	if from == sameProcesses && !rec.HasEnded() {
 		return nil
 	}
-	mayBeHere := from == sameProcesses || from == sameKernel && isUnnamed
+
+	isUnnamed := rec.Machine == record.Machine{}
+	mayBeHere := from == sameProcesses || (from == sameKernel && isUnnamed)
 	if mayBeHere && AnyAlive(rec.Nodes) {
-		rec.EndedNS, rec.Died, rec.Forgotten = 0, false, false
+		rec.EndedNS = 0
+		rec.Died = false
+		rec.Forgotten = false
 		return nil
 	}
 	if from == sameProcesses {
 		return nil
 	}
+
+	// If a record names no machine, its nodes hold no presence file, so they have to be dialed.
+	isAlive := d.hasPresence() || (mayBeHere && anyNodeAnswers(rec))
 	name := text.Printable(cmp.Or(rec.Machine.Name, "another machine"))
-	// The nodes of a record that names no machine hold no presence file.
-	switch isAlive := d.hasPresence() || mayBeHere && anyNodeAnswers(rec); {
+	switch {
 	case isAlive && from == sameKernel:
 		return &ElsewhereError{Record: rec, IsAlive: true,
 			Where: "it runs in another container or namespace" + onMachine(rec.Machine)}
@@ -104,10 +115,18 @@ func (d NetworkDir) locate(rec *record.Network) error {
 	return nil
 }
 
-// isSameMachine compares this machine with one that has another boot ID.
+// isSameMachine reports whether this machine is the recorded one, although their boot IDs differ.
 func (d NetworkDir) isSameMachine(here, there record.Machine) bool {
-	isLinux := there.Namespaces != "" // a container can share a private disk of a Mac
-	return there.ID == here.ID && (there.Name == here.Name || !isLinux && isPrivateDisk(d.Root))
+	if there.ID != here.ID {
+		return false
+	}
+	if there.Name == here.Name {
+		return true
+	}
+
+	// A Mac can change its name, see isPrivateDisk. But a Linux container can share a private disk of a Mac.
+	isLinux := there.Namespaces != ""
+	return !isLinux && isPrivateDisk(d.Root)
 }
 
 func onMachine(m record.Machine) string {

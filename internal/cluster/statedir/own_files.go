@@ -36,7 +36,7 @@ func (d NetworkDir) isInUse() bool {
 
 func showsNetwork(e fs.DirEntry) bool { return e.Name() != KeyFile && ownName().MatchString(e.Name()) }
 
-// checkForeignKey refuses a directory of the user with a file that a network would take for its key.
+// checkForeignKey refuses a directory that belongs to the user and has a file that a network would mistake for its key.
 func (d NetworkDir) checkForeignKey() error {
 	entries, _ := os.ReadDir(d.Path()) // a directory that does not exist has no key
 	isKey := func(e fs.DirEntry) bool { return e.Name() == KeyFile }

@@ -16,7 +16,7 @@ import (
 	"gossip/internal/real/client"
 )
 
-// presenceFile has a shared lock that every node on this machine holds until it ends. Unlike a process ID,
+// presenceFile is a file on which every node on this machine holds a shared lock until it ends. Unlike a process ID,
 // the lock can be seen from other containers, and on most network file systems from other machines.
 const presenceFile = "presence"
 
@@ -29,41 +29,51 @@ func (d NetworkDir) PresencePath() string {
 func (d NetworkDir) LockPresence() (*os.File, error) {
 	file, err := os.OpenFile(d.PresencePath(), os.O_RDWR|os.O_CREATE, 0o600)
 	if err == nil {
-		if err = unix.Flock(int(file.Fd()), unix.LOCK_SH); err != nil {
+		err = unix.Flock(int(file.Fd()), unix.LOCK_SH)
+		if err != nil {
 			file.Close()
 		}
 	}
 	return file, WrapError(err, "lock the presence file of network %q", d.Network)
 }
 
-// hasPresence reports whether a node holds the presence file. The test takes the lock for a moment, so it is
-// repeated: another command may be making the same test.
+// hasPresence reports whether a node holds a lock on the presence file. It tests that by trying to take the exclusive
+// lock. It keeps trying for a short time, because another command may hold that lock for the same test.
 func (d NetworkDir) hasPresence() bool {
 	file, err := os.OpenFile(d.PresencePath(), os.O_RDWR, 0) // NFS needs write access for this lock
 	if err != nil {
-		if file, err = os.Open(d.PresencePath()); err != nil { // it may be mounted read-only
-			return false
-		}
+		file, err = os.Open(d.PresencePath()) // the file system may be mounted read-only
+	}
+	if err != nil {
+		return false
 	}
 	defer file.Close()
+
 	ctx, cancel := context.WithTimeout(context.Background(), 100*time.Millisecond)
 	defer cancel()
-	return wait.Until(ctx, func() bool {
-		return !errors.Is(unix.Flock(int(file.Fd()), unix.LOCK_EX|unix.LOCK_NB), unix.EWOULDBLOCK)
-	}) != nil
+	timeoutErr := wait.Until(ctx, func() bool {
+		err := unix.Flock(int(file.Fd()), unix.LOCK_EX|unix.LOCK_NB)
+		return !errors.Is(err, unix.EWOULDBLOCK)
+	})
+	return timeoutErr != nil
 }
 
-// anyNodeAnswers reports whether a node of this start replies at its address. It does not try TLS, since the
-// addresses may then be those of other hosts.
+// anyNodeAnswers reports whether a node of the recorded start replies at its address. It does not dial the nodes of a
+// network with TLS, since their addresses may belong to other hosts.
 func anyNodeAnswers(rec *record.Network) bool {
+	if rec.KeyFile != "" {
+		return false
+	}
+
 	ctx, cancel := context.WithTimeout(context.Background(), StallTimeout())
 	defer cancel()
-	return rec.KeyFile == "" && slices.Contains(parallel.Each(rec.Nodes, func(node record.Node) bool {
+	answers := parallel.Each(rec.Nodes, func(node record.Node) bool {
 		c, err := client.Dial(ctx, node.Addr)
 		if err != nil {
 			return false
 		}
 		defer c.Close()
 		return c.Identity().StartID == rec.StartID
-	}), true)
+	})
+	return slices.Contains(answers, true)
 }

@@ -2,7 +2,6 @@ package statedir
 
 import (
 	"encoding/json"
-	"errors"
 	"fmt"
 	"hash/crc32"
 	"path/filepath"
@@ -20,8 +19,8 @@ const RecordFile = "network.json"
 type Loaded struct {
 	Record     record.Network
 	Key        *keytls.Key // nil if the network has no KeyFile, or has ended
-	FromBackup bool        // the state file is damaged or missing
-	Checksum   uint32      // of the file, so that a reader notices a change
+	FromBackup bool        // Record is from the backup, because the state file is damaged or missing
+	Checksum   uint32      // the checksum of the file, so that a reader notices a change
 }
 
 // Read reads the record of the network. It needs no lock, because the file is replaced as a whole.
@@ -31,6 +30,7 @@ func (d NetworkDir) Read() (*Loaded, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	loaded := &Loaded{Record: file.record, FromBackup: file.isBackup, Checksum: crc32.ChecksumIEEE(file.data)}
 	if err := d.locate(&loaded.Record); err != nil {
 		return nil, err
@@ -38,6 +38,7 @@ func (d NetworkDir) Read() (*Loaded, error) {
 	if loaded.Record.HasEnded() {
 		return loaded, nil
 	}
+
 	if loaded.Key, err = KeyOf(&loaded.Record); err != nil {
 		return nil, &problem.Error{Text: fmt.Sprintf("network %q cannot be reached", d.Network), Err: err,
 			Hint: d.AbandonHint("restore the key file; if the network no longer runs,")}
@@ -48,7 +49,8 @@ func (d NetworkDir) Read() (*Loaded, error) {
 // RecordPath returns the path of the state file.
 func (d NetworkDir) RecordPath() string { return filepath.Join(d.Path(), RecordFile) }
 
-// RecordWith returns the record of the running network if a node has this process in it, else nil.
+// RecordWith returns the record if the network runs, and the node with this ID has the process pid. Otherwise it
+// returns nil.
 func (d NetworkDir) RecordWith(id, pid int) *record.Network {
 	loaded, err := d.Read()
 	if err != nil || !CanBeRunning(&loaded.Record) {
@@ -64,13 +66,16 @@ func (d NetworkDir) RecordWith(id, pid int) *record.Network {
 // the new record.
 func (d NetworkDir) Write(rec *record.Network) error {
 	data, err := json.MarshalIndent(rec, "", " ")
-	if data = append(data, '\n'); err == nil {
+	if err == nil {
+		data = append(data, '\n')
 		err = replaceFile(d.RecordPath(), data)
 	}
-	// Other commands see the change already, so an error here cannot take it back.
+
 	if err == nil && rec.Durable {
+		// Errors are ignored: other commands see the change already, so it cannot be taken back.
 		d.backUp(rec, data)
-		_ = errors.Join(journal.SyncPath(d.Path()), journal.SyncPath(d.Root))
+		_ = journal.SyncPath(d.Path())
+		_ = journal.SyncPath(d.Root)
 	}
 	return WrapError(err, "write the state of network %q", rec.Network)
 }

@@ -15,10 +15,10 @@ import (
 )
 
 const (
-	// BackupFile is a copy of the state file of a durable network, without which it could not be resumed.
+	// BackupFile is a copy of the state file of a durable network, which could not be resumed without a state file.
 	BackupFile = RecordFile + ".backup"
-	// unrecordedFile is in a directory of journals until its network is recorded. It tells what a killed
-	// start has left from journals whose state file is lost.
+	// unrecordedFile marks a directory of journals until its network is recorded. It distinguishes the leftovers of a
+	// killed start from journals whose state file is lost.
 	unrecordedFile = "unrecorded"
 )
 
@@ -26,66 +26,83 @@ const (
 type recordCopy struct {
 	record   record.Network
 	data     []byte
-	isBackup bool  // it was read in place of the state file
-	err      error // why it cannot be used; fs.ErrNotExist if it is missing
+	isBackup bool  // the copy was read in place of the state file
+	err      error // why the copy cannot be used; fs.ErrNotExist if it is missing
 }
 
 func (d NetworkDir) readCopy(name string) (c recordCopy) {
-	if c.data, c.err = os.ReadFile(filepath.Join(d.Path(), name)); c.err != nil {
-		return c
+	c.data, c.err = os.ReadFile(filepath.Join(d.Path(), name))
+	if c.err == nil {
+		c.err = json.Unmarshal(c.data, &c.record)
 	}
-	if c.err = json.Unmarshal(c.data, &c.record); c.err == nil {
+	if c.err == nil {
 		c.err = c.record.Validate(d.Network)
 	}
 	return c
 }
 
-// readSoundCopy reads the state file, or its backup if the file is damaged or missing, but not if a later
-// version has written it. The error is fs.ErrNotExist only if the directory has no journals to lose.
+// readSoundCopy reads the state file. If that file is damaged or missing, it reads the backup instead, unless a later
+// version has written the state file. The error is fs.ErrNotExist only if the directory has no journals to lose.
 func (d NetworkDir) readSoundCopy() (recordCopy, error) {
-	own := d.readCopy(RecordFile)
-	if own.err == nil && d.hasJournalDir(&own.record) {
-		return own, nil
+	primary := d.readCopy(RecordFile)
+	if primary.err == nil && d.hasJournalDir(&primary.record) {
+		return primary, nil
 	}
-	if own.err == nil && !own.record.Durable && exists(d.JournalDir(&own.record)) {
-		own.err = errors.New("the network has journals, but is not recorded as durable")
+	if primary.err == nil && !primary.record.Durable && exists(d.JournalDir(&primary.record)) {
+		primary.err = errors.New("the network has journals, but is not recorded as durable")
 	}
-	if backup := d.readCopy(BackupFile); backup.err == nil && own.record.Format <= record.LatestFormat {
-		if own.err == nil && own.record.StartID == backup.record.StartID && d.hasJournalDir(&backup.record) {
-			own.err = errors.New("it does not name the journals of the network")
+
+	backup := d.readCopy(BackupFile)
+	isFromLaterVersion := primary.record.Format > record.LatestFormat
+	if backup.err == nil && !isFromLaterVersion {
+		isSameStart := primary.record.StartID == backup.record.StartID
+		if primary.err == nil && isSameStart && d.hasJournalDir(&backup.record) {
+			primary.err = errors.New("it does not name the journals of the network")
 		}
-		if own.err != nil && !d.wasJustRecorded(own) {
-			return backup.replacing(d, own.err), nil
+		if primary.err != nil && !d.wasJustRecorded(primary) {
+			return d.useBackup(backup, primary.err), nil
 		}
 	}
-	isMissing := errors.Is(own.err, fs.ErrNotExist)
-	switch {
-	case own.err == nil, isMissing && (d.newestJournals() == "" || d.wasJustRecorded(own)):
-		return own, own.err
-	case own.data == nil && !isMissing:
-		return own, WrapError(own.err, "read the state of network %q", d.Network)
+
+	if primary.err != nil {
+		return primary, d.explainUnusable(primary)
 	}
-	return own, &problem.Error{Kind: problem.Failed, Err: describeDamage(own.err),
+	return primary, nil
+}
+
+// explainUnusable returns the error for a state file that cannot be used, and that no backup replaces.
+func (d NetworkDir) explainUnusable(primary recordCopy) error {
+	isMissing := errors.Is(primary.err, fs.ErrNotExist)
+	if isMissing && (d.newestJournals() == "" || d.wasJustRecorded(primary)) {
+		return primary.err // the network does not exist, or did not when the file was read
+	}
+	if !isMissing && primary.data == nil {
+		return WrapError(primary.err, "read the state of network %q", d.Network)
+	}
+
+	stop := fmt.Sprintf("stop any remaining nodes manually (pgrep -af -- '--network %s ' finds them), then", d.Network)
+	return &problem.Error{Kind: problem.Failed, Err: describeDamage(primary.err),
 		Text: fmt.Sprintf("the state file %s cannot be used", d.RecordPath()),
-		Hint: d.AbandonHint(fmt.Sprintf(
-			"stop any remaining nodes manually (pgrep -af -- '--network %s ' finds them), then", d.Network))}
+		Hint: d.AbandonHint(stop)}
 }
 
 // wasJustRecorded reports whether a start has written the state file since it was found missing.
-func (d NetworkDir) wasJustRecorded(own recordCopy) bool {
-	return errors.Is(own.err, fs.ErrNotExist) && exists(d.RecordPath())
+func (d NetworkDir) wasJustRecorded(primary recordCopy) bool {
+	return errors.Is(primary.err, fs.ErrNotExist) && exists(d.RecordPath())
 }
 
-func (c recordCopy) replacing(d NetworkDir, damage error) recordCopy {
-	c.isBackup = true
+// useBackup warns about the damage of the state file, and returns the backup, marked as its replacement.
+func (d NetworkDir) useBackup(backup recordCopy, damage error) recordCopy {
+	backup.isBackup = true
 	if d.Warn != nil {
 		d.Warn(fmt.Sprintf("the state file %s cannot be used: %v; its backup is used instead",
 			d.RecordPath(), describeDamage(damage)))
 	}
-	return c
+	return backup
 }
 
-// describeDamage returns an error that callers do not take for a network that does not exist.
+// describeDamage replaces fs.ErrNotExist by another error, so that callers do not conclude that the network does not
+// exist.
 func describeDamage(err error) error {
 	if errors.Is(err, fs.ErrNotExist) {
 		return errors.New("it is missing")
@@ -93,23 +110,28 @@ func describeDamage(err error) error {
 	return err
 }
 
-// backUp follows each write of the state file of a durable network. That change is visible already, so an
-// error here cannot take it back.
+// backUp writes the backup, after each write of the state file of a durable network. It ignores errors, because the
+// change is visible already and cannot be taken back.
 func (d NetworkDir) backUp(rec *record.Network, data []byte) {
 	_ = replaceFile(filepath.Join(d.Path(), BackupFile), data)
 	_ = os.Remove(filepath.Join(d.JournalDir(rec), unrecordedFile))
 }
 
-// AbandonHint says how to get rid of a network that cannot be used any more, after the given words. Every
-// hint to remove its directory comes from here, so that none costs the journals.
+// AbandonHint returns a hint that begins with the given words, and says how to get rid of a network that cannot be
+// used any more. Every hint to remove the directory of a network comes from here, so that no hint makes a user lose
+// journals.
 func (d NetworkDir) AbandonHint(when string) string {
 	journals := d.newestJournals()
 	if journals == "" {
 		return when + " remove " + d.Path()
 	}
-	name := d.Network[:min(len(d.Network), record.MaxNameLength-len("-restored"))] + "-restored"
+
+	const suffix = "-restored"
+	keptLength := min(len(d.Network), record.MaxNameLength-len(suffix))
+	name := d.Network[:keptLength] + suffix
 	restored := NetworkDir{Root: d.Root, Network: name}
 	flags := "-N " + name + " --state-dir " + text.ShellWord(d.Root)
+
 	return strings.Join([]string{
 		when + " copy the journals, which hold the messages and the shared state, into a new network:",
 		fmt.Sprintf("  gossip start-network line -n %d --durable --ports-origin 0 %s &&",

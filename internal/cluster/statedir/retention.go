@@ -11,7 +11,7 @@ import (
 )
 
 // MaxEndedKept is the number of ended networks whose directories are kept, so that their logs can be read.
-// Durable ones do not count, and always stay.
+// Durable networks do not count, and their directories always stay.
 const MaxEndedKept = 16
 
 // MarkEnded records that a network has ended. The caller holds its lock.
@@ -24,24 +24,27 @@ func (d NetworkDir) MarkEnded(rec *record.Network) error {
 	return nil
 }
 
-// removeOldest removes the directories of killed starts and of the networks that ended first, but not this
-// one, which the caller has locked. It ignores errors: the next network that ends calls it again.
+// removeOldest removes the directories of killed starts, and of the oldest ended networks beyond MaxEndedKept. It never
+// removes d, which the caller has locked. It ignores errors, because it is called again when the next network ends.
 func (d NetworkDir) removeOldest() {
 	sibling := func(name string) NetworkDir { return NetworkDir{Root: d.Root, Network: name, Warn: d.Warn} }
+
 	names, _ := Networks(d.Root)
 	var ended []*record.Network
 	for _, name := range names {
 		loaded, err := sibling(name).Read()
 		switch {
-		case name == d.Network:
+		case name == d.Network: // d always stays
 		case errors.Is(err, fs.ErrNotExist):
 			sibling(name).removeIfEnded()
 		case err == nil && isRemovable(&loaded.Record):
 			ended = append(ended, &loaded.Record)
 		}
 	}
+
 	slices.SortFunc(ended, func(a, b *record.Network) int { return cmp.Compare(b.EndedNS, a.EndedNS) })
-	for _, old := range ended[min(len(ended), MaxEndedKept-1):] {
+	keptCount := min(len(ended), MaxEndedKept-1) // d is one of the MaxEndedKept
+	for _, old := range ended[keptCount:] {
 		sibling(old.Network).removeIfEnded()
 	}
 }
@@ -52,11 +55,12 @@ func isRemovable(rec *record.Network) bool { return rec.HasEnded() && !rec.Durab
 func (d NetworkDir) removeIfEnded() {
 	lock, err := d.TryLock()
 	if lock == nil || err != nil {
-		return // another command is using it
+		return // another command is using the directory
 	}
 	defer lock.Close()
+
 	loaded, err := d.Read()
-	hasEnded := errors.Is(err, fs.ErrNotExist) || err == nil && isRemovable(&loaded.Record)
+	hasEnded := errors.Is(err, fs.ErrNotExist) || (err == nil && isRemovable(&loaded.Record))
 	if hasEnded && !d.HoldsHosts() {
 		_ = d.remove()
 	}

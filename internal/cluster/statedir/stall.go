@@ -6,10 +6,10 @@ import (
 )
 
 // StallVariable names the environment variable with which tests raise StallTimeout, as a duration such as 15s. On a
-// machine that they keep busy, a healthy node or its client can wait seconds for a CPU.
+// machine that tests keep busy, a healthy node or its client can wait seconds for a CPU.
 const StallVariable = "GOSSIP_TEST_STALL_TIMEOUT"
 
-// StallTimeout returns how long a node that uses no CPU time may take to reply. A healthy one takes milliseconds.
+// StallTimeout returns how long a node that uses no CPU time may take to reply. A healthy node takes milliseconds.
 func StallTimeout() time.Duration {
 	raised, _ := time.ParseDuration(os.Getenv(StallVariable))
 	return max(raised, 2*time.Second)
