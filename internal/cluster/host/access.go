@@ -7,7 +7,8 @@ import (
 	"gossip/internal/real/peercred"
 )
 
-// CheckCallers fails if the nodes would have to ask the kernel who calls, and it cannot tell. They then need a key.
+// CheckCallers fails if the nodes would rely on the kernel to identify their callers, and the kernel cannot do that.
+// The nodes then need a key.
 func CheckCallers(rec *record.Network) error {
 	if rec.IsOpen() || rec.KeyFile != "" {
 		return nil
@@ -18,7 +19,8 @@ func CheckCallers(rec *record.Network) error {
 // checkNamespaces fails if a node that this process starts could not work with the others of its network.
 func checkNamespaces(rec *record.Network) error {
 	const hint = "run the command where the network was started"
-	if started := rec.Machine.NetNamespace; started != "" && started != statedir.CurrentMachine().NetNamespace {
+	recorded := rec.Machine.NetNamespace
+	if recorded != "" && recorded != statedir.CurrentMachine().NetNamespace {
 		return &problem.Error{Text: "a node that starts here could not reach the others: they run in another " +
 			"network namespace", Hint: hint}
 	}

@@ -14,19 +14,20 @@ import (
 	"gossip/internal/real/proc"
 )
 
-// What a network costs, rounded up. Measured in idle networks of 16 to 1,000 nodes, on Linux 6.18 with two
-// cores and Go 1.26. It only has to refuse networks that would bring the machine down.
+// The resources that a network needs, rounded up. They were measured in idle networks of 16 to 1,000 nodes, on Linux
+// 6.18 with two cores and Go 1.26. The estimate only has to be good enough to refuse networks that would bring the
+// machine down.
 const (
-	memoryPerNode = 4 << 20  // bytes of an idle node: 1.7 MiB, of which the kernel has 0.4 MiB
-	memoryPerLink = 64 << 10 // bytes of both ends of a link: 46 KiB, of which the kernel has 12 KiB
-	// memoryForLists is what a node needs in addition if it keeps exchanging lists of all members. Within minutes
-	// their garbage reaches the 8 MiB at which it is collected.
+	memoryPerNode = 4 << 20  // bytes of an idle node; measured: 1.7 MiB, of which 0.4 MiB is in the kernel
+	memoryPerLink = 64 << 10 // bytes of both ends of a link; measured: 46 KiB, of which 12 KiB is in the kernel
+	// memoryForLists is what a node needs in addition if it keeps exchanging lists of all members. Within minutes,
+	// the garbage from these lists reaches the 8 MiB at which it is collected.
 	memoryForLists = 8 << 20
 
-	filesPerNode = 24 // open files of a node besides its links: 11, and some for its clients
+	filesPerNode = 24 // open files of a node besides its links: 11 of its own, and some for its clients
 	filesAtStart = 64 // open files of the starter besides one for each node
 
-	// maxLinks limits the links of a network: this many take about 6 GiB. A complete graph reaches it at
+	// maxLinks limits the links of a network, which then take about 6 GiB. A complete graph reaches the limit at
 	// 447 nodes.
 	maxLinks = 100_000
 )
@@ -36,18 +37,22 @@ type Cost struct {
 	Nodes     int
 	Links     int
 	MaxDegree int // 0 before the graph is known
-	WithLists int // the nodes that keep exchanging lists of all members
+	WithLists int // the number of nodes that keep exchanging lists of all members
 }
 
-// CostOf returns the cost of some nodes. A link to another node counts half.
+// CostOf returns the cost of the given nodes. A link to a node that is not among them counts as half a link.
 func CostOf(rec *record.Network, ids []int) Cost {
-	c, linkEnds := Cost{Nodes: len(ids)}, 0
+	c := Cost{Nodes: len(ids)}
+	linkEnds := 0
 	for _, id := range ids {
 		degree := len(rec.Peers(id))
-		c.MaxDegree, linkEnds = max(c.MaxDegree, degree), linkEnds+degree
+		c.MaxDegree = max(c.MaxDegree, degree)
+		linkEnds += degree
 	}
 	c.Links = linkEnds / 2
-	if p, err := catalog.NewProtocolOver(rec.Membership, rec.Protocol, rec.Params); err == nil && p.ListExchanges() > 0 {
+
+	protocol, err := catalog.NewProtocolOver(rec.Membership, rec.Protocol, rec.Params)
+	if err == nil && protocol.ListExchanges() > 0 {
 		c.WithLists = c.Nodes
 	}
 	return c
@@ -58,31 +63,35 @@ func (c Cost) Memory() int64 {
 	return int64(c.Nodes)*memoryPerNode + int64(c.WithLists)*memoryForLists + int64(c.Links)*memoryPerLink
 }
 
-// CheckCapacity refuses nodes that are too much for this machine.
+// CheckCapacity fails if the given nodes need more resources than this machine has.
 func CheckCapacity(rec *record.Network, ids []int) error {
 	if err := CostOf(rec, ids).Check(); err != nil {
 		return err
 	}
 	protocol, err := catalog.NewProtocolOver(rec.Membership, rec.Protocol, rec.Params)
 	if err != nil {
-		return nil // the nodes say what is wrong
+		return nil // the nodes report this error when they start
 	}
-	// With TLS a packet to a member that is no peer takes a handshake, not a datagram. SWIM sends the most.
-	timesTheWork := 1
+
+	// With TLS, a packet to a member that is not a peer costs a handshake instead of a datagram. SWIM, which has a
+	// full view, sends the most such packets.
+	load := memberLoad{period: protocol.Period(), listExchanges: protocol.ListExchanges(), workFactor: 1}
 	if rec.KeyFile != "" {
-		if timesTheWork = 3; protocol.Membership().FullView {
-			timesTheWork = 8
+		load.workFactor = 3
+		if protocol.Membership().FullView {
+			load.workFactor = 8
 		}
 	}
-	load := memberLoad{protocol.Period(), protocol.ListExchanges(), timesTheWork}
-	return checkCores(len(ids), load, min(runtime.NumCPU(), proc.CoreQuota()))
+
+	cores := min(runtime.NumCPU(), proc.CoreQuota())
+	return checkCores(len(ids), load, cores)
 }
 
 // limits are the available resources. math.MaxInt64 and math.MaxInt mean no limit.
 type limits struct {
 	memoryBytes int64
-	tasks       int
-	files       int // for one process
+	tasks       int // processes and threads
+	files       int // open files of one process
 }
 
 // Check refuses a network that needs more than this machine or its limits allow.
@@ -93,7 +102,7 @@ func (c Cost) CheckSize() error {
 	return c.check(limits{memoryBytes: math.MaxInt64, tasks: math.MaxInt, files: math.MaxInt})
 }
 
-// CheckLinks is the part of Check for nodes that run already and get new links.
+// CheckLinks makes only those checks of Check that concern links. It is for running nodes that get new links.
 func (c Cost) CheckLinks() error { return c.checkLinks(thisMachine()) }
 
 const (
@@ -105,7 +114,10 @@ func (c Cost) check(m limits) error {
 	if err := c.checkLinks(m); err != nil {
 		return err
 	}
-	files, tasks, memory := c.Nodes+filesAtStart, c.Nodes*proc.TasksPerNode, c.Memory()
+
+	files := c.Nodes + filesAtStart
+	tasks := c.Nodes * proc.TasksPerNode
+	memory := c.Memory()
 	switch {
 	case files > m.files:
 		return problem.Usagef("starting %s needs %s open files, but the limit per process is %s",
@@ -142,36 +154,48 @@ func (c Cost) checkLinks(m limits) error {
 
 // memberLoad says how much work a membership is for a node.
 type memberLoad struct {
-	period        time.Duration // 0 without a membership
-	listExchanges int           // in each period
-	timesTheWork  int           // compared with a network without TLS
+	period        time.Duration // the interval of the membership; 0 without a membership
+	listExchanges int           // the exchanges of member lists in each period
+	workFactor    int           // how many times as much work a node has as without TLS
 }
 
-// checkCores refuses nodes whose membership could keep all cores busy. They would declare each other dead,
-// and that is still more work.
+// checkCores refuses nodes whose membership could keep all cores busy. Such nodes would declare each other dead,
+// which causes still more work.
 func checkCores(nodes int, load memberLoad, cores int) error {
+	// The processor time that one node needs.
 	const (
-		perCycle    = time.Millisecond // of a core, for an idle node
-		perExchange = 1200 * time.Microsecond
-		toMend      = 4 * time.Millisecond // in a second, while many nodes come and go
+		perCycle    = time.Millisecond        // for one cycle of an idle node
+		perExchange = 1200 * time.Microsecond // for one exchange of member lists
+		forChurn    = 4 * time.Millisecond    // for repairs in one second, while many nodes come and go
 	)
-	period, perPeriod := load.period, perCycle+time.Duration(load.listExchanges)*perExchange
+	period := load.period
 	if period == 0 {
 		return nil
 	}
-	most := cores * int(time.Second/(perPeriod*time.Second/period+toMend*time.Second/max(period,
-		time.Second))) / load.timesTheWork
-	if nodes <= most {
+
+	perPeriod := perCycle + time.Duration(load.listExchanges)*perExchange
+	idlePerSecond := perPeriod * time.Second / period
+	churnPerSecond := forChurn * time.Second / max(period, time.Second)
+	nodesPerCore := int(time.Second / (idlePerSecond + churnPerSecond))
+	maxNodes := cores * nodesPerCore / load.workFactor
+	if nodes <= maxNodes {
 		return nil
 	}
+
 	return problem.Usagef("with a membership interval of %v, %s can run at most %s, not %s", period,
-		text.Count(cores, "CPU core"), text.Count(most, "node"), text.Thousands(nodes)).
+		text.Count(cores, "CPU core"), text.Count(maxNodes, "node"), text.Thousands(nodes)).
 		WithHint("use fewer nodes, a longer interval (see gossip describe-membership), or gossip simulate")
 }
 
 func thisMachine() limits {
-	_, files := resourceLimit(unix.RLIMIT_NOFILE) // a Go program raises its soft limit of files, and no other
-	m := limits{proc.MemoryAvailable(), proc.TasksAvailable(), min(files, proc.FilesPerProcess())}
+	// The hard limit counts here, because a Go program raises its soft limit of open files. It raises no other limit.
+	_, files := resourceLimit(unix.RLIMIT_NOFILE)
+	m := limits{
+		memoryBytes: proc.MemoryAvailable(),
+		tasks:       proc.TasksAvailable(),
+		files:       min(files, proc.FilesPerProcess()),
+	}
+
 	if unix.Geteuid() != 0 { // the limit of processes does not apply to the superuser
 		tasks, _ := resourceLimit(unix.RLIMIT_NPROC)
 		m.tasks = min(m.tasks, tasks)
@@ -185,11 +209,12 @@ func resourceLimit(resource int) (soft, hard int) {
 	if unix.Getrlimit(resource, &limit) != nil {
 		return math.MaxInt, math.MaxInt
 	}
+
 	asInt := func(value uint64) int {
 		if value >= math.MaxInt32 {
 			return math.MaxInt
 		}
 		return int(value)
 	}
-	return asInt(uint64(limit.Cur)), asInt(uint64(limit.Max)) // they are signed on some systems
+	return asInt(uint64(limit.Cur)), asInt(uint64(limit.Max)) // the limits are signed on some systems
 }

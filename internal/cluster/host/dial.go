@@ -17,8 +17,8 @@ import (
 	"gossip/internal/real/keytls"
 )
 
-// Dial connects to a node on a host, with the timeouts of RequestContext, and checks that it is the recorded
-// one. key is nil without TLS.
+// Dial connects to a node on a host, with the timeouts of RequestContext, and checks that the process that answers is
+// the recorded node. key is nil without TLS.
 func Dial(ctx context.Context, h Host, rec *record.Network, key *keytls.Key, node record.Node) (
 	*client.Client, error) {
 	status := h.Inspect(node)
@@ -33,6 +33,7 @@ func Dial(ctx context.Context, h Host, rec *record.Network, key *keytls.Key, nod
 	if status.Suspended {
 		return nil, stalledError(h, node, errors.New("its process is suspended"))
 	}
+
 	request, cancel := RequestContext(ctx, h, node)
 	defer cancel()
 	c, err := client.DialWithKey(request, node.Addr, key)
@@ -42,6 +43,7 @@ func Dial(ctx context.Context, h Host, rec *record.Network, key *keytls.Key, nod
 	if err != nil {
 		return nil, stalledError(h, node, err)
 	}
+
 	if who := c.Identity(); who.StartID != rec.StartID || who.Node != node.ID {
 		c.Close()
 		return nil, &problem.Error{Kind: problem.Failed,
@@ -69,6 +71,7 @@ func stalledError(h Host, node record.Node, err error) error {
 	if status.Unreachable != nil {
 		return UnreachableError(node.ID, status.Unreachable)
 	}
+
 	e := problem.Wrap(err, "node %d does not answer", node.ID)
 	if e.Kind == problem.TimedOut || status.Suspended {
 		e.Kind = problem.TimedOut
@@ -81,31 +84,35 @@ func stalledError(h Host, node record.Node, err error) error {
 // busyTimeout is the timeout for a node that uses processor time: on a busy machine nodes are slow.
 const busyTimeout = 15 * time.Second
 
-// RequestContext returns the context of one request to a node on a host. It ends with ctx, when the node has
+// RequestContext returns the context of one request to a node on a host. It ends when ctx ends, when the node has
 // used no processor time for statedir.StallTimeout, or after 15 s.
 func RequestContext(ctx context.Context, h Host, node record.Node) (context.Context, context.CancelFunc) {
 	return requestContext(ctx, func() uint64 { return h.Inspect(node).CPUTicks })
 }
 
-// requestContext is RequestContext for a node whose processor time cpuTicks returns.
+// requestContext implements RequestContext. cpuTicks returns the processor time that the node has used.
 func requestContext(ctx context.Context, cpuTicks func() uint64) (context.Context, context.CancelFunc) {
 	bounded, release := context.WithTimeout(ctx, busyTimeout)
 	request, end := context.WithCancelCause(bounded)
+
 	go func() {
 		defer release()
-		for before := cpuTicks(); ; {
+		before := cpuTicks()
+		for {
 			select {
 			case <-request.Done():
 				return
 			case <-time.After(statedir.StallTimeout()):
 			}
+
 			now := cpuTicks()
-			if now == before || now == 0 { // 0: its host has become unreachable
+			if now == before || now == 0 { // 0 means that the node's host has become unreachable
 				end(context.DeadlineExceeded)
 				return
 			}
 			before = now
 		}
 	}()
+
 	return request, func() { end(nil) }
 }

@@ -1,5 +1,5 @@
 // Package host defines what a command can do on the machine of a node, and implements it for this machine:
-// binding ports, spawning, inspecting, signalling and ending processes, copying logs, and estimating whether a
+// binding ports, spawning, inspecting, signaling and ending processes, copying logs, and estimating whether a
 // network fits.
 //
 // Nodes start in steps, so that a command can take several hosts through each step together, and can start

@@ -20,31 +20,34 @@ import (
 type localLaunch struct {
 	host     Local
 	next     *record.Network // the record that the launch prepares
-	before   []record.Node   // the nodes with their old processes, if they had any
-	ports    ports           // of those nodes, in the same order
-	replaced []replacedNode
+	before   []record.Node   // the nodes to start, with their old processes if they had any
+	ports    ports           // ports[i] is the bound port of before[i]
+	replaced []replacedNode  // the old processes that still run
 
-	command     []string  // that runs a node, see nodeCommand
-	ownLifeline *Lifeline // nil if the nodes end with this process
-	null        *os.File  // standard input of the nodes
+	command     []string  // the program that runs a node, see nodeCommand
+	ownLifeline *Lifeline // the lifeline of this launch; nil if the nodes end with this process
+	null        *os.File  // the standard input of the nodes
 	presence    *os.File  // see handover.Files
-	gate        *os.File  // closed when all nodes are ready
-	gateRead    *os.File  // its other end, for the nodes
-	ready       *os.File  // the nodes report here that they are ready
-	readyWrite  *os.File  // its other end, for the nodes
-	children    []*proc.Handle
+
+	gate       *os.File // the write end of a pipe that is closed when all nodes are ready
+	gateRead   *os.File // the read end of the gate, for the nodes
+	ready      *os.File // the read end of the pipe on which the nodes report that they are ready
+	readyWrite *os.File // the write end of the ready pipe, for the nodes
+
+	children []*proc.Handle // the new processes
 
 	hasHiddenNodes bool // see handover.Info
 
 	keys       *SigningKeys // nil unless the network is signed
 	publicKeys *os.File     // nil unless the network is signed
-	data       *os.File     // nil unless the nodes learn
+	data       *os.File     // the training data; nil unless the nodes learn
 }
 
-// replacedNode is a live process that shares its port with a new one, so that nobody else can take it.
+// replacedNode is a live process that a new process will replace. The two share the port, so that no other program
+// can take it in between.
 type replacedNode struct {
 	record.Node
-	client *client.Client // nil if it does not reply
+	client *client.Client // a connection to the old process; nil if it does not reply
 }
 
 // Bind implements Host.
@@ -52,6 +55,7 @@ func (h Local) Bind(ctx context.Context, next *record.Network, ids []int) (Launc
 	if err := checkNamespaces(next); err != nil {
 		return nil, Bound{}, err
 	}
+
 	l := &localLaunch{host: h, next: next}
 	for _, id := range ids {
 		node, _ := next.Node(id)
@@ -60,6 +64,7 @@ func (h Local) Bind(ctx context.Context, next *record.Network, ids []int) (Launc
 	if err := l.bindPorts(ctx); err != nil {
 		return nil, Bound{}, errors.Join(err, l.Close(true))
 	}
+
 	bound := Bound{Addrs: make(map[int]string), Journals: make(map[int]int64)}
 	for i, id := range ids {
 		bound.Addrs[id] = l.ports[i].addr
@@ -73,6 +78,7 @@ func (h Local) Bind(ctx context.Context, next *record.Network, ids []int) (Launc
 	return l, bound, nil
 }
 
+// bindPorts binds the ports of the nodes, see Host.Bind.
 func (l *localLaunch) bindPorts(ctx context.Context) (err error) {
 	rec := l.next
 	if l.before[0].Addr == "" {
@@ -80,12 +86,15 @@ func (l *localLaunch) bindPorts(ctx context.Context) (err error) {
 		l.ports, rec.PortsOrigin, err = bindPorts(ctx, rec.Host, rec.PortsOrigin, ids, rec.HasDatagrams())
 		return err
 	}
+
 	for _, node := range l.before {
 		isAlive := node.PID != 0 && l.host.Inspect(node).Alive
-		if isAlive { // dial now: later the new process could get the connection
+		if isAlive {
+			// Dial the old process now: once the port is shared, the new process could get the connection.
 			c, _ := Dial(ctx, l.host, rec, l.host.Key, node)
-			l.replaced = append(l.replaced, replacedNode{node, c})
+			l.replaced = append(l.replaced, replacedNode{Node: node, client: c})
 		}
+
 		ip, number, _ := net.SplitHostPort(node.Addr)
 		addr := net.JoinHostPort(cmp.Or(ip, rec.Host), number)
 		p, err := bindPort(ctx, addr, isAlive, rec.HasDatagrams())
@@ -99,8 +108,10 @@ func (l *localLaunch) bindPorts(ctx context.Context) (err error) {
 
 func (l *localLaunch) Spawn(ctx context.Context, next *record.Network, o SpawnOptions, progress func(int)) (
 	spawned []record.Node, _ error) {
-	l.next, next.BootNS = next, max(next.BootNS, proc.BootTimeNS())
+	l.next = next
+	next.BootNS = max(next.BootNS, proc.BootTimeNS())
 	l.hasHiddenNodes = next.HidesNodes(record.IDsOf(l.before))
+
 	if err := l.prepare(ctx); err != nil {
 		return nil, err
 	}
@@ -115,16 +126,19 @@ func (l *localLaunch) Spawn(ctx context.Context, next *record.Network, o SpawnOp
 		defer data.Close()
 		l.data = data
 	}
+
 	for i, node := range l.before {
 		if ctx.Err() != nil {
 			return nil, problem.Wrap(context.Cause(ctx), "spawn the nodes")
 		}
+
 		var peers []wire.Peer
 		if o.WithPeers {
 			peers = next.Peers(node.ID)
 		}
 		node.Addr = l.ports[i].addr
-		if err := l.spawnNode(&node, l.ports[i], peers, o.WithPeers && !l.lacksJournal(node.ID)); err != nil {
+		isFounder := o.WithPeers && !l.lacksJournal(node.ID)
+		if err := l.spawnNode(&node, l.ports[i], peers, isFounder); err != nil {
 			return nil, err
 		}
 		spawned = append(spawned, node)
@@ -147,6 +161,7 @@ func (l *localLaunch) prepare(ctx context.Context) (err error) {
 	if l.command, err = nodeCommand(ctx, l.host.Executable); err != nil {
 		return err
 	}
+
 	if l.next.Durable {
 		if err := l.host.Dir.MakeJournalDir(l.next); err != nil {
 			return err
@@ -155,7 +170,9 @@ func (l *localLaunch) prepare(ctx context.Context) (err error) {
 	if l.presence, err = l.host.Dir.LockPresence(); err != nil {
 		return err
 	}
-	if l.null, err = os.Open(os.DevNull); err == nil {
+
+	l.null, err = os.Open(os.DevNull)
+	if err == nil {
 		l.gateRead, l.gate, err = os.Pipe()
 	}
 	if err == nil {
@@ -164,6 +181,7 @@ func (l *localLaunch) prepare(ctx context.Context) (err error) {
 	if err != nil {
 		return problem.Wrap(err, "prepare to spawn nodes")
 	}
+
 	if l.host.Lifeline == nil {
 		l.ownLifeline, err = NewLifeline()
 	}
@@ -172,14 +190,17 @@ func (l *localLaunch) prepare(ctx context.Context) (err error) {
 
 func (l *localLaunch) OpenGate(context.Context) error { return l.gate.Close() }
 
-// Commit has nothing to do: if this process dies, the nodes read in the state file whether they stay.
+// Commit has nothing to do: if this process dies, the nodes read the state file to find out whether they should stay.
 func (l *localLaunch) Commit(context.Context, *record.Network) error { return nil }
 
 func (l *localLaunch) EndReplaced(ctx context.Context) (messagesLost bool, _ error) {
 	request := wire.StopRequest{StartID: l.next.StartID, Restarts: true}
 	for _, old := range l.replaced {
 		lost, err := endProcess(ctx, old.Node, old.client, request)
-		if messagesLost = messagesLost || lost; err != nil {
+		if lost {
+			messagesLost = true
+		}
+		if err != nil {
 			return messagesLost, err
 		}
 	}
@@ -190,10 +211,12 @@ func (l *localLaunch) Close(hasFailed bool) (err error) {
 	if hasFailed && !l.isRecorded() {
 		err = proc.KillAll(l.children)
 	} else if l.ownLifeline != nil {
-		// A node that gets no byte reads the state file, which takes longer.
+		// Release the nodes with one byte each. Errors do not matter: a node that gets no byte reads the state file
+		// instead, which only takes longer.
 		_ = l.ownLifeline.write.SetWriteDeadline(time.Now().Add(proc.KillWait))
 		_, _ = l.ownLifeline.write.Write(make([]byte, len(l.children)))
 	}
+
 	l.ownLifeline.Close()
 	l.ports.close()
 	for _, f := range []*os.File{l.null, l.presence, l.gate, l.gateRead, l.ready, l.readyWrite, l.publicKeys} {
@@ -214,6 +237,6 @@ func (l *localLaunch) isRecorded() bool {
 	if len(l.children) == 0 {
 		return false
 	}
-	first := l.children[0] // all are recorded at once
+	first := l.children[0] // all processes of a launch are recorded in one write
 	return l.host.Dir.RecordWith(first.Node, first.PID) != nil
 }

@@ -9,8 +9,8 @@ import (
 	"gossip/internal/base/problem"
 )
 
-// A Lifeline is a pipe from which each new node reads one byte. The nodes notice if their starter dies,
-// because only it holds the other end.
+// A Lifeline is a pipe from which each new node reads one byte. Only the starter holds the write end, so the nodes
+// notice if the starter dies.
 type Lifeline struct{ read, write *os.File }
 
 // NewLifeline returns an open Lifeline.
@@ -18,14 +18,15 @@ func NewLifeline() (*Lifeline, error) {
 	read, write, err := os.Pipe()
 	if err == nil {
 		defer read.Close()
-		if read, err = nonblockingCopy(read); err != nil {
+		read, err = nonblockingCopy(read)
+		if err != nil {
 			write.Close()
 		}
 	}
 	if err != nil {
 		return nil, problem.Wrap(err, "prepare to spawn nodes")
 	}
-	return &Lifeline{read, write}, nil
+	return &Lifeline{read: read, write: write}, nil
 }
 
 // nonblockingCopy returns a duplicate of a pipe that a child inherits in non-blocking mode, so that the child

@@ -22,13 +22,13 @@ import (
 // Local is the Host for this machine.
 type Local struct {
 	Dir    statedir.NetworkDir
-	Record *record.Network // as it is in force; Local does not change it
+	Record *record.Network // the current record; Local does not change it
 	Key    *keytls.Key     // nil without TLS
 
-	// Only Bind needs these.
+	// Only Bind needs the following fields.
 	Executable string         // see Program
-	Lock       *statedir.Lock // of the network; the new nodes share it until they are recorded
-	Lifeline   *Lifeline      // if it is not nil, the new nodes end when it is closed
+	Lock       *statedir.Lock // the lock of the network; the new nodes share it until they are recorded
+	Lifeline   *Lifeline      // unless nil, the new nodes end when this lifeline is closed
 }
 
 // Inspect implements Host.
@@ -46,6 +46,7 @@ func (l Local) Usage(nodes []record.Node, withMemory bool) map[int]Usage {
 		if !l.Inspect(node).Alive {
 			continue
 		}
+
 		used := Usage{CPU: proc.ProcessorTime(node.PID)}
 		if withMemory {
 			used.PSSBytes = proc.MemoryOf(node.PID)
@@ -57,9 +58,10 @@ func (l Local) Usage(nodes []record.Node, withMemory bool) map[int]Usage {
 
 // Signal implements Host.
 func (Local) Signal(nodes []record.Node, sig unix.Signal) error {
-	return cmp.Or(parallel.Each(nodes, func(node record.Node) error {
+	errs := parallel.Each(nodes, func(node record.Node) error {
 		return statedir.ProcessOf(node).SignalAndWait(sig)
-	})...)
+	})
+	return cmp.Or(errs...)
 }
 
 // SyncJournal implements Host.
@@ -78,12 +80,13 @@ func (l Local) End(ctx context.Context, node record.Node) (messagesLost bool, _ 
 	return l.end(ctx, node, false)
 }
 
-// EndAll ends nodes, all at once. If they are the whole network, they do not hand on what they accepted.
+// EndAll ends nodes in parallel. If they are the whole network, they do not hand their messages to peers.
 func (l Local) EndAll(ctx context.Context, nodes []record.Node, isWholeNetwork bool) error {
-	return errors.Join(parallel.Each(nodes, func(node record.Node) error {
+	errs := parallel.Each(nodes, func(node record.Node) error {
 		_, err := l.end(ctx, node, isWholeNetwork)
 		return err
-	})...)
+	})
+	return errors.Join(errs...)
 }
 
 func (l Local) end(ctx context.Context, node record.Node, isWholeNetwork bool) (messagesLost bool, _ error) {
@@ -94,23 +97,25 @@ func (l Local) end(ctx context.Context, node record.Node, isWholeNetwork bool) (
 	return endProcess(ctx, node, c, wire.StopRequest{StartID: l.Record.StartID, WholeNetwork: isWholeNetwork})
 }
 
-// drainGrace is how long a node may take to hand on what it accepted and to exit. It gives up by itself after
+// drainGrace is how long a node may take to hand its messages to a peer and to exit. The node itself gives up after
 // two seconds.
 const drainGrace = 4 * time.Second
 
-// endProcess ends the process of a node and waits for that. It sends the request before any signal, unless c
-// is nil. messagesLost is true if the node replies that no peer took what it accepted.
+// endProcess ends the process of a node and waits until it has ended. Unless c is nil, it sends the stop request
+// before any signal. messagesLost is true if the node replies that no peer took the messages that it had accepted.
 func endProcess(ctx context.Context, node record.Node, c *client.Client, request wire.StopRequest) (
 	messagesLost bool, err error) {
 	var o proc.EndOptions
 	if c != nil {
-		o.HasIdentifiedItself, o.Grace = c.Identity().PID == node.PID, drainGrace
+		o.HasIdentifiedItself = c.Identity().PID == node.PID
+		o.Grace = drainGrace
 		o.Request = func(ctx context.Context) bool {
 			reply, err := c.Stop(ctx, request)
 			messagesLost = err == nil && !reply.HandedOn
 			return err == nil
 		}
 	}
+
 	err = statedir.ProcessOf(node).End(ctx, o)
 	return messagesLost, err
 }

@@ -18,32 +18,36 @@ import (
 // logNames matches the logs of all nodes, the rotated ones too.
 const logNames = "node-*.log*"
 
-// A FileStamp changes when its file does. Commands send it to slices as JSON.
+// A FileStamp identifies a version of a file. Commands send it to slices as JSON.
 type FileStamp struct{ Size, ModifiedNS int64 }
 
-// A LogCopy is a whole log, which a slice sends as JSON. Rotation keeps it small.
+// A LogCopy is a whole log, which a slice sends as JSON. Log rotation keeps it small.
 type LogCopy struct {
 	Name       string
 	ModifiedNS int64
 	Content    []byte
 }
 
-// Save stores the copy in the directory of a network. It writes aside and renames, since other commands may be
-// reading the log, or copying it too.
+// Save stores the copy in the directory of a network. It writes a temporary file and renames it, since other commands
+// may be reading the log, or copying it too.
 func (l *LogCopy) Save(d statedir.NetworkDir) error {
 	if isLog, _ := filepath.Match(logNames, l.Name); !isLog {
 		return fs.ErrInvalid
 	}
-	aside := filepath.Join(d.Path(), "copy-"+strconv.Itoa(os.Getpid())+"-"+l.Name)
-	defer os.Remove(aside)
-	if err := os.WriteFile(aside, l.Content, 0o600); err != nil {
+
+	temporary := filepath.Join(d.Path(), "copy-"+strconv.Itoa(os.Getpid())+"-"+l.Name)
+	defer os.Remove(temporary)
+	if err := os.WriteFile(temporary, l.Content, 0o600); err != nil {
 		return err
 	}
+
 	modified := time.Unix(0, l.ModifiedNS)
-	return errors.Join(os.Chtimes(aside, modified, modified), os.Rename(aside, filepath.Join(d.Path(), l.Name)))
+	timesErr := os.Chtimes(temporary, modified, modified)
+	renameErr := os.Rename(temporary, filepath.Join(d.Path(), l.Name))
+	return errors.Join(timesErr, renameErr)
 }
 
-// SendLogs sends the logs that differ from their copies.
+// SendLogs calls send for each log that differs from its copy. copied has the stamps of the copies, by file name.
 func SendLogs(d statedir.NetworkDir, copied map[string]FileStamp, send func(*LogCopy) error) error {
 	for name, stamp := range LogStamps(d) {
 		if stamp == copied[name] {
@@ -51,9 +55,9 @@ func SendLogs(d statedir.NetworkDir, copied map[string]FileStamp, send func(*Log
 		}
 		content, err := os.ReadFile(filepath.Join(d.Path(), name))
 		if err != nil {
-			continue // its node has just been removed
+			continue // the node of this log has just been removed
 		}
-		if err := send(&LogCopy{name, stamp.ModifiedNS, content}); err != nil {
+		if err := send(&LogCopy{Name: name, ModifiedNS: stamp.ModifiedNS, Content: content}); err != nil {
 			return err
 		}
 	}
@@ -63,10 +67,10 @@ func SendLogs(d statedir.NetworkDir, copied map[string]FileStamp, send func(*Log
 // LogStamps returns the stamps of the logs in the directory of a network, by file name.
 func LogStamps(d statedir.NetworkDir) map[string]FileStamp {
 	stamps := make(map[string]FileStamp)
-	names, _ := fs.Glob(os.DirFS(d.Path()), logNames) // the pattern is right
+	names, _ := fs.Glob(os.DirFS(d.Path()), logNames) // only a malformed pattern is an error
 	for _, name := range names {
 		if info, err := os.Stat(filepath.Join(d.Path(), name)); err == nil {
-			stamps[name] = FileStamp{info.Size(), info.ModTime().UnixNano()}
+			stamps[name] = FileStamp{Size: info.Size(), ModifiedNS: info.ModTime().UnixNano()}
 		}
 	}
 	return stamps
@@ -77,8 +81,13 @@ func ProtocolPanic(d statedir.NetworkDir, network *record.Network, id int) error
 	if !network.ProtocolInfo().IsAdded {
 		return nil
 	}
-	log, _ := os.ReadFile(d.LogPath(id))                                   // it may be on another host
-	log = log[max(bytes.LastIndex(log, []byte(`msg="node started"`)), 0):] // an earlier process may have panicked
+
+	log, _ := os.ReadFile(d.LogPath(id)) // the log is missing if it is on another host
+
+	// Skip the lines of earlier processes of the node, which may have panicked, too.
+	if lastStart := bytes.LastIndex(log, []byte(`msg="node started"`)); lastStart >= 0 {
+		log = log[lastStart:]
+	}
 	if err := blame.PanicInLog(log); err != nil {
 		return problem.Wrap(err, "node %d has ended", id)
 	}

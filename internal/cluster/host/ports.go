@@ -24,23 +24,25 @@ import (
 const LastPort = 65535
 
 const (
+	// firstUnprivilegedPort is the lowest port that any user may bind.
+	firstUnprivilegedPort = 1024
 	// firstFreePort is where the search for a free block begins, above the ports of well-known services.
 	firstFreePort = 10000
-	// ephemeralPort is where Linux begins with the ports of outgoing connections by default. These could
+	// ephemeralPort is the first port that Linux uses for outgoing connections by default. Such a connection could
 	// take a node's port between two starts.
 	ephemeralPort = 32768
-	// nomadPort is where Nomad begins with the ports that it gives to its tasks by default.
+	// nomadPort is the first port that Nomad gives to its tasks by default.
 	nomadPort = 20000
-	// maxBlockTries limits the search for a free block. Few ports are in use, so the first tries succeed,
-	// or none will.
+	// maxBlockTries limits the search for a free block. Usually few ports are in use, so one of the first tries
+	// succeeds. If they all fail, further tries are unlikely to help.
 	maxBlockTries = 64
 )
 
 // A port is a bound TCP port for a node. Peers can dial it before the node runs.
 type port struct {
-	addr string // host:port
-	file *os.File
-	udp  *os.File // the UDP port of the same number; only for a membership
+	addr string   // host:port
+	file *os.File // the TCP socket
+	udp  *os.File // the UDP socket with the same port number; only for a membership
 }
 
 func (p port) close() {
@@ -48,27 +50,31 @@ func (p port) close() {
 	p.udp.Close() // does nothing if it is nil
 }
 
-// bindPort binds the port of an address; 0 takes any free one. With beside, a node may still listen on it.
-// Only processes of the same user can share a port in this way.
-func bindPort(ctx context.Context, addr string, beside, withUDP bool) (port, error) {
+// bindPort binds the port of an address; port 0 takes any free port. With isShared, the old process of a node may
+// still be listening on the port. Only processes of the same user can share a port in this way.
+func bindPort(ctx context.Context, addr string, isShared, withUDP bool) (port, error) {
 	version := ""
 	if ip, err := netip.ParseAddrPort(addr); err == nil && ip.Addr().Is4() {
 		version = "4" // else 0.0.0.0 would listen on every IPv6 address, too
 	}
+
 	var config net.ListenConfig
 	config.SetMultipathTCP(false) // nodes dial plain TCP, and each accept would have to fall back to that
-	if beside {
+	if isShared {
 		config.Control = func(_, _ string, socket syscall.RawConn) error { return allowSharing(socket) }
 	}
+
 	listener, err := config.Listen(ctx, "tcp"+version, addr)
 	if err != nil {
 		return port{}, err
 	}
 	defer listener.Close()
 	p := port{addr: listener.Addr().String()}
-	if p.file, err = fileToShare(listener.(*net.TCPListener)); err != nil || !withUDP {
+	p.file, err = fileToShare(listener.(*net.TCPListener))
+	if err != nil || !withUDP {
 		return p, err
 	}
+
 	datagrams, err := config.ListenPacket(ctx, "udp"+version, p.addr)
 	if err == nil {
 		defer datagrams.Close()
@@ -80,12 +86,15 @@ func bindPort(ctx context.Context, addr string, beside, withUDP bool) (port, err
 	return p, err
 }
 
-// fileToShare returns a duplicate of a bound socket, which outlives it. Sharing is allowed only now, so that
-// the port of another network counts as taken.
-func fileToShare(bound interface {
+// A boundSocket is a TCP listener or a UDP socket.
+type boundSocket interface {
 	syscall.Conn
 	File() (*os.File, error)
-}) (*os.File, error) {
+}
+
+// fileToShare returns a duplicate of a bound socket, which stays open when the socket is closed. It also allows other
+// sockets to share the port. That must come after the bind, so that the bind fails if another network has the port.
+func fileToShare(bound boundSocket) (*os.File, error) {
 	socket, err := bound.SyscallConn()
 	if err == nil {
 		err = allowSharing(socket)
@@ -97,13 +106,13 @@ func fileToShare(bound interface {
 }
 
 func allowSharing(socket syscall.RawConn) (err error) {
-	closed := socket.Control(func(fd uintptr) {
+	controlErr := socket.Control(func(fd uintptr) {
 		err = unix.SetsockoptInt(int(fd), unix.SOL_SOCKET, unix.SO_REUSEPORT, 1)
 	})
-	return cmp.Or(closed, err)
+	return cmp.Or(controlErr, err)
 }
 
-// ports are the bound ports of a start, by position of the node.
+// ports are the bound ports of a launch, in the order of its nodes.
 type ports []port
 
 // close closes the ports in this process. A node that has taken over its port keeps it.
@@ -113,36 +122,42 @@ func (ps ports) close() {
 	}
 }
 
-// bindPorts binds the port origin + id for each node, or none at all, and returns the origin. Origin 0
-// finds a free block, at random, so that two starts at once seldom try the same one.
+// bindPorts binds the port origin + id for each node, or none at all, and returns the origin. With origin 0, it
+// searches for a free block of ports. The search is random, so that simultaneous starts seldom try the same block.
 func bindPorts(ctx context.Context, host string, origin int, ids []int, withUDP bool) (ports, int, error) {
-	low, high := origin, origin
-	if last := ids[len(ids)-1]; origin == 0 {
-		taken := ephemeralStart()
+	low, high := origin, origin // the range of the origins to try
+	if origin == 0 {
+		firstReserved := ephemeralStart()
 		if os.Getenv("NOMAD_ALLOC_ID") != "" {
-			taken = min(taken, nomadPort)
+			firstReserved = min(firstReserved, nomadPort)
 		}
-		if low, high = freeRange(last, taken); low > high {
+
+		last := ids[len(ids)-1]
+		low, high = freeRange(last, firstReserved)
+		if low > high {
 			return nil, 0, problem.Usagef(
 				"the port range has no room for a block of %s", text.Count(last, "port")).
 				WithHint("start fewer nodes")
 		}
 	}
+
 	for try := 1; ; try++ {
 		origin = low + rand.IntN(high-low+1)
 		bound, err := bindBlock(ctx, host, origin, ids, withUDP)
 		if err == nil {
 			return bound, origin, nil
 		}
-		if low == high || try == maxBlockTries || !errors.Is(err, unix.EADDRINUSE) {
+
+		canRetry := low != high && try < maxBlockTries && errors.Is(err, unix.EADDRINUSE)
+		if !canRetry {
 			failed := ids[len(bound)]
 			return nil, 0, portError(ctx, err, address(host, origin+failed), failed)
 		}
 	}
 }
 
-// bindBlock binds origin + id for every id. If one fails, it closes and returns those before: their number
-// tells which id failed.
+// bindBlock binds origin + id for every id. If a port cannot be bound, bindBlock closes the ports that it has bound so
+// far. It still returns them, because their number tells the caller which ID has failed.
 func bindBlock(ctx context.Context, host string, origin int, ids []int, withUDP bool) (
 	bound ports, err error) {
 	for _, id := range ids {
@@ -160,7 +175,7 @@ func address(host string, port int) string { return net.JoinHostPort(host, strco
 
 // CheckPorts refuses an origin that is negative or too high for the last node.
 func CheckPorts(origin, last int) error {
-	if origin < 0 || origin > 0 && origin+last > LastPort {
+	if origin < 0 || (origin > 0 && origin+last > LastPort) {
 		return problem.Usagef("node %d cannot listen on port %d: the highest port is %d",
 			last, origin+last, LastPort).
 			WithHint(fmt.Sprintf("use --ports-origin %d or lower, or 0 to find a free block of ports",
@@ -169,13 +184,14 @@ func CheckPorts(origin, last int) error {
 	return nil
 }
 
-// freeRange returns the smallest and the largest origin for a search: below the ephemeral ports if the
-// block fits there, else anywhere above the privileged ports.
+// freeRange returns the smallest and the largest origin to try for a block of ports up to origin + last. The block is
+// below the ephemeral ports if it fits there, and otherwise anywhere above the privileged ports.
 func freeRange(last, ephemeral int) (low, high int) {
-	if high = ephemeral - 1 - last; high >= firstFreePort {
+	high = ephemeral - 1 - last
+	if high >= firstFreePort {
 		return firstFreePort, high
 	}
-	return 1024, LastPort - last
+	return firstUnprivilegedPort, LastPort - last
 }
 
 // ephemeralStart returns the first port that the system uses for outgoing connections.
@@ -192,14 +208,16 @@ func portError(ctx context.Context, err error, addr string, id int) error {
 	e := &problem.Error{Kind: problem.Invalid, Err: err}
 	switch {
 	case errors.Is(err, unix.EADDRINUSE):
-		e.Kind, e.Err = problem.Busy, nil
+		e.Kind = problem.Busy
+		e.Err = nil
 		e.Text = fmt.Sprintf("port %s for node %d is in use%s", port, id, portUser(ctx, addr))
 		e.Hint = "--ports-origin 0 finds free ports"
 	case errors.Is(err, unix.EACCES):
 		e.Text = fmt.Sprintf("no permission to listen on port %s for node %d", port, id)
 		e.Hint = "--ports-origin 7000 is the default; 0 finds free ports"
 	case errors.Is(err, unix.EMFILE) || errors.Is(err, unix.ENFILE):
-		e.Kind, e.Text = problem.Failed, fmt.Sprintf("bind port %s for node %d", port, id)
+		e.Kind = problem.Failed
+		e.Text = fmt.Sprintf("bind port %s for node %d", port, id)
 		e.Hint = "raise the limit of open files (ulimit -n), or start fewer nodes"
 	case ctx.Err() != nil:
 		return problem.Wrap(context.Cause(ctx), "bind ports")
@@ -219,6 +237,7 @@ func portUser(ctx context.Context, addr string) string {
 		return ""
 	}
 	defer c.Close()
+
 	who := c.Identity()
 	return fmt.Sprintf(" by %s of network %q (process %d)",
 		text.Printable(who.Name), text.Printable(who.Network), who.PID)

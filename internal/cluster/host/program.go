@@ -18,7 +18,7 @@ import (
 const (
 	// versionTimeout bounds the wait for a program to print its version, which takes milliseconds.
 	versionTimeout = 5 * time.Second
-	// sameBuildWindow is how much older than gossip gossip-node can be if both were built together.
+	// sameBuildWindow is the largest age difference at which gossip-node and a newer gossip count as built together.
 	sameBuildWindow = time.Minute
 )
 
@@ -35,53 +35,64 @@ func Program(executable string) (string, error) {
 	return program, nil
 }
 
-// nodeCommand returns the program that runs a node, and its arguments before the flags: gossip-node
-// beside gossip if it is of the same build and has all protocols, else `gossip node`.
+// nodeCommand returns the program that runs a node, and its arguments before the flags. That is the gossip-node beside
+// gossip, if it is of the same build and has all protocols. Otherwise it is `gossip node`.
 func nodeCommand(ctx context.Context, executable string) ([]string, error) {
 	program, err := Program(executable)
 	if err != nil {
 		return nil, err
 	}
+
 	if resolved, err := filepath.EvalSymlinks(program); err == nil && !catalog.HasAdded() {
-		lean := filepath.Join(filepath.Dir(resolved), handover.NodeProgram)
-		if isSameBuild(ctx, resolved, lean, executable == "") {
-			return []string{lean}, nil
+		nodeProgram := filepath.Join(filepath.Dir(resolved), handover.NodeProgram)
+		if isSameBuild(ctx, resolved, nodeProgram, executable == "") {
+			return []string{nodeProgram}, nil
 		}
 	}
 	return []string{program, "node"}, nil
 }
 
-// isSameBuild reports whether lean was built from the same source as the gossip program. In a directory
-// such as /tmp anybody can leave a file of that name, so lean must also have the owner of gossip.
-func isSameBuild(ctx context.Context, program, lean string, isThisProgram bool) bool {
-	leanFile, err := os.Lstat(lean)
-	if err != nil || !leanFile.Mode().IsRegular() {
+// isSameBuild reports whether nodeProgram was built from the same source as the gossip program. In a directory such as
+// /tmp, anybody can leave a file of that name, so both programs must also have the same owner.
+func isSameBuild(ctx context.Context, program, nodeProgram string, isThisProgram bool) bool {
+	nodeFile, err := os.Lstat(nodeProgram)
+	if err != nil || !nodeFile.Mode().IsRegular() {
 		return false
 	}
 	programFile, err := os.Stat(program)
-	if err != nil || leanFile.Sys().(*syscall.Stat_t).Uid != programFile.Sys().(*syscall.Stat_t).Uid {
+	if err != nil || ownerOf(nodeFile) != ownerOf(programFile) {
 		return false
 	}
+
 	build := version.Current().String()
 	if !isThisProgram {
 		build = askVersion(ctx, program)
 	}
-	if build == "" || askVersion(ctx, lean) != build {
+	if build == "" || askVersion(ctx, nodeProgram) != build {
 		return false
 	}
-	return version.IdentifiesSource(build) || programFile.ModTime().Sub(leanFile.ModTime()) < sameBuildWindow
+
+	if version.IdentifiesSource(build) {
+		return true
+	}
+	ageDifference := programFile.ModTime().Sub(nodeFile.ModTime())
+	return ageDifference < sameBuildWindow
 }
+
+func ownerOf(file os.FileInfo) uint32 { return file.Sys().(*syscall.Stat_t).Uid }
 
 // askVersion returns what a program prints for --version after its name, or "" if it fails.
 func askVersion(ctx context.Context, program string) string {
 	ctx, cancel := context.WithTimeout(ctx, versionTimeout)
 	defer cancel()
+
 	cmd := exec.CommandContext(ctx, program, "--version")
 	cmd.WaitDelay = versionTimeout
 	out, err := cmd.Output()
 	if err != nil {
 		return ""
 	}
+
 	_, build, _ := strings.Cut(strings.TrimSpace(string(out)), " ")
 	return build
 }

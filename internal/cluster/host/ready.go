@@ -18,27 +18,27 @@ import (
 	"gossip/internal/real/proc"
 )
 
-// waitReady waits until every node reports that it is ready. It fails when one ends or reports a failure.
+// waitReady waits until every node reports that it is ready. It fails when a node ends or reports a failure.
 func (l *localLaunch) waitReady(ctx context.Context, timeout time.Duration, progress func(ready int)) error {
-	l.readyWrite.Close() // the nodes hold the other ends
+	l.readyWrite.Close() // the nodes have their own copies of the write end
 	waiting := make(map[int]bool, len(l.children))
 	for _, c := range l.children {
 		waiting[c.Node] = true
 	}
+
 	reports := bufio.NewReader(l.ready)
-	line := ""          // the beginning of a report
-	ended, how := 0, "" // a node whose process has ended
-	for deadline := time.Now().Add(timeout); len(waiting) > 0; {
+	line := ""     // the part of a report that has been read so far
+	endedID := 0   // a node whose process has ended, or 0
+	howEnded := "" // how that process has ended
+	deadline := time.Now().Add(timeout)
+	for len(waiting) > 0 {
 		if ctx.Err() != nil {
 			return problem.Wrap(context.Cause(ctx), "wait until the nodes are ready")
 		}
 		if time.Now().After(deadline) {
-			ids := slices.Sorted(maps.Keys(waiting))
-			return &problem.Error{Kind: problem.TimedOut,
-				Text: fmt.Sprintf("%d of %s were not ready after %v: %s%s", len(ids),
-					text.Count(len(l.children), "node"), timeout, text.Ranges(ids), l.logTail(ids[0])),
-				Hint: "none of the new nodes was left running; on a busy machine, start fewer nodes"}
+			return l.notReadyError(slices.Sorted(maps.Keys(waiting)), timeout)
 		}
+
 		_ = l.ready.SetReadDeadline(time.Now().Add(wait.Interval))
 		piece, err := reports.ReadString('\n')
 		line += piece
@@ -53,16 +53,25 @@ func (l *localLaunch) waitReady(ctx context.Context, timeout time.Duration, prog
 				delete(waiting, report.Node)
 				progress(len(l.children) - len(waiting))
 			}
-		case ended != 0: // its last report has been read
-			return l.startError(ended, how)
+		case endedID != 0:
+			// The pipe has been drained since the process ended, and had no report with a better reason.
+			return l.startError(endedID, howEnded)
 		default:
-			ended, how = l.firstEnded()
+			endedID, howEnded = l.firstEnded()
 			if err == io.EOF { // all nodes have closed the pipe
 				time.Sleep(wait.Interval)
 			}
 		}
 	}
 	return nil
+}
+
+// notReadyError is the error for nodes that were not ready within the timeout. ids is ascending.
+func (l *localLaunch) notReadyError(ids []int, timeout time.Duration) error {
+	return &problem.Error{Kind: problem.TimedOut,
+		Text: fmt.Sprintf("%d of %s were not ready after %v: %s%s", len(ids),
+			text.Count(len(l.children), "node"), timeout, text.Ranges(ids), l.logTail(ids[0])),
+		Hint: "none of the new nodes was left running; on a busy machine, start fewer nodes"}
 }
 
 func (l *localLaunch) startError(id int, reason string) error {
@@ -78,13 +87,13 @@ func (l *localLaunch) startError(id int, reason string) error {
 func (l *localLaunch) firstEnded() (id int, how string) {
 	for _, c := range l.children {
 		status, ended := proc.Reap(c.PID)
-		switch {
-		case !ended:
-		case status.Signaled():
-			return c.Node, fmt.Sprintf("it was terminated by a signal (%s)", status.Signal())
-		default:
-			return c.Node, fmt.Sprintf("it exited with status %d", status.ExitStatus())
+		if !ended {
+			continue
 		}
+		if status.Signaled() {
+			return c.Node, fmt.Sprintf("it was terminated by a signal (%s)", status.Signal())
+		}
+		return c.Node, fmt.Sprintf("it exited with status %d", status.ExitStatus())
 	}
 	return 0, ""
 }
@@ -97,12 +106,14 @@ func (l *localLaunch) logTail(id int) string {
 		return ""
 	}
 	defer log.Close()
+
 	_, _ = log.Seek(-maxBytes, io.SeekEnd) // fails if the log is shorter: then all of it is read
 	end, _ := io.ReadAll(log)
 	lines := strings.Split(strings.TrimSpace(string(end)), "\n")
 	if lines[0] == "" {
 		return ""
 	}
+
 	report := fmt.Sprintf("; the log of node %d ends with:", id)
 	for _, line := range lines[max(0, len(lines)-maxLines):] {
 		report += "\n  " + text.Printable(line)

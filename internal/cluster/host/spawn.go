@@ -20,25 +20,32 @@ import (
 	"gossip/internal/real/proc"
 )
 
-// spawnNode starts the process of one node on its bound port. It closes the port here, so that the port is
-// free when the node has died. The node has a session of its own, so that Ctrl-C in the starter's terminal
-// does not reach it. It gets none of the starter's streams, so that nobody who reads them waits for the
-// node.
+// spawnNode starts the process of one node on its bound port. It closes the port in this process, so that the port is
+// free when the node has died. The node has a session of its own, so that Ctrl-C in the starter's terminal does not
+// reach it. It inherits none of the starter's standard streams, so that a reader of these streams does not have to
+// wait for the node.
 func (l *localLaunch) spawnNode(node *record.Node, p port, peers []wire.Peer, isFounder bool) error {
 	defer p.close()
+
 	// A restarted node appends to the old log, which may tell why the old process ended.
 	log, err := os.OpenFile(l.host.Dir.LogPath(node.ID), os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
 	if err != nil {
 		return problem.Wrap(err, "open the log of node %d", node.ID)
 	}
 	defer log.Close()
-	info := handover.Info{Network: l.next.Network, Before: *node, BootNS: l.next.BootNS, Founder: isFounder,
-		EndWithParent: l.host.Lifeline != nil, HiddenNodes: l.hasHiddenNodes,
-		// A command line has no faults, and the first packets of a node must not escape them.
-		HasContacts: l.next.HasMembership() || len(peers) > 0 && len(l.next.Faults) > 0}
-	info.Dir.Path = l.host.Dir.Root
-	files := handover.Files{Input: l.null, Log: log, Listener: p.file, Report: l.readyWrite,
-		Lifeline: cmp.Or(l.host.Lifeline, l.ownLifeline).read, Lock: l.host.Lock.File, Presence: l.presence}
+
+	info := l.handoverInfo(*node, peers, isFounder)
+	files := handover.Files{
+		Input:    l.null,
+		Log:      log,
+		Listener: p.file,
+		Report:   l.readyWrite,
+		Lifeline: cmp.Or(l.host.Lifeline, l.ownLifeline).read,
+		Lock:     l.host.Lock.File,
+		Presence: l.presence,
+		Data:     l.data,
+	}
+
 	if info.HasContacts {
 		if files.Contacts, err = l.contactsFile(node.ID); err != nil {
 			return statedir.WrapError(err, "write the contacts of node %d", node.ID)
@@ -46,33 +53,55 @@ func (l *localLaunch) spawnNode(node *record.Node, p port, peers []wire.Peer, is
 		defer files.Contacts.Close()
 	}
 	if l.next.HasMembership() {
-		files.Datagrams, files.Gate = p.udp, l.gateRead
+		files.Datagrams = p.udp
+		files.Gate = l.gateRead
 	}
-	if info.HasKeys = l.keys != nil; info.HasKeys {
+	if info.HasKeys {
 		if files.PrivateKey, err = l.privateKeyPipe(node.ID); err != nil {
 			return problem.Wrap(err, "pass node %d its signing key", node.ID)
 		}
 		defer files.PrivateKey.Close()
 		files.PublicKeys = l.publicKeys
 	}
-	info.HasData, files.Data = l.data != nil, l.data
+
 	child, err := startProcess(l.commandLine(*node, peers), info, files)
 	if err != nil {
 		return err
 	}
-	node.PID, node.StartTime = child.PID, child.StartTime
+	node.PID = child.PID
+	node.StartTime = child.StartTime
 	l.children = append(l.children, child)
 	return nil
 }
 
+// handoverInfo returns what a new node is told about its start. peers are the peers on its command line.
+func (l *localLaunch) handoverInfo(node record.Node, peers []wire.Peer, isFounder bool) handover.Info {
+	// A command line cannot express faults, but they must apply even to the first packets of a node.
+	hasPeersWithFaults := len(peers) > 0 && len(l.next.Faults) > 0
+
+	info := handover.Info{
+		Network:       l.next.Network,
+		Before:        node,
+		BootNS:        l.next.BootNS,
+		EndWithParent: l.host.Lifeline != nil,
+		Founder:       isFounder,
+		HiddenNodes:   l.hasHiddenNodes,
+		HasContacts:   l.next.HasMembership() || hasPeersWithFaults,
+		HasKeys:       l.keys != nil,
+		HasData:       l.data != nil,
+	}
+	info.Dir.Path = l.host.Dir.Root
+	return info
+}
+
 func startProcess(commandLine []string, info handover.Info, files handover.Files) (*proc.Handle, error) {
+	node := info.Before
 	started, err := os.StartProcess(commandLine[0], commandLine, &os.ProcAttr{
 		Dir:   "/", // so that other file systems can be unmounted
 		Env:   append(environment(os.Environ()), info.EnvironmentEntry()),
 		Files: files.ByNumber(),
 		Sys:   proc.NodeAttributes(info.EndWithParent),
 	})
-	node := info.Before
 	if errors.Is(err, unix.EAGAIN) {
 		return nil, problem.Wrap(err, "spawn node %d: a limit on processes and threads is reached", node.ID).
 			WithHint(moreTasksHint)
@@ -95,9 +124,9 @@ func (l *localLaunch) commandLine(node record.Node, peers []wire.Peer) []string 
 	return line
 }
 
-// environment returns the environment of a node. The nodes run in parallel already, so each uses one
-// processor unless GOMAXPROCS is set: 16 nodes on two cores then need a fifth less memory, and messages
-// arrive everywhere sooner.
+// environment returns the environment of a node, given that of this process. The nodes run in parallel already, so
+// each uses one processor unless GOMAXPROCS is set. With that, 16 nodes on two cores need a fifth less memory, and
+// messages reach all nodes sooner.
 func environment(own []string) []string {
 	const processors = "GOMAXPROCS="
 	if slices.ContainsFunc(own, func(entry string) bool { return strings.HasPrefix(entry, processors) }) {
@@ -107,9 +136,16 @@ func environment(own []string) []string {
 }
 
 func nodeFlags(rec *record.Network, node record.Node, peers []wire.Peer) []string {
-	line := []string{"--inherit", "--id", strconv.Itoa(node.ID), "--listen", node.Addr,
-		"--network", rec.Network, "--run", rec.StartID, "--max-nodes", strconv.Itoa(rec.MaxNodes),
-		"--num-nodes", strconv.Itoa(rec.StartNodes)}
+	line := []string{
+		"--inherit",
+		"--id", strconv.Itoa(node.ID),
+		"--listen", node.Addr,
+		"--network", rec.Network,
+		"--run", rec.StartID,
+		"--max-nodes", strconv.Itoa(rec.MaxNodes),
+		"--num-nodes", strconv.Itoa(rec.StartNodes),
+	}
+
 	if rec.Protocol != "" {
 		line = append(line, "--protocol", rec.Protocol)
 	}
@@ -119,10 +155,12 @@ func nodeFlags(rec *record.Network, node record.Node, peers []wire.Peer) []strin
 	if rec.KeyFile != "" {
 		line = append(line, "--tls", "--key-file", rec.KeyFile)
 	}
+
 	line = slices.Concat(line, rec.NodeArgs, rec.OwnArgs[node.ID])
 	for _, topic := range node.TopicList() {
 		line = append(line, "--subscribe="+topic)
 	}
+
 	if rec.HasMembership() {
 		return append(line, "--membership", rec.Membership)
 	}
@@ -139,19 +177,24 @@ func nodeFlags(rec *record.Network, node record.Node, peers []wire.Peer) []strin
 	return line
 }
 
-// contactsFile returns a file without a name that has what a new node is told. That can be too much for a
+// contactsFile returns an unnamed file with the peers or contacts of a new node. That list can be too long for a
 // command line.
 func (l *localLaunch) contactsFile(id int) (*os.File, error) {
-	return l.unnamedFile(wire.AppendJSON(nil, l.next.PeersToSend(id, false)))
+	contacts := l.next.PeersToSend(id, false)
+	return l.unnamedFile(wire.AppendJSON(nil, contacts))
 }
 
+// unnamedFile returns an open file with the given content. The file is already unlinked, so it needs no cleanup.
 func (l *localLaunch) unnamedFile(content []byte) (*os.File, error) {
 	file, err := os.CreateTemp(l.host.Dir.Path(), "contacts")
 	if err != nil {
 		return nil, err
 	}
-	_, err = file.WriteAt(content, 0)
-	if err = errors.Join(err, os.Remove(file.Name())); err != nil {
+
+	_, writeErr := file.WriteAt(content, 0)
+	removeErr := os.Remove(file.Name())
+	err = errors.Join(writeErr, removeErr)
+	if err != nil {
 		file.Close()
 	}
 	return file, err
