@@ -35,8 +35,11 @@ func newClient(config *api.Config) (*Client, error) {
 	if err != nil {
 		return nil, problem.Usagef("invalid Nomad settings: %v", err).WithHint(settingsHint)
 	}
-	return &Client{api: client, namespace: cmp.Or(config.Namespace, api.DefaultNamespace),
-		hasToken: config.SecretID != ""}, nil
+	return &Client{
+		api:       client,
+		namespace: cmp.Or(config.Namespace, api.DefaultNamespace),
+		hasToken:  config.SecretID != "",
+	}, nil
 }
 
 // Check fails if the job cannot be placed, or if the token could not remove its key. It changes nothing.
@@ -48,33 +51,43 @@ func (c *Client) Check(ctx context.Context, j record.Job) error {
 		return problem.Usagef("a job cannot run in the Nomad namespace %q", c.namespace).
 			WithHint("set NOMAD_NAMESPACE to one namespace, or unset it")
 	}
-	if other, err := c.findJob(ctx, j); err != nil {
+
+	otherJob, err := c.findJob(ctx, j)
+	if err != nil {
 		return c.explain(ctx, err, "look up the job "+jobID(j))
-	} else if other != nil {
+	}
+	if otherJob != nil {
 		return jobTaken(j)
 	}
-	if other, err := c.findKey(ctx, j); err != nil {
+
+	otherKey, err := c.findKey(ctx, j)
+	if err != nil {
 		return c.explain(ctx, err, "look up the variable "+variablePath(j))
-	} else if other != nil {
+	}
+	if otherKey != nil {
 		return keyTaken(j)
 	}
+
 	// No variable has the index 0, so this deletes nothing, but Nomad checks the permission.
-	if other, err := c.deleteKey(ctx, j, 0); err != nil {
+	otherKey, err = c.deleteKey(ctx, j, 0)
+	if err != nil {
 		return c.explain(ctx, err, "check the permission to remove the variable "+variablePath(j))
-	} else if other != nil {
+	}
+	if otherKey != nil {
 		return keyTaken(j)
 	}
 	return nil
 }
 
-// Place makes the variable and the job after Check has succeeded, and waits until all slices run. If
-// mayExist is true after an error, call Remove.
+// Place creates the variable with the key, registers the job, and waits until all slices run. Call it only after Check
+// has succeeded. If mayExist is true after an error, call Remove.
 func (c *Client) Place(ctx context.Context, j record.Job) (_ []record.Host, mayExist bool, _ error) {
-	c.hasAnswered.Store(true)
+	c.hasAnswered.Store(true) // Nomad has answered Check, possibly in another process
 	job, err := Describe(j)
 	if err != nil {
 		return nil, false, err
 	}
+
 	if mayExist, err := c.storeKey(ctx, j); err != nil {
 		return nil, mayExist, err
 	}
@@ -86,19 +99,25 @@ func (c *Client) Place(ctx context.Context, j record.Job) (_ []record.Host, mayE
 	return hosts, true, err
 }
 
-// storeKey creates the variable. mayExist is false if it is certain that no attempt has created it.
+// storeKey creates the variable with the key. mayExist is false if it is certain that no attempt has created it.
 func (c *Client) storeKey(ctx context.Context, j record.Job) (mayExist bool, _ error) {
 	key, err := statedir.ReadKey(j.KeyFile)
 	if err != nil {
 		return false, err
 	}
-	variable := &api.Variable{Path: variablePath(j),
-		Items: api.VariableItems{keyItem: string(key.Secret), startItem: j.StartID}}
+
+	variable := &api.Variable{
+		Path:  variablePath(j),
+		Items: api.VariableItems{keyItem: string(key.Secret), startItem: j.StartID},
+	}
 	err = c.retryCreation(ctx, func(w *api.WriteOptions) error {
 		_, _, err := c.api.Variables().CheckedCreate(variable, w)
-		mayExist = mayExist || !hadNoEffect(err)
+		if !hadNoEffect(err) {
+			mayExist = true
+		}
 		return err
 	})
+
 	if conflict, exists := errors.AsType[api.ErrCASConflict](err); exists {
 		if ownsKey(j, conflict.Conflict) { // the reply to an earlier attempt was lost
 			return true, nil
@@ -117,9 +136,12 @@ func (c *Client) register(ctx context.Context, j record.Job, job *api.Job) (inde
 		}
 		return err
 	})
-	if _, body := replyOf(err); !strings.Contains(body, api.RegisterEnforceIndexErrPrefix) {
+	_, body := replyOf(err)
+	alreadyExists := strings.Contains(body, api.RegisterEnforceIndexErrPrefix)
+	if !alreadyExists {
 		return index, c.explain(ctx, err, "register the job "+jobID(j))
 	}
+
 	existing, err := c.findJob(ctx, j)
 	if err != nil {
 		return 0, c.explain(ctx, err, "look up the job "+jobID(j))
@@ -133,7 +155,7 @@ func (c *Client) register(ctx context.Context, j record.Job, job *api.Job) (inde
 	return index, nil
 }
 
-// findJob returns the job of that network, whoever has made it; nil if there is none.
+// findJob returns the job with the name of j, whichever start has created it; nil if there is none.
 func (c *Client) findJob(ctx context.Context, j record.Job) (job *api.Job, _ error) {
 	err := c.retry(ctx, func(ctx context.Context) (err error) {
 		job, _, err = c.api.Jobs().Info(jobID(j), query(ctx))
@@ -142,7 +164,7 @@ func (c *Client) findJob(ctx context.Context, j record.Job) (job *api.Job, _ err
 	return job, ignoreNotFound(err)
 }
 
-// findKey returns the variable of that network, whoever has made it; nil if there is none.
+// findKey returns the variable at the path of j's key, whichever start has created it; nil if there is none.
 func (c *Client) findKey(ctx context.Context, j record.Job) (variable *api.Variable, _ error) {
 	err := c.retry(ctx, func(ctx context.Context) (err error) {
 		variable, _, err = c.api.Variables().Peek(variablePath(j), query(ctx))

@@ -16,7 +16,7 @@ import (
 
 const settingsHint = "check NOMAD_ADDR and the other NOMAD_* variables: nomad job status must work with them"
 
-// policy is the smallest ACL policy for a namespace with which all commands work. doc/guides/clusters.md shows it.
+// policy is the smallest ACL policy, for one namespace, with which all commands work. doc/guides/clusters.md shows it.
 const policy = `namespace %q {
   capabilities = ["submit-job", "read-job"]
   variables {
@@ -27,19 +27,23 @@ const policy = `namespace %q {
 // errorCount matches the heading of a list of errors, which is how Nomad refuses an invalid job.
 var errorCount = regexp.MustCompile(`\d+ errors? occurred:`)
 
-// explain turns the error of a request into one for users, which says what was attempted. Nil stays nil.
+// explain turns the error of a request into an error for users. what says what was attempted. It returns nil for nil.
 func (c *Client) explain(ctx context.Context, err error, what string) error {
 	if err == nil {
 		return nil
 	}
+
 	e := problem.Wrap(err, "%s on Nomad at %s", what, c.api.Address())
 	status, body := replyOf(err)
 	if status != 0 {
 		reason := cmp.Or(strings.Join(splitErrors(body), "\n"), http.StatusText(status))
-		e.Text, e.Err = fmt.Sprintf("%s: HTTP %d: %s", e.Text, status, reason), nil
+		e.Text = fmt.Sprintf("%s: HTTP %d: %s", e.Text, status, reason)
+		e.Err = nil
 	} else if errors.Is(err, context.DeadlineExceeded) {
-		e.Text, e.Err = e.Text+": no reply before the timeout", nil
+		e.Text += ": no reply before the timeout"
+		e.Err = nil
 	}
+
 	switch {
 	case isDenied(err):
 		e.Hint = c.tokenHint(ctx)
@@ -65,11 +69,12 @@ func isDenied(err error) bool {
 		strings.Contains(body, "ACL token not found")
 }
 
-// tokenHint says why Nomad denies a request. Its reply is the same for a token that is missing, invalid or
-// too weak.
+// tokenHint says why Nomad denies a request. It has to find that out, because Nomad's reply is the same whether the
+// token is missing, is invalid, or lacks a permission.
 func (c *Client) tokenHint(ctx context.Context) string {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
+
 	hint := "NOMAD_TOKEN lacks a permission; use a token with this ACL policy:"
 	if !c.hasToken {
 		hint = "NOMAD_TOKEN is not set; set it to a token with this ACL policy:"
@@ -83,11 +88,17 @@ func (c *Client) tokenHint(ctx context.Context) string {
 // with a heading, bullets, tabs and empty lines.
 func splitErrors(message string) (lines []string) {
 	const maxLines = 10 // a proxy may send a whole web page
-	for line := range strings.Lines(errorCount.ReplaceAllString(message, "")) {
-		line = strings.Join(strings.Fields(strings.TrimPrefix(strings.TrimSpace(line), "*")), " ")
-		switch last := len(lines) - 1; {
-		case line == "":
-		case last >= 0 && strings.HasSuffix(lines[last], ":"):
+	message = errorCount.ReplaceAllString(message, "")
+	for line := range strings.Lines(message) {
+		withoutBullet := strings.TrimPrefix(strings.TrimSpace(line), "*")
+		line = strings.Join(strings.Fields(withoutBullet), " ")
+		if line == "" {
+			continue
+		}
+
+		last := len(lines) - 1
+		switch {
+		case last >= 0 && strings.HasSuffix(lines[last], ":"): // the line continues the previous one
 			lines[last] += " " + text.Printable(line)
 		case len(lines) == maxLines:
 			return append(lines, "...")

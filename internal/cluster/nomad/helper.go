@@ -17,21 +17,22 @@ import (
 // removeTimeout limits the removal of a job with all its retries.
 const removeTimeout = 10 * time.Second
 
-// RunHelper is the process that gossip starts with the argument HelperArgument, and one more: print,
-// check, place or remove. It returns the exit code.
+// RunHelper is the main function of the helper process, which gossip starts with the argument HelperArgument. args has
+// one verb: print, check, place or remove. RunHelper returns the exit code.
 //
-// It reads a record.Job from its standard input, and prints a helperReply. After place it reads on: if
-// its input ends before another value, gossip has failed or was killed, and the job is removed again.
+// The helper reads a record.Job from its standard input, and prints a helperReply. After place, it waits for a second
+// JSON value. If the input ends instead, gossip has failed or was killed, and the helper removes the job again.
 func RunHelper(args []string) int {
 	signal.Ignore(syscall.SIGPIPE) // there is still work to do if nobody reads the reply
+
 	in := json.NewDecoder(os.Stdin)
-	var job record.Job
-	if len(args) != 1 || !slices.Contains([]string{verbPrint, verbCheck, verbPlace, verbRemove}, args[0]) ||
-		in.Decode(&job) != nil {
+	job, ok := readJob(args, in)
+	if !ok {
 		fmt.Fprintf(os.Stderr, "error: %s is a helper for gossip start-network --on nomad; do "+
 			"not run it directly\n", HelperArgument)
 		return problem.Invalid.ExitCode()
 	}
+
 	client, err := NewClient()
 	switch {
 	case args[0] == verbPrint:
@@ -50,6 +51,17 @@ func RunHelper(args []string) int {
 	return 0
 }
 
+// readJob checks the arguments of the helper process, and reads the job from its input. It reports false if either is
+// invalid.
+func readJob(args []string, in *json.Decoder) (job record.Job, ok bool) {
+	verbs := []string{verbPrint, verbCheck, verbPlace, verbRemove}
+	if len(args) != 1 || !slices.Contains(verbs, args[0]) {
+		return job, false
+	}
+	err := in.Decode(&job)
+	return job, err == nil
+}
+
 func reply(r helperReply, err error) {
 	r.Error = problem.Flatten(err)
 	_ = json.NewEncoder(os.Stdout).Encode(r) // gossip may have ended
@@ -63,13 +75,14 @@ func printJob(job record.Job) (r helperReply, _ error) {
 	return r, err
 }
 
-// untilInputEnds returns a context that ends with the timeout of the job, or with the input. The channel
-// then says whether the input had another value.
+// untilInputEnds returns a context that ends after the timeout of the job, or when the input has another value or
+// ends. The channel receives true if there was another value, which means that the job is to be kept.
 func untilInputEnds(job record.Job, in *json.Decoder) (context.Context, context.CancelFunc, <-chan bool) {
 	ctx, cancel := context.WithTimeout(context.Background(), job.Timeout)
 	keep := make(chan bool, 1)
 	go func() {
-		keep <- in.Decode(new(any)) == nil
+		err := in.Decode(new(any))
+		keep <- err == nil
 		cancel()
 	}()
 	return ctx, cancel, keep
@@ -78,13 +91,20 @@ func untilInputEnds(job record.Job, in *json.Decoder) (context.Context, context.
 func place(client *Client, job record.Job, in *json.Decoder) {
 	ctx, cancel, keep := untilInputEnds(job, in)
 	defer cancel()
+
 	hosts, mayExist, err := client.Place(ctx, job)
 	if err != nil {
-		reply(helperReply{MayExist: mayExist && remove(client, job) != nil}, err)
+		if mayExist {
+			removeErr := remove(client, job)
+			mayExist = removeErr != nil
+		}
+		reply(helperReply{MayExist: mayExist}, err)
 		return
 	}
-	if reply(helperReply{Hosts: hosts}, nil); !<-keep {
-		_ = remove(client, job) // or the next command does
+
+	reply(helperReply{Hosts: hosts}, nil)
+	if isKept := <-keep; !isKept {
+		_ = remove(client, job) // if this fails, the next command tries again
 	}
 }
 

@@ -15,8 +15,8 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// HelperArgument is the first argument of a gossip process that talks to Nomad for another. It is a process of
-// its own so that it can remove the job if the command is killed.
+// HelperArgument is the first argument of the helper, a gossip process that talks to Nomad on behalf of a command. The
+// helper is a separate process so that it can remove the job if the command is killed.
 const HelperArgument = "__nomad"
 
 // The second argument of the helper process says what it does.
@@ -29,8 +29,8 @@ const (
 
 // helperReply is what the helper process prints, as JSON.
 type helperReply struct {
-	Hosts    []record.Host   `json:",omitempty"` // for verbPlace
-	Job      json.RawMessage `json:",omitempty"` // for verbPrint
+	Hosts    []record.Host   `json:",omitempty"` // the result of verbPlace
+	Job      json.RawMessage `json:",omitempty"` // the result of verbPrint
 	Error    *problem.Error  `json:",omitempty"`
 	MayExist bool            `json:",omitempty"` // the job or its key may exist in spite of the error
 }
@@ -82,10 +82,10 @@ func (h Helper) Remove(ctx context.Context) error {
 	return err
 }
 
-// A PendingJob is a job whose helper process still runs. If the input of that process ends before Keep, it
-// removes the job, so a command that is killed leaves none. The methods do nothing on nil.
+// A PendingJob is a job whose helper process still runs. If the input of the helper ends before Keep is called, the
+// helper removes the job. So a command that is killed leaves no job behind. The methods do nothing on nil.
 type PendingJob struct {
-	Hosts []record.Host // on which the slices run
+	Hosts []record.Host // the hosts on which the slices run
 
 	cmd   *exec.Cmd
 	input io.WriteCloser
@@ -98,23 +98,25 @@ func (p *PendingJob) Keep() {
 	}
 }
 
-// Close waits until the helper process has ended. That removes the job, unless Keep was called.
+// Close ends the helper process and waits for it. The helper removes the job, unless Keep was called.
 func (p *PendingJob) Close() {
 	if p != nil {
 		_ = p.input.Close()
-		_ = p.cmd.Wait() // its reply has said what went wrong
+		_ = p.cmd.Wait() // the helper's reply has already reported any failure
 	}
 }
 
-// ask starts the helper process, and reads its reply. The process shares the lock, unless that is nil. The
-// caller closes the result, also after an error.
+// ask starts the helper process, and reads its reply. If lock is not nil, the process shares it. The caller closes
+// the PendingJob, even after an error.
 func (h Helper) ask(ctx context.Context, verb string, lock *os.File) (
 	_ *PendingJob, reply helperReply, _ error) {
 	p := &PendingJob{cmd: exec.Command(h.Program, HelperArgument, verb)}
-	p.cmd.Env, p.cmd.SysProcAttr = append(os.Environ(), h.Job.Env...), &syscall.SysProcAttr{Setsid: true}
+	p.cmd.Env = append(os.Environ(), h.Job.Env...)
+	p.cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
 	if lock != nil {
 		p.cmd.ExtraFiles = []*os.File{lock}
 	}
+
 	output, err := p.cmd.StdoutPipe()
 	if err == nil {
 		p.input, err = p.cmd.StdinPipe()
@@ -125,11 +127,15 @@ func (h Helper) ask(ctx context.Context, verb string, lock *os.File) (
 	if err != nil {
 		return nil, reply, problem.Wrap(err, "start %s", h.Program)
 	}
-	defer context.AfterFunc(ctx, func() { _ = p.input.Close() })()
-	_, err = p.input.Write(wire.AppendJSON(nil, h.Job))
-	if err = errors.Join(err, json.NewDecoder(output).Decode(&reply)); err != nil {
+
+	stopWatching := context.AfterFunc(ctx, func() { _ = p.input.Close() })
+	defer stopWatching()
+	_, writeErr := p.input.Write(wire.AppendJSON(nil, h.Job))
+	readErr := json.NewDecoder(output).Decode(&reply)
+	if err := errors.Join(writeErr, readErr); err != nil {
 		return p, helperReply{MayExist: true}, problem.Wrap(err, "no reply from the Nomad helper process")
 	}
+
 	if reply.Error != nil {
 		return p, reply, cmp.Or(context.Cause(ctx), error(reply.Error))
 	}

@@ -21,26 +21,23 @@ import (
 // A placement is what Nomad has last reported about a job that is starting.
 type placement struct {
 	job         record.Job
-	createIndex uint64 // of the job
+	createIndex uint64 // the Raft index at which the job was created
 	evaluations *watch[*api.Evaluation]
 	allocations *watch[*api.AllocationListStub]
 }
 
-// awaitHosts waits until all slices run, and returns their hosts, by name. It fails if some never will.
+// awaitHosts waits until all slices run, and returns their hosts, sorted by name. It fails if some slice never will.
 func (c *Client) awaitHosts(ctx context.Context, j record.Job, createIndex uint64) ([]record.Host, error) {
-	p := placement{j, createIndex, c.watchEvaluations(j), c.watchAllocations(j)}
-	for ; ; pause(ctx, minPause) { // which limits the rate of queries while many allocations change
+	p := placement{
+		job:         j,
+		createIndex: createIndex,
+		evaluations: c.watchEvaluations(j),
+		allocations: c.watchAllocations(j),
+	}
+
+	for {
 		if err := p.awaitChange(ctx); err != nil {
-			explained := c.explain(ctx, err, "read the state of the job "+jobID(j))
-			switch {
-			case ctx.Err() == nil:
-				return nil, explained
-			case errors.Is(err, context.Cause(ctx)):
-				return nil, p.timeoutError()
-			}
-			timeout := p.timeoutError()
-			timeout.Text += "\n" + explained.Error()
-			return nil, timeout.WithHint(problem.HintOf(explained))
+			return nil, c.explainWatchError(ctx, err, p)
 		}
 		if err := cmp.Or(p.checkAllocations(), p.checkEvaluations()); err != nil {
 			return nil, err
@@ -48,11 +45,29 @@ func (c *Client) awaitHosts(ctx context.Context, j record.Job, createIndex uint6
 		if running := p.withStatus(api.AllocClientStatusRunning); len(running) == j.Hosts {
 			return c.hostsOf(ctx, j, running)
 		}
+		pause(ctx, minPause) // limits the rate of queries while many allocations change
 	}
 }
 
-// awaitChange waits on the evaluations while allocations are missing, because a failure to place them does
-// not change the list of allocations. The allocations are read last, so that they are never the older list.
+// explainWatchError returns the error for users after p.awaitChange has failed with err. If ctx has ended, the error
+// says what the slices were waiting for.
+func (c *Client) explainWatchError(ctx context.Context, err error, p placement) error {
+	explained := c.explain(ctx, err, "read the state of the job "+jobID(p.job))
+	if ctx.Err() == nil {
+		return explained
+	}
+
+	timeout := p.timeoutError()
+	if errors.Is(err, context.Cause(ctx)) {
+		return timeout
+	}
+	timeout.Text += "\n" + explained.Error()
+	return timeout.WithHint(problem.HintOf(explained))
+}
+
+// awaitChange waits until the placement changes. While allocations are missing, it waits for the evaluations, because
+// a failure to place an allocation does not change the list of allocations. It reads the allocations last, so that
+// they are never older than the evaluations.
 func (p placement) awaitChange(ctx context.Context) error {
 	if p.isPlaced() {
 		return p.allocations.awaitChange(ctx)
@@ -78,7 +93,7 @@ func (p placement) withStatus(status string) []*api.AllocationListStub {
 	})
 }
 
-// ownEvaluations returns the evaluations, without those that Nomad keeps of purged jobs of the same name.
+// ownEvaluations returns the evaluations of this job. Nomad also lists those of purged jobs of the same name.
 func (p placement) ownEvaluations() []*api.Evaluation {
 	return slices.DeleteFunc(slices.Clone(p.evaluations.list), func(e *api.Evaluation) bool {
 		return e.CreateIndex < p.createIndex
@@ -89,7 +104,7 @@ func (p placement) ownEvaluations() []*api.Evaluation {
 func (p placement) checkAllocations() error {
 	for _, a := range p.wanted() {
 		switch statusOf(a) {
-		case api.AllocClientStatusPending, api.AllocClientStatusRunning:
+		case api.AllocClientStatusPending, api.AllocClientStatusRunning: // the slice is starting or runs
 		case api.AllocClientStatusFailed, api.AllocClientStatusComplete:
 			return &problem.Error{Text: describeSlice(a), Hint: fmt.Sprintf(
 				"each host needs this version of gossip at %s; --program sets another path", p.job.Program)}
@@ -116,10 +131,12 @@ func (p placement) checkEvaluations() error {
 	if p.isPlaced() || slices.ContainsFunc(evals, isPending) {
 		return nil
 	}
+
 	evals = slices.DeleteFunc(evals, func(e *api.Evaluation) bool { return e.Status != api.EvalStatusComplete })
 	if len(evals) == 0 {
 		return nil
 	}
+
 	last := slices.MaxFunc(evals, func(a, b *api.Evaluation) int {
 		return cmp.Compare(a.ModifyIndex, b.ModifyIndex)
 	})
@@ -141,15 +158,21 @@ func (p placement) placementError(m *api.AllocationMetric) error {
 		hint = fmt.Sprintf("the node pool %q has no host that is ready and eligible; nomad node status shows "+
 			"the pool of each host, and --node-pool selects one", pool)
 	}
-	return &problem.Error{Hint: hint, Text: fmt.Sprintf("Nomad failed to place %d of %s: %s",
-		m.CoalescedFailures+1, text.Count(p.job.Hosts, "slice"), reasons(m))}
+
+	failed := m.CoalescedFailures + 1
+	return &problem.Error{
+		Text: fmt.Sprintf("Nomad failed to place %d of %s: %s", failed, text.Count(p.job.Hosts, "slice"), reasons(m)),
+		Hint: hint,
+	}
 }
 
-// timeoutError says what the slices that do not run are waiting for.
+// timeoutError returns the error for a placement that has timed out. It says what the missing slices are waiting for.
 func (p placement) timeoutError() *problem.Error {
-	const maxShown = 5
+	running := p.withStatus(api.AllocClientStatusRunning)
 	lines := []string{fmt.Sprintf("timed out while waiting for Nomad, which runs %d of %s",
-		len(p.withStatus(api.AllocClientStatusRunning)), text.Count(p.job.Hosts, "slice"))}
+		len(running), text.Count(p.job.Hosts, "slice"))}
+
+	const maxShown = 5
 	pending := p.withStatus(api.AllocClientStatusPending)
 	for _, a := range pending[:min(len(pending), maxShown)] {
 		lines = append(lines, describeSlice(a))
@@ -157,8 +180,10 @@ func (p placement) timeoutError() *problem.Error {
 	if len(pending) > maxShown {
 		lines = append(lines, fmt.Sprintf("and %d more", len(pending)-maxShown))
 	}
+
 	for _, e := range p.ownEvaluations() {
-		if !p.isPlaced() && e.Status != api.EvalStatusComplete && e.Status != api.EvalStatusCancelled {
+		isFinished := e.Status == api.EvalStatusComplete || e.Status == api.EvalStatusCancelled
+		if !p.isPlaced() && !isFinished {
 			lines = append(lines, describeEvaluation(e))
 		}
 	}
@@ -166,13 +191,15 @@ func (p placement) timeoutError() *problem.Error {
 		Hint: "check the hosts with nomad node status, or raise --timeout"}
 }
 
-// hostsOf returns the hosts of running allocations, by name. The list of a job's allocations lacks their ports.
+// hostsOf returns the hosts of running allocations, sorted by name. It makes a further query for their ports, which
+// the list of a job's allocations lacks.
 func (c *Client) hostsOf(ctx context.Context, j record.Job, running []*api.AllocationListStub) (
 	hosts []record.Host, _ error) {
-	addrs := make(map[string]string) // by the ID of the allocation
+	addrs := make(map[string]string) // the addresses of the slices, by allocation ID
 	err := c.retry(ctx, func(ctx context.Context) error {
 		q := query(ctx)
-		q.Params, q.Filter = map[string]string{"resources": "true"}, fmt.Sprintf("JobID == %q", jobID(j))
+		q.Params = map[string]string{"resources": "true"}
+		q.Filter = fmt.Sprintf("JobID == %q", jobID(j))
 		all, _, err := c.api.Allocations().List(q)
 		for _, a := range all {
 			if a.AllocatedResources != nil && len(a.AllocatedResources.Shared.Ports) > 0 {
@@ -185,6 +212,7 @@ func (c *Client) hostsOf(ctx context.Context, j record.Job, running []*api.Alloc
 	if err != nil {
 		return nil, c.explain(ctx, err, "read the ports of the job "+jobID(j))
 	}
+
 	for _, a := range running {
 		if addrs[a.ID] == "" {
 			return nil, &problem.Error{Text: "Nomad reports no port for the slice on host " + a.NodeName,
@@ -196,7 +224,7 @@ func (c *Client) hostsOf(ctx context.Context, j record.Job, running []*api.Alloc
 	return hosts, nil
 }
 
-// describeSlice returns the status of an allocation, and the events of its task, a line each.
+// describeSlice returns the status of an allocation, followed by a line for each event of its task.
 func describeSlice(a *api.AllocationListStub) string {
 	text := fmt.Sprintf("the slice on host %s is %s", a.NodeName, a.ClientStatus)
 	if statusOf(a) == api.AllocClientStatusFailed {
@@ -205,6 +233,7 @@ func describeSlice(a *api.AllocationListStub) string {
 	if len(a.TaskStates) == 0 {
 		return text + ", and the host has reported no events"
 	}
+
 	for _, task := range a.TaskStates {
 		for _, e := range task.Events {
 			text += fmt.Sprintf("\n  %s: %s", e.Type, strings.Join(splitErrors(e.DisplayMessage), "; "))
@@ -232,6 +261,7 @@ func reasons(m *api.AllocationMetric) string {
 			all = append(all, fmt.Sprintf(format, name, nodesBy[name]))
 		}
 	}
+
 	if m.NodesEvaluated == 0 {
 		all = append(all, "No nodes were eligible for evaluation")
 	}

@@ -10,19 +10,26 @@ import (
 	"gossip/internal/cluster/record"
 )
 
-// Remove removes the job and the variable, if they exist and are of this start. If one cannot be removed, it
-// still removes the other. The error names each that may be left.
+// Remove removes the job and the variable, if they exist and belong to this start. If one of the two cannot be
+// removed, Remove still removes the other. The error names each one that may be left.
 func (c *Client) Remove(ctx context.Context, j record.Job) error {
 	c.hasAnswered.Store(true)
-	keyErr := make(chan error)
-	go func() { keyErr <- c.explain(ctx, c.removeKey(ctx, j), "remove the key in "+variablePath(j)) }()
-	jobErr := c.explain(ctx, c.removeJob(ctx, j), "remove the job "+jobID(j))
-	return errors.Join(jobErr, <-keyErr)
+
+	keyResult := make(chan error)
+	go func() {
+		err := c.removeKey(ctx, j)
+		keyResult <- c.explain(ctx, err, "remove the key in "+variablePath(j))
+	}()
+
+	err := c.removeJob(ctx, j)
+	jobErr := c.explain(ctx, err, "remove the job "+jobID(j))
+	keyErr := <-keyResult
+	return errors.Join(jobErr, keyErr)
 }
 
 func (c *Client) removeKey(ctx context.Context, j record.Job) error {
 	variable, err := c.findKey(ctx, j)
-	for err == nil && ownsKey(j, variable) { // more than once if somebody has edited it
+	for err == nil && ownsKey(j, variable) { // repeats if somebody has edited the variable meanwhile
 		variable, err = c.deleteKey(ctx, j, variable.ModifyIndex)
 	}
 	return err
@@ -41,28 +48,33 @@ func (c *Client) deleteKey(ctx context.Context, j record.Job, index uint64) (*ap
 	return nil, err
 }
 
-// removeJob stops the job, and purges it when no evaluation is under way. A server of Nomad 1.11.3 has
-// crashed, and again at its next start, after a job was purged while it was being placed.
+// removeJob stops the job, and purges it only when no evaluation is under way. Purging a job that was still being
+// placed has crashed a server of Nomad 1.11.3, which then crashed again at its next start.
 func (c *Client) removeJob(ctx context.Context, j record.Job) error {
-	if job, err := c.findJob(ctx, j); !ownsJob(j, job) {
-		return err
+	job, err := c.findJob(ctx, j)
+	if !ownsJob(j, job) {
+		return err // nil unless the lookup has failed
 	}
 	if err := c.deregister(ctx, j, false); err != nil {
 		return err
 	}
-	for evals := c.watchEvaluations(j); ; pause(ctx, minPause) {
+
+	evals := c.watchEvaluations(j)
+	for {
 		if err := evals.awaitChange(ctx); err != nil {
 			return err
 		}
 		if !slices.ContainsFunc(evals.list, isPending) {
 			return c.deregister(ctx, j, true)
 		}
+		pause(ctx, minPause)
 	}
 }
 
 func (c *Client) deregister(ctx context.Context, j record.Job, purge bool) error {
-	return ignoreNotFound(c.retry(ctx, func(ctx context.Context) error {
+	err := c.retry(ctx, func(ctx context.Context) error {
 		_, _, err := c.api.Jobs().Deregister(jobID(j), purge, write(ctx))
 		return err
-	}))
+	})
+	return ignoreNotFound(err)
 }

@@ -20,18 +20,22 @@ const (
 	minPause, maxPause = 50 * time.Millisecond, time.Second
 )
 
-// retry calls attempt until it succeeds, fails for a reason that is not transient, or ctx ends. In the last
-// case it returns the last error that the end of ctx has not caused, if there is one.
+// retry calls attempt until it succeeds, fails for a reason that is not transient, or ctx ends. If ctx ends, retry
+// returns the last transient error, or the cause of ctx if there was no such error.
 func (c *Client) retry(ctx context.Context, attempt func(context.Context) error) error {
 	var last error
 	for delay := minPause; ctx.Err() == nil; delay = min(2*delay, maxPause) {
 		limited, cancel := context.WithTimeout(ctx, requestTimeout)
 		err := attempt(limited)
 		cancel()
-		if status, _ := replyOf(err); err == nil || status != 0 {
+
+		status, _ := replyOf(err)
+		if err == nil || status != 0 {
 			c.hasAnswered.Store(true)
 		}
-		if ctx.Err() != nil && (errors.Is(err, ctx.Err()) || errors.Is(err, context.Cause(ctx))) {
+
+		wasInterrupted := ctx.Err() != nil && (errors.Is(err, ctx.Err()) || errors.Is(err, context.Cause(ctx)))
+		if wasInterrupted {
 			break
 		}
 		if !c.isTransient(err) {
@@ -43,8 +47,8 @@ func (c *Client) retry(ctx context.Context, attempt func(context.Context) error)
 	return cmp.Or(last, context.Cause(ctx))
 }
 
-// retryCreation is retry for a request that creates something. The end of ctx does not interrupt an attempt,
-// because Nomad may carry out an abandoned request, and so after Remove.
+// retryCreation is like retry, but for a request that creates something. The end of ctx does not interrupt an attempt,
+// because Nomad may still carry out an abandoned request, possibly after Remove has cleaned up.
 func (c *Client) retryCreation(ctx context.Context, attempt func(*api.WriteOptions) error) error {
 	return c.retry(ctx, func(ctx context.Context) error {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), requestTimeout)
@@ -59,8 +63,9 @@ func (c *Client) isTransient(err error) bool {
 		// Nomad also uses status 500 for an invalid job, a job that exists, and at times an expired token.
 		isRefusal := errorCount.MatchString(body) || isDenied(err) ||
 			strings.Contains(body, api.RegisterEnforceIndexErrPrefix)
-		return status == http.StatusTooManyRequests || status >= 500 && !isRefusal
+		return status == http.StatusTooManyRequests || (status >= 500 && !isRefusal)
 	}
+
 	if isDialError(err) {
 		return c.hasAnswered.Load()
 	}
@@ -71,9 +76,11 @@ func isBrokenConnection(err error) bool {
 	if op, ok := errors.AsType[*net.OpError](err); ok {
 		return op.Op != "remote error" && op.Op != "local error" // these are TLS alerts
 	}
-	return errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) ||
-		errors.Is(err, context.DeadlineExceeded) ||
-		err != nil && strings.Contains(err.Error(), "server closed idle connection") // net/http hides its type
+	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, context.DeadlineExceeded) {
+		return true
+	}
+	// net/http does not export this error, so only its text identifies it.
+	return err != nil && strings.Contains(err.Error(), "server closed idle connection")
 }
 
 func isDialError(err error) bool {
@@ -85,7 +92,8 @@ func isDialError(err error) bool {
 func hadNoEffect(err error) bool {
 	_, isConflict := errors.AsType[api.ErrCASConflict](err)
 	status, _ := replyOf(err)
-	return status/100 == 4 || isConflict || isDenied(err) || isDialError(err)
+	isClientError := status >= 400 && status < 500
+	return isClientError || isConflict || isDenied(err) || isDialError(err)
 }
 
 // replyOf returns the HTTP reply that an error stands for. The status is 0 if there was none.

@@ -16,8 +16,8 @@ const blockingTime = 5 * time.Second
 type watch[T any] struct {
 	client *Client
 	fetch  func(*api.QueryOptions) ([]T, *api.QueryMeta, error)
-	list   []T    // as last read
-	index  uint64 // of that list; 0 makes the next query return at once
+	list   []T    // the list as it was last read
+	index  uint64 // the Raft index of list; 0 makes the next query return at once
 }
 
 func (c *Client) watchEvaluations(j record.Job) *watch[*api.Evaluation] {
@@ -27,7 +27,7 @@ func (c *Client) watchEvaluations(j record.Job) *watch[*api.Evaluation] {
 	return &watch[*api.Evaluation]{client: c, fetch: fetch}
 }
 
-// watchAllocations leaves out the allocations of earlier jobs of the same name.
+// watchAllocations watches the allocations of a job, without those of earlier jobs of the same name.
 func (c *Client) watchAllocations(j record.Job) *watch[*api.AllocationListStub] {
 	fetch := func(q *api.QueryOptions) ([]*api.AllocationListStub, *api.QueryMeta, error) {
 		return c.api.Jobs().Allocations(jobID(j), false, q)
@@ -40,13 +40,16 @@ func (c *Client) watchAllocations(j record.Job) *watch[*api.AllocationListStub] 
 func (w *watch[T]) awaitChange(ctx context.Context) error {
 	return w.client.retry(ctx, func(ctx context.Context) error {
 		q := query(ctx)
-		q.WaitIndex, q.WaitTime = w.index, blockingTime
+		q.WaitIndex = w.index
+		q.WaitTime = blockingTime
 		list, meta, err := w.fetch(q)
 		if err != nil {
 			w.index = 0 // so that the next attempt shows at once whether Nomad works again
 			return err
 		}
-		w.list, w.index = list, max(meta.LastIndex, 1)
+
+		w.list = list
+		w.index = max(meta.LastIndex, 1)
 		return nil
 	})
 }
@@ -57,7 +60,7 @@ func (w *watch[T]) refresh(ctx context.Context) error {
 	return w.awaitChange(ctx)
 }
 
-// isPending reports whether an evaluation is under way. One that waits for a silent host does not count.
+// isPending reports whether an evaluation is under way. An evaluation that waits for a silent host does not count.
 func isPending(e *api.Evaluation) bool {
 	return e.Status == api.EvalStatusPending && e.WaitUntil.IsZero()
 }

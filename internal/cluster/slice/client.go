@@ -16,7 +16,7 @@ import (
 	"gossip/internal/real/proc"
 )
 
-// processesTTL is how long a list of processes is used again, so that a thousand nodes cost one request.
+// processesTTL is how long a list of processes is reused, so that inspecting a thousand nodes costs one request.
 const processesTTL = 100 * time.Millisecond
 
 // A Client is the host.Host for a machine that is reached through its slice. It belongs to a Pool. Several
@@ -25,21 +25,22 @@ type Client struct {
 	endpoint
 	pool *Pool
 
-	mu        sync.Mutex
-	latest    *processList  // the last one that is complete; nil if it is out of date
-	asking    *processList  // nil unless a request is under way
-	recordSum atomic.Uint32 // of the state file when it was last read
+	mu     sync.Mutex   // guards latest and asking
+	latest *processList // the last complete list; nil if it was discarded
+	asking *processList // the list that a request is fetching; nil if no request is under way
+
+	recordSum atomic.Uint32 // the checksum of the state file when it was last read
 }
 
-// processList is the live processes of a host, or why they are unknown.
+// processList has the live processes of a host, or the reason why they are unknown.
 type processList struct {
 	done   chan struct{} // closed when the other fields are set
 	byNode map[int]proc.Status
 	err    error
-	at     time.Time
+	at     time.Time // when the request ended
 }
 
-// processes returns the live processes by node. If the host was unreachable at the last request, it
+// processes returns the live processes by node ID. If the host was unreachable at the last request, processes
 // returns that error at once, and asks again in the background.
 func (c *Client) processes() (map[int]proc.Status, error) {
 	c.mu.Lock()
@@ -50,11 +51,13 @@ func (c *Client) processes() (map[int]proc.Status, error) {
 			c.asking = asking
 			c.pool.inBackground(func(ctx context.Context) { c.askForProcesses(ctx, asking) })
 		}
-		if list == nil || list.err == nil {
+		wasUnreachable := list != nil && list.err != nil
+		if !wasUnreachable {
 			list = c.asking
 		}
 	}
 	c.mu.Unlock()
+
 	<-list.done
 	return list.byNode, list.err
 }
@@ -62,10 +65,11 @@ func (c *Client) processes() (map[int]proc.Status, error) {
 func (c *Client) askForProcesses(ctx context.Context, list *processList) {
 	defer close(list.done)
 	reply, err := c.query(ctx, request{Verb: verbProcesses}, nil)
-	if !HasEnded(err) {
+	if !HasEnded(err) { // a slice that has ended has no processes, which is not an error
 		list.byNode, list.err = reply.Processes, err
 	}
 	list.at = time.Now()
+
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.asking == list {
@@ -73,7 +77,7 @@ func (c *Client) askForProcesses(ctx context.Context, list *processList) {
 	}
 }
 
-// DiscardStatus implements host.Host. A host that is unreachable stays so.
+// DiscardStatus implements host.Host. It does not discard the finding that the host is unreachable.
 func (c *Client) DiscardStatus() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -82,15 +86,17 @@ func (c *Client) DiscardStatus() {
 	}
 }
 
-// NoteRecord discards the status if the state file has another checksum than before: the processes may have
+// NoteRecord discards the status if the checksum of the state file has changed, because the processes may then have
 // changed, too.
 func (c *Client) NoteRecord(checksum uint32) {
-	if c.recordSum.Swap(checksum) != checksum {
+	previous := c.recordSum.Swap(checksum)
+	if previous != checksum {
 		c.DiscardStatus()
 	}
 }
 
-// IsReachable reports whether the host replies, if only to say that its slice has ended.
+// IsReachable reports whether the host replies. A host that refuses the connection, because its slice has ended, is
+// reachable.
 func (c *Client) IsReachable() bool {
 	_, err := c.processes()
 	return err == nil
@@ -108,22 +114,24 @@ func (c *Client) CountNodes(ctx context.Context) (int, error) {
 	return len(reply.Processes), err
 }
 
-// IsListening reports false if the host says that the slice does not run.
+// IsListening reports whether the slice may be running. It is false only if the host says that the slice does not run.
 func (c *Client) IsListening(ctx context.Context) bool {
 	_, err := c.call(ctx, request{Verb: verbClock}, nil)
 	return !HasEnded(err)
 }
 
-// query makes a request that changes nothing, on the idle connection if there is one. If the slice has closed
-// that, query repeats the request on a new one. A request that changes something must not be repeated, and so
-// uses call.
+// query makes a request that changes nothing, on the idle connection if there is one. If the slice has closed that
+// connection, query repeats the request on a new one. Use call for a request that changes something, because such a
+// request must not be repeated.
 func (c *Client) query(ctx context.Context, q request, partial func(reply)) (reply, error) {
 	if conn := c.pool.takeIdle(c); conn != nil {
 		r, err := c.queryOn(ctx, conn, q, partial)
-		if err == nil || r.Error != nil || ctx.Err() != nil || problem.KindOf(err) == problem.TimedOut {
+		hasReply := err == nil || r.Error != nil
+		if hasReply || ctx.Err() != nil || problem.KindOf(err) == problem.TimedOut {
 			return r, err
 		}
 	}
+
 	conn, err := c.dial(ctx)
 	if err != nil {
 		return reply{}, err
@@ -142,7 +150,7 @@ func (c *Client) queryOn(ctx context.Context, conn *clientConn, q request, parti
 	return r, nil
 }
 
-// queryIfReachable is query, but does not wait again for a host that is unreachable.
+// queryIfReachable is like query, but fails at once if the host is known to be unreachable.
 func (c *Client) queryIfReachable(ctx context.Context, q request, partial func(reply)) (reply, error) {
 	if _, err := c.processes(); err != nil {
 		return reply{}, err
@@ -150,7 +158,7 @@ func (c *Client) queryIfReachable(ctx context.Context, q request, partial func(r
 	return c.query(ctx, q, partial)
 }
 
-// callIfReachable is call, but does not wait again for a host that is unreachable.
+// callIfReachable is like call, but fails at once if the host is known to be unreachable.
 func (c *Client) callIfReachable(ctx context.Context, q request) (reply, error) {
 	if _, err := c.processes(); err != nil {
 		return reply{}, err
@@ -158,7 +166,8 @@ func (c *Client) callIfReachable(ctx context.Context, q request) (reply, error) 
 	return c.call(ctx, q, nil)
 }
 
-// change makes a request that ends processes or signals them. A slice that is gone has none.
+// change makes a request that ends or signals processes. It succeeds if the slice has ended, because its processes
+// have ended with it.
 func (c *Client) change(ctx context.Context, q request) (reply, error) {
 	reply, err := c.callIfReachable(ctx, q)
 	if HasEnded(err) {
@@ -181,15 +190,15 @@ func (c *Client) Inspect(node record.Node) host.Status {
 
 // Usage implements host.Host.
 func (c *Client) Usage(nodes []record.Node, withMemory bool) map[int]host.Usage {
-	reply, _ := c.queryIfReachable(context.Background(),
-		request{Verb: verbUsage, IDs: record.IDsOf(nodes), WithMemory: withMemory}, nil)
+	q := request{Verb: verbUsage, IDs: record.IDsOf(nodes), WithMemory: withMemory}
+	reply, _ := c.queryIfReachable(context.Background(), q, nil)
 	return reply.Usage
 }
 
 // Signal implements host.Host.
 func (c *Client) Signal(nodes []record.Node, sig unix.Signal) error {
-	_, err := c.change(context.Background(),
-		request{Verb: verbSignal, IDs: record.IDsOf(nodes), Signal: unix.SignalName(sig)})
+	q := request{Verb: verbSignal, IDs: record.IDsOf(nodes), Signal: unix.SignalName(sig)}
+	_, err := c.change(context.Background(), q)
 	return err
 }
 
@@ -199,7 +208,7 @@ func (c *Client) End(ctx context.Context, node record.Node) (bool, error) {
 	return reply.MessagesLost, err
 }
 
-// KeepOnly ends the processes of all other nodes.
+// KeepOnly ends the processes of all nodes of the host that are not in ids.
 func (c *Client) KeepOnly(ctx context.Context, ids []int) error {
 	_, err := c.change(ctx, request{Verb: verbKeepOnly, IDs: ids})
 	return err
@@ -223,12 +232,13 @@ func (c *Client) RemoveJournals(createdNS int64) error {
 
 // CopyLogs copies the logs that have changed on the host into the directory of the network on this machine.
 func (c *Client) CopyLogs(ctx context.Context, dir statedir.NetworkDir) error {
-	var saving error
+	var saveErr error // the first failure to save a log
 	q := request{Verb: verbLogs, Copied: host.LogStamps(dir)}
 	_, err := c.queryIfReachable(ctx, q, func(partial reply) {
 		if partial.Log != nil {
-			saving = cmp.Or(saving, partial.Log.Save(dir))
+			err := partial.Log.Save(dir)
+			saveErr = cmp.Or(saveErr, err)
 		}
 	})
-	return cmp.Or(err, statedir.WrapError(saving, "copy the logs of host %s", c.name))
+	return cmp.Or(err, statedir.WrapError(saveErr, "copy the logs of host %s", c.name))
 }

@@ -20,17 +20,18 @@ func (c *Client) Bind(ctx context.Context, next *record.Network, ids []int) (hos
 	return &clientLaunch{client: c, conn: conn}, reply.Bound, err
 }
 
-// A clientLaunch lasts as long as its connection. If that ends before the commit, the slice kills the nodes.
+// A clientLaunch is a host.Launch on another host. It lasts as long as its connection: if the connection ends before
+// the commit, the slice kills the new nodes.
 type clientLaunch struct {
 	client       *Client
 	conn         *clientConn
-	messagesLost bool
+	messagesLost bool // the result of EndReplaced, which the slice sends at the commit
 }
 
 func (l *clientLaunch) Spawn(ctx context.Context, next *record.Network, o host.SpawnOptions,
 	progress func(int)) ([]record.Node, error) {
-	done, err := l.conn.call(ctx, request{Verb: verbSpawn, Record: next, Spawn: o},
-		func(partial reply) { progress(partial.Ready) })
+	q := request{Verb: verbSpawn, Record: next, Spawn: o}
+	done, err := l.conn.call(ctx, q, func(partial reply) { progress(partial.Ready) })
 	return done.Nodes, err
 }
 
@@ -40,7 +41,8 @@ func (l *clientLaunch) OpenGate(ctx context.Context) error {
 	return err
 }
 
-// Commit lets the slice do the rest of the launch, since it cannot read the state file to find out later.
+// Commit makes the slice do the rest of the launch now, because a slice cannot read the command's state file to find
+// out later whether the nodes were recorded.
 func (l *clientLaunch) Commit(ctx context.Context, next *record.Network) error {
 	reply, err := l.conn.call(ctx, request{Verb: verbCommit, Record: next}, nil)
 	l.messagesLost = reply.MessagesLost
@@ -51,7 +53,7 @@ func (l *clientLaunch) Commit(ctx context.Context, next *record.Network) error {
 func (l *clientLaunch) EndReplaced(context.Context) (bool, error) { return l.messagesLost, nil }
 
 func (l *clientLaunch) Close(hasFailed bool) error {
-	if hasFailed { // wait until nothing is left, unless the connection is broken
+	if hasFailed { // wait until the slice has killed the new nodes, unless the connection is broken
 		_, _ = l.conn.call(context.Background(), request{Verb: verbAbort}, nil)
 	}
 	l.conn.close()

@@ -14,15 +14,17 @@ import (
 // ClockOffset is how far a clock is ahead of another, give or take the uncertainty.
 type ClockOffset struct{ Ahead, Uncertainty time.Duration }
 
-// MeasureOffsets compares the clocks of some slices of a network with now, which returns Unix ns. The result
-// is by address, and leaves out the slices that do not reply.
+// MeasureOffsets compares the clocks of some slices of a network with the clock now, which returns Unix ns. The result
+// maps the address of each slice to its offset, and leaves out the slices that do not reply.
 func MeasureOffsets(ctx context.Context, rec *record.Network, key *keytls.Key, addrs []string,
 	now func() int64) map[string]ClockOffset {
-	offsets := make(map[string]ClockOffset)
-	for i, offset := range parallel.Each(addrs, func(addr string) *ClockOffset {
+	measured := parallel.Each(addrs, func(addr string) *ClockOffset {
 		to := endpoint{addr: addr, network: rec.Network, startID: rec.StartID, key: key}
 		return to.measureOffset(ctx, now)
-	}) {
+	})
+
+	offsets := make(map[string]ClockOffset)
+	for i, offset := range measured {
 		if offset != nil {
 			offsets[addrs[i]] = *offset
 		}
@@ -30,15 +32,15 @@ func MeasureOffsets(ctx context.Context, rec *record.Network, key *keytls.Key, a
 	return offsets
 }
 
-// MeasureOffsets has the slice compare the clocks of other slices with its own. The result is by address, and
-// leaves out the slices that do not reply.
+// MeasureOffsets asks the slice to compare the clocks of other slices with its own. The result maps the address of
+// each slice to its offset, and leaves out the slices that do not reply.
 func (c *Client) MeasureOffsets(ctx context.Context, addrs []string) map[string]ClockOffset {
 	reply, _ := c.call(ctx, request{Verb: verbOffsets, Addrs: addrs}, nil)
 	return reply.Offsets
 }
 
-// measureOffset is Cristian's algorithm (1989): the slice has read its clock at some time of a round trip, so
-// the shortest of several is the most exact. It returns nil if that fails.
+// measureOffset measures the clock of the slice with Cristian's algorithm (1989). The slice reads its clock at some
+// point during a round trip, so the shortest of several round trips is the most exact. The result is nil on failure.
 func (e endpoint) measureOffset(ctx context.Context, now func() int64) *ClockOffset {
 	const roundTrips = 8
 	conn, err := e.dial(ctx)
@@ -46,6 +48,7 @@ func (e endpoint) measureOffset(ctx context.Context, now func() int64) *ClockOff
 		return nil
 	}
 	defer conn.close()
+
 	best := ClockOffset{Uncertainty: math.MaxInt64}
 	for range roundTrips {
 		sent := now()
@@ -53,8 +56,10 @@ func (e endpoint) measureOffset(ctx context.Context, now func() int64) *ClockOff
 		if err != nil {
 			return nil
 		}
-		if half := time.Duration(now()-sent) / 2; half < best.Uncertainty {
-			best = ClockOffset{time.Duration(reply.NowNS-sent) - half, half}
+
+		halfTrip := time.Duration(now()-sent) / 2
+		if halfTrip < best.Uncertainty {
+			best = ClockOffset{Ahead: time.Duration(reply.NowNS-sent) - halfTrip, Uncertainty: halfTrip}
 		}
 	}
 	return &best

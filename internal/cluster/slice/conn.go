@@ -17,10 +17,12 @@ import (
 
 // An endpoint says how a slice is reached, and for which start of which network.
 type endpoint struct {
-	name, addr       string // of the host and of its slice
-	network, startID string
-	key              *keytls.Key
-	isOnNomad        bool // Nomad runs the slice, so the user cannot start it
+	name      string // the name of the host
+	addr      string // the address of the slice
+	network   string
+	startID   string
+	key       *keytls.Key
+	isOnNomad bool // Nomad runs the slice, so the user cannot start it
 }
 
 // call makes one request on a connection of its own.
@@ -45,8 +47,9 @@ func (c *clientConn) close() { c.conn.Close() }
 func (e endpoint) dial(ctx context.Context) (*clientConn, error) {
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
+
 	conn, err := e.key.Dial(ctx, e.addr)
-	if keytls.IsHangUp(err) { // the slice may just be ending: then the host refuses the next try
+	if keytls.IsHangUp(err) { // the slice may just be ending; if so, the host refuses the second try
 		conn, err = e.key.Dial(ctx, e.addr)
 	}
 	if err != nil {
@@ -55,17 +58,27 @@ func (e endpoint) dial(ctx context.Context) (*clientConn, error) {
 	return &clientConn{endpoint: e, conn: conn, in: json.NewDecoder(conn)}, nil
 }
 
-// call makes a request. It passes the replies before the last one to partial, unless that is nil.
+// call makes a request, and returns the final reply. It passes any earlier replies to partial, unless that is nil.
 func (c *clientConn) call(ctx context.Context, q request, partial func(reply)) (reply, error) {
-	defer context.AfterFunc(ctx, c.close)()
-	q.Protocol, q.Network, q.StartID = q.version(), c.network, c.startID
+	stopWatching := context.AfterFunc(ctx, c.close)
+	defer stopWatching()
+
+	q.Protocol = q.version()
+	q.Network = c.network
+	q.StartID = c.startID
 	_ = c.conn.SetDeadline(time.Now().Add(Timeout))
-	err := json.NewEncoder(c.conn).Encode(q)
-	for err == nil {
+	if err := json.NewEncoder(c.conn).Encode(q); err != nil {
+		return reply{}, c.fail(ctx, err)
+	}
+
+	for {
 		var r reply
 		_ = c.conn.SetDeadline(time.Now().Add(Timeout))
-		switch err = c.in.Decode(&r); {
-		case err != nil:
+		if err := c.in.Decode(&r); err != nil {
+			return reply{}, c.fail(ctx, err)
+		}
+
+		switch {
 		case r.Error != nil:
 			return r, problem.Wrap(r.Error, "host %s", c.name)
 		case r.Done:
@@ -74,8 +87,12 @@ func (c *clientConn) call(ctx context.Context, q request, partial func(reply)) (
 			partial(r)
 		}
 	}
+}
+
+// fail closes the connection after a read or a write has failed with err, and returns the error for the caller.
+func (c *clientConn) fail(ctx context.Context, err error) error {
 	c.close()
-	return reply{}, c.explain(cmp.Or(context.Cause(ctx), err))
+	return c.explain(cmp.Or(context.Cause(ctx), err))
 }
 
 // HasEnded reports whether an error of a Client means that the slice does not run. Its nodes end with it.
@@ -83,7 +100,7 @@ func HasEnded(err error) bool {
 	return errors.Is(err, unix.ECONNREFUSED) || errors.Is(err, problem.NotRunning)
 }
 
-// explain says what it means that a connection to the slice has failed.
+// explain turns the failure of a connection to the slice into an error for users, with a hint.
 func (e endpoint) explain(err error) error {
 	failure := problem.Wrap(err, "connect to the slice of host %s at %s", e.name, e.addr)
 	switch {
@@ -100,7 +117,8 @@ func (e endpoint) explain(err error) error {
 		failure.Hint = "the slice may have been killed, so check its log; on Nomad, --host-memory " +
 			"gives it more memory"
 	case failure.Kind == problem.TimedOut:
-		failure.Text, failure.Err = fmt.Sprintf("host %s does not answer at %s", e.name, e.addr), nil
+		failure.Text = fmt.Sprintf("host %s does not answer at %s", e.name, e.addr)
+		failure.Err = nil
 		failure.Hint = "check the host and its slice; firewalls must allow this port and the ports of the nodes"
 	}
 	return failure

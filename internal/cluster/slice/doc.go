@@ -9,8 +9,8 @@
 //	status := pool.Client(rec, rec.Hosts[0], key).Inspect(node)
 //
 // Requests and replies are JSON over TLS, and both ends prove the key of the network. A launch uses one
-// connection from the bind to the commit, and the slice kills the new nodes if that connection ends early: it
-// cannot read the state file of the command to find out whether they were recorded.
+// connection from the bind to the commit. The slice kills the new nodes if that connection ends early, because the
+// slice cannot read the state file of the command to find out whether they were recorded.
 //
 // A host that is silent for Timeout is unreachable, and its nodes count as alive. A host that refuses the
 // connection has no slice, and so no nodes.

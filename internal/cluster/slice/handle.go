@@ -21,12 +21,16 @@ func (c *serverConn) handle(ctx context.Context, q request) (r reply, err error)
 		return r, &problem.Error{Text: "its slice runs a different version of gossip",
 			Hint: "install the same version on all hosts"}
 	}
+
 	local, nodes := c.current(q.StartID)
 	if err := c.checkServes(q, local.Record.StartID); err != nil {
 		return r, err
 	}
+
+	// Some verbs apply only to the nodes that the request names.
 	isNamed := func(node record.Node) bool { return slices.Contains(q.IDs, node.ID) }
 	named := slices.DeleteFunc(slices.Clone(nodes), func(node record.Node) bool { return !isNamed(node) })
+
 	switch q.Verb {
 	case verbProcesses:
 		r.Processes = liveProcesses(nodes)
@@ -39,7 +43,9 @@ func (c *serverConn) handle(ctx context.Context, q request) (r reply, err error)
 			r.MessagesLost, err = local.End(ctx, named[0])
 		}
 	case verbKeepOnly:
-		err = local.EndAll(ctx, slices.DeleteFunc(nodes, isNamed), len(q.IDs) == 0)
+		unwanted := slices.DeleteFunc(nodes, isNamed)
+		isWholeNetwork := len(q.IDs) == 0
+		err = local.EndAll(ctx, unwanted, isWholeNetwork)
 	case verbSyncJournals:
 		for _, node := range named {
 			local.SyncJournal(node.ID)
@@ -72,15 +78,18 @@ func (c *serverConn) handle(ctx context.Context, q request) (r reply, err error)
 	return r, err
 }
 
-// checkServes fails with NotRunning if this slice has taken the place of the caller's.
+// checkServes fails with NotRunning if this is not the slice that the caller expects, but another one at the same
+// address. startID identifies the start that this slice serves.
 func (s *server) checkServes(q request, startID string) error {
 	if q.Network != s.dir.Network {
 		return &problem.Error{Kind: problem.NotRunning,
 			Text: fmt.Sprintf("its slice serves network %q", s.dir.Network),
 			Hint: "start it with gossip slice -N " + q.Network}
 	}
+
 	if q.Verb == verbProcesses && q.StartID != startID {
-		if _, others := s.current(startID); len(liveProcesses(others)) > 0 {
+		_, ownNodes := s.current(startID)
+		if len(liveProcesses(ownNodes)) > 0 {
 			return &problem.Error{Kind: problem.NotRunning, Text: "its slice runs nodes from another " +
 				"start of the network"}
 		}

@@ -11,8 +11,8 @@ import (
 )
 
 const (
-	// unusedClientAge is how long a Pool keeps a Client that nobody asks for. Each start of a network has new
-	// ones.
+	// unusedClientAge is how long a Pool keeps a Client that nobody asks for. Each start of a network gets new
+	// clients, so the old ones would pile up.
 	unusedClientAge = 10 * time.Minute
 	// idleTimeout is how long a Pool keeps a connection without a request. It is short because TCP backs off
 	// while a host is cut off, and an old connection can then stay silent although the host is back.
@@ -20,16 +20,16 @@ const (
 )
 
 // A Pool owns the clients of a program, their idle connections, and the requests that they make in the
-// background. It has one Client for each slice and start, so a command waits for a silent host once, however
-// often it opens the network.
+// background. It has one Client for each slice and each start of a network, so a command waits for a silent host only
+// once, however often it opens the network.
 //
 // Several goroutines may use a Pool at once. The zero value keeps no idle connections, and so need not be
 // closed.
 type Pool struct {
 	mu         sync.Mutex
 	clients    map[clientKey]*pooledClient
-	idle       map[*Client]idleConn         // nil if the pool keeps none
-	cancels    map[*context.CancelFunc]bool // of the background requests that are under way
+	idle       map[*Client]idleConn         // the idle connection of each client; nil if the pool keeps none
+	cancels    map[*context.CancelFunc]bool // the cancel functions of the background requests that are under way
 	isClosed   bool
 	background sync.WaitGroup
 }
@@ -40,7 +40,7 @@ func NewPool() *Pool { return &Pool{idle: make(map[*Client]idleConn)} }
 
 type idleConn struct {
 	conn   *clientConn
-	expiry *time.Timer
+	expiry *time.Timer // closes the connection after idleTimeout
 }
 
 type clientKey struct{ startID, addr string }
@@ -54,7 +54,9 @@ type pooledClient struct {
 func (p *Pool) Client(rec *record.Network, h record.Host, key *keytls.Key) *Client {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	id, now := clientKey{startID: rec.StartID, addr: h.Addr}, time.Now()
+
+	id := clientKey{startID: rec.StartID, addr: h.Addr}
+	now := time.Now()
 	if p.clients[id] == nil {
 		if p.clients == nil {
 			p.clients = make(map[clientKey]*pooledClient)
@@ -62,10 +64,18 @@ func (p *Pool) Client(rec *record.Network, h record.Host, key *keytls.Key) *Clie
 		maps.DeleteFunc(p.clients, func(_ clientKey, c *pooledClient) bool {
 			return now.Sub(c.lastUsed) > unusedClientAge
 		})
-		to := endpoint{name: h.Name, addr: h.Addr, network: rec.Network, startID: rec.StartID, key: key,
-			isOnNomad: rec.Job != nil}
+
+		to := endpoint{
+			name:      h.Name,
+			addr:      h.Addr,
+			network:   rec.Network,
+			startID:   rec.StartID,
+			key:       key,
+			isOnNomad: rec.Job != nil,
+		}
 		p.clients[id] = &pooledClient{Client: &Client{endpoint: to, pool: p}}
 	}
+
 	p.clients[id].lastUsed = now
 	return p.clients[id].Client
 }
@@ -78,11 +88,13 @@ func (p *Pool) Close() {
 		idle.expiry.Stop()
 		idle.conn.close()
 	}
-	p.idle, p.isClosed = nil, true
+	p.idle = nil
+	p.isClosed = true
 	for cancel := range p.cancels {
 		(*cancel)()
 	}
 	p.mu.Unlock()
+
 	p.background.Wait()
 }
 
@@ -106,11 +118,13 @@ func (p *Pool) putIdle(c *Client, conn *clientConn) {
 		conn.close()
 		return
 	}
-	p.idle[c] = idleConn{conn: conn, expiry: time.AfterFunc(idleTimeout, func() {
+
+	expiry := time.AfterFunc(idleTimeout, func() {
 		if expired := p.takeIdle(c); expired != nil {
 			expired.close()
 		}
-	})}
+	})
+	p.idle[c] = idleConn{conn: conn, expiry: expiry}
 }
 
 // inBackground runs a request in a new goroutine, with a context that ends when the pool is closed.
@@ -120,9 +134,10 @@ func (p *Pool) inBackground(run func(ctx context.Context)) {
 	defer p.mu.Unlock()
 	if p.isClosed {
 		cancel()
-		go run(ctx) // it fails at once, and its caller waits for that
+		go run(ctx) // the request fails at once, but must run because a caller waits for its result
 		return
 	}
+
 	if p.cancels == nil {
 		p.cancels = make(map[*context.CancelFunc]bool)
 	}
@@ -130,6 +145,7 @@ func (p *Pool) inBackground(run func(ctx context.Context)) {
 	p.background.Go(func() {
 		defer cancel()
 		run(ctx)
+
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		delete(p.cancels, &cancel)

@@ -19,13 +19,15 @@ const (
 // protocolVersion is raised when requests or replies change.
 const protocolVersion = 1
 
-// topicsVersion is that of a request whose record has subscriptions. A slice that knows only protocolVersion
-// would start the nodes without them, so it must refuse.
+// topicsVersion is the version of a request whose record has subscriptions. A slice that knows only protocolVersion
+// would start the nodes without their subscriptions, so it must refuse the request.
 const topicsVersion = 2
 
-// conditionsVersion is the same for a record with wire.RecentConditions.
+// conditionsVersion is the version of a request whose record has wire.RecentConditions, which older slices would
+// ignore.
 const conditionsVersion = 3
 
+// version returns the lowest version of the protocol that a slice needs for the request.
 func (q request) version() int {
 	if q.Record != nil && q.Record.Format >= record.ConditionsFormat {
 		return conditionsVersion
@@ -42,17 +44,17 @@ type request struct {
 	Verb             string
 	Network, StartID string
 
-	IDs        []int                     `json:",omitempty"` // of nodes
+	IDs        []int                     `json:",omitempty"` // the IDs of nodes
 	Record     *record.Network           `json:"State,omitempty"`
 	Spawn      host.SpawnOptions         `json:",omitzero"`
-	Signal     string                    `json:",omitempty"` // its name: the numbers differ between systems
+	Signal     string                    `json:",omitempty"` // a name, because the numbers differ between systems
 	WithMemory bool                      `json:",omitempty"`
-	CreatedNS  int64                     `json:",omitempty"` // names the journals of a network
-	Copied     map[string]host.FileStamp `json:",omitempty"` // logs, by name
-	Addrs      []string                  `json:",omitempty"` // of other slices
+	CreatedNS  int64                     `json:",omitempty"` // identifies the journals of a network
+	Copied     map[string]host.FileStamp `json:",omitempty"` // the logs that the command has already, by file name
+	Addrs      []string                  `json:",omitempty"` // the addresses of other slices
 }
 
-// A reply is a heartbeat, a part of a result, or with Done the end of a request.
+// A reply is a heartbeat, a part of a result or, if Done is set, the final reply to a request.
 type reply struct {
 	Done  bool           `json:",omitempty"`
 	Error *problem.Error `json:",omitempty"`
@@ -65,10 +67,10 @@ type reply struct {
 	MessagesLost bool                   `json:",omitempty"`
 	Log          *host.LogCopy          `json:",omitempty"`
 	NowNS        int64                  `json:",omitempty"`
-	Offsets      map[string]ClockOffset `json:",omitempty"` // by address
+	Offsets      map[string]ClockOffset `json:",omitempty"` // the clock offsets, by slice address
 }
 
-// The verbs of requests. Most are methods of host.Host and host.Launch.
+// The verbs of requests. Most correspond to methods of host.Host and host.Launch.
 const (
 	verbProcesses      = "processes"
 	verbUsage          = "usage"

@@ -30,12 +30,12 @@ type Options struct {
 	// directory of its own below .slices.
 	Dir      statedir.NetworkDir
 	Listener *net.TCPListener // Run closes it when the nodes have ended
-	KeyFile  string           // absolute
+	KeyFile  string           // an absolute path
 	Log      *slog.Logger
 }
 
-// A server runs some nodes of a network for commands on another machine. They end with it. It keeps a copy of
-// the record in a directory of its own, where the nodes find it as they do in a local network.
+// A server runs some nodes of a network for commands on another machine. The nodes end with the server. It keeps a
+// copy of the record in a directory of its own, where the nodes find it as they do in a local network.
 type server struct {
 	dir       statedir.NetworkDir
 	keyFile   string
@@ -43,12 +43,12 @@ type server struct {
 	log       *slog.Logger
 	lock      *statedir.Lock
 	lifeline  *host.Lifeline
-	launching chan struct{} // holds a value during a launch
+	launching chan struct{} // a semaphore that allows one launch at a time
 
 	mu      sync.Mutex
-	record  record.Network      // of the last launch
-	nodes   map[int]record.Node // the committed processes of this host
-	pending []record.Node       // those of the launch
+	record  record.Network      // the record of the last launch
+	nodes   map[int]record.Node // the committed processes of this host, by node ID
+	pending []record.Node       // the processes of the launch that is under way
 }
 
 // Run serves the callers that prove the key, until ctx ends. Then it ends its nodes.
@@ -58,11 +58,19 @@ func Run(ctx context.Context, o Options) error {
 	if err != nil {
 		return err
 	}
+
 	dir := o.Dir
 	machine, _ := os.Hostname() // hosts may share their home directories
 	dir.Root = filepath.Join(dir.Root, ".slices", machine+"-"+o.Listener.Addr().String())
-	s := &server{dir: dir, keyFile: o.KeyFile, key: key, log: o.Log,
-		launching: make(chan struct{}, 1), nodes: make(map[int]record.Node)}
+	s := &server{
+		dir:       dir,
+		keyFile:   o.KeyFile,
+		key:       key,
+		log:       o.Log,
+		launching: make(chan struct{}, 1),
+		nodes:     make(map[int]record.Node),
+	}
+
 	if s.lock, err = dir.Lock(ctx, statedir.StopLockWait); err != nil {
 		return problem.Wrap(err, "use %s", dir.Root).
 			WithHint("if another slice uses this directory, give each slice its own --state-dir")
@@ -72,13 +80,17 @@ func Run(ctx context.Context, o Options) error {
 		return err
 	}
 	defer s.lifeline.Close()
+
+	// Continue with the record of an earlier run of this slice, if there is one.
 	s.record = *s.adopt(new(record.Network))
 	if earlier, err := dir.Read(); err == nil {
 		s.record = *s.adopt(&earlier.Record)
 	}
+
 	s.log.Info("slice started", "network", dir.Network, "addr", o.Listener.Addr(), "key_file", o.KeyFile,
 		"logs", dir.Path())
 	s.serve(ctx, o.Listener)
+
 	local, nodes := s.current(s.record.StartID)
 	err = local.EndAll(context.WithoutCancel(ctx), nodes, false)
 	s.log.Info("slice stopped")
@@ -88,18 +100,22 @@ func Run(ctx context.Context, o Options) error {
 func (s *server) serve(ctx context.Context, listener *net.TCPListener) {
 	var callers sync.WaitGroup
 	defer callers.Wait()
-	defer context.AfterFunc(ctx, func() { _ = listener.SetDeadline(time.Now()) })()
-	refusals := rate.Sometimes{First: 10, Interval: 10 * time.Second}
+	stopWatching := context.AfterFunc(ctx, func() { _ = listener.SetDeadline(time.Now()) }) // interrupts Accept
+	defer stopWatching()
+
+	refusals := rate.Sometimes{First: 10, Interval: 10 * time.Second} // limits the warnings in the log
 	for ctx.Err() == nil {
 		plain, err := listener.Accept()
 		if err != nil { // probably too many open files: some will be closed
 			time.Sleep(wait.Interval)
 			continue
 		}
+
 		callers.Go(func() {
 			conn, err := s.key.Accept(ctx, plain)
 			if err == nil {
-				(&serverConn{server: s, conn: conn}).serve(ctx)
+				caller := &serverConn{server: s, conn: conn}
+				caller.serve(ctx)
 			} else if ctx.Err() == nil && !keytls.IsHangUp(err) {
 				refusals.Do(func() {
 					s.log.Warn("connection refused", "remote_addr", plain.RemoteAddr(), "err", err)
@@ -109,34 +125,45 @@ func (s *server) serve(ctx context.Context, listener *net.TCPListener) {
 	}
 }
 
-// current returns this host with a copy of the record, and its processes. A caller of another start has no
-// processes here.
+// current returns this machine as a host, with a copy of the record. It also returns the nodes that have processes
+// here, but only if startID identifies the start that this slice serves.
 func (s *server) current(startID string) (_ host.Local, nodes []record.Node) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if startID == s.record.StartID {
-		nodes = append(slices.Collect(maps.Values(s.nodes)), s.pending...)
+		committed := slices.Collect(maps.Values(s.nodes))
+		nodes = append(committed, s.pending...)
 	}
 	return host.Local{Dir: s.dir, Record: new(s.record), Key: s.key, Lock: s.lock, Lifeline: s.lifeline}, nodes
 }
 
-// adopt makes the record of a command that of a network on this machine. Only this slice knows its processes.
+// adopt rewrites the record that a command has sent, so that it describes a network on this machine, and returns it.
+// The processes of this host come from s.nodes, because only this slice knows them.
 func (s *server) adopt(next *record.Network) *record.Network {
-	next.Network, next.Hosts, next.Job, next.KeyFile = s.dir.Network, nil, nil, s.keyFile
-	next.BootID, next.Machine, next.BootNS = proc.BootID(), statedir.CurrentMachine(), 0
+	next.Network = s.dir.Network
+	next.Hosts = nil
+	next.Job = nil
+	next.KeyFile = s.keyFile
+	next.BootID = proc.BootID()
+	next.Machine = statedir.CurrentMachine()
+
+	next.BootNS = 0
 	stored, err := s.dir.Read()
 	if err == nil && statedir.CanBeRunning(&stored.Record) && stored.Record.StartID == next.StartID {
 		next.BootNS = stored.Record.BootNS
 	}
 	next.BootNS = max(next.BootNS, proc.BootTimeNS())
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for i, node := range next.Nodes {
-		own, isOwn := s.nodes[node.ID]
-		if !isOwn { // no process has this start time, so that an old one of another host counts as ended
-			own.PID, own.StartTime = node.PID, math.MaxUint64
+		if own, isOwn := s.nodes[node.ID]; isOwn {
+			next.Nodes[i].PID = own.PID
+			next.Nodes[i].StartTime = own.StartTime
+		} else {
+			// No process has this start time, so the recorded process of another host counts as ended here.
+			next.Nodes[i].StartTime = math.MaxUint64
 		}
-		next.Nodes[i].PID, next.Nodes[i].StartTime = own.PID, own.StartTime
 	}
 	return next
 }
@@ -145,7 +172,7 @@ func (s *server) adopt(next *record.Network) *record.Network {
 type serverConn struct {
 	*server
 	conn   net.Conn
-	launch host.Launch // from bind to commit
+	launch host.Launch // the launch that is under way, from its bind to its commit; otherwise nil
 }
 
 func (c *serverConn) serve(ctx context.Context) {
@@ -155,11 +182,13 @@ func (c *serverConn) serve(ctx context.Context) {
 	defer cancel()
 	defer c.closeLaunch(true)
 	context.AfterFunc(ctx, func() { c.conn.Close() })
+
 	requests := make(chan request)
-	tasks.Go(func() { // it reads during a request, too, to notice that the command has ended
+	tasks.Go(func() { // keeps reading while a request is handled, to notice that the command has ended
 		defer close(requests)
 		defer cancel()
-		for in := json.NewDecoder(c.conn); ; {
+		in := json.NewDecoder(c.conn)
+		for {
 			var q request
 			if in.Decode(&q) != nil {
 				return
@@ -167,8 +196,10 @@ func (c *serverConn) serve(ctx context.Context) {
 			requests <- q
 		}
 	})
+
 	tasks.Go(func() {
-		for tick := time.Tick(heartbeat); ctx.Err() == nil; {
+		tick := time.Tick(heartbeat)
+		for ctx.Err() == nil {
 			select {
 			case <-tick:
 				_ = c.send(reply{})
@@ -176,14 +207,17 @@ func (c *serverConn) serve(ctx context.Context) {
 			}
 		}
 	})
+
 	for q := range requests {
 		r, err := c.handle(ctx, q)
-		if r.Done, r.Error = true, problem.Flatten(err); err != nil {
+		r.Done = true
+		r.Error = problem.Flatten(err)
+		if err != nil {
 			c.log.Warn("request failed", "verb", q.Verb, "err", err)
 		}
 		_ = c.send(r) // if it fails, so does the next read
 	}
 }
 
-// send writes a reply at once, so that several goroutines may call it.
+// send sends a reply in a single write, so several goroutines may call it.
 func (c *serverConn) send(r reply) error { return json.NewEncoder(c.conn).Encode(r) }

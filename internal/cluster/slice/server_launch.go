@@ -23,16 +23,20 @@ func (c *serverConn) bind(ctx context.Context, q request) (bound host.Bound, err
 		return bound, errors.New(
 			"invalid bind request: no nodes are given, or a launch is already in progress")
 	}
+
 	select {
 	case c.launching <- struct{}{}:
 	case <-time.After(statedir.LockWait):
 		return bound, &problem.Error{Kind: problem.Busy, Text: "its slice is busy starting other nodes",
 			Hint: "try again, and check that no slice is listed twice"}
 	}
+
 	q.Record.Host, _, _ = net.SplitHostPort(c.conn.LocalAddr().String())
-	if err = c.switchTo(q.Record, q.IDs); err == nil {
+	err = c.switchTo(q.Record, q.IDs)
+	if err == nil {
 		local, _ := c.current(q.StartID)
-		c.launch, bound, err = local.Bind(ctx, c.adopt(q.Record), q.IDs)
+		next := c.adopt(q.Record)
+		c.launch, bound, err = local.Bind(ctx, next, q.IDs)
 	}
 	if err != nil {
 		<-c.launching
@@ -40,14 +44,17 @@ func (c *serverConn) bind(ctx context.Context, q request) (bound host.Bound, err
 	return bound, err
 }
 
-// switchTo prepares for the nodes of another start, unless those of the last one still run.
+// switchTo prepares the slice for next, if that is another start of the network. It fails if nodes of the previous
+// start still run.
 func (s *server) switchTo(next *record.Network, ids []int) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if next.StartID == s.record.StartID {
 		return nil
 	}
-	if live := liveProcesses(slices.Collect(maps.Values(s.nodes))); len(live) > 0 {
+
+	nodes := slices.Collect(maps.Values(s.nodes))
+	if live := liveProcesses(nodes); len(live) > 0 {
 		return &problem.Error{Kind: problem.Busy,
 			Text: "its slice still runs " + text.Count(len(live), "node") + " from another " +
 				"start of the network",
@@ -57,6 +64,7 @@ func (s *server) switchTo(next *record.Network, ids []int) error {
 	if err := host.CheckCapacity(next, ids); err != nil {
 		return err
 	}
+
 	if !next.Resumed { // journals stay until a command says that nobody will resume them
 		if err := s.dir.Empty(s.dir.JournalDirs()...); err != nil {
 			return err
@@ -67,7 +75,7 @@ func (s *server) switchTo(next *record.Network, ids []int) error {
 	return nil
 }
 
-// handleLaunch carries out the steps between bind and close.
+// handleLaunch carries out the steps of a launch that follow the bind.
 func (c *serverConn) handleLaunch(ctx context.Context, q request) (r reply, err error) {
 	switch {
 	case c.launch == nil:
@@ -75,18 +83,19 @@ func (c *serverConn) handleLaunch(ctx context.Context, q request) (r reply, err 
 	case q.Verb == verbOpenGate:
 		return r, c.launch.OpenGate(ctx)
 	case q.Verb == verbSpawn && q.Record != nil:
-		r.Nodes, err = c.launch.Spawn(ctx, c.adopt(q.Record), q.Spawn,
-			func(ready int) { _ = c.send(reply{Ready: ready}) })
-		c.spawned(r.Nodes)
+		next := c.adopt(q.Record)
+		r.Nodes, err = c.launch.Spawn(ctx, next, q.Spawn, func(ready int) { _ = c.send(reply{Ready: ready}) })
+		c.setPending(r.Nodes)
 		return r, err
 	case q.Verb == verbCommit && q.Record != nil:
-		r.MessagesLost, err = c.commit(context.WithoutCancel(ctx), c.adopt(q.Record))
+		next := c.adopt(q.Record)
+		r.MessagesLost, err = c.commit(context.WithoutCancel(ctx), next)
 		return r, err
 	}
 	return r, errors.New("the request is not a valid step of a launch")
 }
 
-func (s *server) spawned(nodes []record.Node) {
+func (s *server) setPending(nodes []record.Node) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.pending = nodes
@@ -95,20 +104,24 @@ func (s *server) spawned(nodes []record.Node) {
 // commit records the new processes, and ends those that they replace.
 func (c *serverConn) commit(ctx context.Context, next *record.Network) (messagesLost bool, err error) {
 	next.SetProcesses(c.pending)
-	err = c.dir.Write(next)
-	defer c.closeLaunch(err != nil)
-	if err != nil {
+	if err := c.dir.Write(next); err != nil {
+		c.closeLaunch(true)
 		return false, err
 	}
+	defer c.closeLaunch(false)
+
 	messagesLost, err = c.launch.EndReplaced(ctx)
+
 	c.mu.Lock()
 	c.record = *next
 	for _, node := range c.pending {
 		c.nodes[node.ID] = node
 	}
 	c.mu.Unlock()
-	c.log.Info("nodes started", "nodes", // scripts may read this line, so it keeps its form: 1-4
-		strings.ReplaceAll(text.Ranges(record.IDsOf(c.pending)), "..", "-"))
+
+	// Scripts may read this line, so its ranges keep the form 1-4.
+	ranges := text.Ranges(record.IDsOf(c.pending))
+	c.log.Info("nodes started", "nodes", strings.ReplaceAll(ranges, "..", "-"))
 	return messagesLost, err
 }
 
@@ -120,7 +133,8 @@ func (c *serverConn) closeLaunch(failed bool) {
 	if err := c.launch.Close(failed); err != nil {
 		c.log.Error("nodes of a failed start are left", "err", err)
 	}
+
 	c.launch = nil
-	c.spawned(nil)
+	c.setPending(nil)
 	<-c.launching
 }
