@@ -13,8 +13,8 @@ import (
 	"gossip/internal/real/peercred"
 )
 
-// readOpen decides whether the node serves all callers. A spawned node has the setting of its network,
-// whatever the environment of the command that restarts it.
+// readOpen decides whether the node serves all callers. A spawned node ignores GOSSIP_OPEN, so that it has the setting
+// of its network, whatever the environment of the command that restarts it.
 func (o *Options) readOpen() (err error) {
 	o.Open = o.open.IsSet()
 	if o.isByHandOnPlainLoopback() {
@@ -23,9 +23,9 @@ func (o *Options) readOpen() (err error) {
 	return err
 }
 
-// useKeyIfCallersAreUnknown turns on TLS for a node that is run by hand, if it would have to ask the kernel who calls
-// and that cannot tell. Without --key-file, the nodes of a network share a key in the state directory. The note is
-// for the user; it is empty if nothing has changed.
+// useKeyIfCallersAreUnknown turns on TLS for a node that is run by hand, if the node would rely on the kernel to
+// identify its callers, and the kernel cannot do that. Without --key-file, the nodes of a network share a key in the
+// state directory. The note is for the user; it is empty if nothing has changed.
 func (o *Options) useKeyIfCallersAreUnknown() (note string, err error) {
 	asksKernel := o.isByHandOnPlainLoopback() && !o.Open
 	if !asksKernel || peercred.CheckSystem() == nil {
@@ -50,6 +50,7 @@ func (o *Options) createSharedKey() (path string, err error) {
 			return "", err
 		}
 	}
+
 	_, err = keytls.CreateKey(dir.SharedKeyPath())
 	return dir.SharedKeyPath(), statedir.WrapError(err, "create the key of network %q", o.Network)
 }
@@ -65,7 +66,7 @@ func (o *Options) readKey() (err error) {
 	case needsTLS:
 		o.TLS, err = keytls.ReadKey(o.keyFile)
 	default:
-		o.Key, err = ReadInput(o.keyFile, 4<<10)
+		o.Key, err = ReadInput(o.keyFile, maxKeyFileSize)
 	}
 	if err != nil {
 		return problem.Usagef("--key-file: %v", err).

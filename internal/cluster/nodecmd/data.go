@@ -16,10 +16,11 @@ import (
 	"gossip/internal/model/flags"
 )
 
-// dataFlags are the flags of a node that learns. Each node deals all rows in the same way, and keeps its share.
+// dataFlags are the flags of a node that learns. Each node divides all rows among the nodes in the same way, and keeps
+// only its own share.
 type dataFlags struct {
 	seed        flags.Seed
-	share       int // 0 means the ID
+	share       int // the number of the share that the node keeps; 0 means the node's ID
 	isInherited bool
 }
 
@@ -28,14 +29,15 @@ func (d *dataFlags) addTo(fs *pflag.FlagSet) {
 		"`seed` for dealing the rows of --data to --num-nodes nodes; must be the same on every node (default 0)")
 	fs.Var(flags.Int(&d.share, 0, 1, gossip.MaxNodeID), "data-share",
 		"`number` of this node's share of the rows; above --num-nodes it gets none (default: its ID)")
-	fs.Lookup("data-share").DefValue = "" // its help already says it
+	fs.Lookup("data-share").DefValue = "" // the usage text already names the default
 	fs.BoolVar(&d.isInherited, "inherit-data", false, "use the data inherited from start-network")
-	_ = fs.MarkHidden("inherit-data") // the flag is there
+	_ = fs.MarkHidden("inherit-data") // fails only for an unknown flag
 }
 
 // readExamples reads the node's share of the data, unless it inherits the data.
 func (o *Options) readExamples(stderr io.Writer) error {
-	d, info := o.data, o.Protocol.Info()
+	d := o.data
+	info := o.Protocol.Info()
 	switch {
 	case !info.Learns() && (d.seed.Given || d.share > 0):
 		return problem.Usagef("protocol %s trains no model, so --data-seed and --data-share do not apply",
@@ -48,12 +50,14 @@ func (o *Options) readExamples(stderr io.Writer) error {
 	case d.isInherited:
 		return nil
 	}
+
 	source := o.Settings.DataSource()
 	file, err := source.Read()
 	if err != nil {
 		return err
 	}
 	o.keepShare(file.Set)
+
 	if source.Path != "" {
 		fmt.Fprintf(stderr, "note: %s has %s\n", text.Printable(source.Path), file.Summary())
 	}
@@ -69,6 +73,7 @@ func (o *Options) inheritExamples(in *handover.Handover) error {
 	if !o.data.isInherited {
 		return nil
 	}
+
 	encoded, err := in.Data()
 	var set *dataset.Set
 	if err == nil {
@@ -81,7 +86,9 @@ func (o *Options) inheritExamples(in *handover.Handover) error {
 	return nil
 }
 
+// keepShare divides the rows of the data among all nodes, and keeps the share of this node as its examples.
 func (o *Options) keepShare(set *dataset.Set) {
-	o.Examples = set.Deal(o.Nodes, o.Protocol.ClassSkew(), o.data.seed.Value).Share(cmp.Or(o.data.share, o.ID))
-	debug.FreeOSMemory() // the rows of all other nodes
+	dealt := set.Deal(o.Nodes, o.Protocol.ClassSkew(), o.data.seed.Value)
+	o.Examples = dealt.Share(cmp.Or(o.data.share, o.ID))
+	debug.FreeOSMemory() // returns the memory of the other nodes' rows to the system
 }

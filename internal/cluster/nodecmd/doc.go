@@ -1,5 +1,5 @@
 // Package nodecmd has the flags and the start of a node process, for both programs that run one: `gossip node`
-// and the smaller gossip-node. Other commands use the flags that they share with a node from here.
+// and the smaller gossip-node. It also declares the flags that other commands share with a node.
 //
 //	o := nodecmd.NewOptions()
 //	o.AddFlags(flags)

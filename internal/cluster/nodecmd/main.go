@@ -36,6 +36,7 @@ func Main(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	if err == nil {
 		return 0
 	}
+
 	kind, hint := problem.KindOf(err), problem.HintOf(err)
 	if kind == problem.Invalid {
 		hint = cmp.Or(hint, handover.NodeProgram+" --help")
@@ -45,13 +46,17 @@ func Main(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 }
 
 func parseAndRun(ctx context.Context, args []string, stdout, stderr io.Writer) error {
-	o, flags := NewOptions(), pflag.NewFlagSet(handover.NodeProgram, pflag.ContinueOnError)
-	flags.SortFlags, flags.Usage = false, func() {}
+	o := NewOptions()
+	flags := pflag.NewFlagSet(handover.NodeProgram, pflag.ContinueOnError)
+	flags.SortFlags = false
+	flags.Usage = func() {}
 	o.AddFlags(flags)
 	flags.StringVarP(&o.Network, "network", "N", cmp.Or(os.Getenv("GOSSIP_NETWORK"), "default"),
 		"`name` of the network; can also be set with GOSSIP_NETWORK")
 	showVersion := flags.Bool("version", false, "print the version")
-	switch err := flags.Parse(args); {
+
+	err := flags.Parse(args)
+	switch {
 	case errors.Is(err, pflag.ErrHelp):
 		_, err = fmt.Fprint(stdout, usage, flags.FlagUsagesWrapped(text.Width))
 		return err
@@ -63,6 +68,7 @@ func parseAndRun(ctx context.Context, args []string, stdout, stderr io.Writer) e
 	case flags.NArg() > 0:
 		return problem.Usagef("unexpected argument %q for %s", flags.Arg(0), handover.NodeProgram)
 	}
+
 	for _, name := range RequiredFlags() {
 		if !flags.Changed(name) {
 			return problem.Usagef("%s needs --%s", handover.NodeProgram, name)

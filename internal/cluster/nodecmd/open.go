@@ -8,11 +8,12 @@ import (
 	"gossip/internal/base/problem"
 )
 
-// openVariable is the default of --open for nodes that would ask the kernel who calls. It never applies beyond
-// loopback, so that a line in a shell profile cannot turn off TLS or expose a node to other machines.
+// openVariable is the environment variable with the default of --open, for nodes that would otherwise rely on the
+// kernel to identify their callers. It never applies beyond loopback, so that a line in a shell profile cannot turn
+// off TLS or expose a node to other machines.
 const openVariable = "GOSSIP_OPEN"
 
-// OpenFlag is --open. Without AddTo, only GOSSIP_OPEN counts.
+// OpenFlag is the flag --open. If AddTo is not called, only GOSSIP_OPEN decides.
 type OpenFlag struct {
 	value bool
 	flag  *pflag.Flag
@@ -31,9 +32,11 @@ func (o *OpenFlag) IsSet() bool { return o.value }
 // OnLoopback reports whether nodes that listen on loopback without TLS serve all callers.
 func (o *OpenFlag) OnLoopback(getenv func(string) string) (bool, error) {
 	text := getenv(openVariable)
-	if o.flag != nil && o.flag.Changed || text == "" {
+	isFlagGiven := o.flag != nil && o.flag.Changed
+	if isFlagGiven || text == "" {
 		return o.value, nil
 	}
+
 	isOpen, err := strconv.ParseBool(text)
 	if err != nil {
 		return false, problem.Usagef("%s must be 1 or 0, not %.40q", openVariable, text).

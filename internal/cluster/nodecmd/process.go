@@ -12,7 +12,7 @@ import (
 
 // Process lets a command clean up before a signal or a closed pipe ends it.
 type Process struct {
-	Stdout, Stderr io.Writer // the command must write to these
+	Stdout, Stderr io.Writer // the command must write its output to these streams
 
 	interrupt context.CancelFunc
 	pipes     chan os.Signal
@@ -33,19 +33,21 @@ const (
 	PipeIsIgnored
 )
 
-// NewProcess takes over the signals of the process. The context ends when the command is to end in good order.
+// NewProcess takes over the signals of the process. The context ends when the command should shut down gracefully.
 // A second SIGINT or SIGTERM ends the process at once. A second SIGHUP does not: when a terminal is closed,
 // both the shell and the kernel send one.
 func NewProcess() (context.Context, *Process) {
 	if !signal.Ignored(syscall.SIGHUP) {
-		signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP)
+		signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP) // keeps catching SIGHUP after release
 	}
 	signaled, release := signal.NotifyContext(context.Background(), EndingSignals()...)
 	context.AfterFunc(signaled, release)
+
 	ctx, interrupt := context.WithCancel(signaled)
 	p := &Process{interrupt: interrupt, pipes: make(chan os.Signal, 1)}
-	p.Stdout, p.Stderr = stream{os.Stdout, p}, stream{os.Stderr, p}
-	signal.Notify(p.pipes, syscall.SIGPIPE) // never read, because sockets raise it, too
+	p.Stdout = stream{file: os.Stdout, process: p}
+	p.Stderr = stream{file: os.Stderr, process: p}
+	signal.Notify(p.pipes, syscall.SIGPIPE) // the channel is never read, because sockets raise SIGPIPE, too
 	return ctx, p
 }
 
@@ -56,18 +58,21 @@ func (p *Process) OnClosedPipe(rule PipeRule) {
 	}
 }
 
-// IsDueToClosedPipe reports whether an error only follows from a closed pipe, and so needs no message. p may
+// IsDueToClosedPipe reports whether an error is only a consequence of a closed pipe, and so needs no message. p may
 // be nil.
 func (p *Process) IsDueToClosedPipe(err error) bool {
-	return p != nil && p.closed.Load() != nil &&
-		(errors.Is(err, syscall.EPIPE) || errors.Is(err, context.Canceled))
+	if p == nil || p.closed.Load() == nil {
+		return false
+	}
+	return errors.Is(err, syscall.EPIPE) || errors.Is(err, context.Canceled)
 }
 
 // Exit ends the process with an exit code, or by SIGPIPE if a pipe was closed, as shells expect.
 func (p *Process) Exit(code int) {
 	if file := p.closed.Load(); file != nil {
+		// A Go program dies of SIGPIPE only if a write to a closed standard stream raises the signal.
 		signal.Stop(p.pipes)
-		_, _ = file.WriteString("\n") // the runtime dies only of a SIGPIPE that such a write raises
+		_, _ = file.WriteString("\n")
 		code = 128 + int(syscall.SIGPIPE)
 	}
 	os.Exit(code)
@@ -81,7 +86,8 @@ type stream struct {
 
 func (s stream) Write(b []byte) (int, error) {
 	n, err := s.file.Write(b)
-	if rule := PipeRule(s.process.rule.Load()); errors.Is(err, syscall.EPIPE) && rule != PipeIsIgnored {
+	rule := PipeRule(s.process.rule.Load())
+	if errors.Is(err, syscall.EPIPE) && rule != PipeIsIgnored {
 		s.process.closed.Store(s.file)
 		if rule == PipeInterrupts {
 			s.process.interrupt()
@@ -90,8 +96,8 @@ func (s stream) Write(b []byte) (int, error) {
 	return n, err
 }
 
-// EndingSignals lists the signals that end a command in good order. A signal that the process was started to
-// ignore, as by nohup, stays ignored.
+// EndingSignals lists the signals that shut a command down gracefully. A signal that was ignored when the process
+// started, as under nohup, stays ignored.
 func EndingSignals() []os.Signal {
 	signals := []os.Signal{syscall.SIGTERM}
 	for _, s := range []os.Signal{os.Interrupt, syscall.SIGHUP} {

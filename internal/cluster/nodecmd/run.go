@@ -18,13 +18,13 @@ import (
 	"gossip/internal/real/node"
 )
 
-// gcNode is by how many percent the memory of a node may grow before garbage is collected. A node keeps
-// nearly all that it gets, so there is little garbage: twice the usual growth saves a fifth of the CPU time
+// gcNode is the GOGC of a node: by how many percent its heap may grow before garbage is collected. A node keeps nearly
+// everything that it receives, so there is little garbage. Twice the usual growth saves a fifth of the CPU time
 // under load.
 const gcNode = 200
 
-// gcLargeState replaces gcNode while the shared state takes most of the memory. Overwriting keys makes as much
-// garbage as it stores, so the process would always be at three times the size of its state, plus its buffers.
+// gcLargeState replaces gcNode while the shared state takes most of the memory. Overwriting keys makes as much garbage
+// as it stores, so with gcNode the process would always take three times the size of its state, plus its buffers.
 const gcLargeState = 50
 
 func setGCPercent(hasLargeState bool) {
@@ -46,6 +46,7 @@ func (o *Options) Run(ctx context.Context, stderr io.Writer) error {
 			WithHint("omit --value, or add --protocol pushsum")
 	}
 	o.Version = version.Number
+
 	if err := o.readOpen(); err != nil {
 		return err
 	}
@@ -62,30 +63,42 @@ func (o *Options) Run(ctx context.Context, stderr io.Writer) error {
 	if err := o.readExamples(stderr); err != nil {
 		return err
 	}
+
 	o.logTo(stderr)
 	if os.Getenv("GOGC") == "" {
 		setGCPercent(false)
 		o.OnLargeState = setGCPercent
 	}
+
 	if o.inherit {
 		return o.runSpawned(ctx)
 	}
+	return o.runByHand(ctx, stderr, notes, keyNote)
+}
+
+// runByHand runs a node that the user has started directly. It prints the notes about the settings, and keyNote unless
+// that is empty.
+func (o *Options) runByHand(ctx context.Context, stderr io.Writer, notes []string, keyNote string) (err error) {
 	for _, note := range notes {
 		fmt.Fprintln(stderr, "note:", note)
 	}
+
 	if o.Listener, err = Listen(ctx, o.Addr); err != nil {
 		return err
 	}
-	o.Addr, o.JoinsLate = o.Listener.Addr().String(), true
+	o.Addr = o.Listener.Addr().String()
+	o.JoinsLate = true
 	if o.Key != nil {
 		if o.Datagrams, err = new(net.ListenConfig).ListenPacket(ctx, "udp", o.Addr); err != nil {
 			return errors.Join(listenError(err, o.Addr), o.Listener.Close())
 		}
 	}
+
 	n, err := node.New(o.Config)
 	if err != nil {
 		return errors.Join(problem.AsUsage(err), o.Listener.Close())
 	}
+
 	if keyNote != "" {
 		fmt.Fprintln(stderr, "note:", keyNote)
 	}
@@ -97,11 +110,13 @@ func (o *Options) Run(ctx context.Context, stderr io.Writer) error {
 			"their messages and shared state; give all nodes of a network the same --run TOKEN, and each "+
 			"network its own")
 	}
-	return explainDuplicate(n.Run(ctx))
+
+	err = n.Run(ctx)
+	return explainDuplicate(err)
 }
 
 func explainDuplicate(err error) error {
-	if duplicate := (*node.DuplicateError)(nil); errors.As(err, &duplicate) {
+	if duplicate, ok := errors.AsType[*node.DuplicateError](err); ok {
 		return &problem.Error{Kind: problem.Busy, Err: err,
 			Hint: fmt.Sprintf("choose another --id, or stop the node at %s first", duplicate.First)}
 	}
@@ -112,28 +127,25 @@ func (o *Options) logTo(w io.Writer) {
 	o.Log = slog.New(slog.NewTextHandler(w, &slog.HandlerOptions{Level: o.logLevel}))
 }
 
-// runSpawned runs a node for start-network or compare, and reports when it is ready. If the starter dies
-// before it has recorded the node, or the record is deleted, the node ends, because nobody else knows of it.
+// runSpawned runs a node for start-network or compare, and reports to the starter when the node is ready. The node
+// ends if the starter dies before recording it, or if the record is deleted, because no command could find it then.
 func (o *Options) runSpawned(ctx context.Context) error {
 	in, err := handover.TakeOver()
 	if err != nil {
 		return err
 	}
-	o.Listener = in.Listener
-	o.logTo(in.Log())
-	if o.Peers, err = in.Contacts(o.Peers); err == nil && o.Protocol.HasMembership() && o.TLS == nil {
-		o.Datagrams, err = in.Datagrams()
-	}
-	if err := cmp.Or(err, o.inheritSigner(in), o.inheritExamples(in)); err != nil {
+	if err := o.inheritFrom(in); err != nil {
 		return in.Failed(err)
 	}
-	if in.IsSuccessor() { // it reports that it is ready before node.New checks the configuration
+	// A successor reports that it is ready before node.New checks the configuration, so check it here.
+	if in.IsSuccessor() {
 		if err := o.Validate(); err != nil {
 			return in.Failed(err)
 		}
 	}
-	signals := ctx // ends when a signal asks the node to end
-	ctx, cancel := context.WithCancelCause(signals)
+
+	signalCtx := ctx // ends when a signal asks the node to end
+	ctx, cancel := context.WithCancelCause(signalCtx)
 	defer cancel(nil)
 	abandon := func(err error) { cancel(fmt.Errorf("%w: %w", node.ErrAbandoned, err)) }
 	go func() {
@@ -145,13 +157,17 @@ func (o *Options) runSpawned(ctx context.Context) error {
 			abandon(err)
 		}
 	}()
+
 	if in.IsSuccessor() {
 		if o.Peers, err = in.AwaitTurn(ctx); err != nil {
 			return err
 		}
 	}
-	o.NotBefore, o.Founder, o.HiddenNodes = in.Now(), in.IsFounder(), in.HasHiddenNodes()
+	o.NotBefore = in.Now()
+	o.Founder = in.IsFounder()
+	o.HiddenNodes = in.HasHiddenNodes()
 	o.JoinsLate = o.Protocol.HasMembership() && (in.IsSuccessor() || o.ID > o.Nodes)
+
 	n, err := node.New(o.Config)
 	if err == nil && o.Protocol.HasMembership() {
 		err = in.AwaitOthers()
@@ -159,6 +175,7 @@ func (o *Options) runSpawned(ctx context.Context) error {
 	if err != nil {
 		return in.Failed(err)
 	}
+
 	go func() {
 		if down := n.Ready(ctx); len(down) > 0 {
 			return // the node is ending
@@ -167,14 +184,31 @@ func (o *Options) runSpawned(ctx context.Context) error {
 			abandon(err)
 		}
 	}()
+
 	err = n.Run(ctx)
-	if signals.Err() == nil { // the starter may have died
+	if signalCtx.Err() == nil { // without a signal, the node may have been abandoned
 		err = errors.Join(context.Cause(ctx), err)
 	}
 	return err
 }
 
-// Listen opens the port of --listen. If that is 0, the system chooses one.
+// inheritFrom takes the port, the log, the peers, the keys and the data of a spawned node from its starter. It returns
+// the first error.
+func (o *Options) inheritFrom(in *handover.Handover) (err error) {
+	o.Listener = in.Listener
+	o.logTo(in.Log())
+
+	o.Peers, err = in.Contacts(o.Peers)
+	if err == nil && o.Protocol.HasMembership() && o.TLS == nil {
+		o.Datagrams, err = in.Datagrams()
+	}
+
+	signerErr := o.inheritSigner(in)
+	examplesErr := o.inheritExamples(in)
+	return cmp.Or(err, signerErr, examplesErr)
+}
+
+// Listen opens the address of --listen. If its port is 0, the system chooses one.
 func Listen(ctx context.Context, addr string) (net.Listener, error) {
 	if _, _, err := net.SplitHostPort(addr); err != nil {
 		return nil, problem.Usagef("--listen %q is not host:port", addr).

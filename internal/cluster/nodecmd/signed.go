@@ -18,6 +18,12 @@ type signingFlags struct {
 	privatePath, publicPath string
 }
 
+// The largest files with keys that a node reads, in bytes.
+const (
+	maxKeyFileSize        = 4 << 10
+	maxPublicKeysFileSize = 64 << 20
+)
+
 const createKeysHint = "gossip create-keys DIR makes the files for --signing-key and --public-keys"
 
 func (s *signingFlags) addTo(fs *pflag.FlagSet) {
@@ -28,14 +34,16 @@ func (s *signingFlags) addTo(fs *pflag.FlagSet) {
 // readSigner reads the keys of a node that is run by hand. A spawned node inherits its keys instead.
 func (o *Options) readSigner() error {
 	s := o.signing
+	hasKeyFlag := s.privatePath != "" || s.publicPath != ""
 	switch {
-	case !s.isSigned && s.privatePath+s.publicPath != "":
+	case !s.isSigned && hasKeyFlag:
 		return problem.Usagef("--signing-key and --public-keys apply only with --signed").WithHint("add --signed")
 	case !s.isSigned || o.inherit:
 		return nil
 	case s.privatePath == "" || s.publicPath == "":
 		return problem.Usagef("--signed requires --signing-key and --public-keys").WithHint(createKeysHint)
 	}
+
 	private, err := ReadPrivateKey(s.privatePath)
 	if err != nil {
 		return problem.Usagef("--signing-key: %v", err).WithHint(createKeysHint)
@@ -44,6 +52,7 @@ func (o *Options) readSigner() error {
 	if err != nil {
 		return problem.Usagef("--public-keys: %v", err).WithHint(createKeysHint)
 	}
+
 	if o.Signer, err = signing.NewKeyring(gossip.NodeID(o.ID), private, public); err != nil {
 		return problem.Usagef("--signed: %v", err).WithHint("check that --id, --signing-key and --public-keys " +
 			"belong together")
@@ -53,10 +62,14 @@ func (o *Options) readSigner() error {
 
 // ReadPrivateKey reads the key of a node from a pipe, or from a file to which no other user has access.
 func ReadPrivateKey(path string) (key signing.PrivateKey, err error) {
-	if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() && info.Mode()&0o077 != 0 {
-		return key, fmt.Errorf("%s must have mode 0600, but has mode %v", path, info.Mode())
+	if info, err := os.Stat(path); err == nil {
+		othersHaveAccess := info.Mode()&0o077 != 0
+		if info.Mode().IsRegular() && othersHaveAccess {
+			return key, fmt.Errorf("%s must have mode 0600, but has mode %v", path, info.Mode())
+		}
 	}
-	content, err := ReadInput(path, 4<<10)
+
+	content, err := ReadInput(path, maxKeyFileSize)
 	if err != nil {
 		return key, err
 	}
@@ -68,7 +81,7 @@ func ReadPrivateKey(path string) (key signing.PrivateKey, err error) {
 
 // ReadPublicKeys reads a list of public keys from a file or a pipe.
 func ReadPublicKeys(path string) (signing.PublicKeys, error) {
-	content, err := ReadInput(path, 64<<20)
+	content, err := ReadInput(path, maxPublicKeysFileSize)
 	if err != nil {
 		return nil, err
 	}

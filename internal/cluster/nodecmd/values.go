@@ -14,10 +14,11 @@ import (
 	"gossip/internal/core/tag"
 )
 
-// ParseInput reads the number that a node brings to an aggregation.
+// ParseInput parses the number that a node contributes to an aggregation.
 func ParseInput(text string) (float64, error) {
 	x, err := strconv.ParseFloat(strings.TrimSpace(text), 64)
-	if err != nil || !(math.Abs(x) <= gossip.MaxValue) { // also refuses NaN
+	inRange := math.Abs(x) <= gossip.MaxValue // false for NaN
+	if err != nil || !inRange {
 		return 0, fmt.Errorf("it must be a number from %g to %g", -gossip.MaxValue, gossip.MaxValue)
 	}
 	return x, nil
@@ -38,6 +39,7 @@ func ReadInput(path string, maxSize int64) ([]byte, error) {
 		return nil, err
 	}
 	defer file.Close()
+
 	content, err := io.ReadAll(io.LimitReader(file, maxSize+1))
 	if int64(len(content)) > maxSize {
 		return nil, fmt.Errorf("%s: the file is larger than %d bytes", path, maxSize)
