@@ -25,16 +25,19 @@ func (n *Network) hasTLSOnLoopback() bool {
 	return n.record.KeyFile != "" && len(n.record.Hosts) == 0 && node.IsLoopback(n.record.Host)
 }
 
-// resumeAccess decides whom the nodes of a resumed network serve.
+// resumeAccess decides which callers the nodes of a resumed network serve. See ResumeOptions.SetAccess.
 func (n *Network) resumeAccess(o ResumeOptions) {
 	rec := &n.record
 	if o.SetAccess && n.hasTLSOnLoopback() {
 		rec.KeyFile = ""
 	}
 
-	if (o.SetAccess && rec.KeyFile == "") || host.CheckCallers(rec) != nil {
+	replacesSetting := o.SetAccess && rec.KeyFile == ""
+	if replacesSetting || host.CheckCallers(rec) != nil {
 		rec.SetOpen(o.Open)
 	}
+
+	// Nodes that are not open need a key if the kernel cannot identify their callers.
 	if host.CheckCallers(rec) != nil {
 		n.requireKey(n.dir.KeyPath())
 	}
@@ -46,6 +49,7 @@ func (n *Network) checkDatagramFaults(line fault.Timeline) error {
 	if !isOnUDP || !n.record.HasMembership() || !n.hasTLSOnLoopback() {
 		return nil
 	}
-	return problem.Usagef("a fault on udp would have no effect: on this system nodes use TLS, and so send no datagrams").
+	return problem.Usagef(
+		"a fault on udp would have no effect: on this system nodes use TLS, and so send no datagrams").
 		WithHint("start the nodes with --open; every user of this machine can then use and stop them")
 }

@@ -8,10 +8,11 @@ import (
 	"gossip/internal/cluster/record"
 )
 
-// addDataArgs tells the nodes of a network that learns how to deal the rows. They get the same shares as in a
-// simulation with that seed: by their position in the graph, whatever their IDs are.
+// addDataArgs adds the arguments that tell the nodes how to divide the rows of the training data. Each node gets the
+// same share as in a simulation with the same seed: the share depends on its position in the graph, not on its ID.
 func addDataArgs(rec *record.Network, o StartOptions) {
 	rec.NodeArgs = append(slices.Clip(rec.NodeArgs), record.DataFlag, fmt.Sprintf("--data-seed=%d", o.DataSeed))
+
 	own := make(map[int][]string)
 	maps.Copy(own, rec.OwnArgs)
 	for i, node := range rec.Nodes {

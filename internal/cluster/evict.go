@@ -11,10 +11,10 @@ import (
 )
 
 // evictors is the number of nodes that are told to release the tokens of a removed node. Their gossip tells the
-// others. One would do, but it might crash before its next cycle.
+// others. One node would be enough, but it might crash before its next cycle.
 const evictors = 3
 
-// checkEviction fails if the network has a ring, and none of the remaining nodes could be told of a removal.
+// checkEviction fails if the nodes have tokens on a ring, and none of the remaining nodes could be told of a removal.
 func (n *Network) checkEviction(ctx context.Context, remaining []int) error {
 	canBeTold := func(id int) bool {
 		node, _ := n.record.Node(id)
@@ -23,17 +23,19 @@ func (n *Network) checkEviction(ctx context.Context, remaining []int) error {
 	if !n.record.HasTokens() || slices.ContainsFunc(remaining, canBeTold) {
 		return nil
 	}
+
 	return nothingChanged(ctx, &problem.Error{Kind: problem.TimedOut,
 		Text: "no other node answers, so the tokens of the node cannot be released",
 		Hint: fmt.Sprintf("gossip list-nodes -N %s shows the state of each node", n.record.Network)})
 }
 
-// evict releases the tokens of a node whose process has ended. The node has not announced that it leaves if it
-// had crashed or was paused, and its announcement may have been lost.
+// evict releases the tokens of a node whose process has ended. A node announces its own departure, but not if it has
+// crashed or is paused, and the announcement can get lost.
 func (n *Network) evict(ctx context.Context, id int) {
 	if !n.record.HasTokens() {
 		return
 	}
+
 	told := 0
 	for _, node := range n.record.Nodes {
 		if told == evictors || node.ID == id {
@@ -45,20 +47,22 @@ func (n *Network) evict(ctx context.Context, id int) {
 	}
 }
 
-// evictAgain tells nodes of earlier removals, and reports whether one of them still had such tokens. A new process
-// needs that, or it would take the tokens back from a node that has missed the removal.
+// evictAgain tells the nodes in ids to release the tokens of the removed nodes, and reports whether any of them still
+// had such tokens. A new process needs this, or it would take the tokens back from a node that has missed the removal.
 func (n *Network) evictAgain(ctx context.Context, ids, removed []int) (changed bool) {
 	if len(removed) == 0 || !n.record.HasTokens() {
 		return false
 	}
-	return slices.Contains(parallel.Each(ids, func(id int) bool {
+
+	changes := parallel.Each(ids, func(id int) bool {
 		node, _ := n.record.Node(id)
 		changed, _ := n.tellToEvict(ctx, node, removed...) // gossip tells a node that does not answer
 		return changed
-	}), true)
+	})
+	return slices.Contains(changes, true)
 }
 
-// removedIDs lists the nodes that the network has had, and no longer has.
+// removedIDs lists the nodes that were removed from the network.
 func (n *Network) removedIDs() (ids []int) {
 	for id := 1; id < n.record.NextID; id++ {
 		if n.CheckNode(id) != nil {
@@ -74,6 +78,7 @@ func (n *Network) tellToEvict(ctx context.Context, node record.Node, evicted ...
 		return false, err
 	}
 	defer c.Close()
+
 	request, cancel := n.requestContext(ctx, node)
 	defer cancel()
 	for _, id := range evicted {
@@ -81,7 +86,9 @@ func (n *Network) tellToEvict(ctx context.Context, node record.Node, evicted ...
 		if err != nil {
 			return changed, err
 		}
-		changed = changed || reply.Changed
+		if reply.Changed {
+			changed = true
+		}
 	}
 	return changed, nil
 }

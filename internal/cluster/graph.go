@@ -10,9 +10,9 @@ import (
 	"gossip/topology"
 )
 
-// Graph returns the graph of the live nodes, as they report it now, and the stalled or unreachable nodes,
-// ascending. An edge needs the reports of both ends; if one is silent, or with a membership, one is enough.
-// The graph has the positions and edge values of the file of the topology.
+// Graph returns the graph of the live nodes, as they report it now. It also lists the stalled or unreachable nodes,
+// ascending. An edge exists if both ends report it. One report is enough if the other end is silent, or if the
+// network has a membership. The graph has the positions and edge values from the topology's file.
 func (n *Network) Graph(ctx context.Context) (g *topology.Graph, stalled []int, err error) {
 	if err := n.reloadRecord(); err != nil {
 		return nil, nil, err
@@ -21,24 +21,27 @@ func (n *Network) Graph(ctx context.Context) (g *topology.Graph, stalled []int, 
 	if err != nil {
 		return nil, nil, err
 	}
+
 	for _, node := range infos {
 		if node.State.isSilent() {
 			stalled = append(stalled, node.ID)
 		}
 	}
+
 	if g, err = graphOf(infos); err != nil {
 		return nil, nil, err
 	}
 	return layout.WithFile(g, n.record.File), stalled, nil
 }
 
-// components returns the components of the living network, see topology.Components, and whether the given
-// nodes are in more than one. It works even if ctx has ended, because it describes the result of a change.
+// components returns the connected components of the live nodes (see topology.Components), and whether the given
+// nodes are in more than one of them. It works even if ctx has ended, because it describes the result of a change.
 func (n *Network) components(ctx context.Context, ids []int) (parts [][]int, split bool, err error) {
 	infos, err := n.snapshots(context.WithoutCancel(ctx), n.record.IDs())
 	if err != nil {
 		return nil, false, err
 	}
+
 	g, err := graphOf(infos)
 	if err != nil {
 		return nil, false, err
@@ -57,6 +60,7 @@ func countWithAny(components [][]int, ids []int) (count int) {
 	return count
 }
 
+// graphOf builds the graph of the live nodes from the peers that they report. Network.Graph has the rules for edges.
 func graphOf(infos []NodeInfo) (*topology.Graph, error) {
 	states := make(map[int]NodeStatus, len(infos))
 	weights := make(map[[2]int]float64) // weights[{a, b}] is set if node a has b as a peer
@@ -66,21 +70,27 @@ func graphOf(infos []NodeInfo) (*topology.Graph, error) {
 		if node.State == NodeDead {
 			continue
 		}
+
 		ids = append(ids, node.ID)
 		for _, p := range node.Status.Peers {
 			weights[[2]int{node.ID, p.ID}] = cmp.Or(p.Weight, 1)
 		}
 	}
-	hasViews := slices.ContainsFunc(infos, func(node NodeInfo) bool { return node.Members != nil })
+
+	hasMembership := slices.ContainsFunc(infos, func(node NodeInfo) bool { return node.Members != nil })
 	var edges [][2]int32
 	for pair := range weights {
 		a, b := pair[0], pair[1]
-		mutual := weights[[2]int{b, a}] != 0
-		oneIsEnough := states[b].isSilent() || hasViews && states[b] == NodeRunning
-		if !mutual && oneIsEnough || mutual && a < b { // a < b: each edge once
+		isMutual := weights[[2]int{b, a}] != 0
+		if isMutual && a >= b {
+			continue // the reverse pair adds this edge
+		}
+		oneReportIsEnough := states[b].isSilent() || (hasMembership && states[b] == NodeRunning)
+		if isMutual || oneReportIsEnough {
 			edges = append(edges, [2]int32{int32(a), int32(b)})
 		}
 	}
+
 	g, err := topology.NewGraphWithIDs(ids, edges)
 	if err == nil {
 		g, err = g.WithWeights(func(a, b int) float64 {
@@ -95,13 +105,15 @@ func graphOf(infos []NodeInfo) (*topology.Graph, error) {
 
 // EdgeReport says what Connect or Disconnect did.
 type EdgeReport struct {
-	A          int     `json:"a"`
-	B          int     `json:"b"`
-	Connected  bool    `json:"connected"`            // they are connected now
-	Changed    bool    `json:"changed"`              // false: it was so before
-	Dead       []int   `json:"dead"`                 // ends that have died; only the other end was informed
-	Components [][]int `json:"components,omitempty"` // after Disconnect, see topology.Components
-	Split      bool    `json:"-"`                    // Disconnect has put the ends into different components
+	A         int   `json:"a"`
+	B         int   `json:"b"`
+	Connected bool  `json:"connected"` // A and B are connected now
+	Changed   bool  `json:"changed"`   // false if they were in that state already
+	Dead      []int `json:"dead"`      // the ends that have died; only the other end was informed
+
+	// Only Disconnect sets these fields.
+	Components [][]int `json:"components,omitempty"` // the connected components, see topology.Components
+	Split      bool    `json:"-"`                    // the change has put A and B into different components
 }
 
 // Connect makes two nodes peers of each other, as if a had dialed b, and waits for the link. If one of them does
@@ -116,18 +128,20 @@ func (n *Network) Disconnect(ctx context.Context, a, b int) (EdgeReport, error) 
 }
 
 func (n *Network) changeEdge(ctx context.Context, a, b int, connected bool) (report EdgeReport, err error) {
-	report.A, report.B, report.Connected = a, b, connected
+	report = EdgeReport{A: a, B: b, Connected: connected}
 	if a == b {
 		return report, problem.Usagef("a node cannot be its own peer").WithHint("name two different nodes")
 	}
 	if err := n.checkStatic(); err != nil {
 		return report, err
 	}
+
 	ends := []int{a, b}
 	err = n.update(ctx, func() (err error) {
 		if _, report.Dead, err = n.checkReplies(ctx, ends, !connected); err != nil {
 			return err
 		}
+
 		next := n.record.Clone()
 		if connected {
 			next.Dial(a, b)
@@ -141,6 +155,7 @@ func (n *Network) changeEdge(ctx context.Context, a, b int, connected bool) (rep
 		if err != nil || connected {
 			return err
 		}
+
 		report.Components, report.Split, err = n.components(ctx, ends)
 		report.Split = report.Split && report.Changed
 		return err

@@ -30,8 +30,8 @@ func (n *Network) sliceClients() (all []*slice.Client) {
 	return all
 }
 
-// hostOf returns the host of a node. The record is that of the network, or the next one, which may have more
-// nodes.
+// hostOf returns the host of a node. rec is the current record of the network, or the next record, which may have
+// more nodes.
 func (n *Network) hostOf(rec *record.Network, id int) host.Host {
 	if i := rec.HostIndex(id); i >= 0 {
 		return n.sliceClient(rec.Hosts[i])
@@ -39,7 +39,7 @@ func (n *Network) hostOf(rec *record.Network, id int) host.Host {
 	return n.local()
 }
 
-// A share is some nodes of one host.
+// A share is a group of nodes that run on the same host.
 type share struct {
 	host  host.Host
 	nodes []record.Node
@@ -47,14 +47,16 @@ type share struct {
 
 // shares groups some nodes of a record by their hosts.
 func (n *Network) shares(rec *record.Network, ids []int) (shares []share) {
-	positions := make(map[int]int) // in shares, by the index of the host
+	positions := make(map[int]int) // maps the index of a host to its position in shares
 	for _, id := range ids {
 		index := rec.HostIndex(id)
 		i, exists := positions[index]
 		if !exists {
-			i, positions[index] = len(shares), len(shares)
+			i = len(shares)
+			positions[index] = i
 			shares = append(shares, share{host: n.hostOf(rec, id)})
 		}
+
 		node, _ := rec.Node(id)
 		shares[i].nodes = append(shares[i].nodes, node)
 	}
@@ -73,17 +75,19 @@ func (n *Network) requestContext(ctx context.Context, node record.Node) (context
 	return host.RequestContext(ctx, n.hostOf(&n.record, node.ID), node)
 }
 
+// usage returns the resources that the live nodes use, by node ID.
 func (n *Network) usage(withMemory bool) map[int]host.Usage {
 	all := make(map[int]host.Usage)
+	shares := n.shares(&n.record, n.record.IDs())
 	ask := func(sh share) map[int]host.Usage { return sh.host.Usage(sh.nodes, withMemory) }
-	for _, some := range parallel.Each(n.shares(&n.record, n.record.IDs()), ask) {
-		maps.Copy(all, some)
+	for _, usageOnHost := range parallel.Each(shares, ask) {
+		maps.Copy(all, usageOnHost)
 	}
 	return all
 }
 
-// removeFiles removes the files of a node of a record from its host, and the copies of its logs from this
-// machine.
+// removeFiles removes the files of a node from its host in rec. If that is another host, it also removes the copies of
+// the node's logs from this machine.
 func (n *Network) removeFiles(rec *record.Network, id int) {
 	n.hostOf(rec, id).RemoveFiles(id)
 	if rec.HostIndex(id) >= 0 {
@@ -91,7 +95,7 @@ func (n *Network) removeFiles(rec *record.Network, id int) {
 	}
 }
 
-// checkReachable fails if the host of one of the nodes does not reply.
+// checkReachable fails if the host of any of the given nodes does not reply.
 func (n *Network) checkReachable(ids ...int) error {
 	for _, id := range ids {
 		node, _ := n.record.Node(id)
@@ -124,19 +128,21 @@ func (n *Network) countProcesses() (live, unreachable int) {
 	if !statedir.CanBeRunning(&n.record) {
 		return 0, 0
 	}
-	_ = n.reachableHosts() // so that the loop does not wait for one silent host after the other
+
+	_ = n.reachableHosts() // asks all hosts at once, so that the loop does not wait for each silent host in turn
 	for _, node := range n.record.Nodes {
-		switch p := n.inspect(node); {
-		case p.Unreachable != nil:
+		status := n.inspect(node)
+		switch {
+		case status.Unreachable != nil:
 			unreachable++
-		case p.Alive:
+		case status.Alive:
 			live++
 		}
 	}
 	return live, unreachable
 }
 
-// anyAlive reports whether countAlive is above 0. It does not wait for a silent host if another has nodes.
+// anyAlive reports whether countAlive is above 0. It does not wait for a silent host if another host has live nodes.
 func (n *Network) anyAlive() bool {
 	if !statedir.CanBeRunning(&n.record) {
 		return false
@@ -144,6 +150,7 @@ func (n *Network) anyAlive() bool {
 	if len(n.record.Hosts) == 0 {
 		return statedir.AnyAlive(n.record.Nodes)
 	}
+
 	found := make(chan bool, len(n.record.Hosts))
 	for _, c := range n.sliceClients() {
 		go func() { found <- c.MayHaveNodes() }() // ends within slice.Timeout

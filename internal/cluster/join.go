@@ -23,13 +23,13 @@ import (
 
 // AddOptions describe a node that joins a running network.
 type AddOptions struct {
-	Peers  []int  // the peers of the new node; empty: Degree peers are picked
-	Degree int    // 0 means the mean degree of the network, rounded
-	Seed   uint64 // of the random pick
-	Port   *int   // nil means StartOptions.PortsOrigin + id; 0 any free port
+	Peers  []int  // the peers of the new node; if empty, Degree peers are picked at random
+	Degree int    // the number of peers to pick; 0 means the mean degree of the network, rounded
+	Seed   uint64 // the seed for picking the peers
+	Port   *int   // the port to listen on; nil means StartOptions.PortsOrigin + ID, and 0 any free port
 
-	Topics []string // to which the new node subscribes
-	Tags   []string // NAME=VALUE
+	Topics []string // the topics that the new node subscribes to
+	Tags   []string // the tags of the new node, as NAME=VALUE
 }
 
 // AddReport says what AddNode did.
@@ -50,10 +50,12 @@ func (n *Network) AddNode(ctx context.Context, o AddOptions) (AddReport, error) 
 		if _, _, err = n.checkReplies(ctx, peers, false); err != nil {
 			return err
 		}
+
 		report.Peers = peers
 		if report.Node, err = n.add(ctx, peers, o); err != nil {
 			return err
 		}
+
 		if n.record.InFault(fault.Pause, report.Node.ID) {
 			return n.signal([]int{report.Node.ID}, unix.SIGSTOP)
 		}
@@ -63,12 +65,13 @@ func (n *Network) AddNode(ctx context.Context, o AddOptions) (AddReport, error) 
 	return report, err
 }
 
-// choosePeers returns the requested peers, or picks some; ascending.
+// choosePeers returns the peers of the new node in ascending order: the requested peers, or else random ones.
 func (n *Network) choosePeers(ctx context.Context, o AddOptions) ([]int, error) {
 	if n.record.NextID > n.record.MaxNodes {
 		return nil, problem.Usagef("no node IDs are left: the maximum ID in this network is %d",
 			n.record.MaxNodes).WithHint("start a new network")
 	}
+
 	if len(o.Peers) > 0 {
 		peers := slices.Sorted(slices.Values(o.Peers))
 		for i, id := range peers {
@@ -78,6 +81,7 @@ func (n *Network) choosePeers(ctx context.Context, o AddOptions) ([]int, error) 
 		}
 		return peers, nil
 	}
+
 	nodes, err := n.snapshots(ctx, n.record.IDs())
 	if err != nil {
 		return nil, nothingChanged(ctx, err)
@@ -89,24 +93,33 @@ func (n *Network) choosePeers(ctx context.Context, o AddOptions) ([]int, error) 
 			Text: fmt.Sprintf("no node of network %q answers; nothing was changed", n.record.Network),
 			Hint: fmt.Sprintf("gossip list-nodes -N %s shows the state of each node", n.record.Network)}
 	}
+
 	random := rand.New(rand.NewPCG(o.Seed, uint64(n.record.NextID)))
 	if n.record.Topology.Outbound() > 0 && !n.record.HasMembership() {
 		return n.drawReachable(replying, o.Degree, random)
 	}
-	g, err := graphOf(replying)
+	return n.drawPeers(replying, o.Degree, random)
+}
+
+// drawPeers draws the peers of a new node from the given nodes, with topology.PickPeers. A degree of 0 means the mean
+// degree of these nodes.
+func (n *Network) drawPeers(nodes []NodeInfo, degree int, random *rand.Rand) ([]int, error) {
+	g, err := graphOf(nodes)
 	if err != nil {
 		return nil, err
 	}
-	degree := o.Degree
+
 	if degree == 0 {
 		mean := 2 * float64(g.EdgeCount()) / float64(g.Len())
-		degree = max(1, min(int(math.Round(mean)), g.Len()))
+		rounded := int(math.Round(mean))
+		degree = max(1, min(rounded, g.Len()))
 	}
 	if degree < 0 || degree > g.Len() {
 		return nil, problem.Usagef("a new node cannot have %s: the number of responding nodes is %d",
 			text.Count(degree, "peer"), g.Len()).
 			WithHint(fmt.Sprintf("use a degree of 1 to %d", g.Len()))
 	}
+
 	peers, err := topology.PickPeers(g, degree, random)
 	if err != nil {
 		return nil, problem.Wrap(err, "pick peers for node %d", n.record.NextID)
@@ -114,8 +127,8 @@ func (n *Network) choosePeers(ctx context.Context, o AddOptions) ([]int, error) 
 	return peers, nil
 }
 
-// drawReachable draws the peers that a new node of the topology dial dials; ascending. A degree of 0 means as many
-// as the other nodes dial.
+// drawReachable draws the peers of a new node in the "dial" topology, from those of the given nodes that accept links.
+// The result is ascending. A degree of 0 means as many peers as the other nodes dial.
 func (n *Network) drawReachable(nodes []NodeInfo, degree int, random *rand.Rand) ([]int, error) {
 	var ids []int
 	for _, i := range random.Perm(len(nodes)) {
@@ -123,6 +136,7 @@ func (n *Network) drawReachable(nodes []NodeInfo, degree int, random *rand.Rand)
 			ids = append(ids, nodes[i].ID)
 		}
 	}
+
 	if degree == 0 {
 		degree = max(1, min(n.record.Topology.Outbound(), len(ids)))
 	}
@@ -141,6 +155,7 @@ func (n *Network) add(ctx context.Context, peers []int, o AddOptions) (record.No
 	if err != nil {
 		return record.Node{}, err
 	}
+
 	for _, peer := range peers {
 		next.Dial(id, peer)
 	}
@@ -149,13 +164,15 @@ func (n *Network) add(ctx context.Context, peers []int, o AddOptions) (record.No
 		concerned = next.IDs()
 		n.informInAdvance(ctx, &next)
 	}
+
 	err = l.run(ctx, func() error {
 		return n.changeOrRevert(ctx, func() error {
 			_, err := n.changePeers(ctx, next, concerned)
 			return err
 		})
 	})
-	if n.CheckNode(id) != nil {
+
+	if n.CheckNode(id) != nil { // the node was not recorded, or the change was reverted
 		n.removeFiles(&next, id)
 	}
 	if err != nil {
@@ -164,15 +181,17 @@ func (n *Network) add(ctx context.Context, peers []int, o AddOptions) (record.No
 	return n.record.Node(id)
 }
 
-// informInAdvance sends the nodes their link conditions of the next record. A node with a membership joins as soon as
-// it starts, and others would answer it across a cut until they learn of it. The nodes count as not informed, because
-// the next record may never be saved.
+// informInAdvance sends the existing nodes the link conditions that they have in the next record. A node with a
+// membership joins as soon as it starts, and nodes that do not know these conditions would answer it across a cut.
+// The nodes are marked as not informed, because the next record may never be saved.
 func (n *Network) informInAdvance(ctx context.Context, next *record.Network) {
 	for i := range n.record.Nodes {
 		n.record.Nodes[i].NotInformed = true
 	}
+
 	isPaused := func(node record.Node) bool { return n.record.InFault(fault.Pause, node.ID) }
-	parallel.Each(slices.DeleteFunc(slices.Clone(n.record.Nodes), isPaused), func(node record.Node) error {
+	notPaused := slices.DeleteFunc(slices.Clone(n.record.Nodes), isPaused)
+	parallel.Each(notPaused, func(node record.Node) error {
 		_, err := n.informNode(ctx, node, next.PeersToSend(node.ID, false))
 		return err // ignored: the node is informed again after the start
 	})
@@ -184,7 +203,7 @@ func (n *Network) bindNew(ctx context.Context, next *record.Network, o AddOption
 	wanted := next.PortsOrigin + id
 	if o.Port != nil {
 		wanted = *o.Port
-	} else if next.PortsOrigin == 0 { // each host has found a block of its own
+	} else if next.PortsOrigin == 0 { // each host has found its own block of ports, so there is no common origin
 		wanted = 0
 	}
 	const hint = "use --port 0 to pick any free port"
@@ -193,6 +212,7 @@ func (n *Network) bindNew(ctx context.Context, next *record.Network, o AddOption
 			"node %d cannot listen on port %d: the highest port is %d", id, wanted, host.LastPort).
 			WithHint(hint)
 	}
+
 	next.NextID++
 	next.Nodes = append(next.Nodes,
 		record.Node{ID: id, Addr: ":" + strconv.Itoa(wanted), Group: record.NoGroup})
@@ -203,9 +223,11 @@ func (n *Network) bindNew(ctx context.Context, next *record.Network, o AddOption
 	if err := next.ChangeTags([]int{id}, tag.Change{Set: o.Tags}); err != nil {
 		return nil, err
 	}
+
 	n.placeNew(ctx, next, id)
 	l, err := n.bind(ctx, next, []int{id})
-	if errors.Is(err, problem.Busy) && o.Port == nil && next.AnyPorts { // only the block was free
+	if errors.Is(err, problem.Busy) && o.Port == nil && next.AnyPorts {
+		// The start has found free ports only for the first nodes, and the user accepts any port.
 		next.Nodes[len(next.Nodes)-1].Addr = ":0"
 		l, err = n.bind(ctx, next, []int{id})
 	}

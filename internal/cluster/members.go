@@ -18,11 +18,12 @@ func (n *Network) checkStatic() error {
 			"use gossip fault to break links; to set links manually, start a network without --membership")
 }
 
-// awaitJoined waits until nodes have found their peers. Faults can prevent that, and the nodes keep trying:
-// so it is no error if they have not.
+// awaitJoined waits until the given nodes have found their peers. A timeout is not an error, because faults can keep
+// nodes from their peers, and the nodes keep trying.
 func (n *Network) awaitJoined(ctx context.Context, ids ...int) error {
 	waiting, cancel := context.WithTimeout(ctx, readyTimeout(len(ids), 0))
 	defer cancel()
+
 	parallel.Each(ids, func(id int) error {
 		node, _ := n.record.Node(id)
 		c, err := n.dial(waiting, node)

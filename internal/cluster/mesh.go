@@ -10,15 +10,17 @@ import (
 )
 
 // awaitMeshes waits after a change until the nodes have grafted the peers that they need, see gossip.MeshKeeper.
-// Faults can prevent that, and the nodes keep trying: so it is no error if they have not.
+// A timeout is not an error, because faults can prevent a graft, and the nodes keep trying.
 func (n *Network) awaitMeshes(ctx context.Context) {
-	const forLinks, longest = 2 * time.Second, 30 * time.Second
-	forMesh, latency := n.record.MeshTime(), n.record.LongestLatency()
-	if forMesh == 0 {
+	const linkTime, maxTimeout = 2 * time.Second, 30 * time.Second
+	meshTime := n.record.MeshTime()
+	latency := n.record.LongestLatency()
+	if meshTime == 0 {
 		return
 	}
-	ctx, cancel := context.WithTimeout(ctx, min(forLinks+forMesh+3*latency, longest))
+	ctx, cancel := context.WithTimeout(ctx, min(linkTime+meshTime+3*latency, maxTimeout))
 	defer cancel()
+
 	ids := n.record.IDs()
 	parallel.Each(n.record.Nodes, func(node record.Node) error {
 		if err := n.awaitLinks(ctx, node.ID, ids); err != nil {

@@ -23,9 +23,9 @@ type Network struct {
 
 	record       record.Network
 	key          *keytls.Key // nil without TLS
-	isFromBackup bool        // the state file is damaged or missing
+	isFromBackup bool        // the record is from the backup, because the state file is damaged or missing
 
-	lock     *statedir.Lock // while this process changes the network
+	lock     *statedir.Lock // the lock of the network, held while this process changes it
 	lifeline *host.Lifeline // nil unless the nodes end with this process, see StartOptions
 }
 
@@ -35,7 +35,7 @@ func (n *Network) Record() record.Network { return n.record.Clone() }
 // LogPath returns where a node writes its log.
 func (n *Network) LogPath(id int) string { return n.dir.LogPath(id) }
 
-// ProtocolPanic returns the error of the first node that a panic of a user's protocol has ended, or nil.
+// ProtocolPanic returns the error of the first node that has ended with a panic in a user's protocol, or nil.
 func (n *Network) ProtocolPanic() error {
 	for _, node := range n.record.Nodes {
 		if err := host.ProtocolPanic(n.dir, &n.record, node.ID); err != nil {
@@ -48,12 +48,13 @@ func (n *Network) ProtocolPanic() error {
 // JournalPath returns where a node of a durable network keeps its messages.
 func (n *Network) JournalPath(id int) string { return n.dir.JournalPath(&n.record, id) }
 
-// Open finds a running network. If none of that name runs, the error is NotRunning; while it is being
-// started, Busy. Open finishes what a killed command has left half done.
+// Open finds a running network. The error is NotRunning if no network of that name runs, and Busy while the network
+// is being started. Open finishes what a killed command has left half done.
 func (d StateDir) Open(network string) (*Network, error) {
 	if err := record.ValidName(network); err != nil {
 		return nil, err
 	}
+
 	dir := d.dirOf(network)
 	busy := dir.IsBeingChanged(d.lockWait())
 	n, err := d.read(network)
@@ -70,28 +71,46 @@ func (d StateDir) Open(network string) (*Network, error) {
 	if err != nil {
 		return nil, err
 	}
-	found := n.record // as it was before this command completes anything
-	if !busy && (found.Stopping || found.Changing && n.allReachable()) && n.anyAlive() && !dir.IsLocked() {
-		// If this fails, the next command tries again.
-		err := n.update(context.Background(), func() error { return nil })
-		if err != nil && found.Stopping && len(found.Hosts) > 0 { // only nodes of silent hosts can be left
+
+	if !busy {
+		if err := n.finishInterrupted(); err != nil {
 			return nil, err
 		}
 	}
+
 	if n.anyAlive() {
 		return n, nil
 	}
 	return nil, n.noteEnd()
 }
 
-// noteEnd records the end of a network without processes, releases its hosts, and returns why it does not run.
+// finishInterrupted completes a stop or a change that an earlier command has left half done. It ignores a failure,
+// after which the next command tries again, except the failure to stop a network on other hosts.
+func (n *Network) finishInterrupted() error {
+	found := n.record // update changes n.record
+	isUnfinished := found.Stopping || (found.Changing && n.allReachable())
+	if !isUnfinished || !n.anyAlive() || n.dir.IsLocked() {
+		return nil
+	}
+
+	err := n.update(context.Background(), func() error { return nil })
+	if found.Stopping && len(found.Hosts) > 0 { // only the nodes of silent hosts can be left
+		return err
+	}
+	return nil
+}
+
+// noteEnd records the end of a network that has no processes left, and releases its hosts. It returns the error that
+// says why the network does not run.
 func (n *Network) noteEnd() error {
 	name := n.record.Network
 	if n.record.WasStopped() {
 		return cmp.Or(n.stateDir.releaseEnded(name), n.endedError("was stopped"))
 	}
+
 	died := n.endedError("is not running: its processes have exited, although it was not stopped")
-	if len(n.record.Hosts) > 0 { // not recorded: a firewall can refuse connections to slices that live
+	if len(n.record.Hosts) > 0 {
+		// The end is not recorded, because a firewall can refuse connections to slices that still run.
 		return problem.WithHint(died, "gossip stop-network -N "+name+" releases its hosts\n"+
 			problem.HintOf(died))
 	}
@@ -112,8 +131,8 @@ func notRunning(network, format string, args ...any) error {
 		Hint: "gossip start-network -N " + network}
 }
 
-// Reload opens the network again with its current record. If it was stopped, the error is NotRunning, even
-// if a new one of that name runs.
+// Reload opens the network again with its current record. If the network was stopped, the error is NotRunning, even
+// if a new network of that name runs.
 func (n *Network) Reload() (*Network, error) {
 	now, err := n.stateDir.Open(n.record.Network)
 	if err == nil && now.record.StartID != n.record.StartID {
@@ -123,25 +142,30 @@ func (n *Network) Reload() (*Network, error) {
 	return now, err
 }
 
-// HasEnded reports whether a network has ended that could not be opened again because of openErr. This
-// error is returned if nobody stopped the network. While a command is changing it, it counts as running:
-// its last node may be restarting.
+// HasEnded reports whether the network has ended, after opening it again has failed with openErr. If the network has
+// ended although nobody stopped it, HasEnded also returns openErr. A network counts as running while a command is
+// changing it, because its last node may be restarting.
 func (n *Network) HasEnded(openErr error) (ended bool, err error) {
 	if n.dir.IsLocked() {
 		return false, nil
 	}
+
 	now, err := n.stateDir.read(n.record.Network)
-	switch {
-	case err != nil, now.record.StartID != n.record.StartID, now.record.Stopping,
-		now.record.HasEnded() && !now.record.Died:
+	if err != nil {
 		return true, nil
-	case now.anyAlive():
+	}
+	wasReplaced := now.record.StartID != n.record.StartID
+	if wasReplaced || now.record.WasStopped() {
+		return true, nil
+	}
+
+	if now.anyAlive() {
 		return false, nil
 	}
 	return true, openErr
 }
 
-// Dial connects to a node, and checks that it is the recorded one.
+// Dial connects to a node, and checks that the process that answers is the recorded node.
 func (n *Network) Dial(ctx context.Context, id int) (*client.Client, error) {
 	node, err := n.record.Node(id)
 	if err != nil {
@@ -150,7 +174,7 @@ func (n *Network) Dial(ctx context.Context, id int) (*client.Client, error) {
 	return n.dial(ctx, node)
 }
 
-// CheckNode returns an error if the network has no such node. Its hint lists the nodes.
+// CheckNode returns an error if the network has no such node. The hint of the error lists the existing nodes.
 func (n *Network) CheckNode(id int) error {
 	_, err := n.record.Node(id)
 	return err
@@ -178,6 +202,8 @@ func (n *Network) reloadRecord() error {
 		return notRunning(n.record.Network,
 			"network %q was stopped while this command was running", n.record.Network)
 	}
-	n.record, n.key = now.record, now.key
+
+	n.record = now.record
+	n.key = now.key
 	return nil
 }

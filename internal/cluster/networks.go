@@ -29,19 +29,21 @@ const (
 
 // Summary describes one network in the list of all.
 type Summary struct {
-	Network     string          `json:"network"`
-	Condition   NetworkStatus   `json:"state"`
-	Nodes       int             `json:"nodes"` // in an ended network: those at its end
-	Alive       int             `json:"alive"`
-	Topology    record.Topology `json:"topology"`
-	Host        string          `json:"host"`
-	Hosts       []string        `json:"hosts,omitempty"` // instead of Host: the names of other machines
-	PortsOrigin int             `json:"ports_origin"`
-	CreatedNS   int64           `json:"started_ns"`         // Unix ns
-	EndedNS     int64           `json:"ended_ns,omitempty"` // 0 while it runs
-	Durable     bool            `json:"durable,omitempty"`
-	Problem     string          `json:"problem,omitempty"` // why the network is Damaged or Elsewhere
-	Machine     string          `json:"machine,omitempty"` // the host name where it was started
+	Network   string          `json:"network"`
+	Condition NetworkStatus   `json:"state"`
+	Nodes     int             `json:"nodes"` // the number of nodes; for an ended network, at its end
+	Alive     int             `json:"alive"`
+	Topology  record.Topology `json:"topology"`
+
+	Host        string   `json:"host"`
+	Hosts       []string `json:"hosts,omitempty"` // the names of the other machines; replaces Host
+	PortsOrigin int      `json:"ports_origin"`
+
+	CreatedNS int64  `json:"started_ns"`         // Unix ns
+	EndedNS   int64  `json:"ended_ns,omitempty"` // 0 while the network runs
+	Durable   bool   `json:"durable,omitempty"`
+	Problem   string `json:"problem,omitempty"` // why the network is Damaged or Elsewhere
+	Machine   string `json:"machine,omitempty"` // the name of the machine on which it was started
 
 	// HoldsHosts is true if the network has ended or failed to start, but may still have a job, a key or
 	// processes on other machines. Stop releases them.
@@ -54,19 +56,26 @@ func (d StateDir) Networks(ctx context.Context) ([]Summary, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	list := make([]Summary, 0, len(names))
 	for _, name := range names {
 		if ctx.Err() != nil {
 			return nil, problem.Wrap(context.Cause(ctx), "list the networks")
 		}
+
 		n, err := d.read(name)
-		switch away, isElsewhere := errors.AsType[*statedir.ElsewhereError](err); {
+		away, isElsewhere := errors.AsType[*statedir.ElsewhereError](err)
+		switch {
 		case isElsewhere:
 			sum := d.newNetwork(*away.Record).summary()
-			sum.Condition, sum.Alive, sum.EndedNS, sum.Problem = Elsewhere, 0, 0, away.Where
+			sum.Condition = Elsewhere
+			sum.Alive = 0
+			sum.EndedNS = 0
+			sum.Problem = away.Where
 			list = append(list, sum)
 		case errors.Is(err, fs.ErrNotExist):
-			// Unless it is being started, its start was killed, or it has just been removed.
+			// There is no state file if the network is being started, if its start was killed, or if it has just
+			// been removed.
 			if d.dirOf(name).IsBeingChanged(d.lockWait()) {
 				list = append(list, Summary{Network: name, Condition: Starting})
 			} else if d.holdsUnusedHosts(name) {
@@ -76,7 +85,8 @@ func (d StateDir) Networks(ctx context.Context) ([]Summary, error) {
 			list = append(list, Summary{Network: name, Condition: Damaged, Problem: err.Error()})
 		default:
 			sum := n.summary()
-			sum.HoldsHosts = (n.record.WasStopped() || sum.Condition == Died) && d.holdsUnusedHosts(name)
+			hasEnded := n.record.WasStopped() || sum.Condition == Died
+			sum.HoldsHosts = hasEnded && d.holdsUnusedHosts(name)
 			list = append(list, sum)
 		}
 	}
@@ -86,12 +96,22 @@ func (d StateDir) Networks(ctx context.Context) ([]Summary, error) {
 func (n *Network) summary() Summary {
 	living, unreachable := n.countProcesses()
 	rec := &n.record
-	sum := Summary{Network: rec.Network, Nodes: len(rec.Nodes), Alive: living, CreatedNS: rec.CreatedNS,
-		EndedNS: rec.EndedNS, Host: rec.Host, PortsOrigin: rec.PortsOrigin, Topology: rec.Topology,
-		Durable: rec.Durable, Machine: rec.Machine.Name}
+	sum := Summary{
+		Network:     rec.Network,
+		Nodes:       len(rec.Nodes),
+		Alive:       living,
+		Topology:    rec.Topology,
+		Host:        rec.Host,
+		PortsOrigin: rec.PortsOrigin,
+		CreatedNS:   rec.CreatedNS,
+		EndedNS:     rec.EndedNS,
+		Durable:     rec.Durable,
+		Machine:     rec.Machine.Name,
+	}
 	for _, h := range rec.Hosts {
 		sum.Hosts = append(sum.Hosts, h.Name)
 	}
+
 	switch {
 	case living+unreachable == 0 && rec.WasStopped():
 		sum.Condition = Stopped
@@ -112,6 +132,7 @@ func (d StateDir) markDied(network string) {
 		return
 	}
 	defer lock.Close()
+
 	n, err := d.read(network)
 	if err != nil || n.record.HasEnded() || n.anyAlive() {
 		return
@@ -125,7 +146,7 @@ func (d StateDir) markDied(network string) {
 func (d StateDir) CopyLogs(ctx context.Context, network string) []error {
 	n, err := d.read(network)
 	if err != nil || n.record.HasEnded() {
-		return nil // they were copied at its end
+		return nil // the logs of an ended network were copied when it ended
 	}
 	return n.copyLogs(ctx)
 }

@@ -24,42 +24,45 @@ const (
 
 func (s NodeStatus) isSilent() bool { return s == NodeStalled || s == NodeUnreachable }
 
-// NodeInfo describes a node as it is now. What only the node itself knows is zero unless it runs.
+// NodeInfo describes a node as it is now. The fields that come from the node's reply are zero unless State is
+// NodeRunning.
 type NodeInfo struct {
-	ID       int          `json:"id"`
-	Name     string       `json:"node_name,omitempty"` // see nodename.Table.Name
-	Addr     string       `json:"addr"`
-	Host     string       `json:"host,omitempty"` // unless it is this machine
-	PID      int          `json:"pid"`
-	State    NodeStatus   `json:"state"`
-	Peers    []int        `json:"peers"` // ascending
-	Down     []int        `json:"down"`  // peers without a link now
-	Messages int          `json:"messages"`
-	Unread   int          `json:"unread"`
-	Full     bool         `json:"full"`      // see wire.Status
-	PSSBytes int64        `json:"pss_bytes"` // proportional share of the memory; 0 where unknown
+	ID    int        `json:"id"`
+	Name  string     `json:"node_name,omitempty"` // see nodename.Table.Name
+	Addr  string     `json:"addr"`
+	Host  string     `json:"host,omitempty"` // the name of the node's host; empty for this machine
+	PID   int        `json:"pid"`
+	State NodeStatus `json:"state"`
+
+	Peers    []int `json:"peers"` // the IDs of the peers, ascending
+	Down     []int `json:"down"`  // the peers to which the node has no link now
+	Messages int   `json:"messages"`
+	Unread   int   `json:"unread"`
+	Full     bool  `json:"full"` // see wire.Status
+
+	PSSBytes int64        `json:"pss_bytes"` // the proportional set size of the process; 0 where unknown
 	Traffic  wire.Traffic `json:"traffic"`
 	Refused  wire.Refused `json:"refused"`
 	Rejected int64        `json:"rejected,omitempty"` // see wire.Counts
 
-	StateFull bool `json:"state_full,omitempty"` // see wire.Status
-
-	Topics []string `json:"topics,omitempty"` // see wire.Status
+	StateFull bool     `json:"state_full,omitempty"` // see wire.Status
+	Topics    []string `json:"topics,omitempty"`     // see wire.Status
 
 	Members *wire.MemberSummary `json:"members,omitempty"` // nil without a membership
 	Counts  *wire.Counts        `json:"counts,omitempty"`  // see wire.Status
 
 	Uptime  time.Duration `json:"-"`
-	Problem error         `json:"-"` // why it does not reply
+	Problem error         `json:"-"` // why the node does not reply
 	Status  wire.Status   `json:"-"` // the complete reply of the node
 }
 
-// Nodes asks every node for its status. A node that does not reply in time is stalled, which is no error. If
-// ctx ends, Nodes also returns what it knows until then.
+// Nodes asks every node for its status. A node that does not reply in time is reported as stalled, which is not an
+// error. If ctx ends, Nodes returns an error together with the replies that it has got so far.
 func (n *Network) Nodes(ctx context.Context) ([]NodeInfo, error) {
 	if err := n.reloadRecord(); err != nil {
 		return nil, err
 	}
+
 	infos, err := n.snapshots(ctx, n.record.IDs())
 	used := n.usage(true)
 	for i, info := range infos {
@@ -68,7 +71,7 @@ func (n *Network) Nodes(ctx context.Context) ([]NodeInfo, error) {
 	return infos, err
 }
 
-// ProcessorTimes returns what the live nodes have used, by ID. See proc.ProcessorTime.
+// ProcessorTimes returns the processor time that each live node has used, by node ID. See proc.ProcessorTime.
 func (n *Network) ProcessorTimes() map[int]time.Duration {
 	times := make(map[int]time.Duration)
 	for id, used := range n.usage(false) {
@@ -90,39 +93,71 @@ func (n *Network) snapshots(ctx context.Context, ids []int) ([]NodeInfo, error) 
 
 // snapshot asks one node for its status, with the timeouts of host.RequestContext.
 func (n *Network) snapshot(ctx context.Context, node record.Node) NodeInfo {
-	info := NodeInfo{ID: node.ID, Addr: node.Addr, Host: n.record.HostName(node.ID), PID: node.PID,
-		Name: n.record.File.Name(node.ID), State: NodeRunning, Peers: []int{}, Down: []int{}}
+	info := NodeInfo{
+		ID:    node.ID,
+		Name:  n.record.File.Name(node.ID),
+		Addr:  node.Addr,
+		Host:  n.record.HostName(node.ID),
+		PID:   node.PID,
+		State: NodeRunning,
+		Peers: []int{},
+		Down:  []int{},
+	}
+
 	c, err := n.dial(ctx, node)
 	if err == nil {
 		request, cancel := n.requestContext(ctx, node)
 		info.Status, err = c.Status(request)
-		info.PID = c.Identity().PID // a slice may have replaced it for a command that was killed
+		// The recorded PID is out of date if a slice has replaced the process for a command that was then killed.
+		info.PID = c.Identity().PID
 		cancel()
 		c.Close()
 	}
 	if err != nil {
-		info.State, info.Problem = NodeDead, err
-		switch p := n.inspect(node); {
-		case p.Unreachable != nil:
-			info.State = NodeUnreachable
-		case p.Alive:
-			info.State = NodeStalled
-		}
+		info.State = n.stateWithoutReply(node)
+		info.Problem = err
 		return info
 	}
-	for _, p := range info.Status.Peers {
+
+	info.fillFromStatus()
+	return info
+}
+
+// stateWithoutReply returns the state of a node that has not replied.
+func (n *Network) stateWithoutReply(node record.Node) NodeStatus {
+	status := n.inspect(node)
+	switch {
+	case status.Unreachable != nil:
+		return NodeUnreachable
+	case status.Alive:
+		return NodeStalled
+	}
+	return NodeDead
+}
+
+// fillFromStatus sets the fields that are derived from info.Status.
+func (info *NodeInfo) fillFromStatus() {
+	status := &info.Status
+	for _, p := range status.Peers {
 		info.Peers = append(info.Peers, p.ID)
 		if p.Link != wire.LinkUp {
 			info.Down = append(info.Down, p.ID)
 		}
 	}
-	info.Messages, info.Unread, info.Traffic = info.Status.Messages, info.Status.Unread, info.Status.Traffic
-	info.Full, info.Members, info.Refused = info.Status.Full, info.Status.Members, info.Status.Refused
-	if counts := info.Status.Counts; counts != nil {
-		info.Rejected = counts.Rejected
+
+	info.Messages = status.Messages
+	info.Unread = status.Unread
+	info.Full = status.Full
+	info.Traffic = status.Traffic
+	info.Refused = status.Refused
+	info.StateFull = status.StateFull
+	info.Topics = status.Topics
+	info.Members = status.Members
+	info.Counts = status.Counts
+	if status.Counts != nil {
+		info.Rejected = status.Counts.Rejected
 	}
-	info.StateFull, info.Counts = info.Status.StateFull, info.Status.Counts
-	info.Topics = info.Status.Topics
-	info.Uptime = max(0, time.Since(time.Unix(0, info.Status.StartedNS))) // the clocks of hosts differ
-	return info
+
+	started := time.Unix(0, status.StartedNS)
+	info.Uptime = max(0, time.Since(started)) // the clock of the node's host may be ahead
 }

@@ -15,12 +15,12 @@ import (
 	"gossip/internal/cluster/statedir"
 )
 
-// Placement says on which other machines a network runs. The zero value is this one.
+// Placement says on which other machines a network runs. The zero value means that it runs on this machine.
 type Placement struct {
 	Slices  []string // addresses of slices that run already
-	KeyFile string   // that they have; absolute
+	KeyFile string   // the absolute path of a file with the key of these slices
 
-	Job *record.Job // or let Nomad start them
+	Job *record.Job // the Nomad job that starts the slices; an alternative to Slices
 }
 
 // Hosts returns the number of other machines.
@@ -36,7 +36,8 @@ func (d StateDir) DefaultKeyFile(network string) string {
 	return statedir.NetworkDir{Root: d.Path, Network: network}.SharedKeyPath()
 }
 
-// place finds the hosts of a new network, and gives each consecutive IDs. Without a job it returns nil.
+// place finds the hosts of a new network, and gives each host a block of consecutive node IDs. The result is nil
+// unless Nomad starts the slices.
 func (n *Network) place(ctx context.Context, o StartOptions) (job *nomad.PendingJob, err error) {
 	rec := &n.record
 	for _, addr := range o.Slices {
@@ -48,9 +49,12 @@ func (n *Network) place(ctx context.Context, o StartOptions) (job *nomad.Pending
 			return nil, err
 		}
 	}
+
 	ids := rec.IDs()
 	for i := range rec.Hosts {
-		rec.Hosts[i].Nodes = slices.Clone(ids[i*len(ids)/len(rec.Hosts) : (i+1)*len(ids)/len(rec.Hosts)])
+		start := i * len(ids) / len(rec.Hosts)
+		end := (i + 1) * len(ids) / len(rec.Hosts)
+		rec.Hosts[i].Nodes = slices.Clone(ids[start:end])
 	}
 	return job, nil
 }
@@ -62,32 +66,38 @@ func (n *Network) checkAddresses() error {
 		addr, _ := netip.ParseAddrPort(node.Addr)
 		return addr.Addr().IsLoopback()
 	}
-	inside := slices.IndexFunc(rec.Nodes, isLoopback)
-	if inside < 0 || !slices.ContainsFunc(rec.Nodes, func(node record.Node) bool { return !isLoopback(node) }) {
+	firstOnLoopback := slices.IndexFunc(rec.Nodes, isLoopback)
+	allOnLoopback := !slices.ContainsFunc(rec.Nodes, func(node record.Node) bool { return !isLoopback(node) })
+	if firstOnLoopback < 0 || allOnLoopback {
 		return nil
 	}
+
 	return problem.Usagef("host %s has a loopback address, which the other hosts cannot reach",
-		rec.HostName(rec.Nodes[inside].ID)).WithHint("list each slice by an address that all hosts can reach")
+		rec.HostName(rec.Nodes[firstOnLoopback].ID)).WithHint("list each slice by an address that all hosts can reach")
 }
 
-// placeNew gives a new node of the next record to the host with the fewest, among those whose slice replies.
+// placeNew assigns a new node of the next record to the host with the fewest live nodes, among the hosts whose slice
+// replies.
 func (n *Network) placeNew(ctx context.Context, next *record.Network, id int) {
 	if len(next.Hosts) == 0 {
 		return
 	}
+
 	counts := parallel.Each(n.sliceClients(), func(c *slice.Client) int {
 		if count, err := c.CountNodes(ctx); err == nil {
 			return count
 		}
-		return next.MaxNodes
+		return next.MaxNodes // so that any host whose slice replies is preferred
 	})
+
 	i := slices.Index(counts, slices.Min(counts))
 	next.Hosts[i].Nodes = append(slices.Clone(next.Hosts[i].Nodes), id)
 }
 
 // checkPlacement refuses what cannot run on other machines.
 func (o StartOptions) checkPlacement() error {
-	switch hosts := o.Hosts(); {
+	hosts := o.Hosts()
+	switch {
 	case hosts > o.Graph.Len():
 		return problem.Usagef("there are more hosts than nodes: %s for %s", text.Count(hosts, "host"),
 			text.Count(o.Graph.Len(), "node")).WithHint("use fewer hosts, or more nodes")

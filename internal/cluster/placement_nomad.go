@@ -29,14 +29,20 @@ func (d StateDir) PrintJob(ctx context.Context, o StartOptions) (json.RawMessage
 
 // recordJob completes the job that the user has chosen, puts it into the record, and returns its helper.
 func (n *Network) recordJob(job record.Job) (nomad.Helper, error) {
-	const spare = 256 << 20 // for the slice, for messages, and for added nodes
+	const spareMemory = 256 << 20 // bytes on each host for the slice, for messages, and for added nodes
 	n.record.Job = &job
 	helper, err := n.nomadHelper()
+
 	cost := host.CostOf(&n.record, n.record.IDs())
-	job.Nodes = (cost.Nodes + job.Hosts - 1) / job.Hosts
-	job.Network, job.StartID, job.KeyFile = n.record.Network, n.record.StartID, n.record.KeyFile
-	job.MemoryBytes = cmp.Or(job.MemoryBytes, spare+cost.Memory()/int64(job.Hosts)*5/4)
-	job.Env, job.Program = append(job.Env, nomad.Environment()...), cmp.Or(job.Program, helper.Program)
+	nodeMemory := cost.Memory() / int64(job.Hosts) // what the nodes of one host need
+	job.MemoryBytes = cmp.Or(job.MemoryBytes, spareMemory+nodeMemory*5/4)
+	job.Nodes = (cost.Nodes + job.Hosts - 1) / job.Hosts // rounded up
+
+	job.Network = n.record.Network
+	job.StartID = n.record.StartID
+	job.KeyFile = n.record.KeyFile
+	job.Env = append(job.Env, nomad.Environment()...)
+	job.Program = cmp.Or(job.Program, helper.Program)
 	return helper, err
 }
 
@@ -53,20 +59,24 @@ func (n *Network) placeJob(ctx context.Context, job record.Job, timeout time.Dur
 	if err != nil {
 		return nil, err
 	}
-	// The check comes before the record: a token that fails it could not confirm that nothing is held.
+
+	// The check comes before the job is recorded. If the Nomad token fails the check, no command could use that token
+	// to confirm that nothing is left on Nomad, and so clear the record.
 	if err := helper.Check(ctx); err != nil {
 		return nil, err
 	}
 	if err := n.dir.RecordHosts(&n.record); err != nil {
 		return nil, err
 	}
+
 	pending, mayExist, err := helper.Place(ctx, n.lock.File)
 	if err != nil {
 		if !mayExist {
-			_ = n.dir.ForgetHosts() // or the next command finds that nothing is held
+			_ = n.dir.ForgetHosts() // if this fails, the next command finds that nothing is held
 		}
 		return nil, err
 	}
+
 	n.record.Hosts = pending.Hosts
 	n.awaitSlices(ctx, true)
 	return pending, nil
@@ -95,7 +105,8 @@ func (n *Network) removeJob(ctx context.Context) error {
 	return err
 }
 
-// awaitSlices waits a while until the slices listen, or have ended. It does not wait for silent hosts.
+// awaitSlices waits up to slice.Timeout until the slices listen or, if listening is false, until they have ended. It
+// does not wait for silent hosts.
 func (n *Network) awaitSlices(ctx context.Context, listening bool) {
 	ctx, cancel := context.WithTimeout(ctx, slice.Timeout)
 	defer cancel()

@@ -13,12 +13,13 @@ import (
 	"gossip/internal/cluster/statedir"
 )
 
-// holdsUnusedHosts reports whether a network that does not run waits for stop-network to release its hosts.
+// holdsUnusedHosts reports whether a network still holds hosts that stop-network has to release. It is meant for a
+// network that does not run.
 func (d StateDir) holdsUnusedHosts(network string) bool {
 	return d.dirOf(network).HoldsHosts() && !d.dirOf(network).IsLocked()
 }
 
-// release ends all that a network has on other machines, and copies its logs. The caller holds the lock.
+// release ends everything that a network has on other machines, and copies its logs. The caller holds the lock.
 func (d StateDir) release(ctx context.Context, network string) error {
 	dir := d.dirOf(network)
 	hosts, err := dir.ReadHosts()
@@ -41,19 +42,23 @@ func releaseError(dir statedir.NetworkDir, onNomad bool, err error) error {
 		return problem.Wrap(err, "network %q may still have processes on other hosts", network).
 			WithHint(dir.AbandonHint(retry + "; if the hosts are permanently gone,"))
 	}
+
+	abandon := dir.AbandonHint(retry + "; if the job and the key, or the whole cluster, are gone,")
 	return problem.Wrap(err, "network %q may still have its job or its key on Nomad", network).
-		WithHint(joinHints(problem.HintOf(err), dir.AbandonHint(
-			retry+"; if the job and the key, or the whole cluster, are gone,")))
+		WithHint(joinHints(problem.HintOf(err), abandon))
 }
 
-// withLeftovers adds to the error of a start that its hosts could not be released. The result wraps neither
-// error, because an interrupted command would print only that it was interrupted.
-func withLeftovers(err, left error) error {
-	return &problem.Error{Kind: problem.KindOf(err), Text: errors.Join(err, left).Error(),
-		Hint: joinHints(problem.HintOf(err), problem.HintOf(left))}
+// withLeftovers combines the error of a failed start with the error from releasing its hosts. The result wraps neither
+// error, because an interrupted command would then print only that it was interrupted.
+func withLeftovers(startErr, releaseErr error) error {
+	return &problem.Error{
+		Kind: problem.KindOf(startErr),
+		Text: errors.Join(startErr, releaseErr).Error(),
+		Hint: joinHints(problem.HintOf(startErr), problem.HintOf(releaseErr)),
+	}
 }
 
-// joinHints returns two hints, each of which may be empty, without repeating the first.
+// joinHints joins two hints, either of which may be empty. It leaves out the first if the second contains it.
 func joinHints(first, second string) string {
 	if strings.Contains(second, first) {
 		return second
@@ -61,24 +66,28 @@ func joinHints(first, second string) string {
 	return strings.TrimSpace(first + "\n" + second)
 }
 
+// releaseHosts ends the nodes on all slices, copies their logs, and removes the Nomad job if there is one.
 func (n *Network) releaseHosts(ctx context.Context) error {
 	err := n.readKey()
 	if err == nil {
-		err = cmp.Or(parallel.Each(n.sliceClients(), func(c *slice.Client) error {
-			err := c.KeepOnly(ctx, nil)
-			if err == nil {
-				_ = c.CopyLogs(ctx, n.dir) // they are not worth a job that stays
+		errs := parallel.Each(n.sliceClients(), func(c *slice.Client) error {
+			if err := c.KeepOnly(ctx, nil); err != nil {
+				return err
 			}
-			return err
-		})...)
+			_ = c.CopyLogs(ctx, n.dir) // missing logs are no reason to keep the hosts
+			return nil
+		})
+		err = cmp.Or(errs...)
 	}
-	if n.record.Job != nil { // Nomad also ends the slices of silent hosts, when these are back
+
+	if n.record.Job != nil {
+		// err does not matter: Nomad ends all slices, even those of silent hosts when these hosts are back.
 		return n.removeJob(ctx)
 	}
 	return err
 }
 
-// releaseEnded is release for a network that has ended or never started, unless it is locked.
+// releaseEnded calls release for a network that has ended or never started. It does nothing if the network is locked.
 func (d StateDir) releaseEnded(network string) error {
 	if !d.dirOf(network).HoldsHosts() {
 		return nil
@@ -88,6 +97,7 @@ func (d StateDir) releaseEnded(network string) error {
 		return err
 	}
 	defer lock.Close()
+
 	if n, err := d.read(network); err == nil && !n.record.HasEnded() && !n.record.Stopping {
 		return nil // it has been started meanwhile
 	}
@@ -95,7 +105,7 @@ func (d StateDir) releaseEnded(network string) error {
 	return d.release(context.Background(), network)
 }
 
-// removeRemoteJournals deletes the journals of a network that nobody will resume, where its slices run.
+// removeRemoteJournals deletes the journals on the other hosts, for a network that nobody will resume.
 func (n *Network) removeRemoteJournals() {
 	if n.record.Durable && n.readKey() == nil {
 		parallel.Each(n.sliceClients(), func(c *slice.Client) error {

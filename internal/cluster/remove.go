@@ -10,32 +10,37 @@ import (
 
 // RemoveOptions say how a node is removed.
 type RemoveOptions struct {
-	// Rewire adds edges by topology.PlanRewire: the network stays connected, and most neighbors keep their
-	// degree.
+	// Rewire adds the edges that topology.PlanRewire chooses, so that the network stays connected, and most
+	// neighbors keep their degree.
 	Rewire bool
 }
 
 // RemoveReport says what RemoveNode did.
 type RemoveReport struct {
-	Neighbors    []int         // nodes that had it as a peer, ascending
-	NotInformed  []int         // neighbors that could not be informed: dead, or stalled meanwhile
+	Neighbors    []int         // the nodes that had the removed node as a peer, ascending
+	NotInformed  []int         // the neighbors that could not be informed, because they are dead or stalled
 	Plan         topology.Plan // what Rewire changed
-	Components   [][]int       // of the living network, see topology.Components
+	Components   [][]int       // the connected components of the live nodes, see topology.Components
 	Split        bool          // the neighbors are in several components now
-	Stopped      bool          // it was the last live node, so the network was stopped
+	Stopped      bool          // the node was the last live one, so the network was stopped
 	MessagesLost bool          // no peer took over the messages that only this node had
 }
 
-// RemoveNode removes a node, which may be dead or stalled. A running one hands on what it accepted. With
-// Rewire the new edges are there before the node leaves, so the network stays connected. If a neighbor
-// does not reply, nothing is changed. Removing the last live node stops the network. A node can be removed again
-// while another one still has its tokens.
+// RemoveNode removes a node, which may be dead or stalled. A running node first hands the messages that it has
+// accepted to a peer. With Rewire, the new edges exist before the node leaves, so the network stays connected. If a
+// neighbor does not reply, nothing is changed. Removing the last live node stops the network.
+//
+// The removal of a node can be repeated as long as another node still has the tokens of the removed node.
 func (n *Network) RemoveNode(ctx context.Context, id int, o RemoveOptions) (RemoveReport, error) {
 	var report RemoveReport
 	err := n.update(ctx, func() error {
-		if slices.Contains(n.removedIDs(), id) && n.evictAgain(ctx, n.record.IDs(), []int{id}) {
-			return nil
+		if slices.Contains(n.removedIDs(), id) {
+			hadTokens := n.evictAgain(ctx, n.record.IDs(), []int{id})
+			if hadTokens {
+				return nil
+			}
 		}
+
 		node, err := n.record.Node(id)
 		if err != nil {
 			return err
@@ -43,6 +48,7 @@ func (n *Network) RemoveNode(ctx context.Context, id int, o RemoveOptions) (Remo
 		if err := n.checkReachable(id); err != nil {
 			return nothingChanged(ctx, err)
 		}
+
 		others := slices.DeleteFunc(n.record.IDs(), func(other int) bool { return other == id })
 		if !slices.ContainsFunc(others, n.Alive) {
 			report.Stopped = true
@@ -51,7 +57,8 @@ func (n *Network) RemoveNode(ctx context.Context, id int, o RemoveOptions) (Remo
 		if err := n.checkEviction(ctx, others); err != nil {
 			return err
 		}
-		if !n.record.HasMembership() { // else its peers replace it themselves
+
+		if !n.record.HasMembership() { // with a membership, the neighbors find new peers themselves
 			report.Neighbors = n.record.PeerIDs(id)
 		}
 		if o.Rewire {
@@ -70,8 +77,8 @@ func (n *Network) RemoveNode(ctx context.Context, id int, o RemoveOptions) (Remo
 	return report, err
 }
 
-// remove records the new edges and the removal at once. Until the edges are there, both can be reverted. The
-// rest is completed even if ctx ends.
+// remove records the new edges and the removal in one write. Until the new links are up, both can be reverted. The
+// remaining steps are completed even if ctx ends.
 func (n *Network) remove(ctx context.Context, node record.Node, report *RemoveReport) error {
 	next := n.record.Clone()
 	next.Removing = node.ID
@@ -80,8 +87,8 @@ func (n *Network) remove(ctx context.Context, node record.Node, report *RemoveRe
 		next.Connect(edge[0], edge[1])
 		concerned = append(concerned, edge[:]...)
 	}
-	slices.Sort(concerned)
-	concerned = slices.Compact(concerned)
+	concerned = sortedSet(concerned)
+
 	if _, _, err := n.checkReplies(ctx, concerned, true); err != nil {
 		return err
 	}
@@ -95,10 +102,12 @@ func (n *Network) remove(ctx context.Context, node record.Node, report *RemoveRe
 	if err != nil {
 		return err
 	}
+
 	if report.MessagesLost, err = n.finishRemoval(context.WithoutCancel(ctx)); err != nil {
 		return err
 	}
 	n.awaitMeshes(ctx)
+
 	report.NotInformed = slices.DeleteFunc(n.notInformed(), func(id int) bool {
 		return !slices.Contains(report.Neighbors, id)
 	})
@@ -110,7 +119,7 @@ func (n *Network) remove(ctx context.Context, node record.Node, report *RemoveRe
 func (n *Network) finishRemoval(ctx context.Context) (messagesLost bool, err error) {
 	rec := &n.record
 	node, err := rec.Node(rec.Removing)
-	canHandOn := n.inspect(node).CanReply()
+	canHandOn := n.inspect(node).CanReply() // the node can pass its messages to a peer
 	if err == nil {
 		messagesLost, err = n.hostOf(rec, node.ID).End(ctx, node)
 	}
@@ -118,19 +127,22 @@ func (n *Network) finishRemoval(ctx context.Context) (messagesLost bool, err err
 		return false, err
 	}
 	n.evict(ctx, node.ID)
+
 	neighbors := rec.PeerIDs(node.ID)
 	for _, neighbor := range neighbors {
 		rec.Disconnect(node.ID, neighbor)
-		if rec.Durable { // its journal may soon have the only copies
+		if rec.Durable { // the neighbor's journal may soon have the only copies of some messages
 			n.hostOf(rec, neighbor).SyncJournal(neighbor)
 		}
 	}
+
 	rec.EndOutage(node.ID)
 	rec.Nodes = slices.DeleteFunc(rec.Nodes, func(other record.Node) bool { return other.ID == node.ID })
 	rec.Removing = 0
 	_, _ = n.inform(ctx, neighbors)
+
 	if rec.Durable && (messagesLost || !canHandOn) {
-		return true, nil // its journal stays, since it may have the only copies
+		return true, nil // the node's journal stays, since it may have the only copies of some messages
 	}
 	n.removeFiles(rec, node.ID)
 	return messagesLost, nil

@@ -24,7 +24,7 @@ type Removals struct {
 }
 
 // RemoveNodes removes nodes one after the other, as RemoveNode does. If one of them does not exist, it removes none.
-// After any other error, the result has the nodes that were removed before.
+// After any other error, the result lists the nodes that were removed before the error.
 func (n *Network) RemoveNodes(ctx context.Context, ids []int, o RemoveOptions) (all Removals, err error) {
 	ids = sortedSet(ids)
 	for _, id := range ids {
@@ -50,9 +50,9 @@ func (n *Network) RemoveNodes(ctx context.Context, ids []int, o RemoveOptions) (
 	return all, err
 }
 
-// removalOrder puts first the nodes that are farthest from the live nodes that remain. So each node can hand its
-// messages to a peer that leaves later or not at all. Dead nodes come before all others, because the removal of the
-// last live node stops the network.
+// removalOrder sorts nodes by their distance from the live nodes that remain, farthest first. In that order, each node
+// can hand its messages to a peer that leaves later or not at all. Dead nodes come before all others, because the
+// removal of the last live node stops the network.
 func (n *Network) removalOrder(ids []int) []int {
 	if len(ids) == 1 {
 		return ids
@@ -65,7 +65,8 @@ func (n *Network) removalOrder(ids []int) []int {
 		queue = live[:1:1] // the network stops with this node
 	}
 
-	// rank[id] is the place of a node in a breadth-first search. The live nodes that it misses follow, then the dead.
+	// rank[id] is the position of a node in a breadth-first search from the remaining nodes. The live nodes that the
+	// search does not reach have a higher rank, and the dead nodes have the highest.
 	rank := make(map[int]int)
 	for _, id := range ids {
 		rank[id] = len(live) + 2
@@ -73,6 +74,7 @@ func (n *Network) removalOrder(ids []int) []int {
 			rank[id] = len(live) + 1
 		}
 	}
+
 	for i := 0; i < len(queue); i++ {
 		rank[queue[i]] = i
 		for _, peer := range n.record.PeerIDs(queue[i]) {
@@ -81,6 +83,7 @@ func (n *Network) removalOrder(ids []int) []int {
 			}
 		}
 	}
+
 	return slices.SortedStableFunc(slices.Values(ids), func(a, b int) int { return cmp.Compare(rank[b], rank[a]) })
 }
 
@@ -96,7 +99,9 @@ func (r *Removals) add(id int, report RemoveReport) {
 	r.Plan.Unrestored = append(r.Plan.Unrestored, report.Plan.Unrestored...)
 	r.Plan.Raised = append(r.Plan.Raised, report.Plan.Raised...)
 	r.Components = report.Components
-	r.Split = r.Split || report.Split
+	if report.Split {
+		r.Split = true
+	}
 	r.Stopped = report.Stopped
 }
 
@@ -109,7 +114,9 @@ func (r *Removals) finish() {
 	for _, list := range []*[]int{&r.Neighbors, &r.NotInformed, &r.Plan.Unrestored, &r.Plan.Raised} {
 		*list = slices.DeleteFunc(sortedSet(*list), isRemoved)
 	}
-	r.Plan.Add = slices.DeleteFunc(r.Plan.Add, func(edge [2]int) bool { return isRemoved(edge[0]) || isRemoved(edge[1]) })
+	r.Plan.Add = slices.DeleteFunc(r.Plan.Add, func(edge [2]int) bool {
+		return isRemoved(edge[0]) || isRemoved(edge[1])
+	})
 	r.Split = r.Split && countWithAny(r.Components, r.Neighbors) > 1
 }
 

@@ -21,15 +21,15 @@ type RestartReport struct {
 	PID         int        `json:"pid"`
 	Peers       []int      `json:"peers"`            // ascending
 	Unreachable []int      `json:"away"`             // dead or stalled peers; their links come up later
-	Was         NodeStatus `json:"was"`              // before the restart
-	Damage      string     `json:"damage,omitempty"` // what was wrong with its journal
+	Was         NodeStatus `json:"was"`              // the state of the node before the restart
+	Damage      string     `json:"damage,omitempty"` // what was wrong with the node's journal
 
 	// MessagesLost is true if no peer took over the messages that only this node had.
 	MessagesLost bool `json:"forsaken"`
 }
 
-// RestartNode replaces the process of a node by a new one with the same ID, address and peers. That gets the
-// messages from its peers, and from its journal if the network is durable. RestartNode waits for the links to
+// RestartNode replaces the process of a node by a new one with the same ID, address and peers. The new process gets
+// the messages from its peers, and from its journal if the network is durable. RestartNode waits for the links to
 // all peers that are not dead or stalled. If the new process does not start, nothing is changed.
 func (n *Network) RestartNode(ctx context.Context, id int) (RestartReport, error) {
 	var report RestartReport
@@ -41,17 +41,24 @@ func (n *Network) RestartNode(ctx context.Context, id int) (RestartReport, error
 		if err := n.checkReachable(id); err != nil {
 			return nothingChanged(ctx, err)
 		}
-		report.Was, report.Peers = n.snapshot(ctx, node).State, n.record.PeerIDs(id)
+
+		report.Was = n.snapshot(ctx, node).State
+		report.Peers = n.record.PeerIDs(id)
 		if report.MessagesLost, err = n.replaceProcess(ctx, id); err != nil {
 			return err
 		}
+
 		ctx := context.WithoutCancel(ctx)
-		_ = n.awaitLinks(ctx, id, report.Peers) // without a link in time a peer counts as stalled
+		_ = n.awaitLinks(ctx, id, report.Peers) // a peer whose link is not up in time counts as stalled
 		node, _ = n.record.Node(id)
 		n.awaitSharedState(ctx, node)
 		n.awaitMeshes(ctx)
+
 		info := n.snapshot(ctx, node)
-		report.Node, report.Addr, report.PID, report.Unreachable = id, node.Addr, node.PID, info.Down
+		report.Node = id
+		report.Addr = node.Addr
+		report.PID = node.PID
+		report.Unreachable = info.Down
 		if n.record.HasMembership() {
 			report.Peers = info.Peers
 		}
@@ -61,8 +68,8 @@ func (n *Network) RestartNode(ctx context.Context, id int) (RestartReport, error
 	return report, err
 }
 
-// awaitSharedState waits until a new process has the keys of its peers, which a node fetches before it
-// answers a read. Otherwise restarts of all nodes in turn could be faster than the keys.
+// awaitSharedState waits until a new process has fetched the shared state from its peers, as a node does before it
+// answers a read. Otherwise restarting all nodes in turn could outrun the transfer of the state, and lose keys.
 func (n *Network) awaitSharedState(ctx context.Context, node record.Node) {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
@@ -72,13 +79,14 @@ func (n *Network) awaitSharedState(ctx context.Context, node record.Node) {
 	}
 }
 
-// awaitRestarted waits until the nodes that have a new process since an earlier record have their links and the
-// shared state. Other faults may keep a node from its peers, so it does not wait long for the links.
+// awaitRestarted waits until the restarted nodes have their links and the shared state. A node was restarted if its
+// process differs from the one in before. Other faults may keep a node from its peers, so the wait for links is short.
 func (n *Network) awaitRestarted(ctx context.Context, before record.Network) {
 	restarted := slices.DeleteFunc(slices.Clone(n.record.Nodes), func(node record.Node) bool {
 		old, err := before.Node(node.ID)
 		return err != nil || old.PID == node.PID
 	})
+
 	linking, cancel := context.WithTimeout(ctx, 3*time.Second)
 	defer cancel()
 	parallel.Each(restarted, func(node record.Node) error {
@@ -90,15 +98,17 @@ func (n *Network) awaitRestarted(ctx context.Context, before record.Network) {
 	})
 }
 
-// replaceProcess ends the old process of a node only when the new one is ready and recorded: in the state
-// file, or by its slice.
+// replaceProcess starts a new process for a node. It ends the old process only when the new one is ready and has been
+// recorded, either in the state file or by the node's slice.
 func (n *Network) replaceProcess(ctx context.Context, id int) (messagesLost bool, _ error) {
-	next, ids := n.record.Clone(), []int{id}
+	ids := []int{id}
+	next := n.record.Clone()
 	next.EndOutage(id)
 	l, err := n.bind(ctx, &next, ids)
 	if err != nil {
 		return false, problem.WithHint(nothingChanged(ctx, err), n.restartHint(id, err))
 	}
+
 	err = l.run(ctx, func() (err error) {
 		if err := n.saveRecord(next); err != nil {
 			return nothingChanged(ctx, err)
@@ -130,6 +140,7 @@ func (n *Network) startAgain(ctx context.Context, ids []int) error {
 	if len(dead) == 0 {
 		return nil
 	}
+
 	next := n.record.Clone()
 	l, err := n.bind(ctx, &next, dead)
 	if errors.Is(err, problem.Busy) {
@@ -138,6 +149,7 @@ func (n *Network) startAgain(ctx context.Context, ids []int) error {
 	if err != nil {
 		return err
 	}
+
 	return l.run(ctx, func() error {
 		if err := n.saveRecord(next); err != nil {
 			return err
@@ -146,22 +158,26 @@ func (n *Network) startAgain(ctx context.Context, ids []int) error {
 	})
 }
 
-// rejoin waits until the new processes of nodes answer, and informs their peers, which may have missed a
-// change. A process answers only after it has read its journal, which may take the given time.
-func (n *Network) rejoin(ctx context.Context, ids []int, reading time.Duration) error {
-	waiting, cancel := context.WithTimeout(ctx, reading)
+// rejoin waits until the new processes of nodes answer. Then it informs these nodes and their peers, which may have
+// missed a change. A process answers only after it has read its journal, which may take readingTime.
+func (n *Network) rejoin(ctx context.Context, ids []int, readingTime time.Duration) error {
+	waiting, cancel := context.WithTimeout(ctx, readingTime)
 	defer cancel()
 	for _, id := range ids {
 		node, _ := n.record.Node(id)
 		_ = wait.Until(waiting, func() bool { // the next request reports a node that still does not answer
-			return waiting.Err() != nil || !n.inspect(node).CanReply() ||
-				n.snapshot(waiting, node).State == NodeRunning
+			if waiting.Err() != nil || !n.inspect(node).CanReply() {
+				return true
+			}
+			return n.snapshot(waiting, node).State == NodeRunning
 		})
 	}
+
 	if n.record.HasMembership() {
 		n.evictAgain(ctx, ids, n.removedIDs())
-		return nil // they read their contacts in the state file, and find their peers themselves
+		return nil // the nodes read their contacts from the state file, and find their peers themselves
 	}
+
 	if _, err := n.inform(ctx, ids); err != nil {
 		return err
 	}

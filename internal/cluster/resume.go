@@ -17,10 +17,13 @@ import (
 
 // ResumeOptions say how a network is brought back.
 type ResumeOptions struct {
-	StartOptions      // only Network, Open, EndWithParent, ReadyTimeout and Progress count
-	MovePorts    bool // PortsOrigin counts, too
-	// SetAccess makes Open replace the saved setting, unless the network has TLS beyond loopback. Without it,
-	// Open counts only if the saved setting has the nodes identify callers, and this system cannot.
+	StartOptions // only Network, Open, EndWithParent, ReadyTimeout and Progress are used
+
+	// MovePorts moves the nodes to the ports that PortsOrigin selects. Without it, they keep their ports.
+	MovePorts bool
+
+	// SetAccess makes Open replace the saved setting, unless the network has TLS beyond loopback. Without SetAccess,
+	// Open is used only if the saved setting requires the nodes to identify callers, and this system cannot do that.
 	SetAccess bool
 }
 
@@ -30,14 +33,15 @@ type Damage struct {
 	What string `json:"damage"`
 }
 
-// Resume starts a durable network again that has died or was stopped, with its nodes, edges, settings and
-// messages. Of its faults only the latency and the loss stay. If Resume fails, it can be tried again.
+// Resume restarts a durable network that has died or was stopped, with its nodes, edges, settings and messages. Its
+// link settings, such as latency and loss, stay; all other faults end. If Resume fails, it can be tried again.
 func (d StateDir) Resume(ctx context.Context, o ResumeOptions) (*Network, []Damage, error) {
 	lock, err := d.dirOf(o.Network).Lock(ctx, d.lockWait())
 	if err != nil {
 		return nil, nil, err
 	}
 	defer lock.Close()
+
 	n, err := d.readResumable(ctx, o.Network)
 	if err != nil {
 		return nil, nil, err
@@ -46,29 +50,34 @@ func (d StateDir) Resume(ctx context.Context, o ResumeOptions) (*Network, []Dama
 		return nil, nil, err
 	}
 	n.lock = lock
+
 	var damaged []Damage
 	o.Placement = Placement{} // the hosts are on record
 	err = n.startOrUndo(ctx, o.StartOptions, func(l *launch, _ *nomad.PendingJob) error {
 		for _, id := range n.record.IDs() {
 			if _, exists := l.journals[id]; !exists {
-				damaged = append(damaged, Damage{id, "it is missing"})
+				damaged = append(damaged, Damage{Node: id, What: "it is missing"})
 			}
 		}
-		linking := readyTimeout(len(n.record.Nodes), host.CostOf(&n.record, n.record.IDs()).Links)
-		o.ReadyTimeout = cmp.Or(o.ReadyTimeout, linking+l.readingTime())
+
+		cost := host.CostOf(&n.record, n.record.IDs())
+		linkingTime := readyTimeout(len(n.record.Nodes), cost.Links)
+		o.ReadyTimeout = cmp.Or(o.ReadyTimeout, linkingTime+l.readingTime())
 		return l.close(n.launchAll(ctx, o.StartOptions, l, nil))
 	})
 	if err != nil {
 		return nil, nil, err
 	}
+
 	if slices.ContainsFunc(n.record.Nodes, func(node record.Node) bool { return node.PendingTags != "" }) {
 		_, _ = n.sendPendingTags(ctx, n.record.IDs())
 		_ = n.saveRecord(n.record) // after a failure, the next change sends them again
 	}
-	infos, _ := n.snapshots(context.WithoutCancel(ctx), n.record.IDs()) // only ctx could fail it
+
+	infos, _ := n.snapshots(context.WithoutCancel(ctx), n.record.IDs()) // fails only if its context ends
 	for _, info := range infos {
 		if info.Status.Damage != "" {
-			damaged = append(damaged, Damage{info.ID, info.Status.Damage})
+			damaged = append(damaged, Damage{Node: info.ID, What: info.Status.Damage})
 		}
 	}
 	return n, damaged, nil
@@ -84,6 +93,7 @@ func (d StateDir) readResumable(ctx context.Context, network string) (*Network, 
 	case err != nil:
 		return nil, nameTaken(err)
 	}
+
 	if err := n.ensureEnded(ctx); err != nil {
 		return nil, problem.WithHint(err, "gossip restart-node restarts single nodes; to resume the whole "+
 			"network, first run gossip stop-network -N "+network)
@@ -100,25 +110,33 @@ func (d StateDir) readResumable(ctx context.Context, network string) (*Network, 
 	return n, nil
 }
 
-// prepareResume makes the record that of a network whose processes are yet to be started.
+// prepareResume resets the record so that it describes a network whose processes have yet to be started.
 func (n *Network) prepareResume(o ResumeOptions) error {
 	rec := &n.record
-	rec.EndedNS, rec.Died, rec.Stopping, rec.Resumed = 0, false, false, true
+	rec.EndedNS = 0
+	rec.Died = false
+	rec.Stopping = false
 	rec.Forgotten = false
+	rec.Resumed = true
+
+	// Only the link settings stay. They are the faults without a kind.
 	rec.Faults = slices.DeleteFunc(rec.Faults, func(f record.Fault) bool { return f.Kind != 0 })
 	if rec.BootID != proc.BootID() {
 		rec.BootNS = 0
 	}
 	for i := range rec.Nodes {
-		if rec.Nodes[i].PID = 0; o.MovePorts {
+		rec.Nodes[i].PID = 0
+		if o.MovePorts {
 			rec.Nodes[i].Addr = ""
 		}
 	}
 	n.resumeAccess(o)
+
 	if !o.MovePorts {
 		return nil
 	}
-	rec.PortsOrigin, rec.AnyPorts = o.PortsOrigin, o.PortsOrigin == 0
+	rec.PortsOrigin = o.PortsOrigin
+	rec.AnyPorts = o.PortsOrigin == 0
 	return host.CheckPorts(o.PortsOrigin, rec.NextID-1)
 }
 

@@ -13,13 +13,14 @@ import (
 
 // signal sends a signal to nodes on all hosts, and waits for its effect. It returns the first failure.
 func (n *Network) signal(ids []int, sig unix.Signal) error {
-	return cmp.Or(parallel.Each(n.shares(&n.record, ids), func(sh share) error {
+	errs := parallel.Each(n.shares(&n.record, ids), func(sh share) error {
 		return sh.host.Signal(sh.nodes, sig)
-	})...)
+	})
+	return cmp.Or(errs...)
 }
 
-// checkSignals fails if one of the nodes on this machine lives, but cannot be sent a signal. A slice is the
-// parent of its nodes, so it always can.
+// checkSignals fails if one of the given nodes is alive on this machine, but cannot be sent a signal. Nodes on other
+// hosts need no check: a slice is the parent of its nodes, so it can always signal them.
 func (n *Network) checkSignals(ids []int) error {
 	if len(n.record.Hosts) > 0 {
 		return nil
@@ -27,12 +28,15 @@ func (n *Network) checkSignals(ids []int) error {
 	return n.signal(ids, 0)
 }
 
-// enforceOutages ends the crashed nodes and suspends the paused ones. Those of unreachable hosts are left for
-// later: the record says Changing until these hosts are back.
+// enforceOutages ends the nodes that a fault has crashed, and suspends the nodes that a fault has paused. It skips the
+// nodes of unreachable hosts; the record says Changing until these hosts are back.
 func (n *Network) enforceOutages() error {
-	hit := func(kind fault.ChangeKind) []int {
-		isUnreachable := func(id int) bool { return n.checkReachable(id) != nil }
-		return slices.DeleteFunc(n.record.HitUnlike(record.Network{}, kind), isUnreachable)
+	reachableInFault := func(kind fault.ChangeKind) []int {
+		inFault := n.record.HitUnlike(record.Network{}, kind) // an empty record has no faults
+		return slices.DeleteFunc(inFault, n.Unreachable)
 	}
-	return cmp.Or(n.signal(hit(fault.Down), unix.SIGKILL), n.signal(hit(fault.Pause), unix.SIGSTOP))
+
+	killErr := n.signal(reachableInFault(fault.Down), unix.SIGKILL)
+	stopErr := n.signal(reachableInFault(fault.Pause), unix.SIGSTOP)
+	return cmp.Or(killErr, stopErr)
 }

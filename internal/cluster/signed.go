@@ -10,7 +10,7 @@ import (
 	"gossip/internal/core/signing"
 )
 
-// MaxSignedIDs bounds the IDs of a signed network. Each node holds the public keys of all of them.
+// MaxSignedIDs is the highest node ID of a signed network. Each node holds the public keys of all possible IDs.
 const MaxSignedIDs = 1 << 16
 
 func checkSignedIDs(lastID int) error {
@@ -21,7 +21,7 @@ func checkSignedIDs(lastID int) error {
 	return nil
 }
 
-// keySource derives the keys of the nodes of a signed network. Only commands have it, and never nodes or slices.
+// keySource derives the keys of the nodes of a signed network. Only commands have one; nodes and slices never do.
 type keySource struct {
 	secret []byte
 	public []byte // see host.SigningKeys
@@ -36,8 +36,12 @@ func (n *Network) readKeySource(rec *record.Network) (*keySource, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &keySource{secret: fmt.Appendf(secret, "\n%d", rec.CreatedNS)} // the file may outlast a network
-	public := make(signing.PublicKeys, min(max(rec.MaxNodes, 0), MaxSignedIDs))
+
+	// The file with the secret may outlast a network, so the creation time is added to give each network its own keys.
+	s := &keySource{secret: fmt.Appendf(secret, "\n%d", rec.CreatedNS)}
+
+	keyCount := min(max(rec.MaxNodes, 0), MaxSignedIDs)
+	public := make(signing.PublicKeys, keyCount)
 	for i := range public {
 		node := gossip.NodeID(i + 1)
 		public[i] = signing.PublicKey{Node: node, Key: signing.DeriveKey(s.secret, node).Public()}
@@ -46,7 +50,7 @@ func (n *Network) readKeySource(rec *record.Network) (*keySource, error) {
 	return s, nil
 }
 
-// keysFor returns the keys for the host of some nodes. s may be nil.
+// keysFor returns the keys that a host needs to start the given nodes. It returns nil if s is nil.
 func (s *keySource) keysFor(nodes []record.Node) *host.SigningKeys {
 	if s == nil {
 		return nil

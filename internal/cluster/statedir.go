@@ -12,18 +12,22 @@ import (
 // StateDir is the directory with the files of all networks, and the settings with which this process uses
 // them. Package statedir describes its content.
 type StateDir struct {
-	Path string // absolute
-	// Executable is the gossip program; empty means the program of this process. Nodes run it, or the
+	Path string // an absolute path
+
+	// Executable is the gossip program; empty means the program of this process. Nodes run this program, or the
 	// handover.NodeProgram beside it.
 	Executable string
-	// Warn, unless nil, is told each time that a damaged state file is replaced by its backup, of each
-	// network that StopAll skips, and of logs that a stop loses.
+
+	// Warn, unless nil, is called each time that the backup is read in place of a damaged state file, for each
+	// network that StopAll skips, and when a stop loses logs.
 	Warn func(text string)
-	// LockWait is how long to wait for another command that changes the same network; 0 means
-	// statedir.LockWait, and statedir.StopLockWait for a stop.
+
+	// LockWait is how long to wait for another command that changes the same network. 0 means
+	// statedir.StopLockWait for a stop, and statedir.LockWait for everything else.
 	LockWait time.Duration
+
 	// Slices has the connections to other hosts, for all networks that are opened here; the caller closes it.
-	// If it is nil, each Network and its reloads have a pool of their own, which keeps no connection open.
+	// If it is nil, each Network gets its own pool, which Reload passes on, and which keeps no connection open.
 	Slices *slice.Pool
 }
 
@@ -51,8 +55,10 @@ func (d StateDir) read(network string) (*Network, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	n := d.newNetwork(loaded.Record)
-	n.key, n.isFromBackup = loaded.Key, loaded.FromBackup
+	n.key = loaded.Key
+	n.isFromBackup = loaded.FromBackup
 	if !n.record.HasEnded() {
 		for _, c := range n.sliceClients() {
 			c.NoteRecord(loaded.Checksum)

@@ -11,15 +11,15 @@ import (
 	"gossip/internal/cluster/statedir"
 )
 
-// Stop stops the network: every node sends what is under way and exits, or is ended by signals. Without an
-// error no process is left. The logs stay until the next start. It is no error if the network was stopped
-// already.
+// Stop stops the network: every node sends its queued packets and exits, or is ended by signals. After a success, no
+// process is left. The logs stay until the next start. It is not an error if the network was stopped already.
 func (n *Network) Stop(ctx context.Context) error {
 	lock, err := n.dir.Lock(ctx, n.stateDir.stopLockWait())
 	if err != nil {
 		return err
 	}
 	defer lock.Close()
+
 	now, err := n.stateDir.read(n.record.Network)
 	if errors.Is(err, fs.ErrNotExist) {
 		n.dir.RemoveIfUnused()
@@ -28,7 +28,10 @@ func (n *Network) Stop(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if rec := &now.record; (!rec.HasEnded() || rec.Durable && rec.Died) && rec.StartID == n.record.StartID {
+
+	rec := &now.record
+	needsStop := !rec.HasEnded() || (rec.Durable && rec.Died) // see StateDir.Stop
+	if needsStop && rec.StartID == n.record.StartID {
 		if err := now.endNodes(ctx); err != nil {
 			return err
 		}
@@ -38,16 +41,18 @@ func (n *Network) Stop(ctx context.Context) error {
 	return nil
 }
 
-// Stop stops a network by its name. That includes one whose stop was interrupted, one on other hosts that has
-// died, and a durable one that has died: a new network may replace that only afterwards.
+// Stop stops a network by its name. It also works for a network whose stop was interrupted, for a network on other
+// hosts that has died, and for a durable network that has died. The latter must be stopped before a new network may
+// replace it.
 func (d StateDir) Stop(ctx context.Context, network string) error {
 	if n, err := d.read(network); err == nil {
 		interrupted := n.record.Stopping && !n.record.HasEnded()
 		runsOnOtherHosts := !n.record.HasEnded() && len(n.record.Hosts) > 0
-		if interrupted || runsOnOtherHosts || n.record.Durable && n.summary().Condition == Died {
+		if interrupted || runsOnOtherHosts || n.isDurableAndDead() {
 			return n.Stop(ctx)
 		}
 	}
+
 	held := d.dirOf(network).HoldsHosts()
 	n, err := d.Open(network)
 	if held && errors.Is(err, problem.NotRunning) && !d.dirOf(network).HoldsHosts() {
@@ -59,24 +64,33 @@ func (d StateDir) Stop(ctx context.Context, network string) error {
 	return n.Stop(ctx)
 }
 
-// StopAll stops every running network, also after a failure, and returns their names; nil if they cannot
-// be listed. It skips those of other machines and containers.
+// isDurableAndDead reports whether the network is durable, and all its processes have ended without a stop.
+func (n *Network) isDurableAndDead() bool { return n.record.Durable && n.summary().Condition == Died }
+
+// StopAll stops every running network, and continues after a failure. It returns the names of the stopped networks, or
+// nil if the networks cannot be listed. It skips the networks of other machines and containers.
 func (d StateDir) StopAll(ctx context.Context) (stopped []string, err error) {
 	names, err := statedir.Networks(d.Path)
 	if err != nil {
 		return nil, err
 	}
+
 	stopped = []string{}
 	var failures []error
 	for _, name := range names {
-		var network *Network
 		if d.dirOf(name).HoldsHosts() {
 			err = d.Stop(ctx, name)
-		} else if network, err = d.Open(name); err == nil {
-			err = network.Stop(ctx)
-		} else if errors.Is(err, problem.NotRunning) {
-			continue // if it has died, Open has recorded that
+		} else {
+			var network *Network
+			network, err = d.Open(name)
+			if errors.Is(err, problem.NotRunning) {
+				continue // if the network has died, Open has recorded that
+			}
+			if err == nil {
+				err = network.Stop(ctx)
+			}
 		}
+
 		if away, isElsewhere := errors.AsType[*statedir.ElsewhereError](err); isElsewhere {
 			if d.Warn != nil {
 				d.Warn(fmt.Sprintf("network %q was not stopped: %s", name, away.Where))
@@ -92,11 +106,12 @@ func (d StateDir) StopAll(ctx context.Context) (stopped []string, err error) {
 	return stopped, errors.Join(failures...)
 }
 
-// endNodes ends every live node, and records that the network has ended. It works on a full disk, too;
-// afterwards the network may count as one that died.
+// endNodes ends every live node, and records that the network has ended. It also works on a full disk, but cannot
+// record the stop there, so the network may later be reported as having died.
 func (n *Network) endNodes(ctx context.Context) error {
 	isFirstAttempt := !n.record.Stopping
-	n.record.Stopping, n.record.Died = true, false
+	n.record.Stopping = true
+	n.record.Died = false
 	_ = n.dir.Write(&n.record)
 	if n.record.Job != nil && isFirstAttempt { // a later attempt may find slices that the first has ended
 		n.saveLogsOfJob(ctx)
@@ -117,19 +132,21 @@ func (n *Network) endNodes(ctx context.Context) error {
 	return err
 }
 
-// Forget records that a network of another machine has ended, without reaching it, and returns the name of
-// that machine. It is for one that was restarted, renamed or removed. Any other network is stopped as by
+// Forget records that a network on another machine has ended, without contacting that machine, and returns the name of
+// the machine. It is meant for a machine that was restarted, renamed or removed. Any other network is stopped as by
 // Stop.
 func (d StateDir) Forget(ctx context.Context, network string) (machine string, _ error) {
 	stopErr := d.Stop(ctx, network)
 	if away, ok := errors.AsType[*statedir.ElsewhereError](stopErr); !ok || away.IsAlive {
 		return "", stopErr
 	}
+
 	lock, err := d.dirOf(network).Lock(ctx, d.stopLockWait())
 	if err != nil {
 		return "", err
 	}
 	defer lock.Close()
+
 	_, err = d.dirOf(network).Read()
 	if away, ok := errors.AsType[*statedir.ElsewhereError](err); ok && !away.IsAlive {
 		away.Record.Forgotten = true

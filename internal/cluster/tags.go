@@ -12,7 +12,6 @@ import (
 	"gossip/internal/cluster/record"
 	"gossip/internal/core/tag"
 	"gossip/internal/core/wire"
-	"gossip/internal/model/fault"
 )
 
 // tagsTimeout allows for a node that fetches the shared state, and then waits for a peer to hold the change.
@@ -21,13 +20,13 @@ const tagsTimeout = 30 * time.Second
 // TagsReport says what ChangeTags did. Its lists are ascending.
 type TagsReport struct {
 	Nodes   []int `json:"nodes"`
-	Changed []int `json:"changed"` // those of the nodes whose tags were different before; a renewal is no change
-	Pending []int `json:"pending"` // those that are dead or paused, and get the change when they come back
-	// Unconfirmed are the nodes whose tags with a TTL no peer is known to hold.
+	Changed []int `json:"changed"` // the nodes whose tags were different before; a renewal is not a change
+	Pending []int `json:"pending"` // the nodes that are dead or paused, and get the change when they come back
+	// Unconfirmed lists the nodes that got tags with a TTL, but do not know that any peer holds these tags.
 	Unconfirmed []int `json:"unconfirmed,omitempty"`
 }
 
-// ChangeTags sets or removes tags of some nodes, which are ascending.
+// ChangeTags sets or removes tags of some nodes. ids must be ascending.
 //
 // A change without a TTL is recorded for all of the nodes or for none. Dead and paused nodes get it later.
 //
@@ -40,8 +39,9 @@ func (n *Network) ChangeTags(ctx context.Context, ids []int, c tag.Change) (Tags
 			return report, err
 		}
 	}
+
 	var err error
-	replacesRecorded := func(id int) bool { return n.canTakeTags(id) && n.recordsTag(id, c.Names()) }
+	replacesRecorded := func(id int) bool { return n.shouldReply(id) && n.recordsTag(id, c.Names()) }
 	switch {
 	case c.TTL == 0:
 		err = n.update(ctx, func() error { return n.recordTags(ctx, c, &report) })
@@ -54,54 +54,60 @@ func (n *Network) ChangeTags(ctx context.Context, ids []int, c tag.Change) (Tags
 	return report, err
 }
 
-func (n *Network) canTakeTags(id int) bool {
-	return n.Alive(id) && !n.record.InFault(fault.Pause, id) && !n.Unreachable(id)
-}
-
-// recordsTag reports whether the record has a tag of a node, or its pending removal, with one of some names.
+// recordsTag reports whether the record has a tag with one of the given names for a node, or the pending removal of
+// such a tag.
 func (n *Network) recordsTag(id int, names []string) bool {
 	node, _ := n.record.Node(id)
 	recorded := append(n.record.Tags(id), node.PendingTagNames()...)
-	return len(tag.Remove(recorded, names...)) < len(recorded)
+	others := tag.Remove(recorded, names...)
+	return len(others) < len(recorded)
 }
 
 // recordTags records a change without a TTL, and sends it to the nodes.
 func (n *Network) recordTags(ctx context.Context, c tag.Change, report *TagsReport) error {
-	ids, next := report.Nodes, n.record.Clone()
+	ids := report.Nodes
+	next := n.record.Clone()
 	if _, _, err := n.checkReplies(ctx, ids, true); err != nil {
 		return err
 	}
 	refusals := parallel.Each(ids, func(id int) error { return n.checkRoomForTags(ctx, id, c) })
-	if err := cmp.Or(cmp.Or(refusals...), next.ChangeTags(ids, c)); err != nil {
+	refusal := cmp.Or(refusals...)
+	changeErr := next.ChangeTags(ids, c)
+	if err := cmp.Or(refusal, changeErr); err != nil {
 		return nothingChanged(ctx, err)
 	}
+
 	for _, id := range ids {
 		node, _ := next.Node(id)
 		next.SetPendingTags(id, append(node.PendingTagNames(), c.Names()...))
 		if !slices.Equal(next.Tags(id), n.record.Tags(id)) {
 			report.Changed = append(report.Changed, id)
 		}
-		if !n.canTakeTags(id) {
+		if !n.shouldReply(id) {
 			report.Pending = append(report.Pending, id)
 		}
 	}
 	if err := n.saveRecord(next); err != nil {
 		return nothingChanged(ctx, err)
 	}
+
 	changed, err := n.sendPendingTags(ctx, ids)
-	report.Changed = text.OrEmpty(slices.Compact(slices.Sorted(slices.Values(append(report.Changed, changed...)))))
+	allChanged := sortedSet(append(report.Changed, changed...))
+	report.Changed = text.OrEmpty(allChanged)
 	if err != nil {
 		return problem.WithHint(err, "the change is recorded, and the next change to the network will complete it")
 	}
 	return nil
 }
 
-// checkRoomForTags fails if a live node would refuse a change. It may have tags that are not recorded.
+// checkRoomForTags fails if a live node would refuse a change because of its limit on tags. It asks the node, because
+// the node may have tags that are not recorded.
 func (n *Network) checkRoomForTags(ctx context.Context, id int, c tag.Change) error {
-	if !n.canTakeTags(id) {
+	if !n.shouldReply(id) {
 		return nil
 	}
-	reply, err := n.sendTags(ctx, id, tag.Change{})
+
+	reply, err := n.sendTags(ctx, id, tag.Change{}) // an empty change only reads the tags
 	if err != nil {
 		return err
 	}
@@ -112,7 +118,7 @@ func (n *Network) checkRoomForTags(ctx context.Context, id int, c tag.Change) er
 }
 
 // setExpiringTags sends tags with a TTL to the nodes. If the change is Recorded, it then removes tags of the same
-// names from the record, so that a restart does not bring those back.
+// names from the record, so that a restart does not bring the old tags back.
 func (n *Network) setExpiringTags(ctx context.Context, c tag.Change, report *TagsReport) error {
 	replies := make([]wire.TagsReply, len(report.Nodes))
 	failures := parallel.Each(report.Nodes, func(id int) (err error) {
@@ -120,36 +126,44 @@ func (n *Network) setExpiringTags(ctx context.Context, c tag.Change, report *Tag
 		replies[i], err = n.sendTags(ctx, id, c)
 		return err
 	})
+
 	var done, failed []int
 	for i, id := range report.Nodes {
 		if failures[i] != nil {
 			failed = append(failed, id)
 			continue
 		}
-		if done = append(done, id); replies[i].Changed {
+
+		done = append(done, id)
+		if replies[i].Changed {
 			report.Changed = append(report.Changed, id)
 		}
-		if replies[i].Holders < 2 && len(n.record.Nodes) > 1 {
+		isHeldByPeer := replies[i].Holders >= 2 // the node itself is one of the holders
+		if !isHeldByPeer && len(n.record.Nodes) > 1 {
 			report.Unconfirmed = append(report.Unconfirmed, id)
 		}
 	}
+
 	if c.Recorded {
 		if err := n.forgetTags(done, c); err != nil {
 			return err
 		}
 	}
-	if err := cmp.Or(failures...); err == nil || len(done) == 0 {
+
+	err := cmp.Or(failures...)
+	if err == nil || len(done) == 0 {
 		return err
 	}
-	return problem.Wrap(cmp.Or(failures...), "the tags were set at %s, but not at %s", text.Nodes(done),
-		text.Nodes(failed))
+	return problem.Wrap(err, "the tags were set at %s, but not at %s", text.Nodes(done), text.Nodes(failed))
 }
 
+// forgetTags removes the tags that a change with a TTL replaces from the record of the given nodes.
 func (n *Network) forgetTags(ids []int, c tag.Change) error {
 	next := n.record.Clone()
 	if err := next.ChangeTags(ids, c); err != nil {
 		return err
 	}
+
 	for _, id := range ids {
 		node, _ := next.Node(id)
 		next.SetPendingTags(id, tag.Remove(node.PendingTagNames(), c.Names()...))
@@ -157,16 +171,17 @@ func (n *Network) forgetTags(ids []int, c tag.Change) error {
 	return n.saveRecord(next)
 }
 
-// sendPendingTags sends live nodes the recorded changes of their tags that they may lack, and returns the nodes at
-// which that changed something. The caller saves the record. A restarted node has the recorded tags on its
-// command line, but the shared state may hold older changes that programs have made.
+// sendPendingTags sends live nodes the recorded changes of their tags that they may lack, and returns the nodes whose
+// tags have changed as a result. The caller saves the record. Even a restarted node needs these changes: it has the
+// recorded tags on its command line, but the shared state may hold older changes that programs have made.
 func (n *Network) sendPendingTags(ctx context.Context, ids []int) (changed []int, err error) {
 	var nodes []record.Node
 	for _, id := range ids {
-		if node, _ := n.record.Node(id); node.PendingTags != "" && n.canTakeTags(id) {
+		if node, _ := n.record.Node(id); node.PendingTags != "" && n.shouldReply(id) {
 			nodes = append(nodes, node)
 		}
 	}
+
 	type outcome struct {
 		isChanged bool
 		err       error
@@ -174,14 +189,20 @@ func (n *Network) sendPendingTags(ctx context.Context, ids []int) (changed []int
 	outcomes := parallel.Each(nodes, func(node record.Node) (o outcome) {
 		for _, c := range n.record.PendingTagChanges(node) {
 			reply, err := n.sendTags(ctx, node.ID, c)
-			if o = (outcome{o.isChanged || reply.Changed, err}); err != nil {
+			if reply.Changed {
+				o.isChanged = true
+			}
+			if err != nil {
+				o.err = err
 				break
 			}
 		}
 		return o
 	})
+
 	for i, o := range outcomes {
-		if err = cmp.Or(err, o.err); o.err == nil {
+		err = cmp.Or(err, o.err)
+		if o.err == nil {
 			n.record.SetPendingTags(nodes[i].ID, nil)
 		}
 		if o.isChanged {
@@ -197,6 +218,7 @@ func (n *Network) sendTags(ctx context.Context, id int, change tag.Change) (wire
 		return wire.TagsReply{}, err
 	}
 	defer c.Close()
+
 	ctx, cancel := context.WithTimeout(ctx, tagsTimeout)
 	defer cancel()
 	reply, err := c.ChangeTags(ctx, change)

@@ -13,11 +13,12 @@ import (
 type TopicsReport struct {
 	Topics  []string `json:"topics"`
 	Nodes   []int    `json:"nodes"`   // ascending
-	Changed []int    `json:"changed"` // those of the nodes whose subscriptions were different before
-	Dead    []int    `json:"dead"`    // those that get the change when they restart
+	Changed []int    `json:"changed"` // the nodes whose subscriptions were different before
+	Dead    []int    `json:"dead"`    // the dead nodes, which get the change when they restart
 }
 
-// Subscribe subscribes all of some nodes to topics, or none of them. Dead and paused nodes get the change later.
+// Subscribe subscribes the given nodes to topics: either all of the nodes, or none. Dead and paused nodes get the
+// change later.
 func (n *Network) Subscribe(ctx context.Context, ids []int, topics []string) (TopicsReport, error) {
 	return n.changeTopics(ctx, ids, topics, func(old []string) []string { return slices.Concat(old, topics) })
 }
@@ -36,16 +37,20 @@ func (n *Network) changeTopics(ctx context.Context, ids []int, topics []string,
 		if _, report.Dead, err = n.checkReplies(ctx, ids, true); err != nil {
 			return err
 		}
+
 		next := n.record.Clone()
 		for _, id := range ids {
 			at, _ := next.Position(id)
-			if err := next.SetTopics(id, change(next.Nodes[at].TopicList())); err != nil {
+			newTopics := change(next.Nodes[at].TopicList())
+			if err := next.SetTopics(id, newTopics); err != nil {
 				return nothingChanged(ctx, err)
 			}
 			if next.Nodes[at].Topics != n.record.Nodes[at].Topics {
-				next.Nodes[at].NotInformed, report.Changed = true, append(report.Changed, id)
+				next.Nodes[at].NotInformed = true
+				report.Changed = append(report.Changed, id)
 			}
 		}
+
 		return n.changeOrRevert(ctx, func() error {
 			if err := n.saveRecord(next); err != nil {
 				return err
@@ -54,20 +59,23 @@ func (n *Network) changeTopics(ctx context.Context, ids []int, topics []string,
 			return err
 		})
 	})
+
 	if err == nil {
 		n.awaitMeshes(ctx)
 	}
 	return report, err
 }
 
-// informOfTopics sends a node its recorded topics, if the network has ever had any.
+// informOfTopics sends a node its recorded topics, if the network has ever had any. It reports whether the node had
+// different topics.
 func (n *Network) informOfTopics(ctx context.Context, c *client.Client, node record.Node) (bool, error) {
 	if n.record.Format < record.TopicsFormat {
 		return false, nil
 	}
+
 	changed, err := c.SetTopics(ctx, node.TopicList())
 	if _, isOld := errors.AsType[*client.NoTopicsError](err); isOld && node.Topics == "" {
-		return false, nil
+		return false, nil // a node of an earlier release knows no topics, and this one needs none
 	}
 	return changed, err
 }

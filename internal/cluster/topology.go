@@ -15,13 +15,14 @@ import (
 // generated.
 func CheckSize(spec topology.Spec, hosts int) error {
 	if spec.Kind == topology.File {
-		return nil // it would be read twice, which a pipe does not allow
+		return nil // the file would be read twice, which a pipe does not allow
 	}
+
 	edges, err := topology.EstimateEdges(spec)
 	if err != nil {
 		return problem.AsUsage(err)
 	}
-	if hosts > 0 { // each checks its own limits later
+	if hosts > 0 { // each host checks its own limits later
 		return host.Cost{Nodes: spec.N / hosts, Links: int(edges) / hosts}.CheckSize()
 	}
 	return host.Cost{Nodes: spec.N, Links: int(edges)}.Check()
@@ -39,7 +40,7 @@ func generateGraph(spec topology.Spec, hosts int) (*topology.Graph, error) {
 type RestructureReport struct {
 	Network  string          `json:"network"`
 	Topology record.Topology `json:"topology"`
-	Nodes    []NewPeers      `json:"nodes"` // the live ones
+	Nodes    []NewPeers      `json:"nodes"` // the live nodes
 	Dead     []int           `json:"dead"`  // nodes that have died and were left out, ascending
 }
 
@@ -49,14 +50,15 @@ type NewPeers struct {
 	Peers []int `json:"peers"` // ascending
 }
 
-// Restructure gives the live nodes a new topology without restarting them: all of them, or none. Node k
-// of the new graph is the k-th live node by id, unless names match (see layout.AssignNodes); spec.N is
-// ignored. Restructure waits for the new links.
+// Restructure gives the live nodes a new topology without restarting them, and waits for the new links. Either all of
+// the nodes change, or none. Node k of the new graph is the live node with the k-th lowest ID, unless the graph has
+// the names of the nodes (see layout.AssignNodes). spec.N is ignored.
 func (n *Network) Restructure(ctx context.Context, spec topology.Spec) (RestructureReport, error) {
 	var report RestructureReport
 	if err := n.checkStatic(); err != nil {
 		return report, err
 	}
+
 	err := n.update(ctx, func() error {
 		living, dead, err := n.checkReplies(ctx, n.record.IDs(), true)
 		if err != nil {
@@ -66,10 +68,12 @@ func (n *Network) Restructure(ctx context.Context, spec topology.Spec) (Restruct
 		if err != nil {
 			return err
 		}
+
 		report = RestructureReport{Network: next.Network, Topology: next.Topology, Dead: dead}
 		for _, id := range living {
-			report.Nodes = append(report.Nodes, NewPeers{id, next.PeerIDs(id)})
+			report.Nodes = append(report.Nodes, NewPeers{ID: id, Peers: next.PeerIDs(id)})
 		}
+
 		return n.changeOrRevert(ctx, func() error {
 			_, err := n.changePeers(ctx, next, living)
 			return err
@@ -85,6 +89,7 @@ func (n *Network) restructured(spec topology.Spec, living []int) (record.Network
 	if err != nil {
 		return record.Network{}, problem.AsUsage(err)
 	}
+
 	g, err := generateGraph(spec, len(n.record.Hosts))
 	if err == nil {
 		err = layout.CheckWeights(&n.record, g)
@@ -98,14 +103,17 @@ func (n *Network) restructured(spec topology.Spec, living []int) (record.Network
 			text.Amount(g.Len(), "node"), text.Amount(len(living), "node")).
 			WithHint("add or remove nodes, or use a graph of the same size")
 	}
+
 	next := n.record.Clone()
 	for i, node := range next.Nodes {
 		next.Nodes[i].Group = record.NoGroup
 		next.SetPeers(node.ID, nil)
 	}
 	layout.SetGraph(&next, spec, g, layout.AssignNodes(&next, g, living))
-	for _, sh := range n.shares(&next, living) { // other hosts are taken to be like this machine
-		if err := host.CostOf(&next, record.IDsOf(sh.nodes)).CheckLinks(); err != nil {
+
+	for _, sh := range n.shares(&next, living) { // other hosts are assumed to have the limits of this machine
+		cost := host.CostOf(&next, record.IDsOf(sh.nodes))
+		if err := cost.CheckLinks(); err != nil {
 			return record.Network{}, err
 		}
 	}
