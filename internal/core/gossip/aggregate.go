@@ -29,35 +29,35 @@ type Aggregator interface {
 	Settled() bool
 }
 
-// MassHolder is an Aggregator that computes a Mean. The mass is what all nodes and packets hold together.
-// Exchanges move mass without changing its total, so the estimates can only converge to the right result.
+// MassHolder is an Aggregator that computes a Mean. Each node, and each packet in flight, holds some mass: a
+// SumWeight. Exchanges move mass without changing its total, so the estimates can only converge to the right result.
 type MassHolder interface {
-	// AddMass adds to what the node holds, unless the result would fail SumWeight.Check.
+	// AddMass adds s to the mass that the node holds, unless the result would fail SumWeight.Check.
 	AddMass(e protocol.Env, s SumWeight)
 	// SumWeight returns the mass that the node holds.
 	SumWeight() SumWeight
 }
 
-// Exchanger is an Aggregator that lets the driver choose who exchanges with whom, see InnerSetup.Pairing.
+// Exchanger is an Aggregator that lets the driver choose which nodes exchange values, see InnerSetup.Pairing.
 type Exchanger interface {
 	ExchangeWith(e protocol.Env, peer NodeID)
 }
 
-// MaxValue is the largest absolute value that a node can begin with. The sum of as many values as there
-// can be nodes stays far below MaxMass.
+// MaxValue is the largest absolute value that a node can begin with. Even in the largest possible network, the sum
+// of all values stays far below MaxMass.
 const MaxValue = 1e290
 
 // MaxMass is the largest absolute value in a SumWeight. Twice as much is still a finite number.
 const MaxMass = 0x1p1000
 
 func checkValue(value float64) error {
-	if !(math.Abs(value) <= MaxValue) { // nor is it NaN
+	if !(math.Abs(value) <= MaxValue) { // negated, so that NaN fails too
 		return fmt.Errorf("the value must be a number between %g and %g, not %v", -MaxValue, MaxValue, value)
 	}
 	return nil
 }
 
-// Check returns an error unless real values can add up to the sum and the weight.
+// Check returns an error if the sum or the weight is NaN or out of range, and so cannot come from valid values.
 func (s SumWeight) Check() error {
 	if !(math.Abs(s.Sum) <= MaxMass) {
 		return fmt.Errorf("received sum %v is out of range", s.Sum)
@@ -68,7 +68,7 @@ func (s SumWeight) Check() error {
 	return nil
 }
 
-// Mass returns the mass that the packet carries. While it is in flight, neither node has this mass.
+// Mass returns the mass that the packet carries. While the packet is in flight, neither node holds this mass.
 func (p *Packet) Mass() SumWeight {
 	if p.Kind.CarriesMass {
 		return p.SumWeight
@@ -76,7 +76,7 @@ func (p *Packet) Mass() SumWeight {
 	return SumWeight{}
 }
 
-// Estimate returns the node's estimate of the result, and whether it has one. Only nodes that aggregate do.
+// Estimate returns the node's estimate of the result, and whether it has one. Only an Aggregator has estimates.
 func (n *Node) Estimate() (float64, bool) {
 	if a, ok := n.behavior.(Aggregator); ok {
 		return a.Estimate()
@@ -99,15 +99,15 @@ func (n *Node) SumWeight() SumWeight {
 	return SumWeight{}
 }
 
-// addInput changes the mass, so that all estimates move to the new result.
+// addInput adds an amount to the node's sum, so that all estimates move to the new result.
 func (n *Node) addInput(amount float64) error {
-	a, ok := n.behavior.(MassHolder)
-	if _, aggregates := n.behavior.(Aggregator); aggregates && !ok {
+	if holder, ok := n.behavior.(MassHolder); ok {
+		holder.AddMass(n.env(), SumWeight{Sum: amount})
+		return nil
+	}
+
+	if _, ok := n.behavior.(Aggregator); ok {
 		return errors.New("the protocol reads the input only when the node starts")
 	}
-	if !ok {
-		return errors.New("the protocol does not aggregate values, so it takes no input")
-	}
-	a.AddMass(n.env(), SumWeight{Sum: amount})
-	return nil
+	return errors.New("the protocol does not aggregate values, so it takes no input")
 }

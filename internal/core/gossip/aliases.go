@@ -4,12 +4,12 @@ import (
 	"gossip/protocol"
 )
 
-// These types of package protocol are also those of drivers and memberships.
+// Drivers and memberships use these types of package protocol too.
 type (
 	NodeID = protocol.NodeID
 	Key    = protocol.Key
 	Notice = protocol.Notice
-	Peers  = protocol.Peers // a driver may change them between two Steps
+	Peers  = protocol.Peers // a driver may change the list between two Steps
 	Timer  = protocol.Timer
 	Alarm  = protocol.Alarm
 )

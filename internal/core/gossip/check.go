@@ -11,15 +11,16 @@ var (
 	errNoMessage = errors.New("relay has no message")
 )
 
-// Check reports what is wrong with a packet that came from the given peer. A driver calls it for each
-// packet from outside.
+// Check reports what is wrong with a packet that came from the given peer. A driver calls it for each packet that
+// arrives from the network.
 func (n *Node) Check(from NodeID, p Packet) error { return n.CheckAt(from, &p) }
 
-// CheckAt is Check without a copy of the packet.
+// CheckAt is like Check, but takes a pointer to avoid copying the packet.
 func (n *Node) CheckAt(from NodeID, p *Packet) error {
 	if p.Kind == nil {
 		return errNoKind
 	}
+
 	switch p.Kind.Content {
 	case MessageContent:
 		return n.checkMessage(from, p)
@@ -28,8 +29,12 @@ func (n *Node) CheckAt(from NodeID, p *Packet) error {
 	case SumWeightContent, ValueContent:
 		return p.SumWeight.Check()
 	}
+
+	// All other kinds have their content in p.Control.
 	switch c := p.Control; {
-	case c == nil, p.Kind.Content == StateContent && c.State == nil, p.Kind.Content == SyncContent && c.Sync == nil,
+	case c == nil,
+		p.Kind.Content == StateContent && c.State == nil,
+		p.Kind.Content == SyncContent && c.Sync == nil,
 		p.Kind.Parse != nil && c.Body == nil:
 		return errNoContent
 	case p.Kind.Content == StateContent:
@@ -52,6 +57,7 @@ func (n *Node) checkMessage(from NodeID, p *Packet) error {
 	if err := CheckOptionalTopic(p.Message.Topic); err != nil {
 		return err
 	}
+
 	if last := p.Path.Last(); last != from || last == 0 {
 		return fmt.Errorf("the path ends at node %d, but the relay comes from node %d", last, from)
 	}
@@ -63,13 +69,14 @@ func (n *Node) checkMessage(from NodeID, p *Packet) error {
 	if repeated != 0 {
 		return fmt.Errorf("the path goes from node %d to itself", repeated)
 	}
+
 	if limit := n.arena.admission.Text; limit > 0 && len(p.Message.Text) > limit {
 		return fmt.Errorf("the text has %d bytes, the limit is %d", len(p.Message.Text), limit)
 	}
 	return nil
 }
 
-// checkMembers refuses IDs that no node of the network can have. That bounds every list of members.
+// checkMembers refuses IDs that no node of the network can have, which bounds the size of every list of members.
 func (n *Node) checkMembers(from NodeID, p *MemberPacket) error {
 	largest := NodeID(n.arena.cfg.MaxNodes)
 	switch {
@@ -78,6 +85,7 @@ func (n *Node) checkMembers(from NodeID, p *MemberPacket) error {
 	case from < 1 || from > largest || from == n.id:
 		return fmt.Errorf("sender %d is not another node of this network", from)
 	}
+
 	for _, d := range p.List {
 		if d.ID < 1 || max(d.ID, d.Accuser) > largest || d.State > Left {
 			return fmt.Errorf("invalid entry for member %d: IDs must be 1 to %d, and states 0 to %d",

@@ -8,10 +8,10 @@ import (
 
 // Weights can be implemented by the Peers of a node, for peers=weighted. Without it all peers weigh the same.
 type Weights interface {
-	Weight(i int) uint64 // of the peer At(i), 1 to MaxWeight
+	Weight(i int) uint64 // the weight of the peer At(i), from 1 to MaxWeight
 }
 
-// MaxWeight is the largest weight of a peer. A million of them can be added without overflow.
+// MaxWeight is the largest weight of a peer. The sum of a million such weights does not overflow.
 const MaxWeight = 1 << 43
 
 // peerChoice is a value of protocol.ContactParam.
@@ -36,7 +36,8 @@ func SelectsWeights(name, value string) bool {
 // UsesWeights reports whether the nodes choose their peers by the weights of the edges.
 func (p *Protocol) UsesWeights() bool { return p.peerChoice == byWeight }
 
-// choose returns one of the node's count peers. A nil Rotation is that of the node.
+// choose returns one peer, as the parameter peers prescribes. count is the number of the node's peers. If r is nil,
+// round-robin uses the node's own Rotation.
 func (e *Env) choose(count int, r *Rotation) NodeID {
 	switch e.arena.cfg.Protocol.peerChoice {
 	case byWeight:
@@ -58,27 +59,35 @@ func (n *Node) ensureRotation() *Rotation {
 	return x.rotation
 }
 
+// weighted draws a peer with a probability in proportion to its weight. Without weights it draws uniformly.
 func weighted(e *Env) NodeID {
 	var sum uint64
-	weights, ok := e.peers.(Weights)
-	for i := 0; ok && i < e.peers.Len(); i++ {
-		sum += weights.Weight(i)
+	weights, hasWeights := e.peers.(Weights)
+	if hasWeights {
+		for i := range e.peers.Len() {
+			sum += weights.Weight(i)
+		}
 	}
 	if sum == 0 {
 		return InnerEnv{e}.DrawOne(e.peers)
 	}
-	drawn, i := e.Rand().Uint64N(sum), 0
-	for ; drawn >= weights.Weight(i); i++ {
+
+	drawn := e.Rand().Uint64N(sum)
+	i := 0
+	for drawn >= weights.Weight(i) {
 		drawn -= weights.Weight(i)
+		i++
 	}
 	return e.peers.At(i)
 }
 
-// Rotation is the state of peers=roundrobin: it returns all peers in random order before it shuffles them again. It
-// takes four bytes for each peer.
+// Rotation is the state of peers=roundrobin. It returns each peer once, in random order, and then shuffles the peers
+// again. It takes four bytes for each peer.
 type Rotation struct {
-	order []int32 // positions in the list of peers; with a membership ids, since its positions change
-	next  int
+	// order holds the shuffled positions in the list of peers. With a membership it holds node IDs instead, because
+	// the positions change.
+	order []int32
+	next  int // the index in order of the next peer to return
 }
 
 func (r *Rotation) choose(e *Env) NodeID {
@@ -88,10 +97,13 @@ func (r *Rotation) choose(e *Env) NodeID {
 	if r.next >= len(r.order) || len(r.order) != e.peers.Len() {
 		r.shuffle(e)
 	}
+
+	position := r.order[r.next]
 	r.next++
-	return e.peers.At(int(r.order[r.next-1]))
+	return e.peers.At(int(position))
 }
 
+// chooseByID is choose for a node with a membership. It skips nodes that have ceased to be peers since the shuffle.
 func (r *Rotation) chooseByID(e *Env) NodeID {
 	for {
 		if r.next >= len(r.order) {
@@ -100,28 +112,32 @@ func (r *Rotation) chooseByID(e *Env) NodeID {
 				r.order[i] = int32(e.peers.At(int(position)))
 			}
 		}
+
+		id := NodeID(r.order[r.next])
 		r.next++
-		if id := NodeID(r.order[r.next-1]); e.node().IsPeer(id) {
+		if e.node().IsPeer(id) {
 			return id
 		}
 	}
 }
 
 func (r *Rotation) shuffle(e *Env) {
-	r.order, r.next = r.order[:0], 0
+	r.next = 0
+	r.order = r.order[:0]
 	for i := range e.peers.Len() {
 		r.order = append(r.order, int32(i))
 	}
 	e.Rand().Shuffle(len(r.order), func(i, j int) { r.order[i], r.order[j] = r.order[j], r.order[i] })
 }
 
-// Contact chooses a peer that accepts a contact, and reports whether it found one. Cycles that must visit all peers
-// independently of Contacts pass a Rotation of their own, and others nil.
+// Contact chooses a peer that accepts a contact, and reports whether it found one. Most callers pass nil. A cycle
+// that must visit all peers independently of the calls of Contacts passes its own Rotation.
 func (e InnerEnv) Contact(own *Rotation) (NodeID, bool) {
 	count := e.peers.Len()
 	if count == 0 {
 		return 0, false
 	}
+
 	peer := e.choose(count, own)
 	if e.arena.cfg.AcceptsContact == nil {
 		return peer, true
@@ -129,16 +145,22 @@ func (e InnerEnv) Contact(own *Rotation) (NodeID, bool) {
 	return e.hunt(peer, own)
 }
 
-// Contacts implements protocol.Env. It stops after some tries, because very unequal weights repeat the same peers.
+// triesPerContact bounds the draws of Env.Contacts. With very unequal weights, the same peers are drawn repeatedly.
+const triesPerContact = 16
+
+// Contacts implements protocol.Env. It may return fewer than count peers, see triesPerContact.
 func (e *Env) Contacts(count int) []NodeID {
-	chosen, peers := e.arena.contacts[:0], e.peers.Len()
-	if peers <= count {
-		for i := range peers {
+	chosen := e.arena.contacts[:0]
+	peerCount := e.peers.Len()
+	if peerCount <= count {
+		for i := range peerCount {
 			chosen = append(chosen, e.peers.At(i))
 		}
 	}
-	for tries := 0; len(chosen) < min(count, peers) && tries < 16*count; tries++ {
-		if peer := e.choose(peers, nil); !slices.Contains(chosen, peer) {
+
+	wanted := min(count, peerCount)
+	for tries := 0; len(chosen) < wanted && tries < triesPerContact*count; tries++ {
+		if peer := e.choose(peerCount, nil); !slices.Contains(chosen, peer) {
 			chosen = append(chosen, peer)
 		}
 	}
@@ -146,6 +168,7 @@ func (e *Env) Contacts(count int) []NodeID {
 	if e.arena.cfg.AcceptsContact == nil {
 		return chosen
 	}
+
 	accepted := chosen[:0]
 	for _, peer := range chosen {
 		if peer, ok := e.hunt(peer, nil); ok {
@@ -155,14 +178,17 @@ func (e *Env) Contacts(count int) []NodeID {
 	return accepted
 }
 
-// hunt returns the peer if it accepts a contact, else the first of up to HuntLimit others that does.
+// hunt returns the given peer if that peer accepts a contact. Otherwise it chooses up to HuntLimit further peers, and
+// returns the first that accepts.
 func (e *Env) hunt(peer NodeID, r *Rotation) (NodeID, bool) {
 	cfg := &e.arena.cfg
 	if cfg.AcceptsContact(peer) {
 		return peer, true
 	}
+
 	for range cfg.HuntLimit {
-		if peer = e.choose(e.peers.Len(), r); cfg.AcceptsContact(peer) {
+		peer = e.choose(e.peers.Len(), r)
+		if cfg.AcceptsContact(peer) {
 			return peer, true
 		}
 	}
@@ -177,16 +203,18 @@ func (e InnerEnv) DrawSome(from Peers, count int, except NodeID) []NodeID {
 	return e.DrawSomeInto(nil, from, count, except)
 }
 
-// DrawSomeInto is DrawSome in the memory of space, if that has room for count+1 nodes.
+// DrawSomeInto is like DrawSome, but reuses the memory of space if that slice has room for count+1 nodes.
 func (e InnerEnv) DrawSomeInto(space []NodeID, from Peers, count int, except NodeID) []NodeID {
-	length, random := from.Len(), e.Rand()
-	size := min(count+1, length)
+	length := from.Len()
+	random := e.Rand()
+	size := min(count+1, length) // one more than needed, in case except is drawn
 	drawn := slices.Grow(space[:0], size)
 	for len(drawn) < size {
 		if id := from.At(random.IntN(length)); !slices.Contains(drawn, id) {
 			drawn = append(drawn, id)
 		}
 	}
+
 	if i := slices.Index(drawn, except); i >= 0 {
 		drawn = slices.Delete(drawn, i, i+1)
 	}

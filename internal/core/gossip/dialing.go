@@ -1,7 +1,7 @@
 package gossip
 
-// Dialer is a list of Peers that knows which end opened each link in the modeled network. That need not be the
-// end that opened the driver's connection.
+// Dialer is a list of Peers that knows which end opened each link in the modeled network. This may differ from the
+// end that opened the driver's actual connection.
 type Dialer interface {
 	// Dialed reports whether this node opened the link to a peer. If known is false, Env.Dialed decides.
 	Dialed(peer NodeID) (dialed, known bool)
@@ -18,6 +18,8 @@ func (e *Env) Dialed(peer NodeID) bool {
 			return dialed
 		}
 	}
-	lowerDialed := Scramble(uint64(min(e.id, peer))<<32|uint64(max(e.id, peer)))&1 == 1
+
+	pair := (uint64(min(e.id, peer)) << 32) | uint64(max(e.id, peer))
+	lowerDialed := Scramble(pair)%2 == 1
 	return lowerDialed == (e.id < peer)
 }

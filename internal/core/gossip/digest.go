@@ -2,19 +2,20 @@ package gossip
 
 import "iter"
 
-// This file is for anti-entropy. Reconcile compares ranges of keys. The other methods give a digest of the protocol's
-// own the same rules for topics, limits and conflicting texts.
+// This file supports anti-entropy protocols. Such a protocol either calls Reconcile, which compares ranges of keys, or
+// sends a digest of its own design. With the other methods, that digest follows the same rules as Reconcile for
+// topics, limits and conflicting texts.
 
 // Exchange says in which directions a reconciliation moves messages.
 type Exchange struct {
 	Push bool // the node sends what the peer lacks
 	Pull bool // the node gets what it lacks
-	// TracksPeer makes the node remember if the peer lacked nothing, see InnerEnv.PeersComplete.
+	// TracksPeer makes the node remember whether the peer lacked nothing, see InnerEnv.PeersComplete.
 	TracksPeer bool
 }
 
-// Reconcile starts one reconciliation with a peer, unless the last one still waits for a reply. It is not
-// retried.
+// Reconcile starts one reconciliation with a peer, unless the previous reconciliation with this peer still waits for
+// a reply. The node does not retry a reconciliation that fails.
 func (e InnerEnv) Reconcile(peer NodeID, x Exchange) {
 	s := session{peer: peer, push: x.Push, pull: x.Pull}
 	if x.TracksPeer {
@@ -28,33 +29,37 @@ func (e InnerEnv) PeersComplete() bool {
 	return e.node().ensureSessions().peerProgress.complete(e.node())
 }
 
-// Hashed is a stored message as a digest sees it.
+// Hashed describes a stored message for a digest.
 type Hashed struct {
-	Position int    // in the store
-	OfKey    uint64 // hash of its key
-	OfAll    uint64 // hash of its key, text and topic, so that a conflicting text counts as missing
+	Position int    // the position of the message in the store
+	OfKey    uint64 // the hash of the key
+	OfAll    uint64 // the hash of the key, text and topic, so that a conflicting text counts as missing
 }
 
 // Window is a range of keys, from one bound (inclusive) to another (exclusive).
 type Window struct{ From, To Bound }
 
-// Retained returns the keys that the node would store now, see Limits.Retain. A digest must exclude all others,
-// or peers would send those messages again and again.
+// Retained returns the range of keys that the node would store now, see Limits.Retain. A digest must exclude all
+// other keys, or peers would send those messages again and again.
 func (e InnerEnv) Retained() Window {
-	l := &e.arena.admission
-	if l.Retain == 0 {
+	limits := &e.arena.admission
+	if limits.Retain == 0 {
 		return Window{To: LastBound()}
 	}
-	return Window{Bound{Time: max(l.horizon, 0)}, Bound{Time: int64(e.Now()+MaxClockLead) + 1}}
+	return Window{
+		From: Bound{Time: max(limits.horizon, 0)},
+		To:   Bound{Time: int64(e.Now()+MaxClockLead) + 1},
+	}
 }
 
-// Held yields the stored messages that the node takes, ascending by key. Its digest describes these.
+// Held yields the messages that the node's digest describes, ascending by key. These are the stored messages that
+// the node published itself, or whose topic it subscribes to.
 func (e InnerEnv) Held() iter.Seq[Hashed] {
 	return e.hashed(party{interest: anyTopic}, Window{To: LastBound()})
 }
 
-// SharedWith is Held for the messages in a window that a peer with the given topics takes too. The topics must
-// ascend.
+// SharedWith is like Held, but yields only the messages in a window that a peer with the given topics accepts too.
+// The topics must be in ascending order.
 func (e InnerEnv) SharedWith(peer NodeID, topics []string, w Window) iter.Seq[Hashed] {
 	other := party{id: peer}
 	if len(topics) > 0 {
@@ -68,18 +73,21 @@ func (e InnerEnv) hashed(peer party, w Window) iter.Seq[Hashed] {
 		if compareKeys(w.From, w.To) >= 0 {
 			return
 		}
-		keys := e.store.keysIn(scope{self: party{e.id, e.node().interest()}, peer: peer}).between(w.From, w.To)
+
+		self := party{id: e.id, interest: e.node().interest()}
+		keys := e.store.keysIn(scope{self: self, peer: peer}).between(w.From, w.To)
 		for i := range keys {
-			if f := keys[i].fingerprint(); !yield(Hashed{keys[i].position, f[0], f[1]}) {
+			hashes := keys[i].fingerprint()
+			if !yield(Hashed{Position: keys[i].position, OfKey: hashes[0], OfAll: hashes[1]}) {
 				return
 			}
 		}
 	}
 }
 
-// SendRepairs sends the messages at some positions as Repair packets, up to the limits of one reply in a
-// reconciliation. It reports whether the peer gets any, and returns the key of the first message that did not fit,
-// or the zero Key.
+// SendRepairs sends the messages at the given positions as Repair packets, up to the limits of one reply in a
+// reconciliation. hasSent reports whether the peer gets any message. rest is the key of the first message that did
+// not fit, or the zero Key if all did.
 func (e InnerEnv) SendRepairs(peer NodeID, positions iter.Seq[int]) (hasSent bool, rest Key) {
 	r := reconciliation{store: &e.store}
 	for i := range positions {
@@ -89,13 +97,14 @@ func (e InnerEnv) SendRepairs(peer NodeID, positions iter.Seq[int]) (hasSent boo
 		}
 		r.addRepair(i)
 	}
+
 	e.node().sendRepairs(peer, &r)
-	passesOn := e.node().Conduct().Forwarding() == Honest // else what it sends may never arrive
+	passesOn := e.node().Conduct().Forwarding() == Honest // the repairs of a Byzantine node may never arrive
 	return len(r.send) > 0 && passesOn, rest
 }
 
-// EndRepairs is called for a packet that follows the repairs of a peer. If some of these were forged, that has no
-// effect on later reconciliations.
+// EndRepairs must be called for the packet that follows the repairs from a peer. The node then forgets whether any of
+// these repairs were forged, so that they do not affect later reconciliations; see forgers.
 func (e InnerEnv) EndRepairs(peer NodeID) {
 	if e.extras != nil {
 		e.extras.sessions.forgers.remove(peer)

@@ -14,7 +14,7 @@ func (l *PeerList) Len() int { return len(*l) }
 // At implements Peers.
 func (l *PeerList) At(i int) NodeID { return (*l)[i] }
 
-// PeerIDs returns the ids of some peers, ascending.
+// PeerIDs returns the IDs of the given peers in ascending order.
 func PeerIDs(peers Peers) []int {
 	ids := make([]int, peers.Len())
 	for i := range ids {
@@ -24,17 +24,17 @@ func PeerIDs(peers Peers) []int {
 	return ids
 }
 
-// Timers holds the timers that one node has set. They are few, so a list is enough. The zero value is empty.
+// Timers holds the timers that one node has set. A node has few timers, so a list is enough. The zero value is empty.
 type Timers struct {
 	waiting []waitingTimer // ascending by time
 }
 
 type waitingTimer struct {
-	at    time.Duration // since the Unix epoch
+	at    time.Duration // when the timer is due, since the Unix epoch
 	timer Timer
 }
 
-// Set adds the timer of a SetTimer action, and reports whether it is now the first.
+// Set adds the timer of a SetTimer action, and reports whether this timer is the first to fire.
 func (t *Timers) Set(at time.Duration, timer Timer) bool {
 	i := len(t.waiting)
 	for i > 0 && t.waiting[i-1].at > at {
@@ -44,7 +44,7 @@ func (t *Timers) Set(at time.Duration, timer Timer) bool {
 	return i == 0
 }
 
-// Drop removes the timers of a DropTimer action.
+// Drop removes all settings of a timer, for a DropTimer action.
 func (t *Timers) Drop(timer Timer) {
 	t.waiting = slices.DeleteFunc(t.waiting, func(w waitingTimer) bool { return w.timer == timer })
 }

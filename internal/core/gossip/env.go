@@ -8,8 +8,8 @@ import (
 	"gossip/protocol"
 )
 
-// Env implements protocol.Env, which documents its methods. It is the memory of a Node with other methods, so passing
-// it allocates nothing. What a protocol sends becomes actions of the current Step.
+// Env implements protocol.Env, which documents its methods. An *Env is a *Node converted to a type with other
+// methods, so passing it allocates nothing. What a protocol sends becomes actions of the current Step.
 type Env Node
 
 func (n *Node) env() *Env  { return (*Env)(n) }
@@ -30,8 +30,10 @@ func (e *Env) Sender(i int) NodeID             { return e.record(i).Arrivals[0].
 func (e *Env) Hops(i int) int                  { return e.record(i).Arrivals[0].Path.Len() - 1 }
 func (e *Env) Declines(key Key) bool           { return e.store.declines(key) || e.node().hasDeclined(key) }
 
+// record returns the record at position i, and panics if the node has no message there.
 func (e *Env) record(i int) *Record {
-	if s := &e.store; i < s.end && (i == 0 || i >= s.Start()) {
+	s := &e.store
+	if i < s.end && (i == 0 || i >= s.Start()) {
 		if r := s.record(i); r.Message != nil {
 			return r
 		}
@@ -50,9 +52,12 @@ func (e *Env) Flood(except NodeID, i int) {
 	}
 }
 
-// setRelay makes an empty packet the Relay of a message, with the path of its first arrival.
+// setRelay fills in an empty packet as a Relay of the record's message, with the path of its first arrival.
 func (r *Record) setRelay(p *Packet) {
-	p.Kind, p.Message, p.Path, p.Relays = Relay, r.Message, r.Arrivals[0].Path, r.Relays
+	p.Kind = Relay
+	p.Message = r.Message
+	p.Path = r.Arrivals[0].Path
+	p.Relays = r.Relays
 }
 
 func (e *Env) Send(to NodeID, p protocol.Packet) {
@@ -60,6 +65,7 @@ func (e *Env) Send(to NodeID, p protocol.Packet) {
 	kind := e.kindOf(p.Kind)
 	switch {
 	case kind.Content == SignalContent && p.Body == nil && p.Notices == nil:
+		// A signal has no content.
 	case kind.Content == NoticesContent && p.Body == nil:
 		content = e.node().contentOfList(p.Notices)
 	case kind.Content == BodyContent && p.Notices == nil && kind.IsBody(p.Body):
@@ -67,17 +73,22 @@ func (e *Env) Send(to NodeID, p protocol.Packet) {
 	default:
 		panic(wrongContent(p))
 	}
+
 	sent := e.addPacket(to)
-	sent.Kind, sent.Control = kind, content
+	sent.Kind = kind
+	sent.Control = content
 }
 
 func (e *Env) SendNotice(to NodeID, declared *protocol.Kind, notice Notice) {
-	kind, content := e.kindOf(declared), e.node().contentOf(notice)
+	kind := e.kindOf(declared)
+	content := e.node().contentOf(notice)
 	if kind.Content != NoticesContent {
 		panic(wrongContent(protocol.Packet{Kind: declared, Notices: content.Notices}))
 	}
+
 	sent := e.addPacket(to)
-	sent.Kind, sent.Control = kind, content
+	sent.Kind = kind
+	sent.Control = content
 }
 
 func (e *Env) PullFrom(peer NodeID) { e.node().ensureSessions().pullFrom(e.node(), peer) }
@@ -99,6 +110,7 @@ func (e *Env) kindOf(declared *protocol.Kind) *PacketKind {
 	panic("the Kind of the packet is not in Protocol.Kinds")
 }
 
+// wrongContent returns the panic message for a packet whose content does not match its kind.
 func wrongContent(p protocol.Packet) string {
 	if p.Notices != nil && !p.Kind.Notices {
 		return fmt.Sprintf("a packet of kind %s has notices, but Kind.Notices is false", p.Kind.Name)

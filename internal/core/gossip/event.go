@@ -15,12 +15,12 @@ const (
 	Receive                           // Event.Packet arrived from Event.Peer
 	LinkUp                            // the link to Event.Peer came up
 	LinkDown                          // the link to Event.Peer went down
-	LinkDrained                       // packets to or from Event.Peer were dropped; the link carries again
+	LinkDrained                       // packets to or from Event.Peer were dropped, and the link works again
 	TimerFired                        // Event.Timer, which a SetTimer action set, is due
-	Leave                             // the node will end: its peers must get its messages, see Node.Leaving
+	Leave                             // the node is about to stop and hands its messages to peers, see Node.Leaving
 	ExchangeWith                      // the driver paired the node with Event.Peer, see Protocol.Pairing
-	CatchUp                           // fetch lost messages from Event.Peer, with any protocol
-	Write                             // a client made Event.Write to the shared state
+	CatchUp                           // fetch lost messages from Event.Peer; this works with every protocol
+	Write                             // a client asked for Event.Write, a change of the shared state
 	FetchState                        // get the shared state from Event.Peer, see Node.HasFetchedState
 	AddInput                          // a client changed the node's value for aggregation by Event.Amount
 	Subscribe                         // a client subscribed the node to Event.Topic
@@ -31,9 +31,9 @@ const (
 	// Only with a membership:
 	Join       // enter the network through the contacts; it comes before all other events
 	Quit       // announce the departure, after the Leave is done
-	ShutDown   // Quit for a node that may start again, and so keeps its tokens
-	LinkClosed // the link to Event.Peer was not needed any more, and has ended in good order
-	Evict      // Event.Peer has ended for good, so its tokens are released; only if Node.KeepsTokens
+	ShutDown   // like Quit, but the node may start again, and so keeps its tokens
+	LinkClosed // the link to Event.Peer was idle, and was closed gracefully
+	Evict      // Event.Peer is permanently gone, so its tokens are released; only if Node.KeepsTokens
 )
 
 // Event is one thing that happened to a node. Only the fields that its kind needs are set.
@@ -50,7 +50,7 @@ type Event struct {
 	Text     string  // Publish: UTF-8, not empty
 	Topic    string  // Publish: may be empty; Subscribe and Unsubscribe: one or more, separated by spaces
 	Write    *crdt.Write
-	Amount   float64 // AddInput; SetConduct: the claim of a node that lies, see Liar
+	Amount   float64 // AddInput: the change of the value; SetConduct: the value that a Liar claims
 }
 
 // ActionKind says what a driver has to do.
@@ -60,23 +60,23 @@ const (
 	Send         ActionKind = iota + 1 // put Action.Packet on the link to Action.Peer, if it is up
 	Deliver                            // Action.Packet brought a new message: inform whoever waits for it
 	SetTimer                           // from Action.At on, call Step with TimerFired and Action.Timer
-	Conflict                           // Action.Peer sent another text for a key; that of Action.Packet stays
-	Replace                            // the same, and that text has replaced the stored one
+	Conflict                           // Action.Peer sent a conflicting text, which lost; Action.Packet has the winner
+	Replace                            // Action.Peer sent a conflicting text, which has replaced the stored text
 	DropTimer                          // Action.Timer is not needed any more: a driver need not wake for it
 	NewPeers                           // the membership has changed Node.Peers
-	Notify                             // the node now thinks that Action.Peer has Action.State
+	Notify                             // the node now considers Action.Peer to be in Action.State
 	StateChanged                       // Action.Packet.Control.State was merged; Action.Peer is as in Deliver
-	StateExpired                       // Action.Packet.Control.State removes tombstones; only a journal needs it
+	StateExpired                       // Action.Packet.Control.State lists expired tombstones; only a journal needs it
 	Reject                             // Action.Peer sent Action.Packet, whose message is not authentic
 )
 
-// Action is one thing that the driver has to do. The order in which Step returns actions counts.
+// Action is one thing that the driver has to do. The driver must carry out actions in the order that Step returns them.
 type Action struct {
 	Kind   ActionKind
 	Timer  Timer
-	State  MemberState   // Notify
-	Cause  Cause         // Notify
+	State  MemberState   // Notify: the new state of the member
+	Cause  Cause         // Notify: the reason for the new state
 	Peer   NodeID        // Send: the receiver; Deliver: the sender, 0 if a client published it here
-	At     time.Duration // SetTimer: since the Unix epoch
+	At     time.Duration // SetTimer: when the timer is due, since the Unix epoch
 	Packet Packet
 }

@@ -7,7 +7,7 @@ import (
 	"gossip/protocol"
 )
 
-// Extension is what only a built-in protocol can declare, besides its protocol.Protocol. See also Inner.
+// Extension holds what a built-in protocol can declare in addition to its protocol.Protocol. See also Inner.
 type Extension struct {
 	Goal      ProtocolGoal
 	Statistic Statistic // what an Aggregation computes
@@ -17,37 +17,37 @@ type Extension struct {
 	// store a Relay, but passes it to Behavior.Receive; see InnerEnv.AcceptCopy.
 	RelaysDuplicates bool
 
-	InnerParams []param.Param // those that a protocol.Param cannot express; they follow the others
-	InnerKinds  []*PacketKind // those with SumWeightContent or ValueContent
+	InnerParams []param.Param // parameters that a protocol.Param cannot express; they follow Protocol.Params
+	InnerKinds  []*PacketKind // the packet kinds with SumWeightContent or ValueContent
 
-	// PrepareInner is optional.
+	// PrepareInner, unless nil, derives the InnerSetup from the parameters.
 	PrepareInner func(protocol.Values) InnerSetup
 
-	// WarmupNote, unless empty, says how the first message spreads unlike later ones. Simulations print it if
-	// they have no later ones.
+	// WarmupNote, unless empty, says how the first message spreads differently from later messages. A simulation
+	// prints the note if it has no later messages.
 	WarmupNote string
 
-	// Notes, unless nil, returns what is surprising in a run, or unlike the real system. Commands print each note
-	// after "with protocol NAME, ".
+	// Notes, unless nil, returns remarks on what may be surprising in a run, or differs from the real system. Commands
+	// print each note after "with protocol NAME, ".
 	Notes func(protocol.Values, Workload) []string
 }
 
-// Task has the words for what nodes do instead of spreading messages.
+// Task holds the phrases that describe what nodes do if they do not spread messages.
 type Task struct {
-	Work      string // such as "computes a mean"
-	Result    string // such as "mean"
+	Work      string // what the nodes do, such as "computes a mean"
+	Result    string // what the nodes end up with, such as "mean"
 	Progress  string // what a node reports meanwhile, such as "estimate"
 	Guarantee string
 }
 
 // InnerSetup extends protocol.Setup.
 type InnerSetup struct {
-	// SlowRepair, unless 0, is the interval of the cycles with which an Endless protocol repairs losses, if that can
-	// take minutes. Over a membership, a run then goes on for as long as a node lacks a message of one of its peers.
+	// SlowRepair, unless 0, is the interval of the repair cycles of an Endless protocol whose repairs can take minutes.
+	// With a membership, a run then continues as long as any node lacks a message that one of its peers has.
 	SlowRepair time.Duration
 
-	// AlignedPeriod, unless 0, says that all nodes have timers at the same times, with this period. A simulation
-	// then starts at a random moment of it, as a real run does.
+	// AlignedPeriod, unless 0, says that the timers of all nodes fire at the same times, with this period. A simulation
+	// then starts at a random moment within the period, as a real run does.
 	AlignedPeriod time.Duration
 
 	// NoContacts says that with these parameters, a Periodic protocol chooses no peers to contact.
@@ -60,7 +60,8 @@ type InnerSetup struct {
 	Pairing Pairing
 }
 
-// Pusher is a Behavior that is always Active, but sends messages unasked only at times; see protocol.Setup.Pushes.
+// Pusher is a Behavior that is always Active, but only sometimes sends messages without being asked; see
+// protocol.Setup.Pushes.
 type Pusher interface {
 	Pushes(e protocol.Env) bool
 }
@@ -70,9 +71,9 @@ type ProtocolGoal uint8
 
 // The goals.
 const (
-	Spreading   ProtocolGoal = iota // they spread messages
-	Aggregation                     // they compute a result from one value of each node; the Behavior is an Aggregator
-	Learning                        // they train a model from examples that each one has; the Behavior is a Learner
+	Spreading   ProtocolGoal = iota // the nodes spread messages
+	Aggregation                     // the nodes compute a result from their values; the Behavior is an Aggregator
+	Learning                        // the nodes train a model from their examples; the Behavior is a Learner
 )
 
 // Pairing says how the driver pairs the nodes. One node of each pair gets an ExchangeWith event. Only a

@@ -1,15 +1,16 @@
 package gossip
 
-// Graph lists the peers of all nodes of an Arena by their indexes, which are their IDs minus 1. Those of index
-// i are Neighbors[First[i]:First[i+1]]. The zero value is the complete graph of ArenaConfig.MaxNodes nodes.
+// Graph lists the peers of all nodes of an Arena. It identifies a node by its index, which is its ID minus 1. The
+// peers of the node with index i are Neighbors[First[i]:First[i+1]]. The zero value is the complete graph of
+// ArenaConfig.MaxNodes nodes.
 type Graph struct {
 	First     []int
 	Neighbors []int32
 }
 
-// PeersOf returns the peers that a node has in ArenaConfig.Graph. They are the same memory as the node with
-// other methods, so they take no space, and no time to fetch. They may be passed to Init for this node, and
-// read once it has begun.
+// PeersOf returns the peers that a node has in ArenaConfig.Graph. The result is n itself, converted to a type with
+// other methods, so it takes no extra memory and causes no extra cache miss. It may be passed to Init for this node,
+// but must not be read before Init has set the node's ID and Arena.
 func (a *Arena) PeersOf(n *Node) Peers {
 	if a.cfg.Graph.First == nil {
 		return (*allOthers)(n)
@@ -40,5 +41,6 @@ func (n *neighbors) Len() int {
 
 func (n *neighbors) At(k int) NodeID {
 	g := &n.arena.cfg.Graph
-	return NodeID(g.Neighbors[g.First[n.id-1]:g.First[n.id]][k] + 1)
+	indexes := g.Neighbors[g.First[n.id-1]:g.First[n.id]]
+	return NodeID(indexes[k] + 1)
 }

@@ -3,15 +3,16 @@ package gossip
 import "slices"
 
 // index finds the position of a message by its key. For each origin it lists the positions of the
-// messages, in the order of their times. Under load the messages of one origin arrive in a row, so a lookup
-// first tries the place after the previous one. Nearly all other lookups are near the end of a list.
+// messages, in the order of their times. Under load the messages of one origin arrive consecutively, so a lookup
+// first tries the entry after the previous result. Nearly all other lookups are near the end of a list.
 type index struct {
 	byOrigin map[NodeID][]int
 
-	origin    NodeID // of the previous lookup
-	positions []int  // its list; if isChanged, byOrigin has an outdated one
-	isChanged bool
-	next      int // the probable rank of the next key
+	// The remaining fields cache the previous lookup.
+	origin    NodeID // the origin that was looked up last
+	positions []int  // the list of positions for origin
+	isChanged bool   // positions has changed, and is not yet written back to byOrigin
+	next      int    // the index in positions at which the next key is expected
 }
 
 func newIndex() *index { return &index{byOrigin: map[NodeID][]int{}} }
@@ -21,11 +22,14 @@ func (x *index) find(s *Store, key Key) (int, bool) {
 	x.turnTo(key.Origin)
 	i := x.next
 	if i >= len(x.positions) || s.timeAt(x.positions[i]) != key.Time {
-		if i = s.rank(x.positions, key.Time); i == len(x.positions) || s.timeAt(x.positions[i]) != key.Time {
+		// The key is not where it was expected, so search for it.
+		i = s.rank(x.positions, key.Time)
+		if i == len(x.positions) || s.timeAt(x.positions[i]) != key.Time {
 			x.next = i
 			return 0, false
 		}
 	}
+
 	x.next = i + 1
 	return x.positions[i], true
 }
@@ -35,6 +39,7 @@ func (x *index) add(s *Store, position int) {
 	key := s.record(position).Message.Key
 	x.turnTo(key.Origin)
 	i := s.rank(x.positions, key.Time)
+
 	if size := len(x.positions); size == cap(x.positions) { // append would grow a long list in small steps
 		x.positions = slices.Grow(x.positions, size)
 	}
@@ -43,13 +48,16 @@ func (x *index) add(s *Store, position int) {
 	} else {
 		x.positions = slices.Insert(x.positions, i, position)
 	}
-	x.isChanged, x.next = true, i+1
+
+	x.isChanged = true
+	x.next = i + 1
 }
 
 // dropOldest removes the oldest message of an origin.
 func (x *index) dropOldest(origin NodeID) {
 	x.turnTo(origin)
-	if x.isChanged = len(x.positions) > 1; x.isChanged {
+	x.isChanged = len(x.positions) > 1
+	if x.isChanged {
 		x.positions = x.positions[1:]
 	} else {
 		x.positions = nil
@@ -57,7 +65,7 @@ func (x *index) dropOldest(origin NodeID) {
 	}
 }
 
-// turnTo makes positions the list of an origin.
+// turnTo loads the list of an origin into x.positions, after writing the previous list back if it has changed.
 func (x *index) turnTo(origin NodeID) {
 	if origin == x.origin {
 		return
@@ -65,20 +73,26 @@ func (x *index) turnTo(origin NodeID) {
 	if x.isChanged {
 		x.byOrigin[x.origin] = x.positions
 	}
-	x.origin, x.positions, x.isChanged = origin, x.byOrigin[origin], false
+
+	x.origin = origin
+	x.positions = x.byOrigin[origin]
+	x.isChanged = false
 	x.next = len(x.positions)
 }
 
-// rank returns how many of the positions hold messages from before a time. It searches from the end, in
-// steps that double.
+// rank returns how many of the positions hold messages from before a time.
 func (s *Store) rank(positions []int, time int64) int {
+	// The result is usually near the end, so narrow the range from there, in steps that double.
 	from, to := len(positions), len(positions)
 	for step := 1; from > 0 && s.timeAt(positions[from-1]) >= time; step *= 2 {
 		to = from - 1
 		from = max(from-step, 0)
 	}
+
+	// Binary search within that range.
 	for from < to {
-		if middle := (from + to) / 2; s.timeAt(positions[middle]) < time {
+		middle := (from + to) / 2
+		if s.timeAt(positions[middle]) < time {
 			from = middle + 1
 		} else {
 			to = middle

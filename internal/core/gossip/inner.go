@@ -7,7 +7,7 @@ import (
 // InnerEnv is an Env with the methods that package protocol does not publish.
 type InnerEnv struct{ *Env }
 
-// Inner is the one way for a built-in protocol to reach further into the core than package protocol allows. Such a
+// Inner is the only way for a built-in protocol to use more of the core than package protocol offers. Such a
 // protocol cannot be copied to another module. Its row may have an Extension.
 func Inner(e protocol.Env) InnerEnv { return InnerEnv{e.(*Env)} }
 
@@ -16,8 +16,8 @@ func (n *Node) inner() InnerEnv { return InnerEnv{n.env()} }
 // Store returns the messages of the node.
 func (e InnerEnv) Store() *Store { return &e.store }
 
-// Received returns the packet of the current call of Behavior.Receive, if that has no protocol.Kind: it is one of
-// Extension.InnerKinds, or a Relay for a protocol that RelaysDuplicates.
+// Received returns the packet of the current call of Behavior.Receive. It is for packets that have no protocol.Kind:
+// those of Extension.InnerKinds, and each Relay if the protocol RelaysDuplicates.
 func (e InnerEnv) Received() *Packet { return e.arena.received }
 
 // SendPacket sends a packet of any kind.
@@ -26,22 +26,26 @@ func (e InnerEnv) SendPacket(to NodeID, p *Packet) { e.node().addAction(Send, to
 // SendSumWeight sends a packet of a kind with SumWeightContent or ValueContent.
 func (e InnerEnv) SendSumWeight(to NodeID, kind *PacketKind, number uint16, s SumWeight) {
 	p := &e.node().addAction(Send, to).Packet
-	p.Kind, p.Number = kind, number
+	p.Kind = kind
+	p.Number = number
 	p.SumWeight.Sum, p.SumWeight.Weight = s.Sum, s.Weight
 }
 
-// AcceptCopy stores a Relay with its path, and delivers its message if that is new. It returns the path to this
-// node. A protocol that RelaysDuplicates passes each copy to AcceptCopy or Discard, and bounds their number.
+// AcceptCopy stores a Relay with its path, and delivers the message if it is new. It returns the path extended to
+// this node. A protocol that RelaysDuplicates must pass each copy to AcceptCopy or Discard, and must itself bound the
+// number of copies that it accepts.
 func (e InnerEnv) AcceptCopy(from NodeID, p *Packet) *Path {
 	i, known := e.store.Find(p.Message.Key)
 	if !known {
-		return e.store.record(e.node().accept(from, p)).Arrivals[0].Path
+		position := e.node().accept(from, p)
+		return e.store.record(position).Arrivals[0].Path
 	}
+
 	if path := e.store.addArrival(e.node(), i, p.Path, true); path != nil {
 		return path
 	}
 	return e.arena.paths.Append(p.Path, e.id) // the store has no room for the path, but the peers need it
 }
 
-// Discard counts a duplicate of the message at position i, and keeps nothing else of it.
+// Discard counts a duplicate of the message at position i without keeping its path.
 func (e InnerEnv) Discard(i int) { e.store.countArrival(i) }

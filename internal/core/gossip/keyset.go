@@ -16,7 +16,10 @@ type entry struct {
 	Key
 	textHash uint32
 	position int
-	sum      Fingerprint // of all keys up to this one: two sums give the fingerprint of a range
+
+	// sum is the fingerprint of all entries up to and including this one. The difference of two sums is the
+	// fingerprint of a range.
+	sum Fingerprint
 }
 
 // Fingerprint is the sum of the hashes of a set of messages. Its two words are added up separately, modulo
@@ -41,21 +44,23 @@ func (m *Message) textHash() uint32 {
 	return uint32(hash)
 }
 
-// fingerprint returns the hash of one message.
+// fingerprint returns the hash of one message. The first word depends only on the key, and the second word also on
+// the text and the topic.
 func (e *entry) fingerprint() Fingerprint {
-	a := mix64(uint64(e.Time) ^ Scramble(uint64(e.Origin)))
-	return Fingerprint{a, mix64(a + 0xd1b54a32d192ed03 + uint64(e.textHash))}
+	ofKey := mix64(uint64(e.Time) ^ Scramble(uint64(e.Origin)))
+	return Fingerprint{ofKey, mix64(ofKey + 0xd1b54a32d192ed03 + uint64(e.textHash))}
 }
 
-// Scramble maps neighboring numbers to unrelated ones, for seeds and for random choices by number.
+// Scramble maps neighboring numbers to unrelated ones. It serves to derive seeds, and to make pseudorandom choices
+// that depend only on a number.
 func Scramble(x uint64) uint64 { return mix64(x + 0x9e3779b97f4a7c15) }
 
 // mix64 is the output function of SplitMix64 (Steele, Lea, Flood, OOPSLA 2014): a bijection in which
-// every input bit reaches every output bit.
+// every input bit affects every output bit.
 func mix64(x uint64) uint64 {
-	x = (x ^ x>>30) * 0xbf58476d1ce4e5b9
-	x = (x ^ x>>27) * 0x94d049bb133111eb
-	return x ^ x>>31
+	x = (x ^ (x >> 30)) * 0xbf58476d1ce4e5b9
+	x = (x ^ (x >> 27)) * 0x94d049bb133111eb
+	return x ^ (x >> 31)
 }
 
 func compareKeys(a, b Key) int {
@@ -65,20 +70,26 @@ func compareKeys(a, b Key) int {
 	return cmp.Compare(a.Origin, b.Origin)
 }
 
-// add adds keys that are not in the set yet. It merges from the end, up to the first key that need not move.
+// add adds keys that are not in the set yet.
 func (s *keySet) add(added []entry) {
 	slices.SortFunc(added, func(a, b entry) int { return compareKeys(a.Key, b.Key) })
-	old, all := len(*s), append(*s, added...)
+	unmoved := len(*s) // all[:unmoved] are old entries that are still in their place
+	all := append(*s, added...)
+
+	// Merge from the end, so that the old entries before the smallest new key do not have to move.
 	for to := len(all) - 1; len(added) > 0; to-- {
-		if last := len(added) - 1; old == 0 || compareKeys(all[old-1].Key, added[last].Key) < 0 {
-			all[to], added = added[last], added[:last]
+		last := len(added) - 1
+		if unmoved == 0 || compareKeys(all[unmoved-1].Key, added[last].Key) < 0 {
+			all[to] = added[last]
+			added = added[:last]
 		} else {
-			old--
-			all[to] = all[old]
+			unmoved--
+			all[to] = all[unmoved]
 		}
 	}
+
 	*s = all
-	all.sumFrom(old)
+	all.sumFrom(unmoved)
 }
 
 // sumFrom computes the sums from the i-th entry on.
@@ -96,12 +107,12 @@ func (s keySet) sumFrom(i int) {
 func (s keySet) between(from, to Bound) keySet { return s[s.rank(from):s.rank(to)] }
 
 // rank returns the number of keys before a bound.
-func (s keySet) rank(of Bound) int {
-	i, _ := slices.BinarySearchFunc(s, of, func(e entry, of Bound) int { return compareKeys(e.Key, of) })
+func (s keySet) rank(bound Bound) int {
+	i, _ := slices.BinarySearchFunc(s, bound, func(e entry, b Bound) int { return compareKeys(e.Key, b) })
 	return i
 }
 
-// fingerprint returns the fingerprint of the set, which may be a part of a larger one.
+// fingerprint returns the fingerprint of the set, which may be a slice of a larger set.
 func (s keySet) fingerprint() Fingerprint {
 	if len(s) == 0 {
 		return Fingerprint{}

@@ -17,7 +17,7 @@ type ModelBody interface {
 	Corrupted() any
 }
 
-// TestError returns the test error of the node's model, and whether it has one. Only nodes that learn do.
+// TestError returns the test error of the node's model, and whether the node has one. Only a Learner has test errors.
 func (n *Node) TestError() (float64, bool) {
 	if l, ok := n.behavior.(Learner); ok {
 		return l.TestError()

@@ -2,6 +2,7 @@ package gossip
 
 import "slices"
 
+// leave handles a Leave event: it starts to push the node's messages to every peer.
 func (s *sessions) leave(n *Node) {
 	s.leaveRequested = true
 	for k := range n.peers.Len() {
@@ -9,11 +10,12 @@ func (s *sessions) leave(n *Node) {
 	}
 }
 
+// handOn starts a session that pushes the messages of a leaving node to one peer.
 func (s *sessions) handOn(n *Node, peer NodeID) {
 	s.start(n, session{peer: peer, push: true, leave: true})
 }
 
-// addTaker notes that a peer has all messages of the node that it takes.
+// addTaker records that a peer has all of the node's messages that it subscribes to, and updates s.handedOn.
 func (s *sessions) addTaker(n *Node, peer party) {
 	if s.handedOn {
 		return
@@ -21,18 +23,24 @@ func (s *sessions) addTaker(n *Node, peer party) {
 	if s.takers == nil {
 		s.takers = new([]party)
 	}
-	*s.takers = append(slices.DeleteFunc(*s.takers, func(p party) bool { return p.id == peer.id }), peer)
+
+	*s.takers = slices.DeleteFunc(*s.takers, func(p party) bool { return p.id == peer.id })
+	*s.takers = append(*s.takers, peer)
 	s.handedOn = !n.store.hasTopics() || n.store.isTakenBy(*s.takers)
 }
 
-// leaving reports whether a Leave is not done yet: a session still pushes, or a message is at no peer, and some
-// peer may still take it.
+// leaving reports whether a Leave is still in progress. This is so in two cases:
+//
+//   - Some message is not known to be at any peer, and a peer that has not answered yet may still take it.
+//   - A session is still pushing messages.
 func (s *sessions) leaving(n *Node) bool {
 	answered := 0
 	if s.takers != nil {
 		answered = len(*s.takers)
 	}
-	if s.leaveRequested && !s.handedOn && n.peers.Len() > answered && n.store.Len() > 0 {
+
+	needsTaker := s.leaveRequested && !s.handedOn && n.store.Len() > 0
+	if needsTaker && n.peers.Len() > answered {
 		return true
 	}
 	return slices.ContainsFunc(s.active, func(a session) bool { return a.leave })

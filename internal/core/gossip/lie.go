@@ -5,14 +5,15 @@ import (
 )
 
 // Liar is a Behavior or a Membership that has a way to lie. Unlike dropping and corrupting, a lie depends on what
-// the packets mean, so the core cannot make it.
+// the packets mean, so the core cannot produce it.
 type Liar interface {
-	// SetLying is called when the node begins or ceases to lie, and when its claim changes. That may be before
+	// SetLying is called when the node starts or stops lying, and when its claim changes. The call may come before
 	// Join and Start. The claim is the value that an Aggregator reports while it lies.
 	SetLying(e protocol.Env, isLying bool, claim float64)
 }
 
-// Liars returns the nodes that lie now, ascending; it may lack this one. Only a Liar that lies may call it.
+// Liars returns the nodes that are currently lying, in ascending order. The list may omit the calling node. Only a
+// Liar may call it, and only while it lies.
 func (e InnerEnv) Liars() *PeerList {
 	if liars := e.arena.cfg.Liars; liars != nil {
 		return liars
@@ -20,13 +21,14 @@ func (e InnerEnv) Liars() *PeerList {
 	return new(PeerList)
 }
 
-// IsLiar is IsByzantine for the nodes that lie. Only Measure may call it.
+// IsLiar reports whether a fault makes a node lie. As with IsByzantine, only Measure may call it.
 func (e InnerEnv) IsLiar(id NodeID) bool { return e.arena.cfg.IsLiar != nil && e.arena.cfg.IsLiar(id) }
 
 func (n *Node) setLying(isLying bool, claim float64) error {
 	if err := checkValue(claim); err != nil {
 		return err
 	}
+
 	for _, part := range []any{n.behavior, n.peers} {
 		if liar, ok := part.(Liar); ok {
 			liar.SetLying(n.env(), isLying, claim)

@@ -7,26 +7,28 @@ import (
 	"gossip/internal/core/param"
 )
 
-// lingering lets the packets of any protocol wait for each other, so that they leave in one Step. A driver
-// that puts them into one write, or one datagram, needs far fewer of these.
+// lingering batches the packets of any protocol: it holds them back, and then sends them all in one Step. A driver
+// can put a batch into one write or one datagram, and so needs far fewer writes or datagrams.
 //
-//   - A node that was silent for the time of the parameter linger sends at once.
-//   - Otherwise a packet waits for that time, and all that come meanwhile leave with it.
-//   - A relay does not leave at all if its receiver sends the same message meanwhile. This is why the first
-//     packet waits the whole time, and not only the rest of it as in Nagle's algorithm (RFC 896).
-//   - A message from a client leaves at once, unless another one did within that time: no peer can have it.
+//   - A node that has sent nothing for the linger time sends at once.
+//   - Otherwise a packet waits for the linger time, and all packets that follow meanwhile leave with it.
+//   - A waiting relay is dropped if its receiver sends the same message meanwhile. This is why the first packet waits
+//     the whole linger time, and not only the rest of it as in Nagle's algorithm (RFC 896).
+//   - A message from a client leaves at once, since no peer can have it yet. It waits only if another message from a
+//     client has left at once within the linger time.
 //
-// The packets of a membership never wait: it would take their delay for a failure. Nor do those
-// with the priority Urgent or Immediate.
+// The packets of a membership never wait, because the membership would mistake the delay for a failure. Packets with
+// the priority Urgent or Immediate do not wait either.
 type lingering struct {
-	linger time.Duration
+	linger time.Duration // the linger time: the value of the parameter linger
 
-	waiting     []waitingPacket
-	messages    int                    // waiting packets that carry a message
-	textBytes   int                    // of these messages
-	peerHas     map[peerMessage]string // texts that peers have sent since the first packet began to wait
+	waiting   []waitingPacket
+	messages  int                    // the number of waiting packets that carry a message
+	textBytes int                    // the total size of the texts in the waiting packets
+	peerHas   map[peerMessage]string // the texts that peers have sent since the first packet began to wait
+
 	timer       Alarm
-	sentAt      time.Duration // when the node last sent
+	sentAt      time.Duration // when the last batch was sent
 	publishedAt time.Duration // when a message from a client last left at once
 }
 
@@ -40,32 +42,40 @@ type peerMessage struct {
 	key  Key
 }
 
-// A node sends early when so much waits, times the number of its peers. Larger batches save next to nothing,
-// and would fill outboxes.
+// A node sends its batch early when the waiting packets reach one of these limits, multiplied by the number of its
+// peers. Larger batches save next to nothing, and would fill outboxes.
 const (
 	maxBatchPackets = 256
 	maxBatchBytes   = 64 << 10
 )
 
-// lingerParam ends at sessionTimeout: a reply that waited longer would count as overdue.
+// lingerParam declares the parameter linger. Its maximum is sessionTimeout, because a reply that waited longer would
+// count as overdue.
 func lingerParam() param.Param {
 	return param.Param{
-		Name: "linger", Type: param.Duration, Min: int64(time.Millisecond), Max: int64(sessionTimeout),
-		Default: "0", ZeroIsOff: true,
+		Name:      "linger",
+		Type:      param.Duration,
+		Min:       int64(time.Millisecond),
+		Max:       int64(sessionTimeout),
+		Default:   "0",
+		ZeroIsOff: true,
 		Doc: "time for which a busy node holds packets to send them in one batch; 0 " +
 			"sends each immediately",
 		Source: "the papers do not batch packets; the idea is Nagle's algorithm, RFC 896",
 	}
 }
 
-// afterEvent takes the packets that have to wait out of the actions from position first on.
+// afterEvent moves the packets that have to wait from the actions of this Step, which begin at index first, into the
+// batch. Then it sends the batch if it is due.
 func (l *lingering) afterEvent(n *Node, ev *Event, first int) {
 	l.noteArrival(n, ev)
+
 	arena := n.arena
 	kept := arena.actions[:first]
 	wasEmpty := len(l.waiting) == 0
 	for _, a := range arena.actions[first:] {
-		if a.Kind == Send && !a.Packet.Kind.OfMembership() && a.Packet.Priority() < Urgent {
+		mustWait := a.Kind == Send && !a.Packet.Kind.OfMembership() && a.Packet.Priority() < Urgent
+		if mustWait {
 			l.add(a.Peer, a.Packet)
 		} else {
 			kept = append(kept, a)
@@ -76,9 +86,10 @@ func (l *lingering) afterEvent(n *Node, ev *Event, first int) {
 
 	isOver := l.timer.Due(n.inner())
 	wasSilent := wasEmpty && n.now() >= l.sentAt+l.linger
-	joinsLast := wasEmpty && n.now() == l.sentAt // what came in one batch goes on in one
+	joinsLast := wasEmpty && n.now() == l.sentAt // packets that arrived in one batch are forwarded in one batch
 	switch {
 	case len(l.waiting) == 0:
+		// There is nothing to send.
 	case ev.Kind == Publish && n.now() >= l.publishedAt+l.linger:
 		l.publishedAt = n.now()
 		l.flush(n)
@@ -89,12 +100,15 @@ func (l *lingering) afterEvent(n *Node, ev *Event, first int) {
 	}
 }
 
-// noteArrival remembers that a peer has a message, unless the protocol promises a number of copies.
+// noteArrival remembers that a peer has a message, so that flush can drop the relays of that message to this peer.
 func (l *lingering) noteArrival(n *Node, ev *Event) {
-	promisesCopies := n.Protocol().info.RelaysDuplicates
-	if ev.Kind != Receive || !ev.Packet.Kind.Payload() || l.messages == 0 || promisesCopies {
+	if ev.Kind != Receive || !ev.Packet.Kind.Payload() || l.messages == 0 {
 		return
 	}
+	if n.Protocol().info.RelaysDuplicates { // such a protocol promises a number of copies, so none may be dropped
+		return
+	}
+
 	if l.peerHas == nil {
 		l.peerHas = make(map[peerMessage]string)
 	}
@@ -114,9 +128,11 @@ func (l *lingering) isFull(n *Node) bool {
 	return len(l.waiting) >= peers*maxBatchPackets || l.textBytes >= peers*maxBatchBytes
 }
 
-// isHandingOn reports whether this node or a peer hands on its messages before it ends. Drivers give that
-// little time. A peer shows it by a reconciliation that only pushes, so a protocol's own reconciliations of
-// that kind never wait either.
+// isHandingOn reports whether this node or a peer is handing on its messages before it stops. Drivers allow little
+// time for that, so no packet may wait.
+//
+// A leaving peer is recognized by a reconciliation that only pushes. As a side effect, the replies to a protocol's own
+// push-only reconciliations never wait either.
 func isHandingOn(n *Node, ev *Event) bool {
 	if ev.Kind == Receive && ev.Packet.Kind == Sync && !ev.Packet.Control.Sync.Pull {
 		return true
@@ -127,15 +143,19 @@ func isHandingOn(n *Node, ev *Event) bool {
 // flush sends the waiting packets in their order.
 func (l *lingering) flush(n *Node) {
 	for _, w := range l.waiting {
+		// A text is never empty, so a missing entry of peerHas does not match.
 		m := w.packet.Message
-		isNeedless := w.packet.Kind == Relay && l.peerHas[peerMessage{w.peer, m.Key}] == m.Text // never ""
+		isNeedless := w.packet.Kind == Relay && l.peerHas[peerMessage{w.peer, m.Key}] == m.Text
 		if !isNeedless {
 			n.send(w.peer, w.packet)
 		}
 	}
+
 	clear(l.peerHas)
 	l.waiting = slices.Delete(l.waiting, 0, len(l.waiting))
-	l.messages, l.textBytes, l.timer, l.sentAt = 0, 0, Alarm{}, n.now()
+	l.messages, l.textBytes = 0, 0
+	l.timer = Alarm{}
+	l.sentAt = n.now()
 }
 
 // holdsMessages reports whether a packet with a message waits to be sent.

@@ -8,9 +8,9 @@ type MemberState uint8
 // The states of a member.
 const (
 	Alive   MemberState = iota
-	Suspect             // it has missed a probe, and may still refute that
+	Suspect             // the member has missed a probe, and may still refute the suspicion
 	Dead
-	Left // it announced its departure
+	Left // the member announced its departure
 )
 
 func (s MemberState) String() string { return [...]string{"alive", "suspect", "dead", "left"}[s] }
@@ -24,13 +24,13 @@ type Cause uint8
 // The causes.
 const (
 	Contact     Cause = iota // the node was given this member when it joined
-	Told                     // by another node, or by the member itself
-	NoAnswer                 // to a probe, a request or a suspicion
+	Told                     // another node, or the member itself, reported the state
+	NoAnswer                 // the member did not answer a probe, a request or a suspicion
 	LinkLost                 // the link broke, or could not be opened
-	OnlyTCP                  // it answers on a link, but not to datagrams
-	NoHeartbeat              // its heartbeat has not risen for too long
-	Unconfirmed              // the node has news of it, but no proof yet that it is alive
-	Restarted                // it has a new process, and the node had not noticed the end of the old one
+	OnlyTCP                  // the member answers on a link, but not to datagrams
+	NoHeartbeat              // the member's heartbeat has not increased for too long
+	Unconfirmed              // the node has news of the member, but no proof yet that the member is alive
+	Restarted                // the member has a new process, and the node had not noticed the end of the old process
 )
 
 func (c Cause) String() string {
@@ -39,12 +39,12 @@ func (c Cause) String() string {
 	}[c]
 }
 
-// Member is what a node knows of another one.
+// Member is what a node knows about another node.
 type Member struct {
 	ID          NodeID
 	Incarnation uint32        // a version that the member raises to refute a suspicion; 0 if there is none
-	Since       time.Duration // when it got this state or entered the view, since the Unix epoch
-	By          NodeID        // the node that reported it; 0 if none did
+	Since       time.Duration // when the member got this state or entered the view, since the Unix epoch
+	By          NodeID        // the node that reported the state; 0 if none did
 	State       MemberState
 	Cause       Cause
 }
@@ -59,26 +59,30 @@ type Descriptor struct {
 
 // MemberPacket is the content of the packets of all memberships.
 type MemberPacket struct {
-	List     []Descriptor
-	Number   uint32 // the kind of the packet defines its meaning
-	Datagram bool   // it needs no link, and may get lost or overtake others; the driver sets it on arrival
-	Stream   Stream // only the driver of the sender sees it
+	List   []Descriptor
+	Number uint32 // the meaning depends on the kind of the packet
+
+	// Datagram says that the packet needs no link, and may get lost or overtake other packets. On arrival, the driver
+	// sets the field.
+	Datagram bool
+	// Stream is visible only to the driver of the sender.
+	Stream Stream
 }
 
-// Stream says which TCP connection the modeled system uses for a packet that is no datagram.
+// Stream says which TCP connection the modeled system uses for a packet that is not a datagram.
 type Stream uint8
 
 // The streams. Only packets on a SharedStream wait for each other.
 const (
 	SharedStream Stream = iota // the one connection between the two nodes
-	NewStream                  // a connection of its own, which takes a handshake
-	ReplyStream                // the connection of the packet that it answers
+	NewStream                  // a new connection for this packet, which takes a handshake
+	ReplyStream                // the connection of the packet that this packet answers
 )
 
 // Datagram reports whether the packet travels without a link.
 func (p *Packet) Datagram() bool { return p.Kind.OfMembership() && p.Control.Members.Datagram }
 
-// The bytes of the headers of one packet, including those of IPv4. TCP has the timestamp option, as on Linux.
+// The header sizes of one packet in bytes, including the IPv4 header. TCP has the timestamp option, as on Linux.
 const (
 	UDPHeaders = 28
 	TCPHeaders = 52

@@ -7,12 +7,12 @@ import (
 // MemberEnv is a Node as its membership sees it. A membership may send to any node, not only to peers.
 type MemberEnv struct{ InnerEnv }
 
-// SendMembers sends a packet of the membership. Its list must not change afterwards.
+// SendMembers sends a packet of the membership. The caller must not change p.List afterwards.
 func (e MemberEnv) SendMembers(to NodeID, kind *PacketKind, p MemberPacket) {
 	e.SendBody(to, kind, p, nil)
 }
 
-// SendBody is SendMembers for a kind that has a Parse function, and so a body after its list.
+// SendBody is like SendMembers, for a kind that has a Parse function. Such a packet has a body after its list.
 func (e MemberEnv) SendBody(to NodeID, kind *PacketKind, p MemberPacket, body any) {
 	content := NewMemberContent(p)
 	content.Body = body
@@ -21,15 +21,16 @@ func (e MemberEnv) SendBody(to NodeID, kind *PacketKind, p MemberPacket, body an
 
 // NewMemberContent returns the content of a packet of a membership, which several packets may share.
 func NewMemberContent(p MemberPacket) *Control {
-	both := new(struct { // in one allocation
+	both := new(struct { // one allocation instead of two
 		control Control
 		members MemberPacket
 	})
-	both.control.Members, both.members = &both.members, p
+	both.members = p
+	both.control.Members = &both.members
 	return &both.control
 }
 
-// noMembers is the content of all packets that say no more than their kind. A Control never changes.
+// noMembers is the content that all empty packets share. Sharing is safe because a Control never changes.
 var noMembers = &Control{Members: new(MemberPacket)}
 
 // Signal sends an empty packet of the membership over a link.
@@ -37,7 +38,7 @@ func (e MemberEnv) Signal(to NodeID, kind *PacketKind) {
 	e.SendPacket(to, &Packet{Kind: kind, Control: noMembers})
 }
 
-// SendToPeers sends a packet to all peers except one. With 0 it skips none.
+// SendToPeers sends a packet to all peers but except. If except is 0, it sends to all peers.
 func (e MemberEnv) SendToPeers(p Packet, except NodeID) { e.node().sendToPeers(p, except) }
 
 // Notify tells the driver that the state of a member has changed.
@@ -52,8 +53,8 @@ func (e MemberEnv) PeersChanged() { e.node().addAction(NewPeers, 0) }
 // LinkUp tells the protocol, reconciliation and the shared state that the standing link to a peer is up.
 func (e MemberEnv) LinkUp(peer NodeID) { e.node().linkUp(peer, false) }
 
-// ResetLink ends all that the protocol, reconciliation and the shared state have in progress with a node. If
-// they send to it again, the driver opens a new link.
+// ResetLink aborts all exchanges that the protocol, reconciliation and the shared state have in progress with another
+// node. If they send to that node again, the driver opens a new link.
 func (e MemberEnv) ResetLink(id NodeID) { e.node().linkDown(id, protocol.WasReset) }
 
 // IsFounder reports whether a node is one of those that started the network, and so is known to exist.

@@ -9,8 +9,8 @@ import (
 	"gossip/internal/core/param"
 )
 
-// Membership is a membership protocol at one node: it finds peers, and detects which nodes are gone. It is the
-// Peers of that node, so protocols do not depend on it. Node.Step calls its methods.
+// Membership is a membership protocol at one node: it finds peers, and detects which nodes are gone. It serves as the
+// node's Peers, so protocols need not know about it. Node.Step calls its methods.
 type Membership interface {
 	Peers
 	IsPeer(id NodeID) bool
@@ -19,14 +19,14 @@ type Membership interface {
 	Members(yield func(Member) bool)
 	Member(id NodeID) (_ Member, known bool)
 
-	// Join enters the network through the contacts. If the node is late, some of them may be dead.
+	// Join enters the network through the contacts. If the node joins late, some contacts may be dead.
 	Join(e MemberEnv, isLate bool)
-	// Joined reports whether the node has the peers that it can get.
+	// Joined reports whether the node has found the peers that are available to it.
 	Joined() bool
-	// Quit announces that the node leaves. No other method gets an event afterwards.
+	// Quit announces that the node leaves. The membership gets no more events afterwards.
 	Quit(e MemberEnv)
 
-	// Receive handles a well-formed packet with MembersContent. Its kind may be that of another membership.
+	// Receive handles a well-formed packet with MembersContent. The packet's kind may belong to another membership.
 	Receive(e MemberEnv, from NodeID, p *Packet)
 	// LinkFailed is called when the link to any node broke, or could not be opened.
 	LinkFailed(e MemberEnv, id NodeID)
@@ -56,14 +56,15 @@ type AccrualDetector interface {
 	Phi(id NodeID, now time.Duration) (_ float64, known bool)
 }
 
-// TokenKeeper is a Membership whose nodes own tokens on a ring of keys, and spread them; see Node.Tokens.
+// TokenKeeper is a Membership whose nodes own tokens on a hash ring, and gossip these tokens; see Node.Tokens.
 type TokenKeeper interface {
 	Tokens(id NodeID) []uint64
-	// TokenOwners yields the nodes that have tokens, ascending. These may include contacts that are no Members.
+	// TokenOwners yields the nodes that have tokens, in ascending order. They may include contacts that are not
+	// among the Members.
 	TokenOwners(yield func(NodeID) bool)
 	// Evict announces that another node has left, which releases its tokens.
 	Evict(e MemberEnv, id NodeID)
-	// ShutDown is Quit for a node that keeps its tokens.
+	// ShutDown is like Quit, but the node keeps its tokens.
 	ShutDown(e MemberEnv)
 }
 
@@ -75,30 +76,34 @@ type MembershipInfo struct {
 	Doc     string
 	Source  string
 
-	// FullView says that each node knows all others. The nodes that start a network do so at once, whatever
-	// the topology is. Such a node must Notify the driver when one of these members is gone.
+	// FullView says that each node knows all other nodes. The founders of a network know each other from the start,
+	// whatever the topology is. The membership must Notify the driver when one of these initial members is gone.
 	FullView bool
 
-	Params  []param.Param // by their short names
-	Packets []*PacketKind // all have MembersContent
+	Params  []param.Param // the parameters with their short names; see FullName
+	Packets []*PacketKind // the packet kinds, which all have MembersContent
 	Metrics []Metric
 
 	// OtherNames are the names of parameters in real systems. Commands accept them too.
 	OtherNames NameTable
 
-	// Prepare is nil if the peers are fixed.
+	// Prepare derives the setup from the parameters. It is nil if the peers are fixed.
 	Prepare func(param.Values) (MembershipSetup, error)
 }
 
 // NameTable says what parameters are called in some real systems.
 type NameTable struct {
 	Systems []string
-	Names   map[string][]string // by short name, one for each system; "" if a system lacks the setting
-	// Advice says what to use for settings that have no parameter with the same value, by their names in lower case.
+
+	// Names maps the short name of a parameter to its name in each of the Systems; "" if a system lacks the setting.
+	Names map[string][]string
+
+	// Advice says what to use instead of a system's setting that has no equivalent parameter. The key is the name of
+	// that setting in lower case.
 	Advice map[string]string
 }
 
-// Find returns the short name of the parameter that has another name, which may differ in case.
+// Find returns the short name of the parameter that some system calls other. It ignores case.
 func (t NameTable) Find(other string) (short string, found bool) {
 	matches := func(name string) bool { return name != "" && strings.EqualFold(name, other) }
 	for short, names := range t.Names { // at most one matches
@@ -109,40 +114,51 @@ func (t NameTable) Find(other string) (short string, found bool) {
 	return "", false
 }
 
-// MembershipSetup is what a membership makes of its parameters.
+// MembershipSetup is what a membership derives from its parameters.
 type MembershipSetup struct {
 	// New creates the membership of one node. The contacts are ascending, and never change after the Join. All
 	// nodes from one call of Prepare run on one goroutine, so they may share memory.
 	New func(contacts Peers) Membership
+
 	// Period is the time between two cycles. It must be positive.
 	Period time.Duration
-	// StandingLinks says that peers are few and have each other as peers. The driver then keeps a link to each
-	// peer, and reports when it breaks.
+
+	// StandingLinks says that a node has few peers, and that peering is mutual. The driver then keeps a link to each
+	// peer, and reports when such a link breaks.
 	StandingLinks bool
-	// SettlePeriods is the warm-up that the statistics of the membership need to converge; 0 if it keeps none.
+
+	// SettlePeriods is the number of periods that the membership's statistics need to converge; 0 if it keeps none.
 	SettlePeriods int
+
 	// LongestDetection, unless nil, returns how many periods a node may need to declare a crashed member dead, in
-	// a network of some nodes. A simulation waits for that.
+	// a network of the given size. A simulation waits that long.
 	LongestDetection func(nodes int) float64
-	// PairBytes and PairTime are the memory, and the time in each period, that a simulation needs for each
-	// ordered pair of nodes. They are 0 unless nodes keep exchanging state about all members.
+
+	// PairBytes is the memory that a simulation needs for each ordered pair of nodes, and PairTime is the computing
+	// time per pair and period. Both are 0 unless nodes keep exchanging state about all members.
 	PairBytes int
 	PairTime  time.Duration
-	// PairBytesSent is the memory of the packets that are sent in a period, for each pair. Those in flight add to
-	// PairBytes.
+
+	// PairBytesSent is the memory of the packets that are sent per pair and period. The packets in flight need memory
+	// in addition to PairBytes.
 	PairBytesSent int
-	// ListExchanges is how many exchanges a node starts in each period that cover all members. Between processes
-	// each of them needs a link, which makes it more costly than a datagram.
+
+	// ListExchanges is the number of exchanges of the full member list that a node starts per period. Between real
+	// processes each such exchange needs a link, which makes it more costly than a datagram.
 	ListExchanges int
-	// SystemSize returns the bytes that the system which the membership models sends for a packet in a network
-	// of some nodes, including IP, UDP and TCP headers. It is nil if there is no such system.
+
+	// SystemSize returns the size in bytes that a packet has in the modeled system, including IP, UDP and TCP headers,
+	// for a network of the given size. It is nil if the membership models no real system.
 	SystemSize func(p *Packet, nodes int) int
-	// TCPTimeout, unless nil, returns how long the modeled system waits for TCP to deliver a packet of some kind.
+
+	// TCPTimeout, unless nil, returns how long the modeled system waits for TCP to deliver a packet of the given kind.
 	// Drivers use it for links that lose packets.
 	TCPTimeout func(kind *PacketKind) time.Duration
-	// Detector is optional.
+
+	// Detector describes the failure detector for the web UI. It is optional.
 	Detector Detector
-	// ParamNote is as protocol.Setup.Note.
+
+	// ParamNote, unless empty, is a warning about the parameters, like protocol.Setup.Note.
 	ParamNote string
 }
 
@@ -158,6 +174,7 @@ func (m MembershipInfo) FullParams() []param.Param {
 				*name = m.FullName(*name)
 			}
 		}
+
 		if adapt := params[i].Adapt; adapt != nil {
 			params[i].Adapt = func(v param.Values, isGiven bool) (int64, string) {
 				return adapt(v.Under(m.FullName("")), isGiven)
@@ -197,11 +214,11 @@ func (m MembershipInfo) KeepsTokens() bool {
 	return keeps
 }
 
-// Members yields the other nodes that this one knows of, in any order. Like Member, IsPeer and Joined it is
-// only for a node with a membership.
+// Members yields the other nodes that this node knows of, in any order. Members, Member, IsPeer and Joined may be
+// called only if the node has a membership.
 func (n *Node) Members() iter.Seq[Member] { return n.membership().Members }
 
-// Member returns what the node knows of another one.
+// Member returns what the node knows about another node.
 func (n *Node) Member(id NodeID) (_ Member, known bool) { return n.membership().Member(id) }
 
 // IsPeer reports whether a node is among the Peers.
@@ -210,8 +227,8 @@ func (n *Node) IsPeer(id NodeID) bool { return n.membership().IsPeer(id) }
 // Joined reports whether the node has found its peers since the Join.
 func (n *Node) Joined() bool { return n.membership().Joined() }
 
-// InReserve reports whether the node may contact a node that is not among its Members. The driver has to keep
-// the address of that node.
+// InReserve reports whether the membership may still contact the given node, although that node is not among its
+// Members. The driver then has to keep the node's address.
 func (n *Node) InReserve(id NodeID) bool {
 	m, hasReserve := n.peers.(ReserveKeeper)
 	return hasReserve && m.InReserve(id)
@@ -231,8 +248,8 @@ func (n *Node) KeepsTokens() bool {
 	return keeps
 }
 
-// Tokens returns the tokens of this node or of a member, ascending, as far as this node knows them. A member
-// that is dead keeps its tokens, and one that has left has none. The caller must not change the result.
+// Tokens returns the tokens of this node or of a member in ascending order, as far as this node knows them. A dead
+// member keeps its tokens, while a member that has left has none. The caller must not change the result.
 func (n *Node) Tokens(id NodeID) []uint64 {
 	if m, keeps := n.peers.(TokenKeeper); keeps {
 		return m.Tokens(id)
@@ -257,10 +274,15 @@ func (n *Node) Age(m Member, now time.Duration) uint32 {
 
 func (n *Node) membership() Membership { return n.peers.(Membership) }
 
-// handleAsMember handles the events that are for the membership, and reports whether this was one.
+// handleAsMember passes an event to the membership if it is meant for it. It reports whether the event is finished,
+// which is also true of an event that the node must ignore. Otherwise Step has to handle the event.
 func (n *Node) handleAsMember(ev *Event) bool {
-	switch m, e := n.membership(), (MemberEnv{n.inner()}); {
+	m := n.membership()
+	e := MemberEnv{n.inner()}
+
+	switch {
 	case n.hasQuit:
+		// A node that has quit ignores all events.
 	case ev.Kind == Join:
 		m.Join(e, ev.IsLate)
 	case ev.Kind == ShutDown && n.KeepsTokens():
@@ -282,8 +304,11 @@ func (n *Node) handleAsMember(ev *Event) bool {
 		return false
 	case ev.Packet.Kind.OfMembership():
 		m.Receive(e, ev.Peer, ev.Packet)
-	default: // protocols that keep state for each link must not see what a former peer has sent
-		return !n.Protocol().info.Periodic && !m.IsPeer(ev.Peer)
+	default:
+		// This is a packet for the protocol. Unless the protocol is Periodic, it keeps state for each link, and so
+		// must not see packets from a former peer.
+		isIgnored := !n.Protocol().info.Periodic && !m.IsPeer(ev.Peer)
+		return isIgnored
 	}
 	return true
 }

@@ -12,7 +12,7 @@ import (
 	"gossip/protocol"
 )
 
-// MaxNodeID is the largest id that a node can have; see Config.MaxNodes.
+// MaxNodeID is the largest ID that a node can have; see Config.MaxNodes.
 const MaxNodeID = private.MaxNodeID
 
 // MaxRelays is the largest relay limit of a message.
@@ -22,9 +22,12 @@ const MaxRelays = 64
 type Message struct {
 	Key
 	Text      string // UTF-8, not empty
-	Topic     string // "" is no topic: the message is for all nodes; see CheckTopic
-	Signature string // by the origin, SignatureSize bytes; "" if the message is not signed
-	IsUrgent  bool   // see Priority; it does not tell two messages apart, so a node keeps what came first
+	Topic     string // "" means that the message is for all nodes; see CheckTopic
+	Signature string // the origin's signature, SignatureSize bytes; "" if the message is not signed
+
+	// IsUrgent gives the message a higher Priority. Copies that differ only in this field do not conflict, and a node
+	// keeps the value of the first copy.
+	IsUrgent bool
 }
 
 // SignatureSize is the length of an Ed25519 signature in bytes.
@@ -40,7 +43,7 @@ func (m *Message) size() int64 { return int64(len(m.Text) + len(m.Topic) + len(m
 
 // sameAs reports whether two messages with the same key agree. Otherwise they conflict.
 func (m *Message) sameAs(other *Message) bool {
-	return m == other || m.Text == other.Text && m.Topic == other.Topic
+	return m == other || (m.Text == other.Text && m.Topic == other.Topic)
 }
 
 // CheckPublished refuses a text or a relay limit that no message can have.
@@ -51,7 +54,7 @@ func CheckPublished(text string, relays uint8) error {
 	return checkRelayed(text, relays)
 }
 
-// checkRelayed does not check for UTF-8: that was done when the text was published.
+// checkRelayed is CheckPublished without the check for UTF-8, which was done when the text was published.
 func checkRelayed(text string, relays uint8) error {
 	if text == "" {
 		return errors.New("the text is empty")
@@ -65,20 +68,22 @@ func checkRelayed(text string, relays uint8) error {
 // ID returns the public name of the message: its text, an underscore, and its time in ns.
 func (m *Message) ID() string { return m.Text + "_" + strconv.FormatInt(m.Time, 10) }
 
-// ParseID splits a message id into text and time (Unix, ns). The text may contain underscores.
+// ParseID splits a message ID into text and time (Unix ns). The text may contain underscores.
 func ParseID(id string) (text string, ns int64, err error) {
 	b, ns, err := ParseIDBytes([]byte(id))
 	return string(b), ns, err
 }
 
-// ParseIDBytes is ParseID for bytes. The text is a part of id, not a copy.
+// ParseIDBytes is like ParseID, for a byte slice. The returned text is a part of id, not a copy.
 func ParseIDBytes(id []byte) (text []byte, ns int64, err error) {
-	const usualDigits = 19 // of all times since 2001
+	// Fast path: all times since 2001 have 19 digits.
+	const usualDigits = 19
 	if cut := len(id) - usualDigits - 1; cut > 0 && id[cut] == '_' {
 		if ns, size := decimal.Prefix(id[cut+1:]); size == usualDigits {
 			return id[:cut], ns, nil
 		}
 	}
+
 	cut := bytes.LastIndexByte(id, '_')
 	if cut < 0 {
 		return nil, 0, errors.New("message ID has no underscore; expected <text>_<unix ns>")
@@ -86,6 +91,7 @@ func ParseIDBytes(id []byte) (text []byte, ns int64, err error) {
 	if cut == 0 {
 		return nil, 0, errors.New("message ID has an empty text; expected <text>_<unix ns>")
 	}
+
 	digits := id[cut+1:]
 	ns, size := decimal.Prefix(digits)
 	if ns == 0 || size < len(digits) {
@@ -94,20 +100,22 @@ func ParseIDBytes(id []byte) (text []byte, ns int64, err error) {
 	return id[:cut], ns, nil
 }
 
-// messageClock gives the messages of one node their times. Ids must be unique even if two nodes accept
-// the same text in the same nanosecond. So a node only uses times that are congruent to its id modulo a
-// power of two, which is at least as large as any id.
+// messageClock assigns times to the messages of one node. Message IDs must be unique even if two nodes accept the
+// same text in the same nanosecond. So a node uses only times that are congruent to its node ID modulo
+// Arena.modulus, a power of two that is at least as large as any node ID.
 type messageClock struct {
-	last int64
+	last int64 // the last time that was assigned, in Unix ns
 }
 
 // next returns the first unused time of the node, at or after now.
 func (c *messageClock) next(now int64, id NodeID, modulus int64) int64 {
-	from := max(now, c.last+1, 1)
-	ns := from - from%modulus + int64(id)%modulus
-	if ns < from {
+	earliest := max(now, c.last+1, 1)
+	blockStart := earliest - earliest%modulus
+	ns := blockStart + int64(id)%modulus
+	if ns < earliest {
 		ns += modulus
 	}
+
 	c.last = ns
 	return ns
 }

@@ -13,7 +13,7 @@ import (
 type Config struct {
 	ID       NodeID    // 1 to MaxNodes
 	Peers    Peers     // see NodeConfig.Peers
-	MaxNodes int       // no node of the network has a larger id; 0 means DefaultMaxNodes
+	MaxNodes int       // no node of the network has a larger ID; 0 means DefaultMaxNodes
 	Protocol *Protocol // see package catalog
 	Value    float64   // see NodeConfig.Value
 	Topics   []string  // see NodeConfig.Topics
@@ -22,45 +22,46 @@ type Config struct {
 
 	Examples *dataset.Share // see NodeConfig.Examples
 
-	// These are optional, see ArenaConfig.
+	// IsByzantine, IsLiar and Liars are optional, see ArenaConfig.
 	IsByzantine, IsLiar func(NodeID) bool
 	Liars               *PeerList
 
-	// EncodesPackets says that the driver keeps no Control of a Step's actions until the next Step, so the core may
-	// reuse it.
+	// EncodesPackets says that the driver is done with the Control of each returned packet before it calls Step again.
+	// The core may then reuse the memory of a Control.
 	EncodesPackets bool
 
 	// Rand is the only source of randomness. Nodes on one goroutine may share it.
 	Rand *rand.Rand
 }
 
-// DefaultMaxNodes is the largest node id if a network does not set another one. It is also the distance
-// in ns between two message times of one node: with 1,024 ns, a node can accept 976,000 messages a
-// second before its message times run ahead of its clock.
+// DefaultMaxNodes is the largest node ID, unless a network sets another limit. It is also the spacing in ns of the
+// message times of one node, see messageClock. With 1,024 ns, a node can accept 976,000 messages a second before its
+// message times run ahead of its clock.
 const DefaultMaxNodes = 1024
 
 // Default limits of a real node, in bytes.
 const (
-	DefaultTextLimit  = 1 << 20   // of one text
-	DefaultStoreLimit = 512 << 20 // of all messages that a node stores
+	DefaultTextLimit  = 1 << 20   // the limit for one text
+	DefaultStoreLimit = 512 << 20 // the limit for all messages that a node stores
 )
 
 // Node is one node of a gossip network. It has 128 bytes, two cache lines, because a simulator has millions.
-// What only some nodes need belongs into extras.
+// State that only some nodes need belongs in extras.
 type Node struct {
-	private.Seal // for Env
+	private.Seal // lets Env implement the sealed interface protocol.Env
 
-	peers         Peers
-	behavior      protocol.Behavior
-	arena         *Arena
-	extras        *extras // nil until the node needs one of them
+	peers    Peers
+	behavior protocol.Behavior
+	arena    *Arena
+	extras   *extras // nil until the node needs one of its fields
+
 	id            NodeID
 	hasMembership bool // peers is a Membership
 	hasQuit       bool
 	lingers       bool // extras.linger is set
 
-	// DriverCount is for a driver that counts something at each event: it is in the cache line that every Step
-	// reads. Init sets it to 0, and the core does not use it.
+	// DriverCount is a counter for the driver's own use. A driver can update it cheaply at each event, because it is
+	// in the cache line that every Step reads. Init sets it to 0, and the core does not use it.
 	DriverCount uint8
 
 	store Store
@@ -74,27 +75,44 @@ type extras struct {
 	linger   *lingering   // nil if packets are sent at once
 	conduct  Conduct
 	rotation *Rotation   // nil unless peers=roundrobin
-	topics   *topicState // nil until the node has to do with a topic
+	topics   *topicState // nil until the node subscribes to a topic or declines a message
 
 	announcedUrgent map[Key]bool // see noteUrgent
 }
 
 // New returns a node without messages. The node assumes that the links to all its peers are up.
 func New(cfg Config) (*Node, error) {
-	arena, err := NewArena(ArenaConfig{MaxNodes: cfg.MaxNodes, Protocol: cfg.Protocol, Rand: cfg.Rand,
-		Founders: cfg.Limits.Nodes, Grace: cfg.Limits.Grace, IsByzantine: cfg.IsByzantine, Signer: cfg.Signer,
-		IsLiar: cfg.IsLiar, Liars: cfg.Liars})
+	arena, err := NewArena(ArenaConfig{
+		MaxNodes:    cfg.MaxNodes,
+		Protocol:    cfg.Protocol,
+		Founders:    cfg.Limits.Nodes,
+		Grace:       cfg.Limits.Grace,
+		Signer:      cfg.Signer,
+		Rand:        cfg.Rand,
+		IsByzantine: cfg.IsByzantine,
+		IsLiar:      cfg.IsLiar,
+		Liars:       cfg.Liars,
+	})
 	if err != nil {
 		return nil, fmt.Errorf("node %d: %w", cfg.ID, err)
 	}
+
 	arena.paths.enableCache()
-	arena.admission.Limits, arena.driverEncodes = cfg.Limits, cfg.EncodesPackets
+	arena.admission.Limits = cfg.Limits
+	arena.driverEncodes = cfg.EncodesPackets
+
 	n := new(Node)
-	return n, arena.Init(n, NodeConfig{ID: cfg.ID, Peers: cfg.Peers, Value: cfg.Value, Topics: cfg.Topics,
-		Examples: cfg.Examples})
+	err = arena.Init(n, NodeConfig{
+		ID:       cfg.ID,
+		Peers:    cfg.Peers,
+		Value:    cfg.Value,
+		Topics:   cfg.Topics,
+		Examples: cfg.Examples,
+	})
+	return n, err
 }
 
-// ID returns the id of the node.
+// ID returns the ID of the node.
 func (n *Node) ID() NodeID { return n.id }
 
 // Store returns the messages of the node. They may be read between two Steps.
@@ -115,35 +133,40 @@ func (n *Node) Peers() Peers { return n.peers }
 // Behavior returns the protocol's state at this node. Drivers must not change it.
 func (n *Node) Behavior() protocol.Behavior { return n.behavior }
 
-// Leaving reports whether the node still hands its messages to its peers because of a Leave. It ends
-// when at least one peer, and every peer with a link, has all of them, except those of other topics. A driver
-// that cannot wait so long may stop the node; messages that only this node has are then lost.
-// The same goes for the shared state, of which one peer is enough.
+// Leaving reports whether the node is still handing its messages and its shared state to its peers after a Leave.
+//
+// The messages are handed on when at least one peer, and every peer with a link, has all messages of the topics that
+// it subscribes to. For the shared state, one peer is enough. A driver that cannot wait that long may stop the node,
+// but messages that only this node has are then lost.
 func (n *Node) Leaving() bool {
-	return n.leaveRequested() && (n.extras.sessions.leaving(n) || n.peers.Len() > 0 && !n.stateHandedOn())
+	if !n.leaveRequested() {
+		return false
+	}
+	return n.extras.sessions.leaving(n) || (n.peers.Len() > 0 && !n.stateHandedOn())
 }
 
 func (n *Node) leaveRequested() bool { return n.extras != nil && n.extras.sessions.leaveRequested }
 
-// HandedOn reports whether each message of the node is at a peer, and its shared state too, as found out since
-// the Leave.
+// HandedOn reports whether the node has confirmed since the Leave that each of its messages, and its shared state,
+// is held by some peer.
 func (n *Node) HandedOn() bool {
-	return (n.store.Len() == 0 || n.extras != nil && n.extras.sessions.handedOn) && n.stateHandedOn()
+	messagesHandedOn := n.store.Len() == 0 || (n.extras != nil && n.extras.sessions.handedOn)
+	return messagesHandedOn && n.stateHandedOn()
 }
 
 // Active reports whether the node will still send something that may be new to another node, even if nothing
 // arrives. The network is quiet when no node is active, no packet is in flight and no timer is set.
 func (n *Node) Active() bool {
-	return n.holdsMessages() || n.behavior.Active(n.env()) && n.mayStillSpread()
+	return n.holdsMessages() || (n.behavior.Active(n.env()) && n.mayStillSpread())
 }
 
-// Pushes reports whether the node sends messages without being asked. These arrive even if the way back is
-// cut.
+// Pushes reports whether the node sends messages without being asked. Such messages arrive even if the opposite
+// direction of the link is cut.
 func (n *Node) Pushes() bool {
 	if p, ok := n.behavior.(Pusher); ok && p.Pushes(n.env()) {
 		return true
 	}
-	return n.holdsMessages() || n.Protocol().setup.Pushes && n.behavior.Active(n.env())
+	return n.holdsMessages() || (n.Protocol().setup.Pushes && n.behavior.Active(n.env()))
 }
 
 func (n *Node) isReliable() bool { return n.Protocol().info.Reliable }
@@ -157,12 +180,13 @@ func (n *Node) ensureExtras() *extras {
 
 func (n *Node) ensureSessions() *sessions { return &n.ensureExtras().sessions }
 
-// Restore stores a message that an earlier process of this node had, with its first arrival. It is for the
-// time before Start. The message was within the limits then, so they do not apply.
+// Restore stores a message that an earlier process of this node had, with its first arrival. It must be called
+// before Start. It does not check the limits, because the message was within them when it first arrived.
 func (n *Node) Restore(m *Message, relays uint8, first Arrival) {
 	i, known := n.store.Find(m.Key)
 	if !known {
-		n.store.addArrivalHere(n, n.store.add(m, relays), first.Path, first.At)
+		position := n.store.add(m, relays)
+		n.store.addArrivalHere(n, position, first.Path, first.At)
 	} else if m.beats(n.store.record(i).Message) {
 		n.store.replace(i, m)
 	}

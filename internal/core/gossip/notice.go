@@ -8,34 +8,47 @@ type singleNotice struct {
 	notices [1]Notice
 }
 
-// contentOfList returns the content of a packet with some notices. Successive packets with the same list share it.
+// contentOfList returns the content for a packet with a list of notices. Successive calls with the same slice share
+// one Control.
 func (n *Node) contentOfList(notices []Notice) *Control {
 	if len(notices) == 1 {
 		return n.contentOf(notices[0])
 	}
+
 	last := n.arena.lastList
-	if last == nil || len(last.Notices) != len(notices) || len(notices) > 0 && &last.Notices[0] != &notices[0] {
+	if last == nil || !isSameSlice(last.Notices, notices) {
 		n.arena.lastList = &Control{Notices: notices}
 	}
 	return n.arena.lastList
 }
 
-// contentOf returns the content of a packet with a notice. Successive packets that say the same share it.
-func (n *Node) contentOf(notice Notice) *Control {
-	last := &n.arena.lastNotices[min(notice.Value, 1)]
-	if *last != nil && (*last).notices[0] == notice {
-		return &(*last).control
-	}
-	if *last == nil || n.mayBeInUse(&(*last).control) {
-		*last = new(singleNotice)
-		(*last).control.Notices = (*last).notices[:]
-	}
-	(*last).notices[0] = notice
-	return &(*last).control
+// isSameSlice reports whether two slices have the same length and the same memory.
+func isSameSlice(a, b []Notice) bool {
+	return len(a) == len(b) && (len(a) == 0 || &a[0] == &b[0])
 }
 
-// mayBeInUse reports whether a packet that has not left yet may have this content.
+// contentOf returns the content for a packet with one notice. Successive calls with equal notices share one Control.
+func (n *Node) contentOf(notice Notice) *Control {
+	slot := min(notice.Value, 1)
+	cached := n.arena.lastNotices[slot]
+	if cached != nil && cached.notices[0] == notice {
+		return &cached.control
+	}
+
+	// Overwrite the cached content, unless a packet may still refer to it.
+	if cached == nil || n.mayBeInUse(&cached.control) {
+		cached = new(singleNotice)
+		cached.control.Notices = cached.notices[:]
+		n.arena.lastNotices[slot] = cached
+	}
+	cached.notices[0] = notice
+	return &cached.control
+}
+
+// mayBeInUse reports whether a packet that the driver has not encoded yet may refer to this content.
 func (n *Node) mayBeInUse(c *Control) bool {
-	return !n.arena.driverEncodes || n.lingers ||
-		slices.ContainsFunc(n.arena.actions, func(a Action) bool { return a.Packet.Control == c })
+	if !n.arena.driverEncodes || n.lingers {
+		return true
+	}
+	return slices.ContainsFunc(n.arena.actions, func(a Action) bool { return a.Packet.Control == c })
 }

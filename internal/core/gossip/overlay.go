@@ -4,9 +4,11 @@ import (
 	"gossip/protocol"
 )
 
-// Overlay returns the noun for what the eager links of a protocol.Splitter form, and "" for other protocols.
+// Overlay returns the name of the structure that the eager links of a protocol.Splitter form: "tree" or "mesh". It
+// returns "" for other protocols.
 func (p *Protocol) Overlay() string {
-	switch _, splits := p.setup.New().(protocol.Splitter); {
+	_, splits := p.setup.New().(protocol.Splitter)
+	switch {
 	case !splits:
 		return ""
 	case p.info.FormsTree:
@@ -15,7 +17,8 @@ func (p *Protocol) Overlay() string {
 	return "mesh"
 }
 
-// SplitPeers asks a protocol.Splitter. It may be called between two Steps. With another protocol, no peer is lazy.
+// SplitPeers calls the method of a protocol.Splitter. With any other protocol, it reports that no peer is lazy. It may
+// be called between two Steps.
 func (n *Node) SplitPeers(topic string) (listed []NodeID, areEager bool) {
 	if s, ok := n.behavior.(protocol.Splitter); ok {
 		return s.SplitPeers(topic)
@@ -29,7 +32,8 @@ func (p *Protocol) DescribesNodes() bool {
 	return describes
 }
 
-// Describe asks a protocol.Describer, and is zero with another protocol. It may be called between two Steps.
+// Describe calls the method of a protocol.Describer. With any other protocol, it returns the zero State. It may be
+// called between two Steps.
 func (n *Node) Describe() protocol.State {
 	if d, ok := n.behavior.(protocol.Describer); ok {
 		return d.Describe(n.env())
@@ -43,7 +47,8 @@ func (p *Protocol) KeepsMesh() bool {
 	return keeps
 }
 
-// IsGrafting asks a protocol.Settler, and is false with another protocol. It may be called between two Steps.
+// IsGrafting reports whether the Behavior is a protocol.Settler that is still settling. It may be called between two
+// Steps.
 func (n *Node) IsGrafting() bool {
 	m, keeps := n.behavior.(protocol.Settler)
 	return keeps && m.IsSettling(n.env())

@@ -5,36 +5,42 @@ import (
 	"encoding/json"
 )
 
-// Packet is what a node sends over a link at once. The Content of its kind says which fields it uses.
+// Packet is the unit that a node sends over a link. The Content of its kind says which fields it uses.
 //
 // Packets can be compared with ==, and the simulator copies each one in flight. So all content that is large
 // or rare is behind the pointer Control.
 type Packet struct {
 	Kind            *PacketKind
 	Message         *Message
-	Path            *Path // from the origin to the sender; in a Deliver action to this node
+	Path            *Path // the path from the origin to the sender; in a Deliver action, it ends at this node
 	Control         *Control
 	SumWeight       SumWeight
 	Relays          uint8    // relay limit, 1 to MaxRelays
-	ControlPriority Priority // of a control packet; the node sets it, and drivers call Priority
-	Number          uint16   // with ValueContent it matches a reply to its request; in a Poke it is Dropped or 0
+	ControlPriority Priority // the priority of a control packet, set by the node; drivers call Packet.Priority instead
+	Number          uint16   // ValueContent: matches a reply to its request; Poke: Dropped or 0
 }
 
-// Set copies a packet that was written only a moment ago. It copies each field by itself: a processor
-// has to wait if it reads in one piece what it has just written in smaller ones.
+// Set copies q to p. It is faster than an assignment if q was written only a moment ago: it copies field by field,
+// because a processor stalls if it reads in one wide load what it has just written in several narrow stores.
 func (p *Packet) Set(q *Packet) {
-	p.Kind, p.Relays, p.ControlPriority, p.Number = q.Kind, q.Relays, q.ControlPriority, q.Number
-	p.Message, p.Path, p.Control = q.Message, q.Path, q.Control
-	p.SumWeight.Sum, p.SumWeight.Weight = q.SumWeight.Sum, q.SumWeight.Weight
+	p.Kind = q.Kind
+	p.Relays = q.Relays
+	p.ControlPriority = q.ControlPriority
+	p.Number = q.Number
+	p.Message = q.Message
+	p.Path = q.Path
+	p.Control = q.Control
+	p.SumWeight.Sum = q.SumWeight.Sum
+	p.SumWeight.Weight = q.SumWeight.Weight
 }
 
-// Dropped is the Number of a Poke that follows dropped packets: the outbox of their link was full.
+// Dropped is the Number of a Poke that reports that earlier packets were dropped because their outbox was full.
 const Dropped = 1
 
-// SumWeight is mass of an aggregation. It is a part of the packet itself, so that an exchange allocates
-// nothing.
+// SumWeight is an amount of mass in an aggregation, see MassHolder. It is stored in the Packet itself, so that an
+// exchange allocates nothing.
 type SumWeight struct {
-	Sum    float64 // of values
+	Sum    float64 // the sum of the values
 	Weight float64 // how much the sum counts in the mean; 0 or more
 }
 
@@ -50,33 +56,34 @@ type Control struct {
 // SyncPacket is one step of a reconciliation; see reconcile.go. The responder sends exactly one reply
 // to each packet of the initiator.
 type SyncPacket struct {
-	Session uint32 // chosen by the initiator
-	Reply   bool   // from the responder
+	Session uint32 // the number of the session, chosen by the initiator
+	Reply   bool   // the packet comes from the responder
 	Push    bool   // the initiator sends messages that the responder lacks
 	Pull    bool   // the initiator gets messages that it lacks
-	Full    bool   // the sender has no room: it gets only the messages that it asks for
-	Ranges  []Range
-	Want    []Key // messages that the sender asks for
+	Full    bool   // the sender's store is full, so the sender gets only the messages that it asks for
 
-	Interest *Interest // of the sender; nil if it has no topics
+	Ranges []Range
+	Want   []Key // messages that the sender asks for
+
+	Interest *Interest // the topics of the sender; nil if it has none
 }
 
 // Bound is a position in the order of keys: just before the key that it names. The zero Bound lies
 // before all keys.
 type Bound = Key
 
-// LastBound lies after all keys.
-func LastBound() Bound { return Bound{Origin: MaxNodeID + 1, Time: 1<<63 - 1} }
+// LastBound returns the Bound that lies after all keys.
+func LastBound() Bound { return Bound{Origin: MaxNodeID + 1, Time: (1 << 63) - 1} }
 
-// Range says which keys the sender has from one bound (inclusive) to another (exclusive): their number
-// and fingerprint or, if List is set, the keys themselves.
+// Range describes the keys that the sender has from one bound (inclusive) to another (exclusive). If List is set,
+// it lists the Keys. Otherwise it gives their Count and Fingerprint.
 type Range struct {
 	From, To    Bound
 	List        bool
 	Count       int
 	Fingerprint Fingerprint
 	Keys        []Key    // ascending
-	TextHashes  []uint32 // one for each key, or none
+	TextHashes  []uint32 // either empty, or the hash of the text for each of the Keys
 }
 
 // EncodeBody appends the text of a body, see protocol.Kind.Body.

@@ -7,33 +7,34 @@ import (
 	"gossip/protocol"
 )
 
-// PacketKind describes one kind of packet to the core and the drivers. Package declare makes one of each protocol.Kind.
-// Kinds are compared by address, and never change.
+// PacketKind describes one kind of packet to the core and the drivers. Package declare creates a PacketKind for each
+// protocol.Kind. Kinds are compared by address, and never change.
 type PacketKind struct {
-	Name    string  // in traces, such as "announce"
-	Verb    string  // on the wire, such as "/IHAVE"
+	Name    string  // the name in traces, such as "announce"
+	Verb    string  // the name on the wire, such as "/IHAVE"
 	Content Content // what the packet carries
 	Role    protocol.Role
-	Term    string // see Label; "" means the verb
+	Term    string // the name for users, see Label; "" means the verb
 
-	// Declared is nil for the kinds of the core and of memberships, and for Extension.InnerKinds.
+	// Declared is the declaration that this kind was made from. It is nil for the kinds of the core and of memberships,
+	// and for Extension.InnerKinds.
 	Declared *protocol.Kind
 
-	// Parse reads a body from the network, and does not keep the slice. BodyContent needs it. With MembersContent it
-	// is optional: the body then follows the list of members.
+	// Parse decodes a body from the network, and does not keep the slice. It is required with BodyContent. It is
+	// optional with MembersContent, where the body follows the list of members.
 	Parse func(text []byte) (body any, err error)
 
 	// IsBody reports whether a value has the type of Declared.Body.
 	IsBody func(any) bool
 
-	// RoundPhase says when the packet arrives in a synchronous round. Most kinds leave it at zero.
+	// Phase says when the packet arrives in a synchronous round. Most kinds leave it at zero.
 	Phase RoundPhase
 	// CarriesMass says that Packet.SumWeight has left the sender, and is part of the total of an aggregation.
 	CarriesMass bool
 	// CarriesModel says that the body is a ModelBody. Byzantine nodes withhold or corrupt it.
 	CarriesModel bool
-	// Urgent says that the packet does not linger, and overtakes those that wait for the upload of its sender,
-	// even urgent messages; see Immediate.
+	// Urgent gives the packet the priority Immediate: it does not linger, and it overtakes all packets in the upload
+	// queue of its sender, even urgent messages.
 	Urgent bool
 }
 
@@ -47,7 +48,7 @@ const (
 	BodyContent                     // Control.Body: a type of the protocol
 	SumWeightContent                // SumWeight, for aggregation
 	ValueContent                    // SumWeight.Sum and Number, for aggregation
-	MembersContent                  // Control.Members; the kinds of memberships have it, and no others
+	MembersContent                  // Control.Members; used by all kinds of memberships, and only by these
 	MessageContent                  // Message, Path and Relays
 	SyncContent                     // Control.Sync
 	StateContent                    // Control.State
@@ -67,10 +68,10 @@ const (
 	ControlPhase  RoundPhase = iota // after all timers, before any message
 	ExchangePhase                   // at once, before the timer of the next node fires
 	MessagePhase                    // together with the messages
-	FeedbackPhase                   // after the messages, if it is the reply to one
+	FeedbackPhase                   // after the messages, if the packet answers a message
 )
 
-// The kinds that every node has, whatever its protocol is. Protocols send a Relay with Env.Relay. The others are
+// The kinds that every node has, whatever its protocol is. Protocols send a Relay with Env.Relay. The other kinds are
 // for reconciliation and for the shared state, and the node handles them itself.
 var (
 	// Relay carries a message that spreads.

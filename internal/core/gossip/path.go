@@ -3,14 +3,14 @@ package gossip
 import "gossip/internal/core/slab"
 
 // Path lists the nodes that one copy of a message visited, from its origin to the node that holds it. A
-// node can be in it more than once. A nil Path is empty. Paths never change, so they can share their
-// beginnings: a longer path costs one element more.
+// node can occur more than once. A nil Path is empty. Paths never change, so they can share their prefixes: a path is
+// a linked list, and extending it by one node allocates one element.
 type Path struct {
 	before *Path // the path without its last node
 	last   NodeID
-	length int32  // of the whole path
-	digits int32  // decimal digits in all its ids
-	hash   uint32 // of all its ids
+	length int32  // the number of nodes on the whole path
+	digits int32  // the number of decimal digits in all node IDs of the path
+	hash   uint32 // the hash of all node IDs of the path
 }
 
 // NewPath returns the path through the given nodes, nil for none.
@@ -19,18 +19,21 @@ func NewPath(ids []NodeID) *Path { return new(PathAllocator).New(ids) }
 // Append returns a new path: p, then the given node.
 func (p *Path) Append(node NodeID) *Path { return new(PathAllocator).Append(p, node) }
 
-// PathAllocator allocates paths. Without a cache it does so in blocks, which stay in memory as long as any
-// path in them. With a cache it cannot: each block would point to an older one, and none would ever be freed.
+// PathAllocator allocates the elements of paths. Without a cache it allocates them in blocks, and a block stays in
+// memory as long as any of its paths does. With a cache it allocates each element separately. Otherwise each block
+// would point to an older block, and no block would ever be freed.
 type PathAllocator struct {
 	blocks slab.Allocator[Path]
-	// recent caches paths by their hash, so that a path that comes again takes no memory. In a small
-	// network nearly all do. It is nil without a cache.
+
+	// recent caches paths by their hash, so that a recurring path takes no new memory. In a small network nearly all
+	// paths recur. It is nil without a cache.
 	recent []*Path
-	newest *Path
-	bytes  int64 // taken by the elements that were made since takeBytes
+	newest *Path // the element that was added to the cache last
+
+	bytes int64 // the memory of the elements that were allocated since the last takeBytes
 }
 
-const pathBytes = 24 // of one element
+const pathBytes = 24 // the size of one element of a path
 
 // recentPaths is the length of PathAllocator.recent.
 const recentPaths = 4096
@@ -47,8 +50,8 @@ func (a *PathAllocator) New(ids []NodeID) (p *Path) {
 	return p
 }
 
-// Reuse reports whether New would return p for the nodes of p, and allocate nothing. If so, it has the same
-// effect as that call.
+// Reuse is a shortcut for calling New with the nodes of p. It reports whether that call would return p from the cache,
+// without allocating. If so, Reuse has had the same effect as that call.
 func (a *PathAllocator) Reuse(p *Path) bool {
 	a.discard()
 	return a.recent != nil && a.recent[p.hash%recentPaths] == p
@@ -62,37 +65,46 @@ func (a *PathAllocator) Append(p *Path, node NodeID) *Path {
 	}
 	hash *= 0x9e3779b1 // 2^32 divided by the golden ratio: spreads neighboring numbers
 	hash ^= hash >> 15
+
 	if a.recent != nil {
 		same := a.recent[hash%recentPaths]
 		if same != nil && same.before == p && same.last == node {
 			return same
 		}
 	}
+
 	a.bytes += pathBytes
 	var next *Path
 	if a.recent == nil {
 		next = &a.blocks.Take(1)[0]
 	} else {
 		next = new(Path)
-		a.recent[hash%recentPaths], a.newest = next, next
+		a.recent[hash%recentPaths] = next
+		a.newest = next
 	}
-	next.before, next.last, next.hash = p, node, hash
-	next.length, next.digits = int32(p.Len()+1), int32(p.Digits())+digits(node)
+
+	next.before = p
+	next.last = node
+	next.hash = hash
+	next.length = int32(p.Len() + 1)
+	next.digits = int32(p.Digits()) + digits(node)
 	return next
 }
 
-// takeBytes returns the memory of the paths that were made since the last call.
+// takeBytes returns the memory of the elements that were allocated since its last call, and resets that count.
 func (a *PathAllocator) takeBytes() int64 {
 	bytes := a.bytes
 	a.bytes = 0
 	return bytes
 }
 
-// discard takes the elements out of the cache that were made since takeBytes. Nobody has counted their
-// memory, so no later path may get them for free.
+// discard removes from the cache the elements that were allocated since the last takeBytes. No message was charged
+// for their memory, so a later path must not get them from the cache for free.
 func (a *PathAllocator) discard() {
-	for p, left := a.newest, a.takeBytes(); p != nil && left > 0; p, left = p.before, left-pathBytes {
+	uncharged := a.takeBytes()
+	for p := a.newest; p != nil && uncharged > 0; p = p.before {
 		a.recent[p.hash%recentPaths] = nil
+		uncharged -= pathBytes
 	}
 }
 
@@ -104,8 +116,7 @@ func (p *Path) Len() int {
 	return int(p.length)
 }
 
-// Digits returns the number of decimal digits in all ids of the path. It tells how long the path is on
-// the wire.
+// Digits returns the number of decimal digits in all node IDs of the path, which determines its size on the wire.
 func (p *Path) Digits() int {
 	if p == nil {
 		return 0
@@ -156,8 +167,9 @@ func (p *Path) AppendIDs(ids []NodeID) []NodeID {
 	return ids
 }
 
-// inspect returns the origin, and the last node that comes twice in a row, or 0 if none does.
+// inspect returns the origin of the path, and the last node that occurs twice in a row, or 0 if no node does.
 func (p *Path) inspect() (origin, repeated NodeID) {
+	// The walk goes backward, and origin is the node that it has visited last.
 	for ; p != nil; p = p.before {
 		if p.last == origin && repeated == 0 {
 			repeated = origin

@@ -11,14 +11,19 @@ func (n *Node) Previews(kind *PacketKind) bool {
 	return isPreviewer && kind == Relay
 }
 
-// preview passes on only a message that the node would deliver.
+// preview shows the protocol a message whose Receive is delayed, but only if the node would deliver that message.
 func (n *Node) preview(from NodeID, p *Packet) {
-	if !n.Previews(p.Kind) || n.hasMembership && !n.IsPeer(from) {
+	if !n.Previews(p.Kind) {
 		return
 	}
+	if n.hasMembership && !n.IsPeer(from) {
+		return
+	}
+
 	m := p.Message
 	isWanted := n.Subscribes(m.Topic) && !n.store.declines(m.Key)
-	if _, known := n.store.Find(m.Key); !known && isWanted && n.IsAuthentic(m) {
+	_, known := n.store.Find(m.Key)
+	if !known && isWanted && n.IsAuthentic(m) {
 		n.behavior.(protocol.Previewer).Preview(n.env(), from, m.public())
 	}
 }

@@ -2,19 +2,19 @@ package gossip
 
 import "slices"
 
-// Priority says when a packet leaves if others wait for its link. Packets of one priority keep their order, and
-// Ordinary and AfterUrgent count as one. Package uplink has the queue.
+// Priority decides the order in which the packets that wait for a link leave. Packets of the same priority keep their
+// order, and for this rule Ordinary and AfterUrgent are the same priority. Package uplink has the queue.
 type Priority uint8
 
 // The priorities, ascending.
 const (
 	Ordinary Priority = iota
-	// AfterUrgent is Ordinary, but never leaves before an Urgent packet that was sent earlier.
+	// AfterUrgent is like Ordinary, but the packet never leaves before an Urgent packet that was sent earlier.
 	AfterUrgent
-	// Urgent packets carry, announce or request an urgent message. They overtake Ordinary ones, but leave them
+	// Urgent packets carry, announce or request an urgent message. They overtake Ordinary packets, but leave those
 	// a share of the link.
 	Urgent
-	// Immediate packets are those of an Urgent kind. They overtake all others.
+	// Immediate is the priority of the kinds with PacketKind.Urgent. Such packets overtake all others.
 	Immediate
 )
 
@@ -29,32 +29,41 @@ func (p *Packet) Priority() Priority {
 	return p.ControlPriority
 }
 
-// prioritize marks the control packets among the actions from position first on that concern urgent messages.
-// So no protocol has to know of priorities.
+// prioritize sets the priority of the control packets that concern urgent messages, in the actions from index first
+// on. So no protocol has to know about priorities.
 func (n *Node) prioritize(first int) {
 	arena := n.arena
-	var repaired NodeID // the last peer that got an urgent repair
-	for i, end := first, len(arena.actions); i < end; i++ {
+	end := len(arena.actions) // prioritizeNotices appends actions, which need no visit
+	var repaired NodeID       // the last peer that got an urgent repair
+
+	for i := first; i < end; i++ {
 		a := &arena.actions[i]
-		switch p := &a.Packet; {
-		case a.Kind != Send || p.Kind.Urgent:
+		p := &a.Packet
+		if a.Kind != Send || p.Kind.Urgent {
+			continue
+		}
+
+		mayBeDigest := p.Kind == Sync || p.Kind.Content == BodyContent // a body may be a protocol's own digest
+		switch {
 		case p.Kind == Repair && p.Message.IsUrgent:
 			repaired = a.Peer
-		case a.Peer == repaired && (p.Kind == Sync || p.Kind.Content == BodyContent): // or a protocol's own digest
-			p.ControlPriority = AfterUrgent // or the peer would ask again for repairs that still wait
+		case a.Peer == repaired && mayBeDigest:
+			// If the digest overtook the repairs, the peer would ask for them again.
+			p.ControlPriority = AfterUrgent
 		case p.Kind.Content == NoticesContent:
 			n.prioritizeNotices(a.Peer, p)
 		}
 	}
 }
 
-// prioritizeNotices moves the notices of urgent messages to an Urgent packet. The others must not overtake with
-// them: a peer would request messages that are queued for it already.
+// prioritizeNotices moves the notices of urgent messages to an Urgent packet. The other notices must stay Ordinary:
+// if they overtook, the peer would request messages that are already queued for it.
 func (n *Node) prioritizeNotices(peer NodeID, p *Packet) {
 	isUrgent := func(notice Notice) bool { return n.isUrgent(notice.Key) }
 	if !slices.ContainsFunc(p.Control.Notices, isUrgent) {
 		return
 	}
+
 	var urgent, ordinary []Notice
 	for _, notice := range p.Control.Notices {
 		if isUrgent(notice) {
@@ -63,6 +72,7 @@ func (n *Node) prioritizeNotices(peer NodeID, p *Packet) {
 			ordinary = append(ordinary, notice)
 		}
 	}
+
 	if ordinary == nil {
 		p.ControlPriority = Urgent
 		return
@@ -79,8 +89,8 @@ func (n *Node) isUrgent(key Key) bool {
 	return n.extras != nil && n.extras.announcedUrgent[key]
 }
 
-// maxAnnouncedUrgent bounds extras.announcedUrgent. The node then starts again, and its requests for the earlier
-// messages are Ordinary.
+// maxAnnouncedUrgent bounds extras.announcedUrgent. At this size the node empties the set, and its requests for the
+// messages that were in the set are then Ordinary.
 const maxAnnouncedUrgent = 1 << 12
 
 // noteUrgent remembers which of the messages in an Urgent announcement the node lacks.
@@ -90,6 +100,7 @@ func (n *Node) noteUrgent(notices []Notice) {
 		if _, known := n.store.Find(notice.Key); known {
 			continue
 		}
+
 		x := n.ensureExtras()
 		if x.announcedUrgent == nil || len(x.announcedUrgent) == maxAnnouncedUrgent {
 			x.announcedUrgent = make(map[Key]bool)

@@ -9,15 +9,15 @@ import (
 
 // ProtocolInfo is the row of a protocol in package catalog. Package declare makes it.
 type ProtocolInfo struct {
-	protocol.Protocol // its Prepare is always set
+	protocol.Protocol // the declaration; its field Prepare is always set
 	Extension
 
-	// These are the Params, Kinds and Metrics of the declaration, in the form that memberships have too.
+	// These fields hold the Params, Kinds and Metrics of the declaration, converted to the types that memberships use.
 	Params  []param.Param
 	Packets []*PacketKind
 	Metrics []Metric
 
-	IsAdded bool // it is a user's protocol, so drivers look for its mistakes
+	IsAdded bool // a user has added the protocol, so drivers check it for mistakes
 }
 
 // IsBestEffort reports whether the nodes spread messages, and may miss some nodes.
@@ -34,10 +34,10 @@ func (info ProtocolInfo) SpreadsMessages() bool { return info.Goal == Spreading 
 
 // RepairsLoss reports whether the protocol recovers messages that are lost on a link that stays up.
 func (info ProtocolInfo) RepairsLoss() bool {
-	return info.Reliable && info.Periodic || info.Multicasts
+	return (info.Reliable && info.Periodic) || info.Multicasts
 }
 
-// AllParams returns the parameters of the protocol, and those that the node adds to it.
+// AllParams returns the parameters of the protocol, followed by the parameter that the core adds: linger.
 func (info ProtocolInfo) AllParams() []param.Param {
 	if !info.SpreadsMessages() {
 		return slices.Clone(info.Params)
@@ -45,7 +45,7 @@ func (info ProtocolInfo) AllParams() []param.Param {
 	return slices.Concat(info.Params, []param.Param{lingerParam()})
 }
 
-// HasParam reports whether one of AllParams has a name.
+// HasParam reports whether one of AllParams has the given name.
 func (info ProtocolInfo) HasParam(name string) bool {
-	return param.Has(info.Params, name) || info.SpreadsMessages() && name == lingerParam().Name
+	return param.Has(info.Params, name) || (info.SpreadsMessages() && name == lingerParam().Name)
 }

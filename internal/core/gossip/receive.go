@@ -22,11 +22,12 @@ func (n *Node) receive(from NodeID, p *Packet) {
 		n.ensureSessions().receive(n, from, p.Control.Sync)
 	case kind.Content == StateContent:
 		n.ensureSharedState().receive(n, from, kind, p.Control.State)
-	case kind != Poke || !n.isReliable():
-	case p.Number == Dropped:
-		n.ensureSessions().restart(n, from)
-	default:
-		n.ensureSessions().pullFrom(n, from)
+	case kind == Poke && n.isReliable():
+		if p.Number == Dropped {
+			n.ensureSessions().restart(n, from)
+		} else {
+			n.ensureSessions().pullFrom(n, from)
+		}
 	}
 }
 
@@ -51,15 +52,20 @@ func (n *Node) receiveCopy(from NodeID, p *Packet) {
 	if !n.screen(from, p) {
 		return
 	}
+
 	info := &n.Protocol().info
-	switch i, known := n.store.Find(p.Message.Key); {
+	i, known := n.store.Find(p.Message.Key)
+	switch {
 	case p.Kind == Repair && known:
-		n.store.countArrival(i) // it came in another way first, and a repair brings no paths
+		n.store.countArrival(i) // the node keeps no path for a duplicate repair
 	case p.Kind == Repair:
-		if !n.behavior.Repaired(n.env(), n.accept(from, p)) && info.Goal == Spreading {
+		position := n.accept(from, p)
+		spreads := n.behavior.Repaired(n.env(), position)
+		if !spreads && info.Goal == Spreading {
 			n.ensureSessions().schedulePoke(n, from)
 		}
 	case info.Goal != Spreading:
+		// A protocol that does not spread messages ignores relays.
 	case info.RelaysDuplicates:
 		n.arena.received = p
 		n.behavior.Receive(n.env(), from, protocol.Packet{})
@@ -67,7 +73,8 @@ func (n *Node) receiveCopy(from NodeID, p *Packet) {
 		n.store.addArrival(n, i, p.Path, false)
 		n.behavior.Duplicate(n.env(), from, i)
 	default:
-		n.behavior.Delivered(n.env(), from, n.accept(from, p))
+		position := n.accept(from, p)
+		n.behavior.Delivered(n.env(), from, position)
 	}
 }
 
@@ -75,7 +82,11 @@ func (n *Node) receiveCopy(from NodeID, p *Packet) {
 func (n *Node) accept(from NodeID, p *Packet) int {
 	i := n.store.add(p.Message, p.Relays)
 	path := n.store.addArrival(n, i, p.Path, false)
+
 	delivery := &n.addAction(Deliver, from).Packet
-	delivery.Kind, delivery.Message, delivery.Path, delivery.Relays = p.Kind, p.Message, path, p.Relays
+	delivery.Kind = p.Kind
+	delivery.Message = p.Message
+	delivery.Path = path
+	delivery.Relays = p.Relays
 	return i
 }

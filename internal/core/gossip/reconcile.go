@@ -8,35 +8,37 @@ import (
 // Range-based set reconciliation (Meyer, arXiv 2212.13567; the constants are those of negentropy). Two nodes
 // compare the fingerprints of ranges of keys. If they differ, the node that notices splits the range. It
 // replies with the fingerprints of the parts or, if it has few keys there, with the keys themselves. A node
-// that gets a list of keys sends the messages that are not in it, and asks for those that it lacks itself.
+// that gets a list of keys sends its messages that are not listed, and asks for the listed messages that it lacks.
 // Neither node keeps any state between two packets. The cost grows with the difference of the two sets, not
 // with their size.
 const (
-	splitWays  = 16      // parts of a range
-	listBelow  = 32      // a range with fewer keys is listed; 2 x splitWays, so that no part is empty
-	maxEntries = 1 << 14 // fingerprints and keys in one packet: about 1.5 MB as JSON
+	splitWays  = 16      // the number of parts into which a range is split
+	listBelow  = 32      // a range with fewer keys is listed, not split; twice splitWays, so that no part is empty
+	maxEntries = 1 << 14 // the limit for the fingerprints and keys in one packet: about 1.5 MB as JSON
 )
 
-// Limits for the messages that one packet can bring. For the rest, the reply has a fingerprint, so that the
-// other node asks again when it has handled what it got.
+// Limits for the repairs that answer one packet. If more messages are missing, the reply has a fingerprint of the
+// remaining range, so that the other node asks again once it has handled these repairs.
 const (
 	maxRepairs     = 512
 	maxRepairBytes = 256 << 10
 )
 
 func (p *SyncPacket) check() error {
-	var last Bound
+	var previousEnd Bound
 	for i, r := range p.Ranges {
-		if compareKeys(r.From, last) < 0 || compareKeys(r.From, r.To) >= 0 {
+		if compareKeys(r.From, previousEnd) < 0 || compareKeys(r.From, r.To) >= 0 {
 			return fmt.Errorf("range %d of a reconciliation does not follow the one before it", i+1)
 		}
-		last = r.To
+		previousEnd = r.To
 		if len(r.TextHashes) > 0 && len(r.TextHashes) != len(r.Keys) {
 			return fmt.Errorf("range %d of a reconciliation does not have one hash for each key", i+1)
 		}
+
 		for j, k := range r.Keys {
 			inRange := compareKeys(k, r.From) >= 0 && compareKeys(k, r.To) < 0
-			if !inRange || j > 0 && compareKeys(r.Keys[j-1], k) >= 0 {
+			ascends := j == 0 || compareKeys(r.Keys[j-1], k) < 0
+			if !inRange || !ascends {
 				return fmt.Errorf("key %d of range %d of a reconciliation is out of order", j+1, i+1)
 			}
 			if !k.Valid() {
@@ -45,6 +47,7 @@ func (p *SyncPacket) check() error {
 			}
 		}
 	}
+
 	for i, k := range p.Want {
 		if !k.Valid() {
 			return fmt.Errorf("requested key %d of a reconciliation is not a valid message key", i+1)
@@ -53,47 +56,42 @@ func (p *SyncPacket) check() error {
 	return p.Interest.check()
 }
 
-// reconciliation is the reply to one packet: ranges and keys for the next packet, and the messages to send.
+// reconciliation builds the reply to one SyncPacket: the ranges and keys for the next packet, and the messages to send.
 type reconciliation struct {
 	store    *Store
 	scope    scope
-	keys     keySet // in the scope
-	push     bool   // this node sends what the other lacks
-	pull     bool   // this node asks for what it lacks
+	keys     keySet // this node's keys within the scope
+	push     bool   // this node sends the messages that the other node lacks
+	pull     bool   // this node asks for the messages that it lacks
 	peerFull bool   // see SyncPacket.Full
-	ranges   []Range
-	want     []Key
-	send     []int // positions in the store
 
-	entries int // fingerprints and keys in ranges and want
-	bytes   int // of the texts in send
+	ranges []Range // the Ranges of the next packet
+	want   []Key   // the Want of the next packet
+	send   []int   // the store positions of the messages to send as repairs
+
+	entries int // the number of fingerprints and keys in ranges and want
+	bytes   int // the total size of the texts in send
 }
 
 func newReconciliation(store *Store, sc scope, push, pull bool) *reconciliation {
 	return &reconciliation{store: store, scope: sc, keys: store.keysIn(sc), push: push, pull: pull}
 }
 
+// startWithAll builds the first packet of a session, which describes all keys.
 func (r *reconciliation) startWithAll() { r.split(Bound{}, LastBound()) }
 
-// answer handles a packet of the other node. The messages that it asks for come first. If they do not
-// all fit, the reply has a fingerprint instead of the rest, so that the other node asks again.
+// answer builds the reply to a packet of the other node. The messages that the other node asks for come first. If
+// they do not all fit, the reply has only one fingerprint for all that remains, so that the other node asks again.
 func (r *reconciliation) answer(p *SyncPacket) {
 	r.peerFull = p.Full
-	served := 0
 	if r.push {
-		served = r.sendWanted(p.Want)
-	}
-	if rest := p.Want[served:]; r.push && len(rest) > 0 {
-		var bounds []Bound
-		for _, k := range rest {
-			bounds = append(bounds, k, Bound{Origin: k.Origin + 1, Time: k.Time})
+		served := r.sendWanted(p.Want)
+		if served < len(p.Want) {
+			r.postpone(p.Want[served:], p.Ranges)
+			return
 		}
-		for _, theirs := range p.Ranges {
-			bounds = append(bounds, theirs.From, theirs.To)
-		}
-		r.fingerprint(slices.MinFunc(bounds, compareKeys), slices.MaxFunc(bounds, compareKeys))
-		return
 	}
+
 	for i := range p.Ranges {
 		theirs := &p.Ranges[i]
 		if !theirs.List {
@@ -101,11 +99,27 @@ func (r *reconciliation) answer(p *SyncPacket) {
 		} else if stop := r.compareList(theirs); stop != theirs.To {
 			r.fingerprint(stop, theirs.To)
 		}
-		if last := p.Ranges[len(p.Ranges)-1].To; r.entries >= maxEntries && theirs.To != last {
-			r.fingerprint(theirs.To, last)
+
+		// Once the reply is full, one fingerprint covers all remaining ranges.
+		end := p.Ranges[len(p.Ranges)-1].To
+		if r.entries >= maxEntries && theirs.To != end {
+			r.fingerprint(theirs.To, end)
 			return
 		}
 	}
+}
+
+// postpone adds the fingerprint of the smallest range that includes all the given keys and ranges.
+func (r *reconciliation) postpone(keys []Key, ranges []Range) {
+	var bounds []Bound
+	for _, k := range keys {
+		justAfter := Bound{Origin: k.Origin + 1, Time: k.Time}
+		bounds = append(bounds, k, justAfter)
+	}
+	for _, theirs := range ranges {
+		bounds = append(bounds, theirs.From, theirs.To)
+	}
+	r.fingerprint(slices.MinFunc(bounds, compareKeys), slices.MaxFunc(bounds, compareKeys))
 }
 
 // sendWanted adds the messages that the other node asks for, and returns how many keys it handled.
@@ -132,18 +146,20 @@ func (r *reconciliation) addRepair(position int) {
 	r.bytes += len(r.store.record(position).Message.Text)
 }
 
+// compareFingerprint replies to the fingerprint of a range.
 func (r *reconciliation) compareFingerprint(theirs *Range) {
 	mine := r.keys.between(theirs.From, theirs.To)
 	switch {
 	case len(mine) == theirs.Count && mine.fingerprint() == theirs.Fingerprint:
+	// Both nodes have the same messages in this range.
 	case len(mine) == 0 && !r.pull, theirs.Count == 0 && !r.push:
-		// there is nothing to send, or nothing to ask for
+		// Messages are missing only in a direction in which this session moves none.
 	default:
 		r.split(theirs.From, theirs.To)
 	}
 }
 
-// split adds what this node has in a range: the keys if they are few, else the fingerprints of its parts.
+// split describes this node's keys in a range: as a list if they are few, or else as the fingerprints of its parts.
 func (r *reconciliation) split(from, to Bound) {
 	mine := r.keys.between(from, to)
 	n := len(mine)
@@ -156,24 +172,27 @@ func (r *reconciliation) split(from, to Bound) {
 		r.entries += n + 1
 		return
 	}
+
 	for part := range splitWays {
-		upto := to
+		partEnd := to
 		if part < splitWays-1 {
-			upto = mine[n*(part+1)/splitWays].Key
+			firstOfNext := n * (part + 1) / splitWays
+			partEnd = mine[firstOfNext].Key
 		}
-		r.fingerprint(from, upto)
-		from = upto
+		r.fingerprint(from, partEnd)
+		from = partEnd
 	}
 }
 
+// fingerprint adds the count and the fingerprint of this node's keys in a range to the reply.
 func (r *reconciliation) fingerprint(from, to Bound) {
 	mine := r.keys.between(from, to)
 	r.ranges = append(r.ranges, Range{From: from, To: to, Count: len(mine), Fingerprint: mine.fingerprint()})
 	r.entries++
 }
 
-// compareList replies to a list of keys. It returns the bound up to which it came: the end of the list,
-// unless the messages to send do not fit.
+// compareList replies to a list of keys. It returns the bound up to which it has compared: the end of the range,
+// unless the messages to send do not all fit.
 func (r *reconciliation) compareList(theirs *Range) Bound {
 	own := r.keys.between(theirs.From, theirs.To)
 	if r.pull {
@@ -189,16 +208,22 @@ func (r *reconciliation) compareList(theirs *Range) Bound {
 	if !r.push {
 		return theirs.To
 	}
+
 	for _, mine := range own {
-		if k, _ := slices.BinarySearchFunc(theirs.Keys, mine.Key, compareKeys); theirs.lists(k, &mine) {
+		k, _ := slices.BinarySearchFunc(theirs.Keys, mine.Key, compareKeys)
+		if theirs.lists(k, &mine) {
 			continue
 		}
-		if r.peerFull { // it gets our keys instead; two full nodes would do that for ever
+
+		// A full peer gets this node's keys instead of messages, so that it can choose what to ask for. Two full
+		// nodes would exchange keys forever, so a full node sends nothing.
+		if r.peerFull {
 			if !r.store.Full() {
 				r.split(theirs.From, theirs.To)
 			}
 			break
 		}
+
 		if r.atLimit() {
 			return mine.Key
 		}
@@ -207,9 +232,12 @@ func (r *reconciliation) compareList(theirs *Range) Bound {
 	return theirs.To
 }
 
-// lists reports whether the k-th key of a list is that of the entry, with the same text.
+// lists reports whether the k-th key of the range is the key of the entry, with the same text.
 func (r *Range) lists(k int, e *entry) bool {
-	return k < len(r.Keys) && r.Keys[k] == e.Key && (len(r.TextHashes) == 0 || r.TextHashes[k] == e.textHash)
+	if k >= len(r.Keys) || r.Keys[k] != e.Key {
+		return false
+	}
+	return len(r.TextHashes) == 0 || r.TextHashes[k] == e.textHash
 }
 
 // done reports whether there is nothing left to ask.

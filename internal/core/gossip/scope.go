@@ -7,14 +7,14 @@ import (
 	"gossip/protocol"
 )
 
-// Interest says which messages with a topic the sender of a SyncPacket compares, besides those that it
-// published itself. A nil Interest has no topics.
+// Interest lists the topics whose messages the sender of a SyncPacket compares. The sender always compares the
+// messages without a topic, and those that it published itself. A nil Interest has no topics.
 type Interest struct {
 	Topics []string // ascending
-	All    bool     // the sender leaves, and offers all that it stores
+	All    bool     // the sender is leaving, and offers all stored messages
 }
 
-// anyTopic is the Interest of a node that leaves. It is also assumed of a peer that has not replied yet.
+// anyTopic is the Interest of a leaving node. It also stands in for the Interest of a peer that has not replied yet.
 var anyTopic = &Interest{All: true}
 
 func (in *Interest) includes(topic string) bool {
@@ -26,7 +26,10 @@ func (in *Interest) includes(topic string) bool {
 }
 
 func (in *Interest) equal(other *Interest) bool {
-	return in == other || in != nil && other != nil && in.All == other.All && slices.Equal(in.Topics, other.Topics)
+	if in == nil || other == nil {
+		return in == other
+	}
+	return in == other || (in.All == other.All && slices.Equal(in.Topics, other.Topics))
 }
 
 func (in *Interest) check() error {
@@ -45,39 +48,40 @@ type party struct {
 	interest *Interest
 }
 
+// takes reports whether the party stores and compares a message.
 func (p party) takes(m *Message) bool {
 	return m.Topic == "" || m.Origin == p.id || p.interest.includes(m.Topic)
 }
 
-// scope is the set of messages that two nodes compare: those that both take. Both compute the same set, so
-// their fingerprints agree once they have reconciled, whatever else they store.
+// scope is the set of messages that two nodes compare: the messages that both parties take. Both nodes compute the
+// same set, so their fingerprints agree once they have reconciled, whatever else they store.
 //
-// The first packet of a session is written before the peer's topics are known, and describes all that its
-// sender takes. That superset may cost one more round trip. It moves no message outside the scope.
+// The first packet of a session is written before the peer's topics are known, and so describes all messages that its
+// sender takes. This superset may cost one more round trip, but no message outside the scope is transferred.
 type scope struct{ self, peer party }
 
 func (s scope) has(m *Message) bool { return s.self.takes(m) && s.peer.takes(m) }
 
 func (s scope) equal(other scope) bool {
-	samePeer := s.peer.id == other.peer.id || s.peer.interest == anyTopic // then its ID does not matter
+	samePeer := s.peer.id == other.peer.id || s.peer.interest == anyTopic // with anyTopic, the ID does not matter
 	return samePeer && s.peer.interest.equal(other.peer.interest) && s.self.interest.equal(other.self.interest)
 }
 
 // topicIndex is what a store needs to reconcile messages with topics.
 type topicIndex struct {
-	counts map[string]int // of the messages in records.sorted, by topic; without zeros
-	views  []*view        // the most recently used first
+	counts map[string]int // the number of messages in records.sorted for each topic; no count is 0
+	views  []*view        // a cache, with the most recently used view first
 }
 
 // view has the keys of the messages in one scope.
 type view struct {
 	scope scope
 	keys  keySet
-	end   int // the positions before this one were looked at
+	end   int // the view is up to date for the store positions before end
 }
 
-// maxViews bounds the memory of the views. A session needs two; with more scopes in turn, the store is
-// scanned once in each session.
+// maxViews bounds the memory of the views. A session needs two views. If more than maxViews scopes are used in turn,
+// the store is scanned once per session.
 const maxViews = 4
 
 // countTopic notes that a message with a topic entered (1) or left (-1) the sorted keys.
@@ -88,12 +92,14 @@ func (r *records) countTopic(topic string, change int) {
 	if r.topics == nil {
 		r.topics = &topicIndex{counts: make(map[string]int)}
 	}
-	if r.topics.counts[topic] += change; r.topics.counts[topic] == 0 {
+
+	r.topics.counts[topic] += change
+	if r.topics.counts[topic] == 0 {
 		delete(r.topics.counts, topic)
 	}
 }
 
-// dropViews is called when stored messages change or go.
+// dropViews discards the cached views. It is called when a stored message is replaced or forgotten.
 func (r *records) dropViews() {
 	if r.topics != nil {
 		r.topics.views = nil
@@ -102,26 +108,31 @@ func (r *records) dropViews() {
 
 // hasTopics reports whether a stored message has a topic.
 func (s *Store) hasTopics() bool {
-	s.sortedKeys()
+	s.sortedKeys() // this updates the counts of the topics
 	return s.more.topics != nil && len(s.more.topics.counts) > 0
 }
 
 // keysIn returns the keys of the messages in a scope, ascending.
 func (s *Store) keysIn(sc scope) keySet {
 	all := s.sortedKeys()
-	x := s.more.topics
-	if x == nil || x.isWithin(sc) {
+	topics := s.more.topics
+	if topics == nil || topics.isWithin(sc) {
 		return all
 	}
-	at := slices.IndexFunc(x.views, func(v *view) bool { return v.scope.equal(sc) })
-	if at < 0 {
-		at = min(len(x.views), maxViews-1)
-		x.views = append(x.views[:at], s.newView(sc))
-	}
-	v := x.views[at]
-	copy(x.views[1:], x.views[:at])
-	x.views[0] = v
 
+	// Find the view of the scope, or create it. If the cache is full, the least recently used view is evicted.
+	at := slices.IndexFunc(topics.views, func(v *view) bool { return v.scope.equal(sc) })
+	if at < 0 {
+		at = min(len(topics.views), maxViews-1)
+		topics.views = append(topics.views[:at], s.newView(sc))
+	}
+
+	// Move the view to the front.
+	v := topics.views[at]
+	copy(topics.views[1:], topics.views[:at])
+	topics.views[0] = v
+
+	// Add the messages that have arrived since the view was last used.
 	var added []entry
 	for ; v.end < s.end; v.end++ {
 		if m := s.record(v.end).Message; sc.has(m) {
@@ -153,7 +164,7 @@ func (s *Store) newView(sc scope) *view {
 	return v
 }
 
-// isTakenBy reports whether each stored message is taken by at least one of some nodes.
+// isTakenBy reports whether each stored message is taken by at least one of the given parties.
 func (s *Store) isTakenBy(takers []party) bool {
 	for _, r := range s.From(0) {
 		if !slices.ContainsFunc(takers, func(p party) bool { return p.takes(r.Message) }) {

@@ -6,31 +6,33 @@ import (
 	"time"
 )
 
-// sessions are the reconciliations that a node has started and those that it will start. A node keeps nothing
-// about those that its peers started.
+// sessions holds the reconciliations that a node has started, and those that it plans to start. A node keeps no state
+// for the reconciliations that its peers have started.
 //
-// The node pulls missing messages from one peer at a time, unless that takes too long: after a partition
-// every peer may have the same messages for it, and it wants each of them once. It asks for the next part
-// when it has handled the last one. So it sets the speed itself, and the outbox of a peer never has more than
+// The node pulls missing messages from one peer at a time, unless that takes too long. After a partition, every peer
+// may have the same messages to offer, and the node wants each message only once. It asks for the next part only
+// after it has handled the previous part. So the node sets the pace, and the outbox of a peer never holds more than
 // one part for it.
 type sessions struct {
-	active         []session
-	pullQueue      []NodeID // peers to pull from next, each only once
-	lastNumber     uint32   // of the last session
-	timer          Alarm
-	peerProgress   peerProgress // found out by sessions that only push
-	pendingPoke    pendingPoke
-	forgers        forgers
-	replyTime      time.Duration // how long replies took lately; 0 before the first
-	leaveRequested bool          // a Leave event came
-	handedOn       bool          // since then, each message of the node was found to be at a peer
-	takers         *[]party      // the peers that were found to have all that they take; nil before the first
+	active     []session
+	pullQueue  []NodeID // the peers to pull from next, without duplicates
+	lastNumber uint32   // the number of the most recently started session
+	timer      Alarm
+
+	peerProgress peerProgress // what the sessions with Exchange.TracksPeer have found out
+	pendingPoke  pendingPoke
+	forgers      forgers
+	replyTime    time.Duration // how long recent replies took; 0 before the first reply
+
+	leaveRequested bool     // the node has received a Leave event
+	handedOn       bool     // since the Leave, each message of the node was found to be at some peer
+	takers         *[]party // the peers that have all messages that they take, see addTaker; nil if there are none
 }
 
-// pendingPoke is a planned Poke: a peer sent new messages unasked, and our other peers must learn of them.
+// pendingPoke is a planned Poke: a peer has pushed new messages, and the node's other peers must learn of them.
 type pendingPoke struct {
-	except NodeID        // the peer that sent them; 0: several did
-	at     time.Duration // when to send the Poke; 0: none is planned
+	except NodeID        // the peer that sent the messages, and so gets no Poke; 0 if several peers did
+	at     time.Duration // when to send the Poke; 0 if none is planned
 }
 
 // pokeDelay lets one Poke announce many messages. Each Poke makes a peer start a session.
@@ -38,37 +40,44 @@ const pokeDelay = 20 * time.Millisecond
 
 // session is a reconciliation that this node started and that has not ended.
 type session struct {
-	peer        NodeID
-	number      uint32
-	push, pull  bool
-	repair      bool // pulls because of a LinkUp, a LinkDrained or a Poke
-	leave       bool // pushes because of a Leave
-	pullAgain   bool // the peer may have got new messages since the start
-	pokeAtEnd   bool // it brought messages that the protocol does not pass on
-	peerLacked  bool // the peer lacked messages
+	peer       NodeID
+	number     uint32
+	push, pull bool
+
+	repair     bool // the session pulls because of a LinkUp, a LinkDrained or a Poke
+	leave      bool // the session pushes because of a Leave
+	pullAgain  bool // the peer may have received new messages since the session started
+	pokeAtEnd  bool // the session has brought messages that the protocol does not pass on
+	peerLacked bool // the session has sent the peer messages that it lacked
+
 	retries     uint8
-	idleReplies int32         // since a message last went either way
-	offered     int           // messages that this node had at the start; 0 if peerProgress is not needed
+	idleReplies int32 // the number of replies since a message was last sent or received
+	offered     int   // Store.End at the start of the session; 0 if peerProgress is not needed
+
 	requestedAt time.Duration // when the node last sent a packet of the session
 	timeoutAt   time.Duration // when the reply is overdue
-	turnEndsAt  time.Duration // of a repair: when the next peer need not wait for it any longer
+	turnEndsAt  time.Duration // for a repair: when the next peer in the pullQueue stops waiting for this session
 }
 
-// If a peer does not reply in sessionTimeout, or in twice the time that replies took lately, the node turns
-// to the next peer and retries later. Each retry waits twice as long, up to maxSessionTimeout. A link that
-// is up loses nothing, so this is for peers that stall and for simulated datagram loss. Both values are our
+// If a peer does not reply within sessionTimeout, or within twice the time of recent replies if that is longer, the
+// node turns to the next peer and retries later. Each retry waits twice as long, up to maxSessionTimeout. A link that
+// is up loses nothing, so the timeout is for peers that stall and for simulated datagram loss. Both values are our
 // choice: far longer than a round trip, far shorter than people wait.
 const (
 	sessionTimeout    = time.Second
 	maxSessionTimeout = 30 * time.Second
 )
 
-// A peer that lies can make a session last for ever. So the other peers wait for it at most maxTurn, and the
-// node ends it when maxIdleReplies have moved no message.
+// maxRetries caps session.retries. After five doublings, even the shortest timeout has reached maxSessionTimeout.
+const maxRetries = 5
+
+// maxTurn is the longest time that the other peers wait for one session. Without this limit, a lying peer could
+// block them forever.
 const maxTurn = 3 * time.Second
 
-// maxIdleReplies is far more than honest peers need: each reply divides the ranges by splitWays, or settles
-// thousands of keys.
+// maxIdleReplies returns after how many replies that move no message the node ends a session, which a lying peer
+// could otherwise prolong forever. Honest peers need far fewer replies: each reply divides the ranges by splitWays, or
+// settles thousands of keys.
 func maxIdleReplies(messages int) int32 { return int32(32 + messages/256) }
 
 // pullFrom plans a session with a peer that may have new messages.
@@ -79,33 +88,38 @@ func (s *sessions) pullFrom(n *Node, peer NodeID) {
 			return
 		}
 	}
+
 	if !slices.Contains(s.pullQueue, peer) {
 		s.pullQueue = append(s.pullQueue, peer)
 	}
 	s.startNextPull(n)
 }
 
-// restart is called after packets between this node and a peer were dropped. Those of a session may be among
-// them, so the sessions with this peer start again at once.
+// restart is called after packets between this node and a peer were dropped. They may include the packets of a
+// session, so the sessions with this peer start again at once.
 func (s *sessions) restart(n *Node, peer NodeID) {
 	pulling := false
 	for _, a := range slices.Clone(s.active) {
 		if a.peer == peer && (a.repair || a.leave) {
 			a.pullAgain = false
 			s.start(n, a)
-			pulling = pulling || a.repair
+			if a.repair {
+				pulling = true
+			}
 		}
 	}
+
 	if !pulling {
 		s.pullFrom(n, peer)
 	}
 }
 
-// startRound starts a session for InnerEnv.Reconcile, unless an earlier one with the same peer still waits for a
-// reply: if each cycle started it again, it would never end.
+// startRound starts a session for InnerEnv.Reconcile, unless an earlier such session with the same peer still waits
+// for a reply. If each cycle restarted the session, it would never end.
 func (s *sessions) startRound(n *Node, begun session) {
 	for _, a := range s.active {
-		if a.peer == begun.peer && !a.repair && !a.leave && n.now() < a.requestedAt+s.replyTimeout() {
+		isEarlierRound := a.peer == begun.peer && !a.repair && !a.leave
+		if isEarlierRound && n.now() < a.requestedAt+s.replyTimeout() {
 			return
 		}
 	}
@@ -114,13 +128,13 @@ func (s *sessions) startRound(n *Node, begun session) {
 
 func (s *sessions) replyTimeout() time.Duration { return cmp.Or(2*s.replyTime, sessionTimeout) }
 
-// timeout returns how long the node waits for a peer before it turns to others.
+// timeout returns how long the node waits for a peer before it turns to other peers. It doubles with each retry.
 func (s *sessions) timeout(retries uint8) time.Duration {
 	return min(max(s.replyTimeout(), sessionTimeout)<<retries, maxSessionTimeout)
 }
 
-// startNextPull starts the next planned session, unless one still has its turn. One that is retried has
-// not: its peer may be stuck.
+// startNextPull starts the next planned session, unless an active repair still has its turn. A repair that is being
+// retried has lost its turn, because its peer may be stuck.
 func (s *sessions) startNextPull(n *Node) {
 	busy := func(a session) bool { return a.repair && a.retries == 0 && n.now() < a.turnEndsAt }
 	if len(s.pullQueue) > 0 && !slices.ContainsFunc(s.active, busy) {
@@ -128,12 +142,13 @@ func (s *sessions) startNextPull(n *Node) {
 	}
 }
 
-// shortenQueue is called when a pull is complete, so that the node probably has most of what it lacked. It
-// starts one more pull for each second that the waiting peers would take to reply one by one. Without this a
+// shortenQueue is called when a pull is complete, at which point the node probably has most of what it lacked. It
+// starts one more pull for each second that the waiting peers would take to reply one by one. Without this, a
 // hub with slow links needs many times as long to recover as its peers.
 func (s *sessions) shortenQueue(n *Node) {
 	waiting := len(s.pullQueue)
-	for range min(waiting, int(time.Duration(waiting)*s.replyTime/time.Second)) {
+	sequentialTime := time.Duration(waiting) * s.replyTime
+	for range min(waiting, int(sequentialTime/time.Second)) {
 		s.startPull(n)
 	}
 }
@@ -144,15 +159,19 @@ func (s *sessions) startPull(n *Node) {
 	s.start(n, session{peer: peer, pull: true, repair: true, turnEndsAt: n.now() + maxTurn})
 }
 
-// start starts a session, in place of any other of the same kind with the same peer.
+// start starts a session. It replaces any active session of the same kind with the same peer.
 func (s *sessions) start(n *Node, begun session) {
 	s.active = slices.DeleteFunc(s.active, func(a session) bool {
 		return a.peer == begun.peer && a.repair == begun.repair && a.leave == begun.leave
 	})
+
 	s.lastNumber++
-	begun.number, begun.idleReplies = s.lastNumber, 0
-	begun.requestedAt, begun.timeoutAt = n.now(), n.now()+s.timeout(begun.retries)
+	begun.number = s.lastNumber
+	begun.idleReplies = 0
+	begun.requestedAt = n.now()
+	begun.timeoutAt = n.now() + s.timeout(begun.retries)
 	s.active = append(s.active, begun)
+
 	r := newReconciliation(&n.store, n.scopeOf(begun, anyTopic), begun.push, begun.pull)
 	r.startWithAll()
 	n.sendSync(begun, false, r)
@@ -162,69 +181,96 @@ func (s *sessions) start(n *Node, begun session) {
 // scopeOf returns what the node compares in a session with a peer that has the given Interest.
 func (n *Node) scopeOf(s session, theirs *Interest) scope {
 	own := n.interest()
-	if s.leave && n.store.hasTopics() { // it also hands on what it kept when it unsubscribed
+	if s.leave && n.store.hasTopics() { // a leaving node also hands on the messages of topics that it has left
 		own = anyTopic
 	}
 	return scope{self: party{n.id, own}, peer: party{s.peer, theirs}}
 }
 
 func (n *Node) sendSync(s session, reply bool, r *reconciliation) {
-	if n.Protocol().info.KeepsFirstText { // the peer must not try to repair another text
+	if n.Protocol().info.KeepsFirstText { // without the hashes, the peer does not notice a conflicting text
 		for i := range r.ranges {
 			r.ranges[i].TextHashes = nil
 		}
 	}
-	n.send(s.peer, Packet{Kind: Sync, Control: &Control{Sync: &SyncPacket{
-		Session: s.number, Reply: reply, Push: s.push, Pull: s.pull, Ranges: r.ranges, Want: r.want,
-		Full: n.store.Full(), Interest: r.scope.self.interest,
-	}}})
+
+	content := &SyncPacket{
+		Session:  s.number,
+		Reply:    reply,
+		Push:     s.push,
+		Pull:     s.pull,
+		Full:     n.store.Full(),
+		Ranges:   r.ranges,
+		Want:     r.want,
+		Interest: r.scope.self.interest,
+	}
+	n.send(s.peer, Packet{Kind: Sync, Control: &Control{Sync: content}})
 }
 
+// receive handles a Sync packet: either a request in a session of the peer, or a reply in a session of this node.
 func (s *sessions) receive(n *Node, from NodeID, p *SyncPacket) {
 	hasForged := s.forgers.remove(from)
 	if !p.Reply {
 		n.answerSync(from, p, hasForged)
 		return
 	}
+
 	i := slices.IndexFunc(s.active, func(a session) bool { return a.peer == from && a.number == p.Session })
-	if i < 0 { // the reply came too late: the next ones get more time
+	if i < 0 { // the reply came too late, so later replies get more time
 		s.replyTime = min(s.replyTimeout(), maxSessionTimeout)
 		return
 	}
+
+	// The estimate rises at once after a slow reply, but falls by at most an eighth per reply.
 	a := &s.active[i]
 	s.replyTime = max(n.now()-a.requestedAt, s.replyTime-s.replyTime/8)
-	if hasForged && !a.push {
-		s.end(n, i)
-		return
+
+	if hasForged { // ask this peer for nothing more
+		if !a.push {
+			s.end(n, i)
+			return
+		}
+		a.pull = false
 	}
-	a.pull = a.pull && !hasForged
+	s.handleReply(n, i, p)
+}
+
+// handleReply continues the i-th active session after a reply, or ends the session if nothing is left to do.
+func (s *sessions) handleReply(n *Node, i int, p *SyncPacket) {
+	a := &s.active[i]
 	r := newReconciliation(&n.store, n.scopeOf(*a, p.Interest), a.push, a.pull)
 	r.answer(p)
-	n.sendRepairs(from, r)
+	n.sendRepairs(a.peer, r)
+
 	a.idleReplies++
-	hasSent := len(r.send) > 0 && n.Conduct().Forwarding() == Honest // else what it sends may never arrive
+	hasSent := len(r.send) > 0 && n.Conduct().Forwarding() == Honest // a Byzantine node's repairs may never arrive
 	if hasSent {
-		a.peerLacked, a.idleReplies = true, 0
+		a.peerLacked = true
+		a.idleReplies = 0
 	}
 	if a.idleReplies > maxIdleReplies(n.store.Len()) {
 		s.end(n, i)
 		return
 	}
+
 	if !r.done() {
 		a.retries = 0
-		a.requestedAt, a.timeoutAt = n.now(), n.now()+s.timeout(0)
+		a.requestedAt = n.now()
+		a.timeoutAt = n.now() + s.timeout(0)
 		n.sendSync(*a, false, r)
 		return
 	}
-	if a.leave && hasSent { // check again: a full outbox may have dropped them
+	if a.leave && hasSent { // compare again, because a full outbox may have dropped the repairs
 		s.start(n, *a)
 		return
 	}
+
+	// The session is complete.
 	if a.leave && !p.Full {
 		s.addTaker(n, r.scope.peer)
 	}
 	if a.offered > 0 && !a.peerLacked {
-		s.peerProgress.set(from, a.offered)
+		s.peerProgress.set(a.peer, a.offered)
 	}
 	if a.repair && n.store.Len() > 0 {
 		s.shortenQueue(n)
@@ -232,16 +278,20 @@ func (s *sessions) receive(n *Node, from NodeID, p *SyncPacket) {
 	s.end(n, i)
 }
 
-// answerSync replies to a packet of a session that a peer has started. A peer that has just forged a repair is
-// asked for nothing. If it only pushes, the reply ends its session, and does not confirm its messages.
+// answerSync replies to a packet of a session that a peer has started. If the peer has just forged a repair, the node
+// asks it for nothing. If that peer only pushes, the reply ends the session without confirming the peer's messages.
 func (n *Node) answerSync(from NodeID, p *SyncPacket, hasForged bool) {
 	if hasForged && !p.Pull {
 		refusal := SyncPacket{Session: p.Session, Reply: true, Push: p.Push, Full: true}
 		n.send(from, Packet{Kind: Sync, Control: &Control{Sync: &refusal}})
 		return
 	}
+
+	// What the initiator pulls, this node pushes, and vice versa.
+	push := p.Pull
+	pull := p.Push && !hasForged
 	theirs := session{peer: from, number: p.Session, push: p.Push, pull: p.Pull}
-	r := newReconciliation(&n.store, n.scopeOf(theirs, p.Interest), p.Pull, p.Push && !hasForged)
+	r := newReconciliation(&n.store, n.scopeOf(theirs, p.Interest), push, pull)
 	r.answer(p)
 	n.sendRepairs(from, r)
 	n.sendSync(theirs, true, r)
@@ -253,13 +303,14 @@ func (n *Node) sendRepairs(peer NodeID, r *reconciliation) {
 	}
 }
 
-// end removes a session, and starts what had to wait for its end.
+// end removes the i-th active session. After a repair, it sends the planned Poke and starts the next pull.
 func (s *sessions) end(n *Node, i int) {
 	ended := s.active[i]
 	s.active = slices.Delete(s.active, i, i+1)
 	if !ended.repair {
 		return
 	}
+
 	if ended.pokeAtEnd {
 		n.poke(ended.peer)
 	}
@@ -272,8 +323,8 @@ func (s *sessions) end(n *Node, i int) {
 // poke tells all peers but one to reconcile with this node.
 func (n *Node) poke(except NodeID) { n.sendToPeers(Packet{Kind: Poke}, except) }
 
-// schedulePoke makes sure that our other peers learn of a message that a repair brought. They get a Poke when
-// the session that pulls from that peer ends, or soon if the peer sent the message unasked.
+// schedulePoke makes sure that the node's other peers learn of a message that a repair from peer has brought. If a
+// session is pulling from that peer, they get a Poke when the session ends. Otherwise they get it after pokeDelay.
 func (s *sessions) schedulePoke(n *Node, peer NodeID) {
 	for i := range s.active {
 		if s.active[i].peer == peer && s.active[i].repair {
@@ -281,21 +332,23 @@ func (s *sessions) schedulePoke(n *Node, peer NodeID) {
 			return
 		}
 	}
+
 	switch {
 	case s.pendingPoke.at == 0:
-		s.pendingPoke = pendingPoke{peer, n.now() + pokeDelay}
+		s.pendingPoke = pendingPoke{except: peer, at: n.now() + pokeDelay}
 	case s.pendingPoke.except != peer:
 		s.pendingPoke.except = 0
 	}
 	s.setTimer(n)
 }
 
-// extendTimeout is called when a repair arrives. Its sender is not overdue while repairs arrive: to ask again
-// would only bring them twice.
+// extendTimeout is called when a repair arrives. A peer is not overdue while its repairs keep arriving, since asking
+// again would only bring the same repairs twice.
 func (s *sessions) extendTimeout(n *Node, peer NodeID) {
 	for i := range s.active {
 		if a := &s.active[i]; a.peer == peer {
-			a.timeoutAt, a.idleReplies = max(a.timeoutAt, n.now()+s.timeout(0)), 0
+			a.timeoutAt = max(a.timeoutAt, n.now()+s.timeout(0))
+			a.idleReplies = 0
 		}
 	}
 }
@@ -306,22 +359,24 @@ func (s *sessions) linkDown(n *Node, peer NodeID) {
 		if s.active[i].peer != peer {
 			continue
 		}
-		s.active[i].pullAgain = false // LinkUp will start a new one
+		s.active[i].pullAgain = false // the next LinkUp starts a new session
 		s.end(n, i)
 	}
 }
 
-// timerFired sends a Poke that is due, and ends the sessions whose peer is overdue. Repairs are retried after
-// the next planned session has started, and so is what a leaving node hands on. The sessions of
-// InnerEnv.Reconcile are not retried, because the protocol starts the next one in its next cycle.
+// timerFired sends a Poke that is due, and ends the sessions whose peer is overdue. It then starts the next planned
+// session, and retries the overdue sessions that repair or leave. It does not retry the sessions of
+// InnerEnv.Reconcile, because the protocol starts a new one in its next cycle.
 func (s *sessions) timerFired(n *Node) {
 	if !s.timer.Due(n.inner()) {
 		return
 	}
+
 	if s.pendingPoke.at != 0 && s.pendingPoke.at <= n.now() {
 		n.poke(s.pendingPoke.except)
 		s.pendingPoke = pendingPoke{}
 	}
+
 	var retry []session
 	s.active = slices.DeleteFunc(s.active, func(a session) bool {
 		if a.timeoutAt > n.now() {
@@ -332,16 +387,18 @@ func (s *sessions) timerFired(n *Node) {
 		}
 		return true
 	})
+
 	s.startNextPull(n)
 	for _, a := range retry {
 		if a.repair {
-			a.retries = min(a.retries+1, 5)
+			a.retries = min(a.retries+1, maxRetries)
 		}
 		s.start(n, a)
 	}
 	s.setTimer(n)
 }
 
+// setTimer sets the timer to the earliest deadline: the planned Poke, a timeout, or the end of a turn.
 func (s *sessions) setTimer(n *Node) {
 	first := s.pendingPoke.at
 	for _, a := range s.active {
@@ -352,6 +409,7 @@ func (s *sessions) setTimer(n *Node) {
 			first = min(first, a.turnEndsAt)
 		}
 	}
+
 	if first != 0 {
 		s.timer.Advance(n.inner(), timerSession, first)
 	}

@@ -10,11 +10,11 @@ import (
 	"gossip/protocol"
 )
 
-// Selection is a protocol and the membership below it, with the parameters that a user gave.
+// Selection is a protocol and its membership, with the parameters that a user gave.
 type Selection struct {
 	Protocol   ProtocolInfo
 	Membership MembershipInfo    // the zero value means fixed peers
-	Params     map[string]string // those of the membership by their full names; other names are ignored
+	Params     map[string]string // the values by name, with full names for the membership; unknown names are ignored
 
 	// OtherKinds are the packet kinds of other protocols and memberships. A node ignores them instead of
 	// refusing them, so nodes with different protocols can be peers.
@@ -38,7 +38,7 @@ type Protocol struct {
 	kinds []*PacketKind
 }
 
-// NewProtocol parses the parameters of a selection. Those that are not given have their defaults.
+// NewProtocol parses the parameters of a selection. Parameters that are not given have their defaults.
 func NewProtocol(s Selection) (_ *Protocol, err error) {
 	p := &Protocol{info: s.Protocol, membership: s.Membership}
 	if p.membershipValues, err = s.Membership.parse(s.Params); err != nil {
@@ -47,6 +47,7 @@ func NewProtocol(s Selection) (_ *Protocol, err error) {
 	if p.membershipSetup, err = s.Membership.prepare(p.membershipValues); err != nil {
 		return nil, err
 	}
+
 	owner := param.Owner{Kind: "protocol", Name: p.info.Name}
 	if p.values, err = param.Parse(owner, p.info.AllParams(), p.withFollowed(s.Params)); err != nil {
 		return nil, err
@@ -57,12 +58,14 @@ func NewProtocol(s Selection) (_ *Protocol, err error) {
 	if p.info.PrepareInner != nil {
 		p.inner = p.info.PrepareInner(p.values)
 	}
+
 	for _, setting := range p.values.Settings() {
 		p.peerChoice = cmp.Or(p.peerChoice, peerChoices[setting])
 	}
 	if p.info.SpreadsMessages() {
 		p.linger = p.values.Duration(lingerParam().Name)
 	}
+
 	for _, kind := range slices.Concat(CoreKinds(), p.info.Packets, p.membership.Packets, s.OtherKinds) {
 		if !slices.ContainsFunc(p.kinds, func(k *PacketKind) bool { return k.Verb == kind.Verb }) {
 			p.kinds = append(p.kinds, kind)
@@ -71,9 +74,11 @@ func NewProtocol(s Selection) (_ *Protocol, err error) {
 	return p, nil
 }
 
-// withFollowed adds the values that parameters of the protocol take from the membership, unless they are given.
+// withFollowed returns the given parameters, plus the defaults that parameters of the protocol take from the
+// membership; see param.Param.Follows.
 func (p *Protocol) withFollowed(given map[string]string) map[string]string {
-	all, ofMembership := make(map[string]string), param.ByName(p.membershipValues.Settings())
+	all := make(map[string]string)
+	ofMembership := param.ByName(p.membershipValues.Settings())
 	for _, declared := range p.info.Params {
 		if value, follows := ofMembership[declared.Follows]; follows {
 			all[declared.Name] = value
@@ -99,7 +104,7 @@ func (p *Protocol) Settings() []param.Setting {
 	return append(p.values.Settings(), p.membershipValues.Settings()...)
 }
 
-// Adaptations returns the parameters that do not have the given value, or their default.
+// Adaptations returns the parameters whose value was changed from the given value or from the default.
 func (p *Protocol) Adaptations() []param.Adaptation {
 	return slices.Concat(p.values.Adaptations(), p.membershipValues.Adaptations())
 }
@@ -134,7 +139,8 @@ func (p *Protocol) RepairsSlowly() bool { return p.inner.SlowRepair > 0 }
 // AlignedPeriod returns InnerSetup.AlignedPeriod.
 func (p *Protocol) AlignedPeriod() time.Duration { return p.inner.AlignedPeriod }
 
-// ParamNotes says which parameters of the protocol and the membership the real systems refuse.
+// ParamNotes returns the warnings of the protocol and the membership about parameter values that the real systems
+// would refuse.
 func (p *Protocol) ParamNotes() []string {
 	notes := []string{p.setup.Note, p.membershipSetup.ParamNote}
 	return slices.DeleteFunc(notes, func(note string) bool { return note == "" })
@@ -145,6 +151,7 @@ func (p *Protocol) Notes(w Workload) (notes []string) {
 	if p.info.Notes == nil || w.Messages == 0 {
 		return nil
 	}
+
 	for _, note := range p.info.Notes(p.values, w) {
 		notes = append(notes, "with protocol "+p.info.Name+", "+note)
 	}
@@ -179,7 +186,7 @@ func (p *Protocol) HasOverlay() bool {
 // Period returns the time between two cycles of the membership; 0 if there is no membership.
 func (p *Protocol) Period() time.Duration { return p.membershipSetup.Period }
 
-// SettlePeriods returns the warm-up of the membership in a simulation, in its periods.
+// SettlePeriods returns the length of the membership's warm-up in a simulation, as a number of periods.
 func (p *Protocol) SettlePeriods() int {
 	const usual = 10
 	return cmp.Or(p.membershipSetup.SettlePeriods, usual)
@@ -188,7 +195,7 @@ func (p *Protocol) SettlePeriods() int {
 // DependsOnWarmup reports whether the membership keeps statistics, such as mean gaps, that need time to converge.
 func (p *Protocol) DependsOnWarmup() bool { return p.membershipSetup.SettlePeriods > 0 }
 
-// LongestDetection is MembershipSetup.LongestDetection, or 0 if the membership has none.
+// LongestDetection calls MembershipSetup.LongestDetection, or returns 0 if that function is nil.
 func (p *Protocol) LongestDetection(nodes int) (periods float64) {
 	if longest := p.membershipSetup.LongestDetection; longest != nil {
 		return longest(nodes)
@@ -196,17 +203,18 @@ func (p *Protocol) LongestDetection(nodes int) (periods float64) {
 	return 0
 }
 
-// PairCost returns the memory and the time that a simulation with a membership needs for each ordered pair of
-// nodes, if packets have some latency.
+// PairCost returns the memory and the computing time that a simulation with a membership needs for each ordered pair
+// of nodes, if packets have the given latency.
 func (p *Protocol) PairCost(latency time.Duration) (bytes float64, perPeriod time.Duration) {
 	s := &p.membershipSetup
-	return float64(s.PairBytes) + float64(s.PairBytesSent)*float64(latency)/float64(s.Period), s.PairTime
+	inFlight := float64(s.PairBytesSent) * float64(latency) / float64(s.Period)
+	return float64(s.PairBytes) + inFlight, s.PairTime
 }
 
 // ListExchanges returns MembershipSetup.ListExchanges.
 func (p *Protocol) ListExchanges() int { return p.membershipSetup.ListExchanges }
 
-// TCPTimeout is MembershipSetup.TCPTimeout, or 0 if the membership has none.
+// TCPTimeout calls MembershipSetup.TCPTimeout, or returns 0 if that function is nil.
 func (p *Protocol) TCPTimeout(kind *PacketKind) time.Duration {
 	if timeout := p.membershipSetup.TCPTimeout; timeout != nil {
 		return timeout(kind)
@@ -214,8 +222,8 @@ func (p *Protocol) TCPTimeout(kind *PacketKind) time.Duration {
 	return 0
 }
 
-// SystemSize is MembershipSetup.SystemSize. Without a system, it adds the headers of one packet to ownSize, the
-// size of the packet's line.
+// SystemSize calls MembershipSetup.SystemSize. If that function is nil, it returns ownSize, the size of the packet
+// in our wire format, plus the UDP or TCP headers.
 func (p *Protocol) SystemSize(packet *Packet, ownSize, nodes int) int {
 	switch {
 	case p.membershipSetup.SystemSize != nil:

@@ -11,57 +11,64 @@ import (
 	"gossip/protocol"
 )
 
-// sharedState spreads the shared state, beside any protocol and over any membership. Package crdt merges it.
+// sharedState spreads the shared state, alongside any protocol and over any membership. Package crdt merges it.
 //
-//   - A node that has news sends its peers an Offer, which is only a hash. In each cycle it sends one to a
-//     random peer, which makes up for all that got lost.
-//   - A peer with another hash sends a Pull with its digest, and gets a Delta; again, until it has all parts.
-//   - Then it sends an Offer back, so that the first node gets what it lacks, too.
+//   - A node that has news sends its peers an Offer, which holds only a hash. In each cycle it also sends an Offer
+//     to a random peer, which makes up for lost packets.
+//   - A peer whose own hash differs sends a Pull with its digest, and gets a Delta. It repeats this until it has all
+//     parts of the delta.
+//   - Then that peer sends an Offer back, so that the first node also gets what it lacks.
 //
-// A node pulls from one peer at a time, so it gets each entry once. A node without state offers nothing.
+// A node pulls from one peer at a time, so it gets each entry only once. A node without state offers nothing.
 type sharedState struct {
-	replica    *crdt.Replica
-	pulls      []*pull     // at most one for each peer, in the order of their offers
-	transfers  []*transfer // at most one for each peer, oldest first
+	replica   *crdt.Replica
+	pulls     []*pull     // the incoming deltas, at most one per peer, in the order of the offers
+	transfers []*transfer // the outgoing deltas, at most one per peer, oldest first
+
 	cycleTimer protocol.Cycle
-	retry      Alarm
-	offeredAt  time.Duration // when the node last offered news; 0 if a peer has spoken since
-	hasNews    bool          // that the next cycle has to offer, see manyPeers
-	pacedUntil time.Duration // until then, news waits for the next cycle
-	confirmed  uint64        // a peer has the writes of this node up to this version
-	hasPulled  bool          // some pull was completed
-	handedOn   bool          // since the Leave, a peer was found to have all that this node has
+	retry      Alarm // fires when the answer to a Pull is overdue
+
+	offeredAt  time.Duration // when the node last offered news; 0 if a peer has sent a StatePacket since
+	hasNews    bool          // the next cycle has to send an Offer to all peers, see manyPeers
+	pacedUntil time.Duration // before this time, a node with many peers leaves news to the next cycle
+
+	confirmed uint64 // some peer has this node's writes up to this version
+	hasPulled bool   // some pull was completed
+	handedOn  bool   // a peer has confirmed since the Leave that it has all of this node's state
 }
 
-// StatePacket is the content of an Offer, a Pull, a Delta, and a StateChanged action.
+// StatePacket is the content of an Offer, a Pull, a Delta, and a StateChanged action. The comment of a field names
+// the kinds that use it.
 type StatePacket struct {
-	Number     uint32      `json:"number,omitempty"` // the same in a Pull and its first Delta
-	Next       uint32      `json:"next,omitempty"`   // Delta: the Number of a part that follows unasked
-	Hash       crdt.Hash   `json:"hash,omitzero"`    // Offer, Delta: of the sender's replica
-	Window     int         `json:"window,omitempty"` // Pull: see firstWindow, which 0 stands for
-	Digest     []crdt.Seen `json:"digest,omitempty"` // Pull; Offer: only what the sender has of the receiver
-	From       crdt.Owner  `json:"from,omitzero"`    // Delta
-	crdt.Delta             // in a Pull, More says that it continues a delta
-	Changed    []string    `json:"-"` // StateChanged: the keys
+	Number     uint32      `json:"number,omitempty"` // Pull, Delta: the first Delta repeats the Number of its Pull
+	Next       uint32      `json:"next,omitempty"`   // Delta: the Number of the next part, if that needs no Pull
+	Hash       crdt.Hash   `json:"hash,omitzero"`    // Offer, Delta: the hash of the sender's replica
+	Window     int         `json:"window,omitempty"` // Pull: the size of the answer in budgets; 0 means firstWindow
+	Digest     []crdt.Seen `json:"digest,omitempty"` // Pull: the sender's digest; Offer: its rows for the receiver
+	From       crdt.Owner  `json:"from,omitzero"`    // Delta: the current life of the sender
+	crdt.Delta             // a Pull uses only More, which asks to continue an unfinished delta
+	Changed    []string    `json:"-"` // StateChanged: the keys that have changed
 
 	// Volatile is set by the driver of a durable node that cannot write its journal. Such an Offer or Delta
 	// confirms nothing.
 	Volatile bool `json:"volatile,omitempty"`
 
-	// Only the driver sets and reads these.
+	// Only the driver sets and reads the following fields.
 	Incomplete bool `json:"incomplete,omitempty"` // Offer, Delta: the sender may lack older writes
-	CutOff     bool `json:"cut_off,omitempty"`    // Delta: and there is a node that it cannot reach
+	CutOff     bool `json:"cut_off,omitempty"`    // Delta: the sender is Incomplete, and cannot get some node's state
 }
 
 const (
 	// DefaultGrace is how long a node remembers a deletion. It is our choice: longer than most experiments.
 	DefaultGrace = time.Hour
-	// DefaultBudget bounds a Delta, in bytes. The largest entry fits into it.
+	// DefaultBudget is the size limit of one Delta packet, in bytes. The largest entry fits into it.
 	DefaultBudget = 96 << 10
 
-	// News goes to all peers, since a leaf has no other source; to more than manyPeers at most once in a
-	// cycle. It goes to fewOffers random peers if each would take a new link, or if the graph is large and
-	// dense. That misses one node of 400, until a cycle finds it.
+	// A node normally offers news to all its peers, since a leaf has no other source. With more than manyPeers peers,
+	// it does so at most once per cycle.
+	//
+	// It offers news to only fewOffers random peers if each Offer would need a new link, or if it has more than
+	// manyPeers peers in a dense graph. The offers then miss about one node in 400, until a cycle reaches that node.
 	manyPeers = 1024
 	fewOffers = 6
 )
@@ -69,7 +76,11 @@ const (
 // stateInterval is our choice: quick enough for people who watch, and next to no load while nothing changes.
 const stateInterval = 200 * time.Millisecond
 
-var stateCycle = protocol.Cycles{Interval: stateInterval, MaxInterval: 2 * time.Second, Timer: timerStateCycle}.New(nil)
+var stateCycle = protocol.Cycles{
+	Interval:    stateInterval,
+	MaxInterval: 2 * time.Second,
+	Timer:       timerStateCycle,
+}.New(nil)
 
 var errNoWrite = errors.New("write event has no write operation")
 
@@ -84,8 +95,8 @@ func (n *Node) State() *crdt.Replica {
 // HasState reports whether the node has seen any write.
 func (n *Node) HasState() bool { return n.State() != nil && n.State().Hash() != crdt.Hash{} }
 
-// HasFetchedState reports whether the node has got the state of some peer, and of all that FetchState has
-// named unless they are overdue.
+// HasFetchedState reports whether the node has pulled the state of at least one peer, and of every peer that a
+// FetchState event has named. It does not wait for a peer that is overdue, or whose state does not fit.
 func (n *Node) HasFetchedState() bool {
 	s := n.sharedState()
 	isAwaited := func(t *pull) bool { return t.isFetch && !t.isOverdue() && !t.isBlocked() }
@@ -98,7 +109,7 @@ func (n *Node) StateOverflows() bool {
 	return s != nil && slices.ContainsFunc(s.pulls, func(t *pull) bool { return t.refused != nil })
 }
 
-// PulledBytes returns the size of the parts of deltas that wait for their last one.
+// PulledBytes returns the size of the parts that the node has received of deltas that are not complete yet.
 func (n *Node) PulledBytes() (size int64) {
 	if s := n.sharedState(); s != nil {
 		for _, t := range s.pulls {
@@ -114,10 +125,10 @@ func (n *Node) StateFull() bool {
 	return limit > 0 && n.State() != nil && n.State().Bytes() >= limit
 }
 
-// maxStateBytes bounds the shared state, whatever peers send, and also the parts of deltas that wait for their
-// last one. The states of two full nodes fit into it.
+// maxStateBytes bounds the shared state, whatever peers send. The same bound applies separately to PulledBytes. It is
+// large enough to merge the states of two full nodes.
 func (n *Node) maxStateBytes() int64 {
-	const slack = 1 << 20 // each has passed its limit by its last write
+	const slack = 1 << 20 // each full node may have exceeded the limit with its last write
 	if limit := n.arena.admission.Store; limit > 0 && limit < math.MaxInt64/4 {
 		return 2*limit + slack
 	}
@@ -133,8 +144,8 @@ func (n *Node) IsPulling(peer NodeID) bool {
 // Confirmed reports whether a peer is known to have the writes of this node up to a version.
 func (n *Node) Confirmed(version uint64) bool { return n.sharedState().confirmed >= version }
 
-// RestoreState merges the delta of a StateChanged or StateExpired action that an earlier process of this node
-// had. It is for the time before Start.
+// RestoreState merges the delta of a StateChanged or StateExpired action from an earlier process of this node. It
+// must be called before Start.
 func (n *Node) RestoreState(now time.Duration, d crdt.Delta) {
 	n.arena.now = now
 	n.ensureSharedState().replica.Merge(d)
@@ -160,6 +171,7 @@ func (s *sharedState) write(n *Node, w *crdt.Write) error {
 	if w == nil {
 		return errNoWrite
 	}
+
 	d, err := s.replica.Prepare(int64(n.now()), *w)
 	if err != nil {
 		return err
@@ -167,27 +179,39 @@ func (s *sharedState) write(n *Node, w *crdt.Write) error {
 	if n.StateFull() && !s.mayDelete(n, *w, d) {
 		return ErrFull
 	}
+
 	s.merge(n, 0, d)
 	return nil
 }
 
-// mayDelete reports whether a full node takes a write. It can always delete what it holds, although the
-// tombstones may be larger. Other deletions only add tombstones, so they have a limit.
+// mayDelete reports whether a full node accepts a write, which it does only for deletions. The node can always delete
+// a value that it holds, even if the tombstone is larger than the value. Any other deletion only adds a tombstone, and
+// so is subject to a limit.
 func (s *sharedState) mayDelete(n *Node, w crdt.Write, d crdt.Delta) bool {
+	if w.Op != crdt.Delete && w.Op != crdt.RemoveElement {
+		return false
+	}
+
 	limit := n.arena.admission.Store
-	return (w.Op == crdt.Delete || w.Op == crdt.RemoveElement) &&
-		(s.replica.Holds(w) || s.replica.Fits(d, limit+limit/2+2*crdt.MaxValue))
+	tombstoneLimit := limit + limit/2 + 2*crdt.MaxValue
+	return s.replica.Holds(w) || s.replica.Fits(d, tombstoneLimit)
 }
 
 // merge merges a complete delta, and passes the news on.
 func (s *sharedState) merge(n *Node, from NodeID, d crdt.Delta) {
 	before := s.replica.Hash()
 	changed := s.replica.Merge(d)
-	if own := s.replica.FollowUp(int64(n.now()), d, changed); len(own.Entries) > 0 {
-		changed = append(changed, s.replica.Merge(own)...)
+
+	// The merge may require this node to write entries of its own.
+	followUp := s.replica.FollowUp(int64(n.now()), d, changed)
+	if len(followUp.Entries) > 0 {
+		alsoChanged := s.replica.Merge(followUp)
+		changed = append(changed, alsoChanged...)
 		slices.Sort(changed)
-		changed, d.Entries = slices.Compact(changed), slices.Concat(d.Entries, own.Entries)
+		changed = slices.Compact(changed)
+		d.Entries = slices.Concat(d.Entries, followUp.Entries)
 	}
+
 	if s.replica.Hash() != before {
 		news := &StatePacket{Delta: d, Changed: changed}
 		n.addAction(StateChanged, from).Packet.Control = &Control{State: news}
@@ -196,15 +220,18 @@ func (s *sharedState) merge(n *Node, from NodeID, d crdt.Delta) {
 	}
 }
 
+// offerNews tells peers that the state has changed, and skips the peer except. See manyPeers for who gets an Offer.
 func (s *sharedState) offerNews(n *Node, except NodeID) {
 	s.cycleTimer.Hurry(n.inner())
 	if s.offeredAt == n.now() {
 		return // one offer is enough for a batch of writes
 	}
 	s.offeredAt = n.now()
-	cfg, hasMany := &n.arena.cfg, n.peers.Len() > manyPeers
+
+	cfg := &n.arena.cfg
+	hasMany := n.peers.Len() > manyPeers
 	switch {
-	case !cfg.Protocol.StandingLinks() || hasMany && cfg.Dense:
+	case !cfg.Protocol.StandingLinks(), hasMany && cfg.Dense:
 		for _, peer := range n.inner().DrawSome(n.peers, fewOffers, except) {
 			s.offer(n, peer)
 		}
@@ -216,7 +243,9 @@ func (s *sharedState) offerNews(n *Node, except NodeID) {
 }
 
 func (s *sharedState) offerToAll(n *Node, except NodeID) {
-	s.hasNews, s.pacedUntil = false, n.now()+stateInterval
+	s.hasNews = false
+	s.pacedUntil = n.now() + stateInterval
+
 	for k := range n.peers.Len() {
 		if peer := n.peers.At(k); peer != except {
 			s.offer(n, peer)
@@ -239,19 +268,23 @@ func (s *sharedState) receive(n *Node, from NodeID, kind *PacketKind, p *StatePa
 	switch kind {
 	case Offer:
 		s.noteHolder(n, p)
-		s.endTransfer(from, true)
+		s.endSentTransfer(from)
 		if len(s.pulls) >= manyPeers && s.pullFrom(from) == nil {
 			return // the peer offers again in a later cycle
 		}
 		t := s.ensurePull(from)
-		t.offered, t.heardAt = p.Hash, n.now()
+		t.offered = p.Hash
+		t.heardAt = n.now()
 	case Pull:
 		s.answer(n, from, p)
 	case Delta:
-		if t := s.pullFrom(from); t != nil && !t.isWaiting() && t.number == p.Number {
+		t := s.pullFrom(from)
+		isExpected := t != nil && !t.isWaiting() && t.number == p.Number
+		if isExpected {
 			s.takePart(n, t, p)
 		}
 	}
+
 	s.runPulls(n)
 }
 
@@ -260,27 +293,32 @@ func (s *sharedState) fetch(n *Node, peer NodeID) {
 	s.runPulls(n)
 }
 
-// leave compares the state with that of the peers, which makes them pull what they lack.
+// leave fetches the state of every peer. Each fetch ends with an Offer if the states differ, which makes the peer pull
+// what it lacks.
 func (s *sharedState) leave(n *Node) {
 	for k := range n.peers.Len() {
 		s.fetch(n, n.peers.At(k))
 	}
 }
 
-// noteHolder notes what an Offer, or the last part of a Delta, says that a peer holds of this node's state.
+// noteHolder records how much of this node's state a peer holds, according to its Offer or the last part of its Delta.
 func (s *sharedState) noteHolder(n *Node, p *StatePacket) {
 	if p.Volatile {
 		return
 	}
+
 	for _, row := range p.Digest {
 		if row.Owner == s.replica.Self().Owner && row.After == 0 {
 			s.confirmed = max(s.confirmed, row.Version)
 		}
 	}
-	s.handedOn = s.handedOn || n.leaveRequested() && p.Hash.Versions == s.replica.Hash().Versions
+
+	if n.leaveRequested() && p.Hash.Versions == s.replica.Hash().Versions {
+		s.handedOn = true
+	}
 }
 
-// stateHandedOn is HandedOn for the shared state.
+// stateHandedOn is the part of HandedOn that concerns the shared state.
 func (n *Node) stateHandedOn() bool { return !n.HasState() || n.sharedState().handedOn }
 
 func (s *sharedState) linkChanged(n *Node, kind EventKind, peer NodeID) {
@@ -291,8 +329,9 @@ func (s *sharedState) linkChanged(n *Node, kind EventKind, peer NodeID) {
 	case t != nil && !t.isWaiting():
 		s.repeat(n, t) // the last request, or its answer, may have been dropped
 	}
+
 	if kind == LinkDown {
-		s.endTransfer(peer, false)
+		s.endTransfer(peer)
 	} else {
 		s.offer(n, peer)
 	}
@@ -303,6 +342,7 @@ func (s *sharedState) timerFired(n *Node, timer Timer) {
 	if s.retry.Due(n.inner()) {
 		s.runPulls(n)
 	}
+
 	if s.cycleTimer.Due(n.inner(), timer) {
 		s.expire(n)
 		if s.hasNews {
@@ -314,14 +354,17 @@ func (s *sharedState) timerFired(n *Node, timer Timer) {
 	}
 }
 
-// maxSilence is after how long a peer that does not continue a transfer, or offers nothing, counts as gone.
+// maxSilence is the time after which a peer counts as gone if it neither continues a transfer nor sends an Offer.
 const maxSilence = 2 * maxSessionTimeout
 
-// expire forgets old tombstones, and the snapshots and the refusals for peers that are gone.
+// expire forgets old tombstones. It also drops the snapshots and refusals that it keeps for peers that are gone.
 func (s *sharedState) expire(n *Node) {
-	if d := s.replica.Forget(int64(n.now() - cmp.Or(n.arena.cfg.Grace, DefaultGrace))); d.Seen != nil {
-		n.addAction(StateExpired, 0).Packet.Control = &Control{State: &StatePacket{Delta: d}}
+	grace := cmp.Or(n.arena.cfg.Grace, DefaultGrace)
+	expired := s.replica.Forget(int64(n.now() - grace))
+	if expired.Seen != nil {
+		n.addAction(StateExpired, 0).Packet.Control = &Control{State: &StatePacket{Delta: expired}}
 	}
+
 	since := n.now() - maxSilence
 	s.transfers = slices.DeleteFunc(s.transfers, func(t *transfer) bool { return t.usedAt < since })
 	s.pulls = slices.DeleteFunc(s.pulls, func(t *pull) bool { return t.refused != nil && t.heardAt < since })

@@ -8,71 +8,87 @@ import (
 	"gossip/internal/core/crdt"
 )
 
-// transfer is a delta that takes a peer several requests. All its parts come from one snapshot, so that it
-// ends however fast the state changes. A snapshot may be dropped at any time: the parts of a later one fit
-// to those before.
+// transfer is an outgoing delta for which a peer needs several requests. All its parts come from one snapshot, so that
+// the transfer ends however fast the state changes. The snapshot may be dropped at any time, because the parts from a
+// later snapshot are consistent with the parts that were already sent.
 type transfer struct {
 	peer     NodeID
 	snapshot *crdt.Replica
-	usedAt   time.Duration
-	isSent   bool // the last part, too; it may get lost
+	usedAt   time.Duration // when the peer last sent a request
+	isSent   bool          // the last part has been sent; the snapshot stays in case that part gets lost
 }
 
-// The window is the size of the answer to one Pull, in budgets.
+// The window is the size of the answer to one Pull, as a multiple of ArenaConfig.Budget.
 const (
 	firstWindow = 16 // fills a tenth of an outbox
 	maxWindow   = 64 // for links whose latency limits the throughput
 )
 
-// answer sends the next parts of a delta. Each names the number of the one that follows, so that the parts of
-// two answers cannot be mixed.
+// answer replies to a Pull with the next parts of a delta.
 func (s *sharedState) answer(n *Node, peer NodeID, request *StatePacket) {
 	if !request.More {
-		s.endTransfer(peer, false)
+		s.endTransfer(peer)
 	}
+
 	i := slices.IndexFunc(s.transfers, func(t *transfer) bool { return t.peer == peer })
 	if i < 0 {
-		if s.sendWindow(n, peer, s.replica, request) {
+		// A snapshot is needed only if the delta does not fit into the first window.
+		hasMore := s.sendWindow(n, peer, s.replica, request)
+		if hasMore {
 			t := &transfer{peer: peer, snapshot: s.replica.Clone(), usedAt: n.now()}
 			s.transfers = append(s.transfers, t)
 		}
 		return
 	}
+
 	t := s.transfers[i]
-	t.usedAt, t.isSent = n.now(), !s.sendWindow(n, peer, t.snapshot, request)
+	t.usedAt = n.now()
+	hasMore := s.sendWindow(n, peer, t.snapshot, request)
+	t.isSent = !hasMore
 	if t.isSent && t.snapshot.Hash() != s.replica.Hash() {
 		s.offer(n, peer)
 	}
 }
 
-// sendWindow sends parts until the window is full, and reports whether more remain.
+// sendWindow sends parts until the window is full, and reports whether more remain. Each part names the number of the
+// next part, so that the peer cannot mix up the parts of two answers.
 func (s *sharedState) sendWindow(n *Node, peer NodeID, source *crdt.Replica, request *StatePacket) bool {
 	budget := cmp.Or(n.arena.cfg.Budget, DefaultBudget)
-	room := (min(max(cmp.Or(request.Window, firstWindow), 1), maxWindow) - 1) * budget // after the next part
-	part := StatePacket{Next: request.Number, Hash: source.Hash(), From: source.Self().Owner}
+	window := cmp.Or(request.Window, firstWindow)
+	window = min(max(window, 1), maxWindow)
+	room := (window - 1) * budget // the bytes that remain of the window if the next part takes a whole budget
+
+	part := StatePacket{Number: request.Number, Hash: source.Hash(), From: source.Self().Owner}
 	digest := slices.Clone(request.Digest)
 	for {
-		part.Delta, part.Number, part.Next = source.Delta(digest, budget), part.Next, 0
-		if part.More && room > 0 {
-			part.Next, room = n.Rand().Uint32()|1, room-part.EncodedBytes()
-		}
-		n.sendState(Delta, peer, part)
-		if part.Next == 0 {
+		part.Delta = source.Delta(digest, budget)
+		if !part.More || room <= 0 {
+			part.Next = 0
+			n.sendState(Delta, peer, part)
 			return part.More
 		}
+
+		part.Next = n.Rand().Uint32() | 1 // never 0, which means that no part follows
+		room -= part.EncodedBytes()
+		n.sendState(Delta, peer, part)
+
+		part.Number = part.Next
 		digest = append(digest, part.Seen...)
 	}
 }
 
-// endTransfer drops the snapshot for a peer; if ifSent is set, only after its last part.
-func (s *sharedState) endTransfer(peer NodeID, ifSent bool) {
-	s.transfers = slices.DeleteFunc(s.transfers, func(t *transfer) bool {
-		return t.peer == peer && (t.isSent || !ifSent)
-	})
+// endTransfer drops the snapshot for a peer.
+func (s *sharedState) endTransfer(peer NodeID) {
+	s.transfers = slices.DeleteFunc(s.transfers, func(t *transfer) bool { return t.peer == peer })
 }
 
-// limitSnapshots bounds the replaced entries that snapshots keep in memory. It spares the oldest, so that
-// every transfer ends in its turn.
+// endSentTransfer drops the snapshot for a peer if the last part has been sent.
+func (s *sharedState) endSentTransfer(peer NodeID) {
+	s.transfers = slices.DeleteFunc(s.transfers, func(t *transfer) bool { return t.peer == peer && t.isSent })
+}
+
+// limitSnapshots drops the snapshots that keep too many replaced entries in memory. It never drops the oldest
+// snapshot, so that every transfer eventually completes.
 func (s *sharedState) limitSnapshots(n *Node) {
 	if len(s.transfers) > 1 {
 		others := slices.DeleteFunc(s.transfers[1:], func(t *transfer) bool { return n.IsStale(t.snapshot) })
@@ -80,9 +96,17 @@ func (s *sharedState) limitSnapshots(n *Node) {
 	}
 }
 
-// IsStale reports whether a clone of the shared state may keep too many replaced entries in memory: more than
-// half of the state and 32 MiB, or more than half of the store limit.
+// IsStale reports whether a clone of the shared state may keep too many replaced entries in memory. It may keep half
+// the size of the state or 32 MiB, whichever is more, but at most half of the store limit. Without a store limit, no
+// clone is stale.
 func (n *Node) IsStale(snapshot *crdt.Replica) bool {
-	now, limit := n.State().Usage(), n.arena.admission.Store
-	return limit > 0 && now.Removed-snapshot.Usage().Removed > min(max(now.Total, 64<<20), limit)/2
+	usage := n.State().Usage()
+	limit := n.arena.admission.Store
+	if limit <= 0 {
+		return false
+	}
+
+	replaced := usage.Removed - snapshot.Usage().Removed
+	allowed := min(max(usage.Total, 64<<20), limit) / 2
+	return replaced > allowed
 }

@@ -11,46 +11,49 @@ import (
 // pull is the transfer of one delta from a peer.
 type pull struct {
 	peer    NodeID
-	offered crdt.Hash     // by the peer, lately
-	heardAt time.Duration // of its last offer or part
-	isFetch bool          // a FetchState event asked for it, whatever the peer offers
-	refused *refusal      // nil unless the last delta of the peer found no room
+	offered crdt.Hash     // the hash that the peer has offered last
+	heardAt time.Duration // when the peer's last Offer or part arrived
+	isFetch bool          // a FetchState event asked for this pull, so it runs whatever the peer offers
+	refused *refusal      // nil unless there was no room for the last delta of the peer
 
-	got      crdt.Delta // the parts so far
-	gotBytes int64
-	from     crdt.Owner // the life of the peer that has sent them
-	number   uint32     // that the next part must have
-	tries    int        // to get that part
-	retryAt  time.Duration
+	got      crdt.Delta    // the parts that have arrived so far
+	gotBytes int64         // the size of these parts
+	from     crdt.Owner    // the life of the peer that has sent the parts
+	number   uint32        // the Number that the next part must have
+	tries    int           // the number of requests for the next part; 0 while the pull waits for its turn
+	retryAt  time.Duration // when to repeat the request
 
-	askedAt time.Duration // for the current window
-	firstAt time.Duration // when its first part came; 0 before
-	partAt  time.Duration // when the last part came, or askedAt
+	askedAt time.Duration // when the current window was requested
+	firstAt time.Duration // when the first part of the current window arrived; 0 until then
+	partAt  time.Duration // when the latest part of the current window arrived; askedAt until then
 }
 
-// refusal is why a node does not pull from a peer again at once.
+// refusal records that there was no room for a peer's delta, so that the node does not pull again at once.
 type refusal struct {
-	theirs   crdt.Hash
-	ourBytes int64
-	until    time.Duration
+	theirs   crdt.Hash     // the peer's hash at the time of the refusal
+	ourBytes int64         // the size of this node's state at the time of the refusal
+	until    time.Duration // the earliest time for the next attempt
 }
 
 const (
 	// refusalPause is the least time between two attempts to get a state that did not fit.
 	refusalPause = 5 * time.Second
-	// longRoundTrip is from which round trip on a larger window is worth its memory.
+	// longRoundTrip is the round-trip time above which a larger window is worth its memory.
 	longRoundTrip = 100 * time.Millisecond
 )
 
+// isWaiting reports whether the pull waits for its turn, and so has no request outstanding.
 func (t *pull) isWaiting() bool { return t.tries == 0 }
 
-// isOverdue reports whether the peer has not answered in time. It may be stuck, so other pulls do not wait.
+// isOverdue reports whether the peer has not answered in time. The peer may be stuck, so other pulls do not wait.
 func (t *pull) isOverdue() bool { return t.tries > 1 }
 
+// isBlocked reports whether the pull waits after a refusal.
 func (t *pull) isBlocked() bool { return t.refused != nil && t.isWaiting() }
 
-// mayStart reports whether a waiting pull can succeed: after a refusal, one of the two states must have
-// changed. A hash does not show that tombstones have expired, so it also tries again after a long time.
+// mayStart reports whether a waiting pull has a chance to succeed. After a refusal, the peer's state must have changed,
+// or this node's state must have shrunk. A hash does not show that tombstones have expired, so after a long time the
+// pull may start in any case.
 func (s *sharedState) mayStart(n *Node, t *pull) bool {
 	r := t.refused
 	if r == nil || n.now() >= r.until+maxSilence {
@@ -60,8 +63,13 @@ func (s *sharedState) mayStart(n *Node, t *pull) bool {
 }
 
 // stop drops the parts, and makes the pull wait for its turn again.
-func (t *pull) stop() { t.got, t.gotBytes, t.tries = crdt.Delta{}, 0, 0 }
+func (t *pull) stop() {
+	t.got = crdt.Delta{}
+	t.gotBytes = 0
+	t.tries = 0
+}
 
+// pullFrom returns the planned or running pull from a peer, or nil.
 func (s *sharedState) pullFrom(peer NodeID) *pull {
 	if i := slices.IndexFunc(s.pulls, func(t *pull) bool { return t.peer == peer }); i >= 0 {
 		return s.pulls[i]
@@ -69,8 +77,8 @@ func (s *sharedState) pullFrom(peer NodeID) *pull {
 	return nil
 }
 
-// ensurePull plans a pull from a peer unless there is one. If that has begun, either its last part has all
-// news, or another offer follows it.
+// ensurePull returns the pull from a peer, and plans one if there is none. A pull that has already begun misses no
+// news: either its last part includes the news, or the peer sends another Offer afterwards.
 func (s *sharedState) ensurePull(peer NodeID) *pull {
 	if s.pullFrom(peer) == nil {
 		s.pulls = append(s.pulls, &pull{peer: peer})
@@ -86,16 +94,21 @@ func (s *sharedState) endPull(t *pull) {
 func (s *sharedState) runPulls(n *Node) {
 	isNeedless := func(t *pull) bool { return t.isWaiting() && !t.isFetch && t.offered == s.replica.Hash() }
 	s.pulls = slices.DeleteFunc(s.pulls, isNeedless)
+
 	isBusy := false
 	for _, t := range s.pulls {
 		if !t.isWaiting() && t.retryAt <= n.now() {
 			s.repeat(n, t)
 		}
-		isBusy = isBusy || !t.isWaiting() && !t.isOverdue()
+		if !t.isWaiting() && !t.isOverdue() {
+			isBusy = true
+		}
 	}
+
 	for _, t := range s.pulls {
 		if t.isWaiting() && !isBusy && s.mayStart(n, t) {
-			t.got.Reset = s.replica.Hash() == crdt.Hash{} // an empty replica asks for everything anyway
+			isEmpty := s.replica.Hash() == crdt.Hash{}
+			t.got.Reset = isEmpty // an empty replica asks for everything anyway
 			s.requestNext(n, t, 0)
 			isBusy = true
 		}
@@ -105,67 +118,89 @@ func (s *sharedState) runPulls(n *Node) {
 	}
 }
 
-// requestNext draws the number, so that a delta for an earlier life of this node is not taken for the answer.
+// requestNext asks for the next window. The number of the request is random, so that a Delta for an earlier life of
+// this node is not mistaken for the answer.
 func (s *sharedState) requestNext(n *Node, t *pull, window int) {
-	t.number, t.tries = n.Rand().Uint32(), 0
-	t.askedAt, t.firstAt, t.partAt = n.now(), 0, n.now()
+	t.number = n.Rand().Uint32()
+	t.tries = 0
+	t.askedAt = n.now()
+	t.firstAt = 0
+	t.partAt = n.now()
 	s.request(n, t, window)
 }
 
-// repeat keeps the number, so that an answer counts however late it is. It asks for only one part, because on
-// a slow link the first answer is still in flight.
+// repeat sends the last request again. It keeps the number, so that an answer counts however late it is. It asks for
+// only one part, because on a slow link the first answer is still in flight.
 func (s *sharedState) repeat(n *Node, t *pull) { s.request(n, t, 1) }
 
 func (s *sharedState) request(n *Node, t *pull, window int) {
 	t.tries++
 	t.retryAt = n.now() + min(time.Duration(t.tries)*sessionTimeout, maxSessionTimeout)
+
 	p := StatePacket{Number: t.number, Window: window, Digest: s.replica.Digest(t.got)}
 	p.More = t.got.More
 	n.sendState(Pull, t.peer, p)
 }
 
+// takePart adds a part to the delta of a pull, and then continues, restarts or finishes the pull.
 func (s *sharedState) takePart(n *Node, t *pull, p *StatePacket) {
-	isSameLife := len(t.got.Seen) == 0 || t.from == p.From
+	hasRestarted := len(t.got.Seen) > 0 && t.from != p.From
 	waited := n.now() - t.partAt
-	t.from, t.heardAt, t.partAt = p.From, n.now(), n.now()
+
+	t.from = p.From
+	t.heardAt = n.now()
+	t.partAt = n.now()
 	t.got.Append(p.Delta)
 	t.gotBytes += int64(p.Bytes())
+
 	switch {
-	case !isSameLife:
+	case hasRestarted: // parts from two lives of the peer cannot be combined
 		t.stop()
 	case !t.got.Reset && s.replica.NeedsReset(crdt.Delta{Seen: p.Seen}):
 		s.reset(n, t)
 	case t.gotBytes > n.maxStateBytes():
 		s.refuse(n, t, p.Hash)
-	case p.More && p.Next != 0:
+	case p.More && p.Next != 0: // the next part follows without a request
 		t.firstAt = cmp.Or(t.firstAt, n.now())
-		t.number, t.tries = p.Next, 1
-		t.retryAt = n.now() + min(max(2*waited, sessionTimeout), maxSessionTimeout) // the link may be narrow
+		t.number = p.Next
+		t.tries = 1
+		timeout := max(2*waited, sessionTimeout) // on a slow link, each part takes long
+		t.retryAt = n.now() + min(timeout, maxSessionTimeout)
 	case p.More:
 		s.requestNext(n, t, t.nextWindow(n.now()))
 	default:
 		s.finish(n, t, p)
 	}
+
 	if p.More {
 		s.limitParts(n)
 	}
 }
 
-// nextWindow asks for more at once if the wait for the last window was longer than its transmission.
+// nextWindow returns the StatePacket.Window for the next request. It asks for maxWindow if the round trip of the last
+// window was long, and took more time than the transmission.
 func (t *pull) nextWindow(now time.Duration) int {
-	if t.firstAt != 0 && t.firstAt-t.askedAt > max(now-t.firstAt, longRoundTrip) {
+	if t.firstAt == 0 {
+		return 0
+	}
+
+	roundTrip := t.firstAt - t.askedAt
+	transmission := now - t.firstAt
+	if roundTrip > max(transmission, longRoundTrip) {
 		return maxWindow
 	}
 	return 0
 }
 
-// limitParts stops pulls until the parts of all fit into the limit: first those whose peer has long been
-// silent, and then the youngest.
+// limitParts stops pulls until PulledBytes is within the limit. It first stops the pulls whose peer has long been
+// silent, and then the youngest pulls.
 func (s *sharedState) limitParts(n *Node) {
 	excess := n.PulledBytes() - n.maxStateBytes()
 	for _, onlySilent := range []bool{true, false} {
 		for _, t := range slices.Backward(s.pulls) {
-			if excess > 0 && t.gotBytes > 0 && (!onlySilent || n.now()-t.partAt > maxSessionTimeout) {
+			isSilent := n.now()-t.partAt > maxSessionTimeout
+			mayStop := isSilent || !onlySilent
+			if excess > 0 && t.gotBytes > 0 && mayStop {
 				excess -= t.gotBytes
 				t.stop()
 			}
@@ -173,38 +208,45 @@ func (s *sharedState) limitParts(n *Node) {
 	}
 }
 
-// reset begins a pull again, and asks for all entries.
+// reset restarts a pull, and asks for all entries.
 func (s *sharedState) reset(n *Node, t *pull) {
-	t.got, t.gotBytes = crdt.Delta{Reset: true}, 0
+	t.got = crdt.Delta{Reset: true}
+	t.gotBytes = 0
 	s.requestNext(n, t, 0)
 }
 
-// refuse gives up a delta for which there is no room. The peer may still have room for this node's state.
+// refuse gives up a delta for which there is no room. It sends an Offer, since the peer may still have room for this
+// node's state.
 func (s *sharedState) refuse(n *Node, t *pull, theirs crdt.Hash) {
 	t.stop()
-	t.offered, t.isFetch = theirs, false
+	t.offered = theirs
+	t.isFetch = false
 	t.refused = &refusal{theirs: theirs, ourBytes: s.replica.Bytes(), until: n.now() + refusalPause}
 	s.offer(n, t.peer)
 }
 
-// finish merges a complete delta. If both nodes have seen the same and still differ, one of them had
-// forgotten a deletion when an older write came.
+// finish merges a complete delta, and ends the pull.
 func (s *sharedState) finish(n *Node, t *pull, last *StatePacket) {
 	theirs := last.Hash
 	if !s.replica.Fits(t.got, n.maxStateBytes()) {
 		s.refuse(n, t, theirs)
 		return
 	}
+
 	s.merge(n, t.peer, t.got)
 	s.hasPulled = true
 	s.noteHolder(n, last)
+
+	// If both nodes have seen the same versions and still differ, one of them had already forgotten a deletion when an
+	// older write arrived. Only a reset repairs that.
 	ours := s.replica.Hash()
 	if ours.Versions == theirs.Versions && ours != theirs && !t.got.Reset {
 		s.reset(n, t)
 		return
 	}
+
 	s.endPull(t)
-	if ours != theirs || len(t.got.Seen) > 0 { // it also confirms the writes of the peer
+	if ours != theirs || len(t.got.Seen) > 0 { // the Offer also confirms the peer's writes
 		s.offer(n, t.peer)
 	}
 }

@@ -12,16 +12,16 @@ import (
 type Signer interface {
 	// Sign returns the Signature for a message that its origin is publishing.
 	Sign(m *Message) string
-	// Verify reports whether the origin of a message has signed its key, topic, urgency and text.
+	// Verify reports whether the origin has signed the key, topic, urgency and text of a message.
 	Verify(m *Message) bool
 }
 
 // ErrNotAuthentic is the error for a message for which Node.IsAuthentic is false.
 var ErrNotAuthentic = errors.New("the network is signed, and the message has no valid signature of its origin")
 
-// IsAuthentic reports whether the node may use a message: the node has no Signer, or the origin has signed the
-// message. A copy of a stored message or of a spare needs no verification. It changes nothing, so a driver may
-// call it between two Steps. The node calls it for every copy that it receives.
+// IsAuthentic reports whether the node may use a message: either the node has no Signer, or the origin has signed the
+// message. The node checks every copy that it receives, but skips the verification for an exact copy of a stored
+// message or of a spare. IsAuthentic changes nothing, so a driver may call it between two Steps.
 func (n *Node) IsAuthentic(m *Message) bool { return n.arena.cfg.Signer == nil || n.verify(m) }
 
 func (n *Node) verify(m *Message) bool {
@@ -31,8 +31,8 @@ func (n *Node) verify(m *Message) bool {
 	return n.arena.cfg.Signer.Verify(m)
 }
 
-// reject handles a copy that is not authentic. The store does not learn of it, so the node
-// still takes the true message from any peer.
+// reject handles a copy that is not authentic. The copy leaves no trace in the store, so the node still accepts the
+// true message from any peer.
 func (n *Node) reject(from NodeID, p *Packet) {
 	n.Paths().discard()
 	n.addAction(Reject, from).Packet.Set(p)
@@ -42,20 +42,23 @@ func (n *Node) reject(from NodeID, p *Packet) {
 	n.behavior.Refused(n.env(), from, p.Message.Key, protocol.BadSignature)
 }
 
-// forgers are the peers whose repairs were rejected since their last Sync packet. The node still lacks those
-// messages, so the reconciliation would ask the same peer for them again and again.
+// forgers lists the peers that have sent a forged repair since their last Sync packet. The node still lacks those
+// messages, so without this list a reconciliation would ask the same peer for them again and again.
 type forgers []NodeID
 
-// maxForgers bounds the list if its peers send no more Sync packets.
+// maxForgers bounds the list of forgers, in case they never send another Sync packet.
 const maxForgers = 1024
 
 func (f *forgers) add(peer NodeID) {
-	if !slices.Contains(*f, peer) {
-		*f = append((*f)[max(len(*f)+1-maxForgers, 0):], peer)
+	if slices.Contains(*f, peer) {
+		return
 	}
+
+	excess := max(len(*f)+1-maxForgers, 0) // the oldest entries make room
+	*f = append((*f)[excess:], peer)
 }
 
-// remove reports whether the peer was in the list.
+// remove takes a peer off the list, and reports whether it was listed.
 func (f *forgers) remove(peer NodeID) bool {
 	i := slices.Index(*f, peer)
 	if i >= 0 {

@@ -6,34 +6,42 @@ import (
 	"slices"
 )
 
-// KeepSpare makes sure that a message survives its origin, which is a peer, and reports whether it could, and
-// whether that took a new spare. The packet must have passed Check. A message that is not authentic is
-// not kept.
+// KeepSpare makes sure that this node holds a message whose origin is a peer, so that the message survives if the
+// origin fails. The packet must have passed Check. kept reports whether the node holds the message afterwards, and
+// isNew whether it had to add a spare. The node refuses a message that is not authentic, or whose topic it does not
+// subscribe to.
 //
-// A node that does not subscribe to the topic of the message refuses. If the node does not have the message yet,
-// it keeps a spare: a copy that neither clients nor protocols see. So the message spreads exactly as it would
-// without. The spare goes when the protocol brings the message. If the link to the origin goes down before, or
-// the subscription ends, the spare is delivered.
+// If the node does not have the message yet, it keeps a spare: a copy that neither clients nor protocols see. So the
+// message spreads exactly as it would without the spare. The spare is dropped when the protocol brings the message.
+// It is delivered instead if the link to the origin goes down first, or if the subscription ends.
 func (n *Node) KeepSpare(p Packet) (kept, isNew bool) {
-	s, m := &n.store, p.Message
-	l := &s.arena.admission
+	s := &n.store
+	m := p.Message
+	limits := &s.arena.admission
 	if !n.Subscribes(m.Topic) || !n.IsAuthentic(m) {
 		return false, false
 	}
+
 	if i, known := s.Find(m.Key); known {
 		return s.record(i).Message.sameAs(m), false
 	}
-	if spare, known := l.spares[m.Key]; known {
+	if spare, known := limits.spares[m.Key]; known {
 		return spare.Message.sameAs(m), false
 	}
-	if p.Path.Len() != 1 || !s.retains(m.Key) || !s.tryRoom(m.size()) {
+
+	isFromOrigin := p.Path.Len() == 1
+	if !isFromOrigin || !s.retains(m.Key) {
 		return false, false
 	}
-	if l.spares == nil {
-		l.spares = make(map[Key]Packet)
+	if !s.tryRoom(m.size()) {
+		return false, false
+	}
+
+	if limits.spares == nil {
+		limits.spares = make(map[Key]Packet)
 	}
 	p.Kind = Repair
-	l.spares[m.Key] = p
+	limits.spares[m.Key] = p
 	s.moreRecords().bytes += spareSize(m)
 	return true, true
 }
@@ -53,12 +61,14 @@ func (s *Store) releaseSpare(m *Message) (path *Path, kept bool) {
 	if !kept || !spare.Message.sameAs(m) {
 		return nil, false
 	}
+
 	delete(s.arena.admission.spares, m.Key)
 	s.more.bytes -= spareSize(spare.Message)
 	return spare.Path, true
 }
 
-// deliverSpares delivers the spares of an origin, or with 0 all, as if a reconciliation had brought them.
+// deliverSpares delivers the spares of an origin as if a reconciliation had brought them. If origin is 0, it delivers
+// all spares.
 func (n *Node) deliverSpares(origin NodeID) {
 	n.deliverSparesIf(func(m *Message) bool { return m.Origin == origin || origin == 0 })
 }
@@ -70,9 +80,10 @@ func (n *Node) deliverSparesIf(isDue func(*Message) bool) {
 			due = append(due, spare)
 		}
 	}
+
 	slices.SortFunc(due, func(a, b Packet) int { return compareKeys(a.Message.Key, b.Message.Key) })
 	for i := range due {
 		n.receive(due[i].Message.Origin, &due[i])
-		n.store.releaseSpare(due[i].Message) // it is still there after a conflict
+		n.store.releaseSpare(due[i].Message) // after a conflict, receive has not released the spare
 	}
 }

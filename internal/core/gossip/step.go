@@ -15,15 +15,26 @@ var (
 )
 
 // Step handles one event, at the given time since the Unix epoch, and appends to actions what the
-// driver has to do. It refuses a text or a relay limit that no message can have, a write that the state
-// cannot take, a text or a write for which there is no room (ErrFull), and an event without what its kind
-// needs. Packets must have passed Check.
+// driver has to do. Packets must have passed Check. Step returns an error for
+//
+//   - a text or a relay limit that no message can have;
+//   - a write that is invalid for the shared state;
+//   - a text or a write for which there is no room (ErrFull);
+//   - an event that lacks a field which its kind needs.
 func (n *Node) Step(now time.Duration, ev Event, actions []Action) ([]Action, error) {
 	arena := n.arena
-	arena.now, arena.actions = now, actions
+	arena.now = now
+	arena.actions = actions
+	first := len(actions) // the index of the first action of this Step
+
+	isHandled := false
+	if n.hasMembership {
+		isHandled = n.handleAsMember(&ev)
+	}
+
 	var err error
 	switch {
-	case n.hasMembership && n.handleAsMember(&ev):
+	case isHandled:
 	case ev.Kind == Receive && ev.Packet != nil:
 		n.receive(ev.Peer, ev.Packet)
 	case ev.Kind == TimerFired:
@@ -31,18 +42,21 @@ func (n *Node) Step(now time.Duration, ev Event, actions []Action) ([]Action, er
 	default:
 		err = n.handle(&ev)
 	}
+
+	// Post-process the packets that the event has caused.
 	if arena.hasUrgent {
-		n.prioritize(len(actions))
+		n.prioritize(first)
 	}
 	if n.lingers && err == nil {
-		n.extras.linger.afterEvent(n, &ev, len(actions))
+		n.extras.linger.afterEvent(n, &ev, first)
 	}
 	if n.Conduct().Forwarding() != Honest {
-		n.misbehave(len(actions))
+		n.misbehave(first)
 	}
+
 	if n.hasMembership && err == nil {
 		if m, ok := n.peers.(TrafficObserver); ok {
-			m.AfterEvent(MemberEnv{n.inner()}, ev, arena.actions[len(actions):])
+			m.AfterEvent(MemberEnv{n.inner()}, ev, arena.actions[first:])
 		}
 	}
 	return arena.actions, err
@@ -56,7 +70,8 @@ func (n *Node) addAction(kind ActionKind, peer NodeID) *Action {
 	arena := n.arena
 	arena.actions = append(arena.actions, Action{})
 	a := &arena.actions[len(arena.actions)-1]
-	a.Kind, a.Peer = kind, peer
+	a.Kind = kind
+	a.Peer = peer
 	return a
 }
 
@@ -68,22 +83,12 @@ func (n *Node) handle(ev *Event) error {
 	case Start:
 		n.behavior.Start(n.env())
 		n.forgetOld()
-		if s := n.sharedState(); s != nil { // from RestoreState
+		if s := n.sharedState(); s != nil { // the state comes from RestoreState
 			s.offerNews(n, 0)
 		}
 	case Publish:
-		if err := CheckPublished(ev.Text, ev.Relays); err != nil {
-			return err
-		}
-		if err := CheckOptionalTopic(ev.Topic); err != nil {
-			return err
-		}
-		n.Paths().discard()
-		if !n.store.tryRoom(n.publishedSize(ev)) {
-			return ErrFull
-		}
-		n.publish(ev)
-	case Receive: // Step has handled those with a packet
+		return n.publish(ev)
+	case Receive: // Step has already handled a Receive event that has a packet
 		return errNoPacket
 	case Preview:
 		if ev.Packet == nil {
@@ -120,6 +125,7 @@ func (n *Node) handle(ev *Event) error {
 	return nil
 }
 
+// timerFired passes a timer to its owner. timerLinger needs no case, because lingering checks it after every event.
 func (n *Node) timerFired(timer Timer) {
 	switch {
 	case isProtocolTimer(timer):
@@ -130,19 +136,21 @@ func (n *Node) timerFired(timer Timer) {
 		n.forgetOld()
 	case timer == timerStateCycle || timer == timerStatePull:
 		n.ensureSharedState().timerFired(n, timer)
-	} // lingering checks its timer after every event
+	}
 }
 
 func (n *Node) linkChanged(ev *Event) error {
-	switch kind, peer := ev.Kind, ev.Peer; {
-	case peer == 0:
+	if ev.Peer == 0 {
 		return errNoPeer
-	case kind == LinkUp:
-		n.linkUp(peer, ev.AreEmpty)
-	case kind == LinkDown:
-		n.linkDown(peer, protocol.WentDown)
+	}
+
+	switch ev.Kind {
+	case LinkUp:
+		n.linkUp(ev.Peer, ev.AreEmpty)
+	case LinkDown:
+		n.linkDown(ev.Peer, protocol.WentDown)
 	default:
-		n.linkDrained(peer)
+		n.linkDrained(ev.Peer)
 	}
 	return nil
 }
@@ -151,6 +159,7 @@ func (n *Node) linkUp(peer NodeID, areEmpty bool) {
 	if s := n.sharedState(); s != nil {
 		s.linkChanged(n, LinkUp, peer)
 	}
+
 	n.behavior.LinkChanged(n.env(), peer, protocol.WentUp)
 	if n.isReliable() && !areEmpty {
 		n.ensureSessions().pullFrom(n, peer)
@@ -167,6 +176,7 @@ func (n *Node) linkDown(peer NodeID, change protocol.LinkChange) {
 	if n.extras != nil {
 		n.extras.sessions.linkDown(n, peer)
 	}
+
 	n.behavior.LinkChanged(n.env(), peer, change)
 	n.deliverSpares(peer)
 }
@@ -175,6 +185,7 @@ func (n *Node) linkDrained(peer NodeID) {
 	if s := n.sharedState(); s != nil {
 		s.linkChanged(n, LinkDrained, peer)
 	}
+
 	if n.isReliable() {
 		n.send(peer, Packet{Kind: Poke, Number: Dropped})
 		n.ensureSessions().restart(n, peer)
@@ -190,24 +201,41 @@ func (n *Node) publishedSize(ev *Event) int64 {
 	return int64(size)
 }
 
-func (n *Node) publish(ev *Event) {
+// publish stores and delivers the message of a Publish event, and gives it to the protocol.
+func (n *Node) publish(ev *Event) error {
+	if err := CheckPublished(ev.Text, ev.Relays); err != nil {
+		return err
+	}
+	if err := CheckOptionalTopic(ev.Topic); err != nil {
+		return err
+	}
+	n.Paths().discard()
+	if !n.store.tryRoom(n.publishedSize(ev)) {
+		return ErrFull
+	}
+
 	key := n.newKey()
 	m := &Message{Key: key, Text: ev.Text, Topic: ev.Topic, IsUrgent: ev.IsUrgent}
 	if signer := n.arena.cfg.Signer; signer != nil {
 		m.Signature = signer.Sign(m)
 	}
-	p := Packet{Kind: Relay, Message: m, Path: n.arena.paths.Append(nil, n.id), Relays: ev.Relays}
+
+	path := n.arena.paths.Append(nil, n.id)
+	arrivedAt := max(n.now(), time.Duration(key.Time)) // the time of the key may be slightly ahead of the clock
 	i := n.store.add(m, ev.Relays)
-	n.store.addArrivalHere(n, i, p.Path, max(n.now(), time.Duration(key.Time))) // not before it originated
-	n.deliver(0, p)
+	n.store.addArrivalHere(n, i, path, arrivedAt)
+
+	n.deliver(0, Packet{Kind: Relay, Message: m, Path: path, Relays: ev.Relays})
 	n.behavior.Delivered(n.env(), 0, i)
+	return nil
 }
 
-// newKey returns a key that no stored message has. After a restart with a clock that was set back, old
-// messages can have the next times.
+// newKey returns a key that no stored message has. If the clock was set back before a restart, older messages may
+// already occupy the next times.
 func (n *Node) newKey() Key {
+	clock := &n.ensureExtras().clock
 	for {
-		key := Key{Origin: n.id, Time: n.ensureExtras().clock.next(int64(n.now()), n.id, n.arena.modulus)}
+		key := Key{Origin: n.id, Time: clock.next(int64(n.now()), n.id, n.arena.modulus)}
 		if _, taken := n.store.Find(key); !taken {
 			return key
 		}

@@ -9,7 +9,7 @@ import (
 
 // Arrival is one copy of a message that the node received.
 type Arrival struct {
-	Path *Path // from the origin to here
+	Path *Path // the path from the origin to this node
 	At   time.Duration
 }
 
@@ -18,42 +18,44 @@ type Arrival struct {
 type Record struct {
 	Message     *Message
 	Arrivals    []Arrival
-	WithoutPath uint32 // number of further arrivals, whose paths are not kept
+	WithoutPath uint32 // the number of further arrivals, whose paths are not kept
 	Relays      uint8  // relay limit
-	IsReplaced  bool   // the text has replaced the one that was delivered, see Replace
-	firstHash   uint16 // of the text that was delivered, if IsReplaced
-	bytes       int64  // see Store.Bytes
+	IsReplaced  bool   // a conflicting text has replaced the delivered text, see Replace
+	firstHash   uint16 // the hash of the delivered text; only if IsReplaced
+	bytes       int64  // the message's share of Store.Bytes
 }
 
 // Store holds the messages of one node. The position of a message is its number in the order of delivery,
-// from 0. It never changes: a forgotten message leaves a gap.
+// from 0. A position never changes: a forgotten message leaves a gap.
 type Store struct {
 	arena *Arena
-	first Record // not in more: most simulated nodes have one message
-	end   int
+	first Record   // the record at position 0; it is inline because most simulated nodes have only one message
+	end   int      // see End
 	more  *records // nil while there is only one message
 }
 
 // records is what only a store with several messages needs.
 type records struct {
-	// Most packets are about one of the last messages, or a new one. These fields answer that in one cache line.
-	lastKeys  [3]Key // that of position i is at i%3
+	// Most packets are about one of the latest messages, or about a new message. The first three fields answer such
+	// lookups from one cache line.
+	lastKeys  [3]Key // the keys of the latest messages; the key of position i is at index i%3
 	latest    int64  // no key has a later time
 	forgotten int    // the number of gaps
 
-	rest        slab.Chunks[Record] // all but the first; a gap is a zero Record
-	bytes       int64               // of these, and of the spares
+	rest        slab.Chunks[Record] // the records from position 1 on; a gap is a zero Record
+	bytes       int64               // the memory of the records in rest, and of the spares
 	repeatBytes int64               // the part of bytes that is due to relay limits above 1, see Record.repeatBytes
-	index       *index              // nil while a scan is faster
-	sorted      keySet              // the keys at the last reconciliation
-	start       int                 // all positions before it are gaps
-	topics      *topicIndex         // nil while no sorted key has had a topic
 
-	_ [24]byte // padding: Go aligns 192 bytes to a cache line
+	index  *index      // nil while a scan is faster
+	sorted keySet      // the keys in ascending order, as of the last call of sortedKeys
+	start  int         // all positions before start are gaps
+	topics *topicIndex // nil until a message in sorted has a topic
+
+	_ [24]byte // pads the struct to 192 bytes, a size that Go aligns to a cache line
 }
 
-// lastLookup remembers the last Find in the stores of an Arena. A packet is looked up twice: in Check
-// and in Step.
+// lastLookup caches the result of the last Find in any store of an Arena, because each packet is looked up twice: in
+// Check and in Step.
 type lastLookup struct {
 	store    *Store
 	key      Key
@@ -64,8 +66,8 @@ type lastLookup struct {
 // scanLimit is the number of messages up to which a store has no index: a scan is fast enough.
 const scanLimit = 8
 
-// Estimates for the memory of a node: of a message without its text, and of an arrival without its path. A
-// message takes a Record, a Message, and its part of the index and of the protocol's state.
+// Estimates for the memory that a node needs. recordBytes is for a message without its text: a Record, a Message, and
+// the message's share of the index and of the protocol's state. arrivalBytes is for an arrival without its path.
 const (
 	recordBytes  = 192
 	arrivalBytes = 16
@@ -79,7 +81,7 @@ func (s *Store) Len() int {
 	return s.end - s.more.forgotten
 }
 
-// End returns the position of the next message: the number of messages, with the forgotten ones.
+// End returns the position of the next message, which is the number of messages including the forgotten ones.
 func (s *Store) End() int { return s.end }
 
 // Start returns the first position that can have a message.
@@ -90,7 +92,7 @@ func (s *Store) Start() int {
 	return s.more.start
 }
 
-// Has reports whether there still is a message at a position before End.
+// Has reports whether a position, which must be below End, still holds a message.
 func (s *Store) Has(i int) bool { return i >= s.Start() && s.record(i).Message != nil }
 
 // From yields the messages from a position on, with their positions.
@@ -115,7 +117,7 @@ func (s *Store) LenFrom(position int) (messages int) {
 	return messages
 }
 
-// At returns the message at a position from Start on, or a zero Record for a gap. The result never changes.
+// At returns the record at a position from Start on, or a zero Record for a gap. Later Steps do not change the result.
 func (s *Store) At(i int) Record { return *s.record(i) }
 
 // record returns the i-th record. The pointer is valid until the next add.
@@ -133,8 +135,8 @@ func (s *Store) moreRecords() *records {
 	return s.more
 }
 
-// Prefetch reads the last keys, or the last arrival of the only message, so that the processor loads that. The result
-// means nothing.
+// Prefetch loads into the processor's cache what the next packet will probably need: the latest keys or, if there is
+// only one message, its last arrival. The result has no meaning.
 func (s *Store) Prefetch() int {
 	if s.more != nil {
 		return int(s.more.latest)
@@ -162,13 +164,13 @@ func (s *Store) BytesWithoutRepeats() int64 {
 	return bytes
 }
 
-// repeatBytes estimates how much of the memory of its paths a message owes to a relay limit above 1.
+// repeatBytes estimates how much of the memory of a message's paths is due to a relay limit above 1.
 func (r *Record) repeatBytes() int64 {
 	if r.Relays <= 1 {
 		return 0
 	}
-	paths := r.bytes - recordBytes - r.Message.size()
-	return paths - paths/int64(r.Relays)
+	ofPaths := r.bytes - recordBytes - r.Message.size()
+	return ofPaths - ofPaths/int64(r.Relays)
 }
 
 // charge adds to the bytes of the message at position i.
@@ -181,34 +183,42 @@ func (s *Store) charge(i int, bytes int64) {
 
 // Find returns the position of a message, and whether the node has it.
 func (s *Store) Find(key Key) (int, bool) {
-	m := &s.arena.lastLookup
-	if m.key != key || m.store != s {
+	last := &s.arena.lastLookup
+	if last.key != key || last.store != s {
 		s.lookUp(key)
 	}
-	return m.position, m.found
+	return last.position, last.found
 }
 
-// lookUp finds a key, and makes that the last lookup.
+// lookUp finds a key, and stores the result in the Arena's lastLookup.
 func (s *Store) lookUp(key Key) {
-	m := &s.arena.lastLookup
-	m.store, m.key = s, key
-	m.position, m.found = s.find(key)
+	last := &s.arena.lastLookup
+	last.store, last.key = s, key
+	last.position, last.found = s.find(key)
 }
 
+// find looks for a key among the latest keys, and then in the index or, in a small store, in all records.
 func (s *Store) find(key Key) (int, bool) {
 	if more := s.more; more != nil && s.end > 1 {
 		if key.Time > more.latest {
 			return 0, false
 		}
-		for i := s.end - 1; i >= max(s.end-len(more.lastKeys), 1); i-- {
-			if more.lastKeys[i%len(more.lastKeys)] == key && (more.forgotten == 0 || s.Has(i)) {
+
+		oldestCached := max(s.end-len(more.lastKeys), 1)
+		for i := s.end - 1; i >= oldestCached; i-- {
+			if more.lastKeys[i%len(more.lastKeys)] != key {
+				continue
+			}
+			if more.forgotten == 0 || s.Has(i) {
 				return i, true
 			}
 		}
+
 		if more.index != nil {
 			return more.index.find(s, key)
 		}
 	}
+
 	for i := s.end - 1; i >= 0; i-- {
 		if m := s.record(i).Message; m != nil && m.Key == key {
 			return i, true
@@ -217,8 +227,8 @@ func (s *Store) find(key Key) (int, bool) {
 	return 0, false
 }
 
-// Known returns the stored message with this key if it has this text, else nil. So a driver that reads
-// packets from a wire does not need a new Message for each copy.
+// Known returns the stored message with this key and text, or nil. It saves a driver that decodes packets from
+// allocating a new Message for each copy.
 func (s *Store) Known(key Key, text []byte) *Message {
 	if i, ok := s.Find(key); ok {
 		if m := s.record(i).Message; m.Text == string(text) {
@@ -228,24 +238,33 @@ func (s *Store) Known(key Key, text []byte) *Message {
 	return nil
 }
 
+// add stores a new message without any arrival, and returns its position.
 func (s *Store) add(m *Message, relays uint8) int {
 	i := s.end
 	s.end++
-	r := Record{Message: m, Relays: relays, bytes: recordBytes + m.size()}
+	if m.IsUrgent {
+		s.arena.hasUrgent = true
+	}
+
 	last := &s.arena.lastLookup
-	last.store, last.key, last.position, last.found = s, m.Key, i, true
-	s.arena.hasUrgent = s.arena.hasUrgent || m.IsUrgent
+	last.store, last.key = s, m.Key
+	last.position, last.found = i, true
+
+	r := Record{Message: m, Relays: relays, bytes: recordBytes + m.size()}
 	if i == 0 {
 		s.first = r
 		return i
 	}
+
 	more := s.moreRecords()
 	if i == 1 && s.first.Message != nil {
 		more.latest = s.first.Message.Time
 	}
-	more.lastKeys[i%len(more.lastKeys)], more.latest = m.Key, max(more.latest, m.Time)
+	more.latest = max(more.latest, m.Time)
+	more.lastKeys[i%len(more.lastKeys)] = m.Key
 	more.rest.Add(r)
 	more.bytes += r.bytes
+
 	if i == scanLimit {
 		more.index = newIndex()
 		for j := range s.From(0) {
@@ -258,17 +277,19 @@ func (s *Store) add(m *Message, relays uint8) int {
 	return i
 }
 
-// addArrival adds an arrival by a path that ends at the sender. It returns the path to this node, or nil if
-// the node has enough paths of this message, or no room. With all it keeps every path for which there is
-// room.
-func (s *Store) addArrival(n *Node, i int, path *Path, all bool) *Path {
+// addArrival adds an arrival whose path ends at the sender, and returns the path extended to this node. It only counts
+// the arrival, and returns nil, if the message has enough paths or the store has no room. If keepsAll is set, the
+// number of paths is not limited.
+func (s *Store) addArrival(n *Node, i int, path *Path, keepsAll bool) *Path {
 	r := s.record(i)
-	enough := !all && n.pathsFull(len(r.Arrivals))
-	if enough || len(r.Arrivals) > 0 && !s.hasRoomForPath() {
+	hasEnough := !keepsAll && n.pathsFull(len(r.Arrivals))
+	isDuplicate := len(r.Arrivals) > 0
+	if hasEnough || (isDuplicate && !s.hasRoomForPath()) {
 		r.WithoutPath++
 		s.arena.paths.discard()
 		return nil
 	}
+
 	path = s.arena.paths.Append(path, n.id)
 	s.addArrivalHere(n, i, path, n.now())
 	return path
@@ -277,17 +298,19 @@ func (s *Store) addArrival(n *Node, i int, path *Path, all bool) *Path {
 // countArrival counts a duplicate of the message at position i without keeping its path.
 func (s *Store) countArrival(i int) { s.record(i).WithoutPath++ }
 
-// addArrivalHere adds an arrival by a path that ends at this node.
+// addArrivalHere adds an arrival whose path already ends at this node.
 func (s *Store) addArrivalHere(n *Node, i int, path *Path, at time.Duration) {
 	r := s.record(i)
 	if r.Arrivals == nil {
 		r.Arrivals = s.arena.arrivals.Take(n.arrivalsExpected())[:0]
 	}
 	r.Arrivals = append(r.Arrivals, Arrival{Path: path, At: at})
-	before := r.repeatBytes()
-	s.charge(i, arrivalBytes+s.arena.paths.takeBytes())
+
+	repeatBytesBefore := r.repeatBytes()
+	newPathBytes := s.arena.paths.takeBytes()
+	s.charge(i, arrivalBytes+newPathBytes)
 	if i > 0 {
-		s.more.repeatBytes += r.repeatBytes() - before
+		s.more.repeatBytes += r.repeatBytes() - repeatBytesBefore
 	}
 }
 
@@ -299,6 +322,7 @@ func (s *Store) sortedKeys() keySet {
 	if known == s.end {
 		return more.sorted
 	}
+
 	added := make([]entry, s.end-known)
 	for i := range added {
 		m := s.record(known + i).Message
@@ -309,11 +333,11 @@ func (s *Store) sortedKeys() keySet {
 	return more.sorted
 }
 
-// minPathsKept is the number of paths that a node keeps for each message; with more peers it keeps one
-// for each. Without a limit, protocols that send a message again and again could fill the memory.
+// minPathsKept is the number of paths that a node keeps for each message. A node with more peers keeps one path per
+// peer. Without a limit, protocols that send a message again and again could fill the memory.
 const minPathsKept = 64
 
-// pathsFull reports whether a message with so many arrivals gets no more paths.
+// pathsFull reports whether a message with the given number of arrivals gets no more paths.
 func (n *Node) pathsFull(arrivals int) bool {
 	if keep := n.arena.cfg.PathsKept; keep > 0 {
 		return arrivals >= keep
@@ -321,8 +345,8 @@ func (n *Node) pathsFull(arrivals int) bool {
 	return arrivals >= minPathsKept && arrivals > n.peers.Len()
 }
 
-// arrivalsExpected returns for how many arrivals of a message to allocate memory at once: one from each
-// peer, as in flooding on a sparse graph.
+// arrivalsExpected returns the initial capacity of Record.Arrivals. A node with few peers expects one arrival from
+// each peer, as in flooding on a sparse graph.
 func (n *Node) arrivalsExpected() int {
 	if n.arena.cfg.PathsKept == 1 {
 		return 1

@@ -2,8 +2,11 @@ package gossip
 
 import "time"
 
-// FirstMembershipTimer is the first number after the range of the protocol's timers. The range of the core follows
-// that of the membership. Drivers only hand a Timer back: each SetTimer action fires once, and none has to be cancelled.
+// FirstMembershipTimer is the first number of the membership's timers. The protocol's timers have lower numbers, and
+// the core's timers begin at firstCoreTimer.
+//
+// Drivers need not interpret a Timer, but only hand it back. Each SetTimer action fires once, and none has to be
+// canceled.
 const FirstMembershipTimer Timer = 64
 
 const firstCoreTimer Timer = 128
@@ -25,6 +28,7 @@ func (e *Env) SetTimer(t Timer, at time.Duration) { InnerEnv{e}.SetTimer(ownTime
 // DropTimer implements protocol.Env.
 func (e *Env) DropTimer(t Timer) { InnerEnv{e}.DropTimer(ownTimer(t)) }
 
+// ownTimer returns t, and panics if the number is outside the range of the protocol's timers.
 func ownTimer(t Timer) Timer {
 	if !isProtocolTimer(t) {
 		panic("the number of a timer must be 0 to 63")
@@ -32,16 +36,17 @@ func ownTimer(t Timer) Timer {
 	return t
 }
 
-// SetTimer also sets the timers of the membership and the core.
+// SetTimer is like Env.SetTimer, but also accepts the timers of the membership and the core.
 func (e InnerEnv) SetTimer(t Timer, at time.Duration) {
 	a := e.node().addAction(SetTimer, 0)
 	a.Timer, a.At = t, at
 }
 
-// DropTimer also drops the timers of the membership and the core.
+// DropTimer is like Env.DropTimer, but also accepts the timers of the membership and the core.
 func (e InnerEnv) DropTimer(t Timer) { e.node().addAction(DropTimer, 0).Timer = t }
 
 // Within returns a random time in the next interval, so that nodes that start together do not act together.
 func (e InnerEnv) Within(interval time.Duration) time.Duration {
-	return e.Now() + 1 + time.Duration(e.Rand().Int64N(int64(interval)))
+	offset := e.Rand().Int64N(int64(interval))
+	return e.Now() + 1 + time.Duration(offset)
 }

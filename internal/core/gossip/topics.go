@@ -14,10 +14,10 @@ const (
 	MaxTopics      = private.MaxTopics
 )
 
-// CheckTopic reports why a name cannot be that of a topic.
+// CheckTopic returns an error if a name is not a valid topic.
 func CheckTopic(topic string) error { return protocol.CheckTopics(topic) }
 
-// CheckOptionalTopic is CheckTopic that also accepts "", which means no topic.
+// CheckOptionalTopic is like CheckTopic, but also accepts "", which means no topic.
 func CheckOptionalTopic(topic string) error {
 	if topic == "" {
 		return nil
@@ -28,10 +28,10 @@ func CheckOptionalTopic(topic string) error {
 // topicState is what a node keeps about topics.
 type topicState struct {
 	interest *Interest    // the subscriptions; nil if there are none
-	declined map[Key]bool // messages of other topics that arrived lately, see Env.Declines
+	declined map[Key]bool // recently received messages whose topic the node does not subscribe to
 }
 
-// maxDeclined bounds topicState.declined. A key that is forgotten too early costs one more copy.
+// maxDeclined bounds topicState.declined, see Env.Declines. Forgetting a key too early costs only one more copy.
 const maxDeclined = 1 << 14
 
 func (n *Node) ensureTopics() *topicState {
@@ -49,7 +49,7 @@ func (n *Node) interest() *Interest {
 	return n.extras.topics.interest
 }
 
-// Topics returns the topics to which the node subscribes, ascending. The list never changes.
+// Topics returns the topics that the node subscribes to, in ascending order. A returned list is never modified.
 func (n *Node) Topics() []string {
 	if in := n.interest(); in != nil {
 		return in.Topics
@@ -57,24 +57,30 @@ func (n *Node) Topics() []string {
 	return nil
 }
 
-// Subscribes reports whether the node takes the messages of a topic. Every node takes those without one.
+// Subscribes reports whether the node takes the messages of a topic. Every node takes messages without a topic.
 func (n *Node) Subscribes(topic string) bool { return topic == "" || n.interest().includes(topic) }
 
 // takes reports whether the node handles a copy of a message. An origin keeps its own messages whatever their
 // topic is, and a reconciliation brings them back after a restart.
 func (n *Node) takes(p *Packet, isStored bool) bool {
-	return n.Subscribes(p.Message.Topic) || p.Message.Origin == n.id && (isStored || p.Kind == Repair)
+	if n.Subscribes(p.Message.Topic) {
+		return true
+	}
+	return p.Message.Origin == n.id && (isStored || p.Kind == Repair)
 }
 
-// decline drops a copy of a message of another topic.
+// decline drops a copy of a message whose topic the node does not subscribe to.
 func (n *Node) decline(from NodeID, p *Packet) {
-	if slices.ContainsFunc(n.Protocol().info.Packets, (*PacketKind).Announces) { // others request nothing by its key
+	// Only a protocol with announcements requests messages by key, and so needs to know the declined keys.
+	hasAnnouncements := slices.ContainsFunc(n.Protocol().info.Packets, (*PacketKind).Announces)
+	if hasAnnouncements {
 		t := n.ensureTopics()
 		if t.declined == nil || len(t.declined) == maxDeclined {
 			t.declined = make(map[Key]bool)
 		}
 		t.declined[p.Message.Key] = true
 	}
+
 	if p.Kind == Relay {
 		n.behavior.Refused(n.env(), from, p.Message.Key, protocol.OtherTopic)
 	}
@@ -92,25 +98,30 @@ func (n *Node) setFirstTopics(topics []string) error {
 	return err
 }
 
-// setSubscriptions changes all topics before it tells the protocol of the first. Packets carry the whole list, so
-// one for each topic would take quadratic time.
+// setSubscriptions subscribes to topics, or unsubscribes from them. It applies all changes before it tells the
+// protocol of the first change. A protocol's packets carry the whole list of topics, so a new packet for each change
+// would take quadratic time.
 func (n *Node) setSubscriptions(topics []string, subscribes bool) error {
 	changed, err := n.topicsToChange(topics, subscribes)
 	if len(changed) == 0 {
 		return err
 	}
+
 	isChanged := (&Interest{Topics: changed}).includes
 	all := slices.Concat(n.Topics(), changed) // a new list, so that packets can share the old one
 	if subscribes {
 		slices.Sort(all)
 	} else {
-		n.deliverSparesIf(func(m *Message) bool { return isChanged(m.Topic) }) // the origins count on these copies
+		n.deliverSparesIf(func(m *Message) bool { return isChanged(m.Topic) }) // the origins rely on these spares
 		all = slices.DeleteFunc(all, isChanged)
 	}
+
 	t := n.ensureTopics()
-	if t.interest = nil; len(all) > 0 {
+	t.interest = nil
+	if len(all) > 0 {
 		t.interest = &Interest{Topics: all}
 	}
+
 	for _, topic := range changed {
 		n.behavior.SubscriptionChanged(n.env(), topic, subscribes)
 	}
@@ -121,7 +132,7 @@ func (n *Node) setSubscriptions(topics []string, subscribes bool) error {
 	return nil
 }
 
-// topicsToChange returns those of some topics whose subscription differs from the wanted one, ascending.
+// topicsToChange returns, in ascending order, those of the given topics whose subscription has to change.
 func (n *Node) topicsToChange(topics []string, subscribes bool) (changed []string, _ error) {
 	for _, topic := range topics {
 		if err := CheckTopic(topic); err != nil {
@@ -131,23 +142,27 @@ func (n *Node) topicsToChange(topics []string, subscribes bool) (changed []strin
 			changed = append(changed, topic)
 		}
 	}
+
 	slices.Sort(changed)
-	if changed = slices.Compact(changed); subscribes && len(n.Topics())+len(changed) > MaxTopics {
+	changed = slices.Compact(changed)
+	if subscribes && len(n.Topics())+len(changed) > MaxTopics {
 		return nil, fmt.Errorf("a node can subscribe to at most %d topics", MaxTopics)
 	}
 	return changed, nil
 }
 
-// catchUpOn reconciles with all peers after new subscriptions, as when their links come up. They may lack
-// messages that the node has kept from an earlier subscription.
+// catchUpOn pulls from all peers after new subscriptions, just as when their links come up. It also pokes the peers if
+// the node has kept messages of these topics from an earlier subscription, because the peers may lack them.
 func (n *Node) catchUpOn(topics []string) {
 	if !n.isReliable() {
 		return
 	}
+
 	s := n.ensureSessions()
 	for k := range n.peers.Len() {
 		s.pullFrom(n, n.peers.At(k))
 	}
+
 	isStored := func(topic string) bool { return n.store.more.topics.counts[topic] > 0 }
 	if n.store.hasTopics() && slices.ContainsFunc(topics, isStored) {
 		s.schedulePoke(n, 0)

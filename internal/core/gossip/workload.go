@@ -5,20 +5,20 @@ import "time"
 // Workload describes a run for Extension.Notes.
 type Workload struct {
 	Nodes    int
-	Degree   float64 // mean number of peers
+	Degree   float64 // the mean number of peers
 	Messages int
-	Size     int           // bytes of each text
-	Gap      time.Duration // mean time between two messages
+	Size     int           // the size of each text, in bytes
+	Gap      time.Duration // the mean time between two messages
 
-	Upload    int64 // bytes per second of the slowest node; 0: unlimited
-	Bandwidth int64 // the bytes per second of each link
+	Upload    int64 // the upload rate of the slowest node, in bytes per second; 0 means unlimited
+	Bandwidth int64 // the bandwidth of each link, in bytes per second; 0 means unlimited
 
-	LosesPackets bool // at random
+	LosesPackets bool // links or faults drop packets at random
 	HasOutages   bool // faults stop nodes or links for a while
 	ChangesTexts bool // nodes corrupt messages that have no signatures
 }
 
-// Backlog returns how many messages wait at the most in a queue that takes some seconds for each.
+// Backlog returns the largest number of messages that wait in a queue which needs the given seconds per message.
 func (w Workload) Backlog(seconds float64) float64 {
 	if w.Gap == 0 {
 		return float64(w.Messages)
