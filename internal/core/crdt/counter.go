@@ -8,16 +8,16 @@ import (
 	"sort"
 )
 
-// A counter has one Add entry for each owner, with the running total of that owner's additions. A Delete
-// removes the entry, but an owner that has not learned of the deletion continues its total, and so would bring
-// the deleted additions back. Undo entries prevent that: each names an addition, and its Amount is the total up
-// to that addition, which readers subtract.
+// A counter has one Add entry for each owner, with the running total of that owner's additions. A Delete removes the
+// entry. But an owner that has not learned of the deletion continues its running total, and so would bring the deleted
+// additions back. Undo entries prevent that. An Undo names an addition, and its Amount is the total up to that
+// addition, which readers subtract.
 //
 //   - A node writes an Undo when a deletion removes another owner's addition that no Undo covers yet. Usually
-//     that is the deleting node.
+//     this is the node that deletes.
 //   - An owner that learns of a deletion too late writes an Undo for its additions from before the deletion.
-//   - An Undo does not expire while its total can have later additions, however long these are out of reach.
-//     When the owner knows that there are none, it writes the Undo again as Final, which makes it a tombstone.
+//   - An Undo does not expire while its total may have later additions, however long their owner is unreachable.
+//     Once the owner knows that there are none, it rewrites the Undo as Final, which makes it a tombstone.
 
 // last returns the last addition in the total of an Add or an Undo.
 func (e *Entry) last() ID {
@@ -28,24 +28,31 @@ func (e *Entry) last() ID {
 }
 
 // first returns the first addition in the total of an Add or an Undo. It identifies the total.
-func (e *Entry) first() ID { return ID{e.last().Owner, cmp.Or(e.First, e.last().Version)} }
+func (e *Entry) first() ID {
+	last := e.last()
+	return ID{Owner: last.Owner, Version: cmp.Or(e.First, last.Version)}
+}
 
-// replacesInCounter is replaces for an Add or an Undo.
+// replacesInCounter implements Entry.replaces if e is an Add or an Undo.
 func (e *Entry) replacesInCounter(old *Entry) bool {
-	if old.Op != Add && old.Op != Undo || e.last().Owner != old.last().Owner {
+	isCounter := old.Op == Add || old.Op == Undo
+	if !isCounter || e.last().Owner != old.last().Owner {
 		return false
 	}
+
 	ours, theirs := e.last().Version, old.last().Version
 	switch {
 	case e.Op == Add:
 		return old.Op == Add && ours > theirs
 	case old.Op == Add:
 		return ours >= theirs
+	case ours != theirs: // from here on, both entries are Undos
+		return ours > theirs
 	}
-	return ours > theirs || ours == theirs && e.isLater(old.Time, old.Owner)
+	return e.isLater(old.Time, old.Owner)
 }
 
-// sameTotal returns the Add or the Undo among entries that is about the same total as e, or nil.
+// sameTotal returns the entry that has the operation op and concerns the same running total as e, or nil.
 func sameTotal(entries []*Entry, e *Entry, op Op) *Entry {
 	for _, other := range entries {
 		if other.Op == op && other.first() == e.first() {
@@ -70,13 +77,18 @@ func sumOf(entries []*Entry) int64 {
 			undone[e.first()] = e.Amount
 		}
 	}
-	exact, rough := int64(0), 0.0 // the first can wrap around, and the second tells when
+
+	// The exact sum can overflow. The rough sum cannot, and so shows when to saturate.
+	var exact int64
+	var rough float64
 	for _, e := range entries {
 		if e.Op == Add {
 			amount := e.Amount - undone[e.first()]
-			exact, rough = exact+amount, rough+float64(amount)
+			exact += amount
+			rough += float64(amount)
 		}
 	}
+
 	if math.Abs(rough) > maxSum {
 		return int64(math.Copysign(maxSum, rough))
 	}
@@ -88,10 +100,15 @@ func (r *Replica) prepareAdd(e *Entry) error {
 	entries := r.entries.ofKey(e.Key, undoClass)
 	before := sumOf(entries)
 	after := before + e.Amount
+
 	if own := r.ownAddition(entries); own != nil {
-		e.Amount, e.First = e.Amount+own.Amount, own.first().Version
+		e.Amount += own.Amount
+		e.First = own.first().Version
 	}
-	if abs(after) > max(MaxCount, abs(before)) || abs(e.Amount) > MaxCount {
+
+	// Concurrent additions may have taken the counter beyond the limit. It may then still move toward 0.
+	exceedsLimit := abs(after) > max(MaxCount, abs(before))
+	if exceedsLimit || abs(e.Amount) > MaxCount {
 		return fmt.Errorf("counter %q, or this node's contribution to it, would exceed ±%d", e.Key, MaxCount)
 	}
 	return nil
@@ -99,6 +116,7 @@ func (r *Replica) prepareAdd(e *Entry) error {
 
 func abs(x int64) int64 { return max(x, -x) }
 
+// ownAddition returns this replica's Add among the entries, or nil.
 func (r *Replica) ownAddition(entries []*Entry) *Entry {
 	if i := slices.IndexFunc(entries, func(e *Entry) bool { return e.Op == Add && e.Owner == r.self }); i >= 0 {
 		return entries[i]
@@ -108,8 +126,12 @@ func (r *Replica) ownAddition(entries []*Entry) *Entry {
 
 // undoOf returns an Undo, without ID and time, for the total of an Add or of another Undo.
 func undoOf(e *Entry, final bool) *Entry {
-	return &Entry{Write: Write{Op: Undo, Key: e.Key, Amount: e.Amount}, Saw: []ID{e.last()}, First: e.First,
-		Final: final}
+	return &Entry{
+		Write: Write{Op: Undo, Key: e.Key, Amount: e.Amount},
+		Saw:   []ID{e.last()},
+		First: e.First,
+		Final: final,
+	}
 }
 
 // MarkOwnWritesComplete tells the replica that it has all writes of the earlier lives of its node, because
@@ -118,13 +140,17 @@ func (r *Replica) MarkOwnWritesComplete() { r.hasEarlierLives = true }
 
 // knowsAllOf reports whether the replica has seen all writes of an owner.
 func (r *Replica) knowsAllOf(o Owner) bool {
-	return o == r.self || r.hasEarlierLives && o.Node == r.self.Node
+	return o == r.self || (r.hasEarlierLives && o.Node == r.self.Node)
 }
 
-// noteReplaced is called for each entry that another one replaces during a Merge.
+// noteReplaced is called during a Merge for each entry that is replaced. It records the replaced additions for which
+// FollowUp may have to write an Undo.
 func (r *Replica) noteReplaced(old, by *Entry) {
+	if old.Op != Add {
+		return
+	}
+
 	switch {
-	case old.Op != Add:
 	case by.Op == Add && old.Owner == r.self:
 		r.history.add(old)
 	case by.class() == registerClass && old.Owner != r.self && old.Owner != by.Owner:
@@ -132,16 +158,19 @@ func (r *Replica) noteReplaced(old, by *Entry) {
 	}
 }
 
-// FollowUp returns the Undo entries that this replica has to write right after it has merged a delta that has
-// changed some keys. They are nearly always none. The caller merges them like a delta from Prepare.
+// FollowUp returns the Undo entries that this replica has to write right after a Merge. merged is the argument of that
+// Merge, and changed is its result. There are nearly always no such entries. The caller merges them like a delta from
+// Prepare.
 func (r *Replica) FollowUp(now int64, merged Delta, changed []string) Delta {
 	var undos []*Entry
 	for _, e := range r.deleted {
 		isUndone := func(other *Entry) bool { return other.Op == Undo && other.replaces(e) }
-		if !slices.ContainsFunc(r.entries.ofKey(e.Key, undoClass), isUndone) {
+		entries := r.entries.ofKey(e.Key, undoClass)
+		if !slices.ContainsFunc(entries, isUndone) {
 			undos = append(undos, undoOf(e, r.knowsAllOf(e.Owner)))
 		}
 	}
+
 	if r.undos > 0 || !r.history.isEmpty() {
 		keys := slices.Clone(changed)
 		for _, e := range merged.Entries {
@@ -149,9 +178,11 @@ func (r *Replica) FollowUp(now int64, merged Delta, changed []string) Delta {
 				keys = append(keys, e.Key)
 			}
 		}
+
 		slices.Sort(keys)
 		for _, key := range slices.Compact(keys) {
-			undos = append(undos, r.undosAsOwner(r.entries.ofKey(key, undoClass))...)
+			entries := r.entries.ofKey(key, undoClass)
+			undos = append(undos, r.undosAsOwner(entries)...)
 		}
 	}
 	return r.stamp(now, undos)
@@ -162,39 +193,48 @@ func (r *Replica) undosAsOwner(entries []*Entry) (undos []*Entry) {
 	if undo := r.undoEarlierAdditions(entries); undo != nil {
 		undos = append(undos, undo)
 	}
+
+	// An Undo becomes Final once its total is known to have no later additions.
 	for _, e := range entries {
-		if e.Op == Undo && !e.Final && r.knowsAllOf(e.last().Owner) && sameTotal(entries, e, Add) == nil {
+		if e.Op != Undo || e.Final {
+			continue
+		}
+		if r.knowsAllOf(e.last().Owner) && sameTotal(entries, e, Add) == nil {
 			undos = append(undos, undoOf(e, true))
 		}
 	}
 	return undos
 }
 
-// undoEarlierAdditions returns an Undo if the replica's total has additions from before the key's Set or
-// Delete that are not undone yet, and else nil.
+// undoEarlierAdditions returns an Undo for this replica's additions from before the key's Set or Delete. It returns
+// nil if there are no such additions, or if they are undone already.
 func (r *Replica) undoEarlierAdditions(entries []*Entry) *Entry {
 	own := r.ownAddition(entries)
 	if own == nil || entries[0].class() != registerClass {
 		return nil
 	}
-	undone := own.first().Version - 1
+
+	undoneUpTo := own.first().Version - 1
 	if undo := sameTotal(entries, own, Undo); undo != nil {
-		undone = undo.last().Version
+		undoneUpTo = undo.last().Version
 	}
 	last := r.history.lastBefore(entries[0], own)
-	if last.version <= undone {
+	if last.version <= undoneUpTo {
 		return nil
 	}
+
 	earlier := *own
-	earlier.Version, earlier.Amount = last.version, last.total
+	earlier.Version = last.version
+	earlier.Amount = last.total
 	return undoOf(&earlier, false)
 }
 
-// history has the times and totals of a replica's own additions that later ones have replaced. It keeps two
-// generations, so at least the last maxHistory.
+// history holds the times and totals of a replica's own additions that later additions have replaced. It keeps two
+// generations, and so at least the last maxHistory additions.
 type history struct {
-	older, newer map[ID][]addition // by the first of their total, ascending
-	count        int               // in newer
+	// older and newer are the generations. Each maps the Entry.first of a total to its additions, oldest first.
+	older, newer map[ID][]addition
+	count        int // the number of additions in newer
 }
 
 const maxHistory = 1 << 15
@@ -208,14 +248,18 @@ func (h *history) isEmpty() bool { return h.newer == nil }
 
 func (h *history) add(e *Entry) {
 	if h.newer == nil || h.count == maxHistory {
-		h.older, h.newer, h.count = h.newer, make(map[ID][]addition), 0
+		h.older = h.newer
+		h.newer = make(map[ID][]addition)
+		h.count = 0
 	}
-	h.newer[e.first()] = append(h.newer[e.first()], addition{e.Version, e.Time, e.Amount})
+
+	first := e.first()
+	h.newer[first] = append(h.newer[first], addition{version: e.Version, time: e.Time, total: e.Amount})
 	h.count++
 }
 
-// lastBefore returns the last addition of a total that a Set or a Delete replaces. Its version is 0 if there
-// is none.
+// lastBefore returns the last addition to a total that is older than a deletion, which is a Set or a Delete. The
+// version of the result is 0 if there is no such addition.
 func (h *history) lastBefore(deletion, total *Entry) (last addition) {
 	for _, additions := range [][]addition{h.older[total.first()], h.newer[total.first()]} {
 		deleted := sort.Search(len(additions), func(i int) bool {

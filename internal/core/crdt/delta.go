@@ -10,18 +10,20 @@ import (
 
 // Delta is what one replica has and another lacks.
 type Delta struct {
-	Seen    []Seen   `json:"seen,omitempty"`    // the versions that it covers, besides those of its entries
-	Entries []*Entry `json:"entries,omitempty"` // those of one owner ascend by version
+	Seen    []Seen   `json:"seen,omitempty"`    // the covered versions, besides those of the Entries
+	Entries []*Entry `json:"entries,omitempty"` // the entries of each owner ascend by version
 	More    bool     `json:"more,omitempty"`    // the budget was too small for the rest
-	Reset   bool     `json:"reset,omitempty"`   // the receiver has asked for all, so what it lacks is gone
+	Reset   bool     `json:"reset,omitempty"`   // the receiver asked for all entries, so unlisted ones are deleted
 }
 
-// maxVersion is far enough below an overflow for clocks and versions to go on.
+// maxVersion bounds versions and times. It is so far below an overflow that both can safely keep growing.
 const maxVersion = 1 << 62
 
 // Append adds the next part. All parts must come from the same replica.
 func (d *Delta) Append(part Delta) {
-	d.Seen, d.Entries, d.More = append(d.Seen, part.Seen...), append(d.Entries, part.Entries...), part.More
+	d.Seen = append(d.Seen, part.Seen...)
+	d.Entries = append(d.Entries, part.Entries...)
+	d.More = part.More
 }
 
 // Bytes estimates the size, as the budget counts it.
@@ -33,7 +35,7 @@ func (d Delta) Bytes() int {
 	return size
 }
 
-// EncodedBytes is Bytes with an allowance for the escapes of ASCII JSON.
+// EncodedBytes is like Bytes, but adds an allowance for the escape sequences of ASCII-only JSON.
 func (d Delta) EncodedBytes() int {
 	size := d.Bytes()
 	for _, e := range d.Entries {
@@ -56,14 +58,16 @@ func escapeBytes(s string) (extra int) {
 	return extra
 }
 
-// Check reports what is wrong with a delta from outside.
+// Check reports what is wrong with a delta from an untrusted source.
 func (d Delta) Check() error {
-	isBad := func(s Seen) bool { return s.Version <= s.After || max(s.Version, s.Forgotten) > maxVersion }
-	if slices.ContainsFunc(d.Seen, isBad) {
+	isBadRow := func(s Seen) bool { return s.Version <= s.After || max(s.Version, s.Forgotten) > maxVersion }
+	if slices.ContainsFunc(d.Seen, isBadRow) {
 		return errors.New("delta has a version that is out of range")
 	}
+
+	isBadEntry := func(e *Entry) bool { return isBadRow(Seen{ID: e.ID}) || e.Time > maxVersion || e.First > maxVersion }
 	for _, e := range d.Entries {
-		if e == nil || isBad(Seen{ID: e.ID}) || e.Time > maxVersion || e.First > maxVersion {
+		if e == nil || isBadEntry(e) {
 			return errors.New("entry has a version or time that is out of range")
 		}
 		if err := e.check(); err != nil {
@@ -73,21 +77,28 @@ func (d Delta) Check() error {
 	return nil
 }
 
-// Split yields a delta in the smallest pieces: each has one range, with at most one entry at its end. The
+// Split yields a delta in the smallest possible pieces. Each piece is one range, with at most one entry at its end. The
 // pieces can be merged one by one. If some are lost, the replica knows that it has not seen their versions.
 func (d Delta) Split() iter.Seq2[Seen, *Entry] {
 	return func(yield func(Seen, *Entry) bool) {
 		entries := slices.Clone(d.Entries)
 		slices.SortFunc(entries, func(a, b *Entry) int { return compareIDs(a.ID, b.ID) })
+
 		for _, row := range d.covered() {
-			for ; len(entries) > 0 && compareIDs(entries[0].ID, row.ID) <= 0; entries = entries[1:] {
+			// Each entry of the row ends a piece.
+			for len(entries) > 0 && compareIDs(entries[0].ID, row.ID) <= 0 {
 				e := entries[0]
-				piece := Seen{ID: e.ID, After: row.After, Forgotten: row.Forgotten}
-				if e.Version > row.After && !yield(piece, e) {
-					return
+				entries = entries[1:]
+				if e.Version > row.After {
+					piece := Seen{ID: e.ID, After: row.After, Forgotten: row.Forgotten}
+					if !yield(piece, e) {
+						return
+					}
 				}
 				row.After = e.Version
 			}
+
+			// The versions after the last entry form a piece without an entry.
 			if row.After < row.Version && !yield(row, nil) {
 				return
 			}
@@ -107,12 +118,12 @@ func (d Delta) covered() ranges {
 	return unionOf(all)
 }
 
-// maxGaps bounds the rows of a digest that are due to damage, so that it fits into a packet. To omit a row is
-// safe: the peer then sends entries that the replica has already.
+// maxGaps bounds the rows of a digest that follow a gap, so that the digest fits into a packet. Only a damaged journal
+// causes gaps. Omitting a row is safe: the peer then sends entries that the replica already has.
 const maxGaps = 1 << 12
 
-// Digest returns the versions that the replica has seen, or that are in the parts of a delta which it has got
-// so far. For a reset only these parts count.
+// Digest returns the versions that the replica has seen, plus the versions in got, the parts of a delta that have
+// arrived so far. If got is a Reset, the digest has only the versions in got.
 func (r *Replica) Digest(got Delta) []Seen {
 	var digest []Seen
 	gaps := 0
@@ -124,15 +135,17 @@ func (r *Replica) Digest(got Delta) []Seen {
 			digest = append(digest, row)
 		}
 	}
+
 	for _, row := range got.Seen {
 		digest = append(digest, Seen{ID: row.ID, After: row.After})
 	}
 	return unionOf(digest)
 }
 
-// DigestOf returns, for each life of one node, up to which version the replica has seen all writes.
+// DigestOf returns, for each life of a node, the version up to which the replica has seen all its writes.
 func (r *Replica) DigestOf(node uint32) (lives []Seen) {
-	for _, row := range r.seen[r.seen.search(ID{Owner: Owner{Node: node}}):] {
+	start := r.seen.search(ID{Owner: Owner{Node: node}})
+	for _, row := range r.seen[start:] {
 		if row.Node != node {
 			break
 		}
@@ -143,27 +156,32 @@ func (r *Replica) DigestOf(node uint32) (lives []Seen) {
 	return lives
 }
 
-// Delta returns what a replica with this digest lacks, as far as a budget in bytes allows, and at least one
-// entry. Owners that it does not know go first, and then those of which it lacks the most (scuttle-depth).
+// Delta returns what a replica with the given digest lacks. The result is cut off at a budget in bytes, but the first
+// entry is included even if it exceeds the budget.
 func (r *Replica) Delta(digest []Seen, budget int) (d Delta) {
-	lacking := r.seen.without(unionOf(slices.Clone(digest)))
-	slices.SortStableFunc(lacking, func(a, b Seen) int {
-		return cmp.Or(
-			cmp.Compare(min(a.After, 1), min(b.After, 1)), cmp.Compare(b.Version-b.After, a.Version-a.After))
-	})
+	theirs := unionOf(slices.Clone(digest))
+	lacking := r.seen.without(theirs)
+	slices.SortStableFunc(lacking, compareLacking)
+
 	for _, row := range lacking {
-		if budget -= idBytes; budget < 0 && len(d.Seen) > 0 {
+		budget -= idBytes
+		if budget < 0 && len(d.Seen) > 0 {
 			d.More = true
 			break
 		}
+
 		for e := range r.entries.within(row) {
-			if budget -= e.size(); budget < 0 && len(d.Entries) > 0 {
-				row.Version, d.More = e.Version-1, true
+			budget -= e.size()
+			if budget < 0 && len(d.Entries) > 0 {
+				row.Version = e.Version - 1 // the row ends before the entry that does not fit
+				d.More = true
 				break
 			}
 			d.Entries = append(d.Entries, e)
 		}
-		if row.Forgotten = r.forgotten[row.Owner]; row.Version > row.After {
+
+		row.Forgotten = r.forgotten[row.Owner]
+		if row.Version > row.After {
 			d.Seen = append(d.Seen, row)
 		}
 		if d.More {
@@ -173,8 +191,16 @@ func (r *Replica) Delta(digest []Seen, budget int) (d Delta) {
 	return d
 }
 
-// NeedsReset reports whether the sender of a delta may have forgotten a tombstone that this replica has never
-// seen. Then the delta must not be merged, since it does not tell what was deleted. Only a Reset does.
+// compareLacking orders the ranges that a peer lacks. The owners that the peer does not know come first, and then the
+// owners of which it lacks the most versions (scuttle-depth).
+func compareLacking(a, b Seen) int {
+	unknownFirst := cmp.Compare(min(a.After, 1), min(b.After, 1)) // After is 0 for an unknown owner
+	longestFirst := cmp.Compare(b.Version-b.After, a.Version-a.After)
+	return cmp.Or(unknownFirst, longestFirst)
+}
+
+// NeedsReset reports whether the sender of a delta may have forgotten a tombstone that this replica has never seen.
+// Such a delta must not be merged, because it does not tell what was deleted. The replica has to ask for a Reset.
 func (r *Replica) NeedsReset(d Delta) bool {
 	isMissed := func(s Seen) bool {
 		s.Version = min(s.Version, s.Forgotten)
@@ -188,28 +214,36 @@ func (r *Replica) Fits(d Delta, limit int64) bool {
 	if r.Bytes()+int64(d.Bytes()) <= limit {
 		return true
 	}
+
 	trial := r.Clone()
 	trial.Merge(d)
 	return trial.Bytes() <= max(limit, r.Bytes())
 }
 
-// Merge takes a complete delta, and returns the keys whose entries have changed, ascending.
+// Merge applies a complete delta, and returns the keys whose entries have changed, in ascending order.
 func (r *Replica) Merge(d Delta) (changed []string) {
 	covered := d.covered()
-	if r.deleted = nil; d.Reset {
+	r.deleted = nil
+	if d.Reset {
 		changed = r.removeMissing(covered, d.Entries)
 	}
+
 	for _, e := range d.Entries {
 		r.clock = max(r.clock, e.Time)
-		isNew := !r.seen.covers(seenOf(e)) && !r.entries.byID.Has(e) // a faulty peer may list it twice
-		if isNew && r.insert(e) {
+		isKnown := r.seen.covers(seenOf(e)) || r.entries.byID.Has(e) // a faulty peer may list an entry twice
+		if isKnown {
+			continue
+		}
+		if r.insert(e) {
 			changed = append(changed, e.Key)
 		}
 	}
+
 	for _, row := range covered {
 		r.hash.Versions ^= r.seen.add(row)
 		r.noteForgotten(row.Owner, row.Forgotten)
 	}
+
 	slices.Sort(changed)
 	return slices.Compact(changed)
 }
@@ -218,13 +252,14 @@ func (r *Replica) Merge(d Delta) (changed []string) {
 // keys.
 func (r *Replica) removeMissing(covered ranges, listed []*Entry) (keys []string) {
 	var held []*Entry
-	isListed := make(map[ID]bool)
 	for _, row := range covered {
 		held = slices.AppendSeq(held, r.entries.within(row))
 	}
 	if len(held) == 0 {
 		return nil
 	}
+
+	isListed := make(map[ID]bool)
 	for _, e := range listed {
 		isListed[e.ID] = true
 	}

@@ -2,9 +2,11 @@
 // in any order, any number of times. It is pure, like package gossip, which carries the state from node to
 // node. doc/guides/shared-state.md describes it for users.
 //
-// Each write becomes an Entry. Its owner, one life of one node, gives it the next version. A Replica knows
-// which versions of each owner it has seen, and keeps the entries that no other entry replaces. So an entry
-// that was seen and is not there is deleted, and is never taken again.
+// Each write becomes an Entry. The owner of the entry is the node that accepted the write or, more exactly, one life of
+// that node: the time from a start to the next stop. An owner numbers its entries with consecutive versions.
+//
+// A Replica knows which versions of each owner it has seen, and keeps the entries that no other entry replaces. So an
+// entry that the replica has seen but does not hold was deleted, and the replica never accepts it again.
 //
 // Replicas catch up by digests and deltas (scuttlebutt: van Renesse, Dumitriu, Gough, Thomas 2008):
 //
@@ -15,9 +17,10 @@
 //	changed := ours.Merge(all)
 //	ours.Merge(ours.FollowUp(now, all, changed))
 //
-// Only a complete delta may be merged: a part of it can lack an entry, and also the one that has replaced it.
+// Only a complete delta may be merged, because a single part can lack both an entry and the entry that has replaced it.
 //
-// A replica forgets old deletions. Whoever has missed one needs a reset, see Replica.NeedsReset.
+// A replica forgets old deletions. A replica that has missed a forgotten deletion needs a reset, see
+// Replica.NeedsReset.
 //
 // Four rules differ from the paper, so that no acknowledged write is lost:
 //
@@ -25,7 +28,7 @@
 //     peer that has its last write may be unreachable.
 //   - The parts of a delta are merged together. If the sender crashed between two parts, an entry that the
 //     second part replaces would otherwise look deleted.
-//   - A reset covers all owners, because one node can delete what another has written.
+//   - A reset covers all owners, because one node can delete what another node has written.
 //   - A digest lists ranges of versions, not only the highest. A replica whose journal has lost a record would
 //     otherwise never get the entry again, and would tell its peers that it was deleted.
 package crdt

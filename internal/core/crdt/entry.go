@@ -40,7 +40,7 @@ const (
 	MaxKey   = 1 << 10  // bytes
 	MaxValue = 64 << 10 // bytes of a value or an element
 
-	// MaxCount limits a counter at its writer, in both directions: every reader of JSON gets it exactly.
+	// MaxCount is the largest absolute value to which a write may take a counter. Every JSON parser reads it exactly.
 	MaxCount int64 = 1<<53 - 1
 )
 
@@ -48,15 +48,17 @@ const (
 type Write struct {
 	Op     Op     `json:"op"`
 	Key    string `json:"key"`
-	Value  string `json:"value,omitempty"`  // of Set, or the element
-	Amount int64  `json:"amount,omitempty"` // of Add; in an Entry: all that its owner has added
+	Value  string `json:"value,omitempty"`  // Set: the value; AddElement and RemoveElement: the element
+	Amount int64  `json:"amount,omitempty"` // Add: the amount to add; in an Entry, the owner's running total
 }
 
-// ParseWrite reads the words of a command, like add visits 5.
+// ParseWrite reads the words of a command, such as "add visits 5".
 func ParseWrite(words []string) (w Write, err error) {
-	if len(words) < 2 || len(words) > 3 || len(words) == 2 && words[0] != string(Delete) {
+	isComplete := len(words) == 3 || (len(words) == 2 && words[0] == string(Delete))
+	if !isComplete {
 		return w, errors.New("expected a write such as 'set color green', 'add visits 5' or 'delete color'")
 	}
+
 	w = Write{Op: Op(words[0]), Key: words[1], Value: strings.Join(words[2:], "")}
 	if w.Op == Add {
 		digits := strings.TrimSpace(w.Value)
@@ -68,9 +70,12 @@ func ParseWrite(words []string) (w Write, err error) {
 	return w, w.Check()
 }
 
-// Check reports why no replica would take the write.
+// Check returns an error if the write is invalid, whatever the state of the replica is.
 func (w Write) Check() error {
 	_, isKnown := kinds[w.Op]
+	hasStrayValue := w.Value != "" && (w.Op == Add || w.Op == Delete)
+	hasStrayAmount := w.Amount != 0 && w.Op != Add
+
 	switch {
 	case !isKnown:
 		return fmt.Errorf(
@@ -85,7 +90,7 @@ func (w Write) Check() error {
 		return fmt.Errorf("the value has %d bytes, the limit is %d (64 KiB)", len(w.Value), MaxValue)
 	case w.Value == "" && kinds[w.Op] == "set":
 		return errors.New("the element is empty")
-	case w.Value != "" && (w.Op == Add || w.Op == Delete), w.Amount != 0 && w.Op != Add:
+	case hasStrayValue, hasStrayAmount:
 		return errors.New("only add takes an amount, and add and delete take no value")
 	case w.Amount < -MaxCount || w.Amount > MaxCount:
 		return fmt.Errorf("the amount must be between -%d and %[1]d", MaxCount)
@@ -93,8 +98,8 @@ func (w Write) Check() error {
 	return nil
 }
 
-// Owner is one life of a node. A restarted node is a new owner: it cannot know which versions it has given
-// out before, since the only peer that has the last one may be out of reach.
+// Owner is one life of a node. A restarted node is a new owner: it cannot know which versions it has used before,
+// since the only peer that has its last write may be unreachable.
 type Owner struct {
 	Node uint32 `json:"node"`
 	Born int64  `json:"born"` // Unix ns
@@ -107,7 +112,7 @@ func (o Owner) compare(other Owner) int {
 // ID names an entry.
 type ID struct {
 	Owner
-	Version uint64 `json:"version"` // from 1
+	Version uint64 `json:"version"` // an owner's first entry has version 1
 }
 
 func compareIDs(a, b ID) int {
@@ -117,32 +122,35 @@ func compareIDs(a, b ID) int {
 	return cmp.Compare(a.Version, b.Version)
 }
 
-// hash returns 0 for version 0: an owner without entries makes no difference.
+// hash returns the hash of the ID, but 0 for version 0, so that an owner without entries does not affect Hash.
 func (id ID) hash() uint64 {
 	if id.Version == 0 {
 		return 0
 	}
-	b := binary.BigEndian.AppendUint32(make([]byte, 0, 20), id.Node)
+
+	b := make([]byte, 0, 20)
+	b = binary.BigEndian.AppendUint32(b, id.Node)
 	b = binary.BigEndian.AppendUint64(b, uint64(id.Born))
-	return xxhash.Sum64(binary.BigEndian.AppendUint64(b, id.Version))
+	b = binary.BigEndian.AppendUint64(b, id.Version)
+	return xxhash.Sum64(b)
 }
 
 // Entry is a write that a node has accepted. It never changes, so replicas may share it.
 type Entry struct {
 	ID
 	Write
-	Time int64 `json:"time"` // Unix ns; later than that of all entries that the owner had seen
+	Time int64 `json:"time"` // in Unix ns; later than the time of every entry that the owner had seen
 
-	// Saw lists the last writes of each owner to this element that the owner had seen. In an Undo it is the
-	// last addition that is deleted.
+	// Saw lists the earlier writes to the same set element that the writer had seen, only the last one of each owner.
+	// In an Undo, it instead names the last addition that is deleted.
 	Saw []ID `json:"saw,omitempty"`
-	// First is the version of the first addition in the total of an Add or an Undo; 0 if there is only one.
+	// First is the version of the first addition in the total of an Add or an Undo; 0 if the total has one addition.
 	First uint64 `json:"first,omitempty"`
 	// Final marks an Undo whose total has no later additions, so that it can expire like a tombstone.
 	Final bool `json:"final,omitempty"`
 }
 
-// check reports what is wrong with an entry from outside.
+// check reports what is wrong with an entry from an untrusted source.
 func (e *Entry) check() error {
 	w := e.Write
 	if w.Op == Undo {
@@ -154,8 +162,8 @@ func (e *Entry) check() error {
 	return w.Check()
 }
 
-// replaces reports whether e makes another entry of its key needless. The relation is transitive, so a
-// replica ends with the same entries in whatever order they come.
+// replaces reports whether e makes another entry of the same key obsolete. The relation is transitive, so a
+// replica ends up with the same entries in whatever order they arrive.
 func (e *Entry) replaces(old *Entry) bool {
 	switch e.class() {
 	case registerClass:
@@ -163,11 +171,12 @@ func (e *Entry) replaces(old *Entry) bool {
 	case addClass, undoClass:
 		return e.replacesInCounter(old)
 	}
+
 	covers := func(saw ID) bool { return saw.Owner == old.Owner && saw.Version >= old.Version }
 	return e.element() == old.element() && slices.ContainsFunc(e.Saw, covers)
 }
 
-// isLater reports whether e comes after a write that an owner made at a time.
+// isLater reports whether e is later than a write with the given time and owner. The owner breaks ties.
 func (e *Entry) isLater(time int64, owner Owner) bool {
 	return cmp.Or(cmp.Compare(e.Time, time), e.compare(owner)) > 0
 }
@@ -176,11 +185,11 @@ func (e *Entry) isLater(time int64, owner Owner) bool {
 type class int
 
 const (
-	registerClass class = iota // Set and Delete; a key has at most one
-	addClass
-	undoClass
-	elementClass
-	removalClass
+	registerClass class = iota // Set and Delete; a key has at most one such entry
+	addClass                   // Add
+	undoClass                  // Undo
+	elementClass               // AddElement
+	removalClass               // RemoveElement
 )
 
 func (e *Entry) class() class {
@@ -197,7 +206,7 @@ func (e *Entry) class() class {
 	return registerClass
 }
 
-// element returns "" for an entry that is not about an element of a set.
+// element returns the set element that the entry adds or removes, and "" for all other entries.
 func (e *Entry) element() string {
 	if e.class() >= elementClass {
 		return e.Value
@@ -207,25 +216,26 @@ func (e *Entry) element() string {
 
 // isTombstone reports whether the entry expires, see Replica.Forget.
 func (e *Entry) isTombstone() bool {
-	return e.Op == Delete || e.Op == RemoveElement || e.Op == Undo && e.Final
+	return e.Op == Delete || e.Op == RemoveElement || (e.Op == Undo && e.Final)
 }
 
-// idBytes is a bound for an ID in JSON, and about what it takes in memory with its surroundings.
+// idBytes is an upper bound for the size of an ID in JSON, and roughly its size in memory, including overhead.
 const idBytes = 128
 
 // size estimates the bytes of an entry, in memory and in a delta.
 func (e *Entry) size() int {
-	if e.Op == Undo { // no more than the addition that it replaces
+	if e.Op == Undo { // an Undo must not count for more than the Add that it replaces
 		return len(e.Key) + 2*idBytes
 	}
 	return len(e.Key) + len(e.Value) + idBytes*(2+len(e.Saw))
 }
 
-// MaxGrowth bounds what some writes of Set and Delete add to Replica.Bytes.
+// MaxGrowth returns an upper bound for what the given Set and Delete writes add to Replica.Bytes.
 func MaxGrowth(writes []Write) int64 {
 	size := idBytes // the row of the writer in the digest
 	for _, w := range writes {
-		size += (&Entry{Write: w}).size()
+		e := Entry{Write: w}
+		size += e.size()
 	}
 	return int64(size)
 }

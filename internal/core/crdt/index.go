@@ -11,14 +11,14 @@ import (
 // index holds the entries of a replica in three orders. Each change takes logarithmic time, and a clone
 // takes constant time, because the trees are copied on write.
 type index struct {
-	byKey      *btree.BTreeG[*Entry] // then by class, element and ID
-	byID       *btree.BTreeG[*Entry]
-	tombstones *btree.BTreeG[*Entry] // by time
+	byKey      *btree.BTreeG[*Entry] // ordered by key, class, element and ID
+	byID       *btree.BTreeG[*Entry] // ordered by owner and version
+	tombstones *btree.BTreeG[*Entry] // only the tombstones, ordered by time
 }
 
 func newIndex() index {
 	const degree = 16
-	free := btree.NewFreeListG[*Entry](0) // a simulation has a replica for each of a million nodes
+	free := btree.NewFreeListG[*Entry](0) // no free list, because a simulation may have a million replicas
 	return index{
 		byKey:      btree.NewWithFreeListG(degree, lessByKey, free),
 		byID:       btree.NewWithFreeListG(degree, lessByID, free),
@@ -30,6 +30,7 @@ func lessByKey(a, b *Entry) bool {
 	if order := strings.Compare(a.Key, b.Key); order != 0 {
 		return order < 0
 	}
+
 	classA, classB := a.class(), b.class()
 	switch {
 	case classA != classB:
@@ -42,9 +43,16 @@ func lessByKey(a, b *Entry) bool {
 
 func lessByID(a, b *Entry) bool { return compareIDs(a.ID, b.ID) < 0 }
 
-func lessByTime(a, b *Entry) bool { return a.Time < b.Time || a.Time == b.Time && lessByID(a, b) }
+func lessByTime(a, b *Entry) bool {
+	if a.Time != b.Time {
+		return a.Time < b.Time
+	}
+	return lessByID(a, b)
+}
 
-func (x index) clone() index { return index{x.byKey.Clone(), x.byID.Clone(), x.tombstones.Clone()} }
+func (x index) clone() index {
+	return index{byKey: x.byKey.Clone(), byID: x.byID.Clone(), tombstones: x.tombstones.Clone()}
+}
 
 func (x index) insert(e *Entry) {
 	x.byKey.ReplaceOrInsert(e)
@@ -62,16 +70,17 @@ func (x index) remove(e *Entry) {
 	}
 }
 
-// from yields the entries in the order of keys, starting with those of the key, class and element of a write.
-// The index must not change meanwhile.
+// from yields the entries in the order of byKey. It starts at the key, class and element of the given write, and
+// continues to the last key. The index must not change during the iteration.
 func (x index) from(w Write) iter.Seq[*Entry] {
 	return func(yield func(*Entry) bool) {
-		first := &Entry{ID: ID{Owner: Owner{Born: -1 << 63}}, Write: w}
+		lowestID := ID{Owner: Owner{Born: -1 << 63}}
+		first := &Entry{ID: lowestID, Write: w}
 		x.byKey.AscendGreaterOrEqual(first, yield)
 	}
 }
 
-// ofKey returns the entries of a key up to a class.
+// ofKey returns the entries of a key whose class is at most last.
 func (x index) ofKey(key string, last class) (entries []*Entry) {
 	for e := range x.from(Write{Op: Set, Key: key}) {
 		if e.Key != key || e.class() > last {
@@ -106,9 +115,11 @@ func (x index) related(e *Entry) []*Entry {
 	return slices.Concat(x.ofKey(e.Key, registerClass), x.ofElement(e.Key, e.Value))
 }
 
-// within yields the entries of a range, ascending by version. The index must not change meanwhile.
+// within yields the entries of a range, ascending by version. The index must not change during the iteration.
 func (x index) within(s Seen) iter.Seq[*Entry] {
 	return func(yield func(*Entry) bool) {
-		x.byID.AscendRange(&Entry{ID: ID{s.Owner, s.After + 1}}, &Entry{ID: ID{s.Owner, s.Version + 1}}, yield)
+		first := &Entry{ID: ID{s.Owner, s.After + 1}}
+		end := &Entry{ID: ID{s.Owner, s.Version + 1}}
+		x.byID.AscendRange(first, end, yield)
 	}
 }

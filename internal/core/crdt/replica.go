@@ -7,49 +7,55 @@ import (
 	"slices"
 )
 
-// Replica is the state as one node has it.
+// Replica is one node's copy of the shared state.
 type Replica struct {
 	self      Owner
-	clock     int64 // the latest time of all entries that were seen
-	seen      ranges
+	clock     int64            // the latest time of all entries that were seen
+	seen      ranges           // the versions that the replica has seen: its digest
 	forgotten map[Owner]uint64 // the version of each owner's last tombstone that has expired
 	entries   index
 	hash      Hash
 	usage     Usage
 
 	// For counters, see counter.go.
-	undos           int // entries with that operation
+	undos           int // the number of Undo entries
 	history         history
-	deleted         []*Entry // the additions of others that a deletion has replaced in the last Merge
-	hasEarlierLives bool
+	deleted         []*Entry // the additions of other owners that a deletion has replaced in the last Merge
+	hasEarlierLives bool     // see MarkOwnWritesComplete
 }
 
-// Hash is the same at replicas that have nothing to tell each other.
+// Hash summarizes a replica. Two replicas that have nothing to tell each other have the same Hash.
 type Hash struct {
-	Versions uint64 `json:"versions"` // of the digest
-	Entries  uint64 `json:"entries"`  // without the tombstones, which each replica forgets by itself
+	Versions uint64 `json:"versions"` // the hash of the digest
+	Entries  uint64 `json:"entries"`  // the hash of the entries except tombstones, which expire independently
 }
 
 // Usage estimates the memory of a replica, in bytes.
 type Usage struct {
 	Total      int64
-	Tombstones int64 // a part of Total
-	Removed    int64 // all entries that the replica has ever dropped; a clone keeps those after it in memory
+	Tombstones int64 // the part of Total that the tombstones take
+
+	// Removed is the size of all entries that the replica has ever dropped. A clone keeps in memory the entries that
+	// the replica drops after the clone was made.
+	Removed int64
 }
 
 // New returns an empty replica that writes as the given owner.
 func New(self Owner) *Replica { return &Replica{self: self, entries: newIndex()} }
 
-// Clone returns a snapshot that later changes do not affect. It shares the entries with the replica, and takes
-// time only in proportion to the owners. The two must not be used concurrently, and only one may write.
+// Clone returns a snapshot that later changes do not affect. The snapshot shares the entries with the replica, so the
+// cost of Clone depends only on the number of owners. The replica and the snapshot must not be used concurrently, and
+// only one of them may accept writes.
 func (r *Replica) Clone() *Replica {
 	c := *r
-	c.seen, c.forgotten, c.entries = slices.Clone(r.seen), maps.Clone(r.forgotten), r.entries.clone()
+	c.seen = slices.Clone(r.seen)
+	c.forgotten = maps.Clone(r.forgotten)
+	c.entries = r.entries.clone()
 	c.history = history{}
 	return &c
 }
 
-// Self returns the last write of this replica. Its version is 0 before the first.
+// Self returns the ID of this replica's last write. Before the first write, the version is 0.
 func (r *Replica) Self() ID {
 	if own := r.seen.of(r.self); len(own) > 0 {
 		return own[len(own)-1].ID
@@ -57,25 +63,26 @@ func (r *Replica) Self() ID {
 	return ID{Owner: r.self}
 }
 
-// Hash returns the zero value until the replica has seen an entry.
+// Hash returns the hash of the replica, which is the zero value until the replica has seen an entry.
 func (r *Replica) Hash() Hash { return r.hash }
 
 // Bytes returns Usage().Total.
 func (r *Replica) Bytes() int64 { return r.Usage().Total }
 
-// Usage returns what the entries and the digest take.
+// Usage estimates the memory of the entries and the digest.
 func (r *Replica) Usage() Usage {
 	u := r.usage
 	u.Total += idBytes * int64(len(r.seen))
 	return u
 }
 
-// Prepare returns the delta that makes a write, at a time in Unix ns. The caller has to merge it, and its
-// FollowUp, before it prepares the next one.
+// Prepare returns the delta that carries out a write at the time now (Unix ns). The caller has to merge this delta, and
+// its FollowUp, before it prepares the next write.
 func (r *Replica) Prepare(now int64, w Write) (Delta, error) {
 	if err := cmp.Or(w.Check(), r.checkKind(w)); err != nil {
 		return Delta{}, err
 	}
+
 	e := &Entry{Write: w}
 	switch w.Op {
 	case Add:
@@ -84,7 +91,8 @@ func (r *Replica) Prepare(now int64, w Write) (Delta, error) {
 		}
 	case AddElement, RemoveElement:
 		for _, old := range r.entries.ofElement(w.Key, w.Value) {
-			e.Saw = append(append(e.Saw, old.ID), old.Saw...)
+			e.Saw = append(e.Saw, old.ID)
+			e.Saw = append(e.Saw, old.Saw...)
 		}
 		e.Saw = lastOfEach(e.Saw)
 	}
@@ -93,10 +101,12 @@ func (r *Replica) Prepare(now int64, w Write) (Delta, error) {
 
 // stamp gives new entries the next versions and times.
 func (r *Replica) stamp(now int64, entries []*Entry) Delta {
-	id, time := r.Self(), max(now, r.clock+1)
+	id := r.Self()
+	firstTime := max(now, r.clock+1)
 	for i, e := range entries {
 		id.Version++
-		e.ID, e.Time = id, time+int64(i)
+		e.ID = id
+		e.Time = firstTime + int64(i)
 	}
 	return Delta{Entries: entries}
 }
@@ -130,20 +140,22 @@ func (r *Replica) Holds(w Write) bool {
 	return r.read(w.Key, 1).Kind != ""
 }
 
-// insert adds an entry, unless it is replaced already, and removes those that it replaces. It reports whether
-// the value of the key may have changed.
+// insert adds an entry, unless a stored entry replaces it, and removes the stored entries that it replaces. It reports
+// whether the value of the key may have changed.
 func (r *Replica) insert(e *Entry) bool {
 	related := r.entries.related(e)
 	if i := slices.IndexFunc(related, func(other *Entry) bool { return other.replaces(e) }); i >= 0 {
 		r.noteReplaced(e, related[i])
 		return false
 	}
+
 	for _, old := range related {
 		if e.replaces(old) {
 			r.remove(old)
 			r.noteReplaced(old, e)
 		}
 	}
+
 	r.entries.insert(e)
 	r.count(e, 1)
 	return e.Op != Undo || sameTotal(related, e, Add) != nil
@@ -155,7 +167,7 @@ func (r *Replica) remove(e *Entry) {
 	r.usage.Removed += int64(e.size())
 }
 
-// count notes an entry that comes (1) or goes (-1).
+// count updates the usage, the hash and the number of Undo entries for an entry that is added (sign 1) or removed (-1).
 func (r *Replica) count(e *Entry, sign int) {
 	r.usage.Total += int64(sign * e.size())
 	if e.isTombstone() {
@@ -168,8 +180,8 @@ func (r *Replica) count(e *Entry, sign int) {
 	}
 }
 
-// Forget discards the tombstones from before a time in Unix ns. It returns a delta that does the same when a
-// journal is read; without rows if there were none.
+// Forget discards the tombstones from before a time in Unix ns. It returns a delta for the journal, which has the same
+// effect when it is merged after a restart. If no tombstone has expired, that delta has no rows.
 func (r *Replica) Forget(before int64) Delta {
 	d := Delta{Reset: true}
 	for {
@@ -177,6 +189,7 @@ func (r *Replica) Forget(before int64) Delta {
 		if !exists || e.Time >= before {
 			return d
 		}
+
 		d.Seen = append(d.Seen, Seen{ID: e.ID, After: e.Version - 1, Forgotten: e.Version})
 		r.remove(e)
 		r.noteForgotten(e.Owner, e.Version)
@@ -193,20 +206,22 @@ func (r *Replica) noteForgotten(owner Owner, version uint64) {
 	r.forgotten[owner] = version
 }
 
-// TrimDigest is for a replica whose journal has lost records. One of them may have replaced an entry that
-// a peer still holds, and that would now count as deleted. So the replica drops the versions that it does not
-// hold from its digest, and peers send them again if they have them. After a tombstone has expired it does
-// nothing, since that could bring back what was deleted.
+// TrimDigest repairs a replica whose journal has lost records. A lost record may have replaced an entry that a peer
+// still holds, and that entry would then wrongly count as deleted. So the replica removes from its digest the versions
+// that it does not hold, and peers send these versions again if they have them.
+//
+// If any tombstone has expired, TrimDigest does nothing, since it could bring back what was deleted.
 func (r *Replica) TrimDigest() {
-	const maxRows = 1 << 15 // so that a digest of all of them fits into a packet
+	const maxRows = 1 << 15 // keeps the digest small enough for one packet
 	if len(r.forgotten) > 0 {
 		return
 	}
+
 	var held ranges
 	r.hash.Versions = 0
 	for _, row := range r.seen {
 		for e := range r.entries.within(row) {
-			if len(held) >= maxRows {
+			if len(held) >= maxRows { // keep the rest of the row untrimmed
 				r.hash.Versions ^= held.add(Seen{ID: row.ID, After: e.Version - 1})
 				break
 			}

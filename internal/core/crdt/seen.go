@@ -1,37 +1,39 @@
 package crdt
 
 import (
-	"cmp"
 	"slices"
 	"sort"
 )
 
-// Seen is a range of the versions of one owner: those above After, up to Version. A replica normally has
-// seen one range of each owner, which starts at 0. It has several only if a damaged journal has lost some
-// versions.
+// Seen is a range of the versions of one owner: the versions above After, up to and including Version. In a digest or
+// a delta, such a range is called a row. A replica normally has one row per owner, which starts at 0. It has several
+// only if a damaged journal has lost some versions.
 type Seen struct {
 	ID
 	After     uint64 `json:"after,omitempty"`
-	Forgotten uint64 `json:"forgotten,omitempty"` // in a Delta: the owner's last tombstone that has expired
+	Forgotten uint64 `json:"forgotten,omitempty"` // in a Delta: the version of the owner's last expired tombstone
 }
 
 // seenOf returns the range that has only the version of one entry.
 func seenOf(e *Entry) Seen { return Seen{ID: e.ID, After: e.Version - 1} }
 
-// hash is part of Hash.Versions. The hashes of two adjacent ranges combine to that of their union.
+// hash returns the range's contribution to Hash.Versions. The XOR of the hashes of two adjacent ranges is the hash of
+// their union.
 func (s Seen) hash() uint64 { return s.ID.hash() ^ ID{s.Owner, s.After}.hash() }
 
-// ranges is a set of IDs. Its rows ascend by owner and version, and those of one owner do not touch.
+// ranges is a set of IDs. Its rows ascend by owner and version. The rows of one owner neither overlap nor touch.
 type ranges []Seen
 
 // unionOf sorts and joins rows in place.
 func unionOf(rows []Seen) ranges {
 	slices.SortFunc(rows, func(a, b Seen) int { return compareIDs(ID{a.Owner, a.After}, ID{b.Owner, b.After}) })
+
 	union := rows[:0]
 	for _, row := range rows {
 		last := len(union) - 1
 		switch {
 		case row.Version <= row.After:
+			// The row is empty.
 		case last >= 0 && union[last].Owner == row.Owner && row.After <= union[last].Version:
 			union[last].Version = max(union[last].Version, row.Version)
 			union[last].Forgotten = max(union[last].Forgotten, row.Forgotten)
@@ -49,49 +51,67 @@ func (rs ranges) search(id ID) int {
 
 // covers reports whether the set has all versions of a range.
 func (rs ranges) covers(s Seen) bool {
+	if s.Version <= s.After {
+		return true // the range is empty
+	}
 	i := rs.search(s.ID)
-	return s.Version <= s.After || i < len(rs) && rs[i].Owner == s.Owner && rs[i].After <= s.After
+	return i < len(rs) && rs[i].Owner == s.Owner && rs[i].After <= s.After
 }
 
 // of returns the rows of one owner.
 func (rs ranges) of(owner Owner) ranges {
-	return rs[rs.search(ID{Owner: owner}):rs.search(ID{owner, maxVersion + 1})]
+	first := rs.search(ID{Owner: owner})
+	end := rs.search(ID{Owner: owner, Version: maxVersion + 1})
+	return rs[first:end]
 }
 
-// add adds a range, and returns by what the XOR of the hashes of all rows changes.
+// add adds a range. It returns the value to XOR into the combined hash of all rows.
 func (rs *ranges) add(s Seen) (hashChange uint64) {
 	if rs.covers(s) {
 		return 0
 	}
+
+	// Extend s over the rows that it overlaps or touches. These rows are (*rs)[from:to].
 	from := rs.search(ID{s.Owner, s.After})
 	to := from
-	for ; to < len(*rs) && (*rs)[to].Owner == s.Owner && (*rs)[to].After <= s.Version; to++ {
-		old := (*rs)[to]
-		s.After, s.Version = min(s.After, old.After), max(s.Version, old.Version)
+	for _, old := range (*rs)[from:] {
+		if old.Owner != s.Owner || old.After > s.Version {
+			break
+		}
+		s.After = min(s.After, old.After)
+		s.Version = max(s.Version, old.Version)
 		hashChange ^= old.hash()
+		to++
 	}
+
 	*rs = slices.Replace(*rs, from, to, Seen{ID: s.ID, After: s.After})
 	return hashChange ^ s.hash()
 }
 
-// without returns the versions of the set that another one lacks.
+// without returns the versions that are in rs, but not in other.
 func (rs ranges) without(other ranges) (rest ranges) {
 	for _, row := range rs {
+		// Cut the rows of other out of this row, from its start to its end.
 		for len(other) > 0 && row.After < row.Version {
 			cut := other[0]
-			if cmp.Or(cut.compare(row.Owner), cmp.Compare(cut.After, row.Version)) >= 0 {
-				break // it starts after the row
+			startsAfterRow := compareIDs(ID{cut.Owner, cut.After}, row.ID) >= 0
+			if startsAfterRow {
+				break
 			}
+
 			if cut.Owner == row.Owner && cut.Version > row.After {
 				if cut.After > row.After {
 					rest = append(rest, Seen{ID: ID{row.Owner, cut.After}, After: row.After})
 				}
 				row.After = cut.Version
 			}
-			if compareIDs(cut.ID, row.ID) <= 0 { // else it may reach into the next row
+
+			// A cut that extends beyond this row stays, because it may reach into the next row.
+			if compareIDs(cut.ID, row.ID) <= 0 {
 				other = other[1:]
 			}
 		}
+
 		if row.After < row.Version {
 			rest = append(rest, row)
 		}

@@ -8,31 +8,34 @@ import (
 	"strings"
 )
 
-// Value is what a key reads as.
+// Value is the result of reading a key.
 type Value struct {
 	Key   string `json:"key"`
 	Kind  string `json:"kind"`  // register, counter or set; "" if the key has no value
 	Value any    `json:"value"` // a string, an int64 or an ascending []string; nil if the key has no value
 }
 
-// String writes the value for people.
+// String formats the value for display.
 func (v Value) String() string { return fmt.Sprint(v.Value) }
 
 // Read returns the value of a key.
 func (r *Replica) Read(key string) Value { return r.read(key, math.MaxInt) }
 
-// Registers yields the keys with a prefix that a Set has written last, ascending, and their values.
+// Registers yields the keys that have a prefix and hold a Set entry, in ascending order, with the values that were set.
 func (r *Replica) Registers(prefix string) iter.Seq2[string, string] {
 	return func(yield func(key, value string) bool) {
 		for e := range r.entries.from(Write{Op: Set, Key: prefix}) {
-			if !strings.HasPrefix(e.Key, prefix) || e.Op == Set && !yield(e.Key, e.Value) {
+			if !strings.HasPrefix(e.Key, prefix) {
+				return
+			}
+			if e.Op == Set && !yield(e.Key, e.Value) {
 				return
 			}
 		}
 	}
 }
 
-// Excerpt returns the kind of a key and the beginning of its value as text; both are "" if it has no value.
+// Excerpt returns the kind of a key and the beginning of its value as text. Both are "" if the key has no value.
 func (r *Replica) Excerpt(key string) (kind, text string) {
 	const maxRunes = 200
 	if v := r.read(key, maxRunes); v.Kind != "" {
@@ -41,37 +44,40 @@ func (r *Replica) Excerpt(key string) (kind, text string) {
 	return "", ""
 }
 
-// read returns the value of a key, with at most so many elements. Nodes that knew nothing of each other may
-// have written different kinds. Then a set hides a counter, and both hide a register. The register is the
-// oldest, or it would have replaced them.
+// read returns the value of a key. For a set, it returns at most maxElements elements.
+//
+// Nodes that did not know of each other's writes may have written different kinds of values to one key. Then a set
+// hides a counter, and both hide a register. The register must be the oldest of them, or it would have replaced them.
 func (r *Replica) read(key string, maxElements int) Value {
-	var plain []*Entry
+	var scalars []*Entry // the entries of the register and of the counter
 	for e := range r.entries.from(Write{Op: Set, Key: key}) {
 		if e.Key != key || e.class() > elementClass {
 			break
 		}
 		if e.Op == AddElement {
-			return Value{key, kinds[AddElement], r.elements(key, "", maxElements)}
+			return Value{Key: key, Kind: kinds[AddElement], Value: r.elements(key, "", maxElements)}
 		}
-		plain = append(plain, e)
+		scalars = append(scalars, e)
 	}
+
 	switch {
-	case slices.ContainsFunc(plain, func(e *Entry) bool { return e.Op == Add }):
-		return Value{key, kinds[Add], sumOf(plain)}
-	case len(plain) > 0 && plain[0].Op == Set:
-		return Value{key, kinds[Set], plain[0].Value}
+	case slices.ContainsFunc(scalars, func(e *Entry) bool { return e.Op == Add }):
+		return Value{Key: key, Kind: kinds[Add], Value: sumOf(scalars)}
+	case len(scalars) > 0 && scalars[0].Op == Set:
+		return Value{Key: key, Kind: kinds[Set], Value: scalars[0].Value}
 	}
 	return Value{Key: key}
 }
 
-// elements returns up to count elements of a set that sort after a given one.
+// elements returns up to count elements of a set that sort after the given element.
 func (r *Replica) elements(key, after string, count int) (elements []string) {
 	for e := range r.entries.from(Write{Op: AddElement, Key: key, Value: after}) {
 		if e.Key != key || e.Op != AddElement || len(elements) == count {
 			break
 		}
-		if e.Value != after {
-			elements, after = append(elements, e.Value), e.Value
+		if e.Value != after { // an element may have several entries
+			elements = append(elements, e.Value)
+			after = e.Value
 		}
 	}
 	return elements
@@ -79,10 +85,10 @@ func (r *Replica) elements(key, after string, count int) (elements []string) {
 
 // Cursor reads values in pages, ascending by key. The zero value reads all keys.
 type Cursor struct {
-	Only string // if set, the one key to read
+	Only string // the only key to read; "" means all keys
 
-	key     string // the last one that was read
-	element string // the last one of that key, if more may follow
+	key     string // the last key that was read
+	element string // the last element that was read, if the set at key may have more; otherwise ""
 	done    bool
 }
 
@@ -90,41 +96,59 @@ type Cursor struct {
 func (c *Cursor) Done() bool { return c.done }
 
 // Next returns the next page, which covers up to size keys and elements, and can be empty. A large set is
-// continued in the first value of the following page. The pages form a consistent whole if they come from one
-// Clone.
+// continued in the first value of the following page. The pages are consistent with each other if they all come from
+// the same Clone.
 func (c *Cursor) Next(r *Replica, size int) (page []Value) {
 	for size > 0 && !c.done {
-		v := Value{Key: c.key}
-		if c.element != "" {
-			if rest := r.elements(c.key, c.element, size); rest != nil {
-				v.Kind, v.Value = kinds[AddElement], rest
-			}
-		} else if c.advance(r); !c.done {
-			v = r.read(c.key, size)
-		}
-		elements, _ := v.Value.([]string)
-		if c.element = ""; len(elements) == size {
-			c.element = elements[size-1]
-		}
-		if size -= max(len(elements), 1); v.Kind != "" {
+		v := c.readNext(r, size)
+		if v.Kind != "" {
 			page = append(page, v)
 		}
+
+		// A set that fills the page may have more elements.
+		elements, _ := v.Value.([]string)
+		c.element = ""
+		if len(elements) == size {
+			c.element = elements[size-1]
+		}
+		size -= max(len(elements), 1)
 	}
 	return page
+}
+
+// readNext returns the rest of an unfinished set, or else the value of the next key, with at most maxElements
+// elements. The Kind of the result is "" if there is no such value.
+func (c *Cursor) readNext(r *Replica, maxElements int) Value {
+	if c.element != "" {
+		rest := r.elements(c.key, c.element, maxElements)
+		if rest == nil {
+			return Value{}
+		}
+		return Value{Key: c.key, Kind: kinds[AddElement], Value: rest}
+	}
+
+	c.advance(r)
+	if c.done {
+		return Value{}
+	}
+	return r.read(c.key, maxElements)
 }
 
 // advance moves the cursor to the next key that has entries.
 func (c *Cursor) advance(r *Replica) {
 	if c.Only != "" {
-		c.key, c.done = c.Only, c.key != ""
+		c.done = c.key != "" // the only key has been read already
+		c.key = c.Only
 		return
 	}
-	for e := range r.entries.from(Write{Op: Set, Key: c.key + "\x00"}) {
+
+	successor := c.key + "\x00" // the smallest string after c.key
+	for e := range r.entries.from(Write{Op: Set, Key: successor}) {
 		c.key = e.Key
 		return
 	}
 	c.done = true
 }
 
-// ReadAll returns the values of all keys that have one, ascending by key.
+// ReadAll returns the values of all keys that have a value, ascending by key.
 func (r *Replica) ReadAll() []Value { return new(Cursor).Next(r, math.MaxInt) }

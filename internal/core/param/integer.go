@@ -9,12 +9,14 @@ import (
 // plain digits, so that strconv can check whether it fits. It returns false if the text is not an integer.
 func NormalizeInteger(text string) (string, bool) {
 	const (
-		maxLength = 40  // characters
+		maxLength = 40  // the longest text, in characters
 		maxBits   = 999 // far beyond any integer, but quick to write out
 	)
+
 	if len(text) > maxLength || strings.Trim(text, "0123456789.eE+-") != "" {
 		return "", false
 	}
+
 	number, ok := new(big.Rat).SetString(text)
 	if !ok || !number.IsInt() || number.Num().BitLen() > maxBits {
 		return "", false

@@ -26,64 +26,76 @@ const (
 
 // Param declares one parameter of a protocol or a membership.
 type Param struct {
-	Name      string
-	Type      Type
+	Name string
+	Type Type
+
 	Unit      string   // what an Integer counts; with "percent", a value may end in %
-	Min, Max  int64    // of an Integer, of a Duration in ns, or of a Fraction or Number in billionths; both are inclusive
-	Choices   []string // of a Choice
-	Default   string   // as a user would type it
+	Min, Max  int64    // the inclusive bounds: in ns for a Duration, in billionths for a Fraction or a Number
+	Choices   []string // the words that a Choice allows
+	Default   string   // the default, as a user would type it
 	ZeroIsOff bool     // 0 is allowed even below Min, and turns the feature off
 	InRounds  RoundRule
-	Minor     bool   // the web UI shows it among the details
-	Label     string // of its control in the web UI; "" means the name
-	Doc       string // what the parameter does, as a phrase in lower case
-	Source    string // where the default comes from
+
+	Minor  bool   // the web UI shows the parameter only among the details
+	Label  string // the label of the parameter's control in the web UI; "" means the name
+	Doc    string // what the parameter does, as a phrase in lower case
+	Source string // where the default comes from
 
 	// Advice, unless empty, is added to the hint for a value that is refused.
 	Advice string
 
-	// NotAbove and NotBelow name an earlier parameter that bounds this one. The default moves to that bound if
-	// it has to, so that the other parameter can be swept alone.
+	// NotAbove and NotBelow name an earlier parameter whose value bounds this parameter. A default that violates the
+	// bound is moved to the bound, so that the other parameter can be swept alone.
 	NotAbove, NotBelow string
 
-	// Needs, unless zero, is the value that an earlier parameter must have for this one to apply. With another
-	// value, this parameter must not be given, and is not among the Settings.
+	// Needs, unless zero, is the value that an earlier parameter must have for this parameter to apply. Otherwise
+	// this parameter must not be given, and is not among the Settings.
 	Needs Setting
 
-	// Follows is the full name of a parameter of a membership. Over that membership, its value is the default.
+	// Follows is the full name of a membership's parameter. With that membership, the value of that parameter is the
+	// default of this parameter.
 	Follows string
 
-	// DefaultFrom is protocol.Param.DefaultFrom, with the value as a user would type it.
+	// DefaultFrom is like protocol.Param.DefaultFrom, but returns the value as a user would type it.
 	DefaultFrom func(v Values) (text, reason string)
 
-	// Adapt, unless nil, returns the value that applies, which may depend on earlier parameters. v has these and
-	// the parameter itself. A reason, such as "it must be less than interval", makes the change an Adaptation; it
-	// is "" if the value stays, or if Doc defines the default in terms of other parameters.
+	// Adapt, unless nil, returns the value that applies, which may depend on earlier parameters. v holds the earlier
+	// parameters and this parameter.
+	//
+	// A reason, such as "it must be less than interval", makes a change an Adaptation, which users are told about. The
+	// reason is "" if the value stays, or if Doc already defines the default in terms of other parameters.
 	Adapt func(v Values, isGiven bool) (value int64, reason string)
 }
 
 // RoundRule says what becomes of a parameter in a simulation in synchronous rounds.
 type RoundRule uint8
 
-// The rules. The last two are for parameters that would keep nodes from acting in every round.
+// The rules. ZeroByDefault and AlwaysZero are for parameters that would keep nodes from acting in every round.
 const (
 	Unchanged RoundRule = iota
 	ZeroByDefault
 	AlwaysZero
 )
 
-// NewInteger declares an integer from least to most. The byDefault is its default, as a user would type it.
+// NewInteger declares an integer from least to most. byDefault is the default, as a user would type it.
 func NewInteger(name, byDefault string, least, most int64, doc, source string) Param {
 	return Param{Name: name, Type: Integer, Min: least, Max: most, Default: byDefault, Doc: doc, Source: source}
 }
 
 // NewDuration declares a duration from 10 ms to an hour.
 func NewDuration(name, byDefault, doc, source string) Param {
-	return Param{Name: name, Type: Duration, Min: int64(10 * time.Millisecond), Max: int64(time.Hour),
-		Default: byDefault, Doc: doc, Source: source}
+	return Param{
+		Name:    name,
+		Type:    Duration,
+		Min:     int64(10 * time.Millisecond),
+		Max:     int64(time.Hour),
+		Default: byDefault,
+		Doc:     doc,
+		Source:  source,
+	}
 }
 
-// one is the number that a Fraction and a Number have for 1.
+// one represents the value 1 of a Fraction or a Number, since these are stored in billionths.
 const one = 1_000_000_000
 
 // NewFraction declares a number from 0 to 1.
@@ -93,8 +105,15 @@ func NewFraction(name, byDefault, doc, source string) Param {
 
 // NewNumber declares a decimal number from least to most. It is kept with nine decimal places.
 func NewNumber(name, byDefault string, least, most float64, doc, source string) Param {
-	return Param{Name: name, Type: Number, Min: int64(math.Round(least * one)), Max: int64(math.Round(most * one)),
-		Default: byDefault, Doc: doc, Source: source}
+	return Param{
+		Name:    name,
+		Type:    Number,
+		Min:     int64(math.Round(least * one)),
+		Max:     int64(math.Round(most * one)),
+		Default: byDefault,
+		Doc:     doc,
+		Source:  source,
+	}
 }
 
 // NewBoolean declares a boolean that is true by default.
@@ -109,50 +128,57 @@ func NewChoice(name string, choices []string, doc, source string) Param {
 
 // OrOff returns the parameter with the additional value 0, which turns its feature off.
 func (p Param) OrOff() Param {
-	p.ZeroIsOff, p.Doc = true, p.Doc+"; 0 disables this"
+	p.ZeroIsOff = true
+	p.Doc += "; 0 disables this"
 	return p
 }
 
-// AtMost returns the parameter with an earlier one as its upper bound, see NotAbove.
+// AtMost returns p with an earlier parameter as its upper bound, see NotAbove.
 func (p Param) AtMost(other string) Param {
-	p.NotAbove, p.Doc = other, p.Doc+"; at most "+other
+	p.NotAbove = other
+	p.Doc += "; at most " + other
 	return p
 }
 
-// AtLeast returns the parameter with an earlier one as its lower bound, see NotBelow.
+// AtLeast returns p with an earlier parameter as its lower bound, see NotBelow.
 func (p Param) AtLeast(other string) Param {
-	p.NotBelow, p.Doc = other, p.Doc+"; at least "+other
+	p.NotBelow = other
+	p.Doc += "; at least " + other
 	return p
 }
 
-// OnlyWith returns a parameter that applies only if an earlier one has a certain value, see Needs.
+// OnlyWith returns p, restricted to apply only if an earlier parameter has a certain value, see Needs.
 func (p Param) OnlyWith(other Setting) Param {
-	p.Needs, p.Doc = other, p.Doc+"; only with "+other.Name+"="+other.Value
+	p.Needs = other
+	p.Doc += "; only with " + other.Name + "=" + other.Value
 	return p
 }
 
-// Following returns a parameter of a protocol whose default is that of a membership, see Follows.
+// Following returns p, a parameter of a protocol, with a membership's parameter as its default, see Follows.
 func (p Param) Following(other string) Param {
-	p.Follows, p.Doc = other, p.Doc+"; by default "+other+", if the membership has it"
+	p.Follows = other
+	p.Doc += "; by default " + other + ", if the membership has it"
 	return p
 }
 
-// CappedBy returns an Integer for which values above an earlier one have no further effect, and are lowered.
+// CappedBy returns p, an Integer, with an earlier parameter as its cap. Higher values would have no further effect,
+// so they are lowered to the cap instead of being refused.
 func (p Param) CappedBy(other string) Param {
 	name := p.Name
 	p.Doc += "; capped at " + other
 	p.Adapt = func(v Values, _ bool) (int64, string) {
-		return int64(min(v.Int(name), v.Int(other))), "it cannot exceed " + v.FullName(other)
+		capped := min(v.Int(name), v.Int(other))
+		return int64(capped), "it cannot exceed " + v.FullName(other)
 	}
 	return p
 }
 
-// Index returns the position of the parameter with a name, or -1.
+// Index returns the position of the parameter with the given name, or -1.
 func Index(params []Param, name string) int {
 	return slices.IndexFunc(params, func(p Param) bool { return p.Name == name })
 }
 
-// Has reports whether one of the parameters has a name.
+// Has reports whether one of the parameters has the given name.
 func Has(params []Param, name string) bool { return Index(params, name) >= 0 }
 
 // Bounds says in words which values the parameter can have.
@@ -161,6 +187,7 @@ func (p Param) Bounds() string {
 	if p.ZeroIsOff {
 		off = "0 or "
 	}
+
 	switch p.Type {
 	case Boolean:
 		return "true or false"
@@ -185,8 +212,9 @@ func FormatDuration(d time.Duration) string {
 	return s
 }
 
-// Parse returns a value as a number: ns for a Duration, billionths for a Fraction or a Number, 0 or 1 for a
-// Boolean, the position in Choices for a Choice. It reports whether the value is allowed.
+// Parse converts a text to the number that represents its value, and reports whether the value is allowed. The number
+// is in ns for a Duration, and in billionths for a Fraction or a Number. It is 0 or 1 for a Boolean, and the position
+// in Choices for a Choice.
 func (p Param) Parse(arg string) (int64, bool) {
 	switch p.Type {
 	case Boolean:
@@ -207,8 +235,11 @@ func (p Param) Parse(arg string) (int64, bool) {
 	case Number:
 		x, err := strconv.ParseFloat(arg, 64)
 		v := int64(math.Round(x * one))
-		return v, err == nil && math.Abs(x) < math.MaxInt64/one && p.inRange(v)
+		isRepresentable := math.Abs(x) < math.MaxInt64/one
+		return v, err == nil && isRepresentable && p.inRange(v)
 	}
+
+	// The parameter is an Integer.
 	if p.Unit == "percent" {
 		arg = strings.TrimSuffix(arg, "%")
 	}
@@ -224,7 +255,7 @@ func (p Param) IsDefault(text string) bool {
 	return ok && v == byDefault
 }
 
-// Format is the inverse of Parse. It writes equal values in the same way.
+// Format is the inverse of Parse. Equal values yield the same text, however the user has spelled them.
 func (p Param) Format(v int64) string {
 	switch p.Type {
 	case Boolean:
@@ -248,12 +279,12 @@ func parseFraction(text string) (billionths int64, ok bool) {
 	if isPercentage {
 		x /= 100
 	}
-	if err != nil || !(x >= 0 && x <= 1) {
+	if err != nil || !(x >= 0 && x <= 1) { // negated, so that NaN fails too
 		return 0, false
 	}
 	return int64(math.Round(x * one)), true
 }
 
 func (p Param) inRange(v int64) bool {
-	return v >= p.Min && v <= p.Max || p.ZeroIsOff && v == 0
+	return (v >= p.Min && v <= p.Max) || (p.ZeroIsOff && v == 0)
 }

@@ -35,7 +35,7 @@ func (e *Error) Error() string { return e.Text }
 // Hint returns the advice, which commands print below the error.
 func (e *Error) Hint() string { return e.Advice }
 
-// Owner names what has the parameters, for error messages.
+// Owner names the protocol or membership that declares the parameters, for error messages.
 type Owner struct {
 	Kind string // "protocol" or "membership"
 	Name string
@@ -44,17 +44,17 @@ type Owner struct {
 // Values holds a value for each declared parameter. Its methods panic on a name that was not declared with
 // the type that they return.
 type Values struct {
-	private.Seal // it implements protocol.Values
+	private.Seal // lets Values implement the sealed interface protocol.Values
 
 	params  []Param
-	numbers []int64 // as Param.Parse returns them
+	numbers []int64 // the value of each of the params, as Param.Parse returns it
 	prefix  string  // see Under
 
 	adaptations []Adaptation
 }
 
-// Adaptation says that a parameter has another value than the given one, or than its default. Commands tell
-// the user.
+// Adaptation says that the value of a parameter differs from the given value or from the default. Commands tell
+// the user about it.
 type Adaptation struct {
 	Name     string
 	From, To string
@@ -66,7 +66,7 @@ func (a Adaptation) String() string {
 }
 
 // Parse reads the declared parameters from the given texts, and uses the default where a text is missing. It
-// ignores other names. The error is an *Error.
+// ignores names that are not declared. The error is an *Error.
 func Parse(owner Owner, declared []Param, given map[string]string) (Values, error) {
 	v := Values{params: declared, numbers: make([]int64, len(declared))}
 	for i, p := range declared {
@@ -74,22 +74,16 @@ func Parse(owner Owner, declared []Param, given map[string]string) (Values, erro
 		if !isGiven {
 			text = v.defaultOf(p)
 		}
-		var ok bool
-		if v.numbers[i], ok = p.Parse(text); !ok {
-			return Values{}, &Error{
-				Text: fmt.Sprintf("%s=%s: %s of %s %s must be %s",
-					p.Name, text, p.Name, owner.Kind, owner.Name, p.Bounds()),
-				Advice: strings.TrimSpace(fmt.Sprintf("the default is %s=%s; see gossip describe-%s %s\n%s",
-					p.Name, p.Default, owner.Kind, owner.Name, p.Advice)),
-			}
+
+		number, ok := p.Parse(text)
+		if !ok {
+			return Values{}, outOfBoundsError(owner, p, text)
 		}
+		v.numbers[i] = number
 		if isGiven && !v.applies(p) {
-			return Values{}, &Error{
-				Text: fmt.Sprintf("%s=%s: %[1]s of %[3]s %s applies only with %s=%s",
-					p.Name, text, owner.Kind, owner.Name, p.Needs.Name, p.Needs.Value),
-				Advice: fmt.Sprintf("set %s=%s, or omit %s", p.Needs.Name, p.Needs.Value, p.Name),
-			}
+			return Values{}, notApplicableError(owner, p, text)
 		}
+
 		if p.Adapt != nil {
 			value, reason := p.Adapt(v, isGiven)
 			v.change(i, value, reason)
@@ -101,41 +95,66 @@ func Parse(owner Owner, declared []Param, given map[string]string) (Values, erro
 	return v, nil
 }
 
-// defaultOf returns the default of a parameter whose predecessors are parsed.
+func outOfBoundsError(owner Owner, p Param, text string) error {
+	advice := fmt.Sprintf("the default is %s=%s; see gossip describe-%s %s\n%s",
+		p.Name, p.Default, owner.Kind, owner.Name, p.Advice)
+	return &Error{
+		Text:   fmt.Sprintf("%s=%s: %s of %s %s must be %s", p.Name, text, p.Name, owner.Kind, owner.Name, p.Bounds()),
+		Advice: strings.TrimSpace(advice),
+	}
+}
+
+func notApplicableError(owner Owner, p Param, text string) error {
+	return &Error{
+		Text: fmt.Sprintf("%s=%s: %s of %s %s applies only with %s=%s",
+			p.Name, text, p.Name, owner.Kind, owner.Name, p.Needs.Name, p.Needs.Value),
+		Advice: fmt.Sprintf("set %s=%s, or omit %s", p.Needs.Name, p.Needs.Value, p.Name),
+	}
+}
+
+// defaultOf returns the default of a parameter. All earlier parameters must have been parsed.
 func (v *Values) defaultOf(p Param) string {
 	if p.DefaultFrom == nil {
 		return p.Default
 	}
+
 	text, reason := p.DefaultFrom(*v)
 	if !p.IsDefault(text) && reason != "" {
-		v.adaptations = append(v.adaptations, Adaptation{p.Name, p.Default, text, reason})
+		v.adaptations = append(v.adaptations, Adaptation{Name: p.Name, From: p.Default, To: text, Reason: reason})
 	}
 	return text
 }
 
-// applies reports whether a parameter has what it Needs.
+// applies reports whether the condition in p.Needs holds, or p has no such condition.
 func (v Values) applies(p Param) bool {
 	i := Index(v.params, p.Needs.Name)
 	return i < 0 || v.params[i].Format(v.numbers[i]) == p.Needs.Value
 }
 
-// keepWithinOthers applies NotAbove and NotBelow to the i-th parameter: it moves a default, and refuses a value
-// that was given.
+// keepWithinOthers applies NotAbove and NotBelow to the i-th parameter. If the value violates a bound, it moves a
+// default to the bound, but refuses a value that was given.
 func (v *Values) keepWithinOthers(owner Owner, i int, isGiven bool) error {
 	p := v.params[i]
-	for _, bound := range []struct {
-		name, words string
-		wrongSign   int
-	}{{p.NotAbove, "at most", 1}, {p.NotBelow, "at least", -1}} {
+	bounds := []struct {
+		name      string // the parameter that is the bound
+		words     string // the relation to that parameter, for messages
+		wrongSign int    // what cmp.Compare(value, bound) returns if the bound is violated
+	}{
+		{name: p.NotAbove, words: "at most", wrongSign: 1},
+		{name: p.NotBelow, words: "at least", wrongSign: -1},
+	}
+
+	for _, bound := range bounds {
 		k := Index(v.params[:i], bound.name)
 		if k < 0 || cmp.Compare(v.numbers[i], v.numbers[k]) != bound.wrongSign {
 			continue
 		}
+
 		if isGiven {
+			value, limit := p.Format(v.numbers[i]), v.params[k].Format(v.numbers[k])
 			return &Error{
-				Text: fmt.Sprintf("%s=%s: %[1]s of %[3]s %s must be %s %s, which is %s", p.Name,
-					p.Format(v.numbers[i]), owner.Kind, owner.Name, bound.words, bound.name,
-					v.params[k].Format(v.numbers[k])),
+				Text: fmt.Sprintf("%s=%s: %s of %s %s must be %s %s, which is %s",
+					p.Name, value, p.Name, owner.Kind, owner.Name, bound.words, bound.name, limit),
 				Advice: fmt.Sprintf("change %s too, or omit %s", bound.name, p.Name),
 			}
 		}
@@ -144,9 +163,16 @@ func (v *Values) keepWithinOthers(owner Owner, i int, isGiven bool) error {
 	return nil
 }
 
+// change sets the value of the i-th parameter. If the value differs and there is a reason, it records an Adaptation.
 func (v *Values) change(i int, to int64, reason string) {
-	if p := v.params[i]; to != v.numbers[i] && reason != "" {
-		v.adaptations = append(v.adaptations, Adaptation{p.Name, p.Format(v.numbers[i]), p.Format(to), reason})
+	if to != v.numbers[i] && reason != "" {
+		p := v.params[i]
+		v.adaptations = append(v.adaptations, Adaptation{
+			Name:   p.Name,
+			From:   p.Format(v.numbers[i]),
+			To:     p.Format(to),
+			Reason: reason,
+		})
 	}
 	v.numbers[i] = to
 }
@@ -157,7 +183,7 @@ func (v Values) Adaptations() []Adaptation { return v.adaptations }
 // FullName returns a name with the prefix of Under.
 func (v Values) FullName(name string) string { return v.prefix + name }
 
-// Under returns the same values, whose methods put a prefix before each name.
+// Under returns a view of the same values whose methods put a prefix before each name that they look up.
 func (v Values) Under(prefix string) Values {
 	v.prefix += prefix
 	return v
@@ -171,7 +197,7 @@ func (v Values) Duration(name string) time.Duration {
 	return time.Duration(v.numbers[v.index(name, Duration)])
 }
 
-// DurationOrZero is Duration for a parameter that may not be declared, or not as a Duration.
+// DurationOrZero is like Duration, but returns 0 if no Duration with this name is declared.
 func (v Values) DurationOrZero(name string) time.Duration {
 	if i := Index(v.params, v.prefix+name); i >= 0 && v.params[i].Type == Duration {
 		return time.Duration(v.numbers[i])
@@ -202,10 +228,14 @@ func (v Values) Settings() []Setting {
 	return settings
 }
 
+// index returns the position of a parameter, and panics unless it is declared with the wanted type. A Fraction counts
+// as a Number.
 func (v Values) index(name string, want Type) int {
-	i := Index(v.params, v.prefix+name)
-	if i < 0 || v.params[i].Type != want && (want != Number || v.params[i].Type != Fraction) {
-		panic(fmt.Sprintf("no %s parameter %q is declared", want, v.prefix+name))
+	if i := Index(v.params, v.prefix+name); i >= 0 {
+		declared := v.params[i].Type
+		if declared == want || (want == Number && declared == Fraction) {
+			return i
+		}
 	}
-	return i
+	panic(fmt.Sprintf("no %s parameter %q is declared", want, v.prefix+name))
 }
