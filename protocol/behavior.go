@@ -1,26 +1,30 @@
 package protocol
 
-// Behavior is a protocol at one node. Embed [Base], and write only the methods that the protocol needs. They are
-// called one at a time. The argument i is the position of a stored message, see [Env].
+// Behavior is a protocol at one node. Embed [Base], and write only the methods that the protocol needs. The node calls
+// the methods one at a time. The argument i is the position of a stored message, see [Env].
 type Behavior interface {
-	// Start is called once, when the node starts. A real node may already have messages from its journal. While the
-	// node joins a membership, LinkChanged and what it causes can come earlier, so create all state in New.
+	// Start is called once, when the node starts. A real node may already have messages from its journal.
+	//
+	// Create all state in New, not in Start: while the node joins a membership, LinkChanged and the events that it
+	// causes can come before Start.
 	Start(e Env)
 
 	// Delivered is called for the first copy of a message, which the protocol has to spread. from is 0 if a client has
-	// published the message at this node. Only then can it have a topic to which the node does not subscribe.
+	// published the message at this node. Only such a message can have a topic that the node does not subscribe to.
 	Delivered(e Env, from NodeID, i int)
 
-	// Duplicate is called for each further copy.
+	// Duplicate is called for each further copy of a message.
 	Duplicate(e Env, from NodeID, i int)
 
-	// Repaired is called in place of Delivered if a reconciliation has brought the message: after Env.PullFrom, from a
-	// peer that leaves, or because the protocol is Reliable. It returns true if the protocol passes the message on.
-	// Otherwise the node's other peers fetch it, if the protocol is Reliable.
+	// Repaired is called in place of Delivered if a reconciliation has brought the message. Reconciliations happen
+	// after Env.PullFrom, when a peer leaves, and automatically if the protocol is Reliable.
+	//
+	// Repaired returns true if the protocol passes the message on. If it returns false and the protocol is Reliable,
+	// the node makes its other peers fetch the message.
 	Repaired(e Env, i int) (spreads bool)
 
-	// Refused is called for a copy that the node has not stored. It matters to a protocol that waits for requested
-	// messages, or that repeats a copy until it is answered.
+	// Refused is called for a copy that the node has not stored. A protocol needs this method if it waits for requested
+	// messages, or if it repeats a copy until the receiver answers.
 	Refused(e Env, from NodeID, key Key, why Refusal)
 
 	// Receive is called for a packet of one of the protocol's Kinds. It must not change the notices or the body.
@@ -29,20 +33,23 @@ type Behavior interface {
 	// TimerFired is called once for each Env.SetTimer. See also Alarm.Due.
 	TimerFired(e Env, t Timer)
 
-	// LinkChanged is called when the link to a peer changes, which includes new and removed peers. Links count as up
-	// from the start, and a link can go up twice in a row.
+	// LinkChanged is called when the link to a peer changes, and when a peer is added or removed. All links count as up
+	// at the start. A link can go up twice in a row.
 	LinkChanged(e Env, peer NodeID, change LinkChange)
 
-	// SubscriptionChanged is called when a client has changed Env.Topics after Start. If it has added or removed
-	// several topics at once, Env.Topics has all these changes from the first call on.
+	// SubscriptionChanged is called for each topic that a client adds to Env.Topics, or removes from it, after Start.
+	// If the client changes several topics at once, Env.Topics already shows all these changes in the first call.
 	SubscriptionChanged(e Env, topic string, subscribes bool)
 
 	// Forgot is called when the node has removed old messages (--retain). A protocol that remembers positions must
-	// drop those for which Env.Has is false, or check them before each use.
+	// drop the positions for which Env.Has is false, or check each position before it uses it.
 	Forgot(e Env)
 
-	// Active reports whether the node will still send, offer or request a message even if it receives nothing. A protocol
-	// needs it only if it has a Setup.Interval or Waits, and is not Endless. It changes and sends nothing.
+	// Active reports whether the node will still send, offer or request a message even if it receives nothing. It must
+	// not change or send anything.
+	//
+	// A protocol needs this method only if it has a Setup.Interval or sets Protocol.Waits. An Endless protocol does
+	// not need it.
 	Active(e Env) bool
 }
 
@@ -64,13 +71,13 @@ func (Base) Active(Env) bool                       { return false }
 // Refusal says why a node has not stored a copy.
 type Refusal uint8
 
-// The refusals. There may be more in later releases.
+// The refusals. Later releases may add more.
 const (
-	OtherTopic   Refusal = iota + 1 // the node does not subscribe to its topic
+	OtherTopic   Refusal = iota + 1 // the node does not subscribe to the topic of the message
 	BadSignature                    // the network is signed, and the copy is not authentic
 )
 
-// LinkChange says what happened to a link. Packets in flight on the old link may be lost in each case.
+// LinkChange says what happened to a link. With any change, packets that were in flight may be lost.
 type LinkChange uint8
 
 // The changes of a link.
@@ -82,8 +89,8 @@ const (
 
 // Measurer is the Behavior of a protocol that has Metrics.
 type Measurer interface {
-	// Measure returns the node's value of the metric with this Metric.Name, or NaN if it has none. It changes and sends
-	// nothing.
+	// Measure returns the node's value of the metric with this Metric.Name, or NaN if the node has no value. It must
+	// not change or send anything.
 	Measure(o Oracle, metric string) float64
 }
 
@@ -94,35 +101,37 @@ type Previewer interface {
 	Preview(e Env, from NodeID, m Message)
 }
 
-// Splitter is a Behavior that sends whole messages only to some peers, the eager ones, and at most announces them to
-// the others, the lazy ones. The web UI draws the two classes of links differently.
+// Splitter is a Behavior that splits its peers into two classes. Eager peers get whole messages, and lazy peers get at
+// most announcements. The web UI draws the two classes of links differently.
 type Splitter interface {
-	// SplitPeers returns either the eager or the lazy peers of a topic. All other peers are of the other class. It
-	// changes nothing, and the caller does not keep the list.
+	// SplitPeers lists either the eager or the lazy peers for a topic, and areEager says which. All other peers belong
+	// to the other class. SplitPeers must not change anything. The caller does not keep the list.
 	SplitPeers(topic string) (listed []NodeID, areEager bool)
 }
 
-// Settler is a Behavior that begins to use a new link or subscription only some time later, as with a mesh. Commands
-// that change a real network wait for it, so that the next message is not missed. It needs a Setup.Settle, which
-// tells them how long that may take.
+// Settler is a Behavior that needs some time before it uses a new link or subscription, such as a protocol with a mesh.
+// Commands that change a real network wait until the nodes have settled, so that no node misses the next message. A
+// Settler must set Setup.Settle, which tells the commands how long settling may take.
 type Settler interface {
-	// IsSettling reports whether the node has yet to adapt to such a change. It changes and sends nothing.
+	// IsSettling reports whether the node has yet to adapt to a new link or subscription. It must not change or send
+	// anything.
 	IsSettling(e Env) bool
 }
 
-// Describer is a Behavior that tells the web UI why it acts. A simulation asks it after each event of its node.
+// Describer is a Behavior that explains its state to the web UI. A simulation calls Describe after each event of the
+// node.
 type Describer interface {
-	// Describe returns the state of the node. It changes and sends nothing, and does not use Env.Rand.
+	// Describe returns the state of the node. It must not change or send anything, or use Env.Rand.
 	Describe(e Env) State
 }
 
 // State is what the web UI shows of a node.
 type State struct {
 	// Text is a phrase about the node, such as "waits for a reply of node 4", or "" if there is nothing to say. Each
-	// change of it is an event of the node, so it should not contain the time.
+	// change of the text is recorded as an event of the node, so the text should not contain the time.
 	Text string
 
-	// IsSpreading says that the node passes a message on again and again, until it stops. The web UI marks the nodes
-	// that do so, and those that have stopped.
+	// IsSpreading says that the node is currently passing a message on repeatedly. The web UI marks the nodes that are
+	// spreading, and the nodes that have stopped.
 	IsSpreading bool
 }

@@ -33,23 +33,33 @@
 //
 //   - A protocol is deterministic. It takes the time from Env.Now and random numbers from Env.Rand, starts no
 //     goroutine, and never sends in the order of a map.
-//   - Its nodes share no state, whether in a global variable or in one of Prepare.
+//   - Its nodes share no state, neither in a global variable nor in a variable that Prepare creates.
 //   - Its methods return promptly. To wait, it sets a timer.
 //   - Any packet can arrive from any node at any time, because nodes restart without their protocol's state. With
 //     faults, packets are also lost and duplicated.
-//   - All that peers can make a node remember needs a bound.
+//   - All state that peers can make a node keep must have a size limit.
 //
 // # When a run ends
 //
-// A run ends when no packet is in flight and no timer is set. A protocol whose timers never stop has a
-// Setup.Interval. Its runs end when no node is Active, and no copy, Announcement or Request with content is in
-// flight. If its nodes cannot tell when they are done, as with pulling, it sets Setup.Endless instead of being Active.
+// A run ends when no packet is in flight and no timer is set.
+//
+// A protocol whose timers never stop must set Setup.Interval. Its runs end when no node is Active, and nothing that can
+// lead to a delivery is in flight: no copy of a message, and no Announcement or Request with content.
+//
+// The nodes of some protocols, such as those that pull, cannot tell when they are done. Such a protocol sets
+// Setup.Endless, and need not implement Behavior.Active.
 //
 // # Synchronous rounds
 //
-// With --synchronous, each round first fires the timers that are due. Then the control packets arrive, with their
-// replies; then the copies; then the Feedback. All else that a copy causes arrives in the next round, after its timers.
-// So a timeout for the answer to a forwarded copy needs two rounds.
+// With --synchronous, each round has these steps:
+//
+//  1. The timers that are due fire.
+//  2. The control packets arrive, and so do their replies.
+//  3. The copies of messages arrive.
+//  4. The Feedback to these copies arrives.
+//
+// All other packets that a copy causes arrive in the next round, after the timers of that round. So a timeout for the
+// answer to a forwarded copy must last two rounds.
 //
 // # Compatibility
 //

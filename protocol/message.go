@@ -10,27 +10,29 @@ import (
 
 // Key identifies a message in the network.
 type Key struct {
-	Origin NodeID // the node at which it was published
-	Time   int64  // when it was published, in ns since the Unix epoch
+	Origin NodeID // the node at which the message was published
+	Time   int64  // when the message was published, in ns since the Unix epoch
 }
 
-// Valid reports whether a message can have the key. Notices must have such keys.
+// Valid reports whether a message can have the key. The key of every Notice must be valid.
 func (k Key) Valid() bool { return k.Origin >= 1 && k.Origin <= private.MaxNodeID && k.Time >= 1 }
 
 // Message is a text that a client has published.
 type Message struct {
 	Key
 	Text     string
-	Topic    string // "" is no topic: the message is for all nodes
-	IsUrgent bool   // its copies and notices overtake other packets
+	Topic    string // "" means that the message is for all nodes
+	IsUrgent bool   // the copies and notices of the message overtake other packets
 }
 
-// CheckTopics returns an error unless Env.Topics could return the list. It is for bodies that contain topics. A topic
-// is not empty, and has only ASCII letters, digits and the characters "/._-".
+// CheckTopics returns an error unless the list is one that Env.Topics could return: not too long, strictly ascending,
+// and with valid topics only. Use it to validate a body that contains topics. A valid topic is not empty, and has only
+// ASCII letters, digits and the characters "/._-".
 func CheckTopics(topics ...string) error {
 	if len(topics) > private.MaxTopics {
 		return fmt.Errorf("there are %d topics, but the limit is %d", len(topics), private.MaxTopics)
 	}
+
 	for i, topic := range topics {
 		if err := checkTopic(topic); err != nil {
 			return err
@@ -42,8 +44,8 @@ func CheckTopics(topics ...string) error {
 	return nil
 }
 
-// topicPunctuation is what a topic may have besides ASCII letters and digits. So it needs no escapes in a line,
-// a shell or a page.
+// topicPunctuation lists the characters that a topic may have besides ASCII letters and digits. None of them needs
+// escaping on the wire, in a shell or on a web page.
 const topicPunctuation = "/._-"
 
 func checkTopic(topic string) error {
@@ -53,9 +55,11 @@ func checkTopic(topic string) error {
 	if len(topic) > private.MaxTopicLength {
 		return fmt.Errorf("the topic has %d bytes, but the limit is %d", len(topic), private.MaxTopicLength)
 	}
+
 	for _, c := range topic {
-		isLetter := c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z'
-		if !isLetter && (c < '0' || c > '9') && !strings.ContainsRune(topicPunctuation, c) {
+		isLetter := (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z')
+		isDigit := c >= '0' && c <= '9'
+		if !isLetter && !isDigit && !strings.ContainsRune(topicPunctuation, c) {
 			return fmt.Errorf("the topic %q contains %q; use ASCII letters, digits and the characters %s",
 				topic, c, topicPunctuation)
 		}

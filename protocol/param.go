@@ -6,38 +6,39 @@ import (
 	"gossip/internal/base/private"
 )
 
-// Param declares a parameter. Users set and sweep it with --param, and the web UI has a control for it. A preset that
-// has a parameter of the same name sets it too. Only Name and Default are required.
+// Param declares a parameter. Users set and sweep it with --param, and the web UI has a control for it. A preset also
+// sets it if the preset has a parameter of the same name. Only Name and Default are required.
 type Param struct {
-	Name string // not that of a setting of gossip simulate, such as loss or size
+	Name string // must differ from the settings of gossip simulate, such as loss or size
 
-	// Default also gives the type: int, float64, time.Duration, bool, or a string that is one of the Choices.
+	// Default is the default value. It also determines the type of the parameter: int, float64, time.Duration, bool,
+	// or a string that is one of the Choices.
 	Default any
 	Choices []string
 
-	// Min and Max are inclusive bounds of the same type. Without them, an int is 0 to 1,000,000, a float64 is 0 to 1,
-	// and a duration is 1 ms to 1 h. A float64 has nine decimal places.
+	// Min and Max are inclusive bounds, of the same type as Default. Without them, an int is 0 to 1,000,000, a float64
+	// is 0 to 1, and a duration is 1 ms to 1 h. A float64 is rounded to nine decimal places.
 	Min, Max any
 
 	// ZeroIsOff allows 0 even below Min, for a feature that can be turned off.
 	ZeroIsOff bool
 
-	// AtLeast and AtMost name an earlier parameter that bounds this one. The default moves to that bound if it has to,
-	// so that the other parameter can be swept alone.
+	// AtLeast and AtMost name an earlier parameter whose value bounds this parameter. A default that violates the bound
+	// is moved to the bound, so that the other parameter can be swept alone.
 	AtLeast, AtMost string
 
-	// DefaultFrom, unless nil, computes the default from earlier parameters. If that differs from Default, commands
-	// print the reason after "because", unless it is empty.
+	// DefaultFrom, unless nil, computes the default from earlier parameters. If the value differs from Default and the
+	// reason is not empty, commands tell the user, and print the reason after "because".
 	DefaultFrom func(v Values) (value any, reason string)
 
 	Unit   string // what an int counts; with "percent", users may append %
 	Doc    string // what the parameter does, as a phrase in lower case
 	Source string // where the default comes from
-	Minor  bool   // the web UI shows it among the details
-	Label  string // of its control in the web UI; the default is made of the name
+	Minor  bool   // the web UI shows the parameter only among the details
+	Label  string // the label of the parameter's control in the web UI; the default is derived from the name
 }
 
-// Values has the value of each parameter. Its methods panic on a name that is not declared with their type.
+// Values holds the value of each parameter. Each method panics unless the name is declared with the method's type.
 type Values interface {
 	Int(name string) int
 	Float(name string) float64
@@ -48,11 +49,13 @@ type Values interface {
 	private.Sealed
 }
 
-// ContactParam returns the parameter peers, with which users choose how Env.Contacts draws peers. Without it, the
-// choice is uniform.
+// ContactParam returns the parameter "peers", with which users choose how Env.Contacts draws peers. If a protocol does
+// not declare this parameter, the choice is uniform.
 func ContactParam() Param {
 	return Param{
-		Name: "peers", Default: "uniform", Choices: []string{"uniform", "roundrobin", "weighted"},
+		Name:    "peers",
+		Default: "uniform",
+		Choices: []string{"uniform", "roundrobin", "weighted"},
 		Doc: "how a node chooses the peer to contact: uniform (independently at random), roundrobin (in random " +
 			"order, without replacement), weighted (in proportion to the edge weights of the topology file, 1 by " +
 			"default)",

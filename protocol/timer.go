@@ -5,7 +5,7 @@ import "time"
 // Timer identifies a timer of a node. A protocol numbers its timers from 0 to 63.
 type Timer uint8
 
-// Alarm is the state of one timer of which only the last setting counts. The zero value is not set.
+// Alarm wraps a timer so that only its last setting counts. The zero value is an alarm that is not set.
 type Alarm struct{ at time.Duration }
 
 // Set makes a timer fire at a time such as e.Now()+delay, in place of any earlier setting.
@@ -16,7 +16,8 @@ func (a *Alarm) Set(e Env, t Timer, at time.Duration) {
 	}
 }
 
-// Advance brings the alarm forward: it is Set, unless the alarm is due earlier anyway.
+// Advance is like Set, but only brings the alarm forward: it does nothing if the alarm is already set to an earlier
+// time.
 func (a *Alarm) Advance(e Env, t Timer, at time.Duration) {
 	if a.at == 0 || a.at > at {
 		a.at = at
@@ -33,8 +34,8 @@ func (a *Alarm) Clear(e Env, t Timer) {
 // At returns when the alarm is due; 0 if it is not set.
 func (a *Alarm) At() time.Duration { return a.at }
 
-// Due reports whether the alarm is due, and if so unsets it. Call it in Behavior.TimerFired, which is also called for
-// the settings that were replaced.
+// Due reports whether the alarm is due, and if so unsets it. Call it in Behavior.TimerFired, because the timer also
+// fires for settings that were replaced.
 func (a *Alarm) Due(e Env) bool {
 	if a.at == 0 || e.Now() < a.at {
 		return false

@@ -13,12 +13,12 @@ import (
 	"gossip/protocol"
 )
 
-// Check tests a protocol with its defaults, with linger, and with each variant. A variant is a list of parameters, such
-// as "mode=pull k=2". The subtests run in parallel, and with -short they use fewer seeds.
+// Check tests a protocol with its defaults, with the parameter linger, and with each variant. A variant is a list of
+// parameters, such as "mode=pull k=2". The subtests run in parallel, and with -short they use fewer seeds.
 //
 // Check fails unless
 //
-//   - the declaration is valid, and nodes start with the bounds of each parameter;
+//   - the declaration is valid, and nodes start with the smallest and the largest value of each parameter;
 //   - the same seed gives the same run, also through the wire format, and nodes share no state;
 //   - no damaged or unexpected packet causes a panic;
 //   - messages spread, runs end, and nodes cope with topics and with forgetting messages;
@@ -28,13 +28,16 @@ import (
 func Check(t *testing.T, p protocol.Protocol, variants ...string) {
 	t.Helper()
 	row, err := scenario.DeclareProtocol(p)
-	for _, variant := range append([]string{""}, variants...) {
-		if err == nil {
-			err = sim.Try(gossiptest.NewProtocol(t, row, variant))
-		}
-	}
 	if err != nil {
 		t.Fatalf("%v\n%s", err, problem.HintOf(err))
 	}
+
+	const defaults = "" // the variant without parameters
+	for _, variant := range append([]string{defaults}, variants...) {
+		if err := sim.Try(gossiptest.NewProtocol(t, row, variant)); err != nil {
+			t.Fatalf("%v\n%s", err, problem.HintOf(err))
+		}
+	}
+
 	t.Run(p.Name, func(t *testing.T) { gossiptest.CheckProtocol(t, row, variants...) })
 }
