@@ -115,3 +115,24 @@ func (e InnerEnv) EndRepairs(peer NodeID) {
 func (e InnerEnv) NotePeerHas(peer NodeID, end int) {
 	e.node().ensureSessions().peerProgress.set(peer, end)
 }
+
+// peerProgress says how many messages each peer is known to have, counted from the first one in this
+// node's store. A node that only pushes may slow down when its peers lack nothing.
+type peerProgress map[NodeID]int
+
+func (p *peerProgress) set(peer NodeID, messages int) {
+	if *p == nil {
+		*p = make(peerProgress)
+	}
+	(*p)[peer] = messages
+}
+
+// complete reports whether every peer has all messages of the node.
+func (p peerProgress) complete(n *Node) bool {
+	for k := range n.peers.Len() {
+		if p[n.peers.At(k)] < n.store.end {
+			return false
+		}
+	}
+	return true
+}

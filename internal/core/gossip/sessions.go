@@ -29,15 +29,6 @@ type sessions struct {
 	takers         *[]party // the peers that have all messages that they take, see addTaker; nil if there are none
 }
 
-// pendingPoke is a planned Poke: a peer has pushed new messages, and the node's other peers must learn of them.
-type pendingPoke struct {
-	except NodeID        // the peer that sent the messages, and so gets no Poke; 0 if several peers did
-	at     time.Duration // when to send the Poke; 0 if none is planned
-}
-
-// pokeDelay lets one Poke announce many messages. Each Poke makes a peer start a session.
-const pokeDelay = 20 * time.Millisecond
-
 // session is a reconciliation that this node started and that has not ended.
 type session struct {
 	peer       NodeID
@@ -320,28 +311,6 @@ func (s *sessions) end(n *Node, i int) {
 	s.startNextPull(n)
 }
 
-// poke tells all peers but one to reconcile with this node.
-func (n *Node) poke(except NodeID) { n.sendToPeers(Packet{Kind: Poke}, except) }
-
-// schedulePoke makes sure that the node's other peers learn of a message that a repair from peer has brought. If a
-// session is pulling from that peer, they get a Poke when the session ends. Otherwise they get it after pokeDelay.
-func (s *sessions) schedulePoke(n *Node, peer NodeID) {
-	for i := range s.active {
-		if s.active[i].peer == peer && s.active[i].repair {
-			s.active[i].pokeAtEnd = true
-			return
-		}
-	}
-
-	switch {
-	case s.pendingPoke.at == 0:
-		s.pendingPoke = pendingPoke{except: peer, at: n.now() + pokeDelay}
-	case s.pendingPoke.except != peer:
-		s.pendingPoke.except = 0
-	}
-	s.setTimer(n)
-}
-
 // extendTimeout is called when a repair arrives. A peer is not overdue while its repairs keep arriving, since asking
 // again would only bring the same repairs twice.
 func (s *sessions) extendTimeout(n *Node, peer NodeID) {
@@ -413,25 +382,4 @@ func (s *sessions) setTimer(n *Node) {
 	if first != 0 {
 		s.timer.Advance(n.inner(), timerSession, first)
 	}
-}
-
-// peerProgress says how many messages each peer is known to have, counted from the first one in this
-// node's store. A node that only pushes may slow down when its peers lack nothing.
-type peerProgress map[NodeID]int
-
-func (p *peerProgress) set(peer NodeID, messages int) {
-	if *p == nil {
-		*p = make(peerProgress)
-	}
-	(*p)[peer] = messages
-}
-
-// complete reports whether every peer has all messages of the node.
-func (p peerProgress) complete(n *Node) bool {
-	for k := range n.peers.Len() {
-		if p[n.peers.At(k)] < n.store.end {
-			return false
-		}
-	}
-	return true
 }
