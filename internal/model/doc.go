@@ -1,12 +1,12 @@
 // Package model groups the description of a network, which all drivers share.
 //
-//	settings  the table of all settings, with their needs and the commands that support them
+//	settings  the table of all settings, with their preconditions and the commands that support them
 //	link      the link model: latencies, losses, duplicates, and the rules of faults
-//	uplink    the upload that the links of a node share
+//	uplink    the queue for the upload bandwidth that the links of a node share
 //	netmodel  latency tables from matrices, edges and coordinates
 //	fault     the syntax of faults, and their timeline
-//	spread    the one definition of coverage, redundancy and delivery times
+//	spread    the definitions of coverage, redundancy and delivery times
 //	trace     the events of a run, and the file format that stores them
-//	filler    random texts with a stated entropy, for networks that compress
-//	flags     types of flags
+//	filler    random message texts with a stated entropy, for networks that compress
+//	flags     the types of flag values that pflag lacks
 package model

@@ -1,4 +1,4 @@
-// Package link is the one model of the links between nodes, for the simulator, the judge and real nodes.
+// Package link models the links between nodes. The simulator, the judge and real nodes all use this model.
 //
 // Settings apply to all links. A fault adds a Rule for some links while it lasts. The Model combines both:
 //
@@ -7,12 +7,13 @@
 //	base, sampler := m.Delay(0, 6)
 //	conditions := m.Conditions(0, 6) // from node 1 to node 7
 //
-// The model states conditions, and has no random generator and no clock. Each driver draws and queues for itself:
-// sim/step.go, judge/network.go and real/node/conditions.go. A packet first waits for the upload of its sender. Then
-// it takes its latency, and if it carries data, the processing delay of its receiver.
+// The model only states conditions: it has no random generator and no clock. Each driver draws the random numbers and
+// queues the packets itself, in sim/step.go, judge/network.go and real/node/conditions.go. A packet first waits in the
+// upload queue of its sender, and then travels for its latency. A packet that carries data also waits for the
+// processing delay of its receiver.
 //
-// When the delay of a link gets shorter, its packets in flight arrive no later than one that is sent at that moment,
-// and keep their order. Each driver has this rule in its file shorten.go.
+// When the delay of a link gets shorter, the packets in flight keep their order, and arrive no later than a packet
+// that is sent at that moment. Each driver implements this rule in its file shorten.go.
 //
-// Lists of nodes have IDs. A single node is given by its index, which is the ID minus 1.
+// A list of nodes contains node IDs. A single node is given by its index, which is the ID minus 1.
 package link

@@ -6,24 +6,28 @@ import (
 	"time"
 )
 
-// EdgeTimes has a latency for each direction of each edge of a graph. Nodes that are not neighbors, which only a
-// membership or a later change connects, get the time of the shortest route along the edges.
+// EdgeTimes has a latency for each direction of each edge of a graph. The latency between nodes that are not neighbors
+// is that of the shortest route along the edges. Only a membership or a later change connects such nodes.
 type EdgeTimes struct {
 	// The neighbors of index i are Neighbors[First[i]:First[i+1]], ascending. Times has the same order.
 	First     []int           `json:"first"`
 	Neighbors []int32         `json:"neighbors"`
 	Times     []time.Duration `json:"times_ns"`
 
-	routes sync.Map // the times from a node to all others, by its index; computed at their first use
+	// routes caches the latencies of the shortest routes. It maps a node index to a []time.Duration with the latency
+	// from that node to each node. A row is computed when it is first needed.
+	routes sync.Map
 }
 
 func (e *EdgeTimes) between(a, b int) time.Duration {
-	if k, found := slices.BinarySearch(e.Neighbors[e.First[a]:e.First[a+1]], int32(b)); found {
+	neighbors := e.Neighbors[e.First[a]:e.First[a+1]]
+	if k, found := slices.BinarySearch(neighbors, int32(b)); found {
 		return e.Times[e.First[a]+k]
 	}
 	if row, known := e.routes.Load(a); known {
 		return row.([]time.Duration)[b]
 	}
+
 	row := slices.Repeat([]time.Duration{Gap}, len(e.First)-1)
 	FillGaps(row, a, func(from int, visit func(int, time.Duration)) {
 		for at := e.First[from]; at < e.First[from+1]; at++ {
@@ -34,8 +38,8 @@ func (e *EdgeTimes) between(a, b int) time.Duration {
 	return row[b]
 }
 
-// LongestRoute returns a time that no shortest route exceeds: the longest one to the first node plus the longest one
-// from it.
+// LongestRoute returns an upper bound for the latency of all shortest routes: the highest latency to the first node
+// plus the highest latency from the first node.
 func (e *EdgeTimes) LongestRoute() time.Duration {
 	reversed := &EdgeTimes{First: e.First, Neighbors: e.Neighbors, Times: make([]time.Duration, len(e.Times))}
 	for from := range len(e.First) - 1 {
@@ -43,9 +47,11 @@ func (e *EdgeTimes) LongestRoute() time.Duration {
 			reversed.Times[at] = e.between(int(e.Neighbors[at]), from)
 		}
 	}
+
 	return reversed.longestFromFirst() + e.longestFromFirst()
 }
 
+// longestFromFirst returns the highest latency from the first node to any other node.
 func (e *EdgeTimes) longestFromFirst() (longest time.Duration) {
 	for i := 1; i < len(e.First)-1; i++ {
 		longest = max(longest, e.between(0, i))
@@ -55,7 +61,11 @@ func (e *EdgeTimes) longestFromFirst() (longest time.Duration) {
 
 func (e *EdgeTimes) isValid() bool {
 	nodes := len(e.First) - 1
-	return nodes >= 0 && e.First[0] == 0 && slices.IsSorted(e.First) && e.First[nodes] == len(e.Neighbors) &&
-		allBelow(e.Neighbors, nodes) && len(e.Times) == len(e.Neighbors) &&
-		!slices.ContainsFunc(e.Times, func(t time.Duration) bool { return t < 0 })
+	hasValidOffsets := nodes >= 0 && e.First[0] == 0 && slices.IsSorted(e.First) && e.First[nodes] == len(e.Neighbors)
+	if !hasValidOffsets || !allBelow(e.Neighbors, nodes) {
+		return false
+	}
+
+	isNegative := func(t time.Duration) bool { return t < 0 }
+	return len(e.Times) == len(e.Neighbors) && !slices.ContainsFunc(e.Times, isNegative)
 }

@@ -2,6 +2,7 @@ package link
 
 import (
 	"fmt"
+	"math"
 	"math/bits"
 	"sort"
 	"strings"
@@ -9,11 +10,15 @@ import (
 	"time"
 )
 
-// Latency is the distribution of the time that a packet takes. The zero value means no time.
+// Latency is the distribution of the time that a packet takes. The zero value means no delay.
 type Latency struct {
 	kind latencyKind
+
+	// a and b are the parameters of the distribution. A constant latency is a. A uniform latency ranges from a to b.
+	// An exponential or normal latency has the mean a, and a normal latency has the standard deviation b.
 	a, b time.Duration
-	base time.Duration // added to each draw; 0 in a constant latency
+
+	base time.Duration // a constant that is added to each draw; 0 in a constant latency
 }
 
 type latencyKind uint8
@@ -25,16 +30,16 @@ const (
 	normal
 )
 
-// Constant takes d for every packet.
+// Constant returns a latency of d for every packet.
 func Constant(d time.Duration) Latency { return Latency{kind: constant, a: d} }
 
-// Uniform is distributed uniformly from low to high.
+// Uniform returns a latency that is distributed uniformly from low to high.
 func Uniform(low, high time.Duration) Latency { return Latency{kind: uniform, a: low, b: high} }
 
-// Exponential is distributed exponentially.
+// Exponential returns an exponentially distributed latency.
 func Exponential(mean time.Duration) Latency { return Latency{kind: exponential, a: mean} }
 
-// Normal is distributed normally. Negative values become 0.
+// Normal returns a normally distributed latency. Negative draws become 0.
 func Normal(mean, deviation time.Duration) Latency {
 	return Latency{kind: normal, a: mean, b: deviation}
 }
@@ -54,6 +59,7 @@ func (l Latency) String() string {
 		l.base = 0
 		return base.String() + "+" + l.String()
 	}
+
 	switch l.kind {
 	case uniform:
 		return fmt.Sprintf("%v..%v", l.a, l.b)
@@ -89,9 +95,10 @@ const MaxLatency = time.Hour
 func ParseLatency(text string) (Latency, error) {
 	first, rest, isSum := strings.Cut(text, "+")
 	base, err := parseTime(first)
-	if !isSum || err != nil { // the plus may be a sign
+	if !isSum || err != nil { // a plus that follows no duration may be the sign of a number
 		return parseDistribution(text)
 	}
+
 	latency, err := parseDistribution(rest)
 	return latency.Plus(base), err
 }
@@ -105,6 +112,7 @@ func parseDistribution(text string) (Latency, error) {
 		mean, deviation, err := parseTimes(rest, ",", "normal:10ms,2ms")
 		return Normal(mean, deviation), err
 	}
+
 	if strings.Contains(text, "..") {
 		low, high, err := parseTimes(text, "..", "5ms..20ms")
 		if err == nil && low > high {
@@ -112,6 +120,7 @@ func parseDistribution(text string) (Latency, error) {
 		}
 		return Uniform(low, high), err
 	}
+
 	if kind, _, ok := strings.Cut(text, ":"); ok {
 		return Latency{}, fmt.Errorf(
 			"unknown latency distribution %q; use exp:MEAN or normal:MEAN,DEVIATION", kind)
@@ -134,7 +143,8 @@ func parseTimes(text, separator, example string) (a, b time.Duration, err error)
 
 func parseTime(text string) (time.Duration, error) {
 	d, err := time.ParseDuration(text)
-	if err != nil && strings.Trim(text, ".0123456789") == "" {
+	isBareNumber := strings.Trim(text, ".0123456789") == ""
+	if err != nil && isBareNumber {
 		if _, err := time.ParseDuration(text + "ms"); err == nil {
 			return 0, fmt.Errorf("%q is missing a unit, as in %sms", text, text)
 		}
@@ -151,7 +161,7 @@ type Sampler struct {
 	table *delayTable // nil if the distribution needs none
 }
 
-// Sampler prepares draws.
+// Sampler returns a sampler for the latency.
 func (l Latency) Sampler() Sampler {
 	s := Sampler{Latency: l}
 	switch l.kind {
@@ -166,25 +176,25 @@ func (l Latency) Sampler() Sampler {
 // Fixed reports whether all packets take the same time.
 func (l Latency) Fixed() bool { return l.kind == constant }
 
-// Longest returns a time that less than one packet in a million exceeds.
+// Longest returns a time that fewer than one packet in a million exceeds.
 func (l Latency) Longest() time.Duration {
 	switch l.kind {
 	case uniform:
 		return l.base + l.b
 	case exponential:
-		return l.base + 14*l.a
+		return l.base + 14*l.a // e^-14 is 0.8 in a million
 	case normal:
-		return l.base + l.a + 5*l.b
+		return l.base + l.a + 5*l.b // five standard deviations are exceeded 0.3 times in a million
 	}
 	return l.a
 }
 
-// IsShorterThan reports whether packets take less time than with another latency, on average or at the longest.
+// IsShorterThan reports whether the latency has a lower mean than another latency, or a lower Longest.
 func (l Latency) IsShorterThan(other Latency) bool {
 	return l.mean() < other.mean() || l.Longest() < other.Longest()
 }
 
-// mean ignores that the negative values of a normal distribution become 0.
+// mean returns the mean latency. It ignores that the negative draws of a normal distribution become 0.
 func (l Latency) mean() time.Duration {
 	if l.kind == uniform {
 		return l.base + (l.a+l.b)/2
@@ -196,12 +206,14 @@ func (l Latency) mean() time.Duration {
 func (s *Sampler) Draw(random uint64) int64 {
 	switch s.kind {
 	case uniform:
-		part, _ := bits.Mul64(random, uint64(s.b-s.a)+1)
-		return int64(s.base+s.a) + int64(part)
+		aboveLow, _ := bits.Mul64(random, uint64(s.b-s.a)+1) // scales the random bits to the width of the range
+		return int64(s.base+s.a) + int64(aboveLow)
 	case exponential:
-		return int64(s.base) + timesUnits(int64(s.a), s.table.draw(random>>1))
+		units := s.table.draw(random >> 1) // the table takes 63 bits
+		return int64(s.base) + timesUnits(int64(s.a), units)
 	case normal:
-		deviation := timesUnits(int64(s.b), s.table.draw(random>>2))
+		units := s.table.draw(random >> 2) // the table takes 62 bits, and the lowest bit is the sign
+		deviation := timesUnits(int64(s.b), units)
 		if random&1 == 1 {
 			deviation = -deviation
 		}
@@ -210,24 +222,27 @@ func (s *Sampler) Draw(random uint64) int64 {
 	return int64(s.a)
 }
 
-// timesUnits multiplies a time by a result of delayTable.draw.
+// timesUnits multiplies a time by a fixed-point result of delayTable.draw. If the product overflows, it returns the
+// largest int64.
 func timesUnits(ns, units int64) int64 {
 	high, low := bits.Mul64(uint64(ns), uint64(units))
 	if high>>(unitBits-1) > 0 {
-		return 1<<63 - 1
+		return math.MaxInt64
 	}
-	return int64(high<<(64-unitBits) | low>>unitBits)
+	return int64((high << (64 - unitBits)) | (low >> unitBits))
 }
 
-// delayTable is the upper tail of a distribution: values[i] is the chance to exceed i steps, times 2^63. We
-// use only integer arithmetic, because math.Exp and math.Log may differ in the last bit between machines,
+// delayTable is the upper tail of a distribution. Its unit is the mean of an exponential distribution, or the standard
+// deviation of a normal distribution.
+//
+// The tables use only integer arithmetic, because math.Exp and math.Log may differ in the last bit between machines,
 // and an event that comes a nanosecond earlier can change a whole run.
 type delayTable struct {
-	values []uint64
-	steps  int64 // per unit: a mean or a standard deviation
+	values []uint64 // values[i] is the probability of exceeding i steps, times 2^63
+	steps  int64    // the number of steps per unit
 }
 
-// unitBits is the scale of what draw returns: 2^32 is one unit.
+// unitBits is the number of fractional bits in a result of draw: 2^32 is one unit.
 const unitBits = 32
 
 // draw returns the value that is exceeded with the given chance, which must be less than values[0]. It
@@ -235,14 +250,18 @@ const unitBits = 32
 func (t *delayTable) draw(chance uint64) int64 {
 	i := sort.Search(len(t.values), func(i int) bool { return t.values[i] <= chance })
 	if i == len(t.values) {
-		return int64(i-1) << unitBits / t.steps
+		return (int64(i-1) << unitBits) / t.steps
 	}
+
 	above, below := t.values[i-1], t.values[i] // above > chance >= below
 	if chance == below {
-		return int64(i) << unitBits / t.steps
+		return (int64(i) << unitBits) / t.steps
 	}
-	part, _ := bits.Div64(above-chance, 0, above-below) // part of a step, times 2^64
-	return (int64(i-1)<<unitBits + int64(part>>(64-unitBits))) / t.steps
+
+	fraction, _ := bits.Div64(above-chance, 0, above-below) // the fraction of a step, times 2^64
+	wholeSteps := int64(i-1) << unitBits
+	partialStep := int64(fraction >> (64 - unitBits))
+	return (wholeSteps + partialStep) / t.steps
 }
 
 // exponentialTable returns e^-x in steps of 1/64 of the mean. Its first value is 2^63. All samplers share one
@@ -252,6 +271,7 @@ var exponentialTable = sync.OnceValue(func() *delayTable {
 		steps  = 64
 		factor = 18160753814917686419 // 2^64 e^(-1/64)
 	)
+
 	t := &delayTable{steps: steps}
 	for value := uint64(1 << 63); value > 0; {
 		t.values = append(t.values, value)
@@ -261,23 +281,28 @@ var exponentialTable = sync.OnceValue(func() *delayTable {
 })
 
 // normalTable returns the upper half of the normal distribution in steps of 1/128 of the standard
-// deviation, up to 9 standard deviations. Its first value is 2^62. We compute the density e^(-x*x/2) from
-// the ratio of its values at x and x+h, which falls by the same factor in each step. Simpson's rule adds it
-// up from the far end, where the values are smallest.
+// deviation, up to 9 standard deviations. Its first value is 2^62.
+//
+// We compute the density e^(-x*x/2) at intervals of h, which is half a step. Each density is the previous density
+// times a ratio, and this ratio falls by a constant factor from one interval to the next. Simpson's rule then
+// integrates the density from the far end, where the values are smallest.
 var normalTable = sync.OnceValue(func() *delayTable {
 	const (
-		steps   = 128
-		reach   = 9 * 2 * steps        // in half steps
-		peak    = 28746820885731650    // 2^64 h/sqrt(2 pi), where h is 1/256
-		ratio   = 18446603336758065834 // 2^64 e^(-h*h/2)
-		falling = 18446462600880313685 // 2^64 e^(-h*h)
+		steps       = 128
+		reach       = 9 * 2 * steps        // in half steps
+		peak        = 28746820885731650    // 2^64 h/sqrt(2 pi), where h is 1/256
+		firstRatio  = 18446603336758065834 // 2^64 e^(-h*h/2)
+		ratioFactor = 18446462600880313685 // 2^64 e^(-h*h)
 	)
+
 	density := make([]uint64, reach+1)
-	for i, value, r := 0, uint64(peak), uint64(ratio); i <= reach; i++ {
+	value, ratio := uint64(peak), uint64(firstRatio)
+	for i := range density {
 		density[i] = value
-		value, _ = bits.Mul64(value, r)
-		r, _ = bits.Mul64(r, falling)
+		value, _ = bits.Mul64(value, ratio)
+		ratio, _ = bits.Mul64(ratio, ratioFactor)
 	}
+
 	t := &delayTable{steps: steps, values: make([]uint64, reach/2+1)}
 	var sum uint64 // three times the integral, times 2^63
 	for i := reach - 2; i >= 0; i -= 2 {

@@ -8,26 +8,37 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// Model has the settings of the links, and the rules that are in force. It is for one goroutine at a time.
+// Model has the settings of the links, and the rules that are in force. It is not safe for concurrent use.
 type Model struct {
 	Settings
-	zones                  []int
-	within, across, jitter Sampler    // for nodes of one zone, of different zones, and with a time in the table
-	base, result           Conditions // without rules, and of the last call
-	rules                  []Rule     // in the order in which they began
+	zones []int // the zone of each node, by index; nil if there are no zones
+
+	within Sampler // the latency between nodes of the same zone
+	across Sampler // the latency between nodes of different zones
+	jitter Sampler // the delay that is added to a latency from the table
+
+	base   Conditions // the conditions of a link to which no rule applies
+	result Conditions // the buffer that applyRules fills and returns
+	rules  []Rule     // the rules in force, in the order in which they began
 }
 
 // NewModel returns a model without rules. zones has the zone of each node by index, or is nil.
 func NewModel(s Settings, zones []int) Model {
-	return Model{Settings: s, zones: zones, base: s.conditions(),
-		within: s.Latency.Sampler(), across: cmp.Or(s.Between, s.Latency).Sampler(), jitter: s.Jitter.Sampler()}
+	return Model{
+		Settings: s,
+		zones:    zones,
+		within:   s.Latency.Sampler(),
+		across:   cmp.Or(s.Between, s.Latency).Sampler(),
+		jitter:   s.Jitter.Sampler(),
+		base:     s.conditions(),
+	}
 }
 
 // Begin puts a rule in force.
 func (m *Model) Begin(r Rule) { m.rules = append(m.rules, r) }
 
-// End removes the rule with a number, if there is one. If that was a Slow or a Lag, End returns the links that are
-// faster without it, and otherwise nil. The result is valid until the next Begin or End.
+// End removes the rule with the given number, if there is one. If its effect was Slow or Lag, End returns the links
+// that are faster without the rule. Otherwise it returns nil. The result is valid until the next Begin or End.
 func (m *Model) End(number int) (faster Filter) {
 	i := slices.IndexFunc(m.rules, func(r Rule) bool { return r.Number == number })
 	if i < 0 {
@@ -67,7 +78,7 @@ func (m *Model) Delay(from, to int) (time.Duration, *Sampler) {
 }
 
 // Conditions returns what the settings and the rules do to a packet from one node to another. The result is valid
-// until the next call, and must not be changed: the simulator asks for each packet, and a copy would slow it.
+// until the next call, and must not be changed. It is not a copy, because the simulator asks for each packet.
 func (m *Model) Conditions(from, to int) *Conditions {
 	if len(m.rules) == 0 {
 		return &m.base
@@ -78,24 +89,31 @@ func (m *Model) Conditions(from, to int) *Conditions {
 func (m *Model) applyRules(from, to int) *Conditions {
 	c := &m.result
 	*c = m.base
+
 	for i := range m.rules {
-		if r := &m.rules[i]; r.Links.Has(from, to) {
-			wasDropped, loss := c.Drops(), c.Loss+c.DatagramLoss
-			r.Effect(c, r.Amount)
-			if !wasDropped && (c.Drops() || c.Loss+c.DatagramLoss > loss) {
-				c.Cause = r.Number
-			}
+		r := &m.rules[i]
+		if !r.Links.Has(from, to) {
+			continue
+		}
+
+		wasDropped := c.Drops()
+		lossBefore := c.Loss + c.DatagramLoss
+		r.Effect(c, r.Amount)
+		if !wasDropped && (c.Drops() || c.Loss+c.DatagramLoss > lossBefore) {
+			c.Cause = r.Number
 		}
 	}
 	return c
 }
 
-// Wire returns all that a real node must know about its link to another one.
+// Wire returns all that a real node must know about its link to another node.
 func (m *Model) Wire(from, to int) wire.Conditions {
 	c := m.Conditions(from, to)
 	base, sampler := m.Delay(from, to)
+
 	w := c.toWire()
 	w.Latency = sampler.Plus(base).Times(c.Factor).TextOrEmpty()
-	w.Processing, w.Upload = m.Processing.TextOrEmpty(), m.Uploads.Of(from)
+	w.Processing = m.Processing.TextOrEmpty()
+	w.Upload = m.Uploads.Of(from)
 	return w
 }

@@ -7,7 +7,7 @@ import (
 
 const earthRadius = 6371.0 // km
 
-// FiberSpeed is the speed of light in a fiber, in km per ms: two thirds of that in a vacuum.
+// FiberSpeed is the speed of light in optical fiber, in km per ms: two thirds of its speed in a vacuum.
 const FiberSpeed = 200.0
 
 // Points has the position of each node on the unit sphere, by index.
@@ -16,15 +16,17 @@ type Points []Point
 // A Point is a position in space.
 type Point struct{ X, Y, Z float64 }
 
-// Between returns the time that light in a fiber takes along the great circle. It is rounded to microseconds,
-// which hides the last bits of trigonometric functions; these differ between machines.
+// Between returns the time that light in a fiber takes along the great circle between two nodes. The time is rounded
+// to microseconds, because the last bits of trigonometric functions differ between machines.
 func (p Points) Between(a, b int) time.Duration {
 	chord := math.Hypot(p[a].X-p[b].X, math.Hypot(p[a].Y-p[b].Y, p[a].Z-p[b].Z))
 	angle := 2 * math.Asin(min(chord/2, 1))
-	return time.Duration(math.Round(angle*earthRadius/FiberSpeed*1000)) * time.Microsecond
+	microseconds := math.Round(angle * earthRadius / FiberSpeed * 1000)
+	return time.Duration(microseconds) * time.Microsecond
 }
 
-// LongestDistance returns a time that no pair of nodes exceeds: twice the longest one from the first node.
+// LongestDistance returns an upper bound for the latency between any two nodes: twice the highest latency from the
+// first node.
 func (p Points) LongestDistance() (longest time.Duration) {
 	for i := range p {
 		longest = max(longest, p.Between(0, i))

@@ -9,13 +9,13 @@ import (
 
 // A Rule is a fault of some links.
 type Rule struct {
-	Number int // of the fault
+	Number int // the number of the fault
 	Links  Set
 	Effect Effect
-	Amount float64 // for the effect
+	Amount float64 // the argument of Effect
 }
 
-// lengthensDelay reports whether the rule makes packets take longer on a link that has these conditions without it.
+// lengthensDelay reports whether the rule makes packets take longer on a link that otherwise has the given conditions.
 func (r Rule) lengthensDelay(without Conditions) bool {
 	with := without
 	r.Effect(&with, r.Amount)
@@ -45,19 +45,22 @@ func LoseDatagrams(c *Conditions, probability float64) {
 // Either returns the probability that at least one of two independent events happens.
 func Either(p, q float64) float64 { return p + float64((1-p)*q) } // the conversion prevents a fused multiply-add
 
-// MaxLag bounds Conditions.Lag.
+// MaxLag is the upper limit of Conditions.Lag.
 const MaxLag = time.Hour
 
-// Lag makes the receiver handle packets some nanoseconds late. Of several lags, the longest counts.
+// Lag makes the receiver handle packets ns nanoseconds late. Of several lags, the longest counts.
 func Lag(c *Conditions, ns float64) { c.Lag = max(c.Lag, time.Duration(ns)) }
 
-// A Set is some directions of links. It also answers for nodes that join later, which no list names.
+// A Set is a set of link directions. It also covers the links of nodes that join later, although its lists do not
+// name these nodes.
 type Set struct {
-	shape         shape
-	nodes, others nodeSet
-	groups        []int32 // by node index, from 1
+	shape  shape
+	nodes  nodeSet // the listed nodes; for Directed and Mutual, the first list
+	others nodeSet // the second list of Directed and Mutual
+	groups []int32 // the group of each node in Across, by index; 0 means no group
 }
 
+// shape says which of the functions below made a Set.
 type shape uint8
 
 const (
@@ -68,7 +71,7 @@ const (
 	across
 )
 
-// Touching returns the links that begin or end at one of some nodes.
+// Touching returns the links that begin or end at any of the given nodes.
 func Touching(ids []int) Set { return Set{shape: touching, nodes: newNodeSet(ids)} }
 
 // Directed returns the directions from some nodes to others.
@@ -81,13 +84,14 @@ func Mutual(some, others []int) Set {
 	return Set{shape: mutual, nodes: newNodeSet(some), others: newNodeSet(others)}
 }
 
-// Toward returns the directions that end at one of some nodes.
+// Toward returns the directions that end at any of the given nodes.
 func Toward(ids []int) Set { return Set{shape: toward, nodes: newNodeSet(ids)} }
 
-// Across returns the links between different groups. The nodes in no group are one more group.
+// Across returns the links between different groups. The nodes that are in no group form one more group.
 func Across(groups [][]int) Set {
 	s := Set{shape: across, nodes: newNodeSet(slices.Concat(groups...))}
-	s.groups = make([]int32, 64*len(s.nodes))
+	s.groups = make([]int32, 64*len(s.nodes)) // an entry for each bit of the node set
+
 	for g, ids := range groups {
 		for _, id := range ids {
 			if s.nodes.has(id - 1) {
@@ -104,7 +108,7 @@ func (s *Set) Has(from, to int) bool {
 	case directed:
 		return s.nodes.has(from) && s.others.has(to)
 	case mutual:
-		return s.nodes.has(from) && s.others.has(to) || s.nodes.has(to) && s.others.has(from)
+		return (s.nodes.has(from) && s.others.has(to)) || (s.nodes.has(to) && s.others.has(from))
 	case toward:
 		return s.nodes.has(to)
 	case across:
@@ -116,7 +120,7 @@ func (s *Set) Has(from, to int) bool {
 // Names reports whether a node was listed. For Directed and Mutual, only the first list counts.
 func (s *Set) Names(node int) bool { return s.nodes.has(node) }
 
-// Group returns the number of a node's group from 1, or 0 if it is in none.
+// Group returns the number of a node's group, counted from 1, or 0 if the node is in no group.
 func (s *Set) Group(node int) int {
 	if uint(node) < uint(len(s.groups)) {
 		return int(s.groups[node])
@@ -127,12 +131,14 @@ func (s *Set) Group(node int) int {
 // nodeSet has a bit for each node index.
 type nodeSet []uint64
 
-// newNodeSet skips impossible IDs, which a damaged state file may have.
+// newNodeSet returns the set of the given node IDs. It skips IDs that are out of range, which a damaged state file
+// may have.
 func newNodeSet(ids []int) (set nodeSet) {
 	for _, id := range ids {
 		if id < 1 || id > gossip.MaxNodeID {
 			continue
 		}
+
 		word := (id - 1) / 64
 		if missing := word + 1 - len(set); missing > 0 {
 			set = append(set, make(nodeSet, missing)...)
@@ -144,5 +150,5 @@ func newNodeSet(ids []int) (set nodeSet) {
 
 func (s nodeSet) has(node int) bool {
 	word := uint(node) / 64
-	return word < uint(len(s)) && s[word]>>(uint(node)%64)&1 == 1
+	return word < uint(len(s)) && (s[word]>>(uint(node)%64))&1 == 1
 }

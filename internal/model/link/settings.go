@@ -11,17 +11,17 @@ import (
 // Settings apply to all links of a network. The zero value has no delay, loss or limits.
 type Settings struct {
 	Latency   Latency
-	Between   Latency // between nodes of different zones; zero means Latency
+	Between   Latency // the latency between nodes of different zones; zero means Latency
 	PerLink   bool    // draw one latency for each direction of a link
-	Loss      float64 // chance that a packet gets lost, 0 to 1; the link stays up
-	Duplicate float64 // chance that a packet arrives twice, 0 to 1
-	Bandwidth int64   // bytes per second and direction of a link; 0: unlimited
+	Loss      float64 // the probability that a packet is lost, 0 to 1; the link stays up
+	Duplicate float64 // the probability that a packet arrives twice, 0 to 1
+	Bandwidth int64   // bytes per second in each direction of a link; 0 means unlimited
 	Datagrams bool    // packets may overtake each other on a link
 
-	Table      *Table   // replaces Latency and Between where it has a time; may be nil
-	Jitter     Latency  // added to the times of the table
-	Processing Latency  // at the receiver, see uplink.IsProcessed
-	Uploads    *Uploads // nil: unlimited
+	Table      *Table   // latencies of pairs of nodes, which replace Latency and Between; may be nil
+	Jitter     Latency  // a delay that is added to each latency from Table
+	Processing Latency  // the processing delay at the receiver; see uplink.IsProcessed
+	Uploads    *Uploads // the upload rates of the nodes; nil means unlimited
 }
 
 // Validate refuses a probability outside the range from 0 to 1.
@@ -30,7 +30,7 @@ func (s Settings) Validate() error {
 }
 
 func checkProbability(name string, p float64) error {
-	if !(p >= 0 && p <= 1) { // also if it is NaN
+	if !(p >= 0 && p <= 1) { // also true for NaN
 		return fmt.Errorf("%s must be a probability from 0 to 1, not %v", name, p)
 	}
 	return nil
@@ -47,10 +47,17 @@ func (s Settings) LongestLatency() time.Duration {
 }
 
 // IsPlain reports whether the links only add latency: nothing loses, duplicates or queues a packet. The simulator
-// then takes a faster path. A setting that is not listed here turns that off.
+// then takes a faster path. Any nonzero setting that is not listed here disables that path.
 func (s Settings) IsPlain() bool {
-	return s == Settings{Latency: s.Latency, Between: s.Between, PerLink: s.PerLink, Datagrams: s.Datagrams,
-		Table: s.Table, Jitter: s.Jitter, Processing: s.Processing}
+	return s == Settings{
+		Latency:    s.Latency,
+		Between:    s.Between,
+		PerLink:    s.PerLink,
+		Datagrams:  s.Datagrams,
+		Table:      s.Table,
+		Jitter:     s.Jitter,
+		Processing: s.Processing,
+	}
 }
 
 // LosesPackets reports whether packets can be lost without a fault.
@@ -65,24 +72,29 @@ func (s Settings) HasFixedLatency() bool {
 // simulator have to keep them in order.
 func (s Settings) CanReorder() bool { return !s.HasFixedLatency() && !s.PerLink }
 
-// HasDelays reports whether a setting is about time, and so has no meaning in synchronous rounds.
+// HasDelays reports whether any setting concerns time. Such a setting has no meaning in synchronous rounds.
 func (s Settings) HasDelays() bool {
-	return s.LongestLatency() > 0 || s.Table != nil || s.PerLink || s.Datagrams || s.Bandwidth > 0 || s.Uploads != nil
+	hasLatency := s.LongestLatency() > 0 || s.Table != nil
+	hasRateLimit := s.Bandwidth > 0 || s.Uploads != nil
+	return hasLatency || hasRateLimit || s.PerLink || s.Datagrams
 }
 
 // Conditions say what happens to a packet from one node to another, besides its latency.
 type Conditions struct {
-	Loss, Duplicate float64       // probabilities
+	Loss, Duplicate float64       // the probabilities that the packet is lost, and that it arrives twice
 	Factor          float64       // multiplies the latency; 1 unless a node is slow
-	DatagramLoss    float64       // a further probability, for datagrams only
-	Lag             time.Duration // added to the latency
+	DatagramLoss    float64       // a further probability of loss, for datagrams only
+	Lag             time.Duration // a delay that is added to the latency
 
 	IsCut       bool // the packet is dropped, and no node notices
 	IsSeparated bool // the link is down
-	Cause       int  // the number of the first rule that drops the packet, or else of the last that may
+
+	// Cause is the number of the first rule that drops all packets. If no rule does, it is the number of the last rule
+	// that raises the probability of loss.
+	Cause int
 }
 
-// Drops reports whether no packet arrives. A driver draws no loss then.
+// Drops reports whether all packets are dropped. A driver then draws no random number for the loss.
 func (c *Conditions) Drops() bool { return c.IsCut || c.IsSeparated }
 
 // conditions returns the conditions of a link to which no rule applies.
@@ -90,10 +102,13 @@ func (s Settings) conditions() Conditions {
 	return Conditions{Loss: s.Loss, Duplicate: s.Duplicate, Factor: 1}
 }
 
-// toWire returns the conditions as a real node gets them, for which a cut is a certain loss.
+// toWire returns the conditions in the form that a real node receives. In that form, a cut is a loss of 100%.
 func (c *Conditions) toWire() wire.Conditions {
 	w := wire.Conditions{Loss: c.Loss, Separated: c.IsSeparated}
-	w.Duplicate, w.DatagramLoss, w.Lag = c.Duplicate, c.DatagramLoss, c.Lag
+	w.Duplicate = c.Duplicate
+	w.DatagramLoss = c.DatagramLoss
+	w.Lag = c.Lag
+
 	if c.IsCut {
 		w.Loss = 1
 	}

@@ -9,9 +9,9 @@ import (
 )
 
 // A Table gives the one-way latency of pairs of nodes. Exactly one of Regions, Edges and Points is set. Its
-// JSON is part of the state file of a network. Several goroutines may use it.
+// JSON is part of the state file of a network. It is safe for concurrent use.
 type Table struct {
-	Source  string        `json:"source"` // the flag that it came from and its value, such as "latency geo"
+	Source  string        `json:"source"` // the flag that made the table and its value, such as "latency geo"
 	Longest time.Duration `json:"longest_ns"`
 
 	Regions *RegionTimes `json:"regions,omitempty"`
@@ -22,12 +22,15 @@ type Table struct {
 // Gap stands for a time that is not known.
 const Gap time.Duration = -1
 
-// Between returns the latency from the node with index a to that with index b, and whether the table has one.
-// It has none for nodes that were added later. t may be nil.
+// Between returns the latency from node index a to node index b, and whether the table has a latency for this pair.
+// The table does not cover nodes that were added later. t may be nil.
 func (t *Table) Between(a, b int) (time.Duration, bool) {
-	latency := Gap
+	if t == nil || max(a, b) >= t.nodes() {
+		return Gap, false
+	}
+
+	var latency time.Duration
 	switch {
-	case t == nil || max(a, b) >= t.nodes():
 	case t.Regions != nil:
 		latency = t.Regions.between(t.Regions.RowOf[a], t.Regions.RowOf[b])
 	case t.Edges != nil:
@@ -50,22 +53,28 @@ func (t *Table) nodes() int {
 
 // Validate refuses a table from a damaged file, in which Between would fail. t may be nil.
 func (t *Table) Validate() error {
-	if t != nil && (t.Regions != nil && !t.Regions.isValid() || t.Edges != nil && !t.Edges.isValid()) {
+	if t == nil {
+		return nil
+	}
+
+	hasBadRegions := t.Regions != nil && !t.Regions.isValid()
+	hasBadEdges := t.Edges != nil && !t.Edges.isValid()
+	if hasBadRegions || hasBadEdges {
 		return errors.New("the latency table is malformed")
 	}
 	return nil
 }
 
-// RegionTimes is a matrix of latencies, and the row of each node. A region may be a single node.
+// RegionTimes is a matrix of the latencies between regions, and the region of each node. A region may be a single node.
 type RegionTimes struct {
-	RowOf []int32           `json:"row_of"`   // by node index
-	Times [][]time.Duration `json:"times_ns"` // from the region of the row to that of the column; -1 for a gap
+	RowOf []int32           `json:"row_of"`   // the region of each node, by node index
+	Times [][]time.Duration `json:"times_ns"` // Times[a][b] is the latency from region a to region b, or Gap
 
-	routed []func() []time.Duration // by row, see RouteGaps
+	routed []func() []time.Duration // routed[a] returns row a with its gaps filled; see RouteGaps
 }
 
-// RouteGaps replaces the gaps by what route returns for their rows. Most runs use few of them, so route is called
-// for a row when one of its gaps is first needed.
+// RouteGaps sets the function that returns a row with its gaps filled. Most runs use few of the gaps, so route is
+// called for a row only when one of its gaps is first needed.
 func (r *RegionTimes) RouteGaps(route func(row int) []time.Duration) {
 	for row := range r.Times {
 		r.routed = append(r.routed, sync.OnceValue(func() []time.Duration { return route(row) }))
@@ -73,13 +82,14 @@ func (r *RegionTimes) RouteGaps(route func(row int) []time.Duration) {
 }
 
 func (r *RegionTimes) between(from, to int32) time.Duration {
-	if latency := r.Times[from][to]; latency != Gap || r.routed == nil || from == to {
+	latency := r.Times[from][to]
+	if latency != Gap || r.routed == nil || from == to {
 		return latency
 	}
 	return r.routed[from]()[to]
 }
 
-// All returns the Times with all their routes.
+// All returns Times with the gaps filled by the function that was passed to RouteGaps.
 func (r *RegionTimes) All() [][]time.Duration {
 	all := slices.Clone(r.Times)
 	for row, routed := range r.routed {
@@ -88,7 +98,7 @@ func (r *RegionTimes) All() [][]time.Duration {
 	return all
 }
 
-// MarshalJSON includes the routes.
+// MarshalJSON writes the matrix as All returns it.
 func (r *RegionTimes) MarshalJSON() ([]byte, error) {
 	type plain RegionTimes
 	return json.Marshal(plain{RowOf: r.RowOf, Times: r.All()})

@@ -1,7 +1,7 @@
 package link
 
-// Texts has the optional delays and limits of a network as their flags take them, for results.
-// A new setting needs no field here: results get its text from its row.
+// Texts has the optional delays and limits of a network for use in results, in the syntax of their flags.
+// A new setting needs no field here: results get its text from its row in package settings.
 type Texts struct {
 	Between    string `json:"latency_between,omitempty"`
 	Table      string `json:"latency_table,omitempty"` // see Table.Source
@@ -10,9 +10,14 @@ type Texts struct {
 	Upload     string `json:"upload,omitempty"`
 }
 
-// Texts leaves the texts empty for what the network does not have.
+// Texts returns the texts of the settings. The text of a setting that the network does not use is empty.
 func (s Settings) Texts() Texts {
-	t := Texts{Between: s.Between.TextOrEmpty(), Jitter: s.Jitter.TextOrEmpty(), Processing: s.Processing.TextOrEmpty()}
+	t := Texts{
+		Between:    s.Between.TextOrEmpty(),
+		Jitter:     s.Jitter.TextOrEmpty(),
+		Processing: s.Processing.TextOrEmpty(),
+	}
+
 	if s.Table != nil {
 		t.Table = s.Table.Source
 	}

@@ -1,4 +1,4 @@
-// Package uplink decides when the packets of a node with a limited upload leave, and which of them take a
+// Package uplink decides when packets leave a node whose upload rate is limited, and which packets take a
 // processing delay. The simulator and real nodes both use it. It reads no clock.
 //
 //	var q uplink.Queue[Packet]

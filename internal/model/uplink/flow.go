@@ -6,11 +6,12 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// flowTable has the busy flows of a queue by their IDs. A flow is nil until a packet waits behind another. The zero
-// value is empty.
+// flowTable has the busy flows of a queue by their IDs. A flow is busy while it sends a packet. Its *flow is nil until
+// another packet has to wait behind that packet. The zero value is an empty table.
 type flowTable[T any] struct {
-	few  []flowEntry[T] // most nodes have few links, which a scan finds faster than a map
-	many map[uint64]*flow[T]
+	// few has up to maxFewFlows flows. Most nodes have few links, which a scan finds faster than a map.
+	few  []flowEntry[T]
+	many map[uint64]*flow[T] // the flows that did not fit into few
 }
 
 type flowEntry[T any] struct {
@@ -20,6 +21,7 @@ type flowEntry[T any] struct {
 
 const maxFewFlows = 32
 
+// index returns the position of a flow in t.few, or -1.
 func (t *flowTable[T]) index(id uint64) int {
 	for i := range t.few {
 		if t.few[i].id == id {
@@ -43,6 +45,7 @@ func (t *flowTable[T]) add(id uint64) {
 		t.few = append(t.few, flowEntry[T]{id: id})
 		return
 	}
+
 	if t.many == nil {
 		t.many = make(map[uint64]*flow[T])
 	}
@@ -58,21 +61,24 @@ func (t *flowTable[T]) set(id uint64, f *flow[T]) {
 	}
 }
 
+// remove removes a flow. In t.few, the last entry takes its place. Splitting the paired assignments would make
+// Queue.endFlow too large to inline.
 func (t *flowTable[T]) remove(id uint64) {
-	if i, last := t.index(id), len(t.few)-1; i >= 0 {
+	i, last := t.index(id), len(t.few)-1
+	if i >= 0 {
 		t.few[i], t.few = t.few[last], t.few[:last]
 	} else {
 		delete(t.many, id)
 	}
 }
 
-// flow has the packets that wait behind the one that is being sent.
+// flow has the packets that wait behind the packet that is being sent.
 type flow[T any] struct {
 	ordinary backlog[T]
-	ahead    *priorities[T] // nil until a packet has a higher priority
+	ahead    *priorities[T] // nil until a packet is Urgent or Immediate
 }
 
-// priorities has the packets of a flow that may overtake ordinary ones.
+// priorities has the packets of a flow that may overtake ordinary packets.
 type priorities[T any] struct {
 	immediate, urgent backlog[T]
 	share             Share
@@ -83,6 +89,7 @@ func (f *flow[T]) backlogOf(priority gossip.Priority) *backlog[T] {
 	if priority < gossip.Urgent {
 		return &f.ordinary
 	}
+
 	if f.ahead == nil {
 		f.ahead = new(priorities[T])
 	}
@@ -92,15 +99,16 @@ func (f *flow[T]) backlogOf(priority gossip.Priority) *backlog[T] {
 	return &f.ahead.immediate
 }
 
+// backlog is a FIFO queue of packets.
 type backlog[T any] struct {
 	packets []queuedPacket[T]
-	taken   int
+	taken   int // how many packets at the front of the slice have been taken already
 }
 
 type queuedPacket[T any] struct {
 	size          int32
 	isAfterUrgent bool   // see gossip.AfterUrgent
-	number        uint32 // see Queue.added
+	number        uint32 // the sequence number; see Queue.added
 	item          T
 }
 
@@ -112,7 +120,7 @@ func (b *backlog[T]) first() *queuedPacket[T] {
 	return &b.packets[b.taken]
 }
 
-// nextSize returns the size of the next packet that has one, or 0.
+// nextSize returns the size of the next packet whose size is not 0. It returns 0 if there is no such packet.
 func (b *backlog[T]) nextSize() int {
 	for i := b.taken; i < len(b.packets); i++ {
 		if size := b.packets[i].size; size > 0 {
@@ -122,13 +130,17 @@ func (b *backlog[T]) nextSize() int {
 	return 0
 }
 
+// take removes and returns the next packet.
 func (b *backlog[T]) take() (p queuedPacket[T], ok bool) {
 	if b.taken == len(b.packets) {
 		return p, false
 	}
 	p = b.packets[b.taken]
-	if b.taken++; 2*b.taken >= len(b.packets) {
-		b.packets, b.taken = slices.Delete(b.packets, 0, b.taken), 0
+	b.taken++
+
+	if 2*b.taken >= len(b.packets) { // compact the slice once half of it has been taken
+		b.packets = slices.Delete(b.packets, 0, b.taken)
+		b.taken = 0
 	}
 	return p, true
 }
@@ -147,6 +159,7 @@ func (f *flow[T]) update(change func(item *T)) {
 	}
 }
 
+// take removes and returns the packet that leaves next. f may be nil.
 func (f *flow[T]) take() (queuedPacket[T], bool) {
 	if f == nil {
 		return queuedPacket[T]{}, false
@@ -157,18 +170,25 @@ func (f *flow[T]) take() (queuedPacket[T], bool) {
 	if p, ok := f.ahead.immediate.take(); ok {
 		return p, true
 	}
+
+	// A packet of size 0 is the rest of the previous packet of its priority, so the other priority must wait.
 	urgent, ordinary := f.ahead.urgent.first(), f.ordinary.first()
 	if ordinary != nil && ordinary.size == 0 {
 		return f.ordinary.take()
 	}
-	if ordinary == nil || urgent != nil && urgent.size == 0 {
+	if ordinary == nil || (urgent != nil && urgent.size == 0) {
 		return f.ahead.urgent.take()
 	}
-	mustFollow := urgent != nil && ordinary.isAfterUrgent && int32(urgent.number-ordinary.number) < 0
-	if mustFollow || urgent != nil && !f.ahead.share.IsDue(int(ordinary.size)) {
-		f.ahead.share.Overtake(1, int(urgent.size))
-		return f.ahead.urgent.take()
+
+	if urgent != nil {
+		urgentIsOlder := int32(urgent.number-ordinary.number) < 0 // the numbers may wrap around
+		ordinaryMustWait := ordinary.isAfterUrgent && urgentIsOlder
+		if ordinaryMustWait || !f.ahead.share.IsDue(int(ordinary.size)) {
+			f.ahead.share.Overtake(1, int(urgent.size))
+			return f.ahead.urgent.take()
+		}
 	}
+
 	p, _ := f.ordinary.take()
 	f.ahead.share.Serve(int(p.size), f.ordinary.nextSize())
 	return p, true

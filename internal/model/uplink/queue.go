@@ -8,26 +8,30 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// A Queue is the upload of one node. Its rate is shared evenly among the flows that have packets waiting,
-// and each flow sends its packets by priority, see Share. A packet that has begun is finished. A flow is usually
-// a link.
+// A Queue is the upload queue of one node. Its rate is shared evenly among the busy flows, which are the flows that
+// have packets to send. A flow is usually a link. Each flow sends its packets by priority (see Share), but never
+// interrupts a packet that it has begun to send.
 //
-// This is generalized processor sharing (Parekh and Gallager 1993). All busy flows progress at the same rate,
-// so one counter says how many bytes each has been served, and a packet has left when the counter reaches
-// its mark.
+// This is generalized processor sharing (Parekh and Gallager 1993). All busy flows progress at the same rate, so a
+// single counter says how many bytes each flow has been served. The mark of a packet is the value of this counter at
+// which the last byte of the packet leaves.
 //
-// T is what the caller keeps with a packet. Call SetRates before the first Add. Before a call that takes the
-// current time, Pop the packets that have left earlier.
+// T is the data that the caller keeps with a packet. Call SetRates before the first Add. Before any call that takes
+// the current time, Pop the packets that have left before that time.
 type Queue[T any] struct {
-	rate     float64       // bytes per second for all flows together
-	flowRate float64       // the limit for each flow; 0 means none
-	served   float64       // bytes for each flow since the uplink was last idle
-	servedAt time.Duration // the time to which served refers
-	flows    flowTable[T]
-	spare    []*flow[T] // for reuse
-	added    uint32     // counts the packets, to keep their order when marks are equal; it may wrap around
+	rate     float64 // bytes per second for all flows together
+	flowRate float64 // the limit for each flow, in bytes per second; 0 means none
 
-	// waiting has the packet that each flow is sending, by its mark: the value of served at which its last byte leaves.
+	served   float64       // the bytes that each busy flow has been served since the queue was last idle
+	servedAt time.Duration // the time at which served was last updated
+
+	flows flowTable[T]
+	spare []*flow[T] // empty flows, kept for reuse
+
+	// added counts the packets. It numbers them, so that packets with equal marks keep their order. It may wrap around.
+	added uint32
+
+	// waiting has the packet that each busy flow is sending, ordered by mark.
 	waiting minheap.Heap[float64, waitingPacket[T]]
 }
 
@@ -36,11 +40,12 @@ type waitingPacket[T any] struct {
 	item T
 }
 
-// SetRates sets the limits from now on, in bytes per second. The rate must be positive; a flowRate of 0 does
-// not limit single flows.
+// SetRates sets the limits from now on, in bytes per second. The rate must be positive. A flowRate of 0 means that
+// individual flows have no limit.
 func (q *Queue[T]) SetRates(now time.Duration, rate, flowRate int64) {
 	q.advance(now)
-	q.rate, q.flowRate = float64(rate), float64(flowRate)
+	q.rate = float64(rate)
+	q.flowRate = float64(flowRate)
 }
 
 // Add queues an ordinary packet of size bytes.
@@ -48,21 +53,28 @@ func (q *Queue[T]) Add(now time.Duration, flowID uint64, size int, item T) {
 	q.AddWith(gossip.Ordinary, now, flowID, size, item)
 }
 
-// AddWith queues a packet with a priority. One of size 0 is part of the packet of that priority before it, like
-// the rest of a compressed frame: only Immediate packets come between them.
+// AddWith queues a packet with a priority. A packet of size 0 is part of the previous packet of the same priority,
+// like the rest of a compressed frame. Only Immediate packets can leave between the two.
 func (q *Queue[T]) AddWith(priority gossip.Priority, now time.Duration, flowID uint64, size int, item T) {
 	f := q.startIfIdle(now, flowID, size, item)
 	if f == nil {
 		return
 	}
+
 	b := f.backlogOf(priority)
-	b.packets = append(b.packets, queuedPacket[T]{int32(size), priority == gossip.AfterUrgent, q.added, item})
+	b.packets = append(b.packets, queuedPacket[T]{
+		size:          int32(size),
+		isAfterUrgent: priority == gossip.AfterUrgent,
+		number:        q.added,
+		item:          item,
+	})
 }
 
-// startIfIdle begins to send a packet if its flow is idle. Otherwise it returns the busy flow.
+// startIfIdle begins to send a packet if its flow is idle, and returns nil. Otherwise it returns the busy flow.
 func (q *Queue[T]) startIfIdle(now time.Duration, flowID uint64, size int, item T) (busy *flow[T]) {
 	q.advance(now)
 	q.added++
+
 	if f, isBusy := q.flows.get(flowID); isBusy {
 		if f == nil {
 			f = q.newFlow()
@@ -70,17 +82,21 @@ func (q *Queue[T]) startIfIdle(now time.Duration, flowID uint64, size int, item 
 		}
 		return f
 	}
+
 	q.flows.add(flowID)
-	q.waiting.Push(q.served+float64(size), q.added, waitingPacket[T]{flowID, item})
+	mark := q.served + float64(size)
+	q.waiting.Push(mark, q.added, waitingPacket[T]{flowID, item})
 	return nil
 }
 
-func (q *Queue[T]) newFlow() (f *flow[T]) {
+func (q *Queue[T]) newFlow() *flow[T] {
 	last := len(q.spare) - 1
 	if last < 0 {
 		return new(flow[T])
 	}
-	f, q.spare = q.spare[last], q.spare[:last]
+
+	f := q.spare[last]
+	q.spare = q.spare[:last]
 	return f
 }
 
@@ -92,16 +108,20 @@ func (q *Queue[T]) endFlow(flowID uint64, f *flow[T]) {
 	q.flows.remove(flowID)
 }
 
-// never is later than any run ends, and does not overflow when a delay is added.
+// never is a time after the end of any run. It is small enough that adding a delay does not overflow.
 const never = 1 << 62
 
-// Next returns when the next packet leaves unless others are added, and whether a packet waits.
+// Next returns when the next packet will leave if no others are added. The second result is false if the queue is
+// empty.
 func (q *Queue[T]) Next() (time.Duration, bool) {
 	if len(q.waiting) == 0 {
 		return 0, false
 	}
-	ns := math.Round((q.waiting[0].Key - q.served) * float64(time.Second) / q.share())
-	return q.servedAt + time.Duration(min(ns, float64(never-q.servedAt))), true
+
+	bytesLeft := q.waiting[0].Key - q.served
+	ns := math.Round(bytesLeft * float64(time.Second) / q.share())
+	ns = min(ns, float64(never-q.servedAt))
+	return q.servedAt + time.Duration(ns), true
 }
 
 // Pop removes the next packet if it has left by now, and returns when it did.
@@ -110,11 +130,18 @@ func (q *Queue[T]) Pop(now time.Duration) (item T, leftAt time.Duration, ok bool
 	if !waits || leftAt > now {
 		return item, 0, false
 	}
+
 	first := &q.waiting[0]
-	q.served, q.servedAt, item = first.Key, leftAt, first.Value.item
+	item = first.Value.item
+	q.served = first.Key
+	q.servedAt = leftAt
+
+	// The next packet of the same flow, if there is one, takes the place in the heap.
 	f, _ := q.flows.get(first.Value.flow)
 	if next, ok := f.take(); ok {
-		first.Key, first.Order, first.Value.item = first.Key+float64(next.size), next.number, next.item
+		first.Key += float64(next.size)
+		first.Order = next.number
+		first.Value.item = next.item
 		q.waiting.FixFirst()
 	} else {
 		q.endFlow(first.Value.flow, f)
@@ -126,6 +153,8 @@ func (q *Queue[T]) Pop(now time.Duration) (item T, leftAt time.Duration, ok bool
 // DropFlows removes the packets of the flows that have ended, and returns them.
 func (q *Queue[T]) DropFlows(now time.Duration, hasEnded func(flowID uint64) bool) (dropped []T) {
 	q.advance(now)
+
+	// Rebuild the heap in place from the flows that remain.
 	all := q.waiting
 	q.waiting = all[:0]
 	for _, entry := range all {
@@ -134,6 +163,7 @@ func (q *Queue[T]) DropFlows(now time.Duration, hasEnded func(flowID uint64) boo
 			q.waiting.Push(entry.Key, entry.Order, p)
 			continue
 		}
+
 		dropped = append(dropped, p.item)
 		f, _ := q.flows.get(p.flow)
 		for next, ok := f.take(); ok; next, ok = f.take() {
@@ -141,11 +171,12 @@ func (q *Queue[T]) DropFlows(now time.Duration, hasEnded func(flowID uint64) boo
 		}
 		q.endFlow(p.flow, f)
 	}
+
 	clear(all[len(q.waiting):])
 	return dropped
 }
 
-// Update lets the caller change what it keeps with each waiting packet, in no particular order.
+// Update lets the caller change the item of each queued packet, in no particular order.
 func (q *Queue[T]) Update(change func(item *T)) {
 	for i := range q.waiting {
 		first := &q.waiting[i].Value
