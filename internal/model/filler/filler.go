@@ -1,5 +1,5 @@
-// Package filler makes the texts of generated messages for networks that compress. Their entropy is stated,
-// because it decides what compression saves.
+// Package filler makes the texts of generated messages for networks that compress. The caller states the entropy of a
+// text, because the entropy determines how much compression saves.
 //
 //	text := filler.Text(seed, number, 1024, filler.DefaultEntropy)
 package filler
@@ -10,39 +10,42 @@ import (
 	"strings"
 )
 
-// alphabet has the characters of base64url, which a line carries without escapes.
+// alphabet has the characters of base64url, which need no escaping in a line of the wire protocol.
 const alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
 
 // Entropies are in bits per byte.
 const (
-	// MaxEntropy is that of random base64, such as encrypted or compressed data has in a text.
+	// MaxEntropy is the entropy of random base64, which is how a text carries encrypted or compressed data.
 	MaxEntropy = 6
-	// DefaultEntropy claims the least gain.
+	// DefaultEntropy is the most conservative assumption: compression saves the least.
 	DefaultEntropy = MaxEntropy
 )
 
-// stream keeps the random numbers of texts apart from others with the same seed.
+// stream separates the random numbers of texts from other random numbers with the same seed.
 const stream = 0x74657874 << 32
 
-// Text returns size characters, each drawn independently and uniformly from 2^entropy. The entropy is 0 to
-// MaxEntropy. Texts with different seeds or numbers are independent.
+// Text returns size characters, each drawn independently and uniformly from an alphabet of 2^entropy characters. The
+// entropy is 0 to MaxEntropy. Texts with different seeds or numbers are independent.
 func Text(seed uint64, number, size, entropy int) string {
-	const perDraw = 64 / MaxEntropy
+	const charsPerDraw = 64 / MaxEntropy
 	random := rand.NewPCG(seed, stream+uint64(number))
+	mask := (uint64(1) << entropy) - 1
+
 	var text strings.Builder
 	text.Grow(size)
 	var bits uint64
 	for i := range size {
-		if i%perDraw == 0 {
+		if i%charsPerDraw == 0 {
 			bits = random.Uint64()
 		}
-		text.WriteByte(alphabet[bits&(1<<entropy-1)])
+		text.WriteByte(alphabet[bits&mask])
 		bits >>= MaxEntropy
 	}
 	return text.String()
 }
 
-// Describe states the assumption behind a result. entropy is a number, or several in words.
+// Describe returns a phrase that states which texts a result assumes. entropy is a number, or a text that lists
+// several numbers.
 func Describe(entropy any) string {
 	unit := "bits"
 	if fmt.Sprint(entropy) == "1" {

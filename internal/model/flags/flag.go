@@ -17,16 +17,15 @@ import (
 // Value is a pflag.Value for a variable of any type.
 type Value[T any] struct {
 	variable *T
-	kind     string // what the help calls it
+	kind     string // the name of the type in the help
 	read     func(arg string) (T, error)
 	write    func(T) string
 }
 
 // New sets the variable to its default, and returns a flag that changes it.
-func New[T any](to *T, initial T, kind string,
-	read func(string) (T, error), write func(T) string) *Value[T] {
+func New[T any](to *T, initial T, kind string, read func(string) (T, error), write func(T) string) *Value[T] {
 	*to = initial
-	return &Value[T]{to, kind, read, write}
+	return &Value[T]{variable: to, kind: kind, read: read, write: write}
 }
 
 func (f *Value[T]) Set(arg string) error {
@@ -53,14 +52,15 @@ func Int(to *int, initial, low, high int) *Value[int] {
 	return New(to, initial, "int", read, strconv.Itoa)
 }
 
-// Number is a flag for a number from low to high. The noun says in errors what the value must be.
+// Number is a flag for a number from low to high. Errors use the noun to say what the value must be.
 // If high is at most 1, the number may be written as a percentage.
 func Number(to *float64, initial, low, high float64, kind, noun string) *Value[float64] {
 	write := func(x float64) string { return strconv.FormatFloat(x, 'f', -1, 64) }
 	read := func(arg string) (float64, error) {
 		x, err := text.ParseShare(arg)
-		notShare := high > 1 && strings.HasSuffix(arg, "%")
-		if err != nil || notShare || !(x >= low && x <= high) {
+		isMisplacedPercentage := high > 1 && strings.HasSuffix(arg, "%")
+		isInRange := x >= low && x <= high
+		if err != nil || isMisplacedPercentage || !isInRange {
 			return 0, fmt.Errorf("it must be %s from %s to %s%s", noun, write(low), write(high),
 				SuggestPercent(arg, low, high))
 		}
@@ -69,16 +69,24 @@ func Number(to *float64, initial, low, high float64, kind, noun string) *Value[f
 	return New(to, initial, kind, read, write)
 }
 
-// SuggestPercent returns the end of an error about a fraction from low to high, if the argument lacks only a
-// percent sign: "; did you mean 99.9%?". Otherwise it returns "".
+// SuggestPercent returns a suffix for the error about a fraction that is not between low and high. If the argument
+// lacks only a percent sign, the suffix is like "; did you mean 99.9%?". Otherwise it is "".
 func SuggestPercent(arg string, low, high float64) string {
-	if x, err := text.ParseShare(arg + "%"); err == nil && high <= 1 && x > 0.01 && x >= low && x <= high {
+	x, err := text.ParseShare(arg + "%")
+	if err != nil {
+		return ""
+	}
+
+	takesFractions := high <= 1
+	isAboveOnePercent := x > 0.01
+	isInRange := x >= low && x <= high
+	if takesFractions && isAboveOnePercent && isInRange {
 		return "; did you mean " + arg + "%?"
 	}
 	return ""
 }
 
-// Choice is a flag for one of several words. The first one is the default.
+// Choice is a flag for one of several words. The first word is the default.
 func Choice[T ~string](to *T, words ...T) *Value[T] {
 	read := func(arg string) (T, error) {
 		word := text.Respell(T(arg), words)
@@ -124,7 +132,9 @@ func (s *Seed) Set(arg string) error {
 	if !ok || err != nil {
 		return fmt.Errorf("it must be an integer from 0 to %d", uint64(1<<64-1))
 	}
-	s.Value, s.Given = n, true
+
+	s.Value = n
+	s.Given = true
 	return nil
 }
 
@@ -137,10 +147,11 @@ func (s *Seed) String() string {
 
 func (s *Seed) Type() string { return "number" }
 
-// Params is a pflag.Value for the parameters of a protocol. Each use of the flag adds one.
+// Params is a pflag.Value for the parameters of a protocol. Each use of the flag adds one parameter.
 type Params []param.Setting
 
-// Set accepts a parameter that was given before: cobra parses a command line twice to complete it.
+// Set adds a parameter. It accepts a parameter that was given before, because cobra parses a command line twice for
+// shell completion.
 func (p *Params) Set(arg string) error {
 	name, value, ok := strings.Cut(arg, "=")
 	if !ok || name == "" || value == "" {
@@ -150,7 +161,8 @@ func (p *Params) Set(arg string) error {
 	return nil
 }
 
-// ParamName returns the name of a parameter that may have capital letters, as in papers, or hyphens, as flags do.
+// ParamName returns the canonical name of a parameter. Users may type it with capital letters, as in papers, or with
+// hyphens, as in flags.
 func ParamName(typed string) string { return strings.ReplaceAll(strings.ToLower(typed), "-", "_") }
 
 func (p *Params) String() string {
@@ -161,7 +173,7 @@ func (p *Params) String() string {
 	return strings.Join(words, ",")
 }
 
-// Type contains "Array", so that cobra offers the flag more than once.
+// Type returns a name that contains "Array", so that cobra's shell completion offers the flag more than once.
 func (p *Params) Type() string { return "paramArray" }
 
 // Has reports whether a parameter was given.
@@ -169,7 +181,7 @@ func (p Params) Has(name string) bool {
 	return slices.ContainsFunc(p, func(s param.Setting) bool { return s.Name == name })
 }
 
-// Repeated returns a parameter that was given more than once, or "".
+// Repeated returns the name of a parameter that was given more than once, or "".
 func (p Params) Repeated() string {
 	for i, s := range p {
 		if p[:i].Has(s.Name) {
@@ -182,7 +194,7 @@ func (p Params) Repeated() string {
 // Values returns the parameters by name.
 func (p Params) Values() map[string]string { return param.ByName(p) }
 
-// ExplainError replaces an error of the flag library that says too little.
+// ExplainError replaces pflag's error about a boolean or a duration with one that says what the value must be.
 func ExplainError(flag *pflag.Flag, err error) error {
 	switch flag.Value.Type() {
 	case "bool":
@@ -195,7 +207,7 @@ func ExplainError(flag *pflag.Flag, err error) error {
 	return err
 }
 
-// Fraction is a pflag.Value above 0 and up to 1, written like 100%, 99.5% or 0.9.
+// Fraction is a pflag.Value for a number above 0 and up to 1, written like 100%, 99.5% or 0.9.
 type Fraction float64
 
 func (f *Fraction) Set(arg string) error {
@@ -209,13 +221,15 @@ func (f *Fraction) Set(arg string) error {
 }
 
 func (f *Fraction) String() string {
-	return strconv.FormatFloat(math.Round(float64(*f)*1e10)/1e8, 'f', -1, 64) + "%"
+	percent := math.Round(float64(*f)*1e10) / 1e8 // rounded to 8 decimal places
+	return strconv.FormatFloat(percent, 'f', -1, 64) + "%"
 }
 
 func (f *Fraction) Type() string { return "fraction" }
 
-// Of returns how many of n things are at least this fraction, but never 0.
+// Of returns this fraction of n, rounded up. The result is at least 1.
 func (f *Fraction) Of(n int) int {
 	const rounding = 1e-9 // 0.07 * 100 is a little more than 7
-	return max(int(math.Ceil(float64(*f)*float64(n)-rounding)), 1)
+	count := math.Ceil(float64(*f)*float64(n) - rounding)
+	return max(int(count), 1)
 }

@@ -10,14 +10,14 @@
 //	}
 //
 // A copy is a packet from a peer that arrived with the message, as a relay or as a repair. A packet that was
-// lost, or sent to a crashed node, is no copy. A delivery is the first arrival of a message at a node, and
+// lost, or sent to a crashed node, is not a copy. A delivery is the first arrival of a message at a node, and
 // every later copy is a duplicate. The origin delivers at hop 0, and delays count from that moment.
 //
-// Coverage, delays, hops and duplicates refer to the nodes that are live at the end. A restarted node counts
-// with what it has received since its restart.
+// Coverage, delays, hops and duplicates refer to the nodes that are live at the end. For a restarted node, only
+// what it has received since its restart counts.
 //
 // The redundancy is the relative message redundancy (RMR) of Leitão, Pereira and Rodrigues (2007): the copies
-// per delivery from a peer, minus 1. Nodes that the message did not reach do not enter it, so it is never
-// negative. A tree has a redundancy of 0, and flooding has about the mean degree minus 2. It is the only
+// per delivery from a peer, minus 1. It ignores the nodes that the message did not reach, so it is never
+// negative. A tree has a redundancy of 0, and flooding has about the mean degree minus 2. The redundancy is the only
 // metric that also covers nodes that have crashed since, if the caller knows what they had received.
 package spread

@@ -3,7 +3,7 @@ package spread
 // Coverage returns the fraction of the live nodes that have a message. It is 0 if no node is live.
 func Coverage(reached, live int) float64 { return float64(reached) / float64(max(live, 1)) }
 
-// Redundancy returns the copies per delivery from a peer, minus 1. The copies include those that were
+// Redundancy returns the copies per delivery from a peer, minus 1. The number of copies includes the
 // deliveries. Without a delivery the redundancy is not defined, and the result is 0.
 func Redundancy(copies, deliveries int) (rmr float64, defined bool) {
 	if deliveries == 0 {
@@ -18,6 +18,6 @@ func Traffic(sent int64, messages, nodes int) float64 {
 	return float64(sent) / (float64(messages) * float64(nodes))
 }
 
-// Rank returns how many of n things are at least the given percentage of them. It is also the position,
-// counted from 1, of that percentile among n ascending values.
+// Rank returns the given percentage of n, rounded up. This is also the position, counted from 1, of that percentile
+// among n ascending values.
 func Rank(percent, n int) int { return (n*percent + 99) / 100 }

@@ -6,29 +6,29 @@ import (
 	"time"
 )
 
-// milestonePercents are the percentages of the live nodes for which a Tally keeps the time.
+// milestonePercents are the coverages, in percent of the live nodes, at which a Tally records the delay of a message.
 var milestonePercents = [...]int{50, 90, 99, 100}
 
 // A Tally sums up the deliveries and copies of some messages. Its size does not depend on the number of
 // nodes.
 type Tally struct {
-	live           int
+	live           int                         // the number of live nodes
 	milestoneNodes [len(milestonePercents)]int // the number of nodes that each milestone needs
 	messages       []progress
 	hops           []int // hops[h] is the number of deliveries at hop h
 
-	copies            int // at live nodes
-	crashedCopies     int // at nodes that have crashed since
+	copies            int // the copies that arrived at live nodes
+	crashedCopies     int // the copies that arrived at nodes that have crashed since
 	crashedDeliveries int // the deliveries among crashedCopies
 }
 
 // progress is how far one message has spread among the live nodes.
 type progress struct {
-	reached     int
-	fromPeers   int           // deliveries after at least one hop
-	delaySum    time.Duration // of the deliveries from peers
-	lastDelay   time.Duration
-	milestoneAt [len(milestonePercents)]time.Duration
+	reached     int                                   // the number of deliveries, including the delivery at the origin
+	fromPeers   int                                   // the number of deliveries after at least one hop
+	delaySum    time.Duration                         // the sum of the delays of the deliveries from peers
+	lastDelay   time.Duration                         // the delay of the latest delivery
+	milestoneAt [len(milestonePercents)]time.Duration // the delay at which each milestone was reached
 }
 
 // Milestone is the moment at which a percentage of the live nodes had a message.
@@ -54,6 +54,7 @@ func (t *Tally) AddDelivery(message, hop int, delay time.Duration) {
 		t.hops = append(t.hops, 0)
 	}
 	t.hops[hop]++
+
 	m := &t.messages[message]
 	m.reached++
 	m.lastDelay = delay
@@ -61,6 +62,7 @@ func (t *Tally) AddDelivery(message, hop int, delay time.Duration) {
 		m.fromPeers++
 		m.delaySum += delay
 	}
+
 	for i, nodes := range t.milestoneNodes {
 		if m.reached == nodes {
 			m.milestoneAt[i] = delay
@@ -88,7 +90,8 @@ func (t *Tally) LastHop() int { return max(len(t.hops)-1, 0) }
 func (t *Tally) MeanHop() (mean float64, defined bool) {
 	deliveries, sum := 0, 0
 	for hop, count := range t.hops {
-		deliveries, sum = deliveries+count, sum+hop*count
+		deliveries += count
+		sum += hop * count
 	}
 	return float64(sum) / float64(max(deliveries, 1)), deliveries > 0
 }
@@ -98,26 +101,29 @@ func (t *Tally) Redundancy() (rmr float64, defined bool) {
 	return Redundancy(t.copies+t.crashedCopies, t.deliveriesFromPeers()+t.crashedDeliveries)
 }
 
-// Milestones returns those of 50, 90, 99 and 100 % of the live nodes that a message has reached.
+// Milestones returns the milestones that a message has reached, out of 50, 90, 99 and 100 % of the live nodes.
 func (t *Tally) Milestones(message int) (reached []Milestone) {
 	m := &t.messages[message]
 	for i, nodes := range t.milestoneNodes {
 		if nodes > 0 && m.reached >= nodes {
-			reached = append(reached, Milestone{milestonePercents[i], nodes, m.milestoneAt[i]})
+			reached = append(reached, Milestone{Percent: milestonePercents[i], Nodes: nodes, Delay: m.milestoneAt[i]})
 		}
 	}
 	return reached
 }
 
-// Metrics iterates over the metrics that are defined, by their names in results. Times are multiples
-// of unit. Coverage, residue and times are means over the messages, and are defined only if every message has
-// them; t_avg needs only one. The other metrics take the deliveries of all messages together.
+// Metrics iterates over the metrics that are defined, by their names in results. Times are multiples of unit.
+//
+// Coverage, residue and the times are means over the messages. Such a mean is defined only if every message has a
+// value, except for t_avg, which needs only one such message. The other metrics pool the deliveries of all messages.
 func (t *Tally) Metrics(unit time.Duration) iter.Seq2[string, float64] {
 	return func(yield func(string, float64) bool) {
 		if len(t.messages) == 0 || t.live == 0 {
 			return
 		}
-		for _, m := range append(t.meanMetrics(float64(unit)), t.pooledMetrics()...) {
+
+		metrics := append(t.meanMetrics(float64(unit)), t.pooledMetrics()...)
+		for _, m := range metrics {
 			if m.defined && !yield(m.name, m.value) {
 				return
 			}
@@ -131,6 +137,7 @@ type metric struct {
 	defined bool
 }
 
+// meanMetrics returns the metrics that are means over the messages.
 func (t *Tally) meanMetrics(unit float64) []metric {
 	metrics := []metric{
 		t.mean("coverage", func(m *progress) (float64, bool) { return Coverage(m.reached, t.live), true }),
@@ -142,10 +149,12 @@ func (t *Tally) meanMetrics(unit float64) []metric {
 		}),
 		t.meanDelay(unit),
 	}
+
 	for i, percent := range milestonePercents {
-		metrics = append(metrics, t.mean("t_"+strconv.Itoa(percent), func(m *progress) (float64, bool) {
+		milestoneTime := func(m *progress) (float64, bool) {
 			return float64(m.milestoneAt[i]) / unit, m.reached >= t.milestoneNodes[i]
-		}))
+		}
+		metrics = append(metrics, t.mean("t_"+strconv.Itoa(percent), milestoneTime))
 	}
 	return metrics
 }
@@ -160,21 +169,23 @@ func (t *Tally) mean(name string, valueOf func(*progress) (value float64, define
 		}
 		sum += value
 	}
-	return metric{name, sum / float64(len(t.messages)), true}
+	return metric{name: name, value: sum / float64(len(t.messages)), defined: true}
 }
 
-// meanDelay is t_avg. It leaves out the messages that stayed at their origins, as each message leaves out the
-// nodes that it missed.
+// meanDelay returns t_avg. It ignores the messages that never left their origins, just as the mean delay of one
+// message ignores the nodes that the message did not reach.
 func (t *Tally) meanDelay(unit float64) metric {
-	sum, spread := 0.0, 0
+	sum, count := 0.0, 0
 	for i := range t.messages {
 		if m := &t.messages[i]; m.fromPeers > 0 {
-			sum, spread = sum+float64(m.delaySum)/float64(m.fromPeers)/unit, spread+1
+			sum += float64(m.delaySum) / float64(m.fromPeers) / unit
+			count++
 		}
 	}
-	return metric{"t_avg", sum / float64(spread), spread > 0}
+	return metric{name: "t_avg", value: sum / float64(count), defined: count > 0}
 }
 
+// pooledMetrics returns the metrics that take the deliveries of all messages together.
 func (t *Tally) pooledMetrics() []metric {
 	duplicates := float64(t.copies - t.deliveriesFromPeers())
 	meanHop, hasDeliveries := t.MeanHop()
