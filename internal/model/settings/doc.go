@@ -1,9 +1,9 @@
-// Package settings has the one table of the settings of a network. Every command, scenario files, presets and the
-// web form read it.
+// Package settings has the table of the settings of a network. All commands, scenario files, presets and the web form
+// use this table.
 //
-// A Row has the name, the help and the values of a setting, the commands that can carry it out, what it needs, and
-// the field of a Network that it sets. The rows are in rows_nodes.go, rows_links.go and rows_load.go. Package
-// scenario adds those of topologies and input files, which a node process must not link.
+// A Row describes one setting: its name, help and values, the commands that support it, its preconditions (see Need),
+// and the field of a Network that it sets. The rows are in rows_nodes.go, rows_links.go and rows_load.go. Package
+// scenario adds the rows for topologies and input files, whose code must not be linked into a node process.
 //
 //	given := settings.Bind(flagSet, settings.NodeProcess)
 //	err := flagSet.Parse(args)

@@ -18,31 +18,41 @@ import (
 // Domain is the set of values that a setting can have.
 type Domain struct {
 	kind      Kind
-	noun      string   // describes a value and its bounds, for errors
-	words     []string // the words allowed; nil: any
-	low, high float64  // bounds of numbers
+	noun      string   // describes a valid value and its bounds, for errors
+	words     []string // the allowed words; nil allows any word
+	low, high float64  // the bounds of numbers, inclusive
 
-	// canonical returns the one form that all spellings of a word share; nil: each word has one spelling.
+	// canonical validates a word, and returns the form that all its spellings share. If it is nil, each word has only
+	// one spelling.
 	canonical func(text string) (string, error)
-	// spell returns the name of which a word is another spelling, or else the word; nil: words has the names.
+	// spell returns the standard spelling of a name, or the word itself if it is not a known name. If spell is nil,
+	// the standard spellings are those in words.
 	spell func(word string) string
-	// numbers are allowed beside the words, also as ranges; nil: none.
+	// numbers is the domain of the ranges, such as 1..5, that a domain of words also accepts. It may be nil.
 	numbers *Domain
-	// parseOwn reads a whole text, for values with commas of their own; nil: Parse does.
+	// parseOwn, unless it is nil, replaces Parse. It is for values that have their own syntax for lists.
 	parseOwn func(text string) ([]Value, error)
-	// hasOwnCommas reports whether the commas of a text are within one value; nil means never.
+	// hasOwnCommas reports whether the commas of a text are within one value. If it is nil, they never are.
 	hasOwnCommas func(text string) bool
 
-	isFile   bool     // see File
-	keywords []string // that are no paths
+	isFile   bool     // the values are paths of input files; see File
+	keywords []string // the values of a file setting that are not paths
 }
 
 // DomainOf returns the domain of all values of a kind.
 func DomainOf(k Kind) Domain {
-	noun := [...]string{"a word", "true or false", "a whole number", "a number",
-		"a fraction (like 0.02 or 2%)", "a size like 1MiB or 100000", "a duration like 10ms",
-		"a rate like 10MB or 50Mbit"}[k]
-	d := Domain{kind: k, noun: noun, low: math.Inf(-1), high: math.Inf(1)}
+	nouns := [...]string{
+		WordValue:     "a word",
+		BoolValue:     "true or false",
+		Whole:         "a whole number",
+		Decimal:       "a number",
+		Share:         "a fraction (like 0.02 or 2%)",
+		Size:          "a size like 1MiB or 100000",
+		DurationValue: "a duration like 10ms",
+		Rate:          "a rate like 10MB or 50Mbit",
+	}
+
+	d := Domain{kind: k, noun: nouns[k], low: math.Inf(-1), high: math.Inf(1)}
 	if k == BoolValue {
 		d.words = []string{"true", "false"}
 	}
@@ -52,12 +62,12 @@ func DomainOf(k Kind) Domain {
 // Words returns the domain of the given words, or of any word if none are given.
 func Words(noun string, words ...string) Domain { return Domain{noun: noun, words: words} }
 
-// Names returns the domain of all words, in which spell turns other spellings into the names that results have.
+// Names returns the domain of all words. spell converts a word to the standard spelling that results use.
 func Names(noun string, spell func(word string) string) Domain {
 	return Domain{noun: noun, spell: spell}
 }
 
-// Between returns the domain of the numbers from low to high. The bounds are written as values are.
+// Between returns the domain of the numbers from low to high. The bounds have the syntax of values of the kind.
 func Between(k Kind, low, high string) Domain {
 	d := DomainOf(k)
 	d.low, _ = k.Parse(low)
@@ -94,7 +104,7 @@ type invalidValue struct{ text, noun string }
 
 func (e *invalidValue) Error() string { return fmt.Sprintf("%q is not %s", e.text, e.noun) }
 
-// explainOnly shortens the error about a value if that is the whole text.
+// explainOnly shortens an invalidValue error to "it must be ..." if the invalid value is the whole text.
 func explainOnly(err error, text string) error {
 	if bad, ok := errors.AsType[*invalidValue](err); ok && bad.text == text {
 		return errors.New("it must be " + bad.noun)
@@ -102,13 +112,14 @@ func explainOnly(err error, text string) error {
 	return err
 }
 
-// Parse reads the values of a setting: one, a list (1,2,5), a range (1..5, 0..0.5:0.1), or a list with
+// Parse reads the values of a setting: a single value, a list (1,2,5), a range (1..5, 0..0.5:0.1), or a list with
 // ranges in it (1,2,5..8). The step between whole numbers is 1 by default; other numbers need a step. A range
-// includes its end if a step hits it.
+// includes its end if a whole number of steps leads there.
 func (d Domain) Parse(text string) ([]Value, error) {
 	if d.parseOwn != nil {
 		return d.parseOwn(text)
 	}
+
 	var values []Value
 	for _, piece := range SplitList(text) {
 		piece = strings.TrimSpace(piece)
@@ -124,14 +135,14 @@ func (d Domain) Parse(text string) ([]Value, error) {
 	return values, d.checkDistinct(values)
 }
 
-// SplitList splits a list at its commas, except that within a normal distribution: normal:10ms,2ms.
+// SplitList splits a list at its commas, except at the comma within a normal distribution such as normal:10ms,2ms.
 func SplitList(text string) []string { return listItem().FindAllString(text, -1) }
 
 var listItem = lazyre.New(`[^,]*normal:[^,]*,[^,]*|[^,]*`)
 
-// checkDistinct refuses a value that is given twice, also in two spellings.
+// checkDistinct refuses a value that is listed twice, even in different spellings.
 func (d Domain) checkDistinct(values []Value) error {
-	seen := make(map[string]string, len(values))
+	seen := make(map[string]string, len(values)) // the first spelling of each value, by key
 	for _, v := range values {
 		key := v.Text // the same for all spellings of a value
 		if v.Numeric() {
@@ -139,6 +150,7 @@ func (d Domain) checkDistinct(values []Value) error {
 		} else if d.canonical != nil {
 			key, _ = d.canonical(v.Text)
 		}
+
 		first, twice := seen[key]
 		switch {
 		case !twice:
@@ -161,10 +173,11 @@ func (d Domain) parsePiece(text string) ([]Value, error) {
 	case isRange && d.numbers != nil:
 		values, err := d.numbers.parseRange(text, low, rest)
 		for i := range values {
-			values[i] = Value{Text: values[i].Text, Kind: d.kind}
+			values[i] = Value{Text: values[i].Text, Kind: d.kind} // the numbers become words of this domain
 		}
 		return values, err
 	}
+
 	v, err := d.ParseValue(text)
 	return []Value{v}, err
 }
@@ -175,16 +188,14 @@ func (d Domain) ParseValue(text string) (Value, error) {
 	if d.kind < Whole {
 		return d.parseWord(text)
 	}
+
 	x, ok := d.kind.Parse(text)
 	if !ok || x < d.low || x > d.high {
 		return Value{}, &invalidValue{text, d.noun + flags.SuggestPercent(text, d.low, d.high)}
 	}
-	rewrite := d.kind == Whole || !json.Valid([]byte(text))
-	if d.kind == DurationValue {
-		rewrite = x == 0
-	}
+
 	v := Value{Text: text, Kind: d.kind, Number: x}
-	if rewrite && d.kind != Rate {
+	if d.kind.needsReformatting(text, x) {
 		v.Text = d.kind.Format(x)
 	}
 	if d.kind == Size || strings.HasSuffix(text, "%") {
@@ -193,14 +204,30 @@ func (d Domain) ParseValue(text string) (Value, error) {
 	return v, nil
 }
 
+// needsReformatting reports whether results use the standard format for the number x, instead of its text as typed.
+func (k Kind) needsReformatting(text string, x float64) bool {
+	switch k {
+	case Whole:
+		return true
+	case Rate:
+		return false
+	case DurationValue:
+		return x == 0
+	}
+	return !json.Valid([]byte(text))
+}
+
 func (d Domain) parseWord(typed string) (Value, error) {
 	word := text.Respell(typed, d.words)
 	if d.spell != nil {
 		word = d.spell(typed)
 	}
-	if word == "" || d.words != nil && !slices.Contains(d.words, word) {
+
+	isAllowed := d.words == nil || slices.Contains(d.words, word)
+	if word == "" || !isAllowed {
 		return Value{}, &invalidValue{typed, d.noun}
 	}
+
 	if d.canonical != nil {
 		if _, err := d.canonical(word); err != nil {
 			return Value{}, err
@@ -209,9 +236,9 @@ func (d Domain) parseWord(typed string) (Value, error) {
 	return Value{Text: word, Kind: d.kind}.typedAs(typed), nil
 }
 
-// parseRange reads low..high or low..high:step.
+// parseRange reads the text low..high or low..high:step. low and rest are the parts before and after the dots.
 func (d Domain) parseRange(text, low, rest string) ([]Value, error) {
-	high, by, stepped := strings.Cut(rest, ":")
+	high, stepText, hasStep := strings.Cut(rest, ":")
 	from, err := d.ParseValue(low)
 	if err != nil {
 		return nil, err
@@ -220,20 +247,23 @@ func (d Domain) parseRange(text, low, rest string) ([]Value, error) {
 	if err != nil {
 		return nil, err
 	}
-	step := 0.0
-	if d.kind == Whole || d.kind == Decimal && to.Number-from.Number > 1 && !strings.Contains(low+high, ".") {
+	length := to.Number - from.Number
+
+	step := 0.0 // 0 means that the range has no step
+	looksWhole := length > 1 && !strings.Contains(low+high, ".")
+	if d.kind == Whole || (d.kind == Decimal && looksWhole) {
 		step = 1
 	}
-	if stepped {
+	if hasStep {
 		var ok bool
-		if step, ok = d.kind.Parse(by); !ok {
-			return nil, fmt.Errorf("the step %q of %s must have the same type as the values", by, text)
+		if step, ok = d.kind.Parse(stepText); !ok {
+			return nil, fmt.Errorf("the step %q of %s must have the same type as the values", stepText, text)
 		}
 		if step <= 0 {
-			return nil, fmt.Errorf("the step %q of %s must be positive", by, text)
+			return nil, fmt.Errorf("the step %q of %s must be positive", stepText, text)
 		}
 	}
-	length := to.Number - from.Number
+
 	switch {
 	case step == 0 && length > 0:
 		tenth := d.kind.formatLike(length/10, high)
@@ -245,25 +275,36 @@ func (d Domain) parseRange(text, low, rest string) ([]Value, error) {
 	case length/step >= MaxPoints:
 		return nil, fmt.Errorf("%s has more than %d values", text, MaxPoints)
 	}
-	const rounding = 1e-6 // of a step: 0.3 / 0.1 is a little less than 3
+
+	const rounding = 1e-6 // as a fraction of a step; 0.3 / 0.1 is a little less than 3
 	values := make([]Value, int(length/step+rounding)+1)
 	for i := range values {
 		x := from.Number + float64(i)*step // adding up the steps would add up their errors
 		if math.Abs(x) < rounding*step {
 			x = 0
 		}
-		plain, typed := d.kind.Format(x), d.kind.formatLike(x, high)
-		switch d.kind {
-		case Rate:
-			plain = typed // 10MB and 80Mbit are both usual
-		case Size:
-			typed = d.kind.formatLike(x, by) // not 0.064MB in 64KB..1MB:64KB
-		}
-		v, err := d.ParseValue(plain)
-		if err != nil {
+		if values[i], err = d.valueInRange(x, high, stepText); err != nil {
 			return nil, err
 		}
-		values[i] = v.typedAs(typed)
 	}
 	return values, nil
+}
+
+// valueInRange returns the Value for the number x of a range. It is shown in the unit in which the user typed the end
+// of the range, or for a size, the step.
+func (d Domain) valueInRange(x float64, high, stepText string) (Value, error) {
+	plain := d.kind.Format(x)
+	typed := d.kind.formatLike(x, high)
+	switch d.kind {
+	case Rate:
+		plain = typed // 10MB and 80Mbit are both usual
+	case Size:
+		typed = d.kind.formatLike(x, stepText) // avoids 0.064MB in 64KB..1MB:64KB
+	}
+
+	v, err := d.ParseValue(plain)
+	if err != nil {
+		return Value{}, err
+	}
+	return v.typedAs(typed), nil
 }

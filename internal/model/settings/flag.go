@@ -8,20 +8,21 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// A Flag is a row as one command has it, with its values. Unless the row has a Var, it is the flag's pflag.Value.
+// A Flag is a setting of one command: the row with the overrides for that command, and the values of the setting.
+// Unless the row has a Var, the Flag is also the pflag.Value of the command-line flag.
 type Flag struct {
 	Row
-	Text   string  // all that was given, as one list
-	Values []Value // given, or by default
+	Text   string  // the argument as it was typed; the arguments of a repeated list flag are joined by commas
+	Values []Value // the given values, or else the default
 
 	command  Command
-	declared *pflag.Flag
+	declared *pflag.Flag // the entry in the command's FlagSet
 }
 
 // sectionAnnotation holds the Section of a flag.
 const sectionAnnotation = "gossip_section"
 
-// SectionOf returns the section of a flag, or "" if it is no setting.
+// SectionOf returns the section of a flag, or "" if the flag is not a setting.
 func SectionOf(f *pflag.Flag) Section {
 	return Section(strings.Join(f.Annotations[sectionAnnotation], ""))
 }
@@ -29,7 +30,7 @@ func SectionOf(f *pflag.Flag) Section {
 // everydayAnnotation marks a flag that --help lists.
 const everydayAnnotation = "gossip_everyday"
 
-// MarkEveryday does for a command's own flags what Row.Everyday does for settings.
+// MarkEveryday marks flags as ones that --help lists. It is for a command's own flags; settings use Row.Everyday.
 func MarkEveryday(fs *pflag.FlagSet, names ...string) {
 	for _, name := range names {
 		if err := fs.SetAnnotation(name, everydayAnnotation, []string{}); err != nil {
@@ -55,7 +56,7 @@ func TypedValues(fs *pflag.FlagSet) map[string]string {
 // Key returns the name of the setting in results.
 func (f *Flag) Key() string { return strings.ReplaceAll(f.Name, "-", "_") }
 
-// IsList reports whether the flag takes several values, and adds to them when it is repeated.
+// IsList reports whether the flag takes several values. Repeating such a flag adds to its values.
 func (f *Flag) IsList() bool { return f.Var == nil && f.Form == List && Sweeps.Has(f.command) }
 
 func (f *Flag) isGiven() bool { return f.declared.Changed }
@@ -70,11 +71,12 @@ func (f *Flag) Set(arg string) (err error) {
 	case f.Form == Repeated:
 		f.Values = append(f.Values, Value{Text: arg})
 		return nil
-	case f.IsList(), f.hasOwnCommas():
+	case f.IsList(), f.hasOwnCommas(): // repeating the flag extends its text
 		f.Text = strings.TrimPrefix(f.Text+","+arg, ",")
 	default:
 		f.Text = arg
 	}
+
 	f.Values, err = f.parse(f.Text)
 	return err
 }
@@ -87,10 +89,12 @@ func (f *Flag) parse(arg string) ([]Value, error) {
 	if isOn, err := strconv.ParseBool(arg); err == nil && f.isSwitch() {
 		arg = strconv.FormatBool(isOn)
 	}
+
 	if f.Form == Single {
 		v, err := f.Domain.ParseValue(arg)
 		return []Value{v}, explainOnly(err, arg)
 	}
+
 	values, err := f.Domain.Parse(arg)
 	if len(values) > 1 && !f.IsList() {
 		return nil, f.command.OneValueError()
@@ -98,7 +102,7 @@ func (f *Flag) parse(arg string) ([]Value, error) {
 	return values, err
 }
 
-// OneValueError says that the command does not sweep.
+// OneValueError returns the error for a list of values that was given to a command that does not sweep.
 func (c Command) OneValueError() error {
 	return fmt.Errorf("gossip %v takes one value; only simulate and run take a list", c)
 }
@@ -121,7 +125,7 @@ func (f *Flag) String() string {
 	return strings.Join(f.Texts(), ",")
 }
 
-// Type implements pflag.Value. Cobra offers a flag again if its type contains "Array".
+// Type implements pflag.Value. Cobra's shell completion offers a flag again if its type contains "Array".
 func (f *Flag) Type() string {
 	switch {
 	case f.isSwitch():

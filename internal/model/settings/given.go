@@ -1,7 +1,6 @@
 package settings
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -24,7 +23,7 @@ const paramFlag = "param"
 type Given struct {
 	Command Command
 	FlagSet *pflag.FlagSet
-	All     []*Flag // in the order of the table
+	All     []*Flag // the flags of the command's settings, in the order of the table
 	Params  flags.Params
 
 	rows       []*Row            // all known settings, including those that the command does not have
@@ -32,18 +31,20 @@ type Given struct {
 }
 
 // Bind declares a flag for each row that a command supports. The rows in more extend the table. The commands of
-// AllDrivers also get each other's rows as hidden flags, so that CheckCommand can say where they apply. A flag that
-// the command has declared already keeps its own meaning.
+// AllDrivers also get each other's rows as hidden flags, so that CheckCommand can say which commands support them.
+// Bind skips a row if the command has already declared a flag with the same name.
 func Bind(fs *pflag.FlagSet, c Command, more ...Row) *Given {
 	g := &Given{Command: c, FlagSet: fs, typedNames: make(map[string]string)}
 	g.rows = slices.Clip(table())
 	for i := range more {
 		g.rows = append(g.rows, &more[i])
 	}
+
 	for _, section := range Sections() {
 		for _, row := range g.rows {
-			isBound := row.For.Has(c) || AllDrivers.Has(c) && AllDrivers.Has(row.For)
-			if row.Section == section && isBound && fs.Lookup(row.Name) == nil {
+			isSharedByDrivers := AllDrivers.Has(c) && AllDrivers.Has(row.For)
+			getsFlag := row.For.Has(c) || isSharedByDrivers
+			if row.Section == section && getsFlag && fs.Lookup(row.Name) == nil {
 				g.All = append(g.All, g.declare(row))
 			}
 		}
@@ -51,27 +52,48 @@ func Bind(fs *pflag.FlagSet, c Command, more ...Row) *Given {
 	return g
 }
 
+// declare makes the Flag for a row, and adds it to the FlagSet.
 func (g *Given) declare(row *Row) *Flag {
+	f := g.newFlag(row)
+
+	var value pflag.Value = f
+	if f.Var != nil {
+		value = f.Var
+	}
+	f.declared = g.FlagSet.VarPF(value, f.Name, f.Short, f.Help)
+	if f.isSwitch() {
+		f.declared.NoOptDefVal = "true" // --signed means --signed=true
+	}
+
+	g.configureHelp(f)
+	return f
+}
+
+// newFlag returns the Flag for a row, with the overrides for the command and with its default value.
+func (g *Given) newFlag(row *Row) *Flag {
 	f := &Flag{Row: row.in(g.Command), command: g.Command}
 	if f.Name == paramFlag {
-		f.Var = &g.Params
+		f.Var = &g.Params // all commands share the table, so the row cannot point to this variable
 	}
 	if f.Default != "" {
-		f.Values, _ = f.parse(f.Default) // a test checks the defaults
+		f.Values, _ = f.parse(f.Default) // a test checks that all defaults are valid
 	}
-	f.declared = g.FlagSet.VarPF(cmp.Or[pflag.Value](f.Var, f), f.Name, f.Short, f.Help)
+	return f
+}
+
+// configureHelp sets whether the help lists a declared flag, in which section, and with which default.
+func (g *Given) configureHelp(f *Flag) {
 	f.declared.Hidden = !f.For.Has(g.Command)
 	f.declared.Annotations = map[string][]string{sectionAnnotation: {string(f.Section)}}
 	if f.Everyday.Has(g.Command) {
 		MarkEveryday(g.FlagSet, f.Name)
 	}
-	if f.isSwitch() {
-		f.declared.NoOptDefVal = "true"
-	}
-	if f.Neutral != "" && f.Default == "" && !f.IsList() && !strings.Contains(f.Help, "(default") {
+
+	// A flag that takes one value and states no default has its neutral value as the default in the help.
+	statesDefault := f.Default != "" || strings.Contains(f.Help, "(default")
+	if f.Neutral != "" && !statesDefault && !f.IsList() {
 		f.declared.DefValue = f.Neutral
 	}
-	return f
 }
 
 // Flag returns the flag of a setting, or nil if the command has none.
@@ -107,7 +129,7 @@ func (g *Given) Text(name string) string {
 	return ""
 }
 
-// IsOn reports whether a switch is true.
+// IsOn reports whether a boolean setting is true.
 func (g *Given) IsOn(name string) bool { return g.Text(name) == "true" }
 
 // Names returns the names of the given settings, in the order of the table.
@@ -120,13 +142,14 @@ func (g *Given) Names() (names []string) {
 	return names
 }
 
-// Apply puts the settings into a network that has its protocol, if it needs one. In a sweep, point has the value
-// of each list by its key.
+// Apply puts the settings into a network. If the command chooses a protocol, n.Protocol must be set already. In a
+// sweep, point has the current value of each list flag, by Flag.Key.
 func (g *Given) Apply(n *Network, point map[string]Value) {
 	n.Load = Load{Count: 1, Node: 1}
 	if n.Protocol != nil && n.Protocol.Info().Aggregates() {
-		n.Error = 1e-6
+		n.Error = 1e-6 // the default of --error
 	}
+
 	for _, f := range g.All {
 		if f.Row.Set == nil || f.Values == nil || !f.For.Has(g.Command) {
 			continue
@@ -137,22 +160,26 @@ func (g *Given) Apply(n *Network, point map[string]Value) {
 			f.Row.Set(n, v)
 		}
 	}
+
 	if n.Protocol != nil && !n.Protocol.Info().SpreadsMessages() {
 		n.Load = Load{}
 	}
 	n.chooseEntropy()
 }
 
-// chooseEntropy makes the texts of --size and --urgent-size random if the nodes compress them, and only then.
+// chooseEntropy sets Load.Entropy only if the nodes compress and the texts have a size (--size or --urgent-size).
+// Such texts are random, with the default entropy unless --entropy is given.
 func (n *Network) chooseEntropy() {
-	if !n.Node.Compress || n.Load.Size == 0 && n.Load.UrgentSize == 0 {
+	hasSizedTexts := n.Load.Size != 0 || n.Load.UrgentSize != 0
+	if !n.Node.Compress || !hasSizedTexts {
 		n.Load.Entropy = nil
 	} else if n.Load.Entropy == nil {
 		n.Load.Entropy = new(filler.DefaultEntropy)
 	}
 }
 
-// Protocol returns the one protocol of real nodes. It gives the parameters their full names.
+// Protocol returns the protocol for a command that runs real nodes, and so takes only one. It also replaces the
+// names and values in g.Params by their standard spellings.
 func (g *Given) Protocol() (*gossip.Protocol, error) {
 	for _, name := range []string{"protocol", "membership"} {
 		if list := g.Text(name); strings.Contains(list, ",") {
@@ -165,16 +192,20 @@ func (g *Given) Protocol() (*gossip.Protocol, error) {
 	if name := g.Params.Repeated(); name != "" {
 		return nil, problem.Usagef("--param: %s is given twice", name).WithHint("give each parameter once")
 	}
+
 	protocol, err := catalog.NewProtocolOver(g.Text("membership"), g.ProtocolName(), g.Params.Values())
-	membership, _ := catalog.LookupMembership(g.Text("membership")) // err has an unknown one
+	membership, _ := catalog.LookupMembership(g.Text("membership")) // if the membership is unknown, err says so
 	g.CompleteParamNames(membership, g.ProtocolName())
 	if err != nil {
 		return nil, g.ErrorAsTyped(err)
 	}
+
 	declared := protocol.Params()
-	for i, p := range g.Params { // the state file and JSON have one spelling of each choice
-		g.Params[i].Value = text.Respell(p.Value, declared[param.Index(declared, p.Name)].Choices)
+	for i, p := range g.Params { // the state file and the JSON output use one spelling of each choice
+		choices := declared[param.Index(declared, p.Name)].Choices
+		g.Params[i].Value = text.Respell(p.Value, choices)
 	}
+
 	if pairing := protocol.Pairing(); pairing != gossip.NoPairing {
 		return nil, problem.Usagef("pairing=%s needs a central coordinator to pair the nodes, "+
 			"and a real network has none", pairing).
@@ -183,7 +214,8 @@ func (g *Given) Protocol() (*gossip.Protocol, error) {
 	return protocol, nil
 }
 
-// ProtocolName returns the name that Protocol passes to the catalog. It is empty if the membership chooses.
+// ProtocolName returns the name that Protocol passes to the catalog. The name is empty if only a membership is given,
+// which then determines the protocol.
 func (g *Given) ProtocolName() string {
 	if g.IsGiven("membership") && !g.IsGiven("protocol") {
 		return ""

@@ -8,10 +8,10 @@ import (
 	"gossip/internal/model/link"
 )
 
-// A LatencySource says what gives each link its own latency. "" means none.
+// A LatencySource names the data that gives each link its own latency. "" means that there is no such source.
 type LatencySource string
 
-// The values of --latency that are no distributions.
+// The values of --latency that are not distributions.
 const (
 	FromEdges LatencySource = "edges" // the numbers in a graph file
 	FromGeo   LatencySource = "geo"   // the coordinates in a graph file
@@ -30,13 +30,15 @@ type Latency struct {
 // ParseLatency reads world, geo, edges, or what link.ParseLatency reads.
 func ParseLatency(value string) (l Latency, err error) {
 	first, jitter, isSum := strings.Cut(value, "+")
-	if source := LatencySource(first); source == FromWorld || source.NeedsGraphFile() {
+	source := LatencySource(first)
+	if source == FromWorld || source.NeedsGraphFile() {
 		if isSum {
 			return l, fmt.Errorf("%s cannot be part of a sum; write --latency %[1]s --latency-jitter %s", source,
 				cmp.Or(jitter, "DELAY"))
 		}
 		return Latency{Source: source}, nil
 	}
+
 	l.Distribution, err = link.ParseLatency(value)
 	if err != nil && !strings.ContainsAny(value, "0123456789") {
 		err = fmt.Errorf("%w; the named latencies are world, geo and edges", err)

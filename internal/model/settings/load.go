@@ -4,27 +4,33 @@ import "time"
 
 // Load describes the messages of a run.
 type Load struct {
-	Count    int    // 0 for aggregation and learning, and for writes without messages
-	Warmup   int    // see sim.Config
-	From     string // origins: "all" nodes in turn, a "random" one for each message, or else Node
-	Node     int
-	Rate     float64       // messages per second or round; 0 means all at once
-	Interval float64       // ns between messages; no Duration, which cannot be a third of a second
-	Round    time.Duration // messages are published at multiples of it; 0: at any time
-	Size     int           // bytes of each text; 0: as short as it can be
-	Relays   int           // relay limit; 0 means 1
+	Count  int // the number of messages; 0 for aggregation and learning, and for writes without messages
+	Warmup int // the number of initial messages that the metrics exclude; see sim.Config
 
-	Topic       string  // "" is none
-	Subscribers float64 // fraction of the nodes that subscribe to Topic; 0 means all
+	// From chooses the origins of the messages. With "all", the nodes take turns. With "random", each message has a
+	// random origin. Otherwise, the origin is Node.
+	From string
+	Node int // the ID of the origin
 
-	// Entropy, unless nil, makes the texts of Size and UrgentSize random, with so many bits per byte. Without
-	// compression their content does not matter.
+	Rate float64 // messages per second or per round; 0 means all at once
+	// Interval is the time between messages in nanoseconds. A Duration could not hold exactly a third of a second.
+	Interval float64
+	Round    time.Duration // messages are published only at multiples of Round; 0 means at any time
+
+	Size   int // the size of each text in bytes; 0 means as short as possible
+	Relays int // the relay limit; 0 means 1
+
+	Topic       string  // the topic of the messages; "" means none
+	Subscribers float64 // the fraction of the nodes that subscribe to Topic; 0 means all
+
+	// Entropy is in bits per byte. Unless it is nil, the texts that have a Size or an UrgentSize are random, with this
+	// entropy. Without compression it is nil, because the content of the texts does not matter.
 	Entropy *int
 
-	IsPoisson  bool     // Interval is the mean of exponential times
-	Urgent     *float64 // fraction of the messages that are urgent; nil if the run has only one class
-	UrgentSize int      // replaces Size for them, unless it is 0
-	NoPriority bool     // see sim.Config
+	IsPoisson  bool     // the times between messages are exponential, with the mean Interval
+	Urgent     *float64 // the fraction of the messages that are urgent; nil if the run has only one class
+	UrgentSize int      // the size of each urgent text in bytes; 0 means Size
+	NoPriority bool     // urgent messages do not overtake others; see sim.Config
 }
 
 // DefaultTopic is the topic of the messages if only some nodes subscribe.
@@ -33,10 +39,11 @@ const DefaultTopic = "news"
 // DrawsOrigins reports whether the messages come from many nodes, and not from Load.Node.
 func (l Load) DrawsOrigins() bool { return l.From == "all" || l.From == "random" }
 
-// MeanSize returns the mean size of the texts, where the shortest ones count as 0.
+// MeanSize returns the mean size of the texts. A text that is as short as possible counts as 0 bytes.
 func (l Load) MeanSize() float64 {
 	if l.Urgent == nil || l.UrgentSize == 0 {
 		return float64(l.Size)
 	}
-	return float64(l.Size) + float64(*l.Urgent*float64(l.UrgentSize-l.Size))
+	urgentExtra := float64(*l.Urgent * float64(l.UrgentSize-l.Size))
+	return float64(l.Size) + urgentExtra
 }

@@ -11,17 +11,19 @@ import (
 // A Need is a condition under which a setting has an effect, or a metric has a value.
 type Need struct {
 	Holds func(*Network) bool
-	// Error says that the condition does not hold for something like "--size", and what to do.
+	// Error returns the error for a network in which the condition does not hold, with a hint. what names the setting
+	// or metric that has the need, such as "--size".
 	Error func(what string, n *Network) error
-	// AtAnyPoint makes one point of a sweep enough. Otherwise, a setting is refused if any point lacks its need.
+	// AtAnyPoint means that it is enough if one point of a sweep meets the need. Otherwise, all points must meet it.
 	AtAnyPoint bool
 }
 
-// newNeed returns a need whose error is a format with a verb for the setting.
+// newNeed returns a need with a fixed error and hint. The format has one verb, for the name of the setting.
 func newNeed(format, hint string, holds func(*Network) bool) *Need {
-	return &Need{Holds: holds, Error: func(what string, _ *Network) error {
-		return problem.Usagef(format, what).WithHint(hint)
-	}}
+	return &Need{
+		Holds: holds,
+		Error: func(what string, _ *Network) error { return problem.Usagef(format, what).WithHint(hint) },
+	}
 }
 
 func atAnyPoint(need *Need) *Need {
@@ -29,42 +31,55 @@ func atAnyPoint(need *Need) *Need {
 	return need
 }
 
-// The needs of the workload. Those of the links are beside their rows.
+// The needs of the workload. The needs of the links are in rows_links.go.
 var (
 	Messages = newNeed("%s does not apply, because the run publishes no messages", "",
 		func(n *Network) bool { return n.Load.Count > 0 })
+
 	MessagesOrWrites = newNeed("%s needs messages, but --messages is 0", "omit it, or publish a message: --messages 1",
 		func(n *Network) bool { return n.Load.Count > 0 || n.HasWrites })
+
 	severalMessages = newNeed("%s has no effect with only one message; see --messages", "",
 		func(n *Network) bool { return n.Load.Count > 1 })
+
 	rateForPoisson = newNeed("%s poisson needs a rate: without one, all messages are published at once",
 		"add --rate 10, or omit --arrivals",
 		func(n *Network) bool { return !n.Load.IsPoisson || n.Load.Rate > 0 })
+
 	Urgent = newNeed("%s needs urgent messages, but the run has none", "omit it, or add --urgent 10%",
 		func(n *Network) bool { return n.Load.Urgent != nil })
+
 	Writes = newNeed("%s needs writes to the shared state, but the run has none", "add --write 'set color green'",
 		func(n *Network) bool { return n.HasWrites })
+
 	Signatures = newNeed("%s needs signatures, but the messages are not signed", "omit it, or add --signed",
 		func(n *Network) bool { return n.Node.Signed })
+
 	compressedTexts = atAnyPoint(newNeed("%s applies only to the texts of --size, and only with --compress",
 		"give all three, as in --compress --size 1KiB --entropy 4, or omit --entropy",
 		func(n *Network) bool { return n.Load.Entropy != nil }))
+
 	compressingNetwork = newNeed("%s has no effect, because the network does not compress",
 		"omit it, or start the network with --compress",
 		func(n *Network) bool { return n.Node.Compress })
 
 	Crash = newNeed("%s has no value, because no node crashes; see --fault", "",
 		func(n *Network) bool { return n.Faults.Crashes(n.Nodes) })
+
 	Corruption = newNeed("%s needs nodes that change texts", "omit it, or add --fault 'corrupt 10%'",
 		func(n *Network) bool { return n.Faults.Has(fault.Corrupt) })
+
 	Liars = newNeed("%s needs nodes that lie", "omit it, or add --fault 'lie 1%'",
 		func(n *Network) bool { return n.Faults.Has(fault.Lie) })
 )
 
 // The needs of the protocol and the membership.
 var (
-	Spreading = &Need{Error: goalError,
-		Holds: func(n *Network) bool { return n.Protocol == nil || n.Protocol.Info().SpreadsMessages() }}
+	Spreading = &Need{
+		Holds: func(n *Network) bool { return n.Protocol == nil || n.Protocol.Info().SpreadsMessages() },
+		Error: goalError,
+	}
+
 	Aggregation = &Need{Holds: func(n *Network) bool { return n.Protocol.Info().Aggregates() }, Error: goalError}
 	Learning    = &Need{Holds: func(n *Network) bool { return n.Protocol.Info().Learns() }, Error: noModelError}
 	noLearning  = &Need{Holds: func(n *Network) bool { return !n.Protocol.Info().Learns() }, Error: goalError}
@@ -73,21 +88,33 @@ var (
 	noAggregation = newNeed("real processes do not support %s with an aggregation protocol",
 		"omit it, or use gossip simulate",
 		func(n *Network) bool { return !n.Protocol.Info().Aggregates() })
+
 	relayLimit = newNeed("%s has no effect: the relay limit applies only to protocol flood", "",
 		func(n *Network) bool { return n.Protocol.Info().RelaysDuplicates })
+
 	Membership = newNeed("%s needs a membership protocol, but the peers are static",
 		"omit it, or add --membership NAME; gossip describe-membership lists the names",
 		func(n *Network) bool { return n.Protocol.HasMembership() })
-	warmup = &Need{Error: Membership.Error,
-		Holds: func(n *Network) bool { return n.Protocol.HasMembership() || n.Protocol.Settle() > 0 }}
-	namedWarmup = &Need{Error: Membership.Error, AtAnyPoint: true,
-		Holds: func(n *Network) bool { return n.NamesMembership || warmup.Holds(n) }}
+
+	warmup = &Need{
+		Holds: func(n *Network) bool { return n.Protocol.HasMembership() || n.Protocol.Settle() > 0 },
+		Error: Membership.Error,
+	}
+
+	// namedWarmup is like warmup, but also holds for --membership static.
+	namedWarmup = &Need{
+		Holds:      func(n *Network) bool { return n.NamesMembership || warmup.Holds(n) },
+		Error:      Membership.Error,
+		AtAnyPoint: true,
+	}
 )
 
-// goalError says that something is for another kind of protocol: they spread messages, aggregate, or learn.
+// goalError returns the error for a setting or metric that needs a protocol with another goal. The goal of a protocol
+// is to spread messages, to aggregate, or to learn.
 func goalError(what string, n *Network) error {
 	const hint = "omit it, or choose another --protocol"
 	info := n.Protocol.Info()
+
 	if info.Learns() {
 		return problem.Usagef("protocol %s trains a model, so %s does not apply", info.Name, what).WithHint(hint)
 	}
@@ -107,6 +134,7 @@ func noModelError(what string, n *Network) error {
 func noContactsError(what string, n *Network) error {
 	protocol := n.Protocol
 	name := protocol.Info().Name
+
 	if pairing := protocol.Pairing(); pairing != "" {
 		return problem.Usagef("protocol %s with pairing=%s chooses the pairs centrally, so %s does not apply",
 			name, pairing, what).
@@ -120,7 +148,7 @@ func noContactsError(what string, n *Network) error {
 		name, what).WithHint(protocolHint(func(p gossip.ProtocolInfo) bool { return p.Periodic }))
 }
 
-// protocolHint names the protocols for which a condition holds.
+// protocolHint returns a hint that names the protocols for which a condition holds.
 func protocolHint(holds func(gossip.ProtocolInfo) bool) string {
 	var names []string
 	for _, info := range catalog.Protocols() {

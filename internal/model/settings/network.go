@@ -14,19 +14,19 @@ type Network struct {
 	TopologyKind string
 	HasZones     bool
 
-	Protocol        *gossip.Protocol // with its membership and parameters; nil if the command chooses none
-	NamesMembership bool             // --membership is given, if only as static
+	Protocol        *gossip.Protocol // the protocol with its membership and parameters; nil if the command has none
+	NamesMembership bool             // --membership is given, even if it is static
 	Node            Node
 	Links           link.Settings
-	Upload          UploadClasses // a seed makes Links.Uploads from them
+	Upload          UploadClasses // the value of --upload; its Assign method makes Links.Uploads
 	Rounds          Rounds
 
 	Load      Load
 	HasWrites bool
 	Faults    fault.Plan
-	Error     float64        // see sim.Config
-	Until     time.Duration  // see sim.Config
-	Settle    *time.Duration // see sim.Config
+	Error     float64        // the tolerance at which an aggregation has converged; see sim.Config
+	Until     time.Duration  // the time at which the run ends; see sim.Config
+	Settle    *time.Duration // the warm-up time before the run starts; see sim.Config
 }
 
 // Node has the settings that all nodes of a network share. node.Config describes them.
@@ -36,11 +36,11 @@ type Node struct {
 	Retain, Grace              time.Duration
 }
 
-// Rounds is the synchronous model of the papers.
+// Rounds has the settings of the synchronous model, which most papers use.
 type Rounds struct {
 	Synchronous bool
-	// ConnectionLimit is how many contacts a node accepts in a round; 0: unlimited. A rejected node tries
-	// up to Hunt other peers in the same round (Demers et al. 1987, section 1.4).
+	// ConnectionLimit is how many contacts a node accepts in a round; 0 means unlimited.
 	ConnectionLimit int
-	Hunt            int
+	// Hunt is how many other peers a rejected node tries in the same round (Demers et al. 1987, section 1.4).
+	Hunt int
 }

@@ -37,13 +37,14 @@ const (
 	AllDrivers = Starting | Judge
 )
 
-// Has reports whether a set has one of some commands.
+// Has reports whether the set contains at least one of the given commands.
 func (c Command) Has(others Command) bool { return c&others != 0 }
 
 // Names returns the names of the commands in the set.
 func (c Command) Names() (names []string) {
-	for i, name := range []string{"simulate", "run", "compare", "start-network", "judge", "advise", "bench", "fault",
-		"node", "maelstrom", "restructure-network", "describe-topology"} {
+	byBit := []string{"simulate", "run", "compare", "start-network", "judge", "advise", "bench", "fault",
+		"node", "maelstrom", "restructure-network", "describe-topology"}
+	for i, name := range byBit {
 		if c.Has(1 << i) {
 			names = append(names, name)
 		}
@@ -86,35 +87,35 @@ const (
 
 // A Row is one setting: a flag, and a key of scenario files.
 type Row struct {
-	Name, Short string
-	Help        string  // a word in backquotes names the value
-	Label       string  // in figures; "" means the words of the name
-	Section     Section // set by InSection
+	Name, Short string  // the name of the flag, and its one-letter shorthand
+	Help        string  // the help text; a word in backquotes names the value
+	Label       string  // the name in plots; "" means the words of Name
+	Section     Section // the section of the help; set by InSection
 
 	Form    Form
 	Domain  Domain
-	Default string // "" leaves the setting unset
+	Default string // the default value; "" leaves the setting unset
 	Neutral string // the value that means the same as no value, if there is one; every command accepts it
-	Example string // a value with an effect, for the test of all rows
+	Example string // a value that has an effect, for hints and for the test of all rows
 
-	For      Command // the commands that can carry it out
-	Everyday Command // those whose --help lists it; gossip help lists all
-	Needs    []*Need // if one is not met, the setting is refused
-	Wants    []*Need // if no point meets them, it gets a note
-	In       []Override
+	For      Command    // the commands that support the setting
+	Everyday Command    // the commands whose --help lists the setting; gossip help lists all settings
+	Needs    []*Need    // the preconditions; if one is not met, the setting is refused
+	Wants    []*Need    // the conditions for an effect; if no point of a sweep meets them, the user gets a note
+	In       []Override // the differences in individual commands
 
-	// Set puts a value into a network. It is nil if the value needs the graph or a file, and package scenario
-	// reads it.
+	// Set puts a value into a network. Set is nil if the value needs the graph or a file; package scenario then reads
+	// the value from the Flag.
 	Set func(*Network, Value)
-	// Get returns the value as the flag takes it, or "" if it is neutral. A setting needs it to reach real nodes:
-	// the state file and the command line of a node have this text.
+	// Get returns the value in the syntax of the flag, or "" if the value is neutral. Only a setting with a Get reaches
+	// real nodes, because the state file and the command line of a node contain this text.
 	Get func(*Network) string
 
-	// Var parses and keeps the value of a setting that has a variable of its own, in place of Domain and Set.
+	// Var, unless it is nil, parses the value and stores it in a variable of its own. It replaces Domain and Set.
 	Var pflag.Value
 }
 
-// An Override replaces columns of a row for some commands. Those that it leaves zero stay.
+// An Override replaces fields of a row for some commands. A zero field keeps the value of the row.
 type Override struct {
 	For           Command
 	Help, Default string
@@ -122,15 +123,20 @@ type Override struct {
 	Needs         []*Need
 }
 
-// in returns the row as a command has it.
+// in returns the row with the overrides for a command.
 func (r Row) in(c Command) Row {
 	for _, o := range r.In {
-		if o.For.Has(c) {
-			r.Help, r.Default = cmp.Or(o.Help, r.Help), cmp.Or(o.Default, r.Default)
-			r.Domain = *cmp.Or(o.Domain, &r.Domain)
-			if o.Needs != nil {
-				r.Needs = o.Needs
-			}
+		if !o.For.Has(c) {
+			continue
+		}
+
+		r.Help = cmp.Or(o.Help, r.Help)
+		r.Default = cmp.Or(o.Default, r.Default)
+		if o.Domain != nil {
+			r.Domain = *o.Domain
+		}
+		if o.Needs != nil {
+			r.Needs = o.Needs
 		}
 	}
 	return r
@@ -144,18 +150,22 @@ func InSection(section Section, rows []Row) []Row {
 	return rows
 }
 
-// table returns all rows. Their order is that of the help, and of the settings in JSON and CSV.
+// table returns all rows, in the order in which the help, JSON and CSV list the settings.
 var table = sync.OnceValue(func() (all []*Row) {
-	add := func(section Section, groups ...[]Row) { // without copies, which each node process would pay for
+	// The table points to the rows instead of copying them, because each node process would pay for the copies.
+	add := func(section Section, groups ...[]Row) {
 		for _, rows := range groups {
-			for i := range InSection(section, rows) {
+			InSection(section, rows)
+			for i := range rows {
 				all = append(all, &rows[i])
 			}
 		}
 	}
-	add(ProtocolSection, protocolRows())
-	add(LinkSection, delayRows(), packetRows(), roundRows())
-	add(WorkloadSection, scheduleRows(), contentRows(), otherWorkRows())
+
+	add(ProtocolSection, protocolRows(), protocolOptionRows())
+	add(LinkSection, latencyRows(), nodeDelayRows(), packetRows(), roundRows())
+	add(WorkloadSection, countRows(), scheduleRows(), urgencyRows(), textRows(), reachRows())
+	add(WorkloadSection, otherWorkRows(), faultRows())
 	add(StorageSection, storageRows())
 	return all
 })

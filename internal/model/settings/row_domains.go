@@ -15,20 +15,21 @@ import (
 	"gossip/internal/plugin/catalog"
 )
 
-// canonicalLatencyOrSource is canonicalLatency that also takes a LatencySource.
+const latencyNoun = "a latency like 10ms, 5ms..20ms, exp:10ms or normal:10ms,2ms"
+
+// latencies returns the domain of latency distributions.
+func latencies() Domain { return Domain{noun: latencyNoun, canonical: canonicalLatency} }
+
+// canonicalLatencyOrSource is like canonicalLatency, but also accepts a LatencySource.
 func canonicalLatencyOrSource(arg string) (string, error) {
 	latency, err := ParseLatency(arg)
 	return latency.String(), err
 }
 
-// delayDomain returns the domain of distributions in which constant times are numbers, so that a sweep over
-// them has an axis. A range with a step, such as 0s..20ms:5ms, is a sweep, and one without is a distribution.
+// delayDomain extends a domain of latency distributions. If all values are constant times, it reads them as numbers,
+// so that a sweep over them has a numeric axis.
 func delayDomain(distributions Domain) Domain {
 	return Domain{parseOwn: func(arg string) ([]Value, error) {
-		isDistribution := func(piece string) bool {
-			_, notConstant := time.ParseDuration(strings.TrimSpace(piece))
-			return notConstant != nil && !(strings.Contains(piece, "..") && strings.Contains(piece, ":"))
-		}
 		if slices.ContainsFunc(SplitList(arg), isDistribution) {
 			return distributions.Parse(arg)
 		}
@@ -36,14 +37,28 @@ func delayDomain(distributions Domain) Domain {
 	}}
 }
 
-// parseUploads reads the values of --upload: rates, or settings with classes, which semicolons separate.
+// isDistribution reports whether an item of a list is neither a constant time nor a sweep over constant times. A range
+// with a step, such as 0s..20ms:5ms, is a sweep. A range without a step is a uniform distribution.
+func isDistribution(item string) bool {
+	_, err := time.ParseDuration(strings.TrimSpace(item))
+	isConstant := err == nil
+	isSweep := strings.Contains(item, "..") && strings.Contains(item, ":")
+	return !isConstant && !isSweep
+}
+
+// parseUploads reads the values of --upload. Commas separate plain rates. Values with classes contain commas
+// themselves, so semicolons separate them.
 func parseUploads(arg string) ([]Value, error) {
-	separator := ","
-	if HasClasses(arg) {
-		separator = ";"
-	} else if !slices.ContainsFunc(SplitList(arg), IsUnlimited) {
+	hasClasses := HasClasses(arg)
+	if !hasClasses && !slices.ContainsFunc(SplitList(arg), IsUnlimited) {
 		return rates().Parse(arg)
 	}
+
+	separator := ","
+	if hasClasses {
+		separator = ";"
+	}
+
 	var values []Value
 	for setting := range strings.SplitSeq(arg, separator) {
 		setting = strings.TrimSpace(setting)
@@ -66,12 +81,13 @@ func canonicalTopic(name string) (string, error) { return name, gossip.CheckTopi
 func canonicalMembership(text string) (string, error) {
 	info, err := catalog.LookupMembership(text)
 	if err != nil {
-		return "", errors.New(problem.HintOf(problem.AsUsage(err)))
+		hint := problem.HintOf(problem.AsUsage(err))
+		return "", errors.New(hint)
 	}
 	return info.Name, nil
 }
 
-// canonicalOrigin returns the number of a node that may be given by its name.
+// canonicalOrigin returns all, random, or the plain ID of a node, which may be written like Gossip-Node-7.
 func canonicalOrigin(arg string) (string, error) {
 	if arg == "all" || arg == "random" {
 		return arg, nil
@@ -83,8 +99,8 @@ func canonicalOrigin(arg string) (string, error) {
 	return strconv.Itoa(node), nil
 }
 
-// MayNameOrigins reports whether the text of --from can be read, or its error explained, only with the names of
-// the nodes. Node 0 exists only in a file.
+// MayNameOrigins reports whether the names of the nodes are needed to read the text of --from, or to explain its
+// error. They are also needed for the word 0, because only a graph file can have a node 0.
 func MayNameOrigins(list string) bool {
 	return nodename.HasNames(list, "all", "random") || slices.Contains(strings.Split(list, ","), "0")
 }
@@ -94,27 +110,30 @@ func Integers(low, high int) Domain { return Between(Whole, strconv.Itoa(low), s
 
 func fraction() Domain { return Between(Share, "0", "1") }
 
-// Text returns the domain of all texts but the empty one.
+// Text returns the domain of all nonempty texts.
 func Text(noun string) Domain { return Words(noun + " (is a shell variable unset?)") }
 
 // File returns the domain of the paths of input files, and of some keywords. A keyword that ends with a colon stands
 // for all values that begin with it.
 func File(noun string, keywords ...string) Domain {
 	d := Text(noun)
-	d.isFile, d.keywords = true, keywords
+	d.isFile = true
+	d.keywords = keywords
 	return d
 }
 
-// NamesFile reports whether a value is the path of an input file. In a scenario file it is relative to that file,
-// and no output may overwrite it.
+// NamesFile reports whether a value is the path of an input file. In a scenario file, such a path is relative to the
+// scenario file. No output may overwrite an input file.
 func (d Domain) NamesFile(value string) bool {
 	matches := func(keyword string) bool {
-		return value == keyword || strings.HasSuffix(keyword, ":") && strings.HasPrefix(value, keyword)
+		isPrefix := strings.HasSuffix(keyword, ":")
+		return value == keyword || (isPrefix && strings.HasPrefix(value, keyword))
 	}
 	return d.isFile && value != "" && !slices.ContainsFunc(d.keywords, matches)
 }
 
-// unchecked returns the domain of a list of names that the catalog checks later, because its errors have better hints.
+// unchecked returns a domain that accepts any list of names as one value, and only corrects their spelling. The
+// catalog checks the names later, because its errors have better hints.
 func unchecked(spell func(name string) string) Domain {
 	return Domain{parseOwn: func(arg string) ([]Value, error) {
 		names := strings.Split(arg, ",")
@@ -127,7 +146,8 @@ func unchecked(spell func(name string) string) Domain {
 
 func rates() Domain { return Between(Rate, "1", "1000GB") }
 
-// parseBandwidths reads rates. Those in bytes keep the spelling that sizes have in results.
+// parseBandwidths reads rates. If all of them are in bytes, it reads them as sizes, so that results spell them as
+// they spell sizes.
 func parseBandwidths(arg string) ([]Value, error) {
 	if sizes, err := Between(Size, "1", "1000GB").Parse(arg); err == nil {
 		return sizes, nil
@@ -137,11 +157,14 @@ func parseBandwidths(arg string) ([]Value, error) {
 
 // Origins returns the domain of --from, once the names of nodes are replaced by their IDs.
 func Origins() Domain {
-	return Domain{noun: "all, random, or a node ID", canonical: canonicalOrigin,
-		numbers: new(Integers(1, gossip.MaxNodeID))}
+	return Domain{
+		noun:      "all, random, or a node ID",
+		canonical: canonicalOrigin,
+		numbers:   new(Integers(1, gossip.MaxNodeID)),
+	}
 }
 
-// parseOrigins leaves a list with names as one value, until the graph is known.
+// parseOrigins reads the values of --from. A list with names of nodes stays a single value until the graph is known.
 func parseOrigins(arg string) ([]Value, error) {
 	if MayNameOrigins(arg) {
 		return []Value{{Text: arg}}, nil
@@ -151,7 +174,7 @@ func parseOrigins(arg string) ([]Value, error) {
 
 func canonicalRetention(arg string) (string, error) {
 	d, err := time.ParseDuration(arg)
-	if err != nil || d != 0 && d < time.Second {
+	if err != nil || (d != 0 && d < time.Second) {
 		return "", errors.New("it must be a duration of at least 1s, such as 10m, or 0 to keep all messages")
 	}
 	return d.String(), nil

@@ -7,126 +7,227 @@ import (
 	"gossip/internal/model/fault"
 )
 
-// delayRows returns the settings for how long a packet takes.
-func delayRows() []Row {
+// latencyRows returns the settings for how long a packet travels on a link.
+func latencyRows() []Row {
 	const distributions = "one-way packet `delay`: constant (10ms), uniform (5ms..20ms), exponential (exp:10ms), " +
 		"normal (normal:10ms,2ms)"
 	const world = ", world (nodes in cities around the world)"
-	latency := Domain{noun: "a latency like 10ms, 5ms..20ms, exp:10ms or normal:10ms,2ms", canonical: canonicalLatency}
+
 	return []Row{
-		{Name: "latency", Help: distributions + world + ", or from the graph file: edges (each edge's number) or " +
-			"geo (the distance between the nodes); with a matrix, the delay within a region",
-			Domain: Domain{noun: latency.noun, canonical: canonicalLatencyOrSource}, Neutral: "0s", Example: "7ms",
-			For: AllDrivers | Fault | Advise, Everyday: AllDrivers | Fault, Needs: []*Need{ContinuousTime},
+		{
+			Name: "latency",
+			Help: distributions + world + ", or from the graph file: edges (each edge's number) or " +
+				"geo (the distance between the nodes); with a matrix, the delay within a region",
+			Domain:   Domain{noun: latencyNoun, canonical: canonicalLatencyOrSource},
+			Neutral:  "0s",
+			Example:  "7ms",
+			For:      AllDrivers | Fault | Advise,
+			Everyday: AllDrivers | Fault,
+			Needs:    []*Need{ContinuousTime},
 			In: []Override{
 				{For: Sweeps | Advise, Default: "5ms..20ms"},
 				{For: Advise, Help: distributions + world + "; with zones or a matrix, the delay within a region"},
-				{For: Fault, Help: distributions}},
+				{For: Fault, Help: distributions},
+			},
 			Set: func(n *Network, v Value) { n.Links.Latency = v.latency() },
-			Get: func(n *Network) string { return n.Links.Latency.TextOrEmpty() }},
-		{Name: "latency-between", Help: "one-way packet `delay` between zones, like 40ms; 0s or unset uses --latency",
-			Label: "latency between zones", Domain: latency, Neutral: "0s", Example: "40ms",
-			For: AllDrivers | Fault | Advise, Needs: []*Need{ContinuousTime, zonesForLatency},
-			Set: func(n *Network, v Value) { n.Links.Between = v.latency() },
-			Get: func(n *Network) string { return n.Links.Between.TextOrEmpty() }},
-		{Name: "latency-per", Help: "`scope` of a random latency: draw a latency for each packet (message) or once " +
-			"per link direction (link) (default message)",
-			Domain: Words("message or link", "message", "link"), Neutral: "message", Example: "link",
-			For: Simulate | Advise, Needs: []*Need{ContinuousTime}, Wants: []*Need{randomLatency},
-			Set: func(n *Network, v Value) { n.Links.PerLink = v.Text == "link" }},
-		{Name: "latency-jitter", Help: "random `delay` that is added to each latency from a matrix, world, geo or " +
-			"edges, like 0ms..5ms or exp:2ms",
-			Domain: latency, Neutral: "0s", Example: "exp:2ms",
-			For: AllDrivers | Advise, Needs: []*Need{ContinuousTime},
-			In: []Override{{For: Advise,
-				Help: "random `delay` that is added to each latency from a matrix or world, like 0ms..5ms or exp:2ms"}},
+			Get: func(n *Network) string { return n.Links.Latency.TextOrEmpty() },
+		},
+		{
+			Name:    "latency-between",
+			Help:    "one-way packet `delay` between zones, like 40ms; 0s or unset uses --latency",
+			Label:   "latency between zones",
+			Domain:  latencies(),
+			Neutral: "0s",
+			Example: "40ms",
+			For:     AllDrivers | Fault | Advise,
+			Needs:   []*Need{ContinuousTime, zonesForLatency},
+			Set:     func(n *Network, v Value) { n.Links.Between = v.latency() },
+			Get:     func(n *Network) string { return n.Links.Between.TextOrEmpty() },
+		},
+		{
+			Name: "latency-per",
+			Help: "`scope` of a random latency: draw a latency for each packet (message) or once per link direction " +
+				"(link) (default message)",
+			Domain:  Words("message or link", "message", "link"),
+			Neutral: "message",
+			Example: "link",
+			For:     Simulate | Advise,
+			Needs:   []*Need{ContinuousTime},
+			Wants:   []*Need{randomLatency},
+			Set:     func(n *Network, v Value) { n.Links.PerLink = v.Text == "link" },
+		},
+		{
+			Name: "latency-jitter",
+			Help: "random `delay` that is added to each latency from a matrix, world, geo or edges, like 0ms..5ms or " +
+				"exp:2ms",
+			Domain:  latencies(),
+			Neutral: "0s",
+			Example: "exp:2ms",
+			For:     AllDrivers | Advise,
+			Needs:   []*Need{ContinuousTime},
+			In: []Override{
+				{
+					For: Advise,
+					Help: "random `delay` that is added to each latency from a matrix or world, like 0ms..5ms or " +
+						"exp:2ms",
+				},
+			},
 			Set: func(n *Network, v Value) { n.Links.Jitter = v.latency() },
-			Get: func(n *Network) string { return n.Links.Jitter.TextOrEmpty() }},
-		{Name: "processing-delay", Help: "`time` that a node takes to process a message before it delivers and " +
-			"forwards it, like 5ms or 1ms..10ms",
-			Domain: delayDomain(latency), Neutral: "0s", Example: "5ms",
-			For: Starting | Fault, Needs: []*Need{ContinuousTime},
-			Set: func(n *Network, v Value) { n.Links.Processing = v.latency() },
-			Get: func(n *Network) string { return n.Links.Processing.TextOrEmpty() }},
-		{Name: "upload", Help: "upload `rate` of each node, shared evenly among its busy links, like 10MB or 50Mbit " +
-			"(per second); or classes of nodes, like 20%=1Gbit,80%=50Mbit or 1..4=1Gbit,rest=50Mbit " +
-			"(default: unlimited)",
-			Domain: Domain{parseOwn: parseUploads, hasOwnCommas: HasClasses}, Example: "1Mbit",
-			For: AllDrivers | Fault, Needs: []*Need{ContinuousTime},
-			Set: func(n *Network, v Value) { n.Upload, _ = ParseUpload(v.Text) },
-			Get: func(n *Network) string { return n.Links.Texts().Upload }},
+			Get: func(n *Network) string { return n.Links.Jitter.TextOrEmpty() },
+		},
 	}
 }
 
-// packetRows returns the settings for what else a link does to packets.
+// nodeDelayRows returns the settings for how long a packet waits at its receiver and at its sender.
+func nodeDelayRows() []Row {
+	return []Row{
+		{
+			Name: "processing-delay",
+			Help: "`time` that a node takes to process a message before it delivers and forwards it, like 5ms or " +
+				"1ms..10ms",
+			Domain:  delayDomain(latencies()),
+			Neutral: "0s",
+			Example: "5ms",
+			For:     Starting | Fault,
+			Needs:   []*Need{ContinuousTime},
+			Set:     func(n *Network, v Value) { n.Links.Processing = v.latency() },
+			Get:     func(n *Network) string { return n.Links.Processing.TextOrEmpty() },
+		},
+		{
+			Name: "upload",
+			Help: "upload `rate` of each node, shared evenly among its busy links, like 10MB or 50Mbit (per second); " +
+				"or classes of nodes, like 20%=1Gbit,80%=50Mbit or 1..4=1Gbit,rest=50Mbit (default: unlimited)",
+			Domain:  Domain{parseOwn: parseUploads, hasOwnCommas: HasClasses},
+			Example: "1Mbit",
+			For:     AllDrivers | Fault,
+			Needs:   []*Need{ContinuousTime},
+			Set:     func(n *Network, v Value) { n.Upload, _ = ParseUpload(v.Text) },
+			Get:     func(n *Network) string { return n.Links.Texts().Upload },
+		},
+	}
+}
+
+// packetRows returns the settings for what a link does to packets besides the latency.
 func packetRows() []Row {
 	return []Row{
-		{Name: "loss", Help: "`probability` that a packet is lost, like 2% or 0.02", Label: "packet loss",
-			Domain: fraction(), Neutral: "0", Example: "20%", For: AllDrivers | Fault | Advise,
+		{
+			Name:     "loss",
+			Help:     "`probability` that a packet is lost, like 2% or 0.02",
+			Label:    "packet loss",
+			Domain:   fraction(),
+			Neutral:  "0",
+			Example:  "20%",
+			For:      AllDrivers | Fault | Advise,
 			Everyday: AllDrivers | Fault | Advise,
 			In:       []Override{{For: Advise, Domain: new(Between(Share, "0", "0.9"))}},
 			Set:      func(n *Network, v Value) { n.Links.Loss = v.Number },
-			Get:      func(n *Network) string { return unlessZero(n.Links.Loss, percentText) }},
-		{Name: "duplicate", Help: "`probability` that a packet arrives twice, like 1% or 0.01",
-			Label:  "packet duplication",
-			Domain: fraction(), Neutral: "0", Example: "20%", For: AllDrivers | Fault,
-			Set: func(n *Network, v Value) { n.Links.Duplicate = v.Number },
-			Get: func(n *Network) string { return unlessZero(n.Links.Duplicate, percentText) }},
-		{Name: "bandwidth",
-			Help:  "`rate` in each direction of a link, like 1MiB or 50Mbit (per second) (default: unlimited)",
-			Label: "bandwidth per second", Domain: Domain{parseOwn: parseBandwidths}, Example: "1Mbit",
-			For: Simulate, Needs: []*Need{ContinuousTime},
-			Set: func(n *Network, v Value) { n.Links.Bandwidth = int64(v.Number) }},
-		{Name: "datagrams", Help: "allow packets on a link to arrive out of order, as with UDP",
-			Form: Single, Domain: DomainOf(BoolValue), Neutral: "false", Example: "true",
-			For: Simulate, Needs: []*Need{ContinuousTime}, Wants: []*Need{varyingLatency},
-			Set: func(n *Network, v Value) { n.Links.Datagrams = v.isTrue() }},
+			Get:      func(n *Network) string { return unlessZero(n.Links.Loss, percentText) },
+		},
+		{
+			Name:    "duplicate",
+			Help:    "`probability` that a packet arrives twice, like 1% or 0.01",
+			Label:   "packet duplication",
+			Domain:  fraction(),
+			Neutral: "0",
+			Example: "20%",
+			For:     AllDrivers | Fault,
+			Set:     func(n *Network, v Value) { n.Links.Duplicate = v.Number },
+			Get:     func(n *Network) string { return unlessZero(n.Links.Duplicate, percentText) },
+		},
+		{
+			Name:    "bandwidth",
+			Help:    "`rate` in each direction of a link, like 1MiB or 50Mbit (per second) (default: unlimited)",
+			Label:   "bandwidth per second",
+			Domain:  Domain{parseOwn: parseBandwidths},
+			Example: "1Mbit",
+			For:     Simulate,
+			Needs:   []*Need{ContinuousTime},
+			Set:     func(n *Network, v Value) { n.Links.Bandwidth = int64(v.Number) },
+		},
+		{
+			Name:    "datagrams",
+			Help:    "allow packets on a link to arrive out of order, as with UDP",
+			Form:    Single,
+			Domain:  DomainOf(BoolValue),
+			Neutral: "false",
+			Example: "true",
+			For:     Simulate,
+			Needs:   []*Need{ContinuousTime},
+			Wants:   []*Need{varyingLatency},
+			Set:     func(n *Network, v Value) { n.Links.Datagrams = v.isTrue() },
+		},
 	}
 }
 
 // roundRows returns the settings of the synchronous model.
 func roundRows() []Row {
 	return []Row{
-		{Name: "synchronous",
-			Help: "simulate synchronous rounds, as most papers do, instead of continuous time with latencies",
-			Form: Single, Domain: DomainOf(BoolValue), Neutral: "false", Example: "true", For: Simulate,
+		{
+			Name:     "synchronous",
+			Help:     "simulate synchronous rounds, as most papers do, instead of continuous time with latencies",
+			Form:     Single,
+			Domain:   DomainOf(BoolValue),
+			Neutral:  "false",
+			Example:  "true",
+			For:      Simulate,
 			Everyday: Simulate,
-			Set:      func(n *Network, v Value) { n.Rounds.Synchronous = v.isTrue() }},
-		{Name: "connection-limit", Help: "maximum `number` of contacts that a node accepts per round; needs " +
-			"--synchronous (default: 0, unlimited)",
-			Domain: Integers(0, 1_000_000), Example: "1", For: Simulate, Needs: []*Need{rounds, contacts},
-			Set: func(n *Network, v Value) { n.Rounds.ConnectionLimit = v.Int() }},
-		{Name: "hunt", Help: "`number` of other peers that a node tries in the same round after a peer at its " +
-			"--connection-limit rejects it (default 0)",
-			Domain: Integers(0, 1_000_000), Example: "2", For: Simulate, Needs: []*Need{rounds, contacts, limitToHunt},
-			Set: func(n *Network, v Value) { n.Rounds.Hunt = v.Int() }},
+			Set:      func(n *Network, v Value) { n.Rounds.Synchronous = v.isTrue() },
+		},
+		{
+			Name: "connection-limit",
+			Help: "maximum `number` of contacts that a node accepts per round; needs --synchronous " +
+				"(default: 0, unlimited)",
+			Domain:  Integers(0, 1_000_000),
+			Example: "1",
+			For:     Simulate,
+			Needs:   []*Need{rounds, contacts},
+			Set:     func(n *Network, v Value) { n.Rounds.ConnectionLimit = v.Int() },
+		},
+		{
+			Name: "hunt",
+			Help: "`number` of other peers that a node tries in the same round after a peer at its " +
+				"--connection-limit rejects it (default 0)",
+			Domain:  Integers(0, 1_000_000),
+			Example: "2",
+			For:     Simulate,
+			Needs:   []*Need{rounds, contacts, limitToHunt},
+			Set:     func(n *Network, v Value) { n.Rounds.Hunt = v.Int() },
+		},
 	}
 }
 
-// The needs of time and links.
+// The needs of the time model and of the links.
 var (
 	ContinuousTime = newNeed("%s cannot be used with --synchronous",
 		"synchronous rounds do not model delays; omit one of the two flags",
 		func(n *Network) bool { return !n.Rounds.Synchronous })
+
 	rounds = newNeed("%s applies only to synchronous rounds", "add --synchronous",
 		func(n *Network) bool { return n.Rounds.Synchronous })
+
 	limitToHunt = newNeed("%s needs a connection limit: without one, no contact is rejected",
 		"add --connection-limit 1, or omit --hunt",
 		func(n *Network) bool { return n.Rounds.Hunt == 0 || n.Rounds.ConnectionLimit > 0 })
+
 	randomLatency = newNeed("%s has no effect, because no latency is random", "",
 		func(n *Network) bool { return !n.Links.HasFixedLatency() })
+
 	varyingLatency = newNeed("%s has no effect, because all packets on a link take the same time", "",
 		func(n *Network) bool {
-			return n.Links.CanReorder() || n.Faults.Has(fault.Slow) || n.Faults.Has(fault.Lag) ||
-				slices.ContainsFunc(n.Faults, fault.Fault.IsOnUDP)
+			hasDelayFault := n.Faults.Has(fault.Slow) || n.Faults.Has(fault.Lag)
+			return n.Links.CanReorder() || hasDelayFault || slices.ContainsFunc(n.Faults, fault.Fault.IsOnUDP)
 		})
+
 	queues = newNeed("%s: without --upload or --bandwidth, no packets wait on links for urgent messages to overtake",
 		"",
 		func(n *Network) bool { return n.Upload.String() != "" || n.Links.Bandwidth > 0 })
 
-	Zones           = &Need{Holds: func(n *Network) bool { return n.HasZones }, Error: noZonesError}
-	zonesForLatency = &Need{Error: noZonesError,
-		Holds: func(n *Network) bool { return n.HasZones || n.Links.Between.Longest() == 0 }}
+	Zones = &Need{Holds: func(n *Network) bool { return n.HasZones }, Error: noZonesError}
+
+	zonesForLatency = &Need{
+		Holds: func(n *Network) bool { return n.HasZones || n.Links.Between.Longest() == 0 },
+		Error: noZonesError,
+	}
 )
 
 func noZonesError(what string, n *Network) error {

@@ -11,134 +11,310 @@ import (
 // MaxMessages limits the messages of a run.
 const MaxMessages = 1_000_000
 
-// scheduleRows returns the settings for when and where messages are published.
+// countRows returns the settings for how many messages are published, and how many of them are measured.
+func countRows() []Row {
+	spreading := []*Need{Spreading}
+
+	return []Row{
+		{
+			Name:     "messages",
+			Help:     "`number` of messages to publish per run; 0 measures a membership alone (default 1)",
+			Domain:   Integers(0, MaxMessages),
+			Example:  "3",
+			For:      Measuring | Bench,
+			Everyday: Measuring | Bench,
+			Needs:    spreading,
+			In: []Override{
+				{
+					For:     Compare,
+					Default: "5",
+					Domain:  new(Integers(0, 1000)),
+					Help: "`number` of messages to publish: the first from node 1, the second from node 2, and so " +
+						"on; 0 compares a membership alone",
+				},
+				{
+					For:    Bench,
+					Domain: new(Integers(1, 10_000_000)),
+					Help:   "send `N` messages in total (default: up to 10,000)",
+				},
+			},
+			Set: func(n *Network, v Value) { n.Load.Count = v.Int() },
+		},
+		{
+			Name: "warmup",
+			Help: "`number` of initial messages to exclude from the metrics, for example while plumtree builds its " +
+				"tree",
+			Domain:  Integers(0, MaxMessages-1),
+			Neutral: "0",
+			Example: "1",
+			For:     Simulate,
+			Needs:   spreading,
+			Set:     func(n *Network, v Value) { n.Load.Warmup = v.Int() },
+		},
+	}
+}
+
+// scheduleRows returns the settings for where and when messages are published.
 func scheduleRows() []Row {
 	spreading := []*Need{Spreading}
+
 	return []Row{
-		{Name: "messages", Help: "`number` of messages to publish per run; 0 measures a membership alone (default 1)",
-			Domain: Integers(0, MaxMessages), Example: "3", For: Measuring | Bench,
-			Everyday: Measuring | Bench, Needs: spreading,
-			In: []Override{
-				{For: Compare, Default: "5", Domain: new(Integers(0, 1000)), Help: "`number` of messages to publish: " +
-					"the first from node 1, the second from node 2, and so on; 0 compares a membership alone"},
-				{For: Bench, Domain: new(Integers(1, 10_000_000)),
-					Help: "send `N` messages in total (default: up to 10,000)"}},
-			Set: func(n *Network, v Value) { n.Load.Count = v.Int() }},
-		{Name: "warmup", Help: "`number` of initial messages to exclude from the metrics, for example while plumtree " +
-			"builds its tree",
-			Domain: Integers(0, MaxMessages-1), Neutral: "0", Example: "1", For: Simulate, Needs: spreading,
-			Set: func(n *Network, v Value) { n.Load.Warmup = v.Int() }},
-		{Name: "from",
-			Help:   "`origin` of the messages: a node ID or name, all (every node in turn) or random (default 1)",
-			Domain: Domain{parseOwn: parseOrigins}, Example: "2", For: Sweeps, Needs: spreading,
-			Wants: []*Need{Messages},
+		{
+			Name:    "from",
+			Help:    "`origin` of the messages: a node ID or name, all (every node in turn) or random (default 1)",
+			Domain:  Domain{parseOwn: parseOrigins},
+			Example: "2",
+			For:     Sweeps,
+			Needs:   spreading,
+			Wants:   []*Need{Messages},
 			Set: func(n *Network, v Value) {
 				n.Load.From = v.Text
 				n.Load.Node, _ = text.ParseNode(v.Text)
-			}},
-		{Name: "rate",
-			Help:   "`number` of messages published per second, or per round with --synchronous (default: all at once)",
-			Domain: Between(Decimal, "0.001", "1000000000"), Example: "2",
-			For: Sweeps | Bench, Everyday: Bench, Needs: spreading, Wants: []*Need{Messages, severalMessages},
+			},
+		},
+		{
+			Name: "rate",
+			Help: "`number` of messages published per second, or per round with --synchronous " +
+				"(default: all at once)",
+			Domain:   Between(Decimal, "0.001", "1000000000"),
+			Example:  "2",
+			For:      Sweeps | Bench,
+			Everyday: Bench,
+			Needs:    spreading,
+			Wants:    []*Need{Messages, severalMessages},
 			In: []Override{
 				{For: Run, Help: "`number` of messages published per second (default: all at once)"},
-				{For: Bench, Domain: new(Between(Decimal, "0.01", "1000000")),
-					Help: "send at a fixed total rate of `R` messages per second"}},
-			Set: func(n *Network, v Value) { n.Load.Rate = v.Number }},
-		{Name: "arrivals", Help: "`process` by which messages are published at the --rate: regular, or poisson for " +
-			"exponential gaps (default regular)",
-			Domain: Words("regular or poisson", "regular", "poisson"), Neutral: "regular", Example: "poisson",
-			For: Sweeps, Needs: []*Need{Spreading, rateForPoisson}, Wants: []*Need{Messages, severalMessages},
-			Set: func(n *Network, v Value) { n.Load.IsPoisson = v.Text == "poisson" }},
+				{
+					For:    Bench,
+					Domain: new(Between(Decimal, "0.01", "1000000")),
+					Help:   "send at a fixed total rate of `R` messages per second",
+				},
+			},
+			Set: func(n *Network, v Value) { n.Load.Rate = v.Number },
+		},
+		{
+			Name: "arrivals",
+			Help: "`process` by which messages are published at the --rate: regular, or poisson for exponential gaps " +
+				"(default regular)",
+			Domain:  Words("regular or poisson", "regular", "poisson"),
+			Neutral: "regular",
+			Example: "poisson",
+			For:     Sweeps,
+			Needs:   []*Need{Spreading, rateForPoisson},
+			Wants:   []*Need{Messages, severalMessages},
+			Set:     func(n *Network, v Value) { n.Load.IsPoisson = v.Text == "poisson" },
+		},
 	}
 }
 
-// contentRows returns the settings for what a message is.
-func contentRows() []Row {
-	size := Between(Size, "1", strconv.Itoa(gossip.DefaultTextLimit))
-	spreading, messages := []*Need{Spreading}, []*Need{Spreading, Messages}
+// urgencyRows returns the settings of urgent messages.
+func urgencyRows() []Row {
+	messages := []*Need{Spreading, Messages}
 	urgent := []*Need{ContinuousTime, Spreading, Urgent}
+
 	return []Row{
-		{Name: "urgent", Help: "`fraction` of the messages that are urgent, like 10%; they overtake others that wait " +
-			"for --upload or --bandwidth",
-			Label: "urgent messages", Domain: fraction(), Example: "50%",
-			For: Sweeps, Needs: []*Need{ContinuousTime, Spreading}, Wants: []*Need{Messages, queues},
-			Set: func(n *Network, v Value) { n.Load.Urgent = &v.Number }},
-		{Name: "urgent-size", Help: "`size` of the text of each urgent message (default: --size)",
-			Label: "size of urgent messages", Domain: size, Example: "100", For: Sweeps, Needs: urgent, Wants: messages,
-			Set: func(n *Network, v Value) { n.Load.UrgentSize = v.Int() }},
-		{Name: "priority",
-			Help: "let urgent messages overtake; --priority=false,true compares with one queue for all (default " +
-				"true)",
-			Domain: DomainOf(BoolValue), Example: "false", For: Sweeps, Needs: urgent, Wants: messages,
-			Set: func(n *Network, v Value) { n.Load.NoPriority = !v.isTrue() }},
-		{Name: "size", Help: "`size` of the text of each message, like 1KiB (default: a few bytes)",
-			Label:  "message size",
-			Domain: size, Example: "1KB", For: Measuring | Bench,
-			Everyday: Bench, Needs: spreading, Wants: messages,
+		{
+			Name: "urgent",
+			Help: "`fraction` of the messages that are urgent, like 10%; they overtake others that wait for --upload " +
+				"or --bandwidth",
+			Label:   "urgent messages",
+			Domain:  fraction(),
+			Example: "50%",
+			For:     Sweeps,
+			Needs:   []*Need{ContinuousTime, Spreading},
+			Wants:   []*Need{Messages, queues},
+			Set:     func(n *Network, v Value) { n.Load.Urgent = &v.Number },
+		},
+		{
+			Name:    "urgent-size",
+			Help:    "`size` of the text of each urgent message (default: --size)",
+			Label:   "size of urgent messages",
+			Domain:  textSizes(),
+			Example: "100",
+			For:     Sweeps,
+			Needs:   urgent,
+			Wants:   messages,
+			Set:     func(n *Network, v Value) { n.Load.UrgentSize = v.Int() },
+		},
+		{
+			Name: "priority",
+			Help: "let urgent messages overtake; --priority=false,true compares with one queue " +
+				"for all (default true)",
+			Domain:  DomainOf(BoolValue),
+			Example: "false",
+			For:     Sweeps,
+			Needs:   urgent,
+			Wants:   messages,
+			Set:     func(n *Network, v Value) { n.Load.NoPriority = !v.isTrue() },
+		},
+	}
+}
+
+// textRows returns the settings for the text of a message.
+func textRows() []Row {
+	messages := []*Need{Spreading, Messages}
+
+	return []Row{
+		{
+			Name:     "size",
+			Help:     "`size` of the text of each message, like 1KiB (default: a few bytes)",
+			Label:    "message size",
+			Domain:   textSizes(),
+			Example:  "1KB",
+			For:      Measuring | Bench,
+			Everyday: Bench,
+			Needs:    []*Need{Spreading},
+			Wants:    messages,
 			In: []Override{
 				{For: Compare, Needs: []*Need{noLearning}},
-				{For: Bench, Default: "64", Help: "`size` of the text of each message, like 1KiB"}},
-			Set: func(n *Network, v Value) { n.Load.Size = v.Int() }},
-		{Name: "entropy",
-			Help: "entropy of the texts of --size in a network with --compress, in whole `bits` per byte " +
-				"from 0 to 6; a text uses 2^bits different characters (default 6, random base64)",
-			Label: "entropy in bits per byte", Domain: Integers(0, filler.MaxEntropy), Example: "2",
-			For: Measuring | Bench, Needs: []*Need{Spreading, compressedTexts}, Wants: messages,
-			In:  []Override{{For: Bench, Needs: []*Need{compressingNetwork}}},
-			Set: func(n *Network, v Value) { n.Load.Entropy = new(v.Int()) }},
-		{Name: "relays", Short: "r",
-			Help: "relay `limit` of protocol flood: how many times a node may forward a message to each peer " +
-				"(default 1)",
-			Domain: Integers(1, gossip.MaxRelays), Neutral: "1", Example: "2",
-			For: Sweeps, Needs: spreading, Wants: []*Need{Messages, relayLimit},
-			Set: func(n *Network, v Value) { n.Load.Relays = v.Int() }},
-		{Name: "subscribers", Help: "`fraction` of the nodes that subscribe to the topic of the messages, like 10%; " +
-			"the origins are among them, and metrics count only them (default: all)",
-			Domain: Between(Share, "0.000001", "1"), Example: "50%", For: Measuring, Needs: spreading, Wants: messages,
-			Set: func(n *Network, v Value) { n.Load.Subscribers, n.Load.Topic = v.Number, DefaultTopic }},
-		{Name: "topic",
-			Help:   "`name` of the topic of the messages (default: none, or " + DefaultTopic + " with --subscribers)",
-			Domain: Domain{noun: "a topic", canonical: canonicalTopic}, Example: "blocks",
-			For: Sweeps, Needs: spreading, Wants: messages,
-			Set: func(n *Network, v Value) { n.Load.Topic = v.Text }},
+				{For: Bench, Default: "64", Help: "`size` of the text of each message, like 1KiB"},
+			},
+			Set: func(n *Network, v Value) { n.Load.Size = v.Int() },
+		},
+		{
+			Name: "entropy",
+			Help: "entropy of the texts of --size in a network with --compress, in whole `bits` per byte from 0 to " +
+				"6; a text uses 2^bits different characters (default 6, random base64)",
+			Label:   "entropy in bits per byte",
+			Domain:  Integers(0, filler.MaxEntropy),
+			Example: "2",
+			For:     Measuring | Bench,
+			Needs:   []*Need{Spreading, compressedTexts},
+			Wants:   messages,
+			In:      []Override{{For: Bench, Needs: []*Need{compressingNetwork}}},
+			Set:     func(n *Network, v Value) { n.Load.Entropy = new(v.Int()) },
+		},
 	}
 }
 
-// otherWorkRows returns the settings of writes, aggregation, learning and faults.
+// textSizes returns the domain of the sizes of message texts.
+func textSizes() Domain { return Between(Size, "1", strconv.Itoa(gossip.DefaultTextLimit)) }
+
+// reachRows returns the settings for how often a message is relayed, and which nodes it is for.
+func reachRows() []Row {
+	spreading := []*Need{Spreading}
+	messages := []*Need{Spreading, Messages}
+
+	return []Row{
+		{
+			Name:  "relays",
+			Short: "r",
+			Help: "relay `limit` of protocol flood: how many times a node may forward a message to each peer " +
+				"(default 1)",
+			Domain:  Integers(1, gossip.MaxRelays),
+			Neutral: "1",
+			Example: "2",
+			For:     Sweeps,
+			Needs:   spreading,
+			Wants:   []*Need{Messages, relayLimit},
+			Set:     func(n *Network, v Value) { n.Load.Relays = v.Int() },
+		},
+		{
+			Name: "subscribers",
+			Help: "`fraction` of the nodes that subscribe to the topic of the messages, like 10%; the origins are " +
+				"among them, and metrics count only them (default: all)",
+			Domain:  Between(Share, "0.000001", "1"),
+			Example: "50%",
+			For:     Measuring,
+			Needs:   spreading,
+			Wants:   messages,
+			Set: func(n *Network, v Value) {
+				n.Load.Subscribers = v.Number
+				n.Load.Topic = DefaultTopic // --topic comes later in the table, and replaces it
+			},
+		},
+		{
+			Name:    "topic",
+			Help:    "`name` of the topic of the messages (default: none, or " + DefaultTopic + " with --subscribers)",
+			Domain:  Domain{noun: "a topic", canonical: canonicalTopic},
+			Example: "blocks",
+			For:     Sweeps,
+			Needs:   spreading,
+			Wants:   messages,
+			Set:     func(n *Network, v Value) { n.Load.Topic = v.Text },
+		},
+	}
+}
+
+// otherWorkRows returns the settings of writes, aggregation and learning.
 func otherWorkRows() []Row {
 	return []Row{
-		{Name: "write",
-			Help: "apply a `write` to the shared state, like 'set color green on 3 at 20ms' (node 3, after " +
-				"20ms); can be repeated",
-			Form: Repeated, Example: "set color green", For: Simulate},
-		{Name: "values",
-			Help: "`source` of the values that aggregation protocols average: ids (the node IDs), uniform " +
-				"(0 to 1), uniform:LOW..HIGH, or a file with one number per line",
-			Form: Single, Domain: File("ids, uniform, or the name of a file", "ids", "uniform", "uniform:"),
-			Default: "ids", Neutral: "ids", Example: "uniform", For: Simulate | StartNetwork,
-			Needs: []*Need{Aggregation}},
-		{Name: "error", Help: "relative `tolerance` for aggregation: a run has converged when every estimate is this " +
-			"close to the true mean or median (default 1e-6)",
-			Domain: fraction(), Example: "1%", For: Sweeps, Needs: []*Need{Aggregation},
-			Set: func(n *Network, v Value) { n.Error = v.Number }},
-		{Name: "data", Help: "CSV or TSV `file` from which protocol learning trains: rows of numbers with one of two " +
-			"class labels (default: synthetic data)",
-			Form: Single, Domain: File("the name of a CSV or TSV file"), Example: "data.csv",
-			For: Starting | NodeProcess, Needs: []*Need{Learning}},
-		{Name: "label",
-			Help: "`column` of --data that has the class labels, by name or by number from 1 (default: the last)",
-			Form: Single, Domain: Text("the name or the number of a column"), Example: "1",
-			For: Starting | NodeProcess, Needs: []*Need{Learning}},
-		{Name: "fault", Help: "inject a `fault`, like 'crash 30% at 2s', or sweep over its numbers, like " +
-			"'crash 0..50%:10%'; can be repeated; see gossip help faults",
-			Form: Repeated, Example: "crash 2", For: Measuring | Judge | Advise, Everyday: Sweeps | Judge | Advise,
+		{
+			Name: "write",
+			Help: "apply a `write` to the shared state, like 'set color green on 3 at 20ms' (node 3, after 20ms); " +
+				"can be repeated",
+			Form:    Repeated,
+			Example: "set color green",
+			For:     Simulate,
+		},
+		{
+			Name: "values",
+			Help: "`source` of the values that aggregation protocols average: ids (the node IDs), uniform (0 to 1), " +
+				"uniform:LOW..HIGH, or a file with one number per line",
+			Form:    Single,
+			Domain:  File("ids, uniform, or the name of a file", "ids", "uniform", "uniform:"),
+			Default: "ids",
+			Neutral: "ids",
+			Example: "uniform",
+			For:     Simulate | StartNetwork,
+			Needs:   []*Need{Aggregation},
+		},
+		{
+			Name: "error",
+			Help: "relative `tolerance` for aggregation: a run has converged when every estimate is this close to " +
+				"the true mean or median (default 1e-6)",
+			Domain:  fraction(),
+			Example: "1%",
+			For:     Sweeps,
+			Needs:   []*Need{Aggregation},
+			Set:     func(n *Network, v Value) { n.Error = v.Number },
+		},
+		{
+			Name: "data",
+			Help: "CSV or TSV `file` from which protocol learning trains: rows of numbers with one of two class " +
+				"labels (default: synthetic data)",
+			Form:    Single,
+			Domain:  File("the name of a CSV or TSV file"),
+			Example: "data.csv",
+			For:     Starting | NodeProcess,
+			Needs:   []*Need{Learning},
+		},
+		{
+			Name:    "label",
+			Help:    "`column` of --data that has the class labels, by name or by number from 1 (default: the last)",
+			Form:    Single,
+			Domain:  Text("the name or the number of a column"),
+			Example: "1",
+			For:     Starting | NodeProcess,
+			Needs:   []*Need{Learning},
+		},
+	}
+}
+
+// faultRows returns the setting that injects faults.
+func faultRows() []Row {
+	return []Row{
+		{
+			Name: "fault",
+			Help: "inject a `fault`, like 'crash 30% at 2s', or sweep over its numbers, like 'crash 0..50%:10%'; " +
+				"can be repeated; see gossip help faults",
+			Form:     Repeated,
+			Example:  "crash 2",
+			For:      Measuring | Judge | Advise,
+			Everyday: Sweeps | Judge | Advise,
 			In: []Override{
-				{For: Advise,
-					Help: "a `fault` of an incident, in which no healthy member may be declared dead; can be repeated"},
+				{
+					For: Advise,
+					Help: "a `fault` of an incident, in which no healthy member may be declared dead; " +
+						"can be repeated",
+				},
 				{For: Run | Compare, Needs: []*Need{noAggregation}},
-				{For: Compare,
-					Help: "a drop, corrupt or lie `fault` for the whole run, like 'drop 30%'; can be repeated"},
-				{For: Judge, Help: "inject a `fault`, like 'partition 50% from 5s to 15s'; can be repeated"}}},
+				{
+					For:  Compare,
+					Help: "a drop, corrupt or lie `fault` for the whole run, like 'drop 30%'; can be repeated",
+				},
+				{For: Judge, Help: "inject a `fault`, like 'partition 50% from 5s to 15s'; can be repeated"},
+			},
+		},
 	}
 }

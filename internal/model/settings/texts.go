@@ -11,7 +11,7 @@ import (
 
 // This file writes settings as text and reads them again, for state files, command lines and results.
 
-// Texts returns the settings of the nodes and the links that are not neutral, as a scenario file takes them.
+// Texts returns the node and link settings that are not neutral, by name and in the syntax of a scenario file.
 func (n *Network) Texts() map[string]string { return param.ByName(n.texts()) }
 
 func (n *Network) texts() (texts []param.Setting) {
@@ -26,7 +26,7 @@ func (n *Network) texts() (texts []param.Setting) {
 	return texts
 }
 
-// storedRow returns the row with a name, if it has a Get.
+// storedRow returns the row with a name, and whether state files store that setting, which is so if it has a Get.
 func storedRow(name string) (*Row, bool) {
 	for _, row := range table() {
 		if row.Name == name {
@@ -36,7 +36,7 @@ func storedRow(name string) (*Row, bool) {
 	return nil, false
 }
 
-// read sets what Get has written. It skips any other text.
+// read parses a text that Get has written, and puts the value into the network. It ignores an invalid text.
 func (r *Row) read(n *Network, value string) {
 	if values, err := r.Domain.Parse(value); err == nil {
 		r.Set(n, values[0])
@@ -61,7 +61,8 @@ func ParseLinks(texts ...param.Setting) link.Settings {
 func (n Node) Args() (args []string) {
 	for _, s := range (&Network{Node: n}).texts() {
 		args = append(args, "--"+s.Name)
-		if row, _ := storedRow(s.Name); row.Domain.kind != BoolValue {
+		row, _ := storedRow(s.Name)
+		if row.Domain.kind != BoolValue {
 			args = append(args, s.Value)
 		}
 	}
@@ -73,11 +74,14 @@ func ParseNode(args []string) Node {
 	var n Network
 	for i, arg := range args {
 		name, isFlag := strings.CutPrefix(arg, "--")
-		switch row, ok := storedRow(name); {
-		case !isFlag || !ok:
-		case row.Domain.kind == BoolValue:
+		row, isStored := storedRow(name)
+		if !isFlag || !isStored {
+			continue
+		}
+
+		if row.Domain.kind == BoolValue {
 			row.read(&n, "true")
-		case i+1 < len(args):
+		} else if i+1 < len(args) {
 			row.read(&n, args[i+1])
 		}
 	}
@@ -95,4 +99,7 @@ func unlessZero[T comparable](value T, format func(T) string) string {
 
 func switchText(isOn bool) string { return unlessZero(isOn, strconv.FormatBool) }
 
-func percentText(fraction float64) string { return new(flags.Fraction(fraction)).String() }
+func percentText(fraction float64) string {
+	f := flags.Fraction(fraction)
+	return f.String()
+}

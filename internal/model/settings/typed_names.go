@@ -10,8 +10,8 @@ import (
 	"gossip/internal/plugin/catalog"
 )
 
-// A parameter of a membership has a full name, a short one, and those of real systems. JSON and CSV have the full
-// name, and text has the one that the user typed.
+// A parameter of a membership has a full name, a short name, and the names that real systems use for it. JSON and CSV
+// use the full name. Text output uses the name that the user typed.
 
 // CompleteParamNames gives the parameters of a membership their full names.
 func (g *Given) CompleteParamNames(m gossip.MembershipInfo, protocol string) {
@@ -20,11 +20,14 @@ func (g *Given) CompleteParamNames(m gossip.MembershipInfo, protocol string) {
 		if full == p.Name {
 			continue
 		}
-		g.Params[i].Name, g.typedNames[full] = full, p.Name
+		g.Params[i].Name = full
+		g.typedNames[full] = p.Name
+
+		// p.Name is in lower case, so restore the capital letters of a name from a real system.
 		short, _ := m.OtherNames.Find(p.Name)
 		for _, other := range m.OtherNames.Names[short] {
 			if strings.EqualFold(other, p.Name) {
-				g.typedNames[full] = other // with its capital letters
+				g.typedNames[full] = other
 			}
 		}
 	}
@@ -32,15 +35,19 @@ func (g *Given) CompleteParamNames(m gossip.MembershipInfo, protocol string) {
 
 var identifier = lazyre.New(`\w+`)
 
-// AsTyped replaces the full names of parameters in a text with those that the user typed.
+// AsTyped replaces the full names of parameters in a text with the names that the user typed.
 func (g *Given) AsTyped(text string) string {
 	return identifier().ReplaceAllStringFunc(text, func(word string) string { return cmp.Or(g.typedNames[word], word) })
 }
 
 // ErrorAsTyped returns an error about parameters as a usage error with the names that the user typed.
 func (g *Given) ErrorAsTyped(err error) error {
-	if err = problem.AsUsage(err); len(g.typedNames) == 0 {
+	err = problem.AsUsage(err)
+	if len(g.typedNames) == 0 {
 		return err
 	}
-	return problem.Usagef("%s", g.AsTyped(err.Error())).WithHint(g.AsTyped(problem.HintOf(err)))
+
+	message := g.AsTyped(err.Error())
+	hint := g.AsTyped(problem.HintOf(err))
+	return problem.Usagef("%s", message).WithHint(hint)
 }

@@ -19,21 +19,21 @@ import (
 
 // UploadClasses is the value of --upload. The zero value limits no node.
 type UploadClasses struct {
-	text    string
+	text    string // the value as it was given
 	classes []uploadClass
 	rest    int64 // the rate of the nodes in no class; 0 means unlimited
 
-	rateTexts map[int64]string // of the classes
+	rateTexts map[int64]string // the rates of the classes as they were typed, by bytes per second
 }
 
-// uploadClass is some nodes and their rate.
+// uploadClass is a set of nodes and their rate. The nodes are either listed or drawn at random.
 type uploadClass struct {
-	nodes   string  // as in a fault; "" if they are drawn
-	percent float64 // of all nodes, if they are drawn
+	nodes   string  // the listed nodes, in the syntax of a fault; "" if they are drawn
+	percent float64 // the percentage of all nodes that is drawn; 0 if the nodes are listed
 	rate    int64   // bytes per second; 0 means unlimited
 }
 
-// HasClasses reports whether a value of --upload names classes. Its commas then separate these, and not the
+// HasClasses reports whether a value of --upload names classes. If so, its commas separate the classes, and not the
 // values of a sweep.
 func HasClasses(value string) bool {
 	return strings.Contains(value, "=") || strings.Contains(value, "%")
@@ -42,53 +42,73 @@ func HasClasses(value string) bool {
 // ParseUpload reads one rate, or classes such as 20%=1Gbit,80%=50Mbit or 1,7..9=1Gbit,rest=50Mbit.
 func ParseUpload(value string) (u UploadClasses, err error) {
 	u.text = value
-	if !HasClasses(value) {
+	if HasClasses(value) {
+		err = u.parseClasses(value)
+	} else {
 		u.rest, err = parseUploadRate(value)
-		return u, err
 	}
+	return u, err
+}
+
+// parseClasses reads a list of classes into u.
+func (u *UploadClasses) parseClasses(value string) error {
 	u.rateTexts = make(map[int64]string)
-	nodes, percent, hasRest := "", 0.0, false
-	for part := range strings.SplitSeq(strings.ReplaceAll(value, "%:", "%="), ",") {
-		last, rateText, isComplete := strings.Cut(part, "=")
-		if nodes += last; !isComplete { // a list of nodes has commas, too
+	value = strings.ReplaceAll(value, "%:", "%=") // 20%:1Gbit is accepted too
+
+	nodes := "" // the nodes of the current class; they may span several parts, because a list has commas too
+	totalPercent := 0.0
+	hasRest := false
+	for part := range strings.SplitSeq(value, ",") {
+		moreNodes, rateText, hasRate := strings.Cut(part, "=")
+		nodes += moreNodes
+		if !hasRate {
 			nodes += ","
 			continue
 		}
+
 		class, err := parseClass(strings.TrimSpace(nodes), rateText)
 		if err != nil {
-			return u, err
+			return err
 		}
 		u.rateTexts[class.rate] = strings.TrimSpace(rateText)
-		nodes, percent = "", percent+class.percent
-		switch isRest := class.nodes == "rest" || class.nodes == "all"; {
+		totalPercent += class.percent
+		nodes = ""
+
+		isRest := class.nodes == "rest" || class.nodes == "all"
+		switch {
 		case isRest && hasRest:
-			return u, errors.New("only one class can have the rest of the nodes")
+			return errors.New("only one class can have the rest of the nodes")
 		case isRest:
-			u.rest, hasRest = class.rate, true
+			u.rest = class.rate
+			hasRest = true
 		default:
 			u.classes = append(u.classes, class)
 		}
 	}
+
 	if nodes != "" {
-		return u, fmt.Errorf("%q is not a class; write NODES=RATE, such as 20%%=1Gbit or rest=50Mbit",
+		return fmt.Errorf("%q is not a class; write NODES=RATE, such as 20%%=1Gbit or rest=50Mbit",
 			strings.TrimSuffix(nodes, ","))
 	}
-	if percent > 100+PercentRounding {
-		return u, fmt.Errorf("the classes add up to %.6g%%, which is more than all nodes", percent)
+	if totalPercent > 100+PercentRounding {
+		return fmt.Errorf("the classes add up to %.6g%%, which is more than all nodes", totalPercent)
 	}
-	if !hasRest && percent >= 100-PercentRounding { // so that nodes that are added later have a limit
+
+	// If the percentages cover all nodes, then nodes that are added later get the rate of the last class.
+	if !hasRest && totalPercent >= 100-PercentRounding {
 		u.rest = u.classes[len(u.classes)-1].rate
 	}
-	return u, nil
+	return nil
 }
 
-// PercentRounding is how far a sum of percentages may be from 100, as that of 33.3, 33.3 and 33.3 is.
+// PercentRounding is how far a sum of percentages may be from 100. For example, it allows 33.3 + 33.3 + 33.3.
 const PercentRounding = 0.15
 
 func parseClass(nodes, rate string) (class uploadClass, err error) {
 	if class.rate, err = parseUploadRate(strings.TrimSpace(rate)); err != nil {
 		return class, fmt.Errorf("the rate %q of %s is invalid: %w", rate, nodes, err)
 	}
+
 	switch {
 	case nodes == "":
 		return class, errors.New("a class has no nodes; write NODES=RATE, such as 20%=1Gbit")
@@ -102,7 +122,8 @@ func parseClass(nodes, rate string) (class uploadClass, err error) {
 
 // ParsePercent reads a percentage such as 20%, and returns 20.
 func ParsePercent(word string) (float64, error) {
-	percent, err := strconv.ParseFloat(strings.TrimSpace(strings.TrimSuffix(word, "%")), 64)
+	number := strings.TrimSpace(strings.TrimSuffix(word, "%"))
+	percent, err := strconv.ParseFloat(number, 64)
 	if err != nil || !(percent >= 0 && percent <= 100) {
 		return 0, fmt.Errorf("%q is not a percentage from 0%% to 100%%", word)
 	}
@@ -126,7 +147,7 @@ func (u UploadClasses) String() string { return u.text }
 func (u UploadClasses) Slowest() int64 {
 	slowest := u.rest
 	for _, class := range u.classes {
-		if slowest == 0 || class.rate > 0 && class.rate < slowest {
+		if slowest == 0 || (class.rate > 0 && class.rate < slowest) {
 			slowest = class.rate
 		}
 	}
@@ -136,7 +157,7 @@ func (u UploadClasses) Slowest() int64 {
 // RateText returns the rate of a class as it was given.
 func (u UploadClasses) RateText(rate int64) string { return cmp.Or(u.rateTexts[rate], "unlimited") }
 
-// ResolveNames returns the classes with the IDs of the nodes that they list by name.
+// ResolveNames returns a copy of the classes in which the names of nodes are replaced by their IDs.
 func (u UploadClasses) ResolveNames(names nodename.Table) (_ UploadClasses, err error) {
 	u.classes = slices.Clone(u.classes)
 	for i, class := range u.classes {
@@ -153,8 +174,8 @@ func (u UploadClasses) ResolveNames(names nodename.Table) (_ UploadClasses, err 
 // uploadDraws selects the random stream for the classes, so that they change nothing else in a run.
 const uploadDraws = 0x75706c6f6164
 
-// Assign gives each of n nodes its rate. Listed nodes come first; the percentages are then drawn from the
-// others by the seed. The result is nil if no node has a limit.
+// Assign gives each of n nodes its rate. It first assigns the listed nodes. The seed then draws the nodes for the
+// percentages from the remaining nodes. The result is nil if no node has a limit.
 func (u UploadClasses) Assign(n int, seed uint64) (*link.Uploads, error) {
 	if len(u.classes) == 0 && u.rest == 0 {
 		return nil, nil
@@ -163,18 +184,22 @@ func (u UploadClasses) Assign(n int, seed uint64) (*link.Uploads, error) {
 	if len(u.classes) == 0 {
 		return assigned, nil
 	}
+
 	assigned.Rates = make([]int64, n)
 	others, err := u.assignListed(assigned.Rates)
 	if err != nil {
 		return nil, problem.Usagef("--upload %s: %v", u.text, err).WithHint(problem.HintOf(err))
 	}
-	rand.New(rand.NewPCG(seed, uploadDraws)).Shuffle(len(others), func(i, j int) {
-		others[i], others[j] = others[j], others[i]
-	})
-	percent, taken := 0.0, 0
+
+	random := rand.New(rand.NewPCG(seed, uploadDraws))
+	random.Shuffle(len(others), func(i, j int) { others[i], others[j] = others[j], others[i] })
+
+	// Each class takes the next nodes in the shuffled order. Rounding the cumulative percentage keeps the total exact.
+	cumulativePercent, taken := 0.0, 0
 	for _, class := range u.classes {
-		percent += class.percent // rounding the sums keeps the total exact
-		end := min(int(math.Round(percent*float64(n)/100)), len(others))
+		cumulativePercent += class.percent
+		cumulativeNodes := int(math.Round(cumulativePercent * float64(n) / 100))
+		end := min(cumulativeNodes, len(others))
 		if class.percent > 0 && end == taken {
 			return nil, problem.Usagef("--upload %s: no node is left for the class of %g%% in a network of %s",
 				u.text, class.percent, text.Amount(n, "node")).WithHint("use more nodes, or other percentages")
@@ -186,8 +211,8 @@ func (u UploadClasses) Assign(n int, seed uint64) (*link.Uploads, error) {
 	return assigned, nil
 }
 
-// assignListed sets the rates of the nodes that a class lists. It gives the others the rate of the rest, and
-// returns their indexes.
+// assignListed sets the rates of the nodes that a class lists. It gives all other nodes the rate u.rest, and returns
+// their indexes.
 func (u UploadClasses) assignListed(rates []int64) (others []int, err error) {
 	isListed := make([]bool, len(rates))
 	for _, class := range u.classes {
@@ -198,16 +223,20 @@ func (u UploadClasses) assignListed(rates []int64) (others []int, err error) {
 		if err != nil {
 			return nil, err
 		}
+
 		for _, id := range ids {
 			if isListed[id-1] {
 				return nil, fmt.Errorf("node %d is in two classes", id)
 			}
-			rates[id-1], isListed[id-1] = class.rate, true
+			rates[id-1] = class.rate
+			isListed[id-1] = true
 		}
 	}
+
 	for i := range rates {
 		if !isListed[i] {
-			rates[i], others = u.rest, append(others, i)
+			rates[i] = u.rest
+			others = append(others, i)
 		}
 	}
 	return others, nil

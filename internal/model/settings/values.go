@@ -19,13 +19,13 @@ const MaxPoints = 10_000
 // Kind is the type of the values of a setting.
 type Kind uint8
 
-// The kinds of values. Those from Whole on are numbers.
+// The kinds of values. Whole and all kinds after it are numbers.
 const (
-	WordValue Kind = iota // one of some names
+	WordValue Kind = iota // a word, such as a name
 	BoolValue             // true or false
 	Whole                 // a whole number, which may be written like 1e6
 	Decimal
-	Share // a part of 1, also in percent: 2% is 0.02
+	Share // a fraction, which may be written in percent: 2% is 0.02
 	Size  // in bytes
 	DurationValue
 	Rate // in bytes per second, which may be written in bits
@@ -33,17 +33,19 @@ const (
 
 // Value is one value of a setting.
 type Value struct {
-	Text   string // in JSON and CSV
-	Typed  string // in the user's spelling and unit, if that differs from Text
+	Text   string // the value as JSON and CSV show it
+	Typed  string // the value in the user's spelling and unit; "" if that is the same as Text
 	Kind   Kind
-	Number float64 // only if Numeric; a duration in seconds
+	Number float64 // the value if it is Numeric; a duration is in seconds
 }
 
 // Shown returns the value as text output shows it.
 func (v Value) Shown() string { return cmp.Or(v.Typed, v.Text) }
 
+// typedAs returns the value with the spelling that the user typed.
 func (v Value) typedAs(typed string) Value {
-	if v.Typed = ""; typed != v.Text {
+	v.Typed = ""
+	if typed != v.Text {
 		v.Typed = typed
 	}
 	return v
@@ -65,7 +67,7 @@ func (v Value) duration() time.Duration {
 	return d
 }
 
-// latency is zero for a LatencySource.
+// latency returns the value as a distribution. The result is zero if the value is a LatencySource.
 func (v Value) latency() link.Latency {
 	l, _ := link.ParseLatency(v.Text)
 	return l
@@ -99,14 +101,16 @@ func (k Kind) Parse(arg string) (x float64, ok bool) {
 		d, err := time.ParseDuration(arg)
 		return d.Seconds(), err == nil
 	}
+
 	x, err := text.ParseShare(arg)
 	if k != Share && strings.HasSuffix(arg, "%") {
 		return 0, false
 	}
-	return x, err == nil && strings.Trim(arg, "+-.0123456789eE%") == "" // refuses Inf and 0x1p4
+	isDecimal := strings.Trim(arg, "+-.0123456789eE%") == "" // false for Inf and 0x1p4
+	return x, err == nil && isDecimal
 }
 
-// Format writes a number so that parse returns the same one.
+// Format writes a number in a form that Parse reads back as the same number.
 func (k Kind) Format(x float64) string {
 	switch k {
 	case Size:
@@ -114,21 +118,23 @@ func (k Kind) Format(x float64) string {
 	case DurationValue:
 		return param.FormatDuration(time.Duration(math.Round(x * float64(time.Second))))
 	}
-	const digits = 15 // a float64 has 17, but sums are wrong in the last two: 0.30000000000000004
+
+	const digits = 15 // a float64 has 17 digits, but sums are wrong in the last two: 0.30000000000000004
 	rounded, _ := strconv.ParseFloat(strconv.FormatFloat(x, 'g', digits, 64), 64)
 	return strconv.FormatFloat(rounded, 'f', -1, 64)
 }
 
-// formatLike is Format in the unit of an example.
+// formatLike is like Format, but uses the unit of an example value.
 func (k Kind) formatLike(x float64, example string) string {
-	switch unit := strings.TrimLeft(example, "0123456789."); {
+	unit := strings.TrimLeft(example, "0123456789.")
+	switch {
 	case k == Rate, k == Size:
 		return text.FormatRate(int64(x), example)
 	case k == Share && unit == "%":
 		return Value{Number: x}.Percentage()
 	case k == DurationValue && (unit == "ms" || unit == "s"):
-		seconds, _ := k.Parse("1" + unit)
-		return Decimal.Format(x/seconds) + unit
+		secondsPerUnit, _ := k.Parse("1" + unit)
+		return Decimal.Format(x/secondsPerUnit) + unit
 	}
 	return k.Format(x)
 }
