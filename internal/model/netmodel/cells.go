@@ -13,7 +13,7 @@ import (
 	"gossip/internal/model/link"
 )
 
-// Limits of the file of a matrix.
+// The limits for a matrix file.
 const (
 	maxFileSize  = 256 << 20 // bytes
 	maxListLines = 1 << 20
@@ -28,20 +28,27 @@ func matrixDialect() table.Dialect {
 	return table.Dialect{Separators: "\t;|,", IsComment: isComment, IsHeader: isHeader}
 }
 
-// readLines returns the rows of a table.
+// readLines returns the rows of a table. It refuses a table that is too large.
 func readLines(t *table.Table) (lines []table.Row, _ error) {
 	cells := 0
 	for row, err := range t.Rows {
+		if err != nil {
+			return nil, err
+		}
 		if t.Separator == ' ' {
 			row.Cells = joinUnits(row.Cells)
 		}
-		lines, cells = append(lines, row), cells+len(row.Cells)
-		if err := cmp.Or(err, table.AtLine(row.Line, checkSize(len(lines), len(row.Cells), cells))); err != nil {
-			return nil, err
+
+		lines = append(lines, row)
+		cells += len(row.Cells)
+		if err := checkSize(len(lines), len(row.Cells), cells); err != nil {
+			return nil, table.AtLine(row.Line, err)
 		}
 	}
+
+	// If a bar closes each line, as in Markdown, then each row ends with an empty cell that is not part of the table.
 	hasLastCell := func(r table.Row) bool { return r.Width() == len(r.Cells) || len(r.Cells) == 1 }
-	if t.Separator == '|' && !slices.ContainsFunc(lines, hasLastCell) { // a bar closes each line
+	if t.Separator == '|' && !slices.ContainsFunc(lines, hasLastCell) {
 		for i, r := range lines {
 			lines[i].Cells = r.Cells[:len(r.Cells)-1]
 		}
@@ -49,15 +56,17 @@ func readLines(t *table.Table) (lines []table.Row, _ error) {
 	return lines, nil
 }
 
+// isComment reports whether a line is a comment, a spreadsheet's "sep=" line, or a horizontal rule such as |---|---|.
 func isComment(text string) bool {
 	isRule := strings.Contains(text, "--") && strings.Trim(text, "|-: ") == ""
 	return text[0] == '#' || text[0] == '%' || strings.HasPrefix(text, "sep=") || isRule
 }
 
-// joinUnits makes "90 ms" one cell.
+// joinUnits joins each number with the unit that follows it, so that "90 ms" is one cell.
 func joinUnits(cells []string) (joined []string) {
 	for _, cell := range cells {
-		if last := len(joined) - 1; last >= 0 && isUnit(cell) && isNumber(joined[last]) {
+		last := len(joined) - 1
+		if last >= 0 && isUnit(cell) && isNumber(joined[last]) {
 			joined[last] += cell
 		} else {
 			joined = append(joined, cell)
@@ -66,11 +75,12 @@ func joinUnits(cells []string) (joined []string) {
 	return joined
 }
 
-// checkSize refuses a table that is too large as soon as a line shows it. Labels add a line and a cell, and a
-// final separator one more.
+// checkSize refuses a table that is too large. It gets the numbers of lines and cells so far, and the width of the
+// latest line. Labels add a line and a column to a matrix, and a separator at the end of a line adds another cell.
 func checkSize(lines, width, cells int) error {
+	canBeList := width >= 3 && width < MaxRows
 	switch {
-	case width > MaxRows+2 || lines > MaxRows+1 && (width < 3 || width >= MaxRows):
+	case width > MaxRows+2, lines > MaxRows+1 && !canBeList:
 		return fmt.Errorf("a matrix can have at most %d rows and columns", MaxRows)
 	case lines > maxListLines || cells > maxCells:
 		return fmt.Errorf("a list can have at most %d lines and %d cells; write a matrix instead", maxListLines,
@@ -79,7 +89,7 @@ func checkSize(lines, width, cells int) error {
 	return nil
 }
 
-// unitOf returns the length of a unit of time, or 0 if the word is none.
+// unitOf returns the length of a unit of time, or 0 if the word is not such a unit.
 func unitOf(word string) time.Duration {
 	switch strings.ToLower(word) {
 	case "s", "sec", "secs", "second", "seconds":
@@ -94,15 +104,16 @@ func unitOf(word string) time.Duration {
 	return 0
 }
 
-// isUnit reports whether a word after a number is its unit. In capitals it is rather a label, such as US.
+// isUnit reports whether a word after a number is its unit. A word with capitals, such as US, is more likely a label.
 func isUnit(word string) bool { return unitOf(word) > 0 && word == strings.ToLower(word) }
 
+// isNumber reports whether a word is a number without a unit.
 func isNumber(word string) bool {
 	_, unit, ok := splitTime(word)
 	return ok && unit == 0
 }
 
-// splitTime reads a number and the unit after it, which is 0 if there is none.
+// splitTime reads a number and the unit after it. The unit is 0 if the cell has none.
 func splitTime(cell string) (x float64, unit time.Duration, ok bool) {
 	end := strings.LastIndexAny(cell, "0123456789.") + 1
 	number, unitText := cell[:end], strings.TrimSpace(cell[end:])
@@ -116,11 +127,12 @@ func isGapWord(cell string) bool { return table.IsMissing(cell) || strings.Equal
 
 // timeFormat says how the times of a table are written.
 type timeFormat struct {
-	unit   time.Duration // of numbers without one
-	titles []string      // above the header; they may name the unit
-	marks  *table.Marks
+	unit   time.Duration // the unit of numbers that have none; 0 if it is not known yet
+	titles []string      // the lines above the header, which may name the unit
+	marks  *table.Marks  // collects the decimal marks of the numbers
 }
 
+// isTime reports whether a cell is a number, with or without a unit.
 func isTime(cell string) bool {
 	_, _, ok := splitTime(cell)
 	return ok
@@ -129,19 +141,24 @@ func isTime(cell string) bool {
 // isLabel reports whether a cell is neither a time nor a gap.
 func isLabel(cell string) bool { return !isTime(cell) && !isGapWord(cell) }
 
-// parse returns the time in a cell, or gap. Data sets write 0 or -1 for a failed measurement, so these are
-// gaps, too. With a unit, 0 is a time.
+// parse returns the time in a cell, or gap. Data sets write 0 or -1 for a failed measurement, so these numbers are
+// gaps too. But 0 with a unit, such as 0ms, is a time.
 func (f timeFormat) parse(line int, cell string) (time.Duration, error) {
 	x, unit, ok := splitTime(cell)
-	switch {
-	case !ok && isGapWord(cell), ok && (x == -1 || x == 0 && unit == 0):
-		return gap, nil
-	case !ok:
+	if !ok {
+		if isGapWord(cell) {
+			return gap, nil
+		}
 		return 0, fmt.Errorf("%s is not a time such as 90, 90ms or 0.09s", quoted(cell))
-	case unit == 0:
-		unit = f.unit
+	}
+	if x == -1 || (x == 0 && unit == 0) {
+		return gap, nil
 	}
 	f.marks.Add(line, cell)
+
+	if unit == 0 {
+		unit = f.unit
+	}
 	ns := math.Round(x * float64(unit))
 	if ns < 0 || ns > float64(link.MaxLatency) {
 		return 0, fmt.Errorf("%s is not a time from 0 to 1h", quoted(cell))
@@ -149,8 +166,9 @@ func (f timeFormat) parse(line int, cell string) (time.Duration, error) {
 	return time.Duration(ns), nil
 }
 
-// withUnitOf returns the format with the unit at the end of a title such as "rtt (s)" or "rtt_us", unless it
-// has a unit already. The default is a unit in the lines above the header, or else milliseconds.
+// withUnitOf returns the format with its unit set. The unit is the first of these that exists: the unit that the
+// format has already, the unit at the end of a title such as "rtt (s)" or "rtt_us", a unit in the lines above the
+// header, or milliseconds.
 func (f timeFormat) withUnitOf(title string) (timeFormat, error) {
 	words := strings.FieldsFunc(strings.ToLower(title), func(r rune) bool { return !unicode.IsLetter(r) })
 	if f.unit == 0 && len(words) > 0 {
@@ -160,11 +178,14 @@ func (f timeFormat) withUnitOf(title string) (timeFormat, error) {
 		}
 		f.unit = unitOf(last)
 	}
+
 	for word := range strings.FieldsSeq(strings.Join(f.titles, " ")) {
-		if word = strings.Trim(word, `()[].,;:"`); isUnit(word) && word != "second" {
+		word = strings.Trim(word, `()[].,;:"`)
+		if isUnit(word) && word != "second" { // "second" may be an ordinal number
 			f.unit = cmp.Or(f.unit, unitOf(word))
 		}
 	}
+
 	f.unit = cmp.Or(f.unit, time.Millisecond)
 	return f, nil
 }

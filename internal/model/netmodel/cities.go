@@ -3,13 +3,13 @@ package netmodel
 // A city is a place for the nodes of --latency world.
 type city struct {
 	name                string
-	latitude, longitude float64 // degrees
-	percent             int     // of the nodes
+	latitude, longitude float64 // in degrees
+	percent             int     // the percentage of all nodes that is in the city
 }
 
-// cities returns the places of --latency world. Their percentages add up to 100. The sum of each region is that of
-// Bitcoin's nodes in 2019, and the division within a region is our choice; see doc/reference/network-model.md.
-// Any change, also of the order, changes the results of all seeds.
+// cities returns the places of --latency world. Their percentages add up to 100. The total of each region is its share
+// of Bitcoin's nodes in 2019, and the division within a region is our choice; see doc/reference/network-model.md.
+// Any change to this list, even to its order, changes the results of all seeds.
 func cities() []city {
 	return []city{
 		// Europe: 50 %

@@ -14,17 +14,18 @@ import (
 	"gossip/topology"
 )
 
-// edgeTable takes the number of each edge as its latency, in the given unit.
+// edgeTable takes the number of each edge as its latency, in the given unit. It also returns a note for the user.
 func edgeTable(g *topology.Graph, unit time.Duration) (*link.Table, string, error) {
 	if !g.HasEdgeValues() {
 		reason := "--latency edges needs a graph file with a number on each edge"
-		if remark := g.FileInfo().Remark; remark != "" { // it names a cell that is no number
+		if remark := g.FileInfo().Remark; remark != "" { // the remark names a cell that is not a number
 			reason += "; " + remark
 		}
 		return nil, "", problem.Usagef("%s", reason).
 			WithHint(`name their column or attribute with --edge-column, give each edge its milliseconds, as in ` +
 				`"1 2 35", or use --latency geo if the nodes have coordinates`)
 	}
+
 	e := new(link.EdgeTimes)
 	e.First, e.Neighbors = g.Adjacency()
 	e.Times = make([]time.Duration, len(e.Neighbors))
@@ -32,18 +33,21 @@ func edgeTable(g *topology.Graph, unit time.Duration) (*link.Table, string, erro
 		for at := e.First[i]; at < e.First[i+1]; at++ {
 			value, ok := g.EdgeValue(i, at-e.First[i])
 			ns := math.Round(value * float64(unit))
-			if !ok || !(ns >= 0 && ns <= float64(link.MaxLatency)) {
+			isInRange := ns >= 0 && ns <= float64(link.MaxLatency)
+			if !ok || !isInRange {
 				return nil, "", edgeError(g, i, int(e.Neighbors[at]), value, ok)
 			}
 			e.Times[at] = time.Duration(ns)
 		}
 	}
+
 	table := &link.Table{Source: "latency " + string(settings.FromEdges), Edges: e}
 	if len(e.Times) == 0 {
 		return table, "", nil
 	}
 	table.Longest = slices.Max(e.Times)
-	return table, fmt.Sprintf("the edges take %s one way", spanText(slices.Min(e.Times), table.Longest)), nil
+	span := spanText(slices.Min(e.Times), table.Longest)
+	return table, fmt.Sprintf("the edges take %s one way", span), nil
 }
 
 func edgeError(g *topology.Graph, a, b int, value float64, hasValue bool) error {
@@ -56,7 +60,7 @@ func edgeError(g *topology.Graph, a, b int, value float64, hasValue bool) error 
 		edge, value).WithHint("the numbers are milliseconds unless --latency-unit gives another unit")
 }
 
-// nodeLabel returns what the file calls the node with index i, for a message.
+// nodeLabel returns the name that the file gives the node with index i, or else its ID, for use in a message.
 func nodeLabel(file topology.FileInfo, i int) string {
 	if name := file.Name(i + 1); name != "" {
 		return strconv.Quote(text.Excerpt(name, maxQuoted))
@@ -67,6 +71,6 @@ func nodeLabel(file topology.FileInfo, i int) string {
 // HasEdgeNumbers reports whether the file of a graph has weights or values for its edges.
 func HasEdgeNumbers(g *topology.Graph) bool { return g.HasEdgeValues() || g.Weighted() }
 
-// UnusedNumbersNote is for a run in which neither the latencies nor the protocol use those numbers.
+// UnusedNumbersNote is for a run in which neither the latencies nor the protocol use the numbers on the edges.
 const UnusedNumbersNote = "the numbers on the edges of the graph file are ignored; --latency edges takes them " +
 	"as milliseconds, and protocols with --param peers=weighted as weights"

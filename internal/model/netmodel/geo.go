@@ -15,17 +15,18 @@ import (
 	"gossip/topology"
 )
 
-// geoTable takes the latencies from the distances between the nodes.
+// geoTable takes the latencies from the distances between the nodes. It also returns a note for the user.
 func geoTable(g *topology.Graph) (*link.Table, string, error) {
 	vectors := make([]r3.Vec, g.Len())
-	var missing []int
+	var missing []int // the indexes of the nodes without coordinates
 	for i := range vectors {
 		at, ok := g.Position(i)
 		if !ok {
 			missing = append(missing, i)
 			continue
 		}
-		if !(math.Abs(at.Latitude) <= 90 && math.Abs(at.Longitude) <= 360) {
+		isOnEarth := math.Abs(at.Latitude) <= 90 && math.Abs(at.Longitude) <= 360
+		if !isOnEarth {
 			return nil, "", problem.Usagef("--latency geo: node %s has the latitude %g and the longitude %g, "+
 				"which is no place on the Earth", nodeLabel(g.FileInfo(), i), at.Latitude, at.Longitude).
 				WithHint("give both in degrees, and check that they are not swapped")
@@ -36,19 +37,24 @@ func geoTable(g *topology.Graph) (*link.Table, string, error) {
 		return nil, "", problem.Usagef("--latency geo needs a graph file whose nodes have coordinates").
 			WithHint("give the nodes the attributes Latitude and Longitude, as the Topology Zoo does")
 	}
+
 	placeAmongNeighbors(vectors, g, missing)
 	points := make(link.Points, len(vectors))
 	for i, v := range vectors {
 		points[i] = link.Point(v)
 	}
-	table, shortest := &link.Table{Source: "latency " + string(settings.FromGeo), Points: points},
-		time.Duration(math.MaxInt64)
+
+	table := &link.Table{Source: "latency " + string(settings.FromGeo), Points: points}
+	shortest := time.Duration(math.MaxInt64)
 	for a, b := range g.Pairs() {
 		latency := points.Between(a-1, b-1)
-		shortest, table.Longest = min(shortest, latency), max(table.Longest, latency)
+		shortest = min(shortest, latency)
+		table.Longest = max(table.Longest, latency)
 	}
-	note := fmt.Sprintf("at %g km per ms, the edges take %s one way", link.FiberSpeed,
-		spanText(min(shortest, table.Longest), table.Longest))
+	shortest = min(shortest, table.Longest) // for a graph without edges
+
+	span := spanText(shortest, table.Longest)
+	note := fmt.Sprintf("at %g km per ms, the edges take %s one way", link.FiberSpeed, span)
 	if len(missing) > 0 {
 		note += fmt.Sprintf("; placed %s without coordinates among the neighbors: %s",
 			text.Amount(len(missing), "node"), someNodes(g.FileInfo(), missing))
@@ -56,34 +62,42 @@ func geoTable(g *topology.Graph) (*link.Table, string, error) {
 	return table, note, nil
 }
 
+// pointOf returns the point on the unit sphere that has the given coordinates.
 func pointOf(at topology.Position) r3.Vec {
 	sinLat, cosLat := math.Sincos(at.Latitude * math.Pi / 180)
 	sinLon, cosLon := math.Sincos(at.Longitude * math.Pi / 180)
 	return r3.Vec{X: cosLat * cosLon, Y: cosLat * sinLon, Z: sinLat}
 }
 
-// placeAmongNeighbors puts each node without coordinates at the center of those of its neighbors that have a
-// position. It goes outward from the nodes with coordinates, one hop at a time.
-func placeAmongNeighbors(p []r3.Vec, g *topology.Graph, missing []int) {
-	isPlaced := func(i int) bool { return p[i] != r3.Vec{} }
-	for candidates := missing; len(candidates) > 0; {
+// placeAmongNeighbors puts each node without coordinates at the center of its neighbors that have a position. It
+// works outward from the nodes with coordinates, one hop at a time. A node without a position has the zero vector.
+func placeAmongNeighbors(positions []r3.Vec, g *topology.Graph, missing []int) {
+	isPlaced := func(i int) bool { return positions[i] != r3.Vec{} }
+
+	candidates := missing
+	for len(candidates) > 0 {
 		centers := make(map[int]r3.Vec)
 		for _, i := range candidates {
 			var sum, last r3.Vec
 			for j := range g.Neighbors(i).All() {
 				if isPlaced(j) {
-					sum, last = r3.Add(sum, p[j]), p[j]
+					sum = r3.Add(sum, positions[j])
+					last = positions[j]
 				}
 			}
+
 			if r3.Norm(sum) > 1e-9 {
 				centers[i] = r3.Unit(sum)
 			} else if last != (r3.Vec{}) { // points on opposite sides of the Earth have no center
 				centers[i] = last
 			}
 		}
+
+		// The next candidates are the unplaced neighbors of the nodes that this round places.
 		candidates = nil
 		for i, center := range centers {
-			p[i], candidates = center, slices.AppendSeq(candidates, g.Neighbors(i).All())
+			positions[i] = center
+			candidates = slices.AppendSeq(candidates, g.Neighbors(i).All())
 		}
 		slices.Sort(candidates)
 		candidates = slices.DeleteFunc(slices.Compact(candidates), isPlaced)

@@ -14,13 +14,13 @@ import (
 	"gossip/topology"
 )
 
-// Inputs are the flags that place the nodes in regions and name the measured times between these. Call Read,
-// then Place for each topology, and then Table.
+// Inputs are the flags that place the nodes in regions and name the file with the measured times between the regions.
+// Call Read, then Place for each topology, and then Table.
 type Inputs struct {
 	Matrix *Matrix // set by Read; nil if no flag names one
 
-	latencyPath, rttPath string
-	unit                 time.Duration // 0 if it is not given
+	latencyPath, rttPath string        // the values of --latency-matrix and --rtt-matrix
+	unit                 time.Duration // the value of --latency-unit; 0 if it is not given
 	zoneSizes            ZoneSizes
 }
 
@@ -35,24 +35,51 @@ func (in *Inputs) Rows() []settings.Row {
 	const fileNoun = "the name of a file"
 	const commands = settings.AllDrivers | settings.Advise
 	inTime := []*settings.Need{settings.ContinuousTime}
-	return append(settings.InSection(settings.LinkSection, []settings.Row{
-		{Name: LatencyMatrixFlag,
-			Help: "`file` with a table of one-way latencies between nodes or regions; see gossip help network-model",
-			Var:  flags.Text(&in.latencyPath, "", fileNoun), Domain: settings.File(fileNoun), Example: "matrix.csv",
-			For: commands, Needs: inTime},
-		{Name: RTTMatrixFlag, Help: "`file` with a table of round-trip times, of which each direction takes half",
-			Var: flags.Text(&in.rttPath, "", fileNoun), Domain: settings.File(fileNoun), Example: "matrix.csv",
-			For: commands, Needs: inTime},
-		{Name: "latency-unit",
-			Help: "`unit` of the plain numbers in a matrix or on the edges: s, ms, us or ns (default ms)",
-			Var:  flags.New(&in.unit, 0, "unit", parseUnit, formatUnit), Example: "us", For: commands,
-			In: []settings.Override{{For: settings.Advise,
-				Help: "`unit` of the plain numbers in a matrix: s, ms, us or ns (default ms)"}}},
-	}), settings.Row{Name: "zone-sizes", Section: settings.TopologySection,
-		Help: "`sizes` of the zones or regions, like 150,100,50 or 50%,30%,20%; fra=150,iad=100 also chooses rows " +
-			"of the matrix",
-		Var: flags.New(&in.zoneSizes, ZoneSizes{}, "sizes", ParseZoneSizes, ZoneSizes.String), Example: "25%,75%",
-		For: commands | settings.DescribeTopology})
+
+	rows := settings.InSection(settings.LinkSection, []settings.Row{
+		{
+			Name: LatencyMatrixFlag,
+			Help: "`file` with a table of one-way latencies between nodes or regions; " +
+				"see gossip help network-model",
+			Var:     flags.Text(&in.latencyPath, "", fileNoun),
+			Domain:  settings.File(fileNoun),
+			Example: "matrix.csv",
+			For:     commands,
+			Needs:   inTime,
+		},
+		{
+			Name:    RTTMatrixFlag,
+			Help:    "`file` with a table of round-trip times, of which each direction takes half",
+			Var:     flags.Text(&in.rttPath, "", fileNoun),
+			Domain:  settings.File(fileNoun),
+			Example: "matrix.csv",
+			For:     commands,
+			Needs:   inTime,
+		},
+		{
+			Name:    "latency-unit",
+			Help:    "`unit` of the plain numbers in a matrix or on the edges: s, ms, us or ns (default ms)",
+			Var:     flags.New(&in.unit, 0, "unit", parseUnit, formatUnit),
+			Example: "us",
+			For:     commands,
+			In: []settings.Override{
+				{
+					For:  settings.Advise,
+					Help: "`unit` of the plain numbers in a matrix: s, ms, us or ns (default ms)",
+				},
+			},
+		},
+	})
+
+	return append(rows, settings.Row{
+		Name:    "zone-sizes",
+		Section: settings.TopologySection,
+		Help: "`sizes` of the zones or regions, like 150,100,50 or 50%,30%,20%; fra=150,iad=100 also chooses rows of " +
+			"the matrix",
+		Var:     flags.New(&in.zoneSizes, ZoneSizes{}, "sizes", ParseZoneSizes, ZoneSizes.String),
+		Example: "25%,75%",
+		For:     commands | settings.DescribeTopology,
+	})
 }
 
 func parseUnit(word string) (time.Duration, error) {
@@ -66,7 +93,7 @@ func formatUnit(unit time.Duration) string {
 	if unit == 0 {
 		return ""
 	}
-	return param.FormatDuration(unit)[len("1"):]
+	return param.FormatDuration(unit)[len("1"):] // "1ms" becomes "ms"
 }
 
 // Setting is a flag that was given, and its value.
@@ -74,8 +101,14 @@ type Setting struct{ Flag, Value string }
 
 // Settings lists the flags that were given.
 func (in *Inputs) Settings() (given []Setting) {
-	for _, s := range []Setting{{LatencyMatrixFlag, in.latencyPath}, {RTTMatrixFlag, in.rttPath},
-		{"latency-unit", formatUnit(in.unit)}, {"zone-sizes", in.zoneSizes.text}} {
+	all := []Setting{
+		{LatencyMatrixFlag, in.latencyPath},
+		{RTTMatrixFlag, in.rttPath},
+		{"latency-unit", formatUnit(in.unit)},
+		{"zone-sizes", in.zoneSizes.text},
+	}
+
+	for _, s := range all {
 		if s.Value != "" {
 			given = append(given, s)
 		}
@@ -83,7 +116,7 @@ func (in *Inputs) Settings() (given []Setting) {
 	return given
 }
 
-// matrixFlag returns the flag that names the matrix, and the path, which is "" if there is none.
+// matrixFlag returns the flag that names the matrix file, and the path of the file. The path is "" without a matrix.
 func (in *Inputs) matrixFlag() (flag, path string) {
 	if in.rttPath != "" {
 		return RTTMatrixFlag, in.rttPath
@@ -94,7 +127,8 @@ func (in *Inputs) matrixFlag() (flag, path string) {
 // matrixError returns a usage error about the matrix.
 func (in *Inputs) matrixError(hint, format string, args ...any) error {
 	flag, path := in.matrixFlag()
-	return problem.Usagef("--%s %s: "+format, append([]any{flag, path}, args...)...).WithHint(hint)
+	args = append([]any{flag, path}, args...)
+	return problem.Usagef("--%s %s: "+format, args...).WithHint(hint)
 }
 
 // Read reads the matrix, if a flag names one. It does so only once, because the file may be a pipe.
@@ -110,12 +144,14 @@ func (in *Inputs) Read() error {
 	case path == "" || in.Matrix != nil:
 		return nil
 	}
+
 	const hint = "gossip help network-model shows the format"
 	file, err := os.Open(path)
 	if err != nil {
 		return problem.Usagef("--%s: %v", flag, err).WithHint(hint)
 	}
 	defer file.Close()
+
 	if in.Matrix, err = ReadMatrix(file, in.unit); err != nil {
 		return in.matrixError(cmp.Or(problem.HintOf(err), hint), "%v", err)
 	}
@@ -123,7 +159,7 @@ func (in *Inputs) Read() error {
 }
 
 // Nodes returns the number of nodes that the inputs imply for a kind of topology, or 0 if they imply none.
-// Rows without names stand for nodes, unless there are zones.
+// Each row of a matrix without names stands for one node, unless the network has zones.
 func (in *Inputs) Nodes(kind string) int {
 	switch {
 	case kind == topology.File:
@@ -136,7 +172,7 @@ func (in *Inputs) Nodes(kind string) int {
 	return 0
 }
 
-// Request says for which network a table is wanted.
+// Request describes the network for which Table makes the latencies.
 type Request struct {
 	Placement Placement
 	Graph     *topology.Graph // only needed for edges and geo; nil if the topology is not from a file
@@ -144,11 +180,11 @@ type Request struct {
 
 	HasLatency    bool // --latency is given
 	HasBetween    bool // --latency-between is given
-	HasJitter     bool
+	HasJitter     bool // --latency-jitter is given
 	HasMembership bool // any two nodes may be peers
 }
 
-// Table returns the table of latencies, and a note that says what it has. It returns nil if all latencies
+// Table returns the table of latencies, and a note that describes it for the user. The table is nil if all latencies
 // are drawn from distributions. Each run must pass the table through PlaceInCities.
 func (in *Inputs) Table(r Request) (table *link.Table, note string, err error) {
 	switch {
@@ -186,18 +222,21 @@ func (in *Inputs) graphTable(r Request) (table *link.Table, note string, err err
 		return nil, "", problem.Usagef("--latency %s cannot be used with --latency-between", r.Source).
 			WithHint("the graph file gives the latency of every link; omit one of the two")
 	case r.Source == settings.FromGeo:
-		if table, note, err = geoTable(r.Graph); err == nil && r.HasMembership {
+		table, note, err = geoTable(r.Graph)
+		if err == nil && r.HasMembership {
 			table.Longest = table.Points.LongestDistance()
 		}
 	case r.HasMembership && r.Graph.Len() > MaxRows:
 		return nil, "", problem.Usagef("--latency edges with a membership needs the routes between all nodes, "+
 			"and is limited to %d nodes", MaxRows).WithHint("use a smaller graph, or a matrix of regions")
 	default:
-		if table, note, err = edgeTable(r.Graph, cmp.Or(in.unit, time.Millisecond)); err == nil && r.HasMembership {
+		table, note, err = edgeTable(r.Graph, cmp.Or(in.unit, time.Millisecond))
+		if err == nil && r.HasMembership {
 			table.Longest = max(table.Longest, table.Edges.LongestRoute())
 			note += "; other pairs of nodes take the shortest route along the edges"
 		}
 	}
+
 	if err != nil || note == "" {
 		return table, "", err
 	}

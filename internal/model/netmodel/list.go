@@ -10,36 +10,43 @@ import (
 	"gossip/internal/files/table"
 )
 
-// The titles of the columns of a list.
+// A list is a table with two places and a time on each line. These patterns match the titles of its columns.
 var (
 	fromTitle = lazyre.New(`(?i)^(from|source|src|origin|sender)(\PL|$)`)
 	toTitle   = lazyre.New(`(?i)^(to|target|dst|dest|destination|receiver)(\PL|$)`)
-	listTitle = lazyre.New(`(?i)^(rtt|latency|delay|time|ping|weight|value|avg|mean|median|ms)(\PL|$)`)
+	timeTitle = lazyre.New(`(?i)^(rtt|latency|delay|time|ping|weight|value|avg|mean|median|ms)(\PL|$)`)
 
-	// sideTitle matches a column that a list has beside that of its times, such as rtt_max.
+	// sideTitle matches an additional column that may look like the column of the times, such as rtt_max.
 	sideTitle = lazyre.New(`(?i)^time$|min|max|std|dev|jitter|count|loss|sent|received|stamp`)
 )
 
-// keepListColumns reduces a table whose header has exactly one title for each column of a list to these three,
-// in their order. It returns any other table as it is.
+// keepListColumns reduces a list to the columns from, to and time, in this order. The header must have exactly one
+// title for each of the three. Any other table is returned as it is.
 func keepListColumns(lines []table.Row) []table.Row {
-	var columns []int32
+	var columns []int
 	header := lines[0].Cells
-	for _, title := range []*regexp.Regexp{fromTitle(), toTitle(), listTitle()} {
-		matches := slices.DeleteFunc(countUp(len(header)), func(i int32) bool { return !title.MatchString(header[i]) })
-		if len(matches) > 1 && title == listTitle() {
-			matches = slices.DeleteFunc(matches, func(i int32) bool { return sideTitle().MatchString(header[i]) })
+	for _, title := range []*regexp.Regexp{fromTitle(), toTitle(), timeTitle()} {
+		var matches []int
+		for i, cell := range header {
+			if title.MatchString(cell) {
+				matches = append(matches, i)
+			}
+		}
+
+		if len(matches) > 1 && title == timeTitle() {
+			matches = slices.DeleteFunc(matches, func(i int) bool { return sideTitle().MatchString(header[i]) })
 		}
 		if len(matches) != 1 {
 			return lines
 		}
 		columns = append(columns, matches[0])
 	}
+
 	for i, l := range lines {
-		if len(l.Cells) == len(header) { // readList refuses the others
+		if len(l.Cells) == len(header) {
 			lines[i].Cells = []string{l.Cells[columns[0]], l.Cells[columns[1]], l.Cells[columns[2]]}
 		} else {
-			lines[i].Cells = nil
+			lines[i].Cells = nil // readList refuses this line
 		}
 	}
 	return lines
@@ -47,77 +54,110 @@ func keepListColumns(lines []table.Row) []table.Row {
 
 // hasListHeader reports whether a line names the columns of a list.
 func hasListHeader(first table.Row) bool {
-	return len(first.Cells) == 3 && listTitle().MatchString(first.Cells[2])
+	return len(first.Cells) == 3 && timeTitle().MatchString(first.Cells[2])
 }
 
-// isList reports whether each line has two places and the time between them.
+// isList reports whether a table is a list or a matrix. It returns an error if that is ambiguous, or if the table is
+// a list whose columns keepListColumns could not identify.
 func isList(lines []table.Row) (bool, error) {
 	header := lines[0].Cells
-	hasPlaces := slices.ContainsFunc(header, fromTitle().MatchString) &&
-		slices.ContainsFunc(header[1:], toTitle().MatchString)
 	last := lines[len(lines)-1].Cells
-	hasPlaces = hasPlaces ||
-		len(lines) > 1 && len(last) > 3 && isLabel(last[0]) && isLabel(last[1]) && !isGapWord(last[1])
-	if len(header) > 3 && (hasPlaces || len(lines) > len(header)+2) { // a matrix has fewer lines
+	if len(header) > 3 && looksLikeWideList(lines) {
 		return false, table.Hinted("begin the list with a header in which the two places have the titles from and to, "+
 			"the time has the title rtt or latency, and the other columns have titles such as a and b",
 			"a list needs exactly one column of times and two of places, but line %d does not say which of its %d "+
 				"columns these are", lines[0].Line, len(header))
 	}
-	if len(lines[0].Cells) != 3 || len(last) != 3 {
+	if len(header) != 3 || len(last) != 3 {
 		return hasListHeader(lines[0]), nil
 	}
-	hasTwoNames := func(l table.Row) bool {
-		return len(l.Cells) == 3 && isLabel(l.Cells[0]) && isLabel(l.Cells[1]) &&
-			!isLabel(l.Cells[2]) && !isGapWord(l.Cells[2])
-	}
-	if hasListHeader(lines[0]) || len(lines) > 4 || slices.ContainsFunc(lines, hasTwoNames) {
+
+	isTooLongForMatrix := len(lines) > 4 // three rows and a header
+	if hasListHeader(lines[0]) || isTooLongForMatrix || slices.ContainsFunc(lines, isNamedPair) {
 		return true, nil
 	}
+	return isShortList(lines)
+}
+
+// looksLikeWideList reports whether a table with more than three columns is a list.
+func looksLikeWideList(lines []table.Row) bool {
+	header := lines[0].Cells
+	last := lines[len(lines)-1].Cells
+
+	hasPlaceTitles := slices.ContainsFunc(header, fromTitle().MatchString) &&
+		slices.ContainsFunc(header[1:], toTitle().MatchString)
+	lastHasTwoNames := len(lines) > 1 && len(last) > 3 && isLabel(last[0]) && isLabel(last[1])
+	isTooLongForMatrix := len(lines) > len(header)+2
+	return hasPlaceTitles || lastHasTwoNames || isTooLongForMatrix
+}
+
+// isNamedPair reports whether a line consists of two names and a time.
+func isNamedPair(l table.Row) bool {
+	if len(l.Cells) != 3 {
+		return false
+	}
+	return isLabel(l.Cells[0]) && isLabel(l.Cells[1]) && isTime(l.Cells[2]) && !isGapWord(l.Cells[2])
+}
+
+// isShortList is isList for a table with three columns and at most four lines. Such a table is either a matrix of
+// three places, or a list whose places are integers.
+func isShortList(lines []table.Row) (bool, error) {
 	if len(lines) == 4 && !slices.ContainsFunc(lines[0].Cells, isNumber) {
 		lines = lines[1:] // the header has the names of three places, or unknown titles
 	}
-	if slices.ContainsFunc(lines, func(l table.Row) bool { return len(l.Cells) != 3 || !allIntegers(l.Cells[:2]) }) {
-		return false, nil
+	for _, l := range lines {
+		if len(l.Cells) != 3 || !allIntegers(l.Cells[:2]) {
+			return false, nil
+		}
 	}
-	if len(lines) < 3 {
+
+	switch {
+	case len(lines) < 3:
 		return true, nil
-	}
-	// Three lines of three numbers can be either. In a matrix, each place is nearest to itself.
-	isMatrix := true
-	for i, l := range lines[len(lines)-3:] {
-		own, _, _ := splitTime(l.Cells[i])
-		isMatrix = isMatrix && !slices.ContainsFunc(l.Cells, func(cell string) bool {
-			x, _, _ := splitTime(cell)
-			return x > 0 && x < own
-		})
-	}
-	if !isMatrix && len(lines) == 3 {
+	case hasShortestDiagonal(lines[len(lines)-3:]): // in a matrix, each place is nearest to itself
+		return false, nil
+	case len(lines) == 3:
 		return false, errors.New("three lines of three numbers can be a matrix or a list of pairs; " +
 			"give a list the header from,to,time, and the rows of a matrix labels")
 	}
-	return !isMatrix, nil
+	return true, nil
+}
+
+// hasShortestDiagonal reports whether no line of a square has a positive number below its number on the diagonal.
+func hasShortestDiagonal(square []table.Row) bool {
+	for i, l := range square {
+		onDiagonal, _, _ := splitTime(l.Cells[i])
+		for _, cell := range l.Cells {
+			if x, _, _ := splitTime(cell); x > 0 && x < onDiagonal {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 // readList reads lines with two places and a time.
 func readList(lines []table.Row, format timeFormat) (*Matrix, error) {
-	title := ""
-	if isLabel(lines[0].Cells[2]) {
-		if slices.ContainsFunc(lines[0].Cells[:2], listTitle().MatchString) && !hasListHeader(lines[0]) {
-			return nil, errors.New("the times of a list must be in the third column, unless the two others " +
-				"have the titles from and to")
-		}
-		title, lines = lines[0].Cells[2], lines[1:]
+	first := lines[0]
+	hasTitles := isLabel(first.Cells[2])
+	if !hasTitles {
+		return readPairs(lines, format, "")
 	}
-	return readPairs(lines, format, title)
+
+	if slices.ContainsFunc(first.Cells[:2], timeTitle().MatchString) && !hasListHeader(first) {
+		return nil, errors.New("the times of a list must be in the third column, unless the two others " +
+			"have the titles from and to")
+	}
+	return readPairs(lines[1:], format, first.Cells[2])
 }
 
-// readPairs reads rows of two places and a time, whose title may name the unit.
+// readPairs reads rows of two places and a time. title is the title of the times, which may name their unit.
 func readPairs(lines []table.Row, format timeFormat, title string) (*Matrix, error) {
 	format, err := format.withUnitOf(title)
 	if err != nil {
 		return nil, err
 	}
+
 	var places []string
 	for _, l := range lines {
 		if len(l.Cells) != 3 || l.Cells[0] == "" || l.Cells[1] == "" {
@@ -129,6 +169,7 @@ func readPairs(lines []table.Row, format timeFormat, title string) (*Matrix, err
 	if err != nil {
 		return nil, err
 	}
+
 	for _, l := range lines {
 		from, _ := m.row(l.Cells[0])
 		to, _ := m.row(l.Cells[1])
@@ -144,7 +185,7 @@ func readPairs(lines []table.Row, format timeFormat, title string) (*Matrix, err
 	return m, nil
 }
 
-// atPair adds the line of a row to an error, or its places if it is from JSON.
+// atPair adds the line number of a row to an error. A row from JSON has no line number, so atPair adds its places.
 func atPair(l table.Row, err error) error {
 	if l.Line == 0 {
 		return fmt.Errorf("%s to %s: %w", quoted(l.Cells[0]), quoted(l.Cells[1]), err)

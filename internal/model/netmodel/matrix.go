@@ -20,26 +20,27 @@ import (
 // MaxRows limits the rows of a matrix, and the nodes among which all routes are computed.
 const MaxRows = 4096
 
-// A Matrix has the measured times between places, which are nodes or regions. Its JSON leaves out the times:
-// it has what is needed to assign nodes to rows.
+// A Matrix has the measured times between places, which are nodes or regions. Its JSON leaves out the times, and has
+// only what is needed to assign nodes to rows.
 type Matrix struct {
 	Size   int      `json:"size"`
-	Labels []string `json:"labels,omitempty"` // of the rows and the columns; nil if the file has none
-	// HasOwnTime says for each row whether its diagonal has the time within the region.
+	Labels []string `json:"labels,omitempty"` // the labels of the rows and columns; nil if the file has none
+	// HasOwnTime says for each row whether its cell on the diagonal has a time, which is the time within the region.
 	HasOwnTime []bool `json:"has_own_time"`
 
-	times [][]time.Duration // from the place of the row to that of the column; may be gap
-	rowOf map[string]int32  // by labelKey; made at the first use
+	times [][]time.Duration // times[a][b] is the time from place a to place b, or gap
+	rowOf map[string]int32  // the row of each label, by labelKey; made at the first use
 }
 
 // ReadMatrix reads a table of times: a matrix with or without labels, its lower triangle, a list with the
-// columns from, to and time, or nested objects in JSON. Numbers without a unit have the given one. If that is 0, they
-// have the unit that the header names, or else milliseconds.
+// columns from, to and time, or nested objects in JSON. Numbers without a unit have the given unit. If the given
+// unit is 0, they have the unit that the header names, or else milliseconds.
 func ReadMatrix(r io.Reader, unit time.Duration) (*Matrix, error) {
 	t, err := table.Read(r, matrixDialect(), maxFileSize)
 	if err != nil {
 		return nil, err
 	}
+
 	var m *Matrix
 	format := timeFormat{unit: unit, marks: new(table.Marks)}
 	if jsonBeginning().MatchString(t.Text()) {
@@ -48,12 +49,18 @@ func ReadMatrix(r io.Reader, unit time.Duration) (*Matrix, error) {
 		format.titles = t.Titles
 		m, err = readTable(t, format)
 	}
-	if err := cmp.Or(err, format.marks.Check(t.Separator)); err != nil {
+	if err != nil {
 		return nil, err
 	}
-	if !slices.ContainsFunc(m.times, func(row []time.Duration) bool { return slices.Max(row) != gap }) {
+	if err := format.marks.Check(t.Separator); err != nil {
+		return nil, err
+	}
+
+	hasTime := func(row []time.Duration) bool { return slices.Max(row) != gap }
+	if !slices.ContainsFunc(m.times, hasTime) {
 		return nil, errors.New("the file has no times: all of its cells are empty or 0")
 	}
+
 	for i, row := range m.times {
 		m.HasOwnTime = append(m.HasOwnTime, row[i] != gap)
 	}
@@ -66,14 +73,17 @@ func readTable(t *table.Table, format timeFormat) (*Matrix, error) {
 	if err != nil {
 		return nil, err
 	}
-	if lines = withoutEmptyLines(lines); len(lines) == 0 {
+	lines = withoutEmptyLines(lines)
+	if len(lines) == 0 {
 		return nil, errors.New("the file has no times")
 	}
+
 	lines = keepListColumns(lines)
-	switch isList, err := isList(lines); {
-	case err != nil:
+	hasListForm, err := isList(lines)
+	if err != nil {
 		return nil, err
-	case isList:
+	}
+	if hasListForm {
 		return readList(lines, format)
 	}
 	return readGrid(lines, format)
@@ -84,6 +94,7 @@ func newMatrix(size int, labels []string) (*Matrix, error) {
 	if size > MaxRows {
 		return nil, fmt.Errorf("the table has %d nodes or regions, but the limit is %d", size, MaxRows)
 	}
+
 	m := &Matrix{Size: size, Labels: labels, times: make([][]time.Duration, size)}
 	for i := range m.times {
 		m.times[i] = slices.Repeat([]time.Duration{gap}, size)
@@ -98,16 +109,19 @@ func labeledMatrix(all []string) (*Matrix, error) {
 	var labels []string
 	for _, label := range all {
 		if key := labelKey(label); !isKnown[key] {
-			isKnown[key], labels = true, append(labels, label)
+			isKnown[key] = true
+			labels = append(labels, label)
 		}
 	}
+
 	if allIntegers(labels) {
+		// Comparing the lengths first sorts the integers by their values.
 		slices.SortFunc(labels, func(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, b)) })
 	}
 	return newMatrix(len(labels), labels)
 }
 
-// labelKey returns what all spellings of a label share: case and the encoding of accents do not count.
+// labelKey returns the form that all spellings of a label share. It ignores case and the encoding of accents.
 func labelKey(label string) string { return strings.ToLower(norm.NFC.String(label)) }
 
 // row returns the row with a label.
@@ -122,12 +136,17 @@ func (m *Matrix) row(label string) (row int32, found bool) {
 	return row, found
 }
 
-// withoutEmptyLines removes the lines that have only separators, as spreadsheets write them. They stay if a
-// matrix needs them as rows without any time.
+// withoutEmptyLines removes the lines that have only separators, which spreadsheets write. It keeps them if they make
+// a matrix without labels square, because they are then rows without any time.
 func withoutEmptyLines(lines []table.Row) []table.Row {
-	isEmpty := func(l table.Row) bool { return !slices.ContainsFunc(l.Cells, func(c string) bool { return c != "" }) }
+	isEmpty := func(l table.Row) bool { return l.Width() == 0 }
 	kept := slices.DeleteFunc(slices.Clone(lines), isEmpty)
-	if len(kept) > 0 && len(lines) == len(kept[0].Cells) && !slices.ContainsFunc(kept[0].Cells, isLabel) {
+	if len(kept) == 0 {
+		return kept
+	}
+
+	first := kept[0].Cells
+	if len(lines) == len(first) && !slices.ContainsFunc(first, isLabel) {
 		return lines
 	}
 	return kept

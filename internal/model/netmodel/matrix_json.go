@@ -10,6 +10,7 @@ import (
 	"gossip/internal/files/table"
 )
 
+// jsonBeginning matches the beginning of a JSON object, or of an array of arrays or objects.
 var jsonBeginning = lazyre.New(`^\s*(\{\s*"|\[\s*[\[{])`)
 
 // A member is a key of a JSON object and its value.
@@ -18,8 +19,8 @@ type member struct {
 	value json.RawMessage
 }
 
-// readJSON reads an object that has an object of times for each place, such as {"fra": {"iad": 90}}. It may be the
-// member "data" of another, as cloudping publishes it.
+// readJSON reads an object that has an object of times for each place, such as {"fra": {"iad": 90}}. This object may
+// be the member "data" of an outer object, as cloudping publishes it.
 func readJSON(text []byte, format timeFormat) (*Matrix, error) {
 	rows, err := members(text)
 	if at := slices.IndexFunc(rows, func(m member) bool { return m.key == "data" }); at >= 0 {
@@ -28,14 +29,17 @@ func readJSON(text []byte, format timeFormat) (*Matrix, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var pairs []table.Row
 	for _, row := range rows {
 		cells, err := members(row.value)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", quoted(row.key), err)
 		}
+
 		for _, cell := range cells {
-			pairs = append(pairs, table.Row{Cells: []string{row.key, cell.key, string(bytes.Trim(cell.value, `"`))}})
+			timeText := string(bytes.Trim(cell.value, `"`))
+			pairs = append(pairs, table.Row{Cells: []string{row.key, cell.key, timeText}})
 		}
 		if len(pairs) > maxListLines {
 			return nil, fmt.Errorf("JSON can have at most %d times; write a matrix instead", maxListLines)
@@ -51,12 +55,14 @@ func members(object []byte) (list []member, _ error) {
 	if err := json.Unmarshal(object, new(json.RawMessage)); err != nil {
 		return nil, table.Hinted(hint, "invalid JSON: %w", err)
 	}
+
 	decoder := json.NewDecoder(bytes.NewReader(object))
 	if start, _ := decoder.Token(); start != json.Delim('{') {
 		return nil, table.Hinted(hint, "expected a JSON object with the places as keys")
 	}
+
 	for decoder.More() {
-		key, _ := decoder.Token() // the text is valid
+		key, _ := decoder.Token() // no errors are possible, because Unmarshal has validated the text
 		m := member{key: fmt.Sprint(key)}
 		_ = decoder.Decode(&m.value)
 		list = append(list, m)

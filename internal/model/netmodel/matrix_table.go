@@ -10,30 +10,36 @@ import (
 	"gossip/internal/model/link"
 )
 
-// matrixTable makes the table of the rows that have nodes.
+// matrixTable makes the table from the rows of the matrix that have nodes. It also returns a note for the user.
 //
-// A gap takes the time of the opposite direction. If that is missing too, it takes the flag that would apply
-// without a matrix, if that is given, and else the shortest route through other rows.
+// A gap takes the time of the opposite direction. If that time is missing too, the gap takes the latency that would
+// apply without a matrix (--latency-between or --latency), if that flag is given. Otherwise it takes the shortest
+// route through other rows.
 func (in *Inputs) matrixTable(r Request) (*link.Table, string, error) {
 	flag, path := in.matrixFlag()
 	times := newOneWayTimes(in.Matrix, flag == RTTMatrixFlag)
-	used := slices.Compact(slices.Sorted(slices.Values(r.Placement.rowOf)))
+	used := slices.Sorted(slices.Values(r.Placement.rowOf))
+	used = slices.Compact(used)
 	table := &link.Table{Source: flag + " " + path, Regions: times.among(used, r.Placement.rowOf)}
+
+	notes := []string{r.Placement.how}
 	measured, gaps := survey(table.Regions.Times)
 	for i, row := range table.Regions.Times {
-		table.Longest = max(table.Longest, row[i])
+		table.Longest = max(table.Longest, row[i]) // measured does not include the diagonal
 	}
-	notes := []string{r.Placement.how}
 	if len(measured) > 0 {
-		table.Longest = max(table.Longest, slices.Max(measured))
-		notes = append(notes, "the measured latencies are "+spanText(slices.Min(measured), slices.Max(measured))+
-			" one way")
+		shortest, longest := slices.Min(measured), slices.Max(measured)
+		table.Longest = max(table.Longest, longest)
+		notes = append(notes, "the measured latencies are "+spanText(shortest, longest)+" one way")
 	}
-	switch pairs := text.Amount(gaps, "pair"); {
+
+	latencyFillsGaps := gaps != 0 && !r.HasBetween && r.HasLatency && !r.Placement.hasRegions
+	pairs := text.Amount(gaps, "pair")
+	switch {
 	case gaps == 0:
 	case r.HasBetween:
 		notes = append(notes, "--latency-between applies to "+pairs+" without a time")
-	case r.HasLatency && !r.Placement.hasRegions:
+	case latencyFillsGaps:
 		notes = append(notes, "--latency applies to "+pairs+" without a time")
 	default:
 		if err := in.routeGaps(table, times, used, r.Placement.hasRegions); err != nil {
@@ -41,9 +47,10 @@ func (in *Inputs) matrixTable(r Request) (*link.Table, string, error) {
 		}
 		notes = append(notes, "the shortest route through other rows applies to "+pairs+" without a time")
 	}
+
 	if in.Matrix.LacksTimeWithin(r.Placement) {
 		notes = append(notes, "--latency applies within a region")
-	} else if r.HasLatency && (gaps == 0 || r.HasBetween || r.Placement.hasRegions) {
+	} else if r.HasLatency && !latencyFillsGaps {
 		notes = append(notes, "--latency has no effect")
 	}
 	if r.HasBetween && gaps == 0 {
@@ -55,7 +62,7 @@ func (in *Inputs) matrixTable(r Request) (*link.Table, string, error) {
 	return table, path + ": " + strings.Join(notes, "; "), nil
 }
 
-// survey returns the times between different rows, and how many pairs have none.
+// survey returns the times between different rows, and how many pairs of rows have no time in either direction.
 func survey(times [][]time.Duration) (measured []time.Duration, gaps int) {
 	for from, row := range times {
 		for to, latency := range row {
@@ -64,7 +71,9 @@ func survey(times [][]time.Duration) (measured []time.Duration, gaps int) {
 			}
 		}
 	}
-	return measured, (len(times)*(len(times)-1) - len(measured)) / 2
+
+	directions := len(times) * (len(times) - 1)
+	return measured, (directions - len(measured)) / 2
 }
 
 // areMostlyTiny reports whether more than half of the times are too short for a network of several sites.
@@ -78,21 +87,27 @@ func areMostlyTiny(times []time.Duration) bool {
 	return 2*tiny > len(times)
 }
 
-// routeGaps gives the gaps of a table of some rows the shortest routes.
+// routeGaps fills the gaps of a table with the shortest routes through the whole matrix, and updates table.Longest.
+// used lists the rows of the matrix that the table has.
 func (in *Inputs) routeGaps(table *link.Table, times *oneWayTimes, used []int32, hasRegions bool) error {
 	route := func(i int) []time.Duration {
-		all, row := times.routesFrom(int(used[i]), times.between), make([]time.Duration, len(used))
+		all := times.routesFrom(int(used[i]), times.between)
+		row := make([]time.Duration, len(used))
 		for k, to := range used {
 			row[k] = min(all[to], link.MaxLatency)
 		}
 		return row
 	}
+
+	// All rows are connected if the first row has a route to each of the others.
 	if missing := slices.Index(route(0)[1:], gap); missing >= 0 {
 		return in.noRouteError(int(used[0]), int(used[1+missing]), hasRegions)
 	}
 	table.Regions.RouteGaps(route)
+
 	if len(used) > maxRowsRoutedAtOnce {
-		table.Longest = max(table.Longest, min(times.boundOfRoutes(used), link.MaxLatency))
+		bound := min(times.boundOfRoutes(used), link.MaxLatency)
+		table.Longest = max(table.Longest, bound)
 		return nil
 	}
 	for _, row := range table.Regions.All() {
@@ -101,7 +116,8 @@ func (in *Inputs) routeGaps(table *link.Table, times *oneWayTimes, used []int32,
 	return nil
 }
 
-// maxRowsRoutedAtOnce is the size up to which a table has the exact time of its longest route.
+// maxRowsRoutedAtOnce is the largest table for which all routes are computed in advance, so that its Longest is
+// exact. The Longest of a larger table is an upper bound.
 const maxRowsRoutedAtOnce = 128
 
 func (in *Inputs) noRouteError(from, to int, hasRegions bool) error {
@@ -109,7 +125,8 @@ func (in *Inputs) noRouteError(from, to int, hasRegions bool) error {
 	if hasRegions {
 		flag = "--latency-between"
 	}
-	return in.matrixError(fmt.Sprintf("add the time, or give one for all gaps, such as %s 50ms", flag),
-		"it has no time between %s and %s, not even through other rows", in.Matrix.label(from),
-		in.Matrix.label(to))
+
+	hint := fmt.Sprintf("add the time, or give one for all gaps, such as %s 50ms", flag)
+	return in.matrixError(hint, "it has no time between %s and %s, not even through other rows",
+		in.Matrix.label(from), in.Matrix.label(to))
 }

@@ -7,21 +7,22 @@ import (
 	"gossip/internal/model/link"
 )
 
-// oneWayTimes are the latencies that follow from a matrix. A gap has the time of the opposite direction.
+// oneWayTimes are the one-way latencies that follow from a matrix. A gap takes the time of the opposite direction.
 type oneWayTimes struct {
-	times       [][]time.Duration // of the matrix
-	isRoundTrip bool
-	measuredTo  [][]int32 // by row: the columns that have a latency, in any order
+	times       [][]time.Duration // the times of the matrix
+	isRoundTrip bool              // the matrix has round-trip times
+	measuredTo  [][]int32         // each row's columns that have a time in either direction, in any order
 }
 
 func newOneWayTimes(m *Matrix, isRoundTrip bool) *oneWayTimes {
-	t := &oneWayTimes{m.times, isRoundTrip, make([][]int32, m.Size)}
+	t := &oneWayTimes{times: m.times, isRoundTrip: isRoundTrip, measuredTo: make([][]int32, m.Size)}
 	for from, row := range m.times {
 		for to, latency := range row {
 			if latency == gap {
 				continue
 			}
-			if t.measuredTo[from] = append(t.measuredTo[from], int32(to)); m.times[to][from] == gap {
+			t.measuredTo[from] = append(t.measuredTo[from], int32(to))
+			if m.times[to][from] == gap {
 				t.measuredTo[to] = append(t.measuredTo[to], int32(from))
 			}
 		}
@@ -40,12 +41,13 @@ func (t *oneWayTimes) between(from, to int) time.Duration {
 	return latency
 }
 
-// among returns the times among some rows, which are ascending. rowOf has the row of each node.
+// among returns the times among the used rows, which are ascending. rowOf has the row of each node in the matrix.
 func (t *oneWayTimes) among(used, rowOf []int32) *link.RegionTimes {
-	newRow := slices.Repeat([]int32{-1}, len(t.times))
+	newRow := slices.Repeat([]int32{-1}, len(t.times)) // the index of each row in the result; -1 if it is not used
 	for i, row := range used {
 		newRow[row] = int32(i)
 	}
+
 	kept := &link.RegionTimes{RowOf: make([]int32, len(rowOf))}
 	for _, from := range used {
 		row := slices.Repeat([]time.Duration{gap}, len(used))
@@ -56,27 +58,33 @@ func (t *oneWayTimes) among(used, rowOf []int32) *link.RegionTimes {
 		}
 		kept.Times = append(kept.Times, row)
 	}
+
 	for node, row := range rowOf {
 		kept.RowOf[node] = newRow[row]
 	}
 	return kept
 }
 
-// routesFrom returns a row whose gaps have the shortest routes. takes returns the time between two rows, or a gap.
+// routesFrom returns the row with index self, with its gaps filled by the shortest routes. takes returns the time
+// between two rows, or gap.
 func (t *oneWayTimes) routesFrom(self int, takes func(from, to int) time.Duration) []time.Duration {
 	row := slices.Repeat([]time.Duration{gap}, len(t.times))
 	for _, to := range t.measuredTo[self] {
 		row[to] = takes(self, int(to))
 	}
+
 	var gaps []int32
 	for to, latency := range row {
 		if latency == gap {
 			gaps = append(gaps, int32(to))
 		}
 	}
+
 	link.FillGaps(row, self, func(from int, visit func(int, time.Duration)) {
+		// Only the destinations that are in both lists matter, so scan the shorter list. That is fast even for a large
+		// matrix with few gaps.
 		candidates := t.measuredTo[from]
-		if len(gaps) < len(candidates) { // so that a large matrix with few gaps is quick, too
+		if len(gaps) < len(candidates) {
 			candidates = gaps
 		}
 		for _, to := range candidates {
@@ -88,12 +96,14 @@ func (t *oneWayTimes) routesFrom(self int, takes func(from, to int) time.Duratio
 	return row
 }
 
-// boundOfRoutes returns a time that no route between some rows exceeds. Any two rows are connected through the
-// first one. The longest link is added, because the first link of a route keeps its time even if a detour is shorter.
+// boundOfRoutes returns an upper bound for the routes between the used rows. Any two of them are connected through
+// the first used row, which gives twice the longest route from that row. The bound adds the longest link, because the
+// first link of a route keeps its time even if a detour is shorter.
 func (t *oneWayTimes) boundOfRoutes(used []int32) time.Duration {
 	slower := func(a, b int) time.Duration { return max(t.between(a, b), t.between(b, a)) }
-	var farthest, longestLink time.Duration
 	fromFirst := t.routesFrom(int(used[0]), slower)
+
+	var farthest, longestLink time.Duration
 	for _, from := range used {
 		farthest = max(farthest, fromFirst[from])
 		for _, to := range t.measuredTo[from] {

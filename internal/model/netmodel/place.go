@@ -12,23 +12,31 @@ import (
 
 // A Placement assigns the nodes to the rows of a matrix. The zero value means that there is no matrix.
 type Placement struct {
-	rowOf      []int32 // by node index
-	hasRegions bool    // rows stand for zones, and not for single nodes
-	how        string  // says by which rule, for a note
+	rowOf      []int32 // the row of each node, by node index
+	hasRegions bool    // the rows stand for zones, and not for single nodes
+	how        string  // describes the assignment, for a note
 }
 
-// Place sets the zones in a spec, and assigns its nodes to the rows of the matrix. The spec must have its
-// number of nodes, but no defaults yet. file has the names of the nodes, if they are from a file.
+// Place sets the zones in a spec, and assigns its nodes to the rows of the matrix. The spec must have its number of
+// nodes, but no defaults yet. file has the names of the nodes, if the graph is from a file.
+// doc/reference/network-model.md lists the rules of the assignment.
 func (in *Inputs) Place(spec *topology.Spec, file topology.FileInfo) (Placement, error) {
-	if err := in.setZones(spec); err != nil || in.Matrix == nil {
+	if err := in.setZones(spec); err != nil {
 		return Placement{}, err
 	}
-	m, zones := in.Matrix, len(spec.ZoneSizes)
-	if count, given := spec.Values["zones"]; spec.Kind == topology.Zones && given {
-		zones = int(count)
-	} else if spec.Kind == topology.Zones {
-		zones, spec.Values["zones"] = m.Size, float64(m.Size)
+	m := in.Matrix
+	if m == nil {
+		return Placement{}, nil
 	}
+
+	zones := len(spec.ZoneSizes)
+	if spec.Kind == topology.Zones {
+		if _, given := spec.Values["zones"]; !given {
+			spec.Values["zones"] = float64(m.Size) // one zone for each row
+		}
+		zones = int(spec.Values["zones"])
+	}
+
 	switch {
 	case in.zoneSizes.names != nil:
 		return in.placeInNamedZones(spec)
@@ -40,8 +48,9 @@ func (in *Inputs) Place(spec *topology.Spec, file topology.FileInfo) (Placement,
 			m.sizeText(), text.Amount(zones, "zone"), text.Amount(spec.N, "node"))
 	case m.hasNames() && file.Names != nil:
 		return in.placeByLabel(spec.N, file, file.Name, "name")
-	case m.hasNames() && m.Size < spec.N && spec.Kind != topology.Turan:
-		spec.ZoneSizes = divide(spec.N, slices.Repeat([]float64{1}, m.Size))
+	case m.hasNames() && m.Size < spec.N && spec.Kind != topology.Turan: // the rows are regions of equal size
+		equalWeights := slices.Repeat([]float64{1}, m.Size)
+		spec.ZoneSizes = divide(spec.N, equalWeights)
 		return in.placeInZones(spec, countUp(m.Size))
 	}
 	return in.placeNumbered(spec.N, file)
@@ -62,7 +71,8 @@ func (m *Matrix) LacksTimeWithin(p Placement) bool {
 // setZones applies --zone-sizes.
 func (in *Inputs) setZones(spec *topology.Spec) (err error) {
 	zones := len(in.zoneSizes.sizes)
-	switch count, given := spec.Values["zones"]; {
+	count, given := spec.Values["zones"]
+	switch {
 	case zones == 0:
 		return nil
 	case spec.Kind == topology.Turan:
@@ -74,6 +84,7 @@ func (in *Inputs) setZones(spec *topology.Spec) (err error) {
 	case spec.Kind == topology.Zones:
 		spec.Values["zones"] = float64(zones)
 	}
+
 	spec.ZoneSizes, err = in.zoneSizes.forNodes(spec.N)
 	return err
 }
@@ -87,6 +98,7 @@ func countUp(n int) []int32 {
 	return numbers
 }
 
+// placeInNamedZones gives each zone the row that --zone-sizes names.
 func (in *Inputs) placeInNamedZones(spec *topology.Spec) (Placement, error) {
 	var rows []int32
 	for _, name := range in.zoneSizes.names {
@@ -106,32 +118,39 @@ func (in *Inputs) placeInZones(spec *topology.Spec, rowOfZone []int32) (Placemen
 		return Placement{}, in.matrixError("use more nodes, or choose rows with --zone-sizes NAME=SIZE,...",
 			"it has %s, but the network has only %s", in.Matrix.sizeText(), text.Amount(spec.N, "node"))
 	}
+
 	sizes := spec.GroupSizes()
 	p := Placement{hasRegions: true}
 	for zone, size := range sizes {
 		p.rowOf = append(p.rowOf, slices.Repeat(rowOfZone[zone:zone+1], size)...)
 	}
-	p.how = "the nodes are in " + text.Amount(len(sizes), "region") + ": " + listSome(len(sizes),
-		func(zone int) string {
-			return fmt.Sprintf("%d in %s", sizes[zone], in.Matrix.label(int(rowOfZone[zone])))
-		})
+
+	describeZone := func(zone int) string {
+		label := in.Matrix.label(int(rowOfZone[zone]))
+		return fmt.Sprintf("%d in %s", sizes[zone], label)
+	}
+	p.how = "the nodes are in " + text.Amount(len(sizes), "region") + ": " + listSome(len(sizes), describeZone)
 	return p, nil
 }
 
-// placeByLabel gives each node the row with its label, which is its name or its ID.
+// placeByLabel gives each node the row that has the node's label. labelOf returns the name or the ID of a node, and
+// noun says which of the two it returns.
 func (in *Inputs) placeByLabel(n int, file topology.FileInfo, labelOf func(id int) string, noun string) (
 	Placement, error) {
 	p := Placement{rowOf: make([]int32, n), how: "the rows are matched to the nodes by " + noun}
 	var missing []int
 	for i := range p.rowOf {
-		var found bool
-		if p.rowOf[i], found = in.Matrix.row(labelOf(i + 1)); !found {
+		row, found := in.Matrix.row(labelOf(i + 1))
+		p.rowOf[i] = row
+		if !found {
 			missing = append(missing, i)
 		}
 	}
+
 	if missing == nil {
 		return p, nil
 	}
+
 	hint := in.Matrix.labelHint(labelOf(missing[0] + 1))
 	if len(missing) == n {
 		hint += "\nif the rows are regions, assign the nodes to them with --zone-sizes"
@@ -140,19 +159,23 @@ func (in *Inputs) placeByLabel(n int, file topology.FileInfo, labelOf func(id in
 		someNodes(file, missing))
 }
 
-// placeNumbered assigns nodes whose names play no part: by ID if the labels allow it, and else in order.
+// placeNumbered assigns nodes without regard to their names: by ID if the labels allow it, and otherwise in order.
 func (in *Inputs) placeNumbered(n int, file topology.FileInfo) (Placement, error) {
 	m := in.Matrix
-	if m.Labels != nil && !m.hasNames() {
+	hasNumericLabels := m.Labels != nil && !m.hasNames()
+	if hasNumericLabels && (file.IDs != nil || m.Labels[0] != "0") { // only a graph file can have a node 0
 		idOf := strconv.Itoa
 		if file.IDs != nil {
 			idOf = func(id int) string { return strconv.Itoa(file.IDs[id-1]) }
 		}
-		countsAsNodesDo := file.IDs != nil || m.Labels[0] != "0"
-		if p, err := in.placeByLabel(n, file, idOf, "ID"); countsAsNodesDo && (err == nil || m.Size != n) {
+
+		p, err := in.placeByLabel(n, file, idOf, "ID")
+		canPlaceInOrder := m.Size == n
+		if err == nil || !canPlaceInOrder {
 			return p, err
 		}
 	}
+
 	if m.Size != n {
 		hint := fmt.Sprintf("use %s, or treat the rows as regions: --zone-sizes gives the number of nodes in each",
 			text.Amount(m.Size, "node"))
@@ -165,12 +188,13 @@ func (in *Inputs) placeNumbered(n int, file topology.FileInfo) (Placement, error
 	return Placement{rowOf: countUp(n), how: "the rows are the nodes 1 to " + strconv.Itoa(n) + ", in order"}, nil
 }
 
-// labelHint suggests labels for one that the matrix lacks.
+// labelHint returns the hint for a label that the matrix lacks. It suggests labels that the matrix has.
 func (m *Matrix) labelHint(label string) string {
 	if m.Labels == nil {
 		return "its rows have no labels; add a first line with the names of the columns"
 	}
-	if near := text.Nearest(label, m.Labels); m.hasNames() && len(near) > 0 {
+	near := text.Nearest(label, m.Labels)
+	if m.hasNames() && len(near) > 0 {
 		return "the nearest label to " + quoted(label) + " is " + quoted(near[0])
 	}
 	return "its labels are " + someLabels(m.Labels)

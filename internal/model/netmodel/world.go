@@ -15,8 +15,8 @@ import (
 // The one-way latency between two cities is a constant plus a multiple of the time that light in a fiber takes
 // along the great circle. doc/reference/network-model.md has the fit to measured round trips, and its error.
 const (
-	cityLatency  = 4 * time.Millisecond // also that within a city
-	routePercent = 163
+	cityLatency  = 4 * time.Millisecond // the constant, which is also the latency within a city
+	routePercent = 163                  // the multiple, in percent
 )
 
 const worldSource = "latency " + string(settings.FromWorld)
@@ -27,13 +27,15 @@ func (in *Inputs) worldTable(r Request) (*link.Table, string, error) {
 	case r.HasBetween:
 		return nil, "", problem.Usagef("--latency world cannot be used with --latency-between").
 			WithHint("the cities of the nodes give the latency of every link; omit one of the two")
-	case in.unit != 0 && r.Graph == nil: // with a graph file, it may be for another point of a sweep
+	case in.unit != 0 && r.Graph == nil: // with a graph file, the unit may be for another point of a sweep
 		return nil, "", unusedUnitError()
 	}
+
 	table := &link.Table{Source: worldSource, Regions: &link.RegionTimes{Times: timesBetween(cities())}}
 	for _, row := range table.Regions.Times {
 		table.Longest = max(table.Longest, slices.Max(row))
 	}
+
 	return table, fmt.Sprintf("--latency world: the seed places the nodes in %d cities; links take %s one way",
 		len(table.Regions.Times), spanText(cityLatency, table.Longest)), nil
 }
@@ -45,6 +47,7 @@ func timesBetween(cities []city) [][]time.Duration {
 	for i, c := range cities {
 		points[i] = link.Point(pointOf(topology.Position{Latitude: c.latitude, Longitude: c.longitude}))
 	}
+
 	times := make([][]time.Duration, len(cities))
 	for from := range cities {
 		for to := range cities {
@@ -55,26 +58,30 @@ func timesBetween(cities []city) [][]time.Duration {
 	return times
 }
 
-// IsWorld reports whether a table is that of --latency world. It may be nil.
+// IsWorld reports whether a table comes from --latency world. The table may be nil.
 func IsWorld(table *link.Table) bool { return table != nil && table.Source == worldSource }
 
 // cityDraws selects the random stream for the cities, so that they are independent of the rest of a run.
 const cityDraws = 0x636974696573
 
 // PlaceInCities returns a copy of the table of --latency world in which each of n nodes has a city, drawn
-// independently by the seed. It returns any other table, and nil, as it is.
+// independently by the seed. Any other table, including nil, is returned as it is.
 func PlaceInCities(table *link.Table, n int, seed uint64) *link.Table {
 	if !IsWorld(table) {
 		return table
 	}
-	var rowByPercent []int32
+
+	var rowByPercent []int32 // has one entry for each percent of the nodes
 	for row, c := range cities() {
 		rowByPercent = append(rowByPercent, slices.Repeat([]int32{int32(row)}, c.percent)...)
 	}
-	random, rowOf := rand.New(rand.NewPCG(seed, cityDraws)), make([]int32, n)
+
+	random := rand.New(rand.NewPCG(seed, cityDraws))
+	rowOf := make([]int32, n)
 	for i := range rowOf {
 		rowOf[i] = rowByPercent[random.IntN(len(rowByPercent))]
 	}
+
 	placed := *table
 	placed.Regions = &link.RegionTimes{RowOf: rowOf, Times: table.Regions.Times}
 	return &placed

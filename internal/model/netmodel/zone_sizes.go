@@ -17,28 +17,35 @@ import (
 
 // ZoneSizes is the value of --zone-sizes. The zero value has no zones.
 type ZoneSizes struct {
-	text       string
-	names      []string  // of rows of the matrix; nil if the zones have none
+	text       string    // the value as it was given
+	names      []string  // the labels of the matrix rows that the zones take; nil if the zones have no names
 	sizes      []float64 // numbers of nodes, or percentages
 	arePercent bool
 }
 
 // ParseZoneSizes reads a list such as 150,100,50 or 50%,30%,20% or fra=150,iad=100.
 func ParseZoneSizes(value string) (ZoneSizes, error) {
-	z, sum := ZoneSizes{text: value, arePercent: strings.Contains(value, "%")}, 0.0
+	z := ZoneSizes{text: value, arePercent: strings.Contains(value, "%")}
+	sum := 0.0
 	for part := range strings.SplitSeq(value, ",") {
-		if name, size, isNamed := strings.Cut(part, "="); isNamed {
-			if name = strings.TrimSpace(name); slices.Contains(z.names, name) {
+		sizeText := part
+		if name, afterName, isNamed := strings.Cut(part, "="); isNamed {
+			name = strings.TrimSpace(name)
+			if slices.Contains(z.names, name) {
 				return z, fmt.Errorf("the zone %s is listed twice", quoted(name))
 			}
-			z.names, part = append(z.names, name), size
+			z.names = append(z.names, name)
+			sizeText = afterName
 		}
-		size, err := z.parseSize(strings.TrimSpace(part))
+
+		size, err := z.parseSize(strings.TrimSpace(sizeText))
 		if err != nil {
 			return z, err
 		}
-		z.sizes, sum = append(z.sizes, size), sum+size
+		z.sizes = append(z.sizes, size)
+		sum += size
 	}
+
 	switch {
 	case z.names != nil && len(z.names) != len(z.sizes):
 		return z, errors.New("give a name to every zone or to none, as in fra=150,iad=100")
@@ -57,6 +64,7 @@ func (z ZoneSizes) parseSize(word string) (float64, error) {
 	if z.arePercent {
 		return settings.ParsePercent(word)
 	}
+
 	digits, _ := param.NormalizeInteger(word)
 	size, err := strconv.Atoi(digits)
 	if err != nil || size < 1 {
@@ -68,7 +76,7 @@ func (z ZoneSizes) parseSize(word string) (float64, error) {
 // String returns the value as it was given.
 func (z ZoneSizes) String() string { return z.text }
 
-// total returns the number of nodes, or 0 if the sizes do not say it.
+// total returns the number of nodes, or 0 if the sizes are percentages.
 func (z ZoneSizes) total() (n int) {
 	if z.arePercent {
 		return 0
@@ -86,6 +94,7 @@ func (z ZoneSizes) forNodes(n int) ([]int, error) {
 			text.Amount(z.total(), "node"), n).
 			WithHint("make the two equal, or give percentages, such as --zone-sizes 50%,30%,20%")
 	}
+
 	sizes := divide(n, z.sizes)
 	if empty := slices.Index(sizes, 0); empty >= 0 {
 		return nil, problem.Usagef("--zone-sizes %s leaves zone %d empty in a network of %s", z.text, empty+1,
@@ -94,17 +103,20 @@ func (z ZoneSizes) forNodes(n int) ([]int, error) {
 	return sizes, nil
 }
 
-// divide splits n nodes in proportion to weights. Rounding the sums keeps the total exact.
+// divide splits n nodes in proportion to weights. Rounding the cumulative sums keeps the total exact.
 func divide(n int, weights []float64) []int {
-	var total, sum float64
+	total := 0.0
 	for _, weight := range weights {
 		total += weight
 	}
-	sizes, taken := make([]int, len(weights)), 0
+
+	sizes := make([]int, len(weights))
+	sum, taken := 0.0, 0
 	for i, weight := range weights {
 		sum += weight
-		sizes[i] = int(math.Round(sum*float64(n)/total)) - taken
-		taken += sizes[i]
+		end := int(math.Round(sum * float64(n) / total))
+		sizes[i] = end - taken
+		taken = end
 	}
 	return sizes
 }
