@@ -11,7 +11,7 @@ import (
 // amount describes the number after "by" in a kind of fault.
 type amount struct {
 	quantity Quantity
-	implied  float64 // without "by"; 0 if that is an error
+	implied  float64 // the amount of a fault without "by"; 0 if "by" is required
 	parse    func(text string) (float64, error)
 	format   func(float64) string
 }
@@ -21,15 +21,25 @@ const allPackets = 100
 
 var (
 	factorAmount = &amount{quantity: Factor, parse: parseFactor, format: formatFloat}
-	lossAmount   = &amount{quantity: Loss, implied: allPackets, parse: parseLoss,
-		format: func(percent float64) string { return formatFloat(percent) + "%" }}
-	delayAmount = &amount{quantity: Delay, parse: parseDelay,
-		format: func(ns float64) string { return Clock{}.Format(time.Duration(ns)) }}
+
+	lossAmount = &amount{
+		quantity: Loss,
+		implied:  allPackets,
+		parse:    parseLoss,
+		format:   func(percent float64) string { return formatFloat(percent) + "%" },
+	}
+
+	delayAmount = &amount{
+		quantity: Delay,
+		parse:    parseDelay,
+		format:   func(ns float64) string { return Clock{}.Format(time.Duration(ns)) },
+	}
 )
 
-// parseAmount reads the number after "by" if this kind has one, and else refuses it.
+// parseAmount reads the number after "by". It refuses "by" if the kind takes no amount.
 func (k Kind) parseAmount(values map[string]string) (float64, error) {
-	switch text, given := values[keyBy]; {
+	text, given := values[keyBy]
+	switch {
 	case given && k.amount == nil:
 		return 0, k.refuse("%s takes no factor after %q", k.Name, keyBy)
 	case given:
@@ -51,6 +61,7 @@ func parseFactor(text string) (float64, error) {
 		}
 		return 0, refuse(hint, "%q is not a factor", text)
 	}
+
 	if !(factor >= 1 && factor <= 1000) { // also refuses NaN
 		return 0, refuse(hint, "the factor %s is out of range", formatFloat(factor))
 	}

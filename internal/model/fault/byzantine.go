@@ -36,8 +36,8 @@ func corrupt(f Fault, net *network) ([]Change, error) {
 	return f.beginAndEnd(Change{Kind: Corrupt, Nodes: net.pickHonest(f)}), nil
 }
 
-// pickHonest chooses the nodes of a Byzantine fault. A draw takes none that misbehaves already. It ignores
-// crashes, so that Plan.Byzantine does not depend on the nodes that these spare.
+// pickHonest chooses the nodes of a Byzantine fault. A draw takes no node that misbehaves already. It also takes
+// crashed nodes, so that the result of Plan.Byzantine does not depend on which nodes the crashes spare.
 func (net *network) pickHonest(f Fault) []int {
 	for _, c := range net.line.Misbehaving() {
 		net.take(c.Nodes)
@@ -48,8 +48,8 @@ func (net *network) pickHonest(f Fault) []int {
 	return net.pick(f.targets[0], liveOrCrashed)
 }
 
-// DrawingLive returns the plan with Byzantine faults that draw only live nodes, as all other faults do. It is
-// for a running network, whose dead nodes may be gone for good.
+// DrawingLive returns a copy of the plan whose Byzantine faults draw only live nodes, as all other faults do. It is
+// for a running network, whose dead nodes may never come back.
 func (p Plan) DrawingLive() Plan {
 	p = slices.Clone(p)
 	for i := range p {
@@ -70,7 +70,7 @@ func (t Timeline) Misbehaving() (active Timeline) {
 	return active
 }
 
-// Conducts returns the conduct of each of n nodes after the last change, by ID - 1.
+// Conducts returns the conduct of each of n nodes after the last change, by node index (the ID minus 1).
 func (t Timeline) Conducts(n int) []gossip.Conduct {
 	conducts := make([]gossip.Conduct, n)
 	for _, c := range t.Misbehaving() {
@@ -92,8 +92,8 @@ func (t Timeline) Byzantine() (ids []int) {
 	return slices.Compact(ids)
 }
 
-// Byzantine returns the nodes that misbehave at any time in the Timeline with the same arguments. They stay the
-// same if that Timeline spares further honest nodes, so the origins of a run can be drawn among those.
+// Byzantine returns the nodes that misbehave at any time in the Timeline with the same arguments. The result stays the
+// same if that Timeline also spares some honest nodes, so a run can draw its origins among the honest nodes.
 func (p Plan) Byzantine(n int, seed uint64, spared ...int) ([]int, error) {
 	if !slices.ContainsFunc(p, Fault.IsByzantine) {
 		return nil, nil
@@ -102,7 +102,7 @@ func (p Plan) Byzantine(n int, seed uint64, spared ...int) ([]int, error) {
 	return line.Byzantine(), err
 }
 
-// LeavesHonest reports whether any of n nodes is not named by a Byzantine fault.
+// LeavesHonest reports whether at least one of n nodes is named by no Byzantine fault.
 func (p Plan) LeavesHonest(n int) bool {
 	var named Nodes
 	for _, f := range p {
@@ -117,7 +117,7 @@ func (p Plan) LeavesHonest(n int) bool {
 	return named.Count(n) < n
 }
 
-// Has reports whether the plan has a fault that begins with such a change, even one of no nodes.
+// Has reports whether the plan has a fault that begins with the given kind of change, even if it affects no nodes.
 func (p Plan) Has(kind ChangeKind) bool {
 	return slices.ContainsFunc(p, func(f Fault) bool { return f.Kind == kind.Fault() })
 }

@@ -7,11 +7,14 @@ import (
 	"gossip/internal/base/text"
 )
 
-// This file has the functions that the table of kinds names; see also cut.go, byzantine.go and lie.go.
+// This file has the functions for Kind.changes and Kind.check. Others are in cut.go, byzantine.go and lie.go.
 
 func crash(f Fault, net *network) ([]Change, error) {
 	net.anyCrash = true
-	net.anyDrawnCrash = net.anyDrawnCrash || f.targets[0].isDrawn()
+	if f.targets[0].isDrawn() {
+		net.anyDrawnCrash = true
+	}
+
 	net.takeSoleSpared()
 	return f.beginAndEnd(Change{Kind: Down, Nodes: net.pick(f.targets[0], living)}), nil
 }
@@ -22,19 +25,22 @@ func leave(f Fault, net *network) ([]Change, error) {
 	return changes, err
 }
 
-// restart refuses nodes that certainly did not crash before.
+// restart refuses a node that certainly did not crash before. If an earlier crash drew its nodes, that is never
+// certain.
 func restart(f Fault, net *network) ([]Change, error) {
 	const hint = "restart applies only to nodes that crashed earlier"
 	if !net.anyCrash {
 		return nil, refuse(hint, "no node is dead at %s", f.clock.Format(f.from))
 	}
+
 	if !net.anyDrawnCrash {
 		for _, id := range f.targets[0].ids() {
-			if net.down[id-1] == 0 {
+			if net.down[id-1] == neverCrashed {
 				return nil, refuse(hint, "node %d is alive at %s", id, f.clock.Format(f.from))
 			}
 		}
 	}
+
 	return []Change{{At: f.from, Kind: Up, Nodes: net.pick(f.targets[0], crashed)}}, nil
 }
 
@@ -43,18 +49,21 @@ func pause(f Fault, net *network) ([]Change, error) {
 	return f.beginAndEnd(Change{Kind: Pause, Nodes: net.pick(f.targets[0], living)}), nil
 }
 
-// partition leaves the spared nodes in the group of the unlisted nodes. If several groups leave no other node
-// for that one, as in 50% | 50%, it spares none: they would be cut off from all others.
+// partition leaves the spared nodes in the group of the unlisted nodes. But it spares no node if several groups leave
+// no other node unlisted, as in 50% | 50%, because the spared nodes would then be cut off from all others.
 func partition(f Fault, net *network) ([]Change, error) {
 	unlisted := net.alive
 	for _, group := range f.targets {
 		unlisted -= group.Count(net.alive)
 	}
-	if spared := net.spared; len(f.targets) > 1 && unlisted <= len(spared) {
+	if len(f.targets) > 1 && unlisted <= len(net.spared) {
+		spared := net.spared
 		net.spared = nil
 		defer func() { net.spared = spared }()
 	}
-	groups := slices.DeleteFunc(net.pickApart(f.targets), func(ids []int) bool { return len(ids) == 0 })
+
+	groups := net.pickApart(f.targets)
+	groups = slices.DeleteFunc(groups, func(ids []int) bool { return len(ids) == 0 })
 	return f.beginAndEnd(Change{Kind: Split, Groups: groups}), nil
 }
 
@@ -63,6 +72,7 @@ func checkPartition(f Fault, n int) error {
 	for _, group := range f.targets {
 		total += group.Count(n)
 	}
+
 	switch {
 	case total > n:
 		return refuse("make the groups smaller",
@@ -94,7 +104,9 @@ func (f Fault) beginAndEnd(begin Change) []Change {
 	if f.to == 0 {
 		return []Change{begin}
 	}
+
 	end := begin
-	end.At, end.Kind = f.to, begin.Kind.End()
+	end.At = f.to
+	end.Kind = begin.Kind.End()
 	return []Change{begin, end}
 }

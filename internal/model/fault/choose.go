@@ -7,15 +7,16 @@ import (
 	"gossip/internal/files/nodename"
 )
 
-// ChooseNodes reads nodes as a fault has them: IDs, ranges, names, a percentage, a count, or all. It returns them
-// in ascending order, and whether the seed drew them. ids are the nodes of the network, ascending; a range
-// skips the IDs that are missing among them.
+// ChooseNodes reads nodes in the syntax of a fault: IDs, ranges, names, a percentage, a count, or all. It returns the
+// nodes in ascending order, and whether the seed drew them. ids lists the nodes of the network, ascending. A range
+// skips the IDs that the network does not have.
 func ChooseNodes(text string, names nodename.Table, ids []int, seed uint64) (_ []int, isDrawn bool, err error) {
 	if _, isCount := parseCount(strings.TrimSpace(text)); !isCount {
 		if text, err = names.ReplaceNames(text, "all"); err != nil {
 			return nil, false, err
 		}
 	}
+
 	nodes, err := parseNodes(text)
 	switch {
 	case err != nil:
@@ -28,6 +29,8 @@ func ChooseNodes(text string, names nodename.Table, ids []int, seed uint64) (_ [
 	if err := nodes.checkSize(len(ids)); err != nil {
 		return nil, false, err
 	}
+
+	// Draw among the positions 1 to len(ids), and then convert the positions to IDs.
 	net := network{size: len(ids), alive: len(ids), down: make([]int32, len(ids))}
 	net.reseed(seed, 0)
 	chosen := net.pick(nodes, anyone)
@@ -37,13 +40,14 @@ func ChooseNodes(text string, names nodename.Table, ids []int, seed uint64) (_ [
 	return chosen, nodes.isDrawn(), nil
 }
 
-// among returns the ends of the ranges, and those of the ids that lie between them. The caller reports an end
-// that does not exist.
+// among returns both ends of each range, and the given IDs that lie between the ends. It includes an end that is not
+// among the IDs, so that the caller can report that this node does not exist.
 func (nodes Nodes) among(ids []int) (chosen []int) {
 	for _, r := range nodes.Ranges {
 		from, _ := slices.BinarySearch(ids, r.First)
 		to, _ := slices.BinarySearch(ids, r.Last)
-		chosen = append(append(chosen, r.First, r.Last), ids[from:to]...)
+		chosen = append(chosen, r.First, r.Last)
+		chosen = append(chosen, ids[from:to]...)
 	}
 	slices.Sort(chosen)
 	return slices.Compact(chosen)

@@ -14,7 +14,8 @@ type Clock struct {
 	// Round is the length of a round in the synchronous model, where times are whole numbers of rounds. 0
 	// means that there are no rounds.
 	Round time.Duration
-	// End is when the run ends; 0 if that is not known. Churn without an end of its own lasts until then.
+	// End is the time at which the run ends, or 0 if that is not known. A repeating fault without an end of its own,
+	// such as churn, lasts until then.
 	End time.Duration
 }
 
@@ -23,14 +24,17 @@ func (c Clock) Parse(text string) (time.Duration, error) {
 	if c.Round > 0 {
 		return c.parseRounds(text)
 	}
+
 	d, err := time.ParseDuration(text)
 	if err != nil {
-		if text != "" && strings.Trim(text, "0123456789.") == "" {
+		isBareNumber := text != "" && strings.Trim(text, "0123456789.") == ""
+		if isBareNumber {
 			hint := "write " + text + "s or " + text + "ms; only the synchronous model counts time in rounds"
 			return 0, refuse(hint, "the time %q has no unit", text)
 		}
 		return 0, refuse("write a time such as 2s, 150ms or 1m30s", "%q is not a time", text)
 	}
+
 	if d < 0 {
 		return 0, refuse("times count from the start of the run, so the earliest is 0s",
 			"the time %s is negative", text)
@@ -40,14 +44,16 @@ func (c Clock) Parse(text string) (time.Duration, error) {
 
 func (c Clock) parseRounds(text string) (time.Duration, error) {
 	const hint = "write a whole number of rounds, such as 3"
-	rounds, err := strconv.ParseUint(text, 10, 63)
-	switch {
-	case err == nil && int64(rounds) <= math.MaxInt64/int64(c.Round):
+	maxRounds := math.MaxInt64 / int64(c.Round)
+
+	if rounds, err := strconv.ParseUint(text, 10, 63); err == nil {
+		if int64(rounds) > maxRounds {
+			return 0, refuse("the maximum is "+strconv.FormatInt(maxRounds, 10)+" rounds",
+				"round %s is out of range", text)
+		}
 		return time.Duration(rounds) * c.Round, nil
-	case err == nil:
-		last := strconv.FormatInt(math.MaxInt64/int64(c.Round), 10)
-		return 0, refuse("the maximum is "+last+" rounds", "round %s is out of range", text)
 	}
+
 	if _, err := time.ParseDuration(text); err == nil && text != "" {
 		return 0, refuse(hint+"; durations apply only to the asynchronous model",
 			"%q is a duration, but the synchronous model counts time in rounds", text)

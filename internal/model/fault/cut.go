@@ -2,22 +2,27 @@ package fault
 
 import "slices"
 
-// cut begins a Cut if it drops all packets, and else a Lose.
+// cut begins a Cut if the fault drops all packets, and otherwise a Lose.
 func cut(f Fault, net *network) ([]Change, error) {
 	c := Change{Kind: Cut, IsBothWays: f.isBothWays}
-	if from, to := f.targets[0], f.targets[1]; from.Which == Rest {
+	from, to := f.targets[0], f.targets[1]
+	if from.Which == Rest { // the rest is known only after the other side is picked
 		sides := net.pickApart([]Nodes{to, from})
 		c.Nodes, c.Others = sides[1], sides[0]
 	} else {
 		sides := net.pickApart(f.targets)
 		c.Nodes, c.Others = sides[0], sides[1]
 	}
+
 	if f.isPartialCut() {
-		c.Kind, c.Percent, c.IsOnUDP = Lose, f.amount, f.isOnUDP
+		c.Kind = Lose
+		c.Percent = f.amount
+		c.IsOnUDP = f.isOnUDP
 	}
 	return f.beginAndEnd(c), nil
 }
 
+// isPartialCut reports whether the fault is a cut that lets some packets through.
 func (f Fault) isPartialCut() bool {
 	return f.Kind == Cut.Fault() && (f.amount < allPackets || f.isOnUDP)
 }
@@ -30,11 +35,12 @@ func (p Plan) LosesPackets() bool {
 	return slices.ContainsFunc(p, func(f Fault) bool { return f.isPartialCut() && f.amount > 0 && !f.isOnUDP })
 }
 
-// checkCut refuses two sides that cannot be drawn without a node in both.
+// checkCut refuses a cut whose drawn sides are so large that they would have to share a node.
 func checkCut(f Fault, n int) error {
 	from, to := f.targets[0], f.targets[1]
 	isDrawn := from.isDrawn() || to.isDrawn()
-	if !isDrawn || from.Which == Rest || to.Which == All || to.Which == Rest || from.Count(n)+to.Count(n) <= n {
+	adaptsToOtherSide := from.Which == Rest || to.Which == Rest || to.Which == All
+	if !isDrawn || adaptsToOtherSide || from.Count(n)+to.Count(n) <= n {
 		return nil
 	}
 	return refuse("select fewer nodes, or write all or rest after the arrow",

@@ -26,12 +26,14 @@ const (
 //
 // It checks the keys, the types and the nodes. Parse checks the rest.
 func TextOfTable(table map[string]any) (string, error) {
-	keys := append([]string{keyKind, keyNodes, keyOthers, keyGroups}, new(Kind).keywords("")...)
+	keywords := Kind{}.keywords("") // the keywords that all kinds share
+	keys := append([]string{keyKind, keyNodes, keyOthers, keyGroups}, keywords...)
 	for _, key := range slices.Sorted(maps.Keys(table)) {
 		if !slices.Contains(keys, key) {
 			return "", refuse("valid keys are "+strings.Join(keys, ", "), "unknown key %q", key)
 		}
 	}
+
 	name, ok := table[keyKind].(string)
 	if !ok {
 		return "", refuse(`write kind = "crash"; gossip help faults lists the kinds`,
@@ -41,22 +43,27 @@ func TextOfTable(table map[string]any) (string, error) {
 	if err != nil {
 		return "", err
 	}
+
 	text, err := kind.targetsOfTable(table)
 	if err != nil {
 		return "", err
 	}
-	for _, key := range new(Kind).keywords("") {
-		if value, given := table[key]; given {
-			word, ok := scalarText(value)
-			if list, isList := value.([]any); isList && len(list) > 1 {
-				word, ok = nodesText(list) // a sweep
-			}
-			if !ok || len(strings.Fields(word)) != 1 {
-				return "", refuse(`write a time like "2s", a number of rounds, or a factor`,
-					"%s must be a single value or a sweep, as a string, a number or an array", key)
-			}
-			text += " " + key + " " + word
+
+	for _, key := range keywords {
+		value, given := table[key]
+		if !given {
+			continue
 		}
+
+		word, ok := scalarText(value)
+		if list, isList := value.([]any); isList && len(list) > 1 {
+			word, ok = nodesText(list) // a sweep
+		}
+		if !ok || len(strings.Fields(word)) != 1 {
+			return "", refuse(`write a time like "2s", a number of rounds, or a factor`,
+				"%s must be a single value or a sweep, as a string, a number or an array", key)
+		}
+		text += " " + key + " " + word
 	}
 	return name + " " + text, nil
 }
@@ -67,13 +74,16 @@ func (k Kind) targetsOfTable(table map[string]any) (string, error) {
 	if k.separator == arrow {
 		needed = []string{keyNodes, keyOthers}
 	} else if k.separator == bar && (table[keyGroups] != nil || table[keyNodes] == nil) {
-		needed = []string{keyGroups} // otherwise nodes stands for groups
+		needed = []string{keyGroups} // a partition may also give its only group as "nodes"
 	}
+
 	hint := "give the targets of " + k.Name + ` as "` + strings.Join(needed, `" and "`) + `"`
+
 	var parts []string
 	for _, key := range []string{keyNodes, keyOthers, keyGroups} {
 		value, given := table[key]
-		switch isNeeded := slices.Contains(needed, key); {
+		isNeeded := slices.Contains(needed, key)
+		switch {
 		case given && !isNeeded:
 			return "", refuse(hint, "%s does not take the key %q", k.Name, key)
 		case !given && isNeeded:
@@ -81,6 +91,7 @@ func (k Kind) targetsOfTable(table map[string]any) (string, error) {
 		case !given:
 			continue
 		}
+
 		choices, isList := value.([]any)
 		if !isList || key != keyGroups {
 			choices = []any{value}
@@ -95,7 +106,8 @@ func (k Kind) targetsOfTable(table map[string]any) (string, error) {
 		}
 	}
 	text := strings.Join(parts, " "+k.separator+" ")
-	// The check is here, so that Parse cannot take a part of the text for a time.
+
+	// Check the text before the times are appended, so that Parse cannot take a part of the targets for a time.
 	template := NewTemplate(k.Name + " " + text)
 	for _, sweep := range template.Sweeps {
 		if sweep.Quantity.IsTime() || sweep.Quantity == Factor || sweep.Quantity == Loss {
@@ -115,6 +127,7 @@ func nodesText(value any) (string, bool) {
 	if !isList {
 		return scalarText(value)
 	}
+
 	texts := make([]string, len(list))
 	for i, each := range list {
 		var ok bool

@@ -1,5 +1,5 @@
-// Package fault has the words for what goes wrong in a network, and turns them into changes that a driver
-// makes. It knows neither simulators nor processes, so the same words can be used wherever a network runs.
+// Package fault parses the descriptions of faults, and turns them into the changes that a driver makes to a network.
+// It knows neither simulators nor processes, so the same descriptions work wherever a network runs.
 //
 // A Fault is one thing that goes wrong, and a Plan is a list of faults. Plan.Timeline chooses the nodes by a
 // seed, and lists all changes by time.
@@ -17,7 +17,8 @@
 //
 // # A new kind
 //
-// Add a row to Kinds, and in changes.go the function that returns its changes. The parser, String and the
-// help use the row. If no ChangeKind fits, add one, also to ChangeKind.Fault and ChangeKind.End. A fault of links
-// names its link.Effect in Change.Rule. For one of nodes, make the change in faults.go of sim, cluster and judge.
+// Add a row to Kinds, and add the function that returns its changes to changes.go. The parser, String and the help use
+// the row. If no ChangeKind fits, add one, and list it in ChangeKind.Fault and ChangeKind.End. For a fault of links,
+// choose its link.Effect in Change.Rule. For a fault of nodes, implement the change in the files faults.go of the
+// packages sim, cluster and judge.
 package fault

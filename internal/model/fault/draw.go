@@ -12,23 +12,34 @@ import (
 
 // network is the state of the nodes while a timeline is built.
 type network struct {
-	size  int
-	alive int
-	down  []int32 // by id - 1: 1 + the number of the fault that crashed it, 0 if none did, -1 after a restart
-	line  Timeline
-	later []Change // changes that faults have scheduled, ascending by time
+	size  int     // the number of nodes
+	alive int     // the number of live nodes
+	down  []int32 // the state of each node, by ID - 1: neverCrashed, restarted, or a result of crashedBy
 
-	taken  []bool // by id - 1: no longer available to the draws of this fault
+	line  Timeline // the changes that have been applied
+	later []Change // the changes that faults have scheduled, ascending by time
+
+	taken  []bool // taken[id-1] says that further draws of the current fault cannot take the node
 	pcg    rand.PCG
-	spared []int // ids that draws avoid, ascending; see Plan.Timeline
+	spared []int // the IDs that draws avoid, ascending; see Plan.Timeline
 
-	first map[int]Change // the first beginning of each fault, by its number
+	first map[int]Change // the change that began each fault, by its number; later occurrences may reuse it
 
-	anyCrash      bool // some fault was a crash
-	anyDrawnCrash bool // and one of them drew its nodes
+	anyCrash      bool // an earlier fault was a crash
+	anyDrawnCrash bool // an earlier crash drew its nodes
 }
 
-// schedule keeps changes for applyUntil. At the same time the order is that of the plan.
+// The values of network.down for live nodes.
+const (
+	neverCrashed = 0
+	restarted    = -1
+)
+
+// crashedBy returns the value of network.down for a node that the fault with the given number has crashed. It is
+// positive.
+func crashedBy(number int) int32 { return int32(number) + 1 }
+
+// schedule keeps changes for applyUntil. Changes with equal times keep the order of the plan.
 func (net *network) schedule(changes []Change) {
 	net.later = append(net.later, changes...)
 	slices.SortStableFunc(net.later, func(a, b Change) int {
@@ -36,15 +47,16 @@ func (net *network) schedule(changes []Change) {
 	})
 }
 
-// applyUntil applies the scheduled changes up to a time. A crash does not end for nodes that were restarted
-// before.
+// applyUntil applies the scheduled changes up to a time. The end of a crash skips the nodes that another fault has
+// restarted in the meantime.
 func (net *network) applyUntil(now time.Duration) {
 	for len(net.later) > 0 && net.later[0].At <= now {
 		c := net.later[0]
 		net.later = net.later[1:]
+
 		if c.Kind == Up {
 			c.Nodes = slices.DeleteFunc(slices.Clone(c.Nodes), func(id int) bool {
-				return net.down[id-1] != int32(c.Number)+1
+				return net.down[id-1] != crashedBy(c.Number)
 			})
 		}
 		net.apply(c)
@@ -56,16 +68,17 @@ func (net *network) apply(c Change) {
 	if c.idle(net.size) {
 		return
 	}
+
 	net.line = append(net.line, c)
 	switch c.Kind {
 	case Down:
 		for _, id := range c.Nodes {
-			net.down[id-1] = int32(c.Number) + 1
+			net.down[id-1] = crashedBy(c.Number)
 		}
 		net.alive -= len(c.Nodes)
 	case Up:
 		for _, id := range c.Nodes {
-			net.down[id-1] = -1
+			net.down[id-1] = restarted
 		}
 		net.alive += len(c.Nodes)
 	}
@@ -76,26 +89,28 @@ func (c Change) idle(n int) bool {
 	if c.Kind == Split || c.Kind == SplitEnd {
 		return len(c.Groups) == 0 || len(c.Groups[0]) == n
 	}
-	return len(c.Nodes) == 0 || c.Others != nil && len(c.Others) == 0
+	hasEmptyOtherSide := c.Others != nil && len(c.Others) == 0
+	return len(c.Nodes) == 0 || hasEmptyOtherSide
 }
 
 // candidates says which nodes a fault can choose.
 type candidates uint8
 
 const (
-	anyone candidates = iota // all nodes by name, but draws take only live ones
+	anyone candidates = iota // a fault may name any node, but its draws take only live nodes
 	living
 	crashed
 	liveOrCrashed
 )
 
-// seedSalt keeps these random numbers apart from others that are derived from the same seed.
+// seedSalt separates the random numbers of faults from others that are derived from the same seed.
 const seedSalt = 0x6661756c74 << 16
 
-// reseed prepares the draws of a fault. They depend on other faults only through who is alive.
+// reseed prepares the draws of a fault. The draws depend on other faults only through which nodes are alive.
 func (net *network) reseed(seed uint64, number int) {
 	net.taken = make([]bool, net.size)
-	x := gossip.Scramble(gossip.Scramble(seed+seedSalt) + uint64(number))
+	saltedSeed := gossip.Scramble(seed + seedSalt)
+	x := gossip.Scramble(saltedSeed + uint64(number))
 	net.pcg.Seed(x, gossip.Scramble(x))
 }
 
@@ -104,6 +119,7 @@ func (net *network) pickApart(targets []Nodes) [][]int {
 	for _, nodes := range targets {
 		net.take(nodes.ids())
 	}
+
 	picked := make([][]int, len(targets))
 	for i, nodes := range targets {
 		picked[i] = net.pick(nodes, anyone)
@@ -111,20 +127,22 @@ func (net *network) pickApart(targets []Nodes) [][]int {
 	return picked
 }
 
-// pick chooses nodes, ascending.
-func (net *network) pick(s Nodes, from candidates) []int {
+// pick returns the IDs of the chosen nodes, ascending, and keeps them out of later draws of the same fault.
+func (net *network) pick(choice Nodes, from candidates) []int {
 	var ids []int
-	switch s.Which {
+	switch choice.Which {
 	case Named:
-		ids = s.ids()
+		ids = choice.ids()
 	case Percentage, Counted:
-		ids = net.draw(s, from)
+		ids = net.draw(choice, from)
 	default:
-		ids = Nodes{Ranges: []Range{{1, net.size}}}.ids()
+		ids = allNodes(net.size).ids()
 	}
+
 	ids = slices.DeleteFunc(ids, func(id int) bool {
 		isCandidate := from == anyone || net.isAmong(id, from)
-		return !isCandidate || s.Which == Rest && net.taken[id-1]
+		isOnOtherSide := choice.Which == Rest && net.taken[id-1]
+		return !isCandidate || isOnOtherSide
 	})
 	net.take(ids)
 	return ids
@@ -132,7 +150,13 @@ func (net *network) pick(s Nodes, from candidates) []int {
 
 // isAmong reports whether a draw can take a node.
 func (net *network) isAmong(id int, from candidates) bool {
-	return from == liveOrCrashed || net.isDown(id) == (from == crashed)
+	switch from {
+	case liveOrCrashed:
+		return true
+	case crashed:
+		return net.isDown(id)
+	}
+	return !net.isDown(id)
 }
 
 func (net *network) isDown(id int) bool { return net.down[id-1] > 0 }
@@ -144,9 +168,9 @@ func (net *network) take(ids []int) {
 	}
 }
 
-// draw chooses some of the living or of the crashed nodes at random, without those that are taken. The order
-// in which it draws does not depend on how many it needs, so a larger draw contains a smaller one.
-func (net *network) draw(s Nodes, from candidates) []int {
+// draw chooses some of the candidates at random, but none that are taken. The order in which it draws does not depend
+// on how many nodes it needs, so a larger draw contains a smaller one.
+func (net *network) draw(choice Nodes, from candidates) []int {
 	total := net.alive
 	switch from {
 	case crashed:
@@ -154,16 +178,19 @@ func (net *network) draw(s Nodes, from candidates) []int {
 	case liveOrCrashed:
 		total = net.size
 	}
+
 	ids := make([]int, 0, total)
 	for id := 1; id <= net.size; id++ {
 		if net.isAmong(id, from) && !net.taken[id-1] {
 			ids = append(ids, id)
 		}
 	}
-	k := min(s.Count(total), len(ids))
-	drawn := make([]int, 0, k)
+
+	// A Fisher-Yates shuffle, which stops when it has found enough nodes that are not spared.
+	wanted := min(choice.Count(total), len(ids))
+	drawn := make([]int, 0, wanted)
 	var skipped []int
-	for i := 0; i < len(ids) && len(drawn) < k; i++ {
+	for i := 0; i < len(ids) && len(drawn) < wanted; i++ {
 		j := i + net.below(len(ids)-i)
 		ids[i], ids[j] = ids[j], ids[i]
 		if _, isSpared := slices.BinarySearch(net.spared, ids[i]); isSpared && from != crashed {
@@ -172,30 +199,36 @@ func (net *network) draw(s Nodes, from candidates) []int {
 			drawn = append(drawn, ids[i])
 		}
 	}
+
+	// If several nodes are spared, they are drawn after all when no other node is left.
 	if len(net.spared) > 1 {
-		drawn = append(drawn, skipped[:k-len(drawn)]...)
+		drawn = append(drawn, skipped[:wanted-len(drawn)]...)
 	}
+
 	slices.Sort(drawn)
 	return drawn
 }
 
-// takeSoleSpared removes a single spared node from the candidates, where draw would skip it. Both ways spare
-// it, but a seed selects other nodes, and published seeds of crashes and pauses rely on this one.
+// takeSoleSpared removes the spared node from the candidates, if there is exactly one. draw would skip that node
+// anyway, but the same seed would then select different nodes, and the published seeds of crashes and pauses rely on
+// this selection.
 func (net *network) takeSoleSpared() {
 	if len(net.spared) == 1 {
 		net.take(net.spared)
 	}
 }
 
-// below returns a uniform number from 0 to n-1; n must be positive. The high half of the product of n and a
-// random number is the result. The low half shows the few cases that must be repeated (Lemire: Fast random
-// integer generation in an interval, ACM TOMACS 2019). The methods of rand.Rand may change with a release of
-// Go.
+// below returns a uniform number from 0 to n-1; n must be positive. It does not use rand.Rand, whose methods may
+// change with a release of Go.
+//
+// The result is the high half of the product of n and a random number. The low half shows the few cases in which the
+// draw must be repeated (Lemire: Fast random integer generation in an interval, ACM TOMACS 2019).
 func (net *network) below(n int) int {
 	m := uint64(n)
+	threshold := (-m) % m // 2^64 mod m
 	for {
 		high, low := bits.Mul64(net.pcg.Uint64(), m)
-		if low >= -m%m {
+		if low >= threshold {
 			return int(high)
 		}
 	}

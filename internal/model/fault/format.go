@@ -9,20 +9,27 @@ import (
 
 // String writes the fault as Parse with the same Clock reads it.
 func (f Fault) String() string {
-	kind, words := f.kind(), []string{f.WithoutTimes()}
-	if f.every != 0 && !kind.redraws {
+	kind := f.kind()
+	repeats := f.every != 0
+
+	words := []string{f.WithoutTimes()}
+	if repeats && !kind.redraws {
 		words = append(words, keyFor, f.clock.Format(f.length))
 	}
-	if f.every != 0 {
+	if repeats {
 		words = append(words, keyEvery, f.clock.Format(f.every))
 	}
-	beginKey, endKey, end := keyAt, keyFor, f.to-f.from
-	if kind.end == keyTo || f.every != 0 {
-		beginKey, endKey, end = keyFrom, keyTo, f.to
-	}
-	words = append(words, beginKey, f.clock.Format(f.from))
-	if f.to != 0 {
-		words = append(words, endKey, f.clock.Format(end))
+
+	if kind.end == keyTo || repeats {
+		words = append(words, keyFrom, f.clock.Format(f.from))
+		if f.to != 0 {
+			words = append(words, keyTo, f.clock.Format(f.to))
+		}
+	} else {
+		words = append(words, keyAt, f.clock.Format(f.from))
+		if f.to != 0 {
+			words = append(words, keyFor, f.clock.Format(f.to-f.from))
+		}
 	}
 	return strings.Join(words, " ")
 }
@@ -39,11 +46,13 @@ func (f Fault) WithoutTimes() string {
 // phrase is WithoutTimes with the given texts for the targets.
 func (f Fault) phrase(sides []string) string {
 	kind := f.kind()
+	separator := kind.separator
 	if f.isBothWays {
-		kind.separator = bothWays
+		separator = bothWays
 	}
-	words := []string{f.Kind, strings.Join(sides, " "+kind.separator+" ")}
-	if a := kind.amount; a != nil && (a.implied == 0 || f.amount != a.implied) {
+	words := []string{f.Kind, strings.Join(sides, " "+separator+" ")}
+
+	if a := kind.amount; a != nil && (a.implied == 0 || f.amount != a.implied) { // an implied amount is omitted
 		words = append(words, keyBy, a.format(f.amount))
 	}
 	if f.isOnUDP {
@@ -55,7 +64,7 @@ func (f Fault) phrase(sides []string) string {
 	return strings.Join(words, " ")
 }
 
-// String writes the beginning of a fault as users do, with the nodes that were drawn and without times.
+// String writes a change that begins a fault in the syntax of that fault, with the drawn nodes and without times.
 func (c Change) String() string { return c.phrase(idList) }
 
 func idList(ids []int) string { return strings.ReplaceAll(text.Ranges(ids), " ", "") }
@@ -68,7 +77,22 @@ func (c Change) phrase(list func(ids []int) string) string {
 			sides = append(sides, list(ids))
 		}
 	}
-	amount := map[ChangeKind]float64{Slow: c.Factor, Cut: allPackets, Lose: c.Percent, Lag: float64(c.Delay)}[c.Kind]
-	f := Fault{Kind: c.Fault(), amount: amount, value: c.Value, isBothWays: c.IsBothWays, isOnUDP: c.IsOnUDP}
+
+	f := Fault{Kind: c.Fault(), amount: c.amount(), value: c.Value, isBothWays: c.IsBothWays, isOnUDP: c.IsOnUDP}
 	return f.phrase(sides)
+}
+
+// amount returns the number after "by" in the fault that begins with the change, or 0 if the fault has none.
+func (c Change) amount() float64 {
+	switch c.Kind {
+	case Slow:
+		return c.Factor
+	case Cut:
+		return allPackets
+	case Lose:
+		return c.Percent
+	case Lag:
+		return float64(c.Delay)
+	}
+	return 0
 }

@@ -2,22 +2,31 @@ package fault
 
 import "slices"
 
-// A timeline lists the nodes that all and rest mean when it is made. Only a running network can get further nodes
-// afterwards, and then adds them to these lists.
+// A timeline replaces the words "all" and "rest" by lists of the nodes that exist when it is made. Only a running
+// network can get more nodes afterwards. It then adds the new nodes to these lists, so the lists are said to grow.
 
-// grows reports whether the fault has all or rest as the target with this index.
+// grows reports whether the target with the given index is "all" or "rest".
 func (f Fault) grows(target int) bool {
-	return target < len(f.targets) && (f.targets[target].Which == All || f.targets[target].Which == Rest)
+	if target >= len(f.targets) {
+		return false
+	}
+	which := f.targets[target].Which
+	return which == All || which == Rest
 }
 
-// Including returns the change with further nodes in its lists that grow. It skips nodes that are listed already.
+// Including returns the change with the given nodes added to each list that grows. It skips nodes that the change
+// lists already.
 func (c Change) Including(ids ...int) Change {
 	added := slices.DeleteFunc(slices.Clone(ids), func(id int) bool {
 		_, isInNodes := slices.BinarySearch(c.Nodes, id)
 		_, isInOthers := slices.BinarySearch(c.Others, id)
 		return isInNodes || isInOthers
 	})
-	extended := func(list []int) []int { return slices.Sorted(slices.Values(slices.Concat(list, added))) }
+	extended := func(list []int) []int {
+		list = slices.Concat(list, added)
+		slices.Sort(list)
+		return list
+	}
 
 	if c.NodesGrow {
 		c.Nodes = extended(c.Nodes)

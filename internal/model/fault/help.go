@@ -10,17 +10,9 @@ import (
 func Help() string {
 	var b strings.Builder
 	for _, k := range Kinds() {
-		doc := k.Doc
-		if k.Timed {
-			doc += " Not available in the synchronous model, which has no latency."
-		}
-		b.WriteString(k.Synopsis + "\n" + paragraph(doc))
-		var examples []string
-		for _, example := range k.Examples {
-			examples = append(examples, "'"+strings.ReplaceAll(example, " ", text.NoBreak)+"'")
-		}
-		b.WriteString(strings.ReplaceAll(paragraph(strings.Join(examples, ", ")), text.NoBreak, " "))
+		b.WriteString(k.help())
 	}
+
 	b.WriteString("\nNODES\n" + paragraph("Node IDs and ranges (3,7,10..20), a percentage (30%), a count "+
 		"(5 nodes), or all. A percentage or a count selects at random, by the seed, among the nodes that are "+
 		"live at that time. In gossip simulate and gossip run it spares the origins of messages and writes: "+
@@ -29,12 +21,15 @@ func Help() string {
 	b.WriteString(paragraph("In a running network, all and rest include the nodes that are added later."))
 	b.WriteString(paragraph(`The nodes of a graph file also have names (Berlin,"New York"); see gossip help ` +
 		"node-names."))
+
 	b.WriteString("TIME\n" + paragraph("A duration (2s, 150ms), counted from the start of the run or of "+
 		"the gossip fault command. In the synchronous model it is a number of rounds (3). A fault without "+
 		"a start time begins immediately, and one without an end time stays active."))
+
 	b.WriteString("Repetition\n" + paragraph(`"for TIME every TIME" repeats any fault that has a duration, with the `+
 		`same nodes. It ends at "to", or else as churn does.`))
 	b.WriteString("    'cut 7 <-> rest for 5s every 30s from 1m to 11m'\n")
+
 	b.WriteString("Sweeps\n" + paragraph("In gossip simulate and gossip run, every number can be a list or a "+
 		"range, and becomes a column of the results and an axis of the plot. 3,7 and 3..7 select several "+
 		"nodes; to sweep over a node ID, write a range with a step (3..7:1)."))
@@ -42,8 +37,26 @@ func Help() string {
 	return b.String()
 }
 
+// help returns the synopsis, the description and the examples of a kind.
+func (k Kind) help() string {
+	doc := k.Doc
+	if k.Timed {
+		doc += " Not available in the synchronous model, which has no latency."
+	}
+
+	// While the examples are wrapped, their spaces are non-breaking, so that each example stays on one line.
+	var examples []string
+	for _, example := range k.Examples {
+		examples = append(examples, "'"+strings.ReplaceAll(example, " ", text.NoBreak)+"'")
+	}
+	wrapped := paragraph(strings.Join(examples, ", "))
+
+	return k.Synopsis + "\n" + paragraph(doc) + strings.ReplaceAll(wrapped, text.NoBreak, " ")
+}
+
 // paragraph wraps and indents a text.
 func paragraph(prose string) string {
 	const indent, width = "    ", 78
-	return indent + strings.Join(text.Wrap(prose, width-len(indent)), "\n"+indent) + "\n"
+	lines := text.Wrap(prose, width-len(indent))
+	return indent + strings.Join(lines, "\n"+indent) + "\n"
 }

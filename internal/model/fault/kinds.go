@@ -10,44 +10,51 @@ import (
 type Fault struct {
 	Kind string // a Kind.Name
 
-	targets  []Nodes       // one choice of nodes, the two sides of an arrow, or groups
-	amount   float64       // after "by", see Kind.amount
-	value    *float64      // of lie; nil if it has none
-	from, to time.Duration // since the start; to is 0 if the fault has no end
-	every    time.Duration // from one occurrence to the next; 0 if the fault happens once
-	length   time.Duration // of each occurrence, if the fault repeats
+	targets []Nodes  // one choice of nodes, the two sides of an arrow, or groups
+	amount  float64  // the number after "by"; see Kind.amount
+	value   *float64 // the value that a lie claims; nil if it has none
+
+	from, to time.Duration // the beginning and the end, since the start of the run; to is 0 if there is no end
+	every    time.Duration // the time from one occurrence to the next; 0 if the fault happens once
+	length   time.Duration // the length of each occurrence, if the fault repeats
 	clock    Clock
 
-	isBothWays, isOnUDP bool // of cut
-	drawsLive           bool // see Plan.DrawingLive
-	mayBeEmpty, isEmpty bool // see Template.ParsePoint
+	isBothWays bool // the fault is a cut with the arrow <->
+	isOnUDP    bool // the fault is a cut of datagrams only
+	drawsLive  bool // a Byzantine fault draws only live nodes; see Plan.DrawingLive
+	mayBeEmpty bool // the parser accepts a fault without duration; see Template.ParsePoint
+	isEmpty    bool // the fault ends when it begins
 }
 
 // Kind is a row of the table of faults. It has everything that sets one kind apart from the others.
 type Kind struct {
 	Name     string   // what users type, and Fault.Kind
-	Synopsis string   // its grammar
-	Doc      string   // what happens
-	Examples []string // in durations
-	Timed    bool     // it only changes how long things take, so it has no effect in the synchronous model
+	Synopsis string   // the grammar of the fault
+	Doc      string   // the description in the help
+	Examples []string // examples for the help, whose times are durations and not rounds
+	Timed    bool     // the fault only changes delays, so it has no effect in the synchronous model
 
-	aliases     []string // not accepted, but the error then suggests this kind
-	separator   string   // between its choices of nodes: arrow or bar; "" if it has only one
-	amount      *amount  // what follows "by"; nil if nothing does
-	takesValue  bool     // it may have a value after "with"
-	crashes     bool     // it crashes nodes
-	isByzantine bool     // it makes nodes misbehave
-	redraws     bool     // it needs "every"; each occurrence draws other nodes, and lasts until the next
-	end         string   // the word before its end: keyFor after "at", keyTo after "from", or "" if it has none
+	aliases    []string // other names, which are not accepted, but make the error suggest this kind
+	separator  string   // the separator between the targets: arrow or bar; "" if there is only one target
+	amount     *amount  // the number after "by"; nil if the kind takes none
+	takesValue bool     // the fault may have a value after "with"
+
+	crashes     bool // the fault crashes nodes
+	isByzantine bool // the fault makes nodes misbehave
+	redraws     bool // the fault needs "every"; each occurrence draws new nodes, and lasts until the next
+
+	// end is the keyword with which String writes the end of the fault: keyFor (as in "at 1s for 2s") or keyTo (as in
+	// "from 1s to 3s"). It is "" if the fault has no duration.
+	end string
 
 	// check refuses a fault that is impossible in a network of n nodes. It may be nil.
 	check func(f Fault, n int) error
-	// changes returns what the fault changes, ascending by time. It is called when the fault begins, and the
-	// first change happens then.
+	// changes returns the changes of the fault, ascending by time. It is called with the state of the network at the
+	// beginning of the fault, which is also the time of the first change.
 	changes func(f Fault, net *network) ([]Change, error)
 }
 
-// The separators.
+// The separators between the targets of a fault.
 const (
 	arrow    = "->"  // NODES -> NODES
 	bothWays = "<->" // NODES <-> NODES
@@ -57,19 +64,19 @@ const (
 // ChangeKind says what changes.
 type ChangeKind uint8
 
-// The changes that a driver has to make. The comments name fields of Change. State files have these numbers.
+// The changes that a driver has to make. The comments name fields of Change. State files store these numbers.
 const (
 	Down       ChangeKind = iota + 1 // Nodes crash without notice, or shut down if IsOrderly
 	Up                               // crashed Nodes restart without their data
-	Split                            // links between Groups break; the nodes in no group are one more group
+	Split                            // links between Groups break; the nodes in no group form one more group
 	SplitEnd                         // the Split with the same Number is over
-	Cut                              // nothing gets from Nodes to Others any more, and no node notices
+	Cut                              // packets from Nodes to Others are dropped, and no node notices
 	CutEnd                           // the Cut with the same Number is over; its links are opened again
 	Slow                             // packets from and to Nodes take Factor times as long
 	RuleEnd                          // the Slow, Lose or Lag with the same Number is over
-	Reset                            // all links of Nodes break, lose what is on its way, and come up at once
-	Pause                            // Nodes are suspended, and packets to them wait; a crash ends it
-	Resume                           // the Pause with the same Number is over; others may still hold Nodes
+	Reset                            // all links of Nodes break, lose the packets in flight, and reconnect at once
+	Pause                            // Nodes are suspended, and packets to them wait; a crash ends the pause
+	Resume                           // the Pause with the same Number is over; other pauses of Nodes may go on
 	Drop                             // Nodes have the conduct gossip.Drops, also after a restart
 	Corrupt                          // Nodes have the conduct gossip.Corrupts, also after a restart
 	ConductEnd                       // the Drop, Corrupt or Lie with the same Number is over
@@ -81,16 +88,42 @@ const (
 // Outages returns the changes that stop nodes or links.
 func Outages() []ChangeKind { return []ChangeKind{Down, Split, Cut, Reset, Pause} }
 
-// Fault returns the name of the kind of fault that begins with such a change.
+// Fault returns the name of the kind of fault that begins with a change of kind k, or "" if there is none.
 func (k ChangeKind) Fault() string {
-	return map[ChangeKind]string{Down: "crash", Up: "restart", Split: "partition", Cut: "cut", Slow: "slow",
-		Reset: "reset", Pause: "pause", Drop: "drop", Corrupt: "corrupt", Lie: "lie", Lose: "cut", Lag: "lag"}[k]
+	names := map[ChangeKind]string{
+		Down:    "crash",
+		Up:      "restart",
+		Split:   "partition",
+		Cut:     "cut",
+		Slow:    "slow",
+		Reset:   "reset",
+		Pause:   "pause",
+		Drop:    "drop",
+		Corrupt: "corrupt",
+		Lie:     "lie",
+		Lose:    "cut",
+		Lag:     "lag",
+	}
+	return names[k]
 }
 
 // End returns the change that ends a fault which begins with k, or 0 if there is none.
 func (k ChangeKind) End() ChangeKind {
-	return map[ChangeKind]ChangeKind{Down: Up, Split: SplitEnd, Cut: CutEnd, Pause: Resume,
-		Slow: RuleEnd, Lose: RuleEnd, Lag: RuleEnd, Drop: ConductEnd, Corrupt: ConductEnd, Lie: ConductEnd}[k]
+	switch k {
+	case Down:
+		return Up
+	case Split:
+		return SplitEnd
+	case Cut:
+		return CutEnd
+	case Pause:
+		return Resume
+	case Slow, Lose, Lag:
+		return RuleEnd
+	case Drop, Corrupt, Lie:
+		return ConductEnd
+	}
+	return 0
 }
 
 // Fault returns the name of the kind of fault that begins with the change.
@@ -101,7 +134,7 @@ func (c Change) Fault() string {
 	return c.Kind.Fault()
 }
 
-// Kinds returns the table of faults, in the order of the help. The caller owns it.
+// Kinds returns the table of faults, in the order of the help. The caller may modify the result.
 func Kinds() []Kind {
 	return []Kind{
 		{
@@ -118,8 +151,8 @@ func Kinds() []Kind {
 		{
 			Name:     "leave",
 			Synopsis: "leave NODES at TIME [for TIME]",
-			Doc: "The nodes shut down in good order, as in a rolling restart. They first hand their messages to their " +
-				"peers, and announce their departure. With \"for\", they restart empty after that time.",
+			Doc: "The nodes shut down in good order, as in a rolling restart. They first hand their messages to " +
+				"their peers, and announce their departure. With \"for\", they restart empty after that time.",
 			Examples: []string{"leave 3 at 10s for 20s"},
 			aliases:  []string{"shutdown", "quit", "exit", "drain", "depart", "rolling"},
 			crashes:  true,

@@ -36,11 +36,14 @@ func (t Timeline) Lies() (lies Timeline) {
 	return lies
 }
 
-// Claim returns the value of the last Lie that names a node and has one. Without such a Lie, the node claims its
-// input.
+// Claim returns the value that a node claims: the Value of the last Lie that names the node and has a Value. Without
+// such a Lie, found is false, and the node claims its input.
 func (t Timeline) Claim(id int) (_ float64, found bool) {
 	for _, c := range slices.Backward(t) {
-		if _, isNamed := slices.BinarySearch(c.Nodes, id); c.Kind == Lie && c.Value != nil && isNamed {
+		if c.Kind != Lie || c.Value == nil {
+			continue
+		}
+		if _, isNamed := slices.BinarySearch(c.Nodes, id); isNamed {
 			return *c.Value, true
 		}
 	}

@@ -4,7 +4,7 @@ import (
 	"gossip/internal/model/link"
 )
 
-// Links returns the links that a change is about.
+// Links returns the links that a change affects.
 func (c Change) Links() link.Set {
 	switch {
 	case c.Kind == Split:
@@ -28,22 +28,27 @@ func (c Change) Rule() (link.Rule, bool) {
 	case c.Kind == Cut:
 		r.Effect = link.Cut
 	case c.Kind == Lose && c.IsOnUDP:
-		r.Effect, r.Amount = link.LoseDatagrams, c.Percent/100
+		r.Effect = link.LoseDatagrams
+		r.Amount = c.Percent / 100
 	case c.Kind == Lose:
-		r.Effect, r.Amount = link.Lose, c.Percent/100
+		r.Effect = link.Lose
+		r.Amount = c.Percent / 100
 	case c.Kind == Slow:
-		r.Effect, r.Amount = link.Slow, c.Factor
+		r.Effect = link.Slow
+		r.Amount = c.Factor
 	case c.Kind == Lag:
-		r.Effect, r.Amount = link.Lag, float64(c.Delay)
+		r.Effect = link.Lag
+		r.Amount = float64(c.Delay)
 	default:
 		return link.Rule{}, false
 	}
+
 	r.Links = c.Links()
 	return r, true
 }
 
-// ApplyTo begins or ends the rule of a change. A reset takes no time in a timeline, so it leaves none. If the
-// change ends a delay, ApplyTo returns the links that have become faster, and otherwise nil.
+// ApplyTo begins or ends the rule of a change in a model. A reset takes no time in a timeline, so it leaves no rule.
+// If the change ends a delay, ApplyTo returns the links that have become faster. Otherwise it returns nil.
 func (c Change) ApplyTo(m *link.Model) (faster link.Filter) {
 	if rule, begins := c.Rule(); begins && c.Kind != Reset {
 		m.Begin(rule)

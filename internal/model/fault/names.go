@@ -13,7 +13,7 @@ import (
 const maxSpelled = 12
 
 // ParseWithNames is Parse for a network whose nodes may have names, as in `cut "New York" -> all`. If the text
-// uses a name, so does the String of the fault.
+// uses a name, the String method of the fault also writes names.
 func ParseWithNames(text string, clock Clock, names nodename.Table) (Fault, error) {
 	return parseWithNames(text, Fault{clock: clock}, names)
 }
@@ -24,7 +24,7 @@ func (t Template) WithNames(names nodename.Table) Template {
 	return t
 }
 
-// parseWithNames completes f, as parse does.
+// parseWithNames is parse for a text that may have names of nodes.
 func parseWithNames(text string, f Fault, names nodename.Table) (Fault, error) {
 	withIDs, err := replaceNames(text, names)
 	if err == nil {
@@ -33,6 +33,7 @@ func parseWithNames(text string, f Fault, names nodename.Table) (Fault, error) {
 	if err != nil {
 		return Fault{}, problem.Wrap(problem.AsUsage(err), "fault %q", text)
 	}
+
 	if withIDs != text {
 		for i := range f.targets {
 			f.targets[i].spell(names)
@@ -42,46 +43,58 @@ func parseWithNames(text string, f Fault, names nodename.Table) (Fault, error) {
 }
 
 // replaceNames replaces the names between the kind of a fault and its first keyword by IDs.
-func replaceNames(text string, names nodename.Table) (_ string, err error) {
+func replaceNames(text string, names nodename.Table) (string, error) {
 	trimmed := strings.TrimLeftFunc(text, unicode.IsSpace)
-	end := strings.IndexFunc(trimmed, unicode.IsSpace)
-	if end < 0 {
+	kindLength := strings.IndexFunc(trimmed, unicode.IsSpace)
+	if kindLength < 0 {
 		return text, nil
 	}
-	kind, err := LookupKind(strings.ToLower(trimmed[:end]))
+	kind, err := LookupKind(strings.ToLower(trimmed[:kindLength]))
 	if err != nil {
-		return text, nil //nolint:nilerr // the parser reports it
+		return text, nil //nolint:nilerr // the parser reports the unknown kind
 	}
-	end += len(text) - len(trimmed)
-	targets, rest := nodename.CutAtKeyword(text[end:], kind.keywords(text)...)
-	if strings.ContainsAny(nodename.Mask(targets), ";\n") || refuseSweeps(text) != nil {
+
+	kindEnd := len(text) - len(trimmed) + kindLength
+	targets, rest := nodename.CutAtKeyword(text[kindEnd:], kind.keywords(text)...)
+	hasSeveralFaults := strings.ContainsAny(nodename.Mask(targets), ";\n")
+	if hasSeveralFaults || refuseSweeps(text) != nil {
 		return text, nil // the parser refuses several faults, and sweeps
 	}
+
 	groups := nodename.Split(targets, bar)
 	for i, group := range groups {
-		separator := arrow
-		if strings.Contains(nodename.Mask(group), bothWays) {
-			separator = bothWays
+		if groups[i], err = replaceNamesInGroup(group, names); err != nil {
+			return "", err
 		}
-		sides := nodename.Split(group, separator)
-		for k, side := range sides {
-			if _, isCount := parseCount(strings.TrimSpace(side)); isCount {
-				continue
-			}
-			if sides[k], err = names.ReplaceNames(side, "all", "rest"); err != nil {
-				return "", err
-			}
-		}
-		groups[i] = strings.Join(sides, separator)
 	}
-	return text[:end] + strings.Join(groups, bar) + rest, nil
+	return text[:kindEnd] + strings.Join(groups, bar) + rest, nil
 }
 
-// spell makes String write the names of the nodes, unless they are many.
+// replaceNamesInGroup replaces the names by IDs in one choice of nodes, or in the two sides of an arrow.
+func replaceNamesInGroup(group string, names nodename.Table) (_ string, err error) {
+	separator := arrow
+	if strings.Contains(nodename.Mask(group), bothWays) {
+		separator = bothWays
+	}
+
+	sides := nodename.Split(group, separator)
+	for i, side := range sides {
+		if _, isCount := parseCount(strings.TrimSpace(side)); isCount {
+			continue
+		}
+		if sides[i], err = names.ReplaceNames(side, "all", "rest"); err != nil {
+			return "", err
+		}
+	}
+	return strings.Join(sides, separator), nil
+}
+
+// spell makes String write the names of the nodes, unless the list is long.
 func (nodes *Nodes) spell(names nodename.Table) {
 	if nodes.Which != Named || len(nodes.Ranges) > maxSpelled {
 		return
 	}
+
 	words := make([]string, len(nodes.Ranges))
 	for i, r := range nodes.Ranges {
 		words[i] = r.String() // a range of names would hide which nodes lie between them
@@ -92,12 +105,14 @@ func (nodes *Nodes) spell(names nodename.Table) {
 	nodes.spelled = strings.Join(words, ",")
 }
 
-// StringWithNames is String with the names of the nodes, in those lists that are short.
+// StringWithNames is like String, but writes the names of the nodes in short lists.
 func (c Change) StringWithNames(names nodename.Table) string {
 	return c.phrase(func(ids []int) string {
-		if len(ids) > maxSpelled || !slices.ContainsFunc(ids, func(id int) bool { return names.Name(id) != "" }) {
+		hasName := func(id int) bool { return names.Name(id) != "" }
+		if len(ids) > maxSpelled || !slices.ContainsFunc(ids, hasName) {
 			return idList(ids)
 		}
+
 		words := make([]string, len(ids))
 		for i, id := range ids {
 			words[i] = names.Spell(id)
@@ -106,7 +121,7 @@ func (c Change) StringWithNames(names nodename.Table) string {
 	})
 }
 
-// StringInProgram is String with the names that a judged program has for the nodes.
+// StringInProgram is like String, but writes the names that a judged program has for the nodes.
 func (c Change) StringInProgram(names nodename.InProgram) string {
 	return c.phrase(func(ids []int) string { return strings.ReplaceAll(names.List(ids...), " ", "") })
 }

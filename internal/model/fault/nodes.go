@@ -16,7 +16,7 @@ type Selection uint8
 
 // The ways to choose nodes.
 const (
-	Named      Selection = iota // by id
+	Named      Selection = iota // the nodes with the listed IDs
 	Percentage                  // a share of the live nodes, drawn by the seed
 	All
 	Rest    // all nodes that are not on the other side of the arrow
@@ -26,15 +26,18 @@ const (
 // Nodes is a choice of nodes. The zero value chooses none.
 type Nodes struct {
 	Which   Selection
-	Ranges  []Range // for Named, as the user wrote them
-	Percent float64 // for Percentage, 0 to 100
-	Number  int     // for Counted
+	Ranges  []Range // the IDs of a Named choice, as the user wrote them
+	Percent float64 // the share of a Percentage choice, 0 to 100
+	Number  int     // the number of nodes of a Counted choice
 
-	spelled string // the Ranges with the names of the nodes; "" to write their IDs
+	spelled string // the Ranges written with the names of the nodes; if it is "", String writes the IDs
 }
 
-// Range is the ids from First to Last, including both.
+// Range is the IDs from First to Last, inclusive.
 type Range struct{ First, Last int }
+
+// allNodes returns a choice that names the nodes 1 to n.
+func allNodes(n int) Nodes { return Nodes{Ranges: []Range{{First: 1, Last: n}}} }
 
 const nodesHint = "write node IDs and ranges such as 3,7,10..20, a percentage such as 30%, or all"
 
@@ -49,12 +52,14 @@ func parseNodes(text string) (Nodes, error) {
 	case "rest":
 		return Nodes{Which: Rest}, nil
 	}
+
 	if number, ok := strings.CutSuffix(text, "%"); ok {
 		return parseShare(strings.TrimSpace(number))
 	}
 	if counted, ok := parseCount(text); ok {
 		return counted, nil
 	}
+
 	var named Nodes
 	for part := range strings.SplitSeq(text, ",") {
 		r, err := parseRange(strings.TrimSpace(part))
@@ -66,27 +71,33 @@ func parseNodes(text string) (Nodes, error) {
 	return named, nil
 }
 
-// ParseIDs reads all, or a list like 3,7,10..20, and returns these ones of the nodes 1 to n.
+// ParseIDs reads "all", or a list like 3,7,10..20, for a network with the nodes 1 to n. It returns the IDs, ascending.
 func ParseIDs(text string, n int) ([]int, error) {
 	nodes, err := parseNodes(text)
+	if err != nil {
+		return nil, err
+	}
+
 	if nodes.Which == All {
-		nodes = Nodes{Ranges: []Range{{1, n}}}
+		nodes = allNodes(n)
 	}
-	if err == nil && nodes.Which != Named {
-		err = fmt.Errorf("%q is not a list of node IDs", text)
+	if nodes.Which != Named {
+		return nil, fmt.Errorf("%q is not a list of node IDs", text)
 	}
-	if err := cmp.Or(err, nodes.checkSize(n)); err != nil {
+	if err := nodes.checkSize(n); err != nil {
 		return nil, err
 	}
 	return nodes.ids(), nil
 }
 
+// parseShare reads a percentage without its percent sign.
 func parseShare(text string) (Nodes, error) {
 	percent, err := strconv.ParseFloat(text, 64)
 	if err != nil || strings.Trim(text, "0123456789.") != "" {
 		return Nodes{}, refuse("write a percentage such as 30% or 2.5%",
 			"%q is not a percentage", text+"%")
 	}
+
 	share := Nodes{Which: Percentage, Percent: percent}
 	if percent > 100 {
 		return Nodes{}, refuse("write a percentage from 0% to 100%",
@@ -95,25 +106,25 @@ func parseShare(text string) (Nodes, error) {
 	return share, nil
 }
 
+// parseRange reads a range such as 10..20, or a single ID.
 func parseRange(text string) (Range, error) {
 	first, last, isRange := strings.Cut(text, "..")
 	if !isRange {
 		last = first
 	}
-	var ids [2]int
-	for i, end := range []string{first, last} {
-		id, err := strconv.ParseUint(strings.TrimSpace(end), 10, 31)
-		if err != nil {
-			hint := nodesHint
-			if share, err := strconv.ParseFloat(text, 64); err == nil && share > 0 && share < 1 {
-				percent := formatFloat(math.Round(share*1e6) / 1e4)
-				hint = "write a fraction of the nodes as a percentage: " + percent + "%"
-			}
-			return Range{}, refuse(hint, "%q is not a node ID", text)
+
+	firstID, firstErr := strconv.ParseUint(strings.TrimSpace(first), 10, 31)
+	lastID, lastErr := strconv.ParseUint(strings.TrimSpace(last), 10, 31)
+	if firstErr != nil || lastErr != nil {
+		hint := nodesHint
+		if share, err := strconv.ParseFloat(text, 64); err == nil && share > 0 && share < 1 {
+			percent := formatFloat(math.Round(share*1e6) / 1e4) // rounded to 4 decimal places
+			hint = "write a fraction of the nodes as a percentage: " + percent + "%"
 		}
-		ids[i] = int(id)
+		return Range{}, refuse(hint, "%q is not a node ID", text)
 	}
-	r := Range{ids[0], ids[1]}
+
+	r := Range{First: int(firstID), Last: int(lastID)}
 	if r.First < 1 {
 		return r, refuse("node IDs start at 1", "there is no node %d", r.First)
 	}
@@ -132,6 +143,7 @@ func parseGroups(parts []string) ([]Nodes, error) {
 			const hint = "list the nodes of each group; unlisted nodes form one more group"
 			return nil, refuse(hint, "a group is empty")
 		}
+
 		g, err := parseNodes(part)
 		switch {
 		case err != nil:
@@ -140,6 +152,7 @@ func parseGroups(parts []string) ([]Nodes, error) {
 			return nil, refuse("list only some of the nodes; the others form one more group",
 				"%q is not a group", g)
 		}
+
 		for _, earlier := range groups {
 			if id := sharedNode(earlier, g); id != 0 {
 				return nil, refuse("a node can be in only one group",
@@ -163,6 +176,7 @@ func (nodes Nodes) String() string {
 	case Counted:
 		return text.Amount(nodes.Number, "node")
 	}
+
 	parts := make([]string, len(nodes.Ranges))
 	for i, r := range nodes.Ranges {
 		parts[i] = r.String()
@@ -186,10 +200,12 @@ func (nodes Nodes) checkSize(n int) error {
 				"there is no node %d in a network of %s", r.Last, text.Amount(n, "node"))
 		}
 	}
+
 	if nodes.Number > n {
 		return refuse("write a smaller number", "a network of %s does not have %s", text.Amount(n, "node"), nodes)
 	}
 	if nodes.Which == Percentage && nodes.Percent > 0 && nodes.Count(n) == 0 {
+		// Half a node is 50/n percent. The hint rounds that up to two decimal places.
 		least := formatFloat(math.Ceil(5000/float64(n)) / 100)
 		return refuse("write at least "+least+"%, or node IDs",
 			"%s of %s is less than half a node", nodes, text.Amount(n, "node"))
@@ -222,7 +238,7 @@ func (nodes Nodes) ids() []int {
 	return slices.Compact(ids)
 }
 
-// sharedNode returns the first node that both choices name, or 0.
+// sharedNode returns the lowest ID that both choices name, or 0 if there is none.
 func sharedNode(a, b Nodes) int {
 	first := 0
 	for _, x := range a.Ranges {

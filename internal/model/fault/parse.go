@@ -13,6 +13,7 @@ import (
 	"gossip/internal/base/text"
 )
 
+// The keywords of a fault, except those for its beginning and its end.
 const (
 	keyBy    = "by"    // before an amount
 	keyOn    = "on"    // before the transport of a cut
@@ -20,7 +21,8 @@ const (
 	keyWith  = "with"  // before the value of a lie
 )
 
-// The words before a time. A kind is written with some of them, but takes them all.
+// The keywords for the beginning and the end of a fault. String writes each kind with only some of them, but the
+// parser accepts all of them for a kind that has a duration.
 const (
 	keyAt   = "at"
 	keyFrom = "from" // the same as "at"
@@ -28,11 +30,11 @@ const (
 	keyTo   = "to"
 )
 
-// transportPattern finds "on" where it is not the name of a node.
+// transportPattern finds the keyword "on" by the transport that follows it. Elsewhere, "on" may be the name of a node.
 var transportPattern = lazyre.New(`(?i)\son\s+(udp|tcp)\b`)
 
-// keywords returns the words that precede a value in the text of a fault. "with" is one only in a lie, and "on" only
-// before a transport; elsewhere they can name a node.
+// keywords returns the words that precede a value in the text of a fault. "with" is a keyword only in a lie, and "on"
+// only before a transport. Elsewhere, these two words can name a node.
 func (k Kind) keywords(text string) []string {
 	words := []string{keyBy, keyEvery, keyAt, keyFrom, keyFor, keyTo}
 	if k.takesValue {
@@ -47,7 +49,8 @@ func (k Kind) keywords(text string) []string {
 // LossHint gives the form of a fault that loses packets.
 const LossHint = "to lose packets between some nodes, write 'cut 1..4 -> rest by 20% from 1s to 4s'"
 
-// formHint returns the faults that a word may stand for, if the name of one kind would not be enough.
+// formHint returns a hint with complete faults for a word that no single kind of fault matches, such as "flapping".
+// It returns "" for any other word.
 func formHint(word string) string {
 	switch word {
 	case "loss", "lose", "lossy", "lost", "packet", "packetloss", "packet-loss":
@@ -57,7 +60,8 @@ func formHint(word string) string {
 	case "stall", "stalls", "gc":
 		return "for nodes that stop, write 'pause 3 nodes for 12s every 40s'; for a slow one, 'lag 7 by 2s'"
 	case "flap", "flaps", "flapping", "flaky":
-		return "repeat a fault: 'pause 7 for 12s every 40s' for a node, 'cut 7 <-> rest for 12s every 40s' for its links"
+		return "repeat a fault: 'pause 7 for 12s every 40s' for a node, " +
+			"'cut 7 <-> rest for 12s every 40s' for its links"
 	}
 	return ""
 }
@@ -72,10 +76,14 @@ func LookupKind(name string) (Kind, error) {
 		}
 		names[i] = k.Name
 	}
+
 	meant := slices.IndexFunc(kinds, func(k Kind) bool { return slices.Contains(k.aliases, name) })
-	if near := text.Nearest(name, names); meant < 0 && len(near) > 0 {
-		meant = slices.Index(names, near[0])
+	if meant < 0 {
+		if near := text.Nearest(name, names); len(near) > 0 {
+			meant = slices.Index(names, near[0])
+		}
 	}
+
 	hint := "the kinds of fault are " + strings.Join(names, ", ")
 	if meant >= 0 {
 		hint = fmt.Sprintf("did you mean %q? write %s", names[meant], kinds[meant].Synopsis)
@@ -92,8 +100,9 @@ func Parse(text string, clock Clock) (Fault, error) {
 	return f, nil
 }
 
-// parse reads a kind, its nodes, and then values after keywords in any order. It completes f.
-func parse(text string, f Fault) (_ Fault, err error) {
+// parse reads a kind, its nodes, and then keywords with values in any order. The argument f has the options for
+// parsing (clock and mayBeEmpty), and the result is f with all other fields filled in.
+func parse(text string, f Fault) (Fault, error) {
 	if strings.ContainsAny(text, ";\n") {
 		return f, refuse("pass each fault separately", "this is more than one fault")
 	}
@@ -101,6 +110,7 @@ func parse(text string, f Fault) (_ Fault, err error) {
 	if len(fields) == 0 {
 		return f, refuse("write a fault such as 'crash 30% at 2s'", "the fault is empty")
 	}
+
 	kind, err := LookupKind(strings.ToLower(fields[0]))
 	if err != nil {
 		return f, err
@@ -109,23 +119,28 @@ func parse(text string, f Fault) (_ Fault, err error) {
 		return f, err
 	}
 	f.Kind = kind.Name
-	targets, rest := untilKeyword(fields[1:], kind.keywords(text))
+
+	keywords := kind.keywords(text)
+	targets, rest := untilKeyword(fields[1:], keywords)
 	if f.targets, err = kind.parseTargets(targets); err != nil {
 		if kind.takesValue && endsWithValue(targets) {
 			err = kind.refuse("%q is not a set of nodes, and a value needs %q before it", targets, keyWith)
 		}
 		return f, err
 	}
+
 	values := make(map[string]string)
 	for len(rest) > 0 {
 		key := strings.ToLower(rest[0])
 		if _, twice := values[key]; twice {
 			return f, kind.refuse("%q appears twice", key)
 		}
-		if values[key], rest = untilKeyword(rest[1:], kind.keywords(text)); values[key] == "" {
+		values[key], rest = untilKeyword(rest[1:], keywords)
+		if values[key] == "" {
 			return f, kind.refuse("missing value after %q", key)
 		}
 	}
+
 	f.isBothWays = strings.Contains(targets, bothWays)
 	err = kind.parseValues(&f, values)
 	return f, err
@@ -136,24 +151,29 @@ func (k Kind) parseValues(f *Fault, values map[string]string) (err error) {
 	if f.amount, err = k.parseAmount(values); err != nil {
 		return err
 	}
+
 	if transport, given := values[keyOn]; given {
-		if f.isOnUDP = k.separator == arrow && strings.EqualFold(transport, "udp"); !f.isOnUDP {
+		f.isOnUDP = k.separator == arrow && strings.EqualFold(transport, "udp")
+		if !f.isOnUDP {
 			return refuse(formHint("udp"), "%s cannot be limited to %q", k.Name, transport)
 		}
 	}
+
 	if text, given := values[keyWith]; given {
-		f.value = new(float64)
-		if *f.value, err = ParseValue(text); err != nil {
+		value, err := ParseValue(text)
+		if err != nil {
 			return err
 		}
+		f.value = &value
 	}
+
 	if _, repeats := values[keyEvery]; repeats || k.redraws {
 		return k.parseRepetition(f, values)
 	}
 	return k.parseTimes(f, values)
 }
 
-// untilKeyword joins the fields before the first keyword, and returns the others.
+// untilKeyword joins the fields before the first keyword. It also returns the remaining fields, from that keyword on.
 func untilKeyword(fields, keywords []string) (joined string, rest []string) {
 	i := slices.IndexFunc(fields, func(field string) bool {
 		return slices.Contains(keywords, strings.ToLower(field))
@@ -164,7 +184,7 @@ func untilKeyword(fields, keywords []string) (joined string, rest []string) {
 	return strings.Join(fields[:i], " "), fields[i:]
 }
 
-// parseTargets reads the nodes that a fault of this kind is about.
+// parseTargets reads the nodes that a fault of this kind affects.
 func (k Kind) parseTargets(text string) ([]Nodes, error) {
 	text = strings.Replace(text, bothWays, arrow, 1)
 	hasArrow := strings.Contains(text, arrow)
@@ -184,6 +204,7 @@ func (k Kind) parseTargets(text string) ([]Nodes, error) {
 	case !hasArrow && k.separator == arrow:
 		return nil, k.refuse("%s needs an arrow followed by nodes", k.Name)
 	}
+
 	var targets []Nodes
 	for _, part := range strings.SplitN(text, arrow, 2) {
 		nodes, err := parseNodes(part)
@@ -192,15 +213,42 @@ func (k Kind) parseTargets(text string) ([]Nodes, error) {
 		}
 		targets = append(targets, nodes)
 	}
-	if targets[0].Which == Rest && targets[len(targets)-1].Which == Rest {
+
+	if targets[0].Which == Rest && targets[len(targets)-1].Which == Rest { // on both sides, or without an arrow
 		return nil, refuse(nodesHint, "%q is allowed only on one side of the arrow of a cut", "rest")
 	}
 	return targets, nil
 }
 
-// parseTimes reads when the fault begins and ends. Without a beginning it is there from the start.
+// parseTimes reads when the fault begins and ends. A fault without a start time begins at time 0.
 func (k Kind) parseTimes(f *Fault, values map[string]string) error {
 	const noEnd = "omit the end time to keep the fault active until the run ends"
+	times, err := k.timesByKeyword(f.clock, values)
+	if err != nil {
+		return err
+	}
+
+	f.from = times[keyAt] + times[keyFrom] // at most one of them is given
+	to, hasEnd := times[keyTo]
+	if length, hasLength := times[keyFor]; hasLength {
+		if length > math.MaxInt64-f.from {
+			return refuse(noEnd, "the end time is out of range")
+		}
+		to = f.from + length
+		hasEnd = true
+	}
+
+	f.isEmpty = f.mayBeEmpty && hasEnd && to == f.from
+	if hasEnd && to <= f.from && !f.isEmpty {
+		return refuse("choose a later end time, or "+noEnd,
+			"the end time %s is not after the start time %s", f.clock.Format(to), f.clock.Format(f.from))
+	}
+	f.to = to
+	return nil
+}
+
+// timesByKeyword parses the times after "at", "from", "for" and "to". It refuses two beginnings or two ends.
+func (k Kind) timesByKeyword(clock Clock, values map[string]string) (map[string]time.Duration, error) {
 	times := make(map[string]time.Duration)
 	for _, key := range []string{keyAt, keyFrom, keyFor, keyTo} {
 		text, given := values[key]
@@ -208,34 +256,21 @@ func (k Kind) parseTimes(f *Fault, values map[string]string) error {
 			continue
 		}
 		if key != keyAt && k.end == "" {
-			return k.refuse("%s takes no time after %q", k.Name, key)
+			return nil, k.refuse("%s takes no time after %q", k.Name, key)
 		}
+
 		var err error
-		if times[key], err = f.clock.Parse(text); err != nil {
-			return problem.Wrap(err, "%s", key)
+		if times[key], err = clock.Parse(text); err != nil {
+			return nil, problem.Wrap(err, "%s", key)
 		}
 	}
-	for _, same := range [][2]string{{keyAt, keyFrom}, {keyFor, keyTo}} {
-		if values[same[0]] != "" && values[same[1]] != "" {
-			return refuse("use only one of them", "%q and %q cannot be combined", same[0], same[1])
+
+	for _, pair := range [][2]string{{keyAt, keyFrom}, {keyFor, keyTo}} {
+		if values[pair[0]] != "" && values[pair[1]] != "" {
+			return nil, refuse("use only one of them", "%q and %q cannot be combined", pair[0], pair[1])
 		}
 	}
-	f.from = times[keyAt] + times[keyFrom] // one of them is 0
-	length, hasLength := times[keyFor]
-	to, hasEnd := times[keyTo]
-	if hasLength {
-		if length > math.MaxInt64-f.from {
-			return refuse(noEnd, "the end time is out of range")
-		}
-		to = f.from + length
-	}
-	f.isEmpty = f.mayBeEmpty && (hasLength || hasEnd) && to == f.from
-	if (hasLength || hasEnd) && to <= f.from && !f.isEmpty {
-		return refuse("choose a later end time, or "+noEnd,
-			"the end time %s is not after the start time %s", f.clock.Format(to), f.clock.Format(f.from))
-	}
-	f.to = to
-	return nil
+	return times, nil
 }
 
 // kind returns the fault's row of the table.

@@ -15,32 +15,39 @@ import (
 // the same time.
 type Plan []Fault
 
-// Timeline is a list of changes, ascending by time. At the same time ends come before beginnings; otherwise
-// the order is that of the plan. Down and Pause name only live nodes, and Up only nodes that are down. A
+// Timeline is a list of changes, ascending by time. Among changes with equal times, ends come before beginnings, and
+// otherwise the order is that of the plan. Down and Pause name only live nodes, and Up only nodes that are down. A
 // change without an end lasts until the end of the run.
 type Timeline []Change
 
-// Change is one change of a network. Lists of ids ascend, name no node twice, and are never all empty. The
-// end of a fault repeats the lists of its beginning; only Up leaves out nodes that were restarted before.
-// A fault that repeats has a beginning and an end for each occurrence, all with one Number.
-// Changes share their lists: do not modify them.
+// Change is one change of a network. The constants of ChangeKind say which fields each kind uses.
+//
+// Each list of IDs is ascending and has no duplicates, and at least one list is not empty. The end of a fault has the
+// same lists as its beginning, except that Up leaves out the nodes that were restarted before. Changes share their
+// lists, so do not modify them.
 type Change struct {
-	At     time.Duration `json:"at_ns,omitempty"` // since the start
-	Kind   ChangeKind    `json:"kind,omitempty"`
-	Number int           `json:"number,omitempty"` // of the fault in its plan: ties an end to its beginning
-	Nodes  []int         `json:"nodes,omitempty"`
-	Others []int         `json:"others,omitempty"`
-	Groups [][]int       `json:"groups,omitempty"`
-	Factor float64       `json:"factor,omitempty"`
-	Value  *float64      `json:"value,omitempty"` // what liars claim; nil means their inputs
+	At   time.Duration `json:"at_ns,omitempty"` // the time since the start of the run
+	Kind ChangeKind    `json:"kind,omitempty"`
 
-	Percent    float64       `json:"percent,omitempty"`
-	Delay      time.Duration `json:"delay_ns,omitempty"`
-	IsBothWays bool          `json:"both_ways,omitempty"` // a Cut or a Lose also applies from Others to Nodes
-	IsOnUDP    bool          `json:"udp,omitempty"`
-	IsOrderly  bool          `json:"orderly,omitempty"`
+	// Number is the index of the fault in its plan, which ties an end to its beginning. A fault that repeats has a
+	// beginning and an end for each occurrence, all with the same Number.
+	Number int `json:"number,omitempty"`
 
-	// A list grows if the fault has all or rest in its place: nodes that join the network belong to it. See Including.
+	Nodes  []int   `json:"nodes,omitempty"`
+	Others []int   `json:"others,omitempty"` // the nodes after the arrow of a cut
+	Groups [][]int `json:"groups,omitempty"` // the groups of a partition
+
+	Factor  float64       `json:"factor,omitempty"`
+	Value   *float64      `json:"value,omitempty"` // the value that liars claim; nil means their inputs
+	Percent float64       `json:"percent,omitempty"`
+	Delay   time.Duration `json:"delay_ns,omitempty"`
+
+	IsBothWays bool `json:"both_ways,omitempty"` // a Cut or a Lose also applies from Others to Nodes
+	IsOnUDP    bool `json:"udp,omitempty"`
+	IsOrderly  bool `json:"orderly,omitempty"`
+
+	// NodesGrow and OthersGrow say that the fault has "all" or "rest" in place of Nodes or Others. Nodes that join
+	// the network then belong to that list; see Including.
 	NodesGrow  bool `json:"nodes_grow,omitempty"`
 	OthersGrow bool `json:"others_grow,omitempty"`
 }
@@ -48,37 +55,52 @@ type Change struct {
 // Validate checks the plan for a network of n nodes. If it returns nil, Timeline succeeds with every seed. It
 // also refuses a plan that leaves no node alive, even if Timeline would spare one.
 func (p Plan) Validate(n int) error {
+	// If some crashes name nodes and others draw them, a few seeds may leave no node alive by chance. So the plan is
+	// refused only if every seed that is tried leaves no node alive.
 	var lastCrash Change
-	// If some crashes name nodes and others draw them, a few seeds may leave no node alive by chance.
-	mostOccurrences := int64(1)
-	for _, f := range p {
-		occurrences, _ := f.occurrences()
-		mostOccurrences = max(mostOccurrences, occurrences)
-	}
-	tries := min(max(int64(10_000_000/max(n, 1))/mostOccurrences, 10), 1000)
-	for seed := range uint64(tries) {
+	for seed := range p.seedsToTry(n) {
 		line, alive, err := p.build(n, seed)
 		if err != nil || alive > 0 {
 			return err
 		}
+
 		for _, c := range line {
 			if c.Kind == Down {
 				lastCrash = c
 			}
 		}
 	}
+
 	const hint = "leave some nodes alive, or restart some with \"for TIME\" or a fault such as " +
 		"'restart all at TIME'"
 	return refuse(hint, "fault %q: it would leave no live node in a network of %s",
 		p[lastCrash.Number], text.Amount(n, "node"))
 }
 
+// seedsToTry returns how many seeds Validate tries in a network of n nodes. It is lower if a timeline takes more work.
+func (p Plan) seedsToTry(n int) uint64 {
+	const (
+		minSeeds = 10
+		maxSeeds = 1000
+		budget   = 10_000_000 // for nodes times occurrences times seeds
+	)
+
+	mostOccurrences := int64(1)
+	for _, f := range p {
+		occurrences, _ := f.occurrences()
+		mostOccurrences = max(mostOccurrences, occurrences)
+	}
+
+	affordable := int64(budget/max(n, 1)) / mostOccurrences
+	return uint64(min(max(affordable, minSeeds), maxSeeds))
+}
+
 // Timeline lists the changes of a network of n nodes. A seed draws the same nodes on every machine. Timeline
 // does not fail if Validate accepts the plan.
 //
-// The spared nodes, ascending, are the origins of the run: if a fault hit one, the results would describe that
-// accident and not the network. No draw takes a single spared node, not even one of 100%. Several are taken
-// only when no other node is left. A restart harms no node, and so spares none.
+// The spared nodes, ascending, are the origins of the run. If a fault hit an origin, the results would describe that
+// accident and not the network. If only one node is spared, no draw takes it, not even a draw of 100%. If several are
+// spared, a draw takes them only when no other node is left. A restart harms no node, and so spares none.
 func (p Plan) Timeline(n int, seed uint64, spared ...int) (Timeline, error) {
 	line, _, err := p.build(n, seed, spared...)
 	return line, err
@@ -105,13 +127,15 @@ func (p Plan) Crashes(n int) bool {
 	})
 }
 
-// Affected returns the nodes that the faults name or draw in a timeline of the plan, ascending. In a cut, all and rest
-// name no node: they stand for the network that the other side is cut from.
+// Affected returns the nodes that the faults name or draw in a timeline of the plan, ascending. The side of a cut that
+// is "all" or "rest" does not count, because it only stands for the network from which the other side is cut off.
 func (p Plan) Affected(line Timeline) []int {
 	affected := make(map[int]bool)
 	for _, c := range line {
-		for side, ids := range append([][]int{c.Nodes, c.Others}, c.Groups...) {
-			if c.Others != nil && p[c.Number].grows(side) {
+		isCut := c.Others != nil
+		lists := append([][]int{c.Nodes, c.Others}, c.Groups...)
+		for side, ids := range lists {
+			if isCut && p[c.Number].grows(side) {
 				continue
 			}
 			for _, id := range ids {
@@ -128,31 +152,35 @@ type Span struct {
 	Until time.Duration
 }
 
-// Spans returns the occurrences in the order of their beginnings. Those without an end last until the given time, a
-// crash until all its nodes are back, and a reset takes no time.
+// Spans returns the occurrences of the faults in the order of their beginnings. An occurrence without an end lasts
+// until the given time. A crash lasts until all its nodes are back, and a reset takes no time.
 func (t Timeline) Spans(end time.Duration) (spans []Span) {
-	latest := make(map[int]int)                               // the index of a span, by the number of its fault
-	downIn, stillDown := make(map[int]int), make(map[int]int) // the span of each node, and a count for each span
+	latest := make(map[int]int)    // the index of the latest span of each fault, by the number of the fault
+	crashOf := make(map[int]int)   // the index of the span that crashed each node, by node ID
+	stillDown := make(map[int]int) // the number of nodes that are still down, by the index of the span
+
 	for _, c := range t {
 		switch {
 		case c.Kind == Up:
 			for _, id := range c.Nodes {
-				if stillDown[downIn[id]]--; stillDown[downIn[id]] == 0 {
-					spans[downIn[id]].Until = c.At
+				i := crashOf[id]
+				stillDown[i]--
+				if stillDown[i] == 0 {
+					spans[i].Until = c.At
 				}
 			}
 		case c.Kind == Down:
 			for _, id := range c.Nodes {
-				downIn[id] = len(spans)
+				crashOf[id] = len(spans)
 			}
 			stillDown[len(spans)] = len(c.Nodes)
-			spans = append(spans, Span{c, end})
+			spans = append(spans, Span{Change: c, Until: end})
 		case c.Kind == Reset:
-			spans = append(spans, Span{c, c.At})
-		case c.Kind.End() != 0:
+			spans = append(spans, Span{Change: c, Until: c.At})
+		case c.Kind.End() != 0: // the beginning of any other fault
 			latest[c.Number] = len(spans)
-			spans = append(spans, Span{c, end})
-		default:
+			spans = append(spans, Span{Change: c, Until: end})
+		default: // the end of such a fault
 			if i, hasBegun := latest[c.Number]; hasBegun {
 				spans[i].Until = c.At
 			}
@@ -166,43 +194,63 @@ func (p Plan) build(n int, seed uint64, spared ...int) (line Timeline, alive int
 	if n < 1 {
 		return nil, 0, refuse("faults need a network with nodes", "the network has %d nodes", n)
 	}
-	type step struct {
-		Fault
-		number     int
-		occurrence int64
+	steps, err := p.steps(n)
+	if err != nil {
+		return nil, 0, err
 	}
-	var steps []step
-	for number, f := range p {
-		if err := f.checkSize(n); err != nil {
-			return nil, 0, problem.Wrap(err, "fault %q", f)
-		}
-		occurrences, _ := f.occurrences()
-		for i := range occurrences {
-			steps = append(steps, step{f.occurrence(i), number, i})
-		}
-	}
-	slices.SortStableFunc(steps, func(a, b step) int { return cmp.Compare(a.from, b.from) })
+
 	net := &network{size: n, down: make([]int32, n), alive: n, spared: spared, first: make(map[int]Change)}
 	// A restart stays valid at the point of a sweep where its crash has no duration.
-	net.anyCrash = slices.ContainsFunc(p, func(f Fault) bool { return f.isEmpty && f.kind().crashes })
-	net.anyDrawnCrash = net.anyCrash
+	hasEmptyCrash := slices.ContainsFunc(p, func(f Fault) bool { return f.isEmpty && f.kind().crashes })
+	net.anyCrash = hasEmptyCrash
+	net.anyDrawnCrash = hasEmptyCrash
+
 	for _, s := range steps {
-		f, number := s.Fault, s.number
+		f := s.fault
 		net.applyUntil(f.from)
-		net.reseed(seed+uint64(s.occurrence)<<32, number)
-		changes, err := net.changesOf(f, number)
+
+		occurrenceSeed := seed + (uint64(s.occurrence) << 32)
+		net.reseed(occurrenceSeed, s.number)
+		changes, err := net.changesOf(f, s.number)
 		if err != nil {
 			return nil, 0, problem.Wrap(err, "fault %q", f)
 		}
+
 		for i := range changes {
-			changes[i].Number = number
-			changes[i].NodesGrow, changes[i].OthersGrow = f.grows(0), f.grows(1)
+			changes[i].Number = s.number
+			changes[i].NodesGrow = f.grows(0)
+			changes[i].OthersGrow = f.grows(1)
 		}
 		net.apply(changes[0])
 		net.schedule(changes[1:])
 	}
+
 	net.applyUntil(math.MaxInt64)
 	return net.line, net.alive, nil
+}
+
+// A step is one occurrence of a fault.
+type step struct {
+	fault      Fault // the fault with the times of this occurrence
+	number     int   // the index of the fault in its plan
+	occurrence int64 // the index of the occurrence, from 0
+}
+
+// steps checks the faults for a network of n nodes, and returns their occurrences in the order of their beginnings.
+func (p Plan) steps(n int) ([]step, error) {
+	var steps []step
+	for number, f := range p {
+		if err := f.checkSize(n); err != nil {
+			return nil, problem.Wrap(err, "fault %q", f)
+		}
+		occurrences, _ := f.occurrences()
+		for i := range occurrences {
+			steps = append(steps, step{fault: f.occurrence(i), number: number, occurrence: i})
+		}
+	}
+
+	slices.SortStableFunc(steps, func(a, b step) int { return cmp.Compare(a.fault.from, b.fault.from) })
+	return steps, nil
 }
 
 // checkSize checks the fault for a network of n nodes.

@@ -16,9 +16,9 @@ const (
 	FractionOfNodes Quantity = "fraction" // crash 30%
 	CountOfNodes    Quantity = "count"    // crash 5 nodes
 	NodeID          Quantity = "node"     // crash 7
-	Factor          Quantity = "factor"   // after "by" in a slow
-	Loss            Quantity = "loss"     // after "by" in a cut
-	Delay           Quantity = "delay"    // after "by" in a lag
+	Factor          Quantity = "factor"   // after "by" in the fault slow
+	Loss            Quantity = "loss"     // after "by" in the fault cut
+	Delay           Quantity = "delay"    // after "by" in the fault lag
 	Value           Quantity = "value"    // after "with"
 	Start           Quantity = "start"    // after "at" or "from"
 	Duration        Quantity = "duration" // after "for"
@@ -41,18 +41,22 @@ type Template struct {
 
 // Sweep is a list or a range in a Template.
 type Sweep struct {
-	Text     string // as it was written
+	Text     string // the list or range as it was written
 	Quantity Quantity
-	Target   int // for nodes: which group, or which side of the arrow, from 0
+	Target   int // the index of the group or of the side of the arrow, in a sweep over nodes
 
-	offset int // of Text in the template
+	offset int // the position of Text in the text of the template
 }
 
 var (
 	// wordPattern matches a quoted name, a separator, or a word. A list is one word even with spaces after its
 	// commas.
-	wordPattern    = lazyre.New(`"(?:[^"\\]|\\.)*"|->|\||(?:,\s+|[^\s\pZ|"<-]|-[^\s\pZ|">])+`)
+	wordPattern = lazyre.New(`"(?:[^"\\]|\\.)*"|->|\||(?:,\s+|[^\s\pZ|"<-]|-[^\s\pZ|">])+`)
+
+	// numbersPattern matches a number, a percentage, or a list or range of these.
 	numbersPattern = lazyre.New(`^[0-9][0-9.,:%\s]*$`)
+
+	// steppedPattern matches a range of integers with a step, such as 3..7:1.
 	steppedPattern = lazyre.New(`^[0-9]+\.\.[0-9]+:[0-9]+$`)
 )
 
@@ -67,34 +71,57 @@ func NewTemplate(text string) Template {
 		}
 		return strings.ToLower(text[spans[i][0]:spans[i][1]])
 	}
+
 	t.Kind = word(0)
-	afterKeyword := map[string]Quantity{keyBy: Factor, keyEvery: Interval, keyAt: Start, keyFrom: Start,
-		keyFor: Duration, keyTo: End}
-	if kind, _ := LookupKind(t.Kind); kind.amount != nil {
-		afterKeyword[keyBy] = kind.amount.quantity
-	}
-	if t.Kind == Lie.Fault() {
-		afterKeyword[keyWith] = Value
-	}
-	target, inTargets := 0, true
+	afterKeyword := quantitiesAfterKeywords(t.Kind)
+
+	target := 0
+	inTargets := true // the targets end at the first keyword
 	for i := 1; i < len(spans); i++ {
-		quantity := afterKeyword[word(i-1)]
-		if inTargets = inTargets && quantity == ""; inTargets {
+		quantity, followsKeyword := afterKeyword[word(i-1)]
+		if followsKeyword {
+			inTargets = false
+		}
+		if inTargets {
 			quantity = quantityOfNodes(word(i), word(i+1))
 		}
 		if word(i) == arrow || word(i) == bar {
 			target++
 		}
-		if quantity == "" || !strings.Contains(word(i), "..") && !strings.Contains(word(i), ",") {
+
+		isListOrRange := strings.Contains(word(i), ",") || strings.Contains(word(i), "..")
+		if quantity == "" || !isListOrRange {
 			continue
 		}
-		sweep := Sweep{Text: text[spans[i][0]:spans[i][1]], Quantity: quantity, offset: spans[i][0]}
+
+		start, end := spans[i][0], spans[i][1]
+		sweep := Sweep{Text: text[start:end], Quantity: quantity, offset: start}
 		if inTargets {
 			sweep.Target = target
 		}
 		t.Sweeps = append(t.Sweeps, sweep)
 	}
 	return t
+}
+
+// quantitiesAfterKeywords returns the quantity that follows each keyword in a kind of fault. The kind may be unknown.
+func quantitiesAfterKeywords(kindName string) map[string]Quantity {
+	quantities := map[string]Quantity{
+		keyBy:    Factor,
+		keyEvery: Interval,
+		keyAt:    Start,
+		keyFrom:  Start,
+		keyFor:   Duration,
+		keyTo:    End,
+	}
+
+	if kind, _ := LookupKind(kindName); kind.amount != nil {
+		quantities[keyBy] = kind.amount.quantity
+	}
+	if kindName == Lie.Fault() {
+		quantities[keyWith] = Value
+	}
+	return quantities
 }
 
 // quantityOfNodes returns what a word among the targets would sweep, or "" if it cannot be a sweep.
@@ -129,7 +156,7 @@ func (t Template) ParsePoint(values []string, clock Clock) (Fault, error) {
 	return parseWithNames(text, Fault{clock: clock, mayBeEmpty: sweepsTime}, t.names)
 }
 
-// IsEmpty reports whether the fault ends when it begins. It then changes nothing, and Parse refuses its text.
+// IsEmpty reports whether the fault ends when it begins. Such a fault changes nothing, and Parse refuses its text.
 func (f Fault) IsEmpty() bool { return f.isEmpty }
 
 // refuseSweeps returns an error if the text of a fault has a list or a range in place of a number.
