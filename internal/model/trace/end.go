@@ -1,5 +1,7 @@
 package trace
 
+import "time"
+
 // End says why a run ended.
 type End string
 
@@ -14,3 +16,12 @@ const (
 
 // Ends returns all reasons, in this order.
 func Ends() []End { return []End{Quiet, Covered, Converged, Settled, Stuck, Expired} }
+
+// Footer is the last line of a trace.
+type Footer struct {
+	At      time.Duration `json:"t"`
+	Reason  End           `json:"reason"`
+	Records int64         `json:"records"`
+	Header  string        `json:"header_sha256"` // SHA-256 of the first line, in hexadecimal
+	Hash    string        `json:"sha256"`        // of the lines between the header and this one
+}

@@ -1,0 +1,83 @@
+package trace
+
+import (
+	"fmt"
+	"time"
+
+	"gossip/internal/core/gossip"
+)
+
+// Observer gets everything that happens in a run, in order.
+type Observer interface {
+	Observe(Record)
+}
+
+// ObserverFunc is a function as an Observer.
+type ObserverFunc func(Record)
+
+// Observe implements Observer.
+func (f ObserverFunc) Observe(r Record) { f(r) }
+
+type RecordKind uint8
+
+const (
+	Published      RecordKind = iota + 1 // a client passed a message to Node
+	Sent                                 // Node put Packet on the link to Peer
+	Lost                                 // Packet from Node to Peer got lost
+	Received                             // Packet from Peer arrived at Node
+	Delivered                            // Packet was the first copy at Node, from Peer (0: a client)
+	TimerFired                           // a timer of Node fired
+	LinkWentUp                           // Node learned that the link to Peer is up
+	LinkWentDown                         // Node learned that the link to Peer is down
+	Crashed                              // Node ended without leaving
+	Restarted                            // Node started again, empty
+	Doubled                              // Packet from Node to Peer will arrive twice
+	ViewChanged                          // the membership of Node has chosen Peers
+	MemberChanged                        // Node now thinks that Peer has State, because of Cause
+	KeyChanged                           // a key has Value at Node now, by Peer (0: a client)
+	ConductChanged                       // a fault, or its end, has given Node a Conduct
+	Replaced                             // Node has replaced its text of a message by that of Packet, from Peer
+)
+
+// Record is one thing that happened. Only the fields that its kind mentions are set.
+type Record struct {
+	At     time.Duration // since the start of the run
+	Kind   RecordKind
+	Node   gossip.NodeID
+	Peer   gossip.NodeID
+	Packet gossip.Packet
+	Peers  gossip.Peers // valid only during Observe
+	State  gossip.MemberState
+	Cause  gossip.Cause
+	Value  *KeyValue
+
+	Conduct   gossip.Conduct
+	IsChanged bool // the message of Packet has another text than its origin gave it
+}
+
+// KeyValue is what a key reads as, see crdt.Replica.Excerpt.
+type KeyValue struct{ Key, Kind, Text string }
+
+// eventNames are the names in a trace.
+var eventNames = [...]string{
+	Published: "published", Sent: "sent", Lost: "lost", Received: "received", Doubled: "doubled",
+	Delivered: "delivered", TimerFired: "timer", LinkWentUp: "link-up", LinkWentDown: "link-down",
+	Crashed: "crashed", Restarted: "restarted", ViewChanged: "view", MemberChanged: "member",
+	KeyChanged: "key", ConductChanged: "conduct", Replaced: "replaced",
+}
+
+// String returns the name in a trace.
+func (k RecordKind) String() string {
+	if int(k) < len(eventNames) && eventNames[k] != "" {
+		return eventNames[k]
+	}
+	return fmt.Sprintf("RecordKind(%d)", uint8(k))
+}
+
+func (k RecordKind) hasPeer() bool {
+	return k.hasPacket() || k == LinkWentUp || k == LinkWentDown || k == MemberChanged
+}
+
+func (k RecordKind) hasPacket() bool {
+	return k == Sent || k == Lost || k == Received || k == Doubled
+}
