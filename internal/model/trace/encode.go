@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strconv"
 	"time"
+	"unicode/utf16"
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/core/wire"
@@ -11,12 +12,16 @@ import (
 
 // traceEncoder writes records as lines. It does not allocate for each record: there may be ten million.
 type traceEncoder struct {
-	round      time.Duration      // 0 in an asynchronous run
-	numbers    map[gossip.Key]int // from 1 in the order of acceptance
-	lastKey    gossip.Key         // key and number of the last message
+	round   time.Duration      // the length of a round; 0 in an asynchronous run
+	numbers map[gossip.Key]int // the number of each message, from 1 in the order of acceptance
+
+	// numberOf caches its last argument and result here.
+	lastKey    gossip.Key
 	lastNumber int
-	path       []gossip.NodeID
-	body       []byte
+
+	// These buffers are reused for each record.
+	path []gossip.NodeID
+	body []byte
 }
 
 func (e *traceEncoder) append(b []byte, r *Record) []byte {
@@ -25,8 +30,9 @@ func (e *traceEncoder) append(b []byte, r *Record) []byte {
 	if e.round > 0 {
 		b = appendField(b, "round", int64(r.At/e.round))
 	}
-	b = append(append(append(b, `,"event":"`...), r.Kind.String()...), '"')
+	b = appendWord(b, "event", r.Kind.String())
 	b = appendField(b, "node", int64(r.Node))
+
 	switch {
 	case r.Kind == Delivered:
 		b = e.appendDelivery(b, r)
@@ -36,7 +42,8 @@ func (e *traceEncoder) append(b []byte, r *Record) []byte {
 		b = fmt.Appendf(b, `,"peer":%d,"state":"%s","cause":"%s"`, r.Peer, r.State, r.Cause)
 	case r.Kind == KeyChanged:
 		b = fmt.Appendf(b, `,"peer":%d,"key":`, r.Peer)
-		b = fmt.Appendf(wire.AppendString(b, r.Value.Key), `,"kind":"%s","text":`, r.Value.Kind)
+		b = wire.AppendString(b, r.Value.Key)
+		b = fmt.Appendf(b, `,"kind":"%s","text":`, r.Value.Kind)
 		b = appendExcerpt(b, r.Value.Text)
 	case r.Kind == ConductChanged:
 		b = fmt.Appendf(b, `,"conduct":"%s"`, r.Conduct)
@@ -46,6 +53,7 @@ func (e *traceEncoder) append(b []byte, r *Record) []byte {
 	case r.Kind.hasPeer():
 		b = appendField(b, "peer", int64(r.Peer))
 	}
+
 	if r.Kind.hasPacket() {
 		b = e.appendPacket(b, r)
 	}
@@ -60,6 +68,7 @@ func (e *traceEncoder) appendDelivery(b []byte, r *Record) []byte {
 	if r.Peer != 0 {
 		b = appendField(b, "peer", int64(r.Peer))
 	}
+
 	m := r.Packet.Message
 	b = appendField(b, "message", int64(e.numberOf(m.Key)))
 	if r.Peer == 0 {
@@ -69,6 +78,7 @@ func (e *traceEncoder) appendDelivery(b []byte, r *Record) []byte {
 			b = append(b, `,"urgent":true`...)
 		}
 	}
+
 	b = appendField(b, "hop", int64(r.Packet.Path.Len()-1))
 	e.path = r.Packet.Path.AppendIDs(e.path[:0])
 	return appendIDs(b, "path", e.path)
@@ -76,13 +86,15 @@ func (e *traceEncoder) appendDelivery(b []byte, r *Record) []byte {
 
 func (e *traceEncoder) appendPacket(b []byte, r *Record) []byte {
 	p := &r.Packet
-	b = append(append(append(b, `,"packet":"`...), p.Kind.String()...), '"')
+	b = appendWord(b, "packet", p.Kind.String())
+
 	switch p.Kind.Content {
 	case gossip.MessageContent:
 		b = appendField(b, "message", int64(e.numberOf(p.Message.Key)))
 		b = appendField(b, "hop", int64(p.Path.Len()))
 		if r.Kind == Received {
-			e.path = append(p.Path.AppendIDs(e.path[:0]), r.Node)
+			e.path = p.Path.AppendIDs(e.path[:0])
+			e.path = append(e.path, r.Node)
 			b = appendIDs(b, "path", e.path)
 		}
 	case gossip.NoticesContent:
@@ -90,7 +102,8 @@ func (e *traceEncoder) appendPacket(b []byte, r *Record) []byte {
 	case gossip.SyncContent:
 		b = appendSync(b, p.Control.Sync)
 	case gossip.SumWeightContent:
-		b = appendNumber(appendNumber(b, "sum", p.SumWeight.Sum), "weight", p.SumWeight.Weight)
+		b = appendNumber(b, "sum", p.SumWeight.Sum)
+		b = appendNumber(b, "weight", p.SumWeight.Weight)
 	case gossip.MembersContent:
 		b = appendField(b, "members", int64(len(p.Control.Members.List)))
 	case gossip.StateContent:
@@ -98,14 +111,16 @@ func (e *traceEncoder) appendPacket(b []byte, r *Record) []byte {
 	case gossip.ValueContent:
 		b = appendNumber(b, "sum", p.SumWeight.Sum)
 	}
+
 	if p.Kind.Parse != nil {
 		e.body = wire.AppendBody(e.body[:0], *p)
-		b = appendExcerpt(append(b, `,"body":`...), string(e.body))
+		b = append(b, `,"body":`...)
+		b = appendExcerpt(b, string(e.body))
 	}
 	return b
 }
 
-// appendNotices appends the messages that a control packet lists, and its value for each.
+// appendNotices appends the messages that a control packet lists, and the value that it gives for each message.
 func (e *traceEncoder) appendNotices(b []byte, notices []gossip.Notice) []byte {
 	b = append(b, `,"messages":[`...)
 	for i, n := range notices {
@@ -114,6 +129,7 @@ func (e *traceEncoder) appendNotices(b []byte, notices []gossip.Notice) []byte {
 		}
 		b = strconv.AppendInt(b, int64(e.numberOf(n.Key)), 10)
 	}
+
 	b = append(b, `],"values":[`...)
 	for i, n := range notices {
 		if i > 0 {
@@ -129,17 +145,20 @@ func appendSync(b []byte, s *gossip.SyncPacket) []byte {
 	for _, r := range s.Ranges {
 		listed += len(r.Keys)
 	}
+
 	b = appendField(b, "session", int64(s.Session))
 	b = appendField(b, "ranges", int64(len(s.Ranges)))
 	b = appendField(b, "keys", int64(listed))
 	return appendField(b, "want", int64(len(s.Want)))
 }
 
-// numberOf returns the number of a message. Most packets are about the same message as the one before.
+// numberOf returns the number of a message. It caches the last result, because most packets are about the same message
+// as the previous packet.
 func (e *traceEncoder) numberOf(key gossip.Key) int {
 	if key == e.lastKey {
 		return e.lastNumber
 	}
+
 	number, known := e.numbers[key]
 	if !known {
 		number = len(e.numbers) + 1
@@ -149,19 +168,37 @@ func (e *traceEncoder) numberOf(key gossip.Key) int {
 	return number
 }
 
-func appendField(b []byte, name string, value int64) []byte {
-	b = append(append(append(b, `,"`...), name...), `":`...)
-	return strconv.AppendInt(b, value, 10)
+// appendName appends a comma and the name of a field. The caller appends the value.
+func appendName(b []byte, name string) []byte {
+	b = append(b, `,"`...)
+	b = append(b, name...)
+	return append(b, `":`...)
 }
 
-// appendNumber appends the shortest form that reads as the same number.
+// appendField appends a field whose value is an integer. It is called several times for each record, and would be too
+// large to inline if it used appendName.
+func appendField(b []byte, name string, value int64) []byte {
+	b = append(append(b, `,"`...), name...)
+	return strconv.AppendInt(append(b, `":`...), value, 10)
+}
+
+// appendWord appends a field whose value is a string that needs no escaping.
+func appendWord(b []byte, name, word string) []byte {
+	b = appendName(b, name)
+	b = append(b, '"')
+	b = append(b, word...)
+	return append(b, '"')
+}
+
+// appendNumber appends a field whose value is a float, in the shortest form that parses as the same number.
 func appendNumber(b []byte, name string, value float64) []byte {
-	b = append(append(append(b, `,"`...), name...), `":`...)
+	b = appendName(b, name)
 	return strconv.AppendFloat(b, value, 'g', -1, 64)
 }
 
 func appendIDs[ID int | gossip.NodeID](b []byte, name string, ids []ID) []byte {
-	b = append(append(append(b, `,"`...), name...), `":[`...)
+	b = appendName(b, name)
+	b = append(b, '[')
 	for i, id := range ids {
 		if i > 0 {
 			b = append(b, ',')
@@ -179,27 +216,33 @@ func appendExcerpt(b []byte, text string) []byte { return appendASCII(b, text, e
 
 // appendASCII appends at most limit characters of a text as a JSON string in ASCII.
 func appendASCII(b []byte, text string, limit int) []byte {
-	const hex = "0123456789abcdef"
-	unit := func(b []byte, u rune) []byte {
-		return append(b, '\\', 'u', hex[u>>12&15], hex[u>>8&15], hex[u>>4&15], hex[u&15])
-	}
+
 	b = append(b, '"')
 	count := 0
 	for _, r := range text {
-		if count++; count > limit {
+		count++
+		if count > limit {
 			break
 		}
+
 		switch {
 		case r == '"' || r == '\\':
 			b = append(b, '\\', byte(r))
 		case ' ' <= r && r <= '~':
 			b = append(b, byte(r))
 		case r < 0x10000:
-			b = unit(b, r)
+			b = appendEscape(b, r)
 		default:
-			r -= 0x10000
-			b = unit(unit(b, 0xd800+r>>10), 0xdc00+r&0x3ff)
+			high, low := utf16.EncodeRune(r)
+			b = appendEscape(b, high)
+			b = appendEscape(b, low)
 		}
 	}
 	return append(b, '"')
+}
+
+// appendEscape appends a UTF-16 code unit in the form \uXXXX.
+func appendEscape(b []byte, unit rune) []byte {
+	const hex = "0123456789abcdef"
+	return append(b, '\\', 'u', hex[(unit>>12)&15], hex[(unit>>8)&15], hex[(unit>>4)&15], hex[unit&15])
 }

@@ -14,7 +14,7 @@ const (
 	Expired   End = "until"     // the time limit is reached
 )
 
-// Ends returns all reasons, in this order.
+// Ends returns all reasons, in the order of their declaration.
 func Ends() []End { return []End{Quiet, Covered, Converged, Settled, Stuck, Expired} }
 
 // Footer is the last line of a trace.
@@ -22,6 +22,6 @@ type Footer struct {
 	At      time.Duration `json:"t"`
 	Reason  End           `json:"reason"`
 	Records int64         `json:"records"`
-	Header  string        `json:"header_sha256"` // SHA-256 of the first line, in hexadecimal
-	Hash    string        `json:"sha256"`        // of the lines between the header and this one
+	Header  string        `json:"header_sha256"` // the SHA-256 of the first line, in hexadecimal
+	Hash    string        `json:"sha256"`        // the SHA-256 of the lines between the header and the footer
 }

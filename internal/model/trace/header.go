@@ -17,8 +17,9 @@ import (
 // traceFormat is the version of the format.
 const traceFormat = "gossip-simulation-2"
 
-// maxHeaderNames keeps the first line of a trace within the length that readers accept, in bytes.
-const maxHeaderNames = maxTraceLine - 1<<20
+// maxHeaderNames is the most bytes that the names of the nodes may take in a header. It keeps the header within the
+// line length that readers accept.
+const maxHeaderNames = maxTraceLine - (1 << 20)
 
 // Header is the first line of a trace.
 type Header struct {
@@ -26,7 +27,7 @@ type Header struct {
 	Seed     uint64             `json:"seed"`
 	NumNodes int                `json:"num_nodes"`
 	Topology string             `json:"topology"`
-	Values   map[string]float64 `json:"topology_params,omitempty"` // written in the order of their names
+	Values   map[string]float64 `json:"topology_params,omitempty"` // the parameters of the topology, sorted by name
 	Path     string             `json:"topology_path,omitempty"`
 	Protocol string             `json:"protocol"`
 	Module   string             `json:"module,omitempty"` // only with a user's protocol, see version.Module
@@ -40,7 +41,7 @@ type Header struct {
 
 	Synchronous     bool   `json:"synchronous"`
 	RoundNS         int64  `json:"round_ns,omitempty"`         // length of a round; only in synchronous runs
-	ConnectionLimit int    `json:"connection_limit,omitempty"` // see Rounds
+	ConnectionLimit int    `json:"connection_limit,omitempty"` // see settings.Rounds
 	Hunt            int    `json:"hunt,omitempty"`
 	Latency         string `json:"latency,omitempty"` // see link.Settings
 	link.Texts
@@ -53,37 +54,63 @@ type Header struct {
 
 	Links map[string]string `json:"links,omitempty"` // all other link settings, as their flags take them
 
-	Messages int `json:"messages"` // number of texts to publish
-	Faults   int `json:"faults"`   // number of changes by faults
+	Messages int `json:"messages"` // the number of messages to publish
+	Faults   int `json:"faults"`   // the number of changes that faults make
 
-	Byzantine   []int  `json:"byzantine,omitempty"` // see Config.Byzantine
+	Byzantine   []int  `json:"byzantine,omitempty"` // the nodes that misbehave at any time
 	Topic       string `json:"topic,omitempty"`
 	Subscribers []int  `json:"subscribers,omitempty"` // absent if all nodes subscribe
 
 	Judged *Judged `json:"judged,omitempty"` // nil in the trace of a simulation
 
-	nodename.Table // empty if it would take more than maxHeaderNames
+	nodename.Table // the names of the nodes; empty if they would take more than maxHeaderNames bytes
 }
 
-// NewHeader returns a header with the fields that do not depend on what the nodes run.
+// NewHeader returns a header with the fields that describe the graph and the links. The caller sets the other fields.
 func NewHeader(graph *topology.Graph, spec topology.Spec, network link.Settings) Header {
 	h := Header{
-		Format: traceFormat, NumNodes: graph.Len(), Params: make(map[string]string),
-		Topology: spec.Kind, Values: spec.Values, Path: spec.Path, File: spec.File, ZoneSizes: spec.ZoneSizes,
-		PerLink: network.PerLink, Loss: network.Loss, Duplicate: network.Duplicate,
-		Bandwidth: network.Bandwidth, Datagrams: network.Datagrams, Texts: network.Texts(),
+		Format:   traceFormat,
+		NumNodes: graph.Len(),
+		Params:   make(map[string]string),
+
+		Topology:  spec.Kind,
+		Values:    spec.Values,
+		Path:      spec.Path,
+		File:      spec.File,
+		ZoneSizes: spec.ZoneSizes,
+
+		PerLink:   network.PerLink,
+		Loss:      network.Loss,
+		Duplicate: network.Duplicate,
+		Bandwidth: network.Bandwidth,
+		Datagrams: network.Datagrams,
+		Texts:     network.Texts(),
 	}
-	own := link.Settings{Latency: network.Latency, Between: network.Between, Jitter: network.Jitter,
-		Processing: network.Processing, Uploads: network.Uploads, Loss: network.Loss, Duplicate: network.Duplicate}
-	hasField := func(s param.Setting) bool { return slices.Contains(settings.LinkTexts(own), s) }
-	if others := slices.DeleteFunc(settings.LinkTexts(network), hasField); len(others) > 0 {
+	if others := otherLinkSettings(network); len(others) > 0 {
 		h.Links = param.ByName(others)
 	}
+
 	names := nodename.FromFile(graph.FileInfo())
-	if encoded, _ := json.Marshal(names); len(encoded) <= maxHeaderNames { // texts and integers cannot fail
+	encoded, _ := json.Marshal(names) // encoding strings and integers cannot fail
+	if len(encoded) <= maxHeaderNames {
 		h.Table = names
 	}
 	return h
+}
+
+// otherLinkSettings returns the link settings that have no field of their own in a Header.
+func otherLinkSettings(network link.Settings) []param.Setting {
+	withField := settings.LinkTexts(link.Settings{
+		Latency:    network.Latency,
+		Between:    network.Between,
+		Jitter:     network.Jitter,
+		Processing: network.Processing,
+		Uploads:    network.Uploads,
+		Loss:       network.Loss,
+		Duplicate:  network.Duplicate,
+	})
+	hasField := func(s param.Setting) bool { return slices.Contains(withField, s) }
+	return slices.DeleteFunc(settings.LinkTexts(network), hasField)
 }
 
 // Uncounted returns the nodes that the metrics of messages leave out, ascending: the Byzantine ones, and those
@@ -94,7 +121,8 @@ func (h Header) Uncounted() []int { return Uncounted(h.NumNodes, h.Byzantine, h.
 // all nodes subscribe.
 func Uncounted(n int, byzantine, subscribers []int) (ids []int) {
 	if subscribers == nil {
-		return slices.Compact(slices.Sorted(slices.Values(byzantine)))
+		sorted := slices.Sorted(slices.Values(byzantine))
+		return slices.Compact(sorted)
 	}
 
 	isCounted := make([]bool, n+1) // by node ID

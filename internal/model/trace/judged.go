@@ -16,33 +16,34 @@ import (
 )
 
 // judgedProtocol is the protocol in the header of a judged run. The name of the program is not used, because
-// it may be that of a protocol in the catalog.
+// a protocol in the catalog may have the same name.
 const judgedProtocol = "external"
 
 // Judged is the part of a header that describes a run of a user's program. Such a trace follows one value, as
 // message 1. All texts are for display only, and may contain any character.
 type Judged struct {
-	Program string        `json:"program"` // its command line
+	Program string        `json:"program"` // the command line of the program
 	Value   int64         `json:"value"`
 	Verdict string        `json:"verdict"`
 	End     time.Duration `json:"end_ns"` // when the final reads were complete
 
 	Names   nodename.InProgram `json:"names,omitempty"`
-	Missing []MissingValue     `json:"missing,omitempty"` // ascending by node
-	Faults  []FaultSpan        `json:"faults,omitempty"`  // those during the trace, except crashes
+	Missing []MissingValue     `json:"missing,omitempty"` // the nodes that lack the value, ascending by node
+	Faults  []FaultSpan        `json:"faults,omitempty"`  // the faults during the trace, except crashes
 	Omitted OmittedPackets     `json:"omitted,omitzero"`
 	Acks    []Ack              `json:"acks,omitempty"` // ascending by Sent
 }
 
-// Ack is an acknowledgement that does not name the value. It is no record, because each packet there counts as a copy.
+// Ack is an acknowledgement that does not name the value. It is in the header and not among the records, because each
+// packet in the records counts as a copy of the value.
 type Ack struct {
 	From  int           `json:"from"`
 	To    int           `json:"to"`
 	Sent  time.Duration `json:"sent_ns"`
-	Ended time.Duration `json:"ended_ns"` // when it arrived or was dropped
+	Ended time.Duration `json:"ended_ns"` // when the packet arrived or was dropped
 	Type  string        `json:"type"`
-	Body  string        `json:"body"`            // its beginning
-	Cause string        `json:"cause,omitempty"` // the fault that dropped it
+	Body  string        `json:"body"`            // the beginning of the body
+	Cause string        `json:"cause,omitempty"` // the fault that dropped the packet
 }
 
 // MissingValue says why the final read of a node lacks the value.
@@ -54,20 +55,23 @@ type MissingValue struct {
 
 // FaultSpan is a fault with the time during which it was in force.
 type FaultSpan struct {
-	Text   string        `json:"text"` // with the nodes that were drawn, and without times
+	Text   string        `json:"text"` // the fault, with the nodes that were drawn for it, and without times
 	From   time.Duration `json:"from_ns"`
 	Until  time.Duration `json:"until_ns"`
-	Paused []int         `json:"paused,omitempty"` // the nodes of a pause
+	Paused []int         `json:"paused,omitempty"` // the paused nodes, if the fault is a pause
 }
 
 // OmittedPackets counts the packets that named the value and are not in the trace.
 type OmittedPackets struct {
-	Later      int `json:"later,omitempty"`      // sent after the last event that explains the outcome
-	Duplicates int `json:"duplicates,omitempty"` // over the limit of packets
-	Others     int `json:"others,omitempty"`     // over that limit even without any duplicate
+	// Later counts the packets that were sent after the last event that explains the outcome.
+	Later int `json:"later,omitempty"`
+	// Duplicates counts the duplicates that were left out to keep the trace within its limit of packets.
+	Duplicates int `json:"duplicates,omitempty"`
+	// Others counts the packets that were left out because the trace exceeded its limit even without duplicates.
+	Others int `json:"others,omitempty"`
 }
 
-// Describe says which packets are left out, or returns "". It writes the counts with format.
+// Describe says which packets are left out, or returns "" if none are. It formats the counts with format.
 func (o OmittedPackets) Describe(format func(int) string) string {
 	var parts []string
 	add := func(count int, one, several, why string) {
@@ -77,17 +81,22 @@ func (o OmittedPackets) Describe(format func(int) string) string {
 			parts = append(parts, format(count)+" "+several+" "+why)
 		}
 	}
+
 	add(o.Later, "later packet", "later packets", "that changed nothing")
 	add(o.Duplicates, "duplicate", "duplicates", "over the limit of packets")
 	add(o.Others, "lost or ineffective packet", "lost or ineffective packets", "over the limit")
 	return strings.Join(parts, "; ")
 }
 
-// NewJudgedHeader describes a run of a user's program. The spec is that of the graph, with the seed of the run.
+// NewJudgedHeader returns the header for a run of a user's program. spec describes the graph, and has the seed of the
+// run.
 func NewJudgedHeader(judged Judged, graph *topology.Graph, spec topology.Spec, network link.Settings) Header {
 	h := NewHeader(graph, spec, network)
-	h.Seed, h.Protocol, h.Latency = spec.Seed, judgedProtocol, network.Latency.String()
-	h.Messages, h.Judged = 1, &judged
+	h.Seed = spec.Seed
+	h.Protocol = judgedProtocol
+	h.Latency = network.Latency.String()
+	h.Messages = 1
+	h.Judged = &judged
 	return h
 }
 
@@ -98,7 +107,8 @@ func (h Header) checkJudged() error {
 	if names := len(h.Judged.Names); names > 0 && names != h.NumNodes {
 		return fmt.Errorf("the program has %d names for %d nodes", names, h.NumNodes)
 	}
-	var nodes []int
+
+	var nodes []int // all node IDs that the header mentions
 	for i, missing := range h.Judged.Missing {
 		if i > 0 && missing.Node <= nodes[i-1] {
 			return errors.New("the nodes that lack the value must be in ascending order")
@@ -111,6 +121,7 @@ func (h Header) checkJudged() error {
 	for _, ack := range h.Judged.Acks {
 		nodes = append(nodes, ack.From, ack.To)
 	}
+
 	if i := slices.IndexFunc(nodes, func(id int) bool { return id < 1 || id > h.NumNodes }); i >= 0 {
 		return fmt.Errorf("unknown node %d: node IDs range from 1 to %d", nodes[i], h.NumNodes)
 	}
@@ -118,45 +129,55 @@ func (h Header) checkJudged() error {
 }
 
 func (r *ParsedRecord) checkJudged() error {
+	isDeliveryFromPeer := r.Kind == Delivered && r.Peer != 0
+	needsPacketID := r.Kind.hasPacket() || isDeliveryFromPeer
+
 	switch {
 	case r.Kind.hasPeer() && r.Peer == 0:
 		return errors.New("the peer is missing or 0")
 	case r.SenderUnknown && r.Peer != 0:
 		return errors.New("a delivery with an unknown sender cannot have a peer")
-	case (r.Kind.hasPacket() || r.Kind == Delivered && r.Peer != 0) && r.PacketID < 1:
+	case needsPacketID && r.PacketID < 1:
 		return errors.New("packet_id is missing or not positive")
 	}
 	return nil
 }
 
-// maxCause limits the characters of the type of a packet, and of the cause of its loss.
+// maxCause is the most characters that a record shows of the type of a packet, and of the cause of its loss.
 const maxCause = 250
 
 // WriteJudged writes a record of a judged run. Fields that are zero are left out.
 func (h *Hasher) WriteJudged(r *ParsedRecord) {
-	b := strconv.AppendInt(append(h.pending, `{"t":`...), int64(r.At), 10)
-	b = append(append(append(b, `,"event":"`...), r.Kind.String()...), '"')
+	b := append(h.pending, `{"t":`...)
+	b = strconv.AppendInt(b, int64(r.At), 10)
+	b = appendWord(b, "event", r.Kind.String())
 	b = appendField(b, "node", int64(r.Node))
 	if r.Peer != 0 {
 		b = appendField(b, "peer", int64(r.Peer))
 	}
+
 	switch {
 	case r.Kind.hasPacket():
-		b = append(append(append(b, `,"packet":"`...), gossip.Relay.String()...), `","message":1`...)
+		b = appendWord(b, "packet", gossip.Relay.String())
+		b = append(b, `,"message":1`...)
 	case r.Kind == Delivered:
 		b = appendJudgedDelivery(b, r)
 	case r.OneWay:
 		b = append(b, `,"one_way":true`...)
 	}
+
 	if r.PacketID != 0 {
 		b = appendField(b, "packet_id", int64(r.PacketID))
 	}
 	if r.Type != "" {
-		b = appendASCII(append(b, `,"type":`...), r.Type, maxCause)
+		b = append(b, `,"type":`...)
+		b = appendASCII(b, r.Type, maxCause)
 	}
 	if r.Cause != "" {
-		b = appendASCII(append(b, `,"cause":`...), r.Cause, maxCause)
+		b = append(b, `,"cause":`...)
+		b = appendASCII(b, r.Cause, maxCause)
 	}
+
 	h.pending = append(b, "}\n"...)
 	h.count(r.At)
 }
@@ -164,19 +185,25 @@ func (h *Hasher) WriteJudged(r *ParsedRecord) {
 func appendJudgedDelivery(b []byte, r *ParsedRecord) []byte {
 	b = append(b, `,"message":1`...)
 	if r.Text != "" {
-		b = appendExcerpt(append(b, `,"text":`...), r.Text)
+		b = append(b, `,"text":`...)
+		b = appendExcerpt(b, r.Text)
 	}
-	if r.Hop > 0 || r.Peer == 0 && !r.SenderUnknown {
+
+	isAtOrigin := r.Peer == 0 && !r.SenderUnknown
+	if r.Hop > 0 || isAtOrigin {
 		b = appendField(b, "hop", int64(r.Hop))
 	}
 	if len(r.Path) > 0 {
 		b = appendIDs(b, "path", r.Path)
 	}
+
 	if r.SenderUnknown {
-		b = appendField(append(b, `,"sender_unknown":true`...), "after", int64(r.After))
+		b = append(b, `,"sender_unknown":true`...)
+		b = appendField(b, "after", int64(r.After))
 	}
 	if r.Service != "" {
-		b = appendExcerpt(append(b, `,"service":`...), r.Service)
+		b = append(b, `,"service":`...)
+		b = appendExcerpt(b, r.Service)
 	}
 	return b
 }

@@ -18,10 +18,10 @@ import (
 	"gossip/internal/plugin/catalog"
 )
 
-// ParsedRecord is a line between the header and the end of a trace. Fields that its kind does not have are
+// ParsedRecord is a line between the header and the footer of a trace. Fields that do not apply to its kind are
 // zero. Slices are valid until the next line is read.
 type ParsedRecord struct {
-	Raw    []byte             `json:"-"` // with its line end
+	Raw    []byte             `json:"-"` // the line as it was read, including its line end
 	Round  int64              `json:"-"` // 0 in an asynchronous run
 	Kind   RecordKind         `json:"-"`
 	Packet *gossip.PacketKind `json:"-"` // nil if there is none
@@ -30,39 +30,41 @@ type ParsedRecord struct {
 	Node gossip.NodeID `json:"node"`
 	Peer gossip.NodeID `json:"peer"` // 0 for a delivery at the origin
 
-	Message int             `json:"message"` // its number, from 1 in the order of acceptance
-	Text    string          `json:"text"`    // its beginning, for a delivery at the origin
-	Hop     int             `json:"hop"`     // of this copy when it arrives
-	Path    []gossip.NodeID `json:"path"`    // of a delivery or an arrival, to Node
+	Message int             `json:"message"` // the number of the message, from 1 in the order of acceptance
+	Text    string          `json:"text"`    // the beginning of the text, for a delivery at the origin
+	Hop     int             `json:"hop"`     // the hop count of this copy when it arrives
+	Path    []gossip.NodeID `json:"path"`    // the path of a delivery or an arrival, which ends at Node
 
-	Messages []int   `json:"messages"` // that a control packet lists
-	Body     string  `json:"body"`     // its beginning, see wire.AppendBody
+	Messages []int   `json:"messages"` // the numbers of the messages that a control packet lists
+	Body     string  `json:"body"`     // the beginning of the packet's body; see wire.AppendBody
 	Sum      float64 `json:"sum"`      // see gossip.SumWeight
 	Weight   float64 `json:"weight"`
-	Ranges   int     `json:"ranges"` // number of ranges in a reconciliation packet
-	Keys     int     `json:"keys"`   // listed in these ranges
-	Want     int     `json:"want"`   // messages that it asks for
+	Ranges   int     `json:"ranges"` // the number of ranges in a reconciliation packet
+	Keys     int     `json:"keys"`   // the number of keys that a reconciliation packet lists
+	Want     int     `json:"want"`   // the number of messages that a reconciliation packet asks for
 
-	Peers []gossip.NodeID `json:"peers"` // of a view
-	State string          `json:"state"` // of a member, see gossip.MemberState
+	Peers []gossip.NodeID `json:"peers"` // the peers in a new view
+	State string          `json:"state"` // the new state of a member; see gossip.MemberState
 	Cause string          `json:"cause"`
 
-	Key       string `json:"key"`  // of the shared state; Text is the beginning of its value
-	ValueKind string `json:"kind"` // see crdt.Value
+	Key       string `json:"key"`  // a key of the shared state; Text is then the beginning of its value
+	ValueKind string `json:"kind"` // the kind of the key's value; see crdt.Value
 
 	Conduct   gossip.Conduct `json:"conduct"`
 	IsChanged bool           `json:"changed"` // the message has another text than its origin gave it
-	IsUrgent  bool           `json:"urgent"`  // the message of a delivery at the origin
+	IsUrgent  bool           `json:"urgent"`  // the message is urgent; set only for a delivery at the origin
 
-	// Only the trace of a judged run has these. There, Cause is the fault that dropped a packet.
-	PacketID      int           `json:"packet_id"`      // from 1; of a delivery: the first copy
-	Type          string        `json:"type"`           // of the body of a packet that is sent
-	SenderUnknown bool          `json:"sender_unknown"` // a delivery without a Peer that is not at the origin
-	After         time.Duration `json:"after"`          // such a delivery happened between After and At
-	Service       string        `json:"service"`        // whose reply named the value for such a delivery
-	OneWay        bool          `json:"one_way"`        // a link changed only from Node to Peer
+	// Only the trace of a judged run has the following fields. In such a trace, Cause is the fault that dropped a
+	// packet.
+	PacketID      int           `json:"packet_id"`      // the ID of the packet or first copy, from 1
+	Type          string        `json:"type"`           // the type in the body of a sent packet
+	SenderUnknown bool          `json:"sender_unknown"` // the delivery is not at the origin, but has no known Peer
+	After         time.Duration `json:"after"`          // with SenderUnknown, the delivery was between After and At
+	Service       string        `json:"service"`        // with SenderUnknown, the service whose reply named the value
+	OneWay        bool          `json:"one_way"`        // the link changed only in the direction from Node to Peer
 }
 
+// Error is a defect in a line of a trace.
 type Error struct {
 	Line int // from 1
 	Err  error
@@ -74,25 +76,30 @@ func (e *Error) Unwrap() error { return e.Err }
 
 // Reader reads a trace line by line. The hashes at the end show whether the trace was changed.
 type Reader struct {
-	lines       *bufio.Scanner
-	line        int           // number of the last line that was read
-	at          time.Duration // time of the last record
+	lines *bufio.Scanner
+	line  int           // the number of the last line that was read
+	at    time.Duration // the time of the last record
+
 	header      Header
 	headerLine  []byte
-	packetKinds []*gossip.PacketKind
-	recordsHash hash.Hash
-	record      ParsedRecord
+	packetKinds []*gossip.PacketKind // the kinds that the packets of this trace can have
+
+	recordsHash hash.Hash    // the hash of the records so far
+	record      ParsedRecord // the last record, whose memory is reused
 	end         Footer
 }
 
-// maxTraceLine limits the memory of a reader, in bytes. A path through a million nodes takes half of it.
+// maxTraceLine is the length of the longest line that a reader accepts, in bytes, which limits its memory. A path
+// through a million nodes takes half of this length.
 const maxTraceLine = 16 << 20
 
-// NewReader reads the header. The hashes still match if the encoding or the line ends were converted.
+// NewReader returns a Reader that has read the header. The hashes of a trace still match if its text encoding or its
+// line ends were converted.
 func NewReader(in io.Reader) (*Reader, error) {
 	r := &Reader{lines: bufio.NewScanner(textfile.NewReader(in)), recordsHash: sha256.New()}
 	r.lines.Buffer(make([]byte, traceBuffer), maxTraceLine)
 	r.lines.Split(withLineEnds)
+
 	line, err := r.nextLine()
 	if errors.Is(err, io.EOF) {
 		return nil, &Error{1, errors.New("the file is empty: expected a trace header")}
@@ -100,26 +107,29 @@ func NewReader(in io.Reader) (*Reader, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	err = json.Unmarshal(line, &r.header)
-	if bad := r.header.check(); bad != nil {
-		err = bad // a wrong format explains more than an error of JSON
+	if headerErr := r.header.check(); headerErr != nil {
+		err = headerErr // an unsupported format explains more than a JSON error
 	}
 	if err != nil {
 		return nil, &Error{1, fmt.Errorf("invalid trace header: %w", err)}
 	}
-	r.headerLine, r.packetKinds = slices.Clone(line), packetKindsOf(r.header)
+
+	r.headerLine = slices.Clone(line)
+	r.packetKinds = packetKindsOf(r.header)
 	return r, nil
 }
 
-// packetKindsOf returns the kinds that the packets of a trace can have. Those of its protocol and membership
-// come first, because other rows may use the same names.
+// packetKindsOf returns the kinds that the packets of a trace can have. The kinds of the trace's own protocol and
+// membership come first, because other rows of the catalog may use the same names.
 func packetKindsOf(h Header) []*gossip.PacketKind {
-	protocol, _ := catalog.LookupProtocol(h.Protocol) // an unknown one has no kinds of its own
+	protocol, _ := catalog.LookupProtocol(h.Protocol) // an unknown protocol has no kinds of its own
 	membership, _ := catalog.LookupMembership(h.Membership)
 	return slices.Concat(protocol.Packets, membership.Packets, catalog.PacketKinds())
 }
 
-// withLineEnds splits a trace into lines. They keep their ends, because the hashes include these.
+// withLineEnds is a bufio.SplitFunc for lines. It keeps the line ends, because the hashes include them.
 func withLineEnds(data []byte, atEnd bool) (int, []byte, error) {
 	length := bytes.IndexByte(data, '\n') + 1
 	if length == 0 && atEnd {
@@ -150,6 +160,7 @@ func (r *Reader) Next() (*ParsedRecord, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	if err := r.parse(line); err != nil {
 		return nil, &Error{r.line, err}
 	}
@@ -163,7 +174,7 @@ func (r *Reader) Skip() error {
 	return err
 }
 
-// advance returns the next line if it is a record. Otherwise it checks the end.
+// advance returns the next line if it is a record. If the line is the footer, advance returns the result of checkEnd.
 func (r *Reader) advance() ([]byte, error) {
 	line, err := r.nextLine()
 	switch {
@@ -179,11 +190,9 @@ func (r *Reader) advance() ([]byte, error) {
 	return line, nil
 }
 
-// parse reads a record, and refuses what could mislead its user.
+// parse reads a line into r.record. It refuses a record that could mislead the caller.
 func (r *Reader) parse(line []byte) error {
-	r.record = ParsedRecord{
-		Raw: line, Path: r.record.Path[:0], Messages: r.record.Messages[:0],
-	}
+	r.record = ParsedRecord{Raw: line, Path: r.record.Path[:0], Messages: r.record.Messages[:0]}
 	parsed := struct {
 		*ParsedRecord
 		Event      string `json:"event"`
@@ -192,41 +201,23 @@ func (r *Reader) parse(line []byte) error {
 	if err := json.Unmarshal(line, &parsed); err != nil {
 		return fmt.Errorf("invalid trace record: %w", err)
 	}
-	beyondASCII := func(c rune) bool { return c > '~' } // a terminal might take it for a command
-	kind := slices.Index(eventNames[:], parsed.Event)
-	packet := slices.IndexFunc(r.packetKinds, func(k *gossip.PacketKind) bool {
-		return k.String() == parsed.PacketKind
-	})
-	highest := max(r.record.Node, r.record.Peer)
-	for _, peer := range r.record.Peers {
-		highest = max(highest, peer)
-	}
-	switch record := &r.record; {
-	case bytes.ContainsFunc(line, beyondASCII):
+
+	beyondASCII := func(c rune) bool { return c > '~' } // a terminal might take such a character for a command
+	if bytes.ContainsFunc(line, beyondASCII) {
 		return errors.New("the record contains non-ASCII characters")
-	case kind < 1:
-		return fmt.Errorf("unknown event %.40q", parsed.Event)
-	case packet < 0 && RecordKind(kind).hasPacket() && r.header.Module != "":
-		return fmt.Errorf("the packet type %.40q is from the module %.100q; read the trace with its program",
-			parsed.PacketKind, r.header.Module)
-	case packet < 0 && RecordKind(kind).hasPacket():
-		return fmt.Errorf("unknown packet type %.40q", parsed.PacketKind)
-	case record.Node < 1 || slices.Contains(record.Peers, 0):
-		return errors.New("a node ID is missing or 0")
-	case int(highest) > r.header.NumNodes:
-		return fmt.Errorf("unknown node %d: node IDs range from 1 to %d", highest, r.header.NumNodes)
-	case record.At < r.at:
-		return fmt.Errorf("time goes backward, from %d to %d ns", r.at, record.At)
 	}
+	if err := r.resolveKinds(parsed.Event, parsed.PacketKind); err != nil {
+		return err
+	}
+	if err := r.checkRecord(); err != nil {
+		return err
+	}
+
 	r.at = r.record.At
-	r.record.Kind = RecordKind(kind)
 	if r.header.Judged != nil {
 		if err := r.record.checkJudged(); err != nil {
 			return err
 		}
-	}
-	if packet >= 0 {
-		r.record.Packet = r.packetKinds[packet]
 	}
 	if r.header.Synchronous {
 		r.record.Round = int64(r.record.At) / r.header.RoundNS
@@ -234,10 +225,51 @@ func (r *Reader) parse(line []byte) error {
 	return nil
 }
 
-// checkEnd returns io.EOF if the last line is right.
+// resolveKinds sets Kind and Packet of r.record from their names in the trace.
+func (r *Reader) resolveKinds(eventName, packetName string) error {
+	kind := slices.Index(eventNames[:], eventName)
+	if kind < 1 {
+		return fmt.Errorf("unknown event %.40q", eventName)
+	}
+	r.record.Kind = RecordKind(kind)
+
+	packet := slices.IndexFunc(r.packetKinds, func(k *gossip.PacketKind) bool { return k.String() == packetName })
+	switch {
+	case packet >= 0:
+		r.record.Packet = r.packetKinds[packet]
+		return nil
+	case !r.record.Kind.hasPacket():
+		return nil
+	case r.header.Module != "":
+		return fmt.Errorf("the packet type %.40q is from the module %.100q; read the trace with its program",
+			packetName, r.header.Module)
+	}
+	return fmt.Errorf("unknown packet type %.40q", packetName)
+}
+
+// checkRecord checks the node IDs and the time of r.record.
+func (r *Reader) checkRecord() error {
+	record := &r.record
+	highest := max(record.Node, record.Peer)
+	for _, peer := range record.Peers {
+		highest = max(highest, peer)
+	}
+
+	switch {
+	case record.Node < 1 || slices.Contains(record.Peers, 0):
+		return errors.New("a node ID is missing or 0")
+	case int(highest) > r.header.NumNodes:
+		return fmt.Errorf("unknown node %d: node IDs range from 1 to %d", highest, r.header.NumNodes)
+	case record.At < r.at:
+		return fmt.Errorf("time goes backward, from %d to %d ns", r.at, record.At)
+	}
+	return nil
+}
+
+// checkEnd parses the footer. It returns io.EOF if the footer matches the trace and no line follows it.
 func (r *Reader) checkEnd(line []byte) error {
 	err := json.Unmarshal(line, &r.end)
-	records := int64(r.line - 2) // without the header and the end
+	records := int64(r.line - 2) // the lines other than the header and the footer
 	switch {
 	case err != nil:
 		err = fmt.Errorf("invalid end record: %w", err)
@@ -253,6 +285,7 @@ func (r *Reader) checkEnd(line []byte) error {
 	if err != nil {
 		return &Error{r.line, err}
 	}
+
 	if _, err := r.nextLine(); err != nil {
 		return err
 	}
@@ -265,6 +298,7 @@ func (r *Reader) nextLine() ([]byte, error) {
 	if r.lines.Scan() {
 		line = r.lines.Bytes()
 	}
+
 	err := r.lines.Err()
 	switch {
 	case bytes.HasSuffix(line, []byte("\n")):

@@ -12,12 +12,13 @@ type Observer interface {
 	Observe(Record)
 }
 
-// ObserverFunc is a function as an Observer.
+// ObserverFunc adapts a function to the Observer interface.
 type ObserverFunc func(Record)
 
 // Observe implements Observer.
 func (f ObserverFunc) Observe(r Record) { f(r) }
 
+// RecordKind says what happened. The comment of each kind names the fields of Record that the kind uses.
 type RecordKind uint8
 
 const (
@@ -29,17 +30,17 @@ const (
 	TimerFired                           // a timer of Node fired
 	LinkWentUp                           // Node learned that the link to Peer is up
 	LinkWentDown                         // Node learned that the link to Peer is down
-	Crashed                              // Node ended without leaving
+	Crashed                              // Node crashed, or was shut down
 	Restarted                            // Node started again, empty
 	Doubled                              // Packet from Node to Peer will arrive twice
 	ViewChanged                          // the membership of Node has chosen Peers
 	MemberChanged                        // Node now thinks that Peer has State, because of Cause
-	KeyChanged                           // a key has Value at Node now, by Peer (0: a client)
+	KeyChanged                           // Peer (0: a client) changed a key at Node to Value
 	ConductChanged                       // a fault, or its end, has given Node a Conduct
-	Replaced                             // Node has replaced its text of a message by that of Packet, from Peer
+	Replaced                             // Node replaced its text of a message with the text in Packet, from Peer
 )
 
-// Record is one thing that happened. Only the fields that its kind mentions are set.
+// Record is one event of a run. Only the fields that its RecordKind mentions are set.
 type Record struct {
 	At     time.Duration // since the start of the run
 	Kind   RecordKind
@@ -55,18 +56,30 @@ type Record struct {
 	IsChanged bool // the message of Packet has another text than its origin gave it
 }
 
-// KeyValue is what a key reads as, see crdt.Replica.Excerpt.
+// KeyValue is a key of the shared state, with the kind and an excerpt of its value; see crdt.Replica.Excerpt.
 type KeyValue struct{ Key, Kind, Text string }
 
-// eventNames are the names in a trace.
+// eventNames has the name of each RecordKind in a trace.
 var eventNames = [...]string{
-	Published: "published", Sent: "sent", Lost: "lost", Received: "received", Doubled: "doubled",
-	Delivered: "delivered", TimerFired: "timer", LinkWentUp: "link-up", LinkWentDown: "link-down",
-	Crashed: "crashed", Restarted: "restarted", ViewChanged: "view", MemberChanged: "member",
-	KeyChanged: "key", ConductChanged: "conduct", Replaced: "replaced",
+	Published:      "published",
+	Sent:           "sent",
+	Lost:           "lost",
+	Received:       "received",
+	Doubled:        "doubled",
+	Delivered:      "delivered",
+	TimerFired:     "timer",
+	LinkWentUp:     "link-up",
+	LinkWentDown:   "link-down",
+	Crashed:        "crashed",
+	Restarted:      "restarted",
+	ViewChanged:    "view",
+	MemberChanged:  "member",
+	KeyChanged:     "key",
+	ConductChanged: "conduct",
+	Replaced:       "replaced",
 }
 
-// String returns the name in a trace.
+// String returns the name of the kind in a trace.
 func (k RecordKind) String() string {
 	if int(k) < len(eventNames) && eventNames[k] != "" {
 		return eventNames[k]

@@ -23,11 +23,11 @@ type Hasher struct {
 	encoder    traceEncoder
 	hash       hash.Hash
 	out        io.Writer
-	headerHash string // "" without a trace
-	pending    []byte
-	records    int64
-	lastAt     time.Duration
-	err        error // of out
+	headerHash string        // the SHA-256 of the header; "" if no trace is written
+	pending    []byte        // the encoded records that have not been hashed and written yet
+	records    int64         // the number of records so far
+	lastAt     time.Duration // the time of the last record
+	err        error         // the first error of a write to out
 }
 
 // NewHasher returns a Hasher that writes no trace. round is the length of a round, or 0 in an asynchronous run.
@@ -35,7 +35,9 @@ func NewHasher(round time.Duration) *Hasher { return newHasher(round, io.Discard
 
 func newHasher(round time.Duration, out io.Writer) *Hasher {
 	return &Hasher{
-		encoder: traceEncoder{round: round, numbers: make(map[gossip.Key]int)}, hash: sha256.New(), out: out,
+		encoder: traceEncoder{round: round, numbers: make(map[gossip.Key]int)},
+		hash:    sha256.New(),
+		out:     out,
 		pending: make([]byte, 0, traceBuffer+traceBuffer/4),
 	}
 }
@@ -46,7 +48,7 @@ func (h *Hasher) Observe(r Record) {
 	h.count(r.At)
 }
 
-// count completes the record that was appended to pending.
+// count counts the record that was just appended to pending, and flushes pending if it is full.
 func (h *Hasher) count(at time.Duration) {
 	h.records++
 	h.lastAt = at
@@ -69,8 +71,8 @@ func (h *Hasher) Hex() string {
 	return hex.EncodeToString(h.hash.Sum(nil))
 }
 
-// CombineHashes returns the SHA-256 of the lines of several hashes. The hash of a single run stays as it
-// is.
+// CombineHashes returns the SHA-256 of a text that has one of the hashes on each line. If there is only one hash, it
+// returns that hash unchanged.
 func CombineHashes(hashes []string) string {
 	if len(hashes) == 1 {
 		return hashes[0]
@@ -95,9 +97,11 @@ func NewWriter(out io.Writer, header Header) (*Hasher, error) {
 		line = escapeNonASCII(line)
 	}
 	line = append(line, '\n')
+
 	if _, err := out.Write(line); err != nil {
 		return nil, err
 	}
+
 	h := newHasher(time.Duration(header.RoundNS), out)
 	h.headerHash = hashOf(line)
 	return h, nil
@@ -110,6 +114,7 @@ func (h *Hasher) End(reason End) error {
 	if h.err != nil {
 		return h.err
 	}
+
 	end := Footer{At: h.lastAt, Reason: reason, Records: h.records, Header: h.headerHash, Hash: sum}
 	_, err := h.out.Write(end.Line())
 	return err
@@ -118,8 +123,10 @@ func (h *Hasher) End(reason End) error {
 // Line returns the last line of a trace.
 func (e Footer) Line() []byte {
 	b := strconv.AppendInt([]byte(`{"t":`), int64(e.At), 10)
-	b = append(append(append(b, `,"event":"end","reason":"`...), e.Reason...), '"')
+	b = appendWord(b, "event", "end")
+	b = appendWord(b, "reason", string(e.Reason))
 	b = appendField(b, "records", e.Records)
-	b = append(append(append(b, `,"header_sha256":"`...), e.Header...), '"')
-	return append(append(append(b, `,"sha256":"`...), e.Hash...), "\"}\n"...)
+	b = appendWord(b, "header_sha256", e.Header)
+	b = appendWord(b, "sha256", e.Hash)
+	return append(b, "}\n"...)
 }
