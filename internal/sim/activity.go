@@ -7,14 +7,18 @@ import (
 	"gossip/internal/model/fault"
 )
 
-// activeNodes tracks which nodes still send messages unasked.
+// activeNodes tracks which nodes still send messages on their own initiative.
 type activeNodes struct {
-	counted   bool // timers do not tell when the nodes are done, so count matters
-	endless   bool // nodes never stop, so the run ends when nothing is left to spread
-	givesUp   bool // endless nodes offer a message only for a while
-	active    []bool
-	count     int
-	nextCheck int64 // when to check next whether the run is stuck, ns
+	// counted means that timers do not show when the nodes are done, so the end of the run depends on count.
+	counted bool
+	// endless means that the nodes never stop, so the run ends when nothing is left to spread.
+	endless bool
+	// givesUp means that endless nodes offer each message only for a limited time.
+	givesUp bool
+
+	active    []bool // whether each node is active; valid only if counted
+	count     int    // the number of active nodes; 0 unless counted
+	nextCheck int64  // when to check next whether the run is stuck, in ns
 }
 
 func (a *activeNodes) prepare(s *simulation) {
@@ -23,6 +27,7 @@ func (a *activeNodes) prepare(s *simulation) {
 	if !info.SpreadsMessages() {
 		return
 	}
+
 	a.endless = s.cfg.Protocol.Endless()
 	a.givesUp = s.cfg.Protocol.GivesUpAfter() > 0
 	_, hasCycles := s.cfg.Protocol.Interval()
@@ -45,14 +50,19 @@ func (a *activeNodes) note(i uint32, active bool) {
 	}
 }
 
-// After idleRounds rounds without a delivery, we check whether one is still possible. A check visits all
-// links, so the next one comes after twice the time.
+// idleRounds is the number of rounds without a delivery after which we check whether a delivery is still possible. A
+// check visits all links, so each further check waits until the idle time has doubled.
 const idleRounds = 64
 
-// stuck reports whether no active node can reach a live peer that lacks one of its messages.
+// isCheckDue reports whether it is time to check again whether the run is stuck.
+func (s *simulation) isCheckDue() bool { return s.now >= s.active.nextCheck }
+
+// stuck reports whether no active node can reach a live peer that lacks one of its messages. It also schedules the
+// next check.
 func (s *simulation) stuck() bool {
 	s.scheduleCheck()
-	if first, _ := s.cfg.Graph.Adjacency(); first == nil {
+
+	if first, _ := s.cfg.Graph.Adjacency(); first == nil { // the graph is complete
 		if len(s.faults.active) == 0 && s.links.Loss < 1 {
 			return false // every node reaches every other one
 		}
@@ -63,15 +73,18 @@ func (s *simulation) stuck() bool {
 	return !s.canSpread(s.peers.of)
 }
 
-// canSpread reports whether an active node can reach a live peer that lacks one of its messages. A node that
-// does not push needs the way back, too.
+// canSpread reports whether an active node can reach a live peer that lacks one of its messages. If the node does not
+// push, the peer must also be able to reach the node.
 func (s *simulation) canSpread(peersOf func(i int) gossip.Peers) bool {
+	// If an endless user's protocol does not seem to implement Active, all its nodes count as active.
 	areAllActive := s.guard != nil && s.active.endless && !s.guard.hasSeenActive
+
 	for i := range s.nodes {
 		node := &s.nodes[i]
-		if s.faults.silent(uint32(i)) || !areAllActive && !node.Active() {
+		if s.faults.silent(uint32(i)) || (!areAllActive && !node.Active()) {
 			continue
 		}
+
 		peers := peersOf(i)
 		for k := range peers.Len() {
 			j := uint32(peers.At(k) - 1)
@@ -93,11 +106,13 @@ func (s *simulation) scheduleCheck() {
 	s.active.nextCheck = max(2*s.now-last, last+idleRounds*int64(RoundLength(s.cfg.Protocol)))
 }
 
-// hasGivenUp reports whether the nodes have stopped offering what others lack, and these had time to notice.
+// hasGivenUp reports whether the nodes have stopped offering the messages that others lack, and the others have had
+// time to notice what they lack. It also schedules the next check.
 func (s *simulation) hasGivenUp() bool {
 	s.active.nextCheck = s.now + int64(RoundLength(s.cfg.Protocol))
-	return s.now-s.lastChange() >= int64(s.cfg.Protocol.GivesUpAfter()) && s.tally.copiesInFlight == 0 &&
-		!s.anyActive()
+
+	hasWaited := s.now-s.lastChange() >= int64(s.cfg.Protocol.GivesUpAfter())
+	return hasWaited && s.tally.copiesInFlight == 0 && !s.anyActive()
 }
 
 // lastChange returns the time of the last delivery or fault. All faults must have happened.
@@ -126,8 +141,8 @@ func (s *simulation) reaches(from, to uint32) bool {
 	return s.links.Loss < 1 && !s.faults.blocks(from, to)
 }
 
-// noneReachable reports whether no active node can reach a peer. Without feedback such nodes never lose
-// interest.
+// noneReachable reports whether no active node can reach a peer. Such nodes get no feedback, so they would stay active
+// forever. It also schedules the next check.
 func (s *simulation) noneReachable() bool {
 	s.scheduleCheck()
 	for i, active := range s.active.active {
@@ -149,21 +164,23 @@ func (s *simulation) reachesAny(i int) bool {
 	return false
 }
 
-// stuckInParts is stuck for complete graphs with too many links to visit. Nothing can spread any more if in
-// each part of a split network all nodes hold the same.
+// stuckInParts replaces stuck for complete graphs, which have too many links to visit. Nothing can spread any more
+// if, within each part of a split network, holdings returns the same value for all nodes.
 func stuckInParts[T comparable](s *simulation, holdings func(node int) T) bool {
-	parts := make(map[string]T)
-	var groups []byte
+	parts := make(map[string]T) // the holdings of the first node of each part
+	var groups []byte           // the key of a part: the node's group in each active partition
 	for i := range s.nodes {
 		if s.faults.silent(uint32(i)) || !s.audience.counts(uint32(i)) {
 			continue
 		}
+
 		groups = groups[:0]
 		for _, b := range s.faults.active {
 			if b.kind == fault.Split {
 				groups = binary.AppendUvarint(groups, uint64(b.links.Group(i)))
 			}
 		}
+
 		held := holdings(i)
 		others, known := parts[string(groups)]
 		switch {

@@ -9,7 +9,7 @@ import (
 
 // This file limits the metrics to Config.Among.
 
-// IsAmong reports whether the metrics are about a node.
+// IsAmong reports whether the metrics include a node, according to Config.Among.
 func (c Config) IsAmong(id int) bool { return c.Among == nil || isListed(c.Among, id) }
 
 func isListed(ascending []int, id int) bool {
@@ -17,7 +17,7 @@ func isListed(ascending []int, id int) bool {
 	return found
 }
 
-// measuredNodes returns the number of nodes that the metrics are about.
+// measuredNodes returns the number of nodes that the metrics include.
 func (c Config) measuredNodes() int {
 	if c.Among == nil {
 		return c.Graph.Len()
@@ -25,7 +25,7 @@ func (c Config) measuredNodes() int {
 	return len(c.Among)
 }
 
-// NodeTime returns the sum of the times for which the measured nodes have been live until the end, in ns.
+// NodeTime returns the total time for which the measured nodes have been live between the start and end, in ns.
 func (c Config) NodeTime(applied fault.Timeline, end time.Duration) float64 {
 	lived := float64(c.measuredNodes()) * float64(end)
 	for _, change := range applied {
@@ -35,7 +35,9 @@ func (c Config) NodeTime(applied fault.Timeline, end time.Duration) float64 {
 				nodes++
 			}
 		}
-		switch rest := float64(float64(nodes) * float64(end-change.At)); change.Kind {
+
+		rest := float64(float64(nodes) * float64(end-change.At)) // the outer conversion prevents a fused multiply-add
+		switch change.Kind {
 		case fault.Down:
 			lived -= rest
 		case fault.Up:
@@ -55,11 +57,14 @@ func (s *simulation) measuredAudience() (size, living int) {
 	if s.cfg.Among == nil {
 		return s.audience.size, s.audience.living
 	}
+
 	for i := range uint32(s.n) {
-		if s.audience.measures(i) {
-			if size++; !s.faults.down(i) {
-				living++
-			}
+		if !s.audience.measures(i) {
+			continue
+		}
+		size++
+		if !s.faults.down(i) {
+			living++
 		}
 	}
 	return size, living

@@ -8,30 +8,33 @@ import (
 	"gossip/internal/model/trace"
 )
 
-// audience says which nodes the metrics count. A node that is Byzantine at any time of the run is not honest,
-// and counts for no metric. The metrics of messages count the honest nodes that subscribe to their topic.
+// audience says which nodes count for the metrics. A node that is Byzantine at any time of the run is not honest,
+// and counts for no metric. The metrics of messages count the honest nodes that subscribe to the topic of the run.
 type audience struct {
-	byzantine  []bool           // by node; nil if all are honest
-	conducts   []gossip.Conduct // by node, now; nil if all are honest
-	atEnd      []gossip.Conduct // by node, after the last change; nil if all are honest
-	subscribes []bool           // by node; nil if all do
-	isPartial  bool             // one of these lists is not nil
-	among      []bool           // by node, see Config.Among; nil if all are
-	topics     []string         // of a subscriber
+	byzantine  []bool           // whether each node is ever Byzantine; nil if all nodes are honest
+	conducts   []gossip.Conduct // the current conduct of each node; nil if all nodes are honest
+	atEnd      []gossip.Conduct // the conduct of each node after the last fault; nil if all nodes are honest
+	subscribes []bool           // whether each node subscribes to the topic; nil if all nodes do
+	isPartial  bool             // byzantine or subscribes is not nil
+	among      []bool           // whether each node is in Config.Among; nil if Config.Among is nil
+	topics     []string         // the topics that every subscriber has
 
-	size       int // nodes that count for messages
-	living     int // those of them that are alive
-	liveHonest int
+	size       int // the number of nodes that count for the metrics of messages
+	living     int // the number of live nodes that count for the metrics of messages
+	liveHonest int // the number of live honest nodes
 }
 
 func (a *audience) prepare(cfg Config) {
 	n := cfg.Graph.Len()
 	*a = audience{size: n, living: n, liveHonest: n}
+
 	if ids := cfg.Byzantine(); len(ids) > 0 {
-		a.byzantine, a.conducts = membersOf(ids, n), make([]gossip.Conduct, n)
+		a.byzantine = membersOf(ids, n)
+		a.conducts = make([]gossip.Conduct, n)
 		a.atEnd = cfg.faultsInTime().Conducts(n)
 		a.liveHonest -= len(ids)
 	}
+
 	if cfg.Topic != "" {
 		a.topics = []string{cfg.Topic}
 	}
@@ -41,7 +44,9 @@ func (a *audience) prepare(cfg Config) {
 	if cfg.Subscribers != nil {
 		a.subscribes = membersOf(cfg.Subscribers, n)
 	}
-	if a.isPartial = a.byzantine != nil || a.subscribes != nil; a.isPartial {
+
+	a.isPartial = a.byzantine != nil || a.subscribes != nil
+	if a.isPartial {
 		a.size = len(cfg.Audience())
 		a.living = a.size
 	}
@@ -61,7 +66,8 @@ func (c Config) Byzantine() []int { return c.faultsInTime().Byzantine() }
 // Audience returns the nodes that the metrics of messages count, ascending: the honest subscribers.
 func (c Config) Audience() (ids []int) {
 	n := c.Graph.Len()
-	for i, isLeftOut := range membersOf(trace.Uncounted(n, c.Byzantine(), c.Subscribers), n) {
+	uncounted := trace.Uncounted(n, c.Byzantine(), c.Subscribers)
+	for i, isLeftOut := range membersOf(uncounted, n) {
 		if !isLeftOut {
 			ids = append(ids, i+1)
 		}
@@ -69,7 +75,7 @@ func (c Config) Audience() (ids []int) {
 	return ids
 }
 
-// Subscribes reports whether a node takes the messages of the run.
+// Subscribes reports whether a node subscribes to the topic of the run's messages.
 func (c Config) Subscribes(id int) bool {
 	return c.Subscribers == nil || isListed(c.Subscribers, id)
 }
@@ -80,7 +86,7 @@ func (c Config) MeasuresChangedTexts() bool {
 	return c.CountChanged || slices.ContainsFunc(c.Faults, isCorrupt)
 }
 
-// membersOf returns for each of n nodes, by index, whether it is among the IDs.
+// membersOf returns a slice that says, for each of n node indexes, whether the node's ID is in ids.
 func membersOf(ids []int, n int) []bool {
 	isMember := make([]bool, n)
 	for _, id := range ids {
@@ -93,15 +99,15 @@ func (a *audience) isHonest(i uint32) bool { return a.byzantine == nil || !a.byz
 
 func (a *audience) isSubscriber(i uint32) bool { return a.subscribes == nil || a.subscribes[i] }
 
-// counts reports whether the messages are meant for a node. A run ends when they have reached these nodes.
-func (a *audience) counts(i uint32) bool { return !a.isPartial || a.isHonest(i) && a.isSubscriber(i) }
+// counts reports whether the messages are meant for a node. A run ends when the messages have reached all such nodes.
+func (a *audience) counts(i uint32) bool { return !a.isPartial || (a.isHonest(i) && a.isSubscriber(i)) }
 
 // isSource reports whether others can get a message from a node that holds it, once all faults have begun.
 func (a *audience) isSource(i uint32, m *gossip.Message) bool {
 	return a.atEnd == nil || a.atEnd[i].PassesOn(gossip.NodeID(i+1), m)
 }
 
-// isDropping reports whether a node drops now.
+// isDropping reports whether a node currently drops what it should forward.
 func (a *audience) isDropping(i uint32) bool {
 	return a.conducts != nil && a.conducts[i].Forwarding() == gossip.Drops
 }
@@ -113,7 +119,7 @@ func (a *audience) topicsOf(i uint32) []string {
 	return a.topics
 }
 
-// addLiving notes that a node has restarted (1) or crashed (-1).
+// addLiving notes that a node has restarted (change is 1) or crashed (change is -1).
 func (a *audience) addLiving(i uint32, change int) {
 	if a.isHonest(i) {
 		a.liveHonest += change
@@ -128,24 +134,33 @@ func (s *simulation) isLiveHonest(i int) bool {
 	return !s.faults.down(uint32(i)) && s.audience.isHonest(uint32(i))
 }
 
-// updateConducts follows a change that begins or ends a Byzantine fault.
+// updateConducts applies a change that begins or ends a Byzantine fault.
 func (s *simulation) updateConducts(c *fault.Change) {
-	s.audience.conducts = s.cfg.Faults[:s.faults.applied].Conducts(s.n)
-	s.liars.update(s.cfg.Faults[:s.faults.applied])
+	applied := s.cfg.Faults[:s.faults.applied]
+	s.audience.conducts = applied.Conducts(s.n)
+	s.liars.update(applied)
 	for _, id := range c.Nodes {
 		s.tellConduct(uint32(id - 1))
 	}
 }
 
-// tellConduct passes its conduct to a node, unless it has it and has no claim that could have changed. A crashed
-// node gets it when it restarts, and a paused one when it goes on.
+// tellConduct passes a node its current conduct. A crashed node gets the conduct when it restarts, and a paused node
+// when it resumes.
 func (s *simulation) tellConduct(i uint32) {
-	switch conducts := s.audience.conducts; {
-	case conducts == nil, s.faults.down(i), conducts[i] == s.nodes[i].Conduct() && !conducts[i].IsLying():
-	case s.faults.isPaused(i):
-		s.faults.waiting = slices.Insert(s.faults.waiting, 0, func() { s.tellConduct(i) }) // before its packets
-	default:
-		s.observe(trace.ConductChanged, i, 0, nil)
-		s.step(i, gossip.Event{Kind: gossip.SetConduct, Conduct: conducts[i], Amount: s.claim(s.liars.active, int(i))})
+	if s.audience.conducts == nil || s.faults.down(i) {
+		return
 	}
+	conduct := s.audience.conducts[i]
+	if conduct == s.nodes[i].Conduct() && !conduct.IsLying() {
+		return // nothing is new; a liar is told again, because the value that it claims may have changed
+	}
+
+	if s.faults.isPaused(i) {
+		// The node must get its conduct before the packets that wait for it.
+		s.faults.waiting = slices.Insert(s.faults.waiting, 0, func() { s.tellConduct(i) })
+		return
+	}
+
+	s.observe(trace.ConductChanged, i, 0, nil)
+	s.step(i, gossip.Event{Kind: gossip.SetConduct, Conduct: conduct, Amount: s.claim(s.liars.active, int(i))})
 }

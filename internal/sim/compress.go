@@ -12,21 +12,21 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// batches compresses what a node sends to one peer at once: in one step or, if packets linger, at one instant.
-// That changes only the bytes, and the times that depend on them. Each packet of a frame still has its own
-// latency and chance of loss, as without compression.
+// batches compresses the packets that a node sends to one peer together: in one step or, if packets linger, at one
+// instant. Compression changes only the byte counts, and the times that depend on them. Each packet of a frame still
+// has its own latency and chance of loss, as without compression.
 type batches struct {
 	sim        *simulation
 	on         bool
-	ctxErr     func() error    // of the run; one flush can take many seconds
+	ctxErr     func() error    // the Err method of the run's context; one flush can take many seconds
 	at         int64           // when the packets were sent
-	packets    []batchedPacket // in the order of sending
-	isAwaited  bool            // the queue has an event of fromBatches
+	packets    []batchedPacket // the packets since the last flush, in the order of sending
+	isAwaited  bool            // the queue has a fromBatches event
 	compressor *wire.Compressor
-	savings    map[string]int // bytes that compression saves, by the key of a long batch
+	savings    map[string]int // the bytes that compression saves for batches of long texts; see setKey
 
-	last       gossip.Packet // the last short one that was alone in its batch
-	lastSaving int
+	last       gossip.Packet // the last packet without a long text that was alone in its batch
+	lastSaving int           // the bytes that compression saved for that batch
 
 	// These buffers are reused for each batch.
 	byLink     []*batchedPacket
@@ -36,8 +36,12 @@ type batches struct {
 type batchedPacket struct {
 	from, to uint32
 	packet   gossip.Packet
-	size     int  // its bytes for the upload and the bandwidth; the first packet of a frame has all of them
-	isHeld   bool // its time depends on that size, so it has not been transmitted yet
+
+	// size is the number of bytes that the packet takes of the upload and the bandwidth. After compression, the first
+	// packet of a frame has the size of the whole frame, and the others have size 0.
+	size int
+	// isHeld means that the packet has not been transmitted yet, because its arrival time depends on size.
+	isHeld bool
 }
 
 // class is 1 for urgent packets and 0 for the others. A packet does not end a batch of the other class.
@@ -51,18 +55,23 @@ func (p *batchedPacket) class() int {
 func (b *batches) prepare(ctx context.Context, s *simulation) {
 	*b = batches{sim: s, on: s.cfg.Compress, compressor: b.compressor, ctxErr: ctx.Err}
 	if b.on {
-		b.compressor, b.savings = cmp.Or(b.compressor, new(wire.Compressor)), make(map[string]int)
+		b.compressor = cmp.Or(b.compressor, new(wire.Compressor))
+		b.savings = make(map[string]int)
 	}
 }
 
-// add adds a packet that the tally has counted with its plain size. It reports whether flush transmits it.
+// add adds a packet that the tally has counted with its uncompressed size. It reports whether the packet is held until
+// flush transmits it. Otherwise the caller must transmit the packet.
 func (b *batches) add(from, to uint32, p *gossip.Packet, size int) (isHeld bool) {
 	s := b.sim
 	if b.at != s.now {
 		b.flush()
 	}
+
 	isHeld = s.links.Bandwidth > 0 || s.links.Uploads.Of(int(from)) > 0
-	b.at, b.packets = s.now, append(b.packets, batchedPacket{from, to, *p, size, isHeld})
+	b.at = s.now
+	b.packets = append(b.packets, batchedPacket{from: from, to: to, packet: *p, size: size, isHeld: isHeld})
+
 	if isHeld && s.links.lingers && !b.isAwaited {
 		b.isAwaited = true
 		s.queue.push(event{at: s.now, from: fromBatches}) // it follows the other events of this instant
@@ -70,11 +79,12 @@ func (b *batches) add(from, to uint32, p *gossip.Packet, size int) (isHeld bool)
 	return isHeld
 }
 
-// flush compresses the batches, and transmits the packets that waited for that.
+// flush compresses the batches, and then transmits the packets that were held.
 func (b *batches) flush() {
 	if len(b.packets) == 0 {
 		return
 	}
+
 	b.byLink = b.byLink[:0]
 	for i := range b.packets {
 		b.byLink = append(b.byLink, &b.packets[i])
@@ -82,11 +92,13 @@ func (b *batches) flush() {
 	slices.SortStableFunc(b.byLink, func(p, q *batchedPacket) int {
 		return cmp.Or(cmp.Compare(p.from, q.from), cmp.Compare(p.to, q.to), cmp.Compare(p.class(), q.class()))
 	})
+
 	for rest := b.byLink; len(rest) > 0 && b.ctxErr() == nil; {
 		count, size := firstBatch(rest)
 		b.compress(rest[:count], size)
 		rest = rest[count:]
 	}
+
 	b.sim.packets.startStep()
 	for i := range b.packets {
 		if p := &b.packets[i]; p.isHeld {
@@ -96,13 +108,14 @@ func (b *batches) flush() {
 	b.packets = b.packets[:0]
 }
 
-// firstBatch returns how many of the first packets form a batch, and their plain size.
+// firstBatch returns how many of the first packets form a batch, and their uncompressed size.
 func firstBatch(packets []*batchedPacket) (count, size int) {
 	first := packets[0]
-	for count, size = 1, first.size; count < len(packets); count++ {
+	size = first.size
+	for count = 1; count < len(packets); count++ {
 		p := packets[count]
-		if p.from != first.from || p.to != first.to || !mayShareFrame(&first.packet, &p.packet) ||
-			!wire.FitsBatch(size, p.size) {
+		isSameLink := p.from == first.from && p.to == first.to
+		if !isSameLink || !mayShareFrame(&first.packet, &p.packet) || !wire.FitsBatch(size, p.size) {
 			break
 		}
 		size += p.size
@@ -111,11 +124,14 @@ func firstBatch(packets []*batchedPacket) (count, size int) {
 }
 
 func mayShareFrame(p, q *gossip.Packet) bool {
-	return !p.Kind.OfMembership() && !q.Kind.OfMembership() &&
-		p.Priority() == q.Priority() && p.Priority() != gossip.AfterUrgent
+	if p.Kind.OfMembership() || q.Kind.OfMembership() {
+		return false
+	}
+	return p.Priority() == q.Priority() && p.Priority() != gossip.AfterUrgent
 }
 
-// compress corrects the tally and the sizes of a batch if its frame is shorter.
+// compress corrects the tally and the packet sizes of a batch, if its frame is shorter than its uncompressed size,
+// plain.
 func (b *batches) compress(batch []*batchedPacket, plain int) {
 	first := batch[0]
 	if plain < wire.MinBatch || first.packet.Kind.OfMembership() {
@@ -125,12 +141,14 @@ func (b *batches) compress(batch []*batchedPacket, plain int) {
 	if saved == 0 {
 		return
 	}
-	frame, control, uncounted := plain-saved, 0, 0
+
+	frame := plain - saved
+	controlBytes, warmupBytes := 0, 0
 	for _, p := range batch {
 		if !p.packet.Kind.Payload() {
-			control += p.size
+			controlBytes += p.size
 		} else if b.sim.tally.isOfWarmup(&p.packet) {
-			uncounted += p.size
+			warmupBytes += p.size
 		}
 		p.size = 0
 	}
@@ -138,9 +156,14 @@ func (b *batches) compress(batch []*batchedPacket, plain int) {
 	if !b.sim.audience.isAmong(first.from) {
 		return
 	}
-	t, savedOfControl := &b.sim.tally, control-wire.PartOfFrame(frame, control, plain)
-	savedOfWarmup := uncounted - wire.PartOfFrame(frame, uncounted, plain)
-	saved = max(saved-savedOfWarmup, savedOfControl) // both parts are rounded
+
+	// Divide the saving among control, warm-up and other payload packets. The tally has not counted the warm-up
+	// packets.
+	savedOfControl := controlBytes - wire.PartOfFrame(frame, controlBytes, plain)
+	savedOfWarmup := warmupBytes - wire.PartOfFrame(frame, warmupBytes, plain)
+	saved = max(saved-savedOfWarmup, savedOfControl) // rounding must not make the payload's saving negative
+
+	t := &b.sim.tally
 	t.control.bytes -= int64(savedOfControl)
 	t.payload.bytes -= int64(saved - savedOfControl)
 	if b.sim.links.CrossesZones(int(first.from), int(first.to)) {
@@ -151,20 +174,24 @@ func (b *batches) compress(batch []*batchedPacket, plain int) {
 // maxSavings bounds the memory of batches.savings.
 const maxSavings = 1 << 14
 
-// saving returns by how many bytes the frame of a batch is shorter than its lines. To compress a long text
-// again at each hop would take most of the time of a run. So a batch that differs from an earlier one only in its
-// paths saves the same, which is off by a few bytes for each message.
+// saving returns by how many bytes the frame of a batch is shorter than its lines. Compressing a long text again at
+// each hop would take most of the time of a run. So a batch that differs from an earlier batch only in its paths
+// reuses the earlier result, which is off by a few bytes for each message.
 func (b *batches) saving(batch []*batchedPacket) int {
 	if len(batch) == 1 && batch[0].packet == b.last {
 		return b.lastSaving // a node sends most packets to several peers
 	}
-	if !b.setKey(batch) {
+
+	hasKey := b.setKey(batch)
+	if !hasKey {
 		saved := b.measure(batch)
 		if len(batch) == 1 {
-			b.last, b.lastSaving = batch[0].packet, saved
+			b.last = batch[0].packet
+			b.lastSaving = saved
 		}
 		return saved
 	}
+
 	saved, isKnown := b.savings[string(b.key)]
 	if !isKnown {
 		if len(b.savings) == maxSavings {
@@ -176,10 +203,12 @@ func (b *batches) saving(batch []*batchedPacket) int {
 	return saved
 }
 
-// minFrame is less than any frame takes. It limits a saving that is known from a batch with longer paths.
+// minFrame is a lower bound for the size of a frame, in bytes. It caps a cached saving, which may come from a batch
+// with longer paths.
 const minFrame = 16
 
-// setKey sets the key of a batch. It reports false unless all its packets carry long texts.
+// setKey sets b.key to the key of a batch in b.savings. It reports whether the batch has a key, which requires that
+// all its packets carry long texts.
 func (b *batches) setKey(batch []*batchedPacket) bool {
 	b.key = b.key[:0]
 	for _, p := range batch {
@@ -194,30 +223,36 @@ func (b *batches) setKey(batch []*batchedPacket) bool {
 	return true
 }
 
+// measure compresses a batch, and returns the number of bytes saved.
 func (b *batches) measure(batch []*batchedPacket) (saved int) {
 	b.lines = b.lines[:0]
 	for _, p := range batch {
 		b.lines = wire.AppendPacket(b.lines, p.packet)
 	}
-	return len(b.lines) - len(b.compressor.Shorten(roughenTimes(b.lines)))
+	frame := b.compressor.Shorten(roughenTimes(b.lines))
+	return len(b.lines) - len(frame)
 }
 
-// roughenTimes overwrites the virtual times in some lines with times that have as many digits, and look like
-// those of real nodes. Virtual times are round numbers, which would compress far better.
+// roughenTimes overwrites the virtual times in lines with times that have as many digits, and look like those of real
+// nodes. Virtual times are round numbers, which would compress far better.
 func roughenTimes(lines []byte) []byte {
 	const (
-		prefix, digits = "17000", 19          // of the times in the first day after epochStart
-		offset         = 98_364_527_193 * 1e6 // an arbitrary moment in 2026
-		jitter         = 1_000_000            // ns
+		prefix = "17000"              // the first digits of all times in the first day after epochStart
+		digits = 19                   // the length of these times
+		offset = 98_364_527_193 * 1e6 // moves the times to an arbitrary moment in 2026
+		jitter = 1_000_000            // ns
 	)
+
 	for rest := lines; ; {
 		at := bytes.Index(rest, []byte(prefix))
 		if at < 0 || len(rest)-at < digits {
 			return lines
 		}
+
 		rest = rest[at:]
 		if ns, size := decimal.Prefix(rest[:digits]); size == digits {
-			decimal.Append(rest[:0], ns+offset+int64(gossip.Scramble(uint64(ns))%jitter))
+			noise := int64(gossip.Scramble(uint64(ns)) % jitter)
+			decimal.Append(rest[:0], ns+offset+noise) // overwrites the time in place
 		}
 		rest = rest[len(prefix):]
 	}

@@ -16,68 +16,72 @@ import (
 
 // Config describes one run.
 type Config struct {
-	Graph    *topology.Graph // nodes 1 to n
+	Graph    *topology.Graph // the network; its nodes have the IDs 1 to n
 	Protocol *gossip.Protocol
-	Seed     uint64 // for everything random in the run
+	Seed     uint64 // the seed for everything random in the run
 
 	Zones []int // the zone of each node by index, see topology.ZonesOf; nil if there are none
 
 	Network link.Settings
 	Rounds  settings.Rounds // zero means the asynchronous model
 
-	Messages []Message      // ascending by At; none for aggregation
-	Signed   bool           // origins sign their messages with keys that follow from Seed, and nodes verify them
+	Messages []Message      // the messages to publish, ascending by At; none for aggregation
+	Signed   bool           // origins sign their messages with keys derived from Seed, and nodes verify them
 	Compress bool           // nodes compress their batches, see batches
-	Faults   fault.Timeline // ascending by At; with node ids 1 to n
+	Faults   fault.Timeline // the changes by faults, ascending by At, with node IDs from 1 to n
 
-	Topic       string // of all messages; "" is none
+	Topic       string // the topic of all messages; "" means none
 	Subscribers []int  // the IDs of the nodes that subscribe to Topic, ascending; nil means all
-	// Among limits the metrics to these nodes, ascending; nil means all. It does not change the run.
+
+	// Among limits the metrics to the nodes with these IDs, ascending; nil means all. It does not change the run.
 	Among []int
-	// Affected are the nodes that the faults name, ascending. The others count as healthy.
+	// Affected lists the nodes that the faults name, ascending. The other nodes count as healthy.
 	Affected []int
 	// EndsAtHealthyAlarm ends the run soon after the first false alarm about a healthy node.
 	EndsAtHealthyAlarm bool
 
 	// CountChanged measures changed texts even if no fault changes one, as at the first point of a sweep.
 	CountChanged bool
-	// CountLiars is the same for the metrics of liars.
+	// CountLiars adds the metrics of liars even if no node lies.
 	CountLiars bool
 
-	// SplitTimes measures urgent and ordinary messages apart even if none is urgent, as at the first point of a
+	// SplitTimes measures urgent and ordinary messages separately even if none is urgent, as at the first point of a
 	// sweep.
 	SplitTimes bool
 	// NoPriority publishes urgent messages as ordinary ones. They still have a metric of their own.
 	NoPriority bool
 
-	Writes []Write       // to the shared state, in any order
+	Writes []Write       // the writes to the shared state, in any order
 	Grace  time.Duration // see gossip.ArenaConfig
 	Budget int           // see gossip.ArenaConfig
 
-	// Warmup is how many of the first messages are left out of all metrics except end_time and events.
-	// Plumtree builds its tree with them. Control packets count from the publication of the next message on.
+	// Warmup is how many of the first messages are left out of all metrics except end_time and events. Plumtree builds
+	// its tree with these messages. Control packets count only once the first message after the warm-up is published.
 	Warmup int
 
-	// Values are what aggregation averages, by node index; nil means the node ids.
+	// Values are the inputs of an aggregation, by node index; nil means that each node's input is its ID.
 	Values []float64
-	// Error ends a run of aggregation when the estimates of all live nodes are this close to the true
-	// mean. It is relative to the mean, or to the largest value if the mean is next to 0. With 0 only the
-	// protocol decides when it has converged.
+	// Error ends a run of aggregation when the estimates of all live nodes are this close to the true mean. The bound
+	// is relative to the mean, or to the largest value if the mean is nearly 0. If Error is 0, the protocol alone
+	// decides when it has converged.
 	Error float64
 
-	// Data is what a protocol that learns is trained and tested on; nil means dataset.Synthetic.
+	// Data is the training and test data for a protocol that learns; nil means dataset.Synthetic.
 	Data *dataset.Set
 
-	// Until ends the run at this time since its start; 0 means DefaultUntil, DefaultRounds or
-	// DefaultLearningCycles. In the synchronous model it is a number of rounds times RoundLength.
-	// With a membership the run does not end earlier. With 0, an aggregation may also end after LiarRounds.
+	// Until ends the run at this time since its start. In the synchronous model it is a number of rounds times
+	// RoundLength. If Until is set, a run with a membership does not end earlier.
+	//
+	// 0 means DefaultUntil, DefaultRounds or DefaultLearningCycles, depending on the kind of run. An aggregation may
+	// then also end after LiarRounds.
 	Until time.Duration
-	// Settle is how long a membership runs before the start, and a protocol that needs a warm-up. nil means
-	// Protocol.SettlePeriods periods of the membership plus Protocol.Settle.
+	// Settle is the length of the warm-up before the start, in which the membership runs, and also the protocol if it
+	// needs a warm-up. nil means Protocol.SettlePeriods periods of the membership plus Protocol.Settle.
 	Settle *time.Duration
 
-	// Newcomers is how many of the last nodes the others do not get as contacts, with a membership that has a full
-	// view. If Settle is 0 and such a node is down from the start, its restart is a join.
+	// Newcomers is the number of nodes, counted from the highest ID down, that are not among the initial contacts of
+	// the other nodes. It applies to a membership with a full view. If Settle is 0 and a newcomer is down from the
+	// start, its restart is a join.
 	Newcomers int
 	Evictions []Eviction // in any order
 
@@ -96,7 +100,7 @@ const (
 // Message is a text that a client publishes.
 type Message struct {
 	At     time.Duration // since the start of the run
-	Origin int           // id of the node
+	Origin int           // the ID of the node that accepts the message
 	Text   string        // "" means "m1" for the first message, "m2" for the second, and so on
 	Relays uint8         // relay limit; 0 means 1
 
@@ -109,7 +113,9 @@ func (c Config) Validate() error {
 		return errors.New("a simulation needs a non-empty graph and a protocol")
 	}
 	n := c.Graph.Len()
+
 	for i, m := range c.Messages {
+		isOutOfOrder := i > 0 && m.At < c.Messages[i-1].At
 		switch {
 		case m.Origin < 1 || m.Origin > n:
 			return fmt.Errorf("message %d originates at node %d, but node IDs range from 1 to %d",
@@ -117,7 +123,7 @@ func (c Config) Validate() error {
 		case m.Relays > gossip.MaxRelays:
 			return fmt.Errorf("message %d has a relay limit of %d; the maximum is %d",
 				i+1, m.Relays, gossip.MaxRelays)
-		case m.At < 0 || i > 0 && m.At < c.Messages[i-1].At:
+		case m.At < 0 || isOutOfOrder:
 			return fmt.Errorf("message %d is out of order: times must be ascending and not negative", i+1)
 		}
 	}
@@ -126,6 +132,7 @@ func (c Config) Validate() error {
 			return fmt.Errorf("write %d: %w", i+1, err)
 		}
 	}
+
 	if err := c.validateTopic(); err != nil {
 		return err
 	}
@@ -135,13 +142,15 @@ func (c Config) Validate() error {
 	if err := c.validateRing(); err != nil {
 		return err
 	}
+
 	if c.Values != nil && len(c.Values) != n {
 		return fmt.Errorf("there are %d values for %d nodes", len(c.Values), n)
 	}
-	if (c.Zones != nil || c.Network.Between != link.Latency{}) && len(c.Zones) != n {
+	needsZones := c.Zones != nil || c.Network.Between != (link.Latency{})
+	if needsZones && len(c.Zones) != n {
 		return fmt.Errorf("zones are given for %d of %d nodes", len(c.Zones), n)
 	}
-	if c.Error < 0 || c.Until < 0 || c.Settle != nil && *c.Settle < 0 {
+	if c.Error < 0 || c.Until < 0 || (c.Settle != nil && *c.Settle < 0) {
 		return errors.New("the error bound, time limit and settle time cannot be negative")
 	}
 	return validateLinks(c.Network, c.Rounds)
@@ -158,6 +167,7 @@ func (c Config) validateTopic() error {
 			return fmt.Errorf("message %d originates at node %d, which does not subscribe", i+1, m.Origin)
 		}
 	}
+
 	if c.Topic == "" && c.Subscribers == nil {
 		return nil
 	}
@@ -171,12 +181,14 @@ func validateLinks(n link.Settings, r settings.Rounds) error {
 	if n.Bandwidth < 0 || r.ConnectionLimit < 0 || r.Hunt < 0 {
 		return errors.New("bandwidth, connection limit and hunt cannot be negative")
 	}
+
 	if !r.Synchronous {
 		if r.ConnectionLimit > 0 || r.Hunt > 0 {
 			return errors.New("a connection limit and hunting apply only to the synchronous model")
 		}
 		return nil
 	}
+
 	if n.HasDelays() {
 		return errors.New("latency and bandwidth do not apply to the synchronous model")
 	}

@@ -5,16 +5,19 @@ import (
 	"time"
 )
 
-// curvePoints is how many points a long curve has, or up to twice as many.
+// curvePoints is the least number of points to which a long curve is reduced. It may keep up to twice as many.
 const curvePoints = 512
 
-// CoverageCurve returns the mean coverage over the time since publishing, in multiples of unit. It sorts the delays of
-// the deliveries, of which full coverage needs all. Up to 1,024 different delays, such as rounds, each get a point.
-// Otherwise a point is left out if it would add less than 0.2% of the deliveries.
+// CoverageCurve returns the mean coverage over the time since publishing, in multiples of unit. delays has the delay
+// of each delivery, and is sorted in place. all is the number of deliveries that full coverage takes.
+//
+// If there are at most 1,024 different delays, as with rounds, each gets a point. Otherwise a point is left out if it
+// would add less than 0.2% of the deliveries.
 func CoverageCurve(delays []time.Duration, all int, unit time.Duration) (points []Point) {
 	if len(delays) == 0 {
 		return []Point{{}} // the coverage stays 0
 	}
+
 	slices.Sort(delays)
 	isLastOfItsTime := func(i int) bool { return i+1 == len(delays) || delays[i+1] != delays[i] }
 	different := 0
@@ -23,14 +26,21 @@ func CoverageCurve(delays []time.Duration, all int, unit time.Duration) (points 
 			different++
 		}
 	}
-	stride, recorded := 1, 0
+
+	stride := 1 // the least number of deliveries between two points
 	if different > 2*curvePoints {
 		stride = len(delays) / curvePoints
 	}
-	const exactAtStart = 8
+
+	const exactAtStart = 8 // the number of first deliveries that are never left out
+	lastRecorded := 0
 	for i, delay := range delays {
-		if isLastOfItsTime(i) && (i-recorded >= stride || i < exactAtStart || i+1 == len(delays)) {
-			points, recorded = append(points, Point{float64(delay) / float64(unit), float64(i+1) / float64(all)}), i
+		if !isLastOfItsTime(i) {
+			continue
+		}
+		if i-lastRecorded >= stride || i < exactAtStart || i+1 == len(delays) {
+			points = append(points, Point{Time: float64(delay) / float64(unit), Value: float64(i+1) / float64(all)})
+			lastRecorded = i
 		}
 	}
 	return points

@@ -8,20 +8,20 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// Detection measures how soon nodes notice crashes, and how often they err. Tell it what happens in the order
-// of time. The zero value is ready.
+// Detection measures how soon nodes notice crashes, and how often they wrongly accuse live nodes. Report the events to
+// it in chronological order. The zero value is ready to use.
 type Detection struct {
-	skipsAlarms     bool      // SetAlarms will not be called
-	among, affected []int     // see Config
+	skipsAlarms     bool      // alarms are not tracked, because SetAlarms will not be called
+	among, affected []int     // see Config.Among and Config.Affected
 	listings        *listings // nil without Config.Timeline
 
-	crashedAt map[int]time.Duration // of the nodes that are down, by id
-	noticed   map[int]*detectionTimes
-	all       []*detectionTimes
-	wrong     [gossip.Left + 1]int // by state
+	crashedAt map[int]time.Duration   // when each node that is down crashed, by ID
+	noticed   map[int]*detectionTimes // the detection of each node's latest crash, by ID; nil until it is noticed
+	all       []*detectionTimes       // the detections of all crashes that were noticed
+	wrong     [gossip.Left + 1]int    // how often nodes gave a live member each state without being told
 
-	alarms map[int]*alarm // the latest of each live node, by id
-	flaps  map[int]int    // the number of alarms, by id
+	alarms map[int]*alarm // the latest alarm about each live node, by ID
+	flaps  map[int]int    // the number of alarms about each node, by ID
 }
 
 // NewDetection returns the detection for a run with a membership.
@@ -40,29 +40,34 @@ type Flap struct {
 	Count      int  `json:"count"`
 }
 
-// alarm is the time in which nodes list a live node as dead.
+// alarm is a period during which some nodes list a live node as dead.
 type alarm struct {
-	accusers idSet         // the nodes that still do
-	endedAt  time.Duration // when the last one stopped
+	accusers idSet         // the nodes that still list the node as dead
+	endedAt  time.Duration // when an accuser last withdrew
 }
 
-// alarmGap is the time after the end of an alarm in which a false positive continues it. If each node judges
-// by itself, some take a member back before others declare it dead for the same silence.
+// alarmGap is how long after the end of an alarm a false positive continues that alarm, instead of raising a new one.
+// If each node judges by itself, some nodes take a member back before others declare it dead for the same silence.
 const alarmGap = 10 * time.Second
 
-// detectionTimes are counted from a crash.
+// detectionTimes says how long after one crash the other nodes noticed it.
 type detectionTimes struct {
-	first, dead, last time.Duration
-	sum               time.Duration // of the times at which the node was declared dead
-	count             int           // of these times
+	first time.Duration // the time until the first node suspected the crashed node or declared it dead
+	dead  time.Duration // the time until the first node declared it dead
+	last  time.Duration // the time until the last node declared it dead
+	sum   time.Duration // the sum of the times until each declaration
+	count int           // the number of declarations
 }
 
 // Crashed notes that a node has crashed.
 func (d *Detection) Crashed(at time.Duration, id int) {
 	if d.crashedAt == nil {
-		d.crashedAt, d.noticed = make(map[int]time.Duration), make(map[int]*detectionTimes)
+		d.crashedAt = make(map[int]time.Duration)
+		d.noticed = make(map[int]*detectionTimes)
 	}
-	d.crashedAt[id], d.noticed[id] = at, nil
+	d.crashedAt[id] = at
+	d.noticed[id] = nil
+
 	d.listings.withdrawAll(at, id)
 	delete(d.alarms, id)
 	for _, a := range d.alarms {
@@ -70,8 +75,8 @@ func (d *Detection) Crashed(at time.Duration, id int) {
 	}
 }
 
-// Restarted notes that a crashed node runs again. If it was declared dead, the nodes that do the same before they
-// hear of the restart raise no false alarm.
+// Restarted notes that a crashed node runs again. If it was declared dead, other nodes may still declare it dead
+// before they hear of the restart. These declarations raise no false alarm.
 func (d *Detection) Restarted(at time.Duration, id int) {
 	if t := d.noticed[id]; t != nil && t.count > 0 {
 		d.setAlarm(id, &alarm{endedAt: at})
@@ -79,7 +84,7 @@ func (d *Detection) Restarted(at time.Duration, id int) {
 	delete(d.crashedAt, id)
 }
 
-// endWarmup forgets what has happened so far, except for the alarms that go on. Nodes that have declared each
+// endWarmup forgets what has happened so far, except for the alarms that continue. Nodes that have declared each
 // other dead in the warm-up must not count as a network without false alarms.
 func (d *Detection) endWarmup() {
 	maps.DeleteFunc(d.alarms, func(_ int, a *alarm) bool { return a.accusers.len == 0 })
@@ -105,7 +110,8 @@ func (d *Detection) setAlarm(id int, a *alarm) {
 		return
 	}
 	if d.alarms == nil {
-		d.alarms, d.flaps = make(map[int]*alarm), make(map[int]int)
+		d.alarms = make(map[int]*alarm)
+		d.flaps = make(map[int]int)
 	}
 	d.alarms[id] = a
 }
@@ -124,23 +130,28 @@ func (d *Detection) Noticed(o Opinion) {
 		return
 	}
 	d.listings.note(o)
-	if crashedAt, isDown := d.crashedAt[o.Member]; !isDown {
+
+	crashedAt, isDown := d.crashedAt[o.Member]
+	if !isDown {
 		d.noticedLive(o)
 	} else if o.State != gossip.Alive {
 		d.noticedCrash(o.Member, o.At-crashedAt, o.State)
 	}
 }
 
+// noticedLive notes an opinion about a member that is in fact alive.
 func (d *Detection) noticedLive(o Opinion) {
 	if !o.IsTold {
 		d.wrong[o.State]++
 	}
-	switch a := d.alarms[o.Member]; {
+
+	a := d.alarms[o.Member]
+	switch {
 	case o.State != gossip.Dead:
 		a.withdraw(o.Node, o.At)
-	case a != nil && (a.accusers.len > 0 || o.At-a.endedAt < alarmGap):
+	case a != nil && (a.accusers.len > 0 || o.At-a.endedAt < alarmGap): // the latest alarm continues
 		a.accusers.add(o.Node)
-	case !o.IsTold && !d.skipsAlarms:
+	case !o.IsTold && !d.skipsAlarms: // a new alarm begins
 		a = new(alarm)
 		a.accusers.add(o.Node)
 		d.setAlarm(o.Member, a)
@@ -155,29 +166,40 @@ func (a *alarm) withdraw(node int, now time.Duration) {
 	}
 }
 
+// noticedCrash notes that a node has given a crashed member a state other than Alive, some time after the crash.
 func (d *Detection) noticedCrash(id int, after time.Duration, state gossip.MemberState) {
 	t := d.noticed[id]
 	if t == nil {
 		t = &detectionTimes{first: after}
-		d.noticed[id], d.all = t, append(d.all, t)
+		d.noticed[id] = t
+		d.all = append(d.all, t)
 	}
-	if state.Gone() {
-		if t.last = after; t.count == 0 {
-			t.dead = t.last
-		}
-		t.sum, t.count = t.sum+t.last, t.count+1
+	if !state.Gone() {
+		return
 	}
+
+	if t.count == 0 {
+		t.dead = after
+	}
+	t.last = after
+	t.sum += after
+	t.count++
 }
 
-// SetMetrics sets the metrics of detection. inUnits converts ns.
+// SetMetrics sets the metrics of detection. inUnits converts nanoseconds to the time unit of the result.
 func (d *Detection) SetMetrics(r *Result, inUnits func(ns float64) float64) {
-	var first, dead, mean, last, declared float64
+	var first, dead, mean, last float64 // sums over the crashes
+	var declared float64                // the number of crashes after which the node was declared dead
 	for _, t := range d.all {
-		first, dead, last = first+float64(t.first), dead+float64(t.dead), last+float64(t.last)
+		first += float64(t.first)
+		dead += float64(t.dead)
+		last += float64(t.last)
 		if t.count > 0 {
-			mean, declared = mean+float64(t.sum)/float64(t.count), declared+1
+			mean += float64(t.sum) / float64(t.count)
+			declared++
 		}
 	}
+
 	r.Set("detect_first", inUnits(first/float64(len(d.all))))
 	r.Set("detect_dead", inUnits(dead/declared))
 	r.Set("detect_mean", inUnits(mean/declared))
@@ -193,14 +215,16 @@ func (d *Detection) SetRate(r *Result, nodeTime float64) {
 	r.Set("node_hours", hours)
 }
 
-// SetAlarms sets the number and the rate of false alarms. It needs a membership with a full view, because a
-// node with a partial one forgets a member instead of taking back that it is dead.
+// SetAlarms sets the number and the rate of false alarms. It needs a membership with a full view, because a node with
+// a partial view forgets a dead member, and so never withdraws its accusation.
 func (d *Detection) SetAlarms(r *Result, nodeTime float64) {
 	count := 0
 	for _, id := range slices.Sorted(maps.Keys(d.flaps)) {
 		count += d.flaps[id]
-		r.Flaps = append(r.Flaps, Flap{id, isListed(d.affected, id), d.flaps[id]})
+		r.Flaps = append(r.Flaps, Flap{Node: id, IsAffected: isListed(d.affected, id), Count: d.flaps[id]})
 	}
+
+	hours := nodeTime / float64(time.Hour)
 	r.Set("false_alarms", float64(count))
-	r.Set("false_alarm_rate", float64(count)/(nodeTime/float64(time.Hour)))
+	r.Set("false_alarm_rate", float64(count)/hours)
 }

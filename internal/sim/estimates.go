@@ -10,50 +10,61 @@ import (
 
 // estimates measures how far the estimates of aggregation are from the true result.
 type estimates struct {
-	aggregates        bool
-	truth             float64 // the true mean or median
-	ranks             Ranks   // nil unless the protocol computes a median
-	scale             float64 // the truth, or the largest value if that is next to 0
-	mass              float64
-	absoluteMass      float64 // sum of the absolute values; the mass error is relative to it
-	roundLength       int64   // ns
-	rounds            int
-	varianceEvery     int // how many rounds apart we compute it
-	firstVariance     float64
-	lastVariance      float64
-	lastVarianceRound int
+	aggregates bool    // the protocol aggregates; otherwise no other field is set
+	truth      float64 // the true mean or median
+	ranks      Ranks   // nil unless the protocol computes a median
+	scale      float64 // the divisor of relative errors: |truth|, or the largest absolute input if truth is nearly 0
+
+	mass         float64 // the sum of the initial values
+	absoluteMass float64 // the sum of the absolute initial values; the mass error is relative to it
+
+	roundLength int64 // in ns
+	rounds      int   // the number of rounds that are over
+
+	varianceEvery     int     // the number of rounds between two computations of the variance
+	firstVariance     float64 // the variance of the estimates at the start
+	lastVariance      float64 // the latest variance that noteVariance has recorded
+	lastVarianceRound int     // the round of lastVariance
 }
 
-// minVarianceFactor is the part of the first variance below which rounding errors dominate.
+// minVarianceFactor is the fraction of the first variance below which rounding errors dominate.
 const minVarianceFactor = 1e-20
 
-// nearZero is the part of the largest value below which a mean is next to 0. The values cancelled each
-// other, and little more than rounding errors is left, so no estimate can come close to such a mean.
+// nearZero is the fraction of the largest value below which a mean counts as nearly 0. The values then cancel each
+// other, and leave little more than rounding errors, so no estimate can come close to such a mean.
 const nearZero = 1e-9
 
 func (e *estimates) prepare(s *simulation) {
 	*e = estimates{}
 	protocol := s.cfg.Protocol
-	if e.aggregates = protocol.Info().Aggregates(); !e.aggregates {
+	e.aggregates = protocol.Info().Aggregates()
+	if !e.aggregates {
 		return
 	}
 	e.roundLength = int64(RoundLength(protocol))
 	e.varianceEvery = 1 + s.n/100_000
-	var largest float64
+
+	var largest float64 // the largest absolute input
 	if protocol.Info().Statistic == gossip.Mean {
 		e.truth, largest = e.weigh(s)
-	} else if e.ranks = s.honestRanks(); len(e.ranks) > 0 {
-		e.truth, largest = e.ranks.Median(), max(-e.ranks[0], e.ranks[len(e.ranks)-1])
+	} else {
+		e.ranks = s.honestRanks()
+		if n := len(e.ranks); n > 0 {
+			e.truth = e.ranks.Median()
+			largest = max(-e.ranks[0], e.ranks[n-1])
+		}
 	}
-	if e.scale = math.Abs(e.truth); e.scale <= nearZero*largest {
+
+	e.scale = math.Abs(e.truth)
+	if e.scale <= nearZero*largest {
 		e.scale = max(largest, math.SmallestNonzeroFloat64)
 	}
 	e.firstVariance = e.variance(s)
 	e.lastVariance = e.firstVariance
 }
 
-// weigh notes the mass of the nodes, and returns the mean and the largest absolute value. With liars, these two
-// are of the honest nodes.
+// weigh notes the mass of all nodes, and returns the mean and the largest absolute value. If the run has liars, both
+// results consider only the honest nodes.
 func (e *estimates) weigh(s *simulation) (mean, largest float64) {
 	var counted gossip.SumWeight
 	for i := range s.nodes {
@@ -66,7 +77,9 @@ func (e *estimates) weigh(s *simulation) (mean, largest float64) {
 			largest = max(largest, math.Abs(initial.Sum))
 		}
 	}
-	return counted.Sum / max(counted.Weight, 1), largest // the only weight of a sum may be at a liar
+
+	// When the protocol computes a sum, only one node has a weight, and that node may be a liar.
+	return counted.Sum / max(counted.Weight, 1), largest
 }
 
 // endRound is called after each round. It returns "" if the run goes on.
@@ -78,6 +91,7 @@ func (e *estimates) endRound(s *simulation) trace.End {
 	if !s.cfg.Rounds.Synchronous {
 		s.queue.push(event{at: int64(e.rounds+1) * e.roundLength, from: fromClock})
 	}
+
 	switch {
 	case s.pending(), s.stateSpreads():
 		return ""
@@ -99,7 +113,8 @@ func (e *estimates) noteVariance(s *simulation) {
 		return
 	}
 	if v := e.variance(s); v > 0 {
-		e.lastVariance, e.lastVarianceRound = v, e.rounds
+		e.lastVariance = v
+		e.lastVarianceRound = e.rounds
 	}
 }
 
@@ -113,16 +128,19 @@ func (e *estimates) allSettled(s *simulation) bool {
 	return true
 }
 
-// isolated reports whether faults or loss keep a node from reaching any peer.
+// isolated reports whether faults or loss keep a node from exchanging values with any peer.
 func (s *simulation) isolated(i int) bool {
-	return (s.faults.dead != nil || s.links.Loss >= 1) && !s.reachesAny(i) || s.isAmongDroppers(i)
+	linksCanFail := s.faults.dead != nil || s.links.Loss >= 1
+	return (linksCanFail && !s.reachesAny(i)) || s.isAmongDroppers(i)
 }
 
-// isAmongDroppers reports whether all peers that a node reaches drop, so that it hears of no value.
+// isAmongDroppers reports whether all peers that a node reaches are Byzantine nodes that drop packets, so that the node
+// receives no value.
 func (s *simulation) isAmongDroppers(i int) bool {
 	peers := s.nodes[i].Peers()
 	for k := range peers.Len() {
-		if j := uint32(peers.At(k) - 1); !s.audience.isDropping(j) && s.reaches(uint32(i), j) {
+		j := uint32(peers.At(k) - 1)
+		if !s.audience.isDropping(j) && s.reaches(uint32(i), j) {
 			return false
 		}
 	}
@@ -137,7 +155,8 @@ func (e *estimates) withinError(s *simulation) bool {
 			continue
 		}
 		estimate, ok := s.nodes[i].Estimate()
-		if !ok || !(math.Abs(estimate-e.truth) <= bound) { // also if it is NaN
+		isClose := math.Abs(estimate-e.truth) <= bound // false for NaN
+		if !ok || !isClose {
 			return false
 		}
 	}
@@ -158,6 +177,7 @@ func (e *estimates) variance(s *simulation) float64 {
 		squares += float64(distance * distance)
 		count++
 	}
+
 	if count == 0 {
 		return 0
 	}
@@ -169,17 +189,19 @@ func (e *estimates) setMetrics(s *simulation, r *Result) {
 	if !e.aggregates {
 		return
 	}
+
 	e.noteVariance(s)
 	if e.lastVarianceRound > 0 && e.firstVariance > 0 {
 		r.Set("variance_factor", nthRoot(e.lastVariance/e.firstVariance, int64(e.lastVarianceRound)))
 	}
-	var worst float64
-	held := s.tally.massInFlight + s.tally.lostMass
+
+	var worst float64 // the largest relative error
+	totalMass := s.tally.massInFlight + s.tally.lostMass
 	for i := range s.nodes {
 		if s.faults.down(uint32(i)) {
 			continue
 		}
-		held += s.nodes[i].SumWeight().Sum
+		totalMass += s.nodes[i].SumWeight().Sum
 		if !s.isLiveHonest(i) {
 			continue
 		}
@@ -189,9 +211,10 @@ func (e *estimates) setMetrics(s *simulation, r *Result) {
 			worst = math.Inf(1)
 		}
 	}
+
 	r.Set("relative_error", worst)
 	if e.absoluteMass > 0 {
-		r.Set("mass_error", math.Abs(held-e.mass)/e.absoluteMass)
+		r.Set("mass_error", math.Abs(totalMass-e.mass)/e.absoluteMass)
 	}
 	r.Set("rounds", float64(e.rounds))
 	e.setPull(s, r)
@@ -200,6 +223,7 @@ func (e *estimates) setMetrics(s *simulation, r *Result) {
 	}
 }
 
+// until returns the time limit of the run.
 func (c Config) until() time.Duration {
 	switch {
 	case c.Until > 0:

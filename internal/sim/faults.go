@@ -12,43 +12,52 @@ import (
 
 // faults is the state of the faults of a run.
 type faults struct {
-	sim           *simulation
-	applied       int          // number of changes so far
-	breakCount    uint32       // the length of log
-	log           []*linkBreak // all breaks so far: they lose the packets that are under way
-	active        []*linkBreak // the breaks that stop packets now, and the pauses
-	dead          []bool       // by node; nil in a run without faults
-	startedAt     []uint32     // by node: breakCount when it was last restarted
-	waiting       []func()     // the events that paused nodes get when they resume, in order
-	leaving       *shutdown    // nil unless nodes are shutting down
-	living        int
-	standingLinks bool // nodes keep their links open, and learn when these go up or down
+	sim     *simulation
+	applied int // the number of changes of Config.Faults that have been applied
+
+	// breakCount is the length of log. It serves as a logical clock: each packet and timer keeps the value from when
+	// it was created, which shows whether a break came later.
+	breakCount uint32
+	log        []*linkBreak // all breaks so far, in order
+	active     []*linkBreak // the partitions, cuts and pauses that have not ended
+
+	dead      []bool    // whether each node is dead; nil in a run without faults
+	startedAt []uint32  // the breakCount at the last restart of each node; nil in a run without faults
+	waiting   []func()  // the events that paused nodes get when they resume, in order
+	leaving   *shutdown // nil unless nodes are shutting down
+	living    int       // the number of live nodes
+
+	standingLinks bool // nodes keep their links open, and learn when a link goes up or down
 }
 
-// onDemandFrom is the size from which the nodes of a complete graph do not keep links to all others. They
-// connect for each contact, and do not learn of links that go down, and only of a few that come up.
+// onDemandFrom is the smallest size of a complete graph whose nodes do not keep links to all others. Instead, they
+// connect for each contact. They do not learn of links that go down, and learn of only a few links that come up.
 const onDemandFrom = 2049
 
-// linkBreak says in which links packets are lost, by direction. A pause loses none.
+// linkBreak is a change that loses the packets in flight on certain links, in one or both directions. A pause is
+// recorded as a linkBreak too, but loses no packets.
 type linkBreak struct {
-	at     uint32 // breakCount when it began
+	at     uint32 // the breakCount when the break began
 	kind   fault.ChangeKind
-	number int // of the fault
+	number int // the number of the fault, which its beginning and its end share
 	links  link.Set
 }
 
-func (f *faults) prepare(w *simulation) {
-	*f = faults{sim: w, living: w.n, dead: f.dead, startedAt: f.startedAt}
-	first, _ := w.cfg.Graph.Adjacency()
-	f.standingLinks = first != nil || w.n < onDemandFrom
-	if w.members.on {
-		f.standingLinks = w.cfg.Protocol.StandingLinks()
+func (f *faults) prepare(s *simulation) {
+	*f = faults{sim: s, living: s.n, dead: f.dead, startedAt: f.startedAt}
+
+	first, _ := s.cfg.Graph.Adjacency() // nil for a complete graph
+	f.standingLinks = first != nil || s.n < onDemandFrom
+	if s.members.on {
+		f.standingLinks = s.cfg.Protocol.StandingLinks()
 	}
-	if len(w.cfg.Faults) == 0 {
+
+	if len(s.cfg.Faults) == 0 {
 		f.dead, f.startedAt = nil, nil
 		return
 	}
-	f.dead, f.startedAt = resized(f.dead, w.n), resized(f.startedAt, w.n)
+	f.dead = resized(f.dead, s.n)
+	f.startedAt = resized(f.startedAt, s.n)
 	clear(f.dead)
 	clear(f.startedAt)
 }
@@ -56,12 +65,13 @@ func (f *faults) prepare(w *simulation) {
 // down reports whether a node is dead.
 func (f *faults) down(i uint32) bool { return f.dead != nil && f.dead[i] }
 
-// silent reports whether a node does nothing any more: it is dead, or paused and no change is to come.
+// silent reports whether a node does nothing any more: it is dead, or it is paused and no change remains that could
+// resume it.
 func (f *faults) silent(i uint32) bool {
-	return f.down(i) || f.applied == len(f.sim.cfg.Faults) && f.isPaused(i)
+	return f.down(i) || (f.applied == len(f.sim.cfg.Faults) && f.isPaused(i))
 }
 
-// isPaused reports whether a node is suspended. A crash ends its pauses.
+// isPaused reports whether a node is suspended. A crash ends all pauses of the node.
 func (f *faults) isPaused(i uint32) bool { return len(f.active) > 0 && f.hasPause(i) }
 
 func (f *faults) hasPause(i uint32) bool {
@@ -70,7 +80,8 @@ func (f *faults) hasPause(i uint32) bool {
 	})
 }
 
-// wait keeps an event until its paused node resumes. It then comes after the packets that waited.
+// wait keeps an event until its paused node resumes. The event then returns to the queue, so the node gets it after
+// the packets that have waited.
 func (f *faults) wait(e event) { f.waiting = append(f.waiting, func() { f.sim.queue.push(e) }) }
 
 // gone reports whether a node has crashed since breakCount had the given value.
@@ -80,14 +91,17 @@ func (f *faults) gone(i uint32, breakCount uint32) bool {
 
 // blocks reports whether packets from one node to the other are lost now.
 func (f *faults) blocks(from, to uint32) bool {
-	return f.isEitherSilent(from, to) || f.sim.links.HasRules() && f.sim.links.Conditions(int(from), int(to)).Drops()
+	if f.isEitherSilent(from, to) {
+		return true
+	}
+	return f.sim.links.HasRules() && f.sim.links.Conditions(int(from), int(to)).Drops()
 }
 
 func (f *faults) isEitherSilent(a, b uint32) bool {
 	return f.dead != nil && (f.silent(a) || f.silent(b))
 }
 
-// lost reports whether the link broke after a packet was sent, when breakCount had the given value.
+// lost reports whether the link has broken since a packet was sent. breakCount is the value at the time of sending.
 func (f *faults) lost(from, to uint32, breakCount uint32) bool {
 	return f.breakCount != breakCount &&
 		slices.ContainsFunc(f.log[breakCount:], func(b *linkBreak) bool { return b.breaks(from, to) })
@@ -98,7 +112,7 @@ func (b *linkBreak) breaks(from, to uint32) bool {
 	switch b.kind {
 	case fault.Pause:
 		return false
-	case fault.CutEnd: // its links are opened again
+	case fault.CutEnd: // the links of the cut are reset in both directions
 		return b.links.Has(int(from), int(to)) || b.links.Has(int(to), int(from))
 	}
 	return b.links.Has(int(from), int(to))
@@ -107,7 +121,7 @@ func (b *linkBreak) breaks(from, to uint32) bool {
 // breaksLink reports whether packets are lost in at least one direction.
 func (b *linkBreak) breaksLink(from, to uint32) bool { return b.breaks(from, to) || b.breaks(to, from) }
 
-// breakLinks loses the packets that are under way on the links that a change is about.
+// breakLinks loses the packets that are in flight on the links that a change affects, and returns the new break.
 func (f *faults) breakLinks(c *fault.Change) *linkBreak {
 	b := &linkBreak{kind: c.Kind, number: c.Number, links: c.Links()}
 	f.log = append(f.log, b)
@@ -120,14 +134,19 @@ func (f *faults) breakLinks(c *fault.Change) *linkBreak {
 // apply makes the next change of the timeline.
 func (f *faults) apply(c *fault.Change) {
 	f.applied++
+
 	var separated [][2]uint32 // the links that were up before a Split
 	if c.Kind == fault.Split {
 		b := f.breakLinks(c)
-		separated, f.active = f.upLinks(b), append(f.active, b)
+		separated = f.upLinks(b)
+		f.active = append(f.active, b)
 	}
-	if faster := c.ApplyTo(&f.sim.links.Model); faster != nil {
+
+	faster := c.ApplyTo(&f.sim.links.Model)
+	if faster != nil {
 		f.sim.shortenDelays(faster)
 	}
+
 	switch c.Kind {
 	case fault.Down:
 		f.crash(c)
@@ -136,9 +155,11 @@ func (f *faults) apply(c *fault.Change) {
 	case fault.Split:
 		f.notify(gossip.LinkDown, separated)
 	case fault.SplitEnd:
-		f.notify(gossip.LinkUp, f.linksToRestore(f.end(c)))
+		ended := f.end(c)
+		f.notify(gossip.LinkUp, f.linksToRestore(ended))
 	case fault.Cut, fault.Pause:
-		f.active = append(f.active, f.breakLinks(c))
+		b := f.breakLinks(c)
+		f.active = append(f.active, b)
 	case fault.CutEnd:
 		f.end(c)
 		f.resetLinks(c)
@@ -149,13 +170,19 @@ func (f *faults) apply(c *fault.Change) {
 	case fault.Drop, fault.Corrupt, fault.Lie, fault.ConductEnd:
 		f.sim.updateConducts(c)
 	}
+
 	f.sim.uplinks.followPauses()
+	f.retryWaiting()
+	f.sim.tally.recount()
+}
+
+// retryWaiting passes the waiting events to their nodes. An event whose node is still paused waits again.
+func (f *faults) retryWaiting() {
 	waited := f.waiting
 	f.waiting = nil
-	for _, happen := range waited {
-		happen() // or wait again, if the node is still paused
+	for _, retry := range waited {
+		retry()
 	}
-	f.sim.tally.recount()
 }
 
 func (f *faults) crash(c *fault.Change) {
@@ -167,6 +194,7 @@ func (f *faults) crash(c *fault.Change) {
 	if c.IsOrderly {
 		f.sim.shutDown(c.Nodes)
 	}
+
 	for _, id := range c.Nodes {
 		i := uint32(id - 1)
 		f.sim.observe(trace.Crashed, i, 0, nil)
@@ -175,6 +203,7 @@ func (f *faults) crash(c *fault.Change) {
 		f.living--
 		f.sim.audience.addLiving(i, -1)
 	}
+
 	b := f.breakLinks(c)
 	links := f.upLinks(b)
 	for _, id := range c.Nodes {
@@ -186,19 +215,22 @@ func (f *faults) crash(c *fault.Change) {
 func (f *faults) restart(c *fault.Change) {
 	b := f.breakLinks(c)
 	for _, id := range c.Nodes {
-		f.dead[id-1], f.startedAt[id-1] = false, f.breakCount
+		f.dead[id-1] = false
+		f.startedAt[id-1] = f.breakCount
 		f.living++
 		f.sim.audience.addLiving(uint32(id-1), 1)
 	}
+
 	for _, id := range c.Nodes {
 		i := uint32(id - 1)
 		f.sim.observe(trace.Restarted, i, 0, nil)
-		load := f.sim.nodes[i].DriverCount // that of all lives of the node counts
+		load := f.sim.nodes[i].DriverCount // the load of a node counts across its restarts
 		if err := f.sim.create(int(i)); err != nil {
 			panic(err) // the same settings worked before
 		}
 		f.sim.nodes[i].DriverCount = load
 		f.sim.tally.lostMass -= f.sim.nodes[i].SumWeight().Sum // a new node adds its value
+
 		f.sim.tellConduct(i)
 		if f.sim.members.on {
 			f.sim.members.detection.Restarted(time.Duration(f.sim.now), id)
@@ -210,14 +242,17 @@ func (f *faults) restart(c *fault.Change) {
 	f.notify(gossip.LinkUp, f.linksToRestore(b))
 }
 
-// downLinks lists the links that a new node with static peers cannot open. Its core assumes that all are up.
+// downLinks lists the links that a restarted node with static peers cannot open. The node must be told of them,
+// because a new core assumes that all its links are up.
 func (f *faults) downLinks(i uint32) (down [][2]uint32) {
 	if !f.standingLinks || f.sim.members.on {
 		return nil
 	}
+
 	peers := f.sim.cfg.Graph.Neighbors(int(i))
 	for k := range peers.Len() {
-		if j := uint32(peers.At(k)); f.linkDown(i, j) {
+		j := uint32(peers.At(k))
+		if f.linkDown(i, j) {
 			down = append(down, [2]uint32{i, j})
 		}
 	}
@@ -247,6 +282,7 @@ func (f *faults) upLinks(b *linkBreak) (up [][2]uint32) {
 	if f.sim.members.on {
 		return f.linksOfMembers(b)
 	}
+
 	g := f.sim.cfg.Graph
 	for i := range f.sim.n {
 		if f.dead[i] {
@@ -264,14 +300,15 @@ func (f *faults) upLinks(b *linkBreak) (up [][2]uint32) {
 }
 
 // linksToRestore lists both ends of the links that come up when a break ends. If nodes keep no links, each
-// node that was cut off connects to one random node on the other side: that is enough to reconcile.
+// node that was cut off connects to one random node on the other side, which is enough to reconcile their messages.
 func (f *faults) linksToRestore(b *linkBreak) [][2]uint32 {
 	if f.sim.members.on {
-		return nil // they must find each other themselves
+		return nil // nodes with a membership must find each other themselves
 	}
 	if f.standingLinks {
 		return f.upLinks(b)
 	}
+
 	const tries = 64
 	var links [][2]uint32
 	for i := range uint32(f.sim.n) {
@@ -289,24 +326,28 @@ func (f *faults) linksToRestore(b *linkBreak) [][2]uint32 {
 	return links
 }
 
-// names reports whether the change named a node, which for a cut means: before the arrow.
+// names reports whether the change lists a node. For a cut, only the nodes before the arrow count.
 func (b *linkBreak) names(i uint32) bool { return b.links.Names(int(i)) }
 
-// linkDown reports whether a link is down. A cut does not bring it down, because no node notices a cut.
+// linkDown reports whether a link is down. A cut does not bring a link down, because no node notices a cut.
 func (f *faults) linkDown(from, to uint32) bool {
-	return f.dead[from] || f.dead[to] || f.sim.links.HasRules() &&
-		f.sim.links.Conditions(int(from), int(to)).IsSeparated
+	if f.dead[from] || f.dead[to] {
+		return true
+	}
+	return f.sim.links.HasRules() && f.sim.links.Conditions(int(from), int(to)).IsSeparated
 }
 
-// notify tells live nodes that their links to peers went up or down.
+// notify tells live nodes that their links went up or down. Each link is a pair of the node to tell and its peer.
 func (f *faults) notify(kind gossip.EventKind, links [][2]uint32) {
 	record := trace.LinkWentUp
 	if kind == gossip.LinkDown {
 		record = trace.LinkWentDown
 	}
+
 	for _, l := range links {
-		switch node, peer := l[0], l[1]; {
-		case f.dead[node]:
+		node, peer := l[0], l[1]
+		switch {
+		case f.dead[node]: // it learns nothing
 		case f.isPaused(node):
 			f.waiting = append(f.waiting, func() { f.notify(kind, [][2]uint32{l}) })
 		default:

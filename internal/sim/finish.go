@@ -10,10 +10,12 @@ import (
 // setMetrics fills in the result.
 func (s *simulation) setMetrics(r *Result) {
 	t := &s.tally
-	r.Seed, r.Living = s.cfg.Seed, s.faults.living
+	r.Seed = s.cfg.Seed
+	r.Living = s.faults.living
 	r.Time = s.inUnits(float64(s.now))
 	r.Set("end_time", r.Time)
 	r.Set("events", float64(t.events))
+
 	r.Set("messages", float64(t.payload.packets+t.control.packets))
 	r.Set("payload_messages", float64(t.payload.packets))
 	r.Set("control_messages", float64(t.control.packets))
@@ -29,6 +31,7 @@ func (s *simulation) setMetrics(r *Result) {
 	}
 	r.Set("lost", float64(t.lost))
 	r.Set("max_load", float64(t.maxLoad()))
+
 	s.estimates.setMetrics(s, r)
 	s.learning.setMetrics(s, r)
 	if s.members.on {
@@ -41,6 +44,7 @@ func (s *simulation) setMetrics(r *Result) {
 	if len(s.cfg.Writes) > 0 {
 		s.setStateMetrics(r)
 	}
+
 	if len(t.messages) > 0 {
 		r.Set("batches", float64(t.payload.packets+t.control.packets-t.joinedBatch))
 		s.setSpreadMetrics(r)
@@ -61,7 +65,7 @@ func (s *simulation) timeUnit() time.Duration {
 // inUnits converts ns to rounds or seconds.
 func (s *simulation) inUnits(ns float64) float64 { return ns / float64(s.timeUnit()) }
 
-// setSpreadMetrics sets the metrics of the messages that were accepted after the warmup.
+// setSpreadMetrics sets the metrics of the messages that were accepted after the warm-up.
 func (s *simulation) setSpreadMetrics(r *Result) {
 	numbers, accepted := s.numberMeasuredMessages()
 	r.Set("accepted", float64(accepted))
@@ -69,25 +73,28 @@ func (s *simulation) setSpreadMetrics(r *Result) {
 	if accepted == 0 || living == 0 {
 		return
 	}
+
 	measured := spread.NewTally(accepted, living)
 	delays := s.addArrivals(measured, numbers)
 	for name, value := range measured.Metrics(s.timeUnit()) {
 		r.Set(name, value)
 	}
 	r.Set("traffic", spread.Traffic(s.tally.payload.packets-s.tally.sentByOthers, accepted, size))
+
 	if s.tally.countsChanged {
 		s.setChangedMetrics(r, numbers)
 	}
 	if s.cfg.HasUrgent() {
 		s.setPriorityMetrics(r, numbers)
 	}
+
 	r.Hops = measured.Hops()
 	if s.cfg.Curve {
 		r.Curve = CoverageCurve(delays, accepted*living, s.timeUnit())
 	}
 }
 
-// notMeasured is the number of a message that belongs to the warmup, or that no node accepted.
+// notMeasured is the number of a message that belongs to the warm-up, or that no node accepted.
 const notMeasured = -1
 
 // numberMeasuredMessages numbers the messages that count for the metrics, from 0. numbers[i] belongs to
@@ -109,20 +116,22 @@ func (s *simulation) numberMeasuredMessages() (numbers []int, count int) {
 func (s *simulation) addArrivals(measured *spread.Tally, numbers []int) (delays []time.Duration) {
 	t := &s.tally
 	crashedDeliveries := 0
+
 	for k, d := range t.log {
 		index := t.messageOf(k)
 		switch {
-		case numbers[index] == notMeasured, !s.audience.measures(d.node):
+		case numbers[index] == notMeasured, !s.audience.measures(d.node): // the metrics leave this delivery out
 		case t.stillHeld(k, d):
 			delay := time.Duration(d.at - t.messages[index].at)
 			measured.AddDelivery(numbers[index], int(d.hop), delay)
 			if s.cfg.Curve {
 				delays = append(delays, delay)
 			}
-		case d.hop > 0:
+		case d.hop > 0: // a delivery from a peer, at a node that has crashed since
 			crashedDeliveries++
 		}
 	}
+
 	measured.AddCopies(int(t.arrived - t.arrivedAtDead))
 	measured.AddCrashed(int(t.arrivedAtDead), crashedDeliveries)
 	return delays
@@ -141,31 +150,36 @@ func (s *simulation) setChangedMetrics(r *Result, numbers []int) {
 	t := &s.tally
 	var counts ChangedTexts
 	for k, d := range t.log {
-		if t.logChanged[k] && numbers[t.messageOf(k)] != notMeasured && s.audience.measures(d.node) &&
-			t.stillHeld(k, d) {
+		if !t.logChanged[k] || numbers[t.messageOf(k)] == notMeasured {
+			continue
+		}
+		if s.audience.measures(d.node) && t.stillHeld(k, d) {
 			counts.Delivered++
 		}
 	}
+
 	for i := range uint32(s.n) {
 		if s.faults.down(i) || !s.audience.measures(i) {
 			continue
 		}
 		for _, held := range s.nodes[i].Store().From(0) {
-			if numbers[t.indexOf(held.Message)] != notMeasured {
-				if counts.Deliveries++; t.isChanged(held.Message) {
-					counts.Held++
-				}
+			if numbers[t.indexOf(held.Message)] == notMeasured {
+				continue
+			}
+			counts.Deliveries++
+			if t.isChanged(held.Message) {
+				counts.Held++
 			}
 		}
 	}
 	counts.SetMetrics(r)
 }
 
-// ChangedTexts counts the deliveries at the live nodes that count, and those with a changed text.
+// ChangedTexts counts how many deliveries at live, measured nodes have another text than the origin published.
 type ChangedTexts struct {
-	Deliveries int
-	Delivered  int // the text was changed when it was delivered
-	Held       int // it is at the end of the run
+	Deliveries int // all deliveries
+	Delivered  int // the deliveries whose text was changed when it arrived
+	Held       int // the deliveries whose text is changed at the end of the run
 }
 
 // SetMetrics sets changed_delivered and changed_held, unless there is no delivery.

@@ -13,20 +13,22 @@ import (
 	"gossip/internal/model/trace"
 )
 
-// guard looks for the mistakes of a user's protocol during a run. Runs of built-in protocols have none.
+// guard looks for the mistakes of a user's protocol during a run. Runs of built-in protocols have no guard.
 type guard struct {
 	sim      *simulation
 	watchdog blame.Watchdog
-	kinds    []*gossip.PacketKind
-	sent     []int // by kind
-	samples  []sample
+	kinds    []*gossip.PacketKind // the kinds of packets that the protocol declares
+	sent     []int                // the number of packets sent of each kind in kinds
+	samples  []sample             // the packets that checkSamples has yet to check
 
-	hasSeenActive bool // so the protocol implements Active
+	hasSeenActive bool // a node was active after a delivery, which shows that the protocol implements Active
 
-	// Work is a number of events and actions. A correct protocol stays far below maxWork at one instant, between two
-	// deliveries, and in flight.
-	maxWork, instantWork, idleWork float64
-	instant                        int64
+	// Work is a number of events and actions. maxWork limits the work at one instant, the work between two
+	// deliveries, and the length of the queue. A correct protocol stays far below it.
+	maxWork     float64
+	instantWork float64 // the work at the time instant
+	idleWork    float64 // the work since the last delivery, while awaitsEnd was true
+	instant     int64   // the time of the latest step, in ns
 }
 
 // mistake is the value of the panic with which a guard ends a run.
@@ -37,13 +39,17 @@ var maxCallTime = 10 * time.Second
 
 // runGuarded calls run with a guard. After an error the simulation must not be used again.
 func (s *simulation) runGuarded(ctx context.Context, cfg Config, run func() error) error {
-	info, nodes := cfg.Protocol.Info(), float64(cfg.Graph.Len())
-	perMessage := 16*float64(cfg.Graph.EdgeCount()) + 64*nodes
+	info := cfg.Protocol.Info()
+	nodes := float64(cfg.Graph.Len())
+	workPerMessage := 16*float64(cfg.Graph.EdgeCount()) + 64*nodes
 	s.guard = &guard{
-		sim: s, watchdog: blame.Watchdog{ProtocolName: info.Name, Limit: maxCallTime},
-		kinds: info.Packets, sent: make([]int, len(info.Packets)),
-		maxWork: 1e6 + 1000*nodes + perMessage*float64(1+len(cfg.Messages)+len(cfg.Writes)),
+		sim:      s,
+		watchdog: blame.Watchdog{ProtocolName: info.Name, Limit: maxCallTime},
+		kinds:    info.Packets,
+		sent:     make([]int, len(info.Packets)),
+		maxWork:  1e6 + 1000*nodes + workPerMessage*float64(1+len(cfg.Messages)+len(cfg.Writes)),
 	}
+
 	return s.guard.watchdog.Run(ctx, func() (err error) {
 		defer func() {
 			switch cause := recover().(type) {
@@ -55,11 +61,13 @@ func (s *simulation) runGuarded(ctx context.Context, cfg Config, run func() erro
 				err = situationalError{blame.Panic(info.Name, cause)}
 			}
 		}()
-		return cmp.Or(run(), s.guard.checkSamples())
+
+		runErr := run()
+		return cmp.Or(runErr, s.guard.checkSamples())
 	})
 }
 
-// situationalError is a mistake that need not show in another network.
+// situationalError is a mistake that might not occur in another network.
 type situationalError struct{ error }
 
 func (e situationalError) Unwrap() error { return e.error }
@@ -68,39 +76,54 @@ func (g *guard) errorf(format string, args ...any) *problem.Error {
 	return &problem.Error{Text: "protocol " + g.watchdog.ProtocolName + " " + fmt.Sprintf(format, args...)}
 }
 
-// afterStep checks the actions of the node with index i, before they are carried out.
+// afterStep checks the actions of the node with index i, before they are carried out. It panics with a mistake if it
+// finds one.
 func (g *guard) afterStep(i uint32, actions []gossip.Action) {
 	g.watchdog.Progress()
-	var err error
-	for k := 0; k < len(actions) && err == nil; k++ {
-		switch a := &actions[k]; {
-		case a.Kind == gossip.Deliver:
-			g.idleWork = 0
-			g.hasSeenActive = g.hasSeenActive || g.sim.nodes[i].Behavior().Active((*gossip.Env)(&g.sim.nodes[i]))
-		case a.Kind == gossip.Send:
-			err = g.checkPacket(gossip.NodeID(i+1), a.Peer, &a.Packet)
-		case a.Kind == gossip.SetTimer && a.At < epochStart/2:
-			err = g.errorf("sets timer %d to %v after the Unix epoch, which has long passed", a.Timer, a.At).
-				WithHint("a timer takes a time, not a delay: add e.Now()")
+	for k := range actions {
+		if err := g.checkAction(i, &actions[k]); err != nil {
+			panic(mistake{err})
 		}
 	}
-	if err == nil {
-		err = g.checkWork(float64(1 + len(actions)))
-	}
-	if err != nil {
+	if err := g.checkWork(float64(1 + len(actions))); err != nil {
 		panic(mistake{err})
 	}
 }
 
+// checkAction checks one action of the node with index i, and notes it if it is a delivery.
+func (g *guard) checkAction(i uint32, a *gossip.Action) error {
+	switch {
+	case a.Kind == gossip.Deliver:
+		g.idleWork = 0
+		if !g.hasSeenActive {
+			node := &g.sim.nodes[i]
+			g.hasSeenActive = node.Behavior().Active((*gossip.Env)(node))
+		}
+	case a.Kind == gossip.Send:
+		return g.checkPacket(gossip.NodeID(i+1), a.Peer, &a.Packet)
+	case a.Kind == gossip.SetTimer && a.At < epochStart/2:
+		return g.errorf("sets timer %d to %v after the Unix epoch, which has long passed", a.Timer, a.At).
+			WithHint("a timer takes a time, not a delay: add e.Now()")
+	}
+	return nil
+}
+
+// checkWork counts the work of one step, and returns an error if the work shows that the run would never end.
 func (g *guard) checkWork(work float64) error {
-	const patience = 2e7 // takes a few seconds; nodes that back off can stay active for many minutes
+	// patience is the additional work that is allowed between two deliveries, because nodes that back off can stay
+	// active for many minutes. Simulating it takes a few seconds.
+	const patience = 2e7
+
 	s := g.sim
 	if s.now != g.instant {
-		g.instant, g.instantWork = s.now, 0
+		g.instant = s.now
+		g.instantWork = 0
 	}
-	if g.instantWork += work; g.awaitsEnd() {
+	g.instantWork += work
+	if g.awaitsEnd() {
 		g.idleWork += work
 	}
+
 	switch {
 	case g.instantWork > g.maxWork:
 		return g.errorf("never lets time pass: its nodes keep acting at %v", time.Duration(s.now)).
@@ -117,22 +140,30 @@ func (g *guard) checkWork(work float64) error {
 // awaitsEnd reports whether the run goes on only until the protocol comes to rest.
 func (g *guard) awaitsEnd() bool {
 	s := g.sim
-	return s.cfg.Until == 0 && !s.pending() && !s.members.on && !s.active.endless && len(s.cfg.Writes) == 0
+	neverRests := s.members.on || s.active.endless || len(s.cfg.Writes) > 0
+	return s.cfg.Until == 0 && !neverRests && !s.pending()
 }
 
 // checkEnd refuses a run that reaches the default time limit with nodes that still act long after the last delivery.
 func (g *guard) checkEnd(end trace.End) error {
-	if half := g.sim.now / 2; end == trace.Expired && g.awaitsEnd() && g.sim.lastChange() < half && g.instant > half {
+	if end != trace.Expired || !g.awaitsEnd() {
+		return nil
+	}
+
+	halfTime := g.sim.now / 2
+	if g.sim.lastChange() < halfTime && g.instant > halfTime {
 		return g.endlessError()
 	}
 	return nil
 }
 
 func (g *guard) endlessError() error {
-	s, cause := g.sim, "send packets or set timers"
+	s := g.sim
+	cause := "send packets or set timers"
 	if s.active.count > 0 {
 		cause = "are Active"
 	}
+
 	idle := time.Duration(s.now - s.lastChange()).Round(time.Millisecond)
 	return g.errorf("never ends: %v after the last delivery, its nodes still %s", idle, cause).
 		WithHint("a protocol with heartbeats sets Setup.Interval, and one that is never done Setup.Endless\n" +

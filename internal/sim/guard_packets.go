@@ -20,25 +20,32 @@ const maxSamples = 1024
 
 func hashOfLine(p gossip.Packet) uint64 { return xxhash.Sum64(wire.AppendPacket(nil, p)) }
 
-// checkPacket finds what would work in a simulation, but not between real nodes. It checks a sample of the contents.
+// checkPacket finds mistakes in a packet that would work in a simulation, but not between real nodes. It checks the
+// receiver of every packet, and the content of only some.
 func (g *guard) checkPacket(from, to gossip.NodeID, p *gossip.Packet) error {
-	const first, every = 256, 64
 	if !g.hasLink(from, to) {
 		return situationalError{g.errorf("sends a packet of kind %s from node %d to node %d, which is not its peer",
 			p.Kind, from, to).WithHint("a node has links only to Env.Peers, and from is 0 at the origin of a message")}
 	}
+
 	k := slices.Index(g.kinds, p.Kind)
 	if k < 0 || p.Control == nil {
 		return nil
 	}
-	if g.sent[k]++; g.sent[k] > first && g.sent[k]%every != 0 {
+
+	// Check the content of the first packets of each kind, and then only at intervals.
+	const firstChecked, checkEvery = 256, 64
+	g.sent[k]++
+	if g.sent[k] > firstChecked && g.sent[k]%checkEvery != 0 {
 		return nil
 	}
+
 	if err := declare.CheckContent(*p); err != nil {
 		return g.errorf("sends a packet of kind %s that does not survive the wire: %v", p.Kind, err).
 			WithHint("see go doc gossip/protocol Kind")
 	}
-	if g.samples = append(g.samples, sample{*p, hashOfLine(*p)}); len(g.samples) == maxSamples {
+	g.samples = append(g.samples, sample{packet: *p, hash: hashOfLine(*p)})
+	if len(g.samples) == maxSamples {
 		return g.checkSamples()
 	}
 	return nil
@@ -64,7 +71,9 @@ func (g *guard) hasLink(from, to gossip.NodeID) bool {
 	if s.members.on || s.peers.isFull {
 		return true
 	}
+
 	first, adj := s.cfg.Graph.Adjacency()
-	_, isPeer := slices.BinarySearch(adj[first[from-1]:first[from]], int32(to-1))
+	neighbors := adj[first[from-1]:first[from]]
+	_, isPeer := slices.BinarySearch(neighbors, int32(to-1))
 	return isPeer
 }

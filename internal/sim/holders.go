@@ -2,25 +2,26 @@ package sim
 
 import "gossip/internal/core/gossip"
 
-// This file follows which live nodes hold each message, and with which text.
+// This file tracks which live nodes hold each message, and with which text.
 
 // messageState is what we know of one message of the run.
 type messageState struct {
-	original *gossip.Message // nil until its origin accepts it
-	at       int64           // when it was accepted, ns
-	holders  int             // live nodes that count, and have it
-	changed  int             // those of them that have another text
-	sources  int             // live nodes from which others can get it, see audience.isSource
+	original *gossip.Message // the message as its origin accepted it; nil until then
+	at       int64           // when the message was accepted, in ns
+	holders  int             // the number of live nodes in the audience that hold the message
+	changed  int             // the number of holders that have a changed text
+	sources  int             // the number of live nodes from which others can get the message; see audience.isSource
 }
 
-// progress counts the accepted messages that are in a certain state.
+// progress counts the accepted messages that have not finished spreading.
 type progress struct {
-	incomplete int // some live node that counts lacks it
-	heldByNone int // and no live node can pass it on
-	disputed   int // the nodes that count hold different texts
+	incomplete int // the messages that some live node in the audience lacks
+	heldByNone int // the incomplete messages that no live node can pass on
+	disputed   int // the messages of which the nodes in the audience hold different texts
 }
 
-// add counts a message (1), or takes it out of the counts (-1).
+// add adds a message to the counts (sign is 1), or removes it from them (sign is -1). To change a messageState, remove
+// it first and add it again afterward.
 func (p *progress) add(x *messageState, living, sign int) {
 	if x.holders < living {
 		p.incomplete += sign
@@ -55,13 +56,15 @@ func (t *tally) isChanged(m *gossip.Message) bool {
 
 func (t *tally) addDelivery(i uint32, now int64, m *gossip.Message, path *gossip.Path) {
 	if t.accepting >= 0 { // the origin accepts it
-		t.messages[t.accepting].original, t.indexes[m.Key] = m, t.accepting
+		t.messages[t.accepting].original = m
+		t.indexes[m.Key] = t.accepting
 		t.progress.add(&t.messages[t.accepting], t.sim.audience.living, 1)
 		t.accepting = -1
 		t.accepted++
 	}
+
 	index := t.indexOf(m)
-	t.log = append(t.log, delivery{now, i, int32(path.Len() - 1)})
+	t.log = append(t.log, delivery{at: now, node: i, hop: int32(path.Len() - 1)})
 	if len(t.messages) > 1 {
 		t.logMessages = append(t.logMessages, index)
 	}
@@ -71,7 +74,7 @@ func (t *tally) addDelivery(i uint32, now int64, m *gossip.Message, path *gossip
 	t.addHolder(i, &t.messages[index], m, 1)
 }
 
-// addHolder notes that a node has got (1) or lost (-1) a message.
+// addHolder notes that a node has received (sign is 1) or lost (sign is -1) a message.
 func (t *tally) addHolder(i uint32, x *messageState, m *gossip.Message, sign int) {
 	audience := &t.sim.audience
 	t.progress.add(x, audience.living, -1)
@@ -87,12 +90,15 @@ func (t *tally) addHolder(i uint32, x *messageState, m *gossip.Message, sign int
 	t.progress.add(x, audience.living, 1)
 }
 
-// textReplaced notes that a node has taken the other text of a message. There are only two.
+// textReplaced notes that a node has replaced its text of a message. A message has only two texts: the original and
+// the changed one.
 func (t *tally) textReplaced(i uint32, m *gossip.Message) {
-	audience, x := &t.sim.audience, &t.messages[t.indexOf(m)]
+	audience := &t.sim.audience
+	x := &t.messages[t.indexOf(m)]
 	if !audience.counts(i) {
 		return
 	}
+
 	t.progress.add(x, audience.living, -1)
 	if t.isChanged(m) {
 		x.changed++
@@ -102,11 +108,12 @@ func (t *tally) textReplaced(i uint32, m *gossip.Message) {
 	t.progress.add(x, audience.living, 1)
 }
 
-// nodeEnded notes that a node lost its messages and its mass.
+// nodeEnded notes that a node has crashed, and has lost its messages and its mass.
 func (t *tally) nodeEnded(i uint32) {
 	for _, r := range t.sim.nodes[i].Store().From(0) {
 		t.addHolder(i, &t.messages[t.indexOf(r.Message)], r.Message, -1)
 	}
+
 	t.logStart[i] = int32(len(t.log))
 	t.arrivedAtDead += int64(t.copiesByNode[i])
 	t.copiesByNode[i] = 0
@@ -123,14 +130,17 @@ func (t *tally) recount() {
 	}
 }
 
-// covered reports whether every live node that counts has all messages that it can still get, and whether
-// the texts are final. While a copy is in flight, it may bring a changed text.
+// covered reports whether every live node in the audience has all messages that it can still get, and whether
+// the texts are final.
 func (t *tally) covered() bool {
 	willReplace := t.disputed > 0 && !t.sim.cfg.Protocol.Info().KeepsFirstText
-	if willReplace || t.countsChanged && t.copiesInFlight > 0 && t.sim.audience.byzantine != nil {
+	if willReplace {
 		return false
 	}
-	return t.incomplete == 0 || t.copiesInFlight == 0 && t.incomplete == t.heldByNone
+	if t.countsChanged && t.copiesInFlight > 0 && t.sim.audience.byzantine != nil {
+		return false // a copy in flight may bring a changed text
+	}
+	return t.incomplete == 0 || (t.copiesInFlight == 0 && t.incomplete == t.heldByNone)
 }
 
 // stillHeld reports whether the node of the k-th delivery is alive and has not restarted since.

@@ -6,7 +6,7 @@ type idSet struct {
 	len   int
 }
 
-func (s *idSet) has(id int) bool { return id/64 < len(s.words) && s.words[id/64]>>(id%64)&1 == 1 }
+func (s *idSet) has(id int) bool { return id/64 < len(s.words) && s.words[id/64]&(1<<(id%64)) != 0 }
 
 func (s *idSet) add(id int) {
 	if s.has(id) {
@@ -19,7 +19,7 @@ func (s *idSet) add(id int) {
 	s.len++
 }
 
-// remove reports whether the ID was in the set.
+// remove removes an ID, and reports whether it was in the set.
 func (s *idSet) remove(id int) bool {
 	if !s.has(id) {
 		return false

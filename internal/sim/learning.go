@@ -8,16 +8,17 @@ import (
 // DefaultLearningCycles is the length of a run of a protocol that learns, if Config.Until is 0.
 const DefaultLearningCycles = 100
 
-// learning deals the data to the nodes of a protocol that learns, and measures their test errors.
+// learning distributes the data among the nodes of a protocol that learns, and measures their test errors.
 type learning struct {
 	on     bool
 	deal   dataset.Deal
-	cycles int // that are over
+	cycles int // the number of cycles that are over
 	curve  LearningCurve
 }
 
 func (l *learning) prepare(cfg Config) {
-	if *l = (learning{on: cfg.Protocol.Info().Learns()}); l.on {
+	*l = learning{on: cfg.Protocol.Info().Learns()}
+	if l.on {
 		l.deal = cfg.Dataset().Deal(cfg.Graph.Len(), cfg.Protocol.ClassSkew(), cfg.Seed)
 		l.curve = NewLearningCurve(cfg.Dataset())
 	}
@@ -46,7 +47,8 @@ func (l *learning) shareOf(i int) *dataset.Share {
 func (l *learning) endCycle(s *simulation) {
 	l.cycles++
 	if !s.cfg.Rounds.Synchronous {
-		s.queue.push(event{at: int64(l.cycles+1) * int64(RoundLength(s.cfg.Protocol)), from: fromClock})
+		nextEnd := int64(l.cycles+1) * int64(RoundLength(s.cfg.Protocol))
+		s.queue.push(event{at: nextEnd, from: fromClock})
 	}
 	if IsMeasuredCycle(l.cycles) {
 		l.curve.Add(l.cycles, s.testErrors())
@@ -75,7 +77,7 @@ func (l *learning) setMetrics(s *simulation, r *Result) {
 // clock that ends each cycle.
 func (s *simulation) worksInCycles() bool { return s.estimates.aggregates || s.learning.on }
 
-// endCycle is called after each cycle of such a run. It returns "" if the run goes on.
+// endCycle is called after each cycle of a run that works in cycles. It returns "" if the run goes on.
 func (s *simulation) endCycle() trace.End {
 	if s.learning.on {
 		s.learning.endCycle(s)

@@ -2,7 +2,7 @@ package sim
 
 import "gossip/internal/core/dataset"
 
-// TestErrors sums up the test errors of the nodes that count.
+// TestErrors summarizes the test errors of the measured nodes.
 type TestErrors struct {
 	nodes        int
 	sum, largest float64
@@ -10,7 +10,9 @@ type TestErrors struct {
 
 // Add adds the test error of a node.
 func (t *TestErrors) Add(testError float64) {
-	t.nodes, t.sum, t.largest = t.nodes+1, t.sum+testError, max(t.largest, testError)
+	t.nodes++
+	t.sum += testError
+	t.largest = max(t.largest, testError)
 }
 
 func (t TestErrors) mean() float64 { return t.sum / float64(t.nodes) }
@@ -23,14 +25,15 @@ func NewLearningCurve(data *dataset.Set) LearningCurve {
 	return LearningCurve{{Value: data.BaselineError()}}
 }
 
-// IsMeasuredCycle spaces the points of a curve for a logarithmic axis, because testing all models takes longer
-// than training them: each cycle up to 20, every second up to 50, every fifth up to 100, every tenth up to 200,
-// and so on.
+// IsMeasuredCycle reports whether a curve gets a point for a cycle. Testing all models takes longer than training
+// them, so the points are spaced for a logarithmic axis: each cycle up to 20, every second up to 50, every fifth up to
+// 100, every tenth up to 200, and so on.
 func IsMeasuredCycle(cycle int) bool {
 	scale := 1
 	for cycle > 100*scale {
 		scale *= 10
 	}
+
 	switch {
 	case cycle > 50*scale:
 		return cycle%(5*scale) == 0
@@ -40,19 +43,21 @@ func IsMeasuredCycle(cycle int) bool {
 	return cycle%scale == 0
 }
 
-// Add adds a cycle, unless no node counts.
+// Add adds the point for a cycle, unless errs has no nodes.
 func (c *LearningCurve) Add(cycle int, errs TestErrors) {
 	if errs.nodes > 0 {
 		*c = append(*c, Point{float64(cycle), errs.mean()})
 	}
 }
 
-// Finish sets the curve and the metrics of a run that ends after so many whole cycles, with these errors.
+// Finish sets the curve and the metrics of a run. cycles is the number of completed cycles, and errs has the errors at
+// the end of the run.
 func (c LearningCurve) Finish(r *Result, cycles int, errs TestErrors) {
 	const earlyCycle = 10
-	if int(c[len(c)-1].Time) < cycles {
+	if lastMeasured := int(c[len(c)-1].Time); lastMeasured < cycles {
 		c.Add(cycles, errs)
 	}
+
 	if errs.nodes > 0 {
 		r.Set("test_error", errs.mean())
 		r.Set("test_error_max", errs.largest)

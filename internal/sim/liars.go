@@ -8,16 +8,16 @@ import (
 	"gossip/internal/model/fault"
 )
 
-// LiarRounds is how many rounds after the last fault an aggregation ends if Config.Until is 0, and the Byzantine
-// nodes keep the estimates from ever settling on the true result.
+// LiarRounds is the number of rounds after the last fault at which an aggregation ends, if Byzantine nodes keep the
+// estimates from ever settling on the true result. It applies only if Config.Until is 0.
 const LiarRounds = 100
 
 // liars says which nodes lie.
 type liars struct {
 	all    fault.Timeline  // the lies of the run
-	ever   []int           // their nodes, ascending
+	ever   []int           // the IDs of the nodes that lie at any time, ascending
 	active fault.Timeline  // the lies that have begun and not ended
-	now    gossip.PeerList // their nodes
+	now    gossip.PeerList // the nodes that currently lie
 }
 
 func (l *liars) prepare(cfg Config) {
@@ -26,7 +26,8 @@ func (l *liars) prepare(cfg Config) {
 }
 
 func (l *liars) update(applied fault.Timeline) {
-	l.active, l.now = applied.Misbehaving().Lies(), l.now[:0]
+	l.active = applied.Misbehaving().Lies()
+	l.now = l.now[:0]
 	for _, id := range l.active.Byzantine() {
 		l.now = append(l.now, gossip.NodeID(id))
 	}
@@ -41,7 +42,7 @@ func (l *liars) has(id gossip.NodeID) bool {
 // MeasuresLiars reports whether the result has the metrics of liars.
 func (c Config) MeasuresLiars() bool { return c.CountLiars || len(c.Faults.Lies()) > 0 }
 
-// claim returns the value that some lies make the node with index i report.
+// claim returns the value that the node with index i reports under the given lies. The default is its true input.
 func (s *simulation) claim(lies fault.Timeline, i int) float64 {
 	if value, found := lies.Claim(i + 1); found {
 		return value
@@ -49,32 +50,43 @@ func (s *simulation) claim(lies fault.Timeline, i int) float64 {
 	return s.input(i)
 }
 
-// outlastsLiars reports whether a run has had its LiarRounds. Besides liars, nodes that corrupt keep a median
-// from settling: they report 0.
+// outlastsLiars reports whether Byzantine nodes are still disturbing the estimates LiarRounds rounds after the last
+// fault, so that the run must end.
 func (e *estimates) outlastsLiars(s *simulation) bool {
 	faults := s.cfg.Faults
-	if s.cfg.Until > 0 || len(faults) == 0 || s.now < int64(faults[len(faults)-1].At)+LiarRounds*e.roundLength {
+	if s.cfg.Until > 0 || len(faults) == 0 {
 		return false
 	}
-	corrupts := func(c gossip.Conduct) bool { return c == gossip.Corrupts }
-	return len(s.liars.now) > 0 || e.ranks != nil && slices.ContainsFunc(s.audience.conducts, corrupts)
+	lastFault := int64(faults[len(faults)-1].At)
+	if s.now < lastFault+LiarRounds*e.roundLength {
+		return false
+	}
+
+	if len(s.liars.now) > 0 {
+		return true
+	}
+	// Nodes that corrupt report 0, so they also keep a median from settling.
+	return e.ranks != nil && slices.Contains(s.audience.conducts, gossip.Corrupts)
 }
 
 // setPull sets liar_pull, unless the liars claim the true result on average.
 func (e *estimates) setPull(s *simulation, r *Result) {
-	var claims, distances, count float64
+	var claims float64
 	for _, id := range s.liars.ever {
 		claims += s.claim(s.liars.all, id-1)
 	}
-	way := claims/float64(len(s.liars.ever)) - e.truth
-	if !(math.Abs(way) > nearZero*e.scale) { // also without liars
+	claimError := claims/float64(len(s.liars.ever)) - e.truth // NaN if there are no liars
+	isClaimFalse := math.Abs(claimError) > nearZero*e.scale
+	if !isClaimFalse {
 		return
 	}
+
+	var errorSum, count float64
 	for i := range s.nodes {
 		if estimate, ok := s.nodes[i].Estimate(); ok && s.isLiveHonest(i) {
-			distances += estimate - e.truth
+			errorSum += estimate - e.truth
 			count++
 		}
 	}
-	r.Set("liar_pull", distances/count/way)
+	r.Set("liar_pull", errorSum/count/claimError)
 }

@@ -2,12 +2,12 @@ package sim
 
 import "math/bits"
 
-// linkTable is a hash table with linear probing that has a time for some directions of links. Unlike a map, it
-// drops the times that have passed without allocating, so it stays as small as the packets in flight.
+// linkTable is a hash table with linear probing that maps directions of links to times. Unlike a map, it drops the
+// times that have passed without allocating, so its size stays proportional to the number of packets in flight.
 type linkTable struct {
-	slots []linkSlot // a power of 2, of which at most half are used
-	used  int
-	kept  []linkSlot // the memory for rebuild
+	slots []linkSlot // the length is a power of 2, and at most half of the slots are used
+	used  int        // the number of used slots
+	kept  []linkSlot // a buffer for rebuild
 }
 
 type linkSlot struct {
@@ -19,18 +19,18 @@ const minLinkSlots = 256
 
 func newLinkTable() *linkTable { return &linkTable{slots: make([]linkSlot, minLinkSlots)} }
 
-// find returns the slot of a direction, or the free one where it belongs.
+// find returns the slot of a direction or, if there is none, the free slot where the direction belongs.
 func (t *linkTable) find(direction int64) *linkSlot {
-	const goldenRatio = 0x9e3779b97f4a7c15 // Fibonacci hashing
+	const goldenRatio = 0x9e3779b97f4a7c15 // Fibonacci hashing: the high bits of the product are the first index
 	mask := uint64(len(t.slots) - 1)
-	for i := uint64(direction) * goldenRatio >> bits.LeadingZeros64(mask); ; i = (i + 1) & mask {
+	for i := (uint64(direction) * goldenRatio) >> bits.LeadingZeros64(mask); ; i = (i + 1) & mask {
 		if s := &t.slots[i]; s.direction == direction || s.direction == 0 {
 			return s
 		}
 	}
 }
 
-// set stores a time. It may forget those that are not after now.
+// set stores a time for a direction. It may forget the stored times that are not after now.
 func (t *linkTable) set(direction, at, now int64) {
 	s := t.find(direction)
 	if s.direction == 0 {
@@ -50,8 +50,10 @@ func (t *linkTable) rebuild(now int64) {
 			t.kept = append(t.kept, s)
 		}
 	}
+
 	t.used = len(t.kept)
-	t.slots = resized(t.slots, max(1<<bits.Len(uint(4*t.used)), minLinkSlots))
+	size := 1 << bits.Len(uint(4*t.used)) // the next power of 2
+	t.slots = resized(t.slots, max(size, minLinkSlots))
 	clear(t.slots)
 	for _, s := range t.kept {
 		*t.find(s.direction) = s

@@ -16,33 +16,41 @@ type links struct {
 	random   *rand.Rand
 	seed     uint64
 	protocol *gossip.Protocol
-	size     int             // bytes of the packet that is being sent
-	isSent   bool            // an uplink has sent these bytes, within the bandwidth
-	datagram bool            // that packet is a datagram of a membership
-	stream   stream          // of that packet
-	priority gossip.Priority // of that packet, if it goes into an uplink
 
-	// The times of a link are stored at its index in the adjacency list. Complete graphs have no such list:
-	// we use a matrix, or hash tables if it would be too large.
-	first       []int
-	adj         []int32
-	matrixSize  int       // number of nodes; 0 if there is no matrix
-	retransmits bool      // the run has a membership, and time for TCP to repeat its packets
-	keepOrder   bool      // packets must not overtake each other
-	lastArrival linkTimes // of the last packet
-	busyUntil   linkTimes // when all packets so far are sent; only with a bandwidth
-	lastBatch   linkTimes // when packets left last, plus 1 so that 0 means never; only if they linger
-	lingers     bool
+	// These fields describe the packet that is being sent; see setPacket.
+	size     int             // the size of the packet in bytes
+	isSent   bool            // the packet comes from an uplink, which has already applied the bandwidth
+	datagram bool            // the packet is a datagram of a membership
+	stream   stream          // what TCP does to the packet
+	priority gossip.Priority // the priority of the packet; set only if it goes into an uplink
+
+	// The times of a link are stored at its index in the adjacency list (first and adj). Complete graphs have no such
+	// list: we use a matrix, or hash tables if the matrix would be too large.
+	first      []int
+	adj        []int32
+	matrixSize int // the number of nodes; 0 if there is no matrix
+
+	retransmits bool // TCP repeats lost membership packets, which needs the asynchronous model
+	keepOrder   bool // packets must not overtake each other
+
+	lastArrival linkTimes // when the last packet arrives; only if keepOrder
+	busyUntil   linkTimes // when all packets so far will have been sent; only with a bandwidth
+	lastBatch   linkTimes // when packets last left, plus 1 so that 0 means never; only if lingers
+	lingers     bool      // the protocol holds packets back to send them in batches
 }
 
 // linkTimes has a time in ns for each direction of a link. A time that has passed may read as 0.
 type linkTimes struct {
 	list  []int64
-	table *linkTable // replaces list, unless nil
+	table *linkTable // if not nil, it is used instead of list
 }
 
+// tooManyDirections is the number of directions that makes linkTimes use a hash table instead of a list.
+const tooManyDirections = -1
+
 func (t *linkTimes) prepare(directions int) {
-	if t.table = nil; directions < 0 {
+	t.table = nil
+	if directions == tooManyDirections {
 		t.table = newLinkTable()
 		return
 	}
@@ -82,21 +90,34 @@ func (l *links) prepare(s *simulation) {
 	if s.members.on { // any two nodes can have a link
 		first, adj = nil, nil
 	}
+
 	*l = links{
-		Model: link.NewModel(cfg.Network, cfg.Zones), random: s.networkRandom, seed: cfg.Seed,
-		first: first, adj: adj, protocol: cfg.Protocol,
-		lastArrival: l.lastArrival, busyUntil: l.busyUntil, lastBatch: l.lastBatch,
-		lingers: cfg.Protocol.Linger() > 0, retransmits: s.members.on && !cfg.Rounds.Synchronous,
+		Model:       link.NewModel(cfg.Network, cfg.Zones),
+		random:      s.networkRandom,
+		seed:        cfg.Seed,
+		protocol:    cfg.Protocol,
+		first:       first,
+		adj:         adj,
+		retransmits: s.members.on && !cfg.Rounds.Synchronous,
+		lastArrival: l.lastArrival,
+		busyUntil:   l.busyUntil,
+		lastBatch:   l.lastBatch,
+		lingers:     cfg.Protocol.Linger() > 0,
 	}
-	l.keepOrder = !l.Datagrams && !cfg.Rounds.Synchronous &&
-		(l.CanReorder() || len(cfg.Faults) > 0 || l.retransmits && l.LosesPackets())
+	if !l.Datagrams && !cfg.Rounds.Synchronous {
+		// The order needs no tracking unless something can make the delays of a link differ.
+		l.keepOrder = l.CanReorder() || len(cfg.Faults) > 0 || (l.retransmits && l.LosesPackets())
+	}
+
 	directions := len(adj)
 	if first == nil {
-		directions = -1
+		directions = tooManyDirections
 		if s.n < onDemandFrom && !s.members.on {
-			l.matrixSize, directions = s.n, s.n*s.n
+			l.matrixSize = s.n
+			directions = s.n * s.n
 		}
 	}
+
 	if l.keepOrder {
 		l.lastArrival.prepare(directions)
 	}
@@ -115,7 +136,8 @@ func Latencies(n link.Settings, zoneOf []int, seed uint64) func(from, to int) ti
 	return func(from, to int) time.Duration { return time.Duration(l.latency(uint32(from), uint32(to))) }
 }
 
-// joinsBatch notes that a packet leaves now, and reports whether another one has left at the same instant.
+// joinsBatch notes that a packet leaves now, and reports whether another packet has left on the same link at the same
+// instant.
 func (l *links) joinsBatch(from, to uint32, now int64) bool {
 	direction := l.directionIndex(from, to)
 	joins := l.lastBatch.get(direction) == now+1
@@ -123,38 +145,48 @@ func (l *links) joinsBatch(from, to uint32, now int64) bool {
 	return joins
 }
 
-// draw reports whether something happens that has a probability. For 0, it takes no random number.
+// draw returns true with the given probability. If the probability is 0, it consumes no random number.
 func (l *links) draw(probability float64) bool {
-	return probability > 0 && l.random.Uint64()>>1 < uint64(probability*(1<<63))
+	return probability > 0 && (l.random.Uint64()>>1) < uint64(probability*(1<<63))
 }
 
-// setPacket notes what the delay of the next packet depends on.
+// setPacket notes the properties of the next packet on which its delay and its loss depend.
 func (l *links) setPacket(p *gossip.Packet, size int, hasMembership bool) {
-	l.size, l.isSent, l.datagram, l.stream = size, false, hasMembership && p.Datagram(), stream{}
+	l.size = size
+	l.isSent = false
+	l.datagram = hasMembership && p.Datagram()
+	l.stream = stream{}
 }
 
-// arrivalTime returns when a packet arrives that is sent now.
+// never is a time in ns that is later than the end of any run.
+const never = 1 << 62
+
+// arrivalTime returns the arrival time of the current packet, which is sent now.
 func (l *links) arrivalTime(from, to uint32, now int64) int64 {
-	direction, sentNow := int64(0), now
+	var direction int64
 	if l.keepOrder || l.Bandwidth > 0 {
 		direction = l.directionIndex(from, to)
 	}
+	leaves := now
 	if l.Bandwidth > 0 && !l.isSent {
-		now = l.sentAt(direction, now)
+		leaves = l.sentAt(direction, now)
 	}
+
 	delay := l.latency(from, to)
 	if l.HasRules() {
 		c := l.Conditions(int(from), int(to))
 		delay = slowed(delay, c) + int64(c.Lag)
 	}
 	delay += l.stream.delay
-	if delay > int64(1<<62)-now {
-		delay = int64(1<<62) - now // later than any run ends
+	if delay > never-leaves {
+		delay = never - leaves
 	}
-	arrives := now + delay
-	if l.keepOrder && !l.datagram && !l.stream.isOwn { // after the packet before it
+
+	arrives := leaves + delay
+	if l.keepOrder && !l.datagram && !l.stream.isOwn { // the packet must not overtake the previous one
 		arrives = max(arrives, l.lastArrival.get(direction))
-		l.lastArrival.set(direction, arrives, sentNow)
+		l.lastArrival.set(direction, arrives, now)
+
 	}
 	return arrives
 }
@@ -166,16 +198,17 @@ func (l *links) useBandwidth(from, to uint32, now int64) {
 	}
 }
 
-// slowed applies the factor of some conditions to a time.
+// slowed multiplies a time by c.Factor, which it rounds to thousandths.
 func slowed(ns int64, c *link.Conditions) int64 {
-	return timesThousandths(ns, int64(float64(c.Factor*1000)+0.5))
+	thousandths := int64(float64(c.Factor*1000) + 0.5)
+	return timesThousandths(ns, thousandths)
 }
 
 // timesThousandths returns ns * thousandths / 1000, or a very large number if that overflows.
 func timesThousandths(ns, thousandths int64) int64 {
 	high, low := bits.Mul64(uint64(ns), uint64(thousandths))
-	if high >= 500 {
-		return 1<<62 - 1
+	if high >= 500 { // the result would be at least 2^63
+		return never - 1
 	}
 	scaled, _ := bits.Div64(high, low, 1000)
 	return int64(scaled)
@@ -195,7 +228,8 @@ func (l *links) latency(from, to uint32) int64 {
 
 // randomOfLink returns 64 random bits that depend only on a seed and a direction of a link.
 func randomOfLink(seed uint64, from, to uint32) uint64 {
-	return gossip.Scramble(seed ^ gossip.Scramble(uint64(from)<<32|uint64(to)))
+	direction := uint64(from)<<32 | uint64(to)
+	return gossip.Scramble(seed ^ gossip.Scramble(direction))
 }
 
 // directionIndex returns the index of a direction of a link in linkTimes.
@@ -206,9 +240,11 @@ func (l *links) directionIndex(from, to uint32) int64 {
 	case l.first == nil:
 		return int64(from)<<32 | int64(to)
 	}
+
 	begin := l.first[from]
 	row := l.adj[begin:l.first[from+1]]
-	if len(row) > 16 {
+	const maxLinearSearch = 16
+	if len(row) > maxLinearSearch {
 		k, _ := slices.BinarySearch(row, int32(to))
 		return int64(begin + k)
 	}
@@ -220,12 +256,14 @@ func (l *links) directionIndex(from, to uint32) int64 {
 	panic("sim: a packet to a node that is no peer")
 }
 
-// sentAt returns when the link has sent the current packet.
+// sentAt lets the current packet occupy the bandwidth of a link, and returns when the link will have sent it.
 func (l *links) sentAt(direction, now int64) int64 {
 	high, low := bits.Mul64(uint64(l.size), uint64(time.Second))
 	// This cannot overflow: a packet has less than 2^33 bytes.
 	takes, _ := bits.Div64(high, low, uint64(l.Bandwidth))
-	sent := min(max(l.busyUntil.get(direction), now)+int64(takes), 1<<61)
+
+	begins := max(l.busyUntil.get(direction), now)
+	sent := min(begins+int64(takes), never/2)
 	l.busyUntil.set(direction, sent, now)
 	return sent
 }

@@ -1,11 +1,12 @@
 package sim
 
-// The load of a node is the number of packets that it has sent and received. Its low byte is Node.DriverCount,
-// which a packet reaches without a further cache miss. The rest is in tally.highLoad.
+// The load of a node is the number of packets that it has sent and received. The low byte of the load is stored in
+// Node.DriverCount, where counting a packet causes no further cache miss. The higher bytes are in tally.highLoad.
 
 func (t *tally) addLoad(i uint32) {
 	count := &t.sim.nodes[i].DriverCount
-	if *count++; *count == 0 {
+	*count++
+	if *count == 0 { // the low byte has overflowed
 		t.highLoad[i]++
 	}
 }
@@ -22,7 +23,8 @@ func (t *tally) resetLoads() {
 func (t *tally) maxLoad() (load int64) {
 	for i, high := range t.highLoad {
 		if t.sim.audience.isHonest(uint32(i)) {
-			load = max(load, int64(high)<<8|int64(t.sim.nodes[i].DriverCount))
+			low := t.sim.nodes[i].DriverCount
+			load = max(load, int64(high)<<8|int64(low))
 		}
 	}
 	return load

@@ -9,13 +9,14 @@ import (
 
 // stream is what TCP does to a packet of a membership.
 type stream struct {
-	delay int64 // ns, see link.TCP.Delay
-	isOwn bool  // it does not share its connection with the other packets of the link
+	delay int64 // the additional delay in ns; see link.TCP.Delay
+	isOwn bool  // the packet does not share its connection with the other packets of the link
 }
 
 // loses draws whether the link loses the packet that setPacket has described.
 func (l *links) loses(from, to uint32, p *gossip.Packet) bool {
-	switch c := l.Conditions(int(from), int(to)); {
+	c := l.Conditions(int(from), int(to))
+	switch {
 	case c.Drops():
 		return true
 	case l.usesTCP(p):
@@ -31,19 +32,22 @@ func (l *links) usesTCP(p *gossip.Packet) bool {
 	return l.retransmits && !l.datagram && p.Kind.OfMembership()
 }
 
-// drawStream sets l.stream, and reports whether the packet arrives.
+// drawStream draws what TCP does to a packet, and stores it in l.stream. It reports whether the packet arrives.
 func (l *links) drawStream(from, to uint32, p *gossip.Packet) bool {
 	kind := p.Control.Members.Stream
 	tcp := link.TCP{Loss: l.Conditions(int(from), int(to)).Loss, Dials: kind == gossip.NewStream}
 	if tcp.Dials || tcp.Loss > 0 {
 		back := l.Conditions(int(to), int(from))
-		if tcp.ReturnLoss = back.Loss; back.Drops() {
+		tcp.ReturnLoss = back.Loss
+		if back.Drops() {
 			tcp.ReturnLoss = 1
 		}
-		tcp.RoundTrip = time.Duration(slowed(l.latency(from, to)+l.latency(to, from), back))
+		roundTrip := l.latency(from, to) + l.latency(to, from)
+		tcp.RoundTrip = time.Duration(slowed(roundTrip, back))
 	}
 	tcp.Timeout = l.protocol.TCPTimeout(p.Kind)
+
 	delay, arrives := tcp.Delay(l.draw)
-	l.stream = stream{int64(delay), kind != gossip.SharedStream}
+	l.stream = stream{delay: int64(delay), isOwn: kind != gossip.SharedStream}
 	return arrives
 }

@@ -10,44 +10,52 @@ import (
 	"gossip/internal/model/trace"
 )
 
-// members is what a run needs if its nodes have a membership. There is no table of links: a node reaches any
-// other unless a fault is in the way, and then learns at once that the link failed.
+// members is the state of a run whose nodes have a membership. There is no table of links: a node reaches any other
+// node unless a fault prevents it, in which case the sender learns at once that the link failed.
 type members struct {
 	on        bool
-	failed    [][2]uint32 // links of which the sender does not know that yet
+	failed    [][2]uint32 // the links that have failed in this step, of which the sender has not been told yet
 	detection Detection
-	nextCheck int64 // of whether the run is over, ns
+	nextCheck int64 // when to check next whether the run is over, in ns
 
-	staysImpaired bool  // a cut or a lag has no end
+	staysImpaired bool  // the run has a cut, a loss or a lag that never ends
 	declaredGone  idSet // the members that any node has ever declared dead or left
 
-	idle       packetCount // of the membership in the second half of the settle time
-	idleLength int64       // of that half, ns
+	idle       packetCount // the membership packets of the second half of the settle time
+	idleLength int64       // the length of the second half of the settle time, in ns
 }
 
-// After maxIdlePeriods, or as many seconds, without a fault or a delivery we give up a network that has not
-// mended, unless its parameters make it that slow.
+// maxIdlePeriods is how long we wait for a network to mend without a fault or a delivery, before we end the run. It
+// counts periods of at least one second. We wait longer if the parameters of the run make it that slow.
 const maxIdlePeriods = 100
 
 func newMembers(cfg Config) members {
 	if !cfg.Protocol.HasMembership() {
 		return members{}
 	}
+
 	impairs := func(s fault.Span) bool {
-		return s.Until == math.MaxInt64 && (s.Kind == fault.Cut || s.Kind == fault.Lose || s.Kind == fault.Lag)
+		degradesLinks := s.Kind == fault.Cut || s.Kind == fault.Lose || s.Kind == fault.Lag
+		return degradesLinks && s.Until == math.MaxInt64
 	}
-	return members{on: true, detection: NewDetection(cfg), nextCheck: int64(cfg.Protocol.Period()),
-		staysImpaired: slices.ContainsFunc(cfg.Faults.Spans(math.MaxInt64), impairs)}
+	return members{
+		on:            true,
+		detection:     NewDetection(cfg),
+		nextCheck:     int64(cfg.Protocol.Period()),
+		staysImpaired: slices.ContainsFunc(cfg.Faults.Spans(math.MaxInt64), impairs),
+	}
 }
 
-// contactsOf returns whom a node is given when it starts. As with real processes, one that comes back gets
-// all: its neighbors in the graph may be dead.
+// contactsOf returns the contacts that the node with index i gets when it starts. With a membership, a node that
+// restarts gets all nodes, as a real process does, because its neighbors in the graph may be dead.
 func (s *simulation) contactsOf(i int) gossip.Peers {
-	if s.members.on && (s.cfg.Protocol.Membership().FullView || s.faults.breakCount > 0) {
-		if founders := s.n - s.cfg.Newcomers; i < founders {
-			return &completePeers{int32(i), int32(founders)}
+	isRestart := s.faults.breakCount > 0
+	if s.members.on && (s.cfg.Protocol.Membership().FullView || isRestart) {
+		founders := s.n - s.cfg.Newcomers
+		if i < founders {
+			return &completePeers{self: int32(i), n: int32(founders)}
 		}
-		return &completePeers{int32(i), int32(s.n)}
+		return &completePeers{self: int32(i), n: int32(s.n)}
 	}
 	return s.peers.of(i)
 }
@@ -59,12 +67,13 @@ func (s *simulation) reportFailedLinks() {
 	s.faults.notify(gossip.LinkDown, failed)
 }
 
-// linksOfMembers is upLinks for nodes with a membership.
+// linksOfMembers replaces upLinks for nodes with a membership, whose links lead to their current peers.
 func (f *faults) linksOfMembers(b *linkBreak) (up [][2]uint32) {
 	for i := range uint32(f.sim.n) {
 		peers := f.sim.nodes[i].Peers()
 		for k := range peers.Len() {
-			if j := uint32(peers.At(k) - 1); b.breaksLink(i, j) && !f.linkDown(i, j) {
+			j := uint32(peers.At(k) - 1)
+			if b.breaksLink(i, j) && !f.linkDown(i, j) {
 				up = append(up, [2]uint32{i, j})
 			}
 		}
@@ -72,28 +81,44 @@ func (f *faults) linksOfMembers(b *linkBreak) (up [][2]uint32) {
 	return up
 }
 
+// noteMember handles an action of kind Notify: the node with index i has given a member a new state.
 func (s *simulation) noteMember(i uint32, a *gossip.Action) {
 	at := time.Duration(s.now)
 	if a.State.Gone() {
 		s.members.declaredGone.add(int(a.Peer))
 	}
 	s.members.detection.Noticed(Opinion{
-		At: at, Node: int(i + 1), Member: int(a.Peer), State: a.State, IsTold: a.Cause == gossip.Told,
+		At:     at,
+		Node:   int(i + 1),
+		Member: int(a.Peer),
+		State:  a.State,
+		IsTold: a.Cause == gossip.Told,
 	})
+
 	if s.cfg.Observer != nil {
-		s.cfg.Observer.Observe(trace.Record{At: at, Kind: trace.MemberChanged, Node: gossip.NodeID(i + 1), Peer: a.Peer,
-			State: a.State, Cause: a.Cause})
+		s.cfg.Observer.Observe(trace.Record{
+			At:    at,
+			Kind:  trace.MemberChanged,
+			Node:  gossip.NodeID(i + 1),
+			Peer:  a.Peer,
+			State: a.State,
+			Cause: a.Cause,
+		})
 	}
 }
 
 func (s *simulation) observeView(i uint32) {
 	if s.cfg.Observer != nil && s.cfg.Protocol.HasOverlay() {
-		s.cfg.Observer.Observe(trace.Record{At: time.Duration(s.now), Kind: trace.ViewChanged,
-			Node: gossip.NodeID(i + 1), Peers: s.nodes[i].Peers()})
+		s.cfg.Observer.Observe(trace.Record{
+			At:    time.Duration(s.now),
+			Kind:  trace.ViewChanged,
+			Node:  gossip.NodeID(i + 1),
+			Peers: s.nodes[i].Peers(),
+		})
 	}
 }
 
-// membersAreDone is isOver for nodes with a membership, which never rest. Without Config.Until the run ends
+// membersAreDone replaces isOver for nodes with a membership, which never rest. Without Config.Until the run ends
 // with the first period in which the messages have spread and the network has mended.
 func (s *simulation) membersAreDone() bool {
 	if s.now < s.members.nextCheck {
@@ -101,12 +126,14 @@ func (s *simulation) membersAreDone() bool {
 	}
 	period := int64(s.cfg.Protocol.Period())
 	s.members.nextCheck = s.now + period
+
 	if s.cfg.EndsAtHealthyAlarm && s.members.detection.hasHealthyAlarm() {
 		return true
 	}
 	if s.cfg.Until > 0 || s.pending() || s.worksInCycles() {
 		return false
 	}
+
 	hasSpread := s.tally.covered()
 	if s.active.counted {
 		hasSpread = s.active.count == 0 && s.tally.nothingInFlight()
@@ -114,15 +141,23 @@ func (s *simulation) membersAreDone() bool {
 	if !hasSpread && s.uplinks.waitingCopies > 0 {
 		return false // a slow upload may take longer than the timeout
 	}
-	timeout := maxIdlePeriods * max(period, int64(max(RoundLength(s.cfg.Protocol), time.Second)))
-	return hasSpread && s.isMended() ||
-		s.now-s.lastChange() >= timeout && !s.timersWillSpread() && !s.willDetect() && (hasSpread || !s.willRepair())
+	if hasSpread && s.isMended() {
+		return true
+	}
+
+	// Give up after a long time without a delivery or a fault, unless a slow mechanism is still at work.
+	timeout := maxIdlePeriods * max(period, int64(RoundLength(s.cfg.Protocol)), int64(time.Second))
+	if s.now-s.lastChange() < timeout || s.timersWillSpread() || s.willDetect() {
+		return false
+	}
+	return hasSpread || !s.willRepair()
 }
 
-// willDetect reports whether a node has yet to declare a member dead that is away, and may still do so.
+// willDetect reports whether some node has not yet declared an unreachable member dead, and may still do so.
 func (s *simulation) willDetect() bool {
 	protocol := s.cfg.Protocol
-	if float64(s.now-s.lastChange()) >= protocol.LongestDetection(s.n)*float64(protocol.Period()) {
+	longestDetection := protocol.LongestDetection(s.n) * float64(protocol.Period())
+	if float64(s.now-s.lastChange()) >= longestDetection {
 		return false
 	}
 	return s.anyMember(func(i uint32, m gossip.Member) bool { return s.isAway(i, m.ID) && !m.State.Gone() })
@@ -138,20 +173,29 @@ func (s *simulation) timersWillSpread() bool {
 	return s.cfg.Protocol.Info().Waits && s.active.count > 0 && !s.noneReachable()
 }
 
-// isMended reports whether nodes are right about who is there, and have found each other again.
+// isMended reports whether the nodes know correctly which members are reachable, and have found each other again.
 func (s *simulation) isMended() bool {
 	if len(s.cfg.Faults) == 0 {
 		return true
 	}
 	if s.members.staysImpaired {
-		return false // there is no one right opinion of a node that only some can hear, or only at times
+		return false // no opinion is right about a node that only some nodes can hear, or only at times
 	}
+
 	fullView := s.cfg.Protocol.Membership().FullView
 	isWrong := func(i uint32, m gossip.Member) bool {
 		isAway := s.isAway(i, m.ID)
-		return isAway && s.nodes[i].IsPeer(m.ID) || fullView && isAway != m.State.Gone()
+		if isAway && s.nodes[i].IsPeer(m.ID) {
+			return true
+		}
+		return fullView && isAway != m.State.Gone()
 	}
-	return !s.anyMember(isWrong) && (fullView || len(s.faults.active) > 0 || s.overlay().components() == 1)
+	if s.anyMember(isWrong) {
+		return false
+	}
+
+	// With partial views, the overlay must also be connected, unless a fault is still active.
+	return fullView || len(s.faults.active) > 0 || s.overlay().components() == 1
 }
 
 func (s *simulation) overlay() Overlay {
@@ -172,14 +216,18 @@ func (s *simulation) setMemberRates(r *Result) {
 		s.members.detection.SetAlarms(r, lived)
 		s.members.detection.SetTimeline(r, time.Duration(s.now), s.timeUnit())
 	}
+
 	period := float64(s.cfg.Protocol.Period())
-	r.Set("member_load", float64(s.tally.membership.packets)/(lived/period))
-	r.Set("member_bytes", float64(s.tally.membership.bytes)/(lived/period))
-	r.Set("member_bandwidth", float64(s.tally.membership.systemBytes)/(lived/float64(time.Second)))
+	nodePeriods := lived / period
+	nodeSeconds := lived / float64(time.Second)
+	r.Set("member_load", float64(s.tally.membership.packets)/nodePeriods)
+	r.Set("member_bytes", float64(s.tally.membership.bytes)/nodePeriods)
+	r.Set("member_bandwidth", float64(s.tally.membership.systemBytes)/nodeSeconds)
+
 	idlePeriods := float64(s.cfg.measuredNodes()) * float64(s.members.idleLength) / period
+	idleSeconds := float64(s.cfg.measuredNodes()) * time.Duration(s.members.idleLength).Seconds()
 	r.Set("member_idle_load", float64(s.members.idle.packets)/idlePeriods)
 	r.Set("member_idle_bytes", float64(s.members.idle.bytes)/idlePeriods)
-	idleSeconds := float64(s.cfg.measuredNodes()) * time.Duration(s.members.idleLength).Seconds()
 	r.Set("member_idle_bandwidth", float64(s.members.idle.systemBytes)/idleSeconds)
 }
 
@@ -190,20 +238,23 @@ func (s *simulation) setMemberMetrics(r *Result) {
 	if s.cfg.Zones != nil {
 		r.Set("between_membership", float64(s.tally.betweenMembers))
 	}
+
 	if !s.cfg.Protocol.HasOverlay() || r.Living == 0 {
 		return
 	}
-	overlay, known := s.overlay(), 0
+	overlay := s.overlay()
 	overlay.SetMetrics(r, s.cfg.Faults[:s.faults.applied])
 	if s.cfg.Protocol.Membership().FullView {
 		return
 	}
+
+	passive := 0 // the members that nodes know without having them as peers
 	for id := range overlay {
 		for m := range s.nodes[id-1].Members() {
 			if !m.State.Gone() && !s.nodes[id-1].IsPeer(m.ID) {
-				known++
+				passive++
 			}
 		}
 	}
-	r.Set("passive_view", float64(known)/float64(r.Living))
+	r.Set("passive_view", float64(passive)/float64(r.Living))
 }

@@ -9,22 +9,26 @@ import (
 	"gossip/topology"
 )
 
-// Overlay has the peers of each live node, by id. Real networks are measured with it, too.
+// Overlay maps the ID of each live node to the IDs of its peers. It is also used to measure real networks.
 type Overlay map[int][]int
 
-// SetMetrics sets the metrics of who has whom as a peer, after the given changes.
+// SetMetrics sets the metrics that describe the overlay. applied has the changes that faults have made so far.
 func (o Overlay) SetMetrics(r *Result, applied fault.Timeline) {
 	links := o.links()
 	var count, squares int
 	for _, degree := range links.inDegree {
-		count, squares = count+degree, squares+degree*degree
+		count += degree
+		squares += degree * degree
 	}
-	nodes, graph := float64(len(o)), links.graph()
+
+	nodes := float64(len(o))
+	graph := links.graph()
 	r.Set("in_degree", float64(count)/nodes)
 	r.Set("in_degree_sd", math.Sqrt(float64(squares*len(o)-count*count))/nodes)
 	r.Set("dead_links", float64(links.dead))
 	r.Set("one_sided", float64(links.oneSided))
 	r.Set("clustering", topology.Clustering(graph))
+
 	if working, hasFault := o.working(applied); hasFault {
 		graph = working.links().graph()
 	}
@@ -48,6 +52,7 @@ func (o Overlay) working(applied fault.Timeline) (_ Overlay, hasFault bool) {
 	if len(active) == 0 {
 		return o, false
 	}
+
 	working := make(Overlay, len(o))
 	for id, peers := range o {
 		working[id] = slices.DeleteFunc(slices.Clone(peers), func(peer int) bool {
@@ -59,20 +64,23 @@ func (o Overlay) working(applied fault.Timeline) (_ Overlay, hasFault bool) {
 
 // separates reports whether a cut or a partition drops packets between two nodes, in either direction.
 func separates(c fault.Change, a, b int) bool {
-	in := func(ids []int, id int) bool {
-		_, found := slices.BinarySearch(ids, id)
-		return found
+	for _, group := range c.Groups {
+		if isListed(group, a) != isListed(group, b) {
+			return true
+		}
 	}
-	return in(c.Nodes, a) && in(c.Others, b) || in(c.Nodes, b) && in(c.Others, a) ||
-		slices.ContainsFunc(c.Groups, func(group []int) bool { return in(group, a) != in(group, b) })
+
+	cuts := func(from, to int) bool { return isListed(c.Nodes, from) && isListed(c.Others, to) }
+	return cuts(a, b) || cuts(b, a)
 }
 
 // overlayLinks describes the links of an Overlay.
 type overlayLinks struct {
-	ids            []int      // of the live nodes, ascending
-	edges          [][2]int32 // where one live node has another as a peer
-	inDegree       []int      // by id
-	dead, oneSided int
+	ids      []int      // the IDs of the live nodes, ascending
+	edges    [][2]int32 // the pairs of live nodes of which at least one has the other as a peer
+	inDegree []int      // the number of live nodes that have each node as a peer, by ID
+	dead     int        // the number of links to peers that are not live
+	oneSided int        // the number of links to live peers that have no link back
 }
 
 func (o Overlay) links() *overlayLinks {
@@ -80,18 +88,26 @@ func (o Overlay) links() *overlayLinks {
 	if len(o) == 0 {
 		return l
 	}
-	end, count := l.ids[len(o)-1]+1, 0
-	peersOf, lives := make([][]int, end), make([]bool, end)
+
+	idLimit := l.ids[len(o)-1] + 1
+	peersOf := make([][]int, idLimit)
+	isLive := make([]bool, idLimit)
+	linkCount := 0
 	for id, peers := range o {
-		peersOf[id], lives[id], count = peers, true, count+len(peers)
+		peersOf[id] = peers
+		isLive[id] = true
+		linkCount += len(peers)
 	}
-	l.inDegree, l.edges = make([]int, end), make([][2]int32, 0, count)
+	l.inDegree = make([]int, idLimit)
+	l.edges = make([][2]int32, 0, linkCount)
+
 	for id, peers := range peersOf {
 		for _, peer := range peers {
-			if peer >= end || !lives[peer] {
+			if peer >= idLimit || !isLive[peer] {
 				l.dead++
 				continue
 			}
+
 			l.inDegree[peer]++
 			isMutual := slices.Contains(peersOf[peer], id)
 			if !isMutual {
@@ -108,7 +124,7 @@ func (o Overlay) links() *overlayLinks {
 func (l *overlayLinks) graph() *topology.Graph {
 	graph, err := topology.NewGraphWithIDs(l.ids, l.edges)
 	if err != nil {
-		panic("sim: " + err.Error()) // no node has itself as a peer, or another one twice
+		panic("sim: " + err.Error()) // no node has itself as a peer, or the same peer twice
 	}
 	return graph
 }

@@ -11,7 +11,8 @@ import (
 type prefetchable interface {
 	// PrefetchFields reads the membership's own fields.
 	PrefetchFields() int
-	// PrefetchLists reads what these point to, for a packet, or with nil for a timer that fires at some time.
+	// PrefetchLists reads the lists that the fields point to, as far as the packet p will need them. If p is nil, it
+	// reads what a timer will need that fires at the given time.
 	PrefetchLists(p *gossip.Packet, at time.Duration) int
 }
 
@@ -27,14 +28,19 @@ const memberLookahead = 48
 
 // memberships prefetches for events of the queue if the nodes have an overlay.
 func (p *prefetcher) memberships(events []event) {
-	s, sum := p.sim, 0
+	s := p.sim
+	sum := 0
 	for i := range events {
-		if e := &events[i]; e.byNode() {
-			if sum += int(s.nodes[e.to].ID()); e.index >= 0 {
-				sum += int(s.packets.packet(e.index).Relays)
-			}
+		e := &events[i]
+		if !e.byNode() {
+			continue
+		}
+		sum += int(s.nodes[e.to].ID())
+		if e.index >= 0 {
+			sum += int(s.packets.packet(e.index).Relays)
 		}
 	}
+
 	p.selectMemberEvents(events)
 	for i := range p.memberEvents {
 		e := &p.memberEvents[i]
@@ -43,6 +49,7 @@ func (p *prefetcher) memberships(events []event) {
 			sum++
 		}
 	}
+
 	for i := range p.memberEvents {
 		e := &p.memberEvents[i]
 		sum += e.membership.PrefetchLists(e.packet, e.at)
@@ -53,29 +60,38 @@ func (p *prefetcher) memberships(events []event) {
 	p.sum += sum
 }
 
-// selectMemberEvents sets p.memberEvents.
+// selectMemberEvents sets p.memberEvents to the packets and the membership timers among events, for nodes whose
+// membership is prefetchable.
 func (p *prefetcher) selectMemberEvents(events []event) {
 	s := p.sim
 	p.memberEvents = resized(p.memberEvents, len(events))
 	count := 0
 	for i := range events {
 		e := &events[i]
-		if !e.byNode() || e.index < 0 && gossip.Timer(-1-e.index) < gossip.FirstMembershipTimer {
+		if !e.byNode() {
 			continue
 		}
-		if m, ok := s.nodes[e.to].Peers().(prefetchable); ok {
-			selected := &p.memberEvents[count]
-			selected.membership, selected.packet, selected.at = m, nil, s.epoch+time.Duration(e.at)
-			if e.index >= 0 {
-				selected.packet = s.packets.packet(e.index)
-			}
-			count++
+		if e.index < 0 && timerOf(e.index) < gossip.FirstMembershipTimer {
+			continue // a timer of the protocol
 		}
+		membership, ok := s.nodes[e.to].Peers().(prefetchable)
+		if !ok {
+			continue
+		}
+
+		selected := &p.memberEvents[count]
+		selected.membership = membership
+		selected.packet = nil
+		selected.at = s.epoch + time.Duration(e.at)
+		if e.index >= 0 {
+			selected.packet = s.packets.packet(e.index)
+		}
+		count++
 	}
 	p.memberEvents = p.memberEvents[:count]
 }
 
-// prefetchDescriptors reads the first cache lines of a list. The processor itself reads ahead in a long one.
+// prefetchDescriptors reads the first cache lines of a list. In a long list, the processor itself reads further ahead.
 func prefetchDescriptors(list []gossip.Descriptor) (sum int) {
 	const perLine, lines = 4, 4
 	for i := min(len(list), perLine*lines) - 1; i >= 0; i -= perLine {

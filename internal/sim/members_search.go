@@ -7,19 +7,22 @@ import (
 	"gossip/internal/model/fault"
 )
 
-// anyMember reports whether a condition holds for a member of some running node, whose index is i. The condition
-// must be false for a member that is neither away nor gone. So most nodes with a full view are asked only about a
-// few members, instead of all.
+// anyMember reports whether holds(i, m) is true for any running node with index i and any of its members m.
+//
+// holds must be false for a member that is neither away (see isAway) nor listed as gone. This allows us to ask most
+// nodes with a full view about only a few members, instead of all.
 func (s *simulation) anyMember(holds func(i uint32, m gossip.Member) bool) bool {
 	fullView := s.cfg.Protocol.Membership().FullView
 	var candidates []gossip.NodeID
 	if fullView {
 		candidates = s.possiblyAwayOrGone()
 	}
+
 	for i := range uint32(s.n) {
 		if s.faults.silent(i) {
 			continue
 		}
+
 		if !fullView || s.hasRestarted(i) || s.isSplitOff(i) {
 			for m := range s.nodes[i].Members() {
 				if holds(i, m) {
@@ -28,6 +31,7 @@ func (s *simulation) anyMember(holds func(i uint32, m gossip.Member) bool) bool 
 			}
 			continue
 		}
+
 		for _, id := range candidates {
 			if m, known := s.nodes[i].Member(id); known && holds(i, m) {
 				return true
@@ -38,11 +42,12 @@ func (s *simulation) anyMember(holds func(i uint32, m gossip.Member) bool) bool 
 }
 
 // possiblyAwayOrGone returns all members that can be away or gone for a node that has neither restarted nor been
-// split off. Such a node has begun with all founders alive, and has reported each change of their states.
+// split off. Such a node started with all founders listed as alive, and has reported each change of their states.
 func (s *simulation) possiblyAwayOrGone() (ids []gossip.NodeID) {
 	for i := range uint32(s.n) {
 		isNewcomer := int(i) >= s.n-s.cfg.Newcomers
-		if s.faults.silent(i) || s.isSplitOff(i) || isNewcomer || s.members.declaredGone.has(int(i+1)) {
+		mayBeAway := s.faults.silent(i) || s.isSplitOff(i)
+		if mayBeAway || isNewcomer || s.members.declaredGone.has(int(i+1)) {
 			ids = append(ids, gossip.NodeID(i+1))
 		}
 	}

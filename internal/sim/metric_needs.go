@@ -12,14 +12,17 @@ import (
 
 // scope says which runs have a metric.
 type scope struct {
-	needs, wants []*settings.Need // as in settings.Row
-	isSimulated  bool             // real processes do not measure it
+	needs, wants []*settings.Need // the conditions of the metric; see settings.Row
+	isSimulated  bool             // real processes do not measure the metric
 }
 
+// The scopes of the built-in metrics.
 var (
 	always    = &scope{}
-	spreading = &scope{needs: []*settings.Need{settings.Spreading, settings.MessagesOrWrites},
-		wants: []*settings.Need{settings.Messages}}
+	spreading = &scope{
+		needs: []*settings.Need{settings.Spreading, settings.MessagesOrWrites},
+		wants: []*settings.Need{settings.Messages},
+	}
 	aggregation  = always.with(settings.Aggregation)
 	training     = always.with(settings.Learning)
 	membership   = always.with(settings.Membership)
@@ -30,16 +33,23 @@ var (
 		Error: func(what string, n *settings.Network) error {
 			return problem.Usagef("aggregation bytes are not counted in a network of %s, so %s is not available",
 				text.Count(n.Nodes, "node"), what).WithHint("omit it, or simulate fewer nodes")
-		}})
-
-	ofMean, ofMedian = statisticNeed(gossip.Mean), statisticNeed(gossip.Median)
+		},
+	})
 )
 
+// The conditions that an aggregation computes a mean, or a median.
+var (
+	ofMean   = statisticNeed(gossip.Mean)
+	ofMedian = statisticNeed(gossip.Median)
+)
+
+// with returns a copy of the scope that has one more need.
 func (s scope) with(need *settings.Need) *scope {
 	s.needs = append(slices.Clip(s.needs), need)
 	return &s
 }
 
+// simulated returns a copy of the scope that is limited to simulated runs.
 func (s scope) simulated() *scope {
 	s.isSimulated = true
 	return &s
@@ -52,27 +62,30 @@ func statisticNeed(statistic gossip.Statistic) *settings.Need {
 			info := n.Protocol.Info()
 			return problem.Usagef("protocol %s %s, so %s does not apply", info.Name, info.Task.Work, what).
 				WithHint("omit it; gossip help metrics describes all metrics")
-		}}
+		},
+	}
 }
 
-// Needs returns the conditions without which no run has the metric, and asking for it is an error.
+// Needs returns the conditions that a run must meet to have the metric. Otherwise, asking for the metric is an error.
 func (m Metric) Needs() []*settings.Need {
 	if m.scope != nil {
 		return m.scope.needs
 	}
+
 	owner := &settings.Need{
 		Holds: func(n *settings.Network) bool { return m.IsAmong(n.Protocol.Metrics()) },
 		Error: func(what string, _ *settings.Network) error {
 			return problem.Usagef("%s is measured only by %s", what, m.Owner()).
 				WithHint("omit it, or add --" + m.Owner())
-		}}
+		},
+	}
 	if m.IsAmong(liarMetrics()) {
 		return []*settings.Need{settings.Liars, owner}
 	}
 	return []*settings.Need{owner}
 }
 
-// Wants returns further conditions of the metric, whose absence gets only a note.
+// Wants returns further conditions of the metric. If they are not met, the user gets a note instead of an error.
 func (m Metric) Wants() []*settings.Need { return cmp.Or(m.scope, always).wants }
 
 // HasNeed reports whether a condition is among the needs of the metric.

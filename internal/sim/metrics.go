@@ -12,15 +12,16 @@ import (
 type Metric struct {
 	Name   string `json:"name"`
 	Unit   string `json:"unit"` // "time" means rounds in the synchronous model, otherwise seconds
-	Axis   string `json:"axis"` // for figures, which put the unit before a time
+	Axis   string `json:"axis"` // the label of an axis in figures; for a time, figures put the unit before it
 	Source string `json:"source"`
 	scope  *scope // nil if a protocol or a membership defines the metric
 	Doc    string `json:"doc"`
 }
 
-// Metrics returns all metrics. Package spread computes those of how messages spread.
-func Metrics() []Metric { return append(metrics[:len(metrics):len(metrics)], rowMetrics()...) }
+// Metrics returns all metrics. The metrics of how messages spread are computed by package spread.
+func Metrics() []Metric { return append(slices.Clip(metrics[:]), rowMetrics()...) }
 
+// The values of Metric.Source.
 const (
 	demers     = "Demers et al. 1987, section 1.4"
 	leitao     = "Leitão et al. 2007 (Plumtree), section 4"
@@ -31,6 +32,7 @@ const (
 	swimPapers = "Das et al. 2002; Dadgar et al. 2018"
 )
 
+// metrics has the metrics that the simulator defines. The columns are Name, Unit, Axis, Source, scope and Doc.
 var metrics = [...]Metric{
 	{"coverage", "fraction", "coverage", common, spreading,
 		"fraction of the live nodes that have the message at the end of the run; like the times, hops and " +
@@ -223,6 +225,7 @@ type Result struct {
 	Time   float64 // when the run ended
 	Living int     // live nodes at the end
 	Hops   []int   // Hops[h] is the number of deliveries at hop h, over all messages
+
 	// Curve is the mean coverage by time since publishing, see Config.Curve; nil if no message was accepted. With
 	// a protocol that learns, it is the mean test error by cycle.
 	Curve []Point
@@ -230,17 +233,19 @@ type Result struct {
 	Flaps    []Flap    // ascending by node; only for a membership with a full view
 	Timeline *Timeline // see Config.Timeline
 
-	values   [len(metrics)]float64
-	measured [len(metrics)]bool
-	ofRows   map[string]float64 // see SetMeasurements
+	values   [len(metrics)]float64 // the value of each metric of the table metrics
+	measured [len(metrics)]bool    // whether the run has each metric of the table metrics
+	ofRows   map[string]float64    // the metrics that the protocol and the membership define; see SetMeasurements
 }
 
+// Point is a point of a curve.
 type Point struct {
 	Time  float64
 	Value float64
 }
 
-// Value returns the value of a metric, and whether the run has it: without full coverage there is no t_100.
+// Value returns the value of a metric, and whether the run has it. For example, a run without full coverage has no
+// t_100.
 func (r *Result) Value(name string) (float64, bool) {
 	for i := range metrics {
 		if metrics[i].Name == name {
@@ -258,6 +263,7 @@ func (r *Result) Values(yield func(Metric, float64) bool) {
 			return
 		}
 	}
+
 	if r.ofRows == nil {
 		return
 	}
@@ -273,17 +279,21 @@ func (r *Result) Set(name string, value float64) {
 	if math.IsNaN(value) || math.IsInf(value, 0) {
 		return
 	}
+
 	if i := slices.IndexFunc(metrics[:], func(m Metric) bool { return m.Name == name }); i >= 0 {
-		r.values[i], r.measured[i] = value, true
+		r.values[i] = value
+		r.measured[i] = true
 		return
 	}
+
 	if !slices.ContainsFunc(rowMetrics(), func(m Metric) bool { return m.Name == name }) {
 		panic("sim: there is no metric " + name)
 	}
 	r.setOfRow(name, value)
 }
 
-// setOfRow also takes a metric that the catalog lacks, because it is from a user's protocol.
+// setOfRow sets a metric that a protocol or a membership defines. It does not check the name, because the catalog may
+// lack the metrics of a user's protocol.
 func (r *Result) setOfRow(name string, value float64) {
 	if r.ofRows == nil {
 		r.ofRows = make(map[string]float64)

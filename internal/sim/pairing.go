@@ -9,7 +9,8 @@ func (r *rounds) drawPairs() {
 	case gossip.RandomPairs:
 		for range r.sim.n {
 			a := uint32(r.sim.networkRandom.IntN(r.sim.n))
-			if b := r.sim.peers.random(a, r.sim.networkRandom); b != a {
+			b := r.sim.peers.random(a, r.sim.networkRandom)
+			if b != a {
 				r.exchange(a, b)
 			}
 		}
@@ -23,34 +24,37 @@ func (r *rounds) drawPairs() {
 // maximal in others.
 func (r *rounds) drawMatching() {
 	order := r.sim.networkRandom.Perm(r.sim.n)
-	if first, _ := r.sim.cfg.Graph.Adjacency(); first == nil {
+	if first, _ := r.sim.cfg.Graph.Adjacency(); first == nil { // the graph is complete
 		for i := 0; i+1 < len(order); i += 2 {
 			r.exchange(uint32(order[i]), uint32(order[i+1]))
 		}
 		return
 	}
-	met := make([]bool, r.sim.n)
-	var free []uint32
+
+	isMatched := make([]bool, r.sim.n)
+	var free []uint32 // the peers of a that are not matched yet
 	for _, a := range order {
-		if met[a] {
+		if isMatched[a] {
 			continue
 		}
+
 		free = free[:0]
 		peers := r.sim.peers.of(a)
 		for k := range peers.Len() {
-			if b := uint32(peers.At(k) - 1); !met[b] {
+			if b := uint32(peers.At(k) - 1); !isMatched[b] {
 				free = append(free, b)
 			}
 		}
+
 		if len(free) > 0 {
 			b := free[r.sim.networkRandom.IntN(len(free))]
-			met[a], met[b] = true, true
+			isMatched[a], isMatched[b] = true, true
 			r.exchange(uint32(a), b)
 		}
 	}
 }
 
-// exchange lets two nodes exchange, and returns when they are done.
+// exchange lets node a exchange values with node b, and returns when the exchange is complete.
 func (r *rounds) exchange(a, b uint32) {
 	if r.sim.faults.down(a) || r.sim.faults.isPaused(a) {
 		return

@@ -7,15 +7,16 @@ import (
 	"gossip/topology"
 )
 
-// peerSet has the peers of all nodes. The arena knows them, unless the edges have dialers or weights.
+// peerSet has the peers of all nodes. It stores them only if the edges have dialers or weights; otherwise it asks the
+// arena.
 type peerSet struct {
 	sim      *simulation
-	isFull   bool // the graph is complete
-	dialed   []dialedPeers
-	weighted []weightedPeers
+	isFull   bool            // the graph is complete
+	dialed   []dialedPeers   // the peers of each node if the edges have dialers, but no weights; otherwise empty
+	weighted []weightedPeers // the peers of each node if the edges have weights; otherwise empty
 }
 
-// completePeers are all nodes except self.
+// completePeers are the first n nodes, except the node with the index self.
 type completePeers struct{ self, n int32 }
 
 func (p *completePeers) Len() int { return int(p.n) - 1 }
@@ -29,20 +30,21 @@ func (p *completePeers) At(k int) gossip.NodeID {
 
 // dialedPeers are the neighbors of a node. They also implement gossip.Dialer.
 type dialedPeers struct {
-	row   []int32 // ascending indexes
+	row   []int32 // the indexes of the neighbors, ascending
 	graph *topology.Graph
-	index int
+	index int // the index of the node itself
 }
 
 func (p *dialedPeers) Len() int               { return len(p.row) }
 func (p *dialedPeers) At(k int) gossip.NodeID { return gossip.NodeID(p.row[k] + 1) }
 
 func (p *dialedPeers) Dialed(peer gossip.NodeID) (dialed, known bool) {
-	dialer := p.graph.Dialer(p.graph.ID(p.index), p.graph.ID(int(peer)-1))
-	return dialer == p.graph.ID(p.index), dialer != 0
+	self := p.graph.ID(p.index)
+	dialer := p.graph.Dialer(self, p.graph.ID(int(peer)-1))
+	return dialer == self, dialer != 0
 }
 
-// weightedPeers also implements gossip.Weights, in millionths.
+// weightedPeers are dialedPeers that also implement gossip.Weights. The weights are in millionths.
 type weightedPeers struct{ dialedPeers }
 
 func (p *weightedPeers) Weight(k int) uint64 {
@@ -53,17 +55,18 @@ func (s *peerSet) prepare(sim *simulation) {
 	g := sim.cfg.Graph
 	first, adj := g.Adjacency()
 	*s = peerSet{sim: sim, isFull: first == nil, dialed: s.dialed[:0], weighted: s.weighted[:0]}
+
 	switch {
 	case s.isFull:
 	case g.Weighted():
 		s.weighted = resized(s.weighted, sim.n)
 		for i := range s.weighted {
-			s.weighted[i] = weightedPeers{dialedPeers{adj[first[i]:first[i+1]], g, i}}
+			s.weighted[i] = weightedPeers{dialedPeers{row: adj[first[i]:first[i+1]], graph: g, index: i}}
 		}
 	case g.HasDialers():
 		s.dialed = resized(s.dialed, sim.n)
 		for i := range s.dialed {
-			s.dialed[i] = dialedPeers{adj[first[i]:first[i+1]], g, i}
+			s.dialed[i] = dialedPeers{row: adj[first[i]:first[i+1]], graph: g, index: i}
 		}
 	}
 }
@@ -81,17 +84,24 @@ func (s *peerSet) of(i int) gossip.Peers {
 
 // random draws a peer of the node with index i, without reading the node. It returns i if there is none.
 func (s *peerSet) random(i uint32, random *rand.Rand) uint32 {
-	if others := s.sim.n - 1; s.isFull && others > 0 {
+	if s.isFull {
+		others := s.sim.n - 1
+		if others == 0 {
+			return i
+		}
 		peer := uint32(random.IntN(others))
 		if peer >= i {
 			peer++
 		}
 		return peer
 	}
-	if first, adj := s.sim.cfg.Graph.Adjacency(); !s.isFull && first[i+1] > first[i] {
-		return uint32(adj[first[i]+random.IntN(first[i+1]-first[i])])
+
+	first, adj := s.sim.cfg.Graph.Adjacency()
+	degree := first[i+1] - first[i]
+	if degree == 0 {
+		return i
 	}
-	return i
+	return uint32(adj[first[i]+random.IntN(degree)])
 }
 
 // resized returns a slice of n elements, if possible in the memory of s.

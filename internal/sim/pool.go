@@ -6,17 +6,21 @@ import "gossip/internal/core/gossip"
 // peers in one step is stored once.
 type pool struct {
 	blocks[pooledPacket]
-	free []int32
-	last int32 // place of the last packet of this step, or -1
+	free []int32 // the places that can be reused
+	last int32   // the place of the last packet of this step, or -1
 }
 
 type pooledPacket struct {
 	packet gossip.Packet
-	events int32 // events that refer to the packet
+	events int32 // the number of events that refer to the packet
 	_      int32 // padding: an element fills a cache line
 }
 
-func (p *pool) reset() { p.free, p.len, p.last = p.free[:0], 0, -1 }
+func (p *pool) reset() {
+	p.free = p.free[:0]
+	p.len = 0
+	p.last = -1
+}
 
 func (p *pool) startStep() { p.last = -1 }
 
@@ -28,6 +32,7 @@ func (p *pool) put(packet *gossip.Packet) int32 {
 			return p.last
 		}
 	}
+
 	if n := len(p.free); n > 0 {
 		p.last = p.free[n-1]
 		p.free = p.free[:n-1]
@@ -35,19 +40,21 @@ func (p *pool) put(packet *gossip.Packet) int32 {
 		p.last = int32(p.len)
 		p.add()
 	}
-	at := p.at(int(p.last))
-	at.packet.Set(packet)
-	at.events = 1
+
+	pooled := p.at(int(p.last))
+	pooled.packet.Set(packet)
+	pooled.events = 1
 	return p.last
 }
 
-// packet returns the packet of an event. It is valid until its release.
+// packet returns the packet at a place. The pointer is valid until the place is released.
 func (p *pool) packet(place int32) *gossip.Packet { return &p.at(int(place)).packet }
 
 // release frees the place of a packet after its last event.
 func (p *pool) release(place int32) {
-	at := p.at(int(place))
-	if at.events--; at.events == 0 {
+	pooled := p.at(int(place))
+	pooled.events--
+	if pooled.events == 0 {
 		p.free = append(p.free, place)
 	}
 }
@@ -61,7 +68,7 @@ type blocks[T any] struct {
 
 const blockSize = 1 << 10
 
-// add appends an element and returns it. It may hold old data.
+// add appends an element and returns it. The element may hold old data.
 func (b *blocks[T]) add() *T {
 	if b.len == len(b.all)*blockSize {
 		b.all = append(b.all, make([]T, blockSize))
@@ -72,10 +79,13 @@ func (b *blocks[T]) add() *T {
 
 func (b *blocks[T]) at(i int) *T { return &b.all[uint(i)/blockSize][uint(i)%blockSize] }
 
-// batch returns up to batchSize elements from i on that are adjacent in memory.
+// batch returns up to batchSize elements that begin at index i and are adjacent in memory.
 func (b *blocks[T]) batch(i int) []T {
-	at := i % blockSize
-	return b.all[i/blockSize][at:min(at+batchSize, blockSize, at+b.len-i)]
+	begin := i % blockSize
+	remaining := b.len - i
+	end := min(begin+batchSize, begin+remaining, blockSize)
+	return b.all[i/blockSize][begin:end]
 }
 
+// reuse returns an empty list that has the memory of b.
 func (b *blocks[T]) reuse() blocks[T] { return blocks[T]{all: b.all} }

@@ -4,21 +4,21 @@ import (
 	"math/rand/v2"
 )
 
-// prefetchFrom is the number of nodes from which they do not fit the cache of a processor core.
+// prefetchFrom is the smallest network for which we prefetch. Its nodes do not fit the cache of a processor core.
 const prefetchFrom = 4_000
 
-// prefetcher reads the memory that events will need, so that the processor fetches it in parallel. Otherwise
-// it would wait for each piece in turn, which takes most of the time at a million nodes. Nothing depends on
-// what it reads.
+// prefetcher reads the memory that upcoming events will need, so that the processor fetches it in parallel. Otherwise
+// the processor would wait for each piece in turn, which takes most of the time at a million nodes. No result depends
+// on the values that are read.
 //
 // Each loop follows only pointers that an earlier loop has fetched, and does little else: the shorter a loop
-// is, the more of its reads are under way at once.
+// is, the more of its reads are in progress at once.
 type prefetcher struct {
 	sim *simulation
 	on  bool
-	sum int // keeps the compiler from removing the reads
+	sum int // the sum of the values read, which keeps the compiler from removing the reads
 
-	memberEvents []memberEvent // of the current batch
+	memberEvents []memberEvent // the events of the current batch that concern a membership
 
 	state            stateReader
 	relaysDuplicates bool
@@ -29,15 +29,19 @@ func (p *prefetcher) prepare(s *simulation) {
 	info := s.cfg.Protocol.Info()
 	onlyForwards := len(info.Packets) == 0 && !info.Periodic
 	*p = prefetcher{
-		sim: s, on: s.n >= prefetchFrom,
+		sim:              s,
+		on:               s.n >= prefetchFrom,
 		relaysDuplicates: info.RelaysDuplicates,
 		readsArrivals:    !onlyForwards || pathsKept(s.cfg, s.n) != 1,
 	}
-	s.queue.prefetch, s.queue.lookahead = nil, 0
+
+	s.queue.prefetch = nil
+	s.queue.lookahead = 0
 	switch {
 	case !p.on:
 	case s.cfg.Protocol.HasOverlay(): // the membership has most of the events
-		s.queue.prefetch, s.queue.lookahead = p.memberships, memberLookahead
+		s.queue.prefetch = p.memberships
+		s.queue.lookahead = memberLookahead
 	default:
 		s.queue.prefetch = p.events
 	}
@@ -45,28 +49,33 @@ func (p *prefetcher) prepare(s *simulation) {
 
 // events prefetches for up to prefetchCount events of the queue.
 func (p *prefetcher) events(events []event) {
-	s, sum := p.sim, 0
-	var space, timerSpace [prefetchCount]uint32
-	receivers, woken := space[:0], timerSpace[:0]
+	s := p.sim
+	sum := 0
 	for i := range events {
 		if e := &events[i]; e.byNode() {
 			sum += int(s.nodes[e.to].ID()) + s.nodes[e.to].Store().End()
 		}
 	}
+
+	var receiverSpace, wokenSpace [prefetchCount]uint32
+	receivers := receiverSpace[:0] // the nodes that get a packet
+	woken := wokenSpace[:0]        // the nodes whose timer fires
 	for i := range events {
-		if e := &events[i]; e.byNode() && e.index >= 0 {
+		if e := &events[i]; e.isArrival() {
 			sum += int(s.packets.packet(e.index).Relays)
 			receivers = append(receivers, e.to)
 		} else if e.byNode() {
 			woken = append(woken, e.to)
 		}
 	}
+
 	for i := range events {
-		if e := &events[i]; e.byNode() && e.index >= 0 {
+		if e := &events[i]; e.isArrival() {
 			path := s.packets.packet(e.index).Path
-			sum += path.Len() + path.Digits() // they may be in two cache lines
+			sum += path.Len() + path.Digits() // these two fields may be in different cache lines
 		}
 	}
+
 	p.sum += sum + p.state.read(s.nodes, woken)
 	p.protocols(receivers)
 	if !s.members.on && !s.peers.isFull {
@@ -86,7 +95,7 @@ func (p *prefetcher) protocols(nodes []uint32) {
 	p.sum += sum
 }
 
-// relaying returns those receivers that will probably relay a message, in the memory of the argument.
+// relaying returns the receivers that will probably relay a message. It overwrites its argument.
 func (p *prefetcher) relaying(receivers []uint32) []uint32 {
 	if p.relaysDuplicates {
 		return receivers
@@ -101,12 +110,14 @@ func (p *prefetcher) relaying(receivers []uint32) []uint32 {
 	return receivers[:count]
 }
 
-// links reads what nodes of a stored graph need to send to their peers.
+// links reads what the senders need to send to their peers. The graph must have an adjacency list.
 func (p *prefetcher) links(senders []uint32) {
-	l, sum := &p.sim.links, 0
+	l := &p.sim.links
+	sum := 0
 	for _, i := range senders {
 		sum += l.first[i] + l.first[i+1]
 	}
+
 	for _, i := range senders {
 		first, last := l.first[i], l.first[i+1]-1
 		if first > last {
@@ -136,23 +147,26 @@ func (p *prefetcher) packets(packets []packetInFlight) {
 // peers with a copy of the random generator. A wrong prediction costs only time.
 func (p *prefetcher) pairs(due []nodeTimer) {
 	s := p.sim
-	generator := *s.nodeRandom
-	random := rand.New(&generator)
-	var pairs [batchSize]uint32
 	if first, _ := s.cfg.Graph.Adjacency(); first != nil {
 		for i := range due {
 			p.sum += first[due[i].node]
 		}
 	}
+
+	generator := *s.nodeRandom
+	random := rand.New(&generator)
+	var pairs [batchSize]uint32
 	for i := range due {
-		pairs[2*i], pairs[2*i+1] = due[i].node, s.peers.random(due[i].node, random)
+		pairs[2*i] = due[i].node
+		pairs[2*i+1] = s.peers.random(due[i].node, random)
 	}
 	p.nodes(pairs[:2*len(due)])
 }
 
-// nodes reads what nodes need to handle a packet.
+// nodes reads what the given nodes need to handle a packet.
 func (p *prefetcher) nodes(nodes []uint32) {
-	all, sum := p.sim.nodes, 0
+	all := p.sim.nodes
+	sum := 0
 	for _, i := range nodes {
 		sum += int(all[i].ID())
 	}

@@ -8,21 +8,23 @@ import (
 	"gossip/protocol"
 )
 
-// stateReader reads the struct to which the Behavior of a node points, for the prefetcher. So no protocol needs code
-// for that.
+// stateReader prefetches the struct to which the Behavior of a node points, so that protocols need no prefetching
+// code of their own.
 type stateReader struct {
-	itab    unsafe.Pointer // identifies the type of the behaviors that it reads
-	offsets []uintptr      // at least one in each cache line of their state; nil if there is none
+	itab    unsafe.Pointer // identifies the type of the behaviors that are read
+	offsets []uintptr      // the bytes to read, at least one in each cache line of the struct; nil if there is none
 	isDeep  bool           // all behaviors are deepPrefetchers
 
-	states []unsafe.Pointer // of the current batch, like the next
+	// These buffers are reused for each batch.
+	states []unsafe.Pointer
 	deep   []deepPrefetcher
 }
 
 // deepPrefetcher is a built-in protocol that follows a pointer at nearly every event.
 type deepPrefetcher interface{ Prefetch() int }
 
-// interfaceValue is how Go represents a protocol.Behavior. Package reflect would take longer than the prefetch saves.
+// interfaceValue is how Go represents a protocol.Behavior. Using package reflect instead would take more time than
+// prefetching saves.
 type interfaceValue struct{ itab, data unsafe.Pointer }
 
 func unpack(b protocol.Behavior) interfaceValue { return *(*interfaceValue)(unsafe.Pointer(&b)) }
@@ -32,28 +34,32 @@ const (
 	maxStateBytes = 4 * cacheLine
 )
 
+// newStateReader returns a reader for behaviors that have the type of example.
 func newStateReader(example protocol.Behavior) stateReader {
 	t := reflect.TypeOf(example)
 	if t.Kind() != reflect.Pointer {
 		return stateReader{}
 	}
-	r, size := stateReader{itab: unpack(example).itab}, min(t.Elem().Size(), maxStateBytes)
+
+	r := stateReader{itab: unpack(example).itab}
+	size := min(t.Elem().Size(), maxStateBytes)
 	for offset := uintptr(0); offset < size; offset += cacheLine {
 		r.offsets = append(r.offsets, offset)
 	}
-	if size > cacheLine { // it may begin in the middle of a line
+	if size > cacheLine { // the struct may begin in the middle of a cache line
 		r.offsets = append(r.offsets, size-1)
 	}
 	_, r.isDeep = example.(deepPrefetcher)
 	return r
 }
 
-// read reads the state of the nodes with some indexes. The result means nothing.
+// read reads the state of the nodes with the given indexes. The result means nothing.
 func (r *stateReader) read(all []gossip.Node, nodes []uint32) (sum int) {
 	if r.offsets == nil {
 		return 0
 	}
-	states, deep := r.states[:0], r.deep[:0]
+
+	states := r.states[:0]
 	for _, i := range nodes {
 		if b := unpack(all[i].Behavior()); b.itab == r.itab && b.data != nil {
 			states = append(states, b.data)
@@ -64,8 +70,12 @@ func (r *stateReader) read(all []gossip.Node, nodes []uint32) (sum int) {
 			sum += int(*(*byte)(unsafe.Add(state, offset)))
 		}
 	}
-	for k := 0; r.isDeep && k < len(nodes); k++ {
-		deep = append(deep, all[nodes[k]].Behavior().(deepPrefetcher))
+
+	deep := r.deep[:0]
+	if r.isDeep {
+		for _, i := range nodes {
+			deep = append(deep, all[i].Behavior().(deepPrefetcher))
+		}
 	}
 	r.states, r.deep = states, deep
 	return sum + readDeep(deep)

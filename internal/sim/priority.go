@@ -25,20 +25,24 @@ func (c *ClassTimes) Add(isUrgent bool, delay time.Duration) {
 	sum.deliveries++
 }
 
-// SetMetrics sets t_urgent and t_ordinary, each unless it has no delivery.
+// SetMetrics sets t_urgent and t_ordinary. It omits the metric of a class that has no delivery.
 func (c ClassTimes) SetMetrics(r *Result, unit time.Duration) {
 	r.Set("t_urgent", c.urgent.ns/c.urgent.deliveries/float64(unit))
 	r.Set("t_ordinary", c.ordinary.ns/c.ordinary.deliveries/float64(unit))
 }
 
-// setPriorityMetrics divides the deliveries that t_avg counts by the class of their messages.
+// setPriorityMetrics sets t_urgent and t_ordinary. They cover the same deliveries as t_avg, separated by urgency.
 func (s *simulation) setPriorityMetrics(r *Result, numbers []int) {
 	t := &s.tally
 	var times ClassTimes
 	for k, d := range t.log {
 		index := t.messageOf(k)
-		if d.hop > 0 && numbers[index] != notMeasured && s.audience.measures(d.node) && t.stillHeld(k, d) {
-			times.Add(s.cfg.Messages[index].IsUrgent, time.Duration(d.at-t.messages[index].at))
+		if d.hop <= 0 || numbers[index] == notMeasured {
+			continue
+		}
+		if s.audience.measures(d.node) && t.stillHeld(k, d) {
+			delay := time.Duration(d.at - t.messages[index].at)
+			times.Add(s.cfg.Messages[index].IsUrgent, delay)
 		}
 	}
 	times.SetMetrics(r, s.timeUnit())

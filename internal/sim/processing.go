@@ -10,35 +10,56 @@ import (
 type processing struct {
 	on       bool
 	delay    link.Sampler
-	arrivals []event            // an event of fromProcessing has its index here
-	free     []int32            // unused indexes
-	busy     map[int64]busyLink // by linkOf
+	arrivals []event            // the arrivals that wait; the index of a fromProcessing event refers to this slice
+	free     []int32            // the unused indexes of arrivals
+	busy     map[int64]busyLink // the links that have waiting packets, by linkOf
 }
 
-// busyLink is a link of which packets wait.
+// busyLink is a link whose packets wait to be processed.
 type busyLink struct {
-	packets  int
-	lastDone int64 // ns since 1970, because the clock is set back after the warm-up
+	packets  int   // the number of waiting packets
+	lastDone int64 // when the last packet is done; in ns since 1970, because the clock is set back after the warm-up
 }
 
 func (p *processing) prepare(delay link.Latency) {
-	*p = processing{on: delay != link.Latency{}, delay: delay.Sampler(), arrivals: p.arrivals[:0], free: p.free[:0]}
+	*p = processing{
+		on:       delay != link.Latency{},
+		delay:    delay.Sampler(),
+		arrivals: p.arrivals[:0],
+		free:     p.free[:0],
+	}
 	if p.on {
 		p.busy = make(map[int64]busyLink)
 	}
 }
 
+// linkOf returns a key for the direction of the link on which a packet has arrived.
 func linkOf(e *event) int64 { return int64(e.from)<<32 | int64(e.to) }
 
-// startProcessing holds a packet back for its delay, and behind the earlier packets of its link. It reports
-// false if the node can have it now.
+// store keeps an arrival, and returns its index in p.arrivals.
+func (p *processing) store(e *event) int32 {
+	last := len(p.free) - 1
+	if last < 0 {
+		p.arrivals = append(p.arrivals, *e)
+		return int32(len(p.arrivals) - 1)
+	}
+
+	index := p.free[last]
+	p.free = p.free[:last]
+	p.arrivals[index] = *e
+	return index
+}
+
+// startProcessing holds a packet back for its processing delay, and until the earlier packets of its link are done.
+// It reports whether it holds the packet. If not, the caller must pass the packet to the node now.
 func (s *simulation) startProcessing(e *event, packet *gossip.Packet) bool {
-	p, now := &s.processing, int64(s.epoch)+s.now
 	if s.members.on && packet.Datagram() {
 		return false
 	}
+
+	p := &s.processing
 	link, isBehind := p.busy[linkOf(e)]
-	done := now
+	done := int64(s.epoch) + s.now
 	if uplink.IsProcessed(packet.Kind) {
 		done += p.delay.Draw(s.networkRandom.Uint64())
 	} else if !isBehind {
@@ -46,15 +67,10 @@ func (s *simulation) startProcessing(e *event, packet *gossip.Packet) bool {
 	}
 	if !s.links.Datagrams {
 		done = max(done, link.lastDone)
-		p.busy[linkOf(e)] = busyLink{link.packets + 1, done}
+		p.busy[linkOf(e)] = busyLink{packets: link.packets + 1, lastDone: done}
 	}
-	index := int32(len(p.arrivals))
-	if last := len(p.free) - 1; last >= 0 {
-		index, p.free = p.free[last], p.free[:last]
-	} else {
-		p.arrivals = append(p.arrivals, event{})
-	}
-	p.arrivals[index] = *e
+
+	index := p.store(e)
 	s.queue.push(event{at: done - int64(s.epoch), from: fromProcessing, to: e.to, index: index})
 	if s.nodes[e.to].Previews(packet.Kind) {
 		s.step(e.to, gossip.Event{Kind: gossip.Preview, Peer: gossip.NodeID(e.from + 1), Packet: packet})
@@ -62,8 +78,8 @@ func (s *simulation) startProcessing(e *event, packet *gossip.Packet) bool {
 	return true
 }
 
-// finishProcessing passes a packet to its receiver. A message is delivered even if its link has broken,
-// because it has arrived. Other packets belong to the exchange on that link, and are lost with it.
+// finishProcessing passes a processed packet to its receiver. A message is delivered even if its link has broken,
+// because it has already arrived. Other packets belong to the exchange on the link, and are lost if the link breaks.
 func (s *simulation) finishProcessing(index int32) {
 	p, f := &s.processing, &s.faults
 	e := p.arrivals[index]
@@ -71,15 +87,22 @@ func (s *simulation) finishProcessing(index int32) {
 		f.waiting = append(f.waiting, func() { s.finishProcessing(index) })
 		return
 	}
+
 	p.free = append(p.free, index)
 	if link := p.busy[linkOf(&e)]; link.packets > 1 {
-		p.busy[linkOf(&e)] = busyLink{link.packets - 1, link.lastDone}
+		link.packets--
+		p.busy[linkOf(&e)] = link
 	} else {
 		delete(p.busy, linkOf(&e))
 	}
+
 	packet := s.packets.packet(e.index)
-	if f.dead != nil && (f.silent(e.to) || f.gone(e.to, e.breakCount) ||
-		!packet.Kind.Payload() && f.lost(e.from, e.to, e.breakCount)) {
+	isLost := false
+	if f.dead != nil { // the run has faults
+		receiverHasEnded := f.silent(e.to) || f.gone(e.to, e.breakCount)
+		isLost = receiverHasEnded || (!packet.Kind.Payload() && f.lost(e.from, e.to, e.breakCount))
+	}
+	if isLost {
 		s.lose(e.from, e.to, packet)
 	} else {
 		s.receive(e.from, e.to, packet)

@@ -5,11 +5,11 @@ import (
 	"time"
 )
 
-// runProgress is what another goroutine may read of a run.
+// runProgress is the completed fraction of a run. It is the only state of a run that other goroutines may read.
 type runProgress struct{ millionths atomic.Int64 }
 
 func (p *runProgress) set(fraction float64) {
-	if p != nil && fraction >= 0 { // not NaN
+	if p != nil && fraction >= 0 { // the comparison is false for NaN
 		p.millionths.Store(int64(min(fraction, 0.99) * 1e6))
 	}
 }
@@ -17,14 +17,16 @@ func (p *runProgress) set(fraction float64) {
 // Progress estimates the fraction of the current run that is done. Any goroutine may call it.
 func (w *Worker) Progress() float64 { return float64(w.progress.millionths.Load()) / 1e6 }
 
-// SetProgress sets that estimate: for a run in real processes, and to 0 between runs.
+// SetProgress sets the estimate that Progress returns. Callers use it to report on a run in real processes, and to
+// reset the estimate to 0 between runs.
 func (w *Worker) SetProgress(fraction float64) { w.progress.set(fraction) }
 
-// PlannedLength returns the time for which the run is expected to last at least.
+// PlannedLength returns the minimum time for which the run is expected to last.
 func (c Config) PlannedLength() (length time.Duration) {
 	if c.Until > 0 && (c.Protocol.HasMembership() || !c.Protocol.Info().SpreadsMessages()) {
 		return c.Until
 	}
+
 	if n := len(c.Faults); n > 0 {
 		length = c.Faults[n-1].At
 	}
@@ -37,7 +39,8 @@ func (c Config) PlannedLength() (length time.Duration) {
 // progressEvery is the number of events between two calls of noteProgress.
 const progressEvery = 1 << 12
 
-// noteProgress estimates by the time if the run has a planned length, and else by the deliveries.
+// noteProgress estimates the progress from the elapsed time if the run has a planned length, and otherwise from the
+// number of deliveries.
 func (s *simulation) noteProgress() {
 	if length := s.cfg.PlannedLength(); length > 0 {
 		s.progress.set(float64(s.now) / float64(length))

@@ -6,14 +6,14 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// event is a packet that arrives, a timer that fires, or something from outside. It has no pointers, so the
-// garbage collector need not scan millions of them.
+// event is a packet that arrives, a timer that fires, or something that no node caused, such as a fault. It has no
+// pointers, so the garbage collector need not scan millions of events.
 type event struct {
 	at         int64  // ns since the start
-	to         uint32 // index of the node
-	from       uint32 // index of the sender, or fromClient and so on
-	index      int32  // place of the packet in the pool, or -1 minus the timer
-	breakCount uint32 // faults.breakCount when it was caused
+	to         uint32 // the index of the node that gets the event
+	from       uint32 // the index of the sender, or one of the constants fromClient, fromTimeline and so on
+	index      int32  // the place of the packet in the pool or, if negative, a timer; see timerIndex
+	breakCount uint32 // faults.breakCount when the event was caused
 }
 
 // byNode reports whether the event is a packet or a timer of a node.
@@ -22,35 +22,50 @@ func (e *event) byNode() bool { return e.from < gossip.MaxNodeID }
 // isArrival reports whether the event is a packet that arrives.
 func (e *event) isArrival() bool { return e.byNode() && e.index >= 0 }
 
-// queue is a priority queue for a clock that never goes back. It is a hierarchical timing wheel whose
-// levels are the bytes of the time (Varghese and Lauck 1987), and so also a radix heap. An event is in the
-// level of the highest byte in which its time differs from the clock. It moves down when the clock gets
-// there, at most once for each byte of its delay, however many other events there are. Events of the same
-// time come out in the order in which they went in.
-//
-// A short slot of a low level is sorted instead. While its events come out, the levels below it are empty.
-type queue struct {
-	now    int64
-	len    int
-	levels [8]level
-	free   *chunk
-	sorted sortedSlot
-	popped event // the last one that came out of a wheel
+// timerIndex encodes a timer as a negative event.index, which distinguishes it from the place of a packet.
+func timerIndex(t gossip.Timer) int32 { return -1 - int32(t) }
 
-	// prefetch, if set, gets events that come out soon, at most prefetchCount at a time.
+// timerOf is the inverse of timerIndex.
+func timerOf(index int32) gossip.Timer { return gossip.Timer(-1 - index) }
+
+// timer returns the timer that the event fires.
+func (e *event) timer() nodeTimer {
+	return nodeTimer{node: e.to, index: e.index, breakCount: e.breakCount}
+}
+
+// queue is a priority queue for a clock that never goes back. Events of the same time come out in the order in which
+// they went in.
+//
+// It is a hierarchical timing wheel whose levels are the bytes of the time (Varghese and Lauck 1987), and so also a
+// radix heap. An event is in the level of the highest byte in which its time differs from the clock. The value of that
+// byte, called the digit, selects the slot. When the clock reaches a slot, its events move to lower levels. So an
+// event moves at most once for each byte of its delay, however many other events there are.
+//
+// If the slot is short and in a low level, its events are sorted instead of moved; see sortedSlot. While they come
+// out, the levels below the slot are empty.
+type queue struct {
+	now    int64 // the clock, in ns
+	len    int   // the number of events
+	levels [8]level
+	free   *chunk // the list of unused chunks
+	sorted sortedSlot
+	popped event // a copy of the last event that came out of a wheel
+
+	// prefetch, if set, is called with events that come out soon, at most prefetchCount at a time.
 	prefetch        func([]event)
 	prefetchedUntil int64 // all events before this time were prefetched
 
-	// lookahead, unless 0, is how many events of short slots to prefetch together, instead of a slot of a high level.
+	// lookahead is how many events of consecutive short slots to prefetch together. If it is 0, a whole slot of a
+	// high level is prefetched instead.
 	lookahead int
-	ahead     []event // the memory for these
+	ahead     []event // the buffer of prefetchAhead
 }
 
 const (
 	// prefetchCount is how many events we prefetch at a time: the memory that they need fits the caches.
 	prefetchCount = chunkSize
-	// maxPrefetchedSlot is the length up to which a slot of a high level is prefetched as a whole. Its events
-	// are too far apart to be prefetched together later.
+	// maxPrefetchedSlot is the length up to which a slot of a high level is prefetched as a whole. The times of its
+	// events are too far apart for them to share a lower slot, where they could be prefetched together.
 	maxPrefetchedSlot = 1024
 )
 
@@ -60,17 +75,30 @@ type level struct {
 	slots [256]slot
 }
 
+func (l *level) markUsed(digit int)   { l.used[digit>>6] |= 1 << (digit & 63) }
+func (l *level) markUnused(digit int) { l.used[digit>>6] &^= 1 << (digit & 63) }
+
+// digitOf returns the byte of a time that selects its slot in level l.
+func digitOf(ns int64, l int) int { return int(uint64(ns)>>(8*l)) & 0xff }
+
+// slotBegin returns the earliest time of a slot of level l, in the current turn of that wheel.
+func (q *queue) slotBegin(l, digit int) int64 {
+	shift := 8 * l
+	higherBytes := (q.now >> shift) &^ 0xff
+	return (higherBytes | int64(digit)) << shift
+}
+
 // slot is a list of events, first in first out.
 type slot struct {
 	head, tail *chunk
-	read       int // events of head that came out already
-	chunks     int // that were added to it
+	read       int // the number of events of head that have already come out
+	chunks     int // the number of chunks that were added to the slot
 }
 
 const chunkSize = 42
 
-// chunk is a part of a slot. A kilobyte is read and written at the full speed of memory, and wastes little
-// in slots with few events.
+// chunk is a part of a slot. It takes a kilobyte, which is enough to be read and written at the full speed of memory,
+// and wastes little in slots with few events.
 type chunk struct {
 	next   *chunk
 	len    int
@@ -87,6 +115,7 @@ func (q *queue) reset() {
 		}
 		q.levels[l].used = [4]uint64{}
 	}
+
 	q.sorted.reset()
 	q.now, q.len, q.prefetchedUntil = 0, 0, 0
 }
@@ -96,7 +125,8 @@ func (q *queue) push(e event) {
 	e.at = max(e.at, q.now)
 	q.len++
 	if e.at < q.sorted.until {
-		if q.sorted.insert(e) {
+		isInserted := q.sorted.insert(e)
+		if isInserted {
 			return
 		}
 		q.unsort()
@@ -116,22 +146,30 @@ func (q *queue) placeAll(events []event) {
 	}
 }
 
+// place appends an event to its slot in the wheels.
 func (q *queue) place(e *event) {
 	l := 0
 	if differing := uint64(e.at ^ q.now); differing > 0xff {
-		l = (63 - bits.LeadingZeros64(differing)) / 8
+		highestBit := 63 - bits.LeadingZeros64(differing)
+		l = highestBit / 8
 	}
-	digit := int(uint64(e.at)>>(8*l)) & 0xff
+	digit := digitOf(e.at, l)
 	level := &q.levels[l]
-	level.used[digit>>6] |= 1 << (digit & 63)
+	level.markUsed(digit)
+
 	s := &level.slots[digit]
 	c := s.tail
 	if c == nil || c.len == chunkSize {
 		c = q.grow(s)
 	}
-	// Field by field, for the reason that gossip.Packet.Set gives.
-	to := &c.events[c.len]
-	to.at, to.to, to.from, to.index, to.breakCount = e.at, e.to, e.from, e.index, e.breakCount
+
+	// Copy field by field, for the reason that gossip.Packet.Set gives.
+	stored := &c.events[c.len]
+	stored.at = e.at
+	stored.to = e.to
+	stored.from = e.from
+	stored.index = e.index
+	stored.breakCount = e.breakCount
 	c.len++
 }
 
@@ -145,8 +183,10 @@ func (q *queue) grow(s *slot) *chunk {
 		}
 		c = q.free
 	}
+
 	q.free = c.next
 	c.next, c.len = nil, 0
+
 	if s.tail == nil {
 		*s = slot{head: c}
 	} else {
@@ -157,11 +197,16 @@ func (q *queue) grow(s *slot) *chunk {
 	return c
 }
 
-func (q *queue) release(c *chunk) { c.next, q.free = q.free, c }
+// release adds a chunk to the list of unused chunks.
+func (q *queue) release(c *chunk) {
+	c.next = q.free
+	q.free = c
+}
 
 // releaseAll empties a slot that has events.
 func (q *queue) releaseAll(s *slot) {
-	s.tail.next, q.free = q.free, s.head
+	s.tail.next = q.free
+	q.free = s.head
 	*s = slot{}
 }
 
@@ -172,10 +217,11 @@ func (q *queue) due(limit int64) bool {
 		if s := &q.sorted; !s.isEmpty() {
 			return s.events[s.read].at <= limit
 		}
-		if digit, ok := q.levels[0].firstUsed(int(q.now & 0xff)); ok {
-			return q.now&^0xff|int64(digit) <= limit
+		if digit, ok := q.levels[0].firstUsed(digitOf(q.now, 0)); ok {
+			return q.slotBegin(0, digit) <= limit
 		}
-		if !q.descend(limit) {
+		hasDescended := q.descend(limit)
+		if !hasDescended {
 			return false
 		}
 	}
@@ -188,9 +234,12 @@ func (q *queue) pop() *event {
 	if s.isEmpty() {
 		return q.popFromWheel()
 	}
-	if s.read%prefetchCount == 0 && q.prefetch != nil && q.now >= q.prefetchedUntil {
-		q.prefetch(s.events[s.read:min(s.read+prefetchCount, len(s.events))])
+
+	if s.read%prefetchCount == 0 && q.needsPrefetch() {
+		end := min(s.read+prefetchCount, len(s.events))
+		q.prefetch(s.events[s.read:end])
 	}
+
 	e := &s.events[s.read]
 	s.read++
 	q.now = e.at
@@ -198,45 +247,51 @@ func (q *queue) pop() *event {
 	return e
 }
 
+// needsPrefetch reports whether prefetching is on, and has not yet covered the events that are due now.
+func (q *queue) needsPrefetch() bool { return q.prefetch != nil && q.now >= q.prefetchedUntil }
+
 func (q *queue) popFromWheel() *event {
 	level := &q.levels[0]
-	digit, _ := level.firstUsed(int(q.now & 0xff))
-	q.now = q.now&^0xff | int64(digit)
+	digit, _ := level.firstUsed(digitOf(q.now, 0))
+	q.now = q.slotBegin(0, digit)
 	q.len--
+
 	s := &level.slots[digit]
 	c := s.head
-	if s.read == 0 && q.prefetch != nil && q.now >= q.prefetchedUntil {
+	if s.read == 0 && q.needsPrefetch() {
 		q.prefetch(c.events[:c.len])
 	}
+
 	q.popped = c.events[s.read]
 	s.read++
 	if s.read == c.len {
-		s.head, s.read = c.next, 0
+		s.head = c.next
+		s.read = 0
 		q.release(c)
 		if s.head == nil {
 			s.tail = nil
-			level.used[digit>>6] &^= 1 << (digit & 63)
+			level.markUnused(digit)
 		}
 	}
 	return &q.popped
 }
 
-// descend moves the clock to the next used slot of a higher level, and the events of this slot down. It
-// returns false if there is none, or if the slot begins after limit.
+// descend moves the clock to the next used slot of a higher level, and moves the events of that slot down. It returns
+// false if there is no such slot, or if the slot begins after limit.
 func (q *queue) descend(limit int64) bool {
 	for l := 1; l < len(q.levels); l++ {
-		shift := 8 * l
 		level := &q.levels[l]
-		digit, ok := level.firstUsed(int(uint64(q.now)>>shift) & 0xff)
+		digit, ok := level.firstUsed(digitOf(q.now, l))
 		if !ok {
 			continue
 		}
-		begins := q.now>>shift&^0xff<<shift | int64(digit)<<shift
+		begins := q.slotBegin(l, digit)
 		if begins > limit {
 			return false
 		}
+
 		q.now = begins
-		level.used[digit>>6] &^= 1 << (digit & 63)
+		level.markUnused(digit)
 		q.open(&level.slots[digit], l)
 		return true
 	}
@@ -245,21 +300,26 @@ func (q *queue) descend(limit int64) bool {
 
 // open empties the slot of level l that begins now, into the lower levels or into the sorted slot.
 func (q *queue) open(s *slot, l int) {
-	count, until := (s.chunks-1)*chunkSize+s.tail.len, q.now+1<<(8*l)
+	count := (s.chunks-1)*chunkSize + s.tail.len
+	until := q.now + (1 << (8 * l)) // the end of the slot
+
 	if q.lookahead > 0 && l == maxSortedLevel && q.now >= q.prefetchedUntil {
 		q.prefetchAhead(s, l)
 	}
+
 	if l <= maxSortedLevel && count <= maxSortedEvents {
 		q.sorted.fill(s.head, until)
 		q.releaseAll(s)
 		return
 	}
-	if q.prefetch != nil && q.lookahead == 0 && q.now >= q.prefetchedUntil && count <= maxPrefetchedSlot {
+
+	if q.needsPrefetch() && q.lookahead == 0 && count <= maxPrefetchedSlot {
 		for c := s.head; c != nil; c = c.next {
 			q.prefetch(c.events[:c.len])
 		}
 		q.prefetchedUntil = until
 	}
+
 	for c := s.head; c != nil; {
 		q.placeAll(c.events[:c.len])
 		next := c.next
@@ -269,15 +329,16 @@ func (q *queue) open(s *slot, l int) {
 	*s = slot{}
 }
 
-// firstUsed returns the first slot with events, from the given one on.
+// firstUsed returns the first slot with events whose digit is at least from, and whether there is one.
 func (l *level) firstUsed(from int) (int, bool) {
 	word := from >> 6
-	rest := l.used[word] >> (from & 63) << (from & 63)
+	rest := (l.used[word] >> (from & 63)) << (from & 63) // without the bits below from
 	for rest == 0 {
-		if word++; word == len(l.used) {
+		word++
+		if word == len(l.used) {
 			return 0, false
 		}
 		rest = l.used[word]
 	}
-	return word<<6 + bits.TrailingZeros64(rest), true
+	return word*64 + bits.TrailingZeros64(rest), true
 }

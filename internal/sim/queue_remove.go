@@ -22,7 +22,7 @@ func (q *queue) remove(matches func(*event) bool) (removed []event) {
 			}
 
 			q.releaseAll(s)
-			level.used[digit>>6] &^= 1 << (digit & 63)
+			level.markUnused(digit)
 			q.placeAll(kept)
 		}
 	}

@@ -6,32 +6,42 @@ import "slices"
 // them at once takes less time than moving each one through the remaining levels.
 type sortedSlot struct {
 	events []event
-	read   int   // events that came out already
-	until  int64 // the end of the slot; 0 if all events are in the wheels
-	spare  []event
+	read   int     // the number of events that have already come out
+	until  int64   // the time at which the slot ends; 0 if all events are in the wheels
+	spare  []event // the buffer for radixSort
 }
 
 const (
-	maxSortedLevel   = 2       // the times in such a slot differ only in their two low bytes
-	maxSortedEvents  = 1 << 13 // they fit the cache of a processor core
-	maxInsertionSort = 40      // events; for more, a radix sort is faster
-	maxMovedEvents   = 128
+	// maxSortedLevel is the highest level whose slots are sorted. The times in such a slot differ only in their two
+	// low bytes.
+	maxSortedLevel = 2
+	// maxSortedEvents is the length of the longest slot that is sorted. Its events fit the cache of a processor core.
+	maxSortedEvents = 1 << 13
+	// maxInsertionSort is the most events that insertionSort gets. For more events, radixSort is faster.
+	maxInsertionSort = 40
+	// maxMovedEvents is the most events that insert moves to make room for a new one.
+	maxMovedEvents = 128
 )
 
-func (s *sortedSlot) reset() { s.events, s.read, s.until = s.events[:0], 0, 0 }
+func (s *sortedSlot) reset() {
+	s.events = s.events[:0]
+	s.read, s.until = 0, 0
+}
 
 func (s *sortedSlot) isEmpty() bool { return s.read == len(s.events) }
 
-// fill takes the events of a list, and sorts them by time. Those of the same time keep their order.
+// fill takes the events of a list of chunks, and sorts them by time. Events of the same time keep their order.
 func (s *sortedSlot) fill(list *chunk, until int64) {
-	s.events, s.read, s.until = s.events[:0], 0, until
+	s.reset()
+	s.until = until
 	for c := list; c != nil; c = c.next {
 		s.events = append(s.events, c.events[:c.len]...)
 	}
+
 	switch {
 	case len(s.events) <= maxInsertionSort:
 		insertionSort(s.events)
-	case !isSorted(s.events): // with a constant latency they are
+	case !isSorted(s.events): // with a constant latency, the events are already sorted
 		s.spare = resized(s.spare, cap(s.events))
 		radixSort(s.events, s.spare[:len(s.events)])
 	}
@@ -43,6 +53,7 @@ func (s *sortedSlot) insert(e event) bool {
 	if at-s.read > maxMovedEvents {
 		return false
 	}
+
 	for at > s.read && s.events[at-1].at > e.at {
 		at--
 	}
@@ -61,7 +72,8 @@ func isSorted(events []event) bool {
 
 func insertionSort(events []event) {
 	for i := 1; i < len(events); i++ {
-		e, place := events[i], i
+		e := events[i]
+		place := i
 		for ; place > 0 && events[place-1].at > e.at; place-- {
 			events[place] = events[place-1]
 		}
@@ -71,18 +83,22 @@ func insertionSort(events []event) {
 
 // radixSort sorts by the two low bytes of the time. spare must be as long as events.
 func radixSort(events, spare []event) {
-	var low, high [256]int32 // by value of the byte: how many events have it, and then where the next one goes
+	// low and high first count the events for each value of their byte. Then they hold the position for the next event
+	// with that value.
+	var low, high [256]int32
 	for i := range events {
 		low[uint8(events[i].at)]++
 		high[uint8(events[i].at>>8)]++
 	}
 	countsToOffsets(&low)
 	countsToOffsets(&high)
+
 	for i := range events {
 		next := &low[uint8(events[i].at)]
 		spare[*next] = events[i]
 		*next++
 	}
+
 	for i := range spare {
 		next := &high[uint8(spare[i].at>>8)]
 		events[*next] = spare[i]
@@ -93,6 +109,7 @@ func radixSort(events, spare []event) {
 func countsToOffsets(counts *[256]int32) {
 	var sum int32
 	for i, count := range counts {
-		counts[i], sum = sum, sum+count
+		counts[i] = sum
+		sum += count
 	}
 }

@@ -5,8 +5,8 @@ import (
 	"sort"
 )
 
-// Ranks are the inputs of an aggregation that computes a median, ascending. Real networks are measured with them,
-// too.
+// Ranks are the inputs of an aggregation that computes a median, ascending. They are also used to measure real
+// networks.
 type Ranks []float64
 
 // honestRanks returns the inputs of the honest nodes.
@@ -22,14 +22,20 @@ func (s *simulation) honestRanks() Ranks {
 }
 
 // Median returns the middle input, or the mean of the two in the middle. There must be an input.
-func (r Ranks) Median() float64 { return (r[(len(r)-1)/2] + r[len(r)/2]) / 2 }
+func (r Ranks) Median() float64 {
+	lower, upper := r[(len(r)-1)/2], r[len(r)/2]
+	return (lower + upper) / 2
+}
 
 // Offset returns by which fraction of the inputs a value misses the median in rank, from 0 to 0.5. It is 0 if at
 // most half of the inputs are on either side of the value.
 func (r Ranks) Offset(value float64) float64 {
 	below := sort.SearchFloat64s(r, value)
 	above := len(r) - sort.Search(len(r), func(i int) bool { return r[i] > value })
-	return float64(max(2*max(below, above)-len(r), 0)) / float64(2*len(r))
+
+	// Everything is doubled, so that half of an odd number of inputs is an integer.
+	excess := max(2*max(below, above)-len(r), 0)
+	return float64(excess) / float64(2*len(r))
 }
 
 // setRankError sets rank_error.

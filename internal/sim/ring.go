@@ -8,18 +8,19 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// Eviction is a client that tells a node to release the tokens of a member, see gossip.Evict.
+// Eviction is a client's request that a node release the tokens of a member; see gossip.Evict.
 type Eviction struct {
 	At           time.Duration // since the start of the run
 	Node, Member int
 }
 
-// validateRing checks the nodes that join and leave.
+// validateRing checks Config.Newcomers and Config.Evictions.
 func (c Config) validateRing() error {
 	n := c.Graph.Len()
 	if c.Newcomers < 0 || c.Newcomers >= n {
 		return fmt.Errorf("%d of %d nodes cannot be newcomers", c.Newcomers, n)
 	}
+
 	if len(c.Evictions) > 0 && !c.Protocol.Membership().KeepsTokens() {
 		return errors.New("evictions need a membership with tokens")
 	}

@@ -8,9 +8,11 @@ func nthRoot(x float64, n int64) float64 {
 	if x == 0 || math.IsNaN(x) || math.IsInf(x, 0) {
 		return x
 	}
-	low, high := uint64(0), math.Float64bits(math.Inf(1)) // positive numbers are ordered as their bits
+
+	low, high := uint64(0), math.Float64bits(math.Inf(1)) // positive numbers have the same order as their bits
 	for high-low > 1 {
-		if middle := low + (high-low)/2; power(math.Float64frombits(middle), n) <= x {
+		middle := low + (high-low)/2
+		if power(math.Float64frombits(middle), n) <= x {
 			low = middle
 		} else {
 			high = middle
@@ -19,12 +21,14 @@ func nthRoot(x float64, n int64) float64 {
 	return math.Float64frombits(low)
 }
 
+// power returns x to the power of n, by repeated squaring.
 func power(x float64, n int64) float64 {
 	result := 1.0
-	for ; n > 0; n, x = n/2, x*x {
+	for ; n > 0; n /= 2 {
 		if n%2 == 1 {
 			result *= x
 		}
+		x *= x
 	}
 	return result
 }

@@ -15,21 +15,22 @@ import (
 //  1. The timers of all nodes fire, and the nodes contact peers.
 //  2. The control packets of these contacts arrive, and the replies to them. Nodes still have the messages
 //     that they had at the start of the round.
-//  3. The messages arrive that were sent in these steps.
+//  3. The messages that were sent in steps 1 and 2 arrive.
 //  4. The feedback about these messages arrives.
 //
-// Whatever else a node sends because a message arrived, it sends for the next round. So flooding takes one
-// hop per round.
+// Anything else that a node sends in response to a message arrives in the next round. So flooding takes one round
+// per hop.
 //
 // In averaging, nodes act one after the other, and each exchange ends before the next begins (Jelasity et
 // al. 2005, section 3). Their order is random in each round. With a fixed order the variance would fall by
 // the factor .294 per round, and not by .303 as in the paper. The order is also random if connections are
 // limited, so that no node is always first.
 type rounds struct {
-	sim       *simulation
-	length    int64
-	phase     phase
-	round     int64
+	sim    *simulation
+	length int64 // the length of a round, in ns
+	phase  phase
+	round  int64 // the number of the current round, from 0
+
 	nextRound blocks[packetInFlight] // packets that arrive in the next round
 	lastRound blocks[packetInFlight] // packets from the last round
 	control   blocks[packetInFlight] // control packets that arrive in this round
@@ -38,16 +39,17 @@ type rounds struct {
 	feedback  blocks[packetInFlight] // feedback about these messages
 
 	ctx          context.Context
-	cancelChecks int  // calls of cancelled
-	wasCancelled bool // its last result
+	cancelChecks int  // the number of calls of cancelled
+	wasCancelled bool // the last result of cancelled
 
-	contactLimit int
-	contacts     []int32     // by node: contacts accepted in this round
-	published    []event     // messages from clients in this round
-	due          []nodeTimer // fire in this round
-	spareTimers  []nodeTimer // memory for nextTimers: they take turns
-	nextTimers   []nodeTimer // fire in the next round, after those in the queue
-	nextTimersAt int64       // ns
+	contactLimit int     // the most contacts that a node accepts in a round; 0 means no limit
+	contacts     []int32 // the number of contacts that each node has accepted in this round
+	published    []event // the requests from clients in this round
+
+	due          []nodeTimer // the timers that fire in this round
+	spareTimers  []nodeTimer // the second buffer for nextTimers; the two are swapped in each round
+	nextTimers   []nodeTimer // the timers that fire in the next round, after the timers in the queue
+	nextTimersAt int64       // when nextTimers fire, in ns
 }
 
 // phase is a part of a round. It decides when the packets that are sent in it arrive.
@@ -74,26 +76,39 @@ func RoundLength(protocol *gossip.Protocol) time.Duration {
 	return time.Second
 }
 
-// prepare sets up a run. It reuses the memory of the last one.
+// prepare sets up a run. It reuses the memory of the previous run.
 func (r *rounds) prepare(ctx context.Context, s *simulation) {
 	*r = rounds{
-		sim: s, ctx: ctx, length: int64(RoundLength(s.cfg.Protocol)),
+		sim:          s,
+		ctx:          ctx,
+		length:       int64(RoundLength(s.cfg.Protocol)),
 		contactLimit: s.cfg.Rounds.ConnectionLimit,
-		nextRound:    r.nextRound.reuse(), lastRound: r.lastRound.reuse(), control: r.control.reuse(),
-		exchanges: r.exchanges.reuse(), messages: r.messages.reuse(), feedback: r.feedback.reuse(),
-		due: r.due, spareTimers: r.spareTimers[:0], nextTimers: r.nextTimers[:0],
+
+		nextRound: r.nextRound.reuse(),
+		lastRound: r.lastRound.reuse(),
+		control:   r.control.reuse(),
+		exchanges: r.exchanges.reuse(),
+		messages:  r.messages.reuse(),
+		feedback:  r.feedback.reuse(),
+
+		due:         r.due,
+		spareTimers: r.spareTimers[:0],
+		nextTimers:  r.nextTimers[:0],
 	}
+
 	if r.contactLimit > 0 {
 		r.contacts = make([]int32, s.n)
 	}
 	if s.cfg.Protocol.Info().Aggregates() { // every node has a timer in every round
-		r.spareTimers, r.nextTimers = slices.Grow(r.spareTimers, s.n), slices.Grow(r.nextTimers, s.n)
+		r.spareTimers = slices.Grow(r.spareTimers, s.n)
+		r.nextTimers = slices.Grow(r.nextTimers, s.n)
 	}
 }
 
 func (r *rounds) carry(from, to uint32, p *gossip.Packet) {
 	f := r.listFor(p.Kind).add()
-	f.from, f.to, f.breakCount = from, to, r.sim.faults.breakCount
+	f.from, f.to = from, to
+	f.breakCount = r.sim.faults.breakCount
 	f.packet.Set(p)
 }
 
@@ -113,10 +128,11 @@ func (r *rounds) listFor(kind *gossip.PacketKind) *blocks[packetInFlight] {
 	return to
 }
 
-// cancelled reports whether the context has ended. It checks now and then: a single round can take minutes
-// if there are many nodes, or if they hunt far.
+// cancelled reports whether the context has ended. It is called within a round, because a single round can take
+// minutes if there are many nodes, or if they hunt far. Only some of the calls look at the context.
 func (r *rounds) cancelled() bool {
-	if r.cancelChecks++; r.cancelChecks%contextCheckEvery == 0 {
+	r.cancelChecks++
+	if r.cancelChecks%contextCheckEvery == 0 {
 		r.wasCancelled = r.ctx.Err() != nil
 	}
 	return r.wasCancelled
@@ -136,12 +152,13 @@ func (r *rounds) acceptsContact(peer gossip.NodeID) bool {
 
 func (r *rounds) run(ctx context.Context) (trace.End, error) {
 	s := r.sim
-	last := int64(s.cfg.until()) / r.length
+	lastRound := int64(s.cfg.until()) / r.length
 	for {
 		r.runRound()
 		if ctx.Err() != nil {
 			return "", ctx.Err()
 		}
+
 		if s.worksInCycles() && r.round > 0 {
 			if end := s.endCycle(); end != "" {
 				return end, nil
@@ -150,9 +167,10 @@ func (r *rounds) run(ctx context.Context) (trace.End, error) {
 		switch {
 		case r.isOver():
 			return s.endReason(), nil
-		case r.round >= last:
+		case r.round >= lastRound:
 			return trace.Expired, nil
 		}
+
 		s.noteProgress()
 		r.round++
 		s.now = r.round * r.length
@@ -161,14 +179,17 @@ func (r *rounds) run(ctx context.Context) (trace.End, error) {
 
 // isOver reports whether nothing can change after this round.
 func (r *rounds) isOver() bool {
-	return r.sim.isOver() ||
-		!r.sim.pending() && r.sim.queue.len == 0 && len(r.nextTimers) == 0 && r.nextRound.len == 0 &&
-			r.sim.cfg.Protocol.Pairing() == gossip.NoPairing && !r.sim.learning.on
+	s := r.sim
+	if s.isOver() {
+		return true
+	}
+
+	hasEvents := s.pending() || s.queue.len > 0 || len(r.nextTimers) > 0 || r.nextRound.len > 0
+	return !hasEvents && s.cfg.Protocol.Pairing() == gossip.NoPairing && !s.learning.on
 }
 
-// batchSize is how many nodes or packets are prefetched together.
 const (
-	batchSize     = 32
+	batchSize     = 32 // how many nodes or packets are prefetched together
 	pairsPerBatch = batchSize / 2
 )
 
@@ -177,10 +198,12 @@ func (r *rounds) runRound() {
 	r.lastRound, r.nextRound = r.nextRound, r.lastRound
 	r.nextRound.len = 0
 	due := r.applyExternal()
+
 	r.phase = phaseContacts
 	for i := range r.lastRound.len {
 		f := r.lastRound.at(i)
-		*r.listFor(f.packet.Kind).add() = *f
+		list := r.listFor(f.packet.Kind)
+		*list.add() = *f
 	}
 	if r.contactLimit > 0 {
 		clear(r.contacts)
@@ -188,6 +211,7 @@ func (r *rounds) runRound() {
 	if r.contactLimit > 0 || s.estimates.aggregates {
 		shuffle(due, s.networkRandom)
 	}
+
 	for i := range due {
 		if r.cancelled() {
 			return
@@ -202,10 +226,12 @@ func (r *rounds) runRound() {
 		r.drawPairs()
 	}
 	r.receiveAll(&r.control)
+
 	r.phase = phaseMessages
 	r.receiveAll(&r.messages)
 	r.phase = phaseFeedback
 	r.receiveAll(&r.feedback)
+
 	r.phase = phaseExternal
 	for _, e := range r.published { // too late for the contacts of this round
 		s.publish(e.to, int(e.index))
@@ -214,7 +240,7 @@ func (r *rounds) runRound() {
 }
 
 // shuffle gives the same order as rand.Shuffle. It draws a batch of places before it swaps, so that the
-// processor fetches them in parallel.
+// processor fetches the timers at these places in parallel.
 func shuffle(timers []nodeTimer, random *rand.Rand) {
 	var places [128]int
 	for last := len(timers) - 1; last > 0; last -= len(places) {
@@ -231,11 +257,15 @@ func shuffle(timers []nodeTimer, random *rand.Rand) {
 // applyExternal applies the faults of this round, collects its messages, and returns the timers that fire.
 func (r *rounds) applyExternal() []nodeTimer {
 	s := r.sim
-	due := r.due[:0]
-	var regular []nodeTimer
+
+	var regular []nodeTimer // the timers that bypass the queue; see simulation.schedule
 	if len(r.nextTimers) > 0 && r.nextTimersAt <= s.now {
-		regular, r.nextTimers, r.spareTimers = r.nextTimers, r.spareTimers[:0], r.nextTimers
+		regular = r.nextTimers
+		r.nextTimers = r.spareTimers[:0]
+		r.spareTimers = regular
 	}
+
+	due := r.due[:0]
 	for s.queue.due(s.now) {
 		e := s.queue.pop()
 		switch e.from {
@@ -244,29 +274,33 @@ func (r *rounds) applyExternal() []nodeTimer {
 		case fromTimeline:
 			s.faults.apply(&s.cfg.Faults[e.index])
 		default:
-			due = append(due, nodeTimer{e.to, e.index, e.breakCount})
+			due = append(due, e.timer())
 		}
 	}
-	if r.due = due; len(due) == 0 {
+
+	r.due = due
+	if len(due) == 0 {
 		return regular
 	}
 	r.due = append(due, regular...)
 	return r.due
 }
 
-// receiveAll lets all packets of a list arrive, also those that are added meanwhile.
+// receiveAll lets all packets of a list arrive, including the packets that are added to the list meanwhile.
 func (r *rounds) receiveAll(l *blocks[packetInFlight]) {
 	s := r.sim
 	for i := 0; i < l.len && !r.cancelled(); i++ {
 		if i%batchSize == 0 && l.len-i > 1 && s.prefetcher.on {
 			s.prefetcher.packets(l.batch(i))
 		}
+
 		f := l.at(i)
-		if s.faults.dead != nil && (s.faults.silent(f.to) || s.faults.lost(f.from, f.to, f.breakCount)) {
+		switch {
+		case s.faults.dead != nil && (s.faults.silent(f.to) || s.faults.lost(f.from, f.to, f.breakCount)):
 			s.lose(f.from, f.to, &f.packet)
-		} else if s.faults.isPaused(f.to) {
-			*r.nextRound.add() = *f // it waits
-		} else {
+		case s.faults.isPaused(f.to):
+			*r.nextRound.add() = *f // the packet waits for the next round
+		default:
 			s.receive(f.from, f.to, &f.packet)
 		}
 	}

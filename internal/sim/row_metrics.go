@@ -10,7 +10,7 @@ import (
 	"gossip/internal/plugin/catalog"
 )
 
-// rowMetrics returns the metrics that the protocols and memberships of the catalog define for themselves.
+// rowMetrics returns the metrics that the rows of the catalog, its protocols and memberships, define for themselves.
 func rowMetrics() (all []Metric) {
 	add := func(owner, source string, declared []gossip.Metric) {
 		for _, m := range declared {
@@ -19,11 +19,15 @@ func rowMetrics() (all []Metric) {
 				summary = m.Ratio[0] + " divided by " + m.Ratio[1]
 			}
 			all = append(all, Metric{
-				Name: m.Name, Unit: m.Unit, Axis: m.Name, Source: source,
-				Doc: owner + ": " + m.Doc + "; " + summary,
+				Name:   m.Name,
+				Unit:   m.Unit,
+				Axis:   m.Name,
+				Source: source,
+				Doc:    owner + ": " + m.Doc + "; " + summary,
 			})
 		}
 	}
+
 	for _, info := range catalog.Protocols() {
 		add(info.Name, info.Source, info.Metrics)
 	}
@@ -49,13 +53,13 @@ func (m Metric) Owner() string {
 	return ""
 }
 
-// IsAmong reports whether the metric is one of those that a row declares.
+// IsAmong reports whether declared has a metric with the name of m.
 func (m Metric) IsAmong(declared []gossip.Metric) bool {
 	return slices.ContainsFunc(declared, func(d gossip.Metric) bool { return d.Name == m.Name })
 }
 
 // SetMeasurements sets each metric of a protocol or a membership to its mean over the nodes that have a value,
-// or to its Ratio. It gets the result of gossip.Node.Measurements for each live node.
+// or to its Ratio. nodes yields the result of gossip.Node.Measurements for each live node.
 func (r *Result) SetMeasurements(nodes iter.Seq[map[string]float64]) {
 	sums, counts := make(map[string]float64), make(map[string]int)
 	for values := range nodes {
@@ -64,24 +68,30 @@ func (r *Result) SetMeasurements(nodes iter.Seq[map[string]float64]) {
 			counts[name]++
 		}
 	}
+
 	for name, sum := range sums {
 		if !math.IsInf(sum, 0) {
 			r.setOfRow(name, sum/float64(counts[name]))
 		}
 	}
+
 	for _, m := range ratioMetrics() {
-		if divisor := sums[m.Ratio[1]]; divisor != 0 && counts[m.Ratio[0]] > 0 {
-			r.Set(m.Name, sums[m.Ratio[0]]/divisor)
+		dividend, divisor := m.Ratio[0], m.Ratio[1]
+		if counts[dividend] > 0 && sums[divisor] != 0 {
+			r.Set(m.Name, sums[dividend]/sums[divisor])
 		}
 	}
 }
 
-// The metrics of protocols and memberships that have a Ratio, and those that are OfLiars.
 var (
+	// ratioMetrics returns the metrics of protocols and memberships that have a Ratio.
 	ratioMetrics = declaredMetrics(func(m gossip.Metric) bool { return m.Ratio[0] != "" })
-	liarMetrics  = declaredMetrics(func(m gossip.Metric) bool { return m.OfLiars })
+	// liarMetrics returns the metrics of protocols and memberships that show what liars achieve.
+	liarMetrics = declaredMetrics(func(m gossip.Metric) bool { return m.OfLiars })
 )
 
+// declaredMetrics returns a function that lists the wanted metrics of the catalog. It computes the list at its first
+// call.
 func declaredMetrics(isWanted func(gossip.Metric) bool) func() []gossip.Metric {
 	return sync.OnceValue(func() (all []gossip.Metric) {
 		for _, info := range catalog.Protocols() {
@@ -101,7 +111,7 @@ func (c Config) MeasuresRows() bool {
 	})
 }
 
-// DropUnmeasured removes the metrics of liars from the result of a run that has none.
+// DropUnmeasured removes the metrics of liars from a result, unless the run measures them.
 func (c Config) DropUnmeasured(r *Result) {
 	for _, m := range liarMetrics() {
 		if !c.MeasuresLiars() {
@@ -110,10 +120,13 @@ func (c Config) DropUnmeasured(r *Result) {
 	}
 }
 
-// measurements yields what the live nodes that count measure.
+// measurements yields the measurements of each live node that the metrics count.
 func (s *simulation) measurements(yield func(map[string]float64) bool) {
 	for i := range s.nodes {
-		if s.isLiveHonest(i) && s.audience.measures(uint32(i)) && !yield(s.nodes[i].Measurements()) {
+		if !s.isLiveHonest(i) || !s.audience.measures(uint32(i)) {
+			continue
+		}
+		if !yield(s.nodes[i].Measurements()) {
 			return
 		}
 	}

@@ -8,10 +8,10 @@ import (
 	"gossip/internal/model/trace"
 )
 
-// Run makes one run. If the context ends first, it returns the context's error.
+// Run simulates one run. If the context ends first, Run returns the context's error.
 func Run(ctx context.Context, cfg Config) (Result, error) { return NewWorker().Run(ctx, cfg) }
 
-// Worker makes one run after the other and reuses its memory. Only one goroutine may use it.
+// Worker simulates one run after another, and reuses its memory between them. Only one goroutine may use it.
 type Worker struct {
 	sim      *simulation
 	progress runProgress
@@ -19,27 +19,32 @@ type Worker struct {
 
 func NewWorker() *Worker { return &Worker{sim: new(simulation)} }
 
+// Run is like the function Run, but reuses the memory of the worker's previous run.
 func (w *Worker) Run(ctx context.Context, cfg Config) (Result, error) {
 	if err := cfg.Validate(); err != nil {
 		return Result{}, err
 	}
+
 	s := w.sim
 	s.progress = &w.progress
 	if !cfg.Protocol.Info().IsAdded {
 		return s.run(ctx, cfg)
 	}
+
 	if err := TryOnce(ctx, cfg.Protocol); err != nil {
 		return Result{}, err
 	}
+
 	var r Result
 	err := s.runGuarded(ctx, cfg, func() (err error) {
-		if r, err = s.run(ctx, cfg); err != nil {
+		r, err = s.run(ctx, cfg)
+		if err != nil {
 			return err
 		}
 		return s.guard.checkEnd(r.End)
 	})
 	if err != nil {
-		w.sim = new(simulation) // a protocol that hangs still uses the old one
+		w.sim = new(simulation) // a protocol that hangs still uses the old simulation
 		return Result{}, err
 	}
 	return r, nil
@@ -52,6 +57,7 @@ func (s *simulation) run(ctx context.Context, cfg Config) (Result, error) {
 	if err := s.start(ctx); err != nil {
 		return Result{}, err
 	}
+
 	run := s.runQueue
 	if cfg.Rounds.Synchronous {
 		run = s.rounds.run
@@ -61,13 +67,14 @@ func (s *simulation) run(ctx context.Context, cfg Config) (Result, error) {
 	if err := cmp.Or(err, ctx.Err()); err != nil {
 		return Result{}, err
 	}
+
 	r := Result{End: end}
 	s.setMetrics(&r)
 	return r, nil
 }
 
-// Node returns a node of the current or last run, for an Observer or for what the metrics do not measure. The
-// caller must not change it.
+// Node returns a node of the current or the last run. It is meant for an Observer, and for inspecting state that the
+// metrics do not measure. The caller must not change the node.
 func (w *Worker) Node(id gossip.NodeID) *gossip.Node { return &w.sim.nodes[id-1] }
 
 // asyncCarrier puts packets into the queue, with the latency of their link.
@@ -76,8 +83,11 @@ type asyncCarrier simulation
 func (c *asyncCarrier) carry(from, to uint32, p *gossip.Packet) {
 	s := (*simulation)(c)
 	s.queue.push(event{
-		at:   s.links.arrivalTime(from, to, s.now),
-		from: from, to: to, index: s.packets.put(p), breakCount: s.faults.breakCount,
+		at:         s.links.arrivalTime(from, to, s.now),
+		from:       from,
+		to:         to,
+		index:      s.packets.put(p),
+		breakCount: s.faults.breakCount,
 	})
 }
 
@@ -85,11 +95,13 @@ func (c *asyncCarrier) carry(from, to uint32, p *gossip.Packet) {
 // text or a large model can take milliseconds.
 const contextCheckEvery = 64
 
+// runQueue runs the asynchronous model: it handles the events of the queue in order, until the run ends.
 func (s *simulation) runQueue(ctx context.Context) (trace.End, error) {
 	until := int64(s.cfg.until())
 	if s.worksInCycles() {
 		s.queue.push(event{at: int64(RoundLength(s.cfg.Protocol)), from: fromClock})
 	}
+
 	for events := 0; s.queue.len > 0; events++ {
 		if events%contextCheckEvery == 0 && ctx.Err() != nil {
 			return "", ctx.Err()
@@ -104,6 +116,7 @@ func (s *simulation) runQueue(ctx context.Context) (trace.End, error) {
 			s.now = until
 			return trace.Expired, nil
 		}
+
 		e := s.queue.pop()
 		s.now = e.at
 		switch {
@@ -134,33 +147,39 @@ func (s *simulation) handleNodeEvent(e *event) {
 	case e.from == fromProcessing:
 		s.finishProcessing(e.index)
 	case e.index < 0:
-		s.fireTimer(nodeTimer{e.to, e.index, e.breakCount})
+		s.fireTimer(e.timer())
 	default:
 		s.arrive(e)
 	}
 }
 
-// arrive passes a packet to its receiver, unless the link broke meanwhile. It waits for a paused one.
+// arrive passes a packet to its receiver, unless the link broke while the packet was in flight. If the receiver is
+// paused, the packet waits until it resumes.
 func (s *simulation) arrive(e *event) {
 	p := s.packets.packet(e.index)
-	switch f := &s.faults; {
+	f := &s.faults
+
+	switch {
 	case f.dead != nil && (f.silent(e.to) || f.lost(e.from, e.to, e.breakCount)):
 		s.lose(e.from, e.to, p)
 	case f.isPaused(e.to):
 		later := *e
 		f.waiting = append(f.waiting, func() { s.arrive(&later) })
 		return
-	case s.processing.on && s.startProcessing(e, p):
-		return
+	case s.processing.on:
+		isHeld := s.startProcessing(e, p)
+		if isHeld {
+			return
+		}
+		s.receive(e.from, e.to, p)
 	default:
 		s.receive(e.from, e.to, p)
 	}
+
 	s.packets.release(e.index)
 }
 
-// isOver reports whether nothing can change any more. The caller notices itself when the queue is empty.
-// But a node that does not learn of a fault may ask an unreachable peer for ever. Such a run is over when
-// all live nodes have all messages.
+// isOver reports whether nothing can change any more. It does not detect an empty queue; the caller does that.
 func (s *simulation) isOver() bool {
 	switch {
 	case s.stateSpreads():
@@ -170,33 +189,47 @@ func (s *simulation) isOver() bool {
 	case s.pending() || s.worksInCycles():
 		return false
 	case s.active.givesUp:
-		return s.tally.covered() || s.now >= s.active.nextCheck && s.hasGivenUp()
+		return s.tally.covered() || (s.isCheckDue() && s.hasGivenUp())
 	case s.active.endless:
-		return s.tally.covered() || s.now >= s.active.nextCheck && s.stuck()
+		return s.tally.covered() || (s.isCheckDue() && s.stuck())
 	case s.active.counted:
-		return s.tally.nothingInFlight() &&
-			(s.active.count == 0 || s.now >= s.active.nextCheck && s.noneReachable())
+		if !s.tally.nothingInFlight() {
+			return false
+		}
+		return s.active.count == 0 || (s.isCheckDue() && s.noneReachable())
 	}
-	unnoticedFault := len(s.faults.active) > 0 || s.faults.breakCount > 0 && !s.faults.standingLinks
-	neverRests := unnoticedFault || len(s.cfg.Writes) > 0
-	return neverRests && s.tally.copiesInFlight == 0 && (s.tally.covered() || s.isCutOff()) && !s.copiesLinger()
+
+	// The protocol only reacts to events, so its run normally ends when the queue is empty. But a node that does not
+	// learn of a fault may ask an unreachable peer forever, and nodes with shared state never rest. Such a run is over
+	// when the messages have spread as far as they can.
+	hasUnnoticedFault := len(s.faults.active) > 0 || (s.faults.breakCount > 0 && !s.faults.standingLinks)
+	neverRests := hasUnnoticedFault || len(s.cfg.Writes) > 0
+	if !neverRests || s.tally.copiesInFlight != 0 {
+		return false
+	}
+	return (s.tally.covered() || s.isCutOff()) && !s.copiesLinger()
 }
 
-// isCutOff reports whether the nodes that lack a message have waited long for it, behind nodes that do not pass
-// it on.
+// isCutOff reports whether the nodes that lack a message have waited a long time, and could get it only through
+// nodes that do not forward it.
 func (s *simulation) isCutOff() bool {
-	return s.audience.isPartial && s.now >= s.active.nextCheck && s.stuck()
+	return s.audience.isPartial && s.isCheckDue() && s.stuck()
 }
 
-// copiesLinger reports whether a live node holds copies back. It is for protocols that only react.
+// copiesLinger reports whether a live node holds copies back for a batch. It is valid only for a protocol that merely
+// reacts to events, whose nodes have no other reason to be active.
 func (s *simulation) copiesLinger() bool { return s.links.lingers && s.anyActive() }
 
-// endReason returns why a run ended in which nothing can change any more.
+// endReason returns the reason for the end of a run in which nothing can change any more.
 func (s *simulation) endReason() trace.End {
-	switch t := &s.tally; {
-	case t.incomplete == 0 && t.accepted > 0 && s.audience.living > 0:
+	t := &s.tally
+	if t.incomplete == 0 && t.accepted > 0 && s.audience.living > 0 {
 		return trace.Covered
-	case t.incomplete > t.heldByNone && (s.active.endless && !s.active.givesUp || s.active.count > 0):
+	}
+
+	missingMessageHasSource := t.incomplete > t.heldByNone
+	nodesKeepTrying := (s.active.endless && !s.active.givesUp) || s.active.count > 0
+	if missingMessageHasSource && nodesKeepTrying {
 		return trace.Stuck
 	}
 	return trace.Quiet

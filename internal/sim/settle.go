@@ -10,17 +10,25 @@ import (
 	"gossip/internal/model/settings"
 )
 
-// settle lets the membership run before the start, and the protocol too if it needs that. It then sets the clock
-// back to 0. Nothing of that time is counted or observed but the peers at its end.
+// settle runs the warm-up before the start: it lets the membership run, and the protocol too if the protocol needs a
+// warm-up. It then sets the clock back to 0. Of the warm-up, the metrics include only the idle load of the membership
+// and the false alarms that continue. The observer gets only the peers that the nodes have when the warm-up ends.
 func (s *simulation) settle(ctx context.Context) error {
 	protocol := s.cfg.Protocol
 	usual := time.Duration(protocol.SettlePeriods())*protocol.Period() + protocol.Settle()
 	length := int64(*cmp.Or(s.cfg.Settle, &usual))
+
+	// The warm-up is asynchronous, and has no observer and no faults.
 	cfg, carrier := s.cfg, s.carrier
-	s.cfg.Observer, s.cfg.Rounds, s.cfg.Faults, s.carrier = nil, settings.Rounds{}, nil, (*asyncCarrier)(s)
+	s.cfg.Observer = nil
+	s.cfg.Rounds = settings.Rounds{}
+	s.cfg.Faults = nil
+	s.carrier = (*asyncCarrier)(s)
 	s.isDirect = sendsDirectly(s.cfg)
 	s.epoch -= time.Duration(length)
-	s.tally.skipSent = s.isDirect // the idle load is that of the second half
+
+	// The packets of the first half are not counted.
+	s.tally.skipSent = s.isDirect
 	if s.members.on {
 		s.stepAll(ctx, gossip.Join)
 	}
@@ -28,11 +36,17 @@ func (s *simulation) settle(ctx context.Context) error {
 		s.stepAll(ctx, gossip.Start)
 	}
 	s.runNodesUntil(ctx, length/2)
-	s.tally.membership, s.tally.skipSent = packetCount{}, false
+
+	// The packets of the second half are the idle load.
+	s.tally.membership = packetCount{}
+	s.tally.skipSent = false
 	s.runNodesUntil(ctx, length)
 	s.batches.flush()
-	s.members.idle, s.members.idleLength = s.tally.membership, length-length/2
-	s.cfg, s.carrier, s.isDirect = cfg, carrier, sendsDirectly(cfg)
+	s.members.idle = s.tally.membership
+	s.members.idleLength = length - length/2
+
+	s.cfg, s.carrier = cfg, carrier
+	s.isDirect = sendsDirectly(cfg)
 	s.setClockBack(length)
 	s.tally.prepare(s)
 	s.members.detection.endWarmup()
@@ -52,7 +66,7 @@ func (s *simulation) stepAll(ctx context.Context, kind gossip.EventKind) {
 	}
 }
 
-// runNodesUntil handles a queue that has only packets and timers.
+// runNodesUntil handles the events up to the time end. The queue must have only packets and timers.
 func (s *simulation) runNodesUntil(ctx context.Context, end int64) {
 	for s.queue.due(end) && ctx.Err() == nil {
 		e := s.queue.pop()
@@ -61,18 +75,23 @@ func (s *simulation) runNodesUntil(ctx context.Context, end int64) {
 	}
 }
 
+// setClockBack subtracts by nanoseconds from all times of the run. The clocks of the nodes do not jump, because the
+// epoch advances by the same amount.
 func (s *simulation) setClockBack(by int64) {
 	var later []event
 	for s.queue.due(math.MaxInt64) {
 		later = append(later, *s.queue.pop())
 	}
+
 	s.queue.reset()
 	for _, e := range later {
 		e.at -= by
 		s.queue.push(e)
 	}
+
 	for _, times := range []*linkTimes{&s.links.lastArrival, &s.links.busyUntil, &s.links.lastBatch} {
 		times.setBack(by)
 	}
-	s.epoch, s.now = s.epoch+time.Duration(by), 0
+	s.epoch += time.Duration(by)
+	s.now = 0
 }

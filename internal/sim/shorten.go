@@ -17,8 +17,8 @@ func (s *simulation) shortenDelays(faster link.Filter) {
 	s.uplinks.forgetStreamDelays(faster)
 }
 
-// forgetStreamDelays is for the packets that still wait for an uplink. They get their latency when they leave it, but
-// their delay by TCP has the round trips of the slower link.
+// forgetStreamDelays clears the TCP delay of the packets that wait in an uplink for a link that has become faster.
+// Their latency is drawn when they leave, but their TCP delay was computed from the round trips of the slower link.
 func (u *uplinks) forgetStreamDelays(faster link.Filter) {
 	for from, up := range u.busy {
 		if up == nil {
@@ -32,8 +32,8 @@ func (u *uplinks) forgetStreamDelays(faster link.Filter) {
 	}
 }
 
-// deadline returns when an empty packet would arrive that is sent now and waits for no earlier arrival. The same
-// arguments give the same result, and the random numbers of the run are not used.
+// deadline returns the arrival time of an empty packet that is sent now and need not wait for earlier packets to
+// arrive. The same arguments give the same result, and the random numbers of the run are not used.
 func (l *links) deadline(from, to uint32, now int64) int64 {
 	seed := l.seed
 	if !l.PerLink {

@@ -6,19 +6,19 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// shutdown carries the packets from and to nodes that leave in good order. A real node that stops sends without
-// latency, and here the whole exchange takes no time.
+// shutdown is the carrier for the packets from and to nodes that leave gracefully. A real node sends without latency
+// while it stops, so the whole exchange takes no virtual time.
 type shutdown struct {
 	sim     *simulation
-	nodes   idSet
-	packets []packetInFlight
+	nodes   idSet            // the IDs of the nodes that leave
+	packets []packetInFlight // the packets that were sent and not yet delivered
 }
 
 // maxShutdownTrips ends the exchange if a protocol answers every packet.
 const maxShutdownTrips = 100
 
-// shutDown lets nodes hand on their messages and their state, and then announce that they leave. A paused node
-// can do neither.
+// shutDown lets the given nodes hand their messages and their state to their peers, and then announce that they leave.
+// A paused node can do neither.
 func (s *simulation) shutDown(ids []int) {
 	d := &shutdown{sim: s}
 	ids = slices.DeleteFunc(slices.Clone(ids), func(id int) bool { return s.faults.isPaused(uint32(id - 1)) })
@@ -26,18 +26,23 @@ func (s *simulation) shutDown(ids []int) {
 		d.nodes.add(id)
 	}
 	s.faults.leaving = d
+
 	for _, id := range ids {
-		if node := &s.nodes[id-1]; s.tally.incomplete > 0 && node.Store().Len() > 0 || node.HasState() {
+		node := &s.nodes[id-1]
+		holdsMessages := s.tally.incomplete > 0 && node.Store().Len() > 0 // that another node may lack
+		if holdsMessages || node.HasState() {
 			s.step(uint32(id-1), gossip.Event{Kind: gossip.Leave})
 			d.exchange(false)
 		}
 	}
+
 	if s.members.on {
 		for _, id := range ids {
 			s.step(uint32(id-1), gossip.Event{Kind: gossip.ShutDown})
 		}
 		d.exchange(true)
 	}
+
 	s.faults.leaving = nil
 }
 
@@ -49,20 +54,23 @@ func (d *shutdown) carry(from, to uint32, p *gossip.Packet) {
 	d.packets = append(d.packets, packetInFlight{from: from, to: to, packet: *p})
 }
 
-// exchange delivers the packets and their replies. Nodes that have left get none.
+// exchange delivers the packets and their replies. If haveLeft is true, packets to the leaving nodes are lost.
 func (d *shutdown) exchange(haveLeft bool) {
 	s := d.sim
 	s.batches.flush()
 	for trip := 0; len(d.packets) > 0; trip++ {
 		packets := d.packets
 		d.packets = nil
+
 		for _, p := range packets {
-			if trip == maxShutdownTrips || s.faults.isPaused(p.to) || haveLeft && d.nodes.has(int(p.to+1)) {
+			receiverHasLeft := haveLeft && d.nodes.has(int(p.to+1))
+			if trip == maxShutdownTrips || s.faults.isPaused(p.to) || receiverHasLeft {
 				s.lose(p.from, p.to, &p.packet)
 			} else {
 				s.receive(p.from, p.to, &p.packet)
 			}
 		}
+
 		s.batches.flush()
 	}
 }

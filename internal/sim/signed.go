@@ -5,7 +5,7 @@ import (
 	"gossip/internal/core/signing"
 )
 
-// signerOf returns nil for a run that is not signed.
+// signerOf returns the signer for the nodes of a run, or nil if the run is not signed.
 func signerOf(cfg Config) gossip.Signer {
 	if !cfg.Signed {
 		return nil
@@ -13,11 +13,12 @@ func signerOf(cfg Config) gossip.Signer {
 	return signing.NewSimulated(cfg.Seed)
 }
 
-// countRejected takes back the arrival that countReceived has counted for a copy that is not authentic.
+// countRejected counts a copy that is not authentic, and undoes the arrival that countReceived has counted for it.
 func (t *tally) countRejected(node uint32, p *gossip.Packet) {
 	if !t.sim.audience.measures(node) || t.isOfWarmup(p) {
 		return
 	}
+
 	t.rejected++
 	t.arrived--
 	if t.copiesByNode != nil {

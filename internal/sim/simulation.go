@@ -9,19 +9,23 @@ import (
 	"gossip/internal/model/trace"
 )
 
-// simulation is one run.
+// simulation is the state of one run.
+//
+// Within this package, a node is usually identified by its index, which is its ID minus 1.
 type simulation struct {
-	cfg           Config
-	n             int
-	epoch         time.Duration // virtual time of the start, since 1970
-	now           int64         // ns since the start
-	queue         queue
-	packets       pool
-	arena         *gossip.Arena
-	nodeRandom    *rand.PCG // for the nodes
-	nodes         []gossip.Node
-	peers         peerSet
-	networkRandom *rand.Rand // for the network model
+	cfg     Config
+	n       int           // the number of nodes
+	epoch   time.Duration // virtual time of the start, since 1970
+	now     int64         // ns since the start
+	queue   queue
+	packets pool
+
+	arena      *gossip.Arena
+	nodeRandom *rand.PCG // the source of randomness of all nodes
+	nodes      []gossip.Node
+	peers      peerSet
+
+	networkRandom *rand.Rand // the source of randomness of the network model
 	links         links
 	uplinks       uplinks
 	batches       batches
@@ -29,92 +33,135 @@ type simulation struct {
 	faults        faults
 	audience      audience
 	tally         tally
-	carrier       carrier
-	isDirect      bool   // see sendsDirectly
-	guard         *guard // nil for a built-in protocol
-	actions       []gossip.Action
-	active        activeNodes
-	estimates     estimates
-	learning      learning
-	liars         liars
-	rounds        rounds
-	members       members
-	sharing       sharing
-	prefetcher    prefetcher
-	progress      *runProgress // may be nil
+
+	carrier carrier
+
+	isDirect bool            // see sendsDirectly
+	guard    *guard          // nil for a built-in protocol
+	actions  []gossip.Action // the buffer for the result of each Step
+
+	active    activeNodes
+	estimates estimates
+	learning  learning
+	liars     liars
+	rounds    rounds
+	members   members
+	sharing   sharing
+
+	prefetcher prefetcher
+	progress   *runProgress // may be nil
 }
 
-// carrier brings packets to their receivers: by a queue of events, or in rounds.
+// carrier brings packets to their receivers, for example through the queue of events or in rounds.
 type carrier interface {
 	carry(from, to uint32, p *gossip.Packet)
 }
 
 // Values of event.from for events that no node caused. They are larger than any index of a node.
 const (
-	fromClient     = gossip.MaxNodeID + iota // event.index is that of the message; those of writes and evictions follow
-	fromTimeline                             // event.index is that of the change
-	fromClock                                // a cycle of aggregation or learning is over
-	fromUplink                               // a packet may have left the uplink of event.to
-	fromProcessing                           // event.index is that of a packet that its receiver has processed
-	fromBatches                              // the batches of this instant are complete
+	// fromClient is a request of a client. event.index is a position in the concatenation of Config.Messages,
+	// Config.Writes and Config.Evictions.
+	fromClient = gossip.MaxNodeID + iota
+
+	fromTimeline   // a fault begins or ends; event.index is a position in Config.Faults
+	fromClock      // a cycle of aggregation or learning is over
+	fromUplink     // a packet may have left the uplink of event.to
+	fromProcessing // a node has processed a packet; event.index is a position in processing.arrivals
+	fromBatches    // the batches of this instant are complete
 )
 
-// epochStart is the earliest virtual time at which runs begin, in 2023. So message times have as many
-// digits as real ones.
+// epochStart is the earliest virtual time at which runs begin. It is in 2023, so that the timestamps of messages have
+// as many digits as those of real nodes.
 const epochStart = 1_700_000_000 * time.Second
 
-// prepare sets up a run. It reuses the memory of the last one.
+// prepare sets up a run. It reuses the memory of the previous run.
 func (s *simulation) prepare(ctx context.Context, cfg Config) error {
-	s.cfg, s.n, s.now, s.sharing = cfg, cfg.Graph.Len(), 0, sharing{}
-	length := RoundLength(cfg.Protocol)
-	s.epoch = (epochStart + length - 1) / length * length // a multiple of the round length
-	if period := cfg.Protocol.AlignedPeriod(); period > 0 && !cfg.Rounds.Synchronous {
-		s.epoch += time.Duration(gossip.Scramble(cfg.Seed) % uint64(period))
-	}
+	s.cfg = cfg
+	s.n = cfg.Graph.Len()
+	s.now = 0
+	s.sharing = sharing{}
+	s.epoch = epochOf(cfg)
+
 	s.queue.reset()
 	s.members = newMembers(cfg)
 	s.prefetcher.prepare(s)
 	s.packets.reset()
+
 	s.networkRandom = rand.New(rand.NewPCG(cfg.Seed, streamNetwork))
 	s.links.prepare(s)
 	s.uplinks.prepare(s)
 	s.batches.prepare(ctx, s)
 	s.processing.prepare(cfg.Network.Processing)
+
 	s.faults.prepare(s)
 	s.audience.prepare(cfg)
 	s.liars.prepare(cfg)
 	s.tally.prepare(s)
-	s.carrier, s.isDirect = (*asyncCarrier)(s), sendsDirectly(cfg)
-	var acceptsContact func(gossip.NodeID) bool
+
+	s.carrier = (*asyncCarrier)(s)
+	s.isDirect = sendsDirectly(cfg)
 	if cfg.Rounds.Synchronous {
 		s.rounds.prepare(ctx, s)
 		s.carrier = &s.rounds
-		if cfg.Rounds.ConnectionLimit > 0 {
-			acceptsContact = s.rounds.acceptsContact
-		}
 	}
-	var err error
+
+	if err := s.prepareNodes(ctx); err != nil {
+		return err
+	}
+	s.prefetcher.state = newStateReader(s.nodes[0].Behavior())
+	s.active.prepare(s)
+	s.estimates.prepare(s)
+	return nil
+}
+
+// epochOf returns the virtual time at which a run starts, since 1970.
+func epochOf(cfg Config) time.Duration {
+	length := RoundLength(cfg.Protocol)
+	epoch := (epochStart + length - 1) / length * length // rounded up to a multiple of the round length
+	if period := cfg.Protocol.AlignedPeriod(); period > 0 && !cfg.Rounds.Synchronous {
+		epoch += time.Duration(gossip.Scramble(cfg.Seed) % uint64(period))
+	}
+	return epoch
+}
+
+// newArena returns the arena for the nodes of the run.
+func (s *simulation) newArena() (*gossip.Arena, error) {
+	cfg := &s.cfg
+	var acceptsContact func(gossip.NodeID) bool
+	if cfg.Rounds.Synchronous && cfg.Rounds.ConnectionLimit > 0 {
+		acceptsContact = s.rounds.acceptsContact
+	}
+
 	first, adj := cfg.Graph.Adjacency()
-	s.nodeRandom = rand.NewPCG(cfg.Seed, streamNodes)
-	s.arena, err = gossip.NewArena(gossip.ArenaConfig{
-		MaxNodes: s.n, Protocol: cfg.Protocol, Rand: rand.New(s.nodeRandom), PathsKept: pathsKept(cfg, s.n),
-		AcceptsContact: acceptsContact, HuntLimit: cfg.Rounds.Hunt, Grace: cfg.Grace, Budget: cfg.Budget,
-		Dense:       len(cfg.Writes) > 0 && isDense(cfg.Graph),
-		Graph:       gossip.Graph{First: first, Neighbors: adj},
-		IsByzantine: func(id gossip.NodeID) bool { return !s.audience.isHonest(uint32(id - 1)) },
-		IsLiar:      s.liars.has,
-		Liars:       &s.liars.now,
-		Signer:      signerOf(cfg),
+	return gossip.NewArena(gossip.ArenaConfig{
+		MaxNodes:       s.n,
+		Protocol:       cfg.Protocol,
+		Rand:           rand.New(s.nodeRandom),
+		PathsKept:      pathsKept(*cfg, s.n),
+		AcceptsContact: acceptsContact,
+		HuntLimit:      cfg.Rounds.Hunt,
+		Grace:          cfg.Grace,
+		Budget:         cfg.Budget,
+		Dense:          len(cfg.Writes) > 0 && isDense(cfg.Graph),
+		Graph:          gossip.Graph{First: first, Neighbors: adj},
+		IsByzantine:    func(id gossip.NodeID) bool { return !s.audience.isHonest(uint32(id - 1)) },
+		IsLiar:         s.liars.has,
+		Liars:          &s.liars.now,
+		Signer:         signerOf(*cfg),
 	})
+}
+
+// prepareNodes creates the arena and all nodes.
+func (s *simulation) prepareNodes(ctx context.Context) (err error) {
+	s.nodeRandom = rand.NewPCG(s.cfg.Seed, streamNodes)
+	s.arena, err = s.newArena()
 	if err != nil {
 		return err
 	}
 	s.peers.prepare(s)
-	s.learning.prepare(cfg)
-	if cap(s.nodes) < s.n {
-		s.nodes = make([]gossip.Node, s.n)
-	}
-	s.nodes = s.nodes[:s.n]
+	s.learning.prepare(s.cfg)
+
+	s.nodes = resized(s.nodes, s.n)
 	for i := range s.nodes {
 		if i%contextCheckEvery == 0 && ctx.Err() != nil {
 			return ctx.Err()
@@ -123,13 +170,10 @@ func (s *simulation) prepare(ctx context.Context, cfg Config) error {
 			return err
 		}
 	}
-	s.prefetcher.state = newStateReader(s.nodes[0].Behavior())
-	s.active.prepare(s)
-	s.estimates.prepare(s)
 	return nil
 }
 
-// onePathFrom is the number of nodes from which pathsKept may return 1.
+// onePathFrom is the smallest number of nodes for which pathsKept may return 1.
 const onePathFrom = 20_000
 
 // pathsKept returns how many paths a node keeps for each message; 0 means the core's default. The paths of
@@ -142,9 +186,9 @@ func pathsKept(cfg Config, nodes int) int {
 	return 0
 }
 
-// The random streams of a run. The graph and the experiment use others.
+// The random streams of a run. The graph and the experiment use other streams.
 const (
-	streamNodes = 0x6e6f646573 + iota<<40
+	streamNodes = 0x6e6f646573 + (iota << 40) // "nodes" in ASCII
 	streamNetwork
 )
 
@@ -158,11 +202,17 @@ func (s *simulation) input(i int) float64 {
 
 // create puts a new, empty node at index i.
 func (s *simulation) create(i int) error {
-	node := gossip.NodeConfig{ID: gossip.NodeID(i + 1), Peers: s.contactsOf(i), Value: s.input(i)}
-	node.Topics, node.Examples = s.audience.topicsOf(uint32(i)), s.learning.shareOf(i)
-	return s.arena.Init(&s.nodes[i], node)
+	return s.arena.Init(&s.nodes[i], gossip.NodeConfig{
+		ID:       gossip.NodeID(i + 1),
+		Peers:    s.contactsOf(i),
+		Value:    s.input(i),
+		Topics:   s.audience.topicsOf(uint32(i)),
+		Examples: s.learning.shareOf(i),
+	})
 }
 
+// start runs the warm-up, if there is one. It then schedules the faults and the requests of the clients, and starts
+// the nodes that the warm-up has not started.
 func (s *simulation) start(ctx context.Context) error {
 	startsEarly := s.cfg.Protocol.Settle() > 0
 	if s.members.on || startsEarly {
@@ -170,6 +220,7 @@ func (s *simulation) start(ctx context.Context) error {
 			return err
 		}
 	}
+
 	for i, change := range s.cfg.Faults {
 		s.queue.push(event{at: int64(change.At), from: fromTimeline, index: int32(i)})
 	}
@@ -184,19 +235,21 @@ func (s *simulation) start(ctx context.Context) error {
 		index := int32(len(s.cfg.Messages) + len(s.cfg.Writes) + i)
 		s.queue.push(event{at: int64(e.At), from: fromClient, to: uint32(e.Node - 1), index: index})
 	}
+
 	if !startsEarly {
 		s.stepAll(ctx, gossip.Start)
 	}
 	return ctx.Err()
 }
 
-// publish passes a message or a write from a client to a node. A dead node does not accept it, and a
-// paused one only when it goes on.
+// publish passes a client's message, write or eviction to the node with index i. For the meaning of index, see
+// fromClient. A dead node does not accept the request, and a paused node gets it when it resumes.
 func (s *simulation) publish(i uint32, index int) {
 	if s.faults.isPaused(i) && !s.faults.silent(i) {
 		s.faults.wait(event{from: fromClient, to: i, index: int32(index)})
 		return
 	}
+
 	if k := index - len(s.cfg.Messages) - len(s.cfg.Writes); k >= 0 {
 		s.evict(i, s.cfg.Evictions[k])
 		return
@@ -205,6 +258,7 @@ func (s *simulation) publish(i uint32, index int) {
 		s.write(i, &s.cfg.Writes[index-len(s.cfg.Messages)])
 		return
 	}
+
 	m := &s.cfg.Messages[index]
 	if s.tally.warmingUp && index >= s.cfg.Warmup {
 		s.batches.flush()
@@ -214,16 +268,21 @@ func (s *simulation) publish(i uint32, index int) {
 	if s.faults.silent(i) {
 		return
 	}
+
 	s.tally.beginPublish(index, s.now)
 	s.observe(trace.Published, i, 0, nil)
 	s.step(i, gossip.Event{
-		Kind: gossip.Publish, Text: textOf(m, index), Topic: s.cfg.Topic, Relays: max(m.Relays, 1),
+		Kind:     gossip.Publish,
+		Text:     textOf(m, index),
+		Topic:    s.cfg.Topic,
+		Relays:   max(m.Relays, 1),
 		IsUrgent: m.IsUrgent && !s.cfg.NoPriority,
 	})
 }
 
 // pending reports whether a fault, a message or a write is still to come.
 func (s *simulation) pending() bool {
-	return s.faults.applied < len(s.cfg.Faults) || s.tally.published < len(s.cfg.Messages) ||
+	return s.faults.applied < len(s.cfg.Faults) ||
+		s.tally.published < len(s.cfg.Messages) ||
 		s.sharing.submitted < len(s.cfg.Writes)
 }

@@ -12,8 +12,8 @@ import (
 	"gossip/topology"
 )
 
-// Write is a change of the shared state by a client. A dead node does not take it, and no node takes one for
-// a key of another kind.
+// Write is a change of the shared state by a client. A dead node does not accept it, and no node accepts a write to a
+// key that holds another kind of value.
 type Write struct {
 	At   time.Duration // since the start of the run
 	Node int
@@ -28,26 +28,29 @@ func (w Write) Check(n int) error {
 	return w.Write.Check()
 }
 
-// sharing is what a run needs if it has writes. Times are in ns.
+// sharing tracks the shared state in a run that has writes. Times are in ns since the start.
 type sharing struct {
-	submitted  int // writes from clients, also those that were not taken
-	lastWrite  int64
-	lastChange int64
-	nextCheck  int64
-
+	submitted   int   // the number of writes from clients, including refused ones
+	lastWrite   int64 // when a client last changed the state of a node
+	lastChange  int64 // when the state of any node last changed
+	nextCheck   int64 // when stateSpreads next compares the states
 	couldSpread int64 // when peersDisagree was last true
 }
 
 func (s *simulation) write(i uint32, w *Write) {
-	if s.sharing.submitted++; !s.faults.silent(i) {
+	s.sharing.submitted++
+	if !s.faults.silent(i) {
 		s.step(i, gossip.Event{Kind: gossip.Write, Write: &w.Write})
 	}
 }
 
+// noteState handles an action of kind StateChanged.
 func (s *simulation) noteState(i uint32, a *gossip.Action) {
-	if s.sharing.lastChange = s.now; a.Peer == 0 {
+	s.sharing.lastChange = s.now
+	if a.Peer == 0 { // a client made the change
 		s.sharing.lastWrite = s.now
 	}
+
 	if s.cfg.Observer == nil {
 		return
 	}
@@ -69,9 +72,9 @@ func isDense(g *topology.Graph) bool {
 	return true
 }
 
-// stateSpreads reports whether a run must go on for its shared state. Nodes with state never rest, so we look
-// every 100 ms whether they agree. When nothing has happened for maxIdlePeriods seconds, we look whether they
-// still can.
+// stateSpreads reports whether a run must continue because of its shared state. Nodes with state never rest, so we
+// check every 100 ms whether they agree. When nothing has happened for maxIdlePeriods seconds, we check whether
+// they can still come to agree.
 func (s *simulation) stateSpreads() bool {
 	if len(s.cfg.Writes) == 0 {
 		return false
@@ -79,10 +82,12 @@ func (s *simulation) stateSpreads() bool {
 	if s.now < s.sharing.nextCheck || s.pending() {
 		return true
 	}
+
 	s.sharing.nextCheck = s.now + int64(100*time.Millisecond)
 	if _, agreeing := s.commonState(); agreeing == s.audience.liveHonest {
 		return false
 	}
+
 	last := max(s.sharing.lastChange, s.sharing.couldSpread)
 	if n := len(s.cfg.Faults); n > 0 {
 		last = max(last, int64(s.cfg.Faults[n-1].At))
@@ -103,16 +108,22 @@ func (s *simulation) peersDisagree() bool {
 	if first == nil && !s.members.on && !hasCut {
 		return !stuckInParts(s, s.stateHash)
 	}
+
 	common, _ := s.commonState()
 	for i := range uint32(s.n) {
-		hash, peers := s.stateHash(int(i)), s.nodes[i].Peers()
+		hash := s.stateHash(int(i))
 		if hash == common && !s.members.on {
-			continue // the other end of the link finds it
+			continue // a difference is found from the other end of the link
 		}
+
+		peers := s.nodes[i].Peers()
 		for k := range peers.Len() {
 			j := uint32(peers.At(k) - 1)
+			if hash == s.stateHash(int(j)) {
+				continue
+			}
 			dropsState := s.audience.isDropping(i) || s.audience.isDropping(j)
-			if hash != s.stateHash(int(j)) && s.reaches(i, j) && s.reaches(j, i) && !dropsState {
+			if s.reaches(i, j) && s.reaches(j, i) && !dropsState {
 				return true
 			}
 		}
@@ -127,19 +138,24 @@ func (s *simulation) stateHash(i int) (hash crdt.Hash) {
 	return hash
 }
 
-// commonState returns the state that the most live honest nodes have, and their number.
+// commonState returns the hash of the most common state among the live honest nodes, and how many of them have it.
 func (s *simulation) commonState() (common crdt.Hash, most int) {
-	nodes := make(map[crdt.Hash]int)
+	counts := make(map[crdt.Hash]int)
 	for i := range s.nodes {
-		if hash := s.stateHash(i); s.isLiveHonest(i) {
-			if nodes[hash]++; nodes[hash] > most {
-				common, most = hash, nodes[hash]
-			}
+		hash := s.stateHash(i)
+		if !s.isLiveHonest(i) {
+			continue
+		}
+
+		counts[hash]++
+		if counts[hash] > most {
+			common, most = hash, counts[hash]
 		}
 	}
 	return common, most
 }
 
+// setStateMetrics sets the metrics of the shared state, and corrects r.End, which considers only the messages.
 func (s *simulation) setStateMetrics(r *Result) {
 	_, agreeing := s.commonState()
 	living := s.audience.liveHonest
@@ -147,8 +163,9 @@ func (s *simulation) setStateMetrics(r *Result) {
 	if agreeing == living {
 		r.Set("t_agree", s.inUnits(float64(s.sharing.lastChange-s.sharing.lastWrite)))
 	}
+
 	switch {
-	case r.End == trace.Expired:
+	case r.End == trace.Expired: // the time limit remains the reason
 	case agreeing < living:
 		r.End = trace.Stuck
 	case r.End == trace.Quiet && len(s.cfg.Messages) == 0:

@@ -23,8 +23,8 @@ func (s *simulation) step(i uint32, ev gossip.Event) {
 // clock returns what the clocks of the nodes show.
 func (s *simulation) clock() time.Duration { return s.epoch + time.Duration(s.now) }
 
-// carryOut handles the results of a Step. For packets and timers it is called without step, which would copy
-// the event once more.
+// carryOut handles the results of a Step. For packets and timers it is called directly, because going through step
+// would copy the event once more.
 func (s *simulation) carryOut(i uint32, actions []gossip.Action, err error) {
 	if err != nil {
 		panic("sim: " + err.Error()) // Validate has checked the input
@@ -32,26 +32,32 @@ func (s *simulation) carryOut(i uint32, actions []gossip.Action, err error) {
 	if s.guard != nil {
 		s.guard.afterStep(i, actions)
 	}
+
 	s.actions = actions
 	s.tally.events++
 	s.packets.startStep()
+
 	for k := range actions {
-		switch a := &actions[k]; {
+		a := &actions[k]
+		switch {
 		case a.Kind == gossip.Send && s.isDirect:
 			to := uint32(a.Peer - 1)
-			s.links.setPacket(&a.Packet, s.tally.countSent(i, to, &a.Packet), s.members.on)
+			size := s.tally.countSent(i, to, &a.Packet)
+			s.links.setPacket(&a.Packet, size, s.members.on)
 			if s.links.usesTCP(&a.Packet) {
-				s.links.drawStream(i, to, &a.Packet) // without loss, it arrives
+				s.links.drawStream(i, to, &a.Packet) // the run has no loss, so the result can be ignored
 			}
 			s.carrier.carry(i, to, &a.Packet)
 		case a.Kind == gossip.Send:
 			s.send(i, uint32(a.Peer-1), &a.Packet)
 		case a.Kind == gossip.SetTimer:
-			s.schedule(nodeTimer{i, -1 - int32(a.Timer), s.faults.breakCount}, int64(a.At-s.epoch))
+			timer := nodeTimer{node: i, index: timerIndex(a.Timer), breakCount: s.faults.breakCount}
+			s.schedule(timer, int64(a.At-s.epoch))
 		default:
 			s.note(i, a)
 		}
 	}
+
 	if s.batches.on && !s.links.lingers {
 		s.batches.flush()
 	}
@@ -86,7 +92,8 @@ func (s *simulation) note(i uint32, a *gossip.Action) {
 // schedule sets a timer. Most timers of the synchronous model fire in the next round, and need no queue.
 func (s *simulation) schedule(t nodeTimer, at int64) {
 	if s.cfg.Rounds.Synchronous && at == s.now+s.rounds.length {
-		s.rounds.nextTimers, s.rounds.nextTimersAt = append(s.rounds.nextTimers, t), at
+		s.rounds.nextTimers = append(s.rounds.nextTimers, t)
+		s.rounds.nextTimersAt = at
 		return
 	}
 	s.queue.push(event{at: at, to: t.node, index: t.index, breakCount: t.breakCount})
@@ -95,11 +102,15 @@ func (s *simulation) schedule(t nodeTimer, at int64) {
 // sendsDirectly reports whether every packet of a run goes straight to the carrier: nothing observes, holds,
 // loses or duplicates it.
 func sendsDirectly(cfg Config) bool {
-	return cfg.Observer == nil && !cfg.ThroughWire && len(cfg.Faults) == 0 &&
-		!cfg.Compress && cfg.Protocol.Linger() == 0 && cfg.Network.IsPlain()
+	return cfg.Observer == nil &&
+		!cfg.ThroughWire &&
+		len(cfg.Faults) == 0 &&
+		!cfg.Compress &&
+		cfg.Protocol.Linger() == 0 &&
+		cfg.Network.IsPlain()
 }
 
-// send puts a packet on a link. If the link is down, the packet is dropped and not counted.
+// send puts a packet on a link. If the link is down, the packet is dropped and not counted, unless it is a datagram.
 func (s *simulation) send(from, to uint32, p *gossip.Packet) {
 	if s.faults.dead != nil && s.faults.linkDown(from, to) && !p.Datagram() {
 		s.tally.lostMass += p.Mass().Sum
@@ -108,26 +119,39 @@ func (s *simulation) send(from, to uint32, p *gossip.Packet) {
 		}
 		return
 	}
+
 	size := s.tally.countSent(from, to, p)
-	if s.links.lingers && !p.Kind.OfMembership() && s.links.joinsBatch(from, to, s.now) && s.tally.isCounted(from, p) {
-		s.tally.joinedBatch++
+	if s.links.lingers && !p.Kind.OfMembership() {
+		joins := s.links.joinsBatch(from, to, s.now)
+		if joins && s.tally.isCounted(from, p) {
+			s.tally.joinedBatch++
+		}
 	}
 	s.observe(trace.Sent, from, to, p)
-	if !s.batches.on || !s.batches.add(from, to, p, size) {
-		s.transmit(from, to, p, size)
+
+	if s.batches.on {
+		isHeld := s.batches.add(from, to, p, size)
+		if isHeld {
+			return
+		}
 	}
+	s.transmit(from, to, p, size)
 }
 
 // transmit passes a packet that takes size bytes to the uplink or the link, which may lose or duplicate it.
 func (s *simulation) transmit(from, to uint32, p *gossip.Packet, size int) {
 	s.links.setPacket(p, size, s.members.on)
+
 	carrier := s.carrier
 	hasUplink := s.links.Uploads.Of(int(from)) > 0 || s.uplinks.defaultRate > 0
 	if leaving := s.faults.leaving; leaving != nil && leaving.involves(from, to) {
-		carrier, hasUplink = leaving, false
+		carrier = leaving
+		hasUplink = false
 	} else if hasUplink {
-		carrier, s.links.priority = &s.uplinks, p.Priority()
+		carrier = &s.uplinks
+		s.links.priority = p.Priority()
 	}
+
 	if s.faults.isEitherSilent(from, to) || s.links.loses(from, to, p) {
 		if hasUplink {
 			s.uplinks.enqueue(from, to, noPacket) // it uses the upload before it is lost
@@ -137,11 +161,14 @@ func (s *simulation) transmit(from, to uint32, p *gossip.Packet, size int) {
 		s.lose(from, to, p)
 		return
 	}
+
 	if s.cfg.ThroughWire {
 		p = s.passThroughWire(from, to, p)
 	}
 	carrier.carry(from, to, p)
-	if s.links.draw(s.links.Conditions(int(from), int(to)).Duplicate) {
+
+	conditions := s.links.Conditions(int(from), int(to))
+	if s.links.draw(conditions.Duplicate) {
 		s.tally.countDuplicate(p)
 		s.observe(trace.Doubled, from, to, p)
 		carrier.carry(from, to, p)
@@ -161,13 +188,14 @@ func (s *simulation) receive(from, to uint32, p *gossip.Packet) {
 	s.carryOut(to, actions, err)
 }
 
+// nodeTimer is a timer that a node has set.
 type nodeTimer struct {
-	node       uint32
-	index      int32 // as in event
-	breakCount uint32
+	node       uint32 // the index of the node
+	index      int32  // the timer, as encoded by timerIndex
+	breakCount uint32 // faults.breakCount when the timer was set
 }
 
-// fireTimer fires a timer, unless its node ended since.
+// fireTimer fires a timer, unless its node has crashed since setting it. If the node is paused, the timer waits.
 func (s *simulation) fireTimer(t nodeTimer) {
 	if s.faults.breakCount > 0 && s.faults.gone(t.node, t.breakCount) {
 		return
@@ -176,9 +204,10 @@ func (s *simulation) fireTimer(t nodeTimer) {
 		s.faults.wait(event{to: t.node, index: t.index, breakCount: t.breakCount})
 		return
 	}
+
 	s.observe(trace.TimerFired, t.node, 0, nil)
 	actions, err := s.nodes[t.node].Step(s.clock(),
-		gossip.Event{Kind: gossip.TimerFired, Timer: gossip.Timer(-1 - t.index)}, s.actions[:0])
+		gossip.Event{Kind: gossip.TimerFired, Timer: timerOf(t.index)}, s.actions[:0])
 	s.carryOut(t.node, actions, err)
 }
 
@@ -189,10 +218,13 @@ func (s *simulation) observe(kind trace.RecordKind, node, peer uint32, p *gossip
 	}
 }
 
-// record turns indexes of nodes into ids.
+// record passes a record to the observer. node and peer are indexes, which it converts to IDs.
 func (s *simulation) record(kind trace.RecordKind, node, peer uint32, p *gossip.Packet) {
 	r := trace.Record{
-		At: time.Duration(s.now), Kind: kind, Node: gossip.NodeID(node + 1), Peer: gossip.NodeID(peer + 1),
+		At:   time.Duration(s.now),
+		Kind: kind,
+		Node: gossip.NodeID(node + 1),
+		Peer: gossip.NodeID(peer + 1),
 	}
 	if p != nil {
 		r.Packet = *p
@@ -204,13 +236,14 @@ func (s *simulation) record(kind trace.RecordKind, node, peer uint32, p *gossip.
 	s.cfg.Observer.Observe(r)
 }
 
-// passThroughWire encodes and decodes a packet as real nodes do. Tests notice if the line protocol loses
+// passThroughWire encodes and decodes a packet as real nodes do. This lets tests notice if the line protocol loses
 // something, or if packets share memory that they must not share.
 func (s *simulation) passThroughWire(from, to uint32, p *gossip.Packet) *gossip.Packet {
 	line := wire.AppendPacket(nil, *p)
 	if size := wire.Size(*p); size != len(line) {
 		panic(fmt.Sprintf("sim: the line has %d bytes and was said to have %d: %q", len(line), size, line))
 	}
+
 	read, err := wire.Decode(line, gossip.NodeID(from+1), &s.nodes[to])
 	if err != nil {
 		panic(fmt.Sprintf("sim: node %d refuses a packet of node %d: %v in %q", to+1, from+1, err, line))

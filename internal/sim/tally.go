@@ -11,54 +11,62 @@ import (
 
 // tally counts the packets and the deliveries of a run.
 type tally struct {
-	sim            *simulation
-	events         int64
-	lost           int64
-	payload        packetCount // packets sent that carry a message
-	control        packetCount
-	membership     packetCount // packets of the membership; part of neither payload nor control
-	between        packetCount // those of all three kinds that go to another zone
-	betweenMembers int64       // the packets of the membership among these
-	warmupMembers  int64       // packets of the membership during the warmup messages
-	joinedBatch    int64       // payload and control packets that left together with an earlier one
-	sentByOthers   int64       // the payload packets of nodes that do not count
-	arrived        int64       // copies of messages that arrived at nodes that count
-	arrivedAtDead  int64       // those at nodes that ended since
-	copiesByNode   []uint32    // by node: copies that arrived since its start; nil if no node ever ends
-	rejected       int64       // copies that were not authentic; they do not count as arrived
-	copiesInFlight int
-	offersInFlight int      // packets that announce messages
-	highLoad       []uint32 // by node, see load.go
+	sim    *simulation
+	events int64 // the number of events that the nodes have handled
+	lost   int64 // the number of packets that were lost
 
-	messages  []messageState
-	indexes   map[gossip.Key]int32
-	warmingUp bool  // no message after the warmup was published yet
-	published int   // messages from clients, also those that dead nodes did not accept
-	accepting int32 // index of the message that its origin is accepting, or -1
-	accepted  int
+	payload        packetCount // the packets sent that carry a message
+	control        packetCount // the packets sent that carry no message
+	membership     packetCount // the packets sent by the membership; part of neither payload nor control
+	between        packetCount // the packets of any kind that were sent to another zone
+	betweenMembers int64       // the number of membership packets that were sent to another zone
+	warmupMembers  int64       // the number of membership packets that were sent during the warm-up messages
+	joinedBatch    int64       // the number of payload and control packets that left together with an earlier packet
+	sentByOthers   int64       // the number of payload packets that were sent by nodes outside the audience
+
+	arrived       int64    // the number of copies of messages that arrived at measured nodes
+	arrivedAtDead int64    // the number of arrived copies whose receivers have crashed since
+	copiesByNode  []uint32 // the copies that arrived at each node since it started; nil if no node ever crashes
+	rejected      int64    // the number of copies that were not authentic; they do not count as arrived
+
+	copiesInFlight int      // the number of packets in flight that carry a message
+	offersInFlight int      // the number of packets in flight that announce messages; see also awaitsRequests
+	highLoad       []uint32 // the load of each node without its low byte; see load.go
+
+	messages  []messageState       // the state of each message of Config.Messages
+	indexes   map[gossip.Key]int32 // the position of each accepted message in Config.Messages
+	warmingUp bool                 // only warm-up messages have been published so far
+	published int                  // the number of messages from clients, including those for dead nodes
+	accepting int32                // the index of the message that its origin is accepting, or -1
+	accepted  int                  // the number of messages that their origins have accepted
 	progress
 	countsChanged bool // see Config.MeasuresChangedTexts
 
-	log         []delivery       // ascending by time
-	logMessages []int32          // index of the message of each delivery; empty if there is only one message
+	log         []delivery       // all deliveries, ascending by time
+	logMessages []int32          // the index of the message of each delivery; empty if there is only one message
 	logChanged  []bool           // whether each delivery had a changed text; empty unless countsChanged
-	logStart    map[uint32]int32 // length of the log when a node ended, by node
+	logStart    map[uint32]int32 // the length of the log at the last crash of each node that has crashed
 
-	lastControl      sizedPacket
-	lastMessage      *gossip.Message  // of the last payload packet
-	lastMessageBytes int              // size of a relay of lastMessage, without the path
-	longSizes        map[longText]int // the same for all long texts
-	skipBytes        bool             // do not compute the size of aggregation packets
-	skipSent         bool             // neither the counts nor the sizes of packets have an effect, see settle
-	massInFlight     float64
-	lostMass         float64 // lost mass, minus what duplicates and restarted nodes added
+	// These fields cache the sizes of packets.
+	lastControl      sizedPacket      // the last packet that controlSize has measured
+	lastMessage      *gossip.Message  // the message of the last payload packet
+	lastMessageBytes int              // the size of a relay of lastMessage, without the path
+	longSizes        map[longText]int // the size of a relay of each long text, without the path
 
-	awaitsRequests bool // offersInFlight includes requests, because a user's protocol need not be active meanwhile
+	skipBytes bool // do not compute the size of aggregation packets
+	skipSent  bool // do not count or measure sent packets, because the results would be unused; see settle
+
+	massInFlight float64 // the mass (the sum of an aggregation) that the packets in flight carry
+	lostMass     float64 // the lost mass, minus the mass that duplicates and restarted nodes added
+
+	// awaitsRequests makes offersInFlight include requests. It is set for a user's protocol, whose nodes need not be
+	// active while a request is in flight.
+	awaitsRequests bool
 }
 
 type packetCount struct {
 	packets, bytes int64
-	systemBytes    int64 // only of the membership, see gossip.Protocol.SystemSize
+	systemBytes    int64 // set only for the membership; see gossip.Protocol.SystemSize
 }
 
 // delivery is the first arrival of a message at a node.
@@ -68,18 +76,27 @@ type delivery struct {
 	hop  int32
 }
 
-// skipBytesFrom is the number of nodes from which we do not count the bytes of aggregation: formatting the
-// numbers would take longer than everything else.
+// skipBytesFrom is the smallest number of nodes for which we do not count the bytes of aggregation packets:
+// formatting their numbers would take longer than everything else.
 const skipBytesFrom = 10_001
 
 func (t *tally) prepare(s *simulation) {
 	*t = tally{
-		sim: s, highLoad: t.highLoad, copiesByNode: t.copiesByNode,
-		messages: resized(t.messages, len(s.cfg.Messages)), indexes: map[gossip.Key]int32{}, accepting: -1,
-		log: t.log[:0], logMessages: t.logMessages[:0], logStart: map[uint32]int32{},
-		skipBytes: s.n >= skipBytesFrom, warmingUp: s.cfg.Warmup > 0,
-		countsChanged: s.cfg.MeasuresChangedTexts(), longSizes: map[longText]int{},
+		sim:           s,
+		highLoad:      t.highLoad,
+		copiesByNode:  t.copiesByNode,
+		messages:      resized(t.messages, len(s.cfg.Messages)),
+		indexes:       map[gossip.Key]int32{},
+		accepting:     -1,
+		log:           t.log[:0],
+		logMessages:   t.logMessages[:0],
+		logStart:      map[uint32]int32{},
+		skipBytes:     s.n >= skipBytesFrom,
+		warmingUp:     s.cfg.Warmup > 0,
+		countsChanged: s.cfg.MeasuresChangedTexts(),
+		longSizes:     map[longText]int{},
 	}
+
 	t.resetLoads()
 	clear(t.messages)
 	t.prepareCopiesByNode()
@@ -89,7 +106,7 @@ func (t *tally) prepare(s *simulation) {
 	t.awaitsRequests = s.cfg.Protocol.Info().IsAdded && !s.cfg.Protocol.Info().Waits
 }
 
-// prepareCopiesByNode allocates copiesByNode only if nodes end, to save memory and time.
+// prepareCopiesByNode allocates copiesByNode only if nodes crash in the run, to save memory and time.
 func (t *tally) prepareCopiesByNode() {
 	if !slices.ContainsFunc(t.sim.cfg.Faults, func(c fault.Change) bool { return c.Kind == fault.Down }) {
 		t.copiesByNode = nil
@@ -99,7 +116,7 @@ func (t *tally) prepareCopiesByNode() {
 	clear(t.copiesByNode)
 }
 
-// countSent returns the size of the packet in bytes.
+// countSent counts a packet that a node sends, and returns its size in bytes.
 func (t *tally) countSent(from, to uint32, p *gossip.Packet) int {
 	if t.skipSent {
 		return 0
@@ -108,46 +125,56 @@ func (t *tally) countSent(from, to uint32, p *gossip.Packet) int {
 		t.addInFlight(p, 1)
 		return t.size(p)
 	}
+
 	t.addLoad(from)
-	c, size := &t.control, 0
+	size := 0
 	if !t.skipBytes || !p.Kind.Aggregates() {
 		size = t.size(p)
 	}
+
+	count := &t.control
 	if p.Kind.Payload() {
-		c = &t.payload
+		count = &t.payload
 		if !t.sim.audience.measures(from) {
 			t.sentByOthers++
 		}
 	} else if p.Kind.OfMembership() {
-		c = &t.membership
-		c.systemBytes += int64(t.lastControl.systemBytes) // size has set it
+		count = &t.membership
+		count.systemBytes += int64(t.lastControl.systemBytes) // t.size has just updated lastControl
 	}
 	t.addInFlight(p, 1)
-	c.packets++
-	c.bytes += int64(size)
+	count.packets++
+	count.bytes += int64(size)
+
 	if t.sim.links.CrossesZones(int(from), int(to)) {
 		t.between.packets++
 		t.between.bytes += int64(size)
-		if c == &t.membership {
+		if count == &t.membership {
 			t.betweenMembers++
 		}
 	}
 	return size
 }
 
-// size returns the bytes of a packet on the wire. Most packets differ from the one before only in the path.
+// size returns the bytes of a packet on the wire. Most payload packets differ from the previous one only in the path,
+// so the size of the rest is cached.
 func (t *tally) size(p *gossip.Packet) int {
 	if !p.Kind.Payload() {
 		return t.controlSize(p)
 	}
-	path := p.Path.Digits() + 2*(p.Path.Len()-1)
+
+	const separatorBytes = 2 // between two IDs of a path
+	pathBytes := p.Path.Digits() + separatorBytes*(p.Path.Len()-1)
 	if p.Message != t.lastMessage {
-		t.lastMessage, t.lastMessageBytes = p.Message, t.relaySize(p, path)
+		t.lastMessageBytes = t.relaySize(p, pathBytes)
+		t.lastMessage = p.Message
 	}
+
+	size := t.lastMessageBytes + pathBytes
 	if p.Kind == gossip.Repair {
-		path += len(gossip.Repair.Verb) - len(gossip.Relay.Verb)
+		size += len(gossip.Repair.Verb) - len(gossip.Relay.Verb)
 	}
-	return t.lastMessageBytes + path
+	return size
 }
 
 // sizedPacket is a packet without a message, and its sizes.
@@ -156,47 +183,52 @@ type sizedPacket struct {
 	bytes, systemBytes int // see packetCount
 }
 
-// controlSize is size for the other packets. A node sends many of them to several peers.
+// controlSize returns the bytes of a packet without a message. It caches the last result, because a node often sends
+// the same packet to several peers.
 func (t *tally) controlSize(p *gossip.Packet) int {
 	if p.Control == nil {
 		return wire.Size(*p)
 	}
+
 	last := &t.lastControl
 	if p.Control != last.packet.Control || *p != last.packet {
 		last.packet.Set(p)
-		if last.bytes = wire.Size(*p); p.Kind.OfMembership() {
+		last.bytes = wire.Size(*p)
+		if p.Kind.OfMembership() {
 			last.systemBytes = t.sim.cfg.Protocol.SystemSize(p, last.bytes, t.sim.n)
 		}
 	}
 	return last.bytes
 }
 
-// longText identifies a text that takes long to measure. A changed one has another length.
+// longText identifies a text that is expensive to measure. The length tells a changed text from the original.
 type longText struct {
 	key    gossip.Key
 	length int
 }
 
+// minLongText is the length of the shortest text that counts as long, in bytes.
 const minLongText = 1 << 10
 
 // relaySize returns the size of a relay with the message of p, without the bytes of its path.
-func (t *tally) relaySize(p *gossip.Packet, path int) int {
+func (t *tally) relaySize(p *gossip.Packet, pathBytes int) int {
 	relay := gossip.Packet{Kind: gossip.Relay, Relays: p.Relays, Message: p.Message, Path: p.Path}
 	text := longText{p.Message.Key, len(p.Message.Text)}
 	if text.length < minLongText {
-		return wire.Size(relay) - path
+		return wire.Size(relay) - pathBytes
 	}
 	if t.longSizes[text] == 0 {
-		t.longSizes[text] = wire.Size(relay) - path
+		t.longSizes[text] = wire.Size(relay) - pathBytes
+
 	}
 	return t.longSizes[text]
 }
 
-// addInFlight counts copies of p that leave (1) or arrive (-1).
+// addInFlight updates the counts of what is in flight. copies is 1 if p leaves, and -1 if it arrives or is lost.
 func (t *tally) addInFlight(p *gossip.Packet, copies int) {
 	if p.Kind.Payload() {
 		t.copiesInFlight += copies
-	} else if p.Kind.Announces() || t.awaitsRequests && p.Kind.Role == protocol.Request && p.Control != nil {
+	} else if p.Kind.Announces() || (t.awaitsRequests && p.Kind.Role == protocol.Request && p.Control != nil) {
 		t.offersInFlight += copies
 	} else if p.Kind.Aggregates() {
 		t.massInFlight += float64(copies) * p.Mass().Sum
@@ -222,6 +254,7 @@ func (t *tally) countReceived(to uint32, p *gossip.Packet) {
 	if !t.isCounted(to, p) {
 		return
 	}
+
 	t.addLoad(to)
 	if p.Kind.Payload() && t.sim.audience.measures(to) {
 		t.arrived++
@@ -231,13 +264,13 @@ func (t *tally) countReceived(to uint32, p *gossip.Packet) {
 	}
 }
 
-// isCounted reports whether the metrics count a packet at its sender or its receiver.
+// isCounted reports whether the metrics count a packet at a node, which is its sender or its receiver.
 func (t *tally) isCounted(node uint32, p *gossip.Packet) bool {
 	return t.sim.audience.isAmong(node) && !t.isOfWarmup(p)
 }
 
-// isOfWarmup reports whether a packet is a copy of a message of the warmup. These may still spread beside the measured
-// messages, and must not count as their copies.
+// isOfWarmup reports whether a packet is a copy of a warm-up message. Warm-up messages may still be spreading when the
+// measured messages are published, and their copies must not count.
 func (t *tally) isOfWarmup(p *gossip.Packet) bool {
 	if t.sim.cfg.Warmup == 0 || !p.Kind.Payload() {
 		return false
@@ -246,15 +279,21 @@ func (t *tally) isOfWarmup(p *gossip.Packet) bool {
 	return isKnown && int(index) < t.sim.cfg.Warmup
 }
 
-// resetCounts forgets the packets of the warmup.
+// resetCounts forgets the packets that were counted during the warm-up messages.
 func (t *tally) resetCounts() {
-	t.payload, t.control, t.lost, t.arrived, t.arrivedAtDead = packetCount{}, packetCount{}, 0, 0, 0
-	t.between, t.joinedBatch, t.sentByOthers, t.rejected = packetCount{}, 0, 0, 0
-	t.betweenMembers, t.warmupMembers = 0, t.membership.packets
+	t.payload, t.control, t.between = packetCount{}, packetCount{}, packetCount{}
+	t.betweenMembers = 0
+	t.warmupMembers = t.membership.packets
+	t.joinedBatch = 0
+	t.sentByOthers = 0
+	t.lost = 0
+
+	t.arrived, t.arrivedAtDead = 0, 0
+	t.rejected = 0
 	t.resetLoads()
 	clear(t.copiesByNode)
 	t.warmingUp = false
 }
 
-// nothingInFlight reports whether no packet is under way that brings or announces a message.
+// nothingInFlight reports whether no packet that carries or announces a message is in flight.
 func (t *tally) nothingInFlight() bool { return t.copiesInFlight == 0 && t.offersInFlight == 0 }

@@ -6,14 +6,15 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// Timeline says over time how many members at least one live node lists as suspect, and as dead.
+// Timeline shows, over time, how many members are listed as suspect and as dead by at least one live node.
 type Timeline struct {
 	Suspected MemberCounts `json:"suspected"`
 	Dead      MemberCounts `json:"dead"`
-	End       float64      `json:"end"` // of the run
+	End       float64      `json:"end"` // the time at which the run ended
 }
 
-// MemberCounts are step curves that begin at 0: each value holds until the next. See Config.Affected.
+// MemberCounts has one curve for the affected members and one for the healthy members; see Config.Affected. Both are
+// step curves that begin at time 0: each value holds until the next point.
 type MemberCounts struct {
 	Affected []Point `json:"affected"`
 	Healthy  []Point `json:"healthy"`
@@ -23,14 +24,15 @@ func (t *Timeline) curves() []*[]Point {
 	return []*[]Point{&t.Suspected.Affected, &t.Suspected.Healthy, &t.Dead.Affected, &t.Dead.Healthy}
 }
 
-// listings follows the opinions for a Timeline, whose times are in ns meanwhile. Its methods accept nil.
+// listings builds a Timeline from the opinions of the nodes. The times are in ns until SetTimeline converts them. The
+// methods that record something do nothing if the receiver is nil.
 type listings struct {
 	Timeline
-	affected []int
-	byMember map[int]*listing
+	affected []int            // see Config.Affected
+	byMember map[int]*listing // the listing of each member, by ID
 }
 
-// listing has the nodes that list one member in each state.
+// listing has the nodes that list one member as suspect, and the nodes that list it as dead.
 type listing struct{ asSuspect, asDead idSet }
 
 func newListings(affected []int) *listings {
@@ -45,24 +47,32 @@ func (l *listings) note(o Opinion) {
 	if l == nil {
 		return
 	}
-	of := l.byMember[o.Member]
-	if of == nil {
-		of = new(listing)
-		l.byMember[o.Member] = of
+
+	listed := l.byMember[o.Member]
+	if listed == nil {
+		listed = new(listing)
+		l.byMember[o.Member] = listed
 	}
-	follow := func(nodes *idSet, state gossip.MemberState, counts *MemberCounts) {
-		before := min(nodes.len, 1)
-		if o.State == state {
-			nodes.add(o.Node)
-		} else {
-			nodes.remove(o.Node)
-		}
-		if change := min(nodes.len, 1) - before; change != 0 {
-			counts.add(isListed(l.affected, o.Member), o.At, change)
-		}
+	l.update(o, gossip.Suspect, &listed.asSuspect, &l.Suspected)
+	l.update(o, gossip.Dead, &listed.asDead, &l.Dead)
+}
+
+// update applies an opinion to the set of the nodes that list its member in the given state. It adds a point to counts
+// if the set gains its first node or loses its last one.
+func (l *listings) update(o Opinion, state gossip.MemberState, nodes *idSet, counts *MemberCounts) {
+	wasListed := nodes.len > 0
+	if o.State == state {
+		nodes.add(o.Node)
+	} else {
+		nodes.remove(o.Node)
 	}
-	follow(&of.asSuspect, gossip.Suspect, &l.Suspected)
-	follow(&of.asDead, gossip.Dead, &l.Dead)
+
+	switch {
+	case !wasListed && nodes.len > 0:
+		counts.add(isListed(l.affected, o.Member), o.At, 1)
+	case wasListed && nodes.len == 0:
+		counts.add(isListed(l.affected, o.Member), o.At, -1)
+	}
 }
 
 func (c *MemberCounts) add(isAffected bool, at time.Duration, change int) {
@@ -70,10 +80,11 @@ func (c *MemberCounts) add(isAffected bool, at time.Duration, change int) {
 	if isAffected {
 		curve = &c.Affected
 	}
-	*curve = append(*curve, Point{float64(at), (*curve)[len(*curve)-1].Value + float64(change)})
+	last := (*curve)[len(*curve)-1]
+	*curve = append(*curve, Point{Time: float64(at), Value: last.Value + float64(change)})
 }
 
-// withdrawAll forgets the opinions of a node that has ended. Their order does not change the curves.
+// withdrawAll forgets the opinions of a node that has crashed. The order of the map does not affect the curves.
 func (l *listings) withdrawAll(at time.Duration, node int) {
 	if l == nil {
 		return
@@ -83,13 +94,14 @@ func (l *listings) withdrawAll(at time.Duration, node int) {
 	}
 }
 
-// endWarmup lets the curves begin with their current values.
+// endWarmup restarts each curve at time 0 with its current value.
 func (l *listings) endWarmup() {
 	if l == nil {
 		return
 	}
 	for _, curve := range l.curves() {
-		*curve = []Point{{Value: (*curve)[len(*curve)-1].Value}}
+		last := (*curve)[len(*curve)-1]
+		*curve = []Point{{Value: last.Value}}
 	}
 }
 
@@ -98,6 +110,7 @@ func (d *Detection) SetTimeline(r *Result, end, unit time.Duration) {
 	if d.listings == nil {
 		return
 	}
+
 	r.Timeline = new(d.listings.Timeline)
 	r.Timeline.End = float64(end) / float64(unit)
 	for _, curve := range r.Timeline.curves() {

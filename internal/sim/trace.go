@@ -8,23 +8,32 @@ import (
 	"gossip/topology"
 )
 
-// NewTraceHeader describes a run. The spec is that of its graph.
+// NewTraceHeader returns the header for the trace of a run. spec describes the graph of the run.
 func NewTraceHeader(cfg Config, spec topology.Spec) trace.Header {
 	h := trace.NewHeader(cfg.Graph, spec, cfg.Network)
-	h.Seed, h.Protocol, h.Signed = cfg.Seed, cfg.Protocol.Info().Name, cfg.Signed
+	h.Seed = cfg.Seed
+	h.Signed = cfg.Signed
 	h.Compress = cfg.Compress
+	h.Messages = len(cfg.Messages)
+	h.Faults = len(cfg.Faults)
+	h.Byzantine = cfg.Byzantine()
+	h.Topic = cfg.Topic
+	h.Subscribers = cfg.Subscribers
+
+	h.Protocol = cfg.Protocol.Info().Name
 	if cfg.Protocol.Info().IsAdded {
 		h.Module = version.Module()
 	}
-	h.Synchronous, h.ConnectionLimit = cfg.Rounds.Synchronous, cfg.Rounds.ConnectionLimit
-	h.Hunt, h.Messages, h.Faults = cfg.Rounds.Hunt, len(cfg.Messages), len(cfg.Faults)
-	h.Byzantine, h.Topic, h.Subscribers = cfg.Byzantine(), cfg.Topic, cfg.Subscribers
 	for _, s := range cfg.Protocol.Settings() {
 		h.Params[s.Name] = s.Value
 	}
 	if cfg.Protocol.HasMembership() {
 		h.Membership = cfg.Protocol.Membership().Name
 	}
+
+	h.Synchronous = cfg.Rounds.Synchronous
+	h.ConnectionLimit = cfg.Rounds.ConnectionLimit
+	h.Hunt = cfg.Rounds.Hunt
 	if h.Synchronous {
 		h.RoundNS = int64(RoundLength(cfg.Protocol))
 	} else {

@@ -17,48 +17,63 @@ import (
 	"gossip/topology"
 )
 
-// Try makes some small runs of a user's protocol, and returns the first mistake. Besides those that a guard finds, these
-// are a result that differs for one seed, state that nodes share, and a run that ends too early.
+// Try makes a few small runs of a user's protocol, and returns the first mistake that it finds. In addition to the
+// checks of a guard, it detects different results for the same seed, state that nodes share, and a run that ends too
+// early.
 func Try(p *gossip.Protocol) error {
 	cfg, err := trialConfig(p)
 	if err != nil {
 		return err
 	}
-	separate, single := cfg, cfg
+
+	separate := cfg
 	if separate.Protocol, err = withSeparateSetups(p); err != nil {
 		return err
 	}
+	single := cfg
 	single.Messages = cfg.Messages[:1] // no other message keeps this run going
+
 	var outcomes [4]string
 	for i, cfg := range []Config{cfg, cfg, separate, single} {
 		if outcomes[i], err = runTrial(cfg); err != nil {
 			return err
 		}
 	}
-	switch name := p.Info().Name; {
-	case outcomes[1] != outcomes[0]:
-		return &problem.Error{Text: "protocol " + name + " is not deterministic: two runs with the same seed differ",
-			Hint: "use only e.Now() and e.Rand(), change no global variable, and do not send in the order of a map"}
-	case outcomes[2] != outcomes[0]:
-		return &problem.Error{Text: "protocol " + name + " shares state between nodes, which real nodes cannot do",
-			Hint: "create all that a node changes in Setup.New, not in Prepare"}
+
+	original, repeated, withSeparateState := outcomes[0], outcomes[1], outcomes[2]
+	name := p.Info().Name
+	switch {
+	case repeated != original:
+		return &problem.Error{
+			Text: "protocol " + name + " is not deterministic: two runs with the same seed differ",
+			Hint: "use only e.Now() and e.Rand(), change no global variable, and do not send in the order of a map",
+		}
+	case withSeparateState != original:
+		return &problem.Error{
+			Text: "protocol " + name + " shares state between nodes, which real nodes cannot do",
+			Hint: "create all that a node changes in Setup.New, not in Prepare",
+		}
 	}
 	return nil
 }
 
-// withSeparateSetups returns the protocol with a call of Prepare for each node, as in real processes.
+// withSeparateSetups returns a variant of the protocol that calls Prepare once for each node, as real processes do.
 func withSeparateSetups(p *gossip.Protocol) (*gossip.Protocol, error) {
-	row, prepare := p.Info(), p.Info().Prepare
+	row := p.Info()
+	prepare := row.Prepare
 	row.Prepare = func(v protocol.Values) (protocol.Setup, error) {
 		setup, err := prepare(v)
 		setup.New = func() protocol.Behavior {
-			own, _ := prepare(v) // it has accepted these values
+			own, _ := prepare(v) // prepare has already accepted these values
 			return own.New()
 		}
 		return setup, err
 	}
+
 	return gossip.NewProtocol(gossip.Selection{
-		Protocol: row, Membership: p.Membership(), Params: param.ByName(p.Settings()),
+		Protocol:   row,
+		Membership: p.Membership(),
+		Params:     param.ByName(p.Settings()),
 	})
 }
 
@@ -72,11 +87,18 @@ func trialConfig(p *gossip.Protocol) (Config, error) {
 		degree = nodes - 1
 	}
 	graph, err := topology.Generate(topology.Spec{
-		Kind: "random", N: nodes, Seed: 1, Values: map[string]float64{"degree": float64(degree)},
+		Kind:   "random",
+		N:      nodes,
+		Seed:   1,
+		Values: map[string]float64{"degree": float64(degree)},
 	})
+
 	cfg := Config{
-		Graph: graph, Protocol: p, Seed: 1, Until: trialRounds * RoundLength(p),
-		Network: link.Settings{Latency: link.Uniform(5*time.Millisecond, 20*time.Millisecond), Loss: 0.1},
+		Graph:    graph,
+		Protocol: p,
+		Seed:     1,
+		Until:    trialRounds * RoundLength(p),
+		Network:  link.Settings{Latency: link.Uniform(5*time.Millisecond, 20*time.Millisecond), Loss: 0.1},
 	}
 	for i := range messages {
 		cfg.Messages = append(cfg.Messages, Message{Origin: 1 + i/2, At: time.Duration(i) * time.Millisecond})
@@ -84,16 +106,23 @@ func trialConfig(p *gossip.Protocol) (Config, error) {
 	return cfg, err
 }
 
-// runTrial returns the hash of the trace, with the protocol's metrics.
+// runTrial makes one run, and returns its outcome as a text: the hash of the trace, and the protocol's own metrics.
 func runTrial(cfg Config) (string, error) {
-	s, ctx, hasher := new(simulation), context.Background(), NewHasher(cfg)
+	s := new(simulation)
+	ctx := context.Background()
+	hasher := NewHasher(cfg)
 	cfg.Observer = hasher
+
 	var r Result
 	err := s.runGuarded(ctx, cfg, func() (err error) {
-		if r, err = s.run(ctx, cfg); err != nil || r.End != trace.Quiet || !s.active.counted {
+		r, err = s.run(ctx, cfg)
+		if err != nil {
 			return err
 		}
-		return s.checkIsDone(ctx)
+		if r.End == trace.Quiet && s.active.counted {
+			return s.checkIsDone(ctx)
+		}
+		return nil
 	})
 	if err != nil {
 		return "", err
@@ -101,11 +130,13 @@ func runTrial(cfg Config) (string, error) {
 	return fmt.Sprint(hasher.Hex(), r.ofRows), nil
 }
 
-// checkIsDone lets the nodes go on after the end of the run.
+// checkIsDone lets the nodes continue after the end of the run, and returns an error if they still deliver a message.
 func (s *simulation) checkIsDone(ctx context.Context) error {
 	const laterRounds = 10
 	deliveries := len(s.tally.log)
-	s.runNodesUntil(ctx, s.now+laterRounds*int64(max(RoundLength(s.cfg.Protocol), 100*time.Millisecond)))
+
+	roundLength := max(RoundLength(s.cfg.Protocol), 100*time.Millisecond)
+	s.runNodesUntil(ctx, s.now+laterRounds*int64(roundLength))
 	if len(s.tally.log) == deliveries {
 		return nil
 	}
@@ -114,17 +145,20 @@ func (s *simulation) checkIsDone(ctx context.Context) error {
 			"announcements and requests need their Kind.Role")
 }
 
-// trials has a func() error for each user's protocol with its settings.
+// trials maps the name and the settings of a user's protocol to a func() error that calls Try only once.
 var trials sync.Map
 
-// TryOnce is Try before the first run with some settings. It leaves situational mistakes to that run, because the
-// protocol may be meant only for its network.
+// TryOnce calls Try the first time that it sees a protocol with certain settings, and afterward reuses the result. It
+// ignores situational mistakes, because the protocol may be meant only for the network of the actual run, whose guard
+// finds them if they occur there.
 func TryOnce(ctx context.Context, p *gossip.Protocol) error {
 	key := fmt.Sprint(p.Info().Name, p.Settings())
-	trial, _ := trials.LoadOrStore(key, sync.OnceValue(func() error { return Try(p) }))
-	_, err := parallel.Interruptible(ctx, func() (any, error) { return nil, trial.(func() error)() })
-	if !errors.As(err, new(situationalError)) {
-		return err
+	stored, _ := trials.LoadOrStore(key, sync.OnceValue(func() error { return Try(p) }))
+	trial := stored.(func() error)
+
+	_, err := parallel.Interruptible(ctx, func() (any, error) { return nil, trial() })
+	if errors.As(err, new(situationalError)) {
+		return nil
 	}
-	return nil
+	return err
 }

@@ -15,25 +15,26 @@ import (
 // Uplinks count time from 1970, because the clock of the run is set back after the warm-up.
 type uplinks struct {
 	sim           *simulation
-	busy          []*nodeUplink // by node; nil while it has nothing to send
-	idle          []*nodeUplink // for reuse
-	waitingCopies int           // copies of messages in all uplinks
+	busy          []*nodeUplink // the uplink of each node; nil while the node has nothing to send
+	idle          []*nodeUplink // the unused uplinks, kept for reuse
+	waitingCopies int           // the number of copies of messages in all uplinks
 
-	// defaultRate is that of the nodes without an upload limit. It is 0, so they have no uplink, unless packets
-	// have to wait in one for the bandwidth: only there can urgent ones overtake.
+	// defaultRate is the upload rate of the nodes without an upload limit. It is normally 0, which means that they
+	// have no uplink. A run with a bandwidth and urgent messages gives them an unlimited rate instead, because urgent
+	// packets can overtake others only inside an uplink.
 	defaultRate int64
 }
 
 type nodeUplink struct {
 	uplink.Queue[departure]
-	wakeAt   time.Duration // the time of the event that looks at it next; 0 if there is none
-	pausedAt time.Duration // 0 unless its node is paused
+	wakeAt   time.Duration // the time of the next event that wakes the uplink; 0 if there is none
+	pausedAt time.Duration // when the node was paused; 0 if it is not paused
 }
 
 // departure is a packet in an uplink.
 type departure struct {
 	to         uint32
-	index      int32 // its place in the pool, or noPacket
+	index      int32 // the place of the packet in the pool, or noPacket
 	breakCount uint32
 	stream     stream
 }
@@ -41,7 +42,8 @@ type departure struct {
 // noPacket stands for a packet that is lost, but takes its share of the upload.
 const noPacket = -1
 
-// datagramFlow marks the flow of the datagrams to a node, which do not wait for the packets on the link.
+// datagramFlow is the bit that distinguishes the flow of datagrams to a node from the flow of the other packets to
+// that node. Datagrams do not wait for those packets.
 const datagramFlow = 1 << 32
 
 func (u *uplinks) prepare(s *simulation) {
@@ -70,34 +72,47 @@ func (u *uplinks) carry(from, to uint32, p *gossip.Packet) {
 	u.sim.links.size = 0 // if a duplicate follows, the network has made it, and not the sender
 }
 
-// enqueue adds the packet that links.setPacket has described.
+// enqueue adds the packet that links.setPacket has described to the uplink of its sender.
 func (u *uplinks) enqueue(from, to uint32, index int32) {
-	s, up := u.sim, u.busy[from]
+	s := u.sim
+	up := u.busy[from]
 	if up == nil {
-		if last := len(u.idle) - 1; last >= 0 {
-			up, u.idle = u.idle[last], u.idle[:last]
-		} else {
-			up = new(nodeUplink)
-		}
+		up = u.takeIdle()
 		up.SetRates(u.now(), u.rateOf(from), s.links.Bandwidth)
 		u.busy[from] = up
 	}
+
 	flow := uint64(to)
 	if s.links.datagram {
 		flow |= datagramFlow
 	}
-	packet := departure{to, index, s.faults.breakCount, s.links.stream}
+	packet := departure{to: to, index: index, breakCount: s.faults.breakCount, stream: s.links.stream}
 	up.AddWith(s.links.priority, u.now(), flow, s.links.size, packet)
 	u.schedule(from)
 }
 
-// schedule makes sure that an event comes when the next packet of a node leaves, or earlier.
+// takeIdle returns an unused uplink.
+func (u *uplinks) takeIdle() *nodeUplink {
+	last := len(u.idle) - 1
+	if last < 0 {
+		return new(nodeUplink)
+	}
+	up := u.idle[last]
+	u.idle = u.idle[:last]
+	return up
+}
+
+// schedule makes sure that an event wakes the uplink of a node no later than when its next packet leaves. If the uplink
+// is empty, schedule releases it.
 func (u *uplinks) schedule(from uint32) {
 	up := u.busy[from]
-	switch at, waits := up.Next(); {
-	case !waits:
-		up.wakeAt, up.pausedAt, u.busy[from], u.idle = 0, 0, nil, append(u.idle, up)
-	case up.pausedAt > 0:
+	at, hasPacket := up.Next()
+	switch {
+	case !hasPacket:
+		up.wakeAt, up.pausedAt = 0, 0
+		u.busy[from] = nil
+		u.idle = append(u.idle, up)
+	case up.pausedAt > 0: // followPauses schedules the uplink when its node resumes
 	case up.wakeAt == 0 || at < up.wakeAt:
 		up.wakeAt = at
 		u.sim.queue.push(event{at: int64(at - u.sim.epoch), from: fromUplink, to: from})
@@ -106,24 +121,33 @@ func (u *uplinks) schedule(from uint32) {
 
 // wake passes the packets that have left the uplink of a node to their links.
 func (u *uplinks) wake(from uint32) {
-	s, up := u.sim, u.busy[from]
+	s := u.sim
+	up := u.busy[from]
 	if up == nil || up.wakeAt != u.now() {
 		return // an earlier event has taken the place of this one
 	}
+
 	up.wakeAt = 0
-	for d, _, ok := up.Pop(u.now()); ok; d, _, ok = up.Pop(u.now()) {
+	for {
+		d, _, ok := up.Pop(u.now())
+		if !ok {
+			break
+		}
 		if d.index == noPacket {
 			continue
 		}
-		s.links.setPacket(u.take(d), 0, s.members.on)
-		s.links.isSent, s.links.stream = true, d.stream
-		s.queue.push(event{at: s.links.arrivalTime(from, d.to, s.now),
-			from: from, to: d.to, index: d.index, breakCount: d.breakCount})
+
+		packet := u.take(d)
+		s.links.setPacket(packet, 0, s.members.on)
+		s.links.isSent = true
+		s.links.stream = d.stream
+		arrives := s.links.arrivalTime(from, d.to, s.now)
+		s.queue.push(event{at: arrives, from: from, to: d.to, index: d.index, breakCount: d.breakCount})
 	}
 	u.schedule(from)
 }
 
-// take returns a packet that no longer waits.
+// take notes that a packet has left its uplink, and returns the packet.
 func (u *uplinks) take(d departure) *gossip.Packet {
 	p := u.sim.packets.packet(d.index)
 	if p.Kind.Payload() {
@@ -132,20 +156,24 @@ func (u *uplinks) take(d departure) *gossip.Packet {
 	return p
 }
 
-// drop loses the packets that wait for the links that break, so that the other links get their share.
+// drop loses the packets that wait for a link that b breaks, so that the other links get their share of the upload.
 func (u *uplinks) drop(b *linkBreak) {
 	for i, up := range u.busy {
-		if from := uint32(i); up != nil {
-			u.dropFlows(from, func(flow uint64) bool { return b.breaks(from, uint32(flow)) })
+		if up == nil {
+			continue
 		}
+		from := uint32(i)
+		u.dropFlows(from, func(flow uint64) bool { return b.breaks(from, uint32(flow)) })
 	}
 }
 
 func (u *uplinks) dropFlows(from uint32, hasEnded func(flow uint64) bool) {
 	up := u.busy[from]
-	for _, d := range up.DropFlows(cmp.Or(up.pausedAt, u.now()), hasEnded) {
+	at := cmp.Or(up.pausedAt, u.now()) // the time of a paused uplink stands still
+	for _, d := range up.DropFlows(at, hasEnded) {
 		if d.index != noPacket {
-			u.sim.lose(from, d.to, u.take(d))
+			packet := u.take(d)
+			u.sim.lose(from, d.to, packet)
 			u.sim.packets.release(d.index)
 		}
 	}
@@ -158,12 +186,15 @@ func (u *uplinks) followPauses() {
 		if up == nil {
 			continue
 		}
+
 		from := uint32(i)
-		switch isPaused := u.sim.faults.isPaused(from); {
+		isPaused := u.sim.faults.isPaused(from)
+		switch {
 		case u.sim.faults.silent(from):
 			u.dropFlows(from, func(uint64) bool { return true })
 		case isPaused && up.pausedAt == 0:
-			up.pausedAt, up.wakeAt = u.now(), 0
+			up.pausedAt = u.now()
+			up.wakeAt = 0
 		case !isPaused && up.pausedAt > 0:
 			up.Skip(up.pausedAt, u.now())
 			up.pausedAt = 0

@@ -16,8 +16,8 @@ func (w *Worker) IsRunning(id gossip.NodeID) bool {
 	return !w.sim.faults.down(i) && !w.sim.faults.isPaused(i)
 }
 
-// NodeCount returns the number of nodes of the current run, whose ids begin at 1.
+// NodeCount returns the number of nodes of the current run, whose IDs begin at 1.
 func (w *Worker) NodeCount() int { return w.sim.n }
 
-// Faults returns those of the current run, also the ones that are still to come. The caller must not change them.
+// Faults returns all faults of the current run, including future ones. The caller must not change them.
 func (w *Worker) Faults() fault.Timeline { return w.sim.cfg.Faults }
