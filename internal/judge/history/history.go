@@ -14,14 +14,15 @@ type History struct {
 	Names      nodename.InProgram
 	FirstValue int64        // the value with index 0
 	Operations []*Operation // ascending by BeganAt
-	Adds       []*Operation // those that submitted a value, by its index
+	Adds       []*Operation // the operations that submitted a value, by the value's index
 	Crashes    []Crash      // ascending by time
 	Outages    []Outage     // ascending by From
 
 	Packets   []Packet               // ascending by SentAt
-	Services  []string               // their names, see Packet.From
-	DropCause []string               // see Packet.Cause
-	Types     map[uint16]*PacketType // see Packet.Type
+	Services  []string               // the names of the services; see Packet.From
+	DropCause []string               // the texts of the faults that dropped packets; see Packet.Cause
+	Types     map[uint16]*PacketType // the packet types, by Packet.Type
+
 	// TruncatedAt is when Packets reached its size limit, or 0. Packets that were sent later are missing.
 	TruncatedAt time.Duration
 }
@@ -29,29 +30,32 @@ type History struct {
 // Operation is a request of a client, and its result.
 type Operation struct {
 	Node             int
-	Type             string // of the request, such as broadcast or read
+	Type             string // the type of the request, such as broadcast or read
 	Purpose          Purpose
 	BeganAt, EndedAt time.Duration
 	Outcome          Outcome
-	Failure          string // unless the outcome is OK: what the node did instead, such as "no reply within 5s"
+	Failure          string // what went wrong, such as "no reply within 5s"; "" if the outcome is OK
 	IsDisturbed      bool   // a fault crashed or paused the node while the request was open
 
 	Argument int // the index of an added value, or the delta of a counter
 
 	Values               Set     // the result of a read of a set, without the invented values
-	Invented, Duplicated Samples // of such a read
+	Invented, Duplicated Samples // the wrong entries in a read of a set
 	Count                int64   // the result of a read of a counter
 	Reply                string  // the beginning of a generated ID, or of an echo that differs from the request
-	Digest               string  // identifies a generated ID
+	Digest               string  // a hash of a generated ID
 }
 
 // Purpose says why a client made a request.
 type Purpose uint8
 
 const (
-	Workload  Purpose = iota
-	FinalRead         // after the recovery
-	Probe             // for explanations, and to see whether the recovery is over; figures and the verdict ignore it
+	Workload  Purpose = iota // a request of the workload
+	FinalRead                // a read after the recovery
+
+	// A Probe is an additional read that refines explanations, or tests whether the recovery is over. The figures
+	// and the verdict ignore it.
+	Probe
 )
 
 // Outcome says whether an operation took effect.
@@ -59,10 +63,10 @@ type Outcome uint8
 
 const (
 	Open     Outcome = iota // the request has no result yet
-	OK                      // the node acknowledged it
+	OK                      // the node acknowledged the request
 	Refused                 // the node replied with an error that rules out an effect
-	Failed                  // the node replied with another error; it may have taken effect
-	TimedOut                // the node reported a timeout, or did not reply; it may have taken effect
+	Failed                  // the node replied with another error; the request may have taken effect
+	TimedOut                // the node reported a timeout, or did not reply; the request may have taken effect
 )
 
 // IsRead reports whether the operation is a read that the node answered.
@@ -77,16 +81,18 @@ type Samples struct {
 // maxSamples is how many values Samples keeps.
 const maxSamples = 3
 
-// Add counts a value. It calls write only if it keeps the value.
-func (s *Samples) Add(write func() string) {
-	if s.Count++; len(s.First) < maxSamples {
-		if value := write(); !slices.Contains(s.First, value) {
-			s.First = append(s.First, value)
-		}
+// Add counts a value. It calls describe for the text of the value only while First has room.
+func (s *Samples) Add(describe func() string) {
+	s.Count++
+	if len(s.First) >= maxSamples {
+		return
+	}
+	if value := describe(); !slices.Contains(s.First, value) {
+		s.First = append(s.First, value)
 	}
 }
 
-// Crash is the end of a node's process by a fault.
+// Crash records that a fault ended the process of a node.
 type Crash struct {
 	Node  int
 	At    time.Duration
@@ -102,10 +108,10 @@ func (h *History) NextCrash(node int, after time.Duration) (Crash, bool) {
 	return h.Crashes[i], true
 }
 
-// Outage is a time in which a fault dropped all packets on some links.
+// Outage is a period in which a fault dropped all packets on some links.
 type Outage struct {
 	From, Until time.Duration
-	Breaks      func(from, to int) bool
+	Breaks      func(from, to int) bool // reports whether the outage affects a link
 }
 
 // LinkBackAt returns the first time, at or after the given one, at which no outage breaks a link.
@@ -118,28 +124,28 @@ func (h *History) LinkBackAt(from, to int, at time.Duration) time.Duration {
 	return at
 }
 
-// Time writes a time of the run, as in 7.215s.
+// Time formats a time of the run, as in "7.215s".
 func Time(at time.Duration) string { return fmt.Sprintf("%.3fs", at.Seconds()) }
 
-// Value returns the value with an index.
+// Value returns the value that has the given index.
 func (h *History) Value(index int) int64 { return h.FirstValue + int64(index) }
 
 // Packet is a message without a client at either end. It is small, because a run can have millions.
 type Packet struct {
-	From, To int16  // a node, or -1 minus an index in History.Services
-	Type     uint16 // the same for bodies with the same type field
+	From, To int16  // a node ID, or for a service -1 minus its index in History.Services
+	Type     uint16 // a number for the type field of the body; see History.Types
 	Cause    uint16 // 1 plus an index in History.DropCause if the packet was dropped, otherwise 0
 	SentAt   time.Duration
-	EndedAt  time.Duration // when it arrived or was dropped; 0 if it is in flight
-	Names    Set           // the values that its body has, see Named
-	Body     string        // its beginning, safe to print
+	EndedAt  time.Duration // when the packet arrived or was dropped; 0 if it is in flight
+	Names    Set           // the values that the body names; see Named
+	Body     string        // the beginning of the body, safe to print
 }
 
 // PacketType describes the recorded packets of one type.
 type PacketType struct {
-	Name             string // the type field of their bodies
-	MinSize, MaxSize int    // of their bodies, in bytes
-	NamesValues      bool   // at least one of them does
+	Name             string // the type field of the bodies
+	MinSize, MaxSize int    // the sizes of the smallest and the largest body, in bytes
+	NamesValues      bool   // at least one packet of this type names a value
 }
 
 // HasArrived reports whether the packet was passed to its receiver.

@@ -5,14 +5,14 @@ import (
 	"slices"
 )
 
-// Set is a set of indexes of values. Its ranges ascend and do not touch. A read or a packet that has thousands
-// of values usually needs only a few ranges. No method changes a set.
+// Set is a set of value indexes, stored as ascending ranges that neither overlap nor touch. A read or a packet with
+// thousands of values usually needs only a few ranges. No exported method modifies a set.
 type Set []Range
 
 // Range is the indexes from From up to, but not including, To.
 type Range struct{ From, To int32 }
 
-// NewSet returns the set of some indexes, which it sorts.
+// NewSet returns the set of the given indexes. It sorts them in place.
 func NewSet(indexes ...int32) (s Set) {
 	slices.Sort(indexes)
 	for _, i := range indexes {
@@ -21,7 +21,7 @@ func NewSet(indexes ...int32) (s Set) {
 	return s
 }
 
-// extend adds a range that starts no earlier than the last one.
+// extend adds a range to a set that is being built. The range must not start before the last range of the set.
 func (s Set) extend(r Range) Set {
 	if last := len(s) - 1; last >= 0 && r.From <= s[last].To {
 		s[last].To = max(s[last].To, r.To)
@@ -36,12 +36,13 @@ func (s Set) Has(index int) bool {
 	return len(rest) > 0 && int(rest[0].From) <= index
 }
 
-// skipTo returns the ranges that have the index or later ones.
+// skipTo returns the set without the ranges that end before index.
 func (s Set) skipTo(index int) Set {
 	if len(s) == 0 || int(s[0].To) > index {
 		return s
 	}
-	i, _ := slices.BinarySearchFunc(s, index, func(r Range, index int) int { return int(r.To) - 1 - index })
+	compareLast := func(r Range, index int) int { return int(r.To) - 1 - index }
+	i, _ := slices.BinarySearchFunc(s, index, compareLast)
 	return s[i:]
 }
 
@@ -69,10 +70,12 @@ func (s Set) All() iter.Seq[int] {
 // Union returns the indexes that are in either set.
 func (s Set) Union(other Set) (union Set) {
 	for len(s) > 0 || len(other) > 0 {
-		if len(s) == 0 || len(other) > 0 && other[0].From < s[0].From {
+		// Let s be the set whose first range starts first.
+		if len(s) == 0 || (len(other) > 0 && other[0].From < s[0].From) {
 			s, other = other, s
 		}
-		union, s = union.extend(s[0]), s[1:]
+		union = union.extend(s[0])
+		s = s[1:]
 	}
 	return union
 }
@@ -84,8 +87,9 @@ func (s Set) Without(other Set) (rest Set) {
 			if other[0].From > r.From {
 				rest = append(rest, Range{r.From, other[0].From})
 			}
-			if r.From = max(r.From, other[0].To); r.From >= r.To {
-				break // it may reach into the next range
+			r.From = max(r.From, other[0].To)
+			if r.From >= r.To {
+				break // keep other[0], which may also overlap the next range of s
 			}
 			other = other[1:]
 		}
@@ -99,6 +103,7 @@ func (s Set) Without(other Set) (rest Set) {
 // Within returns the indexes that the other set has too. It is fast if either set has few ranges.
 func (s Set) Within(other Set) (common Set) {
 	for len(s) > 0 && len(other) > 0 {
+		// Let s be the set whose first range ends first.
 		if s[0].To > other[0].To {
 			s, other = other, s
 		}

@@ -22,59 +22,81 @@ type Sum struct {
 // Counter judges a run of the g-counter or pn-counter workload.
 //
 // A delta is uncertain if its request got an error or no reply. It is also uncertain if its node crashed later,
-// because nothing shows whether it had left that node. The final reads must then agree with each other, and
-// show that the counter counts at all.
+// because nothing shows whether the delta had left that node. In that case, the final reads must agree with each
+// other. They must also show that the program does not simply ignore all deltas.
 func Counter(h *history.History) Verdict {
 	v := newVerdict(h)
 	finals := v.checkFinalReads(h)
-	var certain, acknowledged int64
-	uncertain, atCrashedNodes := make(map[int]int), 0
-	for _, op := range h.Operations {
-		if op.Type != "add" {
-			continue
-		}
-		switch _, hasCrashed := h.NextCrash(op.Node, op.BeganAt); {
-		case op.Outcome != history.OK:
-			uncertain[op.Argument]++
-		case hasCrashed:
-			uncertain[op.Argument]++
-			acknowledged, atCrashedNodes = acknowledged+int64(op.Argument), atCrashedNodes+1
-		default:
-			acknowledged, certain = acknowledged+int64(op.Argument), certain+int64(op.Argument)
-		}
-	}
-	v.Sum = newSum(certain, uncertain)
+	deltas := tallyDeltas(h)
+	v.Sum = newSum(deltas.certain, deltas.uncertain)
+
 	var answered, wrong, differing violations
 	for i, read := range finals {
 		if !read.IsRead() {
 			continue
 		}
+
 		v.FinalReads[i].Value = &read.Count
-		if answered.add(read); !v.Sum.allows(read.Count) {
+		answered.add(read)
+		if !v.Sum.allows(read.Count) {
 			wrong.add(read)
 		} else if read.Count != answered.first.Count {
 			differing.add(read)
 		}
 	}
+
 	if read := wrong.first; read != nil {
 		v.Reject(WrongSum, wrong.nodes, "the final read of %s is wrong: %s returned %d, but the sum is %s",
 			v.names.List(wrong.nodes...), v.names.Name(read.Node), read.Count, v.Sum)
-	} else if read := differing.first; read != nil && atCrashedNodes > 0 {
+	} else if read := differing.first; read != nil && deltas.atCrashedNodes > 0 {
 		v.Reject(WrongSum, differing.nodes, "the final reads differ: %s returned %d, and %s returned %d",
 			v.names.List(answered.first.Node), answered.first.Count, v.names.List(read.Node), read.Count)
 	}
-	if len(v.Problems) == 0 && answered.first.Count != acknowledged {
+
+	if len(v.Problems) == 0 && answered.first.Count != deltas.acknowledged {
 		v.checkCounting(h, answered.first.Count)
 	}
-	if atCrashedNodes > 0 {
+	if deltas.atCrashedNodes > 0 {
 		v.Warn("%s acknowledged by a node that crashed later, and may or may not count in the sum",
-			text.CountWere(atCrashedNodes, "delta"))
+			text.CountWere(deltas.atCrashedNodes, "delta"))
 	}
 	return v
 }
 
-// checkCounting rejects a final value that is possible only because deltas are uncertain, if a program that ignores
-// all deltas would have returned it too.
+// deltaTally sums up the add requests of a run.
+type deltaTally struct {
+	acknowledged   int64       // the sum of all acknowledged deltas
+	certain        int64       // the sum of the acknowledged deltas whose node did not crash later
+	atCrashedNodes int         // the number of acknowledged deltas whose node crashed later
+	uncertain      map[int]int // how often each uncertain delta occurs
+}
+
+func tallyDeltas(h *history.History) deltaTally {
+	t := deltaTally{uncertain: make(map[int]int)}
+	for _, op := range h.Operations {
+		if op.Type != "add" {
+			continue
+		}
+
+		delta := op.Argument
+		if op.Outcome != history.OK {
+			t.uncertain[delta]++
+			continue
+		}
+
+		t.acknowledged += int64(delta)
+		if _, hasCrashed := h.NextCrash(op.Node, op.BeganAt); hasCrashed {
+			t.uncertain[delta]++
+			t.atCrashedNodes++
+		} else {
+			t.certain += int64(delta)
+		}
+	}
+	return t
+}
+
+// checkCounting examines a final value that is possible only because some deltas are uncertain. It rejects the run
+// if a program that ignores all deltas would have returned the same value.
 func (v *Verdict) checkCounting(h *history.History, final int64) {
 	differs := func(op *history.Operation) bool { return op.IsRead() && op.Count != final }
 	const conclusion = "so the run shows nothing about the program"
@@ -86,17 +108,25 @@ func (v *Verdict) checkCounting(h *history.History, final int64) {
 	}
 }
 
-// newSum takes the number of uncertain deltas of each size.
+// newSum returns the possible sums. The map uncertain says how often each uncertain delta occurs.
 func newSum(certain int64, uncertain map[int]int) *Sum {
 	s := &Sum{Certain: certain, Min: certain, Max: certain, possible: big.NewInt(1)}
 	for delta, count := range uncertain {
 		s.Uncertain += count
-		s.Min, s.Max = s.Min+int64(min(delta, 0)*count), s.Max+int64(max(delta, 0)*count)
-		// Counting from Min, omitting a negative delta adds its magnitude. Groups of 1, 2, 4, ... deltas
-		// can form every number of them.
-		for group := 1; count > 0; count, group = count-group, group*2 {
+		if delta < 0 {
+			s.Min += int64(delta * count)
+		} else {
+			s.Max += int64(delta * count)
+		}
+
+		// Relative to Min, including a positive delta and omitting a negative one both add the delta's magnitude.
+		// The equal deltas are added in groups of 1, 2, 4 and so on, since these groups can form every count.
+		magnitude := max(delta, -delta)
+		for group := 1; count > 0; group *= 2 {
 			group = min(group, count)
-			s.possible.Or(s.possible, new(big.Int).Lsh(s.possible, uint(max(delta, -delta)*group)))
+			withGroup := new(big.Int).Lsh(s.possible, uint(magnitude*group))
+			s.possible.Or(s.possible, withGroup)
+			count -= group
 		}
 	}
 	return s

@@ -19,6 +19,7 @@ func Echo(h *history.History) Verdict {
 			unanswered.add(op)
 		}
 	}
+
 	if op := wrong.first; op != nil {
 		v.Reject(WrongEcho, wrong.nodes, "%s got another text back; for example, %s returned %s for %q",
 			v.amount(wrong, "request"), v.names.Name(op.Node), op.Reply, EchoText(op.Argument))
@@ -34,25 +35,29 @@ func Echo(h *history.History) Verdict {
 // some request.
 func UniqueIDs(h *history.History) Verdict {
 	v := newVerdict(h)
-	firsts := make(map[string]*history.Operation)
+	firsts := make(map[string]*history.Operation) // the first operation that returned each ID, by digest
 	hasAnswered := make(map[int]bool)
 	var repeated, silent violations
+
 	for _, op := range h.Operations {
 		if op.Outcome != history.OK {
 			continue
 		}
-		if hasAnswered[op.Node] = true; firsts[op.Digest] == nil {
+		hasAnswered[op.Node] = true
+		if firsts[op.Digest] == nil {
 			firsts[op.Digest] = op
 		} else {
 			repeated.add(op)
 		}
 	}
+
 	if op := repeated.first; op != nil {
 		first := firsts[op.Digest]
 		v.Reject(Duplicated, repeated.nodes, "%s got an ID that was not new; for example, %s returned %s at %s, "+
 			"as %s did at %s", v.amount(repeated, "request"), v.names.Name(op.Node), op.Reply,
 			history.Time(op.EndedAt), v.names.Name(first.Node), history.Time(first.EndedAt))
 	}
+
 	for _, op := range h.Operations {
 		if !hasAnswered[op.Node] && !op.IsDisturbed {
 			silent.add(op)
@@ -65,5 +70,5 @@ func UniqueIDs(h *history.History) Verdict {
 	return v
 }
 
-// EchoText returns the text of an echo request with an argument.
+// EchoText returns the text of the echo request that has the given argument.
 func EchoText(argument int) string { return "Please echo " + strconv.Itoa(argument) }

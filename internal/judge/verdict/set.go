@@ -16,8 +16,8 @@ type Values struct {
 	Acknowledged int `json:"acknowledged"`
 	Known        int `json:"known"`
 	Stable       int `json:"stable"`  // known, and in every final read that was answered
-	Lost         int `json:"lost"`    // known, and missing from a final read
-	Excused      int `json:"excused"` // the same, but it never left its node before that crashed
+	Lost         int `json:"lost"`    // known, missing from a final read, and not excused
+	Excused      int `json:"excused"` // known and missing, but its node crashed before the value left it
 }
 
 // SetRead counts the values of a final read.
@@ -28,8 +28,8 @@ type SetRead struct {
 	Duplicated int `json:"duplicated"`
 }
 
-// Latency has quantiles of the stable latency in whole ms, as Maelstrom defines it: the time from when a value
-// is known to the start of the last read, at any node, that lacks it.
+// Latency has quantiles of the stable latency, in whole milliseconds. As in Maelstrom, the stable latency of a value
+// lasts from when it is known to the start of the last read, at any node, that lacks it.
 type Latency struct {
 	Min    int64 `json:"min"`
 	Median int64 `json:"median"`
@@ -46,17 +46,31 @@ func Set(h *history.History) Verdict {
 		return !op.IsRead() || op.Purpose == history.Probe
 	})
 	acknowledged, known, knownAt := findKnown(h, reads)
-	var lacking, stable history.Set
+
+	var lacking history.Set // the known values that some final read lacks
+	hasFinalRead := false
 	for _, read := range finals {
 		if read.IsRead() {
-			lacking, stable = lacking.Union(known.Without(read.Values)), known
+			lacking = lacking.Union(known.Without(read.Values))
+			hasFinalRead = true
 		}
 	}
-	stable = stable.Without(lacking)
+	var stable history.Set
+	if hasFinalRead {
+		stable = known.Without(lacking)
+	}
+
 	v.Excused = findExcused(h, reads, lacking)
 	v.Lost = lacking.Without(v.Excused)
-	v.Values = &Values{Attempted: len(h.Adds), Acknowledged: acknowledged.Len(), Known: known.Len(),
-		Stable: stable.Len(), Lost: v.Lost.Len(), Excused: v.Excused.Len()}
+	v.Values = &Values{
+		Attempted:    len(h.Adds),
+		Acknowledged: acknowledged.Len(),
+		Known:        known.Len(),
+		Stable:       stable.Len(),
+		Lost:         v.Lost.Len(),
+		Excused:      v.Excused.Len(),
+	}
+
 	v.checkMissing(finals)
 	v.checkContents(reads)
 	v.checkRefusals(h, known)
@@ -67,7 +81,7 @@ func Set(h *history.History) Verdict {
 	return v
 }
 
-// findKnown returns the acknowledged values, the known ones, and by index when each became known.
+// findKnown returns the acknowledged values, the known values, and the time at which each value became known, by index.
 func findKnown(h *history.History, reads []*history.Operation) (acknowledged, known history.Set,
 	knownAt []time.Duration) {
 	knownAt = make([]time.Duration, len(h.Adds))
@@ -80,92 +94,111 @@ func findKnown(h *history.History, reads []*history.Operation) (acknowledged, kn
 		}
 		known = known.Union(read.Values)
 	}
+
 	var indexes []int32
 	for i, add := range h.Adds {
 		if add.Outcome != history.OK {
 			continue
 		}
-		if indexes = append(indexes, int32(i)); !known.Has(i) || add.EndedAt < knownAt[i] {
+		indexes = append(indexes, int32(i))
+		if !known.Has(i) || add.EndedAt < knownAt[i] {
 			knownAt[i] = add.EndedAt
 		}
 	}
+
 	acknowledged = history.NewSet(indexes...)
 	return acknowledged, known.Union(acknowledged), knownAt
 }
 
-// findExcused returns those of the lacking values that never left their node before it crashed: no packet that
-// names them arrived elsewhere, and no read returned them at another node or after the crash.
+// findExcused returns the lacking values that never left their node before it crashed. Such a value was not named by
+// any packet that arrived elsewhere, and not returned by any read at another node or after the crash.
 func findExcused(h *history.History, reads []*history.Operation, lacking history.Set) history.Set {
-	crashedAt := make(map[int]time.Duration) // by index
+	// The candidates are the values whose node crashed after it got them.
+	crashedAt := make(map[int]time.Duration) // by the value's index
 	var indexes []int32
 	for i := range lacking.All() {
 		if crash, ok := h.NextCrash(h.Adds[i].Node, h.Adds[i].BeganAt); ok {
-			crashedAt[i], indexes = crash.At, append(indexes, int32(i))
+			crashedAt[i] = crash.At
+			indexes = append(indexes, int32(i))
 		}
 	}
+
 	excused := history.NewSet(indexes...)
-	seen := func(values history.Set, node int, at time.Duration) {
+	// noteSeen removes the candidates that were seen at another node or after the crash.
+	noteSeen := func(values history.Set, node int, at time.Duration) {
 		for i := range values.Within(excused).All() {
 			if node != h.Adds[i].Node || at > crashedAt[i] {
 				excused = excused.Without(history.NewSet(int32(i)))
 			}
 		}
 	}
+
 	for _, read := range reads {
-		seen(read.Values, read.Node, read.BeganAt)
+		noteSeen(read.Values, read.Node, read.BeganAt)
 	}
 	for i := 0; i < len(h.Packets) && len(excused) > 0; i++ {
 		if p := &h.Packets[i]; p.HasArrived() && p.From != p.To {
-			seen(p.Names, int(p.To), p.EndedAt)
+			noteSeen(p.Names, int(p.To), p.EndedAt)
 		}
 	}
 	return excused
 }
 
+// checkMissing counts the values of each final read, and rejects the run if any values are lost.
 func (v *Verdict) checkMissing(finals []*history.Operation) {
-	var nodes []int
-	worst, most := 0, 0
+	var nodes []int // the nodes that lack lost values
+	worstNode, mostMissing := 0, 0
 	for i, read := range finals {
 		if !read.IsRead() {
 			continue
 		}
+
 		missing := v.Lost.Without(read.Values).Len()
-		v.FinalReads[i].SetRead = &SetRead{Values: read.Values.Len(), Missing: missing,
-			Invented: read.Invented.Count, Duplicated: read.Duplicated.Count}
+		v.FinalReads[i].SetRead = &SetRead{
+			Values:     read.Values.Len(),
+			Missing:    missing,
+			Invented:   read.Invented.Count,
+			Duplicated: read.Duplicated.Count,
+		}
 		if missing > 0 {
 			nodes = append(nodes, read.Node)
 		}
-		if missing > most {
-			worst, most = read.Node, missing
+		if missing > mostMissing {
+			worstNode = read.Node
+			mostMissing = missing
 		}
 	}
+
 	if len(nodes) == 0 {
 		return
 	}
-	where := v.names.List(worst) + " lacks " + text.Thousands(most)
+
+	where := v.names.List(worstNode) + " lacks " + text.Thousands(mostMissing)
 	if len(nodes) > 1 {
-		where = text.Count(len(nodes), "node") + " lack some; " + v.names.List(worst) + " lacks the most, " +
-			text.Thousands(most)
+		where = text.Count(len(nodes), "node") + " lack some; " + v.names.List(worstNode) + " lacks the most, " +
+			text.Thousands(mostMissing)
 	}
 	v.Reject(Missing, nodes, "lost %s of %s; in the final reads, %s", text.Thousands(v.Values.Lost),
 		text.Count(v.Values.Known, "value"), where)
 }
 
-// checkContents rejects invented values in any read, and duplicates in a final one.
+// checkContents rejects invented values in any read, and duplicates in a final read.
 func (v *Verdict) checkContents(reads []*history.Operation) {
 	var invented, duplicated, duplicatedEarlier violations
 	for _, read := range reads {
 		if read.Invented.Count > 0 {
 			invented.add(read)
 		}
-		switch {
-		case read.Duplicated.Count == 0:
-		case read.Purpose == history.FinalRead:
+		if read.Duplicated.Count == 0 {
+			continue
+		}
+		if read.Purpose == history.FinalRead {
 			duplicated.add(read)
-		default:
+		} else {
 			duplicatedEarlier.add(read)
 		}
 	}
+
 	if read := invented.first; read != nil {
 		hint := ""
 		if strings.ContainsAny(read.Invented.First[0], `".[{`) {
@@ -174,6 +207,7 @@ func (v *Verdict) checkContents(reads []*history.Operation) {
 		v.Reject(Invented, invented.nodes, "%s returned values that no client had sent, such as %s%s",
 			v.amount(invented, "read"), text.And(read.Invented.First), hint)
 	}
+
 	if read := duplicated.first; read != nil {
 		v.Reject(Duplicated, duplicated.nodes, "the final read of %s has values more than once, such as %s; "+
 			"Maelstrom accepts duplicates, but a node should store each value once",
@@ -198,11 +232,14 @@ func (v *Verdict) checkRefusals(h *history.History, known history.Set) {
 	}
 }
 
+// measureLatency sets v.Latency and v.Slowest from the stable values.
 func (v *Verdict) measureLatency(reads []*history.Operation, stable history.Set, knownAt []time.Duration) {
 	if len(stable) == 0 {
 		return
 	}
-	byIndex := make([]int64, len(knownAt))
+
+	// Go through the reads from the last to the first, so that the first read found to lack a value is the last one.
+	byIndex := make([]int64, len(knownAt)) // the latency of each value, in ms
 	unmeasured := stable
 	for _, read := range slices.Backward(reads) {
 		lacked := unmeasured.Without(read.Values)
@@ -211,14 +248,20 @@ func (v *Verdict) measureLatency(reads []*history.Operation, stable history.Set,
 		}
 		unmeasured = unmeasured.Without(lacked)
 	}
+
 	var latencies []int64
 	v.Slowest = int(stable[0].From)
 	for i := range stable.All() {
-		if latencies = append(latencies, byIndex[i]); byIndex[i] > byIndex[v.Slowest] {
+		latencies = append(latencies, byIndex[i])
+		if byIndex[i] > byIndex[v.Slowest] {
 			v.Slowest = i
 		}
 	}
+
 	slices.Sort(latencies)
-	at := func(percent int) int64 { return latencies[min(len(latencies)*percent/100, len(latencies)-1)] }
+	at := func(percent int) int64 {
+		rank := len(latencies) * percent / 100
+		return latencies[min(rank, len(latencies)-1)]
+	}
 	v.Latency = &Latency{Min: at(0), Median: at(50), P95: at(95), P99: at(99), Max: at(100)}
 }

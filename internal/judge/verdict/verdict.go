@@ -15,13 +15,13 @@ type Verdict struct {
 	Warnings   []string   `json:"warnings"`
 	Operations Operations `json:"operations"`
 
-	Values     *Values     `json:"values,omitempty"`     // of a set
-	Latency    *Latency    `json:"latency_ms,omitempty"` // of a set; nil if no value is stable
-	Sum        *Sum        `json:"sum,omitempty"`        // of a counter
+	Values     *Values     `json:"values,omitempty"`     // nil unless the workload is a set
+	Latency    *Latency    `json:"latency_ms,omitempty"` // nil unless the workload is a set and a value is stable
+	Sum        *Sum        `json:"sum,omitempty"`        // nil unless the workload is a counter
 	FinalReads []FinalRead `json:"final_reads,omitempty"`
 
-	Lost    history.Set `json:"-"` // the values that fail the run
-	Excused history.Set `json:"-"` // those that never left a node before it crashed
+	Lost    history.Set `json:"-"` // the missing values that make the run invalid
+	Excused history.Set `json:"-"` // the missing values that never left their node before it crashed
 	Slowest int         `json:"-"` // the index of the value with the largest latency
 
 	names nodename.InProgram
@@ -67,7 +67,7 @@ type FinalRead struct {
 	Failure    string `json:"failure,omitempty"`
 
 	*SetRead        // nil unless a read of a set was answered
-	Value    *int64 `json:"value,omitempty"` // of a counter
+	Value    *int64 `json:"value,omitempty"` // the result of a read of a counter
 }
 
 // Reject adds a problem.
@@ -80,8 +80,9 @@ func (v *Verdict) Warn(format string, args ...any) {
 	v.Warnings = append(v.Warnings, fmt.Sprintf(format, args...))
 }
 
-// Shortfall measures how far the final reads are from complete: it adds up the values that they lack, or the
-// distances of a counter from its possible sums. A read without an answer counts more than any other.
+// Shortfall measures how far the final reads are from complete. For a set, it adds up the number of values that each
+// read lacks. For a counter, it adds up the distances of the reads from the range of possible sums. An unanswered
+// read outweighs any answered one.
 func (v *Verdict) Shortfall() (total float64) {
 	const unanswered = 1e9
 	for _, read := range v.FinalReads {
@@ -90,7 +91,8 @@ func (v *Verdict) Shortfall() (total float64) {
 			total += float64(read.Missing)
 		case read.Value != nil:
 			value := float64(*read.Value)
-			total += max(float64(v.Sum.Min)-value, value-float64(v.Sum.Max), 0)
+			below, above := float64(v.Sum.Min)-value, value-float64(v.Sum.Max)
+			total += max(below, above, 0)
 		default:
 			total += unanswered
 		}
@@ -102,18 +104,24 @@ func (v *Verdict) Shortfall() (total float64) {
 // at least once.
 func newVerdict(h *history.History) Verdict {
 	v := Verdict{Problems: []Problem{}, Warnings: []string{}, names: h.Names}
-	var firsts []*history.Operation // of each type
-	succeeded := make(map[string]bool)
+	var firsts []*history.Operation    // the first operation of each type
+	succeeded := make(map[string]bool) // by type; has an entry for each type in firsts
+
 	for _, op := range h.Operations {
 		if op.Purpose == history.Probe {
 			continue
 		}
+
 		v.Operations.add(op.Outcome)
 		if _, isKnown := succeeded[op.Type]; !isKnown {
 			firsts = append(firsts, op)
+			succeeded[op.Type] = false
 		}
-		succeeded[op.Type] = succeeded[op.Type] || op.Outcome == history.OK
+		if op.Outcome == history.OK {
+			succeeded[op.Type] = true
+		}
 	}
+
 	for _, op := range firsts {
 		if !succeeded[op.Type] {
 			v.Reject(NoSuccess, nil, "no %s request succeeded; the first, to %s, got %s",
@@ -138,8 +146,8 @@ func (o *Operations) add(outcome history.Outcome) {
 	}
 }
 
-// checkFinalReads lists the final reads by node, and rejects the run if one was not answered. It returns them
-// in the same order.
+// checkFinalReads sets v.FinalReads, sorted by node, and rejects the run if a final read was not answered. It returns
+// the operations of the final reads in the same order.
 func (v *Verdict) checkFinalReads(h *history.History) (reads []*history.Operation) {
 	for _, op := range h.Operations {
 		if op.Purpose == history.FinalRead {
@@ -147,14 +155,20 @@ func (v *Verdict) checkFinalReads(h *history.History) (reads []*history.Operatio
 		}
 	}
 	slices.SortFunc(reads, func(a, b *history.Operation) int { return a.Node - b.Node })
+
 	var silent violations
 	for _, op := range reads {
-		v.FinalReads = append(v.FinalReads, FinalRead{Node: op.Node, Name: v.names.Name(op.Node),
-			IsAnswered: op.IsRead(), Failure: op.Failure})
+		v.FinalReads = append(v.FinalReads, FinalRead{
+			Node:       op.Node,
+			Name:       v.names.Name(op.Node),
+			IsAnswered: op.IsRead(),
+			Failure:    op.Failure,
+		})
 		if !op.IsRead() {
 			silent.add(op)
 		}
 	}
+
 	switch {
 	case silent.first != nil:
 		v.Reject(Silent, silent.nodes, "%s did not answer the final read (%s: %s)",
@@ -173,7 +187,8 @@ type violations struct {
 }
 
 func (o *violations) add(op *history.Operation) {
-	if o.count++; o.first == nil {
+	o.count++
+	if o.first == nil {
 		o.first = op
 	}
 	if i, has := slices.BinarySearch(o.nodes, op.Node); !has {
@@ -181,7 +196,7 @@ func (o *violations) add(op *history.Operation) {
 	}
 }
 
-// amount writes the number of operations and their nodes, as in "3 reads of n0, n1".
+// amount formats the number of violations and their nodes, as in "3 reads of n0, n1".
 func (v *Verdict) amount(o violations, thing string) string {
 	return text.Count(o.count, thing) + " of " + v.names.List(o.nodes...)
 }
