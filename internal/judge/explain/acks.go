@@ -15,70 +15,90 @@ type link struct{ from, to int16 }
 // ackName matches the usual types of acknowledgements.
 var ackName = lazyre.New(`(?i:(^|[^a-z])(ack|ok$))|[a-z](Ack|Ok$)`)
 
-// ackFraction is the part of the packets of a type that must be answers, if its name does not show that.
+// ackFraction is the fraction of a type's packets that must be answers for the type to count as an acknowledgement,
+// if ackName does not match it.
 const ackFraction = 0.75
 
-// findAcks decides which types of packets are acknowledgements. A packet is an answer if a node sends it within
-// raceTime after a packet of another type has brought values from its receiver.
+// findAcks decides which packet types are acknowledgements. A type is one if its name says so, or if it names no
+// values and most of its packets are answers.
 func (e *Explainer) findAcks() {
-	sent, answers := make(map[uint16]int), make(map[uint16]int)
+	sent, answers := e.countAnswers()
+	for number, t := range e.h.Types {
+		isMostlyAnswers := float64(answers[number]) > ackFraction*float64(sent[number])
+		e.isAck[number] = ackName().MatchString(t.Name) || (!t.NamesValues && isMostlyAnswers)
+	}
+}
+
+// countAnswers returns for each type how many packets were sent between nodes, and how many of them are answers.
+// A packet from A to B is an answer if the last packet that brought values from B to A has another type, and arrived
+// less than raceTime earlier.
+func (e *Explainer) countAnswers() (sent, answers map[uint16]int) {
+	sent, answers = make(map[uint16]int), make(map[uint16]int)
 	for l, packets := range e.links {
-		var last *history.Packet
-		arrived := e.nodes[l.from-1].arrivedFrom[l.to]
+		incoming := e.nodes[l.from-1].arrivedFrom[l.to]
+		var last *history.Packet // the last incoming packet with values that arrived before p was sent
 		for _, p := range packets {
-			for ; len(arrived) > 0 && arrived[0].EndedAt <= p.SentAt; arrived = arrived[1:] {
-				if len(arrived[0].Names) > 0 {
-					last = arrived[0]
+			for len(incoming) > 0 && incoming[0].EndedAt <= p.SentAt {
+				if len(incoming[0].Names) > 0 {
+					last = incoming[0]
 				}
+				incoming = incoming[1:]
 			}
-			if sent[p.Type]++; last != nil && last.Type != p.Type && p.SentAt-last.EndedAt < raceTime {
+
+			sent[p.Type]++
+			if last != nil && last.Type != p.Type && p.SentAt-last.EndedAt < raceTime {
 				answers[p.Type]++
 			}
 		}
 	}
-	for number, t := range e.h.Types {
-		e.isAck[number] = ackName().MatchString(t.Name) ||
-			!t.NamesValues && float64(answers[number]) > ackFraction*float64(sent[number])
-	}
+	return sent, answers
 }
 
-// ackNear returns the acknowledgement from one node to another that arrived closest to a time, and before until. It may
-// have arrived a moment earlier, because a node handles its input with a delay. It returns nil if there is none.
+// ackNear returns the acknowledgement from one node to another whose arrival is closest to the time at, or nil. The
+// acknowledgement must have arrived before until. It may have arrived slightly before at, because a node handles its
+// input with a delay.
 func (e *Explainer) ackNear(from, to int, at, until time.Duration) (nearest *history.Packet) {
-	const moment = 10 * time.Millisecond
+	const handlingDelay = 10 * time.Millisecond
+	distance := func(p *history.Packet) time.Duration { return (p.EndedAt - at).Abs() }
+
 	for _, p := range e.nodes[to-1].arrivedFrom[int16(from)] {
 		if p.EndedAt >= until {
 			break
 		}
-		if e.isAck[p.Type] && p.EndedAt > at-moment &&
-			(nearest == nil || (p.EndedAt-at).Abs() < (nearest.EndedAt-at).Abs()) {
+		if !e.isAck[p.Type] || p.EndedAt <= at-handlingDelay {
+			continue
+		}
+		if nearest == nil || distance(p) < distance(nearest) {
 			nearest = p
 		}
 	}
 	return nearest
 }
 
-// firstOn returns the first packet on a link that was sent after a time and fits, or nil.
-func (e *Explainer) firstOn(from, to int, after time.Duration, fits func(*history.Packet) bool) *history.Packet {
+// firstOn returns the first packet on a link that was sent after the given time and satisfies match, or nil.
+func (e *Explainer) firstOn(from, to int, after time.Duration, match func(*history.Packet) bool) *history.Packet {
 	for _, p := range e.links[link{int16(from), int16(to)}] {
-		if p.SentAt > after && fits(p) {
+		if p.SentAt > after && match(p) {
 			return p
 		}
 	}
 	return nil
 }
 
-// acksOf returns the acknowledgements that answer the packets that name a value, and those that the reasons for its
-// loss quote.
+// acksOf returns the acknowledgements that belong to the spread of a value: the answers to the packets that name the
+// value, and the acknowledgements that the reasons quote. It omits those that name the value themselves.
 func (e *Explainer) acksOf(index int, naming []*history.Packet, reasons []Reason) (acks []Packet) {
-	isListed := map[*history.Packet]bool{nil: true}
+	isListed := make(map[*history.Packet]bool)
 	add := func(ack *history.Packet) {
-		if !isListed[ack] && !ack.Names.Has(index) {
-			described := e.describePacket(ack)
-			described.Body = ack.Body
-			isListed[ack], acks = true, append(acks, described)
+		if ack == nil || isListed[ack] || ack.Names.Has(index) {
+			return
 		}
+		described := e.describePacket(ack)
+		described.Body = ack.Body
+		acks = append(acks, described)
+		isListed[ack] = true
 	}
+
 	for _, p := range naming {
 		if p.HasArrived() && !e.isAck[p.Type] {
 			add(e.answerTo(p))
@@ -87,6 +107,7 @@ func (e *Explainer) acksOf(index int, naming []*history.Packet, reasons []Reason
 	for _, reason := range reasons {
 		add(reason.ack)
 	}
+
 	slices.SortStableFunc(acks, func(a, b Packet) int { return cmp.Compare(a.SentAt, b.SentAt) })
 	return acks
 }
@@ -96,19 +117,26 @@ var (
 	replyID   = lazyre.New(`"in_reply_to": ?(\d+)[,} ]`)
 )
 
-// answerTo returns the first acknowledgement that went back within raceTime after a packet had arrived, or nil. It
-// skips one whose body shows that it answers another packet.
+// answerTo returns the first acknowledgement that the receiver of a packet sent back within raceTime of its arrival,
+// or nil. It skips an acknowledgement whose in_reply_to shows that it answers another packet.
 func (e *Explainer) answerTo(p *history.Packet) *history.Packet {
-	back, id := e.links[link{p.To, p.From}], messageID().FindStringSubmatch(p.Body)
+	id := messageID().FindStringSubmatch(p.Body)
+	back := e.links[link{from: p.To, to: p.From}]
 	first, _ := slices.BinarySearchFunc(back, p.EndedAt, func(q *history.Packet, at time.Duration) int {
 		return cmp.Compare(q.SentAt, at)
 	})
+
 	for _, q := range back[first:] {
 		if q.SentAt-p.EndedAt >= raceTime {
 			break
 		}
-		if answered := replyID().FindStringSubmatch(q.Body); e.isAck[q.Type] &&
-			(id == nil || answered == nil || answered[1] == id[1]) {
+		if !e.isAck[q.Type] {
+			continue
+		}
+
+		answered := replyID().FindStringSubmatch(q.Body)
+		answersOther := id != nil && answered != nil && answered[1] != id[1]
+		if !answersOther {
 			return q
 		}
 	}

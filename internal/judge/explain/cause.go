@@ -6,30 +6,36 @@ import (
 	"time"
 )
 
-// A program that handles messages concurrently can answer a read just before it stores a packet that arrived a
-// moment earlier. So a type of packet still counts as a delivery if reads contradicted it only within raceTime, and
-// at most once for each tolerance packets that were kept.
+// A read contradicts a packet if it lacks a value that the packet had named to the node. This can happen in a correct
+// program that handles messages concurrently: it may answer a read just before it stores a packet that arrived a
+// moment earlier. So a packet type still counts as delivering values if its contradictions are within these limits.
 const (
-	raceTime  = 50 * time.Millisecond
+	// raceTime is the longest time between the arrival of a packet and a read that contradicts it.
+	raceTime = 50 * time.Millisecond
+	// tolerance is how many packets of the type must have been kept for each packet that was contradicted.
 	tolerance = 10
 )
 
-// learn draws conclusions about the program from one arrival.
+// learn updates what is known about the program and its packet types from the evidence of one arrival.
 func (e *Explainer) learn(ev *evidence) {
 	if ev.hadAt == 0 {
 		return
 	}
+
 	if len(ev.packets) == 0 && e.isRecorded(ev.hadAt) {
 		e.hidesValues = true
 	}
+
 	for _, packet := range ev.packets[:ev.contradicted] {
 		e.typeOf(packet).notKept++
 	}
 	for _, packet := range ev.refuted {
 		e.typeOf(packet).isRefuted = true
 	}
-	// If several types named the value before the read, it does not show which of them delivered it.
-	if rest := ev.packets[ev.contradicted:]; len(rest) > 0 && (ev.isRelayed || e.hasOnlyType(ev, rest[0])) {
+
+	// If packets of several types named the value before the read, the read does not show which type delivered it.
+	rest := ev.uncontradicted()
+	if len(rest) > 0 && (ev.isRelayed || e.hasOnlyType(ev, rest[0])) {
 		e.typeOf(rest[0]).kept++
 	}
 }
@@ -42,36 +48,42 @@ func (e *Explainer) typeOf(packet int) *typeRecord {
 	return e.types[t]
 }
 
-// delivers reports whether nodes were seen to keep the values that packets of this type name.
+// delivers reports whether nodes were seen to keep the values that are named by packets of the given packet's type.
 func (e *Explainer) delivers(packet int) bool {
 	t := e.typeOf(packet)
 	return t.kept > 0 && !t.isRefuted && t.notKept*tolerance <= t.kept
 }
 
-// onlyOffers reports whether packets of this type name values, but were never seen to deliver one.
+// onlyOffers reports whether packets of the given packet's type were contradicted by reads, and never seen to
+// deliver a value.
 func (e *Explainer) onlyOffers(packet int) bool {
 	t := e.typeOf(packet)
 	return t.notKept > 0 && t.kept == 0
 }
 
-// isDelivered reports whether a node had a value at its crash, although no read has confirmed that. It may not
-// have handled a packet that arrived at the last moment.
+// isDelivered reports whether a node had a value when it crashed, although no read has confirmed this. The node may
+// not have handled a packet that arrived at the last moment. So a packet counts only if it arrived more than raceTime
+// before the crash, or if the node named the value afterwards.
 func (e *Explainer) isDelivered(ev *evidence, crashAt time.Duration) bool {
-	return slices.ContainsFunc(ev.packets[ev.contradicted:], func(packet int) bool {
-		return e.delivers(packet) && e.h.Packets[packet].EndedAt < max(ev.sentAt, crashAt-raceTime)
+	handledUntil := max(ev.sentAt, crashAt-raceTime)
+	return slices.ContainsFunc(ev.uncontradicted(), func(packet int) bool {
+		return e.delivers(packet) && e.h.Packets[packet].EndedAt < handledUntil
 	})
 }
 
-// maxSizeSpread is by how many bytes the bodies of acknowledgements and heartbeats differ at most, because of
-// their sequence numbers.
+// maxSizeSpread is the largest difference in size, in bytes, among bodies without real content, such as
+// acknowledgements and heartbeats. Their sizes vary because of their sequence numbers.
 const maxSizeSpread = 32
 
-// isOpaque reports whether packets of this type never name a value, but have content of varying size. They may
-// carry values in another form, even if no read has happened to show that.
+// isOpaque reports whether a node sent the packet, and packets of its type never name a value but vary in size. Such
+// packets may carry values in another form, even if no read has shown this.
 func (e *Explainer) isOpaque(packet int) bool {
 	p := &e.h.Packets[packet]
 	t := e.h.Types[p.Type]
-	return p.From > 0 && t != nil && !t.NamesValues && t.MaxSize-t.MinSize > maxSizeSpread
+	if p.From <= 0 || t == nil {
+		return false
+	}
+	return !t.NamesValues && t.MaxSize-t.MinSize > maxSizeSpread
 }
 
 // isRecorded reports whether the history has all packets up to a time.
@@ -79,36 +91,50 @@ func (e *Explainer) isRecorded(at time.Duration) bool {
 	return e.h.TruncatedAt == 0 || at < e.h.TruncatedAt
 }
 
-// cause returns the packet with which a node got a value, or -1 if that is not certain or a service sent it.
+// cause returns the index of the packet that brought a value to a node. It returns -1 if the sender is not certain,
+// or is a service.
 func (e *Explainer) cause(ev *evidence) int {
-	candidates := slices.DeleteFunc(slices.Clone(ev.packets[ev.contradicted:]), e.onlyOffers)
+	candidates := slices.DeleteFunc(slices.Clone(ev.uncontradicted()), e.onlyOffers)
 	if len(candidates) == 0 {
 		return -1
 	}
 	first := &e.h.Packets[candidates[0]]
-	// The alternatives could also have brought the value.
-	// A delivery that a read contradicted may have been stored late.
-	alternatives := slices.DeleteFunc(slices.Clone(ev.packets[:ev.contradicted]),
-		func(i int) bool { return !e.delivers(i) })
-	until := first.EndedAt
-	if !e.delivers(candidates[0]) {
-		alternatives, until = append(alternatives, candidates...), ev.hadAt
+
+	// Collect the other packets that could have brought the value. A contradicted packet is among them if its type
+	// delivers, because the node may have stored it late.
+	var alternatives []int
+	for _, packet := range ev.packets[:ev.contradicted] {
+		if e.delivers(packet) {
+			alternatives = append(alternatives, packet)
+		}
 	}
+
+	// If the first candidate is not known to deliver, the value may have come at any time until a read returned it.
+	hadBy := first.EndedAt
+	if !e.delivers(candidates[0]) {
+		alternatives = append(alternatives, candidates...)
+		hadBy = ev.hadAt
+	}
+
+	// The value may also have come in a packet that does not name it.
 	if e.hidesValues || e.hasOpaqueType {
-		for _, packet := range e.arrivedBetween(ev.node, ev.lackedAt, until) {
+		for _, packet := range e.arrivedBetween(ev.node, ev.lackedAt, hadBy) {
 			if e.hidesValues || e.isOpaque(packet) {
 				alternatives = append(alternatives, packet)
 			}
 		}
 	}
-	isFromOther := func(i int) bool { return e.h.Packets[i].From != first.From }
-	if first.From < 0 || until == 0 || !e.isRecorded(until) || slices.ContainsFunc(alternatives, isFromOther) {
+
+	isFromService := first.From < 0
+	knowsAllPackets := hadBy != 0 && e.isRecorded(hadBy)
+	hasOtherSender := func(packet int) bool { return e.h.Packets[packet].From != first.From }
+	if isFromService || !knowsAllPackets || slices.ContainsFunc(alternatives, hasOtherSender) {
 		return -1
 	}
 	return candidates[0]
 }
 
-// arrivedBetween returns the packets that arrived at a node from one time to another.
+// arrivedBetween returns the indexes of the packets that arrived at a node between two times.
 func (e *Explainer) arrivedBetween(node int, from, to time.Duration) []int {
 	arrived := e.nodes[node-1].arrived
 	firstAt := func(at time.Duration) int {

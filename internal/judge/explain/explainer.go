@@ -11,16 +11,17 @@ import (
 // Explainer answers questions about the values of one run.
 type Explainer struct {
 	h     *history.History
-	nodes []nodeRecord // by node - 1
-	types map[uint16]*typeRecord
-	links map[link][]*history.Packet // ascending by SentAt
-	tries map[link]int               // see mostTries
-	isAck map[uint16]bool            // by type, see findAcks
+	nodes []nodeRecord               // indexed by node ID - 1
+	types map[uint16]*typeRecord     // what the reads showed about each packet type
+	links map[link][]*history.Packet // the packets of each link, ascending by SentAt
+	tries map[link]int               // the cached results of mostTries
+	isAck map[uint16]bool            // whether each packet type is an acknowledgement; see findAcks
 
-	// hidesValues says that some node got a value without a packet that named it. Any packet may then have
+	// hidesValues reports whether some node got a value without a packet that named it. Any packet may then have
 	// brought any value.
-	hidesValues   bool
-	hasOpaqueType bool // see isOpaque
+	hidesValues bool
+
+	hasOpaqueType bool // isOpaque is true for some packet
 	Share         Share
 }
 
@@ -32,21 +33,21 @@ type Share struct {
 
 // nodeRecord is what happened at one node.
 type nodeRecord struct {
-	events  []event // ascending by time
-	inbound []int   // the indexes of all packets to it, ascending by SentAt
-	arrived []int   // of those that arrived, ascending by EndedAt
-	final   *history.Operation
+	events  []event            // ascending by time
+	inbound []int              // the indexes of all packets to the node, ascending by SentAt
+	arrived []int              // the indexes of the packets that arrived at the node, ascending by EndedAt
+	final   *history.Operation // the final read; nil if the node did not answer one
 
-	peers       []int                       // the nodes that it sent packets to, or they to it; ascending
-	arrivedFrom map[int16][]*history.Packet // by node, ascending by EndedAt
+	peers       []int                       // the nodes that this node exchanged packets with, ascending
+	arrivedFrom map[int16][]*history.Packet // the packets that arrived, by sender and ascending by EndedAt
 }
 
 // event is something that changes or shows which values a node has.
 type event struct {
 	at     time.Duration
 	kind   eventKind
-	packet int                // of packetArrives and packetLeaves
-	op     *history.Operation // of the other kinds, except nodeCrashes
+	packet int                // the index of the packet, for packetArrives and packetLeaves
+	op     *history.Operation // the operation, for clientAdds, readBegins and readEnds
 }
 
 type eventKind uint8
@@ -55,31 +56,41 @@ const (
 	packetArrives eventKind = iota
 	packetLeaves
 	clientAdds
-	readBegins // it shows which values the node still lacked
-	readEnds   // it shows which values the node had by now
+	readBegins // the node still lacked the values that the read does not return
+	readEnds   // the node had the values that the read returns
 	nodeCrashes
 )
 
 // typeRecord counts what reads showed after a packet of one type had named a value that was new to a node.
 type typeRecord struct {
-	kept, notKept int
-	isRefuted     bool // see evidence.refuted
+	kept      int  // how often a read then returned the value
+	notKept   int  // how often a read still lacked the value
+	isRefuted bool // a read lacked the value even after raceTime; see evidence.refuted
 }
 
 // New examines a run of the broadcast or g-set workload.
 func New(h *history.History) *Explainer {
-	e := &Explainer{h: h, nodes: make([]nodeRecord, h.Nodes), types: make(map[uint16]*typeRecord),
-		links: make(map[link][]*history.Packet), tries: make(map[link]int), isAck: make(map[uint16]bool)}
-	e.sortEvents()
-	e.sortLinks()
+	e := &Explainer{
+		h:     h,
+		nodes: make([]nodeRecord, h.Nodes),
+		types: make(map[uint16]*typeRecord),
+		links: make(map[link][]*history.Packet),
+		tries: make(map[link]int),
+		isAck: make(map[uint16]bool),
+	}
+	e.indexByNode()
+	e.indexByLink()
 	e.findAcks()
+
+	// The first pass learns what the packet types do. The second pass needs this to find the senders.
 	all := history.Set{{To: int32(len(h.Adds))}}
 	for node := 1; node <= h.Nodes; node++ {
 		e.scan(node, all, e.learn)
 	}
 	for node := 1; node <= h.Nodes; node++ {
 		e.scan(node, all, func(ev *evidence) {
-			if e.Share.Arrivals++; e.cause(ev) >= 0 {
+			e.Share.Arrivals++
+			if e.cause(ev) >= 0 {
 				e.Share.Explained++
 			}
 		})
@@ -87,41 +98,28 @@ func New(h *history.History) *Explainer {
 	return e
 }
 
-func (e *Explainer) sortEvents() {
-	add := func(node int, ev event) { e.nodes[node-1].events = append(e.nodes[node-1].events, ev) }
+// indexByNode fills in the events, the incoming packets and the final read of each node.
+func (e *Explainer) indexByNode() {
 	for _, op := range e.h.Adds {
-		add(op.Node, event{at: op.BeganAt, kind: clientAdds, op: op})
+		e.addEvent(op.Node, event{at: op.BeganAt, kind: clientAdds, op: op})
 	}
 	for _, op := range e.h.Operations {
 		if !op.IsRead() {
 			continue
 		}
-		add(op.Node, event{at: op.BeganAt, kind: readBegins, op: op})
-		add(op.Node, event{at: op.EndedAt, kind: readEnds, op: op})
+		e.addEvent(op.Node, event{at: op.BeganAt, kind: readBegins, op: op})
+		e.addEvent(op.Node, event{at: op.EndedAt, kind: readEnds, op: op})
 		if op.Purpose == history.FinalRead {
 			e.nodes[op.Node-1].final = op
 		}
 	}
 	for _, crash := range e.h.Crashes {
-		add(crash.Node, event{at: crash.At, kind: nodeCrashes})
+		e.addEvent(crash.Node, event{at: crash.At, kind: nodeCrashes})
 	}
 	for i := range e.h.Packets {
-		p := &e.h.Packets[i]
-		if p.To < 0 || p.To == p.From {
-			continue
-		}
-		if p.From > 0 && len(p.Names) > 0 {
-			add(int(p.From), event{at: p.SentAt, kind: packetLeaves, packet: i})
-		}
-		e.hasOpaqueType = e.hasOpaqueType || e.isOpaque(i)
-		n := &e.nodes[p.To-1]
-		if n.inbound = append(n.inbound, i); p.HasArrived() {
-			n.arrived = append(n.arrived, i)
-		}
-		if p.HasArrived() && len(p.Names) > 0 {
-			add(int(p.To), event{at: p.EndedAt, kind: packetArrives, packet: i})
-		}
+		e.indexPacket(i)
 	}
+
 	for _, n := range e.nodes {
 		slices.SortStableFunc(n.events, func(a, b event) int { return cmp.Compare(a.at, b.at) })
 		slices.SortStableFunc(n.arrived, func(a, b int) int {
@@ -130,21 +128,60 @@ func (e *Explainer) sortEvents() {
 	}
 }
 
-// sortLinks lists the packets between nodes by their links. It needs the order of arrival from sortEvents.
-func (e *Explainer) sortLinks() {
+// indexPacket adds a packet to the records of its nodes. It skips packets to a service or to the sender itself.
+func (e *Explainer) indexPacket(i int) {
+	p := &e.h.Packets[i]
+	if p.To < 0 || p.To == p.From {
+		return
+	}
+
+	if p.From > 0 && len(p.Names) > 0 {
+		e.addEvent(int(p.From), event{at: p.SentAt, kind: packetLeaves, packet: i})
+	}
+	if !e.hasOpaqueType {
+		e.hasOpaqueType = e.isOpaque(i)
+	}
+
+	receiver := &e.nodes[p.To-1]
+	receiver.inbound = append(receiver.inbound, i)
+	if !p.HasArrived() {
+		return
+	}
+	receiver.arrived = append(receiver.arrived, i)
+	if len(p.Names) > 0 {
+		e.addEvent(int(p.To), event{at: p.EndedAt, kind: packetArrives, packet: i})
+	}
+}
+
+func (e *Explainer) addEvent(node int, ev event) {
+	n := &e.nodes[node-1]
+	n.events = append(n.events, ev)
+}
+
+func isBetweenNodes(p *history.Packet) bool { return p.From > 0 && p.To > 0 && p.From != p.To }
+
+// indexByLink groups the packets between nodes by link, and finds the peers of each node. It needs the order of
+// arrival from indexByNode.
+func (e *Explainer) indexByLink() {
 	for i := range e.h.Packets {
-		if p := &e.h.Packets[i]; p.From > 0 && p.To > 0 && p.From != p.To {
-			e.links[link{p.From, p.To}] = append(e.links[link{p.From, p.To}], p)
+		if p := &e.h.Packets[i]; isBetweenNodes(p) {
+			l := link{p.From, p.To}
+			e.links[l] = append(e.links[l], p)
 		}
 	}
+
 	for l := range e.links {
 		from, to := &e.nodes[l.from-1], &e.nodes[l.to-1]
-		from.peers, to.peers = append(from.peers, int(l.to)), append(to.peers, int(l.from))
+		from.peers = append(from.peers, int(l.to))
+		to.peers = append(to.peers, int(l.from))
 	}
+
 	for i := range e.nodes {
 		n := &e.nodes[i]
 		slices.Sort(n.peers)
-		n.peers, n.arrivedFrom = slices.Compact(n.peers), make(map[int16][]*history.Packet)
+		n.peers = slices.Compact(n.peers)
+
+		n.arrivedFrom = make(map[int16][]*history.Packet)
 		for _, packet := range n.arrived {
 			p := &e.h.Packets[packet]
 			n.arrivedFrom[p.From] = append(n.arrivedFrom[p.From], p)

@@ -25,16 +25,18 @@ func (e *Explainer) holds(node, index int) bool {
 	return final != nil && final.Values.Has(index)
 }
 
-// holdersNear returns the nodes that hold a value and exchange packets with a node, ascending.
+// holdersNear returns the peers of a node that hold a value, in ascending order.
 func (e *Explainer) holdersNear(node, index int) []int {
-	return slices.DeleteFunc(slices.Clone(e.nodes[node-1].peers), func(peer int) bool { return !e.holds(peer, index) })
+	peers := slices.Clone(e.nodes[node-1].peers)
+	return slices.DeleteFunc(peers, func(peer int) bool { return !e.holds(peer, index) })
 }
 
-// gotAt returns when a client or a packet first gave a value to a node; false if none did.
+// gotAt returns when a client or a packet first gave a value to a node. It returns false if that never happened.
 func (e *Explainer) gotAt(node, index int) (time.Duration, bool) {
 	if add := e.h.Adds[index]; add.Node == node {
 		return add.BeganAt, true
 	}
+
 	events := e.nodes[node-1].events
 	first, _ := slices.BinarySearchFunc(events, e.h.Adds[index].BeganAt, func(ev event, at time.Duration) int {
 		return cmp.Compare(ev.at, at)
@@ -47,27 +49,34 @@ func (e *Explainer) gotAt(node, index int) (time.Duration, bool) {
 	return 0, false
 }
 
-// mostTries returns in how many packets a link had the value that was sent most often.
+// mostTries returns the largest number of packets on a link that name the same value.
 func (e *Explainer) mostTries(l link) int {
-	if e.tries[l] == 0 {
-		changes, count := make([]int, len(e.h.Adds)+1), 0 // of the number of packets, from one index to the next
-		for _, p := range e.links[l] {
-			for _, r := range p.Names {
-				changes[r.From]++
-				changes[r.To]--
-			}
+	if e.tries[l] > 0 {
+		return e.tries[l]
+	}
+
+	// changes[i] is the number of packets that name value i, minus the number that name value i-1.
+	changes := make([]int, len(e.h.Adds)+1)
+	for _, p := range e.links[l] {
+		for _, r := range p.Names {
+			changes[r.From]++
+			changes[r.To]--
 		}
-		for _, change := range changes {
-			count += change
-			e.tries[l] = max(e.tries[l], count)
-		}
+	}
+
+	count := 0
+	for _, change := range changes {
+		count += change
+		e.tries[l] = max(e.tries[l], count)
 	}
 	return e.tries[l]
 }
 
-// describeDrops says which copies were dropped, and whether their sender has given up.
+// describeDrops says which copies were dropped, and whether their sender gave up. If the text quotes an
+// acknowledgement, it sets f.ack.
 func (e *Explainer) describeDrops(f *facts) string {
-	last, sender := f.dropped, int(f.dropped.From)
+	last := f.dropped
+	sender := int(last.From)
 	copies := "the only copy was dropped"
 	if f.drops == 2 {
 		copies = "both copies were dropped, the last"
@@ -78,20 +87,26 @@ func (e *Explainer) describeDrops(f *facts) string {
 	if sender < 0 {
 		return copies + ", on its way from " + e.h.Service(last)
 	}
-	name, finalAt := e.h.Names.Name(sender), e.nodes[f.node-1].final.BeganAt
-	isRetrying := finalAt-last.SentAt < 3*f.retryInterval // a node may double its interval
+
+	name := e.h.Names.Name(sender)
+	finalAt := e.nodes[f.node-1].final.BeganAt
+	isRetrying := finalAt-last.SentAt < 3*f.retryInterval // allows for a node that doubles its interval
 	if isRetrying || !e.holds(sender, f.index) {
 		return copies + ", on its way from " + name
 	}
+
 	words := name + " had it, but never sent it again after " + history.Time(last.SentAt)
 	if backAt := e.h.LinkBackAt(sender, f.node, last.EndedAt); backAt > last.EndedAt {
 		words += ", although the link was back at " + history.Time(backAt)
 	}
 	words += "; " + copies
+
+	// Suggest why the sender gave up: it has a limit on its tries, or it mistook an acknowledgement.
 	if f.tries >= minTriesForLimit && f.tries == e.mostTries(link{last.From, last.To}) {
 		return words + fmt.Sprintf("; %s sent no value here more than %d times", name, f.tries)
 	}
-	if ack := e.ackNear(f.node, sender, last.SentAt, last.SentAt+max(f.retryInterval, usualRetry)); ack != nil {
+	retryDueAt := last.SentAt + max(f.retryInterval, usualRetry)
+	if ack := e.ackNear(f.node, sender, last.SentAt, retryDueAt); ack != nil {
 		f.ack = ack
 		words += fmt.Sprintf("; check whether this acknowledgement of another message, at %s, ended the retries: %s",
 			history.Time(ack.EndedAt), ack.Body)
@@ -99,26 +114,33 @@ func (e *Explainer) describeDrops(f *facts) string {
 	return words
 }
 
-// describeSilence says who could have sent a value that no packet to a node named.
+// describeSilence says which peers could have sent a value to a node, when no packet to the node named the value. If
+// the text quotes an acknowledgement, it sets f.ack.
 func (e *Explainer) describeSilence(f *facts) string {
 	holders := e.holdersNear(f.node, f.index)
-	switch origin := e.h.Adds[f.index].Node; {
-	case len(holders) > 0:
-	case len(e.nodes[f.node-1].peers) == 0 && e.holds(origin, f.index):
-		return e.h.Names.Name(origin) + " had it, but no node sent any message here"
-	default:
+	if len(holders) == 0 {
+		origin := e.h.Adds[f.index].Node
+		if len(e.nodes[f.node-1].peers) == 0 && e.holds(origin, f.index) {
+			return e.h.Names.Name(origin) + " had it, but no node sent any message here"
+		}
 		return "no node that it exchanges messages with has the value"
 	}
 	words := e.h.Names.List(holders...) + " had it, but left it out of all messages to this node"
+
+	// Look for an acknowledgement that a holder received after it got the value, and before it next sent values here.
 	const maxExamined = 3
 	for _, holder := range holders[:min(len(holders), maxExamined)] {
 		at, isKnown := e.gotAt(holder, f.index)
+		if !isKnown {
+			continue
+		}
+
 		until := at + usualRetry
 		hasValues := func(p *history.Packet) bool { return len(p.Names) > 0 && !e.isAck[p.Type] }
 		if next := e.firstOn(holder, f.node, at, hasValues); next != nil {
 			until = min(until, next.SentAt)
 		}
-		if ack := e.ackNear(f.node, holder, at, until); isKnown && ack != nil {
+		if ack := e.ackNear(f.node, holder, at, until); ack != nil {
 			f.ack = ack
 			return words + fmt.Sprintf("; %s got it at %s; check whether this acknowledgement, at %s, removed it from "+
 				"what was to be sent: %s", e.h.Names.Name(holder), history.Time(at), history.Time(ack.EndedAt),
@@ -128,22 +150,26 @@ func (e *Explainer) describeSilence(f *facts) string {
 	return words
 }
 
-// describeReceipt continues the text about a packet whose value was not kept: whether a later packet had overtaken it,
-// and what the node answered.
+// describeReceipt continues the text about a packet whose value the node did not keep. It says whether a later packet
+// had overtaken that packet, and what the node answered. If the text quotes an acknowledgement, it sets f.ack.
 func (e *Explainer) describeReceipt(f *facts) (words string) {
-	received, sender := f.received, int(f.received.From)
+	received := f.received
+	sender := int(received.From)
 	if sender < 0 {
 		return ""
 	}
-	names := func(p *history.Packet) bool { return p.Names.Has(f.index) }
-	first := cmp.Or(e.firstOn(sender, f.node, 0, names), received)
+
+	namesValue := func(p *history.Packet) bool { return p.Names.Has(f.index) }
+	first := cmp.Or(e.firstOn(sender, f.node, 0, namesValue), received)
 	overtakes := func(p *history.Packet) bool {
-		return p.Type == received.Type && p.HasArrived() && p.EndedAt < received.EndedAt && !names(p)
+		arrivedEarlier := p.HasArrived() && p.EndedAt < received.EndedAt
+		return arrivedEarlier && p.Type == received.Type && !namesValue(p)
 	}
 	if newer := e.firstOn(sender, f.node, first.SentAt, overtakes); newer != nil {
 		words += fmt.Sprintf(", in %s; a newer message had arrived first, at %s: %s", received.Body,
 			history.Time(newer.EndedAt), newer.Body)
 	}
+
 	isAck := func(p *history.Packet) bool { return e.isAck[p.Type] }
 	ack := e.firstOn(f.node, sender, received.EndedAt, isAck)
 	if ack != nil && ack.SentAt-received.EndedAt < usualRetry {
@@ -156,7 +182,8 @@ func (e *Explainer) describeReceipt(f *facts) (words string) {
 // describeRestart continues the text about a crash with the nodes that could have restored the value.
 func (e *Explainer) describeRestart(f *facts) string {
 	holders := e.holdersNear(f.node, f.index)
-	if len(holders) == 0 || f.dropped != nil && f.dropped.SentAt > f.crash.At || f.late != nil || e.hidesValues {
+	wasSentAgain := f.late != nil || (f.dropped != nil && f.dropped.SentAt > f.crash.At)
+	if len(holders) == 0 || wasSentAgain || e.hidesValues {
 		return ""
 	}
 	return "; " + e.h.Names.List(holders...) + " had it, but did not deliver it again after the restart"

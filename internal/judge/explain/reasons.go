@@ -9,18 +9,23 @@ import (
 	"gossip/internal/judge/history"
 )
 
-// Reasons says for each of some values, by index, why the nodes that lack it do so.
+// Reasons explains why final reads lack the given values. The result has, for the index of each value, one reason
+// per node that lacks it.
 func (e *Explainer) Reasons(values history.Set) map[int][]Reason {
 	reasons := make(map[int][]Reason)
 	for i, n := range e.nodes {
 		if n.final == nil {
 			continue
 		}
+
+		node := i + 1
 		missing := values.Without(n.final.Values)
-		facts := e.gather(i+1, missing)
+		all := e.gather(node, missing)
 		for index := range missing.All() {
-			reason := e.reason(facts[index])
-			reason.Node, reason.ack = i+1, facts[index].ack
+			f := all[index]
+			reason := e.reason(f)
+			reason.Node = node
+			reason.ack = f.ack
 			reasons[index] = append(reasons[index], reason)
 		}
 	}
@@ -29,22 +34,24 @@ func (e *Explainer) Reasons(values history.Set) map[int][]Reason {
 
 // facts is what happened at a node to a value that its final read lacks.
 type facts struct {
-	node, index int
+	node, index int // the ID of the node, and the index of the value
 
-	crash    history.Crash // the last one while it had the value; zero if there is none
-	addedAt  time.Duration // by a client, since the last crash
-	readAt   time.Duration // of the last read that returned it since then
-	received *history.Packet
-	isOffer  bool // all packets that it received since then only offer values
-	isHeld   bool // as far as reads and packets show
+	// crash is the last crash in which the node lost the value, or the zero value if there is none. The next four
+	// fields describe only the time after this crash.
+	crash    history.Crash
+	addedAt  time.Duration   // when a client gave the value to the node, or 0
+	readAt   time.Duration   // when the last read that returned the value began, or 0
+	received *history.Packet // the first packet that delivered the value, or else the first that offered it
+	isOffer  bool            // received only offered the value
 
-	late    *history.Packet
-	dropped *history.Packet // the last one
-	drops   int
-	// tries counts the dropped copies from the sender of the last one. retryInterval is the time between its last two,
-	// or 0.
-	tries         int
-	retryInterval time.Duration
+	isHeld bool // the node has the value, according to the events so far
+
+	late    *history.Packet // the first copy that had not arrived when the final read began
+	dropped *history.Packet // the last copy that was dropped
+	drops   int             // the number of dropped copies
+
+	tries         int           // the number of dropped copies from the sender of the last such copy
+	retryInterval time.Duration // the time between that sender's last two dropped copies; 0 if it has only one
 
 	ack *history.Packet // the acknowledgement that the reason quotes
 }
@@ -58,63 +65,88 @@ func (e *Explainer) gather(node int, missing history.Set) map[int]*facts {
 	if len(all) == 0 {
 		return all
 	}
+
 	n := &e.nodes[node-1]
 	for _, event := range n.events {
 		if event.at < n.final.BeganAt {
 			e.apply(node, event, missing, all)
 		}
 	}
-	type sender struct {
-		node  int16
-		index int
-	}
-	type copies struct {
-		count  int
-		lastAt time.Duration
-	}
-	dropped := make(map[sender]copies)
-	for _, i := range n.inbound {
-		p := &e.h.Packets[i]
-		// A node may ask its peers for their values before it answers a read.
-		if p.SentAt > n.final.EndedAt || p.HasArrived() && p.EndedAt < n.final.BeganAt {
-			continue
-		}
-		for index := range p.Names.Within(missing).All() {
-			if f := all[index]; p.Cause > 0 {
-				f.dropped, f.drops = p, f.drops+1
-				before := dropped[sender{p.From, index}]
-				f.tries, f.retryInterval = before.count+1, p.SentAt-cmp.Or(before.lastAt, p.SentAt)
-				dropped[sender{p.From, index}] = copies{f.tries, p.SentAt}
-			} else if f.late == nil {
-				f.late = p
-			}
-		}
-	}
+	e.gatherUndelivered(n, missing, all)
 	return all
 }
 
+// gatherUndelivered adds the facts about the copies of missing values that were dropped or came too late.
+func (e *Explainer) gatherUndelivered(n *nodeRecord, missing history.Set, all map[int]*facts) {
+	type source struct {
+		sender int16
+		index  int // the index of the value
+	}
+	type copies struct {
+		count      int
+		lastSentAt time.Duration
+	}
+	dropped := make(map[source]copies)
+
+	for _, i := range n.inbound {
+		p := &e.h.Packets[i]
+		// Packets that were sent during the final read count, because a node may ask its peers for their values
+		// before it answers a read.
+		isAfterFinalRead := p.SentAt > n.final.EndedAt
+		hasArrivedInTime := p.HasArrived() && p.EndedAt < n.final.BeganAt
+		if isAfterFinalRead || hasArrivedInTime {
+			continue
+		}
+
+		isDropped := p.Cause > 0
+		for index := range p.Names.Within(missing).All() {
+			f := all[index]
+			if !isDropped {
+				f.late = cmp.Or(f.late, p)
+				continue
+			}
+
+			key := source{sender: p.From, index: index}
+			earlier := dropped[key]
+			f.dropped = p
+			f.drops++
+			f.tries = earlier.count + 1
+			f.retryInterval = p.SentAt - cmp.Or(earlier.lastSentAt, p.SentAt)
+			dropped[key] = copies{count: f.tries, lastSentAt: p.SentAt}
+		}
+	}
+}
+
+// apply updates the facts about the missing values with one event of their node.
 func (e *Explainer) apply(node int, event event, missing history.Set, all map[int]*facts) {
 	switch event.kind {
 	case clientAdds:
 		if f := all[event.op.Argument]; f != nil {
-			f.addedAt, f.isHeld = event.at, true
+			f.addedAt = event.at
+			f.isHeld = true
 		}
 	case packetArrives:
-		p, isOffer := &e.h.Packets[event.packet], e.onlyOffers(event.packet)
+		p := &e.h.Packets[event.packet]
+		isOffer := e.onlyOffers(event.packet)
 		for index := range p.Names.Within(missing).All() {
-			if f := all[index]; f.received == nil || f.isOffer && !isOffer {
-				f.received, f.isOffer = p, isOffer
+			f := all[index]
+			if f.received == nil || (f.isOffer && !isOffer) {
+				f.received = p
+				f.isOffer = isOffer
 			}
-			all[index].isHeld = all[index].isHeld || !isOffer
+			if !isOffer {
+				f.isHeld = true
+			}
 		}
 	case readBegins:
 		for index, f := range all {
-			if f.isHeld = event.op.Values.Has(index); f.isHeld {
+			f.isHeld = event.op.Values.Has(index)
+			if f.isHeld {
 				f.readAt = event.at
 			}
 		}
 	case nodeCrashes:
-		crash, _ := e.h.NextCrash(node, event.at-1)
+		crash, _ := e.h.NextCrash(node, event.at-1) // the crash of this event
 		for _, f := range all {
 			if f.isHeld {
 				*f = facts{node: node, index: f.index, crash: crash}
@@ -123,50 +155,68 @@ func (e *Explainer) apply(node int, event event, missing history.Set, all map[in
 	}
 }
 
-// reason returns the first reason that fits.
+// reason returns the first reason that applies.
 func (e *Explainer) reason(f *facts) Reason {
+	wasDelivered := f.received != nil && !f.isOffer
 	switch {
-	case f.crash.Node > 0 && (f.received == nil || f.isOffer) && f.readAt == 0:
-		return Reason{Kind: Crashed, At: f.crash.At, Fault: f.crash.Fault,
-			Text: fmt.Sprintf("lost in a crash at %s (%s)%s", history.Time(f.crash.At), f.crash.Fault,
-				e.describeRestart(f))}
+	case f.crash.Node > 0 && !wasDelivered && f.readAt == 0:
+		words := fmt.Sprintf("lost in a crash at %s (%s)", history.Time(f.crash.At), f.crash.Fault)
+		return Reason{Kind: Crashed, Text: words + e.describeRestart(f), At: f.crash.At, Fault: f.crash.Fault}
+
 	case f.readAt > 0:
-		return Reason{Kind: NotKept, At: f.readAt,
-			Text: "had it at " + history.Time(f.readAt) + ", and did not keep it"}
+		words := "had it at " + history.Time(f.readAt) + ", and did not keep it"
+		return Reason{Kind: NotKept, Text: words, At: f.readAt}
+
 	case f.addedAt > 0:
-		return Reason{Kind: NotKept, At: f.addedAt,
-			Text: "received and not kept: its client sent it at " + history.Time(f.addedAt)}
-	case f.received != nil && !f.isOffer:
+		words := "received and not kept: its client sent it at " + history.Time(f.addedAt)
+		return Reason{Kind: NotKept, Text: words, At: f.addedAt}
+
+	case wasDelivered:
 		r := e.aboutPacket(NotKept, f.received, f.received.EndedAt, "received and not kept: from %s at %s")
 		r.Text += e.describeReceipt(f)
 		return r
+
 	case !e.isRecorded(e.nodes[f.node-1].final.BeganAt):
-		return Reason{Kind: Unknown,
-			Text: "unknown: the record of messages was full at " + history.Time(e.h.TruncatedAt)}
+		words := "unknown: the record of messages was full at " + history.Time(e.h.TruncatedAt)
+		return Reason{Kind: Unknown, Text: words}
+
 	case f.late != nil:
 		return e.aboutPacket(Late, f.late, f.late.SentAt, "still in flight: %s sent it at %s")
+
 	case f.dropped != nil:
-		return Reason{Kind: Dropped, From: max(0, int(f.dropped.From)), At: f.dropped.EndedAt,
-			Fault: e.h.DroppedBy(f.dropped), Text: e.describeDrops(f)}
+		return Reason{
+			Kind:  Dropped,
+			Text:  e.describeDrops(f),
+			From:  senderNode(f.dropped),
+			At:    f.dropped.EndedAt,
+			Fault: e.h.DroppedBy(f.dropped),
+		}
+
 	case f.received != nil:
 		return e.aboutPacket(NotKept, f.received, f.received.EndedAt,
 			"only offered: %s named it at %s, in a type of message that never delivers a value")
+
 	case !e.h.CanFollow():
-		return Reason{Kind: Unknown, Text: fmt.Sprintf("unknown: values below %s cannot be distinguished "+
-			"from other numbers in messages", text.Thousands(history.MinFollowedValue))}
+		words := fmt.Sprintf("unknown: values below %s cannot be distinguished from other numbers in messages",
+			text.Thousands(history.MinFollowedValue))
+		return Reason{Kind: Unknown, Text: words}
+
 	case e.hidesValues:
-		return Reason{Kind: Unknown,
-			Text: "unknown: no incoming message named the value, but this program also sends values in other forms"}
+		words := "unknown: no incoming message named the value, but this program also sends values in other forms"
+		return Reason{Kind: Unknown, Text: words}
 	}
 	return Reason{Kind: NeverSent, Text: "never sent: " + e.describeSilence(f)}
 }
 
-// aboutPacket returns a reason whose format has the sender of a packet and a time.
+// aboutPacket returns a reason that mentions a packet. The format must have two %s verbs, for the name of the
+// packet's sender and for the time at.
 func (e *Explainer) aboutPacket(kind ReasonKind, p *history.Packet, at time.Duration, format string) Reason {
 	sender := e.h.Service(p)
 	if sender == "" {
 		sender = e.h.Names.Name(int(p.From))
 	}
-	return Reason{Kind: kind, From: max(0, int(p.From)), At: at,
-		Text: fmt.Sprintf(format, sender, history.Time(at))}
+	return Reason{Kind: kind, Text: fmt.Sprintf(format, sender, history.Time(at)), From: senderNode(p), At: at}
 }
+
+// senderNode returns the ID of the node that sent a packet, or 0 if a service sent it.
+func senderNode(p *history.Packet) int { return max(0, int(p.From)) }

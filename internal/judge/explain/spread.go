@@ -9,38 +9,45 @@ import (
 // Spread is how one value spread, and why some nodes lack it. Nodes are numbered from 1, and times count from
 // the first operation.
 type Spread struct {
-	Value    int64
-	Origin   int           // the node that a client gave it to
-	At       time.Duration // when the client did so
-	Arrivals []Arrival     // ascending by At, without that at the origin; a restarted node can have several
-	Packets  []Packet      // between two nodes, that name the value; ascending by SentAt
-	Acks     []Packet      // see acksOf; they do not name the value, and are ascending by SentAt
-	Missing  []Reason      // ascending by node: one for each node whose final read lacks the value
+	Value  int64
+	Origin int           // the node that got the value from a client
+	At     time.Duration // when the client submitted the value
+
+	// Arrivals lists how the nodes got the value, ascending by At. The submission at the origin is not listed.
+	// A node that has restarted can have several arrivals.
+	Arrivals []Arrival
+
+	Packets []Packet // the packets between two nodes that name the value, ascending by SentAt
+	Acks    []Packet // related acknowledgements that do not name the value, ascending by SentAt; see acksOf
+	Missing []Reason // one reason for each node whose final read lacks the value, ascending by node
 }
 
-// Arrival is the first time since its last start that a node had the value.
+// Arrival describes how a node first got the value after its latest start.
 type Arrival struct {
 	Node int
-	// At is when the packet arrived. If the sender is unknown, the node got the value after After, and no
-	// later than At.
+
+	// At is when the packet arrived. If the sender is unknown, the node got the value at some time between After
+	// and At.
 	At, After time.Duration
-	From      int    // the sender; 0 if it is unknown
-	Packet    int    // the index in Spread.Packets; -1 if the sender is unknown
-	Hop       int    // the number of packets from the origin; 0 if a sender on the way is unknown
-	Service   string // if the sender is unknown: the service whose reply named the value, or ""
+
+	From    int    // the sender; 0 if it is unknown
+	Packet  int    // the index in Spread.Packets; -1 if the sender is unknown
+	Hop     int    // the number of packets from the origin; 0 if a sender on the way is unknown
+	Service string // if the sender is unknown: the service whose reply named the value, or ""
 }
 
 // Packet is a message from one node to another.
 type Packet struct {
 	From, To int
 	SentAt   time.Duration
-	EndedAt  time.Duration // when it arrived or was dropped; 0 if it was still in flight at the end
-	// DroppedBy is the fault that dropped it as the user wrote it, such as "partition 50% from 5s to 15s" or
-	// "loss 2%". It is "" if the packet was not dropped.
+	EndedAt  time.Duration // when the packet arrived or was dropped; 0 if it was still in flight at the end
+
+	// DroppedBy is the fault that dropped the packet, in the form in which a user writes it, such as
+	// "partition 50% from 5s to 15s" or "loss 2%". It is "" if the packet was not dropped.
 	DroppedBy string
 
-	Type string // the type field of its body
-	Body string // its beginning; only of an acknowledgement
+	Type string // the type field of the body
+	Body string // the beginning of the body; only set for an acknowledgement
 }
 
 // Reason says why the final read of a node lacks a value.
@@ -62,9 +69,9 @@ type ReasonKind string
 // The kinds of reasons, in the order in which they are tested.
 const (
 	Crashed   ReasonKind = "crashed"    // the node had the value, and crashed
-	NotKept   ReasonKind = "not-kept"   // it received the value, and did not keep it
+	NotKept   ReasonKind = "not-kept"   // the node received the value, and did not keep it
 	Late      ReasonKind = "late"       // a copy was in flight during the final read
-	Dropped   ReasonKind = "dropped"    // faults dropped all copies that were sent to it
-	NeverSent ReasonKind = "never-sent" // no packet to it named the value
+	Dropped   ReasonKind = "dropped"    // faults dropped all copies that were sent to the node
+	NeverSent ReasonKind = "never-sent" // no packet to the node named the value
 	Unknown   ReasonKind = "unknown"    // the value cannot be followed through the packets of this program
 )
