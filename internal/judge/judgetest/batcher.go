@@ -9,16 +9,16 @@ import (
 	"time"
 )
 
-// Batcher is a broadcast node that sends numbered batches to its neighbors, and repeats each until it is acknowledged.
-// At its start, it asks them for their values. It is correct unless a field adds a bug.
+// Batcher is a broadcast node that sends numbered batches to its neighbors, and repeats each batch until it is
+// acknowledged. When it starts, it asks its neighbors for their values. It is correct unless a field adds a bug.
 type Batcher struct {
-	Retry time.Duration // the interval
+	Retry time.Duration // the time between two tries of a batch
 
-	MaxTries       int  // of a batch; 0 for no limit
+	MaxTries       int  // the node gives up on a batch after this many tries; 0 means no limit
 	AckClearsQueue bool // an acknowledgement also removes the values that wait for the next batch
-	AckClearsLast  bool // it also removes the newest batch
-	IgnoresOld     bool // a batch that a newer one has overtaken is acknowledged unread
-	Forgets        bool // it does not ask for the values after a restart
+	AckClearsLast  bool // an acknowledgement also removes the newest unacknowledged batch
+	IgnoresOld     bool // the node acknowledges but ignores a batch that a newer batch has overtaken
+	Forgets        bool // the node does not ask for its neighbors' values, so a restart loses its values
 }
 
 // batchInterval is the time between two batches to a neighbor.
@@ -37,15 +37,15 @@ type body struct {
 	Topology  map[string][]string `json:"topology,omitempty"`
 	Message   int64               `json:"message,omitempty"`
 	Messages  []int64             `json:"messages,omitzero"`
-	Batch     int64               `json:"batch,omitempty"` // also the number of a hello
+	Batch     int64               `json:"batch,omitempty"` // the number of a batch
 }
 
-// neighbor is what a Batcher keeps for each.
+// neighbor is the state that a Batcher keeps for one neighbor.
 type neighbor struct {
-	queue    []int64
+	queue    []int64 // the values for the next batch
 	unacked  []*batch
-	newest   int64 // of the batches from it
-	isSynced bool
+	newest   int64 // the number of the last batch that was accepted from the neighbor
+	isSynced bool  // the node need not ask the neighbor for its values
 }
 
 type batch struct {
@@ -56,25 +56,29 @@ type batch struct {
 
 type batcherState struct {
 	Batcher
-	out          *json.Encoder
-	name         string
-	hello, batch int64 // the last number of each; they start at the time in ms, so a restart repeats none
-	values       map[int64]bool
-	neighbors    map[string]*neighbor
+	out       *json.Encoder
+	name      string
+	values    map[int64]bool
+	neighbors map[string]*neighbor
+
+	// batch is the number of the latest batch. It starts at the current time in milliseconds, so that a restarted
+	// node repeats no number.
+	batch int64
 }
 
 // Main runs the node.
 func (b Batcher) Main(_ context.Context, in io.Reader, out io.Writer) error {
-	s := batcherState{Batcher: b, out: json.NewEncoder(out), values: map[int64]bool{},
-		neighbors: map[string]*neighbor{}}
-	s.hello, s.batch = time.Now().UnixMilli(), time.Now().UnixMilli()
+	s := batcherState{
+		Batcher:   b,
+		out:       json.NewEncoder(out),
+		values:    map[int64]bool{},
+		neighbors: map[string]*neighbor{},
+		batch:     time.Now().UnixMilli(),
+	}
+
 	messages := make(chan batcherMessage)
-	go func() { // Main returns only after it
-		defer close(messages)
-		for decoder, m := json.NewDecoder(in), (batcherMessage{}); decoder.Decode(&m) == nil; m = (batcherMessage{}) {
-			messages <- m
-		}
-	}()
+	go readMessages(in, messages) // Main returns only after this goroutine has closed the channel
+
 	ticker := time.NewTicker(batchInterval)
 	defer ticker.Stop()
 	for {
@@ -91,7 +95,22 @@ func (b Batcher) Main(_ context.Context, in io.Reader, out io.Writer) error {
 	}
 }
 
-func (s *batcherState) send(to string, b body) { _ = s.out.Encode(batcherMessage{s.name, to, b}) }
+// readMessages sends the messages from in to the channel, and closes the channel at the first error.
+func readMessages(in io.Reader, messages chan<- batcherMessage) {
+	defer close(messages)
+	decoder := json.NewDecoder(in)
+	for {
+		var m batcherMessage
+		if decoder.Decode(&m) != nil {
+			return
+		}
+		messages <- m
+	}
+}
+
+func (s *batcherState) send(to string, b body) {
+	_ = s.out.Encode(batcherMessage{Src: s.name, Dest: to, Body: b})
+}
 
 func (s *batcherState) learn(from string, values ...int64) {
 	for _, v := range values {
@@ -109,14 +128,18 @@ func (s *batcherState) flush() {
 		if !n.isSynced {
 			s.send(name, body{Type: "hello"})
 		}
+
 		if len(n.queue) > 0 {
 			s.batch++
 			n.unacked = append(n.unacked, &batch{body: body{Type: "batch", Messages: n.queue, Batch: s.batch}})
 			n.queue = nil
 		}
+
 		for _, b := range n.unacked {
-			if time.Since(b.sentAt) >= s.Retry && (s.MaxTries == 0 || b.tries < s.MaxTries) {
-				b.sentAt, b.tries = time.Now(), b.tries+1
+			hasTriesLeft := s.MaxTries == 0 || b.tries < s.MaxTries
+			if time.Since(b.sentAt) >= s.Retry && hasTriesLeft {
+				b.sentAt = time.Now()
+				b.tries++
 				s.send(name, b.body)
 			}
 		}
@@ -124,8 +147,10 @@ func (s *batcherState) flush() {
 }
 
 func (s *batcherState) handle(from string, b body) {
-	reply, n := body{Type: b.Type + "_ok", InReplyTo: b.ID}, s.neighbors[from]
+	n := s.neighbors[from]
+	reply := body{Type: b.Type + "_ok", InReplyTo: b.ID}
 	all := func() []int64 { return slices.AppendSeq([]int64{}, maps.Keys(s.values)) }
+
 	switch b.Type {
 	case "topology":
 		for _, name := range b.Topology[s.name] {
@@ -142,7 +167,8 @@ func (s *batcherState) handle(from string, b body) {
 		s.learn(from, b.Messages...)
 		return
 	case "batch":
-		if reply = (body{Type: "got", Batch: b.Batch}); !s.IgnoresOld || b.Batch > n.newest {
+		reply = body{Type: "got", Batch: b.Batch}
+		if !s.IgnoresOld || b.Batch > n.newest {
 			n.newest = b.Batch
 			s.learn(from, b.Messages...)
 		}

@@ -12,18 +12,20 @@ import (
 	"gossip/internal/judge/program"
 )
 
-// Main is the main function of a node. It must return when ctx ends, or when in or out fails. Its error is its
-// log.
+// Main is the main function of a node. It must return when ctx ends, or when in or out fails. The error that it
+// returns becomes the log of the node.
 type Main func(ctx context.Context, in io.Reader, out io.Writer) error
 
 // Starter returns a starter that calls main for each process.
 func Starter(main Main) program.Starter {
 	return func(name string) (program.Process, error) {
 		ctx, cancel := context.WithCancel(context.Background())
-		random := rand.New(rand.NewChaCha8(sha256.Sum256([]byte(name))))
+		seed := sha256.Sum256([]byte(name))
+		random := rand.New(rand.NewChaCha8(seed))
 		g := &goroutine{cancel: cancel, exited: make(chan struct{}), random: random}
 		g.stdin, g.PipeWriter = io.Pipe()
 		g.PipeReader, g.stdout = io.Pipe()
+
 		go func() {
 			if err := main(ctx, g.stdin, g.stdout); err != nil {
 				g.log.Store(new(err.Error()))
@@ -36,18 +38,19 @@ func Starter(main Main) program.Starter {
 	}
 }
 
-// goroutine implements program.Process. A pause holds back its output.
+// goroutine implements program.Process. A pause does not stop the goroutine, but holds back its output.
 type goroutine struct {
-	*io.PipeReader
-	*io.PipeWriter
-	stdin  *io.PipeReader
-	stdout *io.PipeWriter
+	*io.PipeReader // the judge's end of stdout
+	*io.PipeWriter // the judge's end of stdin
+	stdin          *io.PipeReader
+	stdout         *io.PipeWriter
+
 	cancel context.CancelFunc
 	exited chan struct{}
-	log    atomic.Pointer[string] // nil unless it has failed
+	log    atomic.Pointer[string] // the text of the error that Main returned, or nil
 
 	mu      sync.Mutex
-	resumed chan struct{} // nil unless it is paused
+	resumed chan struct{} // closed by Resume; nil unless the node is paused
 	random  *rand.Rand    // draws the handling times; seeded with the node's name, so that a run repeats
 }
 
@@ -62,7 +65,8 @@ func (g *goroutine) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// handlingTime is the most that a write takes. Without it, a virtual clock would give many events the same time.
+// handlingTime is the maximum random delay of a write. Without the delay, a virtual clock would give many events the
+// same time.
 const handlingTime = time.Millisecond
 
 func (g *goroutine) Write(b []byte) (int, error) {
@@ -103,7 +107,8 @@ func (g *goroutine) Kill() {
 }
 
 func (g *goroutine) Wait() string {
-	if <-g.exited; g.log.Load() != nil {
+	<-g.exited
+	if g.log.Load() != nil {
 		return "exited with code 1"
 	}
 	return "exited with code 0"

@@ -2,9 +2,9 @@ package service
 
 import "math/rand/v2"
 
-// replicated is lww-kv: two replicas, of which a random one answers each request. Before every second request
-// on average, one replica sends its writes to the other, which keeps those with a later Lamport timestamp.
-// The replicas therefore converge as requests arrive, and of two concurrent writes one is lost.
+// replicated is lww-kv. It has two replicas, and a random one answers each request. Before half of the requests on
+// average, one replica sends its writes to the other, which keeps the writes with a later Lamport timestamp.
+// The replicas therefore converge as requests arrive, and one of two concurrent writes is lost.
 type replicated struct {
 	replicas [2]replica
 	space    *quota
@@ -19,7 +19,7 @@ type replica struct {
 
 type stampedValue struct {
 	value value
-	stamp int // the clock of the write, and then the number of its replica, so that no two are equal
+	stamp int // 2*clock + the number of the writing replica, so that no two stamps are equal
 }
 
 func newReplicated(space *quota, rng *rand.Rand) *replicated {
@@ -31,9 +31,12 @@ func newReplicated(space *quota, rng *rand.Rand) *replicated {
 }
 
 func (s *replicated) handle(_ Caller, r request) (answer, error) {
-	if from, to := s.rng.IntN(2), s.rng.IntN(2); from != to {
+	from := s.rng.IntN(2)
+	to := s.rng.IntN(2)
+	if from != to {
 		s.merge(&s.replicas[from], &s.replicas[to])
 	}
+
 	number := s.rng.IntN(2)
 	chosen := &s.replicas[number]
 	r.createsKey = false // Maelstrom's lww-kv ignores the field
@@ -41,12 +44,15 @@ func (s *replicated) handle(_ Caller, r request) (answer, error) {
 	if next == absent {
 		return a, nil
 	}
+
 	other := s.replicas[1-number].entries[r.key].value
-	if err := s.space.grow(replicatedSize(r.key, next, other) - s.sizeOf(r.key)); err != nil {
+	growth := replicatedSize(r.key, next, other) - s.sizeOf(r.key)
+	if err := s.space.grow(growth); err != nil {
 		return answer{}, err
 	}
+
 	chosen.clock++
-	chosen.entries[r.key] = stampedValue{next, 2*chosen.clock + number}
+	chosen.entries[r.key] = stampedValue{value: next, stamp: 2*chosen.clock + number}
 	chosen.unsent = append(chosen.unsent, r.key)
 	return a, nil
 }
@@ -67,7 +73,8 @@ func (s *replicated) sizeOf(key string) int {
 	return replicatedSize(key, s.replicas[0].entries[key].value, s.replicas[1].entries[key].value)
 }
 
-// replicatedSize counts a value that both replicas have only once, so that a merge never needs more space.
+// replicatedSize returns the size of a key whose replicas have the values a and b. Equal values count only once, so
+// that a merge never needs more space.
 func replicatedSize(key string, a, b value) int {
 	if a == b {
 		return entrySize(key, a)

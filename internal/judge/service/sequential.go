@@ -8,58 +8,73 @@ import (
 // keptVersions is how many versions of seq-kv can answer a request, the newest included.
 const keptVersions = 32
 
-// sequential is seq-kv, which is sequentially consistent. It tries a request on a random version that is not
-// older than the last one that the caller saw. A request that would change that version is applied to the
-// newest instead, and makes a new one.
+// sequential is seq-kv, which is sequentially consistent. It tries each request on a random version that is no older
+// than the last version that the caller saw. If the request would change that version, it is applied to the newest
+// version instead, and creates a new version.
 type sequential struct {
-	values  map[string]value     // of the newest version
-	newest  int                  // the number of that version
-	changes []change             // those that made the last versions, oldest first
-	seen    map[string]int       // for each caller, the last version that answered it
-	stale   map[string]StaleRead // by caller, see Services.LastStaleRead
-	space   *quota
-	rng     *rand.Rand
+	values  map[string]value // the contents of the newest version
+	newest  int              // the number of the newest version
+	changes []change         // the changes that created the latest versions, oldest first
+
+	seen  map[string]int       // for each caller, the last version that answered it
+	stale map[string]StaleRead // the last stale read of each caller; see Services.LastStaleRead
+
+	space *quota
+	rng   *rand.Rand
 }
 
-// A change says what a version replaced. It is the zero value if the version equals the one before.
+// A change records the entry that a version replaced. It is the zero value if the version equals the previous one.
 type change struct {
 	key      string
 	previous value
 }
 
 func newSequential(space *quota, rng *rand.Rand) *sequential {
-	return &sequential{values: map[string]value{}, seen: map[string]int{}, stale: map[string]StaleRead{},
-		space: space, rng: rng}
+	return &sequential{
+		values: map[string]value{},
+		seen:   map[string]int{},
+		stale:  map[string]StaleRead{},
+		space:  space,
+		rng:    rng,
+	}
 }
 
 func (s *sequential) handle(caller Caller, r request) (answer, error) {
-	version := max(s.seen[caller.Name], s.newest-len(s.changes))
+	oldest := s.newest - len(s.changes)
+	version := max(s.seen[caller.Name], oldest)
 	if !caller.IsPinned {
 		version += s.rng.IntN(s.newest - version + 1)
 	}
-	then := s.valueAt(version, r.key)
-	a, next := r.apply(then)
-	if next != absent && (then == absent || !next.equals(then)) {
+
+	old := s.valueAt(version, r.key)
+	a, next := r.apply(old)
+	wouldChange := next != absent && (old == absent || !next.equals(old))
+	if wouldChange {
 		a, next = r.apply(s.values[r.key])
 		if err := s.addVersion(r.key, next); err != nil {
 			return answer{}, err
 		}
 		version = s.newest
 	}
+
 	s.seen[caller.Name] = version
 	s.noteStaleness(caller, r, s.valueAt(version, r.key))
 	return a, nil
 }
 
-// noteStaleness takes the value that the key of a request has in the version that answered it.
+// noteStaleness records or clears the last stale read of a caller. The argument seen is the value of the request's
+// key in the version that answered the request.
 func (s *sequential) noteStaleness(caller Caller, r request, seen value) {
-	newest, key := s.values[r.key], excerpt(r.key)
-	if seen == newest || seen != absent && seen.equals(newest) {
+	newest := s.values[r.key]
+	key := excerpt(r.key)
+	isCurrent := seen == newest || (seen != absent && seen.equals(newest))
+	if isCurrent {
 		if s.stale[caller.Name].Key == key {
 			delete(s.stale, caller.Name)
 		}
 		return
 	}
+
 	read := StaleRead{At: caller.At, Type: r.kind, Key: key, Newest: excerpt(newest.canonical())}
 	if seen != absent {
 		read.Value = excerpt(seen.canonical())
@@ -67,8 +82,11 @@ func (s *sequential) noteStaleness(caller Caller, r request, seen value) {
 	s.stale[caller.Name] = read
 }
 
+// valueAt returns the value of a key in one of the kept versions. If a later version changed the key, the first such
+// change has the value.
 func (s *sequential) valueAt(version int, key string) value {
-	for _, later := range s.changes[len(s.changes)-(s.newest-version):] {
+	laterVersions := s.newest - version
+	for _, later := range s.changes[len(s.changes)-laterVersions:] {
 		if later.key == key {
 			return later.previous
 		}
@@ -76,15 +94,17 @@ func (s *sequential) valueAt(version int, key string) value {
 	return s.values[key]
 }
 
-// addVersion makes a version in which the key has the value next, or keeps its value if next is absent.
+// addVersion creates a version in which the key has the value next. If next is absent, the key keeps its value.
 func (s *sequential) addVersion(key string, next value) error {
-	growth, isFull := entrySize(key, next), len(s.changes) == keptVersions-1
+	isFull := len(s.changes) == keptVersions-1
+	growth := entrySize(key, next)
 	if isFull {
 		growth -= entrySize(s.changes[0].key, s.changes[0].previous)
 	}
 	if err := s.space.grow(growth); err != nil {
 		return err
 	}
+
 	if isFull {
 		s.changes = slices.Delete(s.changes, 0, 1)
 	}

@@ -25,25 +25,27 @@ func Names() []string { return []string{linKV, seqKV, lwwKV, linTSO} }
 // Services holds the state of all services. It is not safe for concurrent use.
 type Services struct {
 	stores     map[string]store
-	sequential *sequential // also in stores
-	timestamp  int64       // the next one of lin-tso
+	sequential *sequential // seq-kv, which is also in stores
+	timestamp  int64       // the next timestamp of lin-tso
 }
 
 // New returns empty services. The seed decides which version or replica answers a request.
 func New(seed uint64) *Services {
 	space := new(quota)
 	seq := newSequential(space, rand.New(rand.NewPCG(seed, 1)))
-	return &Services{sequential: seq, stores: map[string]store{
+	stores := map[string]store{
 		linKV: newTable(space),
 		seqKV: seq,
 		lwwKV: newReplicated(space, rand.New(rand.NewPCG(seed, 2))),
-	}}
+	}
+	return &Services{stores: stores, sequential: seq}
 }
 
 // Caller is the node that makes a request.
 type Caller struct {
 	Name string
-	At   time.Duration // of the request; only StaleRead has it
+	At   time.Duration // the time of the request; it is only copied to StaleRead.At
+
 	// IsPinned makes seq-kv answer from the oldest version that it may use. A request that changes nothing then
 	// does not bring the caller closer to the newest version.
 	IsPinned bool
@@ -52,30 +54,34 @@ type Caller struct {
 // StaleRead is a request that seq-kv answered from a version in which the key had an older value.
 type StaleRead struct {
 	At                 time.Duration
-	Type               string // of the request: read, or a cas or write that changed nothing in that version
-	Key, Value, Newest string // excerpts of their JSON; Value is "" if the key did not exist yet
+	Type               string // the request's type: read, or a cas or write that changed nothing in that version
+	Key, Value, Newest string // excerpts of JSON; Value is "" if the key did not exist yet
 }
 
-// LastStaleRead returns the last such request of a caller, unless it has had a current answer for that key since.
+// LastStaleRead returns the last stale read of a caller, unless the caller has since had a current answer for that key.
 func (s *Services) LastStaleRead(caller string) (read StaleRead, ok bool) {
 	read, ok = s.sequential.stale[caller]
 	return read, ok
 }
 
 // Handle answers the request of a caller. Both body and reply are the JSON of a message's body.
-// Unknown fields are ignored, and a missing field is null, msg_id too.
+// Unknown fields are ignored, and a missing field counts as null, even msg_id.
 //
-// A missing key and a failed comparison are replies of the type error. Handle itself fails with
-// problem.Invalid if the service does not know the request, and otherwise if the stores would exceed 64 MiB together.
+// A missing key and a failed comparison result in a reply of the type error, not in an error of Handle. Handle fails
+// with problem.Invalid if the service does not know the request. It fails with another error if the stores together
+// would exceed 64 MiB.
 func (s *Services) Handle(service string, caller Caller, body []byte) (reply []byte, err error) {
 	if !slices.Contains(Names(), service) {
-		return nil, &problem.Error{Text: fmt.Sprintf("there is no service %q", service),
-			Hint: "the services are " + text.And(Names())}
+		return nil, &problem.Error{
+			Text: fmt.Sprintf("there is no service %q", service),
+			Hint: "the services are " + text.And(Names()),
+		}
 	}
 	r, err := parseRequest(service, body)
 	if err != nil {
 		return nil, err
 	}
+
 	var a answer
 	if service == linTSO {
 		a = answer{Type: "ts_ok", Timestamp: new(s.timestamp)}
@@ -83,17 +89,19 @@ func (s *Services) Handle(service string, caller Caller, body []byte) (reply []b
 	} else if a, err = s.stores[service].handle(caller, r); err != nil {
 		return nil, problem.Wrap(err, "%s cannot store the key %s", service, excerpt(r.key))
 	}
+
 	a.InReplyTo = json.RawMessage(r.id)
 	return encode(a)
 }
 
 // A request is the body of a message to a service.
 type request struct {
-	kind       string // its type
-	id         value
-	key        string // in canonical form
-	from, to   value  // to is also the value of a write
-	createsKey bool   // a cas that makes a missing key
+	kind       string // the type field
+	id         value  // the msg_id field
+	key        string // the key, in canonical form
+	from       value  // the value that a cas expects
+	to         value  // the value that a cas or a write stores
+	createsKey bool   // a cas creates the key if it is missing
 }
 
 // An answer is the body of a reply.
@@ -111,10 +119,12 @@ func parseRequest(service string, body []byte) (request, error) {
 	refuse := func(format string, args ...any) (request, error) {
 		return request{}, problem.Usagef(format, args...).WithHint(hint)
 	}
-	var fields map[string]json.RawMessage // a struct would also match names in another case
+
+	var fields map[string]json.RawMessage // not a struct, because that would match field names case-insensitively
 	if json.Unmarshal(body, &fields) != nil || fields == nil {
 		return refuse("the body of a request to %s is not a JSON object", service)
 	}
+
 	field := func(name string) value { return cmp.Or(value(fields[name]), null) }
 	r := request{id: field("msg_id"), key: field("key").canonical(), from: field("from"), to: field("to")}
 	if field("type") == null {
@@ -123,6 +133,7 @@ func parseRequest(service string, body []byte) (request, error) {
 	if json.Unmarshal(fields["type"], &r.kind) != nil || !slices.Contains(kinds, r.kind) {
 		return refuse("%s has no request of the type %s", service, excerpt(field("type").canonical()))
 	}
+
 	if r.kind == "write" {
 		r.to = field("value")
 	}
@@ -142,5 +153,5 @@ func requestsOf(service string) (kinds []string, hint string) {
 {"type": "cas", "key": KEY, "from": VALUE, "to": VALUE}`
 }
 
-// excerpt shortens a key or a value for a message.
+// excerpt shortens a key or a value for an error or a report.
 func excerpt(canonical string) string { return text.Excerpt(text.Printable(canonical), 100) }

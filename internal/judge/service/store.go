@@ -7,7 +7,7 @@ import (
 	"gossip/internal/base/problem"
 )
 
-// A store is a key-value service. Its only error is that of a full quota.
+// A store is a key-value service. Its handle method fails only if the quota is exhausted.
 type store interface {
 	handle(caller Caller, r request) (answer, error)
 }
@@ -18,8 +18,8 @@ const (
 	preconditionFailed = 22
 )
 
-// apply returns the answer to a request whose key has the value current, and the value to store. That is
-// absent if the request stores nothing.
+// apply returns the answer to a request whose key has the value current. It also returns the value to store, which
+// is absent if the request stores nothing.
 func (r request) apply(current value) (_ answer, next value) {
 	switch {
 	case r.kind == "write":
@@ -29,13 +29,13 @@ func (r request) apply(current value) (_ answer, next value) {
 	case r.kind == "read":
 		return answer{Type: "read_ok", Value: json.RawMessage(current)}, absent
 	case current != absent && !current.equals(r.from):
-		return answer{Type: "error", Code: preconditionFailed, Text: fmt.Sprintf(
-			"current value %s is not %s", current.canonical(), r.from.canonical())}, absent
+		mismatch := fmt.Sprintf("current value %s is not %s", current.canonical(), r.from.canonical())
+		return answer{Type: "error", Code: preconditionFailed, Text: mismatch}, absent
 	}
 	return answer{Type: "cas_ok"}, r.to
 }
 
-// A table has one value for each key. By itself it is lin-kv.
+// A table is lin-kv: a single copy of the value of each key.
 type table struct {
 	values map[string]value
 	space  *quota
@@ -49,7 +49,9 @@ func (t *table) handle(_ Caller, r request) (answer, error) {
 	if next == absent {
 		return a, nil
 	}
-	if err := t.space.grow(entrySize(r.key, next) - entrySize(r.key, current)); err != nil {
+
+	growth := entrySize(r.key, next) - entrySize(r.key, current)
+	if err := t.space.grow(growth); err != nil {
 		return answer{}, err
 	}
 	t.values[r.key] = next
@@ -58,20 +60,21 @@ func (t *table) handle(_ Caller, r request) (answer, error) {
 
 const (
 	maxStoredBytes = 64 << 20
-	// entryOverhead is about what a map needs for an entry. It bounds the number of tiny entries.
+	// entryOverhead is roughly the bytes that a map needs for an entry. It bounds the number of tiny entries.
 	entryOverhead = 64
 )
 
 // A quota counts the bytes in all stores.
 type quota struct{ used int }
 
-// grow counts more bytes, or fewer if the number is negative. If they do not fit, it counts nothing.
+// grow adds bytes, which may be negative, to the used space. If they do not fit, it fails and adds nothing.
 func (q *quota) grow(bytes int) error {
 	if q.used+bytes > maxStoredBytes {
 		return &problem.Error{
 			Text: fmt.Sprintf("the services would hold more than %d MiB", maxStoredBytes>>20),
 			Hint: fmt.Sprintf("store fewer or smaller values; old values count while one of the %d versions "+
-				"of %s or a replica of %s has them", keptVersions, seqKV, lwwKV)}
+				"of %s or a replica of %s has them", keptVersions, seqKV, lwwKV),
+		}
 	}
 	q.used += bytes
 	return nil

@@ -13,7 +13,7 @@ import (
 type value string
 
 const (
-	absent value = "" // what a missing key has
+	absent value = "" // the value of a missing key
 	null   value = "null"
 )
 
@@ -21,7 +21,7 @@ func (v value) canonical() string { return Canonical([]byte(v)) }
 
 func (v value) equals(other value) bool { return v == other || v.canonical() == other.canonical() }
 
-// Canonical returns JSON that is the same for two values exactly if Maelstrom takes them as equal. White space,
+// Canonical returns JSON that is the same for two values if and only if Maelstrom considers them equal. White space,
 // the order of an object's keys and the escapes in a string do not matter. Integers keep all their digits.
 // Numbers with a fraction or an exponent are compared as float64, and never equal an integer: 1.0 is 1e0, but
 // not 1. Empty input is null, as a missing field is. Invalid JSON is returned as it is.
@@ -32,12 +32,14 @@ func Canonical(raw []byte) string {
 	if !json.Valid(raw) {
 		return string(raw)
 	}
+
 	decoder := json.NewDecoder(bytes.NewReader(protectSurrogates(raw)))
 	decoder.UseNumber()
 	var decoded any
 	if decoder.Decode(&decoded) != nil {
 		return string(raw)
 	}
+
 	encoded, err := encode(withCanonicalNumbers(decoded)) // sorts the keys
 	if err != nil {
 		return string(raw)
@@ -69,6 +71,7 @@ func canonicalNumber(n json.Number) json.Number {
 	if !strings.ContainsAny(string(n), ".eE") {
 		return n
 	}
+
 	x, err := n.Float64()
 	switch {
 	case err != nil: // beyond the range of float64
@@ -76,6 +79,7 @@ func canonicalNumber(n json.Number) json.Number {
 	case x == 0:
 		return "0.0"
 	}
+
 	shortest := strconv.FormatFloat(x, 'g', -1, 64)
 	if !strings.ContainsAny(shortest, ".e") {
 		shortest += ".0"
@@ -90,8 +94,8 @@ const surrogateMark = "\ufdd0\ufdef\ufdd1"
 // escapes matches a surrogate pair, an unpaired surrogate, or the start of any other escape.
 var escapes = lazyre.New(`\\(?:u(?i:d[89ab]..)\\u(?i:d[c-f]..)|u(?i:d[89a-f]..)|.)`)
 
-// protectSurrogates keeps strings distinct that differ in an unpaired surrogate, as strings in Java and
-// JavaScript can. The decoder would replace each with U+FFFD.
+// protectSurrogates replaces the \u of each unpaired surrogate with surrogateMark. Strings in Java and JavaScript can
+// differ only in such a surrogate, but the decoder would make them equal by replacing each one with U+FFFD.
 func protectSurrogates(raw []byte) []byte {
 	if !bytes.Contains(raw, []byte(`\u`)) {
 		return raw

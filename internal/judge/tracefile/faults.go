@@ -12,13 +12,14 @@ import (
 	"gossip/topology"
 )
 
-// spansDuring returns the faults other than crashes that were in force at some time from first to last.
+// spansDuring returns the faults, other than crashes, that were in force at any time between first and last.
 func spansDuring(run Run, first, last time.Duration) []fault.Span {
 	end := max(run.End, last+1)
 	spans := run.Faults.Spans(end)
 	for i := range spans {
 		spans[i].Until = min(spans[i].Until, end)
 	}
+
 	return slices.DeleteFunc(spans, func(s fault.Span) bool {
 		return s.Kind == fault.Down || s.Until <= first || s.At > last
 	})
@@ -35,12 +36,14 @@ func describeSpans(spans []fault.Span, names nodename.InProgram) (described []tr
 	return described
 }
 
-// faultEvents lists the changes of nodes and links until last, without the outages that ended before first.
+// faultEvents lists the changes of nodes and links up to the time last. It omits outages that ended before first.
 func faultEvents(run Run, spans []fault.Span, first, last time.Duration) []event {
 	events := slices.Concat(crashEvents(run.Faults, first), linkEvents(run.Graph, spans))
 	return slices.DeleteFunc(events, func(e event) bool { return e.at > last })
 }
 
+// crashEvents lists the crashes and restarts. A restart at or before the time first removes the earlier events of
+// its node instead.
 func crashEvents(faults fault.Timeline, first time.Duration) (events []event) {
 	for _, c := range faults {
 		for _, node := range c.Nodes {
@@ -65,11 +68,14 @@ func linkEvents(graph *topology.Graph, spans []fault.Span) []event {
 		for _, link := range brokenLinks(graph, s.Change) {
 			down := event{at: s.At, kind: trace.LinkWentDown, node: link.node, peer: link.peer, oneWay: link.oneWay}
 			up := down
-			up.at, up.kind = s.Until, trace.LinkWentUp
+			up.at = s.Until
+			up.kind = trace.LinkWentUp
 			events = append(events, down, up)
 		}
 	}
 	slices.SortStableFunc(events, func(a, b event) int { return cmp.Compare(a.at, b.at) })
+
+	// Keep only the events in which the first fault of a link begins, or its last fault ends.
 	faultsOn := make(map[direction]int)
 	return slices.DeleteFunc(events, func(e event) bool {
 		l := direction{e.node, e.peer, e.oneWay}
@@ -82,26 +88,28 @@ func linkEvents(graph *topology.Graph, spans []fault.Span) []event {
 	})
 }
 
-// direction is an edge of the graph, or its direction from node to peer.
+// direction is an edge of the graph. If oneWay is true, it is only the direction from node to peer.
 type direction struct {
 	node, peer int
 	oneWay     bool
 }
 
+// brokenLinks returns the edges of the graph that a partition or a cut breaks.
 func brokenLinks(graph *topology.Graph, c fault.Change) (links []direction) {
 	if c.Kind != fault.Split && c.Kind != fault.Cut {
 		return nil
 	}
+
 	broken := c.Links()
 	isCut := func(from, to int) bool { return broken.Has(from-1, to-1) }
 	for a, b := range graph.Pairs() {
 		switch {
 		case isCut(a, b) && isCut(b, a):
-			links = append(links, direction{a, b, false})
+			links = append(links, direction{node: a, peer: b})
 		case isCut(a, b):
-			links = append(links, direction{a, b, true})
+			links = append(links, direction{node: a, peer: b, oneWay: true})
 		case isCut(b, a):
-			links = append(links, direction{b, a, true})
+			links = append(links, direction{node: b, peer: a, oneWay: true})
 		}
 	}
 	return links

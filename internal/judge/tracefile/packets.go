@@ -12,45 +12,53 @@ import (
 // maxPackets is a fifth of what the web UI can show, so that a trace opens quickly.
 const maxPackets = 100_000
 
-// lastInformative returns the time of the last event that explains which nodes have the value: an arrival, a
-// crash, a restart, the event in a reason, or the first packet to a node that lacks the value. If a node had the
-// value and did not keep it, that event is the final read.
+// lastInformative returns the time of the last event that explains which nodes have the value. These events are
+// arrivals, crashes, restarts, the events that the reasons mention, and the first packet to each node that lacks the
+// value. If a node had the value and did not keep it, the final reads count too.
 func lastInformative(spread explain.Spread, run Run) time.Duration {
-	last, wasReached := spread.At, map[int]bool{spread.Origin: true}
+	last := spread.At
+	wasReached := map[int]bool{spread.Origin: true}
 	for _, a := range spread.Arrivals {
-		last, wasReached[a.Node] = max(last, a.At), true
+		last = max(last, a.At)
+		wasReached[a.Node] = true
 	}
+
 	for _, c := range run.Faults {
 		if c.Kind == fault.Down || c.Kind == fault.Up {
 			last = max(last, c.At)
 		}
 	}
+
 	awaitsPacket := make(map[int]bool)
 	for _, reason := range spread.Missing {
-		last, awaitsPacket[reason.Node] = max(last, reason.At), true
+		last = max(last, reason.At)
+		awaitsPacket[reason.Node] = true
 		if reason.Kind == explain.NotKept && wasReached[reason.Node] {
 			last = max(last, run.End)
 		}
 	}
+
 	for _, p := range spread.Packets {
 		if awaitsPacket[p.To] {
-			last, awaitsPacket[p.To] = max(last, p.SentAt), false
+			last = max(last, p.SentAt)
+			awaitsPacket[p.To] = false
 		}
 	}
 	return last
 }
 
-// importance says which packets stay in a trace that would have too many.
+// importance decides which packets stay in a trace that would have too many.
 type importance int
 
 const (
-	essential importance = iota // a first copy, or the packet that a reason mentions
-	other                       // it was lost, or its receiver lacked the value
-	duplicate
+	essential importance = iota // the packet delivered the value, or a reason mentions it
+	other                       // the packet was lost, or its receiver lacked the value
+	duplicate                   // the receiver already had the value
 )
 
-// choosePackets returns the ascending indexes of the packets that were sent until last. If these exceed the
-// limit, it leaves out the latest duplicates, and then the latest of the others that are not essential.
+// choosePackets returns the indexes of the packets that were sent up to the time last, in ascending order. If there
+// are more than limit, it first leaves out duplicates, and then other packets that are not essential. In both
+// classes, it leaves out the latest packets first.
 func choosePackets(spread explain.Spread, last time.Duration, limit int) ([]int, trace.OmittedPackets) {
 	var byImportance [duplicate + 1][]int
 	var omitted trace.OmittedPackets
@@ -61,12 +69,14 @@ func choosePackets(spread explain.Spread, last time.Duration, limit int) ([]int,
 			byImportance[rank] = append(byImportance[rank], i)
 		}
 	}
+
 	chosen := byImportance[essential]
 	fill := func(packets []int) (leftOut int) {
 		count := min(len(packets), max(0, limit-len(chosen)))
 		chosen = append(chosen, packets[:count]...)
 		return len(packets) - count
 	}
+
 	omitted.Others = fill(byImportance[other])
 	omitted.Duplicates = fill(byImportance[duplicate])
 	slices.Sort(chosen)
@@ -81,23 +91,28 @@ func rankPackets(spread explain.Spread) []importance {
 			heldSince[a.Node] = a.At
 		}
 	}
+
 	reasons := make(map[int]explain.Reason)
 	for _, reason := range spread.Missing {
 		reasons[reason.Node] = reason
 	}
+
 	ranks := make([]importance, len(spread.Packets))
 	for i, p := range spread.Packets {
 		since, isHeld := heldSince[p.To]
 		reason, isMissing := reasons[p.To]
+		isInReason := reason.From == p.From && (reason.At == p.SentAt || reason.At == p.EndedAt)
+		wasAlreadyHeld := isHeld && !isMissing && (since <= p.EndedAt || p.EndedAt == 0)
 		switch {
-		case reason.From == p.From && (reason.At == p.SentAt || reason.At == p.EndedAt):
+		case isInReason:
 			ranks[i] = essential
-		case p.DroppedBy == "" && isHeld && !isMissing && (since <= p.EndedAt || p.EndedAt == 0):
+		case p.DroppedBy == "" && wasAlreadyHeld:
 			ranks[i] = duplicate
 		default:
 			ranks[i] = other
 		}
 	}
+
 	for _, a := range spread.Arrivals {
 		if a.From != 0 {
 			ranks[a.Packet] = essential
@@ -109,21 +124,30 @@ func rankPackets(spread explain.Spread) []importance {
 // maxAcks keeps the header of a trace below about 1 MB.
 const maxAcks = 5000
 
-// chooseAcks returns the first acknowledgements that have arrived or were dropped. It leaves out those that follow a
-// packet that is sent after last, because the trace lacks that packet.
+// chooseAcks returns the first maxAcks acknowledgements that have arrived or were dropped. The trace lacks the packets
+// that were sent after the time last, so chooseAcks leaves out the acknowledgements that may answer those packets.
 func chooseAcks(spread explain.Spread, last time.Duration) (acks []trace.Ack) {
 	type way struct{ from, to int }
-	omittedSince := make(map[way]time.Duration)
+	omittedSince := make(map[way]time.Duration) // when the first omitted packet was sent
 	for _, p := range slices.Backward(spread.Packets) {
 		if p.SentAt > last {
 			omittedSince[way{p.From, p.To}] = p.SentAt
 		}
 	}
+
 	for _, a := range spread.Acks {
 		since, isOmitted := omittedSince[way{a.To, a.From}]
-		if a.EndedAt > 0 && (!isOmitted || a.SentAt < since) && len(acks) < maxAcks {
-			acks = append(acks, trace.Ack{From: a.From, To: a.To, Sent: a.SentAt, Ended: a.EndedAt, Type: a.Type,
-				Body: a.Body, Cause: a.DroppedBy})
+		mayAnswerOmitted := isOmitted && a.SentAt >= since
+		if a.EndedAt > 0 && !mayAnswerOmitted && len(acks) < maxAcks {
+			acks = append(acks, trace.Ack{
+				From:  a.From,
+				To:    a.To,
+				Sent:  a.SentAt,
+				Ended: a.EndedAt,
+				Type:  a.Type,
+				Body:  a.Body,
+				Cause: a.DroppedBy,
+			})
 		}
 	}
 	return acks

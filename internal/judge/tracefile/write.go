@@ -20,16 +20,16 @@ import (
 // Run describes the run in which a value spread.
 type Run struct {
 	Program string        // the command line, such as "python3 node.py"; it is only ever displayed
-	Spec    topology.Spec // resolved; Spec.Seed is the seed of the run
+	Spec    topology.Spec // the resolved topology; Spec.Seed is the seed of the run
 	Graph   *topology.Graph
 	Names   nodename.InProgram
 	Network link.Settings
-	Faults  fault.Timeline // all changes as they were applied, with the ends that healed the network
+	Faults  fault.Timeline // all changes that were applied, including those that healed the network
 	End     time.Duration  // when the final reads were complete
 	Verdict string         // one line, such as "invalid: 41 of 48 values are lost"
 }
 
-// maxText is how many characters of a command line, a verdict, a reason or a fault the header has.
+// maxText limits the characters of the command line, the verdict, and each reason and fault in the header.
 const maxText = 500
 
 // Write writes the trace of a value. It fails only if out does.
@@ -39,6 +39,7 @@ func Write(out io.Writer, run Run, spread explain.Spread) error {
 	for _, i := range chosen {
 		last = max(last, spread.Packets[i].EndedAt)
 	}
+
 	spans := spansDuring(run, spread.At, last)
 	events := slices.Concat(faultEvents(run, spans, spread.At, last), spreadEvents(spread, chosen))
 	slices.SortStableFunc(events, func(a, b event) int {
@@ -46,21 +47,30 @@ func Write(out io.Writer, run Run, spread explain.Spread) error {
 	})
 
 	judged := trace.Judged{
-		Program: text.Excerpt(run.Program, maxText), Value: spread.Value,
-		Verdict: text.Excerpt(run.Verdict, maxText), End: run.End,
-		Faults: describeSpans(spans, run.Names), Omitted: omitted, Names: run.Names,
-		Acks: chooseAcks(spread, last),
+		Program: text.Excerpt(run.Program, maxText),
+		Value:   spread.Value,
+		Verdict: text.Excerpt(run.Verdict, maxText),
+		End:     run.End,
+		Faults:  describeSpans(spans, run.Names),
+		Omitted: omitted,
+		Names:   run.Names,
+		Acks:    chooseAcks(spread, last),
 	}
 	for _, reason := range spread.Missing {
 		judged.Missing = append(judged.Missing, trace.MissingValue{
-			Node: reason.Node, Kind: string(reason.Kind), Text: text.Excerpt(reason.Text, maxText)})
+			Node: reason.Node,
+			Kind: string(reason.Kind),
+			Text: text.Excerpt(reason.Text, maxText),
+		})
 	}
+
 	header := trace.NewJudgedHeader(judged, run.Graph, run.Spec, run.Network)
 	header.Faults = len(run.Faults)
 	writer, err := trace.NewWriter(out, header)
 	if err != nil {
 		return err
 	}
+
 	writeEvents(writer, spread, events)
 	if len(spread.Missing) > 0 {
 		return writer.End(trace.Expired)
@@ -68,17 +78,17 @@ func Write(out io.Writer, run Run, spread explain.Spread) error {
 	return writer.End(trace.Covered)
 }
 
-// event is a compact form of trace.ParsedRecord. At equal times, events are in the order of their packets, so that
-// a packet arrives before those that it causes are sent.
+// event is a compact form of trace.ParsedRecord. Events with equal times are sorted by packet ID, so that a packet
+// arrives before the packets that it causes are sent.
 type event struct {
 	at         time.Duration
 	kind       trace.RecordKind
 	node, peer int
-	packet     int              // the ID in the trace, from 1; 0 if there is none
-	cause      string           // of a lost packet
-	bodyType   string           // of a packet that is sent
-	oneWay     bool             // of a link
-	arrival    *explain.Arrival // of a delivery; nil at the origin
+	packet     int              // the ID of the packet in the trace, from 1; 0 if there is no packet
+	cause      string           // the fault that dropped a lost packet
+	bodyType   string           // the type of a sent packet
+	oneWay     bool             // the change of a link applies only from node to peer
+	arrival    *explain.Arrival // the arrival that a delivery represents; nil at the origin
 }
 
 // spreadEvents lists the deliveries, and what happened to the chosen packets.
@@ -87,22 +97,30 @@ func spreadEvents(spread explain.Spread, chosen []int) []event {
 		{at: spread.At, kind: trace.Published, node: spread.Origin},
 		{at: spread.At, kind: trace.Delivered, node: spread.Origin},
 	}
+
 	for position, i := range chosen {
-		p, id := spread.Packets[i], position+1
-		events = append(events, event{at: p.SentAt, kind: trace.Sent, node: p.From, peer: p.To, packet: id,
-			bodyType: p.Type})
-		end := event{at: p.EndedAt, kind: trace.Received, node: p.To, peer: p.From, packet: id}
-		if p.DroppedBy != "" {
-			end.kind, end.node, end.peer, end.cause = trace.Lost, p.From, p.To, p.DroppedBy
-		}
-		if p.EndedAt > 0 || p.DroppedBy != "" || p.SentAt == 0 && isFirstCopy(spread, i) {
-			events = append(events, end)
+		p := spread.Packets[i]
+		id := position + 1
+		sent := event{at: p.SentAt, kind: trace.Sent, node: p.From, peer: p.To, packet: id, bodyType: p.Type}
+		events = append(events, sent)
+
+		// An EndedAt of 0 normally means that the packet is in flight. But a packet that was sent at time 0 and
+		// delivered the value has arrived at time 0.
+		switch {
+		case p.DroppedBy != "":
+			lost := event{at: p.EndedAt, kind: trace.Lost, node: p.From, peer: p.To, packet: id, cause: p.DroppedBy}
+			events = append(events, lost)
+		case p.EndedAt > 0 || (p.SentAt == 0 && isFirstCopy(spread, i)):
+			received := event{at: p.EndedAt, kind: trace.Received, node: p.To, peer: p.From, packet: id}
+			events = append(events, received)
 		}
 	}
+
 	for i, a := range spread.Arrivals {
 		delivery := event{at: a.At, kind: trace.Delivered, node: a.Node, arrival: &spread.Arrivals[i]}
 		if position, found := slices.BinarySearch(chosen, a.Packet); found && a.From != 0 {
-			delivery.peer, delivery.packet = a.From, position+1
+			delivery.peer = a.From
+			delivery.packet = position + 1
 		}
 		events = append(events, delivery)
 	}
@@ -114,28 +132,45 @@ func isFirstCopy(spread explain.Spread, packet int) bool {
 }
 
 func writeEvents(writer *trace.Hasher, spread explain.Spread, events []event) {
-	pathTo := make(map[int][]gossip.NodeID) // by node: how it last got the value; nil if that is unknown
-	pathOf := make(map[int][]gossip.NodeID) // by packet: the path to its sender when it was sent
+	pathTo := make(map[int][]gossip.NodeID) // by node: the path on which it last got the value; nil if unknown
+	pathOf := make(map[int][]gossip.NodeID) // by packet: the path to its sender at the time of sending
 	for _, e := range events {
-		record := trace.ParsedRecord{At: e.at, Kind: e.kind, Node: gossip.NodeID(e.node),
-			Peer: gossip.NodeID(e.peer), PacketID: e.packet, Cause: e.cause, OneWay: e.oneWay, Type: e.bodyType}
-		switch {
-		case e.kind == trace.Sent:
-			pathOf[e.packet] = pathTo[e.node]
-		case e.kind != trace.Delivered:
-		case e.arrival == nil:
-			record.Text, record.Path = strconv.FormatInt(spread.Value, 10), []gossip.NodeID{record.Node}
-		case e.peer == 0:
-			record.SenderUnknown, record.After, record.Service = true, e.arrival.After, e.arrival.Service
-		default:
-			record.Hop = e.arrival.Hop
-			if before := pathOf[e.packet]; record.Hop > 0 && len(before) == record.Hop {
-				record.Path = append(slices.Clone(before), record.Node)
-			}
+		record := trace.ParsedRecord{
+			At:       e.at,
+			Kind:     e.kind,
+			Node:     gossip.NodeID(e.node),
+			Peer:     gossip.NodeID(e.peer),
+			PacketID: e.packet,
+			Cause:    e.cause,
+			OneWay:   e.oneWay,
+			Type:     e.bodyType,
 		}
-		if e.kind == trace.Delivered {
+
+		switch e.kind {
+		case trace.Sent:
+			pathOf[e.packet] = pathTo[e.node]
+		case trace.Delivered:
+			describeDelivery(&record, e, spread.Value, pathOf[e.packet])
 			pathTo[e.node] = record.Path
 		}
 		writer.WriteJudged(&record)
+	}
+}
+
+// describeDelivery adds to the record of a delivery how the node got the value.
+func describeDelivery(record *trace.ParsedRecord, e event, value int64, pathToSender []gossip.NodeID) {
+	switch {
+	case e.arrival == nil: // the node is the origin
+		record.Text = strconv.FormatInt(value, 10)
+		record.Path = []gossip.NodeID{record.Node}
+	case e.peer == 0:
+		record.SenderUnknown = true
+		record.After = e.arrival.After
+		record.Service = e.arrival.Service
+	default:
+		record.Hop = e.arrival.Hop
+		if record.Hop > 0 && len(pathToSender) == record.Hop {
+			record.Path = append(slices.Clone(pathToSender), record.Node)
+		}
 	}
 }
