@@ -25,24 +25,26 @@ type child struct {
 	log    *log
 
 	mu        sync.Mutex
-	hasExited bool // and so gets no more signals
+	hasExited bool // the process has exited, so it must get no more signals
 
 	released chan struct{} // closed when ending is set
-	ending   string
+	ending   string        // how the process ended; see Process.Wait
 }
 
-// startChild starts a copy, and gives stderr its pipe.
+// startChild starts a copy, and connects its standard error to the log stderr.
 func startChild(path string, args []string, m mark, stderr *log) (*child, error) {
 	p, err := openPipes()
 	if err != nil {
 		return nil, err
 	}
 	defer closeFiles(p.theirs[:]...)
+
 	attributes := syscall.ProcAttr{Env: environment(), Sys: &syscall.SysProcAttr{Setpgid: true}}
 	for _, end := range p.theirs {
 		attributes.Files = append(attributes.Files, end.Fd()) // Fd also makes that end blocking
 	}
-	// A file that was just written cannot be run until all who have it open for writing have closed it.
+
+	// An executable cannot be run while any process has it open for writing, so retry for a moment after ETXTBSY.
 	ctx, cancel := context.WithTimeout(context.Background(), 100*wait.Interval)
 	defer cancel()
 	var pid int
@@ -54,13 +56,20 @@ func startChild(path string, args []string, m mark, stderr *log) (*child, error)
 		p.closeOurs()
 		return nil, err
 	}
+
 	stderr.pipe = p.log
-	return &child{pid: pid, mark: m, input: p.input, output: &output{pipe: p.output}, log: stderr,
-		released: make(chan struct{})}, nil
+	return &child{
+		pid:      pid,
+		mark:     m,
+		input:    p.input,
+		output:   &output{pipe: p.output},
+		log:      stderr,
+		released: make(chan struct{}),
+	}, nil
 }
 
-// environment is that of this process without PYTHONUNBUFFERED. With it, a node that never flushes would pass on one
-// machine and fail on the next.
+// environment returns the environment of this process without PYTHONUNBUFFERED. If that variable were inherited, a
+// node that never flushes would pass on one machine and fail on the next.
 func environment() []string {
 	return slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "PYTHONUNBUFFERED=") })
 }
@@ -84,26 +93,30 @@ func (c *child) Wait() string {
 	return c.ending
 }
 
-// signal sends a signal to the copy and its descendants, unless it has exited.
+// signal sends a signal to the copy and its descendants, unless the copy has exited.
 func (c *child) signal(sig unix.Signal) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.hasExited {
 		return
 	}
+
 	_ = unix.Kill(-c.pid, sig)
-	_ = unix.Kill(c.pid, sig) // it may have joined another group
-	if sig != unix.SIGKILL {  // after which endDescendants looks for the others
+	_ = unix.Kill(c.pid, sig) // the copy may have joined another process group
+
+	// Signal the descendants that have left the process group. For SIGKILL, endDescendants does this.
+	if sig != unix.SIGKILL {
 		c.mark.signal(sig, c.pid)
 	}
 }
 
-// endDescendants kills all that a copy has left behind, and waits for those that it can find. The copy must
-// have exited, with its status not yet collected.
+// endDescendants kills all processes that a copy has left behind, and waits for the marked ones to end. The copy
+// must have exited, but its exit status must not have been collected yet.
 func (c *child) endDescendants() {
 	c.mu.Lock()
 	c.hasExited = true
 	c.mu.Unlock()
+
 	_ = unix.Kill(-c.pid, unix.SIGKILL)
 	ctx, cancel := context.WithTimeout(context.Background(), proc.KillWait)
 	defer cancel()
@@ -122,6 +135,7 @@ func (c *child) release() {
 	default:
 		c.ending = fmt.Sprintf("exited with code %d", status.ExitStatus())
 	}
+
 	c.CloseInput()
 	c.output.close()
 	c.log.close()

@@ -6,10 +6,10 @@
 //	err = group.Close()
 //
 // A copy inherits the working directory, and the environment except PYTHONUNBUFFERED. It leads a process group of
-// its own, and signals go to that group, because programs often run behind a script. When a copy exits, all that it
-// started is killed. Its exit status is collected only after the last signal, so the ID of its group cannot belong to
-// another group by then.
+// its own, and signals go to that group, because programs are often started by a wrapper script. When a copy exits,
+// all processes that it started are killed. Its exit status is collected only after the last signal, so that no
+// signal can hit another group that has reused the ID.
 //
-// On Linux, each copy also carries a mark that its descendants inherit, by which those that leave the process
-// group are found. If this process dies before Close, a watchdog process kills the copies.
+// On Linux, each copy also carries a mark that its descendants inherit. The mark identifies descendants that have
+// left the process group. If this process dies before Close, a watchdog process kills the copies.
 package program

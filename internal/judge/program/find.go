@@ -26,6 +26,7 @@ func findProgram(args []string) (string, error) {
 		return "", problem.Usagef("the name of the program is empty").
 			WithHint("a shell variable may not be set; " + exampleHint)
 	}
+
 	path, err := lookPath(name)
 	if err != nil {
 		return "", explainLookup(name, err)
@@ -33,7 +34,7 @@ func findProgram(args []string) (string, error) {
 	return path, checkScript(path)
 }
 
-// lookPath finds a program as a shell does, which also searches the relative directories in PATH.
+// lookPath finds a program as a shell does. Unlike exec.LookPath, it accepts relative directories in PATH.
 func lookPath(name string) (string, error) {
 	path, err := exec.LookPath(name)
 	if errors.Is(err, exec.ErrDot) {
@@ -42,7 +43,7 @@ func lookPath(name string) (string, error) {
 	return path, err
 }
 
-// explainLookup says why no executable file has a name.
+// explainLookup says why lookPath found no executable file for a name.
 func explainLookup(name string, lookupErr error) error {
 	info, err := os.Stat(name)
 	isPath := strings.Contains(name, "/")
@@ -67,15 +68,17 @@ func explainLookup(name string, lookupErr error) error {
 	case !isPath:
 		return problem.Usagef("the program %q is not found in PATH, but is a file in this directory", name).
 			WithHint(runHint(name, info))
-	case info.Mode()&0o111 == 0:
+	case !hasExecuteBit(info):
 		return problem.Usagef("the program %q is not executable", name).WithHint(runHint(name, info))
 	}
 	return problem.Usagef("cannot run %q: %v", name, withoutPath(errors.Unwrap(lookupErr))).
 		WithHint("check its permissions, and that its file system is not mounted with noexec")
 }
 
-// isCommandLine reports whether a name that no file has is a program with arguments, and not a path with a
-// space in it.
+func hasExecuteBit(info fs.FileInfo) bool { return info.Mode()&0o111 != 0 }
+
+// isCommandLine reports whether the name of a missing file looks like a program with arguments, rather than like a
+// path with a space in it.
 func isCommandLine(name string) bool {
 	words := strings.Fields(name)
 	if len(words) < 2 {
@@ -84,14 +87,22 @@ func isCommandLine(name string) bool {
 	if dir := filepath.Dir(name); strings.Contains(dir, " ") && unix.Access(dir, unix.F_OK) == nil {
 		return false
 	}
-	info, err := os.Stat(words[0])
-	return !strings.Contains(words[0], "/") || err == nil && !info.IsDir()
+
+	program := words[0]
+	if !strings.Contains(program, "/") {
+		return true
+	}
+	info, err := os.Stat(program)
+	return err == nil && !info.IsDir()
 }
 
 func notInPathHint(name string) string {
-	if _, err := lookPath(name + "3"); err == nil && name == "python" {
-		return "use python3"
+	if name == "python" {
+		if _, err := lookPath("python3"); err == nil {
+			return "use python3"
+		}
 	}
+
 	switch {
 	case strings.HasPrefix(name, "-"):
 		return "put the flags of gossip before --, and the program after it"
@@ -116,19 +127,22 @@ func runHint(name string, info fs.FileInfo) string {
 	if !strings.Contains(name, "/") {
 		path = "./" + name
 	}
+
 	hint := "write " + shellWord(path)
-	if info.Mode()&0o111 == 0 {
-		if hint = "run chmod +x " + shellWord(path); path != name {
+	if !hasExecuteBit(info) {
+		hint = "run chmod +x " + shellWord(path)
+		if path != name {
 			hint += " and write " + shellWord(path)
 		}
 	}
+
 	if interpreter := interpreterOf(name); interpreter != "" {
 		hint += ", or name its interpreter: -- " + interpreter + " " + shellWord(name)
 	}
 	return hint
 }
 
-// sourceError refuses a file for which buildCommand has a command.
+// sourceError returns the error for a source file that was given as the program. buildCommand must know its extension.
 func sourceError(path string) error {
 	return problem.Usagef("%q is source code, not a program", path).
 		WithHint("build it with " + buildCommand(path) + ", and write ./mynode")
@@ -136,8 +150,8 @@ func sourceError(path string) error {
 
 // buildCommand returns the command that compiles a source file, or "" for any other file.
 func buildCommand(path string) string {
-	compiler := map[string]string{".go": "go build", ".rs": "rustc", ".c": "cc", ".cc": "c++",
-		".cpp": "c++"}[filepath.Ext(path)]
+	compilers := map[string]string{".go": "go build", ".rs": "rustc", ".c": "cc", ".cc": "c++", ".cpp": "c++"}
+	compiler := compilers[filepath.Ext(path)]
 	if compiler == "" {
 		return ""
 	}
@@ -146,15 +160,27 @@ func buildCommand(path string) string {
 
 // interpreterOf returns the usual command that runs a file with this extension, or "".
 func interpreterOf(path string) string {
-	return map[string]string{".py": "python3", ".js": "node", ".mjs": "node", ".cjs": "node", ".rb": "ruby",
-		".sh": "sh", ".pl": "perl", ".php": "php", ".lua": "lua", ".exs": "elixir", ".java": "java",
-		".jar": "java -jar"}[filepath.Ext(path)]
+	interpreters := map[string]string{
+		".py":   "python3",
+		".js":   "node",
+		".mjs":  "node",
+		".cjs":  "node",
+		".rb":   "ruby",
+		".sh":   "sh",
+		".pl":   "perl",
+		".php":  "php",
+		".lua":  "lua",
+		".exs":  "elixir",
+		".java": "java",
+		".jar":  "java -jar",
+	}
+	return interpreters[filepath.Ext(path)]
 }
 
-// shellWord returns a word for a hint, as it can be typed into a shell.
+// shellWord quotes a word for a hint, so that it can be typed into a shell.
 func shellWord(word string) string { return text.Printable(text.ShellWord(word)) }
 
-// explainStart says why the copy with a name could not be started.
+// explainStart says why the copy for the named node could not be started.
 func explainStart(err error, name, path string) error {
 	e := problem.Wrap(err, "start %s", name)
 	switch {

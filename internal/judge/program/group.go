@@ -17,14 +17,15 @@ import (
 // A Command says what to run.
 type Command struct {
 	Args   []string // the program, which is looked up in PATH, and its arguments
-	LogDir string   // where the standard error of each node is kept, as NAME.log; "" for nowhere
-	// Echo, unless nil, gets each line of the standard error of each node. Any goroutine may call it.
+	LogDir string   // the directory that keeps the standard error of each node, as NAME.log; "" keeps no logs
+
+	// Echo, unless nil, gets each line of the standard error of each node. It may be called from any goroutine.
 	Echo func(name, line string)
 }
 
-// A Group is the copies of one program. Any goroutine may call its methods.
+// A Group manages the copies of one program. Any goroutine may call its methods.
 type Group struct {
-	path  string // of the program
+	path  string // the path of the program
 	args  []string
 	logs  *logDir
 	marks marks
@@ -53,23 +54,33 @@ func Open(c Command) (*Group, error) {
 	if err != nil {
 		return nil, err
 	}
-	g := &Group{path: path, args: slices.Clone(c.Args), logs: logs, marks: newMarks(), echo: c.Echo,
-		running: map[*child]struct{}{}, closing: make(chan struct{})}
+
+	g := &Group{
+		path:    path,
+		args:    slices.Clone(c.Args),
+		logs:    logs,
+		marks:   newMarks(),
+		echo:    c.Echo,
+		running: map[*child]struct{}{},
+		closing: make(chan struct{}),
+	}
 	g.closeOnce = sync.OnceValue(g.close)
 	return g, nil
 }
 
-// Start starts a copy as the node with a name. It is a Starter.
+// Start starts a copy for the named node. It is a Starter.
 func (g *Group) Start(name string) (Process, error) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if g.isClosed {
 		return nil, fmt.Errorf("start %s: the run has ended", name)
 	}
+
 	c, err := g.start(name)
 	if err != nil {
 		return nil, explainStart(err, name, g.path)
 	}
+
 	g.running[c] = struct{}{}
 	g.watchdog.add(c.pid)
 	g.goroutines.Go(func() { g.supervise(c) })
@@ -81,12 +92,14 @@ func (g *Group) start(name string) (*child, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	if g.watchdog == nil {
 		if g.watchdog, err = startWatchdog(g.marks.pattern()); err != nil {
 			return nil, err
 		}
 		g.goroutines.Go(g.collectLogs)
 	}
+
 	stderr := &log{file: file}
 	if g.echo != nil {
 		stderr.echo = func(line string) { g.echo(name, line) }
@@ -98,12 +111,12 @@ func (g *Group) start(name string) (*child, error) {
 	return c, err
 }
 
-// CreateLog creates a further file among the logs, with the same limits. It returns nil if logs are not kept. Close
-// reports the errors of writing.
+// CreateLog creates an additional file in the log directory, with the same size limits as the logs. It returns nil
+// if logs are not kept. Write errors are reported by Close.
 func (g *Group) CreateLog(name string) (io.Writer, error) {
 	file, err := g.logs.file(name)
 	if file == nil {
-		return nil, err
+		return nil, err // not file, because a nil *logFile would make a non-nil io.Writer
 	}
 	return file, nil
 }
@@ -112,6 +125,7 @@ func (g *Group) CreateLog(name string) (io.Writer, error) {
 func (g *Group) supervise(c *child) {
 	awaitExit(c.pid)
 	c.endDescendants()
+
 	g.mu.Lock()
 	g.watchdog.remove(c.pid)
 	delete(g.running, c)
@@ -130,6 +144,7 @@ func (g *Group) collectLogs() {
 			return
 		case <-timer.C:
 		}
+
 		total := 0
 		for _, c := range g.children() {
 			total += c.log.collect(buffer)
@@ -153,6 +168,7 @@ func (g *Group) close() error {
 	g.isClosed = true
 	g.mu.Unlock()
 	close(g.closing)
+
 	children := g.children()
 	for _, c := range children {
 		c.Kill()
@@ -161,14 +177,15 @@ func (g *Group) close() error {
 	if err == nil {
 		g.goroutines.Wait()
 	}
+
 	if g.watchdog != nil {
 		g.watchdog.stop()
 	}
 	return cmp.Or(err, g.logs.close())
 }
 
-// awaitKilled waits for copies that were killed. One that belongs to another user, as under sudo, or that
-// hangs in the kernel may never end.
+// awaitKilled waits for copies that were killed. It has a timeout, because a copy may never end if it belongs to
+// another user, as under sudo, or if it hangs in the kernel.
 func awaitKilled(children []*child) error {
 	ctx, cancel := context.WithTimeout(context.Background(), 2*proc.KillWait)
 	defer cancel()
@@ -176,8 +193,10 @@ func awaitKilled(children []*child) error {
 		select {
 		case <-c.released:
 		case <-ctx.Done():
-			return &problem.Error{Text: fmt.Sprintf("process %d of the program did not end", c.pid),
-				Hint: "inspect it with ps; it may belong to another user, or be blocked in the kernel"}
+			return &problem.Error{
+				Text: fmt.Sprintf("process %d of the program did not end", c.pid),
+				Hint: "inspect it with ps; it may belong to another user, or be blocked in the kernel",
+			}
 		}
 	}
 	return nil

@@ -10,38 +10,45 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Logs are read in rounds, so that their cost does not depend on the number of lines. A program that writes
-// more than a batch in a round, about 5 MB a second, has to wait.
+// Logs are read in rounds, so that their cost does not depend on the number of lines. Each round reads at most one
+// batch from each copy. A copy that writes faster than that, about 5 MB per second, has to wait.
 const (
 	logInterval   = 50 * time.Millisecond
 	logBatchBytes = 256 << 10
-	// maxLogRate limits the bytes a second of all copies together.
+
+	// maxLogRate limits the bytes per second that are read from all copies together.
 	maxLogRate = 128 << 20
+
 	// maxLargeLogPipes is how many copies get a pipe that holds a whole batch. Linux gives tiny pipes to a
 	// user whose pipes hold more than 64 MiB together.
 	maxLargeLogPipes = 64
 )
 
+// The limits of Process.LogTail.
 const (
 	tailLines = 15
 	tailBytes = 4 << 10
 )
 
-// pauseAfterLogs returns the time until the next round, after one that has read a number of bytes.
+// pauseAfterLogs returns the time until the next round, given the number of bytes that the last round has read.
 func pauseAfterLogs(bytes int) time.Duration {
 	return max(logInterval, time.Duration(bytes)*time.Second/maxLogRate)
 }
 
 // A log is the standard error of a copy.
 type log struct {
-	file *logFile          // nil without a directory for logs
+	file *logFile          // nil if logs are not kept
 	echo func(line string) // may be nil
 
 	mu       sync.Mutex
-	pipe     int
+	pipe     int // a non-blocking file descriptor
 	isClosed bool
-	end      []byte // the last bytes; one more than tailBytes, to show whether the first of those starts a line
-	unechoed []byte // the beginning of a line
+
+	// end holds the last tailBytes+1 bytes of the log. The extra byte shows whether the tail begins at the start of
+	// a line.
+	end []byte
+
+	unechoed []byte // the beginning of a line that has not been passed to echo yet
 }
 
 // collect reads from the pipe once, and returns the number of bytes.
@@ -66,13 +73,18 @@ func (l *log) add(b []byte) {
 	if l.echo != nil {
 		l.echoLines(b)
 	}
-	l.end = lastBytes(append(l.end, lastBytes(b, tailBytes+1)...), tailBytes+1)
+
+	const endBytes = tailBytes + 1
+	l.end = append(l.end, lastBytes(b, endBytes)...)
+	l.end = lastBytes(l.end, endBytes)
 }
 
-// echoLines echoes the lines that some bytes complete. A very long line is echoed in pieces.
+// echoLines echoes each line that ends in b. A very long line is echoed in pieces.
 func (l *log) echoLines(b []byte) {
 	for line := range bytes.Lines(b) {
-		if l.unechoed = append(l.unechoed, line...); line[len(line)-1] == '\n' || len(l.unechoed) > logBatchBytes {
+		l.unechoed = append(l.unechoed, line...)
+		isComplete := line[len(line)-1] == '\n'
+		if isComplete || len(l.unechoed) > logBatchBytes {
 			l.echo(strings.TrimRight(string(l.unechoed), "\r\n"))
 			l.unechoed = l.unechoed[:0]
 		}
@@ -107,14 +119,20 @@ func lastLines(log []byte) []string {
 	if len(log) == 0 {
 		return nil
 	}
-	kept, ellipsis := lastBytes(log, tailBytes), ""
-	if len(kept) < len(log) && log[len(log)-len(kept)-1] != '\n' {
+
+	kept := lastBytes(log, tailBytes)
+	omitted := len(log) - len(kept)
+	ellipsis := ""
+	if omitted > 0 && log[omitted-1] != '\n' {
 		ellipsis = "..."
+		// Skip the rest of a character that was cut.
 		for i := 1; i < utf8.UTFMax && !utf8.RuneStart(kept[0]); i++ {
 			kept = kept[1:]
 		}
 	}
-	lines := strings.Split(ellipsis+string(bytes.TrimSuffix(kept, []byte("\n"))), "\n")
+
+	kept = bytes.TrimSuffix(kept, []byte("\n"))
+	lines := strings.Split(ellipsis+string(kept), "\n")
 	lines = lines[max(0, len(lines)-tailLines):]
 	for i := range lines {
 		lines[i] = strings.TrimSuffix(lines[i], "\r")

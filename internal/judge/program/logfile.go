@@ -27,18 +27,18 @@ type logDir struct {
 	path                  string // "" if logs are not kept
 	fileLimit, totalLimit int64
 
-	mu      sync.Mutex // also guards the files
+	mu      sync.Mutex // also guards the fields of each logFile
 	files   map[string]*logFile
-	written int64
-	err     error // of the first write that failed
+	written int64 // the bytes in all files together
+	err     error // the first write error
 }
 
-// A logFile has the standard error of all copies that ran under one name, or is from Group.CreateLog.
+// A logFile holds the standard error of all copies that ran under one name, or what is written to Group.CreateLog.
 type logFile struct {
 	dir       *logDir
 	file      *os.File
 	written   int64
-	isStopped bool // at a limit, by an error, or because the file is closed
+	isStopped bool // writes are ignored, because a limit was reached, a write failed, or the file is closed
 }
 
 func openLogDir(path string) (*logDir, error) {
@@ -52,17 +52,23 @@ func openLogDir(path string) (*logDir, error) {
 				WithHint("name a directory in which you can create files")
 		}
 	}
-	return &logDir{path: path, fileLimit: maxLogFileBytes, totalLimit: maxLogDirBytes,
-		files: map[string]*logFile{}}, nil
+
+	return &logDir{
+		path:       path,
+		fileLimit:  maxLogFileBytes,
+		totalLimit: maxLogDirBytes,
+		files:      map[string]*logFile{},
+	}, nil
 }
 
-// file returns a log file, or nil if logs are not kept. The first call for a name empties it.
+// file returns a log file, or nil if logs are not kept. The first call for a name creates or truncates the file.
 func (d *logDir) file(name string) (*logFile, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.path == "" || d.files[name] != nil {
 		return d.files[name], nil
 	}
+
 	if filepath.Base(name) != name {
 		return nil, fmt.Errorf("%q cannot be the name of a log file", name)
 	}
@@ -71,13 +77,18 @@ func (d *logDir) file(name string) (*logFile, error) {
 		return nil, problem.Usagef("the log %q exists and is not a regular file", path).
 			WithHint("remove it, or keep the logs in another directory")
 	}
-	// The last two flags cover a link or a named pipe that appears after the check.
+
+	// O_NOFOLLOW and O_NONBLOCK guard against a symbolic link or a named pipe that appears after the check above.
 	const flags = os.O_WRONLY | os.O_CREATE | os.O_TRUNC | os.O_APPEND | unix.O_NOFOLLOW | unix.O_NONBLOCK
 	file, err := os.OpenFile(path, flags, 0o666)
 	if err != nil {
-		return nil, &problem.Error{Text: fmt.Sprintf("create the log %q", path), Err: withoutPath(err),
-			Hint: "keep the logs in another directory"}
+		return nil, &problem.Error{
+			Text: fmt.Sprintf("create the log %q", path),
+			Err:  withoutPath(err),
+			Hint: "keep the logs in another directory",
+		}
 	}
+
 	d.files[name] = &logFile{dir: d, file: file}
 	return d.files[name], nil
 }
@@ -88,7 +99,7 @@ func (f *logFile) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// write appends to the file what the limits allow. The directory keeps an error for close.
+// write appends as much of b to the file as the limits allow. A write error is kept for logDir.close.
 func (f *logFile) write(b []byte) {
 	d := f.dir
 	d.mu.Lock()
@@ -96,17 +107,23 @@ func (f *logFile) write(b []byte) {
 	if f.isStopped {
 		return
 	}
-	available, limit := d.fileLimit-noticeBytes-f.written, "a log is limited to "+text.FormatSize(d.fileLimit)
+
+	available := d.fileLimit - noticeBytes - f.written
+	limit := "a log is limited to " + text.FormatSize(d.fileLimit)
 	if left := d.totalLimit - d.written; left < available {
-		available, limit = left, "all logs together are limited to "+text.FormatSize(d.totalLimit)
+		available = left
+		limit = "all logs together are limited to " + text.FormatSize(d.totalLimit)
 	}
+
 	fitting := min(int64(len(b)), available)
 	f.written += fitting
 	d.written += fitting
 	if fitting < int64(len(b)) {
-		b = fmt.Appendf(b[:fitting:fitting], "\n[gossip: the rest is not kept, because %s]\n", limit)
+		b = b[:fitting:fitting] // without spare capacity, so that Appendf does not overwrite the caller's bytes
+		b = fmt.Appendf(b, "\n[gossip: the rest is not kept, because %s]\n", limit)
 		f.isStopped = true
 	}
+
 	if _, err := f.file.Write(b); err != nil {
 		f.fail(err)
 	}
@@ -114,11 +131,14 @@ func (f *logFile) write(b []byte) {
 
 func (f *logFile) fail(err error) {
 	f.isStopped = true
-	f.dir.err = cmp.Or[error](f.dir.err, &problem.Error{Text: fmt.Sprintf("write the log %q", f.file.Name()),
-		Err: withoutPath(err), Hint: "the log is incomplete; free some space, or keep the logs elsewhere"})
+	f.dir.err = cmp.Or[error](f.dir.err, &problem.Error{
+		Text: fmt.Sprintf("write the log %q", f.file.Name()),
+		Err:  withoutPath(err),
+		Hint: "the log is incomplete; free some space, or keep the logs elsewhere",
+	})
 }
 
-// close closes the files, and returns the first error of writing any of them.
+// close closes the files, and returns the first error that occurred while writing or closing any of them.
 func (d *logDir) close() error {
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -13,12 +13,12 @@ import (
 	"gossip/internal/real/proc"
 )
 
-// A mark identifies a copy and all its descendants, also those that have left its process group or lost their
-// parent. It is a large random value of the soft limit on file locks, RLIMIT_LOCKS: Linux has not enforced that
+// A mark identifies a copy and all its descendants, even those that have left its process group or lost their
+// parent. It is a large random value of the soft limit on file locks, RLIMIT_LOCKS. Linux has not enforced that
 // limit since version 2.4.25, but every process inherits it, and other processes of the user can read it.
 //
-// A variable in the environment would be visible to the program and is easily lost. A child subreaper adopts
-// orphans without learning which child they came from, and not after it was killed.
+// The alternatives are worse. An environment variable would be visible to the program, and is easily lost. A child
+// subreaper adopts orphans without learning which copy they came from, and adopts none after it was killed itself.
 type mark uint64
 
 const marksPerGroup = 1_000_000
@@ -26,6 +26,7 @@ const marksPerGroup = 1_000_000
 // marks hands out the marks of a Group, which differ only in their last six digits.
 type marks struct{ prefix, count uint64 }
 
+// newMarks draws a random prefix of 13 digits.
 func newMarks() marks { return marks{prefix: 1e12 + rand.Uint64N(8e12)} }
 
 func (m *marks) next() mark {
@@ -39,23 +40,28 @@ func (m *marks) pattern() string { return fmt.Sprintf(`^Max file locks  *%d[0-9]
 // startMarked starts a process with a mark.
 func startMarked(path string, args []string, attributes syscall.ProcAttr, m mark) (pid int, err error) {
 	// A set-user-ID program would run without its privileges if it were traced.
-	if info, err := os.Stat(path); err == nil && info.Mode()&(os.ModeSetuid|os.ModeSetgid) == 0 {
+	info, err := os.Stat(path)
+	canTrace := err == nil && info.Mode()&(os.ModeSetuid|os.ModeSetgid) == 0
+	if canTrace {
 		if pid, ok := startTraced(path, args, attributes, m); ok {
 			return pid, nil
 		}
 	}
-	// Where tracing is forbidden, a process that the copy starts in its first moment may miss the mark.
-	if pid, err = syscall.ForkExec(path, args, &attributes); err == nil {
+
+	// Without tracing, the mark is set while the copy already runs, so a process that it starts at once may miss it.
+	pid, err = syscall.ForkExec(path, args, &attributes)
+	if err == nil {
 		m.putOn(pid)
 	}
 	return pid, err
 }
 
-// startTraced sets the mark before the first instruction of the program, at which a traced process stops, and
-// then ends the tracing. If it fails, the program has not run.
+// startTraced starts a process under ptrace, which stops it before its first instruction. It then sets the mark, and
+// ends the tracing. If startTraced fails, the program has not run.
 func startTraced(path string, args []string, attributes syscall.ProcAttr, m mark) (pid int, ok bool) {
-	runtime.LockOSThread() // the tracer is a thread
+	runtime.LockOSThread() // all ptrace calls must come from the thread that started the process
 	defer runtime.UnlockOSThread()
+
 	traced := *attributes.Sys
 	traced.Ptrace = true
 	attributes.Sys = &traced
@@ -66,6 +72,7 @@ func startTraced(path string, args []string, attributes syscall.ProcAttr, m mark
 	if status, err := waitFor(pid); err != nil || !status.Stopped() {
 		return 0, false
 	}
+
 	m.putOn(pid)
 	if unix.PtraceDetach(pid) != nil {
 		_ = unix.Kill(pid, unix.SIGKILL)
@@ -90,18 +97,23 @@ func (m mark) isOn(pid int) bool {
 }
 
 // signal sends a signal to the live processes with the mark, except the copy itself, and returns their number.
-// A listed process may start another and exit before its turn, as a daemon does. So the processes are listed
-// again until there is no new one, or maxListings times on a machine that starts processes without pause.
+//
+// A listed process may start a new one and exit before it gets the signal, as a daemon does. So signal lists the
+// processes again until it finds no new one. It stops after maxListings, in case the machine starts processes all the
+// time.
 func (m mark) signal(sig unix.Signal, copyPID int) (count int) {
 	const maxListings = 10
 	seen := map[int]bool{copyPID: true}
 	for range maxListings {
 		before := len(seen)
 		for _, pid := range processIDs() {
-			if !seen[pid] && m.signalOne(sig, pid) {
-				count++
+			if seen[pid] {
+				continue
 			}
 			seen[pid] = true
+			if m.signalOne(sig, pid) {
+				count++
+			}
 		}
 		if len(seen) == before {
 			break
@@ -115,6 +127,7 @@ func (m mark) signalOne(sig unix.Signal, pid int) bool {
 	if !m.isOn(pid) {
 		return false
 	}
+
 	start, err := proc.StartTime(pid)
 	if err != nil {
 		return false
@@ -123,8 +136,9 @@ func (m mark) signalOne(sig unix.Signal, pid int) bool {
 	if err != nil {
 		return false
 	}
+
 	defer handle.Close()
-	// Only a check after Find shows that the handle refers to the marked process.
+	// The PID may have been reused, so only a check after Find shows that the handle refers to a marked process.
 	return m.isOn(pid) && handle.Signal(sig) == nil
 }
 
@@ -134,6 +148,7 @@ func processIDs() []int {
 		return nil
 	}
 	defer dir.Close()
+
 	names, _ := dir.Readdirnames(0)
 	var pids []int
 	for _, name := range names {

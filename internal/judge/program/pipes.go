@@ -16,16 +16,19 @@ const maxPipeBytes = 1 << 20
 
 // pipes are the standard streams of a copy.
 type pipes struct {
-	input, output *os.File
-	// log is a plain descriptor that never blocks. As an os.File, it would wake the poller of the runtime for
-	// each line that the program writes, even while nobody waits for it.
-	log    int
-	theirs [3]*os.File // the ends of the copy, by descriptor
+	input, output *os.File // our ends of standard input and standard output
+
+	// log is our end of standard error, as a plain non-blocking descriptor. As an os.File, it would wake the poller
+	// of the runtime for each line that the program writes, even while no goroutine reads it.
+	log int
+
+	theirs [3]*os.File // the copy's ends, indexed by their descriptor in the copy
 }
 
 func openPipes() (p pipes, err error) {
 	p.log = -1
-	if p.theirs[0], p.input, err = os.Pipe(); err == nil {
+	p.theirs[0], p.input, err = os.Pipe()
+	if err == nil {
 		p.output, p.theirs[1], err = os.Pipe()
 	}
 	if err == nil {
@@ -64,7 +67,8 @@ func closeFiles(files ...*os.File) {
 	}
 }
 
-// output is the standard output of a copy. It can be ended while another process keeps the pipe open.
+// output is the standard output of a copy. It can be made to return io.EOF even if a descendant of the copy keeps the
+// pipe open.
 type output struct {
 	pipe *os.File
 
@@ -76,7 +80,8 @@ func (o *output) Read(b []byte) (int, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if o.rest == nil {
-		if n, err := o.pipe.Read(b); !errors.Is(err, os.ErrDeadlineExceeded) {
+		n, err := o.pipe.Read(b)
+		if !errors.Is(err, os.ErrDeadlineExceeded) { // a deadline is set only by interrupt
 			return n, err
 		}
 		o.keepRest()
@@ -85,7 +90,10 @@ func (o *output) Read(b []byte) (int, error) {
 }
 
 // interrupt makes Read return what is in the pipe and then io.EOF, without waiting for more.
-func (o *output) interrupt() { _ = o.pipe.SetReadDeadline(time.Unix(1, 0)) }
+func (o *output) interrupt() {
+	past := time.Unix(1, 0)
+	_ = o.pipe.SetReadDeadline(past)
+}
 
 // close closes the pipe. What was in it can still be read.
 func (o *output) close() {
@@ -97,6 +105,7 @@ func (o *output) close() {
 	}
 }
 
+// keepRest moves the contents of the pipe to o.rest, and closes the pipe.
 func (o *output) keepRest() {
 	var rest []byte
 	withDescriptor(o.pipe, func(fd int) { rest = readRest(fd) })
@@ -111,7 +120,8 @@ func withDescriptor(file *os.File, use func(fd int)) {
 	}
 }
 
-// readRest returns what is in a non-blocking pipe. It also ends if a writer keeps filling the pipe.
+// readRest returns what is in a non-blocking pipe. It stops after maxPipeBytes, in case a writer keeps filling the
+// pipe.
 func readRest(fd int) []byte {
 	var rest []byte
 	buffer := make([]byte, 16<<10)

@@ -2,20 +2,20 @@ package program
 
 import "io"
 
-// A Starter starts one copy of a program as the node with a name, such as n0. A node that restarts is started
-// again with the same name.
+// A Starter starts one copy of a program for the node with the given name, such as n0. It is called again with the
+// same name when a node restarts.
 type Starter func(name string) (Process, error)
 
 // Process is a running copy of a program. Any goroutine may call its methods. Only Read, Write and Wait block.
 type Process interface {
-	// Read reads its standard output. It fails with io.EOF when the program has closed it or has exited, even
-	// if a child keeps the pipe open, but first returns all that the program wrote.
+	// Read reads the program's standard output. After it has returned all output, it fails with io.EOF if the
+	// program has closed its output or has exited, even if a child keeps the pipe open.
 	io.Reader
-	// Write writes to its standard input. It blocks while the program does not read, and fails after
+	// Write writes to the program's standard input. It blocks while the program does not read, and fails after
 	// CloseInput or Kill, or when the program has closed its input.
 	io.Writer
 
-	// CloseInput ends its standard input.
+	// CloseInput closes the program's standard input.
 	CloseInput()
 	// UnreadInput returns how many of the written bytes the program has not read, or 0 if that is not known.
 	UnreadInput() int
@@ -30,6 +30,6 @@ type Process interface {
 	// Wait waits until the program has exited and its log is complete, and says how it ended, as in "exited
 	// with code 1" or "was killed by SIGSEGV". It may be called several times.
 	Wait() string
-	// LogTail returns the last lines of its standard error so far, as they were written.
+	// LogTail returns the last lines that the program has written to standard error so far, without escaping them.
 	LogTail() []string
 }

@@ -20,6 +20,7 @@ func checkScript(path string) error {
 		return problem.Usagef("the script %q has a byte order mark before its #! line", path).
 			WithHint("save it as UTF-8 without a byte order mark (BOM)")
 	}
+
 	command, isScript := strings.CutPrefix(line, "#!")
 	words := strings.Fields(command)
 	switch {
@@ -31,18 +32,27 @@ func checkScript(path string) error {
 	case len(words) == 0:
 		return problem.Usagef("the #! line of %q names no interpreter", path).WithHint(firstLineHint(path))
 	}
+
 	interpreter := words[0]
-	if unix.Access(interpreter, unix.X_OK) == nil {
-		// With options or variables, only env itself knows what it will run.
-		if filepath.Base(interpreter) != "env" || len(words) < 2 || strings.ContainsAny(words[1], "=") ||
-			strings.HasPrefix(words[1], "-") {
-			return nil
-		}
-		interpreter = words[1]
-		if _, err := lookPath(interpreter); err == nil {
-			return nil
-		}
+	if unix.Access(interpreter, unix.X_OK) != nil {
+		return missingInterpreterError(interpreter, path)
 	}
+	if filepath.Base(interpreter) != "env" || len(words) < 2 {
+		return nil
+	}
+
+	// The real interpreter is the argument of env. With options or variables, only env itself knows what it will run.
+	interpreter = words[1]
+	if strings.HasPrefix(interpreter, "-") || strings.Contains(interpreter, "=") {
+		return nil
+	}
+	if _, err := lookPath(interpreter); err != nil {
+		return missingInterpreterError(interpreter, path)
+	}
+	return nil
+}
+
+func missingInterpreterError(interpreter, path string) error {
 	return problem.Usagef("the interpreter %q in the #! line of %q is not found", interpreter, path).
 		WithHint("install it, or " + firstLineHint(path))
 }
@@ -72,11 +82,13 @@ func explainFormat(path string) error {
 	return problem.Usagef("the script %q does not begin with a #! line", path).WithHint(firstLineHint(path))
 }
 
-// explainMissingFile says which file the system lacks to run a program that Open has found.
+// explainMissingFile says why starting a program failed with ENOENT, although Open had found the program.
 func explainMissingFile(path string) error {
 	if _, err := os.Stat(path); err != nil {
-		return &problem.Error{Text: "the program " + shellWord(path) + " was removed during the run",
-			Hint: "do not move or rebuild the program while it is judged"}
+		return &problem.Error{
+			Text: "the program " + shellWord(path) + " was removed during the run",
+			Hint: "do not move or rebuild the program while it is judged",
+		}
 	}
 	return problem.Usagef("the interpreter or dynamic loader that %q needs is not found", path).
 		WithHint("it may be built for another system; build it again on this machine")
@@ -96,6 +108,7 @@ func readHead(path string) string {
 	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
 		return ""
 	}
+
 	file, err := os.Open(path)
 	if err != nil {
 		return ""

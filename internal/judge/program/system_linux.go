@@ -8,7 +8,7 @@ import (
 
 // awaitExit waits until a child has exited, and leaves its status to be collected.
 func awaitExit(pid int) {
-	// A pidfd lets the runtime wait without a thread for each copy. Before Linux 5.10 only waitid does.
+	// A pidfd lets the runtime wait without a thread for each copy.
 	if fd, err := unix.PidfdOpen(pid, unix.PIDFD_NONBLOCK); err == nil {
 		file := os.NewFile(uintptr(fd), "pidfd")
 		if raw, err := file.SyscallConn(); err == nil {
@@ -16,10 +16,12 @@ func awaitExit(pid int) {
 		}
 		_ = file.Close()
 	}
+
+	// This returns at once if the pidfd has worked. Otherwise, as before Linux 5.10, it blocks a thread.
 	hasExited(pid, 0)
 }
 
-// hasExited waits for the exit of a child, unless the options are WNOHANG.
+// hasExited reports whether a child has exited. It blocks until then, unless options is WNOHANG.
 func hasExited(pid, options int) bool {
 	for {
 		var info unix.Siginfo
@@ -37,5 +39,5 @@ func unreadBytes(pipe *os.File) int {
 	return int(count)
 }
 
-// growPipe lets a pipe hold a number of bytes, if the system allows it.
+// growPipe raises the capacity of a pipe to the given number of bytes, if the system allows it.
 func growPipe(fd, bytes int) { _, _ = unix.FcntlInt(uintptr(fd), unix.F_SETPIPE_SZ, bytes) }

@@ -22,23 +22,24 @@ func awaitExit(pid int) {
 			return false
 		}
 		defer unix.Close(queue)
+
 		events := []unix.Kevent_t{{Fflags: unix.NOTE_EXIT}}
 		unix.SetKevent(&events[0], pid, unix.EVFILT_PROC, unix.EV_ADD)
 		if _, err := unix.Kevent(queue, events, nil, nil); err != nil {
-			return err == unix.ESRCH // it has exited already
+			return err == unix.ESRCH // the child has already exited
 		}
 		_, err = unix.Kevent(queue, nil, events, nil)
 		return err == nil
 	})
 }
 
-// unreadBytes returns 0: this system does not tell the writer how much a pipe holds.
+// unreadBytes returns 0: this system does not report to the writer how much a pipe holds.
 func unreadBytes(*os.File) int { return 0 }
 
 // growPipe does nothing: this system sizes its pipes itself.
 func growPipe(fd, bytes int) {}
 
-// addThreadWaits adds nothing: this system does not tell how long a thread waits for a CPU.
+// addThreadWaits adds nothing: this system does not report how long a thread waits for a CPU.
 func addThreadWaits(map[string]time.Duration, int, bool) {}
 
 // This system has no marks, so only the process group of a copy gets signals.

@@ -10,8 +10,9 @@ import (
 	"syscall"
 )
 
-// watchdogScript keeps a list of process groups, and kills them when its input ends. Then it kills the
-// processes whose limits match the pattern in $1, in several rounds because they may be starting others.
+// watchdogScript reads lines of the form "ID running" or "ID ended" about process groups. When its input ends, it
+// kills the groups that are still running. Then it kills the marked processes, whose limits match the pattern in $1.
+// It does so in several rounds, because they may be starting other processes.
 const watchdogScript = `trap '' HUP INT QUIT TERM
 while read -r id state; do
 	[ "$state" = running ] && groups="$groups $id"
@@ -28,8 +29,8 @@ done
 	done
 done`
 
-// A watchdog is a shell that kills the copies if this process dies, even by SIGKILL: that closes the pipe to
-// the shell. It has a session of its own, so a signal to our process group or from the terminal misses it.
+// A watchdog is a shell that kills the copies if this process dies. The shell notices even a SIGKILL, because its
+// input pipe closes. It has a session of its own, so it gets no signals for our process group or from the terminal.
 type watchdog struct {
 	shell *exec.Cmd // nil on a system without a shell, such as a minimal container
 	input io.WriteCloser
@@ -38,8 +39,10 @@ type watchdog struct {
 // startWatchdog starts a watchdog for the marks that match a pattern, which may be empty.
 func startWatchdog(markPattern string) (*watchdog, error) {
 	shell := exec.Command("/bin/sh", "-c", watchdogScript, "watchdog", markPattern)
-	shell.Dir, shell.Env = "/", []string{"PATH=/usr/bin:/bin:" + os.Getenv("PATH")}
+	shell.Dir = "/"
+	shell.Env = []string{"PATH=/usr/bin:/bin:" + os.Getenv("PATH")}
 	shell.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
+
 	input, err := shell.StdinPipe()
 	if err == nil {
 		err = shell.Start()
@@ -55,7 +58,7 @@ func startWatchdog(markPattern string) (*watchdog, error) {
 
 func (w *watchdog) add(group int) { w.report(group, "running") }
 
-// remove must be called before the ID of the group can be used again.
+// remove makes the watchdog forget a process group. It must be called before the system can reuse the group's ID.
 func (w *watchdog) remove(group int) { w.report(group, "ended") }
 
 func (w *watchdog) report(group int, state string) {
