@@ -19,7 +19,7 @@ import (
 // testCase holds the settings in which the runs of a search differ.
 type testCase struct {
 	seed        uint64
-	topology    string // its kind
+	topology    string // the kind of topology
 	nodes       int
 	duration    time.Duration
 	rate        float64
@@ -32,7 +32,7 @@ type testCase struct {
 // timedFault is a fault whose nodes and times can be shrunk.
 type timedFault struct {
 	kind        string // see faultKinds
-	nodes       []int  // ascending; none for loss, and otherwise some but not all
+	nodes       []int  // ascending IDs; empty for loss, and otherwise some but not all nodes
 	by          int    // the percentage of loss, or the factor of slow
 	from, until time.Duration
 }
@@ -55,26 +55,42 @@ func (f timedFault) dropsMessages() bool {
 	return slices.Contains([]string{loss, partition, cut, reset}, f.kind)
 }
 
-// texts returns the fault as the command line takes it.
+// texts returns the arguments of the --fault flags that make up the fault.
 func (f timedFault) texts() []string {
-	var names []string // without ranges, which the report would show as numbers
+	var names []string // each node by name, because the report would show a range as numbers
 	for _, id := range f.nodes {
 		names = append(names, nodename.InProgram{}.Name(id))
 	}
 	nodes := strings.Join(names, ",")
-	period, length := fmt.Sprintf("from %v to %v", f.from, f.until), fmt.Sprintf("at %v for %v", f.from, f.until-f.from)
+	fromTo := fmt.Sprintf("from %v to %v", f.from, f.until)
+	atFor := fmt.Sprintf("at %v for %v", f.from, f.until-f.from)
 	resetAt := func(at time.Duration) string { return fmt.Sprintf("reset %s at %v", nodes, at) }
-	return map[string][]string{
-		// Unlike --loss, this loss ends. Otherwise a node that backs off may need any time.
-		loss:      {fmt.Sprintf("cut all -> all by %d%% %s", f.by, period)},
-		partition: {"partition " + nodes + " " + period},
-		cut:       {"cut " + nodes + " -> rest " + period},
-		pause:     {"pause " + nodes + " " + length},
-		slow:      {fmt.Sprintf("slow %s by %d %s", nodes, f.by, period)},
-		reset:     {resetAt(f.from)},
-		// As with TCP, no message of the old process outlives it, and none for it reaches the new one.
-		crash: {resetAt(f.from), "crash " + nodes + " " + length, resetAt(f.until)},
-	}[f.kind]
+
+	switch f.kind {
+	case loss:
+		// Unlike --loss, this loss ends. Under endless loss, a node that backs off could take arbitrarily long.
+		return []string{fmt.Sprintf("cut all -> all by %d%% %s", f.by, fromTo)}
+	case partition:
+		return []string{"partition " + nodes + " " + fromTo}
+	case cut:
+		return []string{"cut " + nodes + " -> rest " + fromTo}
+	case pause:
+		return []string{"pause " + nodes + " " + atFor}
+	case slow:
+		return []string{fmt.Sprintf("slow %s by %d %s", nodes, f.by, fromTo)}
+	case reset:
+		return []string{resetAt(f.from)}
+	case crash:
+		// The resets imitate TCP: no message from the old process arrives after the crash, and no message for the
+		// old process reaches the new one.
+		return []string{resetAt(f.from), "crash " + nodes + " " + atFor, resetAt(f.until)}
+	}
+	return nil
+}
+
+func (c testCase) withFaults(faults []timedFault) testCase {
+	c.faults = faults
+	return c
 }
 
 func (c testCase) has(kind string) bool {
@@ -86,6 +102,7 @@ func (c testCase) ignores(kind string) bool {
 	return (kind == slow || kind == reset) && c.latency.Longest() == 0
 }
 
+// faultTexts returns the arguments of the --fault flags of the case, except those that would have no effect.
 func (c testCase) faultTexts() (texts []string) {
 	for _, f := range c.faults {
 		texts = append(texts, f.texts()...)
@@ -96,18 +113,24 @@ func (c testCase) faultTexts() (texts []string) {
 	})
 }
 
-// config returns the run of a case.
+// config returns the configuration for a run of a case.
 func (o *Options) config(c testCase) (cfg judge.Config, err error) {
 	cfg = o.Base
-	cfg.Duration, cfg.Rate, cfg.Concurrency, cfg.Network.Latency = c.duration, c.rate, c.concurrency, c.latency
+	cfg.Duration = c.duration
+	cfg.Rate = c.rate
+	cfg.Concurrency = c.concurrency
+	cfg.Network.Latency = c.latency
+
 	if o.Fixed.Topology == nil {
 		cfg.Spec = topology.Spec{Kind: c.topology, N: c.nodes}
 	}
-	if cfg.Spec.Seed = c.seed; cfg.Spec.Kind != topology.File {
+	cfg.Spec.Seed = c.seed
+	if cfg.Spec.Kind != topology.File {
 		if cfg.Graph, err = topology.Generate(cfg.Spec); err != nil {
 			return cfg, err
 		}
 	}
+
 	for _, words := range c.faultTexts() {
 		f, err := fault.ParseWithNames(words, fault.Clock{End: c.duration}, cfg.Names.Table(c.nodes))
 		if err != nil {
@@ -118,42 +141,50 @@ func (o *Options) config(c testCase) (cfg judge.Config, err error) {
 	return cfg, nil
 }
 
-// command returns the command line that makes the run of a case.
+// command returns the command line that runs a case.
 func (o *Options) command(c testCase, recovery time.Duration) string {
-	words := []string{"gossip", "judge", c.topology}
+	words := []string{"gossip", "judge"}
 	if o.Fixed.Topology != nil {
-		words = append(words[:2], o.Fixed.Topology...)
+		words = append(words, o.Fixed.Topology...)
+	} else {
+		words = append(words, c.topology)
 	}
 	if c.topology != topology.File {
 		words = append(words, "-n", strconv.Itoa(c.nodes))
 	}
+
 	addUnless := func(isDefault bool, flag string, value any) {
 		if !isDefault {
 			words = append(words, flag, fmt.Sprint(value))
 		}
 	}
-	b, usual := &o.Base, judge.DefaultConfig()
-	addUnless(b.Workload == usual.Workload, "-w", b.Workload)
+	base := &o.Base
+	defaults := judge.DefaultConfig()
+	addUnless(base.Workload == defaults.Workload, "-w", base.Workload)
 	words = append(words, "--duration", c.duration.String(), "--rate", fmt.Sprint(c.rate))
 	addUnless(c.concurrency.Clients(c.nodes) == c.nodes, "--concurrency", c.concurrency)
 	addUnless(c.latency.Longest() == 0, "--latency", c.latency)
 	for _, f := range c.faultTexts() {
 		words = append(words, "--fault", f)
 	}
-	addUnless(b.Network.Loss == 0, "--loss", new(flags.Fraction(b.Network.Loss)))
-	addUnless(b.Network.Duplicate == 0, "--duplicate", new(flags.Fraction(b.Network.Duplicate)))
-	addUnless(recovery == usual.Recovery, "--recovery", recovery)
-	addUnless(b.Timeout == usual.Timeout, "--timeout", b.Timeout)
-	addUnless(b.InitTimeout == usual.InitTimeout, "--init-timeout", b.InitTimeout)
-	addUnless(b.FirstValue == usual.FirstValue, "--first-value", b.FirstValue)
-	addUnless(b.Probe == 0, "--probe", b.Probe)
-	if b.QueuesClients {
+
+	addUnless(base.Network.Loss == 0, "--loss", new(flags.Fraction(base.Network.Loss)))
+	addUnless(base.Network.Duplicate == 0, "--duplicate", new(flags.Fraction(base.Network.Duplicate)))
+	addUnless(recovery == defaults.Recovery, "--recovery", recovery)
+	addUnless(base.Timeout == defaults.Timeout, "--timeout", base.Timeout)
+	addUnless(base.InitTimeout == defaults.InitTimeout, "--init-timeout", base.InitTimeout)
+	addUnless(base.FirstValue == defaults.FirstValue, "--first-value", base.FirstValue)
+	addUnless(base.Probe == 0, "--probe", base.Probe)
+	if base.QueuesClients {
 		words = append(words, "--queue-clients")
 	}
-	return judge.CommandLine(slices.Concat(words, []string{"--seed", fmt.Sprint(c.seed), "--"}, b.Program))
+
+	words = append(words, "--seed", fmt.Sprint(c.seed), "--")
+	words = append(words, base.Program...)
+	return judge.CommandLine(words)
 }
 
-// String gives the size of a case, for progress.
+// String describes the size of a case, for progress reports.
 func (c testCase) String() string {
 	return fmt.Sprintf("%s, %s, %v", text.Amount(c.nodes, "node"), text.Amount(len(c.faults), "fault"), c.duration)
 }

@@ -3,10 +3,11 @@
 //	result, err := search.Run(ctx, search.Options{Base: cfg, Runs: 100, Judge: run})
 //	result.Failure.Command // if Failure is not nil
 //
-// It draws many short runs from a seed (draw.go), and makes several at once (explore.go). It shrinks the first that
-// fails, and repeats the result to see how often that fails (shrink.go).
+// The search draws many short cases from a seed (draw.go), and runs several at once (explore.go). It shrinks the first
+// case that fails, and repeats the shrunk case to see how often it fails (shrink.go).
 //
-// A correct program must never fail. So every fault ends, and a run counts as failed only if its reads have not come
-// closer to being complete for a long recovery. To save that time, shrinking uses a short recovery, and begins as soon
-// as a run has been stalled for that long. Only runs with the long recovery are reported.
+// A correct program must never fail. So every fault ends, and a run fails only if it stalls for the long recovery
+// time. A run is stalled while its reads come no closer to being complete. To save time, shrinking uses a short
+// recovery time, and begins as soon as a run has stalled for that short time. Only runs with the long recovery are
+// reported.
 package search

@@ -11,23 +11,28 @@ import (
 	"gossip/topology"
 )
 
-// The bounds of what is drawn. doc/reference/judge.md lists them.
+// The bounds of the settings that are drawn. doc/reference/judge.md lists them.
 const (
 	minNodes, maxNodes             = 2, 6
 	minDuration, maxDuration       = 3 * time.Second, 8 * time.Second
 	minRate, maxRate               = 10, 100
 	maxClientsPerNode              = 3
-	minLatency, maxLatency         = 5 * time.Millisecond, 300 * time.Millisecond // of the mean
-	minLoss, maxLoss               = 10, 50                                       // percent
-	minSlowness, maxSlowness       = 2, 10
+	minLatency, maxLatency         = 5 * time.Millisecond, 300 * time.Millisecond // the mean latency
+	minLoss, maxLoss               = 10, 50                                       // in percent
+	minSlowness, maxSlowness       = 2, 10                                        // the factor of a slow fault
 	minFaultLength, maxFaultLength = 500 * time.Millisecond, 8 * time.Second
-	maxFaultOverrun                = 3 * time.Second // beyond the end of the workload
+	maxFaultOverrun                = 3 * time.Second // how long a fault may outlast the workload
 
-	// Without latency, an answer arrives while its receiver is still sending, which exposes races within a node.
+	// latencyChance is the probability that a case has latency. Cases without latency matter too: an answer then
+	// arrives while its receiver is still sending, which exposes races within a node.
 	latencyChance = 0.75
-	// Loss is more frequent than the other faults, because it tests every message and can also reorder them.
+
+	// lossChance is the probability that a case has loss. Loss is more frequent than the other faults, because it
+	// tests every message and can also reorder messages.
 	lossChance = 0.75
-	// The other kinds are rarer, because they hide each other: a node that is paused or cut off makes no mistakes.
+
+	// faultChance is the probability of each other kind of fault. These are rarer, because they hide each other:
+	// a node that is paused or cut off makes no mistakes.
 	faultChance = 1.0 / 3
 
 	timeStep  = 100 * time.Millisecond
@@ -52,9 +57,10 @@ func (g generator) timeBelow(limit time.Duration) time.Duration {
 	return time.Duration(g.Int64N(int64(limit))).Truncate(timeStep)
 }
 
-// draw returns the case with a number. It depends only on that number and the options.
+// draw returns the case that has the given number. The case depends only on that number and the options.
 func (o *Options) draw(number int) testCase {
-	g, base := generator{rand.New(rand.NewPCG(o.Base.Spec.Seed, uint64(number)))}, &o.Base
+	base := &o.Base
+	g := generator{rand.New(rand.NewPCG(base.Spec.Seed, uint64(number)))}
 	c := testCase{
 		seed:        g.Uint64N(seedLimit),
 		nodes:       g.between(minNodes, maxNodes),
@@ -63,29 +69,35 @@ func (o *Options) draw(number int) testCase {
 		concurrency: judge.Concurrency{Count: g.between(1, maxClientsPerNode), IsPerNode: true},
 	}
 	c.latency, c.meanLatency = g.latency()
+
+	// Replace the drawn settings that the user has fixed.
 	if o.Fixed.Nodes || o.Fixed.Topology != nil {
 		c.nodes = base.Graph.Len()
 	}
-	if c.topology = g.topology(c.nodes); o.Fixed.Topology != nil {
+	c.topology = g.topology(c.nodes)
+	if o.Fixed.Topology != nil {
 		c.topology = base.Spec.Kind
 	}
 	if o.Fixed.Duration {
 		c.duration = base.Duration
 	}
-	if c.rate = max(c.rate, math.Ceil(1/c.duration.Seconds())); o.Fixed.Rate {
+	c.rate = max(c.rate, math.Ceil(1/c.duration.Seconds())) // at least one operation
+	if o.Fixed.Rate {
 		c.rate = base.Rate
 	}
 	if o.Fixed.Concurrency {
 		c.concurrency = base.Concurrency
 	}
 	if o.Fixed.Latency {
-		c.latency, c.meanLatency = base.Network.Latency, 0
+		c.latency = base.Network.Latency
+		c.meanLatency = 0
 	}
+
 	o.drawFaults(g, &c)
 	return c
 }
 
-// topology prefers graphs without cycles, in which no other path hides a lost message.
+// topology draws a kind of topology. It prefers graphs without cycles, in which no second path hides a lost message.
 func (g generator) topology(nodes int) string {
 	kinds := []string{topology.Line, topology.Star, topology.Tree, topology.Grid, topology.Full, topology.Circular}
 	if nodes < 3 {
@@ -99,44 +111,56 @@ func (g generator) latency() (_ link.Latency, mean time.Duration) {
 		return link.Constant(0), 0
 	}
 	mean = g.logTime(minLatency, maxLatency, time.Millisecond)
-	return []link.Latency{link.Constant(mean), link.Uniform(0, 2*mean), link.Exponential(mean)}[g.IntN(3)], mean
+	choices := []link.Latency{link.Constant(mean), link.Uniform(0, 2*mean), link.Exponential(mean)}
+	return choices[g.IntN(len(choices))], mean
 }
 
-// drawFaults adds some kinds of fault, once or twice each. A case has at most one crash, of one node, because no
-// program without a disk survives the crash of all nodes that have a value.
+// drawFaults draws some kinds of fault, and adds one or two faults of each. A case has at most one crash, of one
+// node, because no program without a disk survives the crash of all nodes that have a value.
 func (o *Options) drawFaults(g generator, c *testCase) {
 	if c.nodes == 1 {
 		return
 	}
+
 	for _, kind := range faultKinds() {
 		count := g.between(1, 2)
-		switch {
-		case g.Float64() >= faultChance, kind == loss, c.ignores(kind):
-			count = 0
-		case kind == crash && o.Crashes:
+		isDrawn := g.Float64() < faultChance
+		if !isDrawn || kind == loss || c.ignores(kind) { // loss is drawn below
+			continue
+		}
+		if kind == crash {
+			if !o.Crashes {
+				continue
+			}
 			count = 1
-		case kind == crash:
-			count = 0
 		}
 		for range count {
 			c.faults = append(c.faults, g.fault(kind, c))
 		}
 	}
-	if c.has(crash) { // a paused node would hold messages of the old process, and handle them after the restart
+
+	// A pause does not go with a crash: a paused node would hold messages from the crashed process, and handle them
+	// after the restart.
+	if c.has(crash) {
 		c.faults = slices.DeleteFunc(c.faults, func(f timedFault) bool { return f.kind == pause })
 	}
+
+	// The loss lasts from the start until after the workload, and at least as long as all other faults.
 	end := c.duration + minFaultLength
 	for _, f := range c.faults {
 		end = max(end, f.until)
 	}
 	if g.Float64() < lossChance && !o.Fixed.Loss {
-		c.faults = slices.Insert(c.faults, 0, timedFault{kind: loss, by: g.between(minLoss, maxLoss), until: end})
+		f := timedFault{kind: loss, by: g.between(minLoss, maxLoss), until: end}
+		c.faults = slices.Insert(c.faults, 0, f)
 	}
 }
 
 func (g generator) fault(kind string, c *testCase) timedFault {
 	f := timedFault{kind: kind, from: g.timeBelow(c.duration), by: g.between(minSlowness, maxSlowness)}
-	f.until = min(f.from+g.logTime(minFaultLength, maxFaultLength, timeStep), c.duration+maxFaultOverrun)
+
+	length := g.logTime(minFaultLength, maxFaultLength, timeStep)
+	f.until = min(f.from+length, c.duration+maxFaultOverrun)
 	count := g.between(1, c.nodes-1)
 	switch kind {
 	case crash:
@@ -144,6 +168,7 @@ func (g generator) fault(kind string, c *testCase) timedFault {
 	case reset:
 		f.until = f.from
 	}
+
 	for _, index := range g.Perm(c.nodes)[:count] {
 		f.nodes = append(f.nodes, index+1)
 	}

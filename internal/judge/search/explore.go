@@ -9,52 +9,59 @@ import (
 	"gossip/internal/base/text"
 )
 
-// maxOverloadsAlone is how many runs in a row may be inconclusive although each had the search to itself.
+// maxOverloadsAlone is the number of inconclusive runs in a row at which the search gives up. Only runs that began
+// with a single slot count.
 const maxOverloadsAlone = 2
 
-// exploration makes the drawn runs until one fails. One goroutine owns it.
+// exploration runs the drawn cases until one fails. One goroutine owns it.
 type exploration struct {
 	*searcher
-	drawn   int
-	pending []*trial // to be made again
-	running int
+	drawn   int      // the number of cases drawn so far
+	pending []*trial // the runs to repeat
+	running int      // the number of runs in progress
 
-	passes         []testCase
-	repeated       int    // runs that were inconclusive
-	overloadsAlone int    // see maxOverloadsAlone
-	lastOverload   *trial // nil unless the search has given up
+	passes         []testCase // the cases that have passed
+	repeated       int        // the number of inconclusive runs that were repeated
+	overloadsAlone int        // see maxOverloadsAlone
+	lastOverload   *trial     // the run after which the search gave up; nil if it has not given up
 
-	shrinking *shrinking // of a run that is stalled; nil if there is none
+	shrinking *shrinking // the shrinking of a stalled run; nil if there is none
 }
 
-// shrinking is a call of searcher.shrink that is under way.
+// shrinking is a call of searcher.shrink that is in progress.
 type shrinking struct {
-	number int // of the run
+	number int // the number of the run that is being shrunk
 	cancel context.CancelFunc
 	result chan repeats
 }
 
-// run returns the first run that fails, or nil if all pass or the search gives up. It ends the other runs, but not the
-// shrinking.
+// run returns the first run that fails, or nil if all pass or the search gives up. Before it returns, it cancels the
+// other runs, but not the shrinking.
 func (e *exploration) run(ctx context.Context) (*trial, error) {
 	runsCtx, cancel := context.WithCancel(ctx)
 	var runs sync.WaitGroup
 	defer runs.Wait()
 	defer cancel()
-	ended, suspects := make(chan *trial, e.Parallel()), make(chan *trial)
+
+	ended := make(chan *trial, e.Parallel())
+	suspects := make(chan *trial)
+	runCase := func(planned *trial) {
+		onStall := func() {
+			select {
+			case suspects <- planned:
+			case <-runsCtx.Done():
+			}
+		}
+		t := e.try(runsCtx, planned.testCase, longRecovery, onStall)
+		t.number = planned.number
+		ended <- t
+	}
+
 	for len(e.passes) < e.Runs && e.lastOverload == nil {
 		for next := e.next(); next != nil; next = e.next() {
-			runs.Go(func() {
-				t := e.try(runsCtx, next.testCase, true, func() {
-					select {
-					case suspects <- next:
-					case <-runsCtx.Done():
-					}
-				})
-				t.number = next.number
-				ended <- t
-			})
+			runs.Go(func() { runCase(next) })
 		}
+
 		select {
 		case t := <-suspects:
 			e.suspect(ctx, t)
@@ -71,13 +78,14 @@ func (e *exploration) run(ctx context.Context) (*trial, error) {
 	return nil, nil
 }
 
-// next returns the run to begin now, or nil. The shrinking needs the machine more than further cases do.
+// next returns the run to begin now, or nil. No run begins during a shrinking, which needs the machine more.
 func (e *exploration) next() (t *trial) {
 	switch {
 	case e.running >= e.currentSlots() || e.shrinking != nil:
 		return nil
 	case len(e.pending) > 0:
-		t, e.pending = e.pending[0], e.pending[1:]
+		t = e.pending[0]
+		e.pending = e.pending[1:]
 	case e.drawn < e.Runs:
 		e.drawn++
 		t = &trial{testCase: e.draw(e.drawn), number: e.drawn}
@@ -90,18 +98,18 @@ func (e *exploration) next() (t *trial) {
 
 // count handles a run that has not failed.
 func (e *exploration) count(t *trial) {
-	if e.running--; e.shrinking != nil && e.shrinking.number == t.number {
+	e.running--
+	if e.shrinking != nil && e.shrinking.number == t.number {
 		e.stopShrinking()
-		e.report(true, "run %d has not failed; the search goes on", t.number)
+		e.report(asMilestone, "run %d has not failed; the search goes on", t.number)
 	}
+
 	switch t.outcome {
 	case passed:
-		e.passes, e.overloadsAlone = append(e.passes, t.testCase), 0
-		const milestones = 10
-		count := len(e.passes)
-		isMilestone := count*milestones/e.Runs > (count-1)*milestones/e.Runs && count < e.Runs
-		e.report(isMilestone, "%s of %s passed", text.Thousands(count), text.Count(e.Runs, "run"))
-	case empty:
+		e.passes = append(e.passes, t.testCase)
+		e.overloadsAlone = 0
+		e.reportPasses()
+	case empty: // repeat the case without its faults
 		t.faults = nil
 		e.pending = append(e.pending, t)
 	case overloaded:
@@ -112,22 +120,33 @@ func (e *exploration) count(t *trial) {
 			e.lastOverload = t
 			return
 		}
-		e.pending, e.repeated = append(e.pending, t), e.repeated+1
-		e.report(true, "run %d is inconclusive, because the machine was overloaded; it will be repeated", t.number)
+		e.pending = append(e.pending, t)
+		e.repeated++
+		e.report(asMilestone, "run %d is inconclusive, because the machine was overloaded; it will be repeated",
+			t.number)
 	}
 }
 
-// suspect begins to shrink a run that is stalled, unless another one is being shrunk.
+// reportPasses reports how many runs have passed. Each further tenth of the runs is a milestone, except the last.
+func (e *exploration) reportPasses() {
+	count := len(e.passes)
+	tenths := func(passes int) int { return passes * 10 / e.Runs }
+	isMilestone := tenths(count) > tenths(count-1) && count < e.Runs
+	e.report(isMilestone, "%s of %s passed", text.Thousands(count), text.Count(e.Runs, "run"))
+}
+
+// suspect begins to shrink a run that is stalled, unless another run is being shrunk.
 func (e *exploration) suspect(ctx context.Context, t *trial) {
 	if e.shrinking != nil {
 		return
 	}
-	e.report(true, "run %d is a suspect: its reads have made no progress for %v; it fails after %v", t.number,
-		e.recovery(false).Round(time.Second), e.recovery(true))
+	e.report(asMilestone, "run %d is a suspect: its reads have made no progress for %v; it fails after %v", t.number,
+		e.recovery(shortRecovery).Round(time.Second), e.recovery(longRecovery))
+
 	ctx, cancel := context.WithCancel(ctx)
 	s := &shrinking{number: t.number, cancel: cancel, result: make(chan repeats, 1)}
 	e.shrinking = s
-	go func() { s.result <- e.shrink(ctx, t.testCase) }() // stopShrinking or shrunk waits for it
+	go func() { s.result <- e.shrink(ctx, t.testCase) }() // stopShrinking or shrunk waits for this goroutine
 }
 
 func (e *exploration) stopShrinking() {
@@ -138,15 +157,16 @@ func (e *exploration) stopShrinking() {
 	}
 }
 
-// shrunk returns the small case for a run that has failed. That of another suspect will do if it fails too, and
-// is no larger than this run.
+// shrunk returns the shrunk case for a run that has failed. If another suspect is already being shrunk, its result
+// is used if it fails too, and is no larger than the failed run.
 func (e *exploration) shrunk(ctx context.Context, first *trial) repeats {
 	if s := e.shrinking; s != nil {
 		defer s.cancel()
 		e.shrinking = nil
 		r := <-s.result
+
 		isNoLarger := r.nodes <= first.nodes && len(r.faultTexts()) <= len(first.faultTexts())
-		if s.number == first.number || r.failures > 0 && isNoLarger {
+		if s.number == first.number || (r.failures > 0 && isNoLarger) {
 			return r
 		}
 	}

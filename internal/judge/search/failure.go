@@ -14,7 +14,7 @@ import (
 	"gossip/internal/judge"
 )
 
-// The files of a record, besides the logs of the run.
+// The files that record a failure, in addition to the logs of the run.
 const (
 	reportFile = "report.txt"
 	TraceFile  = "trace.jsonl"
@@ -22,38 +22,50 @@ const (
 
 // Failure is a run that the program has failed.
 type Failure struct {
-	Run          int    `json:"run"` // the number of the first that failed
-	FirstCommand string `json:"first_command"`
-	Command      string `json:"command"` // of the small case; it is FirstCommand if no smaller one fails
-	Repeats      int    `json:"repeats"` // of Command; 0 after an interruption
-	Failures     int    `json:"failures"`
-	Record       string `json:"record,omitempty"` // a directory; "" if it could not be written
+	Run          int    `json:"run"`           // the number of the first run that failed
+	FirstCommand string `json:"first_command"` // the command line of that run
+	Command      string `json:"command"`       // the shrunk command line; FirstCommand if no smaller case fails
 
-	// One of the failed runs has this result, or else this error.
+	Repeats  int    `json:"repeats"`          // how often Command was run; 0 after an interruption
+	Failures int    `json:"failures"`         // how many of these runs failed
+	Record   string `json:"record,omitempty"` // the directory with the saved files; "" if saving failed
+
+	// The outcome of one failed run: either its result, or its error.
 	Result *judge.Result `json:"result,omitempty"`
 	Error  string        `json:"error,omitempty"`
 	Err    error         `json:"-"`
 
-	SaveErr error `json:"-"` // why there is no record
-	logs    string
+	SaveErr error  `json:"-"` // why saving the record failed
+	logs    string // the temporary directory with the logs of the failed run
 }
 
-// setFailure reports the small case if that has failed again, and otherwise the first run.
+// setFailure makes the result invalid. It shows the shrunk case if that has failed again, and otherwise the first run.
 func (r *Result) setFailure(s *searcher, first *trial, small repeats) {
-	command := func(c testCase) string { return s.command(c, s.recovery(true)) }
+	command := func(c testCase) string { return s.command(c, s.recovery(longRecovery)) }
 	shown := cmp.Or(small.example, first)
-	f := &Failure{Run: first.number, FirstCommand: command(first.testCase), Command: command(shown.testCase),
-		Result: shown.result, Err: shown.err, logs: shown.logs}
+	f := &Failure{
+		Run:          first.number,
+		FirstCommand: command(first.testCase),
+		Command:      command(shown.testCase),
+		Result:       shown.result,
+		Err:          shown.err,
+		logs:         shown.logs,
+	}
 	if small.runs > 0 && command(small.testCase) == f.Command {
-		f.Repeats, f.Failures = small.runs, small.failures
+		f.Repeats = small.runs
+		f.Failures = small.failures
 	}
 	if f.Err != nil {
 		f.Error = f.Err.Error()
 	}
-	r.Outcome, r.IsValid, r.Failure = judge.Invalid, false, f
+
+	r.Outcome = judge.Invalid
+	r.IsValid = false
+	r.Failure = f
 }
 
-// writeText writes the report of the run, unless it ended with an error, and how to repeat it.
+// writeText writes the report of the failed run, and the command that repeats it. A run that ended with an error has
+// no report.
 func (f *Failure) writeText(p text.Page) error {
 	if f.Result != nil {
 		p.Typed = nil // the flags of the search are not those of the run
@@ -62,6 +74,7 @@ func (f *Failure) writeText(p text.Page) error {
 		}
 		p.Printf("\n")
 	}
+
 	words := fmt.Sprintf("Run %d of the search failed. This smaller run", f.Run)
 	if f.Command == f.FirstCommand {
 		words = fmt.Sprintf("Run %d of the search failed. It", f.Run)
@@ -71,15 +84,17 @@ func (f *Failure) writeText(p text.Page) error {
 	} else {
 		words += " was not repeated:"
 	}
-	p.Printf("%s\n\n%s\n", words, text.Indent(strings.ReplaceAll(text.FoldCommand(text.Printable(f.Command)),
-		text.NoBreak, " ")))
+
+	command := text.FoldCommand(text.Printable(f.Command))
+	command = strings.ReplaceAll(command, text.NoBreak, " ")
+	p.Printf("%s\n\n%s\n", words, text.Indent(command))
 	if f.Record != "" {
 		p.Printf("\nIts report, logs and messages are in %s\n", text.Printable(f.Record))
 	}
 	return nil
 }
 
-// save writes the record into a directory, or into a new one if that is "".
+// save writes the record into dir, or into a new directory if dir is "". It sets f.Record or f.SaveErr.
 func (f *Failure) save(dir string) {
 	var err error
 	if dir == "" {
@@ -88,22 +103,27 @@ func (f *Failure) save(dir string) {
 	if err == nil {
 		err = f.writeRecord(dir)
 	}
-	if f.SaveErr = err; err == nil {
+
+	f.SaveErr = err
+	if err == nil {
 		f.Record = filepath.Clean(dir)
 	}
 }
 
 func (f *Failure) writeRecord(dir string) error {
-	logs, err := os.ReadDir(f.logs)
-	if err = cmp.Or(err, os.MkdirAll(dir, 0o777)); err != nil {
+	logs, readErr := os.ReadDir(f.logs)
+	mkdirErr := os.MkdirAll(dir, 0o777)
+	if err := cmp.Or(readErr, mkdirErr); err != nil {
 		return err
 	}
-	files := map[string]func(io.Writer) error{reportFile: func(out io.Writer) error {
+
+	files := make(map[string]func(io.Writer) error) // the function that writes each file, by name
+	files[reportFile] = func(out io.Writer) error {
 		if f.Err != nil {
 			text.WriteError(out, f.Error, problem.HintOf(f.Err))
 		}
 		return f.writeText(text.Page{Writer: out})
-	}}
+	}
 	if f.Result != nil && f.Result.Explanation != nil {
 		files[TraceFile] = f.Result.WriteTrace
 	}
@@ -116,12 +136,14 @@ func (f *Failure) writeRecord(dir string) error {
 			return err
 		}
 	}
+
 	for name, write := range files {
 		file, err := os.Create(filepath.Join(dir, name))
 		if err != nil {
 			return err
 		}
-		if err := errors.Join(write(file), file.Close()); err != nil {
+		writeErr := write(file)
+		if err := errors.Join(writeErr, file.Close()); err != nil {
 			return err
 		}
 	}

@@ -21,11 +21,11 @@ type Result struct {
 	Seed     uint64        `json:"seed"`
 
 	Passed    int     `json:"passed"`
-	Repeated  int     `json:"repeated"` // runs that were inconclusive
+	Repeated  int     `json:"repeated"` // the number of inconclusive runs that were repeated
 	ElapsedMS float64 `json:"elapsed_ms"`
 
-	Tried    []string       `json:"tried"`  // by the runs that passed
-	Faults   map[string]int `json:"faults"` // how many of these runs had each kind
+	Tried    []string       `json:"tried"`  // the ranges of settings in the runs that passed
+	Faults   map[string]int `json:"faults"` // for each kind of fault, how many of the runs that passed had it
 	NotTried []string       `json:"not_tried"`
 
 	Failure *Failure `json:"failure,omitempty"`
@@ -36,12 +36,23 @@ type Result struct {
 
 // result describes the runs that have passed.
 func (e *exploration) result() *Result {
-	r := &Result{Outcome: judge.Valid, IsValid: true, Program: e.Base.Program, Seed: e.Base.Spec.Seed,
-		Workload: text.Respell(e.Base.Workload, judge.Workloads()), Passed: len(e.passes), Repeated: e.repeated,
-		Tried: e.describeTried(), Faults: make(map[string]int)}
-	if e.lastOverload != nil {
-		r.Outcome, r.IsValid, r.overload = judge.Inconclusive, false, e.lastOverload.summary()
+	r := &Result{
+		Outcome:  judge.Valid,
+		IsValid:  true,
+		Program:  e.Base.Program,
+		Workload: text.Respell(e.Base.Workload, judge.Workloads()),
+		Seed:     e.Base.Spec.Seed,
+		Passed:   len(e.passes),
+		Repeated: e.repeated,
+		Tried:    e.describeTried(),
+		Faults:   make(map[string]int),
 	}
+	if e.lastOverload != nil {
+		r.Outcome = judge.Inconclusive
+		r.IsValid = false
+		r.overload = e.lastOverload.summary()
+	}
+
 	for _, c := range e.passes {
 		for _, kind := range faultKinds() {
 			if c.has(kind) {
@@ -49,11 +60,13 @@ func (e *exploration) result() *Result {
 			}
 		}
 	}
+
 	for _, kind := range faultKinds() {
+		isFixedLoss := kind == loss && e.Base.Network.Loss != 0
 		switch {
 		case kind == crash && !e.Crashes:
 			r.NotTried = append(r.NotTried, "crashes (add --crashes)")
-		case r.Faults[kind] == 0 && (kind != loss || e.Base.Network.Loss == 0):
+		case r.Faults[kind] == 0 && !isFixedLoss:
 			r.NotTried = append(r.NotTried, kind)
 		}
 	}
@@ -69,30 +82,37 @@ func (e *exploration) describeTried() []string {
 	if len(e.passes) == 0 {
 		return []string{}
 	}
+
 	var topologies []string
 	for _, c := range e.passes {
 		topologies = append(topologies, c.topology)
 	}
 	slices.Sort(topologies)
+	topologies = slices.Compact(topologies)
+
 	latency := "latency " + e.Base.Network.Latency.String()
 	if !e.Fixed.Latency {
 		latency = "a mean latency of " + span(e.passes, func(c testCase) time.Duration { return c.meanLatency })
 	}
+
+	nodes := span(e.passes, func(c testCase) int { return c.nodes })
+	clients := span(e.passes, func(c testCase) int { return c.concurrency.Clients(c.nodes) })
+	rate := span(e.passes, func(c testCase) float64 { return c.rate })
+	duration := span(e.passes, func(c testCase) time.Duration { return c.duration })
 	return []string{
-		span(e.passes, func(c testCase) int { return c.nodes }) + " nodes (" +
-			strings.Join(slices.Compact(topologies), ", ") + ")",
-		span(e.passes, func(c testCase) int { return c.concurrency.Clients(c.nodes) }) + " clients",
-		span(e.passes, func(c testCase) float64 { return c.rate }) + " operations per second for " +
-			span(e.passes, func(c testCase) time.Duration { return c.duration }),
+		nodes + " nodes (" + strings.Join(topologies, ", ") + ")",
+		clients + " clients",
+		rate + " operations per second for " + duration,
 		latency,
 	}
 }
 
-// span writes the lowest and the highest value that a setting has in some cases.
+// span formats the range of values that a setting has in the given cases, such as "2 to 6".
 func span[T cmp.Ordered](cases []testCase, setting func(testCase) T) string {
 	low, high := setting(cases[0]), setting(cases[0])
 	for _, c := range cases {
-		low, high = min(low, setting(c)), max(high, setting(c))
+		low = min(low, setting(c))
+		high = max(high, setting(c))
 	}
 	if low == high {
 		return fmt.Sprint(low)
@@ -101,7 +121,8 @@ func span[T cmp.Ordered](cases []testCase, setting func(testCase) T) string {
 }
 
 func (r *Result) setElapsed(elapsed time.Duration) {
-	r.elapsed, r.ElapsedMS = elapsed, text.Milliseconds(elapsed)
+	r.elapsed = elapsed
+	r.ElapsedMS = text.Milliseconds(elapsed)
 }
 
 // Summary returns the verdict in one line.
@@ -117,6 +138,7 @@ func (r *Result) WriteText(p text.Page) error {
 	if r.Failure != nil {
 		return r.Failure.writeText(p)
 	}
+
 	var table text.Table
 	table.Row("program", text.Printable(judge.CommandLine(r.Program)))
 	table.Row("search", fmt.Sprintf("%s, seed %d", r.Workload, r.Seed))
@@ -125,6 +147,7 @@ func (r *Result) WriteText(p text.Page) error {
 		runs += ", " + text.Thousands(r.Repeated) + " repeated because the machine was overloaded"
 	}
 	table.Row("runs", runs)
+
 	if r.IsValid {
 		var faults []string
 		for _, kind := range faultKinds() {
@@ -139,12 +162,13 @@ func (r *Result) WriteText(p text.Page) error {
 	if err := table.Write(p); err != nil {
 		return err
 	}
+
 	conclusion := "The machine was too loaded to decide, even with one run at a time."
 	if r.IsValid {
-		// A bug that is more frequent would have shown with a probability of 95%.
-		rare := 100 * (1 - math.Pow(0.05, 1/float64(r.Passed)))
+		// A bug that shows in more than this percentage of runs would have been found with a probability of 95%.
+		percent := 100 * (1 - math.Pow(0.05, 1/float64(r.Passed)))
 		conclusion = fmt.Sprintf("This is no proof: a bug that shows in less than %.2g%% of such runs may remain.",
-			rare)
+			percent)
 	}
 	p.Printf("\nverdict: %s\n  %s\n", r.Outcome, conclusion)
 	return nil

@@ -23,24 +23,29 @@ const (
 
 // Options describes a search.
 type Options struct {
-	// Base is a valid config without faults and limits. Its seed draws the cases, which replace the settings that
-	// are not Fixed.
-	Base    judge.Config
-	Fixed   Fixed
-	Runs    int  // that must pass
-	Crashes bool // are among the faults
-	Cores   int  // of the machine; see Parallel
-	// RecordDir gets the files of the failure. If it is "", they go into a new directory in the working directory.
+	// Base is a valid config without faults and limits. The cases are drawn from its seed, and replace those of its
+	// settings that are not Fixed.
+	Base  judge.Config
+	Fixed Fixed
+
+	Runs    int  // the number of runs that must pass
+	Crashes bool // the cases may have crashes
+	Cores   int  // the number of cores of the machine; see Parallel
+
+	// RecordDir is the directory for the files of a failure. "" means a new directory in the working directory.
 	RecordDir string
 
-	// Judge makes a run, and keeps its logs in a directory unless that is "". Any goroutine may call it.
+	// Judge makes a run. It keeps the logs of the run in the directory logs, unless that is "". It may be called
+	// from any goroutine.
 	Judge func(ctx context.Context, cfg judge.Config, logs string) (*judge.Result, error)
-	// Progress is told what the search is doing. A milestone is worth keeping on the screen. Calls do not overlap.
+
+	// Progress is called with a description of what the search is doing. A milestone is a status that is worth
+	// keeping on the screen. Calls do not overlap.
 	Progress func(status string, isMilestone bool)
 }
 
-// Parallel returns the largest number of runs at once. As many again can be under way to shrink one of them. A run
-// mostly waits, so a core can take several; the limit bounds the memory of their processes.
+// Parallel returns the largest number of runs at once. Shrinking a run can add the same number of runs again. A run
+// mostly waits, so a core can handle several. The overall limit bounds the memory of their processes.
 func (o *Options) Parallel() int {
 	const perCore, limit = 6, 16
 	return min(perCore*o.Cores, limit)
@@ -48,24 +53,30 @@ func (o *Options) Parallel() int {
 
 // Fixed says which settings of Options.Base all runs keep.
 type Fixed struct {
-	Topology                                          []string // as the command line has it; it fixes the nodes too
+	// Topology holds the command-line arguments that give the topology, or is nil if the topology is not fixed. A
+	// fixed topology also fixes the number of nodes.
+	Topology []string
+
 	Nodes, Duration, Rate, Concurrency, Latency, Loss bool
-	Recovery                                          bool // it does not grow for a slow program
+
+	Recovery bool // the recovery time does not grow for a slow program
 }
 
 // searcher is the state of a search.
 type searcher struct {
 	Options
-	logs string // a temporary directory, with one for each run that keeps logs
-	// setups has a value for each run whose processes are starting. That takes most of the CPU time of a run, and
-	// would hold up the others if all did it at once.
+	logs string // a temporary directory, with a subdirectory for each run that keeps logs
+
+	// setups is a semaphore that limits how many runs start their processes at once. Starting takes most of the CPU
+	// time of a run, so many simultaneous starts would delay the other runs.
 	setups chan struct{}
 
-	hasDropped atomic.Bool // some run has dropped a message, or may have
+	hasDropped atomic.Bool // some run has dropped a message, or has ended with an error and so may have dropped one
 
 	mu    sync.Mutex
-	slots int // how many runs the machine can take at once
-	// slowest is the longest time for which the reads of a run were stalled, and then made progress.
+	slots int // how many runs the machine can handle at once
+
+	// slowest is the longest stall after which the reads of a run made progress again.
 	slowest time.Duration
 }
 
@@ -78,28 +89,39 @@ func Run(ctx context.Context, o Options) (*Result, error) {
 	}
 	defer os.RemoveAll(logs)
 	s := &searcher{Options: o, logs: logs, setups: make(chan struct{}, o.Cores), slots: o.Parallel()}
-	began, e := time.Now(), &exploration{searcher: s}
+
+	began := time.Now()
+	e := &exploration{searcher: s}
 	defer e.stopShrinking()
 	first, err := e.run(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	r := e.result()
-	if first != nil && !first.hasBegun { // no fault has caused this, so there is nothing to shrink
-		if r.setFailure(s, first, repeats{}); o.RecordDir != "" {
+	if first != nil && !first.hasBegun { // the setup has failed, which no fault causes, so there is nothing to shrink
+		r.setFailure(s, first, repeats{})
+		if o.RecordDir != "" {
 			r.Failure.save(o.RecordDir)
 		}
 		return nil, first.err
 	}
 	if first != nil {
-		s.report(true, "run %d fails: %s\nshrinking and repeating it takes a minute or two; Ctrl-C shows it now",
+		s.report(asMilestone, "run %d fails: %s\nshrinking and repeating it takes a minute or two; Ctrl-C shows it now",
 			first.number, strings.TrimPrefix(first.summary(), "invalid: "))
 		r.setFailure(s, first, e.shrunk(ctx, first))
 		r.Failure.save(o.RecordDir)
 	}
+
 	r.setElapsed(time.Since(began))
 	return r, nil
 }
+
+// The values of the argument isMilestone of report.
+const (
+	asMilestone = true
+	asStatus    = false
+)
 
 func (s *searcher) report(isMilestone bool, format string, args ...any) {
 	s.mu.Lock()
@@ -113,18 +135,34 @@ func (s *searcher) currentSlots() int {
 	return s.slots
 }
 
-// recovery returns for how long the reads of a run may be stalled. Both the short and the long recovery grow with the
-// time that the program has needed. A node that sends to a random peer needs a multiple of its usual time now and then.
+// The values of the argument isLong, which selects a recovery time.
+const (
+	longRecovery  = true
+	shortRecovery = false
+)
+
+// recovery returns how long the reads of a run may stall. Both the short and the long recovery grow with the longest
+// stall that the program has recovered from. They are multiples of that stall, because a node that sends to random
+// peers occasionally needs much longer than usual.
 func (s *searcher) recovery(isLong bool) time.Duration {
-	const shortFactor, minShort, longFactor, maxLong = 2, 5 * time.Second, 8, 10 * time.Minute
+	const (
+		shortFactor = 2
+		minShort    = 5 * time.Second
+		longFactor  = 8
+		maxLong     = 10 * time.Minute
+	)
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	long := s.Base.Recovery
 	if !s.Fixed.Recovery {
-		long = max(long, min(longFactor*s.slowest, maxLong).Round(time.Second))
+		grown := min(longFactor*s.slowest, maxLong).Round(time.Second)
+		long = max(long, grown)
 	}
 	if isLong {
 		return long
 	}
-	return min(max(shortFactor*s.slowest, minShort), long)
+
+	short := max(shortFactor*s.slowest, minShort)
+	return min(short, long)
 }

@@ -13,75 +13,90 @@ import (
 	"gossip/topology"
 )
 
-// A seed does not fix the timing of a program, so a case fails only in some of its runs.
+// A seed does not fix the timing of a program, so a case fails only in some of its runs, and has to be repeated.
 const (
-	finalRepeats     = 8 // of the case that is reported
-	candidateRepeats = 4 // at most; fewer if there are more candidates than the slots allow
+	finalRepeats     = 8 // the runs of the case that is reported
+	candidateRepeats = 4 // the most runs of each smaller candidate; fewer if the slots do not suffice
 )
 
 // repeats is the result of running one case several times. Inconclusive runs do not count.
 type repeats struct {
 	testCase
 	runs, failures int
-	example        *trial // that failed; nil if none did
+	example        *trial // one of the runs that failed; nil if none did
 }
 
+func (r repeats) failsAtAll() bool { return r.failures > 0 }
+
+// failsOften reports whether at least half of the runs failed.
 func (r repeats) failsOften() bool { return r.failures > 0 && 2*r.failures >= r.runs }
 
-// shrink returns a smaller case than one that fails, with its repeats under the long recovery. If no smaller one fails,
-// it returns those of the given case. If ctx ends, it returns what it has.
+// shrink looks for a smaller form of a failing case, and returns its repeats under the long recovery. If no smaller
+// case fails, it returns the repeats of the original. If ctx ends, it returns what it has found so far.
 func (s *searcher) shrink(ctx context.Context, original testCase) repeats {
-	steps := []repeats{{testCase: original}}
-	for _, reduce := range []func(testCase) []testCase{
+	reducers := []func(testCase) []testCase{
 		keepOneFault, dropFaults, dropFaults, s.dropNodes, s.simplifyLinks, s.shorten,
-	} {
+	}
+	steps := []repeats{{testCase: original}} // each step is smaller than the one before
+	for _, reduce := range reducers {
 		last := steps[len(steps)-1]
-		s.report(false, "shrinking a run of %v", last.testCase)
+		s.report(asStatus, "shrinking a run of %v", last.testCase)
 		if step, ok := s.chooseSmallest(ctx, reduce(last.testCase)); ok {
 			steps = append(steps, step)
 		}
 	}
+
 	best, isOriginal := s.chooseReliable(ctx, steps)
-	if !s.hasDropped.Load() { // as in a program that only calls services
+	// If no message was ever dropped, as in a program that only calls services, faults that drop messages are useless.
+	if !s.hasDropped.Load() {
 		best.faults = slices.DeleteFunc(slices.Clone(best.faults), timedFault.dropsMessages)
 	}
-	s.report(false, "repeating a run of %v, for up to %v", best, s.recovery(true)+best.duration)
-	r := s.repeat(ctx, []testCase{best}, finalRepeats, true)[0]
-	if r.failures == 0 && !isOriginal { // the short recovery was too short
-		s.report(false, "repeating the first run, because the small one passes")
-		return s.repeat(ctx, []testCase{original}, finalRepeats, true)[0]
+
+	s.report(asStatus, "repeating a run of %v, for up to %v", best, s.recovery(longRecovery)+best.duration)
+	r := s.repeatOne(ctx, best, longRecovery)
+	if r.failures == 0 && !isOriginal { // the small case failed only because the short recovery was too short
+		s.report(asStatus, "repeating the first run, because the small one passes")
+		return s.repeatOne(ctx, original, longRecovery)
 	}
 	return r
 }
 
-// chooseSmallest runs candidates, of which the smallest comes first. It returns the first that fails often, or else the
-// first that fails at all.
+// chooseSmallest runs candidates that are ordered from small to large. It returns the first candidate that fails
+// often, or else the first that fails at all.
 func (s *searcher) chooseSmallest(ctx context.Context, candidates []testCase) (repeats, bool) {
 	if len(candidates) == 0 {
 		return repeats{}, false
 	}
-	results := s.repeat(ctx, candidates, min(max(s.currentSlots()/len(candidates), 1), candidateRepeats), false)
-	for _, fits := range []func(repeats) bool{repeats.failsOften, func(r repeats) bool { return r.failures > 0 }} {
-		if i := slices.IndexFunc(results, fits); i >= 0 {
-			return results[i], true
-		}
+
+	slotsEach := max(s.currentSlots()/len(candidates), 1)
+	results := s.repeat(ctx, candidates, min(slotsEach, candidateRepeats), shortRecovery)
+	if i := slices.IndexFunc(results, repeats.failsOften); i >= 0 {
+		return results[i], true
+	}
+	if i := slices.IndexFunc(results, repeats.failsAtAll); i >= 0 {
+		return results[i], true
 	}
 	return repeats{}, false
 }
 
-// chooseReliable returns the last step that fails often, or else the one of the last few that fails most often.
+// chooseReliable chooses the step to report. It takes the last step if that has failed in all of several runs.
+// Otherwise it repeats the last few steps, backward until one fails often, and takes the step with the most failures.
 func (s *searcher) chooseReliable(ctx context.Context, steps []repeats) (best testCase, isOriginal bool) {
 	const maxFallbacks = 2
 	last := len(steps) - 1
-	if step := steps[last]; last == 0 || step.runs > 1 && step.failures == step.runs {
-		return step.testCase, last == 0
+	isReliable := steps[last].runs > 1 && steps[last].failures == steps[last].runs
+	if last == 0 || isReliable {
+		return steps[last].testCase, last == 0
 	}
-	chosen, most := last, 0
+
+	chosen := last
+	mostFailures := 0
 	for i := last; i >= max(last-maxFallbacks, 0); i-- {
-		s.report(false, "checking how often a run of %v fails", steps[i].testCase)
-		r := s.repeat(ctx, []testCase{steps[i].testCase}, finalRepeats, false)[0]
-		if r.failures > most {
-			chosen, most = i, r.failures
+		s.report(asStatus, "checking how often a run of %v fails", steps[i].testCase)
+		r := s.repeatOne(ctx, steps[i].testCase, shortRecovery)
+		if r.failures > mostFailures {
+			chosen = i
+			mostFailures = r.failures
 		}
 		if r.failsOften() {
 			break
@@ -90,25 +105,34 @@ func (s *searcher) chooseReliable(ctx context.Context, steps []repeats) (best te
 	return steps[chosen].testCase, chosen == 0
 }
 
+// repeatOne runs one case finalRepeats times.
+func (s *searcher) repeatOne(ctx context.Context, c testCase, isLong bool) repeats {
+	return s.repeat(ctx, []testCase{c}, finalRepeats, isLong)[0]
+}
+
 // repeat runs each case several times.
 func (s *searcher) repeat(ctx context.Context, cases []testCase, times int, isLong bool) []repeats {
 	results := make([]repeats, len(cases))
 	var mu sync.Mutex
 	var runs errgroup.Group
-	if !isLong { // long runs mostly wait, and would take many minutes one after the other
+	if !isLong { // long runs have no limit: they mostly wait, and would take many minutes one after the other
 		runs.SetLimit(s.currentSlots())
 	}
+
 	for i, c := range cases {
 		r := &results[i]
 		r.testCase = c
 		for range times {
 			runs.Go(func() error {
 				t := s.try(ctx, c, isLong, nil)
+
 				mu.Lock()
 				defer mu.Unlock()
 				switch t.outcome {
 				case failed:
-					r.runs, r.failures, r.example = r.runs+1, r.failures+1, t
+					r.runs++
+					r.failures++
+					r.example = t
 				case passed, empty:
 					r.runs++
 				}
@@ -116,55 +140,58 @@ func (s *searcher) repeat(ctx context.Context, cases []testCase, times int, isLo
 			})
 		}
 	}
-	_ = runs.Wait() // none fails
+
+	_ = runs.Wait() // the functions return no error
 	return results
 }
 
 // The functions below return smaller forms of a case, the smallest first.
 
-// keepOneFault tries no fault, and each fault alone.
+// keepOneFault tries the case without faults, and with each fault alone.
 func keepOneFault(c testCase) (smaller []testCase) {
-	faults := c.faults
-	c.faults = nil
-	smaller = append(smaller, c)
-	for _, f := range faults {
-		c.faults = []timedFault{f}
-		smaller = append(smaller, c)
+	if len(c.faults) > 0 {
+		smaller = append(smaller, c.withFaults(nil))
 	}
-	if len(faults) <= 1 {
-		return smaller[:len(faults)] // the last is c itself
+	if len(c.faults) > 1 {
+		for _, f := range c.faults {
+			smaller = append(smaller, c.withFaults([]timedFault{f}))
+		}
 	}
 	return smaller
 }
 
-// dropFaults tries without each half of the faults, and without each one.
+// dropFaults tries the case without each half of its faults, and without each single fault.
 func dropFaults(c testCase) (smaller []testCase) {
-	faults := c.faults
-	if len(faults) <= 2 { // keepOneFault has tried these
+	count := len(c.faults)
+	if count <= 2 { // keepOneFault has tried all smaller sets of faults
 		return nil
 	}
-	without := func(from, to int) {
-		c.faults = slices.Delete(slices.Clone(faults), from, to)
-		smaller = append(smaller, c)
+
+	addWithout := func(from, to int) {
+		rest := slices.Delete(slices.Clone(c.faults), from, to)
+		smaller = append(smaller, c.withFaults(rest))
 	}
-	if half := len(faults) / 2; half > 1 {
-		without(half, len(faults))
-		without(0, half)
+	if half := count / 2; half > 1 {
+		addWithout(half, count)
+		addWithout(0, half)
 	}
-	for i := range faults {
-		without(i, i+1)
+	for i := range count {
+		addWithout(i, i+1)
 	}
 	return smaller
 }
 
-// dropNodes tries a line of each smaller size. A fault whose nodes are gone hits the last one.
+// dropNodes tries a line of each smaller size. A fault that would then hit no node or all nodes hits the last node
+// instead.
 func (o *Options) dropNodes(c testCase) (smaller []testCase) {
 	if o.Fixed.Nodes || o.Fixed.Topology != nil {
 		return nil
 	}
+
 	for nodes := minNodes; nodes < c.nodes; nodes++ {
-		small := c
-		small.topology, small.nodes, small.faults = topology.Line, nodes, slices.Clone(c.faults)
+		small := c.withFaults(slices.Clone(c.faults))
+		small.topology = topology.Line
+		small.nodes = nodes
 		for i, f := range c.faults {
 			kept := slices.DeleteFunc(slices.Clone(f.nodes), func(id int) bool { return id > nodes })
 			if len(kept) == 0 || len(kept) == nodes {
@@ -177,53 +204,75 @@ func (o *Options) dropNodes(c testCase) (smaller []testCase) {
 	return smaller
 }
 
-// simplifyLinks tries no latency and a constant one, and one client for each node.
+// simplifyLinks tries the case without latency, with a constant latency, and with one client per node.
 func (o *Options) simplifyLinks(c testCase) (smaller []testCase) {
-	latencies, concurrencies := []link.Latency{c.latency}, []judge.Concurrency{c.concurrency}
+	latencies := []link.Latency{c.latency}
 	if c.meanLatency > 0 {
 		latencies = slices.Compact([]link.Latency{link.Constant(0), link.Constant(c.meanLatency), c.latency})
 	}
+	concurrencies := []judge.Concurrency{c.concurrency}
 	if !o.Fixed.Concurrency && c.concurrency.Count > 1 {
-		concurrencies = []judge.Concurrency{{}, c.concurrency}
+		concurrencies = []judge.Concurrency{{}, c.concurrency} // the zero value is one client per node
 	}
+
 	for _, latency := range latencies {
 		for _, concurrency := range concurrencies {
 			small := c
-			small.latency, small.concurrency = latency, concurrency
+			small.latency = latency
+			small.concurrency = concurrency
 			smaller = append(smaller, small)
 		}
 	}
 	return smaller[:len(smaller)-1] // the last is c itself
 }
 
-// shorten tries a lower rate, and a workload that ends soon after the last fault has begun. The faults move to the
-// beginning, but not so far that they race with the start of the nodes.
+// The times of a shortened workload.
+const (
+	// shortLead is the time before the first fault. It keeps the faults from racing with the start of the nodes.
+	shortLead = 500 * time.Millisecond
+	// shortTail is the time from the beginning of the last fault to the end of the workload.
+	shortTail = time.Second
+)
+
+// shorten tries the case with a shorter workload, and with a lower rate.
 func (o *Options) shorten(c testCase) (smaller []testCase) {
-	const lead, tail = 500 * time.Millisecond, time.Second
-	short := c
-	short.faults = slices.Clone(c.faults)
-	first, last := c.duration, time.Duration(0)
-	for _, f := range c.faults {
-		if f.kind != loss {
-			first, last = min(first, f.from), max(last, f.from)
-		}
-	}
-	shift := max(min(first, last)-lead, 0)
-	short.duration = min(c.duration, last-shift+tail)
-	for i, f := range c.faults {
-		short.faults[i].from = max(f.from-shift, 0)
-		short.faults[i].until = min(f.until-shift, short.duration+maxFaultOverrun)
-	}
 	cases := []testCase{c}
-	if !o.Fixed.Duration && short.duration < c.duration && short.rate*short.duration.Seconds() >= 1 {
+	short := c.withShortWorkload()
+	hasOperations := short.rate*short.duration.Seconds() >= 1
+	if !o.Fixed.Duration && short.duration < c.duration && hasOperations {
 		cases = []testCase{short, c}
 	}
+
+	canLowerRate := !o.Fixed.Rate && c.rate > minRate
 	for _, small := range cases {
-		if slower := small; !o.Fixed.Rate && c.rate > minRate && small.duration >= tail {
+		if canLowerRate && small.duration >= shortTail {
+			slower := small
 			slower.rate = minRate
 			smaller = append(smaller, slower)
 		}
 		smaller = append(smaller, small)
 	}
 	return smaller[:len(smaller)-1] // the last is c itself
+}
+
+// withShortWorkload moves the faults to the beginning, and ends the workload soon after the last fault has begun.
+func (c testCase) withShortWorkload() testCase {
+	// Find when the first and the last fault begin. Loss does not count, because it always begins at 0.
+	first, last := c.duration, time.Duration(0)
+	for _, f := range c.faults {
+		if f.kind != loss {
+			first = min(first, f.from)
+			last = max(last, f.from)
+		}
+	}
+	first = min(first, last) // 0 if there is no such fault
+	shift := max(first-shortLead, 0)
+
+	short := c.withFaults(slices.Clone(c.faults))
+	short.duration = min(c.duration, last-shift+shortTail)
+	for i, f := range c.faults {
+		short.faults[i].from = max(f.from-shift, 0)
+		short.faults[i].until = min(f.until-shift, short.duration+maxFaultOverrun)
+	}
+	return short
 }

@@ -16,14 +16,14 @@ import (
 // trial is one run of a case.
 type trial struct {
 	testCase
-	number int // of the case in the search; 0 for one of the shrinking
+	number int // the number of the case in the search; 0 for a run of the shrinking
 
 	outcome  outcome
 	result   *judge.Result // nil if there is an error
 	err      error
-	logs     string // "" unless it has failed with the long recovery
-	hasBegun bool   // its setup has succeeded
-	wasAlone bool   // it began when the machine had only one slot
+	logs     string // the log directory of a run with the long recovery; removed unless the run has failed
+	hasBegun bool   // the setup has succeeded
+	wasAlone bool   // the search had only one slot when the run began
 }
 
 type outcome uint8
@@ -32,35 +32,39 @@ const (
 	passed     outcome = iota
 	failed             // the run is invalid, or the program broke the protocol
 	overloaded         // the run is inconclusive
-	empty              // its faults let no write succeed, which a correct program may do
+	empty              // the faults let no write succeed, which can happen to a correct program
 	aborted            // the search cannot go on
 )
 
-// try makes a run with the long recovery, or else with the short one. It calls suspect once if the run is stalled for
-// the time of the short one. That may be nil.
-func (s *searcher) try(ctx context.Context, c testCase, isLong bool, suspect func()) *trial {
+// try runs a case with the long or the short recovery. If onStall is not nil, try calls it once when the run has
+// stalled for the time of the short recovery.
+func (s *searcher) try(ctx context.Context, c testCase, isLong bool, onStall func()) *trial {
 	t := &trial{testCase: c, wasAlone: s.currentSlots() == 1}
 	cfg, err := s.config(c)
 	if isLong && err == nil {
 		t.logs, err = os.MkdirTemp(s.logs, "")
 	}
 	if err != nil {
-		t.outcome, t.err = aborted, err
+		t.outcome = aborted
+		t.err = err
 		return t
 	}
+
 	var lastStall time.Duration
 	cfg.Recovery = s.recovery(isLong)
 	cfg.Patience = func(stall time.Duration) time.Duration {
-		if stall < lastStall {
+		if stall < lastStall { // the reads have made progress
 			s.learnStall(lastStall)
 		}
-		if lastStall = stall; stall >= s.recovery(false) && suspect != nil {
-			suspect()
-			suspect = nil
+		lastStall = stall
+		if stall >= s.recovery(shortRecovery) && onStall != nil {
+			onStall()
+			onStall = nil
 		}
 		return s.recovery(isLong)
 	}
-	s.setups <- struct{}{} // the runs that hold it end with ctx
+
+	s.setups <- struct{}{} // cannot block forever, because the runs that hold the semaphore end with ctx
 	endSetup := sync.OnceFunc(func() { <-s.setups })
 	cfg.Began = func() {
 		t.hasBegun = true
@@ -68,10 +72,13 @@ func (s *searcher) try(ctx context.Context, c testCase, isLong bool, suspect fun
 	}
 	t.result, t.err = s.Judge(ctx, cfg, t.logs)
 	endSetup()
-	if t.outcome = t.classify(ctx); t.outcome != failed && t.logs != "" {
-		_ = os.RemoveAll(t.logs) // Run tries again
+
+	t.outcome = t.classify(ctx)
+	if t.outcome != failed && t.logs != "" {
+		_ = os.RemoveAll(t.logs) // if this fails, Run removes the parent directory later
 	}
-	// A run that passes only at the end of its recovery may have been lucky rather than slow.
+
+	// Ignore a stall that took three quarters of the recovery or more: the run may have been lucky rather than slow.
 	if t.outcome == passed && 4*lastStall < 3*s.recovery(isLong) {
 		s.learnStall(lastStall)
 	}
@@ -87,10 +94,12 @@ func (t *trial) classify(ctx context.Context) outcome {
 	switch {
 	case ctx.Err() != nil, errors.Is(t.err, problem.Invalid):
 		return aborted
-	case errors.Is(t.err, problem.Inconclusive), t.err == nil && t.result.Outcome == judge.Inconclusive:
+	case errors.Is(t.err, problem.Inconclusive):
 		return overloaded
 	case t.err != nil:
 		return failed
+	case t.result.Outcome == judge.Inconclusive:
+		return overloaded
 	case t.result.IsValid:
 		return passed
 	case len(t.faults) > 0 && !slices.ContainsFunc(t.result.Problems, showsSomething):
@@ -105,7 +114,7 @@ func (s *searcher) learnStall(stall time.Duration) {
 	s.slowest = max(s.slowest, stall)
 }
 
-// learnLoad adapts the slots to the machine.
+// learnLoad adapts the number of slots to the machine: it halves them after an overloaded run, and otherwise adds one.
 func (s *searcher) learnLoad(o outcome) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
