@@ -9,7 +9,7 @@ import (
 	"gossip/internal/judge/service"
 )
 
-// address is what the src or dest of a message names.
+// address is a node, a client or a service, as named by the src or dest of a message.
 type address struct {
 	name  string
 	kind  addressKind
@@ -24,10 +24,11 @@ const (
 	serviceAddress
 )
 
-// prepareAddresses lists the nodes, the clients and the services by name.
+// prepareAddresses indexes the nodes, the clients and the services by name.
 func (h *host) prepareAddresses() {
 	h.addresses = make(map[string]address)
 	add := func(a address) { h.addresses[a.name] = a }
+
 	for _, n := range h.nodes {
 		add(address{n.name, nodeAddress, n.id})
 	}
@@ -41,18 +42,19 @@ func (h *host) prepareAddresses() {
 
 func clientName(index int) string { return "c" + strconv.Itoa(index) }
 
-// The name of a node must need no quotes in JSON, in a fault or as the name of a file.
+// The form of node names is so strict that a name needs no quoting in JSON, in a fault or as a file name.
 var (
 	nodeNameForm   = lazyre.New(`^[A-Za-z]([-.]?\w){0,39}$`)
 	clientNameForm = lazyre.New(`^c\d+$`)
 )
 
-// CheckNames refuses names that nodes cannot have.
+// CheckNames returns an error if there are too many node names, or if one is malformed, reserved or repeated.
 func CheckNames(names []string) error {
 	const hint = "use names such as n1,n2,n3; --node-count takes a number of nodes"
 	if len(names) > MaxNodes {
 		return tooManyNodesError(len(names))
 	}
+
 	for i, name := range names {
 		switch {
 		case !nodeNameForm().MatchString(name):

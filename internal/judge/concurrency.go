@@ -8,13 +8,13 @@ import (
 	"gossip/internal/base/text"
 )
 
-// Concurrency is the number of clients of a workload. The zero value is one for each node.
+// Concurrency is the number of clients of a workload. The zero value means one client per node.
 type Concurrency struct {
 	Count     int
 	IsPerNode bool
 }
 
-// ParseConcurrency reads Maelstrom's form: a number, or with the suffix n a number for each node.
+// ParseConcurrency parses Maelstrom's form: a total such as "10", or a number per node such as "2n".
 func ParseConcurrency(word string) (Concurrency, error) {
 	digits, isPerNode := strings.CutSuffix(word, "n")
 	count, err := strconv.Atoi(digits)
@@ -25,7 +25,7 @@ func ParseConcurrency(word string) (Concurrency, error) {
 	return Concurrency{count, isPerNode}, nil
 }
 
-// String writes what ParseConcurrency reads.
+// String returns the form that ParseConcurrency parses.
 func (c Concurrency) String() string {
 	if c.IsPerNode || c.Count == 0 {
 		return strconv.Itoa(c.Clients(1)) + "n"
@@ -33,7 +33,7 @@ func (c Concurrency) String() string {
 	return strconv.Itoa(c.Count)
 }
 
-// Clients returns the number of clients in a network.
+// Clients returns the number of clients in a network with the given number of nodes.
 func (c Concurrency) Clients(nodes int) int {
 	if c.IsPerNode || c.Count == 0 {
 		return max(c.Count, 1) * nodes

@@ -10,14 +10,14 @@
 //
 // The host (host.go) keeps all state of a run behind one mutex, with one queue of timed events. It never waits
 // for a program while it holds the mutex: each process has a goroutine that reads its output and one that
-// writes its input (pipes.go). What a program can make the host store is bounded (limits.go).
+// writes its input (pipes.go). Limits bound the memory that a program can make the host use (limits.go).
 //
 // # The other packages of this group
 //
 //	program    the processes of the user's program
 //	service    the key-value services
 //	history    the record of a run
-//	verdict    its verdict and figures
+//	verdict    the verdict and the figures of a run
 //	explain    how values spread or were lost
 //	search     many random runs, until one fails
 //	tracefile  the spread of one value as a trace

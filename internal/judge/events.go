@@ -5,15 +5,15 @@ import (
 	"time"
 )
 
-// events is a queue of things to do, by time. Those with the same time keep their order.
+// events is a priority queue of events, ordered by time. Events with the same time keep their insertion order.
 type events struct {
-	list  []event
-	added int
+	list  []event // a heap
+	added int     // the number of events that were ever added
 }
 
 type event struct {
 	at     time.Duration
-	number int
+	number int // the position in the insertion order
 	happen func()
 	awaits *packet // the packet at whose arrival the event happens; nil if its time is fixed
 }
@@ -29,8 +29,8 @@ func (q *events) addAtArrival(p *packet, happen func()) {
 	heap.Push(q, event{at: p.dueAt, number: q.added, happen: happen, awaits: p})
 }
 
-// reschedule lets update change when the awaited packets are due, and moves their events. It calls update once for each
-// such event, so several times for some packets.
+// reschedule calls update for each packet that an event awaits, and then moves the event to the packet's new dueAt.
+// If several events await the same packet, update is called once for each of them.
 func (q *events) reschedule(update func(*packet)) {
 	for i := range q.list {
 		if e := &q.list[i]; e.awaits != nil {
@@ -57,7 +57,10 @@ func (q *events) Len() int { return len(q.list) }
 
 func (q *events) Less(i, j int) bool {
 	a, b := &q.list[i], &q.list[j]
-	return a.at < b.at || a.at == b.at && a.number < b.number
+	if a.at != b.at {
+		return a.at < b.at
+	}
+	return a.number < b.number
 }
 
 func (q *events) Swap(i, j int) { q.list[i], q.list[j] = q.list[j], q.list[i] }
@@ -67,6 +70,7 @@ func (q *events) Push(e any) { q.list = append(q.list, e.(event)) }
 func (q *events) Pop() any {
 	last := len(q.list) - 1
 	e := q.list[last]
-	q.list[last], q.list = event{}, q.list[:last]
+	q.list[last] = event{}
+	q.list = q.list[:last]
 	return e
 }

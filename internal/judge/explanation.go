@@ -3,6 +3,7 @@ package judge
 import (
 	"errors"
 	"io"
+	"slices"
 
 	"gossip/internal/base/text"
 	"gossip/internal/judge/explain"
@@ -13,21 +14,24 @@ import (
 // Explanation says how the values of a run spread, and why some were lost.
 type Explanation struct {
 	Arrivals ArrivalCounts `json:"arrivals"`
-	// LostValues has the first lost values, and after them those that never left a node before its crash.
+
+	// LostValues lists the lost values and then the excused values, up to the limits maxExplainedValues and
+	// maxReasons.
 	LostValues []LostValue `json:"lost_values"`
-	Shown      ShownValue  `json:"shown_value"`
+
+	Shown ShownValue `json:"shown_value"`
 
 	explainer  *explain.Explainer
 	firstValue int64
-	spread     explain.Spread // of the shown value
-	choice     string         // why it is shown
-	isFollowed bool           // see history.History.CanFollow
+	spread     explain.Spread // the spread of the shown value
+	choice     string         // why that value is shown, such as "The slowest value"
+	isFollowed bool           // values can be recognized in packets; see history.History.CanFollow
 }
 
-// ArrivalCounts counts how often a node got a value from elsewhere than its client.
+// ArrivalCounts counts the arrivals: the times that a node got a value other than from a client.
 type ArrivalCounts struct {
 	Total     int `json:"total"`
-	Explained int `json:"explained"` // its sender is known
+	Explained int `json:"explained"` // the arrivals whose sender is known
 }
 
 // LostValue is a value that a final read lacks.
@@ -35,11 +39,11 @@ type LostValue struct {
 	Value     int64   `json:"value"`
 	Origin    int     `json:"origin"`
 	AtMS      float64 `json:"at_ms"`
-	IsExcused bool    `json:"excused"` // it never left its origin before that crashed
+	IsExcused bool    `json:"excused"` // the origin crashed before the value left it
 	Missing   []Lack  `json:"missing"`
 }
 
-// Lack is an explain.Reason.
+// Lack says why a node lacks a value. It is the JSON form of an explain.Reason.
 type Lack struct {
 	Node   int                `json:"node"`
 	Name   string             `json:"name"`
@@ -56,7 +60,7 @@ type ShownValue struct {
 	Arrivals []Arrival `json:"arrivals"`
 }
 
-// Arrival is an explain.Arrival.
+// Arrival says how a value reached a node. It is the JSON form of an explain.Arrival.
 type Arrival struct {
 	Node    int     `json:"node"`
 	AtMS    float64 `json:"at_ms"`
@@ -66,10 +70,17 @@ type Arrival struct {
 	Service string  `json:"service,omitempty"`
 }
 
+// explain sets r.Explanation.
 func (r *Result) explain(h *history.History) {
 	explainer := explain.New(h)
-	r.Explanation = &Explanation{LostValues: []LostValue{}, isFollowed: h.CanFollow(), explainer: explainer,
-		firstValue: h.FirstValue, Arrivals: ArrivalCounts{explainer.Share.Arrivals, explainer.Share.Explained}}
+	r.Explanation = &Explanation{
+		Arrivals:   ArrivalCounts{Total: explainer.Share.Arrivals, Explained: explainer.Share.Explained},
+		LostValues: []LostValue{},
+		explainer:  explainer,
+		firstValue: h.FirstValue,
+		isFollowed: h.CanFollow(),
+	}
+
 	var indexes []int32
 	for _, values := range []history.Set{r.Lost, r.Excused} {
 		for index := range values.All() {
@@ -78,20 +89,28 @@ func (r *Result) explain(h *history.History) {
 			}
 		}
 	}
-	reasons := explainer.Reasons(history.NewSet(append([]int32(nil), indexes...)...))
+	lost := history.NewSet(slices.Clone(indexes)...) // a copy, because NewSet sorts its argument
+	reasons := explainer.Reasons(lost)
 	for _, index := range indexes {
 		r.LostValues = append(r.LostValues, r.describe(h, int(index), reasons[int(index)]))
 	}
+
 	index := r.chooseValue(h, indexes)
 	r.spread = explainer.Spread(index)
 	r.Shown = ShownValue{LostValue: r.describe(h, index, r.spread.Missing), Arrivals: []Arrival{}}
 	for _, a := range r.spread.Arrivals {
-		r.Shown.Arrivals = append(r.Shown.Arrivals, Arrival{Node: a.Node, AtMS: text.Milliseconds(a.At),
-			AfterMS: text.Milliseconds(a.After), From: a.From, Hop: a.Hop, Service: a.Service})
+		r.Shown.Arrivals = append(r.Shown.Arrivals, Arrival{
+			Node:    a.Node,
+			AtMS:    text.Milliseconds(a.At),
+			AfterMS: text.Milliseconds(a.After),
+			From:    a.From,
+			Hop:     a.Hop,
+			Service: a.Service,
+		})
 	}
 }
 
-// chooseValue returns the index of the value to show.
+// chooseValue returns the index of the value to show, and stores the reason in r.choice.
 func (r *Result) chooseValue(h *history.History, lost []int32) int {
 	if value := r.cfg.Value; value != nil {
 		if index := int(*value - h.FirstValue); index < len(h.Adds) {
@@ -100,13 +119,17 @@ func (r *Result) chooseValue(h *history.History, lost []int32) int {
 		}
 		r.Warn("value %d was never submitted, because the rate fell short", *value)
 	}
+
 	if len(lost) > 0 {
-		if r.choice = "The first lost value"; len(r.Lost) == 0 {
+		r.choice = "The first lost value"
+		if len(r.Lost) == 0 {
 			r.choice = "The first excused value"
 		}
 		return int(lost[0])
 	}
-	if r.choice = "The slowest value"; r.Latency == nil {
+
+	r.choice = "The slowest value"
+	if r.Latency == nil {
 		r.choice = "The first value"
 	}
 	return r.Slowest
@@ -114,12 +137,24 @@ func (r *Result) chooseValue(h *history.History, lost []int32) int {
 
 func (r *Result) describe(h *history.History, index int, reasons []explain.Reason) LostValue {
 	add := h.Adds[index]
-	v := LostValue{Value: h.Value(index), Origin: add.Node, AtMS: text.Milliseconds(add.BeganAt),
-		IsExcused: r.Excused.Has(index), Missing: []Lack{}}
+	v := LostValue{
+		Value:     h.Value(index),
+		Origin:    add.Node,
+		AtMS:      text.Milliseconds(add.BeganAt),
+		IsExcused: r.Excused.Has(index),
+		Missing:   []Lack{},
+	}
+
 	for _, reason := range reasons {
-		v.Missing = append(v.Missing, Lack{Node: reason.Node, Name: h.Names.Name(reason.Node),
-			Reason: reason.Kind, Text: reason.Text, From: reason.From, AtMS: text.Milliseconds(reason.At),
-			Fault: reason.Fault})
+		v.Missing = append(v.Missing, Lack{
+			Node:   reason.Node,
+			Name:   h.Names.Name(reason.Node),
+			Reason: reason.Kind,
+			Text:   reason.Text,
+			From:   reason.From,
+			AtMS:   text.Milliseconds(reason.At),
+			Fault:  reason.Fault,
+		})
 	}
 	return v
 }
@@ -132,8 +167,8 @@ func (r *Result) WriteTrace(out io.Writer) error {
 	return r.writeTrace(out, r.spread)
 }
 
-// TracedValues returns the values that WriteTraceOf takes: first the shown one, and then the other lost or excused
-// ones, ascending. The result must have an Explanation.
+// TracedValues returns the values that WriteTraceOf accepts: first the shown value, and then the other lost or
+// excused values in ascending order. The result must have an Explanation.
 func (r *Result) TracedValues() []int64 {
 	values := []int64{r.spread.Value}
 	for index := range r.Lost.Union(r.Excused).All() {
@@ -146,11 +181,20 @@ func (r *Result) TracedValues() []int64 {
 
 // WriteTraceOf writes the spread of one of the TracedValues as a trace. Calls must not overlap.
 func (r *Result) WriteTraceOf(value int64, out io.Writer) error {
-	return r.writeTrace(out, r.explainer.Spread(int(value-r.firstValue)))
+	index := int(value - r.firstValue)
+	return r.writeTrace(out, r.explainer.Spread(index))
 }
 
 func (r *Result) writeTrace(out io.Writer, spread explain.Spread) error {
-	return tracefile.Write(out, tracefile.Run{Program: CommandLine(r.cfg.Program), Spec: r.cfg.Spec,
-		Graph: r.cfg.Graph, Names: r.cfg.Names, Network: r.cfg.Network, Faults: r.timeline, End: r.end,
-		Verdict: r.Summary()}, spread)
+	run := tracefile.Run{
+		Program: CommandLine(r.cfg.Program),
+		Spec:    r.cfg.Spec,
+		Graph:   r.cfg.Graph,
+		Names:   r.cfg.Names,
+		Network: r.cfg.Network,
+		Faults:  r.timeline,
+		End:     r.end,
+		Verdict: r.Summary(),
+	}
+	return tracefile.Write(out, run, spread)
 }

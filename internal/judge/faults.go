@@ -11,18 +11,21 @@ import (
 
 // applyChange makes the next change of the timeline.
 func (h *host) applyChange(c fault.Change) {
-	net, words := &h.network, h.network.faultTexts[c.Number]
+	net := &h.network
+	faultText := net.faultTexts[c.Number]
 	net.applied++
 	if faster := c.ApplyTo(&net.model); faster != nil {
 		h.shortenDelays(faster)
 	}
+
 	for _, id := range c.Nodes {
-		switch n := h.nodes[id-1]; {
-		case h.err != nil:
+		n := h.nodes[id-1]
+		switch {
+		case h.err != nil: // the run has failed, so leave the remaining nodes alone
 		case c.Kind == fault.Down && c.IsOrderly && !n.isPaused():
-			h.shutDown(n, words)
+			h.shutDown(n, faultText)
 		case c.Kind == fault.Down:
-			h.crash(n, words)
+			h.crash(n, faultText)
 		case c.Kind == fault.Up:
 			h.start(n)
 		case c.Kind == fault.Pause:
@@ -30,12 +33,13 @@ func (h *host) applyChange(c fault.Change) {
 		case c.Kind == fault.Resume:
 			h.resume(n, c.Number)
 		case c.Kind == fault.Reset:
-			n.resetAt, n.resetBy = h.now, words
+			n.resetAt = h.now
+			n.resetBy = faultText
 		}
 	}
 }
 
-// outagesOf returns those of the faults that drop all packets on some links.
+// outagesOf returns an outage for each fault that drops all packets on some links.
 func outagesOf(spans []fault.Span) (outages []history.Outage) {
 	for _, s := range spans {
 		o := history.Outage{From: s.At, Until: s.Until}
@@ -53,25 +57,30 @@ func outagesOf(spans []fault.Span) (outages []history.Outage) {
 	return outages
 }
 
-// dropCause returns the fault that drops a packet which arrives now, or "".
+// dropCause returns the text of the fault that drops a packet arriving now, or "" if the packet gets through.
 func (h *host) dropCause(p *packet) string {
 	if p.crossesLink() {
 		c := h.network.conditions(p)
 		if c.Drops() {
 			return h.network.faultTexts[c.Cause]
 		}
+
 		for _, n := range []*node{p.from, p.to} {
 			if n.resetAt > p.sentAt {
 				return n.resetBy
 			}
 		}
-		switch draw, loss := h.network.random.Float64(), h.cfg.Network.Loss; {
+
+		draw := h.network.random.Float64()
+		loss := h.cfg.Network.Loss
+		switch {
 		case draw < loss:
 			return "loss " + new(flags.Fraction(loss)).String()
 		case draw < link.Either(c.Loss, c.DatagramLoss): // all messages are datagrams here
 			return h.network.faultTexts[c.Cause]
 		}
 	}
+
 	if p.to.instance == nil {
 		return p.to.downBy
 	}

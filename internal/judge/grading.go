@@ -24,59 +24,92 @@ const maxLatencyFlag = "max-latency"
 
 // Check is a figure with its limit.
 type Check struct {
-	Flag  string  `json:"flag"` // without its dashes
+	Flag  string  `json:"flag"` // the name of the limit's flag, without dashes
 	Limit float64 `json:"limit"`
 	Value float64 `json:"value"` // latencies are in ms
 	IsMet bool    `json:"met"`
 
-	text string
+	text string // the flag with its value, such as "--min-rate 90"
 }
 
 // figure is a quantity that can have a limit.
 type figure struct {
-	flag, name string
-	limit      *float64
-	value      float64
-	write      func(float64) string
+	flag   string   // the name of the limit's flag, without dashes
+	name   string   // a description of the quantity, for the text of a problem
+	limit  *float64 // nil if there is no limit
+	value  float64
+	format func(float64) string
 }
 
-// checkLimits makes the result invalid if a figure misses its limit. A run without a latency has no stable
-// value, and is invalid anyway.
+// checkLimits sets r.Limits, and makes the result invalid if a figure misses its limit.
 func (r *Result) checkLimits(l Limits) {
-	figures := []figure{
-		{"max-messages-per-op", "the number of messages per operation", l.MaxMessagesPerOp,
-			r.Messages.PerOperation, text.Number},
-		{"min-rate", "the rate", l.MinRate, r.Rate.Reached, text.Number},
-		{"min-availability", "the fraction of successful operations", l.MinAvailability, r.Availability,
-			text.Number},
+	r.Limits = []Check{}
+	for _, f := range r.figures(l) {
+		if f.limit == nil {
+			continue
+		}
+
+		c := Check{Flag: f.flag, Limit: *f.limit, Value: f.value}
+		c.text = "--" + f.flag + " " + f.format(c.Limit)
+		var relation string
+		if strings.HasPrefix(f.flag, "min") {
+			c.IsMet = c.Value >= c.Limit
+			relation = "below"
+		} else {
+			c.IsMet = c.Value <= c.Limit
+			relation = "above"
+		}
+
+		r.Limits = append(r.Limits, c)
+		if !c.IsMet {
+			r.Reject(verdict.LimitMissed, nil, "%s is %s, %s %s", f.name, f.format(c.Value), relation, c.text)
+		}
 	}
+}
+
+// figures returns the figures of the run with their limits. It omits the latencies if none were measured. Such a
+// run has no stable value, so it is invalid anyway.
+func (r *Result) figures(l Limits) []figure {
+	figures := []figure{
+		{
+			flag:   "max-messages-per-op",
+			name:   "the number of messages per operation",
+			limit:  l.MaxMessagesPerOp,
+			value:  r.Messages.PerOperation,
+			format: text.Number,
+		},
+		{
+			flag:   "min-rate",
+			name:   "the rate",
+			limit:  l.MinRate,
+			value:  r.Rate.Reached,
+			format: text.Number,
+		},
+		{
+			flag:   "min-availability",
+			name:   "the fraction of successful operations",
+			limit:  l.MinAvailability,
+			value:  r.Availability,
+			format: text.Number,
+		},
+	}
+
 	if r.Latency != nil {
 		figures = append(figures,
 			latencyFigure("max-median-latency", "the median latency", l.MaxMedianLatency, r.Latency.Median),
 			latencyFigure(maxLatencyFlag, "the maximum latency", l.MaxLatency, r.Latency.Max))
 	}
-	r.Limits = []Check{}
-	for _, f := range figures {
-		if f.limit == nil {
-			continue
-		}
-		c, relation := Check{Flag: f.flag, Limit: *f.limit, Value: f.value, IsMet: f.value <= *f.limit}, "above"
-		if strings.HasPrefix(f.flag, "min") {
-			c.IsMet, relation = c.Value >= c.Limit, "below"
-		}
-		c.text = "--" + f.flag + " " + f.write(c.Limit)
-		if r.Limits = append(r.Limits, c); !c.IsMet {
-			r.Reject(verdict.LimitMissed, nil, "%s is %s, %s %s", f.name, f.write(c.Value), relation, c.text)
-		}
-	}
+	return figures
 }
 
 func latencyFigure(flag, name string, limit *time.Duration, ms int64) figure {
-	f := figure{flag: flag, name: name, value: float64(ms), write: func(ms float64) string {
-		return time.Duration(math.Round(ms * float64(time.Millisecond))).String()
-	}}
+	f := figure{flag: flag, name: name, value: float64(ms), format: formatMilliseconds}
 	if limit != nil {
 		f.limit = new(text.Milliseconds(*limit))
 	}
 	return f
+}
+
+func formatMilliseconds(ms float64) string {
+	return time.Duration(math.Round(ms * float64(time.Millisecond))).String()
 }

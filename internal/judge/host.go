@@ -18,32 +18,38 @@ type host struct {
 	cfg       Config
 	workload  *workload
 	timeline  fault.Timeline
-	healAt    time.Duration
-	addresses map[string]address
+	healAt    time.Duration      // when all faults end, counted from the start of the workload
+	addresses map[string]address // the nodes, clients and services, by name
 	began     time.Time
-	tasks     sync.WaitGroup
-	submitted atomic.Int64 // the number of values so far
-	lateness  atomic.Int64 // the longest delay of an event since the last sample of the load
-	ticker    *time.Ticker // for Config.Progress and the load
-	load      load         // only the goroutine of Run uses it
 
-	mu      sync.Mutex
-	now     time.Duration // since began; it rises with every event, so that times also give the order
-	zero    time.Duration // when the workload started; 0 before
-	events  events
-	timer   *time.Timer
-	timerAt time.Duration // when the timer fires; 0 if it is not set
-	goal    func() bool   // what the run waits for; nil if it does not wait
+	tasks     sync.WaitGroup
+	submitted atomic.Int64 // the number of values submitted so far; stays 0 if values cannot be followed
+
+	lateness atomic.Int64 // the longest delay of an event since the last load sample, in nanoseconds
+	ticker   *time.Ticker // paces the load samples and the calls of Config.Progress
+	load     load         // used only by the goroutine of Run
+
+	mu sync.Mutex
+
+	// now is the time since began. It increases with every event, so comparing times also gives the order of events.
+	now time.Duration
+
+	workloadAt time.Duration // the value of now when the workload began; 0 during the setup
+	events     events
+	timer      *time.Timer   // fires when the next event is due
+	timerAt    time.Duration // when the timer fires; 0 if it is not set
+
+	goal    func() bool   // the condition that await waits for; nil if there is none
 	reached chan struct{} // gets a value when the goal is reached or err is set
-	err     error         // the first one; it ends the run
-	isOver  bool          // events and messages are ignored
+	err     error         // the first error, which ends the run
+	isOver  bool          // the run has finished, so events and messages are ignored
 
 	nodes    []*node
-	leaving  []*instance // all that were shut down
+	leaving  []*instance // all processes that shutDown was called for
 	setup    setup
 	clients  clients
 	network  network
-	recovery time.Duration // how long it took
+	recovery time.Duration // how long the recovery took
 	history  history.History
 }
 
@@ -64,22 +70,32 @@ func (h *host) run(ctx context.Context) error {
 	err := h.runPhases(ctx)
 	h.ticker.Stop()
 	h.measureLoad()
+
 	suspect := h.finish()
 	if suspect != nil && ctx.Err() == nil {
 		err = cmp.Or(h.examine(ctx, suspect), err)
 	}
 	h.stop()
-	return cmp.Or(ctx.Err(), h.blameLoad(addLogTail(err), suspect))
+
+	if ctx.Err() != nil {
+		return ctx.Err()
+	}
+	return h.blameLoad(addLogTail(err), suspect)
 }
 
-// newHost takes a valid config.
+// newHost returns a host that is ready to run. The config must be valid.
 func newHost(cfg Config) *host {
 	n := cfg.Graph.Len()
 	h := &host{cfg: cfg, began: time.Now(), reached: make(chan struct{}, 1)}
 	h.workload, _ = lookupWorkload(cfg.Workload)
 	h.timeline, h.healAt, _ = cfg.timeline()
-	h.history = history.History{Nodes: n, Names: cfg.Names, FirstValue: cfg.FirstValue,
-		Types: make(map[uint16]*history.PacketType)}
+	h.history = history.History{
+		Nodes:      n,
+		Names:      cfg.Names,
+		FirstValue: cfg.FirstValue,
+		Types:      make(map[uint16]*history.PacketType),
+	}
+
 	for id := 1; id <= n; id++ {
 		h.nodes = append(h.nodes, &node{id: id, name: cfg.Names.Name(id)})
 	}
@@ -87,7 +103,11 @@ func newHost(cfg Config) *host {
 	h.prepareClients()
 	h.prepareNetwork()
 	h.prepareAddresses()
-	h.timer = time.AfterFunc(time.Hour, func() { h.do(func() { h.timerAt = 0 }) })
+
+	// When the timer fires, do runs the events that are due and sets the timer again.
+	h.timer = time.AfterFunc(time.Hour, func() {
+		h.do(func() { h.timerAt = 0 })
+	})
 	return h
 }
 
@@ -98,16 +118,19 @@ func (h *host) runPhases(ctx context.Context) error {
 		}
 	}
 	h.startMeasuringLoad()
+
 	if ctx.Err() != nil { // some nodes may not have started
 		return ctx.Err()
 	}
 	if err := h.await(ctx, h.setupStatus, h.isIdle); err != nil {
 		return err
 	}
+
 	h.do(h.beginWorkload)
 	if h.cfg.Began != nil {
 		h.cfg.Began()
 	}
+
 	hasHealed := func() bool { return h.elapsed() >= h.healAt && h.network.applied == len(h.timeline) }
 	err := h.await(ctx, h.workloadStatus, func() bool { return hasHealed() && h.isIdle() })
 	if err != nil || h.workload.read == nil {
@@ -117,14 +140,14 @@ func (h *host) runPhases(ctx context.Context) error {
 }
 
 func (h *host) beginWorkload() {
-	h.zero = h.now
+	h.workloadAt = h.now
 	for _, change := range h.timeline {
-		h.events.add(h.zero+change.At, func() { h.applyChange(change) })
+		h.events.add(h.workloadAt+change.At, func() { h.applyChange(change) })
 	}
-	h.events.add(h.zero, h.dispatch)
-	h.events.add(h.zero+h.healAt, func() {}) // the run must notice this time
+	h.events.add(h.workloadAt, h.dispatch)
+	h.events.add(h.workloadAt+h.healAt, func() {}) // an empty event, so that the goal is checked at this time
 	if h.cfg.Probe > 0 {
-		h.events.add(h.zero+h.cfg.Probe, h.probe)
+		h.events.add(h.workloadAt+h.cfg.Probe, h.probe)
 	}
 }
 
@@ -132,38 +155,37 @@ func (h *host) workloadStatus() string {
 	return fmt.Sprintf("running: %.0fs of %.0fs", min(h.elapsed(), h.healAt).Seconds(), h.healAt.Seconds())
 }
 
-// elapsed returns the time of the history.
-func (h *host) elapsed() time.Duration { return h.now - h.zero }
+// elapsed returns the time since the start of the workload. All times in the history are on this clock.
+func (h *host) elapsed() time.Duration { return h.now - h.workloadAt }
 
 // isIdle reports whether every live node is ready, and no client of the workload waits for a reply.
 func (h *host) isIdle() bool {
-	return !slices.ContainsFunc(h.nodes, func(n *node) bool {
-		return n.instance != nil && (!n.instance.isReady || n.client.waiting != nil ||
-			slices.ContainsFunc(n.workers, func(c *client) bool { return c.waiting != nil }))
-	})
+	for _, n := range h.nodes {
+		if n.instance == nil {
+			continue
+		}
+		if !n.instance.isReady || n.client.isWaiting() || slices.ContainsFunc(n.workers, (*client).isWaiting) {
+			return false
+		}
+	}
+	return true
 }
 
-// do calls change with the mutex, and then carries out the events that are due. After the first error or the
-// end of the run it does nothing.
+// do calls change while holding the mutex, and then runs the events that are due. After the first error or the
+// end of the run, it does nothing.
 func (h *host) do(change func()) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.isOver || h.err != nil {
 		return
 	}
+
 	h.tick()
 	change()
-	at, isSet := h.events.next()
-	for ; isSet && at <= h.now && h.err == nil; at, isSet = h.events.next() {
-		h.tick()
-		h.lateness.Store(max(h.lateness.Load(), int64(h.now-at)))
-		h.events.take().happen()
-	}
-	if isSet && (h.timerAt == 0 || at < h.timerAt) {
-		h.timerAt = at
-		h.timer.Reset(at - h.now)
-	}
-	if h.err != nil || h.goal != nil && h.goal() {
+	h.runDueEvents()
+	h.setTimer()
+
+	if h.err != nil || (h.goal != nil && h.goal()) {
 		h.goal = nil
 		select {
 		case h.reached <- struct{}{}:
@@ -172,12 +194,37 @@ func (h *host) do(change func()) {
 	}
 }
 
+func (h *host) runDueEvents() {
+	for h.err == nil {
+		at, ok := h.events.next()
+		if !ok || at > h.now {
+			return
+		}
+
+		h.tick()
+		delay := int64(h.now - at)
+		h.lateness.Store(max(h.lateness.Load(), delay))
+		h.events.take().happen()
+	}
+}
+
+// setTimer makes sure that the timer fires no later than the next event is due.
+func (h *host) setTimer() {
+	at, ok := h.events.next()
+	if ok && (h.timerAt == 0 || at < h.timerAt) {
+		h.timerAt = at
+		h.timer.Reset(at - h.now)
+	}
+}
+
+// tick advances h.now to the current time, and by at least one nanosecond.
 func (h *host) tick() { h.now = max(h.now+1, time.Since(h.began)) }
 
-// fail ends the run with an error, unless it has one.
+// fail ends the run with err. It does nothing if err is nil, or if the run has already failed.
 func (h *host) fail(err error) { h.err = cmp.Or(h.err, err) }
 
-// await waits until the goal is reached. Both functions are called with the mutex.
+// await waits until goal returns true or the run fails. Meanwhile it reports the progress and measures the load.
+// It holds the mutex when it calls status and goal.
 func (h *host) await(ctx context.Context, status func() string, goal func() bool) error {
 	h.do(func() { h.goal = goal })
 	for {
@@ -189,22 +236,24 @@ func (h *host) await(ctx context.Context, status func() string, goal func() bool
 			defer h.mu.Unlock()
 			return h.err
 		case <-h.ticker.C:
-			var words string
-			if h.do(func() { words = status() }); h.cfg.Progress != nil {
-				h.cfg.Progress(words)
+			var progress string
+			h.do(func() { progress = status() })
+			if h.cfg.Progress != nil {
+				h.cfg.Progress(progress)
 			}
 			h.measureLoad()
 		}
 	}
 }
 
-// finish freezes the state, so that the caller can read it without the mutex. It returns a node that has not
-// answered, and whose silence should be examined, or nil.
+// finish freezes the state, so that the caller can read it without the mutex. It returns a process that has left
+// a request unanswered and should be examined, or nil.
 func (h *host) finish() *instance {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.isOver = true
 	h.timer.Stop()
+
 	if h.err != nil {
 		return h.setup.silent
 	}

@@ -10,18 +10,18 @@ const (
 	MaxClients = 10_000
 	// MaxOperations limits the requests of the workload, and separately those of the probes.
 	MaxOperations = 1_000_000
-	// MaxFirstValue keeps all values within a signed integer of 32 bits.
+	// MaxFirstValue limits Config.FirstValue, so that all values fit in a signed 32-bit integer.
 	MaxFirstValue = 1_000_000_000
 	// MaxTime limits each duration of a Config.
 	MaxTime = 24 * time.Hour
 
-	// maxLineSize is the longest line that a node may write, in bytes. In large networks it is lower, so that
-	// the unfinished lines of all nodes stay within maxLinesSize.
+	// maxLineSize is the longest line that a node may write, in bytes. In large networks the limit is lower, so
+	// that the unfinished lines of all nodes together stay within maxLinesSize.
 	maxLineSize  = 8 << 20
 	maxLinesSize = 512 << 20
 
 	// maxBacklog limits the bytes of all packets that are in flight or wait for their receiver. Each packet
-	// counts with packetOverhead more than its line.
+	// counts as the length of its line plus packetOverhead.
 	maxBacklog     = 128 << 20
 	packetOverhead = 256
 
@@ -29,16 +29,19 @@ const (
 	maxRecordSize = 128 << 20
 	// recordedBodyLength is how many characters of its body a recorded packet keeps.
 	recordedBodyLength = 80
-	// maxReadsSize limits the bytes of the values of all reads. Only gaps between the values take space.
+	// maxReadsSize limits the bytes that the history needs for the results of all reads. The results are stored
+	// as ranges, so their size depends on the number of gaps, not of values.
 	maxReadsSize = 512 << 20
 	// maxPacketTypes is how many values of the type field are distinguished.
 	maxPacketTypes = 1000
 
-	// maxExplainedValues limits the lost values for which a result has reasons, and maxReasons their product
-	// with the number of nodes.
+	// maxExplainedValues limits the number of lost values that a result explains. maxReasons limits that number
+	// times the number of nodes.
 	maxExplainedValues = 1000
 	maxReasons         = 100_000
 
-	// excerptLength is how many characters of a program's line a message shows.
+	// excerptLength is how many characters of a program's line an error or a warning quotes.
 	excerptLength = 160
+	// shortExcerptLength is how many characters of a single JSON value or field name are quoted.
+	shortExcerptLength = 40
 )

@@ -14,13 +14,15 @@ import (
 // This file decides whether the load of the machine may have caused a failure.
 
 const (
-	// sampleInterval is the time between two measurements of the load, and two reports of the progress.
+	// sampleInterval is the time between two load samples, and also between two progress reports.
 	sampleInterval = 250 * time.Millisecond
-	// A request or the recovery had too little time if it lost more than overloadedFraction of it, and at least
-	// minLostTime. A shorter delay occurs on any machine.
+
+	// A period, such as a request or the recovery, counts as overloaded if more than overloadedFraction of it was
+	// lost to the load, and at least minLostTime. Shorter delays occur on any machine.
 	overloadedFraction = 0.5
 	minLostTime        = time.Second
-	// minDistortion is by how much the load must be able to distort the figures before any of them is doubted.
+
+	// minDistortion is the smallest relative distortion of a figure that can excuse a missed limit.
 	minDistortion = 0.1
 
 	// LoadHint says what to do about an inconclusive run.
@@ -30,13 +32,13 @@ const (
 
 // load is the record of how much time the run has lost to the load of the machine.
 type load struct {
-	samples []loadSample // ascending
-	cpuWait time.Duration
+	samples []loadSample  // ascending by time
+	cpuWait time.Duration // the result of Config.CPUWait at the latest sample
 }
 
 type loadSample struct {
-	at   time.Duration // since host.began
-	lost time.Duration // until then
+	at   time.Duration // the time since host.began
+	lost time.Duration // the total time that was lost up to this sample
 	late time.Duration // the part of lost by which the judge itself was late
 }
 
@@ -46,78 +48,108 @@ func (h *host) startMeasuringLoad() {
 	h.measureLoad()
 }
 
-// measureLoad adds a sample. Time is lost while a thread waits for a CPU, and if an event or this sample is late, as
-// when the judge was suspended.
+// measureLoad adds a sample. Time counts as lost while a thread waits for a CPU. It also counts as lost if an event
+// or this sample is late, as happens when the judge was suspended.
 func (h *host) measureLoad() {
-	l, now := &h.load, time.Since(h.began)
+	l := &h.load
+	now := time.Since(h.began)
 	last := l.samples[len(l.samples)-1]
-	late := max(now-last.at-sampleInterval, time.Duration(h.lateness.Swap(0)))
+
+	sampleDelay := now - last.at - sampleInterval
+	eventDelay := time.Duration(h.lateness.Swap(0))
+	late := max(sampleDelay, eventDelay)
+
 	lost := late
 	if h.cfg.CPUWait != nil {
 		wait := h.cfg.CPUWait()
-		lost, l.cpuWait = max(lost, wait-l.cpuWait), wait
+		lost = max(lost, wait-l.cpuWait)
+		l.cpuWait = wait
 	}
-	l.samples = append(l.samples, loadSample{now, last.lost + lost, last.late + late})
+
+	l.samples = append(l.samples, loadSample{at: now, lost: last.lost + lost, late: last.late + late})
 }
 
-// lossBetween returns which fractions of the time between two times of the history were lost and late.
-func (h *host) lossBetween(from, to time.Duration) (lost, late float64) {
+// lostFractions returns the fraction of a period that was lost, and the fraction by which the judge itself was late.
+// The times from and to count from the start of the workload.
+func (h *host) lostFractions(from, to time.Duration) (lost, late float64) {
 	samples := h.load.samples
 	firstAt := func(at time.Duration) int {
-		i, _ := slices.BinarySearchFunc(samples, h.zero+at, func(s loadSample, at time.Duration) int {
+		i, _ := slices.BinarySearchFunc(samples, h.workloadAt+at, func(s loadSample, at time.Duration) int {
 			return cmp.Compare(s.at, at)
 		})
 		return i
 	}
-	before, after := samples[max(firstAt(from)-1, 0)], samples[min(firstAt(to), len(samples)-1)]
+
+	// Use the two samples that enclose the period.
+	before := samples[max(firstAt(from)-1, 0)]
+	after := samples[min(firstAt(to), len(samples)-1)]
 	length := float64(max(after.at-before.at, 1))
-	return min(float64(after.lost-before.lost)/length, 1), min(float64(after.late-before.late)/length, 1)
+	lost = float64(after.lost-before.lost) / length
+	late = float64(after.late-before.late) / length
+	return min(lost, 1), min(late, 1)
 }
 
-// wasOverloaded reports whether a period was too short for a correct program, because most of it was lost.
+// wasOverloaded reports whether so much of a period was lost that even a correct program may have run out of time.
 func (h *host) wasOverloaded(from, to time.Duration) bool {
-	lost, _ := h.lossBetween(from, to)
-	return lost > overloadedFraction && lost*float64(to-from) >= float64(minLostTime)
+	lost, _ := h.lostFractions(from, to)
+	lostTime := lost * float64(to-from)
+	return lost > overloadedFraction && lostTime >= float64(minLostTime)
 }
 
-// describeLoss says how much of a period was lost.
-func (h *host) describeLoss(period string, from, to time.Duration) string {
-	lost, _ := h.lossBetween(from, to)
+// describeLostTime says how much of a period was lost.
+func (h *host) describeLostTime(period string, from, to time.Duration) string {
+	lost, _ := h.lostFractions(from, to)
 	return fmt.Sprintf("the machine was overloaded: a node or the judge waited for a CPU during %.0f%% of %s",
 		100*lost, period)
 }
 
-// blameLoad makes the error of a run inconclusive if the load may be its cause: if it is about a silent node, which may
-// be nil, or about a backlog that a moderate number of messages has filled.
+// blameLoad turns the error of a run into an inconclusive one if the load may have caused it. Two kinds of error
+// qualify: a silent process, and a backlog that overflowed with a moderate number of messages. The argument silent
+// is nil if no process was silent.
 func (h *host) blameLoad(err error, silent *instance) error {
-	length := h.cfg.Timeout
-	switch {
-	case err == nil:
+	if err == nil {
 		return nil
-	case silent != nil:
-		length = h.timeoutOf(silent.unanswered)
-	case !h.network.hasOverflowed || h.network.packets > manyMessages*len(h.history.Operations):
+	}
+	isModerateOverflow := h.network.hasOverflowed && h.network.packets <= manyMessages*len(h.history.Operations)
+	if silent == nil && !isModerateOverflow {
 		return err
 	}
-	from, to := max(h.now-length, 0)-h.zero, h.elapsed()
+
+	// Only the load during the last timeout before the error matters.
+	timeout := h.cfg.Timeout
+	if silent != nil {
+		timeout = h.timeoutOf(silent.unanswered)
+	}
+	from := max(h.now-timeout, 0) - h.workloadAt
+	to := h.elapsed()
 	if !h.wasOverloaded(from, to) {
 		return err
 	}
-	return &problem.Error{Kind: problem.Inconclusive, Hint: LoadHint,
-		Text: "the run is inconclusive, because " + h.describeLoss("its last seconds", from, to) + "\n" + err.Error()}
+
+	overload := h.describeLostTime("its last seconds", from, to)
+	return &problem.Error{
+		Kind: problem.Inconclusive,
+		Text: "the run is inconclusive, because " + overload + "\n" + err.Error(),
+		Hint: LoadHint,
+	}
 }
 
-// weighLoad warns of a high load, and reports whether that may have caused all problems of a run.
+// weighLoad warns of a high load. It reports whether the run has problems and the load may have caused all of them.
 func (h *host) weighLoad(r *Result) (isInconclusive bool) {
 	warning := ""
 	if h.wasOverloaded(0, h.cfg.Duration) {
-		warning = h.describeLoss("the workload", 0, h.cfg.Duration)
+		warning = h.describeLostTime("the workload", 0, h.cfg.Duration)
 	}
+
 	isInconclusive = len(r.Problems) > 0
 	for _, p := range r.Problems {
-		excuse := h.findExcuse(r, p)
-		isInconclusive, warning = isInconclusive && excuse != "", cmp.Or(excuse, warning)
+		if excuse := h.findExcuse(r, p); excuse != "" {
+			warning = excuse
+		} else {
+			isInconclusive = false
+		}
 	}
+
 	if warning != "" {
 		r.Warn("%s", warning)
 	}
@@ -132,19 +164,22 @@ func (h *host) findExcuse(r *Result, p verdict.Problem) string {
 	if p.Kind == verdict.LimitMissed {
 		return h.findExcuseForLimits(r)
 	}
+
 	finalAt := h.elapsed()
 	if i := slices.IndexFunc(h.history.Operations, isFinalRead); i >= 0 {
 		finalAt = h.history.Operations[i].BeganAt
 	}
-	if from := finalAt - min(h.recovery, h.cfg.Recovery); h.wasOverloaded(from, finalAt) {
-		return h.describeLoss("the recovery", from, finalAt)
+	recoveryAt := finalAt - min(h.recovery, h.cfg.Recovery)
+	if h.wasOverloaded(recoveryAt, finalAt) {
+		return h.describeLostTime("the recovery", recoveryAt, finalAt)
 	}
+
 	if p.Kind == verdict.Missing || p.Kind == verdict.WrongSum {
 		return ""
 	}
 	for _, op := range slices.Backward(h.history.Operations) {
 		if op.Outcome != history.OK && h.wasOverloaded(op.BeganAt, op.EndedAt) {
-			return h.describeLoss("a request that failed", op.BeganAt, op.EndedAt)
+			return h.describeLostTime("a request that failed", op.BeganAt, op.EndedAt)
 		}
 	}
 	return ""
@@ -152,28 +187,33 @@ func (h *host) findExcuse(r *Result, p verdict.Problem) string {
 
 func isFinalRead(op *history.Operation) bool { return op.Purpose == history.FinalRead }
 
-// findExcuseForLimits describes the load, if it may have distorted each figure that misses its limit by enough. For
-// the maximum latency, only the time of the slowest value counts.
+// findExcuseForLimits describes the load if it can account for every missed limit, and otherwise returns "". For
+// the maximum latency, only the load during the spread of the slowest value counts.
 //
-// A late judge delays every message. A wait for a CPU delays only some of them, so until the machine is overloaded,
-// the square of the lost fraction bounds its effect.
+// A late judge delays every message, whereas a wait for a CPU delays only some messages. So unless the machine is
+// overloaded, the square of the lost fraction bounds the effect of such waits.
 func (h *host) findExcuseForLimits(r *Result) (excuse string) {
 	for _, c := range r.Limits {
 		if c.IsMet {
 			continue
 		}
-		period, from, to := "the workload", time.Duration(0), h.cfg.Duration
+
+		period := "the workload"
+		from, to := time.Duration(0), h.cfg.Duration
 		if c.Flag == maxLatencyFlag {
 			add := h.history.Adds[r.Slowest]
-			period, from = "the spread of the slowest value", add.BeganAt
+			period = "the spread of the slowest value"
+			from = add.BeganAt
 			to = add.EndedAt + time.Duration(r.Latency.Max)*time.Millisecond
 		}
-		lost, late := h.lossBetween(from, to)
-		miss := 1 - min(c.Value, c.Limit)/max(c.Value, c.Limit)
-		if late+lost*lost < max(miss, minDistortion) && !h.wasOverloaded(from, to) {
+
+		lost, late := h.lostFractions(from, to)
+		distortion := late + lost*lost
+		relativeMiss := 1 - min(c.Value, c.Limit)/max(c.Value, c.Limit)
+		if distortion < max(relativeMiss, minDistortion) && !h.wasOverloaded(from, to) {
 			return ""
 		}
-		excuse = h.describeLoss(period, from, to)
+		excuse = h.describeLostTime(period, from, to)
 	}
 	return excuse
 }

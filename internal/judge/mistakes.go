@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
@@ -15,19 +16,21 @@ import (
 
 // mistake is what is wrong with a line of a program.
 type mistake struct {
-	what string // continues "line 3 of its output ..."
+	what string // the end of a sentence that begins with "line 3 of its output"
 	hint string
 }
 
 // maxNamedFields is how many unexpected fields of an object are looked at.
 const maxNamedFields = 20
 
-// missingField describes an object without a field. The others are those of its fields that are not expected.
+// missingField describes an object that lacks a field. The argument others lists the unexpected fields of the
+// object. If one of them looks like a misspelling of the missing field, the hint suggests renaming it.
 func missingField(object, field string, others []string, form string) *mistake {
 	m := &mistake{fmt.Sprintf("has no field %q in %s", field, object), form}
+	plain := strings.NewReplacer("_", "", "-", "").Replace
 	for _, other := range others {
-		plain := strings.NewReplacer("_", "", "-", "").Replace
-		if len(other) < 40 && len(text.Nearest(plain(other), []string{plain(field)})) > 0 {
+		isSimilar := len(other) < shortExcerptLength && len(text.Nearest(plain(other), []string{plain(field)})) > 0
+		if isSimilar {
 			m.hint = fmt.Sprintf("rename %s to %q; %s", quote(other), field, form)
 		}
 	}
@@ -36,12 +39,14 @@ func missingField(object, field string, others []string, form string) *mistake {
 
 // excerpt returns the beginning of a program's text, safe to print. It shares no memory with the text.
 func excerpt(s string, length int) string {
-	return strings.Clone(text.Printable(text.Excerpt(s[:min(len(s), 4*length+4)], length)))
+	maxBytes := utf8.UTFMax * (length + 1) // enough to see whether s has more than length characters
+	start := text.Excerpt(s[:min(len(s), maxBytes)], length)
+	return strings.Clone(text.Printable(start))
 }
 
-func quote(s string) string { return strconv.Quote(text.Excerpt(s, 40)) }
+func quote(s string) string { return strconv.Quote(text.Excerpt(s, shortExcerptLength)) }
 
-// nodeError is an error of one process. addLogTail adds the end of its log.
+// nodeError is an error about one process. addLogTail appends the end of that process's log to it.
 type nodeError struct {
 	in *instance
 	error
@@ -51,8 +56,10 @@ func (e nodeError) Unwrap() error { return e.error }
 
 // errorf returns an error whose text begins with the name of the node.
 func (in *instance) errorf(hint, format string, args ...any) error {
-	return nodeError{in, &problem.Error{Hint: hint,
-		Text: "node " + in.node.name + fmt.Sprintf(format, args...)}}
+	return nodeError{in, &problem.Error{
+		Text: "node " + in.node.name + fmt.Sprintf(format, args...),
+		Hint: hint,
+	}}
 }
 
 // lineError returns the error for the line that the process wrote last.
@@ -61,20 +68,24 @@ func (in *instance) lineError(m *message, wrong *mistake) error {
 		excerpt(m.line, excerptLength))
 }
 
-// endedError describes a process whose output ended at a time.
+// endedError describes a process whose output has ended. The argument how says what the process did, such as
+// "closed its standard output", and at is the time since host.began.
 func (h *host) endedError(in *instance, how string, at time.Duration) error {
-	when := "during its setup"
 	hint := "a node must keep reading its standard input and writing its standard output until the judge ends it"
 	if !strings.HasSuffix(how, "code 0") && len(in.process.LogTail()) > 0 {
 		hint = "fix the error in its log; --logs DIR keeps the whole log of every node"
 	}
-	switch r := in.node.client.waiting; {
+
+	when := "during its setup"
+	r := in.node.client.waiting
+	switch {
 	case r != nil && r.call == h.setup.topology:
-		when, hint = "before it answered topology", hint+"\n"+otherWorkloadHint
+		when = "before it answered topology"
+		hint += "\n" + otherWorkloadHint
 	case !in.isInitialized:
 		when = "before it answered init"
-	case h.zero > 0:
-		when = "at " + history.Time(max(at-h.zero, 0))
+	case h.workloadAt > 0:
+		when = "at " + history.Time(max(at-h.workloadAt, 0))
 	}
 	return in.errorf(hint, " %s %s", how, when)
 }
@@ -85,29 +96,36 @@ func addLogTail(err error) error {
 	if !ok {
 		return err
 	}
+
 	lines := []string{err.Error()}
 	for i, line := range e.in.process.LogTail() {
 		if i == 0 {
 			lines = append(lines, "its log (standard error) ends with:")
 		}
-		lines = append(lines, "  "+excerpt(strings.ReplaceAll(line, "\t", "    "), excerptLength))
+		line = strings.ReplaceAll(line, "\t", "    ")
+		lines = append(lines, "  "+excerpt(line, excerptLength))
 	}
 	return &problem.Error{Text: strings.Join(lines, "\n"), Hint: problem.HintOf(err)}
 }
 
-// backlogError says who floods the network, or does not read.
+// backlogError describes a full backlog. It names the node that has sent the most messages, and also a node that
+// does not read its input, if most of the backlog waits for that node.
 func (h *host) backlogError() error {
 	sender := slices.MaxFunc(h.nodes, func(a, b *node) int { return a.sent - b.sent })
 	limit := text.FormatSize(maxBacklog)
+
 	for _, n := range h.nodes {
 		if in := n.instance; in != nil && in.backlog.Load() > maxBacklog/2 {
-			return in.errorf("keep reading standard input, and send less: forward only values that are new, and "+
-				"wait between retries", " does not read its messages as fast as they arrive: most of a backlog "+
-				"of %s waits for it; %s has sent the most, %s", limit, sender.name,
-				text.Count(sender.sent, "message"))
+			const hint = "keep reading standard input, and send less: forward only values that are new, and " +
+				"wait between retries"
+			return in.errorf(hint, " does not read its messages as fast as they arrive: most of a backlog "+
+				"of %s waits for it; %s has sent the most, %s", limit, sender.name, text.Count(sender.sent, "message"))
 		}
 	}
-	return &problem.Error{Hint: "forward only values that are new to the node, and wait between retries",
+
+	return &problem.Error{
 		Text: "the nodes flood the network: " + limit + " of messages are undelivered; " +
-			sender.name + " has sent the most, " + text.Count(sender.sent, "message")}
+			sender.name + " has sent the most, " + text.Count(sender.sent, "message"),
+		Hint: "forward only values that are new to the node, and wait between retries",
+	}
 }

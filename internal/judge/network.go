@@ -18,69 +18,78 @@ import (
 type network struct {
 	random     *rand.Rand
 	model      link.Model
-	direct     link.Sampler // the latency to a service, and from a node to itself
+	direct     link.Sampler // draws the latency to and from a service, and from a node to itself
 	services   *service.Services
-	faultTexts []string // by the number of the fault
+	faultTexts []string // the printable text of each fault, by fault number
 
-	applied int // the number of changes so far
+	applied int // how many changes of the timeline have been applied
 
-	backlog         atomic.Int64   // see maxBacklog; the goroutines that write to the processes lower it
-	hasOverflowed   bool           // the backlog has ended the run
-	lastID          int            // of the messages to nodes
-	unknownRequests toleratedLines // to services
+	backlog         atomic.Int64   // the bytes that maxBacklog limits; atomic, because writeInput lowers it
+	hasOverflowed   bool           // the backlog has exceeded maxBacklog, which ended the run
+	lastID          int            // the id field of the latest message to a node
+	unknownRequests toleratedLines // requests of a type that their service does not know
 	recorder
 }
 
 // links is the state of the links of one node.
 type links struct {
-	uplink   *uplink.Queue[*packet] // nil if its upload is unlimited
-	drainAt  time.Duration          // when its next packet leaves the uplink
-	arrivals []*packet              // the packets in flight to it; only for Config.QueuesClients
-	resetAt  time.Duration          // packets that were sent before this time are lost
-	resetBy  string
-	early    []*packet // they arrived before its first process started
-	sent     int       // packets
+	uplink   *uplink.Queue[*packet] // the packets that wait to be uploaded; nil if the upload is unlimited
+	drainAt  time.Duration          // when the next packet leaves the uplink
+	arrivals []*packet              // the packets in flight to the node; only kept for Config.QueuesClients
+
+	resetAt time.Duration // the time of the latest reset, which drops the packets that were sent before it
+	resetBy string        // the text of the fault that made this reset
+
+	early []*packet // the packets that arrived before the node's first process started
+	sent  int       // the number of packets that the node has sent
 }
 
 // packet is a message without a client at either end.
 type packet struct {
 	from, to *node  // nil for a service
-	src      string // as the sender wrote it
+	src      string // the src field, as the sender wrote it
 	body     string
-	cost     int64 // its part of the backlog
-	sentAt   time.Duration
-	dueAt    time.Duration
-	record   int  // the index in history.Packets, or -1
-	isCopy   bool // the link has made it, so it counts in no figure
+	cost     int64 // the bytes that the packet adds to the backlog
+
+	sentAt time.Duration
+	dueAt  time.Duration
+	record int  // the index in history.Packets, or -1
+	isCopy bool // the packet is a duplicate made by the link, so no figure counts it
 }
 
 // crossesLink reports whether losses and the faults of links apply to the packet.
 func (p *packet) crossesLink() bool { return p.from != nil && p.to != nil && p.from != p.to }
 
-// conditions returns those of a packet that crosses a link.
+// conditions returns the conditions of the link that a packet crosses.
 func (n *network) conditions(p *packet) link.Conditions {
 	return *n.model.Conditions(p.from.id-1, p.to.id-1)
 }
 
 func (h *host) prepareNetwork() {
-	model, net := h.cfg.Network, &h.network
+	net := &h.network
+	linkSettings := h.cfg.Network
 	net.random = rand.New(rand.NewPCG(h.cfg.Spec.Seed, networkStream))
-	net.model, net.direct = link.NewModel(model, topology.ZonesOf(h.cfg.Spec, h.cfg.Graph)), model.Latency.Sampler()
-	net.services, h.history.Services = service.New(h.cfg.Spec.Seed), service.Names()
+	net.model = link.NewModel(linkSettings, topology.ZonesOf(h.cfg.Spec, h.cfg.Graph))
+	net.direct = linkSettings.Latency.Sampler()
+	net.services = service.New(h.cfg.Spec.Seed)
+	h.history.Services = service.Names()
 	net.types = make(map[string]uint16)
+
 	for _, f := range h.cfg.Faults {
 		net.faultTexts = append(net.faultTexts, text.Printable(f.String()))
 	}
 	h.history.Outages = outagesOf(h.timeline.Spans(h.healAt))
+
 	for i, n := range h.nodes {
-		if rate := model.Uploads.Of(i); rate > 0 {
+		if rate := linkSettings.Uploads.Of(i); rate > 0 {
 			n.uplink = new(uplink.Queue[*packet])
 			n.uplink.SetRates(0, rate, 0)
 		}
 	}
 }
 
-// writeMessage queues a message for a process. Its body is in parts, and cost is its part of the backlog.
+// writeMessage queues a message for a process. The body is given in parts, and cost is the number of bytes by which
+// the backlog falls once the message is written.
 func (h *host) writeMessage(in *instance, cost int64, src string, body ...string) {
 	h.network.lastID++
 	dest := in.node.name
@@ -89,18 +98,27 @@ func (h *host) writeMessage(in *instance, cost int64, src string, body ...string
 	h.observe(MessageEvent{Event: Received, Src: src, Dest: dest}, body...)
 }
 
-// newPacket counts and records a message. A node may write any src, so from says who really sends it.
+// newPacket counts and records a message. A node may write any src, so the argument from is the real sender, or nil
+// for a service.
 func (h *host) newPacket(from *node, m *message) *packet {
-	p := &packet{from: from, src: m.src.name, body: m.body.Raw, cost: int64(len(m.line) + packetOverhead),
-		sentAt: h.now}
+	p := &packet{
+		from:   from,
+		src:    m.src.name,
+		body:   m.body.Raw,
+		cost:   int64(len(m.line) + packetOverhead),
+		sentAt: h.now,
+	}
 	if m.dest.kind == nodeAddress {
 		p.to = h.nodes[m.dest.index-1]
 	}
+
 	if from != nil {
 		from.sent++
 	}
 	h.recordPacket(p, m)
-	if h.network.backlog.Add(p.cost) > maxBacklog {
+
+	backlog := h.network.backlog.Add(p.cost)
+	if backlog > maxBacklog {
 		h.network.hasOverflowed = true
 		h.fail(h.backlogError())
 	}
@@ -115,23 +133,31 @@ func (h *host) transmit(from *node, m *message) {
 		h.launch(p, h.arrive)
 		return
 	}
+
 	h.drainUplink(from)
-	from.uplink.Add(h.now, uint64(p.to.id), len(m.line)+1, p)
+	from.uplink.Add(h.now, uint64(p.to.id), len(m.line)+1, p) // the size includes the newline
 	h.drainUplink(from)
 }
 
-// drainUplink launches the packets that have left the uplink of a node, and waits for the next one.
+// drainUplink launches the packets that have left the uplink of a node, and schedules itself for the next packet.
 func (h *host) drainUplink(n *node) {
-	for p, _, ok := n.uplink.Pop(h.now); ok; p, _, ok = n.uplink.Pop(h.now) {
+	for {
+		p, _, ok := n.uplink.Pop(h.now)
+		if !ok {
+			break
+		}
 		h.launch(p, h.arrive)
 	}
-	if at, waits := n.uplink.Next(); waits && (n.drainAt <= h.now || at < n.drainAt) {
+
+	at, hasPackets := n.uplink.Next()
+	isScheduledInTime := h.now < n.drainAt && n.drainAt <= at
+	if hasPackets && !isScheduledInTime {
 		n.drainAt = at
 		h.events.add(at, func() { h.drainUplink(n) })
 	}
 }
 
-// takeUploads removes the packets that have not left the node.
+// takeUploads removes and returns the packets that still wait in the uplink of a node.
 func (h *host) takeUploads(n *node) []*packet {
 	if n.uplink == nil {
 		return nil
@@ -140,7 +166,7 @@ func (h *host) takeUploads(n *node) []*packet {
 	return n.uplink.DropFlows(h.now, func(uint64) bool { return true })
 }
 
-// launch calls arrive when the latency of a packet is over.
+// launch puts a packet in flight, and schedules a call of arrive for when its latency has passed.
 func (h *host) launch(p *packet, arrive func(*packet)) {
 	p.dueAt = h.now + h.drawLatency(p)
 	if h.cfg.QueuesClients && p.to != nil {
@@ -154,9 +180,11 @@ func (h *host) drawLatency(p *packet) time.Duration {
 	if !p.crossesLink() {
 		return time.Duration(net.direct.Draw(net.random.Uint64()))
 	}
-	measured, sampler := net.model.Delay(p.from.id-1, p.to.id-1)
+
+	fixed, sampler := net.model.Delay(p.from.id-1, p.to.id-1)
 	c := net.conditions(p)
-	return c.Lag + time.Duration(c.Factor*float64(measured+time.Duration(sampler.Draw(net.random.Uint64()))))
+	drawn := time.Duration(sampler.Draw(net.random.Uint64()))
+	return c.Lag + time.Duration(c.Factor*float64(fixed+drawn))
 }
 
 // arrive passes a packet to its receiver, unless a fault drops it.
@@ -168,16 +196,19 @@ func (h *host) arrive(p *packet) {
 		h.drop(p, cause)
 		return
 	}
+
 	h.handOver(p)
 	if p.crossesLink() {
 		h.duplicate(*p)
 	}
 }
 
-// duplicate lets a copy follow a packet, with the probability that its link has for that.
+// duplicate hands over a second copy of a packet, with the duplication probability of its link.
 func (h *host) duplicate(p packet) {
-	if chance := h.network.conditions(&p).Duplicate; chance > 0 && h.network.random.Float64() < chance {
-		p.record, p.isCopy = -1, true
+	chance := h.network.conditions(&p).Duplicate
+	if chance > 0 && h.network.random.Float64() < chance {
+		p.record = -1
+		p.isCopy = true
 		h.network.backlog.Add(p.cost)
 		h.handOver(&p)
 	}
@@ -185,7 +216,7 @@ func (h *host) duplicate(p packet) {
 
 // handOver gives a packet that has arrived to the process of its receiver.
 func (h *host) handOver(p *packet) {
-	if in := p.to.instance; in == nil { // it has not started yet
+	if in := p.to.instance; in == nil { // the receiver has not started yet
 		p.to.early = append(p.to.early, p)
 	} else {
 		h.deliver(in, p)
@@ -194,10 +225,12 @@ func (h *host) handOver(p *packet) {
 
 // deliver writes a packet to a process, or holds it until the process can take it.
 func (h *host) deliver(in *instance, p *packet) {
-	if in.node.isPaused() || !in.isOpen && p.from != nil {
+	isFromNode := p.from != nil
+	if in.node.isPaused() || (isFromNode && !in.isOpen) {
 		in.held = append(in.held, p)
 		return
 	}
+
 	h.recordEnd(p, "")
 	h.writeMessage(in, p.cost, p.src, p.body)
 }

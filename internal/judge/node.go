@@ -14,15 +14,16 @@ import (
 type node struct {
 	id       int
 	name     string
-	instance *instance // nil while the node is down
-	client   *client   // for the setup and the reads of the recovery
-	workers  []*client // for the workload; client is the first, unless there are none
-	prober   *client
+	instance *instance // the current process; nil while the node is down
 
-	lastRead *history.Operation // see notePull
-	downBy   string             // the fault that crashed it last
-	pausedBy []int              // the numbers of the faults that suspend it
-	links                       // its part of the network
+	client  *client   // the main client, which makes the setup requests and the reads of the recovery
+	workers []*client // the clients of the workload; if there are any, the first is the main client
+	prober  *client   // the client that makes the reads of Config.Probe
+
+	lastRead *history.Operation // the workload read that notePull watches; nil if there is none
+	downBy   string             // the text of the fault that last crashed the node
+	pausedBy []int              // the numbers of the faults that currently pause the node
+	links
 }
 
 // instance is one process of a node.
@@ -30,52 +31,68 @@ type instance struct {
 	*pipes
 	node *node
 
-	isInitialized bool      // it has answered init
-	isReady       bool      // it has answered topology too, if the workload sends one
-	isOpen        bool      // packets from nodes reach it
-	isLeaving     bool      // see shutDown
-	held          []*packet // they arrived while it was paused or not open
+	isInitialized bool      // the process has answered init
+	isReady       bool      // the process has also answered topology, if the workload sends it
+	isOpen        bool      // packets from nodes are delivered to the process
+	isLeaving     bool      // shutDown has closed the input of the process
+	held          []*packet // the packets that arrived while the process was paused or not open
 
-	lines      int             // how many it has written
-	lastLine   string          // that was not blank
-	succeeded  map[string]bool // the types of requests that it has answered
-	unanswered *request        // its client's last request, if that timed out without a fault
+	lines     int             // the number of lines that the process has written
+	lastLine  string          // the latest line that was not blank
+	succeeded map[string]bool // the request types that the process has answered successfully
+
+	// unanswered is the latest request of the node's main client that timed out, or nil if the process has replied
+	// to that client since. A workload request that a fault disturbed does not count.
+	unanswered *request
 }
 
 func (n *node) isPaused() bool { return len(n.pausedBy) > 0 }
 
 // clients returns all clients of a node.
 func (n *node) clients() []*client {
-	return append([]*client{n.client, n.prober}, n.workers[min(1, len(n.workers)):]...)
+	all := []*client{n.client, n.prober}
+	if len(n.workers) > 1 {
+		all = append(all, n.workers[1:]...) // the first worker is n.client
+	}
+	return all
 }
 
 // setup is the state of the requests with which each process starts.
 type setup struct {
 	init, topology *call
-	nodeIDs, graph string // fields of these requests; all nodes share their bytes
 
-	initialized int           // nodes that have answered init before the workload
-	repliedAt   time.Duration // when any node last answered one of these requests
-	silent      *instance     // it ended the run by not answering one
+	// These JSON fields are encoded once, and shared by the requests to all nodes.
+	nodeIDs string // the field "node_ids" of init
+	graph   string // the field "topology" of topology
+
+	initialized int           // the number of nodes that have answered init before the workload
+	repliedAt   time.Duration // when any node last answered init or topology
+	silent      *instance     // the process that ended the run by not answering init or topology, or nil
 }
 
 func (h *host) prepareSetup() {
 	var names []string
 	neighbors := make(map[string][]string)
 	for _, n := range h.nodes {
-		names, neighbors[n.name] = append(names, n.name), []string{}
+		names = append(names, n.name)
+		neighbors[n.name] = []string{}
 		for _, id := range h.cfg.Graph.NeighborIDs(n.id) {
 			neighbors[n.name] = append(neighbors[n.name], h.cfg.Names.Name(id))
 		}
 	}
-	nodeIDs, _ := json.Marshal(names) // texts cannot fail
+
+	nodeIDs, _ := json.Marshal(names) // encoding strings cannot fail
 	graph, _ := json.Marshal(neighbors)
-	h.setup = setup{init: &call{name: "init"}, topology: &call{name: "topology"},
-		nodeIDs: `"node_ids":` + string(nodeIDs), graph: `"topology":` + string(graph)}
+	h.setup = setup{
+		init:     &call{name: "init"},
+		topology: &call{name: "topology"},
+		nodeIDs:  `"node_ids":` + string(nodeIDs),
+		graph:    `"topology":` + string(graph),
+	}
 }
 
 func (h *host) setupStatus() string {
-	i := slices.IndexFunc(h.nodes, func(n *node) bool { return n.client.waiting != nil })
+	i := slices.IndexFunc(h.nodes, func(n *node) bool { return n.client.isWaiting() })
 	if i < 0 {
 		return "starting"
 	}
@@ -89,10 +106,14 @@ func (h *host) start(n *node) {
 		h.fail(problem.Wrap(err, "start node %s", n.name))
 		return
 	}
+
 	in := &instance{pipes: newPipes(process), node: n, succeeded: make(map[string]bool)}
-	n.instance, in.held, n.early = in, n.early, nil
+	n.instance = in
+	in.held = n.early
+	n.early = nil
 	h.tasks.Go(func() { h.readOutput(in) })
 	h.tasks.Go(func() { h.writeInput(in) })
+
 	h.tick() // starting a process takes a while
 	h.send(n.client, &request{call: h.setup.init}, `"node_id":"`+n.name+`",`, h.setup.nodeIDs)
 }
@@ -102,15 +123,17 @@ func (h *host) start(n *node) {
 func (h *host) continueSetup(in *instance) {
 	h.setup.repliedAt = h.now
 	sendTopology := func(n *node) { h.send(n.client, &request{call: h.setup.topology}, h.setup.graph) }
+
 	switch {
-	case in.isInitialized || !h.workload.sendsTopology:
+	case in.isInitialized || !h.workload.sendsTopology: // this was the last setup request
 		in.isReady = true
 		h.open(in)
-	case h.zero > 0:
+	case h.workloadAt > 0: // the node has restarted during the workload
 		sendTopology(in.node)
 	default:
 		h.open(in)
-		if h.setup.initialized++; h.setup.initialized == len(h.nodes) {
+		h.setup.initialized++
+		if h.setup.initialized == len(h.nodes) {
 			for _, n := range h.nodes {
 				sendTopology(n)
 			}
@@ -119,7 +142,7 @@ func (h *host) continueSetup(in *instance) {
 	in.isInitialized = true
 }
 
-// crash ends the process of a node. What waits for it is lost.
+// crash kills the process of a node. The packets that are held for it or wait in its uplink are dropped.
 func (h *host) crash(n *node, fault string) {
 	n.instance.kill()
 	h.takeDown(n, fault)
@@ -132,21 +155,26 @@ func (h *host) crash(n *node, fault string) {
 // and services are delivered.
 func (h *host) shutDown(n *node, fault string) {
 	in := n.instance
-	in.isLeaving, h.leaving = true, append(h.leaving, in)
+	in.isLeaving = true
+	h.leaving = append(h.leaving, in)
 	in.process.CloseInput()
 	h.events.add(h.now+exitGrace, in.kill)
 	h.takeDown(n, fault)
 }
 
-// takeDown detaches a node from its process.
+// takeDown detaches a node from its process, records the crash, and ends the open requests of its clients.
 func (h *host) takeDown(n *node, fault string) {
 	in := n.instance
-	n.instance, n.downBy, n.pausedBy = nil, fault, nil
+	n.instance = nil
+	n.downBy = fault
+	n.pausedBy = nil
 	h.history.Crashes = append(h.history.Crashes, history.Crash{Node: n.id, At: h.elapsed(), Fault: fault})
+
 	for _, p := range in.held {
 		h.drop(p, fault)
 	}
 	in.held = nil
+
 	for _, c := range n.clients() {
 		if r := c.waiting; r != nil {
 			r.isDisturbed = true
@@ -155,6 +183,7 @@ func (h *host) takeDown(n *node, fault string) {
 	}
 }
 
+// pause suspends a node for the fault with the given number.
 func (h *host) pause(n *node, number int) {
 	n.pausedBy = append(n.pausedBy, number)
 	n.instance.process.Pause()
@@ -165,13 +194,15 @@ func (h *host) pause(n *node, number int) {
 	}
 }
 
-// resume ends one pause. A crash has ended all earlier ones.
+// resume ends the pause of the fault with the given number. It does nothing if a crash has already ended that pause.
 func (h *host) resume(n *node, number int) {
 	i := slices.Index(n.pausedBy, number)
 	if i < 0 {
 		return
 	}
-	if n.pausedBy = slices.Delete(n.pausedBy, i, i+1); !n.isPaused() {
+
+	n.pausedBy = slices.Delete(n.pausedBy, i, i+1)
+	if !n.isPaused() {
 		n.instance.process.Resume()
 		h.setup.repliedAt = h.now // a node that was paused during its setup gets the full time
 		h.release(n.instance)

@@ -10,30 +10,31 @@ import (
 // MessageEvent is something that happened to a message. Its fields are a line of the message log; see
 // doc/reference/judge.md.
 type MessageEvent struct {
-	AtMS  float64         `json:"at_ms"` // since the start of the workload; 0 during the setup
+	AtMS  float64         `json:"at_ms"` // the time since the start of the workload; 0 during the setup
 	Event EventKind       `json:"event"`
 	Src   string          `json:"src"`
 	Dest  string          `json:"dest"`
 	Body  json.RawMessage `json:"body"`
-	Fault string          `json:"fault,omitempty"` // that dropped it
+	Fault string          `json:"fault,omitempty"` // the fault that dropped the message
 }
 
 // EventKind says what happened to a message.
 type EventKind string
 
-// Clients and services have no events of their own.
+// The kinds of events. Only nodes send and receive in the log: clients and services have no events of their own.
 const (
-	Sent     EventKind = "send" // a node wrote it
-	Received EventKind = "recv" // it was passed to a node
+	Sent     EventKind = "send" // a node wrote the message
+	Received EventKind = "recv" // the message was passed to a node
 	Dropped  EventKind = "drop"
 )
 
-// observe completes an event with its time and the parts of its body, and passes it to Config.Observe.
+// observe sets the time and the body of an event, and passes the event to Config.Observe. The body is given in parts.
 func (h *host) observe(e MessageEvent, body ...string) {
 	if h.cfg.Observe == nil {
 		return
 	}
-	if h.zero > 0 {
+
+	if h.workloadAt > 0 {
 		e.AtMS = text.Milliseconds(h.elapsed())
 	}
 	e.Body = json.RawMessage(strings.Join(body, ""))

@@ -15,23 +15,23 @@ import (
 // pipes is the standard input and output of a process. Any goroutine may use it.
 type pipes struct {
 	process program.Process
-	killed  chan struct{}
-	kill    func()
+	killed  chan struct{} // closed by kill
+	kill    func()        // kills the process; it may be called repeatedly
 	ended   chan struct{} // closed when all output has been read
 	wake    chan struct{} // has a value if there may be new input
 
-	backlog atomic.Int64 // the cost of the input that the process has not taken
+	backlog atomic.Int64 // the total cost of the packets that are queued or being written to the process
 
 	mu         sync.Mutex
-	input      []string // parts of lines
-	inputCost  int64
+	input      []string // the queued input, as parts of lines
+	inputCost  int64    // the total cost of the packets in input
 	unfinished unfinishedLine
-	listener   func(message) // unless nil, it gets the messages instead of the host
+	listener   func(message) // if not nil, messages go to this function and not to the host
 }
 
 // unfinishedLine is output that no newline has ended yet.
 type unfinishedLine struct {
-	start string // its first bytes; "" if there is no such output
+	start string // the first bytes of the output; "" if there is no such output
 	since time.Time
 }
 
@@ -42,8 +42,12 @@ const (
 )
 
 func newPipes(process program.Process) *pipes {
-	p := &pipes{process: process, killed: make(chan struct{}), ended: make(chan struct{}),
-		wake: make(chan struct{}, 1)}
+	p := &pipes{
+		process: process,
+		killed:  make(chan struct{}),
+		ended:   make(chan struct{}),
+		wake:    make(chan struct{}, 1),
+	}
 	p.kill = sync.OnceFunc(func() {
 		close(p.killed)
 		process.Kill()
@@ -54,17 +58,20 @@ func newPipes(process program.Process) *pipes {
 // write queues the parts of a line for the process. It never blocks.
 func (p *pipes) write(cost int64, parts ...string) {
 	p.backlog.Add(cost)
+
 	p.mu.Lock()
-	p.input, p.inputCost = append(p.input, parts...), p.inputCost+cost
+	p.input = append(p.input, parts...)
+	p.inputCost += cost
 	p.mu.Unlock()
+
 	select {
 	case p.wake <- struct{}{}:
 	default:
 	}
 }
 
-// writeInput passes the queued lines to the process, until it is killed. If the process has closed its input,
-// they are discarded.
+// writeInput passes the queued lines to the process, until the process is killed. If the process has closed its
+// input, the lines are discarded.
 func (h *host) writeInput(in *instance) {
 	out := bufio.NewWriterSize(in.process, bufferSize)
 	var parts []string
@@ -74,16 +81,20 @@ func (h *host) writeInput(in *instance) {
 		case <-in.killed:
 			isKilled = true
 		}
+
 		in.mu.Lock()
-		parts, in.input = in.input, parts[:0]
+		parts, in.input = in.input, parts[:0] // swap the two buffers
 		cost := in.inputCost
 		in.inputCost = 0
 		in.mu.Unlock()
+
 		for _, part := range parts {
-			_, _ = out.WriteString(part) // the reader reports an exit, and the clients report silence
+			// Errors are ignored: readOutput reports an exit, and the clients report silence.
+			_, _ = out.WriteString(part)
 		}
 		_ = out.Flush()
 		clear(parts)
+
 		in.backlog.Add(-cost)
 		h.network.backlog.Add(-cost)
 	}
@@ -94,29 +105,42 @@ func (h *host) readOutput(in *instance) {
 	limit := min(maxLineSize, maxLinesSize/len(h.nodes))
 	buffer := make([]byte, 0, bufferSize)
 	var messages []message
-	for err := error(nil); err == nil; {
+
+	for {
+		// The buffer begins with the unfinished line of the previous read.
 		buffer = slices.Grow(buffer, bufferSize/2)
-		old, n := len(buffer), 0
-		n, err = in.process.Read(buffer[old:cap(buffer)])
-		buffer = buffer[:old+n]
-		if end := bytes.LastIndexByte(buffer[old:], '\n'); end >= 0 {
-			for line := range bytes.Lines(buffer[:old+end+1]) {
+		kept := len(buffer)
+		n, err := in.process.Read(buffer[kept:cap(buffer)])
+		buffer = buffer[:kept+n]
+
+		if i := bytes.LastIndexByte(buffer[kept:], '\n'); i >= 0 {
+			end := kept + i + 1
+			for line := range bytes.Lines(buffer[:end]) {
 				messages = append(messages, h.parse(string(line)))
 			}
-			buffer = buffer[:copy(buffer, buffer[old+end+1:])]
+			buffer = append(buffer[:0], buffer[end:]...)
 		}
+
 		in.noteUnfinished(buffer, len(messages) > 0)
-		if len(buffer) > limit {
-			messages, err = append(messages, tooLong(buffer, limit)), bufio.ErrTooLong
+		isTooLong := len(buffer) > limit
+		if isTooLong {
+			messages = append(messages, tooLong(buffer, limit))
 		}
+
 		h.pass(in, messages)
 		clear(messages)
 		messages = messages[:0]
+		if err != nil || isTooLong {
+			break
+		}
 	}
+
 	close(in.ended)
 	h.reportEnd(in)
 }
 
+// noteUnfinished records the output after the last newline. isNew says that a line has ended since the last call,
+// so that rest begins a new line.
 func (p *pipes) noteUnfinished(rest []byte, isNew bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -126,6 +150,7 @@ func (p *pipes) noteUnfinished(rest []byte, isNew bool) {
 	p.unfinished.start = strings.TrimSpace(string(rest[:min(len(rest), bufferSize)]))
 }
 
+// pass hands the messages of a process to its listener, or else to the host.
 func (h *host) pass(in *instance, messages []message) {
 	in.mu.Lock()
 	listener := in.listener
@@ -136,10 +161,13 @@ func (h *host) pass(in *instance, messages []message) {
 		}
 		return
 	}
+
 	h.do(func() {
 		for i := 0; i < len(messages) && h.err == nil; i++ {
 			m := &messages[i]
-			if in.node.instance == in || in.isLeaving && m.mistake == nil && m.dest.kind != clientAddress {
+			isCurrent := in.node.instance == in
+			isValidPacket := m.mistake == nil && m.dest.kind != clientAddress
+			if isCurrent || (in.isLeaving && isValidPacket) {
 				h.tick()
 				h.receive(in, m)
 			}
@@ -149,13 +177,16 @@ func (h *host) pass(in *instance, messages []message) {
 
 // reportEnd fails the run because the output of a process has ended, unless the host has killed it.
 func (h *host) reportEnd(in *instance) {
-	at, exited := time.Since(h.began), make(chan string, 1)
+	at := time.Since(h.began)
+	exited := make(chan string, 1)
 	h.tasks.Go(func() { exited <- in.process.Wait() })
+
 	how := "closed its standard output"
 	select {
 	case how = <-exited:
 	case <-time.After(exitGrace):
 	}
+
 	h.do(func() {
 		if in.node.instance == in {
 			h.fail(h.endedError(in, how, at))

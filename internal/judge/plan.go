@@ -6,17 +6,17 @@ import (
 	"time"
 )
 
-// The streams of random numbers that one seed gives.
+// The streams of random numbers that are derived from the seed of a run.
 const (
 	operationStream = iota + 1
 	networkStream
-	nemesisStream // and the next ones, one for each kind
+	nemesisStream // the first of several streams, one for each of the NemesisKinds
 )
 
 // plannedOperation is a request that the seed has chosen.
 type plannedOperation struct {
 	at       time.Duration
-	node     int // if its clients are busy, another one makes the request
+	node     int // the preferred node; if its clients are busy, the request goes to another node
 	call     *call
 	argument int
 }
@@ -26,26 +26,43 @@ type plannedOperation struct {
 func (c *Config) plan(w *workload) []plannedOperation {
 	random := rand.New(rand.NewPCG(c.Spec.Seed, operationStream))
 	ops := make([]plannedOperation, int(math.Round(c.Rate*c.Duration.Seconds())))
-	starts, end, writes := make([]float64, len(ops)), 0.0, 0
-	nodes := min(c.Graph.Len(), c.clients()) // that have a client
+	nodesWithClients := min(c.Graph.Len(), c.clients())
+
+	// starts and end are in arbitrary units, until they are scaled to the duration.
+	starts := make([]float64, len(ops))
+	end := 0.0
+	writes := 0
 	for i := range ops {
 		op := &ops[i]
-		starts[i], op.node = end, 1+random.IntN(nodes)
+		op.node = 1 + random.IntN(nodesWithClients)
+		starts[i] = end
 		end += 1 - random.Float64()
-		for isDrawn := false; !isDrawn; {
-			op.call, op.argument, isDrawn = w.write, writes, true
-			if i > 0 && w.read != nil && random.IntN(2) == 0 {
-				op.call, op.argument = w.read, 0
-			} else if w.drawArgument != nil {
-				op.argument, isDrawn = w.drawArgument(random)
-			}
-		}
+
+		mayRead := i > 0 && w.read != nil
+		op.call, op.argument = w.drawCall(random, mayRead, writes)
 		if op.call == w.write {
 			writes++
 		}
 	}
+
 	for i := range ops {
 		ops[i].at = time.Duration(starts[i] / end * float64(c.Duration))
 	}
 	return ops
+}
+
+// drawCall draws a read or a write, and its argument. Unless the workload draws the arguments of its writes, the
+// argument of a write is the number of earlier writes.
+func (w *workload) drawCall(random *rand.Rand, mayRead bool, earlierWrites int) (_ *call, argument int) {
+	for {
+		if mayRead && random.IntN(2) == 0 {
+			return w.read, 0
+		}
+		if w.drawArgument == nil {
+			return w.write, earlierWrites
+		}
+		if drawn, ok := w.drawArgument(random); ok {
+			return w.write, drawn
+		}
+	}
 }

@@ -9,18 +9,18 @@ import (
 	"gossip/internal/judge/history"
 )
 
-// recorder counts the packets, and keeps them in the history while that has space.
+// recorder counts the packets, and records them in the history up to maxRecordSize.
 type recorder struct {
 	packets, dropped int
 	bytes            int64
 
-	size  int               // of the recorded packets, see maxRecordSize
-	types map[string]uint16 // from 1; types beyond maxPacketTypes share 0
+	size  int               // the bytes of the recorded packets; see maxRecordSize
+	types map[string]uint16 // the number of each packet type, from 1; types beyond maxPacketTypes share 0
 
-	readsSize int // see maxReadsSize
+	readsSize int // the bytes of the recorded read results; see maxReadsSize
 }
 
-// The sizes in bytes of a history.Packet without its body, and of each of its ranges.
+// The size in bytes of a history.Packet without its body, and of a history.Range.
 const (
 	recordedPacketSize = 64
 	recordedRangeSize  = 8
@@ -31,35 +31,52 @@ func (h *host) recordPacket(p *packet, m *message) {
 	r := &h.network.recorder
 	r.packets++
 	r.bytes += int64(len(m.line))
+
 	p.record = -1
-	if h.zero == 0 || !h.workload.hasValues() || h.history.TruncatedAt > 0 {
+	if h.workloadAt == 0 || !h.workload.hasValues() || h.history.TruncatedAt > 0 {
 		return
 	}
+
 	body := excerpt(m.body.Raw, recordedBodyLength)
-	if r.size += recordedPacketSize + len(body) + recordedRangeSize*cap(m.names); r.size > maxRecordSize {
+	r.size += recordedPacketSize + len(body) + recordedRangeSize*cap(m.names)
+	if r.size > maxRecordSize {
 		h.history.TruncatedAt = h.elapsed()
 		return
 	}
-	end := func(n *node, service address) int16 {
-		if n == nil {
-			return int16(-1 - service.index)
-		}
-		return int16(n.id)
-	}
+
 	p.record = len(h.history.Packets)
-	h.history.Packets = append(h.history.Packets, history.Packet{From: end(p.from, m.src), To: end(p.to, m.dest),
-		Type: h.recordType(m), SentAt: h.elapsed(), Names: m.names, Body: body})
+	h.history.Packets = append(h.history.Packets, history.Packet{
+		From:   endpoint(p.from, m.src),
+		To:     endpoint(p.to, m.dest),
+		Type:   h.recordType(m),
+		SentAt: h.elapsed(),
+		Names:  m.names,
+		Body:   body,
+	})
+}
+
+// endpoint encodes a sender or a receiver for a history.Packet. It uses the node, or the service if n is nil.
+func endpoint(n *node, service address) int16 {
+	if n == nil {
+		return int16(-1 - service.index)
+	}
+	return int16(n.id)
 }
 
 // recordType adds a message to the description of its type, and returns the number of that type.
 func (h *host) recordType(m *message) uint16 {
-	number, size := h.network.typeNumber(m.bodyType), len(m.body.Raw)
+	number := h.network.typeNumber(m.bodyType)
+	size := len(m.body.Raw)
 	if h.history.Types[number] == nil {
 		h.history.Types[number] = &history.PacketType{Name: excerpt(m.bodyType, excerptLength), MinSize: size}
 	}
+
 	t := h.history.Types[number]
-	t.MinSize, t.MaxSize = min(t.MinSize, size), max(t.MaxSize, size)
-	t.NamesValues = t.NamesValues || len(m.names) > 0
+	t.MinSize = min(t.MinSize, size)
+	t.MaxSize = max(t.MaxSize, size)
+	if len(m.names) > 0 {
+		t.NamesValues = true
+	}
 	return number
 }
 
@@ -71,7 +88,7 @@ func (r *recorder) typeNumber(name string) uint16 {
 	return r.types[name]
 }
 
-// recordEnd notes that a packet has arrived, or else which fault has dropped it.
+// recordEnd records that the fault named by cause has dropped a packet, or that the packet has arrived if cause is "".
 func (h *host) recordEnd(p *packet, cause string) {
 	if cause != "" && !p.isCopy {
 		h.network.dropped++
@@ -79,9 +96,11 @@ func (h *host) recordEnd(p *packet, cause string) {
 	if p.record < 0 {
 		return
 	}
+
 	h.tick()
 	record := &h.history.Packets[p.record]
-	if record.EndedAt = h.elapsed(); cause != "" {
+	record.EndedAt = h.elapsed()
+	if cause != "" {
 		if !slices.Contains(h.history.DropCause, cause) {
 			h.history.DropCause = append(h.history.DropCause, cause)
 		}
@@ -89,12 +108,16 @@ func (h *host) recordEnd(p *packet, cause string) {
 	}
 }
 
-// countRead ends the run if the values of the reads take too much memory. The verdict needs all of them.
+// countRead adds up the memory for the results of reads, and ends the run if it exceeds maxReadsSize. Unlike packets,
+// reads cannot be left out of the history, because the verdict needs all of them.
 func (h *host) countRead(values history.Set) {
 	r := &h.network.recorder
-	if r.readsSize += recordedRangeSize * cap(values); r.readsSize > maxReadsSize {
-		h.fail(&problem.Error{Hint: "lower --rate or --duration; a shorter run shows why the nodes lack values",
+	r.readsSize += recordedRangeSize * cap(values)
+	if r.readsSize > maxReadsSize {
+		h.fail(&problem.Error{
 			Text: "the reads lack so many values that their record reached " + text.FormatSize(maxReadsSize) +
-				" at " + history.Time(h.elapsed())})
+				" at " + history.Time(h.elapsed()),
+			Hint: "lower --rate or --duration; a shorter run shows why the nodes lack values",
+		})
 	}
 }

@@ -17,39 +17,57 @@ const (
 	maxRoundPause = time.Second
 )
 
-// recover reads all live nodes in rounds. The first round that is complete has the final reads, or else the round at
+// recover reads all live nodes in rounds. The final reads are the first round that is complete, or else the round at
 // the end of Config.Recovery.
 func (h *host) recover(ctx context.Context) error {
 	var began time.Duration
-	var pulls bool
-	h.do(func() { began, pulls = h.now, h.clients.pulls.isUsual() })
-	finalAt, nextAt := began+h.cfg.Recovery, began
-	// As in Maelstrom, a limit counts the messages of the whole recovery. A search cannot afford its long recovery in
-	// every run, so it reads even a program that pulls, but only once.
-	if h.cfg.Limits.MaxMessagesPerOp != nil || pulls && h.cfg.Patience == nil {
+	var pullsWhenRead bool
+	h.do(func() {
+		began = h.now
+		pullsWhenRead = h.clients.pulls.isUsual()
+	})
+
+	// The early rounds are skipped in two cases:
+	//   - The run has a limit on messages. As in Maelstrom, the messages of the whole recovery must count.
+	//   - The program pulls values when it is read, so the rounds would help it. A search gives even such a program
+	//     one early round, because it cannot afford its long recovery in every run.
+	finalAt := began + h.cfg.Recovery
+	nextAt := began
+	isSearch := h.cfg.Patience != nil
+	if h.cfg.Limits.MaxMessagesPerOp != nil || (pullsWhenRead && !isSearch) {
 		nextAt = finalAt
 	}
+
 	status := func() string {
 		if left := finalAt - h.now; left > 0 {
 			return fmt.Sprintf("recovering: at most %.0fs more", left.Seconds())
 		}
 		return "waiting for the final reads"
 	}
-	least, improvedAt := math.Inf(1), began
+
+	leastShortfall := math.Inf(1)
+	improvedAt := began
 	for {
-		r, err := h.readAll(ctx, status, nextAt, nextAt >= finalAt)
+		isLast := nextAt >= finalAt
+		r, err := h.readAll(ctx, status, nextAt, isLast)
 		if err != nil || r.isFinal {
 			h.recovery = nextAt - began
 			return err
 		}
-		if r.shortfall < least {
-			least, improvedAt = r.shortfall, nextAt
+
+		if r.shortfall < leastShortfall {
+			leastShortfall = r.shortfall
+			improvedAt = nextAt
 		}
 		if h.cfg.Patience != nil {
 			finalAt = improvedAt + h.cfg.Patience(nextAt-improvedAt)
 		}
-		took, pause := r.endedAt-nextAt, min(max((r.endedAt-began)/4, minRoundPause), maxRoundPause)
-		if nextAt = r.endedAt + pause; pulls || nextAt+took > finalAt { // it would delay the final reads
+
+		took := r.endedAt - nextAt
+		pause := min(max((r.endedAt-began)/4, minRoundPause), maxRoundPause)
+		nextAt = r.endedAt + pause
+		wouldDelayFinalReads := nextAt+took > finalAt
+		if pullsWhenRead || wouldDelayFinalReads {
 			nextAt = max(finalAt, r.endedAt)
 		}
 	}
@@ -62,13 +80,15 @@ type round struct {
 	shortfall float64 // see verdict.Verdict.Shortfall
 }
 
-// readAll makes a round of reads at a time. Unless it is the last round or complete, its reads count as probes.
+// readAll reads all live nodes at the given time. The reads count as final reads if this is the last round, or if
+// they are complete. Otherwise they count as probes.
 func (h *host) readAll(ctx context.Context, status func() string, at time.Duration, isLast bool) (r round, err error) {
 	var reads []*history.Operation
 	hasBegun := false
 	h.do(func() {
 		h.events.add(at, func() {
-			hasBegun, h.clients.hasReadFinally = true, isLast
+			hasBegun = true
+			h.clients.hasReadFinally = isLast
 			for _, n := range h.nodes {
 				if n.instance != nil {
 					reads = append(reads, h.begin(n.client, h.workload.read, 0, purposeOf(isLast)))
@@ -76,21 +96,31 @@ func (h *host) readAll(ctx context.Context, status func() string, at time.Durati
 			}
 		})
 	})
-	if err := h.await(ctx, status, func() bool { return hasBegun && h.isIdle() }); err != nil || isLast {
+
+	hasEnded := func() bool { return hasBegun && h.isIdle() }
+	err = h.await(ctx, status, hasEnded)
+	if err != nil || isLast {
 		return round{isFinal: true}, err
 	}
+
+	// Judge the reads as if they were final. They stay final unless more time could remove a problem.
 	h.do(func() {
-		mark := func(isFinal bool) {
-			for _, read := range reads {
-				read.Purpose = purposeOf(isFinal)
-			}
-		}
-		mark(true)
+		setPurpose(reads, history.FinalRead)
 		v := h.workload.judge(&h.history)
-		r = round{isFinal: !slices.ContainsFunc(v.Problems, dependsOnTime), endedAt: h.now, shortfall: v.Shortfall()}
-		mark(r.isFinal)
+		r = round{
+			isFinal:   !slices.ContainsFunc(v.Problems, dependsOnTime),
+			endedAt:   h.now,
+			shortfall: v.Shortfall(),
+		}
+		setPurpose(reads, purposeOf(r.isFinal))
 	})
 	return r, nil
+}
+
+func setPurpose(reads []*history.Operation, purpose history.Purpose) {
+	for _, read := range reads {
+		read.Purpose = purpose
+	}
 }
 
 func purposeOf(isFinal bool) history.Purpose {
@@ -102,29 +132,43 @@ func purposeOf(isFinal bool) history.Purpose {
 
 func dependsOnTime(p verdict.Problem) bool { return p.Kind.DependsOnTime() }
 
-// pullCount counts the reads of the workload, and those during which the node sent a message to another node. If a
-// program pulls values when it is read, further reads would help it to a verdict that it does not get in Maelstrom.
-type pullCount struct{ reads, pulls int }
+// pullCount detects a program that pulls values from its peers when it is read. Additional reads would help such a
+// program to a verdict that it does not get in Maelstrom.
+type pullCount struct {
+	reads int // the workload reads that were watched
+	pulls int // the watched reads during which the node sent a message to a node
+}
 
+// isUsual reports whether more than 90% of the reads came with a pull.
 func (c pullCount) isUsual() bool { return 10*c.pulls > 9*c.reads }
 
-// notePull is called when a node sends to another one. It may do so just after its reply.
+// notePull is called when a node sends a message to a node. The message counts as a pull if the watched read is
+// still open or has just ended, because a node may reply first and pull afterwards.
 func (h *host) notePull(n *node) {
-	const moment = 2 * time.Millisecond
-	if read := n.lastRead; read != nil && (read.Outcome == history.Open || h.elapsed()-read.EndedAt < moment) {
+	const grace = 2 * time.Millisecond
+	read := n.lastRead
+	if read == nil {
+		return
+	}
+
+	if read.Outcome == history.Open || h.elapsed()-read.EndedAt < grace {
 		h.clients.pulls.pulls++
 	}
 	n.lastRead = nil
 }
 
-// isProbed reports whether a node is answering reads that are no part of the workload, and no other request.
-func (n *node) isProbed() (isProbed bool) {
+// isProbed reports whether a node has open requests, and all of them are probes.
+func (n *node) isProbed() bool {
+	hasProbe := false
 	for _, c := range n.clients() {
-		if r := c.waiting; r != nil {
-			if isProbed = r.op != nil && r.op.Purpose == history.Probe; !isProbed {
-				return false
-			}
+		r := c.waiting
+		if r == nil {
+			continue
 		}
+		if r.op == nil || r.op.Purpose != history.Probe {
+			return false
+		}
+		hasProbe = true
 	}
-	return isProbed
+	return hasProbe
 }

@@ -22,16 +22,19 @@ func (r *Result) WriteText(p text.Page) error {
 	if err := table.Write(p); err != nil {
 		return err
 	}
+
 	if r.Explanation != nil {
 		r.writeSpread(p)
 	}
 	if len(r.StaleReads) > 0 {
 		r.writeStaleReads(p)
 	}
+
 	p.Printf("\n")
 	for _, warning := range r.Warnings {
 		writeItem(p, "warning: ", warning)
 	}
+
 	p.Printf("verdict: %s\n", r.Outcome)
 	if r.IsValid && !r.cfg.HasFaults() {
 		p.Printf("  This run had no faults. To look for a failure under faults, run:\n    %s\n",
@@ -48,25 +51,31 @@ func (c *Config) searchCommand() string {
 	if workload := c.settings().Workload; workload != DefaultConfig().Workload {
 		words = append(words, "-w", workload)
 	}
-	return CommandLine(append(append(words, "--"), c.Program...))
+	words = append(words, "--")
+	words = append(words, c.Program...)
+	return CommandLine(words)
 }
 
-// writeItem wraps a text after its heading, and indents its further lines.
+// writeItem writes a heading followed by a wrapped text. The first line keeps the leading spaces of the heading, and
+// further lines are indented.
 func writeItem(p text.Page, heading, words string) {
 	const indent = "    "
-	lines := text.Wrap(strings.TrimLeft(heading, " ")+words, text.Width-len(indent))
-	margin := heading[:len(heading)-len(strings.TrimLeft(heading, " "))]
+	label := strings.TrimLeft(heading, " ")
+	margin := heading[:len(heading)-len(label)]
+	lines := text.Wrap(label+words, text.Width-len(indent))
 	p.Printf("%s%s\n", margin, strings.Join(lines, "\n"+indent))
 }
 
 func (r *Result) addSettings(table *text.Table, p text.Page) {
 	s := r.Run
 	table.Row("program", text.Printable(CommandLine(s.Program)))
+
 	size := text.Amount(s.Nodes, "node")
 	if s.Clients != s.Nodes {
 		size += ", " + text.Amount(s.Clients, "client")
 	}
 	table.Row("run", fmt.Sprintf("%s for %v, %s, %s, seed %d", s.Workload, r.cfg.Duration, s.Topology, size, s.Seed))
+
 	links := []string{cmp.Or(s.Table, "latency "+p.AsTyped("latency", s.Latency))}
 	for _, setting := range settings.LinkTexts(r.cfg.Network) {
 		if setting.Name != "latency" {
@@ -74,43 +83,62 @@ func (r *Result) addSettings(table *text.Table, p text.Page) {
 		}
 	}
 	table.Row("network", text.Printable(strings.Join(links, ", ")))
-	for number, words := range s.Faults {
-		f, heading := r.cfg.Faults[number], "nodes"
-		if (fault.Plan{f}).LargestDraw(s.Nodes) > 0 {
-			heading = "drawn"
-		}
-		if hit := r.hitNodes(number); hit != "" && (heading == "drawn" || hasNodeID().MatchString(f.WithoutTimes())) {
-			words += " (" + heading + ": " + strings.TrimPrefix(hit, f.Kind+" ") + ")"
-		}
-		table.Row("fault", text.Printable(words))
+
+	for number, faultText := range s.Faults {
+		table.Row("fault", text.Printable(faultText+r.nodesNote(number)))
 	}
 }
 
-// hasNodeID matches a fault that has a node by its number, which the program does not use.
+// nodesNote returns a note in parentheses that names the nodes that a fault hit, if the text of the fault does not:
+// if the nodes were drawn at random, or given by ID. Otherwise it returns "".
+func (r *Result) nodesNote(number int) string {
+	hit := r.hitNodes(number)
+	if hit == "" {
+		return ""
+	}
+
+	f := r.cfg.Faults[number]
+	nodes := strings.TrimPrefix(hit, f.Kind+" ")
+	switch {
+	case fault.Plan{f}.LargestDraw(r.Run.Nodes) > 0:
+		return " (drawn: " + nodes + ")"
+	case hasNodeID().MatchString(f.WithoutTimes()):
+		return " (nodes: " + nodes + ")"
+	}
+	return ""
+}
+
+// hasNodeID matches a fault that refers to a node by its ID. The program knows its nodes only by name.
 var hasNodeID = lazyre.New(`(^\w+ |[,.] ?|[>|] )\d+($|[ ,.])`)
 
-// hitNodes returns a fault with the nodes that it hit, or "" if it hit several sets in turn.
-func (r *Result) hitNodes(number int) (words string) {
+// hitNodes returns the text of a fault with the names of the nodes that it hit. It returns "" if the fault repeats
+// with different nodes.
+func (r *Result) hitNodes(number int) string {
+	first := ""
 	for _, c := range r.timeline {
-		switch {
-		case c.Number != number:
-		case words == "":
-			words = c.StringInProgram(r.cfg.Names)
-		case c.Kind.End() != 0 && c.StringInProgram(r.cfg.Names) != words:
+		if c.Number != number {
+			continue
+		}
+
+		isBeginning := c.Kind.End() != 0
+		if first == "" {
+			first = c.StringInProgram(r.cfg.Names)
+		} else if isBeginning && c.StringInProgram(r.cfg.Names) != first {
 			return ""
 		}
 	}
-	return words
+	return first
 }
 
 func (r *Result) addFigures(table *text.Table) {
 	ops := r.Operations
 	table.Row("operations", text.Thousands(ops.OK)+" ok"+optional(ops.Errors, "failed")+
 		optional(ops.TimedOut, "timed out"))
-	table.Row("rate", fmt.Sprintf("%s of %s operations per second", text.Number(roundRate(r.Rate.Reached)),
-		text.Number(r.Rate.Target)))
+	reached := text.Number(roundRate(r.Rate.Reached))
+	table.Row("rate", fmt.Sprintf("%s of %s operations per second", reached, text.Number(r.Rate.Target)))
 	table.Row("messages", fmt.Sprintf("%s per operation (%s in total%s)", text.Fixed(r.Messages.PerOperation, 2),
 		text.Thousands(r.Messages.Total), optional(r.Messages.Dropped, "dropped")))
+
 	if l := r.Latency; l != nil {
 		words := fmt.Sprintf("median %s ms, p95 %s ms, maximum %s ms", text.Thousands(int(l.Median)),
 			text.Thousands(int(l.P95)), text.Thousands(int(l.Max)))
@@ -122,6 +150,7 @@ func (r *Result) addFigures(table *text.Table) {
 	if r.FinalReads != nil {
 		table.Row("recovery", r.describeRecovery())
 	}
+
 	if v := r.Values; v != nil {
 		table.Row("values", fmt.Sprintf("%s acknowledged, %s stable, %s lost%s", text.Thousands(v.Acknowledged),
 			text.Thousands(v.Stable), text.Thousands(v.Lost),
@@ -134,18 +163,24 @@ func (r *Result) addFigures(table *text.Table) {
 		}
 		table.Row("spread", "not explained: a counter has no values to follow")
 	}
+
 	if len(r.Down) > 0 {
 		table.Row("down", r.cfg.Names.List(r.Down...)+", without a final read")
 	}
 	if r.Explanation != nil {
 		r.addExplanation(table)
 	}
+
 	for _, c := range r.Limits {
-		table.Row("limit", c.text+map[bool]string{true: ": met", false: ": missed"}[c.IsMet])
+		outcome := "missed"
+		if c.IsMet {
+			outcome = "met"
+		}
+		table.Row("limit", c.text+": "+outcome)
 	}
 }
 
-// listCounts writes what the nodes returned for a counter, as in "6 at n1; 7 at n0, n2".
+// listCounts lists the final values of a counter with the nodes that returned them, as in "6 at n1; 7 at n0, n2".
 func (r *Result) listCounts() string {
 	const maxCounts = 10
 	nodes := make(map[int64][]int)
@@ -154,6 +189,7 @@ func (r *Result) listCounts() string {
 			nodes[*read.Value] = append(nodes[*read.Value], read.Node)
 		}
 	}
+
 	var parts []string
 	for _, count := range slices.Sorted(maps.Keys(nodes)) {
 		parts = append(parts, fmt.Sprintf("%d at %s", count, r.cfg.Names.List(nodes[count]...)))
@@ -172,10 +208,13 @@ func (r *Result) describeRecovery() string {
 	return fmt.Sprintf("complete after %v of %v; later messages are not counted", took, r.cfg.Recovery)
 }
 
-// roundRate keeps two decimals, rounded down.
-func roundRate(rate float64) float64 { return float64(int64(rate*100+1e-6)) / 100 }
+// roundRate rounds down to two decimals. The small addend keeps floating-point error from lowering an exact rate.
+func roundRate(rate float64) float64 {
+	hundredths := int64(rate*100 + 1e-6)
+	return float64(hundredths) / 100
+}
 
-// optional writes a further number of a list, unless it is 0.
+// optional returns a further item for a list of counts, such as ", 3 failed". It returns "" if n is 0.
 func optional(n int, what string) string {
 	if n == 0 {
 		return ""

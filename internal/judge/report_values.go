@@ -22,20 +22,26 @@ func (r *Result) addExplanation(table *text.Table) {
 		table.Row("spread", fmt.Sprintf("the sender is known for %s of %s (%s)", text.Thousands(a.Explained),
 			text.Count(a.Total, "arrival"), text.Percent(a.Explained, a.Total)))
 	}
+
 	counts := make(map[explain.ReasonKind]int)
 	for _, value := range r.LostValues {
 		for _, lack := range value.Missing {
 			counts[lack.Reason]++
 		}
 	}
+
+	kinds := []explain.ReasonKind{
+		explain.Crashed, explain.NotKept, explain.Late, explain.Dropped, explain.NeverSent, explain.Unknown,
+	}
 	var parts []string
-	for _, kind := range []explain.ReasonKind{explain.Crashed, explain.NotKept, explain.Late, explain.Dropped,
-		explain.NeverSent, explain.Unknown} {
+	for _, kind := range kinds {
 		if counts[kind] > 0 {
 			parts = append(parts, text.Thousands(counts[kind])+" "+string(kind))
 		}
 	}
-	if scope := "each node that lacks a value counts"; len(parts) > 0 {
+
+	if len(parts) > 0 {
+		scope := "each node that lacks a value counts"
 		if len(r.LostValues) < r.Values.Lost+r.Values.Excused {
 			scope += ", for the first " + text.Thousands(len(r.LostValues))
 		}
@@ -55,32 +61,39 @@ func (r *Result) writeSpread(p text.Page) {
 		words += " It is missing at " + text.Count(len(s.Missing), "node") + ":"
 	}
 	p.Printf("\n%s\n", strings.Join(text.Wrap(words, text.Width), "\n"))
+
+	// Nodes with the same reason share an item.
 	var texts []string
 	nodes := make(map[string][]int)
 	for _, reason := range s.Missing {
-		if nodes[reason.Text] = append(nodes[reason.Text], reason.Node); len(nodes[reason.Text]) == 1 {
+		if nodes[reason.Text] == nil {
 			texts = append(texts, reason.Text)
 		}
+		nodes[reason.Text] = append(nodes[reason.Text], reason.Node)
 	}
 	for _, reason := range texts {
 		writeItem(p, "  "+r.cfg.Names.List(nodes[reason]...)+": ", reason)
 	}
 }
 
-// reach returns sentences about the arrivals of a value, each after a space.
+// reach returns sentences about the arrivals of a value. Each sentence begins with a space.
 func (r *Result) reach(s explain.Spread) string {
 	if len(s.Arrivals) == 0 {
 		return ""
 	}
-	others := make(map[int]bool)
-	unknown, service := 0, ""
+
+	others := make(map[int]bool) // the nodes that the value reached, other than its origin
+	unknown := 0                 // the number of arrivals without a known sender
+	service := ""                // the first service that is named in such an arrival
 	for _, a := range s.Arrivals {
 		others[a.Node] = true
 		if a.From == 0 {
-			unknown, service = unknown+1, cmp.Or(service, a.Service)
+			unknown++
+			service = cmp.Or(service, a.Service)
 		}
 	}
 	delete(others, s.Origin)
+
 	last := s.Arrivals[len(s.Arrivals)-1]
 	words := fmt.Sprintf(" It reached %s; the last was %s, ", text.Count(len(others), "other node"),
 		r.cfg.Names.List(last.Node))
@@ -95,6 +108,7 @@ func (r *Result) reach(s explain.Spread) string {
 	default:
 		words += fmt.Sprintf("at %s after %s.", history.Time(last.At), text.Amount(last.Hop, "hop"))
 	}
+
 	if unknown > 0 {
 		words += " The sender is unknown for " + text.Count(unknown, "arrival") + "."
 	}
@@ -110,6 +124,7 @@ func (r *Result) writeStaleReads(p text.Page) {
 	words := "seq-kv gave stale values to " + text.Count(len(r.StaleReads), "node") + ". It may do so until the " +
 		"node changes something there, so write a new, unique value to any key before you read."
 	p.Printf("\n%s\n", strings.Join(text.Wrap(words, text.Width), "\n"))
+
 	for _, read := range r.StaleReads[:min(len(r.StaleReads), maxShown)] {
 		writeItem(p, "  "+read.Name+": ", read.Text)
 	}

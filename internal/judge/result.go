@@ -14,7 +14,7 @@ import (
 // Result is the verdict on a run, with its figures. Its fields are the JSON output; see doc/reference/judge.md.
 type Result struct {
 	Outcome Outcome `json:"verdict"`
-	IsValid bool    `json:"valid"` // there are no problems, and so all limits are met
+	IsValid bool    `json:"valid"` // the run has no problems, which implies that all limits are met
 	verdict.Verdict
 	Limits []Check `json:"limits"`
 
@@ -43,13 +43,14 @@ const (
 	Inconclusive Outcome = "inconclusive"
 )
 
-// Rate is in operations per second, without the final reads.
+// Rate is the rate of the workload, in operations per second. Final reads do not count.
 type Rate struct {
 	Target  float64 `json:"target"`
 	Reached float64 `json:"reached"`
 }
 
-// Messages counts the messages without a client at either end, those of services and dropped ones included.
+// Messages counts the messages without a client at either end. It includes dropped messages, and messages to and
+// from services.
 type Messages struct {
 	Total        int     `json:"total"`
 	Dropped      int     `json:"dropped"`
@@ -57,7 +58,7 @@ type Messages struct {
 	PerOperation float64 `json:"per_op"`
 }
 
-// Settings repeats what was run.
+// Settings describes the configuration of the run.
 type Settings struct {
 	Program  []string `json:"program"`
 	Workload string   `json:"workload"`
@@ -77,27 +78,47 @@ type Settings struct {
 
 // result judges a finished run.
 func (h *host) result() *Result {
-	cfg, net := h.cfg, &h.network
-	r := &Result{Verdict: h.workload.judge(&h.history), Down: []int{}, Run: cfg.settings(),
-		cfg: cfg, timeline: h.timeline, end: h.elapsed(), recovery: h.recovery,
-		RecoveryMS: text.Milliseconds(h.recovery)}
+	cfg := h.cfg
+	r := &Result{
+		Verdict:    h.workload.judge(&h.history),
+		Down:       []int{},
+		RecoveryMS: text.Milliseconds(h.recovery),
+		Run:        cfg.settings(),
+		cfg:        cfg,
+		timeline:   h.timeline,
+		end:        h.elapsed(),
+		recovery:   h.recovery,
+	}
+
 	operations := float64(max(r.Operations.Total, 1))
 	r.Availability = float64(r.Operations.OK) / operations
-	r.Rate = Rate{Target: cfg.Rate, Reached: cfg.Rate * float64(h.clients.next) / float64(len(h.clients.plan))}
-	r.Messages = Messages{Total: net.packets, Dropped: net.dropped, Bytes: net.bytes,
-		PerOperation: float64(net.packets) / operations}
+	begun, planned := float64(h.clients.next), float64(len(h.clients.plan))
+	r.Rate = Rate{Target: cfg.Rate, Reached: cfg.Rate * begun / planned}
+	r.Messages = Messages{
+		Total:        h.network.packets,
+		Dropped:      h.network.dropped,
+		Bytes:        h.network.bytes,
+		PerOperation: float64(h.network.packets) / operations,
+	}
 	for _, n := range h.nodes {
 		if n.instance == nil {
 			r.Down = append(r.Down, n.id)
 		}
 	}
+
 	r.checkLimits(cfg.Limits)
-	r.IsValid, r.Outcome, r.StaleReads = len(r.Problems) == 0, Invalid, h.findStaleReads(r.Problems)
-	if h.weighLoad(r) {
+	r.IsValid = len(r.Problems) == 0
+	r.StaleReads = h.findStaleReads(r.Problems)
+	isInconclusive := h.weighLoad(r)
+	switch {
+	case isInconclusive:
 		r.Outcome = Inconclusive
-	} else if r.IsValid {
+	case r.IsValid:
 		r.Outcome = Valid
+	default:
+		r.Outcome = Invalid
 	}
+
 	h.addWarnings(r)
 	h.warnOfIneffectiveFaults(r)
 	h.warnOfSplitTopology(r)
@@ -109,11 +130,21 @@ func (h *host) result() *Result {
 }
 
 func (c *Config) settings() Settings {
-	s := Settings{Program: c.Program, Workload: text.Respell(c.Workload, Workloads()), Topology: c.Spec.Kind,
-		Nodes: c.Graph.Len(), Clients: c.clients(), Seed: c.Spec.Seed,
-		Latency: c.Network.Latency.String(), Texts: c.Network.Texts(),
-		Loss: c.Network.Loss, Faults: []string{}, Scenario: (&settings.Network{Links: c.Network}).Texts(),
-		DurationMS: text.Milliseconds(c.Duration), RecoveryMS: text.Milliseconds(c.Recovery)}
+	s := Settings{
+		Program:    c.Program,
+		Workload:   text.Respell(c.Workload, Workloads()),
+		Topology:   c.Spec.Kind,
+		Nodes:      c.Graph.Len(),
+		Clients:    c.clients(),
+		Seed:       c.Spec.Seed,
+		Latency:    c.Network.Latency.String(),
+		Texts:      c.Network.Texts(),
+		Loss:       c.Network.Loss,
+		Faults:     []string{},
+		DurationMS: text.Milliseconds(c.Duration),
+		RecoveryMS: text.Milliseconds(c.Recovery),
+		Scenario:   (&settings.Network{Links: c.Network}).Texts(),
+	}
 	for _, f := range c.Faults {
 		s.Faults = append(s.Faults, f.String())
 	}
@@ -128,7 +159,7 @@ func (r *Result) Summary() string {
 	return string(r.Outcome) + ": " + r.Problems[0].Text
 }
 
-// Summarize returns in one line what Run has returned.
+// Summarize returns a one-line summary of the result or the error that Run returned.
 func Summarize(r *Result, err error) string {
 	if err == nil {
 		return r.Summary()
@@ -137,7 +168,7 @@ func Summarize(r *Result, err error) string {
 	return strings.TrimSuffix(line, ":")
 }
 
-// CommandLine returns a program and its arguments as a shell would take them.
+// CommandLine joins a program and its arguments, quoted for a shell.
 func CommandLine(args []string) string {
 	words := make([]string, len(args))
 	for i, arg := range args {

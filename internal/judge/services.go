@@ -12,25 +12,32 @@ import (
 	"gossip/internal/judge/verdict"
 )
 
-// callService sends a request to a service, and its reply back. Both have latency, but no fault drops them. As in
-// Maelstrom, a request that the service does not know gets no reply.
+// callService sends a request to a service, and the reply back to the node. Both have latency, but no link fault
+// drops them. As in Maelstrom, a request that the service does not know gets no reply.
 func (h *host) callService(in *instance, m *message) {
-	name, line, number := m.dest, m.line, in.lines
-	// Maelstrom reads a node once after the recovery. Our further reads must not make seq-kv catch up for that one.
+	// The request arrives later, when m and in.lines have changed.
+	dest := m.dest
+	line := m.line
+	lineNumber := in.lines
+
+	// Maelstrom reads a node only once after the recovery. Our additional reads must not let the node catch up with
+	// seq-kv before that final read.
 	isPinned := in.node.isProbed()
+
 	h.launch(h.newPacket(in.node, m), func(p *packet) {
 		h.recordEnd(p, "")
 		h.network.backlog.Add(-p.cost)
+
 		caller := service.Caller{Name: in.node.name, At: h.elapsed(), IsPinned: isPinned}
-		body, err := h.network.services.Handle(name.name, caller, []byte(p.body))
+		body, err := h.network.services.Handle(dest.name, caller, []byte(p.body))
 		switch {
 		case errors.Is(err, problem.Invalid):
-			h.network.unknownRequests.add(in.node, number, line)
+			h.network.unknownRequests.add(in.node, lineNumber, line)
 		case err != nil:
 			h.fail(in.errorf(problem.HintOf(err), ": %s refuses line %d of its output (%s):\n%s",
-				name.name, number, text.Printable(err.Error()), excerpt(line, excerptLength)))
+				dest.name, lineNumber, text.Printable(err.Error()), excerpt(line, excerptLength)))
 		default:
-			reply := h.newMessage(name, h.addresses[in.node.name], string(body))
+			reply := h.newMessage(dest, h.addresses[in.node.name], string(body))
 			h.launch(h.newPacket(nil, &reply), h.arrive)
 		}
 	})
@@ -50,10 +57,16 @@ func (h *host) findStaleReads(problems []verdict.Problem) (reads []StaleRead) {
 		if p.Kind != verdict.WrongSum && p.Kind != verdict.Missing {
 			continue
 		}
+
 		for _, id := range p.Nodes {
 			name := h.cfg.Names.Name(id)
 			if read, ok := h.network.services.LastStaleRead(name); ok {
-				reads = append(reads, StaleRead{id, name, text.Milliseconds(read.At), describeStaleRead(read)})
+				reads = append(reads, StaleRead{
+					Node: id,
+					Name: name,
+					AtMS: text.Milliseconds(read.At),
+					Text: describeStaleRead(read),
+				})
 			}
 		}
 	}

@@ -6,8 +6,8 @@ import (
 	"gossip/internal/model/link"
 )
 
-// shortenDelays lets the packets in flight on links that have become faster arrive no later than a packet that is sent
-// now. All packets of a link get the same deadline.
+// shortenDelays is called when the links selected by faster have become faster. It makes the packets in flight on
+// these links arrive no later than a packet that is sent now. All packets of a link get the same deadline.
 func (h *host) shortenDelays(faster link.Filter) {
 	type direction struct{ from, to *node }
 	deadlines := make(map[direction]time.Duration)
@@ -16,6 +16,7 @@ func (h *host) shortenDelays(faster link.Filter) {
 		if !p.crossesLink() || !faster(p.from.id-1, p.to.id-1) {
 			return
 		}
+
 		deadline, isDrawn := deadlines[direction{p.from, p.to}]
 		if !isDrawn {
 			deadline = h.now + h.drawLatency(p)

@@ -14,14 +14,17 @@ import (
 const (
 	flushHint = "flush standard output after each message: print(..., flush=True) in Python, " +
 		"fflush(stdout) in C, or Flush on a buffered writer"
+
 	// examinationTime is how long a process gets to exit after its input was closed.
 	examinationTime = time.Second
-	// maxReplyWait is how long its input stays open before that. A node that waits for a peer often gives up
-	// shortly after its client did.
+
+	// maxReplyWait is how long examine waits for a late reply before it closes the input. A node that waits for a
+	// peer often gives up and replies shortly after its client has timed out.
 	maxReplyWait = 1500 * time.Millisecond
 )
 
-// explainUnfinished returns an error if a process has long had output without a newline, and otherwise nil.
+// explainUnfinished returns an error if the process has left a line without a newline for at least half of the
+// timeout. Otherwise it returns nil.
 func (in *instance) explainUnfinished(timeout time.Duration) error {
 	in.mu.Lock()
 	unfinished := in.unfinished
@@ -29,6 +32,7 @@ func (in *instance) explainUnfinished(timeout time.Duration) error {
 	if unfinished.start == "" || time.Since(unfinished.since) < timeout/2 {
 		return nil
 	}
+
 	hint := `end each message with a newline ("\n"), and then flush standard output`
 	switch {
 	case unfinished.start[0] != '{':
@@ -42,10 +46,12 @@ func (in *instance) explainUnfinished(timeout time.Duration) error {
 
 // noSetupReplyError describes a node that has not answered init or topology in time.
 func (h *host) noSetupReplyError(in *instance, r *request) error {
-	hint, written := h.setupHint(r, in.node), ""
+	hint := h.setupHint(r, in.node)
 	if in.lines == 0 {
 		hint += "\n" + flushHint
 	}
+
+	written := ""
 	isReply := func(line string) bool { return strings.Contains(line, `"`+r.call.name+`_ok"`) }
 	switch {
 	case in.process.UnreadInput() > 0:
@@ -61,12 +67,14 @@ func (h *host) noSetupReplyError(in *instance, r *request) error {
 		written)
 }
 
-// examine closes the input of a process that has not answered a request. Most programs then exit, which flushes
-// their output. If the reply appears, examine returns an error that says so. The run must be finished.
+// examine finds out whether a process has left a request unanswered because it does not flush its output. It closes
+// the input of the process. Most programs then exit, which flushes their output. If the reply appears only then,
+// examine returns an error that says so. The run must be finished.
 func (h *host) examine(ctx context.Context, in *instance) error {
 	if in.process.UnreadInput() > 0 {
-		return nil // it is busy or blocked
+		return nil // the process is busy or blocked
 	}
+
 	var replies atomic.Int32
 	var hasReplied atomic.Bool
 	r := in.unanswered
@@ -74,17 +82,24 @@ func (h *host) examine(ctx context.Context, in *instance) error {
 	in.listener = func(m message) {
 		if m.mistake == nil && m.dest.kind == clientAddress {
 			replies.Add(1)
-			hasReplied.CompareAndSwap(false, m.body.Get("in_reply_to").Int() == int64(r.id))
+			if m.body.Get("in_reply_to").Int() == int64(r.id) {
+				hasReplied.Store(true)
+			}
 		}
 	}
 	in.mu.Unlock()
-	if in.awaitEnd(ctx, min(h.timeoutOf(r)/3, maxReplyWait)); hasReplied.Load() {
-		return nil
+
+	in.awaitEnd(ctx, min(h.timeoutOf(r)/3, maxReplyWait))
+	if hasReplied.Load() {
+		return nil // the reply was merely late
 	}
+
 	in.process.CloseInput()
 	in.awaitEnd(ctx, examinationTime)
-	// A buffer holds the replies to all earlier requests too, whereas a slow node has only one left.
-	if mayBeSlow := r.op != nil && replies.Load() == 1; !hasReplied.Load() || mayBeSlow {
+
+	// An unflushed buffer also holds the replies to all earlier requests, whereas a slow node owes only one reply.
+	mayBeSlow := r.op != nil && replies.Load() == 1
+	if !hasReplied.Load() || mayBeSlow {
 		return nil
 	}
 	return in.errorf(flushHint+"\nhandle each line when it arrives, as with \"for line in sys.stdin\"",
@@ -92,7 +107,7 @@ func (h *host) examine(ctx context.Context, in *instance) error {
 			"input was closed", r.call.name)
 }
 
-// awaitEnd waits until the output of the process ends, but no longer than a time.
+// awaitEnd waits until the output of the process ends, but no longer than limit.
 func (in *instance) awaitEnd(ctx context.Context, limit time.Duration) {
 	select {
 	case <-in.ended:

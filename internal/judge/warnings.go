@@ -12,11 +12,11 @@ import (
 
 // The thresholds of the warnings.
 const (
-	lowRate      = 0.95 // of the target
-	manyMessages = 1000 // per operation
+	lowRate      = 0.95 // a fraction of the target rate
+	manyMessages = 1000 // messages per operation
 )
 
-// addWarnings says what distorts the figures, or what may explain the verdict.
+// addWarnings warns of anything that distorts the figures or may explain the verdict.
 func (h *host) addWarnings(r *Result) {
 	if r.Rate.Reached < lowRate*r.Rate.Target {
 		r.Warn("the rate fell short, because all clients were waiting for replies or their nodes were down; " +
@@ -25,40 +25,46 @@ func (h *host) addWarnings(r *Result) {
 	if r.Messages.PerOperation > manyMessages {
 		r.Warn("the nodes send very many messages; check that they forward only values that are new to them")
 	}
+
 	h.warnOfLateFaults(r)
 	if !r.IsValid {
 		h.warnOfStackTrace(r)
 	}
-	if i := h.clients.incomplete; i.count > 0 {
-		r.Warn("%s had no result, and counted as failed; the first was %s", text.Count(i.count, "read"), i.first)
+
+	if lines := h.clients.incomplete; lines.count > 0 {
+		r.Warn("%s had no result, and counted as failed; the first was %s",
+			text.Count(lines.count, "read"), lines.first)
 	}
-	if i := h.clients.ignored; i.count > 0 {
+	if lines := h.clients.ignored; lines.count > 0 {
 		r.Warn("clients ignored %s that answered no open request; the first was %s",
-			text.Count(i.count, "message"), i.first)
+			text.Count(lines.count, "message"), lines.first)
 	}
-	if i := h.network.unknownRequests; i.count > 0 {
+	if lines := h.network.unknownRequests; lines.count > 0 {
 		r.Warn("services did not answer %s that they do not know; the first was %s",
-			text.Count(i.count, "request"), i.first)
+			text.Count(lines.count, "request"), lines.first)
 	}
+
 	if at := h.history.TruncatedAt; at > 0 {
 		r.Warn("messages after %s were too many to record, so later arrivals and losses are not explained; "+
 			"the verdict and the figures are complete", history.Time(at))
 	}
 }
 
-// warnOfLateFaults keeps a shortened run from passing a program without testing it. A late crash still tests
-// whether the node catches up, and so does a fault that follows an earlier one without a gap, or a reset
-// at a restart.
+// warnOfLateFaults warns of faults that begin after the workload, so that a shortened run does not pass a program
+// without testing it. Three kinds of late fault still test whether nodes catch up, and get no warning: a crash, a
+// reset at the time of a restart, and a fault that follows an earlier one without a gap.
 func (h *host) warnOfLateFaults(r *Result) {
-	var activeUntil time.Duration  // by the faults that were in time
-	hasBegun := make(map[int]bool) // by the number of the fault; only its first occurrence can be late
+	var activeUntil time.Duration  // the latest end of a fault that began in time
+	hasBegun := make(map[int]bool) // by fault number; only the first occurrence of a fault can be late
 	restartsAt := make(map[time.Duration]bool)
+
 	for _, c := range h.timeline.Spans(h.healAt) {
+		isLate := c.At >= h.cfg.Duration && c.At > activeUntil && !hasBegun[c.Number]
 		switch {
 		case c.Kind == fault.Down:
 			restartsAt[c.Until] = true
-		case c.Kind == fault.Reset && restartsAt[c.At]:
-		case c.At >= h.cfg.Duration && c.At > activeUntil && !hasBegun[c.Number]:
+		case c.Kind == fault.Reset && restartsAt[c.At]: // the reset belongs to the restart
+		case isLate:
 			r.Warn("fault %q began after the workload, which ended at %v; raise --duration to test it",
 				h.network.faultTexts[c.Number], h.cfg.Duration)
 		case c.Kind != fault.Reset:
@@ -68,13 +74,14 @@ func (h *host) warnOfLateFaults(r *Result) {
 	}
 }
 
-// warnOfStackTrace points to a log that ends with a stack trace. If that of a background thread is not fatal, the
-// node goes on answering.
+// warnOfStackTrace warns of the first live node whose log has a stack trace near its end. Such an error is easy to
+// miss: if it ends only a background thread, the node goes on answering.
 func (h *host) warnOfStackTrace(r *Result) {
 	beginsTrace := func(line string) bool {
 		return strings.HasPrefix(line, "Traceback (most recent call last)") ||
 			strings.HasPrefix(line, "Exception in thread") || strings.Contains(line, "' panicked at ")
 	}
+
 	for _, n := range h.nodes {
 		if n.instance == nil {
 			continue

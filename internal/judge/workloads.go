@@ -20,30 +20,37 @@ type workload struct {
 	name          string
 	sendsTopology bool
 	write         *call
-	read          *call // nil if there is none; otherwise half of the operations, and the final reads
-	// drawArgument returns the argument of a write. If ok is false, the operation is drawn again. It is nil if
-	// the writes are numbered.
+
+	// read is the request of the final reads, and of about half of the operations. It is nil if there are no reads.
+	read *call
+
+	// drawArgument draws the argument of a write. If ok is false, the whole operation is drawn again. If
+	// drawArgument is nil, the arguments are 0, 1, 2 and so on.
 	drawArgument func(*rand.Rand) (argument int, ok bool)
-	judge        func(*history.History) verdict.Verdict
+
+	judge func(*history.History) verdict.Verdict
 }
 
 // call is a type of request, and the shape of its reply.
 type call struct {
-	name string // the type of the request; that of the reply ends in _ok
-	// argument returns the field with the argument. It may be nil.
+	name string // the type of the request; the type of the reply is name + "_ok"
+
+	// argument returns the JSON field that carries the argument of a request. It is nil if there is no argument.
 	argument func(*history.History, int) string
-	result   string // the field of the reply with the result; "" if it has none
-	shape    shape  // of the result
-	// record stores the result in the operation. It may be nil.
+
+	result string // the name of the reply's field with the result; "" if there is no result
+	shape  shape  // the JSON type of the result
+
+	// record stores the result in the operation. It is nil if there is no result.
 	record func(*history.History, *history.Operation, gjson.Result)
 }
 
-// shape is what JSON a result must be.
+// shape is the JSON type that a result must have.
 type shape uint8
 
 const (
 	anything shape = iota
-	list           // or null, which is how Go encodes a nil slice
+	list           // an array, or null, which is how Go encodes a nil slice
 	integer
 )
 
@@ -52,19 +59,33 @@ func workloads() []*workload {
 		return `"delta":` + strconv.Itoa(delta)
 	}}
 	readCounter := &call{name: "read", result: "value", shape: integer, record: recordCount}
+
 	return []*workload{
-		{name: "broadcast", sendsTopology: true, judge: verdict.Set,
-			write: &call{name: "broadcast", argument: valueField("message")},
-			read:  &call{name: "read", result: "messages", shape: list, record: recordValues}},
-		{name: "g-set", judge: verdict.Set,
+		{
+			name:          "broadcast",
+			sendsTopology: true,
+			write:         &call{name: "broadcast", argument: valueField("message")},
+			read:          &call{name: "read", result: "messages", shape: list, record: recordValues},
+			judge:         verdict.Set,
+		},
+		{
+			name:  "g-set",
 			write: &call{name: "add", argument: valueField("element")},
-			read:  &call{name: "read", result: "value", shape: list, record: recordValues}},
+			read:  &call{name: "read", result: "value", shape: list, record: recordValues},
+			judge: verdict.Set,
+		},
 		{name: "g-counter", write: add, read: readCounter, drawArgument: deltasFrom(0), judge: verdict.Counter},
 		{name: "pn-counter", write: add, read: readCounter, drawArgument: deltasFrom(-5), judge: verdict.Counter},
-		{name: "echo", judge: verdict.Echo,
-			write: &call{name: "echo", argument: echoField, result: "echo", record: recordEcho}},
-		{name: "unique-ids", judge: verdict.UniqueIDs,
-			write: &call{name: "generate", result: "id", record: recordID}},
+		{
+			name:  "echo",
+			write: &call{name: "echo", argument: echoField, result: "echo", record: recordEcho},
+			judge: verdict.Echo,
+		},
+		{
+			name:  "unique-ids",
+			write: &call{name: "generate", result: "id", record: recordID},
+			judge: verdict.UniqueIDs,
+		},
 	}
 }
 
@@ -76,7 +97,7 @@ func Workloads() (names []string) {
 	return names
 }
 
-// CheckWorkload refuses a name that is not that of a workload.
+// CheckWorkload returns an error if there is no workload with the given name.
 func CheckWorkload(name string) error {
 	_, err := lookupWorkload(name)
 	return err
@@ -88,12 +109,14 @@ func lookupWorkload(name string) (*workload, error) {
 			return w, nil
 		}
 	}
-	isOther := func(other string) bool { return text.SameName(other, name) }
-	if slices.ContainsFunc([]string{"kafka", "txn-rw-register", "txn-list-append", "lin-kv"}, isOther) {
+
+	onlyInMaelstrom := []string{"kafka", "txn-rw-register", "txn-list-append", "lin-kv"}
+	if slices.ContainsFunc(onlyInMaelstrom, func(other string) bool { return text.SameName(other, name) }) {
 		return nil, problem.Usagef("the workload %s needs Maelstrom: gossip judges no logs, transactions or "+
 			"linearizable stores", name).WithHint("run it with maelstrom test, from " +
 			"https://github.com/jepsen-io/maelstrom\nour workloads are " + text.And(Workloads()))
 	}
+
 	hint := "the workloads are " + text.And(Workloads())
 	if near := text.Nearest(name, Workloads()); len(near) > 0 {
 		hint = "did you mean " + text.Or(near) + "?"
@@ -121,22 +144,28 @@ func echoField(_ *history.History, argument int) string {
 	return `"echo":` + strconv.Quote(verdict.EchoText(argument))
 }
 
-// recordValues sorts the entries of a read into values that clients have submitted, and invented ones.
+// recordValues classifies each entry of a read as a submitted value, an invented value or a duplicate.
 func recordValues(h *history.History, op *history.Operation, result gjson.Result) {
 	if !result.IsArray() {
 		return
 	}
+
 	var indexes []int32
-	has := make([]bool, len(h.Adds))
+	has := make([]bool, len(h.Adds)) // by index
 	result.ForEach(func(_, entry gjson.Result) bool {
-		write := func() string { return excerpt(entry.Raw, 40) }
-		switch value, err := strconv.ParseInt(entry.Raw, 10, 64); {
-		case err != nil || value < h.FirstValue || value >= h.Value(len(has)):
-			op.Invented.Add(write)
-		case has[value-h.FirstValue]:
-			op.Duplicated.Add(write)
+		describe := func() string { return excerpt(entry.Raw, shortExcerptLength) }
+		value, err := strconv.ParseInt(entry.Raw, 10, 64)
+		isSubmitted := err == nil && h.FirstValue <= value && value < h.Value(len(has))
+		index := value - h.FirstValue
+
+		switch {
+		case !isSubmitted:
+			op.Invented.Add(describe)
+		case has[index]:
+			op.Duplicated.Add(describe)
 		default:
-			has[value-h.FirstValue], indexes = true, append(indexes, int32(value-h.FirstValue))
+			has[index] = true
+			indexes = append(indexes, int32(index))
 		}
 		return true
 	})
@@ -149,11 +178,13 @@ func recordCount(_ *history.History, op *history.Operation, result gjson.Result)
 
 func recordEcho(_ *history.History, op *history.Operation, result gjson.Result) {
 	if result.Type != gjson.String || result.Str != verdict.EchoText(op.Argument) {
-		op.Reply = excerpt(result.Raw, 40)
+		op.Reply = excerpt(result.Raw, shortExcerptLength)
 	}
 }
 
 func recordID(_ *history.History, op *history.Operation, result gjson.Result) {
-	digest := sha256.Sum256([]byte(service.Canonical([]byte(result.Raw))))
-	op.Digest, op.Reply = string(digest[:]), excerpt(result.Raw, 40)
+	canonical := service.Canonical([]byte(result.Raw))
+	digest := sha256.Sum256([]byte(canonical))
+	op.Digest = string(digest[:])
+	op.Reply = excerpt(result.Raw, shortExcerptLength)
 }
