@@ -5,8 +5,9 @@ import (
 	"slices"
 )
 
-// WithEdgeValues returns the graph with a number for each edge, or NaN for an edge without one. It calls
-// value once for each edge, with the IDs of its ends a < b, in ascending order. The graph must store its edges.
+// WithEdgeValues returns a copy of the graph in which each edge has a numeric value; see [Graph.EdgeValue]. It calls
+// value once for each edge, in ascending order, with the IDs of the two ends, a < b. A result of NaN means that the
+// edge has no value. The graph must store its edges, which a complete graph such as [Full] does not.
 func (g *Graph) WithEdgeValues(value func(a, b int) float64) *Graph {
 	v := *g
 	v.value = make([]float64, len(g.adj))
@@ -22,8 +23,8 @@ func (g *Graph) WithEdgeValues(value func(a, b int) float64) *Graph {
 	return &v
 }
 
-// WithDirectedEdgeValues is WithEdgeValues with a number for each direction of an edge. An edge must have both numbers
-// or none.
+// WithDirectedEdgeValues is like [Graph.WithEdgeValues], but each direction of an edge has its own value. An edge
+// must have a value in both directions or in neither.
 func (g *Graph) WithDirectedEdgeValues(value func(from, to int) float64) *Graph {
 	v := *g
 	v.value = make([]float64, len(g.adj))
@@ -35,11 +36,16 @@ func (g *Graph) WithDirectedEdgeValues(value func(from, to int) float64) *Graph 
 	return &v
 }
 
-// HasDirectedEdgeValues reports whether the two directions of some edge have different numbers.
+// HasDirectedEdgeValues reports whether the two directions of some edge have different values.
 func (g *Graph) HasDirectedEdgeValues() bool {
-	for i := 0; g.value != nil && i < g.n; i++ {
+	if g.value == nil {
+		return false
+	}
+
+	for i := range g.n {
 		for k, j := range g.row(i) {
 			back, _ := slices.BinarySearch(g.row(int(j)), int32(i))
+			// Each edge is visited from both ends, so < finds every difference. Unlike !=, it is false for NaN.
 			if g.value[g.first[i]+k] < g.value[g.first[j]+back] {
 				return true
 			}
@@ -48,12 +54,12 @@ func (g *Graph) HasDirectedEdgeValues() bool {
 	return false
 }
 
-// HasEdgeValues reports whether the file of the graph gives numbers to its edges.
+// HasEdgeValues reports whether the edges of the graph have values; see [Graph.EdgeValue].
 func (g *Graph) HasEdgeValues() bool { return g.value != nil }
 
-// EdgeValue returns the number that the file gives to the edge from the node with index i to its k-th
-// neighbor, and whether there is one. Unlike a weight, it may be 0 or negative, and the opposite direction may have
-// another.
+// EdgeValue returns the value of the edge from the node with index i to its k-th neighbor, and whether the edge has
+// a value. The value is the number that the graph file gives to the edge. Unlike a weight, it may be 0 or negative,
+// and it may differ between the two directions of the edge.
 func (g *Graph) EdgeValue(i, k int) (float64, bool) {
 	if g.value == nil {
 		return 0, false
@@ -67,15 +73,16 @@ type Position struct {
 	Latitude, Longitude float64
 }
 
-// WithPositions returns the graph with the positions of its nodes, by index. A latitude of NaN means that the
-// node has none. It keeps the slice.
+// WithPositions returns a copy of the graph with the given node positions, which are listed by node index. A latitude
+// of NaN means that the node has no position. The new graph keeps the slice.
 func (g *Graph) WithPositions(positions []Position) *Graph {
 	p := *g
 	p.positions = positions
 	return &p
 }
 
-// Position returns the position that the file gives to the node with index i, and whether there is one.
+// Position returns the position that the graph file gives to the node with index i, and whether the node has a
+// position.
 func (g *Graph) Position(i int) (Position, bool) {
 	if g.positions == nil || math.IsNaN(g.positions[i].Latitude) {
 		return Position{}, false

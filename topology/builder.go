@@ -8,23 +8,24 @@ import (
 	"gonum.org/v1/gonum/graph/simple"
 )
 
-// A gonumBuilder collects the edges that a generator of gonum makes. Gonum knows the nodes by their
-// indexes.
+// A gonumBuilder collects the edges that one of gonum's generators makes. The node IDs that gonum sees are our node
+// indexes. The exported methods are the ones that the generators call.
 type gonumBuilder struct {
-	graph.Undirected     // nil: generators never call its other methods
-	n                int // nodes
-	edges            [][2]int32
-	rows             [][]int32 // the neighbors of each index; nil if the generator does not need them
-	added            int       // nodes that the generator has added one by one
+	graph.Undirected // always nil; it supplies the interface's other methods, which the generators never call
+
+	n     int        // the number of nodes
+	edges [][2]int32 // the edges so far, as pairs of node indexes
+	rows  [][]int32  // the neighbors of each node, by node index; nil if the generator does not need them
+	added int        // the number of nodes that the generator has added with AddNode
 }
 
-// maxNodesByGonum is the size of the largest graph that gonum generates. A ring of a million nodes would
-// take longer to make than to simulate, and the time for power-law graphs grows with the square of the
-// size.
+// maxNodesByGonum is the number of nodes in the largest graph that we let gonum generate. With gonum, a ring of a
+// million nodes would take longer to make than to simulate, and the time for a power-law graph grows with the square
+// of its size.
 const maxNodesByGonum = 5000
 
-// byGonum returns the graph of n nodes that a generator of gonum makes. If n is too large for gonum, it
-// makes the graph from its m edges.
+// byGonum returns a graph with n nodes and m edges. Up to maxNodesByGonum nodes, it calls generate, which runs one of
+// gonum's generators. For a larger graph it calls edge instead, which returns the ends of the k-th edge as indexes.
 func byGonum(n int, generate func(*gonumBuilder), m int, edge func(k int) (a, b int32)) (*Graph, error) {
 	if n > maxNodesByGonum {
 		return fromEdges(n, m, edge), nil
@@ -36,7 +37,6 @@ func byGonum(n int, generate func(*gonumBuilder), m int, edge func(k int) (a, b 
 
 func (b *gonumBuilder) allNodes() gen.IDer { return gen.IDRange{First: 0, Last: int64(b.n - 1)} }
 
-// The exported methods of gonumBuilder are those that gonum's generators call.
 func (b *gonumBuilder) NodeWithID(id int64) (n graph.Node, isNew bool) { return simple.Node(id), false }
 
 func (b *gonumBuilder) NewNode() graph.Node { return simple.Node(b.added) }
@@ -56,7 +56,7 @@ func (b *gonumBuilder) SetEdge(e graph.Edge) {
 
 func (b *gonumBuilder) Node(id int64) graph.Node { return simple.Node(id) }
 
-// From has the same order on every run, which gonum's own graphs do not promise.
+// From returns the neighbors of a node in the same order on every run, which gonum's own graphs do not promise.
 func (b *gonumBuilder) From(id int64) graph.Nodes {
 	return nodesAt(len(b.rows[id]), func(k int) int { return int(b.rows[id][k]) })
 }

@@ -17,8 +17,8 @@ import (
 // Deprecated: Use len(Components(g)) <= 1.
 func Connected(g *Graph) bool { return connected(g) }
 
-// Renumbered returns the IDs, by index, that the nodes had in the file of the graph, or nil if they kept
-// them.
+// Renumbered returns the IDs that the nodes had in the graph file, by node index, or nil if the nodes were not
+// renumbered.
 //
 // Deprecated: Use [Graph.FileIDs].
 func (g *Graph) Renumbered() []int { return g.FileIDs() }
@@ -34,6 +34,7 @@ func (g *Graph) WeightBetween(a, b int) (w float64, ok bool) {
 	if !g.Weighted() {
 		return 1, true
 	}
+
 	i, _ := g.Index(a)
 	j, _ := g.Index(b)
 	k, _ := slices.BinarySearch(g.row(i), int32(j))
@@ -45,13 +46,18 @@ func (g *Graph) WeightBetween(a, b int) (w float64, ok bool) {
 // Deprecated: Use string(t).
 func (t ParamType) String() string { return string(t) }
 
-// MarshalJSON writes the keys of both releases: those of 7dd5df4 in lower case, with [] for an empty list, and
-// the names of the fields, as 8fedcfe did.
+// MarshalJSON writes the keys of two earlier releases: the lowercase keys of 7dd5df4, with [] for an empty list, and
+// the capitalized field names of 8fedcfe.
 func (p Plan) MarshalJSON() ([]byte, error) {
 	return json.Marshal(map[string]any{
-		"add": append([][2]int{}, p.Add...), "remove": append([][2]int{}, p.Remove...),
-		"unrestored": append([]int{}, p.Unrestored...), "raised": append([]int{}, p.Raised...),
-		"Add": p.Add, "Unrestored": p.Unrestored, "Raised": p.Raised,
+		"add":        append([][2]int{}, p.Add...),
+		"remove":     append([][2]int{}, p.Remove...),
+		"unrestored": append([]int{}, p.Unrestored...),
+		"raised":     append([]int{}, p.Raised...),
+
+		"Add":        p.Add,
+		"Unrestored": p.Unrestored,
+		"Raised":     p.Raised,
 	})
 }
 
@@ -60,8 +66,8 @@ func (p Plan) MarshalJSON() ([]byte, error) {
 // Deprecated: Pass Exact to [Describe].
 type DescribeOptions struct {
 	Exact   bool // measure every figure exactly, however long it takes
-	Samples int  // nodes from which distances are measured if not from all; zero means 96
-	Workers int  // goroutines, on which only the time depends; zero means one for each core
+	Samples int  // the number of nodes to measure distances from, if all would take too long; zero means 96
+	Workers int  // the number of goroutines, which affects only the running time; zero means one per core
 }
 
 // DescribeWith is Describe with options.
@@ -69,8 +75,12 @@ type DescribeOptions struct {
 // Deprecated: Use [Describe], unless you need Samples or Workers.
 func DescribeWith(g *Graph, opts DescribeOptions) Description {
 	e := usualEffort()
-	e.samples = cmp.Or(max(opts.Samples, 0), e.samples)
-	e.workers = cmp.Or(max(opts.Workers, 0), e.workers)
+	if opts.Samples > 0 {
+		e.samples = opts.Samples
+	}
+	if opts.Workers > 0 {
+		e.workers = opts.Workers
+	}
 	if opts.Exact {
 		e.stepFactor = math.Inf(1)
 	}
@@ -85,18 +95,21 @@ type Attribute struct {
 	Value any    // a string, a bool, or a number
 }
 
-// addDeprecated adds the deprecated fields of the options. If one is set, it refuses whatever some format
-// cannot hold, so that options which work for one format work for all.
+// addDeprecated applies the deprecated fields of the options to c. If any of them is set, it also rejects every value
+// that some format cannot hold, so that options that work for one format work for all.
 func (c *contents) addDeprecated(g *Graph, o WriteOptions) error {
-	if len(o.Attributes) == 0 && o.Label == nil && o.Group == nil && o.Color == nil {
+	usesDeprecated := len(o.Attributes) > 0 || o.Label != nil || o.Group != nil || o.Color != nil
+	if !usesDeprecated {
 		return nil
 	}
+
 	if err := checkText(o.Name); err != nil {
 		return fmt.Errorf("the name of the graph: %w", err)
 	}
 	if err := c.addAttributes(o.Attributes); err != nil {
 		return err
 	}
+
 	c.labeled = o.Node != nil || o.Label != nil
 	base := c.node
 	c.node = func(id int) NodeInfo {
@@ -110,6 +123,7 @@ func (c *contents) addDeprecated(g *Graph, o WriteOptions) error {
 		if o.Color != nil {
 			info.Color = o.Color(id)
 		}
+
 		return info
 	}
 	return c.checkNodes(g)
@@ -122,9 +136,11 @@ func (c *contents) addAttributes(attributes []Attribute) error {
 			return fmt.Errorf("attribute %q: a key is letters, digits and underscores, and does not begin "+
 				"with a digit", a.Key)
 		}
-		if a.Key == "name" || slices.ContainsFunc(c.facts, func(f fact) bool { return f.key == a.Key }) {
+		isDeclared := slices.ContainsFunc(c.facts, func(f fact) bool { return f.key == a.Key })
+		if a.Key == "name" || isDeclared {
 			return fmt.Errorf("attribute %q appears twice", a.Key)
 		}
+
 		value, err := plainValue(a.Value)
 		if text, ok := value.(string); ok {
 			err = checkText(text)
@@ -132,6 +148,7 @@ func (c *contents) addAttributes(attributes []Attribute) error {
 		if err != nil {
 			return fmt.Errorf("attribute %q: %w", a.Key, err)
 		}
+
 		c.facts = append(c.facts, fact{a.Key, value})
 	}
 	return nil
@@ -155,9 +172,13 @@ func checkText(s string) error {
 	if !utf8.ValidString(s) {
 		return fmt.Errorf("%q is not UTF-8", s)
 	}
-	if strings.ContainsFunc(s, func(r rune) bool {
-		return unicode.IsControl(r) && r != '\n' && r != '\t' || r == 0xfffe || r == 0xffff
-	}) {
+
+	isForbidden := func(r rune) bool {
+		isControl := unicode.IsControl(r) && r != '\n' && r != '\t'
+		isNoncharacter := r == 0xfffe || r == 0xffff
+		return isControl || isNoncharacter
+	}
+	if strings.ContainsFunc(s, isForbidden) {
 		return fmt.Errorf("%q has a control character", s)
 	}
 	return nil

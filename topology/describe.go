@@ -17,17 +17,18 @@ type Description struct {
 	Edges  int           `json:"edges"`
 	Degree DegreeSummary `json:"degree"`
 
-	Components       int `json:"components"`        // their number
-	LargestComponent int `json:"largest_component"` // its number of nodes
+	Components       int `json:"components"`        // the number of connected components
+	LargestComponent int `json:"largest_component"` // the number of nodes in the largest component
 
-	// The longest and the mean distance, in hops, over all pairs of nodes that a path joins.
+	// Diameter and MeanPathLength are the longest and the mean distance, in hops, over all pairs of nodes that a path
+	// joins.
 	Diameter       Figure `json:"diameter"`
 	MeanPathLength Figure `json:"mean_path_length"`
 
-	// Clustering is the average local clustering coefficient of Watts and Strogatz. For one node, that is
-	// the fraction of pairs of its neighbors that are neighbors of each other.
+	// Clustering is the average local clustering coefficient of Watts and Strogatz. The coefficient of a node is the
+	// fraction of the pairs of its neighbors that are joined by an edge.
 	Clustering Figure `json:"clustering"`
-	// Transitivity is the same fraction over the pairs of all nodes together.
+	// Transitivity is the fraction of joined pairs among the pairs of neighbors of all nodes taken together.
 	Transitivity Figure `json:"transitivity"`
 
 	// Connectivity is the vertex connectivity: the smallest number of nodes whose removal disconnects the
@@ -44,14 +45,18 @@ type Description struct {
 // A Figure is a measured number, exact or not.
 type Figure struct {
 	Value float64 `json:"value"`
-	Exact bool    `json:"exact"`         // no estimate and no bound; the spectral gap is exact to six digits
-	How   string  `json:"how,omitempty"` // how an inexact value was found, or what an exact one leaves out
+	// Exact is set if Value is neither an estimate nor a bound. An exact spectral gap is correct to six digits.
+	Exact bool `json:"exact"`
+	// How says how an inexact value was found, or what an exact value leaves out.
+	How string `json:"how,omitempty"`
 }
 
-// Describe measures a graph. Unless exact is set, it estimates or bounds figures that would take too long.
-// (Even then the spectral gap is only a bound if Lanczos's method does not converge in a million steps.)
-// The same graph gives the same description on every run. It takes a fraction of a second for a thousand
-// nodes, and about ten seconds for a sparse graph with a million.
+// Describe measures a graph. Unless exact is set, it estimates or bounds the figures that would take too long to
+// compute. Even if exact is set, the spectral gap is only a bound if Lanczos's method does not converge in a million
+// steps.
+//
+// The same graph gives the same description on every run. Describe takes a fraction of a second for a thousand nodes,
+// and about ten seconds for a sparse graph with a million nodes.
 func Describe(g *Graph, exact bool) Description { return describe(g, effortFor(exact)) }
 
 func describe(g *Graph, e effort) Description {
@@ -62,10 +67,12 @@ func describe(g *Graph, e effort) Description {
 		sizes[l]++
 		d.LargestComponent = max(d.LargestComponent, sizes[l])
 	}
+
 	if g.edgeTotal() == pairCount(d.Nodes) {
 		d.describeComplete()
 		return d
 	}
+
 	d.Diameter, d.MeanPathLength = distances(g, count, e)
 	d.Clustering, d.Transitivity = clustering(g, e)
 	d.Connectivity = connectivity(g, count, e)
@@ -73,10 +80,10 @@ func describe(g *Graph, e effort) Description {
 	return d
 }
 
-// Diameter returns the Diameter of a Description without its other figures.
+// Diameter returns the diameter as [Describe] measures it, without computing the other figures.
 func Diameter(g *Graph, exact bool) Figure {
 	if g.edgeTotal() == pairCount(g.Len()) {
-		return Describe(g, exact).Diameter // which takes no time for a complete graph
+		return Describe(g, exact).Diameter // Describe takes no time for a complete graph
 	}
 	_, components := labelComponents(g)
 	diameter, _ := distances(g, components, effortFor(exact))
@@ -85,34 +92,48 @@ func Diameter(g *Graph, exact bool) Figure {
 
 // describeComplete describes the complete graph without visiting its edges, which may be far too many.
 func (d *Description) describeComplete() {
-	n := float64(d.Nodes)
-	triangles := Figure{Exact: true}
-	if d.Nodes >= 3 {
-		triangles.Value = 1
-	}
-	one := Figure{Value: 1, Exact: true}
-	gap, connectivity := Figure{Value: n / (n - 1), Exact: true}, Figure{Value: n - 1, Exact: true,
-		How: "by convention: removing nodes never disconnects a complete graph"}
 	switch d.Nodes {
 	case 0:
-		triangles.How = "there are no nodes"
-		one, gap, connectivity = triangles, triangles, triangles
+		zero := Figure{Exact: true, How: "there are no nodes"}
+		d.Diameter, d.MeanPathLength = zero, zero
+		d.Clustering, d.Transitivity = zero, zero
+		d.Connectivity, d.SpectralGap = zero, zero
+		return
 	case 1:
-		one = Figure{Exact: true, How: "there is only one node"}
-		gap, connectivity = one, one
+		zero := Figure{Exact: true, How: "there is only one node"}
+		d.Diameter, d.MeanPathLength = zero, zero
+		d.Clustering, d.Transitivity = Figure{Exact: true}, Figure{Exact: true}
+		d.Connectivity, d.SpectralGap = zero, zero
+		return
 	}
-	d.Diameter, d.MeanPathLength, d.SpectralGap, d.Connectivity = one, one, gap, connectivity
-	d.Clustering, d.Transitivity = triangles, triangles
+
+	oneHop := Figure{Value: 1, Exact: true}
+	d.Diameter, d.MeanPathLength = oneHop, oneHop
+
+	coefficient := Figure{Exact: true}
+	if d.Nodes >= 3 {
+		coefficient.Value = 1
+	}
+	d.Clustering, d.Transitivity = coefficient, coefficient
+
+	n := float64(d.Nodes)
+	d.SpectralGap = Figure{Value: n / (n - 1), Exact: true}
+	d.Connectivity = Figure{
+		Value: n - 1,
+		Exact: true,
+		How:   "by convention: removing nodes never disconnects a complete graph",
+	}
 }
 
+// A DegreeSummary describes the distribution of the node degrees.
 type DegreeSummary struct {
 	Min    int           `json:"min"`
 	Max    int           `json:"max"`
 	Mean   float64       `json:"mean"`
-	Counts []DegreeCount `json:"counts"` // of the degrees that occur, ascending
+	Counts []DegreeCount `json:"counts"` // one entry for each degree that occurs, in ascending order of degree
 }
 
-// A DegreeCount is the number of nodes with one degree.
+// A DegreeCount is the number of nodes that have a certain degree.
 type DegreeCount struct {
 	Degree int `json:"degree"`
 	Nodes  int `json:"nodes"`
@@ -123,23 +144,26 @@ func degrees(g *Graph) DegreeSummary {
 	if g.Len() == 0 {
 		return s
 	}
-	nodes := make(map[int]int)
+
+	nodesByDegree := make(map[int]int)
 	for i := range g.Len() {
-		nodes[g.Degree(i)]++
+		nodesByDegree[g.Degree(i)]++
 	}
-	for _, degree := range slices.Sorted(maps.Keys(nodes)) {
-		s.Counts = append(s.Counts, DegreeCount{Degree: degree, Nodes: nodes[degree]})
+	for _, degree := range slices.Sorted(maps.Keys(nodesByDegree)) {
+		s.Counts = append(s.Counts, DegreeCount{Degree: degree, Nodes: nodesByDegree[degree]})
 	}
-	s.Min, s.Max = s.Counts[0].Degree, s.Counts[len(s.Counts)-1].Degree
+
+	s.Min = s.Counts[0].Degree
+	s.Max = s.Counts[len(s.Counts)-1].Degree
 	s.Mean = 2 * g.edgeTotal() / float64(g.Len())
 	return s
 }
 
 // effort says when to estimate instead of measuring exactly, and how.
 type effort struct {
-	stepFactor float64 // multiplies the usual number of steps
-	samples    int     // nodes from which distances are measured if not from all
-	workers    int     // goroutines; the results do not depend on them
+	stepFactor float64 // the factor by which the step limits of all measurements are multiplied
+	samples    int     // the number of nodes to measure distances from, if all would take too long
+	workers    int     // the number of goroutines, which does not affect the results
 }
 
 func usualEffort() effort { return effort{stepFactor: 1, samples: 96, workers: runtime.GOMAXPROCS(0)} }
@@ -152,8 +176,8 @@ func effortFor(exact bool) effort {
 	return e
 }
 
-// affords reports whether a measurement may take that many elementary steps, of one to ten nanoseconds
-// each. The limit is in billions of steps.
+// affords reports whether the given number of elementary steps is within a measurement's limit, which is given in
+// billions of steps. A step takes one to ten nanoseconds.
 func (e effort) affords(steps, billions float64) bool {
 	return steps <= billions*1e9*e.stepFactor
 }
@@ -168,11 +192,16 @@ func (e effort) each(tasks int, work func(worker, task int)) {
 		}
 		return
 	}
+
 	var next atomic.Int64
 	var wg sync.WaitGroup
 	for worker := range workers {
 		wg.Go(func() {
-			for task := next.Add(1) - 1; task < int64(tasks); task = next.Add(1) - 1 {
+			for {
+				task := next.Add(1) - 1
+				if task >= int64(tasks) {
+					return
+				}
 				work(worker, int(task))
 			}
 		})
@@ -180,17 +209,26 @@ func (e effort) each(tasks int, work func(worker, task int)) {
 	wg.Wait()
 }
 
-// sampler returns a generator for samples. Its seed is fixed, so that a description can be repeated. Each
-// measurement has its own stream.
+// Each measurement draws from its own stream of random numbers.
+const (
+	distanceStream     = 1
+	clusteringStream   = 2
+	connectivityStream = 3
+	spectrumStream     = 4
+)
+
+// sampler returns the random number generator for one of the streams above. Its seed is fixed, so that a graph has
+// the same description on every run.
 func sampler(stream uint64) *rand.Rand { return rand.New(rand.NewPCG(0x6465736372696265, stream)) }
 
-// sample returns count different node indexes below n, ascending, or all if count is n or more.
+// sample returns count different node indexes below n, in ascending order. If count >= n, it returns all n indexes.
 func sample(n, count int, rng *rand.Rand) []int32 {
 	if count >= n {
 		return appendRange(nil, 0, n)
 	}
-	// R. Floyd's algorithm: each draw has one more number to choose from. A draw that repeats an earlier
-	// one takes that new number.
+
+	// This is R. Floyd's algorithm. Each draw is from 0 to high, and high grows by one each time. A draw that repeats
+	// an earlier result is replaced by high, which no earlier draw could have chosen.
 	chosen := make(map[int32]bool, count)
 	drawn := make([]int32, 0, count)
 	for high := n - count; high < n; high++ {
@@ -201,6 +239,7 @@ func sample(n, count int, rng *rand.Rand) []int32 {
 		chosen[v] = true
 		drawn = append(drawn, v)
 	}
+
 	slices.Sort(drawn)
 	return drawn
 }

@@ -6,53 +6,59 @@ import (
 	"sort"
 )
 
-// wedgeSamples is the number of sampled pairs of neighbors. It limits the standard error to 0.0005.
+// wedgeSamples is the number of pairs of neighbors (wedges) that sampledClustering draws for each coefficient. It
+// limits the standard error to 0.0005.
 const wedgeSamples = 1 << 20
 
-// Clustering returns the average local clustering coefficient alone; see Description.
+// Clustering returns the average local clustering coefficient as [Describe] measures it, without computing the other
+// figures.
 func Clustering(g *Graph) float64 {
 	local, _ := clustering(g, usualEffort())
 	return local.Value
 }
 
 // clustering measures the average local clustering coefficient and the transitivity. It counts all
-// triangles if that does not take too long, else it samples pairs of neighbors.
+// triangles if that does not take too long, and otherwise samples pairs of neighbors.
 func clustering(g *Graph, e effort) (local, global Figure) {
-	o := orient(g)
+	oriented := orient(g)
 	steps := 0.0
-	for _, w := range o.adj {
-		steps += float64(o.Degree(int(w)))
+	for _, w := range oriented.adj {
+		steps += float64(oriented.Degree(int(w)))
 	}
 	if !e.affords(steps, 2) {
 		return sampledClustering(g)
 	}
+
 	local.Exact, global.Exact = true, true
-	joined, wedges := 0.0, 0.0
-	for v, t := range triangles(o) {
-		w := pairCount(g.Degree(v))
-		joined += float64(t)
-		wedges += w
-		if w > 0 {
-			local.Value += float64(t) / w
+	allJoined, allPairs := 0.0, 0.0
+	for v, joined := range triangles(oriented) { // each triangle of v is a joined pair of its neighbors
+		pairs := pairCount(g.Degree(v))
+		allJoined += float64(joined)
+		allPairs += pairs
+		if pairs > 0 {
+			local.Value += float64(joined) / pairs
 		}
 	}
+
 	local.Value /= float64(g.Len())
-	if wedges > 0 {
-		global.Value = joined / wedges // joined has every triangle three times
+	if allPairs > 0 {
+		global.Value = allJoined / allPairs // allJoined counts every triangle three times
 	}
 	return local, global
 }
 
-// orient returns the graph with each edge stored only at the end with the lower degree, or the lower index
-// if both are equal. No node then has more than sqrt(2m) neighbors, so nodes of high degree cost little. N.
-// Chiba and T. Nishizeki, Arboricity and subgraph listing algorithms, SIAM J. Comput. 14 (1985); T. Schank
-// and D. Wagner, Finding, counting and listing all triangles in large graphs, WEA 2005.
+// orient returns a copy of the graph in which each edge is stored only at the end with the lower degree, or at the
+// end with the lower index if the degrees are equal. In a graph with m edges, no node then stores more than sqrt(2m)
+// neighbors, so nodes of high degree cost little.
+//
+// See N. Chiba and T. Nishizeki, Arboricity and subgraph listing algorithms, SIAM J. Comput. 14 (1985); T. Schank and
+// D. Wagner, Finding, counting and listing all triangles in large graphs, WEA 2005.
 func orient(g *Graph) *Graph {
 	o := &Graph{n: g.n, first: make([]int, g.n+1), adj: make([]int32, 0, g.EdgeCount())}
 	for v := range g.n {
 		for _, w := range g.row(v) {
-			from, to := g.Degree(v), g.Degree(int(w))
-			if from < to || from == to && v < int(w) {
+			degreeV, degreeW := g.Degree(v), g.Degree(int(w))
+			if degreeV < degreeW || (degreeV == degreeW && v < int(w)) {
 				o.adj = append(o.adj, w)
 			}
 		}
@@ -61,13 +67,17 @@ func orient(g *Graph) *Graph {
 	return o
 }
 
-// triangles returns the number of triangles of each node; o comes from orient.
+// triangles returns the number of triangles that each node belongs to, by node index. The graph o comes from orient.
 func triangles(o *Graph) []int {
-	count, marked := make([]int, o.n), make([]bool, o.n)
-	for v := range o.n { // v stores two edges of the triangle
+	count := make([]int, o.n)
+	marked := make([]bool, o.n)
+
+	// Each triangle is found once, at the node v that stores two of its edges.
+	for v := range o.n {
 		for _, w := range o.row(v) {
 			marked[w] = true
 		}
+
 		for _, w := range o.row(v) {
 			for _, x := range o.row(int(w)) {
 				if marked[x] {
@@ -77,6 +87,7 @@ func triangles(o *Graph) []int {
 				}
 			}
 		}
+
 		for _, w := range o.row(v) {
 			marked[w] = false
 		}
@@ -86,39 +97,50 @@ func triangles(o *Graph) []int {
 
 // sampledClustering estimates both coefficients from random pairs of neighbors. For a uniformly drawn node,
 // the pair is joined with the probability of the local coefficient. For a node drawn in proportion to its
-// number of pairs, the probability is the transitivity. T. Schank and D. Wagner, Approximating clustering
-// coefficient and transitivity, J. Graph Algorithms Appl. 9 (2005).
+// number of pairs, the probability is the transitivity.
+//
+// See T. Schank and D. Wagner, Approximating clustering coefficient and transitivity, J. Graph Algorithms Appl. 9
+// (2005).
 func sampledClustering(g *Graph) (local, global Figure) {
 	n := g.Len()
-	rng := sampler(2)
-	upTo := make([]float64, n) // the number of pairs of the nodes 0 to i
-	sum := 0.0
-	for v := range upTo {
-		sum += pairCount(g.Degree(v))
-		upTo[v] = sum
+	pairsUpTo := make([]float64, n) // pairsUpTo[v] is the number of pairs of neighbors of the nodes 0 to v
+	allPairs := 0.0
+	for v := range pairsUpTo {
+		allPairs += pairCount(g.Degree(v))
+		pairsUpTo[v] = allPairs
 	}
-	joined, joinedByPairs := 0, 0
+
+	rng := sampler(clusteringStream)
+	joinedUniform, joinedWeighted := 0, 0
 	for range wedgeSamples {
-		if closed(g, rng.IntN(n), rng) {
-			joined++
+		uniformNode := rng.IntN(n)
+		if randomPairIsJoined(g, uniformNode, rng) {
+			joinedUniform++
 		}
-		at := rng.Float64() * sum
-		if closed(g, min(n-1, sort.Search(n, func(v int) bool { return upTo[v] > at })), rng) {
-			joinedByPairs++
+
+		at := rng.Float64() * allPairs
+		weightedNode := sort.Search(n, func(v int) bool { return pairsUpTo[v] > at })
+		weightedNode = min(weightedNode, n-1)
+		if randomPairIsJoined(g, weightedNode, rng) {
+			joinedWeighted++
 		}
 	}
+
 	how := fmt.Sprintf("estimated from %d sampled pairs of neighbors", wedgeSamples)
-	return Figure{Value: float64(joined) / wedgeSamples, How: how},
-		Figure{Value: float64(joinedByPairs) / wedgeSamples, How: how}
+	local = Figure{Value: float64(joinedUniform) / wedgeSamples, How: how}
+	global = Figure{Value: float64(joinedWeighted) / wedgeSamples, How: how}
+	return local, global
 }
 
-// closed draws two neighbors of v and reports whether they are joined.
-func closed(g *Graph, v int, rng *rand.Rand) bool {
+// randomPairIsJoined draws two different neighbors of v and reports whether an edge joins them.
+func randomPairIsJoined(g *Graph, v int, rng *rand.Rand) bool {
 	row := g.row(v)
 	if len(row) < 2 {
 		return false
 	}
-	a, b := rng.IntN(len(row)), rng.IntN(len(row)-1)
+
+	a := rng.IntN(len(row))
+	b := rng.IntN(len(row) - 1)
 	if b >= a {
 		b++
 	}

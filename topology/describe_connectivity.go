@@ -3,8 +3,8 @@ package topology
 import "fmt"
 
 // connectivity measures the vertex connectivity of a graph that is not complete. The minimum degree is an
-// upper bound, because removing all neighbors of a node cuts it off. So disjoint paths are counted only if
-// it is 3 or more.
+// upper bound, because removing all neighbors of a node cuts the node off. So disjoint paths have to be counted only
+// if the minimum degree is 3 or more.
 func connectivity(g *Graph, components int, e effort) Figure {
 	if components > 1 {
 		return Figure{Exact: true, How: "the graph is disconnected"}
@@ -23,61 +23,66 @@ func connectivity(g *Graph, components int, e effort) Figure {
 //
 //   - any two of the first k nodes that are not neighbors have k paths between them that share no
 //     inner node, and
-//   - each later node has k paths to earlier ones that share nothing but that node: a fan.
+//   - each later node has k paths to earlier nodes that share nothing but their start. Such paths are called a fan.
 //
 // Proof: suppose that removing a set C of fewer than k nodes disconnects the graph. One of the first k
 // nodes, u, is not in C. Let v be the first node that is neither in C nor in the component of u. All nodes
 // before v are in C or in that component, so each path from v to one of them uses up a node of C.
 // Conversely, if a fan has only f < k paths, some f nodes separate v from an earlier node (Menger).
 //
-// S. Even, An algorithm for determining whether the connectivity of a graph is at least k, SIAM J. Comput.
-// 4 (1975). The order here is random, so the earlier nodes are spread over the whole graph, and most fans
-// are short. Flows between distant nodes would take far longer.
+// See S. Even, An algorithm for determining whether the connectivity of a graph is at least k, SIAM J. Comput. 4
+// (1975). The order here is random, so the earlier nodes are spread over the whole graph, and most fans have short
+// paths. Flows between distant nodes would take far longer to compute.
 type fanCount struct {
 	g     *Graph
 	e     effort
-	k     int     // the smallest number of paths so far; at first the minimum degree
-	order []int32 // the nodes
-	rank  []int32 // by node: its place in the order
+	k     int     // the smallest number of paths found so far; at first the minimum degree
+	order []int32 // the node indexes in random order
+	rank  []int32 // the position of each node in order, by node index
 
-	fans  []*fan // by worker
-	steps float64
+	fans  []*fan  // the fan of each worker; nil until the worker needs it
+	steps float64 // the number of steps that all fans have taken so far
 }
 
 func newFanCount(g *Graph, minDegree int, e effort) *fanCount {
 	c := &fanCount{g: g, e: e, k: minDegree, rank: make([]int32, g.Len()), fans: make([]*fan, e.workers)}
-	c.order = sample(g.Len(), g.Len(), nil)
-	sampler(3).Shuffle(len(c.order), func(i, j int) { c.order[i], c.order[j] = c.order[j], c.order[i] })
+	c.order = appendRange(nil, 0, g.Len())
+	rng := sampler(connectivityStream)
+	rng.Shuffle(len(c.order), func(i, j int) { c.order[i], c.order[j] = c.order[j], c.order[i] })
 	for i, v := range c.order {
 		c.rank[v] = int32(i)
 	}
 	return c
 }
 
-// fanBatch is the number of checks after which k and steps are updated.
+// fanBatch is the number of nodes that are checked in parallel between two updates of fanCount.k and fanCount.steps.
 const fanBatch = 256
 
+// run checks both conditions: the first for the first k nodes, and the second for the later nodes. If that takes too
+// long, it stops and returns an upper bound.
 func (c *fanCount) run() Figure {
 	n := len(c.order)
-	pairs := min(c.k, n)
-	done := c.batches(pairs, c.countPairPaths)
-	if done == pairs {
-		done += c.batches(n-pairs, func(f *fan, i int) int { return c.countFan(f, pairs+i) })
+	early := min(c.k, n)
+	checked := c.batches(early, c.countPairPaths)
+	if checked == early {
+		checked += c.batches(n-early, func(f *fan, i int) int { return c.countFan(f, early+i) })
 	}
-	if done == n {
+
+	if checked == n {
 		return Figure{Value: float64(c.k), Exact: true}
 	}
-	return Figure{Value: float64(c.k), How: fmt.Sprintf(
-		"at most this value, and at least 2: checking %d of %d nodes found no smaller cut", done, n)}
+	how := fmt.Sprintf("at most this value, and at least 2: checking %d of %d nodes found no smaller cut", checked, n)
+	return Figure{Value: float64(c.k), How: how}
 }
 
-// batches makes the checks 0 to count-1 and lowers k to the smallest result. It returns how many checks it
-// made before they took too long.
+// batches calls check for each i from 0 to count-1, and lowers c.k to the smallest result. It returns the number of
+// calls, which is less than count if the step limit was reached.
 func (c *fanCount) batches(count int, check func(f *fan, i int) int) int {
 	for from := 0; from < count; from += fanBatch {
 		if !c.e.affords(c.steps, 1) {
 			return from
 		}
+
 		paths := make([]int, min(fanBatch, count-from))
 		c.e.each(len(paths), func(worker, task int) {
 			if c.fans[worker] == nil {
@@ -85,6 +90,7 @@ func (c *fanCount) batches(count int, check func(f *fan, i int) int) int {
 			}
 			paths[task] = check(c.fans[worker], from+task)
 		})
+
 		for _, p := range paths {
 			c.k = min(c.k, p)
 		}
@@ -98,25 +104,32 @@ func (c *fanCount) batches(count int, check func(f *fan, i int) int) int {
 	return count
 }
 
-// countFan returns the number of paths, at most k, of a fan from the i-th node to the earlier ones.
+// countFan returns the number of paths, at most k, in a fan from the i-th node of c.order to the earlier nodes.
 func (c *fanCount) countFan(f *fan, i int) int {
-	f.rank, f.limit, f.blocked = c.rank, int32(i), -1
+	f.rank = c.rank
+	f.limit = int32(i)
+	f.blocked = none
 	return f.count(c.order[i], c.k)
 }
 
-// countPairPaths returns the smallest number of paths, at most k, between the i-th node and an earlier node
-// that is not its neighbor. They are a fan from the earlier node to the neighbors of the i-th that avoids
-// the i-th itself.
+// countPairPaths returns the smallest number of disjoint paths, at most k, between v, the i-th node of c.order, and
+// any earlier node u that is not a neighbor of v. It counts these paths as a fan from u to the neighbors of v that
+// avoids v itself.
 func (c *fanCount) countPairPaths(f *fan, i int) int {
 	v := c.order[i]
-	rank := make([]int32, len(c.order)) // 0 for the neighbors, else 1
+
+	// Make the neighbors of v the targets of the fan: only they get a rank below the limit.
+	rank := make([]int32, len(c.order))
 	for w := range rank {
 		rank[w] = 1
 	}
 	for _, w := range c.g.row(int(v)) {
 		rank[w] = 0
 	}
-	f.rank, f.limit, f.blocked = rank, 1, v
+	f.rank = rank
+	f.limit = 1
+	f.blocked = v
+
 	least := c.k
 	for _, u := range c.order[:i] {
 		if !c.g.hasEdge(int(u), int(v)) {

@@ -6,26 +6,29 @@ import (
 	"slices"
 )
 
-// distances measures the diameter and the mean path length: from every node if that does not take too long,
-// else from a sample.
+// distances measures the diameter and the mean path length. It searches from every node if that does not take too
+// long, and otherwise from a sample of the nodes.
 func distances(g *Graph, components int, e effort) (diameter, mean Figure) {
 	n := g.Len()
 	steps := float64(n) * (float64(n) + 2*float64(g.EdgeCount())) / 4 // see multiSearch
-	all := e.affords(steps, 1)
-	count := e.samples
-	if all {
-		count = n
+	sourceCount := e.samples
+	if e.affords(steps, 1) {
+		sourceCount = n
 	}
-	first := searchAll(g, sample(n, count, sampler(1)), e)
-	mean = Figure{Exact: all || count >= n}
+	sources := sample(n, sourceCount, sampler(distanceStream))
+	first := searchAll(g, sources, e)
+
+	isExact := sourceCount >= n
+	diameter = Figure{Value: float64(first.ends[0].depth), Exact: isExact}
+	mean = Figure{Exact: isExact}
 	if first.pairs > 0 {
 		mean.Value = float64(first.distance) / float64(first.pairs)
 	}
-	diameter = Figure{Value: float64(first.ends[0].depth), Exact: mean.Exact}
-	if !mean.Exact {
-		mean.How = fmt.Sprintf("mean over the distances from %d of %d nodes", count, n)
+	if !isExact {
+		mean.How = fmt.Sprintf("mean over the distances from %d of %d nodes", sourceCount, n)
 		diameter = boundDiameter(g, first, components, e)
 	}
+
 	if components > 1 {
 		for _, f := range []*Figure{&diameter, &mean} {
 			if f.How != "" {
@@ -37,26 +40,31 @@ func distances(g *Graph, components int, e effort) (diameter, mean Figure) {
 	return diameter, mean
 }
 
-// boundDiameter searches again, from nodes where the longest searches ended (the double sweep). In a tree
-// that gives the diameter, because the longest search ends at one end of a longest path. In other graphs it
-// gives a lower bound, usually a good one.
+// boundDiameter searches again, from the nodes where the longest of the first searches ended (the double sweep). In
+// a tree this gives the diameter, because the longest search ends at one end of a longest path. In other graphs it
+// gives a lower bound, which is usually close.
 func boundDiameter(g *Graph, first searchResult, components int, e effort) Figure {
-	var far []int32
+	var far []int32 // the sources of the second sweep: at most a third as many as in the first, rounded up
 	for _, end := range first.ends {
 		if 3*len(far) < len(first.ends) && !slices.Contains(far, end.node) {
 			far = append(far, end.node)
 		}
 	}
 	second := searchAll(g, far, e)
+
 	searches := len(first.ends) + len(second.ends)
 	low := max(first.ends[0].depth, second.ends[0].depth)
-	d := Figure{Value: float64(low), How: fmt.Sprintf(
-		"at least this value, the longest distance in %d breadth-first searches", searches)}
+	d := Figure{
+		Value: float64(low),
+		How:   fmt.Sprintf("at least this value, the longest distance in %d breadth-first searches", searches),
+	}
 	if components > 1 {
 		return d
 	}
-	// Any two nodes have a path through the most central node.
-	high := 2 * min(first.ends[len(first.ends)-1].depth, second.ends[len(second.ends)-1].depth)
+
+	// Any two nodes are joined by a path through the most central source, which is the one with the shallowest search.
+	shallowest := min(first.ends[len(first.ends)-1].depth, second.ends[len(second.ends)-1].depth)
+	high := 2 * shallowest
 	isTree := g.EdgeCount() == g.Len()-1
 	if isTree || low == high {
 		return Figure{Value: d.Value, Exact: true}
@@ -65,21 +73,25 @@ func boundDiameter(g *Graph, first searchResult, components int, e effort) Figur
 	return d
 }
 
-// searchResult is the sum over breadth-first searches from several sources.
+// A searchResult sums up the breadth-first searches from several sources.
 type searchResult struct {
-	pairs    int64       // pairs of a source and another node that it reaches
-	distance int64       // the sum of their distances
-	ends     []searchEnd // the deepest first
+	pairs    int64       // the number of pairs of a source and another node that the source reaches
+	distance int64       // the sum of the distances over all these pairs
+	ends     []searchEnd // the end of each search; searchAll sorts them by descending depth
 }
 
+// A searchEnd says where a breadth-first search ended.
 type searchEnd struct {
-	node  int32 // one of the nodes that the search found last; its source if that is isolated
-	depth int   // its distance: the eccentricity of the source
+	node  int32 // one of the nodes that the search found last, or the source if it has no neighbors
+	depth int   // the distance from the source to node, which is the eccentricity of the source
 }
 
+// searchAll runs a breadth-first search from each of the sources.
 func searchAll(g *Graph, sources []int32, e effort) searchResult {
-	size := min(searchesAtOnce, (len(sources)+1)/2) // share few sources between two cores, too
+	// Even a few sources are split into two batches, so that two cores share the work.
+	size := min(searchesAtOnce, (len(sources)+1)/2)
 	batches := slices.Collect(slices.Chunk(sources, size))
+
 	found := make([]searchResult, len(batches))
 	searchers := make([]*multiSearch, e.workers)
 	e.each(len(batches), func(worker, task int) {
@@ -88,6 +100,7 @@ func searchAll(g *Graph, sources []int32, e effort) searchResult {
 		}
 		found[task] = searchers[worker].from(batches[task])
 	})
+
 	var total searchResult
 	for _, f := range found {
 		total.pairs += f.pairs
@@ -98,30 +111,34 @@ func searchAll(g *Graph, sources []int32, e effort) searchResult {
 	return total
 }
 
-const searchesAtOnce = 64 // in a multiSearch: one for each bit
+// searchesAtOnce is the number of searches that a multiSearch can run: one for each bit of a uint64.
+const searchesAtOnce = 64
 
-// A multiSearch runs up to 64 breadth-first searches side by side, one bit each. Searches that reach a node
-// in the same step visit its neighbors together; in a graph of small diameter nearly all do. M. Then and
-// others, The more the merrier: efficient multi-source graph traversal, VLDB 2014, section 3.
+// A multiSearch runs up to 64 breadth-first searches side by side. A set of searches is a uint64 with one bit for
+// each. Searches that reach a node in the same step visit its neighbors together, and in a graph of small diameter
+// nearly all searches do.
+//
+// See M. Then and others, The more the merrier: efficient multi-source graph traversal, VLDB 2014, section 3.
 type multiSearch struct {
 	g     *Graph
-	at    []searchBits
-	fresh []uint64 // by node: the searches that reached it in this step
-	front []int32  // the nodes with a bit in fresh
-	next  []int32  // the nodes that searches reach in the next step
+	at    []searchBits // the state of each node, by node index
+	fresh []uint64     // the searches that reached each node in this step, by node index
+	front []int32      // the nodes that some search reached in this step
+	next  []int32      // the nodes that searches reach in the next step
 }
 
-// searchBits is what the inner loop needs of a node, side by side because the loop waits mostly for memory.
+// searchBits holds what the inner loop needs to know about a node. The two fields are adjacent in memory, because the
+// loop spends most of its time waiting for memory.
 type searchBits struct {
 	seen   uint64 // the searches that have reached the node
-	coming uint64 // the searches that reach it in the next step
+	coming uint64 // the searches that reach the node in the next step
 }
 
 func newMultiSearch(g *Graph) *multiSearch {
 	return &multiSearch{g: g, at: make([]searchBits, g.Len()), fresh: make([]uint64, g.Len())}
 }
 
-// from searches from at most 64 sources.
+// from runs a search from each of the sources, of which there are at most 64.
 func (s *multiSearch) from(sources []int32) searchResult {
 	clear(s.at)
 	s.front = s.front[:0]
@@ -132,6 +149,7 @@ func (s *multiSearch) from(sources []int32) searchResult {
 		s.fresh[v] |= 1 << i
 		s.front = append(s.front, v)
 	}
+
 	var total searchResult
 	for depth := 1; len(s.front) > 0; depth++ {
 		s.walk()
@@ -151,7 +169,7 @@ func (s *multiSearch) walk() {
 		s.fresh[v] = 0
 		for _, w := range s.g.row(int(v)) {
 			there := &s.at[w]
-			news := here &^ there.seen
+			news := here &^ there.seen // the searches that are at v and have not been at w
 			if news == 0 {
 				continue
 			}
@@ -161,8 +179,11 @@ func (s *multiSearch) walk() {
 			there.coming |= news
 		}
 	}
+
 	s.front, s.next = s.next, s.front
-	if n := len(s.at); len(s.front) > n/8 { // sort the nodes, to visit memory in order
+
+	// Rebuild a large front in ascending order, so that the next step reads memory in order.
+	if n := len(s.at); len(s.front) > n/8 {
 		s.front = s.front[:0]
 		for w := range s.at {
 			if s.at[w].coming != 0 {
@@ -172,8 +193,8 @@ func (s *multiSearch) walk() {
 	}
 }
 
-// arrive marks the nodes that searches have reached in this step, and returns the number of pairs of search
-// and node.
+// arrive marks the nodes that searches have reached in this step, and records in ends how far each search has come.
+// It returns the number of arrivals, counting each search at each node.
 func (s *multiSearch) arrive(depth int, ends []searchEnd) int64 {
 	found := 0
 	var placed uint64 // the searches whose end was set in this step
@@ -184,8 +205,12 @@ func (s *multiSearch) arrive(depth int, ends []searchEnd) int64 {
 		there.seen |= arrived
 		s.fresh[w] = arrived
 		found += bits.OnesCount64(arrived)
-		for news := arrived &^ placed; news != 0; news &= news - 1 {
-			ends[bits.TrailingZeros64(news)] = searchEnd{node: w, depth: depth}
+
+		unplaced := arrived &^ placed
+		for unplaced != 0 {
+			search := bits.TrailingZeros64(unplaced)
+			ends[search] = searchEnd{node: w, depth: depth}
+			unplaced &= unplaced - 1 // clear the lowest bit that is set
 		}
 		placed |= arrived
 	}

@@ -2,32 +2,33 @@ package topology
 
 import "slices"
 
-// A fan is the largest set of paths from one node to different targets that share nothing but that node. It
-// is a maximum flow in which one unit can pass through each node except the source. Shortest augmenting
-// paths find it.
+// A fan is a largest set of paths from a source node to different targets that share no node but the source. It is a
+// maximum flow in which one unit can pass through each node except the source, and it is found with shortest
+// augmenting paths.
 type fan struct {
 	g *Graph
 
-	// The targets are the nodes whose rank is below the limit. No path enters the blocked node (-1: none).
-	rank    []int32
-	limit   int32
-	blocked int32
+	rank    []int32 // the rank of each node, by node index
+	limit   int32   // the targets are the nodes whose rank is below this limit
+	blocked int32   // a node that no path may enter, or none
 
-	source int32
-	found  int     // paths
-	prev   []int32 // by node: the one before it on its path; none if it is on no path
+	source int32   // the node at which all paths start
+	found  int     // the number of paths so far
+	prev   []int32 // the predecessor of each node on its path, by node index; none for a node on no path
 	onPath []int32 // all nodes that are or were on a path
 
-	// The search for an augmenting path usually leaves the node that it entered. But if that node is on a
-	// path, the search must go back along the path and leave the node before.
-	cameFrom []int32 // by node that was entered: the one that the search left before; else none
-	leftBy   []int32 // by node that was left: the one that the search entered before; else none
-	arrived  []int32 // the nodes that were entered
-	queue    []int32 // the nodes to leave
+	// The search for an augmenting path alternately enters a node and leaves a node. Usually it leaves the node that
+	// it has just entered. But if that node is on a path, the search must go back along the path and leave the
+	// predecessor instead.
+	cameFrom []int32 // cameFrom[v] is the node that the search left to enter v; none if v was not entered
+	leftBy   []int32 // leftBy[u] is the node that the search entered just before leaving u; none if u was not left
+	arrived  []int32 // the nodes that the search has entered
+	queue    []int32 // the nodes that the search has left or will leave
 
-	steps int64 // neighbors visited, in all searches
+	steps int64 // the number of neighbors visited in all searches
 }
 
+// none stands for no node where a node index is expected.
 const none = int32(-1)
 
 func newFan(g *Graph) *fan {
@@ -37,11 +38,13 @@ func newFan(g *Graph) *fan {
 
 // count returns how many paths a fan from the source has, up to atMost.
 func (f *fan) count(source int32, atMost int) int {
-	f.source, f.found = source, 0
+	f.source = source
+	f.found = 0
 	f.takeShortPaths(atMost)
 	for f.found < atMost && f.augment() {
 		f.found++
 	}
+
 	for _, v := range f.onPath {
 		f.prev[v] = none
 	}
@@ -58,8 +61,8 @@ func (f *fan) extend(u, v int32) {
 	f.onPath = append(f.onPath, v)
 }
 
-// takeShortPaths takes paths of one edge, and then paths of two. In a dense graph these are nearly all, and
-// a search for each would be far slower. Later searches correct bad choices.
+// takeShortPaths greedily takes paths of one edge, and then paths of two edges. In a dense graph nearly all paths are
+// this short, and a search for each of them would be far slower. Later searches correct bad choices.
 func (f *fan) takeShortPaths(atMost int) {
 	row := f.g.row(int(f.source))
 	for _, w := range row {
@@ -72,6 +75,7 @@ func (f *fan) takeShortPaths(atMost int) {
 			f.found++
 		}
 	}
+
 	for _, w := range row {
 		if f.found == atMost {
 			return
@@ -87,36 +91,41 @@ func (f *fan) takeShortPaths(atMost int) {
 	}
 }
 
-// freeTarget returns an unused target next to w, or none. It starts at a different place in each row: from
-// the front, it would mostly find targets that are taken.
+// freeTarget returns an unused target among the neighbors of w, or none. It starts at a position that is a hash of w,
+// because the targets at the front of the row are mostly taken.
 func (f *fan) freeTarget(w int32) int32 {
 	row := f.g.row(int(w))
-	at := int(uint32(w) * 0x9e3779b1 % uint32(len(row)))
+	hash := uint32(w) * 0x9e3779b1
+	at := int(hash % uint32(len(row)))
 	for range row {
 		f.steps++
 		x := row[at]
-		if f.isTarget(x) && !f.isUsed(x) && x != f.source && x != f.blocked {
+		isAllowed := x != f.source && x != f.blocked
+		if f.isTarget(x) && !f.isUsed(x) && isAllowed {
 			return x
 		}
-		if at++; at == len(row) {
+
+		at++
+		if at == len(row) {
 			at = 0
 		}
 	}
 	return none
 }
 
-// augment finds one more path by a breadth-first search, which may reroute the existing ones.
+// augment looks for one more path, and reports whether it found one. The new path may reroute the existing paths.
 func (f *fan) augment() bool {
 	end := f.search()
 	for v := end; v != none; { // from the end back to the source
 		u := f.cameFrom[v]
 		if u == v {
-			f.prev[v] = none // its path now avoids it
+			f.prev[v] = none // the path that went through v is rerouted around it
 		} else {
 			f.extend(u, v)
 		}
 		v = f.leftBy[u]
 	}
+
 	for _, v := range f.arrived {
 		f.cameFrom[v] = none
 	}
@@ -135,10 +144,13 @@ func (f *fan) search() int32 {
 		if f.isUsed(u) && f.cameFrom[u] == none {
 			f.arrive(u, u) // the path through u may be rerouted
 		}
+
 		row := f.g.row(int(u))
 		f.steps += int64(len(row))
 		for _, w := range row {
-			if f.cameFrom[w] != none || w == f.source || w == f.blocked || f.prev[w] == u {
+			isAllowed := w != f.source && w != f.blocked
+			// Skip w also if it was entered before, or if a path already uses the edge from u to w.
+			if !isAllowed || f.cameFrom[w] != none || f.prev[w] == u {
 				continue
 			}
 			f.arrive(w, u)
@@ -150,10 +162,12 @@ func (f *fan) search() int32 {
 	return none
 }
 
-// arrive enters a node, and queues the node that the search can leave from there.
+// arrive enters the node w, and queues the node that the search leaves next: w itself, or its predecessor if w is on
+// a path.
 func (f *fan) arrive(w, from int32) {
 	f.cameFrom[w] = from
 	f.arrived = append(f.arrived, w)
+
 	next := w
 	if f.isUsed(w) {
 		next = f.prev[w]

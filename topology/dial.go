@@ -6,13 +6,16 @@ import (
 	"slices"
 )
 
-// Dial is a peer-to-peer network like Bitcoin's: each node opens links to the same number of others, and only
-// some nodes accept links. The graph remembers who dialed whom, see Graph.Dialer.
+// Dial is a peer-to-peer network like Bitcoin's: each node opens links to the same number of other nodes (the
+// parameter outbound), and only the reachable nodes accept links. The graph records which node opened each link; see
+// [Graph.Dialer].
 //
-// The reachable nodes are those with the lowest IDs. The parameter reachable is their fraction, rounded to the
-// nearest number of nodes, or above 1 their number. The nodes take turns. Each dials a node drawn uniformly among
-// the reachable ones that are not yet its neighbors. If there is none, it takes over a link that another node
-// has dialed, and that node dials again.
+// The reachable nodes are those with the lowest IDs. A value of up to 1 for the parameter reachable is their fraction
+// of all nodes, which is rounded to the nearest number of nodes. A larger value is their number.
+//
+// The nodes take turns. Each dials a node drawn uniformly among the reachable nodes that are not yet its neighbors.
+// If no such node is left, the dialer takes over a link that another node has opened to it, and the other node dials
+// again.
 //
 // A pair of nodes has at most one link, so at least 2*outbound+1 nodes must be reachable.
 const Dial = "dial"
@@ -23,15 +26,24 @@ func dialKind() Kind {
 		Summary: "each node dials some of the reachable nodes at random, as in Bitcoin",
 		Nodes:   "more than twice outbound",
 		Params: []Param{{
-			Name: "outbound", Type: Int, Default: "8, or fewer below 17 nodes",
-			Doc:    "number of nodes that each node dials",
-			Bounds: "1 to (reachable nodes - 1) / 2",
-			min:    1, max: MaxNodes, fallback: func(n int) float64 { return float64(max(1, min(8, (n-1)/2))) },
+			Name:     "outbound",
+			Type:     Int,
+			Default:  "8, or fewer below 17 nodes",
+			Doc:      "number of nodes that each node dials",
+			Bounds:   "1 to (reachable nodes - 1) / 2",
+			min:      1,
+			max:      MaxNodes,
+			fallback: func(n int) float64 { return float64(min(8, maxOutbound(n))) },
 		}, {
-			Name: "reachable", Flag: "reachable", Type: Float, Default: "1",
-			Doc:    "fraction of the nodes that accept links, or above 1 their number",
-			Bounds: "0 to 1, or a whole number up to n",
-			min:    0, max: MaxNodes, fallback: constant(1),
+			Name:     "reachable",
+			Flag:     "reachable",
+			Type:     Float,
+			Default:  "1",
+			Doc:      "fraction of the nodes that accept links, or above 1 their number",
+			Bounds:   "0 to 1, or a whole number up to n",
+			min:      0,
+			max:      MaxNodes,
+			fallback: constant(1),
 		}},
 		Random:   true,
 		related:  []string{"bitcoin", "outbound", "k-out", "kout"},
@@ -53,10 +65,16 @@ func reachableCount(s Spec) int {
 	return s.int("reachable")
 }
 
+// maxOutbound returns the largest value of outbound that the given number of reachable nodes allows, but at least 1.
+func maxOutbound(reachable int) int { return max(1, (reachable-1)/2) }
+
 func checkDial(s Spec) *ParamError {
-	given, reachable, outbound := s.float("reachable"), reachableCount(s), s.int("outbound")
+	given := s.float("reachable")
+	reachable := reachableCount(s)
+	outbound := s.int("outbound")
 	needed := 2*outbound + 1
-	fewerLinks := set("outbound", float64(max(1, (reachable-1)/2)))
+	fewerLinks := set("outbound", float64(maxOutbound(reachable)))
+
 	switch {
 	case given > 1 && given != math.Trunc(given):
 		return refuse("reachable", "must be a fraction up to 1, or a whole number of nodes",
@@ -65,27 +83,36 @@ func checkDial(s Spec) *ParamError {
 		return refuse("reachable", fmt.Sprintf("must be at most the number of nodes, %d", s.N),
 			set("reachable", float64(s.N)), set(nodesParam, given))
 	case s.N < needed:
-		return refuse("outbound", fmt.Sprintf("needs at least %d nodes, because two nodes have at most one link",
-			needed), fewerLinks, set(nodesParam, float64(needed)))
+		bound := fmt.Sprintf("needs at least %d nodes, because two nodes have at most one link", needed)
+		return refuse("outbound", bound, fewerLinks, set(nodesParam, float64(needed)))
 	case reachable < needed:
-		return refuse("reachable", fmt.Sprintf("makes %d of %s reachable, but outbound %d needs at least %d",
-			reachable, nodesText(s.N), outbound, needed), set("reachable", float64(needed)), fewerLinks)
+		bound := fmt.Sprintf("makes %d of %s reachable, but outbound %d needs at least %d",
+			reachable, nodesText(s.N), outbound, needed)
+		return refuse("reachable", bound, set("reachable", float64(needed)), fewerLinks)
 	}
 	return nil
 }
 
 func generateDial(s Spec, rng *randomSource) (*Graph, error) {
-	reachable, outbound := reachableCount(s), s.int("outbound")
-	dialed := make([]int32, s.N*outbound) // node u has dialed dialed[u*outbound:][:outbound]
+	reachable := reachableCount(s)
+	outbound := s.int("outbound")
+
+	// Each node has outbound consecutive slots in dialed: slot e holds a node that node e/outbound has dialed.
+	dialed := make([]int32, s.N*outbound)
 	dialAmongReachable(dialed[:reachable*outbound], outbound, rng)
+
+	// Nobody dials an unreachable node, so such a node only has to avoid dialing the same node twice.
 	lastDialer := make([]int32, reachable)
 	for e := reachable * outbound; e < len(dialed); e++ {
-		u, v := int32(e/outbound), rng.below(reachable)
+		u := int32(e / outbound)
+		v := rng.below(reachable)
 		for lastDialer[v] == u {
 			v = rng.below(reachable)
 		}
-		dialed[e], lastDialer[v] = int32(v), u
+		dialed[e] = int32(v)
+		lastDialer[v] = u
 	}
+
 	g := fromEdges(s.N, len(dialed), func(e int) (a, b int32) { return int32(e / outbound), dialed[e] })
 	g.direction = slices.Repeat([]direction{inboundEdge}, len(g.adj))
 	for e, v := range dialed {
@@ -94,25 +121,35 @@ func generateDial(s Spec, rng *randomSource) (*Graph, error) {
 	return g, nil
 }
 
-// dialAmongReachable fills in the nodes that the reachable nodes dial; see generateDial for the list.
+// dialAmongReachable fills the slots of the reachable nodes with the nodes that they dial. See generateDial for the
+// layout of dialed.
 func dialAmongReachable(dialed []int32, outbound int, rng *randomSource) {
 	const nobody = -1
 	n := len(dialed) / outbound
 	for e := range dialed {
 		dialed[e] = nobody
 	}
-	known, degree := newEdgeSet(n, len(dialed)), make([]int, n)
+
+	known := newEdgeSet(n, len(dialed))
+	degree := make([]int, n)
 	for turn := range dialed {
 		u := turn % n
-		e := u*outbound + turn/n
-		for degree[u] == n-1 { // more than half of the others have dialed u
+		round := turn / n
+		e := u*outbound + round // the slot to fill
+
+		// If all other nodes are neighbors of u already, more than half of them have dialed u. Then u takes over the
+		// link of one of them, v, and it becomes v's turn to fill the freed slot.
+		for degree[u] == n-1 {
 			v := rng.below(n)
-			if k := slices.Index(dialed[v*outbound:][:outbound], int32(u)); k >= 0 {
+			dialedByV := dialed[v*outbound : (v+1)*outbound]
+			if k := slices.Index(dialedByV, int32(u)); k >= 0 {
 				dialed[e] = int32(v)
-				u, e = v, v*outbound+k
+				u = v
+				e = v*outbound + k
 				dialed[e] = nobody
 			}
 		}
+
 		v := drawNonNeighbor(known, n, int32(u), degree[u], rng)
 		known.add(int32(u), v)
 		dialed[e] = v
@@ -121,26 +158,28 @@ func dialAmongReachable(dialed []int32, outbound int, rng *randomSource) {
 	}
 }
 
-// direction says which end of an edge has dialed, as one of its ends sees it.
+// A direction says which end of an edge opened the link, from the point of view of the node whose row holds the edge.
 type direction uint8
 
 const (
-	outboundEdge direction = iota + 1 // this end
-	inboundEdge                       // the other end
+	outboundEdge direction = iota + 1 // this node dialed the neighbor
+	inboundEdge                       // the neighbor dialed this node
 )
 
-// HasDialers reports whether the graph knows who dialed whom. Only those of kind Dial do.
+// HasDialers reports whether the graph records which node opened each link. Only graphs of the kind [Dial] do.
 func (g *Graph) HasDialers() bool { return g.direction != nil }
 
 // Dialer returns the ID of the node that opened the link between the nodes with the IDs a and b. It returns 0 if
-// they have no link, or if the graph does not know.
+// the two nodes have no link, or if the graph does not record dialers.
 func (g *Graph) Dialer(a, b int) int {
 	i, okA := g.Index(a)
 	j, okB := g.Index(b)
 	if g.direction == nil || !okA || !okB {
 		return 0
 	}
-	switch at := g.edgeAt(i, j); {
+
+	at := g.edgeAt(i, j)
+	switch {
 	case at < 0:
 		return 0
 	case g.direction[at] == outboundEdge:
@@ -149,7 +188,7 @@ func (g *Graph) Dialer(a, b int) int {
 	return b
 }
 
-// edgeAt returns the position in g.adj of the stored edge from index i to index j, or -1.
+// edgeAt returns the position in g.adj of the edge from index i to index j, or -1 if there is no such edge.
 func (g *Graph) edgeAt(i, j int) int {
 	if k, found := slices.BinarySearch(g.row(i), int32(j)); found {
 		return g.first[i] + k

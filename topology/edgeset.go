@@ -10,31 +10,40 @@ type edgeSet interface {
 	remove(u, v int32) // the edge must be in the set
 }
 
-// newEdgeSet returns an empty set for n nodes and about the given number of edges. It is a matrix if the
-// graph is small or dense, else lists.
+// newEdgeSet returns an empty set for n nodes and about the given number of edges. The set is a matrix if the graph
+// is small or dense, and neighborLists otherwise.
 func newEdgeSet(n, edges int) edgeSet {
-	if n <= 1024 || int64(n)*int64(n)/8 <= 16*int64(edges) {
+	matrixBytes := int64(n) * int64(n) / 8
+	isDense := matrixBytes <= 16*int64(edges)
+	if n <= 1024 || isDense {
 		return newMatrix(n)
 	}
+
+	meanDegree := 2 * edges / n
 	l := make(neighborLists, n)
 	for u := range l {
-		l[u] = make([]int32, 0, 2*edges/n+2)
+		l[u] = make([]int32, 0, meanDegree+2)
 	}
 	return l
 }
 
-// drawNonNeighbor draws uniformly among the nodes that are neither u nor its neighbors. u has the given
-// number of neighbors, and at least one node must be left.
+// drawNonNeighbor draws uniformly among the n nodes, except for u and its neighbors. The argument neighbors is the
+// degree of u. At least one node must be left to draw.
 func drawNonNeighbor(s edgeSet, n int, u int32, neighbors int, rng *randomSource) int32 {
 	isFree := func(v int32) bool { return v != u && !s.has(u, v) }
+
+	// If at least about half of the nodes are free, draw until a free node comes up.
 	if 2*neighbors < n {
 		for {
-			if v := int32(rng.below(n)); isFree(v) {
+			v := int32(rng.below(n))
+			if isFree(v) {
 				return v
 			}
 		}
 	}
-	rank := rng.below(n - 1 - neighbors) // few are free: draw the rank of one and find it
+
+	// Otherwise draw a rank among the free nodes, and find the node with that rank.
+	rank := rng.below(n - 1 - neighbors)
 	for v := int32(0); ; v++ {
 		if isFree(v) {
 			if rank == 0 {
@@ -45,9 +54,9 @@ func drawNonNeighbor(s edgeSet, n int, u int32, neighbors int, rng *randomSource
 	}
 }
 
-// A matrix has one bit for each ordered pair of nodes.
+// A matrix is an edgeSet with one bit for each ordered pair of nodes.
 type matrix struct {
-	words int // in a row
+	words int // the number of words in a row
 	bits  []uint64
 }
 
@@ -57,22 +66,43 @@ func newMatrix(n int) *matrix {
 }
 
 func (m *matrix) has(u, v int32) bool {
-	return m.bits[int(u)*m.words+int(v>>6)]>>(v&63)&1 == 1
+	word := m.bits[int(u)*m.words+int(v>>6)]
+	return (word>>(v&63))&1 == 1
 }
 
-func (m *matrix) add(u, v int32)    { m.flip(u, v); m.flip(v, u) }
-func (m *matrix) remove(u, v int32) { m.flip(u, v); m.flip(v, u) }
-func (m *matrix) flip(u, v int32)   { m.bits[int(u)*m.words+int(v>>6)] ^= 1 << (v & 63) }
+func (m *matrix) add(u, v int32) {
+	m.flip(u, v)
+	m.flip(v, u)
+}
 
-// neighborLists holds the neighbors of each node, in any order.
+func (m *matrix) remove(u, v int32) {
+	m.flip(u, v)
+	m.flip(v, u)
+}
+
+// flip inverts the bit for v in the row of u.
+func (m *matrix) flip(u, v int32) {
+	at := int(u)*m.words + int(v>>6)
+	m.bits[at] ^= 1 << (v & 63)
+}
+
+// neighborLists is an edgeSet that holds the neighbors of each node, in any order.
 type neighborLists [][]int32
 
 func (l neighborLists) has(u, v int32) bool { return slices.Contains(l[u], v) }
-func (l neighborLists) add(u, v int32)      { l[u], l[v] = append(l[u], v), append(l[v], u) }
+
+func (l neighborLists) add(u, v int32) {
+	l[u] = append(l[u], v)
+	l[v] = append(l[v], u)
+}
 
 func (l neighborLists) remove(u, v int32) {
-	for _, e := range [...][2]int32{{u, v}, {v, u}} {
-		at := slices.Index(l[e[0]], e[1])
-		l[e[0]] = slices.Delete(l[e[0]], at, at+1)
-	}
+	l.removeNeighbor(u, v)
+	l.removeNeighbor(v, u)
+}
+
+// removeNeighbor removes v from the list of u.
+func (l neighborLists) removeNeighbor(u, v int32) {
+	at := slices.Index(l[u], v)
+	l[u] = slices.Delete(l[u], at, at+1)
 }

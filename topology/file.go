@@ -9,7 +9,7 @@ import (
 	"gossip/internal/files/table"
 )
 
-// File is the connected graph that Load reads from Spec.Path, with the options in Spec.File. Spec.N is ignored.
+// File is the connected graph that [Load] reads from Spec.Path, with the options in Spec.File. Spec.N is ignored.
 const File = "file"
 
 func fileKind() Kind {
@@ -18,7 +18,8 @@ func fileKind() Kind {
 		Summary: "a graph read from a file, with optional edge weights",
 		Nodes:   "as in the file, renumbered from 1 in the order of their IDs or names",
 		Params: []Param{{
-			Name: "path", Type: Path,
+			Name: "path",
+			Type: Path,
 			Doc: "file with an edge list (also CSV), an adjacency list, GraphML, GEXF, GML, DOT, Pajek, " +
 				"Matrix Market, SIF or node-link JSON, which may be compressed with gzip",
 			Bounds: "a connected graph, unless --largest-component is given",
@@ -37,75 +38,91 @@ func fileKind() Kind {
 	}
 }
 
-// Load reads a graph as ReadFile does, and gives its nodes the IDs 1 to n in the order of their IDs or names
-// in the file. Unlike Generate, it accepts a graph that is not connected.
+// Load reads a graph as [ReadFile] does, and gives its nodes the IDs 1 to n in the order of their IDs or names
+// in the file. Unlike [Generate], it accepts a graph that is not connected.
 func Load(path string, opts FileOptions) (*Graph, error) {
 	g, err := readFile(path, opts)
-	if _, hasHint := errors.AsType[hinter](err); err != nil && !hasHint {
-		err = &hintedError{err, "use a file with one edge per line, such as \"1 2\"; " +
-			"gossip help topologies lists the other formats"}
-	}
 	if err != nil {
-		return nil, err
+		if _, hasHint := errors.AsType[hinter](err); hasHint {
+			return nil, err
+		}
+		hint := "use a file with one edge per line, such as \"1 2\"; gossip help topologies lists the other formats"
+		return nil, &hintedError{err, hint}
 	}
+
 	if opts.LargestComponent {
 		g = LargestComponent(g)
 	}
+
+	// If the IDs are not 1 to n, renumber the nodes.
 	if g.ids != nil {
 		if g.hasFileIDs {
 			g.file.IDs = g.ids
 		}
-		g.ids, g.hasFileIDs, g.file.KeptIDs = nil, false, false
+		g.ids = nil
+		g.hasFileIDs = false
+		g.file.KeptIDs = false
 	}
 	return g, nil
 }
 
+// A hinter is an error that also says what to do about it.
 type hinter interface {
 	error
 	Hint() string
 }
 
+// disconnectedError returns the error for a disconnected graph that Load has read from path. The message names one
+// node of each component.
 func (g *Graph) disconnectedError(path string) error {
-	const most = 10
+	const maxExamples = 10
 	parts := Components(g)
 	var examples []string
 	largest := 0
 	for k, part := range parts {
-		if largest = max(largest, len(part)); k < most {
+		largest = max(largest, len(part))
+		if k < maxExamples {
 			examples = append(examples, g.fileLabel(part[0]-1))
 		}
 	}
-	list := strings.Join(examples[:len(examples)-1], ", ") + " and " + examples[len(examples)-1]
-	if len(parts) > most {
+
+	last := len(examples) - 1
+	list := strings.Join(examples[:last], ", ") + " and " + examples[last]
+	if len(parts) > maxExamples {
 		list = strings.Join(examples, ", ") + ", ..."
 	}
 	remark := ""
-	if g.file.Remark != "" { // it may show that the file was misunderstood
+	if g.file.Remark != "" { // the remark may show that the file was misunderstood
 		remark = " (" + g.file.Remark + ")"
 	}
-	return &hintedError{
-		fmt.Errorf("%s is not connected: it has %d components, which contain the nodes %s%s",
-			path, len(parts), list, remark),
-		fmt.Sprintf("add --largest-component to use the largest, which has %d of the %d nodes, "+
-			"or add edges between them", largest, g.n),
-	}
+
+	err := fmt.Errorf("%s is not connected: it has %d components, which contain the nodes %s%s",
+		path, len(parts), list, remark)
+	hint := fmt.Sprintf("add --largest-component to use the largest, which has %d of the %d nodes, "+
+		"or add edges between them", largest, g.n)
+	return &hintedError{err, hint}
 }
 
 // FileInfo says how a graph differs from the text of the file that it was read from.
 type FileInfo struct {
-	// IDs are those of the nodes in the file, by index. It is nil if the nodes kept them, or if one is
-	// identified by a name or by a number that is too large for an int.
+	// IDs holds the ID that each node has in the file, by node index. It is nil if the nodes were not renumbered, or
+	// if the file identifies some node by a name or by a number that is too large for an int.
 	IDs []int
-	// Names are the labels of the nodes in the file, or else what identifies them unless that is in IDs or
-	// was kept. It is by index, and nil if there are none. A name may be empty or repeated.
+
+	// Names holds the name of each node, by node index, or is nil if no node has a name. The name is the node's
+	// label in the file. If there is no label, it is the node's identifier in the file, unless that identifier is in
+	// IDs or is still the node's ID. A name may be empty or repeated.
 	Names []string
+
 	// KeptIDs is set if the nodes have Names, but were not renumbered.
 	KeptIDs bool
+
 	// Remark says what was read, dropped and assumed. It is empty if there is nothing to point out.
 	Remark string
 }
 
-// FileInfo returns the zero value for a graph that is not from a file. The caller must not change the slices.
+// FileInfo returns how the graph differs from the file that it was read from, or the zero value if the graph is not
+// from a file. The caller must not change the slices.
 func (g *Graph) FileInfo() FileInfo { return g.file }
 
 // FileIDs returns FileInfo().IDs. The caller must not change the slice.
@@ -126,20 +143,18 @@ func (f FileInfo) Name(id int) string {
 	return ""
 }
 
-// Note describes the differences in one line, or returns "" if there are none.
+// Note describes in one line how the graph differs from its file, or returns "" if it does not differ.
 func (f FileInfo) Note() string {
-	cause, field := "the node IDs in the file have gaps", "file_ids"
-	switch {
-	case f.KeptIDs:
+	if f.KeptIDs {
 		return f.Remark
-	case len(f.IDs) == 0:
-		cause, field = "the nodes in the file have names", "file_names"
-	case f.IDs[0] <= 0 || f.IDs[len(f.IDs)-1]-f.IDs[0] == len(f.IDs)-1:
-		cause = fmt.Sprint("the node IDs in the file start at ", f.IDs[0])
 	}
+	cause, jsonKey := f.whyRenumbered()
+
+	// Collect one change more than is shown, to learn whether the list is cut short.
 	const shown = 4
 	var changes []string
-	for id := 1; id <= max(len(f.IDs), len(f.Names)) && len(changes) <= shown; id++ {
+	nodes := max(len(f.IDs), len(f.Names))
+	for id := 1; id <= nodes && len(changes) <= shown; id++ {
 		if len(f.IDs) == 0 || f.IDs[id-1] != id {
 			changes = append(changes, fmt.Sprintf("%s is now %d", f.label(id-1, id), id))
 		}
@@ -148,13 +163,29 @@ func (f FileInfo) Note() string {
 		return f.Remark
 	}
 	if len(changes) > shown {
-		changes[shown] = "and so on (see " + field + " in describe-topology -o json)"
+		changes[shown] = "and so on (see " + jsonKey + " in describe-topology -o json)"
 	}
+
 	note := cause + ", so the nodes were renumbered: " + strings.Join(changes, ", ")
 	if f.Remark != "" {
 		return f.Remark + "; " + note
 	}
 	return note
+}
+
+// whyRenumbered returns the reason for renumbering the nodes, and the key under which describe-topology lists what
+// the file calls them.
+func (f FileInfo) whyRenumbered() (cause, jsonKey string) {
+	if len(f.IDs) == 0 {
+		return "the nodes in the file have names", "file_names"
+	}
+
+	first, last := f.IDs[0], f.IDs[len(f.IDs)-1]
+	areConsecutive := last-first == len(f.IDs)-1
+	if first <= 0 || areConsecutive {
+		return fmt.Sprint("the node IDs in the file start at ", first), "file_ids"
+	}
+	return "the node IDs in the file have gaps", "file_ids"
 }
 
 // label returns what the file calls the node with index i and the given ID, for a message.

@@ -9,13 +9,13 @@ import (
 	"strings"
 )
 
-// A Format is a way to write a graph into a file. All can be read again (see Read), and keep the IDs, labels
-// and positions of the nodes, isolated nodes, and the weights and values of the edges.
+// A Format is a file format for graphs. [Read] can read every format that [Write] writes. All formats preserve the
+// IDs, labels and positions of the nodes, isolated nodes, and the weights and values of the edges.
 type Format string
 
 // The formats.
 const (
-	// EdgeList is text with two IDs a line. Comments have the labels and positions.
+	// EdgeList is text with two node IDs on each line. The labels and positions are in comments.
 	EdgeList Format = "edge list"
 	// CSV is a table with a header and a row for each edge, which Gephi, pandas and spreadsheets read.
 	CSV Format = "CSV"
@@ -33,9 +33,9 @@ const (
 	GML Format = "GML"
 )
 
-// FormatFromPath returns the format for the ending of a file name.
+// FormatFromPath returns the format that the extension of a file name stands for.
 func FormatFromPath(path string) (Format, error) {
-	switch ending := strings.ToLower(filepath.Ext(path)); ending {
+	switch extension := strings.ToLower(filepath.Ext(path)); extension {
 	case ".txt", ".edges", ".edgelist", ".el":
 		return EdgeList, nil
 	case ".csv":
@@ -55,15 +55,18 @@ func FormatFromPath(path string) (Format, error) {
 	default:
 		return "", fmt.Errorf(
 			"unknown graph file extension %q: use .txt, .csv, .tsv, .json, .dot, .gexf, .gml or .graphml",
-			ending)
+			extension)
 	}
 }
 
 // WriteOptions says what a file contains besides nodes and edges. Every field may be empty.
 type WriteOptions struct {
-	Name  string                // of the graph
-	Facts map[string]any        // about the graph, such as its kind and seed: texts and numbers
-	Node  func(id int) NodeInfo // about each node; edge lists, CSV and TSV have only the label
+	// Name is the name of the graph.
+	Name string
+	// Facts are strings and numbers that describe the graph, such as its kind and seed.
+	Facts map[string]any
+	// Node returns the attributes of a node. Edge lists, CSV and TSV use only the label.
+	Node func(id int) NodeInfo
 
 	// Attributes are facts about the graph that are written in this order, except in JSON.
 	//
@@ -87,7 +90,7 @@ type WriteOptions struct {
 type NodeInfo struct {
 	Label string
 	Color string // such as "#0072B2"
-	Group any    // the number of its group; nil for none
+	Group any    // the number of the node's group; nil if it is in no group
 }
 
 // Write writes a graph. Node-link JSON, DOT and GEXF are built in memory first.
@@ -96,6 +99,7 @@ func Write(w io.Writer, g *Graph, format Format, opts WriteOptions) error {
 	if err := c.addDeprecated(g, opts); err != nil {
 		return err
 	}
+
 	buffered := bufio.NewWriter(w)
 	var err error
 	switch format {
@@ -128,7 +132,7 @@ func unknownFormat(format Format) error {
 	return fmt.Errorf("%q is not a graph format", string(format))
 }
 
-// parseColor returns the red, green and blue of a color.
+// parseColor returns the red, green and blue bytes of a color such as "#0072B2".
 func parseColor(text string) ([]byte, error) {
 	rgb, err := hex.DecodeString(strings.TrimPrefix(text, "#"))
 	if err != nil || len(rgb) != 3 || text[0] != '#' {

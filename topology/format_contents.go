@@ -13,34 +13,55 @@ import (
 
 // contents is what the writers put into a file besides nodes and edges.
 type contents struct {
-	name    string
-	facts   []fact
-	node    func(id int) NodeInfo
-	labeled bool // the labels are written; GEXF always has them
+	name    string                // the name of the graph
+	facts   []fact                // the facts about the graph, in the order in which they are written
+	node    func(id int) NodeInfo // returns the attributes of a node
+	labeled bool                  // write the node labels; only DOT, GraphML and JSON can omit them
 
-	directed  bool   // each edge is written in both directions, because their values differ
-	weighted  bool   // the edges have the attribute weight
-	hasGaps   bool   // only some edges have it
-	valueName string // the attribute of their values, unless these are the weights; else ""
+	directed bool // each edge is written in both directions, because their values differ
+	weighted bool // the edges have the attribute "weight"
+	hasGaps  bool // only some edges have the attribute "weight"
+
+	// valueName is the name of the attribute that holds the edge values. It is empty if the edges have no values, or
+	// if the values are written as the weights.
+	valueName string
 }
 
+// A fact is an attribute of the whole graph.
 type fact struct {
 	key   string
 	value any
 }
 
-// contents sorts the facts by key. If there is no Node, it labels the nodes with their names or else their
-// IDs. GraphML begins with the kind and the seed, and has no IDs as labels.
+// contents returns what to write for the graph in the given format. Without o.Node, the nodes get default labels,
+// except that GraphML has no labels if the nodes have no names.
 func (o WriteOptions) contents(g *Graph, format Format) contents {
-	c := contents{name: o.Name, node: o.Node, labeled: o.Node != nil || format != GraphML || g.file.Names != nil}
-	if c.node == nil {
-		c.node = func(id int) NodeInfo {
-			if i, _ := g.Index(id); g.file.Names != nil && g.file.Names[i] != "" {
-				return NodeInfo{Label: g.file.Names[i]}
-			}
-			return NodeInfo{Label: fmt.Sprint(id)}
-		}
+	c := contents{
+		name:     o.Name,
+		facts:    o.sortedFacts(format),
+		node:     o.Node,
+		labeled:  o.Node != nil || format != GraphML || g.file.Names != nil,
+		directed: g.HasDirectedEdgeValues(),
+		weighted: g.Weighted(),
 	}
+	if c.node == nil {
+		c.node = g.defaultNodeInfo
+	}
+
+	switch {
+	case g.valuesAreWeights():
+		c.weighted = true
+		c.hasGaps = slices.ContainsFunc(g.value, math.IsNaN)
+	case g.value != nil && c.weighted:
+		c.valueName = "latency" // our readers take this attribute as the value even if there is also a weight
+	case g.value != nil:
+		c.valueName = "value"
+	}
+	return c
+}
+
+// sortedFacts returns the facts sorted by key, except that in GraphML the kind and the seed come first.
+func (o WriteOptions) sortedFacts(format Format) []fact {
 	var first, others []fact
 	for _, key := range slices.Sorted(maps.Keys(o.Facts)) {
 		if format == GraphML && (key == "kind" || key == "seed") {
@@ -49,26 +70,28 @@ func (o WriteOptions) contents(g *Graph, format Format) contents {
 			others = append(others, fact{key, o.Facts[key]})
 		}
 	}
-	c.facts, c.directed = append(first, others...), g.HasDirectedEdgeValues()
-	switch c.weighted = g.Weighted(); {
-	case g.valuesAreWeights():
-		c.weighted, c.hasGaps = true, slices.ContainsFunc(g.value, math.IsNaN)
-	case g.value != nil && c.weighted:
-		c.valueName = "latency" // readers take it for the value although there is a weight
-	case g.value != nil:
-		c.valueName = "value"
-	}
-	return c
+	return append(first, others...)
 }
 
-// valuesAreWeights reports whether the graph has edge values, and reading them as weights gives its weights.
+// defaultNodeInfo labels a node with its name, or with its ID if it has no name.
+func (g *Graph) defaultNodeInfo(id int) NodeInfo {
+	i, _ := g.Index(id)
+	if g.file.Names != nil && g.file.Names[i] != "" {
+		return NodeInfo{Label: g.file.Names[i]}
+	}
+	return NodeInfo{Label: fmt.Sprint(id)}
+}
+
+// valuesAreWeights reports whether the graph has edge values and these are the same as its weights. An edge without
+// a value must have the default weight, 1.
 func (g *Graph) valuesAreWeights() bool {
 	for at, value := range g.value {
 		weight := 1.0
 		if g.weight != nil {
 			weight = g.weight[at]
 		}
-		if value != weight && !(math.IsNaN(value) && weight == 1) {
+		isDefault := math.IsNaN(value) && weight == 1
+		if value != weight && !isDefault {
 			return false
 		}
 	}
@@ -86,10 +109,10 @@ func (n number) text() string { return weightText(n.value) }
 // A numberedEdge joins the nodes with the IDs a < b, or leads from a to b if the contents are directed.
 type numberedEdge struct {
 	a, b    int
-	numbers []number // the weight comes first
+	numbers []number // the attributes of the edge; the weight comes first
 }
 
-// edges yields the edges in ascending order. Their numbers are valid until the next one.
+// edges yields the edges in ascending order. The slice of numbers is reused, so it is valid only until the next edge.
 func (c contents) edges(g *Graph) iter.Seq[numberedEdge] {
 	return func(yield func(numberedEdge) bool) {
 		var numbers []number
@@ -99,6 +122,7 @@ func (c contents) edges(g *Graph) iter.Seq[numberedEdge] {
 				if ns.At(k) < i && !c.directed {
 					continue
 				}
+
 				numbers = numbers[:0]
 				value, hasValue := g.EdgeValue(i, k)
 				if c.weighted && (hasValue || !c.hasGaps) {
@@ -107,7 +131,9 @@ func (c contents) edges(g *Graph) iter.Seq[numberedEdge] {
 				if hasValue && c.valueName != "" {
 					numbers = append(numbers, number{c.valueName, value})
 				}
-				if !yield(numberedEdge{g.ID(i), g.ID(ns.At(k)), numbers}) {
+
+				edge := numberedEdge{a: g.ID(i), b: g.ID(ns.At(k)), numbers: numbers}
+				if !yield(edge) {
 					return
 				}
 			}
@@ -115,7 +141,7 @@ func (c contents) edges(g *Graph) iter.Seq[numberedEdge] {
 	}
 }
 
-// edgeType returns the word that GraphML and GEXF have for the edges.
+// edgeType returns the word with which GraphML and GEXF say whether the edges are directed.
 func (c contents) edgeType() string {
 	if c.directed {
 		return "directed"
@@ -143,7 +169,8 @@ func (g *Graph) coordinates(id int) []number {
 	return nil
 }
 
-// nodeName returns the label of a node as a reader would name it, or "" if that says no more than its ID.
+// nodeName returns the name that the node gets when its label is read from a file. It returns "" if that name only
+// repeats the ID or is a default label.
 func (c contents) nodeName(id int) string {
 	name := graphfile.CleanName(c.node(id).Label)
 	if name == strconv.Itoa(id) || graphfile.IsDefaultLabel(name) {

@@ -11,7 +11,7 @@ import (
 	"gonum.org/v1/gonum/graph/simple"
 )
 
-// maxDOTEdges bounds the memory of gonum's encoder, which needs several hundred bytes an edge.
+// maxDOTEdges bounds the memory of gonum's encoder, which needs several hundred bytes per edge.
 const maxDOTEdges = 10_000_000
 
 func writeDOT(w io.Writer, g *Graph, c contents) error {
@@ -19,6 +19,7 @@ func writeDOT(w io.Writer, g *Graph, c contents) error {
 		return fmt.Errorf("%d edges are too many for DOT, whose limit is %d: write an edge list or GraphML",
 			g.EdgeCount(), maxDOTEdges)
 	}
+
 	var facts dotFacts
 	for _, f := range c.facts {
 		facts.add(f.key, f.value)
@@ -27,37 +28,45 @@ func writeDOT(w io.Writer, g *Graph, c contents) error {
 	if c.directed {
 		d = dotDigraph{simple.NewDirectedGraph(), facts}
 	}
+
 	for id := range g.IDs() {
-		node := dotNode{Node: simple.Node(id)}
-		info := c.node(id)
-		if c.labeled {
-			node.add("label", info.Label)
-		}
-		if info.Group != nil {
-			node.add("group", info.Group)
-		}
-		if info.Color != "" {
-			node.add("style", "filled")
-			node.add("fillcolor", info.Color)
-		}
-		for _, n := range g.coordinates(id) {
-			node.add(n.name, n.text())
-		}
-		d.AddNode(node)
+		d.AddNode(newDOTNode(id, g, c))
 	}
+
 	for e := range c.edges(g) {
-		edge := dotEdge{Edge: simple.Edge{F: d.Node(int64(e.a)), T: d.Node(int64(e.b))}}
+		from, to := d.Node(int64(e.a)), d.Node(int64(e.b))
+		edge := dotEdge{Edge: simple.Edge{F: from, T: to}}
 		for _, n := range e.numbers {
 			edge.add(n.name, n.text())
 		}
 		d.SetEdge(edge)
 	}
+
 	text, err := dot.Marshal(d, dotString(c.name), "", "\t")
 	if err != nil {
 		return fmt.Errorf("encode DOT: %w", err)
 	}
 	_, err = fmt.Fprintf(w, "%s\n", text)
 	return err
+}
+
+func newDOTNode(id int, g *Graph, c contents) dotNode {
+	node := dotNode{Node: simple.Node(id)}
+	info := c.node(id)
+	if c.labeled {
+		node.add("label", info.Label)
+	}
+	if info.Group != nil {
+		node.add("group", info.Group)
+	}
+	if info.Color != "" {
+		node.add("style", "filled")
+		node.add("fillcolor", info.Color)
+	}
+	for _, n := range g.coordinates(id) {
+		node.add(n.name, n.text())
+	}
+	return node
 }
 
 type dotBuilder interface {
@@ -98,13 +107,16 @@ type attributes []encoding.Attribute
 // Attributes implements encoding.Attributer.
 func (a attributes) Attributes() []encoding.Attribute { return a }
 
-// add quotes the value, because the encoder takes text in angle brackets for HTML.
+// add appends an attribute. It quotes the value, because the encoder would treat text in angle brackets as HTML.
 func (a *attributes) add(key string, value any) {
 	*a = append(*a, encoding.Attribute{Key: key, Value: dotString(fmt.Sprint(value))})
 }
 
-// dotString quotes a text. DOT lacks the other escapes of Go.
+// dotString returns text as a quoted DOT string. It escapes only backslashes, quotes and newlines, because DOT lacks
+// Go's other escapes.
 func dotString(text string) string {
-	text = strings.ReplaceAll(strings.ReplaceAll(text, `\`, `\\`), `"`, `\"`)
-	return `"` + strings.ReplaceAll(text, "\n", `\n`) + `"`
+	text = strings.ReplaceAll(text, `\`, `\\`)
+	text = strings.ReplaceAll(text, `"`, `\"`)
+	text = strings.ReplaceAll(text, "\n", `\n`)
+	return `"` + text + `"`
 }

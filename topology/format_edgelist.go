@@ -12,8 +12,8 @@ import (
 	"gossip/internal/files/textfile"
 )
 
-// writeEdgeList writes the name, the facts and the attributes of the nodes as comments, then the nodes without
-// neighbors, then the edges. A weight is the third column, unless there is a value for networkx's dictionary.
+// writeEdgeList writes an edge list. Comments with the name of the graph, its facts and the node attributes come
+// first, then the nodes without neighbors, and then the edges.
 func writeEdgeList(w io.Writer, g *Graph, c contents) error {
 	oneLine := strings.NewReplacer("\n", " ", "\r", " ").Replace
 	if c.name != "" {
@@ -23,6 +23,7 @@ func writeEdgeList(w io.Writer, g *Graph, c contents) error {
 		fmt.Fprintln(w, oneLine(fmt.Sprintf("# %s %v", f.key, f.value)))
 	}
 	writeNodeComments(w, g, c)
+
 	for i := range g.Len() {
 		if g.Degree(i) == 0 {
 			fmt.Fprintln(w, g.ID(i))
@@ -36,6 +37,7 @@ func writeEdgeList(w io.Writer, g *Graph, c contents) error {
 	return nil // other errors come back from the buffered writer's Flush
 }
 
+// writeNodeComments writes a comment line for each node that has a name or a position.
 func writeNodeComments(w io.Writer, g *Graph, c contents) {
 	for id := range g.IDs() {
 		attributes := ""
@@ -51,8 +53,9 @@ func writeNodeComments(w io.Writer, g *Graph, c contents) {
 	}
 }
 
-// edgeListNumbers returns what follows the nodes of an edge. If only some edges have a weight, a third column
-// would look like an adjacency list.
+// edgeListNumbers returns the text that follows the two nodes of an edge. A weight alone is written as a third
+// column. If the edges also have values, the numbers are written as a networkx dictionary. The dictionary is also used
+// if only some edges have a weight, because a third column in only some lines would look like an adjacency list.
 func edgeListNumbers(e numberedEdge, c contents) string {
 	switch {
 	case len(e.numbers) == 0:
@@ -60,6 +63,7 @@ func edgeListNumbers(e numberedEdge, c contents) string {
 	case c.valueName == "" && !c.hasGaps:
 		return " " + e.numbers[0].text()
 	}
+
 	var entries []string
 	for _, n := range e.numbers {
 		entries = append(entries, fmt.Sprintf("'%s': %s", n.name, n.text()))
@@ -72,28 +76,34 @@ func edgeListNumbers(e numberedEdge, c contents) string {
 func writeCSV(w io.Writer, g *Graph, c contents, separator rune) error {
 	out := csv.NewWriter(w)
 	out.Comma = separator
+
+	// The columns are the two ends, the edge attributes, and a pair of columns for each node attribute.
 	edgeTitles := c.edgeAttributes()
 	nodeTitles, nodeCells := csvNodeColumns(g, c)
 	header := slices.Concat([]string{"source", "target"}, edgeTitles)
 	for _, title := range nodeTitles {
 		header = append(header, "source_"+title, "target_"+title)
 	}
+	const firstEdgeColumn = 2
+	firstNodeColumn := firstEdgeColumn + len(edgeTitles)
+
 	write := func(e numberedEdge) error {
 		row := make([]string, len(header))
-		for end, id := range []int{e.a, e.b} {
+		for end, id := range []int{e.a, e.b} { // end is 0 for the source and 1 for the target
 			if i, exists := g.Index(id); exists {
 				row[end] = strconv.Itoa(id)
 				for k, cells := range nodeCells {
-					row[2+len(edgeTitles)+2*k+end] = cells[i]
+					row[firstNodeColumn+2*k+end] = cells[i]
 				}
 			}
 		}
 		for _, n := range e.numbers {
-			row[2+slices.Index(edgeTitles, n.name)] = n.text()
+			row[firstEdgeColumn+slices.Index(edgeTitles, n.name)] = n.text()
 		}
 		return out.Write(row)
 	}
-	_ = out.Write(header) // the writer keeps its error
+
+	_ = out.Write(header) // out remembers an error, and out.Error returns it below
 	for i := range g.Len() {
 		if g.Degree(i) == 0 {
 			_ = write(numberedEdge{a: g.ID(i)})
@@ -108,7 +118,8 @@ func writeCSV(w io.Writer, g *Graph, c contents, separator rune) error {
 	return out.Error()
 }
 
-// csvNodeColumns returns the attributes that some node has, and the cells of each by the index of the node.
+// csvNodeColumns returns the titles of the attributes that at least one node has. The cell for the attribute titles[k]
+// of the node with index i is cells[k][i].
 func csvNodeColumns(g *Graph, c contents) (titles []string, cells [][]string) {
 	byTitle := make(map[string][]string)
 	set := func(title string, i int, text string) {
@@ -117,6 +128,7 @@ func csvNodeColumns(g *Graph, c contents) (titles []string, cells [][]string) {
 		}
 		byTitle[title][i] = textfile.EscapeCell(text)
 	}
+
 	for i := range g.Len() {
 		if name := c.nodeName(g.ID(i)); name != "" {
 			set("label", i, name)
@@ -125,9 +137,11 @@ func csvNodeColumns(g *Graph, c contents) (titles []string, cells [][]string) {
 			set(n.name, i, n.text())
 		}
 	}
+
 	for _, title := range []string{"label", "latitude", "longitude"} {
 		if byTitle[title] != nil {
-			titles, cells = append(titles, title), append(cells, byTitle[title])
+			titles = append(titles, title)
+			cells = append(cells, byTitle[title])
 		}
 	}
 	return titles, cells

@@ -21,10 +21,15 @@ func writeGEXF(w io.Writer, g *Graph, c contents) error {
 	file := gexf12.Content{
 		Version: "1.2",
 		Meta:    &gexf12.Meta{Creator: "gossip", Description: strings.Join(about, " ")},
-		Graph: gexf12.Graph{DefaultEdgeType: c.edgeType(), Mode: "static", IDType: "integer",
-			Nodes: gexf12.Nodes{Count: g.Len()}},
+		Graph: gexf12.Graph{
+			DefaultEdgeType: c.edgeType(),
+			Mode:            "static",
+			IDType:          "integer",
+			Nodes:           gexf12.Nodes{Count: g.Len()},
+		},
 	}
-	nodeKeys, edgeKeys := gexfKeys{Class: "node"}, gexfKeys{Class: "edge"}
+
+	nodeKeys := gexfKeys{Class: "node"}
 	for id := range g.IDs() {
 		node, err := nodeKeys.node(id, c.node(id), g.coordinates(id))
 		if err != nil {
@@ -32,19 +37,15 @@ func writeGEXF(w io.Writer, g *Graph, c contents) error {
 		}
 		file.Graph.Nodes.Nodes = append(file.Graph.Nodes.Nodes, node)
 	}
+
+	edgeKeys := gexfKeys{Class: "edge"}
+	var edges []gexf12.Edge
 	for e := range c.edges(g) {
-		edges := &file.Graph.Edges.Edges
-		edge := gexf12.Edge{ID: fmt.Sprint(len(*edges)), Source: fmt.Sprint(e.a), Target: fmt.Sprint(e.b)}
-		for _, n := range e.numbers {
-			if n.name == "weight" {
-				edge.Weight = n.value
-			} else {
-				edgeKeys.add(&edge.AttValues, n.name, "double", n.text())
-			}
-		}
-		*edges = append(*edges, edge)
+		edges = append(edges, edgeKeys.edge(len(edges), e))
 	}
-	file.Graph.Edges.Count = len(file.Graph.Edges.Edges)
+	file.Graph.Edges.Edges = edges
+	file.Graph.Edges.Count = len(edges)
+
 	for _, keys := range []gexfKeys{nodeKeys, edgeKeys} {
 		if keys.Attributes != nil {
 			file.Graph.Attributes = append(file.Graph.Attributes, gexf12.Attributes(keys))
@@ -56,17 +57,20 @@ func writeGEXF(w io.Writer, g *Graph, c contents) error {
 // gexfKeys are the declared attributes of the nodes or of the edges.
 type gexfKeys gexf12.Attributes
 
-// add appends a value to a list, and declares its attribute.
+// add appends the value of the named attribute to *list, which it creates if it is nil. It also declares the
+// attribute, unless that was done before.
 func (k *gexfKeys) add(list **gexf12.AttValues, name, kind, text string) {
 	if !slices.ContainsFunc(k.Attributes, func(a gexf12.Attribute) bool { return a.ID == name }) {
 		k.Attributes = append(k.Attributes, gexf12.Attribute{ID: name, Title: name, Type: kind})
 	}
+
 	if *list == nil {
 		*list = new(gexf12.AttValues)
 	}
 	(*list).AttValues = append((*list).AttValues, gexf12.AttValue{For: name, Value: text})
 }
 
+// node returns the GEXF element of a node, and declares the attributes that the node uses.
 func (k *gexfKeys) node(id int, info NodeInfo, coordinates []number) (gexf12.Node, error) {
 	node := gexf12.Node{ID: strconv.Itoa(id), Label: info.Label}
 	if info.Group != nil {
@@ -75,6 +79,7 @@ func (k *gexfKeys) node(id int, info NodeInfo, coordinates []number) (gexf12.Nod
 	for _, n := range coordinates {
 		k.add(&node.AttValues, n.name, "double", n.text())
 	}
+
 	if info.Color != "" {
 		rgb, err := parseColor(info.Color)
 		if err != nil {
@@ -83,6 +88,19 @@ func (k *gexfKeys) node(id int, info NodeInfo, coordinates []number) (gexf12.Nod
 		node.Color = &gexf12.Color{R: rgb[0], G: rgb[1], B: rgb[2]}
 	}
 	return node, nil
+}
+
+// edge returns the GEXF element of an edge, and declares the attributes that the edge uses.
+func (k *gexfKeys) edge(id int, e numberedEdge) gexf12.Edge {
+	edge := gexf12.Edge{ID: fmt.Sprint(id), Source: fmt.Sprint(e.a), Target: fmt.Sprint(e.b)}
+	for _, n := range e.numbers {
+		if n.name == "weight" {
+			edge.Weight = n.value
+		} else {
+			k.add(&edge.AttValues, n.name, "double", n.text())
+		}
+	}
+	return edge
 }
 
 func writeXML(w io.Writer, file any) error {

@@ -7,14 +7,15 @@ import (
 	"strings"
 )
 
-// writeGML writes GML. networkx identifies the nodes by their labels, so it reads a file with repeated names
-// only with label="id".
+// writeGML writes GML. By default networkx identifies the nodes by their labels, so it can read a file with repeated
+// names only with the option label="id".
 func writeGML(w io.Writer, g *Graph, c contents) error {
 	directed := 0
 	if c.directed {
 		directed = 1
 	}
 	fmt.Fprintf(w, "graph [\n  directed %d\n  name %s\n", directed, gmlString(c.name))
+
 	isKey := regexp.MustCompile(`^[A-Za-z]\w*$`).MatchString
 	isReserved := regexp.MustCompile(`^(?i)(name|directed|node|edge)$`).MatchString
 	for _, f := range c.facts {
@@ -22,6 +23,7 @@ func writeGML(w io.Writer, g *Graph, c contents) error {
 			fmt.Fprintf(w, "  %s %s\n", f.key, gmlValue(f.value))
 		}
 	}
+
 	for id := range g.IDs() {
 		info := c.node(id)
 		fmt.Fprintf(w, "  node [\n    id %d\n    label %s\n", id, gmlString(info.Label))
@@ -33,6 +35,7 @@ func writeGML(w io.Writer, g *Graph, c contents) error {
 		}
 		fmt.Fprintf(w, "%s  ]\n", gmlNumbers(g.coordinates(id)))
 	}
+
 	for e := range c.edges(g) {
 		_, err := fmt.Fprintf(w, "  edge [\n    source %d\n    target %d\n%s  ]\n", e.a, e.b,
 			gmlNumbers(e.numbers))
@@ -52,7 +55,8 @@ func gmlNumbers(numbers []number) (lines string) {
 }
 
 func gmlValue(value any) string {
-	switch plain, _ := plainValue(value); plain := plain.(type) {
+	plain, _ := plainValue(value)
+	switch plain := plain.(type) {
 	case int64:
 		return fmt.Sprint(plain)
 	case float64:
@@ -61,7 +65,8 @@ func gmlValue(value any) string {
 	return gmlString(fmt.Sprint(value))
 }
 
-// gmlString quotes a text. GML is ASCII, and has the character references of HTML for the rest.
+// gmlString returns text as a quoted GML string. GML is ASCII, and uses HTML character references for all other
+// characters.
 func gmlString(text string) string {
 	var quoted strings.Builder
 	for _, r := range text {

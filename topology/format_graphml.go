@@ -58,7 +58,7 @@ func (edges graphMLEdges) MarshalXML(encoder *xml.Encoder, start xml.StartElemen
 	for e := range edges.all {
 		edge := graphMLEdge{Source: e.a, Target: e.b}
 		for _, n := range e.numbers {
-			edge.Data = append(edge.Data, graphMLData{graphMLKeyID("edge", n.name), n.text()})
+			edge.Data = append(edge.Data, graphMLData{Key: graphMLKeyID("edge", n.name), Value: n.text()})
 		}
 		if err := encoder.EncodeElement(edge, start); err != nil {
 			return err
@@ -74,20 +74,24 @@ func writeGraphML(w io.Writer, g *Graph, c contents) error {
 		file.Graph.Data = append(file.Graph.Data, file.data("graph", "name", "string", c.name))
 	}
 	for _, f := range c.facts {
-		if f.key != "name" || c.name == "" {
-			kind, text := graphMLValue(f.value)
-			file.Graph.Data = append(file.Graph.Data, file.data("graph", f.key, kind, text))
+		if f.key == "name" && c.name != "" {
+			continue // the name of the graph takes precedence
 		}
+		kind, text := graphMLValue(f.value)
+		file.Graph.Data = append(file.Graph.Data, file.data("graph", f.key, kind, text))
 	}
+
 	for id := range g.IDs() {
 		if err := file.addNode(id, c.node(id), c.labeled, g.coordinates(id)); err != nil {
 			return err
 		}
 	}
+
 	file.Graph.Edges.all = c.edges(g)
 	for _, name := range c.edgeAttributes() {
-		file.data("edge", name, "double", "")
+		file.data("edge", name, "double", "") // only declares the key, which must be written before the edges
 	}
+
 	if err := writeXML(w, file); err != nil {
 		return err
 	}
@@ -95,10 +99,12 @@ func writeGraphML(w io.Writer, g *Graph, c contents) error {
 	return err
 }
 
-// addNode adds the color twice: as text, and as the numbers r, g and b, which Gephi reads.
+// addNode adds a node to the file. It writes the color twice: as text, and as the numbers r, g and b, which Gephi
+// reads.
 func (f *graphML) addNode(id int, info NodeInfo, labeled bool, coordinates []number) error {
 	node := graphMLNode{ID: id}
 	add := func(name, kind, text string) { node.Data = append(node.Data, f.data("node", name, kind, text)) }
+
 	if labeled {
 		add("label", "string", info.Label)
 	}
@@ -109,6 +115,7 @@ func (f *graphML) addNode(id int, info NodeInfo, labeled bool, coordinates []num
 	for _, n := range coordinates {
 		add(n.name, "double", n.text())
 	}
+
 	if info.Color != "" {
 		rgb, err := parseColor(info.Color)
 		if err != nil {
@@ -119,6 +126,7 @@ func (f *graphML) addNode(id int, info NodeInfo, labeled bool, coordinates []num
 			add(name, "int", strconv.Itoa(int(rgb[i])))
 		}
 	}
+
 	f.Graph.Nodes = append(f.Graph.Nodes, node)
 	return nil
 }
@@ -128,12 +136,13 @@ func (f *graphML) addNode(id int, info NodeInfo, labeled bool, coordinates []num
 func (f *graphML) data(owner, name, kind, text string) graphMLData {
 	i := slices.IndexFunc(f.Keys, func(k graphMLKey) bool { return k.For == owner && k.Name == name })
 	if i < 0 {
-		i, f.Keys = len(f.Keys), append(f.Keys, graphMLKey{graphMLKeyID(owner, name), owner, name, kind})
+		i = len(f.Keys)
+		f.Keys = append(f.Keys, graphMLKey{ID: graphMLKeyID(owner, name), For: owner, Name: name, Type: kind})
 	}
 	if f.Keys[i].Type != kind {
 		f.Keys[i].Type = "string"
 	}
-	return graphMLData{f.Keys[i].ID, text}
+	return graphMLData{Key: f.Keys[i].ID, Value: text}
 }
 
 func graphMLKeyID(owner, name string) string { return owner + "_" + name }
@@ -144,6 +153,7 @@ func graphMLValue(value any) (kind, text string) {
 	if err != nil {
 		return "string", fmt.Sprint(value)
 	}
+
 	switch plain.(type) {
 	case bool:
 		kind = "boolean"
@@ -169,7 +179,8 @@ func plainValue(value any) (any, error) {
 		return v.Bool(), nil
 	case v.CanInt():
 		return v.Int(), nil
-	case v.CanUint() && v.Uint() > math.MaxInt64: // half of all seeds, which other programs cannot hold
+	case v.CanUint() && v.Uint() > math.MaxInt64:
+		// Half of all seeds are this large, and other programs cannot hold them as numbers.
 		return strconv.FormatUint(v.Uint(), 10), nil
 	case v.CanUint():
 		return int64(v.Uint()), nil

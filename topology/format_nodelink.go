@@ -12,7 +12,9 @@ type nodeLink struct {
 	Graph      any        `json:"graph"`
 	Nodes      []jsonNode `json:"nodes"`
 	Links      []jsonLink `json:"links"`
-	Edges      []jsonLink `json:"edges"` // the same: networkx reads this key from 3.6 on, and "links" before
+
+	// Edges is the same list as Links. From version 3.6 on, networkx reads the key "edges" instead of "links".
+	Edges []jsonLink `json:"edges"`
 }
 
 type jsonNode struct {
@@ -41,6 +43,7 @@ func writeNodeLink(w io.Writer, g *Graph, c contents) error {
 	}
 	facts["name"] = c.name
 	file := nodeLink{Directed: c.directed, Graph: facts, Nodes: []jsonNode{}, Links: []jsonLink{}}
+
 	for id := range g.IDs() {
 		info := c.node(id)
 		node := jsonNode{ID: id, Group: info.Group}
@@ -51,10 +54,12 @@ func writeNodeLink(w io.Writer, g *Graph, c contents) error {
 			node.Color = info.Color
 		}
 		if position := g.coordinates(id); position != nil {
-			node.Latitude, node.Longitude = position[0].value, position[1].value
+			node.Latitude = position[0].value
+			node.Longitude = position[1].value
 		}
 		file.Nodes = append(file.Nodes, node)
 	}
+
 	for e := range c.edges(g) {
 		link := jsonLink{Source: e.a, Target: e.b}
 		for _, n := range e.numbers {
@@ -70,6 +75,7 @@ func writeNodeLink(w io.Writer, g *Graph, c contents) error {
 		file.Links = append(file.Links, link)
 	}
 	file.Edges = file.Links
+
 	encoder := json.NewEncoder(w)
 	encoder.SetEscapeHTML(false)
 	return encoder.Encode(file)

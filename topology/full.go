@@ -2,7 +2,7 @@ package topology
 
 // Full is the complete graph: all nodes are neighbors of each other.
 //
-// It is K_n (Diestel: Graph Theory, section 1.1), and networkx' complete_graph(n). A single node is
+// It is K_n (Diestel: Graph Theory, section 1.1), and networkx's complete_graph(n). A single node is
 // complete. The n(n-1)/2 edges are not stored, so the graph takes a few bytes for any n.
 const Full = "full"
 

@@ -11,48 +11,51 @@ import (
 	"gonum.org/v1/gonum/graph/simple"
 )
 
-// A Graph is a simple, undirected graph: no loops, no double edges. It never changes.
+// A Graph is a simple, undirected graph: it has no loops and no double edges. It never changes.
 //
-// Node ids are positive and ascending, and may have gaps. Every node also has an index, 0 to Len()-1, in
-// the order of the ids. Degree, Neighbors, Weight and Adjacency use indexes, all other methods ids.
+// Node IDs are positive and ascending, and may have gaps. Every node also has an index, 0 to Len()-1, in the order of
+// the IDs. Degree, Neighbors, Weight, EdgeValue, Position and Adjacency identify nodes by their indexes. The other
+// methods use IDs unless their documentation says otherwise.
 //
-// An edge has the weight 1 unless WithWeights sets another. Weights do not affect distances.
+// An edge has the weight 1 unless the graph file or WithWeights sets another. Weights do not affect distances.
 //
 // Graph implements gonum's graph.Undirected. Nodes and neighbors come in ascending order, so gonum's
 // algorithms give the same result on every run.
 type Graph struct {
-	n   int
-	ids []int // ascending; nil means 1..n
+	n   int   // the number of nodes
+	ids []int // the node IDs in ascending order; nil if they are 1 to n
 
-	// The neighbors of index i are adj[first[i]:first[i+1]], as ascending indexes.
-	// first is nil for a complete graph.
+	// The neighbors of the node with index i are adj[first[i]:first[i+1]], as ascending indexes. This slice is
+	// called the node's row. Both fields are nil for a complete graph that stores no edges.
 	first []int
 	adj   []int32
 
-	weight []float64 // weight[k] belongs to the edge in adj[k]; nil if all are 1
-	file   FileInfo
+	weight []float64 // the edge weights, parallel to adj; nil if all are 1
+	file   FileInfo  // how the graph differs from the file that it was read from
 
-	value     []float64  // like weight, see EdgeValue; nil if no edge has one
-	positions []Position // by index; nil if no node has one
+	value     []float64  // the edge values (see EdgeValue), parallel to adj; nil if no edge has a value
+	positions []Position // the node positions, by node index; nil if no node has a position
 
-	direction []direction // like weight, see Dialer; nil if the graph does not know
+	direction []direction // which end opened each link (see Dialer), parallel to adj; nil if unknown
 
-	unusableWeights []float64 // like weight, see WeightError; nil if the file has none
-	hasFileIDs      bool      // the nodes have the IDs that they have in the file
+	// unusableWeights holds the weights from the file, parallel to adj, if at least one of them is out of range (see
+	// WeightError). Otherwise it is nil.
+	unusableWeights []float64
+	hasFileIDs      bool // the nodes have the same IDs as in the file
 }
 
 var _ graph.Undirected = (*Graph)(nil)
 
-// NewGraph returns the graph with nodes 1 to n and the given edges, pairs of node ids in any order. It
-// fails on an id outside 1..n, a loop or a repeated edge. It does not keep the slice.
+// NewGraph returns the graph with the nodes 1 to n and the given edges, which are pairs of node IDs in any order. It
+// fails on an ID outside 1 to n, a loop or a repeated edge. It does not keep the slice.
 func NewGraph(n int, edges [][2]int32) (*Graph, error) {
 	return build(n, nil, edges)
 }
 
-// NewGraphWithIDs is NewGraph for nodes with the given ids, which must be positive and strictly ascending.
+// NewGraphWithIDs is like [NewGraph] for nodes with the given IDs, which must be positive and strictly ascending.
 func NewGraphWithIDs(ids []int, edges [][2]int32) (*Graph, error) {
 	for i, id := range ids {
-		if id < 1 || i > 0 && id <= ids[i-1] {
+		if id < 1 || (i > 0 && id <= ids[i-1]) {
 			return nil, fmt.Errorf("node IDs must be positive and ascending, but ID %d is not", id)
 		}
 	}
@@ -62,19 +65,21 @@ func NewGraphWithIDs(ids []int, edges [][2]int32) (*Graph, error) {
 // completeGraph returns the complete graph on nodes 1 to n. It stores no edges.
 func completeGraph(n int) *Graph { return &Graph{n: n} }
 
+// build checks the edges, which are pairs of node IDs, and returns the graph. If ids is nil, the IDs are 1 to n.
 func build(n int, ids []int, edges [][2]int32) (*Graph, error) {
 	if n < 0 || n > math.MaxInt32 {
 		return nil, fmt.Errorf("a graph cannot have %d nodes: the number must be between 0 and %d",
 			n, math.MaxInt32)
 	}
 	if n > 0 && ids != nil && ids[n-1] == n {
-		ids = nil
+		ids = nil // the IDs are 1 to n
 	}
-	named := &Graph{n: n, ids: ids}
+
+	edgeless := &Graph{n: n, ids: ids} // used only to convert IDs to indexes
 	indexes := make([][2]int32, len(edges))
 	for k, e := range edges {
-		a, okA := named.Index(int(e[0]))
-		b, okB := named.Index(int(e[1]))
+		a, okA := edgeless.Index(int(e[0]))
+		b, okB := edgeless.Index(int(e[1]))
 		if !okA || !okB {
 			return nil, fmt.Errorf("edge %d-%d names a node that does not exist", e[0], e[1])
 		}
@@ -83,8 +88,11 @@ func build(n int, ids []int, edges [][2]int32) (*Graph, error) {
 		}
 		indexes[k] = [2]int32{int32(a), int32(b)}
 	}
+
 	g := fromList(n, indexes)
 	g.ids = ids
+
+	// The rows are sorted, so the copies of a repeated edge are adjacent.
 	for i := range n {
 		row := g.row(i)
 		for j := 1; j < len(row); j++ {
@@ -96,10 +104,12 @@ func build(n int, ids []int, edges [][2]int32) (*Graph, error) {
 	return g, nil
 }
 
-// fromEdges returns the graph with nodes 1 to n and m edges; edge(k) returns the ends of the k-th as
-// indexes. It checks nothing, because generators make no loops or double edges.
+// fromEdges returns the graph with the nodes 1 to n and m edges, where edge(k) returns the ends of the k-th edge as
+// node indexes. It checks nothing, because generators make no loops or double edges.
 func fromEdges(n, m int, edge func(k int) (a, b int32)) *Graph {
 	g := &Graph{n: n, first: make([]int, n+1), adj: make([]int32, 2*m)}
+
+	// Count the neighbors of each node, and add up the counts to find where each row begins.
 	for k := range m {
 		a, b := edge(k)
 		g.first[a+1]++
@@ -108,10 +118,12 @@ func fromEdges(n, m int, edge func(k int) (a, b int32)) *Graph {
 	for i := range n {
 		g.first[i+1] += g.first[i]
 	}
-	next := slices.Clone(g.first[:n])
+
+	next := slices.Clone(g.first[:n]) // the next free position in each row
 	for k := range m {
 		a, b := edge(k)
-		g.adj[next[a]], g.adj[next[b]] = b, a
+		g.adj[next[a]] = b
+		g.adj[next[b]] = a
 		next[a]++
 		next[b]++
 	}
@@ -119,7 +131,7 @@ func fromEdges(n, m int, edge func(k int) (a, b int32)) *Graph {
 	return g
 }
 
-// fromList is fromEdges for a list of pairs of indexes.
+// fromList is like fromEdges for a list of pairs of node indexes.
 func fromList(n int, edges [][2]int32) *Graph {
 	return fromEdges(n, len(edges), func(k int) (a, b int32) { return edges[k][0], edges[k][1] })
 }
@@ -132,17 +144,17 @@ func (g *Graph) sortRows() {
 	}
 }
 
-// row returns the stored neighbors of index i. It panics for a complete graph that stores none.
+// row returns the neighbors of the node with index i. It panics for a complete graph that stores no edges.
 func (g *Graph) row(i int) []int32 { return g.adj[g.first[i]:g.first[i+1]] }
 
 // Len returns the number of nodes.
 func (g *Graph) Len() int { return g.n }
 
-// EdgeCount returns the number of edges. Where an int has 32 bits, a complete graph of more than 65,536 nodes
-// has too many, and the result is math.MaxInt.
+// EdgeCount returns the number of edges. On platforms where an int has 32 bits, the count for a complete graph of
+// more than 65,536 nodes does not fit, and the result is math.MaxInt.
 func (g *Graph) EdgeCount() int { return int(min(g.edgeTotal(), math.MaxInt)) }
 
-// edgeTotal is the exact number of edges on every platform.
+// edgeTotal returns the number of edges as a float64, which is exact on every platform.
 func (g *Graph) edgeTotal() float64 {
 	if g.first == nil {
 		return pairCount(g.n)
@@ -150,7 +162,7 @@ func (g *Graph) edgeTotal() float64 {
 	return float64(len(g.adj) / 2)
 }
 
-// ID returns the id of the node with index i.
+// ID returns the ID of the node with index i.
 func (g *Graph) ID(i int) int {
 	if g.ids == nil {
 		return i + 1
@@ -158,7 +170,7 @@ func (g *Graph) ID(i int) int {
 	return g.ids[i]
 }
 
-// Index returns the index of the node with the given id, and whether there is such a node.
+// Index returns the index of the node with the given ID, and whether there is such a node.
 func (g *Graph) Index(id int) (int, bool) {
 	if g.ids == nil {
 		return id - 1, id >= 1 && id <= g.n
@@ -186,8 +198,8 @@ func (g *Graph) Neighbors(i int) Neighbors {
 // Neighbors is an ascending list of node indexes. It is a view of the graph, not a copy.
 type Neighbors struct {
 	row  []int32 // nil in a complete graph, where all nodes but self are neighbors
-	self int32
-	n    int
+	self int32   // the index of the node whose neighbors these are; set only if row is nil
+	n    int     // the number of neighbors
 }
 
 // Len returns the number of neighbors.
@@ -215,7 +227,7 @@ func (ns Neighbors) All() iter.Seq[int] {
 	}
 }
 
-// IDs yields the node ids, ascending.
+// IDs yields the node IDs in ascending order.
 func (g *Graph) IDs() iter.Seq[int] {
 	return func(yield func(int) bool) {
 		for i := range g.n {
@@ -226,7 +238,7 @@ func (g *Graph) IDs() iter.Seq[int] {
 	}
 }
 
-// Pairs yields every edge once, as two ids a < b, in ascending order.
+// Pairs yields every edge once, as two node IDs a < b, in ascending order.
 func (g *Graph) Pairs() iter.Seq2[int, int] {
 	return func(yield func(int, int) bool) {
 		for e := range g.edges() {
@@ -237,13 +249,14 @@ func (g *Graph) Pairs() iter.Seq2[int, int] {
 	}
 }
 
-// NeighborIDs returns the ids of a node's neighbors, ascending, in a new slice; nil if there is no such
-// node.
+// NeighborIDs returns the IDs of a node's neighbors, in ascending order and in a new slice. It returns nil if there is
+// no such node.
 func (g *Graph) NeighborIDs(id int) []int {
 	i, ok := g.Index(id)
 	if !ok {
 		return nil
 	}
+
 	ns := g.Neighbors(i)
 	ids := make([]int, ns.Len())
 	for k := range ids {
@@ -252,7 +265,7 @@ func (g *Graph) NeighborIDs(id int) []int {
 	return ids
 }
 
-// hasEdge is HasEdgeBetween for indexes.
+// hasEdge is like HasEdgeBetween for node indexes.
 func (g *Graph) hasEdge(i, j int) bool {
 	if i == j {
 		return false
@@ -305,12 +318,12 @@ func (g *Graph) EdgeBetween(a, b int64) graph.Edge {
 	return simple.Edge{F: simple.Node(a), T: simple.Node(b)}
 }
 
-// nodesAt iterates over n nodes with the ids at(0) to at(n-1).
+// nodesAt iterates over n nodes with the IDs at(0) to at(n-1).
 func nodesAt(n int, at func(k int) int) graph.Nodes {
 	return iterator.NewImplicitNodes(0, n, func(k int) graph.Node { return simple.Node(at(k)) })
 }
 
-// Adjacency returns the neighbors of all nodes, for programs that visit millions of them. Those of index i
-// are adj[first[i]:first[i+1]], as ascending indexes. Both slices are nil for a complete graph that stores
-// no edges. The caller must not change them.
+// Adjacency returns the neighbors of all nodes, for programs that visit millions of them. The neighbors of the node
+// with index i are adj[first[i]:first[i+1]], as ascending indexes. Both slices are nil for a complete graph that
+// stores no edges. The caller must not change them.
 func (g *Graph) Adjacency() (first []int, adj []int32) { return g.first, g.adj }

@@ -4,30 +4,31 @@ import "fmt"
 
 // Grid is the square grid: rows of s = ⌈√n⌉ nodes, of which the last may be short. Neighbors are one step
 // apart, horizontally or vertically. The nodes are numbered row by row. It is Maelstrom's default topology,
-// and for n = s² it is networkx' grid_2d_graph(s, s).
+// and for n = s² it is networkx's grid_2d_graph(s, s).
 const Grid = "grid"
 
 // Torus is the grid whose last row is joined to the first, and whose last column is joined to the first, so
-// that every node has exactly 4 neighbors. n must be a square of at least 9. (With two nodes a side, both
-// directions would lead to the same neighbor.)
+// that every node has exactly 4 neighbors. The number of nodes must be a perfect square of at least 9. (With two
+// nodes per side, both directions would lead to the same neighbor.)
 const Torus = "torus"
 
 // Grid3D is the cubic grid: n = s³, and neighbors are one step apart along one of the three axes. The node
-// at x, y, z (from 0) has the id s²·x + s·y + z + 1.
+// at x, y, z (counted from 0) has the ID s²·x + s·y + z + 1.
 const Grid3D = "grid3d"
 
-// Imp2D is the imperfect grid: a Grid in which each node gets one more neighbor, drawn at random among all
-// nodes. n must be a square.
+// Imp2D is the imperfect grid: a [Grid] in which each node gets one more neighbor, drawn at random among all
+// nodes. The number of nodes must be a perfect square.
 //
 // It comes from a well-known course project, the gossip and push-sum simulator of Distributed Operating
-// System Principles (COP5615, University of Florida). There, only one side knows of the extra neighbor;
-// here it is an ordinary edge. The nodes draw in the order of their ids, uniformly among the nodes that are
-// not yet their neighbors. On the smallest grids there may be none left. Inner nodes have 6 neighbors on
-// average, and at least 5.
+// System Principles (COP5615, University of Florida). In that project only the node that draws knows of the extra
+// edge, whereas here it is an ordinary, undirected edge.
+//
+// The nodes draw in the order of their IDs, uniformly among the nodes that are not yet their neighbors. On the
+// smallest grids there may be no such node left. Inner nodes have 6 neighbors on average, and at least 5.
 const Imp2D = "imp2d"
 
-// Imp3D is the imperfect cubic grid: a Grid3D in which each node draws one more neighbor, as in Imp2D. n
-// must be a cube.
+// Imp3D is the imperfect cubic grid: a [Grid3D] in which each node draws one more neighbor, as in [Imp2D]. The number
+// of nodes must be a perfect cube.
 const Imp3D = "imp3d"
 
 func gridKind() Kind {
@@ -100,31 +101,40 @@ const (
 	cubes   = "a perfect cube (1, 8, 27, 64, 125, 216, 343, 512, 729, 1000, ...)"
 )
 
-// checkPower returns a check that the number of nodes is side^dims, where side is at least least.
-func checkPower(dims, least int) func(Spec) *ParamError {
+// checkPower returns a check that the number of nodes is side^dims for some side >= minSide.
+func checkPower(dims, minSide int) func(Spec) *ParamError {
 	return func(s Spec) *ParamError {
 		side := root(s.N, dims)
-		if side >= least && power(side, dims) == s.N {
+		if side >= minSide && power(side, dims) == s.N {
 			return nil
 		}
-		bound := fmt.Sprintf(
-			"the number of nodes must be a perfect %s", map[int]string{2: "square", 3: "cube"}[dims])
-		if least > 1 {
-			bound += fmt.Sprintf(" of at least %d", power(least, dims))
+
+		shape := map[int]string{2: "square", 3: "cube"}[dims]
+		bound := fmt.Sprintf("the number of nodes must be a perfect %s", shape)
+		if minSide > 1 {
+			bound += fmt.Sprintf(" of at least %d", power(minSide, dims))
 		}
-		return refuse(nodesParam, bound,
-			set(nodesParam, float64(power(max(side, least), dims))),
-			set(nodesParam, float64(power(max(side+1, least), dims))))
+
+		smaller := power(max(side, minSide), dims)
+		larger := power(max(side+1, minSide), dims)
+		return refuse(nodesParam, bound, set(nodesParam, float64(smaller)), set(nodesParam, float64(larger)))
 	}
 }
 
-// gridEdges returns the number of edges: along each axis, a line of nodes has one edge less than nodes.
+// gridEdges returns the number of edges in a grid of n nodes. Along each axis, the nodes form lines, and each line has
+// one edge fewer than it has nodes.
 func gridEdges(n, dims int) float64 {
-	side, edges := gridSide(n, dims), 0.0
-	for axis, stride := 0, 1; axis < dims; axis, stride = axis+1, stride*side {
-		block := stride * side // consecutive nodes that form stride lines
-		lines := n/block*stride + min(n%block, stride)
+	side := gridSide(n, dims)
+	edges := 0.0
+	stride := 1 // the difference between the indexes of two neighbors along the axis
+	for range dims {
+		// A full block of consecutive nodes forms stride lines. The last block may be incomplete.
+		block := stride * side
+		fullBlocks, rest := n/block, n%block
+		lines := fullBlocks*stride + min(rest, stride)
+
 		edges += float64(n - lines)
+		stride *= side
 	}
 	return edges
 }
@@ -135,24 +145,29 @@ func generateGrid(dims int, wrap bool) func(Spec, *randomSource) (*Graph, error)
 	}
 }
 
-// lattice returns the edges of a grid, as indexes; wrap joins the ends of each line, and needs n to be a
-// power.
+// lattice returns the edges of a grid, as pairs of node indexes. If wrap is set, it also joins the two ends of each
+// line; then n must be side^dims for some side.
 func lattice(n, dims int, wrap bool) [][2]int32 {
 	side := gridSide(n, dims)
 	edges := make([][2]int32, 0, dims*n)
 	for i := range n {
-		for axis, stride := 0, 1; axis < dims; axis, stride = axis+1, stride*side {
-			if i/stride%side < side-1 && i+stride < n {
+		stride := 1 // the difference between the indexes of two neighbors along the axis
+		for range dims {
+			coordinate := (i / stride) % side
+			hasNext := coordinate < side-1 && i+stride < n
+			if hasNext {
 				edges = append(edges, [2]int32{int32(i), int32(i + stride)})
 			} else if wrap {
-				edges = append(edges, [2]int32{int32(i), int32(i - (side-1)*stride)})
+				firstInLine := i - (side-1)*stride
+				edges = append(edges, [2]int32{int32(i), int32(firstInLine)})
 			}
+			stride *= side
 		}
 	}
 	return edges
 }
 
-// impEdges is exact unless some nodes have no neighbor left to draw.
+// impEdges returns the number of edges in an imperfect grid. It is exact unless some node has no neighbor left to draw.
 func impEdges(n, dims int) float64 { return min(gridEdges(n, dims)+float64(n), pairCount(n)) }
 
 func generateImp(dims int) func(Spec, *randomSource) (*Graph, error) {
@@ -168,6 +183,7 @@ func generateImp(dims int) func(Spec, *randomSource) (*Graph, error) {
 		for _, e := range edges {
 			link(e[0], e[1])
 		}
+
 		for u := range int32(s.N) {
 			if int(degree[u]) == s.N-1 {
 				continue

@@ -7,28 +7,36 @@ import (
 	"gossip/internal/base/text"
 )
 
-// Groups returns the group of each node by index: a number from 0, or -1 for a node that was added after g
-// was generated from the spec. The groups of a Turan graph are its partitions, and those of Zones or of a spec
-// with ZoneSizes its zones. Other specs have none, and the result is nil.
+// Groups returns the group of each node of g, by node index. Groups are numbered from 0. A node that was added after g
+// was generated from the spec has the group -1.
+//
+// The groups of a [Turan] graph are its partitions. The groups of a [Zones] graph, and of any spec with ZoneSizes, are
+// its zones. Other specs have no groups, and the result is nil.
 func Groups(s Spec, g *Graph) []int {
 	sizes := s.GroupSizes()
 	if sizes == nil {
 		return nil
 	}
-	groups, group, last := make([]int, g.Len()), 0, sizes[0] // last is the largest ID in the group
+
+	groups := make([]int, g.Len())
+	group := 0
+	lastID := sizes[0] // the largest ID in the current group
 	for i := range groups {
-		for g.ID(i) > last && group+1 < len(sizes) {
+		for g.ID(i) > lastID && group+1 < len(sizes) {
 			group++
-			last += sizes[group]
+			lastID += sizes[group]
 		}
-		if groups[i] = group; g.ID(i) > last {
+
+		if g.ID(i) <= lastID {
+			groups[i] = group
+		} else {
 			groups[i] = -1
 		}
 	}
 	return groups
 }
 
-// GroupSizes returns the number of nodes in each of the Groups, or nil if the spec has none or is invalid.
+// GroupSizes returns the number of nodes in each of the [Groups], or nil if the spec has no groups or is invalid.
 func (s Spec) GroupSizes() []int {
 	kind, resolved, err := s.resolve()
 	switch {
@@ -37,7 +45,8 @@ func (s Spec) GroupSizes() []int {
 	case len(s.ZoneSizes) > 0:
 		return s.ZoneSizes
 	case kind.Name == Turan || kind.Name == Zones:
-		return equalSizes(resolved.N, resolved.int(kind.Params[0].Name))
+		count := resolved.int(kind.Params[0].Name) // the first parameter is the number of partitions or zones
+		return equalSizes(resolved.N, count)
 	}
 	return nil
 }
@@ -54,7 +63,7 @@ func equalSizes(n, groups int) []int {
 // HasZones reports whether the nodes are divided into zones.
 func (s Spec) HasZones() bool { return text.SameName(s.Kind, Zones) || len(s.ZoneSizes) > 0 }
 
-// ZonesOf is Groups if the groups are zones, and else nil.
+// ZonesOf returns the result of [Groups] if the groups are zones, and nil otherwise.
 func ZonesOf(s Spec, g *Graph) []int {
 	if !s.HasZones() {
 		return nil
@@ -66,10 +75,12 @@ func (s Spec) checkZoneSizes() *ParamError {
 	if len(s.ZoneSizes) == 0 {
 		return nil
 	}
+
 	sum := 0
 	for _, size := range s.ZoneSizes {
-		sum += min(size, MaxNodes+1)
+		sum += min(size, MaxNodes+1) // the limit keeps huge sizes from overflowing the sum
 	}
+
 	switch {
 	case s.Kind == Turan:
 		return refuse(nodesParam, "a Turán graph has no zones")

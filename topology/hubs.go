@@ -2,10 +2,10 @@ package topology
 
 import "fmt"
 
-// Hubs has k hubs, the nodes 1 to k, which are neighbors of all nodes. The other nodes have no other
-// neighbors. No two nodes are more than two hops apart, and it takes the death of all hubs to cut the graph.
+// Hubs has k hubs, the nodes 1 to k, which are neighbors of all other nodes. The remaining nodes have only the hubs
+// as neighbors. No two nodes are more than two hops apart, and the graph stays connected until all hubs are removed.
 //
-// It is the complete split graph, the join of K_k and n-k single nodes. With one hub it is the star.
+// It is the complete split graph, the join of K_k and n-k isolated nodes. With one hub it is a [Star].
 const Hubs = "hubs"
 
 func hubsKind() Kind {
@@ -14,9 +14,14 @@ func hubsKind() Kind {
 		Summary: "a few hubs, each connected to every other node",
 		Nodes:   "at least the number of hubs",
 		Params: []Param{{
-			Name: "hubs", Type: Int, Default: "2",
-			Doc: "number of hubs", Bounds: "1 to n",
-			min: 1, max: MaxNodes, fallback: func(n int) float64 { return float64(min(2, n)) },
+			Name:     "hubs",
+			Type:     Int,
+			Default:  "2",
+			Doc:      "number of hubs",
+			Bounds:   "1 to n",
+			min:      1,
+			max:      MaxNodes,
+			fallback: func(n int) float64 { return float64(min(2, n)) },
 		}},
 		check:    checkHubs,
 		edges:    func(s Spec) float64 { return hubsEdges(s.N, s.int("hubs")) },
@@ -32,15 +37,18 @@ func checkHubs(s Spec) *ParamError {
 	return nil
 }
 
-// hubsEdges returns the number of all pairs of nodes, less the pairs without a hub.
+// hubsEdges returns the number of edges with k hubs: all pairs of nodes, minus the pairs without a hub.
 func hubsEdges(n, k int) float64 { return pairCount(n) - pairCount(n-k) }
 
 func generateHubs(s Spec, _ *randomSource) (*Graph, error) {
 	n, k := s.N, s.int("hubs")
-	g := &Graph{n: n, first: make([]int, n+1), adj: make([]int32, 0, 2*int(hubsEdges(n, k)))}
+	edges := int(hubsEdges(n, k))
+	g := &Graph{n: n, first: make([]int, n+1), adj: make([]int32, 0, 2*edges)}
+
 	for i := range n {
 		if i < k {
-			g.adj = appendRange(appendRange(g.adj, 0, i), i+1, n)
+			g.adj = appendRange(g.adj, 0, i)
+			g.adj = appendRange(g.adj, i+1, n)
 		} else {
 			g.adj = appendRange(g.adj, 0, k)
 		}

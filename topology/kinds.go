@@ -9,50 +9,56 @@ import (
 	"gossip/internal/base/text"
 )
 
-// A Kind is one row of the table of topologies: all that a program needs to offer it.
+// A Kind is one row of the table of topologies. It holds all that a program needs to offer the topology to its users.
 type Kind struct {
-	Name    string  // what users type, and Spec.Kind
-	Summary string  // one line for a list
-	Nodes   string  // the possible numbers of nodes
-	Params  []Param // at most one of them is positional
-	Random  bool    // the seed matters
+	Name    string  // the name that users type, and the value of Spec.Kind
+	Summary string  // a one-line description, for a list of kinds
+	Nodes   string  // the possible numbers of nodes, in words
+	Params  []Param // the parameters, of which at most one is positional
+	Random  bool    // the graph depends on the seed
 
-	aliases []string // other names of the same graph, which Lookup accepts
-	related []string // names that may mean another graph; the error of Lookup suggests the kind for them
+	// aliases are other names of the same graph. Lookup accepts them.
+	aliases []string
+	// related are names that may also mean another graph. Lookup rejects them, but its error suggests this kind.
+	related []string
 
-	check    func(Spec) *ParamError                    // checks values that depend on each other; may be nil
-	edges    func(Spec) float64                        // the expected number; nil if only the graph shows it
-	generate func(Spec, *randomSource) (*Graph, error) // makes one attempt
+	// check checks the bounds that involve more than one value. It may be nil.
+	check func(Spec) *ParamError
+	// edges returns the expected number of edges. It is nil if the number is known only once the graph exists.
+	edges func(Spec) float64
+	// generate makes one attempt to generate the graph.
+	generate func(Spec, *randomSource) (*Graph, error)
 
-	// whyDisconnected is set if an attempt may come out disconnected, and so needs others after it. It
-	// returns the error after the last one.
+	// whyDisconnected is set if an attempt may give a disconnected graph, so that further attempts are needed. It
+	// returns the error to report when all attempts have failed.
 	whyDisconnected func(s Spec, attempts int) *ParamError
-	// implicit is set if the edges are not stored: then their number has no limit.
+	// implicit is set if the edges are not stored, so that MaxEdges does not apply.
 	implicit bool
 }
 
 // A Param is one parameter of a kind.
 type Param struct {
 	Name    string    // the key in Spec.Values and in JSON, such as "edge_probability"
-	Flag    string    // the flag that sets it, such as "edge-probability"; "" if it is positional
-	Type    ParamType // how its text is read
-	Default string    // as help shows it; "" if there is none
-	Doc     string    // what it is
-	Bounds  string    // which values work
+	Flag    string    // the name of the flag, such as "edge-probability"; "" if the parameter is positional
+	Type    ParamType // the type of the value
+	Default string    // the default as help shows it; "" if there is none
+	Doc     string    // a short description for help
+	Bounds  string    // the valid values, in words
 
-	min, max float64             // for any number of nodes; unused for a Path
-	fallback func(n int) float64 // the default for n nodes
+	min, max float64             // the bounds that hold for any number of nodes; unused for a Path
+	fallback func(n int) float64 // returns the default for n nodes
 }
 
 // Positional reports whether the parameter follows the kind's name instead of having a flag.
 func (p Param) Positional() bool { return p.Flag == "" }
 
-// Parse reads a value of the parameter. Spec.Resolved checks its bounds.
+// Parse reads a value of the parameter. It does not check the bounds; [Spec.Resolved] does.
 func (p Param) Parse(text string) (float64, error) {
 	what := "a number"
 	if p.Type == Int {
 		what = "a whole number"
 	}
+
 	v, err := strconv.ParseFloat(text, 64)
 	if err != nil {
 		return 0, fmt.Errorf("%s must be %s, not %q", withSpaces(p.Name), what, text)
@@ -60,7 +66,7 @@ func (p Param) Parse(text string) (float64, error) {
 	return v, nil
 }
 
-// constant is for parameters whose default does not depend on the number of nodes.
+// constant returns a Param.fallback for a default that does not depend on the number of nodes.
 func constant(v float64) func(n int) float64 { return func(int) float64 { return v } }
 
 // ParamType is the type of a parameter, as help shows it.
@@ -104,23 +110,24 @@ func Lookup(name string) (Kind, error) {
 	kinds := Kinds()
 	matches := func(known string) bool { return text.SameName(name, known) }
 	for _, k := range kinds {
-		// File has one spelling, so that callers can tell from a name whether a file will be read.
-		if k.Name == name || k.Name != File && matches(k.Name) || slices.ContainsFunc(k.aliases, matches) {
+		// The kind File must be spelled exactly, so that callers can tell from a name whether a file will be read.
+		hasName := k.Name == name || (k.Name != File && matches(k.Name))
+		if hasName || slices.ContainsFunc(k.aliases, matches) {
 			return k, nil
 		}
 	}
 	return Kind{}, &UnknownKindError{Name: name, Nearest: nearestKind(kinds, name)}
 }
 
-// An UnknownKindError says that no kind has a name.
+// An UnknownKindError says that there is no kind with the given name.
 type UnknownKindError struct {
 	Name    string
-	Nearest string // the kind that was probably meant; "" if none is near
+	Nearest string // the kind that was probably meant; "" if no name is similar
 }
 
 func (e *UnknownKindError) Error() string { return fmt.Sprintf("there is no topology %q", e.Name) }
 
-// Hint names the kind that was probably meant, or lists all.
+// Hint names the kind that was probably meant, or else lists all kinds.
 func (e *UnknownKindError) Hint() string {
 	if e.Nearest != "" {
 		return fmt.Sprintf("did you mean %q?", e.Nearest)
@@ -132,15 +139,17 @@ func (e *UnknownKindError) Hint() string {
 	return "the topologies are " + strings.Join(names, ", ")
 }
 
-// nearestKind returns the kind whose name or alias is the fewest edits away, or "" if that is more than a
-// third of the letters.
+// nearestKind returns the name of the kind whose name, alias or related name is the fewest edits away from name. It
+// returns "" if more than a third of the letters would have to be edited.
 func nearestKind(kinds []Kind, name string) string {
 	name = strings.ToLower(name)
-	best, nearest := len(name)/3+1, ""
+	nearest := ""
+	fewestEdits := len(name)/3 + 1
 	for _, k := range kinds {
 		for _, known := range slices.Concat([]string{k.Name}, k.aliases, k.related) {
-			if d := text.EditDistance(name, known); d < best {
-				best, nearest = d, k.Name
+			if edits := text.EditDistance(name, known); edits < fewestEdits {
+				fewestEdits = edits
+				nearest = k.Name
 			}
 		}
 	}
@@ -149,7 +158,7 @@ func nearestKind(kinds []Kind, name string) string {
 
 func withSpaces(name string) string { return strings.ReplaceAll(name, "_", " ") }
 
-// A hintedError also says what to do about the error.
+// A hintedError is an error with a hint that says what to do about it.
 type hintedError struct {
 	error
 	hint string
@@ -165,23 +174,25 @@ func refuseArgument(hint, format string, args ...any) error {
 // Synopsis returns how the kind is written on a command line, such as "random [degree]".
 func (k Kind) Synopsis() string {
 	for _, param := range k.Params {
-		switch {
-		case !param.Positional():
-		case param.Default == "":
-			return k.Name + " " + strings.ToUpper(withSpaces(param.Name))
-		default:
-			return k.Name + " [" + withSpaces(param.Name) + "]"
+		if !param.Positional() {
+			continue
 		}
+		if param.Default == "" {
+			return k.Name + " " + strings.ToUpper(withSpaces(param.Name))
+		}
+		return k.Name + " [" + withSpaces(param.Name) + "]"
 	}
 	return k.Name
 }
 
-// SetArgument puts the argument after the kind's name, args[1], into the spec. If it is missing, that is no
-// error yet: Resolved reports it.
+// SetArgument stores the kind's positional argument in the spec. The command-line arguments args begin with the name
+// of the kind, so the positional argument is args[1]. A missing argument is not an error here: [Spec.Resolved] fills
+// in the default, or reports that the argument is required.
 func (s *Spec) SetArgument(kind Kind, args []string) error {
 	if len(args) < 2 {
 		return nil
 	}
+
 	i := slices.IndexFunc(kind.Params, Param.Positional)
 	if i < 0 {
 		return refuseArgument(kind.argumentHint(),
@@ -191,11 +202,13 @@ func (s *Spec) SetArgument(kind Kind, args []string) error {
 		return refuseArgument("write "+kind.Synopsis(),
 			"topology %s takes one argument, but also got %q", kind.Name, args[2])
 	}
+
 	param := kind.Params[i]
 	if param.Type == Path {
 		s.Path = args[1]
 		return nil
 	}
+
 	value, err := param.Parse(args[1])
 	if err != nil {
 		hint := fmt.Sprintf("%s: %s, %s", withSpaces(param.Name), param.Doc, param.Bounds)
@@ -205,7 +218,7 @@ func (s *Spec) SetArgument(kind Kind, args []string) error {
 	return nil
 }
 
-// argumentHint says what to do with an argument if the kind takes none.
+// argumentHint returns the hint for a user who gave an argument to a kind that takes none.
 func (k Kind) argumentHint() string {
 	for _, param := range k.Params {
 		if !param.Positional() {
@@ -215,7 +228,8 @@ func (k Kind) argumentHint() string {
 	return "omit the argument; set the number of nodes with -n, if the command has that flag"
 }
 
-// CheckFlag returns an error if the kind lacks the named parameter, which the flag sets.
+// CheckFlag returns an error if the kind has no parameter with the given name. The error's hint mentions flag, the
+// command-line flag that sets the parameter.
 func (k Kind) CheckFlag(name, flag string) error {
 	has := func(k Kind) bool {
 		return slices.ContainsFunc(k.Params, func(p Param) bool { return p.Name == name })
@@ -223,13 +237,13 @@ func (k Kind) CheckFlag(name, flag string) error {
 	if has(k) {
 		return nil
 	}
+
 	var others []string
 	for _, other := range Kinds() {
 		if has(other) {
 			others = append(others, other.Name)
 		}
 	}
-	return refuseArgument(fmt.Sprintf(
-		"omit --%s, or choose the topology %s", flag, strings.Join(others, " or ")),
-		"topology %s has no %s", k.Name, withSpaces(name))
+	hint := fmt.Sprintf("omit --%s, or choose the topology %s", flag, strings.Join(others, " or "))
+	return refuseArgument(hint, "topology %s has no %s", k.Name, withSpaces(name))
 }

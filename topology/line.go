@@ -4,7 +4,7 @@ import "gonum.org/v1/gonum/graph/graphs/gen"
 
 // Line is the path: node i is a neighbor of node i+1.
 //
-// It is the path graph P_n (Diestel: Graph Theory, section 1.3), and networkx' path_graph(n). A single node
+// It is the path graph P_n (Diestel: Graph Theory, section 1.3), and networkx's path_graph(n). A single node
 // is a line.
 const Line = "line"
 
@@ -16,8 +16,9 @@ func lineKind() Kind {
 		aliases: []string{"path", "chain"},
 		edges:   func(s Spec) float64 { return float64(s.N - 1) },
 		generate: func(s Spec, _ *randomSource) (*Graph, error) {
-			return byGonum(s.N, func(b *gonumBuilder) { gen.Path(b, b.allNodes()) },
-				s.N-1, func(k int) (a, b int32) { return int32(k), int32(k + 1) })
+			generate := func(b *gonumBuilder) { gen.Path(b, b.allNodes()) }
+			edge := func(k int) (a, b int32) { return int32(k), int32(k + 1) }
+			return byGonum(s.N, generate, s.N-1, edge)
 		},
 	}
 }

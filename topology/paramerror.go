@@ -8,64 +8,80 @@ import (
 	"strings"
 )
 
-// maxChanges bounds the changes that fixedSpecs combines: a value may need one for each bound that it
-// breaks.
+// maxChanges is the largest number of changes that fixedSpecs combines. A single value may need one change for each
+// bound that it violates.
 const maxChanges = 8
 
 // nodesParam is the name of Spec.N in a ParamError.
 const nodesParam = "n"
 
-// A ParamError says which bound a spec breaks, and which values work.
+// A ParamError says which bound a spec violates, and which values work.
 type ParamError struct {
 	Kind  string // the kind of topology
 	Param string // a Param.Name, or "n" for the number of nodes
-	Bound string // the bound that is broken, such as "must be below the number of nodes, 16"
+	Bound string // the bound that is violated, such as "must be below the number of nodes, 16"
 
 	// Works holds the nearest specs that work, each with as few values changed as possible. It
 	// is empty only if a path is missing.
 	Works []Spec
 
-	given   Spec
-	subject string   // what breaks the bound, such as "degree 16"
+	given   Spec     // the spec as the caller gave it
+	subject string   // the value that violates the bound, such as "degree 16"
 	unknown bool     // the kind has no such parameter
-	fixes   []change // changes to try, the nearest first
+	fixes   []change // the changes that may fix the spec, the nearest first
 }
 
 func (e *ParamError) Error() string { return fmt.Sprintf("%s: %s: %s", e.Kind, e.subject, e.Bound) }
 
-// Hint names the nearest values that work, below and above. The spec is valid after one of these changes.
+// Hint names the nearest values that work, below and above the given value. Any one of these alternatives makes the
+// spec valid.
 func (e *ParamError) Hint() string {
 	if len(e.Works) == 0 {
 		return "give the path of a file with the edges of a graph"
 	}
-	var alone, together []string  // parameters that can be changed alone; all other changes, as text
-	values := map[string]string{} // of the parameters in alone
-	for _, w := range e.Works {
-		changes := difference(e.given, w)
-		var words []string
-		for _, c := range changes {
-			words = append(words, e.valueText(c.param, c.text()))
-		}
-		switch c := changes[0]; {
-		case len(changes) > 1 || c.text() == "": // "" stands for the default
-			together = append(together, strings.Join(words, " with "))
-		case values[c.param] == "":
-			alone = append(alone, c.param)
-			values[c.param] = c.text()
+
+	// Alternatives that set only the same parameter are merged, as in "degree 2 or 4".
+	var singleParams []string           // the parameters that fix the spec when set alone
+	singleValues := map[string]string{} // the values of each parameter in singleParams, such as "2 or 4"
+	var others []string                 // the alternatives that change several values or remove one, as text
+	for _, spec := range e.Works {
+		changes := difference(e.given, spec)
+		c := changes[0]
+		isRemoval := c.text() == ""
+		switch {
+		case len(changes) > 1 || isRemoval:
+			others = append(others, e.changesText(changes))
+		case singleValues[c.param] == "":
+			singleParams = append(singleParams, c.param)
+			singleValues[c.param] = c.text()
 		default:
-			values[c.param] += " or " + c.text()
+			singleValues[c.param] += " or " + c.text()
 		}
 	}
-	for i, param := range alone {
-		alone[i] = e.valueText(param, values[param])
+
+	var alternatives []string
+	for i, param := range singleParams {
+		alternative := e.valueText(param, singleValues[param])
 		if i > 0 && param == nodesParam { // "degree 2 or 4, or 4 or 6 nodes" would read as a list of degrees
-			alone[i] = "a network of " + alone[i]
+			alternative = "a network of " + alternative
 		}
+		alternatives = append(alternatives, alternative)
 	}
-	return "use " + strings.Join(append(alone, together...), ", or ")
+	alternatives = append(alternatives, others...)
+	return "use " + strings.Join(alternatives, ", or ")
 }
 
-// valueText writes a parameter with its values. Without values, it says not to set the parameter.
+// changesText describes changes that must be made together, such as "degree 2 with 3 nodes".
+func (e *ParamError) changesText(changes []change) string {
+	var texts []string
+	for _, c := range changes {
+		texts = append(texts, e.valueText(c.param, c.text()))
+	}
+	return strings.Join(texts, " with ")
+}
+
+// valueText returns the text for a parameter and its values. If values is empty, the text advises not to set the
+// parameter.
 func (e *ParamError) valueText(param, values string) string {
 	switch {
 	case values == "" && e.unknown:
@@ -87,7 +103,7 @@ func nodesText(n int) string {
 	return fmt.Sprintf("%d nodes", n)
 }
 
-// A change sets one value of a spec, or removes it (NaN), so that the default applies.
+// A change sets one parameter of a spec. If the value is NaN, it removes the parameter, so that the default applies.
 type change struct {
 	param string
 	value float64
@@ -96,6 +112,7 @@ type change struct {
 func set(param string, value float64) change { return change{param, value} }
 func unset(param string) change              { return change{param, math.NaN()} }
 
+// text returns the new value as text, or "" if the change removes the parameter.
 func (c change) text() string {
 	if math.IsNaN(c.value) {
 		return ""
@@ -103,11 +120,13 @@ func (c change) text() string {
 	return numberText(c.value)
 }
 
+// with returns a copy of the spec with the change applied.
 func (s Spec) with(c change) Spec {
 	if c.param == nodesParam {
 		s.N = int(c.value)
 		return s
 	}
+
 	s.Values = maps.Clone(s.Values)
 	if s.Values == nil {
 		s.Values = map[string]float64{}
@@ -120,6 +139,7 @@ func (s Spec) with(c change) Spec {
 	return s
 }
 
+// difference returns the changes that turn the spec from into the spec to.
 func difference(from, to Spec) []change {
 	var changes []change
 	for _, name := range slices.Sorted(maps.Keys(to.Values)) {
@@ -138,18 +158,20 @@ func difference(from, to Spec) []change {
 	return changes
 }
 
-// refuse begins a ParamError. The fixes are single changes that may help, the nearest first; complete drops
-// those that do not.
+// refuse returns an unfinished ParamError, which its method complete must finish. The fixes are single changes that
+// may help, the nearest first; complete drops the fixes that do not help.
 func refuse(param, bound string, fixes ...change) *ParamError {
 	return &ParamError{Param: param, Bound: bound, fixes: fixes}
 }
 
 // complete finishes a ParamError for the spec that was given.
 func (e *ParamError) complete(given Spec, kind Kind) *ParamError {
-	e.Kind, e.given = kind.Name, given
-	v, isGiven := given.Values[e.Param]
+	e.Kind = kind.Name
+	e.given = given
 	i := slices.IndexFunc(kind.Params, func(p Param) bool { return p.Name == e.Param })
 	e.unknown = i < 0 || kind.Params[i].Type == Path
+
+	v, isGiven := given.Values[e.Param]
 	e.subject = withSpaces(e.Param)
 	switch {
 	case e.Param == nodesParam:
@@ -157,41 +179,47 @@ func (e *ParamError) complete(given Spec, kind Kind) *ParamError {
 	case isGiven:
 		e.subject += " " + numberText(v)
 	case !e.unknown:
-		e.subject += " " + numberText(kind.Params[i].fallback(given.N)) + " (the default)"
+		defaultValue := kind.Params[i].fallback(given.N)
+		e.subject += " " + numberText(defaultValue) + " (the default)"
 	}
-	e.Works = fewestChanges(given, fixedSpecs(given, kind, e.fixes, maxChanges))
+
+	fixed := fixedSpecs(given, kind, e.fixes, maxChanges)
+	e.Works = fewestChanges(given, fixed)
 	return e
 }
 
-// fixedSpecs returns the specs that work after one of the fixes. If there are none, because several values
-// are wrong, it adds fixes for the next error to each, up to the given number of changes.
-func fixedSpecs(s Spec, kind Kind, fixes []change, changes int) []Spec {
-	var works, later []Spec
+// fixedSpecs returns the specs that are valid after one of the fixes. If no single fix is enough, because several
+// values are wrong, it follows each fix with the fixes for the next error, up to changesLeft changes in all.
+func fixedSpecs(s Spec, kind Kind, fixes []change, changesLeft int) []Spec {
+	var afterOne, afterSeveral []Spec
 	for _, c := range fixes {
 		next := s.with(c)
 		resolved, bad := next.checkValues(kind)
 		if bad == nil {
 			bad = resolved.checkEdgeCount(kind)
 		}
+
 		switch {
 		case bad == nil:
-			works = append(works, next)
-		case changes > 1:
-			later = append(later, fixedSpecs(next, kind, bad.fixes, changes-1)...)
+			afterOne = append(afterOne, next)
+		case changesLeft > 1:
+			afterSeveral = append(afterSeveral, fixedSpecs(next, kind, bad.fixes, changesLeft-1)...)
 		}
 	}
-	if len(works) == 0 {
-		return later
+
+	if len(afterOne) == 0 {
+		return afterSeveral
 	}
-	return works
+	return afterOne
 }
 
-// fewestChanges returns the specs with the fewest changes from the given one, without duplicates.
+// fewestChanges keeps only the specs that differ from given in the fewest values, and drops duplicates.
 func fewestChanges(given Spec, specs []Spec) []Spec {
 	least := math.MaxInt
 	for _, s := range specs {
 		least = min(least, len(difference(given, s)))
 	}
+
 	var kept []Spec
 	for _, s := range specs {
 		same := func(k Spec) bool { return len(difference(k, s)) == 0 }

@@ -6,8 +6,8 @@ import (
 	"gonum.org/v1/gonum/graph/graphs/gen"
 )
 
-// triadProbability is the probability that an edge of a new node closes a triangle, as in the ancestor of
-// this program.
+// triadProbability is the probability that an edge of a new node closes a triangle. The value is the one that the
+// predecessor of this program used.
 const triadProbability = 0.5
 
 // PowerLaw is the scale-free graph of Holme and Kim, with triad probability 1/2. It has many triangles.
@@ -24,11 +24,12 @@ const triadProbability = 0.5
 //   - Each further edge is, with probability 1/2, a triad step: it goes to a uniformly drawn neighbor of the
 //     last w. Otherwise, or if w has no suitable neighbor, it is another attachment step.
 //
-// In networkx' powerlaw_cluster_graph(n, m, 0.5), an attachment step that draws a neighbor again adds no
-// edge; otherwise it is the same. m is from 1 to n-1.
+// The parameter m is from 1 to n-1. The graph is the same as networkx's powerlaw_cluster_graph(n, m, 0.5), except that
+// in networkx an attachment step that draws an existing neighbor adds no edge.
 //
-// Gonum makes graphs of up to 5,000 nodes and 50,000 edges. Larger ones are made here, in time and memory
-// in proportion to the edges. Degrees, clustering and path lengths are the same.
+// Gonum generates the graphs of up to 5,000 nodes and 50,000 edges. This package generates larger graphs itself, in
+// time and memory proportional to the number of edges. Both generators give the same degrees, clustering and path
+// lengths.
 const PowerLaw = "powerlaw"
 
 func powerLawKind() Kind {
@@ -38,9 +39,14 @@ func powerLawKind() Kind {
 			"many nodes of low degree",
 		Nodes: "more than the parameter edges",
 		Params: []Param{{
-			Name: "edges", Type: Int, Default: "3",
-			Doc: "number of edges added with each new node", Bounds: "1 to n-1",
-			min: 1, max: MaxNodes - 1, fallback: constant(3),
+			Name:     "edges",
+			Type:     Int,
+			Default:  "3",
+			Doc:      "number of edges added with each new node",
+			Bounds:   "1 to n-1",
+			min:      1,
+			max:      MaxNodes - 1,
+			fallback: constant(3),
 		}},
 		Random:  true,
 		aliases: []string{"scale-free", "holme-kim", "powerlaw-cluster"},
@@ -54,9 +60,9 @@ func powerLawKind() Kind {
 		},
 		edges: func(s Spec) float64 { return s.float("edges") * (float64(s.N) - s.float("edges")) },
 		generate: func(s Spec, rng *randomSource) (*Graph, error) {
-			const mostEdges = 50_000
+			const maxEdgesByGonum = 50_000
 			m := s.int("edges")
-			if s.N <= maxNodesByGonum && m*(s.N-m) <= mostEdges {
+			if s.N <= maxNodesByGonum && m*(s.N-m) <= maxEdgesByGonum {
 				return powerLawByGonum(s.N, m, rng)
 			}
 			return growPowerLaw(s.N, m, chanceOf(triadProbability), rng), nil
@@ -72,10 +78,18 @@ func powerLawByGonum(n, m int, rng *randomSource) (*Graph, error) {
 	return fromList(n, b.edges), nil
 }
 
+// A powerLawBuilder holds a power-law graph while it grows.
 type powerLawBuilder struct {
-	rows [][]int32 // by node: its neighbors so far, those of its own m edges first
-	ends []int32   // both ends of each edge, and each of the first m nodes once more
-	mark []int32   // by node: the last added node that became its neighbor
+	// rows holds the neighbors of each node so far. A node's row begins with the m nodes that it chose when it was
+	// added.
+	rows [][]int32
+
+	// ends holds both ends of each edge, and each of the first m nodes once more. So a uniform draw from ends picks
+	// a node in proportion to its degree.
+	ends []int32
+
+	// mark[v] is the node that most recently chose v as a neighbor.
+	mark []int32
 }
 
 func growPowerLaw(n, m int, triad chance, rng *randomSource) *Graph {
@@ -87,10 +101,12 @@ func growPowerLaw(n, m int, triad chance, rng *randomSource) *Graph {
 	for i := range p.rows {
 		p.rows[i] = make([]int32, 0, m+2) // enough for about half of the nodes
 	}
+
 	p.ends = appendRange(p.ends, 0, m)
 	for source := m; source < n; source++ {
 		p.addNode(int32(source), m, triad, rng)
 	}
+
 	return fromEdges(n, m*(n-m), func(k int) (a, b int32) {
 		source := m + k/m
 		return int32(source), p.rows[source][k%m]
@@ -99,7 +115,7 @@ func growPowerLaw(n, m int, triad chance, rng *randomSource) *Graph {
 
 // addNode adds the node source with its m edges.
 func (p *powerLawBuilder) addNode(source int32, m int, triad chance, rng *randomSource) {
-	known := len(p.ends) // ends that can be drawn: not those of the new node
+	known := len(p.ends) // the number of ends that can be drawn; the new node's own ends are added last
 	hub := int32(-1)     // the target of the last attachment step
 	for k := range m {
 		target := int32(-1)
@@ -110,40 +126,48 @@ func (p *powerLawBuilder) addNode(source int32, m int, triad chance, rng *random
 			target = p.attach(source, known, rng)
 			hub = target
 		}
+
 		p.mark[target] = source
 		p.rows[source] = append(p.rows[source], target)
 		p.rows[target] = append(p.rows[target], source)
 		p.ends = append(p.ends, target)
 		known++
 	}
+
 	for range m {
 		p.ends = append(p.ends, source)
 	}
 }
 
-// attach draws a node that is not yet a neighbor of source, with a probability in proportion to its degree.
+// attach draws a node that is not yet a neighbor of source, with a probability in proportion to its degree. It draws
+// from p.ends[:known].
 func (p *powerLawBuilder) attach(source int32, known int, rng *randomSource) int32 {
 	for {
-		if v := p.ends[rng.below(known)]; p.mark[v] != source {
+		v := p.ends[rng.below(known)]
+		if p.mark[v] != source {
 			return v
 		}
 	}
 }
 
-// neighborOf draws uniformly among the neighbors of hub that are neither source nor its neighbors, or
-// returns -1 if there are none. Nearly always the first draw succeeds. After eight failures few are left,
-// or none, so it lists them.
+// neighborOf draws uniformly among the neighbors of hub that are neither source nor a neighbor of source. It returns
+// -1 if there is no such node.
 func (p *powerLawBuilder) neighborOf(hub, source int32, rng *randomSource) int32 {
 	row := p.rows[hub]
-	fresh := func(v int32) bool { return v != source && p.mark[v] != source }
+	isFree := func(v int32) bool { return v != source && p.mark[v] != source }
+
+	// The first draw nearly always succeeds.
 	for range 8 {
-		if v := row[rng.below(len(row))]; fresh(v) {
+		v := row[rng.below(len(row))]
+		if isFree(v) {
 			return v
 		}
 	}
+
+	// After eight failures, few free nodes are left, or none, so list them.
 	free := make([]int32, 0, 8)
 	for _, v := range row {
-		if fresh(v) {
+		if isFree(v) {
 			free = append(free, v)
 		}
 	}

@@ -14,15 +14,15 @@ import (
 // McKay and N. C. Wormald: Uniform generation of random regular graphs of moderate degree, Journal of
 // Algorithms 11, 1990): the bad pair u-v and a random good pair x-y become u-x and v-y, if both are new.
 //
-// The result is uniform only asymptotically. So in a repaired graph of up to 100,000 edges ten random
-// switchings for each edge follow, a chain that tends to the uniform distribution (C. Cooper, M. Dyer and
+// The result is uniform only asymptotically. So if a graph of up to 100,000 edges needed a repair, it is then mixed
+// with ten random switchings per edge. This Markov chain tends to the uniform distribution (C. Cooper, M. Dyer and
 // C. Greenhill: Sampling regular graphs and a peer-to-peer network, Combinatorics, Probability and
 // Computing 16, 2007).
 //
-// For d = 2 a uniformly random cycle is drawn, for d > (n-1)/2 the complement, and d = n-1 is the complete
-// graph.
+// There are three special cases. For d = 2, the graph is a uniformly random cycle. For d > (n-1)/2, it is the
+// complement of a random graph of degree n-1-d. For d = n-1, it is the complete graph.
 //
-// d is below n, and n·d is even. d = 1 needs n = 2, and d = 0 needs n = 1.
+// The degree d must be below n, and n·d must be even. Degree 1 needs n = 2, and degree 0 needs n = 1.
 const Random = "random"
 
 func randomKind() Kind {
@@ -31,10 +31,14 @@ func randomKind() Kind {
 		Summary: "a random regular graph: every node has the same number of random neighbors",
 		Nodes:   "more than the degree, and an even number if the degree is odd",
 		Params: []Param{{
-			Name: "degree", Type: Int, Default: "3",
-			Doc:    "number of neighbors per node",
-			Bounds: "2 to n-1, even if n is odd (1 if n = 2, 0 if n = 1)",
-			min:    0, max: MaxNodes - 1, fallback: constant(3),
+			Name:     "degree",
+			Type:     Int,
+			Default:  "3",
+			Doc:      "number of neighbors per node",
+			Bounds:   "2 to n-1, even if n is odd (1 if n = 2, 0 if n = 1)",
+			min:      0,
+			max:      MaxNodes - 1,
+			fallback: constant(3),
 		}},
 		Random:   true,
 		aliases:  []string{"regular", "random-regular", "k-regular"},
@@ -42,8 +46,9 @@ func randomKind() Kind {
 		edges:    func(s Spec) float64 { return float64(s.N) * s.float("degree") / 2 },
 		generate: generateRandom,
 		whyDisconnected: func(s Spec, attempts int) *ParamError {
+			higherDegree := min(s.float("degree")+2, float64(s.N-1))
 			return refuse("degree", fmt.Sprintf("none of %d attempts gave a connected graph", attempts),
-				set("degree", min(s.float("degree")+2, float64(s.N-1))))
+				set("degree", higherDegree))
 		},
 	}
 }
@@ -52,6 +57,7 @@ func checkRandom(s Spec) *ParamError {
 	n, d := s.N, s.int("degree")
 	degree := func(d int) change { return set("degree", float64(d)) }
 	nodes := func(n int) change { return set(nodesParam, float64(n)) }
+
 	switch {
 	case d >= n:
 		return refuse("degree", fmt.Sprintf("must be below the number of nodes, %d", n),
@@ -61,10 +67,10 @@ func checkRandom(s Spec) *ParamError {
 	case d == 1 && n > 2:
 		return refuse("degree",
 			"works only for 2 nodes; more would form disconnected pairs", degree(2), nodes(2))
-	case n*d%2 == 1:
-		return refuse("degree", fmt.Sprintf(
-			"nodes times degree must be even, because an edge has two ends, and %d x %d = %d is odd",
-			n, d, n*d), degree(d-1), degree(d+1), nodes(n-1), nodes(n+1))
+	case (n*d)%2 == 1:
+		bound := fmt.Sprintf("nodes times degree must be even, because an edge has two ends, and %d x %d = %d is odd",
+			n, d, n*d)
+		return refuse("degree", bound, degree(d-1), degree(d+1), nodes(n-1), nodes(n+1))
 	}
 	return nil
 }
@@ -87,15 +93,15 @@ func generateRandom(s Spec, rng *randomSource) (*Graph, error) {
 	return drawRegular(n, degree, rng)
 }
 
-// maxMixedStubs is the largest number of stubs, two for each edge, with which random switchings follow the
-// repair.
+// maxMixedStubs is the number of stubs, two for each edge, in the largest graph that is mixed with random switchings
+// after a repair.
 const maxMixedStubs = 200_000
 
 // A pairing is an unfinished regular graph. Stub s belongs to node s/degree.
 type pairing struct {
 	n, degree int
-	mate      []int32 // by stub: the stub it is paired with; -1 for none
-	matrix    *matrix // the edges of a dense graph; if nil, adjacent searches in mate
+	mate      []int32 // mate[s] is the stub that s is paired with, or -1 if s is free
+	matrix    *matrix // the edges, for fast lookups in a dense graph; if it is nil, adjacent searches mate
 }
 
 // drawRegular returns a simple regular graph, which may be disconnected.
@@ -105,6 +111,7 @@ func drawRegular(n, degree int, rng *randomSource) (*Graph, error) {
 	for k := 0; k < len(stubs); k += 2 {
 		p.mate[stubs[k]], p.mate[stubs[k+1]] = stubs[k+1], stubs[k]
 	}
+
 	bad := p.removeBadPairs()
 	if len(bad) > 0 && degree >= n/64 {
 		p.fillMatrix()
@@ -114,28 +121,33 @@ func drawRegular(n, degree int, rng *randomSource) (*Graph, error) {
 			return nil, errDeadEnd
 		}
 	}
+
 	if len(bad) > 0 && len(stubs) <= maxMixedStubs {
-		for range 5 * len(p.mate) { // ten for each pair
-			s, x := int32(rng.below(len(p.mate))), int32(rng.below(len(p.mate)))
+		for range 5 * len(p.mate) { // ten switchings for each pair of stubs
+			s := int32(rng.below(len(p.mate)))
+			x := int32(rng.below(len(p.mate)))
 			p.switchWith(s, p.mate[s], x)
 		}
 	}
 	return p.finish(stubs), nil
 }
 
-// removeBadPairs unpairs loops, and all but one of each set of parallel edges. It returns these pairs of
-// stubs.
+// removeBadPairs frees the stubs of all loops, and of all but one edge in each set of parallel edges. It returns the
+// pairs of stubs that it has freed.
 func (p *pairing) removeBadPairs() [][2]int32 {
 	var bad [][2]int32
-	isNeighbor := newBitSet(p.n) // of u; small enough for the caches
-	neighbors := make([]int32, 0, p.degree)
+	isNeighbor := newBitSet(p.n)            // the neighbors of u so far, as a set that is small enough for the caches
+	neighbors := make([]int32, 0, p.degree) // the same nodes as a list, for clearing the set
+	degree := int32(p.degree)
 	for u := range int32(p.n) {
-		for s := u * int32(p.degree); s < (u+1)*int32(p.degree); s++ {
+		for s := u * degree; s < (u+1)*degree; s++ {
 			t := p.mate[s]
 			if t < 0 {
 				continue
 			}
-			if v := p.node(t); u != v && !isNeighbor.has(v) {
+
+			v := p.node(t)
+			if u != v && !isNeighbor.has(v) {
 				isNeighbor.add(v)
 				neighbors = append(neighbors, v)
 			} else {
@@ -143,6 +155,7 @@ func (p *pairing) removeBadPairs() [][2]int32 {
 				p.mate[s], p.mate[t] = -1, -1
 			}
 		}
+
 		for _, v := range neighbors {
 			isNeighbor.remove(v)
 		}
@@ -160,25 +173,33 @@ func (p *pairing) fillMatrix() {
 	}
 }
 
-// repair pairs the free stubs s and t by a switching with a random pair. In a large graph at least a
-// quarter of all pairs are suitable; in a small one there may be none.
+// repair gives mates to the free stubs s and t by a switching with a random pair, and reports whether it succeeded.
+// In a large graph at least a quarter of all pairs are suitable; in a small graph there may be none.
 func (p *pairing) repair(s, t int32, rng *randomSource) bool {
 	for range 1000 {
-		if x := int32(rng.below(len(p.mate))); p.mate[x] >= 0 && p.switchWith(s, t, x) {
+		x := int32(rng.below(len(p.mate)))
+		if p.mate[x] < 0 {
+			continue
+		}
+		switched := p.switchWith(s, t, x)
+		if switched {
 			return true
 		}
 	}
 	return false
 }
 
-// switchWith replaces the pairs s-t and x-y by s-x and t-y, where y is the mate of x, unless that makes a
-// loop or a double edge. s and t are a pair, or both free.
+// switchWith replaces the pairs s-t and x-y by s-x and t-y, where y is the mate of x, and reports true. If that would
+// make a loop or a double edge, it changes nothing and reports false. The stubs s and t must be a pair, or both free.
 func (p *pairing) switchWith(s, t, x int32) bool {
 	y := p.mate[x]
-	u, v, a, b := p.node(s), p.node(t), p.node(x), p.node(y)
-	if a == u || b == v || p.adjacent(u, a) || p.adjacent(v, b) {
+	u, v := p.node(s), p.node(t)
+	a, b := p.node(x), p.node(y)
+	makesLoop := a == u || b == v
+	if makesLoop || p.adjacent(u, a) || p.adjacent(v, b) {
 		return false
 	}
+
 	if p.matrix != nil {
 		if p.mate[s] == t {
 			p.matrix.remove(u, v)
@@ -187,18 +208,23 @@ func (p *pairing) switchWith(s, t, x int32) bool {
 		p.matrix.add(u, a)
 		p.matrix.add(v, b)
 	}
+
 	p.mate[s], p.mate[x] = x, s
 	p.mate[t], p.mate[y] = y, t
 	return true
 }
 
+// adjacent reports whether a pair of stubs joins the nodes u and v.
 func (p *pairing) adjacent(u, v int32) bool {
 	if p.matrix != nil {
 		return p.matrix.has(u, v)
 	}
-	begin := v * int32(p.degree)
-	for _, t := range p.mate[int(u)*p.degree : (int(u)+1)*p.degree] {
-		if uint32(t-begin) < uint32(p.degree) { // one comparison, whose result the processor can predict
+
+	firstStubOfV := v * int32(p.degree)
+	for _, t := range p.mate[int(u)*p.degree : (int(u)+1)*p.degree] { // the mates of u's stubs
+		// The unsigned comparison tests both ends of v's range of stubs at once. Unlike two comparisons, it has a
+		// result that the processor can predict.
+		if uint32(t-firstStubOfV) < uint32(p.degree) {
 			return true
 		}
 	}
@@ -207,7 +233,7 @@ func (p *pairing) adjacent(u, v int32) bool {
 
 func (p *pairing) node(stub int32) int32 { return stub / int32(p.degree) }
 
-// finish returns the graph. It reuses the given slice, one element for each stub, for the neighbors.
+// finish returns the graph. It overwrites adj, which must have one element for each stub, and uses it as Graph.adj.
 func (p *pairing) finish(adj []int32) *Graph {
 	g := &Graph{n: p.n, first: make([]int, p.n+1), adj: adj}
 	for i := range g.first {
@@ -224,10 +250,13 @@ func (p *pairing) finish(adj []int32) *Graph {
 func complement(g *Graph) *Graph {
 	c := &Graph{n: g.n, first: make([]int, g.n+1), adj: make([]int32, 0, g.n*(g.n-1)-len(g.adj))}
 	for i := range g.n {
-		begin := 0
+		// The new row holds all nodes except i and its old neighbors.
 		row := g.row(i)
 		at, _ := slices.BinarySearch(row, int32(i))
-		for _, skip := range slices.Insert(slices.Clone(row), at, int32(i)) {
+		skipped := slices.Insert(slices.Clone(row), at, int32(i))
+
+		begin := 0
+		for _, skip := range skipped {
 			c.adj = appendRange(c.adj, begin, int(skip))
 			begin = int(skip) + 1
 		}

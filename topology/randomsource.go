@@ -5,12 +5,12 @@ import (
 	"math/rand/v2"
 )
 
-// randomSource is the only source of randomness of the generators: PCG of math/rand/v2, whose output is
-// fixed for ever. Its methods compare integers only, never floating-point numbers, so a seed gives the same
-// graph on every machine.
+// randomSource is the generators' only source of randomness. It uses the PCG of math/rand/v2, whose output will never
+// change. Its methods compare only integers, never floating-point numbers, so a seed gives the same graph on every
+// machine.
 type randomSource struct{ pcg rand.PCG }
 
-// seedSalt separates the random numbers of this package from those that others derive from the same seed.
+// seedSalt separates the random numbers of this package from those that other packages derive from the same seed.
 const seedSalt = 1 << 32
 
 // newRandomSource returns the source for one attempt at a graph. Other attempts and neighboring seeds get
@@ -26,9 +26,9 @@ func newRandomSource(seed uint64, attempt int) *randomSource {
 // generators, OOPSLA 2014): a bijection in which every bit of x affects every bit of the result.
 func scramble(x uint64) uint64 {
 	x += 0x9e3779b97f4a7c15
-	x = (x ^ x>>30) * 0xbf58476d1ce4e5b9
-	x = (x ^ x>>27) * 0x94d049bb133111eb
-	return x ^ x>>31
+	x = (x ^ (x >> 30)) * 0xbf58476d1ce4e5b9
+	x = (x ^ (x >> 27)) * 0x94d049bb133111eb
+	return x ^ (x >> 31)
 }
 
 // below returns a uniform number from 0 to n-1; n must be positive. It takes the high half of a 128-bit
@@ -38,7 +38,8 @@ func (rng *randomSource) below(n int) int {
 	m := uint64(n)
 	high, low := bits.Mul64(rng.pcg.Uint64(), m)
 	if low < m {
-		for surplus := -m % m; low < surplus; {
+		surplus := (-m) % m // 2^64 modulo m
+		for low < surplus {
 			high, low = bits.Mul64(rng.pcg.Uint64(), m)
 		}
 	}
@@ -51,15 +52,15 @@ type chance uint64
 // sure is the chance of an event that always happens.
 const sure chance = 1 << 63
 
-// chanceOf converts a probability, 0 <= p <= 1. Scaling by a power of two is exact, so every machine rounds
-// alike: down, by less than 2^-63.
+// chanceOf converts a probability, 0 <= p <= 1, to a chance. Scaling by a power of two is exact, so every machine
+// rounds in the same way: down, by less than 2^-63.
 func chanceOf(p float64) chance { return chance(p * (1 << 63)) }
 
 // happens reports true with the given chance.
-func (rng *randomSource) happens(c chance) bool { return rng.pcg.Uint64()>>1 < uint64(c) }
+func (rng *randomSource) happens(c chance) bool { return (rng.pcg.Uint64() >> 1) < uint64(c) }
 
-// permutation returns the numbers 0 to n-1 in a uniformly random order (Fisher and Yates). It draws a batch of
-// places before it swaps, so that the processor fetches them in parallel.
+// permutation returns the numbers 0 to n-1 in a uniformly random order (the Fisher-Yates shuffle). It draws a batch of
+// positions before it swaps their elements, so that the processor fetches the elements from memory in parallel.
 func (rng *randomSource) permutation(n int) []int32 {
 	xs := appendRange(make([]int32, 0, n), 0, n)
 	var places [128]int

@@ -5,13 +5,14 @@ import "fmt"
 // SmallWorld is the small-world graph of Watts and Strogatz: a ring in which every node is joined to its k
 // nearest nodes, and each edge is then rewired at random with probability p.
 //
-// D. J. Watts and S. H. Strogatz: Collective dynamics of 'small-world' networks, Nature 393, 1998, and
-// networkx' connected_watts_strogatz_graph(n, k, p). Each node u is joined to u+1, ..., u+k/2 around the
-// ring. Then the edges are rewired lap by lap: first all from u to u+1, then all from u to u+2, and so on.
-// The end u stays, and the other end becomes a node drawn uniformly among those that are not yet neighbors
-// of u. If there is none, the edge stays.
+// See D. J. Watts and S. H. Strogatz: Collective dynamics of 'small-world' networks, Nature 393, 1998, and
+// networkx's connected_watts_strogatz_graph(n, k, p).
 //
-// k is even, from 2 to n-1, and p is from 0 to 1.
+// Each node u is joined to u+1, ..., u+k/2 around the ring. Then the edges are rewired lap by lap: first all edges
+// from u to u+1, then all edges from u to u+2, and so on. A rewired edge keeps the end u, and its other end becomes a
+// node drawn uniformly among those that are not yet neighbors of u. If there is no such node, the edge is unchanged.
+//
+// The parameter k is even and from 2 to n-1, and p is from 0 to 1.
 const SmallWorld = "smallworld"
 
 func smallWorldKind() Kind {
@@ -20,13 +21,24 @@ func smallWorldKind() Kind {
 		Summary: "a small-world graph (Watts and Strogatz): a ring with random shortcuts",
 		Nodes:   "more than k",
 		Params: []Param{{
-			Name: "k", Type: Int, Default: "4",
-			Doc: "number of nearest ring neighbors per node", Bounds: "2 to n-1, even",
-			min: 2, max: MaxNodes - 1, fallback: constant(4),
+			Name:     "k",
+			Type:     Int,
+			Default:  "4",
+			Doc:      "number of nearest ring neighbors per node",
+			Bounds:   "2 to n-1, even",
+			min:      2,
+			max:      MaxNodes - 1,
+			fallback: constant(4),
 		}, {
-			Name: "rewire_probability", Flag: "rewire-probability", Type: Float, Default: "0.1",
-			Doc: "probability that an edge is rewired", Bounds: "0 to 1",
-			min: 0, max: 1, fallback: constant(0.1),
+			Name:     "rewire_probability",
+			Flag:     "rewire-probability",
+			Type:     Float,
+			Default:  "0.1",
+			Doc:      "probability that an edge is rewired",
+			Bounds:   "0 to 1",
+			min:      0,
+			max:      1,
+			fallback: constant(0.1),
 		}},
 		Random:   true,
 		aliases:  []string{"watts-strogatz"},
@@ -48,17 +60,19 @@ func checkSmallWorld(s Spec) *ParamError {
 		return refuse("k", "must be even, because a node has k/2 neighbors on each side",
 			set("k", float64(k-1)), set("k", float64(k+1)))
 	case k >= n:
+		largestEven := ((n - 1) / 2) * 2
 		return refuse("k", fmt.Sprintf("must be below the number of nodes, %d", n),
-			set("k", float64((n-1)/2*2)), set(nodesParam, float64(k+1)))
+			set("k", float64(largestEven)), set(nodesParam, float64(k+1)))
 	}
 	return nil
 }
 
 func generateSmallWorld(s Spec, rng *randomSource) (*Graph, error) {
-	n, laps := s.N, s.int("k")/2
-	rewire := chanceOf(s.float("rewire_probability"))
-	far := make([]int32, laps*n) // the edge that starts at u in a lap ends at far[lap*n+u]
-	degree := make([]int32, n)
+	n := s.N
+	laps := s.int("k") / 2
+
+	// Build the ring. The edge that starts at u in a lap ends at far[lap*n+u].
+	far := make([]int32, laps*n)
 	known := newEdgeSet(n, len(far))
 	for lap := range laps {
 		for u := range n {
@@ -67,14 +81,21 @@ func generateSmallWorld(s Spec, rng *randomSource) (*Graph, error) {
 			known.add(int32(u), int32(v))
 		}
 	}
+	degree := make([]int32, n)
 	for u := range degree {
 		degree[u] = int32(2 * laps)
 	}
+
+	rewire := chanceOf(s.float("rewire_probability"))
 	for e, v := range far {
 		u := int32(e % n)
-		if !rng.happens(rewire) || int(degree[u]) == n-1 {
+		if !rng.happens(rewire) {
 			continue
 		}
+		if int(degree[u]) == n-1 {
+			continue // u has no other node to connect to
+		}
+
 		w := drawNonNeighbor(known, n, u, int(degree[u]), rng)
 		known.remove(u, v)
 		known.add(u, w)

@@ -14,38 +14,39 @@ const (
 	MaxNodes = 10_000_000
 
 	// MaxEdges is the largest number of edges that Generate stores. (Full stores none.) A finished graph
-	// takes 8 bytes an edge and 8 a node; while it is generated, up to three times as much.
+	// takes 8 bytes per edge and 8 per node. Generating it takes up to three times as much memory.
 	MaxEdges = 1 << 28
 )
 
 // A Spec says which graph to generate. Equal specs give equal graphs on every machine.
 type Spec struct {
 	Kind   string             // the name of a kind
-	N      int                // number of nodes, 1 to MaxNodes; ignored by File
-	Values map[string]float64 // by Param.Name; a missing one has its default
-	Path   string             // the file of kind File
-	File   FileOptions        // how that file is read
+	N      int                // the number of nodes, 1 to MaxNodes; ignored by the kind File
+	Values map[string]float64 // the parameters, by Param.Name; a missing parameter has its default
+	Path   string             // the file to read, for the kind File
+	File   FileOptions        // the options for reading Path
 	Seed   uint64             // any number; only random kinds use it
 
-	// ZoneSizes divides the nodes into zones, in the order of their IDs. The sizes must add up to the number
-	// of nodes. They shape the graph of kind Zones, whose zones are otherwise equal. In other kinds they only
-	// label the nodes, see Groups. Turan has no zones.
+	// ZoneSizes divides the nodes into zones, in the order of their IDs. The sizes must add up to the number of nodes.
+	// For the kind Zones they shape the graph, whose zones would otherwise be of equal size. For other kinds they only
+	// label the nodes; see [Groups]. The kind Turan does not allow zones.
 	ZoneSizes []int
 }
 
 // Resolved checks every bound and returns the spec with all defaults filled in. It generates nothing and
-// reads no file. The error is that of Lookup or a *ParamError.
+// reads no file. The error is an [*UnknownKindError] or a [*ParamError].
 func (s Spec) Resolved() (Spec, error) {
 	_, resolved, err := s.resolve()
 	return resolved, err
 }
 
-// resolve is Resolved, and also returns the kind.
+// resolve is like Resolved, but also returns the kind.
 func (s Spec) resolve() (Kind, Spec, error) {
 	kind, err := Lookup(s.Kind)
 	if err != nil {
 		return Kind{}, Spec{}, err
 	}
+
 	s.Kind = kind.Name
 	resolved, bad := s.checkValues(kind)
 	if bad == nil {
@@ -57,18 +58,21 @@ func (s Spec) resolve() (Kind, Spec, error) {
 	return kind, resolved, nil
 }
 
-// EstimateEdges returns the number of edges that the graph will have, or the expected number if it is
-// random. It uses a formula, so the graph may exceed MaxEdges. (Only File reads its file.)
+// EstimateEdges returns the number of edges that the graph will have, or the expected number if the graph is random.
+// It uses a formula instead of generating the graph, so it also works beyond MaxEdges. For the kind [File], it reads
+// the file.
 func EstimateEdges(s Spec) (float64, error) {
 	kind, err := Lookup(s.Kind)
 	if err != nil {
 		return 0, err
 	}
+
 	s.Kind = kind.Name
 	resolved, bad := s.checkValues(kind)
 	if bad != nil {
 		return 0, bad.complete(s, kind)
 	}
+
 	if kind.edges == nil {
 		g, err := kind.generate(resolved, nil)
 		if err != nil {
@@ -79,27 +83,31 @@ func EstimateEdges(s Spec) (float64, error) {
 	return kind.edges(resolved), nil
 }
 
-// Generate returns the graph of a spec: simple, connected, with nodes 1 to N. The error is that of Lookup,
-// a *ParamError, or says what is wrong with a file.
+// Generate returns the graph of a spec, which is simple and connected and has the nodes 1 to N. The error is an
+// [*UnknownKindError] or a [*ParamError], or else it says what is wrong with a file.
 //
-// If a random graph comes out disconnected, Generate draws another one. So the result is distributed like
-// the connected graphs of the definition. After maxAttempts it returns a *ParamError.
+// If a random graph comes out disconnected, Generate draws another one, so the result follows the kind's distribution
+// restricted to connected graphs. After 20 to 1,000 failed attempts, depending on the size of the graph, it gives up
+// and returns a *ParamError.
 func Generate(s Spec) (*Graph, error) {
 	kind, resolved, err := s.resolve()
 	if err != nil {
 		return nil, err
 	}
+
 	g, err := kind.generateConnected(resolved)
-	if bad := new(ParamError); errors.As(err, &bad) {
+	if bad, ok := errors.AsType[*ParamError](err); ok {
 		return nil, bad.complete(s, kind)
 	}
 	return g, err
 }
 
+// generateConnected generates the graph of a resolved spec, and repeats the attempt until the graph is connected.
 func (k Kind) generateConnected(s Spec) (*Graph, error) {
 	if k.whyDisconnected == nil {
 		return k.generate(s, newRandomSource(s.Seed, 0))
 	}
+
 	tries := maxAttempts(k.edges(s))
 	for attempt := range tries {
 		g, err := k.generate(s, newRandomSource(s.Seed, attempt))
@@ -116,51 +124,62 @@ func (k Kind) generateConnected(s Spec) (*Graph, error) {
 // errDeadEnd is the error of an attempt that cannot be finished; another attempt may succeed.
 var errDeadEnd = errors.New("this attempt found no graph")
 
-// maxAttempts returns how often a random graph is drawn until one is connected: up to 1,000 times if it is
-// small, and for about ten seconds at most if it is large.
+// maxAttempts returns how many times a random graph with the given number of edges is drawn before giving up: 1,000
+// times if it is small, and for about ten seconds if it is large, but at least 20 times.
 func maxAttempts(edges float64) int {
-	return int(min(1000, max(20, 2.5e7/max(edges, 1))))
+	const edgesInTenSeconds = 2.5e7
+	affordable := edgesInTenSeconds / max(edges, 1)
+	return int(min(1000, max(20, affordable)))
 }
 
-// int and float return values of a resolved spec.
+// int and float return the value of a parameter of a resolved spec.
 func (s Spec) int(name string) int       { return int(s.Values[name]) }
 func (s Spec) float(name string) float64 { return s.Values[name] }
 
-// checkValues fills in the defaults and checks all bounds except the number of edges.
+// checkValues returns the spec with the defaults filled in, and checks all bounds except the number of edges.
 func (s Spec) checkValues(kind Kind) (Spec, *ParamError) {
-	r := s
-	r.Values = make(map[string]float64)
-	maps.Copy(r.Values, s.Values)
+	resolved := s
+	resolved.Values = make(map[string]float64)
+	maps.Copy(resolved.Values, s.Values)
+
 	for _, name := range slices.Sorted(maps.Keys(s.Values)) {
-		if !slices.ContainsFunc(kind.Params, func(p Param) bool { return p.Name == name && p.Type != Path }) {
-			return r, refuse(name, kind.Name+" has no such parameter", unset(name))
+		isKnown := slices.ContainsFunc(kind.Params, func(p Param) bool { return p.Name == name && p.Type != Path })
+		if !isKnown {
+			return resolved, refuse(name, kind.Name+" has no such parameter", unset(name))
 		}
 	}
+
 	if kind.Name == File {
 		if s.Path == "" {
-			return r, refuse("path", "a file is required")
+			return resolved, refuse("path", "a file is required")
 		}
-		return r, nil
+		return resolved, nil
 	}
 	if s.N < 1 || s.N > MaxNodes {
-		return r, refuse(nodesParam, fmt.Sprintf("the number of nodes must be from 1 to %d", MaxNodes),
-			set(nodesParam, float64(min(max(s.N, 1), MaxNodes))))
+		nearest := min(max(s.N, 1), MaxNodes)
+		return resolved, refuse(nodesParam, fmt.Sprintf("the number of nodes must be from 1 to %d", MaxNodes),
+			set(nodesParam, float64(nearest)))
 	}
-	if _, given := r.Values["zones"]; !given && kind.Name == Zones && s.ZoneSizes != nil {
-		r.Values["zones"] = float64(len(s.ZoneSizes))
+
+	if _, given := resolved.Values["zones"]; !given && kind.Name == Zones && s.ZoneSizes != nil {
+		resolved.Values["zones"] = float64(len(s.ZoneSizes))
 	}
 	for _, p := range kind.Params {
-		if _, given := r.Values[p.Name]; !given {
-			r.Values[p.Name] = p.fallback(s.N)
+		if _, given := resolved.Values[p.Name]; !given {
+			resolved.Values[p.Name] = p.fallback(s.N)
 		}
-		if bad := p.checkValue(r.Values[p.Name]); bad != nil {
-			return r, bad
+		if bad := p.checkValue(resolved.Values[p.Name]); bad != nil {
+			return resolved, bad
 		}
 	}
-	if bad := r.checkZoneSizes(); bad != nil || kind.check == nil {
-		return r, bad
+
+	if bad := resolved.checkZoneSizes(); bad != nil {
+		return resolved, bad
 	}
-	return r, kind.check(r)
+	if kind.check == nil {
+		return resolved, nil
+	}
+	return resolved, kind.check(resolved)
 }
 
 // checkValue checks a value without regard to other values.
@@ -187,33 +206,39 @@ func (s Spec) checkEdgeCount(kind Kind) *ParamError {
 	if edges <= MaxEdges {
 		return nil
 	}
-	var fixes []change
-	for _, param := range append([]string{nodesParam}, slices.Sorted(maps.Keys(s.Values))...) {
+
+	fixes := []change{s.largestAllowed(kind, nodesParam)}
+	for _, param := range slices.Sorted(maps.Keys(s.Values)) {
 		fixes = append(fixes, s.largestAllowed(kind, param))
 	}
-	return refuse(nodesParam, fmt.Sprintf("the graph would have %s edges, but the limit is %d",
-		numberText(math.Round(edges)), MaxEdges), fixes...)
+	bound := fmt.Sprintf("the graph would have %s edges, but the limit is %d", numberText(math.Round(edges)), MaxEdges)
+	return refuse(nodesParam, bound, fixes...)
 }
 
 // largestAllowed returns a change of one parameter to the largest value that keeps the graph within
-// MaxEdges. If that breaks another bound, such as a product that must be even, the value is a little
-// smaller.
+// MaxEdges. If that value violates another bound, such as a product that must be even, it chooses a slightly smaller
+// value.
 func (s Spec) largestAllowed(kind Kind, param string) change {
 	low, high := 0.0, s.Values[param]
 	if param == nodesParam {
 		high = float64(s.N)
 	}
-	for range 60 { // halvings
+	const bisections = 60
+	for range bisections {
 		middle := low + (high-low)/2
-		if kind.edges(s.with(set(param, middle))) <= MaxEdges {
+		candidate := s.with(set(param, middle))
+		if kind.edges(candidate) <= MaxEdges {
 			low = middle
 		} else {
 			high = middle
 		}
 	}
-	if slices.ContainsFunc(kind.Params, func(p Param) bool { return p.Name == param && p.Type == Float }) {
+
+	isFloat := slices.ContainsFunc(kind.Params, func(p Param) bool { return p.Name == param && p.Type == Float })
+	if isFloat {
 		return set(param, roundDown4(low))
 	}
+
 	largest := math.Floor(low)
 	for less := range 3 {
 		c := set(param, largest-float64(less))
@@ -231,6 +256,7 @@ func round4(x float64) float64 {
 	return rounded
 }
 
+// roundDown4 rounds to a number with four significant digits that is at most x, which must not be negative.
 func roundDown4(x float64) float64 {
 	if r := round4(x); r <= x {
 		return r
@@ -238,6 +264,7 @@ func roundDown4(x float64) float64 {
 	return round4(x * 0.9995)
 }
 
+// numberText formats a number for a message. Only huge numbers get an exponent.
 func numberText(x float64) string {
 	if math.Abs(x) < 1e15 {
 		return strconv.FormatFloat(x, 'f', -1, 64)

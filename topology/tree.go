@@ -6,8 +6,8 @@ import "gonum.org/v1/gonum/graph/graphs/gen"
 // left before the next one begins. The parent of node i > 1 is node floor((i-2)/b) + 1.
 //
 // It has the shape of a b-ary heap (Knuth: The Art of Computer Programming, volume 1, section 2.3.4.5,
-// "complete t-ary tree"), and is networkx' full_rary_tree(b, n). With b = 1 it is a Line, and with b >= n-1
-// a Star. A single node is a tree.
+// "complete t-ary tree"), and is networkx's full_rary_tree(b, n). With b = 1 it is a [Line], and with b >= n-1
+// it is a [Star]. A single node is a tree.
 const Tree = "tree"
 
 func treeKind() Kind {
@@ -16,16 +16,22 @@ func treeKind() Kind {
 		Summary: "a tree, filled level by level from its root, node 1",
 		Nodes:   "any number",
 		Params: []Param{{
-			Name: "branching", Type: Int, Default: "2",
-			Doc: "number of children per node", Bounds: "1 or more",
-			min: 1, max: MaxNodes, fallback: constant(2),
+			Name:     "branching",
+			Type:     Int,
+			Default:  "2",
+			Doc:      "number of children per node",
+			Bounds:   "1 or more",
+			min:      1,
+			max:      MaxNodes,
+			fallback: constant(2),
 		}},
 		related: []string{"binary", "binarytree", "binary-tree", "heap"},
 		edges:   func(s Spec) float64 { return float64(s.N - 1) },
 		generate: func(s Spec, _ *randomSource) (*Graph, error) {
 			branching := s.int("branching")
-			return byGonum(s.N, func(b *gonumBuilder) { gen.Tree(b, min(branching, s.N-1), b.allNodes()) },
-				s.N-1, func(k int) (parent, child int32) { return int32(k / branching), int32(k + 1) })
+			generate := func(b *gonumBuilder) { gen.Tree(b, min(branching, s.N-1), b.allNodes()) }
+			edge := func(k int) (parent, child int32) { return int32(k / branching), int32(k + 1) }
+			return byGonum(s.N, generate, s.N-1, edge)
 		},
 	}
 }

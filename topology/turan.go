@@ -6,9 +6,9 @@ import "fmt"
 // nodes are neighbors if and only if they are in different partitions (P. Turán, Egy gráfelméleti
 // szélsőértékfeladatról, Matematikai és Fizikai Lapok 48, 1941; Diestel: Graph Theory, section 7.1).
 //
-// The partitions are numbered from 0 and hold consecutive ids. The smaller ones come first, as in networkx'
-// turan_graph(n, r). r is from 2 to n, because T(n,1) has no edges; only T(1,1) is allowed, the single
-// node.
+// The partitions are numbered from 0 and hold consecutive IDs. The smaller partitions come first, as in networkx's
+// turan_graph(n, r). The parameter r is from 2 to n, because T(n,1) has no edges. The only exception is T(1,1), the
+// single node.
 const Turan = "turan"
 
 func turanKind() Kind {
@@ -18,9 +18,14 @@ func turanKind() Kind {
 			"the other partitions",
 		Nodes: "at least one per partition",
 		Params: []Param{{
-			Name: "partitions", Type: Int, Default: "4",
-			Doc: "number of partitions", Bounds: "2 to n",
-			min: 1, max: MaxNodes, fallback: constant(4),
+			Name:     "partitions",
+			Type:     Int,
+			Default:  "4",
+			Doc:      "number of partitions",
+			Bounds:   "2 to n",
+			min:      1,
+			max:      MaxNodes,
+			fallback: constant(4),
 		}},
 		aliases:  []string{"multipartite"},
 		related:  []string{"partite"},
@@ -34,9 +39,8 @@ func checkTuran(s Spec) *ParamError {
 	n, r := s.N, s.int("partitions")
 	switch {
 	case r > n:
-		return refuse("partitions", fmt.Sprintf(
-			"must be at most the number of nodes, %d, or a partition would be empty", n),
-			set("partitions", float64(n)), set(nodesParam, float64(r)))
+		bound := fmt.Sprintf("must be at most the number of nodes, %d, or a partition would be empty", n)
+		return refuse("partitions", bound, set("partitions", float64(n)), set(nodesParam, float64(r)))
 	case r == 1 && n > 1:
 		return refuse("partitions", "must be at least 2, or there would be no edges",
 			set("partitions", 2), set(nodesParam, 1))
@@ -44,9 +48,10 @@ func checkTuran(s Spec) *ParamError {
 	return nil
 }
 
-// turanEdges returns the number of all pairs of nodes, less the pairs inside a partition.
+// turanEdges returns the number of edges of T(n,r): all pairs of nodes, minus the pairs inside a partition.
 func turanEdges(n, r int) float64 {
-	size, larger := n/r, n%r
+	size := n / r   // the size of the smaller partitions
+	larger := n % r // the number of partitions with size+1 nodes
 	return pairCount(n) - float64(r-larger)*pairCount(size) - float64(larger)*pairCount(size+1)
 }
 
@@ -55,8 +60,11 @@ func generateTuran(s Spec, _ *randomSource) (*Graph, error) {
 	if n == r {
 		return completeGraph(n), nil
 	}
-	g := &Graph{n: n, first: make([]int, n+1), adj: make([]int32, 0, 2*int(turanEdges(n, r)))}
-	for begin, group := 0, 0; group < r; group++ {
+
+	edges := int(turanEdges(n, r))
+	g := &Graph{n: n, first: make([]int, n+1), adj: make([]int32, 0, 2*edges)}
+	begin := 0
+	for group := range r {
 		end := begin + (n+group)/r // these sizes add up to n, and the larger ones come last
 		for i := begin; i < end; i++ {
 			g.adj = appendRange(g.adj, 0, begin)

@@ -8,16 +8,16 @@ import (
 	"strconv"
 )
 
-// The weights that an edge can have. Only their ratios matter; outside these bounds, sums of weights would
-// lose precision.
+// MinWeight and MaxWeight bound the weight of an edge. Only the ratios of weights matter. Outside these bounds, sums
+// of weights would lose precision.
 const (
 	MinWeight = 1e-6
 	MaxWeight = 1e6
 )
 
-// WithWeights returns the graph with a weight for each edge. It calls weight once for each, with the ids of
-// its ends a < b, in ascending order. It fails on a weight that is not from MinWeight to MaxWeight. The two
-// graphs share their nodes and edges.
+// WithWeights returns a copy of the graph with a weight for each edge. It calls weight once for each edge, in ascending
+// order, with the IDs of the two ends, a < b. It fails on a weight that is not from MinWeight to MaxWeight. The two
+// graphs share the memory of their nodes and edges.
 func (g *Graph) WithWeights(weight func(a, b int) float64) (*Graph, error) {
 	w := *g
 	if w.first == nil { // only stored edges can have weights
@@ -25,33 +25,41 @@ func (g *Graph) WithWeights(weight func(a, b int) float64) (*Graph, error) {
 			return nil, fmt.Errorf("a weighted graph cannot have %d edges: the limit is %d",
 				w.EdgeCount(), MaxEdges)
 		}
-		w = *complement(fromList(w.n, nil))
+		w = *complement(fromList(w.n, nil)) // the complement of the empty graph is complete, and stores its edges
 	}
-	w.weight, w.unusableWeights = make([]float64, len(w.adj)), nil
-	differ := false
+
+	w.weight = make([]float64, len(w.adj))
+	w.unusableWeights = nil
+	isWeighted := false
 	for i := range w.n {
 		for at := w.first[i]; at < w.first[i+1]; at++ {
 			j := int(w.adj[at])
 			if j < i {
 				continue // the other end has set the weight
 			}
+
 			x := weight(w.ID(i), w.ID(j))
 			if err := checkWeight(x); err != nil {
 				return nil, fmt.Errorf("edge %d-%d: %w", w.ID(i), w.ID(j), err)
 			}
+
 			back, _ := slices.BinarySearch(w.row(j), int32(i))
-			w.weight[at], w.weight[w.first[j]+back] = x, x
-			differ = differ || x != 1
+			w.weight[at] = x
+			w.weight[w.first[j]+back] = x
+			if x != 1 {
+				isWeighted = true
+			}
 		}
 	}
-	if !differ {
+
+	if !isWeighted {
 		w.weight = nil
 	}
 	return &w, nil
 }
 
-// Weighted reports whether some edge has a weight other than 1. Generated graphs have none, except those of
-// kind File.
+// Weighted reports whether some edge has a weight other than 1. Among the graphs that [Generate] returns, only those of
+// the kind [File] can be weighted.
 func (g *Graph) Weighted() bool { return g.weight != nil }
 
 // Weight returns the weight of the edge from the node with index i to its k-th neighbor,
@@ -63,20 +71,24 @@ func (g *Graph) Weight(i, k int) float64 {
 	return g.weight[g.first[i]+k]
 }
 
-// An edge joins the nodes with the ids a < b.
+// An edge joins the nodes with the IDs a < b.
 type edge struct {
 	a, b   int32
 	weight float64
 }
 
-// edges is Pairs with the weights.
+// edges is like Pairs, but also yields the weights.
 func (g *Graph) edges() iter.Seq[edge] {
 	return func(yield func(edge) bool) {
 		for i := range g.n {
 			ns := g.Neighbors(i)
 			for k := range ns.Len() {
 				j := ns.At(k)
-				if j > i && !yield(edge{int32(g.ID(i)), int32(g.ID(j)), g.Weight(i, k)}) {
+				if j <= i {
+					continue
+				}
+				e := edge{a: int32(g.ID(i)), b: int32(g.ID(j)), weight: g.Weight(i, k)}
+				if !yield(e) {
 					return
 				}
 			}
@@ -96,6 +108,6 @@ func badWeight(text string) error {
 		text, weightText(MinWeight), weightText(MaxWeight))
 }
 
-// weightText writes a number that is read back exactly. It uses no exponent, because DOT has
-// none.
+// weightText formats a number so that it is read back exactly. It uses no exponent, because DOT does not allow
+// exponents.
 func weightText(x float64) string { return strconv.FormatFloat(x, 'f', -1, 64) }

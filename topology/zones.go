@@ -8,10 +8,12 @@ import (
 // Zones is a network of data centers or regions, as in hierarchical and geographic gossip: many edges within
 // each zone, and a few between zones.
 //
-// The nodes are divided as Spec.ZoneSizes says, or else as for Turan. Each zone is a Random graph of the zone
-// degree, or complete if it is too small for that. If both its size and the degree are odd, the degree is one
-// more. Each pair of zones is joined by the same number of edges, which share no node; so the size of the
-// smallest zone is their limit.
+// The nodes are divided as Spec.ZoneSizes says, or else into zones of nearly equal size, as for [Turan]. Each zone is
+// a [Random] graph whose degree is the parameter zone_degree, or a complete graph if the zone is too small for that
+// degree. If both the size of a zone and the degree are odd, the degree in that zone is raised by one.
+//
+// Each pair of zones is joined by the same number of edges, the parameter zone_links. The edges between two zones
+// share no node, so their number is reduced to the size of the smallest zone if necessary.
 const Zones = "zones"
 
 func zonesKind() Kind {
@@ -20,18 +22,34 @@ func zonesKind() Kind {
 		Summary: "zones, like data centers: many links within a zone, few between zones",
 		Nodes:   "at least one per zone",
 		Params: []Param{{
-			Name: "zones", Type: Int, Default: "4",
-			Doc: "number of zones", Bounds: "1 to n",
-			min: 1, max: MaxNodes, fallback: func(n int) float64 { return float64(min(n, 4)) },
+			Name:     "zones",
+			Type:     Int,
+			Default:  "4",
+			Doc:      "number of zones",
+			Bounds:   "1 to n",
+			min:      1,
+			max:      MaxNodes,
+			fallback: func(n int) float64 { return float64(min(n, 4)) },
 		}, {
-			Name: "zone_degree", Flag: "zone-degree", Type: Int, Default: "6",
-			Doc:    "number of neighbors that a node has within its zone",
-			Bounds: "2 or more (reduced for small zones)",
-			min:    2, max: MaxNodes, fallback: constant(6),
+			Name:     "zone_degree",
+			Flag:     "zone-degree",
+			Type:     Int,
+			Default:  "6",
+			Doc:      "number of neighbors that a node has within its zone",
+			Bounds:   "2 or more (reduced for small zones)",
+			min:      2,
+			max:      MaxNodes,
+			fallback: constant(6),
 		}, {
-			Name: "zone_links", Flag: "zone-links", Type: Int, Default: "2",
-			Doc: "number of links between each pair of zones", Bounds: "1 or more (reduced for small zones)",
-			min: 1, max: MaxNodes, fallback: constant(2),
+			Name:     "zone_links",
+			Flag:     "zone-links",
+			Type:     Int,
+			Default:  "2",
+			Doc:      "number of links between each pair of zones",
+			Bounds:   "1 or more (reduced for small zones)",
+			min:      1,
+			max:      MaxNodes,
+			fallback: constant(2),
 		}},
 		Random:   true,
 		related:  []string{"regions", "datacenters", "hierarchical", "geographic"},
@@ -52,40 +70,54 @@ func checkZones(s Spec) *ParamError {
 // zoneDegree returns the degree within a zone of the given size.
 func zoneDegree(s Spec, size int) float64 {
 	degree := min(s.int("zone_degree"), size-1)
-	return float64(degree + degree*size%2) // an edge has two ends
+	oddEnd := (degree * size) % 2 // the number of edge ends must be even
+	return float64(degree + oddEnd)
 }
 
+// zonesEdges returns the number of edges within and between the zones.
 func zonesEdges(s Spec) float64 {
 	zones := max(s.int("zones"), 1) // largestAllowed also tries 0
-	size, larger := s.N/zones, s.N%zones
-	within := func(count, size int) float64 { return float64(count*size) * zoneDegree(s, size) / 2 }
-	edges := within(zones-larger, size) + within(larger, size+1)
+	edgesWithin := func(count, size int) float64 { return float64(count*size) * zoneDegree(s, size) / 2 }
+
+	var smallest int // the size of the smallest zone
+	var edges float64
 	if len(s.ZoneSizes) > 0 {
-		edges, size = 0, slices.Min(s.ZoneSizes)
-		for _, each := range s.ZoneSizes {
-			edges += within(1, each)
+		smallest = slices.Min(s.ZoneSizes)
+		for _, size := range s.ZoneSizes {
+			edges += edgesWithin(1, size)
 		}
+	} else {
+		smallest = s.N / zones
+		larger := s.N % zones // the number of zones with one node more
+		edges = edgesWithin(zones-larger, smallest) + edgesWithin(larger, smallest+1)
 	}
-	return edges + pairCount(zones)*float64(min(s.int("zone_links"), size))
+
+	links := min(s.int("zone_links"), smallest)
+	return edges + pairCount(zones)*float64(links)
 }
 
 func generateZones(s Spec, rng *randomSource) (*Graph, error) {
-	zones, sizes := s.int("zones"), s.ZoneSizes
+	zones := s.int("zones")
+	sizes := s.ZoneSizes
 	if len(sizes) == 0 {
 		sizes = equalSizes(s.N, zones)
 	}
 	links := min(s.int("zone_links"), slices.Min(sizes))
-	edges := make([][2]int32, 0, int(zonesEdges(s)))
+
 	first := make([]int, zones+1) // zone z has the indexes from first[z] to first[z+1]-1
-	size := func(z int) int { return sizes[z] }
-	node := func(z, i int) int32 { return int32(first[z] + i%size(z)) }
+	// node returns the index of the i-th node of zone z, wrapping around at the end of the zone.
+	node := func(z, i int) int32 { return int32(first[z] + i%sizes[z]) }
+
+	edges := make([][2]int32, 0, int(zonesEdges(s)))
 	for z := range zones {
-		first[z+1] = first[z] + size(z)
-		zone, err := randomKind().generateConnected(Spec{N: size(z), Seed: rng.pcg.Uint64(),
-			Values: map[string]float64{"degree": zoneDegree(s, size(z))}})
+		first[z+1] = first[z] + sizes[z]
+		seed := rng.pcg.Uint64()
+		zoneSpec := Spec{N: sizes[z], Seed: seed, Values: map[string]float64{"degree": zoneDegree(s, sizes[z])}}
+		zone, err := randomKind().generateConnected(zoneSpec)
 		if err != nil {
 			return nil, err
 		}
+
 		for i := range zone.Len() {
 			neighbors := zone.Neighbors(i)
 			for k := range neighbors.Len() {
@@ -94,9 +126,12 @@ func generateZones(s Spec, rng *randomSource) (*Graph, error) {
 				}
 			}
 		}
+
+		// The links to an earlier zone join consecutive nodes, from a random start in each of the two zones. So they
+		// share no node. Because the zones are random graphs, consecutive nodes are as good as randomly drawn ones.
 		for other := range z {
-			// Consecutive nodes differ, and are as good as drawn ones because the zones are random.
-			i, j := rng.below(size(z)), rng.below(size(other))
+			i := rng.below(sizes[z])
+			j := rng.below(sizes[other])
 			for k := range links {
 				edges = append(edges, [2]int32{node(z, i+k), node(other, j+k)})
 			}
