@@ -13,61 +13,67 @@ import (
 	"time"
 )
 
-// command returns a command that gets time to clean up when ctx ends.
+// command returns a command that receives SIGTERM when ctx ends, and then has 30 seconds to clean up.
 func command(ctx context.Context, program string, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, program, args...)
-	// The baselines must be static programs like ours: one that loads the C library takes longer to start.
+	// Without cgo the baselines are static programs, like gossip. Loading the C library would slow down their start.
 	cmd.Env = append(os.Environ(), "LC_ALL=C", "CGO_ENABLED=0")
 	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
 	cmd.WaitDelay = 30 * time.Second
 	return cmd
 }
 
-// gossip returns a command of the gossip program for the network of the benchmark.
+// gossip returns a command that runs the gossip program on the benchmark's network.
 func (b *bench) gossip(ctx context.Context, args ...string) *exec.Cmd {
 	cmd := command(ctx, b.program, args...)
 	cmd.Env = append(cmd.Env, "GOSSIP_STATE_DIR="+b.home.Path, "GOSSIP_NETWORK="+networkName)
 	return cmd
 }
 
-// output runs a command, and returns its standard output. An error includes what the command wrote
-// to its standard error, or else to its output.
+// output runs a command, and returns its standard output. If the command fails, the error includes its standard
+// error output, or its standard output if the former is empty.
 func output(cmd *exec.Cmd) (string, error) {
 	var stdout, stderr strings.Builder
-	cmd.Stdout, cmd.Stderr = &stdout, &stderr
+	cmd.Stdout = &stdout
+	cmd.Stderr = &stderr
 	if err := cmd.Run(); err != nil {
-		written := strings.TrimRight("\n"+cmp.Or(stderr.String(), stdout.String()), "\n")
+		written := cmp.Or(stderr.String(), stdout.String())
+		written = strings.TrimRight("\n"+written, "\n") // on its own line, unless it is empty
 		return "", fmt.Errorf("%s: %w%s", strings.Join(cmd.Args, " "), err, written)
 	}
 	return stdout.String(), nil
 }
 
-// A cost is what a command has used.
+// A cost is the time and memory that a command has used.
 type cost struct {
-	wall, cpu time.Duration // cpu is user and system time
-	peakBytes int64
+	wall      time.Duration // the elapsed time
+	cpu       time.Duration // the user and system time
+	peakBytes int64         // the peak resident set size
 }
 
 func (c cost) seconds() float64    { return c.wall.Seconds() }
 func (c cost) cpuSeconds() float64 { return c.cpu.Seconds() }
 func (c cost) peakMiB() float64    { return float64(c.peakBytes) / (1 << 20) }
 
-// costOf runs a command.
+// costOf runs a command and returns its cost.
 func costOf(cmd *exec.Cmd) (cost, error) {
 	begin := time.Now()
 	if _, err := output(cmd); err != nil {
 		return cost{}, err
 	}
-	return cost{wall: time.Since(begin), cpu: cpuTimeOf(cmd),
-		peakBytes: int64(cmd.ProcessState.SysUsage().(*syscall.Rusage).Maxrss) << 10}, nil
+	wall := time.Since(begin)
+
+	usage := cmd.ProcessState.SysUsage().(*syscall.Rusage)
+	peakKiB := int64(usage.Maxrss)
+	return cost{wall: wall, cpu: cpuTimeOf(cmd), peakBytes: peakKiB << 10}, nil
 }
 
 func cpuTimeOf(ended *exec.Cmd) time.Duration {
 	return ended.ProcessState.UserTime() + ended.ProcessState.SystemTime()
 }
 
-// goBenchmark runs a Go benchmark of package node, and returns its metrics with the given units. The name has
-// no prefix Benchmark, and includes that of the case: Relay/flood.
+// goBenchmark runs a Go benchmark of package node, and returns one metric for each of the given units. The name omits
+// the prefix "Benchmark" and includes the sub-benchmark, as in "Relay/flood".
 func goBenchmark(ctx context.Context, name string, iterations int, units ...string) ([]float64, error) {
 	pattern := "^Benchmark" + strings.ReplaceAll(name, "/", "$/^") + "$"
 	out, err := output(command(ctx, "go", "test", "-vet=off", "-run", "^$", "-bench", pattern,
@@ -75,6 +81,7 @@ func goBenchmark(ctx context.Context, name string, iterations int, units ...stri
 	if err != nil {
 		return nil, err
 	}
+
 	metrics, err := parseMetrics(out, units)
 	if err != nil {
 		return nil, fmt.Errorf("benchmark %s: %w", name, err)
@@ -95,7 +102,7 @@ func parseMetrics(out string, units []string) ([]float64, error) {
 	return metrics, nil
 }
 
-// findNumbers returns the numbers that the group of a pattern matches in a text.
+// findNumbers returns the numbers that the first group of a regular expression matches in text.
 func findNumbers(text, pattern string) (numbers []float64) {
 	for _, match := range regexp.MustCompile(pattern).FindAllStringSubmatch(text, -1) {
 		if x, err := strconv.ParseFloat(match[1], 64); err == nil {

@@ -16,29 +16,33 @@ import (
 	"gossip/topology"
 )
 
-// The load of a comparison.
+// These constants define the load in a comparison.
 const (
-	textSize       = 64
-	window         = 64      // messages of each client without a reply
-	warmMessages   = 2000    // before anything is measured
-	maxMessages    = 300_000 // of one measurement; two of them fit into the default store limit
-	idleRate       = 100     // messages/s for latency: so few that they do not meet
-	idleMessages   = 50
-	arrivalTimeout = 10 * time.Second // for messages to arrive; lost ones are waited for as long
-	lostAfter      = time.Second      // the same for a contender that loses messages instead of queueing them
-	runTimeout     = time.Minute      // for one network of a contender
+	textSize     = 64      // the length of a message's text, in bytes
+	window       = 64      // the number of messages that a client may have sent without a reply
+	warmMessages = 2000    // the number of messages that warm up a network before it is measured
+	maxMessages  = 300_000 // the most messages in one measurement; twice as many fit in the default store limit
+	idleRate     = 100     // the messages/s for the idle latency: few enough that messages do not overlap
+	idleMessages = 50      // the number of messages for the idle latency
+
+	// arrivalTimeout is how long to wait for messages to arrive. If a message is lost, the wait lasts this long.
+	arrivalTimeout = 10 * time.Second
+	// lostAfter replaces arrivalTimeout for a contender that loses messages instead of queueing them.
+	lostAfter = time.Second
+	// runTimeout limits the lifetime of one network of a contender.
+	runTimeout = time.Minute
 )
 
 // A comparison measures contenders in turn, so that a change of the machine's speed affects all of them.
 type comparison struct {
-	home     cluster.StateDir // for networks of gossip
-	graph    *topology.Graph
-	runs     int
-	loadTime time.Duration
-	withIdle bool // it also measures the latency of the idle network
+	home     cluster.StateDir // the state directory for gossip's networks
+	graph    *topology.Graph  // the topology of every network
+	runs     int              // the number of measurements of each contender
+	loadTime time.Duration    // the approximate duration of one measurement
+	withIdle bool             // also measure the latency of the idle network
 
-	budget     time.Duration // see options
-	deliveries int
+	budget     time.Duration // the time after which no further run begins; 0 means no limit
+	deliveries int           // the most deliveries in one measurement; 0 means no limit
 }
 
 // A result has the figures of one contender in one run.
@@ -48,7 +52,8 @@ type result struct {
 
 // compare returns the result of each run, by the name of the contender.
 func (c comparison) compare(ctx context.Context, all []contender) (map[string][]result, error) {
-	begin, messages := time.Now(), make(map[string]int)
+	begin := time.Now()
+	messages := make(map[string]int)
 	for _, who := range all {
 		n, err := c.calibrate(ctx, who)
 		if err != nil {
@@ -61,15 +66,21 @@ func (c comparison) compare(ctx context.Context, all []contender) (map[string][]
 		note("%s gets %s", who.name, text.Count(n, "message"))
 		messages[who.name] = n
 	}
+
 	results := make(map[string][]result)
-	for run := range c.runs * steadyFactor {
-		if run == c.runs {
-			all = slices.DeleteFunc(slices.Clone(all), func(who contender) bool { return !who.isSteadied })
+	for run := range c.runs * extraRunsFactor {
+		if run == c.runs { // only the contenders with extra runs go on
+			all = slices.DeleteFunc(slices.Clone(all), func(who contender) bool { return !who.hasExtraRuns })
 		}
-		if len(all) > 0 && run > 0 && c.budget > 0 && time.Since(begin) > c.budget {
+		if len(all) == 0 {
+			break
+		}
+		isOverBudget := c.budget > 0 && time.Since(begin) > c.budget
+		if run > 0 && isOverBudget {
 			note("the budget is used up after %s", text.Count(run, "repetition"))
 			break
 		}
+
 		for _, who := range all {
 			r, err := c.run(ctx, who, messages[who.name])
 			if err != nil {
@@ -84,23 +95,26 @@ func (c comparison) compare(ctx context.Context, all []contender) (map[string][]
 }
 
 // calibrate returns how many messages keep a contender busy for about loadTime. A short load underestimates the
-// throughput, so it tries longer ones until one has taken half of that time.
+// throughput, so it tries longer loads until one of them takes at least half of loadTime.
 func (c comparison) calibrate(ctx context.Context, who contender) (messages int, err error) {
 	if who.rate > 0 {
 		return int(who.rate * c.loadTime.Seconds()), nil
 	}
+
 	messages = warmMessages
 	err = c.withNetwork(ctx, who, func(ctx context.Context, net network) error {
-		// The first load can take long for another reason than its size: the tree of plumtree forms.
+		// Discard the first load. It can be slow for a reason other than its size: plumtree has to form its tree.
 		if _, err := load.Run(ctx, net, who.plan(messages), note); err != nil {
 			return err
 		}
+
 		for ctx.Err() == nil {
 			r, err := load.Run(ctx, net, who.plan(messages), note)
 			if err != nil {
 				return err
 			}
-			messages = int(min(max(r.MessagesPerS*c.loadTime.Seconds(), 1), maxMessages))
+			fitting := r.MessagesPerS * c.loadTime.Seconds()
+			messages = int(min(max(fitting, 1), maxMessages))
 			if r.Seconds >= c.loadTime.Seconds()/2 || messages == maxMessages {
 				break
 			}
@@ -113,13 +127,19 @@ func (c comparison) calibrate(ctx context.Context, who contender) (messages int,
 // run measures one contender once, in a new network.
 func (c comparison) run(ctx context.Context, who contender, messages int) (r result, err error) {
 	err = c.withNetwork(ctx, who, func(ctx context.Context, net network) (err error) {
-		// First the network warms up: heaps grow, trees form.
-		if _, err := load.Run(ctx, net, who.plan(min(warmMessages, messages/4+1)), note); err != nil {
+		// Warm up the network first, so that heaps grow and trees form.
+		warmUp := who.plan(min(warmMessages, messages/4+1))
+		if _, err := load.Run(ctx, net, warmUp, note); err != nil {
 			return err
 		}
-		if r.loaded, err = load.Run(ctx, net, who.plan(messages), note); err != nil || !c.withIdle {
+
+		if r.loaded, err = load.Run(ctx, net, who.plan(messages), note); err != nil {
 			return err
 		}
+		if !c.withIdle {
+			return nil
+		}
+
 		idle := who.plan(idleMessages)
 		idle.Rate = idleRate
 		r.idle, err = load.Run(ctx, net, idle, note)
@@ -128,23 +148,27 @@ func (c comparison) run(ctx context.Context, who contender, messages int) (r res
 	return r, err
 }
 
-// withNetwork starts a network of the contender, lets it settle, calls use, and stops it.
+// withNetwork starts a network of the contender, lets it settle, calls use, and stops the network.
 func (c comparison) withNetwork(ctx context.Context, who contender,
 	use func(context.Context, network) error) error {
 	ctx, cancel := context.WithTimeout(ctx, runTimeout)
 	defer cancel()
+
 	net, err := who.start(ctx, c.home, c.graph)
 	if err != nil {
 		return err
 	}
+
 	if wait.Sleep(ctx, who.settle) {
 		err = use(ctx, net)
 	}
-	err = cmp.Or(ctx.Err(), err) // what was measured when the time was up is no result
-	return errors.Join(err, net.Stop(context.WithoutCancel(ctx)))
+	err = cmp.Or(ctx.Err(), err) // a measurement that was cut short is not a result
+
+	stopErr := net.Stop(context.WithoutCancel(ctx))
+	return errors.Join(err, stopErr)
 }
 
-// plan returns a load for the contender.
+// plan returns the plan of a load with the given number of messages for the contender.
 func (c contender) plan(messages int) load.Plan {
 	p := load.Plan{Messages: messages, Size: textSize, Window: window, Rate: c.rate, Timeout: arrivalTimeout}
 	if c.capacity > 0 {
@@ -153,23 +177,24 @@ func (c contender) plan(messages int) load.Plan {
 	return p
 }
 
-// throughput counts the messages per second that reached every node.
+// throughput returns the number of messages per second that reached every node.
 func (r result) throughput() float64 { return float64(r.loaded.Complete) / r.loaded.Seconds }
 
 func (r result) delivered() float64       { return r.loaded.DeliveredFraction }
 func (r result) relays() float64          { return r.loaded.RelaysPerDelivery }
 func (r result) bytes() float64           { return r.loaded.BytesPerDelivery }
-func (r result) loadedLatencyMS() float64 { return known(r.loaded.LatencyMS.P50) }
-func (r result) idleLatencyMS() float64   { return known(r.idle.LatencyMS.P50) }
+func (r result) loadedLatencyMS() float64 { return orNaN(r.loaded.LatencyMS.P50) }
+func (r result) idleLatencyMS() float64   { return orNaN(r.idle.LatencyMS.P50) }
 
-// cpuMicroseconds returns the CPU time of all nodes for one delivery.
+// cpuMicroseconds returns the CPU time of all nodes together, divided by the number of deliveries.
 func (r result) cpuMicroseconds() float64 {
-	seconds := known(r.loaded.CPUSecondsPer1000) / 1000 * float64(r.loaded.Messages)
-	return seconds * 1e6 / (r.loaded.DeliveriesPerS * r.loaded.Seconds)
+	seconds := orNaN(r.loaded.CPUSecondsPer1000) / 1000 * float64(r.loaded.Messages)
+	deliveries := r.loaded.DeliveriesPerS * r.loaded.Seconds
+	return seconds * 1e6 / deliveries
 }
 
-// known returns NaN for a missing figure.
-func known(figure *float64) float64 {
+// orNaN returns the value of a figure, or NaN if the figure is missing.
+func orNaN(figure *float64) float64 {
 	if figure == nil {
 		return math.NaN()
 	}

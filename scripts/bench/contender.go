@@ -17,18 +17,19 @@ import (
 	"gossip/topology"
 )
 
-// The contenders that others are compared with.
+// These are the names of the contenders that serve as baselines for the others.
 const (
 	reference = "raw"
 	library   = "libp2p"
 )
 
 const (
-	// memberlistCapacity is 4,000 messages/s with 16 nodes. It was found by trying.
+	// memberlistCapacity is the contender.capacity of memberlist: 4,000 messages/s with 16 nodes. It was found by
+	// experiment.
 	memberlistCapacity = 64_000
-	// steadyFactor is for contender.isSteadied.
-	steadyFactor = 5
-	// meshTime is enough for every node of GossipSub to have a heartbeat after its links are up.
+	// extraRunsFactor multiplies the number of runs of a contender that has extra runs.
+	extraRunsFactor = 5
+	// meshTime is long enough for every GossipSub node to run a heartbeat after its links are up.
 	meshTime = 1500 * time.Millisecond
 )
 
@@ -37,22 +38,24 @@ var errUnavailable = errors.New("its modules could not be downloaded")
 
 // A contender is a program or a protocol that spreads messages: a row of a comparison.
 type contender struct {
-	name  string // on the command line
-	title string // on the page
+	name  string // the name on the command line
+	title string // the name in the table, in Markdown
 
-	options cluster.StartOptions // of a network of gossip
-	module  string               // the directory of a library's node program
-	command []string             // starts a node of another program, given its ID; see prepare
+	options cluster.StartOptions // the options for starting the network, if the contender is a protocol of gossip
+	module  string               // the directory of the node program, if the contender is a library
+	command []string             // the command that starts a node of another program, without the ID; set by prepare
 
-	// isSteadied says that it gets steadyFactor times the repetitions, because the ratios of single ones differ by
-	// a third.
-	isSteadied bool
+	// hasExtraRuns is set if the contender is measured extraRunsFactor times as often as the others, because its
+	// ratios in single runs differ by a third.
+	hasExtraRuns bool
 
-	isFull bool          // all its nodes know each other
-	settle time.Duration // between the start of its network and the first message
-	// rate is the messages/s of its load. If it is 0, the clients send as fast as the nodes acknowledge.
+	isFull bool          // all nodes know each other, so the network is a complete graph
+	settle time.Duration // the time between the start of the network and the first message
+
+	// rate is the load in messages/s. If it is 0, the clients send as fast as the nodes acknowledge.
 	rate float64
-	// capacity, divided by the nodes, is the rate for a contender that loses messages when overloaded.
+	// capacity is set for a contender that loses messages when it is overloaded. Its rate is then limited to
+	// capacity divided by the number of nodes.
 	capacity float64
 }
 
@@ -62,12 +65,21 @@ type network interface {
 	Stop(ctx context.Context) error
 }
 
-// contenders returns the rows of the section throughput. They run in this order.
+// contenders returns the rows of the section "throughput", in the order in which they run.
 func contenders() []contender {
-	gossipsub, durable, encrypted := protocol("gossipsub"), protocol("flood"), protocol("flood")
+	gossipsub := protocol("gossipsub")
 	gossipsub.settle = meshTime
-	durable.name, durable.title, durable.options.Durable = "flood/durable", "`flood`, `--durable`", true
-	encrypted.name, encrypted.title, encrypted.options.TLS = "flood/tls", "`flood` with TLS", true
+
+	durable := protocol("flood")
+	durable.name = "flood/durable"
+	durable.title = "`flood`, `--durable`"
+	durable.options.Durable = true
+
+	encrypted := protocol("flood")
+	encrypted.name = "flood/tls"
+	encrypted.title = "`flood` with TLS"
+	encrypted.options.TLS = true
+
 	return []contender{
 		protocol("dedup"),
 		{name: reference, title: "`raw`"},
@@ -86,15 +98,18 @@ func contenders() []contender {
 	}
 }
 
-// protocol returns a protocol of gossip with its defaults.
+// protocol returns the contender for one of gossip's protocols with its default parameters.
 func protocol(name string) contender {
 	return contender{name: name, title: "`" + name + "`", options: cluster.StartOptions{Protocol: name}}
 }
 
-// lingering returns a protocol with a linger.
+// lingering returns the contender for one of gossip's protocols with the parameter linger set.
 func lingering(name string, linger time.Duration) contender {
-	return contender{name: name + "/" + linger.String(), title: "`" + name + "`, `linger=" + linger.String() + "`",
-		options: cluster.StartOptions{Protocol: name, Params: map[string]string{"linger": linger.String()}}}
+	return contender{
+		name:    name + "/" + linger.String(),
+		title:   "`" + name + "`, `linger=" + linger.String() + "`",
+		options: cluster.StartOptions{Protocol: name, Params: map[string]string{"linger": linger.String()}},
+	}
 }
 
 // chooseContenders returns the reference and the named contenders or protocols, or all contenders if no name is
@@ -103,10 +118,11 @@ func chooseContenders(names []string) ([]contender, error) {
 	all := contenders()
 	if len(names) == 0 {
 		for i := range all {
-			all[i].isSteadied = slices.Contains([]string{"dedup", reference, "flood"}, all[i].name)
+			all[i].hasExtraRuns = slices.Contains([]string{"dedup", reference, "flood"}, all[i].name)
 		}
 		return all, nil
 	}
+
 	chosen := map[string]bool{reference: true}
 	for _, name := range names {
 		who, err := contenderNamed(name)
@@ -121,29 +137,36 @@ func chooseContenders(names []string) ([]contender, error) {
 	return slices.DeleteFunc(all, func(c contender) bool { return !chosen[c.name] }), nil
 }
 
-// contenderNamed returns a row of contenders, or any protocol that spreads messages, with an optional linger.
+// contenderNamed returns the contender with the given name. Besides the names in contenders, it accepts any protocol
+// that spreads messages, optionally with a linger, as in "dedup/5ms".
 func contenderNamed(name string) (contender, error) {
 	var known []string
 	for _, c := range contenders() {
-		if c.name == name || c.name == "memberlist" && name == "memberlist-fast" { // its name in release 8fedcfe
+		isOldName := c.name == "memberlist" && name == "memberlist-fast" // as in release 8fedcfe
+		if c.name == name || isOldName {
 			return c, nil
 		}
 		known = append(known, c.name)
 	}
+
 	protocolName, suffix, hasLinger := strings.Cut(name, "/")
+	isProtocol := slices.ContainsFunc(catalog.Protocols(), func(p gossip.ProtocolInfo) bool {
+		return p.Name == protocolName && p.SpreadsMessages()
+	})
 	linger, err := time.ParseDuration(suffix)
-	spreads := func(p gossip.ProtocolInfo) bool { return p.Name == protocolName && p.SpreadsMessages() }
-	switch {
-	case !slices.ContainsFunc(catalog.Protocols(), spreads), hasLinger && (err != nil || linger < 0):
+	hasBadLinger := hasLinger && (err != nil || linger < 0)
+	if !isProtocol || hasBadLinger {
 		return contender{}, fmt.Errorf("unknown contender %q; use a protocol that spreads messages, or %s",
 			name, strings.Join(known, ", "))
-	case hasLinger:
+	}
+
+	if hasLinger {
 		return lingering(protocolName, linger), nil
 	}
 	return protocol(name), nil
 }
 
-// prepare sets the command of a contender that is another program. It builds that of a library in dir.
+// prepare sets c.command if the contender is another program. For a library, it first builds the node program in dir.
 func (c *contender) prepare(ctx context.Context, dir string) error {
 	if c.name == reference {
 		self, err := os.Executable()
@@ -153,6 +176,7 @@ func (c *contender) prepare(ctx context.Context, dir string) error {
 	if c.module == "" {
 		return nil
 	}
+
 	if err := findModules(ctx, c.module); err != nil {
 		return err
 	}
@@ -161,7 +185,7 @@ func (c *contender) prepare(ctx context.Context, dir string) error {
 	return err
 }
 
-// findModules downloads what the module of a library needs.
+// findModules downloads the dependencies of the Go module in the given directory, unless they are in the cache.
 func findModules(ctx context.Context, module string) error {
 	if _, err := output(command(ctx, "go", "list", "-C", module, "-deps", "-test", ".")); err != nil {
 		return fmt.Errorf("%w: %w", errUnavailable, err)
@@ -169,7 +193,7 @@ func findModules(ctx context.Context, module string) error {
 	return nil
 }
 
-// start starts a network with the graph g, or one of the same size in which all nodes know each other.
+// start starts a network of the contender with the graph g, or with a complete graph of the same size if c.isFull.
 func (c contender) start(ctx context.Context, home cluster.StateDir, g *topology.Graph) (network, error) {
 	if c.command == nil {
 		return startOurs(ctx, home, g, c.options)

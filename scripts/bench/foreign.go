@@ -28,20 +28,21 @@ import (
 	"gossip/topology"
 )
 
-// foreign is a network of another program. Package rawflood describes its calls.
+// foreign is a network whose nodes run a program other than gossip. Package rawflood describes the calls that control
+// these nodes.
 type foreign []*foreignNode
 
-// A foreignNode is the process of a node. It is a load.Node.
+// A foreignNode is the process of one node in a foreign network. It implements load.Node.
 type foreignNode struct {
 	id      int
 	cmd     *exec.Cmd
-	control *rpc.Client
-	client  string // its address for clients
-	peer    string // its address for other nodes
+	control *rpc.Client // the RPC client, connected to the standard input and output of the process
+	client  string      // the address on which the node accepts clients
+	peer    string      // the address on which the node accepts other nodes
 }
 
-// startForeign starts a node for each of g by command, to which it adds the id, and links them. The end of
-// an edge with the higher id dials.
+// startForeign starts a process for each node of g, by running command with the node ID as a last argument, and links
+// the nodes. Of the two ends of an edge, the node with the higher ID dials.
 func startForeign(ctx context.Context, g *topology.Graph, command ...string) (_ foreign, err error) {
 	var nodes foreign
 	defer func() {
@@ -49,12 +50,14 @@ func startForeign(ctx context.Context, g *topology.Graph, command ...string) (_ 
 			err = errors.Join(err, nodes.Stop(ctx))
 		}
 	}()
+
 	for id := range g.IDs() {
 		n, err := spawn(ctx, id, command...)
 		if err != nil {
 			return nil, fmt.Errorf("spawn node %d: %w", id, err)
 		}
 		nodes = append(nodes, n)
+
 		var peers []string
 		for _, peer := range g.NeighborIDs(id) {
 			if peer < id {
@@ -72,12 +75,16 @@ func startForeign(ctx context.Context, g *topology.Graph, command ...string) (_ 
 func spawn(ctx context.Context, id int, command ...string) (*foreignNode, error) {
 	args := append(slices.Clone(command[1:]), strconv.Itoa(id))
 	cmd := exec.CommandContext(ctx, command[0], args...)
-	// One processor for each node, as in a network of gossip. With more the reference spreads a sixth fewer
-	// messages a second, and needs a fifth more time to the last node and more CPU time.
-	cmd.Env, cmd.Stderr = append(os.Environ(), "GOMAXPROCS=1"), os.Stderr
-	// A session for each node, also as in a network of gossip: Linux shares the processors among sessions.
-	// The node ends with this process, because its input ends then.
+	cmd.Stderr = os.Stderr
+
+	// Each node gets one processor, as in gossip's networks. With more, the reference spreads a sixth fewer messages
+	// per second, takes a fifth longer to reach the last node, and uses more CPU time.
+	cmd.Env = append(os.Environ(), "GOMAXPROCS=1")
+
+	// Each node gets its own session, also as in gossip's networks, because Linux divides the processors among
+	// sessions. The node still ends with this process, because its input is closed then.
 	cmd.SysProcAttr = proc.NodeAttributes(true)
+
 	in, err := cmd.StdinPipe()
 	if err != nil {
 		return nil, err
@@ -89,13 +96,17 @@ func spawn(ctx context.Context, id int, command ...string) (*foreignNode, error)
 	if err := cmd.Start(); err != nil {
 		return nil, err
 	}
-	n := &foreignNode{id: id, cmd: cmd, control: rpc.NewClient(struct {
+
+	pipes := struct {
 		io.Reader
 		io.WriteCloser
-	}{out, in})}
+	}{out, in}
+	n := &foreignNode{id: id, cmd: cmd, control: rpc.NewClient(pipes)}
+
 	var addrs [2]string
 	if err := n.control.Call("Node.Addresses", 0, &addrs); err != nil {
-		return nil, errors.Join(err, n.stop())
+		stopErr := n.stop()
+		return nil, errors.Join(err, stopErr)
 	}
 	n.client, n.peer = addrs[0], addrs[1]
 	return n, nil
@@ -106,7 +117,7 @@ func (f foreign) Stop(context.Context) error {
 	return errors.Join(parallel.Each(f, (*foreignNode).stop)...)
 }
 
-// stop closes the input of the process, which ends it, and waits for the end.
+// stop closes the input of the process, which makes it exit, and waits for it. A process that does not exit is killed.
 func (n *foreignNode) stop() error {
 	const killAfter = 5 * time.Second
 	_ = n.control.Close()
@@ -115,7 +126,7 @@ func (n *foreignNode) stop() error {
 	return n.cmd.Wait()
 }
 
-// State is empty: another program has no recorded state.
+// Record returns an empty record, because another program has no recorded state.
 func (f foreign) Record() record.Network { return record.Network{} }
 
 func (f foreign) Dial(_ context.Context, id int) (load.Node, error) { return f[id-1], nil }
@@ -138,17 +149,22 @@ func (f foreign) Nodes(context.Context) ([]cluster.NodeInfo, error) {
 		if err := n.control.Call("Node.Count", 0, &count); err != nil {
 			return nil, fmt.Errorf("node %d: %w", n.id, err)
 		}
+		messages, relays, relayBytes := count[0], count[1], count[2]
+
 		pid := n.cmd.Process.Pid
 		infos[i] = cluster.NodeInfo{
-			ID: n.id, PID: pid, State: cluster.NodeRunning,
-			Messages: int(count[0]), PSSBytes: proc.MemoryOf(pid),
-			Status: wire.Status{Traffic: wire.Traffic{RelaysSent: count[1], BytesSent: count[2]}},
+			ID:       n.id,
+			PID:      pid,
+			State:    cluster.NodeRunning,
+			Messages: int(messages),
+			PSSBytes: proc.MemoryOf(pid),
+			Status:   wire.Status{Traffic: wire.Traffic{RelaysSent: relays, BytesSent: relayBytes}},
 		}
 	}
 	return infos, nil
 }
 
-// Identity has the id and the process id of the node.
+// Identity returns the node ID and the process ID.
 func (n *foreignNode) Identity() wire.Identity {
 	return wire.Identity{Node: n.id, PID: n.cmd.Process.Pid}
 }
@@ -156,7 +172,7 @@ func (n *foreignNode) Identity() wire.Identity {
 // Close does nothing: the connection is needed until the network is stopped.
 func (n *foreignNode) Close() error { return nil }
 
-// PublishStream publishes messages in frames, see rawflood.
+// PublishStream publishes messages as frames, whose format package rawflood describes.
 func (n *foreignNode) PublishStream(ctx context.Context, messages <-chan client.PublishRequest, window int,
 	answered func(client.PublishRequest, wire.PostReply, error)) error {
 	conn, err := net.Dial("tcp", n.client)
@@ -164,20 +180,26 @@ func (n *foreignNode) PublishStream(ctx context.Context, messages <-chan client.
 		return err
 	}
 	defer conn.Close()
-	frames := client.Codec{Append: appendFrame, Read: func(in *bufio.Reader) (wire.PostReply, error) {
-		var accepted [8]byte
-		_, err := io.ReadFull(in, accepted[:])
-		ns := strconv.FormatUint(binary.BigEndian.Uint64(accepted[:]), 10)
-		return wire.PostReply{Node: n.id, ID: "frame_" + ns}, err
-	}}
+
+	frames := client.Codec{Append: appendFrame, Read: n.readReply}
 	return client.NewForeign(conn, frames).PublishStream(ctx, messages, window, answered)
 }
 
-// appendFrame appends a frame with a random text of the right length: memberlist would compress a regular
-// one.
+// readReply reads the reply to a frame, which is the time at which the node accepted the message.
+func (n *foreignNode) readReply(in *bufio.Reader) (wire.PostReply, error) {
+	var accepted [8]byte
+	_, err := io.ReadFull(in, accepted[:])
+	ns := strconv.FormatUint(binary.BigEndian.Uint64(accepted[:]), 10)
+	return wire.PostReply{Node: n.id, ID: "frame_" + ns}, err
+}
+
+// appendFrame appends the frame for a message. It replaces the text by random bytes of the same length, because
+// memberlist would compress a repetitive text.
 func appendFrame(to []byte, m client.PublishRequest) []byte {
-	to = binary.BigEndian.AppendUint32(to, uint32(rawflood.HeaderSize-4+len(m.Text)))
-	to = append(to, make([]byte, rawflood.HeaderSize-4)...)
+	const keySize = rawflood.HeaderSize - 4 // the header after the length field; the node fills it in
+	to = binary.BigEndian.AppendUint32(to, uint32(keySize+len(m.Text)))
+	to = append(to, make([]byte, keySize)...)
+
 	end := len(to) + len(m.Text)
 	for len(to) < end {
 		to = binary.BigEndian.AppendUint64(to, rand.Uint64())
@@ -189,17 +211,22 @@ func appendFrame(to []byte, m client.PublishRequest) []byte {
 func (n *foreignNode) Await(ctx context.Context, wanted wire.AwaitRequest) (wire.AwaitReply, error) {
 	ctx, cancel := context.WithTimeout(ctx, time.Duration(wanted.TimeoutMS)*time.Millisecond)
 	defer cancel()
+
 	for {
 		var count [3]int64
 		err := n.control.Call("Node.Count", 0, &count)
 		held := int(count[0]) >= wanted.Messages
-		if err != nil || held || !wait.Sleep(ctx, 20*time.Millisecond) {
-			return wire.AwaitReply{Node: n.id, Held: held}, err
+		reply := wire.AwaitReply{Node: n.id, Held: held}
+		if err != nil || held {
+			return reply, err
+		}
+		if !wait.Sleep(ctx, 20*time.Millisecond) {
+			return reply, nil
 		}
 	}
 }
 
-// Deliveries returns the deliveries from a position on.
+// Deliveries returns the node's deliveries, starting at the index from.
 func (n *foreignNode) Deliveries(_ context.Context, from int) ([]wire.Delivery, error) {
 	var arrivals []wire.Delivery
 	err := n.control.Call("Node.Arrivals", from, &arrivals)

@@ -13,7 +13,7 @@ import (
 // pageWidth is the number of columns of the manual's text.
 const pageWidth = 120
 
-// notMeasured stands for a figure that this run does not have. Such a figure is NaN.
+// notMeasured is printed for a figure that this run did not measure. The value of such a figure is NaN.
 const notMeasured = "not measured"
 
 // A table is a Markdown table. Its first row has the titles.
@@ -39,17 +39,19 @@ func (t *table) String() string {
 	return b.String()
 }
 
-// paragraph formats a text, and breaks it into lines.
+// paragraph formats a text like fmt.Sprintf, and wraps it to the width of the page.
 func paragraph(format string, args ...any) string {
-	return strings.Join(text.Wrap(fmt.Sprintf(format, args...), pageWidth), "\n") + "\n"
+	lines := text.Wrap(fmt.Sprintf(format, args...), pageWidth)
+	return strings.Join(lines, "\n") + "\n"
 }
 
-// listItem is paragraph for an item of a list.
+// listItem is like paragraph, but returns an item of a Markdown list.
 func listItem(format string, args ...any) string {
-	return "- " + strings.Join(text.Wrap(fmt.Sprintf(format, args...), pageWidth-2), "\n  ") + "\n"
+	lines := text.Wrap(fmt.Sprintf(format, args...), pageWidth-2)
+	return "- " + strings.Join(lines, "\n  ") + "\n"
 }
 
-// number writes a figure with so many significant digits: 30,900 or 0.44.
+// number formats x with the given number of significant digits, as in 30,900 or 0.44.
 func number(x float64, digits int) string {
 	if math.IsNaN(x) || math.IsInf(x, 0) {
 		return notMeasured
@@ -57,12 +59,15 @@ func number(x float64, digits int) string {
 	if x == 0 {
 		return "0"
 	}
-	x, _ = strconv.ParseFloat(strconv.FormatFloat(x, 'e', digits-1, 64), 64)
-	magnitude := int(math.Floor(math.Log10(math.Abs(x)) + 1e-9))
-	return text.Fixed(x, max(digits-1-magnitude, 0))
+
+	rounded, _ := strconv.ParseFloat(strconv.FormatFloat(x, 'e', digits-1, 64), 64)
+	logarithm := math.Log10(math.Abs(rounded))
+	magnitude := int(math.Floor(logarithm + 1e-9)) // the logarithm of a power of ten may be slightly too small
+	decimals := max(digits-1-magnitude, 0)
+	return text.Fixed(rounded, decimals)
 }
 
-// amount is number with a unit.
+// amount is like number, but appends a unit.
 func amount(x float64, digits int, unit string) string {
 	if written := number(x, digits); written != notMeasured {
 		return written + " " + unit
@@ -70,23 +75,25 @@ func amount(x float64, digits int, unit string) string {
 	return notMeasured
 }
 
-// median returns the median of the values, or NaN if there are none, or one of them is NaN.
+// median returns the median of the values. It returns NaN if there are no values or if any value is NaN.
 func median(values []float64) float64 { return quantile(values, 0.5) }
 
-// quantile is median for any fraction. It interpolates between two values.
+// quantile is like median for any fraction from 0 to 1. It interpolates between the two nearest values.
 func quantile(values []float64, fraction float64) float64 {
 	sorted := slices.Sorted(slices.Values(values))
-	if len(sorted) == 0 || math.IsNaN(sorted[0]) {
+	if len(sorted) == 0 || math.IsNaN(sorted[0]) { // NaNs are sorted first
 		return math.NaN()
 	}
-	below, part := math.Modf(fraction * float64(len(sorted)-1))
+
+	whole, part := math.Modf(fraction * float64(len(sorted)-1))
+	below := int(whole)
 	if part == 0 {
-		return sorted[int(below)]
+		return sorted[below]
 	}
-	return (1-part)*sorted[int(below)] + part*sorted[int(below)+1]
+	return (1-part)*sorted[below] + part*sorted[below+1]
 }
 
-// medianOf returns the median of a figure of each run.
+// medianOf returns the median of figure(run) over all runs.
 func medianOf[Run any](runs []Run, figure func(Run) float64) float64 {
 	var values []float64
 	for _, run := range runs {
@@ -95,8 +102,8 @@ func medianOf[Run any](runs []Run, figure func(Run) float64) float64 {
 	return median(values)
 }
 
-// pairedRatio returns the median of the ratios between a figure of each run and that of the baseline's run at
-// the same position. Such runs are close in time, so a change of the machine's speed affects both.
+// pairedRatio returns the median of figure(runs[i]) / figure(baseline[i]). The two runs of such a pair are close in
+// time, so a change of the machine's speed affects both.
 func pairedRatio[Run any](runs, baseline []Run, figure func(Run) float64) float64 {
 	return median(pairedRatios(runs, baseline, figure))
 }

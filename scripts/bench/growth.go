@@ -12,11 +12,13 @@ import (
 	"gossip/topology"
 )
 
-// A growthStep gives a network a number of things, and returns when they have spread.
+// A growthStep adds a number of items, such as topics or keys, to a network. It is measured with two numbers of items.
 type growthStep struct {
 	title string
-	most  int // the larger number; the smaller one is a tenth
-	run   func(ctx context.Context, count int) error
+	most  int // the larger number of items; the smaller number is a tenth of it
+
+	// run adds count items, and returns when they have spread.
+	run func(ctx context.Context, count int) error
 }
 
 // growth measures how the CPU time of gossipsub's nodes grows with their topics, tags and keys.
@@ -24,16 +26,20 @@ func (b *bench) growth(ctx context.Context) (string, error) {
 	forAll := func(command, format string) func(context.Context, int) error {
 		return func(ctx context.Context, count int) error {
 			_, err := output(b.commandForAll(ctx, command, format, count))
-			wait.Sleep(ctx, b.sizes.idleTime/2) // for the heartbeats that form the meshes, or the tags to spread
+			// Give the heartbeats time to form the meshes, or the tags time to spread.
+			wait.Sleep(ctx, b.sizes.idleTime/2)
 			return err
 		}
 	}
 	steps := []growthStep{
-		{"Topics of each node", b.sizes.topics, forAll("subscribe", "topic%d")},
-		{"Tags of each node", b.sizes.tags, forAll("set-tag", "tag%d=value")},
-		{"Keys", b.sizes.keys, b.spreadKeys},
+		{title: "Topics of each node", most: b.sizes.topics, run: forAll("subscribe", "topic%d")},
+		{title: "Tags of each node", most: b.sizes.tags, run: forAll("set-tag", "tag%d=value")},
+		{title: "Keys", most: b.sizes.keys, run: b.spreadKeys},
 	}
-	few, many := make([][]float64, len(steps)), make([][]float64, len(steps)) // CPU seconds, by step and run
+
+	// few[i] and many[i] hold the CPU seconds of step i in each run, with the smaller and the larger number of items.
+	few := make([][]float64, len(steps))
+	many := make([][]float64, len(steps))
 	for range b.fewRuns() {
 		if err := b.runSteps(ctx, steps, 10, few); err != nil {
 			return "", err
@@ -42,16 +48,21 @@ func (b *bench) growth(ctx context.Context) (string, error) {
 			return "", err
 		}
 	}
+
 	t := newTable("Items", "Number", "CPU time", "Number", "CPU time", "Growth")
 	for i, s := range steps {
 		growth := pairedRatio(many[i], few[i], func(seconds float64) float64 { return seconds })
-		t.add(s.title, text.Thousands(s.most/10), amount(median(few[i]), 2, "s"), text.Thousands(s.most),
-			amount(median(many[i]), 2, "s"), number(growth, 2))
+		fewSeconds, manySeconds := median(few[i]), median(many[i])
+		t.add(s.title,
+			text.Thousands(s.most/10), amount(fewSeconds, 2, "s"),
+			text.Thousands(s.most), amount(manySeconds, 2, "s"),
+			number(growth, 2))
 	}
 	return t.String(), nil
 }
 
-// commandForAll returns a command for all nodes with some numbered arguments.
+// commandForAll returns a gossip command that applies to all nodes. It has count further arguments, which are the
+// numbers from 0 to count-1 formatted with format.
 func (b *bench) commandForAll(ctx context.Context, command, format string, count int) *exec.Cmd {
 	args := []string{command, "all"}
 	for i := range count {
@@ -60,12 +71,14 @@ func (b *bench) commandForAll(ctx context.Context, command, format string, count
 	return b.gossip(ctx, args...)
 }
 
-// runSteps runs the steps in a new network, with their numbers divided, and appends the CPU time of each to seconds.
+// runSteps runs the steps in a new network, each with most/divisor items. It appends the CPU time of step i to
+// seconds[i].
 func (b *bench) runSteps(ctx context.Context, steps []growthStep, divisor int, seconds [][]float64) error {
 	g, err := topology.Generate(topology.Spec{Kind: topology.Full, N: b.sizes.compared[0]})
 	if err != nil {
 		return err
 	}
+
 	return withGraph(ctx, b.home, g, cluster.StartOptions{Protocol: "gossipsub"}, func(net load.ClusterNetwork) error {
 		for i, s := range steps {
 			before := cpuSeconds(net)

@@ -10,27 +10,30 @@ import (
 // A figure names a result of a section that the headline needs.
 type figure struct {
 	quantity quantity
-	of       string // a protocol or a membership, if the quantity has one for each
+	of       string // the name of the protocol, if the quantity is measured for each protocol
 }
 
 type quantity int
 
 const (
+	// These quantities come from the section "throughput".
 	messagesPerSecond quantity = iota
-	ratioToReference           // of the messages per second
-	lowerQuartile              // of that ratio
-	upperQuartile
-	ratioToLibrary // of the messages per second, to go-libp2p-pubsub
+	ratioToReference           // the throughput relative to the reference
+	lowerQuartile              // the lower quartile of ratioToReference
+	upperQuartile              // the upper quartile of ratioToReference
+	ratioToLibrary             // the throughput relative to go-libp2p-pubsub
 
-	startSeconds // of the largest network, like the next two
-	startToListeners
-	nodeMiB
+	// These quantities come from the largest network of the section "size".
+	startSeconds
+	startToListeners // the start time relative to that of bare listeners
+	nodeMiB          // the memory of an idle node
 
+	// These quantities come from the section "simulator".
 	simulationSeconds
-	cpuToBareLoop
+	cpuToBareLoop // the CPU time relative to the bare loop
 )
 
-// figures has the figures that were measured.
+// figures holds the values of the figures that were measured.
 type figures map[figure]float64
 
 // value returns a figure, or NaN if it was not measured.
@@ -41,30 +44,40 @@ func (f figures) value(q quantity, of string) float64 {
 	return math.NaN()
 }
 
-// headline writes the figures of the README. It leaves out the statements whose figures were not measured.
+// headline returns the list of figures for the README. It omits the statements whose figures were not measured.
 func (b *bench) headline(context.Context) (string, error) {
 	var items string
 	value := b.figures.value
-	if x := value(ratioToReference, "dedup"); !math.IsNaN(x) {
+
+	if ratio := value(ratioToReference, "dedup"); !math.IsNaN(ratio) {
+		rate := value(messagesPerSecond, "dedup")
+		lower, upper := value(lowerQuartile, "dedup"), value(upperQuartile, "dedup")
 		items += listItem("%d real nodes spread %s messages per second with `dedup`, which is flooding with "+
 			"duplicate suppression. That is %s times the rate of a bare TCP forwarder that stores nothing "+
-			"(quartiles: %s to %s).", b.sizes.compared[0], number(value(messagesPerSecond, "dedup"), 3), number(x, 2),
-			number(value(lowerQuartile, "dedup"), 2), number(value(upperQuartile, "dedup"), 2))
+			"(quartiles: %s to %s).",
+			b.sizes.compared[0], number(rate, 3), number(ratio, 2), number(lower, 2), number(upper, 2))
 	}
-	if x := value(ratioToLibrary, "gossipsub"); !math.IsNaN(x) {
+
+	if ratio := value(ratioToLibrary, "gossipsub"); !math.IsNaN(ratio) {
 		items += listItem("`gossipsub` spreads %s times as many messages per second as go-libp2p-pubsub with the "+
-			"same parameters, both without signatures and encryption.", number(x, 2))
+			"same parameters, both without signatures and encryption.", number(ratio, 2))
 	}
-	if x := value(startToListeners, ""); !math.IsNaN(x) {
+
+	if ratio := value(startToListeners, ""); !math.IsNaN(ratio) {
+		seconds := value(startSeconds, "")
+		memory := value(nodeMiB, "")
 		items += listItem("%s real nodes start in %s s, which is %s times as long as Go programs that only "+
-			"listen. Each node then uses %s MiB of memory.", text.Thousands(b.sizes.largestNetwork()),
-			number(value(startSeconds, ""), 2), number(x, 2), number(value(nodeMiB, ""), 2))
+			"listen. Each node then uses %s MiB of memory.",
+			text.Thousands(b.sizes.largestNetwork()), number(seconds, 2), number(ratio, 2), number(memory, 2))
 	}
-	if x := value(cpuToBareLoop, "dedup"); !math.IsNaN(x) {
+
+	if ratio := value(cpuToBareLoop, "dedup"); !math.IsNaN(ratio) {
+		seconds := value(simulationSeconds, "dedup")
 		items += listItem("The simulator spreads a message through %s nodes in %s s with `dedup`, and takes %s "+
-			"times the CPU time of a bare event loop.", text.Thousands(b.sizes.simulated),
-			number(value(simulationSeconds, "dedup"), 2), number(x, 2))
+			"times the CPU time of a bare event loop.",
+			text.Thousands(b.sizes.simulated), number(seconds, 2), number(ratio, 2))
 	}
+
 	if items == "" {
 		return skipped("the sections with these figures were not chosen"), nil
 	}

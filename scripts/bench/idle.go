@@ -12,24 +12,27 @@ import (
 	"gossip/internal/live/load"
 )
 
-// memory measures idle nodes, stored messages and members.
+// memory measures the memory of an idle node, of a stored message and of an entry in the member list.
 func (b *bench) memory(ctx context.Context) (string, error) {
-	small, err := b.privateKiB(ctx, b.home)
+	nodeProgramKiB, err := b.privateKiB(ctx, b.home)
 	if err != nil {
 		return "", err
 	}
-	alone, err := b.withoutNodeProgram()
+	otherHome, err := b.withoutNodeProgram()
 	if err != nil {
 		return "", err
 	}
-	large, err := b.privateKiB(ctx, alone)
+	fullProgramKiB, err := b.privateKiB(ctx, otherHome)
 	if err != nil {
 		return "", err
 	}
+
 	t := newTable("Item", "Memory")
-	t.add("An idle node that runs `gossip-node`", amount(small, 3, "KiB"))
+	t.add("An idle node that runs `gossip-node`", amount(nodeProgramKiB, 3, "KiB"))
+	ratio := fullProgramKiB / nodeProgramKiB
 	t.add("An idle node that runs `gossip node`",
-		fmt.Sprintf("%s (%s times as much)", amount(large, 3, "KiB"), number(large/small, 3)))
+		fmt.Sprintf("%s (%s times as much)", amount(fullProgramKiB, 3, "KiB"), number(ratio, 3)))
+
 	const relays = 600_000 // three for each message
 	for _, name := range []string{"dedup", "flood"} {
 		stored, err := goBenchmark(ctx, "Relay/"+name, relays, "B/message")
@@ -38,6 +41,7 @@ func (b *bench) memory(ctx context.Context) (string, error) {
 		}
 		t.add("A stored message with `"+name+"`", amount(stored[0], 3, "bytes"))
 	}
+
 	member, err := goBenchmark(ctx, "MemberMemory/1000", 1, "B/idle-member", "B/changed-member")
 	if err != nil {
 		return "", err
@@ -47,7 +51,8 @@ func (b *bench) memory(ctx context.Context) (string, error) {
 	return t.String(), nil
 }
 
-// withoutNodeProgram returns a state directory whose nodes run gossip itself: a copy has no gossip-node beside it.
+// withoutNodeProgram returns a state directory whose nodes run the gossip program instead of gossip-node. For this it
+// copies gossip into a directory that has no gossip-node.
 func (b *bench) withoutNodeProgram() (cluster.StateDir, error) {
 	home := cluster.StateDir{Path: b.home.Path, Executable: filepath.Join(b.dir, "gossip")}
 	program, err := os.ReadFile(b.program)
@@ -79,12 +84,15 @@ func (b *bench) memberships(ctx context.Context) (string, error) {
 	for _, name := range []string{"sampling", "hyparview", "swim"} {
 		measure := func(net load.ClusterNetwork) error {
 			wait.Sleep(ctx, b.sizes.idleTime/2) // the views are still changing after the start
-			begin, before := time.Now(), cpuSeconds(net)
+
+			begin := time.Now()
+			before := cpuSeconds(net)
 			wait.Sleep(ctx, b.sizes.idleTime)
 			cores := (cpuSeconds(net) - before) / time.Since(begin).Seconds()
 			t.add("`"+name+"`", number(100*cores/float64(b.sizes.idleNodes), 2))
 			return ctx.Err()
 		}
+
 		err := withNetwork(ctx, b.home, b.sizes.idleNodes, cluster.StartOptions{Membership: name}, measure)
 		if err != nil {
 			return "", fmt.Errorf("%s: %w", name, err)

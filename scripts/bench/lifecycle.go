@@ -12,16 +12,16 @@ import (
 	"gossip/internal/live/load"
 )
 
-// A lifecycle has the figures of one run of the section size.
+// A lifecycle has the figures of one run of the section "size".
 type lifecycle struct {
-	startSeconds     float64 // until all links are up
-	listenersSeconds float64 // until as many processes of scripts/bench/listener listen
-	stopSeconds      float64
-	idleMiB          float64 // the PSS of an idle node
+	startSeconds     float64 // the time to start the network, until all links are up
+	listenersSeconds float64 // the baseline: the time to start the same number of scripts/bench/listener processes
+	stopSeconds      float64 // the time to stop the network
+	idleMiB          float64 // the mean proportional set size (PSS) of an idle node
 	lastNodeMS       float64 // the median time from the acceptance of a message to its arrival at the last node
 }
 
-// startRatio returns the time to start the network as a multiple of the baseline's in the same run.
+// startRatio returns the time to start the network, relative to the baseline in the same run.
 func (l lifecycle) startRatio() float64 { return l.startSeconds / l.listenersSeconds }
 
 // size measures networks of each size. In each run, the baseline and the network take turns.
@@ -30,6 +30,7 @@ func (b *bench) size(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
+
 	t := newTable("Nodes", "Start", "Start of bare listeners", "Ratio", "Stop", "Memory per idle node (PSS)",
 		"Idle latency of `flood`")
 	for _, n := range b.sizes.networks {
@@ -37,15 +38,16 @@ func (b *bench) size(ctx context.Context) (string, error) {
 		if err != nil {
 			return "", fmt.Errorf("%d nodes: %w", n, err)
 		}
+
 		start := medianOf(runs, func(l lifecycle) float64 { return l.startSeconds })
+		listeners := medianOf(runs, func(l lifecycle) float64 { return l.listenersSeconds })
 		ratio := medianOf(runs, lifecycle.startRatio)
+		stop := medianOf(runs, func(l lifecycle) float64 { return l.stopSeconds })
 		memory := medianOf(runs, func(l lifecycle) float64 { return l.idleMiB })
-		t.add(text.Thousands(n), amount(start, 2, "s"),
-			amount(medianOf(runs, func(l lifecycle) float64 { return l.listenersSeconds }), 2, "s"),
-			number(ratio, 3),
-			amount(medianOf(runs, func(l lifecycle) float64 { return l.stopSeconds }), 2, "s"),
-			amount(memory, 3, "MiB"),
-			amount(medianOf(runs, func(l lifecycle) float64 { return l.lastNodeMS }), 2, "ms"))
+		latency := medianOf(runs, func(l lifecycle) float64 { return l.lastNodeMS })
+		t.add(text.Thousands(n), amount(start, 2, "s"), amount(listeners, 2, "s"), number(ratio, 3),
+			amount(stop, 2, "s"), amount(memory, 3, "MiB"), amount(latency, 2, "ms"))
+
 		if n == b.sizes.largestNetwork() {
 			b.figures[figure{startSeconds, ""}] = start
 			b.figures[figure{startToListeners, ""}] = ratio
@@ -75,21 +77,25 @@ func (b *bench) measureLifecycles(ctx context.Context, listener string, nodes in
 
 // measureLifecycle starts a network, measures it, and stops it.
 func (b *bench) measureLifecycle(ctx context.Context, nodes, run int) (figures lifecycle, err error) {
-	g, err := random(nodes, uint64(run+1))
+	g, err := randomGraph(nodes, uint64(run+1))
 	if err != nil {
 		return figures, err
 	}
+
 	begin := time.Now()
 	network, err := startOurs(ctx, b.home, g, cluster.StartOptions{Protocol: "flood"})
 	if err != nil {
 		return figures, err
 	}
 	figures.startSeconds = time.Since(begin).Seconds()
+
 	defer func() {
 		begin := time.Now()
-		err = errors.Join(err, network.Stop(context.WithoutCancel(ctx)))
+		stopErr := network.Stop(context.WithoutCancel(ctx))
+		err = errors.Join(err, stopErr)
 		figures.stopSeconds = time.Since(begin).Seconds()
 	}()
+
 	infos, err := network.Nodes(ctx)
 	if err != nil {
 		return figures, err
@@ -97,11 +103,18 @@ func (b *bench) measureLifecycle(ctx context.Context, nodes, run int) (figures l
 	for _, info := range infos {
 		figures.idleMiB += float64(info.PSSBytes) / (1 << 20) / float64(nodes)
 	}
-	// The network is quiet again before the next message comes.
-	rest := 10*time.Millisecond + time.Duration(nodes)*time.Millisecond/2
-	messages := cmp.Or(b.messages, max(5, int(time.Second/2/rest)))
-	result, err := load.Run(ctx, network, load.Plan{Messages: messages, Size: textSize,
-		Rate: 1 / rest.Seconds(), From: run%nodes + 1, Timeout: arrivalTimeout}, note)
-	figures.lastNodeMS = known(result.LatencyMS.P50)
+
+	// The interval is long enough for the network to be quiet again before the next message.
+	interval := 10*time.Millisecond + time.Duration(nodes)*time.Millisecond/2
+	messagesInHalfSecond := int(500 * time.Millisecond / interval)
+	plan := load.Plan{
+		Messages: cmp.Or(b.messages, max(5, messagesInHalfSecond)),
+		Size:     textSize,
+		Rate:     1 / interval.Seconds(),
+		From:     run%nodes + 1,
+		Timeout:  arrivalTimeout,
+	}
+	result, err := load.Run(ctx, network, plan, note)
+	figures.lastNodeMS = orNaN(result.LatencyMS.P50)
 	return figures, err
 }

@@ -20,11 +20,13 @@ func buildListener(ctx context.Context, dir string) (string, error) {
 	return program, nil
 }
 
-// timeListeners returns how long n processes of the listener take until all of them listen. Like the launcher of
-// gossip, it starts one after the other without waiting for any, and gives each one processor. All have ended
-// when it returns.
+// timeListeners starts n processes of the listener, and returns the time until all of them listen. Like gossip's
+// launcher, it starts them one after the other without waiting for any, and gives each one processor. All processes
+// have ended when it returns.
 func timeListeners(ctx context.Context, program string, n int) (_ time.Duration, err error) {
 	begin := time.Now()
+
+	// The listeners read from input, and exit when lifeline is closed.
 	input, lifeline, err := os.Pipe()
 	if err != nil {
 		return 0, err
@@ -34,18 +36,23 @@ func timeListeners(ctx context.Context, program string, n int) (_ time.Duration,
 	defer func() {
 		lifeline.Close()
 		for _, p := range started {
-			_, failed := p.Wait()
-			err = errors.Join(err, failed)
+			_, waitErr := p.Wait()
+			err = errors.Join(err, waitErr)
 		}
 	}()
+
+	// Each listener writes one byte to output when it listens.
 	reports, output, err := os.Pipe()
 	if err != nil {
 		return 0, err
 	}
 	defer reports.Close()
 	defer output.Close()
-	attributes := &os.ProcAttr{Env: append([]string{"GOMAXPROCS=1"}, os.Environ()...),
-		Files: []*os.File{input, output, os.Stderr}}
+
+	attributes := &os.ProcAttr{
+		Env:   append([]string{"GOMAXPROCS=1"}, os.Environ()...),
+		Files: []*os.File{input, output, os.Stderr},
+	}
 	for len(started) < n && ctx.Err() == nil {
 		p, err := os.StartProcess(program, []string{program}, attributes)
 		if err != nil {
@@ -53,7 +60,8 @@ func timeListeners(ctx context.Context, program string, n int) (_ time.Duration,
 		}
 		started = append(started, p)
 	}
-	output.Close()
+
+	output.Close() // so that the read below ends if a listener fails
 	if ready, err := io.ReadFull(reports, make([]byte, n)); err != nil {
 		return 0, errors.Join(ctx.Err(), fmt.Errorf("only %d of %d listeners became ready", ready, n))
 	}

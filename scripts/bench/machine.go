@@ -24,10 +24,12 @@ func (b *bench) machine(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
+
 	t := newTable("Setting", "Value")
 	t.add("Processor", fmt.Sprintf("%s, %d cores", processorName(), runtime.NumCPU()))
 	t.add("Memory", amount(memory/(1<<20), 2, "GiB"))
-	t.add("System", fmt.Sprintf("Linux %s, %s", regexp.MustCompile(`^\d+\.\d+`).Find(release), b.fileSystem(ctx)))
+	kernel := regexp.MustCompile(`^\d+\.\d+`).Find(release)
+	t.add("System", fmt.Sprintf("Linux %s, %s", kernel, b.fileSystem(ctx)))
 	t.add("Program", strings.TrimSpace(version))
 	t.add("Repetitions", b.repetitions())
 	if b.isSmall {
@@ -38,13 +40,13 @@ func (b *bench) machine(ctx context.Context) (string, error) {
 
 func (b *bench) repetitions() string {
 	usual := fmt.Sprintf("%d for throughput and network size, otherwise %d", b.runs, b.fewRuns())
-	if slices.ContainsFunc(b.contenders, func(c contender) bool { return c.isSteadied }) {
-		return fmt.Sprintf("%s; %d for the throughput of `raw`, `dedup` and `flood`", usual, b.runs*steadyFactor)
+	if slices.ContainsFunc(b.contenders, func(c contender) bool { return c.hasExtraRuns }) {
+		return fmt.Sprintf("%s; %d for the throughput of `raw`, `dedup` and `flood`", usual, b.runs*extraRunsFactor)
 	}
 	return usual
 }
 
-// processorName returns the model of the processor, or only its architecture if Linux does not tell more.
+// processorName returns the model of the processor, or only its architecture if Linux does not report the model.
 func processorName() string {
 	info, _ := os.ReadFile("/proc/cpuinfo")
 	if match := regexp.MustCompile(`(?m)^model name\s*: (.+)`).FindSubmatch(info); match != nil {
@@ -53,16 +55,17 @@ func processorName() string {
 	return runtime.GOARCH
 }
 
-// fileSystem returns the type of the file system that has the state of the networks.
+// fileSystem returns the type of the file system that holds the state directory.
 func (b *bench) fileSystem(ctx context.Context) string {
 	out, err := output(command(ctx, "df", "--output=fstype", b.dir))
-	if words := strings.Fields(out); err == nil && len(words) == 2 {
+	words := strings.Fields(out) // the column title and the type
+	if err == nil && len(words) == 2 {
 		return words[1]
 	}
 	return "unknown file system"
 }
 
-// readKiB returns an entry of a file such as /proc/meminfo.
+// readKiB returns the value of an entry in a file such as /proc/meminfo, in KiB.
 func readKiB(path, entry string) (float64, error) {
 	content, err := os.ReadFile(path)
 	if err != nil {

@@ -1,6 +1,6 @@
-// Command bench measures the figures of doc/reference/measurements.md on this Linux machine, and prints them as they
-// come. `make bench` runs it, and has it write them into that page and the README. Run it in the root of the
-// checkout:
+// Command bench measures the figures of doc/reference/measurements.md on this Linux machine, and prints each section
+// when it is done. `make bench` runs it so that it also writes the figures into that page and the README. Run it in
+// the root of the checkout:
 //
 //	go run ./scripts/bench [-sections NAME,...] [-compare 16] [-only NAME,...] [-runs 5] [-small] [-write DIR]
 //
@@ -9,7 +9,7 @@
 //
 // The throughput of gossip is compared with a minimal reference (rawflood), go-libp2p-pubsub (scripts/libp2p)
 // and hashicorp/memberlist (scripts/memberlist); see contender.go. The baseline for starting a network is
-// scripts/bench/listener, and that for the simulator is scripts/bench/bareloop.
+// scripts/bench/listener, and the baseline for the simulator is scripts/bench/bareloop.
 package main
 
 import (
@@ -32,8 +32,10 @@ const rawNode = "raw-node"
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), nodecmd.EndingSignals()...)
-	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE) // a closed pipe must not leave nodes behind
 	defer stop()
+	// Catch SIGPIPE, so that a closed output does not kill this process and leave nodes behind.
+	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
+
 	run := runBench
 	if len(os.Args) > 1 && os.Args[1] == rawNode {
 		run = runRawNode
@@ -64,16 +66,26 @@ func runBench(ctx context.Context, args []string) (err error) {
 	if err := checkPages("."); err != nil {
 		return err
 	}
+
 	dir, err := os.MkdirTemp("", "gossip-bench-")
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	b := &bench{options: o, dir: dir, figures: figures{},
-		home: cluster.StateDir{Path: filepath.Join(dir, "state"), Executable: o.program}}
+
+	b := &bench{
+		options: o,
+		dir:     dir,
+		home:    cluster.StateDir{Path: filepath.Join(dir, "state"), Executable: o.program},
+		figures: figures{},
+	}
 	blocks, err := b.measure(ctx, sections(), os.Stdout)
-	if err != nil || o.writeTo == "" {
+	if err != nil {
 		return err
+	}
+
+	if o.writeTo == "" {
+		return nil
 	}
 	return writePages(".", o.writeTo, blocks)
 }

@@ -31,7 +31,7 @@ func TestMain(m *testing.M) {
 // TestReference runs the reference in real processes. Everything must arrive everywhere, with no more
 // relays than flooding needs, and no process may be left.
 func TestReference(t *testing.T) {
-	g, err := random(4, graphSeed)
+	g, err := randomGraph(4, graphSeed)
 	require.NoError(t, err)
 	self, err := os.Executable()
 	require.NoError(t, err)

@@ -13,23 +13,24 @@ import (
 	"time"
 )
 
-// options are the command line.
+// options holds the settings from the command line.
 type options struct {
-	program    string   // absolute
-	sections   []string // empty: all
-	contenders []contender
-	runs       int
+	program    string      // the absolute path of the gossip program
+	sections   []string    // the names of the sections to measure; empty means all
+	contenders []contender // the rows of the section "throughput"
+	runs       int         // the number of repetitions of a measurement
 	sizes      sizes
-	isSmall    bool
-	writeTo    string // empty: the figures are only printed
+	isSmall    bool   // the sizes are tiny, to test the benchmark itself
+	writeTo    string // the directory to write the pages to; if it is empty, the figures are only printed
 
-	rate       float64       // messages/s of the comparison; 0: as many as the network takes
-	budget     time.Duration // after which no further repetition of a comparison begins; 0: no limit
-	deliveries int           // at most, in one measurement of throughput; 0: no limit
-	messages   int           // for each latency of the section size; 0: as many as take half a second
+	rate       float64       // the messages/s in the section "throughput"; 0 means as many as the network takes
+	budget     time.Duration // the time after which no further repetition of a comparison begins; 0 means no limit
+	deliveries int           // the most deliveries in one measurement of throughput; 0 means no limit
+	messages   int           // the messages for each latency in the section "size"; 0 means enough for half a second
 }
 
-func parseOptions(args []string) (o options, err error) {
+func parseOptions(args []string) (options, error) {
+	var o options
 	flags := flag.NewFlagSet("bench", flag.ExitOnError)
 	flags.StringVar(&o.program, "program", "bin/gossip", "the gossip program")
 	sectionList := flags.String("sections", "",
@@ -38,6 +39,7 @@ func parseOptions(args []string) (o options, err error) {
 	flags.BoolVar(&o.isSmall, "small", false, "use tiny sizes, to try the benchmark itself")
 	flags.StringVar(&o.writeTo, "write", "",
 		"write the pages below this `directory`: . updates them after a full run, and any other gets copies")
+
 	var compare, nodes sizeList
 	flags.Var(&compare, "compare", "measure the section throughput with these `sizes` of networks, such as 16,64")
 	flags.Var(&nodes, "nodes", "measure the section size with these `sizes` of networks")
@@ -45,29 +47,42 @@ func parseOptions(args []string) (o options, err error) {
 		": libp2p, memberlist, or any protocol, also with a linger like dedup/5ms")
 	protocols := flags.String("protocols", "", "without -only, compare these `protocols` and the libraries")
 	o.addLoadFlags(flags)
-	_ = flags.Parse(args) // it ends the program if something is wrong
+
+	_ = flags.Parse(args) // on an error, Parse exits the program
 	if flags.NArg() > 0 {
 		return o, fmt.Errorf("unexpected argument %q; -help lists the flags", flags.Arg(0))
 	}
-	if o.sections, o.sizes = words(*sectionList), fullSizes(); o.isSmall {
+
+	o.sections = words(*sectionList)
+	o.sizes = fullSizes()
+	if o.isSmall {
 		o.sizes = smallSizes()
 	}
+
 	names := words(*only)
 	if len(names) == 0 && *protocols != "" {
 		names = append(words(*protocols), library, "memberlist")
 	}
 	var contendersErr error
 	o.contenders, contendersErr = chooseContenders(names)
-	o.program, err = filepath.Abs(o.program)
-	return o, errors.Join(o.check(), o.setNetworks(compare, nodes), o.checkComplete(flags), contendersErr, err)
+
+	var programErr error
+	o.program, programErr = filepath.Abs(o.program)
+	valuesErr := o.check()
+	networksErr := o.setNetworks(compare, nodes)
+	completeErr := o.checkComplete(flags)
+	return o, errors.Join(valuesErr, networksErr, completeErr, contendersErr, programErr)
 }
 
 // checkComplete refuses to replace the project's pages with the figures of a partial or different run.
 func (o *options) checkComplete(flags *flag.FlagSet) (err error) {
 	here, _ := os.Stat(".")
-	if there, missing := os.Stat(o.writeTo); missing != nil || !os.SameFile(here, there) {
+	target, statErr := os.Stat(o.writeTo)
+	writesHere := statErr == nil && os.SameFile(here, target)
+	if !writesHere {
 		return nil
 	}
+
 	flags.Visit(func(f *flag.Flag) {
 		if !slices.Contains([]string{"program", "runs", "write"}, f.Name) {
 			err = fmt.Errorf("-write %s replaces all figures of the manual, but -%s changes what is measured; "+
@@ -88,7 +103,7 @@ func (o *options) check() error {
 	switch {
 	case o.runs < 1:
 		return fmt.Errorf("-runs is %d; use 1 or more", o.runs)
-	case !(o.rate >= 0) || math.IsInf(o.rate, 0):
+	case o.rate < 0 || math.IsNaN(o.rate) || math.IsInf(o.rate, 0):
 		return fmt.Errorf("-rate is %v; use a number of messages per second, or 0", o.rate)
 	case o.budget < 0 || o.deliveries < 0 || o.messages < 0:
 		return errors.New("-budget, -deliveries and -messages must not be negative")
@@ -96,38 +111,41 @@ func (o *options) check() error {
 	return checkSections(o.sections)
 }
 
-// setNetworks applies -compare and -nodes. Without -sections, they also choose the sections: those for which
-// they list sizes, or the other one if the only list is empty.
+// setNetworks applies the flags -compare and -nodes. Without -sections, they also choose the sections: a list of sizes
+// chooses its own section, and an empty list chooses the section of the other flag.
 func (o *options) setNetworks(compare, nodes sizeList) error {
-	var chosen []string
 	if len(compare.sizes) > 0 {
 		o.sizes.compared = compare.sizes
-	}
-	if len(compare.sizes) > 0 || !compare.isSet && nodes.isEmpty() {
-		chosen = append(chosen, "throughput")
 	}
 	if len(nodes.sizes) > 0 {
 		o.sizes.networks = nodes.sizes
 	}
-	if len(nodes.sizes) > 0 || !nodes.isSet && compare.isEmpty() {
-		chosen = append(chosen, "size")
-	}
+
 	if len(o.sections) > 0 {
 		return nil
 	}
 	if compare.isEmpty() && nodes.isEmpty() {
 		return errors.New("-compare and -nodes are both empty, so nothing would be measured; give one a size")
 	}
+
+	var chosen []string
+	if len(compare.sizes) > 0 || nodes.isEmpty() {
+		chosen = append(chosen, "throughput")
+	}
+	if len(nodes.sizes) > 0 || compare.isEmpty() {
+		chosen = append(chosen, "size")
+	}
 	o.sections = chosen
 	return nil
 }
 
-// A sizeList is the value of a flag with numbers of nodes.
+// A sizeList is the value of a flag that lists network sizes.
 type sizeList struct {
-	sizes []int
-	isSet bool
+	sizes []int // the numbers of nodes, in ascending order
+	isSet bool  // the flag was given
 }
 
+// isEmpty reports whether the flag was given with an empty list.
 func (l *sizeList) isEmpty() bool { return l.isSet && len(l.sizes) == 0 }
 
 // String implements flag.Value.
@@ -147,6 +165,7 @@ func (l *sizeList) Set(list string) error {
 	return nil
 }
 
+// words splits a list at its commas, and drops empty items.
 func words(list string) []string {
 	return strings.FieldsFunc(list, func(r rune) bool { return r == ',' })
 }

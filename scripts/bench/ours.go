@@ -9,7 +9,7 @@ import (
 	"gossip/topology"
 )
 
-// All contenders of a size get the same graph, which these values define.
+// These values define the random regular graph that all contenders get in networks of the same size.
 const (
 	graphSeed   = 7
 	graphDegree = 3
@@ -21,7 +21,9 @@ const networkName = "bench"
 // startOurs starts a network of gossip with the graph g. Its nodes end with this process.
 func startOurs(ctx context.Context, home cluster.StateDir, g *topology.Graph,
 	o cluster.StartOptions) (load.ClusterNetwork, error) {
-	o.Network, o.Graph, o.EndWithParent = networkName, g, true
+	o.Network = networkName
+	o.Graph = g
+	o.EndWithParent = true
 	started, err := home.Start(ctx, o)
 	return load.ClusterNetwork{Network: started}, err
 }
@@ -29,25 +31,32 @@ func startOurs(ctx context.Context, home cluster.StateDir, g *topology.Graph,
 // withNetwork starts a network of gossip, calls use, and stops the network.
 func withNetwork(ctx context.Context, home cluster.StateDir, nodes int, o cluster.StartOptions,
 	use func(load.ClusterNetwork) error) error {
-	g, err := random(nodes, graphSeed)
+	g, err := randomGraph(nodes, graphSeed)
 	if err != nil {
 		return err
 	}
 	return withGraph(ctx, home, g, o, use)
 }
 
-// withGraph is withNetwork for any graph.
+// withGraph is like withNetwork for a given graph.
 func withGraph(ctx context.Context, home cluster.StateDir, g *topology.Graph, o cluster.StartOptions,
 	use func(load.ClusterNetwork) error) error {
 	started, err := startOurs(ctx, home, g, o)
 	if err != nil {
 		return err
 	}
-	return errors.Join(use(started), started.Stop(context.WithoutCancel(ctx)))
+
+	useErr := use(started)
+	stopErr := started.Stop(context.WithoutCancel(ctx))
+	return errors.Join(useErr, stopErr)
 }
 
-// random returns the graph for all measurements.
-func random(nodes int, seed uint64) (*topology.Graph, error) {
-	return topology.Generate(topology.Spec{Kind: topology.Random, N: nodes, Seed: seed,
-		Values: map[string]float64{"degree": graphDegree}})
+// randomGraph returns a random regular graph of degree graphDegree.
+func randomGraph(nodes int, seed uint64) (*topology.Graph, error) {
+	return topology.Generate(topology.Spec{
+		Kind:   topology.Random,
+		N:      nodes,
+		Seed:   seed,
+		Values: map[string]float64{"degree": graphDegree},
+	})
 }

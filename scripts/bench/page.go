@@ -13,7 +13,8 @@ import (
 // pagePaths returns the pages that have blocks, relative to the root of the checkout.
 func pagePaths() []string { return []string{"doc/reference/measurements.md", "README.md"} }
 
-// markedBlock matches a block with its markers. The groups are the first marker, the name in it, and the last.
+// markedBlock matches a block with its markers. Its groups are the opening marker, the section name in that marker,
+// and the closing marker.
 var markedBlock = regexp.MustCompile(`(?s)(<!-- make bench: (\w+) -->\n).*?(<!-- end -->)`)
 
 // checkPages checks that the pages below root have one block for each section, and no other.
@@ -28,6 +29,7 @@ func checkPages(root string) error {
 			marked = append(marked, match[2])
 		}
 	}
+
 	wanted := namesOf(sections())
 	slices.Sort(marked)
 	slices.Sort(wanted)
@@ -39,31 +41,36 @@ func checkPages(root string) error {
 	return nil
 }
 
-// writePages reads the pages below root, replaces their blocks, and writes them below target. It writes all of
-// them aside before it renames any.
+// writePages reads the pages below root, replaces their blocks, and writes the pages below target. It first writes all
+// pages to temporary files, and then renames these.
 func writePages(root, target string, blocks map[string]string) error {
-	const aside = ".new"
-	if err := checkPages(root); err != nil { // they may have been edited during the run
+	const tempSuffix = ".new"
+	if err := checkPages(root); err != nil { // the pages may have been edited during the run
 		return err
 	}
+
 	for _, path := range pagePaths() {
 		page, err := os.ReadFile(filepath.Join(root, path))
 		if err != nil {
 			return err
 		}
+		filled := fill(string(page), blocks)
+
 		path = filepath.Join(target, path)
 		if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
 			return err
 		}
-		defer os.Remove(path + aside)
-		if err := os.WriteFile(path+aside, []byte(fill(string(page), blocks)), 0o666); err != nil {
+		defer os.Remove(path + tempSuffix)
+		if err := os.WriteFile(path+tempSuffix, []byte(filled), 0o666); err != nil {
 			return err
 		}
 	}
+
 	var failures []error
 	for _, path := range pagePaths() {
 		path = filepath.Join(target, path)
-		failures = append(failures, os.Rename(path+aside, path))
+		err := os.Rename(path+tempSuffix, path)
+		failures = append(failures, err)
 	}
 	return errors.Join(failures...)
 }
@@ -72,6 +79,7 @@ func writePages(root, target string, blocks map[string]string) error {
 func fill(page string, blocks map[string]string) string {
 	return markedBlock.ReplaceAllStringFunc(page, func(marked string) string {
 		match := markedBlock.FindStringSubmatch(marked)
-		return match[1] + blocks[match[2]] + match[3]
+		opening, name, closing := match[1], match[2], match[3]
+		return opening + blocks[name] + closing
 	})
 }

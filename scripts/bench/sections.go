@@ -17,11 +17,11 @@ import (
 type section struct {
 	name     string
 	measure  func(*bench, context.Context) (markdown string, err error)
-	isAlways bool // it measures nothing, and is part of every run
+	isAlways bool // the section only reports, and is part of every run
 }
 
-// sections returns the sections in the order in which they run. Those of the simulator come early, because
-// Linux counts the peak memory of this process towards that of a program that it starts.
+// sections returns the sections in the order in which they run. The simulator's sections come early, because Linux
+// counts the peak memory of this process toward the peak memory of any program that it starts.
 func sections() []section {
 	return []section{
 		{name: "machine", measure: (*bench).machine, isAlways: true},
@@ -59,33 +59,56 @@ func checkSections(names []string) error {
 
 // sizes are the amounts of work in the sections.
 type sizes struct {
-	compared        []int         // nodes, ascending; the first size is also for the headline and for batching
-	loadTime        time.Duration // approximate length of a measurement of throughput
-	networks        []int         // nodes, ascending
-	idleNodes       int           // for memory and CPU time
-	idleTime        time.Duration
-	keys            int
-	topics, tags    int
-	durableKeys     []int // the sizes of BenchmarkDurableKeys
-	hostedNodes     int
-	simulated       int // nodes
-	members         int // simulated nodes with a membership; swim also gets a tenth and ten times as many
-	memberlistNodes int // for the real library in virtual time
+	compared []int         // the network sizes for "throughput", ascending; other sections use the first size
+	loadTime time.Duration // the approximate duration of one measurement of throughput
+	networks []int         // the network sizes for "size", ascending
+
+	idleNodes int           // the network size for measuring the memory and CPU time of idle nodes
+	idleTime  time.Duration // how long the CPU time of idle nodes is measured
+
+	keys         int   // the number of keys that are written to the shared state
+	topics, tags int   // the numbers of topics and tags of each node, for "growth"
+	durableKeys  []int // the numbers of keys for BenchmarkDurableKeys
+
+	hostedNodes     int // the network size for "hosts"
+	simulated       int // the number of nodes for "simulator"
+	members         int // the number of simulated nodes with a membership; "scaling" and "systems" use multiples too
+	memberlistNodes int // the number of nodes for the real memberlist library, which runs in virtual time
 }
 
 func fullSizes() sizes {
 	return sizes{
-		compared: []int{16}, loadTime: 2 * time.Second, networks: []int{16, 64, 256, 1000},
-		idleNodes: 100, idleTime: 5 * time.Second, keys: 50_000, durableKeys: []int{10_000, 100_000},
-		hostedNodes: 600, simulated: 1_000_000, members: 10_000, memberlistNodes: 50, topics: 1000, tags: 60,
+		compared:        []int{16},
+		loadTime:        2 * time.Second,
+		networks:        []int{16, 64, 256, 1000},
+		idleNodes:       100,
+		idleTime:        5 * time.Second,
+		keys:            50_000,
+		topics:          1000,
+		tags:            60,
+		durableKeys:     []int{10_000, 100_000},
+		hostedNodes:     600,
+		simulated:       1_000_000,
+		members:         10_000,
+		memberlistNodes: 50,
 	}
 }
 
 func smallSizes() sizes {
 	return sizes{
-		compared: []int{6}, loadTime: 100 * time.Millisecond, networks: []int{4, 8},
-		idleNodes: 6, idleTime: 200 * time.Millisecond, keys: 500, durableKeys: []int{10_000},
-		hostedNodes: 6, simulated: 10_000, members: 100, memberlistNodes: 10, topics: 20, tags: 10,
+		compared:        []int{6},
+		loadTime:        100 * time.Millisecond,
+		networks:        []int{4, 8},
+		idleNodes:       6,
+		idleTime:        200 * time.Millisecond,
+		keys:            500,
+		topics:          20,
+		tags:            10,
+		durableKeys:     []int{10_000},
+		hostedNodes:     6,
+		simulated:       10_000,
+		members:         100,
+		memberlistNodes: 10,
 	}
 }
 
@@ -94,29 +117,32 @@ func (s sizes) largestNetwork() int { return slices.Max(s.networks) }
 // A bench is one run of the benchmark.
 type bench struct {
 	options
-	dir     string           // for programs and other temporary files
-	home    cluster.StateDir // for networks of gossip
+	dir     string           // a temporary directory for programs and other files
+	home    cluster.StateDir // the state directory for gossip's networks
 	figures figures          // what the sections have measured so far
 }
 
-// fewRuns returns the repetitions of a measurement that is long, or varies little.
+// fewRuns returns the number of repetitions for a measurement that takes long or varies little.
 func (b *bench) fewRuns() int { return min(b.runs, 3) }
 
-// measure runs the chosen sections, prints their blocks to out, and returns a block for every section by its
-// name. The block of a section that was not chosen says so.
+// measure runs the chosen sections and prints their blocks to out. It returns a block for every section, by section
+// name. The block of a section that was not chosen says that it was not measured.
 func (b *bench) measure(ctx context.Context, all []section, out io.Writer) (map[string]string, error) {
 	blocks := make(map[string]string)
 	for _, s := range all {
-		if !s.isAlways && len(b.sections) > 0 && !slices.Contains(b.sections, s.name) {
+		isChosen := len(b.sections) == 0 || slices.Contains(b.sections, s.name)
+		if !isChosen && !s.isAlways {
 			blocks[s.name] = skipped("this section was not chosen")
 			continue
 		}
+
 		fmt.Fprintf(out, "## %s\n\n", s.name)
 		begin := time.Now()
 		block, err := s.measure(b, ctx)
 		if err := cmp.Or(ctx.Err(), err); err != nil {
 			return nil, fmt.Errorf("section %s: %w; no page was changed", s.name, err)
 		}
+
 		fmt.Fprintln(out, block)
 		if !s.isAlways {
 			fmt.Fprintf(out, "(%.0f s)\n\n", time.Since(begin).Seconds())

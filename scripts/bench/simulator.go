@@ -12,46 +12,69 @@ import (
 	"gossip/internal/base/text"
 )
 
-// A simulation is a row of the section simulator.
+// A simulation is a row of the section "simulator".
 type simulation struct {
 	protocol string
 	title    string
 	nodes    int
-	args     string // of gossip simulate
-	bareArgs string // of scripts/bench/bareloop for the same work; empty if it has no such loop
+	args     string // the arguments of gossip simulate
+	bareArgs string // the arguments of scripts/bench/bareloop for the same work; empty if it has no such loop
 }
 
 func simulations(nodes int) []simulation {
 	return []simulation{
-		{"dedup", "`dedup`, `random 3`", nodes, "random 3", fmt.Sprintf("dedup %d 1", nodes)},
-		{"averaging", "`averaging` for 20 rounds, `full`, synchronous", nodes, "full --synchronous --until 20",
-			fmt.Sprintf("averaging %d 20 1", nodes)},
-		{"flood", "`flood`, `random 3`", nodes, "random 3", ""},
-		{"rumor", "`rumor` with k=1, `full`, synchronous", nodes, "full --synchronous --param k=1", ""},
-		{"gossipsub", "`gossipsub`, `random 20`", nodes / 100, "random 20", ""},
+		{
+			protocol: "dedup",
+			title:    "`dedup`, `random 3`",
+			nodes:    nodes,
+			args:     "random 3",
+			bareArgs: fmt.Sprintf("dedup %d 1", nodes),
+		},
+		{
+			protocol: "averaging",
+			title:    "`averaging` for 20 rounds, `full`, synchronous",
+			nodes:    nodes,
+			args:     "full --synchronous --until 20",
+			bareArgs: fmt.Sprintf("averaging %d 20 1", nodes),
+		},
+		{protocol: "flood", title: "`flood`, `random 3`", nodes: nodes, args: "random 3"},
+		{
+			protocol: "rumor",
+			title:    "`rumor` with k=1, `full`, synchronous",
+			nodes:    nodes,
+			args:     "full --synchronous --param k=1",
+		},
+		{protocol: "gossipsub", title: "`gossipsub`, `random 20`", nodes: nodes / 100, args: "random 20"},
 	}
 }
 
-// simulator measures large simulations, in turn with the bare loops.
+// simulator measures large simulations. Their runs alternate with those of the bare loops.
 func (b *bench) simulator(ctx context.Context) (string, error) {
 	bareLoop := filepath.Join(b.dir, "bareloop")
 	if _, err := output(command(ctx, "go", "build", "-o", bareLoop, "./scripts/bench/bareloop")); err != nil {
 		return "", err
 	}
+
 	t := newTable("Protocol", "Nodes", "Time", "Peak memory", "CPU time", "CPU time of the bare loop", "Ratio")
 	for _, s := range simulations(b.sizes.simulated) {
 		ours, bare, err := b.measureSimulation(ctx, s, bareLoop)
 		if err != nil {
 			return "", err
 		}
+
 		seconds := medianOf(ours, cost.seconds)
+		memory := medianOf(ours, cost.peakMiB)
+		cpu := medianOf(ours, cost.cpuSeconds)
 		b.figures[figure{simulationSeconds, s.protocol}] = seconds
-		row := []string{s.title, text.Thousands(s.nodes), amount(seconds, 2, "s"),
-			amount(medianOf(ours, cost.peakMiB), 3, "MiB"), amount(medianOf(ours, cost.cpuSeconds), 2, "s")}
+		row := []string{
+			s.title, text.Thousands(s.nodes), amount(seconds, 2, "s"), amount(memory, 3, "MiB"), amount(cpu, 2, "s"),
+		}
+
 		if len(bare) > 0 {
+			bareCPU := medianOf(bare, cost.cpuSeconds)
 			ratio := pairedRatio(ours, bare, cost.cpuSeconds)
 			b.figures[figure{cpuToBareLoop, s.protocol}] = ratio
-			row = append(row, amount(medianOf(bare, cost.cpuSeconds), 2, "s"), number(ratio, 2))
+			row = append(row, amount(bareCPU, 2, "s"), number(ratio, 2))
 		}
 		t.add(row...)
 	}
@@ -66,10 +89,12 @@ func (b *bench) measureSimulation(ctx context.Context, s simulation, bareLoop st
 			return nil, nil, err
 		}
 		ours = append(ours, used)
+
 		if s.bareArgs == "" {
 			continue
 		}
-		if used, err = costOf(command(ctx, bareLoop, strings.Fields(s.bareArgs)...)); err != nil {
+		loop := command(ctx, bareLoop, strings.Fields(s.bareArgs)...)
+		if used, err = costOf(loop); err != nil {
 			return nil, nil, err
 		}
 		bare = append(bare, used)
@@ -79,15 +104,17 @@ func (b *bench) measureSimulation(ctx context.Context, s simulation, bareLoop st
 
 // simulate returns the cost of a simulation with one run.
 func (b *bench) simulate(ctx context.Context, nodes int, args string) (cost, error) {
-	return costOf(b.simulation(ctx, nodes, strings.Fields(args)...))
+	cmd := b.simulateCommand(ctx, nodes, strings.Fields(args)...)
+	return costOf(cmd)
 }
 
-func (b *bench) simulation(ctx context.Context, nodes int, args ...string) *exec.Cmd {
-	return b.gossip(ctx, slices.Concat([]string{"simulate"}, args,
-		[]string{"-n", strconv.Itoa(nodes), "--runs", "1", "--seed", "1"})...)
+// simulateCommand returns the command for a simulation with one run.
+func (b *bench) simulateCommand(ctx context.Context, nodes int, args ...string) *exec.Cmd {
+	commonArgs := []string{"-n", strconv.Itoa(nodes), "--runs", "1", "--seed", "1"}
+	return b.gossip(ctx, slices.Concat([]string{"simulate"}, args, commonArgs)...)
 }
 
-// scaling measures simulated memberships, and how the cost of swim grows with the nodes.
+// scaling measures simulated memberships, and how the cost of swim grows with the number of nodes.
 func (b *bench) scaling(ctx context.Context) (string, error) {
 	t := newTable("Membership", "Nodes", "Peak memory", "CPU time", "Growth")
 	for _, membership := range []string{"sampling", "hyparview"} {
@@ -97,8 +124,9 @@ func (b *bench) scaling(ctx context.Context) (string, error) {
 		}
 		t.add(row...)
 	}
-	var swim []float64 // the CPU seconds at each size
-	for _, nodes := range []int{b.sizes.members / 10, b.sizes.members, b.sizes.members * 10} {
+
+	var previousSeconds float64 // the CPU time of swim at the previous size
+	for i, nodes := range []int{b.sizes.members / 10, b.sizes.members, b.sizes.members * 10} {
 		runs := b.fewRuns()
 		if nodes > b.sizes.members {
 			runs = 1
@@ -107,10 +135,11 @@ func (b *bench) scaling(ctx context.Context) (string, error) {
 		if err != nil {
 			return "", err
 		}
-		if len(swim) > 0 {
-			row = append(row, number(seconds/swim[len(swim)-1], 3))
+
+		if i > 0 {
+			row = append(row, number(seconds/previousSeconds, 3))
 		}
-		swim = append(swim, seconds)
+		previousSeconds = seconds
 		t.add(row...)
 	}
 	return t.String(), nil
@@ -127,7 +156,9 @@ func (b *bench) simulateMembers(ctx context.Context, membership string,
 		}
 		costs = append(costs, used)
 	}
+
 	seconds = medianOf(costs, cost.cpuSeconds)
-	return seconds, []string{"`" + membership + "`", text.Thousands(nodes),
-		amount(medianOf(costs, cost.peakMiB), 3, "MiB"), amount(seconds, 2, "s")}, nil
+	memory := medianOf(costs, cost.peakMiB)
+	row = []string{"`" + membership + "`", text.Thousands(nodes), amount(memory, 3, "MiB"), amount(seconds, 2, "s")}
+	return seconds, row, nil
 }

@@ -16,7 +16,7 @@ import (
 
 // state measures the shared state in a network, and in one durable node.
 func (b *bench) state(ctx context.Context) (string, error) {
-	var spread, restart []float64
+	var spread, restart []float64 // the seconds in each run
 	for range b.fewRuns() {
 		measure := func(net load.ClusterNetwork) error {
 			begin := time.Now()
@@ -24,6 +24,7 @@ func (b *bench) state(ctx context.Context) (string, error) {
 				return err
 			}
 			spread = append(spread, time.Since(begin).Seconds())
+
 			begin = time.Now()
 			if err := b.restartWithKeys(ctx, net); err != nil {
 				return err
@@ -35,26 +36,32 @@ func (b *bench) state(ctx context.Context) (string, error) {
 			return "", err
 		}
 	}
+
 	costs, err := b.durableKeys(ctx)
 	if err != nil {
 		return "", err
 	}
-	return paragraph("%s keys written to one of %d nodes reach all of them in %s. Restarting a node then takes %s, "+
-		"including fetching the keys.", text.Thousands(b.sizes.keys), b.sizes.compared[0],
-		amount(median(spread), 2, "s"), amount(median(restart), 2, "s")) + "\n" + costs, nil
+
+	summary := paragraph("%s keys written to one of %d nodes reach all of them in %s. "+
+		"Restarting a node then takes %s, including fetching the keys.",
+		text.Thousands(b.sizes.keys), b.sizes.compared[0],
+		amount(median(spread), 2, "s"), amount(median(restart), 2, "s"))
+	return summary + "\n" + costs, nil
 }
 
-// spreadKeys writes some keys at one node, and waits until all nodes have the last one.
+// spreadKeys writes the given number of keys at one node, and waits until all nodes have the last key.
 func (b *bench) spreadKeys(ctx context.Context, keys int) error {
 	var lines strings.Builder
 	for i := 1; i <= keys; i++ {
 		fmt.Fprintf(&lines, "key%d value%[1]d\n", i)
 	}
+
 	set := b.gossip(ctx, "set", "-")
 	set.Stdin = strings.NewReader(lines.String())
 	if _, err := output(set); err != nil {
 		return err
 	}
+
 	for id := 1; id <= b.sizes.compared[0]; id++ {
 		if err := b.awaitKey(ctx, id, keys); err != nil {
 			return err
@@ -72,11 +79,14 @@ func (b *bench) restartWithKeys(ctx context.Context, net load.ClusterNetwork) er
 	return b.awaitKey(ctx, id, b.sizes.keys)
 }
 
+// awaitKey waits until the node with the given ID has the key with the given number.
 func (b *bench) awaitKey(ctx context.Context, id, number int) error {
 	ctx, cancel := context.WithTimeout(ctx, runTimeout)
 	defer cancel()
+
+	key := fmt.Sprint("key", number)
 	for {
-		_, err := output(b.gossip(ctx, "get", fmt.Sprint("key", number), "--node", strconv.Itoa(id)))
+		_, err := output(b.gossip(ctx, "get", key, "--node", strconv.Itoa(id)))
 		if err == nil {
 			return nil
 		}
@@ -86,7 +96,7 @@ func (b *bench) awaitKey(ctx context.Context, id, number int) error {
 	}
 }
 
-// durableKeys returns the table of BenchmarkDurableKeys.
+// durableKeys runs BenchmarkDurableKeys, and returns its results as a table.
 func (b *bench) durableKeys(ctx context.Context) (string, error) {
 	t := newTable("Keys in a durable node", "Write", "Overwrite", "Read all", "Resume", "Delete", "Memory")
 	for _, keys := range b.sizes.durableKeys {
@@ -95,11 +105,14 @@ func (b *bench) durableKeys(ctx context.Context) (string, error) {
 		if err != nil {
 			return "", err
 		}
+		heapBytes, nanoseconds := metrics[0], metrics[1:]
+
 		row := []string{text.Thousands(keys)}
-		for _, ns := range metrics[1:] {
+		for _, ns := range nanoseconds {
 			row = append(row, amount(ns/1000, 2, "µs"))
 		}
-		t.add(append(row, amount(metrics[0], 2, "bytes"))...)
+		row = append(row, amount(heapBytes, 2, "bytes"))
+		t.add(row...)
 	}
 	return t.String(), nil
 }

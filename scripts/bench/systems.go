@@ -16,63 +16,81 @@ import (
 type systemRun struct {
 	title string
 	nodes int
-	args  []string // of gossip simulate
+	args  []string // the arguments of gossip simulate
 }
 
-// consulArgs are those of the run that the real memberlist also makes.
+// consulArgs returns the arguments for simulating the scenario that the real memberlist also runs, followed by more.
 func consulArgs(more ...string) []string {
 	return append(strings.Fields("--preset consul-lan --messages 0 --until 2m --loss 20%"), more...)
 }
 
 func systemRuns(members int) []systemRun {
 	return []systemRun{
-		{"`consul-lan`, 2 minutes with 20% loss", members * 8 / 100, consulArgs()},
-		{"`cassandra`, 1 minute with a crash", members / 10,
-			[]string{"--preset", "cassandra", "--messages", "0", "--until", "60s", "--fault", "crash 7 at 1s"}},
-		{"`ethereum`, 10 blocks of 128 KB at 50 Mbit/s", members,
-			strings.Fields("--preset ethereum --size 128KB --upload 50Mbit --messages 10 --rate 1")},
+		{
+			title: "`consul-lan`, 2 minutes with 20% loss",
+			nodes: members * 8 / 100,
+			args:  consulArgs(),
+		},
+		{
+			title: "`cassandra`, 1 minute with a crash",
+			nodes: members / 10,
+			args:  []string{"--preset", "cassandra", "--messages", "0", "--until", "60s", "--fault", "crash 7 at 1s"},
+		},
+		{
+			title: "`ethereum`, 10 blocks of 128 KB at 50 Mbit/s",
+			nodes: members,
+			args:  strings.Fields("--preset ethereum --size 128KB --upload 50Mbit --messages 10 --rate 1"),
+		},
 	}
 }
 
-// systems measures the simulations of real systems, and the first of them beside the real memberlist.
+// systems measures the simulations of real systems, and compares the simulation of Consul with the real memberlist.
 func (b *bench) systems(ctx context.Context) (string, error) {
 	t := newTable("Preset", "Nodes", "Peak memory", "CPU time")
 	for _, s := range systemRuns(b.sizes.members) {
 		var costs []cost
 		for range b.fewRuns() {
-			used, err := costOf(b.simulation(ctx, s.nodes, s.args...))
+			used, err := costOf(b.simulateCommand(ctx, s.nodes, s.args...))
 			if err != nil {
 				return "", err
 			}
 			costs = append(costs, used)
 		}
-		t.add(s.title, text.Thousands(s.nodes), amount(medianOf(costs, cost.peakMiB), 3, "MiB"),
-			amount(medianOf(costs, cost.cpuSeconds), 2, "s"))
+
+		memory := medianOf(costs, cost.peakMiB)
+		cpu := medianOf(costs, cost.cpuSeconds)
+		t.add(s.title, text.Thousands(s.nodes), amount(memory, 3, "MiB"), amount(cpu, 2, "s"))
 	}
-	comparison, err := b.besideMemberlist(ctx)
+
+	comparison, err := b.compareWithMemberlist(ctx)
 	if errors.Is(err, errUnavailable) {
 		note("memberlist is left out: %v", err)
-		comparison, err = paragraph("memberlist was not measured in this run: %v.", errUnavailable), nil
+		comparison = paragraph("memberlist was not measured in this run: %v.", errUnavailable)
+		err = nil
 	}
 	return t.String() + "\n" + comparison, err
 }
 
-// besideMemberlist runs the simulator and the real memberlist in turn.
-func (b *bench) besideMemberlist(ctx context.Context) (string, error) {
+// compareWithMemberlist runs the simulator and the real memberlist in turn, and returns a paragraph with the results.
+func (b *bench) compareWithMemberlist(ctx context.Context) (string, error) {
 	const module = "scripts/memberlist"
 	if err := findModules(ctx, module); err != nil {
 		return "", err
 	}
-	program, nodes := filepath.Join(b.dir, "memberlist.test"), b.sizes.memberlistNodes
+	program := filepath.Join(b.dir, "memberlist.test")
 	if _, err := output(command(ctx, "go", "test", "-C", module, "-vet=off", "-c", "-o", program)); err != nil {
 		return "", err
 	}
+
+	nodes := b.sizes.memberlistNodes
 	var ours, theirs []lossyRun
 	for range b.fewRuns() {
-		our, err := measureLossy(b.simulation(ctx, nodes, consulArgs("--latency", "1ms", "--metrics", "all")...), false)
+		simulator := b.simulateCommand(ctx, nodes, consulArgs("--latency", "1ms", "--metrics", "all")...)
+		our, err := measureLossy(simulator, false)
 		if err != nil {
 			return "", err
 		}
+
 		library := command(ctx, program, "-test.run", "Measure", "-scenario", "idle", "-n", strconv.Itoa(nodes),
 			"-length", "2m", "-loss", "0.2")
 		library.Env = append(library.Env, "GOMAXPROCS=1", "GOGC=800") // like one small run of the simulator
@@ -80,35 +98,45 @@ func (b *bench) besideMemberlist(ctx context.Context) (string, error) {
 		if err != nil {
 			return "", err
 		}
-		ours, theirs = append(ours, our), append(theirs, their)
+
+		ours = append(ours, our)
+		theirs = append(theirs, their)
 	}
+
+	ourSeconds := medianOf(ours, lossyRun.seconds)
+	theirSeconds := medianOf(theirs, lossyRun.seconds)
+	ourSuspicions := medianOf(ours, lossyRun.suspicions)
+	theirSuspicions := medianOf(theirs, lossyRun.suspicions)
+	ratio := pairedRatio(theirs, ours, lossyRun.seconds)
 	return paragraph("With %d nodes and a latency of 1 ms, the first row takes %s of CPU time. The real memberlist "+
-		"takes %s, which is %s times as much. They have %s and %s false suspicions.", nodes,
-		amount(medianOf(ours, lossyRun.seconds), 2, "s"), amount(medianOf(theirs, lossyRun.seconds), 2, "s"),
-		number(pairedRatio(theirs, ours, lossyRun.seconds), 2),
-		number(medianOf(ours, lossyRun.suspicions), 2), number(medianOf(theirs, lossyRun.suspicions), 2)), nil
+		"takes %s, which is %s times as much. They have %s and %s false suspicions.",
+		nodes, amount(ourSeconds, 2, "s"), amount(theirSeconds, 2, "s"), number(ratio, 2),
+		number(ourSuspicions, 2), number(theirSuspicions, 2)), nil
 }
 
-// A lossyRun has the figures of a cluster under loss. Its false suspicions show that both programs did the same work.
+// A lossyRun has the figures of a cluster under packet loss. The number of false suspicions shows whether the
+// simulator and the library did the same work.
 type lossyRun struct{ cpuSeconds, falseSuspicions float64 }
 
 func (r lossyRun) seconds() float64    { return r.cpuSeconds }
 func (r lossyRun) suspicions() float64 { return r.falseSuspicions }
 
-// measureLossy runs a program that prints its metrics. With printsTime, these include its CPU time, without that of
-// forming the cluster.
+// measureLossy runs a program that prints its metrics. If printsTime is set, the program also prints its CPU time,
+// which excludes the time for forming the cluster. Otherwise the CPU time of the whole process is used.
 func measureLossy(cmd *exec.Cmd, printsTime bool) (lossyRun, error) {
 	out, err := output(cmd)
 	if err != nil {
 		return lossyRun{}, err
 	}
-	out = strings.ReplaceAll(out, ",", "")
-	seconds, suspicions := []float64{cpuTimeOf(cmd).Seconds()}, findNumbers(out, `(?m)^false_suspicions +(\S+)`)
+
+	out = strings.ReplaceAll(out, ",", "") // remove the thousands separators
+	suspicions := findNumbers(out, `(?m)^false_suspicions +(\S+)`)
+	seconds := []float64{cpuTimeOf(cmd).Seconds()}
 	if printsTime {
 		seconds = findNumbers(out, `(?m)^cpu_seconds +(\S+)`)
 	}
 	if len(seconds) != 1 || len(suspicions) != 1 {
 		return lossyRun{}, fmt.Errorf("%s: a metric is missing in this output:\n%s", cmd.Path, out)
 	}
-	return lossyRun{seconds[0], suspicions[0]}, nil
+	return lossyRun{cpuSeconds: seconds[0], falseSuspicions: suspicions[0]}, nil
 }

@@ -12,7 +12,7 @@ import (
 	"gossip/internal/base/text"
 )
 
-// batchingRate is the messages/s of the section batching.
+// batchingRate is the load of the section "batching", in messages/s.
 const batchingRate = 2000
 
 // throughput compares the contenders under full load.
@@ -20,7 +20,8 @@ func (b *bench) throughput(ctx context.Context) (string, error) {
 	var available []contender
 	var remarks string
 	for _, who := range b.contenders {
-		switch err := who.prepare(ctx, b.dir); {
+		err := who.prepare(ctx, b.dir)
+		switch {
 		case errors.Is(err, errUnavailable):
 			note("%s is left out: %v", who.title, err)
 			remarks += listItem("%s was not measured in this run: %v.", who.title, errUnavailable)
@@ -30,21 +31,25 @@ func (b *bench) throughput(ctx context.Context) (string, error) {
 			available = append(available, who)
 		}
 	}
+
 	var blocks []string
 	for i, nodes := range b.sizes.compared {
 		results, err := b.compareAt(ctx, nodes, available)
 		if err != nil {
 			return "", err
 		}
+
 		measured := b.figures
 		if i > 0 {
-			measured = figures{} // the headline is for the first size
+			measured = figures{} // discard the figures, because the headline uses only the first size
 		}
+
 		if len(b.sizes.compared) > 1 {
 			blocks = append(blocks, paragraph("%s:", text.Count(nodes, "node")))
 		}
 		blocks = append(blocks, throughputTable(available, results, measured))
-		if items := throughputRatios(results, measured) + remarks; items != "" {
+		items := throughputRatios(results, measured) + remarks
+		if items != "" {
 			blocks = append(blocks, items)
 		}
 	}
@@ -53,47 +58,68 @@ func (b *bench) throughput(ctx context.Context) (string, error) {
 
 // compareAt compares the contenders in networks of one size.
 func (b *bench) compareAt(ctx context.Context, nodes int, all []contender) (map[string][]result, error) {
-	g, err := random(nodes, graphSeed)
+	g, err := randomGraph(nodes, graphSeed)
 	if err != nil {
 		return nil, err
 	}
+
 	all = slices.Clone(all)
 	for i := range all {
 		all[i].rate = b.rate
-		if most := all[i].capacity / float64(nodes); most > 0 {
-			all[i].rate = min(cmp.Or(b.rate, most), most)
+		maxRate := all[i].capacity / float64(nodes)
+		isLimited := maxRate > 0
+		if isLimited && (b.rate == 0 || b.rate > maxRate) {
+			all[i].rate = maxRate
 		}
 	}
-	c := comparison{home: b.home, graph: g, runs: b.runs, loadTime: b.sizes.loadTime, withIdle: true,
-		budget: b.budget / time.Duration(len(b.sizes.compared)), deliveries: b.deliveries}
+
+	c := comparison{
+		home:       b.home,
+		graph:      g,
+		runs:       b.runs,
+		loadTime:   b.sizes.loadTime,
+		withIdle:   true,
+		budget:     b.budget / time.Duration(len(b.sizes.compared)),
+		deliveries: b.deliveries,
+	}
 	return c.compare(ctx, all)
 }
 
-// throughputTable has a row for each contender, the fastest first. It adds their figures to measured.
+// throughputTable returns a table with a row for each contender, the fastest first. It also records the contenders'
+// figures in measured.
 func throughputTable(all []contender, results map[string][]result, measured figures) string {
 	speed := func(who contender) float64 { return medianOf(results[who.name], result.throughput) }
 	fastestFirst := func(x, y contender) int { return cmp.Compare(speed(y), speed(x)) }
+
 	t := newTable("Protocol", "Messages/s", "Ratio to `raw`", "Quartiles", "Delivered", "Idle latency",
 		"Relays per delivery", "Bytes per delivery", "CPU per delivery")
 	for _, who := range slices.SortedStableFunc(slices.Values(all), fastestFirst) {
 		runs := results[who.name]
-		ratios, relays := pairedRatios(runs, results[reference], result.throughput), medianOf(runs, result.relays)
-		ratio, lower, upper := median(ratios), quantile(ratios, 0.25), quantile(ratios, 0.75)
+		ratios := pairedRatios(runs, results[reference], result.throughput)
+		ratio := median(ratios)
+		lower, upper := quantile(ratios, 0.25), quantile(ratios, 0.75)
 		quartiles := number(lower, 2) + " to " + number(upper, 2)
 		if who.name == reference {
 			quartiles = ""
 		}
+
 		measured[figure{messagesPerSecond, who.name}] = speed(who)
 		measured[figure{ratioToReference, who.name}] = ratio
-		measured[figure{lowerQuartile, who.name}], measured[figure{upperQuartile, who.name}] = lower, upper
+		measured[figure{lowerQuartile, who.name}] = lower
+		measured[figure{upperQuartile, who.name}] = upper
+
+		latency := medianOf(runs, result.idleLatencyMS)
+		relays := medianOf(runs, result.relays)
+		bytes := medianOf(runs, result.bytes)
+		cpu := medianOf(runs, result.cpuMicroseconds)
 		t.add(who.title, number(speed(who), 3), number(ratio, 2), quartiles, leastDelivered(runs),
-			amount(medianOf(runs, result.idleLatencyMS), 2, "ms"), number(relays, 3),
-			number(medianOf(runs, result.bytes), 3), amount(medianOf(runs, result.cpuMicroseconds), 2, "µs"))
+			amount(latency, 2, "ms"), number(relays, 3), number(bytes, 3), amount(cpu, 2, "µs"))
 	}
 	return t.String()
 }
 
-// leastDelivered writes the fraction of the deliveries that the worst run made. It is never rounded up to 100%.
+// leastDelivered returns the percentage of the expected deliveries that the worst run made. It rounds down, so that
+// a run that lost messages never shows 100%.
 func leastDelivered(runs []result) string {
 	least := 1.0
 	for _, r := range runs {
@@ -102,11 +128,13 @@ func leastDelivered(runs []result) string {
 	return text.Number(math.Floor(least*1000)/10) + "%"
 }
 
-// throughputRatios lists the ratios to other contenders than the reference, as far as they were measured.
+// throughputRatios returns list items with the ratios to baselines other than the reference, omitting the ratios that
+// were not measured. It also records the ratio to go-libp2p-pubsub in measured.
 func throughputRatios(results map[string][]result, measured figures) (items string) {
 	ratio := func(name, baseline string) float64 {
 		return pairedRatio(results[name], results[baseline], result.throughput)
 	}
+
 	if x := ratio("gossipsub", library); !math.IsNaN(x) {
 		measured[figure{ratioToLibrary, "gossipsub"}] = x
 		items += listItem("`gossipsub` has %s times the throughput of go-libp2p-pubsub.", number(x, 2))
@@ -120,7 +148,7 @@ func throughputRatios(results map[string][]result, measured figures) (items stri
 	return items
 }
 
-// batching compares lingers at a fixed rate.
+// batching compares several values of the parameter linger at a fixed message rate.
 func (b *bench) batching(ctx context.Context) (string, error) {
 	lingers := []time.Duration{0, time.Millisecond, 5 * time.Millisecond, 20 * time.Millisecond}
 	var all []contender
@@ -129,7 +157,8 @@ func (b *bench) batching(ctx context.Context) (string, error) {
 		who.rate = batchingRate
 		all = append(all, who)
 	}
-	g, err := random(b.sizes.compared[0], graphSeed)
+
+	g, err := randomGraph(b.sizes.compared[0], graphSeed)
 	if err != nil {
 		return "", err
 	}
@@ -138,13 +167,15 @@ func (b *bench) batching(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
+
 	t := newTable("`linger`", "CPU time, relative to 0", "Relays, relative to 0", "Time to the last node")
 	for i, who := range all {
 		runs, baseline := results[who.name], results[all[0].name]
-		t.add(amount(text.Milliseconds(lingers[i]), 1, "ms"),
-			number(pairedRatio(runs, baseline, result.cpuMicroseconds), 2),
-			number(pairedRatio(runs, baseline, result.relays), 2),
-			amount(medianOf(runs, result.loadedLatencyMS), 2, "ms"))
+		cpuRatio := pairedRatio(runs, baseline, result.cpuMicroseconds)
+		relayRatio := pairedRatio(runs, baseline, result.relays)
+		latency := medianOf(runs, result.loadedLatencyMS)
+		lingerMS := text.Milliseconds(lingers[i])
+		t.add(amount(lingerMS, 1, "ms"), number(cpuRatio, 2), number(relayRatio, 2), amount(latency, 2, "ms"))
 	}
 	return t.String(), nil
 }

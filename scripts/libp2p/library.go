@@ -17,8 +17,8 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// queueSize is the capacity of the queues for each peer and for the subscription. The library drops what
-// does not fit, so they can hold all messages of a measurement.
+// queueSize is the capacity of the queue for each peer and of the subscription's queue. The library drops messages
+// when a queue is full, so the queues are large enough for all messages of a measurement.
 const queueSize = 1 << 18
 
 // newHost returns a host with TCP on loopback, and without encryption, resource limits and metrics.
@@ -33,8 +33,8 @@ func newHost() (host.Host, error) {
 	)
 }
 
-// newPubSub returns GossipSub for messages without signatures, authors and sequence numbers. The ID of a
-// message is its key, which saves hashing it.
+// newPubSub returns GossipSub for messages without signatures, authors and sequence numbers. It uses the key of a
+// message as the message ID, so that the message need not be hashed.
 func newPubSub(h host.Host, sent *traffic) (*pubsub.PubSub, error) {
 	return pubsub.NewGossipSub(context.Background(), h,
 		pubsub.WithMessageSignaturePolicy(pubsub.StrictNoSign),
@@ -47,18 +47,19 @@ func newPubSub(h host.Host, sent *traffic) (*pubsub.PubSub, error) {
 
 // traffic is a pubsub.RawTracer that counts what a node sends.
 type traffic struct {
-	relays atomic.Int64
-	bytes  atomic.Int64 // of all RPCs with their length prefixes, without the multiplexer's headers
+	relays atomic.Int64 // the number of messages in all RPCs
+	bytes  atomic.Int64 // the size of all RPCs with their length prefixes, without the multiplexer's headers
 }
 
 func (t *traffic) SendRPC(rpc *pubsub.RPC, _ peer.ID) {
 	var prefix [binary.MaxVarintLen64]byte
 	size := proto.Size(&rpc.RPC)
+	prefixSize := binary.PutUvarint(prefix[:], uint64(size))
 	t.relays.Add(int64(len(rpc.Publish)))
-	t.bytes.Add(int64(binary.PutUvarint(prefix[:], uint64(size)) + size))
+	t.bytes.Add(int64(prefixSize + size))
 }
 
-// A tracer must have these methods too.
+// The remaining methods of pubsub.RawTracer do nothing.
 func (*traffic) OnNewOutboundStream(peer.ID, protocol.ID)             {}
 func (*traffic) OnClosedOutboundStream(peer.ID)                       {}
 func (*traffic) Join(string)                                          {}

@@ -1,12 +1,12 @@
 // Command libp2p runs a node of go-libp2p-pubsub's GossipSub for the benchmark in scripts/bench. Each message
-// of a client is published to one topic, and the node records when each message first arrived. It is a
-// module of its own, so that the program's go.mod does not need what libp2p needs.
+// from a client is published to a single topic, and the node records when each message first arrived. The command is
+// a separate module, so that gossip's go.mod does not need the dependencies of libp2p.
 //
 // The parameters of GossipSub are the library's defaults, which are also those of the protocol gossipsub.
 // Everything else is set for speed: see newHost and newPubSub.
 //
-// Package gossip/scripts/bench/rawflood describes the calls on standard input and output and the frames of
-// clients.
+// Package gossip/scripts/bench/rawflood describes the calls that the node serves on its standard input and output,
+// and the frames that clients send.
 package main
 
 import (
@@ -18,7 +18,7 @@ import (
 	"strconv"
 )
 
-// gcPercent is the setting of the garbage collector in a node of gossip.
+// gcPercent is the GOGC setting that gossip's own nodes use.
 const gcPercent = 200
 
 func main() {
@@ -29,7 +29,8 @@ func main() {
 	}
 }
 
-// run runs a node until in ends. The process must end then, because the goroutines do not.
+// run runs a node until it reaches the end of in. The process must then exit, because run does not stop its
+// goroutines.
 func run(args []string, in io.Reader, out io.WriteCloser) error {
 	if len(args) != 1 {
 		return fmt.Errorf("want the ID of the node, got %q", args)
@@ -38,12 +39,14 @@ func run(args []string, in io.Reader, out io.WriteCloser) error {
 	if err != nil {
 		return fmt.Errorf("node ID: %w", err)
 	}
+
 	n, err := newNode(uint32(id))
 	if err != nil {
 		return err
 	}
 	go n.serveClients()
 	go n.recordArrivals()
+
 	calls := rpc.NewServer()
 	if err := calls.RegisterName("Node", n); err != nil {
 		return err

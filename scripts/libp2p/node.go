@@ -16,7 +16,10 @@ import (
 )
 
 const (
-	keySize = 12 // of the key before the text of a message: the origin (4 bytes) and the time of acceptance (8)
+	// keySize is the size of the key that precedes the text of a message: the origin (4 bytes) and the time of
+	// acceptance (8 bytes).
+	keySize = 12
+	// maxText is the size of the largest text, in bytes.
 	maxText = 1 << 19
 )
 
@@ -26,12 +29,12 @@ type node struct {
 	host         host.Host
 	topic        *pubsub.Topic
 	subscription *pubsub.Subscription
-	listener     net.Listener // for clients
+	listener     net.Listener // accepts the connections of clients
 	sent         traffic
 
-	mu       sync.Mutex // guards all below
+	mu       sync.Mutex // guards the fields below
 	arrivals [][4]int64 // see Node.Arrivals in package rawflood
-	accepted int64      // time of the last message that was accepted here
+	accepted int64      // the time at which this node last accepted a message, in Unix ns
 }
 
 func newNode(id uint32) (*node, error) {
@@ -39,6 +42,7 @@ func newNode(id uint32) (*node, error) {
 	if err != nil {
 		return nil, fmt.Errorf("create the host: %w", err)
 	}
+
 	n := &node{id: id, host: h}
 	router, err := newPubSub(h, &n.sent)
 	if err != nil {
@@ -50,6 +54,7 @@ func newNode(id uint32) (*node, error) {
 	if n.subscription, err = n.topic.Subscribe(pubsub.WithBufferSize(queueSize)); err != nil {
 		return nil, fmt.Errorf("subscribe: %w", err)
 	}
+
 	if n.listener, err = net.Listen("tcp", "127.0.0.1:0"); err != nil {
 		return nil, fmt.Errorf("listen for clients: %w", err)
 	}
@@ -57,7 +62,9 @@ func newNode(id uint32) (*node, error) {
 }
 
 func (n *node) Addresses(_ int, reply *[2]string) error {
-	*reply = [2]string{n.listener.Addr().String(), fmt.Sprintf("%s/p2p/%s", n.host.Addrs()[0], n.host.ID())}
+	clientAddr := n.listener.Addr().String()
+	peerAddr := fmt.Sprintf("%s/p2p/%s", n.host.Addrs()[0], n.host.ID())
+	*reply = [2]string{clientAddr, peerAddr}
 	return nil
 }
 
@@ -89,14 +96,16 @@ func (n *node) Arrivals(from int, reply *[][4]int64) error {
 	return nil
 }
 
-// recordArrivals records the messages of the subscription, which include the node's own.
+// recordArrivals records the messages that the subscription delivers, including those that this node has published.
 func (n *node) recordArrivals() {
 	for {
 		m, err := n.subscription.Next(context.Background())
 		if err != nil {
 			return
 		}
-		origin, accepted := binary.BigEndian.Uint32(m.Data), binary.BigEndian.Uint64(m.Data[4:])
+
+		origin := binary.BigEndian.Uint32(m.Data)
+		accepted := binary.BigEndian.Uint64(m.Data[4:])
 		n.mu.Lock()
 		n.arrivals = append(n.arrivals, [4]int64{int64(origin), int64(accepted), time.Now().UnixNano(), 1})
 		n.mu.Unlock()
@@ -117,7 +126,9 @@ func (n *node) serveClients() {
 // all replies to a batch of frames at once.
 func (n *node) serveClient(conn net.Conn) {
 	defer conn.Close()
-	in, out := bufio.NewReaderSize(conn, 1<<16), bufio.NewWriter(conn)
+	in := bufio.NewReaderSize(conn, 1<<16)
+	out := bufio.NewWriter(conn)
+
 	for {
 		message, err := readFrame(in)
 		if err != nil {
@@ -127,14 +138,18 @@ func (n *node) serveClient(conn net.Conn) {
 		if err := n.topic.Publish(context.Background(), message); err != nil {
 			return
 		}
-		_, _ = out.Write(message[4:keySize]) // Flush returns the error
-		if in.Buffered() == 0 && out.Flush() != nil {
-			return
+
+		// The reply is the time of acceptance. If the write fails, Flush returns the error.
+		_, _ = out.Write(message[4:keySize])
+		if in.Buffered() == 0 {
+			if err := out.Flush(); err != nil {
+				return
+			}
 		}
 	}
 }
 
-// readFrame returns a frame without its length.
+// readFrame reads a frame, and returns it without its length field.
 func readFrame(in io.Reader) ([]byte, error) {
 	var length [4]byte
 	if _, err := io.ReadFull(in, length[:]); err != nil {
@@ -144,6 +159,7 @@ func readFrame(in io.Reader) ([]byte, error) {
 	if size < keySize || size > keySize+maxText {
 		return nil, fmt.Errorf("a frame has %d bytes, want %d to %d", size, keySize, keySize+maxText)
 	}
+
 	message := make([]byte, size)
 	_, err := io.ReadFull(in, message)
 	return message, err

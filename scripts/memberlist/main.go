@@ -1,13 +1,13 @@
 // Command memberlist runs a node of hashicorp/memberlist for the benchmark in scripts/bench. Each message
-// of a client becomes a broadcast, and the node records when each broadcast first arrived. It is a module
-// of its own, so that the program's go.mod does not need what memberlist needs.
+// from a client becomes a broadcast, and the node records when each broadcast first arrived. The command is a
+// separate module, so that gossip's go.mod does not need the dependencies of memberlist.
 //
-// The configuration is memberlist's own for one machine (DefaultLocalConfig), tuned for speed, on
-// 127.0.0.1. All nodes know each other. They send a broadcast a few times to random nodes, in datagrams,
-// so it may not reach all.
+// The nodes listen on 127.0.0.1, and use memberlist's configuration for a single machine (DefaultLocalConfig), tuned
+// for speed. All nodes know each other. Each node sends a broadcast a few times to random nodes, in datagrams, so a
+// broadcast may not reach all nodes.
 //
-// Package gossip/scripts/bench/rawflood describes the calls on standard input and output and the frames of
-// clients. Both programs have the same ones, so that the benchmark can use the same code.
+// Package gossip/scripts/bench/rawflood describes the calls that the node serves on its standard input and output,
+// and the frames that clients send. They are the same in both programs, so that the benchmark can use the same code.
 package main
 
 import (
@@ -34,7 +34,7 @@ func main() {
 	}
 }
 
-// run runs a node until in ends.
+// run runs a node until it reaches the end of in.
 func run(args []string, in io.Reader, out io.WriteCloser) error {
 	if len(args) != 1 {
 		return fmt.Errorf("want the ID of the node, got %q", args)
@@ -43,11 +43,13 @@ func run(args []string, in io.Reader, out io.WriteCloser) error {
 	if err != nil {
 		return fmt.Errorf("node ID: %w", err)
 	}
+
 	n, err := newNode(uint32(id))
 	if err != nil {
 		return err
 	}
 	go n.serve()
+
 	calls := rpc.NewServer()
 	if err := calls.RegisterName("Node", n); err != nil {
 		return err
@@ -59,26 +61,27 @@ func run(args []string, in io.Reader, out io.WriteCloser) error {
 	return nil
 }
 
-// keySize is the length of a message's key: the origin (4 bytes) and the time of acceptance (8).
+// keySize is the length of a message's key: the origin (4 bytes) and the time of acceptance (8 bytes).
 const keySize = 12
 
-// A node is memberlist with a queue of broadcasts. Each broadcast is the key of a message and its text, as
-// in a frame. The exported methods are memberlist's delegate, and the calls of the benchmark.
+// A node is a memberlist instance with a queue of broadcasts. Each broadcast consists of the key and the text of a
+// message, as in a frame. The exported methods implement memberlist.Delegate and the calls of the benchmark.
 type node struct {
 	id       uint32
 	list     *memberlist.Memberlist
 	queue    *memberlist.TransmitLimitedQueue
-	listener net.Listener // for clients
+	listener net.Listener // accepts the connections of clients
 	wire     *counting
-	relays   atomic.Int64
-	mu       sync.Mutex // guards all below
+	relays   atomic.Int64 // the number of broadcasts sent
+
+	mu       sync.Mutex // guards the fields below
 	seen     map[[keySize]byte]bool
 	arrivals [][4]int64 // see Node.Arrivals in package rawflood
-	accepted int64      // time of the last message that was accepted here
+	accepted int64      // the time at which this node last accepted a message, in Unix ns
 }
 
-// counting is memberlist's own transport, and counts the bytes of the datagrams that it sends: broadcasts,
-// and the probes with which nodes watch each other.
+// counting wraps memberlist's transport, and counts the bytes of the datagrams that it sends. These include the
+// broadcasts and the probes of the failure detector.
 type counting struct {
 	*memberlist.NetTransport
 	bytes atomic.Int64
@@ -89,7 +92,7 @@ func (c *counting) WriteToAddress(b []byte, to memberlist.Address) (time.Time, e
 	return c.NetTransport.WriteToAddress(b, to)
 }
 
-// broadcast is a message of the queue. It never replaces another one.
+// A broadcast is a message in the queue. It never invalidates another broadcast.
 type broadcast []byte
 
 func (b broadcast) Invalidates(memberlist.Broadcast) bool { return false }
@@ -100,18 +103,24 @@ func (b broadcast) UniqueBroadcast()                      {}
 func newNode(id uint32) (*node, error) {
 	quiet := log.New(io.Discard, "", 0)
 	transport, err := memberlist.NewNetTransport(&memberlist.NetTransportConfig{
-		BindAddrs: []string{"127.0.0.1"}, Logger: quiet,
+		BindAddrs: []string{"127.0.0.1"},
+		Logger:    quiet,
 	})
 	if err != nil {
 		return nil, fmt.Errorf("listen: %w", err)
 	}
 	n := &node{id: id, wire: &counting{NetTransport: transport}, seen: map[[keySize]byte]bool{}}
+
 	config := configuration()
 	config.Name = strconv.Itoa(int(id))
-	config.BindAddr, config.AdvertiseAddr = "127.0.0.1", "127.0.0.1"
+	config.BindAddr = "127.0.0.1"
+	config.AdvertiseAddr = "127.0.0.1"
 	config.BindPort = transport.GetAutoBindPort()
 	config.AdvertisePort = config.BindPort
-	config.Transport, config.Delegate, config.Logger = n.wire, n, quiet
+	config.Transport = n.wire
+	config.Delegate = n
+	config.Logger = quiet
+
 	n.queue = &memberlist.TransmitLimitedQueue{
 		NumNodes:       func() int { return n.list.NumMembers() },
 		RetransmitMult: config.RetransmitMult,
@@ -123,18 +132,20 @@ func newNode(id uint32) (*node, error) {
 	return n, err
 }
 
-// configuration is memberlist's own for one machine, tuned for speed: it sends every 5 ms instead of 100, in
-// datagrams as long as the loopback takes, uncompressed, and each broadcast twice as often, so that few are
-// lost.
+// configuration returns memberlist's configuration for a single machine, tuned for speed.
 func configuration() *memberlist.Config {
 	config := memberlist.DefaultLocalConfig()
-	config.GossipInterval, config.UDPBufferSize = 5*time.Millisecond, 60_000
-	config.EnableCompression, config.RetransmitMult = false, 4
+	config.GossipInterval = 5 * time.Millisecond // instead of 100 ms
+	config.UDPBufferSize = 60_000                // about the largest datagram that the loopback interface takes
+	config.EnableCompression = false
+	config.RetransmitMult = 4 // send each broadcast twice as often as by default, so that few are lost
 	return config
 }
 
 func (n *node) Addresses(_ int, reply *[2]string) error {
-	*reply = [2]string{n.listener.Addr().String(), fmt.Sprintf("127.0.0.1:%d", n.wire.GetAutoBindPort())}
+	clientAddr := n.listener.Addr().String()
+	peerAddr := fmt.Sprintf("127.0.0.1:%d", n.wire.GetAutoBindPort())
+	*reply = [2]string{clientAddr, peerAddr}
 	return nil
 }
 
@@ -143,7 +154,7 @@ func (n *node) Connect(addrs []string, _ *int) error {
 	return err
 }
 
-// Count returns the number of messages, of broadcasts sent, and of bytes in datagrams sent.
+// Count returns the numbers of messages that have arrived, of broadcasts sent, and of bytes sent in datagrams.
 func (n *node) Count(_ int, reply *[3]int64) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -172,21 +183,26 @@ func (n *node) GetBroadcasts(overhead, limit int) [][]byte {
 	return messages
 }
 
-// A delegate must have NodeMeta, LocalState and MergeRemoteState. This one does not need them.
+// NodeMeta, LocalState and MergeRemoteState are required by memberlist.Delegate, and do nothing.
 func (n *node) NodeMeta(int) []byte           { return nil }
 func (n *node) LocalState(bool) []byte        { return nil }
 func (n *node) MergeRemoteState([]byte, bool) {}
 
-// spread records and relays a message that was not here before.
+// spread records and relays a message, unless the message has arrived before.
 func (n *node) spread(message []byte) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if key := [keySize]byte(message); !n.seen[key] {
-		n.seen[key] = true
-		origin, accepted := binary.BigEndian.Uint32(message), binary.BigEndian.Uint64(message[4:])
-		n.arrivals = append(n.arrivals, [4]int64{int64(origin), int64(accepted), time.Now().UnixNano(), 1})
-		n.queue.QueueBroadcast(broadcast(bytes.Clone(message))) // memberlist reuses the buffer
+
+	key := [keySize]byte(message)
+	if n.seen[key] {
+		return
 	}
+	n.seen[key] = true
+
+	origin := binary.BigEndian.Uint32(message)
+	accepted := binary.BigEndian.Uint64(message[4:])
+	n.arrivals = append(n.arrivals, [4]int64{int64(origin), int64(accepted), time.Now().UnixNano(), 1})
+	n.queue.QueueBroadcast(broadcast(bytes.Clone(message))) // memberlist reuses the buffer
 }
 
 func (n *node) serve() {
@@ -212,17 +228,21 @@ func (n *node) serveClient(conn net.Conn) {
 		if size < keySize || size > keySize+maxText {
 			return
 		}
+
 		message := make([]byte, size)
 		if _, err := io.ReadFull(conn, message); err != nil {
 			return
 		}
+
+		// Fill in the key: the time of acceptance and the origin.
 		n.mu.Lock()
 		n.accepted = max(n.accepted+1, time.Now().UnixNano())
 		binary.BigEndian.PutUint64(message[4:], uint64(n.accepted))
 		n.mu.Unlock()
 		binary.BigEndian.PutUint32(message, n.id)
+
 		n.spread(message)
-		if _, err := conn.Write(message[4:keySize]); err != nil {
+		if _, err := conn.Write(message[4:keySize]); err != nil { // the reply is the time of acceptance
 			return
 		}
 	}

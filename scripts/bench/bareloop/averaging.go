@@ -11,13 +11,14 @@ func nodeIDs(n int) []float64 {
 	return values
 }
 
-// average runs rounds in which each node, in random order, sets its value and that of a random other node to
-// their mean.
+// average runs push-pull averaging. In each round, every node, in random order, picks a random other node, and both
+// replace their values by the mean of the two.
 func average(values []float64, rounds int, random *rand.Rand) {
 	order := make([]int32, len(values))
 	for i := range order {
 		order[i] = int32(i)
 	}
+
 	for range rounds {
 		shuffle(order, random)
 		for _, node := range order {
@@ -36,6 +37,7 @@ func meanAndVariance(values []float64) (mean, variance float64) {
 		mean += v
 	}
 	mean /= float64(len(values))
+
 	for _, v := range values {
 		variance += (v - mean) * (v - mean)
 	}

@@ -10,23 +10,29 @@ const degree = 3
 // graph lists the neighbors of each node.
 type graph [][degree]int32
 
-// randomGraph pairs three stubs of each node at random (the pairing model). About two pairs are loops or double
-// edges, whatever the size. They stay: they do not change the work of flooding, and removing them would add to it.
+// randomGraph gives each node three stubs, and pairs all stubs at random (the pairing model). At any size, about two
+// of the pairs are loops or double edges. They are kept, because they do not change the work of flooding, and removing
+// them would take extra work.
 func randomGraph(nodes int, random *rand.Rand) graph {
 	stubs := make([]int32, nodes*degree)
 	for i := range stubs {
 		stubs[i] = int32(i)
 	}
 	shuffle(stubs, random)
+
 	g := make(graph, nodes)
 	for i := 0; i < len(stubs); i += 2 {
+		// Stub s is link number s%degree of node s/degree.
 		a, b := stubs[i], stubs[i+1]
-		g[a/degree][a%degree], g[b/degree][b%degree] = b/degree, a/degree
+		nodeA, nodeB := a/degree, b/degree
+		g[nodeA][a%degree] = nodeB
+		g[nodeB][b%degree] = nodeA
 	}
 	return g
 }
 
-// Times are in microseconds. The wheel has a slot for each, and one turn is longer than any latency.
+// Times are in microseconds. The timing wheel has a slot for each microsecond, and one turn of the wheel is longer
+// than any latency.
 const (
 	minLatency = 5_000
 	maxLatency = 20_000
@@ -42,17 +48,20 @@ type spread struct {
 	lastDelivery time.Duration
 }
 
-// flood spreads a message from node 0. Each node relays its first copy over all links but the one that brought it.
+// flood spreads a message from node 0. When a node first receives the message, it relays the message over all its
+// links except the one on which it arrived.
 func flood(g graph, random *rand.Rand) spread {
 	const client = -1
 	var s spread
 	hasMessage := make([]bool, len(g))
 	wheel := make([][]relay, wheelSlots)
 	wheel[0] = []relay{{from: client, to: 0}}
+
 	for now, inFlight := 0, 1; inFlight > 0; now++ {
 		due := wheel[now%wheelSlots]
 		wheel[now%wheelSlots] = due[:0]
 		inFlight -= len(due)
+
 		for _, r := range due {
 			if hasMessage[r.to] {
 				continue
@@ -60,13 +69,15 @@ func flood(g graph, random *rand.Rand) spread {
 			hasMessage[r.to] = true
 			s.reached++
 			s.lastDelivery = time.Duration(now) * time.Microsecond
+
 			sender := r.from
 			for _, peer := range g[r.to] {
 				if peer == sender {
 					sender = client // skip only one link of a double edge
 					continue
 				}
-				slot := (now + minLatency + random.IntN(maxLatency-minLatency+1)) % wheelSlots
+				latency := minLatency + random.IntN(maxLatency-minLatency+1)
+				slot := (now + latency) % wheelSlots
 				wheel[slot] = append(wheel[slot], relay{from: r.to, to: peer})
 				inFlight++
 				s.relays++

@@ -1,12 +1,12 @@
-// Bareloop is the baseline for the simulator. It answers two questions with loops that can do nothing else: they
-// use flat arrays, and have no nodes, packets, paths or faults.
+// Bareloop is the baseline for the simulator. It runs two simulations with special-purpose loops, which use flat
+// arrays and have no node objects, packets, paths or faults.
 //
 //	bareloop dedup N SEED
 //	bareloop averaging N ROUNDS SEED
 //
-// The first makes a random 3-regular graph, and floods one message over it with latencies of 5 to 20 ms. The
-// second runs push-pull averaging on a complete graph. They correspond to these commands, but draw other random
-// numbers:
+// The first form makes a random 3-regular graph, and floods one message over it with latencies of 5 to 20 ms. The
+// second form runs push-pull averaging on a complete graph. They correspond to the following commands, but draw
+// different random numbers:
 //
 //	gossip simulate random 3 --protocol dedup -n N --runs 1 --seed SEED
 //	gossip simulate full --synchronous --protocol averaging --until ROUNDS -n N --runs 1 --seed SEED
@@ -54,7 +54,9 @@ func runDedup(nodesArg, seedArg string, out io.Writer) error {
 	if nodes%2 == 1 {
 		return fmt.Errorf("a 3-regular graph has an even number of nodes, but N is %d; use %d", nodes, nodes+1)
 	}
-	s := flood(randomGraph(nodes, random), random)
+
+	g := randomGraph(nodes, random)
+	s := flood(g, random)
 	_, err := fmt.Fprintf(out, "coverage %g\nrelays %d\nt_last %g\n",
 		float64(s.reached)/float64(nodes), s.relays, s.lastDelivery.Seconds())
 	return err
@@ -67,19 +69,22 @@ func runAveraging(nodesArg, roundsArg, seedArg string, out io.Writer) error {
 	if err := errors.Join(nodesErr, roundsErr, seedErr); err != nil {
 		return err
 	}
+
 	values := nodeIDs(nodes)
-	_, first := meanAndVariance(values)
+	_, initialVariance := meanAndVariance(values)
 	average(values, rounds, random)
-	mean, last := meanAndVariance(values)
-	_, err := fmt.Fprintf(out, "mean %.10g\nvariance %.4g\nvariance_factor %.4g\n",
-		mean, last, math.Pow(last/first, 1/float64(rounds)))
+	mean, variance := meanAndVariance(values)
+
+	factorPerRound := math.Pow(variance/initialVariance, 1/float64(rounds))
+	_, err := fmt.Fprintf(out, "mean %.10g\nvariance %.4g\nvariance_factor %.4g\n", mean, variance, factorPerRound)
 	return err
 }
 
 // parseCount reads a whole number such as 1000 or 1e6.
 func parseCount(name, arg string, least, most int) (int, error) {
 	x, err := strconv.ParseFloat(arg, 64)
-	if err != nil || x != math.Trunc(x) || x < float64(least) || x > float64(most) {
+	isWhole := err == nil && x == math.Trunc(x)
+	if !isWhole || x < float64(least) || x > float64(most) {
 		return 0, fmt.Errorf("%s is %q; use a whole number from %d to %d", name, arg, least, most)
 	}
 	return int(x), nil
@@ -93,7 +98,7 @@ func parseSeed(arg string) (*rand.Rand, error) {
 	return rand.New(rand.NewPCG(seed, 0)), nil
 }
 
-// shuffle puts the numbers in a uniformly random order. rand.Shuffle would call a function for each swap.
+// shuffle puts the numbers in a uniformly random order. Unlike rand.Shuffle, it calls no function for each swap.
 func shuffle(numbers []int32, random *rand.Rand) {
 	for i := len(numbers) - 1; i > 0; i-- {
 		j := random.IntN(i + 1)

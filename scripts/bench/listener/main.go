@@ -1,5 +1,5 @@
 // Command listener is the baseline for the time to start a network: a Go program that only listens. It opens a
-// loopback port, writes one byte to its standard output, and ends when its standard input does.
+// loopback port, writes one byte to its standard output, and exits when its standard input is closed.
 package main
 
 import (
@@ -20,13 +20,15 @@ func run() error {
 		return err
 	}
 	defer port.Close()
+
 	if _, err := os.Stdout.Write([]byte{'\n'}); err != nil {
 		return err
 	}
-	// The listeners share one pipe, which ends when each of them has either reported or failed.
+	// All listeners write to the same pipe. Its reader sees the end when every listener has closed it or has failed.
 	if err := os.Stdout.Close(); err != nil {
 		return err
 	}
+
 	_, _ = os.Stdin.Read(make([]byte, 1))
 	return nil
 }

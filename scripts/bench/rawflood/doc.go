@@ -1,19 +1,24 @@
-// Package rawflood is the simplest possible gossip node over TCP: the reference for the benchmarks. Each
-// process is one node, and each edge of the graph one connection. A message that arrives for the first
-// time goes to every peer except the one that sent it. Nothing is stored, repaired, parsed or named.
+// Package rawflood is the simplest possible gossip node over TCP, and serves as the reference for the benchmarks.
+// Each process is one node, and each edge of the graph is one connection. When a message arrives for the first time,
+// the node sends it to every peer except the sender. The node does not store, repair, parse or name messages.
 //
-// The benchmark controls the nodes by calls, which all node programs of the benchmark serve. They come by
-// net/rpc over standard input and output. A node ends when its input ends.
+// # Calls
 //
-//	Node.Addresses(0)       -> its address for clients, and the one for peers
-//	Node.Connect(addresses) -> replies when it has links to the peers at these addresses
-//	Node.Count(0)           -> messages, relays that it sent, bytes of these relays
-//	Node.Arrivals(n)        -> messages from the nth on: origin, times of acceptance and first arrival, 1
+// The benchmark controls a node with net/rpc calls over the node's standard input and output. All node programs of
+// the benchmark serve the same calls. A node exits when its input is closed.
+//
+//   - Node.Addresses(0) returns the node's address for clients and its address for peers.
+//   - Node.Connect(addresses) returns when the node has links to the peers at these addresses.
+//   - Node.Count(0) returns the number of messages that have arrived, the number of relays that the node has sent,
+//     and the bytes of these relays.
+//   - Node.Arrivals(n) returns the messages that have arrived, starting at index n. Each is a wire.Delivery: the
+//     origin, the time of acceptance, the time of the first arrival, and the number of arrivals, which is always 1.
 //
 // # Frames
 //
-// All numbers are big-endian. A frame is the length of the rest (4 bytes), the id of the origin (4), the
-// Unix time of the acceptance in ns (8), and the text. A node never uses the same time twice. In the
-// frames of a client the node fills in the id and the time, and it replies to each with the time (8
-// bytes).
+// A frame consists of the length of the rest of the frame (4 bytes), the ID of the origin (4 bytes), the time of
+// acceptance in Unix nanoseconds (8 bytes), and the text. All numbers are big-endian.
+//
+// When a client sends a frame, the node fills in the ID and the time, and replies with the time (8 bytes). A node never
+// uses the same time twice.
 package rawflood

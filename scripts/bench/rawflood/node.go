@@ -11,8 +11,8 @@ import (
 )
 
 const (
-	HeaderSize = 16      // of a frame, before the text
-	bufferSize = 1 << 17 // of a reader; larger frames are refused
+	HeaderSize = 16      // the bytes of a frame before its text
+	bufferSize = 1 << 17 // the size of a connection's read buffer; larger frames are refused
 )
 
 // key identifies a message: its origin, and the time of acceptance.
@@ -23,27 +23,27 @@ type key struct {
 
 // A node is one node of the reference. Its exported methods are the calls of the benchmark.
 type node struct {
-	id       uint32
-	addrs    [2]string  // for clients, and for peers
-	mu       sync.Mutex // guards all below and link.out; held for a whole batch of frames
+	id    uint32
+	addrs [2]string // the address for clients and the address for peers
+
+	mu       sync.Mutex // guards the fields below and link.out; held for a whole batch of frames
 	seen     map[key]struct{}
 	arrivals [][4]int64 // see Node.Arrivals in doc.go
 	links    []*link
-	relays   int64
-	bytes    int64
-	accepted int64 // time of the last message that was accepted here
+	relays   int64 // the number of relays sent
+	bytes    int64 // the bytes of all relays sent
+	accepted int64 // the time at which this node last accepted a message, in Unix ns
 }
 
-// A link is the connection to a peer. out can grow without limit, because the reference has no
-// back-pressure.
+// A link is the connection to a peer.
 type link struct {
 	conn net.Conn
-	out  []byte
-	wake chan struct{}
+	out  []byte        // the frames to write; it can grow without limit, because the reference has no backpressure
+	wake chan struct{} // tells the link's writer that out is not empty
 }
 
-// Run serves peers, clients and the benchmark's calls until in ends. The process must end then, because
-// the goroutines do not.
+// Run serves peers, clients and the benchmark's calls until it reaches the end of in. The process must then exit,
+// because Run does not stop its goroutines.
 func Run(id uint32, in io.Reader, out io.WriteCloser) error {
 	n := &node{id: id, seen: map[key]struct{}{}}
 	for i, serve := range []func(net.Conn){n.serveClient, n.servePeer} {
@@ -52,16 +52,9 @@ func Run(id uint32, in io.Reader, out io.WriteCloser) error {
 			return fmt.Errorf("listen: %w", err)
 		}
 		n.addrs[i] = listener.Addr().String()
-		go func() {
-			for {
-				conn, err := listener.Accept()
-				if err != nil {
-					return
-				}
-				go serve(conn)
-			}
-		}()
+		go accept(listener, serve)
 	}
+
 	calls := rpc.NewServer()
 	if err := calls.RegisterName("Node", n); err != nil {
 		return err
@@ -73,6 +66,17 @@ func Run(id uint32, in io.Reader, out io.WriteCloser) error {
 	return nil
 }
 
+// accept serves each connection of the listener in its own goroutine.
+func accept(listener net.Listener, serve func(net.Conn)) {
+	for {
+		conn, err := listener.Accept()
+		if err != nil {
+			return
+		}
+		go serve(conn)
+	}
+}
+
 func (n *node) Addresses(_ int, reply *[2]string) error {
 	*reply = n.addrs
 	return nil
@@ -82,13 +86,15 @@ func (n *node) Addresses(_ int, reply *[2]string) error {
 func (n *node) Connect(addrs []string, _ *int) error {
 	for _, addr := range addrs {
 		conn, err := net.Dial("tcp", addr)
-		if err == nil {
-			_, err = io.ReadFull(conn, make([]byte, 1))
-		}
 		if err != nil {
 			return err
 		}
-		go n.serveLink(n.join(conn))
+		if _, err := io.ReadFull(conn, make([]byte, 1)); err != nil { // see servePeer
+			return err
+		}
+
+		l := n.addLink(conn)
+		go n.serveLink(l)
 	}
 	return nil
 }
@@ -107,15 +113,15 @@ func (n *node) Arrivals(from int, reply *[][4]int64) error {
 	return nil
 }
 
-// servePeer serves a link that a peer has dialled. One byte tells the peer that the link is ready.
+// servePeer serves a link that a peer has dialed. It sends one byte to tell the peer that the link is ready.
 func (n *node) servePeer(conn net.Conn) {
-	l := n.join(conn)
+	l := n.addLink(conn)
 	if _, err := conn.Write([]byte{0}); err == nil {
 		n.serveLink(l)
 	}
 }
 
-func (n *node) join(conn net.Conn) *link {
+func (n *node) addLink(conn net.Conn) *link {
 	l := &link{conn: conn, wake: make(chan struct{}, 1)}
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -126,36 +132,44 @@ func (n *node) join(conn net.Conn) *link {
 // serveLink reads and writes a link until its connection ends.
 func (n *node) serveLink(l *link) {
 	go n.write(l)
-	n.read(l.conn, func(frame []byte, at int64) { n.arrive(frame, l, at) }, func() error { return nil })
+	handle := func(frame []byte, at int64) { n.arrive(frame, l, at) }
+	n.read(l.conn, handle, func() error { return nil })
 }
 
 // serveClient accepts the messages of a client. It writes all replies to a batch of frames at once.
 func (n *node) serveClient(conn net.Conn) {
 	var replies []byte
-	n.read(conn, func(frame []byte, at int64) {
+	handle := func(frame []byte, at int64) {
 		n.accepted = max(n.accepted+1, at)
 		binary.BigEndian.PutUint32(frame[4:], n.id)
 		binary.BigEndian.PutUint64(frame[8:], uint64(n.accepted))
 		replies = binary.BigEndian.AppendUint64(replies, uint64(n.accepted))
 		n.arrive(frame, nil, at)
-	}, func() error {
+	}
+	sendReplies := func() error {
 		_, err := conn.Write(replies)
 		replies = replies[:0]
 		return err
-	})
+	}
+	n.read(conn, handle, sendReplies)
 }
 
-// read handles all frames of each read under one lock, wakes the writers, and calls done.
-func (n *node) read(conn net.Conn, handle func(frame []byte, at int64), done func() error) {
+// read reads frames from conn until the connection fails. The complete frames of one Read form a batch. For each batch
+// it takes the lock once, calls handle with each frame and its arrival time, and wakes the writers. Then it releases
+// the lock and calls afterBatch.
+func (n *node) read(conn net.Conn, handle func(frame []byte, at int64), afterBatch func() error) {
 	defer conn.Close()
 	buf := make([]byte, bufferSize)
-	for have := 0; ; {
-		got, err := conn.Read(buf[have:])
+	buffered := 0 // the number of bytes at the start of buf that have not been handled
+	for {
+		got, err := conn.Read(buf[buffered:])
 		if err != nil {
 			return
 		}
-		have += got
-		at, rest := time.Now().UnixNano(), buf[:have]
+		buffered += got
+		at := time.Now().UnixNano()
+		rest := buf[:buffered]
+
 		n.mu.Lock()
 		for len(rest) >= HeaderSize {
 			size := 4 + int(binary.BigEndian.Uint32(rest))
@@ -164,27 +178,36 @@ func (n *node) read(conn net.Conn, handle func(frame []byte, at int64), done fun
 				return
 			}
 			if size > len(rest) {
-				break
+				break // the frame is incomplete
 			}
 			handle(rest[:size], at)
 			rest = rest[size:]
 		}
 		n.wake()
 		n.mu.Unlock()
-		have = copy(buf, rest)
-		if done() != nil {
+
+		buffered = copy(buf, rest)
+		if err := afterBatch(); err != nil {
 			return
 		}
 	}
 }
 
-// arrive relays a new frame to every link except the one that it came from. The caller holds mu.
+// arrive records a frame and relays it over every link except from, unless the frame has arrived before. The caller
+// holds mu.
 func (n *node) arrive(frame []byte, from *link, at int64) {
-	k := key{binary.BigEndian.Uint32(frame[4:]), int64(binary.BigEndian.Uint64(frame[8:]))}
-	known := len(n.seen)
-	if n.seen[k] = struct{}{}; len(n.seen) == known {
+	k := key{
+		origin: binary.BigEndian.Uint32(frame[4:]),
+		time:   int64(binary.BigEndian.Uint64(frame[8:])),
+	}
+
+	// Comparing the sizes of the map detects a duplicate with a single map operation.
+	sizeBefore := len(n.seen)
+	n.seen[k] = struct{}{}
+	if len(n.seen) == sizeBefore {
 		return
 	}
+
 	n.arrivals = append(n.arrivals, [4]int64{int64(k.origin), k.time, at, 1})
 	for _, l := range n.links {
 		if l != from {
@@ -207,15 +230,16 @@ func (n *node) wake() {
 	}
 }
 
-// write sends everything that has gathered since the last write.
+// write is the writer of a link. Each time it is woken, it sends all frames that were queued since its last write.
 func (n *node) write(l *link) {
 	var batch []byte
 	for range l.wake {
 		n.mu.Lock()
 		l.out, batch = batch[:0], l.out
 		n.mu.Unlock()
+
 		if len(batch) == 0 {
-			continue // the last write has sent it already
+			continue // the previous write has already sent these frames
 		}
 		if _, err := l.conn.Write(batch); err != nil {
 			return
