@@ -16,9 +16,9 @@ import (
 	"time"
 )
 
-// file is a file of a package.
+// A file is one file of a release archive or of the static site.
 type file struct {
-	path      string // relative, with slashes
+	path      string // a relative path with forward slashes
 	content   []byte
 	isProgram bool
 }
@@ -37,12 +37,15 @@ func (f file) install(dir string) error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 		return err
 	}
-	aside := path + ".new"
-	defer os.Remove(aside) // fails after the rename, which is fine
-	if err := os.WriteFile(aside, f.content, f.mode()); err != nil {
+
+	temp := path + ".new"
+	defer os.Remove(temp) // fails after the rename, which is fine
+	if err := os.WriteFile(temp, f.content, f.mode()); err != nil {
 		return err
 	}
-	return cmp.Or(os.Chmod(aside, f.mode()), os.Rename(aside, path)) // whatever the umask is
+	chmodErr := os.Chmod(temp, f.mode()) // WriteFile has applied the umask
+	renameErr := os.Rename(temp, path)
+	return cmp.Or(chmodErr, renameErr)
 }
 
 // checksumLine returns the line for the file in the format of sha256sum.
@@ -54,17 +57,30 @@ func pack(root string, files []file, modified time.Time) (file, error) {
 	var archive bytes.Buffer
 	compressed := gzip.NewWriter(&archive)
 	w := tar.NewWriter(compressed)
+
 	byPath := func(a, b file) int { return strings.Compare(a.path, b.path) }
 	for _, f := range slices.SortedFunc(slices.Values(files), byPath) {
-		err := w.WriteHeader(&tar.Header{Name: root + "/" + f.path, Size: int64(len(f.content)),
-			Mode: int64(f.mode()), ModTime: modified})
-		if err == nil {
-			_, err = w.Write(f.content)
-		}
-		if err != nil {
+		if err := f.writeTo(w, root, modified); err != nil {
 			return file{}, fmt.Errorf("pack %s: %w", f.path, err)
 		}
 	}
-	err := errors.Join(w.Close(), compressed.Close())
-	return file{path: root + ".tar.gz", content: archive.Bytes()}, err
+
+	tarErr := w.Close()
+	gzipErr := compressed.Close()
+	return file{path: root + ".tar.gz", content: archive.Bytes()}, errors.Join(tarErr, gzipErr)
+}
+
+// writeTo adds the file to a tar archive, below the directory root.
+func (f file) writeTo(w *tar.Writer, root string, modified time.Time) error {
+	header := &tar.Header{
+		Name:    root + "/" + f.path,
+		Size:    int64(len(f.content)),
+		Mode:    int64(f.mode()),
+		ModTime: modified,
+	}
+	if err := w.WriteHeader(header); err != nil {
+		return err
+	}
+	_, err := w.Write(f.content)
+	return err
 }

@@ -13,10 +13,11 @@ import (
 
 const docDir = "share/doc/gossip/"
 
-// output runs a command with further environment variables, and returns its standard output.
+// output runs a command with additional environment variables, and returns its standard output.
 func output(ctx context.Context, env []string, words ...string) ([]byte, error) {
 	cmd := exec.CommandContext(ctx, words[0], words[1:]...)
-	cmd.Env, cmd.Stderr = append(os.Environ(), env...), os.Stderr
+	cmd.Env = append(os.Environ(), env...)
+	cmd.Stderr = os.Stderr
 	out, err := cmd.Output()
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", strings.Join(words, " "), err)
@@ -24,20 +25,21 @@ func output(ctx context.Context, env []string, words ...string) ([]byte, error) 
 	return out, nil
 }
 
-// environment returns the settings for building for a platform. They replace those of the user that would
-// change the programs.
+// environment returns the environment variables for building for the platform. They override those of the user's
+// settings that would change the programs.
 func (p platform) environment() []string {
 	return []string{"GOOS=" + p.os, "GOARCH=" + p.arch, "CGO_ENABLED=0", "GOFLAGS=-trimpath", "GOAMD64=v1",
 		"GOARM64=v8.0", "GOEXPERIMENT=", "GOWORK=off"}
 }
 
-// buildPrograms builds the programs for a platform, without debugging information, and returns programFiles.
+// buildPrograms builds the programs for a platform, without debugging information, and returns their programFiles.
 func buildPrograms(ctx context.Context, p platform) ([]file, error) {
 	dir, err := os.MkdirTemp("", "gossip-dist-")
 	if err != nil {
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
+
 	_, err = output(ctx, p.environment(), "go", "build", "-ldflags=-s -w", "-o", dir+"/", "./cmd/...")
 	if err != nil {
 		return nil, fmt.Errorf("build for %s/%s: %w", p.os, p.arch, err)
@@ -45,12 +47,13 @@ func buildPrograms(ctx context.Context, p platform) ([]file, error) {
 	return programFiles(ctx, dir, p)
 }
 
-// programFiles returns the programs in a directory, and the licence notices of what they contain.
+// programFiles returns the programs in dir, and the license notices of the third-party code in them.
 func programFiles(ctx context.Context, dir string, p platform) ([]file, error) {
 	text, err := notices(ctx, p, "./cmd/...")
 	if err != nil {
 		return nil, err
 	}
+
 	files := []file{{path: docDir + "NOTICES.txt", content: text}}
 	for _, name := range []string{"gossip", "gossip-node"} {
 		content, err := os.ReadFile(filepath.Join(dir, name))
@@ -65,27 +68,30 @@ func programFiles(ctx context.Context, dir string, p platform) ([]file, error) {
 // documentation returns the files that all platforms share: completions, man pages, and the manual
 // with its example nodes.
 func documentation(ctx context.Context, program string) (files []file, _ error) {
-	defaults := []string{"GOSSIP_NETWORK="} // the help shows it
-	for shell, path := range map[string]string{
+	env := []string{"GOSSIP_NETWORK="} // the help would show the value of this variable as a default
+	completionPaths := map[string]string{
 		"bash": "share/bash-completion/completions/gossip",
 		"zsh":  "share/zsh/site-functions/_gossip",
 		"fish": "share/fish/vendor_completions.d/gossip.fish",
-	} {
-		script, err := output(ctx, defaults, program, "completion", shell)
+	}
+	for shell, path := range completionPaths {
+		script, err := output(ctx, env, program, "completion", shell)
 		if err != nil {
 			return nil, err
 		}
 		files = append(files, file{path: path, content: script})
 	}
-	man, err := os.MkdirTemp("", "gossip-man-")
+
+	manDir, err := os.MkdirTemp("", "gossip-man-")
 	if err != nil {
 		return nil, err
 	}
-	defer os.RemoveAll(man)
-	if _, err := output(ctx, defaults, program, "gen-man", man); err != nil {
+	defer os.RemoveAll(manDir)
+	if _, err := output(ctx, env, program, "gen-man", manDir); err != nil {
 		return nil, err
 	}
-	pages, _ := filepath.Glob(filepath.Join(man, "*.1")) // the pattern is valid
+
+	pages, _ := filepath.Glob(filepath.Join(manDir, "*.1")) // the pattern is valid
 	for _, path := range pages {
 		content, err := os.ReadFile(path)
 		if err != nil {
@@ -93,14 +99,18 @@ func documentation(ctx context.Context, program string) (files []file, _ error) 
 		}
 		files = append(files, file{path: "share/man/man1/" + filepath.Base(path), content: content})
 	}
+
 	manual, err := manualFiles()
 	return append(files, manual...), err
 }
 
 // manualFiles returns the manual and the example nodes. They keep their paths, so that the links work.
 func manualFiles() (files []file, _ error) {
-	for _, pattern := range []string{"README.md", "CHANGELOG.md", "doc/README.md", "doc/*/*.*",
-		"scripts/examples/*.py", "scripts/examples/*/*.go"} {
+	patterns := []string{
+		"README.md", "CHANGELOG.md", "doc/README.md", "doc/*/*.*",
+		"scripts/examples/*.py", "scripts/examples/*/*.go",
+	}
+	for _, pattern := range patterns {
 		paths, _ := filepath.Glob(pattern) // the pattern is valid
 		for _, path := range paths {
 			content, err := os.ReadFile(path)
@@ -113,8 +123,8 @@ func manualFiles() (files []file, _ error) {
 	return files, nil
 }
 
-// commitTime returns the time of the commit from which a program was built, or a fixed time if it does not
-// know its commit.
+// commitTime returns the time of the commit from which a program was built, or a fixed time if the program does not
+// record its commit.
 func commitTime(program string) (time.Time, error) {
 	info, err := buildinfo.ReadFile(program)
 	if err != nil {

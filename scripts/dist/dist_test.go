@@ -46,7 +46,7 @@ func TestWhichFilesAreLicences(t *testing.T) {
 	for _, path := range append(want, "license.go", "licensed.txt", "README", "testdata/COPYING") {
 		source[path] = &fstest.MapFile{}
 	}
-	found, err := licenceFiles(source, map[string]bool{".": true, "linked": true})
+	found, err := licenseFiles(source, map[string]bool{".": true, "linked": true})
 	require.NoError(t, err)
 	assert.Equal(t, want, found)
 }

@@ -1,4 +1,4 @@
-// Command dist packages gossip. It runs in the root of the project, as make dist, make install and make site do.
+// Command dist packages gossip. Run it in the root of the project, as make dist, make install and make site do.
 //
 //	dist -program bin/gossip -out dist           # an archive for each platform and for the site, and SHA256SUMS
 //	dist -program bin/gossip -prefix /usr/local  # the files of this platform's archive, below a directory
@@ -33,8 +33,10 @@ func main() {
 	prefix := flag.String("prefix", "", "install below this `directory` instead of writing archives")
 	site := flag.String("site", "", "write the static site into this `directory` instead of writing archives")
 	flag.Parse()
+
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
+
 	var err error
 	switch {
 	case *site != "":
@@ -50,7 +52,7 @@ func main() {
 	}
 }
 
-// install writes the programs that stand beside program, and all files that go with them, below prefix.
+// install writes the programs from the directory of program, and all files that go with them, below prefix.
 func install(ctx context.Context, program, prefix string) error {
 	files, err := documentation(ctx, program)
 	if err != nil {
@@ -60,6 +62,7 @@ func install(ctx context.Context, program, prefix string) error {
 	if err != nil {
 		return err
 	}
+
 	for _, f := range append(programs, files...) {
 		if err := f.install(prefix); err != nil {
 			return fmt.Errorf("install: %w; choose another directory with make install PREFIX=DIR", err)
@@ -69,6 +72,8 @@ func install(ctx context.Context, program, prefix string) error {
 	return nil
 }
 
+// writeArchives writes an archive for each of the named platforms, one for the static site, and their checksums into
+// the directory out.
 func writeArchives(ctx context.Context, program string, names []string, out string) error {
 	platforms, err := parsePlatforms(names)
 	if err != nil {
@@ -82,36 +87,41 @@ func writeArchives(ctx context.Context, program string, names []string, out stri
 	if err != nil {
 		return err
 	}
+
 	var checksums strings.Builder
 	write := func(name string, files []file) error {
 		archive, err := pack("gossip-"+version.Number+"-"+name, files, modified)
-		if err == nil {
-			err = archive.install(out)
-		}
 		if err != nil {
+			return err
+		}
+		if err := archive.install(out); err != nil {
 			return err
 		}
 		checksums.WriteString(archive.checksumLine())
 		fmt.Println(filepath.Join(out, archive.path))
 		return nil
 	}
+
 	for _, p := range platforms {
 		programs, err := buildPrograms(ctx, p)
-		if err == nil {
-			err = write(p.os+"-"+p.arch, append(programs, files...))
-		}
 		if err != nil {
 			return err
 		}
+		if err := write(p.os+"-"+p.arch, append(programs, files...)); err != nil {
+			return err
+		}
 	}
+
 	site, err := siteFiles(ctx, lesson.EmptyIndex)
-	if err == nil {
-		err = write("site", site)
-	}
 	if err != nil {
 		return err
 	}
-	return file{path: "SHA256SUMS", content: []byte(checksums.String())}.install(out)
+	if err := write("site", site); err != nil {
+		return err
+	}
+
+	checksumFile := file{path: "SHA256SUMS", content: []byte(checksums.String())}
+	return checksumFile.install(out)
 }
 
 type platform struct{ os, arch string }

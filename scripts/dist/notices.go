@@ -29,22 +29,32 @@ under the FreeType License, not under the GNU General Public License. Portions o
 copyright The FreeType Project (www.freetype.org). All rights reserved.
 `
 
-// component is a part of the programs that has a licence of its own.
+// A component is a part of the programs that has its own license.
 type component struct {
-	root string          // the directory of its source
-	used map[string]bool // the directories in it whose code is linked, and those above them; relative
+	root string // the directory of the component's source
+
+	// used holds the directories whose code is linked into the programs, and their parent directories. The paths are
+	// relative to root.
+	used map[string]bool
 }
 
-// notices returns the licence texts of all that is linked into the programs that a pattern of packages names.
+// newComponent returns a component of which only the root directory is used so far.
+func newComponent(root string) component {
+	return component{root: root, used: map[string]bool{".": true}}
+}
+
+// notices returns the license texts of all components that are linked into some programs. The argument programs is a
+// Go package pattern, such as "./cmd/...".
 func notices(ctx context.Context, p platform, programs string) ([]byte, error) {
 	components, err := listComponents(ctx, p, programs)
 	if err != nil {
 		return nil, err
 	}
+
 	text := bytes.NewBufferString(noticesIntro)
 	for _, name := range slices.Sorted(maps.Keys(components)) {
 		source := os.DirFS(components[name].root)
-		paths, err := licenceFiles(source, components[name].used)
+		paths, err := licenseFiles(source, components[name].used)
 		if err != nil {
 			return nil, fmt.Errorf("look for the licence of %s: %w", name, err)
 		}
@@ -52,20 +62,22 @@ func notices(ctx context.Context, p platform, programs string) ([]byte, error) {
 			return nil, fmt.Errorf("%s has no licence file in %s, so it cannot be packaged",
 				name, components[name].root)
 		}
+
 		for _, path := range paths {
 			content, err := fs.ReadFile(source, path)
 			if err != nil {
 				return nil, err
 			}
 			rule := strings.Repeat("=", 80)
-			fmt.Fprintf(text, "\n%s\n%s: %s\n%s\n\n%s\n", rule, name, path, rule,
-				asUTF8(bytes.TrimSpace(content)))
+			license := asUTF8(bytes.TrimSpace(content))
+			fmt.Fprintf(text, "\n%s\n%s: %s\n%s\n\n%s\n", rule, name, path, rule, license)
 		}
 	}
 	return text.Bytes(), nil
 }
 
-// asUTF8 reads a text that is not UTF-8 as Latin-1, which the FreeType License is.
+// asUTF8 returns text as UTF-8. If text is not valid UTF-8, it is decoded as Latin-1, the encoding of the FreeType
+// License.
 func asUTF8(text []byte) string {
 	if utf8.Valid(text) {
 		return string(text)
@@ -77,18 +89,20 @@ func asUTF8(text []byte) string {
 	return string(chars)
 }
 
-// listComponents returns the modules that the programs import, Go itself, and the library in the web UI, by
-// name and version.
+// listComponents returns the modules that the programs import, Go itself, and the third-party files in the web UI.
+// The keys are the names, followed by the version for a module.
 func listComponents(ctx context.Context, p platform, programs string) (map[string]component, error) {
 	out, err := output(ctx, p.environment(), "go", "list", "-deps", "-json=Dir,Module", programs)
 	if err != nil {
 		return nil, err
 	}
+
 	components := map[string]component{
-		"uPlot":       {"internal/web/page/vendor", map[string]bool{".": true}},
-		"world-atlas": {"internal/web/page/picture/land", map[string]bool{".": true}},
+		"uPlot":       newComponent("internal/web/page/vendor"),
+		"world-atlas": newComponent("internal/web/page/picture/land"),
 	}
-	for packages := json.NewDecoder(bytes.NewReader(out)); packages.More(); {
+	packages := json.NewDecoder(bytes.NewReader(out))
+	for packages.More() {
 		var listed struct {
 			Dir    string
 			Module *struct {
@@ -101,38 +115,51 @@ func listComponents(ctx context.Context, p platform, programs string) (map[strin
 		}
 		m := listed.Module
 		if m == nil || m.Main {
-			continue
+			continue // the package is in the standard library or in this project
 		}
+
 		name := m.Path + " " + m.Version
-		if components[name].used == nil {
-			components[name] = component{m.Dir, map[string]bool{".": true}}
+		if _, exists := components[name]; !exists {
+			components[name] = newComponent(m.Dir)
 		}
-		for dir, _ := filepath.Rel(m.Dir, listed.Dir); dir != "."; dir = path.Dir(dir) {
+		dir, _ := filepath.Rel(m.Dir, listed.Dir)
+		for dir != "." {
 			components[name].used[dir] = true
+			dir = path.Dir(dir)
 		}
-		// It has the same LICENSE and PATENTS as Go, whose own files some distributions leave out.
+
+		// Some distributions of Go omit its LICENSE and PATENTS files, so take the identical files of x/sync.
 		if m.Path == "golang.org/x/sync" {
-			components["Go and its standard library"] = component{m.Dir, map[string]bool{".": true}}
+			components["Go and its standard library"] = newComponent(m.Dir)
 		}
 	}
 	return components, nil
 }
 
 var (
-	licenceFile = regexp.MustCompile(`(?i)^(licen[cs]e|copying|notice|patents)([-.].*)?$`)
-	licenceDir  = regexp.MustCompile(`(?i)^(third.party.)?licen[cs]es$`)
+	licenseFile = regexp.MustCompile(`(?i)^(licen[cs]e|copying|notice|patents)([-.].*)?$`)
+	licenseDir  = regexp.MustCompile(`(?i)^(third.party.)?licen[cs]es$`)
 )
 
-// licenceFiles lists the licence texts in the used directories of a source, in a fixed order.
-func licenceFiles(source fs.FS, used map[string]bool) (paths []string, _ error) {
+// licenseFiles returns the paths of the license texts in the used directories of a source, in a fixed order. All files
+// in a directory with a name such as "licenses" count as license texts, except for Go files.
+func licenseFiles(source fs.FS, used map[string]bool) (paths []string, _ error) {
 	err := fs.WalkDir(source, ".", func(name string, entry fs.DirEntry, err error) error {
-		switch {
-		case err != nil:
+		if err != nil {
 			return err
-		case entry.IsDir() && !used[name] && !licenceDir.MatchString(entry.Name()):
+		}
+		if entry.IsDir() {
+			if used[name] || licenseDir.MatchString(entry.Name()) {
+				return nil
+			}
 			return fs.SkipDir
-		case entry.IsDir() || path.Ext(name) == ".go":
-		case licenceFile.MatchString(entry.Name()) || licenceDir.MatchString(path.Base(path.Dir(name))):
+		}
+		if path.Ext(name) == ".go" {
+			return nil
+		}
+
+		parent := path.Base(path.Dir(name))
+		if licenseFile.MatchString(entry.Name()) || licenseDir.MatchString(parent) {
 			paths = append(paths, name)
 		}
 		return nil

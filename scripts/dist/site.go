@@ -18,7 +18,7 @@ const workerPackage = "gossip/internal/web/worker"
 
 var browser = platform{"js", "wasm"}
 
-// writeSite writes the static site into a directory. It deletes nothing there, and lists the lessons that it finds.
+// writeSite writes the static site into dir, with an index of the lessons that are already there. It deletes no files.
 func writeSite(ctx context.Context, dir string) error {
 	lessons := filepath.Join(dir, web.SiteLessons)
 	index, err := lesson.IndexFolder(ctx, lessons)
@@ -29,6 +29,7 @@ func writeSite(ctx context.Context, dir string) error {
 	if err != nil {
 		return err
 	}
+
 	for _, f := range files {
 		if err := f.install(dir); err != nil {
 			return fmt.Errorf("write the site: %w; choose another directory with make site SITE=DIR", err)
@@ -38,21 +39,23 @@ func writeSite(ctx context.Context, dir string) error {
 	return nil
 }
 
-// siteFiles returns the page, its simulator, the licence notices of both, and an index of lessons.
+// siteFiles returns the web UI, its simulator, the license notices of both, and the given index of lessons.
 func siteFiles(ctx context.Context, index string) ([]file, error) {
 	page, pageErr := web.SiteFiles(ctx)
 	simulator, buildErr := buildSimulator(ctx)
 	loader, loaderErr := readLoader(ctx)
-	licences, noticesErr := notices(ctx, browser, workerPackage)
+	licenses, noticesErr := notices(ctx, browser, workerPackage)
 	if err := errors.Join(pageErr, buildErr, loaderErr, noticesErr); err != nil {
 		return nil, err
 	}
+
 	files := []file{
 		{path: "worker/simulator.wasm.gz", content: simulator},
 		{path: "worker/wasm_exec.js", content: loader},
-		{path: "NOTICES.txt", content: licences},
+		{path: "NOTICES.txt", content: licenses},
 		{path: web.SiteLessons + "/" + lesson.IndexName, content: []byte(index)},
 	}
+
 	for path, content := range page {
 		if !strings.HasSuffix(path, ".d.ts") {
 			files = append(files, file{path: path, content: content})
@@ -61,13 +64,15 @@ func siteFiles(ctx context.Context, index string) ([]file, error) {
 	return files, nil
 }
 
-// buildSimulator returns the program of the worker. It is compressed, because not every web host does that.
+// buildSimulator builds the WebAssembly program of the web worker, and returns it compressed with gzip, because not
+// every web server compresses files itself.
 func buildSimulator(ctx context.Context) ([]byte, error) {
 	dir, err := os.MkdirTemp("", "gossip-site-")
 	if err != nil {
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
+
 	path := filepath.Join(dir, "simulator.wasm")
 	_, err = output(ctx, browser.environment(), "go", "build", "-ldflags=-s -w", "-o", path, workerPackage)
 	if err != nil {
@@ -77,20 +82,23 @@ func buildSimulator(ctx context.Context) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var compressed bytes.Buffer
 	w := gzip.NewWriter(&compressed)
-	_, err = w.Write(program)
-	if err = errors.Join(err, w.Close()); err != nil {
+	_, writeErr := w.Write(program)
+	closeErr := w.Close()
+	if err := errors.Join(writeErr, closeErr); err != nil {
 		return nil, err
 	}
 	return compressed.Bytes(), nil
 }
 
-// readLoader returns the script with which a browser runs the programs of this version of Go.
+// readLoader returns wasm_exec.js, the script that a browser needs to run programs built with this version of Go.
 func readLoader(ctx context.Context) ([]byte, error) {
-	root, err := output(ctx, nil, "go", "env", "GOROOT")
+	out, err := output(ctx, nil, "go", "env", "GOROOT")
 	if err != nil {
 		return nil, err
 	}
-	return os.ReadFile(filepath.Join(strings.TrimSpace(string(root)), "lib", "wasm", "wasm_exec.js"))
+	root := strings.TrimSpace(string(out))
+	return os.ReadFile(filepath.Join(root, "lib", "wasm", "wasm_exec.js"))
 }

@@ -15,19 +15,21 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// samples are means of the nodes that are never killed, one for each sample.
+// samples holds the measurements, with one element for each sample. Each element is the mean over the nodes that are
+// not killed before the end.
 type samples struct {
-	messages []float64
-	stored   []float64 // bytes, as the nodes count them
-	pss      []float64 // bytes
+	messages []float64 // the number of stored messages
+	stored   []float64 // the size of the stored messages as the nodes report it, in bytes
+	pss      []float64 // the proportional set size, in bytes
 }
 
-// sample takes a sample, and prints a line.
+// sample takes a sample, and prints it as a line of the table, with the faults that have happened since the last line.
 func (s *soak) sample(ctx context.Context, at time.Duration, happened []string) error {
 	nodes, err := s.network.Nodes(ctx)
 	if err != nil {
 		return err
 	}
+
 	var messages, stored, pss float64
 	n := float64(s.neverKilled())
 	for _, node := range nodes[:s.neverKilled()] {
@@ -35,7 +37,10 @@ func (s *soak) sample(ctx context.Context, at time.Duration, happened []string) 
 		stored += float64(node.Status.StoredBytes) / n
 		pss += float64(node.PSSBytes) / n
 	}
-	s.messages, s.stored, s.pss = append(s.messages, messages), append(s.stored, stored), append(s.pss, pss)
+	s.messages = append(s.messages, messages)
+	s.stored = append(s.stored, stored)
+	s.pss = append(s.pss, pss)
+
 	open, err := s.files()
 	if err != nil {
 		return err
@@ -45,40 +50,47 @@ func (s *soak) sample(ctx context.Context, at time.Duration, happened []string) 
 	return nil
 }
 
-// checkMemory prints how much memory a message costs. It fails if a message of the second half costs more
-// than twice the average: then memory grows by more than messages.
+// checkMemory prints how much memory a message costs. It fails if a message costs more than twice as much in the
+// second half of the run as over the whole run, because then something other than the messages is growing.
 func (s *soak) checkMemory() error {
-	// The garbage collector lets memory grow in steps, so the cost in one half can differ much from that.
 	const (
-		warmUp     = 5 // the part of the samples that is left out: one in so many
-		minSamples = 8 // fewer samples cannot fail the check
-		maxGrowth  = 2 // cost of a message in the second half, relative to the average
+		warmUpDivisor = 5 // the first fifth of the samples is left out
+		minSamples    = 8 // with fewer samples, the check never fails
+
+		// maxGrowth limits the cost of a message in the second half, relative to the whole run. It is generous because
+		// the garbage collector lets memory grow in steps, so the cost in one half can differ much from the average.
+		maxGrowth = 2
 	)
-	from, to := len(s.messages)/warmUp, len(s.messages)
+	from := len(s.messages) / warmUpDivisor
+	to := len(s.messages)
 	half := (from + to) / 2
 	if half-from < 2 {
 		fmt.Printf("\n%d samples are too few to say what a message costs\n", to)
 		return nil
 	}
-	cost := func(of []float64, from, to int) (base, perMessage float64) {
-		return stat.LinearRegression(s.messages[from:to], of[from:to], nil, false)
+
+	// fit fits a line to some samples of the memory, as a function of the number of messages.
+	fit := func(memory []float64, from, to int) (base, perMessage float64) {
+		return stat.LinearRegression(s.messages[from:to], memory[from:to], nil, false)
 	}
-	idle, whole := cost(s.pss, from, to)
-	_, account := cost(s.stored, from, to)
-	_, first := cost(s.pss, from, half)
-	_, second := cost(s.pss, half, to)
+	idleBytes, overall := fit(s.pss, from, to)
+	_, reported := fit(s.stored, from, to)
+	_, firstHalf := fit(s.pss, from, half)
+	_, secondHalf := fit(s.pss, half, to)
+
 	fmt.Printf("\nmemory of a node = %.1f MiB + %.0f bytes a message: %d of its text, %.0f beside it\n",
-		idle/(1<<20), whole, s.size, whole-float64(s.size))
-	fmt.Printf("  by its own account %.0f bytes a message (store-limit counts these)\n", account)
-	fmt.Printf("  %.0f bytes a message in the first half, %.0f in the second\n", first, second)
-	if to-from >= minSamples && second > maxGrowth*whole {
+		idleBytes/(1<<20), overall, s.size, overall-float64(s.size))
+	fmt.Printf("  by its own account %.0f bytes a message (store-limit counts these)\n", reported)
+	fmt.Printf("  %.0f bytes a message in the first half, %.0f in the second\n", firstHalf, secondHalf)
+
+	if to-from >= minSamples && secondHalf > maxGrowth*overall {
 		return fmt.Errorf("memory grows by more than the messages: %.0f bytes each in the second half, "+
-			"%.0f over all", second, whole)
+			"%.0f over all", secondHalf, overall)
 	}
 	return nil
 }
 
-// files counts the open files of each node; 0 where unknown.
+// files returns the number of open files of each node, or 0 for a node that has no entry in /proc.
 func (s *soak) files() ([]int, error) {
 	open := make([]int, s.nodes)
 	for i, n := range s.network.Record().Nodes {
@@ -100,8 +112,9 @@ func sum(open []int) (all int) {
 
 // checkFiles fails if a node has more open files than before.
 func checkFiles(before, after []int) error {
-	const maxMore = 3 // connections of clients
+	const maxMore = 3 // this many additional files are allowed, for the connections of clients
 	fmt.Printf("open files: %d in the beginning, %d in the end\n", sum(before), sum(after))
+
 	var leaks []error
 	for i, n := range after {
 		if n > before[i]+maxMore {
@@ -114,11 +127,12 @@ func checkFiles(before, after []int) error {
 // deliveryTimeout is how long the nodes may take to get the last messages.
 const deliveryTimeout = time.Minute
 
-// checkMessages waits until all nodes have the same messages, with all that are expected.
+// checkMessages waits until all nodes have the same messages, including all messages that must not be lost.
 func (s *soak) checkMessages(ctx context.Context) error {
 	if s.broken > s.kills {
 		return fmt.Errorf("%d connections of clients broke, but only %d nodes were killed", s.broken, s.kills)
 	}
+
 	waiting, cancel := context.WithTimeout(ctx, deliveryTimeout)
 	defer cancel()
 	begin := time.Now()
@@ -138,21 +152,21 @@ func (s *soak) checkMessages(ctx context.Context) error {
 	}
 }
 
-// compareStores compares the messages of all nodes with the expected ones. missing says what may still
-// arrive; the error is about what cannot be right any more.
+// compareStores compares the messages of all nodes with the expected messages. The result missing describes a
+// difference that may still disappear, and is empty if there is none. An error means that waiting will not help.
 func (s *soak) compareStores(ctx context.Context) (missing string, err error) {
-	var first map[gossip.Key]bool
+	var first map[gossip.Key]bool // the messages of node 1
 	for node := 1; node <= s.nodes; node++ {
 		held, err := s.messagesAt(ctx, node)
 		if err != nil {
 			return "", err
 		}
+
 		if first == nil {
 			first = held
-			for key, owed := range s.expected {
-				if owed && !held[key] {
-					return fmt.Sprintf("node %d lacks what node %d accepted at %d",
-						node, key.Origin, key.Time), nil
+			for key, isRequired := range s.expected {
+				if isRequired && !held[key] {
+					return fmt.Sprintf("node %d lacks what node %d accepted at %d", node, key.Origin, key.Time), nil
 				}
 			}
 		}
@@ -171,14 +185,18 @@ func (s *soak) messagesAt(ctx context.Context, node int) (map[gossip.Key]bool, e
 		return nil, err
 	}
 	defer c.Close()
+
 	deliveries, err := c.Deliveries(ctx, 0)
 	if err != nil {
 		return nil, err
 	}
+
 	held := make(map[gossip.Key]bool, len(deliveries))
 	for _, d := range deliveries {
-		held[gossip.Key{Origin: gossip.NodeID(d[0]), Time: d[1]}] = true
+		origin, accepted := d[0], d[1]
+		held[gossip.Key{Origin: gossip.NodeID(origin), Time: accepted}] = true
 	}
+
 	if len(held) < len(deliveries) {
 		return nil, fmt.Errorf("node %d holds a message twice", node)
 	}

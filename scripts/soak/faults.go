@@ -24,17 +24,18 @@ import (
 )
 
 const (
-	window = 64 // messages of each client without a reply
-	// reconnectTimeout limits the wait for a node that is suspended, or dead and not restarted yet.
+	// window is the number of messages that a client may have sent without a reply.
+	window = 64
+	// reconnectTimeout limits the wait for a node that is paused, or dead and not yet restarted.
 	reconnectTimeout = 30 * time.Second
 )
 
-// publish publishes messages at a node until ctx ends. After the node was killed, it goes on with the new
+// publish publishes messages at a node until ctx ends. If the node is killed, publish reconnects to the node's new
 // process.
 func (s *soak) publish(ctx context.Context, node record.Node) error {
 	plan := load.Plan{Messages: math.MaxInt, Size: s.size, Rate: s.rate}
 	next := plan.Source(time.Now(), node.ID-1, s.nodes)
-	counted := func(streaming context.Context) (message client.PublishRequest, more bool) {
+	countingNext := func(streaming context.Context) (message client.PublishRequest, more bool) {
 		if ctx.Err() == nil {
 			message, more = next(streaming)
 		}
@@ -43,6 +44,7 @@ func (s *soak) publish(ctx context.Context, node record.Node) error {
 		}
 		return message, more
 	}
+
 	for ctx.Err() == nil {
 		c, err := dial(ctx, node.Addr)
 		if ctx.Err() != nil {
@@ -51,52 +53,68 @@ func (s *soak) publish(ctx context.Context, node record.Node) error {
 		if err != nil {
 			return fmt.Errorf("a client of node %d cannot come back: %w", node.ID, err)
 		}
-		var accepted []acknowledgement
-		var refusal error
-		stream := load.Stream{Window: window, ReplyTimeout: reconnectTimeout}
-		stream.Answered = func(_ client.PublishRequest, a wire.PostReply, err error) {
-			if err != nil && strings.HasSuffix(err.Error(), "is stopping") { // for restart-node
-				return
-			}
-			_, ns, strange := gossip.ParseID(a.ID)
-			if err = cmp.Or(err, strange); err != nil {
-				refusal = fmt.Errorf("node %d refused a message: %w", node.ID, err)
-				return
-			}
-			s.accepted.Add(1)
-			accepted = append(accepted,
-				acknowledgement{gossip.Key{Origin: gossip.NodeID(node.ID), Time: ns}, a.Holders})
-		}
-		broken := stream.Run(context.WithoutCancel(ctx), c, counted) // also waits for the last replies
-		_ = c.Close()
-		if err := cmp.Or(refusal, s.noteAccepted(accepted, broken != nil)); err != nil {
+		if err := s.publishOver(ctx, c, node.ID, countingNext); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// dial connects to a node as soon as that is possible.
+// publishOver publishes messages over one connection to a node, until the source ends or the connection breaks. Then
+// it closes the connection, and records which messages the node has accepted.
+func (s *soak) publishOver(ctx context.Context, c *client.Client, node int, source load.Source) error {
+	var accepted []acknowledgement
+	var refusal error
+	stream := load.Stream{Window: window, ReplyTimeout: reconnectTimeout}
+	stream.Answered = func(_ client.PublishRequest, reply wire.PostReply, err error) {
+		if err != nil && strings.HasSuffix(err.Error(), "is stopping") {
+			return // restart-node is stopping the node, so this refusal is expected
+		}
+		_, acceptedAt, parseErr := gossip.ParseID(reply.ID)
+		if err := cmp.Or(err, parseErr); err != nil {
+			refusal = fmt.Errorf("node %d refused a message: %w", node, err)
+			return
+		}
+
+		s.accepted.Add(1)
+		key := gossip.Key{Origin: gossip.NodeID(node), Time: acceptedAt}
+		accepted = append(accepted, acknowledgement{Key: key, holders: reply.Holders})
+	}
+
+	// The stream ignores the end of ctx, so that it waits for the last replies.
+	streamErr := stream.Run(context.WithoutCancel(ctx), c, source)
+	_ = c.Close()
+
+	noteErr := s.noteAccepted(accepted, streamErr != nil)
+	return cmp.Or(refusal, noteErr)
+}
+
+// dial connects to a node, and retries until it succeeds or reconnectTimeout has passed.
 func dial(ctx context.Context, addr string) (*client.Client, error) {
 	ctx, cancel := context.WithTimeout(ctx, reconnectTimeout)
 	defer cancel()
 	for {
 		c, err := client.Dial(ctx, addr)
-		if err == nil || !wait.Sleep(ctx, 50*time.Millisecond) {
+		if err == nil {
+			return c, nil
+		}
+		if !wait.Sleep(ctx, 50*time.Millisecond) {
 			return c, err
 		}
 	}
 }
 
+// An acknowledgement is a node's reply that it has accepted a message.
 type acknowledgement struct {
 	gossip.Key
-	holders int
+	holders int // the number of nodes that were known to hold the message
 }
 
-// noteAccepted records what a node accepted over one connection, and whether that broke.
+// noteAccepted records the messages that a node has accepted over one connection, and whether the connection broke.
 func (s *soak) noteAccepted(accepted []acknowledgement, broken bool) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if broken {
 		s.broken++
 	}
@@ -109,67 +127,88 @@ func (s *soak) noteAccepted(accepted []acknowledgement, broken bool) error {
 	return nil
 }
 
-// fault lets something random go wrong for a while, and describes it.
+// fault injects a random fault, waits until it is over, and returns its description.
 func (s *soak) fault(ctx context.Context) (string, error) {
-	const shortest, longest = 2 * time.Second, 5 * time.Second
-	kind := []string{"pause", "partition", "crash", "interrupt", "attack"}[s.random.IntN(5)]
+	kinds := []string{"pause", "partition", "crash", "interrupt", "attack"}
+	kind := kinds[s.random.IntN(len(kinds))]
 	s.faults++
 	node := 1 + s.random.IntN(s.nodes)
 	if kind == "crash" || kind == "interrupt" {
-		node = s.neverKilled() + 1 + s.random.IntN(s.nodes-s.neverKilled())
+		killable := s.nodes - s.neverKilled()
+		node = s.neverKilled() + 1 + s.random.IntN(killable)
 		s.kills++
 	}
+
 	switch kind {
 	case "interrupt":
 		return fmt.Sprint("interrupt restart-node ", node), s.interruptRestart(ctx, node)
 	case "attack":
 		return fmt.Sprint("attack ", node), s.attack(node)
 	}
+	return s.timedFault(ctx, kind, node)
+}
+
+// timedFault pauses, partitions or crashes a node for a random time, and returns the description of the fault. While
+// a crashed node is down, its journal is truncated.
+func (s *soak) timedFault(ctx context.Context, kind string, node int) (string, error) {
+	const shortest, longest = 2 * time.Second, 5 * time.Second
 	length := shortest + time.Duration(s.random.Int64N(int64(longest-shortest)))
 	text := fmt.Sprintf("%s %d for %v", kind, node, length.Round(100*time.Millisecond))
 	f, err := fault.Parse(text, fault.Clock{})
 	if err != nil {
 		return "", err
 	}
-	line, err := s.network.Timeline(fault.Plan{f}, s.seed)
+	timeline, err := s.network.Timeline(fault.Plan{f}, s.seed)
 	if err != nil {
 		return "", err
 	}
-	var cutting error
-	err = s.network.RunFaults(ctx, line, func(f record.Fault) {
+
+	var truncateErr error
+	err = s.network.RunFaults(ctx, timeline, func(f record.Fault) {
 		if f.Kind == fault.Down && !f.Over {
-			cutting = s.cutJournal(node)
+			truncateErr = s.truncateJournal(node)
 		}
 	})
-	return text, cmp.Or(err, cutting)
+	return text, cmp.Or(err, truncateErr)
 }
 
-func (s *soak) cutJournal(node int) error {
+// truncateJournal truncates the journal of a node to a random length.
+func (s *soak) truncateJournal(node int) error {
 	path := s.network.JournalPath(node)
 	info, err := os.Stat(path)
 	if err != nil {
 		return err
 	}
-	return os.Truncate(path, int64(s.random.Float64()*float64(info.Size())))
+	size := int64(s.random.Float64() * float64(info.Size()))
+	return os.Truncate(path, size)
 }
 
-// interruptRestart kills restart-node at a random moment. The node must live afterwards.
+// interruptRestart runs the command restart-node, and kills it at a random moment. The node must be alive afterward.
 func (s *soak) interruptRestart(ctx context.Context, node int) error {
-	ctx, cancel := context.WithTimeout(ctx, time.Duration(s.random.IntN(60))*time.Millisecond)
+	killAfter := time.Duration(s.random.IntN(60)) * time.Millisecond
+	ctx, cancel := context.WithTimeout(ctx, killAfter)
 	defer cancel()
 	_ = exec.CommandContext(ctx, s.program, "restart-node", fmt.Sprint(node), "-N", "soak",
 		"--state-dir", s.home.Path).Run()
-	now, err := s.network.Reload()
-	if err == nil && !now.Alive(node) {
-		err = fmt.Errorf("node %d is dead after restart-node was killed", node)
+
+	network, err := s.network.Reload()
+	if err != nil {
+		return err
 	}
-	return err
+	if !network.Alive(node) {
+		return fmt.Errorf("node %d is dead after restart-node was killed", node)
+	}
+	return nil
 }
 
-// attack sends a node bad lines and paths that are too long, and reads no replies.
+// attack sends a node malformed lines, requests for all messages, and relays whose paths are too long. It reads none of
+// the replies.
 func (s *soak) attack(node int) error {
-	lines := []string{"bad line", "/MESSAGES:all",
-		`/RELAY:64|["x_7", [` + strings.Repeat("1,2,", 5000) + "1]]"}
+	lines := []string{
+		"bad line",
+		"/MESSAGES:all",
+		`/RELAY:64|["x_7", [` + strings.Repeat("1,2,", 5000) + "1]]",
+	}
 	for _, line := range slices.Repeat(lines, 20) {
 		conn, err := net.Dial("tcp", s.network.Record().Nodes[node-1].Addr)
 		if err != nil {
@@ -181,7 +220,7 @@ func (s *soak) attack(node int) error {
 	return nil
 }
 
-// killAllAndResume does to the network what a reboot would.
+// killAllAndResume kills all nodes, as a reboot would, and then resumes the network.
 func (s *soak) killAllAndResume(ctx context.Context) error {
 	nodes, err := s.network.Nodes(ctx)
 	if err != nil {
@@ -191,19 +230,27 @@ func (s *soak) killAllAndResume(ctx context.Context) error {
 		if node.State != cluster.NodeRunning {
 			return node.Problem
 		}
-		_ = syscall.Kill(node.PID, syscall.SIGKILL) // it has just replied, so it is ours
+		_ = syscall.Kill(node.PID, syscall.SIGKILL) // the node has just replied, so the PID still belongs to it
 	}
+
 	isAlive := func(node cluster.NodeInfo) bool { return s.network.Alive(node.ID) }
-	for slices.ContainsFunc(nodes, isAlive) && wait.Sleep(ctx, 10*time.Millisecond) {
+	for slices.ContainsFunc(nodes, isAlive) {
+		if !wait.Sleep(ctx, 10*time.Millisecond) {
+			break
+		}
 	}
-	s.faults, s.kills = s.faults+1, s.kills+s.nodes
+	s.faults++
+	s.kills += s.nodes
+
 	resumed, _, err := s.home.Resume(ctx, cluster.ResumeOptions{
-		StartOptions: cluster.StartOptions{Network: "soak", EndWithParent: true}})
-	if err == nil {
-		s.network = resumed
+		StartOptions: cluster.StartOptions{Network: "soak", EndWithParent: true},
+	})
+	if err != nil {
+		return err
 	}
-	return err
+	s.network = resumed
+	return nil
 }
 
-// neverKilled is the number of nodes that are not killed before the end: the first half.
+// neverKilled returns the number of nodes that are not killed before the end. They are the first half of the nodes.
 func (s *soak) neverKilled() int { return s.nodes / 2 }

@@ -1,18 +1,20 @@
-// Command soak keeps a network of real processes under load for minutes, while faults happen to it. It
-// looks for what only shows after some time: lost messages, and leaks of memory or files. `make soak` runs
-// it.
+// Command soak keeps a network of real processes under load for minutes, while it injects faults. It looks for
+// problems that show only after some time: lost messages, and leaks of memory or files. `make soak` runs it.
 //
-// Messages are published at every node of a durable network. Again and again one node is paused, cut off,
-// attacked, or killed and restarted with a part of its journal; or a command is killed (faults.go). Half of
-// the nodes live until the end, so that their memory can be measured. Then all are killed and resumed. The
-// last line is the verdict. The exit status is 1 unless all of this is true (checks.go):
+// Messages are published at every node of a durable network. At regular intervals, one of these faults happens
+// (faults.go): a node is paused, partitioned, sent bad requests, or killed and restarted with a truncated journal; or
+// the command restart-node is killed while it runs. Half of the nodes are not killed during this time, so that their
+// memory can be measured. At the end, all nodes are killed and resumed.
 //
-//   - Every node has every acknowledged message. One with a single holder is at all nodes or at none.
+// The last line of the output is the verdict. The exit status is 1 unless all of the following is true (checks.go):
+//
+//   - Every node has every acknowledged message. As an exception, a message whose only holder was killed may be lost,
+//     but then no node may have it.
 //   - The memory has grown only by the stored messages.
 //   - No node has more open files than at the beginning.
 //
-// The cost of a stored message is the slope of memory over messages. That includes the free memory that
-// the garbage collector keeps; with GOGC=20 in the environment there is little of it.
+// The cost of a stored message is the slope of the memory as a function of the number of messages. It includes the
+// free memory that the garbage collector keeps, which is small with GOGC=20 in the environment.
 //
 //	go run ./scripts/soak [-program bin/gossip] [-duration 10m] [-rate 200] [-nodes 16] [-protocol flood]
 package main
@@ -41,8 +43,10 @@ import (
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), nodecmd.EndingSignals()...)
-	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE) // a closed pipe must not leave nodes behind
 	defer stop()
+	// Catch SIGPIPE, so that a closed output does not kill this process and leave nodes behind.
+	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
+
 	s := &soak{expected: make(map[gossip.Key]bool)}
 	if err := run(ctx, s, os.Args[1:]); err != nil {
 		fmt.Println("FAIL:", strings.ReplaceAll(err.Error(), "\n", "; "))
@@ -64,7 +68,8 @@ func (s *soak) parse(args []string) (err error) {
 	flags.DurationVar(&s.sampleInterval, "samples", 15*time.Second,
 		"time from one line of the table to the next")
 	flags.Uint64Var(&s.seed, "seed", 7, "seed of the graph and the faults")
-	_ = flags.Parse(args) // it ends the program if something is wrong
+	_ = flags.Parse(args) // on an error, Parse exits the program
+
 	shortest := min(s.duration, s.faultInterval, s.sampleInterval)
 	if s.nodes < 4 || s.rate <= 0 || s.size < 1 || shortest <= 0 {
 		return errors.New("at least 4 nodes are needed, and rate, size and all times must be positive")
@@ -77,24 +82,39 @@ func run(ctx context.Context, s *soak, args []string) (err error) {
 	if err := s.parse(args); err != nil {
 		return err
 	}
+
 	dir, err := os.MkdirTemp("", "gossip-soak-")
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+
 	s.random = rand.New(rand.NewPCG(s.seed, 1))
 	s.home = cluster.StateDir{Path: filepath.Join(dir, "state"), Executable: s.program}
-	graph, err := topology.Generate(topology.Spec{Kind: topology.Random, N: s.nodes, Seed: s.seed,
-		Values: map[string]float64{"degree": 3}})
+	graph, err := topology.Generate(topology.Spec{
+		Kind:   topology.Random,
+		N:      s.nodes,
+		Seed:   s.seed,
+		Values: map[string]float64{"degree": 3},
+	})
 	if err != nil {
 		return err
 	}
-	s.network, err = s.home.Start(ctx, cluster.StartOptions{Network: "soak", Graph: graph,
-		Protocol: s.protocol, Durable: true, EndWithParent: true})
+
+	s.network, err = s.home.Start(ctx, cluster.StartOptions{
+		Network:       "soak",
+		Graph:         graph,
+		Protocol:      s.protocol,
+		Durable:       true,
+		EndWithParent: true,
+	})
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, s.network.Stop(context.WithoutCancel(ctx))) }()
+	defer func() {
+		stopErr := s.network.Stop(context.WithoutCancel(ctx))
+		err = errors.Join(err, stopErr)
+	}()
 	return s.run(ctx)
 }
 
@@ -102,36 +122,37 @@ func run(ctx context.Context, s *soak, args []string) (err error) {
 type soak struct {
 	program        string
 	duration       time.Duration
-	rate           float64 // messages/s of all nodes together
+	rate           float64 // the messages/s of all nodes together
 	nodes          int
-	size           int // bytes of each text
+	size           int // the length of each message's text, in bytes
 	protocol       string
 	faultInterval  time.Duration
 	sampleInterval time.Duration
-	seed           uint64 // of the graph and the faults
+	seed           uint64 // the seed for the graph and the faults
 
 	home    cluster.StateDir
-	network *cluster.Network // its nodes end with this process
+	network *cluster.Network // the running network, whose nodes end with this process
 	random  *rand.Rand
-	faults  int
-	kills   int
+	faults  int // the number of faults so far
+	kills   int // the number of node processes killed so far
 	samples
 
-	submitted, accepted atomic.Int64 // numbers of messages
+	submitted, accepted atomic.Int64 // the numbers of messages sent to the nodes and accepted by them
 
-	mu sync.Mutex // guards the following while messages are submitted
-	// expected has the accepted messages. The value is false for those that may be lost: they had one
-	// holder, and that was killed.
+	mu sync.Mutex // guards the fields below while messages are submitted
+	// expected holds the accepted messages. The value is true for a message that must not be lost. It is false if the
+	// message had only one holder, and the connection to that node broke because the node was killed.
 	expected map[gossip.Key]bool
-	broken   int // broken connections of clients
+	broken   int // the number of client connections that broke
 }
 
-// run loads the network, and checks it afterwards.
+// run puts the network under load, and checks it afterward.
 func (s *soak) run(ctx context.Context) error {
 	before, err := s.files()
 	if err != nil {
 		return err
 	}
+
 	publishing, stop := context.WithCancel(ctx)
 	defer stop()
 	failures := make([]error, s.nodes)
@@ -139,11 +160,14 @@ func (s *soak) run(ctx context.Context) error {
 	for i, node := range s.network.Record().Nodes {
 		publishers.Go(func() { failures[i] = s.publish(publishing, node) })
 	}
+
 	err = s.loadAndSample(ctx)
-	after, counting := s.files()
-	if err = cmp.Or(err, counting); err == nil {
+	after, filesErr := s.files()
+	err = cmp.Or(err, filesErr)
+	if err == nil {
 		err = s.killAllAndResume(ctx)
 	}
+
 	stop()
 	publishers.Wait()
 	if err := cmp.Or(err, errors.Join(failures...)); err != nil {
@@ -152,21 +176,25 @@ func (s *soak) run(ctx context.Context) error {
 	return errors.Join(s.checkMessages(ctx), s.checkMemory(), checkFiles(before, after))
 }
 
-// loadAndSample lets faults happen and takes samples, until the duration is over.
+// loadAndSample injects faults and takes samples until the duration is over.
 func (s *soak) loadAndSample(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
+
 	over := time.NewTimer(s.duration)
-	faults, samples := time.NewTicker(s.faultInterval), time.NewTicker(s.sampleInterval)
 	defer over.Stop()
+	faults := time.NewTicker(s.faultInterval)
 	defer faults.Stop()
+	samples := time.NewTicker(s.sampleInterval)
 	defer samples.Stop()
+
 	begin := time.Now()
 	fmt.Printf("%d nodes, random 3-regular, %s, %g messages/s of %d bytes, %v\n\n",
 		s.nodes, s.protocol, s.rate, s.size, s.duration)
 	fmt.Printf("%8s  %9s  %9s  %12s  %12s  %6s  %s\n",
 		"time", "accepted", "stored", "store/node", "PSS/node", "files", "since the last line")
-	var happened []string
+
+	var happened []string // the faults since the last sample
 	for {
 		var err error
 		select {

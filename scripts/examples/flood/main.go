@@ -12,7 +12,7 @@ import (
 	"os"
 )
 
-// body has the fields of all messages that the node receives.
+// body has the fields of all messages that the node receives. The comments name the message types that use a field.
 type body struct {
 	Type     string              `json:"type"`
 	MsgID    int                 `json:"msg_id"`
@@ -28,29 +28,34 @@ type object map[string]any
 type node struct {
 	id        string
 	neighbors []string
-	values    map[int]bool
+	values    map[int]bool // the set of values that the node has learned
 }
 
 func main() {
 	n := &node{values: map[int]bool{}}
+
 	input := json.NewDecoder(os.Stdin)
 	for {
 		var message struct {
 			Src  string `json:"src"`
 			Body body   `json:"body"`
 		}
-		if err := input.Decode(&message); err == io.EOF {
+		err := input.Decode(&message)
+		if err == io.EOF {
 			return
-		} else if err != nil {
+		}
+		if err != nil {
 			log.Fatalf("read a message: %v", err)
 		}
+
 		n.handle(message.Src, message.Body)
 	}
 }
 
 // send writes one message as one line.
 func (n *node) send(dest string, fields object) {
-	if err := json.NewEncoder(os.Stdout).Encode(object{"src": n.id, "dest": dest, "body": fields}); err != nil {
+	message := object{"src": n.id, "dest": dest, "body": fields}
+	if err := json.NewEncoder(os.Stdout).Encode(message); err != nil {
 		log.Fatalf("send a message: %v", err)
 	}
 }
@@ -58,9 +63,11 @@ func (n *node) send(dest string, fields object) {
 // handle reacts to one message from a client or another node.
 func (n *node) handle(src string, b body) {
 	reply := func(fields object) {
-		fields["type"], fields["in_reply_to"] = b.Type+"_ok", b.MsgID
+		fields["type"] = b.Type + "_ok"
+		fields["in_reply_to"] = b.MsgID
 		n.send(src, fields)
 	}
+
 	switch b.Type {
 	case "init":
 		n.id = b.NodeID
@@ -85,6 +92,7 @@ func (n *node) learn(value int, src string) {
 	if n.values[value] {
 		return
 	}
+
 	n.values[value] = true
 	for _, neighbor := range n.neighbors {
 		if neighbor != src {
@@ -93,7 +101,7 @@ func (n *node) learn(value int, src string) {
 	}
 }
 
-// list returns the values of a set. The result is never nil, which JSON would encode as null.
+// list returns the values of a set. The result is never nil, because JSON would encode nil as null.
 func list(set map[int]bool) []int {
 	values := make([]int, 0, len(set))
 	for value := range set {
