@@ -1,9 +1,9 @@
-// Package study groups what makes and evaluates many runs.
+// Package study groups the packages that make and evaluate many runs.
 //
-//	scenario    from flags, scenario files and presets to the points of a sweep
-//	experiment  the runs of a sweep, their cost, and shards
-//	report      statistics, tables and charts of these runs
-//	render      drawings of graphs, and plots
-//	reproduce   the published results that the simulator is compared with
-//	advise      recommendations for a protocol; tuning has those for swim, and spreadtime predicts rounds
+//	scenario    turns flags, scenario files and presets into the points of a sweep
+//	experiment  makes the runs of a sweep, estimates their cost, and splits them into shards
+//	report      computes the statistics, tables and charts of the runs
+//	render      draws graphs and plots
+//	reproduce   compares the simulator with published results
+//	advise      recommends a protocol; advise/tuning tunes swim, and advise/spreadtime predicts rounds
 package study

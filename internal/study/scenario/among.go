@@ -15,45 +15,58 @@ import (
 
 // among is the value of --among.
 type among struct {
-	words string // "" means all nodes
-	names nodename.Table
+	words string         // the text of the flag; "" means all nodes
+	names nodename.Table // the node names that words may use
 }
 
 const amongHint = "write affected, unaffected, reachable, unreachable, node IDs such as 3,7,10..20, or a percentage"
 
-// setAmong reads --among, and checks it for a point.
+// setAmong reads --among, and checks that it selects at least one node of a point.
 func (s *Scenario) setAmong(setup *Setup, _ Combination) error {
-	if setup.among = (among{s.Text("among"), s.names()}); setup.among.words == "" {
+	setup.among = among{words: s.Text("among"), names: s.names()}
+	if setup.among.words == "" {
 		return nil
 	}
-	line, _ := setup.Faults.Timeline(setup.Topology.N, 0) // setFaults has checked the plan
-	affected := setup.Faults.Affected(line)
+
+	timeline, _ := setup.Faults.Timeline(setup.Topology.N, 0) // setFaults has checked the plan
+	affected := setup.Faults.Affected(timeline)
 	ids, err := setup.measuredNodes(affected, 0)
-	switch {
-	case err != nil:
+	if err != nil {
 		return problem.Wrap(problem.AsUsage(err), "--among %q", setup.among.words)
-	case len(ids) > 0, len(s.FaultAxes) > 0 && len(affected) == 0: // a sweep may begin without the fault
+	}
+
+	// A sweep over a fault may begin with a point at which the fault affects no node, such as 0%.
+	isSweptToNothing := len(s.FaultAxes) > 0 && len(affected) == 0
+	if len(ids) > 0 || isSweptToNothing {
 		return nil
 	}
-	return problem.Usagef("--among %q selects no node", setup.among.words).WithHint(cmp.Or(map[string]string{
-		"affected":    "add a --fault that names some nodes",
-		"unaffected":  "the faults name all nodes; in a cut, write rest for the healthy side, and in a partition omit it",
+
+	hints := map[string]string{
+		"affected": "add a --fault that names some nodes",
+		"unaffected": "the faults name all nodes; in a cut, write rest for the healthy side, " +
+			"and in a partition omit it",
 		"unreachable": "give the fraction of the nodes that accept links, like --reachable 0.1",
-	}[setup.among.words], amongHint))
+	}
+	hint := cmp.Or(hints[setup.among.words], amongHint)
+	return problem.Usagef("--among %q selects no node", setup.among.words).WithHint(hint)
 }
 
-// measuredNodes returns sim.Config.Among.
+// measuredNodes returns the nodes that --among selects, for sim.Config.Among. Nil means all nodes.
 func (s *Setup) measuredNodes(affected []int, seed uint64) ([]int, error) {
 	if s.among.words == "" {
 		return nil, nil
 	}
+
 	n := s.Topology.N
 	all, _ := fault.ParseIDs("all", n) // this text is valid
 	switch word := strings.ToLower(strings.TrimSpace(s.among.words)); word {
 	case "affected", "unaffected", "healthy":
 		return slices.DeleteFunc(all, func(id int) bool {
 			_, isAffected := slices.BinarySearch(affected, id)
-			return isAffected != (word == "affected")
+			if word == "affected" {
+				return !isAffected
+			}
+			return isAffected
 		}), nil
 	case "reachable", "unreachable":
 		count, isDial := s.Topology.Values["reachable"]
@@ -61,19 +74,20 @@ func (s *Setup) measuredNodes(affected []int, seed uint64) ([]int, error) {
 			return nil, problem.Usagef("in topology %s, all nodes accept links", s.Topology.Kind).
 				WithHint("use the topology dial with --reachable")
 		}
-		if count <= 1 {
+		if count <= 1 { // the value is a fraction of the nodes
 			count = math.Round(count * float64(n))
 		}
-		if word == "reachable" { // those with the lowest IDs
+		if word == "reachable" { // the reachable nodes have the lowest IDs
 			return all[:int(count)], nil
 		}
 		return all[int(count):], nil
 	}
+
 	ids, _, err := fault.ChooseNodes(s.among.words, s.among.names, all, gossip.Scramble(seed)+amongDraws)
 	if err == nil && len(ids) > 0 && slices.Max(ids) > n {
 		err = problem.Usagef("there is no node %d in a network of %s", slices.Max(ids), text.Amount(n, "node"))
 	}
-	if err != nil && s.among.names.Len() == 0 { // else the hint suggests a name
+	if err != nil && s.among.names.Len() == 0 { // with named nodes, the error's own hint suggests a name
 		err = problem.WithHint(err, amongHint)
 	}
 	return ids, err

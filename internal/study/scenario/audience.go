@@ -10,25 +10,32 @@ import (
 	"gossip/internal/sim"
 )
 
-// This file draws the subscribers of a run, and the origins of its messages among the honest ones.
+// This file draws the subscribers of a run, and chooses the origins of the messages among the honest subscribers.
 
 // SetWorkload sets the messages, the subscribers and the faults of a run, from its graph and its seed.
 func (s *Setup) SetWorkload(cfg *sim.Config) (err error) {
-	n := cfg.Graph.Len()
-	cfg.Topic, cfg.CountChanged = s.Load.Topic, s.Faults.Has(fault.Corrupt)
+	cfg.Topic = s.Load.Topic
+	cfg.CountChanged = s.Faults.Has(fault.Corrupt)
 	cfg.CountLiars = s.Faults.Has(fault.Lie)
-	cfg.SplitTimes, cfg.NoPriority = s.Load.Urgent != nil, s.Load.NoPriority
-	if cfg.Messages, cfg.Subscribers, err = s.Workload(n, cfg.Seed); err == nil && len(s.Faults) > 0 {
-		spared := origins(cfg.Messages, s.Writes)
-		if cfg.Protocol.Info().Learns() && !slices.Contains(spared, 1) {
-			spared = slices.Insert(spared, 0, 1) // it may be the server; else a mean would mix two kinds of runs
-		}
-		cfg.Faults, err = s.Faults.Timeline(n, cfg.Seed, spared...)
+	cfg.SplitTimes = s.Load.Urgent != nil
+	cfg.NoPriority = s.Load.NoPriority
+
+	n := cfg.Graph.Len()
+	cfg.Messages, cfg.Subscribers, err = s.Workload(n, cfg.Seed)
+	if err != nil || len(s.Faults) == 0 {
+		return err
 	}
+
+	spared := origins(cfg.Messages, s.Writes)
+	if cfg.Protocol.Info().Learns() && !slices.Contains(spared, 1) {
+		// Node 1 may be the server. If faults could hit it, a mean would mix runs with and without a server.
+		spared = slices.Insert(spared, 0, 1)
+	}
+	cfg.Faults, err = s.Faults.Timeline(n, cfg.Seed, spared...)
 	return err
 }
 
-// Workload returns the messages of a run among n nodes, and its subscribers; nil means all nodes.
+// Workload returns the messages and the subscribers of a run with n nodes. If subscribers is nil, all nodes subscribe.
 func (s *Setup) Workload(n int, seed uint64) (messages []sim.Message, subscribers []int, err error) {
 	if s.Load.Count == 0 {
 		return nil, nil, nil
@@ -37,22 +44,16 @@ func (s *Setup) Workload(n int, seed uint64) (messages []sim.Message, subscriber
 	if !s.Load.DrawsOrigins() {
 		return drawMessages(s.Load, n, seed), subscribers, nil
 	}
-	byzantine, err := s.Faults.Byzantine(n, seed, origins(nil, s.Writes)...)
-	if err != nil || byzantine == nil && subscribers == nil {
+
+	writers := origins(nil, s.Writes)
+	byzantine, err := s.Faults.Byzantine(n, seed, writers...)
+	allCanPublish := byzantine == nil && subscribers == nil
+	if err != nil || allCanPublish {
 		return drawMessages(s.Load, n, seed), nil, err
 	}
-	candidates := slices.Clone(subscribers)
-	for id := 1; subscribers == nil && id <= n; id++ {
-		candidates = append(candidates, id)
-	}
-	first := candidates[0]
-	candidates = slices.DeleteFunc(candidates, func(id int) bool {
-		_, isByzantine := slices.BinarySearch(byzantine, id)
-		return isByzantine
-	})
-	if len(candidates) == 0 {
-		candidates = []int{first} // the faults then spare it
-	}
+
+	// Draw each origin as a position among the candidates, and then replace the position with the node's ID.
+	candidates := possibleOrigins(n, subscribers, byzantine)
 	messages = drawMessages(s.Load, len(candidates), seed)
 	for i := range messages {
 		messages[i].Origin = candidates[messages[i].Origin-1]
@@ -60,18 +61,41 @@ func (s *Setup) Workload(n int, seed uint64) (messages []sim.Message, subscriber
 	return messages, subscribers, nil
 }
 
-// drawSubscribers returns the nodes that subscribe, ascending, or nil if all do. A fixed origin is among them,
-// and a larger fraction contains a smaller one.
+// possibleOrigins returns the honest subscribers among n nodes. If subscribers is nil, all nodes subscribe. If no
+// subscriber is honest, it returns the first subscriber, which the faults then spare because it is an origin.
+func possibleOrigins(n int, subscribers, byzantine []int) []int {
+	candidates := slices.Clone(subscribers)
+	if subscribers == nil {
+		for id := 1; id <= n; id++ {
+			candidates = append(candidates, id)
+		}
+	}
+
+	first := candidates[0]
+	candidates = slices.DeleteFunc(candidates, func(id int) bool {
+		_, isByzantine := slices.BinarySearch(byzantine, id)
+		return isByzantine
+	})
+	if len(candidates) == 0 {
+		return []int{first}
+	}
+	return candidates
+}
+
+// drawSubscribers returns the nodes that subscribe, ascending, or nil if all do. A fixed origin always subscribes.
+// With the same seed, the subscribers for a larger fraction include those for a smaller fraction.
 func drawSubscribers(l settings.Load, n int, seed uint64) []int {
 	count := max(int(math.Round(l.Subscribers*float64(n))), 1)
 	if l.Subscribers == 0 || count == n {
 		return nil
 	}
+
 	ids := rand.New(rand.NewPCG(seed, subscriberDraws)).Perm(n)
 	for i := range ids {
 		ids[i]++
 	}
 	if !l.DrawsOrigins() {
+		// Move the fixed origin to the front, so that it is among the first count nodes.
 		at := slices.Index(ids, l.Node)
 		ids[0], ids[at] = ids[at], ids[0]
 	}

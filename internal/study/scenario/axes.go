@@ -11,7 +11,7 @@ import (
 	"gossip/internal/model/settings"
 )
 
-// Axis is a setting and its values, at least one.
+// Axis is a setting and its values. It has at least one value.
 type Axis struct {
 	Name   string
 	Values []settings.Value
@@ -33,7 +33,7 @@ func (a Axis) texts() (texts []string) {
 	return texts
 }
 
-// Listed lists the values. It shortens a long list in the middle.
+// Listed joins the values with commas. It replaces the middle of a long list with "...".
 func (a Axis) Listed() string {
 	const shown = 8
 	words := make([]string, len(a.Values))
@@ -41,23 +41,27 @@ func (a Axis) Listed() string {
 		words[i] = text.Printable(v.Shown())
 	}
 	if len(words) > shown {
-		words = append(append(words[:shown-2:shown-2], "..."), words[len(words)-1])
+		last := words[len(words)-1]
+		words = append(words[:shown-2], "...", last)
 	}
 	return strings.Join(words, ", ")
 }
 
-// Combination is one combination of values, by the names of the axes.
+// Combination maps the name of each axis to one of its values.
 type Combination map[string]settings.Value
 
 // Combinations returns all combinations of the values of the axes. The first axis changes slowest.
 func Combinations(axes []Axis) ([]Combination, error) {
 	count := 1
 	for _, axis := range axes {
-		if count *= len(axis.Values); count > settings.MaxPoints {
+		count *= len(axis.Values)
+		if count > settings.MaxPoints {
 			return nil, problem.Usagef("the sweep has more than %d combinations of values", settings.MaxPoints).
 				WithHint("sweep over fewer values, or over fewer flags at once")
 		}
 	}
+
+	// The digits of i, in a number system with one digit per axis, are the indexes of the values of combination i.
 	points := make([]Combination, count)
 	for i := range points {
 		points[i] = make(Combination)
@@ -70,12 +74,14 @@ func Combinations(axes []Axis) ([]Combination, error) {
 	return points, nil
 }
 
-// axes returns all settings that are set: first those of the command line, in its order, then the defaults.
+// axes returns an axis for each setting that has a value. The topology comes first, then the flags in the order of
+// the command line, and then the defaults.
 func (s *Scenario) axes() ([]Axis, error) {
 	axes, err := s.topologyAxes()
 	if err != nil {
 		return nil, err
 	}
+
 	s.completeProtocol()
 	protocols, err := s.protocolAxis()
 	if err != nil {
@@ -89,19 +95,21 @@ func (s *Scenario) axes() ([]Axis, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	add := func(f *pflag.Flag) {
-		switch list, ok := f.Value.(*settings.Flag); {
+		list, isSetting := f.Value.(*settings.Flag)
+		switch {
 		case f.Name == "protocol":
 			axes = append(axes, protocols)
 		case f.Name == "param":
 			axes = append(axes, params...)
 		case f.Name == "fault":
 			axes = append(axes, faults...)
-		case ok && list.IsList() && list.Values != nil &&
-			!(s.IsSynchronous() && slices.Contains(list.Needs, settings.ContinuousTime)):
+		case isSetting && s.hasAxis(list):
 			axes = append(axes, axisOf(list))
 		}
 	}
+
 	s.FlagSet.Visit(add) // in the order of the command line
 	s.FlagSet.VisitAll(func(f *pflag.Flag) {
 		if !f.Changed {
@@ -111,12 +119,20 @@ func (s *Scenario) axes() ([]Axis, error) {
 	return axes, nil
 }
 
+// hasAxis reports whether a flag takes a list, has values, and applies to the scenario's model of time.
+func (s *Scenario) hasAxis(f *settings.Flag) bool {
+	if s.IsSynchronous() && slices.Contains(f.Needs, settings.ContinuousTime) {
+		return false
+	}
+	return f.IsList() && f.Values != nil
+}
+
 // IsNumeric reports whether all values are numbers.
 func (a Axis) IsNumeric() bool {
 	return !slices.ContainsFunc(a.Values, func(v settings.Value) bool { return !v.Numeric() })
 }
 
-// axisOf returns the values of a flag under the name that it has in results.
+// axisOf returns the axis of a flag. The axis has the name that the setting has in results.
 func axisOf(f *settings.Flag) Axis {
 	if isTopologyFlag(f.Name) {
 		return Axis{Name: topologyParamName(f.Key()), Values: f.Values}

@@ -9,7 +9,7 @@ import (
 	"gossip/internal/model/settings"
 )
 
-// addBaseline takes a value of --baseline, and returns all values so far as one list. An empty value removes them.
+// addBaseline takes a value of --baseline, and returns all values so far as one list. An empty value clears the list.
 func (s *Scenario) addBaseline(list string) (string, error) {
 	if list == "" {
 		return "", nil
@@ -17,7 +17,7 @@ func (s *Scenario) addBaseline(list string) (string, error) {
 	return strings.TrimPrefix(s.baseline+","+list, ","), nil
 }
 
-// findBaseline reads --baseline: NAME=VALUE for some of the settings that vary.
+// findBaseline reads --baseline, which is a list of NAME=VALUE for some of the swept settings.
 func (w *Sweep) findBaseline() (baseline Combination, _ error) {
 	list := w.Scenario.baseline
 	if list == "" {
@@ -27,6 +27,7 @@ func (w *Sweep) findBaseline() (baseline Combination, _ error) {
 		return nil, problem.Usagef("--baseline %s needs a sweep, but no setting has several values", list).
 			WithHint("give a list, as in --protocol flood,rumor --baseline protocol=flood" + w.baselineFromFile())
 	}
+
 	baseline = make(Combination)
 	for _, item := range w.splitBaseline(list) {
 		name, typed, _ := strings.Cut(item, "=")
@@ -35,11 +36,14 @@ func (w *Sweep) findBaseline() (baseline Combination, _ error) {
 			return nil, problem.Usagef("--baseline %s: %q is not a setting that varies", list, name).
 				WithHint("write NAME=VALUE, such as " + w.baselineExamples() + w.baselineFromFile())
 		}
-		i := slices.IndexFunc(axis.Values, func(v settings.Value) bool { return isSpelled(v, strings.TrimSpace(typed)) })
+
+		typed = strings.TrimSpace(typed)
+		i := slices.IndexFunc(axis.Values, func(v settings.Value) bool { return isSpelled(v, typed) })
 		if i < 0 {
 			return nil, problem.Usagef("--baseline %s: no point has %s", list, item).
 				WithHint("the values of " + name + " are " + axis.Listed() + w.baselineFromFile())
 		}
+
 		if _, isTwice := baseline[axis.Name]; isTwice {
 			return nil, problem.Usagef("--baseline %s: %s is given twice", list, name).WithHint("choose one value")
 		}
@@ -48,7 +52,7 @@ func (w *Sweep) findBaseline() (baseline Combination, _ error) {
 	return baseline, nil
 }
 
-// splitBaseline splits a list only before the name of a setting, because values can have commas too.
+// splitBaseline splits a list at the commas that precede the name of a swept setting. Other commas belong to a value.
 func (w *Sweep) splitBaseline(list string) (items []string) {
 	for part := range strings.SplitSeq(list, ",") {
 		name, _, _ := strings.Cut(part, "=")
@@ -61,20 +65,21 @@ func (w *Sweep) splitBaseline(list string) (items []string) {
 	return items
 }
 
-// sweptAxis finds a setting that varies by its name in results, or as the user has typed it.
+// sweptAxis finds a swept setting by its name in results, its name as the user typed it, or its short flag.
 func (w *Sweep) sweptAxis(name string) (Axis, bool) {
 	name = strings.TrimSpace(name)
 	for _, axis := range w.Swept {
-		f := w.Scenario.flagOf(axis.Name)
-		if text.SameName(name, axis.Name) || text.SameName(name, w.Scenario.AsTyped(axis.Name)) ||
-			f != nil && f.Short != "" && f.Short == name {
+		if text.SameName(name, axis.Name) || text.SameName(name, w.Scenario.AsTyped(axis.Name)) {
+			return axis, true
+		}
+		if f := w.Scenario.flagOf(axis.Name); f != nil && f.Short != "" && f.Short == name {
 			return axis, true
 		}
 	}
 	return Axis{}, false
 }
 
-// isSpelled reports whether a text is a spelling of a value, as 0.1 is of 10%.
+// isSpelled reports whether typed is a way to write the value v. For example, 0.1 is a way to write 10%.
 func isSpelled(v settings.Value, typed string) bool {
 	if v.Numeric() {
 		number, ok := v.Kind.Parse(typed)
@@ -83,7 +88,7 @@ func isSpelled(v settings.Value, typed string) bool {
 	return typed == v.Text || typed == v.Shown()
 }
 
-// baselineFromFile continues a hint, because the flag may be a key of the scenario file.
+// baselineFromFile returns an extra line for a hint if there is a scenario file, which may have set the baseline.
 func (w *Sweep) baselineFromFile() string {
 	if !w.Scenario.hasFile {
 		return ""
@@ -94,7 +99,8 @@ func (w *Sweep) baselineFromFile() string {
 func (w *Sweep) baselineExamples() string {
 	var examples []string
 	for _, axis := range w.Swept {
-		examples = append(examples, text.ShellWord(w.Scenario.AsTyped(axis.Name)+"="+axis.Values[0].Shown()))
+		example := w.Scenario.AsTyped(axis.Name) + "=" + axis.Values[0].Shown()
+		examples = append(examples, text.ShellWord(example))
 	}
 	return text.Or(examples)
 }

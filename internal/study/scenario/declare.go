@@ -12,17 +12,20 @@ import (
 	"gossip/protocol"
 )
 
-// DeclareProtocol is declare.Added that also refuses the names and verbs that gossip uses for something else.
+// DeclareProtocol turns a user's protocol into a row of the catalog, as declare.Added does. It also refuses the verbs,
+// parameter names and metric names that gossip uses for something else.
 func DeclareProtocol(p protocol.Protocol) (gossip.ProtocolInfo, error) {
 	row, err := declare.Added(p)
 	if err != nil {
 		return row, err
 	}
+
 	for _, kind := range row.Packets {
 		if slices.Contains(wire.ReservedVerbs(), kind.Verb) {
 			return row, fmt.Errorf("protocol %q: kind %q: clients use the Verb %s; omit it", p.Name, kind, kind.Verb)
 		}
 	}
+
 	taken := settingNames()
 	for _, param := range row.Params {
 		if slices.Contains(taken, param.Name) && catalog.ProtocolsWith(param.Name) == nil {
@@ -30,6 +33,7 @@ func DeclareProtocol(p protocol.Protocol) (gossip.ProtocolInfo, error) {
 				p.Name, param.Name)
 		}
 	}
+
 	for _, m := range sim.Metrics() {
 		if m.IsAmong(row.Metrics) && m.Owner() != "protocol "+p.Name {
 			return row, fmt.Errorf("protocol %q: there is already a metric %s; choose another name", p.Name, m.Name)
@@ -38,7 +42,8 @@ func DeclareProtocol(p protocol.Protocol) (gossip.ProtocolInfo, error) {
 	return row, nil
 }
 
-// settingNames returns the names that a Point can have beside the parameters of its protocol and its topology.
+// settingNames returns the names of all settings that a Point can have, except the parameters of its protocol and of
+// its topology.
 func settingNames() []string {
 	names := []string{"module", "topology", "path", "faults", "writes"}
 	for _, f := range Simulation().All {

@@ -12,8 +12,8 @@ import (
 
 // This file accepts input that release 7dd5df4 accepted, and that would otherwise be an error.
 
-// withFaultTexts returns the value of the key "fault" as a list in which each table is replaced by its text.
-// Those texts come last, because the order of faults decides which nodes a seed selects.
+// withFaultTexts returns the value of the key "fault" as a list in which each TOML table is replaced by its text.
+// The texts of the tables come last, because the order of faults decides which nodes a seed selects.
 func (s *scenarioFile) withFaultTexts(value any) ([]any, error) {
 	tables, areTables := value.([]map[string]any)
 	var texts []any
@@ -30,6 +30,7 @@ func (s *scenarioFile) withFaultTexts(value any) ([]any, error) {
 			}
 		}
 	}
+
 	for i, table := range tables {
 		text, err := fault.TextOfTable(table)
 		if err != nil {
@@ -40,12 +41,14 @@ func (s *scenarioFile) withFaultTexts(value any) ([]any, error) {
 	return texts, nil
 }
 
-// fallBackToFull chooses the topology full if none is given and the default is impossible for a number of
-// nodes. It applies to all points, so that they remain comparable. It returns a note if it did.
+// fallBackToFull chooses the topology full if no topology is given and the default is impossible for one of the
+// numbers of nodes. The choice applies to all points, so that they remain comparable. The result is a note about the
+// choice, or "" if nothing changed.
 func (s *Scenario) fallBackToFull() (note string) {
 	if len(s.Topology) > 0 || s.IsSynchronous() {
 		return ""
 	}
+
 	sizes := s.sizes()
 	i := slices.IndexFunc(sizes, func(n settings.Value) bool {
 		_, err := topology.Spec{Kind: topology.Random, N: n.Int()}.Resolved()
@@ -54,6 +57,7 @@ func (s *Scenario) fallBackToFull() (note string) {
 	if i < 0 {
 		return ""
 	}
+
 	s.Topology = []string{topology.Full}
 	note = "using the topology full, because the default, random 3, is impossible with " +
 		text.Count(sizes[i].Int(), "node")

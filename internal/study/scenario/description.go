@@ -16,7 +16,7 @@ import (
 	"gossip/topology"
 )
 
-// Description has all that is needed to make a sweep again without its input files. Sweep parts store it.
+// Description holds all that is needed to rebuild a sweep without its input files. Each shard of a sweep stores one.
 type Description struct {
 	givenFlags
 	Graph  fileGraph        `json:"graph,omitzero"`
@@ -29,21 +29,35 @@ type Description struct {
 // Describe returns what Restore needs.
 func (w *Sweep) Describe() Description {
 	s := w.Scenario
-	return Description{givenFlags: w.given, Graph: s.graph, Matrix: s.network.Matrix, Data: s.Data,
-		Inputs: w.hashContents(), Files: w.Inputs}
+	return Description{
+		givenFlags: w.given,
+		Graph:      s.graph,
+		Matrix:     s.network.Matrix,
+		Data:       s.Data,
+		Inputs:     w.hashContents(),
+		Files:      w.Inputs,
+	}
 }
 
-// Restore fills the scenario from a description, and makes its sweep, whose runs cannot be made again.
+// Restore fills the scenario from a description, and returns its sweep. The sweep serves to report existing runs. It
+// cannot make runs, because the input files are not read.
 func (s *Scenario) Restore(p Description) (*Sweep, error) {
-	s.merging, s.graph, s.network.Matrix, s.Data = true, p.Graph, p.Matrix, p.Data
-	overridden := func(text string) bool { return s.IsGiven(strings.Split(text, "=")[0]) }
-	for _, text := range slices.Concat(p.Settings, slices.DeleteFunc(p.Display, overridden)) {
-		if name, value, _ := strings.Cut(text, "="); name == topologyKey {
+	s.merging = true
+	s.graph = p.Graph
+	s.network.Matrix = p.Matrix
+	s.Data = p.Data
+
+	isOverridden := func(text string) bool { return s.IsGiven(strings.Split(text, "=")[0]) }
+	display := slices.DeleteFunc(p.Display, isOverridden)
+	for _, text := range slices.Concat(p.Settings, display) {
+		name, value, _ := strings.Cut(text, "=")
+		if name == topologyKey {
 			s.Topology = append(s.Topology, value)
 		} else if err := s.FlagSet.Set(name, value); err != nil {
 			return nil, err
 		}
 	}
+
 	w, err := s.Sweep()
 	if err == nil {
 		w.Inputs = p.Files
@@ -51,9 +65,11 @@ func (s *Scenario) Restore(p Description) (*Sweep, error) {
 	return w, err
 }
 
-// hashContents hashes what was read, and not the files: they may be pipes.
+// hashContents hashes the data that was read from the input files. It does not read the files again, because they
+// may be pipes.
 func (w *Sweep) hashContents() string {
-	s, hash := w.Points[0].Setup, sha256.New() // writing to it cannot fail
+	s := w.Points[0].Setup
+	hash := sha256.New() // writing to a hash cannot fail
 	for _, table := range w.Scenario.network.madeTables {
 		_ = json.NewEncoder(hash).Encode([]any{table.Regions, table.Edges, table.Points})
 	}
@@ -61,10 +77,11 @@ func (w *Sweep) hashContents() string {
 	if s.Data != nil {
 		hash.Write(s.Data.Encode())
 	}
+
 	if s.Topology.Kind == topology.File {
 		graph, _ := s.Graphs.Generate(s.Topology) // setTopology has returned the error
 		fmt.Fprintln(hash, graph.FileIDs())
-		for _, name := range graph.FileInfo().Names { // they decide which nodes the flags mean
+		for _, name := range graph.FileInfo().Names { // the names decide which nodes the flags refer to
 			fmt.Fprintf(hash, "%q", name)
 		}
 		_ = topology.Write(hash, graph, topology.EdgeList, topology.WriteOptions{})
@@ -74,8 +91,8 @@ func (w *Sweep) hashContents() string {
 
 // givenFlags are the topology and the flags that were given, each as NAME=VALUE.
 type givenFlags struct {
-	Settings []string `json:"settings"` // those that decide the runs; their order is that of the axes
-	Display  []string `json:"display"`  // those that only choose how results are shown
+	Settings []string `json:"settings"` // the flags that decide the runs, in the order of the axes
+	Display  []string `json:"display"`  // the flags that only choose how results are shown
 }
 
 // displayFlags lists the flags that only choose how results are shown.
@@ -84,14 +101,14 @@ func displayFlags() []string {
 		"y-label", "legend", "bands", "log-x", "log-y")
 }
 
-// tableFlags lists those of displayFlags that change the printed results.
+// tableFlags lists the display flags that change the printed results.
 func tableFlags() []string { return []string{"metrics", "every-run", "baseline"} }
 
-// GivenFlags returns the settings that were given, as sweep parts store them.
+// GivenFlags returns the settings that were given, in the form in which shards store them.
 func (s *Scenario) GivenFlags() (given givenFlags) {
 	add := func(name string, values ...string) {
 		for _, value := range values {
-			text := name + "=" + strings.ToValidUTF8(s.asWritten(value), "\uFFFD") // JSON has no other bytes
+			text := name + "=" + strings.ToValidUTF8(s.asWritten(value), "\uFFFD") // JSON allows only valid UTF-8
 			if slices.Contains(displayFlags(), name) {
 				given.Display = append(given.Display, text)
 			} else if name == topologyKey || s.Flag(name) != nil {
@@ -99,12 +116,13 @@ func (s *Scenario) GivenFlags() (given givenFlags) {
 			}
 		}
 	}
+
 	add(topologyKey, s.Topology...)
 	s.FlagSet.Visit(func(f *pflag.Flag) {
 		switch value := f.Value.(type) {
 		case *settings.Flag:
 			if value.Form == settings.List {
-				add(f.Name, value.Text) // String would round shares
+				add(f.Name, value.Text) // value.String would round fractions
 			} else {
 				add(f.Name, value.Texts()...)
 			}

@@ -17,47 +17,53 @@ import (
 // faultAxis is a number in a fault that is given as a list or a range.
 type faultAxis struct {
 	Axis
-	fault    int // its index in Scenario.FaultTexts
+	fault    int // the index of the fault in Scenario.FaultTexts
 	quantity fault.Quantity
-	words    string // for figures
+	words    string // the label of the axis in figures
 }
 
 // readFaultAxes finds the lists and ranges in the faults, and returns their axes in the order of the text.
 func (s *Scenario) readFaultAxes() (axes []Axis, err error) {
 	s.FaultAxes = nil
-	seen := make(map[string]int) // faults by kind
+	seen := make(map[string]int) // the number of faults of each kind so far
 	for i, arg := range s.FaultTexts() {
 		template := fault.NewTemplate(arg)
 		seen[template.Kind]++
 		for _, sweep := range template.Sweeps {
 			if _, err := fault.LookupKind(template.Kind); err != nil {
-				_, err = fault.Parse(arg, fault.Clock{}) // its error has the better hint
+				_, err = fault.Parse(arg, fault.Clock{}) // the error of Parse has a better hint
 				return nil, problem.AsUsage(err)
 			}
+
 			axis := faultAxis{fault: i, quantity: sweep.Quantity}
 			axis.Name, axis.words = s.nameSweep(template.Kind, seen[template.Kind], sweep)
 			if slices.ContainsFunc(axes, func(a Axis) bool { return a.Name == axis.Name }) {
 				return nil, problem.Usagef("fault %q: the %s is given twice", arg, axis.words).
 					WithHint("write its values as one list, like 1s,2s or 10%,20%")
 			}
+
 			if axis.Values, err = s.parseSweep(sweep); err != nil {
 				return nil, problem.Usagef("fault %q: %v", arg, err).
 					WithHint("write a list like 10%,20% or a range with a step like 1s..5s:1s; " +
 						"see gossip help faults")
 			}
-			s.FaultAxes, axes = append(s.FaultAxes, axis), append(axes, axis.Axis)
+			s.FaultAxes = append(s.FaultAxes, axis)
+			axes = append(axes, axis.Axis)
 		}
 	}
 	return axes, nil
 }
 
-// nameSweep returns the name of a sweep in results, such as crash_fraction, and its words in figures. nth
-// counts the faults of this kind from 1. Later faults and targets are numbered: crash2_start, cut_fraction2.
+// nameSweep returns the name of a sweep in results, such as crash_fraction, and its label in figures. The sweep
+// belongs to the nth fault of its kind, counted from 1. Faults and targets after the first get a number, as in
+// crash2_start and cut_fraction2.
 func (s *Scenario) nameSweep(kind string, nth int, sweep fault.Sweep) (name, words string) {
 	name, words = kind, kind
 	if nth > 1 {
-		name, words = kind+strconv.Itoa(nth), fmt.Sprintf("%s %d", kind, nth)
+		name = kind + strconv.Itoa(nth)
+		words = fmt.Sprintf("%s %d", kind, nth)
 	}
+
 	name += "_" + string(sweep.Quantity)
 	switch sweep.Quantity {
 	case fault.FractionOfNodes, fault.CountOfNodes:
@@ -65,6 +71,7 @@ func (s *Scenario) nameSweep(kind string, nth int, sweep fault.Sweep) (name, wor
 	default:
 		words += " " + string(sweep.Quantity)
 	}
+
 	if sweep.Target > 0 {
 		name += strconv.Itoa(sweep.Target + 1)
 		words += fmt.Sprintf(", set %d", sweep.Target+1)
@@ -75,7 +82,7 @@ func (s *Scenario) nameSweep(kind string, nth int, sweep fault.Sweep) (name, wor
 	return name, words
 }
 
-// rangeStart matches the start of a range that has no unit.
+// rangeStart matches the start of a range if that number has no unit, such as the 10 in 10..50%.
 var rangeStart = regexp.MustCompile(`(^|,)\s*([0-9]+(?:\.[0-9]+)?)\.\.`)
 
 // parseSweep reads the values of a list or a range in a fault.
@@ -95,12 +102,14 @@ func (s *Scenario) parseSweep(sweep fault.Sweep) ([]settings.Value, error) {
 	return settings.DomainOf(settings.DurationValue).Parse(sweep.Text)
 }
 
-// parsePercentages reads fractions of nodes or packets. A number without a percent sign is a node ID elsewhere in a
-// fault, and a fraction of 1 in flags, so only 0 and the start of a range may omit the sign.
+// parsePercentages reads fractions of nodes or packets. Only 0 and the start of a range may omit the percent sign.
+// Other bare numbers would be ambiguous: they are node IDs elsewhere in a fault, and fractions of 1 in flags.
 func parsePercentages(list string) ([]settings.Value, error) {
 	list = rangeStart.ReplaceAllString(list, "$1$2%..")
+
 	isSeparator := func(r rune) bool { return strings.ContainsRune(",: ", r) }
-	for _, number := range strings.FieldsFunc(strings.ReplaceAll(list, "..", ","), isSeparator) {
+	numbers := strings.FieldsFunc(strings.ReplaceAll(list, "..", ","), isSeparator)
+	for _, number := range numbers {
 		if number != "0" && !strings.HasSuffix(number, "%") {
 			return nil, fmt.Errorf("%q needs a percent sign", number)
 		}
@@ -117,14 +126,15 @@ func (s *Scenario) FaultAxisNamed(name string) (faultAxis, bool) {
 	return s.FaultAxes[i], true
 }
 
-// faultValues returns the values that a point has for the sweeps of one fault, as the fault takes them.
+// faultValues returns the values that a point has for the sweeps of the fault with an index, in the syntax of faults.
 func (s *Scenario) faultValues(index int, p Combination) (values []string) {
 	for _, axis := range s.FaultAxes {
-		switch v := p[axis.Name]; {
-		case axis.fault != index:
-		case v.Kind == settings.Share:
+		if axis.fault != index {
+			continue
+		}
+		if v := p[axis.Name]; v.Kind == settings.Share {
 			values = append(values, v.Percentage())
-		default:
+		} else {
 			values = append(values, v.Text)
 		}
 	}
@@ -133,7 +143,8 @@ func (s *Scenario) faultValues(index int, p Combination) (values []string) {
 
 func (s *Scenario) setFaults(setup *Setup, p Combination) error {
 	for i, text := range s.FaultTexts() {
-		f, err := fault.NewTemplate(text).WithNames(s.names()).ParsePoint(s.faultValues(i, p), s.clock(setup))
+		template := fault.NewTemplate(text).WithNames(s.names())
+		f, err := template.ParsePoint(s.faultValues(i, p), s.clock(setup))
 		if err != nil {
 			return problem.AsUsage(err)
 		}
@@ -158,11 +169,13 @@ func checkFaults(plan fault.Plan, n int) error {
 	return nil
 }
 
-// Faults lists the faults of all points, as --fault takes them: with their lists and ranges.
+// Faults lists the faults of the sweep in the syntax of --fault. A swept fault keeps its lists and ranges.
 func (w *Sweep) Faults() []string {
-	texts, typed := []string{}, w.TypedFaults()
+	texts := []string{}
+	typed := w.TypedFaults()
 	for i, f := range w.Points[0].Setup.Faults {
-		if slices.ContainsFunc(w.Scenario.FaultAxes, func(a faultAxis) bool { return a.fault == i }) {
+		isSwept := slices.ContainsFunc(w.Scenario.FaultAxes, func(a faultAxis) bool { return a.fault == i })
+		if isSwept {
 			texts = append(texts, typed[i])
 		} else {
 			texts = append(texts, f.String())
@@ -174,12 +187,13 @@ func (w *Sweep) Faults() []string {
 // TypedFaults lists the faults in the user's words and units.
 func (w *Sweep) TypedFaults() (texts []string) {
 	for _, typed := range w.Scenario.FaultTexts() {
-		texts = append(texts, text.Printable(strings.Join(strings.Fields(typed), " ")))
+		singleSpaced := strings.Join(strings.Fields(typed), " ")
+		texts = append(texts, text.Printable(singleSpaced))
 	}
 	return texts
 }
 
-// Faults lists the faults of the point, as --fault takes them.
+// Faults lists the faults of the point in the syntax of --fault.
 func (p *Point) Faults() []string {
 	texts := []string{}
 	for _, f := range p.Setup.Faults {

@@ -36,8 +36,8 @@ type scenarioFile struct {
 	text     string
 	flags    *pflag.FlagSet
 	scenario *Scenario
-	skipped  []string // the keys that the command has no use for
-	inputs   []Input  // if the file has results
+	skipped  []string // the keys that the command does not use
+	inputs   []Input  // the input files that the JSON of earlier results lists; nil for TOML
 }
 
 // ReadFile fills the scenario from a TOML file, or from the JSON of earlier results. Flags that were given take
@@ -48,6 +48,7 @@ func (s *Scenario) ReadFile(path string, content []byte) error {
 		return problem.Usagef("--scenario %s: the file is empty", path).
 			WithHint("see gossip help scenarios for the format, or omit --scenario")
 	}
+
 	file := scenarioFile{path: path, text: string(content), flags: s.FlagSet, scenario: s}
 	decode := file.decodeTOML
 	if isJSON(content) {
@@ -57,32 +58,48 @@ func (s *Scenario) ReadFile(path string, content []byte) error {
 	if err != nil {
 		return err
 	}
+
 	for _, key := range keys {
-		name := key[0] // a dotted key, such as params.k, has several parts
-		switch {
-		case name == topologyKey:
-			err = file.setTopology(values[name])
-		case name == paramsKey && len(key) == 1:
-			if _, ok := values[name].(map[string]any); !ok {
-				return file.keyError(name, "write [params], followed by lines such as k = 3",
-					"%s must be a table", name)
-			}
-		case name != paramsKey:
-			err = file.setFlag(name, values[name])
-		case s.Skips("param"):
-			file.skipped = appendNew(file.skipped, paramsKey)
-		case !s.Params.Has(flags.ParamName(key[1])):
-			err = file.setParam(key[1], values[paramsKey].(map[string]any)[key[1]])
-		}
-		if err != nil {
+		if err := file.setKey(key, values); err != nil {
 			return err
 		}
 	}
-	if s.hasFile = true; file.skipped != nil {
+
+	s.hasFile = true
+	if file.skipped != nil {
 		s.InputNotes = append(s.InputNotes,
 			fmt.Sprintf("%s: gossip %v does not use %s", path, s.Command, text.And(file.skipped)))
 	}
 	return nil
+}
+
+// setKey applies one key of the file to the scenario. A dotted key, such as params.k, has several parts. values holds
+// the whole file.
+func (s *scenarioFile) setKey(key []string, values map[string]any) error {
+	name := key[0]
+	if name == topologyKey {
+		return s.setTopology(values[name])
+	}
+	if name != paramsKey {
+		return s.setFlag(name, values[name])
+	}
+
+	if len(key) == 1 { // the table itself; each parameter follows with a key of its own
+		if _, ok := values[name].(map[string]any); !ok {
+			return s.keyError(name, "write [params], followed by lines such as k = 3", "%s must be a table", name)
+		}
+		return nil
+	}
+	if s.scenario.Skips("param") {
+		s.skipped = appendNew(s.skipped, paramsKey)
+		return nil
+	}
+
+	param := key[1]
+	if s.scenario.Params.Has(flags.ParamName(param)) {
+		return nil // the command line takes precedence
+	}
+	return s.setParam(param, values[paramsKey].(map[string]any)[param])
 }
 
 // decodeTOML returns the values of the file, and its keys in their order.
@@ -93,6 +110,7 @@ func (s *scenarioFile) decodeTOML() (values map[string]any, keys [][]string, _ e
 	if err := textfile.CheckTOML(s.text); err != nil {
 		return nil, nil, problem.Usagef("%s, %v", s.path, err).WithHint("see gossip help scenarios for the format")
 	}
+
 	meta, err := toml.Decode(s.text, &values)
 	if bad, ok := errors.AsType[toml.ParseError](err); ok {
 		return nil, nil, s.syntaxError(bad)
@@ -100,13 +118,14 @@ func (s *scenarioFile) decodeTOML() (values map[string]any, keys [][]string, _ e
 	if err != nil {
 		return nil, nil, problem.Usagef("%s: %v", s.path, err)
 	}
+
 	for _, key := range meta.Keys() {
 		keys = append(keys, key)
 	}
 	return values, keys, nil
 }
 
-// consulPattern finds the keys of a Consul agent, in HCL or JSON. None of them is a key of scenarios.
+// consulPattern matches the keys of a Consul agent's configuration, in HCL or JSON. A scenario has none of these keys.
 var consulPattern = lazyre.New(`(?m)^(\s*|\s*\{.*)"?(gossip_[lw]an|datacenter|data_dir|retry_join)"?\s*[={:]`)
 
 func (s *scenarioFile) refuseConsul() error {
@@ -119,14 +138,18 @@ func (s *scenarioFile) refuseConsul() error {
 			"for gossip_wan, use --preset consul-wan")
 }
 
-// syntaxError returns the error for invalid TOML. TOML has no numbers above 2^63-1, but seeds may be larger.
+// syntaxError returns the error for invalid TOML. A large seed gets an error of its own, because seeds may exceed
+// 2^63-1, the largest integer of TOML.
 func (s *scenarioFile) syntaxError(bad toml.ParseError) error {
 	if bad.LastKey == "seed" {
-		at := min(max(bad.Position.Start, 0), len(s.text))
-		literal := s.text[at:min(at+max(bad.Position.Len, 0), len(s.text))]
-		switch seed, err := strconv.ParseUint(literal, 0, 64); {
+		start := min(max(bad.Position.Start, 0), len(s.text))
+		end := min(start+max(bad.Position.Len, 0), len(s.text))
+		literal := s.text[start:end]
+
+		seed, err := strconv.ParseUint(literal, 0, 64)
+		switch {
 		case errors.Is(err, strconv.ErrRange):
-			return s.set("seed", "seed", literal)
+			return s.set("seed", "seed", literal) // the flag refuses the number, and explains why
 		case err == nil && seed > math.MaxInt64:
 			return s.keyError("seed", fmt.Sprintf(`write it as a string: seed = "%d"`, seed),
 				"seed: a TOML integer can be at most %d", int64(math.MaxInt64))
@@ -143,7 +166,8 @@ var keys = sync.OnceValue(func() []string {
 			names = append(names, f.Name)
 		}
 	}
-	return appendNew(names, append(displayFlags(), "trace", "open")...)
+	names = appendNew(names, displayFlags()...)
+	return appendNew(names, "trace", "open")
 })
 
 // setFlag sets the flag with the name of a key.
@@ -155,18 +179,23 @@ func (s *scenarioFile) setFlag(key string, value any) error {
 		}
 		return s.keyError(key, hint, "unknown scenario key %q", key)
 	}
+
 	if s.scenario.Command == settings.Advise && key == "messages" && fmt.Sprint(value) == "0" {
-		return nil // its simulations have none either
+		return nil // the simulations of advise have no messages either
 	}
+
+	// The commands that sweep or advise have flags outside the table of settings, such as --plot.
 	setting := s.scenario.Flag(key)
-	isOwnFlag := setting == nil && s.scenario.Command.Has(settings.Sweeps|settings.Advise) && s.flags.Lookup(key) != nil
+	hasOwnFlags := s.scenario.Command.Has(settings.Sweeps | settings.Advise)
+	isOwnFlag := hasOwnFlags && setting == nil && s.flags.Lookup(key) != nil
 	if !isOwnFlag && s.scenario.Skips(key) {
 		s.skipped = appendNew(s.skipped, key)
 		return nil
 	}
 	if s.flags.Changed(key) {
-		return nil
+		return nil // the command line takes precedence
 	}
+
 	switch key {
 	case "fault":
 		texts, err := s.withFaultTexts(value)
@@ -177,6 +206,7 @@ func (s *scenarioFile) setFlag(key string, value any) error {
 	case "write", "legend":
 		return s.setTexts(key, value)
 	}
+
 	arg, ok := scenarioValue(value)
 	if !ok {
 		return s.keyError(key, "see gossip help simulate", mustBeValue, key)
@@ -193,12 +223,13 @@ func (s *scenarioFile) setFlag(key string, value any) error {
 	return s.set(key, key, arg)
 }
 
-// setTexts sets the faults, the writes or the legend: a text as the flag takes it, or a list of them.
+// setTexts sets a flag that can be repeated: fault, write or legend. The value is one string, or a list of strings.
 func (s *scenarioFile) setTexts(key string, value any) error {
 	texts, isList := value.([]any)
 	if !isList {
 		texts = []any{value}
 	}
+
 	for _, each := range texts {
 		text, ok := each.(string)
 		if !ok {
@@ -223,7 +254,7 @@ func (s *scenarioFile) setParam(name string, value any) error {
 	return s.set(name, "param", name+"="+text)
 }
 
-// set sets a flag. An error names the key.
+// set sets a flag to a text. Its error names the key of the file that the text came from.
 func (s *scenarioFile) set(key, flag, text string) error {
 	err := s.flags.Set(flag, text)
 	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
@@ -236,27 +267,31 @@ func (s *scenarioFile) set(key, flag, text string) error {
 	return nil
 }
 
-// keyError returns an error about a key, with the line where it stands.
+// keyError returns an error about a key, which includes the key's line number.
 func (s *scenarioFile) keyError(key, hint string, format string, args ...any) error {
 	return problem.Usagef("%s: %s", s.position(key, 1), fmt.Sprintf(format, args...)).WithHint(hint)
 }
 
-// position returns the path of the file, with the line of the nth occurrence of a key if there is one.
+// position returns the path of the file and the line of the nth occurrence of a key, counted from 1. If there is no
+// such line, it returns only the path.
 func (s *scenarioFile) position(key string, nth int) string {
-	number := 0
+	number, occurrences := 0, 0
 	for line := range strings.Lines(s.text) {
 		number++
 		name, _, _ := strings.Cut(line, "=")
-		if strings.Trim(name, " \t\r\n[]\"'") == key {
-			if nth--; nth == 0 {
-				return fmt.Sprintf("%s, line %d", s.path, number)
-			}
+		if strings.Trim(name, " \t\r\n[]\"'") != key {
+			continue
+		}
+
+		occurrences++
+		if occurrences == nth {
+			return fmt.Sprintf("%s, line %d", s.path, number)
 		}
 	}
 	return s.path
 }
 
-// scenarioValue writes a value as a flag takes it. It reports false if no flag takes such a value.
+// scenarioValue converts a decoded value to the text that a flag takes. It reports false if no flag takes such a value.
 func scenarioValue(value any) (string, bool) {
 	switch v := value.(type) {
 	case string:

@@ -20,8 +20,12 @@ func SplitTopology(text string) []string {
 	if len(words) < 2 || !takesPath(words[0]) {
 		return words
 	}
-	path := strings.TrimSpace(strings.TrimLeftFunc(text, unicode.IsSpace)[len(words[0]):])
-	if last := len(path) - 1; last > 1 && path[0] == path[last] && strings.Contains(`"'`, path[:1]) {
+
+	afterName := strings.TrimLeftFunc(text, unicode.IsSpace)[len(words[0]):]
+	path := strings.TrimSpace(afterName)
+	last := len(path) - 1
+	isQuoted := last > 1 && path[0] == path[last] && strings.Contains(`"'`, path[:1])
+	if isQuoted {
 		path = path[1:last]
 	}
 	return []string{words[0], path}
@@ -29,7 +33,7 @@ func SplitTopology(text string) []string {
 
 // takesPath reports whether the argument of a topology is a path.
 func takesPath(name string) bool {
-	kind, _ := topology.Lookup(name) // an unknown one has no parameters
+	kind, _ := topology.Lookup(name) // an unknown kind has no parameters
 	return slices.ContainsFunc(kind.Params, func(p topology.Param) bool { return p.Type == topology.Path })
 }
 
@@ -59,27 +63,31 @@ func (s *scenarioFile) setTopology(value any) error {
 	return err
 }
 
-// findInput returns where the input file is that a key names: relative to the scenario file, or else to the
-// working directory.
+// findInput returns the location of the input file that a key names. A relative path is looked up beside the scenario
+// file first, and then in the working directory.
 func (s *scenarioFile) findInput(key, path string) (string, error) {
-	if i := slices.IndexFunc(s.inputs, func(in Input) bool { return in.Key == key && in.Path == path }); i >= 0 {
+	isRecorded := func(in Input) bool { return in.Key == key && in.Path == path }
+	if i := slices.IndexFunc(s.inputs, isRecorded); i >= 0 {
 		return s.findRepeatedInput(s.inputs[i])
 	}
 	dir := s.directory()
 	if dir == "" || path == "" || filepath.IsAbs(path) {
 		return path, nil
 	}
+
 	beside := dir + path // filepath.Join would remove "..", which is wrong after a symbolic link
 	besideInfo, besideErr := os.Stat(beside)
 	workingInfo, workingErr := os.Stat(path)
-	switch {
-	case errors.Is(besideErr, fs.ErrNotExist) && errors.Is(workingErr, fs.ErrNotExist):
+	if errors.Is(besideErr, fs.ErrNotExist) && errors.Is(workingErr, fs.ErrNotExist) {
 		return "", s.keyError(key, "a path is relative to the scenario file, or else to the working directory",
 			"%s: there is no file %q or %q", key, beside, path)
-	case workingErr != nil:
-	case besideErr != nil, besideInfo.IsDir(), os.SameFile(besideInfo, workingInfo):
-		return path, nil
-	default:
+	}
+
+	if workingErr == nil {
+		isOtherFileBeside := besideErr == nil && !besideInfo.IsDir() && !os.SameFile(besideInfo, workingInfo)
+		if !isOtherFileBeside {
+			return path, nil
+		}
 		s.scenario.InputNotes = append(s.scenario.InputNotes, fmt.Sprintf(
 			"%s: reading %q, not the file %q in the working directory", s.position(key, 1), beside, path))
 	}
@@ -87,19 +95,21 @@ func (s *scenarioFile) findInput(key, path string) (string, error) {
 	return beside, nil
 }
 
-// directory returns the directory of the scenario file with a final separator. It returns "" for the working
-// directory, and for a pipe or standard input, which have none.
+// directory returns the directory of the scenario file with a final separator. It returns "" if the file is in the
+// working directory, or if it is a pipe or standard input.
 func (s *scenarioFile) directory() string {
 	dir, _ := filepath.Split(s.path)
 	info, err := os.Stat(s.path)
-	if err != nil || !info.Mode().IsRegular() || dir == "/dev/" || dir == "/dev/fd/" {
+	isRegular := err == nil && info.Mode().IsRegular()
+	isDevice := dir == "/dev/" || dir == "/dev/fd/"
+	if !isRegular || isDevice {
 		return ""
 	}
 	return dir
 }
 
-// asWritten returns a path as the scenario file has it, and any other text as it is. Results and sweep parts
-// use that form, so that they do not depend on the working directory.
+// asWritten returns a path that findInput has resolved in the form in which the scenario file wrote it. Any other text
+// stays as it is. Results and shards use the written form, so that they do not depend on the working directory.
 func (s *Scenario) asWritten(text string) string {
 	if written, found := s.writtenPaths[text]; found {
 		return written
@@ -110,7 +120,7 @@ func (s *Scenario) asWritten(text string) string {
 // An InputFile is a file that a flag names for reading.
 type InputFile struct{ Flag, Path string }
 
-// InputFiles returns the files that the settings name, except that of the topology.
+// InputFiles returns the files that the settings name, except the topology file.
 func (s *Scenario) InputFiles() (files []InputFile) {
 	for _, f := range s.All {
 		if path := f.String(); f.Domain.NamesFile(path) {

@@ -12,49 +12,59 @@ import (
 	"gossip/internal/base/version"
 )
 
-// This file reads the Provenance in the JSON of results as a scenario file.
+// This file reads earlier results as a scenario file, by means of the Provenance in their JSON.
 
-// isJSON reports whether a file is meant as a JSON object. TOML cannot begin as one.
+// isJSON reports whether a file is meant as a JSON object. A TOML file cannot begin with a brace.
 func isJSON(content []byte) bool { return bytes.HasPrefix(bytes.TrimSpace(content), []byte("{")) }
 
 // decodeResults returns the scenario in the JSON of simulate or run, and its keys in their order.
 func (s *scenarioFile) decodeResults() (values map[string]any, keys [][]string, _ error) {
 	const hint = "give a TOML file, or the whole output of gossip simulate -o json"
-	// Unlike gjson, the standard library limits the depth, and says what is wrong.
+	// The standard library checks the syntax first. Unlike gjson, it limits the depth, and says what is wrong.
 	if err := json.Unmarshal([]byte(s.text), new(struct{})); err != nil {
-		return nil, nil, cmp.Or[error](s.refuseConsul(), problem.Usagef("%s is not valid JSON: %v", s.path, err).
-			WithHint(hint))
+		invalid := problem.Usagef("%s is not valid JSON: %v", s.path, err).WithHint(hint)
+		return nil, nil, cmp.Or[error](s.refuseConsul(), invalid)
 	}
+
 	results := gjson.Parse(s.text)
 	stored := results.Get("scenario")
-	switch hasPoints := results.Get("points").IsArray(); {
+	switch {
 	case results.Get("shard").Exists():
 		return nil, nil, problem.Usagef("%s is a part of a sweep, not its results", s.path).
 			WithHint("gossip simulate --merge part*.json -o json prints the results")
-	case !hasPoints:
-		return nil, nil, cmp.Or[error](s.refuseConsul(),
-			problem.Usagef("%s is JSON, but has no results of gossip simulate or gossip run", s.path).WithHint(hint))
+	case !results.Get("points").IsArray():
+		noResults := problem.Usagef("%s is JSON, but has no results of gossip simulate or gossip run", s.path).
+			WithHint(hint)
+		return nil, nil, cmp.Or[error](s.refuseConsul(), noResults)
 	case !stored.IsObject():
 		return nil, nil, problem.Usagef("%s has no scenario; earlier versions did not record it", s.path).
 			WithHint("give the flags that its points list under params, and its seed")
 	}
+
 	values = make(map[string]any)
 	for key, value := range stored.ForEach {
-		values[key.Str], keys = valueOf(value), append(keys, []string{key.Str})
+		values[key.Str] = valueOf(value)
+		keys = append(keys, []string{key.Str})
 		if key.Str == paramsKey && value.IsObject() {
 			for name := range value.ForEach {
 				keys = append(keys, []string{paramsKey, name.Str})
 			}
 		}
 	}
+
 	for _, in := range results.Get("inputs").Array() {
-		s.inputs = append(s.inputs, Input{Key: in.Get("key").Str, Path: in.Get("path").Str, SHA256: in.Get("sha256").Str})
+		s.inputs = append(s.inputs, Input{
+			Key:    in.Get("key").Str,
+			Path:   in.Get("path").Str,
+			SHA256: in.Get("sha256").Str,
+		})
 	}
 	s.noteOrigin(results.Get("command").Str, results.Get("version").Str)
 	return values, keys, nil
 }
 
-// valueOf converts JSON as the decoder of TOML would, except that a number stays a text: a seed has too many digits.
+// valueOf converts JSON to the types that the TOML decoder returns. A number stays a string, though, because a seed
+// has too many digits for a float64.
 func valueOf(value gjson.Result) any {
 	switch {
 	case value.Type == gjson.Number:
@@ -75,15 +85,14 @@ func valueOf(value gjson.Result) any {
 	return value.Value()
 }
 
-// noteOrigin says if results were made in another way than they will be now.
+// noteOrigin adds a note if the results come from another version of gossip, and a note if from another command.
 func (s *scenarioFile) noteOrigin(command, source string) {
-	notes, now := &s.scenario.InputNotes, s.scenario.Command.String()
 	if source != version.Source() {
-		*notes = append(*notes, fmt.Sprintf("%s is from gossip %s, and this is gossip %s; the results can differ",
-			s.path, source, version.Source()))
+		s.scenario.InputNotes = append(s.scenario.InputNotes, fmt.Sprintf(
+			"%s is from gossip %s, and this is gossip %s; the results can differ", s.path, source, version.Source()))
 	}
-	if command != now {
-		*notes = append(*notes, fmt.Sprintf("%s is from gossip %s; gossip %s takes only its settings",
-			s.path, command, now))
+	if current := s.scenario.Command.String(); command != current {
+		s.scenario.InputNotes = append(s.scenario.InputNotes, fmt.Sprintf(
+			"%s is from gossip %s; gossip %s takes only its settings", s.path, command, current))
 	}
 }

@@ -8,8 +8,8 @@ import (
 	"gossip/topology"
 )
 
-// Graphs keeps the latest graphs, for runs and points that share them. The zero value is ready. Several
-// goroutines may use it.
+// Graphs caches the latest graphs, for runs and points that share them. The zero value is ready to use, and several
+// goroutines may use it at once.
 type Graphs struct {
 	mu     sync.Mutex
 	latest []cachedGraph
@@ -21,22 +21,29 @@ type cachedGraph struct {
 	generate func() (*topology.Graph, error)
 }
 
-// Generate returns the graph of a spec that does not depend on its seed.
+// Generate returns the graph of a spec. The kind of topology must not be random, because the seed is ignored.
 func (g *Graphs) Generate(spec topology.Spec) (*topology.Graph, error) {
 	const maxGraphs = 4
 	spec.Seed = 0
 	if spec.Kind == topology.File {
-		spec.N, spec.ZoneSizes = 0, nil // they are ignored, but two values would read a pipe twice
+		// A file ignores these fields. If they stayed in the key, two values of them would read a pipe twice.
+		spec.N = 0
+		spec.ZoneSizes = nil
 	}
-	text := fmt.Sprint(spec) // maps are printed in order
+	key := fmt.Sprint(spec) // fmt prints maps in sorted order
+
 	g.mu.Lock()
-	i := slices.IndexFunc(g.latest, func(k cachedGraph) bool { return k.spec == text })
+	i := slices.IndexFunc(g.latest, func(cached cachedGraph) bool { return cached.spec == key })
 	if i < 0 {
 		generate := sync.OnceValues(func() (*topology.Graph, error) { return topology.Generate(spec) })
-		g.latest = append(g.latest[max(len(g.latest)-maxGraphs+1, 0):], cachedGraph{text, generate})
+		if len(g.latest) == maxGraphs {
+			g.latest = g.latest[1:]
+		}
+		g.latest = append(g.latest, cachedGraph{spec: key, generate: generate})
 		i = len(g.latest) - 1
 	}
 	generate := g.latest[i].generate
 	g.mu.Unlock()
+
 	return generate()
 }

@@ -16,18 +16,19 @@ import (
 	"gossip/topology"
 )
 
-// Values says what aggregation computes the mean of. The zero value means the ids of the nodes.
+// Values describes the inputs of an aggregation, one number per node. The zero value means the IDs of the nodes.
 type Values struct {
-	Uniform   bool // drawn at random from [Low, High)
+	Uniform   bool // the inputs are drawn at random from [Low, High)
 	Low, High float64
-	Listed    []float64 // by node index
+	Listed    []float64 // the inputs that a file lists, by node index
 }
 
-// ForNodes returns the values of n nodes; nil means their ids.
+// ForNodes returns the values of n nodes; nil means their IDs.
 func (v Values) ForNodes(n int, seed uint64) []float64 {
 	if !v.Uniform {
 		return v.Listed
 	}
+
 	draws := rand.New(rand.NewPCG(seed, valueDraws))
 	values := make([]float64, n)
 	for i := range values {
@@ -36,8 +37,7 @@ func (v Values) ForNodes(n int, seed uint64) []float64 {
 	return values
 }
 
-// readValues reads what aggregation computes the mean of: ids, uniform, uniform:LOW..HIGH, or the name of a
-// file.
+// readValues reads the argument of --values: ids, uniform, uniform:LOW..HIGH, or the name of a file.
 func readValues(name string) (Values, error) {
 	const hint = "--values takes ids, uniform, uniform:0..100, or a file with one number per line"
 	switch name {
@@ -46,19 +46,23 @@ func readValues(name string) (Values, error) {
 	case "uniform":
 		return Values{Uniform: true, High: 1}, nil
 	}
+
 	if span, isUniform := strings.CutPrefix(name, "uniform:"); isUniform {
-		ends, err := readNumbers(strings.NewReader(strings.Replace(span, "..", "\n", 1)))
+		onePerLine := strings.Replace(span, "..", "\n", 1)
+		ends, err := readNumbers(strings.NewReader(onePerLine))
 		if err != nil || len(ends) != 2 || ends[0] > ends[1] {
 			return Values{}, problem.Usagef("--values: %q is not a numeric range LOW..HIGH", span).
 				WithHint(hint)
 		}
 		return Values{Uniform: true, Low: ends[0], High: ends[1]}, nil
 	}
+
 	file, err := os.Open(name)
 	if err != nil {
 		return Values{}, problem.Usagef("--values: %v", err).WithHint(hint)
 	}
 	defer file.Close()
+
 	listed, err := readNumbers(textfile.NewReader(file))
 	if err != nil {
 		return Values{}, problem.Usagef("--values %s: %v", name, err).WithHint(hint)
@@ -73,19 +77,24 @@ func readNumbers(in io.Reader) ([]float64, error) {
 	var numbers []float64
 	line := 1
 	for ; lines.Scan(); line++ {
-		text := strings.TrimSpace(strings.TrimPrefix(lines.Text(), "\ufeff")) // concatenated files have one each
+		// Each of several concatenated files may begin with a byte order mark.
+		text := strings.TrimSpace(strings.TrimPrefix(lines.Text(), "\ufeff"))
 		if text == "" {
 			continue
 		}
+
 		x, err := strconv.ParseFloat(text, 64)
-		if err != nil || !(math.Abs(x) <= largest) {
+		isInRange := math.Abs(x) <= largest // false for NaN
+		if err != nil || !isInRange {
 			return nil, fmt.Errorf("line %d: %.40q is not a number from %g to %g",
 				line, text, -largest, largest)
 		}
-		if numbers = append(numbers, x); len(numbers) > topology.MaxNodes {
+		numbers = append(numbers, x)
+		if len(numbers) > topology.MaxNodes {
 			return nil, fmt.Errorf("the file has more than %d numbers", topology.MaxNodes)
 		}
 	}
+
 	switch err := lines.Err(); {
 	case errors.Is(err, bufio.ErrTooLong):
 		return nil, fmt.Errorf("line %d is too long to be a number", line)

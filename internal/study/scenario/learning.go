@@ -10,7 +10,7 @@ import (
 	"gossip/internal/sim"
 )
 
-// This file has what differs for protocols that learn: their data, and the notes about it.
+// This file reads the training data of protocols that learn, and makes the notes about that data.
 
 // Learns reports whether the protocol trains a model.
 func (p Point) Learns() bool { return p.Setup.Protocol.Info().Learns() }
@@ -18,13 +18,14 @@ func (p Point) Learns() bool { return p.Setup.Protocol.Info().Learns() }
 // AllLearn reports whether the protocols of all points train a model.
 func (w *Sweep) AllLearn() bool { return !w.AnyPoint(func(p Point) bool { return !p.Learns() }) }
 
-// DataInfo is what a design needs to know about the data, also when it merges shards and reads no file.
+// DataInfo is what an experiment needs to know about the training data. Shards store it, so that merging them does
+// not need the data file.
 type DataInfo struct {
 	dataset.Size
 	Summary string `json:"summary"`
 }
 
-// readData returns nil if no protocol learns.
+// readData reads the training data. It returns nil if no protocol learns.
 func (s *Scenario) readData() (*dataset.Set, error) {
 	if !slices.ContainsFunc(s.protocols(), gossip.ProtocolInfo.Learns) {
 		return nil, nil
@@ -37,7 +38,7 @@ func (s *Scenario) readData() (*dataset.Set, error) {
 	return file.Set, nil
 }
 
-// dataNote returns a note if there are too few rows for the nodes, and else "".
+// dataNote returns a note if there are fewer training rows than nodes, and "" otherwise.
 func dataNote(data dataset.Size, nodes int) string {
 	if data.TrainingRows >= nodes {
 		return ""
@@ -46,14 +47,16 @@ func dataNote(data dataset.Size, nodes int) string {
 		text.Amount(data.TrainingRows, "training row"))
 }
 
-// noteLearning adds the notes about a point that learns.
+// noteLearning adds the notes about a point whose protocol learns.
 func (w *Sweep) noteLearning(p Point) {
 	s := p.Setup
 	if note := dataNote(w.Scenario.Data.Size, s.Topology.N); note != "" {
 		w.addNote(note)
 	}
-	line, _ := s.Faults.Timeline(s.Topology.N, 0) // setFaults has checked the plan
-	if len(line) > 0 && line[len(line)-1].At >= s.Until && w.Scenario.Text("until") == "" {
+
+	timeline, _ := s.Faults.Timeline(s.Topology.N, 0) // setFaults has checked the plan
+	hasLateFault := len(timeline) > 0 && timeline[len(timeline)-1].At >= s.Until
+	if hasLateFault && w.Scenario.Text("until") == "" {
 		w.addNote(fmt.Sprintf("a run ends after %d cycles, before the last fault begins or ends; "+
 			"--until makes it longer", sim.DefaultLearningCycles))
 	}

@@ -18,7 +18,8 @@ func checkLies(plan fault.Plan, protocol *gossip.Protocol) error {
 	return catalog.CheckLie(protocol.Info(), protocol.Membership(), plan.HasValue())
 }
 
-// checkLies refuses a lie that has no effect at any point, and notes the points at which it has none.
+// checkLies refuses a lie that has no effect at any point. If the lie has no effect at only some points, it adds a
+// note for these.
 func (w *Sweep) checkLies() error {
 	var refusals []error
 	for _, p := range w.Points {
@@ -30,6 +31,7 @@ func (w *Sweep) checkLies() error {
 			refusals = append(refusals, err)
 		}
 	}
+
 	if len(refusals) == len(w.Points) {
 		return refusals[0]
 	}
@@ -39,27 +41,33 @@ func (w *Sweep) checkLies() error {
 	return nil
 }
 
-// lacksHonestNodes reports whether the faults draw all nodes of a run with liars or a median. Without an origin,
-// they spare none.
+// lacksHonestNodes reports whether the faults make every node Byzantine in a run that has liars or computes a median.
+// This happens only without messages and writes, because the faults spare the origins of these.
 func (p Point) lacksHonestNodes() bool {
 	s := p.Setup
-	if p.Publishes() || p.Writes() || !s.Faults.Has(fault.Lie) && s.Protocol.Info().Statistic != gossip.Median {
+	hasOrigins := p.Publishes() || p.Writes()
+	needsHonestNodes := s.Faults.Has(fault.Lie) || s.Protocol.Info().Statistic == gossip.Median
+	if hasOrigins || !needsHonestNodes {
 		return false
 	}
+
 	byzantine, _ := s.Faults.Byzantine(s.Topology.N, 0) // the faults are valid
 	return len(byzantine) == s.Topology.N
 }
 
-// noteLiars says what liars claim, and when the runs end, unless the user has chosen that.
+// noteLiars adds notes on the value that liars claim and on when the runs end, unless the user has chosen these.
 func (w *Sweep) noteLiars(p Point) {
 	s := p.Setup
 	if p.Aggregates() && s.Faults.Has(fault.Lie) && !s.Faults.HasValue() {
 		w.addNote("the liars report their own inputs; 'lie NODES with 1e6' gives them an extreme value")
 	}
+	if s.Until > 0 {
+		return
+	}
+
+	hasCorruptMedian := s.Protocol.Info().Statistic == gossip.Median && s.Faults.Has(fault.Corrupt)
 	switch {
-	case s.Until > 0:
-	case p.Aggregates() && (s.Faults.HasEndlessLie() || s.Protocol.Info().Statistic == gossip.Median &&
-		s.Faults.Has(fault.Corrupt)):
+	case p.Aggregates() && (s.Faults.HasEndlessLie() || hasCorruptMedian):
 		w.addNote(fmt.Sprintf("estimates may never settle, so runs end at most %d cycles after the last fault; "+
 			"--until sets their length", sim.LiarRounds))
 	case s.Faults.Has(fault.Lie) && s.Protocol.Membership().CanLie():

@@ -7,114 +7,173 @@ import (
 	"strings"
 
 	"gossip/internal/base/version"
+	"gossip/internal/core/gossip"
 	"gossip/internal/core/param"
 	"gossip/internal/model/settings"
+	"gossip/topology"
 )
 
 // Setting is a setting and its value.
 type Setting struct {
 	Name  string
 	Value settings.Value
-	Owner string // "topology", "protocol" or "membership" for their parameters, else ""
+	Owner string // "topology", "protocol" or "membership" if the setting is a parameter of one; else ""
 
-	IsMinor bool // the text of a report leaves it out
+	IsMinor bool // the text of a report omits the setting
 }
 
 // settings lists everything that is set for a point, given or by default.
 func (s *Scenario) settings(p Combination, setup *Setup) []Setting {
 	var all []Setting
-	add := func(name string, v settings.Value) {
-		v.Text = s.asWritten(v.Text)
-		all = append(all, Setting{Name: name, Value: v})
-	}
-	number := func(x float64) settings.Value {
-		return settings.Value{Text: settings.Decimal.Format(x), Kind: settings.Decimal, Number: x}
-	}
-	spec, info := setup.Topology, setup.Protocol.Info()
 	if module := version.Module(); module != "" {
-		add("module", settings.Value{Text: module})
+		all = append(all, s.textSetting("module", module))
 	}
 	if s.Preset.Name != "" {
-		add("preset", settings.Value{Text: s.Preset.Name})
+		all = append(all, s.textSetting("preset", s.Preset.Name))
 	}
-	add("num_nodes", number(float64(spec.N)))
-	add("topology", p["topology"])
+
+	all = append(all, s.topologySettings(p, setup.Topology)...)
+	all = append(all, s.protocolSettings(p, setup.Protocol)...)
+	all = append(all, s.flagSettings(p, setup)...)
+	return append(all, s.runSettings(setup.Protocol.Info())...)
+}
+
+// setting returns a setting without an owner. A path gets the form in which the scenario file wrote it.
+func (s *Scenario) setting(name string, v settings.Value) Setting {
+	v.Text = s.asWritten(v.Text)
+	return Setting{Name: name, Value: v}
+}
+
+func (s *Scenario) textSetting(name, text string) Setting {
+	return s.setting(name, settings.Value{Text: text})
+}
+
+func decimalValue(x float64) settings.Value {
+	return settings.Value{Text: settings.Decimal.Format(x), Kind: settings.Decimal, Number: x}
+}
+
+// topologySettings lists the number of nodes, the topology, and the parameters and the file of the topology.
+func (s *Scenario) topologySettings(p Combination, spec topology.Spec) []Setting {
+	all := []Setting{
+		s.setting("num_nodes", decimalValue(float64(spec.N))),
+		s.setting("topology", p["topology"]),
+	}
 	for _, name := range slices.Sorted(maps.Keys(spec.Values)) {
 		v, given := p[topologyParamName(name)]
 		if !given {
-			v = number(spec.Values[name])
+			v = decimalValue(spec.Values[name])
 		}
 		all = append(all, Setting{Name: topologyParamName(name), Value: v, Owner: "topology"})
 	}
+
 	if spec.Path != "" {
-		add("path", settings.Value{Text: spec.Path})
+		all = append(all, s.textSetting("path", spec.Path))
 	}
 	for _, option := range spec.File.Settings() {
-		add(option.Name, settings.Value{Text: option.Value})
+		all = append(all, s.textSetting(option.Name, option.Value))
 	}
-	add("protocol", p["protocol"])
-	declared := setup.Protocol.Params()
-	indexOf := func(name string) int { return param.Index(declared, name) }
-	for _, param := range setup.Protocol.Settings() {
-		i := indexOf(param.Name)
-		if _, given := p[param.Name]; param.Name == "linger" && !given {
-			continue // all protocols have it, so it would fill a column of every table
+	return all
+}
+
+// protocolSettings lists the protocol, its parameters, and the parameters of its membership.
+func (s *Scenario) protocolSettings(p Combination, protocol *gossip.Protocol) []Setting {
+	all := []Setting{s.setting("protocol", p["protocol"])}
+	declared := protocol.Params() // the parameters of the protocol come before those of the membership
+	protocolParams := len(protocol.Info().AllParams())
+
+	for _, used := range protocol.Settings() {
+		given, isGiven := p[used.Name]
+		if used.Name == "linger" && !isGiven {
+			continue // all protocols have linger, so it would fill a column of every table
 		}
-		values, err := settings.ParamDomain(declared[i]).Parse(param.Value)
-		if err != nil { // Settings may show a value in a form that Parse does not read
-			values = []settings.Value{{Text: param.Value}}
-		}
-		given := p[param.Name]
-		if given.Text == values[0].Text || given.Numeric() && given.Number == values[0].Number { // it was not adapted
-			values[0].Typed = given.Shown()
-		}
+
+		i := param.Index(declared, used.Name)
 		owner := "protocol"
-		if i >= len(info.AllParams()) {
+		if i >= protocolParams {
 			owner = "membership"
 		}
-		isMinor := !s.Params.Has(param.Name) && !s.ShowsAll
-		all = append(all, Setting{Name: param.Name, Value: values[0], Owner: owner, IsMinor: isMinor})
+		all = append(all, Setting{
+			Name:    used.Name,
+			Value:   paramValue(declared[i], used.Value, given),
+			Owner:   owner,
+			IsMinor: !s.Params.Has(used.Name) && !s.ShowsAll,
+		})
 	}
+	return all
+}
+
+// paramValue parses the value that a protocol uses for a parameter. If the protocol has not adapted the given value,
+// the result keeps the user's spelling.
+func paramValue(declared param.Param, used string, given settings.Value) settings.Value {
+	value := settings.Value{Text: used} // Protocol.Settings may show a value in a form that Parse does not read
+	if parsed, err := settings.ParamDomain(declared).Parse(used); err == nil {
+		value = parsed[0]
+	}
+
+	isSameNumber := given.Numeric() && given.Number == value.Number
+	if given.Text == value.Text || isSameNumber {
+		value.Typed = given.Shown()
+	}
+	return value
+}
+
+// flagSettings lists the remaining flags that can be swept, the inputs of the network, and the swept parts of faults.
+func (s *Scenario) flagSettings(p Combination, setup *Setup) (all []Setting) {
 	for _, f := range s.All {
-		isListed := f.Section == settings.TopologySection || f.Name == "protocol"
-		if v, ok := p[f.Key()]; ok && f.IsList() && !isListed && (f.Name != "latency" || s.showsLatency(setup)) {
-			add(f.Key(), v)
+		v, isSet := p[f.Key()]
+		isListedAlready := f.Section == settings.TopologySection || f.Name == "protocol"
+		if !isSet || !f.IsList() || isListedAlready {
+			continue
+		}
+		if f.Name != "latency" || s.showsLatency(setup) {
+			all = append(all, s.setting(f.Key(), v))
 		}
 	}
+
 	for _, given := range s.network.Settings() {
-		add(strings.ReplaceAll(given.Flag, "-", "_"), settings.Value{Text: given.Value})
+		name := strings.ReplaceAll(given.Flag, "-", "_")
+		all = append(all, s.textSetting(name, given.Value))
 	}
 	for _, axis := range s.FaultAxes {
-		add(axis.Name, p[axis.Name])
+		all = append(all, s.setting(axis.Name, p[axis.Name]))
 	}
+	return all
+}
+
+// runSettings lists the settings that cannot be swept, such as --until, and the inputs that a protocol reads.
+func (s *Scenario) runSettings(info gossip.ProtocolInfo) (all []Setting) {
 	if s.Text("until") != "" {
 		kind := settings.DurationValue
 		if s.IsSynchronous() {
 			kind = settings.Whole
 		}
 		until, _ := settings.DomainOf(kind).ParseValue(s.Text("until")) // setUntil has checked it
-		add("until", until)
+		all = append(all, s.setting("until", until))
 	}
+
+	on := settings.Value{Text: "true", Kind: settings.BoolValue}
 	if s.IsSynchronous() {
-		add("synchronous", settings.Value{Text: "true", Kind: settings.BoolValue})
+		all = append(all, s.setting("synchronous", on))
 	}
 	if s.Text("among") != "" {
-		add("among", settings.Value{Text: s.Text("among")})
+		all = append(all, s.textSetting("among", s.Text("among")))
 	}
 	if s.IsOn("datagrams") {
-		add("datagrams", settings.Value{Text: "true", Kind: settings.BoolValue})
+		all = append(all, s.setting("datagrams", on))
 	}
-	if len(s.Flag("write").Texts()) > 0 {
-		add("writes", settings.Value{Text: strings.Join(s.Flag("write").Texts(), "; ")})
+	if writes := s.Flag("write").Texts(); len(writes) > 0 {
+		all = append(all, s.textSetting("writes", strings.Join(writes, "; ")))
 	}
+
 	if info.Aggregates() {
-		add("values", settings.Value{Text: s.Text("values")})
+		all = append(all, s.textSetting("values", s.Text("values")))
 	}
+	source := s.DataSource()
 	if info.Learns() {
-		add("data", settings.Value{Text: cmp.Or(s.DataSource().Path, "synthetic")})
+		all = append(all, s.textSetting("data", cmp.Or(source.Path, "synthetic")))
 	}
-	if s.DataSource().Label != "" {
-		add("label", settings.Value{Text: s.DataSource().Label})
+	if source.Label != "" {
+		all = append(all, s.textSetting("label", source.Label))
 	}
 	return all
 }

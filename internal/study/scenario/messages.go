@@ -15,16 +15,19 @@ import (
 
 // This file draws the messages of a run: their times, origins, texts and priorities.
 
-// arrivals returns a function that gives the time of one message after the other. The first is at 0.
+// arrivals returns a function that gives the time of the next message on each call. The first message is at 0.
 func arrivals(l settings.Load, seed uint64) func() time.Duration {
-	draws := rand.New(rand.NewPCG(seed, arrivalDraws))
-	const unit = time.Second // of the draws, so that they are exact for short intervals too
+	// Gaps are drawn with a mean of one second and then scaled, so that they are precise for short intervals too.
+	const unit = time.Second
 	gaps := link.Exponential(unit).Sampler()
-	intervals := 0.0
+	draws := rand.New(rand.NewPCG(seed, arrivalDraws))
+
+	intervals := 0.0 // the time of the next message, in multiples of l.Interval
 	return func() time.Duration {
 		at := time.Duration(math.Round(intervals * l.Interval))
 		if l.IsPoisson {
-			intervals += float64(gaps.Draw(draws.Uint64())) / float64(unit)
+			gap := gaps.Draw(draws.Uint64())
+			intervals += float64(gap) / float64(unit)
 		} else {
 			intervals++
 		}
@@ -37,18 +40,20 @@ func urgentCount(l settings.Load) int {
 	if l.Urgent == nil || *l.Urgent == 0 {
 		return 0
 	}
-	return min(max(int(math.Round(*l.Urgent*float64(l.Count))), 1), l.Count)
+	count := int(math.Round(*l.Urgent * float64(l.Count)))
+	return min(max(count, 1), l.Count)
 }
 
-// urgencies returns a function that says for one message after the other whether it is urgent. All choices of
-// urgentCount messages are equally likely.
+// urgencies returns a function that says on each call whether the next message is urgent. Exactly urgentCount messages
+// are urgent, and all such sets of messages are equally likely.
 func urgencies(l settings.Load, seed uint64) func() bool {
 	draws := rand.New(rand.NewPCG(seed, urgentDraws))
-	urgent, left := urgentCount(l), l.Count
+	urgentLeft, left := urgentCount(l), l.Count
 	return func() bool {
-		isUrgent := urgent > 0 && draws.IntN(left) < urgent
-		if left--; isUrgent {
-			urgent--
+		isUrgent := urgentLeft > 0 && draws.IntN(left) < urgentLeft
+		left--
+		if isUrgent {
+			urgentLeft--
 		}
 		return isUrgent
 	}
@@ -59,20 +64,24 @@ func drawMessages(l settings.Load, n int, seed uint64) []sim.Message {
 	if l.Count == 0 {
 		return nil
 	}
+
 	draws := rand.New(rand.NewPCG(seed, originDraws))
 	messages := make([]sim.Message, l.Count)
-	nextTime, nextIsUrgent := arrivals(l, seed), urgencies(l, seed)
+	nextTime := arrivals(l, seed)
+	nextIsUrgent := urgencies(l, seed)
 	for i := range messages {
 		m := sim.Message{At: nextTime(), Origin: l.Node, Relays: uint8(l.Relays), IsUrgent: nextIsUrgent()}
 		if l.Round > 0 {
 			m.At -= m.At % l.Round
 		}
+
 		switch l.From {
 		case "all":
 			m.Origin = i%n + 1
 		case "random":
 			m.Origin = draws.IntN(n) + 1
 		}
+
 		if m.IsUrgent && l.UrgentSize > 0 {
 			m.Text = messageText(l, i+1, l.UrgentSize, seed)
 		} else if l.Size > 0 {
@@ -83,15 +92,17 @@ func drawMessages(l settings.Load, n int, seed uint64) []sim.Message {
 	return messages
 }
 
-// messageText returns the text of a message with a size. Its length does not depend on Entropy.
+// messageText returns a text of size bytes for the message with a number. The text is longer if the number has more
+// digits than that. Its length does not depend on l.Entropy.
 func messageText(l settings.Load, number, size int, seed uint64) string {
 	if l.Entropy == nil {
 		return paddedNumber(number, size)
 	}
-	return filler.Text(seed, number, max(size, len(strconv.Itoa(number))), *l.Entropy)
+	length := max(size, len(strconv.Itoa(number)))
+	return filler.Text(seed, number, length, *l.Entropy)
 }
 
-// paddedNumber writes a number with at least size digits. Package fmt cannot: its widths end at a million.
+// paddedNumber writes a number with at least size digits. It avoids package fmt, which limits widths to a million.
 func paddedNumber(number, size int) string {
 	digits := strconv.Itoa(number)
 	return strings.Repeat("0", max(size-len(digits), 0)) + digits

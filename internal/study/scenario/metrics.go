@@ -16,7 +16,8 @@ func (p Point) CanHave(m sim.Metric) bool {
 	return settings.Unmet(m.Needs(), "", &p.Setup.Network) == nil
 }
 
-// Expects reports whether runs of the point should have a metric. Without a crash, for example, none is detected.
+// Expects reports whether runs of the point should have a value of a metric. For example, a run without a crash is not
+// expected to have a detection time.
 func (p Point) Expects(m sim.Metric) bool {
 	return p.CanHave(m) && settings.Unmet(m.Wants(), "", &p.Setup.Network) == nil
 }
@@ -28,6 +29,7 @@ func (w *Sweep) CheckMetrics() error {
 			return err
 		}
 	}
+
 	if w.Scenario.Metric == "" {
 		return nil
 	}
@@ -44,7 +46,10 @@ func (w *Sweep) checkMetric(flag string, m sim.Metric) error {
 	if count, err := settings.CountUnmet(m.Needs(), flag+" "+m.Name, points); count == len(points) {
 		return err
 	}
-	switch count, err := settings.CountUnmet(slices.Concat(m.Needs(), m.Wants()), "the metric "+m.Name, points); {
+
+	needsAndWants := slices.Concat(m.Needs(), m.Wants())
+	count, err := settings.CountUnmet(needsAndWants, "the metric "+m.Name, points)
+	switch {
 	case m.IsSimulatedOnly() && w.Scenario.Command == settings.Run:
 		w.addNote("only gossip simulate measures " + m.Name)
 	case count == len(points):
@@ -55,9 +60,11 @@ func (w *Sweep) checkMetric(flag string, m sim.Metric) error {
 	return nil
 }
 
-// setMetrics takes the value of --metrics, and returns it.
+// setMetrics parses the value of --metrics into the scenario, and returns the value unchanged.
 func (s *Scenario) setMetrics(list string) (_ string, err error) {
-	if s.Metrics, s.ShowsAll = nil, text.SameName(list, "all"); !s.ShowsAll {
+	s.Metrics = nil
+	s.ShowsAll = text.SameName(list, "all")
+	if !s.ShowsAll {
 		s.Metrics, err = parseMetrics(list)
 	}
 	return list, err

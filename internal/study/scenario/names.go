@@ -19,12 +19,15 @@ func (s *Scenario) names() nodename.Table {
 	return nodename.Table{Names: s.graph.Names, IDs: s.graph.IDs}
 }
 
-// resolveOrigins reads a --from with names, for which it needs the graph, and replaces the values of its axis.
+// resolveOrigins handles a --from that may contain node names. It reads the graph to look the names up, and replaces
+// the values of the axis of --from.
 func (s *Scenario) resolveOrigins(axes []Axis) error {
 	from := s.Flag(originFlag)
 	if !settings.MayNameOrigins(from.Text) {
 		return nil
 	}
+
+	// Setting the topology of the first point reads the graph file, which has the names.
 	first := make(Combination)
 	for _, axis := range axes {
 		first[axis.Name] = axis.Values[0]
@@ -32,6 +35,7 @@ func (s *Scenario) resolveOrigins(axes []Axis) error {
 	if err := s.setTopology(&Setup{Graphs: s.graphs}, first); err != nil {
 		return err
 	}
+
 	names := s.names()
 	withIDs, err := names.ReplaceNames(from.Text, "all", "random")
 	if err == nil {
@@ -41,6 +45,7 @@ func (s *Scenario) resolveOrigins(axes []Axis) error {
 		return problem.Usagef("invalid value %q for --%s: %v", from.Text, originFlag, err).
 			WithHint(problem.HintOf(err))
 	}
+
 	s.origins = make(map[string]int)
 	for i, v := range from.Values {
 		if id, err := text.ParseNode(v.Text); err == nil {
@@ -48,7 +53,8 @@ func (s *Scenario) resolveOrigins(axes []Axis) error {
 			s.origins[from.Values[i].Text] = id
 		}
 	}
-	axes[slices.IndexFunc(axes, func(a Axis) bool { return a.Name == originFlag })].Values = from.Values
+	axis := slices.IndexFunc(axes, func(a Axis) bool { return a.Name == originFlag })
+	axes[axis].Values = from.Values
 	return nil
 }
 
@@ -60,24 +66,35 @@ func (s *Scenario) setOrigin(setup *Setup, p Combination) error {
 	return nil
 }
 
-// writeWords splits a write into its words. The node after "on" becomes its ID, and may have several words.
+// writeWords splits a write into its words. It replaces the node after "on" with the node's ID; the name of a node may
+// have several words.
 func writeWords(write string, names nodename.Table) ([]string, error) {
 	words := strings.Fields(write)
-	on := commandLength(words)
+	on := commandLength(words) // becomes the index of "on"; pairs of a keyword and a value follow the command
 	for on < len(words) && words[on] != "on" {
 		on += 2
 	}
-	if on+1 >= len(words) || names.Len() == 0 && !strings.HasPrefix(words[on+1], nodename.Prefix) {
+	if on+1 >= len(words) {
 		return words, nil
 	}
-	for _, word := range words[:on+1] {
-		_, write, _ = strings.Cut(write, word)
+	mayBeName := names.Len() > 0 || strings.HasPrefix(words[on+1], nodename.Prefix)
+	if !mayBeName {
+		return words, nil
 	}
-	node, rest := nodename.CutAtKeyword(write, "at", "on")
+
+	// Take the node from the original text, which has the spaces inside of a name.
+	head := words[:on+1]
+	afterOn := write
+	for _, word := range head {
+		_, afterOn, _ = strings.Cut(afterOn, word)
+	}
+	node, rest := nodename.CutAtKeyword(afterOn, "at", "on")
 	node = strings.TrimSpace(node)
-	if _, err := names.ReplaceNames(node); err != nil { // it also explains a number that is only a name
+
+	// ReplaceNames is called for its errors, which also cover a number that is a node's name but not an ID.
+	if _, err := names.ReplaceNames(node); err != nil {
 		return nil, err
 	}
 	id, err := names.Find(node)
-	return slices.Concat(words[:on+1], []string{strconv.Itoa(id)}, strings.Fields(rest)), err
+	return slices.Concat(head, []string{strconv.Itoa(id)}, strings.Fields(rest)), err
 }

@@ -13,11 +13,11 @@ import (
 	"gossip/topology"
 )
 
-// networkInputs are the matrix and the zones of a scenario, and the tables that its points share.
+// networkInputs holds the latency matrix and the zones of a scenario, and the latency tables that its points share.
 type networkInputs struct {
 	netmodel.Inputs
-	tables     map[string]*link.Table // by what they depend on
-	madeTables []*link.Table          // the same, in the order of the points
+	tables     map[string]*link.Table // the tables, keyed by the settings that they depend on
+	madeTables []*link.Table          // the same tables, in the order of the points
 	notes      []string
 }
 
@@ -28,6 +28,7 @@ func (s *Scenario) readNetwork() error {
 			return err
 		}
 	}
+
 	kind := ""
 	if len(s.Topology) > 0 {
 		kind = spellTopology(s.Topology[0])
@@ -45,7 +46,7 @@ func (s *Scenario) SetDefaultNodes(n int) {
 	}
 }
 
-// setNetwork gives a point its table of latencies, and checks its classes of upload.
+// setNetwork gives a point its latency table, and checks its upload classes.
 func (s *Scenario) setNetwork(setup *Setup, p Combination) (err error) {
 	if setup.Upload, err = setup.Upload.ResolveNames(s.names()); err != nil {
 		return err
@@ -53,23 +54,32 @@ func (s *Scenario) setNetwork(setup *Setup, p Combination) (err error) {
 	if _, err := setup.Upload.Assign(setup.Topology.N, 0); err != nil || s.merging {
 		return err
 	}
-	latency, _ := settings.ParseLatency(p["latency"].Text) // its flag has checked it, unless there is none
-	request := netmodel.Request{Placement: setup.placement, Source: latency.Source,
-		HasLatency: s.IsGiven("latency"), HasBetween: setup.Links.Between.Longest() > 0,
-		HasJitter:     setup.Links.Jitter.Longest() > 0 && !s.sweepsSource(),
-		HasMembership: setup.Protocol == nil || setup.Protocol.HasMembership()} // a user's program may send to any node
+
+	latency, _ := settings.ParseLatency(p["latency"].Text) // the flag has checked the text, unless it is empty
+	request := netmodel.Request{
+		Placement:  setup.placement,
+		Source:     latency.Source,
+		HasLatency: s.IsGiven("latency"),
+		HasBetween: setup.Links.Between.Longest() > 0,
+		HasJitter:  setup.Links.Jitter.Longest() > 0 && !s.sweepsSource(),
+		// Without a protocol, the nodes run a user's program, which may send to any node.
+		HasMembership: setup.Protocol == nil || setup.Protocol.HasMembership(),
+	}
+
 	key := fmt.Sprint(setup.Topology.N, setup.Topology.GroupSizes(), request.Source, request.HasBetween,
 		request.HasMembership)
 	if table, known := s.network.tables[key]; known {
 		setup.Links.Table = table
 		return nil
 	}
+
 	if setup.Topology.Kind == topology.File {
 		request.Graph, _ = setup.Graphs.Generate(setup.Topology) // setTopology has returned the error
 	}
 	if latency.Source == "" && s.sweepsSource() {
-		return nil // --latency-unit is for the other points
+		return nil // --latency-unit applies only to the points that have a source
 	}
+
 	table, note, err := s.network.Table(request)
 	if table != nil {
 		s.network.add(key, table, note)
@@ -96,16 +106,19 @@ func (s *Scenario) sweepsSource() bool {
 	})
 }
 
-// add keeps a table for other points. A sweep over the number of nodes gets only the note of its first point.
+// add keeps a table for other points. Only the first table from each source adds its note, so that a sweep over the
+// number of nodes gets only one.
 func (n *networkInputs) add(key string, table *link.Table, note string) {
 	isSameSource := func(made *link.Table) bool { return made.Source == table.Source }
 	if note != "" && !slices.ContainsFunc(n.madeTables, isSameSource) {
 		n.notes = append(n.notes, note)
 	}
+
 	if n.tables == nil {
 		n.tables = make(map[string]*link.Table)
 	}
-	n.tables[key], n.madeTables = table, append(n.madeTables, table)
+	n.tables[key] = table
+	n.madeTables = append(n.madeTables, table)
 }
 
 // showsLatency reports whether --latency is among the settings of a point. Its default is left out if a
@@ -114,7 +127,7 @@ func (s *Scenario) showsLatency(setup *Setup) bool {
 	return s.IsGiven("latency") || s.network.Matrix == nil || s.network.Matrix.LacksTimeWithin(setup.placement)
 }
 
-// joinUploads writes the values of an array in a scenario file as a sweep over classes.
+// joinUploads joins the values of an array in a scenario file with semicolons, which is a sweep over upload classes.
 func joinUploads(list []any) string {
 	settings := make([]string, len(list))
 	for i, value := range list {

@@ -14,18 +14,24 @@ import (
 
 // This file has the notes that follow from the settings; package report has those that follow from the results.
 
-// noteModel adds the notes of the protocol and the membership of a point, whose graph has so many edges.
+// noteModel adds the notes of the protocol and the membership of a point. edges is the number of edges of its graph.
 func (w *Sweep) noteModel(s *Setup, edges float64) {
 	n := s.Topology.N
 	notes := s.Protocol.Notes(gossip.Workload{
-		Nodes: n, Degree: 2 * edges / float64(n),
-		Messages: s.Load.Count, Size: s.Load.Size, Gap: time.Duration(s.Load.Interval),
-		Upload: s.Upload.Slowest(), Bandwidth: s.Links.Bandwidth,
+		Nodes:        n,
+		Degree:       2 * edges / float64(n),
+		Messages:     s.Load.Count,
+		Size:         s.Load.Size,
+		Gap:          time.Duration(s.Load.Interval),
+		Upload:       s.Upload.Slowest(),
+		Bandwidth:    s.Links.Bandwidth,
 		LosesPackets: s.Links.LosesPackets() || s.Faults.LosesPackets(),
 		HasOutages:   slices.ContainsFunc(fault.Outages(), s.Faults.Has) || s.Faults.Crashes(n),
 		ChangesTexts: s.Faults.Has(fault.Corrupt) && !s.Node.Signed,
 	})
-	w.Notes, w.ModelNotes = appendNew(w.Notes, notes...), appendNew(w.ModelNotes, notes...)
+
+	w.Notes = appendNew(w.Notes, notes...)
+	w.ModelNotes = appendNew(w.ModelNotes, notes...)
 	w.ParamNotes = appendNew(w.ParamNotes, s.Protocol.ParamNotes()...)
 }
 
@@ -45,26 +51,42 @@ func appendNew(list []string, notes ...string) []string {
 func (w *Sweep) noteWorkload(p Point) {
 	s := p.Setup
 	info := s.Protocol.Info()
-	if info.WarmupNote != "" && p.Publishes() && (s.Load.Count == 1 || s.Load.Interval == 0) {
+	hasNoLaterMessages := s.Load.Count == 1 || s.Load.Interval == 0
+	if info.WarmupNote != "" && p.Publishes() && hasNoLaterMessages {
 		w.addNote("with protocol " + info.Name + ", " + info.WarmupNote + "; to measure later messages, use " +
 			"--messages 20 --rate " + settings.Decimal.Format(p.lightRate()) + " --warmup 10")
 	}
-	if reachable := s.Topology.Values["reachable"]; reachable > 0 && reachable < 1 && p.Publishes() &&
-		!w.Scenario.IsGiven("from") {
+
+	reachable := s.Topology.Values["reachable"]
+	isPartlyReachable := reachable > 0 && reachable < 1
+	if isPartlyReachable && p.Publishes() && !w.Scenario.IsGiven("from") {
 		w.addNote("the origin, node 1, accepts links, and so has more peers than most nodes; " +
 			"--from random measures an average origin")
 	}
 	if s.Node.Signed && p.Writes() {
 		w.addNote("--signed covers only messages; writes to the shared state are not signed")
 	}
-	isIdle := !p.Publishes() && !p.Writes() && p.spreads() && !w.Sweeps("messages")
+
+	isIdle := w.isIdle(p)
 	switch {
 	case isIdle && !p.HasMembership():
 		w.addNote("with --messages 0 and static peers, the nodes have nothing to do; add --membership or --write")
 	case isIdle && s.Until == 0 && len(s.Faults) == 0:
 		w.addNote("without messages or faults, a run ends almost at once; set its length with --until")
 	}
-	if s.Faults.Has(fault.Drop) && p.HasMembership() && (isIdle || s.Protocol.Membership().FullView) {
+}
+
+// isIdle reports whether a point has no messages or writes, although its protocol spreads messages. A point of a sweep
+// over --messages does not count as idle.
+func (w *Sweep) isIdle(p Point) bool {
+	return !p.Publishes() && !p.Writes() && p.spreads() && !w.Sweeps("messages")
+}
+
+// noteFaults adds the notes about faults of a point that may not act as the user expects.
+func (w *Sweep) noteFaults(p Point) {
+	s := p.Setup
+	dropsWithMembership := s.Faults.Has(fault.Drop) && p.HasMembership()
+	if dropsWithMembership && (w.isIdle(p) || s.Protocol.Membership().FullView) {
 		w.addNote("drop makes nodes withhold messages, but they answer probes; " + fault.LossHint)
 	}
 	if slices.ContainsFunc(s.Faults, fault.Fault.IsOnUDP) && !p.HasMembership() && !s.Links.Datagrams {
@@ -73,11 +95,12 @@ func (w *Sweep) noteWorkload(p Point) {
 	if p.Writes() && s.Faults.Has(fault.Corrupt) {
 		w.addNote("corrupt changes the texts of messages; its nodes pass on the shared state unchanged")
 	}
+
 	n := s.Topology.N
 	if drawn := s.Faults.LargestDraw(n); drawn > 0 && s.Load.Count+len(s.Writes) > 1 {
 		messages, _, _ := s.Workload(n, w.Scenario.Seed.Value) // the faults are valid
-		count := len(origins(messages, s.Writes))
-		if count > 1 && count+drawn > n {
+		originCount := len(origins(messages, s.Writes))
+		if originCount > 1 && originCount+drawn > n {
 			w.addNote("the faults cannot spare every origin, because too few other nodes are left; " +
 				"the results include messages and writes of faulty nodes")
 		}
@@ -87,49 +110,59 @@ func (w *Sweep) noteWorkload(p Point) {
 // lightRate returns a number of messages per second, at most 1, at which flooding leaves the uploads mostly idle.
 func (p Point) lightRate() float64 {
 	const maxLoad, minRate = 0.25, 0.001
-	s, rate := p.Setup, 1.0
-	upload, bytesPerNode := float64(s.Upload.Slowest()), float64(s.Load.Size)*2*p.Edges/float64(s.Topology.N)
+	s := p.Setup
+	upload := float64(s.Upload.Slowest())
+	bytesPerNode := float64(s.Load.Size) * 2 * p.Edges / float64(s.Topology.N) // to flood one message
+
+	rate := 1.0
 	for upload > 0 && rate*bytesPerNode > maxLoad*upload && rate > minRate {
 		rate /= 10
 	}
 	return rate
 }
 
-// adaptationNotes has one note for each parameter that was adapted at some point.
+// adaptationNotes returns one note for each parameter that was adapted at some point, and for each reason.
 func (w *Sweep) adaptationNotes() (notes []string) {
-	var all []param.Adaptation
+	var remaining []param.Adaptation
 	for _, p := range w.Points {
-		all = append(all, p.Setup.Protocol.Adaptations()...)
+		remaining = append(remaining, p.Setup.Protocol.Adaptations()...)
 	}
-	for len(all) > 0 {
-		first, from, to := all[0], []string(nil), []string(nil)
-		before := len(all)
-		all = slices.DeleteFunc(all, func(a param.Adaptation) bool {
-			isAlike := a.Name == first.Name && a.Reason == first.Reason
-			if isAlike {
-				from, to = append(from, a.From), append(to, a.To)
+
+	for len(remaining) > 0 {
+		first := remaining[0]
+		isLikeFirst := func(a param.Adaptation) bool { return a.Name == first.Name && a.Reason == first.Reason }
+		var from, to []string
+		for _, a := range remaining {
+			if isLikeFirst(a) {
+				from = append(from, a.From)
+				to = append(to, a.To)
 			}
-			return isAlike
-		})
-		first.From, first.To = text.Or(SomeDistinct(from)), text.Or(SomeDistinct(to))
-		if count := before - len(all); count < len(w.Points) {
-			notes = append(notes, fmt.Sprintf("at %d of %d points, %v", count, len(w.Points), first))
+		}
+		remaining = slices.DeleteFunc(remaining, isLikeFirst)
+
+		summary := first
+		summary.From = text.Or(SomeDistinct(from))
+		summary.To = text.Or(SomeDistinct(to))
+		if count := len(from); count < len(w.Points) {
+			notes = append(notes, fmt.Sprintf("at %d of %d points, %v", count, len(w.Points), summary))
 		} else {
-			notes = append(notes, first.String())
+			notes = append(notes, summary.String())
 		}
 	}
 	return notes
 }
 
-// SomeDistinct returns each value once, and shortens a long list to its ends.
+// SomeDistinct returns each value once. It replaces the middle of a long list with "...".
 func SomeDistinct(values []string) (distinct []string) {
 	const listed = 8
 	seen := make(map[string]bool)
 	for _, v := range values {
 		if !seen[v] {
-			distinct, seen[v] = append(distinct, v), true
+			seen[v] = true
+			distinct = append(distinct, v)
 		}
 	}
+
 	if len(distinct) > listed {
 		return slices.Replace(distinct, listed-2, len(distinct)-1, "...")
 	}

@@ -9,10 +9,37 @@ import (
 	"strings"
 )
 
-// PageSettings returns the flags that were given, as the page of gossip ui takes them, and the topology. If one
-// has two values, A,B, the second one is under the same name with "right." before it.
+// PageSettings returns the topology and the given flags in the form that the page of gossip ui takes. The page shows a
+// sweep of two points side by side: if a setting has the values A,B, then NAME holds A, and right.NAME holds B.
 func (w *Sweep) PageSettings() url.Values {
-	s, graph := w.Scenario, w.Points[0].Setup.Topology
+	settings := w.givenPageSettings()
+	if len(w.Points) != 2 {
+		return settings // one point needs no split, and the page refuses larger sweeps
+	}
+
+	// An empty value makes the right side replace the list of the left side, even if its own list is empty.
+	const replacesLeft = ""
+	swept := w.Swept[0]
+	if _, isFault := w.Scenario.FaultAxisNamed(swept.Name); isFault {
+		settings["fault"] = w.Points[0].Faults()
+		settings["right.fault"] = append(w.Points[1].Faults(), replacesLeft)
+		return settings
+	}
+
+	splitSides(settings, swept)
+	if swept.Name == "membership" { // each side takes only the parameters of its own membership
+		left, right := swept.Values[0].Text, swept.Values[1].Text
+		params := settings["param"]
+		settings["param"] = withoutParamsOf(right, params)
+		settings["right.param"] = append(withoutParamsOf(left, params), replacesLeft)
+	}
+	return settings
+}
+
+// givenPageSettings returns the settings for the page, with the values of a sweep still in one list.
+func (w *Sweep) givenPageSettings() url.Values {
+	s := w.Scenario
+	graph := w.Points[0].Setup.Topology
 	settings := url.Values{
 		"topology":  {cmp.Or(strings.Join(s.Topology, " "), graph.Kind)},
 		"num-nodes": {strconv.Itoa(graph.N)},
@@ -20,50 +47,57 @@ func (w *Sweep) PageSettings() url.Values {
 		"seed":      {strconv.FormatUint(s.Seed.Value, 10)},
 	}
 	for _, name := range s.Names() {
-		if f := s.Flag(name); name == "size" {
-			settings.Set(name, f.Text) // 128KB, not 125KiB
+		f := s.Flag(name)
+		if name == "size" {
+			settings.Set(name, f.Text) // keep the user's unit: 128KB, not 125KiB
 		} else {
 			settings.Set(name, f.String())
 		}
 	}
-	maps.DeleteFunc(settings, func(name string, _ []string) bool { // the page applies the preset again
-		return s.Preset.HasSet(name) || s.Preset.Name != "" && name == "protocol" && !s.IsGiven(name)
-	})
+
+	// The page applies the preset again, so it does not get the settings that follow from the preset.
+	maps.DeleteFunc(settings, func(name string, _ []string) bool { return s.Preset.HasSet(name) })
+	if s.Preset.Name != "" && !s.IsGiven("protocol") {
+		delete(settings, "protocol")
+	}
 	delete(settings, "baseline") // each side of the page is a single point
-	settings["fault"], settings["write"], settings["param"] = s.FaultTexts(), s.Flag("write").Texts(), nil
+
+	settings["fault"] = s.FaultTexts()
+	settings["write"] = s.Flag("write").Texts()
+	settings["param"] = nil
 	for _, param := range s.Params {
 		settings.Add("param", param.Name+"="+param.Value)
 	}
-	if len(w.Points) != 2 {
-		return settings // the page refuses other sweeps
-	}
-	if _, isFault := s.FaultAxisNamed(w.Swept[0].Name); isFault {
-		// An empty value makes the right side replace the faults of the left even if it has none.
-		settings["fault"], settings["right.fault"] = w.Points[0].Faults(), append(w.Points[1].Faults(), "")
-		return settings
-	}
-	values := w.Swept[0].Values
-	first, second := values[0].Text, values[1].Text
+	return settings
+}
+
+// splitSides finds the settings that end with the two values of the swept axis, A,B. It leaves A in such a setting,
+// and adds a copy with B for the right side.
+func splitSides(settings url.Values, swept Axis) {
+	first, second := swept.Values[0], swept.Values[1]
 	for name, left := range settings {
+		if name == "fault" {
+			continue // a list in a fault that is not swept is a list of nodes
+		}
+
 		for i, text := range left {
-			rest, found := strings.CutSuffix(text, first+","+second)
+			prefix, found := strings.CutSuffix(text, first.Text+","+second.Text)
 			if !found {
-				rest, found = strings.CutSuffix(text, values[0].Shown()+","+values[1].Shown())
+				prefix, found = strings.CutSuffix(text, first.Shown()+","+second.Shown())
 			}
-			if found && name != "fault" { // lists of nodes are no sweep
+			if found {
 				right := slices.Clone(left)
-				left[i], right[i] = rest+first, rest+second
+				left[i] = prefix + first.Text
+				right[i] = prefix + second.Text
 				settings["right."+name] = right
 			}
 		}
 	}
-	if w.Swept[0].Name == "membership" { // each side takes only its own parameters
-		without := func(membership string) []string {
-			isIts := func(param string) bool { return strings.HasPrefix(param, membership+"_") }
-			return slices.DeleteFunc(slices.Clone(settings["param"]), isIts)
-		}
-		// An empty value makes the right side replace the parameters of the left even if it has none.
-		settings["param"], settings["right.param"] = without(second), append(without(first), "")
-	}
-	return settings
+}
+
+// withoutParamsOf returns a copy of a list of NAME=VALUE without the parameters of a membership.
+func withoutParamsOf(membership string, params []string) []string {
+	return slices.DeleteFunc(slices.Clone(params), func(param string) bool {
+		return strings.HasPrefix(param, membership+"_")
+	})
 }

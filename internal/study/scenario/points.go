@@ -11,9 +11,9 @@ import (
 // Point is one point of a sweep.
 type Point struct {
 	Values   Combination
-	Settings []Setting // everything that is set, also by default
-	Setup    *Setup    // makes its runs
-	Edges    float64   // of its graph; an estimate for a random one
+	Settings []Setting // everything that is set, including the defaults
+	Setup    *Setup    // makes the runs of the point
+	Edges    float64   // the number of edges of the graph; an estimate for a random graph
 }
 
 // Aggregates reports whether the protocol computes a mean or a median.
@@ -42,11 +42,14 @@ func (s *Setup) fill(p Combination, steps ...func(*Setup, Combination) error) er
 	return nil
 }
 
-// setRows applies the rows of the table, and checks their values against each other and the number of nodes.
+// setRows applies the table of settings to a point, and checks the values against each other and the number of nodes.
 func (s *Scenario) setRows(setup *Setup, p Combination) error {
 	s.Apply(&setup.Network, p)
-	nodes, load := setup.Topology.N, setup.Load
-	switch listed := len(setup.Values.Listed); {
+
+	nodes := setup.Topology.N
+	load := setup.Load
+	listed := len(setup.Values.Listed)
+	switch {
 	case listed > 0 && listed != nodes && setup.Protocol.Info().Aggregates():
 		hint := "give one number per line and node, starting with node 1"
 		nodesFromFile := setup.Topology.Kind == topology.File

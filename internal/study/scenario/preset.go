@@ -17,8 +17,8 @@ import (
 	"gossip/internal/model/flags"
 )
 
-// presetFiles has a scenario file for each preset. Its first line is a comment with the summary. It has one value
-// for each key, and leaves the number of nodes to the user.
+// presetFiles holds a scenario file for each preset. The first line of a file is a comment with the summary. A file has
+// only one value for each key, and leaves the number of nodes to the user.
 //
 //go:embed presets/*.toml
 var presetFiles embed.FS
@@ -27,20 +27,21 @@ var presetFiles embed.FS
 type Preset struct {
 	Name     string
 	Summary  string
-	Text     string          // of its scenario file
-	Topology string          // TOPOLOGY [PARAM]; "" if it sets none
-	Flags    []param.Setting // in the order of the file
-	Params   []param.Setting // of its protocol, and by their full names of its membership
+	Text     string          // the content of the scenario file
+	Topology string          // TOPOLOGY [PARAM]; "" if the preset sets no topology
+	Flags    []param.Setting // the flags, in the order of the file
+	Params   []param.Setting // the parameters; those of the membership have their full names
 }
 
-// Presets returns all presets, ordered by name. The caller must not change their lists.
+// Presets returns all presets, ordered by name. The caller must not change their Flags or Params.
 func Presets() []Preset { return slices.Clone(parsedPresets()) }
 
 var parsedPresets = sync.OnceValue(func() (all []Preset) {
-	files, _ := presetFiles.ReadDir("presets") // they are in the program
+	files, _ := presetFiles.ReadDir("presets") // reading embedded files cannot fail
 	for _, file := range files {
 		content, _ := presetFiles.ReadFile("presets/" + file.Name())
-		all = append(all, parsePreset(strings.TrimSuffix(file.Name(), ".toml"), string(content)))
+		name := strings.TrimSuffix(file.Name(), ".toml")
+		all = append(all, parsePreset(name, string(content)))
 	}
 	return all
 })
@@ -48,11 +49,13 @@ var parsedPresets = sync.OnceValue(func() (all []Preset) {
 func parsePreset(name, content string) Preset {
 	first, _, _ := strings.Cut(content, "\n")
 	p := Preset{Name: name, Summary: strings.TrimSpace(strings.TrimPrefix(first, "#")), Text: content}
+
 	values := make(map[string]any)
 	meta, err := toml.Decode(content, &values)
 	if err != nil {
 		panic(fmt.Sprintf("preset %s: %v", name, err)) // a test reads all presets
 	}
+
 	for _, key := range meta.Keys() {
 		value, _ := scenarioValue(values[key[0]])
 		switch {
@@ -74,6 +77,7 @@ func LookupPreset(name string) (Preset, error) {
 	if i := slices.IndexFunc(all, func(p Preset) bool { return text.SameName(p.Name, name) }); i >= 0 {
 		return all[i], nil
 	}
+
 	hint := "the presets are " + text.And(presetNames())
 	if near := text.Nearest(strings.ToLower(name), presetNames()); name != "" && len(near) > 0 {
 		hint = "did you mean " + text.Or(near) + "?"
@@ -97,17 +101,19 @@ func (p Preset) Flag(name string) string { return param.ByName(p.Flags)[name] }
 // HasParam reports whether the preset sets a parameter.
 func (p Preset) HasParam(name string) bool { return flags.Params(p.Params).Has(name) }
 
-// PresetVar returns the value of --preset. Without the flag, the preset stays zero, and sets nothing.
+// PresetVar returns the value of --preset. If the flag is not given, *to is the zero Preset, which sets nothing.
 func PresetVar(to *Preset) pflag.Value {
 	lookUp := func(name string) (Preset, error) {
 		p, err := LookupPreset(name)
-		if err != nil && strings.Contains(name, ",") {
-			err = errors.New("only one preset can apply; to compare systems, give one preset, and list the others " +
-				"in --protocol or --membership")
-		} else if err != nil {
-			err = errors.New("there is no such preset; " + problem.HintOf(err))
+		switch {
+		case err == nil:
+			return p, nil
+		case strings.Contains(name, ","):
+			return p, errors.New("only one preset can apply; to compare systems, give one preset, and list the " +
+				"others in --protocol or --membership")
+		default:
+			return p, errors.New("there is no such preset; " + problem.HintOf(err))
 		}
-		return p, err
 	}
 	return flags.New(to, Preset{}, "name", lookUp, func(p Preset) string { return p.Name })
 }

@@ -13,33 +13,46 @@ import (
 	"gossip/internal/plugin/catalog"
 )
 
-// PresetUse applies a preset to the flags of one command. The user's settings take precedence, and what would
-// contradict them is left out or adapted. Call SetFlags, then SetTopology, and then AddParams for each protocol.
+// PresetUse applies a preset to the flags of one command. The user's settings take precedence: a setting of the preset
+// that would contradict them is left out or adapted. Call SetFlags, then SetTopology, and then AddParams for each
+// protocol.
 type PresetUse struct {
 	Preset
-	Notes []string // what was left out or adapted, unless the user has replaced it
+
+	// Notes says which settings of the preset were left out or adapted. Settings that the user overrides get no note.
+	Notes []string
 
 	settings *settings.Given
-	applied  []string // the flags that have their values from the preset, and topologyKey
+	applied  []string // the flags that the preset has set, and topologyKey if it has chosen the topology
 }
 
-// SetFlags gives the preset's values to the flags that the user has not set, except those of topologies. It skips
-// flags that the command lacks.
+// SetFlags gives the preset's values to the flags that the user has not set. It skips the flags that the command
+// lacks, and leaves the flags of topologies to SetTopology.
 func (u *PresetUse) SetFlags(given *settings.Given) error {
 	u.settings = given
-	for _, choosesProtocol := range []bool{true, false} { // the protocol decides which others apply
-		for _, f := range u.Flags {
-			if (f.Name == "protocol" || f.Name == "membership") != choosesProtocol || !u.isOpen(f.Name) ||
-				isTopologyFlag(f.Name) {
-				continue
+
+	// The protocol and the membership come first, because they decide which other flags apply.
+	var first, others []param.Setting
+	for _, f := range u.Flags {
+		if f.Name == "protocol" || f.Name == "membership" {
+			first = append(first, f)
+		} else {
+			others = append(others, f)
+		}
+	}
+
+	for _, f := range slices.Concat(first, others) {
+		if !u.isOpen(f.Name) || isTopologyFlag(f.Name) {
+			continue
+		}
+		if why := u.conflict(f); why != "" {
+			if f.Value != "false" { // leaving out a switch that is off changes nothing
+				u.note("%s", why)
 			}
-			if why := u.conflict(f); why != "" {
-				if f.Value != "false" {
-					u.note("%s", why)
-				}
-			} else if err := u.set(f); err != nil {
-				return err
-			}
+			continue
+		}
+		if err := u.set(f); err != nil {
+			return err
 		}
 	}
 	return nil
@@ -59,9 +72,8 @@ func (u *PresetUse) set(f param.Setting) error {
 }
 
 func (u *PresetUse) note(format string, args ...any) {
-	if note := "preset " + u.Name + ": " + fmt.Sprintf(format, args...); !slices.Contains(u.Notes, note) {
-		u.Notes = append(u.Notes, note)
-	}
+	note := "preset " + u.Name + ": " + fmt.Sprintf(format, args...)
+	u.Notes = appendNew(u.Notes, note)
 }
 
 // given returns the values of a flag, or nil if it is not set.
@@ -83,16 +95,21 @@ func (u *PresetUse) conflict(f param.Setting) string {
 			return what + " does not apply to membership " + membership
 		}
 	}
+
 	for name := range strings.SplitSeq(u.settings.Text("protocol"), ",") {
 		if f.Name == "membership" && u.settings.IsGiven("protocol") && cannotRun(f.Value, name) {
 			return what + " does not apply to protocol " + name
 		}
+
 		protocol, err := catalog.NewProtocol(name, nil)
 		if err != nil {
-			continue // the command reports it
+			continue // the command reports the unknown protocol
 		}
-		n := &settings.Network{Protocol: protocol, NamesMembership: u.settings.IsGiven("membership"),
-			Rounds: settings.Rounds{Synchronous: u.settings.IsOn("synchronous")}}
+		n := &settings.Network{
+			Protocol:        protocol,
+			NamesMembership: u.settings.IsGiven("membership"),
+			Rounds:          settings.Rounds{Synchronous: u.settings.IsOn("synchronous")},
+		}
 		if err := settings.Unmet(u.settings.Flag(f.Name).Needs, what, n); err != nil {
 			return err.Error()
 		}
@@ -102,47 +119,38 @@ func (u *PresetUse) conflict(f param.Setting) string {
 
 // cannotRun reports whether a protocol and a membership both exist, and do not work together.
 func cannotRun(membership, protocol string) bool {
-	_, unknownMembership := catalog.LookupMembership(membership)
-	_, unknownProtocol := catalog.LookupProtocol(protocol)
-	_, err := catalog.NewProtocolOver(membership, protocol, nil)
-	return unknownMembership == nil && unknownProtocol == nil && err != nil
+	_, membershipErr := catalog.LookupMembership(membership)
+	_, protocolErr := catalog.LookupProtocol(protocol)
+	_, combinationErr := catalog.NewProtocolOver(membership, protocol, nil)
+	return membershipErr == nil && protocolErr == nil && combinationErr != nil
 }
 
-// AddParams returns the given parameters of a protocol and its membership together with those of the preset. The
-// preset's count only for its own membership and as SetsParamOf says, and as far as they are valid with the given ones,
-// here and in the real system.
+// AddParams returns the given parameters of a protocol and its membership, together with the preset's parameters for
+// them (see openParams). It leaves out a parameter of the preset that is invalid in combination with the given ones,
+// either in gossip or in the real system.
 func (u *PresetUse) AddParams(membership, protocol string, given map[string]string) map[string]string {
-	alone, _ := catalog.NewProtocolOver(membership, protocol, given) // nil if they need the preset's
+	// ParamNotes has the warnings, such as about values that the real system refuses. The preset must not add one.
+	withoutPreset, _ := catalog.NewProtocolOver(membership, protocol, given) // nil if given is invalid on its own
 	isValid := func(params map[string]string) bool {
 		p, err := catalog.NewProtocolOver(membership, protocol, params)
-		return err == nil && (alone == nil || len(p.ParamNotes()) <= len(alone.ParamNotes()))
+		if err != nil {
+			return false
+		}
+		return withoutPreset == nil || len(p.ParamNotes()) <= len(withoutPreset.ParamNotes())
 	}
-	with := func(params map[string]string, more ...param.Setting) map[string]string {
-		merged := param.ByName(more)
-		maps.Copy(merged, params)
-		return merged
-	}
-	rest := u.openParams(membership, protocol, given)
-	if len(rest) == 0 {
+
+	open := u.openParams(membership, protocol, given)
+	if len(open) == 0 {
 		return given
 	}
-	if all := with(given, rest...); isValid(all) {
+	if all := withParams(given, open...); isValid(all) {
 		return all
 	}
-	params := given
-	for before := -1; before != len(rest); { // one parameter may become valid through a later one
-		before = len(rest)
-		rest = slices.DeleteFunc(rest, func(p param.Setting) bool {
-			fits := isValid(with(params, p))
-			if fits {
-				params = with(params, p)
-			}
-			return fits
-		})
-	}
+
+	params, rejected := addValidParams(given, open, isValid)
 	if isValid(params) { // otherwise the caller's error is the same as without the preset
 		var names []string
-		for _, p := range rest {
+		for _, p := range rejected {
 			names = append(names, p.Name+"="+p.Value)
 		}
 		u.note("ignoring %s, which the other settings do not allow", text.And(names))
@@ -150,7 +158,36 @@ func (u *PresetUse) AddParams(membership, protocol string, given map[string]stri
 	return params
 }
 
-// openParams returns the parameters of the preset that are for this protocol or membership, and are not given.
+// addValidParams adds one candidate after the other to params, if the result is valid. It retries the rejected
+// candidates until a pass adds none, because one parameter may become valid through a later one.
+func addValidParams(params map[string]string, candidates []param.Setting,
+	isValid func(map[string]string) bool) (_ map[string]string, rejected []param.Setting) {
+	for {
+		rejected = nil
+		for _, p := range candidates {
+			if extended := withParams(params, p); isValid(extended) {
+				params = extended
+			} else {
+				rejected = append(rejected, p)
+			}
+		}
+
+		if len(rejected) == len(candidates) {
+			return params, rejected
+		}
+		candidates = rejected
+	}
+}
+
+// withParams returns a copy of params with more parameters. The values in params take precedence.
+func withParams(params map[string]string, more ...param.Setting) map[string]string {
+	merged := param.ByName(more)
+	maps.Copy(merged, params)
+	return merged
+}
+
+// openParams returns the parameters of the preset that are not given, and that apply to a membership and a protocol.
+// The parameters of the preset's membership apply only to that membership. SetsParamOf decides about the others.
 func (u *PresetUse) openParams(membership, protocol string, given map[string]string) []param.Setting {
 	own, _ := catalog.LookupMembership(u.Flag("membership")) // a test checks the names in all presets
 	chosen, _ := catalog.LookupMembership(membership)
@@ -158,6 +195,7 @@ func (u *PresetUse) openParams(membership, protocol string, given map[string]str
 	for name := range given {
 		isGiven[catalog.FullParamName(chosen, protocol, name)] = true
 	}
+
 	return slices.DeleteFunc(slices.Clone(u.Params), func(p param.Setting) bool {
 		if param.Has(own.FullParams(), p.Name) {
 			return isGiven[p.Name] || own.Name != chosen.Name
@@ -166,14 +204,15 @@ func (u *PresetUse) openParams(membership, protocol string, given map[string]str
 	})
 }
 
-// SetsParamOf reports whether the preset has a parameter for a protocol: for its own, or for a user's that declares it.
+// SetsParamOf reports whether the preset sets a parameter of a protocol. A preset sets the parameters of its own
+// protocol, and of any user's protocol that declares a parameter with the same name.
 func (p Preset) SetsParamOf(protocol, name string) bool {
 	info, _ := catalog.LookupProtocol(protocol)
 	isOwn := protocol == cmp.Or(p.Flag("protocol"), catalog.DefaultProtocol)
 	return p.HasParam(name) && info.HasParam(name) && (isOwn || info.IsAdded)
 }
 
-// HasSet reports whether a flag, or with topologyKey the topology, has its value from the preset.
+// HasSet reports whether a flag has its value from the preset. The name topologyKey stands for the topology.
 func (u *PresetUse) HasSet(name string) bool { return slices.Contains(u.applied, name) }
 
 // SetParams adds the preset's parameters to those of a command with one protocol.
@@ -187,13 +226,15 @@ func (u *PresetUse) SetParams() {
 	}
 }
 
-// Words returns the flags and parameters that result from the preset after SetParams, as on a command line.
+// Words returns the preset's flags and all parameters with their final values, as the words of a command line. Call
+// SetParams first.
 func (u *PresetUse) Words() (words []string) {
 	for _, f := range u.Flags {
 		if u.settings.IsGiven(f.Name) {
 			words = append(words, "--"+f.Name+"="+u.settings.Text(f.Name))
 		}
 	}
+
 	params := u.settings.Params.Values()
 	for _, name := range slices.Sorted(maps.Keys(params)) {
 		words = append(words, "--param"+text.NoBreak+u.settings.AsTyped(name)+"="+params[name])

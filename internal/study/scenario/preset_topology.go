@@ -14,116 +14,184 @@ import (
 	"gossip/topology"
 )
 
-// SetTopology returns the arguments TOPOLOGY [PARAM]: the given ones, or else those of the preset. If the kind is
-// that of the preset, it also sets the preset's flags of that kind. It adapts what comes from the preset, so that the
-// graph is possible with each of the numbers of nodes.
+// SetTopology returns the arguments TOPOLOGY [PARAM]: the given args, or else those of the preset. If the kind of
+// topology is the preset's, it also sets the preset's flags for that kind, such as --reachable. It adapts the values
+// that come from the preset, so that the graph is possible with each number of nodes in sizes.
 func (u *PresetUse) SetTopology(args []string, sizes []int) ([]string, error) {
-	own := SplitTopology(u.Topology)
-	if len(own) == 0 || len(args) > 0 && spellTopology(args[0]) != own[0] {
+	presetArgs := SplitTopology(u.Topology)
+	if len(presetArgs) == 0 {
 		return args, nil
 	}
-	kind, err := topology.Lookup(own[0])
+	isGiven := len(args) > 0
+	if isGiven && spellTopology(args[0]) != presetArgs[0] {
+		return args, nil
+	}
+	kind, err := topology.Lookup(presetArgs[0])
 	if err != nil {
 		return nil, err
 	}
-	search := graphSearch{kind: kind, sizes: sizes, given: make(map[string][]settings.Value)}
-	wanted := search.read(u, args, own)
+
+	given, wanted := u.topologyValues(kind, args, presetArgs)
+	search := graphSearch{kind: kind, sizes: sizes, given: given}
 	found, isPossible := search.nearest(wanted)
-	if len(args) == 0 {
+
+	if !isGiven {
 		u.applied = append(u.applied, topologyKey)
-	}
-	if !isPossible && len(args) == 0 && len(search.given) == 0 {
-		u.note("using the topology full, because %s is impossible with %s", u.Topology, search.sizesText())
-		return []string{topology.Full}, nil
-	}
-	if len(args) == 0 {
-		args = own
+		if !isPossible && len(given) == 0 {
+			u.note("using the topology full, because %s is impossible with %s", u.Topology, search.sizesText())
+			return []string{topology.Full}, nil
+		}
+		args = presetArgs
 	}
 	if isPossible && !maps.Equal(found, wanted) {
 		u.note("using %s, because %s is impossible with %s", search.describe(args, found),
 			search.describe(args, wanted), search.sizesText())
 	}
+	return u.setTopologyValues(kind, args, found)
+}
+
+// topologyValues returns the values of the parameters of a kind of topology, by parameter name. given holds the user's
+// values, and wanted holds the preset's values for the other parameters. If the user's text is invalid, the parameter
+// is given without values; the command reports the error later.
+func (u *PresetUse) topologyValues(kind topology.Kind,
+	args, presetArgs []string) (given map[string][]settings.Value, wanted map[string]float64) {
+	given = make(map[string][]settings.Value)
+	wanted = make(map[string]float64)
 	for _, p := range kind.Params {
-		if value, isOwn := found[p.Name]; isOwn && p.Positional() {
-			args = []string{kind.Name, settings.Decimal.Format(value)}
-		} else if isOwn {
-			err = cmp.Or(err, u.set(param.Setting{Name: p.Flag, Value: settings.Decimal.Format(value)}))
+		var userText, presetText string
+		switch {
+		case !p.Positional():
+			userText = strings.Join(u.given(p.Flag), ",")
+			presetText = u.Flag(p.Flag)
+		case len(args) > 0: // the user's arguments replace the preset's, even if they have no PARAM
+			userText = strings.Join(args[1:], " ")
+		default:
+			presetText = strings.Join(presetArgs[1:], " ")
 		}
-	}
-	return args, err
-}
 
-// graphSearch looks for values of the parameters of a topology with which all points of a sweep are possible.
-type graphSearch struct {
-	kind  topology.Kind
-	sizes []int
-	given map[string][]settings.Value // by the user, by the name of the parameter
-}
-
-// read notes the values that the user has given, and returns those of the preset for the other parameters. Invalid
-// values count as none: the command reports them.
-func (g *graphSearch) read(u *PresetUse, args, own []string) map[string]float64 {
-	wanted := make(map[string]float64)
-	for _, p := range g.kind.Params {
-		given, preset := strings.Join(u.given(p.Flag), ","), u.Flag(p.Flag)
-		if p.Positional() && len(args) > 0 {
-			given = strings.Join(args[1:], " ")
-		} else if p.Positional() {
-			preset = strings.Join(own[1:], " ")
-		}
-		if given != "" {
-			g.given[p.Name], _ = topologyParamDomain(p).Parse(given)
-		} else if value, err := text.ParseShare(preset); err == nil {
+		if userText != "" {
+			given[p.Name], _ = topologyParamDomain(p).Parse(userText)
+		} else if value, err := text.ParseShare(presetText); err == nil {
 			wanted[p.Name] = value
 		}
 	}
-	return wanted
+	return given, wanted
 }
 
-// nearest returns the possible values that are closest to the wanted ones, or else these. It first moves the
-// parameters that have flags towards their defaults, and then lowers the positional one, which is a degree.
-func (g *graphSearch) nearest(wanted map[string]float64) (_ map[string]float64, isPossible bool) {
-	const steps = 100
-	for lower := 0.0; ; lower++ {
-		hasDegree, hasFlag := false, false
-		for step := 0.0; step == 0 || hasFlag && step <= steps; step++ {
-			values := maps.Clone(wanted)
-			for _, p := range g.kind.Params {
-				value, isOwn := wanted[p.Name]
-				fallback, err := strconv.ParseFloat(p.Default, 64)
-				if isOwn && p.Positional() {
-					values[p.Name], hasDegree = value-lower, value-lower > 1
-				} else if isOwn && err == nil {
-					hasFlag = true
-					if step > 0 {
-						values[p.Name] = math.Round((value+(fallback-value)*step/steps)*steps) / steps
-					}
-				}
-			}
-			if g.allows(values) {
-				return values, true
-			}
+// setTopologyValues sets the flags of the parameters in values. It returns args, with a new PARAM if values has the
+// positional parameter.
+func (u *PresetUse) setTopologyValues(kind topology.Kind, args []string, values map[string]float64) ([]string, error) {
+	var firstErr error
+	for _, p := range kind.Params {
+		value, ok := values[p.Name]
+		if !ok {
+			continue
 		}
-		if !hasDegree {
+
+		formatted := settings.Decimal.Format(value)
+		if p.Positional() {
+			args = []string{kind.Name, formatted}
+		} else {
+			err := u.set(param.Setting{Name: p.Flag, Value: formatted})
+			firstErr = cmp.Or(firstErr, err)
+		}
+	}
+	return args, firstErr
+}
+
+// graphSearch looks for values of a topology's parameters that make the graph possible at all points of a sweep.
+type graphSearch struct {
+	kind  topology.Kind
+	sizes []int                       // the numbers of nodes
+	given map[string][]settings.Value // the user's values, by parameter name; the search does not change them
+}
+
+// nearest returns the possible values that are closest to the wanted ones. If it finds none, it returns wanted and
+// false. It prefers to change the parameters that have flags, and lowers the degree by 1 only when that does not help.
+func (g *graphSearch) nearest(wanted map[string]float64) (_ map[string]float64, isPossible bool) {
+	degree := g.degreeName()
+	start := maps.Clone(wanted)
+	for {
+		if values, ok := g.moveTowardDefaults(start); ok {
+			return values, true
+		}
+
+		canLower := start[degree] > 1 // false if the preset does not choose the degree
+		if !canLower {
 			return wanted, false
 		}
+		start[degree]--
 	}
 }
 
-// allows reports whether the values are possible with all numbers of nodes and all given values.
+// degreeName returns the name of the positional parameter, or "" if there is none. In the topologies of the presets,
+// that parameter is a degree.
+func (g *graphSearch) degreeName() string {
+	if i := slices.IndexFunc(g.kind.Params, topology.Param.Positional); i >= 0 {
+		return g.kind.Params[i].Name
+	}
+	return ""
+}
+
+// moveTowardDefaults returns the first possible values on the way from start to the defaults. Only the parameters that
+// have flags move. They move together, in equal steps, and are rounded to two decimal places.
+func (g *graphSearch) moveTowardDefaults(start map[string]float64) (_ map[string]float64, isPossible bool) {
+	values := maps.Clone(start)
+	if g.allows(values) {
+		return values, true
+	}
+	defaults := g.flagDefaults(start)
+	if len(defaults) == 0 {
+		return nil, false
+	}
+
+	const steps = 100
+	for step := 1.0; step <= steps; step++ {
+		for name, target := range defaults {
+			distance := target - start[name]
+			moved := start[name] + distance*step/steps
+			values[name] = math.Round(moved*100) / 100
+		}
+		if g.allows(values) {
+			return values, true
+		}
+	}
+	return nil, false
+}
+
+// flagDefaults returns the defaults of the parameters in values that have flags. It omits a default that is a formula,
+// such as 2 ln n / n.
+func (g *graphSearch) flagDefaults(values map[string]float64) map[string]float64 {
+	defaults := make(map[string]float64)
+	for _, p := range g.kind.Params {
+		if _, ok := values[p.Name]; !ok || p.Positional() {
+			continue
+		}
+		if number, err := strconv.ParseFloat(p.Default, 64); err == nil {
+			defaults[p.Name] = number
+		}
+	}
+	return defaults
+}
+
+// allows reports whether the values are possible with each number of nodes and each combination of the user's values.
 func (g *graphSearch) allows(values map[string]float64) bool {
 	var axes []Axis
 	for name, given := range g.given {
 		axes = append(axes, Axis{name, given})
 	}
 	points, _ := Combinations(axes) // the command reports a sweep that is too large
+
 	for _, point := range points {
 		spec := topology.Spec{Kind: g.kind.Name, Values: maps.Clone(values)}
 		for name, v := range point {
 			spec.Values[name] = v.Number
 		}
-		for _, spec.N = range g.sizes {
-			// Unlike Resolved, this accepts too many edges, for which a lower degree would be no remedy.
+
+		for _, n := range g.sizes {
+			spec.N = n
+			// Unlike Spec.Resolved, EstimateEdges accepts a graph with too many edges. A lower degree would be no
+			// remedy for that error.
 			if _, err := topology.EstimateEdges(spec); err != nil {
 				return false
 			}
@@ -132,19 +200,24 @@ func (g *graphSearch) allows(values map[string]float64) bool {
 	return true
 }
 
-// describe writes a topology with some of its values as on a command line.
+// describe writes the arguments TOPOLOGY [PARAM] and the values of some parameters as on a command line.
 func (g *graphSearch) describe(args []string, values map[string]float64) string {
 	words := slices.Clone(args)
 	for _, p := range g.kind.Params {
-		if value, has := values[p.Name]; has && p.Positional() {
+		value, ok := values[p.Name]
+		if !ok {
+			continue
+		}
+		if p.Positional() {
 			words[1] = settings.Decimal.Format(value)
-		} else if has {
+		} else {
 			words = append(words, "--"+p.Flag, settings.Decimal.Format(value))
 		}
 	}
 	return strings.Join(words, " ")
 }
 
+// sizesText writes the smallest number of nodes, such as "10 nodes".
 func (g *graphSearch) sizesText() string { return text.Count(slices.Min(g.sizes), "node") }
 
 // presetTopology lets the preset choose the topology, once the numbers of nodes are known.

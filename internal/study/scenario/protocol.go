@@ -15,35 +15,20 @@ import (
 
 func (s *Scenario) setProtocol(setup *Setup, p Combination) error {
 	info, _ := catalog.LookupProtocol(p["protocol"].Text) // protocolAxis has checked it
-	params := make(map[string]string)
-	for _, param := range s.Params {
-		params[param.Name] = p[param.Name].Text
-	}
-	for _, other := range s.protocols() { // in a sweep each takes only its own parameters
-		for _, declared := range other.Params {
-			if !param.Has(info.Params, declared.Name) {
-				delete(params, declared.Name)
-			}
-		}
-	}
 	membership := p["membership"].Text
-	for _, other := range s.memberships() {
-		for _, param := range other.FullParams() {
-			if other.Name != membership {
-				delete(params, param.Name)
-			}
-		}
-	}
-	s.dropUnneeded(info, params)
+	params := s.ownParams(p, info, membership)
 	if s.IsSynchronous() {
 		if err := zeroPaceParams(info, params); err != nil {
 			return err
 		}
 	}
-	protocol, err := catalog.NewProtocolOver(membership, info.Name, s.Preset.AddParams(membership, info.Name, params))
+
+	params = s.Preset.AddParams(membership, info.Name, params)
+	protocol, err := catalog.NewProtocolOver(membership, info.Name, params)
 	if err != nil {
 		return s.ErrorAsTyped(err)
 	}
+
 	if pairing := protocol.Pairing(); pairing != gossip.NoPairing && !s.IsSynchronous() {
 		return problem.Usagef("protocol %s with pairing=%s needs synchronous rounds, "+
 			"because the pairs are chosen centrally", info.Name, pairing).WithHint("add --synchronous")
@@ -56,29 +41,63 @@ func (s *Scenario) setProtocol(setup *Setup, p Combination) error {
 	return nil
 }
 
-// dropUnneeded removes the parameters that apply only at other points of a sweep, see param.Param.Needs.
+// ownParams returns the values of --param at a point. It leaves out the parameters that are meant for the other
+// protocols, memberships or points of the sweep.
+func (s *Scenario) ownParams(p Combination, info gossip.ProtocolInfo, membership string) map[string]string {
+	params := make(map[string]string)
+	for _, given := range s.Params {
+		params[given.Name] = p[given.Name].Text
+	}
+
+	for _, other := range s.protocols() {
+		for _, declared := range other.Params {
+			if !param.Has(info.Params, declared.Name) {
+				delete(params, declared.Name)
+			}
+		}
+	}
+	for _, other := range s.memberships() {
+		if other.Name == membership {
+			continue
+		}
+		for _, declared := range other.FullParams() {
+			delete(params, declared.Name)
+		}
+	}
+
+	s.dropUnneeded(info, params)
+	return params
+}
+
+// dropUnneeded removes the parameters that apply only at other points of a sweep. Such a parameter needs a certain
+// value of another parameter (see param.Param.Needs), which the sweep has, but this point does not.
 func (s *Scenario) dropUnneeded(info gossip.ProtocolInfo, params map[string]string) {
 	for _, given := range s.Params {
 		for _, p := range info.Params {
 			if p.Needs.Name != given.Name || params[given.Name] == p.Needs.Value {
 				continue
 			}
-			values, _ := settings.ParamDomain(info.Params[param.Index(info.Params, given.Name)]).Parse(given.Value)
-			if slices.ContainsFunc(values, func(v settings.Value) bool { return v.Text == p.Needs.Value }) {
+
+			needed := info.Params[param.Index(info.Params, given.Name)]
+			swept, _ := settings.ParamDomain(needed).Parse(given.Value)
+			if slices.ContainsFunc(swept, func(v settings.Value) bool { return v.Text == p.Needs.Value }) {
 				delete(params, p.Name)
 			}
 		}
 	}
 }
 
-// zeroPaceParams sets the parameters to 0 that would keep nodes from acting in every round, unless they are
-// given. It refuses those that must be 0.
+// zeroPaceParams handles the parameters that would keep nodes from acting in every synchronous round. It sets them to
+// 0 unless they are given, and refuses another value for a parameter that must be 0.
 func zeroPaceParams(info gossip.ProtocolInfo, params map[string]string) error {
 	for _, p := range info.Params {
+		if p.InRounds == param.Unchanged {
+			continue
+		}
+
 		name := p.Name
 		value, given := params[name]
 		switch {
-		case p.InRounds == param.Unchanged:
 		case !given:
 			params[name] = "0"
 		case p.InRounds == param.AlwaysZero && value != "0":
@@ -89,7 +108,7 @@ func zeroPaceParams(info gossip.ProtocolInfo, params map[string]string) error {
 	return nil
 }
 
-// memberships returns those of --membership, or the default.
+// memberships returns the catalog's rows for the values of --membership, or for its default.
 func (s *Scenario) memberships() (rows []gossip.MembershipInfo) {
 	for name := range strings.SplitSeq(s.Text("membership"), ",") {
 		row, _ := catalog.LookupMembership(name) // the flag has checked it
@@ -101,16 +120,12 @@ func (s *Scenario) memberships() (rows []gossip.MembershipInfo) {
 // completeProtocol gives the parameters of memberships their full names. If no protocol is given, it chooses
 // one that runs over all memberships.
 func (s *Scenario) completeProtocol() {
-	named, _, _ := strings.Cut(s.protocol, ",")
+	firstProtocol, _, _ := strings.Cut(s.protocol, ",")
 	for _, m := range s.memberships() {
-		variants := []map[string]string{nil}
-		s.CompleteParamNames(m, named)
-		for _, param := range s.Params {
-			for _, text := range strings.Split(strings.ReplaceAll(param.Value, "..", ","), ",") {
-				variants = append(variants, map[string]string{param.Name: text})
-			}
-		}
-		for _, params := range variants {
+		s.CompleteParamNames(m, firstProtocol)
+
+		// A membership without standing links needs its own default protocol.
+		for _, params := range s.paramVariants() {
 			p, err := catalog.NewProtocolOver(m.Name, "", params)
 			if err == nil && !p.StandingLinks() && !s.IsGiven("protocol") {
 				s.protocol = p.Info().Name
@@ -119,31 +134,49 @@ func (s *Scenario) completeProtocol() {
 	}
 }
 
+// paramVariants returns an empty set of parameters, and then a set with one parameter for each value in --param. Of a
+// range, it takes only the ends.
+func (s *Scenario) paramVariants() []map[string]string {
+	variants := []map[string]string{nil}
+	for _, given := range s.Params {
+		list := strings.ReplaceAll(given.Value, "..", ",")
+		for value := range strings.SplitSeq(list, ",") {
+			variants = append(variants, map[string]string{given.Name: value})
+		}
+	}
+	return variants
+}
+
 // ExpandTextbookNames replaces a --protocol such as push,pull with the settings that it stands for, and adds a note.
 func (s *Scenario) ExpandTextbookNames() error {
 	f := s.Flag("protocol")
-	e, ok := catalog.ExpandTextbookNames(f.Text, s.Params.Has)
+	expansion, ok := catalog.ExpandTextbookNames(f.Text, s.Params.Has)
 	if !ok || !s.Supports("protocol") {
 		return nil
 	}
 	if !f.IsList() && strings.Contains(f.Text, ",") {
 		return problem.Usagef("--protocol %s: %v", f.Text, s.Command.OneValueError())
 	}
-	s.InputNotes = append(s.InputNotes, e.Note)
-	f.Text = "" // Set adds to a list
-	return cmp.Or(f.Set(e.Protocol), s.FlagSet.Set("param", e.Param))
+
+	s.InputNotes = append(s.InputNotes, expansion.Note)
+	f.Text = "" // otherwise Set would append to the old list
+	protocolErr := f.Set(expansion.Protocol)
+	paramErr := s.FlagSet.Set("param", expansion.Param)
+	return cmp.Or(protocolErr, paramErr)
 }
 
 func (s *Scenario) protocolAxis() (Axis, error) {
 	if s.protocol == "" {
-		_, err := catalog.ParseProtocol("")
+		_, err := catalog.ParseProtocol("") // returns the error for an empty name
 		return Axis{}, err
 	}
+
 	typed := cmp.Or(s.Flag("protocol").Text, s.protocol)
 	axis, err := NewAxis("protocol", typed, settings.Names("a protocol", catalog.SpellProtocol))
 	if err != nil {
 		return axis, problem.Usagef("--protocol: %v", err)
 	}
+
 	for _, v := range axis.Values {
 		if _, err := catalog.ParseProtocol(v.Text); err != nil {
 			return axis, err
@@ -152,7 +185,7 @@ func (s *Scenario) protocolAxis() (Axis, error) {
 	return axis, nil
 }
 
-// protocols returns the rows of the protocols that are named. It skips what protocolAxis refuses.
+// protocols returns the catalog's rows for the protocols of the scenario. It skips the names that protocolAxis refuses.
 func (s *Scenario) protocols() (rows []gossip.ProtocolInfo) {
 	for _, name := range settings.SplitList(s.protocol) {
 		if info, err := catalog.LookupProtocol(strings.TrimSpace(name)); err == nil {
@@ -162,31 +195,42 @@ func (s *Scenario) protocols() (rows []gossip.ProtocolInfo) {
 	return rows
 }
 
-// paramAxes returns the parameters that are given. Each must belong to a protocol or a membership of the sweep.
+// paramAxes returns an axis for each given parameter. Each must belong to a protocol or a membership of the sweep.
 func (s *Scenario) paramAxes() ([]Axis, error) {
 	if twice := s.Params.Repeated(); twice != "" {
 		return nil, problem.Usagef("--param: %s is given twice", twice).
 			WithHint(fmt.Sprintf("give several values at once: --param %s=A,B", twice))
 	}
-	protocols, memberships := s.protocols(), s.memberships()
+
+	protocols := s.protocols()
+	memberships := s.memberships()
 	var axes []Axis
 	for _, given := range s.Params {
-		hasIt := func(info gossip.ProtocolInfo) bool { return info.HasParam(given.Name) }
-		info := protocols[max(slices.IndexFunc(protocols, hasIt), 0)]
-		declared, owner := info.AllParams(), "protocol "+info.Name
+		// Take the first protocol that has the parameter, or else the first protocol.
+		info := protocols[0]
+		hasParam := func(info gossip.ProtocolInfo) bool { return info.HasParam(given.Name) }
+		if i := slices.IndexFunc(protocols, hasParam); i >= 0 {
+			info = protocols[i]
+		}
+
+		declared := info.AllParams()
+		owner := "protocol " + info.Name
 		for _, m := range memberships {
 			declared = append(declared, m.FullParams()...)
 			if param.Has(m.FullParams(), given.Name) {
 				owner = "membership " + m.Name
 			}
 		}
+
 		i := param.Index(declared, given.Name)
 		if i < 0 {
+			// The catalog has the error for an unknown parameter.
 			_, err := catalog.NewProtocolOver(memberships[0].Name, info.Name,
 				map[string]string{given.Name: given.Value})
 			return nil, problem.AsUsage(err)
 		}
-		if declared[i].Unit == "percent" { // lists of whole numbers have no place for the sign
+
+		if declared[i].Unit == "percent" { // a list of whole numbers cannot have percent signs
 			given.Value = strings.ReplaceAll(given.Value, "%", "")
 		}
 		axis, err := NewAxis(given.Name, given.Value, settings.ParamDomain(declared[i]))

@@ -11,7 +11,7 @@ import (
 	"gossip/topology"
 )
 
-// Provenance is the part of the results from which --scenario repeats them.
+// Provenance is the part of the results that --scenario reads to repeat them.
 type Provenance struct {
 	Version  string      `json:"version"` // see version.Source
 	Command  string      `json:"command"` // simulate or run
@@ -23,6 +23,7 @@ type Provenance struct {
 func (w *Sweep) Provenance(runs int) Provenance {
 	p := Provenance{Version: w.Version, Command: w.Scenario.Command.String(), Inputs: text.OrEmpty(w.Inputs)}
 	for _, g := range w.canonical(w.repeatingFlags(runs), w.axesOfFlag) {
+		hasPath := g.name == topologyKey && takesPath(g.values[0])
 		switch {
 		case g.name == "param":
 			var params text.Object
@@ -30,7 +31,7 @@ func (w *Sweep) Provenance(runs int) Provenance {
 				params.Add(param.name, param.values[0])
 			}
 			p.Scenario.Add(paramsKey, params)
-		case g.name == "fault", g.name == "write", g.name == topologyKey && takesPath(g.values[0]):
+		case g.name == "fault", g.name == "write", hasPath:
 			p.Scenario.Add(g.name, g.values)
 		default:
 			p.Scenario.Add(g.name, strings.Join(g.values, " "))
@@ -43,45 +44,58 @@ func (w *Sweep) Provenance(runs int) Provenance {
 type flagGroup struct {
 	name   string
 	values []string
-	rank   int
+	rank   int // groups are sorted by rank, and then by name
 }
 
-// canonical groups NAME=VALUE texts by name, and normalizes their order and spelling. The topology comes first, then the
-// swept settings in the order of their axes, and then the others alphabetically.
+// canonical groups NAME=VALUE texts by name, and normalizes their order and spelling. The topology comes first, then
+// the swept settings in the order of their axes, and then the others alphabetically. axesOf returns the names of the
+// axes that belong to a NAME.
 func (w *Sweep) canonical(texts []string, axesOf func(name string) []string) (groups []flagGroup) {
 	for _, each := range texts {
 		name, value, _ := strings.Cut(each, "=")
 		if i := slices.IndexFunc(groups, func(g flagGroup) bool { return g.name == name }); i >= 0 {
 			groups[i].values = append(groups[i].values, value)
-			continue
+		} else {
+			groups = append(groups, w.newFlagGroup(name, value, axesOf(name)))
 		}
-		g := flagGroup{name: name, values: []string{value}, rank: len(w.axes)}
-		for i, axis := range w.axes {
-			if !slices.Contains(axesOf(name), axis.Name) {
-				continue
-			}
-			if axis.Swept() {
-				g.rank = min(g.rank, i)
-			}
-			if name != "param" && name != "fault" && slices.ContainsFunc(axis.Values, isRespelledWord) {
-				g.values[0] = strings.Join(axis.texts(), ",")
-			}
-		}
-		if name == topologyKey {
-			g.rank = -1
-		}
-		groups = append(groups, g)
 	}
+
 	slices.SortFunc(groups, func(a, b flagGroup) int { return cmp.Or(a.rank-b.rank, strings.Compare(a.name, b.name)) })
 	return groups
 }
 
+// newFlagGroup returns a group with its rank and its first value, in the standard spelling. axisNames are the axes
+// that have their values from the group.
+func (w *Sweep) newFlagGroup(name, value string, axisNames []string) flagGroup {
+	rank := len(w.axes)
+	isOneAxis := name != "param" && name != "fault"
+	for i, axis := range w.axes {
+		if !slices.Contains(axisNames, axis.Name) {
+			continue
+		}
+		if axis.Swept() {
+			rank = min(rank, i)
+		}
+		if isOneAxis && slices.ContainsFunc(axis.Values, isRespelledWord) {
+			value = strings.Join(axis.texts(), ",")
+		}
+	}
+
+	if name == topologyKey {
+		rank = -1
+	}
+	return flagGroup{name: name, values: []string{value}, rank: rank}
+}
+
+// isRespelledWord reports whether a value is a word that the user did not type in its standard spelling.
 func isRespelledWord(v settings.Value) bool { return !v.Numeric() && v.Typed != "" }
 
 // axesOfFlag names the axes that have their values from a flag.
 func (w *Sweep) axesOfFlag(flag string) (names []string) {
-	switch s := w.Scenario; flag {
-	case topologyKey: // its axes always come first
+	s := w.Scenario
+	switch flag {
+	case topologyKey:
+		return nil // the topology always comes first, whatever its axes are
 	case "param":
 		for _, param := range s.Params {
 			names = append(names, param.Name)
@@ -91,12 +105,13 @@ func (w *Sweep) axesOfFlag(flag string) (names []string) {
 			names = append(names, axis.Name)
 		}
 	default:
-		names = append(names, axisOf(s.Flag(flag)).Name)
+		axis := axisOf(s.Flag(flag))
+		names = append(names, axis.Name)
 	}
 	return names
 }
 
-// axesOfParam names the axis of a parameter, which has its full name.
+// axesOfParam takes the name of a parameter as the user typed it, and names its axis, which has the full name.
 func (w *Sweep) axesOfParam(typed string) []string {
 	return slices.DeleteFunc(w.axesOfFlag("param"), func(name string) bool {
 		return name != typed && !strings.EqualFold(w.Scenario.AsTyped(name), typed)
@@ -104,13 +119,15 @@ func (w *Sweep) axesOfParam(typed string) []string {
 }
 
 // repeatingFlags returns the flags that repeat the sweep, as NAME=VALUE: the given ones, the seed, the number of runs,
-// and the defaults that differ between commands. It omits those that the preset sets again.
+// and the defaults that differ between commands. It omits the flags that the preset will set again.
 func (w *Sweep) repeatingFlags(runs int) []string {
-	s, first := w.Scenario, w.Points[0]
+	s := w.Scenario
+	first := w.Points[0]
 	flags := slices.DeleteFunc(slices.Clone(w.given.Settings), func(flag string) bool {
 		name, value, _ := strings.Cut(flag, "=")
 		return value != "" && value == s.Preset.Flag(name) && !isTopologyFlag(name)
 	})
+
 	if len(s.Topology) == 0 {
 		args := first.Values[topologyKey].Text
 		for _, setting := range first.Settings {
@@ -120,16 +137,24 @@ func (w *Sweep) repeatingFlags(runs int) []string {
 		}
 		flags = slices.Insert(flags, 0, topologyKey+"="+args)
 	}
-	addUnlessGiven := func(applies bool, name, value string) {
-		if applies && !s.IsGiven(name) {
+
+	addUnlessGiven := func(name, value string) {
+		if !s.IsGiven(name) {
 			flags = append(flags, name+"="+value)
 		}
 	}
-	addUnlessGiven(first.Setup.Topology.Kind != topology.File, nodesFlag, s.Text(nodesFlag))
-	addUnlessGiven(!s.IsGiven("membership"), "protocol", s.protocol)
-	addUnlessGiven(!s.IsSynchronous() && s.network.Matrix == nil, "latency", s.Text("latency"))
-	addUnlessGiven(true, "runs", strconv.Itoa(runs))
-	addUnlessGiven(true, "seed", strconv.FormatUint(s.Seed.Value, 10))
+	if first.Setup.Topology.Kind != topology.File {
+		addUnlessGiven(nodesFlag, s.Text(nodesFlag))
+	}
+	if !s.IsGiven("membership") {
+		addUnlessGiven("protocol", s.protocol)
+	}
+	if !s.IsSynchronous() && s.network.Matrix == nil {
+		addUnlessGiven("latency", s.Text("latency"))
+	}
+	addUnlessGiven("runs", strconv.Itoa(runs))
+	addUnlessGiven("seed", strconv.FormatUint(s.Seed.Value, 10))
+
 	for _, name := range tableFlags() {
 		if s.IsGiven(name) {
 			flags = append(flags, name+"="+s.Text(name))

@@ -14,9 +14,9 @@ import (
 
 // An Input identifies a file that a sweep has read.
 type Input struct {
-	Key    string `json:"key"`              // of the scenario
-	Path   string `json:"path"`             // as the scenario has it
-	SHA256 string `json:"sha256,omitempty"` // of its bytes; "" for a pipe, which can be read only once
+	Key    string `json:"key"`              // the key of the scenario that names the file
+	Path   string `json:"path"`             // the path as the scenario wrote it
+	SHA256 string `json:"sha256,omitempty"` // the hash of the content; "" for a pipe, which can be read only once
 }
 
 // HashInputs records the path and the hash of each input file in Inputs.
@@ -26,12 +26,13 @@ func (w *Sweep) HashInputs() {
 	if len(s.Topology) == 2 && takesPath(s.Topology[0]) {
 		files = slices.Insert(files, 0, InputFile{topologyKey, s.Topology[1]})
 	}
+
 	for _, file := range files {
 		w.Inputs = append(w.Inputs, Input{Key: file.Flag, Path: s.asWritten(file.Path), SHA256: hashFile(file.Path)})
 	}
 }
 
-// hashFile returns "" unless the path is that of a regular file that can be read.
+// hashFile returns the SHA-256 of a file, or "" if it is not a regular file that can be read.
 func hashFile(path string) string {
 	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
 		return ""
@@ -41,6 +42,7 @@ func hashFile(path string) string {
 		return ""
 	}
 	defer file.Close()
+
 	hash := sha256.New()
 	if _, err := io.Copy(hash, file); err != nil {
 		return ""
@@ -50,21 +52,28 @@ func hashFile(path string) string {
 
 // findRepeatedInput returns the path of the file that has the recorded hash.
 func (s *scenarioFile) findRepeatedInput(in Input) (string, error) {
-	override := "add --" + in.Key + " FILE"
-	if in.Key == topologyKey && s.scenario.Command == settings.Run { // its only argument is the scenario
+	var override string // tells the user how to name another file
+	switch {
+	case in.Key != topologyKey:
+		override = "add --" + in.Key + " FILE"
+	case s.scenario.Command == settings.Run: // the only argument of gossip run is the scenario
 		override = `write its path into "topology" in the JSON, and remove its entry from "inputs"`
-	} else if in.Key == topologyKey {
+	default:
 		override = "add the arguments file FILE"
 	}
 	if in.SHA256 == "" {
 		return "", s.keyError(in.Key, override, "%s: the results have no hash of %q, which was a pipe", in.Key, in.Path)
 	}
+
 	places := s.placesOf(in.Path)
-	if i := slices.IndexFunc(places, func(path string) bool { return hashFile(path) == in.SHA256 }); i >= 0 {
+	isSameFile := func(path string) bool { return hashFile(path) == in.SHA256 }
+	if i := slices.IndexFunc(places, isSameFile); i >= 0 {
 		s.scenario.writtenPaths[places[i]] = in.Path
 		return places[i], nil
 	}
-	if i := slices.IndexFunc(places, func(path string) bool { return hashFile(path) != "" }); i >= 0 {
+
+	isReadable := func(path string) bool { return hashFile(path) != "" }
+	if i := slices.IndexFunc(places, isReadable); i >= 0 {
 		return "", s.keyError(in.Key, "restore the file; to use another one, or this one as it is, "+override,
 			"%s: %q is not the file from which the results were made; its SHA-256 was %s", in.Key, places[i], in.SHA256)
 	}
@@ -72,11 +81,11 @@ func (s *scenarioFile) findRepeatedInput(in Input) (string, error) {
 		"%s: there is no file %q", in.Key, in.Path)
 }
 
-// placesOf returns where an input of results may be. Its path can be relative to a scenario file in a subdirectory of
-// the working directory, or it can be from another machine.
+// placesOf returns the paths at which an input file of earlier results may be. The recorded path can be relative to a
+// scenario file in a subdirectory of the working directory, or it can be from another machine.
 func (s *scenarioFile) placesOf(path string) []string {
 	places := []string{s.directory() + path, path, s.directory() + filepath.Base(path)}
-	entries, _ := os.ReadDir(".") // without them, there are fewer places
+	entries, _ := os.ReadDir(".") // an error only means fewer places
 	for _, entry := range entries {
 		if entry.IsDir() {
 			places = append(places, filepath.Join(entry.Name(), path))

@@ -17,34 +17,51 @@ import (
 
 // This file continues the table of package settings with the rows that need a topology or an experiment.
 
-// The bounds of the commands.
+// The limits of the commands.
 const (
-	MaxRuns          = 1_000_000 // of all points together
+	MaxRuns          = 1_000_000 // the runs of all points together
 	MaxComparedNodes = 256
 	MaxJudgedNodes   = 1000
 )
 
 const nodesFlag = "num-nodes"
 
-// withTopology are the commands whose arguments are TOPOLOGY [PARAM], or that read these from a file.
+// withTopology is the set of commands that take TOPOLOGY [PARAM], as arguments or from a scenario file.
 const withTopology = settings.AllDrivers | settings.Maelstrom | settings.Restructure | settings.DescribeTopology
 
-// topologyRows returns the number of nodes, and then the flags of the kinds of topologies.
+// topologyRows returns the row for the number of nodes, and then the rows for the flags of all kinds of topologies.
 var topologyRows = sync.OnceValue(func() []settings.Row {
-	rows := []settings.Row{{Name: nodesFlag, Short: "n", Help: "number of nodes", Label: "number of nodes",
-		Domain: settings.Integers(1, topology.MaxNodes), Default: "16", Example: "12",
-		For: settings.AllDrivers | settings.DescribeTopology, Everyday: withTopology,
+	rows := []settings.Row{{
+		Name:     nodesFlag,
+		Short:    "n",
+		Help:     "number of nodes",
+		Label:    "number of nodes",
+		Domain:   settings.Integers(1, topology.MaxNodes),
+		Default:  "16",
+		Example:  "12",
+		For:      settings.AllDrivers | settings.DescribeTopology,
+		Everyday: withTopology,
 		In: []settings.Override{
 			{For: settings.Sweeps, Default: "1000"},
 			{For: settings.Compare, Domain: new(settings.Integers(1, MaxComparedNodes))},
-			{For: settings.Judge, Default: "5", Domain: new(settings.Integers(1, MaxJudgedNodes))}}}}
+			{For: settings.Judge, Default: "5", Domain: new(settings.Integers(1, MaxJudgedNodes))},
+		},
+	}}
+
 	for _, kind := range topology.Kinds() {
 		for _, p := range kind.Params {
-			if p.Positional() || slices.ContainsFunc(rows, func(r settings.Row) bool { return r.Name == p.Flag }) {
+			hasRow := slices.ContainsFunc(rows, func(r settings.Row) bool { return r.Name == p.Flag })
+			if p.Positional() || hasRow {
 				continue
 			}
-			row := settings.Row{Name: p.Flag, Help: fmt.Sprintf("%s: %s (default %s)", kind.Name, p.Doc, p.Default),
-				Domain: topologyParamDomain(p), Example: "0.9", For: withTopology}
+
+			row := settings.Row{
+				Name:    p.Flag,
+				Help:    fmt.Sprintf("%s: %s (default %s)", kind.Name, p.Doc, p.Default),
+				Domain:  topologyParamDomain(p),
+				Example: "0.9",
+				For:     withTopology,
+			}
 			if p.Type == topology.Int {
 				row.Example = "3"
 			}
@@ -54,6 +71,7 @@ var topologyRows = sync.OnceValue(func() []settings.Row {
 	return settings.InSection(settings.TopologySection, rows)
 })
 
+// isTopologyFlag reports whether a flag sets a parameter of a kind of topology. It is false for --num-nodes.
 func isTopologyFlag(name string) bool {
 	return slices.ContainsFunc(topologyRows()[1:], func(r settings.Row) bool { return r.Name == name })
 }
@@ -63,90 +81,165 @@ func (s *Scenario) graphFileRows() []settings.Row {
 	opts := &s.graphOptions
 	choice := func(to *string, words ...string) pflag.Value {
 		value := flags.Choice(to, words...)
-		*to = ""
+		*to = "" // Choice has made the first word the default, but here the default is to detect the value
 		return value
 	}
 	readColumns := func(arg string) (string, error) {
-		return arg, topology.FileOptions{NodeColumns: cmp.Or(arg, ",")}.Validate()
+		trial := topology.FileOptions{NodeColumns: cmp.Or(arg, ",")} // an empty value would pass as not set
+		return arg, trial.Validate()
 	}
+
 	return settings.InSection(settings.FileSection, []settings.Row{
-		{Name: "graph-format",
-			Help: "`format` of the topology file: " + text.Or(topology.FileFormats()) + " (default: detected)",
-			Var:  choice(&opts.Format, topology.FileFormats()...), Example: "edgelist", For: withTopology},
-		{Name: "graph-header", Help: "`answer` to whether the first line of the topology file has titles or counts: " +
-			"yes or no (default: detected)",
-			Var: choice(&opts.Header, "yes", "no"), Example: "yes", For: withTopology},
-		{Name: "node-columns",
+		{
+			Name:    "graph-format",
+			Help:    "`format` of the topology file: " + text.Or(topology.FileFormats()) + " (default: detected)",
+			Var:     choice(&opts.Format, topology.FileFormats()...),
+			Example: "edgelist",
+			For:     withTopology,
+		},
+		{
+			Name: "graph-header",
+			Help: "`answer` to whether the first line of the topology file has titles or counts: " +
+				"yes or no (default: detected)",
+			Var:     choice(&opts.Header, "yes", "no"),
+			Example: "yes",
+			For:     withTopology,
+		},
+		{
+			Name: "node-columns",
 			Help: "the two `columns` of the topology file that have the nodes, by title or number, " +
 				"like 2,3, or their keys in JSON (default: detected)",
-			Var: flags.New(&opts.NodeColumns, "", "columns", readColumns, strings.Clone), Example: "2,1",
-			For: withTopology},
-		{Name: "edge-column", Help: "`column` or attribute of the topology file that has the weights or latencies of " +
-			"the edges, by title or number, or none (default: detected)",
-			Var: flags.Text(&opts.EdgeColumn, "", "a title, a number or none"), Example: "none", For: withTopology},
+			Var:     flags.New(&opts.NodeColumns, "", "columns", readColumns, strings.Clone),
+			Example: "2,1",
+			For:     withTopology,
+		},
+		{
+			Name: "edge-column",
+			Help: "`column` or attribute of the topology file that has the weights or latencies of " +
+				"the edges, by title or number, or none (default: detected)",
+			Var:     flags.Text(&opts.EdgeColumn, "", "a title, a number or none"),
+			Example: "none",
+			For:     withTopology,
+		},
 		switchRow("largest-component", "use only the largest connected component of the topology file", withTopology),
 	})
 }
 
-// runRows returns the preset, and the settings for how many runs there are and how long.
+// runRows returns the rows for the number of runs, their seed and their length, and the row for the preset.
 func (s *Scenario) runRows() []settings.Row {
-	preset := settings.Row{Name: "preset", Section: settings.ProtocolSection,
+	preset := settings.Row{
+		Name:    "preset",
+		Section: settings.ProtocolSection,
 		Help: "`name` of a real system whose settings to use, like " +
 			"consul-lan or ethereum; other settings override it; see gossip presets",
-		Var: PresetVar(&s.Preset.Preset), Example: "cdn-purge", For: settings.AllDrivers,
+		Var:      PresetVar(&s.Preset.Preset),
+		Example:  "cdn-purge",
+		For:      settings.AllDrivers,
 		Everyday: settings.Starting,
-		In: []settings.Override{{For: settings.Judge,
-			Help: "`name` of a real system whose topology and links to use; see gossip presets"}}}
-	return append(settings.InSection(settings.RunSection, []settings.Row{
-		{Name: "runs", Help: "`number` of runs per point (default: 20, or as few as 3 for large simulations)",
-			Var: flags.Int(&s.Runs, 0, 1, MaxRuns), Example: "2", For: settings.Sweeps, Everyday: settings.Sweeps,
-			In: []settings.Override{{For: settings.Run, Help: "`number` of runs per point (default 1)"}}},
-		{Name: "seed", Help: "seed for random topologies; the same seed gives the same graph (default: random)",
-			Var: &s.Seed, Example: "7", For: withTopology, Everyday: withTopology,
-			In: []settings.Override{
-				{For: settings.Simulate, Help: "random seed; the same seed repeats the same runs (default: random)"},
-				{For: settings.Run, Help: "random seed for the topology, the origins and the faults (default: random)"},
-				{For: settings.Judge,
-					Help: "random seed for the topology, the requests and the faults (default: random)"},
-				{For: settings.Maelstrom, Help: "random seed for generating the topology (default 0)"}}},
-		{Name: "until", Help: "maximum simulated `time` of a run, like 30s, or a number of rounds with --synchronous " +
+		In: []settings.Override{
+			{For: settings.Judge, Help: "`name` of a real system whose topology and links to use; see gossip presets"},
+		},
+	}
+
+	runs := settings.Row{
+		Name:     "runs",
+		Help:     "`number` of runs per point (default: 20, or as few as 3 for large simulations)",
+		Var:      flags.Int(&s.Runs, 0, 1, MaxRuns),
+		Example:  "2",
+		For:      settings.Sweeps,
+		Everyday: settings.Sweeps,
+		In:       []settings.Override{{For: settings.Run, Help: "`number` of runs per point (default 1)"}},
+	}
+
+	seed := settings.Row{
+		Name:     "seed",
+		Help:     "seed for random topologies; the same seed gives the same graph (default: random)",
+		Var:      &s.Seed,
+		Example:  "7",
+		For:      withTopology,
+		Everyday: withTopology,
+		In: []settings.Override{
+			{For: settings.Simulate, Help: "random seed; the same seed repeats the same runs (default: random)"},
+			{For: settings.Run, Help: "random seed for the topology, the origins and the faults (default: random)"},
+			{For: settings.Judge, Help: "random seed for the topology, the requests and the faults (default: random)"},
+			{For: settings.Maelstrom, Help: "random seed for generating the topology (default 0)"},
+		},
+	}
+
+	until := settings.Row{
+		Name: "until",
+		Help: "maximum simulated `time` of a run, like 30s, or a number of rounds with --synchronous " +
 			"(default: 1h, or 100000 rounds; for learning, 100 cycles); if set, a run with a membership other than " +
 			"static continues until then",
-			Form: settings.Single, Domain: settings.Text("a time like 30s, or a number of rounds"), Example: "9s",
-			For: settings.Sweeps | settings.Advise,
-			In: []settings.Override{{For: settings.Advise,
+		Form:    settings.Single,
+		Domain:  settings.Text("a time like 30s, or a number of rounds"),
+		Example: "9s",
+		For:     settings.Sweeps | settings.Advise,
+		In: []settings.Override{
+			{
+				For:  settings.Advise,
 				Help: "`length` of the incident (default: until its faults have ended; 5m for one without an end)",
-			}, {For: settings.Run, Help: "maximum `time` to wait for the network to become idle " +
-				"after the last message and fault, for crashes to be detected, or for aggregation to converge " +
-				"(default 30s, and for crashes as long as the membership may need); with a membership and " +
-				"--messages 0, the length of the run"}}},
-	}), preset)
+			},
+			{
+				For: settings.Run,
+				Help: "maximum `time` to wait for the network to become idle " +
+					"after the last message and fault, for crashes to be detected, or for aggregation to converge " +
+					"(default 30s, and for crashes as long as the membership may need); with a membership and " +
+					"--messages 0, the length of the run",
+			},
+		},
+	}
+
+	rows := settings.InSection(settings.RunSection, []settings.Row{runs, seed, until})
+	return append(rows, preset)
 }
 
-// outputRows returns the settings for what the results show.
+// outputRows returns the settings that choose what the results show.
 func (s *Scenario) outputRows() []settings.Row {
 	return settings.InSection(settings.OutputSection, []settings.Row{
-		{Name: "metrics",
-			Help: "comma-separated `names` of the metrics to print, or all; see gossip help simulate-metrics",
-			Var:  flags.New(new(string), "", "names", s.setMetrics, strings.Clone), Example: "messages",
-			For: settings.Sweeps, Everyday: settings.Sweeps},
-		{Name: "among", Help: "limit the metrics to some `nodes`: deliveries and traffic at them, suspicions and false " +
-			"alarms about them; write them as in a fault, or unaffected (named by no fault), affected, or for " +
-			"topology dial, reachable or unreachable; the overlay and the shared state are measured as a whole",
-			Form: settings.Single, Domain: settings.Text("a choice of nodes"), Example: "2..4", For: settings.Sweeps,
-			Needs: []*settings.Need{settings.Spreading}},
-		{Name: "baseline", Help: "also print each point's difference from the point with these `values`, like " +
-			"protocol=gossipsub, and its other values; runs with the same seed are compared, and n.s. marks a " +
-			"difference that is not significant",
-			Var: flags.New(&s.baseline, "", "values", s.addBaseline, strings.Clone), Example: "protocol=flood",
-			For: settings.Sweeps},
+		{
+			Name:     "metrics",
+			Help:     "comma-separated `names` of the metrics to print, or all; see gossip help simulate-metrics",
+			Var:      flags.New(new(string), "", "names", s.setMetrics, strings.Clone),
+			Example:  "messages",
+			For:      settings.Sweeps,
+			Everyday: settings.Sweeps,
+		},
+		{
+			Name: "among",
+			Help: "limit the metrics to some `nodes`: deliveries and traffic at them, suspicions and false " +
+				"alarms about them; write them as in a fault, or unaffected (named by no fault), affected, or for " +
+				"topology dial, reachable or unreachable; the overlay and the shared state are measured as a whole",
+			Form:    settings.Single,
+			Domain:  settings.Text("a choice of nodes"),
+			Example: "2..4",
+			For:     settings.Sweeps,
+			Needs:   []*settings.Need{settings.Spreading},
+		},
+		{
+			Name: "baseline",
+			Help: "also print each point's difference from the point with these `values`, like " +
+				"protocol=gossipsub, and its other values; runs with the same seed are compared, and n.s. marks a " +
+				"difference that is not significant",
+			Var:     flags.New(&s.baseline, "", "values", s.addBaseline, strings.Clone),
+			Example: "protocol=flood",
+			For:     settings.Sweeps,
+		},
 		switchRow("every-run", "also print the results of each individual run", settings.Sweeps),
 		switchRow("trace-hash", "print a hash of all simulated events, to check that two simulations are identical",
 			settings.Sweeps),
 	})
 }
 
+// switchRow returns the row of a boolean flag.
 func switchRow(name, help string, commands settings.Command) settings.Row {
-	return settings.Row{Name: name, Help: help, Form: settings.Single, Domain: settings.DomainOf(settings.BoolValue),
-		Neutral: "false", Example: "true", For: commands}
+	return settings.Row{
+		Name:    name,
+		Help:    help,
+		Form:    settings.Single,
+		Domain:  settings.DomainOf(settings.BoolValue),
+		Neutral: "false",
+		Example: "true",
+		For:     commands,
+	}
 }

@@ -12,43 +12,43 @@ import (
 	"gossip/topology"
 )
 
-// Scenario describes a network and its workload, in the words of a command line. Several values make a sweep: each
-// combination is a point.
+// Scenario describes a network and its workload, in the words of a command line. If settings have several values, the
+// scenario is a sweep, and each combination of values is a point.
 type Scenario struct {
 	*settings.Given
-	Topology []string // TOPOLOGY [PARAM]; TOPOLOGY can be several
+	Topology []string // TOPOLOGY [PARAM]; TOPOLOGY can be a list of kinds
 	Seed     flags.Seed
-	Preset   PresetUse // its name is "" without --preset
+	Preset   PresetUse // Preset.Name is "" without --preset
 
-	Runs     int          // of each point; 0 leaves the choice to the experiment
-	Metrics  []sim.Metric // to show; nil means the usual ones
-	ShowsAll bool         // --metrics all, which leaves Metrics nil
-	Metric   string       // shown in the figure of a sweep; "" means the usual one
-	Chart    string       // the kind of that figure; "" means the usual one
+	Runs     int          // the number of runs per point; 0 leaves the choice to the experiment
+	Metrics  []sim.Metric // the metrics to show; nil means the default metrics
+	ShowsAll bool         // --metrics all was given; Metrics is nil then
+	Metric   string       // the metric in the figure of a sweep; "" means the default
+	Chart    string       // the kind of figure; "" means the default
 
-	InputNotes   []string          // how names and input files were understood, and what was left out
-	writtenPaths map[string]string // see asWritten
-	hasFile      bool
-	baseline     string // the values of --baseline
+	InputNotes   []string          // notes on how names and input files were read, and what was left out
+	writtenPaths map[string]string // maps resolved paths to the paths as written; see asWritten
+	hasFile      bool              // a scenario file was read
+	baseline     string            // the values of --baseline
 
 	FaultAxes []faultAxis // the lists and ranges in the faults
 	Data      DataInfo    // zero unless a protocol learns
 
-	protocol     string // or several, separated by commas; the membership may choose it
+	protocol     string // the protocols, separated by commas; a membership may change the default
 	graphOptions topology.FileOptions
 	graph        fileGraph
-	graphs       *Graphs // other scenarios may share them
+	graphs       *Graphs // the cache of graphs, which other scenarios may share
 	network      networkInputs
-	origins      map[string]int // the IDs of the values of --from, if it has names
-	merging      bool           // the runs are made already, so no file is read
+	origins      map[string]int // the node ID for each value of --from, if the flag has node names
+	merging      bool           // shards are being merged: the runs exist already, so no file is read
 }
 
 // New declares the settings of a command as flags.
 func New(fs *pflag.FlagSet, c settings.Command) *Scenario {
 	s := &Scenario{writtenPaths: make(map[string]string), graphs: new(Graphs)}
-	fs.SortFlags = false // the order on the command line is that of the axes
-	s.Given = settings.Bind(fs, c,
-		slices.Concat(topologyRows(), s.graphFileRows(), s.network.Rows(), s.runRows(), s.outputRows())...)
+	fs.SortFlags = false // the order of the flags on the command line is the order of the axes
+	rows := slices.Concat(topologyRows(), s.graphFileRows(), s.network.Rows(), s.runRows(), s.outputRows())
+	s.Given = settings.Bind(fs, c, rows...)
 	return s
 }
 
@@ -68,9 +68,12 @@ func (s *Scenario) sizes() []settings.Value { return s.Flag(nodesFlag).Values }
 
 // complete applies the preset and reads the matrix, either of which may decide the topology or its size.
 func (s *Scenario) complete() error {
-	if err := cmp.Or(s.CheckCommand(), s.Preset.SetFlags(s.Given)); err != nil {
+	commandErr := s.CheckCommand()
+	presetErr := s.Preset.SetFlags(s.Given)
+	if err := cmp.Or(commandErr, presetErr); err != nil {
 		return err
 	}
+
 	s.protocol = s.Text("protocol")
 	s.Topology = JoinTopologyName(s.Topology)
 	if err := s.readNetwork(); err != nil {

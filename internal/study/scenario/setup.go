@@ -10,22 +10,22 @@ import (
 	"gossip/topology"
 )
 
-// Setup is what all runs of a point have in common. Config adds a seed, which makes it one run.
+// Setup is what all runs of a point have in common. Config combines it with a seed to describe one run.
 type Setup struct {
 	settings.Network
-	Topology topology.Spec // each run has its own seed
+	Topology topology.Spec // each run replaces the seed of the spec with its own
 	Writes   []sim.Write
 	Values   Values
 	Data     *dataset.Set // see sim.Config
 	Curve    bool         // see sim.Config
 	Timeline bool         // see sim.Config
-	Graphs   *Graphs      // keeps graphs that runs share; nil: each run makes its own
+	Graphs   *Graphs      // the cache of graphs that runs share; if nil, each run makes its own graph
 
 	among     among
-	placement netmodel.Placement // of the nodes in the rows of the matrix
+	placement netmodel.Placement // assigns the nodes to the rows of the latency matrix
 }
 
-// Origins and values have random generators of their own, so that a change of one does not change the other.
+// Each kind of draw has a random stream of its own, so that a change to one kind does not affect the others.
 const (
 	originDraws = iota + 1
 	valueDraws
@@ -41,19 +41,36 @@ func (s *Setup) Config(seed uint64) (sim.Config, error) {
 	if err != nil {
 		return sim.Config{}, err
 	}
+
 	n := graph.Len()
 	cfg := sim.Config{
-		Graph: graph, Protocol: s.Protocol, Seed: seed, Network: s.Links, Rounds: s.Rounds,
-		Warmup: s.Load.Warmup, Values: s.Values.ForNodes(n, seed),
-		Error: s.Error, Until: s.Until, Curve: s.Curve, Zones: topology.ZonesOf(s.Topology, graph),
-		Settle: s.Settle, Writes: s.Writes, Signed: s.Node.Signed, Compress: s.Node.Compress, Data: s.Data,
+		Graph:    graph,
+		Protocol: s.Protocol,
+		Seed:     seed,
+		Network:  s.Links,
+		Rounds:   s.Rounds,
+		Warmup:   s.Load.Warmup,
+		Values:   s.Values.ForNodes(n, seed),
+		Error:    s.Error,
+		Until:    s.Until,
+		Curve:    s.Curve,
+		Zones:    topology.ZonesOf(s.Topology, graph),
+		Settle:   s.Settle,
+		Writes:   s.Writes,
+		Signed:   s.Node.Signed,
+		Compress: s.Node.Compress,
+		Data:     s.Data,
 		Timeline: s.Timeline,
 	}
 	cfg.Network.Table = netmodel.PlaceInCities(s.Links.Table, n, seed)
 	if cfg.Network.Uploads, err = s.Upload.Assign(n, seed); err != nil {
 		return cfg, err
 	}
-	if err = s.SetWorkload(&cfg); err == nil && (s.among.words != "" || s.Protocol.HasMembership()) {
+
+	if err := s.SetWorkload(&cfg); err != nil {
+		return cfg, err
+	}
+	if s.among.words != "" || s.Protocol.HasMembership() {
 		cfg.Affected = s.Faults.Affected(cfg.Faults)
 		cfg.Among, err = s.measuredNodes(cfg.Affected, seed)
 	}

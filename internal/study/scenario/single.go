@@ -26,11 +26,13 @@ func (s *Scenario) Single() (*Sweep, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	w := &Sweep{Scenario: s}
 	w.noteOtherDefaults()
 	if err := w.chooseProtocol(&setup); err != nil {
 		return nil, err
 	}
+
 	p, err := s.onlyCombination()
 	if err != nil {
 		return nil, err
@@ -38,17 +40,21 @@ func (s *Scenario) Single() (*Sweep, error) {
 	if err := setup.fill(p, s.setTopology, s.setRows, s.setNetwork, s.checkFileWeights); err != nil {
 		return nil, err
 	}
+
 	w.Points = []Point{{Values: p, Setup: &setup}}
 	if note := dataNote(s.Data.Size, setup.Nodes); setup.Data != nil && note != "" {
 		w.addNote(note)
 	}
-	if err := w.check(); err != nil || s.Command != settings.Compare {
+	if err := w.check(); err != nil {
 		return w, err
 	}
-	return w, s.setPermanentFaults(&setup)
+	if s.Command == settings.Compare {
+		return w, s.setPermanentFaults(&setup)
+	}
+	return w, nil
 }
 
-// chooseProtocol sets the protocol, and the topology that suits it if none is given.
+// chooseProtocol sets the protocol. If no topology is given, it chooses one that suits the protocol.
 func (w *Sweep) chooseProtocol(setup *Setup) (err error) {
 	s := w.Scenario
 	if !s.Supports("protocol") {
@@ -57,6 +63,7 @@ func (w *Sweep) chooseProtocol(setup *Setup) (err error) {
 		}
 		return nil
 	}
+
 	s.Preset.SetParams()
 	if setup.Protocol, err = s.Protocol(); err != nil {
 		return err
@@ -68,23 +75,29 @@ func (w *Sweep) chooseProtocol(setup *Setup) (err error) {
 	return nil
 }
 
-// noteOtherDefaults names the settings that a scenario file leaves open, if the simulator has other defaults.
+// noteOtherDefaults adds a note if a scenario file omits settings whose defaults differ from those of gossip simulate.
 func (w *Sweep) noteOtherDefaults() {
 	s := w.Scenario
 	if !s.hasFile {
 		return
 	}
+
 	var names []string
 	if len(s.Topology) == 0 && !s.Supports("protocol") {
 		names = append(names, topologyKey)
 	}
 	readsGraph := len(s.Topology) > 0 && s.Topology[0] == topology.File
 	for _, simulated := range Simulation().All {
-		if f := s.Flag(simulated.Name); f != nil && simulated.Default != "" && simulated.Default != f.Default &&
-			!s.IsGiven(f.Name) && f.String() == f.Default && !(f.Name == nodesFlag && readsGraph) {
+		f := s.Flag(simulated.Name)
+		if f == nil || (f.Name == nodesFlag && readsGraph) {
+			continue
+		}
+		defaultsDiffer := simulated.Default != "" && simulated.Default != f.Default
+		if defaultsDiffer && !s.IsGiven(f.Name) && f.String() == f.Default {
 			names = append(names, f.Name)
 		}
 	}
+
 	if names != nil {
 		w.addNote(fmt.Sprintf("the scenario does not set %s, so gossip %v uses other defaults than gossip simulate",
 			text.Or(names), s.Command))
@@ -100,6 +113,7 @@ func (s *Scenario) onlyCombination() (Combination, error) {
 	if slices.ContainsFunc(axes, Axis.Swept) {
 		return nil, problem.Usagef("topology %s: %v", strings.Join(s.Topology, " "), s.Command.OneValueError())
 	}
+
 	for _, f := range s.All {
 		if f.Form == settings.List && f.Values != nil {
 			axes = append(axes, axisOf(f))
@@ -109,8 +123,8 @@ func (s *Scenario) onlyCombination() (Combination, error) {
 	return points[0], err
 }
 
-// setPermanentFaults accepts the faults that do not depend on time: the two sides of compare publish at different
-// times.
+// setPermanentFaults reads the faults of gossip compare. It accepts only faults that do not depend on time, because
+// the simulation and the real network publish at different times.
 func (s *Scenario) setPermanentFaults(setup *Setup) error {
 	for _, text := range s.FaultTexts() {
 		f, err := fault.ParseWithNames(text, fault.Clock{}, s.names())
@@ -126,8 +140,8 @@ func (s *Scenario) setPermanentFaults(setup *Setup) error {
 	return cmp.Or(checkFaults(setup.Faults, setup.Nodes), checkLies(setup.Faults, setup.Protocol))
 }
 
-// Draw returns the graph for a seed, which is that of the first simulated run, and draws the cities and the
-// uploads of its nodes.
+// Draw returns the graph for a seed, and draws the cities and the upload rates of its nodes. The graph is the same as
+// in the first simulated run with that seed.
 func (s *Setup) Draw(seed uint64) (*topology.Graph, error) {
 	s.Topology.Seed = seed
 	graph, err := s.graph(seed)
@@ -138,7 +152,7 @@ func (s *Setup) Draw(seed uint64) (*topology.Graph, error) {
 	return graph, problem.AsUsage(err)
 }
 
-// Spec returns the topology for a command that needs nothing else. It reads no graph file. If the command has no
+// Spec returns the topology, for a command that needs no other settings. It reads no graph file. If the command has no
 // --num-nodes, the spec is not resolved.
 func (s *Scenario) Spec() (topology.Spec, error) {
 	s.Topology = JoinTopologyName(s.Topology)
@@ -152,6 +166,7 @@ func (s *Scenario) Spec() (topology.Spec, error) {
 	if !s.Supports(nodesFlag) {
 		return s.specOf(p)
 	}
+
 	var setup Setup
 	err = s.resolveTopology(&setup, p)
 	if setup.Topology.Kind == topology.File && s.IsGiven("zone-sizes") {

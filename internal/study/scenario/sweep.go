@@ -12,29 +12,27 @@ import (
 	"gossip/topology"
 )
 
-// Sweep is a checked scenario with all its points. There may be only one.
+// Sweep is a checked scenario with all its points. A sweep may have only one point.
 type Sweep struct {
 	Scenario *Scenario
 	given    givenFlags
 	axes     []Axis
 	Points   []Point
-	Swept    []Axis // those with several values
+	Swept    []Axis // the axes that have several values
 
 	Baseline Combination // the values of --baseline; nil without it
-	Version  string      // of the program that makes the runs
+	Version  string      // the version of the program that makes the runs
 	Inputs   []Input     // see HashInputs
 
-	File  topology.FileInfo // how the graph differs from the topology file
-	Notes []string          // what the result will lack
+	File topology.FileInfo // how the graph differs from the topology file
 
-	UnusedNotes []string // which settings have no effect
-
-	TopologyNote string // why the topology is not the default, although none was given; "" if it is
-
-	NetworkNotes []string // what was read for the latencies, and how gaps were filled
+	Notes        []string // warnings about what the results will lack
+	UnusedNotes  []string // notes on the settings that have no effect
+	TopologyNote string   // why another topology replaces the default; "" if none does
+	NetworkNotes []string // notes on what was read for the latencies, and how gaps were filled
 	PresetNotes  []string // see PresetUse.Notes
-	ParamNotes   []string // which parameters were adapted to others, or are refused by the real system
-	ModelNotes   []string // those of Notes that come from the protocol
+	ParamNotes   []string // notes on the parameters that were adapted, or that the real system refuses
+	ModelNotes   []string // the entries of Notes that come from the protocol
 }
 
 // Parse makes the sweep of the arguments of gossip simulate.
@@ -47,8 +45,8 @@ func ParseFor(c settings.Command, graphs *Graphs, words ...string) (*Sweep, erro
 	return s.parse(words)
 }
 
-// Variant is Parse for arguments that name the same matrix as those of the sweep. It does not read the file
-// again, because that may be a pipe.
+// Variant is Parse for arguments that name the same latency matrix as the sweep w. It does not read the matrix again,
+// because the file may be a pipe.
 func (w *Sweep) Variant(words ...string) (*Sweep, error) {
 	s := Simulation()
 	s.network.Matrix = w.Scenario.network.Matrix
@@ -68,8 +66,12 @@ func (s *Scenario) Sweep() (*Sweep, error) {
 	if err := s.complete(); err != nil {
 		return nil, err
 	}
-	topologyNote := cmp.Or(s.useUsualDegree(), s.fallBackToFull())
-	given := s.GivenFlags() // before axes completes the names of parameters
+	topologyNote := s.useUsualDegree()
+	if topologyNote == "" {
+		topologyNote = s.fallBackToFull()
+	}
+
+	given := s.GivenFlags() // must precede s.axes, which completes the names of parameters
 	axes, err := s.axes()
 	if err != nil {
 		return nil, err
@@ -81,6 +83,7 @@ func (s *Scenario) Sweep() (*Sweep, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	w := &Sweep{Scenario: s, given: given, axes: axes, TopologyNote: topologyNote, Version: version.Source()}
 	for _, axis := range axes {
 		if axis.Swept() {
@@ -90,6 +93,7 @@ func (s *Scenario) Sweep() (*Sweep, error) {
 	if w.Baseline, err = w.findBaseline(); err != nil {
 		return nil, err
 	}
+
 	inputs, err := s.readInputs()
 	if err != nil {
 		return nil, err
@@ -103,6 +107,7 @@ func (s *Scenario) Sweep() (*Sweep, error) {
 			return nil, problem.AsUsage(err)
 		}
 	}
+
 	if err := w.check(); err != nil {
 		return nil, err
 	}
@@ -111,20 +116,25 @@ func (s *Scenario) Sweep() (*Sweep, error) {
 
 // readInputs reads the files that all points share, except the graph and the matrix.
 func (s *Scenario) readInputs() (inputs Setup, err error) {
-	if inputs.Graphs = s.graphs; s.merging {
+	inputs.Graphs = s.graphs
+	if s.merging {
 		return inputs, nil
 	}
-	if inputs.Values, err = readValues(s.Text("values")); err == nil {
-		inputs.Data, err = s.readData()
+
+	if inputs.Values, err = readValues(s.Text("values")); err != nil {
+		return inputs, err
 	}
+	inputs.Data, err = s.readData()
 	return inputs, err
 }
 
-// check compares the points with the needs of the settings, and collects the notes about all of them.
+// check tests whether the points meet the needs of the given settings, and collects the notes about the whole sweep.
 func (w *Sweep) check() (err error) {
 	s := w.Scenario
 	w.UnusedNotes, err = s.Check(w.networks()...)
-	w.NetworkNotes, w.PresetNotes = s.network.notes, s.Preset.Notes
+
+	w.NetworkNotes = s.network.notes
+	w.PresetNotes = s.Preset.Notes
 	if s.Supports("protocol") {
 		w.ParamNotes = append(w.adaptationNotes(), w.ParamNotes...)
 	}
@@ -142,25 +152,29 @@ func (w *Sweep) networks() (all []*settings.Network) {
 	return all
 }
 
+// addPoint counts the edges of a point's graph, adds the notes about the point, and appends it to the sweep.
 func (w *Sweep) addPoint(p Point) error {
 	s := p.Setup
-	var edges float64
-	var err error
 	if s.Topology.Kind == topology.File {
 		g := w.Scenario.graph
-		edges, w.File = float64(g.Edges), topology.FileInfo{IDs: g.IDs, Names: g.Names, Remark: g.Remark,
-			KeptIDs: g.KeptIDs}
-	} else if edges, err = topology.EstimateEdges(s.Topology); err != nil {
-		return err
+		p.Edges = float64(g.Edges)
+		w.File = topology.FileInfo{IDs: g.IDs, Names: g.Names, Remark: g.Remark, KeptIDs: g.KeptIDs}
+	} else {
+		var err error
+		if p.Edges, err = topology.EstimateEdges(s.Topology); err != nil {
+			return err
+		}
 	}
-	p.Edges = edges
-	w.noteModel(s, edges)
+
+	w.noteModel(s, p.Edges)
 	w.noteWorkload(p)
+	w.noteFaults(p)
 	w.noteLiars(p)
-	w.noteFewPeers(s, edges)
+	w.noteFewPeers(s, p.Edges)
 	if p.Learns() {
 		w.noteLearning(p)
 	}
+
 	w.Points = append(w.Points, p)
 	return nil
 }

@@ -11,23 +11,27 @@ import (
 	"gossip/internal/sim"
 )
 
-// setRate sets the interval of messages, if a rate is given.
+// setRate sets the interval between messages, if a rate is given. It refuses messages that would outlast the run.
 func (s *Scenario) setRate(setup *Setup, rate settings.Value) error {
 	if setup.Load.Rate == 0 {
 		return nil
 	}
-	unit, until := time.Second, time.Duration(sim.DefaultUntil)
+
+	unit := time.Second
+	until := time.Duration(sim.DefaultUntil)
 	if s.IsSynchronous() {
 		unit = sim.RoundLength(setup.Protocol)
-		until, setup.Load.Round = sim.DefaultRounds*unit, unit
+		until = sim.DefaultRounds * unit
+		setup.Load.Round = unit
 	}
 	if setup.Until > 0 {
 		until = setup.Until
 	}
+
 	interval := float64(unit) / rate.Number
 	gaps := float64(setup.Load.Count - 1)
 	if setup.Load.IsPoisson && gaps > 0 {
-		gaps += float64(4 * math.Sqrt(gaps)) // standard deviations of their sum
+		gaps += float64(4 * math.Sqrt(gaps)) // a margin of four standard deviations of the sum of the gaps
 	}
 	if last := interval * gaps; last >= float64(until) {
 		take := "take"
@@ -38,11 +42,12 @@ func (s *Scenario) setRate(setup *Setup, rate settings.Value) error {
 			text.Thousands(setup.Load.Count), rate.Text, take).
 			WithHint("raise --rate or --until, or lower --messages")
 	}
+
 	setup.Load.Interval = interval
 	return nil
 }
 
-// clock says how the times of faults and writes are written.
+// clock returns the clock for parsing the times of faults and writes.
 func (s *Scenario) clock(setup *Setup) fault.Clock {
 	clock := fault.Clock{End: setup.Until}
 	if s.IsSynchronous() {
@@ -56,6 +61,7 @@ func (s *Scenario) setUntil(setup *Setup, _ Combination) error {
 	const (
 		maxRounds = 10_000_000
 		year      = 8760 * time.Hour
+		maxTime   = math.MaxInt64 / 4 // a quarter of the range of the simulated clock
 	)
 	until := s.Text("until")
 	if until == "" {
@@ -64,6 +70,7 @@ func (s *Scenario) setUntil(setup *Setup, _ Combination) error {
 		}
 		return nil
 	}
+
 	if !s.IsSynchronous() {
 		d, err := time.ParseDuration(until)
 		if err != nil || d <= 0 || d > year {
@@ -73,13 +80,15 @@ func (s *Scenario) setUntil(setup *Setup, _ Combination) error {
 		setup.Until = d
 		return nil
 	}
+
 	rounds, whole := settings.Whole.Parse(until)
 	if !whole || rounds < 1 || rounds > maxRounds {
 		return problem.Usagef("--until %s: with --synchronous it must be a number of rounds from 1 to %d",
 			until, maxRounds)
 	}
+
 	round := sim.RoundLength(setup.Protocol)
-	if time.Duration(rounds) > math.MaxInt64/4/round {
+	if time.Duration(rounds) > maxTime/round {
 		return problem.Usagef("--until %s: %.0f rounds of %v overflow the simulated clock",
 			until, rounds, round).WithHint("use fewer rounds or a shorter protocol interval")
 	}

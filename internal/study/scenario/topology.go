@@ -32,11 +32,11 @@ func topologyParamDomain(p topology.Param) settings.Domain {
 	if p.Type == topology.Int {
 		return settings.DomainOf(settings.Whole)
 	}
-	return settings.DomainOf(settings.Share) // the other parameters are chances
+	return settings.DomainOf(settings.Share) // the other parameters are probabilities
 }
 
-// topologyParamName returns the name of a parameter in results, with a prefix if a protocol has one of that
-// name.
+// topologyParamName returns the name that a parameter of a topology has in results. The name gets a prefix if a
+// protocol has a parameter of the same name.
 func topologyParamName(name string) string {
 	if catalog.ProtocolsWith(name) != nil {
 		return "topology_" + name
@@ -50,7 +50,7 @@ func spellTopology(name string) string {
 	return cmp.Or(kind.Name, name)
 }
 
-// JoinTopologyName makes one argument of a name with two words, such as power law.
+// JoinTopologyName joins the first two arguments if together they name a topology, such as power law.
 func JoinTopologyName(args []string) []string {
 	if len(args) < 2 || !strings.ContainsFunc(args[1], unicode.IsLetter) {
 		return args
@@ -62,8 +62,8 @@ func JoinTopologyName(args []string) []string {
 	return append([]string{name}, args[2:]...)
 }
 
-// topologyAxes returns the kinds of topologies and, if given, the positional parameter. Without a topology it
-// is that of start-network, or with --synchronous that of the papers.
+// topologyAxes returns the axis of the kinds of topologies and, if it is given, the axis of the positional parameter.
+// The default kind is random, as in start-network. With --synchronous it is full, as in the papers.
 func (s *Scenario) topologyAxes() ([]Axis, error) {
 	name := topology.Random
 	if s.IsSynchronous() {
@@ -73,9 +73,10 @@ func (s *Scenario) topologyAxes() ([]Axis, error) {
 		name = s.Topology[0]
 	}
 	if name == "" {
-		_, err := topology.Lookup(name)
+		_, err := topology.Lookup(name) // returns the error for an empty name
 		return nil, problem.AsUsage(err)
 	}
+
 	kinds, err := NewAxis("topology", name, settings.Names("a topology", spellTopology))
 	if err != nil {
 		return nil, problem.Usagef("TOPOLOGY: %v", err).
@@ -87,6 +88,7 @@ func (s *Scenario) topologyAxes() ([]Axis, error) {
 			return nil, s.explainMisplaced(problem.AsUsage(err))
 		}
 	}
+
 	if len(s.Topology) < 2 {
 		return []Axis{kinds}, nil
 	}
@@ -98,8 +100,8 @@ func (s *Scenario) topologyAxes() ([]Axis, error) {
 	return []Axis{kinds, argument}, s.explainMisplaced(err)
 }
 
-// topologyError makes a usage error of what is wrong with a topology. If no arguments named it, the hint says
-// which one it is.
+// topologyError turns an error about a topology into a usage error. If args is empty, the hint also says what the
+// default topology is.
 func topologyError(err error, args []string) error {
 	if err != nil && len(args) == 0 {
 		err = problem.WithHint(err,
@@ -108,35 +110,42 @@ func topologyError(err error, args []string) error {
 	return problem.AsUsage(err)
 }
 
-// explainMisplaced replaces the hint of an error about the arguments TOPOLOGY [PARAM] if the first one is a
-// number of nodes or a scenario file instead, or the last one is the value of a switch.
+// explainMisplaced replaces the hint of an error about the arguments TOPOLOGY [PARAM] if an argument was meant as
+// something else. The first argument may be a number of nodes or a scenario file, and the last the value of a switch.
 func (s *Scenario) explainMisplaced(err error) error {
 	args := s.Topology
 	if err == nil || len(args) == 0 {
 		return err
 	}
-	if _, notNumbers := settings.DomainOf(settings.Whole).Parse(args[0]); notNumbers == nil && s.Supports(nodesFlag) {
-		return problem.WithHint(err, "to set the number of nodes, write -n "+args[0])
+
+	first, last := args[0], args[len(args)-1]
+	parsesAs := func(kind settings.Kind, arg string) bool {
+		_, err := settings.DomainOf(kind).Parse(arg)
+		return err == nil
 	}
-	if _, notBooleans := settings.DomainOf(settings.BoolValue).Parse(args[len(args)-1]); notBooleans == nil {
+	switch {
+	case parsesAs(settings.Whole, first) && s.Supports(nodesFlag):
+		return problem.WithHint(err, "to set the number of nodes, write -n "+first)
+	case parsesAs(settings.BoolValue, last):
 		return problem.WithHint(err, fmt.Sprintf("the value of a switch follows an equals sign, as in --signed=%s "+
-			"or --compress=%[1]s", args[len(args)-1]))
-	}
-	if strings.HasSuffix(args[0], ".toml") && settings.AllDrivers.Has(s.Command) {
+			"or --compress=%[1]s", last))
+	case strings.HasSuffix(first, ".toml") && settings.AllDrivers.Has(s.Command):
 		return problem.WithHint(err,
-			"to read a scenario file, run gossip "+s.Command.String()+" --scenario "+text.ShellWord(args[0]))
+			"to read a scenario file, run gossip "+s.Command.String()+" --scenario "+text.ShellWord(first))
 	}
 	return err
 }
 
-// argumentAxis returns the positional parameter of a topology.
+// argumentAxis returns the axis of the positional parameter of a topology.
 func argumentAxis(kind topology.Kind, args []string) (Axis, error) {
 	i := slices.IndexFunc(kind.Params, topology.Param.Positional)
 	if i < 0 || len(args) > 2 || kind.Params[i].Type == topology.Path {
+		// The argument is a path, which cannot be swept, or it is a mistake, which SetArgument explains.
 		spec := topology.Spec{Values: make(map[string]float64)}
-		err := problem.AsUsage(spec.SetArgument(kind, args)) // its error says what is wrong
-		return Axis{Name: "path", Values: []settings.Value{{Text: spec.Path}}}, err
+		err := spec.SetArgument(kind, args)
+		return Axis{Name: "path", Values: []settings.Value{{Text: spec.Path}}}, problem.AsUsage(err)
 	}
+
 	param := kind.Params[i]
 	axis, err := NewAxis(topologyParamName(param.Name), args[1], topologyParamDomain(param))
 	if err != nil {
@@ -149,7 +158,7 @@ func argumentAxis(kind topology.Kind, args []string) (Axis, error) {
 	return axis, nil
 }
 
-// fileGraph is what a design needs to know about the graph in the file of the topology.
+// fileGraph is what an experiment needs to know about the graph in the topology file. See also topology.FileInfo.
 type fileGraph struct {
 	Nodes int   `json:"nodes"`
 	Edges int   `json:"edges"`
@@ -172,18 +181,25 @@ func (s *Scenario) GraphOptions() topology.FileOptions {
 // specOf returns the topology of a point. It leaves out the checks that depend on the number of nodes.
 func (s *Scenario) specOf(p Combination) (topology.Spec, error) {
 	kind, _ := topology.Lookup(p["topology"].Text) // topologyAxes has checked it
-	spec := topology.Spec{Kind: kind.Name, N: p["num_nodes"].Int(), Path: p["path"].Text,
-		File: s.GraphOptions(), Values: make(map[string]float64)}
+	spec := topology.Spec{
+		Kind:   kind.Name,
+		N:      p["num_nodes"].Int(),
+		Path:   p["path"].Text,
+		File:   s.GraphOptions(),
+		Values: make(map[string]float64),
+	}
 	if given := spec.File.Settings(); len(given) > 0 && kind.Name != topology.File {
 		flag := "--" + strings.ReplaceAll(given[0].Name, "_", "-")
 		return spec, problem.Usagef("topology %s reads no file, so %s does not apply", kind.Name, flag).
 			WithHint("omit " + flag + ", or choose the topology file PATH")
 	}
+
 	for _, param := range kind.Params {
 		if v := p[topologyParamName(param.Name)]; v.Numeric() {
 			spec.Values[param.Name] = v.Number
 		}
 	}
+
 	for _, f := range s.All {
 		if s.IsGiven(f.Name) && isTopologyFlag(f.Name) {
 			if err := kind.CheckFlag(f.Key(), f.Name); err != nil {
@@ -194,15 +210,19 @@ func (s *Scenario) specOf(p Combination) (topology.Spec, error) {
 	return spec, nil
 }
 
-// resolveTopology completes the topology of a point and places its nodes, unless they are in a file.
+// resolveTopology completes the topology of a point, and assigns its nodes to the rows of the latency matrix. For a
+// topology file, readGraph assigns the nodes later.
 func (s *Scenario) resolveTopology(setup *Setup, p Combination) error {
 	spec, err := s.specOf(p)
-	if err == nil && spec.Kind != topology.File {
-		setup.placement, err = s.network.Place(&spec, topology.FileInfo{})
-	}
 	if err != nil {
 		return err
 	}
+	if spec.Kind != topology.File {
+		if setup.placement, err = s.network.Place(&spec, topology.FileInfo{}); err != nil {
+			return err
+		}
+	}
+
 	setup.Topology, err = spec.Resolved()
 	return topologyError(err, s.Topology)
 }
@@ -212,11 +232,15 @@ func (s *Scenario) setTopology(setup *Setup, p Combination) error {
 	if err == nil && setup.Topology.Kind == topology.File {
 		err = s.readGraph(setup, p["num_nodes"].Int())
 	}
-	setup.Nodes, setup.TopologyKind, setup.HasZones = setup.Topology.N, setup.Topology.Kind, setup.Topology.HasZones()
+
+	setup.Nodes = setup.Topology.N
+	setup.TopologyKind = setup.Topology.Kind
+	setup.HasZones = setup.Topology.HasZones()
 	return err
 }
 
-// readGraph reads the topology file, which must have the number of nodes if that is given, and places its nodes.
+// readGraph reads the topology file, and assigns its nodes to the rows of the latency matrix. If -n is given, the file
+// must have that number of nodes.
 func (s *Scenario) readGraph(setup *Setup, nodes int) (err error) {
 	if !s.merging {
 		graph, err := setup.Graphs.Generate(setup.Topology)
@@ -224,9 +248,17 @@ func (s *Scenario) readGraph(setup *Setup, nodes int) (err error) {
 			return problem.AsUsage(err)
 		}
 		file := graph.FileInfo()
-		s.graph = fileGraph{Nodes: graph.Len(), Edges: graph.EdgeCount(), IDs: file.IDs, Names: file.Names,
-			Remark: file.Remark, KeptIDs: file.KeptIDs, HasNumbers: netmodel.HasEdgeNumbers(graph)}
+		s.graph = fileGraph{
+			Nodes:      graph.Len(),
+			Edges:      graph.EdgeCount(),
+			IDs:        file.IDs,
+			Names:      file.Names,
+			Remark:     file.Remark,
+			KeptIDs:    file.KeptIDs,
+			HasNumbers: netmodel.HasEdgeNumbers(graph),
+		}
 	}
+
 	if s.IsGiven(nodesFlag) && s.graph.Nodes != nodes {
 		return problem.Usagef("the topology file has %s, but -n is %d", text.Amount(s.graph.Nodes, "node"), nodes).
 			WithHint("omit -n")

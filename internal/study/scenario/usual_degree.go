@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/settings"
@@ -12,7 +13,7 @@ import (
 )
 
 // UsualTopology returns the arguments TOPOLOGY [PARAM] that give n nodes as many peers as a protocol is designed
-// for, and a note that says so. It returns nil for a protocol that works with any number.
+// for, and a note that says so. It returns nil for a protocol that works with any number of peers.
 func UsualTopology(info gossip.ProtocolInfo, n int) (args []string, note string) {
 	if info.Multicasts {
 		return []string{topology.Full}, fmt.Sprintf("using the topology %s, because with protocol %s the origin "+
@@ -21,48 +22,58 @@ func UsualTopology(info gossip.ProtocolInfo, n int) (args []string, note string)
 	if info.Degree == 0 {
 		return nil, ""
 	}
+
 	degree := info.Degree + info.Degree%2 // an even degree is possible for any number of nodes
-	args, name := []string{topology.Random, strconv.Itoa(degree)}, fmt.Sprintf("random %d", degree)
+	args = []string{topology.Random, strconv.Itoa(degree)}
 	if n <= degree {
-		args, name = []string{topology.Full}, topology.Full
+		args = []string{topology.Full}
 	}
 	return args, fmt.Sprintf("using the topology %s, because protocol %s is designed for about %d peers",
-		name, info.Name, info.Degree)
+		strings.Join(args, " "), info.Name, info.Degree)
 }
 
-// useUsualDegree chooses the topology if none is given and a protocol has a Degree. It applies to all points,
-// so that they remain comparable. It returns a note if it did.
+// useUsualDegree chooses the topology if none is given and a protocol is designed for a certain number of peers. The
+// choice applies to all points, so that they remain comparable. The result is a note about the choice, or "" if
+// nothing changed.
 func (s *Scenario) useUsualDegree() (note string) {
 	protocols := s.protocols()
 	if len(s.Topology) > 0 || len(protocols) == 0 || s.IsGiven("membership") {
 		return ""
 	}
+
 	densest := slices.MaxFunc(protocols, func(a, b gossip.ProtocolInfo) int { return a.Degree - b.Degree })
-	if len(protocols) == 1 && densest.Multicasts { // most others would send over all links of a complete graph
+	// A multicast gets a complete graph only if it is the sole protocol: most others would send over all its links.
+	if len(protocols) == 1 && densest.Multicasts {
 		s.Topology, note = UsualTopology(densest, 0)
 		return note
 	}
 	if densest.Degree == 0 {
 		return ""
 	}
-	fewest := slices.MinFunc(s.sizes(), func(a, b settings.Value) int { return cmp.Compare(a.Number, b.Number) })
-	most := slices.MaxFunc(s.sizes(), func(a, b settings.Value) int { return cmp.Compare(a.Number, b.Number) })
+
+	byNumber := func(a, b settings.Value) int { return cmp.Compare(a.Number, b.Number) }
+	fewest, most := slices.MinFunc(s.sizes(), byNumber), slices.MaxFunc(s.sizes(), byNumber)
 	if fewest.Int() <= densest.Degree && most.Int() > 2*densest.Degree {
-		return "" // no one topology suits these sizes
+		return "" // no single topology suits all these sizes
 	}
 	s.Topology, note = UsualTopology(densest, fewest.Int())
 	return note
 }
 
-// noteFewPeers says if a graph has far fewer links than the protocol is designed for.
+// noteFewPeers adds a note if a graph has far fewer links than the protocol is designed for.
 func (w *Sweep) noteFewPeers(s *Setup, edges float64) {
-	info, n := s.Protocol.Info(), float64(s.Topology.N)
-	hasAllPeers := !s.Protocol.HasOverlay() && (s.Protocol.HasMembership() || 2*edges >= n*(n-1))
+	info := s.Protocol.Info()
+	n := float64(s.Topology.N)
+	isComplete := 2*edges >= n*(n-1)
+	hasAllPeers := !s.Protocol.HasOverlay() && (s.Protocol.HasMembership() || isComplete)
 	if info.Multicasts && !hasAllPeers {
 		w.addNote("with protocol " + info.Name + ", the first copies reach only the origin's peers, and the other " +
 			"nodes wait for the repair; the protocol is designed for networks in which all nodes are peers")
 	}
-	if degree := 2 * edges / n; !s.Protocol.HasMembership() && degree < min(float64(info.Degree), n-1)/2 {
+
+	meanDegree := 2 * edges / n
+	wantedDegree := min(float64(info.Degree), n-1)
+	if !s.Protocol.HasMembership() && meanDegree < wantedDegree/2 {
 		w.addNote(fmt.Sprintf("protocol %s is designed for about %d peers; with less than half as many on "+
 			"average, most nodes forward to all their peers, while a hub can skip peers that have no other "+
 			"source", info.Name, info.Degree))

@@ -9,9 +9,9 @@ import (
 	"gossip/internal/model/settings"
 )
 
-// This file writes settings as the figures and tables of a paper have them.
+// This file formats settings for the figures and tables of a paper.
 
-// Label names a setting.
+// Label returns the name of a setting in figures and tables.
 func (s *Scenario) Label(name string) string {
 	if axis, ok := s.FaultAxisNamed(name); ok {
 		return axis.words
@@ -22,7 +22,8 @@ func (s *Scenario) Label(name string) string {
 	return text.Words(s.AsTyped(name))
 }
 
-// Heading is Label for the top of a column. A parameter keeps its case, because it can be a symbol, such as k.
+// Heading returns the capitalized Label, for a column heading. A parameter keeps its case, because it can be a symbol,
+// such as k.
 func (s *Scenario) Heading(name string) string {
 	if s.Params.Has(name) {
 		return s.Label(name)
@@ -30,14 +31,15 @@ func (s *Scenario) Heading(name string) string {
 	return text.Capitalized(s.Label(name))
 }
 
-// flagOf returns the flag of the setting with some name in results, or nil.
+// flagOf returns the flag of a setting, given the setting's name in results. It returns nil if there is no such flag.
 func (s *Scenario) flagOf(name string) *settings.Flag {
 	return s.Flag(strings.ReplaceAll(name, "_", "-"))
 }
 
-// SettingText writes a value, with the name of its setting unless the value shows it.
+// SettingText writes a value after the label of its setting. It omits the label if the value is clear without it.
 func (s *Scenario) SettingText(name string, v settings.Value) string {
-	switch value := s.ValueText(name, v); {
+	value := s.ValueText(name, v)
+	switch {
 	case name == "num_nodes":
 		return text.Count(v.Int(), "node")
 	case name == "topology", name == "protocol", name == "membership", name == "size":
@@ -57,19 +59,25 @@ var (
 
 // ValueText writes a value with a space before each unit, such as 128 KB or 50 Mbit/s.
 func (s *Scenario) ValueText(name string, v settings.Value) string {
-	words, f := v.Shown(), s.flagOf(name)
+	words := v.Shown()
+	f := s.flagOf(name)
+	isLinkSetting := f != nil && f.Section == settings.LinkSection && f.IsList()
 	switch {
 	case name == "num_nodes":
 		return text.Thousands(v.Int())
-	case v.Kind == settings.Share && v.Typed == "": // the axes are in percent, too
-		return new(flags.Fraction(v.Number)).String()
+	case v.Kind == settings.Share && v.Typed == "": // write a percentage, as the axes of figures do
+		fraction := flags.Fraction(v.Number)
+		return fraction.String()
 	case v.Kind == settings.Size && !strings.HasSuffix(words, "B"):
 		words = text.DecimalSize(int64(v.Number))
 	case v.Kind == settings.Rate, name == "upload":
-		words = strings.NewReplacer("=", " at ", ",", ", ").Replace(rateUnit().ReplaceAllString(words, "$1/s"))
-	case !v.Numeric() && (f == nil || f.Section != settings.LinkSection || !f.IsList()):
-		return words // it may be a name or a path
+		words = rateUnit().ReplaceAllString(words, "$1/s")
+		words = strings.NewReplacer("=", " at ", ",", ", ").Replace(words)
+	case !v.Numeric() && !isLinkSetting:
+		return words // the value may be a name or a path
 	}
-	words = minutes().ReplaceAllString(quantity().ReplaceAllString(words, "$1 $2"), "$1 min")
+
+	words = quantity().ReplaceAllString(words, "$1 $2")
+	words = minutes().ReplaceAllString(words, "$1 min")
 	return strings.NewReplacer("..", "–", " us", " µs").Replace(words)
 }

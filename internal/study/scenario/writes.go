@@ -2,7 +2,6 @@ package scenario
 
 import (
 	"errors"
-	"slices"
 
 	"gossip/internal/base/problem"
 	"gossip/internal/base/text"
@@ -18,6 +17,7 @@ func (s *Scenario) setWrites(setup *Setup, _ Combination) error {
 		if err != nil {
 			return problem.Wrap(problem.AsUsage(err), "--write %q", text.Excerpt(arg, 60))
 		}
+
 		w, err := parseWrite(words, s.clock(setup))
 		if err == nil {
 			err = w.Check(setup.Topology.N)
@@ -28,7 +28,9 @@ func (s *Scenario) setWrites(setup *Setup, _ Combination) error {
 		}
 		setup.Writes = append(setup.Writes, w)
 	}
-	if setup.HasWrites = len(setup.Writes) > 0; setup.HasWrites && !s.IsGiven("messages") {
+
+	setup.HasWrites = len(setup.Writes) > 0
+	if setup.HasWrites && !s.IsGiven("messages") {
 		setup.Load.Count = 0
 	}
 	return nil
@@ -36,7 +38,7 @@ func (s *Scenario) setWrites(setup *Setup, _ Combination) error {
 
 // commandLength returns how many of the words of a write are its operation, key and value.
 func commandLength(words []string) int {
-	if slices.Index(words, string(crdt.Delete)) == 0 {
+	if len(words) > 0 && words[0] == string(crdt.Delete) { // a deletion has no value
 		return min(len(words), 2)
 	}
 	return min(len(words), 3)
