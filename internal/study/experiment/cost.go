@@ -13,20 +13,20 @@ import (
 	"gossip/internal/study/scenario"
 )
 
-// Memory of a run in bytes, rounded up. It was measured with up to a million nodes and 20 million packets in
-// flight. The estimate only has to refuse runs that are too large for the machine.
+// These constants give the memory of a run in bytes, rounded up. They were measured with up to a million nodes and 20
+// million packets in flight. The estimate only has to be good enough to refuse runs that are too large for the machine.
 const (
 	memoryPerNode        = 600
 	memoryPerTimers      = 1000 // added for each node of a protocol that works in cycles
-	memoryPerHeartbeats  = 1500 // the same for a protocol that reacts to messages, and has heartbeats
+	memoryPerHeartbeats  = 1500 // added for each node of a protocol that reacts to messages and has heartbeats
 	memoryPerUplink      = 600  // added for each node with --upload
 	memoryPerEdge        = 32
 	memoryPerDelivery    = 100
 	memoryPerRumor       = 900  // for a delivery, if the node keeps spreading the message in cycles
 	memoryPerPacket      = 200  // for a packet in flight or a stored path
-	memoryPerTopicList   = 550  // for a list of topics in flight, its confirmation, and what both ends keep
+	memoryPerTopicList   = 550  // for a list of topics in flight, its confirmation, and the state at both ends
 	memoryPerTextByte    = 1.25 // for the texts, and the lines that real nodes would write
-	memoryPerRoundPacket = 100  // added in rounds: memory holds the packets of two rounds at once
+	memoryPerRoundPacket = 100  // added in synchronous rounds, where the packets of two rounds exist at once
 )
 
 // meshCopies is how many copies of a message a node gets with a protocol that has heartbeats.
@@ -39,63 +39,88 @@ func estimateMemory(s *scenario.Setup, nodes int, edges float64) int64 {
 	if 2*edges < n*(n-1) { // a complete graph stores no edges
 		need += edges * memoryPerEdge
 	}
-	if s.Upload.String() != "" || s.Links.Bandwidth > 0 && s.Load.Urgent != nil {
+	hasPriorityQueues := s.Links.Bandwidth > 0 && s.Load.Urgent != nil
+	if s.Upload.String() != "" || hasPriorityQueues {
 		need += n * memoryPerUplink
 	}
 	messages := float64(s.Load.Count)
 	need += messages * s.Load.MeanSize() * memoryPerTextByte // nodes share the texts
-	switch _, cycles := s.Protocol.Interval(); {
-	case !s.Protocol.Info().SpreadsMessages():
-	case cycles && !s.Protocol.Info().Periodic:
-		need += n*memoryPerHeartbeats + messages*(n*memoryPerDelivery+min(2*edges, n*meshCopies)*memoryPerPacket) +
-			edges*memoryPerPacket // at a heartbeat, packets may go to a part of all peers
+
+	switch {
+	case !s.Protocol.Info().SpreadsMessages(): // there are no deliveries and no copies
+	case hasHeartbeats(s.Protocol):
+		copies := min(2*edges, n*meshCopies)
+		perMessage := n*memoryPerDelivery + copies*memoryPerPacket
+		atHeartbeat := edges * memoryPerPacket // at a heartbeat, a node may send packets to some of its peers
+		need += n*memoryPerHeartbeats + messages*perMessage + atHeartbeat
 		need += topicLists(s, edges) * memoryPerTopicList
-	case cycles:
+	case hasCycles(s.Protocol):
 		need += n*memoryPerTimers + n*messages*memoryPerRumor
 	default:
-		copies := 2 * edges * messages // each link carries each message once in each direction
-		isTree := edges < n            // no copy comes back there, so the relay limit changes nothing
-		if s.Protocol.Info().RelaysDuplicates && !isTree {
-			copies *= float64(max(s.Load.Relays, 1))
-		}
-		packet := float64(memoryPerPacket)
-		if s.Rounds.Synchronous {
-			packet += memoryPerRoundPacket
-		}
-		degree := 2 * edges / n // in a denser graph more copies exist at once
-		need += n*messages*memoryPerDelivery + copies*packet*degree/(degree+4)
+		need += floodingMemory(s, n, edges)
 	}
 	return int64(math.Min(need, math.MaxInt64/2))
 }
 
-// topicLists returns how many lists of topics are sent at the start: with a protocol that has heartbeats, each
-// subscriber sends one to each peer.
+// floodingMemory returns the bytes for the deliveries and the packets of a protocol that sends over every link.
+func floodingMemory(s *scenario.Setup, n, edges float64) float64 {
+	messages := float64(s.Load.Count)
+	copies := 2 * edges * messages // each link carries each message once in each direction
+	isTree := edges < n            // in a tree, no copy comes back, so the relay limit changes nothing
+	if s.Protocol.Info().RelaysDuplicates && !isTree {
+		copies *= float64(max(s.Load.Relays, 1))
+	}
+
+	perPacket := float64(memoryPerPacket)
+	if s.Rounds.Synchronous {
+		perPacket += memoryPerRoundPacket
+	}
+
+	// The denser the graph, the larger the fraction of the copies that exist at once.
+	degree := 2 * edges / n
+	inFlight := copies * perPacket * degree / (degree + 4)
+	return n*messages*memoryPerDelivery + inFlight
+}
+
+// hasCycles reports whether the nodes of a protocol act at intervals, in cycles or in heartbeats.
+func hasCycles(p *gossip.Protocol) bool {
+	_, ok := p.Interval()
+	return ok
+}
+
+// hasHeartbeats reports whether a protocol forwards messages when they arrive, and also acts at intervals.
+func hasHeartbeats(p *gossip.Protocol) bool { return hasCycles(p) && !p.Info().Periodic }
+
+// topicLists returns how many lists of topics are sent at the start. With a protocol that has heartbeats, each
+// subscriber sends a list to each peer.
 func topicLists(s *scenario.Setup, edges float64) float64 {
-	if _, cycles := s.Protocol.Interval(); s.Load.Topic == "" || !cycles || s.Protocol.Info().Periodic {
+	if s.Load.Topic == "" || !hasHeartbeats(s.Protocol) {
 		return 0
 	}
 	return 2 * edges * cmp.Or(s.Load.Subscribers, 1)
 }
 
-// Time of a run on one core, rounded up. It was measured with up to a million packets in flight.
+// These constants give the time of a run on one core, rounded up. They were measured with up to a million packets in
+// flight.
 const (
 	timePerPacket    = 1 * time.Microsecond  // for protocols that send over every link
-	timePerDelivery  = 10 * time.Microsecond // for those that work in cycles: some 15 packets, and timers
+	timePerDelivery  = 10 * time.Microsecond // for protocols that work in cycles: about 15 packets, and timers
 	timePerTopicList = 7 * time.Microsecond  // see topicLists
-	timePerAggregate = 25 * time.Microsecond // for each node that computes a mean to a millionth
+	timePerAggregate = 25 * time.Microsecond // for each node, to compute a mean with an error of a millionth
 )
 
-// estimateTime roughly estimates the time of a run on one core. It ignores the speed of the machine: the
+// estimateTime roughly estimates the time of a run on one core. It ignores the speed of the machine, because the
 // estimate decides the number of runs, which must be the same everywhere.
 func estimateTime(protocol *gossip.Protocol, nodes int, edges float64, messages, relays int) time.Duration {
 	n := float64(nodes)
 	var estimate float64
-	switch _, cycles := protocol.Interval(); {
+	switch {
 	case protocol.Info().Aggregates():
 		estimate = n * float64(timePerAggregate)
-	case cycles && !protocol.Info().Periodic:
-		estimate = (n*float64(messages+1))*float64(timePerDelivery) + 2*edges*float64(timePerPacket)
-	case cycles:
+	case hasHeartbeats(protocol):
+		deliveries := n * float64(messages+1)
+		estimate = deliveries*float64(timePerDelivery) + 2*edges*float64(timePerPacket)
+	case hasCycles(protocol):
 		estimate = n * float64(messages) * float64(timePerDelivery)
 	default:
 		packets := 2 * edges * float64(messages)
@@ -107,72 +132,104 @@ func estimateTime(protocol *gossip.Protocol, nodes int, edges float64, messages,
 	return time.Duration(math.Min(estimate, 1<<62))
 }
 
-// estimateDigests returns the time that the cycles add to a run of a protocol that gives up on messages. They go
-// on between the messages, and after a fault until the nodes have given up.
+// estimateDigests returns the time that the cycles add to a run of a protocol that gives up on messages. The cycles
+// continue between the messages, and after a fault until the nodes have given up.
 func estimateDigests(s *scenario.Setup) time.Duration {
-	const timePerCycle, timePerID, usualMaxIDs = 2 * time.Microsecond, 200 * time.Nanosecond, 256
-	givesUpAfter, count := float64(s.Protocol.GivesUpAfter()), float64(s.Load.Count)
-	if givesUpAfter == 0 || count == 0 {
+	const (
+		timePerCycle = 2 * time.Microsecond
+		timePerID    = 200 * time.Nanosecond // for each message ID in a digest
+		usualMaxIDs  = 256
+	)
+	givesUpAfter := float64(s.Protocol.GivesUpAfter())
+	messages := float64(s.Load.Count)
+	if givesUpAfter == 0 || messages == 0 {
 		return 0
 	}
-	length := (count - 1) * float64(s.Load.Interval)
-	if line, _ := s.Faults.Timeline(s.Topology.N, 0); len(line) > 0 { // setFaults has checked the plan
-		length = max(length, float64(line[len(line)-1].At)) + givesUpAfter
+
+	runLength := (messages - 1) * float64(s.Load.Interval)
+	timeline, _ := s.Faults.Timeline(s.Topology.N, 0) // Scenario.Sweep has checked the plan
+	if len(timeline) > 0 {
+		lastChange := float64(timeline[len(timeline)-1].At)
+		runLength = max(runLength, lastChange) + givesUpAfter
 	}
 	if s.Until > 0 {
-		length = min(length, float64(s.Until))
+		runLength = min(runLength, float64(s.Until))
 	}
+
+	recentMessages := givesUpAfter / float64(max(s.Load.Interval, 1))
+	idsPerDigest := min(messages, usualMaxIDs, recentMessages)
+	perCycle := float64(timePerCycle) + idsPerDigest*float64(timePerID)
 	interval, _ := s.Protocol.Interval()
-	recent := min(count, usualMaxIDs, givesUpAfter/float64(max(s.Load.Interval, 1)))
-	cycles := float64(s.Topology.N) * length / float64(interval)
-	return time.Duration(min(cycles*(float64(timePerCycle)+recent*float64(timePerID)), 1<<60))
+	cycles := float64(s.Topology.N) * runLength / float64(interval)
+	return time.Duration(min(cycles*perCycle, 1<<60))
 }
 
-// estimateMembership returns the memory and the time that a membership adds to a run. With a full view each
-// node keeps and passes on what has happened to each other one.
+// estimateMembership returns the memory and the time that a membership adds to a run. With a full view, each node
+// stores and forwards the news about every other node that a fault hits.
 func estimateMembership(s *scenario.Setup) (int64, time.Duration) {
 	const (
-		memoryPerMember, timePerPeriod = 10_000, 20 * time.Microsecond
-		memoryPerNews, timePerNews     = 400, 20 * time.Microsecond
-		memoryPerSuspect               = 120 // at each node, for a member that has refuted a suspicion
-		usualPeriods                   = 40
+		memoryPerMember  = 10_000
+		memoryPerNews    = 400
+		memoryPerSuspect = 120 // at each node, for a member that has refuted a suspicion
+
+		timePerPeriod = 20 * time.Microsecond
+		timePerNews   = 20 * time.Microsecond
+		usualPeriods  = 40
 	)
 	if !s.Protocol.HasMembership() {
 		return 0, 0
 	}
-	n, hit := float64(s.Topology.N), 0.0
-	if s.Protocol.Membership().FullView {
-		line, _ := s.Faults.Timeline(s.Topology.N, 0) // setFaults has checked the plan
-		for _, c := range line {
-			if c.Kind == fault.RuleEnd && c.Others != nil {
-				continue
-			}
-			if c.Kind == fault.Lose && len(c.Others) < len(c.Nodes) { // the news is about the smaller side
-				c.Nodes = c.Others
-			}
-			hit = min(hit+float64(len(c.Nodes)+len(slices.Concat(c.Groups...))), n)
-		}
+
+	n := float64(s.Topology.N)
+	hasFullView := s.Protocol.Membership().FullView
+	hit := 0.0
+	if hasFullView {
+		hit = nodesHitByFaults(s)
 	}
 	periods := float64(usualPeriods + s.Until/s.Protocol.Period())
 	runTime := n * (periods*float64(timePerPeriod) + hit*float64(timePerNews))
 	memory := n * (memoryPerMember + hit*memoryPerNews)
+
+	// Add the costs that grow with the number of pairs of nodes.
 	pairBytes, pairTime := s.Protocol.PairCost(s.Links.LongestLatency())
 	memory += n * n * pairBytes
-	if s.Protocol.Membership().FullView && pairBytes == 0 {
-		memory += n * n * min(periods*failedProbes(s.Links.Loss), 1) * memoryPerSuspect
+	if hasFullView && pairBytes == 0 {
+		suspectedFraction := min(periods*failedProbes(s.Links.Loss), 1)
+		memory += n * n * suspectedFraction * memoryPerSuspect
 	}
 	runTime += n * n * (periods + float64(s.Protocol.SettlePeriods())) * float64(pairTime)
 	return int64(min(memory, 1<<61)), time.Duration(min(runTime, 1<<61))
 }
 
-// failedProbes estimates the fraction of SWIM's probes that fail by loss: the ping or its reply, one of the four
-// packets of each of three helpers, and the same over TCP.
+// nodesHitByFaults estimates how many nodes the faults hit. A node counts once for each change in the timeline that
+// names it, but the result is at most the number of nodes.
+func nodesHitByFaults(s *scenario.Setup) float64 {
+	n := float64(s.Topology.N)
+	timeline, _ := s.Faults.Timeline(s.Topology.N, 0) // Scenario.Sweep has checked the plan
+
+	hit := 0.0
+	for _, change := range timeline {
+		if change.Kind == fault.RuleEnd && change.Others != nil {
+			continue
+		}
+		named := len(change.Nodes)
+		if change.Kind == fault.Lose { // the news is about the smaller side
+			named = min(named, len(change.Others))
+		}
+		grouped := len(slices.Concat(change.Groups...))
+		hit = min(hit+float64(named+grouped), n)
+	}
+	return hit
+}
+
+// failedProbes estimates the fraction of SWIM's probes that fail because of packet loss. For that, the direct ping must
+// lose one of its two packets, and so must the ping over TCP. Each of three helpers must lose one of its four packets.
 func failedProbes(loss float64) float64 { return math.Pow(2*loss, 2) * math.Pow(4*loss, 3) }
 
 // RunTime returns the estimated time of the longest run.
 func (d *Design) RunTime() time.Duration { return d.runTime }
 
-// PairTime returns the estimated time of the longest run if it grows with the square of the nodes, and else 0.
+// PairTime returns RunTime if the time of some run grows with the square of the number of nodes, and 0 otherwise.
 func (d *Design) PairTime() time.Duration {
 	for _, point := range d.Points {
 		if point.Setup.Protocol.ListExchanges() > 0 {
@@ -182,11 +239,11 @@ func (d *Design) PairTime() time.Duration {
 	return 0
 }
 
-// defaultRuns returns the default number of runs of a point: 20, or as many as one core makes in 4 seconds,
-// but at least 3 for a confidence interval.
+// defaultRuns returns the default number of runs of a point. That is as many as one core makes in 4 seconds, but at
+// most 20, and at least 3 so that there is a confidence interval.
 func defaultRuns(runTime time.Duration) int {
 	const (
-		budget  = 4 * time.Second // of one core
+		budget  = 4 * time.Second // the time of one core
 		minRuns = 3
 		maxRuns = 20
 	)
@@ -196,33 +253,53 @@ func defaultRuns(runTime time.Duration) int {
 	return max(int(budget/runTime), minRuns)
 }
 
-// estimateCompression returns the time that compression adds to a run. Each node compresses each short message,
-// and the simulator reuses the result for long ones.
+// estimateCompression returns the time that compression adds to a run. Every node compresses each short message anew.
+// For a long message, the simulator reuses the first result, unless linger batches the packets.
 func estimateCompression(s *scenario.Setup) time.Duration {
-	const perFrame, perByte, longFrom = 40 * time.Microsecond, 50 * time.Nanosecond, 1 << 10
+	const (
+		timePerFrame = 40 * time.Microsecond
+		timePerByte  = 50 * time.Nanosecond
+		minLongSize  = 1 << 10 // bytes
+	)
 	if !s.Node.Compress {
 		return 0
 	}
-	frames, size := float64(s.Load.Count), s.Load.MeanSize()
-	if size < longFrom || s.Protocol.Linger() > 0 {
+
+	frames := float64(s.Load.Count)
+	size := s.Load.MeanSize()
+	if size < minLongSize || s.Protocol.Linger() > 0 {
 		frames *= float64(s.Topology.N)
 	}
-	return time.Duration(min(frames*float64(perFrame+perByte*time.Duration(size)), float64(time.Hour)))
+	perFrame := timePerFrame + timePerByte*time.Duration(size)
+	return time.Duration(min(frames*float64(perFrame), float64(time.Hour)))
 }
 
 // estimateLearning returns the memory and the time that the models add to a run, rounded up.
 func estimateLearning(s *scenario.Setup, data dataset.Size, edges float64) (int64, time.Duration) {
 	const (
-		bytesPerWeight, modelsPerNode = 8, 4 // with those in flight, and garbage
-		nsPerTrainingCell             = 2
-		nsPerTestCell, testsPerNode   = 0.5, 45
-		nsPerPacket, nsPerWeight      = 1000, 10
+		bytesPerWeight = 8
+		modelsPerNode  = 4 // including the models in flight, and garbage
+		testsPerNode   = 45
+
+		nsPerTrainingCell = 2
+		nsPerTestCell     = 0.5
+		nsPerPacket       = 1000
+		nsPerWeight       = 10
 	)
-	n, features := float64(s.Topology.N), float64(data.Features)
+	n := float64(s.Topology.N)
+	features := float64(data.Features)
+	trainingCells := float64(data.TrainingRows) * features
+	testCells := float64(data.TestRows) * features
+
+	weights := n * modelsPerNode * features
+	packets := min(edges, 4*n)
+	memory := bytesPerWeight*(weights+trainingCells) + packets*memoryPerPacket
+
+	// The conversions to float64 prevent fused operations, so that the estimate is the same on every machine.
 	cycles := float64(s.Until / sim.RoundLength(s.Protocol))
-	trainingCells, testCells := float64(data.TrainingRows)*features, float64(data.TestRows)*features
-	memory := bytesPerWeight*(n*modelsPerNode*features+trainingCells) + min(edges, 4*n)*memoryPerPacket
-	perCycle := float64(trainingCells*nsPerTrainingCell) + float64(n*(nsPerPacket+float64(features*nsPerWeight)))
-	runTime := float64(cycles*perCycle) + float64(min(cycles, testsPerNode)*n*testCells*nsPerTestCell)
+	perPacket := nsPerPacket + float64(features*nsPerWeight)
+	perCycle := float64(trainingCells*nsPerTrainingCell) + float64(n*perPacket)
+	tests := min(cycles, testsPerNode) * n
+	runTime := float64(cycles*perCycle) + float64(tests*testCells*nsPerTestCell)
 	return int64(min(memory, 1<<61)), time.Duration(min(runTime, 1<<61))
 }

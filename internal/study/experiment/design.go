@@ -13,14 +13,15 @@ import (
 // Design is a sweep together with the number of its runs, their estimated cost, and the way to make them.
 type Design struct {
 	*scenario.Sweep
-	Runs    int // of each point
-	Workers int // runs at the same time, see Fit; 0: one for each processor
+	Runs    int // the number of runs per point
+	Workers int // the number of concurrent runs, see Fit; 0 means one per processor
 
-	// Make makes a run, or several with the same seed. Several goroutines call it at once.
+	// Make makes one run. It may execute several simulations with the same seed for that. Several goroutines call it at
+	// once.
 	Make func(context.Context, *sim.Worker, sim.Config) (Run, error)
 
-	memory  int64         // estimated bytes of the largest run
-	runTime time.Duration // estimate for the longest run
+	memory  int64         // the estimated memory of the largest run, in bytes
+	runTime time.Duration // the estimated time of the longest run
 }
 
 // NewDesign plans the runs of a sweep in the simulator.
@@ -29,7 +30,8 @@ func NewDesign(sweep *scenario.Sweep) (*Design, error) {
 	d.Make = d.simulate
 	for _, p := range d.Points {
 		memory, runTime := d.estimate(p)
-		d.memory, d.runTime = max(d.memory, memory), max(d.runTime, runTime)
+		d.memory = max(d.memory, memory)
+		d.runTime = max(d.runTime, runTime)
 	}
 	return d, d.setRuns()
 }
@@ -45,26 +47,34 @@ func ParseDesign(words ...string) (*Design, error) {
 
 // estimate returns the bytes and the time that one run of a point needs.
 func (d *Design) estimate(p scenario.Point) (int64, time.Duration) {
-	s, edges := p.Setup, p.Edges
-	memory, runTime := estimateMembership(s)
+	s := p.Setup
+	edges := p.Edges
 	if s.Protocol.HasMembership() {
-		edges = min(edges, 3*float64(s.Topology.N)) // messages take the links of the membership
+		edges = min(edges, 3*float64(s.Topology.N)) // messages use the links of the membership, not those of the graph
 	}
+
+	memory, runTime := estimateMembership(s)
+	memory += estimateMemory(s, s.Topology.N, edges)
 	runTime += estimateTime(s.Protocol, s.Topology.N, edges, s.Load.Count, s.Load.Relays)
-	runTime += time.Duration(topicLists(s, edges)*float64(timePerTopicList)) + estimateDigests(s)
+	runTime += time.Duration(topicLists(s, edges) * float64(timePerTopicList))
+	runTime += estimateDigests(s)
 	runTime += estimateCompression(s)
+
 	if p.Learns() {
-		forModels, toTrain := estimateLearning(s, d.Scenario.Data.Size, edges)
-		memory, runTime = memory+forModels, runTime+toTrain
+		modelMemory, trainingTime := estimateLearning(s, d.Scenario.Data.Size, edges)
+		memory += modelMemory
+		runTime += trainingTime
 	}
-	return memory + estimateMemory(s, s.Topology.N, edges), runTime
+	return memory, runTime
 }
 
 // setRuns chooses the number of runs, unless it was given. The slowest point decides.
 func (d *Design) setRuns() error {
-	if d.Runs = d.Scenario.Runs; d.Runs == 0 {
+	d.Runs = d.Scenario.Runs
+	if d.Runs == 0 {
 		d.Runs = defaultRuns(d.runTime)
 	}
+
 	if total := float64(d.Runs) * float64(len(d.Points)); total > scenario.MaxRuns {
 		return problem.Usagef("the sweep has %s runs (%s per point, %s points); the maximum is %s",
 			text.Fixed(total, 0), text.Thousands(d.Runs), text.Thousands(len(d.Points)),

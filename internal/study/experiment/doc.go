@@ -1,5 +1,5 @@
-// Package experiment makes the runs of a sweep on all cores, after it has estimated their memory and time.
-// Package report summarizes them.
+// Package experiment estimates the memory and the time of the runs of a sweep, and makes the runs on all cores.
+// Package report summarizes the runs.
 //
 //	design, err := experiment.ParseDesign("random", "3", "-n", "100,1000", "--protocol", "dedup")
 //	err = design.Fit(memory)
@@ -14,7 +14,7 @@
 //
 // # Shards
 //
-// RunShard makes a share of the runs. Its Part has each of these runs, not their sums, and the words of the
-// scenario. Merge makes the design again from these words and puts the runs in order. So its runs are exactly
-// those of MakeRuns.
+// RunShard makes a subset of the runs. The resulting Part holds the individual runs, not their statistics, and the
+// settings of the scenario. Merge rebuilds the design from these settings and puts the runs in order, so it returns
+// exactly the same runs as MakeRuns.
 package experiment

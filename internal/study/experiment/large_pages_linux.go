@@ -22,11 +22,14 @@ func useLargePages(size int64) {
 	if size <= 0 || addressSpaceLimited() {
 		return
 	}
-	var builder strings.Builder // make would touch reused memory, because it clears it
+
+	// A Builder allocates without clearing. make would clear reused memory, and thereby touch it.
+	var builder strings.Builder
 	builder.Grow(int(size))
 	_ = builder.WriteByte(0)
 	block := unsafe.Slice(unsafe.StringData(builder.String()), size)
 	_ = unix.Madvise(block, unix.MADV_HUGEPAGE) // without large pages the run is only slower
+
 	builder.Reset()
 	debug.FreeOSMemory()
 }
@@ -37,6 +40,7 @@ func addressSpaceLimited() bool {
 	if unix.Getrlimit(unix.RLIMIT_AS, &limit) != nil || limit.Cur != unix.RLIM_INFINITY {
 		return true
 	}
+
 	const neverOvercommit = "2"
 	mode, err := os.ReadFile("/proc/sys/vm/overcommit_memory")
 	return err != nil || string(bytes.TrimSpace(mode)) == neverOvercommit

@@ -2,6 +2,6 @@
 
 package experiment
 
-// useLargePages does nothing here: the call exists only on Linux, and the race detector would need too much
-// memory.
+// useLargePages does nothing in this build. The system call exists only on Linux, and with the race detector the
+// allocation would need too much memory.
 func useLargePages(int64) {}

@@ -11,13 +11,13 @@ import (
 
 // Percentages for the garbage collector, see debug.SetGCPercent.
 const (
-	GCSmallRuns  = 800 // thousands of runs with a megabyte of garbage each would keep the collector busy
-	gcMediumRuns = 200 // with a million packets in flight, collecting would take half of the time
-	gcLargeRuns  = 100 // these runs leave little garbage
+	GCSmallRuns  = 800 // otherwise thousands of runs with 1 MB of garbage each keep the collector busy
+	gcMediumRuns = 200 // otherwise collecting takes half of the time, with a million packets in flight
+	gcLargeRuns  = 100 // large runs leave little garbage
 )
 
-// largePagesFrom is in bytes. From this size on, ordinary memory pages no longer fit the processor's page
-// table cache (TLB).
+// largePagesFrom is the memory of a run, in bytes, from which on we ask for large pages. At this size, ordinary pages
+// exceed the capacity of the processor's page table cache (TLB).
 const largePagesFrom = 64 << 20
 
 // GCPercent returns the percentage for the garbage collector that suits the runs.
@@ -32,14 +32,15 @@ func (d *Design) GCPercent() int {
 	return gcLargeRuns
 }
 
-// Fit sets Workers to the number of runs that fit the available bytes at the same time. It fails if not even
-// one does.
+// Fit sets Workers to the number of runs that fit into the available bytes at the same time. It fails if not even one
+// run fits.
 func (d *Design) Fit(available int64) error {
 	available = min(available, math.MaxInt) // the address space of a 32-bit program
 	if d.memory > available {
 		return problem.Usagef("one run needs about %s of memory, but only %s is available",
 			text.RoundSize(d.memory), text.RoundSize(available)).WithHint(d.memoryHint())
 	}
+
 	d.Workers = min(runtime.GOMAXPROCS(0), d.Runs*len(d.Points))
 	if d.memory > 0 {
 		d.Workers = int(min(int64(d.Workers), available/d.memory))

@@ -17,15 +17,16 @@ import (
 
 const remakeHint = "run the shard again: gossip simulate ... --shard I/N > FILE"
 
-// Merge fills the scenario from the parts in some files, and returns the design with all its runs. It reads
-// no other files. Flags that choose how results are shown take precedence; other flags are refused.
-// The parts may be from an earlier version of the program, but all from the same one.
+// Merge reads the parts in the files at paths, fills the scenario from them, and returns the design with all its runs.
+// It reads no other files. The scenario may have flags that choose how results are shown, and these take precedence;
+// Merge refuses other flags. The parts may be from an earlier version of the program, but all from the same version.
 func Merge(s *scenario.Scenario, paths []string) (d *Design, made []*Run, _ error) {
 	if given := s.GivenFlags().Settings; len(given) > 0 {
 		name, _, _ := strings.Cut(given[0], "=")
 		return nil, nil, problem.Usagef("--%s cannot be used with --merge: the runs are already complete", name).
 			WithHint("omit the flag; the shard files record the settings of the sweep")
 	}
+
 	parts, err := readParts(paths)
 	if err != nil {
 		return nil, nil, err
@@ -37,7 +38,9 @@ func Merge(s *scenario.Scenario, paths []string) (d *Design, made []*Run, _ erro
 	if err != nil {
 		return nil, nil, problem.Usagef("%s: %v", parts[0].path, err).WithHint(remakeHint)
 	}
-	d.Version, made = parts[0].Version, make([]*Run, len(d.Points)*d.Runs)
+
+	d.Version = parts[0].Version
+	made = make([]*Run, len(d.Points)*d.Runs)
 	for _, p := range parts {
 		if err := p.fill(made, d); err != nil {
 			return nil, nil, err
@@ -52,6 +55,7 @@ func readParts(paths []string) ([]*Part, error) {
 		return nil, problem.Usagef("--merge needs the files that --shard wrote").
 			WithHint("gossip simulate --merge part*.json")
 	}
+
 	var first *Part
 	var parts []*Part
 	for _, path := range paths {
@@ -60,8 +64,10 @@ func readParts(paths []string) ([]*Part, error) {
 			return nil, err
 		}
 		if first == nil {
-			first, parts = p, make([]*Part, p.Count)
+			first = p
+			parts = make([]*Part, p.Count)
 		}
+
 		if p.Version != first.Version {
 			return nil, problem.Usagef("%s is from gossip %s, and %s is from gossip %s",
 				first.path, first.Version, path, p.Version).
@@ -79,6 +85,7 @@ func readParts(paths []string) ([]*Part, error) {
 		}
 		parts[p.Number-1] = p
 	}
+
 	var missing []int
 	for i, p := range parts {
 		if p == nil {
@@ -98,7 +105,10 @@ func readPart(path string) (*Part, error) {
 		return nil, problem.Usagef("--merge: %v", err).WithHint("pass the files that --shard wrote")
 	}
 	defer file.Close()
-	p, decoder := &Part{path: path}, json.NewDecoder(textfile.LimitJSON(textfile.NewReader(file)))
+
+	p := &Part{path: path}
+	content := textfile.LimitJSON(textfile.NewReader(file))
+	decoder := json.NewDecoder(content)
 	switch err := decoder.Decode(p); {
 	case err == io.EOF, err == io.ErrUnexpectedEOF:
 		return nil, problem.Usagef("%s is empty or truncated: its shard did not finish", path).
@@ -115,7 +125,7 @@ func readPart(path string) (*Part, error) {
 	return p, nil
 }
 
-// difference says why two parts are not of the same sweep; "" if they are.
+// difference says why two parts cannot belong to the same sweep. It returns "" if they can.
 func (p *Part) difference(other *Part) string {
 	switch {
 	case p.Count != other.Count:
@@ -131,15 +141,27 @@ func (p *Part) difference(other *Part) string {
 
 // fill puts the runs of a part at their places among all runs.
 func (p *Part) fill(made []*Run, d *Design) error {
-	if !slices.EqualFunc(p.Runs, p.indexes(d), func(r partRun, i int) bool { return r.Index == i }) {
+	hasIndex := func(r partRun, i int) bool { return r.Index == i }
+	if !slices.EqualFunc(p.Runs, p.indexes(d), hasIndex) {
 		return problem.Usagef("%s does not contain the runs of shard %d", p.path, p.Number).
 			WithHint(remakeHint)
 	}
+
 	for _, r := range p.Runs {
-		run := &Run{Number: r.Index % d.Runs, Hash: r.Hash,
-			Result: sim.Result{End: r.End, Living: r.Living, Hops: r.Hops, Curve: r.Curve, Flaps: r.Flaps,
-				Timeline: r.Timeline}}
+		run := &Run{
+			Number: r.Index % d.Runs,
+			Hash:   r.Hash,
+			Result: sim.Result{
+				End:      r.End,
+				Living:   r.Living,
+				Hops:     r.Hops,
+				Curve:    r.Curve,
+				Flaps:    r.Flaps,
+				Timeline: r.Timeline,
+			},
+		}
 		run.Seed = RunSeed(d.Scenario.Seed.Value, run.Number)
+
 		for name, value := range r.Metrics {
 			if !slices.ContainsFunc(sim.Metrics(), func(m sim.Metric) bool { return m.Name == name }) {
 				return problem.Usagef("%s: unknown metric %q", p.path, name).WithHint(remakeHint)

@@ -7,13 +7,14 @@ import (
 	"gossip/internal/sim"
 )
 
-// Progress is called after each run, and in between while runs take long. running is the sum of the fractions that
-// are done of the unfinished runs. The calls do not overlap.
+// Progress is called after each run, and twice a second in between. done of total runs are finished. Each unfinished
+// run adds its completed fraction to running. The calls do not overlap.
 type Progress func(done, total int, running float64)
 
 // Periodically calls f twice a second, until stop is called. stop waits for a call that has begun.
 func Periodically(f func()) (stop func()) {
-	ticker, stopped := time.NewTicker(time.Second/2), make(chan struct{})
+	ticker := time.NewTicker(time.Second / 2)
+	stopped := make(chan struct{})
 	go func() {
 		defer ticker.Stop()
 		for {
@@ -28,7 +29,7 @@ func Periodically(f func()) (stop func()) {
 	return func() { stopped <- struct{}{} }
 }
 
-// meter passes the state of some workers to a Progress, which may be nil.
+// meter reports the state of the workers to a Progress, which may be nil.
 type meter struct {
 	progress Progress
 	workers  []*sim.Worker
@@ -38,15 +39,17 @@ type meter struct {
 	done int
 }
 
-// report counts finished runs, and reports the progress.
+// report adds finished to the number of finished runs, and calls the Progress.
 func (m *meter) report(finished int) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
+
 	running := 0.0
 	for _, w := range m.workers {
 		running += w.Progress()
 	}
-	if m.done += finished; m.progress != nil {
+	m.done += finished
+	if m.progress != nil {
 		m.progress(m.done, m.total, running)
 	}
 }

@@ -16,10 +16,10 @@ import (
 
 // Run is the result of one run.
 type Run struct {
-	Number int    // from 0
-	Hash   string // of its trace, with --trace-hash
+	Number int    // the number of the run within its point, from 0
+	Hash   string // the hash of the run's trace, with --trace-hash
 	sim.Result
-	Measured map[string]float64 // by name, beside the metrics
+	Measured map[string]float64 // further values that a custom Design.Make has measured, by name
 }
 
 // Value returns the measured value or metric of that name.
@@ -30,39 +30,46 @@ func (r *Run) Value(name string) (float64, bool) {
 	return r.Result.Value(name)
 }
 
-// MakeRuns returns all runs, ordered by point. If ctx ends first, the unfinished ones are nil, and there is no error.
+// MakeRuns returns all runs, ordered by point. If ctx ends first, the unfinished runs are nil, and there is no error.
 func (d *Design) MakeRuns(ctx context.Context, progress Progress) ([]*Run, error) {
-	return d.makeRuns(ctx, Shard{1, 1}.indexes(d), progress)
+	all := Shard{Number: 1, Count: 1}
+	return d.makeRuns(ctx, all.indexes(d), progress)
 }
 
-// makeRuns makes the runs with these indexes, or those that it can before ctx ends.
+// makeRuns makes the runs with these indexes, until ctx ends. The result has an element for every run of the design,
+// ordered by point. The element is nil if the run was not made.
 func (d *Design) makeRuns(ctx context.Context, indexes []int, progress Progress) ([]*Run, error) {
-	workers := d.Workers
-	if workers == 0 {
-		workers = runtime.GOMAXPROCS(0)
-	}
-	made := make([]*Run, len(d.Points)*d.Runs) // ordered by point; nil: not finished
 	todo := make(chan int, len(indexes))
 	for _, i := range indexes {
 		todo <- i
 	}
 	close(todo)
+
+	workers := d.Workers
+	if workers == 0 {
+		workers = runtime.GOMAXPROCS(0)
+	}
 	m := meter{progress: progress, total: len(indexes)}
 	for range min(workers, len(indexes)) {
 		m.workers = append(m.workers, sim.NewWorker())
 	}
-	defer Periodically(func() { m.report(0) })()
-	working, inner := errgroup.WithContext(ctx)
+	stopReporting := Periodically(func() { m.report(0) })
+	defer stopReporting()
+
+	made := make([]*Run, len(d.Points)*d.Runs)
+	group, groupCtx := errgroup.WithContext(ctx)
 	for _, worker := range m.workers {
-		working.Go(func() error {
+		group.Go(func() error {
 			for i := range todo {
-				run, err := d.run(inner, worker, i/d.Runs, i%d.Runs)
-				if inner.Err() != nil {
+				point, number := i/d.Runs, i%d.Runs
+				run, err := d.run(groupCtx, worker, point, number)
+				if groupCtx.Err() != nil {
 					break // the run may be incomplete
 				}
 				if err != nil {
 					return err
 				}
+
 				made[i] = &run
 				worker.SetProgress(0)
 				m.report(1)
@@ -70,7 +77,8 @@ func (d *Design) makeRuns(ctx context.Context, indexes []int, progress Progress)
 			return nil
 		})
 	}
-	if err := working.Wait(); err != nil && ctx.Err() == nil {
+
+	if err := group.Wait(); err != nil && ctx.Err() == nil {
 		return nil, err
 	}
 	return made, nil
@@ -78,12 +86,14 @@ func (d *Design) makeRuns(ctx context.Context, indexes []int, progress Progress)
 
 func (d *Design) run(ctx context.Context, worker *sim.Worker, point, number int) (run Run, err error) {
 	seed := RunSeed(d.Scenario.Seed.Value, number)
-	cfg, err := parallel.Interruptible(ctx, func() (sim.Config, error) { // large graphs and texts take seconds
+	// Generating large graphs and texts takes seconds.
+	cfg, err := parallel.Interruptible(ctx, func() (sim.Config, error) {
 		return d.Points[point].Setup.Config(seed)
 	})
 	if err != nil {
 		return run, fmt.Errorf("set up run %d (seed %d): %w", number+1, seed, err)
 	}
+
 	if run, err = d.Make(ctx, worker, cfg); err != nil {
 		return run, fmt.Errorf("run %d (seed %d): %w", number+1, seed, err)
 	}
@@ -91,12 +101,13 @@ func (d *Design) run(ctx context.Context, worker *sim.Worker, point, number int)
 	return run, nil
 }
 
-// simulate makes a run, and with --trace-hash a hash of its trace.
+// simulate makes a run in the simulator. With --trace-hash, it also hashes the run's trace.
 func (d *Design) simulate(ctx context.Context, worker *sim.Worker, cfg sim.Config) (run Run, err error) {
 	if !d.Scenario.IsOn("trace-hash") {
 		run.Result, err = worker.Run(ctx, cfg)
 		return run, err
 	}
+
 	hasher := sim.NewHasher(cfg)
 	cfg.Observer = hasher
 	run.Result, err = worker.Run(ctx, cfg)
@@ -108,8 +119,8 @@ func (d *Design) simulate(ctx context.Context, worker *sim.Worker, cfg sim.Confi
 // documentation.
 const DefaultSeed = 1
 
-// RunSeed returns the seed of a run, counted from 0. Run 0 has the seed of the experiment, so that other
-// commands can repeat it.
+// RunSeed returns the seed of the run with a number, counted from 0. Run 0 has the seed of the experiment itself, so
+// that other commands can repeat that run.
 func RunSeed(seed uint64, run int) uint64 {
 	if run == 0 {
 		return seed
@@ -117,8 +128,8 @@ func RunSeed(seed uint64, run int) uint64 {
 	return gossip.Scramble(gossip.Scramble(seed) + uint64(run))
 }
 
-// Inspector gets each record of a traced run. During the call it may read the nodes of the worker, for state
-// that no record has.
+// Inspector is called with each record of a traced run. During the call it may read the nodes of the worker, to see
+// state that the records do not contain.
 type Inspector func(trace.Record, *sim.Worker)
 
 // Trace sets up the first run. The returned function makes the run and writes its trace.
@@ -128,11 +139,13 @@ func (d *Design) Trace(inspectors ...Inspector) (write func(context.Context, io.
 	if err != nil {
 		return nil, err
 	}
+
 	return func(ctx context.Context, out io.Writer) error {
 		writer, err := trace.NewWriter(out, sim.NewTraceHeader(cfg, setup.Topology))
 		if err != nil {
 			return err
 		}
+
 		worker := sim.NewWorker()
 		cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
 			writer.Observe(r)
@@ -140,6 +153,7 @@ func (d *Design) Trace(inspectors ...Inspector) (write func(context.Context, io.
 				inspect(r, worker)
 			}
 		})
+
 		result, err := worker.Run(ctx, cfg)
 		if err != nil {
 			return err

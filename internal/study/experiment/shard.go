@@ -14,16 +14,16 @@ import (
 	"gossip/internal/study/scenario"
 )
 
-// Shard is one of Count shares of the runs. They are dealt out in turn, so shards take about equally long.
+// Shard is one of Count subsets of the runs. Runs are assigned round-robin, so all shards take about equally long.
 type Shard struct {
-	Number int `json:"shard"` // from 1
+	Number int `json:"shard"` // counted from 1
 	Count  int `json:"shards"`
 }
 
 // ParseShard reads a shard like 3/40.
 func ParseShard(text string) (Shard, error) {
 	left, right, _ := strings.Cut(text, "/")
-	number, _ := strconv.Atoi(left) // what is no number is out of bounds
+	number, _ := strconv.Atoi(left) // invalid text gives a number that is out of bounds
 	count, _ := strconv.Atoi(right)
 	if s := (Shard{number, count}); s.valid() {
 		return s, nil
@@ -35,7 +35,7 @@ func (s Shard) valid() bool {
 	return 1 <= s.Number && s.Number <= s.Count && s.Count <= scenario.MaxRuns
 }
 
-// indexes lists the runs of the shard, among those of all points in a row.
+// indexes lists the runs of the shard. An index counts through the runs of all points: point*d.Runs + number.
 func (s Shard) indexes(d *Design) (list []int) {
 	for i := s.Number - 1; i < len(d.Points)*d.Runs; i += s.Count {
 		list = append(list, i)
@@ -43,15 +43,15 @@ func (s Shard) indexes(d *Design) (list []int) {
 	return list
 }
 
-// Part is the result of a shard: its runs, and all that Merge needs to make the design again.
+// Part is the result of a shard: its runs, and all that Merge needs to rebuild the design.
 type Part struct {
 	Shard
-	Version string `json:"version"` // of the program
+	Version string `json:"version"` // the version of the program
 	scenario.Description
 	Runs     []partRun `json:"runs"`
-	Checksum string    `json:"checksum"` // of all the above
+	Checksum string    `json:"checksum"` // the SHA-256 of all other fields
 
-	path string // where it was read
+	path string // the file from which the part was read
 }
 
 type partRun struct {
@@ -67,22 +67,34 @@ type partRun struct {
 	Timeline *sim.Timeline `json:"timeline,omitempty"`
 }
 
-// RunShard makes the runs of a shard. If ctx ends first, there is no part.
+// RunShard makes the runs of a shard. If ctx ends first, it returns the error of ctx and no part.
 func (d *Design) RunShard(ctx context.Context, shard Shard, progress Progress) (*Part, error) {
 	indexes := shard.indexes(d)
 	made, err := d.makeRuns(ctx, indexes, progress)
 	if err := cmp.Or(err, ctx.Err()); err != nil {
 		return nil, err
 	}
+
 	p := &Part{Shard: shard, Version: d.Version, Description: d.Describe()}
 	for _, i := range indexes {
-		run, metrics := made[i], make(map[string]float64)
+		run := made[i]
+		metrics := make(map[string]float64)
 		for m, value := range run.Values {
 			metrics[m.Name] = value
 		}
-		p.Runs = append(p.Runs, partRun{i, run.End, run.Living, metrics, run.Hops, run.Curve, run.Hash,
-			run.Flaps, run.Timeline})
+		p.Runs = append(p.Runs, partRun{
+			Index:    i,
+			End:      run.End,
+			Living:   run.Living,
+			Metrics:  metrics,
+			Hops:     run.Hops,
+			Curve:    run.Curve,
+			Hash:     run.Hash,
+			Flaps:    run.Flaps,
+			Timeline: run.Timeline,
+		})
 	}
+
 	p.Checksum = p.checksum()
 	return p, nil
 }
