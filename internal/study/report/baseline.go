@@ -11,40 +11,55 @@ import (
 	"gossip/internal/study/experiment"
 )
 
-// Difference sums up by how much a metric exceeds that of the baseline. It compares the runs with the same seed in
-// which both have the metric, so its interval is that of the paired t-test.
+// Difference summarizes by how much a metric at a point exceeds the same metric at the point's baseline. It compares
+// pairs of runs that have the same seed and both have the metric, so its interval is that of the paired t-test.
 type Difference struct {
 	Stat
-	IsSignificant *bool `json:"significant"` // the interval has enough runs and excludes 0; nil if there is none
+
+	// IsSignificant is true if the confidence interval excludes 0 and is based on enough runs. It is nil if there is
+	// no interval.
+	IsSignificant *bool `json:"significant"`
 }
 
-// compareWithBaseline gives each point its baseline: the point with the values of --baseline, and otherwise its own.
+// compareWithBaseline assigns each point its baseline. That is the point with the values of --baseline, and with the
+// same values as the compared point for all other settings.
 func (r *Report) compareWithBaseline() {
-	keyOf := func(p Summary) (key string, isBaseline bool) {
-		isBaseline = true
-		for _, axis := range r.design.Swept {
-			if v, isFixed := r.design.Baseline[axis.Name]; isFixed {
-				isBaseline = isBaseline && p.Values[axis.Name].Text == v.Text
-			} else {
-				key += p.Values[axis.Name].Text + "\x00"
-			}
-		}
-		return key, isBaseline
-	}
 	baselines := make(map[string]*Summary)
 	for i, p := range r.Points {
-		if key, isBaseline := keyOf(p); isBaseline {
-			baselines[key] = &r.Points[i]
+		if r.isBaseline(p) {
+			baselines[r.baselineKey(p)] = &r.Points[i]
 		}
 	}
 	for i, p := range r.Points {
-		if key, isBaseline := keyOf(p); !isBaseline {
-			r.Points[i].baseline = baselines[key]
+		if !r.isBaseline(p) {
+			r.Points[i].baseline = baselines[r.baselineKey(p)]
 		}
 	}
 }
 
-// difference returns nil for a baseline, and if no pair of runs has the metric.
+// isBaseline reports whether a point has all values of --baseline.
+func (r *Report) isBaseline(p Summary) bool {
+	for _, axis := range r.design.Swept {
+		if v, isFixed := r.design.Baseline[axis.Name]; isFixed && p.Values[axis.Name].Text != v.Text {
+			return false
+		}
+	}
+	return true
+}
+
+// baselineKey joins the values of the swept settings that --baseline does not name. A point and its baseline have the
+// same key.
+func (r *Report) baselineKey(p Summary) (key string) {
+	for _, axis := range r.design.Swept {
+		if _, isFixed := r.design.Baseline[axis.Name]; !isFixed {
+			key += p.Values[axis.Name].Text + "\x00"
+		}
+	}
+	return key
+}
+
+// difference compares a metric with the point's baseline. It returns nil if the point is a baseline itself, or if no
+// pair of runs has the metric.
 func (s *Summary) difference(metric string) *Difference {
 	var values []float64
 	for _, run := range s.Runs {
@@ -55,6 +70,7 @@ func (s *Summary) difference(metric string) *Difference {
 	if values == nil {
 		return nil
 	}
+
 	d := &Difference{Stat: StatOf(values)}
 	if len(values) < len(s.Runs) {
 		d.Runs = len(values)
@@ -63,7 +79,7 @@ func (s *Summary) difference(metric string) *Difference {
 		return d
 	}
 
-	if NearlyEqual(d.Min, d.Max) { // they differ only by rounding
+	if NearlyEqual(d.Min, d.Max) { // the differences are equal except for rounding
 		d.SD, d.CI95 = new(0.0), new(0.0)
 	}
 	excludesZero := math.Abs(d.Mean) > *d.CI95
@@ -81,6 +97,7 @@ func (s *Summary) runDifference(run experiment.Run, metric string) (difference f
 	if !found {
 		return 0, false
 	}
+
 	value, has := run.Value(metric)
 	base, baseHas := s.baseline.Runs[i].Value(metric)
 	if NearlyEqual(value, base) {
@@ -100,13 +117,15 @@ func differenceText(d *Difference) string {
 	if d.Mean > 0 {
 		words = "+" + words
 	}
-	if isZero := d.Min == 0 && d.Max == 0; d.IsSignificant != nil && !*d.IsSignificant && !isZero {
+	isInsignificant := d.IsSignificant != nil && !*d.IsSignificant
+	isZero := d.Min == 0 && d.Max == 0
+	if isInsignificant && !isZero {
 		words += " " + notSignificant
 	}
 	return words
 }
 
-// baselineText lists the values of --baseline in the words of a function.
+// baselineText lists the values of --baseline. wordsOf returns the text for the setting with a name.
 func (r *Report) baselineText(wordsOf func(name string) string) string {
 	var parts []string
 	for _, axis := range r.design.Swept {
@@ -117,18 +136,23 @@ func (r *Report) baselineText(wordsOf func(name string) string) string {
 	return text.Printable(strings.Join(parts, ", "))
 }
 
-// explainDifferences says what a reader needs to know about the differences in some metrics, or returns "".
+// explainDifferences returns what a reader needs to know about the differences in these metrics, or "".
 func (r *Report) explainDifferences(metrics []sim.Metric) string {
 	var hasSingleRun, hasMark, hasEqualRuns bool
 	for _, p := range r.Points {
 		for _, m := range metrics {
-			switch d := p.difference(m.Name); {
-			case d == nil:
+			d := p.difference(m.Name)
+			if d == nil {
+				continue
+			}
+			switch {
 			case d.IsSignificant == nil:
 				hasSingleRun = true
 			case strings.HasSuffix(differenceText(d), notSignificant):
 				hasMark = true
-				hasEqualRuns = hasEqualRuns || *d.CI95 == 0
+				if *d.CI95 == 0 {
+					hasEqualRuns = true
+				}
 			}
 		}
 	}
@@ -146,11 +170,12 @@ func (r *Report) explainDifferences(metrics []sim.Metric) string {
 	return strings.Join(sentences, " ")
 }
 
-// writeDifferences writes a table like that of the points.
+// writeDifferences writes the differences from the baseline, in a table with the same layout as the table of points.
 func (r *Report) writeDifferences(page text.Page) {
 	name := r.baselineText(func(name string) string { return r.nameOf(name) + " " + r.design.Baseline[name].Shown() })
 	heading := text.Wrap("Difference from "+name+", between runs with the same seed:", text.Width)
 	page.Printf("\n%s\n\n", strings.Join(heading, "\n"))
+
 	compared := slices.DeleteFunc(slices.Clone(r.Points), func(p Summary) bool { return p.baseline == nil })
 	cell := func(p Summary, metric string) string { return differenceText(p.difference(metric)) }
 	r.pointTable(compared, cell).Write(page)

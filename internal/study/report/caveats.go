@@ -16,7 +16,7 @@ import (
 
 // This file has the notes that keep a result from being misread.
 
-// caveats returns the notes about means that are easy to misread.
+// caveats returns the notes about means that are easy to misread. shown names the metrics that the reader sees.
 func (r *Report) caveats(shown []string) []string {
 	notes := slices.Concat(r.notesOfPoints(twoGroupsNote), r.notesOfPoints(slowUploadNote), r.noEffectNotes())
 	if slices.ContainsFunc(shown, isDeliveryTime) {
@@ -25,13 +25,15 @@ func (r *Report) caveats(shown []string) []string {
 	if slices.Contains(shown, "t_last") {
 		notes = append(notes, r.notesOfPoints(func(p Summary) string { return earlyLastNote(p, shown) })...)
 	}
-	if slices.Contains(shown, "between_messages") && slices.Contains(shown, "messages") &&
-		r.hasMetric("between_membership") {
+
+	showsBoth := slices.Contains(shown, "between_messages") && slices.Contains(shown, "messages")
+	if showsBoth && r.hasMetric("between_membership") {
 		notes = append(notes, "between_messages includes the packets of the membership "+
 			"(between_membership), and messages does not (member_messages)")
 	}
 	notes = append(notes, r.runLengthNotes(shown)...)
 	notes = append(notes, r.design.CompressionNotes()...)
+
 	showsAlarms := slices.ContainsFunc(shown, func(name string) bool {
 		return strings.HasPrefix(name, "false_positive") || strings.HasPrefix(name, "false_alarm")
 	})
@@ -48,12 +50,15 @@ func (r *Report) shownMetrics() []string {
 	return scenario.MetricNames(r.columns())
 }
 
-// notedMetrics names the metrics about which JSON and CSV have notes: all, or in a sweep the main ones.
+// notedMetrics names the metrics for which JSON and CSV have notes. These are all metrics in the output, except that a
+// sweep without --metrics has notes only for its main metrics.
 func (r *Report) notedMetrics() []string {
-	if s := r.design.Scenario; len(r.design.Swept) == 0 || s.Metrics != nil || s.ShowsAll {
+	s := r.design.Scenario
+	if len(r.design.Swept) == 0 || s.Metrics != nil || s.ShowsAll {
 		return scenario.MetricNames(r.metrics())
 	}
-	names := []string{"t_avg", "t_last", r.design.Scenario.Metric}
+
+	names := []string{"t_avg", "t_last", s.Metric}
 	if studiesDetection(r.design) {
 		names = append(names, "false_positives", "member_bandwidth")
 	}
@@ -63,14 +68,16 @@ func (r *Report) notedMetrics() []string {
 	return scenario.MetricNames(r.measured(names))
 }
 
-// runLengthNotes names the shown metrics that depend on the length of a run with faults, if there are any.
+// runLengthNotes returns a note if some of the shown metrics depend on the length of a run, because it has faults.
 func (r *Report) runLengthNotes(shown []string) []string {
 	var means, idle []string
 	for _, quantity := range []string{"load", "bytes", "bandwidth"} {
 		if name := "member_" + quantity; slices.Contains(shown, name) && r.hasMetric(name) {
-			means, idle = append(means, name), append(idle, "member_idle_"+quantity)
+			means = append(means, name)
+			idle = append(idle, "member_idle_"+quantity)
 		}
 	}
+
 	if len(means) == 0 || len(r.design.Scenario.FaultTexts()) == 0 {
 		return nil
 	}
@@ -78,22 +85,25 @@ func (r *Report) runLengthNotes(shown []string) []string {
 		text.And(means) + ", but not " + text.And(idle)}
 }
 
-// noFalsePositiveNotes says what it proves if points have no false positive. With a constant rate r, the chance of
-// none in h node-hours is e^(-r h), which is 5 % for r = ln(20) / h.
+// noFalsePositiveNotes returns a note with an upper bound for the rate of false positives, if some points have none.
+// With a constant rate r, the probability of none in h node-hours is e^(-r h), which is 5 % for r = ln(20) / h.
 func (r *Report) noFalsePositiveNotes() []string {
 	var hours []float64
 	for _, p := range r.Points {
 		if alarms := p.Metrics["false_alarms"]; alarms != nil && alarms.Max > 0 {
-			continue // from the warm-up
+			continue // even without a false positive, a point can have alarms from the warm-up
 		}
-		if count, each := p.Metrics["false_positives"], p.Metrics["node_hours"]; count != nil && count.Max == 0 &&
-			each != nil && each.Mean > 0 {
-			hours = append(hours, each.Mean*float64(p.RunsWith("node_hours")))
+		falsePositives := p.Metrics["false_positives"]
+		nodeHours := p.Metrics["node_hours"]
+		hasNone := falsePositives != nil && falsePositives.Max == 0
+		if hasNone && nodeHours != nil && nodeHours.Mean > 0 {
+			hours = append(hours, nodeHours.Mean*float64(p.RunsWith("node_hours")))
 		}
 	}
 	if len(hours) == 0 {
 		return nil
 	}
+
 	least := slices.Min(hours)
 	observed := text.Rounded(least) + " node-hours"
 	if text.Rounded(least) == "1" {
@@ -110,37 +120,42 @@ func (r *Report) noFalsePositiveNotes() []string {
 		observed, text.Rounded(math.Log(20)/least))}
 }
 
-// notesOfPoints returns the notes of the first few points that have one, and counts the others.
+// notesOfPoints returns the notes of the first few points for which noteOf has a note, and a count of the other such
+// points.
 func (r *Report) notesOfPoints(noteOf func(Summary) string) (notes []string) {
 	const listed = 3
 	for _, p := range r.Points {
-		switch note := noteOf(p); {
-		case note == "":
-		case len(r.design.Swept) == 0:
-			notes = append(notes, note)
-		default:
-			notes = append(notes, "with "+r.pointName(p)+", "+note)
+		note := noteOf(p)
+		if note == "" {
+			continue
 		}
+		if len(r.design.Swept) > 0 {
+			note = "with " + r.pointName(p) + ", " + note
+		}
+		notes = append(notes, note)
 	}
+
 	if more := len(notes) - listed; more > 0 {
 		notes = append(notes[:listed], "the same holds for "+text.Count(more, "more point"))
 	}
 	return notes
 }
 
-// twoGroupsNote says if the messages of some runs stayed near their origin while those of the others spread.
-// No run is then close to the mean.
+// twoGroupsNote returns a note if the messages stayed near their origin in some runs, and spread in the others. No run
+// is then close to the mean.
 func twoGroupsNote(p Summary) string {
-	const minGap, minRatio = 0.25, 2 // between the coverage of the groups
+	const minGap, minRatio = 0.25, 2 // the least difference and ratio between the coverages of the two groups
 	var coverage []float64
 	for _, run := range p.Runs {
 		if value, ok := run.Value("coverage"); ok {
 			coverage = append(coverage, value)
 		}
 	}
+
 	slices.Sort(coverage)
 	for i := 1; i < len(coverage); i++ {
-		if low, high := coverage[i-1], coverage[i]; high-low >= minGap && high >= minRatio*low {
+		low, high := coverage[i-1], coverage[i]
+		if high-low >= minGap && high >= minRatio*low {
 			return fmt.Sprintf("the means mix two groups of runs: the spread stopped early in %d of %d, at a "+
 				"coverage of at most %s, and the others reached at least %s; --every-run lists them",
 				i, len(coverage), text.FourDigits(low), text.FourDigits(high))
@@ -154,16 +169,17 @@ func isDeliveryTime(metric string) bool {
 	return m.Unit == "time" && m.HasNeed(settings.Spreading)
 }
 
-// missedNodesNotes says if the metrics include delivery times of runs that missed many nodes, and names the worst
-// point.
+// missedNodesNotes returns a note if the metrics include delivery times, and some runs missed many nodes. The note
+// names the worst point.
 func (r *Report) missedNodesNotes(metrics ...string) []string {
-	const enough = 0.95 // coverage
+	const enoughCoverage = 0.95
 	missing := slices.DeleteFunc(slices.Clone(r.Points), func(p Summary) bool {
-		return p.Metrics["coverage"] == nil || p.Metrics["coverage"].Min >= enough
+		return p.Metrics["coverage"] == nil || p.Metrics["coverage"].Min >= enoughCoverage
 	})
 	if len(missing) == 0 || !slices.ContainsFunc(metrics, isDeliveryTime) {
 		return nil
 	}
+
 	coverage := func(p Summary) float64 { return p.Metrics["coverage"].Mean }
 	worst := slices.MinFunc(missing, func(a, b Summary) int { return cmp.Compare(coverage(a), coverage(b)) })
 	const note = "the times count only the nodes that were reached, and runs missed more than 5% of the nodes"
@@ -174,16 +190,23 @@ func (r *Report) missedNodesNotes(metrics ...string) []string {
 		note, len(missing), len(r.Points), text.FourDigits(coverage(worst)), r.pointName(worst))}
 }
 
-// originClassNote says if the runs fall into groups, because each has one origin and draws its class of upload.
+// originClassNote returns a note if the delivery times fall into groups, because each run has a single origin and draws
+// the upload class of that origin.
 func originClassNote(p Summary) string {
-	const minRatio = 1.2 // between the times of the groups
+	const minRatio = 1.2 // the least ratio between the times of the slowest and the fastest group
 	times := p.timesByOriginUpload()
+	if len(times) < 2 {
+		return ""
+	}
+
 	meanOf := func(rate int64) float64 { return StatOf(times[rate]).Mean }
 	rates := slices.Sorted(maps.Keys(times))
 	slices.SortStableFunc(rates, func(a, b int64) int { return cmp.Compare(meanOf(a), meanOf(b)) })
-	if len(rates) < 2 || meanOf(rates[len(rates)-1]) < minRatio*meanOf(rates[0]) {
+	fastest, slowest := rates[0], rates[len(rates)-1]
+	if meanOf(slowest) < minRatio*meanOf(fastest) {
 		return ""
 	}
+
 	var groups []string
 	for _, rate := range rates {
 		groups = append(groups, fmt.Sprintf("%s s in %s with %s", text.FourDigits(meanOf(rate)),
@@ -195,29 +218,39 @@ func originClassNote(p Summary) string {
 	}
 	return fmt.Sprintf("the means mix %s groups of runs, because each run draws the upload of the origin: t_avg is "+
 		"%s; to measure one group, use --from %d and add %[3]d=%s to --upload",
-		count, text.And(groups), max(p.Setup.Load.Node, 1), p.Setup.Upload.RateText(rates[0]))
+		count, text.And(groups), max(p.Setup.Load.Node, 1), p.Setup.Upload.RateText(fastest))
 }
 
-// timesByOriginUpload returns t_avg of each run by the upload of its origin, if a run has only one origin.
+// timesByOriginUpload groups the t_avg of the runs by the upload rate of their origin. It returns nil if there are no
+// upload classes, or if a run can have several origins.
 func (s *Summary) timesByOriginUpload() map[int64][]float64 {
-	setup, times := *s.Setup, make(map[int64][]float64)
-	if !settings.HasClasses(setup.Upload.String()) || setup.Load.DrawsOrigins() && setup.Load.Count > 1 {
+	setup := *s.Setup
+	hasSeveralOrigins := setup.Load.DrawsOrigins() && setup.Load.Count > 1
+	if !settings.HasClasses(setup.Upload.String()) || hasSeveralOrigins {
 		return nil
 	}
-	setup.Load.Count, setup.Load.Size = 1, 0 // only the origin is needed
+
+	// To find the origin, it suffices to draw one message without a text.
+	setup.Load.Count = 1
+	setup.Load.Size = 0
+
+	times := make(map[int64][]float64)
 	for _, run := range s.Runs {
-		if seconds, ok := run.Value("t_avg"); ok { // so the run was made, and its settings are valid
-			messages, _, _ := setup.Workload(setup.Topology.N, run.Seed)
-			uploads, _ := setup.Upload.Assign(setup.Topology.N, run.Seed)
-			rate := uploads.Of(messages[0].Origin - 1)
-			times[rate] = append(times[rate], seconds)
+		seconds, ok := run.Value("t_avg")
+		if !ok {
+			continue
 		}
+		// These calls cannot fail, because the run was made with the same settings.
+		messages, _, _ := setup.Workload(setup.Topology.N, run.Seed)
+		uploads, _ := setup.Upload.Assign(setup.Topology.N, run.Seed)
+		rate := uploads.Of(messages[0].Origin - 1)
+		times[rate] = append(times[rate], seconds)
 	}
 	return times
 }
 
-// noEffectNotes names the swept settings that change nothing. All points have the same seeds, so their runs are
-// then equal.
+// noEffectNotes returns a note for each swept setting that changes nothing. All points use the same seeds, so the
+// values of such a setting give identical runs.
 func (r *Report) noEffectNotes() (notes []string) {
 	for _, axis := range r.design.Swept {
 		if !r.Interrupted && !r.dependsOn(axis) {
@@ -227,9 +260,9 @@ func (r *Report) noEffectNotes() (notes []string) {
 	return notes
 }
 
-// dependsOn reports whether two points that differ only in one setting have different results.
+// dependsOn reports whether any two points that differ only in the value of an axis have different results.
 func (r *Report) dependsOn(axis scenario.Axis) bool {
-	first := make(map[string][]experiment.Run) // by the other settings
+	first := make(map[string][]experiment.Run) // the runs of the first point for each combination of the other settings
 	for _, p := range r.Points {
 		others := curveName(r.design, p.Values, axis.Name)
 		if runs, found := first[others]; !found {
@@ -241,14 +274,16 @@ func (r *Report) dependsOn(axis scenario.Axis) bool {
 	return false
 }
 
-// haveSameMetrics ignores the number of events, which includes timers that had nothing to do.
+// haveSameMetrics reports whether two runs have equal metrics. It ignores the number of events, which includes timers
+// that had nothing to do.
 func haveSameMetrics(a, b experiment.Run) bool {
 	a.Set("events", 0)
 	b.Set("events", 0)
 	return maps.Equal(maps.Collect(a.Values), maps.Collect(b.Values))
 }
 
-// earlyLastNote says why the mean of t_last is below that of an earlier time, if one of the shown ones is.
+// earlyLastNote returns a note if the mean of t_last is below the mean of a shown time that cannot be later in any run.
+// That happens if some runs have a t_last, but lack the other time.
 func earlyLastNote(p Summary, shown []string) string {
 	last := p.Metrics["t_last"]
 	for _, name := range []string{"t_avg", "t_50", "t_90", "t_99", "t_100"} {
@@ -267,12 +302,14 @@ func earlyLastNote(p Summary, shown []string) string {
 // wrapNote breaks a note into lines for the terminal.
 func wrapNote(note string) string { return strings.Join(text.Wrap("note: "+note, text.Width), "\n") }
 
-// slowUploadNote says if a membership has declared live nodes dead while large packets kept their links busy.
+// slowUploadNote returns a note if a membership has declared live nodes dead while large packets kept their links busy.
 func slowUploadNote(p Summary) string {
 	const largeFrom = 10_000 // bytes
-	s, declared := p.Setup, p.Metrics["false_positives"]
+	s := p.Setup
+	declared := p.Metrics["false_positives"]
 	isLimited := s.Upload.String() != "" || s.Links.Bandwidth > 0
-	if !isLimited || s.Load.Size < largeFrom || declared == nil || declared.Mean == 0 {
+	hasFalsePositives := declared != nil && declared.Mean != 0
+	if !isLimited || s.Load.Size < largeFrom || !hasFalsePositives {
 		return ""
 	}
 	return "live nodes were declared dead, which interrupts their transfers; keep-alives wait behind large " +

@@ -30,34 +30,39 @@ type Figure struct {
 	OmitsBands bool // the confidence intervals are not drawn
 
 	x      string            // the setting on the x axis; "" for time
-	metric sim.Metric        // zero: see Report.plottedMetric
-	names  map[string]string // the user's names of the curves, by the default ones
+	metric sim.Metric        // the metric on the y axis; if it is zero, Report.plottedMetric chooses one
+	names  map[string]string // maps the default name of each curve to the name that the user gave it
 
 	isTimeline bool
 }
 
-// ChooseFigure chooses what the figure shows: a metric against a setting or, if no number varies, the
-// coverage over time. For protocols that learn it is the test error by cycle, unless a metric is named or the
-// curves would be too many. For a failure detector it is the timeline. --chart overrides all that.
+// ChooseFigure chooses what the figure shows, and makes the runs record what the figure needs. Unless --chart says
+// otherwise, it takes the first of these that applies:
+//
+//   - the timeline of a failure detector, see prefersTimeline
+//   - the test error by cycle, see prefersLearningCurves
+//   - a metric against the first swept setting that is a number
+//   - the coverage over time
 func ChooseFigure(d *experiment.Design) (f Figure, _ error) {
-	chart, sweepsNumber := d.Scenario.Chart, slices.ContainsFunc(d.Swept, scenario.Axis.IsNumeric)
+	chart := d.Scenario.Chart
 	switch {
 	case chart == TimelineChart, chart == "" && prefersTimeline(d):
-		for _, p := range d.Points {
-			p.Setup.Timeline, p.Setup.Curve = true, p.Publishes() // a merge of shards may ask for either
+		for _, p := range d.Points { // record both, because a merge of shards may ask for either chart
+			p.Setup.Timeline = true
+			p.Setup.Curve = p.Publishes()
 		}
 		return Figure{isTimeline: true}, checkTimeline(d)
 	case chart == CoverageChart && d.Scenario.Metric != "":
 		return f, problem.Usagef("--metric does not apply to --chart %s", chart).
 			WithHint("omit --metric, or plot it with --chart " + SweepChart)
-	case chart == SweepChart && !sweepsNumber:
+	case chart == SweepChart && !sweepsNumber(d):
 		return f, problem.Usagef("--chart %s plots a metric against a number, but no number is swept", chart).
 			WithHint("sweep over one, like -n 100,1000,10000, or omit --chart")
-	}
-	namesOther := len(d.Scenario.Metrics) > 0 && !d.Scenario.Metrics[0].HasNeed(settings.Learning)
-	if d.AllLearn() && d.Scenario.Metric+chart == "" && len(d.Points) <= maxCurves && !(namesOther && sweepsNumber) {
+	case chart == "" && prefersLearningCurves(d):
 		return f, nil
 	}
+
+	// The first numeric setting goes on the x axis. Each combination of the others gets a curve.
 	curves := 1
 	for _, axis := range d.Swept {
 		if f.x == "" && axis.IsNumeric() && chart != CoverageChart {
@@ -66,6 +71,7 @@ func ChooseFigure(d *experiment.Design) (f Figure, _ error) {
 		}
 		curves *= len(axis.Values)
 	}
+
 	switch {
 	case curves > maxCurves:
 		return f, problem.Usagef("the plot would have %d curves; the maximum is %d",
@@ -80,8 +86,24 @@ func ChooseFigure(d *experiment.Design) (f Figure, _ error) {
 	return f, nil
 }
 
-// NameCurves replaces the names in the legend, in their order. A single text may list them with commas. If it is
-// empty, there is no legend.
+// sweepsNumber reports whether some swept setting is a number.
+func sweepsNumber(d *experiment.Design) bool {
+	return slices.ContainsFunc(d.Swept, scenario.Axis.IsNumeric)
+}
+
+// prefersLearningCurves reports whether the test error by cycle is the default figure. It is if all protocols learn,
+// unless the user asks for another metric or there would be too many curves.
+func prefersLearningCurves(d *experiment.Design) bool {
+	s := d.Scenario
+	if !d.AllLearn() || s.Metric != "" || len(d.Points) > maxCurves {
+		return false
+	}
+	namesOtherMetric := len(s.Metrics) > 0 && !s.Metrics[0].HasNeed(settings.Learning)
+	return !namesOtherMetric || !sweepsNumber(d)
+}
+
+// NameCurves replaces the names in the legend, in their order. A single string may list all names, separated by commas.
+// A single empty string removes the legend.
 func (f *Figure) NameCurves(d *experiment.Design, names []string) error {
 	usual := f.curveNames(d)
 	switch {
@@ -92,6 +114,7 @@ func (f *Figure) NameCurves(d *experiment.Design, names []string) error {
 	case len(names) == 1 && len(usual) > 1:
 		names = strings.Split(names[0], ",")
 	}
+
 	if len(names) != len(usual) {
 		hint := "give one name"
 		if len(usual) > 1 {
@@ -100,6 +123,7 @@ func (f *Figure) NameCurves(d *experiment.Design, names []string) error {
 		return problem.Usagef("--legend has %s, but the plot has %s", text.Count(len(names), "name"),
 			text.Count(len(usual), "curve")).WithHint(hint)
 	}
+
 	f.names = make(map[string]string)
 	for i, name := range names {
 		f.names[usual[i]] = strings.TrimSpace(name)
@@ -114,14 +138,15 @@ func (f Figure) curveNames(d *experiment.Design) (names []string) {
 	}
 	for _, p := range d.Points {
 		name := curveName(d, p.Values, f.x)
-		if (f.metric.Name == "" || p.CanHave(f.metric)) && !slices.Contains(names, name) {
+		hasValues := f.metric.Name == "" || p.CanHave(f.metric)
+		if hasValues && !slices.Contains(names, name) {
 			names = append(names, name)
 		}
 	}
 	return names
 }
 
-// nameOf returns the name in the legend of the curve with some default name.
+// nameOf takes the default name of a curve, and returns the name that the legend shows.
 func (f Figure) nameOf(usual string) string {
 	if name, isGiven := f.names[usual]; isGiven {
 		return name
@@ -131,10 +156,15 @@ func (f Figure) nameOf(usual string) string {
 
 // Chart returns the figure that ChooseFigure chose. It is an error if no run has a value to show.
 func (r *Report) Chart(f Figure) (render.Chart, error) {
-	switch f.metric = r.plottedMetric(f); {
-	case f.isTimeline && r.hasTimelines():
+	f.metric = r.plottedMetric(f)
+	if f.isTimeline && r.hasTimelines() {
 		return r.timelineChart(f), nil
-	case f.isTimeline && (r.design.Scenario.Chart != "" || !r.hasMetric("coverage")), f.x == "" && r.lacksCurves():
+	}
+
+	// If shards lack the timeline and --chart does not ask for it, the coverage can take its place.
+	lacksTimeline := f.isTimeline && (r.design.Scenario.Chart != "" || !r.hasMetric("coverage"))
+	switch {
+	case lacksTimeline, f.x == "" && r.lacksCurves():
 		return render.Chart{}, problem.Usagef("the shards were not made for this chart").
 			WithHint("run them again with the same --plot and --chart")
 	case f.x == "" && r.design.AllLearn() && r.Made > 0:
@@ -150,7 +180,7 @@ func (r *Report) Chart(f Figure) (render.Chart, error) {
 	}
 }
 
-// newAxis returns an axis with the name of its column in CSV. It shows fractions in percent.
+// newAxis returns an axis. name is the name of its column in CSV. An axis of fractions shows them in percent.
 func newAxis(name, label string, fractions bool) render.Axis {
 	if fractions {
 		label += " (%)"
@@ -177,7 +207,7 @@ func (r *Report) newCurve(f Figure, p Summary) render.Series {
 	curve := render.Series{Name: f.nameOf(curveName(r.design, p.Values, f.x))}
 	for _, name := range r.curveKeys(f.x) {
 		key := p.Values[name].Text
-		if p.Values[name].Numeric() { // in the same unit as on an axis
+		if p.Values[name].Numeric() { // write the number in the same unit as on an axis
 			key = settings.Decimal.Format(p.Values[name].Number)
 		}
 		curve.Keys = append(curve.Keys, key)
@@ -185,18 +215,20 @@ func (r *Report) newCurve(f Figure, p Summary) render.Series {
 	return curve
 }
 
-// finishCurves removes the intervals if there are none to show, and explains the curves in the caption.
+// finishCurves removes the confidence intervals if the figure should not show them, and writes the caption that
+// explains the curves.
 func (r *Report) finishCurves(c *render.Chart, f Figure, m sim.Metric) {
 	if f.OmitsBands || r.design.Runs == 1 {
 		for i := range c.Series {
-			c.Series[i].Low, c.Series[i].High = nil, nil
+			c.Series[i].Low = nil
+			c.Series[i].High = nil
 		}
 	}
 	c.Caption = r.explainCurves(m, c.Series)
 }
 
-// addMean adds a mean and its interval to a curve. The interval ends where values must end: at 0 or 1. s is
-// nil if no run has a value.
+// addMean adds a mean and its confidence interval to a curve. The interval is clipped at 0 if no value is negative,
+// and at 1 for a fraction. s is nil if no run has a value.
 func addMean(curve *render.Series, x float64, s *Stat, fraction bool) {
 	mean, low, high := math.NaN(), math.NaN(), math.NaN()
 	if s != nil {
@@ -211,6 +243,9 @@ func addMean(curve *render.Series, x float64, s *Stat, fraction bool) {
 			high = min(high, 1)
 		}
 	}
-	curve.X, curve.Y = append(curve.X, x), append(curve.Y, mean)
-	curve.Low, curve.High = append(curve.Low, low), append(curve.High, high)
+
+	curve.X = append(curve.X, x)
+	curve.Y = append(curve.Y, mean)
+	curve.Low = append(curve.Low, low)
+	curve.High = append(curve.High, high)
 }

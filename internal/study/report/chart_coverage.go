@@ -13,7 +13,7 @@ import (
 	"gossip/internal/study/scenario"
 )
 
-// checkCoverage prepares the figure of the coverage over time: all runs record it.
+// checkCoverage checks that the coverage over time can be plotted, and makes all runs record it.
 func checkCoverage(d *experiment.Design) error {
 	if d.Scenario.Metric != "" {
 		shown := "coverage over time"
@@ -23,8 +23,9 @@ func checkCoverage(d *experiment.Design) error {
 		return problem.Usagef("--metric needs a sweep over a numeric value; without one, the plot shows %s", shown).
 			WithHint("omit --metric, or sweep over a number: -n 100,1000,10000")
 	}
+
 	sweepHint := "sweep over a number to plot another metric against it: -n 100,1000"
-	if slices.ContainsFunc(d.Swept, scenario.Axis.IsNumeric) {
+	if sweepsNumber(d) {
 		sweepHint = "omit --chart to plot another metric"
 	}
 	if slices.ContainsFunc(d.Points, scenario.Point.Aggregates) {
@@ -43,13 +44,14 @@ func checkCoverage(d *experiment.Design) error {
 		return problem.Usagef("cannot plot coverage over time: the runs have no messages").
 			WithHint(sweepHint + "; or add --messages 1")
 	}
+
 	for _, p := range d.Points {
 		p.Setup.Curve = true
 	}
 	return nil
 }
 
-// lacksCurves reports whether a run has a coverage, but has not recorded it over time.
+// lacksCurves reports whether some point has a coverage, although none of its runs has recorded the coverage over time.
 func (r *Report) lacksCurves() bool {
 	return slices.ContainsFunc(r.Points, func(p Summary) bool {
 		return p.Metrics["coverage"] != nil &&
@@ -57,57 +59,73 @@ func (r *Report) lacksCurves() bool {
 	})
 }
 
-// coverageChart shows the fraction of the nodes that have a message by the time since its publication. That is the
-// distribution function of the delivery times, and --chart cdf calls it so.
+// coverageChart plots the fraction of the nodes that have a message against the time since its publication. This is
+// also the distribution function of the delivery times, and --chart cdf labels it as such.
 func (r *Report) coverageChart(f Figure) render.Chart {
 	m := scenario.MetricNamed("coverage")
 	c := render.Chart{
-		Title: "Coverage over time", Subtitle: r.caption(), Shares: true,
-		Keys: r.curveKeys(""), X: r.timeAxis("time"), Y: newAxis(m.Name, m.Axis, true),
+		Title:    "Coverage over time",
+		Subtitle: r.caption(),
+		Shares:   true,
+		Keys:     r.curveKeys(""),
+		X:        r.timeAxis("time"),
+		Y:        newAxis(m.Name, m.Axis, true),
 	}
 	if r.design.Scenario.Chart == CoverageChart {
-		c.Title, c.X = "Distribution of delivery times (CDF)", r.timeAxis("delivery time")
+		c.Title = "Distribution of delivery times (CDF)"
+		c.X = r.timeAxis("delivery time")
 		c.Y = newAxis(m.Name, "nodes reached", true)
 	}
-	end := 0.0 // of the last run
+
+	end := 0.0 // the end of the longest curve
 	for _, p := range r.Points {
 		if p.Metrics[m.Name] == nil {
-			continue // nobody accepted the message
+			continue // no node accepted the message
 		}
 		var curves [][]sim.Point
 		for _, run := range p.Runs {
 			curves = append(curves, run.Curve)
 		}
-		s := r.newCurve(f, p)
 		times, means := meanCurve(curves, r.design.Scenario.IsSynchronous())
+
+		s := r.newCurve(f, p)
 		for i, t := range times {
 			addMean(&s, t, &means[i], true)
 		}
-		c.Series, end = append(c.Series, s), max(end, times[len(times)-1])
+		c.Series = append(c.Series, s)
+		end = max(end, times[len(times)-1])
 	}
+
 	for i := range c.Series {
-		s := &c.Series[i] // when its runs end, the coverage stays as it is
-		if last := len(s.X) - 1; s.X[last] < end {
-			s.X, s.Y = append(s.X, end), append(s.Y, s.Y[last])
-			s.Low, s.High = append(s.Low, s.Low[last]), append(s.High, s.High[last])
-		}
+		extendCurve(&c.Series[i], end) // the coverage does not change after a run has ended
 	}
 	r.finishCurves(&c, f, m)
 	return c
 }
 
+// extendCurve repeats the last value of a curve at x = end, if the curve ends before that.
+func extendCurve(s *render.Series, end float64) {
+	if last := len(s.X) - 1; s.X[last] < end {
+		s.X = append(s.X, end)
+		s.Y = append(s.Y, s.Y[last])
+		s.Low = append(s.Low, s.Low[last])
+		s.High = append(s.High, s.High[last])
+	}
+}
+
 // curveSteps is the number of steps of a mean curve over continuous time.
 const curveSteps = 200
 
-// meanCurve returns the mean of step curves: each value holds until the next one. It skips runs without a
-// curve.
+// meanCurve returns the mean of step curves, in which each value holds until the next point. It skips empty curves.
 func meanCurve(curves [][]sim.Point, rounds bool) (times []float64, means []Stat) {
 	curves = slices.DeleteFunc(slices.Clone(curves), func(c []sim.Point) bool { return len(c) == 0 })
 	times = sampleTimes(slices.Concat(curves...), rounds)
+
 	for _, t := range times {
 		values := make([]float64, len(curves))
 		for k, c := range curves {
-			if next := sort.Search(len(c), func(i int) bool { return c[i].Time > t }); next > 0 {
+			next := sort.Search(len(c), func(i int) bool { return c[i].Time > t })
+			if next > 0 {
 				values[k] = c[next-1].Value
 			}
 		}
@@ -116,8 +134,9 @@ func meanCurve(curves [][]sim.Point, rounds bool) (times []float64, means []Stat
 	return times, means
 }
 
-// sampleTimes returns each round, or else even steps and the quantiles of the times of some points. Even steps alone
-// would miss the shape of a curve whose last deliveries are late.
+// sampleTimes returns the times at which to sample the curves that have these points. With rounds, it returns every
+// round. Otherwise it returns evenly spaced times, and the quantiles of the points' times: even steps alone would miss
+// the shape of a curve whose last deliveries are late.
 func sampleTimes(points []sim.Point, rounds bool) (times []float64) {
 	slices.SortFunc(points, func(a, b sim.Point) int { return cmp.Compare(a.Time, b.Time) })
 	end := points[len(points)-1].Time
@@ -127,10 +146,12 @@ func sampleTimes(points []sim.Point, rounds bool) (times []float64) {
 		}
 		return times
 	}
+
 	const perSecond = 1e9 // times are whole nanoseconds
 	for i := range curveSteps + 1 {
-		times = append(times, math.Round(perSecond*end*float64(i)/curveSteps)/perSecond,
-			points[i*(len(points)-1)/curveSteps].Time)
+		even := math.Round(perSecond*end*float64(i)/curveSteps) / perSecond
+		quantile := points[i*(len(points)-1)/curveSteps].Time
+		times = append(times, even, quantile)
 	}
 	slices.Sort(times)
 	return slices.Compact(times)

@@ -13,17 +13,21 @@ type CyclePoint struct {
 	TestError Stat `json:"test_error"`
 }
 
-// learningCurve returns the test error after each measured cycle, over the runs in which a node counts then.
+// learningCurve returns the test error after each measured cycle. Each Stat covers the runs that have a value for
+// that cycle.
 func (p Summary) learningCurve() (curve []CyclePoint) {
 	if !p.Learns() {
 		return nil
 	}
+
 	byCycle := make(map[int][]float64)
 	for _, run := range p.Runs {
 		for _, point := range run.Curve {
-			byCycle[int(point.Time)] = append(byCycle[int(point.Time)], point.Value)
+			cycle := int(point.Time)
+			byCycle[cycle] = append(byCycle[cycle], point.Value)
 		}
 	}
+
 	for cycle, values := range byCycle {
 		curve = append(curve, CyclePoint{cycle, StatOf(values)})
 	}
@@ -31,25 +35,32 @@ func (p Summary) learningCurve() (curve []CyclePoint) {
 	return curve
 }
 
-// learningChart shows the test error against the cycles. The axis is logarithmic, because most of the progress is
-// made in the first cycles.
+// learningChart plots the test error against the cycles. For long runs, the x axis is logarithmic, because most of the
+// progress is made in the first cycles.
 func (r *Report) learningChart(f Figure) render.Chart {
 	const logFrom = 20 // cycles
 	m := scenario.MetricNamed("test_error")
 	c := render.Chart{
-		Title: "Test error by cycle", Subtitle: r.caption(),
-		Keys: r.curveKeys(""), X: newAxis("cycle", "cycles", false), Y: newAxis(m.Name, "mean "+m.Axis, true),
+		Title:    "Test error by cycle",
+		Subtitle: r.caption(),
+		Keys:     r.curveKeys(""),
+		X:        newAxis("cycle", "cycles", false),
+		Y:        newAxis(m.Name, "mean "+m.Axis, true),
 	}
+
 	for _, p := range r.Points {
 		s := r.newCurve(f, p)
 		for _, point := range p.learningCurve() {
 			addMean(&s, float64(point.Cycle), &point.TestError, true)
-			c.X.Log = c.X.Log || point.Cycle >= logFrom
+			if point.Cycle >= logFrom {
+				c.X.Log = true
+			}
 		}
 		if len(s.X) > 0 {
 			c.Series = append(c.Series, s)
 		}
 	}
+
 	r.finishCurves(&c, f, m)
 	return c
 }

@@ -21,23 +21,27 @@ const affectedCurve, healthyCurve = "affected by a fault", "healthy"
 
 const (
 	maxPanels = 6
-	maxBands  = 6 // with more faults, those of a kind share a band
+	maxBands  = 6 // with more faults than this, all faults of one kind share a band
 )
 
-// prefersTimeline reports whether the timeline is the default. It is not for messages in a network without faults
-// and loss, where it would be empty.
+// prefersTimeline reports whether the timeline is the default figure. A network with messages, but without faults and
+// loss, gets another figure, because its timeline would be empty.
 func prefersTimeline(d *experiment.Design) bool {
+	if checkTimeline(d) != nil || sweepsNumber(d) || d.AllLearn() {
+		return false
+	}
 	canFlap := func(p scenario.Point) bool { return len(p.Setup.Faults) > 0 || p.Setup.Links.LosesPackets() }
-	return checkTimeline(d) == nil && !slices.ContainsFunc(d.Swept, scenario.Axis.IsNumeric) && !d.AllLearn() &&
-		(d.AnyPoint(canFlap) || !d.AnyPoint(scenario.Point.Publishes))
+	return d.AnyPoint(canFlap) || !d.AnyPoint(scenario.Point.Publishes)
 }
 
+// checkTimeline returns an error if the design cannot be shown as a timeline.
 func checkTimeline(d *experiment.Design) error {
+	aggregatesOrLearns := d.AnyPoint(scenario.Point.Aggregates) || d.AnyPoint(scenario.Point.Learns)
 	switch {
-	case d.AnyPoint(func(p scenario.Point) bool { return !detectsFailures(p) }):
+	case !allPoints(d, detectsFailures):
 		return problem.Usagef("--chart timeline needs a membership in which each node lists all members").
 			WithHint("use --membership swim or phi, or a preset such as consul-lan")
-	case d.Scenario.Command == settings.Run && (d.AnyPoint(scenario.Point.Aggregates) || d.AnyPoint(scenario.Point.Learns)):
+	case d.Scenario.Command == settings.Run && aggregatesOrLearns:
 		return problem.Usagef("real processes record no timeline during aggregation or learning").
 			WithHint("use gossip simulate")
 	case len(d.Points) > maxPanels:
@@ -49,60 +53,96 @@ func checkTimeline(d *experiment.Design) error {
 	return nil
 }
 
-// hasTimelines reports whether all runs have recorded one. Those of shards may have been made for another figure.
+// hasTimelines reports whether all runs have recorded a timeline. The runs of shards may have been made for another
+// figure.
 func (r *Report) hasTimelines() bool {
-	return !slices.ContainsFunc(r.Points, func(p Summary) bool {
-		return slices.ContainsFunc(p.Runs, func(run experiment.Run) bool { return run.Timeline == nil })
-	})
+	for _, p := range r.Points {
+		if slices.ContainsFunc(p.Runs, func(run experiment.Run) bool { return run.Timeline == nil }) {
+			return false
+		}
+	}
+	return true
 }
 
+// timelineChart plots how many members are suspected and declared dead over time, with a panel for each point.
 func (r *Report) timelineChart(f Figure) render.Chart {
 	c := render.Chart{
-		Title: "Members suspected and declared dead", Subtitle: r.captionWith(nil),
-		Keys: append(r.curveKeys(""), "state"), X: r.timeAxis("time"), Y: newAxis("members", "members", false),
+		Title:    "Members suspected and declared dead",
+		Subtitle: r.captionWith(nil),
+		Keys:     append(r.curveKeys(""), "state"),
+		X:        r.timeAxis("time"),
+		Y:        newAxis("members", "members", false),
 	}
+
 	end := 1.0
 	for _, p := range r.Points {
 		for _, run := range p.Runs {
 			end = max(end, run.Timeline.End)
 		}
 	}
+
 	for _, p := range r.Points {
-		if len(p.Runs) == 0 {
-			continue
+		if len(p.Runs) > 0 {
+			c.Panels = append(c.Panels, r.timelinePanel(f, p, end))
 		}
-		var suspected, dead []sim.MemberCounts
-		for _, run := range p.Runs {
-			suspected, dead = append(suspected, run.Timeline.Suspected), append(dead, run.Timeline.Dead)
-		}
-		panel := r.newCurve(Figure{}, p)
-		c.Panels = append(c.Panels, render.Panel{Title: panel.Name, Bands: r.faultBands(p, end), Plots: []render.Subplot{
-			f.countsPlot("suspected", panel.Keys, suspected, end), f.countsPlot("declared dead", panel.Keys, dead, end)}})
 	}
 	c.Series = c.Panels[0].Plots[0].Series
-	c.Caption = fmt.Sprintf("A member counts while at least one node lists it so. Each value is the peak within %s %s",
-		text.Rounded(end/curveSteps), r.unitOf("time"))
-	if r.design.Runs > 1 {
-		c.Caption += ", averaged over the runs"
-	}
-	noFlaps := "No live member was declared dead."
-	if r.design.Scenario.Text("among") != "" {
-		c.Caption += ". Only the members selected by --among count"
-		noFlaps = "None of them flapped."
-	}
-	if c.Caption += "."; len(r.Points) == 1 {
-		c.Caption += " " + cmp.Or(r.flapText(r.Points[0]), noFlaps)
-	}
+	c.Caption = r.timelineCaption(end)
 	return c
 }
 
-// countsPlot shows the mean of the counts of some runs. keys are the values of their point.
+// timelinePanel returns the panel of a point, for the times from 0 to end.
+func (r *Report) timelinePanel(f Figure, p Summary, end float64) render.Panel {
+	var suspected, dead []sim.MemberCounts
+	for _, run := range p.Runs {
+		suspected = append(suspected, run.Timeline.Suspected)
+		dead = append(dead, run.Timeline.Dead)
+	}
+
+	point := r.newCurve(Figure{}, p) // an empty curve that has the name and the keys of the point
+	return render.Panel{
+		Title: point.Name,
+		Bands: r.faultBands(p, end),
+		Plots: []render.Subplot{
+			f.countsPlot("suspected", point.Keys, suspected, end),
+			f.countsPlot("declared dead", point.Keys, dead, end),
+		},
+	}
+}
+
+func (r *Report) timelineCaption(end float64) string {
+	caption := fmt.Sprintf("A member counts while at least one node lists it so. Each value is the peak within %s %s",
+		text.Rounded(end/curveSteps), r.unitOf("time"))
+	if r.design.Runs > 1 {
+		caption += ", averaged over the runs"
+	}
+
+	noFlaps := "No live member was declared dead."
+	if r.design.Scenario.Text("among") != "" {
+		caption += ". Only the members selected by --among count"
+		noFlaps = "None of them flapped."
+	}
+	caption += "."
+
+	if len(r.Points) == 1 {
+		caption += " " + cmp.Or(r.flapText(r.Points[0]), noFlaps)
+	}
+	return caption
+}
+
+// countsPlot plots the numbers of affected and healthy members, averaged over the runs of a point. keys holds the
+// swept values of that point.
 func (f Figure) countsPlot(title string, keys []string, runs []sim.MemberCounts, end float64) render.Subplot {
 	series := func(name string, curveOf func(sim.MemberCounts) []sim.Point) render.Series {
-		s := render.Series{Name: f.nameOf(name), Keys: append(slices.Clip(keys), title), Y: make([]float64, curveSteps+1)}
+		s := render.Series{
+			Name: f.nameOf(name),
+			Keys: append(slices.Clip(keys), title),
+			Y:    make([]float64, curveSteps+1),
+		}
 		for step := range s.Y {
 			s.X = append(s.X, end*float64(step)/curveSteps)
 		}
+
 		for _, run := range runs {
 			for step, peak := range peaks(curveOf(run), s.X) {
 				s.Y[step] += peak / float64(len(runs))
@@ -110,47 +150,55 @@ func (f Figure) countsPlot(title string, keys []string, runs []sim.MemberCounts,
 		}
 		return s
 	}
+
 	return render.Subplot{Title: title, Series: []render.Series{
 		series(affectedCurve, func(c sim.MemberCounts) []sim.Point { return c.Affected }),
 		series(healthyCurve, func(c sim.MemberCounts) []sim.Point { return c.Healthy }),
 	}}
 }
 
-// peaks returns for each of some ascending times the highest value of a step curve since the time before. Samples would
-// miss a member that is dead for only a moment.
+// peaks returns the highest value of a step curve in each interval that ends at one of the times, which are ascending.
+// Plain samples would miss a member that is dead for only a moment.
 func peaks(curve []sim.Point, times []float64) (highest []float64) {
 	value := 0.0
 	for _, t := range times {
 		peak := value
-		for ; len(curve) > 0 && curve[0].Time <= t; curve = curve[1:] {
-			value, peak = curve[0].Value, max(peak, curve[0].Value)
+		for len(curve) > 0 && curve[0].Time <= t {
+			value = curve[0].Value
+			peak = max(peak, value)
+			curve = curve[1:]
 		}
 		highest = append(highest, peak)
 	}
 	return highest
 }
 
-// faultBands returns the times at which the faults of a point are in force.
+// faultBands returns the intervals in which the faults of a point are active, up to the time end.
 func (r *Report) faultBands(p Summary, end float64) (bands []render.Band) {
-	plan, unit := p.Setup.Faults, float64(time.Second)
+	unit := float64(time.Second)
 	if r.design.Scenario.IsSynchronous() {
 		unit = float64(sim.RoundLength(p.Setup.Protocol))
 	}
-	line, _ := plan.Timeline(p.Setup.Topology.N, p.Runs[0].Seed) // the runs have used this plan
-	for _, span := range line.Spans(math.MaxInt64) {
-		interval := [2]float64{float64(span.At) / unit, min(float64(span.Until)/unit, end)}
-		if interval[0] > end {
+
+	plan := p.Setup.Faults
+	timeline, _ := plan.Timeline(p.Setup.Topology.N, p.Runs[0].Seed) // cannot fail: the runs have used this plan
+	for _, span := range timeline.Spans(math.MaxInt64) {
+		from := float64(span.At) / unit
+		if from > end {
 			break
 		}
+		until := min(float64(span.Until)/unit, end)
+
 		label := plan[span.Number].WithoutTimes()
 		if len(plan) > maxBands {
 			label = plan[span.Number].Kind
 		}
 		i := slices.IndexFunc(bands, func(b render.Band) bool { return b.Label == label })
 		if i < 0 {
-			i, bands = len(bands), append(bands, render.Band{Label: label})
+			i = len(bands)
+			bands = append(bands, render.Band{Label: label})
 		}
-		bands[i].Intervals = append(bands[i].Intervals, interval)
+		bands[i].Intervals = append(bands[i].Intervals, [2]float64{from, until})
 	}
 	return bands
 }

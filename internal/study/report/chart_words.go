@@ -17,16 +17,23 @@ import (
 	"gossip/internal/study/scenario"
 )
 
-// metricLabel names a metric on an axis. The unit is "" if the name implies it, and for fractions.
+// metricLabel returns the name of a metric on an axis, and its unit in parentheses. Only times have a unit here: the
+// names of the other metrics imply theirs, and newAxis adds the percent sign of fractions.
 func (r *Report) metricLabel(m sim.Metric) (name, unit string) {
 	if m.Unit != "time" {
 		return m.Axis, ""
 	}
-	short := map[string]string{
-		"t_avg": "mean delivery time", "t_last": "time to last delivery", "end_time": "run duration",
-		"detect_first": "time to first detection", "detect_dead": "time until declared dead",
-		"detect_last": "time until all nodes know", "t_agree": "convergence time",
-	}[m.Name]
+
+	shortNames := map[string]string{
+		"t_avg":        "mean delivery time",
+		"t_last":       "time to last delivery",
+		"end_time":     "run duration",
+		"detect_first": "time to first detection",
+		"detect_dead":  "time until declared dead",
+		"detect_last":  "time until all nodes know",
+		"t_agree":      "convergence time",
+	}
+	short := shortNames[m.Name]
 	if m.Owner() != "" {
 		short = text.Words(m.Name)
 	}
@@ -43,6 +50,7 @@ func (r *Report) explainCurves(m sim.Metric, curves []render.Series) string {
 		}
 		return explanation
 	}
+
 	var marks []string
 	if slices.ContainsFunc(curves, hasBand) {
 		marks = append(marks, "bands")
@@ -50,7 +58,9 @@ func (r *Report) explainCurves(m sim.Metric, curves []render.Series) string {
 	if slices.ContainsFunc(curves, hasBar) {
 		marks = append(marks, "bars")
 	}
-	runs, caveat := text.Count(r.design.Runs, "run"), ""
+
+	runs := text.Count(r.design.Runs, "run")
+	caveat := ""
 	if partial := r.partialRuns(m); partial != "" {
 		runs = "the runs in which " + m.Name + " is defined (" + partial + ")"
 		if r.Interrupted {
@@ -60,6 +70,7 @@ func (r *Report) explainCurves(m sim.Metric, curves []render.Series) string {
 			caveat = " A value from a single run has no interval."
 		}
 	}
+
 	if marks == nil {
 		return "Means of " + runs + "."
 	}
@@ -77,7 +88,8 @@ func hasBand(s render.Series) bool {
 	return false
 }
 
-// hasBar reports whether a point of a curve stands alone, so that its interval is drawn as a bar.
+// hasBar reports whether some point of a curve has an interval while its neighbors have none. Such an interval is drawn
+// as a bar.
 func hasBar(s render.Series) bool {
 	for k := range s.Y {
 		if hasInterval(s, k) && !hasInterval(s, k-1) && !hasInterval(s, k+1) {
@@ -91,7 +103,7 @@ func hasInterval(s render.Series, k int) bool {
 	return k >= 0 && k < len(s.Low) && !math.IsNaN(s.Low[k])
 }
 
-// partialRuns says how many runs of a point have the metric, as in "9 to 10 of 10", if some lack it.
+// partialRuns says how many runs per point have the metric, as in "9 to 10 of 10". It returns "" if all runs have it.
 func (r *Report) partialRuns(m sim.Metric) string {
 	low, high := r.design.Runs, 0
 	for _, p := range r.Points {
@@ -100,6 +112,7 @@ func (r *Report) partialRuns(m sim.Metric) string {
 			low, high = min(low, runs), max(high, runs)
 		}
 	}
+
 	if low == r.design.Runs {
 		return ""
 	}
@@ -110,7 +123,7 @@ func (r *Report) partialRuns(m sim.Metric) string {
 	return counts + " of " + text.Thousands(r.design.Runs)
 }
 
-// curveName lists the values that vary, except x.
+// curveName lists the values of the swept settings, except the setting x.
 func curveName(d *experiment.Design, values scenario.Combination, x string) string {
 	var parts []string
 	for _, axis := range d.Swept {
@@ -125,33 +138,47 @@ func curveName(d *experiment.Design, values scenario.Combination, x string) stri
 // caption lists the settings that do not vary, except defaults.
 func (r *Report) caption() string { return r.captionWith(r.design.TypedFaults()) }
 
+// captionWith is caption with a given list of faults.
 func (r *Report) captionWith(faults []string) string {
-	given := r.design.Scenario
 	var parts []string
 	for _, s := range r.Points[0].Settings {
-		flag := strings.ReplaceAll(s.Name, "_", "-")
-		givenValue := s.Value.Kind != settings.BoolValue && flag != "values" && given.IsGiven(flag)
+		if r.design.Sweeps(s.Name) {
+			continue
+		}
 		switch {
-		case slices.ContainsFunc(r.design.Swept, func(a scenario.Axis) bool { return a.Name == s.Name }):
-		case s.Name == "path": // it follows the topology
+		case s.Name == "path": // the path belongs to the topology, which is the previous part
 			parts[len(parts)-1] += " " + filepath.Base(s.Value.Text)
 		case s.Name == "data":
 			parts = append(parts, "data "+filepath.Base(s.Value.Text))
-		case s.Name == "num_nodes", s.Name == "topology", s.Name == "protocol",
-			given.Params.Has(s.Name), s.Owner == "topology", givenValue:
-			parts = append(parts, given.SettingText(s.Name, s.Value))
+		case r.belongsInCaption(s):
+			parts = append(parts, r.design.Scenario.SettingText(s.Name, s.Value))
 		}
 	}
+
 	if len(faults) > 0 {
 		parts = append(parts, faultsText(faults))
 	}
-	if given.IsSynchronous() {
+	if r.design.Scenario.IsSynchronous() {
 		parts = append(parts, "synchronous")
 	}
 	if r.Interrupted {
-		return strings.Join(append(parts, r.interruptedText()), ", ")
+		parts = append(parts, r.interruptedText())
+	} else {
+		parts = append(parts, text.Amount(r.design.Runs, "run"))
 	}
-	return strings.Join(append(parts, text.Amount(r.design.Runs, "run")), ", ")
+	return strings.Join(parts, ", ")
+}
+
+// belongsInCaption reports whether a caption lists a setting that does not vary. It always lists the size, the topology
+// and the protocol. It lists other settings if they were given, except switches and --values.
+func (r *Report) belongsInCaption(s scenario.Setting) bool {
+	given := r.design.Scenario
+	isBasic := s.Name == "num_nodes" || s.Name == "topology" || s.Name == "protocol" || s.Owner == "topology"
+	if isBasic || given.Params.Has(s.Name) {
+		return true
+	}
+	flag := strings.ReplaceAll(s.Name, "_", "-")
+	return s.Value.Kind != settings.BoolValue && flag != "values" && given.IsGiven(flag)
 }
 
 // faultsText lists faults, or counts them if the list is too long for a subtitle.

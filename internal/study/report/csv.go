@@ -13,7 +13,7 @@ import (
 	"gossip/internal/study/scenario"
 )
 
-// WriteCSV writes a line for each point, or for each run.
+// WriteCSV writes a line for each point, or with --every-run for each run.
 func (r *Report) WriteCSV(out io.Writer) error {
 	w := textfile.NewCSVWriter(out)
 	if r.design.Scenario.IsOn("every-run") {
@@ -24,7 +24,7 @@ func (r *Report) WriteCSV(out io.Writer) error {
 	return w.Flush()
 }
 
-// faultsColumn is the name of the column with the faults. It exists only if there are faults.
+// faultsColumn is the name of the column with the faults. The column exists only if there are faults.
 const faultsColumn = "faults"
 
 // settingNames lists the names of all settings of all points.
@@ -43,6 +43,7 @@ func (r *Report) settingNames() []string {
 	return names
 }
 
+// settingTexts returns the cells of a point for the columns with these names. A setting that the point lacks is empty.
 func (r *Report) settingTexts(p Summary, names []string) []string {
 	cells := make([]string, len(names))
 	for _, s := range p.Settings {
@@ -55,11 +56,14 @@ func (r *Report) settingTexts(p Summary, names []string) []string {
 }
 
 func (r *Report) writePoints(w *textfile.CSVWriter) {
-	settings, metrics, compared := r.settingNames(), r.metrics(), r.comparedMetrics()
+	settings := r.settingNames()
+	metrics := r.metrics()
+	compared := r.comparedMetrics()
+
 	head := append(slices.Clone(settings), "runs", "runs_planned")
 	for _, m := range metrics {
-		for _, figure := range []string{"_mean", "_sd", "_ci95", "_min", "_max", "_runs"} {
-			head = append(head, m.Name+figure)
+		for _, suffix := range []string{"_mean", "_sd", "_ci95", "_min", "_max", "_runs"} {
+			head = append(head, m.Name+suffix)
 		}
 	}
 	for _, end := range trace.Ends() {
@@ -69,6 +73,7 @@ func (r *Report) writePoints(w *textfile.CSVWriter) {
 		head = append(head, m.Name+"_diff_mean", m.Name+"_diff_ci95", m.Name+"_diff_significant", m.Name+"_diff_runs")
 	}
 	w.Write(head)
+
 	for _, p := range r.Points {
 		row := append(r.settingTexts(p, settings), strconv.Itoa(len(p.Runs)), strconv.Itoa(r.design.Runs))
 		for _, m := range metrics {
@@ -84,9 +89,12 @@ func (r *Report) writePoints(w *textfile.CSVWriter) {
 	}
 }
 
-// writeRuns writes a line for each run. A setting with the name of a metric gets a prefix: messages is both.
+// writeRuns writes a line for each run. A setting that has the same name as a metric, such as messages, gets a prefix.
 func (r *Report) writeRuns(w *textfile.CSVWriter) {
-	settings, metrics, compared := r.settingNames(), r.metrics(), r.comparedMetrics()
+	settings := r.settingNames()
+	metrics := r.metrics()
+	compared := r.comparedMetrics()
+
 	var head []string
 	for _, name := range settings {
 		if slices.Contains(scenario.MetricNames(sim.Metrics()), name) {
@@ -102,6 +110,7 @@ func (r *Report) writeRuns(w *textfile.CSVWriter) {
 		head = append(head, m.Name+"_diff")
 	}
 	w.Write(head)
+
 	for _, p := range r.Points {
 		cells := r.settingTexts(p, settings)
 		for _, run := range p.Runs {
@@ -123,12 +132,13 @@ func statCells(s *Stat, runs int) []string {
 	if s == nil {
 		return make([]string, 6)
 	}
-	cells := []string{formatNumber(s.Mean), "", "",
-		formatNumber(s.Min), formatNumber(s.Max), strconv.Itoa(runs)}
+
+	var sd, ci string
 	if s.SD != nil {
-		cells[1], cells[2] = formatNumber(*s.SD), formatNumber(*s.CI95)
+		sd = formatNumber(*s.SD)
+		ci = formatNumber(*s.CI95)
 	}
-	return cells
+	return []string{formatNumber(s.Mean), sd, ci, formatNumber(s.Min), formatNumber(s.Max), strconv.Itoa(runs)}
 }
 
 // comparedMetrics returns the metrics that have columns for their differences.
@@ -139,16 +149,19 @@ func (r *Report) comparedMetrics() []sim.Metric {
 	return r.metrics()
 }
 
-// differenceCells returns the CSV cells of a difference at a point with some runs.
+// differenceCells returns the CSV cells of a difference. runs is the number of finished runs of the point.
 func differenceCells(d *Difference, runs int) []string {
 	if d == nil {
 		return make([]string, 4)
 	}
-	cells := []string{formatNumber(d.Mean), "", "", strconv.Itoa(cmp.Or(d.Runs, runs))}
+
+	var ci, significant string
 	if d.CI95 != nil {
-		cells[1], cells[2] = formatNumber(*d.CI95), strconv.FormatBool(*d.IsSignificant)
+		ci = formatNumber(*d.CI95)
+		significant = strconv.FormatBool(*d.IsSignificant)
 	}
-	return cells
+	pairs := cmp.Or(d.Runs, runs)
+	return []string{formatNumber(d.Mean), ci, significant, strconv.Itoa(pairs)}
 }
 
 func optionalCell(x float64, exists bool) string {

@@ -4,6 +4,6 @@
 //	results, err := report.Run(ctx, design, progress)
 //	err = results.WriteText(page)
 //
-// Results are summed in the order of the runs. A confidence interval is that of the mean, at 95 %, by Student's t
-// distribution: mean ± CI95. One run has neither a standard deviation nor an interval.
+// Results are summed in the order of the runs. All confidence intervals are 95 % intervals of the mean, mean ± CI95,
+// from Student's t distribution. A single run has neither a standard deviation nor an interval.
 package report

@@ -11,55 +11,81 @@ import (
 	"gossip/internal/sim"
 )
 
-// Flaps sums up the false alarms of all runs by member, the most first. A member that a fault draws in only some
-// runs can have two entries.
+// Flaps adds up the false alarms of all runs for each member, and sorts the members by descending count. A member can
+// have two entries if a fault affects it in only some of the runs.
 func (s *Summary) Flaps() (flaps []sim.Flap) {
-	index := make(map[sim.Flap]int)
+	index := make(map[sim.Flap]int) // the position of each member in flaps
 	for _, run := range s.Runs {
 		for _, f := range run.Flaps {
 			member := sim.Flap{Node: f.Node, IsAffected: f.IsAffected}
 			if _, isListed := index[member]; !isListed {
-				index[member], flaps = len(flaps), append(flaps, member)
+				index[member] = len(flaps)
+				flaps = append(flaps, member)
 			}
 			flaps[index[member]].Count += f.Count
 		}
 	}
+
 	slices.SortStableFunc(flaps, func(a, b sim.Flap) int { return cmp.Or(b.Count-a.Count, a.Node-b.Node) })
 	return flaps
 }
 
-// flapText names the affected and the healthy members that flapped most. It is "" if none did.
+// flapText names the affected and the healthy members that flapped most. It returns "" if no member flapped.
 func (r *Report) flapText(p Summary) string {
-	const named = 3
-	flaps, names := p.Flaps(), nodename.FromFile(r.design.File)
+	var affected, healthy []sim.Flap
+	for _, f := range p.Flaps() {
+		if f.IsAffected {
+			affected = append(affected, f)
+		} else {
+			healthy = append(healthy, f)
+		}
+	}
+
 	var sentences []string
-	for _, group := range []string{"Affected", "Healthy"} {
-		total, most := 0, []string{}
-		for _, f := range flaps {
-			if f.IsAffected != (group == "Affected") {
-				continue
-			}
-			if total += f.Count; len(most) < named {
-				most = append(most, fmt.Sprintf("node %s (%s)", text.Printable(names.Spell(f.Node)),
-					text.Count(f.Count, "time")))
-			}
-		}
-		if total > 0 {
-			sentences = append(sentences, fmt.Sprintf("%s members flapped %s in %s, most often %s.", group,
-				text.Count(total, "time"), text.Count(len(p.Runs), "run"), text.And(most)))
-		} else if group == "Healthy" && flaps != nil && r.design.Scenario.Text("among") == "" {
-			sentences = append(sentences, "No healthy member flapped.")
-		}
+	if sentence := r.flapSentence("Affected", affected, len(p.Runs)); sentence != "" {
+		sentences = append(sentences, sentence)
+	}
+	hasFlaps := len(affected) > 0 || len(healthy) > 0
+	if sentence := r.flapSentence("Healthy", healthy, len(p.Runs)); sentence != "" {
+		sentences = append(sentences, sentence)
+	} else if hasFlaps && r.design.Scenario.Text("among") == "" {
+		sentences = append(sentences, "No healthy member flapped.")
 	}
 	return strings.Join(sentences, " ")
 }
 
+// flapSentence says how often a group of members flapped, and names the first few. It returns "" if none flapped.
+func (r *Report) flapSentence(group string, flaps []sim.Flap, runs int) string {
+	total := 0
+	for _, f := range flaps {
+		total += f.Count
+	}
+	if total <= 0 {
+		return ""
+	}
+
+	const maxNamed = 3
+	names := nodename.FromFile(r.design.File)
+	var named []string
+	for _, f := range flaps[:min(len(flaps), maxNamed)] {
+		name := text.Printable(names.Spell(f.Node))
+		named = append(named, fmt.Sprintf("node %s (%s)", name, text.Count(f.Count, "time")))
+	}
+	return fmt.Sprintf("%s members flapped %s in %s, most often %s.", group,
+		text.Count(total, "time"), text.Count(runs, "run"), text.And(named))
+}
+
 // writeFlaps writes flapText for each point of a small sweep, if the results are about false alarms.
 func (r *Report) writeFlaps(page text.Page) {
-	isAlarm := func(name string) bool { return strings.HasPrefix(name, "false_") }
-	if len(r.Points) > maxPanels || !slices.ContainsFunc(r.shownMetrics(), isAlarm) && !r.Points[0].Setup.Timeline {
+	if len(r.Points) > maxPanels {
 		return
 	}
+	isAlarm := func(name string) bool { return strings.HasPrefix(name, "false_") }
+	isAboutAlarms := slices.ContainsFunc(r.shownMetrics(), isAlarm) || r.Points[0].Setup.Timeline
+	if !isAboutAlarms {
+		return
+	}
+
 	for _, p := range r.Points {
 		words := r.flapText(p)
 		if words == "" {

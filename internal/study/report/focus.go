@@ -11,28 +11,33 @@ import (
 	"gossip/internal/study/scenario"
 )
 
-// This file chooses the default metrics: those that answer the question that the settings ask.
+// This file chooses the default metrics. It infers from the settings what the user is studying, and shows the metrics
+// for that.
 
-// studiesMembership reports whether the question is about the membership, even without a crash: it is all
-// that runs, or a parameter of a failure detector varies. Those of a partial view shape how messages spread.
-func studiesMembership(d *experiment.Design) bool {
-	return !d.AnyPoint(func(p scenario.Point) bool { return !p.OnlyRunsMembership() }) ||
-		d.AnyPoint(func(p scenario.Point) bool {
-			return detectsFailures(p) &&
-				slices.ContainsFunc(p.Settings, func(s scenario.Setting) bool {
-					return s.Owner == "membership" && d.Sweeps(s.Name)
-				})
-		})
+// allPoints reports whether a condition holds for every point.
+func allPoints(d *experiment.Design, holds func(scenario.Point) bool) bool {
+	return !d.AnyPoint(func(p scenario.Point) bool { return !holds(p) })
 }
 
-// studiesDetection reports whether the quality and the cost of failure detection are part of the question.
+// studiesMembership reports whether the experiment is about the membership, even without a crash. It is if nothing but
+// the membership runs, or if a parameter of a failure detector is swept. A swept parameter of a partial view does not
+// count, because it shapes how messages spread.
+func studiesMembership(d *experiment.Design) bool {
+	isSweptParam := func(s scenario.Setting) bool { return s.Owner == "membership" && d.Sweeps(s.Name) }
+	sweepsDetector := func(p scenario.Point) bool {
+		return detectsFailures(p) && slices.ContainsFunc(p.Settings, isSweptParam)
+	}
+	return allPoints(d, scenario.Point.OnlyRunsMembership) || d.AnyPoint(sweepsDetector)
+}
+
+// studiesDetection reports whether the experiment is also about the quality and the cost of failure detection.
 func studiesDetection(d *experiment.Design) bool {
 	return d.AnyPoint(scenario.Point.DetectsCrashes) || studiesMembership(d) ||
 		d.Scenario.Preset.HasSet("membership")
 }
 
-// falseRate names the metric for how often live nodes are declared dead: false alarms, if all memberships of the
-// sweep have them.
+// falseRate names the metric for how often live nodes are declared dead. It prefers the rate of false alarms, which
+// only memberships with a full view have.
 func falseRate(d *experiment.Design) string {
 	if d.AnyPoint(func(p scenario.Point) bool { return p.HasMembership() && !detectsFailures(p) }) {
 		return "false_positive_rate"
@@ -40,26 +45,28 @@ func falseRate(d *experiment.Design) string {
 	return "false_alarm_rate"
 }
 
-// leadingMetrics names the metrics that come before those of messages, most important first.
+// leadingMetrics names the metrics that come before the metrics of messages, most important first.
 func (r *Report) leadingMetrics() []string {
 	names := append(liarMetrics(), r.membershipMetrics()...)
 	names = append(names, "agreement", "t_agree", "test_error_10", "test_error", "test_error_max")
-	if !r.design.AnyPoint(func(p scenario.Point) bool { return !p.Aggregates() }) {
+	if allPoints(r.design, scenario.Point.Aggregates) {
 		names = append(names, "end_time", "variance_factor", "relative_error", "rank_error")
 	}
 	return names
 }
 
-// membershipMetrics names what a membership achieves and costs, if that is part of the question.
+// membershipMetrics names the metrics for what a membership achieves and costs, if the experiment studies detection.
 func (r *Report) membershipMetrics() []string {
 	d := r.design
 	if !studiesDetection(d) {
 		return nil
 	}
+
 	cost := "member_bandwidth"
 	if len(d.Scenario.FaultTexts()) > 0 && r.hasMetric("member_idle_bandwidth") {
-		cost = "member_idle_bandwidth" // it does not depend on the length of the run
+		cost = "member_idle_bandwidth" // this metric does not depend on the length of the run
 	}
+
 	switch {
 	case !d.AnyPoint(detectsFailures) && studiesMembership(d):
 		return []string{"detect_last", "components", "dead_links", "in_degree", "clustering", cost}
@@ -82,18 +89,21 @@ func impairsLiveNodes(p scenario.Point) bool {
 // detectsFailures reports whether the membership is a failure detector for all members, and not a partial view.
 func detectsFailures(p scenario.Point) bool { return p.Setup.Protocol.Membership().FullView }
 
-// messageMetrics names how far and how fast the messages spread, and what that costs. A test of a failure detector
-// has a message by default, which is of no interest unless the user has said something about it.
+// messageMetrics names the metrics for how far and how fast the messages spread, and at what cost. It returns nil for a
+// test of a failure detector, which has a message only by default, unless the user has given a setting about messages.
 func (r *Report) messageMetrics() []string {
-	d, s := r.design, r.design.Scenario
+	d := r.design
+	s := d.Scenario
 	isTyped := func(name string) bool { return s.IsGiven(name) && !s.Preset.HasSet(name) }
-	setsProtocol := func(set scenario.Setting) bool { return set.Owner == "protocol" && s.Params.Has(set.Name) }
-	testsDetector := !d.AnyPoint(func(p scenario.Point) bool { return !detectsFailures(p) }) &&
+	isProtocolParam := func(set scenario.Setting) bool { return set.Owner == "protocol" && s.Params.Has(set.Name) }
+	asksAboutMessages := slices.ContainsFunc([]string{"protocol", "messages", "size", "from"}, isTyped) ||
+		slices.ContainsFunc(d.Points[0].Settings, isProtocolParam)
+	testsDetector := allPoints(d, detectsFailures) &&
 		(d.AnyPoint(scenario.Point.DetectsCrashes) || studiesMembership(d))
-	if testsDetector && !slices.ContainsFunc([]string{"protocol", "messages", "size", "from"}, isTyped) &&
-		!slices.ContainsFunc(d.Points[0].Settings, setsProtocol) {
+	if testsDetector && !asksAboutMessages {
 		return nil
 	}
+
 	names := []string{"coverage", "changed_delivered", "changed_held", "traffic", "t_avg", "t_urgent", "t_ordinary",
 		"t_last", "variance_factor", "relative_error"}
 	if isTyped("size") || isTyped("compress") {
@@ -102,17 +112,19 @@ func (r *Report) messageMetrics() []string {
 	return names
 }
 
-// rows lists the metrics of a single point. It has room for more than the columns of a sweep: the packets of all
-// kinds, the hops, and the metrics that a user's protocol declares.
+// rows lists the metrics in the table of a single point. That table has room for more metrics than the columns of a
+// sweep, so it adds the hops, the number of packets, and the metrics that a user's protocol declares.
 func (r *Report) rows() []sim.Metric {
 	const handful = 6
 	if r.design.Scenario.Metrics != nil {
 		return r.design.Scenario.Metrics
 	}
+
 	names := scenario.MetricNames(r.columns())
 	if slices.Contains(names, "coverage") && len(names) < handful {
 		names = append(names, "mean_hop", "messages")
 	}
+
 	info := r.Points[0].Setup.Protocol.Info()
 	for _, m := range sim.Metrics() {
 		if info.IsAdded && m.IsAmong(info.Metrics) {
@@ -122,22 +134,26 @@ func (r *Report) rows() []sim.Metric {
 	return r.measured(names)
 }
 
-// columns lists the metrics of a table of points or runs: the chosen ones, or else the main ones.
+// columns lists the metrics in a table of points or runs: those of --metrics, or else the main metrics.
 func (r *Report) columns() []sim.Metric {
 	if r.design.Scenario.Metrics != nil {
 		return r.design.Scenario.Metrics
 	}
 	names := r.leadingMetrics()
 	if r.design.Scenario.ShowsAll {
-		return r.measured(append(names, scenario.MetricNames(sim.Metrics())...))
+		all := scenario.MetricNames(sim.Metrics())
+		return r.measured(append(names, all...))
 	}
-	if r.hasMetric("coverage") {
+
+	switch {
+	case r.hasMetric("coverage"):
 		names = append(names, r.messageMetrics()...)
-	} else if r.design.AllLearn() {
+	case r.design.AllLearn():
 		names = append(names, "messages")
-	} else if r.design.AnyPoint(func(p scenario.Point) bool { return !p.OnlyRunsMembership() }) {
+	case !allPoints(r.design, scenario.Point.OnlyRunsMembership):
 		names = append(names, "end_time", "variance_factor", "relative_error", "messages")
 	}
+
 	if !studiesDetection(r.design) && r.design.AnyPoint(detectsFailures) {
 		names = append(names, "false_positives", "member_bandwidth")
 	}
@@ -147,7 +163,7 @@ func (r *Report) columns() []sim.Metric {
 	return r.measured(append(names, r.design.Scenario.Metric))
 }
 
-// measured returns those of the named metrics that a run has, each once.
+// measured returns the named metrics for which some run has a value, without duplicates.
 func (r *Report) measured(names []string) (metrics []sim.Metric) {
 	for i, name := range names {
 		if r.hasMetric(name) && slices.Index(names, name) == i {
@@ -157,22 +173,23 @@ func (r *Report) measured(names []string) (metrics []sim.Metric) {
 	return metrics
 }
 
-// plottedMetric returns the metric on the y axis of a sweep: the chosen one, or else the first that answers
-// the question and has something to show.
+// plottedMetric returns the metric on the y axis of a sweep. That is the figure's metric if it has one. Otherwise it is
+// the first metric about liars or the membership that is above 0 in some run, or else the main metric of the work.
 func (r *Report) plottedMetric(f Figure) sim.Metric {
 	d := r.design
 	if f.metric.Name != "" {
 		return f.metric
 	}
+
 	names := liarMetrics()
-	allHaveMembership := !d.AnyPoint(func(p scenario.Point) bool { return !p.HasMembership() })
-	if allHaveMembership && d.AnyPoint(scenario.Point.DetectsCrashes) {
-		// A node that keeps links open notices a crash at once, so detect_dead is 0.
+	if allPoints(d, scenario.Point.HasMembership) && d.AnyPoint(scenario.Point.DetectsCrashes) {
+		// detect_dead needs fallbacks: it is 0 if nodes keep their links open, because they notice a crash at once.
 		names = append(names, "detect_dead", "detect_last", "detect_first")
 	}
 	if studiesMembership(d) {
 		names = append(names, falseRate(d), "false_suspicions", "member_load")
 	}
+
 	for _, m := range r.measured(names) {
 		if r.anyStat(m.Name, func(s *Stat) bool { return s.Max > 0 }) {
 			return m
@@ -181,23 +198,25 @@ func (r *Report) plottedMetric(f Figure) sim.Metric {
 	return scenario.MetricNamed(r.mainMetricOfWork(f))
 }
 
-// mainMetricOfWork names the metric that sums up the learning, the aggregation, the writes or the messages of a sweep.
+// mainMetricOfWork names the main metric for the work of a sweep: learning, aggregation, writes or messages.
 func (r *Report) mainMetricOfWork(f Figure) string {
 	d := r.design
-	_, byFault := d.Scenario.FaultAxisNamed(f.x)
+	_, isFaultOnX := d.Scenario.FaultAxisNamed(f.x)
 	isIncomplete := func(s *Stat) bool { return s.Min < 1 }
+	faultPreventsAgreement := isFaultOnX && r.anyStat("agreement", isIncomplete)
+
 	switch {
 	case d.AnyPoint(scenario.Point.Learns):
 		return "test_error"
 	case d.AnyPoint(scenario.Point.Aggregates):
-		return "end_time" // all protocols have it
-	case r.hasMetric("agreement") && (!r.hasMetric("t_agree") || byFault && r.anyStat("agreement", isIncomplete)):
+		return "end_time" // all aggregation protocols have this metric
+	case r.hasMetric("agreement") && (!r.hasMetric("t_agree") || faultPreventsAgreement):
 		return "agreement"
 	case d.AnyPoint(scenario.Point.Writes):
 		return "t_agree"
 	case r.anyStat("changed_delivered", func(s *Stat) bool { return s.Max > 0 }):
 		return "changed_delivered"
-	case (byFault || f.x == "subscribers") && r.anyStat("coverage", isIncomplete):
+	case (isFaultOnX || f.x == "subscribers") && r.anyStat("coverage", isIncomplete):
 		return "coverage" // t_last would fall as fewer nodes are reached
 	case r.hasMetric("t_urgent"):
 		return "t_urgent"
@@ -216,7 +235,7 @@ func (r *Report) anyStat(metric string, holds func(*Stat) bool) bool {
 	})
 }
 
-// pointName lists the values of a point that vary: loss 0.1, k 3.
+// pointName lists the swept settings of a point with their values, as in "loss 0.1, k 3".
 func (r *Report) pointName(p Summary) string {
 	parts := r.sweptTexts(p)
 	for i, axis := range r.design.Swept {
@@ -227,15 +246,15 @@ func (r *Report) pointName(p Summary) string {
 
 // liarMetrics names the metrics that show what liars achieve.
 func liarMetrics() []string {
-	return scenario.MetricNames(slices.DeleteFunc(sim.Metrics(), func(m sim.Metric) bool {
-		return !m.HasNeed(settings.Liars)
-	}))
+	isAboutOthers := func(m sim.Metric) bool { return !m.HasNeed(settings.Liars) }
+	return scenario.MetricNames(slices.DeleteFunc(sim.Metrics(), isAboutOthers))
 }
 
 // countedNodes names the nodes that the metrics count, or returns "" if they count all.
 func countedNodes(d *experiment.Design) string {
 	hasTopic := d.AnyPoint(func(p scenario.Point) bool { return p.Publishes() && p.Setup.Load.Subscribers > 0 })
-	switch hasByzantine := slices.ContainsFunc(d.Points[0].Setup.Faults, fault.Fault.IsByzantine); {
+	hasByzantine := slices.ContainsFunc(d.Points[0].Setup.Faults, fault.Fault.IsByzantine)
+	switch {
 	case hasByzantine && hasTopic:
 		return "honest subscribers"
 	case hasByzantine:

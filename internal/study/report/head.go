@@ -12,36 +12,57 @@ import (
 
 // This file lists the settings above the table of results.
 
-// head lists what varies, and what all points have in common.
+// head returns the table above the results. It lists what varies, and what all points have in common.
 func (r *Report) head() *text.Table {
 	var t text.Table
+	r.addSettingRows(&t)
+	r.addRunRows(&t)
+	return &t
+}
+
+// addSettingRows adds the rows for the swept settings, the fixed settings, and the parameters that differ between
+// points as a consequence of the sweep.
+func (r *Report) addSettingRows(t *text.Table) {
 	varies := make(map[string]bool)
 	for _, axis := range r.design.Swept {
 		varies[axis.Name] = true
 		t.Row("varies", r.nameOf(axis.Name)+" "+axis.Listed())
 	}
-	var fixed []string
+
+	var fixed, following []string
 	for _, s := range r.Points[0].Settings {
-		if !varies[s.Name] && !varies[s.Owner] && !s.IsMinor && !r.followsSweep(s) {
+		if varies[s.Name] || varies[s.Owner] {
+			continue
+		}
+		follows := r.followsSweep(s)
+		isParam := s.Owner == "protocol" || s.Owner == "membership"
+		switch {
+		case follows && isParam:
+			values := scenario.SomeDistinct(r.valuesOf(s.Name))
+			following = append(following, r.nameOf(s.Name)+" "+strings.Join(values, ", "))
+		case !follows && !s.IsMinor:
 			fixed = append(fixed, r.nameOf(s.Name)+text.NoBreak+text.Printable(s.Value.Shown()))
 		}
 	}
 	t.Row("fixed", strings.Join(fixed, ", "))
-	for _, s := range r.Points[0].Settings {
-		if isParam := s.Owner == "protocol" || s.Owner == "membership"; isParam && !varies[s.Name] &&
-			!varies[s.Owner] && r.followsSweep(s) {
-			t.Row("follows", r.nameOf(s.Name)+" "+strings.Join(scenario.SomeDistinct(r.valuesOf(s.Name)), ", "))
-		}
+	for _, entry := range following {
+		t.Row("follows", entry)
 	}
+
 	if params := r.ownParams(varies, r.isFromPreset); len(params) > 0 {
 		t.Row("preset", strings.Join(params, ", "))
 	}
 	if params := r.ownParams(varies, r.isGivenForSome); len(params) > 0 {
 		t.Row("params", strings.Join(params, ", "))
 	}
+}
+
+// addRunRows adds the rows that say how the runs were made, and how they ended.
+func (r *Report) addRunRows(t *text.Table) {
 	if summary := r.design.Scenario.Data.Summary; summary != "" {
 		t.Row("data", text.Printable(summary))
 	}
+
 	model := "asynchronous, times in seconds"
 	if r.design.Scenario.IsSynchronous() {
 		model = "synchronous, times in rounds"
@@ -50,12 +71,14 @@ func (r *Report) head() *text.Table {
 		model = "real processes, times in seconds"
 	}
 	t.Row("model", model)
+
 	for _, f := range r.design.TypedFaults() {
 		t.Row("fault", f)
 	}
 	if counted := countedNodes(r.design); counted != "" {
 		t.Row("counted", "only the "+counted)
 	}
+
 	runs := text.Amount(r.design.Runs, "run")
 	if len(r.design.Points) > 1 {
 		runs += " per point"
@@ -65,16 +88,15 @@ func (r *Report) head() *text.Table {
 	}
 	t.Row("runs", runs+", seed "+strconv.FormatUint(r.design.Scenario.Seed.Value, 10))
 	t.Row("ended", r.endsText())
-	return &t
 }
 
-// followsSweep reports whether a parameter differs between the points because it depends on a swept one.
+// followsSweep reports whether a parameter differs between the points because it depends on a swept setting.
 func (r *Report) followsSweep(s scenario.Setting) bool {
-	return s.Owner != "" && r.design.AnyPoint(func(p scenario.Point) bool {
-		return slices.ContainsFunc(p.Settings, func(other scenario.Setting) bool {
-			return other.Name == s.Name && other.Value.Text != s.Value.Text
-		})
-	})
+	hasOtherValue := func(other scenario.Setting) bool {
+		return other.Name == s.Name && other.Value.Text != s.Value.Text
+	}
+	differs := func(p scenario.Point) bool { return slices.ContainsFunc(p.Settings, hasOtherValue) }
+	return s.Owner != "" && r.design.AnyPoint(differs)
 }
 
 // valuesOf returns the values of a setting at all points that have it.
@@ -87,39 +109,50 @@ func (r *Report) valuesOf(name string) (values []string) {
 	return values
 }
 
+// isFromPreset reports whether the preset sets a parameter of owner, which is the name of a protocol, a membership or
+// a topology. It excludes the parameters that isGivenForSome accepts.
 func (r *Report) isFromPreset(owner string, s scenario.Setting) bool {
 	preset := r.design.Scenario.Preset
-	isSet := owner == preset.Flag(s.Owner) && preset.HasParam(s.Name) || preset.SetsParamOf(owner, s.Name)
+	isPresetsOwn := owner == preset.Flag(s.Owner) && preset.HasParam(s.Name)
+	isSet := isPresetsOwn || preset.SetsParamOf(owner, s.Name)
 	return isSet && !r.isGivenForSome(owner, s)
 }
 
 // isGivenForSome reports whether --param sets a parameter that not all protocols of the sweep have.
 func (r *Report) isGivenForSome(_ string, s scenario.Setting) bool {
-	return s.Owner == "protocol" && r.design.Scenario.Params.Has(s.Name) &&
-		r.design.AnyPoint(func(p scenario.Point) bool {
-			return !slices.ContainsFunc(p.Settings, func(other scenario.Setting) bool { return other.Name == s.Name })
-		})
+	lacksParam := func(p scenario.Point) bool {
+		return !slices.ContainsFunc(p.Settings, func(other scenario.Setting) bool { return other.Name == s.Name })
+	}
+	return s.Owner == "protocol" && r.design.Scenario.Params.Has(s.Name) && r.design.AnyPoint(lacksParam)
 }
 
-// ownParams lists chosen parameters that only some points have, because their owner varies.
+// ownParams lists the parameters that only some points have, because their protocol, membership or topology is swept.
+// It takes only the parameters that isChosen accepts, and writes them as in "for gossipsub: d 8".
 func (r *Report) ownParams(varies map[string]bool,
 	isChosen func(owner string, s scenario.Setting) bool) (params []string) {
 	var listed []scenario.Setting
-	owners := make(map[string][]string) // by parameter
+	owners := make(map[string][]string) // the names of the owners of each parameter
 	for _, p := range r.design.Points {
 		for _, s := range p.Settings {
-			owner := p.Values[s.Owner].Text
-			if !varies[s.Owner] || varies[s.Name] || slices.Contains(owners[s.Name], owner) || !isChosen(owner, s) {
+			if !varies[s.Owner] || varies[s.Name] {
 				continue
 			}
-			if owners[s.Name] = append(owners[s.Name], owner); len(owners[s.Name]) == 1 {
+			owner := p.Values[s.Owner].Text
+			if slices.Contains(owners[s.Name], owner) || !isChosen(owner, s) {
+				continue
+			}
+
+			if len(owners[s.Name]) == 0 {
 				listed = append(listed, s)
 			}
+			owners[s.Name] = append(owners[s.Name], owner)
 		}
 	}
+
 	for i, s := range listed {
 		entry := r.nameOf(s.Name) + text.NoBreak + s.Value.Shown()
-		if i == 0 || !slices.Equal(owners[s.Name], owners[listed[i-1].Name]) {
+		hasNewOwners := i == 0 || !slices.Equal(owners[s.Name], owners[listed[i-1].Name])
+		if hasNewOwners {
 			entry = "for " + text.And(owners[s.Name]) + ": " + entry
 		}
 		params = append(params, entry)

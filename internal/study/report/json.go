@@ -6,47 +6,51 @@ import (
 	"gossip/internal/base/text"
 	"gossip/internal/model/trace"
 	"gossip/internal/sim"
+	"gossip/internal/study/experiment"
 	"gossip/internal/study/scenario"
 )
 
 // Result is what simulate prints with -o json. Times are in Unit.
 type Result struct {
 	Seed        uint64            `json:"seed"`
-	Runs        int               `json:"runs"`   // planned for each point
-	Unit        string            `json:"unit"`   // of times: rounds or s
-	Faults      []string          `json:"faults"` // as --fault takes them
+	Runs        int               `json:"runs"`   // the number of planned runs per point
+	Unit        string            `json:"unit"`   // the unit of times: rounds or s
+	Faults      []string          `json:"faults"` // the faults, in the syntax of --fault
 	Points      []pointResult     `json:"points"`
 	Interrupted bool              `json:"interrupted"`        // some runs were not finished
-	FileIDs     []int             `json:"file_ids,omitempty"` // see Design
+	FileIDs     []int             `json:"file_ids,omitempty"` // see topology.FileInfo.IDs
 	TraceHash   string            `json:"trace_hash,omitempty"`
-	Data        scenario.DataInfo `json:"data,omitzero"`   // only if a protocol learns
-	Notes       []string          `json:"notes,omitempty"` // about means that are easy to misread
-	// about limits of the model, and nodes that the times omit
-	Warnings []string    `json:"warnings,omitempty"`
+	Data        scenario.DataInfo `json:"data,omitzero"` // only if a protocol learns
+
+	// Notes are about means that are easy to misread.
+	Notes []string `json:"notes,omitempty"`
+	// Warnings are about limits of the model, and about nodes that the times omit.
+	Warnings []string `json:"warnings,omitempty"`
+
 	Baseline text.Object `json:"baseline,omitempty"` // the values of --baseline
 	scenario.Provenance
 }
 
-// pointResult is one combination of values.
+// pointResult is the result of one point.
 type pointResult struct {
 	Params  text.Object       `json:"params"`
-	Faults  []string          `json:"faults,omitzero"` // with the values of this point, if a fault is swept
-	Runs    int               `json:"runs"`            // finished ones
+	Faults  []string          `json:"faults,omitzero"` // the faults with this point's values, if a fault is swept
+	Runs    int               `json:"runs"`            // the number of finished runs
 	Metrics text.Object       `json:"metrics"`
 	End     map[trace.End]int `json:"end"`               // how many runs ended in which way
 	Hops    []float64         `json:"hops"`              // mean number of deliveries at hop 0, 1, ...
 	Curve   []CyclePoint      `json:"curve,omitempty"`   // only if the protocol learns
 	Flaps   []sim.Flap        `json:"flaps,omitempty"`   // see Summary.Flaps
-	Results []runResult       `json:"results,omitempty"` // with --every-run
+	Results []runResult       `json:"results,omitempty"` // the individual runs, with --every-run
 
-	Differences text.Object `json:"differences,omitempty"` // from its baseline, by metric
+	Differences text.Object `json:"differences,omitempty"` // the differences from the point's baseline, by metric
 }
 
 type runResult struct {
-	Run     int         `json:"run"` // from 1
+	Run     int         `json:"run"` // the number of the run, from 1
 	Seed    uint64      `json:"seed"`
 	End     trace.End   `json:"end"`
-	Living  int         `json:"living"` // nodes at the end
+	Living  int         `json:"living"` // the number of live nodes at the end
 	Metrics text.Object `json:"metrics"`
 	Hops    []int       `json:"hops"`
 	Hash    string      `json:"trace_hash,omitempty"`
@@ -54,19 +58,28 @@ type runResult struct {
 
 // Result returns the report as JSON shows it.
 func (r *Report) Result() Result {
-	s, metrics := r.design.Scenario, r.metrics()
-	names := r.notedMetrics()
+	s := r.design.Scenario
+	noted := r.notedMetrics()
 	result := Result{
-		Seed: s.Seed.Value, Runs: r.design.Runs, Unit: r.unitOf("time"), Faults: r.design.Faults(),
-		Interrupted: r.Interrupted, FileIDs: r.design.File.IDs, TraceHash: r.traceHash(), Notes: r.caveats(names),
-		Warnings: slices.Concat(r.design.ModelNotes, r.missedNodesNotes(names...)), Data: s.Data,
-		Provenance: r.design.Provenance(r.design.Runs),
+		Seed:        s.Seed.Value,
+		Runs:        r.design.Runs,
+		Unit:        r.unitOf("time"),
+		Faults:      r.design.Faults(),
+		Interrupted: r.Interrupted,
+		FileIDs:     r.design.File.IDs,
+		TraceHash:   r.traceHash(),
+		Notes:       r.caveats(noted),
+		Warnings:    slices.Concat(r.design.ModelNotes, r.missedNodesNotes(noted...)),
+		Data:        s.Data,
+		Provenance:  r.design.Provenance(r.design.Runs),
 	}
+
 	for _, axis := range r.design.Swept {
 		if v, isFixed := r.design.Baseline[axis.Name]; isFixed {
 			result.Baseline.Add(axis.Name, v)
 		}
 	}
+	metrics := r.metrics()
 	for _, p := range r.Points {
 		result.Points = append(result.Points, r.pointResult(p, metrics))
 	}
@@ -74,14 +87,20 @@ func (r *Report) Result() Result {
 }
 
 func (r *Report) pointResult(p Summary, metrics []sim.Metric) pointResult {
-	result := pointResult{Runs: len(p.Runs), End: p.Ends, Hops: text.OrEmpty(p.Hops), Curve: p.learningCurve(),
-		Flaps: p.Flaps()}
+	result := pointResult{
+		Runs:  len(p.Runs),
+		End:   p.Ends,
+		Hops:  text.OrEmpty(p.Hops),
+		Curve: p.learningCurve(),
+		Flaps: p.Flaps(),
+	}
 	for _, setting := range p.Settings {
 		result.Params.Add(setting.Name, setting.Value)
 	}
 	if len(r.design.Scenario.FaultAxes) > 0 {
 		result.Faults = p.Faults()
 	}
+
 	for _, m := range metrics {
 		if st := p.Metrics[m.Name]; st != nil {
 			result.Metrics.Add(m.Name, st)
@@ -90,18 +109,28 @@ func (r *Report) pointResult(p Summary, metrics []sim.Metric) pointResult {
 			result.Differences.Add(m.Name, d)
 		}
 	}
-	if !r.design.Scenario.IsOn("every-run") {
-		return result
-	}
-	for _, run := range p.Runs {
-		one := runResult{Run: run.Number + 1, Seed: run.Seed, End: run.End, Living: run.Living,
-			Hops: text.OrEmpty(run.Hops), Hash: run.Hash}
-		for m, value := range run.Values {
-			if slices.Contains(metrics, m) {
-				one.Metrics.Add(m.Name, value)
-			}
+
+	if r.design.Scenario.IsOn("every-run") {
+		for _, run := range p.Runs {
+			result.Results = append(result.Results, newRunResult(run, metrics))
 		}
-		result.Results = append(result.Results, one)
+	}
+	return result
+}
+
+func newRunResult(run experiment.Run, metrics []sim.Metric) runResult {
+	result := runResult{
+		Run:    run.Number + 1,
+		Seed:   run.Seed,
+		End:    run.End,
+		Living: run.Living,
+		Hops:   text.OrEmpty(run.Hops),
+		Hash:   run.Hash,
+	}
+	for m, value := range run.Values {
+		if slices.Contains(metrics, m) {
+			result.Metrics.Add(m.Name, value)
+		}
 	}
 	return result
 }

@@ -9,24 +9,27 @@ import (
 	"gossip/internal/base/text"
 )
 
-// WriteLaTeX writes a tabular for \input, after comments with the facts for its caption. It needs no package, and uses
-// the rules of booktabs if the document has them.
+// WriteLaTeX writes a tabular environment for \input. Comments before it have the facts for a caption. The table needs
+// no package, but uses the rules of booktabs if the document loads it.
 func (r *Report) WriteLaTeX(out io.Writer) error {
 	t := r.paperTable()
 	var b strings.Builder
 	for _, sentence := range t.caption {
 		fmt.Fprintf(&b, "%% %s\n", latexCaption(sentence))
 	}
+
 	b.WriteString(`{\providecommand{\toprule}{\hline}\providecommand{\midrule}{\hline}` +
 		`\providecommand{\bottomrule}{\hline}%` + "\n")
 	fmt.Fprintf(&b, "\\begin{tabular}{@{}%s%s@{}}\n\\toprule\n", strings.Repeat("l", t.keys),
 		strings.Repeat("r", len(t.head)-t.keys))
+
 	writeRows := func(words, number func(string) string, rows ...[]string) {
 		for _, row := range rows {
-			fmt.Fprintf(&b, "%s \\\\\n", strings.Join(t.written(row, words, number), " & "))
+			cells := t.written(row, words, number)
+			fmt.Fprintf(&b, "%s \\\\\n", strings.Join(cells, " & "))
 		}
 	}
-	const keyWidth, numberWidth = 9, 14 // characters of the usual cells
+	const keyWidth, numberWidth = 9, 14 // the usual widths of the cells, in characters
 	writeRows(latexHeading("l", keyWidth), latexHeading("r", numberWidth), t.head)
 	b.WriteString("\\midrule\n")
 	writeRows(latexText, latexNumber, t.rows...)
@@ -35,6 +38,7 @@ func (r *Report) WriteLaTeX(out io.Writer) error {
 			latexText(t.differenceHeading))
 		writeRows(latexText, latexNumber, t.differenceRows...)
 	}
+
 	b.WriteString("\\bottomrule\n\\end{tabular}}\n")
 	_, err := io.WriteString(out, b.String())
 	return err
@@ -62,13 +66,32 @@ func latexHeading(alignment string, width int) func(string) string {
 	}
 }
 
-// latexText escapes commands, characters that TeX's default fonts show as others, ligatures, and what \\ would take
-// for its arguments. Other letters stay UTF-8.
+// latexText escapes text for LaTeX. It handles the special characters, the characters that TeX's default fonts would
+// show as other glyphs, ligatures, and the [ and * that a preceding \\ would take as arguments. Other letters stay
+// UTF-8.
 func latexText(words string) string {
-	escaped := strings.NewReplacer(`\`, `\textbackslash{}`, "{", `\{`, "}", `\}`, "$", `\$`, "&", `\&`, "#", `\#`,
-		"%", `\%`, "_", `\_`, "^", `\textasciicircum{}`, "~", `\textasciitilde{}`, "<", `\textless{}`,
-		">", `\textgreater{}`, "|", `\textbar{}`, `"`, `\texttt{\char34}`, "`", `\textasciigrave{}`,
-		"[", "{[}", "*", "{*}", "–", `\textendash{}`).Replace(words)
+	escaped := strings.NewReplacer(
+		`\`, `\textbackslash{}`,
+		"{", `\{`,
+		"}", `\}`,
+		"$", `\$`,
+		"&", `\&`,
+		"#", `\#`,
+		"%", `\%`,
+		"_", `\_`,
+		"^", `\textasciicircum{}`,
+		"~", `\textasciitilde{}`,
+		"<", `\textless{}`,
+		">", `\textgreater{}`,
+		"|", `\textbar{}`,
+		`"`, `\texttt{\char34}`,
+		"`", `\textasciigrave{}`,
+		"[", "{[}",
+		"*", "{*}",
+		"–", `\textendash{}`,
+	).Replace(words)
+
+	// An empty group between two characters prevents their ligature.
 	return ligature().ReplaceAllStringFunc(escaped, func(run string) string {
 		return strings.Join(strings.Split(run, ""), "{}")
 	})
@@ -80,14 +103,16 @@ var (
 	exponent  = lazyre.New(`e\+?(-?)0*(\d+)`)
 )
 
-// latexNumber writes what statText or differenceText returns.
+// latexNumber converts a result of statText or differenceText to LaTeX.
 func latexNumber(cell string) string {
 	number := meanAndCI().FindString(cell)
 	if number == "" {
 		return "--"
 	}
-	math := exponent().ReplaceAllString(number, `\times10^{$1$2}`)
+	formula := exponent().ReplaceAllString(number, `\times10^{$1$2}`)
+	formula = strings.NewReplacer("±", ` \pm `, ",", "{,}").Replace(formula)
+
 	// A dagger marks what is not significant. It has zero width, so that the numbers stay aligned.
 	rest := strings.Replace(cell[len(number):], " "+notSignificant, `\rlap{$^\dagger$}`, 1)
-	return "$" + strings.NewReplacer("±", ` \pm `, ",", "{,}").Replace(math) + "$" + rest
+	return "$" + formula + "$" + rest
 }

@@ -4,15 +4,16 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"slices"
 
 	"gossip/internal/base/text"
 	"gossip/internal/sim"
 )
 
-// A paperTable is the table of results in words and units, before it is written as LaTeX or Markdown. All its texts are
-// printable.
+// A paperTable is the table of results with readable names and units, before it is written as LaTeX or Markdown. Its
+// texts contain only printable characters.
 type paperTable struct {
-	keys int // the number of first columns that have words; the others have numbers
+	keys int // the number of leading columns that hold words; the other columns hold numbers
 	head []string
 	rows [][]string
 
@@ -20,12 +21,13 @@ type paperTable struct {
 	differenceHeading string
 	differenceRows    [][]string
 
-	caption []string // sentences
+	caption []string // the sentences of the caption
 }
 
 func (r *Report) paperTable() (t paperTable) {
 	if len(r.design.Swept) == 0 {
-		t.keys, t.head = 1, []string{"Metric", "Value"}
+		t.keys = 1
+		t.head = []string{"Metric", "Value"}
 		for _, m := range r.rows() {
 			c := r.paperColumn(m)
 			t.rows = append(t.rows, []string{c.title, c.meanText(r.Points[0])})
@@ -33,12 +35,14 @@ func (r *Report) paperTable() (t paperTable) {
 	} else {
 		r.fillWithPoints(&t)
 	}
+
 	values := "Values are means ± half the width of their 95% confidence intervals (Student's t)."
 	if r.design.Runs == 1 {
 		values = "Each value is from a single run."
 	}
-	t.caption = []string{fmt.Sprintf("Settings: %s, seed %d; gossip %s.", text.Printable(r.caption()),
-		r.design.Scenario.Seed.Value, text.Printable(r.design.Version)), values}
+	settings := fmt.Sprintf("Settings: %s, seed %d; gossip %s.", text.Printable(r.caption()),
+		r.design.Scenario.Seed.Value, text.Printable(r.design.Version))
+	t.caption = []string{settings, values}
 	if r.design.Baseline != nil {
 		t.caption = append(t.caption, "Differences are between runs with the same seed.")
 		if explanation := r.explainDifferences(r.columns()); explanation != "" {
@@ -50,56 +54,76 @@ func (r *Report) paperTable() (t paperTable) {
 
 // fillWithPoints makes a row for each point of a sweep.
 func (r *Report) fillWithPoints(t *paperTable) {
-	d, given := r.design, r.design.Scenario
+	d := r.design
 	for _, axis := range d.Swept {
-		t.keys, t.head = t.keys+1, append(t.head, given.Heading(axis.Name))
+		t.head = append(t.head, d.Scenario.Heading(axis.Name))
 	}
+	t.keys = len(d.Swept)
+
 	var columns []paperColumn
 	for _, m := range r.columns() {
-		columns = append(columns, r.paperColumn(m))
-		t.head = append(t.head, columns[len(columns)-1].title)
+		c := r.paperColumn(m)
+		columns = append(columns, c)
+		t.head = append(t.head, c.title)
 	}
+
 	for _, p := range r.Points {
-		var means, differences []string
-		for i, cell := range r.sweptTexts(p) {
-			if name := d.Swept[i].Name; name != "topology" {
-				cell = text.Printable(given.ValueText(name, p.Values[name]))
-			}
-			means, differences = append(means, cell), append(differences, cell)
-		}
+		means := r.paperKeys(p)
+		differences := slices.Clone(means)
 		for _, c := range columns {
-			means, differences = append(means, c.meanText(p)), append(differences, c.differenceText(p))
+			means = append(means, c.meanText(p))
+			differences = append(differences, c.differenceText(p))
 		}
-		if t.rows = append(t.rows, means); p.baseline != nil {
+
+		t.rows = append(t.rows, means)
+		if p.baseline != nil {
 			t.differenceRows = append(t.differenceRows, differences)
 		}
 	}
+
 	t.differenceHeading = "Difference from " +
-		r.baselineText(func(name string) string { return given.SettingText(name, d.Baseline[name]) })
+		r.baselineText(func(name string) string { return d.Scenario.SettingText(name, d.Baseline[name]) })
 }
 
-// A paperColumn has the values of a metric.
-type paperColumn struct {
-	metric, title string
-	unit          float64 // the values are multiples of it
-}
-
-// paperColumn writes bytes in the largest unit that a mean reaches.
-func (r *Report) paperColumn(m sim.Metric) paperColumn {
-	name, unit := r.metricLabel(m)
-	c := paperColumn{metric: m.Name, unit: 1}
-	for _, larger := range []string{" (KB)", " (MB)", " (GB)"} {
-		if m.Unit == "bytes" && r.anyStat(m.Name, func(s *Stat) bool { return s.Mean >= 1000*c.unit }) {
-			c.unit, unit = 1000*c.unit, larger
+// paperKeys returns the first cells of a point's row, which hold its swept values.
+func (r *Report) paperKeys(p Summary) []string {
+	cells := r.sweptTexts(p)
+	for i, axis := range r.design.Swept {
+		if axis.Name != "topology" { // sweptTexts has added the parameters to the topology
+			value := r.design.Scenario.ValueText(axis.Name, p.Values[axis.Name])
+			cells[i] = text.Printable(value)
 		}
 	}
-	c.title = text.Capitalized(text.Words(name)) + unit
+	return cells
+}
+
+// A paperColumn formats the values of a metric.
+type paperColumn struct {
+	metric, title string
+	unit          float64 // the values are divided by this, such as 1000 for KB
+}
+
+// paperColumn returns the column of a metric. For bytes, it chooses the largest unit that some mean reaches.
+func (r *Report) paperColumn(m sim.Metric) paperColumn {
+	name, unitText := r.metricLabel(m)
+	c := paperColumn{metric: m.Name, unit: 1}
+	if m.Unit == "bytes" {
+		reachesNextUnit := func(s *Stat) bool { return s.Mean >= 1000*c.unit }
+		for _, larger := range []string{" (KB)", " (MB)", " (GB)"} {
+			if r.anyStat(m.Name, reachesNextUnit) {
+				c.unit *= 1000
+				unitText = larger
+			}
+		}
+	}
+	c.title = text.Capitalized(text.Words(name)) + unitText
 	return c
 }
 
 func (c paperColumn) meanText(p Summary) string {
 	if s := p.Metrics[c.metric]; s != nil {
-		return statText(new(c.inUnit(*s)))
+		converted := c.inUnit(*s)
+		return statText(&converted)
 	}
 	return statText(nil)
 }
@@ -112,22 +136,26 @@ func (c paperColumn) differenceText(p Summary) string {
 	return differenceText(d)
 }
 
-// inUnit converts the mean and its interval. It omits an interval that is far below the four digits of the mean.
+// inUnit converts a mean and its interval to the column's unit. It omits an interval that is too small to affect the
+// four digits shown of the mean.
 func (c paperColumn) inUnit(s Stat) Stat {
-	const negligible = 1e-5 // of the mean
+	const negligible = 1e-5 // as a fraction of the mean
 	if s.CI95 != nil && *s.CI95 < negligible*math.Abs(s.Mean) {
 		s.CI95 = nil
 	}
-	if s.Mean /= c.unit; s.CI95 != nil {
+
+	s.Mean /= c.unit
+	if s.CI95 != nil {
 		s.CI95 = new(*s.CI95 / c.unit)
 	}
-	if s.CI95 != nil && *s.CI95 >= 10 { // neither needs a decimal
-		s.Mean, s.CI95 = cmp.Or(math.Round(s.Mean), 0), new(math.Round(*s.CI95)) // cmp.Or turns -0 into 0
+	if s.CI95 != nil && *s.CI95 >= 10 { // with such a wide interval, decimal places are meaningless
+		s.Mean = cmp.Or(math.Round(s.Mean), 0) // cmp.Or turns -0 into 0
+		s.CI95 = new(math.Round(*s.CI95))
 	}
 	return s
 }
 
-// written returns the cells of a row as two functions write words and numbers.
+// written formats the cells of a row. It applies words to the leading key columns, and number to the others.
 func (t paperTable) written(row []string, words, number func(string) string) (cells []string) {
 	for i, cell := range row {
 		if i < t.keys {

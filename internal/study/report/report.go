@@ -17,7 +17,7 @@ import (
 type Report struct {
 	design      *experiment.Design
 	Points      []Summary
-	Made        int  // finished runs
+	Made        int  // the number of finished runs
 	Interrupted bool // some runs were not finished
 }
 
@@ -30,7 +30,7 @@ func Run(ctx context.Context, d *experiment.Design, progress experiment.Progress
 	return New(d, made), nil
 }
 
-// New sums up the runs, which are ordered by point. A nil run was not finished.
+// New summarizes the runs, which are ordered by point. A nil run was not finished.
 func New(d *experiment.Design, made []*experiment.Run) *Report {
 	r := &Report{design: d}
 	for i := range d.Points {
@@ -43,7 +43,9 @@ func New(d *experiment.Design, made []*experiment.Run) *Report {
 		r.Points = append(r.Points, summarize(&d.Points[i], runs))
 		r.Made += len(runs)
 	}
-	if r.Interrupted = r.Made < len(made); d.Baseline != nil {
+
+	r.Interrupted = r.Made < len(made)
+	if d.Baseline != nil {
 		r.compareWithBaseline()
 	}
 	return r
@@ -52,7 +54,7 @@ func New(d *experiment.Design, made []*experiment.Run) *Report {
 // Design returns the design that the runs belong to.
 func (r *Report) Design() *experiment.Design { return r.design }
 
-// traceHash combines the hashes of all runs into one; "" without --trace-hash.
+// traceHash combines the hashes of all runs into one. It returns "" without --trace-hash.
 func (r *Report) traceHash() string {
 	if !r.design.Scenario.IsOn("trace-hash") {
 		return ""
@@ -66,13 +68,13 @@ func (r *Report) traceHash() string {
 	return trace.CombineHashes(hashes)
 }
 
-// Notes returns what does not fit into CSV.
+// Notes returns the notes that accompany CSV output, which has no place for them.
 func (r *Report) Notes() []string { return r.notes(r.notedMetrics()) }
 
-// TableNotes returns what the reader of a table for a paper should know.
+// TableNotes returns the notes that accompany a LaTeX or Markdown table.
 func (r *Report) TableNotes() []string { return r.notes(r.shownMetrics()) }
 
-// notes returns what a reader of some metrics should know.
+// notes returns what a reader of the shown metrics should know.
 func (r *Report) notes(shown []string) (notes []string) {
 	for _, note := range append(r.missedNodesNotes(shown...), r.caveats(shown)...) {
 		notes = append(notes, wrapNote(note))
@@ -95,7 +97,7 @@ func (r *Report) hasMetric(metric string) bool {
 	return slices.ContainsFunc(r.Points, func(p Summary) bool { return p.Metrics[metric] != nil })
 }
 
-// metrics lists the chosen metrics, or else those that a run has.
+// metrics lists the metrics of --metrics, or else all metrics for which some run has a value.
 func (r *Report) metrics() []sim.Metric {
 	if chosen := r.design.Scenario.Metrics; chosen != nil {
 		return chosen
@@ -109,7 +111,8 @@ func (r *Report) WriteText(p text.Page) error {
 	r.head().Write(p)
 	p.Printf("\n")
 	if len(r.design.Swept) > 0 {
-		r.pointTable(r.Points, func(p Summary, metric string) string { return statText(p.Metrics[metric]) }).Write(p)
+		cell := func(point Summary, metric string) string { return statText(point.Metrics[metric]) }
+		r.pointTable(r.Points, cell).Write(p)
 	} else {
 		r.metricTable().Write(p)
 		if hops := r.Points[0].Hops; len(hops) > 0 && r.design.Scenario.ShowsAll {
@@ -117,6 +120,7 @@ func (r *Report) WriteText(p text.Page) error {
 			p.Paragraph("mean deliveries: " + hopsText(hops))
 		}
 	}
+
 	if r.design.Baseline != nil {
 		r.writeDifferences(p)
 	}
@@ -124,6 +128,7 @@ func (r *Report) WriteText(p text.Page) error {
 		p.Printf("\n")
 		r.runTable().Write(p)
 	}
+
 	r.writeFlaps(p)
 	for _, note := range r.notes(r.shownMetrics()) {
 		p.Printf("\n%s\n", note)
@@ -134,7 +139,7 @@ func (r *Report) WriteText(p text.Page) error {
 	return nil
 }
 
-// metricTable has a row for each metric of the one point.
+// metricTable returns the table for a report with a single point. It has a row for each metric.
 func (r *Report) metricTable() *text.Table {
 	var t text.Table
 	t.Row("METRIC", "MEAN", "±95% CI", "SD", "MIN", "MAX", "UNIT")
@@ -144,6 +149,7 @@ func (r *Report) metricTable() *text.Table {
 			t.Row(m.Name, "-", "-", "-", "-", "-", r.unitOf(m.Unit))
 			continue
 		}
+
 		shown := *st
 		if st.hasTooFewEqualRuns(r.Points[0].RunsWith(m.Name)) {
 			shown.CI95 = nil
@@ -159,7 +165,7 @@ func (r *Report) metricTable() *text.Table {
 	return &t
 }
 
-// pointTable has a row for each of some points, and a column for each metric.
+// pointTable returns a table with a row for each of the points, and a column for each metric.
 func (r *Report) pointTable(points []Summary, cell func(p Summary, metric string) string) *text.Table {
 	heads := r.sweptHeads()
 	t := text.Table{Keys: len(heads)}
@@ -175,6 +181,7 @@ func (r *Report) pointTable(points []Summary, cell func(p Summary, metric string
 		heads = append(heads, head)
 	}
 	t.Row(heads...)
+
 	for _, p := range points {
 		if len(p.Runs) == 0 {
 			continue // the experiment was interrupted before this point
@@ -191,6 +198,7 @@ func (r *Report) pointTable(points []Summary, cell func(p Summary, metric string
 	return &t
 }
 
+// runTable returns a table with a row for each run.
 func (r *Report) runTable() *text.Table {
 	heads := append(r.sweptHeads(), "RUN")
 	t := text.Table{Keys: len(heads)}
@@ -199,6 +207,7 @@ func (r *Report) runTable() *text.Table {
 		heads = append(heads, strings.ToUpper(m.Name))
 	}
 	t.Row(append(heads, "ENDED", "SEED")...)
+
 	for _, p := range r.Points {
 		for _, run := range p.Runs {
 			row := append(r.sweptTexts(p), strconv.Itoa(run.Number+1))
@@ -215,7 +224,7 @@ func (r *Report) runTable() *text.Table {
 	return &t
 }
 
-// sweptHeads returns the heads of the columns with the values that vary.
+// sweptHeads returns the headings of the columns for the swept settings.
 func (r *Report) sweptHeads() (heads []string) {
 	for _, axis := range r.design.Swept {
 		heads = append(heads, strings.ToUpper(r.nameOf(axis.Name)))
@@ -223,13 +232,13 @@ func (r *Report) sweptHeads() (heads []string) {
 	return heads
 }
 
-// sweptTexts returns the values of a point that vary.
+// sweptTexts returns the values of the swept settings at a point.
 func (r *Report) sweptTexts(p Summary) (cells []string) {
 	for _, axis := range r.design.Swept {
 		cell := p.Values[axis.Name].Shown()
 		for _, s := range p.Settings {
 			if axis.Name == "topology" && s.Owner == axis.Name {
-				cell += " " + s.Value.Text // random 3
+				cell += " " + s.Value.Text // add the parameter, as in "random 3"
 			}
 		}
 		cells = append(cells, text.Printable(cell))

@@ -14,14 +14,14 @@ import (
 	"gossip/internal/study/scenario"
 )
 
-// Stat sums up the values of one metric over the runs that have it.
+// Stat summarizes the values of one metric over the runs that have it.
 type Stat struct {
 	Mean float64  `json:"mean"`
-	SD   *float64 `json:"sd"`   // of the sample; nil with one run, or if it overflows
-	CI95 *float64 `json:"ci95"` // half the width of the confidence interval of the mean; nil if SD is
+	SD   *float64 `json:"sd"`   // the sample standard deviation; nil with one run, or on overflow
+	CI95 *float64 `json:"ci95"` // half the width of the confidence interval of the mean; nil if SD is nil
 	Min  float64  `json:"min"`
 	Max  float64  `json:"max"`
-	Runs int      `json:"runs,omitempty"` // how many have a value; 0: all
+	Runs int      `json:"runs,omitempty"` // the number of runs with a value; 0 means all runs
 }
 
 // fewestEqualRuns is how many runs with equal values justify an interval of zero width. Student's t needs a variance,
@@ -34,10 +34,10 @@ func (s Stat) hasTooFewEqualRuns(runs int) bool {
 	return runs < fewestEqualRuns && NearlyEqual(s.Min, s.Max)
 }
 
-// StatOf sums up some values. It uses Welford's algorithm (1962), which stays accurate if the mean is large.
+// StatOf summarizes values. It uses Welford's algorithm (1962), which stays accurate if the mean is large.
 func StatOf(values []float64) Stat {
 	var s Stat
-	squares := 0.0
+	squares := 0.0 // the sum of the squared deviations from the mean
 	for i, x := range values {
 		if i == 0 {
 			s.Min, s.Max = x, x
@@ -50,54 +50,53 @@ func StatOf(values []float64) Stat {
 	if len(values) < 2 {
 		return s
 	}
+
 	n := float64(len(values))
 	sd := math.Sqrt(squares / (n - 1))
-	ci := distuv.StudentsT{Sigma: 1, Nu: n - 1}.Quantile(0.975) * sd / math.Sqrt(n)
+	t := distuv.StudentsT{Sigma: 1, Nu: n - 1}.Quantile(0.975)
+	ci := t * sd / math.Sqrt(n)
 	if ci <= math.MaxFloat64 { // the squares may overflow
-		s.SD, s.CI95 = &sd, &ci
+		s.SD = &sd
+		s.CI95 = &ci
 	}
 	return s
 }
 
-// ChanceOfAtMost returns the chance that at most succeeded runs succeed, if each does with the given chance.
+// ChanceOfAtMost returns the probability that the number of successes in some runs is at most succeeded. each is the
+// probability that a single run succeeds.
 func ChanceOfAtMost(succeeded, runs int, each float64) float64 {
 	return distuv.Binomial{N: float64(runs), P: each}.CDF(float64(succeeded))
 }
 
-// Summary sums up the runs of a point.
+// Summary summarizes the runs of a point.
 type Summary struct {
 	*scenario.Point
-	Runs    []experiment.Run  // the finished ones, ascending by number
-	Metrics map[string]*Stat  // by name; only those that a run has
+	Runs    []experiment.Run  // the finished runs, ascending by number
+	Metrics map[string]*Stat  // the metrics that some run has, by name
 	Ends    map[trace.End]int // how many runs ended in which way
 	Hops    []float64         // Hops[h] is the mean number of deliveries at hop h, over runs with deliveries
 
-	baseline *Summary // nil unless --baseline compares the point with another
+	baseline *Summary // the point that --baseline compares this point with; nil if there is none
 }
 
 func summarize(p *scenario.Point, runs []experiment.Run) Summary {
-	values := make(map[string][]float64) // of metrics
-	s := Summary{Point: p, Runs: runs, Metrics: make(map[string]*Stat), Ends: make(map[trace.End]int)}
-	spreading := 0 // runs with deliveries
+	s := Summary{
+		Point:   p,
+		Runs:    runs,
+		Metrics: make(map[string]*Stat),
+		Ends:    make(map[trace.End]int),
+		Hops:    meanHops(runs),
+	}
+
+	values := make(map[string][]float64) // the values of each metric
 	for i := range runs {
 		run := &runs[i]
-		if len(run.Hops) > 0 {
-			spreading++
-		}
 		for m, value := range run.Values {
 			values[m.Name] = append(values[m.Name], value)
 		}
 		s.Ends[run.End]++
-		for h, deliveries := range run.Hops {
-			if h == len(s.Hops) {
-				s.Hops = append(s.Hops, 0)
-			}
-			s.Hops[h] += float64(deliveries)
-		}
 	}
-	for h := range s.Hops {
-		s.Hops[h] /= float64(spreading)
-	}
+
 	for name, all := range values {
 		st := StatOf(all)
 		if len(all) < len(runs) {
@@ -106,6 +105,27 @@ func summarize(p *scenario.Point, runs []experiment.Run) Summary {
 		s.Metrics[name] = &st
 	}
 	return s
+}
+
+// meanHops returns the mean number of deliveries at each hop, over the runs that have deliveries.
+func meanHops(runs []experiment.Run) (hops []float64) {
+	runsWithDeliveries := 0
+	for i := range runs {
+		if len(runs[i].Hops) > 0 {
+			runsWithDeliveries++
+		}
+		for h, deliveries := range runs[i].Hops {
+			if h == len(hops) {
+				hops = append(hops, 0)
+			}
+			hops[h] += float64(deliveries)
+		}
+	}
+
+	for h := range hops {
+		hops[h] /= float64(runsWithDeliveries)
+	}
+	return hops
 }
 
 // RunsWith returns how many runs have a value of a metric.
@@ -131,8 +151,8 @@ func endMeaning(end trace.End) string {
 	}[end]
 }
 
-// endsText says how runs ended: quiet (nothing left to spread), or 18 runs quiet (nothing left to spread),
-// 2 runs until (time limit reached).
+// endsText says how the runs ended. If all ended alike, it returns a text like "quiet (nothing left to spread)".
+// Otherwise it counts them, as in "18 runs quiet (nothing left to spread), 2 runs until (time limit reached)".
 func (r *Report) endsText() string {
 	var parts []string
 	for _, end := range trace.Ends() {
@@ -140,12 +160,14 @@ func (r *Report) endsText() string {
 		for _, p := range r.Points {
 			n += p.Ends[end]
 		}
+
 		reason := fmt.Sprintf("%s (%s)", end, endMeaning(end))
 		if n == r.Made {
 			return reason
 		}
 		if n > 0 {
-			parts = append(parts, strings.ReplaceAll(text.Count(n, "run")+" "+reason, " ", text.NoBreak))
+			phrase := text.Count(n, "run") + " " + reason
+			parts = append(parts, strings.ReplaceAll(phrase, " ", text.NoBreak))
 		}
 	}
 	return strings.Join(parts, ", ")
@@ -171,19 +193,22 @@ func statRunsNote(s *Stat) string {
 	return fmt.Sprintf(" (in %s)", text.Amount(s.Runs, "run"))
 }
 
-// meanText writes a mean with its significant digits, and half the width of its interval with two digits.
+// meanText formats a mean, and half the width of its confidence interval. The interval gets two significant digits,
+// and the mean gets the same number of decimal places.
 func meanText(s Stat) (mean, ci string) {
-	if s.CI95 == nil || *s.CI95 == 0 {
-		if ci = "-"; s.CI95 != nil {
-			ci = "0"
-		}
-		return text.FourDigits(s.Mean), ci
+	if s.CI95 == nil {
+		return text.FourDigits(s.Mean), "-"
 	}
+	if *s.CI95 == 0 {
+		return text.FourDigits(s.Mean), "0"
+	}
+
 	const (
 		maxPlaces = 6
 		maxNumber = 1e15 // a float64 cannot hold all digits of larger numbers
 	)
-	places := max(0, 1-int(math.Floor(math.Log10(*s.CI95))))
+	magnitude := int(math.Floor(math.Log10(*s.CI95))) // the power of ten of the interval's first digit
+	places := max(0, 1-magnitude)
 	if places > maxPlaces || max(math.Abs(s.Mean), *s.CI95) >= maxNumber {
 		return strconv.FormatFloat(s.Mean, 'g', 3, 64), strconv.FormatFloat(*s.CI95, 'g', 2, 64)
 	}
