@@ -1,4 +1,4 @@
-// Package live groups what measures and shows running networks.
+// Package live groups the packages that measure and display running networks.
 //
 //	observe   querying all nodes
 //	load      the load generator of gossip bench

@@ -9,13 +9,13 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// collector has the replies of all nodes to one scrape.
+// collector holds the replies of all nodes to one scrape.
 type collector struct {
 	nodes   []cluster.NodeInfo
 	durable bool // the nodes restore messages from journals
 }
 
-// Describe implements prometheus.Collector. It may leave the metrics to Collect.
+// Describe implements prometheus.Collector. It describes no metric, which lets Collect report any set of metrics.
 func (c collector) Describe(chan<- *prometheus.Desc) {}
 
 // Collect implements prometheus.Collector. It leaves out a value that a node does not report, since a 0 would
@@ -23,11 +23,12 @@ func (c collector) Describe(chan<- *prometheus.Desc) {}
 func (c collector) Collect(metrics chan<- prometheus.Metric) {
 	const upHelp = "Whether the node responds (1) or not (0)."
 	for _, node := range c.nodes {
-		out := series{metrics, strconv.Itoa(node.ID)}
+		out := series{metrics: metrics, node: strconv.Itoa(node.ID)}
 		if node.State != cluster.NodeRunning {
 			out.gauge("node_up", 0, upHelp)
 			continue
 		}
+
 		out.gauge("node_up", 1, upHelp)
 		out.addDeliveries(node.Status, c.durable)
 		out.addTraffic(node.Status)
@@ -35,32 +36,40 @@ func (c collector) Collect(metrics chan<- prometheus.Metric) {
 	}
 }
 
-// series takes the metrics of one node.
+// series sends the metrics of one node to Prometheus.
 type series struct {
 	metrics chan<- prometheus.Metric
-	node    string
+	node    string // the node's ID, which is the label of each metric
 }
 
 func (s series) addDeliveries(status wire.Status, durable bool) {
 	traffic := status.Traffic
-	arrived, buckets := int64(0), make(map[float64]uint64) // messages from peers
+	arrived := int64(0) // the number of messages delivered from peers
+	buckets := make(map[float64]uint64)
 	for i, count := range traffic.Delays {
 		arrived += count
 		if i < len(wire.DelayBounds) {
 			buckets[wire.DelayBounds[i].Seconds()] = uint64(arrived)
 		}
 	}
-	// A node of an older release has no Counts. All that it has ever stored was delivered to this process,
-	// unless it has a journal. The oldest nodes have no Delays either, which shows once they receive a relay.
-	delivered, seconds := int64(status.Messages+status.Forgotten), traffic.DelaySum.Seconds()
-	knowsDelivered, knowsArrived := !durable, arrived > 0 || traffic.RelaysReceived == 0
+
+	// A node of an older release reports no Counts. Its deliveries are the messages that it has ever stored,
+	// unless it restored some of them from a journal. The oldest releases report no Delays either: such a node
+	// has received relays, but counts no arrivals.
+	delivered := int64(status.Messages + status.Forgotten)
+	delaySeconds := traffic.DelaySum.Seconds()
+	knowsDelivered := !durable
+	knowsArrived := arrived > 0 || traffic.RelaysReceived == 0
 	if counts := status.Counts; counts != nil {
-		delivered, seconds = counts.Accepted+arrived, counts.DelaySeconds
+		delivered = counts.Accepted + arrived
+		delaySeconds = counts.DelaySeconds
 		knowsDelivered, knowsArrived = true, true
 	}
+
 	if knowsDelivered {
 		s.counter("deliveries_total", delivered, "Messages delivered to the node, from clients and peers.")
 	}
+
 	if !knowsArrived {
 		return
 	}
@@ -69,10 +78,11 @@ func (s series) addDeliveries(status wire.Status, durable bool) {
 	}
 	s.counter("repairs_total", traffic.Repaired,
 		"Messages delivered by reconciliation, or from a spare copy after the link to their origin failed.")
-	if seconds >= 0 { // the sum of an older node can overflow
+
+	if delaySeconds >= 0 { // the sum can overflow in a node of an older release
 		s.metrics <- prometheus.MustNewConstHistogram(
 			describe("delivery_seconds", "Time from acceptance of a message at its origin to delivery here."),
-			uint64(arrived), seconds, buckets, s.node)
+			uint64(arrived), delaySeconds, buckets, s.node)
 	}
 }
 
@@ -83,6 +93,7 @@ func (s series) addTraffic(status wire.Status) {
 		"Bytes of the relays and control packets sent to peers, without those of the membership.")
 	s.counter("membership_sent_bytes_total", traffic.MemberBytesSent, "Bytes of the membership packets sent.")
 	s.counter("overflows_total", traffic.Overflows, "Times a peer's send queue overflowed and dropped packets.")
+
 	if status.Counts != nil {
 		s.counter("duplicates_total", status.Counts.Duplicates,
 			"Copies received of messages that the node already stored.")
@@ -98,6 +109,7 @@ func (s series) addGauges(node cluster.NodeInfo) {
 	if m := node.Status.Members; m != nil {
 		members = int64(m.Alive + len(m.Suspect))
 	}
+
 	s.gauge("stored_messages", int64(node.Status.Messages), "Messages that the node stores.")
 	s.gauge("stored_bytes", node.Status.StoredBytes, "Size of the stored messages, as --store-limit counts it.")
 	s.gauge("members", members, "Other nodes known to the node, unless declared dead or known to have left.")

@@ -2,7 +2,7 @@
 //
 //	mux.Handle("GET /metrics", exporter.Handler(dir, "default"))
 //
-// Each request asks all nodes. doc/guides/monitoring.md lists the metrics.
+// Each request queries all nodes. doc/guides/monitoring.md lists the metrics.
 package exporter
 
 import (
@@ -24,7 +24,7 @@ import (
 // maxWait is the longest time that a scrape waits for the nodes. By default, Prometheus waits twice as long.
 const maxWait = 5 * time.Second
 
-// Handler serves the metrics of a network. While that is not running, it replies with an error.
+// Handler serves the metrics of a network. While the network is not running, it replies with an error.
 func Handler(dir cluster.StateDir, network string) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		wait := waitFor(r.Header.Get("X-Prometheus-Scrape-Timeout-Seconds"))
@@ -43,6 +43,7 @@ func Write(ctx context.Context, w io.Writer, dir cluster.StateDir, network strin
 	if err != nil {
 		return err
 	}
+
 	families, err := registry.Gather()
 	for _, family := range families {
 		if _, err := expfmt.MetricFamilyToText(w, family); err != nil {
@@ -52,28 +53,35 @@ func Write(ctx context.Context, w io.Writer, dir cluster.StateDir, network strin
 	return err
 }
 
-// waitFor returns how long to wait for the nodes if the scraper has this timeout, in seconds. A quarter of the
-// timeout is left for the reply. A text that is not a positive number is ignored.
+// waitFor returns how long to wait for the nodes, given the scraper's timeout in seconds. A quarter of the
+// timeout is left for sending the reply. A timeout that is not a positive number is ignored.
 func waitFor(timeout string) time.Duration {
 	seconds, err := strconv.ParseFloat(strings.TrimSpace(timeout), 64)
-	if err != nil || !(seconds > 0) { // also NaN
+	isPositive := seconds > 0 // false for NaN
+	if err != nil || !isPositive {
 		return maxWait
 	}
-	return time.Duration(min(seconds*3/4, maxWait.Seconds()) * float64(time.Second))
+
+	waitSeconds := min(seconds*3/4, maxWait.Seconds())
+	return time.Duration(waitSeconds * float64(time.Second))
 }
 
-// scrape asks all nodes. One that does not reply within the wait counts as down.
+// scrape queries all nodes. A node that does not reply within the wait counts as down.
 func scrape(ctx context.Context, dir cluster.StateDir, name string, wait time.Duration) (
 	*prometheus.Registry, error) {
 	bounded, cancel := context.WithTimeout(ctx, wait)
 	defer cancel()
+
+	// Each scrape opens the network, because it may have been restarted since the last scrape. Open runs in a
+	// goroutine, because it may wait for a silent host and cannot be interrupted.
 	var network *cluster.Network
 	opened := make(chan error, 1)
-	go func() { // it may wait for a silent host, and cannot be interrupted
+	go func() {
 		var err error
-		network, err = dir.Open(name) // again, because the network may have been restarted
+		network, err = dir.Open(name)
 		opened <- err
 	}()
+
 	select {
 	case err := <-opened:
 		if err != nil {
@@ -82,7 +90,9 @@ func scrape(ctx context.Context, dir cluster.StateDir, name string, wait time.Du
 	case <-bounded.Done():
 		return nil, problem.Wrap(bounded.Err(), "find the nodes of network %q within %v", name, wait)
 	}
+
 	registry := prometheus.NewRegistry()
-	registry.MustRegister(collector{network.Survey(bounded), network.Record().Durable})
+	nodes := network.Survey(bounded)
+	registry.MustRegister(collector{nodes: nodes, durable: network.Record().Durable})
 	return registry, ctx.Err()
 }

@@ -1,9 +1,10 @@
-// Package load publishes messages in a network, as many as it can take or at a rate, and measures it.
+// Package load publishes messages in a network, as fast as possible or at a fixed rate, and measures how the
+// network performs.
 //
-//   - Run publishes messages at all nodes or at one, waits until they have arrived everywhere, and counts.
+//   - Run publishes messages at all nodes or at one, waits until they have arrived everywhere, and counts them.
 //   - Lines publishes the lines of an input at a node.
 //   - Stream publishes messages at a node over one connection; Run and Lines use it.
 //
-// The nodes are not asked while they work: each records when messages arrive, and reports it afterwards.
-// The network can also be one of another program, for a comparison (scripts/bench).
+// The nodes are not queried while they work: each node records when messages arrive, and reports the times
+// afterward. For comparisons, Run can also measure the network of another program (see scripts/bench).
 package load

@@ -22,76 +22,90 @@ import (
 // lineWindow is how many messages may wait for their reply: enough to keep a node busy.
 const lineWindow = 1024
 
-// Sent says what became of the lines of an input.
+// progressInterval is the shortest time between two calls of LineOptions.Shown.
+const progressInterval = 200 * time.Millisecond
+
+// Sent is the result of publishing the lines of an input.
 type Sent struct {
 	Node            int     `json:"node"`
 	Topic           string  `json:"topic,omitempty"`
 	IsUrgent        bool    `json:"urgent,omitempty"`
 	Accepted        int     `json:"accepted"`
 	Refused         int     `json:"refused"`
-	Holders         int     `json:"holders"` // the fewest of any accepted message
+	Holders         int     `json:"holders"` // the lowest PostReply.Holders among the accepted messages
 	Seconds         float64 `json:"seconds"`
-	FirstID         string  `json:"first_id"` // "" if none was accepted
+	FirstID         string  `json:"first_id"` // "" if no message was accepted
 	LastID          string  `json:"last_id"`
 	*observe.Spread         // nil if there was no wait
 }
 
-// LineOptions say how lines are published. Their functions report the progress, one call at a time.
+// LineOptions say how lines are published. The callbacks report progress, and are never called concurrently.
 type LineOptions struct {
-	Relays   int                              // the relay limit of the messages
-	Topic    string                           // of the messages; may be empty
-	IsUrgent bool                             // see gossip.Priority
-	Wait     *observe.WaitOptions             // nil: do not wait for other nodes
-	Note     func(format string, args ...any) // see observe.OriginOptions
-	Refused  func(line int, why error)        // the line was refused; the others are still published
-	Shown    func(accepted, perSecond int)    // several times a second while messages are accepted
-	Sent     func(Sent) error                 // the node has replied to all lines; now the wait begins
+	Relays   int                  // the relay limit of the messages
+	Topic    string               // the topic of the messages; may be empty
+	IsUrgent bool                 // see gossip.Priority
+	Wait     *observe.WaitOptions // nil: do not wait for other nodes
+
+	Note    func(format string, args ...any) // see observe.OriginOptions
+	Refused func(line int, why error)        // called for each refused line; the other lines are still published
+	Shown   func(accepted, perSecond int)    // called several times a second while messages are accepted
+	Sent    func(Sent) error                 // called after the node's last reply, before the wait begins
 }
 
-// Lines publishes the lines of an input at a node. It returns when the node has replied to all or, with
-// Wait, when enough nodes have them. If the node cannot be reached, Sent.Node is 0.
+// Lines publishes the lines of an input at a node. It returns when the node has replied to all lines or, with
+// o.Wait, when enough nodes have the messages. If the node cannot be reached, Sent.Node is 0.
 func Lines(ctx context.Context, in io.Reader, network *cluster.Network, node int,
 	o LineOptions) (Sent, error) {
-	to, waiter, err := observe.OpenOrigin(ctx, network, node,
+	origin, waiter, err := observe.OpenOrigin(ctx, network, node,
 		observe.OriginOptions{Topic: o.Topic, IsUrgent: o.IsUrgent, Wait: o.Wait, Note: o.Note})
 	if err != nil {
 		return Sent{}, err
 	}
-	defer to.Close()
+	defer origin.Close()
 	defer waiter.Close()
+
 	reading, stop := context.WithCancel(ctx)
 	defer stop()
-	s := &lineStream{LineOptions: o, begun: time.Now(), sent: Sent{Node: node, Topic: o.Topic}}
-	s.sent.IsUrgent = o.IsUrgent
+	s := &lineStream{
+		LineOptions: o,
+		begun:       time.Now(),
+		sent:        Sent{Node: node, Topic: o.Topic, IsUrgent: o.IsUrgent},
+	}
 	s.stream = Stream{Window: lineWindow, ReplyTimeout: observe.Timeout, Answered: s.noteReply}
-	broken := s.endError(ctx, s.stream.Run(ctx, to, s.read(reading, in)))
+	streamErr := s.stream.Run(ctx, origin, s.read(reading, in))
+	endErr := s.endError(ctx, streamErr)
+
 	sent := s.sent
 	sent.Seconds = time.Since(s.begun).Seconds()
 	if err := o.Sent(sent); err != nil {
 		return sent, err
 	}
-	if waiter != nil && broken == nil && sent.Accepted > 0 {
-		sent.Spread, broken = sent.Wait(ctx, waiter, to)
+	if waiter == nil || endErr != nil || sent.Accepted == 0 {
+		return sent, endErr
 	}
-	return sent, broken
+
+	sent.Spread, err = sent.Wait(ctx, waiter, origin)
+	return sent, err
 }
 
-// Wait waits until enough nodes have all that the node accepted from the first line to the last. That
-// includes messages of others with the same topic, because nodes only count messages.
+// Wait waits until enough nodes have every message that the origin accepted between the first line and the last.
+// This includes other clients' messages with the same topic, because nodes only count messages.
 func (s Sent) Wait(ctx context.Context, w *observe.Waiter, node *client.Client) (*observe.Spread, error) {
-	_, first, err := gossip.ParseID(s.FirstID)
-	_, last, err2 := gossip.ParseID(s.LastID)
-	if err := errors.Join(err, err2); err != nil {
+	_, first, firstErr := gossip.ParseID(s.FirstID)
+	_, last, lastErr := gossip.ParseID(s.LastID)
+	if err := errors.Join(firstErr, lastErr); err != nil {
 		return nil, fmt.Errorf("invalid reply from node %d: %w", s.Node, err)
 	}
+
 	asking, cancel := context.WithTimeout(ctx, observe.Timeout)
 	defer cancel()
 	wanted := wire.AwaitRequest{Origin: s.Node, FromNS: first, ToNS: last, Topic: s.Topic}
-	there, err := node.Await(asking, wanted)
+	atOrigin, err := node.Await(asking, wanted)
 	if err != nil {
 		return nil, fmt.Errorf("query the messages that node %d accepted: %w", s.Node, err)
 	}
-	wanted.Messages = max(there.Messages, s.Accepted)
+
+	wanted.Messages = max(atOrigin.Messages, s.Accepted)
 	return w.Wait(ctx, wanted)
 }
 
@@ -101,22 +115,25 @@ type lineStream struct {
 	stream  Stream
 	readErr error // why reading ended; io.EOF at the end of the input
 
-	mu    sync.Mutex // held while a function of the options is called
+	mu    sync.Mutex // held while a callback of LineOptions runs
 	begun time.Time
 	shown time.Time // time of the last call of Shown; zero if none
 	sent  Sent
 }
 
-// endError says why the stream ended early; nil if it did not.
+// endError returns why the stream ended early, or nil if all lines were read and answered. err is the result of
+// Stream.Run.
 func (s *lineStream) endError(ctx context.Context, err error) error {
-	node, unknown := s.sent.Node, ""
+	node := s.sent.Node
 	accepted := text.CountWere(s.sent.Accepted, "message") + " accepted"
-	if open := s.stream.Unanswered(); open > 0 {
-		unknown = fmt.Sprintf(", and up to %s more may have been", text.Thousands(open))
+	unknown := ""
+	if unanswered := s.stream.Unanswered(); unanswered > 0 {
+		unknown = fmt.Sprintf(", and up to %s more may have been", text.Thousands(unanswered))
 	}
 	if errors.Is(err, errNoReply) {
 		err = fmt.Errorf("%w within %v: %w", err, s.stream.ReplyTimeout, context.DeadlineExceeded)
 	}
+
 	switch {
 	case ctx.Err() != nil:
 		return fmt.Errorf("interrupted: %s by node %d%s", accepted, node, unknown)
@@ -134,17 +151,19 @@ func (s *lineStream) endError(ctx context.Context, err error) error {
 	return nil
 }
 
-// read returns the lines that can be messages, and refuses the others. Nobody waits for the goroutine that
-// reads: a read from a terminal cannot be cancelled, and the process is about to end then.
+// read returns a Source of the lines that are valid messages; the Source refuses the other lines. Nobody waits for
+// the reading goroutine: a read from a terminal cannot be canceled, and the process is about to end by then.
 func (s *lineStream) read(ctx context.Context, in io.Reader) Source {
 	type line struct {
 		client.PublishRequest
-		wrong error
+		invalid error // why the line cannot be a message; nil if it can
 	}
+
 	lines := make(chan line, 256)
 	go func() {
 		defer close(lines)
-		for input := textfile.NewLines(in, gossip.DefaultTextLimit); ; {
+		input := textfile.NewLines(in, gossip.DefaultTextLimit)
+		for {
 			text, err := input.Next()
 			switch {
 			case errors.Is(err, textfile.ErrLineTooLong):
@@ -153,44 +172,60 @@ func (s *lineStream) read(ctx context.Context, in io.Reader) Source {
 				s.readErr = err
 				return
 			}
-			message := client.PublishRequest{Text: text, Topic: s.Topic, Relays: s.Relays, Number: input.Number(),
-				IsUrgent: s.IsUrgent}
+
+			message := client.PublishRequest{
+				Text:     text,
+				Topic:    s.Topic,
+				Relays:   s.Relays,
+				Number:   input.Number(),
+				IsUrgent: s.IsUrgent,
+			}
+			invalid := cmp.Or(err, observe.CheckText(text))
 			select {
-			case lines <- line{message, cmp.Or(err, observe.CheckText(text))}:
+			case lines <- line{message, invalid}:
 			case <-ctx.Done():
 				return
 			}
 		}
 	}()
-	return func(ctx context.Context) (none client.PublishRequest, more bool) {
+
+	return func(ctx context.Context) (client.PublishRequest, bool) {
 		for {
 			select {
 			case l, more := <-lines:
-				if l.wrong == nil {
+				if l.invalid == nil {
 					return l.PublishRequest, more
 				}
-				s.refuse(l.Number, l.wrong)
+				s.refuse(l.Number, l.invalid)
 			case <-ctx.Done():
-				return none, false
+				return client.PublishRequest{}, false
 			}
 		}
 	}
 }
 
 // noteReply counts the reply to a line.
-func (s *lineStream) noteReply(line client.PublishRequest, a wire.PostReply, err error) {
+func (s *lineStream) noteReply(line client.PublishRequest, reply wire.PostReply, err error) {
 	if err != nil {
 		s.refuse(line.Number, err)
 		return
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.sent.Accepted++
-	s.sent.Holders = min(cmp.Or(s.sent.Holders, a.Holders), a.Holders)
-	s.sent.FirstID, s.sent.LastID = cmp.Or(s.sent.FirstID, a.ID), a.ID
-	if now := time.Now(); now.Sub(cmp.Or(s.shown, s.begun)) > 200*time.Millisecond {
+	if s.sent.Holders == 0 || reply.Holders < s.sent.Holders {
+		s.sent.Holders = reply.Holders
+	}
+	s.sent.FirstID = cmp.Or(s.sent.FirstID, reply.ID)
+	s.sent.LastID = reply.ID
+
+	now := time.Now()
+	lastShown := cmp.Or(s.shown, s.begun)
+	if now.Sub(lastShown) > progressInterval {
 		s.shown = now
-		s.Shown(s.sent.Accepted, int(float64(s.sent.Accepted)/now.Sub(s.begun).Seconds()))
+		perSecond := float64(s.sent.Accepted) / now.Sub(s.begun).Seconds()
+		s.Shown(s.sent.Accepted, int(perSecond))
 	}
 }
 

@@ -20,17 +20,17 @@ type Node interface {
 	Identity() wire.Identity
 	PublishStream(ctx context.Context, messages <-chan client.PublishRequest, window int,
 		answered func(client.PublishRequest, wire.PostReply, error)) error
-	// Await only has to wait for a number of messages.
+	// Await only needs to support requests for a number of messages.
 	Await(ctx context.Context, wanted wire.AwaitRequest) (wire.AwaitReply, error)
 	Deliveries(ctx context.Context, from int) ([]wire.Delivery, error)
 	Close() error
 }
 
-// A Network can be loaded.
+// A Network is a running network that Run can measure.
 type Network interface {
 	Record() record.Network
 	Nodes(ctx context.Context) ([]cluster.NodeInfo, error)
-	ProcessorTimes() map[int]time.Duration // by node
+	ProcessorTimes() map[int]time.Duration // the CPU time used so far, by node ID
 	Clocks(ctx context.Context) *cluster.Clocks
 	Dial(ctx context.Context, id int) (Node, error) // several goroutines may call it at once
 }
@@ -38,75 +38,86 @@ type Network interface {
 // ClusterNetwork is a running network of this program.
 type ClusterNetwork struct{ *cluster.Network }
 
-// Nodes fails if the network has ended, even if nobody stopped it.
+// Nodes returns the state of the nodes. It fails if the network has ended, even if nobody stopped it.
 func (n ClusterNetwork) Nodes(ctx context.Context) ([]cluster.NodeInfo, error) {
-	now, err := n.Reload()
+	current, err := n.Reload()
 	if err != nil {
 		return nil, err
 	}
-	return now.Nodes(ctx)
+	return current.Nodes(ctx)
 }
 
 // ProcessorTimes includes nodes that were restarted since the network was opened.
 func (n ClusterNetwork) ProcessorTimes() map[int]time.Duration {
-	now, err := n.Reload()
+	current, err := n.Reload()
 	if err != nil {
 		return nil
 	}
-	return now.ProcessorTimes()
+	return current.ProcessorTimes()
 }
 
 // Dial also finds a node that was restarted since the network was opened.
 func (n ClusterNetwork) Dial(ctx context.Context, id int) (Node, error) {
 	node, err := n.Network.Dial(ctx, id)
 	if err != nil {
-		if now, reloading := n.Reload(); reloading == nil {
-			node, err = now.Dial(ctx, id)
+		if current, reloadErr := n.Reload(); reloadErr == nil {
+			node, err = current.Dial(ctx, id)
 		}
 	}
 	return node, err
 }
 
-// A target is a node of a run.
+// The indexes of the values in a wire.Delivery. Times are Unix ns.
+const (
+	deliveryOrigin    = 0 // the node that accepted the message
+	deliveryOriginNS  = 1 // when the origin accepted the message
+	deliveryArrivalNS = 2 // when the message first arrived at the reporting node
+)
+
+// A target is a node that takes part in a run.
 type target struct {
 	id, pid int
-	err     error         // why it does not reply any more
-	cpu     time.Duration // used before the load; 0 where unknown
-	traffic wire.Traffic  // before the load
-	fetched int           // deliveries that were there before the load, or were fetched since
-	lastNS  int64         // the time of the last of these messages
-	missing int           // messages of the run that are not among them
+	err     error         // why the node has stopped replying; nil while it replies
+	cpu     time.Duration // the CPU time that the node had used before the load; 0 if unknown
+	traffic wire.Traffic  // the node's counters before the load
+
+	fetched int   // the number of deliveries that preceded the load or have been fetched since
+	lastNS  int64 // the origination time of the message in the last fetched delivery
+	missing int   // the number of the run's messages whose delivery has not been fetched
 
 	countedPID int // the process whose deliveries have been counted; 0 if there is none
 
-	// For nodes at which messages are published:
+	// The remaining fields are only used if messages are published at the node.
 	accepted   []message
 	refused    int
-	refusal    error         // the first one
-	unanswered int           // messages without a reply, which it may have accepted
-	behind     time.Duration // the longest delay behind the plan
-	broken     error         // why it can get no more messages
+	refusal    error         // the error of the first refused message
+	unanswered int           // the number of messages without a reply; the node may have accepted them
+	behind     time.Duration // the longest time by which a message was sent later than planned
+	broken     error         // why no more messages can be sent to the node
 }
 
 // publish publishes messages at the node.
 func (n *target) publish(ctx context.Context, node Node, p Plan, messages Source, begin time.Time) {
 	s := Stream{Window: p.Window, ReplyTimeout: replyTimeout}
-	s.Answered = func(sent client.PublishRequest, a wire.PostReply, err error) {
-		m := message{Key: gossip.Key{Origin: gossip.NodeID(a.Node)}}
+	s.Answered = func(request client.PublishRequest, reply wire.PostReply, err error) {
+		m := message{Key: gossip.Key{Origin: gossip.NodeID(reply.Node)}}
 		if p.Rate > 0 {
-			due := begin.Add(p.due(sent.Number))
-			m.planned, n.behind = due.UnixNano(), max(n.behind, sent.Sent.Sub(due))
+			due := begin.Add(p.due(request.Number))
+			m.planned = due.UnixNano()
+			n.behind = max(n.behind, request.Sent.Sub(due))
 		}
+
 		if err == nil {
-			_, m.Time, err = gossip.ParseIDBytes([]byte(a.ID))
+			_, m.Time, err = gossip.ParseIDBytes([]byte(reply.ID))
 		}
-		if err == nil {
-			n.accepted = append(n.accepted, m)
+		if err != nil {
+			n.refused++
+			n.refusal = cmp.Or(n.refusal, err)
 			return
 		}
-		n.refused++
-		n.refusal = cmp.Or(n.refusal, err)
+		n.accepted = append(n.accepted, m)
 	}
+
 	n.broken = s.Run(ctx, node, messages)
 	n.unanswered = s.Unanswered()
 }
@@ -117,52 +128,65 @@ func (n *target) await(ctx context.Context, network Network, deadline time.Time)
 	if n.missing == 0 || left <= 0 || ctx.Err() != nil {
 		return
 	}
-	const replyMargin = 2 * time.Second // for the reply that the wait timed out
+
+	const replyMargin = 2 * time.Second // time for the node to reply that its wait has timed out
 	await := func(ctx context.Context, node Node) error {
-		_, err := node.Await(ctx, wire.AwaitRequest{
-			Messages: n.fetched + n.missing, TimeoutMS: left.Milliseconds()})
+		wanted := wire.AwaitRequest{Messages: n.fetched + n.missing, TimeoutMS: left.Milliseconds()}
+		_, err := node.Await(ctx, wanted)
 		return err
 	}
 	n.ask(ctx, network, left+replyMargin, "wait for the messages of node %d", await)
-	if ctx.Err() != nil { // the user interrupted it
+	if ctx.Err() != nil { // the user interrupted the wait, so the node is not at fault
 		n.err = nil
 	}
 }
 
-// fetch asks the node for its new deliveries. They have the times of this machine.
+// fetch asks the node for its new deliveries, and converts their arrival times to the clock of this machine.
 func (n *target) fetch(ctx context.Context, network Network, clocks *cluster.Clocks) (
 	arrived []wire.Delivery) {
 	fetch := func(ctx context.Context, node Node) (err error) {
 		arrived, err = node.Deliveries(ctx, n.fetched)
 		n.fetched += len(arrived)
-		// If the node forgets messages, that count falls behind, and some deliveries come again.
-		isLast := func(d wire.Delivery) bool { return d[1] == n.lastNS }
-		if arrived = arrived[slices.IndexFunc(arrived, isLast)+1:]; len(arrived) > 0 {
-			n.lastNS = arrived[len(arrived)-1][1]
+
+		// If the node forgets messages, n.fetched falls behind, and the reply repeats some deliveries. Skip them.
+		isLastFetched := func(d wire.Delivery) bool { return d[deliveryOriginNS] == n.lastNS }
+		repeated := slices.IndexFunc(arrived, isLastFetched) + 1
+		arrived = arrived[repeated:]
+		if len(arrived) > 0 {
+			n.lastNS = arrived[len(arrived)-1][deliveryOriginNS]
 		}
 		return err
 	}
 	n.ask(ctx, network, observe.Timeout, "fetch the deliveries of node %d", fetch)
+
 	for i, d := range arrived {
-		arrived[i][2] = clocks.Convert(n.id, d[2])
+		arrived[i][deliveryArrivalNS] = clocks.Convert(n.id, d[deliveryArrivalNS])
 	}
 	return arrived
 }
 
-// ask connects to the node and calls request. what describes the request, as a format for the node's id.
+// ask connects to the node and calls request. A failure is recorded in n.err. The argument what describes the
+// request in that error; it is a format string that takes the node's ID.
 func (n *target) ask(ctx context.Context, network Network, within time.Duration, what string,
 	request func(context.Context, Node) error) {
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
+
 	node, err := network.Dial(ctx, n.id)
 	if err != nil {
 		n.err = err
 		return
 	}
 	defer node.Close()
-	if pid := node.Identity().PID; pid != n.pid { // it was restarted, and counts from 0
-		n.pid, n.cpu, n.traffic, n.fetched, n.lastNS = pid, 0, wire.Traffic{}, 0, 0
+
+	if pid := node.Identity().PID; pid != n.pid { // the node was restarted, so its counters start from 0
+		n.pid = pid
+		n.cpu = 0
+		n.traffic = wire.Traffic{}
+		n.fetched = 0
+		n.lastNS = 0
 	}
+
 	if err := request(ctx, node); err != nil {
 		n.err = fmt.Errorf(what+": %w", n.id, err)
 	}

@@ -17,48 +17,52 @@ import (
 	"gossip/internal/real/client"
 )
 
-// The defaults of a run, which takes less than ten seconds: at most publishLimit to publish, replyGrace for
-// the last replies, and meanwhile defaultTimeout for the messages to arrive.
+// These are the defaults of a run, which then takes less than ten seconds. Publishing takes at most publishLimit.
+// After that, the last replies have replyGrace to arrive, and at the same time the messages have defaultTimeout.
 const (
 	maxPresetMessages   = 10_000
-	maxPresetDeliveries = 400_000 // of all nodes: more would take long to fetch
-	cyclicDivisor       = 5       // fewer messages where each is relayed in many cycles
-	maxWaitingMessages  = 200     // where messages wait for long timers, which let few of them pass at a time
-	defaultSeconds      = 2       // of messages, if there is a rate
+	maxPresetDeliveries = 400_000 // summed over all nodes; more would take long to fetch
+	cyclicDivisor       = 5       // divides the number of messages if each is relayed in many cycles
+	maxWaitingMessages  = 200     // the limit if messages wait for long timers, which release few at a time
+	defaultSeconds      = 2       // how long messages are published if there is a rate
 	publishLimit        = 3 * time.Second
 	defaultTimeout      = 4 * time.Second
 )
 
-// rateWindow replaces the window if there is a rate. It limits what a node that does not reply can cost a
-// client.
+// rateWindow replaces Plan.Window if there is a rate. It limits how many messages a client keeps for a node that
+// does not reply.
 const rateWindow = 1 << 14
 
-// A Plan says what is published, by one client for each node.
+// A Plan says which messages a run publishes, and how fast. Each node that gets messages has its own client.
 type Plan struct {
-	Messages int           // in all; 0: as many as suit the network
-	Size     int           // bytes of each text
-	Entropy  int           // of the texts in bits per byte, if the network compresses
-	SizeText string        // Size as the user typed it; may be ""
-	Window   int           // messages of each client without a reply, at most
-	Rate     float64       // messages/s of all clients together; 0: as fast as the window allows
-	From     int           // the only node that gets messages; 0: all in turn
-	Timeout  time.Duration // for the messages to arrive, after the last reply
-	Patient  bool          // Timeout begins only when no node has messages pending, see wire.Status.Pending
+	Messages int    // the total number of messages; 0 chooses a number that suits the network
+	Size     int    // the size of each text in bytes
+	Entropy  int    // the entropy of the texts in bits per byte; only used if the network compresses
+	SizeText string // Size as the user typed it; may be ""
+
+	Window int     // the maximum number of messages without a reply, per client
+	Rate   float64 // messages per second of all clients together; 0 means as fast as Window allows
+	From   int     // the only node at which messages are published; 0 means all nodes in turn
+
+	Timeout time.Duration // how long to wait for the messages to arrive, after the last reply
+	Patient bool          // Timeout begins only when no node has messages pending; see wire.Status.Pending
 
 	tag      string        // marks the texts of this run
-	limit    time.Duration // for publishing; 0: none
-	isRandom bool          // the texts have Entropy
+	limit    time.Duration // the time limit for publishing; 0 means none
+	isRandom bool          // the texts are random, with the given Entropy
 }
 
-// DefaultPlan keeps any network busy, for at most ten seconds.
+// DefaultPlan returns a plan that keeps any network busy for at most ten seconds.
 func DefaultPlan() Plan { return Plan{Size: 64, Window: 32, Timeout: defaultTimeout} }
 
-// fit completes the plan for a protocol and a number of nodes. Each node can store room more messages.
+// fit completes the plan for a protocol and a number of nodes. room is the number of further messages that each
+// node can store.
 func (p Plan) fit(row gossip.ProtocolInfo, nodes, room int) (Plan, error) {
 	p.tag = strconv.FormatInt(time.Now().UnixMilli(), 36)
 	if p.Rate > 0 {
 		p.Window = rateWindow
 	}
+
 	switch {
 	case room < 1:
 		full := errors.New("there is no room for more messages: the nodes have reached their store limit")
@@ -68,7 +72,8 @@ func (p Plan) fit(row gossip.ProtocolInfo, nodes, room int) (Plan, error) {
 			p.Messages, p.sizeText()).
 			WithHint(fmt.Sprintf("at most %d fit within the store limit and this machine's memory", room))
 	case p.Messages == 0:
-		p.Messages, p.limit = min(defaultMessages(nodes, p.Rate, row.Periodic), room), publishLimit
+		p.Messages = min(defaultMessages(nodes, p.Rate, row.Periodic), room)
+		p.limit = publishLimit
 		if row.Waits {
 			p.Messages = min(p.Messages, maxWaitingMessages)
 		}
@@ -88,25 +93,30 @@ func defaultMessages(nodes int, rate float64, cyclic bool) int {
 	return max(n, 1)
 }
 
-// Source returns the messages of one of several clients: first, first+clients and so on.
+// Source returns the messages for one of several clients. Their numbers are first, first+clients, and so on.
 func (p Plan) Source(begin time.Time, first, clients int) Source {
 	number := first
 	return func(ctx context.Context) (client.PublishRequest, bool) {
 		var delay time.Duration
 		if p.Rate > 0 {
-			delay = time.Until(begin.Add(p.due(number)))
+			due := begin.Add(p.due(number))
+			delay = time.Until(due)
 		}
-		if number >= p.Messages || !wait.Sleep(ctx, delay) {
+		if number >= p.Messages {
 			return client.PublishRequest{}, false
 		}
+		if !wait.Sleep(ctx, delay) {
+			return client.PublishRequest{}, false
+		}
+
 		message := client.PublishRequest{Number: number, Text: p.text(number), Relays: 1}
 		number += clients
 		return message, true
 	}
 }
 
-// due returns when a message has to be published, since the beginning. It does not depend on earlier
-// replies.
+// due returns how long after the beginning of the run a message is to be published. The time does not depend on
+// the replies to earlier messages.
 func (p Plan) due(number int) time.Duration {
 	if p.Rate == 0 {
 		return 0
@@ -114,29 +124,35 @@ func (p Plan) due(number int) time.Duration {
 	return time.Duration(float64(number) / p.Rate * float64(time.Second))
 }
 
-// text returns the text of a message, as long as planned. A very short one has only the last digits of the
-// number.
+// text returns the text of a message, which has p.Size bytes. A very short text consists only of the last digits
+// of the message's number.
 func (p Plan) text(number int) string {
 	if p.isRandom {
 		const seed = 1
 		return filler.Text(seed, number, p.Size, p.Entropy)
 	}
+
 	const letters = "abcdefghijklmnopqrstuvwxyz0123456789"
 	head := fmt.Sprintf("bench %s %08d ", p.tag, number)
 	if missing := p.Size - len(head); missing >= 0 {
-		return head + strings.Repeat(letters, missing/len(letters)+1)[:missing]
+		padding := strings.Repeat(letters, missing/len(letters)+1)
+		return head + padding[:missing]
 	}
-	digits := head[:len(head)-1]
-	return digits[max(len(digits)-p.Size, 0):]
+
+	head = strings.TrimSuffix(head, " ")
+	excess := max(len(head)-p.Size, 0)
+	return head[excess:]
 }
 
 func (p Plan) sizeText() string { return cmp.Or(p.SizeText, text.RoundSize(int64(p.Size))) }
 
+// words describes the plan for the "load" row of the result.
 func (p Plan) words(clients int) string {
 	phrase := fmt.Sprintf("%s of %s, ", text.Amount(p.Messages, "message"), p.sizeText())
 	if p.Rate > 0 {
 		return phrase + text.Number(p.Rate) + " per second"
 	}
+
 	phrase += fmt.Sprintf("up to %d in flight", p.Window)
 	if clients > 1 {
 		phrase += " per node"

@@ -15,46 +15,59 @@ import (
 	"gossip/internal/model/spread"
 )
 
-// Result has the figures of a run. A delivery is the first arrival of a message at a node other than its
+// Result holds the figures of a run. A delivery is the first arrival of a message at a node other than its
 // origin.
 type Result struct {
-	Network             string            `json:"network"`
-	Protocol            string            `json:"protocol"`
-	Module              string            `json:"module,omitempty"` // see version.Module
-	Params              map[string]string `json:"params"`
-	Nodes               int               `json:"nodes"`    // living
-	Messages            int               `json:"messages"` // accepted
-	Refused             int               `json:"refused"`
-	Complete            int               `json:"complete"` // messages that reached all live nodes
-	SizeBytes           int               `json:"size_bytes"`
-	Window              int               `json:"window"`         // 0 with a rate
-	Rate                float64           `json:"rate_per_s"`     // 0 with a window
-	BehindMS            float64           `json:"behind_plan_ms"` // the longest delay behind the plan
-	Seconds             float64           `json:"seconds"`        // until the last arrival
-	MessagesPerS        float64           `json:"messages_per_s"`
-	DeliveriesPerS      float64           `json:"deliveries_per_s"`
-	DeliveredFraction   float64           `json:"delivered_fraction"`
-	LatencyMS           Latency           `json:"latency_ms"`                     // from acceptance
-	LatencyFromPlanMS   *Latency          `json:"latency_from_plan_ms,omitempty"` // with a rate
-	RelaysPerDelivery   float64           `json:"relays_per_delivery"`
-	ControlPerDelivery  float64           `json:"control_per_delivery"`
-	BytesPerDelivery    float64           `json:"bytes_per_delivery"`
-	CPUSecondsPer1000   *float64          `json:"cpu_s_per_1000"`   // of all nodes; null where unknown
-	OwnCPUSeconds       float64           `json:"own_cpu_s"`        // of this process
-	OwnCPUFractionOfAll *float64          `json:"own_cpu_fraction"` // null where CPUSecondsPer1000 is
-	PSSBytes            int64             `json:"pss_bytes"`        // mean of the nodes
-	Interrupted         bool              `json:"interrupted"`
-	Compression         *Compression      `json:"compression,omitempty"` // nil unless the network compresses
-	load                string            // in words
+	Network  string            `json:"network"`
+	Protocol string            `json:"protocol"`
+	Module   string            `json:"module,omitempty"` // see version.Module
+	Params   map[string]string `json:"params"`
+
+	Nodes    int `json:"nodes"`    // the number of live nodes
+	Messages int `json:"messages"` // the number of accepted messages
+	Refused  int `json:"refused"`
+	Complete int `json:"complete"` // the number of messages that reached all live nodes
+
+	SizeBytes int     `json:"size_bytes"`
+	Window    int     `json:"window"`         // 0 if the plan has a rate
+	Rate      float64 `json:"rate_per_s"`     // 0 if the plan has no rate
+	BehindMS  float64 `json:"behind_plan_ms"` // the longest time by which a message was sent late
+
+	Seconds           float64 `json:"seconds"` // from the first acceptance to the last delivery
+	MessagesPerS      float64 `json:"messages_per_s"`
+	DeliveriesPerS    float64 `json:"deliveries_per_s"`
+	DeliveredFraction float64 `json:"delivered_fraction"`
+
+	// LatencyMS counts from the acceptance of each message. LatencyFromPlanMS counts from the time at which the
+	// message was to be published, and is nil if the plan has no rate.
+	LatencyMS         Latency  `json:"latency_ms"`
+	LatencyFromPlanMS *Latency `json:"latency_from_plan_ms,omitempty"`
+
+	RelaysPerDelivery  float64 `json:"relays_per_delivery"`
+	ControlPerDelivery float64 `json:"control_per_delivery"`
+	BytesPerDelivery   float64 `json:"bytes_per_delivery"`
+
+	// CPUSecondsPer1000 is the CPU time of all nodes per 1,000 messages; null if unknown.
+	CPUSecondsPer1000 *float64 `json:"cpu_s_per_1000"`
+	// OwnCPUSeconds is the CPU time of this process.
+	OwnCPUSeconds float64 `json:"own_cpu_s"`
+	// OwnCPUFractionOfAll is this process's share of the CPU time that it and the nodes used; null if unknown.
+	OwnCPUFractionOfAll *float64 `json:"own_cpu_fraction"`
+	// PSSBytes is the mean memory of a node, as proportional set size.
+	PSSBytes int64 `json:"pss_bytes"`
+
+	Interrupted bool         `json:"interrupted"`
+	Compression *Compression `json:"compression,omitempty"` // nil unless the network compresses
+	load        string       // a description of the plan
 }
 
-// Compression says what compression has saved, and with which texts.
+// Compression says how much compression has saved, and how random the texts were.
 type Compression struct {
 	Entropy int     `json:"entropy"` // in bits per byte
-	Ratio   float64 `json:"ratio"`   // bytes sent, divided by their plain size
+	Ratio   float64 `json:"ratio"`   // the bytes sent, divided by their uncompressed size
 }
 
-// Latency is that of the messages that reached all nodes; null if none did.
+// Latency holds percentiles of the time that messages took to reach all nodes. They are null if no message did.
 type Latency struct {
 	P50 *float64 `json:"p50"`
 	P99 *float64 `json:"p99"`
@@ -65,18 +78,31 @@ func newLatency(sorted []float64) Latency {
 	if len(sorted) == 0 {
 		return Latency{}
 	}
-	percentile := func(percent int) *float64 { return new(sorted[spread.Rank(percent, len(sorted))-1]) }
+
+	percentile := func(percent int) *float64 {
+		rank := spread.Rank(percent, len(sorted))
+		return new(sorted[rank-1])
+	}
 	return Latency{P50: percentile(50), P99: percentile(99), Max: percentile(100)}
 }
 
 // result computes the figures of a run.
 func (r *run) result(interrupted bool) Result {
 	t := r.messages.totals(r.usage.living)
-	messages, deliveries, seconds := float64(len(r.messages)), float64(t.deliveries), t.span.Seconds()
+	messages := float64(len(r.messages))
+	deliveries := float64(t.deliveries)
+	seconds := t.span.Seconds()
+
 	result := Result{
-		Network: r.network.Record().Network, Nodes: len(r.usage.living),
-		Messages: len(r.messages), Complete: len(t.accepted),
-		SizeBytes: r.plan.Size, Window: r.plan.Window, Rate: r.plan.Rate, Seconds: seconds,
+		Network:            r.network.Record().Network,
+		Module:             version.Module(),
+		Nodes:              len(r.usage.living),
+		Messages:           len(r.messages),
+		Complete:           len(t.accepted),
+		SizeBytes:          r.plan.Size,
+		Window:             r.plan.Window,
+		Rate:               r.plan.Rate,
+		Seconds:            seconds,
 		MessagesPerS:       ratio(messages, seconds),
 		DeliveriesPerS:     ratio(deliveries, seconds),
 		DeliveredFraction:  1,
@@ -85,29 +111,33 @@ func (r *run) result(interrupted bool) Result {
 		ControlPerDelivery: ratio(float64(r.usage.control), deliveries),
 		BytesPerDelivery:   ratio(float64(r.usage.bytes), deliveries),
 		OwnCPUSeconds:      r.own.Seconds(),
-		PSSBytes:           r.usage.pssBytes, Interrupted: interrupted, load: r.plan.words(len(r.origins)),
+		PSSBytes:           r.usage.pssBytes,
+		Interrupted:        interrupted,
+		load:               r.plan.words(len(r.origins)),
 	}
-	result.Module = version.Module()
 	result.Protocol, result.Params = r.network.Record().Settings()
-	if r.usage.cpu > 0 { // else the system does not tell
-		each := ratio(r.usage.cpu.Seconds()*1000, messages)
-		share := ratio(r.own.Seconds(), (r.own + r.usage.cpu).Seconds())
-		result.CPUSecondsPer1000, result.OwnCPUFractionOfAll = &each, &share
+
+	if r.usage.cpu > 0 { // 0 means that the system does not report CPU times
+		totalCPU := r.own + r.usage.cpu
+		result.CPUSecondsPer1000 = new(ratio(r.usage.cpu.Seconds()*1000, messages))
+		result.OwnCPUFractionOfAll = new(ratio(r.own.Seconds(), totalCPU.Seconds()))
 	}
 	if r.plan.isRandom {
 		sent := float64(r.usage.bytes)
-		result.Compression = &Compression{r.plan.Entropy, ratio(sent, sent+float64(r.usage.savedBytes))}
+		uncompressed := sent + float64(r.usage.savedBytes)
+		result.Compression = &Compression{Entropy: r.plan.Entropy, Ratio: ratio(sent, uncompressed)}
 	}
 	if t.expected > 0 {
 		result.DeliveredFraction = deliveries / float64(t.expected)
 	}
+
 	for _, n := range r.origins {
 		result.Refused += n.refused
 		result.BehindMS = max(result.BehindMS, text.Milliseconds(n.behind))
 	}
 	if r.plan.Rate > 0 {
-		fromPlan := newLatency(t.planned)
-		result.Window, result.LatencyFromPlanMS = 0, &fromPlan
+		result.Window = 0
+		result.LatencyFromPlanMS = new(newLatency(t.planned))
 	}
 	return result
 }
@@ -126,6 +156,7 @@ func (r Result) WriteText(p text.Page) error {
 	if r.Refused > 0 {
 		accepted += fmt.Sprintf(" (%d refused)", r.Refused)
 	}
+
 	delivered := shareText(r.DeliveredFraction)
 	if r.Complete < r.Messages {
 		delivered += fmt.Sprintf("; %d of %s reached all %s", r.Complete,
@@ -133,6 +164,7 @@ func (r Result) WriteText(p text.Page) error {
 	} else {
 		delivered += fmt.Sprintf(" on %s", text.Amount(r.Nodes, "node"))
 	}
+
 	var t text.Table
 	t.Row("protocol", r.Protocol)
 	if r.Module != "" {
@@ -141,6 +173,7 @@ func (r Result) WriteText(p text.Page) error {
 	t.Row("load", r.load)
 	t.Row("accepted", accepted)
 	t.Row("delivered", delivered)
+
 	t.Row("throughput", fmt.Sprintf("%s messages/s, %s deliveries/s over %s s",
 		rounded(r.MessagesPerS), rounded(r.DeliveriesPerS), rounded(r.Seconds)))
 	t.Row("latency", r.LatencyMS.text("to reach all nodes"))
@@ -148,6 +181,7 @@ func (r Result) WriteText(p text.Page) error {
 		t.Row("", r.LatencyFromPlanMS.text("(the same latency, counted from the scheduled send time)"))
 		t.Row("send lag", fmt.Sprintf("up to %s ms behind schedule", rounded(r.BehindMS)))
 	}
+
 	t.Row("packets", fmt.Sprintf("%s relays and %s control packets per delivery",
 		rounded(r.RelaysPerDelivery), rounded(r.ControlPerDelivery)))
 	t.Row("bytes", rounded(r.BytesPerDelivery)+" per delivery")
@@ -155,13 +189,17 @@ func (r Result) WriteText(p text.Page) error {
 		t.Row("compression", "to "+rounded(c.Ratio)+" of the plain size")
 		t.Row("", "for "+filler.Describe(c.Entropy))
 	}
-	nodes, own := "-", rounded(r.OwnCPUSeconds)+" s"
+
+	nodeCPU := "-"
+	benchCPU := rounded(r.OwnCPUSeconds) + " s"
 	if r.CPUSecondsPer1000 != nil {
-		nodes = rounded(*r.CPUSecondsPer1000) + " s per 1,000 messages, summed over all nodes"
-		own += fmt.Sprintf(" (%s%% of the total for nodes and bench)", rounded(100**r.OwnCPUFractionOfAll))
+		nodeCPU = rounded(*r.CPUSecondsPer1000) + " s per 1,000 messages, summed over all nodes"
+		ownFraction := *r.OwnCPUFractionOfAll
+		benchCPU += fmt.Sprintf(" (%s%% of the total for nodes and bench)", rounded(100*ownFraction))
 	}
-	t.Row("node CPU", nodes)
-	t.Row("bench CPU", own)
+	t.Row("node CPU", nodeCPU)
+	t.Row("bench CPU", benchCPU)
+
 	memory := "-"
 	if r.PSSBytes > 0 {
 		memory = text.RoundSize(r.PSSBytes) + " per node (PSS)"
@@ -170,7 +208,7 @@ func (r Result) WriteText(p text.Page) error {
 	return t.Write(p)
 }
 
-// text writes the percentiles, followed by what they measure.
+// text formats the percentiles, followed by the words that say what they measure.
 func (l Latency) text(measured string) string {
 	rounded := text.Rounded
 	if l.P50 == nil {
@@ -180,36 +218,38 @@ func (l Latency) text(measured string) string {
 		rounded(*l.P50), rounded(*l.P99), rounded(*l.Max), measured)
 }
 
-// shareText writes a part in percent. It is never rounded up to 100%.
+// shareText formats a fraction as a percentage. It rounds down to three decimals, so that only 1 becomes 100%.
 func shareText(share float64) string {
 	return text.Number(math.Floor(share*1e5)/1e3) + "%"
 }
 
-// messageTable has the accepted messages of a run.
+// messageTable holds the accepted messages of a run.
 type messageTable map[gossip.Key]*message
 
 // message is an accepted message, and how far it spread. Times are Unix ns.
 type message struct {
 	gossip.Key
-	planned int64 // when it was to be published; 0 without a rate
-	last    int64 // the latest delivery so far
-	reached int   // nodes that have it, besides the origin
+	planned int64 // when the message was to be published; 0 without a rate
+	last    int64 // the time of the latest delivery so far
+	reached int   // the number of nodes that have the message, besides the origin
 }
 
-// add counts new deliveries at a node, and returns how many of them are of this run.
-func (table messageTable) add(node int, deliveries []wire.Delivery) (own int) {
+// add counts new deliveries at a node. It returns how many of them are deliveries of this run's messages.
+func (table messageTable) add(node int, deliveries []wire.Delivery) (matched int) {
 	for _, d := range deliveries {
-		m := table[gossip.Key{Origin: gossip.NodeID(d[0]), Time: d[1]}]
+		key := gossip.Key{Origin: gossip.NodeID(d[deliveryOrigin]), Time: d[deliveryOriginNS]}
+		m := table[key]
 		if m == nil {
 			continue
 		}
-		own++
-		m.last = max(m.last, d[2])
-		if int64(node) != d[0] {
+
+		matched++
+		m.last = max(m.last, d[deliveryArrivalNS])
+		if int64(node) != d[deliveryOrigin] {
 			m.reached++
 		}
 	}
-	return own
+	return matched
 }
 
 // forgetDeliveries undoes all calls of add.
@@ -222,10 +262,11 @@ func (table messageTable) forgetDeliveries() {
 // totals are the figures of all messages at the live nodes.
 type totals struct {
 	deliveries int           // first arrivals, except at the origins
-	expected   int           // deliveries if every live node had every message
-	span       time.Duration // from the first acceptance to the last delivery
-	// For each message that reached all nodes, the ms that this took since its acceptance, and since its
-	// planned time. Both are sorted.
+	expected   int           // the number of deliveries if every live node had every message
+	span       time.Duration // the time from the first acceptance to the last delivery
+
+	// accepted and planned hold the latencies of the messages that reached all nodes, in ms and ascending. In
+	// accepted they count from the acceptance of the message, and in planned from its planned time.
 	accepted, planned []float64
 }
 
@@ -233,25 +274,36 @@ func (table messageTable) totals(living map[int]bool) (t totals) {
 	if len(table) == 0 {
 		return t
 	}
+
 	first, last := int64(math.MaxInt64), int64(0)
 	for _, m := range table {
-		others := len(living)
+		receivers := len(living)
 		if living[int(m.Origin)] {
-			others--
+			receivers--
 		}
-		t.expected += others
+
+		t.expected += receivers
 		t.deliveries += m.reached
-		first, last = min(first, m.Time), max(last, m.last, m.Time)
-		if m.reached < others {
+		first = min(first, m.Time)
+		last = max(last, m.last, m.Time)
+		if m.reached < receivers {
 			continue
 		}
-		t.accepted = append(t.accepted, text.Milliseconds(time.Duration(max(m.last-m.Time, 0))))
+
+		t.accepted = append(t.accepted, millisecondsBetween(m.Time, m.last))
 		if m.planned != 0 {
-			t.planned = append(t.planned, text.Milliseconds(time.Duration(max(m.last-m.planned, 0))))
+			t.planned = append(t.planned, millisecondsBetween(m.planned, m.last))
 		}
+
 	}
+
 	t.span = time.Duration(last - first)
 	slices.Sort(t.accepted)
 	slices.Sort(t.planned)
 	return t
+}
+
+// millisecondsBetween returns the ms between two times in Unix ns, or 0 if the end precedes the start.
+func millisecondsBetween(startNS, endNS int64) float64 {
+	return text.Milliseconds(time.Duration(max(endNS-startNS, 0)))
 }

@@ -19,38 +19,39 @@ import (
 	"gossip/internal/real/proc"
 )
 
-// replyTimeout is the longest time without any reply from a node that gets messages.
+// replyTimeout is how long a node may leave published messages without any reply.
 const replyTimeout = 4 * time.Second
 
-// A run checks the nodes, publishes messages, waits, and counts.
+// A run checks the nodes, publishes messages, waits for them to spread, and counts their deliveries.
 type run struct {
 	network Network
 	note    func(string, ...any)
 	plan    Plan
-	nodes   []*target // nodes that replied before the load, ascending
-	origins []*target // those at which messages are published
+	nodes   []*target // the nodes that replied before the load, ascending by ID
+	origins []*target // the nodes at which messages are published
 
 	clocks    *cluster.Clocks
 	messages  messageTable
-	ownBefore time.Duration // processor time of this process before the load
-	own       time.Duration // used by this process while the network worked
+	ownBefore time.Duration // the CPU time that this process had used before the load
+	own       time.Duration // the CPU time that this process used during the load
 	usage     usage
 }
 
-// usage is how the nodes are, and what they have used since before the load.
+// usage holds the state of the nodes, and the resources that they have used since the load began.
 type usage struct {
-	living                 map[int]bool
-	pssBytes               int64         // mean of the live nodes; 0 where unknown
-	cpu                    time.Duration // 0 where unknown
-	relays, control, bytes int64
-	savedBytes             int64 // by compression
+	living                 map[int]bool  // the IDs of the live nodes
+	pssBytes               int64         // the mean memory of the live nodes; 0 if unknown
+	cpu                    time.Duration // the CPU time of all nodes; 0 if unknown
+	relays, control, bytes int64         // the relays, control packets and bytes that all nodes sent
+	savedBytes             int64         // the bytes that compression saved
 }
 
-// Run publishes messages in a network, and measures it until all have arrived or ctx ends.
+// Run publishes messages in a network, and measures the network until all messages have arrived or ctx ends.
 func Run(ctx context.Context, network Network, p Plan, note func(string, ...any)) (Result, error) {
 	if err := network.Record().SpreadsMessages(); err != nil {
 		return Result{}, err
 	}
+
 	p.isRandom = network.Record().NodeSettings().Compress
 	r := &run{network: network, note: note, plan: p, messages: messageTable{}}
 	room, err := r.checkNodes(ctx)
@@ -60,6 +61,7 @@ func Run(ctx context.Context, network Network, p Plan, note func(string, ...any)
 	if r.plan, err = p.fit(network.Record().ProtocolInfo(), len(r.nodes), room); err != nil {
 		return Result{}, err
 	}
+
 	if err := r.measure(ctx); err != nil {
 		return Result{}, err
 	}
@@ -67,7 +69,7 @@ func Run(ctx context.Context, network Network, p Plan, note func(string, ...any)
 }
 
 // checkNodes reads the state of the nodes before the load, and leaves out those that do not reply. It
-// returns how many messages each can store, within its store limit and the memory of the machine.
+// returns how many more messages each node can store, within its store limit and the memory of the machine.
 func (r *run) checkNodes(ctx context.Context) (room int, err error) {
 	infos, err := r.network.Nodes(ctx)
 	if err != nil {
@@ -76,8 +78,9 @@ func (r *run) checkNodes(ctx context.Context) (room int, err error) {
 	if r.network.Record().NodeSettings().Retain > 0 {
 		r.note("note: messages that the nodes discard during the run (--retain) count as missing")
 	}
+
 	limit := cmp.Or(r.network.Record().NodeSettings().StoreLimit, gossip.DefaultStoreLimit)
-	each := 700 + int64(r.plan.Size)*6/5 // approximate bytes of a stored message
+	bytesPerMessage := 700 + int64(r.plan.Size)*6/5 // an estimate for a stored message
 	minRoom := int64(math.MaxInt32)
 	for _, info := range r.withoutByzantine(infos) {
 		if info.State != cluster.NodeRunning {
@@ -87,22 +90,31 @@ func (r *run) checkNodes(ctx context.Context) (room int, err error) {
 			r.note("note: node %d is %s and is excluded", info.ID, info.State)
 			continue
 		}
-		n := &target{id: info.ID, pid: info.PID, traffic: info.Status.Traffic,
-			fetched: info.Messages + info.Status.Forgotten}
-		minRoom = min(minRoom, max(limit-info.Status.StoredBytes, 0)/each)
+
+		n := &target{
+			id:      info.ID,
+			pid:     info.PID,
+			traffic: info.Status.Traffic,
+			fetched: info.Messages + info.Status.Forgotten,
+		}
+		freeBytes := max(limit-info.Status.StoredBytes, 0)
+		minRoom = min(minRoom, freeBytes/bytesPerMessage)
 		r.nodes = append(r.nodes, n)
 		if r.plan.From == 0 || r.plan.From == n.id {
 			r.origins = append(r.origins, n)
 		}
 	}
+
 	if len(r.origins) == 0 {
 		return 0, &problem.Error{Kind: problem.TimedOut, Text: "no node responds", Hint: r.hint()}
 	}
-	return int(min(minRoom, proc.MemoryAvailable()/(each*int64(len(r.nodes))))), nil
+	bytesAtAllNodes := bytesPerMessage * int64(len(r.nodes))
+	roomInMemory := proc.MemoryAvailable() / bytesAtAllNodes
+	return int(min(minRoom, roomInMemory)), nil
 }
 
-// withoutByzantine leaves out the nodes that a fault makes misbehave, except one that the plan names as the
-// origin. If no node is honest, all stay.
+// withoutByzantine leaves out the Byzantine nodes, except for the node that the plan names as the origin. If no
+// node is honest, it keeps all nodes.
 func (r *run) withoutByzantine(infos []cluster.NodeInfo) []cluster.NodeInfo {
 	rec := r.network.Record()
 	byzantine := slices.DeleteFunc(rec.Byzantine(), func(id int) bool { return id == r.plan.From })
@@ -115,23 +127,27 @@ func (r *run) withoutByzantine(infos []cluster.NodeInfo) []cluster.NodeInfo {
 
 func (r *run) hint() string { return "gossip list-nodes -N " + r.network.Record().Network }
 
-// measure publishes the messages, waits, and counts. If ctx ends, what was accepted still counts.
+// measure publishes the messages, waits for them, and counts their deliveries. If ctx ends, the messages that
+// were accepted until then still count.
 func (r *run) measure(ctx context.Context) error {
 	last, err := r.publishAll(ctx)
 	if err != nil {
 		return err
 	}
+
 	if ctx.Err() == nil {
 		broken := func(n *target) error { return n.broken }
 		warnByReason(r.note, "no longer being sent messages", r.origins, broken)
 	}
 	warnByReason(r.note, "refusing messages", r.origins, func(n *target) error { return n.refusal })
+
 	if r.plan.Patient && r.network.Record().ProtocolInfo().Waits {
 		last = r.awaitTimers(ctx)
 	}
 	if err := r.collect(ctx, last.Add(r.plan.Timeout)); err != nil {
 		return err
 	}
+
 	for _, n := range r.nodes {
 		if n.err != nil && r.usage.living[n.id] {
 			r.note("warning: %s", text.Printable(n.err.Error()))
@@ -143,18 +159,19 @@ func (r *run) measure(ctx context.Context) error {
 	return nil
 }
 
-// awaitTimers waits until no node has messages pending, and returns when that was.
+// awaitTimers waits until no node has messages pending, and returns the time at which the wait ended.
 func (r *run) awaitTimers(ctx context.Context) time.Time {
 	const calm = 2 * time.Second // an announcement may be on its way while no node has anything pending
 	r.note("note: waiting for the timers of the protocol; --timeout sets a limit")
+
 	ctx, cancel := context.WithTimeout(ctx, observe.MaxPendingWait)
 	defer cancel()
 	observe.AwaitNonePending(ctx, r.network, calm)
 	return time.Now()
 }
 
-// publishAll publishes the messages at their nodes. It returns the time of the last reply, but not later
-// than the plan's limit.
+// publishAll publishes the messages at their origins. It returns the time of the last reply, or the end of the
+// plan's time limit if that is earlier.
 func (r *run) publishAll(ctx context.Context) (last time.Time, err error) {
 	clients := make([]Node, len(r.origins))
 	for i, n := range r.origins {
@@ -163,23 +180,28 @@ func (r *run) publishAll(ctx context.Context) (last time.Time, err error) {
 		}
 		defer clients[i].Close()
 	}
+
 	r.clocks = r.network.Clocks(ctx)
 	used := r.network.ProcessorTimes()
 	for _, n := range r.nodes {
 		n.cpu = used[n.id]
 	}
 	r.ownBefore = proc.ProcessorTime(os.Getpid())
+
 	begin := time.Now()
 	if r.plan.limit > 0 {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, r.plan.limit)
 		defer cancel()
 	}
+
 	var all sync.WaitGroup
 	for i, n := range r.origins {
-		all.Go(func() { n.publish(ctx, clients[i], r.plan, r.plan.Source(begin, i, len(r.origins)), begin) })
+		messages := r.plan.Source(begin, i, len(r.origins))
+		all.Go(func() { n.publish(ctx, clients[i], r.plan, messages, begin) })
 	}
 	all.Wait()
+
 	for _, n := range r.origins {
 		for i := range n.accepted {
 			m := &n.accepted[i]
@@ -187,37 +209,43 @@ func (r *run) publishAll(ctx context.Context) (last time.Time, err error) {
 			m.Time = r.clocks.Convert(n.id, m.Time)
 		}
 	}
+
 	last = time.Now()
-	if end := begin.Add(r.plan.limit); r.plan.limit > 0 && last.After(end) {
-		last = end
+	limitEnd := begin.Add(r.plan.limit)
+	if r.plan.limit > 0 && last.After(limitEnd) {
+		last = limitEnd
 	}
 	return last, nil
 }
 
-// warnByReason writes one warning for all nodes with the same error.
-func warnByReason(note func(string, ...any), what string, all []*target, wrong func(*target) error) {
-	const shown = 10 // reasons: in a large network each node may have its own
+// warnByReason writes one warning for each group of nodes for which errorOf returns the same error.
+func warnByReason(note func(string, ...any), what string, all []*target, errorOf func(*target) error) {
+	const maxReasons = 10   // in a large network, each node may have its own reason
+	const otherReasons = "" // the key in nodes for all reasons beyond maxReasons
+
 	var reasons []string
-	nodes := make(map[string][]int) // by reason; "" has the nodes with further reasons
+	nodes := make(map[string][]int) // node IDs by reason
 	for _, n := range all {
-		err := wrong(n)
+		err := errorOf(n)
 		if err == nil {
 			continue
 		}
+
 		reason := err.Error()
-		switch {
-		case nodes[reason] != nil:
-		case len(reasons) < shown:
-			reasons = append(reasons, reason)
-		default:
-			reason = ""
+		if nodes[reason] == nil { // the reason is not listed yet
+			if len(reasons) < maxReasons {
+				reasons = append(reasons, reason)
+			} else {
+				reason = otherReasons
+			}
 		}
 		nodes[reason] = append(nodes[reason], n.id)
 	}
+
 	for _, reason := range reasons {
 		note("warning: %s %s: %s", text.NodesAre(nodes[reason]), what, text.Printable(reason))
 	}
-	if others := nodes[""]; others != nil {
+	if others := nodes[otherReasons]; others != nil {
 		note("warning: %s %s, for other reasons", text.NodesAre(others), what)
 	}
 }
@@ -226,10 +254,15 @@ func warnByReason(note func(string, ...any), what string, all []*target, wrong f
 func (r *run) noneAccepted() error {
 	refused, unanswered := 0, 0
 	for _, n := range r.origins {
-		refused, unanswered = refused+n.refused, unanswered+n.unanswered
+		refused += n.refused
+		unanswered += n.unanswered
 	}
-	err := &problem.Error{Kind: problem.Failed, Text: "no node accepted a message",
-		Hint: r.hint() + " shows the state of the nodes"}
+
+	err := &problem.Error{
+		Kind: problem.Failed,
+		Text: "no node accepted a message",
+		Hint: r.hint() + " shows the state of the nodes",
+	}
 	switch {
 	case unanswered > 0:
 		err.Kind = problem.TimedOut
@@ -241,13 +274,14 @@ func (r *run) noneAccepted() error {
 	return err
 }
 
-// collect waits for the messages, measures the usage, and fetches the deliveries. The wait is for a number
-// of messages, so messages of others can end it too early: then it waits again.
+// collect waits for the messages, measures the usage, and fetches the deliveries. A node can only wait for a
+// number of messages, so other clients' messages can end its wait too early. In that case collect waits again.
 func (r *run) collect(ctx context.Context, deadline time.Time) error {
 	fetching := context.WithoutCancel(ctx)
 	for _, n := range r.nodes {
 		n.missing = len(r.messages)
 	}
+
 	for {
 		var all sync.WaitGroup
 		for _, n := range r.nodes {
@@ -256,13 +290,17 @@ func (r *run) collect(ctx context.Context, deadline time.Time) error {
 			}
 		}
 		all.Wait()
+
 		r.own = proc.ProcessorTime(os.Getpid()) - r.ownBefore
 		if err := r.waitForRelays(ctx); err != nil {
 			return err
 		}
 		r.countDeliveries(fetching)
-		complete := !slices.ContainsFunc(r.nodes, func(n *target) bool { return n.missing != 0 && n.err == nil })
-		if complete || ctx.Err() != nil || !time.Now().Before(deadline) {
+
+		isIncomplete := func(n *target) bool { return n.missing != 0 && n.err == nil }
+		complete := !slices.ContainsFunc(r.nodes, isIncomplete)
+		timedOut := !time.Now().Before(deadline)
+		if complete || ctx.Err() != nil || timedOut {
 			return nil
 		}
 	}
@@ -272,15 +310,20 @@ func (r *run) collect(ctx context.Context, deadline time.Time) error {
 // a node has crashed or restarted since its deliveries were counted, the count starts over.
 func (r *run) countDeliveries(ctx context.Context) {
 	r.fetchDeliveries(ctx)
+
 	hasEnded := func(n *target) bool {
 		return n.countedPID != 0 && (!r.usage.living[n.id] || n.pid != n.countedPID)
 	}
 	if !slices.ContainsFunc(r.nodes, hasEnded) {
 		return
 	}
+
 	r.messages.forgetDeliveries()
 	for _, n := range r.nodes {
-		n.countedPID, n.fetched, n.lastNS, n.missing = 0, 0, 0, len(r.messages)
+		n.countedPID = 0
+		n.fetched = 0
+		n.lastNS = 0
+		n.missing = len(r.messages)
 	}
 	r.fetchDeliveries(ctx)
 }
@@ -288,55 +331,61 @@ func (r *run) countDeliveries(ctx context.Context) {
 func (r *run) fetchDeliveries(ctx context.Context) {
 	for _, n := range r.nodes {
 		if n.err == nil && r.usage.living[n.id] {
-			n.missing -= r.messages.add(n.id, n.fetch(ctx, r.network, r.clocks))
+			deliveries := n.fetch(ctx, r.network, r.clocks)
+			n.missing -= r.messages.add(n.id, deliveries)
 			n.countedPID = cmp.Or(n.countedPID, n.pid)
 		}
 	}
 }
 
-// waitForRelays measures the usage when no more relays are sent: the last copies come after the last
-// deliveries.
+// waitForRelays waits up to a second until the nodes stop sending relays, and stores their usage in r.usage. The
+// wait is needed because duplicates are still sent after the last delivery.
 func (r *run) waitForRelays(ctx context.Context) (err error) {
 	const interval, maxWait = 100 * time.Millisecond, time.Second
 	if r.usage, err = r.measureUsage(context.WithoutCancel(ctx)); err != nil {
 		return err
 	}
-	for end := time.Now().Add(maxWait); time.Now().Before(end) && wait.Sleep(ctx, interval); {
-		now, err := r.measureUsage(context.WithoutCancel(ctx))
+
+	end := time.Now().Add(maxWait)
+	for time.Now().Before(end) && wait.Sleep(ctx, interval) {
+		current, err := r.measureUsage(context.WithoutCancel(ctx))
 		if err != nil {
 			return err
 		}
-		if now.relays == r.usage.relays {
-			r.usage.living = now.living // some may have ended meanwhile
+		if current.relays == r.usage.relays {
+			r.usage.living = current.living // some nodes may have exited meanwhile
 			return nil
 		}
-		r.usage = now
+		r.usage = current
 	}
 	return nil
 }
 
-// measureUsage asks the nodes for their state. It reads their processor time first, because replying uses
-// some.
+// measureUsage asks the nodes for their state. It reads their CPU time first, because replying costs CPU time.
 func (r *run) measureUsage(ctx context.Context) (now usage, err error) {
 	used := r.network.ProcessorTimes()
 	for _, n := range r.nodes {
 		now.cpu += max(used[n.id]-n.cpu, 0)
 	}
+
 	infos, err := r.network.Nodes(ctx)
 	if err != nil {
 		return now, err
 	}
+
 	now.living = make(map[int]bool)
-	measured := int64(0)
+	withPSS := int64(0) // the number of nodes whose memory is known
 	for _, info := range infos {
-		i, loaded := slices.BinarySearchFunc(r.nodes, info.ID,
+		i, isTarget := slices.BinarySearchFunc(r.nodes, info.ID,
 			func(n *target, id int) int { return n.id - id })
-		if !loaded || info.State == cluster.NodeDead {
+		if !isTarget || info.State == cluster.NodeDead {
 			continue
 		}
+
 		now.living[info.ID] = true
 		if info.PSSBytes > 0 {
-			now.pssBytes, measured = now.pssBytes+info.PSSBytes, measured+1
+			now.pssBytes += info.PSSBytes
+			withPSS++
 		}
 		if info.State == cluster.NodeRunning {
 			traffic, before := info.Status.Traffic, r.nodes[i].traffic
@@ -346,6 +395,7 @@ func (r *run) measureUsage(ctx context.Context) (now usage, err error) {
 			now.savedBytes += traffic.BytesSaved - before.BytesSaved
 		}
 	}
-	now.pssBytes /= max(measured, 1)
+
+	now.pssBytes /= max(withPSS, 1)
 	return now, nil
 }

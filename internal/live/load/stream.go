@@ -24,37 +24,41 @@ type Source func(ctx context.Context) (message client.PublishRequest, more bool)
 
 // A Stream publishes messages at a node over one connection.
 type Stream struct {
-	Window       int           // messages without a reply, at most
-	ReplyTimeout time.Duration // the longest time without any reply
-	// Answered is called with each message, in order, and the node's reply.
+	Window       int           // the maximum number of messages without a reply
+	ReplyTimeout time.Duration // how long the node may leave messages without any reply
+
+	// Answered is called for each message, in order, with the node's reply.
 	Answered func(client.PublishRequest, wire.PostReply, error)
 
-	sent, answered atomic.Int64 // numbers of messages
+	sent, answered atomic.Int64 // the numbers of messages sent and answered
 }
 
-// Run publishes until there are no more messages or ctx ends. It returns when the node has replied to all,
-// or why it has not.
+// Run publishes until there are no more messages or ctx ends. It returns nil when the node has replied to all
+// messages, and otherwise the reason why it has not.
 func (s *Stream) Run(ctx context.Context, node Node, next Source) error {
+	// The connection outlasts ctx by replyGrace, so that the last replies can arrive.
 	answering, cancel := context.WithCancelCause(context.WithoutCancel(ctx))
 	defer cancel(nil)
 	giveUp := func() { cancel(errNoReply) }
 	stop := context.AfterFunc(ctx, func() { time.AfterFunc(replyGrace, giveUp) })
 	defer stop()
 
-	const ahead = 256 // messages that the connection may write at once
+	const ahead = 256 // the number of messages that the connection may write at once
 	messages := make(chan client.PublishRequest, min(ahead, s.Window))
-	feeding, enough := context.WithCancel(ctx)
+	feeding, stopFeeding := context.WithCancel(ctx)
 	var helpers sync.WaitGroup
 	helpers.Go(func() { s.feed(feeding, next, messages) })
 	helpers.Go(func() { s.checkReplies(feeding, giveUp) })
-	answered := func(m client.PublishRequest, a wire.PostReply, err error) {
+
+	answered := func(request client.PublishRequest, reply wire.PostReply, err error) {
 		s.answered.Add(1)
-		s.Answered(m, a, err)
+		s.Answered(request, reply, err)
 	}
 	err := node.PublishStream(answering, messages, s.Window, answered)
-	enough()
+	stopFeeding()
 	helpers.Wait()
-	s.sent.Add(-int64(len(messages))) // the connection broke before it took them
+
+	s.sent.Add(-int64(len(messages))) // the connection broke before it took the messages left in the channel
 	if err != nil {
 		return cmp.Or(context.Cause(answering), err)
 	}
@@ -77,16 +81,22 @@ func (s *Stream) feed(ctx context.Context, next Source, messages chan<- client.P
 	}
 }
 
-// checkReplies gives the node up when it leaves messages without any reply. It only checks now and then,
-// because a timer for each reply would slow the load down.
+// checkReplies calls giveUp if the node leaves messages without any reply for longer than ReplyTimeout. It polls,
+// because a timer for each reply would slow down the load.
 func (s *Stream) checkReplies(ctx context.Context, giveUp func()) {
-	for silent, interval := time.Duration(0), s.ReplyTimeout/4; silent <= s.ReplyTimeout; silent += interval {
+	interval := s.ReplyTimeout / 4
+	var silence time.Duration
+	for silence <= s.ReplyTimeout {
 		before := s.answered.Load()
 		if !wait.Sleep(ctx, interval) {
 			return
 		}
-		if s.answered.Load() > before || s.Unanswered() <= 0 {
-			silent = -interval
+
+		hasReplied := s.answered.Load() > before
+		if hasReplied || s.Unanswered() <= 0 {
+			silence = 0
+		} else {
+			silence += interval
 		}
 	}
 	giveUp()
