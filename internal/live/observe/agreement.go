@@ -21,77 +21,86 @@ import (
 // Agreement says whether the nodes that answered a question gave the same answer.
 type Agreement struct {
 	Agree    bool  `json:"agree"`
-	Answered int   `json:"answered"`      // number of nodes
+	Answered int   `json:"answered"`      // the number of nodes that answered
 	Dead     []int `json:"dead"`          // nodes whose process has exited
 	Silent   []int `json:"not_answering"` // live nodes that did not answer
 
-	// Only after Await:
+	// Only Await sets WaitedMS and Changes.
 	WaitedMS *float64 `json:"waited_ms,omitempty"`
 	Changes  []Change `json:"changes,omitempty"`
 
-	answers map[int]string // by node; equal answers have equal texts
+	answers map[int]string // each node's answer, as a text that is equal for equal answers
 }
 
 // Change is a round of questions in which some nodes gave a new answer.
 type Change struct {
-	AfterMS float64 `json:"after_ms"`
-	Nodes   []int   `json:"nodes"`       // those with a new answer
-	Groups  []int   `json:"group_sizes"` // how many nodes give each answer, in the order in which they appeared
+	AfterMS float64 `json:"after_ms"`    // the time since Await began
+	Nodes   []int   `json:"nodes"`       // the nodes that gave a new answer
+	Groups  []int   `json:"group_sizes"` // the number of nodes per answer, in the order that the answers appeared
 }
 
 func (a *Agreement) agreement() *Agreement { return a }
 
-// askSome sends a request to some nodes, or with nil to all. It returns the replies, and an Agreement with the nodes
-// that gave none. It fails if no node replies.
+// askSome sends a request to the nodes with the given IDs, or to all nodes if ids is nil. It returns the replies,
+// and an Agreement that lists the nodes that did not reply. It fails if no node replies.
 func askSome[T any](ctx context.Context, network *cluster.Network, ids []int,
 	request func(*client.Client, context.Context) (T, error)) (replies []reply[T], a Agreement, err error) {
 	nodes := slices.DeleteFunc(slices.Clone(network.Record().Nodes),
 		func(node record.Node) bool { return ids != nil && !slices.Contains(ids, node.ID) })
 	living, dead := askEach(network, nodes, func(id int) (T, error) { return Ask(ctx, network, id, request) })
+
 	a = Agreement{Dead: text.OrEmpty(dead), Silent: []int{}}
 	for _, r := range living {
 		if r.err != nil {
-			a.Silent, err = append(a.Silent, r.node), cmp.Or(err, r.err)
+			a.Silent = append(a.Silent, r.node)
+			err = cmp.Or(err, r.err)
 		} else {
 			replies = append(replies, r)
 		}
 	}
+
 	switch {
 	case ctx.Err() != nil:
 		return nil, a, context.Cause(ctx)
 	case len(replies) > 0:
 		return replies, a, nil
-	case err == nil && len(nodes) == 0: // they were removed during Await
+	case err == nil && len(nodes) == 0: // the nodes were removed during Await
 		err = network.CheckNode(ids[0])
-	case err == nil: // the error of a dead node says how to restart it
+	case err == nil: // all nodes are dead; asking one yields an error that says how to restart it
 		_, err = Ask(ctx, network, dead[0], request)
 	}
-	return nil, a, cmp.Or(err, error(&problem.Error{Text: "no node answers", Hint: text.NodesHint}))
+	if err == nil {
+		err = &problem.Error{Text: "no node answers", Hint: text.NodesHint}
+	}
+	return nil, a, err
 }
 
 // setAnswers records the answer of each node.
 func (a *Agreement) setAnswers(answers map[int]string) {
-	a.answers, a.Answered, a.Agree = answers, len(answers), len(groupByAnswer(answers)) == 1
+	a.answers = answers
+	a.Answered = len(answers)
+	a.Agree = len(groupByAnswer(answers)) == 1
 }
 
-// groupByAnswer returns the nodes that give each answer, ascending. The largest group comes first.
+// groupByAnswer groups the nodes by their answer. The largest group comes first, and each group is ascending.
 func groupByAnswer(answers map[int]string) [][]int {
 	groups := make(map[string][]int)
 	for _, node := range slices.Sorted(maps.Keys(answers)) {
-		groups[answers[node]] = append(groups[answers[node]], node)
+		answer := answers[node]
+		groups[answer] = append(groups[answer], node)
 	}
-	return slices.SortedFunc(maps.Values(groups), func(a, b []int) int { return cmp.Or(len(b)-len(a), a[0]-b[0]) })
+
+	largestFirst := func(a, b []int) int { return cmp.Or(len(b)-len(a), a[0]-b[0]) }
+	return slices.SortedFunc(maps.Values(groups), largestFirst)
 }
 
 // writeMissing names the nodes that did not answer.
 func (a *Agreement) writeMissing(p text.Page) {
-	for _, missing := range []struct {
-		nodes []int
-		why   string
-	}{{a.Dead, "crashed"}, {a.Silent, "not responding"}} {
-		if len(missing.nodes) > 0 {
-			writeSentence(p, "No answer from %s (%s)", nodesWithLabels(p, missing.nodes), missing.why)
-		}
+	if len(a.Dead) > 0 {
+		writeSentence(p, "No answer from %s (crashed)", nodesWithLabels(p, a.Dead))
+	}
+	if len(a.Silent) > 0 {
+		writeSentence(p, "No answer from %s (not responding)", nodesWithLabels(p, a.Silent))
 	}
 }
 
@@ -103,7 +112,8 @@ func nodesWithLabels(p text.Page, nodes []int) string {
 }
 
 func writeSentence(p text.Page, format string, args ...any) {
-	p.Printf("%s\n", strings.Join(text.Wrap(fmt.Sprintf(format, args...), text.Width), "\n"))
+	lines := text.Wrap(fmt.Sprintf(format, args...), text.Width)
+	p.Printf("%s\n", strings.Join(lines, "\n"))
 }
 
 // WriteText writes a change as one row of a timeline.
@@ -119,15 +129,17 @@ func (c Change) WriteText(p text.Page) error {
 		}
 		groups = "split " + strings.Join(sizes, ":")
 	}
+
 	line := groups
 	if len(c.Nodes) > 0 {
 		line += "; new answer from " + nodesWithLabels(p, c.Nodes)
 	}
-	p.Printf("%s", text.Columns{9, 0}.Line(fmt.Sprintf("%5.1f s", c.AfterMS/1000), line))
+	elapsed := fmt.Sprintf("%5.1f s", c.AfterMS/1000)
+	p.Printf("%s", text.Columns{9, 0}.Line(elapsed, line))
 	return nil
 }
 
-// Answers is the answers of nodes to one question: *Locations or *Rings.
+// Answers holds the answers of the nodes to one question. It is a *Locations or a *Rings.
 type Answers interface {
 	// WriteGroups writes which nodes give which answer. WriteText may write more.
 	WriteGroups(text.Page) error
@@ -141,16 +153,17 @@ type Question func(context.Context, *cluster.Network) (Answers, error)
 // AwaitOptions are the options of Await.
 type AwaitOptions struct {
 	Timeout  time.Duration
-	Disagree func(Answers) // is called with the first answers, unless they agree
-	Changed  func(Change)
+	Disagree func(Answers) // called with the first answers if they differ
+	Changed  func(Change)  // called for each later round in which the answers changed
 }
 
-// Await repeats a question until all nodes that answer agree. It includes nodes that are added meanwhile. After
+// Await repeats a question until all nodes that answer agree. It also asks nodes that are added meanwhile. After
 // the timeout it returns the last answers, and an error of the kind Missed.
 func Await(ctx context.Context, network *cluster.Network, ask Question, o AwaitOptions) (Answers, error) {
 	began := time.Now()
 	waiting, cancel := context.WithTimeout(ctx, o.Timeout)
 	defer cancel()
+
 	last, err := ask(ctx, network)
 	if err != nil {
 		return nil, err
@@ -158,6 +171,7 @@ func Await(ctx context.Context, network *cluster.Network, ask Question, o AwaitO
 	if !last.agreement().Agree {
 		o.Disagree(last)
 	}
+
 	var changes []Change
 	order := withNewAnswers(nil, last.agreement())
 	for !last.agreement().Agree && wait.Sleep(waiting, retryAfter) {
@@ -167,9 +181,11 @@ func Await(ctx context.Context, network *cluster.Network, ask Question, o AwaitO
 		next, err := ask(waiting, network)
 		if waiting.Err() != nil {
 			break
-		} else if err != nil {
+		}
+		if err != nil {
 			return nil, err
 		}
+
 		order = withNewAnswers(order, next.agreement())
 		if change, differs := changeBetween(last.agreement(), next.agreement(), order); differs {
 			change.AfterMS = text.Milliseconds(time.Since(began))
@@ -178,8 +194,10 @@ func Await(ctx context.Context, network *cluster.Network, ask Question, o AwaitO
 		}
 		last = next
 	}
+
 	a := last.agreement()
-	a.WaitedMS, a.Changes = new(text.Milliseconds(time.Since(began))), changes
+	a.WaitedMS = new(text.Milliseconds(time.Since(began)))
+	a.Changes = changes
 	switch {
 	case a.Agree:
 		return last, nil
@@ -190,13 +208,16 @@ func Await(ctx context.Context, network *cluster.Network, ask Question, o AwaitO
 }
 
 func errDisagreement(a *Agreement, timeout time.Duration, faults []record.Fault) error {
-	return &problem.Error{Kind: problem.Missed,
+	hint := cmp.Or(faultsHint(faults, record.Fault.Blocks), "the change may still be spreading; try a longer --timeout")
+	return &problem.Error{
+		Kind: problem.Missed,
 		Text: fmt.Sprintf("the nodes still give %d different answers after %v",
 			len(groupByAnswer(a.answers)), timeout),
-		Hint: cmp.Or(faultsHint(faults, record.Fault.Blocks), "the change may still be spreading; try a longer --timeout")}
+		Hint: hint,
+	}
 }
 
-// withNewAnswers appends the answers that a list lacks, the most common first.
+// withNewAnswers appends to order the answers that it does not contain yet, the most common answer first.
 func withNewAnswers(order []string, a *Agreement) []string {
 	for _, group := range groupByAnswer(a.answers) {
 		if answer := a.answers[group[0]]; !slices.Contains(order, answer) {
@@ -206,6 +227,7 @@ func withNewAnswers(order []string, a *Agreement) []string {
 	return order
 }
 
+// changeBetween compares the answers of two rounds. order lists all answers in the order of their first appearance.
 func changeBetween(before, now *Agreement, order []string) (c Change, differs bool) {
 	c.Nodes = []int{}
 	for _, node := range slices.Sorted(maps.Keys(now.answers)) {
@@ -213,6 +235,7 @@ func changeBetween(before, now *Agreement, order []string) (c Change, differs bo
 			c.Nodes = append(c.Nodes, node)
 		}
 	}
+
 	groups := groupByAnswer(now.answers)
 	rank := func(group []int) int { return slices.Index(order, now.answers[group[0]]) }
 	slices.SortFunc(groups, func(a, b []int) int { return rank(a) - rank(b) })

@@ -15,32 +15,33 @@ import (
 	"gossip/internal/real/client"
 )
 
-// Timeout limits the reply of one node to one request: long enough for a store full of messages.
+// Timeout limits how long one node may take to reply to one request. It is long enough to send a full message store.
 const Timeout = time.Minute
 
 // retryAfter is the time after which a node that did not reply is asked again.
 const retryAfter = 250 * time.Millisecond
 
-// reply is what a live node replied, or why it did not.
+// reply holds the reply of a live node, or the error that prevented it.
 type reply[T any] struct {
 	node  int
 	value T
 	err   error
 }
 
-// askAll asks all nodes at the same time. It returns the replies of the live ones, and the dead nodes;
-// both by id.
+// askAll asks all nodes concurrently. It returns the replies of the live nodes, and the IDs of the dead nodes.
+// Both are in the order of node IDs.
 func askAll[T any](network *cluster.Network, ask func(node int) (T, error)) (living []reply[T], dead []int) {
 	return askEach(network, network.Record().Nodes, ask)
 }
 
-// askEach is askAll for some nodes.
+// askEach is like askAll, but asks only the given nodes.
 func askEach[T any](network *cluster.Network, nodes []record.Node,
 	ask func(node int) (T, error)) (living []reply[T], dead []int) {
 	replies := parallel.Each(nodes, func(node record.Node) reply[T] {
 		value, err := ask(node.ID)
 		return reply[T]{node.ID, value, err}
 	})
+
 	for _, r := range replies {
 		if r.err != nil && !network.Alive(r.node) {
 			dead = append(dead, r.node)
@@ -51,10 +52,10 @@ func askEach[T any](network *cluster.Network, nodes []record.Node,
 	return living, dead
 }
 
-// nodeClient is a live node with a client connected to it; its value is nil if the node does not reply.
+// nodeClient is a live node with a client connected to it. The value is nil if the node does not reply.
 type nodeClient = reply[*client.Client]
 
-// openClients connects to the subscribers of a topic, or with "" to all nodes.
+// openClients connects to the subscribers of a topic, or to all nodes if the topic is "".
 func openClients(ctx context.Context, network *cluster.Network, topic string) (
 	clients []nodeClient, dead []int, _ error) {
 	nodes := slices.DeleteFunc(slices.Clone(network.Record().Nodes),
@@ -79,26 +80,31 @@ func Ask[T any](ctx context.Context, network *cluster.Network, node int,
 	request func(*client.Client, context.Context) (T, error)) (reply T, _ error) {
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
+
 	c, err := network.Dial(ctx, node)
 	if err != nil {
 		return reply, err
 	}
 	defer c.Close()
+
 	if reply, err = request(c, ctx); err != nil {
 		return reply, fmt.Errorf("query node %d: %w", node, err)
 	}
 	return reply, nil
 }
 
-// Messages fetches all, unread or read messages of a node: those of one topic, or with "" any.
+// Messages fetches messages from a node. The argument which selects all, unread or read messages. A topic other
+// than "" selects only the messages of that topic.
 func Messages(ctx context.Context, network *cluster.Network, node int, which, topic string) (*client.Reply, error) {
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
+
 	client, err := network.Dial(ctx, node)
 	if err != nil {
 		return nil, err
 	}
 	defer client.Close()
+
 	messages, err := client.FetchTopic(ctx, which, topic)
 	if err != nil {
 		return nil, fmt.Errorf("get the messages of node %d: %w", node, err)
@@ -112,7 +118,8 @@ type PeerTree struct {
 	Name  string  `json:"node_name,omitempty"` // see nodename.Table.Name
 	Peers []*Peer `json:"peers"`
 
-	// showsDirections is only true in the topology dial: scripts rely on the ancestor's lines in the others.
+	// showsDirections is only true in the topology "dial". In the other topologies, scripts rely on the lines
+	// of the Python program that preceded gossip, which have no directions.
 	showsDirections bool
 }
 
@@ -121,13 +128,15 @@ type Peer struct {
 	ID   int    `json:"id"`
 	Name string `json:"node_name,omitempty"`
 	Addr string `json:"addr"`
-	// Direction is that of the link, as the node sees it by which this peer was reached; "" if not known.
-	Direction wire.Direction `json:"direction,omitempty"`
-	// Peers leaves out the node by which this peer was reached. It is empty at the greatest depth.
-	Peers []*Peer `json:"peers,omitempty"`
-	Shown bool    `json:"shown,omitempty"` // its peers are listed at another place of the tree
 
-	from int // the node by which it was reached
+	// Direction is the direction of the link, as seen by this peer's parent in the tree; "" if unknown.
+	Direction wire.Direction `json:"direction,omitempty"`
+	// Peers lists this peer's own peers, except for its parent in the tree. It is empty at the greatest depth.
+	Peers []*Peer `json:"peers,omitempty"`
+	// Shown says that this peer's own peers are listed elsewhere in the tree.
+	Shown bool `json:"shown,omitempty"`
+
+	from int // the ID of the parent in the tree
 }
 
 // Peers asks a node for its peers. With a depth above 1 it adds their peers, and so on.
@@ -136,11 +145,13 @@ func Peers(ctx context.Context, network *cluster.Network, node, depth int) (Peer
 	if err != nil {
 		return PeerTree{}, err
 	}
+
 	tree := PeerTree{Node: node, Peers: make([]*Peer, len(peers))}
 	tree.showsDirections = network.Record().HasDialTopology()
 	for i, peer := range peers {
 		tree.Peers[i] = &Peer{ID: peer.ID, Addr: peer.Addr, Direction: peer.Direction, from: node}
 	}
+
 	if depth > 1 {
 		nodes, err := network.Nodes(ctx)
 		if err != nil {
@@ -148,6 +159,7 @@ func Peers(ctx context.Context, network *cluster.Network, node, depth int) (Peer
 		}
 		tree.addLevels(nodes, depth)
 	}
+
 	names := network.Record().Names()
 	tree.Name = names.Name(node)
 	setNames(tree.Peers, names)
@@ -171,7 +183,7 @@ func (t PeerTree) WriteText(p text.Page) error {
 	return nil
 }
 
-// writePeers writes peers, and below each of them its own peers.
+// writePeers writes a list of peers, each followed by its own peers, indented.
 func (t PeerTree) writePeers(p text.Page, peers []*Peer, indent string) {
 	for _, peer := range peers {
 		suffix := ""
@@ -184,19 +196,23 @@ func (t PeerTree) writePeers(p text.Page, peers []*Peer, indent string) {
 		if peer.Shown {
 			suffix += " …"
 		}
+
 		p.Printf("%s* %s (%s)%s\n", indent, p.Name(peer.ID), peer.Addr, suffix)
 		t.writePeers(p, peer.Peers, indent+"  ")
 	}
 }
 
-// addLevels adds further levels. It lists the peers of a node only where that is nearest to the root.
+// addLevels extends the tree to the given depth. If a node occurs several times, its peers are listed only at the
+// occurrence that is nearest to the root.
 func (t *PeerTree) addLevels(nodes []cluster.NodeInfo, depth int) {
 	known := make(map[int]cluster.NodeInfo, len(nodes))
 	for _, node := range nodes {
 		known[node.ID] = node
 	}
+
 	shown := map[int]bool{t.Node: true}
-	for level := t.Peers; depth > 1 && len(level) > 0; depth-- {
+	level := t.Peers
+	for ; depth > 1 && len(level) > 0; depth-- {
 		var next []*Peer
 		for _, peer := range level {
 			if shown[peer.ID] {
@@ -204,18 +220,24 @@ func (t *PeerTree) addLevels(nodes []cluster.NodeInfo, depth int) {
 				continue
 			}
 			shown[peer.ID] = true
-			directions := make(map[int]wire.Direction)
-			for _, p := range known[peer.ID].Status.Peers {
-				directions[p.ID] = p.Direction
-			}
-			for _, id := range known[peer.ID].Peers {
-				if id != peer.from {
-					peer.Peers = append(peer.Peers,
-						&Peer{ID: id, Addr: known[id].Addr, Direction: directions[id], from: peer.ID})
-				}
-			}
+
+			peer.addPeers(known)
 			next = append(next, peer.Peers...)
 		}
 		level = next
+	}
+}
+
+// addPeers fills in p.Peers. known holds the state of all nodes, by ID.
+func (p *Peer) addPeers(known map[int]cluster.NodeInfo) {
+	directions := make(map[int]wire.Direction)
+	for _, peer := range known[p.ID].Status.Peers {
+		directions[peer.ID] = peer.Direction
+	}
+
+	for _, id := range known[p.ID].Peers {
+		if id != p.from {
+			p.Peers = append(p.Peers, &Peer{ID: id, Addr: known[id].Addr, Direction: directions[id], from: p.ID})
+		}
 	}
 }

@@ -9,14 +9,15 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// This file has what Byzantine nodes and changed texts add to a trace.
+// This file holds the parts of a trace that concern Byzantine nodes and forged texts.
 
-// CountHonest leaves the given nodes out of the summary. They stay in the tree.
+// CountHonest recomputes the summary without the given Byzantine nodes. They stay in the tree.
 func (t *Traced) CountHonest(byzantine []int) {
 	t.Byzantine, t.Changed = nil, nil
 	for i := range t.Living {
 		node := &t.Living[i]
-		switch node.IsByzantine = slices.Contains(byzantine, node.ID); {
+		node.IsByzantine = slices.Contains(byzantine, node.ID)
+		switch {
 		case node.IsByzantine:
 			t.Byzantine = append(t.Byzantine, node.ID)
 		case node.HoldsChanged && !node.IsOutsider:
@@ -30,14 +31,20 @@ func isForged(m wire.TracedMessage) bool { return gossip.IsForged(m.Text) }
 
 // isSameMessage reports whether two nodes report the same message, perhaps with different texts.
 func isSameMessage(a, b wire.TracedMessage) bool {
-	return a.ID == b.ID || a.Origin == b.Origin && a.TimeNS == b.TimeNS && (isForged(a) || isForged(b))
+	if a.ID == b.ID {
+		return true
+	}
+	hasSameKey := a.Origin == b.Origin && a.TimeNS == b.TimeNS
+	return hasSameKey && (isForged(a) || isForged(b))
 }
 
-// withOriginalText gives a forged message the ID or the text by which it was found. No node may have that any more.
+// withOriginalText restores the ID and the text of a forged message from the ID or text that the user asked for.
+// This is needed because all nodes may hold the forged text.
 func withOriginalText(m wire.TracedMessage, asked string) wire.TracedMessage {
 	if asked == "" || !isForged(m) {
 		return m
 	}
+
 	original := gossip.Message{Key: gossip.Key{Time: m.TimeNS}, Text: asked}
 	if text, ns, err := gossip.ParseID(asked); err == nil && ns == m.TimeNS {
 		original.Text = text
@@ -46,13 +53,13 @@ func withOriginalText(m wire.TracedMessage, asked string) wire.TracedMessage {
 	return m
 }
 
-// lacks reports whether a node has replied without a message.
+// lacks reports whether a node has replied, but its reply does not contain the message.
 func lacks(r reply[[]wire.TracedMessage], meant wire.TracedMessage) bool {
 	return r.err == nil &&
 		!slices.ContainsFunc(r.value, func(m wire.TracedMessage) bool { return isSameMessage(m, meant) })
 }
 
-// remarks returns what the tree says about a node after its time.
+// remarks returns the words that follow a node's delivery time in the tree.
 func (t *Traced) remarks(node int) string {
 	switch {
 	case slices.Contains(t.Byzantine, node):
@@ -71,12 +78,13 @@ func (t *Traced) addByzantineRows(table *text.Table, p text.Page) {
 		table.Row("Byzantine", p.NodeList(t.Byzantine)+" (not counted)")
 	}
 	if len(t.Changed) > 0 {
-		table.Row("Changed text", fmt.Sprintf("at %d of %s: %s", len(t.Changed),
-			text.Amount(t.Nodes, countedNoun(len(t.Byzantine), t.Topic)), p.NodeList(t.Changed)))
+		counted := text.Amount(t.Nodes, countedNoun(len(t.Byzantine), t.Topic))
+		table.Row("Changed text", fmt.Sprintf("at %d of %s: %s", len(t.Changed), counted, p.NodeList(t.Changed)))
 	}
 }
 
-// countedNoun names the nodes that count for a message with this topic if so many are Byzantine.
+// countedNoun returns the noun for the nodes that count for a message, given the number of Byzantine nodes and
+// the message's topic.
 func countedNoun(byzantine int, topic string) string {
 	if byzantine > 0 {
 		return "honest " + nodeNoun(topic)

@@ -1,5 +1,5 @@
 package observe
 
-// addDeprecatedFields adds "line", the whole text, which scripts written for release 7dd5df4 read. It must be
-// called first: a log record that has an attribute of this name keeps it.
+// addDeprecatedFields adds the field "line" with the whole text. Scripts written for release 7dd5df4 read that
+// field. Call it before adding other fields, so that a log attribute named "line" takes precedence.
 func (l LogLine) addDeprecatedFields(fields map[string]any) { fields["line"] = l.Text }

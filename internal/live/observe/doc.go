@@ -1,17 +1,17 @@
-// Package observe asks and follows all nodes of a running network.
+// Package observe queries and watches all nodes of a running network.
 //
-//   - Publish gives a node a text, and can wait until enough of the nodes have it.
-//   - Trace finds out how one message spread, Watch reports events as they happen.
-//   - Peers and OpenLogs show who knows whom, and what the nodes have logged.
+//   - Publish publishes a text at a node, and can wait until enough of the nodes have it.
+//   - Trace finds out how one message spread, and Watch reports events as they happen.
+//   - Peers shows the peers of the nodes, and OpenLogs reads their logs.
 //
 // A node that does not reply is reported, and never waited for longer than Timeout.
 //
 // Summarize computes the figures of one message. It needs one Node for each live node, with the recorded
-// arrivals. These can come from real nodes or from a simulation. Package spread defines the figures.
+// arrivals. The arrivals can come from real nodes or from a simulation. Package spread defines the figures.
 //
 // # The tree
 //
-// The tree consists of the paths of all deliveries. A node on such a path stays in its place even if it
-// has ended since, or was restarted and got another copy later: then it is a branch without a delivery. So
-// the tree never has a cycle, and shows every node that has the message.
+// The tree of a trace consists of the paths of all deliveries. A node on such a path keeps its place even if it
+// has since exited, or was restarted and got another copy later. In these cases it is a branch without a delivery.
+// So the tree never has a cycle, and shows every node that has the message.
 package observe

@@ -14,21 +14,21 @@ import (
 	"gossip/internal/real/client"
 )
 
-// Locations is where the nodes of a network place some keys.
+// Locations says where the nodes of a network place some keys.
 type Locations struct {
 	Replicas int           `json:"replicas"`
 	Keys     []KeyLocation `json:"keys"`
 	Agreement
 }
 
-// KeyLocation is the different answers for one key.
+// KeyLocation holds the different answers for one key.
 type KeyLocation struct {
 	Key      string        `json:"key"`
 	Position wire.Position `json:"position"`
-	Views    []KeyView     `json:"views"` // the most common first
+	Views    []KeyView     `json:"views"` // the most common answer first
 }
 
-// KeyView is one answer for a key, see ring.Placement, with the nodes that give it.
+// KeyView is one answer for a key (see ring.Placement), with the nodes that give this answer.
 type KeyView struct {
 	Nodes    []gossip.NodeID `json:"preference_list"`
 	Down     []gossip.NodeID `json:"down"`
@@ -36,7 +36,8 @@ type KeyView struct {
 	SeenBy   []int           `json:"seen_by"`
 }
 
-// Locate returns the question for the preference lists of keys at some nodes, or with nil at all.
+// Locate returns a Question that asks the given nodes for the preference lists of keys. If nodes is nil, it asks
+// all nodes.
 func Locate(nodes []int, query wire.LocateRequest) Question {
 	request := func(c *client.Client, ctx context.Context) ([]wire.Placement, error) {
 		r, err := c.Locate(ctx, query)
@@ -45,6 +46,7 @@ func Locate(nodes []int, query wire.LocateRequest) Question {
 		}
 		return r.Placements, err
 	}
+
 	return func(ctx context.Context, network *cluster.Network) (Answers, error) {
 		replies, agreement, err := askSome(ctx, network, nodes, request)
 		if err != nil {
@@ -56,20 +58,25 @@ func Locate(nodes []int, query wire.LocateRequest) Question {
 
 func newLocations(query wire.LocateRequest, replies []reply[[]wire.Placement], a Agreement) *Locations {
 	l := &Locations{Replicas: query.Replicas, Agreement: a}
-	placements, whole := make(map[int][]wire.Placement), make(map[int]string)
+	placements := make(map[int][]wire.Placement)
+	answersForAllKeys := make(map[int]string)
 	for _, r := range replies {
-		placements[r.node], whole[r.node] = r.value, fmt.Sprint(r.value)
+		placements[r.node] = r.value
+		answersForAllKeys[r.node] = fmt.Sprint(r.value)
 	}
-	l.setAnswers(whole)
+	l.setAnswers(answersForAllKeys)
+
 	for k, key := range query.Keys {
 		answers := make(map[int]string)
 		for _, r := range replies {
 			answers[r.node] = fmt.Sprint(r.value[k])
 		}
+
 		location := KeyLocation{Key: key, Position: replies[0].value[k].Position}
 		for _, group := range groupByAnswer(answers) {
 			p := placements[group[0]][k]
-			location.Views = append(location.Views, KeyView{p.Nodes, p.Down, p.StandIns, group})
+			view := KeyView{Nodes: p.Nodes, Down: p.Down, StandIns: p.StandIns, SeenBy: group}
+			location.Views = append(location.Views, view)
 		}
 		l.Keys = append(l.Keys, location)
 	}
@@ -82,20 +89,24 @@ func (l *Locations) WriteGroups(p text.Page) error { return l.WriteText(p) }
 // WriteText writes a table with one row for each key and answer.
 func (l *Locations) WriteText(p text.Page) error {
 	const keyLength = 24
-	var disputed int
+	var disputed int // the number of keys with more than one answer
 	rows := [][]string{{"KEY", "PREFERENCE LIST", "STAND-INS", "NODES", "SEEN BY"}}
 	hasDown := false
 	for _, location := range l.Keys {
 		key := text.Printable(text.Excerpt(location.Key, keyLength))
 		for _, v := range location.Views {
-			rows = append(rows, []string{key, v.listText(p), v.standInsText(p), strconv.Itoa(len(v.SeenBy)),
-				p.NodeList(v.SeenBy)})
-			key, hasDown = "", hasDown || len(v.Down) > 0
+			row := []string{key, v.listText(p), v.standInsText(p), strconv.Itoa(len(v.SeenBy)), p.NodeList(v.SeenBy)}
+			rows = append(rows, row)
+			key = "" // only the first row of a key shows it
+			if len(v.Down) > 0 {
+				hasDown = true
+			}
 		}
 		if len(location.Views) > 1 {
 			disputed++
 		}
 	}
+
 	switch {
 	case l.Answered == 1:
 		p.Printf("As %s sees it:\n", p.FullName(l.Keys[0].Views[0].SeenBy[0]))
@@ -106,18 +117,20 @@ func (l *Locations) WriteText(p text.Page) error {
 	default:
 		p.Printf("The %d nodes%s disagree on %d of %d keys:\n", l.Answered, l.whichNodes(), disputed, len(l.Keys))
 	}
+
 	if l.Agree {
 		rows = withoutColumns(rows, "NODES", "SEEN BY")
 	}
 	if !hasDown {
 		rows = withoutColumns(rows, "STAND-INS")
 	}
+
 	err := writeRows(p, rows)
 	l.writeMissing(p)
 	return err
 }
 
-// whichNodes qualifies a number of nodes if others did not answer.
+// whichNodes returns the words that follow "N nodes" in a sentence: " that answer" if some nodes did not answer.
 func (a *Agreement) whichNodes() string {
 	if len(a.Dead)+len(a.Silent) > 0 {
 		return " that answer"
@@ -125,22 +138,24 @@ func (a *Agreement) whichNodes() string {
 	return ""
 }
 
-// listText writes a preference list: 4, 9 down, 2.
+// listText formats a preference list, such as "4, 9 [down], 2".
 func (v KeyView) listText(p text.Page) string {
 	words := make([]string, len(v.Nodes))
 	for i, id := range v.Nodes {
-		if words[i] = p.Node(int(id)); slices.Contains(v.Down, id) {
+		words[i] = p.Node(int(id))
+		if slices.Contains(v.Down, id) {
 			words[i] += " [down]"
 		}
 	}
 	return strings.Join(words, ", ")
 }
 
-// standInsText writes which node stands in for which: 7 for 9.
+// standInsText says which node stands in for each node that is down, such as "7 for 9".
 func (v KeyView) standInsText(p text.Page) string {
 	if len(v.Down) == 0 {
 		return "-"
 	}
+
 	words := make([]string, len(v.Down))
 	for i, id := range v.Down {
 		standIn := "none"
@@ -152,7 +167,7 @@ func (v KeyView) standInsText(p text.Page) string {
 	return strings.Join(words, ", ")
 }
 
-// withoutColumns removes the columns with some headings from rows, of which the first has the headings.
+// withoutColumns removes the columns with the given headings. The first row holds the headings.
 func withoutColumns(rows [][]string, headings ...string) [][]string {
 	for _, heading := range headings {
 		column := slices.Index(rows[0], heading)
@@ -163,8 +178,8 @@ func withoutColumns(rows [][]string, headings ...string) [][]string {
 	return rows
 }
 
-// writeRows writes rows as a table. If that leaves too little room for the last column, it writes each row after
-// the first as a block of lines, which begin with the headings.
+// writeRows writes rows as a table; the first row holds the headings. If the table leaves too little room for its
+// last column, each row becomes a block instead, with one line for each heading and cell.
 func writeRows(p text.Page, rows [][]string) error {
 	const minLastColumn = 16
 	var t text.Table
@@ -173,21 +188,25 @@ func writeRows(p text.Page, rows [][]string) error {
 		t.Row(row...)
 		widths.Fit(row...)
 	}
+
 	last := len(widths) - 1
 	needed := min(widths[last], minLastColumn)
 	for _, width := range widths[:last] {
 		needed += width
 	}
-	if needed > text.Width {
-		t = text.Table{}
-		for _, row := range rows[1:] {
-			t.Row()
-			for column, cell := range row {
-				if cell != "" {
-					t.Row(rows[0][column], cell)
-				}
+	if needed <= text.Width {
+		return t.Write(p)
+	}
+
+	var blocks text.Table
+	headings := rows[0]
+	for _, row := range rows[1:] {
+		blocks.Row()
+		for column, cell := range row {
+			if cell != "" {
+				blocks.Row(headings[column], cell)
 			}
 		}
 	}
-	return t.Write(p)
+	return blocks.Write(p)
 }

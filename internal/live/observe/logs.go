@@ -23,18 +23,18 @@ import (
 	"gossip/internal/cluster/statedir"
 )
 
-// Logs are the logs of a network, running or not: of all its nodes, or of one.
+// Logs reads the logs of all nodes of a network, or of one node. The network need not be running.
 type Logs struct {
-	dir   string // the directory of the network, with the files node-<id>.log
-	node  int    // 0 for all
-	files map[int]*logFile
+	dir   string           // the directory of the network, with the files node-<id>.log
+	node  int              // the ID of the only node to read; 0 for all nodes
+	files map[int]*logFile // the logs found so far, by node ID
 }
 
 // LogLine is one line of a log.
 type LogLine struct {
 	Node  int
 	Text  string
-	stamp string // time of writing, in a form that sorts
+	stamp string // the time at which the line was written, in a form that sorts
 }
 
 // logField finds each name=value of a line, as package slog writes them.
@@ -42,7 +42,8 @@ var logField = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`(\S+?)=("(?:\\.|[^"\\])*"|\S*)`)
 })
 
-// MarshalJSON makes a field of each name=value. A line without a time, as in a stack trace, is a text.
+// MarshalJSON turns each name=value pair into a field. A line without a time, as in a stack trace, becomes the
+// single field "text".
 func (l LogLine) MarshalJSON() ([]byte, error) {
 	fields := map[string]any{"node": l.Node}
 	l.addDeprecatedFields(fields)
@@ -50,48 +51,57 @@ func (l LogLine) MarshalJSON() ([]byte, error) {
 		fields["text"] = l.Text
 		return json.Marshal(fields)
 	}
+
 	for _, field := range logField().FindAllStringSubmatch(l.Text, -1) {
 		name, value := field[1], field[2]
-		fields[name] = value
 		if text, err := strconv.Unquote(value); err == nil && value[0] == '"' {
 			fields[name] = text
 		} else if json.Valid([]byte(value)) { // a number
 			fields[name] = json.RawMessage(value)
+		} else {
+			fields[name] = value
 		}
 	}
 	return json.Marshal(fields)
 }
 
-// OpenLogs finds the logs of a network; node is 0 for those of all nodes.
+// OpenLogs finds the logs of one node of a network, or of all its nodes if node is 0.
 func OpenLogs(home cluster.StateDir, network string, node int) (*Logs, error) {
 	l := &Logs{dir: filepath.Join(home.Path, network), node: node, files: make(map[int]*logFile)}
-	if there := l.find(); !there {
-		return nil, &problem.Error{Kind: problem.NotRunning,
+	if hasLogs := l.find(); !hasLogs {
+		return nil, &problem.Error{
+			Kind: problem.NotRunning,
 			Text: fmt.Sprintf("there are no logs for a network named %q", network),
-			Hint: "gossip start-network -N " + network}
+			Hint: "gossip start-network -N " + network,
+		}
 	}
 	if len(l.files) == 0 {
-		return nil, &problem.Error{Kind: problem.NoSuchNode,
+		return nil, &problem.Error{
+			Kind: problem.NoSuchNode,
 			Text: fmt.Sprintf("network %q has no log for node %d", network, node),
-			Hint: "gossip list-nodes -N " + network}
+			Hint: "gossip list-nodes -N " + network,
+		}
 	}
 	return l, nil
 }
 
-// find adds new logs, and reports whether the network has any.
+// find adds new log files to l.files, and reports whether the network has any log, even of another node.
 func (l *Logs) find() bool {
-	names, _ := fs.Glob(os.DirFS(l.dir), "node-*.log") // the pattern is right
+	names, _ := fs.Glob(os.DirFS(l.dir), "node-*.log") // Glob only fails for a malformed pattern
 	for _, name := range names {
 		var id int
-		_, err := fmt.Sscanf(name, "node-%d.log", &id)
-		if err == nil && l.files[id] == nil && (l.node == 0 || l.node == id) {
+		if _, err := fmt.Sscanf(name, "node-%d.log", &id); err != nil {
+			continue
+		}
+		isWanted := l.node == 0 || l.node == id
+		if isWanted && l.files[id] == nil {
 			l.files[id] = &logFile{node: id, path: filepath.Join(l.dir, name)}
 		}
 	}
 	return len(names) > 0
 }
 
-// Read returns the new lines in the order of time, including those of new nodes.
+// Read returns the lines that were logged since the last call, ordered by time. It includes the logs of new nodes.
 func (l *Logs) Read() ([]LogLine, error) {
 	l.find()
 	var lines []LogLine
@@ -102,21 +112,22 @@ func (l *Logs) Read() ([]LogLine, error) {
 		}
 		lines = append(lines, more...)
 	}
+
 	slices.SortStableFunc(lines, func(a, b LogLine) int { return cmp.Compare(a.stamp, b.stamp) })
 	return lines, nil
 }
 
-// logFile is the log of one node. It was read up to offset.
+// logFile is the log of one node.
 type logFile struct {
 	node      int
 	path      string
-	offset    int64
-	stamp     string // time of the last line
-	rotatedAt time.Time
+	offset    int64     // the number of bytes read so far
+	stamp     string    // the time of the last line read
+	rotatedAt time.Time // the modification time of the rotated file when it was last read
 }
 
-// read returns the complete lines since the last call. If the log was rotated since, the offset is one in the
-// older file.
+// read returns the complete lines that were written since the last call. If the log was rotated meanwhile,
+// f.offset refers to the rotated file, so the rest of that file is read first.
 func (f *logFile) read() ([]LogLine, error) {
 	var older []LogLine
 	rotated := f.path + statedir.RotatedSuffix
@@ -124,13 +135,16 @@ func (f *logFile) read() ([]LogLine, error) {
 		if older, err = f.readFile(rotated); err != nil {
 			return nil, err
 		}
-		f.offset, f.rotatedAt = 0, info.ModTime()
+		f.offset = 0
+		f.rotatedAt = info.ModTime()
 	}
+
 	newer, err := f.readFile(f.path)
 	return append(older, newer...), err
 }
 
-// readFile returns the complete lines from the offset on. A file that is shorter is read from its beginning.
+// readFile returns the complete lines from f.offset on. If the file is shorter than f.offset, it is read from its
+// beginning.
 func (f *logFile) readFile(path string) ([]LogLine, error) {
 	file, err := os.Open(path)
 	if os.IsNotExist(err) {
@@ -140,6 +154,7 @@ func (f *logFile) readFile(path string) ([]LogLine, error) {
 		return nil, err
 	}
 	defer file.Close()
+
 	if info, err := file.Stat(); err == nil && info.Size() < f.offset {
 		f.offset = 0
 	}
@@ -147,12 +162,13 @@ func (f *logFile) readFile(path string) ([]LogLine, error) {
 	if err != nil {
 		return nil, err
 	}
-	whole := data[:bytes.LastIndexByte(data, '\n')+1]
-	f.offset += int64(len(whole))
+
+	complete := data[:bytes.LastIndexByte(data, '\n')+1]
+	f.offset += int64(len(complete))
 	var lines []LogLine
-	for text := range strings.Lines(string(whole)) {
+	for text := range strings.Lines(string(complete)) {
 		text = strings.TrimSuffix(text, "\n")
-		// A line without a time, such as one of a stack trace, belongs to the line before.
+		// A line without a time, as in a stack trace, gets the time of the preceding line.
 		if stamp, ok := strings.CutPrefix(text, "time="); ok {
 			f.stamp, _, _ = strings.Cut(stamp, " ")
 		}

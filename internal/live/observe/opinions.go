@@ -9,7 +9,7 @@ import (
 	"gossip/internal/cluster"
 )
 
-// Opinion says which nodes consider a member anything but alive.
+// Opinion lists the nodes that consider a member to be suspect, to be dead, or to have left.
 type Opinion struct {
 	Member  int   `json:"member"`
 	Suspect []int `json:"suspect_at,omitempty"`
@@ -20,59 +20,68 @@ type Opinion struct {
 // Opinions are ascending by member.
 type Opinions []*Opinion
 
-// OpinionsOf collects the opinions of nodes with a membership.
+// OpinionsOf collects the opinions of the nodes that run a membership protocol.
 func OpinionsOf(nodes []cluster.NodeInfo) Opinions {
 	byMember := make(map[int]*Opinion)
-	of := func(member int) *Opinion {
+	opinionOn := func(member int) *Opinion {
 		if byMember[member] == nil {
 			byMember[member] = &Opinion{Member: member}
 		}
 		return byMember[member]
 	}
+
 	for _, node := range nodes {
 		if node.Members == nil {
 			continue
 		}
 		for _, id := range node.Members.Suspect {
-			of(id).Suspect = append(of(id).Suspect, node.ID)
+			o := opinionOn(id)
+			o.Suspect = append(o.Suspect, node.ID)
 		}
 		for _, id := range node.Members.Dead {
-			of(id).Dead = append(of(id).Dead, node.ID)
+			o := opinionOn(id)
+			o.Dead = append(o.Dead, node.ID)
 		}
 		for _, id := range node.Members.Left {
-			of(id).Left = append(of(id).Left, node.ID)
+			o := opinionOn(id)
+			o.Left = append(o.Left, node.ID)
 		}
 	}
 	return slices.SortedFunc(maps.Values(byMember), func(a, b *Opinion) int { return a.Member - b.Member })
 }
 
-// WriteText says how many nodes hold each opinion, in one sentence for all members with the same counts.
+// WriteText says how many nodes hold each opinion. Members with the same counts share one sentence.
 func (opinions Opinions) WriteText(p text.Page) error {
 	if len(opinions) == 0 {
 		return nil
 	}
-	var rows [][3]int
-	members := make(map[[3]int][]int)
+
+	type counts [3]int // how many nodes see a member as suspect, dead and left
+	var rows []counts  // in the order of first appearance
+	members := make(map[counts][]int)
 	for _, o := range opinions {
-		row := [3]int{len(o.Suspect), len(o.Dead), len(o.Left)}
-		if members[row] = append(members[row], o.Member); len(members[row]) == 1 {
+		row := counts{len(o.Suspect), len(o.Dead), len(o.Left)}
+		if len(members[row]) == 0 {
 			rows = append(rows, row)
 		}
+		members[row] = append(members[row], o.Member)
 	}
+
 	p.Printf("\n")
 	for _, row := range rows {
 		var words []string
 		for i, state := range []string{"suspect", "dead", "left"} {
 			if row[i] > 0 {
-				words = append(words, strings.ReplaceAll(state+" by "+text.Amount(row[i], "node"), " ", text.NoBreak))
+				phrase := state + " by " + text.Amount(row[i], "node")
+				words = append(words, strings.ReplaceAll(phrase, " ", text.NoBreak))
 			}
 		}
+
 		subject := "Nodes " + p.NodeList(members[row]) + " are"
 		if len(members[row]) == 1 {
 			subject = "Node " + p.NodeList(members[row]) + " is"
 		}
-		sentence := subject + " seen as " + text.And(words)
-		p.Printf("%s\n", strings.Join(text.Wrap(sentence, text.Width), "\n"))
+		writeSentence(p, "%s seen as %s", subject, text.And(words))
 	}
 	return nil
 }

@@ -13,7 +13,7 @@ import (
 	"gossip/internal/real/client"
 )
 
-// paths has what decides whether a message can get from one node to another.
+// paths holds the facts that determine whether a message can get from one node to another.
 type paths struct {
 	rec   record.Network
 	topic string        // the topic of the message; only its subscribers forward it
@@ -21,8 +21,8 @@ type paths struct {
 	dead  []int         // the nodes whose process has ended
 }
 
-// findPaths asks the nodes for their peers, which differ from the recorded ones after a client's /REMOVE or /CONNECT.
-// A node that does not answer has its recorded peers.
+// findPaths asks the nodes for their peers, which differ from the recorded peers after a client's /REMOVE or
+// /CONNECT. For a node that does not answer, it uses the recorded peers.
 func findPaths(ctx context.Context, network *cluster.Network, topic string) paths {
 	p := paths{rec: network.Record(), topic: topic}
 	p.dead = slices.DeleteFunc(p.rec.IDs(), network.Alive)
@@ -34,6 +34,7 @@ func findPaths(ctx context.Context, network *cluster.Network, topic string) path
 	for _, id := range p.rec.IDs() {
 		p.peers[id] = p.rec.PeerIDs(id)
 	}
+
 	replies, _ := askAll(network, func(id int) ([]wire.Peer, error) {
 		return Ask(ctx, network, id, (*client.Client).Peers)
 	})
@@ -49,7 +50,7 @@ func findPaths(ctx context.Context, network *cluster.Network, topic string) path
 	return p
 }
 
-// without returns the paths as they are after some faults have ended.
+// without returns the paths as they will be after the faults that ends selects have ended.
 func (p paths) without(ends func(record.Fault) bool) paths {
 	after := p
 	after.rec.Faults = slices.DeleteFunc(slices.Clone(p.rec.Faults), ends)
@@ -59,9 +60,9 @@ func (p paths) without(ends func(record.Fault) bool) paths {
 	return after
 }
 
-// cutOff returns those of the wanted nodes that have no path from any holder of the message.
+// cutOff returns the wanted nodes that have no path from any holder of the message.
 func (p paths) cutOff(holders, wanted []int) []int {
-	isUnreached := make(map[int]bool) // the nodes that would forward the message, until the search gets to them
+	isUnreached := make(map[int]bool) // the nodes that would forward the message and that the search has not reached
 	for _, node := range p.rec.Nodes {
 		if node.Subscribes(p.topic) {
 			isUnreached[node.ID] = true
@@ -105,7 +106,7 @@ func noPathText(cutOff []int, origin int) string {
 	return fmt.Sprintf("%s %s no path from node %d", text.Nodes(cutOff), have, origin)
 }
 
-// hint says how nodes that are cut off can get a path from the origin. It tries one remedy after the other.
+// hint says how the nodes that are cut off can get a path from the origin. It names the first remedy that helps.
 func (p paths) hint(cutOff []int, origin int) string {
 	helps := func(changed paths) bool { return len(changed.cutOff([]int{origin}, cutOff)) < len(cutOff) }
 

@@ -10,7 +10,7 @@ import (
 )
 
 // MaxPendingWait limits how long a command waits for nodes that have messages pending. Other clients may keep
-// them busy for ever.
+// them busy forever.
 const MaxPendingWait = 10 * time.Minute
 
 // Surveyor is a running network whose nodes can be asked for their status.
@@ -18,18 +18,20 @@ type Surveyor interface {
 	Nodes(ctx context.Context) ([]cluster.NodeInfo, error)
 }
 
-// AwaitNonePending returns when no node has had messages pending for some time (see wire.Status.Pending), when the
-// network cannot be asked, or when ctx ends.
+// AwaitNonePending returns when no node has had messages pending for the duration calm (see wire.Status.Pending),
+// when the network cannot be queried, or when ctx ends.
 func AwaitNonePending(ctx context.Context, network Surveyor, calm time.Duration) {
-	const interval = time.Second // asking all nodes takes processor time, which bench reports
+	const interval = time.Second // querying all nodes takes CPU time, which bench reports
 	isPending := func(node cluster.NodeInfo) bool { return node.Status.Pending }
-	for since := time.Now(); time.Since(since) < calm && wait.Sleep(ctx, interval); {
+
+	calmSince := time.Now()
+	for time.Since(calmSince) < calm && wait.Sleep(ctx, interval) {
 		nodes, err := network.Nodes(ctx)
 		if err != nil {
 			return
 		}
 		if slices.ContainsFunc(nodes, isPending) {
-			since = time.Now()
+			calmSince = time.Now()
 		}
 	}
 }

@@ -19,7 +19,7 @@ type PublishOptions struct {
 	Topic    string                           // may be empty
 	IsUrgent bool                             // see gossip.Priority
 	Wait     *WaitOptions                     // nil: do not wait for other nodes
-	Accepted func(holders int) error          // called when the node has accepted it; required
+	Accepted func(holders int) error          // called when the node has accepted the message; required
 	Note     func(format string, args ...any) // see OriginOptions
 }
 
@@ -28,7 +28,8 @@ type OriginOptions struct {
 	Topic    string // may be empty
 	IsUrgent bool
 	Wait     *WaitOptions // nil: do not wait for other nodes
-	// Note reports nodes that do not count or cannot be reached. It is required with Topic or Wait.
+
+	// Note reports the nodes that are not counted or cannot be reached. It is required with Topic or Wait.
 	Note func(format string, args ...any)
 }
 
@@ -40,60 +41,82 @@ type Published struct {
 	*Spread         // nil if unknown
 }
 
-// Publish gives a text to a node. If too few nodes are reached, it returns the message as well as the
-// error.
+// Publish publishes a text at a node. If too few nodes are reached, it returns both the message and an error.
 func Publish(ctx context.Context, network *cluster.Network, node int, text string,
 	o PublishOptions) (Published, error) {
-	none := Published{}
-	origin, waiter, err := OpenOrigin(ctx, network, node, OriginOptions{o.Topic, o.IsUrgent, o.Wait, o.Note})
+	origin, waiter, err := OpenOrigin(ctx, network, node,
+		OriginOptions{Topic: o.Topic, IsUrgent: o.IsUrgent, Wait: o.Wait, Note: o.Note})
 	if err != nil {
-		return none, err
+		return Published{}, err
 	}
 	defer origin.Close()
 	defer waiter.Close()
+
 	publishing, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
 	accepted, err := origin.Post(publishing,
 		wire.PostRequest{Text: text, Relays: o.Relays, Topic: o.Topic, IsUrgent: o.IsUrgent})
 	if err != nil {
-		return none, fmt.Errorf("send a message to node %d: %w", node, err)
+		return Published{}, fmt.Errorf("send a message to node %d: %w", node, err)
 	}
+
 	published := Published{PostReply: accepted, Topic: o.Topic, IsUrgent: o.IsUrgent}
-	if err := o.Accepted(accepted.Holders); err != nil || waiter == nil {
+	if err := o.Accepted(accepted.Holders); err != nil {
 		return published, err
 	}
-	_, ns, err := gossip.ParseID(accepted.ID)
-	if err != nil {
-		return none, fmt.Errorf("invalid reply from node %d: %w", node, err)
+	if waiter == nil {
+		return published, nil
 	}
-	published.Spread, err = waiter.Wait(ctx, wire.AwaitRequest{Origin: node, TimeNS: ns})
+
+	_, acceptedNS, err := gossip.ParseID(accepted.ID)
+	if err != nil {
+		return Published{}, fmt.Errorf("invalid reply from node %d: %w", node, err)
+	}
+	published.Spread, err = waiter.Wait(ctx, wire.AwaitRequest{Origin: node, TimeNS: acceptedNS})
 	return published, err
 }
 
-// OpenOrigin connects to the node that gets messages. For a wait, it also connects to all that should get them.
+// OpenOrigin connects to the node at which messages will be published. With o.Wait, it also returns a Waiter that
+// is connected to all nodes that should receive the messages.
 func OpenOrigin(ctx context.Context, network *cluster.Network, node int,
 	o OriginOptions) (*client.Client, *Waiter, error) {
 	origin, err := network.Dial(ctx, node)
 	if err != nil {
 		return nil, nil, err
 	}
-	var waiter *Waiter
-	if err = network.Record().SpreadsMessages(); err == nil && o.Topic != "" {
-		err = checkSubscribers(ctx, network, origin, o)
-	}
-	if err == nil && o.IsUrgent {
-		checking, cancel := context.WithTimeout(ctx, Timeout)
-		defer cancel()
-		err = origin.CheckUrgent(checking)
-	}
-	if err == nil && o.Wait != nil {
-		waiter, err = newWaiter(ctx, network, o)
-	}
+
+	waiter, err := prepareOrigin(ctx, network, origin, o)
 	if err != nil {
 		_ = origin.Close()
 		return nil, nil, err
 	}
 	return origin, waiter, nil
+}
+
+// prepareOrigin checks that the origin can publish messages with these options. It returns a Waiter, or nil
+// without o.Wait.
+func prepareOrigin(ctx context.Context, network *cluster.Network, origin *client.Client,
+	o OriginOptions) (*Waiter, error) {
+	if err := network.Record().SpreadsMessages(); err != nil {
+		return nil, err
+	}
+	if o.Topic != "" {
+		if err := checkSubscribers(ctx, network, origin, o); err != nil {
+			return nil, err
+		}
+	}
+	if o.IsUrgent {
+		checking, cancel := context.WithTimeout(ctx, Timeout)
+		defer cancel()
+		if err := origin.CheckUrgent(checking); err != nil {
+			return nil, err
+		}
+	}
+
+	if o.Wait == nil {
+		return nil, nil
+	}
+	return newWaiter(ctx, network, o)
 }
 
 // CheckText refuses a text that no node would accept.

@@ -16,15 +16,16 @@ import (
 	"gossip/internal/real/client"
 )
 
-// Rings is the whole ring as the nodes of a network see it.
+// Rings holds the views that the nodes of a network have of the whole ring.
 type Rings struct {
 	Replicas int        `json:"replicas"`
-	Views    []RingView `json:"views"` // the most common first
-	// The fractions of all keys on whose owner and preference list the views differ, and one such key.
-	DisputedOwners float64 `json:"disputed_owners"`
-	DisputedLists  float64 `json:"disputed_lists"`
-	DisputedKey    string  `json:"disputed_key,omitempty"`
-	Shares         []Share `json:"shares"` // in the first view
+	Views    []RingView `json:"views"` // the most common view first
+
+	DisputedOwners float64 `json:"disputed_owners"`        // the fraction of keys whose owner differs between views
+	DisputedLists  float64 `json:"disputed_lists"`         // the fraction of keys whose preference list differs
+	DisputedKey    string  `json:"disputed_key,omitempty"` // an example of a key on which the views differ
+
+	Shares []Share `json:"shares"` // each member's share in the most common view
 	Agreement
 }
 
@@ -43,10 +44,10 @@ type Share struct {
 	Tokens int     `json:"tokens"`
 	Owned  float64 `json:"owned"`
 	Stored float64 `json:"stored"`
-	Key    string  `json:"example_key"` // one that the node owns; "" if none was found
+	Key    string  `json:"example_key"` // a key that the node owns; "" if none was found
 }
 
-// CompareRings returns the question for the ring at some nodes, or with nil at all.
+// CompareRings returns a Question that asks the given nodes for their ring. If nodes is nil, it asks all nodes.
 func CompareRings(nodes []int, replicas int) Question {
 	known := ringCache{}
 	return func(ctx context.Context, network *cluster.Network) (Answers, error) {
@@ -64,23 +65,29 @@ func KeyOwnedBy(ctx context.Context, network *cluster.Network, node int) (string
 	if err != nil {
 		return "", err
 	}
+
 	var members []ring.Member
 	isTaken := make(map[gossip.NodeID]bool)
 	for _, view := range views {
 		for _, m := range view.ring.Members() {
 			if !isTaken[m.ID] {
-				members, isTaken[m.ID] = append(members, m), true
+				isTaken[m.ID] = true
+				members = append(members, m)
 			}
 		}
 	}
+
 	if key := ring.New(members).OwnedKeys()[gossip.NodeID(node)]; key != "" {
 		return key, nil
 	}
-	return "", &problem.Error{Text: fmt.Sprintf("found no key that node %d owns in the rings of the nodes", node),
-		Hint: "gossip locate shows which nodes have tokens, and their shares"}
+	return "", &problem.Error{
+		Text: fmt.Sprintf("found no key that node %d owns in the rings of the nodes", node),
+		Hint: "gossip locate shows which nodes have tokens, and their shares",
+	}
 }
 
-// ringCache has rings by their digests. All tokens from all nodes would be many megabytes for each question.
+// ringCache holds rings by their digests. Without it, each question would fetch all tokens from all nodes, which
+// can be many megabytes.
 type ringCache map[wire.Position]ring.Ring
 
 // askForViews asks nodes for their digests, and then for the tokens of the rings that are not known yet.
@@ -90,7 +97,9 @@ func (known ringCache) askForViews(ctx context.Context, network *cluster.Network
 	if err != nil {
 		return nil, agreement, err
 	}
-	byNode, answers := make(map[int]wire.RingReply), make(map[int]string)
+
+	byNode := make(map[int]wire.RingReply)
+	answers := make(map[int]string)
 	for _, r := range replies {
 		if _, isKnown := known[r.value.Digest]; !isKnown {
 			if r.value, err = Ask(ctx, network, r.node, ringRequest(true)); err != nil {
@@ -99,16 +108,23 @@ func (known ringCache) askForViews(ctx context.Context, network *cluster.Network
 			}
 			known[r.value.Digest] = r.value.Ring()
 		}
-		byNode[r.node], answers[r.node] = r.value, fmt.Sprint(r.value.Digest, r.value.Down)
+		byNode[r.node] = r.value
+		answers[r.node] = fmt.Sprint(r.value.Digest, r.value.Down)
 	}
 	if len(answers) == 0 || ctx.Err() != nil {
 		return nil, agreement, cmp.Or(context.Cause(ctx), err)
 	}
+
 	slices.Sort(agreement.Silent)
 	agreement.setAnswers(answers)
 	for _, group := range groupByAnswer(answers) {
 		r := byNode[group[0]]
-		views = append(views, RingView{asInts(r.Members), asInts(r.Down), group, known[r.Digest]})
+		views = append(views, RingView{
+			Members: asInts(r.Members),
+			Down:    asInts(r.Down),
+			SeenBy:  group,
+			ring:    known[r.Digest],
+		})
 	}
 	return views, agreement, nil
 }
@@ -123,21 +139,40 @@ func asInts(ids gossip.PeerList) []int { return gossip.PeerIDs(&ids) }
 
 func newRings(views []RingView, replicas int, a Agreement) *Rings {
 	r := &Rings{Replicas: replicas, Views: views, Shares: []Share{}, Agreement: a}
-	distinct := []ring.Ring{views[0].ring}
-	digests := []uint64{ring.Digest(views[0].ring.Members())}
-	for _, view := range views[1:] {
-		if digest := ring.Digest(view.ring.Members()); !slices.Contains(digests, digest) {
-			distinct, digests = append(distinct, view.ring), append(digests, digest)
-		}
-	}
+	distinct := distinctRings(views)
 	if d := ring.Compare(replicas, distinct...); d.Lists > 0 {
-		r.DisputedOwners, r.DisputedLists, r.DisputedKey = d.Owners, d.Lists, ring.DisputedKey(replicas, distinct...)
+		r.DisputedOwners = d.Owners
+		r.DisputedLists = d.Lists
+		r.DisputedKey = ring.DisputedKey(replicas, distinct...)
 	}
-	shares, keys := views[0].ring.Shares(replicas), views[0].ring.OwnedKeys()
-	for _, m := range views[0].ring.Members() {
-		r.Shares = append(r.Shares, Share{int(m.ID), len(m.Tokens), shares[m.ID].Owned, shares[m.ID].Stored, keys[m.ID]})
+
+	mostCommon := views[0].ring
+	shares := mostCommon.Shares(replicas)
+	keys := mostCommon.OwnedKeys()
+	for _, m := range mostCommon.Members() {
+		r.Shares = append(r.Shares, Share{
+			Node:   int(m.ID),
+			Tokens: len(m.Tokens),
+			Owned:  shares[m.ID].Owned,
+			Stored: shares[m.ID].Stored,
+			Key:    keys[m.ID],
+		})
 	}
 	return r
+}
+
+// distinctRings returns the rings of the views without repetitions. Views that differ only in which nodes are down
+// have the same ring.
+func distinctRings(views []RingView) []ring.Ring {
+	var distinct []ring.Ring
+	var digests []uint64
+	for _, view := range views {
+		if digest := ring.Digest(view.ring.Members()); !slices.Contains(digests, digest) {
+			distinct = append(distinct, view.ring)
+			digests = append(digests, digest)
+		}
+	}
+	return distinct
 }
 
 // WriteGroups implements Answers.
@@ -162,18 +197,20 @@ func (r *Rings) writeViews(p text.Page) error {
 		if r.DisputedKey != "" {
 			example = ", such as " + r.DisputedKey
 		}
-		writeSentence(p, "The %d nodes%s disagree on the owners of %s of the keys, and on the preference lists of %s%s:",
+		writeSentence(p,
+			"The %d nodes%s disagree on the owners of %s of the keys, and on the preference lists of %s%s:",
 			r.Answered, r.whichNodes(), percent(r.DisputedOwners), percent(r.DisputedLists), example)
 	}
+
 	rows := [][]string{{"RING OF", "DOWN", "NODES", "SEEN BY"}}
 	for _, v := range r.Views {
-		rows = append(rows, []string{text.Ranges(v.Members), cmp.Or(p.NodeList(v.Down), "-"),
-			strconv.Itoa(len(v.SeenBy)), p.NodeList(v.SeenBy)})
+		down := cmp.Or(p.NodeList(v.Down), "-")
+		rows = append(rows, []string{text.Ranges(v.Members), down, strconv.Itoa(len(v.SeenBy)), p.NodeList(v.SeenBy)})
 	}
 	return writeRows(p, rows)
 }
 
-// WriteText writes the different views, and the shares in the most common one.
+// WriteText writes the different views, and the shares in the most common view.
 func (r *Rings) WriteText(p text.Page) error {
 	if err := r.writeViews(p); err != nil {
 		return err
@@ -181,6 +218,7 @@ func (r *Rings) WriteText(p text.Page) error {
 	if !r.Agree {
 		p.Printf("\nThe shares in the first of these rings:\n")
 	}
+
 	var t text.Table
 	t.Row("NODE", "STATE", "TOKENS", "OWNS", "STORES", "EXAMPLE KEY")
 	for _, s := range r.Shares {
@@ -190,11 +228,13 @@ func (r *Rings) WriteText(p text.Page) error {
 		}
 		t.Row(p.Node(s.Node), state, strconv.Itoa(s.Tokens), percent(s.Owned), percent(s.Stored), cmp.Or(s.Key, "-"))
 	}
+
 	err := t.Write(p)
+
 	if len(r.Shares) > 1 {
 		largest := slices.MaxFunc(r.Shares, func(a, b Share) int { return cmp.Compare(a.Owned, b.Owned) })
-		writeSentence(p, "Node %s owns the most keys, %.2f times the mean", p.Node(largest.Node),
-			largest.Owned*float64(len(r.Shares)))
+		timesMean := largest.Owned * float64(len(r.Shares))
+		writeSentence(p, "Node %s owns the most keys, %.2f times the mean", p.Node(largest.Node), timesMean)
 	}
 	r.writeMissing(p)
 	return err

@@ -14,41 +14,42 @@ import (
 type Node struct {
 	ID          int
 	Arrivals    []Arrival // in order; the first is the delivery
-	WithoutPath int       // further arrivals, which were only counted
+	WithoutPath int       // the number of further arrivals, whose paths were not kept
 
-	IsByzantine  bool // the summary leaves it out
-	IsOutsider   bool // the summary leaves it out: it does not subscribe to the topic
-	HoldsChanged bool // its text is a forged one
-	GotChanged   bool // and was so at its delivery
+	IsByzantine  bool // the node is Byzantine, so the summary leaves it out
+	IsOutsider   bool // the node does not subscribe to the topic, so the summary leaves it out
+	HoldsChanged bool // the node holds a forged text
+	GotChanged   bool // the node's text was already forged when it was delivered
 }
 
 // Arrival is the arrival of one copy at a node.
 type Arrival struct {
 	Path *gossip.Path  // from the origin to the node
-	At   time.Duration // since the acceptance; a negative time counts as 0
+	At   time.Duration // the time since the origin accepted the message; a negative time counts as 0
 }
 
-// Summary has the figures of one message. Its lists are never nil, so that JSON has no null.
+// Summary holds the figures of one message. Its lists are never nil, so that JSON has no null.
 type Summary struct {
-	Origin      int         `json:"origin"`
-	Nodes       int         `json:"nodes"`          // the number of live honest subscribers
-	Reached     int         `json:"reached"`        // live nodes that have the message
-	Coverage    float64     `json:"coverage"`       // Reached / Nodes, 0 to 1
-	Relays      int         `json:"payload_relays"` // copies that a peer sent and that arrived
-	RMR         float64     `json:"rmr"`            // see spread.Redundancy
-	LDH         int         `json:"ldh"`
-	Milestones  []Milestone `json:"milestones"` // those that were reached, of 50, 90, 99 and 100 %
+	Origin   int     `json:"origin"`
+	Nodes    int     `json:"nodes"`          // the number of live honest subscribers
+	Reached  int     `json:"reached"`        // the number of counted nodes that have the message
+	Coverage float64 `json:"coverage"`       // Reached / Nodes, 0 to 1
+	Relays   int     `json:"payload_relays"` // the number of copies that arrived from peers
+	RMR      float64 `json:"rmr"`            // the relative message redundancy; see spread.Redundancy
+	LDH      int     `json:"ldh"`            // the last delivery hop, which is the highest hop of any delivery
+
+	Milestones  []Milestone `json:"milestones"` // the milestones of 50, 90, 99 and 100 % that were reached
 	Hops        []int       `json:"hops"`       // Hops[h] is the number of deliveries at hop h
-	Deliveries  []Copy      `json:"deliveries"` // in order of time
-	Redundant   []Copy      `json:"redundant"`  // in the order of nodes and arrivals
-	WithoutPath int         `json:"unkept"`     // duplicates that are not in Redundant
+	Deliveries  []Copy      `json:"deliveries"` // the first arrival at each node, ordered by time
+	Redundant   []Copy      `json:"redundant"`  // the duplicates, ordered by node and then by arrival
+	WithoutPath int         `json:"unkept"`     // the number of duplicates that are not in Redundant
 	Missing     []int       `json:"missing"`    // live nodes without the message, ascending
 }
 
 // Copy is one arrival at one node.
 type Copy struct {
 	Node int `json:"node"`
-	From int `json:"from"` // the peer that sent it; 0 for a client
+	From int `json:"from"` // the peer that sent the copy; 0 for a client
 	Hop  int `json:"hop"`
 	Moment
 }
@@ -60,19 +61,25 @@ type Milestone struct {
 	Moment
 }
 
-// Moment is a time since the acceptance.
+// Moment is a time since the origin accepted the message.
 type Moment struct {
 	Time   float64 `json:"time"`    // in ms
-	TimeNS int64   `json:"time_ns"` // the same in ns
+	TimeNS int64   `json:"time_ns"` // in ns
 }
 
 // At returns the time as a duration.
 func (m Moment) At() time.Duration { return time.Duration(m.TimeNS) }
 
-// Summarize computes the figures of a message. living must have all live nodes, ascending.
+// Summarize computes the figures of a message. living must list all live nodes, ascending by ID.
 func Summarize(origin int, living []Node) Summary {
-	s := Summary{Origin: origin, Milestones: []Milestone{},
-		Deliveries: []Copy{}, Redundant: []Copy{}, Missing: []int{}}
+	s := Summary{
+		Origin:     origin,
+		Milestones: []Milestone{},
+		Deliveries: []Copy{},
+		Redundant:  []Copy{},
+		Missing:    []int{},
+	}
+
 	for _, node := range living {
 		if node.IsByzantine || node.IsOutsider {
 			continue
@@ -82,12 +89,14 @@ func Summarize(origin int, living []Node) Summary {
 			s.Missing = append(s.Missing, node.ID)
 			continue
 		}
+
 		s.Deliveries = append(s.Deliveries, newCopy(node.ID, node.Arrivals[0]))
 		for _, arrival := range node.Arrivals[1:] {
 			s.Redundant = append(s.Redundant, newCopy(node.ID, arrival))
 		}
 		s.WithoutPath += node.WithoutPath
 	}
+
 	slices.SortStableFunc(s.Deliveries, func(a, b Copy) int { return cmp.Compare(a.TimeNS, b.TimeNS) })
 	s.Reached = len(s.Deliveries)
 	s.Coverage = spread.Coverage(s.Reached, s.Nodes)
@@ -97,11 +106,13 @@ func Summarize(origin int, living []Node) Summary {
 			s.Relays++
 		}
 	}
+
 	tally := Tally(s)
 	s.RMR, _ = tally.Redundancy()
-	s.LDH, s.Hops = tally.LastHop(), text.OrEmpty(tally.Hops())
+	s.LDH = tally.LastHop()
+	s.Hops = text.OrEmpty(tally.Hops())
 	for _, m := range tally.Milestones(0) {
-		s.Milestones = append(s.Milestones, Milestone{m.Percent, m.Nodes, momentOf(m.Delay)})
+		s.Milestones = append(s.Milestones, Milestone{Percent: m.Percent, Nodes: m.Nodes, Moment: momentOf(m.Delay)})
 	}
 	return s
 }
@@ -112,6 +123,7 @@ func Tally(messages ...Summary) *spread.Tally {
 	for _, m := range messages {
 		live = max(live, m.Nodes)
 	}
+
 	tally := spread.NewTally(len(messages), live)
 	for i, m := range messages {
 		for _, d := range m.Deliveries {
@@ -125,5 +137,10 @@ func Tally(messages ...Summary) *spread.Tally {
 func momentOf(at time.Duration) Moment { return Moment{text.Milliseconds(at), int64(at)} }
 
 func newCopy(node int, a Arrival) Copy {
-	return Copy{node, int(a.Path.Before()), max(a.Path.Len()-1, 0), momentOf(max(a.At, 0))}
+	return Copy{
+		Node:   node,
+		From:   int(a.Path.Before()),
+		Hop:    max(a.Path.Len()-1, 0),
+		Moment: momentOf(max(a.At, 0)),
+	}
 }

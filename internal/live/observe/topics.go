@@ -16,14 +16,14 @@ import (
 
 // Topics are the recorded subscriptions of a network.
 type Topics struct {
-	Topics []Topic `json:"topics"` // by name
+	Topics []Topic `json:"topics"` // sorted by name
 }
 
 // Topic is a topic with its subscribers.
 type Topic struct {
 	Name        string `json:"topic"`
 	Subscribers []int  `json:"subscribers"` // ascending
-	Dead        []int  `json:"dead"`        // those of them whose process has ended
+	Dead        []int  `json:"dead"`        // the subscribers whose process has ended
 }
 
 // TopicsOf lists the topics to which at least one node subscribes.
@@ -33,10 +33,11 @@ func TopicsOf(network *cluster.Network) Topics {
 	for _, node := range network.Record().Nodes {
 		isAlive[node.ID] = node.Topics != "" && network.Alive(node.ID)
 	}
+
 	result := Topics{Topics: []Topic{}}
 	for _, name := range slices.Sorted(maps.Keys(subscribers)) {
 		dead := slices.DeleteFunc(slices.Clone(subscribers[name]), func(id int) bool { return isAlive[id] })
-		result.Topics = append(result.Topics, Topic{name, subscribers[name], dead})
+		result.Topics = append(result.Topics, Topic{Name: name, Subscribers: subscribers[name], Dead: dead})
 	}
 	return result
 }
@@ -46,6 +47,7 @@ func (t Topics) WriteText(p text.Page) error {
 	if len(t.Topics) == 0 {
 		return nil
 	}
+
 	var table text.Table
 	table.Row("TOPIC", "SUBSCRIBERS", "NODES")
 	for _, topic := range t.Topics {
@@ -61,31 +63,38 @@ func (t Topics) WriteText(p text.Page) error {
 	return table.Write(p)
 }
 
-// checkSubscribers fails if the origin does not know topics, or if a wait has nobody to wait for. It warns if
-// subscribers cannot get the message.
+// checkSubscribers fails if the origin does not support topics, or if there is no subscriber to wait for. It warns
+// if some subscribers cannot get the message.
 func checkSubscribers(ctx context.Context, network *cluster.Network, origin *client.Client, o OriginOptions) error {
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
 	if err := origin.CheckTopics(ctx); err != nil {
 		return err
 	}
-	id, live := origin.Identity().Node, liveSubscribers(network, o.Topic)
+
+	id := origin.Identity().Node
+	live := liveSubscribers(network, o.Topic)
 	if len(live) == 0 && hasUnrecordedSubscriber(ctx, network, o.Topic) {
 		if o.Wait == nil {
 			return nil
 		}
-		return &problem.Error{Kind: problem.Missed,
+		return &problem.Error{
+			Kind: problem.Missed,
 			Text: fmt.Sprintf("nothing was sent: only clients have subscribed nodes to topic %q, and --wait counts "+
 				"the recorded subscriptions", o.Topic),
-			Hint: "omit --wait, or record them with gossip subscribe NODES " + text.ShellArgument(o.Topic)}
+			Hint: "omit --wait, or record them with gossip subscribe NODES " + text.ShellArgument(o.Topic),
+		}
 	}
 	if len(live) == 0 && o.Wait != nil {
-		return &problem.Error{Kind: problem.Missed,
+		return &problem.Error{
+			Kind: problem.Missed,
 			Text: fmt.Sprintf("nothing was sent: no live node subscribes to topic %q, so --wait cannot succeed",
 				o.Topic),
 			Hint: "gossip list-topics shows the subscriptions; gossip subscribe all " +
-				text.ShellArgument(o.Topic) + " adds one"}
+				text.ShellArgument(o.Topic) + " adds one",
+		}
 	}
+
 	peers, err := origin.Peers(ctx)
 	if err != nil {
 		return fmt.Errorf("query node %d: %w", id, err)
@@ -96,15 +105,18 @@ func checkSubscribers(ctx context.Context, network *cluster.Network, origin *cli
 	return nil
 }
 
-// hasUnrecordedSubscriber asks the nodes whether one subscribes to a topic. A client's /SUBSCRIBE is not in the record.
+// hasUnrecordedSubscriber asks the nodes whether any of them subscribes to a topic. The state file cannot tell,
+// because it does not record a client's /SUBSCRIBE.
 func hasUnrecordedSubscriber(ctx context.Context, network *cluster.Network, topic string) bool {
 	replies, _ := askAll(network, func(id int) (wire.Status, error) {
 		return Ask(ctx, network, id, (*client.Client).Status)
 	})
-	return slices.ContainsFunc(replies, func(r reply[wire.Status]) bool { return slices.Contains(r.value.Topics, topic) })
+	subscribes := func(r reply[wire.Status]) bool { return slices.Contains(r.value.Topics, topic) }
+	return slices.ContainsFunc(replies, subscribes)
 }
 
-// topicWarning says which of the live subscribers of a topic its messages cannot reach; "" if all are in reach.
+// topicWarning says which live subscribers a message from the origin cannot reach. It returns "" if the message
+// can reach all of them.
 func topicWarning(rec record.Network, topic string, origin int, peers []wire.Peer, live []int) string {
 	subscribes := func(p wire.Peer) bool { return slices.Contains(live, p.ID) }
 	switch {
@@ -118,6 +130,7 @@ func topicWarning(rec record.Network, topic string, origin int, peers []wire.Pee
 	case rec.HasMembership():
 		return ""
 	}
+
 	if cutOff := rec.CutOff(origin, live); len(cutOff) > 0 {
 		return fmt.Sprintf("no path of live subscribers of topic %q leads from node %d to %s, and only "+
 			"subscribers forward its messages", topic, origin, text.Nodes(cutOff))
@@ -125,10 +138,16 @@ func topicWarning(rec record.Network, topic string, origin int, peers []wire.Pee
 	return ""
 }
 
-// topicHint explains a missed goal if subscribers may have no path to the origin; else it is "".
+// topicHint explains a missed goal if some subscribers may have no path to the origin. Otherwise it returns "".
 func (w *Waiter) topicHint(rec record.Network, origin int) string {
-	if w.topic == "" || !rec.HasMembership() && len(rec.CutOff(origin, liveSubscribers(w.network, w.topic))) == 0 {
+	if w.topic == "" {
 		return ""
+	}
+	if !rec.HasMembership() {
+		live := liveSubscribers(w.network, w.topic)
+		if len(rec.CutOff(origin, live)) == 0 {
+			return ""
+		}
 	}
 	return subscribersHint(origin)
 }
@@ -143,21 +162,25 @@ func liveSubscribers(network *cluster.Network, topic string) []int {
 }
 
 // markSubscribers marks the nodes that do not subscribe to the topic of the message, so that a summary leaves
-// them out. Those that have the message, such as its origin, stay in the tree.
+// them out. Such a node stays in the tree if it has the message, as the origin does.
 func (t *Traced) markSubscribers(rec record.Network) {
 	subscribes := func(id int) bool {
 		node, _ := rec.Node(id)
 		return node.Subscribes(t.Topic)
 	}
 	isOutsider := func(id int) bool { return !subscribes(id) }
+
 	for i := range t.Living {
 		node := &t.Living[i]
-		if node.IsOutsider = isOutsider(node.ID); node.IsOutsider && len(node.Arrivals) > 0 {
+		node.IsOutsider = isOutsider(node.ID)
+		if node.IsOutsider && len(node.Arrivals) > 0 {
 			t.outsiders = append(t.outsiders, node.ID)
 		}
 	}
+
 	t.silent = slices.DeleteFunc(slices.Clone(t.Unanswered), subscribes)
-	t.Unanswered, t.Dead = slices.DeleteFunc(t.Unanswered, isOutsider), slices.DeleteFunc(t.Dead, isOutsider)
+	t.Unanswered = slices.DeleteFunc(t.Unanswered, isOutsider)
+	t.Dead = slices.DeleteFunc(t.Dead, isOutsider)
 }
 
 // nodeNoun is the word for the nodes that count for a message with this topic.

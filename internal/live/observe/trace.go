@@ -21,26 +21,29 @@ import (
 	"gossip/internal/real/client"
 )
 
-// Traced is how one message spread. As text it is a tree.
+// Traced describes how one message spread. Its text form is a tree.
 type Traced struct {
 	ID         string `json:"id"`
 	Text       string `json:"text"`
-	Topic      string `json:"topic,omitempty"` // with one, only its subscribers count as nodes
+	Topic      string `json:"topic,omitempty"` // if set, only the topic's subscribers count as nodes
 	IsUrgent   bool   `json:"urgent,omitempty"`
 	AcceptedNS int64  `json:"accepted_ns"` // Unix ns
 	Summary
 	Unanswered []int `json:"unanswered"` // live nodes that do not reply; they count as not reached
-	Dead       []int `json:"dead"`       // not counted
+	Dead       []int `json:"dead"`       // the nodes whose process has ended; not counted
 
 	Byzantine []int `json:"byzantine,omitempty"` // live nodes that misbehave; not counted
 	Changed   []int `json:"changed,omitempty"`   // honest nodes that hold a changed text
 
-	// FromFirstArrival is true if the clock of the origin is unknown. AcceptedNS is then the first arrival.
-	FromFirstArrival bool            `json:"from_first_arrival,omitempty"`
-	Clocks           *cluster.Clocks `json:"clocks,omitempty"`   // only on several hosts
-	Opinions         Opinions        `json:"opinions,omitempty"` // now; only with a membership
+	// FromFirstArrival is true if the clock of the origin is unknown. AcceptedNS is then the time of the first
+	// arrival at any node.
+	FromFirstArrival bool `json:"from_first_arrival,omitempty"`
+	// Clocks is only set if the network runs on several hosts.
+	Clocks *cluster.Clocks `json:"clocks,omitempty"`
+	// Opinions are the nodes' opinions at the time of the trace. They are only set with a membership.
+	Opinions Opinions `json:"opinions,omitempty"`
 
-	NodeNames map[int]string `json:"node_names,omitempty"` // by ID, see nodename.Table.Name
+	NodeNames map[int]string `json:"node_names,omitempty"` // the names by node ID; see nodename.Table.Name
 
 	Living    []Node `json:"-"` // what each live node knows
 	names     nodename.Table
@@ -48,46 +51,67 @@ type Traced struct {
 	silent    []int // live nodes that do not reply and are not counted
 }
 
-// Trace asks every live node for the one message that has this id or this text. "" is the latest message.
+// Trace asks every live node for the one message that has the given ID or text. "" selects the latest message.
 func Trace(ctx context.Context, network *cluster.Network, message string) (Traced, error) {
-	asking, cancel := context.WithTimeout(ctx, Timeout)
+	replies, dead := askAllForMessage(ctx, network, message)
+	if ctx.Err() != nil {
+		return Traced{}, ctx.Err()
+	}
+
+	t, err := newTraced(message, replies, dead, network.Clocks(ctx))
+	rec := network.Record()
+	t.names = rec.Names()
+	t.NodeNames = t.names.ByID()
+	if err != nil {
+		return t, err
+	}
+
+	t.markSubscribers(rec)
+	t.CountHonest(rec.Byzantine())
+	if !rec.HasMembership() {
+		return t, nil
+	}
+
+	// Nodes modifies its receiver, which the caller may share with other goroutines, so it is called on a copy.
+	reloaded, err := network.Reload()
+	if err != nil {
+		return t, err
+	}
+	nodes, err := reloaded.Nodes(ctx)
+	t.Opinions = OpinionsOf(nodes)
+	return t, err
+}
+
+// askAllForMessage asks all nodes for the messages that have the given ID or text. Its results are as in askAll.
+func askAllForMessage(ctx context.Context, network *cluster.Network, message string) (
+	replies []reply[[]wire.TracedMessage], dead []int) {
+	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
+
+	// share interns the texts, so that the replies of all nodes refer to one copy of each.
 	var texts sync.Map
 	share := func(text string) string {
 		first, _ := texts.LoadOrStore(text, text)
 		return first.(string)
 	}
-	replies, dead := askAll(network, func(node int) ([]wire.TracedMessage, error) {
-		return askForMessage(asking, network, node, message, share)
+	replies, dead = askAll(network, func(node int) ([]wire.TracedMessage, error) {
+		return askForMessage(ctx, network, node, message, share)
 	})
-	if meant, err := findMessage(message, replies); err == nil && meant.Text == message {
-		replies = parallel.Each(replies, func(r reply[[]wire.TracedMessage]) reply[[]wire.TracedMessage] {
-			if lacks(r, meant) { // it may have another text, which only the ID finds
-				r.value, r.err = askByID(asking, network, r.node, meant.ID, share)
-			}
-			return r
-		})
+
+	meant, err := findMessage(message, replies)
+	wasFoundByText := err == nil && meant.Text == message
+	if !wasFoundByText {
+		return replies, dead
 	}
-	if ctx.Err() != nil {
-		return Traced{}, ctx.Err()
-	}
-	t, err := newTraced(message, replies, dead, network.Clocks(ctx))
-	rec := network.Record()
-	if err == nil {
-		t.markSubscribers(rec)
-		t.CountHonest(rec.Byzantine())
-	}
-	t.names = rec.Names()
-	t.NodeNames = t.names.ByID()
-	if err != nil || !rec.HasMembership() {
-		return t, err
-	}
-	if network, err = network.Reload(); err != nil { // Nodes changes its network, and callers share theirs
-		return t, err
-	}
-	nodes, err := network.Nodes(ctx)
-	t.Opinions = OpinionsOf(nodes)
-	return t, err
+
+	// A node that lacks the text may hold the message with a changed text, which only the ID finds.
+	replies = parallel.Each(replies, func(r reply[[]wire.TracedMessage]) reply[[]wire.TracedMessage] {
+		if lacks(r, meant) {
+			r.value, r.err = askByID(ctx, network, r.node, meant.ID, share)
+		}
+		return r
+	})
+	return replies, dead
 }
 
 // Notes says what the trace lacks.
@@ -106,7 +130,8 @@ func (t *Traced) Notes() (notes []string) {
 	return notes
 }
 
-// askForMessage asks one node for a message by its id. If the node has none, it asks by the text.
+// askForMessage asks one node for a message by its ID. If the argument is no ID, or the node has no message with
+// that ID, it asks for the message by its text.
 func askForMessage(ctx context.Context, network *cluster.Network, node int,
 	message string, share func(string) string) ([]wire.TracedMessage, error) {
 	c, err := network.Dial(ctx, node)
@@ -114,6 +139,7 @@ func askForMessage(ctx context.Context, network *cluster.Network, node int,
 		return nil, err
 	}
 	defer c.Close()
+
 	if _, _, err := gossip.ParseID(message); err == nil {
 		traced, err := c.TraceSharing(ctx, wire.TraceRequest{ID: message}, share)
 		if err != nil || len(traced) > 0 {
@@ -137,26 +163,39 @@ func newTraced(message string, replies []reply[[]wire.TracedMessage], dead []int
 	if err != nil {
 		return Traced{}, err
 	}
-	t := Traced{ID: meant.ID, Text: meant.Text, Topic: meant.Topic, IsUrgent: meant.IsUrgent,
-		AcceptedNS: clocks.Convert(meant.Origin, meant.TimeNS), Unanswered: []int{}, Dead: text.OrEmpty(dead)}
-	if t.FromFirstArrival = !clocks.Knows(meant.Origin); t.FromFirstArrival {
+
+	t := Traced{
+		ID:               meant.ID,
+		Text:             meant.Text,
+		Topic:            meant.Topic,
+		IsUrgent:         meant.IsUrgent,
+		AcceptedNS:       clocks.Convert(meant.Origin, meant.TimeNS),
+		Unanswered:       []int{},
+		Dead:             text.OrEmpty(dead),
+		FromFirstArrival: !clocks.Knows(meant.Origin),
+	}
+	if t.FromFirstArrival {
 		t.AcceptedNS = firstArrival(meant, replies, clocks)
 	}
+
 	for _, r := range replies {
 		if r.err != nil {
 			t.Unanswered = append(t.Unanswered, r.node)
 		}
+
+		sinceAccepted := func(ns int64) int64 { return clocks.Convert(r.node, ns) - t.AcceptedNS }
 		node := Node{ID: r.node}
 		for _, m := range r.value {
 			if isSameMessage(m, meant) {
-				node.HoldsChanged, node.GotChanged = isForged(m), isForged(m) && !m.Replaced
-				node.WithoutPath, node.Arrivals = m.WithoutPath, arrivals(m, func(ns int64) int64 {
-					return clocks.Convert(r.node, ns) - t.AcceptedNS
-				})
+				node.HoldsChanged = isForged(m)
+				node.GotChanged = isForged(m) && !m.Replaced
+				node.WithoutPath = m.WithoutPath
+				node.Arrivals = arrivals(m, sinceAccepted)
 			}
 		}
 		t.Living = append(t.Living, node)
 	}
+
 	if clocks.Uncertainty > 0 {
 		t.Clocks = clocks
 		keepOrder(t.Living)
@@ -165,40 +204,45 @@ func newTraced(message string, replies []reply[[]wire.TracedMessage], dead []int
 	return t, nil
 }
 
-// firstArrival returns when the first of the nodes that have replied got a message, in Unix ns.
+// firstArrival returns the earliest time at which a message arrived at any node that has replied, in Unix ns.
 func firstArrival(meant wire.TracedMessage, replies []reply[[]wire.TracedMessage],
 	clocks *cluster.Clocks) (first int64) {
 	for _, r := range replies {
 		for _, m := range r.value {
 			if isSameMessage(m, meant) && len(m.Arrivals) > 0 {
 				at := clocks.Convert(r.node, m.Arrivals[0].AtNS)
-				first = min(cmp.Or(first, at), at)
+				if first == 0 || at < first {
+					first = at
+				}
 			}
 		}
 	}
 	return first
 }
 
-// keepOrder moves each arrival that seems earlier than its cause to the time of that. The clocks are not
-// known exactly, but the order is.
+// keepOrder corrects the errors of the clocks: no copy can arrive before the message was delivered at its sender.
+// An arrival that seems earlier is moved to the time of that delivery.
 func keepOrder(living []Node) {
-	first := make(map[gossip.NodeID]*Arrival)
+	deliveryAt := make(map[gossip.NodeID]*Arrival)
 	for _, node := range living {
 		if len(node.Arrivals) > 0 {
-			first[gossip.NodeID(node.ID)] = &node.Arrivals[0]
+			deliveryAt[gossip.NodeID(node.ID)] = &node.Arrivals[0]
 		}
 	}
+
 	for moved := true; moved; {
 		moved = false
 		for _, node := range living {
 			for i, a := range node.Arrivals {
 				earliest := time.Duration(0)
-				// A sender that was restarted has got the message again, by another path.
-				if cause := first[a.Path.Before()]; cause != nil && cause.Path.Len() < a.Path.Len() {
+				// If the sender's path is not shorter, its delivery did not cause this arrival: the sender was
+				// restarted, and got the message again by another path.
+				if cause := deliveryAt[a.Path.Before()]; cause != nil && cause.Path.Len() < a.Path.Len() {
 					earliest = cause.At
 				}
 				if a.At < earliest {
-					node.Arrivals[i].At, moved = earliest, true
+					node.Arrivals[i].At = earliest
+					moved = true
 				}
 			}
 		}
@@ -217,9 +261,9 @@ func arrivals(m wire.TracedMessage, sinceAccepted func(unixNS int64) int64) []Ar
 	return all
 }
 
-// findMessage returns the only message in the replies. An id has priority over a text that looks like one.
+// findMessage returns the message in the replies that has the given ID or text, or the latest message for "". A
+// match by ID has priority over a text that looks like an ID. It fails if no message matches, or several do.
 func findMessage(message string, replies []reply[[]wire.TracedMessage]) (wire.TracedMessage, error) {
-	none := wire.TracedMessage{}
 	var found []wire.TracedMessage
 	var lastErr error
 	replied := 0
@@ -228,6 +272,7 @@ func findMessage(message string, replies []reply[[]wire.TracedMessage]) (wire.Tr
 			lastErr = r.err
 			continue
 		}
+
 		replied++
 		for _, m := range r.value {
 			if m.ID == message {
@@ -237,37 +282,48 @@ func findMessage(message string, replies []reply[[]wire.TracedMessage]) (wire.Tr
 			if i < 0 {
 				found = append(found, m)
 			} else if isForged(found[i]) {
-				found[i] = m // the original names it better
+				found[i] = m // prefer the original text and ID to forged ones
 			}
 		}
 	}
+
 	switch {
 	case len(found) == 1:
 		return withOriginalText(found[0], message), nil
 	case len(found) > 1 && message == "":
-		byTime := func(a, b wire.TracedMessage) int { return cmp.Compare(a.TimeNS, b.TimeNS) }
-		return slices.MaxFunc(found, byTime), nil
+		return slices.MaxFunc(found, byAcceptance), nil
 	case len(found) > 1:
-		return none, ambiguousError(message, found)
+		return wire.TracedMessage{}, ambiguousError(message, found)
 	case replied == 0 && lastErr != nil:
-		return none, lastErr
+		return wire.TracedMessage{}, lastErr
 	}
+	return wire.TracedMessage{}, notFoundError(message, replied)
+}
+
+func byAcceptance(a, b wire.TracedMessage) int { return cmp.Compare(a.TimeNS, b.TimeNS) }
+
+// notFoundError is the error for a message that no node has. replied is the number of nodes that replied.
+func notFoundError(message string, replied int) error {
 	nobody := fmt.Sprintf("none of the %d responding nodes has the", replied)
 	if replied == 1 {
 		nobody = "the only responding node does not have the"
 	}
-	return none, &problem.Error{Kind: problem.NoSuchNode,
+	return &problem.Error{
+		Kind: problem.NoSuchNode,
 		Text: fmt.Sprintf("%s message %q", nobody, text.Excerpt(message, 80)),
-		Hint: "gossip get-messages NODE lists a node's messages"}
+		Hint: "gossip get-messages NODE lists a node's messages",
+	}
 }
 
-// ambiguousError is the error for a text that several messages have. Its hint lists the latest.
+// ambiguousError is the error for a text that several messages have. Its hint lists the latest of these messages.
 func ambiguousError(messageText string, found []wire.TracedMessage) error {
-	slices.SortFunc(found, func(a, b wire.TracedMessage) int { return cmp.Compare(a.TimeNS, b.TimeNS) })
+	slices.SortFunc(found, byAcceptance)
+	latest := found[max(len(found)-wire.MaxTraced, 0):]
 	hint := "select one of them by its ID:"
-	for _, m := range found[max(len(found)-wire.MaxTraced, 0):] {
+	for _, m := range latest {
 		hint += fmt.Sprintf("\n%q, from node %d at %s", m.ID, m.Origin, clock(m.TimeNS))
 	}
+
 	number := fmt.Sprint(len(found))
 	if len(found) >= wire.MaxTraced {
 		number += " or more"
@@ -276,24 +332,29 @@ func ambiguousError(messageText string, found []wire.TracedMessage) error {
 	return problem.WithHint(err, hint)
 }
 
+// clock formats a time of day, with microseconds.
 func clock(unixNS int64) string { return time.Unix(0, unixNS).Format("15:04:05.000000") }
 
 // WriteText writes the tree and the summary.
 func (t Traced) WriteText(p text.Page) error {
+	excerpt := text.Printable(text.Excerpt(t.Text, 24))
 	p.Printf("\"%s\"%s from %s, accepted %s\n\n",
-		text.Printable(text.Excerpt(t.Text, 24)), MessageSuffix(t.Topic, t.IsUrgent),
-		p.FullName(t.Origin), clock(t.AcceptedNS))
+		excerpt, MessageSuffix(t.Topic, t.IsUrgent), p.FullName(t.Origin), clock(t.AcceptedNS))
+
 	writeTree(p, treeOf(t.Living), func(b *branch) string {
 		if b.delivery != nil {
 			return fmt.Sprintf("%s  +%s%s", p.Node(b.node), text.ShortTime(b.delivery.At()), t.remarks(b.node))
 		}
 		return fmt.Sprintf("(%s)  %s", p.Node(b.node), t.carrierStatus(b.node))
 	})
+
 	p.Printf("\n")
-	return errors.Join(t.summary(p).Write(p), t.Opinions.WriteText(p))
+	summaryErr := t.summary(p).Write(p)
+	opinionsErr := t.Opinions.WriteText(p)
+	return errors.Join(summaryErr, opinionsErr)
 }
 
-// carrierStatus says why a node that relayed the message does not report this delivery any more.
+// carrierStatus says why a node that relayed the message does not report the delivery that preceded the relay.
 func (t *Traced) carrierStatus(node int) string {
 	switch {
 	case slices.ContainsFunc(t.Deliveries, func(d Copy) bool { return d.Node == node }):
@@ -309,52 +370,64 @@ func (t *Traced) carrierStatus(node int) string {
 // shownCopies is how many duplicates are shown for each node.
 const shownCopies = 4
 
-// WriteDuplicates writes by whom the nodes were sent the message again.
+// WriteDuplicates lists for each node the peers that sent it duplicates.
 func (t Traced) WriteDuplicates(p text.Page) error {
 	p.Printf("\nDuplicates per node\n")
 	var table text.Table
-	plain := text.Page{Label: p.Label}
-	for copies := t.Redundant; len(copies) > 0; {
-		node, n := copies[0].Node, 0
-		var words []string
-		for ; n < len(copies) && copies[n].Node == node; n++ {
-			if n < shownCopies {
-				after := text.ShortTime(copies[n].At())
-				words = append(words, fmt.Sprintf("from %s +%s", plain.Node(copies[n].From), after))
-			}
+	for rest := t.Redundant; len(rest) > 0; {
+		// The copies are ordered by node, so the first n copies belong to the same node.
+		node := rest[0].Node
+		n := 1
+		for n < len(rest) && rest[n].Node == node {
+			n++
 		}
-		senders := strings.Join(words, ", ")
-		if n > shownCopies {
-			senders += fmt.Sprintf(" and %d more", n-shownCopies)
-		}
-		table.Row("", p.Node(node), senders)
-		copies = copies[n:]
+		table.Row("", p.Node(node), sendersText(p, rest[:n]))
+		rest = rest[n:]
 	}
+
 	if t.WithoutPath > 0 {
 		table.Row("", "", fmt.Sprintf("and %d more that were counted but not recorded", t.WithoutPath))
 	}
 	return table.Write(p)
 }
 
+// sendersText lists the senders and times of the duplicates at one node, up to shownCopies of them.
+func sendersText(p text.Page, copies []Copy) string {
+	plain := text.Page{Label: p.Label}
+	var words []string
+	for _, c := range copies[:min(len(copies), shownCopies)] {
+		words = append(words, fmt.Sprintf("from %s +%s", plain.Node(c.From), text.ShortTime(c.At())))
+	}
+
+	senders := strings.Join(words, ", ")
+	if len(copies) > shownCopies {
+		senders += fmt.Sprintf(" and %d more", len(copies)-shownCopies)
+	}
+	return senders
+}
+
 func (t *Traced) summary(p text.Page) *text.Table {
 	table := new(text.Table)
-	coverage := fmt.Sprintf("%d of %s (%s)",
-		t.Reached, text.Amount(t.Nodes, countedNoun(len(t.Byzantine), t.Topic)), text.Percent(t.Reached, t.Nodes))
+	counted := text.Amount(t.Nodes, countedNoun(len(t.Byzantine), t.Topic))
+	coverage := fmt.Sprintf("%d of %s (%s)", t.Reached, counted, text.Percent(t.Reached, t.Nodes))
 	if len(t.Missing) > 0 {
 		coverage += "; not reached: " + p.NodeList(t.Missing)
 	}
 	table.Row("Coverage", coverage)
 	t.addByzantineRows(table, p)
+
 	for _, m := range t.Milestones {
 		table.Row(fmt.Sprintf("Time to %d%%", m.Percent),
 			fmt.Sprintf("+%s (%s)", text.ShortTime(m.At()), text.Amount(m.Nodes, nodeNoun(t.Topic))))
 	}
+
 	table.Row("Last delivery hop", strconv.Itoa(t.LDH))
 	hops := make([]string, len(t.Hops))
 	for hop, nodes := range t.Hops {
 		hops[hop] = strings.ReplaceAll(fmt.Sprintf("%d at hop %d", nodes, hop), " ", text.NoBreak)
 	}
 	table.Row("Nodes by hop", strings.Join(hops, ", "))
+
 	table.Row("Relays received", strconv.Itoa(t.Relays))
 	table.Row("Duplicates", strconv.Itoa(len(t.Redundant)+t.WithoutPath))
 	rmr := fmt.Sprintf("%.2f", t.RMR)
@@ -362,6 +435,7 @@ func (t *Traced) summary(p text.Page) *text.Table {
 		rmr += " (meaningful only at 100% coverage)"
 	}
 	table.Row("Redundancy (RMR)", rmr)
+
 	if c := t.Clocks; c != nil {
 		table.Row("Clock uncertainty", fmt.Sprintf("±%s between hosts, after correcting offsets up to %s",
 			text.ShortTime(c.Uncertainty), text.ShortTime(c.Spread)))

@@ -15,16 +15,16 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// branch is a node in the tree of deliveries, with those that got the message from it.
+// branch is a node in the tree of deliveries. Its children are the nodes that got the message from it.
 type branch struct {
 	node     int
-	delivery *Copy // nil: the node relayed the message, but reports another delivery now, or none
+	delivery *Copy // nil if the node relayed the message, but reports another delivery or none
 	children []*branch
 
-	first time.Duration // the earliest delivery here and below
+	first time.Duration // the time of the earliest delivery in this subtree
 }
 
-// treeOf puts each node below the one that it got the message from. There is one root, the origin, unless
+// treeOf puts each node below the node that it got the message from. There is one root, the origin, unless
 // no node has the message or the nodes disagree about the origin.
 func treeOf(living []Node) (roots []*branch) {
 	var top branch
@@ -33,6 +33,7 @@ func treeOf(living []Node) (roots []*branch) {
 		if len(node.Arrivals) == 0 {
 			continue
 		}
+
 		delivery := newCopy(node.ID, node.Arrivals[0])
 		at := &top
 		path = node.Arrivals[0].Path.AppendIDs(path[:0])
@@ -42,10 +43,12 @@ func treeOf(living []Node) (roots []*branch) {
 		}
 		at.delivery = &delivery
 	}
+
 	top.sort()
 	return top.children
 }
 
+// child returns the child of b for a node, and adds it if there is none yet.
 func (b *branch) child(node int) *branch {
 	i := slices.IndexFunc(b.children, func(c *branch) bool { return c.node == node })
 	if i < 0 {
@@ -65,29 +68,31 @@ func (b *branch) sort() {
 	}
 }
 
-// writeTree draws a tree, one branch a line, as label describes it:
+// writeTree draws a tree with one line for each branch. The function label supplies the text of the line:
 //
 //	1
 //	├─ 2
 //	│  └─ 4
 //	└─ 3
 //
-// Where it is too deep for a line, there is an ellipsis, and the branch follows as a tree of its own.
+// A subtree that is too deep for a line is replaced by an ellipsis, and drawn afterward as a tree of its own.
 func writeTree(p text.Page, roots []*branch, label func(*branch) string) {
-	for i := 0; i < len(roots); i++ {
+	for i := 0; i < len(roots); i++ { // roots grows during the loop
 		p.Printf("%s\n", label(roots[i]))
-		roots = append(roots, roots[i].writeBelow(p, "", label)...)
+		tooDeep := roots[i].writeBelow(p, "", label)
+		roots = append(roots, tooDeep...)
 	}
 }
 
 // writeBelow draws the branches below b. Each line begins with the bars of the branches above it. It returns
-// those that are too deep.
+// the branches whose children were too deep to draw.
 func (b *branch) writeBelow(p text.Page, bars string, label func(*branch) string) (deep []*branch) {
 	const maxBars = 45 // leaves room for a label
 	if len(b.children) > 0 && utf8.RuneCountInString(bars) > maxBars {
 		p.Printf("%s…\n", bars)
 		return []*branch{b}
 	}
+
 	for i, child := range b.children {
 		corner, bar := "├─ ", "│  "
 		if i == len(b.children)-1 {
@@ -99,12 +104,15 @@ func (b *branch) writeBelow(p text.Page, bars string, label func(*branch) string
 	return deep
 }
 
-// WriteDOT writes the trace as a graph for graphviz, with the colors of the nodes (nil: black) and their
-// names. Deliveries are solid edges, duplicates dashed gray ones, one for each link and direction. An edge to a
-// node that relayed the message but reports another delivery now, or none, is dotted. Living nodes without the
+// WriteDOT writes the trace as a graph for Graphviz. The nodes have their names, and the colors that color returns;
+// if color is nil, they are black.
+//
+// Deliveries are solid edges. Duplicates are dashed gray edges, one for each link and direction. An edge is dotted
+// if it leads to a node that relayed the message but reports another delivery, or none. Live nodes without the
 // message are dashed.
 func (t Traced) WriteDOT(w io.Writer, color func(node int) string) error {
 	out := bufio.NewWriter(w)
+	labels := text.Page{Label: t.names.Label}
 	written := make(map[int]bool, t.Nodes)
 	writeNode := func(id int, style string) {
 		if written[id] {
@@ -114,20 +122,23 @@ func (t Traced) WriteDOT(w io.Writer, color func(node int) string) error {
 		if color != nil {
 			style = ", color=" + quote(color(id)) + style
 		}
-		fmt.Fprintf(out, "  %d [label=%s%s];\n", id, quoteLabel(text.Page{Label: t.names.Label}.Node(id)), style)
+		fmt.Fprintf(out, "  %d [label=%s%s];\n", id, quoteLabel(labels.Node(id)), style)
 	}
-	fmt.Fprintf(out, "digraph %s {\n  node [shape=ellipse];\n", quote(text.Printable(text.Excerpt(t.Text, 80))))
+
+	title := text.Printable(text.Excerpt(t.Text, 80))
+	fmt.Fprintf(out, "digraph %s {\n  node [shape=ellipse];\n", quote(title))
 	for _, d := range t.Deliveries {
 		writeNode(d.Node, "")
 	}
 	for _, id := range t.Missing {
 		writeNode(id, ", style=dashed")
 	}
-	var below func(b *branch)
-	below = func(b *branch) {
-		writeNode(b.node, ", style=dotted")
+
+	var writeSubtree func(b *branch)
+	writeSubtree = func(b *branch) {
+		writeNode(b.node, ", style=dotted") // only affects a node that has not been written above
 		for _, child := range b.children {
-			below(child)
+			writeSubtree(child)
 			style := "style=dotted"
 			if child.delivery != nil {
 				style = fmt.Sprintf("label=\"+%s\"", text.ShortTime(child.delivery.At()))
@@ -135,8 +146,9 @@ func (t Traced) WriteDOT(w io.Writer, color func(node int) string) error {
 			fmt.Fprintf(out, "  %d -> %d [%s];\n", b.node, child.node, style)
 		}
 	}
+
 	for _, root := range treeOf(t.Living) {
-		below(root)
+		writeSubtree(root)
 	}
 	writeRedundantEdges(out, t.Redundant)
 	fmt.Fprintln(out, "}")
@@ -150,10 +162,12 @@ func writeRedundantEdges(out io.Writer, copies []Copy) {
 	var links []link
 	for _, c := range copies {
 		l := link{c.From, c.Node}
-		if count[l]++; count[l] == 1 && c.From != 0 { // 0 is a client
+		count[l]++
+		if count[l] == 1 && c.From != 0 { // 0 is a client
 			links = append(links, l)
 		}
 	}
+
 	for _, l := range links {
 		label := ""
 		if count[l] > 1 {
@@ -163,7 +177,7 @@ func writeRedundantEdges(out io.Writer, copies []Copy) {
 	}
 }
 
-// quoteLabel is quote for a label, in which Graphviz also replaces HTML entities.
+// quoteLabel quotes a label for DOT. It also escapes "&", because Graphviz replaces HTML entities in labels.
 func quoteLabel(s string) string { return quote(strings.ReplaceAll(s, "&", "&amp;")) }
 
 // quote quotes a string for DOT, in which only the quote and the backslash are special.

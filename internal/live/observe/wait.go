@@ -22,10 +22,10 @@ import (
 	"gossip/internal/real/client"
 )
 
-// Spread says how many nodes have a message, or all of several.
+// Spread says how many nodes have a message. For several messages, it counts the nodes that have all of them.
 type Spread struct {
 	Reached  int      `json:"reached"`
-	Nodes    int      `json:"nodes"` // the live nodes; with a topic, only its subscribers
+	Nodes    int      `json:"nodes"` // the number of live nodes; with a topic, of its live subscribers
 	Coverage float64  `json:"coverage"`
 	TookMS   *float64 `json:"took_ms"` // null if too few nodes were reached
 
@@ -34,11 +34,12 @@ type Spread struct {
 	topic string
 }
 
-// WriteText writes how many nodes were reached, unless these were too few.
+// WriteText writes how many nodes were reached. It writes nothing if too few nodes were reached.
 func (s *Spread) WriteText(p text.Page) error {
 	if s == nil || s.TookMS == nil {
 		return nil
 	}
+
 	took := time.Duration(*s.TookMS * float64(time.Millisecond))
 	p.Printf("Reached %d of %s (%s) in %s\n", s.Reached, text.Amount(s.Nodes, s.noun()),
 		text.Percent(s.Reached, s.Nodes), text.ShortTime(took))
@@ -51,25 +52,27 @@ func (s *Spread) noun() string { return countedNoun(len(s.Byzantine), s.topic) }
 type WaitOptions struct {
 	Coverage flags.Fraction // the fraction of the live nodes that must have the message
 	Timeout  time.Duration
-	// Patient makes Timeout count from the last time that a node had messages pending, see wire.Status.Pending.
+
+	// Patient makes Timeout count from the last time that a node had messages pending; see wire.Status.Pending.
 	Patient bool
-	// AwaitsHeal keeps the wait going while any fault leaves nodes without a path, since another command may heal it.
-	// Otherwise only a fault with an end time does.
+	// AwaitsHeal keeps the wait going while any fault leaves nodes without a path, since another command may heal
+	// the fault. Without AwaitsHeal, only a fault with an end time keeps the wait going.
 	AwaitsHeal bool
-	Progress   func(reached, live int) // called several times a second; required
+
+	Progress func(reached, live int) // called several times a second; required
 }
 
-// Waiter waits until enough of the live nodes have a message. It connects to them before the message is
+// Waiter waits until enough of the live nodes have a message. It connects to the nodes before the message is
 // published.
 type Waiter struct {
 	WaitOptions
-	topic   string // only its subscribers count
+	topic   string // if set, only the topic's subscribers count
 	network *cluster.Network
-	clients []nodeClient
+	clients []nodeClient // the connections to the live honest nodes
 	clocks  *cluster.Clocks
 	note    func(format string, args ...any) // see OriginOptions.Note
 
-	byzantine []int // live nodes that are not among the clients
+	byzantine []int // the live Byzantine nodes, which are not among the clients
 }
 
 func newWaiter(ctx context.Context, network *cluster.Network, o OriginOptions) (*Waiter, error) {
@@ -80,12 +83,17 @@ func newWaiter(ctx context.Context, network *cluster.Network, o OriginOptions) (
 	if len(dead) > 0 {
 		o.Note("note: %s dead and not counted", text.NodesAre(dead))
 	}
+
 	w := &Waiter{WaitOptions: *o.Wait, topic: o.Topic, network: network, clocks: network.Clocks(ctx), note: o.Note}
 	rec := network.Record()
+	// A node that missed the message may have to wait a whole interval for its repair.
 	if repair := rec.RepairInterval(); w.Patient && repair > w.Timeout/2 {
 		w.Timeout += repair
 	}
-	w.Patient = w.Patient && rec.ProtocolInfo().Waits
+	if !rec.ProtocolInfo().Waits {
+		w.Patient = false
+	}
+
 	for _, c := range clients {
 		if rec.Conduct(c.node) == gossip.Honest {
 			w.clients = append(w.clients, c)
@@ -94,6 +102,7 @@ func newWaiter(ctx context.Context, network *cluster.Network, o OriginOptions) (
 			closeClients([]nodeClient{c})
 		}
 	}
+
 	if len(w.clients) == 0 && len(w.byzantine) > 0 {
 		return nil, problem.Usagef("all live %[1]ss are Byzantine, so there is no honest %[1]s to wait for",
 			nodeNoun(o.Topic)).
@@ -102,6 +111,7 @@ func newWaiter(ctx context.Context, network *cluster.Network, o OriginOptions) (
 	if len(w.byzantine) > 0 {
 		o.Note("note: %s Byzantine and not counted", text.NodesAre(w.byzantine))
 	}
+
 	corrupts := func(id int) bool { return rec.Conduct(id).Forwarding() == gossip.Corrupts }
 	if !rec.NodeSettings().Signed && slices.ContainsFunc(w.byzantine, corrupts) {
 		o.Note("note: without --signed, a node with a changed text counts as reached; gossip trace lists them")
@@ -119,29 +129,30 @@ func (w *Waiter) Close() {
 // errNodeEnded means that a node has ended during the wait.
 var errNodeEnded = errors.New("the node has exited")
 
-// errUnreachable means that the host of a node is silent. It may be so for long, so nobody waits for it.
+// errUnreachable means that the host of a node does not respond. That can last long, so the wait gives up on the node.
 var errUnreachable = errors.New("the node is unreachable")
 
 const (
-	// progressInterval is the time between two reports of progress. A wait that lasts so long also looks for nodes
-	// without a path; a shorter one is spared those requests.
+	// progressInterval is the time between two reports of progress. A wait that lasts this long also looks for nodes
+	// without a path; a shorter wait avoids the requests for that check.
 	progressInterval = 200 * time.Millisecond
-	// countingTime is how long a wait goes on after its goal is lost, to count the nodes that do get the message.
+	// countingTime is how long a wait continues after its goal has become unattainable, to count the nodes that
+	// still get the message.
 	countingTime = time.Second
 )
 
 // A tally is what a wait has found out so far.
 type tally struct {
 	live        int             // the number of live nodes that count
-	pending     []int           // the nodes whose reply is due, ascending
+	pending     []int           // the nodes that have not replied yet, ascending
 	reached     []int           // the nodes that have the messages
 	times       []time.Duration // how long each of the reached nodes took
 	lacking     []int           // the nodes that lacked messages at the end of the wait
-	unreachable []int           // the nodes whose host is silent
+	unreachable []int           // the nodes whose host does not respond
 
 	cutOff         []int  // the nodes that had no path when paths were checked
-	cutOffHint     string // how they can get one
-	hasTooFewPaths bool   // so many nodes will stay without a path that the goal cannot be met
+	cutOffHint     string // how these nodes can get a path
+	hasTooFewPaths bool   // the goal cannot be met, because too many nodes will stay without a path
 }
 
 func (t *tally) add(r reply[time.Duration]) {
@@ -159,13 +170,18 @@ func (t *tally) add(r reply[time.Duration]) {
 	}
 }
 
-// Wait returns when enough nodes have the wanted messages: one, or all of a span of time. TookMS counts
-// from the acceptance of the last. If ctx ends, the Spread is nil, because nothing is known.
+// Wait returns when enough nodes have the wanted messages: a single message, or all messages of a time span.
+// TookMS counts from the acceptance of the last message. If ctx ends, the Spread is nil, because nothing is known.
 func (w *Waiter) Wait(ctx context.Context, wanted wire.AwaitRequest) (*Spread, error) {
 	t := w.collect(ctx, wanted)
 	reached := len(t.reached)
-	result := &Spread{Reached: reached, Nodes: t.live, Coverage: spread.Coverage(reached, t.live),
-		Byzantine: w.byzantine, topic: w.topic}
+	result := &Spread{
+		Reached:   reached,
+		Nodes:     t.live,
+		Coverage:  spread.Coverage(reached, t.live),
+		Byzantine: w.byzantine,
+		topic:     w.topic,
+	}
 
 	enough := w.Coverage.Of(t.live)
 	switch {
@@ -176,8 +192,10 @@ func (w *Waiter) Wait(ctx context.Context, wanted wire.AwaitRequest) (*Spread, e
 	case ctx.Err() != nil:
 		return nil, ctx.Err()
 	case t.live == 0:
-		return result, &problem.Error{Kind: problem.NotRunning,
-			Text: "all " + nodeNoun(w.topic) + "s exited while the command was waiting"}
+		return result, &problem.Error{
+			Kind: problem.NotRunning,
+			Text: "all " + nodeNoun(w.topic) + "s exited while the command was waiting",
+		}
 	case len(t.unreachable) > 0:
 		slices.Sort(t.unreachable)
 		return result, w.lostError(result, text.NodesAre(t.unreachable)+" unreachable",
@@ -188,7 +206,8 @@ func (w *Waiter) Wait(ctx context.Context, wanted wire.AwaitRequest) (*Spread, e
 	return result, w.missedError(result, t, wanted)
 }
 
-// collect gathers the replies of the nodes until enough have the messages, the goal is lost, or the time is up.
+// collect gathers the replies of the nodes until enough nodes have the messages, the goal has become unattainable,
+// or the wait times out.
 func (w *Waiter) collect(ctx context.Context, wanted wire.AwaitRequest) *tally {
 	var tasks sync.WaitGroup
 	within, cancel := w.withTimeout(ctx, &tasks)
@@ -204,6 +223,7 @@ func (w *Waiter) collect(ctx context.Context, wanted wire.AwaitRequest) *tally {
 			replies <- reply[time.Duration]{c.node, at, err}
 		})
 	}
+
 	found := make(chan paths, 1)
 	tasks.Go(func() { w.findPathsLater(within, found) })
 
@@ -239,17 +259,19 @@ func (w *Waiter) findPathsLater(ctx context.Context, found chan<- paths) {
 	if err != nil {
 		return
 	}
-	if p := findPaths(ctx, network, w.topic); ctx.Err() == nil {
+	p := findPaths(ctx, network, w.topic)
+	if ctx.Err() == nil {
 		found <- p
 	}
 }
 
-// checkPaths records the nodes that have no path if they are too many for the goal. If the end of a fault may still
-// bring enough of them a path, it only warns.
+// checkPaths records the nodes that have no path, if they are too many for the goal to be met. If the end of a fault
+// may still give enough of them a path, it only warns.
 func (w *Waiter) checkPaths(t *tally, p paths, origin int) {
 	if slices.Contains(p.dead, origin) {
-		return // its peers may have the message, and not have replied yet
+		return // the origin's peers may have the message without having replied yet
 	}
+
 	holders := append([]int{origin}, t.reached...)
 	areTooMany := func(cutOff []int) bool { return t.live-len(cutOff) < w.Coverage.Of(t.live) }
 	cutOff := p.cutOff(holders, t.pending)
@@ -260,7 +282,8 @@ func (w *Waiter) checkPaths(t *tally, p paths, origin int) {
 	mayEnd := func(f record.Fault) bool { return f.IsTimed || w.AwaitsHeal }
 	t.cutOff = cutOff
 	t.cutOffHint = p.hint(cutOff, origin)
-	t.hasTooFewPaths = areTooMany(p.without(mayEnd).cutOff(holders, t.pending))
+	cutOffAfterFaults := p.without(mayEnd).cutOff(holders, t.pending)
+	t.hasTooFewPaths = areTooMany(cutOffAfterFaults)
 	if !t.hasTooFewPaths {
 		w.note("warning: %s; waiting up to %v for a fault to end", noPathText(cutOff, origin), w.Timeout)
 	}
@@ -271,6 +294,7 @@ func (w *Waiter) withTimeout(ctx context.Context, tasks *sync.WaitGroup) (contex
 	if !w.Patient {
 		return context.WithTimeout(ctx, w.Timeout)
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, MaxPendingWait)
 	tasks.Go(func() {
 		defer cancel()
@@ -281,42 +305,56 @@ func (w *Waiter) withTimeout(ctx context.Context, tasks *sync.WaitGroup) (contex
 	return ctx, cancel
 }
 
-// lostError is the error when the goal is out of reach before the time is up.
+// lostError is the error for a goal that became unattainable before the timeout.
 func (w *Waiter) lostError(s *Spread, reason, hint string) error {
-	return &problem.Error{Kind: problem.Missed,
+	return &problem.Error{
+		Kind: problem.Missed,
 		Text: fmt.Sprintf("reached only %d of %s (%s), but the goal was %v: %s",
 			s.Reached, text.Amount(s.Nodes, s.noun()), text.Percent(s.Reached, s.Nodes), &w.Coverage, reason),
-		Hint: hint}
+		Hint: hint,
+	}
 }
 
 // missedError is the error when too few nodes were reached in time.
 func (w *Waiter) missedError(s *Spread, t *tally, wanted wire.AwaitRequest) error {
-	lacking, several := t.lacking, wanted.Messages > 0
-	slices.Sort(lacking)
-	lack, what := "lack", "the message"
-	if len(lacking) == 1 {
+	slices.Sort(t.lacking)
+	lack := "lack"
+	if len(t.lacking) == 1 {
 		lack = "lacks"
 	}
+
+	several := wanted.Messages > 0
+	what := "the message"
 	if several {
 		what = "some of the messages"
 	}
+
 	within := w.Timeout.String()
 	if w.Patient {
 		within += " after the protocol's timers"
 	}
+
 	rec := w.network.Record()
-	if now, err := w.network.Reload(); err == nil { // faults may have changed during the wait
-		rec = now.Record()
+	if current, err := w.network.Reload(); err == nil { // faults may have changed during the wait
+		rec = current.Record()
 	}
-	return &problem.Error{Kind: problem.Missed,
+	hint := cmp.Or(
+		faultsHint(rec.Faults, record.Fault.Blocks),
+		t.cutOffHint,
+		w.topicHint(rec, wanted.Origin),
+		missedHint(rec.ProtocolInfo(), several),
+	)
+
+	return &problem.Error{
+		Kind: problem.Missed,
 		Text: fmt.Sprintf("reached only %d of %s (%s) within %s, but the goal was %v: %s %s %s",
 			s.Reached, text.Amount(s.Nodes, s.noun()), text.Percent(s.Reached, s.Nodes),
-			within, &w.Coverage, text.Nodes(lacking), lack, what),
-		Hint: cmp.Or(faultsHint(rec.Faults, record.Fault.Blocks), t.cutOffHint, w.topicHint(rec, wanted.Origin),
-			missedHint(rec.ProtocolInfo(), several))}
+			within, &w.Coverage, text.Nodes(t.lacking), lack, what),
+		Hint: hint,
+	}
 }
 
-// faultsHint names the faults that keep messages from nodes, one per line; "" if there are none.
+// faultsHint names the faults that blocks selects, one per line. It returns "" if there are none.
 func faultsHint(faults []record.Fault, blocks func(record.Fault) bool) string {
 	var lines []string
 	for _, f := range faults {
@@ -329,12 +367,12 @@ func faultsHint(faults []record.Fault, blocks func(record.Fault) bool) string {
 
 // missedHint says what happens to messages that did not reach enough nodes in time.
 func missedHint(protocol gossip.ProtocolInfo, several bool) string {
-	dying := protocol.Name != "" && !protocol.Reliable
+	mayDieOut := protocol.Name != "" && !protocol.Reliable
 	switch {
-	case dying && several:
+	case mayDieOut && several:
 		return fmt.Sprintf("protocol %s does not guarantee delivery, so messages may have died out; "+
 			"gossip list-nodes shows how many each node has", protocol.Name)
-	case dying:
+	case mayDieOut:
 		return fmt.Sprintf("protocol %s does not guarantee delivery, so the message may have died out; "+
 			"gossip trace shows how far it spread", protocol.Name)
 	case several:
@@ -343,23 +381,26 @@ func missedHint(protocol gossip.ProtocolInfo, several bool) string {
 	return "the message may still be spreading; gossip trace shows its progress"
 }
 
-// await waits until one node has the wanted messages, and returns how long after their acceptance that
-// was. If the node breaks off or does not reply (c is nil), it is asked again.
+// await waits until one node has the wanted messages, and returns the time from their acceptance to their arrival.
+// If the connection breaks, or if c is nil because the node did not reply, await connects again.
 func (w *Waiter) await(ctx context.Context, id int, c *client.Client,
 	wanted wire.AwaitRequest) (time.Duration, error) {
 	const maxWait = 10 * time.Minute // the longest wait that a node accepts
 	deadline, _ := ctx.Deadline()
 	accepted := w.clocks.Convert(wanted.Origin, max(wanted.TimeNS, wanted.ToNS))
+
 	for {
 		if c != nil {
 			left := min(maxWait, time.Until(deadline)+time.Millisecond)
 			wanted.TimeoutMS = max(left.Milliseconds(), 1)
-			a, err := c.Await(ctx, wanted)
+			answer, err := c.Await(ctx, wanted)
 			_ = c.Close()
-			if err == nil && a.Held {
-				return time.Duration(max(w.clocks.Convert(id, a.ReceivedNS)-accepted, 0)), nil
+			if err == nil && answer.Held {
+				received := w.clocks.Convert(id, answer.ReceivedNS)
+				return time.Duration(max(received-accepted, 0)), nil
 			}
 		}
+
 		if !wait.Sleep(ctx, retryAfter) {
 			return 0, ctx.Err()
 		}

@@ -21,9 +21,9 @@ import (
 // Event is an event that a node reported, or a change of the node's own state.
 type Event struct {
 	wire.Event
-	State string `json:"state,omitempty"` // of a nodeEvent
+	State string `json:"state,omitempty"` // the node's new state; only set in a nodeEvent
 
-	Name string `json:"node_name,omitempty"` // of Node, see nodename.Table.Name
+	Name string `json:"node_name,omitempty"` // the name of the node; see nodename.Table.Name
 
 	// SinceAccepted is how long a delivery came after its message was accepted.
 	SinceAccepted time.Duration `json:"-"`
@@ -53,71 +53,94 @@ func (e Event) WriteText(p text.Page) error {
 func (e Event) text(p text.Page) string {
 	switch e.Event.Event {
 	case wire.DeliveryEvent:
-		excerpt, _, err := gossip.ParseID(e.ID)
-		if err != nil {
-			excerpt = e.ID
-		}
-		excerpt = `"` + text.Printable(text.Excerpt(excerpt, 24)) + `"` + MessageSuffix(e.Topic, e.Urgent)
-		if e.From == 0 {
-			return "accepted " + excerpt
-		}
-		by := ""
-		if e.Repair {
-			by = ", by repair"
-		}
-		return fmt.Sprintf("received %s from %s, hop %d%s", excerpt, p.Node(e.From), e.Hops, by)
+		return e.deliveryText(p)
 	case wire.LinkEvent:
 		return fmt.Sprintf("link to %s %s", p.Node(e.Peer), text.Printable(e.Link))
 	case wire.MemberEvent:
-		return fmt.Sprintf("member %s %s (%s)", p.Node(e.Peer), text.Printable(e.Member),
-			Why(e.Node, wire.Member{ID: e.Peer, State: e.Member, By: e.From, Cause: e.Cause}))
+		reason := Why(e.Node, wire.Member{ID: e.Peer, State: e.Member, By: e.From, Cause: e.Cause})
+		return fmt.Sprintf("member %s %s (%s)", p.Node(e.Peer), text.Printable(e.Member), reason)
 	case wire.ViewEvent:
 		if len(e.Peers) == 0 {
 			return "has no peers"
 		}
 		return "has peers " + p.NodeList(e.Peers)
 	case wire.StateEvent:
+		entry := text.Printable(text.KeyValue(e.Key, e.Kind, e.Value))
 		if e.From == 0 {
-			return text.Printable(text.KeyValue(e.Key, e.Kind, e.Value)) + ", written here"
+			return entry + ", written here"
 		}
-		return text.Printable(text.KeyValue(e.Key, e.Kind, e.Value)) + ", from " + p.Node(e.From)
+		return entry + ", from " + p.Node(e.From)
 	case wire.TagEvent:
 		return fmt.Sprintf("tag %s of %s %s", text.Printable(e.Tag), p.Node(e.Peer), text.Printable(e.Change))
 	case wire.EstimateEvent:
-		return fmt.Sprintf("estimates %.6g", *cmp.Or(e.Estimate, new(math.NaN())))
+		return fmt.Sprintf("estimates %.6g", valueOrNaN(e.Estimate))
 	case wire.ModelEvent:
-		return fmt.Sprintf("has a test error of %.4f", *cmp.Or(e.TestError, new(math.NaN())))
+		return fmt.Sprintf("has a test error of %.4f", valueOrNaN(e.TestError))
 	case wire.MissedEvent:
 		return fmt.Sprintf("missed %s: the watcher could not keep up", text.Count(e.Missed, "event"))
 	case nodeEvent:
-		return cmp.Or(map[string]string{nodeBack: "is back", nodeEnded: "exited"}[e.State], e.State)
+		switch e.State {
+		case nodeBack:
+			return "is back"
+		case nodeEnded:
+			return "exited"
+		}
+		return e.State
 	}
 	return text.Printable(e.Event.Event)
 }
 
-// Why says in words why a node thinks something of a member.
+func (e Event) deliveryText(p text.Page) string {
+	messageText, _, err := gossip.ParseID(e.ID)
+	if err != nil {
+		messageText = e.ID
+	}
+	excerpt := text.Printable(text.Excerpt(messageText, 24))
+	message := `"` + excerpt + `"` + MessageSuffix(e.Topic, e.Urgent)
+	if e.From == 0 {
+		return "accepted " + message
+	}
+
+	byRepair := ""
+	if e.Repair {
+		byRepair = ", by repair"
+	}
+	return fmt.Sprintf("received %s from %s, hop %d%s", message, p.Node(e.From), e.Hops, byRepair)
+}
+
+func valueOrNaN(value *float64) float64 {
+	if value == nil {
+		return math.NaN()
+	}
+	return *value
+}
+
+// Why says in words why a node believes a member to be in its current state.
 func Why(node int, m wire.Member) string {
 	switch {
-	case m.By == 0:
+	case m.By == 0: // no node has reported the state
+		words := map[string]string{"contact": "initial contact", "itself": "this node"}
+		return cmp.Or(words[m.Cause], text.Printable(m.Cause))
 	case m.By == m.ID && m.State == gossip.Dead.String():
 		return "it has shut down"
 	case m.By == m.ID:
 		return "heard from it"
 	case m.By == node && m.State == gossip.Left.String():
 		return "evicted here"
-	default:
-		return fmt.Sprintf("reported by %d", m.By)
 	}
-	words := map[string]string{"contact": "initial contact", "itself": "this node"}
-	return cmp.Or(words[m.Cause], text.Printable(m.Cause))
+	return fmt.Sprintf("reported by %d", m.By)
 }
 
-// WatchOptions say what is watched, and who gets the events. Only one function is called at a time.
+// WatchOptions say what is watched, and who gets the events. The callbacks are never called concurrently.
 type WatchOptions struct {
 	Query wire.WatchRequest
-	Begun func(nodes int, unreachable []int) // how many nodes are watched, and which ones do not reply
-	Tell  func(events []Event) error         // in the order of time; an error ends the watch
-	Over  func()                             // the network was stopped
+
+	// Begun is called once, with the number of watched nodes and the IDs of the nodes that do not reply.
+	Begun func(nodes int, unreachable []int)
+	// Tell is called with events that are ordered by time. An error ends the watch.
+	Tell func(events []Event) error
+	// Over is called when the network has been stopped.
+	Over func()
 }
 
 // Watch reports the events of a network until ctx ends or somebody stops the network.
@@ -126,10 +149,12 @@ func Watch(ctx context.Context, network *cluster.Network, o WatchOptions) error 
 	w := &watcher{WatchOptions: o, events: make(chan Event, 1024)}
 	defer w.nodes.Wait()
 	defer cancel()
+
 	clients, dead, err := openClients(ctx, network, "")
 	if err != nil {
 		return nil // the context has ended
 	}
+
 	w.network.Store(network)
 	w.clocks.Store(network.Clocks(ctx))
 	w.nodes.Go(func() {
@@ -137,6 +162,7 @@ func Watch(ctx context.Context, network *cluster.Network, o WatchOptions) error 
 			w.clocks.Store(w.network.Load().Clocks(ctx))
 		}
 	})
+
 	var unreachable []int
 	for _, c := range clients {
 		if c.err != nil {
@@ -147,14 +173,15 @@ func Watch(ctx context.Context, network *cluster.Network, o WatchOptions) error 
 	for _, id := range dead {
 		w.nodes.Go(func() { w.follow(ctx, id, nil, nodeBack) })
 	}
+
 	o.Begun(len(clients)-len(unreachable), unreachable)
 	return w.run(ctx)
 }
 
-// watcher watches all nodes of a network. Each node has a goroutine, which only sends events.
+// watcher watches all nodes of a network. Each node has a goroutine, which does nothing but send to events.
 type watcher struct {
 	WatchOptions
-	network atomic.Pointer[cluster.Network] // with its current nodes
+	network atomic.Pointer[cluster.Network] // reloaded every second, so that it includes new nodes
 	clocks  atomic.Pointer[cluster.Clocks]
 	nodes   sync.WaitGroup
 	events  chan Event
@@ -162,7 +189,8 @@ type watcher struct {
 
 // run passes events to Tell until ctx ends, the network ends, or Tell fails.
 func (w *watcher) run(ctx context.Context) error {
-	for tick := time.Tick(time.Second); ; {
+	tick := time.Tick(time.Second)
+	for {
 		select {
 		case <-ctx.Done():
 			return nil
@@ -178,11 +206,12 @@ func (w *watcher) run(ctx context.Context) error {
 	}
 }
 
-// collect returns an event and those that come soon after it, in the order of time: those of different
-// nodes may come in the wrong order. The delay is too short to be noticed.
+// collect returns an event together with the events that follow it within a short delay. It sorts them by time,
+// because the events of different nodes may arrive out of order. The delay is too short to be noticed.
 func (w *watcher) collect(first Event) []Event {
 	events := []Event{first}
-	for settled := time.After(20 * time.Millisecond); ; {
+	settled := time.After(20 * time.Millisecond)
+	for {
 		select {
 		case e := <-w.events:
 			events = append(events, e)
@@ -196,7 +225,7 @@ func (w *watcher) collect(first Event) []Event {
 // refresh starts to follow new nodes, and reports whether the network has ended.
 func (w *watcher) refresh(ctx context.Context) (ended bool, err error) {
 	before := w.network.Load()
-	now, err := before.Reload()
+	current, err := before.Reload()
 	if err != nil {
 		ended, err = before.HasEnded(err)
 		if ended && err == nil {
@@ -204,40 +233,48 @@ func (w *watcher) refresh(ctx context.Context) (ended bool, err error) {
 		}
 		return ended, err
 	}
-	w.network.Store(now)
-	for _, node := range now.Record().Nodes {
-		if before.CheckNode(node.ID) != nil {
+
+	w.network.Store(current)
+	for _, node := range current.Record().Nodes {
+		isNew := before.CheckNode(node.ID) != nil
+		if isNew {
 			w.nodes.Go(func() { w.follow(ctx, node.ID, nil, nodeJoined) })
 		}
 	}
 	return false, nil
 }
 
-// follow passes on the events of one node until ctx ends. If c is nil, it connects to the node as soon as
-// this replies, and then reports state.
-func (w *watcher) follow(ctx context.Context, id int, c *client.Client, state string) {
+// follow forwards the events of one node until ctx ends, and reconnects whenever the connection ends. If c is nil,
+// it connects as soon as the node replies, and then reports stateOnConnect.
+func (w *watcher) follow(ctx context.Context, id int, c *client.Client, stateOnConnect string) {
 	for {
 		if c != nil {
 			_ = c.Watch(ctx, w.Query, func(e wire.Event) { w.send(ctx, w.convert(e)) })
 			_ = c.Close()
-			if state = nodeEnded; w.network.Load().Unreachable(id) {
+
+			state := nodeEnded
+			if w.network.Load().Unreachable(id) {
 				state = nodeUnreachable
 			}
 			w.send(ctx, nodeChanged(id, state))
-			state = nodeBack
+			stateOnConnect = nodeBack
 		}
+
 		if !wait.Sleep(ctx, retryAfter) {
 			return
 		}
-		if c, _ = w.network.Load().Dial(ctx, id); c != nil {
-			w.send(ctx, nodeChanged(id, state))
+		c, _ = w.network.Load().Dial(ctx, id)
+		if c != nil {
+			w.send(ctx, nodeChanged(id, stateOnConnect))
 		}
+
 	}
 }
 
-// convert gives an event the time of this machine.
+// convert converts the time of an event to the clock of this machine, and sets SinceAccepted.
 func (w *watcher) convert(e wire.Event) Event {
-	clocks, converted := w.clocks.Load(), Event{Event: e}
+	clocks := w.clocks.Load()
+	converted := Event{Event: e}
 	converted.TimeNS = clocks.Convert(e.Node, e.TimeNS)
 	if _, accepted, err := gossip.ParseID(e.ID); err == nil {
 		converted.SinceAccepted = time.Duration(converted.TimeNS - clocks.Convert(e.Origin, accepted))
@@ -245,8 +282,8 @@ func (w *watcher) convert(e wire.Event) Event {
 	return converted
 }
 
-// send passes an event on, unless the watch has ended: a connection that ends then does not mean that its
-// node has ended.
+// send queues an event, unless the watch has ended. The end of the watch closes all connections, which must not be
+// reported as the exit of their nodes.
 func (w *watcher) send(ctx context.Context, e Event) {
 	if ctx.Err() != nil {
 		return
@@ -261,10 +298,12 @@ func (w *watcher) send(ctx context.Context, e Event) {
 // stopped it.
 func AwaitEnd(ctx context.Context, network *cluster.Network) (ended bool, err error) {
 	for wait.Sleep(ctx, 500*time.Millisecond) {
-		if _, err = network.Reload(); err != nil {
-			if ended, err = network.HasEnded(err); ended {
-				return true, err
-			}
+		_, openErr := network.Reload()
+		if openErr == nil {
+			continue
+		}
+		if ended, err = network.HasEnded(openErr); ended {
+			return true, err
 		}
 	}
 	return false, nil
