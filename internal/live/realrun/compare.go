@@ -16,69 +16,102 @@ import (
 	"gossip/topology"
 )
 
-// Comparison says what real processes and the simulator both do.
+// Comparison describes an experiment that runs both in real processes and in the simulator.
 type Comparison struct {
-	// Setup has a seed in its topology, and only permanent Byzantine faults. If its links have no latency, Run sets
-	// the one that it measures.
+	// Setup must have a seed in its topology, and no faults other than permanent Byzantine faults. If its links have
+	// no latency, Run sets the latency that it measures.
 	scenario.Setup
 	Graph   *topology.Graph
-	Timeout time.Duration // to reach all nodes, and until the network is quiet
+	Timeout time.Duration // limits each wait for the messages to reach all nodes and for a quiet network
 	Patient bool          // Timeout does not count the time in which nodes have messages pending
 	Options NodeOptions
 
-	latencyFrom string // says where the latency of the simulator is from
+	latencyFrom string // says in words where the simulator's latency comes from
 
-	byzantine, subscribers []int // as drawn
+	byzantine, subscribers []int // the nodes that drawWorkload has chosen
 
 	crashSettle *time.Duration // the warm-up of the simulated runs with a crash; nil means the default
 }
 
 // Run starts real processes, then makes many simulated runs, and compares their metrics.
 func (c *Comparison) Run(ctx context.Context) (Compared, error) {
-	p := processes{
-		Config: sim.Config{Graph: c.Graph, Protocol: c.Protocol, Network: c.Links, Error: meanTolerance},
-		spec:   c.Topology, inTurn: true, timeout: c.Timeout, isPatient: c.Patient, options: c.Options,
-	}
-	p.Zones, p.Signed, p.Compress = topology.ZonesOf(c.Topology, c.Graph), c.Node.Signed, c.Node.Compress
-	if c.Protocol.Info().Learns() {
-		p.Data, p.Seed, p.Until = c.Data, c.Topology.Seed, comparedCycles*sim.RoundLength(c.Protocol)
-	}
-	if !c.Protocol.Info().Aggregates() {
-		if err := c.drawWorkload(&p.Config); err != nil {
-			return Compared{}, err
-		}
+	p, err := c.realSide()
+	if err != nil {
+		return Compared{}, err
 	}
 	real, err := p.run(ctx)
 	if err != nil {
 		return Compared{}, err
 	}
-	var measured time.Duration
-	c.latencyFrom = "--latency, on both sides"
-	if c.Links.Table != nil {
-		c.latencyFrom = "where the table has no time"
-	}
-	if c.Links.Latency == (link.Latency{}) && c.Links.Table == nil {
-		slices.Sort(real.roundTrips)
-		measured = real.roundTrips[len(real.roundTrips)/2] / 2
-		c.Links.Latency = link.Exponential(measured)
-		c.latencyFrom = "half the median round trip to the real nodes"
-	}
+
+	measured := c.chooseLatency(real.roundTrips)
 	cfg := p.Config
 	cfg.Network = c.Links
 	if c.Protocol.DependsOnWarmup() {
-		cfg.Settle, c.crashSettle = new(time.Duration), &real.ageAtCrash // as young as the real network
+		// The simulated network must be as young as the real one: no warm-up, and the same age at the crash.
+		cfg.Settle = new(time.Duration)
+		c.crashSettle = &real.ageAtCrash
 	}
-	for i, m := range real.messages { // the simulator gets them at the same times
+
+	// The simulator publishes the messages at the same times as the real nodes did.
+	for i, m := range real.messages {
 		cfg.Messages[i].At = time.Duration(m.AcceptedNS - real.messages[0].AcceptedNS)
-		if i > 0 { // the clocks of two processes may differ a little
+		if i > 0 { // keep the order, although the clocks of two processes may differ a little
 			cfg.Messages[i].At = max(cfg.Messages[i].At, cfg.Messages[i-1].At)
 		}
 	}
+
 	report, err := c.compare(ctx, cfg, real.Result)
-	if err == nil {
-		err = report.addSingleRun(ctx, cfg, real, measured)
+	if err != nil {
+		return report, err
 	}
+	err = report.addSingleRun(ctx, cfg, real, measured)
 	return report, err
+}
+
+// realSide configures the run in real processes.
+func (c *Comparison) realSide() (*processes, error) {
+	p := &processes{
+		Config:    sim.Config{Graph: c.Graph, Protocol: c.Protocol, Network: c.Links, Error: meanTolerance},
+		spec:      c.Topology,
+		inTurn:    true,
+		timeout:   c.Timeout,
+		isPatient: c.Patient,
+		options:   c.Options,
+	}
+	p.Zones = topology.ZonesOf(c.Topology, c.Graph)
+	p.Signed = c.Node.Signed
+	p.Compress = c.Node.Compress
+
+	if c.Protocol.Info().Learns() {
+		p.Data = c.Data
+		p.Seed = c.Topology.Seed
+		p.Until = comparedCycles * sim.RoundLength(c.Protocol)
+	}
+	if !c.Protocol.Info().Aggregates() {
+		if err := c.drawWorkload(&p.Config); err != nil {
+			return nil, err
+		}
+	}
+	return p, nil
+}
+
+// chooseLatency sets the latency of the simulated links from the round trips to the real nodes, unless the user has
+// given a latency or a latency table. It returns the measured latency, or 0 if the user's applies.
+func (c *Comparison) chooseLatency(roundTrips []time.Duration) (measured time.Duration) {
+	switch {
+	case c.Links.Table != nil:
+		c.latencyFrom = "where the table has no time"
+	case c.Links.Latency != (link.Latency{}):
+		c.latencyFrom = "--latency, on both sides"
+	default:
+		slices.Sort(roundTrips)
+		median := roundTrips[len(roundTrips)/2]
+		measured = median / 2
+		c.Links.Latency = link.Exponential(measured)
+		c.latencyFrom = "half the median round trip to the real nodes"
+	}
+	return measured
 }
 
 // drawWorkload sets the messages and the faults. All runs have the same Byzantine nodes and subscribers.
@@ -88,23 +121,30 @@ func (c *Comparison) drawWorkload(cfg *sim.Config) error {
 	if err := c.SetWorkload(cfg); err != nil {
 		return err
 	}
-	c.byzantine, c.subscribers = cfg.Byzantine(), cfg.Subscribers
+
+	c.byzantine = cfg.Byzantine()
+	c.subscribers = cfg.Subscribers
 	return nil
 }
 
 // compare compares the real metrics with those of the simulator. If the real nodes did not converge, the
 // report has no metrics.
 func (c *Comparison) compare(ctx context.Context, cfg sim.Config, real sim.Result) (Compared, error) {
+	// The search for a median has converged when the nodes agree, even if their value is not exact.
 	hasAgreed := c.Protocol.Info().Statistic == gossip.Median && real.End != trace.Expired
 	if worst, _ := real.Value("relative_error"); worst > meanTolerance && !hasAgreed {
 		r := newCompared(c, sim.Result{}, nil, nil)
-		r.Agree, r.Metrics = false, []comparedMetric{}
-		r.unconverged = &problem.Error{Kind: problem.Missed,
+		r.Agree = false
+		r.Metrics = []comparedMetric{}
+		r.unconverged = &problem.Error{
+			Kind: problem.Missed,
 			Text: fmt.Sprintf("the real nodes did not converge within %v: the maximum relative error is %g",
 				c.Timeout, worst),
-			Hint: "give them more time with --timeout"}
+			Hint: "give them more time with --timeout",
+		}
 		return r, nil
 	}
+
 	simulated, err := c.simulate(ctx, cfg)
 	if err != nil {
 		return Compared{}, err
@@ -116,25 +156,33 @@ func (c *Comparison) compare(ctx context.Context, cfg sim.Config, real sim.Resul
 // schedulingDelay is the mean time for which a process may wait for a CPU on a busy machine.
 const schedulingDelay = 20 * time.Millisecond
 
-// withIrregularLatency returns a run whose packets overtake each other and the protocol's timers, as they can
-// between real processes.
+// withIrregularLatency returns a configuration in which packets overtake each other and the protocol's timers, as
+// they can between real processes.
 func withIrregularLatency(cfg sim.Config) sim.Config {
 	n := cfg.Network
-	usual := link.Settings{Latency: n.Latency, Between: n.Between, Table: n.Table, Jitter: n.Jitter,
-		Processing: n.Processing}
+	usual := link.Settings{
+		Latency:    n.Latency,
+		Between:    n.Between,
+		Table:      n.Table,
+		Jitter:     n.Jitter,
+		Processing: n.Processing,
+	}
+
 	cfg.Network.Latency = link.Exponential(max(usual.LongestLatency(), schedulingDelay))
-	cfg.Network.Between, cfg.Network.Table = link.Latency{}, nil
+	cfg.Network.Between = link.Latency{}
+	cfg.Network.Table = nil
 	return cfg
 }
 
-// simulatedRuns is how often the simulator repeats a comparison, to say how much its results vary.
+// simulatedRuns is the number of simulated runs in a comparison. They show how much the results vary.
 const simulatedRuns = 100
 
-// simulate repeats in the simulator what the real network did. It returns the metrics of all runs by name,
-// ascending.
+// simulate repeats in the simulator what the real network did. It returns the values of each metric in all runs,
+// ascending, by the metric's name.
 func (c *Comparison) simulate(ctx context.Context, cfg sim.Config) (map[string][]float64, error) {
 	all := make(map[string][]float64)
-	for worker, run := sim.NewWorker(), 0; run < simulatedRuns; run++ {
+	worker := sim.NewWorker()
+	for run := range simulatedRuns {
 		cfg.Seed = experiment.RunSeed(c.Topology.Seed, run)
 		result, err := worker.Run(ctx, cfg)
 		if err != nil {
@@ -143,21 +191,27 @@ func (c *Comparison) simulate(ctx context.Context, cfg sim.Config) (map[string][
 		if err := c.addDetection(ctx, worker, cfg, &result); err != nil {
 			return nil, err
 		}
+
 		for m, value := range result.Values {
 			all[m.Name] = append(all[m.Name], value)
 		}
 	}
+
 	for _, values := range all {
 		slices.Sort(values)
 	}
 	return all, nil
 }
 
-// addDetection adds the metrics of a second run, with the crash that real processes get after their messages.
+// addDetection adds the metrics of failure detection to r. They come from a second simulated run, which has the
+// crash that the real processes suffer after their messages.
 func (c *Comparison) addDetection(ctx context.Context, worker *sim.Worker, cfg sim.Config, r *sim.Result) error {
-	if cfg.Faults, cfg.Messages = crashToDetect(cfg), nil; cfg.Faults == nil {
+	cfg.Faults = crashToDetect(cfg)
+	if cfg.Faults == nil {
 		return nil
 	}
+
+	cfg.Messages = nil
 	cfg.Settle = c.crashSettle
 	crashed, err := worker.Run(ctx, cfg)
 	for m, value := range crashed.Values {

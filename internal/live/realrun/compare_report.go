@@ -28,12 +28,14 @@ type Compared struct {
 	Module     string            `json:"module,omitempty"` // see version.Module
 	Membership string            `json:"membership"`
 	Params     map[string]string `json:"params"`
-	Seed       uint64            `json:"seed"`    // of the graph and of the first simulated run
-	Latency    string            `json:"latency"` // as --latency takes it
-	From       string            `json:"latency_from"`
+
+	Seed    uint64 `json:"seed"`         // the seed of the graph and of the first simulated run
+	Latency string `json:"latency"`      // in the syntax of --latency
+	From    string `json:"latency_from"` // says in words where Latency comes from
 	link.Texts
-	Loss    float64          `json:"loss"`  // 0 to 1
-	Agree   bool             `json:"agree"` // no metric is different
+	Loss float64 `json:"loss"` // 0 to 1
+
+	Agree   bool             `json:"agree"` // no metric has the verdict DIFFERENT
 	Metrics []comparedMetric `json:"metrics"`
 	FileIDs []int            `json:"file_ids,omitempty"` // see topology.Graph.FileIDs
 
@@ -41,7 +43,7 @@ type Compared struct {
 	Subscribers []int `json:"subscribers,omitempty"` // absent if all nodes subscribe
 
 	Compress bool `json:"compress,omitempty"`
-	Entropy  *int `json:"entropy,omitempty"` // of the texts in bits per byte, if they are random
+	Entropy  *int `json:"entropy,omitempty"` // the entropy of the texts in bits per byte, if they are random
 	singleRunComparison
 
 	Scenario map[string]string `json:"scenario"` // see settings.Network.Texts
@@ -50,88 +52,145 @@ type Compared struct {
 	unconverged error // set if the real nodes did not compute the mean in time
 }
 
-// comparedMetric is a metric of the real network beside those of the simulated runs, if they have it.
+// comparedMetric holds the value of a metric in the real network and in the simulated runs. Simulated, Low and High
+// are nil if the simulated runs lack the metric.
 type comparedMetric struct {
 	Name      string   `json:"name"`
 	Unit      string   `json:"unit"`
 	Real      float64  `json:"real"`
-	Simulated *float64 `json:"simulated"` // the mean
+	Simulated *float64 `json:"simulated"` // the mean of the simulated runs
 	Low       *float64 `json:"low"`       // 95 % of the runs are between Low and High
 	High      *float64 `json:"high"`
 	Verdict   verdict  `json:"verdict"`
 }
 
-// verdict says whether the real metric could be that of a simulated run.
+// verdict says whether the real value of a metric could be the result of a simulated run.
 type verdict string
 
+// A metric is deterministic if the graph and the protocol alone determine it. Such a metric is equal or different;
+// any other metric is inside or outside.
 const (
-	equal     verdict = "equal"     // to what the graph and the protocol determine
-	different verdict = "DIFFERENT" // from that, so something is wrong
-	inside    verdict = "inside"    // the range of most simulated runs
-	outside   verdict = "outside"   // of that range: processors matter, or it is chance
+	equal     verdict = "equal"     // the real value equals the simulated value
+	different verdict = "DIFFERENT" // the real value differs from the simulated value, so something is wrong
+	inside    verdict = "inside"    // the real value is within the range of 95 % of the simulated runs
+	outside   verdict = "outside"   // the real value is outside that range, because of CPU time or by chance
 )
 
-// newCompared compares the real metrics with those of simulated runs, which are ascending. What is the same
-// in all runs, also with irregular latencies, only the graph and the protocol determine.
+// newCompared compares the real metrics with those of the simulated runs. simulated and irregular are results of
+// Comparison.simulate, with the usual and with irregular latencies.
 func newCompared(c *Comparison, real sim.Result, simulated, irregular map[string][]float64) Compared {
 	r := Compared{
-		Topology: layout.TopologyOf(c.Topology), NumNodes: c.Graph.Len(), FileIDs: c.Graph.FileIDs(),
-		Protocol: c.Protocol.Info().Name, Params: param.ByName(c.Protocol.Settings()),
-		Membership: c.Protocol.Membership().Name, Module: version.Module(),
-		Seed: c.Topology.Seed, Latency: c.Links.Latency.String(), From: c.latencyFrom,
-		Loss: c.Links.Loss, Texts: c.Links.Texts(), Scenario: c.Texts(), links: settings.LinkTexts(c.Links),
-		Byzantine: c.byzantine, Subscribers: c.subscribers, Compress: c.Node.Compress, Entropy: c.Load.Entropy,
+		Topology:    layout.TopologyOf(c.Topology),
+		NumNodes:    c.Graph.Len(),
+		FileIDs:     c.Graph.FileIDs(),
+		Protocol:    c.Protocol.Info().Name,
+		Params:      param.ByName(c.Protocol.Settings()),
+		Membership:  c.Protocol.Membership().Name,
+		Module:      version.Module(),
+		Seed:        c.Topology.Seed,
+		Latency:     c.Links.Latency.String(),
+		From:        c.latencyFrom,
+		Loss:        c.Links.Loss,
+		Texts:       c.Links.Texts(),
+		Scenario:    c.Texts(),
+		links:       settings.LinkTexts(c.Links),
+		Byzantine:   c.byzantine,
+		Subscribers: c.subscribers,
+		Compress:    c.Node.Compress,
+		Entropy:     c.Load.Entropy,
 	}
+
 	for metric, value := range real.Values {
 		if metric.Name == "node_hours" {
 			continue // it says how long each side was watched, and nothing about the protocol
 		}
-		m := comparedMetric{Name: metric.Name, Unit: strings.Replace(metric.Unit, "time", "s", 1), Real: value,
-			Verdict: outside}
-		if runs := simulated[metric.Name]; len(runs) > 0 {
-			m.Simulated = new(report.StatOf(runs).Mean)
-			m.Low, m.High = &runs[len(runs)*25/1000], &runs[(len(runs)-1)*975/1000]
-			if value >= *m.Low && value <= *m.High {
-				m.Verdict = inside
-			}
+
+		m := comparedMetric{
+			Name:    metric.Name,
+			Unit:    strings.Replace(metric.Unit, "time", "s", 1),
+			Real:    value,
+			Verdict: outside,
 		}
-		runs := slices.Concat(simulated[metric.Name], irregular[metric.Name])
-		// No graph determines the links of a membership, but its promise holds.
-		canBeFixed := !c.Protocol.HasMembership() || metric.Name == "components" ||
-			metric.Name == "coverage" && c.Protocol.Info().Reliable
-		if c.Node.Compress && strings.HasSuffix(metric.Name, "_bytes") {
-			canBeFixed = false // the size of a frame depends on the digits of the times in it
-		}
-		if c.Protocol.Info().Learns() {
-			canBeFixed = false // real nodes are asked at some moment of a cycle
-		}
-		if canBeFixed && len(runs) == 2*simulatedRuns &&
-			report.NearlyEqual(slices.Min(runs), slices.Max(runs)) {
-			m.Verdict = different
-			if report.NearlyEqual(value, runs[0]) {
-				m.Verdict = equal
-			}
+		m.compareWithRange(simulated[metric.Name])
+		if c.canBeDeterministic(metric.Name) {
+			m.compareExactly(slices.Concat(simulated[metric.Name], irregular[metric.Name]))
 		}
 		r.Metrics = append(r.Metrics, m)
 	}
+
 	r.Agree = !slices.ContainsFunc(r.Metrics, func(m comparedMetric) bool { return m.Verdict == different })
 	return r
 }
 
+// compareWithRange sets the mean and the range of the simulated runs, whose values are ascending. If the real value
+// is in that range, the verdict becomes inside.
+func (m *comparedMetric) compareWithRange(runs []float64) {
+	if len(runs) == 0 {
+		return
+	}
+
+	m.Simulated = new(report.StatOf(runs).Mean)
+	m.Low = &runs[len(runs)*25/1000]       // the 2.5th percentile
+	m.High = &runs[(len(runs)-1)*975/1000] // the 97.5th percentile
+	if m.Real >= *m.Low && m.Real <= *m.High {
+		m.Verdict = inside
+	}
+}
+
+// compareExactly sets the verdict equal or different if the metric is deterministic. That is the case if it has the
+// same value in all simulated runs, with the usual and with irregular latencies.
+func (m *comparedMetric) compareExactly(runs []float64) {
+	isInAllRuns := len(runs) == 2*simulatedRuns
+	if !isInAllRuns || !report.NearlyEqual(slices.Min(runs), slices.Max(runs)) {
+		return
+	}
+
+	m.Verdict = different
+	if report.NearlyEqual(m.Real, runs[0]) {
+		m.Verdict = equal
+	}
+}
+
+// canBeDeterministic reports whether real processes must reproduce a metric that is the same in all simulated runs.
+func (c *Comparison) canBeDeterministic(metric string) bool {
+	switch {
+	case c.Node.Compress && strings.HasSuffix(metric, "_bytes"):
+		return false // the size of a frame depends on the digits of the times in it
+	case c.Protocol.Info().Learns():
+		return false // real nodes are asked at an arbitrary moment of a cycle
+	case c.Protocol.HasMembership():
+		// The graph does not determine the links of a membership, so only the guarantees are deterministic.
+		return metric == "components" || (metric == "coverage" && c.Protocol.Info().Reliable)
+	}
+	return true
+}
+
 // Disagreement returns an error if a deterministic metric differs, or if the real nodes did not converge.
 func (r Compared) Disagreement() error {
-	if r.Agree || r.unconverged != nil {
+	if r.unconverged != nil {
 		return r.unconverged
 	}
-	return &problem.Error{Kind: problem.Missed,
+	if r.Agree {
+		return nil
+	}
+	return &problem.Error{
+		Kind: problem.Missed,
 		Text: "the real network differs from the simulator in a deterministic metric",
-		Hint: "see the rows marked DIFFERENT; the same --seed generates the same topology again"}
+		Hint: "see the rows marked DIFFERENT; the same --seed generates the same topology again",
+	}
 }
 
 func (r Compared) WriteText(p text.Page) error {
 	if r.unconverged != nil {
 		return nil // there are no metrics, and Disagreement says why
 	}
+
+	r.writeSettings(p)
+	p.Printf("\n")
+	return r.writeMetrics(p)
+}
+
+func (r Compared) writeSettings(p text.Page) {
 	var head text.Table
 	head.Row("network", text.Printable(r.Topology.Kind)+", "+text.Amount(r.NumNodes, "node")+", seed "+
 		strconv.FormatUint(r.Seed, 10))
@@ -142,21 +201,27 @@ func (r Compared) WriteText(p text.Page) error {
 	if r.Membership != catalog.Static {
 		head.Row("membership", r.Membership)
 	}
-	if slices.ContainsFunc(r.links, func(s param.Setting) bool { return s.Name == "latency" }) { // it is not measured
-		r.Latency = p.AsTyped("latency", r.Latency)
+
+	latency := r.Latency
+	isLatencyGiven := slices.ContainsFunc(r.links, func(s param.Setting) bool { return s.Name == "latency" })
+	if isLatencyGiven {
+		latency = p.AsTyped("latency", latency)
 	}
-	if r.Table == "" || r.Latency != "0s" {
-		head.Row("latency", r.Latency+" ("+r.From+")")
+	if r.Table == "" || latency != "0s" {
+		head.Row("latency", latency+" ("+r.From+")")
 	}
 	if r.Table != "" {
 		head.Row("latency table", text.Printable(r.Table))
 	}
+
 	titles := strings.NewReplacer("latency-between", "between zones", "latency-", "", "-", " ")
 	for _, setting := range r.links {
 		if setting.Name != "latency" {
-			head.Row(titles.Replace(setting.Name), text.Printable(p.AsTyped(setting.Name, setting.Value)))
+			value := p.AsTyped(setting.Name, setting.Value)
+			head.Row(titles.Replace(setting.Name), text.Printable(value))
 		}
 	}
+
 	if r.Byzantine != nil {
 		head.Row("Byzantine", text.Nodes(r.Byzantine)+", not counted")
 	}
@@ -170,17 +235,23 @@ func (r Compared) WriteText(p text.Page) error {
 		head.Row("", "for "+filler.Describe(*r.Entropy))
 	}
 	head.Write(p)
-	p.Printf("\n")
+}
+
+func (r Compared) writeMetrics(p text.Page) error {
 	var t text.Table
 	t.Row("METRIC", "REAL", "SIMULATED", "95% OF RUNS", "", "UNIT")
 	for _, m := range detectionFirst(r.Metrics) {
-		format, unit := text.FourDigits, m.Unit
-		if unit == "s" { // it may be microseconds
-			format, unit = func(s float64) string { return text.ShortTime(time.Duration(s * 1e9)) }, "time"
+		format := text.FourDigits
+		unit := m.Unit
+		if unit == "s" { // a time may be only microseconds, so each value gets its own unit
+			format = func(s float64) string { return text.ShortTime(time.Duration(s * 1e9)) }
+			unit = "time"
 		}
+
 		simulated, between := "-", "-"
 		if m.Simulated != nil {
-			simulated, between = format(*m.Simulated), format(*m.Low)+" to "+format(*m.High)
+			simulated = format(*m.Simulated)
+			between = format(*m.Low) + " to " + format(*m.High)
 		}
 		t.Row(m.Name, format(m.Real), simulated, between, string(m.Verdict), unit)
 	}

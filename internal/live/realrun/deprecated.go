@@ -16,27 +16,27 @@ import (
 	"gossip/internal/sim"
 )
 
-// This file has the JSON fields of compare that exist only for scripts written for release 7dd5df4. No text
+// This file holds the JSON fields of compare that exist only for scripts written for release 7dd5df4. No text
 // output or exit code depends on them.
 
 // singleRunComparison compares the real network with one simulated run, message by message.
 type singleRunComparison struct {
-	// LatencyMS is the latency of that run. It is nil if --latency is a distribution.
+	// LatencyMS is the latency of the simulated run. It is nil if --latency is a distribution.
 	//
 	// Deprecated: Use Compared.Latency.
 	LatencyMS *float64 `json:"latency_ms"`
 
-	// Equal reports whether all of Must is equal.
+	// Equal reports whether every count in Must is equal on both sides.
 	//
 	// Deprecated: Use Compared.Agree.
 	Equal bool `json:"equal"`
 
-	// Must has the counts that must be equal on both sides.
+	// Must holds the counts that must be equal on both sides.
 	//
 	// Deprecated: Use Compared.Metrics.
 	Must []countCheck `json:"must"`
 
-	// May has the figures that may differ.
+	// May holds the figures that may differ.
 	//
 	// Deprecated: Use Compared.Metrics.
 	May []figurePair `json:"may"`
@@ -59,8 +59,8 @@ type countCheck struct {
 type figurePair struct {
 	Name      string   `json:"name"`
 	Unit      string   `json:"unit"`
-	Real      *float64 `json:"real"` // nil if that side has no value
-	Simulated *float64 `json:"simulated"`
+	Real      *float64 `json:"real"`      // nil if the real network has no value
+	Simulated *float64 `json:"simulated"` // nil if the simulated run has no value
 }
 
 type messagePair struct {
@@ -74,12 +74,12 @@ type messageSpread struct {
 	Reached  int   `json:"reached"`
 	LDH      int   `json:"ldh"`
 	Hops     []int `json:"hops"`
-	LastNS   int64 `json:"last_ns"`  // from the acceptance to the last delivery
-	Arrivals []int `json:"arrivals"` // at node 1, 2, ...
+	LastNS   int64 `json:"last_ns"`  // the time from the acceptance to the last delivery
+	Arrivals []int `json:"arrivals"` // the number of arrivals at node 1, 2, ...
 }
 
 // addSingleRun simulates one run, and fills the deprecated fields of a report that is otherwise complete.
-// A measured latency is a constant in that run; measured is 0 if the latency was given.
+// If the latency was measured, the run uses it as a constant latency; measured is 0 if the user gave the latency.
 func (r *Compared) addSingleRun(ctx context.Context, cfg sim.Config, real outcome, measured time.Duration) error {
 	if measured > 0 {
 		cfg.Network.Latency = link.Constant(measured)
@@ -89,14 +89,21 @@ func (r *Compared) addSingleRun(ctx context.Context, cfg sim.Config, real outcom
 	if err != nil {
 		return err
 	}
+
 	if constant, err := time.ParseDuration(cfg.Network.Latency.String()); err == nil {
 		r.LatencyMS = new(text.Milliseconds(constant))
 	}
 	r.Messages = []messagePair{}
-	for i, m := range real.messages[:min(len(real.messages), len(simulated.messages))] {
-		r.Messages = append(r.Messages,
-			messagePair{m.Text, m.Origin, spreadOf(m), spreadOf(simulated.messages[i])})
+	pairs := min(len(real.messages), len(simulated.messages))
+	for i, m := range real.messages[:pairs] {
+		r.Messages = append(r.Messages, messagePair{
+			Text:      m.Text,
+			Origin:    m.Origin,
+			Real:      spreadOf(m),
+			Simulated: spreadOf(simulated.messages[i]),
+		})
 	}
+
 	if cfg.Protocol.Info().Aggregates() {
 		r.Must = []countCheck{checkEstimates(real, simulated)}
 		if cfg.Protocol.Info().Statistic == gossip.Median {
@@ -104,36 +111,46 @@ func (r *Compared) addSingleRun(ctx context.Context, cfg sim.Config, real outcom
 		}
 		r.May = []figurePair{pairOf("time to converge", "ms", real, simulated, timeToConverge)}
 	} else if cfg.Protocol.Info().SpreadsMessages() {
-		r.Must, r.May = r.checkCounts(real, simulated), spreadFigures(real, simulated)
+		r.Must = r.checkCounts(real, simulated)
+		r.May = spreadFigures(real, simulated)
 	}
 	r.Equal = !slices.ContainsFunc(r.Must, func(c countCheck) bool { return !c.Equal })
 	return nil
 }
 
-// traceSimulation makes a run, and traces its messages as real nodes do. It only counts duplicates.
+// traceSimulation makes a simulated run, and traces its messages as real nodes do, except that duplicates are
+// counted without their paths.
 func traceSimulation(ctx context.Context, cfg sim.Config) (o outcome, err error) {
-	index := make(map[gossip.Key]int)
+	index := make(map[gossip.Key]int) // the position of each message in o.messages
 	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
-		m := r.Packet.Message
-		if r.Kind != trace.Delivered && (r.Kind != trace.Received || !r.Packet.Kind.Payload()) {
+		isDelivery := r.Kind == trace.Delivered
+		isPayloadArrival := r.Kind == trace.Received && r.Packet.Kind.Payload()
+		if !isDelivery && !isPayloadArrival {
 			return
 		}
+
+		m := r.Packet.Message
 		if _, known := index[m.Key]; !known {
 			index[m.Key] = len(o.messages)
 			o.messages = append(o.messages,
 				observe.Traced{AcceptedNS: int64(r.At), Living: make([]observe.Node, cfg.Graph.Len())})
 		}
+
 		traced := &o.messages[index[m.Key]]
-		if node := &traced.Living[r.Node-1]; len(node.Arrivals) > 0 {
+		node := &traced.Living[r.Node-1]
+		if len(node.Arrivals) > 0 {
 			node.WithoutPath++
-		} else if r.Kind == trace.Delivered {
+		} else if isDelivery {
 			node.Arrivals = []observe.Arrival{{Path: r.Packet.Path, At: r.At - time.Duration(traced.AcceptedNS)}}
 		}
 	})
+
 	o.Result, err = sim.NewWorker().Run(ctx, cfg)
 	for i, m := range o.messages {
 		for k := range m.Living {
-			m.Living[k].ID, m.Living[k].IsOutsider = k+1, !cfg.Subscribes(k+1)
+			id := k + 1
+			m.Living[k].ID = id
+			m.Living[k].IsOutsider = !cfg.Subscribes(id)
 		}
 		o.messages[i].Origin = cfg.Messages[i].Origin
 		o.messages[i].CountHonest(cfg.Byzantine())
@@ -152,19 +169,22 @@ func spreadOf(m observe.Traced) messageSpread {
 	return s
 }
 
-// checkCounts checks what the protocol promises, unless loss or a membership makes it a matter of chance.
+// checkCounts checks the counts that the protocol guarantees, unless loss or a membership leaves them to chance.
 func (r *Compared) checkCounts(real, simulated outcome) []countCheck {
 	isDeterministic := func(metric string) bool {
 		return slices.ContainsFunc(r.Metrics, func(m comparedMetric) bool {
 			return m.Name == metric && (m.Verdict == equal || m.Verdict == different)
 		})
 	}
+
 	checks := []countCheck{checkCount("messages accepted", len(real.messages), len(simulated.messages))}
-	info, _ := catalog.LookupProtocol(r.Protocol) // the comparison has run it
+	info, _ := catalog.LookupProtocol(r.Protocol) // the protocol exists, because the comparison has run it
 	allForward := r.Byzantine == nil && r.Subscribers == nil
-	if info.Reliable && r.Loss == 0 && allForward && isDeterministic("coverage") {
+	reachesAll := info.Reliable && r.Loss == 0 && allForward
+	if reachesAll && isDeterministic("coverage") {
 		checks = append(checks, checkDeliveries(r.NumNodes, real, simulated))
 	}
+
 	if !isDeterministic("payload_messages") {
 		return checks
 	}
@@ -180,8 +200,7 @@ func (r *Compared) checkCounts(real, simulated outcome) []countCheck {
 }
 
 func checkCount(name string, real, simulated int) countCheck {
-	return countCheck{Name: name, Real: real, Simulated: simulated, Equal: real == simulated,
-		Differences: []string{}}
+	return countCheck{Name: name, Real: real, Simulated: simulated, Equal: real == simulated, Differences: []string{}}
 }
 
 // addDifference fails the check, and lists the first few reasons.
@@ -195,7 +214,7 @@ func (c *countCheck) addDifference(format string, args ...any) {
 	}
 }
 
-// checkDeliveries requires all messages at all nodes.
+// checkDeliveries checks that every message has reached every node.
 func checkDeliveries(nodes int, real, simulated outcome) countCheck {
 	c := checkCount("deliveries", 0, 0)
 	count := func(side string, o outcome) (reached int) {
@@ -207,17 +226,21 @@ func checkDeliveries(nodes int, real, simulated outcome) countCheck {
 		}
 		return reached
 	}
-	c.Of, c.Real, c.Simulated = new(nodes*len(real.messages)), count("real", real), count("simulated", simulated)
+
+	c.Of = new(nodes * len(real.messages))
+	c.Real = count("real", real)
+	c.Simulated = count("simulated", simulated)
 	return c
 }
 
-// checkArrivals requires the same number of copies of each message at each node.
+// checkArrivals checks that each node got the same number of copies of each message on both sides.
 func checkArrivals(messages []messagePair) countCheck {
 	c := checkCount("arrivals", 0, 0)
 	for i, m := range messages {
 		for node, real := range m.Real.Arrivals {
 			simulated := m.Simulated.Arrivals[node]
-			c.Real, c.Simulated = c.Real+real, c.Simulated+simulated
+			c.Real += real
+			c.Simulated += simulated
 			if real != simulated {
 				c.addDifference("message %d arrived %s at node %d, but %s in the simulator",
 					i+1, text.Amount(real, "time"), node+1, text.Amount(simulated, "time"))
@@ -227,19 +250,21 @@ func checkArrivals(messages []messagePair) countCheck {
 	return c
 }
 
-// checkEstimates requires all estimates to be the mean of the node IDs. The simulator reports only its
-// largest error, so its count is that of all nodes, or 0.
+// checkEstimates checks that all estimates are the mean of the node IDs. The simulator reports only its largest
+// error, so the simulated count is either the number of nodes or 0.
 func checkEstimates(real, simulated outcome) countCheck {
 	nodes := len(real.estimates)
 	mean := float64(nodes+1) / 2
 	c := checkCount(fmt.Sprintf("estimates within %g of the mean %g", meanTolerance, mean), nodes, nodes)
 	c.Of = &nodes
+
 	for i, estimate := range real.estimates {
 		if math.Abs(estimate-mean)/mean > meanTolerance {
 			c.Real--
 			c.addDifference("real: node %d estimates %g", i+1, estimate)
 		}
 	}
+
 	if worst, ok := simulated.Value("relative_error"); !ok || worst > meanTolerance {
 		c.Simulated = 0
 		c.addDifference("simulated: the maximum relative error is %g", worst)
@@ -247,7 +272,7 @@ func checkEstimates(real, simulated outcome) countCheck {
 	return c
 }
 
-// sideFigure returns a figure of one side, and whether that side has it.
+// sideFigure returns a figure of one side (real or simulated), and whether that side has the figure.
 type sideFigure func(outcome) (float64, bool)
 
 func pairOf(name, unit string, real, simulated outcome, of sideFigure) figurePair {
@@ -257,7 +282,7 @@ func pairOf(name, unit string, real, simulated outcome, of sideFigure) figurePai
 		}
 		return nil
 	}
-	return figurePair{name, unit, valueOf(real), valueOf(simulated)}
+	return figurePair{Name: name, Unit: unit, Real: valueOf(real), Simulated: valueOf(simulated)}
 }
 
 func timeToConverge(o outcome) (float64, bool) {
@@ -270,29 +295,35 @@ func spreadFigures(real, simulated outcome) (pairs []figurePair) {
 	add := func(name, unit string, of sideFigure) {
 		pairs = append(pairs, pairOf(name, unit, real, simulated, of))
 	}
+
 	for _, percent := range []int{50, 90, 100} {
-		add(fmt.Sprintf("time to %d %%", percent), "ms", meanOf(func(m observe.Traced) (float64, bool) {
+		timeToPercent := func(m observe.Traced) (float64, bool) {
 			i := slices.IndexFunc(m.Milestones, func(s observe.Milestone) bool { return s.Percent == percent })
 			if i < 0 {
 				return 0, false
 			}
 			return m.Milestones[i].Time, true
-		}))
+		}
+		add(fmt.Sprintf("time to %d %%", percent), "ms", meanOf(timeToPercent))
 	}
-	add("last delivery hop", "hops",
-		meanOf(func(m observe.Traced) (float64, bool) { return float64(m.LDH), m.Reached > 0 }))
-	add("mean hop", "hops",
-		meanOf(func(m observe.Traced) (float64, bool) { return observe.Tally(m.Summary).MeanHop() }))
-	add("coverage", "fraction", meanOf(func(m observe.Traced) (float64, bool) { return m.Coverage, true }))
-	add("redundancy (RMR)", "ratio",
-		meanOf(func(m observe.Traced) (float64, bool) { return m.RMR, m.Coverage == 1 }))
+
+	lastHop := func(m observe.Traced) (float64, bool) { return float64(m.LDH), m.Reached > 0 }
+	meanHop := func(m observe.Traced) (float64, bool) { return observe.Tally(m.Summary).MeanHop() }
+	coverage := func(m observe.Traced) (float64, bool) { return m.Coverage, true }
+	redundancy := func(m observe.Traced) (float64, bool) { return m.RMR, m.Coverage == 1 }
+	add("last delivery hop", "hops", meanOf(lastHop))
+	add("mean hop", "hops", meanOf(meanHop))
+	add("coverage", "fraction", meanOf(coverage))
+	add("redundancy (RMR)", "ratio", meanOf(redundancy))
+
 	add("payload relays", "packets", sumOf("payload_messages"))
 	add("control packets", "packets", sumOf("control_messages"))
 	add("bytes on the wire", "bytes", sumOf("payload_bytes", "control_bytes"))
 	return pairs
 }
 
-// meanOf returns the mean of a value over the messages. A side has it if all its messages do.
+// meanOf returns the figure that is the mean of a value over all messages. A side has this figure only if all its
+// messages have the value.
 func meanOf(of func(observe.Traced) (float64, bool)) sideFigure {
 	return func(o outcome) (sum float64, ok bool) {
 		for _, m := range o.messages {
@@ -306,7 +337,7 @@ func meanOf(of func(observe.Traced) (float64, bool)) sideFigure {
 	}
 }
 
-// sumOf returns the sum of some metrics.
+// sumOf returns the figure that is the sum of some metrics.
 func sumOf(metrics ...string) sideFigure {
 	return func(o outcome) (sum float64, ok bool) {
 		for _, name := range metrics {

@@ -13,37 +13,45 @@ import (
 	"gossip/topology"
 )
 
-// PublishedAt is the key in experiment.Run.Measured for the seconds from the start of the faults to the first
-// publication, from which delivery times count. In the simulator it is 0.
+// PublishedAt is a key in experiment.Run.Measured. Its value is the time in seconds from the start of the faults to
+// the first publication. Delivery times count from that publication. In the simulator the value is 0.
 const PublishedAt = "published_at"
 
-// Prepare lets an experiment run in real processes, one run after the other. Without --runs there is one
-// run of each point. The scenario must be one of settings.Run, which refuses what real processes cannot do.
+// Prepare makes an experiment run in real processes, one run after the other. Without --runs there is one run of
+// each point. The scenario must have been parsed for settings.Run, which refuses what real processes cannot do.
 func Prepare(d *experiment.Design, runsGiven bool, o NodeOptions) {
 	d.Notes = append(d.Notes, warmupNotes(d)...)
-	if d.Workers = 1; !runsGiven {
+	d.Workers = 1
+	if !runsGiven {
 		d.Runs = 1
 	}
+
 	d.Make = func(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
-		if began, length := time.Now(), cfg.PlannedLength(); length > 0 {
-			defer experiment.Periodically(func() { w.SetProgress(time.Since(began).Seconds() / length.Seconds()) })()
+		began := time.Now()
+		if length := cfg.PlannedLength(); length > 0 {
+			reportProgress := func() { w.SetProgress(time.Since(began).Seconds() / length.Seconds()) }
+			stopReporting := experiment.Periodically(reportProgress)
+			defer stopReporting()
 		}
+
 		p := newProcesses(cfg, o)
 		p.detects = true
 		real, err := p.run(ctx)
+
 		run := experiment.Run{Result: real.Result}
 		if len(real.messages) > 0 {
-			run.Measured = map[string]float64{PublishedAt: time.Unix(0,
-				real.messages[0].AcceptedNS).Sub(p.faultsBegan).Seconds()}
+			published := time.Unix(0, real.messages[0].AcceptedNS)
+			run.Measured = map[string]float64{PublishedAt: published.Sub(p.faultsBegan).Seconds()}
 		}
 		return run, err
 	}
 }
 
-// warmupNotes says if the results will differ from those of the simulator, because real nodes get no warm-up.
+// warmupNotes returns a note if the results will differ from the simulator's because real nodes get no warm-up.
 func warmupNotes(d *experiment.Design) []string {
 	for _, p := range d.Points {
-		if protocol := p.Setup.Protocol; protocol.DependsOnWarmup() && p.Setup.Settle == nil {
+		protocol := p.Setup.Protocol
+		if protocol.DependsOnWarmup() && p.Setup.Settle == nil {
 			warmup := time.Duration(protocol.SettlePeriods()) * protocol.Period()
 			return []string{fmt.Sprintf("membership %s detects crashes later in a network that has just "+
 				"started; --settle %v waits as long as gossip simulate does", protocol.Membership().Name, warmup)}
@@ -53,9 +61,14 @@ func warmupNotes(d *experiment.Design) []string {
 }
 
 func newProcesses(cfg sim.Config, o NodeOptions) *processes {
-	p := &processes{Config: cfg, options: o, timeout: cmp.Or(cfg.Until, 30*time.Second),
-		isPatient: cfg.Until == 0}
-	if cfg.Zones != nil { // a network finds the zones of its nodes from their sizes
+	p := &processes{
+		Config:    cfg,
+		options:   o,
+		timeout:   cmp.Or(cfg.Until, 30*time.Second),
+		isPatient: cfg.Until == 0,
+	}
+
+	if cfg.Zones != nil { // a real network derives the zone of each node from the sizes of the zones
 		p.spec = topology.Spec{Kind: topology.Zones, N: len(cfg.Zones)}
 		p.spec.ZoneSizes = make([]int, slices.Max(cfg.Zones)+1)
 		for _, zone := range cfg.Zones {
@@ -76,18 +89,20 @@ func (p *processes) subscriptions() map[int][]string {
 	return topics
 }
 
-// Trace makes one run of an experiment in real processes. It returns what was run, and how each
+// Trace makes one run of an experiment in real processes. It returns the configuration of that run, and how each
 // message spread.
 func Trace(ctx context.Context, d *experiment.Design, o NodeOptions) (made sim.Config,
 	messages []observe.Traced, err error) {
 	Prepare(d, false, o)
 	d.Make = func(ctx context.Context, _ *sim.Worker, cfg sim.Config) (experiment.Run, error) {
 		real, err := newProcesses(cfg, o).run(ctx)
-		made, messages = cfg, real.messages
+		made = cfg
+		messages = real.messages
 		return experiment.Run{Result: real.Result}, err
 	}
-	if _, err = d.MakeRuns(ctx, nil); err == nil {
-		err = ctx.Err()
+
+	if _, err = d.MakeRuns(ctx, nil); err != nil {
+		return made, messages, err
 	}
-	return made, messages, err
+	return made, messages, ctx.Err()
 }

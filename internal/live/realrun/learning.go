@@ -11,13 +11,15 @@ import (
 	"gossip/internal/sim"
 )
 
-// comparedCycles is how long both sides of a comparison learn.
+// comparedCycles is the number of cycles for which both sides of a comparison learn.
 const comparedCycles = 10
 
-// learn makes the faults, and asks the nodes for their test errors after each cycle until the run ends.
+// learn applies the faults, and asks the nodes for their test errors after each cycle until the run ends.
 func (p *processes) learn(ctx context.Context) (real outcome, err error) {
 	interval := sim.RoundLength(p.Protocol)
-	start, length := time.Now(), cmp.Or(p.Until, sim.DefaultLearningCycles*interval)
+	start := time.Now()
+	length := cmp.Or(p.Until, sim.DefaultLearningCycles*interval)
+
 	faulting, endFaults := context.WithCancel(ctx)
 	faultsEnded := make(chan error, 1)
 	go func() {
@@ -27,38 +29,47 @@ func (p *processes) learn(ctx context.Context) (real outcome, err error) {
 		}
 		faultsEnded <- err
 	}()
-	curve, cycles := sim.NewLearningCurve(p.Dataset()), int(length/interval)
+
+	curve := sim.NewLearningCurve(p.Dataset())
+	cycles := int(length / interval)
 	for cycle := 1; cycle < cycles && ctx.Err() == nil; cycle++ {
-		// A paused node delays the replies. A cycle that is over by then is left out, and not measured late.
-		if delay := time.Until(start.Add(time.Duration(cycle) * interval)); delay > 0 && sim.IsMeasuredCycle(cycle) {
+		// A paused node delays the replies. A cycle that has ended meanwhile is skipped instead of measured late.
+		cycleEnd := start.Add(time.Duration(cycle) * interval)
+		if delay := time.Until(cycleEnd); delay > 0 && sim.IsMeasuredCycle(cycle) {
 			wait.Sleep(ctx, delay)
 			curve.Add(cycle, p.testErrors(ctx))
 		}
 	}
-	wait.Sleep(ctx, time.Until(start.Add(length)))
+	end := start.Add(length)
+	wait.Sleep(ctx, time.Until(end))
 	curve.Finish(&real.Result, cycles, p.testErrors(ctx))
+
 	endFaults()
 	p.expired = true
-	if err = <-faultsEnded; err == nil && len(p.Faults) > 0 {
+	err = <-faultsEnded
+	if err == nil && len(p.Faults) > 0 {
 		err = p.connect(ctx)
 	}
 	return real, cmp.Or(ctx.Err(), err)
 }
 
-// testErrors asks the nodes that count, all at once. Those that have crashed or are paused do not reply.
+// testErrors asks the audience for their test errors, concurrently. Crashed and paused nodes do not reply, and are
+// left out.
 func (p *processes) testErrors(ctx context.Context) (errs sim.TestErrors) {
 	const timeout = time.Second
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	for _, testError := range parallel.Each(p.audience, func(id int) *float64 {
+
+	ask := func(id int) *float64 {
 		c, err := p.dial(ctx, id)
 		if err != nil {
 			return nil
 		}
 		defer c.Close()
-		status, _ := c.Status(ctx) // without a reply it has no test error
+		status, _ := c.Status(ctx) // after an error, TestError is nil
 		return status.TestError
-	}) {
+	}
+	for _, testError := range parallel.Each(p.audience, ask) {
 		if testError != nil {
 			errs.Add(*testError)
 		}

@@ -20,28 +20,33 @@ import (
 // memberLog records the crashes and restarts of a network, and what its nodes think of each other.
 type memberLog struct {
 	start time.Time
-	stop  func() error // ends the watch and returns its error; it may be called again
+	stop  func() error // ends the watch and returns its error; may be called repeatedly
 
 	mu       sync.Mutex
-	outages  fault.Timeline // only Down and Up
+	outages  fault.Timeline // the crashes and restarts, as changes of the kinds Down and Up
 	opinions []sim.Opinion
-	down     map[int]bool
-	dead     map[[2]int]bool // by observer and member: whether the latest opinion is that it is dead or has left
+	down     map[int]bool // whether a node is down, by node ID
+
+	// dead says for each pair {observer, member} whether the observer's latest opinion is that the member is dead
+	// or has left.
+	dead map[[2]int]bool
 }
 
 func newMemberLog() *memberLog {
 	return &memberLog{start: time.Now(), down: make(map[int]bool), dead: make(map[[2]int]bool)}
 }
 
-// watchMembers returns a log as soon as it follows all nodes. The caller must stop it.
+// watchMembers starts a memberLog, and returns as soon as it watches all nodes. The caller must stop the log.
 func watchMembers(ctx context.Context, running *cluster.Network) (*memberLog, error) {
-	network, err := running.Reload() // running is in use while it applies faults
+	network, err := running.Reload() // a copy, because another goroutine uses running to apply faults
 	if err != nil {
 		return nil, err
 	}
+
 	l := newMemberLog()
 	watching, cancel := context.WithCancel(ctx)
-	begun, ended := make(chan struct{}), make(chan error, 1)
+	begun := make(chan struct{})
+	ended := make(chan error, 1)
 	go func() {
 		ended <- observe.Watch(watching, network, observe.WatchOptions{
 			Query: wire.WatchRequest{Members: true},
@@ -50,6 +55,7 @@ func watchMembers(ctx context.Context, running *cluster.Network) (*memberLog, er
 			Tell:  l.addEvents,
 		})
 	}()
+
 	l.stop = sync.OnceValue(func() error {
 		cancel()
 		return <-ended
@@ -67,28 +73,43 @@ func (l *memberLog) since(unixNS int64) time.Duration { return time.Unix(0, unix
 func (l *memberLog) addEvents(events []observe.Event) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	for _, e := range events {
 		if e.Event.Event != wire.MemberEvent {
 			continue
 		}
-		state := map[string]gossip.MemberState{
-			"suspect": gossip.Suspect, "dead": gossip.Dead, "left": gossip.Left,
-		}[e.Member]
+
+		var state gossip.MemberState
+		switch e.Member {
+		case "suspect":
+			state = gossip.Suspect
+		case "dead":
+			state = gossip.Dead
+		case "left":
+			state = gossip.Left
+		}
 		l.opinions = append(l.opinions, sim.Opinion{
-			At: l.since(e.TimeNS), Node: e.Node, Member: e.Peer, State: state, IsTold: e.From != 0,
+			At:     l.since(e.TimeNS),
+			Node:   e.Node,
+			Member: e.Peer,
+			State:  state,
+			IsTold: e.From != 0,
 		})
 		l.dead[[2]int{e.Node, e.Peer}] = state.Gone()
 	}
 	return nil
 }
 
-// addFault records a fault that has begun or is over, if it crashes or restarts nodes. l may be nil.
+// addFault records the beginning or the end of a fault, if the fault crashes or restarts nodes. l may be nil.
 func (l *memberLog) addFault(f record.Fault) {
-	if l == nil || f.Kind != fault.Down && f.Kind != fault.Up {
+	isOutage := f.Kind == fault.Down || f.Kind == fault.Up
+	if l == nil || !isOutage {
 		return
 	}
+
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	crashes := f.Kind == fault.Down && !f.Over
 	change := fault.Change{At: time.Since(l.start), Kind: fault.Up}
 	if crashes {
@@ -96,16 +117,18 @@ func (l *memberLog) addFault(f record.Fault) {
 	}
 	for _, id := range f.Nodes {
 		if l.down[id] != crashes {
-			l.down[id], change.Nodes = crashes, append(change.Nodes, id)
+			l.down[id] = crashes
+			change.Nodes = append(change.Nodes, id)
 		}
 	}
 	l.outages = append(l.outages, change)
 }
 
-// allKnow reports whether those of the observers that are live consider every crashed node dead.
+// allKnow reports whether every live observer considers every crashed node dead.
 func (l *memberLog) allKnow(observers []int) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	for member, isDown := range l.down {
 		isUnaware := func(id int) bool { return !l.down[id] && !l.dead[[2]int{id, member}] }
 		if isDown && slices.ContainsFunc(observers, isUnaware) {
@@ -115,30 +138,38 @@ func (l *memberLog) allKnow(observers []int) bool {
 	return true
 }
 
-// setMetrics ends the watch of a network, and sets the metrics of detection.
+// setMetrics ends the watch of the network, and sets the metrics of failure detection.
 func (l *memberLog) setMetrics(r *sim.Result, cfg sim.Config) error {
 	end := time.Since(l.start)
 	if err := l.stop(); err != nil {
 		return err
 	}
+
+	// Replay the outages and the opinions in the order of time.
 	slices.SortStableFunc(l.opinions, func(a, b sim.Opinion) int { return cmp.Compare(a.At, b.At) })
 	detection := sim.NewDetection(cfg)
 	outages := l.outages
 	for _, o := range l.opinions {
-		for ; len(outages) > 0 && outages[0].At <= o.At; outages = outages[1:] {
-			for _, id := range outages[0].Nodes {
-				if outages[0].Kind == fault.Down {
-					detection.Crashed(outages[0].At, id)
+		for len(outages) > 0 && outages[0].At <= o.At {
+			outage := outages[0]
+			outages = outages[1:]
+			for _, id := range outage.Nodes {
+				if outage.Kind == fault.Down {
+					detection.Crashed(outage.At, id)
 				} else {
-					detection.Restarted(outages[0].At, id)
+					detection.Restarted(outage.At, id)
 				}
 			}
 		}
 		detection.Noticed(o)
 	}
-	detection.SetMetrics(r, func(ns float64) float64 { return ns / 1e9 })
+
+	toSeconds := func(ns float64) float64 { return ns / 1e9 }
+	detection.SetMetrics(r, toSeconds)
 	lived := cfg.NodeTime(l.outages, end)
-	if detection.SetRate(r, lived); cfg.Protocol.Membership().FullView {
+	detection.SetRate(r, lived)
+	if cfg.Protocol.Membership().FullView {
+
 		detection.SetAlarms(r, lived)
 		detection.SetTimeline(r, end, time.Second)
 	}

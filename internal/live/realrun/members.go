@@ -1,7 +1,6 @@
 package realrun
 
 import (
-	"cmp"
 	"context"
 	"time"
 
@@ -16,38 +15,45 @@ import (
 // measureOverlay sets the metrics of the overlay that the peer lists of the nodes form.
 func (p *processes) measureOverlay(ctx context.Context, r *sim.Result) error {
 	nodes, err := p.running.Nodes(ctx)
+	if err != nil {
+		return err
+	}
+
 	overlay := make(sim.Overlay)
 	for _, node := range nodes {
 		if node.State != cluster.NodeDead {
 			overlay[node.ID] = node.Peers
 		}
 	}
-	if err == nil && len(overlay) > 0 {
+	if len(overlay) > 0 {
 		overlay.SetMetrics(r, p.Faults)
 	}
-	return err
+	return nil
 }
 
-// crashToDetect returns the crash whose detection compare measures: of the last eighth of the nodes. Only a
-// membership with a full view detects every crash.
+// crashToDetect returns the crash whose detection gossip compare measures: the last eighth of the nodes crash. It
+// returns nil unless the membership has a full view, because only such a membership detects every crash.
 func crashToDetect(cfg sim.Config) fault.Timeline {
 	n := cfg.Graph.Len()
 	if !cfg.Protocol.Membership().FullView || !cfg.Protocol.Info().SpreadsMessages() || n < 2 {
 		return nil
 	}
+
+	crashed := (n + 7) / 8 // an eighth, rounded up
 	crash := fault.Change{Kind: fault.Down}
-	for id := n - (n-1)/8; id <= n; id++ {
+	for id := n - crashed + 1; id <= n; id++ {
 		crash.Nodes = append(crash.Nodes, id)
 	}
 	return fault.Timeline{crash}
 }
 
-// measureDetection kills nodes, and waits until all others declare them dead, or the timeout is over.
+// measureDetection kills nodes, and waits until all other nodes declare them dead, or until the timeout.
 func (p *processes) measureDetection(ctx context.Context, crash fault.Timeline, r *sim.Result) (err error) {
 	if p.members, err = watchMembers(ctx, p.running); err != nil {
 		return err
 	}
 	defer p.members.stop()
+
 	p.members.addFault(record.Fault{Change: crash[0], SinceNS: time.Now().UnixNano()})
 	if err := p.running.Kill(crash[0].Nodes); err != nil {
 		return err
@@ -60,27 +66,37 @@ func (p *processes) measureDetection(ctx context.Context, crash fault.Timeline, 
 func detectionTimeout(protocol *gossip.Protocol, nodes int) time.Duration {
 	const usualPeriods = 100
 	periods := max(usualPeriods, protocol.LongestDetection(nodes))
-	return time.Duration(min(periods*float64(protocol.Period()), float64(sim.DefaultUntil)))
+	timeoutNS := periods * float64(protocol.Period())
+	return time.Duration(min(timeoutNS, float64(sim.DefaultUntil)))
 }
 
-// awaitDetection sets the metrics of detection. With a full view it first waits until all nodes that respond
-// have declared the crashed ones dead, but at most for the timeout. A run without messages lasts until Until.
+// awaitDetection sets the metrics of failure detection. With a full view, it first waits until all responding nodes
+// have declared the crashed nodes dead, or until the timeout. A run without messages waits until p.Until instead.
 func (p *processes) awaitDetection(ctx context.Context, r *sim.Result) error {
 	var observers []int
 	for _, c := range p.clients {
 		observers = append(observers, c.Identity().Node)
 	}
+
 	if len(p.Messages) == 0 && p.Until > 0 {
 		wait.Sleep(ctx, p.Until-time.Since(p.members.start))
 		p.expired = true
-	} else if hadExpired := p.expired; p.Protocol.Membership().FullView {
+	} else if p.Protocol.Membership().FullView {
 		if p.isPatient {
 			p.timeout = max(p.timeout, detectionTimeout(p.Protocol, len(p.nodes)))
 		}
-		if err := p.poll(ctx, func() (bool, error) { return p.members.allKnow(observers), nil }); err != nil {
+		hadExpired := p.expired // poll resets p.expired
+		allKnow := func() (bool, error) { return p.members.allKnow(observers), nil }
+		if err := p.poll(ctx, allKnow); err != nil {
 			return err
 		}
-		p.expired = p.expired || hadExpired
+		if hadExpired {
+			p.expired = true
+		}
 	}
-	return cmp.Or(p.members.setMetrics(r, p.Config), ctx.Err())
+
+	if err := p.members.setMetrics(r, p.Config); err != nil {
+		return err
+	}
+	return ctx.Err()
 }

@@ -18,7 +18,8 @@ func (o *outcome) setSpread() {
 	var delays []time.Duration
 	live := 0
 	for i, m := range o.messages {
-		summaries[i], live = m.Summary, max(live, m.Nodes)
+		summaries[i] = m.Summary
+		live = max(live, m.Nodes)
 		for _, d := range m.Deliveries {
 			delays = append(delays, d.At())
 		}
@@ -26,6 +27,7 @@ func (o *outcome) setSpread() {
 	if live > 0 {
 		o.Curve = sim.CoverageCurve(delays, live*len(o.messages), time.Second)
 	}
+
 	tally := observe.Tally(summaries...)
 	for name, value := range tally.Metrics(time.Second) {
 		o.Set(name, value)
@@ -62,7 +64,8 @@ func (o *outcome) setChangedTexts() {
 	counts.SetMetrics(&o.Result)
 }
 
-// setAudienceTraffic limits the metric traffic to the nodes that count. No relay precedes the messages.
+// setAudienceTraffic recomputes the metric "traffic" for the audience alone. It needs no counters from before the
+// run, because no relay precedes the messages.
 func (p *processes) setAudienceTraffic(ctx context.Context, o *outcome) error {
 	statuses, err := p.audienceStatuses(ctx)
 	relays := int64(0)
@@ -73,7 +76,7 @@ func (p *processes) setAudienceTraffic(ctx context.Context, o *outcome) error {
 	return err
 }
 
-// countRejected sets the metric rejected. A crashed process takes its count with it.
+// countRejected sets the metric "rejected". The count of a crashed process is lost.
 func (p *processes) countRejected(ctx context.Context, r *sim.Result) error {
 	statuses, err := p.audienceStatuses(ctx)
 	rejected := int64(0)
@@ -86,13 +89,15 @@ func (p *processes) countRejected(ctx context.Context, r *sim.Result) error {
 	return err
 }
 
-// audienceStatuses asks the responding nodes that the metrics count.
+// audienceStatuses returns the status of each responding node that the metrics count.
 func (p *processes) audienceStatuses(ctx context.Context) (statuses []wire.Status, _ error) {
 	for _, c := range p.clients {
-		if id := c.Identity().Node; !p.counts(id) || !p.IsAmong(id) {
+		id := c.Identity().Node
+		if !p.counts(id) || !p.IsAmong(id) {
 			continue
 		}
-		status, err := request(ctx, c.Identity().Node, c.Status)
+
+		status, err := request(ctx, id, c.Status)
 		if err != nil {
 			return nil, err
 		}
@@ -101,7 +106,7 @@ func (p *processes) audienceStatuses(ctx context.Context) (statuses []wire.Statu
 	return statuses, nil
 }
 
-// counts reports whether the metrics count a node.
+// counts reports whether a node belongs to the audience, which the metrics count.
 func (p *processes) counts(id int) bool {
 	_, found := slices.BinarySearch(p.audience, id)
 	return found
@@ -117,6 +122,7 @@ func (p *processes) sentTraffic(ctx context.Context) (sum wire.Traffic, _ error)
 		if err != nil {
 			return sum, err
 		}
+
 		sum.RelaysSent += s.Traffic.RelaysSent
 		sum.ControlSent += s.Traffic.ControlSent
 		sum.BytesSent += s.Traffic.BytesSent
@@ -127,8 +133,10 @@ func (p *processes) sentTraffic(ctx context.Context) (sum wire.Traffic, _ error)
 
 // setTraffic sets the metrics of what n nodes sent between two moments.
 func (o *outcome) setTraffic(before, after wire.Traffic, n int) {
-	relays, control := after.RelaysSent-before.RelaysSent, after.ControlSent-before.ControlSent
+	relays := after.RelaysSent - before.RelaysSent
+	control := after.ControlSent - before.ControlSent
 	controlBytes := after.ControlBytesSent - before.ControlBytesSent
+
 	o.Set("payload_messages", float64(relays))
 	o.Set("control_messages", float64(control))
 	o.Set("messages", float64(relays+control))
@@ -143,6 +151,7 @@ func (p *processes) collectMeasurements(ctx context.Context, r *sim.Result) erro
 	if err != nil {
 		return err
 	}
+
 	var nodes []map[string]float64
 	for _, status := range statuses {
 		nodes = append(nodes, status.Metrics)
@@ -153,12 +162,13 @@ func (p *processes) collectMeasurements(ctx context.Context, r *sim.Result) erro
 
 func (p *processes) findsMedian() bool { return p.Protocol.Info().Statistic == gossip.Median }
 
-// setRankError sets rank_error. The inputs are the IDs of the nodes.
+// setRankError sets the metric "rank_error". The input of each node is its ID.
 func (o *outcome) setRankError() {
 	ids := make(sim.Ranks, len(o.estimates))
 	for i := range ids {
 		ids[i] = float64(i + 1)
 	}
+
 	var sum float64
 	for _, estimate := range o.estimates {
 		sum += ids.Offset(estimate)

@@ -10,20 +10,19 @@ import (
 	"gossip/internal/real/client"
 )
 
-// traffic returns the packets of all nodes together. all is false if a node has fewer messages than given, if
-// a link is still to come up, or if messages wait for an upload or a timer.
-func (p *processes) traffic(ctx context.Context, messages int) (sum wire.Traffic, all bool, err error) {
+// traffic sums the packet counters of all nodes. It stops early, with isSettled false, at a node that is busy or
+// that belongs to the audience and has fewer messages than given.
+func (p *processes) traffic(ctx context.Context, messages int) (sum wire.Traffic, isSettled bool, err error) {
 	for _, c := range p.clients {
 		s, err := request(ctx, c.Identity().Node, c.Status)
 		if s.Pending {
 			p.pendingAt = time.Now()
 		}
-		isBusy := s.Pending || s.Uploading > 0 || s.Timers > 0 && p.hasShortTimers() ||
-			slices.ContainsFunc(s.Peers, p.isConnecting)
 		lacksMessages := s.Messages < messages && p.counts(c.Identity().Node)
-		if err != nil || lacksMessages || isBusy {
+		if err != nil || lacksMessages || p.isBusy(s) {
 			return sum, false, err
 		}
+
 		sum.RelaysSent += s.Traffic.RelaysSent
 		sum.RelaysReceived += s.Traffic.RelaysReceived
 		sum.ControlSent += s.Traffic.ControlSent
@@ -31,17 +30,26 @@ func (p *processes) traffic(ctx context.Context, messages int) (sum wire.Traffic
 	return sum, true, nil
 }
 
+// isBusy reports whether a node has messages that wait for a timer or an upload, or a link that is about to come up.
+func (p *processes) isBusy(s wire.Status) bool {
+	awaitsTimer := s.Pending || (s.Timers > 0 && p.hasShortTimers())
+	return awaitsTimer || s.Uploading > 0 || slices.ContainsFunc(s.Peers, p.isConnecting)
+}
+
 // hasShortTimers reports whether the protocol sets timers only in reaction to packets, and for a short time. The
-// network is then not quiet before they have fired, as in the simulator.
+// network is then not quiet until these timers have fired, as in the simulator.
 func (p *processes) hasShortTimers() bool {
-	_, cycles := p.Protocol.Interval()
-	return !cycles && !p.Protocol.Info().Waits
+	_, hasCycles := p.Protocol.Interval()
+	return !hasCycles && !p.Protocol.Info().Waits
 }
 
 // isConnecting reports whether a link is down although both nodes answer and nothing separates them.
 func (p *processes) isConnecting(link wire.PeerStatus) bool {
-	return link.Link == wire.LinkDown && !link.Separated &&
-		slices.ContainsFunc(p.clients, func(c *client.Client) bool { return c.Identity().Node == link.ID })
+	if link.Link != wire.LinkDown || link.Separated {
+		return false
+	}
+	isOtherEnd := func(c *client.Client) bool { return c.Identity().Node == link.ID }
+	return slices.ContainsFunc(p.clients, isOtherEnd)
 }
 
 // waitQuiet waits until nodes send no more relays, and no control packets except those of cycles. If
@@ -52,44 +60,56 @@ func (p *processes) waitQuiet(ctx context.Context, messages int) error {
 			return err
 		}
 	}
-	reliable := !p.Network.LosesPackets() && len(p.Faults) == 0
-	_, cycles := p.Protocol.Interval()
-	guaranteed, awaited := p.Protocol.Info().Reliable, messages
-	if !guaranteed || !reliable && !cycles {
-		awaited = 0
+
+	isLossless := !p.Network.LosesPackets() && len(p.Faults) == 0
+	_, hasCycles := p.Protocol.Interval()
+	isGuaranteed := p.Protocol.Info().Reliable && (isLossless || hasCycles)
+	awaited := 0 // the number of messages that every node must have
+	if isGuaranteed {
+		awaited = messages
 	}
+
 	var last wire.Traffic
-	quiet := time.Now()
+	quietSince := time.Now()
 	return p.poll(ctx, func() (bool, error) {
 		askedAt := time.Now() // the answers say nothing about a later time
-		now, all, err := p.traffic(ctx, awaited)
-		if all && err == nil && awaited < messages {
-			all, err = p.hasStoppedSpreading(ctx, messages)
+		now, isSettled, err := p.traffic(ctx, awaited)
+		if err == nil && isSettled && awaited < messages {
+			isSettled, err = p.hasStoppedSpreading(ctx, messages)
 		}
-		relaying := now.RelaysSent != last.RelaysSent || reliable && now.RelaysSent > now.RelaysReceived
-		controlling := !cycles && now.ControlSent != last.ControlSent
-		if !all || relaying || controlling {
-			last, quiet = now, time.Now()
-		}
-		overdue := askedAt.Sub(quiet) - p.quietTime()
-		if err != nil || overdue < 0 {
+		if err != nil {
 			return false, err
 		}
-		mayBeLate := !reliable && (!cycles || now.RelaysSent > now.RelaysReceived)
-		if mayBeLate && overdue < min(maxLateness, p.timeout/4) {
-			_, all, err = p.traffic(ctx, messages)
+
+		hasUnreceived := now.RelaysSent > now.RelaysReceived // relays are in flight or lost
+		isRelaying := now.RelaysSent != last.RelaysSent || (isLossless && hasUnreceived)
+		sendsControl := !hasCycles && now.ControlSent != last.ControlSent
+		if !isSettled || isRelaying || sendsControl {
+			last = now
+			quietSince = time.Now()
 		}
-		return all, err
+
+		overdue := askedAt.Sub(quietSince) - p.quietTime()
+		if overdue < 0 {
+			return false, nil
+		}
+
+		// If a packet may only be late, the wait ends early only if no node lacks a message.
+		mayBeLate := !isLossless && (!hasCycles || hasUnreceived)
+		if mayBeLate && overdue < min(maxLateness, p.timeout/4) {
+			_, isSettled, err = p.traffic(ctx, messages)
+		}
+		return isSettled, err
 	})
 }
 
-// maxLateness is how much longer a run with losses or faults waits while a node lacks a message. The counts do not
-// tell a lost packet from one that a busy machine delays.
+// maxLateness is how much longer a run with losses or faults waits while a node lacks a message. The counters cannot
+// distinguish a lost packet from a packet that a busy machine delays.
 const maxLateness = time.Second
 
-// hasStoppedSpreading reports whether all nodes have the messages, or no node can still pass one on. A pause in
-// the relays does not show that: a rumor backs off during a fault, announcements are no relays, and a membership
-// takes seconds to restore the links on which nodes reconcile.
+// hasStoppedSpreading reports whether all nodes have the messages, or no node can still forward a message. A pause
+// in the relays does not prove this: a rumor backs off during a fault, announcements do not count as relays, and a
+// membership takes seconds to restore the links on which nodes reconcile.
 func (p *processes) hasStoppedSpreading(ctx context.Context, messages int) (bool, error) {
 	var nodes []wire.Status
 	for _, c := range p.clients {
@@ -99,21 +119,28 @@ func (p *processes) hasStoppedSpreading(ctx context.Context, messages int) (bool
 		}
 		nodes = append(nodes, s)
 	}
-	if !slices.ContainsFunc(nodes, func(s wire.Status) bool { return s.Messages < messages && p.counts(s.Node) }) {
+
+	lacksMessages := func(s wire.Status) bool { return s.Messages < messages && p.counts(s.Node) }
+	if !slices.ContainsFunc(nodes, lacksMessages) {
 		return true, nil
 	}
-	network, hasMembership := p.running.Record(), p.Protocol.HasMembership()
+
+	network := p.running.Record()
 	links := network.LinkModel()
+	hasMembership := p.Protocol.HasMembership()
 	reconciles := hasMembership && p.Protocol.Info().Reliable && p.hasOutages()
 	for _, from := range nodes {
 		for _, to := range nodes {
 			isAhead := from.Messages > to.Messages && p.counts(from.Node) && p.counts(to.Node)
-			if offers := from.Spreading || reconciles && isAhead; !offers || from.Node == to.Node {
+			offers := from.Spreading || (reconciles && isAhead)
+			if !offers || from.Node == to.Node {
 				continue
 			}
+
 			isPeer := slices.ContainsFunc(from.Peers, func(link wire.PeerStatus) bool { return link.ID == to.Node })
-			way := links.Conditions(from.Node-1, to.Node-1)
-			if (isPeer || hasMembership) && !way.Drops() && way.Loss < 1 {
+			conditions := links.Conditions(from.Node-1, to.Node-1)
+			letsPacketsPass := !conditions.Drops() && conditions.Loss < 1
+			if (isPeer || hasMembership) && letsPacketsPass {
 				return false, nil
 			}
 		}
@@ -131,34 +158,40 @@ func (p *processes) waitRepaired(ctx context.Context, messages int) error {
 	relayedAt := time.Now()
 	return p.poll(ctx, func() (bool, error) {
 		p.pendingAt = time.Now() // the default timeout must not end the repair
-		_, all, err := p.traffic(ctx, messages)
-		if all || err != nil {
-			return all, err
+		_, isSettled, err := p.traffic(ctx, messages)
+		if isSettled || err != nil {
+			return isSettled, err
 		}
+
 		now, isIdle, err := p.traffic(ctx, 0)
 		if !isIdle || now.RelaysReceived != relays {
-			relays, relayedAt = now.RelaysReceived, time.Now()
+			relays = now.RelaysReceived
+			relayedAt = time.Now()
 		}
 		return time.Since(relayedAt) >= p.Protocol.GivesUpAfter(), err
 	})
 }
 
-// quietTime returns how long no relay must be sent until we expect no more. A packet may linger or be on its
-// way, and nodes may pause for their longest interval. If delivery is guaranteed, waitQuiet counts the
-// messages instead.
+// quietTime returns how long the nodes must send no relay before no further relay is expected. A packet may linger
+// or be in flight, and nodes may pause for their longest interval between cycles. That interval is left out if
+// delivery is guaranteed, because waitQuiet then counts the messages.
 func (p *processes) quietTime() time.Duration {
-	slowest, lag := 1.0, time.Duration(0)
+	slowdown := 1.0
+	var lag time.Duration
 	for _, c := range p.Faults {
-		slowest, lag = max(slowest, c.Factor), max(lag, c.Delay)
+		slowdown = max(slowdown, c.Factor)
+		lag = max(lag, c.Delay)
 	}
-	quiet := 60*time.Millisecond + time.Duration(slowest*float64(p.Network.LongestLatency()))
-	quiet += p.Protocol.Linger() + lag
+
+	longestFlight := time.Duration(slowdown * float64(p.Network.LongestLatency()))
+	quiet := 60*time.Millisecond + longestFlight + p.Protocol.Linger() + lag
 	if rate := p.Network.Uploads.Slowest(); rate > 0 {
 		const controlBytes = 4 << 10 // announcements and requests that may wait for the upload
 		quiet += controlBytes * time.Second / time.Duration(rate)
 	}
-	_, cycles := p.Protocol.Interval()
-	if !cycles || p.Protocol.Info().Reliable {
+
+	_, hasCycles := p.Protocol.Interval()
+	if !hasCycles || p.Protocol.Info().Reliable {
 		return quiet
 	}
 	maxInterval := p.Protocol.MaxInterval()

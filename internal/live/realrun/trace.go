@@ -24,12 +24,14 @@ func (p *processes) traceAll(ctx context.Context, accepted []wire.PostReply) ([]
 	if err != nil {
 		return nil, err
 	}
-	uncounted := p.Byzantine() // also those whose fault is over
+
+	uncounted := p.Byzantine() // includes the nodes whose Byzantine fault has ended
 	for _, node := range p.nodes {
 		if !p.IsAmong(node.ID) {
 			uncounted = append(uncounted, node.ID)
 		}
 	}
+
 	var messages []observe.Traced
 	for _, reply := range accepted {
 		message, err := observe.Trace(ctx, p.running, reply.ID)
@@ -39,9 +41,12 @@ func (p *processes) traceAll(ctx context.Context, accepted []wire.PostReply) ([]
 		if err != nil {
 			return nil, err
 		}
-		if lost := append(message.Dead, message.Unanswered...); len(lost) > 0 && len(p.Faults) == 0 {
+
+		lost := slices.Concat(message.Dead, message.Unanswered)
+		if len(lost) > 0 && len(p.Faults) == 0 {
 			return nil, fmt.Errorf("%s exited or stopped responding", text.Nodes(lost))
 		}
+
 		if resumed {
 			dropArrivalsAfter(&message, end)
 		}
@@ -62,6 +67,7 @@ func (p *processes) resumePaused(ctx context.Context) (resumed bool, err error) 
 	if len(pauses) == 0 {
 		return false, nil
 	}
+
 	if _, err := p.running.Heal(ctx, pauses...); err != nil {
 		return false, fmt.Errorf("resume the paused nodes: %w", err)
 	}
@@ -74,20 +80,27 @@ func (p *processes) traceOfLost(accepted wire.PostReply) (observe.Traced, error)
 	if err != nil {
 		return observe.Traced{}, fmt.Errorf("invalid reply from node %d: %w", accepted.Node, err)
 	}
+
 	var live []observe.Node
 	for _, node := range p.nodes {
 		if p.running.Alive(node.ID) {
 			live = append(live, observe.Node{ID: node.ID, IsOutsider: !p.Subscribes(node.ID)})
 		}
 	}
-	return observe.Traced{ID: accepted.ID, Text: text, AcceptedNS: acceptedNS, Living: live,
-		Summary: observe.Summarize(accepted.Node, live)}, nil
+	return observe.Traced{
+		ID:         accepted.ID,
+		Text:       text,
+		AcceptedNS: acceptedNS,
+		Living:     live,
+		Summary:    observe.Summarize(accepted.Node, live),
+	}, nil
 }
 
 // dropArrivalsAfter reduces a trace to what had happened by the given time.
 func dropArrivalsAfter(message *observe.Traced, end time.Time) {
 	limit := time.Duration(end.UnixNano() - message.AcceptedNS)
 	isLate := func(a observe.Arrival) bool { return a.At > limit }
+
 	for i := range message.Living {
 		node := &message.Living[i]
 		node.Arrivals = slices.DeleteFunc(node.Arrivals, isLate)
