@@ -10,48 +10,58 @@ import (
 	"gossip/internal/live/observe"
 )
 
-// maxTraced is how many messages of a burst are shown: more cannot be told apart.
+// maxTraced is how many messages of a burst are shown. The user could not tell more messages apart.
 const maxTraced = 8
 
-// burst has the messages that nodes get at about the same time: new ones, or old ones that come late, as when
-// a partition heals. It is over when no more deliveries come, so under a constant load it goes on.
+// A burst holds the messages that are delivered at about the same time. They may be new messages, or old messages
+// that arrive late, as when a partition heals. A burst ends when the deliveries stop, so under a constant load it
+// never ends.
 type burst struct {
 	mu      sync.Mutex
-	start   int64          // Unix ns; just before the earliest delivery
+	start   int64          // a time just before the earliest delivery, in Unix ns
 	last    time.Time      // when the last delivery was reported
-	latest  []burstMessage // at most maxTraced
-	slowest time.Duration  // from the acceptance of a message to a delivery, since the last look
+	latest  []burstMessage // the latest messages, at most maxTraced
+	slowest time.Duration  // the longest time from acceptance to delivery since the last call of takeSlowest
 
-	subscribers map[string][]int // by topic
+	subscribers map[string][]int // the IDs of the subscribers, by topic
 }
 
 type burstMessage struct {
-	id    string // "": the latest one that the network has
+	id    string // "" stands for the latest message in the network
 	topic string
-	nodes int // that got it; with a topic only its subscribers
+	nodes int // the number of nodes that got the message; with a topic, only its subscribers count
 }
 
-// newBurst has the latest message, which may have come just before the page. Others take its place.
+// newBurst returns a burst with a placeholder for the latest message, which may have arrived just before the page
+// was opened. The first reported delivery replaces the placeholder.
 func newBurst() burst { return burst{latest: []burstMessage{{nodes: math.MaxInt}}} }
 
-// add takes the deliveries that nodes report.
+// add records the deliveries among the events.
 func (b *burst) add(events []observe.Event) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for _, e := range events {
 		if e.ID == "" {
-			continue // it is no delivery
+			continue // the event is not a delivery
 		}
-		if len(b.latest) == 0 || b.latest[0].id == "" {
-			b.latest, b.start = nil, math.MaxInt64
+
+		beginsBurst := len(b.latest) == 0 || b.latest[0].id == ""
+		if beginsBurst {
+			b.latest = nil
+			b.start = math.MaxInt64
 		}
-		// Nodes report independently, so the earliest delivery need not be the first that is reported. The
-		// millisecond before it shows its packet arriving.
+		// Nodes report independently, so the earliest delivery need not be reported first. The burst starts a
+		// millisecond before that delivery, so that the page can show its packet arriving.
 		b.start = min(b.start, e.TimeNS-int64(time.Millisecond))
-		b.last, b.slowest = time.Now(), max(b.slowest, e.SinceAccepted)
+		b.last = time.Now()
+		b.slowest = max(b.slowest, e.SinceAccepted)
+
 		i := slices.IndexFunc(b.latest, func(m burstMessage) bool { return isSameMessage(m.id, e.ID) })
 		if i < 0 {
-			b.latest = append(b.latest[max(len(b.latest)+1-maxTraced, 0):], burstMessage{id: e.ID, topic: e.Topic})
+			if len(b.latest) >= maxTraced {
+				b.latest = b.latest[1:]
+			}
+			b.latest = append(b.latest, burstMessage{id: e.ID, topic: e.Topic})
 			i = len(b.latest) - 1
 		}
 		if e.Topic == "" || slices.Contains(b.subscribers[e.Topic], e.Node) {
@@ -63,10 +73,16 @@ func (b *burst) add(events []observe.Event) error {
 
 // isSameMessage reports whether two IDs are equal, or differ only in that one has a forged text.
 func isSameMessage(a, b string) bool {
+	if a == b {
+		return true
+	}
+
 	textA, timeA, errA := gossip.ParseID(a)
 	textB, timeB, errB := gossip.ParseID(b)
-	isForged := gossip.IsForged(textA) || gossip.IsForged(textB)
-	return a == b || errA == nil && errB == nil && timeA == timeB && isForged
+	if errA != nil || errB != nil {
+		return false
+	}
+	return timeA == timeB && (gossip.IsForged(textA) || gossip.IsForged(textB))
 }
 
 func (b *burst) setSubscribers(byTopic map[string][]int) {
@@ -75,24 +91,30 @@ func (b *burst) setSubscribers(byTopic map[string][]int) {
 	b.subscribers = byTopic
 }
 
-// settled returns the latest messages if the burst is over. The next delivery begins another one.
+// settled returns the latest messages and the start of the burst if the burst has ended; the next delivery then
+// begins a new burst. Otherwise it returns no messages. running is the number of running nodes.
 func (b *burst) settled(running int, latency time.Duration) (messages []burstMessage, start int64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	quiet := 200*time.Millisecond + 2*latency // further copies may be on their way
+
+	quiet := 200*time.Millisecond + 2*latency // further copies may be in flight
 	isIncomplete := func(m burstMessage) bool {
-		return m.nodes < running && (m.topic == "" || m.nodes < len(b.subscribers[m.topic]))
+		reachedAll := m.nodes >= running
+		reachedSubscribers := m.topic != "" && m.nodes >= len(b.subscribers[m.topic])
+		return !reachedAll && !reachedSubscribers
 	}
 	if slices.ContainsFunc(b.latest, isIncomplete) {
 		quiet += 2 * time.Second // nodes may wait for their next cycle
 	}
+
 	if time.Since(b.last) >= quiet {
-		messages, b.latest = b.latest, nil
+		messages = b.latest
+		b.latest = nil
 	}
 	return messages, b.start
 }
 
-// takeSlowest returns the longest way of a message to a node since the last call, in ms.
+// takeSlowest returns the longest time from acceptance to delivery since the last call, in ms.
 func (b *burst) takeSlowest() int64 {
 	b.mu.Lock()
 	defer b.mu.Unlock()

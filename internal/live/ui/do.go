@@ -14,28 +14,30 @@ import (
 	"gossip/internal/base/problem"
 )
 
-// commands are those of the gossip program that the page may use.
+// commands lists the commands of the gossip program that the page may run.
 var commands = []string{"send-message", "fault", "heal", "restart-node", "add-node", "remove-node", "bench",
 	"set", "set-input"}
 
-// do lets the gossip program carry out a command line, and returns what that says for people. So a click does
-// what the command does.
+// do runs the command line in the request with the gossip program, and returns its text output. So a click in the
+// page has the same effect as the command.
 func (o Options) do(r *http.Request) (string, error) {
 	var words []string
-	if err := json.NewDecoder(r.Body).Decode(&words); err != nil || len(words) == 0 ||
-		!slices.Contains(commands, words[0]) {
+	err := json.NewDecoder(r.Body).Decode(&words)
+	isAllowed := len(words) > 0 && slices.Contains(commands, words[0])
+	if err != nil || !isAllowed {
 		return "", problem.Usagef("the web UI cannot run the command %q", words)
 	}
 	return o.runCommand(r.Context(), words)
 }
 
-// runCommand runs the gossip program on the network of the page, and returns its output. A fault may go on for
-// long: then the output only says how it began.
+// runCommand runs the gossip program on the page's network, and returns its output. The command "fault" may run for
+// a long time, so for it runCommand returns only the first line, which says how the fault began.
 func (o Options) runCommand(ctx context.Context, words []string) (string, error) {
 	isFault := words[0] == "fault"
 	if isFault {
-		ctx = context.WithoutCancel(ctx) // the command has to end the fault
+		ctx = context.WithoutCancel(ctx) // the command must outlive the request, because it ends the fault
 	}
+
 	command := exec.CommandContext(ctx, o.StateDir.Executable, words...)
 	command.Cancel = func() error { return command.Process.Signal(os.Interrupt) }
 	command.Env = append(os.Environ(), "GOSSIP_STATE_DIR="+o.StateDir.Path, "GOSSIP_NETWORK="+o.Network)
@@ -47,20 +49,22 @@ func (o Options) runCommand(ctx context.Context, words []string) (string, error)
 	if err := command.Start(); err != nil {
 		return "", err
 	}
+
 	lines := bufio.NewReader(out)
-	said, err := lines.ReadString('\n')
-	if isFault && err == nil && !strings.HasPrefix(said, "error: ") {
+	firstLine, err := lines.ReadString('\n')
+	if isFault && err == nil && !strings.HasPrefix(firstLine, "error: ") {
 		go func() {
 			_, _ = io.Copy(io.Discard, lines)
 			_ = command.Wait()
 		}()
-		return said, nil
+		return firstLine, nil
 	}
+
 	rest, _ := io.ReadAll(lines)
-	said += string(rest)
-	if command.Wait() != nil {
-		text, hint, _ := strings.Cut(strings.TrimPrefix(said, "error: "), "hint: ")
+	output := firstLine + string(rest)
+	if err := command.Wait(); err != nil {
+		text, hint, _ := strings.Cut(strings.TrimPrefix(output, "error: "), "hint: ")
 		return "", problem.Usagef("%s", strings.TrimSpace(text)).WithHint(strings.TrimSpace(hint))
 	}
-	return said, nil
+	return output, nil
 }

@@ -1,10 +1,14 @@
-// Package ui adds real processes to the web UI of package web: runs in a temporary network, and the running one.
+// Package ui adds real processes to the web UI of package web. It makes runs in a temporary network, and shows and
+// controls a running network.
 //
 //	handler := ui.NewHandler(ui.Options{Page: web.Options{Token: token}, StateDir: dir, Network: "default"})
 //
-// A real message spreads in milliseconds, so it is shown when it has arrived: POST /network streams recordings of
-// messages, the state of the network, and the values that its nodes hold. POST /do runs commands of the gossip
-// program. POST /network/start takes named choices instead of a command line, and POST /network/stop ends the network.
+// A real message spreads in milliseconds, so the page shows it after it has arrived. These are the main routes:
 //
-// The tests of the page in a browser are here, because many of them need these routes.
+//   - POST /network streams recordings of messages, the state of the network, and the values that its nodes hold.
+//   - POST /do runs a command of the gossip program.
+//   - POST /network/start starts the network. It takes named choices instead of a command line.
+//   - POST /network/stop stops the network.
+//
+// The browser tests of the page are in this package, because many of them need these routes.
 package ui

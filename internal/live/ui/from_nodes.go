@@ -10,83 +10,103 @@ import (
 	"gossip/internal/web/recording"
 )
 
-// addTraced adds how messages spread among real nodes. Time 0 is when the first of them was accepted, or
-// since (Unix ns) if that is later: whoever had a message by then has it from the start.
+// addTraced adds to a recording how messages spread among real nodes. Time 0 is when the first message was accepted,
+// or since (in Unix ns) if that is later. A node that had a message before time 0 has it from the start.
 func addTraced(r *recording.Recording, messages []observe.Traced, since int64, latency time.Duration) {
 	slices.SortFunc(messages, func(a, b observe.Traced) int { return cmp.Compare(a.AcceptedNS, b.AcceptedNS) })
 	since = max(since, messages[0].AcceptedNS)
+
 	var copies []arrivedCopy
 	for i, m := range messages {
-		accepted := (m.AcceptedNS - since) / 1000
-		r.Messages = append(r.Messages,
-			recording.Message{Text: m.Text, Origin: slices.Index(r.IDs, m.Origin), At: accepted})
+		accepted := (m.AcceptedNS - since) / 1000 // in µs
+		origin := slices.Index(r.IDs, m.Origin)
+		r.Messages = append(r.Messages, recording.Message{Text: m.Text, Origin: origin, At: accepted})
 		addChangedTexts(r, m, i, accepted)
 		for _, c := range copiesOf(m, latency) {
-			c.message, c.start, c.end = i, max(c.start+accepted, 0), max(c.end+accepted, 0)
+			c.message = i
+			c.start = max(c.start+accepted, 0)
+			c.end = max(c.end+accepted, 0)
 			copies = append(copies, c)
 		}
 	}
-	// It is -1 for clients and removed nodes.
+
+	// index returns the position of a node in r.IDs, or -1 for a client or a removed node.
 	index := func(id gossip.NodeID) int { return slices.Index(r.IDs, int(id)) }
 	slices.SortStableFunc(copies, func(a, b arrivedCopy) int { return cmp.Compare(a.start, b.start) })
 	for _, c := range copies {
-		if from, to := index(c.path.Before()), index(c.path.Last()); from >= 0 && to >= 0 {
+		from, to := index(c.path.Before()), index(c.path.Last())
+		if from >= 0 && to >= 0 {
 			r.Packets.Add(from, to, c.start, c.end, c.kind, c.message)
 		}
 	}
+
 	slices.SortStableFunc(copies, byEnd)
 	for _, c := range copies {
-		if to := index(c.path.Last()); to >= 0 && c.kind == recording.FirstCopy {
-			r.Deliveries.Add(to, index(c.path.Before()), c.end, c.path.Len()-1, c.message)
+		from, to := index(c.path.Before()), index(c.path.Last())
+		if to >= 0 && c.kind == recording.FirstCopy {
+			r.Deliveries.Add(to, from, c.end, c.path.Len()-1, c.message)
 		}
 		r.End = max(r.End, c.end)
 	}
 }
 
-// arrivedCopy is a copy of a message that arrived where its path ends. Its times are in µs.
+// arrivedCopy is a copy of a message that arrived at the last node of its path.
 type arrivedCopy struct {
 	path       *gossip.Path
-	start, end int64 // of the last hop
+	start, end int64 // when the last hop began and ended, in µs
 	kind       recording.PacketKind
-	message    int
+	message    int // the index in Recording.Messages
 }
 
 func byEnd(a, b arrivedCopy) int { return cmp.Compare(a.end, b.end) }
 
-// copiesOf lists all copies of a message. Nodes do not say when they send. So a copy leaves a node when that
-// first has the message, or later if links with this latency are not so slow.
+// copiesOf lists all copies of a message. Nodes do not report when they send, so the start of each copy is an
+// estimate: the copy leaves its sender when the message is delivered there, but no earlier than the latency of the
+// links can explain.
 func copiesOf(m observe.Traced, latency time.Duration) (copies []arrivedCopy) {
-	const busy = 10 * time.Millisecond // a node may need so long to pass it on
-	longest := (latency + busy).Microseconds()
-	first := make(map[gossip.NodeID]int64) // when a node got it
+	const forwardingTime = 10 * time.Millisecond // how long a node may need to forward a message
+	longestHop := (latency + forwardingTime).Microseconds()
+
+	deliveredAt := make(map[gossip.NodeID]int64)
 	for _, node := range m.Living {
 		for i, a := range node.Arrivals {
 			c := arrivedCopy{path: a.Path, end: max(a.At.Microseconds(), 0), kind: recording.Duplicate}
 			if i == 0 {
-				c.kind, first[a.Path.Last()] = recording.FirstCopy, c.end
+				c.kind = recording.FirstCopy
+				deliveredAt[a.Path.Last()] = c.end
 			}
 			copies = append(copies, c)
 		}
 	}
+
 	slices.SortStableFunc(copies, byEnd)
-	for i, c := range copies {
+	for i, c := range copies { // the loop does not visit the copies that it appends
 		path := c.path.AppendIDs(nil)
-		for hop, node := range path[:len(path)-1] {
-			at, known := first[node]
-			if !known { // It has ended since, and nobody can tell: we take its part of the way.
-				at = max(c.start, c.end*int64(hop)/int64(len(path)-1))
-				first[node] = at
-				copies = append(copies, arrivedCopy{gossip.NewPath(path[:hop+1]), c.start, at, recording.FirstCopy, 0})
+		hops := len(path) - 1
+		var sentAt int64 // when the copy left the previous node of the path
+		for hop, node := range path[:hops] {
+			at, known := deliveredAt[node]
+			if !known {
+				// The node has exited since, so its delivery is unknown. Assume that all hops took equally long.
+				at = max(sentAt, c.end*int64(hop)/int64(hops))
+				deliveredAt[node] = at
+				copies = append(copies, arrivedCopy{
+					path:  gossip.NewPath(path[:hop+1]),
+					start: sentAt,
+					end:   at,
+					kind:  recording.FirstCopy,
+				})
 			}
-			c.start = min(at, c.end)
+			sentAt = min(at, c.end)
 		}
-		copies[i].start = max(c.start, c.end-longest)
+		copies[i].start = max(sentAt, c.end-longestHop)
 	}
 	return copies
 }
 
-// addChangedTexts adds which real nodes hold a changed text of a message that was accepted at a time. Nodes do
-// not say when a text was replaced, so that is shown at the last arrival of the message.
+// addChangedTexts adds to a recording which real nodes hold a changed text of a message. accepted is the time of the
+// message in the recording, in µs. Nodes do not report when they replaced a text, so a replacement is shown at the
+// last arrival of the message at any node.
 func addChangedTexts(r *recording.Recording, m observe.Traced, message int, accepted int64) {
 	var last time.Duration
 	for _, node := range m.Living {
@@ -94,14 +114,18 @@ func addChangedTexts(r *recording.Recording, m observe.Traced, message int, acce
 			last = max(last, a.At)
 		}
 	}
+
 	for _, node := range m.Living {
-		index, at := slices.Index(r.IDs, node.ID), last
+		index := slices.Index(r.IDs, node.ID)
+		if !node.HoldsChanged || index < 0 {
+			continue
+		}
+
+		changedAfter := last
 		if node.GotChanged {
-			at = node.Arrivals[0].At
+			changedAfter = node.Arrivals[0].At
 		}
-		if node.HoldsChanged && index >= 0 {
-			r.Texts = append(r.Texts, recording.TextChange{Node: index, Message: message,
-				At: max(accepted+max(at.Microseconds(), 0), 0), Changed: true})
-		}
+		at := accepted + max(changedAfter.Microseconds(), 0)
+		r.Texts = append(r.Texts, recording.TextChange{Node: index, Message: message, At: max(at, 0), Changed: true})
 	}
 }

@@ -18,32 +18,39 @@ import (
 	"gossip/internal/web/recording"
 )
 
-// follow tells the page about the network, in lines of JSON, as long as the page listens. When the network
-// has ended, it waits for the next one of that name. It reports at once when the count of commands grows.
+// follow streams reports about the network to the page, as lines of JSON, as long as the page listens. When the
+// network has ended, it waits for the next network of that name. commands counts the commands that the page has run;
+// each increase causes a report at once.
 func (o Options) follow(w http.ResponseWriter, r *http.Request, commands *atomic.Int64) {
 	w.Header().Set("Content-Type", "application/x-ndjson")
-	last := make(map[string]string)
+	last := make(map[string]string) // the last line that was sent, by kind
 	send := func(kind string, value any) {
 		line, err := json.Marshal(map[string]any{kind: value})
 		if err != nil || string(line) == last[kind] {
 			return // nothing new
 		}
+
 		last[kind] = string(line)
 		_, _ = w.Write(append(line, '\n')) // if the page has gone, the context ends
 		_ = http.NewResponseController(w).Flush()
 	}
-	var next time.Time
-	var seen int64
+
+	// Try to open the network once a second, and after each command.
+	var nextAttempt time.Time
+	var seenCommands int64
 	for delay := time.Duration(0); wait.Sleep(r.Context(), delay); delay = pollInterval {
-		if time.Now().Before(next) && commands.Load() == seen {
+		if time.Now().Before(nextAttempt) && commands.Load() == seenCommands {
 			continue
 		}
-		next, seen = time.Now().Add(time.Second), commands.Load()
+		nextAttempt = time.Now().Add(time.Second)
+		seenCommands = commands.Load()
+
 		network, err := o.StateDir.Open(o.Network)
 		if err != nil {
 			send("ended", map[string]string{"message": err.Error(), "hint": problem.HintOf(err)})
 			continue
 		}
+
 		clear(last)
 		f := follower{send: send, network: network, commands: commands, burst: newBurst()}
 		f.run(r.Context())
@@ -53,38 +60,43 @@ func (o Options) follow(w http.ResponseWriter, r *http.Request, commands *atomic
 // pollInterval is how often a follower checks whether it has something to report.
 const pollInterval = 50 * time.Millisecond
 
-// follower follows one running network.
+// A follower reports one running network to the page. It watches the events of the nodes, and periodically surveys
+// their status.
 type follower struct {
-	send      func(kind string, value any)
-	network   *cluster.Network
+	send    func(kind string, value any)
+	network *cluster.Network
+
 	burst     burst
 	keys      liveKeys
 	estimates liveEstimates
-	looked    time.Time           // when the last look was over
-	resting   recording.Recording // the network at the last look, without messages
-	running   int                 // nodes
-	latency   time.Duration
 
-	commands *atomic.Int64 // how many the page has run
-	changed  atomic.Bool   // a member, a link or a process, since the last look began
+	surveyedAt time.Time           // when the last survey ended
+	resting    recording.Recording // the network at the last survey, without messages
+	running    int                 // the number of running nodes at the last survey
+	latency    time.Duration       // the longest latency of the links
+
+	commands *atomic.Int64 // the number of commands that the page has run
+	changed  atomic.Bool   // a member, a link or a process has changed since the last survey began
 }
 
-// run returns when the network or ctx has ended.
+// run reports the network until the network or ctx has ended.
 func (f *follower) run(ctx context.Context) {
 	watched, err := f.network.Reload()
 	if err != nil {
 		return
 	}
+
 	ctx, cancel := context.WithCancel(ctx)
-	var looking sync.WaitGroup
-	defer looking.Wait()
+	var reporting sync.WaitGroup
+	defer reporting.Wait()
 	defer cancel()
+
 	_ = observe.Watch(ctx, watched, observe.WatchOptions{ // an error means that the network has ended
 		Query: wire.WatchRequest{Deliveries: true, Links: true, Members: true, State: true, Estimates: true},
 		Begun: func(int, []int) {
-			looking.Go(func() {
+			reporting.Go(func() {
 				defer cancel()
-				f.lookAround(ctx)
+				f.report(ctx)
 			})
 		},
 		Tell: f.note,
@@ -93,33 +105,42 @@ func (f *follower) run(ctx context.Context) {
 }
 
 func (f *follower) note(events []observe.Event) error {
-	if slices.ContainsFunc(events, func(e observe.Event) bool {
+	isChange := func(e observe.Event) bool {
 		return e.Event.Event == wire.MemberEvent || e.Event.Event == wire.LinkEvent || e.State != ""
-	}) {
+	}
+	if slices.ContainsFunc(events, isChange) {
 		f.changed.Store(true)
 	}
+
 	f.keys.add(events)
 	f.estimates.add(events)
 	return f.burst.add(events)
 }
 
-// lookAround asks the nodes how they are, again and again, but rests for most of the time. When messages have
-// arrived, it asks how. It returns when the network or ctx has ended.
-func (f *follower) lookAround(ctx context.Context) {
-	var seen int64 // commands
-	for next := time.Now(); wait.Sleep(ctx, pollInterval); {
-		// A paused node makes the rest longer than a suspicion lasts.
-		isUrgent := f.changed.Load() && time.Since(f.looked) > time.Second/2 || f.commands.Load() != seen
-		if start := time.Now(); start.After(next) || isUrgent {
+// report surveys the nodes repeatedly, but pauses for most of the time. It also sends how new messages and values
+// have spread. It returns when the network or ctx has ended.
+func (f *follower) report(ctx context.Context) {
+	var seenCommands int64
+	nextSurvey := time.Now()
+	for wait.Sleep(ctx, pollInterval) {
+		// A change must not wait for nextSurvey: a paused node slows down each survey, and so makes the interval
+		// between surveys longer than a suspicion lasts.
+		isOutdated := f.changed.Load() && time.Since(f.surveyedAt) > time.Second/2
+		hasNewCommand := f.commands.Load() != seenCommands
+		start := time.Now()
+		if start.After(nextSurvey) || isOutdated || hasNewCommand {
 			f.changed.Store(false)
-			seen = f.commands.Load()
-			if errors.Is(f.look(ctx), problem.NotRunning) {
+			seenCommands = f.commands.Load()
+			if err := f.survey(ctx); errors.Is(err, problem.NotRunning) {
 				return
 			}
-			next = time.Now().Add(max(time.Second, 3*time.Since(start)))
+			pause := max(time.Second, 3*time.Since(start))
+			nextSurvey = time.Now().Add(pause)
 		}
+
 		f.trace(ctx)
-		if r := f.resting; f.keys.record(&r, f.latency) {
+		r := f.resting
+		if hasChanges := f.keys.record(&r, f.latency); hasChanges {
 			f.send("recording", r)
 		}
 		if keys, ok := f.keys.current(); ok {
@@ -131,20 +152,27 @@ func (f *follower) lookAround(ctx context.Context) {
 	}
 }
 
-// trace shows how the messages of a burst have spread, if that is over.
+// trace sends how the messages of the current burst have spread, if the burst has ended.
 func (f *follower) trace(ctx context.Context) {
 	asking, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
+
 	messages, start := f.burst.settled(f.running, f.latency)
 	var all []observe.Traced
+
 	for _, m := range messages {
-		traced, err := observe.Trace(asking, f.network, m.id) // it fails if all that had it have died
-		// The latest message may be newer than the page, and half-way: it gets a burst of its own.
-		tooNew := m.id == "" && traced.AcceptedNS > f.looked.UnixNano()
-		if err == nil && !tooNew {
+		traced, err := observe.Trace(asking, f.network, m.id)
+		if err != nil {
+			continue // for example, all nodes that had the message have died
+		}
+		// The placeholder of newBurst may find a message that was published after the page was opened, and is still
+		// spreading. Such a message gets a burst of its own.
+		isTooNew := m.id == "" && traced.AcceptedNS > f.surveyedAt.UnixNano()
+		if !isTooNew {
 			all = append(all, traced)
 		}
 	}
+
 	for _, messages := range splitByTopic(all) {
 		r := f.resting
 		setTopic(&r, messages[0].Topic, f.network.Record())

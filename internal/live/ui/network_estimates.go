@@ -9,7 +9,7 @@ import (
 	"gossip/internal/web/recording"
 )
 
-// liveEstimates collects the estimates that real nodes report; with learning, their test errors.
+// liveEstimates collects the estimates that real nodes report, or their test errors if the protocol learns.
 type liveEstimates struct {
 	mu     sync.Mutex
 	byNode map[int]float64
@@ -21,6 +21,7 @@ func (l *liveEstimates) add(events []observe.Event) {
 	if l.byNode == nil {
 		l.byNode = make(map[int]float64)
 	}
+
 	for _, e := range events {
 		switch {
 		case e.Estimate != nil:
@@ -33,7 +34,7 @@ func (l *liveEstimates) add(events []observe.Event) {
 	}
 }
 
-// span returns the lowest and the highest estimate of the honest nodes; nil if there is none.
+// span returns the lowest and the highest estimate of the honest nodes, or nil if they have no estimates.
 func (l *liveEstimates) span(network recording.Recording) []float64 {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -41,6 +42,7 @@ func (l *liveEstimates) span(network recording.Recording) []float64 {
 	for _, i := range network.Byzantine {
 		delete(honest, network.IDs[i])
 	}
+
 	all := slices.Sorted(maps.Values(honest))
 	if len(all) == 0 {
 		return nil

@@ -13,42 +13,42 @@ import (
 	"gossip/internal/web/recording"
 )
 
-// maxChanges bounds the changes that are kept of one key.
+// maxChanges limits the number of changes that are kept for one key.
 const maxChanges = 10_000
 
-// liveKeys follows the shared state of real nodes: which values they hold, and how new ones spread.
+// liveKeys follows the shared state of real nodes: which values they hold, and how new values spread.
 type liveKeys struct {
 	mu    sync.Mutex
-	keys  []*liveKey // at most maxTraced; the one that changed last is at the end
+	keys  []*liveKey // at most maxTraced keys; the key that changed last is at the end
 	first time.Time  // when the first change that is not recorded yet was reported; zero if there is none
 	last  time.Time  // when a change was last reported
 
-	reports map[int]int          // by node: how many changes it has reported
-	known   map[int]stateVersion // by node: what was read from it
+	reports map[int]int          // the number of changes that each node has reported, by node ID
+	known   map[int]stateVersion // the version of the state that was last read from each node, by node ID
 }
 
-// liveKey is a key of the shared state. Its maps have the value of each node that holds one, by ID.
+// liveKey is a key of the shared state.
 type liveKey struct {
 	name    string
-	now     map[int]string
-	before  map[int]string  // the changes
-	changes []observe.Event // that are not recorded yet
-	newest  string          // the value that was written last, if that was seen
+	now     map[int]string  // the current value at each node that holds the key, by node ID
+	before  map[int]string  // the values before the unrecorded changes, by node ID
+	changes []observe.Event // the changes that are not recorded yet
+	newest  string          // the value that was written last, if the write was observed
 }
 
 // keyHolders says which nodes hold which value of a key.
 type keyHolders struct {
 	Key    string         `json:"key"`
-	Values []valueHolders `json:"values"` // the one that was written last is at the end, if that is known
+	Values []valueHolders `json:"values"` // the value that was written last is at the end, if it is known
 }
 
 type valueHolders struct {
-	Value string `json:"value"` // its beginning, if it is long
-	Text  string `json:"text"`  // as that of a message in a recording
+	Value string `json:"value"` // the value, or its beginning if it is long
+	Text  string `json:"text"`  // the text of the message that stands for this value in a recording
 	IDs   []int  `json:"ids"`
 }
 
-// valueText names a value of a key in a recording. All kinds of key are written alike.
+// valueText returns the text that names a value of a key in a recording. All kinds of keys have the same format.
 func valueText(key, value string) string { return text.KeyValue(key, "register", value) }
 
 func (l *liveKeys) add(events []observe.Event) {
@@ -57,6 +57,7 @@ func (l *liveKeys) add(events []observe.Event) {
 	if l.reports == nil {
 		l.reports = make(map[int]int)
 	}
+
 	for _, e := range events {
 		if e.Event.Event == wire.StateEvent {
 			l.reports[e.Node]++
@@ -66,42 +67,51 @@ func (l *liveKeys) add(events []observe.Event) {
 }
 
 func (l *liveKeys) addChange(e observe.Event) {
-	if l.last = time.Now(); l.first.IsZero() {
+	l.last = time.Now()
+	if l.first.IsZero() {
 		l.first = l.last
 	}
+
 	k := l.moveToEnd(e.Key)
 	if k == nil {
 		return
 	}
+
 	if len(k.changes) == 0 {
 		k.before = maps.Clone(k.now)
 	}
 	if k.now[e.Node] == e.Value && k.before[e.Node] == e.Value {
-		delete(k.before, e.Node) // it was read from the node before this report came
+		delete(k.before, e.Node) // the new value was read from the node before this report arrived
 	}
-	k.changes = append(k.changes[max(len(k.changes)+1-maxChanges, 0):], e)
-	if k.now[e.Node] = e.Value; e.Kind == "" {
+	if len(k.changes) >= maxChanges {
+		k.changes = k.changes[1:]
+	}
+	k.changes = append(k.changes, e)
+
+	if e.Kind == "" { // the node does not hold the key
 		delete(k.now, e.Node)
+	} else {
+		k.now[e.Node] = e.Value
 	}
 	if e.From == 0 {
 		k.newest = e.Value
 	}
 }
 
-// moveToEnd returns a key as the one that changed last. A new key replaces the one that has been unchanged for
-// the longest time. The result is nil if all others are still spreading.
+// moveToEnd makes a key the one that changed last, and returns it. If l.keys is full, a new key replaces the key that
+// has been unchanged for the longest time. If even that key has unrecorded changes, moveToEnd returns nil.
 func (l *liveKeys) moveToEnd(name string) *liveKey {
 	k := &liveKey{name: name, now: make(map[int]string)}
-	switch i := l.index(name); {
-	case i >= 0:
+	if i := l.index(name); i >= 0 {
 		k = l.keys[i]
 		l.keys = slices.Delete(l.keys, i, i+1)
-	case len(l.keys) < maxTraced:
-	case len(l.keys[0].changes) > 0:
-		return nil
-	default:
+	} else if len(l.keys) >= maxTraced {
+		if len(l.keys[0].changes) > 0 {
+			return nil
+		}
 		l.keys = slices.Delete(l.keys, 0, 1)
 	}
+
 	if len(k.now) == 0 {
 		clear(l.known) // other nodes may hold an earlier value that was not read
 	}
@@ -113,17 +123,18 @@ func (l *liveKeys) index(name string) int {
 	return slices.IndexFunc(l.keys, func(k *liveKey) bool { return k.name == name })
 }
 
-// current returns the keys that nodes hold, the latest first. While a change spreads, ok is false, so that its
-// recording comes before its result; but not for longer than 2 s.
+// current returns the keys that nodes hold, the most recently changed key first. While a change spreads, ok is false
+// for up to 2 s, so that the page gets the recording of the change before its result.
 func (l *liveKeys) current() (keys []keyHolders, ok bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if !l.first.IsZero() && time.Since(l.first) < 2*time.Second {
 		return nil, false
 	}
+
 	for _, k := range slices.Backward(l.keys) {
 		if len(k.now) > 0 {
-			keys = append(keys, keyHolders{k.name, k.holders()})
+			keys = append(keys, keyHolders{Key: k.name, Values: k.holders()})
 		}
 	}
 	return text.OrEmpty(keys), true
@@ -132,35 +143,43 @@ func (l *liveKeys) current() (keys []keyHolders, ok bool) {
 func (k *liveKey) holders() (values []valueHolders) {
 	ids := make(map[string][]int)
 	for _, id := range slices.Sorted(maps.Keys(k.now)) {
-		ids[k.now[id]] = append(ids[k.now[id]], id)
+		value := k.now[id]
+		ids[value] = append(ids[value], id)
 	}
+
 	order := slices.Sorted(maps.Keys(ids))
 	if i := slices.Index(order, k.newest); i >= 0 {
-		order = append(slices.Delete(order, i, i+1), k.newest)
+		order = slices.Delete(order, i, i+1)
+		order = append(order, k.newest)
 	}
+
 	for _, value := range order {
-		values = append(values, valueHolders{value, valueText(k.name, value), ids[value]})
+		values = append(values, valueHolders{Value: value, Text: valueText(k.name, value), IDs: ids[value]})
 	}
 	return values
 }
 
-// record adds the keys that have changed to a recording, if no more changes come. It reports whether there is
-// something to show. Only a value that was written meanwhile has an origin; others have the origin -1.
+// record adds the changes of the keys to a recording, once the changes have stopped. It reports whether there is
+// something to show. Only a value whose write is among these changes has an origin; other values have the origin -1.
 func (l *liveKeys) record(r *recording.Recording, latency time.Duration) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.first.IsZero() || time.Since(l.last) < time.Second/2+4*latency { // a hop takes three packets
+	quietTime := time.Second/2 + 4*latency // a hop takes three packets
+	if l.first.IsZero() || time.Since(l.last) < quietTime {
 		return false
 	}
+
 	l.first = time.Time{}
 	held := make(recording.HeldValues)
 	var events []observe.Event
 	for _, k := range l.keys {
 		if len(k.changes) > 0 {
 			addEarlierValues(r, held, k)
-			events, k.changes = append(events, k.changes...), nil
+			events = append(events, k.changes...)
+			k.changes = nil
 		}
 	}
+
 	if len(events) == 0 {
 		return false
 	}
@@ -168,43 +187,55 @@ func (l *liveKeys) record(r *recording.Recording, latency time.Duration) bool {
 	return addValueChanges(r, held, events, latency)
 }
 
-// addEarlierValues gives the nodes the values that they had before a key changed, from the start.
+// addEarlierValues adds the values that the nodes had before a key changed, as held from the start of the recording.
 func addEarlierValues(r *recording.Recording, held recording.HeldValues, k *liveKey) {
 	for node, id := range r.IDs {
 		if value, has := k.before[id]; has {
 			message := r.AddValue(held, node, -1, 0, k.name, valueText(k.name, value))
-			r.Messages[message].Origin, r.Messages[message].At = -1, -1
+			r.Messages[message].Origin = -1
+			r.Messages[message].At = -1
 		}
 	}
 }
 
-// addValueChanges adds what nodes have reported, in the order of time, and reports whether a value has changed.
-// Time 0 is the first write, or when the packet of the first change was sent.
+// addValueChanges adds the changes that nodes have reported, and reports whether any value has changed. The events
+// must be ordered by time. Time 0 is the first write or, if the first change came from a peer, when its packet was
+// sent.
 func addValueChanges(r *recording.Recording, held recording.HeldValues, events []observe.Event,
 	latency time.Duration) (changed bool) {
-	start, flight := events[0].TimeNS, latency.Microseconds()+100
+	flightMicros := latency.Microseconds() + 100
+	startNS := events[0].TimeNS
 	if events[0].From != 0 {
-		start -= 1000 * flight
+		startNS -= 1000 * flightMicros
 	}
+
 	for _, e := range events {
 		node, from := slices.Index(r.IDs, e.Node), slices.Index(r.IDs, e.From)
 		if node < 0 {
 			continue
 		}
-		at, known := (e.TimeNS-start)/1000, len(r.Messages)
+
+		at := (e.TimeNS - startNS) / 1000 // in µs
+		messagesBefore := len(r.Messages)
 		message := r.AddValue(held, node, from, at, e.Key, text.KeyValue(e.Key, e.Kind, e.Value))
 		if message < 0 {
-			continue
+			continue // the node had the value already
 		}
-		changed, r.End = true, at
-		switch m := &r.Messages[message]; {
-		case e.From == 0 && m.Origin < 0:
-			m.Origin, m.At = node, max(m.At, 0)
-		case e.From != 0 && message == known:
-			m.Origin = -1
+		changed = true
+		r.End = at
+
+		m := &r.Messages[message]
+		isWrite := e.From == 0
+		isNewValue := message == messagesBefore
+		switch {
+		case isWrite && m.Origin < 0:
+			m.Origin = node
+			m.At = max(m.At, 0)
+		case !isWrite && isNewValue:
+			m.Origin = -1 // the write has not been observed
 		}
 		if from >= 0 {
-			r.Packets.Add(from, node, max(at-flight, 0), at, recording.FirstCopy, message)
+			r.Packets.Add(from, node, max(at-flightMicros, 0), at, recording.FirstCopy, message)
 		}
 	}
 	return changed

@@ -10,8 +10,8 @@ import (
 	"gossip/internal/cluster"
 )
 
-// maxReadBytes is the largest shared state that is read whole. Of a larger one, only the keys are read whose
-// changes were seen.
+// maxReadBytes is the size of the largest shared state that is read completely. From a larger state, only the keys
+// whose changes were observed are read.
 const maxReadBytes = 64 << 10
 
 // stateVersion changes when a node restarts, and when its shared state grows or shrinks.
@@ -19,8 +19,8 @@ type stateVersion struct {
 	startedNS, bytes int64
 }
 
-// read asks the nodes for the values that they have not reported: those from before the page was opened, and
-// those that a new process has fetched. It forgets the values of nodes that are dead or removed.
+// read asks the nodes for the values that they have not reported: the values from before the page was opened, and
+// the values that a new process has fetched. It forgets the values of nodes that are dead or removed.
 func (l *liveKeys) read(ctx context.Context, network *cluster.Network, nodes []cluster.NodeInfo) {
 	unread, names, reports := l.beginRead(nodes)
 	values := make([]map[string]string, len(unread))
@@ -29,16 +29,20 @@ func (l *liveKeys) read(ctx context.Context, network *cluster.Network, nodes []c
 		reading.Go(func() { values[i] = readValues(ctx, network, node, names) })
 	}
 	reading.Wait()
+
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for i, node := range unread {
-		if values[i] != nil && l.reports[node.ID] == reports[node.ID] { // else the next look reads it again
+		// If the node has reported a change meanwhile, the values may be stale. The next survey reads them again.
+		hasChanged := l.reports[node.ID] != reports[node.ID]
+		if values[i] != nil && !hasChanged {
 			l.setValues(node, values[i])
 		}
 	}
 }
 
-// beginRead returns the nodes to read, the keys that are followed, and the counts of reports until now.
+// beginRead returns the nodes to read, the names of the keys that are followed, and how many changes each node has
+// reported so far.
 func (l *liveKeys) beginRead(nodes []cluster.NodeInfo) (
 	unread []cluster.NodeInfo, names []string, reports map[int]int) {
 	l.mu.Lock()
@@ -47,6 +51,7 @@ func (l *liveKeys) beginRead(nodes []cluster.NodeInfo) (
 	if !l.first.IsZero() {
 		return nil, nil, nil // the values are changing
 	}
+
 	for _, node := range nodes {
 		if node.State == cluster.NodeRunning && l.known[node.ID] != versionOf(node) {
 			unread = append(unread, node)
@@ -59,10 +64,10 @@ func (l *liveKeys) beginRead(nodes []cluster.NodeInfo) (
 }
 
 func versionOf(node cluster.NodeInfo) stateVersion {
-	return stateVersion{node.Status.StartedNS, node.Status.StateBytes}
+	return stateVersion{startedNS: node.Status.StartedNS, bytes: node.Status.StateBytes}
 }
 
-// forgetOthers drops the values of all nodes but the live ones among these.
+// forgetOthers drops the values of every node that is dead or is not among the given nodes.
 func (l *liveKeys) forgetOthers(nodes []cluster.NodeInfo) {
 	isLive := make(map[int]bool)
 	for _, node := range nodes {
@@ -73,13 +78,14 @@ func (l *liveKeys) forgetOthers(nodes []cluster.NodeInfo) {
 	}
 }
 
-// setValues replaces what is known of a node. Further keys are followed as long as there is space.
+// setValues replaces the known values of a node. It starts to follow new keys as long as l.keys has room.
 func (l *liveKeys) setValues(node cluster.NodeInfo, values map[string]string) {
 	for _, name := range slices.Sorted(maps.Keys(values)) {
 		if len(l.keys) < maxTraced && l.index(name) < 0 {
 			l.keys = slices.Insert(l.keys, 0, &liveKey{name: name, now: make(map[int]string)})
 		}
 	}
+
 	for _, k := range l.keys {
 		if value, has := values[k.name]; has {
 			k.now[node.ID] = value
@@ -87,13 +93,15 @@ func (l *liveKeys) setValues(node cluster.NodeInfo, values map[string]string) {
 			delete(k.now, node.ID)
 		}
 	}
+
 	if l.known == nil {
 		l.known = make(map[int]stateVersion)
 	}
 	l.known[node.ID] = versionOf(node)
 }
 
-// readValues returns the values of a node by key, shortened as in its reports; nil if it does not answer.
+// readValues returns the values of a node by key, shortened as in its reports. It returns nil if the node does not
+// answer.
 func readValues(ctx context.Context, network *cluster.Network, node cluster.NodeInfo,
 	names []string) map[string]string {
 	const maxRunes = 200 // see crdt.Replica.Excerpt
@@ -104,6 +112,7 @@ func readValues(ctx context.Context, network *cluster.Network, node cluster.Node
 	if node.Status.StateBytes <= maxReadBytes {
 		names = []string{""} // all keys
 	}
+
 	client, err := network.Dial(ctx, node.ID)
 	if err != nil {
 		return nil

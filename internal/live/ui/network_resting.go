@@ -11,37 +11,45 @@ import (
 	"gossip/internal/web/recording"
 )
 
-// restingNetwork is a recording of the network without messages. What is down is so from its start.
+// restingNetwork returns a recording of the network without messages. The nodes and links that are down are shown
+// as down from the start.
 func restingNetwork(rec record.Network, nodes []cluster.NodeInfo) recording.Recording {
 	r := recording.Recording{Title: "network " + rec.Network, Kind: rec.Topology.Kind, Seed: rec.Topology.Seed}
 	r.Protocol, _ = rec.Settings()
+
 	for _, node := range nodes {
 		r.IDs = append(r.IDs, node.ID)
 		if group := rec.Group(node.ID); group != record.NoGroup || r.Groups != nil {
 			r.Groups = append(r.Groups, group)
 		}
 	}
-	r.Names, r.Note = rec.File.Labels(r.IDs), rec.File.Note
+
+	r.Names = rec.File.Labels(r.IDs)
+	r.Note = rec.File.Note
 	r.SetCoordinates(rec.File.Positions)
 	addActivePartitions(&r, rec.Faults)
+
 	for i, node := range nodes {
 		if node.State == cluster.NodeDead {
 			r.Changes.Add(i, -1, 0, false)
 		}
 		if conduct := rec.Conduct(node.ID); conduct != gossip.Honest {
-			r.Byzantine, r.Conducts = append(r.Byzantine, i),
-				append(r.Conducts, recording.ConductChange{Node: i, Conduct: conduct})
+			r.Byzantine = append(r.Byzantine, i)
+			r.Conducts = append(r.Conducts, recording.ConductChange{Node: i, Conduct: conduct})
 		}
+
 		for _, peer := range rec.Peers(node.ID) {
-			at := slices.Index(r.IDs, peer.ID)
-			if at > i { // each edge once
-				r.Edges = append(r.Edges, i, at)
+			peerIndex := slices.Index(r.IDs, peer.ID)
+			if peerIndex > i { // add each edge only once
+				r.Edges = append(r.Edges, i, peerIndex)
 			}
-			if !rec.HasMembership() && (peer.Loss == 1 || slices.Contains(node.Down, peer.ID)) {
-				r.Changes.Add(i, at, 0, false)
+			isLinkDown := peer.Loss == 1 || slices.Contains(node.Down, peer.ID)
+			if isLinkDown && !rec.HasMembership() {
+				r.Changes.Add(i, peerIndex, 0, false)
 			}
 		}
 	}
+
 	protocol, err := catalog.NewProtocolOver(rec.Membership, rec.Protocol, rec.Params)
 	if err == nil && protocol.HasMembership() {
 		r.SetMembership(protocol)
@@ -50,7 +58,7 @@ func restingNetwork(rec record.Network, nodes []cluster.NodeInfo) recording.Reco
 	return r
 }
 
-// addActivePartitions divides a running network from the start of the recording.
+// addActivePartitions adds the active partitions of a running network, as in force from the start of the recording.
 func addActivePartitions(r *recording.Recording, faults []record.Fault) {
 	var active []fault.Change
 	for _, f := range faults {
@@ -61,7 +69,7 @@ func addActivePartitions(r *recording.Recording, faults []record.Fault) {
 	r.Divide(0, active)
 }
 
-// addRunning adds what the running nodes know now.
+// addRunning adds the current peers and opinions of the running nodes.
 func addRunning(m *recording.Members, nodes []cluster.NodeInfo) {
 	for i, node := range nodes {
 		if node.Members == nil {

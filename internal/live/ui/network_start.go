@@ -15,8 +15,8 @@ import (
 	"gossip/internal/plugin/catalog"
 )
 
-// The sizes of a network that the page starts. Each node is a process. The default topology has three links at
-// each node, and so needs an even number of nodes.
+// These are the sizes of a network that the page starts. Each node is a process. The default topology has three
+// links at each node, and so needs an even number of nodes.
 const (
 	minStartNodes     = 4
 	defaultStartNodes = 16
@@ -29,7 +29,7 @@ type networkStatus struct {
 	Running bool     `json:"running"`
 	Flags   []string `json:"flags"` // -N and --state-dir, unless they are the defaults
 
-	// What the page may start.
+	// The remaining fields describe the networks that the page may start.
 	Open            bool   `json:"open"`
 	MinNodes        int    `json:"min_nodes"`
 	MaxNodes        int    `json:"max_nodes"`
@@ -39,10 +39,19 @@ type networkStatus struct {
 
 func (o Options) status(*http.Request) (networkStatus, error) {
 	_, err := o.StateDir.Open(o.Network)
-	s := networkStatus{Name: o.Network, Running: err == nil, Flags: []string{}, Open: o.OpenNodes,
-		MinNodes: minStartNodes, MaxNodes: maxStartNodes, DefaultNodes: defaultStartNodes,
-		DefaultProtocol: catalog.DefaultProtocol}
-	if o.Network != cmp.Or(os.Getenv("GOSSIP_NETWORK"), "default") {
+	s := networkStatus{
+		Name:            o.Network,
+		Running:         err == nil,
+		Flags:           []string{},
+		Open:            o.OpenNodes,
+		MinNodes:        minStartNodes,
+		MaxNodes:        maxStartNodes,
+		DefaultNodes:    defaultStartNodes,
+		DefaultProtocol: catalog.DefaultProtocol,
+	}
+
+	defaultNetwork := cmp.Or(os.Getenv("GOSSIP_NETWORK"), "default")
+	if o.Network != defaultNetwork {
 		s.Flags = append(s.Flags, "-N", o.Network)
 	}
 	if root, _ := statedir.DefaultRoot(os.Getenv); root != o.StateDir.Path {
@@ -51,32 +60,43 @@ func (o Options) status(*http.Request) (networkStatus, error) {
 	return s, nil
 }
 
-// startChoices are all that a request can say about a new network. Empty fields mean the defaults.
+// startChoices holds everything that a request can choose for a new network. Empty fields mean the defaults.
 type startChoices struct {
 	Nodes      *int   `json:"nodes"`
 	Protocol   string `json:"protocol"`
 	Membership string `json:"membership"`
 }
 
-// words validates the choices and returns their command line. Its names come from the catalog, not from the
-// request.
+// words validates the choices and returns their command line. The names of the protocol and the membership in it
+// come from the catalog, not from the request.
 func (c startChoices) words(open bool) ([]string, error) {
-	nodes := *cmp.Or(c.Nodes, new(defaultStartNodes))
+	nodes := defaultStartNodes
+	if c.Nodes != nil {
+		nodes = *c.Nodes
+	}
 	if nodes < minStartNodes || nodes > maxStartNodes || nodes%2 == 1 {
 		return nil, problem.Usagef("the web UI starts an even number of nodes from %d to %d, not %d",
 			minStartNodes, maxStartNodes, nodes).WithHint("use gossip start-network -n N for other sizes")
 	}
+
 	protocol, err := catalog.NewProtocolOver(cmp.Or(c.Membership, catalog.Static), c.Protocol, nil)
 	if err != nil {
 		return nil, problem.AsUsage(err)
 	}
-	return []string{"start-network", "--num-nodes", strconv.Itoa(nodes), "--protocol", protocol.Info().Name,
-		"--membership", cmp.Or(protocol.Membership().Name, catalog.Static), "--ports-origin", "0",
-		"--open=" + strconv.FormatBool(open), "--quiet"}, nil
+
+	return []string{
+		"start-network",
+		"--num-nodes", strconv.Itoa(nodes),
+		"--protocol", protocol.Info().Name,
+		"--membership", cmp.Or(protocol.Membership().Name, catalog.Static),
+		"--ports-origin", "0",
+		"--open=" + strconv.FormatBool(open),
+		"--quiet",
+	}, nil
 }
 
-// start starts the network, and replies when it runs. The nodes are sessions of their own, so they outlive
-// the UI. If the request ends first, no node is left.
+// start starts the network, and replies when it runs. Each node runs in its own process session, so the nodes outlive
+// the UI. If the request ends before the network runs, no node is left running.
 func (o Options) start(r *http.Request) (networkStatus, error) {
 	var choices startChoices
 	decoder := json.NewDecoder(r.Body)
@@ -85,6 +105,7 @@ func (o Options) start(r *http.Request) (networkStatus, error) {
 		return networkStatus{}, problem.Usagef("cannot read the choices for the network: %v", err).
 			WithHint(`send a JSON object with any of "nodes", "protocol" and "membership"`)
 	}
+
 	words, err := choices.words(o.OpenNodes)
 	if err != nil {
 		return networkStatus{}, err
@@ -92,6 +113,7 @@ func (o Options) start(r *http.Request) (networkStatus, error) {
 	if err := o.checkNoJournals(r.Context()); err != nil {
 		return networkStatus{}, err
 	}
+
 	if _, err := o.runCommand(r.Context(), words); err != nil {
 		return networkStatus{}, err
 	}
@@ -101,9 +123,8 @@ func (o Options) start(r *http.Request) (networkStatus, error) {
 // checkNoJournals refuses to replace a durable network that has ended, because that would delete its data.
 func (o Options) checkNoJournals(ctx context.Context) error {
 	networks, err := o.StateDir.Networks(ctx)
-	if slices.ContainsFunc(networks, func(n cluster.Summary) bool {
-		return n.Network == o.Network && n.Durable && n.Alive == 0
-	}) {
+	wouldLoseData := func(n cluster.Summary) bool { return n.Network == o.Network && n.Durable && n.Alive == 0 }
+	if slices.ContainsFunc(networks, wouldLoseData) {
 		return problem.Usagef("network %q is durable, and starting a new one would delete its data", o.Network).
 			WithHint("resume it with gossip start-network --resume -N " + o.Network +
 				", or choose another name with gossip ui -N NAME")

@@ -15,27 +15,38 @@ import (
 	"gossip/internal/web/recording"
 )
 
-// networkState is a running network at rest, and how its nodes are.
+// networkState describes a running network and the state of its nodes, without messages.
 type networkState struct {
 	recording.Recording
-	States []cluster.NodeStatus `json:"states"` // by index
+	States []cluster.NodeStatus `json:"states"` // the state of each node, in the order of Recording.IDs
 	Faults []record.Fault       `json:"faults"`
 
 	Computes string `json:"computes"` // mean, median or model; "" if the protocol spreads messages
 
-	StartedMS  int64    `json:"started_ms"` // Unix ms; tells it from an earlier network of that name
+	// StartedMS is when the network was started, in Unix ms. It distinguishes the network from an earlier network
+	// with the same name.
+	StartedMS  int64    `json:"started_ms"`
 	Membership string   `json:"membership"`
-	Topics     []string `json:"topics"`  // that have subscribers
-	CanLie     bool     `json:"can_lie"` // the fault lie has an effect
+	Topics     []string `json:"topics"`  // the topics that have subscribers
+	CanLie     bool     `json:"can_lie"` // the fault "lie" has an effect
 	Durable    bool     `json:"durable"`
 }
 
 func newNetworkState(resting recording.Recording, rec record.Network, nodes []cluster.NodeInfo) networkState {
-	s := networkState{Recording: resting, Faults: text.OrEmpty(slices.Clone(rec.Faults)), Durable: rec.Durable,
-		Computes: rec.ProtocolInfo().Task.Result, Membership: cmp.Or(rec.Membership, catalog.Static),
-		Topics: text.OrEmpty(slices.Sorted(maps.Keys(rec.Subscribers()))), StartedMS: rec.CreatedNS / 1e6}
-	membership, _ := catalog.LookupMembership(s.Membership) // the nodes run it
+	topics := slices.Sorted(maps.Keys(rec.Subscribers()))
+	s := networkState{
+		Recording:  resting,
+		Faults:     text.OrEmpty(slices.Clone(rec.Faults)),
+		Computes:   rec.ProtocolInfo().Task.Result,
+		StartedMS:  rec.CreatedNS / 1e6,
+		Membership: cmp.Or(rec.Membership, catalog.Static),
+		Topics:     text.OrEmpty(topics),
+		Durable:    rec.Durable,
+	}
+
+	membership, _ := catalog.LookupMembership(s.Membership) // the membership exists, because the nodes run it
 	s.CanLie = catalog.CheckLie(rec.ProtocolInfo(), membership, false) == nil
+
 	for i, active := range s.Faults {
 		s.Faults[i].Text = active.TextWithNames(rec.Names())
 	}
@@ -45,13 +56,15 @@ func newNetworkState(resting recording.Recording, rec record.Network, nodes []cl
 	return s
 }
 
-// load is what all nodes have counted until a moment. What a node has counted is lost when it ends.
+// load holds the sums of the counters of all nodes at one moment. A node's counts are lost when it exits.
 type load struct {
 	At         int64 `json:"at"` // Unix ms
 	Deliveries int64 `json:"deliveries"`
 	Duplicates int64 `json:"duplicates"`
 	Bytes      int64 `json:"bytes"`
-	SlowestMS  int64 `json:"slowest_ms"` // the latest delivery of a message since the last look; 0: there was none
+
+	// SlowestMS is the longest time from acceptance to delivery since the last survey; 0 if nothing was delivered.
+	SlowestMS int64 `json:"slowest_ms"`
 }
 
 func (l *load) add(node wire.Traffic) {
@@ -63,27 +76,32 @@ func (l *load) add(node wire.Traffic) {
 	l.Bytes += node.BytesSent
 }
 
-// look tells how the network is, and what it has done.
-func (f *follower) look(ctx context.Context) error {
+// survey asks the nodes for their status, and sends the state and the load of the network to the page.
+func (f *follower) survey(ctx context.Context) error {
 	asking, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()
-	nodes, err := f.network.Nodes(asking) // who has not answered by then is stalled
+	nodes, err := f.network.Nodes(asking) // a node that has not answered in time counts as stalled
 	if len(nodes) == 0 || ctx.Err() != nil {
 		return err
 	}
+
 	rec := f.network.Record()
-	f.resting, f.latency, f.running = restingNetwork(rec, nodes), rec.LongestLatency(), 0
-	f.looked = time.Now()
+	f.resting = restingNetwork(rec, nodes)
+	f.latency = rec.LongestLatency()
+	f.surveyedAt = time.Now()
 	f.burst.setSubscribers(rec.Subscribers())
-	done := load{At: f.looked.UnixMilli(), SlowestMS: f.burst.takeSlowest()}
+
+	total := load{At: f.surveyedAt.UnixMilli(), SlowestMS: f.burst.takeSlowest()}
+	f.running = 0
 	for _, node := range nodes {
-		done.add(node.Traffic)
+		total.add(node.Traffic)
 		if node.State == cluster.NodeRunning {
 			f.running++
 		}
 	}
+
 	f.send("state", newNetworkState(f.resting, rec, nodes))
-	f.send("load", done)
+	f.send("load", total)
 	f.keys.read(asking, f.network, nodes)
 	return nil
 }

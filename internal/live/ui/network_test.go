@@ -155,7 +155,7 @@ func TestAMessageNewerThanThePageWaitsForItsBurst(t *testing.T) {
 	var sent []string
 	f := follower{network: network, burst: newBurst()}
 	f.send = func(kind string, _ any) { sent = append(sent, kind) }
-	require.NoError(t, f.look(t.Context()))
+	require.NoError(t, f.survey(t.Context()))
 	gossipCommand(t, o, "send-message", "1", "new")
 	f.trace(t.Context())
 	assert.Equal(t, []string{"state", "load"}, sent)

@@ -11,13 +11,15 @@ import (
 	"gossip/internal/web/recording"
 )
 
-// runProcesses makes the same run in real processes, and records what they report.
+// runProcesses makes one run of an experiment in real processes, and records what they report.
 func (o Options) runProcesses(ctx context.Context, design *experiment.Design) (*recording.Recording, error) {
-	if setup := design.Points[0].Setup; setup.Load.Count == 0 && len(setup.Writes) == 0 &&
-		setup.Protocol.Info().SpreadsMessages() {
+	setup := design.Points[0].Setup
+	hasWorkload := setup.Load.Count != 0 || len(setup.Writes) > 0
+	if !hasWorkload && setup.Protocol.Info().SpreadsMessages() {
 		return nil, problem.Usagef("real processes record only how messages spread, but messages is 0").
 			WithHint("publish a message, or use the simulator")
 	}
+
 	cfg, messages, err := realrun.Trace(ctx, design,
 		realrun.NodeOptions{Program: o.StateDir.Executable, Open: o.OpenNodes})
 	if err != nil {
@@ -26,22 +28,27 @@ func (o Options) runProcesses(ctx context.Context, design *experiment.Design) (*
 	if len(messages) == 0 {
 		return nil, problem.Usagef("no node accepted the message").WithHint("start the faults later")
 	}
+
 	r := &recording.Recording{Title: "real processes", Protocol: cfg.Protocol.Info().Name, IsReal: true}
 	r.AddNotes(slices.Concat(design.PresetNotes, design.ParamNotes, design.CompressionNotes(), design.ModelNotes)...)
 	if cfg.Protocol.HasMembership() {
 		r.AddNotes("they record how messages spread, but no probes or suspicions")
 	}
+
 	spec := design.Points[0].Setup.Topology
 	spec.Seed = cfg.Seed
 	r.SetGraph(cfg.Graph, spec)
 	r.SetMembership(cfg.Protocol)
 	r.SetAudience(cfg.Byzantine(), cfg.Subscribers)
-	r.AddConducts(cfg.Faults, cfg.Graph.Len(), cfg.Messages[0].At)
-	r.AddRealPartitions(cfg.Faults, cfg.Messages[0].At)
+
+	start := cfg.Messages[0].At // time 0 of the recording
+	r.AddConducts(cfg.Faults, cfg.Graph.Len(), start)
+	r.AddRealPartitions(cfg.Faults, start)
 	addTraced(r, messages, 0, cfg.Network.LongestLatency())
+
 	for _, c := range cfg.Faults {
 		if c.Kind == fault.Down || c.Kind == fault.Up {
-			at := max(c.At-cfg.Messages[0].At, 0).Microseconds()
+			at := max(c.At-start, 0).Microseconds()
 			for _, id := range c.Nodes {
 				r.Changes.Add(id-1, -1, at, c.Kind == fault.Up)
 			}
