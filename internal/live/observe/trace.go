@@ -3,11 +3,8 @@ package observe
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
-	"strconv"
-	"strings"
 	"sync"
 	"time"
 
@@ -330,115 +327,4 @@ func ambiguousError(messageText string, found []wire.TracedMessage) error {
 	}
 	err := fmt.Errorf("%s messages have the text %q", number, text.Excerpt(messageText, 80))
 	return problem.WithHint(err, hint)
-}
-
-// clock formats a time of day, with microseconds.
-func clock(unixNS int64) string { return time.Unix(0, unixNS).Format("15:04:05.000000") }
-
-// WriteText writes the tree and the summary.
-func (t Traced) WriteText(p text.Page) error {
-	excerpt := text.Printable(text.Excerpt(t.Text, 24))
-	p.Printf("\"%s\"%s from %s, accepted %s\n\n",
-		excerpt, MessageSuffix(t.Topic, t.IsUrgent), p.FullName(t.Origin), clock(t.AcceptedNS))
-
-	writeTree(p, treeOf(t.Living), func(b *branch) string {
-		if b.delivery != nil {
-			return fmt.Sprintf("%s  +%s%s", p.Node(b.node), text.ShortTime(b.delivery.At()), t.remarks(b.node))
-		}
-		return fmt.Sprintf("(%s)  %s", p.Node(b.node), t.carrierStatus(b.node))
-	})
-
-	p.Printf("\n")
-	summaryErr := t.summary(p).Write(p)
-	opinionsErr := t.Opinions.WriteText(p)
-	return errors.Join(summaryErr, opinionsErr)
-}
-
-// carrierStatus says why a node that relayed the message does not report the delivery that preceded the relay.
-func (t *Traced) carrierStatus(node int) string {
-	switch {
-	case slices.ContainsFunc(t.Deliveries, func(d Copy) bool { return d.Node == node }):
-		return "lost the message and received it again"
-	case slices.Contains(t.Unanswered, node), slices.Contains(t.silent, node):
-		return "not responding"
-	case slices.ContainsFunc(t.Living, func(n Node) bool { return n.ID == node }):
-		return "no longer has the message"
-	}
-	return "dead or removed"
-}
-
-// shownCopies is how many duplicates are shown for each node.
-const shownCopies = 4
-
-// WriteDuplicates lists for each node the peers that sent it duplicates.
-func (t Traced) WriteDuplicates(p text.Page) error {
-	p.Printf("\nDuplicates per node\n")
-	var table text.Table
-	for rest := t.Redundant; len(rest) > 0; {
-		// The copies are ordered by node, so the first n copies belong to the same node.
-		node := rest[0].Node
-		n := 1
-		for n < len(rest) && rest[n].Node == node {
-			n++
-		}
-		table.Row("", p.Node(node), sendersText(p, rest[:n]))
-		rest = rest[n:]
-	}
-
-	if t.WithoutPath > 0 {
-		table.Row("", "", fmt.Sprintf("and %d more that were counted but not recorded", t.WithoutPath))
-	}
-	return table.Write(p)
-}
-
-// sendersText lists the senders and times of the duplicates at one node, up to shownCopies of them.
-func sendersText(p text.Page, copies []Copy) string {
-	plain := text.Page{Label: p.Label}
-	var words []string
-	for _, c := range copies[:min(len(copies), shownCopies)] {
-		words = append(words, fmt.Sprintf("from %s +%s", plain.Node(c.From), text.ShortTime(c.At())))
-	}
-
-	senders := strings.Join(words, ", ")
-	if len(copies) > shownCopies {
-		senders += fmt.Sprintf(" and %d more", len(copies)-shownCopies)
-	}
-	return senders
-}
-
-func (t *Traced) summary(p text.Page) *text.Table {
-	table := new(text.Table)
-	counted := text.Amount(t.Nodes, countedNoun(len(t.Byzantine), t.Topic))
-	coverage := fmt.Sprintf("%d of %s (%s)", t.Reached, counted, text.Percent(t.Reached, t.Nodes))
-	if len(t.Missing) > 0 {
-		coverage += "; not reached: " + p.NodeList(t.Missing)
-	}
-	table.Row("Coverage", coverage)
-	t.addByzantineRows(table, p)
-
-	for _, m := range t.Milestones {
-		table.Row(fmt.Sprintf("Time to %d%%", m.Percent),
-			fmt.Sprintf("+%s (%s)", text.ShortTime(m.At()), text.Amount(m.Nodes, nodeNoun(t.Topic))))
-	}
-
-	table.Row("Last delivery hop", strconv.Itoa(t.LDH))
-	hops := make([]string, len(t.Hops))
-	for hop, nodes := range t.Hops {
-		hops[hop] = strings.ReplaceAll(fmt.Sprintf("%d at hop %d", nodes, hop), " ", text.NoBreak)
-	}
-	table.Row("Nodes by hop", strings.Join(hops, ", "))
-
-	table.Row("Relays received", strconv.Itoa(t.Relays))
-	table.Row("Duplicates", strconv.Itoa(len(t.Redundant)+t.WithoutPath))
-	rmr := fmt.Sprintf("%.2f", t.RMR)
-	if t.Reached < t.Nodes {
-		rmr += " (meaningful only at 100% coverage)"
-	}
-	table.Row("Redundancy (RMR)", rmr)
-
-	if c := t.Clocks; c != nil {
-		table.Row("Clock uncertainty", fmt.Sprintf("±%s between hosts, after correcting offsets up to %s",
-			text.ShortTime(c.Uncertainty), text.ShortTime(c.Spread)))
-	}
-	return table
 }

@@ -1,12 +1,9 @@
 package observe
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -303,82 +300,6 @@ func (w *Waiter) withTimeout(ctx context.Context, tasks *sync.WaitGroup) (contex
 		}
 	})
 	return ctx, cancel
-}
-
-// lostError is the error for a goal that became unattainable before the timeout.
-func (w *Waiter) lostError(s *Spread, reason, hint string) error {
-	return &problem.Error{
-		Kind: problem.Missed,
-		Text: fmt.Sprintf("reached only %d of %s (%s), but the goal was %v: %s",
-			s.Reached, text.Amount(s.Nodes, s.noun()), text.Percent(s.Reached, s.Nodes), &w.Coverage, reason),
-		Hint: hint,
-	}
-}
-
-// missedError is the error when too few nodes were reached in time.
-func (w *Waiter) missedError(s *Spread, t *tally, wanted wire.AwaitRequest) error {
-	slices.Sort(t.lacking)
-	lack := "lack"
-	if len(t.lacking) == 1 {
-		lack = "lacks"
-	}
-
-	several := wanted.Messages > 0
-	what := "the message"
-	if several {
-		what = "some of the messages"
-	}
-
-	within := w.Timeout.String()
-	if w.Patient {
-		within += " after the protocol's timers"
-	}
-
-	rec := w.network.Record()
-	if current, err := w.network.Reload(); err == nil { // faults may have changed during the wait
-		rec = current.Record()
-	}
-	hint := cmp.Or(
-		faultsHint(rec.Faults, record.Fault.Blocks),
-		t.cutOffHint,
-		w.topicHint(rec, wanted.Origin),
-		missedHint(rec.ProtocolInfo(), several),
-	)
-
-	return &problem.Error{
-		Kind: problem.Missed,
-		Text: fmt.Sprintf("reached only %d of %s (%s) within %s, but the goal was %v: %s %s %s",
-			s.Reached, text.Amount(s.Nodes, s.noun()), text.Percent(s.Reached, s.Nodes),
-			within, &w.Coverage, text.Nodes(t.lacking), lack, what),
-		Hint: hint,
-	}
-}
-
-// faultsHint names the faults that blocks selects, one per line. It returns "" if there are none.
-func faultsHint(faults []record.Fault, blocks func(record.Fault) bool) string {
-	var lines []string
-	for _, f := range faults {
-		if blocks(f) {
-			lines = append(lines, fmt.Sprintf("the fault %s is active; gossip heal %s clears it", f.Quoted(), f.Name))
-		}
-	}
-	return strings.Join(lines, "\n")
-}
-
-// missedHint says what happens to messages that did not reach enough nodes in time.
-func missedHint(protocol gossip.ProtocolInfo, several bool) string {
-	mayDieOut := protocol.Name != "" && !protocol.Reliable
-	switch {
-	case mayDieOut && several:
-		return fmt.Sprintf("protocol %s does not guarantee delivery, so messages may have died out; "+
-			"gossip list-nodes shows how many each node has", protocol.Name)
-	case mayDieOut:
-		return fmt.Sprintf("protocol %s does not guarantee delivery, so the message may have died out; "+
-			"gossip trace shows how far it spread", protocol.Name)
-	case several:
-		return "the messages may still be spreading; gossip list-nodes shows how many each node has"
-	}
-	return "the message may still be spreading; gossip trace shows its progress"
 }
 
 // await waits until one node has the wanted messages, and returns the time from their acceptance to their arrival.

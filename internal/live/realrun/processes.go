@@ -5,11 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math"
 	"os"
-	"slices"
-	"strconv"
-	"sync"
 	"time"
 
 	"gossip/internal/base/problem"
@@ -20,7 +16,6 @@ import (
 	"gossip/internal/core/param"
 	"gossip/internal/core/wire"
 	"gossip/internal/live/observe"
-	"gossip/internal/model/fault"
 	"gossip/internal/model/settings"
 	"gossip/internal/model/trace"
 	"gossip/internal/real/client"
@@ -294,174 +289,7 @@ func (p *processes) poll(ctx context.Context, check func() (done bool, err error
 	return ctx.Err()
 }
 
-// disseminate publishes the messages, applies the faults, and waits until the network is quiet.
-func (p *processes) disseminate(ctx context.Context) (real outcome, err error) {
-	if err := p.waitQuiet(ctx, 0); err != nil { // at the start, the nodes reconcile over new links
-		return real, err
-	}
-	before, err := p.sentTraffic(ctx)
-	if err != nil {
-		return real, err
-	}
-
-	if p.detects && p.Protocol.HasMembership() {
-		if p.members, err = watchMembers(ctx, p.running); err != nil {
-			return real, err
-		}
-		defer p.members.stop()
-	}
-
-	if real.accepted, err = p.publishAll(ctx); err != nil {
-		return real, err
-	}
-	if len(p.Faults) > 0 {
-		if err := p.connect(ctx); err != nil {
-			return real, err
-		}
-	}
-	if err := p.waitQuiet(ctx, len(real.accepted)); err != nil {
-		return real, err
-	}
-
-	after, err := p.sentTraffic(ctx)
-	if err != nil {
-		return real, err
-	}
-	// The traffic is only known if all nodes report it. The counters of a crashed process are lost, and a paused
-	// process does not reply.
-	hasCrash := slices.ContainsFunc(p.Faults, func(c fault.Change) bool { return c.Kind == fault.Down })
-	if !hasCrash && len(p.clients) == len(p.nodes) {
-		real.setTraffic(before, after, p.Graph.Len())
-		if len(p.audience) < len(p.nodes) || p.Among != nil {
-			if err := p.setAudienceTraffic(ctx, &real); err != nil {
-				return real, err
-			}
-		}
-	}
-
-	if p.members != nil {
-		err = p.awaitDetection(ctx, &real.Result)
-	}
-	return real, err
-}
-
-// publishAll publishes all messages and applies the faults, each at its time. Faults at time 0 are in force before
-// the first message. It returns the replies for the messages that their origins accepted.
-func (p *processes) publishAll(ctx context.Context) ([]wire.PostReply, error) {
-	p.faultsBegan = time.Now()
-	var working sync.WaitGroup
-	var faultsErr error
-	applied := make(chan record.Fault, 2*len(p.Faults)) // room for the beginning and the end of each fault
-	working.Go(func() {
-		defer close(applied)
-		faultsErr = p.running.RunFaults(ctx, p.Faults, func(f record.Fault) {
-			if f.At == 0 && !f.Over {
-				p.faultsBegan = time.Now()
-			}
-			p.members.addFault(f)
-			applied <- f
-		})
-	})
-	for _, c := range p.Faults {
-		if c.At == 0 {
-			<-applied
-		}
-	}
-
-	accepted := make([]wire.PostReply, len(p.Messages))
-	errs := make([]error, len(p.Messages))
-	start := time.Now() // as in RunFaults, time begins when the faults at time 0 are in force
-	for i, m := range p.Messages {
-		due := start.Add(m.At)
-		wait.Sleep(ctx, time.Until(due))
-		working.Go(func() { // a paused origin must not delay the later messages
-			accepted[i], errs[i] = p.publish(ctx, i)
-			if len(p.Faults) > 0 && ctx.Err() == nil {
-				errs[i] = nil // a fault may have crashed the origin, which is no error of the run
-			}
-		})
-
-		if p.inTurn {
-			working.Wait()
-			if errs[i] == nil {
-				errs[i] = p.waitQuiet(ctx, i+1)
-			}
-			if errs[i] != nil {
-				break
-			}
-		}
-	}
-	working.Wait()
-
-	p.isUrgent = make(map[string]bool)
-	for i, reply := range accepted {
-		p.isUrgent[reply.ID] = p.Messages[i].IsUrgent
-	}
-	accepted = slices.DeleteFunc(accepted, func(reply wire.PostReply) bool { return reply.ID == "" })
-	errs = append(errs, faultsErr)
-	return accepted, errors.Join(errs...)
-}
-
 // dial connects to a node without using p.running, which another goroutine may be changing.
 func (p *processes) dial(ctx context.Context, id int) (*client.Client, error) {
 	return client.DialWithKey(ctx, p.nodes[id-1].Addr, p.key)
-}
-
-// publish publishes the message with the given index at its origin.
-func (p *processes) publish(ctx context.Context, index int) (wire.PostReply, error) {
-	m := p.Messages[index]
-	post := wire.PostRequest{
-		Text:     cmp.Or(m.Text, "m"+strconv.Itoa(index+1)),
-		Relays:   max(int(m.Relays), 1),
-		Topic:    p.Topic,
-		IsUrgent: m.IsUrgent && !p.NoPriority,
-	}
-
-	accepted, err := request(ctx, m.Origin, func(ctx context.Context) (wire.PostReply, error) {
-		c, err := p.dial(ctx, m.Origin)
-		if err != nil {
-			return wire.PostReply{}, err
-		}
-		defer c.Close()
-		return c.Post(ctx, post)
-	})
-	if err != nil {
-		return wire.PostReply{}, fmt.Errorf("submit message %d: %w", index+1, err)
-	}
-	return accepted, nil
-}
-
-// aggregate waits until the estimates of all nodes are close to the mean of the node IDs, or until the timeout. The
-// median of the IDs equals their mean, but for a median it is also enough that all nodes agree.
-func (p *processes) aggregate(ctx context.Context) (real outcome, err error) {
-	mean := float64(len(p.clients)+1) / 2
-	worst := 0.0 // the largest relative error in the latest poll
-	err = p.poll(ctx, func() (bool, error) {
-		worst = 0
-		real.estimates = nil
-		for _, c := range p.clients {
-			s, err := request(ctx, c.Identity().Node, c.Status)
-			if err != nil {
-				return false, err
-			}
-
-			estimate := 0.0 // a node without an estimate has a relative error of 1
-			if s.Estimate != nil {
-				estimate = *s.Estimate
-			}
-			worst = max(worst, math.Abs(estimate-mean)/mean)
-			real.estimates = append(real.estimates, estimate)
-		}
-
-		agree := p.findsMedian() && slices.Min(real.estimates) == slices.Max(real.estimates)
-		return agree || worst <= cmp.Or(p.Error, meanTolerance), nil
-	})
-
-	if p.findsMedian() {
-		real.setRankError()
-	}
-	created := time.Unix(0, p.running.Record().CreatedNS)
-	real.Set("end_time", time.Since(created).Seconds())
-	real.Set("relative_error", worst)
-	return real, err
 }
