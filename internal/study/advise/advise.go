@@ -17,25 +17,25 @@ type Question struct {
 	Nodes       int        `json:"nodes"`
 	Loss        float64    `json:"loss"`        // the chance that a packet is lost
 	Crash       float64    `json:"crash"`       // the fraction of the nodes that has crashed
-	Reliability float64    `json:"reliability"` // the wanted chance to reach every live node
+	Reliability float64    `json:"reliability"` // the required chance to reach every live node
 	Topology    string     `json:"topology"`    // topology.Random, which is regular, or topology.Full
-	Degree      int        `json:"-"`           // of a random graph; 0: what each protocol needs
+	Degree      int        `json:"-"`           // the degree of a random graph; 0 lets each protocol choose
 	Prefer      Preference `json:"prefer"`
 }
 
-// The bounds of questions.
+// The bounds of the values in a Question.
 const (
-	MinNodes       = 8 // the theory is about large numbers
+	MinNodes       = 8 // the formulas assume a large network
 	MaxNodes       = topology.MaxNodes
-	MaxChance      = 0.9 // of loss and crash
+	MaxChance      = 0.9 // the upper bound of Loss and Crash
 	MinReliability = 0.01
 	MaxReliability = 0.999999999
 	minDegree      = 3
 	MaxDegree      = 1000
-	maxFullNodes   = 10_000 // in a complete graph
+	maxFullNodes   = 10_000 // the number of nodes in the largest complete graph
 )
 
-// validate checks whether the parts of a question go together. The caller has checked the bounds of each.
+// validate checks that the fields of a question are consistent. The caller has checked the bounds of each field.
 func (q Question) validate() error {
 	switch {
 	case q.living() < 2:
@@ -64,6 +64,7 @@ func (q Question) crashed() fault.Nodes {
 	return fault.Nodes{Which: fault.Percentage, Percent: math.Round(q.Crash*100*digits) / digits}
 }
 
+// living returns the number of nodes that have not crashed.
 func (q Question) living() float64 { return float64(q.Nodes - q.crashed().Count(q.Nodes)) }
 
 // aliveChance is the chance that a peer is alive. Nodes send nothing to a dead peer.
@@ -72,12 +73,11 @@ func (q Question) aliveChance() float64 { return q.living() / float64(q.Nodes) }
 // arrivalChance is the chance that a peer is alive and a packet to it arrives.
 func (q Question) arrivalChance() float64 { return q.aliveChance() * (1 - q.Loss) }
 
-// evenDegree returns the degree, or the next one if nodes times degree is odd: there is no such regular
-// graph.
-func (q Question) evenDegree(degree int) int { return degree + degree*q.Nodes%2 }
+// evenDegree returns the degree, plus 1 if nodes times degree is odd, because no such regular graph exists.
+func (q Question) evenDegree(degree int) int { return degree + (degree*q.Nodes)%2 }
 
-// peers returns the number of peers of a node that contacts random ones. With 2 log2 n, it takes hardly more
-// to reach all nodes than in a complete graph. With a high crash rate, more are needed.
+// peers returns the degree for the protocols that contact random peers. Unless the question fixes the degree, it is
+// 2 log2 n, with which reaching all nodes costs hardly more than in a complete graph. A high crash rate raises it.
 func (q Question) peers() int {
 	if q.Topology == topology.Full {
 		return q.Nodes - 1
@@ -85,8 +85,10 @@ func (q Question) peers() int {
 	if q.Degree > 0 {
 		return q.Degree
 	}
+
 	maxDegree := min(MaxDegree, q.Nodes-1)
-	degree := min(maxDegree, max(8, 2*int(math.Ceil(math.Log2(float64(q.Nodes))))))
+	logNodes := int(math.Ceil(math.Log2(float64(q.Nodes))))
+	degree := min(maxDegree, max(8, 2*logNodes))
 	for degree < maxDegree && q.predictReconciliation(float64(degree), 0).Reliability < q.Reliability {
 		degree++
 	}
@@ -109,24 +111,25 @@ type Advice struct {
 	canStart func(nodes, links int) bool // see Options
 
 	Living      int             `json:"living"`
-	Seed        uint64          `json:"seed"` // of the simulations
+	Seed        uint64          `json:"seed"` // the seed of the simulations
 	Rule        string          `json:"rule"` // how the recommendation was chosen, in words
 	Candidates  []Candidate     `json:"candidates"`
 	Recommended *Recommendation `json:"recommended"` // null if nothing meets the reliability
 }
 
-// Recommendation is the protocol to take.
+// Recommendation names the recommended protocol, and has the commands that start and check it.
 type Recommendation struct {
-	Candidate    int      `json:"candidate"` // index
-	Equal        []int    `json:"equal"`     // others that are as good in the preferred cost
-	Command      string   `json:"command"`
-	Args         []string `json:"args"`          // of gossip
-	CheckCommand string   `json:"check_command"` // repeats the runs of the first check
-	CheckArgs    []string `json:"check_args"`    // of gossip
+	Candidate int   `json:"candidate"` // an index into Advice.Candidates
+	Equal     []int `json:"equal"`     // the indexes of other candidates that are as good in the preferred cost
+
+	Command      string   `json:"command"`       // the command that starts such a network
+	Args         []string `json:"args"`          // the words of Command after "gossip"
+	CheckCommand string   `json:"check_command"` // the command that repeats the runs of the first check
+	CheckArgs    []string `json:"check_args"`    // the words of CheckCommand after "gossip"
 }
 
-// Run predicts what each protocol needs, checks that by simulation, and recommends a protocol. It fails
-// with a *problem.Error if the parts of the question do not go together, or with the error of the context.
+// Run predicts the settings that each protocol needs, checks them by simulation, and recommends a protocol. It fails
+// with a *problem.Error if the question is inconsistent, or with the error of the context.
 func Run(ctx context.Context, q Question, o Options) (Advice, error) {
 	if err := q.validate(); err != nil {
 		return Advice{}, err
@@ -135,8 +138,14 @@ func Run(ctx context.Context, q Question, o Options) (Advice, error) {
 		return Advice{}, problem.Usagef("--prefer time cannot be used with --theory").
 			WithHint("only simulations measure delivery times; omit one of the two flags")
 	}
-	a := Advice{Question: q, canStart: o.CanStart, Living: int(q.living()), Seed: o.Seed,
-		Rule: ruleText(q.Prefer, o.Theory)}
+
+	a := Advice{
+		Question: q,
+		canStart: o.CanStart,
+		Living:   int(q.living()),
+		Seed:     o.Seed,
+		Rule:     ruleText(q.Prefer, o.Theory),
+	}
 	for _, c := range protocols() {
 		c = c.forQuestion(q)
 		if err := c.simulate(ctx, o); err != nil {
@@ -145,12 +154,16 @@ func Run(ctx context.Context, q Question, o Options) (Advice, error) {
 		c.Meets = c.meets(q.Reliability)
 		a.Candidates = append(a.Candidates, c)
 	}
+
 	if best, equal := recommend(a.Candidates, q.Prefer); best >= 0 {
-		start, repeat := a.Candidates[best].Start, a.Candidates[best].Repeat
+		chosen := a.Candidates[best]
 		a.Recommended = &Recommendation{
-			Candidate: best, Equal: equal,
-			Command: shellLine(start), Args: start[1:],
-			CheckCommand: shellLine(repeat), CheckArgs: repeat[1:],
+			Candidate:    best,
+			Equal:        equal,
+			Command:      shellLine(chosen.Start),
+			Args:         chosen.Start[1:],
+			CheckCommand: shellLine(chosen.Repeat),
+			CheckArgs:    chosen.Repeat[1:],
 		}
 	}
 	return a, nil
@@ -170,11 +183,12 @@ func shellLine(words []string) string {
 type Preference string
 
 const (
-	PreferMessages Preference = "messages" // packets sent for a message; also what "" means
-	PreferTime     Preference = "time"     // until the last node has it
+	PreferMessages Preference = "messages" // the packets sent per message; "" means the same
+	PreferTime     Preference = "time"     // the time until the last node has the message
 )
 
-// costTolerance is the fraction by which equal costs may differ. Predictions are off by as much.
+// costTolerance is the fraction by which two costs may differ and still count as equal. Predictions are no more
+// accurate than this.
 const costTolerance = 0.1
 
 // ruleText describes how recommend chooses.
@@ -188,58 +202,71 @@ func ruleText(prefer Preference, theory bool) string {
 		costs = "the fewest packets, then forwarding without delay"
 		known = "Packet counts are predicted, or estimated where they depend on the delivery time"
 	}
+
 	return fmt.Sprintf("among the protocols that meet the reliability target (as predicted, unless "+
 		"simulations contradict it), choose by %s, then the fewest payload packets. %s; values within "+
 		"%.0f%% of the best count as equal",
 		costs, known, 100*costTolerance)
 }
 
-// costs returns the costs of a message, the most important first. Packets that theory does not predict are
-// those of the simulation, scaled to the number of nodes.
+// costs returns the costs of a message, the most important first. If theory does not predict the packets, it scales
+// the simulated counts to the number of nodes in the question.
 func (c *Candidate) costs(prefer Preference) [3]float64 {
-	packets, payload, time := c.Predicted.totalPackets, math.Inf(1), 0.0
-	if !c.asynchronous || c.buildsTree && c.question.Loss > 0 {
-		time = math.Inf(1) // theory knows only that waiting for a round or a lost packet takes much longer
+	packets := c.Predicted.totalPackets
+	payload := math.Inf(1)
+
+	// Theory predicts no time. It only says that waiting for a round or a lost packet is much slower than forwarding.
+	time := 0.0
+	waitsForLostPackets := c.buildsTree && c.question.Loss > 0
+	if !c.asynchronous || waitsForLostPackets {
+		time = math.Inf(1)
 	}
+
 	if len(c.Checks) > 0 {
 		check := c.Checks[0]
 		scale := float64(c.question.Nodes) / float64(check.Nodes)
-		packets, payload = (check.Payload.Mean+check.Control.Mean)*scale, check.Payload.Mean*scale
+		packets = (check.Payload.Mean + check.Control.Mean) * scale
+		payload = check.Payload.Mean * scale
 		time = check.TimeMS
 	}
 	if predicted := c.Predicted.Packets; predicted != nil {
-		packets, payload = predicted.all(), predicted.Payload
+		packets = predicted.all()
+		payload = predicted.Payload
 	}
+
 	if prefer == PreferTime {
 		return [3]float64{time, packets, payload}
 	}
 	return [3]float64{packets, time, payload}
 }
 
-// recommend chooses a candidate as ruleText says, or -1 if none is reliable enough. equal are the others that
-// are as good in the most important cost.
+// recommend returns the index of the best candidate by the rule in ruleText, or -1 if none is reliable enough. equal
+// lists the other candidates that are as good in the most important cost.
 func recommend(all []Candidate, prefer Preference) (best int, equal []int) {
-	var left []int
+	var remaining []int
 	costs := make([][3]float64, len(all))
 	for i, c := range all {
 		costs[i] = c.costs(prefer)
 		if c.Meets && c.Unfit == "" {
-			left = append(left, i)
+			remaining = append(remaining, i)
 		}
 	}
-	if len(left) == 0 {
+	if len(remaining) == 0 {
 		return -1, nil
 	}
+
+	// For each cost in turn, keep only the cheapest candidates.
 	for step, tolerance := range []float64{costTolerance, costTolerance, 0} {
 		lowest := math.Inf(1)
-		for _, i := range left {
+		for _, i := range remaining {
 			lowest = min(lowest, costs[i][step])
 		}
-		left = slices.DeleteFunc(left, func(i int) bool { return costs[i][step] > lowest*(1+tolerance) })
+		remaining = slices.DeleteFunc(remaining, func(i int) bool { return costs[i][step] > lowest*(1+tolerance) })
 		if step == 0 {
-			equal = slices.Clone(left)
+			equal = slices.Clone(remaining)
 		}
 	}
-	best = left[0]
+
+	best = remaining[0]
 	return best, slices.DeleteFunc(equal, func(i int) bool { return i == best })
 }

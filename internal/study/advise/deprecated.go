@@ -9,33 +9,37 @@ import (
 // This file has the JSON fields of advise that exist only for scripts written for release 7dd5df4. No text
 // output, recommendation or exit code depends on them.
 
-// predictedSetting is what a Prediction is about.
+// predictedSetting holds the protocol, the network and the settings for which a Prediction was made.
 type predictedSetting struct {
 	protocol, variant string
 	question          Question
 	degree, level     int
 }
 
-// MarshalJSON adds the predicted rounds, and the packets of the protocols whose Packets depend on them.
+// MarshalJSON adds the predicted rounds. It also fills in Packets for the protocols whose packets depend on the
+// number of rounds.
 func (p Prediction) MarshalJSON() ([]byte, error) {
-	type current Prediction // without this method
+	type current Prediction // the same fields without this method, which would call itself
 	cost := p.cost()
 	if p.Packets == nil {
 		p.Packets = &Packets{Payload: cost.Payload, Control: cost.Control}
 	}
+
 	return json.Marshal(struct {
 		current
-		Rounds float64 `json:"rounds"` // expected, until the last delivery
+		Rounds float64 `json:"rounds"` // the expected rounds until the last delivery
 	}{current(p), cost.Rounds})
 }
 
 // cost predicts the rounds. It predicts packets only for the protocols that never stop.
 func (p Prediction) cost() spreadtime.Cost {
 	const (
-		hybridK, hybridPeriod  = 2, 10 // see protocols
-		minPlumtreeReliability = 0.01  // below it, the prediction of the waits is far too high
+		hybridK, hybridPeriod  = 2, 10 // the settings of hybrid in the table in protocols.go
+		minPlumtreeReliability = 0.01  // below this reliability, the predicted waits are far too long
 	)
-	s, q := p.setting, p.setting.question
+
+	s := p.setting
+	q := s.question
 	net := spreadtime.Network{Living: q.living(), Degree: s.degree, Alive: q.aliveChance(), Loss: q.Loss}
 	switch {
 	case s.protocol == "antientropy":

@@ -11,11 +11,12 @@
 // the message reaches every live node. The coverage is the expected fraction of the live nodes that it
 // reaches.
 //
-// Theory gives the fraction s of the nodes that the message never reaches. Their number is assumed to be
-// Poisson distributed, so the message reaches all L live nodes with a probability of e^(-L s). With
-// L s = e^-c this is the e^(-e^-c) of Erdős and Rényi, and of Kermarrec, Massoulié and Ganesh. Simulations
-// measure the time.
+// Theory gives the fraction s of the nodes that the message never reaches. The number of these nodes is assumed to be
+// Poisson distributed, so the message reaches all L live nodes with a probability of e^(-L s). With L s = e^-c, this
+// is the formula e^(-e^-c) of Erdős and Rényi, and of Kermarrec, Massoulié and Ganesh. The delivery time comes from
+// simulations.
 //
-// A protocol is one row in the table of protocols.go. The row has the settings for each level (a degree, a
-// fanout or a k), and the predictions of theory.
+// Each protocol is one row of the table in protocols.go. A row names the protocol's level, which is the setting that
+// Run raises until the protocol is reliable enough (the degree, the fanout or k). It also has the formulas that
+// predict the result at each level.
 package advise

@@ -17,6 +17,7 @@ func (a Advice) WriteText(page text.Page) error {
 		text.Thousands(a.Nodes), text.Thousands(a.Nodes-a.Living), text.Number(100*a.Loss),
 		living, a.Reliability))
 	page.Printf("\n")
+
 	a.table().Write(page)
 	for _, c := range a.Candidates {
 		if c.Unfit != "" {
@@ -24,11 +25,13 @@ func (a Advice) WriteText(page text.Page) error {
 		}
 	}
 	page.Printf("\n")
+
 	if a.Recommended != nil {
 		a.writeRecommended(page)
 		page.Printf("\n")
 		page.Paragraph("Selection rule: " + a.Rule + ".")
 	}
+
 	if len(a.Candidates[0].Checks) == 0 { // the question was for theory alone
 		page.Paragraph(fmt.Sprintf("In the formulas, L = %s live nodes, p = %v (packet loss), "+
 			"f = %v (crashed fraction), a = (1-p)(1-f), d is the degree, and s is the fraction of live "+
@@ -39,7 +42,8 @@ func (a Advice) WriteText(page text.Page) error {
 	} else {
 		page.Paragraph("Rows without a run count are predictions; --theory shows their formulas.")
 	}
-	a.writeResolution(page)
+
+	a.writeTooFewRuns(page)
 	if a.Loss > 0 {
 		page.Paragraph("Packet loss models a datagram network. The links of start-network lose no packets " +
 			"unless you also pass --loss to it.")
@@ -50,68 +54,85 @@ func (a Advice) WriteText(page text.Page) error {
 // unfitMark follows the name of a candidate that is never recommended, and begins the footnote that says why.
 const unfitMark = "*"
 
-// table returns a table with a line for each prediction, and one for each check.
+// table returns a table with a row for each prediction, and a row for each check.
 func (a Advice) table() *text.Table {
 	var t text.Table
 	t.Row("PROTOCOL", "SETTING", "PEERS", "RELIABILITY", "TIME", "PAYLOAD", "CONTROL")
 	for _, c := range a.Candidates {
-		name, peers, mark := c.name(), strconv.Itoa(c.Degree), ""
-		if !c.Meets {
-			mark = "below target"
-		}
-		if c.Unfit != "" {
-			name += unfitMark
-		}
-		predicted := func(chosen int, p Prediction) {
-			setting, payload, control := "-", "-", "-"
-			if c.Level != "" {
-				setting = c.Level + " " + text.Thousands(chosen)
-			}
-			if p.Packets != nil {
-				payload, control = whole(p.Payload), whole(p.Control)
-			}
-			t.Row(name, setting, peers, chanceText(p.Reliability), "-", payload, control)
-			if mark != "" {
-				t.Row("", "", "", mark) // below the reliability
-			}
-			name, mark = "", ""
-		}
-		if len(c.Checks) == 0 || c.Checks[0].Nodes != a.Nodes {
-			predicted(c.Chosen, c.Predicted)
-		}
-		for i, check := range c.Checks {
-			if i > 0 && check.Nodes == c.Checks[0].Nodes {
-				name = "  weaker setting"
-			} else if check.Nodes != a.Nodes {
-				name = "  " + text.Thousands(check.Nodes) + " nodes"
-			}
-			if check.Chosen != c.Chosen {
-				peers = "" // the setting may be the degree, which differs then
-			}
-			predicted(check.Chosen, check.Predicted)
-			t.Row("  "+text.Amount(check.Runs, "run"), "", "",
-				fmt.Sprintf("%d of %d", check.Reached, check.Runs), check.time(),
-				whole(check.Payload.Mean), whole(check.Control.Mean))
-		}
+		a.addRows(&t, c)
 	}
 	return &t
 }
 
-// writeResolution says whether there were enough runs to confirm the reliability.
-func (a Advice) writeResolution(page text.Page) {
-	needed := int(3/(1-a.Reliability) + 0.5) // the rule of three, for 95 %
-	tooFew, lowerLevels := false, ""
+// addRows adds the predictions and the checks of one candidate to the table.
+func (a Advice) addRows(t *text.Table, c Candidate) {
+	name := c.name()
+	if c.Unfit != "" {
+		name += unfitMark
+	}
+	peers := strconv.Itoa(c.Degree)
+
+	isFirstRow := true
+	addPrediction := func(label string, chosen int, p Prediction) {
+		setting, payload, control := "-", "-", "-"
+		if c.Level != "" {
+			setting = c.Level + " " + text.Thousands(chosen)
+		}
+		if p.Packets != nil {
+			payload, control = packetsText(p.Payload), packetsText(p.Control)
+		}
+		t.Row(label, setting, peers, chanceText(p.Reliability), "-", payload, control)
+		if isFirstRow && !c.Meets {
+			t.Row("", "", "", "below target") // in the column RELIABILITY
+		}
+		isFirstRow = false
+	}
+
+	// The prediction for the whole network comes first. If the checks have all nodes, the loop below adds that row.
+	if len(c.Checks) == 0 || c.Checks[0].Nodes != a.Nodes {
+		addPrediction(name, c.Chosen, c.Predicted)
+	}
+
+	for i, check := range c.Checks {
+		label := name
+		switch {
+		case i > 0 && check.Nodes == c.Checks[0].Nodes:
+			label = "  weaker setting"
+		case check.Nodes != a.Nodes:
+			label = "  " + text.Thousands(check.Nodes) + " nodes"
+		}
+		if check.Chosen != c.Chosen {
+			peers = "" // if the level is the degree, c.Degree does not apply to this check
+		}
+
+		addPrediction(label, check.Chosen, check.Predicted)
+		t.Row("  "+text.Amount(check.Runs, "run"), "", "",
+			fmt.Sprintf("%d of %d", check.Reached, check.Runs), check.time(),
+			packetsText(check.Payload.Mean), packetsText(check.Control.Mean))
+	}
+}
+
+// writeTooFewRuns writes a note if some check had too few runs to confirm the reliability.
+func (a Advice) writeTooFewRuns(page text.Page) {
+	// By the rule of three, n runs without a failure show a failure rate below 3/n, with 95 % confidence.
+	needed := int(3/(1-a.Reliability) + 0.5)
+
+	hasTooFew := false
+	weakerSettingNote := ""
 	for _, c := range a.Candidates {
-		tooFew = tooFew || len(c.Checks) > 0 && c.Checks[0].Runs < needed
+		if len(c.Checks) > 0 && c.Checks[0].Runs < needed {
+			hasTooFew = true
+		}
 		if len(c.Checks) > 1 {
-			lowerLevels = " The rows for a weaker setting test the prediction where failures are " +
+			weakerSettingNote = " The rows for a weaker setting test the prediction where failures are " +
 				"frequent enough to count."
 		}
 	}
-	if tooFew {
+
+	if hasTooFew {
 		page.Paragraph(fmt.Sprintf("There are too few runs to confirm a reliability of %v: "+
 			"that would take %s runs without a failure.%s",
-			a.Reliability, text.Thousands(needed), lowerLevels))
+			a.Reliability, text.Thousands(needed), weakerSettingNote))
 	}
 }
 
@@ -120,12 +141,13 @@ func (a Advice) writeRecommended(page text.Page) {
 	heading := "Recommended: " + best.name()
 	if p := best.Predicted.Packets; p != nil {
 		heading += fmt.Sprintf(". Predicted cost: %s packets per message, %s of them with payload",
-			whole(p.all()), whole(p.Payload))
+			packetsText(p.all()), packetsText(p.Payload))
 	}
 	if len(best.Checks) > 0 {
 		heading += ". Simulated time to the last delivery: " + best.Checks[0].time()
 	}
 	heading += "."
+
 	var equal []string
 	for _, i := range a.Recommended.Equal {
 		equal = append(equal, a.Candidates[i].name())
@@ -138,10 +160,13 @@ func (a Advice) writeRecommended(page text.Page) {
 		heading += fmt.Sprintf(" Alternatives that %s: %s.", alike, strings.Join(equal, "; "))
 	}
 	page.Paragraph(heading)
-	if a.canStart != nil && !a.canStart(a.Nodes, a.Nodes*best.Degree/2) {
+
+	links := a.Nodes * best.Degree / 2
+	if a.canStart != nil && !a.canStart(a.Nodes, links) {
 		page.Paragraph("This machine cannot run that many processes; use gossip simulate instead.")
 	}
 	page.Printf("\n%s\n\n", text.FoldCommand(a.Recommended.Command))
+
 	size := ""
 	if simulated := best.forSimulation().question.Nodes; simulated != a.Nodes {
 		size = " with " + text.Count(simulated, "node")
@@ -161,16 +186,19 @@ func (c Check) time() string {
 	return text.ShortTime(time.Duration(c.TimeMS * float64(time.Millisecond)))
 }
 
-func whole(x float64) string { return text.Thousands(int(x + 0.5)) }
+// packetsText formats a number of packets, rounded to an integer.
+func packetsText(x float64) string { return text.Thousands(int(x + 0.5)) }
 
-// chanceText writes a chance. It writes 1 only if the chance is 1 to nine digits.
+// chanceText formats a chance with 5 decimals. A chance near 1 gets up to 10 decimals, so that it is not rounded to 1.
 func chanceText(x float64) string {
 	digits := 4
 	for ; digits < 9; digits++ {
-		if text := strconv.FormatFloat(x, 'f', digits, 64); !strings.HasPrefix(text, "1") || x == 1 {
+		roundsToOne := strings.HasPrefix(strconv.FormatFloat(x, 'f', digits, 64), "1")
+		if !roundsToOne || x == 1 {
 			break
 		}
 	}
-	text := strconv.FormatFloat(x, 'f', digits+1, 64)
-	return strings.TrimRight(strings.TrimRight(text, "0"), ".")
+
+	decimal := strconv.FormatFloat(x, 'f', digits+1, 64)
+	return strings.TrimRight(strings.TrimRight(decimal, "0"), ".")
 }

@@ -10,11 +10,11 @@ type Network struct {
 	Loss   float64 // chance that a packet is lost, below 1
 }
 
-// Cost is the time and the packets that a protocol that never stops needs to reach all nodes.
+// Cost holds the rounds and the packets until all nodes have the message, for a protocol that never stops sending.
 type Cost struct {
 	Rounds  float64
-	Payload float64 // packets with the message, in the whole network
-	Control float64 // packets without it
+	Payload float64 // the packets that carry the message, in the whole network
+	Control float64 // all other packets
 }
 
 // maxRounds ends a recursion that does not converge.
@@ -32,15 +32,20 @@ func (n Network) Relay() float64 { return n.Fanout(n.Degree) }
 // Fanout returns the rounds of a message that each node forwards once to a number of random peers.
 func (n Network) Fanout(fanout int) float64 { return n.forward(fanout).rounds() }
 
+// forward returns the course of a message that each node forwards once to fanout random peers.
 func (n Network) forward(fanout int) course {
-	degree, others := float64(n.Degree), 1-1/n.Living
-	chance := n.passes() * float64(fanout) / degree
-	c := course{[]float64{others}, n.Living}
-	for silent, settled := 1.0, false; !settled; { // silent: the chance that a link has not delivered
+	degree := float64(n.Degree)
+	others := 1 - 1/n.Living                        // the fraction of the live nodes that is not the origin
+	chance := n.passes() * float64(fanout) / degree // the chance that the message passes a given link
+
+	c := course{missed: []float64{others}, living: n.Living}
+	silent := 1.0 // the chance that a link has not delivered the message yet
+	for settled := false; !settled; {
 		silent = 1 - chance*(1-others*math.Pow(silent, degree-1))
 		settled = c.add(others * math.Pow(silent, degree))
 	}
-	if chance == 1 { // the graph is connected
+
+	if chance == 1 { // the graph is connected, so the message reaches every node
 		c.missed[len(c.missed)-1] = 0
 	}
 	return c
@@ -53,7 +58,7 @@ func (n Network) Mongering(k int) float64 {
 	for range maxRounds {
 		e.monger(float64(k))
 		c.add(e.missed())
-		if e.eager*n.Living < 1e-9 { // no node is left that would push to one without the message
+		if e.eager*n.Living < 1e-9 { // no eager node is left with a peer that lacks the message
 			break
 		}
 	}
@@ -63,13 +68,18 @@ func (n Network) Mongering(k int) float64 {
 // AntiEntropy returns the cost of reconciling with a random peer in each round.
 func (n Network) AntiEntropy() Cost {
 	e := newEpidemic(n)
-	c, copies := e.newCourse(), 0.0
+	c := e.newCourse()
+	copies := 0.0
 	for settled := false; !settled; {
 		copies += e.reconcile()
 		settled = c.add(e.missed())
 	}
-	return Cost{Rounds: c.rounds(), Payload: n.Living * copies / n.arrives(),
-		Control: c.rounds() * n.Living * (n.Alive + n.passes())}
+
+	return Cost{
+		Rounds:  c.rounds(),
+		Payload: n.Living * copies / n.arrives(),
+		Control: c.rounds() * n.Living * (n.Alive + n.passes()),
+	}
 }
 
 // PushPull returns the cost of a rumor that all nodes push and pull in each round.
@@ -80,6 +90,7 @@ func (n Network) PushPull() Cost {
 		e.exchange(n.arrives(), n.arrives()*n.arrives()) // a pull takes a request and a reply
 		settled = c.add(e.missed())
 	}
+
 	cost := Cost{Rounds: c.rounds(), Control: c.rounds() * n.Living * n.Alive}
 	for _, missed := range c.missed {
 		cost.Payload += c.unfinished(missed) * n.Living * (1 - missed) * (n.Alive + n.passes())
@@ -87,7 +98,7 @@ func (n Network) PushPull() Cost {
 	return cost
 }
 
-// Hybrid returns the cost of Mongering with a round of AntiEntropy once in a period of rounds.
+// Hybrid returns the cost of Mongering that adds a round of AntiEntropy after every period rounds.
 func (n Network) Hybrid(k, period int) (cost Cost) {
 	e := newEpidemic(n)
 	c := e.newCourse()
@@ -97,23 +108,26 @@ func (n Network) Hybrid(k, period int) (cost Cost) {
 			cost.Payload += n.Living * e.hot * n.Alive
 			cost.Control += n.Living * e.hot * n.passes()
 			e.monger(float64(k))
+
 			if round == period {
-				unfinished := -math.Expm1(-n.Living * e.missed())
+				unfinished := -math.Expm1(-n.Living * e.missed()) // the chance that some node still lacks the message
 				cost.Control += unfinished * n.Living * (n.Alive + n.passes())
 				cost.Payload += n.Living * e.reconcile() / n.arrives()
 			}
 			c.add(e.missed())
 		}
+
 		settled = before.settlesAt(e.missed())
 	}
+
 	cost.Rounds = c.rounds()
 	return cost
 }
 
-// course is how a message spreads.
+// course records how a message spreads, round by round.
 type course struct {
 	missed []float64 // missed[t] is the chance that a live node lacks the message after t rounds
-	living float64
+	living float64   // the number of live nodes
 }
 
 // residue returns the fraction of the nodes that lacks the message after the last round.
@@ -126,14 +140,17 @@ func (c *course) add(missed float64) (settled bool) {
 	return settled
 }
 
-// settlesAt reports whether the recursion has converged if this is its next value.
+// settlesAt reports whether the recursion has converged, given its next value.
 func (c course) settlesAt(next float64) bool {
 	last := c.residue()
-	stalled := last-next < 1e-12*last && last < 1-2/c.living // the first rounds change little, too
-	return stalled || next*c.living < 1e-15 || len(c.missed) > maxRounds
+	hasSpread := last < 1-2/c.living // before that, a small change does not mean convergence
+	hasStalled := hasSpread && last-next < 1e-12*last
+	hasReachedAll := next*c.living < 1e-15
+	return hasStalled || hasReachedAll || len(c.missed) > maxRounds
 }
 
-// unfinished returns the chance that a delivery is still to come while a fraction of the nodes is missed.
+// unfinished returns the chance that a delivery is still to come, given the fraction of the nodes that lacks the
+// message.
 func (c course) unfinished(missed float64) float64 {
 	return -math.Expm1(-c.living * (missed - c.residue()))
 }

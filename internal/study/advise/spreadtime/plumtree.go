@@ -5,37 +5,42 @@ import "math"
 // The default times of plumtree, in ticks. A packet takes one round of 10 ms.
 const (
 	ticksPerRound = 2
-	graftTimeout  = 20 * ticksPerRound // the wait is drawn from this to twice as much
-	graftRetry    = 10 * ticksPerRound // doubles each time that all announcers were asked
-	graftPasses   = 8                  // how often each announcer is asked
+	graftTimeout  = 20 * ticksPerRound // a node waits between this time and twice as long before its first request
+	graftRetry    = 10 * ticksPerRound // the time between requests; it doubles after each pass over the announcers
+	graftPasses   = 8                  // how often a node asks each announcer
 	announceTime  = 1 + ticksPerRound  // announce_delay, and the latency of the announcement
 	graftTime     = 2 * ticksPerRound  // the latencies of a request and its reply
 )
 
-// The recursion ends when fewer nodes than this are expected to wait, or after 10 s.
+// The recursion ends when the expected number of waiting nodes is negligible, or after maxTicks, which is 10 s.
 const (
 	negligible = 1e-4
 	maxTicks   = 1000 * ticksPerRound
 )
 
-// Plumtree returns the rounds of a message in a tree that an earlier message has built, including the time
-// that nodes wait before they request a lost copy. It is too high if most runs miss some nodes.
+// Plumtree returns the rounds of a message in a tree that an earlier message has built, including the time that
+// nodes wait before they request a lost copy. The result is too high if most runs miss some nodes.
 func (n Network) Plumtree() float64 {
 	c := n.forward(n.Degree)
 	if n.Loss == 0 {
 		return c.rounds()
 	}
+
+	// The tree ends at the depth below which only a negligible number of nodes gets the message.
 	depth := 1
 	for depth < len(c.missed) && n.Living*(c.missed[depth-1]-c.residue()) > negligible {
 		depth++
 	}
 	t := newTree(n, depth)
+
+	// The expected time is the sum, over all ticks, of the chance that some node is still waiting.
 	ticks := 0.0
-	for now, waiting := 0, math.Inf(1); now < maxTicks && waiting > negligible; now++ {
+	waiting := math.Inf(1) // the expected number of nodes that wait for the message
+	for now := 0; now < maxTicks && waiting > negligible; now++ {
 		t.advance(now)
 		waiting = 0
 		for h := 1; h < depth; h++ {
-			nodes := n.Living * (c.missed[h-1] - c.missed[h])
+			nodes := n.Living * (c.missed[h-1] - c.missed[h]) // the nodes at depth h
 			if delay := now - h*ticksPerRound; delay >= 0 {
 				nodes *= t.waiting(h, delay)
 			}
@@ -46,22 +51,26 @@ func (n Network) Plumtree() float64 {
 	return ticks / ticksPerRound
 }
 
-// tree is a message in a tree whose links lose packets. Without loss, the nodes at depth h get it after h
-// rounds; a delay is the number of ticks since then. A node gets the message from its parent, or requests it
-// from the other peers, which announce it and are assumed to have the same delays as the node.
+// tree models a message in a tree whose links lose packets. Without loss, the nodes at depth h get the message after
+// h rounds. A node's delay is the number of ticks since that time.
+//
+// A node gets the message from its parent, or requests it from one of its other peers, which announce it. The model
+// assumes that these peers have the same delays as the node.
 type tree struct {
 	loss       float64
-	announcers float64
-	levels     []level   // by depth
-	unanswered []float64 // the chance that all requests have failed, by ticks since the first announcement
+	announcers float64 // the expected number of a node's live peers other than its parent
+	levels     []level // levels[h] describes the nodes at depth h
+
+	// unanswered[i] is the chance that no request has been answered i ticks after the first announcement.
+	unanswered []float64
 }
 
-// level has the chances of a node at one depth.
+// level holds the chances for a node at one depth of the tree.
 type level struct {
-	missed    []float64 // that it lacks the message, by delay
-	announced []float64 // that the first announcement arrives, by delay
-	silent    float64   // that none has arrived yet
-	residue   float64   // that it never gets the message
+	missed    []float64 // missed[d] is the chance that the node lacks the message at delay d
+	announced []float64 // announced[d] is the chance that the first announcement arrives at delay d
+	silent    float64   // the chance that no announcement has arrived yet
+	residue   float64   // the chance that the node never gets the message
 }
 
 func newTree(n Network, depth int) *tree {
@@ -69,7 +78,9 @@ func newTree(n Network, depth int) *tree {
 	for h := 1; h < depth; h++ {
 		l := &t.levels[h]
 		l.silent = 1
-		for range maxRounds { // ascends to the least root
+
+		// The residue is the least fixed point of this recursion, which approaches it from below.
+		for range maxRounds {
 			next := t.notFrom(t.levels[h-1].residue) * t.noAnnouncement(l.residue)
 			if next-l.residue < 1e-15 {
 				break
@@ -83,6 +94,8 @@ func newTree(n Network, depth int) *tree {
 // notFrom returns the chance that nothing arrives from a peer that lacks the message with the given chance.
 func (t *tree) notFrom(missed float64) float64 { return t.loss + (1-t.loss)*missed }
 
+// noAnnouncement returns the chance that no announcement arrives, if each announcer lacks the message with the given
+// chance.
 func (t *tree) noAnnouncement(missed float64) float64 {
 	return math.Pow(t.notFrom(missed), t.announcers)
 }
@@ -90,33 +103,43 @@ func (t *tree) noAnnouncement(missed float64) float64 {
 // advance computes the chances of all levels for the next delay.
 func (t *tree) advance(delay int) {
 	t.unanswered = append(t.unanswered, t.noReply(delay))
-	t.levels[0].missed = append(t.levels[0].missed, 0) // the origin
+	t.levels[0].missed = append(t.levels[0].missed, 0) // the origin always has the message
+
 	for h := 1; h < len(t.levels); h++ {
-		l, peersMissed := &t.levels[h], 1.0
+		l := &t.levels[h]
+		peersMissed := 1.0
 		if delay >= announceTime {
 			peersMissed = l.missed[delay-announceTime]
 		}
 		silent := min(t.noAnnouncement(peersMissed), l.silent)
-		l.announced, l.silent = append(l.announced, l.silent-silent), silent
+		l.announced = append(l.announced, l.silent-silent)
+		l.silent = silent
+
+		// The node lacks the message if neither its parent nor a request has delivered it.
 		notGrafted := silent
 		for at, chance := range l.announced {
 			notGrafted += chance * t.unanswered[delay-at]
 		}
-		l.missed = append(l.missed, t.notFrom(t.levels[h-1].missed[delay])*notGrafted)
+		notFromParent := t.notFrom(t.levels[h-1].missed[delay])
+		l.missed = append(l.missed, notFromParent*notGrafted)
 	}
 }
 
-// noReply returns the chance that no request has been answered some ticks after the first announcement.
+// noReply returns the chance that no request has been answered, the given ticks after the first announcement.
 func (t *tree) noReply(ticks int) float64 {
 	announcers := max(1, int(math.Round(t.announcers*(1-t.loss))))
-	fails, sum := 1-(1-t.loss)*(1-t.loss), 0.0
+	fails := 1 - (1-t.loss)*(1-t.loss) // the chance that a request or its reply is lost
+
+	// Average over the possible waits before the first request.
+	sum := 0.0
 	for wait := graftTimeout; wait <= 2*graftTimeout; wait++ {
-		sum += math.Pow(fails, float64(requests(ticks-wait-graftTime, announcers)))
+		sent := requests(ticks-wait-graftTime, announcers)
+		sum += math.Pow(fails, float64(sent))
 	}
 	return sum / (graftTimeout + 1)
 }
 
-// requests returns how many requests a node has sent some ticks after its first one.
+// requests returns how many requests a node has sent, the given ticks after its first request.
 func requests(ticks, announcers int) (sent int) {
 	for pass := 0; pass < graftPasses && ticks >= 0; pass++ {
 		gap := graftRetry << pass
@@ -126,12 +149,16 @@ func requests(ticks, announcers int) (sent int) {
 	return sent
 }
 
-// waiting returns the chance that a node at depth h still waits for a message that its parent has. The nodes
-// below it wait too, but they are not independent of it, so they do not count.
+// waiting returns the chance that a node at depth h is still waiting for a message that its parent has. The node's
+// descendants wait too, but they are not counted, because their waits depend on this one.
 func (t *tree) waiting(h, delay int) float64 {
-	belowHolder := func(missed, parentMissed float64) float64 {
+	// onlyParentHas returns the chance that the parent has the message and the node does not.
+	onlyParentHas := func(missed, parentMissed float64) float64 {
 		return missed * t.loss * (1 - parentMissed) / t.notFrom(parentMissed)
 	}
+
 	l, parent := t.levels[h], t.levels[h-1]
-	return max(0, belowHolder(l.missed[delay], parent.missed[delay])-belowHolder(l.residue, parent.residue))
+	atDelay := onlyParentHas(l.missed[delay], parent.missed[delay])
+	forever := onlyParentHas(l.residue, parent.residue)
+	return max(0, atDelay-forever)
 }

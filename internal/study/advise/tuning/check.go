@@ -18,10 +18,10 @@ import (
 	"gossip/internal/study/report"
 )
 
-// Check has the results of the three simulations of some settings.
+// Check holds the results of the three simulations of one combination of settings.
 type Check struct {
-	Nodes     int        `json:"nodes"`     // fewer than in the question if that has too many
-	Predicted Prediction `json:"predicted"` // for this number of nodes
+	Nodes     int        `json:"nodes"`     // the simulated nodes; a large network is scaled down
+	Predicted Prediction `json:"predicted"` // the prediction for the simulated number of nodes
 	Crash     CrashCheck `json:"crash"`
 	Idle      IdleCheck  `json:"idle"`
 	Pause     PauseCheck `json:"pause"`
@@ -31,34 +31,34 @@ type Check struct {
 type Simulation struct {
 	Runs    int      `json:"runs"`
 	Command string   `json:"command"`
-	Args    []string `json:"args"` // of gossip
+	Args    []string `json:"args"` // the words of Command after "gossip"
 }
 
-// CrashCheck has the runs in which one node crashes.
+// CrashCheck holds the results of the runs in which one node crashes.
 type CrashCheck struct {
 	Simulation
-	Detected int     `json:"detected"`        // runs in which the node was declared dead after its crash
-	MeanMS   float64 `json:"detect_mean_ms"`  // of the metric detect_last
-	CI95MS   float64 `json:"detect_ci95_ms"`  // half the width of the confidence interval of that mean
-	WorstMS  float64 `json:"detect_worst_ms"` // of all runs
+	Detected int     `json:"detected"`        // the runs in which the node was declared dead after its crash
+	MeanMS   float64 `json:"detect_mean_ms"`  // the mean of the metric detect_last
+	CI95MS   float64 `json:"detect_ci95_ms"`  // half the width of the mean's 95 % confidence interval
+	WorstMS  float64 `json:"detect_worst_ms"` // the longest detection time of all runs
 }
 
-// IdleCheck has the runs without a fault. Its rates are per node and hour.
+// IdleCheck holds the results of the runs without a fault. Its rates are per node and hour.
 type IdleCheck struct {
 	Simulation
 	NodeHours       float64 `json:"node_hours"`
-	Count           int     `json:"count"` // of false alarms, in all runs together
+	Count           int     `json:"count"` // the false alarms in all runs together
 	FalseAlarms     float64 `json:"false_alarms"`
-	FalseAlarmsHigh float64 `json:"false_alarms_high"` // the upper bound with 95 % confidence
+	FalseAlarmsHigh float64 `json:"false_alarms_high"` // the 95 % upper confidence bound of FalseAlarms
 	FalseSuspicions float64 `json:"false_suspicions"`
 	Bandwidth       float64 `json:"member_bandwidth"` // bytes per node and second
 }
 
-// PauseCheck has the runs in which one node pauses.
+// PauseCheck holds the results of the runs in which one node pauses.
 type PauseCheck struct {
 	Simulation
 	PauseMS  float64 `json:"pause_ms"`
-	Survived int     `json:"survived"` // runs without a false alarm
+	Survived int     `json:"survived"` // the runs without a false alarm
 }
 
 func (p PauseCheck) passed() bool { return float64(p.Survived) >= pauseSurvival*float64(p.Runs) }
@@ -66,51 +66,57 @@ func (p PauseCheck) passed() bool { return float64(p.Survived) >= pauseSurvival*
 // The limits of a check, so that advice takes seconds. Work is counted in packets, and not in time, so that the
 // number of runs is the same on every machine.
 const (
-	budget        = 1e6 // for each of the three simulations
-	maxScaledWork = 7e6 // of a whole check; a network that needs more is scaled down
-	maxWork       = 2e7 // the same for a network that cannot be scaled down any further
-	runStep       = 10  // the numbers of runs are multiples of it
-	minCrashRuns  = 10
-	minPauseRuns  = 20 // with fewer, one unlucky run would fail the check
-	maxCrashRuns  = 100
-	maxPauseRuns  = 40
-	idleRuns      = 2
-	settleTime    = 10 // periods, the default of --settle
+	budget        = 1e6 // the work of each of the three simulations
+	maxScaledWork = 7e6 // if a whole check needs more work, the network is scaled down
+	maxWork       = 2e7 // if a check needs more work even after scaling down, it is skipped
+
+	runStep      = 10 // the numbers of crash runs and pause runs are multiples of runStep
+	minCrashRuns = 10
+	minPauseRuns = 20 // with fewer runs, one unlucky run would fail the check
+	maxCrashRuns = 100
+	maxPauseRuns = 40
+	idleRuns     = 2
+
+	settleTime = 10 // the default of --settle, in periods
 )
 
 // checker simulates one combination of settings.
 type checker struct {
 	model
 	Options
-	budget   float64
-	workRate float64 // for each simulated second
+	budget   float64 // the work that one simulation may take
+	workRate float64 // the work per simulated second
 
-	makeRun func(context.Context, *sim.Worker, sim.Config) (experiment.Run, error) // nil: as gossip simulate does
+	// makeRun makes one run. If it is nil, the runs are made as gossip simulate makes them.
+	makeRun func(context.Context, *sim.Worker, sim.Config) (experiment.Run, error)
 }
 
 func (n *network) newChecker(s Settings, nodes int, o Options) checker {
 	const (
-		updatesPerPacket = 4   // that take as much time to simulate as the packet itself
-		minEvents        = 0.1 // per node and second, however long the period is
+		updatesPerPacket = 4   // simulating 4 updates takes as long as simulating one packet
+		minEvents        = 0.1 // the least work per node and second, however long the period is
 	)
+
 	m := n.model(s, nodes)
 	suspicions := m.suspicionRate()
 	_, updates := m.updateRates(suspicions)
-	return checker{model: m, Options: o, budget: budget,
-		workRate: m.nodes * max(minEvents, m.packetRate(suspicions)+updates/updatesPerPacket)}
+	workPerNode := max(minEvents, m.packetRate(suspicions)+updates/updatesPerPacket)
+	return checker{model: m, Options: o, budget: budget, workRate: m.nodes * workPerNode}
 }
 
-// check simulates settings, in a smaller network if necessary. It returns nil if that would take too long.
+// check simulates the settings, in a smaller network if necessary. It returns nil if even that would take too long.
 func (n *network) check(ctx context.Context, s Settings, t Targets, o Options) (_ *Check, err error) {
 	c := n.newChecker(s, n.nodes, o)
-	for _, nodes := range []int{5000, 2000, 1000, 500, 200, 100} {
-		if nodes = max(nodes, n.minNodes()); nodes < n.nodes && c.minWork() > maxScaledWork {
+	for _, size := range []int{5000, 2000, 1000, 500, 200, 100} {
+		nodes := max(size, n.minNodes())
+		if nodes < n.nodes && c.minWork() > maxScaledWork {
 			c = n.newChecker(s, nodes, o)
 		}
 	}
 	if c.minWork() > maxWork {
 		return nil, nil
 	}
+
 	check := &Check{Nodes: int(c.nodes), Predicted: c.predict()}
 	if check.Crash, err = c.crash(ctx); err != nil {
 		return nil, err
@@ -124,34 +130,43 @@ func (n *network) check(ctx context.Context, s Settings, t Targets, o Options) (
 
 // minWork returns the work of the shortest check that is meaningful.
 func (c checker) minWork() float64 {
-	return minCrashRuns*c.runWork(c.detectionTime()) + minPauseRuns*c.runWork(2*c.detectionTime()) +
-		idleRuns*2*c.maxSuspicion()*c.workRate
+	crashWork := minCrashRuns * c.runWork(c.detectionTime())
+	pauseWork := minPauseRuns * c.runWork(2*c.detectionTime())
+	idleWork := idleRuns * 2 * c.maxSuspicion() * c.workRate
+	return crashWork + pauseWork + idleWork
 }
 
-// runWork returns the work of a run of some seconds with one fault, about which all nodes spread a few updates.
+// runWork returns the work of one run that lasts length seconds and has one fault. The fault makes all nodes spread a
+// few updates.
 func (c checker) runWork(length float64) float64 {
 	const updates = 3
 	return (settleTime*c.period+length)*c.workRate + updates*c.nodes*c.transmissions()
 }
 
-// runs returns how many runs of some seconds fit the budget.
+// runs returns how many runs of length seconds fit the budget, limited to the range from least to most.
 func (c checker) runs(length float64, least, most int) int {
-	return min(max(int(c.budget/c.runWork(length))/runStep*runStep, least), most)
+	count := int(c.budget / c.runWork(length))
+	count = count / runStep * runStep
+	return min(max(count, least), most)
 }
 
+// crash measures the time until all nodes know that one node has crashed.
 func (c checker) crash(ctx context.Context) (check CrashCheck, err error) {
 	words := []string{"--fault", "crash 1 node at 0s"}
-	// A run ends when all nodes know of the crash, but without --until it may end after 100 periods or an hour.
+	// A run ends when all nodes know of the crash. Without --until, it may end earlier, after 100 periods or an hour.
+	// So set --until if the expected time exceeds half of either limit.
 	if expected := c.detectionTime(); expected > min(50*c.period, 1800) {
 		words = append(words, "--until", wholeSeconds(2*expected))
 	}
 	count := c.runs(c.detectionTime(), minCrashRuns, maxCrashRuns)
 	simulation, runs, err := c.simulate(ctx, "a crash", count, words, "detect_last")
+
 	times := valuesOf(runs, "detect_last")
 	check = CrashCheck{Simulation: simulation, Detected: len(times)}
 	if len(times) > 0 {
 		stat := report.StatOf(times)
-		check.MeanMS, check.WorstMS = 1000*stat.Mean, 1000*stat.Max
+		check.MeanMS = 1000 * stat.Mean
+		check.WorstMS = 1000 * stat.Max
 		if stat.CI95 != nil {
 			check.CI95MS = 1000 * *stat.CI95
 		}
@@ -159,24 +174,38 @@ func (c checker) crash(ctx context.Context) (check CrashCheck, err error) {
 	return check, err
 }
 
-// idle counts false alarms. The warm-up is as long as a suspicion, because none can end earlier. The runs are
-// extended if that can confirm the goal.
+// idle counts the false alarms in a network without faults. The warm-up lasts one suspicion timeout, because no
+// suspicion can expire earlier. If somewhat longer runs can confirm the goal, idle extends the runs.
 func (c checker) idle(ctx context.Context, goal float64) (IdleCheck, error) {
-	const hour, maxLength, maxExtension = 3600, 24 * 3600, 3
+	const (
+		hour         = 3600 // in seconds, like all times here
+		maxLength    = 24 * hour
+		maxExtension = 3 // the largest factor by which a run is extended
+	)
+
 	settle := c.maxSuspicion()
 	length := max(c.budget/idleRuns/c.workRate-settle, settle)
-	if needed := hour * upperCount(0) / goal / idleRuns / c.nodes; needed < maxExtension*length {
+	needed := hour * upperCount(0) / goal / idleRuns / c.nodes // runs this long without a false alarm confirm the goal
+	if needed < maxExtension*length {
 		length = max(length, needed)
 	}
 	length = math.Ceil(min(length, maxLength))
-	simulation, runs, err := c.simulate(ctx, "an idle network", idleRuns,
-		[]string{"--settle", wholeSeconds(min(settle, maxLength)), "--until", wholeSeconds(length)},
+
+	words := []string{"--settle", wholeSeconds(min(settle, maxLength)), "--until", wholeSeconds(length)}
+	simulation, runs, err := c.simulate(ctx, "an idle network", idleRuns, words,
 		"false_alarms", "false_suspicions", "member_bandwidth")
-	hours, count := idleRuns*c.nodes*length/hour, sumOf(runs, "false_alarms")
-	return IdleCheck{Simulation: simulation, NodeHours: hours, Count: int(count),
-		FalseAlarms: count / hours, FalseAlarmsHigh: upperCount(count) / hours,
+
+	hours := idleRuns * c.nodes * length / hour
+	count := sumOf(runs, "false_alarms")
+	return IdleCheck{
+		Simulation:      simulation,
+		NodeHours:       hours,
+		Count:           int(count),
+		FalseAlarms:     count / hours,
+		FalseAlarmsHigh: upperCount(count) / hours,
 		FalseSuspicions: sumOf(runs, "false_suspicions") / hours,
-		Bandwidth:       sumOf(runs, "member_bandwidth") / idleRuns}, err
+		Bandwidth:       sumOf(runs, "member_bandwidth") / idleRuns,
+	}, err
 }
 
 // upperCount returns the upper bound, with 95 % confidence, of the mean of a Poisson distributed count.
@@ -185,42 +214,53 @@ func upperCount(count float64) float64 { return distuv.Gamma{Alpha: count + 1, B
 // shorterPause is the fraction of a predicted pause that is trusted after its check has failed.
 const shorterPause = 0.8
 
-// longestSurvivedPause checks the predicted pause. If nodes do not survive it, it tries the goal or a shorter one.
+// longestSurvivedPause checks the predicted pause. If nodes do not survive it, the function checks one shorter pause:
+// the goal if that is shorter, and otherwise a fraction of the prediction.
 func (c checker) longestSurvivedPause(ctx context.Context, predictedMS, goalMS float64) (PauseCheck, error) {
 	check, err := c.pause(ctx, predictedMS)
 	if err != nil || check.passed() {
 		return check, err
 	}
+
 	if goalMS > 0 && goalMS < predictedMS {
 		return c.pause(ctx, goalMS)
 	}
-	return c.pause(ctx, 10*math.Floor(shorterPause*predictedMS/10))
+	return c.pause(ctx, 10*math.Floor(shorterPause*predictedMS/10)) // rounded down to 10 ms
 }
 
+// pause counts the runs in which one node pauses for ms milliseconds without causing a false alarm.
 func (c checker) pause(ctx context.Context, ms float64) (PauseCheck, error) {
 	pause := max(time.Duration(ms*float64(time.Millisecond)), time.Millisecond)
 	length := pause.Seconds() + c.detectionTime()
-	simulation, runs, err := c.simulate(ctx, "a pause", c.runs(length, minPauseRuns, maxPauseRuns),
-		[]string{"--fault", "pause 1 node at 0s for " + param.FormatDuration(pause), "--until", wholeSeconds(length)},
-		"false_alarms")
+	count := c.runs(length, minPauseRuns, maxPauseRuns)
+	fault := "pause 1 node at 0s for " + param.FormatDuration(pause)
+	words := []string{"--fault", fault, "--until", wholeSeconds(length)}
+	simulation, runs, err := c.simulate(ctx, "a pause", count, words, "false_alarms")
+
 	check := PauseCheck{Simulation: simulation, PauseMS: text.Milliseconds(pause)}
-	for _, count := range valuesOf(runs, "false_alarms") {
-		if count == 0 {
+	for _, alarms := range valuesOf(runs, "false_alarms") {
+		if alarms == 0 {
 			check.Survived++
 		}
 	}
 	return check, err
 }
 
-// simulate makes runs with some more arguments of gossip simulate.
+// simulate runs the settings with further arguments of gossip simulate. what names the simulation in errors and in
+// progress reports.
 func (c checker) simulate(ctx context.Context, what string, runs int, more []string, metrics ...string) (
 	Simulation, []experiment.Run, error) {
-	words := slices.Concat(c.net.words(c.Settings, int(c.nodes)), more, []string{
-		"--metrics", strings.Join(metrics, ","), "--runs", strconv.Itoa(runs), "--seed", fmt.Sprint(c.Seed)})
+	runWords := []string{
+		"--metrics", strings.Join(metrics, ","),
+		"--runs", strconv.Itoa(runs),
+		"--seed", fmt.Sprint(c.Seed),
+	}
+	words := slices.Concat(c.net.words(c.Settings, int(c.nodes)), more, runWords)
 	s := Simulation{Runs: runs, Command: "gossip simulate", Args: append([]string{"simulate"}, words...)}
 	for _, word := range words {
 		s.Command += " " + text.ShellWord(word)
 	}
+
 	sweep, err := c.net.sweep.Variant(words...)
 	if err != nil {
 		return s, nil, fmt.Errorf("set up the simulation of %s: %w", what, err)
@@ -232,6 +272,7 @@ func (c checker) simulate(ctx context.Context, what string, runs int, more []str
 	if c.makeRun != nil {
 		design.Make = c.makeRun
 	}
+
 	results, err := report.Run(ctx, design, func(done, total int, running float64) {
 		if c.Progress != nil {
 			c.Progress(what, done, total, running)
@@ -246,6 +287,7 @@ func (c checker) simulate(ctx context.Context, what string, runs int, more []str
 	return s, results.Points[0].Runs, nil
 }
 
+// wholeSeconds formats x seconds as the value of a flag, rounded up.
 func wholeSeconds(x float64) string { return fmt.Sprintf("%.0fs", math.Ceil(seconds(x).Seconds())) }
 
 // valuesOf returns the values of a metric in the runs that have it.

@@ -5,11 +5,13 @@
 //	advice, err := tuning.Run(ctx, q, tuning.Options{Seed: 1})
 //	fmt.Println(advice.Recommended.Settings.Suspicion, advice.Recommended.Check.Crash.MeanMS)
 //
-// Formulas (model.go) predict what each combination of settings achieves, and search.go ranks those that meet the
-// goals by how little they change. Simulations (check.go) measure the best one, and verdict.go compares the result
-// with the goals. If it misses one, the predictions are corrected by what was measured, and the search is repeated.
+// The formulas in model.go predict what each combination of settings achieves. search.go ranks the combinations that
+// meet the goals by how little they change. The simulations in check.go measure the best combination, and verdict.go
+// compares the result with the goals. If the result misses a goal, the search is repeated with a target that is
+// stricter by the measured shortfall.
 //
-// An incident has no formulas, so incident.go replays it with one remedy after the other.
+// An incident is a list of faults that the user wants to survive. No formulas exist for incidents, so incident.go
+// replays the faults with one remedy after another.
 //
 // Each simulation is made from the arguments of gossip simulate, so that users can repeat it.
 package tuning

@@ -16,11 +16,11 @@ import (
 	"gossip/internal/study/experiment"
 )
 
-// IncidentCheck has the runs that replay the faults of the question.
+// IncidentCheck holds the results of the runs that replay the faults of the question.
 type IncidentCheck struct {
 	Simulation
-	Healthy  int `json:"false_alarms_healthy"`  // in all runs together
-	Affected int `json:"false_alarms_affected"` // about the nodes that a fault names
+	Healthy  int `json:"false_alarms_healthy"`  // the false alarms about healthy members, in all runs together
+	Affected int `json:"false_alarms_affected"` // the false alarms about the members that a fault names
 
 	Bandwidth float64 `json:"member_bandwidth"` // bytes per node and second
 }
@@ -37,48 +37,69 @@ const (
 // errFlapped ends the replay of a candidate.
 var errFlapped = errors.New("a healthy member was declared dead")
 
-// replayer simulates the incident of a question. There are no formulas for that, so it never scales the network down.
+// replayer simulates the incident of a question. It never scales the network down, because no formulas could
+// extrapolate the result.
 type replayer struct {
 	net     *network
 	options Options
-	length  time.Duration // of the incident
+	length  time.Duration // the length of the incident
 	runs    int
 }
 
-// newReplayer makes one run, to see how many the budget allows.
+// newReplayer checks the incident, and makes one run to see how many runs the budget allows.
 func (n *network) newReplayer(ctx context.Context, o Options) (*replayer, error) {
-	line, err := n.setup.Faults.Timeline(n.nodes, o.Seed)
+	length, err := n.incidentLength(o.Seed)
 	if err != nil {
 		return nil, err
 	}
-	if len(n.setup.Faults.Affected(line)) == n.nodes {
-		return nil, problem.Usagef("the faults name all nodes, so there is no healthy member to protect").
+
+	r := &replayer{net: n, options: o, length: length, runs: 1}
+	_, runs, err := r.simulate(ctx, n.start, false)
+	if err != nil {
+		return r, err
+	}
+	affordable := int(incidentBudget / sumOf(runs, "events"))
+	r.runs = min(max(affordable, minIncidentRuns), maxIncidentRuns)
+	return r, nil
+}
+
+// incidentLength returns the value of --until, or else the time at which the last fault ends. It fails if the faults
+// leave no healthy member, or if a fault begins too late.
+func (n *network) incidentLength(seed uint64) (time.Duration, error) {
+	timeline, err := n.setup.Faults.Timeline(n.nodes, seed)
+	if err != nil {
+		return 0, err
+	}
+	if len(n.setup.Faults.Affected(timeline)) == n.nodes {
+		return 0, problem.Usagef("the faults name all nodes, so there is no healthy member to protect").
 			WithHint("in a cut, write rest for the healthy side; for stalls of all nodes, set the goal --pause")
 	}
-	r := &replayer{net: n, options: o, runs: 1}
-	hasBegun := make(map[int]bool) // by the number of the fault
-	for _, span := range line.Spans(-1) {
-		if until := n.setup.Until; until > 0 && span.At >= until && !hasBegun[span.Number] {
-			return nil, problem.Usagef("fault %q begins after the incident has ended", n.question.Faults[span.Number]).
+
+	const endless = -1 // the Until of a span without an end
+	until := n.setup.Until
+	var lastEnd time.Duration
+	hasBegun := make(map[int]bool) // the key is the number of a fault
+	for _, span := range timeline.Spans(endless) {
+		isAfterIncident := until > 0 && span.At >= until
+		if isAfterIncident && !hasBegun[span.Number] {
+			return 0, problem.Usagef("fault %q begins after the incident has ended", n.question.Faults[span.Number]).
 				WithHint("raise --until, or omit it")
 		}
 		hasBegun[span.Number] = true
+
 		if span.Until < 0 {
 			span.Until = span.At + endlessFaultTime
 		}
-		r.length = max(r.length, span.Until)
+		lastEnd = max(lastEnd, span.Until)
 	}
-	r.length = cmp.Or(n.setup.Until, r.length)
-	_, runs, err := r.simulate(ctx, n.start, false)
-	if err == nil {
-		r.runs = min(max(int(incidentBudget/sumOf(runs, "events")), minIncidentRuns), maxIncidentRuns)
-	}
-	return r, err
+	return cmp.Or(until, lastEnd), nil
 }
 
-// replay counts the false alarms with some settings. With givesUp, the first about a healthy member is errFlapped.
+// replay counts the false alarms that the incident causes with the given settings. If givesUp is true, it fails with
+// errFlapped at the first false alarm about a healthy member.
 func (r *replayer) replay(ctx context.Context, s Settings, givesUp bool) (*IncidentCheck, error) {
 	simulation, runs, err := r.simulate(ctx, s, givesUp)
+
 	check := &IncidentCheck{Simulation: simulation, Bandwidth: sumOf(runs, "member_bandwidth") / float64(r.runs)}
 	for _, run := range runs {
 		for _, f := range run.Flaps {
@@ -92,12 +113,16 @@ func (r *replayer) replay(ctx context.Context, s Settings, givesUp bool) (*Incid
 	return check, err
 }
 
-// simulate lets the runs outlast the incident by a suspicion: settings must not pass by only postponing a death.
+// simulate makes the runs of a replay. Each run outlasts the incident by one suspicion timeout, so that settings
+// cannot pass by only postponing a false alarm.
 func (r *replayer) simulate(ctx context.Context, s Settings, givesUp bool) (Simulation, []experiment.Run, error) {
-	c, what := r.net.newChecker(s, r.net.nodes, r.options), "the incident"
+	what := "the incident"
 	if s != r.net.start {
-		what = strings.ReplaceAll(s.changeText(r.net.start), fullName(""), "")
+		prefix := fullName("")
+		what = strings.ReplaceAll(s.changeText(r.net.start), prefix, "")
 	}
+
+	c := r.net.newChecker(s, r.net.nodes, r.options)
 	c.makeRun = func(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
 		cfg.EndsAtHealthyAlarm = givesUp
 		run.Result, err = w.Run(ctx, cfg)
@@ -106,39 +131,43 @@ func (r *replayer) simulate(ctx context.Context, s Settings, givesUp bool) (Simu
 		}
 		return run, err
 	}
-	words := append(r.net.question.faultWords(), "--until", wholeSeconds(r.length.Seconds()+c.maxSuspicion()))
+
+	length := r.length.Seconds() + c.maxSuspicion()
+	words := append(r.net.question.faultWords(), "--until", wholeSeconds(length))
 	return c.simulate(ctx, what, r.runs, words, "false_alarms", "member_bandwidth")
 }
 
-// remedies returns the settings to try against an incident, the least change first: four settings of Consul alone, and
-// then some together. They begin with base, which meets the other goals.
+// remedies returns the settings to try against an incident. The first is base, which meets the other goals. The rest
+// multiply one or more of four settings that Consul has, and are sorted with the least change first.
 func (n *network) remedies(base Settings) []Settings {
 	all := []Settings{base}
-	scale := func(suspicion, interval, retransmit, fanout float64) {
-		times := func(value int, factor float64, most int) int {
-			return max(value, min(int(math.Ceil(float64(value)*factor)), most))
-		}
+	add := func(suspicion, interval, retransmit, fanout float64) {
 		s := base
-		s.Suspicion, s.Fanout = times(s.Suspicion, suspicion, maxSuspicion), times(s.Fanout, fanout, maxFanout)
-		s.Retransmit = times(s.Retransmit, retransmit, maxRetransmit)
-		s.Interval = time.Duration(times(int(s.Interval.Milliseconds()), interval, int(maxInterval.Milliseconds()))) *
-			time.Millisecond
-		if s.Timeout = n.timeoutFor(s.Interval); n.fits(s) && !slices.Contains(all, s) {
+		s.Suspicion = scaleUp(s.Suspicion, suspicion, maxSuspicion)
+		s.Fanout = scaleUp(s.Fanout, fanout, maxFanout)
+		s.Retransmit = scaleUp(s.Retransmit, retransmit, maxRetransmit)
+		intervalMS := scaleUp(int(s.Interval.Milliseconds()), interval, int(maxInterval.Milliseconds()))
+		s.Interval = time.Duration(intervalMS) * time.Millisecond
+		s.Timeout = n.timeoutFor(s.Interval)
+		if n.fits(s) && !slices.Contains(all, s) {
 			all = append(all, s)
 		}
 	}
+
+	// Remedies of equal rank keep this order, so the ones that cost no detection time come first.
 	for _, factor := range []float64{1.5, 2, 3, 5} {
-		scale(1, 1, factor, 1) // of equal changes, those come first that cost no detection time
-		scale(1, 1, 1, factor)
-		scale(factor, 1, 1, 1)
-		scale(1, factor, 1, 1)
-		scale(1, 1, factor, factor)
-		scale(factor, 1, factor, 1)
-		scale(1, factor, factor, 1)
+		add(1, 1, factor, 1)
+		add(1, 1, 1, factor)
+		add(factor, 1, 1, 1)
+		add(1, factor, 1, 1)
+		add(1, 1, factor, factor)
+		add(factor, 1, factor, 1)
+		add(1, factor, factor, 1)
 	}
-	scale(1.25, 1, 1, 1)
-	scale(2, 2, 2, 2)
-	scale(3, 3, 3, 3)
+	add(1.25, 1, 1, 1)
+	add(2, 2, 2, 2)
+	add(3, 3, 3, 3)
+
 	slices.SortStableFunc(all[1:], func(a, b Settings) int {
 		x, y := rankOf(a, n.start), rankOf(b, n.start)
 		return slices.Compare(x[:], y[:])
@@ -146,20 +175,36 @@ func (n *network) remedies(base Settings) []Settings {
 	return all
 }
 
+// scaleUp multiplies a value by a factor, and rounds up. The result is at most limit, but never below the value.
+func scaleUp(value int, factor float64, limit int) int {
+	scaled := int(math.Ceil(float64(value) * factor))
+	return max(value, min(scaled, limit))
+}
+
 // searchIncident replays the incident, and sets Recommended to the first remedy that also meets the other goals.
 func (a *Advice) searchIncident(ctx context.Context, r *replayer, assess func(Settings) (Result, error)) (err error) {
-	n, base := r.net, a.final().Settings
-	if a.Start.Incident, err = r.replay(ctx, n.start, false); err != nil || a.missesGoals() {
+	n := r.net
+	base := a.final().Settings
+	if a.Start.Incident, err = r.replay(ctx, n.start, false); err != nil {
 		return err
 	}
-	if a.Recommended = nil; base == n.start && a.Start.Incident.Healthy == 0 {
+	if a.missesGoals() {
+		return nil
+	}
+	if base == n.start && a.Start.Incident.Healthy == 0 {
 		a.Recommended = new(a.Start)
 		return nil
 	}
+
+	a.Recommended = nil
 	for _, s := range n.remedies(base) {
-		if s == n.start || s != base && a.Goals.shortfalls(n.model(s, n.nodes).predict()) != [3]float64{1, 1, 1} {
+		if s == n.start {
 			continue
 		}
+		if s != base && !a.Goals.areMetBy(n.model(s, n.nodes).predict()) {
+			continue
+		}
+
 		check, err := r.replay(ctx, s, true)
 		if errors.Is(err, errFlapped) {
 			a.Unhelpful = append(a.Unhelpful, s)
@@ -168,35 +213,45 @@ func (a *Advice) searchIncident(ctx context.Context, r *replayer, assess func(Se
 		if err != nil {
 			return err
 		}
+
 		result, err := assess(s)
-		if result.Incident = check; err != nil || result.acceptable() {
+		result.Incident = check
+		if err != nil || result.acceptable() {
 			a.Recommended = &result
 			return err
 		}
 		a.Rejected = append(a.Rejected, result)
 	}
+
 	a.hasNoRemedy = true
 	return nil
 }
 
 // incidentNotes says what the advice costs, and what the replays do and do not show.
 func (a Advice) incidentNotes() (notes []string) {
-	notes = []string{"Only the first three rows are from the incident. Its runs go on for one suspicion timeout after it."}
+	notes = []string{
+		"Only the first three rows are from the incident. Its runs go on for one suspicion timeout after it.",
+	}
+
 	if r := a.Recommended; r != nil {
-		switch before, after := timeText(a.Start.detectMS(a.Nodes)), timeText(r.detectMS(a.Nodes)); {
-		case len(a.Changes) == 0:
-		case before == after:
-			notes = append(notes, "Cost: none in detection time, which stays at "+after+".")
-		default:
-			notes = append(notes, "Cost: the detection time goes from "+before+" to "+after+".")
+		if len(a.Changes) > 0 {
+			before, after := timeText(a.Start.detectMS(a.Nodes)), timeText(r.detectMS(a.Nodes))
+			if before == after {
+				notes = append(notes, "Cost: none in detection time, which stays at "+after+".")
+			} else {
+				notes = append(notes, "Cost: the detection time goes from "+before+" to "+after+".")
+			}
 		}
-		notes = append(notes, fmt.Sprintf("No healthy member was declared dead in %d runs. With 95%% confidence, such an "+
-			"incident has fewer than %s of these false alarms on average.", r.Incident.Runs,
-			rateText(upperCount(0)/float64(r.Incident.Runs))))
+
+		upperBound := upperCount(0) / float64(r.Incident.Runs)
+		notes = append(notes, fmt.Sprintf("No healthy member was declared dead in %d runs. "+
+			"With 95%% confidence, such an incident has fewer than %s of these false alarms on average.",
+			r.Incident.Runs, rateText(upperBound)))
 		if r.Incident.Affected > 0 {
 			notes = append(notes, "Members that a fault names are still declared dead. The replay names them.")
 		}
 	}
+
 	if count := len(a.Unhelpful); count > 0 {
 		notes = append(notes, fmt.Sprintf("Healthy members were still declared dead with %s; the last was %s.",
 			text.Count(count, "other change"), a.Unhelpful[count-1].changeText(a.Start.Settings)))
@@ -204,7 +259,7 @@ func (a Advice) incidentNotes() (notes []string) {
 	return notes
 }
 
-// detectMS returns the detection time: the simulated one, if all nodes were simulated.
+// detectMS returns the simulated detection time if all nodes were simulated, and otherwise the predicted time.
 func (r Result) detectMS(nodes int) float64 {
 	if c := r.Check; c != nil && c.Nodes == nodes && c.Crash.Detected > 0 {
 		return c.Crash.MeanMS

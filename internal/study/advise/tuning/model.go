@@ -7,30 +7,37 @@ import (
 	"gossip/internal/model/link"
 )
 
-// Prediction is what the formulas say about some settings.
+// Prediction is what the formulas say about one combination of settings.
 type Prediction struct {
 	DetectMS        float64 `json:"detect_ms"`        // see Goals.Detect
-	PauseMS         float64 `json:"longest_pause_ms"` // that a node survives with the probability pauseSurvival
+	PauseMS         float64 `json:"longest_pause_ms"` // the longest pause that a node survives; see pauseSurvival
 	FalseSuspicions float64 `json:"false_suspicions"` // per node and hour
 	FalseAlarms     float64 `json:"false_alarms"`     // per node and hour
 	Packets         float64 `json:"packets"`          // per node and second
 }
 
-// pauseSurvival is the fraction of the pauses of some length that must cause no false alarm.
+// pauseSurvival is the fraction of the pauses that must cause no false alarm for their length to count as survived.
 const pauseSurvival = 0.95
 
-// model has the formulas for some settings in a network. Its times are in seconds, and its rates per node and
-// second. doc/reference/memberships.md explains the formulas.
+// model has the formulas for one combination of settings in a network. Its times are in seconds, and its rates are per
+// node and second. doc/reference/memberships.md explains the formulas.
 type model struct {
 	Settings
-	net             *network
-	nodes           float64
-	period, arrival float64 // arrival is the probability that a packet is not lost
+	net     *network
+	nodes   float64
+	period  float64 // Settings.Interval in seconds
+	arrival float64 // the probability that a packet is not lost
 }
 
 // model returns the formulas for the network scaled to a number of nodes.
 func (n *network) model(s Settings, nodes int) model {
-	return model{s, n, float64(nodes), s.Interval.Seconds(), 1 - n.question.Loss}
+	return model{
+		Settings: s,
+		net:      n,
+		nodes:    float64(nodes),
+		period:   s.Interval.Seconds(),
+		arrival:  1 - n.question.Loss,
+	}
 }
 
 func (m model) predict() Prediction {
@@ -76,46 +83,60 @@ func (m model) spreadTime() float64 {
 	return rounds * (interval/2 + m.net.meanLatency.Seconds())
 }
 
-// maxUpdatePackets returns the rate of the packets that carry updates while a node has some.
+// maxUpdatePackets returns the rate at which a node sends packets with updates, as long as it has updates to send.
 func (m model) maxUpdatePackets() float64 {
 	return min(float64(m.Fanout), m.nodes-1)/m.GossipInterval.Seconds() + 2/m.period
 }
 
-// detectionTime returns the mean time from a crash until the last node has declared the node dead. Some node
-// probes it after one period on average, and suspects it one period later. Each further period brings one
+// detectionTime returns the mean time from a crash until the last node has declared the crashed node dead. On average,
+// some node probes the crashed node after one period, and suspects it one period later. Each further period brings one
 // confirmation.
 func (m model) detectionTime() float64 {
 	spread := m.spreadTime()
 	confirmed := m.confirmations() * (m.period/m.arrival + spread/2)
-	return 2*m.period + min(max(m.minSuspicion(), confirmed), m.maxSuspicion()) + spread
+	suspicion := min(max(m.minSuspicion(), confirmed), m.maxSuspicion())
+	return 2*m.period + suspicion + spread
 }
 
-// longestPause returns the pause after which a refutation still reaches all nodes in time, if the node is probed
-// just as it stops. If refutations miss nodes too often, the pause must not cause a suspicion at all.
+// longestPause returns the longest pause after which a node's refutation still reaches all nodes in time. It assumes
+// that the node is probed just as it stops. If refutations miss nodes too often, it returns the longest pause that
+// causes no suspicion at all.
 func (m model) longestPause(missedRefutations float64) time.Duration {
 	pause := m.period - m.net.longestRoundTrip.Seconds()
 	if missedRefutations <= 1-pauseSurvival {
 		pause = max(pause, m.period+m.minSuspicion()-m.spreadTime())
 	}
-	d, unit := seconds(max(pause, 0)), 100*time.Millisecond
+
+	d := seconds(max(pause, 0))
+	unit := 100 * time.Millisecond
 	if d < time.Second {
 		unit = 10 * time.Millisecond
 	}
 	return d.Truncate(unit)
 }
 
-// suspicionRate returns the rate of probes of live members that fail: directly, over TCP, and through each helper.
+// suspicionRate returns the rate of failed probes of live members. A probe fails if the direct probe, the probe over
+// TCP and the indirect probes through all helpers fail.
 func (m model) suspicionRate() float64 {
-	twoWay, rest := m.arrival*m.arrival, m.Interval-m.Timeout
-	direct := 1 - twoWay*fractionBelow(m.net.direct, m.Interval)
-	tcp := link.TCP{Loss: 1 - m.arrival, ReturnLoss: 1 - m.arrival, RoundTrip: min(2*m.net.meanLatency, rest/2-1),
-		Timeout: rest} // only the end of the period limits a probe
-	overTCP := 1 - tcp.Answered(rest)*fractionBelow(m.net.direct, rest/2) // connecting takes a round trip too
-	helperWaits := fractionBelow(m.net.direct, m.Timeout)                 // it gives up after the timeout
-	indirect := 1 - twoWay*twoWay*min(helperWaits, fractionBelow(m.net.indirect, rest))
-	return direct * overTCP * math.Pow(indirect, m.helpers()) / m.period
+	twoWay := m.arrival * m.arrival // the probability that neither a request nor its reply is lost
+	directFails := 1 - twoWay*fractionBelow(m.net.direct, m.Interval)
+
+	// The other probes start after the timeout, and only the end of the period limits them.
+	rest := m.Interval - m.Timeout
+	tcp := link.TCP{
+		Loss:       1 - m.arrival,
+		ReturnLoss: 1 - m.arrival,
+		RoundTrip:  min(2*m.net.meanLatency, rest/2-1),
+		Timeout:    rest,
+	}
+	tcpFails := 1 - tcp.Answered(rest)*fractionBelow(m.net.direct, rest/2) // connecting takes a round trip too
+
+	helperWaits := fractionBelow(m.net.direct, m.Timeout) // a helper gives up after the timeout
+	indirectFails := 1 - twoWay*twoWay*min(helperWaits, fractionBelow(m.net.indirect, rest))
+	return directFails * tcpFails * math.Pow(indirectFails, m.helpers()) / m.period
 }
 
+// helpers returns the number of members that a node asks for an indirect probe.
 func (m model) helpers() float64 { return min(float64(m.Indirect), m.nodes-2) }
 
 // transmissions returns how often a node sends each update, if all updates fit into its packets.
@@ -123,8 +144,8 @@ func (m model) transmissions() float64 {
 	return float64(m.Retransmit) * math.Ceil(math.Log10(m.nodes+1))
 }
 
-// updateRates returns the rate of the updates that a node should send, and of those that fit into its packets. Each
-// suspicion in the network makes two updates: the suspicion and its refutation.
+// updateRates returns the rate of the updates that a node should send, and the rate of the updates that fit into its
+// packets. Each suspicion in the network makes two updates: the suspicion and its refutation.
 func (m model) updateRates(suspicions float64) (wanted, sent float64) {
 	const updatesPerPacket = 24
 	wanted = 2 * suspicions * m.nodes * m.transmissions()
@@ -146,6 +167,8 @@ func (m model) staysUnrepaired() float64 {
 	if m.Sync == 0 {
 		return 1
 	}
+
+	// memberlist multiplies the interval between exchanges in networks of more than 32 nodes.
 	interval := m.Sync.Seconds() * max(1, math.Floor(math.Log2(m.nodes-1))-3)
 	tcp := link.TCP{Loss: 1 - m.arrival, ReturnLoss: 1 - m.arrival, Timeout: m.TCPTimeout}
 	return math.Exp(-2 * tcp.Answered(seconds(m.maxSuspicion())) * m.maxSuspicion() / interval)
@@ -155,12 +178,13 @@ func (m model) staysUnrepaired() float64 {
 func (m model) packetRate(suspicions float64) float64 {
 	unanswered := 1 - m.arrival*m.arrival*fractionBelow(m.net.direct, m.Timeout)
 	probes := (1 + m.arrival) * (1 + unanswered*(1+2*m.helpers()*m.arrival)) / m.period
+
 	wanted, _ := m.updateRates(suspicions)
-	hasUpdates := -math.Expm1(-wanted / m.maxUpdatePackets())
+	hasUpdates := -math.Expm1(-wanted / m.maxUpdatePackets()) // the probability that a node has an update to send
 	return probes + hasUpdates*(m.maxUpdatePackets()-2/m.period)
 }
 
-// seconds converts a time, and limits it to what a simulation can run.
+// seconds converts x seconds to a Duration of at most a year, so that a simulation can run that long.
 func seconds(x float64) time.Duration {
 	const year = 365 * 24 * 3600
 	return time.Duration(min(x, year) * float64(time.Second))

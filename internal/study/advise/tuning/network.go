@@ -24,33 +24,31 @@ import (
 // network is the network of a question, with a sample of its latencies.
 type network struct {
 	question Question
-	sweep    *scenario.Sweep // of the starting point; it is never run
-	setup    *scenario.Setup // of its only point
+	sweep    *scenario.Sweep // the scenario of the starting point; it is never run
+	setup    *scenario.Setup // the setup of the only point in sweep
 	nodes    int
-	preset   Settings // without Question.Params
-	start    Settings
+	preset   Settings // the settings of the preset, without Question.Params
+	start    Settings // the starting point: the preset with Question.Params
 
-	meanLatency      time.Duration   // one way
-	longestRoundTrip time.Duration   // of 99.9 % of the probes, and of all in a matrix; rounded up
-	direct, indirect []time.Duration // the times of probes between random nodes, ascending
+	meanLatency time.Duration // the mean one-way latency
+
+	// longestRoundTrip covers 99.9 % of the sampled round trips, and all round trips between two rows of a latency
+	// matrix. It is rounded up to milliseconds.
+	longestRoundTrip time.Duration
+
+	// direct and indirect are the sampled times of direct and indirect probes between random nodes, ascending.
+	direct, indirect []time.Duration
 }
 
-// newNetwork checks the flags of a question, and reads its matrix.
+// newNetwork checks the flags of a question, and reads its latency matrix, if it has one.
 func newNetwork(q Question) (*network, error) {
-	if err := checkNetworkFlags(q.Network); err != nil && q.Topology == nil {
-		return nil, err
+	if q.Topology == nil {
+		if err := checkNetworkFlags(q.Network); err != nil {
+			return nil, err
+		}
 	}
-	words := []string{topology.Line, "--preset", q.Preset.Name, "--messages", "0"} // a graph for any size
-	if q.Topology != nil {
-		words = slices.Concat(q.Topology, words[1:])
-	}
-	if words = append(words, q.faultWords()...); q.Until != "" {
-		words = append(words, "--until", q.Until)
-	}
-	if q.Nodes > 0 {
-		words = append(words, "-n", strconv.Itoa(q.Nodes))
-	}
-	words = append(words, flagWords(q.Network)...)
+
+	words := q.presetWords()
 	preset, err := experiment.ParseDesign(words...)
 	if err != nil {
 		return nil, problem.AsUsage(err)
@@ -59,6 +57,7 @@ func newNetwork(q Question) (*network, error) {
 	if err != nil {
 		return nil, problem.AsUsage(err)
 	}
+
 	if len(sweep.Points) > 1 {
 		return nil, problem.Usagef("advise takes one value for each setting, not a list or a sweep").
 			WithHint("run it once for each value, or sweep with gossip simulate")
@@ -68,20 +67,47 @@ func newNetwork(q Question) (*network, error) {
 		return nil, problem.Usagef("the network has %s, but failure detection needs at least %d",
 			text.Amount(setup.Topology.N, "node"), MinNodes).WithHint("give larger --zone-sizes, or --num-nodes")
 	}
-	n := &network{question: q, sweep: sweep, setup: setup, nodes: setup.Topology.N,
-		preset: settingsOf(preset.Points[0].Setup.Protocol), start: settingsOf(setup.Protocol)}
+
+	n := &network{
+		question: q,
+		sweep:    sweep,
+		setup:    setup,
+		nodes:    setup.Topology.N,
+		preset:   settingsOf(preset.Points[0].Setup.Protocol),
+		start:    settingsOf(setup.Protocol),
+	}
 	n.sampleLatencies()
 	return n, nil
 }
 
-// checkNetworkFlags refuses the flags that gossip simulate would answer with advice about topologies.
+// presetWords returns the arguments of gossip simulate for the question's network and preset, without its Params.
+func (q Question) presetWords() []string {
+	graph := q.Topology
+	if graph == nil {
+		graph = []string{topology.Line} // a line exists for any number of nodes
+	}
+
+	words := slices.Concat(graph, []string{"--preset", q.Preset.Name, "--messages", "0"}, q.faultWords())
+	if q.Until != "" {
+		words = append(words, "--until", q.Until)
+	}
+	if q.Nodes > 0 {
+		words = append(words, "-n", strconv.Itoa(q.Nodes))
+	}
+	return append(words, flagWords(q.Network)...)
+}
+
+// checkNetworkFlags refuses the flags that need another topology. gossip simulate would refuse them too, but its hint
+// would be to change the topology.
 func checkNetworkFlags(given []param.Setting) error {
 	flags := param.ByName(given)
-	hasZones := flags["zone-sizes"]+flags[netmodel.RTTMatrixFlag]+flags[netmodel.LatencyMatrixFlag] != ""
 	if latency, _ := settings.ParseLatency(flags["latency"]); latency.Source.NeedsGraphFile() {
 		return problem.Usagef("--latency %s needs a graph file, which advise does not read", latency.Source).
 			WithHint("give a latency like 10ms, --latency world, or a table with --rtt-matrix")
 	}
+
+	hasZones := flags["zone-sizes"] != "" || flags[netmodel.RTTMatrixFlag] != "" ||
+		flags[netmodel.LatencyMatrixFlag] != ""
 	if flags["latency-between"] != "" && !hasZones {
 		return problem.Usagef("--latency-between needs zones").
 			WithHint("give the number of nodes in each zone, like --zone-sizes 100,100,100")
@@ -112,27 +138,37 @@ func (n *network) sampleLatencies() {
 	}
 	links := n.setup.Links
 	links.Table = netmodel.PlaceInCities(links.Table, n.nodes, seed)
-	latency, random := sim.Latencies(links, zoneOf, seed), rand.New(rand.NewPCG(seed, seed))
+	latency := sim.Latencies(links, zoneOf, seed)
 	roundTrip := func(a, b int) time.Duration { return latency(a, b) + latency(b, a) }
-	other := func(node int) int { return (node + 1 + random.IntN(n.nodes-1)) % n.nodes }
+
+	random := rand.New(rand.NewPCG(seed, seed))
+	otherThan := func(node int) int { return (node + 1 + random.IntN(n.nodes-1)) % n.nodes }
 	var sum time.Duration
-	for i := range samples {
+	for range samples {
+		// An indirect probe is a helper's direct probe, plus the round trip between the prober and the helper.
 		helper := random.IntN(n.nodes)
-		n.direct = append(n.direct, roundTrip(helper, other(helper)))
-		n.indirect = append(n.indirect, n.direct[i]+roundTrip(other(helper), helper))
-		sum += n.direct[i]
+		target := otherThan(helper)
+		direct := roundTrip(helper, target)
+		prober := otherThan(helper)
+		n.direct = append(n.direct, direct)
+		n.indirect = append(n.indirect, direct+roundTrip(prober, helper))
+		sum += direct
 	}
 	slices.Sort(n.direct)
 	slices.Sort(n.indirect)
+
 	longest := max(n.direct[samples-samples/1000], longestInMatrix(n.setup.Links.Table))
-	n.meanLatency, n.longestRoundTrip = sum/(2*samples), roundUp(longest, time.Millisecond)
+	n.meanLatency = sum / (2 * samples)
+	n.longestRoundTrip = roundUp(longest, time.Millisecond)
 }
 
-// longestInMatrix returns the longest round trip between two rows. A sample may miss a small region.
+// longestInMatrix returns the longest round trip between two rows of a latency matrix. The random sample is not
+// enough, because it may miss a small region.
 func longestInMatrix(table *link.Table) (longest time.Duration) {
 	if table == nil {
 		return 0
 	}
+
 	times := table.Regions.All()
 	for a := range times {
 		for b := range a {
@@ -144,14 +180,14 @@ func longestInMatrix(table *link.Table) (longest time.Duration) {
 
 func roundUp(d, unit time.Duration) time.Duration { return (d + unit - 1).Truncate(unit) }
 
-// fractionBelow returns the fraction of ascending times that are less than a limit.
+// fractionBelow returns the fraction of the times that are less than a limit. The times must be ascending.
 func fractionBelow(times []time.Duration, limit time.Duration) float64 {
 	count, _ := slices.BinarySearch(times, limit)
 	return float64(count) / float64(len(times))
 }
 
-// fits reports whether the timeout covers the longest round trip, and the rest of the period two of them, which
-// an indirect probe takes.
+// fits reports whether the timeout covers the longest round trip, and the rest of the period covers the two round
+// trips of an indirect probe.
 func (n *network) fits(s Settings) bool {
 	return s.Timeout > n.longestRoundTrip && s.Interval-s.Timeout > 2*n.longestRoundTrip
 }
@@ -160,16 +196,18 @@ func (n *network) fits(s Settings) bool {
 func (n *network) minNodes() int {
 	const enoughForFormulas = 100
 	if n.question.Topology != nil {
-		return n.nodes // it may not exist in another size
+		return n.nodes // the given topology may not exist in another size
 	}
-	sizes, table := n.setup.Topology.GroupSizes(), n.setup.Links.Table
+
+	sizes := n.setup.Topology.GroupSizes()
+	table := n.setup.Links.Table
 	if table != nil && !netmodel.IsWorld(table) && len(table.Regions.Times) != len(sizes) {
-		return n.nodes // the rows are single nodes
+		return n.nodes // each row of the matrix is a single node, not a zone
 	}
 	return min(n.nodes, max(enoughForFormulas, 2*len(sizes)))
 }
 
-// words returns the arguments of gossip simulate for some settings, in the network scaled to a number of nodes.
+// words returns the arguments of gossip simulate for the given settings, in the network scaled to a number of nodes.
 func (n *network) words(s Settings, nodes int) []string {
 	flags := slices.Clone(n.question.Network)
 	for i, f := range flags {
@@ -180,24 +218,32 @@ func (n *network) words(s Settings, nodes int) []string {
 	if n.question.Loss > 0 {
 		flags = append(flags, param.Setting{Name: "loss", Value: fmt.Sprint(n.question.Loss)})
 	}
+
 	var params []param.Setting
 	for _, c := range s.changesFrom(n.preset) {
 		params = append(params, param.Setting{Name: c.Param, Value: c.New})
 	}
-	return slices.Concat(n.question.Topology, []string{"-n", strconv.Itoa(nodes), "--preset", n.question.Preset.Name},
-		paramWords(params), flagWords(flags), []string{"--messages", "0"})
+
+	sizeAndPreset := []string{"-n", strconv.Itoa(nodes), "--preset", n.question.Preset.Name}
+	return slices.Concat(n.question.Topology, sizeAndPreset, paramWords(params), flagWords(flags),
+		[]string{"--messages", "0"})
 }
 
 // scaleZones returns the value of --zone-sizes for fewer nodes. Each zone keeps its name and at least one node.
 func (n *network) scaleZones(nodes int) string {
 	value := param.ByName(n.question.Network)["zone-sizes"]
-	zones, sizes := strings.Split(value, ","), n.setup.Topology.GroupSizes()
-	scale, sum, taken := float64(nodes-len(zones))/float64(n.nodes), 0, 0
-	for i, size := range sizes {
+	zones := strings.Split(value, ",")
+
+	// Each zone gets one node and a share of the other nodes. Rounding the running sum keeps the errors from adding up.
+	scale := float64(nodes-len(zones)) / float64(n.nodes)
+	sum, taken := 0, 0
+	for i, size := range n.setup.Topology.GroupSizes() {
 		sum += size
 		share := int(math.Round(float64(sum)*scale)) - taken
 		taken += share
-		zones[i] = zones[i][:strings.Index(zones[i], "=")+1] + strconv.Itoa(1+share)
+
+		prefix := zones[i][:strings.Index(zones[i], "=")+1] // "NAME=", or "" for a zone without a name
+		zones[i] = prefix + strconv.Itoa(1+share)
 	}
 	return strings.Join(zones, ",")
 }

@@ -17,15 +17,15 @@ import (
 
 // Question describes a network, the settings that it has, and the goals.
 type Question struct {
-	Nodes   int             // 0: as many as Network implies, or else the default of gossip simulate
+	Nodes   int             // 0 means the number that Network implies, or else the default of gossip simulate
 	Loss    float64         // the probability that a packet is lost
 	Network []param.Setting // the flags of gossip simulate that give latencies and zones, without dashes
 	Preset  scenario.Preset // the starting point; zero means DefaultPreset
-	Params  []param.Setting // where the starting point differs from the preset
+	Params  []param.Setting // the parameters in which the starting point differs from the preset
 	Goals   Goals
 
-	Topology []string // TOPOLOGY [PARAM] of a scenario, which may have zones and names
-	Faults   []string // an incident, in which no healthy member may be declared dead
+	Topology []string // the words TOPOLOGY [PARAM] of a scenario, whose graph may have zones and names
+	Faults   []string // the faults of an incident, in which no healthy member may be declared dead
 	Until    string   // the length of the incident; "" means until its faults have ended
 }
 
@@ -38,9 +38,9 @@ func (q Question) faultWords() (words []string) {
 
 // Goals are what the settings must achieve. A zero value sets no goal.
 type Goals struct {
-	Detect      time.Duration // the mean time from a crash until the last node has declared the node dead
+	Detect      time.Duration // the mean time from a crash until the last node has declared the crashed node dead
 	FalseAlarms Rate          // how often a node may declare a live member dead
-	Pause       time.Duration // for how long a node may stall without being declared dead
+	Pause       time.Duration // how long a node may stall without being declared dead
 }
 
 // DefaultPreset is the usual starting point.
@@ -62,7 +62,7 @@ func Presets() (presets []scenario.Preset) {
 	return presets
 }
 
-// canStartFrom reports whether a preset is one of memberlist, which does not verify reports.
+// canStartFrom reports whether a preset models memberlist: it uses swim, and does not verify reports.
 func canStartFrom(p scenario.Preset) bool {
 	return p.Flag("membership") == Membership() && param.ByName(p.Params)[fullName("verify")] == "false"
 }
@@ -84,6 +84,7 @@ func (q Question) complete() (_ Question, err error) {
 		return q, problem.Usagef("preset %s has no settings of memberlist", q.Preset.Name).
 			WithHint("start from " + text.Or(names))
 	}
+
 	given := q.Params
 	q.Params = nil
 	for _, p := range given {
@@ -106,7 +107,7 @@ func Params() (names []string) {
 	return names
 }
 
-// lookupParam returns the full name of a parameter that is given by our name, memberlist's or Consul's.
+// lookupParam returns the full name of a parameter, given its name in gossip, in memberlist or in Consul.
 func lookupParam(name string) (string, error) {
 	short, isOtherName := swim.Membership.OtherNames.Find(name)
 	if !isOtherName {
@@ -127,28 +128,47 @@ type Rate struct {
 
 // ParseRate reads a number per node and hour, or a form like 1/node/day or 1/cluster/week.
 func ParseRate(value string) (Rate, error) {
-	const day, minRate, maxRate = 24.0, 1e-30, 1e9
-	hours := map[string]float64{"h": 1, "hour": 1, "d": day, "day": day, "week": 7 * day, "month": 30 * day,
-		"year": 365 * day}
+	const (
+		day              = 24.0 // in hours
+		minRate, maxRate = 1e-30, 1e9
+	)
+	hours := map[string]float64{
+		"h": 1, "hour": 1,
+		"d": day, "day": day,
+		"week":  7 * day,
+		"month": 30 * day,
+		"year":  365 * day,
+	}
 	isNetwork := map[string]bool{"node": false, "server": false, "cluster": true, "network": true}
-	parts := strings.Split(strings.ToLower(strings.ReplaceAll(value, " ", "")), "/")
+	errInvalid := errors.New("it must be a positive number per node and hour, like 0.001, or a rate like " +
+		"1/node/year or 1/cluster/day; the times are hour, day, week, month and year")
+
+	value = strings.ToLower(strings.ReplaceAll(value, " ", ""))
+	parts := strings.Split(value, "/")
 	count, err := strconv.ParseFloat(parts[0], 64)
-	switch {
-	case err == nil && count == 0:
+	if err != nil {
+		return Rate{}, errInvalid
+	}
+	if count == 0 {
 		return Rate{}, errors.New("no settings rule out false alarms; give a small rate, like 1/cluster/year")
-	case err != nil || !(count >= minRate && count <= maxRate):
+	}
+	isInRange := count >= minRate && count <= maxRate // false for NaN
+	if !isInRange {
+		return Rate{}, errInvalid
+	}
+
+	switch {
 	case len(parts) == 1:
 		return Rate{PerHour: count}, nil
 	case len(parts) == 2 && hours[parts[1]] > 0:
 		return Rate{}, fmt.Errorf("write %[1]s/cluster/%[2]s for all nodes together, or %[1]s/node/%[2]s for each node",
 			parts[0], parts[1])
 	case len(parts) == 3 && hours[parts[2]] > 0:
-		if whole, known := isNetwork[parts[1]]; known {
-			return Rate{count / hours[parts[2]], whole}, nil
+		if isForAll, known := isNetwork[parts[1]]; known {
+			return Rate{PerHour: count / hours[parts[2]], IsNetwork: isForAll}, nil
 		}
 	}
-	return Rate{}, errors.New("it must be a positive number per node and hour, like 0.001, or a rate like " +
-		"1/node/year or 1/cluster/day; the times are hour, day, week, month and year")
+	return Rate{}, errInvalid
 }
 
 // String returns a form that ParseRate reads, or "" for the zero value.

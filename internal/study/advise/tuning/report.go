@@ -20,6 +20,7 @@ func (a Advice) WriteText(page text.Page) error {
 	for _, note := range a.notes() {
 		page.Paragraph(note)
 	}
+
 	if a.ConsulConfig != "" {
 		page.Printf("\nIn the configuration of every Consul agent:\n\n%s", a.ConsulConfig)
 	}
@@ -46,6 +47,7 @@ func (a Advice) questionText() string {
 	}
 	question := fmt.Sprintf("%s, round trips of up to %s, %s%% packet loss. Starting point: %s.",
 		text.Count(a.Nodes, "node"), timeText(a.RoundTripMS), text.Number(100*a.Loss), start)
+
 	var goals []string
 	if len(a.Faults) > 0 {
 		goals = append(goals, "no healthy member is declared dead in the incident")
@@ -60,6 +62,7 @@ func (a Advice) questionText() string {
 	if a.Goals.PauseMS > 0 {
 		goals = append(goals, "a node survives a pause of "+timeText(a.Goals.PauseMS))
 	}
+
 	if goals == nil {
 		return question
 	}
@@ -71,7 +74,7 @@ func (a Advice) writeChanges(page text.Page) {
 	case a.hasNoRemedy:
 		page.Printf("No setting helps against this incident.\n\n")
 		return
-	case a.Goals == Targets{} && len(a.Faults) == 0:
+	case !a.hasGoals() && len(a.Faults) == 0:
 		return
 	case a.Recommended != nil && len(a.Changes) == 0:
 		page.Printf("Recommended: change nothing.\n\n")
@@ -84,6 +87,7 @@ func (a Advice) writeChanges(page text.Page) {
 	default:
 		page.Printf("Found no settings that meet the goal. These come closest:\n\n")
 	}
+
 	var t text.Table
 	t.Row("PARAMETER", "MEMBERLIST", "CONSUL", "OLD", "NEW")
 	for _, c := range a.Changes {
@@ -95,21 +99,31 @@ func (a Advice) writeChanges(page text.Page) {
 
 // figures returns a table with a column for the starting point, and one for the changed settings.
 func (a Advice) figures() *text.Table {
-	results, header := []Result{a.Start}, []string{"FIGURE", "VALUE"}
+	results := []Result{a.Start}
+	header := []string{"FIGURE", "VALUE"}
 	if len(a.Changes) > 0 {
-		results, header = append(results, a.final()), []string{"FIGURE", "OLD", "NEW"}
+		results = append(results, a.final())
+		header = []string{"FIGURE", "OLD", "NEW"}
 	}
+
 	var t text.Table
 	t.Row(header...)
+	// row adds a row to the table, unless cell returns "" for all results.
 	row := func(name string, cell func(Result) string) {
-		cells, isEmpty := []string{name}, true
+		cells := []string{name}
+		isEmpty := true
 		for _, r := range results {
-			cells, isEmpty = append(cells, cmp.Or(cell(r), "-")), isEmpty && cell(r) == ""
+			value := cell(r)
+			cells = append(cells, cmp.Or(value, "-"))
+			if value != "" {
+				isEmpty = false
+			}
 		}
 		if !isEmpty {
 			t.Row(cells...)
 		}
 	}
+
 	row("incident: healthy declared dead", replayed(func(c *IncidentCheck) int { return c.Healthy }))
 	row("  affected declared dead", replayed(func(c *IncidentCheck) int { return c.Affected }))
 	row("  bytes/node/s", func(r Result) string {
@@ -118,23 +132,28 @@ func (a Advice) figures() *text.Table {
 		}
 		return text.Rounded(r.Incident.Bandwidth)
 	})
+
 	row("detection time, predicted", func(r Result) string { return timeText(r.Predicted.DetectMS) })
 	row("  simulated mean", simulated(func(c *Check) string { return c.Crash.meanText() }))
 	row("  worst run", simulated(func(c *Check) string { return c.Crash.worstText() }))
 	row("  goal", func(r Result) string { return string(r.Verdicts.Detect) })
+
 	row("false alarms/node/h, predicted", func(r Result) string { return rateText(r.Predicted.FalseAlarms) })
 	row("  simulated", simulated(func(c *Check) string {
 		return fmt.Sprintf("%s in %s node-h", text.Thousands(c.Idle.Count), text.Rounded(c.Idle.NodeHours))
 	}))
 	row("  95% upper bound", simulated(func(c *Check) string { return rateText(c.Idle.FalseAlarmsHigh) }))
 	row("  goal", func(r Result) string { return string(r.Verdicts.FalseAlarms) })
+
 	row("false suspicions/node/h, predicted", func(r Result) string { return rateText(r.Predicted.FalseSuspicions) })
 	row("  simulated", simulated(func(c *Check) string { return rateText(c.Idle.FalseSuspicions) }))
+
 	row("longest pause, predicted", func(r Result) string { return timeText(r.Predicted.PauseMS) })
 	row("  survived in simulations", simulated(func(c *Check) string {
 		return fmt.Sprintf("%s in %d of %d", timeText(c.Pause.PauseMS), c.Pause.Survived, c.Pause.Runs)
 	}))
 	row("  goal", func(r Result) string { return string(r.Verdicts.Pause) })
+
 	row("packets/node/s, predicted", func(r Result) string { return text.Rounded(r.Predicted.Packets) })
 	row("bytes/node/s, simulated", simulated(func(c *Check) string { return text.Rounded(c.Idle.Bandwidth) }))
 	row("simulated nodes", simulated(func(c *Check) string {
@@ -146,7 +165,7 @@ func (a Advice) figures() *text.Table {
 	return &t
 }
 
-// replayed returns a cell that is empty for a result without an incident.
+// replayed returns the cell function for a count of false alarms. The cell is empty for a result without an incident.
 func replayed(count func(*IncidentCheck) int) func(Result) string {
 	return func(r Result) string {
 		if r.Incident == nil {
@@ -156,7 +175,7 @@ func replayed(count func(*IncidentCheck) int) func(Result) string {
 	}
 }
 
-// simulated returns a cell that is empty for a result without a check.
+// simulated returns the cell function for a figure of a check. The cell is empty for a result without a check.
 func simulated(cell func(*Check) string) func(Result) string {
 	return func(r Result) string {
 		if r.Check == nil {
@@ -185,8 +204,9 @@ func (c CrashCheck) worstText() string {
 
 // notes returns the warnings, and what the figures do and do not show.
 func (a Advice) notes() []string {
-	notes := append([]string{"The detection time lasts from a crash until the last node has declared the node dead."},
-		a.Warnings...)
+	notes := []string{"The detection time lasts from a crash until the last node has declared the node dead."}
+	notes = append(notes, a.Warnings...)
+
 	r := a.final()
 	switch c := r.Check; {
 	case c == nil && !a.theory:
@@ -204,13 +224,14 @@ func (a Advice) notes() []string {
 				"would take %s node-hours without one.", countText(upperCount(0)/a.Goals.FalseAlarms)))
 		}
 	}
+
 	for _, rejected := range a.Rejected {
 		notes = append(notes, "Rejected by simulation: "+rejected.Settings.changeText(a.Start.Settings)+".")
 	}
 	switch {
 	case len(a.Faults) > 0:
 		notes = append(a.incidentNotes(), notes...)
-	case a.Goals == Targets{}:
+	case !a.hasGoals():
 		notes = append(notes, "For a recommendation, set a goal with --detect, --false-alarms or --pause.")
 	case a.Goals.PauseMS == 0:
 		notes = append(notes, "The false alarms are those from loss and latency. Most real ones come from nodes "+
@@ -232,7 +253,7 @@ failed probe       q = (1-a^2) (1-a^4)^swim_indirect x the probability that
 false alarms       q/T x m x the probability that nothing repairs the miss
 `
 
-// timeText writes a time in ms with about three digits.
+// timeText formats a time in milliseconds with about three significant digits.
 func timeText(ms float64) string {
 	if ms < 999.5 {
 		return threeDigits(ms) + "ms"
@@ -247,7 +268,7 @@ func threeDigits(x float64) string {
 	return strconv.FormatFloat(x, 'g', 3, 64)
 }
 
-// rateText writes a rate with two digits, which is more than the formulas can promise.
+// rateText formats a rate with two significant digits, which is more than the formulas can promise.
 func rateText(x float64) string {
 	if x >= 10 {
 		return text.Fixed(x, 0)

@@ -16,11 +16,14 @@ type candidate struct {
 
 // The limits of the search.
 const (
-	minInterval, maxInterval   = 100 * time.Millisecond, 90 * time.Second
-	minSuspicion, maxSuspicion = 2, 18
-	maxRetransmit, maxFanout   = 12, 12
-	minGossipInterval          = 100 * time.Millisecond // as in memberlist's settings for one machine
-	maxIndirect                = 8
+	minInterval       = 100 * time.Millisecond
+	maxInterval       = 90 * time.Second
+	minSuspicion      = 2
+	maxSuspicion      = 18
+	maxRetransmit     = 12
+	maxFanout         = 12
+	minGossipInterval = 100 * time.Millisecond // as in memberlist's settings for one machine
+	maxIndirect       = 8
 )
 
 // lifeguardFrom is the least suspicion multiplier with which memberlist waits for confirmations.
@@ -32,31 +35,40 @@ func (n *network) candidates() (all []*candidate) {
 	var settings []Settings
 	for _, interval := range intervals(start.Interval) {
 		s := start
-		if s.Interval, s.Timeout = interval, n.timeoutFor(interval); n.fits(s) {
+		s.Interval = interval
+		s.Timeout = n.timeoutFor(interval)
+		if n.fits(s) {
 			settings = append(settings, s)
 		}
 	}
-	settings = vary(settings, func(s *Settings) *int { return &s.Suspicion }, between(minSuspicion, maxSuspicion))
-	settings = vary(settings, func(s *Settings) *int { return &s.Retransmit },
-		between(start.Retransmit, maxRetransmit))
-	settings = vary(settings, func(s *Settings) *time.Duration { return &s.GossipInterval },
-		slices.DeleteFunc([]time.Duration{2 * minGossipInterval, minGossipInterval},
-			func(d time.Duration) bool { return d > start.GossipInterval }))
-	settings = vary(settings, func(s *Settings) *int { return &s.Indirect },
-		slices.DeleteFunc([]int{3, 5, maxIndirect}, func(k int) bool { return k < start.Indirect }))
+
+	// The search never reduces the retransmissions or the indirect probes, and never slows gossip down.
+	suspicions := between(minSuspicion, maxSuspicion)
+	retransmits := between(start.Retransmit, maxRetransmit)
+	gossipIntervals := slices.DeleteFunc([]time.Duration{2 * minGossipInterval, minGossipInterval},
+		func(d time.Duration) bool { return d > start.GossipInterval })
+	indirects := slices.DeleteFunc([]int{3, 5, maxIndirect}, func(k int) bool { return k < start.Indirect })
+
+	settings = vary(settings, func(s *Settings) *int { return &s.Suspicion }, suspicions)
+	settings = vary(settings, func(s *Settings) *int { return &s.Retransmit }, retransmits)
+	settings = vary(settings, func(s *Settings) *time.Duration { return &s.GossipInterval }, gossipIntervals)
+	settings = vary(settings, func(s *Settings) *int { return &s.Indirect }, indirects)
+
 	for _, s := range settings {
-		all = append(all, &candidate{s, n.model(s, n.nodes).predict(), rankOf(s, start)})
+		predicted := n.model(s, n.nodes).predict()
+		all = append(all, &candidate{Settings: s, predicted: predicted, rank: rankOf(s, start)})
 	}
 	slices.SortStableFunc(all, func(a, b *candidate) int { return slices.Compare(a.rank[:], b.rank[:]) })
 	return all
 }
 
-// vary returns the settings, and a copy of each for every other value of one field.
+// vary appends variants to the settings: for each combination, one copy per value that its field does not have yet.
 func vary[T comparable](settings []Settings, field func(*Settings) *T, values []T) []Settings {
 	for _, s := range settings {
 		old := *field(&s)
 		for _, value := range values {
-			if *field(&s) = value; value != old {
+			if value != old {
+				*field(&s) = value
 				settings = append(settings, s)
 			}
 		}
@@ -71,7 +83,7 @@ func between(low, high int) (numbers []int) {
 	return numbers
 }
 
-// intervals returns the given period, and round ones from minInterval to maxInterval.
+// intervals returns the given period, followed by round periods from minInterval to maxInterval.
 func intervals(given time.Duration) []time.Duration {
 	all := []time.Duration{given}
 	for decade := minInterval; decade < maxInterval; decade *= 10 {
@@ -84,24 +96,32 @@ func intervals(given time.Duration) []time.Duration {
 	return all
 }
 
-// timeoutFor returns the timeout that goes with a period. That is the old one if it fits, and does not take more of
-// the period than a half or than it did. Otherwise it is about half of the period.
+// timeoutFor returns the probe timeout for a period. It keeps the timeout of the starting point if that fits the round
+// trips and takes at most half of the period, or at most the same fraction as before. Otherwise it returns about half
+// of the period.
 func (n *network) timeoutFor(interval time.Duration) time.Duration {
-	const unit = 10 * time.Millisecond
 	s := n.start
-	fraction := max(0.5, s.Timeout.Seconds()/s.Interval.Seconds())
-	if s.Interval = interval; n.fits(s) && s.Timeout.Seconds()/interval.Seconds() <= fraction {
+	maxFraction := max(0.5, s.Timeout.Seconds()/s.Interval.Seconds())
+	s.Interval = interval
+	if n.fits(s) && s.Timeout.Seconds()/interval.Seconds() <= maxFraction {
 		return s.Timeout
 	}
-	most := min(interval/2, interval-2*n.longestRoundTrip-time.Millisecond)
-	if most.Truncate(unit) <= n.longestRoundTrip {
-		return most
+
+	// Leave two round trips for an indirect probe. Round down, unless the timeout would then be too short.
+	longest := min(interval/2, interval-2*n.longestRoundTrip-time.Millisecond)
+	rounded := longest.Truncate(10 * time.Millisecond)
+	if rounded <= n.longestRoundTrip {
+		return longest
 	}
-	return most.Truncate(unit)
+	return rounded
 }
 
-// rankOf says how undesirable a change is, in descending importance: it needs a setting that Consul lacks, it gives
-// up Lifeguard's confirmations, the number of changed settings, and how far they move.
+// rankOf says how undesirable the change from start to s is. Ranks are compared element by element:
+//
+//   - rank[0] is 1 if the change needs a setting that Consul lacks.
+//   - rank[1] is 1 if the change gives up Lifeguard's confirmations.
+//   - rank[2] is the number of changed settings.
+//   - rank[3] measures how far these settings move.
 func rankOf(s, start Settings) (rank [4]float64) {
 	if s.Indirect != start.Indirect {
 		rank[0] = 1
@@ -109,57 +129,68 @@ func rankOf(s, start Settings) (rank [4]float64) {
 	if s.Suspicion < min(lifeguardFrom, start.Suspicion) {
 		rank[1] = 1
 	}
-	for _, ratio := range []float64{
-		float64(s.Interval) / float64(start.Interval), float64(s.Timeout) / float64(start.Timeout),
-		float64(s.GossipInterval) / float64(start.GossipInterval), float64(s.Suspicion) / float64(start.Suspicion),
-		float64(s.Retransmit) / float64(start.Retransmit), float64(s.Indirect+1) / float64(start.Indirect+1),
+
+	ratios := []float64{
+		float64(s.Interval) / float64(start.Interval),
+		float64(s.Timeout) / float64(start.Timeout),
+		float64(s.GossipInterval) / float64(start.GossipInterval),
+		float64(s.Suspicion) / float64(start.Suspicion),
+		float64(s.Retransmit) / float64(start.Retransmit),
+		float64(s.Indirect+1) / float64(start.Indirect+1),
 		float64(max(s.Fanout, 1)) / float64(max(start.Fanout, 1)),
-	} {
+	}
+	for _, ratio := range ratios {
 		if ratio != 1 {
+			distance := math.Abs(math.Log(ratio))
 			rank[2]++
-			rank[3] += math.Round(1e6 * math.Abs(math.Log(ratio))) // logarithms differ between machines
+			rank[3] += math.Round(1e6 * distance) // rounded, because logarithms differ slightly between machines
 		}
 	}
 	return rank
 }
 
-// shortfalls returns by which factors a prediction misses the pause, the false alarms and the detection time. The
-// factor of a goal that is met, or not set, is 1.
+// shortfalls returns the factors by which a prediction misses the targets for the pause, the false alarms and the
+// detection time, in this order. The factor is 1 for a target that is met or not set.
 func (t Targets) shortfalls(p Prediction) [3]float64 {
-	factors := [3]float64{max(1, t.PauseMS/max(p.PauseMS, 1)), 1, 1}
+	pause := max(1, t.PauseMS/max(p.PauseMS, 1))
+	alarms, detect := 1.0, 1.0
 	if t.FalseAlarms > 0 {
-		factors[1] = max(1, p.FalseAlarms/t.FalseAlarms)
+		alarms = max(1, p.FalseAlarms/t.FalseAlarms)
 	}
 	if t.DetectMS > 0 {
-		factors[2] = max(1, p.DetectMS/t.DetectMS)
+		detect = max(1, p.DetectMS/t.DetectMS)
 	}
-	return factors
+	return [3]float64{pause, alarms, detect}
 }
+
+// areMetBy reports whether a prediction meets all targets.
+func (t Targets) areMetBy(p Prediction) bool { return t.shortfalls(p) == [3]float64{1, 1, 1} }
 
 // firstMeeting returns the first candidate that is predicted to meet the targets.
 func firstMeeting(candidates []*candidate, t Targets) (_ Settings, found bool) {
 	for _, c := range candidates {
-		if t.shortfalls(c.predicted) == [3]float64{1, 1, 1} {
+		if t.areMetBy(c.predicted) {
 			return c.Settings, true
 		}
 	}
 	return Settings{}, false
 }
 
-// closest returns the candidate that comes closest to the pause, then to the false alarms, and then to the
-// detection time. There must be one. A small gain is not worth a larger change.
+// closest returns the candidate that comes closest to the target for the pause, then for the false alarms, and then
+// for the detection time. candidates must not be empty.
 func closest(candidates []*candidate, t Targets) Settings {
-	const tolerance = 1.1
+	const tolerance = 1.1 // a gain of less than this factor is not worth a larger change
+
 	candidates = slices.Clone(candidates)
 	for goal := range 3 {
 		shortfall := func(c *candidate) float64 { return t.shortfalls(c.predicted)[goal] }
-		least := shortfall(slices.MinFunc(candidates, func(a, b *candidate) int {
-			return cmp.Compare(shortfall(a), shortfall(b))
-		}))
-		if least > 1 {
-			least *= tolerance
+		best := slices.MinFunc(candidates, func(a, b *candidate) int { return cmp.Compare(shortfall(a), shortfall(b)) })
+
+		limit := shortfall(best)
+		if limit > 1 {
+			limit *= tolerance
 		}
-		candidates = slices.DeleteFunc(candidates, func(c *candidate) bool { return shortfall(c) > least })
+		candidates = slices.DeleteFunc(candidates, func(c *candidate) bool { return shortfall(c) > limit })
 	}
 	return candidates[0].Settings
 }

@@ -20,12 +20,23 @@ type Settings struct {
 	Indirect, Suspicion, SuspicionMax, Retransmit, Fanout int
 }
 
-// fields returns the durations and the integers by the short names of their parameters.
+// fields returns pointers to the durations and to the integers. The keys are the short names of their parameters.
 func (s *Settings) fields() (map[string]*time.Duration, map[string]*int) {
-	durations := map[string]*time.Duration{"interval": &s.Interval, "timeout": &s.Timeout,
-		"gossip_interval": &s.GossipInterval, "sync": &s.Sync, "tcp_timeout": &s.TCPTimeout}
-	return durations, map[string]*int{"indirect": &s.Indirect, "suspicion": &s.Suspicion,
-		"suspicion_max": &s.SuspicionMax, "retransmit": &s.Retransmit, "fanout": &s.Fanout}
+	durations := map[string]*time.Duration{
+		"interval":        &s.Interval,
+		"timeout":         &s.Timeout,
+		"gossip_interval": &s.GossipInterval,
+		"sync":            &s.Sync,
+		"tcp_timeout":     &s.TCPTimeout,
+	}
+	integers := map[string]*int{
+		"indirect":      &s.Indirect,
+		"suspicion":     &s.Suspicion,
+		"suspicion_max": &s.SuspicionMax,
+		"retransmit":    &s.Retransmit,
+		"fanout":        &s.Fanout,
+	}
+	return durations, integers
 }
 
 func settingsOf(protocol *gossip.Protocol) (s Settings) {
@@ -66,7 +77,7 @@ func (s Settings) MarshalJSON() ([]byte, error) {
 	return json.Marshal(values)
 }
 
-// Change is a setting with its names and two values.
+// Change describes a changed setting: its names in gossip, memberlist and Consul, and its old and new value.
 type Change struct {
 	Param      string `json:"param"`
 	Memberlist string `json:"memberlist"`
@@ -79,8 +90,15 @@ type Change struct {
 func (s Settings) changesFrom(old Settings) []Change {
 	changes := []Change{}
 	for _, name := range swim.SettingNames() {
-		if before, after := old.value(name.Param), s.value(name.Param); before != after {
-			changes = append(changes, Change{fullName(name.Param), name.Memberlist, name.Consul, before, after})
+		before, after := old.value(name.Param), s.value(name.Param)
+		if before != after {
+			changes = append(changes, Change{
+				Param:      fullName(name.Param),
+				Memberlist: name.Memberlist,
+				Consul:     name.Consul,
+				Old:        before,
+				New:        after,
+			})
 		}
 	}
 	return changes
@@ -99,13 +117,16 @@ func (s Settings) changeText(old Settings) string {
 func consulConfig(pool string, changes []Change) string {
 	var lines strings.Builder
 	for _, c := range changes {
-		if _, err := strconv.Atoi(c.New); err != nil {
-			c.New = strconv.Quote(c.New)
+		if c.Consul == "" {
+			continue
 		}
-		if c.Consul != "" {
-			fmt.Fprintf(&lines, "  %s = %s\n", c.Consul, c.New)
+		value := c.New
+		if _, err := strconv.Atoi(value); err != nil { // a duration, which is a string in HCL
+			value = strconv.Quote(value)
 		}
+		fmt.Fprintf(&lines, "  %s = %s\n", c.Consul, value)
 	}
+
 	if lines.Len() == 0 {
 		return ""
 	}

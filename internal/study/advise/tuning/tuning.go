@@ -27,21 +27,22 @@ type Advice struct {
 	Seed        uint64  `json:"seed"`
 
 	Faults    []string   `json:"faults,omitempty"`
-	Unhelpful []Settings `json:"unhelpful,omitempty"` // tried against the faults, in vain
+	Unhelpful []Settings `json:"unhelpful,omitempty"` // the settings that failed to protect the healthy members
 
 	Start       Result   `json:"start"`
 	Recommended *Result  `json:"recommended"` // equals Start if that meets the goals; null without goals
-	Closest     *Result  `json:"closest"`     // replaces Recommended if no settings meet the goals
-	Rejected    []Result `json:"rejected"`    // predicted to meet the goals, but their checks failed
-	Changes     []Change `json:"changes"`     // from Start to Recommended or Closest
+	Closest     *Result  `json:"closest"`     // set instead of Recommended if no settings meet the goals
+	Rejected    []Result `json:"rejected"`    // the settings that met the goals in theory, but failed their checks
+	Changes     []Change `json:"changes"`     // the changes from Start to Recommended or Closest
+
 	// ConsulConfig is a block in HCL with the values of Recommended or Closest that differ from Consul's defaults.
 	ConsulConfig string   `json:"consul_config"`
 	Warnings     []string `json:"warnings"`
 
-	Notes       []string `json:"-"` // what was read for the latencies, and which parameters were adapted
+	Notes       []string `json:"-"` // notes on the source of the latencies, and on adapted parameters
 	isPreset    bool     // the starting point has the values of the preset
-	theory      bool
-	hasNoRemedy bool // no settings protect the healthy members from the faults
+	theory      bool     // see Options.Theory
+	hasNoRemedy bool     // no settings protect the healthy members from the faults
 }
 
 // maxAttempts is the number of candidates whose checks may fail before the search gives up.
@@ -57,20 +58,15 @@ func Run(ctx context.Context, q Question, o Options) (a Advice, err error) {
 	if err != nil {
 		return a, err
 	}
-	a = Advice{
-		Membership: Membership(), Preset: q.Preset.Name, Nodes: n.nodes, Loss: q.Loss, Seed: o.Seed,
-		RoundTripMS: text.Milliseconds(n.longestRoundTrip), Rejected: []Result{}, Changes: []Change{},
-		Goals: Targets{text.Milliseconds(q.Goals.Detect), q.Goals.FalseAlarms.perNodeHour(n.nodes),
-			text.Milliseconds(q.Goals.Pause)},
-		Notes:    slices.Concat(n.sweep.NetworkNotes, n.sweep.ParamNotes),
-		isPreset: n.start == n.preset, theory: o.Theory, Faults: q.Faults,
-	}
+
+	a = n.newAdvice(o)
 	var incident *replayer
 	if len(q.Faults) > 0 {
 		if incident, err = n.newReplayer(ctx, o); err != nil {
 			return a, err
 		}
 	}
+
 	assess := func(s Settings) (r Result, err error) {
 		r = Result{Settings: s, Fits: n.fits(s), Predicted: n.model(s, n.nodes).predict()}
 		if !o.Theory {
@@ -82,8 +78,10 @@ func Run(ctx context.Context, q Question, o Options) (a Advice, err error) {
 	if a.Start, err = assess(n.start); err != nil {
 		return a, err
 	}
+
 	switch {
-	case a.Goals == Targets{}:
+	case !a.hasGoals():
+	// There is nothing to recommend.
 	case a.Start.acceptable():
 		a.Recommended = new(a.Start)
 	default:
@@ -96,12 +94,38 @@ func Run(ctx context.Context, q Question, o Options) (a Advice, err error) {
 			return a, err
 		}
 	}
-	return a, a.describeChanges()
+
+	err = a.describeChanges()
+	return a, err
+}
+
+// newAdvice returns advice that describes the question, and has no results yet.
+func (n *network) newAdvice(o Options) Advice {
+	q := n.question
+	return Advice{
+		Membership:  Membership(),
+		Preset:      q.Preset.Name,
+		Nodes:       n.nodes,
+		Loss:        q.Loss,
+		RoundTripMS: text.Milliseconds(n.longestRoundTrip),
+		Goals: Targets{
+			DetectMS:    text.Milliseconds(q.Goals.Detect),
+			FalseAlarms: q.Goals.FalseAlarms.perNodeHour(n.nodes),
+			PauseMS:     text.Milliseconds(q.Goals.Pause),
+		},
+		Seed:     o.Seed,
+		Faults:   q.Faults,
+		Rejected: []Result{},
+		Changes:  []Change{},
+		Notes:    slices.Concat(n.sweep.NetworkNotes, n.sweep.ParamNotes),
+		isPreset: n.start == n.preset,
+		theory:   o.Theory,
+	}
 }
 
 // search sets Recommended, or else Closest. It sets neither if there are no candidates.
 func (a *Advice) search(candidates []*candidate, assess func(Settings) (Result, error)) error {
-	targets, tried := a.Goals, []Result{a.Start}
+	tried := []Result{a.Start}
 	assessOnce := func(s Settings) (Result, error) {
 		if i := slices.IndexFunc(tried, func(r Result) bool { return r.Settings == s }); i >= 0 {
 			return tried[i], nil
@@ -110,6 +134,8 @@ func (a *Advice) search(candidates []*candidate, assess func(Settings) (Result, 
 		tried = append(tried, r)
 		return r, err
 	}
+
+	targets := a.Goals
 	for range maxAttempts {
 		s, found := firstMeeting(candidates, targets)
 		if !found {
@@ -125,6 +151,7 @@ func (a *Advice) search(candidates []*candidate, assess func(Settings) (Result, 
 		}
 		targets = r.tighten(targets, a.Goals)
 	}
+
 	if len(candidates) == 0 {
 		return nil
 	}
@@ -137,7 +164,7 @@ func (a *Advice) search(candidates []*candidate, assess func(Settings) (Result, 
 	return err
 }
 
-// final returns the settings that the advice ends with.
+// final returns the result that the advice ends with: Recommended, or else Closest, or else Start.
 func (a Advice) final() Result {
 	switch {
 	case a.Recommended != nil:
@@ -158,8 +185,10 @@ func (a *Advice) describeChanges() error {
 	if err != nil {
 		return err
 	}
+
 	final := a.final().Settings
-	a.Changes, a.Warnings = final.changesFrom(a.Start.Settings), []string{}
+	a.Changes = final.changesFrom(a.Start.Settings)
+	a.Warnings = []string{}
 	if !a.Start.Fits {
 		a.Warnings = append(a.Warnings, fmt.Sprintf("The starting point is too fast for a round trip of %s: the "+
 			"timeout (%s) must cover one round trip, and the rest of the interval (%s) two, for indirect probes.",
@@ -173,6 +202,7 @@ func (a *Advice) describeChanges() error {
 		a.Warnings = append(a.Warnings, "Refutations often fail to reach all nodes in time, so any pause that causes "+
 			"a suspicion risks a false alarm. More retransmissions (swim_retransmit) reduce that risk.")
 	}
+
 	if len(a.Changes) == 0 {
 		return nil
 	}
@@ -187,43 +217,65 @@ func (a *Advice) describeChanges() error {
 	return nil
 }
 
-func (a Advice) missesGoals() bool { return a.Recommended == nil && a.Goals != Targets{} }
+// hasGoals reports whether the question sets a goal for the detection time, the false alarms or the pause.
+func (a Advice) hasGoals() bool { return a.Goals != Targets{} }
+
+func (a Advice) missesGoals() bool { return a.Recommended == nil && a.hasGoals() }
 
 // Err returns a problem of the kind Missed if no settings meet the goals. Its hint says what is achievable.
 func (a Advice) Err() error {
 	if a.hasNoRemedy {
 		hint := "tuning does not help against these faults; repair the affected nodes, or stop them"
-		if a.Goals != (Targets{}) {
+		if a.hasGoals() {
 			hint = "relax the other goals, which rule out some settings"
 		}
-		return &problem.Error{Kind: problem.Missed, Hint: hint,
-			Text: "found no settings with which no healthy member is declared dead"}
+		return &problem.Error{
+			Kind: problem.Missed,
+			Text: "found no settings with which no healthy member is declared dead",
+			Hint: hint,
+		}
 	}
 	if !a.missesGoals() {
 		return nil
 	}
+
 	if a.Closest == nil {
-		return &problem.Error{Kind: problem.Missed, Hint: "check the latencies and their unit",
-			Text: fmt.Sprintf("no probe interval up to %v fits a round trip of %s", maxInterval,
-				timeText(a.RoundTripMS))}
+		return &problem.Error{
+			Kind: problem.Missed,
+			Text: fmt.Sprintf("no probe interval up to %v fits a round trip of %s",
+				maxInterval, timeText(a.RoundTripMS)),
+			Hint: "check the latencies and their unit",
+		}
 	}
-	var achievable []string
+	return &problem.Error{
+		Kind: problem.Missed,
+		Text: "found no settings that meet the goals",
+		Hint: "relax a goal; the closest settings achieve " + text.And(a.achievable()),
+	}
+}
+
+// achievable describes what the settings in Closest achieve, with one phrase for each goal that is set.
+func (a Advice) achievable() (phrases []string) {
 	r := a.Closest
 	detect, alarms, pause := r.Predicted.DetectMS, r.Predicted.FalseAlarms, r.Predicted.PauseMS
 	if c := r.Check; c != nil && c.Nodes == a.Nodes {
-		detect, alarms, pause = max(detect, c.Crash.MeanMS), max(alarms, c.Idle.FalseAlarms), c.Pause.PauseMS
+		detect = max(detect, c.Crash.MeanMS)
+		alarms = max(alarms, c.Idle.FalseAlarms)
+		pause = c.Pause.PauseMS
 	}
+
 	if a.Goals.DetectMS > 0 {
-		achievable = append(achievable, "a detection time of "+timeText(detect))
+		phrases = append(phrases, "a detection time of "+timeText(detect))
 	}
 	if a.Goals.FalseAlarms > 0 {
-		achievable = append(achievable, rateText(alarms)+" false alarms per node and hour")
+		phrases = append(phrases, rateText(alarms)+" false alarms per node and hour")
 	}
-	if a.Goals.PauseMS > 0 && r.Check != nil && !r.Check.Pause.passed() {
-		achievable = append(achievable, "no pause without false alarms")
-	} else if a.Goals.PauseMS > 0 {
-		achievable = append(achievable, "a pause of "+timeText(pause))
+	if a.Goals.PauseMS > 0 {
+		if r.Check != nil && !r.Check.Pause.passed() {
+			phrases = append(phrases, "no pause without false alarms")
+		} else {
+			phrases = append(phrases, "a pause of "+timeText(pause))
+		}
 	}
-	return &problem.Error{Kind: problem.Missed, Text: "found no settings that meet the goals",
-		Hint: "relax a goal; the closest settings achieve " + text.And(achievable)}
+	return phrases
 }

@@ -14,9 +14,9 @@ type Verdict string
 
 // The verdicts.
 const (
-	Met        Verdict = "met"         // the simulation shows it
-	NotRefuted Verdict = "not refuted" // the formulas predict it, and the simulation is too small to show it
-	Predicted  Verdict = "predicted"   // the formulas predict it, and there is no simulation
+	Met        Verdict = "met"         // the simulation shows that the goal is met
+	NotRefuted Verdict = "not refuted" // the formulas meet the goal, and the simulation is too small to decide
+	Predicted  Verdict = "predicted"   // the formulas meet the goal, and there is no simulation
 	Missed     Verdict = "missed"
 )
 
@@ -27,7 +27,7 @@ type Verdicts struct {
 	Pause       Verdict `json:"pause,omitempty"`
 }
 
-// Result is what some settings achieve.
+// Result is what one combination of settings achieves.
 type Result struct {
 	Settings  Settings   `json:"settings"`
 	Fits      bool       `json:"fits_round_trips"` // the timeout and the period are long enough
@@ -45,7 +45,11 @@ func (r Result) acceptable() bool {
 }
 
 // evidence is what is known about one goal.
-type evidence struct{ predicted, shown, refuted bool }
+type evidence struct {
+	predicted bool // the formulas predict that the goal is met
+	shown     bool // the simulation shows that the goal is met
+	refuted   bool // the simulation shows that the goal is missed
+}
 
 // judge sets the verdicts. A simulation of fewer nodes can refute a goal, but not show that it is met.
 func (r *Result) judge(t Targets, nodes int) {
@@ -62,29 +66,41 @@ func (r *Result) judge(t Targets, nodes int) {
 		}
 		return NotRefuted
 	}
+
 	p := r.Predicted
-	detect, pause := evidence{predicted: p.DetectMS <= t.DetectMS}, evidence{predicted: p.PauseMS >= t.PauseMS}
+	detect := evidence{predicted: p.DetectMS <= t.DetectMS}
 	alarms := evidence{predicted: p.FalseAlarms <= t.FalseAlarms}
+	pause := evidence{predicted: p.PauseMS >= t.PauseMS}
 	if c := r.Check; c != nil {
-		detect.refuted = c.Crash.Detected < c.Crash.Runs || c.Crash.MeanMS*r.detectScale() > t.DetectMS
+		missesCrashes := c.Crash.Detected < c.Crash.Runs
+		detect.refuted = missesCrashes || c.Crash.MeanMS*r.detectScale() > t.DetectMS
 		detect.shown = !detect.refuted && c.Crash.MeanMS+c.Crash.CI95MS <= t.DetectMS
-		alarms.shown, alarms.refuted = c.Idle.FalseAlarmsHigh <= t.FalseAlarms, c.Idle.FalseAlarms > t.FalseAlarms
+
+		alarms.shown = c.Idle.FalseAlarmsHigh <= t.FalseAlarms
+		alarms.refuted = c.Idle.FalseAlarms > t.FalseAlarms
+
 		pause.shown = c.Pause.passed() && c.Pause.PauseMS >= t.PauseMS
 		pause.refuted = !c.Pause.passed() || c.Pause.PauseMS < min(t.PauseMS, c.Predicted.PauseMS)
 	}
-	r.Verdicts = Verdicts{verdict(t.DetectMS, detect), verdict(t.FalseAlarms, alarms), verdict(t.PauseMS, pause)}
+
+	r.Verdicts = Verdicts{
+		Detect:      verdict(t.DetectMS, detect),
+		FalseAlarms: verdict(t.FalseAlarms, alarms),
+		Pause:       verdict(t.PauseMS, pause),
+	}
 }
 
-// detectScale returns by which factor detection takes longer in the whole network than in the simulated one.
+// detectScale returns the factor by which detection takes longer in the whole network than in the simulated network.
 func (r Result) detectScale() float64 { return r.Predicted.DetectMS / r.Check.Predicted.DetectMS }
 
-// tighten returns the targets for the next search, after a check has failed although its prediction met the
-// targets. They ask for more than that prediction, by at least as much as the check fell short.
+// tighten returns the targets for the next search, after a check has failed although its prediction met the targets.
+// Each missed target becomes stricter than that prediction, by at least as much as the check fell short.
 func (r Result) tighten(search, goals Targets) Targets {
 	const margin = 0.97
 	p, c := r.Predicted, r.Check
 	if r.Verdicts.Detect == Missed {
-		search.DetectMS = p.DetectMS * margin * min(1, goals.DetectMS/(c.Crash.MeanMS*r.detectScale()))
+		simulatedMS := c.Crash.MeanMS * r.detectScale()
+		search.DetectMS = p.DetectMS * margin * min(1, goals.DetectMS/simulatedMS)
 	}
 	if r.Verdicts.FalseAlarms == Missed {
 		const minRate = 1e-30 // 0 would mean no goal
