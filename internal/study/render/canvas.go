@@ -9,10 +9,11 @@ import (
 )
 
 const (
-	margin = 28.0 // around the picture
+	margin         = 28.0 // the space around the picture
+	maxCanvasWidth = 1600
 
-	// maxRadius is the radius of a node if there is room. Otherwise it is at most nodeShare of the smallest
-	// distance, which keeps circles apart, and spacingShare of the mean distance, which keeps edges
+	// maxRadius is the radius of a node if there is room. The radius is also at most nodeShare of the smallest
+	// distance between two nodes, which keeps circles apart, and spacingShare of the mean spacing, which keeps edges
 	// visible.
 	maxRadius    = 19.0
 	nodeShare    = 0.36
@@ -21,39 +22,43 @@ const (
 	// maxAspect and minAspect bound the ratio of the picture's height to its width.
 	maxAspect, minAspect = 1.05, 0.16
 
-	// maxScale is the largest distance between two neighbors: two nodes need not stand at opposite ends of
-	// the canvas.
+	// maxScale is the largest length of one unit of a layout, which is about the distance between two neighbors. It
+	// keeps a network of two nodes from spanning the whole canvas.
 	maxScale = 240.0
 )
 
 // fit sets the size of the canvas and scales the points to it, with the same factor for both axes. The
 // width grows with the number of nodes; the height depends on the picture.
 func (s *scene) fit(points []point) []point {
-	s.width = math.Round(min(1600, 560+20*math.Sqrt(float64(len(points)))))
+	s.width = math.Round(min(maxCanvasWidth, 560+20*math.Sqrt(float64(len(points)))))
 	if s.named {
-		s.width = math.Round(min(1600, namedCanvas*s.width))
+		s.width = math.Round(min(maxCanvasWidth, namedCanvas*s.width))
 	}
 	s.titleSize = 17 * min(1.8, max(0.7, s.width/640))
+
+	// The centers of the nodes get an area below the header.
 	border := margin + maxRadius
-	header := s.header()
-	top := border + header[len(header)-1].at.y
+	top := border + s.headerBottom()
+	areaWidth := s.width - 2*border
+	if s.named {
+		areaWidth -= 2 * nameMargin
+	}
+
 	low, high := bounds(points)
 	extent := high.minus(low)
-	across := s.width - 2*border
-	if s.named {
-		across -= 2 * nameMargin
-	}
-	down, scale := across*0.3, 1.0 // for a single node
+	areaHeight, scale := areaWidth*0.3, 1.0 // the values for a single node
 	if extent.x > 0 || extent.y > 0 {
-		down = across * min(maxAspect, max(minAspect, extent.y/max(extent.x, 1e-9)))
-		scale = min(maxScale, across/max(extent.x, 1e-9), down/max(extent.y, 1e-9))
+		aspect := extent.y / max(extent.x, 1e-9)
+		areaHeight = areaWidth * min(maxAspect, max(minAspect, aspect))
+		scale = min(maxScale, areaWidth/max(extent.x, 1e-9), areaHeight/max(extent.y, 1e-9))
 	}
-	s.height = math.Round(top + down + border)
+	s.height = math.Round(top + areaHeight + border)
 
-	middle, center := low.between(high), point{s.width / 2, (top + s.height - border) / 2}
+	pointsCenter := low.between(high)
+	areaCenter := point{s.width / 2, (top + s.height - border) / 2}
 	placed := make([]point, len(points))
 	for i, p := range points {
-		placed[i] = center.plus(p.minus(middle).times(scale))
+		placed[i] = areaCenter.plus(p.minus(pointsCenter).times(scale))
 	}
 	return placed
 }
@@ -71,42 +76,52 @@ func (s *scene) baseRadius(points []point) float64 {
 // growHubs gives each node an area that grows with its degree, within bounds and as far as nearby nodes
 // leave room.
 func (s *scene) growHubs(g *topology.Graph, points []point) {
-	mean := 2 * float64(g.EdgeCount()) / float64(g.Len())
+	const (
+		minFactor, maxFactor = 0.85, 1.9 // the bounds of the radius, relative to the base radius
+		maxShare             = 0.46      // the largest radius, relative to the distance to another node
+	)
+
+	meanDegree := 2 * float64(g.EdgeCount()) / float64(g.Len())
 	base := s.nodes[0].radius
 	grid := newPointGrid(points, 5*base)
 	for i := range s.nodes {
 		n := &s.nodes[i]
-		n.radius = base * min(1.9, max(0.85, math.Sqrt(float64(g.Degree(i))/max(mean, 1))))
+		factor := math.Sqrt(float64(g.Degree(i)) / max(meanDegree, 1))
+		n.radius = base * min(maxFactor, max(minFactor, factor))
 		grid.near(n.at, func(j int) {
 			if j != i {
-				n.radius = min(n.radius, 0.46*n.at.distance(points[j]))
+				n.radius = min(n.radius, maxShare*n.at.distance(points[j]))
 			}
 		})
 	}
 }
 
-// styleEdges makes edges thinner and paler if there are many. The width separates lines where there is
-// room; the opacity keeps a dense picture from turning black.
+// styleEdges makes the edges thinner and paler the denser they are. Thin lines stay apart where there is room, and
+// a low opacity keeps a dense picture from turning black.
 func (s *scene) styleEdges(points []point) {
 	length := 0.0
 	for _, e := range s.edges {
 		length += points[e.a].distance(points[e.b])
 	}
 	density := length / (s.width * s.height) // 1/density is the mean distance between two lines
+
 	thinnest := max(0.6, 1.1-0.1*math.Log2(float64(len(points))/8))
 	s.edgeWidth = min(1.8, max(thinnest, 0.035/max(density, 1e-9)))
-	coverage := max(density*s.edgeWidth, 1e-9)
+
+	coverage := max(density*s.edgeWidth, 1e-9) // about the fraction of the canvas that edges cover
 	s.edgeOpacity = min(0.75, max(0.05, 0.24*math.Pow(coverage, -0.6)))
 }
 
-// boldWidth is the width of the edges that brought nodes a message.
+// boldWidth returns the width of the edges over which a node first received the message.
 func (s *scene) boldWidth() float64 { return 2.5 * s.edgeWidth }
 
-// digitWidth and digitHeight measure a digit of Helvetica, Arial and Liberation Sans alike, in the
-// font size.
 const (
+	// digitWidth and digitHeight are the size of a digit, relative to the font size. They are the same in Helvetica,
+	// Arial and Liberation Sans.
 	digitWidth  = 0.556
 	digitHeight = 0.72
+
+	// The bounds of the font size of node labels.
 	minFontSize = 7.0
 	maxFontSize = 15.0
 )
@@ -116,8 +131,9 @@ const (
 func (s *scene) labelSize() float64 {
 	size := maxFontSize
 	for _, n := range s.nodes {
-		half := math.Hypot(digitWidth*float64(len(strconv.Itoa(n.id))), digitHeight) / 2
-		size = min(size, 0.9*n.radius/half)
+		width := digitWidth * float64(len(strconv.Itoa(n.id)))
+		halfDiagonal := math.Hypot(width, digitHeight) / 2
+		size = min(size, 0.9*n.radius/halfDiagonal)
 	}
 	if size < minFontSize {
 		return 0
@@ -125,40 +141,49 @@ func (s *scene) labelSize() float64 {
 	return size
 }
 
-// header returns the lines of the title, the subtitle and the legend, from the top. There is at least one.
+// header returns the lines of the title, the subtitle and the legend, from the top. It returns at least one line.
 func (s *scene) header() []line {
 	title, subtitle := s.headings()
-	at := point{margin, margin + 0.75*s.titleSize}
-	below := at.plus(point{0, title.height(1.6 * s.subtitleSize())})
-	lines := slices.Concat(title.placed(at), subtitle.placed(below), s.legend())
+	titleAt := point{margin, margin + 0.75*s.titleSize}
+	subtitleAt := titleAt.plus(point{0, title.height(1.6 * s.subtitleSize())})
+
+	lines := slices.Concat(title.placed(titleAt), subtitle.placed(subtitleAt), s.legend())
 	if len(lines) == 0 {
 		return []line{{class: "title", size: s.titleSize}}
 	}
 	return lines
 }
 
+// headerBottom returns the baseline of the last line of the header.
+func (s *scene) headerBottom() float64 {
+	header := s.header()
+	return header[len(header)-1].at.y
+}
+
 func (s *scene) subtitleSize() float64 { return 0.7 * s.titleSize }
 
-// wrappedHeadings keeps the result of scene.headings, and the subtitle that it is for.
+// wrappedHeadings caches the result of scene.headings.
 type wrappedHeadings struct {
 	title, subtitle paragraph
-	source          string
+	source          string // the subtitle before wrapping; the cache is stale if the scene has another
 }
 
 // headings returns the title and the subtitle, wrapped to the width of the canvas.
 func (s *scene) headings() (title, subtitle paragraph) {
-	if s.wrapped == nil || s.wrapped.source != s.subtitle {
-		m, err := newTextMeasurer()
-		if err != nil { // impossible: the fonts are part of the program
-			panic(err)
-		}
-		maxWidth := s.width - 2*margin
-		s.wrapped = &wrappedHeadings{source: s.subtitle,
-			title: m.wrap(line{class: "title", text: s.name, bold: true, size: s.titleSize,
-				color: titleColor()}, maxWidth),
-			subtitle: m.wrapSubtitle(line{class: "subtitle", text: s.subtitle, size: s.subtitleSize(),
-				color: subtitleColor()}, maxWidth),
-		}
+	if s.wrapped != nil && s.wrapped.source == s.subtitle {
+		return s.wrapped.title, s.wrapped.subtitle
 	}
-	return s.wrapped.title, s.wrapped.subtitle
+
+	m, err := newTextMeasurer()
+	if err != nil { // impossible: the fonts are part of the program
+		panic(err)
+	}
+
+	maxWidth := s.width - 2*margin
+	titleLine := line{class: "title", text: s.name, bold: true, size: s.titleSize, color: titleColor()}
+	subtitleLine := line{class: "subtitle", text: s.subtitle, size: s.subtitleSize(), color: subtitleColor()}
+	title = m.wrap(titleLine, maxWidth)
+	subtitle = m.wrapSubtitle(subtitleLine, maxWidth)
+	s.wrapped = &wrappedHeadings{title: title, subtitle: subtitle, source: s.subtitle}
+	return title, subtitle
 }

@@ -7,38 +7,43 @@ import (
 	"slices"
 )
 
-// A Chart is a picture of curves over one pair of axes. Long texts are wrapped, and the subtitle is cut after two lines.
+// A Chart is a picture of curves over one pair of axes. Long texts are wrapped, and the subtitle is cut after two
+// lines.
 type Chart struct {
-	Title, Subtitle string // above the picture; may be empty
-	Caption         string // below the picture; may be empty
+	Title, Subtitle string // the texts above the picture; they may be empty
+	Caption         string // the text below the picture; it may be empty
 
 	Size Size
 
 	X, Y   Axis
 	Shares bool // the values are fractions: a linear y axis always goes from 0 to 1
 
-	Series []Series // in the order of the legend
-	Points bool     // marks the points of the curves, because only these were measured
-	Keys   []string // the columns of WriteCSV that say what each series is
+	Series []Series // the curves, in the order of the legend
+	Points bool     // mark the points of the curves, to show that only these were measured
+	Keys   []string // the names of the CSV columns that identify each series; see Series.Keys
 
-	// Panels, unless nil, are drawn in place of Series, which then only decide the x axis and the legend.
+	// Panels, unless nil, are drawn in place of Series. Series then only determines the x axis and the legend.
 	Panels []Panel
 
 	Warn WarnFunc
 }
 
-// An Axis maps numbers to places. Its ends depend on the data.
+// An Axis maps numbers to positions in the plot. Its ends depend on the data.
 type Axis struct {
-	Name    string // of its column in WriteCSV
-	Label   string // what the numbers mean, with their unit: "time (s)"
-	Log     bool   // logarithmic; 0 has a place of its own, below a break, and a negative value leaves a gap
-	Percent bool   // the ticks say percent: 50 for 0.5
-	Bytes   bool   // the ticks say 1.5 MB for 1,500,000
+	Name  string // the name of the axis's column in WriteCSV
+	Label string // what the numbers mean, with their unit: "time (s)"
 
-	// Marks, unless nil, are the ticks, in ascending order. Those whose labels would overlap are left out.
+	// Log makes the axis logarithmic. The value 0 is then drawn below a break in the axis, and a negative value
+	// leaves a gap in its curve.
+	Log bool
+
+	Percent bool // the tick labels are percentages: 50 for 0.5
+	Bytes   bool // the tick labels are sizes: 1.5 MB for 1,500,000
+
+	// Marks, unless nil, are the ticks, in ascending order. Marks whose labels would overlap are left out.
 	Marks []Mark
 
-	// Names replace the numbers of a y axis: they stand at 1, 2, ...
+	// Names, unless nil, replace the numbers of a y axis. Names[i] labels the value i+1.
 	Names []string
 }
 
@@ -51,19 +56,19 @@ type Mark struct {
 // A Series is one curve: the points (X[i], Y[i]), joined in their order. A point that is not finite, or
 // that the axis cannot show, leaves a gap.
 type Series struct {
-	Name string   // in the legend, which is left out if no series has a name
+	Name string   // the name in the legend, which is left out if no series has a name
 	Keys []string // a value for each of Chart.Keys
 	X, Y []float64
 
 	// Low and High are the ends of the band around the curve at each X; nil for none.
 	Low, High []float64
 
-	// Apart says that the points are not joined. Low and High are then the ends of bars along the x axis.
+	// Apart says that the points are not joined. Low and High are then the ends of horizontal error bars.
 	Apart bool
 }
 
 const (
-	// maxSeries bounds a chart: there are twelve colors, and each is used twice at most.
+	// maxSeries limits the curves of a chart. There are twelve colors, and each is used at most twice.
 	maxSeries = 24
 
 	// maxFinite is the largest value that counts as finite. Values below 1/maxFinite count as 0. So
@@ -76,17 +81,21 @@ func DrawChart(w io.Writer, c Chart, format Format) error {
 	if err := c.check(); err != nil {
 		return err
 	}
-	f, _, err := layOut(c)
-	if err == nil && c.isSized() {
-		f.resize(c.Size)
-	}
-	if err == nil {
-		err = f.write(w, format)
-	}
-	if err != nil {
+	if err := c.write(w, format); err != nil {
 		return fmt.Errorf("draw chart as %s: %w", format, err)
 	}
 	return nil
+}
+
+func (c Chart) write(w io.Writer, format Format) error {
+	f, _, err := layOut(c)
+	if err != nil {
+		return err
+	}
+	if c.isSized() {
+		f.resize(c.Size)
+	}
+	return f.write(w, format)
 }
 
 func (c Chart) check() error {
@@ -102,6 +111,7 @@ func (c Chart) check() error {
 			return err
 		}
 	}
+
 	x, y := c.drawnValues()
 	switch {
 	case len(c.X.scaled(x)) > 0 && len(c.Y.scaled(y)) > 0:
@@ -113,12 +123,13 @@ func (c Chart) check() error {
 	return fmt.Errorf("cannot draw a chart without a finite point")
 }
 
-// check is for the series with the given index.
+// check reports an error if the slices of the series do not match. index is its place in Chart.Series.
 func (s Series) check(index int) error {
 	name := fmt.Sprintf("series %d", index+1)
 	if s.Name != "" {
 		name += fmt.Sprintf(" (%q)", s.Name)
 	}
+
 	switch {
 	case len(s.X) != len(s.Y):
 		return fmt.Errorf("cannot draw %s: %d x values, but %d y values", name, len(s.X), len(s.Y))
@@ -131,10 +142,10 @@ func (s Series) check(index int) error {
 	return nil
 }
 
-// canShow reports whether the axis could be long enough to show v.
+// canShow reports whether v can be drawn on an axis of this kind, whatever its ends are.
 func (a Axis) canShow(v float64) bool { return finite(v) && (!a.Log || v >= 0) }
 
-// scaled returns the numbers on which the ends of the axis depend: all but 0, if it is logarithmic.
+// scaled returns the values that determine the ends of the axis. A logarithmic axis ignores the zeros.
 func (a Axis) scaled(values []float64) []float64 {
 	return slices.DeleteFunc(slices.Clone(values), func(v float64) bool { return a.Log && v <= 1/maxFinite })
 }

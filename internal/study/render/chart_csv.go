@@ -10,18 +10,19 @@ import (
 	"gossip/internal/files/textfile"
 )
 
-// WriteCSV writes a row for each point of each curve, also of those in panels. The curves are numbered
-// from 1, because pgfplots can filter only by numbers. A value that is not finite is empty.
+// WriteCSV writes a row for each point of each curve, including the curves in panels. The curves are numbered from 1,
+// because pgfplots can filter only by numbers. A value that is not finite leaves its cell empty.
 func (c Chart) WriteCSV(out io.Writer) error {
 	w := textfile.NewCSVWriter(out)
 	w.Write(c.columns())
 	for i, s := range c.drawnSeries() {
-		curve := mapped(append([]string{strconv.Itoa(i + 1), s.Name}, s.Keys...), plainCell)
+		identity := append([]string{strconv.Itoa(i + 1), s.Name}, s.Keys...)
+		identity = mapped(identity, plainCell)
 		for k, x := range s.X {
 			if !finite(x) {
-				continue // it only makes a gap
+				continue // such a point only makes a gap in the curve
 			}
-			row := append(slices.Clip(curve), cell(s.X, k), cell(s.Y, k), cell(s.Low, k), cell(s.High, k))
+			row := append(slices.Clip(identity), cell(s.X, k), cell(s.Y, k), cell(s.Low, k), cell(s.High, k))
 			if c.Y.Names != nil {
 				row = append(row, plainCell(c.Y.nameAt(s.Y[k])))
 			}
@@ -37,12 +38,14 @@ func (c Chart) columns() []string {
 	if c.Y.Names != nil {
 		own = append(own, "name")
 	}
-	return slices.Insert(slices.Clone(own), 2, mapped(c.Keys, func(key string) string {
+
+	keys := mapped(c.Keys, func(key string) string {
 		if slices.Contains(own, key) {
 			return "param_" + key
 		}
 		return key
-	})...)
+	})
+	return slices.Insert(own, 2, keys...) // after "curve" and "label"
 }
 
 func (c Chart) drawnSeries() (all []Series) {
@@ -57,9 +60,11 @@ func (c Chart) drawnSeries() (all []Series) {
 	return all
 }
 
-// nameAt returns the name that stands at a value, or "".
+// nameAt returns the element of Names that labels a value, or "" if there is none.
 func (a Axis) nameAt(v float64) string {
-	if i := int(v); float64(i) == v && i >= 1 && i <= len(a.Names) {
+	i := int(v)
+	isInteger := float64(i) == v
+	if isInteger && i >= 1 && i <= len(a.Names) {
 		return a.Names[i-1]
 	}
 	return ""
@@ -69,14 +74,16 @@ func cell(values []float64, k int) string {
 	if values == nil || !finite(values[k]) {
 		return ""
 	}
-	const digits = 12 // more would show rounding errors
+	const digits = 12 // more digits would show rounding errors
 	return strconv.FormatFloat(values[k], 'g', digits, 64)
 }
 
+// groupedNumber matches a number with commas between the thousands.
 var groupedNumber = lazyre.New(`\b\d{1,3}(,\d{3})+\b`)
 
-// plainCell changes a text for pgfplots, which has no quoted cells, and for which % begins a comment.
+// plainCell rewrites a text for pgfplots, which does not support quoted cells and treats % as the start of a comment.
 func plainCell(text string) string {
-	text = groupedNumber().ReplaceAllStringFunc(text, strings.NewReplacer(",", "").Replace)
+	removeCommas := strings.NewReplacer(",", "").Replace
+	text = groupedNumber().ReplaceAllStringFunc(text, removeCommas)
 	return strings.NewReplacer(",", ";", "%", " percent", "\n", " ").Replace(text)
 }

@@ -14,61 +14,61 @@ type plot struct {
 	x, y          scale
 }
 
-// on converts a place, from 0 to 1 on either axis, to a point of the figure.
+// on converts a place in the plot, whose coordinates run from 0 to 1 along the axes, to a point of the figure.
 func (p plot) on(place point) point {
 	return point{p.at.x + place.x*p.width, p.at.y + (1-place.y)*p.height}
 }
 
-// A curvePoint is one point of a curve, or of a band from low to high. All are places on the axes, from 0
-// to 1.
+// A curvePoint is one point of a curve or of a band. On a curve, low equals high. The coordinates run from 0 to 1
+// along the axes.
 type curvePoint struct {
 	x, low, high float64
-	index        int // in the series
+	index        int // the index of the point in its series
 }
 
 func (c curvePoint) middle() point { return point{c.x, (c.low + c.high) / 2} }
 
-// curve returns the points of a series, in segments between which there are gaps.
+// curve returns the points of a series, split into segments at its gaps.
 func (p plot) curve(s Series) [][]curvePoint {
 	return segments(len(s.X), !s.Apart, func(k int) (curvePoint, bool) {
 		if !p.x.axis.canShow(s.X[k]) || !p.y.axis.canShow(s.Y[k]) {
 			return curvePoint{}, false
 		}
 		y := p.y.place(s.Y[k])
-		return curvePoint{p.x.place(s.X[k]), y, y, k}, true
+		return curvePoint{x: p.x.place(s.X[k]), low: y, high: y, index: k}, true
 	})
 }
 
-// band is curve for the band of a series. Points apart have none.
+// band returns the band of a series, split into segments at its gaps. A series with Apart has no band.
 func (p plot) band(s Series) [][]curvePoint {
 	return segments(len(s.Low), true, func(k int) (curvePoint, bool) {
-		inside := p.y.axis.canShow(s.Low[k]) && p.y.axis.canShow(s.High[k])
-		if s.Apart || !inside || !p.x.axis.canShow(s.X[k]) {
+		isShown := p.y.axis.canShow(s.Low[k]) && p.y.axis.canShow(s.High[k]) && p.x.axis.canShow(s.X[k])
+		if s.Apart || !isShown {
 			return curvePoint{}, false
 		}
-		return curvePoint{p.x.place(s.X[k]), p.y.place(s.Low[k]), p.y.place(s.High[k]), k}, true
+		return curvePoint{x: p.x.place(s.X[k]), low: p.y.place(s.Low[k]), high: p.y.place(s.High[k]), index: k}, true
 	})
 }
 
-// segments calls of(k) for k from 0 to n-1. If join is set, it joins consecutive points; there is a gap where
-// of returns false.
-func segments(n int, join bool, of func(k int) (curvePoint, bool)) [][]curvePoint {
+// segments collects the points from pointAt(0) to pointAt(n-1), and leaves a gap wherever pointAt returns false. If
+// join is true, consecutive points form one segment. Otherwise each point is a segment of its own.
+func segments(n int, join bool, pointAt func(k int) (curvePoint, bool)) [][]curvePoint {
 	var all [][]curvePoint
-	joined := false
+	isOpen := false // the next point continues the last segment
 	for k := range n {
-		c, ok := of(k)
+		c, ok := pointAt(k)
 		switch {
-		case ok && joined:
+		case ok && isOpen:
 			all[len(all)-1] = append(all[len(all)-1], c)
 		case ok:
 			all = append(all, []curvePoint{c})
 		}
-		joined = ok && join
+		isOpen = ok && join
 	}
 	return all
 }
 
-// thinOut removes points of a line that are too close to the last one to be seen.
+// thinOut removes the points of a line that are too close to the previous remaining point to be seen.
 func thinOut(line []point) []point {
 	const near = 0.2
 	last := point{math.Inf(-1), 0}
@@ -81,19 +81,26 @@ func thinOut(line []point) []point {
 	})
 }
 
-// drawBand returns the band of a series: translucent areas, and an error bar for each single point.
+// drawBand returns the band of a series as translucent areas. A point without neighbors gets a vertical error bar
+// instead, and the points of a series with Apart get horizontal bars.
 func (p plot) drawBand(s Series, style curveStyle) []shape {
 	var all []shape
 	for k := range s.Low {
-		if y := p.y.place(s.Y[k]); s.Apart && s.Low[k] < s.High[k] {
-			all = append(all, p.drawBar(point{p.x.place(s.Low[k]), y}, point{p.x.place(s.High[k]), y}, style))
+		if s.Apart && s.Low[k] < s.High[k] {
+			y := p.y.place(s.Y[k])
+			left, right := p.x.place(s.Low[k]), p.x.place(s.High[k])
+			all = append(all, p.drawBar(point{left, y}, point{right, y}, style))
 		}
 	}
+
 	for _, segment := range p.band(s) {
-		if c := segment[0]; len(segment) == 1 {
+		if len(segment) == 1 {
+			c := segment[0]
 			all = append(all, p.drawBar(point{c.x, c.low}, point{c.x, c.high}, style))
 			continue
 		}
+
+		// The outline runs forward along the upper bounds, and back along the lower bounds.
 		corners := make([]point, 0, 2*len(segment))
 		for _, c := range segment {
 			corners = append(corners, p.on(point{c.x, c.high}))
@@ -101,26 +108,38 @@ func (p plot) drawBand(s Series, style curveStyle) []shape {
 		for _, c := range slices.Backward(segment) {
 			corners = append(corners, p.on(point{c.x, c.low}))
 		}
-		all = append(all, shape{class: "band", paths: [][]point{thinOut(corners)}, closed: true,
-			fill: paint{style.color, bandOpacity}})
+		all = append(all, shape{
+			class:  "band",
+			paths:  [][]point{thinOut(corners)},
+			closed: true,
+			fill:   paint{style.color, bandOpacity},
+		})
 	}
 	return all
 }
 
-// drawBar returns an error bar between two places.
+// drawBar returns an error bar between two places in the plot.
 func (p plot) drawBar(low, high point, style curveStyle) shape {
 	low, high = p.on(low), p.on(high)
-	half := point{5, 0} // of the caps
-	if low.x < high.x {
-		half = point{0, 5}
+	halfCap := point{5, 0}
+	if low.x < high.x { // a horizontal bar has vertical caps
+		halfCap = point{0, 5}
 	}
-	return shape{class: "bar", stroke: paint{style.color.mix(RGB{0xFF, 0xFF, 0xFF}, 0.35), 1}, width: 1.2,
-		paths: [][]point{{low, high}, {low.minus(half), low.plus(half)}, {high.minus(half), high.plus(half)}}}
+
+	return shape{
+		class: "bar",
+		paths: [][]point{
+			{low, high},
+			{low.minus(halfCap), low.plus(halfCap)},
+			{high.minus(halfCap), high.plus(halfCap)},
+		},
+		stroke: paint{style.color.mix(white(), 0.35), 1},
+		width:  1.2,
+	}
 }
 
 func (p plot) drawCurve(s Series, style curveStyle) shape {
-	curve := shape{class: "curve", title: s.Name, stroke: paint{style.color, 1}, width: curveWidth,
-		dash: style.dash}
+	curve := shape{class: "curve", title: s.Name, stroke: paint{style.color, 1}, width: curveWidth, dash: style.dash}
 	for _, segment := range p.curve(s) {
 		if len(segment) == 1 {
 			continue
@@ -135,37 +154,39 @@ func (p plot) drawCurve(s Series, style curveStyle) shape {
 }
 
 const (
-	// If the mean distance of the points is at least markerRoom, all are marked; otherwise markers are at
-	// least markerGap apart. Where markers only help to tell curves apart, they are at least sparseGap
-	// apart.
-	markerRoom, markerGap, sparseGap = 5.0, 26.0, 90.0
+	markerRoom = 5.0  // all points get a marker if their mean distance is at least this
+	markerGap  = 26.0 // the least distance between markers if there is no room for all
+	sparseGap  = 90.0 // the least distance between markers that only help to tell curves apart
 )
 
-// drawMarks returns the markers of a series. If points is set, they mark all points, or as many as there is
-// room for. Otherwise they mark only single points, and a few others if the style needs them.
-func (p plot) drawMarks(s Series, style curveStyle, points bool) []shape {
-	apart := 0.0
+// drawMarks returns the markers of a series. If markPoints is true, it marks all points, or as many as there is room
+// for. Otherwise it marks only the points without neighbors, and a few others if the style is sparse.
+func (p plot) drawMarks(s Series, style curveStyle, markPoints bool) []shape {
+	minGap := 0.0
 	switch {
-	case !points:
-		apart = sparseGap
+	case !markPoints:
+		minGap = sparseGap
 	case p.width/float64(max(1, len(s.X))) < markerRoom:
-		apart = markerGap
+		minGap = markerGap
 	}
+
 	var all []shape
 	last := point{math.Inf(-1), 0}
 	for _, segment := range p.curve(s) {
-		alone := len(segment) == 1
-		if !points && !alone {
+		isAlone := len(segment) == 1
+		if !markPoints && !isAlone {
 			if !style.sparse {
 				continue
 			}
 			last = p.on(segment[0].middle()) // no marker at the start, where many curves meet
 		}
-		for _, at := range segment {
-			place := p.on(at.middle())
-			if alone || place.distance(last) >= apart {
-				last = place
-				all = append(all, style.mark(place, pointTitle(s.Name, s.X[at.index], s.Y[at.index])))
+
+		for _, c := range segment {
+			at := p.on(c.middle())
+			if isAlone || at.distance(last) >= minGap {
+				last = at
+				title := pointTitle(s.Name, s.X[c.index], s.Y[c.index])
+				all = append(all, style.mark(at, title))
 			}
 		}
 	}

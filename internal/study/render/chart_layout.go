@@ -22,31 +22,34 @@ const (
 const (
 	tickLength  = 5.0
 	minorLength = 3.0
-	tickGap     = 4.0 // between a tick and its label
+	tickGap     = 4.0 // the space between a tick and its label
 
-	mostXTicks, mostYTicks = 10, 6
+	mostXTicks, mostYTicks = 10, 6 // the largest numbers of tick intervals
 )
 
-// A chartLayout holds what the parts of a figure need to know about each other.
+// A chartLayout holds the sizes and positions of the parts of a chart.
 type chartLayout struct {
 	spacing
 	chart    Chart
 	measurer textMeasurer
 	plot     plot
 	legend   legend
-	legendAt point // its upper left corner
+	legendAt point // the upper left corner of the legend
 	figure   *figure
 
 	title, subtitle, xLabel, yLabel, caption paragraph
-	textLeft, captionTop                     float64
+
+	textLeft   float64 // the left edge of the title, the subtitle and the caption
+	captionTop float64
 }
 
-// layOut places everything. It returns the figure, and the plot in it.
+// layOut draws all parts of a chart. It returns the figure, and the plot within the figure.
 func layOut(c Chart) (*figure, plot, error) {
 	m, err := newTextMeasurer()
 	if err != nil {
 		return nil, plot{}, err
 	}
+
 	l := fit(c, m)
 	l.drawHeader()
 	if c.Panels != nil {
@@ -55,18 +58,29 @@ func layOut(c Chart) (*figure, plot, error) {
 		l.drawAxes()
 		l.drawSeries()
 	}
+
 	l.drawAxisLabels()
 	l.legend.draw(l.figure, l.legendAt)
-	l.figure.lines = append(l.figure.lines, l.caption.placed(point{l.textLeft, l.captionTop + captionSize})...)
+	captionAt := point{l.textLeft, l.captionTop + captionSize}
+	l.figure.lines = append(l.figure.lines, l.caption.placed(captionAt)...)
 	l.describe()
 	return l.figure, l.plot, nil
 }
 
 // measure arranges the texts around a plot of the given size, and so finds the size of the figure.
 func measure(c Chart, m textMeasurer, width, height float64) *chartLayout {
-	l := &chartLayout{spacing: c.spacing(), chart: c, measurer: m, figure: &figure{warn: c.Warn},
-		plot: plot{width: width, height: height,
-			x: newXScale(c, mostXTicks), y: newYScale(c, ticksFor(height, mostYTicks))}}
+	l := &chartLayout{
+		spacing:  c.spacing(),
+		chart:    c,
+		measurer: m,
+		figure:   &figure{warn: c.Warn},
+		plot: plot{
+			width:  width,
+			height: height,
+			x:      newXScale(c, mostXTicks),
+			y:      newYScale(c, ticksFor(height, mostYTicks)),
+		},
+	}
 	l.removeCrowdedTicks()
 	l.measureWidth()
 	l.measureHeight()
@@ -74,55 +88,72 @@ func measure(c Chart, m textMeasurer, width, height float64) *chartLayout {
 }
 
 // ticksFor returns how many tick intervals fit on a y axis of the given height.
-func ticksFor(height float64, most int) int { return min(most, max(2, int(height/(2*tickSize)))) }
+func ticksFor(height float64, most int) int {
+	fitting := int(height / (2 * tickSize))
+	return min(most, max(2, fitting))
+}
 
 // removeCrowdedTicks removes ticks of the x axis until their labels have room.
 func (l *chartLayout) removeCrowdedTicks() {
-	for most := mostXTicks - 1; most >= 2; most-- {
-		room, last := true, 0.0
-		for k, t := range l.plot.x.ticks {
-			if t.label == "" {
-				break // minor ticks come last
-			}
-			at, half := l.plot.x.place(t.at)*l.plot.width, l.measurer.labelWidth(t.label, tickSize)/2
-			room = room && (k == 0 || at-half-last >= 1.2*tickSize)
-			last = at + half
-		}
-		if room {
-			return
-		}
+	for most := mostXTicks - 1; most >= 2 && !l.xLabelsHaveRoom(); most-- {
 		l.plot.x.setTicks(most)
 	}
+}
+
+// xLabelsHaveRoom reports whether the tick labels of the x axis are far enough apart.
+func (l *chartLayout) xLabelsHaveRoom() bool {
+	const minGap = 1.2 * tickSize
+	previousEnd := 0.0
+	for k, t := range l.plot.x.ticks {
+		if t.label == "" {
+			break // minor ticks come last
+		}
+		center := l.plot.x.place(t.at) * l.plot.width
+		halfWidth := l.measurer.labelWidth(t.label, tickSize) / 2
+		hasRoom := k == 0 || center-halfWidth-previousEnd >= minGap
+		if !hasRoom {
+			return false
+		}
+		previousEnd = center + halfWidth
+	}
+	return true
 }
 
 // measureWidth sets the horizontal positions of the plot, the legend and the texts, and the width of the figure.
 func (l *chartLayout) measureWidth() {
 	p := &l.plot
-	widest, beyond := 0.0, 0.0 // widest label of the y axis; how far labels of the x axis reach beyond it
+	widest := 0.0 // the width of the widest tick label of the y axis
 	for _, y := range l.yScales() {
 		for _, t := range y.ticks {
 			widest = max(widest, l.measurer.labelWidth(t.label, tickSize))
 		}
 	}
+	overhang := 0.0 // how far the tick labels of the x axis reach beyond its right end
 	for _, t := range p.x.ticks {
-		beyond = max(beyond, p.x.place(t.at)*p.width+l.measurer.labelWidth(t.label, tickSize)/2-p.width)
+		labelEnd := p.x.place(t.at)*p.width + l.measurer.labelWidth(t.label, tickSize)/2
+		overhang = max(overhang, labelEnd-p.width)
 	}
-	l.yLabel = l.measurer.wrap(line{text: l.chart.Y.Label, size: axisLabelSize, color: titleColor(),
-		anchor: middle, upward: true}, p.height+2*(l.margin+topGap))
+
+	yLabel := line{text: l.chart.Y.Label, size: axisLabelSize, color: titleColor(), anchor: middle, upward: true}
+	l.yLabel = l.measurer.wrap(yLabel, p.height+2*(l.margin+topGap))
 	p.at.x = l.margin + l.yLabel.height(l.labelGap+axisLabelSize) + widest + tickGap + tickLength
 	right := p.at.x + p.width
-	l.figure.width = right + max(l.margin+topGap, beyond+l.margin/2)
+	l.figure.width = right + max(l.margin+topGap, overhang+l.margin/2)
 
 	l.textLeft = p.at.x
 	if l.chart.isSized() { // the texts and the legend need the whole width
-		l.textLeft, right = l.margin, l.figure.width-l.margin
+		l.textLeft = l.margin
+		right = l.figure.width - l.margin
 	}
+
 	l.legend = newLegend(l.chart, l.measurer, right-l.textLeft, p.height)
-	if width, _ := l.legend.size(); l.legend.below {
-		l.legendAt.x = min(p.at.x+(p.width-width)/2, right-width)
-	} else if width > 0 {
-		l.legendAt.x = right + max(1.5*l.margin, beyond+l.margin/2)
-		l.figure.width = l.legendAt.x + width + l.margin
+	legendWidth, _ := l.legend.size()
+	if l.legend.below {
+		centered := p.at.x + (p.width-legendWidth)/2
+		l.legendAt.x = min(centered, right-legendWidth)
+	} else if legendWidth > 0 {
+		l.legendAt.x = right + max(1.5*l.margin, overhang+l.margin/2)
+		l.figure.width = l.legendAt.x + legendWidth + l.margin
 	}
 }
 
@@ -131,28 +162,61 @@ const topGap = 6.0
 
 // measureHeight wraps the horizontal texts, and sets the vertical positions and the height of the figure.
 func (l *chartLayout) measureHeight() {
-	c, wrap, maxWidth := l.chart, l.measurer.wrap, l.figure.width-l.textLeft-l.margin
-	l.title = wrap(line{text: c.Title, bold: true, size: chartTitleSize, color: titleColor()}, maxWidth)
-	l.subtitle = l.measurer.wrapSubtitle(line{text: c.Subtitle, size: chartSubtitleSize, color: subtitleColor()},
-		maxWidth)
-	l.caption = wrap(line{text: c.Caption, size: captionSize, color: subtitleColor()}, maxWidth)
-	l.xLabel = wrap(line{text: c.X.Label, size: axisLabelSize, color: titleColor(), anchor: middle}, l.plot.width)
+	c, m := l.chart, l.measurer
+	maxWidth := l.figure.width - l.textLeft - l.margin
+	l.title = m.wrap(line{text: c.Title, bold: true, size: chartTitleSize, color: titleColor()}, maxWidth)
+	l.subtitle = m.wrapSubtitle(line{text: c.Subtitle, size: chartSubtitleSize, color: subtitleColor()}, maxWidth)
+	l.caption = m.wrap(line{text: c.Caption, size: captionSize, color: subtitleColor()}, maxWidth)
+	l.xLabel = m.wrap(line{text: c.X.Label, size: axisLabelSize, color: titleColor(), anchor: middle}, l.plot.width)
 
 	top := l.margin + topGap + l.title.height(1.5*chartTitleSize) + l.subtitle.height(1.6*chartSubtitleSize)
 	bottom := top + l.plot.height + tickLength + tickGap + tickSize + l.xLabel.height(l.labelGap+axisLabelSize)
-	l.plot.at.y, l.legendAt.y = top, top
-	if _, height := l.legend.size(); l.legend.below {
+	l.plot.at.y = top
+	l.legendAt.y = top
+	if l.legend.below {
+		_, legendHeight := l.legend.size()
 		l.legendAt.y = bottom + l.legendGap
-		bottom = l.legendAt.y + height
+		bottom = l.legendAt.y + legendHeight
 	}
+
 	l.captionTop = bottom + l.labelGap
 	l.figure.height = bottom + l.caption.height(l.labelGap+captionSize) + l.margin
 }
 
 func (l *chartLayout) drawHeader() {
-	below := l.margin + l.title.height(1.5*chartTitleSize)
-	l.figure.lines = slices.Concat(l.figure.lines, l.title.placed(point{l.textLeft, l.margin + 0.75*chartTitleSize}),
-		l.subtitle.placed(point{l.textLeft, below + 0.75*chartSubtitleSize}))
+	titleBottom := l.margin + l.title.height(1.5*chartTitleSize)
+	titleAt := point{l.textLeft, l.margin + 0.75*chartTitleSize}
+	subtitleAt := point{l.textLeft, titleBottom + 0.75*chartSubtitleSize}
+	l.figure.lines = slices.Concat(l.figure.lines, l.title.placed(titleAt), l.subtitle.placed(subtitleAt))
+}
+
+// An axisSide is an axis with the vectors and the anchor that are needed to draw it.
+type axisSide struct {
+	scale
+	along       point // the vector from the lower left corner of the plot to the end of the axis
+	across      point // the vector from the axis to the opposite side of the plot
+	outward     point // the unit vector that points away from the plot
+	labelOffset point // the vector from a tick to its label
+	anchor      anchor
+}
+
+// sides returns the x axis and the y axis of the plot.
+func (p plot) sides() [2]axisSide {
+	return [2]axisSide{{
+		scale:       p.x,
+		along:       point{p.width, 0},
+		across:      point{0, -p.height},
+		outward:     point{0, 1},
+		labelOffset: point{0, tickLength + tickGap + digitHeight*tickSize},
+		anchor:      middle,
+	}, {
+		scale:       p.y,
+		along:       point{0, -p.height},
+		across:      point{p.width, 0},
+		outward:     point{-1, 0},
+		labelOffset: point{-tickLength - tickGap, digitHeight / 2 * tickSize},
+		anchor:      end,
+	}}
 }
 
 // drawAxes draws the axes with their ticks, and a grid line at each tick with a label.
@@ -160,50 +224,49 @@ func (l *chartLayout) drawAxes() {
 	p, f := l.plot, l.figure
 	corner := p.on(point{0, 0})
 	grid := shape{class: "grid", stroke: paint{gridColor(), 1}, width: 0.8}
-	axis := shape{class: "axis", stroke: paint{axisColor(), 1}, width: 1,
-		paths: [][]point{{p.on(point{0, 1}), corner, p.on(point{1, 0})}}}
-	gap := shape{class: "break", stroke: paint{RGB{0xFF, 0xFF, 0xFF}, 1}, width: 2}
-	text := line{size: tickSize, color: titleColor().mix(RGB{0xFF, 0xFF, 0xFF}, 0.15)}
-	for _, side := range [...]struct {
-		scale
-		along, across point // the sides of the plot, from the corner
-		outward       point // one unit
-		label         point // from the axis
-		anchor        anchor
-	}{
-		{p.x, point{p.width, 0}, point{0, -p.height}, point{0, 1},
-			point{0, tickLength + tickGap + digitHeight*tickSize}, middle},
-		{p.y, point{0, -p.height}, point{p.width, 0}, point{-1, 0},
-			point{-tickLength - tickGap, digitHeight / 2 * tickSize}, end},
-	} {
+	gap := shape{class: "break", stroke: paint{white(), 1}, width: 2}
+	axis := shape{class: "axis", stroke: paint{axisColor(), 1}, width: 1}
+	axis.paths = [][]point{{p.on(point{0, 1}), corner, p.on(point{1, 0})}}
+	labelColor := titleColor().mix(white(), 0.15)
+
+	for _, side := range p.sides() {
 		for _, t := range side.ticks {
-			at, length := corner.plus(side.along.times(side.place(t.at))), minorLength
+			at := corner.plus(side.along.times(side.place(t.at)))
+			length := minorLength
 			if t.label != "" {
 				length = tickLength
 				grid.paths = append(grid.paths, []point{at, at.plus(side.across)})
 			}
-			axis.paths = append(axis.paths, []point{at, at.plus(side.outward.times(length))})
-			if text.anchor, text.at = side.anchor, at.plus(side.label); !side.isUnlabeled {
-				f.lines = append(f.lines, l.measurer.label(t.label, text)...)
+			tickEnd := at.plus(side.outward.times(length))
+			axis.paths = append(axis.paths, []point{at, tickEnd})
+
+			if !side.isUnlabeled {
+				style := line{at: at.plus(side.labelOffset), anchor: side.anchor, size: tickSize, color: labelColor}
+				f.lines = append(f.lines, l.measurer.label(t.label, style)...)
 			}
 		}
+
+		// The break after 0 on a logarithmic axis is a white gap between two short strokes.
 		if side.zero {
-			at, out := corner.plus(side.along.times(breakPlace)), side.outward.times(minorLength)
-			half := point{side.outward.y, side.outward.x}.times(2.5) // along the axis
-			from, to := at.minus(half), at.plus(half)
+			at := corner.plus(side.along.times(breakPlace))
+			halfBreak := point{side.outward.y, side.outward.x}.times(2.5) // a vector along the axis
+			from, to := at.minus(halfBreak), at.plus(halfBreak)
 			gap.paths = append(gap.paths, []point{from.between(at), at.between(to)})
-			axis.paths = append(axis.paths, []point{from.minus(out), from.plus(out)},
-				[]point{to.minus(out), to.plus(out)})
+
+			halfStroke := side.outward.times(minorLength)
+			axis.paths = append(axis.paths,
+				[]point{from.minus(halfStroke), from.plus(halfStroke)},
+				[]point{to.minus(halfStroke), to.plus(halfStroke)})
 		}
 	}
 	f.shapes = append(f.shapes, grid, axis, gap)
 }
 
 func (l *chartLayout) drawAxisLabels() {
-	below := tickLength + tickGap + tickSize + l.labelGap + 0.8*axisLabelSize
-	l.figure.lines = slices.Concat(l.figure.lines,
-		l.xLabel.placed(l.plot.on(point{0.5, 0}).plus(point{0, below})),
-		l.yLabel.placed(point{l.margin + 0.8*axisLabelSize, l.plot.on(point{0, 0.5}).y}))
+	belowAxis := tickLength + tickGap + tickSize + l.labelGap + 0.8*axisLabelSize
+	xLabelAt := l.plot.on(point{0.5, 0}).plus(point{0, belowAxis})
+	yLabelAt := point{l.margin + 0.8*axisLabelSize, l.plot.on(point{0, 0.5}).y}
+	l.figure.lines = slices.Concat(l.figure.lines, l.xLabel.placed(xLabelAt), l.yLabel.placed(yLabelAt))
 }
 
 // drawSeries draws all bands, then all curves, then all markers, so that no band covers a curve.
@@ -228,27 +291,31 @@ func (l *chartLayout) describe() {
 		}
 		names = append(names, name)
 	}
-	axis := func(name string, s scale) string {
-		description := name + " axis"
-		if strings.TrimSpace(s.axis.Label) != "" {
-			description += " (" + s.axis.Label + ")"
-		}
-		if s.axis.Log {
-			description += ", logarithmic,"
-		}
-		if s.zero {
-			description += " with 0 and"
-		}
-		if marks := s.axis.Marks; marks != nil {
-			return description + " from " + marks[0].Label + " to " + marks[len(marks)-1].Label
-		}
-		unit := 1.0
-		if s.axis.Percent {
-			unit = 100
-		}
-		return description + fmt.Sprintf(" from %.6g to %.6g", unit*s.low, unit*s.high)
-	}
+
 	l.figure.name = cmp.Or(strings.TrimSpace(l.chart.Title), "Chart")
 	l.figure.summary = fmt.Sprintf("A chart of %s: %s. %s; %s.", text.Amount(len(names), "curve"),
-		strings.Join(names, ", "), axis("x", l.plot.x), axis("y", l.plot.y))
+		strings.Join(names, ", "), l.plot.x.description("x"), l.plot.y.description("y"))
+}
+
+// description describes the axis with the given name for screen readers.
+func (s scale) description(name string) string {
+	description := name + " axis"
+	if strings.TrimSpace(s.axis.Label) != "" {
+		description += " (" + s.axis.Label + ")"
+	}
+	if s.axis.Log {
+		description += ", logarithmic,"
+	}
+	if s.zero {
+		description += " with 0 and"
+	}
+
+	if marks := s.axis.Marks; marks != nil {
+		return description + " from " + marks[0].Label + " to " + marks[len(marks)-1].Label
+	}
+	unit := 1.0
+	if s.axis.Percent {
+		unit = 100
+	}
+	return description + fmt.Sprintf(" from %.6g to %.6g", unit*s.low, unit*s.high)
 }

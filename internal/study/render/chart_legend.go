@@ -5,14 +5,14 @@ import (
 	"slices"
 )
 
-// A curveStyle makes a curve different from the others in two ways: by its color, and by its dashes or, if
-// its points are marked, by its markers.
+// A curveStyle distinguishes a curve from the others in two ways. The first is its color. The second is its markers
+// if the chart marks points, and otherwise its dashes.
 type curveStyle struct {
 	color  RGB
 	dash   []float64
 	marker marker
-	hollow bool
-	sparse bool // has a few markers even if points are not marked
+	hollow bool // the markers are not filled
+	sparse bool // the curve has a few markers even if the chart does not mark points
 }
 
 const (
@@ -21,35 +21,42 @@ const (
 	styles       = 12 // how many curves differ in color
 )
 
-// styleOf returns the style of the curve with the given index. The first eight have the hues of the
-// palette, with a darker yellow, because a yellow line on white is hard to see. Darker hues follow. Only
-// six sorts of dashes are easy to tell apart, so the next six curves also have markers.
-func styleOf(index int, points bool) curveStyle {
-	groups := [styles]int{0, 5, 2, 3, 1, 4, 7, 2*paletteSize + 6,
-		2 * paletteSize, 2*paletteSize + 5, 2*paletteSize + 2, 2*paletteSize + 3}
+// styleOf returns the style of the curve with the given index. The first eight curves have the hues of the palette,
+// but with a darker yellow, because a yellow line on white is hard to see. The next four have darker hues. Only six
+// dash patterns are easy to tell apart, so the second six curves also have markers.
+func styleOf(index int, markPoints bool) curveStyle {
+	const dark = 2 * paletteSize // the first color group with darkened hues; see Color
+	groups := [styles]int{0, 5, 2, 3, 1, 4, 7, dark + 6, dark, dark + 5, dark + 2, dark + 3}
 	dashes := [...][]float64{nil, {7, 3}, {2, 2.4}, {8, 2.6, 2, 2.6}, {13, 4}, {8, 2.4, 2, 2.4, 2, 2.4}}
-	again := index / styles
-	s := curveStyle{color: Color(groups[index%styles]), marker: marker(index % int(markers)),
-		hollow: index/int(markers)%2 == 1}
-	if points {
-		s.dash = dashes[again%len(dashes)]
+
+	colorCycle := index / styles // how often all colors have been used before
+	markerCycle := index / int(markers)
+	s := curveStyle{
+		color:  Color(groups[index%styles]),
+		marker: marker(index % int(markers)),
+		hollow: markerCycle%2 == 1,
+	}
+	if markPoints {
+		s.dash = dashes[colorCycle%len(dashes)]
 	} else {
-		s.dash = dashes[(index+again)%len(dashes)]
+		s.dash = dashes[(index+colorCycle)%len(dashes)]
 		s.sparse = s.hollow
 	}
 	return s
 }
 
-// style is styleOf for a series of the chart. One with a Size may be printed in gray, so its colors are dark, its curves
-// always differ in their dashes, and many curves also have markers.
+// style returns the style of the series with the given index. A chart with a Size may be printed in grayscale. So its
+// colors are dark, its curves always differ in their dashes, and they also have markers if there are many.
 func (c Chart) style(index int) curveStyle {
 	const maxLuminance, fewCurves = 0.22, 4
 	if !c.isSized() {
 		return styleOf(index, c.Points)
 	}
+
 	s := styleOf(index, false)
-	for s.sparse = len(c.Series) > fewCurves; s.color.luminance() > maxLuminance; {
-		s.color = s.color.mix(RGB{}, 0.05)
+	s.sparse = len(c.Series) > fewCurves
+	for s.color.luminance() > maxLuminance {
+		s.color = s.color.mix(black(), 0.05)
 	}
 	return s
 }
@@ -64,72 +71,86 @@ const (
 	diamond
 	triangleDown // a triangle on its tip
 	cross
-	markers // their number
+	markers // the number of shapes
 )
 
 // outline returns the corners of the marker around a point.
 func (m marker) outline(at point, radius float64) []point {
-	corners := func(n int, radius, turn float64) []point {
-		all := make([]point, n)
-		for k := range all {
-			all[k] = at.plus(polar(radius, turn+2*math.Pi*float64(k)/float64(n)))
-		}
-		return all
-	}
 	switch m {
 	case square:
-		return corners(4, 1.25*radius, math.Pi/4)
+		return polygon(at, 4, 1.25*radius, math.Pi/4)
 	case triangle:
-		return corners(3, 1.35*radius, -math.Pi/2)
+		return polygon(at, 3, 1.35*radius, -math.Pi/2)
 	case diamond:
-		return corners(4, 1.3*radius, 0)
+		return polygon(at, 4, 1.3*radius, 0)
 	case triangleDown:
-		return corners(3, 1.35*radius, math.Pi/2)
+		return polygon(at, 3, 1.35*radius, math.Pi/2)
 	case cross:
-		arm := 0.38 * radius
-		var all []point
-		for k := range 4 {
-			turn := math.Pi / 2 * float64(k)
-			along, aside := polar(1.3*radius, math.Pi/4+turn), polar(arm, 3*math.Pi/4+turn)
-			inner := polar(math.Sqrt2*arm, math.Pi/2+turn)
-			all = append(all, at.plus(along).minus(aside), at.plus(along).plus(aside), at.plus(inner))
-		}
-		return all
+		return crossOutline(at, radius)
 	}
-	return corners(24, radius, 0)
+	return polygon(at, 24, radius, 0) // a disc
+}
+
+// polygon returns the n corners of a regular polygon, the first at the given angle.
+func polygon(center point, n int, radius, firstAngle float64) []point {
+	corners := make([]point, n)
+	for k := range corners {
+		angle := firstAngle + 2*math.Pi*float64(k)/float64(n)
+		corners[k] = center.plus(polar(radius, angle))
+	}
+	return corners
+}
+
+// crossOutline returns the corners of a diagonal cross. Each arm has two corners at its tip, followed by the inner
+// corner where it meets the next arm.
+func crossOutline(center point, radius float64) (corners []point) {
+	halfWidth := 0.38 * radius
+	for arm := range 4 {
+		turn := math.Pi / 2 * float64(arm)
+		tip := center.plus(polar(1.3*radius, math.Pi/4+turn))
+		aside := polar(halfWidth, 3*math.Pi/4+turn)
+		inner := center.plus(polar(math.Sqrt2*halfWidth, math.Pi/2+turn))
+		corners = append(corners, tip.minus(aside), tip.plus(aside), inner)
+	}
+	return corners
 }
 
 // mark returns the marker of a curve at a point.
 func (s curveStyle) mark(at point, title string) shape {
-	white := paint{RGB{0xFF, 0xFF, 0xFF}, 1}
-	m := shape{class: "point", title: title, closed: true,
-		paths: [][]point{s.marker.outline(at, markerRadius)}}
-	if s.hollow {
-		m.fill, m.stroke, m.width = white, paint{s.color, 1}, 1.4
-		return m
+	m := shape{
+		class:  "point",
+		title:  title,
+		paths:  [][]point{s.marker.outline(at, markerRadius)},
+		closed: true,
+		fill:   paint{s.color, 1},
+		stroke: paint{white(), 1},
+		width:  0.7,
 	}
-	m.fill, m.stroke, m.width = paint{s.color, 1}, white, 0.7
+	if s.hollow {
+		m.fill, m.stroke = m.stroke, m.fill
+		m.width = 1.4
+	}
 	return m
 }
 
 // bandOpacity keeps the line darker than its band, and other curves visible through it.
 const bandOpacity = 0.17
 
-// A legend names the curves. It is to the right of the plot, or below it if the names fit into one row or
-// have no room at the right, and in a chart with a Size. It never covers curves.
+// A legend names the curves, and never covers them. It is to the right of the plot by default. It is below the plot
+// if the names fit into one row, if they have no room at the right, or if the chart has a Size.
 type legend struct {
 	spacing
 	chart       Chart
-	names       []paragraph // of the series; empty if they have no names
-	below       bool
-	columns     int     // names side by side; more than 1 only below the plot
-	columnWidth float64 // with the space to the next column
+	names       []paragraph // the names of the series; empty if no series has a name
+	below       bool        // the legend is below the plot
+	columns     int         // the number of names side by side; more than 1 only below the plot
+	columnWidth float64     // the width of a column, including the gap to the next column
 }
 
 const (
-	sampleWidth = 30.0  // the length of the piece of curve
-	maxBeside   = 190.0 // the widest name in a legend to the right of the plot
-	maxInOneRow = 4
+	sampleWidth = 30.0  // the length of the piece of curve before each name
+	maxBeside   = 190.0 // the largest width of a name in a legend to the right of the plot
+	maxInOneRow = 4     // a legend with more names does not move below the plot just because it fits into one row
 )
 
 // newLegend arranges the names for a plot of the given size. Without names the legend is empty.
@@ -137,30 +158,34 @@ func newLegend(c Chart, m textMeasurer, width, height float64) legend {
 	if !slices.ContainsFunc(c.Series, func(s Series) bool { return s.Name != "" }) {
 		return legend{}
 	}
-	all := legend{spacing: c.spacing(), chart: c, columns: 1}
+
+	l := legend{spacing: c.spacing(), chart: c, columns: 1}
 	widest := 0.0
 	for _, s := range c.Series {
-		name := m.wrap(line{text: s.Name, size: legendSize, color: titleColor()}, width-sampleWidth-all.sampleGap)
-		for _, l := range name {
-			widest = max(widest, m.width(l))
+		name := m.wrap(line{text: s.Name, size: legendSize, color: titleColor()}, width-sampleWidth-l.sampleGap)
+		for _, part := range name {
+			widest = max(widest, m.width(part))
 		}
-		all.names = append(all.names, name)
+		l.names = append(l.names, name)
 	}
-	all.columnWidth = sampleWidth + all.sampleGap + widest + all.columnGap
-	n := len(all.names)
-	needed := all.columnWidth
-	if c.isSized() { // it is meant for print, where no wider font is substituted
-		needed -= widest - widest/widerFont
+	l.columnWidth = sampleWidth + l.sampleGap + widest + l.columnGap
+
+	neededWidth := l.columnWidth
+	if c.isSized() { // such a chart is meant for print, where no wider font is substituted
+		neededWidth -= widest - widest/widerFont
 	}
-	fitting := max(1, int((width+all.columnGap)/needed))
-	oneRow := n <= maxInOneRow && n <= fitting
-	all.below = oneRow || c.isSized() || widest > maxBeside || all.rowTop(n) > height
-	if all.below {
-		rows := (n + fitting - 1) / fitting
-		all.columns = (n + rows - 1) / rows // four names become two and two, not three and one
-		all.columnWidth = min(all.columnWidth, (width+all.columnGap)/float64(all.columns))
+	maxColumns := max(1, int((width+l.columnGap)/neededWidth))
+
+	n := len(l.names)
+	fitsOneRow := n <= maxInOneRow && n <= maxColumns
+	lacksRoomBeside := widest > maxBeside || l.rowTop(n) > height
+	l.below = fitsOneRow || lacksRoomBeside || c.isSized()
+	if l.below {
+		rows := (n + maxColumns - 1) / maxColumns
+		l.columns = (n + rows - 1) / rows // four names become two and two, not three and one
+		l.columnWidth = min(l.columnWidth, (width+l.columnGap)/float64(l.columns))
 	}
-	return all
+	return l
 }
 
 func (l legend) size() (width, height float64) {
@@ -171,9 +196,10 @@ func (l legend) size() (width, height float64) {
 	return float64(l.columns)*l.columnWidth - l.columnGap, l.rowTop(rows)
 }
 
-// rowTop returns the height of the rows before the given one.
+// rowTop returns the total height of the rows above the given row.
 func (l legend) rowTop(row int) (top float64) {
-	for names := range slices.Chunk(l.names[:min(row*l.columns, len(l.names))], l.columns) {
+	namesAbove := l.names[:min(row*l.columns, len(l.names))]
+	for names := range slices.Chunk(namesAbove, l.columns) {
 		extra := 0.0
 		for _, name := range names {
 			extra = max(extra, name.extraHeight())
@@ -186,25 +212,45 @@ func (l legend) rowTop(row int) (top float64) {
 // draw adds the legend to the figure, with its upper left corner at the given point.
 func (l legend) draw(f *figure, corner point) {
 	for i, name := range l.names {
-		s, style := l.chart.Series[i], l.chart.style(i)
-		left := corner.plus(point{float64(i%l.columns) * l.columnWidth, l.rowTop(i/l.columns) + l.rowHeight/2})
+		row, column := i/l.columns, i%l.columns
+		left := corner.plus(point{float64(column) * l.columnWidth, l.rowTop(row) + l.rowHeight/2})
 		right := left.plus(point{sampleWidth, 0})
-		joined := len(s.X) > 1 && !s.Apart
-		if joined && s.Low != nil {
-			up := point{0, -5.5}
-			f.shapes = append(f.shapes, shape{class: "sample", closed: true,
-				fill:  paint{style.color, bandOpacity},
-				paths: [][]point{{left.plus(up), right.plus(up), right.minus(up), left.minus(up)}}})
-		}
-		if joined {
-			f.shapes = append(f.shapes, shape{class: "sample", paths: [][]point{{left, right}},
-				stroke: paint{style.color, 1}, width: curveWidth, dash: style.dash})
-		}
-		if l.chart.Points || style.sparse || !joined {
-			mark := style.mark(left.between(right), "")
-			mark.class = "sample"
-			f.shapes = append(f.shapes, mark)
-		}
-		f.lines = append(f.lines, name.placed(right.plus(point{l.sampleGap, digitHeight / 2 * legendSize}))...)
+		f.shapes = append(f.shapes, l.sample(i, left, right)...)
+
+		nameAt := right.plus(point{l.sampleGap, digitHeight / 2 * legendSize})
+		f.lines = append(f.lines, name.placed(nameAt)...)
 	}
+}
+
+// sample returns a piece of the series with the given index, from left to right: its band, its line and its marker,
+// as far as the series has them.
+func (l legend) sample(index int, left, right point) (shapes []shape) {
+	s := l.chart.Series[index]
+	style := l.chart.style(index)
+	isJoined := len(s.X) > 1 && !s.Apart
+
+	if isJoined && s.Low != nil {
+		up := point{0, -5.5}
+		shapes = append(shapes, shape{
+			class:  "sample",
+			paths:  [][]point{{left.plus(up), right.plus(up), right.minus(up), left.minus(up)}},
+			closed: true,
+			fill:   paint{style.color, bandOpacity},
+		})
+	}
+	if isJoined {
+		shapes = append(shapes, shape{
+			class:  "sample",
+			paths:  [][]point{{left, right}},
+			stroke: paint{style.color, 1},
+			width:  curveWidth,
+			dash:   style.dash,
+		})
+	}
+	if l.chart.Points || style.sparse || !isJoined {
+		mark := style.mark(left.between(right), "")
+		mark.class = "sample"
+		shapes = append(shapes, mark)
+	}
+	return shapes
 }

@@ -6,19 +6,21 @@ import (
 	"gossip/internal/base/text"
 )
 
-// FitLogAxes makes a logarithmic axis linear if it has no value above 0. It returns a note for each such
-// axis, and for each that has values of 0 or below.
+// FitLogAxes makes a logarithmic axis linear if it has no value above 0. It returns a note for each such axis, and
+// for each logarithmic axis that has zeros or negative values.
 func (c *Chart) FitLogAxes() (notes []string) {
-	linear := *c
+	linear := *c // on linear axes, drawnValues includes the negative values
 	linear.X.Log, linear.Y.Log = false, false
 	x, y := linear.drawnValues()
-	return append(c.X.fitLog("x", x), c.Y.fitLog("y", y)...)
+	notes = c.X.fitLog("x", x)
+	return append(notes, c.Y.fitLog("y", y)...)
 }
 
 func (a *Axis) fitLog(name string, values []float64) (notes []string) {
 	if !a.Log {
 		return nil
 	}
+
 	zeros, negatives := 0, 0
 	for _, v := range values {
 		if v < 0 {
@@ -27,6 +29,7 @@ func (a *Axis) fitLog(name string, values []float64) (notes []string) {
 			zeros++
 		}
 	}
+
 	if zeros+negatives == len(values) {
 		a.Log = false
 		return []string{fmt.Sprintf("the %s axis is linear, because it has no value above 0", name)}

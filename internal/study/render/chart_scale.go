@@ -9,48 +9,60 @@ import (
 type scale struct {
 	axis      Axis
 	low, high float64 // the ends of the axis
-	least     float64 // the smallest step between ticks: 1 if all values are whole numbers, else 0
+	minStep   float64 // the smallest step between ticks: 1 if all values are whole numbers, else 0
 	ticks     []tick
-	zero      bool // a logarithmic axis begins with 0 and a break
+	zero      bool // the axis is logarithmic, and begins with 0 and a break
 
-	isUnlabeled bool // the labels of the ticks are below another plot
+	isUnlabeled bool // the ticks have no labels, because a plot further down has them
 }
 
-// On a logarithmic axis with 0, these are the places of 0, of the break, and of the low end.
-const zeroPlace, breakPlace, lowPlace = 0.04, 0.08, 0.12
+// The places on a logarithmic axis that shows 0.
+const (
+	zeroPlace  = 0.04
+	breakPlace = 0.08
+	lowPlace   = 0.12 // the place of scale.low
+)
 
 // place returns the place of v: 0 at the low end, 1 at the high end. The axis must be able to show v.
 func (s scale) place(v float64) float64 {
-	low, high, first := s.low, s.high, 0.0
+	first := 0.0 // the place of the low end
 	if s.zero {
+		if v <= 1/maxFinite {
+			return zeroPlace
+		}
 		first = lowPlace
 	}
-	if s.zero && v <= 1/maxFinite {
-		return zeroPlace
-	}
+
+	low, high := s.low, s.high
 	if s.axis.Log {
-		v, low, high = math.Log10(v), math.Log10(low), math.Log10(high)
+		v = math.Log10(v)
+		low, high = math.Log10(low), math.Log10(high)
 	}
-	return first + (1-first)*min(1, max(0, (v-low)/(high-low)))
+	fraction := min(1, max(0, (v-low)/(high-low)))
+	return first + (1-first)*fraction
 }
 
-// newXScale ends the axis at the ends of the data, or at a tick very near. If points are marked, it adds a
-// margin, so that no marker is cut.
+// newXScale returns an x axis with about most tick intervals. The axis ends at the ends of the data, or at a tick
+// that is very near. If points are marked, the axis gets a margin instead, so that no marker is cut off.
 func newXScale(c Chart, most int) scale {
 	x, _ := c.drawnValues()
-	least := 1.0
+	minStep := 1.0
 	if slices.ContainsFunc(x, func(v float64) bool { return v != math.Trunc(v) }) {
-		least = 0
+		minStep = 0
 	}
+
 	scaled := c.X.scaled(x)
 	low, high := slices.Min(scaled), slices.Max(scaled)
-	alone := low == high
-	low, high = c.X.separateEnds(low, high, low == 0 && !c.Points)
+	isSingleValue := low == high
+	fromZero := low == 0 && !c.Points
+	low, high = c.X.separateEnds(low, high, fromZero)
+
+	hasMarkers := c.Points || c.Y.Names != nil
 	switch {
-	case (c.Points || c.Y.Names != nil) && !alone:
+	case hasMarkers && !isSingleValue:
 		low, high = c.X.widened(low, high, 0.04)
 	case !c.X.Log:
-		const near = 0.025 // of the axis
+		const near = 0.025 // a fraction of the axis
 		first, last := extendLinear(low, high, most)
 		if low-first < near*(high-low) {
 			low = first
@@ -59,10 +71,13 @@ func newXScale(c Chart, most int) scale {
 			high = last
 		}
 	}
-	return c.X.scale(low, high, most, least, len(scaled) < len(x))
+
+	showsZero := len(scaled) < len(x)
+	return c.X.scale(low, high, most, minStep, showsZero)
 }
 
-// newYScale ends the axis at ticks. It begins the axis at 0 if that is near.
+// newYScale returns a y axis with about most tick intervals. The axis ends at ticks, and includes 0 if the data come
+// near to it.
 func newYScale(c Chart, most int) scale {
 	if n := len(c.Y.Names); n > 0 {
 		return c.Y.scale(0.5, float64(n)+0.5, most, 0, false)
@@ -70,6 +85,7 @@ func newYScale(c Chart, most int) scale {
 	if c.Shares && !c.Y.Log {
 		return c.Y.scale(0, 1, most, 0, false)
 	}
+
 	_, y := c.drawnValues()
 	scaled := c.Y.scaled(y)
 	low, high := c.Y.separateEnds(slices.Min(scaled), slices.Max(scaled), true)
@@ -81,29 +97,32 @@ func newYScale(c Chart, most int) scale {
 		}
 		low, high = extendLinear(low, high, most)
 	}
-	return c.Y.scale(low, high, most, 0, len(scaled) < len(y))
+
+	showsZero := len(scaled) < len(y)
+	return c.Y.scale(low, high, most, 0, showsZero)
 }
 
-// marked reports whether the chart shows marked points: on the curves, or instead of them.
+// marked reports whether the chart marks its points, either on request or because no series has more than one.
 func (c Chart) marked() bool {
-	lone := true
-	for _, s := range c.Series {
-		lone = lone && len(s.X) <= 1
-	}
-	return c.Points || lone
+	hasCurve := slices.ContainsFunc(c.Series, func(s Series) bool { return len(s.X) > 1 })
+	return c.Points || !hasCurve
 }
 
-// drawnValues returns the numbers for which the axes need room: those of the points that are drawn and of
-// the ends of their bands.
+// drawnValues returns the values that the axes must cover: the coordinates of the drawn points, and the ends of their
+// bands and error bars.
 func (c Chart) drawnValues() (x, y []float64) {
 	for _, s := range c.Series {
 		for k := range s.X {
 			if !c.X.canShow(s.X[k]) || !c.Y.canShow(s.Y[k]) {
 				continue
 			}
-			x, y = append(x, s.X[k]), append(y, s.Y[k])
+			x = append(x, s.X[k])
+			y = append(y, s.Y[k])
+			if s.Low == nil {
+				continue
+			}
+
 			switch {
-			case s.Low == nil:
 			case s.Apart && c.X.canShow(s.Low[k]) && c.X.canShow(s.High[k]):
 				x = append(x, s.Low[k], s.High[k])
 			case !s.Apart && c.Y.canShow(s.Low[k]) && c.Y.canShow(s.High[k]):
@@ -118,19 +137,24 @@ func (c Chart) drawnValues() (x, y []float64) {
 // moves them apart. Otherwise, if fromZero is set and 0 is near, it moves one end to 0.
 func (a Axis) separateEnds(low, high float64, fromZero bool) (float64, float64) {
 	size := max(math.Abs(low), math.Abs(high))
-	same := high-low <= minRelativeLength*size || size < 1/maxFinite
-	center := (low + high) / 2
-	switch {
-	case same && a.Log:
-		return center / 3, center * 3
-	case same && size < 1/maxFinite && fromZero:
-		return 0, 1
-	case same && size < 1/maxFinite:
-		return -1, 1
-	case same && fromZero:
-		return min(0, center), max(0, center)
-	case same:
+	isZero := size < 1/maxFinite
+	isSingleValue := isZero || high-low <= minRelativeLength*size
+	if isSingleValue {
+		center := (low + high) / 2
+		switch {
+		case a.Log:
+			return center / 3, center * 3
+		case isZero && fromZero:
+			return 0, 1
+		case isZero:
+			return -1, 1
+		case fromZero:
+			return min(0, center), max(0, center)
+		}
 		return center - size/2, center + size/2
+	}
+
+	switch {
 	case a.Log || !fromZero:
 		return low, high
 	case low > 0 && low < 0.5*high:
@@ -159,18 +183,19 @@ func (a Axis) widened(low, high, share float64) (float64, float64) {
 func extendLinear(low, high float64, most int) (float64, float64) {
 	digit, power := niceStep((high - low) / float64(most))
 	step := timesPower(digit, power)
-	return timesPower(math.Floor(low/step+1e-6)*digit, power),
-		timesPower(math.Ceil(high/step-1e-6)*digit, power)
+	first := math.Floor(low/step + stepSlack) // in steps
+	last := math.Ceil(high/step - stepSlack)
+	return timesPower(first*digit, power), timesPower(last*digit, power)
 }
 
 // extendLog moves the ends outward: to powers of ten if these are near, else to 1, 2 or 5 times a power of
 // ten.
 func extendLog(low, high float64) (float64, float64) {
-	near := max(0.16, 0.25*math.Log10(high/low))
+	near := max(0.16, 0.25*math.Log10(high/low)) // in decades
 	below := math.Pow10(int(math.Floor(math.Log10(low) + 1e-9)))
 	above := math.Pow10(int(math.Ceil(math.Log10(high) - 1e-9)))
 	if math.Log10(low/below) > near {
-		below = 1 / timesPower(niceStep(1/low))
+		below = 1 / timesPower(niceStep(1/low)) // niceStep rounds up, so the reciprocals round down
 	}
 	if math.Log10(above/high) > near {
 		above = timesPower(niceStep(high))
@@ -178,13 +203,14 @@ func extendLog(low, high float64) (float64, float64) {
 	return below, above
 }
 
-func (a Axis) scale(low, high float64, most int, least float64, zero bool) scale {
-	s := scale{axis: a, low: low, high: high, least: least, zero: zero}
+// scale returns a scale from low to high with about most tick intervals. See the type scale for minStep and zero.
+func (a Axis) scale(low, high float64, most int, minStep float64, zero bool) scale {
+	s := scale{axis: a, low: low, high: high, minStep: minStep, zero: zero}
 	s.setTicks(most)
 	return s
 }
 
-// setTicks sets the ticks of the axis. The number of labels is most, or a little more, or less.
+// setTicks sets the ticks of the axis. The argument most limits the labeled ticks, but may be slightly exceeded.
 func (s *scale) setTicks(most int) {
 	factor := 1.0
 	if s.axis.Percent {
@@ -193,32 +219,43 @@ func (s *scale) setTicks(most int) {
 	if s.axis.Log {
 		s.ticks = logTicks(factor*s.low, factor*s.high, most)
 	} else {
-		s.ticks = linearTicks(factor*s.low, factor*s.high, most, s.least)
+		s.ticks = linearTicks(factor*s.low, factor*s.high, most, s.minStep)
 	}
 	for k, t := range s.ticks {
-		if s.ticks[k].at /= factor; s.axis.Bytes && t.label != "" {
+		s.ticks[k].at /= factor
+		if s.axis.Bytes && t.label != "" {
 			s.ticks[k].label = bytesLabel(t.at)
 		}
 	}
+
+	// Marks and names replace the computed ticks.
 	if s.axis.Marks != nil {
 		s.ticks = s.spacedMarks(most)
 	}
-	for k, name := range s.axis.Names {
-		s.ticks = append(s.ticks[:k], tick{float64(k + 1), name})
+	if len(s.axis.Names) > 0 {
+		s.ticks = nil
+		for k, name := range s.axis.Names {
+			s.ticks = append(s.ticks, tick{at: float64(k + 1), label: name})
+		}
 	}
+
 	if s.zero {
-		s.ticks = append([]tick{{0, "0"}}, s.ticks...)
+		s.ticks = append([]tick{{at: 0, label: "0"}}, s.ticks...)
 	}
 }
 
-// spacedMarks returns the marks that are on the axis, and at least 1/most of it apart. It prefers the two ends.
+// spacedMarks returns the marks that lie on the axis, thinned out so that they are about 1/most of the axis or more
+// apart. It prefers the first and the last mark.
 func (s *scale) spacedMarks(most int) (ticks []tick) {
 	marks := slices.DeleteFunc(slices.Clone(s.axis.Marks), func(m Mark) bool { return m.At < s.low || m.At > s.high })
 	isApart := func(from, to float64) bool { return s.place(to)-s.place(from) >= 0.9/float64(most) }
+
+	last := len(marks) - 1
 	for k, m := range marks {
-		last := len(marks) - 1
-		if k == 0 || isApart(ticks[len(ticks)-1].at, m.At) && (k == last || isApart(m.At, marks[last].At)) {
-			ticks = append(ticks, tick{m.At, m.Label})
+		clearsPrevious := k == 0 || isApart(ticks[len(ticks)-1].at, m.At)
+		clearsLast := k == 0 || k == last || isApart(m.At, marks[last].At)
+		if clearsPrevious && clearsLast {
+			ticks = append(ticks, tick{at: m.At, label: m.Label})
 		}
 	}
 	return ticks

@@ -2,6 +2,7 @@ package render
 
 import (
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -14,8 +15,8 @@ type tick struct {
 	label string
 }
 
-// niceStep returns the smallest of ..., 0.1, 0.2, 0.5, 1, 2, 5, 10, ... that is not below least, as a digit
-// times ten to the power.
+// niceStep returns the smallest of ..., 0.1, 0.2, 0.5, 1, 2, 5, 10, ... that is not below least. The result is
+// digit × 10^power.
 func niceStep(least float64) (digit float64, power int) {
 	power = int(math.Floor(math.Log10(least)))
 	for _, digit = range [...]float64{1, 2, 5} {
@@ -26,8 +27,8 @@ func niceStep(least float64) (digit float64, power int) {
 	return 1, power + 1
 }
 
-// timesPower returns v times ten to the power. For negative powers it divides, which is more exact: 3/10 is
-// 0.3, and 3*0.1 is not.
+// timesPower returns v × 10^power. For a negative power it divides, which is more exact: 3/10 is 0.3, but 3*0.1 is
+// not.
 func timesPower(v float64, power int) float64 {
 	if power < 0 {
 		return v / math.Pow10(-power)
@@ -35,49 +36,60 @@ func timesPower(v float64, power int) float64 {
 	return v * math.Pow10(power)
 }
 
-// linearTicks returns at most most+1 ticks from low to high, at the multiples of a nice step that is not
-// below least.
-func linearTicks(low, high float64, most int, least float64) []tick {
-	digit, power := niceStep(max(least, (high-low)/float64(most)))
+// stepSlack is the rounding error that is tolerated at the ends of a linear axis, as a fraction of a step.
+const stepSlack = 1e-6
+
+// linearTicks returns at most most+1 ticks from low to high, at the multiples of a nice step that is not below
+// minStep.
+func linearTicks(low, high float64, most int, minStep float64) []tick {
+	digit, power := niceStep(max(minStep, (high-low)/float64(most)))
 	step := timesPower(digit, power)
-	const slack = 1e-6 // of a step: the ends may have rounding errors
+
 	var ticks []tick
 	largest := 0.0
-	for i := math.Ceil(low/step - slack); i <= high/step+slack && len(ticks) <= most; i++ {
-		ticks = append(ticks, tick{at: timesPower(i*digit, power)})
-		largest = max(largest, math.Abs(ticks[len(ticks)-1].at))
+	for i := math.Ceil(low/step - stepSlack); i <= high/step+stepSlack && len(ticks) <= most; i++ {
+		at := timesPower(i*digit, power)
+		ticks = append(ticks, tick{at: at})
+		largest = max(largest, math.Abs(at))
 	}
+
 	for k := range ticks {
 		ticks[k].label = linearLabel(ticks[k].at, largest, power)
 	}
 	return ticks
 }
 
-// linearLabel writes a number with as many decimals as a step of ten to the power needs. If the largest
-// number on the axis is in the millions, the numbers have prefixes. If it is larger still, or very small, all numbers
-// are written as multiples of its power of ten.
+// linearLabel formats a number with as many decimals as a step of 10^power needs. The largest number on the axis
+// determines the notation. If it is in the millions or billions, the labels use the prefixes k, M and G. If it is even
+// larger, or very small, all labels are multiples of the same power of ten.
 func linearLabel(v, largest float64, power int) string {
 	if v == 0 {
 		return "0"
 	}
-	leading := int(math.Floor(math.Log10(largest) + 1e-9))
-	short := leading >= -3 && leading < 6
-	needsAllDigits := leading > 0 && leading < 12 && leading-power > 4
-	if short || needsAllDigits {
+
+	leading := int(math.Floor(math.Log10(largest) + 1e-9)) // the power of ten of the largest number's first digit
+	isShort := leading >= -3 && leading < 6
+	canUsePrefix := leading > 0 && leading < 12
+	needsAllDigits := canUsePrefix && leading-power > 4
+	if isShort || needsAllDigits {
 		return withCommas(v, max(0, -power))
 	}
-	if leading > 0 && leading < 12 {
+	if canUsePrefix {
 		return withPrefix(v, "", " k", " M", " G")
 	}
-	return withCommas(timesPower(v, -leading), max(0, leading-power)) + "×10^" + exponentText(leading)
+
+	mantissa := withCommas(timesPower(v, -leading), max(0, leading-power))
+	return mantissa + "×10^" + exponentText(leading)
 }
 
-// withPrefix writes a number in the largest of some units that it reaches. Each unit is 1,000 times the one before.
+// withPrefix formats a number in the largest unit that it reaches. Each unit is 1,000 times the previous unit.
 func withPrefix(v float64, units ...string) string {
-	for ; len(units) > 1 && math.Abs(v) >= 1000; units = units[1:] {
+	for len(units) > 1 && math.Abs(v) >= 1000 {
 		v /= 1000
+		units = units[1:]
 	}
-	return strings.Replace(strconv.FormatFloat(v, 'g', 12, 64), "-", minus, 1) + units[0]
+	number := strconv.FormatFloat(v, 'g', 12, 64)
+	return strings.Replace(number, "-", minus, 1) + units[0]
 }
 
 func bytesLabel(bytes float64) string {
@@ -87,10 +99,12 @@ func bytesLabel(bytes float64) string {
 	return withPrefix(bytes, " B", " KB", " MB", " GB", " TB")
 }
 
-// withCommas writes a number with the given decimals, and commas between the thousands.
+// withCommas formats a number with the given decimals, and with commas between the thousands.
 func withCommas(v float64, decimals int) string {
-	whole, fraction, _ := strings.Cut(strconv.FormatFloat(math.Abs(v), 'f', decimals, 64), ".")
+	digits := strconv.FormatFloat(math.Abs(v), 'f', decimals, 64)
+	whole, fraction, _ := strings.Cut(digits, ".")
 	n, _ := strconv.Atoi(whole) // cannot fail: large numbers are written as powers of ten
+
 	grouped := text.Thousands(n)
 	if fraction != "" {
 		grouped += "." + fraction
@@ -105,62 +119,72 @@ const minus = "−" // as wide as a plus, unlike the hyphen
 
 func exponentText(n int) string { return strings.Replace(strconv.Itoa(n), "-", minus, 1) }
 
-// logTicks returns the ticks of a logarithmic axis from low to high: the powers of ten, or some of them,
-// with minor ticks between. If there are few decades, it also labels 2 and 5 times a power of ten. If there
-// is hardly one decade, the ticks are those of a linear axis.
+// logTicks returns the ticks of a logarithmic axis from low to high. It labels all or some of the powers of ten, and
+// puts minor ticks between them. If the axis has few decades, it also labels 2 and 5 times each power of ten. If it
+// has less than about one decade, the ticks are those of a linear axis.
 func logTicks(low, high float64, most int) []tick {
+	// There are two ways to divide the ticks into labeled and minor ticks: by the digit 1, or by the digits 1, 2 and 5.
+	var decades, betweenDecades []tick
+	var nice, betweenNice []tick
 	first, last := int(math.Floor(math.Log10(low))), int(math.Ceil(math.Log10(high)))
-	var decades, ones, minor, rest []tick
-	within := func(v float64) bool { return v >= low*(1-1e-9) && v <= high*(1+1e-9) }
 	for power := first; power <= last; power++ {
 		for digit := 1.0; digit < 10; digit++ {
-			t := tick{at: timesPower(digit, power), label: "?"}
-			switch {
-			case !within(t.at):
-			case digit == 1:
-				decades, ones = append(decades, t), append(ones, t)
-			case digit == 2 || digit == 5:
-				ones, minor = append(ones, t), append(minor, tick{at: t.at})
-			default:
-				minor, rest = append(minor, tick{at: t.at}), append(rest, tick{at: t.at})
+			t := tick{at: timesPower(digit, power)}
+			isOnAxis := t.at >= low*(1-1e-9) && t.at <= high*(1+1e-9)
+			if !isOnAxis {
+				continue
+			}
+
+			if digit == 1 {
+				decades = append(decades, t)
+			} else {
+				betweenDecades = append(betweenDecades, t)
+			}
+			if digit == 1 || digit == 2 || digit == 5 {
+				nice = append(nice, t)
+			} else {
+				betweenNice = append(betweenNice, t)
 			}
 		}
 	}
+
 	switch {
 	case len(decades) >= 3 && len(decades) <= most+1:
-		return append(logLabels(decades), minor...)
+		return append(logLabels(decades), betweenDecades...)
 	case len(decades) >= 3:
 		return labelSomeDecades(decades, most)
-	case len(ones) >= 3 && len(ones) <= most+2:
-		return append(logLabels(ones), rest...)
+	case len(nice) >= 3 && len(nice) <= most+2:
+		return append(logLabels(nice), betweenNice...)
 	case len(decades) == 2:
-		return append(logLabels(decades), minor...)
+		return append(logLabels(decades), betweenDecades...)
 	}
 	return linearTicks(low, high, most, 0)
 }
 
-// labelSomeDecades labels every second, fifth, tenth ... decade, and makes the others minor ticks.
+// labelSomeDecades labels only the decades whose exponent is a multiple of a nice step, such as 2, 5 or 10. The other
+// decades become minor ticks, unless there are too many.
 func labelSomeDecades(decades []tick, most int) []tick {
 	digit, power := niceStep(float64(len(decades)) / float64(most))
 	step := max(1, int(timesPower(digit, power)))
+
 	var major, minor []tick
 	for _, t := range decades {
-		if int(math.Round(math.Log10(t.at)))%step == 0 {
+		exponent := int(math.Round(math.Log10(t.at)))
+		if exponent%step == 0 {
 			major = append(major, t)
 		} else if len(decades) < 100 {
-			minor = append(minor, tick{at: t.at})
+			minor = append(minor, t)
 		}
 	}
 	return append(logLabels(major), minor...)
 }
 
-// logLabels writes all labels in the same way: as ordinary numbers, or as powers of ten if one of them
-// would be long.
+// logLabels sets the labels of the ticks, all in the same notation: as ordinary numbers, or as powers of ten if any
+// label would be long.
 func logLabels(ticks []tick) []tick {
-	plain := true
-	for _, t := range ticks {
-		plain = plain && t.at > 0.9e-3 && t.at < 2e5
-	}
+	isLong := func(t tick) bool { return t.at <= 0.9e-3 || t.at >= 2e5 }
+	plain := !slices.ContainsFunc(ticks, isLong)
+
 	for k := range ticks {
 		digit, power := scientific(ticks[k].at)
 		base := "10^" + exponentText(power)
@@ -180,7 +204,7 @@ func logLabels(ticks []tick) []tick {
 	return ticks
 }
 
-// scientific splits a tick that has one digit into digit and power of ten.
+// scientific splits a number with one significant digit into that digit and a power of ten.
 func scientific(v float64) (digit, power int) {
 	power = int(math.Floor(math.Log10(v) + 1e-9))
 	return int(math.Round(timesPower(v, -power))), power

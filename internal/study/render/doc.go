@@ -1,6 +1,6 @@
 // Package render draws networks and curves as SVG, PNG or PDF.
 //
-// A drawing is made in steps. Each is a pure function of the one before, so all formats show the same
+// A drawing is made in steps. Each step is a pure function of the previous result, so all formats show the same
 // picture, and the same input gives the same bytes:
 //
 //	graph  -> points   a layout places the nodes, in its own unit
@@ -11,8 +11,8 @@
 //
 // The SVG of a network is written from the scene itself, because it also says which nodes an edge joins.
 //
-// PNG and PDF contain their own font, Liberation Sans. A character that it lacks shows as an empty box, with a
-// warning (font.go). An SVG asks the reader for Helvetica or a similar font. Titles, labels and captions are
+// PNG and PDF contain their own font, Liberation Sans. A character that the font lacks shows as an empty box, with a
+// warning (font.go). An SVG asks the viewer for Helvetica or a similar font. Titles, labels and captions are
 // wrapped (wrap.go), and the figure grows with them. In a chart with a Size, the plot shrinks instead (chart_fit.go).
 //
 // # How to add a layout
@@ -22,12 +22,12 @@
 //	func placeSpiral(in input) []point
 //
 // that returns a point for every node, by index, in any unit; x grows to the right and y downward. No two
-// points may be equal. If it needs a connected graph, wrap it in byComponent, which calls it for one
+// points may be equal. If the function needs a connected graph, wrap it in byComponent, which calls it for one
 // component at a time. Add a row to the table in layouts.go. layouts_test.go tests every row.
 //
-// # What it costs a process that draws nothing
+// # Startup cost
 //
-// A node is a process of the same binary, so fonts are parsed only when a picture needs them.
+// Real nodes are processes of the same binary and draw nothing, so fonts are parsed only when a picture needs them.
 // gonum.org/v1/plot/vg is not used because it brings in a LaTeX engine and puts the current time into every
 // PDF.
 package render

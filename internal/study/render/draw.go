@@ -10,23 +10,23 @@ import (
 	"gossip/topology"
 )
 
-// Options say how to draw; the zero value is good.
+// Options say how to draw a network. The zero value is valid.
 type Options struct {
-	Title  string   // above the picture; "Gossip network" if it is empty
-	Kind   string   // the topology kind, which selects the layout; if empty, the shape of the graph does
-	Groups []int    // the partition of each node, by index, see topology.Groups; nil if there are none
-	Hollow []int    // the ids of nodes to draw as rings, such as those that do not reply
-	Names  []string // printable, by index, to write beside the nodes; "" for a node without one; may be nil
+	Title  string   // the text above the picture; empty means "Gossip network"
+	Kind   string   // the topology kind, which selects the layout; if empty, the shape of the graph selects it
+	Groups []int    // the partition of each node, by index; nil if there are none; see topology.Groups
+	Hollow []int    // the IDs of the nodes to draw as rings, such as nodes that do not reply
+	Names  []string // the printable names to write beside the nodes, by index; "" for no name; may be nil
 	Seed   uint64   // selects one of several equally good pictures
 
-	Subtitle   string           // if it is empty, the numbers of nodes and edges
-	Deliveries map[int]Delivery // by node id, to show how a message spread; nil: show the network only
-	LastHop    int              // of the deliveries
+	Subtitle   string           // the text below the title; empty means the numbers of nodes and edges
+	Deliveries map[int]Delivery // how a message reached each node, by node ID; nil shows only the network
+	LastHop    int              // the largest Hop in Deliveries
 
 	Warn WarnFunc
 }
 
-// A Format is a file format of a drawing. Its value is the ending of the file name.
+// A Format is a file format of a drawing. Its value is the file extension, without the dot.
 type Format string
 
 // The formats that Draw and DrawChart write. All three show the same picture.
@@ -36,16 +36,17 @@ const (
 	PDF Format = "pdf" // vectors, one page
 )
 
-// FormatFromPath returns the format for the ending of path, in upper or lower case.
+// FormatFromPath returns the format for the extension of path, in upper or lower case.
 func FormatFromPath(path string) (Format, error) {
-	switch f := Format(strings.ToLower(strings.TrimPrefix(filepath.Ext(path), "."))); f {
+	extension := strings.TrimPrefix(filepath.Ext(path), ".")
+	switch f := Format(strings.ToLower(extension)); f {
 	case SVG, PNG, PDF:
 		return f, nil
 	}
 	return "", fmt.Errorf("cannot draw to %q: the file extension must be .svg, .png or .pdf", path)
 }
 
-// maxNodes bounds a drawing: with more, a node would be smaller than a pixel.
+// maxNodes limits the nodes in a drawing. With more nodes, each would be smaller than a pixel.
 const maxNodes = 20_000
 
 // Draw writes a drawing of the graph. The same graph and options give the same bytes. If there are more
@@ -54,11 +55,13 @@ func Draw(w io.Writer, g *topology.Graph, format Format, opts Options) error {
 	if err := check(g, opts); err != nil {
 		return err
 	}
+
 	s := newScene(input{g, opts})
 	err := s.placeNames()
 	if err != nil {
 		return err
 	}
+
 	if format == SVG {
 		err = s.writeSVG(w)
 	} else {
@@ -93,14 +96,18 @@ func Positions(g *topology.Graph, opts Options, size float64) (x, y []float64, e
 	if err := check(g, opts); err != nil {
 		return nil, nil, err
 	}
+
 	in := input{g, opts}
 	points := choose(in).place(in)
 	low, high := bounds(points)
-	middle, extent := low.plus(high).times(0.5), high.minus(low)
+	middle := low.plus(high).times(0.5)
+	extent := high.minus(low)
 	scale := size / max(extent.x, extent.y, 1e-9)
+
 	for _, p := range points {
 		p = p.minus(middle).times(scale)
-		x, y = append(x, math.Round(p.x)), append(y, math.Round(p.y))
+		x = append(x, math.Round(p.x))
+		y = append(y, math.Round(p.y))
 	}
 	return x, y, nil
 }

@@ -8,36 +8,38 @@ import (
 	"strings"
 )
 
-// A page holds the size of a picture and what it is called. All sizes are in units, which are pixels in SVG
-// and points in PDF. The origin is the upper left corner.
+// A page holds the size and the name of a picture. All sizes are in units, which are pixels in SVG and points in PDF.
+// The origin is the upper left corner.
 type page struct {
 	width, height float64
-	name, summary string // for screen readers
-	size          Size   // unless it is zero, the units are points in all formats
+	name, summary string // the texts for screen readers
+	size          Size   // the requested size; unless it is zero, the units are points in all formats
 }
 
 // A figure is a picture before it is written in some format.
 type figure struct {
 	page
-	shapes []shape // later ones are drawn over earlier ones
-	nodes  []node  // circles over the shapes; none in a chart
-	lines  []line  // text over everything
+	shapes []shape // later shapes are drawn over earlier shapes
+	nodes  []node  // the circles of a network, drawn over the shapes; a chart has none
+	lines  []line  // the text, drawn over everything else
 	warn   WarnFunc
 }
 
-// maxHeight bounds a figure, and so the memory of a PNG. Only absurd amounts of text reach it.
+// maxHeight limits the height of a figure, and thus the memory of a PNG. Only absurd amounts of text reach it.
 const maxHeight = 20_000
 
 func (f *figure) write(w io.Writer, format Format) error {
 	if format == SVG {
 		return f.writeSVG(w)
 	}
+
 	if f.height > maxHeight {
 		return fmt.Errorf("its text makes the figure more than %d points high", maxHeight)
 	}
 	if err := f.fitToFont(); err != nil {
 		return err
 	}
+
 	switch format {
 	case PNG:
 		return f.writePNG(w)
@@ -54,9 +56,10 @@ type shape struct {
 	paths  [][]point
 	closed bool // each path leads back to its first point
 	bent   bool // a path of three points is a quadratic Bézier curve; the second is its control point
+
 	fill   paint
 	stroke paint
-	width  float64   // of the stroke
+	width  float64   // the width of the stroke
 	dash   []float64 // lengths of dashes and gaps, alternately; nil for a solid line
 }
 
@@ -99,15 +102,15 @@ func (p paint) color() color.Color {
 type line struct {
 	class  string // if set, the style sheet of an SVG says how the line looks
 	text   string
-	at     point // on the baseline, where the anchor says
+	at     point // the point on the baseline to which the anchor refers
 	anchor anchor
-	upward bool // turned by 90 degrees, to be read from below
+	upward bool // the line is turned by 90 degrees, and reads from bottom to top
 	bold   bool
 	size   float64
 	color  RGB
 }
 
-// An anchor is the part of a line that is at its point.
+// An anchor says which part of a line is at line.at.
 type anchor int
 
 const (
@@ -116,18 +119,19 @@ const (
 	end
 )
 
-// share returns the fraction of the line's width that is before its point.
+// share returns the fraction of the line's width that comes before line.at.
 func (a anchor) share() float64 { return float64(a) / 2 }
 
-// cut shortens a name that must stay on one line; an ellipsis replaces the rest. Line breaks and tabs become
-// spaces.
+// cut shortens a text that must stay on one line to the width room, and ends it with an ellipsis. Line breaks and tabs
+// become spaces.
 func (m textMeasurer) cut(l line, room float64) line {
-	const most = 400 // letters; more than fit into any line
+	const most = 400 // no line has room for more letters
 	l.text = strings.Join(strings.Fields(l.text), " ")
 	letters := []rune(l.text)
 	if len(letters) <= most && m.width(l) <= room {
 		return l
 	}
+
 	for n := min(most, len(letters)); n >= 0; n-- {
 		l.text = strings.TrimRight(string(letters[:n]), " ") + "…"
 		if m.width(l) <= room {
@@ -137,22 +141,22 @@ func (m textMeasurer) cut(l line, room float64) line {
 	return l
 }
 
-const (
-	// raisedSize is the size of an exponent, and raise is how far it is above the baseline, both in units
-	// of the font size.
-	raisedSize, raise = 0.72, 0.4
-)
+// The size of an exponent and its height above the baseline, both relative to the font size.
+const raisedSize, raise = 0.72, 0.4
 
-// label returns the lines for a tick's label: two if it has an exponent.
+// label returns the lines for a tick's label, with the position and the style of l. An exponent is a second line.
 func (m textMeasurer) label(text string, l line) []line {
-	base, exponent, raised := strings.Cut(text, "^")
+	base, exponent, hasExponent := strings.Cut(text, "^")
 	l.text = base
-	if !raised {
+	if !hasExponent {
 		return []line{l}
 	}
-	above := line{text: exponent, size: raisedSize * l.size, color: l.color}
+
 	// The two parts are anchored where they meet, so that they stay together in any font.
-	l.at.x += (m.width(l) - l.anchor.share()*(m.width(l)+m.width(above))) / widerFont
+	above := line{text: exponent, size: raisedSize * l.size, color: l.color}
+	baseWidth := m.width(l)
+	totalWidth := baseWidth + m.width(above)
+	l.at.x += (baseWidth - l.anchor.share()*totalWidth) / widerFont
 	l.anchor = end
 	above.at = point{l.at.x, l.at.y - raise*l.size}
 	return []line{l, above}

@@ -7,7 +7,7 @@ import (
 	"gossip/topology"
 )
 
-// components is topology.Components with indexes instead of ids.
+// components is like topology.Components, but returns node indexes instead of IDs.
 func components(g *topology.Graph) [][]int {
 	parts := topology.Components(g)
 	for _, part := range parts {
@@ -18,7 +18,7 @@ func components(g *topology.Graph) [][]int {
 	return parts
 }
 
-// byDegree returns the node indexes, highest degree first; equal ones in ascending order.
+// byDegree returns the node indexes, highest degree first. Nodes of equal degree are in ascending order.
 func byDegree(g *topology.Graph) []int {
 	order := make([]int, g.Len())
 	for i := range order {
@@ -28,13 +28,14 @@ func byDegree(g *topology.Graph) []int {
 	return order
 }
 
-// subgraph returns the graph of the nodes with the given ascending indexes and the edges between them. They
-// keep their ids.
+// subgraph returns the graph of the nodes with the given ascending indexes, and of the edges between them. The nodes
+// keep their IDs.
 func subgraph(g *topology.Graph, part []int) *topology.Graph {
 	ids := make([]int, len(part))
 	for k, i := range part {
 		ids[k] = g.ID(i)
 	}
+
 	var edges [][2]int32
 	for _, i := range part {
 		for j := range g.Neighbors(i).All() {
@@ -44,6 +45,7 @@ func subgraph(g *topology.Graph, part []int) *topology.Graph {
 			}
 		}
 	}
+
 	sub, err := topology.NewGraphWithIDs(ids, edges)
 	if err != nil { // impossible: part of a valid graph
 		panic(err)
@@ -51,34 +53,36 @@ func subgraph(g *topology.Graph, part []int) *topology.Graph {
 	return sub
 }
 
-// walk goes from start on to the lowest neighbor that it has not visited, as long as there is one. It
-// returns the nodes in this order: all nodes of a path, from its end, or of a cycle.
+// walk begins at start, and moves to the lowest unvisited neighbor as long as there is one. It returns the nodes in
+// the order of the visits. It visits all nodes of a cycle, and all nodes of a path if start is an end of the path.
 func walk(g *topology.Graph, start int) []int {
 	seen := make([]bool, g.Len())
 	var order []int
 	for at := start; at >= 0; {
 		seen[at] = true
 		order = append(order, at)
-		peers := g.Neighbors(at)
-		at = -1
-		for j := range peers.All() {
+
+		next := -1
+		for j := range g.Neighbors(at).All() {
 			if !seen[j] {
-				at = j
+				next = j
 				break
 			}
 		}
+		at = next
 	}
 	return order
 }
 
-// distances sets hops to the number of hops from start to every node, -1 if there is no path. It returns
-// the nodes that it reached, nearest first, in the memory of queue. gonum's traverse.BreadthFirst would
-// take ten to twenty times as long, more than all the rest of a drawing.
+// distances sets hops to the number of hops from start to every node, or to -1 if there is no path. It returns the
+// nodes that it reached, nearest first, reusing the memory of queue. gonum's traverse.BreadthFirst would take ten to
+// twenty times as long, which is more than all the rest of a drawing.
 func distances(g *topology.Graph, start int, hops []int32, queue []int32) []int32 {
 	for i := range hops {
 		hops[i] = -1
 	}
 	hops[start] = 0
+
 	queue = append(queue[:0], int32(start))
 	for at := 0; at < len(queue); at++ {
 		i := queue[at]

@@ -2,12 +2,12 @@ package render
 
 import "slices"
 
-// hasColumns reports whether the nodes have partitions, and one of them has more than one node.
+// hasColumns reports whether the nodes have partitions, and some partition has more than one node.
 func hasColumns(in input) bool { return in.Groups != nil && len(columns(in.Groups)) < len(in.Groups) }
 
 // columns returns the node indexes of each partition, ascending.
 func columns(groups []int) [][]int {
-	partitions := slices.Compact(slices.Sorted(slices.Values(groups)))
+	partitions := slices.Compact(slices.Sorted(slices.Values(groups))) // the distinct partitions, ascending
 	all := make([][]int, len(partitions))
 	for i, p := range groups {
 		c, _ := slices.BinarySearch(partitions, p)
@@ -28,14 +28,16 @@ func placeColumns(in input) []point {
 	for _, column := range all {
 		rows = max(rows, len(column))
 	}
-	last := float64(max(1, len(all)-1))
 	if len(all) > rows {
 		return arched(in, all, rows)
 	}
-	step := max(1.25, float64(rows-1)/last) // at least as wide as high
+
+	gaps := float64(max(1, len(all)-1))
+	step := max(1.25, float64(rows-1)/gaps) // the picture is at least as wide as it is high
 	points := make([]point, in.graph.Len())
 	for c, column := range all {
-		top := float64((rows-len(column))/2) + 0.25*float64(c%2)
+		emptyAbove := (rows - len(column)) / 2 // centers a short column
+		top := float64(emptyAbove) + 0.25*float64(c%2)
 		for k, i := range column {
 			points[i] = point{step * float64(c), top + float64(k)}
 		}
@@ -43,15 +45,16 @@ func placeColumns(in input) []point {
 	return points
 }
 
-// arched is placeColumns for more columns than rows.
+// arched places more columns than rows. It stretches the columns toward the middle, so that each row is a parabola.
 func arched(in input, all [][]int, rows int) []point {
 	points := make([]point, in.graph.Len())
 	last := float64(len(all) - 1)
 	arch := 0.4 * last / float64(rows)
 	for c, column := range all {
 		t := float64(c) / last
+		stretch := 1 + arch*4*t*(1-t) // 1 at the sides, and 1+arch in the middle
 		for k, i := range column {
-			points[i] = point{float64(c), -float64(rows-k) * (1 + arch*4*t*(1-t))}
+			points[i] = point{float64(c), -float64(rows-k) * stretch}
 		}
 	}
 	return points

@@ -12,12 +12,14 @@ func placeForce(in input) []point {
 	if n == 2 {
 		return []point{{0, 0}, {1.5, 0}}
 	}
+
 	rng := rand.New(rand.NewPCG(in.Seed, uint64(n)))
 	points := make([]point, n)
 	side := math.Sqrt(float64(n))
 	for i := range points {
 		points[i] = point{side * rng.Float64(), side * rng.Float64()}
 	}
+
 	minimizeStress(points, stressTerms(in.graph, rng), rng)
 	alignToX(points)
 	separate(points, meanEdge(in, points))
@@ -35,23 +37,28 @@ func meanEdge(in input, points []point) float64 {
 	return sum / float64(2*in.graph.EdgeCount())
 }
 
-// alignToX turns the points about their center until they extend most along the x axis. Then it mirrors
-// them so that the first is in the upper left quarter.
+// alignToX rotates the points about their center until they extend most along the x axis. Then it mirrors them so
+// that the first point is in the upper left quarter.
 func alignToX(points []point) {
 	var center point
 	for _, p := range points {
 		center = center.plus(p.times(1 / float64(len(points))))
 	}
+
+	// The covariances of the centered points give the angle of their principal axis.
 	var xx, xy, yy float64
 	for i, p := range points {
 		p = p.minus(center)
 		points[i] = p
-		xx, xy, yy = xx+p.x*p.x, xy+p.x*p.y, yy+p.y*p.y
+		xx += p.x * p.x
+		xy += p.x * p.y
+		yy += p.y * p.y
 	}
 	sin, cos := math.Sincos(-0.5 * math.Atan2(2*xy, xx-yy))
 	for i, p := range points {
 		points[i] = point{cos*p.x - sin*p.y, sin*p.x + cos*p.y}
 	}
+
 	flip := point{1, 1}
 	if points[0].x > 0 {
 		flip.x = -1
@@ -65,30 +72,36 @@ func alignToX(points []point) {
 }
 
 const (
-	// separation is the distance that separate makes, in units of the mean spacing (the side of the square
-	// that each node would have to itself) or of the edge length, whichever is less.
+	// separation is the least distance that separate leaves between two points. It is relative to the mean spacing or
+	// to the edge length, whichever is less. The mean spacing is the side of the square that each node would have to
+	// itself.
 	separation = 0.55
+
 	// separateRounds bounds the loop in separate, which normally ends much earlier.
 	separateRounds = 100
 )
 
-// separate pushes points apart that are too close to draw two circles, because the stress model may put two
-// leaves of one hub in the same place. Then it scales all points so that the closest two are one unit
-// apart. A long thin graph has hardly any area; there the edge length decides what is too close.
-func separate(points []point, edge float64) {
+// separate pushes points apart that are too close to draw two circles, because the stress model may put two leaves
+// of one hub in the same place. Then it scales all points so that the closest two are one unit apart.
+func separate(points []point, edgeLength float64) {
 	low, high := bounds(points)
 	size := high.minus(low)
-	thin := max(size.x, size.y) / 4
-	area := max(size.x, thin) * max(size.y, thin)
-	want := separation * min(edge, math.Sqrt(area/float64(len(points))))
+
+	// A long thin graph has hardly any area. With a minimum for each side, its edge length decides what is too close.
+	minSide := max(size.x, size.y) / 4
+	area := max(size.x, minSide) * max(size.y, minSide)
+	meanSpacing := math.Sqrt(area / float64(len(points)))
+	want := separation * min(edgeLength, meanSpacing)
 	if want == 0 {
 		want = 1 // all points are equal
 	}
+
 	for range separateRounds {
 		if !pushApart(points, want) {
 			break
 		}
 	}
+
 	scale := 1 / minDistance(points)
 	for i := range points {
 		points[i] = points[i].times(scale)
@@ -109,12 +122,16 @@ func pushApart(points []point, want float64) (moved bool) {
 			if length >= want*0.999 {
 				return
 			}
+
 			moved = true
-			if tiny := want * 1e-6; length < tiny { // equal points: each pair moves in another direction
-				apart, length = polar(tiny, float64(i)+2*float64(j)), tiny
+			tiny := want * 1e-6
+			if length < tiny { // the points are equal, so give each such pair its own direction
+				apart = polar(tiny, float64(i)+2*float64(j))
+				length = tiny
 			}
 			shift := apart.times((want - length) / (2 * length))
-			points[i], points[j] = points[i].plus(shift), points[j].minus(shift)
+			points[i] = points[i].plus(shift)
+			points[j] = points[j].minus(shift)
 		})
 	}
 	return moved

@@ -8,22 +8,24 @@ func isLattice(in input) bool {
 	return 2*explained >= in.graph.EdgeCount()
 }
 
-// placeGrid puts the nodes in rows, in the order of their numbers. Missing numbers leave gaps. Other edges
-// (those that close a torus, the random ones of an imperfect grid) are later bent around the nodes in
-// between.
+// placeGrid puts the nodes in rows, in the order of their numbers (see lattice). Missing numbers leave gaps. Edges
+// that do not join neighbors on the grid, such as the closing edges of a torus and the random edges of an imperfect
+// grid, are later bent around the nodes in between.
 func placeGrid(in input) []point {
 	number, width, _ := lattice(in)
 	points := make([]point, in.graph.Len())
 	for i := range points {
-		points[i] = point{float64(number(i) % width), float64(number(i) / width)}
+		row, column := number(i)/width, number(i)%width
+		points[i] = point{float64(column), float64(row)}
 	}
 	return points
 }
 
-// lattice finds how the nodes are numbered through the grid, from 0 and row by row, and how wide a row is.
-// The numbers are the ids, or the indexes if these explain more edges. (Ids fit if the network lost nodes,
-// indexes if the ids had gaps before the grid was made.) An edge is explained if it joins neighbors on the
-// grid.
+// lattice finds the numbering of the nodes on the grid, which goes row by row from 0, and the width of a row. It also
+// counts the explained edges: those that join neighbors on the grid.
+//
+// The numbers follow the node IDs, or the indexes if these explain more edges. IDs fit if the network has lost nodes,
+// and indexes fit if the IDs had gaps before the grid was made.
 func lattice(in input) (number func(i int) int, width, explained int) {
 	byID := func(i int) int { return in.graph.ID(i) - 1 }
 	byIndex := func(i int) int { return i }
@@ -35,12 +37,11 @@ func lattice(in input) (number func(i int) int, width, explained int) {
 	return byIndex, widthByIndex, countByIndex
 }
 
-// rowWidth returns the width of a row for a numbering, and the number of edges that then join neighbors on
-// the grid. Edges within a row join numbers that differ by 1. The width is the most common other
-// difference; among equally common ones, that which makes the grid squarest.
+// rowWidth returns the width of a row for a numbering, and the number of edges that then join neighbors on the grid.
+// Edges within a row join numbers that differ by 1. The width is the most common other difference.
 func rowWidth(in input, number func(i int) int) (width, explained int) {
 	g := in.graph
-	count := make(map[int]int)
+	count := make(map[int]int) // the number of edges, by the difference between the numbers of their ends
 	for i := range g.Len() {
 		for j := range g.Neighbors(i).All() {
 			if j > i {
@@ -48,16 +49,27 @@ func rowWidth(in input, number func(i int) int) (width, explained int) {
 			}
 		}
 	}
-	square := math.Ceil(math.Sqrt(float64(number(g.Len()-1) + 1)))
-	off := func(w int) float64 { return math.Abs(float64(w) - square) }
-	width = max(1, int(square))
-	for w, c := range count {
+
+	// Of equally common widths, prefer the closest to a square grid, and then the smaller width.
+	cells := number(g.Len()-1) + 1
+	squareWidth := math.Ceil(math.Sqrt(float64(cells)))
+	offSquare := func(w int) float64 { return math.Abs(float64(w) - squareWidth) }
+	isBetter := func(a, b int) bool {
 		switch {
-		case w == 1 || c < count[width]:
-		case c > count[width] || off(w) < off(width) || off(w) == off(width) && w < width:
+		case count[a] != count[b]:
+			return count[a] > count[b]
+		case offSquare(a) != offSquare(b):
+			return offSquare(a) < offSquare(b)
+		}
+		return a < b
+	}
+	width = max(1, int(squareWidth))
+	for w := range count {
+		if w != 1 && isBetter(w, width) {
 			width = w
 		}
 	}
+
 	explained = count[1]
 	if width > 1 {
 		explained += count[width]
@@ -65,8 +77,8 @@ func rowWidth(in input, number func(i int) int) (width, explained int) {
 	return width, explained
 }
 
-// maxStraightLine is the longest path that is drawn as one straight line. A longer one fills several rows,
-// alternately to the right and to the left.
+// maxStraightLine is the number of nodes in the longest path that is drawn as one straight line. A longer path fills
+// several rows, alternately to the right and to the left.
 const maxStraightLine = 20
 
 // arePaths reports whether every component is a path.
@@ -82,15 +94,18 @@ func arePaths(in input) bool {
 
 // placeLine places a path, beginning at the end with the lower index.
 func placeLine(in input) []point {
-	g, start := in.graph, 0
+	g := in.graph
+	start := 0
 	for g.Degree(start) > 1 {
 		start++
 	}
+
 	n := g.Len()
 	columns := n
 	if n > maxStraightLine {
 		columns = int(math.Ceil(1.2 * math.Sqrt(float64(n))))
 	}
+
 	points := make([]point, n)
 	for k, i := range walk(g, start) {
 		row, column := k/columns, k%columns

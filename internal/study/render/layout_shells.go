@@ -6,18 +6,19 @@ import (
 	"slices"
 )
 
-// shellSweeps is how often the order within the shells is improved; more rounds change almost nothing.
+// shellSweeps is how often the order within the shells is improved. More sweeps change almost nothing.
 const shellSweeps = 12
 
-// placeShells puts the nodes on concentric rings by degree: the node with the highest degree in the middle,
-// then ring after ring, each with as many nodes as there is room. Within its ring, a node is on the side of
-// its neighbors.
+// placeShells puts the nodes on concentric rings by degree. The node with the highest degree is in the middle. The
+// others fill ring after ring, each with as many nodes as it has room for. Within its ring, a node is placed on the
+// side where its neighbors are.
 func placeShells(in input) []point {
 	rings := shells(in)
 	points := make([]point, in.graph.Len())
 	for r, ring := range rings {
 		placeOnRing(points, ring, shellRadius(r), 0)
 	}
+
 	for range shellSweeps {
 		for r := 1; r < len(rings); r++ {
 			orderRing(in, points, rings[r], shellRadius(r))
@@ -30,8 +31,9 @@ func placeShells(in input) []point {
 func shells(in input) [][]int {
 	order := byDegree(in.graph)
 	rings := [][]int{order[:1]}
-	for r, at := 1, 1; at < len(order); r++ {
-		end := min(at+6*r, len(order))
+	for at := 1; at < len(order); {
+		capacity := 6 * len(rings) // ring r has room for 6r nodes
+		end := min(at+capacity, len(order))
 		rings = append(rings, order[at:end])
 		at = end
 	}
@@ -56,15 +58,18 @@ func orderRing(in input, points []point, ring []int, radius float64) {
 		for j := range in.graph.Neighbors(i).All() {
 			pull = pull.plus(points[j])
 		}
-		if pull.length() < 1e-9 { // no neighbors, or on all sides: stay
+		if pull.length() < 1e-9 { // the node has no neighbors, or has them on all sides, so it stays
 			pull = points[i]
 		}
 		direction[i] = math.Atan2(pull.y, pull.x)
 	}
 	slices.SortStableFunc(ring, func(a, b int) int { return cmp.Compare(direction[a], direction[b]) })
+
+	// Turn the ring by the mean angle between each node's evenly spaced slot and the direction of its neighbors.
 	var turn point
 	for k, i := range ring {
-		turn = turn.plus(polar(1, direction[i]-2*math.Pi*float64(k)/float64(len(ring))))
+		slot := 2 * math.Pi * float64(k) / float64(len(ring))
+		turn = turn.plus(polar(1, direction[i]-slot))
 	}
 	placeOnRing(points, ring, radius, math.Atan2(turn.y, turn.x))
 }

@@ -8,18 +8,25 @@ import (
 	"gossip/topology"
 )
 
-// A layout is one way to place the nodes of a graph. It is a pure function: the same input gives the same
-// points. They come in the order of the node indexes, in any unit, all finite and no two equal.
+// A layout is one way to place the nodes of a graph.
 type layout struct {
-	name       string
-	kinds      []string            // the topology kinds that it is for
-	fits       func(in input) bool // whether it suits the graph, which may have lost nodes; nil: always
-	recognizes func(in input) bool // whether it suits a graph of another kind; nil: never
-	place      func(in input) []point
-	sized      bool // a node's area grows with its degree
+	name  string
+	kinds []string // the topology kinds that the layout is for
+
+	// fits reports whether the layout suits a graph of one of these kinds, which may have lost nodes. nil means always.
+	fits func(in input) bool
+
+	// recognizes reports whether the layout suits a graph of any other kind. nil means never.
+	recognizes func(in input) bool
+
+	// place returns a point for each node index, in any unit. All points are finite, and no two are equal. The same
+	// input gives the same points.
+	place func(in input) []point
+
+	sized bool // a node's area grows with its degree
 }
 
-// input is what a layout can use. With byComponent, it is one component, and the only option is the seed.
+// input is what a layout can use. Under byComponent, the graph is one component, and only the option Seed is set.
 type input struct {
 	graph *topology.Graph
 	Options
@@ -34,11 +41,9 @@ func layouts() []layout {
 		{name: "shells", kinds: []string{"powerlaw"}, place: placeShells, sized: true},
 		{name: "columns", kinds: []string{"turan"}, fits: hasColumns, place: placeColumns},
 		{name: "grid", kinds: []string{"grid", "torus", "imp2d"}, fits: isLattice, place: placeGrid},
-		{name: "line", kinds: []string{"line"}, fits: arePaths, recognizes: arePaths,
-			place: byComponent(placeLine)},
+		{name: "line", kinds: []string{"line"}, fits: arePaths, recognizes: arePaths, place: byComponent(placeLine)},
 		{name: "star", kinds: []string{"star"}, recognizes: isStar, place: byComponent(placeStar)},
-		{name: "tree", kinds: []string{"tree"}, fits: areTrees, recognizes: areTrees,
-			place: byComponent(placeTree)},
+		{name: "tree", kinds: []string{"tree"}, fits: areTrees, recognizes: areTrees, place: byComponent(placeTree)},
 		{name: "force", place: byComponent(placeForce)},
 	}
 }
@@ -63,10 +68,11 @@ const packGap = 1.2
 
 // A box is a component that has been placed by itself.
 type box struct {
-	part      []int // the node indexes
-	points    []point
-	low, size point
-	at        point // where the upper left corner goes
+	part   []int   // the node indexes
+	points []point // the places of these nodes, as the layout returned them
+	low    point   // the upper left corner of the rectangle around points
+	size   point   // the width and the height of that rectangle
+	at     point   // where pack puts the upper left corner
 }
 
 // byComponent turns a layout for connected graphs into one for all graphs: it places every component by
@@ -77,9 +83,10 @@ func byComponent(place func(in input) []point) func(in input) []point {
 		if len(parts) == 1 {
 			return place(in)
 		}
+
 		boxes := make([]box, len(parts))
 		for c, part := range parts {
-			placed := []point{{}}
+			placed := []point{{0, 0}} // a single node needs no layout
 			if len(part) > 1 {
 				placed = place(input{graph: subgraph(in.graph, part), Options: Options{Seed: in.Seed}})
 			}
@@ -87,6 +94,7 @@ func byComponent(place func(in input) []point) func(in input) []point {
 			boxes[c] = box{part: part, points: placed, low: low, size: high.minus(low)}
 		}
 		pack(boxes)
+
 		points := make([]point, in.graph.Len())
 		for _, b := range boxes {
 			for k, i := range b.part {
@@ -97,12 +105,14 @@ func byComponent(place func(in input) []point) func(in input) []point {
 	}
 }
 
-// pack places the boxes in centered rows, the tallest first. So a large component is above the small ones
-// that lost their connection to it.
+// pack places the boxes in centered rows, the tallest first. A large component thus ends up above the small
+// components that were cut off from it.
 func pack(boxes []box) {
 	slices.SortStableFunc(boxes, func(a, b box) int {
 		return cmp.Or(cmp.Compare(b.size.y, a.size.y), cmp.Compare(b.size.x, a.size.x))
 	})
+
+	// The rows are as wide as the widest box, or wider if that makes the picture about square.
 	area, width := 0.0, 0.0
 	for _, b := range boxes {
 		area += (b.size.x + packGap) * (b.size.y + packGap)
@@ -111,19 +121,29 @@ func pack(boxes []box) {
 	width = max(width, math.Sqrt(area*1.2))
 
 	y := 0.0
-	for first := 0; first < len(boxes); {
-		end, x, height := first, 0.0, 0.0
-		for end < len(boxes) && (end == first || x+boxes[end].size.x+packGap <= width) {
-			boxes[end].at.x = x
-			x += boxes[end].size.x + packGap
-			height = max(height, boxes[end].size.y)
-			end++
+	for len(boxes) > 0 {
+		row, usedWidth, rowHeight := fillRow(boxes, width)
+		for i := range row {
+			row[i].at.x += (width - usedWidth) / 2
+			row[i].at.y = y + (rowHeight-row[i].size.y)/2
 		}
-		for b := first; b < end; b++ {
-			boxes[b].at.x += (width - x) / 2
-			boxes[b].at.y = y + (height-boxes[b].size.y)/2
-		}
-		y += height + packGap
-		first = end
+		y += rowHeight + packGap
+		boxes = boxes[len(row):]
 	}
+}
+
+// fillRow lines up as many of the first boxes as fit into maxWidth, but at least one. It sets their at.x, and returns
+// them with the size of the row.
+func fillRow(boxes []box, maxWidth float64) (row []box, width, height float64) {
+	for i := range boxes {
+		b := &boxes[i]
+		fits := width+b.size.x+packGap <= maxWidth
+		if i > 0 && !fits {
+			return boxes[:i], width, height
+		}
+		b.at.x = width
+		width += b.size.x + packGap
+		height = max(height, b.size.y)
+	}
+	return boxes, width, height
 }

@@ -11,12 +11,14 @@ import (
 
 // A drawing with names needs more space between its nodes.
 const (
-	namedCanvas = 1.35 // times the usual width
-	namedRadius = 14.0 // replaces maxRadius
-	nameMargin  = 30.0 // added at the left and the right
+	namedCanvas = 1.35 // the factor by which the canvas is wider than usual
+	namedRadius = 14.0 // the radius that replaces maxRadius
+	nameMargin  = 30.0 // the additional margin at the left and at the right
 
-	maxNameWidth = 14.0 // in the font size; a longer name is cut
-	maxNamed     = 1000 // nodes; with more, few names would fit
+	maxNameWidth = 14.0 // a multiple of the font size; a longer name is cut
+	maxNamed     = 1000 // a drawing with more nodes shows no names, because few would fit
+
+	minNameSize, maxNameSize = 9.0, 14.0 // the bounds of the font size
 )
 
 // A placedName is the name of a node, and the area that it covers.
@@ -28,12 +30,16 @@ type placedName struct {
 type rectangle struct{ low, high point }
 
 func (r rectangle) overlaps(other rectangle) bool {
-	return r.low.x < other.high.x && other.low.x < r.high.x && r.low.y < other.high.y && other.low.y < r.high.y
+	overlapsInX := r.low.x < other.high.x && other.low.x < r.high.x
+	overlapsInY := r.low.y < other.high.y && other.low.y < r.high.y
+	return overlapsInX && overlapsInY
 }
 
 // distance returns how far a point is from the rectangle; 0 if it is inside.
 func (r rectangle) distance(p point) float64 {
-	return math.Hypot(max(r.low.x-p.x, 0, p.x-r.high.x), max(r.low.y-p.y, 0, p.y-r.high.y))
+	dx := max(r.low.x-p.x, 0, p.x-r.high.x)
+	dy := max(r.low.y-p.y, 0, p.y-r.high.y)
+	return math.Hypot(dx, dy)
 }
 
 func withName(word, name string) string {
@@ -43,8 +49,8 @@ func withName(word, name string) string {
 	return word + " (" + name + ")"
 }
 
-// placeNames puts the names beside their nodes, in the largest font size with which all of them fit. If some do
-// not fit even in the smallest, the subtitle says so.
+// placeNames puts the names beside their nodes, in the largest font size with which all of them fit. If some names do
+// not fit even in the smallest size, the subtitle says so.
 func (s *scene) placeNames() error {
 	var named []node
 	for _, n := range s.nodes {
@@ -55,20 +61,25 @@ func (s *scene) placeNames() error {
 	if len(named) == 0 {
 		return nil
 	}
+
 	m, err := newTextMeasurer()
 	if err != nil {
 		return err
 	}
-	for size := 14.0; size >= 9 && len(s.names) < len(named) && len(s.nodes) <= maxNamed; size-- {
-		s.placeNamesInSize(m, named, size)
+	if len(s.nodes) <= maxNamed {
+		for size := maxNameSize; size >= minNameSize && len(s.names) < len(named); size-- {
+			s.placeNamesInSize(m, named, size)
+		}
 	}
-	if left := len(named) - len(s.names); left > 0 {
-		s.subtitle += "; " + text.Amount(left, "name") + " omitted for lack of space"
+
+	if omitted := len(named) - len(s.names); omitted > 0 {
+		s.subtitle += "; " + text.Amount(omitted, "name") + " omitted for lack of space"
 	}
 	return nil
 }
 
-// placeNamesInSize places the names in turn. Names that do not fit come first in the next attempt.
+// placeNamesInSize places the names one after another. If a minority does not fit, it tries again with those names
+// first.
 func (s *scene) placeNamesInSize(m textMeasurer, named []node, size float64) {
 	const attempts = 3
 	for range attempts {
@@ -76,11 +87,13 @@ func (s *scene) placeNamesInSize(m textMeasurer, named []node, size float64) {
 		var placed, unplaced []node
 		for _, n := range named {
 			if name, ok := s.bestPlace(m, n, size); ok {
-				s.names, placed = append(s.names, name), append(placed, n)
+				s.names = append(s.names, name)
+				placed = append(placed, n)
 			} else {
 				unplaced = append(unplaced, n)
 			}
 		}
+
 		if len(unplaced) == 0 || len(unplaced) > len(placed) {
 			return
 		}
@@ -88,49 +101,73 @@ func (s *scene) placeNamesInSize(m textMeasurer, named []node, size float64) {
 	}
 }
 
-// bestPlace tries places around a node, and returns the free one that is easiest to read.
+// bestPlace tries 16 places around a node for its name, and returns the free place that is easiest to read.
 func (s *scene) bestPlace(m textMeasurer, n node, size float64) (best placedName, found bool) {
+	// The directions from the node, in sixteenths of a turn clockwise from the right. Earlier ones are preferred:
+	// below, above, right, left, and then the directions between them.
+	directions := []float64{4, 12, 0, 8, 2, 6, 14, 10, 1, 7, 15, 9, 3, 5, 13, 11}
+
 	l := m.cut(line{text: n.name, anchor: middle, size: size, color: titleColor()}, maxNameWidth*size)
-	half := point{m.width(l) / 2, 0.6 * size}
-	lowest := math.Inf(1)
-	for rank, sixteenths := range []float64{4, 12, 0, 8, 2, 6, 14, 10, 1, 7, 15, 9, 3, 5, 13, 11} {
-		down, right := math.Sincos(sixteenths * math.Pi / 8)
-		side := func(x float64) float64 { return max(-1, min(1, 2*x)) }
-		center := n.at.plus(point{right, down}.times(n.radius + 2)).
-			plus(point{side(right) * half.x, side(down) * half.y})
-		area := rectangle{center.minus(half), center.plus(half)}
+	halfSize := point{m.width(l) / 2, 0.6 * size}
+	lowestCost := math.Inf(1)
+	for rank, sixteenths := range directions {
+		area, center := areaBeside(n, sixteenths*math.Pi/8, halfSize)
 		if !s.isFree(area) {
 			continue
 		}
-		if cost := s.clutter(area, n) + 0.05*float64(rank); cost < lowest {
+
+		cost := s.clutter(area, n) + 0.05*float64(rank)
+		if cost < lowestCost {
 			l.at = center.plus(point{0, digitHeight / 2 * size})
-			best, lowest, found = placedName{l, area}, cost, true
+			best = placedName{line: l, area: area}
+			lowestCost = cost
+			found = true
 		}
 	}
 	return best, found
 }
 
+// areaBeside returns a rectangle just outside a node, in the direction of the angle, and the center of the rectangle.
+func areaBeside(n node, angle float64, halfSize point) (area rectangle, center point) {
+	down, right := math.Sincos(angle)
+	contact := n.at.plus(point{right, down}.times(n.radius + 2))
+
+	// Shift the rectangle outward, so that contact lies on its border.
+	outward := func(x float64) float64 { return max(-1, min(1, 2*x)) }
+	center = contact.plus(point{outward(right) * halfSize.x, outward(down) * halfSize.y})
+	return rectangle{center.minus(halfSize), center.plus(halfSize)}, center
+}
+
 // isFree reports whether an area is on the canvas, below the header, and covers no node and no name.
 func (s *scene) isFree(area rectangle) bool {
 	const border = 4
-	if area.low.x < border || area.high.x > s.width-border || area.high.y > s.height-border ||
-		slices.ContainsFunc(s.nodes, func(n node) bool { return area.distance(n.at) < n.radius }) ||
-		slices.ContainsFunc(s.names, func(other placedName) bool { return area.overlaps(other.area) }) {
+	if area.low.x < border || area.high.x > s.width-border || area.high.y > s.height-border {
 		return false
 	}
-	header := s.header()
-	return area.low.y > header[len(header)-1].at.y+border
+	if slices.ContainsFunc(s.nodes, func(n node) bool { return area.distance(n.at) < n.radius }) {
+		return false
+	}
+	if slices.ContainsFunc(s.names, func(other placedName) bool { return area.overlaps(other.area) }) {
+		return false
+	}
+	return area.low.y > s.headerBottom()+border
 }
 
-// clutter rates a free area for the name of a node: edges through it hinder reading, and other nodes near it
-// could be taken for the named one.
+// clutter returns the cost of writing the name of a node in a free area. Edges through the area make the name hard to
+// read, and the name could seem to belong to another node nearby.
 func (s *scene) clutter(area rectangle, named node) (cost float64) {
-	const near, maxCheckedEdges = 12, 500 // with more edges, every place has some
+	const (
+		near            = 12  // another node counts if it is closer to the area than this
+		maxCheckedEdges = 500 // with more edges, some edge crosses every place
+	)
+
 	for _, n := range s.nodes {
-		if gap := area.distance(n.at) - n.radius; n.id != named.id && gap < near {
+		gap := area.distance(n.at) - n.radius
+		if n.id != named.id && gap < near {
 			cost += 3 * (1 - gap/near)
 		}
 	}
+
 	if len(s.edges) > maxCheckedEdges {
 		return cost
 	}
@@ -144,16 +181,22 @@ func (s *scene) clutter(area rectangle, named node) (cost float64) {
 
 // isCrossed reports whether the straight line from a to b passes through the rectangle.
 func (r rectangle) isCrossed(a, b point) bool {
-	if !r.overlaps(rectangle{point{min(a.x, b.x), min(a.y, b.y)}, point{max(a.x, b.x), max(a.y, b.y)}}) {
+	aroundLine := rectangle{
+		low:  point{min(a.x, b.x), min(a.y, b.y)},
+		high: point{max(a.x, b.x), max(a.y, b.y)},
+	}
+	if !r.overlaps(aroundLine) {
 		return false
 	}
-	left := 0 // corners on one side of the line
+
+	// The line passes through the rectangle if there are corners on both of its sides.
+	onOneSide := 0
 	for _, c := range r.corners() {
-		if (b.x-a.x)*(c.y-a.y) > (b.y-a.y)*(c.x-a.x) {
-			left++
+		if (b.x-a.x)*(c.y-a.y) > (b.y-a.y)*(c.x-a.x) { // the sign of the cross product
+			onOneSide++
 		}
 	}
-	return left > 0 && left < 4
+	return onOneSide > 0 && onOneSide < 4
 }
 
 func (r rectangle) corners() []point {
@@ -163,8 +206,12 @@ func (r rectangle) corners() []point {
 // nameShapes returns the names, and the pale backgrounds that keep them readable over edges.
 func (s *scene) nameShapes() (backgrounds []shape, names []line) {
 	for _, name := range s.names {
-		backgrounds = append(backgrounds, shape{class: "name-background", paths: [][]point{name.area.corners()},
-			closed: true, fill: paint{RGB{0xFF, 0xFF, 0xFF}, 0.7}})
+		backgrounds = append(backgrounds, shape{
+			class:  "name-background",
+			paths:  [][]point{name.area.corners()},
+			closed: true,
+			fill:   paint{white(), 0.7},
+		})
 		names = append(names, name.line)
 	}
 	return backgrounds, names
@@ -174,6 +221,7 @@ func (s *scene) writeNames(out *bufio.Writer) {
 	if len(s.names) == 0 {
 		return
 	}
+
 	fmt.Fprintln(out, `<g class="names">`)
 	backgrounds, names := s.nameShapes()
 	for _, background := range backgrounds {

@@ -27,8 +27,8 @@ func palette() [paletteSize]RGB {
 	}
 }
 
-// NodeGroup returns the color group of a node: its partition if the topology has partitions (Turán), else
-// one that depends on its id. A negative partition counts as none.
+// NodeGroup returns the color group of a node. That is its partition if the topology has partitions (Turán), and
+// otherwise a group that depends on its ID. A negative partition counts as none.
 func NodeGroup(id int, partition ...int) int {
 	if len(partition) > 0 && partition[0] >= 0 {
 		return partition[0]
@@ -36,18 +36,22 @@ func NodeGroup(id int, partition ...int) int {
 	return (max(id, 1) - 1) % paletteSize
 }
 
-// Color returns the color of a group: eight hues, then the same lightened, then darkened; then they repeat.
+// Color returns the color of a group. The first eight groups have the hues of the palette, the next eight have them
+// lightened, and the next eight darkened. Then the colors repeat.
 func Color(group int) RGB {
 	group = max(group, 0)
 	c := palette()[group%paletteSize]
-	switch group / paletteSize % 3 {
+	switch (group / paletteSize) % 3 {
 	case 1:
-		return c.mix(RGB{0xFF, 0xFF, 0xFF}, 0.5)
+		return c.mix(white(), 0.5)
 	case 2:
-		return c.mix(RGB{0, 0, 0}, 0.45)
+		return c.mix(black(), 0.45)
 	}
 	return c
 }
+
+func white() RGB { return RGB{0xFF, 0xFF, 0xFF} }
+func black() RGB { return RGB{0, 0, 0} }
 
 // The colors of everything except nodes, labels and curves.
 func titleColor() RGB    { return RGB{0x1F, 0x29, 0x33} }
@@ -56,11 +60,14 @@ func edgeColor() RGB     { return RGB{0x3B, 0x48, 0x5A} }
 func gridColor() RGB     { return RGB{0xE4, 0xE8, 0xEC} }
 func axisColor() RGB     { return RGB{0x6B, 0x76, 0x84} }
 
-// ANSI returns a text that a terminal shows in the color of a group. Of the terminal's 256
-// colors it takes one that is like Color, and that can be read on white and on black.
+// ANSI wraps a text in the escape codes for the color of a group. Of the terminal's 256 colors, it uses one that is
+// similar to Color, and readable on both white and black.
 func ANSI(group int, text string) string {
-	codes := [3 * paletteSize]int{26, 136, 29, 133, 32, 166, 100, 243,
-		67, 137, 66, 138, 246, 101, 65, 245, 25, 94, 30, 96, 60, 130, 58, 59}
+	codes := [3 * paletteSize]int{
+		26, 136, 29, 133, 32, 166, 100, 243, // the hues
+		67, 137, 66, 138, 246, 101, 65, 245, // lightened
+		25, 94, 30, 96, 60, 130, 58, 59, // darkened
+	}
 	return fmt.Sprintf("\x1b[38;5;%dm%s\x1b[0m", codes[max(group, 0)%len(codes)], text)
 }
 
@@ -78,14 +85,13 @@ func (c RGB) mix(other RGB, share float64) RGB {
 	return RGB{part(c.R, other.R), part(c.G, other.G), part(c.B, other.B)}
 }
 
-// textColor returns the color for text on c: black or white, whichever has more contrast. That is always at
+// textColor returns the color for text on c: black or white, whichever has more contrast. The contrast is always at
 // least 4.5 to 1, the minimum of WCAG 2 for text.
 func (c RGB) textColor() RGB {
-	black, white := RGB{0, 0, 0}, RGB{0xFF, 0xFF, 0xFF}
-	if contrast(c, black) >= contrast(c, white) {
-		return black
+	if contrast(c, black()) >= contrast(c, white()) {
+		return black()
 	}
-	return white
+	return white()
 }
 
 // contrast returns the contrast ratio of two colors as WCAG 2 defines it, 1 to 21.

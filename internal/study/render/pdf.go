@@ -9,16 +9,16 @@ import (
 	"golang.org/x/text/encoding/unicode"
 )
 
-// writePDF writes the figure as a PDF with one page. The file contains only those letters of the font that
-// occur.
+// writePDF writes the figure as a PDF with one page. The file embeds only the glyphs that the text uses.
 func (f *figure) writePDF(w io.Writer) error {
 	size := fpdf.SizeType{Wd: f.width, Ht: f.height}
 	p := pdfPage{fpdf.NewCustom(&fpdf.InitType{UnitStr: "pt", Size: size})}
 	p.describe(f.name, f.summary)
 	p.AddPage()
 	p.SetLineJoinStyle("round")
-	for _, one := range f.shapes {
-		p.shape(one)
+
+	for _, s := range f.shapes {
+		p.shape(s)
 	}
 	p.SetAlpha(1, "Normal")
 	for _, n := range f.nodes {
@@ -36,9 +36,10 @@ type pdfPage struct{ *fpdf.Fpdf }
 func (p pdfPage) describe(name, summary string) {
 	p.SetTitle(p.utf16(name), false)
 	p.SetSubject(p.utf16(summary), false)
-	never := time.Unix(0, 0).UTC()
-	p.SetCreationDate(never)
-	p.SetModificationDate(never)
+
+	epoch := time.Unix(0, 0).UTC()
+	p.SetCreationDate(epoch)
+	p.SetModificationDate(epoch)
 	p.SetCatalogSort(true) // otherwise fonts come in the random order of a map
 }
 
@@ -50,31 +51,35 @@ func (p pdfPage) utf16(text string) string {
 	return encoded
 }
 
-func (p pdfPage) shape(of shape) {
-	if of.fill.visible() {
-		p.SetAlpha(of.fill.opacity, "Normal")
-		p.SetFillColor(of.fill.parts())
-		for _, path := range of.paths {
-			of.drawPath(path, p)
-			p.DrawPath("F")
+func (p pdfPage) shape(s shape) {
+	if s.fill.visible() {
+		p.SetAlpha(s.fill.opacity, "Normal")
+		p.SetFillColor(s.fill.parts())
+		for _, path := range s.paths {
+			s.drawPath(path, p)
+			p.DrawPath("F") // fill
 		}
 	}
-	if of.stroke.visible() {
-		p.SetAlpha(of.stroke.opacity, "Normal")
-		p.SetDrawColor(of.stroke.parts())
-		p.SetLineWidth(of.width)
-		p.SetDashPattern(of.dash, 0)
-		for _, path := range of.paths {
-			of.drawPath(path, p)
-			p.DrawPath("D")
+
+	if s.stroke.visible() {
+		p.SetAlpha(s.stroke.opacity, "Normal")
+		p.SetDrawColor(s.stroke.parts())
+		p.SetLineWidth(s.width)
+		p.SetDashPattern(s.dash, 0)
+		for _, path := range s.paths {
+			s.drawPath(path, p)
+			p.DrawPath("D") // draw the outline
 		}
 	}
 }
 
-// QuadraticTo draws a quadratic Bézier curve as the equal cubic one, because PDF has only these, and fpdf's
-// CurveTo does not convert it.
+// QuadraticTo draws a quadratic Bézier curve as the equivalent cubic curve. PDF has only cubic curves, and fpdf's
+// CurveTo does not convert to them.
 func (p pdfPage) QuadraticTo(controlX, controlY, x, y float64) {
-	from, control, to := point{p.GetX(), p.GetY()}, point{controlX, controlY}, point{x, y}
+	from := point{p.GetX(), p.GetY()}
+	control := point{controlX, controlY}
+	to := point{x, y}
+
 	c1 := from.plus(control.times(2)).times(1.0 / 3)
 	c2 := to.plus(control.times(2)).times(1.0 / 3)
 	p.CurveBezierCubicTo(c1.x, c1.y, c2.x, c2.y, to.x, to.y)
@@ -88,8 +93,8 @@ func (p pdfPage) node(n node) {
 	p.Circle(n.at.x, n.at.y, n.radius-look.width/2, "FD")
 }
 
-// text needs lines that fitToFont has rewritten: fpdf panics on characters beyond 16 bits, and on bytes that
-// are not UTF-8.
+// text draws the lines, which fitToFont must have rewritten: fpdf panics on characters beyond 16 bits, and on bytes
+// that are not UTF-8.
 func (p pdfPage) text(lines []line) {
 	var last line
 	for _, l := range lines {
@@ -98,19 +103,21 @@ func (p pdfPage) text(lines []line) {
 			last = l
 		}
 		p.SetTextColor(l.color.parts())
+
 		if l.upward {
 			p.TransformBegin()
 			p.TransformRotate(90, l.at.x, l.at.y)
 		}
-		p.Text(l.at.x-l.anchor.share()*p.GetStringWidth(l.text), l.at.y, l.text)
+		left := l.at.x - l.anchor.share()*p.GetStringWidth(l.text)
+		p.Text(left, l.at.y, l.text)
 		if l.upward {
 			p.TransformEnd()
 		}
 	}
 }
 
-// setFont selects the font of the line, and adds it to the file if it is not there yet. It passes a copy,
-// because fpdf may write into the slice.
+// setFont selects the font of the line, and adds the font to the file if it is not there yet. It passes a copy of the
+// font's bytes, because fpdf may write into the slice.
 func (p pdfPage) setFont(l line) {
 	style := ""
 	if l.bold {

@@ -14,13 +14,15 @@ import (
 )
 
 func (f *figure) writePNG(w io.Writer) error {
-	const slack = 1e-6 // for rounding errors
+	const slack = 1e-6 // keeps a rounding error from adding a pixel
 	resolution := f.size.pixelsPerPoint()
-	c := pngCanvas{gg.NewContext(int(math.Ceil(resolution*f.width-slack)), int(math.Ceil(resolution*f.height-slack))),
-		resolution}
+	width := int(math.Ceil(resolution*f.width - slack))
+	height := int(math.Ceil(resolution*f.height - slack))
+	c := pngCanvas{Context: gg.NewContext(width, height), resolution: resolution}
 	c.SetColor(color.White)
 	c.Clear()
 	c.Scale(resolution, resolution)
+
 	for _, s := range f.shapes {
 		c.shape(s)
 	}
@@ -30,6 +32,7 @@ func (f *figure) writePNG(w io.Writer) error {
 	if err := c.text(f.lines); err != nil {
 		return err
 	}
+
 	if f.size.Unit == "" || f.size.Unit == pixels {
 		return c.EncodePNG(w)
 	}
@@ -41,21 +44,36 @@ type pngCanvas struct {
 	resolution float64 // pixels per unit
 }
 
-// encodeForPrint adds a pHYs chunk with the resolution, from which LaTeX and word processors compute the size.
+// encodeForPrint writes the PNG with a pHYs chunk, which states the resolution. LaTeX and word processors compute the
+// size of the picture from it.
 func (c pngCanvas) encodeForPrint(w io.Writer) error {
-	const headerEnd, inMeters = 33, 1 // the signature and IHDR; the unit
+	const (
+		headerEnd     = 33 // the length of the signature and the IHDR chunk, in bytes
+		unitIsMeter   = 1
+		metersPerInch = 0.0254
+	)
+
 	var file bytes.Buffer
 	if err := c.EncodePNG(&file); err != nil {
 		return err
 	}
-	number := func(n uint32) []byte { return binary.BigEndian.AppendUint32(nil, n) }
-	perMeter := number(uint32(math.Round(printDPI / 0.0254)))
-	data := slices.Concat(perMeter, perMeter, []byte{inMeters})
-	chunk := append([]byte("pHYs"), data...)
-	_, err := w.Write(slices.Insert(file.Bytes(), headerEnd,
-		slices.Concat(number(uint32(len(data))), chunk, number(crc32.ChecksumIEEE(chunk)))...))
+
+	pixelsPerMeter := uint32Bytes(uint32(math.Round(printDPI / metersPerInch)))
+	data := slices.Concat(pixelsPerMeter, pixelsPerMeter, []byte{unitIsMeter})
+	withChunk := slices.Insert(file.Bytes(), headerEnd, pngChunk("pHYs", data)...)
+	_, err := w.Write(withChunk)
 	return err
 }
+
+// pngChunk returns a chunk of a PNG file: the length of the data, the type, the data, and a checksum.
+func pngChunk(chunkType string, data []byte) []byte {
+	length := uint32Bytes(uint32(len(data)))
+	body := append([]byte(chunkType), data...)
+	checksum := uint32Bytes(crc32.ChecksumIEEE(body))
+	return slices.Concat(length, body, checksum)
+}
+
+func uint32Bytes(n uint32) []byte { return binary.BigEndian.AppendUint32(nil, n) }
 
 func (c pngCanvas) shape(s shape) {
 	if s.fill.visible() {
@@ -65,6 +83,7 @@ func (c pngCanvas) shape(s shape) {
 			c.Fill()
 		}
 	}
+
 	if !s.stroke.visible() {
 		return
 	}
@@ -76,13 +95,14 @@ func (c pngCanvas) shape(s shape) {
 		dash[i] = c.resolution * d
 	}
 	c.SetDash(dash...)
+
 	for _, path := range s.paths {
 		s.drawPath(path, c)
 		c.Stroke()
 	}
 }
 
-// node draws two discs, one on the other: the outline, and the fill within.
+// node draws a disc in the color of the outline, and on top of it a smaller disc in the color of the fill.
 func (c pngCanvas) node(n node) {
 	look := n.look()
 	c.SetRGB255(look.outline.parts())
@@ -93,7 +113,7 @@ func (c pngCanvas) node(n node) {
 	c.Fill()
 }
 
-// text loads a font only when a line needs it.
+// text draws the lines. It loads a font only when a line needs it.
 func (c pngCanvas) text(lines []line) error {
 	c.Identity() // with a scale, gg would enlarge the pixels of the letters
 	var last line
@@ -104,6 +124,7 @@ func (c pngCanvas) text(lines []line) error {
 			}
 			last = l
 		}
+
 		at := l.at.times(c.resolution)
 		c.SetRGB255(l.color.parts())
 		c.Push()

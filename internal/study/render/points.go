@@ -36,7 +36,7 @@ type pointGrid struct {
 	origin        point
 	cell          float64
 	columns, rows int
-	cells         [][]int32 // row by row; the indexes of the points in each, ascending
+	cells         [][]int32 // the cells, row by row; each lists the indexes of its points, ascending
 }
 
 // newPointGrid sorts the points into cells of the given side. It makes the cells wider if there would be
@@ -44,12 +44,15 @@ type pointGrid struct {
 func newPointGrid(points []point, cell float64) *pointGrid {
 	low, high := bounds(points)
 	size := high.minus(low)
-	enough := 4*float64(len(points)) + 16
-	cell = max(cell, math.Sqrt(size.x*size.y/enough), max(size.x, size.y)/enough)
+	maxCells := 4*float64(len(points)) + 16
+	cell = max(cell, math.Sqrt(size.x*size.y/maxCells), max(size.x, size.y)/maxCells)
+
 	grid := &pointGrid{origin: low, cell: cell, columns: 1, rows: 1}
 	if cell > 0 {
-		grid.columns, grid.rows = int(size.x/cell)+1, int(size.y/cell)+1
+		grid.columns = int(size.x/cell) + 1
+		grid.rows = int(size.y/cell) + 1
 	}
+
 	grid.cells = make([][]int32, grid.columns*grid.rows)
 	for i, p := range points {
 		c := grid.index(p)
@@ -71,7 +74,9 @@ func (grid *pointGrid) at(p point) (column, row int) {
 // result is clamped.
 func (grid *pointGrid) index(p point) int {
 	column, row := grid.at(p)
-	return min(max(row, 0), grid.rows-1)*grid.columns + min(max(column, 0), grid.columns-1)
+	column = min(max(column, 0), grid.columns-1)
+	row = min(max(row, 0), grid.rows-1)
+	return row*grid.columns + column
 }
 
 // near calls visit for every point in the cell of p and the eight cells around it. These include all points

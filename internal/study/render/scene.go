@@ -15,16 +15,16 @@ import (
 // A scene is the drawing of a network, with all positions and sizes.
 type scene struct {
 	page
-	subtitle  string // below the title, which is page.name
+	subtitle  string // the text below the title; the title is page.name
 	titleSize float64
-	wrapped   *wrappedHeadings
+	wrapped   *wrappedHeadings // the cached result of headings
 
 	edges       []edge
 	edgeWidth   float64
 	edgeOpacity float64
 
 	nodes    []node
-	fontSize float64 // of the labels; 0 if there are none
+	fontSize float64 // the font size of the labels; 0 if there are no labels
 	lastHop  int     // see Options
 
 	named bool // some nodes have names
@@ -40,7 +40,7 @@ type node struct {
 	group  int
 	color  RGB
 	hollow bool
-	peers  string // "3 peers: 1, 4, 9"
+	peers  string // the text of the tooltip, such as "3 peers: 1, 4, 9"
 }
 
 // An edge joins two nodes, given by index. It is straight, or a quadratic Bézier curve with a control
@@ -49,38 +49,21 @@ type edge struct {
 	a, b    int
 	bent    bool
 	control point
-	color   RGB // of an edge that brought a node its message; zero: edgeColor
+	color   RGB // the color of an edge that delivered the message; zero for an ordinary edge
 }
 
 func newScene(in input) *scene {
-	g, l := in.graph, choose(in)
-	s := &scene{edges: sample(g, in.Seed), lastHop: in.LastHop, named: in.Names != nil}
+	l := choose(in)
+	s := &scene{edges: sample(in.graph, in.Seed), lastHop: in.LastHop, named: in.Names != nil}
 	s.name = cmp.Or(in.Title, "Gossip network")
 	s.describe(in, l)
 
 	points := s.fit(l.place(in))
-	base := s.baseRadius(points)
-	s.nodes = make([]node, g.Len())
-	for i := range s.nodes {
-		id := g.ID(i)
-		group := NodeGroup(id)
-		if in.Groups != nil {
-			group = NodeGroup(id, in.Groups[i])
-		}
-		s.nodes[i] = node{id: id, at: points[i], radius: base, group: group, color: Color(group),
-			peers: peerList(in, i)}
-		if s.named {
-			s.nodes[i].name = in.Names[i]
-		}
-	}
-	for _, id := range in.Hollow {
-		if i, ok := g.Index(id); ok {
-			s.nodes[i].hollow = true
-		}
-	}
+	s.setNodes(in, points)
 	if l.sized {
 		s.growHubs(in.graph, points)
 	}
+
 	s.styleEdges(points)
 	if in.Deliveries != nil {
 		s.showSpread(in)
@@ -90,6 +73,38 @@ func newScene(in input) *scene {
 	return s
 }
 
+// setNodes puts a node of the base radius at each point.
+func (s *scene) setNodes(in input, points []point) {
+	g := in.graph
+	radius := s.baseRadius(points)
+	s.nodes = make([]node, g.Len())
+	for i := range s.nodes {
+		id := g.ID(i)
+		group := NodeGroup(id)
+		if in.Groups != nil {
+			group = NodeGroup(id, in.Groups[i])
+		}
+
+		s.nodes[i] = node{
+			id:     id,
+			at:     points[i],
+			radius: radius,
+			group:  group,
+			color:  Color(group),
+			peers:  peerList(in, i),
+		}
+		if s.named {
+			s.nodes[i].name = in.Names[i]
+		}
+	}
+
+	for _, id := range in.Hollow {
+		if i, ok := g.Index(id); ok {
+			s.nodes[i].hollow = true
+		}
+	}
+}
+
 // maxEdges is the largest number of edges in a drawing. More would look uniformly gray, and the complete
 // graph of 1,000 nodes would make an SVG of 50 MB.
 const maxEdges = 20_000
@@ -97,26 +112,27 @@ const maxEdges = 20_000
 // sample returns the edges to draw: all, or a uniformly random choice of maxEdges (Knuth, The Art of
 // Computer Programming, volume 2, 3.4.2, algorithm S). The same seed gives the same choice.
 func sample(g *topology.Graph, seed uint64) []edge {
-	left := g.EdgeCount()
-	need := min(left, maxEdges)
-	edges := make([]edge, 0, need)
-	rng := rand.New(rand.NewPCG(seed, uint64(left)))
+	remaining := g.EdgeCount()
+	needed := min(remaining, maxEdges)
+	edges := make([]edge, 0, needed)
+	rng := rand.New(rand.NewPCG(seed, uint64(remaining)))
+
 	for i := range g.Len() {
 		for j := range g.Neighbors(i).All() {
 			if j < i {
 				continue
 			}
-			if need == left || rng.IntN(left) < need {
+			if needed == remaining || rng.IntN(remaining) < needed {
 				edges = append(edges, edge{a: i, b: j})
-				need--
+				needed--
 			}
-			left--
+			remaining--
 		}
 	}
 	return edges
 }
 
-// describe writes the subtitle and the summary. They say if edges were left out.
+// describe sets the subtitle and the summary. The summary and the default subtitle say if edges were left out.
 func (s *scene) describe(in input, l layout) {
 	g := in.graph
 	s.subtitle = text.Amount(g.Len(), "node") + ", " + text.Amount(g.EdgeCount(), "edge")
@@ -127,29 +143,33 @@ func (s *scene) describe(in input, l layout) {
 	s.subtitle = cmp.Or(in.Subtitle, s.subtitle)
 }
 
-const maxListed = 30 // peers in the title of a node
+// maxListed is the largest number of peers that the tooltip of a node names.
+const maxListed = 30
 
-// peerList returns a text such as "3 peers: 1, 4, 9". It names at most maxListed.
+// peerList returns a text such as "3 peers: 1, 4, 9". It names at most maxListed peers.
 func peerList(in input, i int) string {
-	ns := in.graph.Neighbors(i)
-	if ns.Len() == 0 {
+	peers := in.graph.Neighbors(i)
+	if peers.Len() == 0 {
 		return "no peers"
 	}
-	listed := make([]string, min(ns.Len(), maxListed))
+
+	listed := make([]string, min(peers.Len(), maxListed))
 	for k := range listed {
-		listed[k] = strconv.Itoa(in.graph.ID(ns.At(k)))
+		peer := peers.At(k)
+		listed[k] = strconv.Itoa(in.graph.ID(peer))
 		if in.Names != nil {
-			listed[k] = withName(listed[k], in.Names[ns.At(k)])
+			listed[k] = withName(listed[k], in.Names[peer])
 		}
 	}
-	tooltip := text.Amount(ns.Len(), "peer") + ": " + strings.Join(listed, ", ")
-	if more := ns.Len() - maxListed; more > 0 {
+
+	tooltip := text.Amount(peers.Len(), "peer") + ": " + strings.Join(listed, ", ")
+	if more := peers.Len() - maxListed; more > 0 {
 		tooltip += fmt.Sprintf(" and %d more", more)
 	}
 	return tooltip
 }
 
-// figure returns the scene as shapes, circles and lines of text, for formats that know no edges.
+// figure returns the scene as shapes, circles and lines of text, for the formats other than SVG.
 func (s *scene) figure() *figure {
 	shapes := []shape{{bent: true, stroke: paint{edgeColor(), s.edgeOpacity}, width: s.edgeWidth}}
 	for _, e := range s.edges {
@@ -157,27 +177,37 @@ func (s *scene) figure() *figure {
 		if e.bent {
 			path = slices.Insert(path, 1, e.control)
 		}
-		if e.color != (RGB{}) { // as have all after it
+
+		// The ordinary edges come first, and share one shape. Each colored edge after them gets its own shape.
+		if e.color != (RGB{}) {
 			shapes = append(shapes, shape{bent: true, stroke: paint{e.color, 1}, width: s.boldWidth()})
 		}
 		last := &shapes[len(shapes)-1]
 		last.paths = append(last.paths, path)
 	}
+
 	backgrounds, names := s.nameShapes()
 	text := slices.Concat(s.header(), s.labels(), names)
 	return &figure{page: s.page, shapes: append(shapes, backgrounds...), nodes: s.nodes, lines: text}
 }
 
-// labels returns the ids of the nodes, to be written into the circles; none if there is no room.
+// labels returns the IDs of the nodes, to be written into the circles. It returns nil if there is no room.
 func (s *scene) labels() []line {
 	if s.fontSize == 0 {
 		return nil
 	}
+
 	all := make([]line, len(s.nodes))
 	for i, n := range s.nodes {
 		baseline := n.at.y + digitHeight/2*s.fontSize
-		all[i] = line{class: "label " + n.classes(), text: strconv.Itoa(n.id), at: point{n.at.x, baseline},
-			anchor: middle, size: s.fontSize, color: n.look().labelColor}
+		all[i] = line{
+			class:  "label " + n.classes(),
+			text:   strconv.Itoa(n.id),
+			at:     point{n.at.x, baseline},
+			anchor: middle,
+			size:   s.fontSize,
+			color:  n.look().labelColor,
+		}
 	}
 	return all
 }
@@ -190,15 +220,25 @@ func (n node) classes() string {
 	return fmt.Sprintf("g%d", n.group)
 }
 
+// A look holds the colors and the outline with which a node is drawn.
 type look struct {
 	fill, outline, labelColor RGB
-	width                     float64 // of the outline, which is inside the radius
+	width                     float64 // the width of the outline, which is inside the radius
 }
 
 func (n node) look() look {
-	c, white, black := n.color, RGB{0xFF, 0xFF, 0xFF}, RGB{0, 0, 0}
-	if n.hollow { // darkened, because yellow on white is hard to see
-		return look{white, c.mix(black, 0.15), RGB{0x60, 0x60, 0x60}, min(2.6, 0.3*n.radius)}
+	if n.hollow {
+		return look{
+			fill:       white(),
+			outline:    n.color.mix(black(), 0.15), // darkened, because yellow on white is hard to see
+			labelColor: RGB{0x60, 0x60, 0x60},
+			width:      min(2.6, 0.3*n.radius),
+		}
 	}
-	return look{c, c.mix(black, 0.4), c.textColor(), min(1.2, 0.16*n.radius)}
+	return look{
+		fill:       n.color,
+		outline:    n.color.mix(black(), 0.4),
+		labelColor: n.color.textColor(),
+		width:      min(1.2, 0.16*n.radius),
+	}
 }

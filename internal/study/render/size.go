@@ -9,7 +9,8 @@ import (
 	"gossip/internal/base/lazyre"
 )
 
-// A Size is that of a whole chart. With the zero value, the plot has a fixed size, and the chart grows with its texts.
+// A Size is the size of a whole chart. With the zero value, the plot has a fixed size, and the chart grows with its
+// texts.
 type Size struct {
 	Width, Height float64
 	Unit          string // in, cm, mm, pt or px
@@ -17,12 +18,14 @@ type Size struct {
 
 const pixels = "px"
 
-// points returns the length of the unit in points. An inch has 72 of them, and 96 pixels as in CSS.
+// points returns the length of the unit in points, or 0 if there is no unit. An inch has 72 points and, as in CSS,
+// 96 pixels.
 func (s Size) points() float64 {
-	return map[string]float64{"in": 72, "cm": 72 / 2.54, "mm": 72 / 25.4, "pt": 1, pixels: 0.75}[s.Unit]
+	pointsPerUnit := map[string]float64{"in": 72, "cm": 72 / 2.54, "mm": 72 / 25.4, "pt": 1, pixels: 0.75}
+	return pointsPerUnit[s.Unit]
 }
 
-// printDPI is the resolution of a PNG whose size is a length.
+// printDPI is the resolution of a PNG whose size is given in a unit other than pixels.
 const printDPI = 300
 
 // pixelsPerPoint returns the resolution of a PNG.
@@ -39,22 +42,32 @@ func (s Size) pixelsPerPoint() float64 {
 var sizePattern = lazyre.New(`^([\d.]+) ?(in|cm|mm|pt|px)? ?[x×] ?([\d.]+) ?(in|cm|mm|pt|px)$`)
 
 // ParseSize reads a size such as 3.3x2.4in.
-func ParseSize(text string) (s Size, _ error) {
+func ParseSize(text string) (Size, error) {
 	const minPoints, maxPixels = 72, 7500
 	malformed := errors.New("it must be WIDTHxHEIGHT and a unit (in, cm, mm, pt or px), like 3.3x2.4in")
-	m := sizePattern().FindStringSubmatch(strings.ToLower(strings.TrimSpace(text)))
-	if m == nil || m[2] != "" && m[2] != m[4] {
+
+	text = strings.ToLower(strings.TrimSpace(text))
+	match := sizePattern().FindStringSubmatch(text)
+	if match == nil {
 		return Size{}, malformed
 	}
-	width, errWidth := strconv.ParseFloat(m[1], 64)
-	height, errHeight := strconv.ParseFloat(m[3], 64)
-	s = Size{width, height, m[4]}
-	switch {
-	case errWidth != nil || errHeight != nil:
+	widthUnit, unit := match[2], match[4]
+	if widthUnit != "" && widthUnit != unit {
 		return Size{}, malformed
-	case math.Round(min(width, height)*s.points()) < minPoints:
+	}
+	width, errWidth := strconv.ParseFloat(match[1], 64)
+	height, errHeight := strconv.ParseFloat(match[3], 64)
+	if errWidth != nil || errHeight != nil {
+		return Size{}, malformed
+	}
+
+	s := Size{Width: width, Height: height, Unit: unit}
+	shortSide := min(width, height) * s.points()
+	longSide := max(width, height) * s.points()
+	switch {
+	case math.Round(shortSide) < minPoints:
 		return Size{}, errors.New("each side must be at least 1in (2.54cm or 96px), or the text would not fit")
-	case math.Round(max(width, height)*s.points()*s.pixelsPerPoint()) > maxPixels:
+	case math.Round(longSide*s.pixelsPerPoint()) > maxPixels:
 		return Size{}, errors.New("each side must be at most 25in (63.5cm), or 7500px")
 	}
 	return s, nil
@@ -68,39 +81,51 @@ func (s Size) String() string {
 	return decimal(s.Width) + "x" + decimal(s.Height) + s.Unit
 }
 
-// scale returns the points per unit of the layout. The text of a small chart keeps a size of 7 to 9 points, and that of
-// a large one, such as a slide, grows with it.
+// scale returns the points per unit of the layout. In a small chart, the text keeps a size of 7 to 9 points. In a
+// large chart, such as a slide, the text grows with the chart.
 func (s Size) scale() float64 {
 	const minScale, usualWidth, usualHeight = 0.7, 620, 450
-	return max(minScale, min(s.Width*s.points()/usualWidth, s.Height*s.points()/usualHeight))
+	byWidth := s.Width * s.points() / usualWidth
+	byHeight := s.Height * s.points() / usualHeight
+	return max(minScale, min(byWidth, byHeight))
 }
 
 // inUnits returns the width and the height in units of the layout.
 func (s Size) inUnits() (width, height float64) {
-	return s.Width * s.points() / s.scale(), s.Height * s.points() / s.scale()
+	width = s.Width * s.points() / s.scale()
+	height = s.Height * s.points() / s.scale()
+	return width, height
 }
 
 // resize converts a chart from units of the layout to points. It warns if the chart is larger than it should be.
 func (f *figure) resize(size Size) {
-	k := size.scale()
-	f.width, f.height, f.size = k*f.width, k*f.height, size
+	scale := size.scale()
+	f.width *= scale
+	f.height *= scale
+	f.size = size
+
 	for i := range f.shapes {
 		s := &f.shapes[i]
-		s.width, s.dash = k*s.width, mapped(s.dash, func(length float64) float64 { return k * length })
+		s.width *= scale
+		s.dash = mapped(s.dash, func(length float64) float64 { return scale * length })
 		s.paths = mapped(s.paths, func(path []point) []point {
-			return mapped(path, func(p point) point { return p.times(k) })
+			return mapped(path, func(p point) point { return p.times(scale) })
 		})
 	}
 	for i := range f.lines {
-		f.lines[i].at, f.lines[i].size = f.lines[i].at.times(k), k*f.lines[i].size
+		l := &f.lines[i]
+		l.at = l.at.times(scale)
+		l.size *= scale
 	}
-	if made := (Size{f.width / size.points(), f.height / size.points(), size.Unit}); made.String() != size.String() {
+
+	actual := Size{Width: f.width / size.points(), Height: f.height / size.points(), Unit: size.Unit}
+	if actual.String() != size.String() { // the strings are rounded, so rounding errors do not count
 		f.warn.printf("the plot is %v, because its parts do not fit into %v; use fewer curves or panels, or "+
-			"shorter texts", made, size)
+			"shorter texts", actual, size)
 	}
 }
 
-// mapped returns a new slice, because shapes may share theirs.
+// mapped applies change to each element. It returns a new slice, because several shapes may share the original.
 func mapped[T any](all []T, change func(T) T) (changed []T) {
 	for _, each := range all {
 		changed = append(changed, change(each))

@@ -7,10 +7,11 @@ import (
 	"gossip/topology"
 )
 
-// A distanceTerm says that the nodes i and j should be d apart; the weight says how much that matters. If
-// fixed is set, only i moves. A drawing shuffles and reads half a million terms, so they are packed into 12
-// bytes instead of 20, which makes it twice as fast. 16 bits are enough for any index and distance, see
-// maxNodes.
+// A distanceTerm says that the nodes i and j should be d apart, and its weight says how much that matters. If fixed is
+// set, only i moves.
+//
+// A drawing shuffles and reads half a million terms, so each is packed into 12 bytes instead of 20, which makes the
+// drawing twice as fast. 16 bits are enough for any index and distance; see maxNodes.
 type distanceTerm struct {
 	i, j, d uint16
 	fixed   bool
@@ -18,7 +19,13 @@ type distanceTerm struct {
 }
 
 func newDistanceTerm(i, j int, d int32, weight float64, fixed bool) distanceTerm {
-	return distanceTerm{uint16(i), uint16(j), uint16(d), fixed, float32(weight / float64(d*d))}
+	return distanceTerm{
+		i:      uint16(i),
+		j:      uint16(j),
+		d:      uint16(d),
+		fixed:  fixed,
+		weight: float32(weight / float64(d*d)),
+	}
 }
 
 const (
@@ -37,11 +44,14 @@ const (
 // stressTerms returns the terms of a connected graph: nodes that are d hops apart should be d units apart,
 // with the weight 1/d². This is the stress model of Kamada and Kawai (1989).
 func stressTerms(g *topology.Graph, rng *rand.Rand) []distanceTerm {
-	n, arcs := g.Len(), g.Len()+2*g.EdgeCount()
-	if wide := int64(n); wide*(wide-1)/2 <= exactTerms && wide*int64(arcs) <= exactSteps {
+	n := g.Len()
+	searchSteps := n + 2*g.EdgeCount() // the steps of one breadth-first search
+	pairs := int64(n) * int64(n-1) / 2
+	if pairs <= exactTerms && int64(n)*int64(searchSteps) <= exactSteps {
 		return allPairTerms(g)
 	}
-	pivots := min(maxPivots, sparseTerms/n, sparseSteps/arcs)
+
+	pivots := min(maxPivots, sparseTerms/n, sparseSteps/searchSteps)
 	return pivotTerms(g, max(minPivots, pivots), rng)
 }
 
@@ -58,9 +68,9 @@ func allPairTerms(g *topology.Graph) []distanceTerm {
 	return all
 }
 
-// pivotTerms returns a term for every edge, and one for every node and pivot, as Ortmann, Klimenta and
-// Brandes proposed (A Sparse Stress Model, 2016). A pivot p pulls node i with the weight of all nodes that
-// it stands for: those of its region that are at most half as far from p as i is.
+// pivotTerms returns a term for every edge, and one for every pair of a node and a pivot, as Ortmann, Klimenta and
+// Brandes proposed (A Sparse Stress Model, 2016). The region of a pivot p consists of the nodes that have p as their
+// nearest pivot. p pulls node i with the weight of the nodes in its region that are at most half as far from p as i is.
 func pivotTerms(g *topology.Graph, pivots int, rng *rand.Rand) []distanceTerm {
 	n := g.Len()
 	var all []distanceTerm
@@ -71,9 +81,10 @@ func pivotTerms(g *topology.Graph, pivots int, rng *rand.Rand) []distanceTerm {
 			}
 		}
 	}
+
 	chosen, hops, region := choosePivots(g, pivots, rng)
 	for k, p := range chosen {
-		within := make([]int, n+1) // by distance from p: nodes of its region that are no farther
+		within := make([]int, n+1) // within[d] counts the nodes of the region that are at most d hops from p
 		for j, d := range hops[k] {
 			if region[j] == k {
 				within[d]++
@@ -82,6 +93,7 @@ func pivotTerms(g *topology.Graph, pivots int, rng *rand.Rand) []distanceTerm {
 		for d := range n {
 			within[d+1] += within[d]
 		}
+
 		for i, h := range hops[k] {
 			if h > 1 {
 				all = append(all, newDistanceTerm(i, p, h, float64(within[h/2]), true))
@@ -91,25 +103,28 @@ func pivotTerms(g *topology.Graph, pivots int, rng *rand.Rand) []distanceTerm {
 	return all
 }
 
-// choosePivots chooses pivots one by one, each as far from the others as possible; the first is random. It
-// returns them with the hops from each to every node. region has, for every node, the place of the nearest
-// pivot in that list.
+// choosePivots chooses pivots one by one. The first is random, and each further pivot is as far from the others as
+// possible. hops[k][i] is the distance from pivots[k] to node i, and pivots[region[i]] is the nearest pivot to node i.
 func choosePivots(g *topology.Graph, count int, rng *rand.Rand) (pivots []int, hops [][]int32, region []int) {
 	n := g.Len()
-	nearest := make([]int32, n)
+	nearest := make([]int32, n) // the distance from each node to its nearest pivot
 	for i := range nearest {
 		nearest[i] = math.MaxInt32
 	}
 	region = make([]int, n)
 	queue := make([]int32, 0, n)
+
 	next := rng.IntN(n)
 	for k := range min(count, n) {
 		row := make([]int32, n)
 		queue = distances(g, next, row, queue)
-		pivots, hops = append(pivots, next), append(hops, row)
+		pivots = append(pivots, next)
+		hops = append(hops, row)
+
 		for i, d := range row {
 			if d < nearest[i] {
-				nearest[i], region[i] = d, k
+				nearest[i] = d
+				region[i] = k
 			}
 		}
 		for i, d := range nearest {
@@ -125,33 +140,39 @@ func choosePivots(g *topology.Graph, count int, rng *rand.Rand) (pivots []int, h
 // graphs, and 30 for all.
 const sgdRounds = 30
 
-// minimizeStress moves the points to satisfy the terms, by stochastic gradient descent (Zheng, Pawar and
-// Goodman, Graph Drawing by Stochastic Gradient Descent, 2019). It takes one term at a time, in random
-// order, and moves both points by the same amount toward or away from each other: at first all the way,
-// then less and less, by the paper's exponential schedule. Unlike simulated forces, it works from random
-// positions.
+// minimizeStress moves the points to satisfy the terms, by stochastic gradient descent (Zheng, Pawar and Goodman,
+// Graph Drawing by Stochastic Gradient Descent, 2019). It takes one term at a time, in random order, and moves both
+// points by the same amount toward or away from each other. At first they move all the way to the wanted distance. The
+// steps then shrink by the paper's exponential schedule. Unlike a simulation of forces, this method works from random
+// starting positions.
 func minimizeStress(points []point, all []distanceTerm, rng *rand.Rand) {
-	low, high := math.Inf(1), 0.0
+	minWeight, maxWeight := math.Inf(1), 0.0
 	for _, t := range all {
-		low, high = min(low, float64(t.weight)), max(high, float64(t.weight))
+		minWeight = min(minWeight, float64(t.weight))
+		maxWeight = max(maxWeight, float64(t.weight))
 	}
-	step := 1 / low
-	cool := math.Pow(0.1/high/step, 1.0/(sgdRounds-1))
+	step := 1 / minWeight
+	lastStep := 0.1 / maxWeight
+	decay := math.Pow(lastStep/step, 1.0/(sgdRounds-1))
+
 	for range sgdRounds {
 		rng.Shuffle(len(all), func(a, b int) { all[a], all[b] = all[b], all[a] })
 		for _, t := range all {
 			a, b := &points[t.i], &points[t.j]
 			dx, dy := a.x-b.x, a.y-b.y
 			length := math.Sqrt(dx*dx + dy*dy)
-			if length < 1e-9 {
+			if length < 1e-9 { // equal points move apart along the x axis
 				dx, length = 1e-9, 1e-9
 			}
+
 			pull := min(1, step*float64(t.weight)) * (length - float64(t.d)) / (2 * length)
-			a.x, a.y = a.x-pull*dx, a.y-pull*dy
+			a.x -= pull * dx
+			a.y -= pull * dy
 			if !t.fixed {
-				b.x, b.y = b.x+pull*dx, b.y+pull*dy
+				b.x += pull * dx
+				b.y += pull * dy
 			}
 		}
-		step *= cool
+		step *= decay
 	}
 }

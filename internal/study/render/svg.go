@@ -28,8 +28,8 @@ func (f *figure) writeSVG(w io.Writer) error {
 func openSVG(out *bufio.Writer, p page, rules string) {
 	width, height := decimal(p.width), decimal(p.height)
 	fmt.Fprintf(out, `<svg xmlns="http://www.w3.org/2000/svg" width="%s" height="%s" `+
-		`viewBox="0 0 %s %s" role="img" aria-labelledby="title desc">`+"\n", p.length(p.width), p.length(p.height),
-		width, height)
+		`viewBox="0 0 %s %s" role="img" aria-labelledby="title desc">`+"\n",
+		p.length(p.width), p.length(p.height), width, height)
 	fmt.Fprintf(out, `<title id="title">%s</title>`+"\n"+`<desc id="desc">%s</desc>`+"\n",
 		escape(p.name), escape(p.summary))
 	fmt.Fprint(out, "<style>\n.paper{fill:#FFFFFF}\n",
@@ -37,7 +37,7 @@ func openSVG(out *bufio.Writer, p page, rules string) {
 	fmt.Fprintf(out, `<rect class="paper" width="%s" height="%s"/>`+"\n", width, height)
 }
 
-// length writes a side of the page in the unit of its size.
+// length formats the length of a side of the page in the unit of page.size. Without a size, the length has no unit.
 func (p page) length(units float64) string {
 	return decimal(units/cmp.Or(p.size.points(), 1)) + p.size.Unit
 }
@@ -58,6 +58,7 @@ func (s shape) writeSVG(out *bufio.Writer) {
 			out.WriteString("Z")
 		}
 		out.WriteString(`"`)
+
 		s.writeLook(out)
 		if s.title != "" {
 			fmt.Fprintf(out, "><title>%s</title></path>\n", escape(s.title))
@@ -74,6 +75,7 @@ func (s shape) writeLook(out *bufio.Writer) {
 		writePaint(out, "stroke", s.stroke)
 		fmt.Fprintf(out, ` stroke-width="%s"`, decimal(s.width))
 	}
+
 	if s.dash != nil {
 		lengths := make([]string, len(s.dash))
 		for i, d := range s.dash {
@@ -100,6 +102,7 @@ func (l line) writeSVG(out *bufio.Writer) {
 		fmt.Fprintf(out, `<text class="%s" x="%s" y="%s">%s</text>`+"\n", l.class, x, y, escape(l.text))
 		return
 	}
+
 	fmt.Fprintf(out, `<text x="%s" y="%s" font-size="%s" fill="%s"`, x, y, decimal(l.size), l.color)
 	if l.bold {
 		out.WriteString(` font-weight="bold"`)
@@ -116,30 +119,31 @@ func (l line) writeSVG(out *bufio.Writer) {
 	fmt.Fprintf(out, ">%s</text>\n", escape(l.text))
 }
 
-// writeSVG writes the scene as an SVG with more information than its figure has. Every node is a circle of
-// class "node" with its id in data-id and a title that browsers show under the mouse. Every edge is a line or a
-// path, of class "edge" or, if it brought a message, "first", with the ids of its ends in data-a and data-b.
+// writeSVG writes the scene as an SVG with more information than its figure has.
+//
+// Every node is a circle of the class "node", with its ID in data-id and a title that browsers show as a tooltip.
+// Every edge is a line or a path, with the IDs of its ends in data-a and data-b. Its class is "first" if it delivered
+// the message, and otherwise "edge".
 func (s *scene) writeSVG(w io.Writer) error {
 	out := bufio.NewWriter(w)
 	openSVG(out, s.page, s.rules())
 	for _, l := range s.header() {
 		l.writeSVG(out)
 	}
+
 	fmt.Fprintln(out, `<g class="edges">`)
 	for _, e := range s.edges {
 		s.writeEdge(out, e)
 	}
 	fmt.Fprintln(out, "</g>")
 	s.writeNames(out)
+
 	fmt.Fprintln(out, `<g class="nodes">`)
 	for _, n := range s.nodes {
-		width := n.look().width
-		fmt.Fprintf(out, `<circle class="node %s" data-id="%d" cx="%s" cy="%s" r="%s" stroke-width="%s">`+
-			"<title>%s: %s</title></circle>\n", n.classes(), n.id,
-			decimal(n.at.x), decimal(n.at.y), decimal(n.radius-width/2), decimal(width),
-			escape(withName("Gossip-Node-"+strconv.Itoa(n.id), n.name)), escape(n.peers))
+		n.writeSVG(out)
 	}
 	fmt.Fprintln(out, "</g>")
+
 	if labels := s.labels(); len(labels) > 0 {
 		fmt.Fprintln(out, `<g class="labels">`)
 		for _, l := range labels {
@@ -147,23 +151,37 @@ func (s *scene) writeSVG(w io.Writer) error {
 		}
 		fmt.Fprintln(out, "</g>")
 	}
+
 	fmt.Fprintln(out, "</svg>")
 	return out.Flush() // a bufio.Writer keeps its first error until here
 }
 
+func (n node) writeSVG(out *bufio.Writer) {
+	width := n.look().width
+	name := withName("Gossip-Node-"+strconv.Itoa(n.id), n.name)
+	fmt.Fprintf(out, `<circle class="node %s" data-id="%d" cx="%s" cy="%s" r="%s" stroke-width="%s">`,
+		n.classes(), n.id, decimal(n.at.x), decimal(n.at.y), decimal(n.radius-width/2), decimal(width))
+	fmt.Fprintf(out, "<title>%s: %s</title></circle>\n", escape(name), escape(n.peers))
+}
+
 func (s *scene) writeEdge(out *bufio.Writer, e edge) {
 	a, b := s.nodes[e.a], s.nodes[e.b]
-	x1, y1, x2, y2 := decimal(a.at.x), decimal(a.at.y), decimal(b.at.x), decimal(b.at.y)
-	element, class := "line", `"edge"`
-	where := fmt.Sprintf(`x1="%s" y1="%s" x2="%s" y2="%s"`, x1, y1, x2, y2)
+	x1, y1 := decimal(a.at.x), decimal(a.at.y)
+	x2, y2 := decimal(b.at.x), decimal(b.at.y)
+
+	element := "line"
+	geometry := fmt.Sprintf(`x1="%s" y1="%s" x2="%s" y2="%s"`, x1, y1, x2, y2)
 	if e.bent {
 		x, y := decimal(e.control.x), decimal(e.control.y)
-		element, where = "path", fmt.Sprintf(`d="M%s %sQ%s %s %s %s"`, x1, y1, x, y, x2, y2)
+		element = "path"
+		geometry = fmt.Sprintf(`d="M%s %sQ%s %s %s %s"`, x1, y1, x, y, x2, y2)
 	}
+
+	style := `class="edge"`
 	if e.color != (RGB{}) {
-		class = fmt.Sprintf(`"first" fill="none" stroke="%s" stroke-width="%.2f"`, e.color, s.boldWidth())
+		style = fmt.Sprintf(`class="first" fill="none" stroke="%s" stroke-width="%.2f"`, e.color, s.boldWidth())
 	}
-	fmt.Fprintf(out, `<%s class=%s data-a="%d" data-b="%d" %s/>`+"\n", element, class, a.id, b.id, where)
+	fmt.Fprintf(out, `<%s %s data-a="%d" data-b="%d" %s/>`+"\n", element, style, a.id, b.id, geometry)
 }
 
 // rules returns the style sheet of the scene, with a rule for every combination of classes that nodes have.
@@ -173,10 +191,12 @@ func (s *scene) rules() string {
 	fmt.Fprintf(&out, ".subtitle{font-size:%spx;fill:%s}\n", decimal(s.subtitleSize()), subtitleColor())
 	fmt.Fprintf(&out, ".edge{fill:none;stroke:%s;stroke-width:%s;stroke-opacity:%s}\n",
 		edgeColor(), decimal(s.edgeWidth), decimal(s.edgeOpacity))
+
 	if s.fontSize > 0 {
 		fmt.Fprintf(&out, ".label{font-size:%spx;text-anchor:middle;pointer-events:none}\n",
 			decimal(s.fontSize))
 	}
+
 	styled := make(map[string]bool)
 	for _, n := range s.nodes {
 		class := strings.ReplaceAll(n.classes(), " ", ".")
@@ -187,12 +207,13 @@ func (s *scene) rules() string {
 				class, look.fill, look.outline, class, look.labelColor)
 		}
 	}
+
 	// The last rule overrides the others.
 	out.WriteString(".edge:hover{stroke-opacity:1}.node:hover{stroke:#000000}\n")
 	return out.String()
 }
 
-// decimal writes a number with at most two decimals: smaller differences are invisible.
+// decimal formats a number with at most two decimals, because smaller differences are invisible.
 func decimal(v float64) string {
 	text := strconv.FormatFloat(v, 'f', 2, 64)
 	text = strings.TrimRight(strings.TrimRight(text, "0"), ".")

@@ -15,16 +15,20 @@ type paragraph []line
 // word that is wider than a line.
 func (m textMeasurer) wrap(l line, maxWidth float64) (lines paragraph) {
 	widthOf := func(text string) float64 { return m.width(line{text: text, bold: l.bold, size: l.size}) }
+	// A line may break at any space except the two no-break spaces.
 	isBreak := func(r rune) bool { return unicode.IsSpace(r) && r != '\u00a0' && r != '\u202f' }
+
 	var current strings.Builder
-	used := 0.0
+	used := 0.0 // the width of current
 	endLine := func() {
-		if l.text = current.String(); l.text != "" {
+		if current.Len() > 0 {
+			l.text = current.String()
 			lines = append(lines, l)
 		}
 		current.Reset()
 		used = 0
 	}
+
 	for part := range strings.Lines(l.text) {
 		for _, word := range strings.FieldsFunc(part, isBreak) {
 			if used+widthOf(" "+word) > maxWidth {
@@ -33,6 +37,7 @@ func (m textMeasurer) wrap(l line, maxWidth float64) (lines paragraph) {
 			if current.Len() > 0 {
 				word = " " + word
 			}
+
 			for _, r := range word {
 				width := widthOf(string(r))
 				if width > 0 && used+width > maxWidth {
@@ -65,7 +70,7 @@ func (p paragraph) extraHeight() float64 {
 	return float64(len(p)-1) * lineSpacing * p[0].size
 }
 
-// height returns the height of the paragraph, given that of its first line. An empty paragraph has none.
+// height returns the height of the paragraph, given the height of its first line. For an empty paragraph, it returns 0.
 func (p paragraph) height(firstLine float64) float64 {
 	if len(p) == 0 {
 		return 0
