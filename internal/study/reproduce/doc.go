@@ -9,16 +9,19 @@
 //	}
 //
 // A measured value is a mean over independent runs, with a standard error. The target has an error, too: half
-// a unit of its last digit, or the standard error if it is from a simulation. A formula has none. The
-// deviation is
+// a unit of its last digit, or its standard error if the target comes from a simulation. The value of a formula
+// has no error. The deviation is
 //
 //	(mean - target) / sqrt(standard error² + error of the target²)
 //
-// and a row agrees if it is at most MaxDeviation. If a theorem holds up to a constant, only the difference
-// beyond that constant counts. The noise in published values is not known, so it is ignored. If a theorem
-// gives the exact value of each run, the row is exact: it fails if one run differs. A target of a real system comes
-// with its own tolerance instead, see target.go.
+// and a row agrees if the deviation is at most MaxDeviation. The noise in published values is not known, so it
+// is ignored. There are three special cases:
 //
-// To add an experiment, write a file with its Table, like table_averaging.go: the arguments of simulate, and
-// the targets of each point, each with its Origin. Then add it to Tables.
+//   - If a theorem holds up to a constant, only the difference beyond that constant counts.
+//   - If a theorem gives the exact value of each run, the row is exact: it fails if any run differs.
+//   - A target from a real system comes with its own tolerance, which replaces the deviation; see target.go.
+//
+// To add an experiment, write a file like table_averaging.go, with a function that returns the Table. The table
+// has the arguments of gossip simulate, and the targets of each point with their Origin. Then add the function
+// to Tables.
 package reproduce

@@ -16,45 +16,46 @@ import (
 
 // Options are the options of Tables.
 type Options struct {
-	Runs    int    // of each point; 0: as many as the table says
-	Seed    uint64 // see experiment.RunSeed
-	Quick   bool   // smaller networks and fewer runs, for tests
-	Workers int    // runs at the same time; 0: one for each processor
+	Runs    int    // the number of runs of each point; 0 means the number that the table specifies
+	Seed    uint64 // the seed from which experiment.RunSeed derives the seed of each run
+	Quick   bool   // use smaller networks and fewer runs, for tests
+	Workers int    // the number of concurrent runs; 0 means one for each processor
 
-	Spambase *Spambase // nil: tables leave out what needs it
+	Spambase *Spambase // the Spambase data; if nil, the tables omit the results that need it
 }
 
 // Table is one experiment with its targets, ready to be run.
 type Table struct {
 	Name    string `json:"name"`
 	Title   string `json:"title"`
-	Source  string `json:"source"`  // of the targets
-	Setting string `json:"setting"` // what is run, in words
-	Command string `json:"command"` // for a shell; one command for each series, separated by "; "
+	Source  string `json:"source"`  // where the targets come from
+	Setting string `json:"setting"` // a description of what is run
+	Command string `json:"command"` // one shell command for each series, separated by "; "
 
 	series  []series
 	options Options
 }
 
-// series is a sweep of simulate, and the targets of its points.
+// series is one sweep of gossip simulate, with the targets of its points.
 type series struct {
-	args    string // of gossip simulate; * stands for the values of the points
-	inputs  string // further arguments of the printed command, for files that measure passes to the runs
-	runs    int    // of each point
+	args    string // the arguments of gossip simulate; * stands for the values of the points
+	inputs  string // extra arguments that are only printed: the files whose data measure passes to the runs
+	runs    int    // the number of runs of each point
 	points  []point
-	measure measure // nil: only the metrics of the simulator are needed
+	measure measure // nil if the metrics of the simulator are sufficient
 
-	isShortened bool // Options.Runs has lowered runs
+	isShortened bool // Options.Runs has lowered the number of runs
 }
 
-// point is one value of a sweep.
+// point is one value of a sweep, with the figures that are compared for that value.
 type point struct {
-	value   string // "" if nothing varies
+	value   string // the value that replaces * in series.args; empty if nothing varies
 	name    string
 	figures []figure
 }
 
-// measure makes a run, or several with the same seed. It can add measured values to the metrics.
+// measure makes one run, or several runs with the same seed. It can add measured values to the metrics of the
+// simulator.
 type measure func(context.Context, *sim.Worker, sim.Config) (experiment.Run, error)
 
 // Tables returns all experiments.
@@ -68,26 +69,35 @@ func Tables(o Options) []Table {
 		cassandra(o.Quick), chitchat(o.Quick), ringTable(o.Quick), purge(o.Quick),
 		bloomTable(o.Quick), compression(o.Quick, o.Spambase), priority(o.Quick), learning(o.Quick, o.Spambase),
 	}
+
 	for i := range tables {
 		t := &tables[i]
 		t.options = o
+
 		var commands []string
 		for k := range t.series {
 			s := &t.series[k]
-			if o.Runs > 0 {
-				s.runs, s.isShortened = o.Runs, o.Runs < s.runs
-			}
-			var values []string
-			for _, p := range s.points {
-				values = append(values, p.value)
-			}
-			s.args = strings.Replace(s.args, "*", strings.Join(values, ","), 1)
-			s.args += fmt.Sprintf(" --runs %d --seed %d", s.runs, o.Seed)
+			s.complete(o)
 			commands = append(commands, "gossip simulate "+s.args+s.inputs)
 		}
 		t.Command = strings.Join(commands, "; ")
 	}
 	return tables
+}
+
+// complete applies the options to a series, and inserts the values of its points into its arguments.
+func (s *series) complete(o Options) {
+	if o.Runs > 0 {
+		s.isShortened = o.Runs < s.runs
+		s.runs = o.Runs
+	}
+
+	var values []string
+	for _, p := range s.points {
+		values = append(values, p.value)
+	}
+	s.args = strings.Replace(s.args, "*", strings.Join(values, ","), 1)
+	s.args += fmt.Sprintf(" --runs %d --seed %d", s.runs, o.Seed)
 }
 
 // Lookup returns the experiment with the given name.
@@ -99,6 +109,7 @@ func Lookup(name string, o Options) (Table, error) {
 		}
 		names = append(names, t.Name)
 	}
+
 	hint := "the experiments are " + strings.Join(names, ", ")
 	if near := text.Nearest(name, names); len(near) > 0 {
 		hint = "did you mean " + text.Or(near) + "?"
@@ -109,11 +120,11 @@ func Lookup(name string, o Options) (Table, error) {
 // Result has the measured values of a table, each with its targets and its verdict.
 type Result struct {
 	Table
-	Runs        int     `json:"runs"` // of a point; the largest number, if series differ
+	Runs        int     `json:"runs"` // the runs per point; the maximum if the series differ
 	Seed        uint64  `json:"seed"`
 	Seconds     float64 `json:"seconds"`
-	Series      int     `json:"series"`          // number of points in all series
-	Finished    int     `json:"series_finished"` // number of finished points; only these have rows
+	Series      int     `json:"series"`          // the number of points in all series
+	Finished    int     `json:"series_finished"` // the number of finished points; only they have rows
 	Rows        []Row   `json:"rows"`
 	Interrupted bool    `json:"-"` // some points are missing
 }
@@ -122,12 +133,14 @@ type Result struct {
 func (t Table) Run(ctx context.Context, progress experiment.Progress) (Result, error) {
 	began := time.Now()
 	r := Result{Table: t, Seed: t.options.Seed, Rows: []Row{}}
+
 	total, done := 0, 0
 	for _, s := range t.series {
 		r.Series += len(s.points)
 		r.Runs = max(r.Runs, s.runs)
 		total += s.runs * len(s.points)
 	}
+
 	for _, s := range t.series {
 		results, err := s.run(ctx, t.options.Workers, func(runs, _ int, running float64) {
 			if progress != nil {
@@ -137,30 +150,46 @@ func (t Table) Run(ctx context.Context, progress experiment.Progress) (Result, e
 		if err != nil {
 			return r, fmt.Errorf("%s: %w", t.Name, err)
 		}
+
 		for i, p := range s.points {
 			runs := results.Points[i].Runs
 			if len(runs) < s.runs {
 				break
 			}
-			for _, f := range p.figures {
-				row, err := f.row(runs)
-				if err != nil {
-					return r, fmt.Errorf("%s, %s: %w", t.Name, p.name, err)
-				}
-				if row.Case = p.name; s.isShortened {
-					row.withholdFailure()
-				}
-				r.Rows = append(r.Rows, row)
+			rows, err := s.rows(p, runs)
+			r.Rows = append(r.Rows, rows...)
+			if err != nil {
+				return r, fmt.Errorf("%s, %s: %w", t.Name, p.name, err)
 			}
 			r.Finished++
 		}
+
 		done += results.Made
-		if r.Interrupted = results.Interrupted; r.Interrupted {
+		if results.Interrupted {
+			r.Interrupted = true
 			break
 		}
 	}
+
 	r.Seconds = time.Since(began).Seconds()
 	return r, nil
+}
+
+// rows compares the runs of a point with each of its figures. With an error, it returns the rows made so far.
+func (s *series) rows(p point, runs []experiment.Run) ([]Row, error) {
+	var rows []Row
+	for _, f := range p.figures {
+		row, err := f.row(runs)
+		if err != nil {
+			return rows, err
+		}
+		row.Case = p.name
+		if s.isShortened {
+			row.withholdFailure()
+		}
+		rows = append(rows, row)
+	}
+	return rows, nil
 }
 
 func (s *series) run(ctx context.Context, workers int, progress experiment.Progress) (*report.Report, error) {
@@ -168,12 +197,18 @@ func (s *series) run(ctx context.Context, workers int, progress experiment.Progr
 	if err != nil {
 		return nil, err
 	}
-	// pushSumRun makes the runs for all values of --error, so we need only the first of these points.
+
+	// The arguments of pushSum also sweep --error, so its design has a group of points for each point of the
+	// series. Only the first point of each group is kept, because pushSumRun covers all values of --error.
+	groupSize := len(design.Points) / len(s.points)
 	points := design.Points[:0]
-	for group := range slices.Chunk(design.Points, len(design.Points)/len(s.points)) {
+	for group := range slices.Chunk(design.Points, groupSize) {
 		points = append(points, group[0])
 	}
-	design.Points, design.Workers = points, workers
+	design.Points = points
+
+	design.Workers = workers
+
 	if s.measure != nil {
 		design.Make = s.measure
 	}
@@ -185,18 +220,21 @@ func (r Result) WriteText(p text.Page) error {
 	p.Printf("%s: %s\n", r.Name, r.Title)
 	p.Paragraph("Source: " + r.Source)
 	p.Paragraph("Setup: " + r.Setting)
+
 	ran := fmt.Sprintf("Up to %s per series, seed %d, %s s",
 		text.Count(r.Runs, "run"), r.Seed, text.Rounded(r.Seconds))
 	if r.options.Quick {
 		ran += "; --quick: fewer series, and networks may be smaller than described above"
 	}
 	p.Paragraph(ran)
+
 	for command := range strings.SplitSeq(r.Command, "; ") {
 		p.Printf("  %s\n", text.FoldCommand(command))
 	}
 	p.Printf("\n")
+
 	switch {
-	case len(r.Rows) == 0:
+	case len(r.Rows) == 0: // there is no table to write
 	case hasOwnTolerances(r.Rows):
 		writeTargetRows(p, r.Rows)
 	default:
@@ -211,53 +249,69 @@ func (r Result) WriteText(p text.Page) error {
 
 // Results is what reproduce prints with -o json.
 type Results struct {
-	Agrees      *bool    `json:"agrees"` // no figure differs without a known reason; null: not known
+	// Agrees says that no figure differs without a known reason. It is nil if that is not known.
+	Agrees      *bool    `json:"agrees"`
 	Tables      []Result `json:"tables"`
 	Interrupted bool     `json:"interrupted"`
 
-	judged       bool     // some figure has a verdict
-	failed       int      // number of figures that differ without a known reason
-	failedTables []string // names of their tables
+	judged       bool     // at least one figure has a verdict
+	failed       int      // the number of figures that differ without a known reason
+	failedTables []string // the names of the tables that have such figures
 }
 
 // Add adds the result of a table.
 func (r *Results) Add(result Result) {
 	r.Tables = append(r.Tables, result)
-	r.Interrupted = r.Interrupted || result.Interrupted
-	before := r.failed
+	if result.Interrupted {
+		r.Interrupted = true
+	}
+
+	failedBefore := r.failed
 	for _, row := range result.Rows {
-		r.judged = r.judged || row.Verdict != Unjudged && row.Verdict != ForComparison
+		if row.Verdict != Unjudged && row.Verdict != ForComparison {
+			r.judged = true
+		}
+
 		if row.Failed {
 			r.failed++
 		}
 	}
-	if r.failed > before {
+	if r.failed > failedBefore {
 		r.failedTables = append(r.failedTables, result.Name)
 	}
-	r.Agrees = nil
-	if r.failed > 0 || r.judged && !r.Interrupted {
-		r.Agrees = new(r.failed == 0)
+
+	switch {
+	case r.failed > 0:
+		r.Agrees = new(false)
+	case r.judged && !r.Interrupted:
+		r.Agrees = new(true)
+	default:
+		r.Agrees = nil
 	}
 }
 
 // Disagreement returns an error if figures differ without a known reason.
 func (r *Results) Disagreement() error {
-	message := fmt.Sprintf("%d results differ significantly from their targets", r.failed)
-	switch r.failed {
-	case 0:
+	if r.failed == 0 {
 		return nil
-	case 1:
+	}
+
+	message := fmt.Sprintf("%d results differ significantly from their targets", r.failed)
+	if r.failed == 1 {
 		message = "1 result differs significantly from its target"
 	}
-	return &problem.Error{Kind: problem.Missed,
+	return &problem.Error{
+		Kind: problem.Missed,
 		Text: message + " in " + text.And(r.failedTables),
-		Hint: "try another --seed or more --runs to tell random variation from a real difference"}
+		Hint: "try another --seed or more --runs to tell random variation from a real difference",
+	}
 }
 
 // shellWords splits arguments at spaces that are not in single quotes.
 func shellWords(args string) (words []string) {
 	for i, part := range strings.Split(args, "'") {
-		if i%2 == 1 {
+		isQuoted := i%2 == 1
+		if isQuoted {
 			words = append(words, part)
 		} else {
 			words = append(words, strings.Fields(part)...)
@@ -266,13 +320,14 @@ func shellWords(args string) (words []string) {
 	return words
 }
 
-// pick chooses between the quick and the full size of a table.
-func pick[T any](quick bool, quickOne, fullOne T) T {
-	if quick {
-		return quickOne
+// pick returns ifTrue or ifFalse, depending on a condition. Its main use is to choose between the quick and the full
+// size of a table: pick(quick, 10, 100).
+func pick[T any](condition bool, ifTrue, ifFalse T) T {
+	if condition {
+		return ifTrue
 	}
-	return fullOne
+	return ifFalse
 }
 
-// powerText writes a power of ten: 1e3.
+// powerText formats a power of ten, such as 1000 as "1e3".
 func powerText(n int) string { return strings.Replace(fmt.Sprintf("%.0e", float64(n)), "e+0", "e", 1) }

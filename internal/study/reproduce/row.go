@@ -13,15 +13,15 @@ import (
 	"gossip/internal/study/report"
 )
 
-// Reference is a value that we compare our figure with.
+// Reference is the value of a target, with its standard error.
 type Reference struct {
-	Text   string  `json:"text"` // as printed, or with four digits if computed
+	Text   string  `json:"text"` // the value as its source prints it, or with four digits if it is computed
 	Value  float64 `json:"value"`
 	StdErr float64 `json:"stderr"`
 }
 
-// Origin says where the first target of a figure comes from. Its second target is always from
-// IndependentSource.
+// Origin says where the first target of a figure (Paper) comes from. The second target (Independent) is always
+// from IndependentSource.
 type Origin string
 
 const (
@@ -35,50 +35,60 @@ const (
 // IndependentSource is where the targets called independent come from.
 const IndependentSource = "an independent implementation written for this project"
 
-// independentOnly describes these targets where they could be taken for published ones.
+// independentOnly describes the independent targets in places where a reader could mistake them for published values.
 const independentOnly = "from " + IndependentSource + ", not from a published table"
 
-// secondTargets ends the source of a table that has independent targets beside its first ones.
+// secondTargets is the end of Table.Source if a table has independent targets in addition to its first targets.
 const secondTargets = "; further targets from " + IndependentSource
 
-// fromMemory marks what was published, but what we could not look up.
+// fromMemory marks a published value or formula that we could not look up in its paper.
 const fromMemory = "quoted from memory, not checked against the paper"
 
-// words names an origin in text.
+// words returns the name of an origin in text output.
 func (o Origin) words() string {
 	return map[Origin]string{
-		Published: "published value", PaperFormula: "formula of the paper", Derived: "our own derivation",
-		Measured: "measured on the real library", SystemFormula: "formula of the system's makers",
+		Published:     "published value",
+		PaperFormula:  "formula of the paper",
+		Derived:       "our own derivation",
+		Measured:      "measured on the real library",
+		SystemFormula: "formula of the system's makers",
 	}[o]
 }
 
-// printed reads a target as it is written. The error of 0.18 is half a unit of its last digit, that of
-// 16.79±.06 is half the margin, and that of 11 to 13 is half the range.
+// printed parses a target as its source prints it. The standard error depends on the form, and is never less than
+// half a unit of the last digit:
+//
+//	0.18       half a unit of the last digit
+//	16.79±.06  half the margin
+//	11 to 13   half the width of the range
 func printed(text string) *Reference {
 	value, margin, _ := strings.Cut(text, "±")
 	low, high := printedRange(value)
-	_, decimals, _ := strings.Cut(strings.Fields(value)[0], ".")
 	r := &Reference{Text: value, Value: (low + high) / 2}
-	r.StdErr = max(0.5*math.Pow10(-len(decimals)), (high-low)/2)
+
+	firstNumber := strings.Fields(value)[0]
+	_, decimals, _ := strings.Cut(firstNumber, ".")
+	lastDigitUnit := math.Pow10(-len(decimals))
+	r.StdErr = max(0.5*lastDigitUnit, (high-low)/2)
 	if margin != "" {
 		r.StdErr = max(r.StdErr, parseNumber(margin)/2)
 	}
 	return r
 }
 
-// printedRange reads a range like 11 to 13, or one number for both ends.
+// printedRange parses a range such as "11 to 13". A single number is both ends of its range.
 func printedRange(text string) (low, high float64) {
 	first, last, _ := strings.Cut(text, " to ")
 	return parseNumber(first), parseNumber(cmp.Or(last, first))
 }
 
-// computed returns the value of a formula as a reference. It has no error.
+// computed returns the value of a formula as a reference, with a standard error of 0.
 func computed(value float64) *Reference {
 	const digits = 4
 	return &Reference{Text: strconv.FormatFloat(value, 'g', digits, 64), Value: value}
 }
 
-// parseNumber reads a number from a table of this package. It panics if there is none.
+// parseNumber parses a number that is written in a table of this package. It panics if the text is not a number.
 func parseNumber(text string) float64 {
 	v, err := strconv.ParseFloat(text, 64)
 	if err != nil {
@@ -87,8 +97,8 @@ func parseNumber(text string) float64 {
 	return v
 }
 
-// deviation returns how far a mean is from a reference, in standard errors of both together. It ignores a
-// difference up to tolerance.
+// deviation returns how far a mean is from a reference, in units of their combined standard error. Only the part
+// of the difference that exceeds tolerance counts.
 func (r *Reference) deviation(mean, stderr, tolerance float64) float64 {
 	difference := mean - r.Value
 	excess := math.Max(0, math.Abs(difference)-tolerance)
@@ -98,33 +108,37 @@ func (r *Reference) deviation(mean, stderr, tolerance float64) float64 {
 	return math.Copysign(excess/math.Hypot(stderr, r.StdErr), difference)
 }
 
-// figure is one quantity of a point, and what we compare it with.
+// figure is one quantity that is measured at a point, with the targets that it is compared with.
 type figure struct {
-	Quantity    string     `json:"quantity"`          // as the source calls it
-	Paper       *Reference `json:"paper"`             // the first target, not always from a paper; nil: none
-	Origin      Origin     `json:"origin,omitempty"`  // of the first target
-	Formula     string     `json:"formula,omitempty"` // "" if the paper measured the figure
-	Independent *Reference `json:"independent"`       // from IndependentSource; nil: none
-	// Bounds, unless nil, decide instead of the standard errors: the mean must lie between them.
+	Quantity string `json:"quantity"` // the name of the quantity in the source
+
+	// Paper is the first target, or nil if there is none. Despite its name, it is not always from a paper.
+	Paper       *Reference `json:"paper"`
+	Origin      Origin     `json:"origin,omitempty"`  // where Paper comes from
+	Formula     string     `json:"formula,omitempty"` // the formula for Paper; empty if Paper is a measurement
+	Independent *Reference `json:"independent"`       // the target from IndependentSource; nil if there is none
+
+	// Bounds is the range in which the mean must lie. If it is nil, the standard errors decide the verdict.
 	Bounds *[2]float64 `json:"bounds,omitempty"`
-	// Tolerance is what Bounds add to the target, such as "±8%", if the target comes with one.
+	// Tolerance describes how far Bounds extends the target, such as "±8%", if the target has its own tolerance.
 	Tolerance string `json:"tolerance,omitempty"`
 
-	hasOwnTolerance bool // the function target has made the figure
-	isForComparison bool // see forComparison
+	hasOwnTolerance bool // the figure was made by the function target
+	isForComparison bool // the target is shown without a verdict; see forComparison
 
-	label        string  // names the quantity in text and plots; "": Quantity does
-	maxDeviation float64 // from the paper; 0 means MaxDeviation
-	measured     string  // name of the measured value or metric; "": the same as Quantity
-	equals       string  // name of a measured value that must be equal in every run; it replaces Paper
-	tolerance    float64 // a theorem may hold only up to this constant
-	explanation  string  // why the figure differs from the paper; then a difference is no failure
-	note         string
+	label        string  // the name of the quantity in text and plots; empty means Quantity
+	maxDeviation float64 // the largest deviation from Paper that agrees; 0 means MaxDeviation
+	measured     string  // the name of the measured value or metric; empty means Quantity
+	// equals names a second measured value, which the figure must equal in every run. Its mean replaces Paper.
+	equals      string
+	tolerance   float64 // the difference from Paper that is ignored, if a theorem holds only up to a constant
+	explanation string  // the known reason for a difference from Paper, which is then not a failure
+	note        string  // a footnote for the row
 }
 
 func (f figure) name() string { return cmp.Or(f.label, f.Quantity) }
 
-// firstTarget returns the target that targetKind describes.
+// firstTarget returns Paper, or Independent if Paper is nil.
 func (f figure) firstTarget() *Reference { return cmp.Or(f.Paper, f.Independent) }
 
 func (f figure) labeled(label string) figure {
@@ -132,9 +146,9 @@ func (f figure) labeled(label string) figure {
 	return f
 }
 
-// near returns a figure that must be within some percent of a result of the independent implementation.
-func near(quantity, other string, percent float64) figure {
-	r := printed(other)
+// near returns a figure whose mean must be within a percentage of a result of the independent implementation.
+func near(quantity, independent string, percent float64) figure {
+	r := printed(independent)
 	margin := r.Value * percent / 100
 	return figure{Quantity: quantity, Independent: r, Bounds: &[2]float64{r.Value - margin, r.Value + margin}}
 }
@@ -145,77 +159,76 @@ type Verdict string
 const (
 	Agrees  Verdict = "agrees"
 	Differs Verdict = "differs"
-	// Unjudged means that the error of the mean is not known: there are too few runs, or all have the same
-	// value. For a target with its own tolerance, it means that the mean misses it by less than MaxMiss.
+	// Unjudged means that the standard error of the mean is not known: there are too few runs, or all runs have the
+	// same value. For a target with its own tolerance, it means that the mean is outside the tolerance, but by at
+	// most MaxMiss standard errors.
 	Unjudged Verdict = "too few runs"
-	// ForComparison means that the target is only shown, see figure.forComparison.
+	// ForComparison means that the target is only shown; see figure.forComparison.
 	ForComparison Verdict = "not judged"
 )
 
 const (
 	// MaxDeviation is the largest deviation of a figure that agrees, in standard errors.
 	MaxDeviation = 5
-	// MaxMiss is how far chance may take a mean beyond the tolerance of its target, in standard errors.
+	// MaxMiss is the largest distance of a mean from the tolerance of its target that is attributed to chance, in
+	// standard errors.
 	MaxMiss = 3
 	// FewestRuns is the number of runs that a verdict needs. With fewer, the standard error is too uncertain.
 	FewestRuns = 10
 )
 
-// Row is our result for a figure. Deviations are in standard errors, and nil if they are not known.
+// Row is our result for a figure.
 type Row struct {
-	Case string `json:"case"`
+	Case string `json:"case"` // the name of the point
 	figure
-	Kind      TargetKind `json:"target_kind"`
-	Mean      float64    `json:"mean"`
-	StdErr    *float64   `json:"stderr"` // of the mean; nil: not known
-	Runs      int        `json:"runs"`   // number of runs that have the figure
-	Deviation *float64   `json:"deviation"`
-	FromOther *float64   `json:"deviation_from_independent"`
-	Exact     bool       `json:"exact"` // it must be equal in every run
-	MustAgree bool       `json:"gated"` // a difference is a failure
-	Verdict   Verdict    `json:"verdict"`
-	Failed    bool       `json:"failed"` // it differs without a known reason
-	Note      string     `json:"note,omitempty"`
+	Kind TargetKind `json:"target_kind"`
+
+	Mean   float64  `json:"mean"`
+	StdErr *float64 `json:"stderr"` // the standard error of Mean; nil if it is not known
+	Runs   int      `json:"runs"`   // the number of runs that have a value for the figure
+
+	// Deviation and FromOther are the deviations of Mean from Paper and from Independent, in combined standard
+	// errors. Each is nil if it is not known.
+	Deviation *float64 `json:"deviation"`
+	FromOther *float64 `json:"deviation_from_independent"`
+
+	Exact     bool    `json:"exact"` // the figure must equal its target in every run
+	MustAgree bool    `json:"gated"` // a difference is a failure
+	Verdict   Verdict `json:"verdict"`
+	Failed    bool    `json:"failed"` // the figure differs without a known reason
+	Note      string  `json:"note,omitempty"`
 }
 
-// row compares the runs with the references of a figure.
+// row compares the runs with the targets of a figure.
 func (f figure) row(runs []experiment.Run) (Row, error) {
-	var ours, theirs []float64
-	differing := 0
-	for i := range runs {
-		x, ok := runs[i].Value(cmp.Or(f.measured, f.Quantity))
-		if !ok {
-			continue
-		}
-		ours = append(ours, x)
-		if equal, ok := runs[i].Value(f.equals); ok {
-			theirs = append(theirs, equal)
-			if equal != x {
-				differing++
-			}
-		}
-	}
+	ours, expected, differing := f.values(runs)
 	if len(ours) == 0 {
 		return Row{}, fmt.Errorf("no run has a value for %s", f.Quantity)
 	}
-	mean := report.StatOf(ours)
-	r := Row{figure: f, Kind: f.targetKind(), Mean: mean.Mean, Runs: len(ours), Exact: f.equals != "",
-		MustAgree: f.explanation == "" || f.Paper != nil && f.Independent != nil, Verdict: Agrees, Note: f.note}
-	if mean.SD != nil && *mean.SD > 0 { // 0 would mean no error, but another run may have another value
-		r.StdErr = new(*mean.SD / math.Sqrt(float64(len(ours))))
+
+	stat := report.StatOf(ours)
+	hasBothTargets := f.Paper != nil && f.Independent != nil
+	r := Row{
+		figure:    f,
+		Kind:      f.targetKind(),
+		Mean:      stat.Mean,
+		Runs:      len(ours),
+		Exact:     f.equals != "",
+		MustAgree: f.explanation == "" || hasBothTargets, // an explanation covers only one target
+		Verdict:   Agrees,
+		Note:      f.note,
 	}
+	// If all runs have the same value, the error is unknown rather than 0: a further run may have another value.
+	if stat.SD != nil && *stat.SD > 0 {
+		r.StdErr = new(*stat.SD / math.Sqrt(float64(len(ours))))
+	}
+
 	switch {
 	case f.isForComparison:
-		r.Verdict, r.MustAgree = ForComparison, false
+		r.Verdict = ForComparison
+		r.MustAgree = false
 	case r.Exact:
-		equal := report.StatOf(theirs).Mean
-		r.Paper = &Reference{Text: strconv.FormatFloat(equal, 'g', 6, 64), Value: equal}
-		if differing == 0 {
-			r.Deviation = new(float64)
-			break
-		}
-		r.Verdict, r.Failed = Differs, true
-		r.Note = fmt.Sprintf("every run must match exactly, but %d of %d differ", differing, r.Runs)
+		r.compareExactly(expected, differing)
 	case f.Bounds != nil:
 		r.compareWithBounds()
 	case r.StdErr == nil || r.Runs < FewestRuns:
@@ -226,29 +239,70 @@ func (f figure) row(runs []experiment.Run) (Row, error) {
 	return r, nil
 }
 
+// values returns the value of a figure in each run that has one. For an exact figure, it also returns the values that
+// these runs must have, and the number of runs in which the two values differ.
+func (f figure) values(runs []experiment.Run) (ours, expected []float64, differing int) {
+	for i := range runs {
+		value, ok := runs[i].Value(cmp.Or(f.measured, f.Quantity))
+		if !ok {
+			continue
+		}
+		ours = append(ours, value)
+
+		if want, ok := runs[i].Value(f.equals); ok {
+			expected = append(expected, want)
+			if want != value {
+				differing++
+			}
+		}
+	}
+	return ours, expected, differing
+}
+
+// compareExactly sets the target and the verdict of an exact figure, given the results of figure.values.
+func (r *Row) compareExactly(expected []float64, differing int) {
+	mean := report.StatOf(expected).Mean
+	r.Paper = &Reference{Text: strconv.FormatFloat(mean, 'g', 6, 64), Value: mean}
+	if differing == 0 {
+		r.Deviation = new(0.0)
+		return
+	}
+
+	r.Verdict = Differs
+	r.Failed = true
+	r.Note = fmt.Sprintf("every run must match exactly, but %d of %d differ", differing, r.Runs)
+}
+
 // compareWithBounds sets the verdict of a figure with Bounds.
 func (r *Row) compareWithBounds() {
 	nearest := min(max(r.Mean, r.Bounds[0]), r.Bounds[1])
 	if report.NearlyEqual(r.Mean, nearest) {
 		return
 	}
+
 	r.Note = cmp.Or(r.explanation, r.note)
 	isExact := r.Bounds[0] == r.Bounds[1]
 	mayBeChance := !isExact && r.StdErr != nil && math.Abs(r.Mean-nearest) <= *r.StdErr*MaxMiss
-	if r.hasOwnTolerance && r.explanation == "" && mayBeChance { // a known difference stays one
+	isExplained := r.explanation != "" // a known difference is never attributed to chance
+	if r.hasOwnTolerance && !isExplained && mayBeChance {
 		r.Verdict = Unjudged
 		r.Note = cmp.Or(r.Note, fmt.Sprintf("outside the tolerance, but by at most %d standard errors; more "+
 			"--runs can decide", MaxMiss))
 		return
 	}
-	r.Verdict, r.Failed = Differs, r.MustAgree
+
+	r.Verdict = Differs
+	r.Failed = r.MustAgree
 }
 
-// withholdFailure is for a row with fewer runs than its tolerance is meant for. Below FewestRuns, chance can take
-// the mean many standard errors away. A value that must be exact still fails.
+// withholdFailure turns a failure into Unjudged if the row has fewer than FewestRuns runs, because chance can then
+// move the mean by many standard errors. It is called for rows that have fewer runs than their tolerance was chosen
+// for. A value that must be exact still fails.
 func (r *Row) withholdFailure() {
-	if r.Failed && r.Runs < FewestRuns && r.Bounds != nil && r.Bounds[0] < r.Bounds[1] {
-		r.Verdict, r.Failed = Unjudged, false
+	hasRange := r.Bounds != nil && r.Bounds[0] < r.Bounds[1]
+	if r.Failed && r.Runs < FewestRuns && hasRange {
+		r.Verdict = Unjudged
+		r.Failed = false
 	}
 }
 
@@ -257,37 +311,53 @@ func (r *Row) compare() {
 	if r.Paper != nil {
 		r.Deviation = new(r.Paper.deviation(r.Mean, *r.StdErr, r.tolerance))
 		if math.Abs(*r.Deviation) > cmp.Or(r.maxDeviation, MaxDeviation) {
-			r.Verdict, r.Failed = Differs, r.explanation == ""
+			r.Verdict = Differs
+			r.Failed = r.explanation == ""
 			r.Note = cmp.Or(r.explanation, r.Note)
 		}
 	}
+
 	if r.Independent != nil {
 		r.FromOther = new(r.Independent.deviation(r.Mean, *r.StdErr, 0))
 		if math.Abs(*r.FromOther) > MaxDeviation {
-			r.Verdict, r.Failed = Differs, true
+			r.Verdict = Differs
+			r.Failed = true
 		}
 	}
 }
 
+// writeRows writes a table of rows, with a column for each of the two targets that at least one row has.
 func writeRows(p text.Page, rows []Row) {
-	var t text.Table
-	var notes footnotes
 	hasFirst := slices.ContainsFunc(rows, func(r Row) bool { return r.Paper != nil })
 	hasIndependent := slices.ContainsFunc(rows, func(r Row) bool { return r.Independent != nil })
+
+	var t text.Table
 	addRow := func(quantity, first, independent, ours, verdict string) {
-		t.Row(slices.Concat([]string{quantity}, pick(hasFirst, []string{first}, nil),
-			pick(hasIndependent, []string{independent}, nil), []string{ours, verdict})...)
+		cells := []string{quantity}
+		if hasFirst {
+			cells = append(cells, first)
+		}
+		if hasIndependent {
+			cells = append(cells, independent)
+		}
+		cells = append(cells, ours, verdict)
+		t.Row(cells...)
 	}
+
 	hasDerived := slices.ContainsFunc(rows, func(r Row) bool { return r.Origin == Derived })
 	addRow("QUANTITY", pick(hasDerived, "EXPECTED", "PAPER"), "INDEPENDENT", "OURS", "VERDICT")
+
+	var notes footnotes
 	for i, row := range rows {
 		if i == 0 || row.Case != rows[i-1].Case {
 			t.Row(row.Case)
 		}
-		verdict := row.verdictText() + notes.add(row.formulaText(), row.boundsText(), row.Note)
-		addRow("  "+row.name(), referenceText(row.Paper, row.Deviation, row.Exact),
-			referenceText(row.Independent, row.FromOther, false), measuredText(row), verdict)
+		first := referenceText(row.Paper, row.Deviation, row.Exact)
+		independent := referenceText(row.Independent, row.FromOther, false)
+		marks := notes.add(row.formulaText(), row.boundsText(), row.Note)
+		addRow("  "+row.name(), first, independent, measuredText(row), row.verdictText()+marks)
 	}
+
 	t.Write(p)
 	if hasIndependent {
 		p.Paragraph("INDEPENDENT: " + independentOnly)
@@ -302,7 +372,7 @@ func writeRows(p text.Page, rows []Row) {
 // footnotes are the numbered notes below a table.
 type footnotes []string
 
-// add adds the notes that are new and not empty, and returns their marks: " [1] [3]".
+// add returns the marks of notes, such as " [1] [3]", and adds the notes that are new. It skips empty notes.
 func (f *footnotes) add(notes ...string) (marks string) {
 	for _, note := range notes {
 		if note == "" {
@@ -325,7 +395,10 @@ func (f *footnotes) write(p text.Page) {
 func (r Row) verdictText() string { return string(r.Verdict) + pick(r.Failed, "!", "") }
 
 func (f figure) formulaText() string {
-	return pick(f.Formula == "", "", f.Origin.words()+": "+f.Formula)
+	if f.Formula == "" {
+		return ""
+	}
+	return f.Origin.words() + ": " + f.Formula
 }
 
 func (f figure) boundsText() string {
@@ -343,7 +416,7 @@ func (f figure) boundsText() string {
 	return fmt.Sprintf("must be from %.5g to %.5g", f.Bounds[0], f.Bounds[1])
 }
 
-// referenceText writes a reference and how far ours is from it: 0.18 (-0.7).
+// referenceText formats a target and the deviation of our mean from it, such as "0.18 (-0.7)".
 func referenceText(r *Reference, deviation *float64, exact bool) string {
 	switch {
 	case r == nil:
@@ -356,12 +429,14 @@ func referenceText(r *Reference, deviation *float64, exact bool) string {
 	return fmt.Sprintf("%s (%+.1f)", r.Text, *deviation)
 }
 
-// measuredText writes a mean with its significant digits, and its standard error.
+// measuredText formats a mean and its standard error, both rounded to the second significant digit of the error.
 func measuredText(r Row) string {
 	if r.StdErr == nil {
 		return strconv.FormatFloat(r.Mean, 'g', 6, 64)
 	}
-	const digits = 2 // of the error
-	decimals := max(0, digits-1-int(math.Floor(math.Log10(*r.StdErr))))
+
+	const errorDigits = 2
+	exponent := int(math.Floor(math.Log10(*r.StdErr)))
+	decimals := max(0, errorDigits-1-exponent)
 	return fmt.Sprintf("%.*f ±%.*f", decimals, r.Mean, decimals, *r.StdErr)
 }

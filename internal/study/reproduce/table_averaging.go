@@ -4,12 +4,20 @@ import "math"
 
 // averaging measures how fast the variance falls when pairs of nodes take the mean of their values.
 func averaging(quick bool) Table {
-	factor := func(value float64, formula, other string) []figure {
-		return []figure{{Quantity: "factor", measured: "variance_factor",
-			Paper: computed(value), Origin: PaperFormula, Formula: formula, Independent: printed(other)}}
+	factor := func(value float64, formula, independent string) []figure {
+		return []figure{{
+			Quantity:    "factor",
+			measured:    "variance_factor",
+			Paper:       computed(value),
+			Origin:      PaperFormula,
+			Formula:     formula,
+			Independent: printed(independent),
+		}}
 	}
+
 	return Table{
-		Name: "averaging", Title: "push-pull averaging: variance factor per cycle",
+		Name:  "averaging",
+		Title: "push-pull averaging: variance factor per cycle",
 		Source: "formulas of Jelasity, Montresor, Babaoglu, ACM TOCS 2005, section 3 (" + fromMemory + ")" +
 			secondTargets,
 		Setting: "complete graph of 100,000 nodes, values uniform in [0, 1), 20 cycles. The factor is " +

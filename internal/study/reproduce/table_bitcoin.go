@@ -13,8 +13,10 @@ import (
 func bitcoin(quick bool) Table {
 	const transactions = " --protocol inv --param relay=transactions --size 192 --from random " +
 		"--metrics t_90,t_100,inv_per_link,inv_announce_share"
+
 	small := series{
-		args: "dial 8 -n 1000 --latency 50ms" + transactions, runs: pick(quick, 50, 100),
+		args: "dial 8 -n 1000 --latency 50ms" + transactions,
+		runs: pick(quick, 50, 100),
 		points: []point{{name: "1,000 nodes", figures: []figure{
 			target("t_90", ReimplementedTarget, "7.8").withinPercent(6),
 			target("t_100", ReimplementedTarget, "9.6").withinPercent(6),
@@ -23,35 +25,42 @@ func bitcoin(quick bool) Table {
 				byFormula("the share of announcements in the bytes, 8×36 / (8×36 + 36 + 192)"),
 		}}},
 	}
+
 	large := series{
-		args: "dial 8 -n 110000 --reachable 10000 --latency 10ms" + transactions, runs: 6, measure: firstInvRun,
+		args:    "dial 8 -n 110000 --reachable 10000 --latency 10ms" + transactions,
+		runs:    6,
+		measure: firstInvRun,
 		points: []point{{name: "110,000 nodes", figures: []figure{
 			target("t_90 from inv", PublishedTarget, "8.60").withinPercent(8),
 			target("t_100 from inv", PublishedTarget, "14.9").withinPercent(8),
 			target("inv per link", PublishedTarget, "1.00").withinPercent(8).from("inv_per_link"),
 		}}},
 	}
+
 	return Table{
-		Name: "bitcoin", Title: "Bitcoin's transaction relay: delivery times and announcements",
+		Name:  "bitcoin",
+		Title: "Bitcoin's transaction relay: delivery times and announcements",
 		Source: "the simulator Hyperion (github.com/sr-gi/hyperion, pull request 53) for 110,000 nodes; for " +
 			"1,000 nodes our own formula, and " + IndependentSource,
 		Setting: "each node dials 8 reachable nodes; one transaction of 192 bytes from a random node, with " +
 			"Bitcoin Core's timers; times in seconds. Of 1,000 nodes all are reachable, and the latency is 50 ms. " +
 			"Of 110,000 nodes 10,000 are reachable, and the latency is 10 ms. Their times count from the first " +
 			"inv, as in Hyperion; the command below prints them from the publication",
-		series: []series{small, large}[:pick(quick, 1, 2)],
+		series: pick(quick, []series{small}, []series{small, large}),
 	}
 }
 
-// firstInvRun makes a run, and adds its times without the wait of the origin for its first timer.
+// firstInvRun makes a run, and adds the delivery times counted from the first inv. They exclude the time for which
+// the origin waits for its first timer.
 func firstInvRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
-	wait := -1.0
+	wait := -1.0 // the seconds from the publication to the first inv; negative until that inv is sent
 	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
 		if wait < 0 && r.Kind == trace.Sent && r.Packet.Kind.Declared == inv.Inv {
 			wait = (r.At - cfg.Messages[0].At).Seconds()
 		}
 	})
 	r, err := w.Run(ctx, cfg)
+
 	measured := make(map[string]float64)
 	for _, name := range []string{"t_90", "t_100"} {
 		if value, ok := r.Value(name); ok {

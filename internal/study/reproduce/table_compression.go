@@ -15,19 +15,22 @@ import (
 const (
 	twoCompressingNodes = "line -n 2 --protocol dedup --compress --metrics payload_bytes "
 	helloWorld          = "Hello World"
-	// relayOverhead is the size of a relay from node 1 without its text, and timeDigits that of the time in it.
-	relayOverhead, timeDigits = 39, 19
+
+	relayOverhead = 39 // the bytes in a relay from node 1, without its text
+	timeDigits    = 19 // the part of relayOverhead that is the time of the message
 )
 
-// compression measures what DEFLATE saves. data may be nil.
+// compression measures how many bytes DEFLATE saves. If data is nil, the result for Spambase is omitted.
 func compression(quick bool, data *Spambase) Table {
 	runs := pick(quick, 3, 20)
 	var entropies []point
 	for _, bits := range pick(quick, []int{4, 6}, []int{1, 2, 3, 4, 5, 6}) {
 		entropies = append(entropies, entropyPoint(bits))
 	}
+
 	return Table{
-		Name: "compression", Title: "Compression: entropy, short texts and batches",
+		Name:  "compression",
+		Title: "Compression: entropy, short texts and batches",
 		Source: "our own derivation from the entropy of the texts; for single texts, Go's compress/flate, " +
 			"measured for this project",
 		Setting: "one node sends to another. A ratio is the bytes with --compress, divided by those without. " +
@@ -38,8 +41,10 @@ func compression(quick bool, data *Spambase) Table {
 			{args: twoCompressingNodes + "--size 100KB --entropy *", runs: runs, measure: ratioRun, points: entropies},
 			singleTexts(runs, data),
 			{
-				args: twoCompressingNodes + "--size 32 --messages 500 --rate 1000 --param linger=*",
-				runs: runs, measure: ratioRun, points: batchingPoints(32),
+				args:    twoCompressingNodes + "--size 32 --messages 500 --rate 1000 --param linger=*",
+				runs:    runs,
+				measure: ratioRun,
+				points:  batchingPoints(32),
 			},
 		},
 	}
@@ -58,16 +63,19 @@ func entropyPoint(bits int) point {
 
 func batchingPoints(size float64) []point {
 	line := size + relayOverhead
-	return []point{{value: "0", name: "32 bytes, one by one", figures: []figure{
-		formulaTarget("ratio", 1, "the text saves at most 8 bytes, and a frame has more overhead"),
-	}}, {value: "100ms", name: "in batches of 100", figures: []figure{
-		target("ratio", FormulaTarget, fmt.Sprintf("%.2f to %.2f", size*6/8/line, (size+timeDigits)/line)).
-			byFormula("of a line of 71 bytes, at least the 24 bytes of entropy remain, and at most the text and " +
-				"the 19 digits of the time, because all else repeats"),
-	}}}
+	least, most := size*6/8/line, (size+timeDigits)/line
+	batched := target("ratio", FormulaTarget, fmt.Sprintf("%.2f to %.2f", least, most)).
+		byFormula("of a line of 71 bytes, at least the 24 bytes of entropy remain, and at most the text and " +
+			"the 19 digits of the time, because all else repeats")
+	unbatched := formulaTarget("ratio", 1, "the text saves at most 8 bytes, and a frame has more overhead")
+
+	return []point{
+		{value: "0", name: "32 bytes, one by one", figures: []figure{unbatched}},
+		{value: "100ms", name: "in batches of 100", figures: []figure{batched}},
+	}
 }
 
-// singleTexts has the figures of a short text and, if there is a file, of Spambase.
+// singleTexts returns the series that compresses a short text and, unless data is nil, each row of Spambase.
 func singleTexts(runs int, data *Spambase) series {
 	const hello, rows = "DEFLATE bytes", "DEFLATE ratio"
 	figures := []figure{
@@ -77,16 +85,21 @@ func singleTexts(runs int, data *Spambase) series {
 	if data != nil {
 		figures = append(figures, target(rows, MeasuredTarget, "0.36").within(0.02).labeled("Spambase rows, ratio"))
 	}
+
 	ratioOfRows := sync.OnceValue(func() float64 { return deflateRows(data.content) })
 	return series{
-		args: twoCompressingNodes + fmt.Sprint("--size ", len(helloWorld)), runs: runs,
+		args:   twoCompressingNodes + fmt.Sprint("--size ", len(helloWorld)),
+		runs:   runs,
 		points: []point{{name: "single texts", figures: figures}},
 		measure: func(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
 			run, err := ratioRun(ctx, w, cfg)
 			if err != nil {
 				return run, err
 			}
-			run.Measured[hello] = float64(len(new(wire.Compressor).Deflate([]byte(helloWorld))))
+
+			var compressor wire.Compressor
+			deflated := compressor.Deflate([]byte(helloWorld))
+			run.Measured[hello] = float64(len(deflated))
 			if data != nil {
 				run.Measured[rows] = ratioOfRows()
 			}
@@ -95,7 +108,7 @@ func singleTexts(runs int, data *Spambase) series {
 	}
 }
 
-// ratioRun makes a run without compression and with it.
+// ratioRun makes a run without compression and a run with it, and adds the ratio of their payload bytes.
 func ratioRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
 	var sent [2]float64
 	for i, compress := range []bool{false, true} {
@@ -114,7 +127,8 @@ func deflateRows(content []byte) float64 {
 	var compressor wire.Compressor
 	plain, compressed := 0, 0
 	for row := range bytes.FieldsFuncSeq(content, func(r rune) bool { return r == '\n' || r == '\r' }) {
-		plain, compressed = plain+len(row), compressed+len(compressor.Deflate(row))
+		plain += len(row)
+		compressed += len(compressor.Deflate(row))
 	}
 	return float64(compressed) / float64(plain)
 }

@@ -11,6 +11,7 @@ const (
 		"sites that never receive the update; m: updates sent per site; t_avg: mean rounds until a site " +
 		"receives it; t_last: rounds until the last site receives it"
 
+		// unresolvedMean and fewRuns explain why our t_avg differs from the paper's.
 	unresolvedMean = "unresolved: the paper's t_avg is higher than the mean over the sites that receive " +
 		"the update, which must be near log2 n (10 rounds), as it is in table 3. A mean over the messages " +
 		"sent does not match either"
@@ -43,8 +44,11 @@ func demers2(quick bool) Table {
 }
 
 func demers3(quick bool) Table {
-	t := Table{Name: "demers3", Title: "rumor mongering: pull, feedback, counter",
-		Source: "table 3 (" + fromMemory + ")"}
+	t := Table{
+		Name:   "demers3",
+		Title:  "rumor mongering: pull, feedback, counter",
+		Source: "table 3 (" + fromMemory + ")",
+	}
 	return demers(quick, t, "--param mode=pull", fewRuns, [][2]string{
 		{"0.031    2.7 9.97  17.6", "0.0315±.0003     2.700±.002 10.18±.06 17.59±.09"},
 		{"0.00058  4.5 10.07 15.4", "0.00057±.00003   4.487±.002 10.09±.06 15.25±.08"},
@@ -52,27 +56,40 @@ func demers3(quick bool) Table {
 	})
 }
 
-// demers completes a table with a row for each k from 1. Its values s, m, t_avg and t_last are from the
-// paper, and then from the independent implementation. explanation says why t_avg differs.
+// demers completes a table with one point for each of the rows, which are for k = 1, 2, and so on. A row has two
+// strings with the values s, m, t_avg and t_last: the first is from the paper, and the second from the independent
+// implementation. explanation says why our t_avg differs from the paper's.
 func demers(quick bool, t Table, params, explanation string, rows [][2]string) Table {
 	s := series{
 		args: "full -n 1000 --synchronous --protocol rumor " + params +
 			" --param k=* --metrics residue,traffic,t_avg,t_last",
 		runs: pick(quick, 60, 2000),
 	}
-	for i, row := range rows[:pick(quick, 2, len(rows))] {
-		paper, other := strings.Fields(row[0]), strings.Fields(row[1])
-		k := strconv.Itoa(i + 1)
-		s.points = append(s.points, point{k, "k=" + k, []figure{
-			{Quantity: "s", measured: "residue", Paper: printed(paper[0]), Origin: Published,
-				Independent: printed(other[0])},
-			{Quantity: "m", measured: "traffic", Paper: printed(paper[1]), Origin: Published,
-				Independent: printed(other[1])},
-			{Quantity: "t_avg", Paper: printed(paper[2]), Origin: Published, Independent: printed(other[2]),
-				explanation: explanation},
-			{Quantity: "t_last", Paper: printed(paper[3]), Origin: Published, Independent: printed(other[3])},
-		}})
+
+	if quick {
+		rows = rows[:2]
 	}
-	t.Source, t.Setting, t.series = demersSource+", "+t.Source+secondTargets, demersSetting, []series{s}
+	for i, row := range rows {
+		paper, independent := strings.Fields(row[0]), strings.Fields(row[1])
+		figures := []figure{
+			{Quantity: "s", measured: "residue"},
+			{Quantity: "m", measured: "traffic"},
+			{Quantity: "t_avg", explanation: explanation},
+			{Quantity: "t_last"},
+		}
+		for column := range figures {
+			f := &figures[column]
+			f.Paper = printed(paper[column])
+			f.Origin = Published
+			f.Independent = printed(independent[column])
+		}
+
+		k := strconv.Itoa(i + 1)
+		s.points = append(s.points, point{value: k, name: "k=" + k, figures: figures})
+	}
+
+	t.Source = demersSource + ", " + t.Source + secondTargets
+	t.Setting = demersSetting
+	t.series = []series{s}
 	return t
 }

@@ -10,15 +10,47 @@ import (
 	"gossip/internal/study/experiment"
 )
 
-// demers45 has the uniform rows of two tables. The others need the map of a network that was never published.
+// demers45 reproduces the rows with uniformly chosen partners in tables 4 and 5 of Demers et al. The other rows need
+// the map of a network that was never published.
 func demers45(quick bool) Table {
+	published := func(quantity, paper, independent string) figure {
+		return figure{Quantity: quantity, Paper: printed(paper), Origin: Published, Independent: printed(independent)}
+	}
+	unlimited := []figure{
+		published("t_last", "7.8", "7.82±.05"),
+		published("t_avg", "5.3", "5.33"),
+		{Quantity: "conversations", equals: "one", Origin: Derived, Formula: "every site makes 1 contact per round"},
+	}
+
 	const sites = 300
-	// notCalled is the chance that no other site contacts a site.
+	// notCalled is the probability that no other site contacts a site.
 	notCalled := math.Pow(1-1.0/(sites-1), sites-1)
-	// The paper has means over links, 3.7 and 5.9, both with an error of 0.05.
-	compare := &Reference{Text: "3.7/5.9", Value: 3.7 / 5.9, StdErr: 3.7 / 5.9 * math.Hypot(.05/3.7, .05/5.9)}
+	// The paper gives the mean comparisons per link: 3.7 in table 5 and 5.9 in table 4, each with an error of 0.05.
+	ratio := &Reference{Text: "3.7/5.9", Value: 3.7 / 5.9, StdErr: 3.7 / 5.9 * math.Hypot(.05/3.7, .05/5.9)}
+	limited := []figure{
+		published("t_last", "11.0", "11.1±.1"),
+		published("t_avg", "7.0", "7.09"),
+		{
+			Quantity:    "conversations",
+			Paper:       computed(1 - notCalled),
+			Origin:      Derived,
+			Formula:     "1 - (1-1/(n-1))^(n-1)",
+			Independent: printed("0.632"),
+		},
+		{
+			Quantity: "to table 4",
+			label:    "ratio to table 4",
+			measured: "conversations",
+			Paper:    ratio,
+			Origin:   Published,
+			note: "the paper counts comparisons per link and we count them per site, so this " +
+				"row compares the ratio of table 5 to table 4",
+		},
+	}
+
 	return Table{
-		Name: "demers45", Title: "anti-entropy: push-pull, uniform partners",
+		Name:  "demers45",
+		Title: "anti-entropy: push-pull, uniform partners",
 		Source: demersSource + ", tables 4 and 5, uniform rows (" + fromMemory + "); the conversations " +
 			"per site are our own derivation" + secondTargets,
 		Setting: "complete graph of 300 sites, synchronous rounds, one update; no connection limit " +
@@ -27,28 +59,11 @@ func demers45(quick bool) Table {
 		series: []series{{
 			args: "full -n 300 --synchronous --protocol antientropy --connection-limit * " +
 				"--metrics t_last,t_avg",
-			runs: pick(quick, 30, 400), measure: conversationRun,
+			runs:    pick(quick, 30, 400),
+			measure: conversationRun,
 			points: []point{
-				{"0", "no limit", []figure{
-					{Quantity: "t_last", Paper: printed("7.8"), Origin: Published,
-						Independent: printed("7.82±.05")},
-					{Quantity: "t_avg", Paper: printed("5.3"), Origin: Published,
-						Independent: printed("5.33")},
-					{Quantity: "conversations", equals: "one", Origin: Derived,
-						Formula: "every site makes 1 contact per round"},
-				}},
-				{"1", "limit 1", []figure{
-					{Quantity: "t_last", Paper: printed("11.0"), Origin: Published,
-						Independent: printed("11.1±.1")},
-					{Quantity: "t_avg", Paper: printed("7.0"), Origin: Published,
-						Independent: printed("7.09")},
-					{Quantity: "conversations", Paper: computed(1 - notCalled), Origin: Derived,
-						Formula: "1 - (1-1/(n-1))^(n-1)", Independent: printed("0.632")},
-					{Quantity: "to table 4", label: "ratio to table 4", measured: "conversations",
-						Paper: compare, Origin: Published,
-						note: "the paper counts comparisons per link and we count them per site, so this " +
-							"row compares the ratio of table 5 to table 4"},
-				}},
+				{value: "0", name: "no limit", figures: unlimited},
+				{value: "1", name: "limit 1", figures: limited},
 			},
 		}},
 	}
@@ -59,14 +74,15 @@ func conversationRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experi
 	var counted contactCount
 	cfg.Observer = &counted
 	r, err := w.Run(ctx, cfg)
+
 	perRound := float64(counted.contacts) / (float64(cfg.Graph.Len()) * r.Time)
 	return experiment.Run{Result: r, Measured: map[string]float64{"conversations": perRound, "one": 1}}, err
 }
 
-// contactCount is a trace.Observer that counts the contacts of nodes: what they send right after their timer
-// has fired.
+// contactCount is a trace.Observer that counts contacts. A contact is a packet that a node sends right after its
+// timer has fired.
 type contactCount struct {
-	acting   gossip.NodeID // the node whose timer has just fired; 0: none
+	acting   gossip.NodeID // the node whose timer has just fired; 0 if there is none
 	contacts int
 }
 

@@ -6,10 +6,11 @@ import (
 	"slices"
 )
 
-// droppers measures flooding and GossipSub among nodes that forward nothing, or nothing that counts.
+// droppers measures flooding and GossipSub when some nodes forward no messages, or only messages that are rejected.
 func droppers(quick bool) Table {
 	return Table{
-		Name: "droppers", Title: "Nodes that forward nothing: flooding, signatures, topics and GossipSub",
+		Name:   "droppers",
+		Title:  "Nodes that forward nothing: flooding, signatures, topics and GossipSub",
 		Source: "percolation on random regular graphs; for GossipSub " + librarySource,
 		Setting: "all figures are those of the honest nodes; times in seconds. With flooding (dedup) on random 4, " +
 			"half of the nodes drop messages, or change signed ones; on random 20, a tenth subscribe to the " +
@@ -28,10 +29,12 @@ func floodingAmongDroppers(quick bool) []series {
 		coverage := target("coverage", FormulaTarget, fmt.Sprintf("%.2f", reached*reached)).
 			within(0.06).byFormula(formula)
 		return series{
-			args: fmt.Sprintf("random %d %s --protocol dedup --from random --messages 25", degree, args),
-			runs: pick(quick, 10, 30), points: []point{{name: name, figures: append([]figure{coverage}, more...)}},
+			args:   fmt.Sprintf("random %d %s --protocol dedup --from random --messages 25", degree, args),
+			runs:   pick(quick, 10, 30),
+			points: []point{{name: name, figures: append([]figure{coverage}, more...)}},
 		}
 	}
+
 	return []series{
 		flooding("dedup, 50% drop", "-n 1000 --fault 'drop 50%'", 4, 0.5),
 		flooding("signed, 50% corrupt", "-n 1000 --fault 'corrupt 50%' --signed", 4, 0.5,
@@ -42,20 +45,24 @@ func floodingAmongDroppers(quick bool) []series {
 }
 
 // giantComponent returns the fraction of the forwarding nodes that are connected with each other, in a large
-// random regular graph in which a fraction of the nodes is silent.
+// random regular graph in which some nodes forward nothing. silent is the fraction of such nodes.
 func giantComponent(degree int, silent float64) float64 {
-	u := 0.0 // the chance that a link does not lead to the component
+	u := 0.0 // the probability that a link does not lead to the component, found by fixed-point iteration
 	for range 1000 {
 		u = silent + (1-silent)*math.Pow(u, float64(degree-1))
 	}
 	return 1 - math.Pow(u, float64(degree))
 }
 
-// meshAmongDroppers has its targets from scripts/libp2p. The tolerances allow for the errors of both means.
+// meshAmongDroppers returns the series for GossipSub, whose targets were measured with scripts/libp2p. The tolerances
+// allow for the errors of both the library's mean and ours.
 func meshAmongDroppers(quick bool) []series {
-	const args, places = smallMessages + "--fault 'drop 70%' ", "gossipsub_byzantine_fraction"
+	const args = smallMessages + "--fault 'drop 70%' "
+	const meshFraction = "gossipsub_byzantine_fraction"
+
 	return []series{{
-		args: args + "--param mcache_gossip=* --messages 20", runs: pick(quick, 30, 200),
+		args: args + "--param mcache_gossip=* --messages 20",
+		runs: pick(quick, 30, 200),
 		points: []point{
 			{value: "0", name: "GossipSub, no IHAVE", figures: []figure{
 				target("coverage", MeasuredTarget, "0.757").within(0.04),
@@ -63,13 +70,14 @@ func meshAmongDroppers(quick bool) []series {
 			{value: "3", name: "with IHAVE", figures: []figure{
 				target("coverage", MeasuredTarget, "1").within(0.01),
 				target("t_avg", MeasuredTarget, "0.374").withinPercent(15),
-				target("droppers in mesh", MeasuredTarget, "0.706").within(0.02).from(places),
+				target("droppers in mesh", MeasuredTarget, "0.706").within(0.02).from(meshFraction),
 			}},
 		},
 	}, {
-		args: args + "--param scoring=true --messages 180 --warmup 160", runs: pick(quick, 10, 100),
+		args: args + "--param scoring=true --messages 180 --warmup 160",
+		runs: pick(quick, 10, 100),
 		points: []point{{name: "with scoring", figures: []figure{
-			target("droppers in mesh", MeasuredTarget, "0.036").within(0.015).from(places),
+			target("droppers in mesh", MeasuredTarget, "0.036").within(0.015).from(meshFraction),
 			target("t_avg", MeasuredTarget, "0.158").withinPercent(15),
 		}}},
 	}}

@@ -10,32 +10,53 @@ import (
 	"gossip/topology"
 )
 
-// flood measures the time and the copies of flooding. Theory gives both exactly for each run.
+// flood measures how long flooding takes, and how many copies it sends. Theory gives both exactly for each run.
 func flood(quick bool) Table {
+	all := []series{
+		floodSeries(1000, pick(quick, 10, 100), "11 to 13", "6 to 7", "5"),
+		floodSeries(10_000, 50, "15 to 16", "8 to 9", "6 to 7"),
+		floodSeries(100_000, 20, "19 to 20", "10", "7 to 8"),
+	}
+	if quick {
+		all = all[:1]
+	}
+
 	return Table{
-		Name: "flood", Title: "flooding: time and payload on random regular graphs",
+		Name:   "flood",
+		Title:  "flooding: time and payload on random regular graphs",
 		Source: "our own derivation, exact for each graph (breadth-first search)" + secondTargets,
 		Setting: "protocol dedup, one message from node 1, latency 1 s, a new graph in each run. time: " +
 			"seconds to full coverage; payload: copies sent. Both must match the expected value in every run",
-		series: []series{
-			floodSeries(1000, pick(quick, 10, 100), "11 to 13", "6 to 7", "5"),
-			floodSeries(10_000, 50, "15 to 16", "8 to 9", "6 to 7"),
-			floodSeries(100_000, 20, "19 to 20", "10", "7 to 8"),
-		}[:pick(quick, 1, 3)],
+		series: all,
 	}
 }
 
-// floodSeries has random graphs of degree 3, 5 and 8. others are their eccentricities, over 200 nodes each.
-func floodSeries(n, runs int, others ...string) series {
-	s := series{runs: runs, measure: floodRun, args: fmt.Sprintf(
-		"random * -n %d --latency 1s --protocol dedup --metrics t_100,payload_messages", n)}
+// floodSeries floods random graphs of degree 3, 5 and 8. For each degree, eccentricities has the range that the
+// independent implementation found over 200 nodes.
+func floodSeries(n, runs int, eccentricities ...string) series {
+	s := series{
+		args:    fmt.Sprintf("random * -n %d --latency 1s --protocol dedup --metrics t_100,payload_messages", n),
+		runs:    runs,
+		measure: floodRun,
+	}
+
 	for i, degree := range []string{"3", "5", "8"} {
-		s.points = append(s.points, point{degree, "random " + degree + " " + powerText(n), []figure{
-			{Quantity: "time", measured: "t_100", equals: "eccentricity",
-				Origin: Derived, Formula: "eccentricity of the origin", Independent: printed(others[i])},
-			{Quantity: "payload", measured: "payload_messages", equals: "links",
-				Origin: Derived, Formula: "sum of degrees - (n-1)"},
-		}})
+		figures := []figure{{
+			Quantity:    "time",
+			measured:    "t_100",
+			equals:      "eccentricity",
+			Origin:      Derived,
+			Formula:     "eccentricity of the origin",
+			Independent: printed(eccentricities[i]),
+		}, {
+			Quantity: "payload",
+			measured: "payload_messages",
+			equals:   "links",
+			Origin:   Derived,
+			Formula:  "sum of degrees - (n-1)",
+		}}
+		name := "random " + degree + " " + powerText(n)
+		s.points = append(s.points, point{value: degree, name: name, figures: figures})
 	}
 	return s
 }
@@ -50,10 +71,11 @@ func floodRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Ru
 	}}, err
 }
 
-// eccentricity returns the distance, in edges, from a node to the farthest one. source is an index.
+// eccentricity returns the distance, in edges, from the node with the index source to the farthest node.
 func eccentricity(g *topology.Graph, source int) int {
-	distance := slices.Repeat([]int{-1}, g.Len()) // -1: not visited yet
+	distance := slices.Repeat([]int{-1}, g.Len()) // -1 means not visited yet
 	distance[source] = 0
+
 	queue := []int{source}
 	for k := 0; k < len(queue); k++ {
 		for j := range g.Neighbors(queue[k]).All() {
@@ -63,5 +85,7 @@ func eccentricity(g *topology.Graph, source int) int {
 			}
 		}
 	}
-	return distance[queue[len(queue)-1]]
+
+	farthest := queue[len(queue)-1]
+	return distance[farthest]
 }

@@ -8,7 +8,7 @@ import (
 )
 
 const (
-	// libraryNetwork is the network on which go-libp2p-pubsub was measured.
+	// libraryNetwork holds the arguments for the network on which go-libp2p-pubsub was measured.
 	libraryNetwork = "random 20 --protocol gossipsub --latency 20ms..100ms --latency-per link --from random "
 	smallMessages  = libraryNetwork + "-n 100 --size 200 --rate 2 "
 	ethereumParams = "--param d=8 --param d_low=6 --param heartbeat_interval=700ms --param mcache_len=6 "
@@ -19,7 +19,9 @@ const (
 func gossipSub(quick bool) Table {
 	small := func(name, params, mesh, copies, hops, average, last string) series {
 		return series{
-			args: smallMessages + params + "--messages 30", runs: pick(quick, 8, 30), measure: copiesRun,
+			args:    smallMessages + params + "--messages 30",
+			runs:    pick(quick, 8, 30),
+			measure: copiesRun,
 			points: []point{{name: name, figures: []figure{
 				target("mesh size", MeasuredTarget, mesh).within(0.5).from("gossipsub_mesh"),
 				target("copies", MeasuredTarget, copies).within(0.5),
@@ -30,14 +32,18 @@ func gossipSub(quick bool) Table {
 			}}},
 		}
 	}
+
 	large := func(idontwant, name, copies, average string) point {
 		return point{value: idontwant, name: name, figures: []figure{
 			target("copies", MeasuredTarget, copies).within(0.7),
 			target("t_avg", MeasuredTarget, average).withinPercent(25),
 		}}
 	}
+
 	return Table{
-		Name: "gossipsub", Title: "GossipSub: mesh, copies and delivery times", Source: librarySource,
+		Name:   "gossipsub",
+		Title:  "GossipSub: mesh, copies and delivery times",
+		Source: librarySource,
 		Setting: "100 nodes with 20 peers each, 20..100 ms for each direction of a link, and 2 messages of 200 " +
 			"bytes per second from random nodes; times in seconds. Copies are arrivals for each delivery " +
 			"(rmr + 1), and announced IDs are per node and message. Large messages have 128 KiB, and come every " +
@@ -49,16 +55,18 @@ func gossipSub(quick bool) Table {
 			{
 				args: libraryNetwork + ethereumParams + "--param idontwant=* -n 50 --size 128KiB " +
 					"--upload 50Mbit --rate 0.333 --messages 10",
-				runs: pick(quick, 8, 30), measure: copiesRun,
+				runs:    pick(quick, 8, 30),
+				measure: copiesRun,
 				points: []point{
-					large("false", "large, v1.1", "8.4", "0.50"), large("true", "large, IDONTWANT", "6.1", "0.52"),
+					large("false", "large, v1.1", "8.4", "0.50"),
+					large("true", "large, IDONTWANT", "6.1", "0.52"),
 				},
 			},
 		},
 	}
 }
 
-// copiesRun makes a run, and adds the arrivals for each delivery.
+// copiesRun makes a run, and adds the number of arrivals per delivery.
 func copiesRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
 	r, err := w.Run(ctx, cfg)
 	rmr, _ := r.Value("rmr")

@@ -5,7 +5,8 @@ import (
 	"slices"
 )
 
-// incidents compares the faults of incidents with the real memberlist; see scripts/memberlist.
+// incidents compares the simulator with the real memberlist under the faults of typical incidents. The targets were
+// measured with scripts/memberlist.
 func incidents(quick bool) Table {
 	all := [][]series{
 		incident("rack loses 20% outgoing", 50, "cut 10% -> rest by 20%",
@@ -23,19 +24,26 @@ func incidents(quick bool) Table {
 		incident("50% outgoing, 100 nodes", 100, "cut 10% -> rest by 50%",
 			ranged{"43", 32, 53}, ranged{"36", 27, 46}, ranged{"0", 0, 0.8}, ranged{"0", 0, 0.8}),
 	}
+
+	// The fourth incident, in which a rack stalls, has one more figure in its first series.
 	stalls := &all[3][0].points[0]
-	stalls.figures = append(stalls.figures, measured("false_positives", "407")...)
+	stalls.figures = append(stalls.figures, libraryTarget("false_positives", "407"))
+	if quick {
+		all = all[:5]
+	}
+
 	return Table{
-		Name: "incidents", Title: "memberlist in incidents: lossy racks, blocked UDP, stalls and starved nodes",
+		Name:   "incidents",
+		Title:  "memberlist in incidents: lossy racks, blocked UDP, stalls and starved nodes",
 		Source: "hashicorp/memberlist v0.7.0, run for this project in virtual time",
-		Setting: "the LAN configuration, 50 nodes unless a row says otherwise, and a latency of 1 ms; a rack is 10% of " +
-			"the nodes. Rows count false_suspicions and false_alarms (deaths) in 2 minutes, about the affected nodes " +
-			"and about the others. Brackets have the range for a mean of 20 runs",
-		series: slices.Concat(all[:pick(quick, 5, len(all))]...),
+		Setting: "the LAN configuration, 50 nodes unless a row says otherwise, and a latency of 1 ms; a rack is " +
+			"10% of the nodes. Rows count false_suspicions and false_alarms (deaths) in 2 minutes, about the " +
+			"affected nodes and about the others. Brackets have the range for a mean of 20 runs",
+		series: slices.Concat(all...),
 	}
 }
 
-// ranged is a mean of the real library, with the range in which that of the simulator must lie.
+// ranged is a mean that was measured on the real library, with the range in which the simulator's mean must lie.
 type ranged struct {
 	mean      string
 	low, high float64
@@ -43,11 +51,12 @@ type ranged struct {
 
 func (r ranged) figure(quantity, measured string) figure {
 	f := target(quantity, MeasuredTarget, r.mean).from(measured)
-	f.Bounds, f.Tolerance = &[2]float64{r.low, r.high}, fmt.Sprintf("[%v, %v]", r.low, r.high)
+	f.Bounds = &[2]float64{r.low, r.high}
+	f.Tolerance = fmt.Sprintf("[%v, %v]", r.low, r.high)
 	return f
 }
 
-// incident returns a series for the affected nodes, and one for the healthy ones.
+// incident returns two series: one about the nodes that the fault affects, and one about the healthy nodes.
 func incident(name string, nodes int, fault string,
 	suspicions, healthySuspicions, deaths, healthyDeaths ranged) []series {
 	among := func(group string, suspicions, deaths ranged) series {

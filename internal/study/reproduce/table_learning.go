@@ -11,8 +11,8 @@ import (
 
 const learningArgs = "full -n 100 --protocol learning --synchronous --metrics test_error --param mode=* --until "
 
-// learning compares the test errors of the four modes with their targets. Those are for Spambase; without it,
-// the table has only what can be derived for the synthetic data.
+// learning compares the test errors of the four modes with their targets, which are for Spambase. If data is nil,
+// the table has only the targets that can be derived for the synthetic data.
 func learning(quick bool, data *Spambase) Table {
 	t := Table{Name: "learning", Title: "Gossip learning: test error against federated learning and two baselines"}
 	if data == nil {
@@ -22,6 +22,7 @@ func learning(quick bool, data *Spambase) Table {
 		t.series = []series{syntheticLearning(quick)}
 		return t
 	}
+
 	t.Source = IndependentSource + ". " + spambaseCredit
 	t.Setting = "100 nodes, all of them peers; synchronous rounds; Spambase, with every tenth row for testing. " +
 		"The test error is the mean over the nodes. A federated cycle has two transfers per node, and a gossip " +
@@ -34,19 +35,26 @@ func learning(quick bool, data *Spambase) Table {
 	return t
 }
 
-// learningSeries has a target for each mode after some cycles.
+// learningSeries measures the test error of each mode after a number of cycles. The targets are for the modes gossip,
+// nomerge, federated and alone, in this order.
 func (s *Spambase) learningSeries(quick bool, cycles int, targets ...string) series {
 	all := series{
-		args: fmt.Sprint(learningArgs, cycles), runs: pick(quick, 3, 10), inputs: " --data " + text.ShellWord(s.path),
+		args:   fmt.Sprint(learningArgs, cycles),
+		runs:   pick(quick, 3, 10),
+		inputs: " --data " + text.ShellWord(s.path),
 		measure: func(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
 			cfg.Data = s.set
 			run.Result, err = w.Run(ctx, cfg)
 			return run, err
 		},
 	}
+
 	for i, mode := range []string{"gossip", "nomerge", "federated", "alone"} {
-		all.points = append(all.points, point{value: mode, name: fmt.Sprintf("%s, %d cycles", mode, cycles),
-			figures: []figure{target("test_error", ReimplementedTarget, targets[i]).within(0.012)}})
+		all.points = append(all.points, point{
+			value:   mode,
+			name:    fmt.Sprintf("%s, %d cycles", mode, cycles),
+			figures: []figure{target("test_error", ReimplementedTarget, targets[i]).within(0.012)},
+		})
 	}
 	return all
 }
@@ -56,11 +64,12 @@ func syntheticLearning(quick bool) series {
 		"the error of the best possible classifier, 0.6 Φ(−d/2 − ln(1.5)/d) + 0.4 Φ(−d/2 + ln(1.5)/d), for classes " +
 			"with 60% and 40% of the rows whose means are d = 2.98 standard deviations apart; the tolerance is 2.2 " +
 			"standard errors of an error that is measured on 500 test rows")
+
 	cycles := pick(quick, 15, 100)
 	s := series{args: fmt.Sprint(learningArgs, cycles), runs: pick(quick, 3, 10)}
 	for _, mode := range []string{"gossip", "federated"} {
-		s.points = append(s.points,
-			point{value: mode, name: fmt.Sprintf("%s, %d cycles", mode, cycles), figures: []figure{best}})
+		name := fmt.Sprintf("%s, %d cycles", mode, cycles)
+		s.points = append(s.points, point{value: mode, name: name, figures: []figure{best}})
 	}
 	return s
 }

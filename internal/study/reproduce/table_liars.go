@@ -6,10 +6,12 @@ import (
 	"slices"
 )
 
-// liars measures how far a few nodes that lie move a mean and a median, and how much of the views they take.
+// liars measures how far a few lying nodes shift a mean and a median, and what fraction of the entries in the views
+// of peer sampling they capture.
 func liars(quick bool) Table {
 	return Table{
-		Name: "liars", Title: "Nodes that lie: averaging, the median and peer sampling",
+		Name:   "liars",
+		Title:  "Nodes that lie: averaging, the median and peer sampling",
 		Source: "our derivations; for peer sampling, targets " + independentOnly,
 		Setting: "1,000 nodes; all figures are those of the honest ones. In the aggregations, on a complete graph " +
 			"in synchronous rounds, the liars claim 1,000,000 for 30 cycles, and the others have their IDs. In " +
@@ -20,7 +22,11 @@ func liars(quick bool) Table {
 }
 
 func liarsInAggregations(quick bool) []series {
-	const nodes, few, many, cycles = 1000, 10, 100, 30
+	const (
+		nodes     = 1000
+		cycles    = 30
+		few, many = 10, 100 // the two numbers of liars
+	)
 	pull := func(value, margin float64, formula string) []figure {
 		return []figure{target("pull", FormulaTarget, fmt.Sprintf("%.3f", value)).from("liar_pull").
 			within(margin).byFormula(formula)}
@@ -33,7 +39,8 @@ func liarsInAggregations(quick bool) []series {
 			points: []point{{name: fmt.Sprintf("%s, %d liars", protocol, count), figures: figures}},
 		}
 	}
-	const exposure = float64(few*cycles) / (nodes - few)
+
+	const exposure = float64(few*cycles) / (nodes - few) // kt/(n−k) in the formulas below
 	const misled = "the fraction x of the nodes that hold the lie: the least root of x (1−q)² = (1−x) q², where " +
 		"q = f + (1−f) x, for the fraction f of liars"
 	all := []series{
@@ -44,14 +51,19 @@ func liarsInAggregations(quick bool) []series {
 			"1 − e^(−kt/(2(n−k))), because a liar sends half of its weight in each cycle")),
 		among(many, "median", pull(misledFraction(float64(many)/nodes), 0.005, misled)),
 	}
-	return all[:pick(quick, 2, 4)]
+	if quick {
+		return all[:2]
+	}
+	return all
 }
 
-// misledFraction returns the fraction of the honest nodes that hold the value of the liars at any time, once the
-// median rule has agreed on another one. A node takes it from two such peers, and drops it for two others.
-func misledFraction(liars float64) (x float64) {
+// misledFraction returns the fraction of the honest nodes that hold the value of the liars at any given time, after
+// the median rule has converged on a different value. liars is the fraction of the nodes that lie. A node adopts the
+// lie if both peers that it samples hold the lie, and abandons the lie if neither does.
+func misledFraction(liars float64) float64 {
+	x := 0.0 // the result, found by fixed-point iteration
 	for range 1000 {
-		q := liars + (1-liars)*x
+		q := liars + (1-liars)*x // the probability that a peer holds the lie
 		x += (1-x)*q*q - x*(1-q)*(1-q)
 	}
 	return x
@@ -69,6 +81,7 @@ func liarsInViews(quick bool) []series {
 			points: []point{{name: fmt.Sprintf("%s, %d cycles", name, cycles), figures: []figure{f}}},
 		}
 	}
+
 	const asInTarget = " --param refresh=append --param reconnect=0"
 	const defaults = "by default, a younger entry for a known member does not protect it from being swapped " +
 		"out, and nodes also contact members that have left their views; both work against the liars"
@@ -80,5 +93,8 @@ func liarsInViews(quick bool) []series {
 		after(10, "with heal=15", asInTarget+" --param heal=15", share("0.43").
 			forComparison("the target is for heal=0; healing keeps the youngest entries, and liars claim the age 0")),
 	}
-	return all[:pick(quick, 1, 5)]
+	if quick {
+		return all[:1]
+	}
+	return all
 }

@@ -13,31 +13,31 @@ import (
 
 // plumtreeTable measures how Plumtree builds its tree, message by message.
 func plumtreeTable(quick bool) Table {
-	n, messages := pick(quick, 1000, 10_000), pick(quick, 10, 100)
+	n := pick(quick, 1000, 10_000)
+	messages := pick(quick, 10, 100)
+
 	p := point{name: "random 5 " + powerText(n)}
-	for _, i := range []int{1, 2, 10, 100} {
-		if i > messages {
-			continue
+	for _, number := range []int{1, 2, 10, 100} {
+		if number <= messages {
+			p.figures = append(p.figures, plumtreeMessageFigures(quick, number)...)
 		}
-		rmr := figure{Quantity: fmt.Sprintf("RMR of message %d", i), equals: "nothing",
-			Origin: Derived, Formula: "0, because a tree delivers no duplicates"}
-		if i == 1 {
-			rmr.equals, rmr.Formula = "first", "(sum of degrees - (n-1))/(n-1) - 1, d-2 in the limit"
-		}
-		ldh := figure{Quantity: fmt.Sprintf("LDH of message %d", i), equals: "eccentricity",
-			Origin: Derived, Formula: "eccentricity of the origin"}
-		if !quick {
-			rmr.Independent, ldh.Independent = printed(pick(i == 1, "2.998", "0")), printed("9")
-		}
-		p.figures = append(p.figures, rmr, ldh)
 	}
-	p.figures = append(p.figures,
-		figure{Quantity: "PRUNE", equals: "outside",
-			Origin: Derived, Formula: "one packet per duplicate of message 1"},
-		figure{Quantity: "IHAVE of the last", label: "IHAVE, last message", equals: "outside",
-			Origin: Derived, Formula: "one packet in each direction of every link outside the tree"})
+	p.figures = append(p.figures, figure{
+		Quantity: "PRUNE",
+		equals:   "outside",
+		Origin:   Derived,
+		Formula:  "one packet per duplicate of message 1",
+	}, figure{
+		Quantity: "IHAVE of the last",
+		label:    "IHAVE, last message",
+		equals:   "outside",
+		Origin:   Derived,
+		Formula:  "one packet in each direction of every link outside the tree",
+	})
+
 	return Table{
-		Name: "plumtree", Title: "Plumtree: redundancy and last delivery hop per message",
+		Name:  "plumtree",
+		Title: "Plumtree: redundancy and last delivery hop per message",
 		Source: "our own derivation, exact for each graph" + secondTargets + "; protocol and metrics from " +
 			"Leitão, Pereira, Rodrigues, SRDS 2007, section 4",
 		Setting: "random 5-regular graph of 10,000 nodes, 100 messages from node 1 at intervals of 30 s, " +
@@ -49,9 +49,39 @@ func plumtreeTable(quick bool) Table {
 			args: fmt.Sprintf("random 5 -n %d --latency 1s --protocol plumtree --param graft_timeout=6s "+
 				"--param graft_retry=2s --param graft_jitter=0 --param announce_delay=0 --param threshold=0 "+
 				"--messages %d --rate %v", n, messages, 1.0/30),
-			runs: pick(quick, 3, 5), measure: plumtreeRun, points: []point{p},
+			runs:    pick(quick, 3, 5),
+			measure: plumtreeRun,
+			points:  []point{p},
 		}},
 	}
+}
+
+// plumtreeMessageFigures returns the figures for the relative message redundancy (RMR) and the last delivery hop
+// (LDH) of one message. Messages are numbered from 1.
+func plumtreeMessageFigures(quick bool, number int) []figure {
+	rmr := figure{
+		Quantity: fmt.Sprintf("RMR of message %d", number),
+		equals:   "nothing",
+		Origin:   Derived,
+		Formula:  "0, because a tree delivers no duplicates",
+	}
+	if number == 1 { // the first message is flooded, and builds the tree
+		rmr.equals = "first"
+		rmr.Formula = "(sum of degrees - (n-1))/(n-1) - 1, d-2 in the limit"
+	}
+
+	ldh := figure{
+		Quantity: fmt.Sprintf("LDH of message %d", number),
+		equals:   "eccentricity",
+		Origin:   Derived,
+		Formula:  "eccentricity of the origin",
+	}
+
+	if !quick {
+		rmr.Independent = printed(pick(number == 1, "2.998", "0"))
+		ldh.Independent = printed("9")
+	}
+	return []figure{rmr, ldh}
 }
 
 // plumtreeRun makes a run, and measures each message by itself.
@@ -60,35 +90,47 @@ func plumtreeRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment
 	count := newMessageCount(messages)
 	cfg.Observer = count
 	r, err := w.Run(ctx, cfg)
+
 	nodes, edges := float64(cfg.Graph.Len()), float64(cfg.Graph.EdgeCount())
-	outside := 2 * (edges - (nodes - 1)) // links outside the tree, counted in both directions
-	m := map[string]float64{
-		"nothing": 0, "outside": outside / nodes, "first": (2*edges-(nodes-1))/(nodes-1) - 1,
-		"eccentricity":      float64(eccentricity(cfg.Graph, cfg.Messages[0].Origin-1)),
+	outside := 2 * (edges - (nodes - 1)) // the links outside the tree, counted in both directions
+	floodedCopies := 2*edges - (nodes - 1)
+	measured := map[string]float64{
+		// The values that theory gives, which the figures name in their field equals.
+		"nothing":      0,
+		"outside":      outside / nodes,
+		"first":        floodedCopies/(nodes-1) - 1,
+		"eccentricity": float64(eccentricity(cfg.Graph, cfg.Messages[0].Origin-1)),
+
 		"PRUNE":             float64(count.prunes) / nodes,
 		"IHAVE of the last": float64(count.announced[messages-1]) / nodes,
 	}
 	for i := range messages {
-		m[fmt.Sprintf("RMR of message %d", i+1)] = count.redundancy(i)
-		m[fmt.Sprintf("LDH of message %d", i+1)] = float64(count.hops[i])
+		measured[fmt.Sprintf("RMR of message %d", i+1)] = count.redundancy(i)
+		measured[fmt.Sprintf("LDH of message %d", i+1)] = float64(count.hops[i])
 	}
-	return experiment.Run{Result: r, Measured: m}, err
+	return experiment.Run{Result: r, Measured: measured}, err
 }
 
-// messageCount is a trace.Observer that counts packets by message. Each message is everywhere before the next
-// one is published.
+// messageCount is a trace.Observer that counts packets by message. It assumes that each message reaches all nodes
+// before the next one is published. The slices are indexed by message.
 type messageCount struct {
-	now        int // index of the message that was published last
-	copies     []int
-	deliveries []int // from peers
-	hops       []int
-	announced  []int
-	prunes     int
+	current int // the index of the message that was published last
+
+	copies     []int // the number of payloads received
+	deliveries []int // the number of deliveries, without the one at the origin
+	hops       []int // the largest hop count of a delivery
+	announced  []int // the number of IHAVE packets received
+	prunes     int   // the number of PRUNE packets received, for all messages together
 }
 
 func newMessageCount(messages int) *messageCount {
-	return &messageCount{now: -1, copies: make([]int, messages), deliveries: make([]int, messages),
-		hops: make([]int, messages), announced: make([]int, messages)}
+	return &messageCount{
+		current:    -1,
+		copies:     make([]int, messages),
+		deliveries: make([]int, messages),
+		hops:       make([]int, messages),
+		announced:  make([]int, messages),
+	}
 }
 
 func (c *messageCount) redundancy(message int) float64 {
@@ -99,18 +141,18 @@ func (c *messageCount) redundancy(message int) float64 {
 func (c *messageCount) Observe(r trace.Record) {
 	switch r.Kind {
 	case trace.Published:
-		c.now++
+		c.current++
 	case trace.Delivered:
-		c.hops[c.now] = max(c.hops[c.now], r.Packet.Path.Len()-1)
+		c.hops[c.current] = max(c.hops[c.current], r.Packet.Path.Len()-1)
 		if r.Peer != 0 {
-			c.deliveries[c.now]++
+			c.deliveries[c.current]++
 		}
 	case trace.Received:
 		switch {
 		case r.Packet.Kind.Payload():
-			c.copies[c.now]++
+			c.copies[c.current]++
 		case r.Packet.Kind.Declared == plumtree.IHave:
-			c.announced[c.now]++
+			c.announced[c.current]++
 		case r.Packet.Kind.Declared == plumtree.Prune:
 			c.prunes++
 		}

@@ -16,12 +16,20 @@ func priority(quick bool) Table {
 		{ordinary: poissonClass{rate: 4, ms: 100}, urgent: poissonClass{rate: 30, ms: 10}},
 		{ordinary: poissonClass{rate: 20, ms: 10}, urgent: poissonClass{rate: 10, ms: 50}},
 	}
-	var all []series
-	for _, load := range loads[:pick(quick, 1, len(loads))] {
-		all = append(all, load.series(pick(quick, 10, 20), pick(quick, 2000, 20_000)))
+	if quick {
+		loads = loads[:1]
 	}
+
+	runs := pick(quick, 10, 20)
+	messages := pick(quick, 2000, 20_000)
+	var all []series
+	for _, load := range loads {
+		all = append(all, load.series(runs, messages))
+	}
+
 	return Table{
-		Name: "priority", Title: "Priority: the wait of urgent and ordinary messages for an upload",
+		Name:   "priority",
+		Title:  "Priority: the wait of urgent and ordinary messages for an upload",
 		Source: "the mean waits in an M/G/1 queue, without priority and with non-preemptive priority",
 		Setting: "one node sends to another at 100 KB/s without latency, so 100 bytes take 1 ms. Both classes " +
 			"arrive as Poisson processes: 8 × 100 ms, 10 × 1 ms means 8 ordinary messages of 100 ms and 10 urgent " +
@@ -32,12 +40,16 @@ func priority(quick bool) Table {
 	}
 }
 
-// poissonClass is messages that arrive at a rate per second, and take so many ms each to upload.
-type poissonClass struct{ rate, ms int }
+// poissonClass is a class of messages that arrive as a Poisson process.
+type poissonClass struct {
+	rate int // the number of messages per second
+	ms   int // the time to upload one message, in milliseconds
+}
 
+// load returns the fraction of the time in which the link uploads messages of the class.
 func (c poissonClass) load() float64 { return float64(c.rate*c.ms) / 1000 }
 
-// residual returns the part of W that is due to the class, in ms.
+// residual returns the part of the mean residual upload time W that is due to the class: rate × time² / 2, in ms.
 func (c poissonClass) residual() float64 { return float64(c.rate*c.ms*c.ms) / 2000 }
 
 type twoClasses struct{ ordinary, urgent poissonClass }
@@ -45,44 +57,51 @@ type twoClasses struct{ ordinary, urgent poissonClass }
 // Sizes in bytes.
 const (
 	bytesPerMS      = 100
-	lineOverhead    = 39 // of a relay from node 1, beside its text
+	lineOverhead    = 39 // the size of a relay from node 1, without its text
 	urgentAttribute = len(`, {"urgent": true}`)
 )
 
 func (c twoClasses) series(runs, messages int) series {
-	w, urgentLoad := c.ordinary.residual()+c.urgent.residual(), c.urgent.load()
-	shared := w / (1 - urgentLoad - c.ordinary.load())
+	residual := c.ordinary.residual() + c.urgent.residual() // W
+	urgentLoad := c.urgent.load()                           // ρ₁
+	waitWithoutPriority := residual / (1 - urgentLoad - c.ordinary.load())
 	wait := func(class string, ms float64, formula string) figure {
 		return target(class+" wait", FormulaTarget, fmt.Sprintf("%.1f", ms)).withinPercent(10).byFormula(formula)
 	}
+
 	name := fmt.Sprintf("%d × %d ms, %d × %d ms", c.ordinary.rate, c.ordinary.ms, c.urgent.rate, c.urgent.ms)
 	rate := c.ordinary.rate + c.urgent.rate
+	urgentFraction := math.Round(1e4*float64(c.urgent.rate)/float64(rate)) / 1e4 // rounded to four decimals
+	ordinarySize := c.ordinary.ms*bytesPerMS - lineOverhead
+	urgentSize := c.urgent.ms*bytesPerMS - lineOverhead - urgentAttribute
+
 	return series{
 		args: fmt.Sprintf("star -n 2 --latency 0s --upload 100KB --messages %d --rate %d --arrivals poisson "+
 			"--size %d --urgent %v --urgent-size %d --priority=* --metrics t_urgent,t_ordinary",
-			messages, rate, c.ordinary.ms*bytesPerMS-lineOverhead,
-			math.Round(1e4*float64(c.urgent.rate)/float64(rate))/1e4,
-			c.urgent.ms*bytesPerMS-lineOverhead-urgentAttribute),
-		runs: runs, measure: c.run,
+			messages, rate, ordinarySize, urgentFraction, urgentSize),
+		runs:    runs,
+		measure: c.run,
 		points: []point{
 			{value: "false", name: name, figures: []figure{
-				wait("urgent", shared, "W/(1−ρ)"), wait("ordinary", shared, "W/(1−ρ)"),
+				wait("urgent", waitWithoutPriority, "W/(1−ρ)"),
+				wait("ordinary", waitWithoutPriority, "W/(1−ρ)"),
 			}},
 			{value: "true", name: "the same, with priority", figures: []figure{
-				wait("urgent", w/(1-urgentLoad), "W/(1−ρ₁)"),
-				wait("ordinary", shared/(1-urgentLoad), "W/((1−ρ₁)(1−ρ))"),
+				wait("urgent", residual/(1-urgentLoad), "W/(1−ρ₁)"),
+				wait("ordinary", waitWithoutPriority/(1-urgentLoad), "W/((1−ρ₁)(1−ρ))"),
 			}},
 		},
 	}
 }
 
-// run makes a run, and adds the waits.
+// run makes a run, and adds the wait of each class: its delivery time minus the time of its own upload, in ms.
 func (c twoClasses) run(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
 	r, err := w.Run(ctx, cfg)
 	urgent, _ := r.Value("t_urgent")
 	ordinary, _ := r.Value("t_ordinary")
+
 	urgentMS := float64(c.urgent.ms)
-	if cfg.NoPriority { // the line has no attribute
+	if cfg.NoPriority { // without priority, the line of an urgent message lacks the attribute
 		urgentMS -= float64(urgentAttribute) / bytesPerMS
 	}
 	return experiment.Run{Result: r, Measured: map[string]float64{

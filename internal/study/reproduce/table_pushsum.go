@@ -17,15 +17,33 @@ func pushSum(quick bool) Table {
 		for i, bound := range pushSumErrors() {
 			all = append(all, figure{Quantity: roundsTo(bound), Independent: printed(rounds[i])})
 		}
-		return append(all,
-			figure{Quantity: "slope", Paper: computed(math.Log2(1e4)), Origin: Derived, Formula: "log2 10^4"},
-			figure{Quantity: "factor", Paper: computed(0.5 - 0.5/n), Origin: PaperFormula,
-				Formula: "1/2 - 1/(2n)", Independent: printed(factor),
-				note: "the paper's factor applies to a potential function, which bounds the squared error " +
-					"of the estimates"})
+		return append(all, figure{
+			Quantity: "slope",
+			Paper:    computed(math.Log2(1e4)),
+			Origin:   Derived,
+			Formula:  "log2 10^4",
+		}, figure{
+			Quantity:    "factor",
+			Paper:       computed(0.5 - 0.5/n),
+			Origin:      PaperFormula,
+			Formula:     "1/2 - 1/(2n)",
+			Independent: printed(factor),
+			note: "the paper's factor applies to a potential function, which bounds the squared error " +
+				"of the estimates",
+		})
 	}
+
+	points := []point{
+		{value: "1000", name: "1e3", figures: figures(1e3, "0.5007±.002", "20.1±.4", "33.2±.4", "46.7±.4")},
+		{value: "10000", name: "1e4", figures: figures(1e4, "0.4999±.0007", "22.2±.4", "35.3±.4", "48.8±.4")},
+	}
+	if quick {
+		points = points[:1]
+	}
+
 	return Table{
-		Name: "pushsum", Title: "push-sum: rounds to an error bound, and variance factor",
+		Name:  "pushsum",
+		Title: "push-sum: rounds to an error bound, and variance factor",
 		Source: "the factor is a formula of Kempe, Dobra, Gehrke, FOCS 2003, section 2 (" + fromMemory +
 			"); the slope is our own derivation" + secondTargets,
 		Setting: "complete graph, values uniform in [0, 1), synchronous rounds. rounds: rounds until the " +
@@ -34,22 +52,20 @@ func pushSum(quick bool) Table {
 		series: []series{{
 			args: "full -n * --synchronous --protocol pushsum --values uniform --error 0.01,0.0001,1e-06 " +
 				"--metrics rounds",
-			runs: pick(quick, 12, 50), measure: pushSumRun,
-			points: []point{
-				{"1000", "1e3", figures(1e3, "0.5007±.002", "20.1±.4", "33.2±.4", "46.7±.4")},
-				{"10000", "1e4", figures(1e4, "0.4999±.0007", "22.2±.4", "35.3±.4", "48.8±.4")},
-			}[:pick(quick, 1, 2)],
+			runs:    pick(quick, 12, 50),
+			measure: pushSumRun,
+			points:  points,
 		}},
 	}
 }
 
-// pushSumErrors returns the bounds of the largest relative error.
+// pushSumErrors returns the bounds on the maximum relative error at which the rounds are counted.
 func pushSumErrors() []float64 { return []float64{1e-2, 1e-4, 1e-6} }
 
 func roundsTo(bound float64) string { return fmt.Sprintf("rounds to %.0e", bound) }
 
-// pushSumRun repeats a run with several ends: at each bound of the error, and at rounds 20 and 40. Between
-// these, neither start values nor rounding errors matter.
+// pushSumRun repeats a run with different stopping conditions: at each error bound, at round 20 and at round 40. The
+// variance factor is measured between these two rounds, where neither the start values nor rounding errors matter.
 func pushSumRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
 	measured := make(map[string]float64)
 	bounds := pushSumErrors()
@@ -61,13 +77,18 @@ func pushSumRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.
 		}
 		measured[roundsTo(bound)], _ = r.Value("rounds")
 	}
-	last := len(bounds) - 1
-	first := measured[roundsTo(bounds[0])]
-	measured["slope"] = (measured[roundsTo(bounds[last])] - first) / float64(last)
+
+	// The slope is the mean number of rounds from one bound to the next.
+	steps := len(bounds) - 1
+	firstRounds := measured[roundsTo(bounds[0])]
+	lastRounds := measured[roundsTo(bounds[steps])]
+	measured["slope"] = (lastRounds - firstRounds) / float64(steps)
+
 	const from, to = 20, 40
-	var variance [2]float64 // relative to the variance at the start
+	var variance [2]float64 // the variance at these two rounds, relative to the variance at the start
 	for i, round := range []int{from, to} {
-		cfg.Error, cfg.Until = 0, time.Duration(round)*sim.RoundLength(cfg.Protocol)
+		cfg.Error = 0
+		cfg.Until = time.Duration(round) * sim.RoundLength(cfg.Protocol)
 		r, err := w.Run(ctx, cfg)
 		if err != nil {
 			return experiment.Run{}, err

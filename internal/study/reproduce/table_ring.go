@@ -20,7 +20,7 @@ import (
 
 const (
 	ringNodes                  = 100           // the size of the ring without lastNode
-	lastNode     gossip.NodeID = ringNodes + 1 // it joins or is removed
+	lastNode     gossip.NodeID = ringNodes + 1 // the node that joins or is removed
 	ringChangeAt               = 5 * time.Second
 )
 
@@ -31,8 +31,10 @@ func ringTable(quick bool) Table {
 	for _, tokens := range pick(quick, []int{16}, []int{1, 4, 16, 64, 256}) {
 		loads = append(loads, loadPoint(tokens))
 	}
+
 	return Table{
-		Name: "ring", Title: "Dynamo's ring: moved keys, loads and disagreement",
+		Name:  "ring",
+		Title: "Dynamo's ring: moved keys, loads and disagreement",
 		Source: "the formulas and their tolerances are our own derivation" + secondTargets +
 			"; rules from DeCandia et al., SOSP 2007, sections 4.2 and 4.3",
 		Setting: "n = 100 nodes with T tokens each, 16 unless stated, and preference lists of 3. Three things " +
@@ -42,45 +44,56 @@ func ringTable(quick bool) Table {
 			"hash mod n is computed without nodes, for 1,000 keys. A load is the fraction of keys that a node " +
 			"owns, divided by the mean",
 		series: []series{{
-			args: fmt.Sprintf("%s-n %d --fault 'crash %[2]d for %v' --until 17s", args, lastNode, ringChangeAt),
-			runs: pick(quick, 10, 400), measure: joinRun, points: []point{joinPoint()},
+			args:    fmt.Sprintf("%s-n %d --fault 'crash %[2]d for %v' --until 17s", args, lastNode, ringChangeAt),
+			runs:    pick(quick, 10, 400),
+			measure: joinRun,
+			points:  []point{joinPoint()},
 		}, {
-			args: fmt.Sprintf("%s-n %d --fault 'crash %[2]d' --until 17s", args, lastNode),
-			runs: pick(quick, 10, 100), measure: removalRun,
-			points: []point{{name: "it is removed", figures: disputes("")}},
+			args:    fmt.Sprintf("%s-n %d --fault 'crash %[2]d' --until 17s", args, lastNode),
+			runs:    pick(quick, 10, 100),
+			measure: removalRun,
+			points:  []point{{name: "it is removed", figures: disputes("")}},
 		}, {
-			args: fmt.Sprintf("%s-n %d --param tokens=* --until 10s", args, ringNodes),
-			runs: pick(quick, 10, 100), measure: loadsRun, points: loads,
+			args:    fmt.Sprintf("%s-n %d --param tokens=* --until 10s", args, ringNodes),
+			runs:    pick(quick, 10, 100),
+			measure: loadsRun,
+			points:  loads,
 		}},
 	}
 }
 
-func formulaTarget(quantity string, value float64, formula string) figure {
-	return target(quantity, FormulaTarget, computed(value).Text).byFormula(formula)
-}
-
-// disputes returns the figures of the nodes' disagreement, with the reason why its time may be shorter.
+// disputes returns the figures for the time in which nodes disagree about the ring. explanation, unless it is empty,
+// says why that time may be shorter than its target.
 func disputes(explanation string) []figure {
 	duration := target("disagreement (s)", ReimplementedTarget, "4.3").withinPercent(10)
-	duration.explanation, duration.note = explanation, explanation
+	duration.explanation = explanation
+	duration.note = explanation
 	figures := []figure{
-		formulaTarget("disputed / moved", 1, "nodes disagree on the owners of just the keys that move"), duration,
+		formulaTarget("disputed / moved", 1, "nodes disagree on the owners of just the keys that move"),
+		duration,
 	}
-	if explanation != "" { // it explains only a shorter time
-		figures = append(figures, target("its upper limit (s)", ReimplementedTarget, "0 to 4.3").from(duration.Quantity))
+
+	// The explanation would excuse any difference, so a further figure checks that the time is not longer.
+	if explanation != "" {
+		limit := target("its upper limit (s)", ReimplementedTarget, "0 to 4.3").from(duration.Quantity)
+		figures = append(figures, limit)
 	}
 	return figures
 }
 
 func joinPoint() point {
 	const n = float64(ringNodes)
-	return point{name: "node 101 joins", figures: append([]figure{
+	figures := []figure{
 		formulaTarget("keys moved", 1/(n+1), "1/(n+1)").withinPercent(5),
 		formulaTarget("to the new node", 1, "no other node gains a token"),
 		formulaTarget("lists changed", ring.DefaultReplicas/(n+1), "3/(n+1)").withinPercent(5),
 		formulaTarget("moved by mod n", n/(n+1), "n/(n+1)").withinPercent(0.2),
-	}, disputes("the target is for a change at one running node, such as the removal; a join is faster, because "+
-		"the new node contacts a seed node without waiting for its cycle")...)}
+	}
+
+	const whyFaster = "the target is for a change at one running node, such as the removal; a join is faster, " +
+		"because the new node contacts a seed node without waiting for its cycle"
+	figures = append(figures, disputes(whyFaster)...)
+	return point{name: "node 101 joins", figures: figures}
 }
 
 func loadPoint(tokens int) point {
@@ -95,7 +108,7 @@ func loadPoint(tokens int) point {
 	return point{value: strconv.Itoa(tokens), name: fmt.Sprint("T = ", tokens), figures: figures}
 }
 
-// drawTokens gives a run its own ring.
+// drawTokens derives the seed of the tokens from the seed of the run, so that each run has a different ring.
 func drawTokens(cfg *sim.Config) (err error) {
 	params := param.ByName(cfg.Protocol.Settings())
 	params["phi_token_seed"] = fmt.Sprint(gossip.Scramble(cfg.Seed) % math.MaxInt32)
@@ -103,6 +116,7 @@ func drawTokens(cfg *sim.Config) (err error) {
 	return err
 }
 
+// loadsRun makes a run, and adds the standard deviation and the maximum of the loads in the ring of node 1.
 func loadsRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
 	if err := drawTokens(&cfg); err != nil {
 		return run, err
@@ -110,42 +124,55 @@ func loadsRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experimen
 	if run.Result, err = w.Run(ctx, cfg); err != nil {
 		return run, err
 	}
+
 	shares := ring.New(ring.MembersOf(w.Node(1))).Shares(1)
 	var squares, largest float64
 	for id := range gossip.NodeID(ringNodes) {
 		load := shares[id+1].Owned * ringNodes
-		squares, largest = squares+(load-1)*(load-1), max(largest, load)
+		squares += (load - 1) * (load - 1) // the mean load is 1
+		largest = max(largest, load)
 	}
 	run.Measured = map[string]float64{"load variation": math.Sqrt(squares / ringNodes), "largest load": largest}
 	return run, nil
 }
 
-// ringChange follows how the ring of each node changes when the last node joins or is removed.
+// ringChange is a trace.Observer that tracks how the ring of each node changes when lastNode joins or is removed.
 type ringChange struct {
-	worker  *sim.Worker
-	isJoin  bool
-	before  ring.Ring                       // of node 1
-	rings   map[uint64]ring.Ring            // all that some node had around the change, by digest
-	learned map[gossip.NodeID]time.Duration // since the change
+	worker *sim.Worker
+	isJoin bool
+
+	before  ring.Ring                       // the ring of node 1 before the change
+	rings   map[uint64]ring.Ring            // the rings that nodes had before and after the change, by digest
+	learned map[gossip.NodeID]time.Duration // how long after the change each node learned of it
 }
 
 func (c *ringChange) Observe(r trace.Record) {
+	// Record the initial rings once, halfway to the change.
 	if len(c.rings) == 0 && r.At >= ringChangeAt/2 {
 		c.before = c.noteRing(1)
 		for id := range lastNode - 1 {
 			c.noteRing(id + 1)
 		}
 	}
+
 	// In the step in which a node learns of the change, it sends an echo request or notes that the member has left.
-	if r.At < ringChangeAt || r.Kind != trace.Sent && r.Kind != trace.MemberChanged {
+	mayHaveLearned := r.Kind == trace.Sent || r.Kind == trace.MemberChanged
+	if r.At < ringChangeAt || !mayHaveLearned {
 		return
 	}
-	if _, isOld := c.learned[r.Node]; !isOld && c.isJoin == (len(c.worker.Node(r.Node).Tokens(lastNode)) > 0) {
+	if _, alreadyLearned := c.learned[r.Node]; alreadyLearned {
+		return
+	}
+
+	// A node knows of a join once it has the tokens of lastNode, and of a removal once it has dropped them.
+	hasTokens := len(c.worker.Node(r.Node).Tokens(lastNode)) > 0
+	if hasTokens == c.isJoin {
 		c.learned[r.Node] = r.At - ringChangeAt
 		c.noteRing(r.Node)
 	}
 }
 
+// noteRing adds the current ring of a node to c.rings, and returns that ring.
 func (c *ringChange) noteRing(id gossip.NodeID) ring.Ring {
 	members := ring.MembersOf(c.worker.Node(id))
 	digest := ring.Digest(members)
@@ -161,43 +188,59 @@ func joinRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run
 }
 
 func removalRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
-	cfg.Evictions = []sim.Eviction{{At: ringChangeAt, Node: 1 + int(cfg.Seed%ringNodes), Member: int(lastNode)}}
+	evictor := 1 + int(cfg.Seed%ringNodes)
+	cfg.Evictions = []sim.Eviction{{At: ringChangeAt, Node: evictor, Member: int(lastNode)}}
 	return changeRun(ctx, w, cfg)
 }
 
+// changeRun makes a run in which lastNode joins or is removed. It adds how many keys move, and for how long the
+// nodes disagree.
 func changeRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
 	if err := drawTokens(&cfg); err != nil {
 		return run, err
 	}
-	c := &ringChange{worker: w, isJoin: cfg.Newcomers > 0, rings: map[uint64]ring.Ring{},
-		learned: map[gossip.NodeID]time.Duration{}}
+
+	c := &ringChange{
+		worker:  w,
+		isJoin:  cfg.Newcomers > 0,
+		rings:   map[uint64]ring.Ring{},
+		learned: map[gossip.NodeID]time.Duration{},
+	}
 	cfg.Observer = c
 	if run.Result, err = w.Run(ctx, cfg); err != nil {
 		return run, err
 	}
-	if delete(c.learned, lastNode); len(c.learned) < ringNodes {
+
+	delete(c.learned, lastNode)
+	if len(c.learned) < ringNodes {
 		return run, fmt.Errorf("only %d of %d nodes have learned of the change", len(c.learned), ringNodes)
 	}
+
 	after := c.noteRing(1)
 	moved := ring.Compare(ring.DefaultReplicas, c.before, after)
+	allRings := slices.Collect(maps.Values(c.rings))
+	delays := slices.Collect(maps.Values(c.learned))
 	run.Measured = map[string]float64{
 		"keys moved":       moved.Owners,
 		"lists changed":    moved.Lists,
 		"to the new node":  ring.Gains(c.before, after)[lastNode] / moved.Owners,
 		"moved by mod n":   movedByModulo(cfg.Seed),
-		"disputed / moved": ring.Compare(1, slices.Collect(maps.Values(c.rings))...).Owners / moved.Owners,
-		"disagreement (s)": slices.Max(slices.Collect(maps.Values(c.learned))).Seconds(),
+		"disputed / moved": ring.Compare(1, allRings...).Owners / moved.Owners,
+		"disagreement (s)": slices.Max(delays).Seconds(),
 	}
 	return run, nil
 }
 
-// movedByModulo returns the fraction of some keys that get another node in a join, if the node of a key is its
-// hash modulo the number of nodes.
+// movedByModulo returns the fraction of a sample of keys that a join would move to another node, if the node of a key
+// were its hash modulo the number of nodes.
 func movedByModulo(seed uint64) float64 {
 	const keys = 1000
-	prefix, moved := fmt.Sprint(seed, "-"), 0
+
+	prefix := fmt.Sprint(seed, "-")
+	moved := 0
 	for i := range keys {
-		if hash := ring.Position(prefix + strconv.Itoa(i)); hash%ringNodes != hash%(ringNodes+1) {
+		hash := ring.Position(prefix + strconv.Itoa(i))
+		if hash%ringNodes != hash%(ringNodes+1) {
 			moved++
 		}
 	}

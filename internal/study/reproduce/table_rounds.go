@@ -22,8 +22,10 @@ func rounds(quick bool) Table {
 			regularRounds(1000, 40, "22.2±.3"),
 		}
 	}
+
 	return Table{
-		Name: "rounds", Title: "push, pull and push-pull: rounds to full coverage",
+		Name:  "rounds",
+		Title: "push, pull and push-pull: rounds to full coverage",
 		Source: "formulas of Frieze and Grimmett 1985 and Pittel 1987 (push), and of Fountoulakis and " +
 			"Panagiotou 2010 (push on random regular graphs, arXiv 1002.3518); the push-pull formula " +
 			"is our own refinement of log3 n + O(log log n) in Karp et al., FOCS 2000" + secondTargets,
@@ -34,57 +36,86 @@ func rounds(quick bool) Table {
 	}
 }
 
-// upToConstant is the tolerance for theorems that hold up to an unknown constant. We measured 0 to 1.6.
+// upToConstant is the tolerance, in rounds, for theorems that hold up to an unknown constant. The constants that we
+// measured are between 0 and 1.6.
 const upToConstant = 2
 
-// completeRounds runs each mode on a complete graph. push, pull and pushpull are results of the independent
-// implementation, or "": rounds until all nodes have the rumor, and the mean until a node has it.
+// completeRounds runs each mode on a complete graph. push, pull and pushpull are the results of the independent
+// implementation, in the form that modePoint describes. The mode pull has no formula, so it is omitted if pull is "".
 func completeRounds(n, runs int, push, pull, pushpull string) series {
-	ln := math.Log(float64(n))
-	mode := func(name, other string, origin Origin, formula string, expected float64) point {
-		all := figure{Quantity: "all", measured: "t_100"}
-		if formula != "" {
-			all.Paper, all.Formula, all.tolerance = computed(expected), formula, upToConstant
-			all.Origin = origin
-			all.note = fmt.Sprintf("for a formula with O(1), only the difference beyond %d rounds counts",
-				upToConstant)
-		}
-		p := point{name, "full " + powerText(n) + " " + name, []figure{all}}
-		if last, mean, ok := strings.Cut(other, " "); ok {
-			p.figures[0].Independent = printed(last)
-			avg := figure{Quantity: "avg", measured: "t_avg", Independent: printed(mean)}
-			p.figures = append(p.figures, avg)
-		}
-		return p
+	s := series{
+		args: fmt.Sprintf(
+			"full -n %d --synchronous --protocol rumor --param mode=* --param stop=never --metrics t_100", n),
+		runs: runs,
 	}
-	s := series{runs: runs, args: fmt.Sprintf(
-		"full -n %d --synchronous --protocol rumor --param mode=* --param stop=never --metrics t_100", n)}
-	s.points = []point{mode("push", push, PaperFormula, "log2 n + ln n + O(1)", ln/math.Ln2+ln)}
+
+	note := fmt.Sprintf("for a formula with O(1), only the difference beyond %d rounds counts", upToConstant)
+	byFormula := func(origin Origin, formula string, expected float64) figure {
+		return figure{
+			Paper:     computed(expected),
+			Origin:    origin,
+			Formula:   formula,
+			tolerance: upToConstant,
+			note:      note,
+		}
+	}
+	ln := math.Log(float64(n))
+	pushFormula := byFormula(PaperFormula, "log2 n + ln n + O(1)", ln/math.Ln2+ln)
+	pushPullFormula := byFormula(Derived, "log3 n + log2 ln n + O(1)", ln/math.Log(3)+math.Log2(ln))
+
+	s.points = []point{modePoint(n, "push", pushFormula, push)}
 	if pull != "" {
 		s.args += ",t_avg"
-		s.points = append(s.points, mode("pull", pull, "", "", 0))
+		s.points = append(s.points, modePoint(n, "pull", figure{}, pull))
 	}
-	expected := ln/math.Log(3) + math.Log2(ln)
-	s.points = append(s.points, mode("pushpull", pushpull, Derived, "log3 n + log2 ln n + O(1)", expected))
+	s.points = append(s.points, modePoint(n, "pushpull", pushPullFormula, pushpull))
 	return s
 }
 
-// regularRounds runs push on random regular graphs of degree 5 and 8. others are results of the independent
-// implementation.
-func regularRounds(n, runs int, others ...string) series {
-	s := series{runs: runs, args: fmt.Sprintf("random * -n %d --synchronous --protocol rumor "+
-		"--param mode=push --param stop=never --metrics t_100", n)}
-	for i, other := range others {
-		d := []float64{5, 8}[i]
-		rate := 1/math.Log(2*(1-1/d)) - 1/(d*math.Log(1-1/d))
-		name := fmt.Sprintf("random %v %s push", d, powerText(n))
-		s.points = append(s.points, point{fmt.Sprint(d), name, []figure{{
-			Quantity: "all", measured: "t_100", Independent: printed(other), tolerance: upToConstant,
-			Paper: computed(rate * math.Log(float64(n))), Origin: PaperFormula,
-			Formula: fmt.Sprintf("%.3f ln n + o(ln n)", rate),
+// modePoint returns the point for one mode on a complete graph. The figure all has the first target, if any, for the
+// rounds until all nodes have the rumor. independent is empty, or has two results of the independent implementation,
+// separated by a space: the rounds until all nodes have the rumor, and the mean rounds until a node has it.
+func modePoint(n int, mode string, all figure, independent string) point {
+	all.Quantity = "all"
+	all.measured = "t_100"
+	figures := []figure{all}
+
+	if last, mean, ok := strings.Cut(independent, " "); ok {
+		figures[0].Independent = printed(last)
+		figures = append(figures, figure{Quantity: "avg", measured: "t_avg", Independent: printed(mean)})
+	}
+	return point{value: mode, name: "full " + powerText(n) + " " + mode, figures: figures}
+}
+
+// regularRounds runs push on random regular graphs. independent has the results of the independent implementation
+// for the degrees 5 and 8, in this order. A degree without a result is omitted.
+func regularRounds(n, runs int, independent ...string) series {
+	s := series{
+		args: fmt.Sprintf("random * -n %d --synchronous --protocol rumor "+
+			"--param mode=push --param stop=never --metrics t_100", n),
+		runs: runs,
+	}
+
+	degrees := []float64{5, 8}
+	for i, result := range independent {
+		d := degrees[i]
+		// The theorem of Fountoulakis and Panagiotou gives the rounds as coefficient × ln n.
+		coefficient := 1/math.Log(2*(1-1/d)) - 1/(d*math.Log(1-1/d))
+		expected := coefficient * math.Log(float64(n))
+		all := figure{
+			Quantity:    "all",
+			measured:    "t_100",
+			Paper:       computed(expected),
+			Origin:      PaperFormula,
+			Formula:     fmt.Sprintf("%.3f ln n + o(ln n)", coefficient),
+			Independent: printed(result),
+			tolerance:   upToConstant,
 			note: fmt.Sprintf("for a formula with o(ln n), only the difference beyond %d rounds counts",
 				upToConstant),
-		}}})
+		}
+
+		name := fmt.Sprintf("random %v %s push", d, powerText(n))
+		s.points = append(s.points, point{value: fmt.Sprint(d), name: name, figures: []figure{all}})
 	}
 	return s
 }

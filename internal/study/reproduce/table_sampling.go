@@ -4,46 +4,62 @@ import (
 	"fmt"
 )
 
-// sampling measures the three corners of the peer sampling service. Clustering depends on the number of
-// nodes, so the quick table leaves it out.
+// sampling measures the three extreme configurations of the peer sampling service: swapper, blind and healer.
+// Clustering depends on the number of nodes, so the quick table leaves it out.
 func sampling(quick bool) Table {
-	n, settle := pick(quick, 2000, 10_000), pick(quick, 30, 100)
+	n := pick(quick, 2000, 10_000)
+	settle := pick(quick, 30, 100)
+	runs := pick(quick, 1, 2)
 	base := fmt.Sprintf("random 30 -n %d --membership sampling --protocol rumor --latency 0s --param "+
 		"timeout=0 --param reconnect=0 --param quick_start=0 ", n)
-	corner := func(name, params, sd, clustering string, percent float64) series {
-		figures := []figure{near("in_degree_sd", sd, percent), near("clustering", clustering, percent)}
+
+	overlay := func(name, params, sd, clustering string, percent float64) series {
+		figures := []figure{near("in_degree_sd", sd, percent)}
+		if !quick {
+			figures = append(figures, near("clustering", clustering, percent))
+		}
 		return series{
-			args: fmt.Sprintf("%s%s --settle %ds --until 1s", base, params, settle-1),
-			runs: pick(quick, 1, 2), points: []point{{name: name, figures: figures[:pick(quick, 1, 2)]}},
+			args:   fmt.Sprintf("%s%s --settle %ds --until 1s", base, params, settle-1),
+			runs:   runs,
+			points: []point{{name: name, figures: figures}},
 		}
 	}
+
 	const healer = "--param heal=15 --param swap=0"
 	healing := func(cycles, deadLinks int, percent float64) series {
+		scaled := deadLinks * n / 10_000 // deadLinks is for 10,000 nodes
 		return series{
-			args: fmt.Sprintf("%s%s --settle %ds --fault 'crash 50%%' --until %ds", base, healer, settle,
-				cycles),
-			runs: pick(quick, 1, 2), points: []point{{
+			args: fmt.Sprintf("%s%s --settle %ds --fault 'crash 50%%' --until %ds", base, healer, settle, cycles),
+			runs: runs,
+			points: []point{{
 				name:    fmt.Sprintf("healer, %d cycles later", cycles),
-				figures: []figure{near("dead_links", fmt.Sprint(deadLinks*n/10_000), percent)},
+				figures: []figure{near("dead_links", fmt.Sprint(scaled), percent)},
 			}},
 		}
 	}
+
+	blind := overlay("blind", "--param heal=0 --param swap=0", "22.7", "0.0265", 10)
+	if quick { // blind has not converged after so few cycles, so it only has to be worse than the healer
+		inDegree := &blind.points[0].figures[0]
+		inDegree.Bounds[0] = 15
+	}
 	all := []series{
-		corner("swapper", "--param heal=0 --param swap=15", "3.96", "0.0067", 15),
-		corner("blind", "--param heal=0 --param swap=0", "22.7", "0.0265", 10),
-		corner("healer", healer, "10.8", "0.149", 10),
-		healing(5, 18_547, pick(quick, 20.0, 10)), // a fifth of the nodes has twice the noise
-		healing(10, 328, 30),
+		overlay("swapper", "--param heal=0 --param swap=15", "3.96", "0.0067", 15),
+		blind,
+		overlay("healer", healer, "10.8", "0.149", 10),
+		healing(5, 18_547, pick(quick, 20.0, 10)), // with a fifth of the nodes, the noise is twice as large
 	}
-	if quick { // blind has not converged after so few cycles: it must only be worse than the healer
-		all[1].points[0].figures[0].Bounds[0] = 15
+	if !quick {
+		all = append(all, healing(10, 328, 30))
 	}
+
 	return Table{
-		Name: "sampling", Title: "peer sampling: in-degree, clustering and healing",
+		Name:   "sampling",
+		Title:  "peer sampling: in-degree, clustering and healing",
 		Source: "targets " + independentOnly + "; protocol from Jelasity et al., TOCS 2007, sections 4 and 5",
 		Setting: "10,000 nodes, view size 30, push-pull with a random partner, zero latency, 100 cycles. " +
 			"Dead links are counted 5 and 10 cycles after half of the nodes crash, and are removed only " +
 			"by aging. Their number varies by 10% depending on the cycle of the crash",
-		series: all[:pick(quick, 4, 5)],
+		series: all,
 	}
 }

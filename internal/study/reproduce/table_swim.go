@@ -16,62 +16,120 @@ import (
 	"gossip/internal/study/experiment"
 )
 
-// plainSwim is the arguments for SWIM without what the papers do not have.
+// plainSwim holds the arguments for SWIM without the features that are not in the papers.
 const plainSwim = "full --membership swim --latency 10ms --param tcp=false --param verify=false "
+
+// swimWithoutHealth also turns off Lifeguard's local health.
+const swimWithoutHealth = plainSwim + "--param health=false "
 
 // swim measures the probes of SWIM.
 func swim(quick bool) Table {
-	const args = plainSwim + "--param health=false "
-	n, periods := pick(quick, 300, 1000), pick(quick, 200, 1000)
-	falseSuspicions := func(loss float64) point {
-		q := 1 - loss
-		return point{value: fmt.Sprint(loss), name: fmt.Sprintf("64 members, q=%.2f", q), figures: []figure{{
-			Quantity: "false suspicions", Paper: computed((1 - q*q) * math.Pow(1-q*q*q*q, 3)),
-			Origin: Derived, Formula: "(1-q²)(1-q⁴)³ per probe", maxDeviation: 3,
-		}}}
-	}
-	var loads []point
-	for _, members := range pick(quick, []string{"16", "256"}, []string{"16", "64", "256", "1024"}) {
-		loads = append(loads, point{value: members, name: members + " members", figures: []figure{{
-			Quantity: "member_load", Paper: computed(2), Bounds: &[2]float64{1.9, 2.1},
-			Origin: Derived, Formula: "one ping and one ack per period, for any number of members",
-		}}})
-	}
+	periods := pick(quick, 200, 1000)
 	return Table{
-		Name: "swim", Title: "SWIM: detection, false suspicions and load",
+		Name:  "swim",
+		Title: "SWIM: detection, false suspicions and load",
 		Source: "the detection period and the longest gap are formulas of Das, Gupta, Motivala, DSN 2002, " +
 			"sections 3.1 and 4.3; the other targets are our own derivation",
 		Setting: "3 indirect probes; times are in protocol periods. first detection: time from a crash " +
 			"until the first probe is sent to the crashed member; detection period: number of the period " +
 			"of that probe; q: probability that a packet arrives",
-		series: []series{{
-			args: fmt.Sprintf("%s-n %d --param fanout=0 --settle 1s --fault 'crash 2..4' --until 12s", args,
-				n),
-			runs: pick(quick, 20, 200), measure: probesRun,
-			points: []point{{name: fmt.Sprint(n, " members"), figures: []figure{
-				{Quantity: "first detection", Paper: computed(1), maxDeviation: 3,
-					Origin: Derived, Formula: "a member is probed once per period on average"},
-				{Quantity: "its period", label: "detection period", Paper: computed(math.E / (math.E - 1)),
-					Origin: PaperFormula, Formula: "e/(e-1)", maxDeviation: 3},
-			}}},
-		}, {
-			args: fmt.Sprintf("%s-n 64 --until %ds", args, periods), runs: 2, measure: probesRun,
-			points: []point{{name: "64 members",
-				figures: []figure{{Quantity: "longest gap", Paper: computed(127), Origin: PaperFormula,
-					Formula: "at most 2n-1 periods between two probes of a member by the same node",
-					Bounds:  &[2]float64{63, 127}}}}},
-		}, {
-			args: fmt.Sprintf("%s-n 64 --loss * --until %ds", args, periods), runs: pick(quick, 10, 20),
-			measure: probesRun, points: []point{falseSuspicions(0.05), falseSuspicions(0.10)},
-		}, {
-			args: "full --membership swim -n * --until 60s", runs: 2, points: loads,
-		}},
+		series: []series{
+			swimDetection(quick),
+			swimLongestGap(periods),
+			swimFalseSuspicions(quick, periods),
+			swimLoad(quick),
+		},
 	}
 }
 
+func swimDetection(quick bool) series {
+	figures := []figure{{
+		Quantity:     "first detection",
+		Paper:        computed(1),
+		Origin:       Derived,
+		Formula:      "a member is probed once per period on average",
+		maxDeviation: 3,
+	}, {
+		Quantity:     "its period",
+		label:        "detection period",
+		Paper:        computed(math.E / (math.E - 1)),
+		Origin:       PaperFormula,
+		Formula:      "e/(e-1)",
+		maxDeviation: 3,
+	}}
+
+	n := pick(quick, 300, 1000)
+	return series{
+		args: fmt.Sprintf("%s-n %d --param fanout=0 --settle 1s --fault 'crash 2..4' --until 12s",
+			swimWithoutHealth, n),
+		runs:    pick(quick, 20, 200),
+		measure: probesRun,
+		points:  []point{{name: fmt.Sprint(n, " members"), figures: figures}},
+	}
+}
+
+func swimLongestGap(periods int) series {
+	gap := figure{
+		Quantity: "longest gap",
+		Paper:    computed(127),
+		Origin:   PaperFormula,
+		Formula:  "at most 2n-1 periods between two probes of a member by the same node",
+		Bounds:   &[2]float64{63, 127},
+	}
+	return series{
+		args:    fmt.Sprintf("%s-n 64 --until %ds", swimWithoutHealth, periods),
+		runs:    2,
+		measure: probesRun,
+		points:  []point{{name: "64 members", figures: []figure{gap}}},
+	}
+}
+
+func swimFalseSuspicions(quick bool, periods int) series {
+	s := series{
+		args:    fmt.Sprintf("%s-n 64 --loss * --until %ds", swimWithoutHealth, periods),
+		runs:    pick(quick, 10, 20),
+		measure: probesRun,
+	}
+
+	for _, loss := range []float64{0.05, 0.10} {
+		// A direct probe needs two packets to arrive, and each of the three indirect probes needs four.
+		q := 1 - loss
+		directFails := 1 - q*q
+		indirectFails := 1 - q*q*q*q
+		suspicions := figure{
+			Quantity:     "false suspicions",
+			Paper:        computed(directFails * math.Pow(indirectFails, 3)),
+			Origin:       Derived,
+			Formula:      "(1-q²)(1-q⁴)³ per probe",
+			maxDeviation: 3,
+		}
+
+		name := fmt.Sprintf("64 members, q=%.2f", q)
+		s.points = append(s.points, point{value: fmt.Sprint(loss), name: name, figures: []figure{suspicions}})
+	}
+	return s
+}
+
+func swimLoad(quick bool) series {
+	s := series{args: "full --membership swim -n * --until 60s", runs: 2}
+	for _, members := range pick(quick, []string{"16", "256"}, []string{"16", "64", "256", "1024"}) {
+		load := figure{
+			Quantity: "member_load",
+			Paper:    computed(2),
+			Origin:   Derived,
+			Formula:  "one ping and one ack per period, for any number of members",
+			Bounds:   &[2]float64{1.9, 2.1},
+		}
+		s.points = append(s.points, point{value: members, name: members + " members", figures: []figure{load}})
+	}
+	return s
+}
+
+// probesRun makes a run, and adds the quantities that depend on the probes. A protocol period is one second.
 func probesRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
-	m := make(map[string]float64)
-	undetected, lastProbe := make(map[gossip.NodeID]bool), make(map[[2]gossip.NodeID]time.Duration)
+	measured := make(map[string]float64)
+	undetected := make(map[gossip.NodeID]bool)            // by crashed node: true until the node is first probed
+	lastProbe := make(map[[2]gossip.NodeID]time.Duration) // the time of the last probe, by sender and receiver
 	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
 		if r.Kind == trace.Crashed {
 			undetected[r.Node] = true
@@ -79,51 +137,32 @@ func probesRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.R
 		if r.Kind != trace.Sent || r.Packet.Kind != view.Ping {
 			return
 		}
-		if undetected[r.Peer] {
+
+		if undetected[r.Peer] { // add this node's part to the means over the crashed nodes
 			crashed := float64(len(undetected))
-			m["first detection"] += r.At.Seconds() / crashed
-			m["its period"] += math.Ceil(r.At.Seconds()) / crashed
+			measured["first detection"] += r.At.Seconds() / crashed
+			measured["its period"] += math.Ceil(r.At.Seconds()) / crashed
 			undetected[r.Peer] = false
 		}
+
 		pair := [2]gossip.NodeID{r.Node, r.Peer}
-		m["longest gap"], lastProbe[pair] = max(m["longest gap"], (r.At-lastProbe[pair]).Seconds()), r.At
+		gap := r.At - lastProbe[pair]
+		measured["longest gap"] = max(measured["longest gap"], gap.Seconds())
+		lastProbe[pair] = r.At
 	})
 	r, err := w.Run(ctx, cfg)
+
 	suspicions, _ := r.Value("false_suspicions")
-	m["false suspicions"] = suspicions / (float64(r.Living) * r.Time)
-	return experiment.Run{Result: r, Measured: m}, err
+	probes := float64(r.Living) * r.Time
+	measured["false suspicions"] = suspicions / probes
+	return experiment.Run{Result: r, Measured: measured}, err
 }
 
 // lifeguard measures what Lifeguard adds to SWIM.
 func lifeguard(quick bool) Table {
-	suspicion := func(n, cutOff int, confirm bool, f figure, seconds float64) series {
-		f.measured, f.Bounds = "suspicion", &[2]float64{seconds, seconds}
-		f.Paper = &Reference{Text: fmt.Sprint(seconds), Value: seconds}
-		return series{
-			args: fmt.Sprintf("%s-n %d --param health=false --param confirm=%t --param retransmit=30 "+
-				"--settle 0s --fault 'partition 1..%d' --until %.0fs", plainSwim, n, confirm, cutOff,
-				seconds+3*float64(cutOff)),
-			runs: 2, measure: suspicionRun, points: []point{{name: fmt.Sprint(n, " members"),
-				figures: []figure{f}}},
-		}
-	}
-	confirmed := func(quantity string) figure {
-		return figure{Quantity: quantity, Origin: PaperFormula,
-			Formula: "max - (max - min) log(C+1)/log(K+1) for C confirmations, with memberlist's K = 2"}
-	}
-	limit := func(quantity, label string) figure {
-		return figure{Quantity: quantity, label: label, Origin: Derived,
-			Formula: "min = 4 max(1, log10 n) seconds and max = 6 min, from memberlist's defaults"}
-	}
-	all := []series{suspicion(10, 2, true, confirmed("1 confirmation"), 11.381),
-		suspicion(10, 5, true, confirmed("2 confirmations"), 4)}
-	for i, n := range pick(quick, []int{10, 100}, []int{10, 100, 1000}) {
-		least := float64(4 * (i + 1))
-		all = append(all, suspicion(n, 1, false, limit("least", "minimum timeout"), least),
-			suspicion(n, 1, true, limit("unconfirmed", "no confirmation"), 6*least))
-	}
 	return Table{
-		Name: "lifeguard", Title: "Lifeguard: suspicion timeouts and false positives",
+		Name:  "lifeguard",
+		Title: "Lifeguard: suspicion timeouts and false positives",
 		Source: "the timeout formula and the reduction factor are from Dadgar, Phillips, Currey, DSN 2018; " +
 			"the minimum and maximum timeouts are our own derivation from memberlist's defaults",
 		Setting: "all series but the last measure the shortest suspicion, in seconds, at nodes that are " +
@@ -131,52 +170,116 @@ func lifeguard(quick bool) Table {
 			"In the last series 4 of 100 members are slow: as in the paper, their packets are delayed " +
 			"while their timers keep running. reduction factor: how often a healthy member is declared " +
 			"dead without Lifeguard, divided by how often with it",
-		series: append(all, series{
-			args: plainSwim + "-n 100 --fault 'slow 97..100 by 1000' --until " + pick(quick, "60s", "300s"),
-			runs: pick(quick, 1, 10), measure: lifeguardRun,
-			points: []point{{name: "4 of 100 slow", figures: []figure{{Quantity: "times fewer",
-				label: "reduction factor", Paper: printed("50 to 100"), Origin: Published,
-				Bounds: &[2]float64{10, math.MaxFloat64},
-				note: "a run with no false positive under Lifeguard counts as having one; the paper tests " +
-					"many delay patterns, and we test one"}}}},
-		}),
+		series: append(lifeguardTimeouts(quick), lifeguardReduction(quick)),
 	}
 }
 
+func lifeguardTimeouts(quick bool) []series {
+	// suspicion partitions cutOff of the n nodes from the rest. Their shortest suspicion must last the given seconds.
+	suspicion := func(n, cutOff int, confirm bool, f figure, seconds float64) series {
+		f.measured = "suspicion"
+		f.Bounds = &[2]float64{seconds, seconds}
+		f.Paper = &Reference{Text: fmt.Sprint(seconds), Value: seconds}
+		until := seconds + 3*float64(cutOff)
+		return series{
+			args: fmt.Sprintf("%s-n %d --param health=false --param confirm=%t --param retransmit=30 "+
+				"--settle 0s --fault 'partition 1..%d' --until %.0fs", plainSwim, n, confirm, cutOff, until),
+			runs:    2,
+			measure: suspicionRun,
+			points:  []point{{name: fmt.Sprint(n, " members"), figures: []figure{f}}},
+		}
+	}
+
+	confirmed := func(quantity string) figure {
+		const formula = "max - (max - min) log(C+1)/log(K+1) for C confirmations, with memberlist's K = 2"
+		return figure{Quantity: quantity, Origin: PaperFormula, Formula: formula}
+	}
+	all := []series{
+		suspicion(10, 2, true, confirmed("1 confirmation"), 11.381),
+		suspicion(10, 5, true, confirmed("2 confirmations"), 4),
+	}
+
+	limit := func(quantity, label string) figure {
+		const formula = "min = 4 max(1, log10 n) seconds and max = 6 min, from memberlist's defaults"
+		return figure{Quantity: quantity, label: label, Origin: Derived, Formula: formula}
+	}
+	for i, n := range pick(quick, []int{10, 100}, []int{10, 100, 1000}) {
+		least := float64(4 * (i + 1)) // i+1 is log10 n
+		all = append(all,
+			suspicion(n, 1, false, limit("least", "minimum timeout"), least),
+			suspicion(n, 1, true, limit("unconfirmed", "no confirmation"), 6*least))
+	}
+	return all
+}
+
+func lifeguardReduction(quick bool) series {
+	reduction := figure{
+		Quantity: "times fewer",
+		label:    "reduction factor",
+		Paper:    printed("50 to 100"),
+		Origin:   Published,
+		Bounds:   &[2]float64{10, math.MaxFloat64},
+		note: "a run with no false positive under Lifeguard counts as having one; the paper tests " +
+			"many delay patterns, and we test one",
+	}
+	return series{
+		args:    plainSwim + "-n 100 --fault 'slow 97..100 by 1000' --until " + pick(quick, "60s", "300s"),
+		runs:    pick(quick, 1, 10),
+		measure: lifeguardRun,
+		points:  []point{{name: "4 of 100 slow", figures: []figure{reduction}}},
+	}
+}
+
+// suspicionRun makes a run, and adds the shortest time from a suspicion to its timeout at the partitioned nodes.
 func suspicionRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
-	began, shortest := make(map[[2]gossip.NodeID]time.Duration), cfg.Until
+	began := make(map[[2]gossip.NodeID]time.Duration) // the start of each suspicion, by observer and suspect
+	shortest := cfg.Until
 	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
-		switch pair := [2]gossip.NodeID{r.Node, r.Peer}; {
-		case r.Kind != trace.MemberChanged || !slices.Contains(cfg.Faults[0].Groups[0], int(r.Node)):
+		if r.Kind != trace.MemberChanged {
+			return
+		}
+		partitioned := cfg.Faults[0].Groups[0]
+		if !slices.Contains(partitioned, int(r.Node)) {
+			return
+		}
+
+		pair := [2]gossip.NodeID{r.Node, r.Peer}
+		switch {
 		case r.State == gossip.Suspect:
 			began[pair] = r.At
 		case r.Cause == gossip.NoAnswer:
 			shortest = min(shortest, r.At-began[pair])
 		}
 	})
+
 	r, err := w.Run(ctx, cfg)
 	return experiment.Run{Result: r, Measured: map[string]float64{"suspicion": shortest.Seconds()}}, err
 }
 
-// lifeguardRun makes a run with all parts of Lifeguard, and one without.
+// lifeguardRun makes a run without Lifeguard and a run with all its parts, and adds the ratio of their false
+// positives.
 func lifeguardRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
-	var buried [2]float64
-	for i, on := range []string{"false", "true"} {
+	var falsePositives [2]float64 // how often a healthy member was declared dead, without and with Lifeguard
+	for i, enabled := range []string{"false", "true"} {
 		params := param.ByName(cfg.Protocol.Settings())
-		params["swim_health"], params["swim_confirm"], params["swim_buddy"] = on, on, on
+		params["swim_health"] = enabled
+		params["swim_confirm"] = enabled
+		params["swim_buddy"] = enabled
 		if cfg.Protocol, err = catalog.NewProtocolOver("swim", "", params); err != nil {
 			return run, err
 		}
+
 		cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
 			declaresDead := r.State == gossip.Dead && r.Cause == gossip.NoAnswer
 			if declaresDead && !slices.Contains(cfg.Faults[0].Nodes, int(r.Peer)) {
-				buried[i]++
+				falsePositives[i]++
 			}
 		})
 		if run.Result, err = w.Run(ctx, cfg); err != nil {
 			return run, err
 		}
 	}
-	run.Measured = map[string]float64{"times fewer": buried[0] / max(buried[1], 1)}
+
+	run.Measured = map[string]float64{"times fewer": falsePositives[0] / max(falsePositives[1], 1)}
 	return run, nil
 }

@@ -12,13 +12,13 @@ type TargetKind string
 
 // The kinds of targets.
 const (
-	PublishedTarget     TargetKind = "published"        // others have printed it
-	MeasuredTarget      TargetKind = "measured"         // we have measured it on the real library
-	FormulaTarget       TargetKind = "formula"          // of a paper, or our own
-	ReimplementedTarget TargetKind = "reimplementation" // from IndependentSource
+	PublishedTarget     TargetKind = "published"        // a value that others have published
+	MeasuredTarget      TargetKind = "measured"         // our measurement of the real library
+	FormulaTarget       TargetKind = "formula"          // the value of a formula, from a paper or our own
+	ReimplementedTarget TargetKind = "reimplementation" // a result of IndependentSource
 )
 
-// meaning explains a kind below a table.
+// meaning returns the explanation of a kind that is printed below a table.
 func (k TargetKind) meaning() string {
 	return map[TargetKind]string{
 		PublishedTarget:     "a value that the source has published",
@@ -28,7 +28,7 @@ func (k TargetKind) meaning() string {
 	}[k]
 }
 
-// targetKind returns the kind of the first target, or of the independent one if there is no other.
+// targetKind returns the kind of the target in Paper, or ReimplementedTarget if there is only an independent target.
 func (f figure) targetKind() TargetKind {
 	switch f.Origin {
 	case Published:
@@ -41,12 +41,13 @@ func (f figure) targetKind() TargetKind {
 	return ReimplementedTarget
 }
 
-// target returns a figure with one target, which comes with its tolerance. The value is a number or a range, such
-// as "0.60 to 0.73". The mean must be equal to it or lie in it, unless within or withinPercent allows more:
+// target returns a figure that has a single target with its own tolerance. The value is a number, which the mean
+// must equal, or a range such as "0.60 to 0.73", in which the mean must lie. The methods within and withinPercent
+// widen the tolerance:
 //
 //	target("t_avg", MeasuredTarget, "0.119").withinPercent(10)
 //
-// A FormulaTarget is our own derivation, and needs byFormula.
+// A FormulaTarget is marked as our own derivation, and the caller must add its formula with byFormula.
 func target(quantity string, kind TargetKind, value string) figure {
 	low, high := printedRange(value)
 	f := figure{Quantity: quantity, Bounds: &[2]float64{low, high}, hasOwnTolerance: true}
@@ -54,11 +55,19 @@ func target(quantity string, kind TargetKind, value string) figure {
 		f.Independent = printed(value)
 		return f
 	}
+
 	f.Paper = printed(value)
 	f.Origin = map[TargetKind]Origin{
-		PublishedTarget: Published, MeasuredTarget: Measured, FormulaTarget: Derived,
+		PublishedTarget: Published,
+		MeasuredTarget:  Measured,
+		FormulaTarget:   Derived,
 	}[kind]
 	return f
+}
+
+// formulaTarget returns a figure whose target is the value of a formula, rounded to four digits.
+func formulaTarget(quantity string, value float64, formula string) figure {
+	return target(quantity, FormulaTarget, computed(value).Text).byFormula(formula)
 }
 
 // within lets the mean differ from a target by a margin.
@@ -68,7 +77,7 @@ func (f figure) within(margin float64) figure {
 	return f
 }
 
-// withinPercent lets the mean differ from a positive target by some percent.
+// withinPercent lets the mean differ from a positive target by the given percentage.
 func (f figure) withinPercent(percent float64) figure {
 	f.Bounds = &[2]float64{f.Bounds[0] * (1 - percent/100), f.Bounds[1] * (1 + percent/100)}
 	f.Tolerance = fmt.Sprintf("±%v%%", percent)
@@ -82,41 +91,47 @@ func (f figure) byFormula(formula string) figure {
 
 // forComparison makes a figure show its target without a verdict, and gives the reason in a note.
 func (f figure) forComparison(reason string) figure {
-	f.isForComparison, f.note = true, reason
+	f.isForComparison = true
+	f.note = reason
 	return f
 }
 
-// from names the metric or measured value of a figure, if that is not its quantity.
+// from sets the name of the metric or measured value that a figure reads. The default is the name of its quantity.
 func (f figure) from(measured string) figure {
 	f.measured = measured
 	return f
 }
 
-// hasOwnTolerances reports whether all rows were made by target.
+// hasOwnTolerances reports whether the figures of all rows were made by the function target.
 func hasOwnTolerances(rows []Row) bool {
 	return !slices.ContainsFunc(rows, func(r Row) bool { return !r.hasOwnTolerance })
 }
 
-// writeTargetRows writes rows that were made by target, each with the kind of its target.
+// writeTargetRows writes a table of rows that have their own tolerances, and shows the kind of each target.
 func writeTargetRows(p text.Page, rows []Row) {
 	var t text.Table
 	var notes footnotes
 	var kinds []TargetKind
 	t.Row("QUANTITY", "TARGET", "KIND", "OURS", "VERDICT")
+
 	for i, row := range rows {
 		if i == 0 || row.Case != rows[i-1].Case {
 			t.Row(row.Case)
 		}
-		kind, value := row.targetKind(), row.firstTarget().Text
+
+		kind := row.targetKind()
 		if !slices.Contains(kinds, kind) {
 			kinds = append(kinds, kind)
 		}
+
+		value := row.firstTarget().Text
 		if row.Tolerance != "" {
 			value += " " + row.Tolerance
 		}
-		t.Row("  "+row.name(), value, string(kind), measuredText(row),
-			row.verdictText()+notes.add(row.formulaText(), row.Note))
+		marks := notes.add(row.formulaText(), row.Note)
+		t.Row("  "+row.name(), value, string(kind), measuredText(row), row.verdictText()+marks)
 	}
+
 	t.Write(p)
 	for _, kind := range kinds {
 		p.Paragraph(string(kind) + ": " + kind.meaning())
