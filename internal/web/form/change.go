@@ -12,62 +12,65 @@ import (
 	"gossip/topology"
 )
 
-// Change is a new value of a control. The zero value only makes the settings valid.
+// Change is a new value of a control. Applying the zero Change only makes the settings valid.
 type Change struct {
 	Name  string `json:"name"`
 	Value string `json:"value"`
 }
 
-// Apply returns the settings after a change, and a sentence on each other setting that had to change too. It fails
-// if the new value is impossible whatever the other settings are.
+// Apply returns the settings after a change, and a note for each other setting that had to change too. It fails
+// if the new value is invalid regardless of the other settings.
 func Apply(settings url.Values, c Change) (_ url.Values, notes []string, err error) {
-	compared := comparedProtocol(settings)
 	changed, flag := change(settings, c)
-	if c.Name == "protocol" && c.Value == compared { // the two runs change places
+
+	// A second run that compares another protocol is derived again from the changed first run.
+	compared := comparedProtocol(settings)
+	if c.Name == "protocol" && c.Value == compared { // the two runs swap their protocols
 		compared = protocolOf(settings)
 	}
 	if compared != "" && c.Name != comparison {
 		changed = withComparison(changed, protocolQuery(compared))
 	}
+
 	if changed, err = repair(changed, flag); err != nil {
 		return nil, nil, err
 	}
 	if c.Name == "preset" {
-		return changed, nil, nil // it is meant to replace other settings
+		return changed, nil, nil // a preset is meant to replace other settings, so it needs no notes
 	}
 	return changed, describeChanges(settings, changed, flag), nil
 }
 
-// change makes a change, and those that usually go with it. It also returns the setting that has changed.
+// change applies c, together with the changes of other settings that usually go with it. It also returns the name
+// of the setting that c has changed, or RightPrefix if c has changed the second run.
 func change(settings url.Values, c Change) (changed url.Values, flag string) {
 	if name, isParam := strings.CutPrefix(c.Name, paramPrefix); isParam {
 		return withParam(settings, name, c.Value), "param"
 	}
+
 	switch c.Name {
 	case "":
 		return settings, ""
 	case "preset":
 		return withPreset(settings, c.Value), c.Name
 	case "protocol":
-		return withUsualTopology(withProtocol(withoutUsualTopology(settings), c.Value), c.Value), c.Name
+		changed = withoutUsualTopology(settings)
+		changed = withProtocol(changed, c.Value)
+		return withUsualTopology(changed, c.Value), c.Name
 	case "membership":
 		return withMembership(settings, c.Value), c.Name
 	case "topology":
 		return withTopology(settings, c.Value), c.Name
 	case argumentControl:
-		kind, _, _ := strings.Cut(cmp.Or(settings.Get("topology"), presetOf(settings).Topology), " ")
+		current := cmp.Or(settings.Get("topology"), presetOf(settings).Topology)
+		kind, _, _ := strings.Cut(current, " ")
 		return with(settings, "topology", kind+" "+c.Value), "topology"
 	case "num-nodes":
 		if n, err := strconv.Atoi(c.Value); err == nil {
 			return withSize(settings, n), c.Name
 		}
 	case "messages":
-		if !settings.Has("rate") && cmp.Or(settings.Get("messages"), "1") == "1" && c.Value != "0" {
-			settings = with(settings, "rate", usualRate)
-		}
-		if c.Value == "0" || c.Value == "1" {
-			settings = without(settings, "rate")
-		}
+		settings = withRateFor(settings, c.Value)
 	case comparison:
 		changed = withComparison(settings, c.Value)
 		if usual := withUsualTopology(changed, changed.Get(RightPrefix+"protocol")); isAffordable(usual) {
@@ -78,83 +81,121 @@ func change(settings url.Values, c Change) (changed url.Values, flag string) {
 	return withFlag(settings, c.Name, c.Value), strings.TrimSuffix(c.Name, ".source")
 }
 
-// withFlag sets the flag of a control. It removes the flag for the value "", and for a default that the
-// command line does not need.
+// withRateFor adapts the rate to a new number of messages. Fewer than two messages need no rate. A change from one
+// message to several sets usualRate, unless the settings already have a rate.
+func withRateFor(settings url.Values, messages string) url.Values {
+	if messages == "0" || messages == "1" {
+		return without(settings, "rate")
+	}
+	hadOneMessage := cmp.Or(settings.Get("messages"), "1") == "1"
+	if hadOneMessage && !settings.Has("rate") {
+		return with(settings, "rate", usualRate)
+	}
+	return settings
+}
+
+// withFlag sets the flag of a control. If the value is empty or the default, it removes the flag instead, because
+// the command line does not need it.
 func withFlag(settings url.Values, name, value string) url.Values {
 	if name == latencySource {
 		name = "latency"
 	}
-	defaults := map[string]string{"loss": "0%", "latency": usualLatency, "messages": "1", "from": "1",
-		"relays": "1", "signed": "false"}
+
+	defaults := map[string]string{
+		"loss":     "0%",
+		"latency":  usualLatency,
+		"messages": "1",
+		"from":     "1",
+		"relays":   "1",
+		"signed":   "false",
+	}
 	if value == "" || value == cmp.Or(presetOf(settings).Flag(name), defaults[name]) {
 		return without(settings, name)
 	}
 	return with(settings, name, value)
 }
 
-// presetNodes is the fewest nodes that a preset gets at first: the graphs of real systems need that many.
+// presetNodes is the minimum number of nodes after a preset is chosen. The graphs of real systems need that many.
 const presetNodes = 100
 
-// withPreset removes the settings that would override a preset. Without one, it keeps the topology, the protocol
-// and the membership of the former preset, with their default parameters.
+// withPreset chooses a preset, and removes the settings that would override it. An empty name chooses no preset.
 func withPreset(settings url.Values, name string) url.Values {
 	if name == "" {
-		setup := setupOf(settings)
-		changed := without(settings, "preset")
-		if setup != nil && setup.Topology.Kind != topology.File {
-			changed = with(changed, "topology", topologyText(setup.Topology))
-		}
-		return withMembershipFlag(with(changed, "protocol", protocolOf(settings)), membershipOf(settings))
+		return withoutPreset(settings)
 	}
-	changed := with(without(settings, "protocol", "membership", "param", "relays", "fault"), "preset", name)
-	changed = without(changed, append(graphFlags(), "topology")...)
+
+	changed := without(settings, "protocol", "membership", "param", "relays", "fault", "topology")
+	changed = without(changed, graphFlags()...)
+	changed.Set("preset", name)
 	preset := presetOf(changed)
 	for _, flag := range preset.Flags {
 		delete(changed, flag.Name)
 	}
+
+	formerLatency := PresetLatency(presetOf(settings).Name)
 	if latency := PresetLatency(preset.Name); latency != "" {
 		changed.Set("latency", latency)
-	} else if changed.Get("latency") == PresetLatency(presetOf(settings).Name) {
-		delete(changed, "latency") // it came with the former preset
+	} else if changed.Get("latency") == formerLatency {
+		delete(changed, "latency")
 	}
 	if preset.Flag("protocol") == "" {
 		changed.Set("protocol", catalog.DefaultPeriodicProtocol)
 	}
+
 	if membership, _ := catalog.LookupMembership(membershipOf(changed)); membership.FullView {
 		return withCrash(changed)
 	}
-	changed.Set("num-nodes", strconv.Itoa(max(sizeOf(changed), presetNodes)))
+	size := max(sizeOf(changed), presetNodes)
+	changed.Set("num-nodes", strconv.Itoa(size))
 	return changed
 }
 
-// withProtocol removes the parameters of the former protocol, and a membership that the new one cannot use.
+// withoutPreset removes the preset. It keeps the preset's topology, protocol and membership, but with their default
+// parameters.
+func withoutPreset(settings url.Values) url.Values {
+	changed := without(settings, "preset")
+	if setup := setupOf(settings); setup != nil && setup.Topology.Kind != topology.File {
+		changed = with(changed, "topology", topologyText(setup.Topology))
+	}
+	changed = with(changed, "protocol", protocolOf(settings))
+	return withMembershipFlag(changed, membershipOf(settings))
+}
+
+// withProtocol chooses a protocol, and removes the parameters of the former protocol. If the new protocol cannot
+// use the membership, it changes the membership to static.
 func withProtocol(settings url.Values, name string) url.Values {
 	membership, _ := catalog.LookupMembership(membershipOf(settings))
-	changed := with(withParamsOf(settings, membership.FullParams()), "protocol", name)
+	changed := withParamsOf(settings, membership.FullParams())
+	changed = with(changed, "protocol", name)
 	delete(changed, "relays")
+
 	if _, err := protocolFor(changed, givenParams(changed)); err != nil {
 		changed = withMembershipFlag(without(changed, "param"), catalog.Static)
 	}
 	return changed
 }
 
-// withMembership removes the parameters of the former membership, and replaces a protocol that cannot use the
-// new one.
+// withMembership chooses a membership, and removes the parameters of the former membership. It replaces a protocol
+// that cannot use the new membership.
 func withMembership(settings url.Values, name string) url.Values {
 	protocol, _ := catalog.LookupProtocol(protocolOf(settings))
-	changed := withMembershipFlag(withParamsOf(settings, protocol.AllParams()), name)
+	changed := withParamsOf(settings, protocol.AllParams())
+	changed = withMembershipFlag(changed, name)
 	if _, err := protocolFor(changed, nil); err != nil {
-		changed = with(without(changed, "param", "relays"), "protocol", catalog.DefaultPeriodicProtocol)
+		changed = without(changed, "param", "relays")
+		changed = with(changed, "protocol", catalog.DefaultPeriodicProtocol)
 	}
+
 	if membership, _ := catalog.LookupMembership(name); membership.FullView {
 		return withCrash(changed)
 	}
-	if slices.Equal(changed["fault"], []string{detectedCrash}) {
+	if slices.Equal(changed["fault"], []string{detectedCrash}) { // undo withCrash
 		delete(changed, "fault")
 	}
 	return changed
 }
 
+// withMembershipFlag sets the flag membership, or removes it if static is both the choice and the default.
 func withMembershipFlag(settings url.Values, name string) url.Values {
 	if name == catalog.Static && presetOf(settings).Flag("membership") == "" {
 		return without(settings, "membership")
@@ -164,7 +205,8 @@ func withMembershipFlag(settings url.Values, name string) url.Values {
 
 const detectedCrash = "crash 1 node at 1s"
 
-// withCrash gives a failure detector something to detect, unless the run has faults.
+// withCrash adds a crash, so that a failure detector has something to detect. It changes nothing if the run already
+// has faults, or would be invalid with the crash.
 func withCrash(settings url.Values) url.Values {
 	crashed := with(settings, "fault", detectedCrash)
 	if settings.Has("fault") || Check(crashed) != nil {
@@ -173,11 +215,19 @@ func withCrash(settings url.Values) url.Values {
 	return crashed
 }
 
-// withUsualTopology replaces a random graph that has less than half of the peers that a protocol is designed for.
+// withUsualTopology replaces a random graph that is too sparse for a protocol by the topology that the protocol is
+// designed for. A graph is too sparse if it has less than half of the protocol's usual degree, or if the protocol
+// multicasts to all nodes.
 func withUsualTopology(settings url.Values, protocol string) url.Values {
-	info, _ := catalog.LookupProtocol(protocol)
 	degree, err := strconv.Atoi(strings.TrimPrefix(settings.Get("topology"), topology.Random+" "))
-	if err != nil || membershipOf(settings) != catalog.Static || !info.Multicasts && 2*degree >= info.Degree {
+	isRandomGraph := err == nil
+	if !isRandomGraph || membershipOf(settings) != catalog.Static {
+		return settings
+	}
+
+	info, _ := catalog.LookupProtocol(protocol)
+	isTooSparse := info.Multicasts || 2*degree < info.Degree
+	if !isTooSparse {
 		return settings
 	}
 	args, _ := scenario.UsualTopology(info, sizeOf(settings))
@@ -185,33 +235,44 @@ func withUsualTopology(settings url.Values, protocol string) url.Values {
 }
 
 // withoutUsualTopology undoes withUsualTopology for the protocol of the first run, unless there is a second run.
-// Most protocols would be hard to follow on so dense a graph.
+// Most protocols would be hard to follow on such a dense graph.
 func withoutUsualTopology(settings url.Values) url.Values {
 	sparse := with(settings, "topology", topology.Random+" 4")
 	usual := withUsualTopology(sparse, protocolOf(settings))
-	if len(Sides(settings)) > 1 || usual.Get("topology") != settings.Get("topology") || Check(sparse) != nil {
+	hasUsualTopology := usual.Get("topology") == settings.Get("topology")
+	hasSecondRun := len(Sides(settings)) > 1
+	if hasSecondRun || !hasUsualTopology || Check(sparse) != nil {
 		return settings
 	}
 	return sparse
 }
 
-// withTopology removes the flags of the former topology, and adapts the number of nodes.
+// withTopology chooses a topology, removes the flags of the former topology, and adapts the number of nodes.
 func withTopology(settings url.Values, value string) url.Values {
-	changed := with(without(settings, graphFlags()...), "topology", value)
+	changed := without(settings, graphFlags()...)
+	changed.Set("topology", value)
+
 	if strings.HasPrefix(value, topology.File+" ") {
-		largest := with(changed, "largest-component", "true")
-		core := url.Values{"topology": {value}}
-		if Check(core) != nil && Check(with(core, "largest-component", "true")) == nil {
-			return largest
+		if needsLargestComponent(value) {
+			return with(changed, "largest-component", "true")
 		}
 		return changed
 	}
-	if p, has := argumentOf(value); has { // the title and the command line then show it
+
+	// Write out the default of the parameter, so that the title and the command line show it.
+	if p, has := argumentOf(value); has {
 		if _, err := strconv.Atoi(p.Default); err == nil {
 			changed.Set("topology", value+" "+p.Default)
 		}
 	}
 	return withSize(changed, min(sizeOf(changed), maxSize))
+}
+
+// needsLargestComponent reports whether the topology "file PATH" is valid only with --largest-component.
+func needsLargestComponent(fileTopology string) bool {
+	whole := url.Values{"topology": {fileTopology}}
+	largest := with(whole, "largest-component", "true")
+	return Check(whole) != nil && Check(largest) == nil
 }
 
 // graphFlags returns the flags that apply to only one kind of topology.

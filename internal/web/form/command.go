@@ -10,52 +10,70 @@ import (
 	"gossip/internal/study/scenario"
 )
 
-// Commands returns a shell command for each run of some settings, which makes the same run and prints its metrics.
+// Commands returns a shell command for each run that the settings describe. The command makes the same run and prints
+// its metrics.
 func Commands(settings url.Values) (commands []string) {
 	for _, side := range Sides(settings) {
-		words := []string{"gossip", "simulate"}
-		graph := scenario.SplitTopology(side.Get("topology"))
-		if UsesProcesses(side) { // gossip run takes the topology only from a scenario
-			scenario := ""
-			if len(graph) > 0 {
-				scenario = fmt.Sprintf("topology = %q", side.Get("topology"))
-			}
-			words, graph = []string{"echo", text.ShellWord(scenario), "|", "gossip", "run", "/dev/stdin"}, nil
-		}
-		for _, word := range graph {
-			words = append(words, text.ShellWord(word))
-		}
-		words = append(words, flagWords(with(side, "runs", "1"))...)
+		flags := flagWords(with(side, "runs", "1"))
+		words := append(commandWords(side), flags...)
 		commands = append(commands, strings.Join(words, " "))
 	}
 	return commands
 }
 
-// flagWords writes flags as people type them, the main ones first.
-func flagWords(side url.Values) (words []string) {
-	first, last := []string{"preset", "num-nodes", "protocol", "membership", "param"}, []string{"seed", "runs"}
-	names := flagNames(side)
-	rank := func(name string) int {
-		if i := slices.Index(first, name); i >= 0 {
-			return i - len(first)
+// commandWords returns the part of a run's command that precedes the flags: the program and the topology.
+func commandWords(side url.Values) []string {
+	graph := scenario.SplitTopology(side.Get("topology"))
+	if UsesProcesses(side) { // gossip run takes the topology only from a scenario file
+		content := ""
+		if len(graph) > 0 {
+			content = fmt.Sprintf("topology = %q", side.Get("topology"))
 		}
-		return slices.Index(last, name) + 1
+		return []string{"echo", text.ShellWord(content), "|", "gossip", "run", "/dev/stdin"}
 	}
-	slices.SortStableFunc(names, func(a, b string) int { return rank(a) - rank(b) })
+
+	words := []string{"gossip", "simulate"}
+	for _, word := range graph {
+		words = append(words, text.ShellWord(word))
+	}
+	return words
+}
+
+// flagWords returns the flags of a run as people would type them, with the main flags first.
+func flagWords(side url.Values) (words []string) {
+	names := flagNames(side)
+	slices.SortStableFunc(names, func(a, b string) int { return flagRank(a) - flagRank(b) })
+
 	declared := scenario.Simulation().FlagSet
 	for _, name := range names {
+		flag := declared.Lookup(name)
 		for _, value := range side[name] {
-			switch flag := declared.Lookup(name); {
+			switch {
 			case name == "num-nodes":
 				words = append(words, "-n", text.ShellWord(value))
-			case flag == nil || flag.NoOptDefVal == "":
+			case flag == nil || flag.NoOptDefVal == "": // the flag requires a value
 				words = append(words, text.ShellWord("--"+name), text.ShellWord(value))
-			case value == flag.NoOptDefVal:
+			case value == flag.NoOptDefVal: // the bare flag means this value
 				words = append(words, "--"+name)
-			default:
+			default: // an optional value must follow an equals sign
 				words = append(words, text.ShellWord("--"+name+"="+value))
 			}
 		}
 	}
 	return words
+}
+
+// flagRank orders the flags of a command. It is negative for the flags that come first, positive for the flags that
+// come last, and 0 for all others.
+func flagRank(name string) int {
+	first := []string{"preset", "num-nodes", "protocol", "membership", "param"}
+	if i := slices.Index(first, name); i >= 0 {
+		return i - len(first)
+	}
+
+	last := []string{"seed", "runs"}
+	if i := slices.Index(last, name); i >= 0 {
+		return i + 1
+	}
+	return 0
 }

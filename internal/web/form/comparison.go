@@ -7,72 +7,103 @@ import (
 	"strings"
 )
 
-// comparison is the name of the control for the second run. Its values are queries with the settings of that run.
+// comparison is the name of the control for the second run. Its values are URL queries with the settings of that run.
 const comparison = "against"
 
 func (d describer) comparisonGroup() Group {
-	options := []Option{{"", "Nothing", "A second run can play beside the first, on the same clock."}}
-	current := maps.Clone(d.settings)
+	menu := d.comparisonMenu()
+	seed := Control{
+		Name:  "seed",
+		Kind:  Field,
+		Label: "Seed",
+		Value: d.settings.Get("seed"),
+		Doc:   "The same seed repeats the same random choices.",
+	}
+
+	summary := "seed " + seed.Value
+	if menu.Value != "" {
+		secondRun := strings.TrimPrefix(menu.current().Label, "Protocol ")
+		summary = strings.ToLower(secondRun) + ", " + summary
+	}
+	return Group{Name: "comparison", Title: "Comparison and seed", Controls: []Control{menu, seed}, Summary: summary}
+}
+
+// comparisonMenu returns the menu that chooses the second run.
+func (d describer) comparisonMenu() Control {
+	current := maps.Clone(d.settings) // the settings of the current second run
 	maps.DeleteFunc(current, func(name string, _ []string) bool { return !strings.HasPrefix(name, RightPrefix) })
+	currentQuery := current.Encode()
+
+	options := []Option{
+		{Value: "", Label: "Nothing", Doc: "A second run can play beside the first, on the same clock."},
+	}
+	// offer adds an option for a second run that differs from the first run in one setting.
 	offer := func(name, value, label, doc string) {
-		query := url.Values{RightPrefix + name: {value}}.Encode()
-		second := withComparison(d.settings, query)
-		if current.Has(RightPrefix+name) && current.Get(RightPrefix+name) == value &&
-			maps.EqualFunc(second, d.settings, slices.Equal) {
-			options = append(options, Option{current.Encode(), label, doc})
-		} else if isAffordable(second) {
-			options = append(options, Option{query, label, doc})
+		key := RightPrefix + name
+		query := url.Values{key: {value}}.Encode()
+		changed := withComparison(d.settings, query)
+		isChosen := current.Has(key) && current.Get(key) == value && areEqual(changed, d.settings)
+		if isChosen {
+			options = append(options, Option{Value: currentQuery, Label: label, Doc: doc})
+		} else if isAffordable(changed) {
+			options = append(options, Option{Value: query, Label: label, Doc: doc})
 		}
 	}
+
 	if d.settings.Has("fault") || current.Has(RightPrefix+"fault") {
 		offer("fault", "", "The same without faults", "The second run has no faults.")
 	}
 	offer("processes", "true", "Real processes",
 		"The second run starts a process for each node, with TCP between them.")
+
+	firstProtocol := d.setup.Protocol.Info().Name
+	secondProtocol := current.Get(RightPrefix + "protocol")
 	for _, protocol := range protocolOptions() {
-		if protocol.Value != d.setup.Protocol.Info().Name || current.Get(RightPrefix+"protocol") == protocol.Value {
+		if protocol.Value != firstProtocol || protocol.Value == secondProtocol {
 			offer("protocol", protocol.Value, "Protocol "+protocol.Label, protocol.Doc)
 		}
 	}
-	if !slices.ContainsFunc(options, func(o Option) bool { return o.Value == current.Encode() }) {
-		options = append(options, Option{current.Encode(), "Other settings", "All settings lists them."})
+
+	if indexOfValue(options, currentQuery) < 0 {
+		options = append(options, Option{Value: currentQuery, Label: "Other settings", Doc: "All settings lists them."})
 	}
-	menu := newMenu(comparison, "Compare with", current.Encode(), options)
-	seed := Control{Name: "seed", Kind: Field, Label: "Seed", Value: d.settings.Get("seed"),
-		Doc: "The same seed repeats the same random choices."}
-	summary := "seed " + seed.Value
-	if menu.Value != "" {
-		summary = strings.ToLower(strings.TrimPrefix(menu.current().Label, "Protocol ")) + ", " + summary
-	}
-	return Group{Name: "comparison", Title: "Comparison and seed", Controls: []Control{menu, seed}, Summary: summary}
+	return newMenu(comparison, "Compare with", currentQuery, options)
 }
 
-// withComparison replaces the second run by one with the settings in a query. The second run does not inherit
-// parameters of another protocol, nor a membership that its protocol cannot use.
+// withComparison replaces the settings of the second run by the settings in a query. If the query sets a protocol,
+// the second run inherits neither the parameters of the first run's protocol, nor a membership that it cannot use.
 func withComparison(settings url.Values, query string) url.Values {
 	changed := leftOnly(settings)
-	second, _ := url.ParseQuery(query) // an invalid one asks for no second run
+	second, _ := url.ParseQuery(query) // an invalid query means no second run
 	maps.Copy(changed, second)
-	name := changed.Get(RightPrefix + "protocol")
-	if name == "" {
+
+	protocol := changed.Get(RightPrefix + "protocol")
+	if protocol == "" {
 		return changed
 	}
-	right := withProtocol(leftOnly(settings), name)
+
+	right := withProtocol(leftOnly(settings), protocol)
 	for _, flag := range []string{"membership", "param", "relays"} {
-		if !slices.Equal(right[flag], settings[flag]) {
+		switch {
+		case slices.Equal(right[flag], settings[flag]): // the second run inherits the flag
+		case len(right[flag]) == 0:
+			changed[RightPrefix+flag] = []string{""} // an empty value removes the flag; see Sides
+		default:
 			changed[RightPrefix+flag] = right[flag]
-			if len(right[flag]) == 0 {
-				changed[RightPrefix+flag] = []string{""}
-			}
 		}
 	}
 	return changed
 }
 
-// comparedProtocol returns the protocol of the second run, if the menu has chosen it, and else "".
+// comparedProtocol returns the protocol of the second run if that run is exactly what the menu offers for this
+// protocol. Otherwise it returns "".
 func comparedProtocol(settings url.Values) string {
 	name := settings.Get(RightPrefix + "protocol")
-	if name == "" || !maps.EqualFunc(withComparison(settings, protocolQuery(name)), settings, slices.Equal) {
+	if name == "" {
+		return ""
+	}
+	fromMenu := withComparison(settings, protocolQuery(name))
+	if !areEqual(fromMenu, settings) {
 		return ""
 	}
 	return name

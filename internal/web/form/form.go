@@ -13,28 +13,28 @@ import (
 // Form is what the page shows beside a simulation.
 type Form struct {
 	Groups   []Group     `json:"groups"`
-	Faults   []FaultKind `json:"faults"`   // those that can be added
-	Lengths  []Option    `json:"lengths"`  // for which a fault can last
+	Faults   []FaultKind `json:"faults"`   // the kinds of faults that the user can add
+	Lengths  []Option    `json:"lengths"`  // the lengths that the user can give a fault
 	Commands []string    `json:"commands"` // the equivalent command line of each run
 }
 
-// Group is a section of the form that can be folded.
+// Group is a collapsible section of the form.
 type Group struct {
 	Name     string    `json:"name"`
 	Title    string    `json:"title"`
-	Summary  string    `json:"summary"` // its main values, in a few words
+	Summary  string    `json:"summary"` // the main values of the group, in a few words
 	Controls []Control `json:"controls"`
-	More     []Control `json:"more"` // shown on request
+	More     []Control `json:"more"` // further controls, which are shown on request
 }
 
 // Control is one setting, with the values that are on offer.
 type Control struct {
-	Name    string   `json:"name"` // for Change
+	Name    string   `json:"name"` // the name that a Change of this control has
 	Kind    Kind     `json:"kind"`
 	Label   string   `json:"label"`
-	Doc     string   `json:"doc"`    // one line on the setting, or on its current value
-	Detail  string   `json:"detail"` // the name and the whole text of a parameter
-	Value   string   `json:"value"`  // that of one of the options, unless it is a Field
+	Doc     string   `json:"doc"`    // one line about the setting, or about its current value
+	Detail  string   `json:"detail"` // the name and the full documentation of a parameter
+	Value   string   `json:"value"`  // the value of one of the options, or any text for a Field
 	Options []Option `json:"options"`
 }
 
@@ -44,9 +44,9 @@ type Kind string
 // The kinds of controls.
 const (
 	Menu   Kind = "menu"
-	Slider Kind = "slider" // its options ascend
-	Switch Kind = "switch" // its options are false and true
-	Field  Kind = "field"  // takes any text
+	Slider Kind = "slider" // the options are in ascending order
+	Switch Kind = "switch" // the options are false and true
+	Field  Kind = "field"  // the value can be any text
 )
 
 // Option is a value of a control.
@@ -59,8 +59,8 @@ type Option struct {
 // describer has the settings that a form describes.
 type describer struct {
 	settings url.Values
-	setup    *scenario.Setup // of the first run
-	preset   scenario.Preset // zero if there is none
+	setup    *scenario.Setup // the setup of the first run
+	preset   scenario.Preset // the zero value if there is no preset
 }
 
 // Describe returns the form for some settings. It fails if their first run is invalid.
@@ -70,25 +70,38 @@ func Describe(settings url.Values) (Form, error) {
 		return Form{}, err
 	}
 	d := describer{settings: settings, setup: design.Points[0].Setup, preset: presetOf(settings)}
-	first, third := d.protocolGroup(), d.membershipGroup()
-	if d.setup.Load.Count+len(d.setup.Writes) == 0 { // the protocol has nothing to do, so the membership comes first
-		first, third = third, first
+
+	protocol := d.protocolGroup()
+	membership := d.membershipGroup()
+	network := d.networkGroup()
+	groups := []Group{protocol, network, membership}
+	if !hasMessages(d.setup) { // the protocol has nothing to do, so the membership comes first
+		groups = []Group{membership, network, protocol}
 	}
+	groups = append(groups, d.messagesGroup(), d.comparisonGroup())
+
 	return Form{
-		Groups: []Group{first, d.networkGroup(), third, d.messagesGroup(), d.comparisonGroup()},
-		Faults: d.faultKinds(), Lengths: d.faultLengths(), Commands: Commands(settings),
+		Groups:   groups,
+		Faults:   d.faultKinds(),
+		Lengths:  d.faultLengths(),
+		Commands: Commands(settings),
 	}, nil
 }
 
-// flag returns the value that a flag was given, or else that of the preset, or else a fallback.
+// flag returns the value of a flag in the settings, or else its value in the preset, or else the fallback.
 func (d describer) flag(name, fallback string) string {
 	return cmp.Or(d.settings.Get(name), d.preset.Flag(name), fallback)
 }
 
-// flagControls keeps the controls whose flags apply to these settings, and which have a choice.
+// flagControls returns the controls that offer a choice, and whose flags apply to the current settings. To find out
+// whether a flag applies, it tries the second option of the control.
 func (d describer) flagControls(controls ...Control) []Control {
 	return slices.DeleteFunc(controls, func(c Control) bool {
-		return len(c.Options) < 2 || Check(withFlag(d.settings, c.Name, c.Options[1].Value)) != nil
+		if len(c.Options) < 2 {
+			return true
+		}
+		trial := withFlag(d.settings, c.Name, c.Options[1].Value)
+		return Check(trial) != nil
 	})
 }
 
@@ -99,29 +112,37 @@ func newMenu(name, label, value string, options []Option) Control {
 	return c
 }
 
-// newSlider returns a slider whose options are labeled by a function.
-func newSlider(name, label, doc, value string, values []string, write func(string) string) Control {
+// newSlider returns a slider with an option for each of the values. labelOf returns the label of an option.
+func newSlider(name, label, doc, value string, values []string, labelOf func(string) string) Control {
 	c := Control{Name: name, Kind: Slider, Label: label, Doc: doc, Value: value}
 	for _, v := range values {
-		c.Options = append(c.Options, Option{Value: v, Label: write(v)})
+		c.Options = append(c.Options, Option{Value: v, Label: labelOf(v)})
 	}
 	c.Options = withValue(c.Options, value)
 	return c
 }
 
+// valueAsLabel is the labelOf function for a slider whose values need no formatting.
+func valueAsLabel(value string) string { return value }
+
 func newSwitch(name, label, doc, value string) Control {
-	return Control{Name: name, Kind: Switch, Label: label, Doc: doc, Value: value,
-		Options: []Option{{Value: "false", Label: "off"}, {Value: "true", Label: "on"}}}
+	options := []Option{{Value: "false", Label: "off"}, {Value: "true", Label: "on"}}
+	return Control{Name: name, Kind: Switch, Label: label, Doc: doc, Value: value, Options: options}
 }
 
 // current returns the chosen option.
 func (c Control) current() Option {
-	return c.Options[slices.IndexFunc(c.Options, func(o Option) bool { return o.Value == c.Value })]
+	return c.Options[indexOfValue(c.Options, c.Value)]
 }
 
-// withValue adds an option for a value that comes from a URL, if there is none.
+// indexOfValue returns the index of the option with a value, or -1.
+func indexOfValue(options []Option, value string) int {
+	return slices.IndexFunc(options, func(o Option) bool { return o.Value == value })
+}
+
+// withValue adds an option for a value if no option has that value. Such a value can come from a URL.
 func withValue(options []Option, value string) []Option {
-	if slices.ContainsFunc(options, func(o Option) bool { return o.Value == value }) {
+	if indexOfValue(options, value) >= 0 {
 		return options
 	}
 	return append(options, Option{Value: value, Label: value})
@@ -130,11 +151,11 @@ func withValue(options []Option, value string) []Option {
 // sentence turns a phrase of a catalog into a sentence.
 func sentence(phrase string) string { return text.Capitalized(strings.TrimSuffix(phrase, ".")) + "." }
 
-// presetOf returns the preset of some settings, which is zero if they have none.
+// presetOf returns the preset that the settings name, or the zero value if they name none.
 func presetOf(settings url.Values) scenario.Preset {
 	if settings.Get("preset") == "" {
 		return scenario.Preset{}
 	}
-	preset, _ := scenario.LookupPreset(settings.Get("preset")) // Design reports an unknown one
+	preset, _ := scenario.LookupPreset(settings.Get("preset")) // Design reports an unknown preset
 	return preset
 }

@@ -9,15 +9,16 @@ import (
 	"gossip/topology"
 )
 
-// latestFile keeps the graph of the file that was used last, because one form checks about 70 variants of its
-// settings.
+// latestFile caches the graph of the file that was used last, because describing one form checks about 70 variants of
+// the settings.
 var latestFile struct {
 	sync.Mutex
 	info   os.FileInfo
 	graphs *scenario.Graphs
 }
 
-// graphsFor returns a cache that has the graph file of a run if that is unchanged since its last use.
+// graphsFor returns the cache of graphs to use for a run. If the run's topology is the file that was used last, and
+// that file has not changed, it returns the same cache again. Otherwise it returns an empty cache.
 func graphsFor(side url.Values) *scenario.Graphs {
 	words := scenario.SplitTopology(side.Get("topology"))
 	if len(words) != 2 || words[0] != topology.File {
@@ -27,11 +28,17 @@ func graphsFor(side url.Values) *scenario.Graphs {
 	if err != nil || !info.Mode().IsRegular() {
 		return new(scenario.Graphs)
 	}
+
 	latestFile.Lock()
 	defer latestFile.Unlock()
-	if last := latestFile.info; last == nil || !os.SameFile(last, info) || last.Size() != info.Size() ||
-		!last.ModTime().Equal(info.ModTime()) {
-		latestFile.info, latestFile.graphs = info, new(scenario.Graphs)
+	if latestFile.info == nil || !isUnchanged(latestFile.info, info) {
+		latestFile.info = info
+		latestFile.graphs = new(scenario.Graphs)
 	}
 	return latestFile.graphs
+}
+
+// isUnchanged reports whether before and now describe the same file, with the same size and modification time.
+func isUnchanged(before, now os.FileInfo) bool {
+	return os.SameFile(before, now) && before.Size() == now.Size() && before.ModTime().Equal(now.ModTime())
 }

@@ -1,7 +1,6 @@
 package form
 
 import (
-	"slices"
 	"strings"
 )
 
@@ -9,11 +8,11 @@ const (
 	usualLatency = "5ms..20ms"
 	worldLatency = "world"
 
-	latencySource = "latency.source" // a second control for --latency
+	latencySource = "latency.source" // the name of a second control for --latency
 )
 
 // PresetLatency returns the value of --latency that the page adds when the user chooses a preset, or "". The
-// presets of worldwide networks set no latency, and with the usual one they would seem much faster than they are.
+// presets of worldwide networks set no latency, and with usualLatency they would seem much faster than they are.
 func PresetLatency(preset string) string {
 	if preset == "bitcoin" || preset == "ethereum" {
 		return worldLatency
@@ -30,22 +29,25 @@ func latencySources() []Option {
 	}
 }
 
-// latencyControls returns the control for --latency that is always shown, and the one that is shown on request. The
-// slider is only for random latencies; without it, the menu of sources takes its place.
+// latencyControls returns two controls for --latency: main is always shown, and more is shown on request. For a
+// random latency, main is a slider and more is the menu of sources. For any other source, main is that menu and more
+// is the zero Control.
 func (d describer) latencyControls() (main, more Control) {
 	value := d.flag("latency", usualLatency)
-	if slices.ContainsFunc(latencySources(), func(o Option) bool { return o.Value == value }) {
+	if indexOfValue(latencySources(), value) >= 0 {
 		return d.latencySourceMenu(value, usualLatency), Control{}
 	}
-	slider := newSlider("latency", "Latency", "", value,
-		[]string{"1ms..4ms", "2ms..10ms", usualLatency, "5ms..100ms", "50ms..200ms", "100ms..400ms"},
-		strings.NewReplacer("ms..", "–", "ms", " ms").Replace)
+
+	ranges := []string{"1ms..4ms", "2ms..10ms", usualLatency, "5ms..100ms", "50ms..200ms", "100ms..400ms"}
+	rangeLabel := strings.NewReplacer("ms..", "–", "ms", " ms").Replace // such as "1–4 ms"
+	slider := newSlider("latency", "Latency", "", value, ranges, rangeLabel)
 	return slider, d.latencySourceMenu(value, value)
 }
 
-// latencySourceMenu offers a random latency, and the sources that are possible with the other settings.
+// latencySourceMenu offers a random latency, and the sources that are valid with the other settings. value is the
+// current value of --latency, and random is the value that the option "Random" sets.
 func (d describer) latencySourceMenu(value, random string) Control {
-	options := []Option{{random, "Random", "Each packet takes a random time."}}
+	options := []Option{{Value: random, Label: "Random", Doc: "Each packet takes a random time."}}
 	for _, option := range latencySources() {
 		if Check(withFlag(d.settings, "latency", option.Value)) == nil {
 			options = append(options, option)

@@ -1,14 +1,13 @@
 package form
 
 import (
-	"cmp"
 	"strconv"
 	"strings"
 
 	"gossip/internal/base/text"
 )
 
-// usualRate is in messages per second. It applies when a control first asks for several messages.
+// usualRate is the rate that is set when the user first asks for several messages, in messages per second.
 const usualRate = "10"
 
 func (d describer) messagesGroup() Group {
@@ -19,27 +18,31 @@ func (d describer) messagesGroup() Group {
 			counts = append(counts, count)
 		}
 	}
+
 	group := Group{Name: "messages", Title: "Messages", Summary: text.Count(load.Count, "message")}
-	group.Controls = []Control{newSlider("messages", "Count", "", strconv.Itoa(load.Count),
-		integers(counts...), same)}
+	count := newSlider("messages", "Count", "", strconv.Itoa(load.Count), integers(counts...), valueAsLabel)
+	group.Controls = []Control{count}
 	if load.Count == 0 {
 		return group
 	}
+
 	origins := newMenu("from", "Origin", d.flag("from", "1"), []Option{
 		{"1", "Node 1", "A client gives each message to node 1."},
 		{"random", "Random nodes", "A client gives each message to a random node."},
 	})
 	controls := []Control{origins}
 	if load.Count > 1 {
-		controls = append(controls, newSlider("rate", "Rate", "", d.flag("rate", ""),
-			[]string{"1", "2", "5", usualRate, "20", "50", "100", ""}, d.rateLabel))
+		rates := []string{"1", "2", "5", usualRate, "20", "50", "100", ""}
+		rate := newSlider("rate", "Rate", "", d.flag("rate", ""), rates, d.rateLabel)
+		controls = append(controls, rate)
 	}
 	group.Controls = append(group.Controls, d.flagControls(controls...)...)
-	group.More = d.flagControls(
-		newSlider("size", "Size", "It matters if the upload rate is limited, and for some protocols.",
-			d.flag("size", ""), []string{"", "1KiB", "16KiB", "128KiB"}, sizeLabel),
-		newSwitch("signed", "Signed", "Nodes reject a message whose text was changed on its way.",
-			strconv.FormatBool(d.setup.Node.Signed)))
+
+	size := newSlider("size", "Size", "It matters if the upload rate is limited, and for some protocols.",
+		d.flag("size", ""), []string{"", "1KiB", "16KiB", "128KiB"}, sizeLabel)
+	signed := newSwitch("signed", "Signed", "Nodes reject a message whose text was changed on its way.",
+		strconv.FormatBool(d.setup.Node.Signed))
+	group.More = d.flagControls(size, signed)
 	return group
 }
 
@@ -54,5 +57,8 @@ func (d describer) rateLabel(rate string) string {
 }
 
 func sizeLabel(size string) string {
-	return cmp.Or(strings.Replace(size, "KiB", " KiB", 1), "a few bytes")
+	if size == "" {
+		return "a few bytes"
+	}
+	return strings.Replace(size, "KiB", " KiB", 1)
 }

@@ -20,32 +20,38 @@ const argumentControl = "topology.param"
 func (d describer) networkGroup() Group {
 	spec := d.setup.Topology
 	menu := d.topologyMenu()
-	group := Group{Name: "network", Title: "Network", Controls: []Control{menu},
-		Summary: text.Count(spec.N, "node") + ", " + menu.current().Label}
-	if spec.Kind != topology.File {
-		group.Controls = append(append(group.Controls, d.sizeSlider()), d.argumentSliders()...)
+	group := Group{
+		Name:     "network",
+		Title:    "Network",
+		Summary:  text.Count(spec.N, "node") + ", " + menu.current().Label,
+		Controls: []Control{menu},
 	}
+	if spec.Kind != topology.File {
+		group.Controls = append(group.Controls, d.sizeSlider())
+		group.Controls = append(group.Controls, d.argumentSliders()...)
+	}
+
 	latency, source := d.latencyControls()
 	group.Controls = append(group.Controls, d.flagControls(latency, d.lossSlider())...)
-	group.More = d.flagControls(source, newSlider("upload", "Upload rate",
-		"What each node can send per second. It matters for large messages.", d.flag("upload", ""),
-		[]string{"1Mbit", "10Mbit", "50Mbit", "100Mbit", "1Gbit", ""}, uploadLabel))
+	group.More = d.flagControls(source, d.uploadSlider())
 	return group
 }
 
 func (d describer) topologyMenu() Control {
-	spec := d.setup.Topology
 	var options []Option
 	for _, kind := range topology.Kinds() {
 		if kind.Name != topology.File {
-			options = append(options, Option{kind.Name, kind.Name, sentence(kind.Summary)})
+			options = append(options, Option{Value: kind.Name, Label: kind.Name, Doc: sentence(kind.Summary)})
 		}
 	}
+
+	spec := d.setup.Topology
 	value := spec.Kind
 	if spec.Kind == topology.File {
 		value = d.settings.Get("topology")
-		options = append(options, Option{value, filepath.Base(spec.Path), "The graph in your file."})
+		options = append(options, Option{Value: value, Label: filepath.Base(spec.Path), Doc: "The graph in your file."})
 	}
+
 	menu := newMenu("topology", "Topology", value, options)
 	if d.setup.Protocol.Membership().FullView {
 		menu.Doc = "It has no effect here: with this membership, every node knows all others."
@@ -62,13 +68,15 @@ func (d describer) sizeSlider() Control {
 			sizes = append(sizes, n)
 		}
 	}
-	return newSlider("num-nodes", "Nodes", "", strconv.Itoa(spec.N), integers(sizes...), func(n string) string {
+
+	label := func(n string) string {
 		count, _ := strconv.Atoi(n)
 		return text.Thousands(count)
-	})
+	}
+	return newSlider("num-nodes", "Nodes", "", strconv.Itoa(spec.N), integers(sizes...), label)
 }
 
-// maxSize is the most nodes on offer. It allows for the cube next to 10,000.
+// maxSize is the largest number of nodes that the form offers. It allows for 22³ = 10,648, the cube nearest to 10,000.
 const maxSize = 11_000
 
 func usualSizes() []int {
@@ -80,15 +88,18 @@ func sizeOf(settings url.Values) int {
 	return n
 }
 
-// withSize sets the number of nodes, or the nearest number that the topology allows. If the topology needs many
-// more nodes, it lowers its parameter instead.
+// withSize sets the number of nodes to n. If the topology does not allow n, it takes the nearest allowed number within
+// 25% of n. If there is none, it lowers the parameter of the topology instead. As a last resort, it takes the nearest
+// allowed number, however far from n.
 func withSize(settings url.Values, n int) url.Values {
 	changed := with(settings, "num-nodes", strconv.Itoa(n))
 	for _, spec := range alternatives(changed) {
-		if spec.N != n && 4*max(spec.N-n, n-spec.N) <= n {
+		isClose := 4*distance(spec.N, n) <= n
+		if spec.N != n && isClose {
 			return with(changed, "num-nodes", strconv.Itoa(spec.N))
 		}
 	}
+
 	for _, spec := range alternatives(changed) {
 		if spec.N == n {
 			return with(changed, "topology", topologyText(spec))
@@ -96,6 +107,8 @@ func withSize(settings url.Values, n int) url.Values {
 	}
 	return withPossibleSize(changed)
 }
+
+func distance(a, b int) int { return max(a-b, b-a) }
 
 // withPossibleSize changes the number of nodes to the nearest one that the topology allows.
 func withPossibleSize(settings url.Values) url.Values {
@@ -107,28 +120,36 @@ func withPossibleSize(settings url.Values) url.Values {
 	return settings
 }
 
-// alternatives returns the possible graphs nearest to an impossible one, the nearest in size first.
+// alternatives returns valid graphs that are similar to the invalid graph in the settings, sorted by how much their
+// size differs. It returns nil if the graph in the settings is valid.
 func alternatives(settings url.Values) []topology.Spec {
 	words := scenario.SplitTopology(settings.Get("topology"))
 	if len(words) == 0 {
 		return nil // a preset adapts its own topology
 	}
+
 	kind, err := topology.Lookup(words[0])
-	spec := topology.Spec{Kind: kind.Name, N: sizeOf(settings), Values: make(map[string]float64)}
-	if err != nil || kind.Name == topology.File || spec.SetArgument(kind, words) != nil {
+	if err != nil || kind.Name == topology.File {
 		return nil
 	}
+	spec := topology.Spec{Kind: kind.Name, N: sizeOf(settings), Values: make(map[string]float64)}
+	if err := spec.SetArgument(kind, words); err != nil {
+		return nil
+	}
+
 	_, err = topology.EstimateEdges(spec)
 	impossible, ok := errors.AsType[*topology.ParamError](err)
 	if !ok {
 		return nil
 	}
-	distance := func(other topology.Spec) int { return max(other.N-spec.N, spec.N-other.N) }
-	slices.SortStableFunc(impossible.Works, func(a, b topology.Spec) int { return distance(a) - distance(b) })
+
+	slices.SortStableFunc(impossible.Works, func(a, b topology.Spec) int {
+		return distance(a.N, spec.N) - distance(b.N, spec.N)
+	})
 	return impossible.Works
 }
 
-// topologyText writes a spec as TOPOLOGY [PARAM].
+// topologyText formats a spec as TOPOLOGY [PARAM].
 func topologyText(spec topology.Spec) string {
 	if p, has := argumentOf(spec.Kind); has && spec.Values[p.Name] > 0 {
 		return fmt.Sprintf("%s %v", spec.Kind, spec.Values[p.Name])
@@ -153,24 +174,34 @@ func (d describer) argumentSliders() []Control {
 	if err != nil || !has || d.setup.Protocol.Membership().FullView {
 		return nil
 	}
+
 	current := int(spec.Values[p.Name])
 	values := []int{current}
 	for _, value := range []int{1, 2, 3, 4, 5, 6, 8, 10, 12, 16, 20, 30, 40, 50} {
-		if isAffordable(with(d.settings, "topology", fmt.Sprint(spec.Kind, " ", value))) {
+		changed := with(d.settings, "topology", fmt.Sprint(spec.Kind, " ", value))
+		if isAffordable(changed) {
 			values = append(values, value)
 		}
 	}
-	if len(ascending(slices.Clone(values))) < 2 {
+
+	offered := integers(values...)
+	if len(offered) < 2 {
 		return nil
 	}
-	return []Control{newSlider(argumentControl, text.Capitalized(p.Name), sentence(p.Doc), strconv.Itoa(current),
-		integers(values...), same)}
+	label := text.Capitalized(p.Name)
+	return []Control{newSlider(argumentControl, label, sentence(p.Doc), strconv.Itoa(current), offered, valueAsLabel)}
 }
 
 func (d describer) lossSlider() Control {
 	loss := d.setup.Links.Loss
-	return newSlider("loss", "Packet loss", "", percentage(loss),
-		percentages(0, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, loss), same)
+	offered := percentages(0, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, loss)
+	return newSlider("loss", "Packet loss", "", percentage(loss), offered, valueAsLabel)
+}
+
+func (d describer) uploadSlider() Control {
+	const doc = "What each node can send per second. It matters for large messages."
+	offered := []string{"1Mbit", "10Mbit", "50Mbit", "100Mbit", "1Gbit", ""}
+	return newSlider("upload", "Upload rate", doc, d.flag("upload", ""), offered, uploadLabel)
 }
 
 func uploadLabel(rate string) string {

@@ -8,13 +8,15 @@ import (
 	"gossip/internal/base/text"
 )
 
-// describeChanges says what else has changed besides one flag.
+// describeChanges returns a note for each setting that differs between before and after, except for flag, which the
+// user has changed.
 func describeChanges(before, after url.Values, flag string) (notes []string) {
 	note := func(name, format string, args ...any) {
 		if name != flag {
 			notes = append(notes, fmt.Sprintf(format, args...))
 		}
 	}
+
 	if name := protocolOf(after); name != protocolOf(before) {
 		note("protocol", "The protocol is now %s, because %s needs permanent links.", name, protocolOf(before))
 	}
@@ -27,6 +29,7 @@ func describeChanges(before, after url.Values, flag string) (notes []string) {
 	if n := sizeOf(after); n != sizeOf(before) {
 		note("num-nodes", "The network now has %s, to suit this choice.", text.Count(n, "node"))
 	}
+
 	for _, added := range after["fault"] {
 		if !slices.Contains(before["fault"], added) {
 			note("fault", "Added the fault %q, so that there is a failure to detect.", added)
@@ -40,6 +43,8 @@ func describeChanges(before, after url.Values, flag string) (notes []string) {
 	if len(Sides(after)) < len(Sides(before)) {
 		note(RightPrefix, "Removed the second run, which is impossible with this choice.")
 	}
+
+	// The removal of these settings is expected, or is covered by a note above.
 	expected := append(graphFlags(), "fault", "param", "relays", "rate", "membership", "topology")
 	for _, name := range flagNames(leftOnly(before)) {
 		if !after.Has(name) && !slices.Contains(expected, name) {

@@ -15,13 +15,14 @@ import (
 	"gossip/internal/study/scenario"
 )
 
-// paramPrefix begins the name of the control of a parameter.
+// paramPrefix is the prefix of the names of the controls for parameters.
 const paramPrefix = "param."
 
-// mainParams is how many parameters are shown without a request for more.
+// mainParams is the maximum number of parameters that a group shows before the user asks for more.
 const mainParams = 2
 
-// paramControls returns the controls of the parameters that apply. Their labels lack the prefix.
+// paramControls returns the controls for the parameters that apply to the run. The controls in main are always shown,
+// and the controls in more are shown on request. prefix is removed from the names of the parameters in the labels.
 func (d describer) paramControls(params []param.Param, prefix string) (main, more []Control) {
 	current := param.ByName(d.setup.Protocol.Settings())
 	for _, p := range params {
@@ -29,12 +30,15 @@ func (d describer) paramControls(params []param.Param, prefix string) (main, mor
 		if !applies {
 			continue
 		}
+
 		c := d.paramControl(p, value)
 		c.Label = cmp.Or(p.Label, paramTitle(strings.TrimPrefix(p.Name, prefix)))
 		if len(c.Options) < 2 {
 			continue
 		}
-		isDetail := p.Minor || c.Kind == Switch || p.Unit == "percent" || p.Unit == "bytes" // jitters and limits
+
+		isJitterOrLimit := p.Unit == "percent" || p.Unit == "bytes"
+		isDetail := p.Minor || c.Kind == Switch || isJitterOrLimit
 		if isDetail || len(main) == mainParams {
 			more = append(more, c)
 		} else {
@@ -47,19 +51,25 @@ func (d describer) paramControls(params []param.Param, prefix string) (main, mor
 func (d describer) paramControl(p param.Param, value string) Control {
 	number, _ := p.Parse(value)
 	c := Control{Name: paramPrefix + p.Name, Kind: Slider, Value: p.Format(number), Detail: p.Name + ": " + p.Doc}
-	lead, _, _ := strings.Cut(p.Doc, "; ")
+
 	switch p.Type {
 	case param.Boolean:
 		c.Kind = Switch
 	case param.Choice:
 		c.Kind = Menu
 	}
+
 	for _, v := range paramValues(p, number) {
 		if v == number || d.accepts(p, v) {
 			c.Options = append(c.Options, Option{Value: p.Format(v), Label: paramLabel(p, v), Doc: choiceDoc(p, v)})
 		}
 	}
-	if doc := c.current().Doc; strings.Contains(doc, " ") { // one word, such as "both", needs the other choices
+
+	// The control is explained by the first clause of the parameter's documentation. If that clause lists choices,
+	// the explanation of the current choice replaces the list, unless it is a single word such as "both", which
+	// makes sense only next to the other choices.
+	lead, _, _ := strings.Cut(p.Doc, "; ")
+	if doc := c.current().Doc; strings.Contains(doc, " ") {
 		subject, _, _ := strings.Cut(lead, ": ")
 		lead = subject + ": " + doc
 	}
@@ -67,7 +77,8 @@ func (d describer) paramControl(p param.Param, value string) Control {
 	return c
 }
 
-// paramTitle writes a name as words. A name of one letter is a symbol of a paper, and keeps its case.
+// paramTitle turns the name of a parameter into capitalized words. A name whose first word is one letter, such as
+// d_low, is a symbol from a paper, and stays as it is.
 func paramTitle(name string) string {
 	if first, _, _ := strings.Cut(name, "_"); len(first) == 1 {
 		return name
@@ -75,30 +86,37 @@ func paramTitle(name string) string {
 	return text.Capitalized(strings.ReplaceAll(name, "_", " "))
 }
 
-// choiceDoc returns what the text of a parameter says of a choice, as in "push (send the rumors)", or "".
+// choiceDoc returns the explanation of a choice in the documentation of a parameter, or "" if there is none. The
+// explanation is the text in parentheses after the choice, as in "push (send the rumors)".
 func choiceDoc(p param.Param, v int64) string {
 	if p.Type != param.Choice {
 		return ""
 	}
-	match := regexp.MustCompile(`\b` + regexp.QuoteMeta(p.Format(v)) + ` \(([^()]*)\)`).FindStringSubmatch(p.Doc)
+
+	pattern := regexp.MustCompile(`\b` + regexp.QuoteMeta(p.Format(v)) + ` \(([^()]*)\)`)
+	match := pattern.FindStringSubmatch(p.Doc)
 	if match == nil {
 		return ""
 	}
 	return match[1]
 }
 
-// accepts reports whether a parameter would keep this value, beside the others that were given.
+// accepts reports whether the value v of a parameter is valid together with the other parameters in the settings,
+// and would take effect without changing how the nodes are paired.
 func (d describer) accepts(p param.Param, v int64) bool {
 	changed := withParam(d.settings, p.Name, p.Format(v))
 	protocol, err := protocolFor(changed, givenParams(changed))
 	if err != nil || protocol.Pairing() != d.setup.Protocol.Pairing() {
 		return false
 	}
-	kept, _ := p.Parse(param.ByName(protocol.Settings())[p.Name])
-	return kept == v && !(d.setup.Rounds.Synchronous && p.InRounds == param.AlwaysZero)
+
+	effective := param.ByName(protocol.Settings())
+	kept, _ := p.Parse(effective[p.Name])
+	isForcedToZero := d.setup.Rounds.Synchronous && p.InRounds == param.AlwaysZero
+	return kept == v && !isForcedToZero
 }
 
-// protocolFor builds the protocol of the first run with some parameters, and those of its preset.
+// protocolFor builds the protocol of the first run from the given parameters and the parameters of its preset.
 func protocolFor(settings url.Values, given map[string]string) (*gossip.Protocol, error) {
 	membership, protocol := membershipOf(settings), protocolOf(settings)
 	use := scenario.PresetUse{Preset: presetOf(settings)}
@@ -111,7 +129,8 @@ func givenParams(settings url.Values) map[string]string {
 	given := make(map[string]string)
 	for _, text := range settings["param"] {
 		name, value, _ := strings.Cut(text, "=")
-		given[catalog.FullParamName(membership, protocolOf(settings), name)] = value
+		fullName := catalog.FullParamName(membership, protocolOf(settings), name)
+		given[fullName] = value
 	}
 	return given
 }
@@ -124,8 +143,8 @@ func withParams(settings url.Values, given map[string]string) url.Values {
 	return with(settings, "param", texts...)
 }
 
-// withParam sets a parameter of the first run, and removes those that need another value of it. It leaves the
-// parameter out if it has the value anyway.
+// withParam sets a parameter of the first run, and removes the parameters that require it to have a different value.
+// If the value is the default, the parameter is left out of the settings.
 func withParam(settings url.Values, name, value string) url.Values {
 	given := givenParams(settings)
 	for _, p := range declaredParams(settings) {
@@ -133,8 +152,11 @@ func withParam(settings url.Values, name, value string) url.Values {
 			delete(given, p.Name)
 		}
 	}
+
 	delete(given, name)
-	if protocol, err := protocolFor(settings, given); err != nil || param.ByName(protocol.Settings())[name] != value {
+	protocol, err := protocolFor(settings, given)
+	isDefault := err == nil && param.ByName(protocol.Settings())[name] == value
+	if !isDefault {
 		given[name] = value
 	}
 	return withParams(settings, given)
@@ -147,7 +169,7 @@ func declaredParams(settings url.Values) []param.Param {
 	return append(protocol.AllParams(), membership.FullParams()...)
 }
 
-// withParamsOf keeps only the parameters among some declared ones.
+// withParamsOf removes the parameters that are not among the declared ones.
 func withParamsOf(settings url.Values, declared []param.Param) url.Values {
 	given := givenParams(settings)
 	maps.DeleteFunc(given, func(name, _ string) bool { return !param.Has(declared, name) })

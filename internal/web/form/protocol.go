@@ -11,22 +11,25 @@ import (
 
 func (d describer) protocolGroup() Group {
 	info := d.setup.Protocol.Info()
-	presets := []Option{{Value: "", Label: "None", Doc: "Loads the settings of a real system, such as Bitcoin."}}
-	for _, p := range scenario.Presets() {
-		presets = append(presets, Option{p.Name, p.Name, sentence(p.Summary)})
-	}
 	main, more := d.paramControls(info.Params, "")
-	all := info.AllParams()
-	added, rest := d.paramControls(all[len(info.Params):], "")
+	addedByNode := info.AllParams()[len(info.Params):]
+	addedMain, addedMore := d.paramControls(addedByNode, "")
+
 	menu := newMenu("protocol", "Protocol", info.Name, protocolOptions())
-	group := Group{Name: "protocol", Title: "Protocol", Summary: info.Name,
-		Controls: append([]Control{menu}, main...), More: slices.Concat(more, added, rest)}
-	if info.RelaysDuplicates {
-		group.Controls = append(group.Controls, newSlider("relays", "Relay limit",
-			"How many times a node may forward a message to each peer.", d.flag("relays", "1"),
-			[]string{"1", "2", "3", "4"}, same))
+	group := Group{
+		Name:     "protocol",
+		Title:    "Protocol",
+		Summary:  info.Name,
+		Controls: append([]Control{menu}, main...),
+		More:     slices.Concat(more, addedMain, addedMore),
 	}
-	preset := newMenu("preset", "Preset", d.preset.Name, presets)
+	if info.RelaysDuplicates {
+		relays := newSlider("relays", "Relay limit", "How many times a node may forward a message to each peer.",
+			d.flag("relays", "1"), []string{"1", "2", "3", "4"}, valueAsLabel)
+		group.Controls = append(group.Controls, relays)
+	}
+
+	preset := d.presetMenu()
 	if d.preset.Name == "" {
 		group.More = append([]Control{preset}, group.More...)
 	} else {
@@ -35,11 +38,19 @@ func (d describer) protocolGroup() Group {
 	return group
 }
 
+func (d describer) presetMenu() Control {
+	options := []Option{{Value: "", Label: "None", Doc: "Loads the settings of a real system, such as Bitcoin."}}
+	for _, p := range scenario.Presets() {
+		options = append(options, Option{Value: p.Name, Label: p.Name, Doc: sentence(p.Summary)})
+	}
+	return newMenu("preset", "Preset", d.preset.Name, options)
+}
+
 // protocolOptions lists the protocols that the page can show.
 func protocolOptions() (options []Option) {
 	for _, info := range catalog.Protocols() {
 		if info.SpreadsMessages() {
-			options = append(options, Option{info.Name, info.Name, sentence(info.Summary)})
+			options = append(options, Option{Value: info.Name, Label: info.Name, Doc: sentence(info.Summary)})
 		}
 	}
 	return options
@@ -48,25 +59,30 @@ func protocolOptions() (options []Option) {
 func (d describer) membershipGroup() Group {
 	var options []Option
 	for _, info := range catalog.Memberships() {
-		options = append(options, Option{info.Name, info.Name, sentence(info.Summary)})
+		options = append(options, Option{Value: info.Name, Label: info.Name, Doc: sentence(info.Summary)})
 	}
+
 	info := d.setup.Protocol.Membership()
 	name := cmp.Or(info.Name, catalog.Static)
 	main, more := d.paramControls(info.FullParams(), name+"_")
 	menu := newMenu("membership", "Membership", name, options)
-	return Group{Name: "membership", Title: "Membership", Summary: name,
-		Controls: append([]Control{menu}, main...), More: more}
+	return Group{
+		Name:     "membership",
+		Title:    "Membership",
+		Summary:  name,
+		Controls: append([]Control{menu}, main...),
+		More:     more,
+	}
 }
 
-// protocolOf and membershipOf return the names that apply, also if the settings are invalid.
+// protocolOf returns the name of the first run's protocol, even if the settings are invalid.
 func protocolOf(settings url.Values) string {
-	return catalog.SpellProtocol(
-		cmp.Or(settings.Get("protocol"), presetOf(settings).Flag("protocol"), catalog.DefaultProtocol))
+	name := cmp.Or(settings.Get("protocol"), presetOf(settings).Flag("protocol"), catalog.DefaultProtocol)
+	return catalog.SpellProtocol(name)
 }
 
+// membershipOf returns the name of the first run's membership, even if the settings are invalid.
 func membershipOf(settings url.Values) string {
-	return catalog.SpellMembership(
-		cmp.Or(settings.Get("membership"), presetOf(settings).Flag("membership"), catalog.Static))
+	name := cmp.Or(settings.Get("membership"), presetOf(settings).Flag("membership"), catalog.Static)
+	return catalog.SpellMembership(name)
 }
-
-func same(text string) string { return text }

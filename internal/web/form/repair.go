@@ -7,12 +7,13 @@ import (
 	"strings"
 )
 
-// repair makes settings valid and affordable, and keeps the flag that has just changed. It removes as few of the
-// others as it can.
+// repair makes settings valid and, if possible, affordable. It keeps the flag that has just changed, and removes as
+// few other flags as it can. If changed is empty, it only makes the settings valid.
 func repair(settings url.Values, changed string) (url.Values, error) {
-	if changed == "seed" { // it was typed, and nothing else depends on it
+	if changed == "seed" { // the user has typed the seed, and no other setting depends on it
 		return settings, Check(settings)
 	}
+
 	if Check(settings) != nil {
 		kept, rest := splitCore(settings, changed)
 		if err := Check(kept); err != nil {
@@ -23,12 +24,14 @@ func repair(settings url.Values, changed string) (url.Values, error) {
 	if changed == "" || isAffordable(settings) {
 		return settings, nil
 	}
+
+	// The runs are too large. Try fewer nodes, and then the first run alone.
 	for _, n := range slices.Backward(usualSizes()) {
 		if n >= sizeOf(settings) {
 			continue
 		}
-		smaller := withSize(settings, n)
-		if smaller = addWhatFits(splitCore(smaller, changed)); isAffordable(smaller) {
+		core, rest := splitCore(withSize(settings, n), changed)
+		if smaller := addWhatFits(core, rest); isAffordable(smaller) {
 			return smaller, nil
 		}
 	}
@@ -38,14 +41,18 @@ func repair(settings url.Values, changed string) (url.Values, error) {
 	return settings, nil
 }
 
-// splitCore separates the settings that define the network and its protocol, and the one that has changed, from
-// the rest.
+// splitCore splits settings into the core, which repair must keep, and the rest. The core consists of the settings
+// that define the network and its protocol, and of the setting that has changed.
 func splitCore(settings url.Values, changed string) (core, rest url.Values) {
-	names := []string{"preset", "topology", "num-nodes", "protocol", "membership", "seed", changed}
+	coreNames := []string{"preset", "topology", "num-nodes", "protocol", "membership", "seed", changed}
+	if changed != "num-nodes" {
+		coreNames = append(coreNames, graphFlags()...)
+	}
+
 	core, rest = make(url.Values), make(url.Values)
 	for name, values := range settings {
-		if slices.Contains(names, name) || slices.Contains(graphFlags(), name) && changed != "num-nodes" ||
-			changed == RightPrefix && strings.HasPrefix(name, RightPrefix) {
+		isOfChangedRun := changed == RightPrefix && strings.HasPrefix(name, RightPrefix)
+		if slices.Contains(coreNames, name) || isOfChangedRun {
 			core[name] = values
 		} else {
 			rest[name] = values
@@ -54,25 +61,30 @@ func splitCore(settings url.Values, changed string) (core, rest url.Values) {
 	return core, rest
 }
 
-// addWhatFits adds each value of the rest that leaves the settings valid, and then the second run if it does.
+// addWhatFits adds as much of rest to the settings as leaves them valid. It tries the values of the first run one by
+// one, and then all settings of the second run together.
 func addWhatFits(settings, rest url.Values) url.Values {
-	first := leftOnly(rest)
-	for range 2 { // a value may need a later one
-		for _, name := range slices.Sorted(maps.Keys(first)) {
-			first[name] = slices.DeleteFunc(slices.Clone(first[name]), func(value string) bool {
-				more := with(settings, name, append(slices.Clone(settings[name]), value)...)
-				if Check(more) != nil {
-					return false
+	pending := leftOnly(rest)
+	names := slices.Sorted(maps.Keys(pending))
+	for range 2 { // a second pass, because a value may need another value that comes later
+		for _, name := range names {
+			var rejected []string
+			for _, value := range pending[name] {
+				values := append(slices.Clone(settings[name]), value)
+				if extended := with(settings, name, values...); Check(extended) == nil {
+					settings = extended
+				} else {
+					rejected = append(rejected, value)
 				}
-				settings = more
-				return true
-			})
+			}
+			pending[name] = rejected
 		}
 	}
-	both := without(rest, slices.Collect(maps.Keys(first))...)
-	maps.Copy(both, settings)
-	if Check(both) == nil {
-		return both
+
+	bothRuns := without(rest, names...) // only the settings of the second run remain
+	maps.Copy(bothRuns, settings)
+	if Check(bothRuns) == nil {
+		return bothRuns
 	}
 	return settings
 }

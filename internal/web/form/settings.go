@@ -18,16 +18,16 @@ import (
 	"gossip/topology"
 )
 
-// RightPrefix begins the names of the settings of the second run.
+// RightPrefix is the prefix of the names of the second run's settings.
 const RightPrefix = "right."
 
-// Sides returns the flags of the first run, and of the second one if there is any. The second has the flags of
-// the first, except those that it replaces or, with an empty value, removes.
+// Sides returns the flags of the first run and, if there is one, of the second run. The second run inherits the flags
+// of the first. A setting with RightPrefix replaces an inherited flag, or removes it if the value is empty.
 func Sides(settings url.Values) []url.Values {
 	left, changes := make(url.Values), make(url.Values)
 	for name, values := range settings {
-		if own, isRight := strings.CutPrefix(name, RightPrefix); isRight {
-			changes[own] = slices.DeleteFunc(slices.Clone(values), func(value string) bool { return value == "" })
+		if flag, isRight := strings.CutPrefix(name, RightPrefix); isRight {
+			changes[flag] = slices.DeleteFunc(slices.Clone(values), func(value string) bool { return value == "" })
 		} else {
 			left[name] = values
 		}
@@ -35,6 +35,7 @@ func Sides(settings url.Values) []url.Values {
 	if len(changes) == 0 {
 		return []url.Values{left}
 	}
+
 	right := maps.Clone(left)
 	maps.Copy(right, changes)
 	return []url.Values{left, right}
@@ -43,7 +44,7 @@ func Sides(settings url.Values) []url.Values {
 // UsesProcesses reports whether the flags of a run ask for real processes instead of the simulator.
 func UsesProcesses(side url.Values) bool { return side.Get("processes") == "true" }
 
-// Words writes the flags of a run as arguments of gossip simulate.
+// Words returns the flags of a run as arguments of gossip simulate.
 func Words(side url.Values) []string {
 	words := scenario.SplitTopology(side.Get("topology"))
 	for _, name := range flagNames(side) {
@@ -57,35 +58,39 @@ func Words(side url.Values) []string {
 // flagNames returns the names of the settings that are flags, sorted.
 func flagNames(side url.Values) []string {
 	readsFile := strings.HasPrefix(side.Get("topology"), topology.File+" ")
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(side)), func(name string) bool {
-		return name == "topology" || name == "processes" ||
-			name == "num-nodes" && readsFile // the page always sends it, but the file decides
+	names := slices.Sorted(maps.Keys(side))
+	return slices.DeleteFunc(names, func(name string) bool {
+		// The page always sends num-nodes, but a graph file determines the number of nodes itself.
+		isIgnoredSize := name == "num-nodes" && readsFile
+		return name == "topology" || name == "processes" || isIgnoredSize
 	})
 }
 
-// Design checks the flags of one run.
+// Design checks the flags of one run, and returns its design.
 func Design(side url.Values) (*experiment.Design, error) {
 	command := settings.Simulate
 	if UsesProcesses(side) {
 		command = settings.Run
 	}
+
 	sweep, err := scenario.ParseFor(command, graphsFor(side), Words(side)...)
 	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
 		flag := invalid.GetFlag()
-		err = fmt.Errorf("%s: %w", flag.Name, flags.ExplainError(flag, errors.Unwrap(invalid)))
+		explained := flags.ExplainError(flag, errors.Unwrap(invalid))
+		err = fmt.Errorf("%s: %w", flag.Name, explained)
 	}
 	if err != nil {
 		return nil, problem.AsUsage(err)
 	}
+
 	if len(sweep.Points) > 1 {
-		return nil, problem.Usagef("the web UI shows one run, but the settings define %d points",
-			len(sweep.Points)).
+		return nil, problem.Usagef("the web UI shows one run, but the settings define %d points", len(sweep.Points)).
 			WithHint("give each setting one value; to compare a second value, enter it for the second run")
 	}
 	return experiment.NewDesign(sweep)
 }
 
-// with returns a copy of the settings in which a name has these values, or none.
+// with returns a copy of the settings in which name has the given values. Without values, it removes the name.
 func with(settings url.Values, name string, values ...string) url.Values {
 	changed := without(settings, name)
 	if len(values) > 0 {
@@ -94,7 +99,7 @@ func with(settings url.Values, name string, values ...string) url.Values {
 	return changed
 }
 
-// without returns a copy of the settings without some names.
+// without returns a copy of the settings without the given names.
 func without(settings url.Values, names ...string) url.Values {
 	rest := make(url.Values, len(settings))
 	for name, values := range settings {
@@ -104,6 +109,9 @@ func without(settings url.Values, names ...string) url.Values {
 	}
 	return rest
 }
+
+// areEqual reports whether two settings have the same names and values.
+func areEqual(a, b url.Values) bool { return maps.EqualFunc(a, b, slices.Equal) }
 
 // leftOnly returns a copy of the settings without the second run.
 func leftOnly(settings url.Values) url.Values { return Sides(settings)[0] }

@@ -10,11 +10,11 @@ import (
 	"gossip/internal/core/param"
 )
 
-// billion is the number that a fraction or a decimal parameter has for 1.
+// billion is the integer that represents 1 in a parameter of the type Fraction or Number.
 const billion = 1_000_000_000
 
-// paramValues returns the values to offer for a parameter, ascending: round ones near its default, the default,
-// and the current value. Its bounds are far too wide for a slider.
+// paramValues returns the values to offer for a parameter, in ascending order: round values near the default, the
+// default itself, and the current value. The bounds of a parameter are far too wide for a slider.
 func paramValues(p param.Param, current int64) []int64 {
 	usual, _ := p.Parse(p.Default)
 	var values []int64
@@ -39,6 +39,7 @@ func paramValues(p param.Param, current int64) []int64 {
 	default:
 		values = countsNear(usual)
 	}
+
 	values = slices.DeleteFunc(values, func(v int64) bool {
 		_, isAllowed := p.Parse(p.Format(v))
 		return !isAllowed
@@ -46,17 +47,17 @@ func paramValues(p param.Param, current int64) []int64 {
 	return ascending(append(values, usual, current))
 }
 
-// countsNear returns round integers from 0 to a few times a usual one.
+// countsNear returns round integers from 0 to a few times the usual value.
 func countsNear(usual int64) []int64 {
-	const smallUntil = 16
-	if usual > smallUntil {
+	const largestSmall = 16
+	if usual > largestSmall {
 		return append(roundNumbers(usual/10, usual*10), 0)
 	}
 	small := []int64{0, 1, 2, 3, 4, 5, 6, 7, 8, 10, 12, 16, 20, 24, 32, 48, 64}
 	return slices.DeleteFunc(small, func(v int64) bool { return v > max(10, 4*usual) })
 }
 
-// roundNumbers returns those of 1, 2, 5, 10, 20 ... that are from low to high.
+// roundNumbers returns the numbers of the sequence 1, 2, 5, 10, 20, ... that lie between low and high, inclusive.
 func roundNumbers(low, high int64) (values []int64) {
 	for power := int64(1); power <= high; power *= 10 {
 		for _, v := range []int64{power, 2 * power, 5 * power} {
@@ -68,6 +69,7 @@ func roundNumbers(low, high int64) (values []int64) {
 	return values
 }
 
+// scale multiplies the values by a factor in place, and returns them.
 func scale(values []int64, factor int64) []int64 {
 	for i := range values {
 		values[i] *= factor
@@ -81,7 +83,7 @@ func ascending[T int | int64 | float64](values []T) []T {
 	return slices.Compact(values)
 }
 
-// paramLabel writes a value of a parameter with its unit.
+// paramLabel formats a value of a parameter with its unit.
 func paramLabel(p param.Param, v int64) string {
 	switch {
 	case p.ZeroIsOff && v == 0:
@@ -91,7 +93,9 @@ func paramLabel(p param.Param, v int64) string {
 	case p.Unit == "percent":
 		return p.Format(v) + "%"
 	case p.Unit != "":
-		return text.Amount(int(v), strings.TrimSuffix(strings.Replace(p.Unit, "copies", "times", 1), "s"))
+		plural := strings.Replace(p.Unit, "copies", "times", 1)
+		singular := strings.TrimSuffix(plural, "s")
+		return text.Amount(int(v), singular)
 	}
 	return p.Format(v)
 }
