@@ -8,23 +8,25 @@ import (
 	"gossip/internal/model/trace"
 )
 
-// audience says which nodes of a Recording misbehave, and which ones its figures leave out.
+// audience says which nodes of a Recording misbehave, and which nodes subscribe to its messages. The figures of the
+// page leave out Byzantine nodes and nodes that do not subscribe.
 type audience struct {
 	Conducts    []ConductChange `json:"conducts,omitempty"`
 	Texts       []TextChange    `json:"texts,omitempty"`
-	Byzantine   []int           `json:"byzantine,omitempty"`  // at any time
+	Byzantine   []int           `json:"byzantine,omitempty"`  // the nodes that misbehave at any time
 	Subscribers []int           `json:"subscribers,omitzero"` // nil if all nodes subscribe
-	Topic       string          `json:"topic,omitempty"`      // of the messages; only for a running network
+	Topic       string          `json:"topic,omitempty"`      // the messages' topic; set only for a running network
 }
 
-// ConductChange says that a node begins or ceases to misbehave.
+// ConductChange says that a node starts or stops misbehaving.
 type ConductChange struct {
 	Node    int            `json:"node"`
 	At      int64          `json:"at"`
 	Conduct gossip.Conduct `json:"conduct"`
 }
 
-// TextChange says that a node gets a changed text of a message, or the original one in its place.
+// TextChange says that a node gets an altered text of a message or, if Changed is false, replaces an altered text by
+// the original.
 type TextChange struct {
 	Node    int   `json:"node"`
 	Message int   `json:"message"`
@@ -32,7 +34,7 @@ type TextChange struct {
 	Changed bool  `json:"changed"`
 }
 
-// SetAudience takes the IDs of a run, whose nodes are 1 to n.
+// SetAudience sets the Byzantine nodes and the subscribers. It takes node IDs, which must be numbered from 1 to n.
 func (a *audience) SetAudience(byzantine, subscribers []int) {
 	for _, id := range byzantine {
 		a.Byzantine = append(a.Byzantine, id-1)
@@ -42,25 +44,30 @@ func (a *audience) SetAudience(byzantine, subscribers []int) {
 	}
 }
 
-// addRecord takes a record of a trace if it is about a conduct or a changed text.
+// addRecord adds a record of a trace that is about a conduct or an altered text. It ignores other records.
 func (a *audience) addRecord(record *trace.ParsedRecord, at int64, message int) {
-	switch node := int(record.Node) - 1; {
+	node := int(record.Node) - 1
+	deliversAlteredText := record.Kind == trace.Delivered && record.IsChanged
+	switch {
 	case record.Kind == trace.ConductChanged:
-		a.Conducts = append(a.Conducts, ConductChange{node, at, record.Conduct})
-	case record.Kind == trace.Replaced, record.Kind == trace.Delivered && record.IsChanged:
-		a.Texts = append(a.Texts, TextChange{node, message, at, record.IsChanged})
+		a.Conducts = append(a.Conducts, ConductChange{Node: node, At: at, Conduct: record.Conduct})
+	case record.Kind == trace.Replaced || deliversAlteredText:
+		a.Texts = append(a.Texts, TextChange{Node: node, Message: message, At: at, Changed: record.IsChanged})
 	}
 }
 
-// AddConducts adds the conducts that a timeline gives n nodes. The recording begins at start.
+// AddConducts adds the changes of conduct in a timeline for n nodes. start is the time in the timeline at which the
+// recording begins.
 func (a *audience) AddConducts(line fault.Timeline, n int, start time.Duration) {
 	for i, c := range line {
 		if !c.IsByzantine() && c.Kind != fault.ConductEnd {
 			continue
 		}
-		conducts, at := line[:i+1].Conducts(n), max(c.At-start, 0).Microseconds()
+
+		conducts := line[:i+1].Conducts(n) // the conduct of each node after this change
+		at := max(c.At-start, 0).Microseconds()
 		for _, id := range c.Nodes {
-			a.Conducts = append(a.Conducts, ConductChange{id - 1, at, conducts[id-1]})
+			a.Conducts = append(a.Conducts, ConductChange{Node: id - 1, At: at, Conduct: conducts[id-1]})
 		}
 	}
 }

@@ -1,5 +1,5 @@
 // Package recording converts a run to what the web UI draws. A Recording has everything that happened, so the page
-// can draw any moment, and going back costs no more than going on.
+// can draw any moment, and stepping backward costs no more than stepping forward.
 //
 //	run, err := recording.Recorder{}.Run(ctx, url.Values{"protocol": {"dedup"}})
 //

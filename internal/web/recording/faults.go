@@ -11,14 +11,14 @@ import (
 	"gossip/internal/sim"
 )
 
-// A recording lists so many faults, and so many cut links. More cannot be told apart.
+// The limits of the faults in a recording. A viewer could not tell more faults or cut links apart.
 const (
 	maxFaults    = 200
 	maxCutLinks  = 2000
 	maxFaultText = 60 // characters
 )
 
-// maxPairedNodes is the size of the largest network with a full membership whose cut links are listed.
+// maxPairedNodes is the largest number of nodes for which cut links are listed if the membership has a full view.
 const maxPairedNodes = 64
 
 // never is the end of a fault that does not end.
@@ -29,18 +29,18 @@ type simulatedFault struct {
 	Text  string `json:"text"`
 	From  int64  `json:"from"`
 	To    *int64 `json:"to,omitempty"`    // nil if it does not end
-	Nodes []int  `json:"nodes,omitempty"` // those that it affects; none if it is a fault between nodes
-	Cut   []int  `json:"cut,omitempty"`   // pairs of a sender and a receiver between which nothing passes
+	Nodes []int  `json:"nodes,omitempty"` // the affected nodes; empty for a fault of links
+	Cut   []int  `json:"cut,omitempty"`   // the cut links, as pairs of a sender and a receiver
 }
 
-// pause is a time in which nodes are suspended. A crash of a node ends it earlier for that node.
+// pause is a period in which nodes are suspended. If a node crashes, the pause ends early for that node.
 type pause struct {
 	Nodes []int  `json:"nodes"`
 	From  int64  `json:"from"`
 	To    *int64 `json:"to,omitempty"` // nil if it does not end
 }
 
-// faultInspector adds the faults of a simulation. Its trace has only what the nodes notice of them.
+// faultInspector adds the faults of a simulation to its recording. The trace has only the effects that nodes notice.
 type faultInspector struct {
 	round  time.Duration // 0 if the run has no rounds
 	faults fault.Timeline
@@ -51,6 +51,7 @@ func (f *faultInspector) inspect(_ trace.Record, w *sim.Worker) { f.faults = w.F
 func (f *faultInspector) addTo(r *Recording) {
 	timeOf := func(at time.Duration) int64 { return recordingTime(at, f.round) }
 	r.addPartitions(f.faults, timeOf)
+
 	spans := slices.DeleteFunc(f.faults.Spans(never), func(s fault.Span) bool { return s.Kind == fault.Down })
 	cutLinks := 0
 	for _, span := range spans {
@@ -58,14 +59,17 @@ func (f *faultInspector) addTo(r *Recording) {
 		if span.Until != never {
 			added.To = new(timeOf(span.Until))
 		}
-		if span.Kind != fault.Cut && span.Kind != fault.Lose {
+		isOfLinks := span.Kind == fault.Cut || span.Kind == fault.Lose
+		if !isOfLinks {
 			for _, id := range span.Nodes {
 				added.Nodes = append(added.Nodes, id-1)
 			}
 		}
+
 		if span.Kind == fault.Pause && r.Members != nil {
-			r.Members.Pauses = append(r.Members.Pauses, pause{added.Nodes, added.From, added.To})
+			r.Members.Pauses = append(r.Members.Pauses, pause{Nodes: added.Nodes, From: added.From, To: added.To})
 		}
+
 		if len(r.Faults) == maxFaults {
 			continue
 		}
@@ -77,8 +81,9 @@ func (f *faultInspector) addTo(r *Recording) {
 	}
 }
 
-// linksCutBy returns pairs of a sender and a receiver, or nil if there are more than limit. With a full membership,
-// any two nodes can be such a pair. A partial one gets none, because most of its pairs have no link.
+// linksCutBy returns the links that a fault cuts, as pairs of a sender and a receiver, or nil if there are more than
+// limit. If the membership has a full view, any two nodes can be such a pair. With a partial view, it returns nil,
+// because most pairs of nodes have no link.
 func (r *Recording) linksCutBy(cut fault.Change, limit int) (pairs []int) {
 	links := cut.Links()
 	add := func(from, to int) {
@@ -86,15 +91,22 @@ func (r *Recording) linksCutBy(cut fault.Change, limit int) (pairs []int) {
 			pairs = append(pairs, from, to)
 		}
 	}
-	if r.Members == nil {
-		for end, from := range r.Edges {
-			add(from, r.Edges[end^1])
+
+	n := len(r.IDs)
+	switch {
+	case r.Members == nil:
+		for edge := range slices.Chunk(r.Edges, 2) {
+			add(edge[0], edge[1])
+			add(edge[1], edge[0])
 		}
-	} else if n := len(r.IDs); r.Members.FullView && n <= maxPairedNodes {
-		for pair := range n * n {
-			add(pair/n, pair%n)
+	case r.Members.FullView && n <= maxPairedNodes:
+		for from := range n {
+			for to := range n {
+				add(from, to)
+			}
 		}
 	}
+
 	if len(pairs) > 2*limit {
 		return nil
 	}

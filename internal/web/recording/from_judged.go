@@ -9,27 +9,32 @@ import (
 	"gossip/internal/model/trace"
 )
 
-// judgedRun has the additional data in the recording of a user's program. The only message is the value.
+// judgedRun has the additional data in the recording of a user's program. Such a recording follows one value, which
+// is its only message.
 type judgedRun struct {
 	Program string        `json:"program"`
 	Verdict string        `json:"verdict"`
-	Omitted string        `json:"omitted"` // which packets the trace lacks; "" if none
+	Omitted string        `json:"omitted"` // a description of the packets that the trace lacks; "" if there are none
 	Missing []missingNode `json:"missing"`
 	Faults  []faultSpan   `json:"faults"`
 
-	Nodes   []string `json:"nodes"`   // what the program calls them, by index
-	Sources []source `json:"sources"` // by delivery
-	Drops   []Drop   `json:"drops"`   // ascending by time
+	Nodes   []string `json:"nodes"`   // the program's name for each node, by index
+	Sources []source `json:"sources"` // the source of each delivery
+	Drops   []Drop   `json:"drops"`   // the lost packets, ascending by time
 	Causes  []string `json:"causes"`  // the faults that dropped packets
 
 	InFlight []int `json:"in_flight"` // the packets that were in flight at the end; their End is their Start
 
-	Types  []string `json:"types"` // by packet: what the program calls it; "" in a trace of e8844d3
-	Acks   []ack    `json:"acks"`
-	Values []string `json:"values,omitempty"` // that the page can ask for; as numbers, they could lose digits
+	// Types has the program's name for the type of each packet. The names are empty in a trace that was written by
+	// version e8844d3.
+	Types []string `json:"types"`
+	Acks  []ack    `json:"acks"`
+
+	// Values lists the values that the page can ask for. They are strings, because as numbers they could lose digits.
+	Values []string `json:"values,omitempty"`
 }
 
-// ack is a trace.Ack.
+// ack is a trace.Ack with the node indexes and the times of a recording.
 type ack struct {
 	From  int    `json:"from"`
 	To    int    `json:"to"`
@@ -57,8 +62,8 @@ type faultSpan struct {
 
 // source says where a delivery came from.
 type source struct {
-	Parent  int    `json:"parent"`  // the delivery by which the sender had the value; -1 if there is none
-	Packet  int    `json:"packet"`  // the first copy; -1 if there is none
+	Parent  int    `json:"parent"`  // the index of the sender's own delivery; -1 if there is none
+	Packet  int    `json:"packet"`  // the index of the packet with the first copy; -1 if there is none
 	Unknown bool   `json:"unknown"` // the sender is unknown, and the value arrived later than After
 	After   int64  `json:"after"`
 	Service string `json:"service,omitempty"`
@@ -71,32 +76,34 @@ type Drop struct {
 	Cause  int   `json:"cause"` // an index in Causes
 }
 
-// UnknownHop is the hop count of a delivery with an unknown sender on its way.
+// UnknownHop is the hop count of a delivery whose path includes an unknown sender.
 const UnknownHop = -1
 
-// judgedRecorder adds the records of a judged run to a recording. They name their packets, so it never has to
-// match a packet by its link.
+// judgedRecorder adds the records of a judged run to a recording. These records carry the IDs of their packets, so
+// unlike traceRecorder, it never has to identify a packet by its link.
 type judgedRecorder struct {
 	*Recording
-	inFlight map[int]sentPacket // by the ID in the trace
-	arrived  map[int]sentPacket
-	holding  map[int]int    // by node: the delivery by which it has the value
-	causes   map[string]int // indexes in Judged.Causes
+	inFlight map[int]sentPacket // the packets in flight, by their ID in the trace
+	arrived  map[int]sentPacket // the packets that have arrived, by their ID in the trace
+	holding  map[int]int        // the index of the delivery at each node that has the value
+	causes   map[string]int     // the index of each cause in Judged.Causes
 }
 
 type sentPacket struct {
-	index  int // in Packets
-	parent int // see source
+	index  int // the index in Recording.Packets
+	parent int // the index of the sender's own delivery; -1 if there is none
 }
 
-// readJudged adds a judged run to a recording that has its graph.
+// readJudged adds a judged run to a recording whose graph is already set.
 func readJudged(reader *trace.Reader, recording *Recording) (*Recording, error) {
 	r := newJudgedRecorder(recording, reader.Header())
 	if err := r.readRecords(reader, r.add); err != nil {
 		return nil, err
 	}
+
 	r.End = reader.End().At.Microseconds()
-	// Nothing shows when a node discarded the value, so the node keeps it until its final read.
+	// If a node got the value but its final read lacks it, the trace does not show when the node discarded the value.
+	// So the recording is extended to the final reads, and the node keeps the value until then.
 	if slices.ContainsFunc(r.Judged.Missing, r.holdsValue) {
 		r.End = max(r.End, reader.Header().Judged.End.Microseconds())
 	}
@@ -106,29 +113,66 @@ func readJudged(reader *trace.Reader, recording *Recording) (*Recording, error) 
 func newJudgedRecorder(r *Recording, h trace.Header) *judgedRecorder {
 	j := h.Judged
 	r.Title = "value " + strconv.FormatInt(j.Value, 10)
-	r.Judged = &judgedRun{Program: text.Printable(j.Program), Verdict: text.Printable(j.Verdict),
-		Omitted: j.Omitted.Describe(text.Thousands), Missing: []missingNode{}, Faults: []faultSpan{},
-		Drops: []Drop{}, Causes: []string{}, InFlight: []int{}, Types: []string{}, Acks: []ack{}}
-	for _, m := range j.Missing {
-		r.Judged.Missing = append(r.Judged.Missing, missingNode{m.Node - 1, m.Kind, text.Printable(m.Text)})
-	}
-	for _, f := range j.Faults {
-		span := faultSpan{text.Printable(f.Text), f.From.Microseconds(), f.Until.Microseconds(), []int{}}
-		for _, id := range f.Paused {
-			span.Paused = append(span.Paused, id-1)
-		}
-		r.Judged.Faults = append(r.Judged.Faults, span)
-	}
-	for _, a := range j.Acks {
-		r.Judged.Acks = append(r.Judged.Acks, ack{a.From - 1, a.To - 1, a.Sent.Microseconds(), a.Ended.Microseconds(),
-			text.Printable(a.Type), text.Printable(a.Body), text.Printable(a.Cause)})
-	}
+	r.Judged = newJudgedRun(j)
 	r.addJudgedPartitions(j)
 	for _, id := range r.IDs {
 		r.Judged.Nodes = append(r.Judged.Nodes, text.Printable(j.Names.Name(id)))
 	}
-	return &judgedRecorder{Recording: r, inFlight: make(map[int]sentPacket), arrived: make(map[int]sentPacket),
-		holding: make(map[int]int), causes: make(map[string]int)}
+
+	return &judgedRecorder{
+		Recording: r,
+		inFlight:  make(map[int]sentPacket),
+		arrived:   make(map[int]sentPacket),
+		holding:   make(map[int]int),
+		causes:    make(map[string]int),
+	}
+}
+
+// newJudgedRun converts the header of a judged run. Its lists are empty rather than nil, so that they are arrays in
+// JSON.
+func newJudgedRun(j *trace.Judged) *judgedRun {
+	run := &judgedRun{
+		Program:  text.Printable(j.Program),
+		Verdict:  text.Printable(j.Verdict),
+		Omitted:  j.Omitted.Describe(text.Thousands),
+		Missing:  []missingNode{},
+		Faults:   []faultSpan{},
+		Drops:    []Drop{},
+		Causes:   []string{},
+		InFlight: []int{},
+		Types:    []string{},
+		Acks:     []ack{},
+	}
+
+	for _, m := range j.Missing {
+		run.Missing = append(run.Missing, missingNode{Node: m.Node - 1, Kind: m.Kind, Reason: text.Printable(m.Text)})
+	}
+
+	for _, f := range j.Faults {
+		span := faultSpan{
+			Text:   text.Printable(f.Text),
+			From:   f.From.Microseconds(),
+			Until:  f.Until.Microseconds(),
+			Paused: []int{},
+		}
+		for _, id := range f.Paused {
+			span.Paused = append(span.Paused, id-1)
+		}
+		run.Faults = append(run.Faults, span)
+	}
+
+	for _, a := range j.Acks {
+		run.Acks = append(run.Acks, ack{
+			From:  a.From - 1,
+			To:    a.To - 1,
+			Start: a.Sent.Microseconds(),
+			End:   a.Ended.Microseconds(),
+			Type:  text.Printable(a.Type),
+			Body:  text.Printable(a.Body),
+			Cause: text.Printable(a.Cause),
+		})
+	}
+	return run
 }
 
 func (r *judgedRecorder) holdsValue(m missingNode) bool {
@@ -137,14 +181,17 @@ func (r *judgedRecorder) holdsValue(m missingNode) bool {
 }
 
 func (r *judgedRecorder) add(record *trace.ParsedRecord) error {
-	at, node, peer := record.At.Microseconds(), int(record.Node)-1, int(record.Peer)-1
+	at := record.At.Microseconds()
+	node, peer := int(record.Node)-1, int(record.Peer)-1
+
 	switch record.Kind {
 	case trace.Sent:
 		parent, isHeld := r.holding[node]
 		if !isHeld {
 			parent = -1
 		}
-		r.inFlight[record.PacketID] = sentPacket{r.Packets.Add(node, peer, at, at, Control, 0), parent}
+		index := r.Packets.Add(node, peer, at, at, Control, 0)
+		r.inFlight[record.PacketID] = sentPacket{index: index, parent: parent}
 		r.Judged.Types = append(r.Judged.Types, text.Printable(record.Type))
 	case trace.Received, trace.Lost:
 		r.endPacket(record)
@@ -161,16 +208,18 @@ func (r *judgedRecorder) add(record *trace.ParsedRecord) error {
 	return nil
 }
 
-// endPacket records an arrival or a loss. A packet that reaches a node without the value, and is not its first
-// copy, stays a control packet: it named the value, and did not deliver it.
+// endPacket records the arrival or the loss of a packet. A packet that arrives at a node that lacks the value stays a
+// control packet, unless deliver marks it as the first copy: such a packet named the value, but did not deliver it.
 func (r *judgedRecorder) endPacket(record *trace.ParsedRecord) {
 	packet, isInFlight := r.inFlight[record.PacketID]
 	if !isInFlight {
 		return
 	}
+
 	delete(r.inFlight, record.PacketID)
 	at := record.At.Microseconds()
 	r.Packets.End[packet.index] = at
+
 	if record.Kind == trace.Received {
 		r.arrived[record.PacketID] = packet
 		if _, isHeld := r.holding[int(record.Node)-1]; isHeld {
@@ -178,39 +227,54 @@ func (r *judgedRecorder) endPacket(record *trace.ParsedRecord) {
 		}
 		return
 	}
+
 	cause, isKnown := r.causes[record.Cause]
 	if !isKnown {
 		cause = len(r.Judged.Causes)
-		r.causes[record.Cause], r.Judged.Causes = cause, append(r.Judged.Causes, text.Printable(record.Cause))
+		r.causes[record.Cause] = cause
+		r.Judged.Causes = append(r.Judged.Causes, text.Printable(record.Cause))
 	}
 	r.Packets.Kind[packet.index] = Lost
-	r.Judged.Drops = append(r.Judged.Drops, Drop{packet.index, at, cause})
+	r.Judged.Drops = append(r.Judged.Drops, Drop{Packet: packet.index, At: at, Cause: cause})
 }
 
 func (r *judgedRecorder) deliver(record *trace.ParsedRecord) {
-	at, node, peer := record.At.Microseconds(), int(record.Node)-1, int(record.Peer)-1
-	from := source{Parent: -1, Packet: -1, Unknown: record.SenderUnknown, After: record.After.Microseconds(),
-		Service: text.Printable(record.Service)}
-	if packet, hasArrived := r.arrived[record.PacketID]; hasArrived {
-		r.Packets.Kind[packet.index], from.Packet, from.Parent = FirstCopy, packet.index, packet.parent
+	at := record.At.Microseconds()
+	node, peer := int(record.Node)-1, int(record.Peer)-1
+
+	from := source{
+		Parent:  -1,
+		Packet:  -1,
+		Unknown: record.SenderUnknown,
+		After:   record.After.Microseconds(),
+		Service: text.Printable(record.Service),
 	}
+	if packet, hasArrived := r.arrived[record.PacketID]; hasArrived {
+		r.Packets.Kind[packet.index] = FirstCopy
+		from.Packet = packet.index
+		from.Parent = packet.parent
+	}
+
 	hop := record.Hop
-	if peer < 0 && !record.SenderUnknown {
-		r.Messages = []Message{{r.Title, node, at, ""}}
+	isOrigin := peer < 0 && !record.SenderUnknown
+	if isOrigin {
+		r.Messages = []Message{{Text: r.Title, Origin: node, At: at}}
 	} else if hop == 0 {
 		hop = UnknownHop
 	}
+
 	r.holding[node] = len(r.Deliveries.Node)
 	r.Deliveries.Add(node, peer, at, hop, 0)
 	r.Judged.Sources = append(r.Judged.Sources, from)
 }
 
-// finish lists the packets that neither arrived nor were lost.
+// finish checks that the value has an origin, and lists the packets that neither arrived nor were lost.
 func (r *judgedRecorder) finish() error {
 	if len(r.Messages) == 0 {
 		return problem.Usagef("the trace has no delivery at the origin of its value").
 			WithHint("create a valid trace with gossip judge --trace FILE")
 	}
+
 	for _, packet := range r.inFlight {
 		r.Judged.InFlight = append(r.Judged.InFlight, packet.index)
 	}

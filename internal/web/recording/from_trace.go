@@ -13,93 +13,129 @@ import (
 	"gossip/topology"
 )
 
+// The limits of a recording.
 const (
 	MaxNodes   = 20_000
 	maxPackets = 500_000
 	maxEdges   = form.MaxEdges
 
-	maxMembersSize = 2_000_000 // about 10 MB of JSON
+	maxMembersSize = 2_000_000 // the limit of Members.size; about 10 MB of JSON
 )
 
-// roundLength is in µs. Protocols differ in the length of their rounds, but two of them are compared by
-// rounds.
+// roundLength is the length of a round in a recording, in µs. It is the same for all protocols, although their rounds
+// differ in length, because the page compares two runs round by round.
 const roundLength = 100_000
 
-// traceRecorder makes a recording of the records of a trace.
+// traceRecorder builds a recording from the records of a trace.
 type traceRecorder struct {
 	Recording
 	traffic
-	round time.Duration // as long as the trace says; 0 if there are none
-	held  HeldValues
-	texts []int // texts[i] is the index in Messages of message i+1 of the trace
+
+	round          time.Duration // the length of a round in the trace; 0 if the run has no rounds
+	held           HeldValues
+	messageIndexes []int // element i is the index in Messages of message i+1 of the trace
 }
 
-// ReadTrace records what a trace tells.
+// ReadTrace converts a trace to a recording.
 func ReadTrace(in io.Reader) (*Recording, error) {
 	reader, err := trace.NewReader(in)
 	if err != nil {
 		return nil, err
 	}
 	h := reader.Header()
-	graph, spec, err := graphOf(h)
+	r, err := newTraceRecorder(h)
 	if err != nil {
 		return nil, err
 	}
-	r := traceRecorder{round: time.Duration(h.RoundNS), traffic: newTraffic(h)}
-	r.held = make(HeldValues)
-	r.Title, r.Protocol = h.Protocol, h.Protocol
-	if r.round > 0 {
-		r.Round, r.flight = roundLength, 0
-	}
-	r.SetGraph(graph, spec)
-	r.SetAudience(h.Byzantine, h.Subscribers)
+
 	if h.Judged != nil {
 		judged, err := readJudged(reader, &r.Recording)
-		if _, ok := errors.AsType[fullError](err); ok { // the verdict needs the whole run
+		// A judged run is refused rather than cut short, because its verdict needs the whole run.
+		if _, ok := errors.AsType[fullError](err); ok {
 			err = problem.Usagef("%v", err).WithHint("use fewer nodes, or run gossip replay with --plain")
 		}
 		return judged, err
 	}
-	add := func(record *trace.ParsedRecord) error {
-		r.add(record)
-		return nil
-	}
+
 	if h.Membership != "" {
 		protocol, err := catalog.NewProtocolOver(h.Membership, h.Protocol, h.Params)
 		if err != nil {
 			return nil, problem.AsUsage(err)
 		}
-		if r.SetMembership(protocol); r.Members != nil {
-			add = r.addWithMembers
-		}
+		r.SetMembership(protocol)
 	}
-	var last time.Duration
-	err = r.readRecords(reader, func(record *trace.ParsedRecord) error {
-		last = record.At
-		return add(record)
-	})
-	if full, ok := errors.AsType[fullError](err); ok {
-		r.End, r.IsCut = r.time(last), true
-		r.AddNotes(full.note(last, r.round))
-	} else if err == nil {
-		r.End = r.time(reader.End().At)
-	} else {
+	if err := r.readSimulation(reader); err != nil {
 		return nil, err
 	}
-	r.keepInFlight()
+
 	if r.Members != nil && len(r.Messages) == 0 { // the protocol has nothing to do
 		r.Title = h.Membership
 	}
 	return &r.Recording, nil
 }
 
-// graphOf generates the graph of a trace again.
+// newTraceRecorder returns a recorder that has the graph and the audience of a trace, but no records yet.
+func newTraceRecorder(h trace.Header) (*traceRecorder, error) {
+	graph, spec, err := graphOf(h)
+	if err != nil {
+		return nil, err
+	}
+
+	r := &traceRecorder{traffic: newTraffic(h), round: time.Duration(h.RoundNS), held: make(HeldValues)}
+	r.Title = h.Protocol
+	r.Protocol = h.Protocol
+	if r.round > 0 {
+		r.Round = roundLength
+		r.lastLatency = 0
+	}
+	r.SetGraph(graph, spec)
+	r.SetAudience(h.Byzantine, h.Subscribers)
+	return r, nil
+}
+
+// readSimulation adds the records of a simulation. If they exceed a limit, the recording ends early, with a note.
+func (r *traceRecorder) readSimulation(reader *trace.Reader) error {
+	var lastAt time.Duration
+	err := r.readRecords(reader, func(record *trace.ParsedRecord) error {
+		lastAt = record.At
+		if r.Members != nil {
+			return r.addWithMembers(record)
+		}
+		r.add(record)
+		return nil
+	})
+
+	full, isFull := errors.AsType[fullError](err)
+	switch {
+	case isFull:
+		r.End = r.time(lastAt)
+		r.IsCut = true
+		r.AddNotes(full.note(lastAt, r.round))
+	case err != nil:
+		return err
+	default:
+		r.End = r.time(reader.End().At)
+	}
+
+	r.keepInFlight()
+	return nil
+}
+
+// graphOf regenerates the graph of a run from the header of its trace.
 func graphOf(h trace.Header) (*topology.Graph, topology.Spec, error) {
-	spec := topology.Spec{Kind: h.Topology, N: h.NumNodes, Values: h.Values, Path: h.Path, Seed: h.Seed,
-		File: h.File, ZoneSizes: h.ZoneSizes}
+	spec := topology.Spec{
+		Kind:      h.Topology,
+		N:         h.NumNodes,
+		Values:    h.Values,
+		Path:      h.Path,
+		Seed:      h.Seed,
+		File:      h.File,
+		ZoneSizes: h.ZoneSizes,
+	}
 	if err := CheckSize(h.NumNodes); err != nil {
 		return nil, spec, err
 	}
+
 	graph, err := topology.Generate(spec)
 	if err == nil && graph.Len() != h.NumNodes {
 		err = problem.Usagef("%s has changed since the run: it has %d nodes, but the run had %d",
@@ -108,17 +144,18 @@ func graphOf(h trace.Header) (*topology.Graph, topology.Spec, error) {
 	return graph, spec, err
 }
 
-// readRecords passes each record to add, which adds it to the recording.
+// readRecords passes each record of a trace to add. It stops with a fullError if the recording has too many packets.
 func (r *Recording) readRecords(reader *trace.Reader, add func(*trace.ParsedRecord) error) error {
 	for {
 		record, err := reader.Next()
 		if errors.Is(err, io.EOF) {
 			return nil
 		}
-		if err == nil {
-			err = add(record)
-		}
 		if err != nil {
+			return err
+		}
+
+		if err := add(record); err != nil {
 			return err
 		}
 		if len(r.Packets.Kind) > maxPackets {
@@ -127,7 +164,7 @@ func (r *Recording) readRecords(reader *trace.Reader, add func(*trace.ParsedReco
 	}
 }
 
-// time returns µs.
+// time converts a time in the trace to µs of the recording.
 func (r *traceRecorder) time(at time.Duration) int64 { return recordingTime(at, r.round) }
 
 // recordingTime converts a time of a run to µs of its recording. round is 0 if the run has no rounds.
@@ -138,33 +175,28 @@ func recordingTime(at, round time.Duration) int64 {
 	return at.Microseconds()
 }
 
+// add adds a record of a simulation.
 func (r *traceRecorder) add(record *trace.ParsedRecord) {
-	at, node, peer := r.time(record.At), int(record.Node)-1, int(record.Peer)-1
-	if record.Kind == trace.Delivered && peer < 0 {
-		if record.IsUrgent {
-			r.Packets.UrgentMessages = append(r.Packets.UrgentMessages, len(r.Messages))
-		}
-		r.texts = append(r.texts, len(r.Messages))
-		r.Messages = append(r.Messages, Message{record.Text, node, at, ""})
+	at := r.time(record.At)
+	node, peer := int(record.Node)-1, int(record.Peer)-1
+	if record.Kind == trace.Delivered && peer < 0 { // a delivery at the origin introduces a message
+		r.addMessage(record, node, at)
 	}
 	message := r.messageOf(record.Message)
-	r.addRecord(record, at, message)
+	r.audience.addRecord(record, at, message)
+
 	switch record.Kind {
 	case trace.Sent, trace.Doubled:
-		r.send(journey{node, peer, message, record.Packet}, at)
+		r.send(packetKey{from: node, to: peer, message: message, kind: record.Packet}, at)
 	case trace.Received:
-		r.receive(journey{peer, node, message, record.Packet}, at, record)
+		r.receive(packetKey{from: peer, to: node, message: message, kind: record.Packet}, at, record)
 	case trace.Lost:
-		r.lose(journey{node, peer, message, record.Packet}, at)
+		r.lose(packetKey{from: node, to: peer, message: message, kind: record.Packet}, at)
 	case trace.Delivered:
 		r.deliver(node, peer, message)
 		r.Deliveries.Add(node, peer, at, record.Hop, message)
 	case trace.KeyChanged:
-		label := text.KeyValue(record.Key, record.ValueKind, record.Text)
-		message = r.AddValue(r.held, node, peer, at, record.Key, label)
-		if message >= 0 && peer >= 0 && r.arrived >= 0 {
-			r.Packets.Kind[r.arrived], r.Packets.Message[r.arrived] = FirstCopy, message
-		}
+		r.addKeyChange(record, node, peer, at)
 	case trace.Crashed, trace.Restarted:
 		delete(r.held, node)
 		delete(r.delivered, node)
@@ -174,10 +206,31 @@ func (r *traceRecorder) add(record *trace.ParsedRecord) {
 	}
 }
 
+func (r *traceRecorder) addMessage(record *trace.ParsedRecord, origin int, at int64) {
+	index := len(r.Messages)
+	r.Messages = append(r.Messages, Message{Text: record.Text, Origin: origin, At: at})
+	r.messageIndexes = append(r.messageIndexes, index)
+	if record.IsUrgent {
+		r.Packets.UrgentMessages = append(r.Packets.UrgentMessages, index)
+	}
+}
+
+// addKeyChange adds the new value of a key. If a peer sent that value, the packet that arrived last becomes the first
+// copy of the value.
+func (r *traceRecorder) addKeyChange(record *trace.ParsedRecord, node, peer int, at int64) {
+	label := text.KeyValue(record.Key, record.ValueKind, record.Text)
+	message := r.AddValue(r.held, node, peer, at, record.Key, label)
+	isNew, isFromPeer := message >= 0, peer >= 0
+	if isNew && isFromPeer && r.lastArrived >= 0 {
+		r.Packets.Kind[r.lastArrived] = FirstCopy
+		r.Packets.Message[r.lastArrived] = message
+	}
+}
+
 // messageOf returns the index in Messages of a message of the trace, or -1.
 func (r *traceRecorder) messageOf(number int) int {
-	if number < 1 || number > len(r.texts) {
+	if number < 1 || number > len(r.messageIndexes) {
 		return -1
 	}
-	return r.texts[number-1]
+	return r.messageIndexes[number-1]
 }

@@ -19,12 +19,15 @@ func CheckSize(nodes int) error {
 	return nil
 }
 
-// fullError says that a recording has as much of something as a browser can show.
-type fullError struct{ things string }
+// fullError says that a recording has reached a limit of what a browser can show.
+type fullError struct {
+	things string // what there is too much of, such as "packets"
+}
 
 func (e fullError) Error() string { return fmt.Sprintf("the run has too many %s to show", e.things) }
 
-// note explains a recording that ends at this time of its run. round is 0 if the run has no rounds.
+// note explains why the recording ends early. at is the time in the run at which it ends, and round is 0 if the run
+// has no rounds.
 func (e fullError) note(at, round time.Duration) string {
 	end := at.Round(100 * time.Microsecond).String()
 	if round > 0 {
@@ -34,14 +37,14 @@ func (e fullError) note(at, round time.Duration) string {
 		end, e.things)
 }
 
-// maxTraceBytes bounds the time of a simulation whose events are mostly not recorded, such as timers. It is about
-// five million events.
+// maxTraceBytes limits the length of a trace to about five million events. This bounds the running time of a
+// simulation in which most events are not recorded, such as timers.
 const maxTraceBytes = 500 << 20
 
-// boundedTrace fails with a fullError after a number of bytes.
+// boundedTrace is a reader that fails with a fullError after a number of bytes.
 type boundedTrace struct {
 	io.Reader
-	left int
+	left int // the number of bytes that may still be read
 }
 
 func (b *boundedTrace) Read(p []byte) (int, error) {
@@ -53,8 +56,9 @@ func (b *boundedTrace) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// AddNotes appends sentences to the note, except empty ones.
+// AddNotes appends sentences to Note. It skips empty sentences.
 func (r *Recording) AddNotes(notes ...string) {
-	notes = slices.DeleteFunc(slices.Concat([]string{r.Note}, notes), func(note string) bool { return note == "" })
-	r.Note = strings.Join(notes, ". ")
+	all := append([]string{r.Note}, notes...)
+	all = slices.DeleteFunc(all, func(note string) bool { return note == "" })
+	r.Note = strings.Join(all, ". ")
 }

@@ -7,27 +7,34 @@ import (
 
 // Members says what nodes with a membership know of each other, as a list of changes.
 type Members struct {
-	StandingLinks bool `json:"standing_links"` // else there are too many peers to draw those of all nodes
-	AllArePeers   bool `json:"all_are_peers"`  // then no views are listed
-	FullView      bool `json:"full_view"`      // each node has an opinion of every other
+	// StandingLinks says that nodes keep links to their peers. Without such links, there are too many peers to draw
+	// for all nodes.
+	StandingLinks bool `json:"standing_links"`
+	AllArePeers   bool `json:"all_are_peers"` // all nodes are peers of each other, so no views are listed
+	FullView      bool `json:"full_view"`     // each node tracks the state of every other node
 
+	// These lists have one element for each change. Others has node IDs instead of indexes, because a node that has
+	// left has no index.
 	Node   []int    `json:"node,omitempty"`
 	At     []int64  `json:"at,omitempty"`
-	What   []string `json:"what,omitempty"`   // newPeers, forgetsAll, or the gossip.MemberState of Others
-	Others [][]int  `json:"others,omitempty"` // ids: a node that has left has no index
+	What   []string `json:"what,omitempty"` // NewPeers, forgetsAll, or the new gossip.MemberState of Others
+	Others [][]int  `json:"others,omitempty"`
 
-	// Only a recording of a trace has the rest. By is the node that caused each change: Node itself if it has
-	// concluded that, the sender of the packet that told it, or -1.
+	// The following fields are set only in the recording of a trace.
+
+	// By is the node that caused each change: Node itself if it drew the conclusion, the sender of a packet if that
+	// packet told Node of the change, and otherwise -1.
 	By     []int      `json:"by,omitempty"`
 	Probes *probeLog  `json:"probes,omitempty"` // nil unless the membership declares probes
 	Phi    *phiLevels `json:"phi,omitempty"`    // nil unless an accrual detector was simulated
-	Pauses []pause    `json:"pauses,omitempty"` // only of a simulation
+	Pauses []pause    `json:"pauses,omitempty"` // set only by Simulate
 
-	size     int // values in all lists but By
+	size     int // the total number of values in Node, At, What and Others
 	detector gossip.Detector
-	sender   int // of the packet that the current step of a trace handles, or -1
+	sender   int // the sender of the packet that the current step of the trace handles, or -1
 }
 
+// The values of Members.What that are not the state of a member.
 const (
 	NewPeers   = "peers"   // Others is the whole view
 	forgetsAll = "forgets" // the node has crashed
@@ -35,26 +42,37 @@ const (
 
 // Add appends one entry.
 func (m *Members) Add(node int, at int64, what string, others ...int) {
-	m.Node, m.At = append(m.Node, node), append(m.At, at)
-	m.What, m.Others = append(m.What, what), append(m.Others, others)
+	m.Node = append(m.Node, node)
+	m.At = append(m.At, at)
+	m.What = append(m.What, what)
+	m.Others = append(m.Others, others)
 	m.size += 3 + len(others)
 }
 
-// SetMembership does nothing for a static network.
+// SetMembership sets Members, and adds the name of the membership to the title. It does nothing for a static network.
 func (r *Recording) SetMembership(p *gossip.Protocol) {
-	if p.HasMembership() {
-		r.Title += " over " + p.Membership().Name
-		r.Members = &Members{StandingLinks: p.StandingLinks(), AllArePeers: !p.HasOverlay(),
-			FullView: p.Membership().FullView, detector: p.Detector(), sender: -1}
+	if !p.HasMembership() {
+		return
+	}
+
+	r.Title += " over " + p.Membership().Name
+	r.Members = &Members{
+		StandingLinks: p.StandingLinks(),
+		AllArePeers:   !p.HasOverlay(),
+		FullView:      p.Membership().FullView,
+		detector:      p.Detector(),
+		sender:        -1,
 	}
 }
 
-// addWithMembers is add for a run with a membership. Its packets are not among Packets: they would hide the
-// messages.
+// addWithMembers adds a record of a run with a membership. The packets of the membership are not added to Packets,
+// because they would hide the messages.
 func (r *traceRecorder) addWithMembers(record *trace.ParsedRecord) error {
-	at, node := r.time(record.At), int(record.Node)-1
+	at := r.time(record.At)
+	node := int(record.Node) - 1
 	r.addToProbes(record, at)
 	r.Members.noteCause(record)
+
 	switch record.Kind {
 	case trace.ViewChanged:
 		peers := make([]int, len(record.Peers))
@@ -67,31 +85,34 @@ func (r *traceRecorder) addWithMembers(record *trace.ParsedRecord) error {
 	case trace.Crashed:
 		r.Members.Add(node, at, forgetsAll)
 		r.add(record)
-	case trace.LinkWentDown: // it never comes up again, but leaves the view
+	case trace.LinkWentDown: // ignored: such a link never comes up again, and its peer leaves the view instead
 	default:
 		if record.Packet == nil || !record.Packet.OfMembership() {
 			r.add(record)
 		}
 	}
+
 	if r.Members.size > maxMembersSize {
 		return fullError{"membership changes"}
 	}
 	return nil
 }
 
-// addToProbes does nothing unless the membership declares probes.
+// addToProbes passes a record to the log of probes. It does nothing unless the membership declares probes.
 func (r *traceRecorder) addToProbes(record *trace.ParsedRecord, at int64) {
 	m := r.Members
 	if m.detector.Probe == nil {
 		return
 	}
+
 	if m.Probes == nil {
 		m.Probes = newProbeLog(m.detector, r.time(m.detector.Timeout))
 	}
 	m.Probes.add(record, at)
 }
 
-// noteCause extends By if a record is a change.
+// noteCause tracks the sender of the packet that the current step handles. If the record is a change, it appends the
+// cause of that change to By.
 func (m *Members) noteCause(record *trace.ParsedRecord) {
 	switch record.Kind {
 	case trace.Received:

@@ -11,12 +11,12 @@ import (
 type PacketKind int
 
 const (
-	FirstCopy PacketKind = iota
-	Duplicate            // also a copy that is still in flight at the end
-	Lost
-	Control  // it carried no message
-	Rejected // its signature was invalid
-	Ignored  // the receiver lacked the message and did not take it, as from a former peer
+	FirstCopy PacketKind = iota // the packet delivered a message
+	Duplicate                   // the receiver already had the message, or the copy is still in flight at the end
+	Lost                        // the packet never arrived
+	Control                     // the packet carried no message
+	Rejected                    // the signature of the message was invalid
+	Ignored                     // the receiver lacked the message but did not accept it, for example from a former peer
 )
 
 // Packets are what nodes sent to each other.
@@ -26,15 +26,21 @@ type Packets struct {
 	Start   []int64      `json:"start"`
 	End     []int64      `json:"end"`
 	Kind    []PacketKind `json:"kind"`
-	Message []int        `json:"message"` // -1: none
+	Message []int        `json:"message"` // -1 if the packet has no message
 
-	// Only the recording of a simulation has the following lists. Type is an index in Types, or -1 for a copy of a
-	// message; it ends with the last control packet. The last three lists hold indexes.
-	Type           []int        `json:"type,omitempty"`
-	Types          []packetType `json:"types,omitempty"`
-	News           []int        `json:"news,omitempty"`      // announcements of a message that the receiver lacked
-	Requested      []int        `json:"requested,omitempty"` // copies that a request had named
-	UrgentMessages []int        `json:"urgent_messages,omitempty"`
+	// The following lists are set only in the recording of a simulation.
+
+	// Type has, for each packet, an index in Types, or -1 if the packet is a copy of a message. The list ends at the
+	// last control packet.
+	Type  []int        `json:"type,omitempty"`
+	Types []packetType `json:"types,omitempty"`
+
+	// News has the indexes of the packets that announced a message that their receiver lacked.
+	News []int `json:"news,omitempty"`
+	// Requested has the indexes of the packets that carried a message that their receiver had requested.
+	Requested []int `json:"requested,omitempty"`
+	// UrgentMessages has the indexes of the urgent messages in Recording.Messages.
+	UrgentMessages []int `json:"urgent_messages,omitempty"`
 }
 
 // packetType describes control packets.
@@ -43,21 +49,25 @@ type packetType struct {
 	Role string `json:"role"` // announcement, digest, request, feedback or other
 }
 
-// Add returns the index of the new packet.
+// Add appends a packet, and returns its index.
 func (p *Packets) Add(from, to int, start, end int64, kind PacketKind, message int) int {
-	p.From, p.To = append(p.From, from), append(p.To, to)
-	p.Start, p.End = append(p.Start, start), append(p.End, end)
-	p.Kind, p.Message = append(p.Kind, kind), append(p.Message, message)
+	p.From = append(p.From, from)
+	p.To = append(p.To, to)
+	p.Start = append(p.Start, start)
+	p.End = append(p.End, end)
+	p.Kind = append(p.Kind, kind)
+	p.Message = append(p.Message, message)
 	return len(p.Kind) - 1
 }
 
 // setType sets the type of control packet i, which is the last packet.
 func (p *Packets) setType(i int, kind *gossip.PacketKind) {
-	described := packetType{kind.Label(), roleOf(kind)}
+	described := packetType{Verb: kind.Label(), Role: roleOf(kind)}
 	if !slices.Contains(p.Types, described) {
 		p.Types = append(p.Types, described)
 	}
-	for len(p.Type) < i {
+
+	for len(p.Type) < i { // fill in the copies of messages since the previous control packet
 		p.Type = append(p.Type, -1)
 	}
 	p.Type = append(p.Type, slices.Index(p.Types, described))

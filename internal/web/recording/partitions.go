@@ -11,15 +11,17 @@ import (
 	"gossip/internal/model/trace"
 )
 
-// Partition is a time during which the network is divided in one way. Where partition faults overlap, two nodes
+// Partition is a period during which the network is divided into the same sides. If partition faults overlap, two nodes
 // are on the same side only if none of the faults separates them.
 type Partition struct {
-	From  int64  `json:"from"`
-	To    *int64 `json:"to,omitempty"` // nil if it does not end
-	Sides []int  `json:"sides"`        // by node; they are numbered from 0, in the order of their first nodes
+	From int64  `json:"from"`
+	To   *int64 `json:"to,omitempty"` // nil if it does not end
+
+	// Sides has the side of each node. Sides are numbered from 0, in the order of their first nodes.
+	Sides []int `json:"sides"`
 }
 
-// addPartitions adds those of a timeline. timeOf converts its times to those of the recording.
+// addPartitions adds the partitions of a timeline. timeOf converts a time of the timeline to a time of the recording.
 func (r *Recording) addPartitions(line fault.Timeline, timeOf func(time.Duration) int64) {
 	var active []fault.Change
 	for _, c := range line {
@@ -35,38 +37,45 @@ func (r *Recording) addPartitions(line fault.Timeline, timeOf func(time.Duration
 	}
 }
 
-// AddRealPartitions adds those of a run in real processes, whose recording begins at start.
+// AddRealPartitions adds the partitions of a run in real processes. start is the time in the timeline at which the
+// recording begins.
 func (r *Recording) AddRealPartitions(line fault.Timeline, start time.Duration) {
 	r.addPartitions(line, func(at time.Duration) int64 { return max(at-start, 0).Microseconds() })
 }
 
-// addJudgedPartitions adds those among the faults in the header of a judged run.
+// addJudgedPartitions adds the partitions among the faults in the header of a judged run.
 func (r *Recording) addJudgedPartitions(j *trace.Judged) {
 	var line fault.Timeline
 	names := j.Names.Table(len(r.IDs))
 	for i, span := range j.Faults {
-		if groups := groupsIn(span.Text, names); groups != nil && span.From < span.Until {
-			line = append(line, fault.Change{At: span.From, Kind: fault.Split, Number: i, Groups: groups},
-				fault.Change{At: span.Until, Kind: fault.SplitEnd, Number: i})
+		groups := groupsIn(span.Text, names)
+		if groups == nil || span.From >= span.Until {
+			continue
 		}
+		begin := fault.Change{At: span.From, Kind: fault.Split, Number: i, Groups: groups}
+		end := fault.Change{At: span.Until, Kind: fault.SplitEnd, Number: i}
+		line = append(line, begin, end)
 	}
+
 	slices.SortStableFunc(line, func(a, b fault.Change) int { return cmp.Compare(a.At, b.At) })
 	r.addPartitions(line, time.Duration.Microseconds)
 }
 
-// groupsIn reads a text such as "partition n0..n2 | n6,n8"; traces of e8844d3 have numbers. It returns nil for other
-// faults, and for a text that was shortened.
+// groupsIn returns the node IDs of each group in the text of a fault, such as "partition n0..n2 | n6,n8". Traces that
+// were written by version e8844d3 have numbers instead of names. It returns nil if the fault is not a partition, or if
+// its text was shortened.
 func groupsIn(text string, names nodename.Table) (groups [][]int) {
 	lists, isPartition := strings.CutPrefix(text, fault.Split.Fault()+" ")
 	if !isPartition {
 		return nil
 	}
+
 	for list := range strings.SplitSeq(lists, " | ") {
-		list, err := names.ReplaceNames(list)
+		numbered, err := names.ReplaceNames(list)
 		if err != nil {
 			return nil
 		}
-		ids, err := fault.ParseIDs(list, names.Len())
+		ids, err := fault.ParseIDs(numbered, names.Len())
 		if err != nil {
 			return nil
 		}
@@ -75,41 +84,50 @@ func groupsIn(text string, names nodename.Table) (groups [][]int) {
 	return groups
 }
 
-// Divide ends the current partition, and begins the one that the active splits cause.
+// Divide ends the current partition, and begins the partition that the active splits cause, if any.
 func (r *Recording) Divide(at int64, active []fault.Change) {
 	sides := sidesOf(r.IDs, active)
-	if last := len(r.Partitions) - 1; last >= 0 && r.Partitions[last].To == nil {
-		switch current := &r.Partitions[last]; {
-		case slices.Equal(current.Sides, sides):
+
+	last := len(r.Partitions) - 1
+	if last >= 0 && r.Partitions[last].To == nil {
+		current := &r.Partitions[last]
+		switch {
+		case slices.Equal(current.Sides, sides): // the current partition continues
 			return
-		case current.From == at:
+		case current.From == at: // the current partition would have no duration
 			r.Partitions = r.Partitions[:last]
 		default:
 			current.To = &at
 		}
 	}
-	if slices.Contains(sides, 1) {
+
+	isDivided := slices.Contains(sides, 1) // sides are numbered from 0, so there are at least two
+	if isDivided {
 		r.Partitions = append(r.Partitions, Partition{From: at, Sides: sides})
 	}
 }
 
-// sidesOf returns partition.Sides for the nodes with these IDs.
+// sidesOf returns Partition.Sides for the nodes with these IDs. Each split subdivides the sides of the earlier splits.
 func sidesOf(ids []int, splits []fault.Change) []int {
 	sides := make([]int, len(ids))
 	for _, split := range splits {
-		groupOf := make(map[int]int) // 0 for the nodes in no group
+		groupOf := make(map[int]int) // the group of each node ID, counted from 1; 0 for a node in no group
 		for i, group := range split.Groups {
 			for _, id := range group {
 				groupOf[id] = i + 1
 			}
 		}
-		numbers := make(map[[2]int]int) // of the new sides, by the old side and the group
+
+		type sideAndGroup struct{ side, group int }
+		newSides := make(map[sideAndGroup]int)
 		for i, id := range ids {
-			both := [2]int{sides[i], groupOf[id]}
-			if _, isKnown := numbers[both]; !isKnown {
-				numbers[both] = len(numbers)
+			key := sideAndGroup{side: sides[i], group: groupOf[id]}
+			side, isKnown := newSides[key]
+			if !isKnown {
+				side = len(newSides)
+				newSides[key] = side
 			}
-			sides[i] = numbers[both]
+			sides[i] = side
 		}
 	}
 	return sides

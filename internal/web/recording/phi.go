@@ -12,22 +12,24 @@ import (
 
 const (
 	samplesPerPeriod = 10
-	maxPhiSamples    = 600 // of each node; a longer run gets longer intervals
-	// Reading a node's phi at all others takes time. So a network of more than maxPhiNodes has the values of only
-	// maxFailedPhiNodes, from when they stop running or are declared dead.
+	maxPhiSamples    = 600 // the limit for each node; a longer run is sampled at longer intervals
+
+	// Reading the phi that all other nodes have for a node is expensive. So in a network of more than maxPhiNodes
+	// nodes, phi is recorded for at most maxFailedPhiNodes of them, from the time when they stop running or are
+	// declared dead.
 	maxPhiNodes       = 64
 	maxFailedPhiNodes = 8
 )
 
-// phiLevels is the suspicion levels of an accrual detector, sampled at regular times from 0.
+// phiLevels holds the suspicion levels of an accrual detector, sampled at regular intervals from time 0.
 type phiLevels struct {
 	Threshold float64     `json:"threshold"`
 	Interval  float64     `json:"interval"` // µs between two samples
 	Series    []phiSeries `json:"series"`
 }
 
-// phiSeries is the lowest and the highest phi that the running nodes have for one node. A value is noPhi if it
-// was not read.
+// phiSeries holds, for each sample, the lowest and the highest phi that the running nodes have for one node. A value
+// is noPhi if it was not read.
 type phiSeries struct {
 	Node    int       `json:"node"`
 	Lowest  []float32 `json:"lowest"`
@@ -39,7 +41,7 @@ const noPhi = -1
 // phiSampler reads phi from the nodes of a simulation.
 type phiSampler struct {
 	interval time.Duration
-	samples  int
+	samples  int // the number of samples in each series
 	levels   phiLevels
 }
 
@@ -50,29 +52,36 @@ func newPhiSampler(threshold float64, period time.Duration) *phiSampler {
 	}
 }
 
-// inspect takes the samples that are due. A node changes only after a record of its event, so its state is still
-// that of their times.
+// inspect takes the samples that were due before a record. A node handles an event only after the event is recorded,
+// so the nodes are still in the state that they had at the times of these samples.
 func (s *phiSampler) inspect(r trace.Record, w *sim.Worker) {
-	for time.Duration(s.samples)*s.interval < r.At {
-		s.sample(w, time.Duration(s.samples)*s.interval)
+	for s.nextSampleAt() < r.At {
+		s.sample(w, s.nextSampleAt())
 		if s.samples == maxPhiSamples {
 			s.halve()
 		}
 	}
+
 	if r.Kind == trace.MemberChanged && r.State == gossip.Dead {
 		s.follow(r.Peer, maxFailedPhiNodes)
 	}
 }
 
-// follow begins the series of a node, unless it has one or there are enough.
+func (s *phiSampler) nextSampleAt() time.Duration { return time.Duration(s.samples) * s.interval }
+
+// follow begins the series of a node, unless the node already has a series or the number of series has reached limit.
 func (s *phiSampler) follow(id gossip.NodeID, limit int) {
-	isOfNode := func(series phiSeries) bool { return series.Node == int(id)-1 }
-	if len(s.levels.Series) < limit && !slices.ContainsFunc(s.levels.Series, isOfNode) {
-		unread := slices.Repeat([]float32{noPhi}, s.samples)
-		s.levels.Series = append(s.levels.Series, phiSeries{int(id) - 1, unread, slices.Clone(unread)})
+	node := int(id) - 1
+	isOfNode := func(series phiSeries) bool { return series.Node == node }
+	if len(s.levels.Series) >= limit || slices.ContainsFunc(s.levels.Series, isOfNode) {
+		return
 	}
+
+	unread := slices.Repeat([]float32{noPhi}, s.samples)
+	s.levels.Series = append(s.levels.Series, phiSeries{Node: node, Lowest: unread, Highest: slices.Clone(unread)})
 }
 
+// sample begins the series of the nodes that need one, and then appends a sample to each series.
 func (s *phiSampler) sample(w *sim.Worker, at time.Duration) {
 	var running []*gossip.Node
 	for i := range w.NodeCount() {
@@ -86,23 +95,27 @@ func (s *phiSampler) sample(w *sim.Worker, at time.Duration) {
 			s.follow(id, maxFailedPhiNodes)
 		}
 	}
+
 	for i := range s.levels.Series {
 		series := &s.levels.Series[i]
 		lowest, highest := phiRange(running, gossip.NodeID(series.Node+1), w.NodeClock(at))
-		series.Lowest, series.Highest = append(series.Lowest, lowest), append(series.Highest, highest)
+		series.Lowest = append(series.Lowest, lowest)
+		series.Highest = append(series.Highest, highest)
 	}
 	s.samples++
 }
 
-// phiRange returns the lowest and the highest phi of a member, with two decimals.
+// phiRange returns the lowest and the highest phi that the observers have for a member, rounded to two decimals.
 func phiRange(observers []*gossip.Node, member gossip.NodeID, now time.Duration) (lowest, highest float32) {
 	low, high := math.Inf(1), math.Inf(-1)
 	for _, observer := range observers {
 		if phi, known := observer.Phi(member, now); known {
-			low, high = min(low, phi), max(high, phi)
+			low = min(low, phi)
+			high = max(high, phi)
 		}
 	}
-	if low > high {
+
+	if low > high { // no observer has a phi for the member
 		return noPhi, noPhi
 	}
 	return float32(math.Round(low*100) / 100), float32(math.Round(high*100) / 100)
@@ -110,13 +123,17 @@ func phiRange(observers []*gossip.Node, member gossip.NodeID, now time.Duration)
 
 // halve drops every second sample.
 func (s *phiSampler) halve() {
-	s.samples, s.interval = s.samples/2, s.interval*2
+	s.samples /= 2
+	s.interval *= 2
+
 	for i := range s.levels.Series {
 		series := &s.levels.Series[i]
 		for k := range s.samples {
-			series.Lowest[k], series.Highest[k] = series.Lowest[2*k], series.Highest[2*k]
+			series.Lowest[k] = series.Lowest[2*k]
+			series.Highest[k] = series.Highest[2*k]
 		}
-		series.Lowest, series.Highest = series.Lowest[:s.samples], series.Highest[:s.samples]
+		series.Lowest = series.Lowest[:s.samples]
+		series.Highest = series.Highest[:s.samples]
 	}
 }
 

@@ -1,14 +1,16 @@
 package recording
 
 import (
+	"cmp"
 	"slices"
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/trace"
 )
 
-// A recording has at most maxRoutineProbes + maxTroubledProbes probes, those that still awaited an answer at the
-// last thinning, and thinEvery later ones.
+// The limits of the probes in a recording. After every thinEvery probes, the list is thinned to at most
+// maxRoutineProbes routine probes and maxTroubledProbes other probes, plus the probes that still await an answer. See
+// probeLog.thin.
 const (
 	maxRoutineProbes  = 4000
 	maxTroubledProbes = 8000
@@ -25,145 +27,183 @@ type probe struct {
 
 	Request *probeRequest `json:"request,omitempty"` // nil unless the probe is indirect
 
-	ChecksLink bool `json:"checks_link,omitempty"` // see gossip.Detector; a trace does not tell
+	// ChecksLink says that the probe only tests a link; see gossip.Detector. A trace lacks this information, so
+	// suspicionInspector sets it.
+	ChecksLink bool `json:"checks_link,omitempty"`
 
-	serial int // counts the probes of the run
+	serial int // the number of the probe in the run, counted from 1
 }
 
-// probeRequest asks another node for an indirect probe. It arrives when that probe is sent.
+// probeRequest is a request to another node for an indirect probe. The request arrives at the time when that node
+// sends the probe.
 type probeRequest struct {
 	From     int    `json:"from"`
 	Sent     int64  `json:"sent"`
-	Answered *int64 `json:"answered,omitempty"` // when the answer that was passed on reached From
+	Answered *int64 `json:"answered,omitempty"` // when the forwarded answer reached From
 }
 
-// probeLog is the probes of a run, ascending by Sent.
+// probeLog holds the probes of a run, ascending by Sent. It reconstructs them from the packets in a trace.
 type probeLog struct {
 	List    []*probe `json:"list"`
-	Total   int      `json:"total"` // List is a selection if it is shorter
+	Total   int      `json:"total"` // the number of probes in the run; List may have only a sample of them
 	Timeout int64    `json:"timeout"`
 
-	kinds    gossip.Detector
-	inFlight map[probeWay][]*probePacket // oldest first
-	cause    *probePacket                // that the current step handles; nil if there is none
-	effect   *probePacket                // that the current step has sent because of cause
-	failed   map[int]bool                // nodes that have crashed, or that some node has suspected
-	stride   uint64                      // of the routine probes, about one in stride stays
+	kinds    gossip.Detector             // the kinds of the packets for probes, answers and requests
+	inFlight map[probeKey][]*probePacket // the packets in flight, oldest first
+	cause    *probePacket                // the packet that the current step handles; nil if there is none
+	indirect *probe                      // the indirect probe that the current step has sent; nil if there is none
+
+	failed map[int]bool // the nodes that have crashed, or that some node has suspected
+	stride uint64       // thin keeps about one in every stride routine probes
 }
 
-// probeWay has the packets that a trace cannot tell apart. They are taken to arrive in order.
-type probeWay struct {
+// probeKey is all that a trace tells about a packet. Packets with the same key are assumed to arrive in order.
+type probeKey struct {
 	from, to int
 	kind     *gossip.PacketKind
 }
 
 // probePacket is a probe, an answer or a request in flight.
 type probePacket struct {
-	probeWay
-	sent       int64
-	probe      *probe // nil for a request, and for an answer to no known probe
-	isPassedOn bool   // it is an answer for the sender of the request
+	probeKey
+	sent        int64
+	probe       *probe // nil for a request, and for an answer whose probe is unknown
+	isForwarded bool   // the packet is an answer that is forwarded to the node that requested the probe
 }
 
 func newProbeLog(kinds gossip.Detector, timeout int64) *probeLog {
-	return &probeLog{List: []*probe{}, Timeout: timeout, kinds: kinds, stride: 1,
-		inFlight: make(map[probeWay][]*probePacket), failed: make(map[int]bool)}
+	return &probeLog{
+		List:     []*probe{},
+		Timeout:  timeout,
+		kinds:    kinds,
+		inFlight: make(map[probeKey][]*probePacket),
+		failed:   make(map[int]bool),
+		stride:   1,
+	}
 }
 
-// add follows the probes through the records of a trace.
+// add updates the probes with the next record of a trace.
 func (l *probeLog) add(record *trace.ParsedRecord, at int64) {
-	node, peer, kind := int(record.Node)-1, int(record.Peer)-1, record.Packet
+	node, peer := int(record.Node)-1, int(record.Peer)-1
 	switch record.Kind {
-	case trace.Received, trace.TimerFired, trace.Published, trace.Restarted, trace.LinkWentDown:
-		l.cause, l.effect = nil, nil // a new step begins
+	case trace.Received, trace.TimerFired, trace.Published, trace.Restarted, trace.LinkWentDown: // a new step begins
+		l.cause = nil
+		l.indirect = nil
 	case trace.Crashed:
 		l.failed[node] = true
 	case trace.MemberChanged:
-		l.failed[peer] = l.failed[peer] || record.State != gossip.Alive.String()
+		if record.State != gossip.Alive.String() {
+			l.failed[peer] = true
+		}
 	}
-	if kind == nil || kind != l.kinds.Probe && kind != l.kinds.Answer && kind != l.kinds.Request {
+
+	kind := record.Packet
+	isOfProbe := kind == l.kinds.Probe || kind == l.kinds.Answer || kind == l.kinds.Request
+	if kind == nil || !isOfProbe {
 		return
 	}
-	switch way := (probeWay{node, peer, kind}); record.Kind {
+
+	outgoing := probeKey{from: node, to: peer, kind: kind}
+	switch record.Kind {
 	case trace.Sent:
-		l.inFlight[way] = append(l.inFlight[way], l.send(way, at))
+		packet := l.send(outgoing, at)
+		l.inFlight[outgoing] = append(l.inFlight[outgoing], packet)
 	case trace.Doubled:
-		if packets := l.inFlight[way]; len(packets) > 0 {
-			l.inFlight[way] = append(packets, packets[len(packets)-1])
+		if packets := l.inFlight[outgoing]; len(packets) > 0 {
+			l.inFlight[outgoing] = append(packets, packets[len(packets)-1])
 		}
 	case trace.Lost:
-		packets := l.inFlight[way]
-		l.take(way, len(packets) > 0 && packets[len(packets)-1].sent == at)
+		l.lose(outgoing, at)
 	case trace.Received:
-		if l.cause = l.take(probeWay{peer, node, kind}, false); l.cause != nil {
+		l.cause = l.takeOldest(probeKey{from: peer, to: node, kind: kind})
+		if l.cause != nil {
 			l.arrive(l.cause, at)
 		}
 	}
 }
 
-// send returns a new packet, and ties it to the packet that has caused it.
-func (l *probeLog) send(way probeWay, at int64) *probePacket {
-	packet := &probePacket{probeWay: way, sent: at}
-	if way.kind == l.kinds.Probe {
-		packet.probe = l.newProbe(way, at)
+// send returns a new packet. If the packet is a reaction to l.cause, it links the packet to the same probe or request.
+func (l *probeLog) send(key probeKey, at int64) *probePacket {
+	packet := &probePacket{probeKey: key, sent: at}
+	if key.kind == l.kinds.Probe {
+		packet.probe = l.newProbe(key, at)
 	}
-	switch cause := l.cause; {
-	case cause == nil || cause.to != way.from:
-	case way.kind == l.kinds.Probe && cause.kind == l.kinds.Request:
-		if l.effect != nil {
-			l.effect.probe.Request = nil // only the last probe of the step is the requested one
+
+	cause := l.cause
+	if cause == nil || cause.to != key.from {
+		return packet
+	}
+
+	switch {
+	case key.kind == l.kinds.Probe && cause.kind == l.kinds.Request:
+		if l.indirect != nil {
+			l.indirect.Request = nil // only the last probe of the step is the requested one
 		}
-		packet.probe.Request, l.effect = &probeRequest{From: cause.from, Sent: cause.sent}, packet
-	case way.kind != l.kinds.Answer || cause.probe == nil:
-	case cause.kind == l.kinds.Probe:
-		packet.probe = cause.probe
-	case cause.probe.Request != nil && cause.probe.Request.From == way.to:
-		packet.probe, packet.isPassedOn = cause.probe, true
+		l.indirect = packet.probe
+		l.indirect.Request = &probeRequest{From: cause.from, Sent: cause.sent}
+	case key.kind == l.kinds.Answer && cause.probe != nil:
+		request := cause.probe.Request
+		if cause.kind == l.kinds.Probe { // the probed node answers
+			packet.probe = cause.probe
+		} else if request != nil && request.From == key.to { // the prober forwards the answer to the requester
+			packet.probe = cause.probe
+			packet.isForwarded = true
+		}
 	}
 	return packet
 }
 
-func (l *probeLog) newProbe(way probeWay, at int64) *probe {
-	if l.Total++; l.Total%thinEvery == 0 {
+func (l *probeLog) newProbe(key probeKey, at int64) *probe {
+	l.Total++
+	if l.Total%thinEvery == 0 {
 		l.thin(at)
 	}
-	p := &probe{From: way.from, To: way.to, Sent: at, serial: l.Total}
+
+	p := &probe{From: key.from, To: key.to, Sent: at, serial: l.Total}
 	l.List = append(l.List, p)
 	return p
 }
 
-// take removes the oldest packet from a way, or the newest. It returns nil if there is none.
-func (l *probeLog) take(way probeWay, newest bool) *probePacket {
-	packets := l.inFlight[way]
-	switch {
-	case len(packets) == 0:
+// lose removes a lost packet from the packets in flight: the newest packet with the key if it was just sent, and
+// otherwise the oldest.
+func (l *probeLog) lose(key probeKey, at int64) {
+	packets := l.inFlight[key]
+	newest := len(packets) - 1
+	if len(packets) > 1 && packets[newest].sent == at {
+		l.inFlight[key] = packets[:newest]
+		return
+	}
+	l.takeOldest(key)
+}
+
+// takeOldest removes and returns the oldest packet in flight with a key. It returns nil if there is none.
+func (l *probeLog) takeOldest(key probeKey) *probePacket {
+	packets := l.inFlight[key]
+	switch len(packets) {
+	case 0:
 		return nil
-	case len(packets) == 1:
-		delete(l.inFlight, way)
-	case newest:
-		l.inFlight[way] = packets[:len(packets)-1]
-		return packets[len(packets)-1]
+	case 1:
+		delete(l.inFlight, key)
 	default:
-		l.inFlight[way] = packets[1:]
+		l.inFlight[key] = packets[1:]
 	}
 	return packets[0]
 }
 
-// arrive notes the time of a packet's first arrival.
+// arrive records the arrival time of a packet in its probe. If the packet arrives twice, the first time counts.
 func (l *probeLog) arrive(packet *probePacket, at int64) {
-	var field **int64
-	switch p := packet.probe; {
-	case p == nil:
+	p := packet.probe
+	if p == nil {
 		return
-	case packet.kind == l.kinds.Probe:
-		field = &p.Arrived
-	case packet.isPassedOn:
-		field = &p.Request.Answered
-	default:
-		field = &p.Answered
 	}
-	if *field == nil {
-		*field = &at
+
+	switch {
+	case packet.kind == l.kinds.Probe:
+		p.Arrived = cmp.Or(p.Arrived, &at)
+	case packet.isForwarded:
+		p.Request.Answered = cmp.Or(p.Request.Answered, &at)
+	default:
+		p.Answered = cmp.Or(p.Answered, &at)
 	}
 }
 
@@ -172,28 +212,33 @@ func (l *probeLog) isRoutine(p *probe) bool {
 	return p.Request == nil && p.Answered != nil && *p.Answered-p.Sent <= l.Timeout
 }
 
-// thin keeps an even sample of the routine probes. Of the others it keeps the earliest, and first those of failed
-// nodes. A probe that may still be answered in time stays.
+// thin shortens List. It keeps a uniform sample of the routine probes, and all probes that may still be answered in
+// time. The remaining probes are troubled. Of these it keeps the earliest, but probes to failed nodes first.
 func (l *probeLog) thin(now int64) {
-	var routine, ofFailed, others, open []*probe
+	var routine, pending, toFailed, toOthers []*probe
 	for _, p := range l.List {
 		switch {
 		case l.isRoutine(p):
 			routine = append(routine, p)
 		case p.Answered == nil && now-p.Sent <= l.Timeout:
-			open = append(open, p)
+			pending = append(pending, p)
 		case l.failed[p.To]:
-			ofFailed = append(ofFailed, p)
+			toFailed = append(toFailed, p)
 		default:
-			others = append(others, p)
+			toOthers = append(toOthers, p)
 		}
 	}
+
 	isSkipped := func(p *probe) bool { return gossip.Scramble(uint64(p.serial))%l.stride != 0 }
-	for routine = slices.DeleteFunc(routine, isSkipped); len(routine) > maxRoutineProbes; {
+	routine = slices.DeleteFunc(routine, isSkipped)
+	for len(routine) > maxRoutineProbes {
 		l.stride *= 2
 		routine = slices.DeleteFunc(routine, isSkipped)
 	}
-	troubled := slices.Concat(ofFailed, others)
-	l.List = slices.Concat(routine, troubled[:min(len(troubled), maxTroubledProbes)], open)
+
+	troubled := slices.Concat(toFailed, toOthers)
+	troubled = troubled[:min(len(troubled), maxTroubledProbes)]
+
+	l.List = slices.Concat(routine, troubled, pending)
 	slices.SortFunc(l.List, func(a, b *probe) int { return a.serial - b.serial })
 }

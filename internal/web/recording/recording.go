@@ -7,38 +7,45 @@ import (
 	"gossip/topology"
 )
 
-// Recording is a run as the page shows it. Times are in µs since its start, and ascend in each list. Nodes
-// and messages are indexes. Lists of things have an array for each field, which makes them small as JSON.
+// Recording is a run as the page shows it. Times are in µs since the start of the run, and ascend in each list. Nodes
+// and messages are identified by their indexes in IDs and Messages. Long lists, such as Packets, have one array for
+// each field, which keeps their JSON small.
 type Recording struct {
-	Title    string    `json:"title"` // names it beside another one
-	Protocol string    `json:"protocol"`
-	Kind     string    `json:"kind"` // of the topology, with Seed and Groups: for POST /map
-	Seed     uint64    `json:"seed"`
-	Groups   []int     `json:"groups"`
-	Round    int64     `json:"round"` // the length of a round; 0 if there are none
-	IDs      []int     `json:"ids"`   // by index
-	Edges    []int     `json:"edges"` // pairs of indexes; empty if there are more than maxEdges
+	Title    string `json:"title"` // the name of the run when it is shown beside another run
+	Protocol string `json:"protocol"`
+
+	// Kind, Seed and Groups describe the topology. POST /map needs them to place the nodes.
+	Kind   string `json:"kind"`
+	Seed   uint64 `json:"seed"`
+	Groups []int  `json:"groups"`
+
+	Round    int64     `json:"round"` // the length of a round; 0 if the run has no rounds
+	IDs      []int     `json:"ids"`   // the ID of each node
+	Edges    []int     `json:"edges"` // pairs of node indexes; empty if there are more than maxEdges edges
 	Messages []Message `json:"messages"`
 
-	Names []string `json:"names,omitempty"` // by index, see nodename.Table.Labels
-	Note  string   `json:"note,omitempty"`  // how the files of the topology and of the latencies were read
+	Names []string `json:"names,omitempty"` // the name of each node; see nodename.Table.Labels
+	Note  string   `json:"note,omitempty"`  // remarks for the user, such as how the file of the topology was read
 
 	// Coordinates has the latitude and the longitude of each node in degrees, or nil for a node without them. It is
 	// empty if no node has any.
 	Coordinates []*[2]float64 `json:"coordinates,omitempty"`
-	Partitions  []Partition   `json:"partitions,omitempty"` // they do not overlap
+	Partitions  []Partition   `json:"partitions,omitempty"` // the partitions do not overlap in time
 
-	Faults []simulatedFault `json:"fault_spans,omitempty"` // only of a simulation that the page has asked for
+	Faults []simulatedFault `json:"fault_spans,omitempty"` // set only by Simulate
 
 	Packets    Packets    `json:"packets"`
 	Deliveries Deliveries `json:"deliveries"`
 	Changes    Changes    `json:"changes"`
-	Members    *Members   `json:"members,omitempty"`         // nil for static; else Edges only place the nodes
-	Overlay    *overlay   `json:"overlay,omitempty"`         // nil unless the protocol prefers some of its links
-	States     *states    `json:"protocol_states,omitempty"` // nil unless a simulated protocol describes its nodes
-	End        int64      `json:"end"`
-	IsReal     bool       `json:"is_real,omitempty"` // the same run in real processes, which record no control packets
-	IsCut      bool       `json:"is_cut,omitempty"`  // the run goes on after End, but is too large to show
+
+	// Members is nil for a static network. With a membership, Edges serves only to place the nodes.
+	Members *Members `json:"members,omitempty"`
+	Overlay *overlay `json:"overlay,omitempty"`         // nil unless the protocol prefers some of its links
+	States  *states  `json:"protocol_states,omitempty"` // nil unless a simulated protocol describes its nodes
+
+	End    int64 `json:"end"`
+	IsReal bool  `json:"is_real,omitempty"` // the run used real processes, which record no control packets
+	IsCut  bool  `json:"is_cut,omitempty"`  // the run continues after End, but the rest is too large to show
 
 	audience
 
@@ -50,7 +57,7 @@ type Message struct {
 	Text   string `json:"text"`
 	Origin int    `json:"origin"`
 	At     int64  `json:"at"`
-	Key    string `json:"key,omitempty"` // it is a value of this key, see AddValue
+	Key    string `json:"key,omitempty"` // set if the message is a value of this key; see AddValue
 }
 
 // Deliveries are the first arrivals of messages.
@@ -58,40 +65,51 @@ type Deliveries struct {
 	Node    []int   `json:"node"`
 	From    []int   `json:"from"` // -1 at the origin, and if the sender is unknown
 	At      []int64 `json:"at"`
-	Hop     []int   `json:"hop"` // or UnknownHop
+	Hop     []int   `json:"hop"` // the hop count, or UnknownHop
 	Message []int   `json:"message"`
 }
 
 // Add appends one entry.
 func (d *Deliveries) Add(node, from int, at int64, hop, message int) {
-	d.Node, d.From = append(d.Node, node), append(d.From, from)
-	d.At, d.Hop = append(d.At, at), append(d.Hop, hop)
+	d.Node = append(d.Node, node)
+	d.From = append(d.From, from)
+	d.At = append(d.At, at)
+	d.Hop = append(d.Hop, hop)
 	d.Message = append(d.Message, message)
 }
 
 // Changes say which nodes and links went down or came up.
 type Changes struct {
 	Node []int   `json:"node"`
-	Peer []int   `json:"peer"` // -1: the node itself, else its link to this one
+	Peer []int   `json:"peer"` // the other end of the link that changed; -1 if Node itself changed
 	At   []int64 `json:"at"`
 	Up   []bool  `json:"up"`
 
-	OneWay []bool `json:"one_way,omitempty"` // only the direction from Node to Peer; only in a judged run
+	// OneWay says for each change whether it affects only the direction from Node to Peer. It is set only in a judged
+	// run.
+	OneWay []bool `json:"one_way,omitempty"`
 }
 
 // Add appends one entry.
 func (c *Changes) Add(node, peer int, at int64, up bool) {
-	c.Node, c.Peer = append(c.Node, node), append(c.Peer, peer)
-	c.At, c.Up = append(c.At, at), append(c.Up, up)
+	c.Node = append(c.Node, node)
+	c.Peer = append(c.Peer, peer)
+	c.At = append(c.At, at)
+	c.Up = append(c.Up, up)
 }
 
 // SetGraph sets what the page needs to draw the network.
 func (r *Recording) SetGraph(g *topology.Graph, spec topology.Spec) {
-	r.Kind, r.Seed, r.Groups = spec.Kind, spec.Seed, topology.Groups(spec, g)
+	r.Kind = spec.Kind
+	r.Seed = spec.Seed
+	r.Groups = topology.Groups(spec, g)
+
 	for id := range g.IDs() {
 		r.IDs = append(r.IDs, id)
 	}
-	r.Names, r.Note = nodename.FromFile(g.FileInfo()).Labels(r.IDs), g.FileInfo().Note()
+	r.Names = nodename.FromFile(g.FileInfo()).Labels(r.IDs)
+	r.Note = g.FileInfo().Note()
+
 	coordinates := make(map[int][2]float64)
 	for i, id := range r.IDs {
 		if at, ok := g.Position(i); ok {
@@ -99,6 +117,7 @@ func (r *Recording) SetGraph(g *topology.Graph, spec topology.Spec) {
 		}
 	}
 	r.SetCoordinates(coordinates)
+
 	if g.EdgeCount() > maxEdges {
 		return
 	}
@@ -109,19 +128,26 @@ func (r *Recording) SetGraph(g *topology.Graph, spec topology.Spec) {
 	}
 }
 
-// SetCoordinates takes latitudes and longitudes by node ID. If one is no place on the Earth, the file means
-// something else by them, and none is used.
+// SetCoordinates sets Coordinates from latitudes and longitudes by node ID. If any pair is not a place on the Earth,
+// the numbers in the file mean something else, and none of them is used.
 func (r *Recording) SetCoordinates(byID map[int][2]float64) {
-	coordinates, count := make([]*[2]float64, len(r.IDs)), 0
+	coordinates := make([]*[2]float64, len(r.IDs))
+	count := 0
 	for i, id := range r.IDs {
-		if at, ok := byID[id]; ok {
-			if !(math.Abs(at[0]) <= 90 && math.Abs(at[1]) <= 360) {
-				return
-			}
-			coordinates[i] = &at
-			count++
+		at, ok := byID[id]
+		if !ok {
+			continue
 		}
+
+		latitude, longitude := at[0], at[1]
+		isOnEarth := math.Abs(latitude) <= 90 && math.Abs(longitude) <= 360
+		if !isOnEarth {
+			return
+		}
+		coordinates[i] = &at
+		count++
 	}
+
 	if count > 0 {
 		r.Coordinates = coordinates
 	}

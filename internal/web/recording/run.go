@@ -11,23 +11,24 @@ import (
 	"gossip/internal/web/form"
 )
 
-// maxWait is the longest that a membership may keep the page waiting for a simulation.
+// maxWait is the longest estimated time that simulating a membership may take while the page waits.
 const maxWait = 2 * time.Minute
 
 // A Recorder makes runs and records them. The zero value only simulates, and does not limit memory.
 type Recorder struct {
-	// Memory returns the bytes that are available for a run.
+	// Memory returns the number of bytes that are available for a run.
 	Memory func() int64
 	// RunProcesses makes a run in real processes.
 	RunProcesses func(context.Context, *experiment.Design) (*Recording, error)
 }
 
-// Run makes the run that the settings of the page describe. They are flags of gossip simulate, by name.
+// Run makes and records the run that the settings of one side describe: the flags of gossip simulate, by name.
 func (r Recorder) Run(ctx context.Context, side url.Values) (*Recording, error) {
 	design, err := r.design(side)
 	if err != nil {
 		return nil, err
 	}
+
 	run := Simulate
 	if form.UsesProcesses(side) {
 		run = r.RunProcesses
@@ -35,6 +36,7 @@ func (r Recorder) Run(ctx context.Context, side url.Values) (*Recording, error) 
 	if run == nil {
 		return nil, problem.Usagef("real processes are not available here").WithHint("use the simulator")
 	}
+
 	recording, err := run(ctx, design)
 	if err != nil {
 		return nil, err
@@ -48,7 +50,9 @@ func (r Recorder) design(side url.Values) (*experiment.Design, error) {
 	if err != nil {
 		return nil, err
 	}
-	if wait := design.PairTime(); wait > maxWait && !form.UsesProcesses(side) {
+
+	wait := design.PairTime()
+	if wait > maxWait && !form.UsesProcesses(side) {
 		return nil, problem.Usagef("simulating this membership with so many nodes would take about %.0f minutes",
 			wait.Minutes()).WithHint("choose fewer nodes or another membership, or use gossip simulate")
 	}
@@ -58,7 +62,7 @@ func (r Recorder) design(side url.Values) (*experiment.Design, error) {
 	return design, err
 }
 
-// checkShowable refuses a recording in which nothing happens that the page shows.
+// checkShowable refuses a recording that has nothing for the page to show.
 func checkShowable(r *Recording, setup *scenario.Setup) error {
 	err := problem.Usagef("the web UI shows how messages spread, but this run has no messages")
 	switch {

@@ -14,18 +14,22 @@ import (
 	"gossip/internal/study/scenario"
 )
 
-// inspector reads state that a trace lacks from the nodes of a simulation.
+// inspector reads the nodes of a simulation, to get state that the trace lacks.
 type inspector interface {
 	// inspect is called for each record, in the goroutine of the simulation.
 	inspect(trace.Record, *sim.Worker)
-	// addTo is called when the simulation has ended. That may be after the end of the recording.
+	// addTo is called when the simulation has ended. The simulation may have run past the end of the recording.
 	addTo(*Recording)
 }
 
-// newInspectors returns those that apply to a run.
+// newInspectors returns the inspectors that apply to a run.
 func newInspectors(setup *scenario.Setup) []inspector {
-	all := []inspector{newOverlayInspector(setup), newStateInspector(setup), newSuspicionInspector(setup),
-		&faultInspector{round: roundOf(setup)}}
+	all := []inspector{
+		newOverlayInspector(setup),
+		newStateInspector(setup),
+		newSuspicionInspector(setup),
+		&faultInspector{round: roundOf(setup)},
+	}
 	return slices.DeleteFunc(all, func(each inspector) bool { return each == nil })
 }
 
@@ -37,11 +41,11 @@ func roundOf(setup *scenario.Setup) time.Duration {
 	return 0
 }
 
-// unreadEvent is the last event, or has the Node 0. The record of an event comes before its node handles it, so an
-// inspector reads the node at the next record.
+// unreadEvent is the last event whose node an inspector has not read yet. Its Node is 0 if there is no such event. An
+// event is recorded before its node handles it, so an inspector must wait for the next record to read the node.
 type unreadEvent trace.Record
 
-// advance passes the unread event to read, and takes its place with a record that is an event.
+// advance passes the unread event to read. Then, if record is an event, it becomes the unread event.
 func (u *unreadEvent) advance(record trace.Record, read func(event trace.Record)) {
 	u.flush(read)
 	switch record.Kind {
@@ -52,6 +56,7 @@ func (u *unreadEvent) advance(record trace.Record, read func(event trace.Record)
 	}
 }
 
+// flush passes the unread event, if there is one, to read.
 func (u *unreadEvent) flush(read func(event trace.Record)) {
 	if u.Node != 0 {
 		read(trace.Record(*u))
@@ -59,7 +64,7 @@ func (u *unreadEvent) flush(read func(event trace.Record)) {
 	}
 }
 
-// Simulate makes a run and records its trace at the same time.
+// Simulate makes the first run of a design, and converts its trace to a recording while the run is in progress.
 func Simulate(ctx context.Context, design *experiment.Design) (*Recording, error) {
 	setup := design.Points[0].Setup
 	inspectors := newInspectors(setup)
@@ -71,22 +76,29 @@ func Simulate(ctx context.Context, design *experiment.Design) (*Recording, error
 	if err != nil {
 		return nil, err
 	}
+
 	ctx, cancel := context.WithCancel(ctx)
-	out, in := io.Pipe()
+	traceReader, traceWriter := io.Pipe()
 	var running sync.WaitGroup
-	running.Go(func() { in.CloseWithError(write(ctx, in)) })
-	recording, err := ReadTrace(&boundedTrace{out, maxTraceBytes})
-	cancel() // ends the run if it was not read to its end
-	_ = out.Close()
+	running.Go(func() {
+		err := write(ctx, traceWriter)
+		traceWriter.CloseWithError(err)
+	})
+
+	recording, err := ReadTrace(&boundedTrace{Reader: traceReader, left: maxTraceBytes})
+	cancel() // ends the run if its trace was not read to the end
+	_ = traceReader.Close()
 	running.Wait()
 	if err != nil {
 		return nil, err
 	}
+
 	for _, each := range inspectors {
 		each.addTo(recording)
 	}
-	recording.AddNotes(slices.Concat(design.NetworkNotes, design.PresetNotes, design.ParamNotes,
-		design.CompressionNotes(), design.ModelNotes)...)
+	notes := slices.Concat(
+		design.NetworkNotes, design.PresetNotes, design.ParamNotes, design.CompressionNotes(), design.ModelNotes)
+	recording.AddNotes(notes...)
 	if runs := design.Scenario.Runs; runs > 1 {
 		recording.AddNotes(fmt.Sprintf("this is only the first of %d runs; gossip simulate makes them all", runs))
 	}

@@ -10,14 +10,14 @@ import (
 	"gossip/internal/study/scenario"
 )
 
-// suspicionInspector adds what explains suspicions, and is in no trace: the values of phi, and which probes only
-// check a link.
+// suspicionInspector adds the data that explains suspicions and that a trace lacks: the values of phi, and which
+// probes only check a link.
 type suspicionInspector struct {
 	round    time.Duration // 0 if the run has no rounds
 	detector gossip.Detector
 	phi      *phiSampler // nil unless the membership has an accrual detector
-	probes   int         // sent so far
-	checks   []int       // the serial numbers of those that check a link
+	probes   int         // the number of probes sent so far
+	checks   []int       // the serial numbers of the probes that check a link
 }
 
 // newSuspicionInspector returns nil for a run without a membership.
@@ -26,6 +26,7 @@ func newSuspicionInspector(setup *scenario.Setup) inspector {
 	if !protocol.HasMembership() {
 		return nil
 	}
+
 	s := &suspicionInspector{round: roundOf(setup), detector: protocol.Detector()}
 	if threshold := s.detector.Threshold; threshold > 0 {
 		s.phi = newPhiSampler(threshold, protocol.Period())
@@ -37,7 +38,9 @@ func (s *suspicionInspector) inspect(r trace.Record, w *sim.Worker) {
 	if s.phi != nil {
 		s.phi.inspect(r, w)
 	}
-	if s.detector.ChecksLink != nil && r.Kind == trace.Sent && r.Packet.Kind == s.detector.Probe {
+
+	isProbe := r.Kind == trace.Sent && r.Packet.Kind == s.detector.Probe
+	if isProbe && s.detector.ChecksLink != nil {
 		s.probes++
 		if s.detector.ChecksLink(r.Packet.Control.Members) {
 			s.checks = append(s.checks, s.probes)

@@ -2,24 +2,32 @@ package recording
 
 import "slices"
 
-// HeldValues has, by node and key, the delivery of the value that the node has.
+// HeldValues says which value each node has for each key: held[node][key] is the index of that value's delivery in
+// Recording.Deliveries.
 type HeldValues map[int]map[string]int
 
-// AddValue notes what a key reads as at a node. The page shows each value of a key as a message, which takes
-// the place of the one before. AddValue returns that message, or -1 if the node had it already.
+// AddValue records that a node has a value, given as text, for a key. The page shows each value of a key as a message,
+// which replaces the message of the previous value. AddValue returns the index of that message, or -1 if the node
+// already had the value.
 func (r *Recording) AddValue(held HeldValues, node, from int, at int64, key, text string) int {
-	if old, has := held[node][key]; has && r.Messages[r.Deliveries.Message[old]].Text == text {
-		return -1
+	if delivery, has := held[node][key]; has {
+		previous := r.Deliveries.Message[delivery]
+		if r.Messages[previous].Text == text {
+			return -1
+		}
 	}
-	isSame := func(m Message) bool { return m.Key == key && m.Text == text }
-	message := slices.IndexFunc(r.Messages, isSame)
+
+	message := slices.IndexFunc(r.Messages, func(m Message) bool { return m.Key == key && m.Text == text })
 	if message < 0 {
-		message, r.Messages = len(r.Messages), append(r.Messages, Message{text, node, at, key})
+		message = len(r.Messages)
+		r.Messages = append(r.Messages, Message{Text: text, Origin: node, At: at, Key: key})
 	}
+
 	hop := 0
-	if before, has := held[from][key]; has {
-		hop = r.Deliveries.Hop[before] + 1
+	if senderDelivery, has := held[from][key]; has {
+		hop = r.Deliveries.Hop[senderDelivery] + 1
 	}
+
 	if held[node] == nil {
 		held[node] = make(map[string]int)
 	}
