@@ -11,11 +11,13 @@ import (
 
 // menus is what the page needs to offer the protocols, memberships and presets.
 type menus struct {
-	Protocols   []protocolChoice   `json:"protocols"` // those that spread messages
+	Protocols   []protocolChoice   `json:"protocols"` // the protocols that spread messages
 	Memberships []membershipChoice `json:"memberships"`
 	Presets     []presetChoice     `json:"presets"`
-	// PeriodicProtocol replaces a protocol that needs standing links if the membership has none.
+
+	// PeriodicProtocol replaces a protocol that needs standing links when the membership has no such links.
 	PeriodicProtocol string `json:"periodicProtocol"`
+
 	// IsSite says that the page is the static site, whose back end is a worker.
 	IsSite bool `json:"isSite"`
 }
@@ -24,55 +26,76 @@ type protocolChoice struct {
 	Name       string `json:"name"`
 	Summary    string `json:"summary"`
 	NeedsLinks bool   `json:"needsLinks"`
-	// UsualTopology has as many peers as the protocol is designed for; "" if any number will do.
+	// UsualTopology is a topology with as many peers as the protocol is designed for. It is empty if the protocol
+	// works with any number of peers.
 	UsualTopology string `json:"usualTopology"`
 }
 
 type membershipChoice struct {
 	Name     string `json:"name"`
 	Summary  string `json:"summary"`
-	HasLinks bool   `json:"hasLinks"` // with its default parameters
+	HasLinks bool   `json:"hasLinks"` // the membership has standing links with its default parameters
 	FullView bool   `json:"fullView"` // every node knows all others, and detects their failures
 }
 
 type presetChoice struct {
 	Name     string            `json:"name"`
 	Summary  string            `json:"summary"`
-	Settings map[string]string `json:"settings"` // its topology and its flags
+	Settings map[string]string `json:"settings"` // the topology and the flags of the preset
 	Latency  string            `json:"latency"`  // see form.PresetLatency
-	About    []string          `json:"about"`    // paragraphs on its sources, and on what it leaves out
+	About    []string          `json:"about"`    // paragraphs about the sources of the preset, and what it leaves out
 }
 
 func newMenus(isSite bool) menus {
 	m := menus{PeriodicProtocol: catalog.DefaultPeriodicProtocol, IsSite: isSite}
 	for _, info := range catalog.Protocols() {
 		if info.SpreadsMessages() {
-			needsLinks := !info.Periodic
 			usual, _ := scenario.UsualTopology(info, recording.MaxNodes)
-			m.Protocols = append(m.Protocols,
-				protocolChoice{info.Name, info.Summary, needsLinks, strings.Join(usual, " ")})
+			m.Protocols = append(m.Protocols, protocolChoice{
+				Name:          info.Name,
+				Summary:       info.Summary,
+				NeedsLinks:    !info.Periodic,
+				UsualTopology: strings.Join(usual, " "),
+			})
 		}
 	}
+
 	for _, info := range catalog.Memberships() {
 		setup, _ := info.Setup(nil) // the defaults are valid
-		m.Memberships = append(m.Memberships,
-			membershipChoice{info.Name, info.Summary, setup.StandingLinks, info.FullView})
+		m.Memberships = append(m.Memberships, membershipChoice{
+			Name:     info.Name,
+			Summary:  info.Summary,
+			HasLinks: setup.StandingLinks,
+			FullView: info.FullView,
+		})
 	}
+
 	for _, p := range scenario.Presets() {
 		settings := map[string]string{"topology": p.Topology}
 		for _, f := range p.Flags {
 			settings[f.Name] = f.Value
 		}
-		m.Presets = append(m.Presets,
-			presetChoice{p.Name, p.Summary, settings, form.PresetLatency(p.Name), aboutPreset(p)})
+		m.Presets = append(m.Presets, presetChoice{
+			Name:     p.Name,
+			Summary:  p.Summary,
+			Settings: settings,
+			Latency:  form.PresetLatency(p.Name),
+			About:    aboutPreset(p),
+		})
 	}
 	return m
 }
 
-// aboutPreset returns the paragraphs of the comment with which its file begins, except the summary. Indented lines
-// stay lines.
+// aboutPreset returns the paragraphs of the comment at the top of a preset's file, except the first one, which is
+// the summary. It joins the lines of a paragraph, but an indented line keeps its line break.
 func aboutPreset(p scenario.Preset) []string {
 	comment, _, _ := strings.Cut(p.Text, "\n\n")
-	unwrap := strings.NewReplacer("\n#\n# ", "\n\n", "\n#     ", " ", "\n#   ", "\n", "\n# ", " ")
-	return strings.Split(unwrap.Replace(comment), "\n\n")[1:]
+	unwrap := strings.NewReplacer(
+		"\n#\n# ", "\n\n", // a new paragraph
+		"\n#     ", " ", // the continuation of an indented line
+		"\n#   ", "\n", // an indented line
+		"\n# ", " ", // the continuation of a paragraph
+	)
+	paragraphs := strings.Split(unwrap.Replace(comment), "\n\n")
+	return paragraphs[1:]
 }

@@ -15,11 +15,12 @@ import (
 // generator returns the content of a file.
 type generator func(context.Context) ([]byte, error)
 
-// generatedFiles returns the files of the page that are not in its folder, by name.
+// generatedFiles returns the generators of the files that the page loads but that are not in the folder page, by
+// file name.
 func generatedFiles(isSite bool) map[string]generator {
 	return map[string]generator{
 		"first-run.json": firstRun,
-		// It is a module, so that a saved page contains it like any other one.
+		// The catalog is a JavaScript module, so that a saved page includes it in the same way as the other modules.
 		"catalog.js": func(context.Context) ([]byte, error) {
 			data, err := json.Marshal(newMenus(isSite))
 			return fmt.Appendf(nil, "export const catalog = %s;\n", data), err
@@ -35,18 +36,19 @@ func serveGenerated(name string, generate generator) http.HandlerFunc {
 			return
 		}
 		w.Header().Set("Content-Type", mime.TypeByExtension(path.Ext(name)))
-		_, _ = w.Write(content) // the browser may have gone
+		_, _ = w.Write(content) // the browser may have disconnected
 	}
 }
 
-// firstRun returns the run of the first screen. It is a file, so that the static site plays it while its
-// simulator loads.
+// firstRun returns the run that the page shows first. The run is served as a file, so that the static site can play
+// it while the simulator is still loading.
 func firstRun(ctx context.Context) ([]byte, error) {
 	settings := url.Values{"topology": {"random 3"}, "num-nodes": {"100"}, "protocol": {"dedup"}, "seed": {"3"}}
 	run, err := recording.Recorder{}.Run(ctx, settings)
 	if err != nil {
 		return nil, err
 	}
+
 	places, err := placeNodes(run)
 	if err != nil {
 		return nil, err

@@ -8,40 +8,60 @@ import (
 	"strings"
 )
 
-// guard lets only those in who have the token: from the printed address, from its cookie, or as a bearer, as
-// programs send it. Other pages in the same browser have neither, nor can they pretend to be this machine.
-// Who serves the page must keep other users of the machine out.
+// guard passes a request to next only if it has the token: in the printed URL, in the cookie that this URL sets, or
+// as a bearer token, which is how programs send it. Other pages in the same browser do not have the token, and cannot
+// pretend to be this machine. The caller that serves the page must keep out the other users of the machine.
 func guard(token string, next http.Handler) http.Handler {
+	isToken := func(text string) bool { return subtle.ConstantTimeCompare([]byte(text), []byte(token)) == 1 }
+
 	guarded := func(w http.ResponseWriter, r *http.Request) {
+		// If another site's name resolves to 127.0.0.1 (DNS rebinding), the browser treats this page as part of that
+		// site. So other names are refused.
 		host := url.URL{Host: r.Host}
-		if addr, _ := netip.ParseAddr(host.Hostname()); host.Hostname() != "localhost" && !addr.IsLoopback() {
-			// A foreign name that means 127.0.0.1 would make this page one of that site.
+		if !isLoopback(host.Hostname()) {
 			http.Error(w, "the web UI is only available at localhost or a loopback address", http.StatusForbidden)
 			return
 		}
-		header := w.Header()
-		header.Set("Content-Security-Policy", // the styles are for a page that is being saved
-			"default-src 'self'; style-src 'self' 'unsafe-inline'; frame-ancestors 'none'")
-		header.Set("X-Content-Type-Options", "nosniff")
-		header.Set("Referrer-Policy", "no-referrer")
-		header.Set("Cache-Control", "no-store")
-		valid := func(text string) bool { return subtle.ConstantTimeCompare([]byte(text), []byte(token)) == 1 }
-		cookie := "gossip-" + host.Port() // browsers send cookies to all ports of a machine
+		setSecurityHeaders(w.Header())
+
+		cookieName := "gossip-" + host.Port() // browsers send a cookie to all ports of a machine
 		query := r.URL.Query()
-		if valid(query.Get("token")) {
-			http.SetCookie(w, &http.Cookie{Name: cookie, Value: token, Path: "/", HttpOnly: true,
-				SameSite: http.SameSiteLaxMode})
+		if isToken(query.Get("token")) { // move the token from the URL to a cookie
+			http.SetCookie(w, &http.Cookie{
+				Name:     cookieName,
+				Value:    token,
+				Path:     "/",
+				HttpOnly: true,
+				SameSite: http.SameSiteLaxMode,
+			})
 			query.Del("token")
 			http.Redirect(w, r, "/?"+query.Encode(), http.StatusSeeOther)
 			return
 		}
-		own, err := r.Cookie(cookie)
+
+		cookie, err := r.Cookie(cookieName)
+		hasValidCookie := err == nil && isToken(cookie.Value)
 		bearer := strings.TrimPrefix(r.Header.Get("Authorization"), "Bearer ")
-		if !valid(bearer) && (err != nil || !valid(own.Value)) {
+		if !isToken(bearer) && !hasValidCookie {
 			http.Error(w, "missing or invalid token: open the URL that gossip ui printed", http.StatusUnauthorized)
 			return
 		}
 		next.ServeHTTP(w, r)
 	}
 	return http.NewCrossOriginProtection().Handler(http.HandlerFunc(guarded))
+}
+
+// isLoopback reports whether a host name is localhost or a loopback address.
+func isLoopback(hostname string) bool {
+	addr, _ := netip.ParseAddr(hostname) // an invalid address is not a loopback address
+	return hostname == "localhost" || addr.IsLoopback()
+}
+
+func setSecurityHeaders(header http.Header) {
+	// Inline styles are allowed because the page needs them when it is being saved.
+	header.Set("Content-Security-Policy",
+		"default-src 'self'; style-src 'self' 'unsafe-inline'; frame-ancestors 'none'")
+	header.Set("X-Content-Type-Options", "nosniff")
+	header.Set("Referrer-Policy", "no-referrer")
+	header.Set("Cache-Control", "no-store")
 }

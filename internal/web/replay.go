@@ -15,17 +15,17 @@ import (
 	"gossip/internal/web/recording"
 )
 
-// JudgedRun is a run of a user's program, with a trace for each of some values.
+// JudgedRun is a run of a user's program. For some of the values in the run, it has a trace of how the value spread.
 type JudgedRun interface {
-	// TracedValues returns these values, beginning with the one to show first.
+	// TracedValues returns the values that have a trace, beginning with the value to show first.
 	TracedValues() []int64
-	// WriteTraceOf writes the trace of one of them. It is called for one value at a time.
+	// WriteTraceOf writes the trace of one value. It is never called concurrently.
 	WriteTraceOf(value int64, out io.Writer) error
 }
 
 // replayer answers POST /replay.
 type replayer struct {
-	trace string // the path of a file, or ""
+	trace string // the path of a trace file; empty if there is none
 
 	mu     sync.Mutex
 	judged JudgedRun // may be nil
@@ -38,6 +38,7 @@ func (p *replayer) replay(r *http.Request) (*recording.Recording, error) {
 	if p.trace == "" {
 		return nil, problem.Usagef("no trace file is loaded").WithHint("run gossip replay FILE")
 	}
+
 	file, err := os.Open(p.trace)
 	if err != nil {
 		return nil, err
@@ -46,10 +47,11 @@ func (p *replayer) replay(r *http.Request) (*recording.Recording, error) {
 	return recording.ReadTrace(file)
 }
 
-// replayValue records how a value of the judged run spread; "" means the first one.
+// replayValue records how a value of the judged run spread. If wanted is empty, it takes the first value.
 func (p *replayer) replayValue(wanted string) (*recording.Recording, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	values := p.judged.TracedValues()
 	var texts []string
 	for _, value := range values {
@@ -60,13 +62,15 @@ func (p *replayer) replayValue(wanted string) (*recording.Recording, error) {
 		return nil, problem.Usagef("%q is not among the lost values of this run", text.Excerpt(wanted, 40)).
 			WithHint("remove value from the URL")
 	}
+
 	var trace bytes.Buffer
 	if err := p.judged.WriteTraceOf(values[i], &trace); err != nil {
 		return nil, err
 	}
 	run, err := recording.ReadTrace(&trace)
-	if err == nil {
-		run.Judged.Values = texts
+	if err != nil {
+		return run, err
 	}
-	return run, err
+	run.Judged.Values = texts
+	return run, nil
 }

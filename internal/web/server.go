@@ -20,18 +20,18 @@ var assets embed.FS
 // Options say what the page shows, and to whom.
 type Options struct {
 	Trace    string    // the file that POST /replay reads; "" if there is none
-	Judged   JudgedRun // that POST /replay shows in place of Trace; may be nil
-	Token    string    // whoever has it may use the page
-	Uploads  *Uploads  // for graph files that the user drops on the page; nil refuses them
+	Judged   JudgedRun // the run that POST /replay shows instead of Trace; may be nil
+	Token    string    // the secret that gives access to the page
+	Uploads  *Uploads  // stores the graph files that the user drops on the page; nil refuses them
 	Recorder recording.Recorder
 
-	Lesson       *lesson.File // offered beside the built-in lessons; may be nil
-	LessonFolder string       // has further lessons, see lesson.ReadFolder; "" if there is none
+	Lesson       *lesson.File // a user's lesson, offered beside the built-in lessons; may be nil
+	LessonFolder string       // a folder with further lessons (see lesson.ReadFolder); "" if there is none
 
 	AddRoutes func(*http.ServeMux) // adds further routes, which need the token too; may be nil
 }
 
-// NewHandler returns the page with all that it asks for.
+// NewHandler returns a handler that serves the page and answers all its requests.
 func NewHandler(o Options) http.Handler {
 	mux := o.routes()
 	mux.Handle("GET /", withoutFolders(http.FileServerFS(pageFiles())))
@@ -44,12 +44,15 @@ func NewHandler(o Options) http.Handler {
 	return guard(o.Token, mux)
 }
 
-// routes returns those that both back ends of the page have: the program, and the worker of the static site.
+// routes returns the routes that both back ends of the page have: the gossip program, and the worker of the static
+// site.
 func (o Options) routes() *http.ServeMux {
+	replayer := &replayer{trace: o.Trace, judged: o.Judged}
+
 	mux := http.NewServeMux()
 	mux.Handle("POST /run", JSONHandler(withSettings(o.Recorder.Run)))
 	mux.Handle("POST /measure", JSONHandler(withSettings(o.Recorder.Measure)))
-	mux.Handle("POST /replay", JSONHandler((&replayer{trace: o.Trace, judged: o.Judged}).replay))
+	mux.Handle("POST /replay", JSONHandler(replayer.replay))
 	mux.Handle("POST /map", JSONHandler(serveMap))
 	mux.Handle("POST /flags", JSONHandler(listFlags))
 	mux.Handle("POST /form", JSONHandler(withSettings(o.describeSettings)))
@@ -62,7 +65,7 @@ func (o Options) routes() *http.ServeMux {
 func pageFiles() fs.FS {
 	page, err := fs.Sub(assets, "page")
 	if err != nil {
-		panic(err) // the files are in the program
+		panic(err) // impossible, because the folder is embedded
 	}
 	return page
 }
@@ -70,8 +73,9 @@ func pageFiles() fs.FS {
 // withoutFolders keeps a file server from listing folders, some of which have the names of routes.
 func withoutFolders(files http.Handler) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
-		if info, err := fs.Stat(assets, "page"+strings.TrimSuffix(r.URL.Path, "/")); err == nil && info.IsDir() &&
-			r.URL.Path != "/" {
+		info, err := fs.Stat(assets, "page"+strings.TrimSuffix(r.URL.Path, "/"))
+		isFolder := err == nil && info.IsDir()
+		if isFolder && r.URL.Path != "/" {
 			http.NotFound(w, r)
 			return
 		}
@@ -79,15 +83,16 @@ func withoutFolders(files http.Handler) http.HandlerFunc {
 	}
 }
 
-// JSONHandler makes a handler of a function that returns what is sent as JSON.
+// JSONHandler returns a handler that calls f, and sends its result or its error as JSON.
 func JSONHandler[T any](f func(*http.Request) (T, error)) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		reply, err := f(r)
 		w.Header().Set("Content-Type", "application/json")
 		if err == nil {
-			_ = json.NewEncoder(w).Encode(reply) // the browser may have gone
+			_ = json.NewEncoder(w).Encode(reply) // the browser may have disconnected
 			return
 		}
+
 		status := http.StatusInternalServerError
 		if problem.KindOf(err) == problem.Invalid {
 			status = http.StatusBadRequest
@@ -97,11 +102,12 @@ func JSONHandler[T any](f func(*http.Request) (T, error)) http.Handler {
 	})
 }
 
-// withSettings passes the form in the body of a request to a function.
+// withSettings adapts a function of settings to JSONHandler. The settings are the form in the body of the request.
 func withSettings[T any](f func(context.Context, url.Values) (T, error)) func(*http.Request) (T, error) {
 	return func(r *http.Request) (T, error) {
 		if err := r.ParseForm(); err != nil {
-			return *new(T), problem.Usagef("invalid settings in the request: %v", err)
+			var zero T
+			return zero, problem.Usagef("invalid settings in the request: %v", err)
 		}
 		return f(r.Context(), r.PostForm)
 	}
@@ -112,6 +118,7 @@ func (o Options) listLessons(r *http.Request) ([]lesson.Lesson, error) {
 	if err != nil || o.LessonFolder == "" {
 		return lessons, err
 	}
+
 	own, err := lesson.ReadFolder(o.LessonFolder)
 	return append(lessons, own...), err
 }

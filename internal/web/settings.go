@@ -16,15 +16,16 @@ import (
 // describeSettings returns the controls for the settings in the request.
 func (o Options) describeSettings(_ context.Context, settings url.Values) (form.Form, error) {
 	described, err := form.Describe(settings)
-	if err == nil {
-		described.Commands = form.Commands(o.Uploads.withOwnName(settings))
+	if err != nil {
+		return described, err
 	}
-	return described, err
+	described.Commands = form.Commands(o.Uploads.withOwnName(settings))
+	return described, nil
 }
 
-// changedSettings are the settings after a control has changed, see form.Apply.
+// changedSettings are the settings after a control has changed; see form.Apply.
 type changedSettings struct {
-	Settings string   `json:"settings"` // a query
+	Settings string   `json:"settings"` // the settings as a URL query
 	Notes    []string `json:"notes,omitempty"`
 }
 
@@ -40,15 +41,17 @@ func (o Options) changeSettings(r *http.Request) (changedSettings, error) {
 	if err != nil {
 		return changedSettings{}, problem.Usagef("invalid settings in the request: %v", err)
 	}
+
 	settings, notes, err := form.Apply(settings, request.Change)
 	if err != nil {
-		return changedSettings{}, problem.Usagef("%s", o.Uploads.hideDirectory(err.Error())).
-			WithHint(o.Uploads.hideDirectory(problem.HintOf(err)))
+		message := o.Uploads.hideDirectory(err.Error())
+		hint := o.Uploads.hideDirectory(problem.HintOf(err))
+		return changedSettings{}, problem.Usagef("%s", message).WithHint(hint)
 	}
-	return changedSettings{settings.Encode(), notes}, nil
+	return changedSettings{Settings: settings.Encode(), Notes: notes}, nil
 }
 
-// listFlags returns all settings, for the dialog with them.
+// listFlags returns the name, the usage and the default of each setting, for the dialog "All settings".
 func listFlags(*http.Request) (flags []map[string]string, _ error) {
 	scenario.Simulation().FlagSet.VisitAll(func(f *pflag.Flag) {
 		if f.Hidden {

@@ -11,22 +11,25 @@ import (
 // SiteLessons is the folder of the static site that has a teacher's lessons.
 const SiteLessons = "my-lessons"
 
-// workerMemory is what a run may need in the static site, in bytes. WebAssembly can address 4 GiB.
+// workerMemory is the most memory that a run may use in the static site, in bytes. WebAssembly can address 4 GiB.
 const workerMemory = 1 << 30
 
-// SiteFiles returns the files of the page as the static site has them, by path. The site also needs the program of
-// package worker.
+// SiteFiles returns the files of the page for the static site, by path. The site also needs the program that is
+// built from package worker.
 func SiteFiles(ctx context.Context) (map[string][]byte, error) {
-	files, page := make(map[string][]byte), pageFiles()
+	files := make(map[string][]byte)
+	page := pageFiles()
 	err := fs.WalkDir(page, ".", func(path string, entry fs.DirEntry, err error) error {
-		if err == nil && !entry.IsDir() {
-			files[path], err = fs.ReadFile(page, path)
+		if err != nil || entry.IsDir() {
+			return err
 		}
+		files[path], err = fs.ReadFile(page, path)
 		return err
 	})
 	if err != nil {
 		return nil, err
 	}
+
 	for name, generate := range generatedFiles(true) {
 		if files[name], err = generate(ctx); err != nil {
 			return nil, err
@@ -35,11 +38,13 @@ func SiteFiles(ctx context.Context) (map[string][]byte, error) {
 	return files, nil
 }
 
-// NewWorkerHandler returns the back end of the static site. Only its own page can reach it, so it needs no token. It
-// reads files through page/worker/files.js, which has the same two folders.
+// NewWorkerHandler returns the back end of the static site. Only the site's own page can reach this back end, so it
+// needs no token. It reads files through page/worker/files.js, which provides the two folders that are named here.
 func NewWorkerHandler() http.Handler {
-	return Options{
-		Uploads: &Uploads{dir: "/dropped"}, LessonFolder: "/" + SiteLessons,
-		Recorder: recording.Recorder{Memory: func() int64 { return workerMemory }},
-	}.routes()
+	options := Options{
+		Uploads:      &Uploads{dir: "/dropped"},
+		LessonFolder: "/" + SiteLessons,
+		Recorder:     recording.Recorder{Memory: func() int64 { return workerMemory }},
+	}
+	return options.routes()
 }

@@ -19,15 +19,15 @@ import (
 	"gossip/topology"
 )
 
-// maxUpload is in bytes. A graph with as many nodes and edges as the page shows is far smaller.
+// maxUpload is the size limit of an uploaded file, in bytes. The largest graph that the page can show needs far less.
 const maxUpload = 64 << 20
 
-// Uploads keeps the graph files that the user drops on the page in a temporary directory, because a browser does
-// not tell their paths. The zero value is ready for use.
+// Uploads stores the graph files that the user drops on the page. It copies them to a temporary directory, because a
+// browser does not reveal their paths. The zero value is ready for use.
 type Uploads struct {
 	mu    sync.Mutex
-	dir   string // "" until the first file
-	count int
+	dir   string // the temporary directory; "" until the first file is stored
+	count int    // the number of files so far
 }
 
 // Remove deletes the files.
@@ -39,7 +39,7 @@ func (u *Uploads) Remove() {
 	}
 }
 
-// newPath returns where to store a file. Each has a directory of its own, so that it can keep its name.
+// newPath returns the path at which to store a file. Each file gets its own directory, so that it can keep its name.
 func (u *Uploads) newPath(name string) (path string, err error) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
@@ -48,9 +48,11 @@ func (u *Uploads) newPath(name string) (path string, err error) {
 			return "", err
 		}
 	}
+
 	u.count++
 	dir := filepath.Join(u.dir, strconv.Itoa(u.count))
-	return filepath.Join(dir, name), os.Mkdir(dir, 0o700)
+	err = os.Mkdir(dir, 0o700)
+	return filepath.Join(dir, name), err
 }
 
 // hideDirectory shortens the paths of uploaded files in a text to the names that the user knows.
@@ -58,12 +60,14 @@ func (u *Uploads) hideDirectory(s string) string {
 	if u == nil {
 		return s
 	}
+
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	if u.dir == "" {
 		return s
 	}
-	return regexp.MustCompile(regexp.QuoteMeta(u.dir)+`/\d+/`).ReplaceAllString(s, "")
+	uploadDir := regexp.MustCompile(regexp.QuoteMeta(u.dir) + `/\d+/`)
+	return uploadDir.ReplaceAllString(s, "")
 }
 
 // withOwnName returns the settings with the name of an uploaded file in place of its path.
@@ -83,22 +87,31 @@ func (o Options) storeGraph(r *http.Request) (string, error) {
 	if o.Uploads == nil {
 		return "", problem.Usagef("this server accepts no files")
 	}
-	if !filepath.IsLocal(name) || name != filepath.Base(name) || name == "." || text.Printable(name) != name {
+	if !isPlainFileName(name) {
 		return "", problem.Usagef("cannot use the file name %q", name).WithHint("rename the file")
 	}
+
 	content, err := io.ReadAll(http.MaxBytesReader(nil, r.Body, maxUpload))
 	if _, isLarge := errors.AsType[*http.MaxBytesError](err); isLarge {
 		return "", problem.Usagef("%s is larger than %s", name, text.RoundSize(maxUpload)).
 			WithHint("compress it with gzip, or run gossip simulate file PATH")
-	} else if err != nil {
+	}
+	if err != nil {
 		return "", err
 	}
+
 	path, err := o.Uploads.newPath(name)
-	if err == nil {
-		err = os.WriteFile(path, content, 0o600)
-	}
 	if err != nil {
 		return "", problem.Wrap(err, "store %s", name)
 	}
+	if err := os.WriteFile(path, content, 0o600); err != nil {
+		return "", problem.Wrap(err, "store %s", name)
+	}
 	return topology.File + " " + path, nil
+}
+
+// isPlainFileName reports whether a name is printable, and names a file without a directory.
+func isPlainFileName(name string) bool {
+	hasNoDirectory := filepath.IsLocal(name) && name == filepath.Base(name) && name != "."
+	return hasNoDirectory && text.Printable(name) == name
 }

@@ -17,16 +17,20 @@ import (
 	"gossip/internal/web/recording"
 )
 
-// measurements are metrics by name, and for each written value, such as "drink=tea", the fraction of the nodes
-// that end with it. The names of the second side begin with form.RightPrefix.
+// measurements holds the results of a step by name: the metrics, and for each written value, such as "drink=tea", the
+// fraction of the nodes that end with that value. The names for the second side begin with form.RightPrefix.
 type measurements map[string]float64
 
-// measure returns the measurements of the run that the page shows, and their means over a number of runs.
-// Final values are always those of the shown run.
+// measure returns the measurements of the run that the page shows, and their means over a number of runs. The
+// fractions for written values are not averaged: both results have the fractions of the shown run.
 func measure(ctx context.Context, sides []url.Values, runs int) (shown, mean measurements, _ error) {
 	shown, mean = make(measurements), make(measurements)
 	for i, side := range sides {
-		prefix := [...]string{"", form.RightPrefix}[i]
+		prefix := ""
+		if i > 0 {
+			prefix = form.RightPrefix
+		}
+
 		side = maps.Clone(side)
 		side.Set("runs", strconv.Itoa(runs))
 		design, err := form.Design(side)
@@ -40,18 +44,21 @@ func measure(ctx context.Context, sides []url.Values, runs int) (shown, mean mea
 		if ctx.Err() != nil { // the report may lack runs
 			return nil, nil, ctx.Err()
 		}
+
 		for metric, value := range results.Points[0].Runs[0].Values {
 			shown[prefix+metric.Name] = value
 		}
 		for name, stat := range results.Points[0].Metrics {
 			mean[prefix+name] = stat.Mean
 		}
+
 		fractions, err := finalValues(ctx, design)
 		if err != nil {
 			return nil, nil, err
 		}
 		for name, fraction := range fractions {
-			shown[prefix+name], mean[prefix+name] = fraction, fraction
+			shown[prefix+name] = fraction
+			mean[prefix+name] = fraction
 		}
 	}
 	return shown, mean, nil
@@ -63,26 +70,30 @@ func finalValues(ctx context.Context, design *experiment.Design) (measurements, 
 	if len(design.Points[0].Setup.Writes) == 0 {
 		return fractions, nil
 	}
+
 	r, err := recording.Simulate(ctx, design)
 	if err != nil {
 		return nil, err
 	}
+
 	type nodeKey struct {
 		node int
 		key  string
 	}
-	last := make(map[nodeKey]int)
+	lastValue := make(map[nodeKey]int) // the message that was delivered last, by node and key
 	for i, node := range r.Deliveries.Node {
 		message := r.Deliveries.Message[i]
-		key, _, _ := strings.Cut(r.Messages[message].Text, " = ")
-		last[nodeKey{node, key}] = message
+		key, _, _ := strings.Cut(r.Messages[message].Text, " = ") // the text is "KEY = VALUE"
+		lastValue[nodeKey{node, key}] = message
 	}
+
 	holders := make([]int, len(r.Messages))
-	for _, message := range last {
+	for _, message := range lastValue {
 		holders[message]++
 	}
 	for i, m := range r.Messages {
-		fractions[strings.ReplaceAll(m.Text, " ", "")] += float64(holders[i]) / float64(len(r.IDs))
+		name := strings.ReplaceAll(m.Text, " ", "")
+		fractions[name] += float64(holders[i]) / float64(len(r.IDs))
 	}
 	return fractions, nil
 }
@@ -91,13 +102,15 @@ func (s *lessonStep) hasConditions() bool {
 	return len(s.Facts) > 0 || slices.ContainsFunc(s.Answers, func(a lessonAnswer) bool { return a.If != "" })
 }
 
-// checkConditions requires that the facts and the condition of the right answer hold, and no other answer's.
-func (s *lessonStep) checkConditions(of measurements) error {
-	if err := s.checkAnswerConditions(of); err != nil {
+// checkConditions requires that the facts and the condition of the right answer are true, and that the conditions of
+// the other answers are false.
+func (s *lessonStep) checkConditions(m measurements) error {
+	if err := s.checkAnswerConditions(m); err != nil {
 		return err
 	}
+
 	for _, fact := range s.Facts {
-		holds, measured, err := of.evaluate(fact)
+		holds, measured, err := m.evaluate(fact)
 		if err != nil {
 			return problem.Wrap(err, "facts")
 		}
@@ -109,16 +122,19 @@ func (s *lessonStep) checkConditions(of measurements) error {
 	return nil
 }
 
-func (s *lessonStep) checkAnswerConditions(of measurements) error {
+func (s *lessonStep) checkAnswerConditions(m measurements) error {
 	const hint = "correct right, the condition or the settings"
 	for i, answer := range s.Answers {
 		if answer.If == "" {
 			continue
 		}
-		holds, measured, err := of.evaluate(answer.If)
-		switch isRight := i+1 == s.Right; {
-		case err != nil:
+		holds, measured, err := m.evaluate(answer.If)
+		if err != nil {
 			return problem.Wrap(err, "answer %d", i+1)
+		}
+
+		isRight := i+1 == s.Right
+		switch {
 		case isRight && !holds:
 			return problem.Usagef("answer %d is marked as right, but %q is false: %s", i+1, answer.If, measured).
 				WithHint(hint)
@@ -136,18 +152,22 @@ func (m measurements) evaluate(condition string) (holds bool, measured string, _
 	holds = true
 	var descriptions []string
 	for part := range strings.SplitSeq(condition, " and ") {
-		at := strings.LastIndex(part, "=")
+		at := strings.LastIndex(part, "=") // the last one, because the name of a written value has one too
 		matches, ok := parseWanted(strings.TrimSpace(part[at+1:]))
 		if at < 0 || !ok {
 			return false, "", problem.Usagef("%q is not a condition", part).
 				WithHint(`write a metric and a number or a range, like "coverage = 1" or "t_last = 0.1..0.3"`)
 		}
+
 		quantity := strings.TrimSpace(part[:at])
 		value, hasValue, err := m.valueOf(quantity)
 		if err != nil {
 			return false, "", err
 		}
-		holds = holds && hasValue && matches(value)
+
+		if !hasValue || !matches(value) {
+			holds = false
+		}
 		if hasValue {
 			descriptions = append(descriptions, quantity+" is "+strconv.FormatFloat(value, 'g', 6, 64))
 		} else {
@@ -157,15 +177,22 @@ func (m measurements) evaluate(condition string) (holds bool, measured string, _
 	return holds, "in the run, " + text.And(descriptions), nil
 }
 
-// valueOf returns a measurement, or the ratio of two.
+// valueOf returns the value of a quantity, which is the name of a measurement, or a ratio such as "a / b".
 func (m measurements) valueOf(quantity string) (value float64, hasValue bool, _ error) {
 	numerator, denominator, isRatio := strings.Cut(quantity, " / ")
+	if err := checkMeasurementName(numerator); err != nil {
+		return 0, false, err
+	}
 	value, hasValue = m[numerator]
-	if err := checkMeasurementName(numerator); err != nil || !isRatio {
-		return value, hasValue, err
+	if !isRatio {
+		return value, hasValue, nil
+	}
+
+	if err := checkMeasurementName(denominator); err != nil {
+		return 0, false, err
 	}
 	divisor, hasDivisor := m[denominator]
-	return value / divisor, hasValue && hasDivisor, checkMeasurementName(denominator)
+	return value / divisor, hasValue && hasDivisor, nil
 }
 
 func checkMeasurementName(name string) error {
@@ -174,9 +201,11 @@ func checkMeasurementName(name string) error {
 	for _, metric := range sim.Metrics() {
 		metrics = append(metrics, metric.Name)
 	}
-	if isWrittenValue := strings.Contains(name, "="); isWrittenValue || slices.Contains(metrics, name) {
+	isWrittenValue := strings.Contains(name, "=")
+	if isWrittenValue || slices.Contains(metrics, name) {
 		return nil
 	}
+
 	hint := "see gossip help simulate-metrics"
 	if near := text.Nearest(name, metrics); len(near) > 0 {
 		hint = "did you mean " + text.Or(near) + "?"
@@ -184,16 +213,21 @@ func checkMeasurementName(name string) error {
 	return problem.Usagef("unknown metric %q", name).WithHint(hint)
 }
 
-// parseWanted reads a range such as 2..3, or a number. A number with decimals also matches all that round to it.
+// parseWanted parses a range such as 2..3, or a number, and returns a function that tests a value against it. A number
+// with decimals also matches all values that round to it.
 func parseWanted(wanted string) (matches func(float64) bool, ok bool) {
 	if from, to, isRange := strings.Cut(wanted, ".."); isRange {
 		low, lowErr := strconv.ParseFloat(from, 64)
 		high, highErr := strconv.ParseFloat(to, 64)
-		return func(x float64) bool { return low <= x && x <= high }, lowErr == nil && highErr == nil
+		isInRange := func(x float64) bool { return low <= x && x <= high }
+		return isInRange, lowErr == nil && highErr == nil
 	}
+
 	number, err := strconv.ParseFloat(wanted, 64)
 	_, decimals, hasDecimals := strings.Cut(wanted, ".")
-	return func(x float64) bool {
-		return x == number || hasDecimals && text.Fixed(x, len(decimals)) == text.Fixed(number, len(decimals))
-	}, err == nil
+	matches = func(x float64) bool {
+		roundsToNumber := hasDecimals && text.Fixed(x, len(decimals)) == text.Fixed(number, len(decimals))
+		return x == number || roundsToNumber
+	}
+	return matches, err == nil
 }

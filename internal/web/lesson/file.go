@@ -27,8 +27,8 @@ type File struct {
 	recorder recording.Recorder
 
 	mu      sync.Mutex
-	content string // that passed the checks last
-	lesson  Lesson // of content
+	content string // the last content of the file that passed the checks
+	lesson  Lesson // the lesson that was parsed from content
 }
 
 // Open reads and checks a lesson, which includes making its runs.
@@ -40,10 +40,11 @@ func Open(ctx context.Context, path string, recorder recording.Recorder) (*File,
 	return f, nil
 }
 
-// load returns the lesson that the file has now.
+// load returns the lesson in the current content of the file. It checks the lesson only if the content has changed.
 func (f *File) load(ctx context.Context) (Lesson, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
+
 	content, err := readLessonFile(f.path)
 	if err != nil {
 		return Lesson{}, err
@@ -51,11 +52,13 @@ func (f *File) load(ctx context.Context) (Lesson, error) {
 	if content == f.content {
 		return f.lesson, nil
 	}
+
 	l, err := parseLesson(f.path, content)
 	if err != nil {
 		return Lesson{}, err
 	}
 	l.ID = FileID
+
 	dir, _ := filepath.Split(f.path)
 	for _, step := range l.allSteps() {
 		err := step.prepare(ctx, dir, f.recorder)
@@ -66,16 +69,18 @@ func (f *File) load(ctx context.Context) (Lesson, error) {
 			return Lesson{}, problem.Wrap(problem.AsUsage(err), "%s, %s", f.path, step.name)
 		}
 	}
+
 	f.content, f.lesson = content, l
 	return l, nil
 }
 
-// readLessonFile returns the text of a file as UTF-8. It is not empty.
+// readLessonFile returns the text of a file as UTF-8. An empty file is an error.
 func readLessonFile(path string) (string, error) {
 	refuse := func(reason, hint string) error {
 		return problem.Usagef("cannot read the lesson %s: %s", path, reason).WithHint(hint)
 	}
-	info, err := os.Stat(path) // opening a pipe would block
+
+	info, err := os.Stat(path) // check the type before opening the file, because opening a pipe would block
 	switch {
 	case err != nil:
 		return "", refuse(reasonOf(err), "give the path of a lesson file, or the number of a built-in lesson")
@@ -86,12 +91,15 @@ func readLessonFile(path string) (string, error) {
 	case info.Size() > maxLessonSize:
 		return "", refuse("it is larger than "+text.FormatSize(maxLessonSize), lessonFormatHint)
 	}
+
 	file, err := os.Open(path)
 	if err != nil {
 		return "", refuse(reasonOf(err), "check the permissions of the file")
 	}
 	defer file.Close()
-	decoded, err := io.ReadAll(textfile.NewReader(io.LimitReader(file, maxLessonSize)))
+
+	limited := io.LimitReader(file, maxLessonSize)
+	decoded, err := io.ReadAll(textfile.NewReader(limited))
 	content := string(decoded)
 	switch {
 	case err != nil:
@@ -129,6 +137,7 @@ func (s *lessonStep) completeSettings(dir string) ([]url.Values, error) {
 	if err != nil {
 		return nil, problem.Wrap(err, "settings")
 	}
+
 	s.Settings = settings.Encode()
 	sides := form.Sides(settings)
 	if len(s.Titles) > 0 && len(s.Titles) != len(sides) {
@@ -139,7 +148,7 @@ func (s *lessonStep) completeSettings(dir string) ([]url.Values, error) {
 	return sides, nil
 }
 
-// prepare completes the settings, and checks them and the conditions against the simulator.
+// prepare completes the settings, and checks the settings and the conditions by running the simulator.
 func (s *lessonStep) prepare(ctx context.Context, dir string, recorder recording.Recorder) error {
 	sides, err := s.completeSettings(dir)
 	if err != nil {
@@ -148,6 +157,7 @@ func (s *lessonStep) prepare(ctx context.Context, dir string, recorder recording
 	if err := tryRuns(ctx, sides, recorder); err != nil {
 		return err
 	}
+
 	if !s.hasConditions() {
 		return nil
 	}
@@ -168,10 +178,15 @@ func tryRuns(ctx context.Context, sides []url.Values, recorder recording.Recorde
 				err = problem.WithHint(err, "settings are the flags of gossip simulate; "+
 					"the easiest way to write them is to copy the URL of a run from the web UI")
 			}
-			return problem.Wrap(err, "%s", [...]string{"settings", "settings of the second side"}[i])
+			where := "settings"
+			if i > 0 {
+				where = "settings of the second side"
+			}
+			return problem.Wrap(err, "%s", where)
 		}
 		hasRounds = append(hasRounds, run.Round > 0)
 	}
+
 	if hasRounds[0] != hasRounds[len(hasRounds)-1] {
 		return problem.Usagef("settings: a run in rounds cannot be compared with a run in milliseconds").
 			WithHint("set synchronous on both sides or on neither")

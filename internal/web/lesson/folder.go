@@ -12,7 +12,7 @@ import (
 	"gossip/internal/web/recording"
 )
 
-// IndexName is the file that lists the lessons of a folder, because a web host need not list files.
+// IndexName is the file that lists the lessons of a folder. It is needed because a web host may not list directories.
 const IndexName = "index.txt"
 
 // EmptyIndex is the index of a folder without lessons.
@@ -20,13 +20,14 @@ const EmptyIndex = `# The lesson files in this folder, one name on each line, su
 # make site rewrites this list. Without make, add the names yourself.
 `
 
-// ReadFolder returns the lessons that the index of a folder lists. The ID of each is the name of its file. Unlike Open,
-// it makes no runs, for which a browser would need too long.
+// ReadFolder returns the lessons that the index of a folder lists. The ID of each lesson is the name of its file.
+// Unlike Open, ReadFolder makes no runs, because they would take too long in a browser.
 func ReadFolder(dir string) (lessons []Lesson, _ error) {
 	index, err := readIndex(filepath.Join(dir, IndexName))
 	if err != nil {
 		return nil, err
 	}
+
 	for line := range strings.Lines(index) {
 		name := strings.TrimSpace(line)
 		if name == "" || strings.HasPrefix(name, "#") {
@@ -36,6 +37,7 @@ func ReadFolder(dir string) (lessons []Lesson, _ error) {
 			return nil, problem.Usagef("%s lists %q, which is not the name of a .toml file in its folder",
 				IndexName, name).WithHint("write one name on each line, such as ring.toml")
 		}
+
 		l, err := readListed(filepath.Join(dir, name))
 		if err != nil {
 			return nil, err
@@ -49,6 +51,7 @@ func isLessonName(name string) bool {
 	return strings.EqualFold(filepath.Ext(name), ".toml") && name == filepath.Base(name) && name[0] != '.'
 }
 
+// readListed reads a lesson that an index lists, and completes its settings.
 func readListed(path string) (Lesson, error) {
 	content, err := readLessonFile(path)
 	if err != nil {
@@ -58,6 +61,7 @@ func readListed(path string) (Lesson, error) {
 	if err != nil {
 		return Lesson{}, err
 	}
+
 	dir, name := filepath.Split(path)
 	l.ID = name
 	for _, step := range l.allSteps() {
@@ -75,6 +79,7 @@ func IndexFolder(ctx context.Context, dir string) (string, error) {
 	if err != nil && !os.IsNotExist(err) {
 		return "", err
 	}
+
 	index := EmptyIndex
 	for _, entry := range entries {
 		if !isLessonName(entry.Name()) {
@@ -88,15 +93,18 @@ func IndexFolder(ctx context.Context, dir string) (string, error) {
 	return index, nil
 }
 
-// readIndex returns the index as UTF-8. One that does not exist is empty.
+// readIndex returns the index as UTF-8. If the file does not exist, the index is empty.
 func readIndex(path string) (string, error) {
 	file, err := os.Open(path)
 	if os.IsNotExist(err) {
 		return "", nil
-	} else if err != nil {
+	}
+	if err != nil {
 		return "", err
 	}
 	defer file.Close()
-	content, err := io.ReadAll(textfile.NewReader(io.LimitReader(file, maxLessonSize)))
+
+	limited := io.LimitReader(file, maxLessonSize)
+	content, err := io.ReadAll(textfile.NewReader(limited))
 	return string(content), err
 }

@@ -20,9 +20,10 @@ const lessonFormatHint = "see gossip help ui for an example, and doc/guides/less
 type tomlKey struct {
 	kind    string // one of the constants below
 	example string
-	// For an array of tables: what one is called, and its keys.
-	item string
-	keys map[string]tomlKey
+
+	// These fields are set only for an array of tables.
+	item string             // the name of one table in errors, such as "step"
+	keys map[string]tomlKey // the keys that each table may have
 }
 
 const (
@@ -44,8 +45,12 @@ var stepKeys = map[string]tomlKey{
 	"settings": {kind: tomlString, example: `settings = "topology=circular&num-nodes=16&seed=1"`},
 	"titles":   {kind: tomlStrings, example: `titles = ["Line", "Ring"]`},
 	"question": {kind: tomlString, example: `question = "Do all nodes receive the message?"`},
-	"answers": {kind: tomlTables, example: `answers = [{ text = "Yes" }, { text = "No" }]`,
-		item: "answer", keys: answerKeys},
+	"answers": {
+		kind:    tomlTables,
+		example: `answers = [{ text = "Yes" }, { text = "No" }]`,
+		item:    "answer",
+		keys:    answerKeys,
+	},
 	"right": {kind: tomlInteger, example: "right = 1"},
 	"look":  {kind: tomlString, example: `look = "The message travels in both directions."`},
 	"facts": {kind: tomlStrings, example: `facts = ["coverage = 1"]`},
@@ -64,29 +69,37 @@ func parseLesson(path, content string) (Lesson, error) {
 	if err := textfile.CheckTOML(content); err != nil {
 		return Lesson{}, problem.Usagef("%s, %v", path, err).WithHint(lessonFormatHint)
 	}
+
 	var table map[string]any
 	_, err := toml.Decode(content, &table)
 	if bad, ok := errors.AsType[toml.ParseError](err); ok {
 		return Lesson{}, problem.Usagef("%s, line %d: %s", path, bad.Position.Line, bad.Message).
 			WithHint(`a lesson is a TOML file: put text in "quotes", or in """three""" if it has several lines`)
 	}
-	// The decoder's own errors about types name the line of the last step that has the key.
+	// The types are checked here, because the decoder's own errors about types name the wrong line: the line of the
+	// last step that has the key.
 	if err := checkKeys(path, table, lessonKeys); err != nil {
 		return Lesson{}, err
 	}
+
 	var l Lesson
 	if _, err := toml.Decode(content, &l); err != nil {
 		return Lesson{}, problem.Usagef("%s: %v", path, err).WithHint(lessonFormatHint)
 	}
-	for key, steps := range map[string][]lessonStep{"intro": l.Intro, "steps": l.Steps} {
-		for i := range steps {
-			steps[i].name = fmt.Sprintf("%s %d", lessonKeys[key].item, i+1)
-		}
-	}
+	nameSteps(l.Intro, lessonKeys["intro"].item)
+	nameSteps(l.Steps, lessonKeys["steps"].item)
 	return l, l.checkForm(path)
 }
 
-// checkKeys refuses unknown keys and values of the wrong type, in a table and those within it.
+// nameSteps gives each step its name for errors, such as "step 2".
+func nameSteps(steps []lessonStep, item string) {
+	for i := range steps {
+		steps[i].name = fmt.Sprintf("%s %d", item, i+1)
+	}
+}
+
+// checkKeys refuses unknown keys and values of the wrong type, in a table and in its nested tables. where names the
+// table in errors.
 func checkKeys(where string, table map[string]any, keys map[string]tomlKey) error {
 	for _, name := range slices.Sorted(maps.Keys(table)) {
 		key, known := keys[name]
@@ -97,9 +110,11 @@ func checkKeys(where string, table map[string]any, keys map[string]tomlKey) erro
 		if !hasKind(table[name], key.kind) {
 			return problem.Usagef("%s: %s must be %s", where, name, key.kind).WithHint("write " + key.example)
 		}
+
 		items, _ := arrayOf[map[string]any](table[name])
 		for i, item := range items {
-			if err := checkKeys(fmt.Sprintf("%s, %s %d", where, key.item, i+1), item, key.keys); err != nil {
+			itemWhere := fmt.Sprintf("%s, %s %d", where, key.item, i+1)
+			if err := checkKeys(itemWhere, item, key.keys); err != nil {
 				return err
 			}
 		}
@@ -110,7 +125,8 @@ func checkKeys(where string, table map[string]any, keys map[string]tomlKey) erro
 func unknownKeyHint(name string, keys map[string]tomlKey) string {
 	if _, ok := lessonKeys[name]; ok {
 		hint := name + " belongs at the top of the file, above the first step"
-		if _, inStep := keys["titles"]; inStep && name == "title" {
+		_, isInStep := keys["titles"] // only a step has this key
+		if isInStep && name == "title" {
 			hint += "; a step has a heading, and titles for its sides"
 		}
 		return hint
@@ -118,6 +134,7 @@ func unknownKeyHint(name string, keys map[string]tomlKey) string {
 	if _, ok := stepKeys[name]; ok {
 		return name + " belongs to a step: write it directly below a line [[steps]]"
 	}
+
 	names := slices.Sorted(maps.Keys(keys))
 	if near := text.Nearest(strings.ToLower(name), names); len(near) > 0 {
 		return "did you mean " + text.Or(near) + "?"
@@ -145,11 +162,17 @@ func arrayOf[T any](value any) ([]T, bool) {
 		return items, true
 	}
 	array, ok := value.([]any)
-	items := make([]T, len(array))
-	for i := 0; ok && i < len(array); i++ {
-		items[i], ok = array[i].(T)
+	if !ok {
+		return nil, false
 	}
-	return items, ok
+
+	items := make([]T, len(array))
+	for i := range array {
+		if items[i], ok = array[i].(T); !ok {
+			return nil, false
+		}
+	}
+	return items, true
 }
 
 func (l *Lesson) checkForm(path string) error {

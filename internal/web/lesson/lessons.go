@@ -10,7 +10,7 @@ import (
 	"gossip/internal/base/problem"
 )
 
-// lessonFiles has one file for each built-in lesson. Its name begins with its number and a hyphen.
+// lessonFiles has one file for each built-in lesson. A file's name begins with the number of the lesson and a hyphen.
 //
 //go:embed lessons
 var lessonFiles embed.FS
@@ -18,44 +18,48 @@ var lessonFiles embed.FS
 // FileID is the value of "lesson" in the URL that opens the lesson of a File.
 const FileID = "file"
 
-// Lesson is a lesson file, and what the page gets of it. doc/guides/lessons.md describes the fields.
+// Lesson is the content of a lesson file, as it is sent to the page. doc/guides/lessons.md describes the fields.
 type Lesson struct {
-	ID         string       `json:"id" toml:"-"` // in the URL: its number, FileID, or see ReadFolder
+	// ID identifies the lesson in the URL. It is the number of a built-in lesson, FileID for the lesson of a File, and
+	// the file name for a lesson of ReadFolder.
+	ID string `json:"id" toml:"-"`
+
 	Title      string       `json:"title"`
 	Summary    string       `json:"summary,omitempty"`
-	Intro      []lessonStep `json:"intro,omitempty"` // before step 1
+	Intro      []lessonStep `json:"intro,omitempty"` // the steps before step 1
 	Steps      []lessonStep `json:"steps"`
 	Conclusion string       `json:"conclusion,omitempty"`
 }
 
 // lessonStep shows a run. If it has a question, students predict the result before they watch.
 type lessonStep struct {
-	Heading  string         `json:"heading,omitempty"`
-	Text     string         `json:"text"`
-	Settings string         `json:"settings"`         // the query of a URL of the page
-	Titles   []string       `json:"titles,omitempty"` // of the sides
+	Heading  string   `json:"heading,omitempty"`
+	Text     string   `json:"text"`
+	Settings string   `json:"settings"`         // the settings of the run, as a URL query
+	Titles   []string `json:"titles,omitempty"` // one title for each side
+
 	Question string         `json:"question,omitempty"`
 	Answers  []lessonAnswer `json:"answers,omitempty"`
-	Right    int            `json:"right,omitempty"` // counted from 1
-	Look     string         `json:"look,omitempty"`  // the explanation after the run
-	Facts    []string       `json:"facts"`           // conditions for the figures in the texts
+	Right    int            `json:"right,omitempty"` // the number of the right answer, counted from 1
+	Look     string         `json:"look,omitempty"`  // the explanation that is shown after the run
+	Facts    []string       `json:"facts"`           // conditions that verify the numbers in the texts
 
-	name string // for errors, such as "step 2"
+	name string // the name of the step in errors, such as "step 2"
 }
 
 type lessonAnswer struct {
 	Text string `json:"text"`
-	Why  string `json:"why,omitempty"` // it is wrong
-	If   string `json:"if,omitempty"`  // the condition under which it would be right
+	Why  string `json:"why,omitempty"` // the reason why the answer is wrong
+	If   string `json:"if,omitempty"`  // the condition under which the answer would be right
 }
 
 // Count returns the number of built-in lessons.
 func Count() int {
-	files, _ := lessonFiles.ReadDir("lessons") // it is in the program
+	files, _ := lessonFiles.ReadDir("lessons") // cannot fail, because the folder is embedded
 	return len(files)
 }
 
-// List returns the built-in lessons in order, and then that of the user's file, which may be nil.
+// List returns the built-in lessons in order, followed by the lesson in the user's file, unless file is nil.
 func List(ctx context.Context, file *File) ([]Lesson, error) {
 	lessons, err := builtInLessons()
 	if err != nil || file == nil {
@@ -73,21 +77,26 @@ func builtInLessons() ([]Lesson, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	lessons := make([]Lesson, len(files))
 	for _, file := range files {
 		id, _, _ := strings.Cut(file.Name(), "-")
 		number, _ := strconv.Atoi(id)
-		if number < 1 || number > len(files) || lessons[number-1].ID != "" {
+		isInRange := 1 <= number && number <= len(files)
+		if !isInRange || lessons[number-1].ID != "" { // a lesson that has an ID means a duplicate number
 			return nil, fmt.Errorf("%s: the built-in lessons must be numbered from 1 to %d", file.Name(), len(files))
 		}
+
 		content, err := lessonFiles.ReadFile("lessons/" + file.Name())
 		if err != nil {
 			return nil, problem.Wrap(err, "%s", file.Name())
 		}
-		if lessons[number-1], err = parseLesson(file.Name(), string(content)); err != nil {
+		l, err := parseLesson(file.Name(), string(content))
+		if err != nil {
 			return nil, err
 		}
-		lessons[number-1].ID = id
+		l.ID = id
+		lessons[number-1] = l
 	}
 	return lessons, nil
 }

@@ -18,9 +18,8 @@ import (
 	"gossip/topology"
 )
 
-// pageOnlyNames are the parts of a URL of the page that do not describe a run.
-var pageOnlyNames = []string{"token", "show", "lesson", "step", "theme", "projector", "keys", "at", "node",
-	"diagram"}
+// pageOnlyNames are the query parameters in a URL of the page that do not describe a run.
+var pageOnlyNames = []string{"token", "show", "lesson", "step", "theme", "projector", "keys", "at", "node", "diagram"}
 
 var percentEscape = regexp.MustCompile(`%[0-9A-Fa-f]{2}`)
 
@@ -30,46 +29,54 @@ func readLessonSettings(written, dir string) (url.Values, error) {
 	settings := ParseQuery(written)
 	known := scenario.Simulation()
 	for name, values := range settings {
-		own := strings.TrimPrefix(name, form.RightPrefix)
-		if own == "processes" {
+		flag := strings.TrimPrefix(name, form.RightPrefix)
+		if flag == "processes" {
 			if slices.ContainsFunc(values, func(value string) bool { return value != "" && value != "false" }) {
 				return nil, problem.Usagef("a lesson cannot start real processes").
 					WithHint("remove " + name + " from the settings")
 			}
 			continue
 		}
-		if own != "topology" && !known.Supports(own) {
-			return nil, unknownSetting(own, known)
+
+		if flag != "topology" && !known.Supports(flag) {
+			return nil, unknownSetting(flag, known)
 		}
 		for i, value := range values {
-			values[i] = withAbsolutePath(known.Flag(own), value, dir)
+			values[i] = withAbsolutePath(known.Flag(flag), value, dir)
 		}
 	}
+
 	AddPageDefaults(settings)
 	return settings, nil
 }
 
-// ParseQuery reads a URL of the page, or its query. Like a browser, it accepts a percent sign that begins
-// no escape. A line break separates settings as an ampersand does.
+// ParseQuery parses a URL of the page, or only its query. A line break separates settings as an ampersand does.
 func ParseQuery(written string) url.Values {
-	if before, query, found := strings.Cut(written, "?"); found && !strings.Contains(before, "=") {
+	before, query, hasQuery := strings.Cut(written, "?")
+	isURL := hasQuery && !strings.Contains(before, "=") // after an "=", the "?" is part of a value
+	if isURL {
 		written, _, _ = strings.Cut(query, "#")
 	}
-	unescape := func(s string) string {
-		return percentEscape.ReplaceAllStringFunc(strings.ReplaceAll(strings.TrimSpace(s), "+", " "),
-			func(escape string) string {
-				char, _ := url.QueryUnescape(escape) // the pattern matches only valid escapes
-				return char
-			})
-	}
+
 	settings := make(url.Values)
 	for pair := range strings.FieldsFuncSeq(written, func(r rune) bool { return r == '&' || r == '\n' }) {
 		name, value, _ := strings.Cut(pair, "=")
-		if name = unescape(name); name != "" && !slices.Contains(pageOnlyNames, name) {
+		name = unescape(name)
+		if name != "" && !slices.Contains(pageOnlyNames, name) {
 			settings.Add(name, unescape(value))
 		}
 	}
 	return settings
+}
+
+// unescape trims and decodes a name or a value of a query. Like a browser, and unlike url.QueryUnescape, it accepts a
+// percent sign that does not begin an escape.
+func unescape(s string) string {
+	s = strings.ReplaceAll(strings.TrimSpace(s), "+", " ")
+	return percentEscape.ReplaceAllStringFunc(s, func(escape string) string {
+		char, _ := url.QueryUnescape(escape) // the pattern matches only valid escapes
+		return char
+	})
 }
 
 func unknownSetting(name string, known *scenario.Scenario) error {
@@ -79,6 +86,7 @@ func unknownSetting(name string, known *scenario.Scenario) error {
 			names = append(names, f.Name)
 		}
 	}
+
 	hint := "write NAME=VALUE&NAME=VALUE with the flags of gossip simulate, or copy the URL of a run from the web UI"
 	if near := text.Nearest(name, names); len(near) > 0 {
 		hint = "did you mean " + text.Or(near) + "?"
@@ -86,50 +94,67 @@ func unknownSetting(name string, known *scenario.Scenario) error {
 	return problem.Usagef("unknown setting %q", text.Excerpt(name, 40)).WithHint(hint)
 }
 
-// withAbsolutePath returns the value of a flag, or of the topology if flag is nil, with the file that it names
-// found by findBeside.
+// withAbsolutePath returns the value of a flag, or of the topology if flag is nil. If the value names a file, the
+// result has the absolute path that findBeside returns for that file.
 func withAbsolutePath(flag *settings.Flag, value, dir string) string {
 	if flag == nil {
 		if words := scenario.SplitTopology(value); len(words) == 2 && words[0] == topology.File {
 			return topology.File + " " + findBeside(dir, words[1])
 		}
-	} else if flag.Domain.NamesFile(value) {
+		return value
+	}
+
+	if flag.Domain.NamesFile(value) {
 		return findBeside(dir, value)
 	}
 	return value
 }
 
-// findBeside returns the absolute path of a file in dir, or else in the working directory, as for a scenario.
+// findBeside returns the absolute path of a file. It looks for the file in dir, and then in the working directory,
+// as is done for the files of a scenario. A file that is in neither place is assumed to be in dir.
 func findBeside(dir, path string) string {
 	if filepath.IsAbs(path) {
 		return path
 	}
-	_, besideErr := os.Stat(dir + path) // filepath.Join would remove "..", which is wrong after a symbolic link
-	if _, err := os.Stat(path); besideErr == nil || err != nil {
+
+	// The paths are concatenated, because filepath.Join would remove "..", which is wrong after a symbolic link.
+	isInDir, isInWorkingDir := exists(dir+path), exists(path)
+	if isInDir || !isInWorkingDir {
 		path = dir + path
 	}
+
 	if working, err := os.Getwd(); err == nil && !filepath.IsAbs(path) {
 		return working + string(filepath.Separator) + path
 	}
 	return path
 }
 
-// AddPageDefaults sets what withDefaults in settings.js would set, so that the checked run is the shown one.
+func exists(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
+}
+
+// AddPageDefaults adds the defaults that withDefaults in settings.js would add, so that the run that is checked is the
+// run that the page shows.
 func AddPageDefaults(settings url.Values) {
 	defaults := map[string]string{"topology": "random 3", "num-nodes": "16", "protocol": "dedup", "seed": "3"}
+
 	preset, err := scenario.LookupPreset(settings.Get("preset"))
-	if err == nil { // the run reports an unknown one
+	if err == nil { // an unknown preset is reported when the run is made
 		defaults["num-nodes"] = "100"
-	}
-	membership := cmp.Or(settings.Get("membership"), preset.Flag("membership"))
-	for _, info := range catalog.Memberships() {
-		if setup, _ := info.Setup(nil); info.Name == membership && !setup.StandingLinks { // the defaults are valid
-			defaults["protocol"] = catalog.DefaultPeriodicProtocol
-		}
 	}
 	if preset.Topology != "" {
 		delete(defaults, "topology")
 	}
+
+	membership := cmp.Or(settings.Get("membership"), preset.Flag("membership"))
+	for _, info := range catalog.Memberships() {
+		setup, _ := info.Setup(nil) // the default parameters are valid
+		if info.Name == membership && !setup.StandingLinks {
+			defaults["protocol"] = catalog.DefaultPeriodicProtocol
+		}
+	}
+
 	for name, value := range defaults {
 		if settings.Get(name) == "" && preset.Flag(name) == "" {
 			settings.Set(name, value)

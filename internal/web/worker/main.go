@@ -1,7 +1,7 @@
 //go:build js && wasm
 
 // Command worker is the back end of the static site: the routes of package web, compiled to WebAssembly.
-// page/worker/worker.js runs it, and calls the global function that it defines:
+// page/worker/worker.js runs this program, and calls the global function that the program defines:
 //
 //	serve(path, contentType, body, (status, reply) => ...)
 package main
@@ -20,15 +20,21 @@ func main() {
 	// With the small heap of most requests, the default would collect garbage all the time.
 	debug.SetGCPercent(400)
 	debug.SetMemoryLimit(2 << 30)
+
 	handler := web.NewWorkerHandler()
 	js.Global().Set("serve", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		go func() { // reading a file waits for JavaScript, which must have returned from this call by then
-			reply := post(handler, args[0].String(), args[1].String(), args[2].String())
-			args[3].Invoke(reply.status, reply.String())
+		path, contentType, body := args[0].String(), args[1].String(), args[2].String()
+		callback := args[3]
+
+		// Reading a file waits for JavaScript, which cannot run until this call has returned. So the request is
+		// handled in a goroutine.
+		go func() {
+			reply := post(handler, path, contentType, body)
+			callback.Invoke(reply.status, reply.String())
 		}()
 		return nil
 	}))
-	select {}
+	select {} // keep the program running for further calls
 }
 
 func post(handler http.Handler, path, contentType, body string) *reply {
