@@ -186,7 +186,6 @@ func (l *links) arrivalTime(from, to uint32, now int64) int64 {
 	if l.keepOrder && !l.datagram && !l.stream.isOwn { // the packet must not overtake the previous one
 		arrives = max(arrives, l.lastArrival.get(direction))
 		l.lastArrival.set(direction, arrives, now)
-
 	}
 	return arrives
 }

@@ -219,7 +219,6 @@ func (t *tally) relaySize(p *gossip.Packet, pathBytes int) int {
 	}
 	if t.longSizes[text] == 0 {
 		t.longSizes[text] = wire.Size(relay) - pathBytes
-
 	}
 	return t.longSizes[text]
 }

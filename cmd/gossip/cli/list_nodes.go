@@ -36,7 +36,6 @@ type listNodesResult struct {
 
 	aggregates bool // the protocol computes a mean or a median
 	learns     bool // the protocol trains a model
-
 }
 
 type nodeResult struct {

@@ -114,7 +114,6 @@ func (w *batchWriter) explain(err error) error {
 
 	failure.Hint = problem.HintOf(err)
 	if failure.Hint != "" {
-
 		failure.Hint += "\n"
 	}
 	failure.Hint += fmt.Sprintf("to continue at line %d, use tail -n +%[1]d FILE | gossip set -", line)

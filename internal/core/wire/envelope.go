@@ -55,7 +55,6 @@ func (e *envelope) idIn(input []byte) []byte {
 		return nil
 	}
 	return input[start:end]
-
 }
 
 // parseInEnvelope parses a relay into p if it has the given envelope and a valid ID. Otherwise it returns false.

@@ -294,7 +294,6 @@ func (table messageTable) totals(living map[int]bool) (t totals) {
 		if m.planned != 0 {
 			t.planned = append(t.planned, millisecondsBetween(m.planned, m.last))
 		}
-
 	}
 
 	t.span = time.Duration(last - first)

@@ -267,7 +267,6 @@ func (w *watcher) follow(ctx context.Context, id int, c *client.Client, stateOnC
 		if c != nil {
 			w.send(ctx, nodeChanged(id, stateOnConnect))
 		}
-
 	}
 }
 

@@ -169,7 +169,6 @@ func (l *memberLog) setMetrics(r *sim.Result, cfg sim.Config) error {
 	lived := cfg.NodeTime(l.outages, end)
 	detection.SetRate(r, lived)
 	if cfg.Protocol.Membership().FullView {
-
 		detection.SetAlarms(r, lived)
 		detection.SetTimeline(r, end, time.Second)
 	}

@@ -216,7 +216,6 @@ func appendExcerpt(b []byte, text string) []byte { return appendASCII(b, text, e
 
 // appendASCII appends at most limit characters of a text as a JSON string in ASCII.
 func appendASCII(b []byte, text string, limit int) []byte {
-
 	b = append(b, '"')
 	count := 0
 	for _, r := range text {

@@ -317,5 +317,4 @@ func (d *driver) replyKept(l *link, isUrgent bool) {
 		// answers to the wrong requests.
 		l.abort()
 	}
-
 }

@@ -48,7 +48,6 @@ func (d *driver) sendOfMembership(to gossip.NodeID, p gossip.Packet) {
 	}
 	remote := d.reach(to)
 	d.carry(remote, &p, p.Priority(), 2*d.cfg.OutboxLimit)
-
 }
 
 // sendDatagram sends the lines in body as a datagram. It reports false if they must be sent over a link instead.
