@@ -58,10 +58,10 @@ func (q Question) validate() error {
 	return nil
 }
 
-// crashed returns the nodes that have crashed, as a percentage.
+// crashed returns the selection of the crashed nodes, as a fault names them: by a percentage.
 func (q Question) crashed() fault.Nodes {
-	const digits = 1e8 // rounds the percentage: 0.07 * 100 is a little more than 7
-	return fault.Nodes{Which: fault.Percentage, Percent: math.Round(q.Crash*100*digits) / digits}
+	const scale = 1e8 // rounds the percentage to 8 decimals, because 0.07 * 100 is a little more than 7
+	return fault.Nodes{Which: fault.Percentage, Percent: math.Round(q.Crash*100*scale) / scale}
 }
 
 // living returns the number of nodes that have not crashed.
@@ -73,11 +73,13 @@ func (q Question) aliveChance() float64 { return q.living() / float64(q.Nodes) }
 // arrivalChance is the chance that a peer is alive and a packet to it arrives.
 func (q Question) arrivalChance() float64 { return q.aliveChance() * (1 - q.Loss) }
 
-// evenDegree returns the degree, plus 1 if nodes times degree is odd, because no such regular graph exists.
+// evenDegree returns the given degree if a regular graph can have it, and otherwise the next higher degree. In a
+// regular graph, nodes times degree must be even.
 func (q Question) evenDegree(degree int) int { return degree + (degree*q.Nodes)%2 }
 
 // peers returns the degree for the protocols that contact random peers. Unless the question fixes the degree, it is
-// 2 log2 n, with which reaching all nodes costs hardly more than in a complete graph. A high crash rate raises it.
+// 2 log2 n, but at least 8. With that many peers, reaching all nodes costs hardly more than in a complete graph. The
+// degree is raised further if crashes would too often leave a node without a live peer.
 func (q Question) peers() int {
 	if q.Topology == topology.Full {
 		return q.Nodes - 1
@@ -169,6 +171,7 @@ func Run(ctx context.Context, q Question, o Options) (Advice, error) {
 	return a, nil
 }
 
+// shellLine joins the words of a command, and quotes the words that contain a space.
 func shellLine(words []string) string {
 	quoted := slices.Clone(words)
 	for i, word := range words {
@@ -209,11 +212,11 @@ func ruleText(prefer Preference, theory bool) string {
 		costs, known, 100*costTolerance)
 }
 
-// costs returns the costs of a message, the most important first. If theory does not predict the packets, it scales
-// the simulated counts to the number of nodes in the question.
+// costs returns the packets, the time and the payload packets of a message, ordered with the most important first.
+// The packets come from a formula if one exists, else from the simulation, and else from a rough estimate.
 func (c *Candidate) costs(prefer Preference) [3]float64 {
 	packets := c.Predicted.totalPackets
-	payload := math.Inf(1)
+	payload := math.Inf(1) // an unknown cost loses every comparison
 
 	// Theory predicts no time. It only says that waiting for a round or a lost packet is much slower than forwarding.
 	time := 0.0
@@ -224,7 +227,7 @@ func (c *Candidate) costs(prefer Preference) [3]float64 {
 
 	if len(c.Checks) > 0 {
 		check := c.Checks[0]
-		scale := float64(c.question.Nodes) / float64(check.Nodes)
+		scale := float64(c.question.Nodes) / float64(check.Nodes) // the check may have simulated fewer nodes
 		packets = (check.Payload.Mean + check.Control.Mean) * scale
 		payload = check.Payload.Mean * scale
 		time = check.TimeMS
@@ -255,7 +258,8 @@ func recommend(all []Candidate, prefer Preference) (best int, equal []int) {
 		return -1, nil
 	}
 
-	// For each cost in turn, keep only the cheapest candidates.
+	// For each cost in turn, keep only the candidates that are within the tolerance of the cheapest. The last cost
+	// breaks the remaining ties, so it has no tolerance.
 	for step, tolerance := range []float64{costTolerance, costTolerance, 0} {
 		lowest := math.Inf(1)
 		for _, i := range remaining {

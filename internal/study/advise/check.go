@@ -39,8 +39,8 @@ type Check struct {
 	Control  report.Stat `json:"control_packets"`
 }
 
-// simulate sets the commands and the checks of a candidate. If possible, it makes a second check at a lower level,
-// where failures are frequent enough to count.
+// simulate sets the commands, the round length and the checks of a candidate. If possible, it makes a second check at
+// a lower level, where failures are frequent enough to count. With Options.Theory, it makes no check.
 func (c *Candidate) simulate(ctx context.Context, o Options) error {
 	small := c.forSimulation()
 	c.Start = slices.Concat([]string{"gossip", "start-network"}, c.graphArgs(), c.protocolArgs())
@@ -53,8 +53,10 @@ func (c *Candidate) simulate(ctx context.Context, o Options) error {
 			return err
 		}
 		c.RoundMS = text.Milliseconds(sim.RoundLength(protocol))
+
+		// The checks run in synchronous rounds, which turn off the parameters that would let a node skip rounds.
+		// Turn them off for the real nodes too, so that these behave like the simulated nodes.
 		for _, p := range protocol.Params() {
-			// Synchronous rounds never slow down, so real nodes must not slow down either.
 			if p.InRounds == param.ZeroByDefault {
 				c.Start = append(c.Start, "--param", p.Name+"=0")
 			}
@@ -66,12 +68,12 @@ func (c *Candidate) simulate(ctx context.Context, o Options) error {
 		return nil
 	}
 
-	levels := []Candidate{small}
+	toCheck := []Candidate{small}
 	if lower, ok := small.lowerLevel(); ok && small.runs() >= minRunsForLowerLevel {
-		levels = append(levels, lower)
+		toCheck = append(toCheck, lower)
 	}
-	for _, level := range levels {
-		check, err := level.check(ctx, level.runs(), o)
+	for _, candidate := range toCheck {
+		check, err := candidate.check(ctx, candidate.runs(), o)
 		if err != nil {
 			return err
 		}
@@ -141,7 +143,8 @@ func (c *Candidate) lowerLevel() (Candidate, bool) {
 	minLevel, _ := c.levels(c.question)
 	for level := c.Chosen - 1; level >= minLevel; level-- {
 		lower := c.atLevel(c.question, level)
-		if lower.Predicted.Reliability <= maxReliability && lower.Chosen < c.Chosen {
+		isLower := lower.Chosen < c.Chosen // atLevel may round an odd degree back up
+		if isLower && lower.Predicted.Reliability <= maxReliability {
 			return lower, lower.Predicted.Reliability >= minReliability
 		}
 	}
@@ -151,13 +154,13 @@ func (c *Candidate) lowerLevel() (Candidate, bool) {
 // packetTime is the latency of packets in simulations without rounds.
 const packetTime = 10 * time.Millisecond
 
-// checkCommand returns the command that makes the runs of a check. It asks for the metric t_100 to count the runs
-// that reach all live nodes: other runs have no value for it.
+// checkCommand returns the command that makes the runs of a check. Only a run that reaches all live nodes has a value
+// for the metric t_100, so the command asks for that metric in order to count such runs.
 func (c *Candidate) checkCommand(seed uint64) []string {
 	q := c.question
 	words := append([]string{"gossip", "simulate"}, c.graphArgs()...)
 
-	start := "0" // the start of the run, in rounds
+	start := "0" // the time of the crash: in rounds for a synchronous run, and otherwise a duration
 	if c.asynchronous {
 		start = "0s"
 		words = append(words, "--latency", packetTime.String())
@@ -182,7 +185,8 @@ func (c *Candidate) checkCommand(seed uint64) []string {
 
 // check simulates a candidate and compares the result with the prediction.
 func (c *Candidate) check(ctx context.Context, runs int, o Options) (Check, error) {
-	design, err := experiment.ParseDesign(c.checkCommand(o.Seed)[2:]...)
+	args := c.checkCommand(o.Seed)[2:] // without "gossip simulate"
+	design, err := experiment.ParseDesign(args...)
 	if err != nil {
 		return Check{}, fmt.Errorf("set up protocol %s: %w", c.Protocol, err)
 	}
@@ -204,6 +208,7 @@ func (c *Candidate) check(ctx context.Context, runs int, o Options) (Check, erro
 		return Check{}, ctx.Err()
 	}
 
+	// measured summarizes a metric over all runs that have it, in multiples of unit.
 	measured := func(metric string, unit float64) report.Stat {
 		var values []float64
 		for _, run := range results.Points[0].Runs {
@@ -249,7 +254,7 @@ func wilson(succeeded, attempts int, z float64) (low, high float64) {
 
 // meets reports whether theory predicts at least this reliability, and the first check does not contradict it.
 func (c *Candidate) meets(reliability float64) bool {
-	// The significance level is far below the usual 5 %, at which one of the many protocols would often fail by chance.
+	// The significance level is far below the usual 5 %. At 5 %, one of the many protocols would often fail by chance.
 	const significance = 0.0005
 	if c.Predicted.Reliability < reliability {
 		return false
@@ -259,6 +264,7 @@ func (c *Candidate) meets(reliability float64) bool {
 	}
 
 	check := c.Checks[0]
+	// The check may have simulated fewer nodes, so it need not do better than its own prediction.
 	expected := min(reliability, check.Predicted.Reliability)
 	return report.ChanceOfAtMost(check.Reached, check.Runs, expected) >= significance
 }

@@ -31,11 +31,11 @@ func (p Prediction) MarshalJSON() ([]byte, error) {
 	}{current(p), cost.Rounds})
 }
 
-// cost predicts the rounds. It predicts packets only for the protocols that never stop.
+// cost predicts the rounds until the last delivery. For the protocols that never stop, it also predicts the packets.
 func (p Prediction) cost() spreadtime.Cost {
 	const (
 		hybridK, hybridPeriod  = 2, 10 // the settings of hybrid in the table in protocols.go
-		minPlumtreeReliability = 0.01  // below this reliability, the predicted waits are far too long
+		minPlumtreeReliability = 0.01  // below this, Plumtree predicts far too long waits, so Relay is used
 	)
 
 	s := p.setting

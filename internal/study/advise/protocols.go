@@ -12,8 +12,8 @@ import (
 type Candidate struct {
 	Protocol string            `json:"protocol"`
 	Variant  string            `json:"variant,omitempty"`
-	Level    string            `json:"level,omitempty"`  // the setting that Run chooses: degree, fanout or k
-	Chosen   int               `json:"chosen,omitempty"` // the value of that setting
+	Level    string            `json:"level,omitempty"`  // the name of the setting to choose: degree, fanout or k
+	Chosen   int               `json:"chosen,omitempty"` // the value of that setting, also called the level
 	Degree   int               `json:"degree"`
 	Params   map[string]string `json:"params"`
 	RoundMS  float64           `json:"round_ms"` // the protocol's interval, or the latency of a packet
@@ -43,8 +43,8 @@ type Prediction struct {
 	Coverage    float64 `json:"coverage"`    // the expected fraction of the live nodes that the message reaches
 	*Packets            // nil if the packets depend on the time until the last delivery
 
-	totalPackets float64 // the sum of Packets, or an estimate if Packets is nil
-	setting      predictedSetting
+	totalPackets float64          // the sum of Packets, or an estimate if Packets is nil
+	setting      predictedSetting // only the deprecated JSON fields need it; see deprecated.go
 }
 
 // Packets counts the packets that the whole network sends for one message.
@@ -130,18 +130,24 @@ func protocols() []Candidate {
 // predictSpread returns the prediction for a message that misses each live node with the chance missed. diesOut is
 // the chance that the message never gets far from its origin.
 func (q Question) predictSpread(missed, diesOut float64) Prediction {
+	missesNone := math.Exp(-(q.living() - 1) * missed) // the origin cannot be missed
+	onlyOrigin := 1 / q.living()
 	return Prediction{
-		Reliability: (1 - diesOut) * math.Exp(-(q.living()-1)*missed),
-		Coverage:    math.Max((1-diesOut)*(1-missed), 1/q.living()),
+		Reliability: (1 - diesOut) * missesNone,
+		Coverage:    math.Max((1-diesOut)*(1-missed), onlyOrigin),
 	}
 }
 
 // predictRelay returns the prediction for a message that each node relays once, to all peers except the sender.
 func (q Question) predictRelay(degree float64) Prediction {
 	missed := cutOffChance(degree, degree-1, q.arrivalChance())
-	p := q.predictSpread(missed, missed)
+	diesOut := missed // the message dies out if the origin is the node that is cut off
+	p := q.predictSpread(missed, diesOut)
+
+	// Each reached node sends to its live peers except the sender. The origin has no sender, which adds one copy.
 	reached := math.Max(1, p.Coverage*q.living()) // rounding can make the product a little less than 1
-	p.Packets = &Packets{Payload: reached*(degree*q.aliveChance()-1) + 1}
+	copiesPerNode := degree*q.aliveChance() - 1
+	p.Packets = &Packets{Payload: reached*copiesPerNode + 1}
 	return p
 }
 
@@ -176,13 +182,16 @@ func (q Question) predictPlumtree(degree float64) Prediction {
 func (q Question) predictFanout(degree, fanout float64) Prediction {
 	arrival := q.arrivalChance()
 	diesOut := cutOffChance(fanout, fanout, arrival)
-	missed := cutOffChance(degree, degree-1, arrival*fanout/degree)
+	passChance := arrival * fanout / degree // the chance that a peer chooses a given link, and its packet arrives
+	missed := cutOffChance(degree, degree-1, passChance)
+
 	p := q.predictSpread(missed, diesOut)
 	p.Packets = &Packets{Payload: p.Coverage * q.living() * fanout * q.aliveChance()}
 	return p
 }
 
-// predictMongering returns the prediction for rumor mongering with feedback and a coin of 1/k.
+// predictMongering returns the prediction for rumor mongering with feedback: a node stops pushing with a chance of 1/k
+// whenever a peer replies that it already has the message.
 func (q Question) predictMongering(degree, k float64) Prediction {
 	p := q.predictSpread(q.residue(degree, k), 0)
 	p.Packets = q.mongeringPackets(p.Coverage, k)
@@ -191,30 +200,42 @@ func (q Question) predictMongering(degree, k float64) Prediction {
 
 // predictHybrid returns the prediction for rumor mongering with k = 2 and anti-entropy in every 10th round.
 func (q Question) predictHybrid(degree float64) Prediction {
+	const fullCoverage, k = 1, 2
 	p := q.predictReconciliation(degree, 0)
-	// Compared with pure anti-entropy, the protocol reconciles in a tenth of the rounds, but needs about 2/(1-f)
-	// times as many rounds, where f is the crashed fraction.
-	p.totalPackets = q.mongeringPackets(1, 2).all() + p.totalPackets/(5*q.aliveChance())
+
+	// Compared with pure anti-entropy, the protocol reconciles in a tenth of the rounds, but needs about 2/aliveChance
+	// times as many rounds. Together, this divides the packets of anti-entropy by 5 * aliveChance.
+	reconciling := p.totalPackets / (5 * q.aliveChance())
+	p.totalPackets = q.mongeringPackets(fullCoverage, k).all() + reconciling
 	return p
 }
 
 // mongeringPackets returns what rumor mongering with feedback sends until the message has this coverage.
 func (q Question) mongeringPackets(coverage, k float64) *Packets {
-	arrived := q.living() * coverage * (k/(1-q.Loss) + 1) // each push that arrives gets a reply
+	// On average, a node's pushes arrive once at a peer that lacks the message. They arrive at other peers until k
+	// replies have come back. Each push that arrives gets a reply, which is a control packet.
+	arrivedPerNode := k/(1-q.Loss) + 1
+	arrived := q.living() * coverage * arrivedPerNode
 	return &Packets{Payload: arrived / (1 - q.Loss), Control: arrived}
 }
 
 // predictReconciliation returns the prediction for a message that spreads until all nodes with a live peer have it.
+// Such a protocol has no level; the second parameter only makes the method fit Candidate.predict.
 func (q Question) predictReconciliation(degree, _ float64) Prediction {
-	isolated := math.Pow(1-q.aliveChance(), degree)
+	isolated := math.Pow(1-q.aliveChance(), degree) // the chance that a node, or the origin, has no live peer
 	p := q.predictSpread(isolated, isolated)
-	rounds := math.Log2(q.living()) / (q.arrivalChance() * (1 - q.Loss)) // an estimate, too low with few peers
-	p.totalPackets = rounds * q.living() * (q.aliveChance() + q.arrivalChance())
+
+	// In each round, a node sends a request if the chosen peer is alive, and the peer replies if the request arrives.
+	packetsPerRound := q.aliveChance() + q.arrivalChance()
+	replyArrives := q.arrivalChance() * (1 - q.Loss)
+	rounds := math.Log2(q.living()) / replyArrives // an estimate, too low with few peers
+	p.totalPackets = rounds * q.living() * packetsPerRound
 	return p
 }
 
-// cutOffChance returns the chance that a message passes none of the links of a node. Each node behind these links
-// has otherLinks further links, and the message passes one link with passChance.
+// cutOffChance returns the chance that a node is cut off: none of its links connects it with the bulk of the network.
+// A link fails to do so if the message does not pass it, or if the peer behind it is cut off on its further links.
+// Each peer has otherLinks further links, and the message passes one link with passChance.
 func cutOffChance(links, otherLinks, passChance float64) float64 {
 	peerCutOff := leastRoot(func(x float64) float64 { return math.Pow(1-passChance*(1-x), otherLinks) })
 	return math.Pow(1-passChance*(1-peerCutOff), links)
@@ -224,8 +245,14 @@ func cutOffChance(links, otherLinks, passChance float64) float64 {
 // where a is k/(1-p) + 1 and p is the loss. The formula here also holds for few peers, where it matters that some
 // peers have crashed and some stop early.
 func (q Question) residue(degree, k float64) float64 {
-	// The chance that a peer with the message does not push it to a given node.
-	notPushed := math.Exp(-1/(degree*q.aliveChance())) / (1 + k/(q.arrivalChance()*(degree-1+q.Loss)))
+	// A peer with the message makes one successful push on average, and other pushes until its coin stops it.
+	// notPushed is the chance that neither kind of push reaches a given node. pushOdds are the odds that one of the
+	// other pushes reaches that node before the peer stops.
+	missedBySuccessful := math.Exp(-1 / (degree * q.aliveChance()))
+	pushOdds := k / (q.arrivalChance() * (degree - 1 + q.Loss))
+	notPushed := missedBySuccessful / (1 + pushOdds)
+
+	// A node is missed unless one of its peers is alive, has the message, and pushes it to the node.
 	return leastRoot(func(s float64) float64 {
 		return math.Pow(1-q.aliveChance()*(1-s)*(1-notPushed), degree)
 	})

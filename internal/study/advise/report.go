@@ -72,6 +72,8 @@ func (a Advice) addRows(t *text.Table, c Candidate) {
 	}
 	peers := strconv.Itoa(c.Degree)
 
+	// addPrediction adds the row of a prediction. If the candidate is not reliable enough, a note follows the first
+	// such row.
 	isFirstRow := true
 	addPrediction := func(label string, chosen int, p Prediction) {
 		setting, payload, control := "-", "-", "-"
@@ -88,7 +90,8 @@ func (a Advice) addRows(t *text.Table, c Candidate) {
 		isFirstRow = false
 	}
 
-	// The prediction for the whole network comes first. If the checks have all nodes, the loop below adds that row.
+	// The prediction for the whole network comes first. If the first check simulated the whole network, the loop below
+	// adds that prediction as part of the check.
 	if len(c.Checks) == 0 || c.Checks[0].Nodes != a.Nodes {
 		addPrediction(name, c.Chosen, c.Predicted)
 	}
@@ -189,16 +192,17 @@ func (c Check) time() string {
 // packetsText formats a number of packets, rounded to an integer.
 func packetsText(x float64) string { return text.Thousands(int(x + 0.5)) }
 
-// chanceText formats a chance with 5 decimals. A chance near 1 gets up to 10 decimals, so that it is not rounded to 1.
+// chanceText formats a chance with 5 decimals, without trailing zeros. A chance just below 1 gets more decimals, so
+// that it can be told from 1: one more than it needs not to round to 1, but at most 10.
 func chanceText(x float64) string {
-	digits := 4
-	for ; digits < 9; digits++ {
-		roundsToOne := strings.HasPrefix(strconv.FormatFloat(x, 'f', digits, 64), "1")
-		if !roundsToOne || x == 1 {
-			break
-		}
+	roundsToOne := func(decimals int) bool {
+		return strings.HasPrefix(strconv.FormatFloat(x, 'f', decimals, 64), "1")
+	}
+	decimals := 5
+	for decimals < 10 && x != 1 && roundsToOne(decimals-1) {
+		decimals++
 	}
 
-	decimal := strconv.FormatFloat(x, 'f', digits+1, 64)
+	decimal := strconv.FormatFloat(x, 'f', decimals, 64)
 	return strings.TrimRight(strings.TrimRight(decimal, "0"), ".")
 }

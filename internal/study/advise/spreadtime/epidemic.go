@@ -15,8 +15,8 @@ type epidemic struct {
 	// message, and an idle peer has stopped.
 	eager, idle float64
 
-	hot     float64 // the fraction of the live nodes that still pushes the message
-	hotEnds float64 // the fraction of ends that still pushes the message
+	// hot and hotEnds count the eager nodes, which still push the message, as a fraction of nodes and of ends.
+	hot, hotEnds float64
 }
 
 func newEpidemic(n Network) *epidemic {
@@ -36,11 +36,12 @@ func newEpidemic(n Network) *epidemic {
 func (e *epidemic) newCourse() course { return course{missed: []float64{e.missed()}, living: e.Living} }
 
 // missed returns the fraction of the nodes that lacks the message.
-func (e *epidemic) missed() float64 { return e.nodes.total() }
+func (e *epidemic) missed() float64 { return e.nodes.missedShare() }
 
-// amongPeers converts a fraction of all edges to a fraction of the live peers of a node that lacks the message.
+// amongPeers takes a fraction of all edges, such as e.eager, and returns which fraction these edges are of the edges
+// that can lead from a node without the message to a live peer. Such a peer lacks the message, is eager, or is idle.
 func (e *epidemic) amongPeers(edges float64) float64 {
-	return edges / (e.ends.total() + e.eager + e.idle)
+	return edges / (e.ends.missedShare() + e.eager + e.idle)
 }
 
 // reconcile computes one round of anti-entropy, in which a push takes three packets and a pull takes two. It returns
@@ -70,8 +71,11 @@ func (e *epidemic) monger(k float64) {
 
 	needless := 0.0 // the fraction of an eager node's live peers that already has the message
 	if e.hotEnds > 0 {
-		needless = max(0, 1-e.ends.total()*e.eager/e.hotEnds)
+		useful := e.ends.missedShare() * e.eager / e.hotEnds // the fraction that lacks the message
+		needless = max(0, 1-useful)
 	}
+
+	// A node stops if its push arrives, the reply arrives, the coin says so, and the push was needless.
 	stops := e.passes() * e.arrives() / k * needless // the chance that an eager node stops in this round
 	stopsElsewhere := stops * (degree - 1) / degree  // the chance that it stops after a push over another edge
 
@@ -80,24 +84,27 @@ func (e *epidemic) monger(k float64) {
 	e.idle += unsent * stopsElsewhere
 	e.hot *= 1 - stops
 	e.hotEnds *= 1 - stops
-	e.deliver(informed, e.arrives(), 0)
+
+	const noPull = 0
+	e.deliver(informed, e.arrives(), noPull)
 }
 
 // deliver lets nodes get the message from their peers, and makes the receivers eager. informed is the fraction of the
-// live peers that can send the message. It returns the copies that arrive, per live node.
+// live peers that can send the message. push and pull are the chances that a push or a pull between two live nodes
+// succeeds. deliver returns the copies that arrive, per live node.
 func (e *epidemic) deliver(informed, push, pull float64) (copies float64) {
 	degree := float64(e.Degree)
 	pushPerPeer := informed * push / degree
 	pullPerPeer := informed * pull / degree
 
-	nodesBefore, endsBefore := e.nodes.total(), e.ends.total()
+	nodesBefore, endsBefore := e.nodes.missedShare(), e.ends.missedShare()
 	copies = e.nodes.deliver(pushPerPeer, pullPerPeer)
 	e.ends.deliver(pushPerPeer, pullPerPeer)
 
-	reachedEnds := endsBefore - e.ends.total()
+	reachedEnds := endsBefore - e.ends.missedShare()
 	e.eager += reachedEnds
 	e.hotEnds += reachedEnds
-	e.hot += nodesBefore - e.nodes.total()
+	e.hot += nodesBefore - e.nodes.missedShare()
 	return copies
 }
 
@@ -108,7 +115,9 @@ type groups struct {
 	missed   []float64 // missed[i] is the fraction of group i that lacks the message
 }
 
-// newGroups returns groups with binomially distributed sizes, without the negligible tails of the distribution.
+// newGroups returns groups with binomially distributed sizes, without the negligible tails of the distribution. Each
+// node has the given number of peers, of which each is alive with the chance alive. The fraction missed of each group
+// lacks the message.
 func newGroups(peers int, alive, missed float64) groups {
 	g := groups{minPeers: peers}
 	for k := range peers + 1 {
@@ -123,8 +132,11 @@ func newGroups(peers int, alive, missed float64) groups {
 
 // binomial returns the chance of k successes in n attempts.
 func binomial(n, k int, chance float64) float64 {
-	if chance == 1 {
-		return math.Pow(0, float64(n-k))
+	if chance == 1 { // the formula below would take the logarithm of 0
+		if k == n {
+			return 1
+		}
+		return 0
 	}
 
 	logFactorial := func(n int) float64 {
@@ -137,7 +149,9 @@ func binomial(n, k int, chance float64) float64 {
 
 // dropIsolated removes the nodes without a live peer, which no message reaches.
 func (g *groups) dropIsolated() {
-	if g.minPeers > 0 || len(g.share) < 2 {
+	hasIsolated := g.minPeers == 0
+	hasOthers := len(g.share) > 1
+	if !hasIsolated || !hasOthers {
 		return
 	}
 
@@ -150,8 +164,8 @@ func (g *groups) dropIsolated() {
 	}
 }
 
-// total returns the fraction of all nodes that lacks the message.
-func (g *groups) total() (sum float64) {
+// missedShare returns the fraction of all nodes that lacks the message.
+func (g *groups) missedShare() (sum float64) {
 	for i, share := range g.share {
 		sum += share * g.missed[i]
 	}
@@ -165,8 +179,9 @@ func (g *groups) deliver(push, pull float64) (copies float64) {
 	for i, share := range g.share {
 		peers := float64(g.minPeers + i)
 		copies += share * g.missed[i] * peers * (push + pull)
-		g.missed[i] *= (1 - peers*pull) * noPush
-		noPush *= 1 - push
+		noPull := 1 - peers*pull // a node pulls from only one peer, so the chances add up
+		g.missed[i] *= noPull * noPush
+		noPush *= 1 - push // the next group has one more peer
 	}
 	return copies
 }

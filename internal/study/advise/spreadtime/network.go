@@ -26,6 +26,10 @@ func (n Network) arrives() float64 { return 1 - n.Loss }
 // passes is the chance that a peer is alive and a packet to it arrives.
 func (n Network) passes() float64 { return n.Alive * n.arrives() }
 
+// contactPackets returns the packets of a node's contact with a random peer: a request if the peer is alive, and a
+// reply if the request arrives.
+func (n Network) contactPackets() float64 { return n.Alive + n.passes() }
+
 // Relay returns the rounds of a message that each node forwards once to all its peers.
 func (n Network) Relay() float64 { return n.Fanout(n.Degree) }
 
@@ -41,7 +45,8 @@ func (n Network) forward(fanout int) course {
 	c := course{missed: []float64{others}, living: n.Living}
 	silent := 1.0 // the chance that a link has not delivered the message yet
 	for settled := false; !settled; {
-		silent = 1 - chance*(1-others*math.Pow(silent, degree-1))
+		peerMissed := others * math.Pow(silent, degree-1) // the peer is not the origin, and its other links are silent
+		silent = 1 - chance*(1-peerMissed)
 		settled = c.add(others * math.Pow(silent, degree))
 	}
 
@@ -69,7 +74,7 @@ func (n Network) Mongering(k int) float64 {
 func (n Network) AntiEntropy() Cost {
 	e := newEpidemic(n)
 	c := e.newCourse()
-	copies := 0.0
+	copies := 0.0 // the copies that have arrived, per live node
 	for settled := false; !settled; {
 		copies += e.reconcile()
 		settled = c.add(e.missed())
@@ -78,7 +83,7 @@ func (n Network) AntiEntropy() Cost {
 	return Cost{
 		Rounds:  c.rounds(),
 		Payload: n.Living * copies / n.arrives(),
-		Control: c.rounds() * n.Living * (n.Alive + n.passes()),
+		Control: c.rounds() * n.Living * n.contactPackets(),
 	}
 }
 
@@ -91,9 +96,10 @@ func (n Network) PushPull() Cost {
 		settled = c.add(e.missed())
 	}
 
+	// In each round, every node sends a pull request. A node with the message also pushes it, and answers requests.
 	cost := Cost{Rounds: c.rounds(), Control: c.rounds() * n.Living * n.Alive}
 	for _, missed := range c.missed {
-		cost.Payload += c.unfinished(missed) * n.Living * (1 - missed) * (n.Alive + n.passes())
+		cost.Payload += c.unfinished(missed) * n.Living * (1 - missed) * n.contactPackets()
 	}
 	return cost
 }
@@ -103,15 +109,16 @@ func (n Network) Hybrid(k, period int) (cost Cost) {
 	e := newEpidemic(n)
 	c := e.newCourse()
 	for settled := false; !settled; {
+		// Mongering alone may stall until the next reconciliation, so only a whole period shows convergence.
 		before := c
 		for round := 1; round <= period; round++ {
-			cost.Payload += n.Living * e.hot * n.Alive
-			cost.Control += n.Living * e.hot * n.passes()
+			cost.Payload += n.Living * e.hot * n.Alive    // the pushes
+			cost.Control += n.Living * e.hot * n.passes() // the feedback
 			e.monger(float64(k))
 
 			if round == period {
 				unfinished := -math.Expm1(-n.Living * e.missed()) // the chance that some node still lacks the message
-				cost.Control += unfinished * n.Living * (n.Alive + n.passes())
+				cost.Control += unfinished * n.Living * n.contactPackets()
 				cost.Payload += n.Living * e.reconcile() / n.arrives()
 			}
 			c.add(e.missed())
@@ -143,7 +150,9 @@ func (c *course) add(missed float64) (settled bool) {
 // settlesAt reports whether the recursion has converged, given its next value.
 func (c course) settlesAt(next float64) bool {
 	last := c.residue()
-	hasSpread := last < 1-2/c.living // before that, a small change does not mean convergence
+
+	// At the very start, the changes are small too. So they count only once more than two nodes have the message.
+	hasSpread := last < 1-2/c.living
 	hasStalled := hasSpread && last-next < 1e-12*last
 	hasReachedAll := next*c.living < 1e-15
 	return hasStalled || hasReachedAll || len(c.missed) > maxRounds
@@ -152,7 +161,9 @@ func (c course) settlesAt(next float64) bool {
 // unfinished returns the chance that a delivery is still to come, given the fraction of the nodes that lacks the
 // message.
 func (c course) unfinished(missed float64) float64 {
-	return -math.Expm1(-c.living * (missed - c.residue()))
+	// The number of deliveries that are still to come is Poisson distributed, so it is 0 with a chance of e^-expected.
+	expected := c.living * (missed - c.residue())
+	return -math.Expm1(-expected)
 }
 
 // rounds returns the expected number of rounds until the last delivery.

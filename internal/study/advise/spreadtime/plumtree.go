@@ -2,7 +2,8 @@ package spreadtime
 
 import "math"
 
-// The default times of plumtree, in ticks. A packet takes one round of 10 ms.
+// The default times of plumtree, in ticks of 5 ms. A packet takes one round of 10 ms. A graft is the request for a
+// message that a peer has announced.
 const (
 	ticksPerRound = 2
 	graftTimeout  = 20 * ticksPerRound // a node waits between this time and twice as long before its first request
@@ -26,7 +27,7 @@ func (n Network) Plumtree() float64 {
 		return c.rounds()
 	}
 
-	// The tree ends at the depth below which only a negligible number of nodes gets the message.
+	// The tree gets further levels as long as the number of nodes that are still to be reached is not negligible.
 	depth := 1
 	for depth < len(c.missed) && n.Living*(c.missed[depth-1]-c.residue()) > negligible {
 		depth++
@@ -37,7 +38,9 @@ func (n Network) Plumtree() float64 {
 	ticks := 0.0
 	waiting := math.Inf(1) // the expected number of nodes that wait for the message
 	for now := 0; now < maxTicks && waiting > negligible; now++ {
-		t.advance(now)
+		t.advance(now) // no node has a longer delay than the time since the start
+
+		// At a depth that the message cannot have reached yet, all nodes wait.
 		waiting = 0
 		for h := 1; h < depth; h++ {
 			nodes := n.Living * (c.missed[h-1] - c.missed[h]) // the nodes at depth h
@@ -46,7 +49,9 @@ func (n Network) Plumtree() float64 {
 			}
 			waiting += nodes
 		}
-		ticks -= math.Expm1(-waiting)
+
+		someWaits := -math.Expm1(-waiting) // 1 - e^-waiting, by the Poisson distribution
+		ticks += someWaits
 	}
 	return ticks / ticksPerRound
 }
@@ -107,6 +112,8 @@ func (t *tree) advance(delay int) {
 
 	for h := 1; h < len(t.levels); h++ {
 		l := &t.levels[h]
+
+		// The announcers have the same delays as the node, and their announcements take announceTime.
 		peersMissed := 1.0
 		if delay >= announceTime {
 			peersMissed = l.missed[delay-announceTime]
@@ -115,7 +122,8 @@ func (t *tree) advance(delay int) {
 		l.announced = append(l.announced, l.silent-silent)
 		l.silent = silent
 
-		// The node lacks the message if neither its parent nor a request has delivered it.
+		// The node lacks the message if neither its parent nor a request has delivered it. No request has if no
+		// announcement has arrived, or if the first one arrived at some delay and all requests since are unanswered.
 		notGrafted := silent
 		for at, chance := range l.announced {
 			notGrafted += chance * t.unanswered[delay-at]
@@ -125,7 +133,7 @@ func (t *tree) advance(delay int) {
 	}
 }
 
-// noReply returns the chance that no request has been answered, the given ticks after the first announcement.
+// noReply returns the chance that no request has been answered when the first announcement is the given ticks old.
 func (t *tree) noReply(ticks int) float64 {
 	announcers := max(1, int(math.Round(t.announcers*(1-t.loss))))
 	fails := 1 - (1-t.loss)*(1-t.loss) // the chance that a request or its reply is lost
@@ -133,13 +141,15 @@ func (t *tree) noReply(ticks int) float64 {
 	// Average over the possible waits before the first request.
 	sum := 0.0
 	for wait := graftTimeout; wait <= 2*graftTimeout; wait++ {
-		sent := requests(ticks-wait-graftTime, announcers)
+		sent := requests(ticks-wait-graftTime, announcers) // only these requests can have a reply by now
 		sum += math.Pow(fails, float64(sent))
 	}
-	return sum / (graftTimeout + 1)
+	const possibleWaits = graftTimeout + 1
+	return sum / possibleWaits
 }
 
-// requests returns how many requests a node has sent, the given ticks after its first request.
+// requests returns how many requests a node has sent when its first request is the given ticks old. In each pass, the
+// node asks all announcers, one after another.
 func requests(ticks, announcers int) (sent int) {
 	for pass := 0; pass < graftPasses && ticks >= 0; pass++ {
 		gap := graftRetry << pass
@@ -152,13 +162,14 @@ func requests(ticks, announcers int) (sent int) {
 // waiting returns the chance that a node at depth h is still waiting for a message that its parent has. The node's
 // descendants wait too, but they are not counted, because their waits depend on this one.
 func (t *tree) waiting(h, delay int) float64 {
-	// onlyParentHas returns the chance that the parent has the message and the node does not.
+	// onlyParentHas returns the chance that the parent has the message and the node does not. Of all cases in which
+	// nothing arrives from the parent, it keeps those in which the parent has the message and its copy is lost.
 	onlyParentHas := func(missed, parentMissed float64) float64 {
 		return missed * t.loss * (1 - parentMissed) / t.notFrom(parentMissed)
 	}
 
 	l, parent := t.levels[h], t.levels[h-1]
 	atDelay := onlyParentHas(l.missed[delay], parent.missed[delay])
-	forever := onlyParentHas(l.residue, parent.residue)
+	forever := onlyParentHas(l.residue, parent.residue) // a node that never gets the message does not count as waiting
 	return max(0, atDelay-forever)
 }

@@ -93,19 +93,20 @@ type checker struct {
 
 func (n *network) newChecker(s Settings, nodes int, o Options) checker {
 	const (
-		updatesPerPacket = 4   // simulating 4 updates takes as long as simulating one packet
-		minEvents        = 0.1 // the least work per node and second, however long the period is
+		updatesPerWork = 4   // simulating 4 updates takes as long as simulating one packet
+		minWorkPerNode = 0.1 // the least work per node and second, however long the period is
 	)
 
 	m := n.model(s, nodes)
 	suspicions := m.suspicionRate()
 	_, updates := m.updateRates(suspicions)
-	workPerNode := max(minEvents, m.packetRate(suspicions)+updates/updatesPerPacket)
+	workPerNode := max(minWorkPerNode, m.packetRate(suspicions)+updates/updatesPerWork)
 	return checker{model: m, Options: o, budget: budget, workRate: m.nodes * workPerNode}
 }
 
 // check simulates the settings, in a smaller network if necessary. It returns nil if even that would take too long.
 func (n *network) check(ctx context.Context, s Settings, t Targets, o Options) (_ *Check, err error) {
+	// Scale the network down step by step, as long as the check is too much work.
 	c := n.newChecker(s, n.nodes, o)
 	for _, size := range []int{5000, 2000, 1000, 500, 200, 100} {
 		nodes := max(size, n.minNodes())
@@ -132,7 +133,7 @@ func (n *network) check(ctx context.Context, s Settings, t Targets, o Options) (
 func (c checker) minWork() float64 {
 	crashWork := minCrashRuns * c.runWork(c.detectionTime())
 	pauseWork := minPauseRuns * c.runWork(2*c.detectionTime())
-	idleWork := idleRuns * 2 * c.maxSuspicion() * c.workRate
+	idleWork := idleRuns * 2 * c.maxSuspicion() * c.workRate // one timeout to warm up, and one to measure
 	return crashWork + pauseWork + idleWork
 }
 
@@ -153,11 +154,14 @@ func (c checker) runs(length float64, least, most int) int {
 // crash measures the time until all nodes know that one node has crashed.
 func (c checker) crash(ctx context.Context) (check CrashCheck, err error) {
 	words := []string{"--fault", "crash 1 node at 0s"}
+
 	// A run ends when all nodes know of the crash. Without --until, it may end earlier, after 100 periods or an hour.
 	// So set --until if the expected time exceeds half of either limit.
-	if expected := c.detectionTime(); expected > min(50*c.period, 1800) {
+	defaultLimit := min(100*c.period, 3600)
+	if expected := c.detectionTime(); expected > defaultLimit/2 {
 		words = append(words, "--until", wholeSeconds(2*expected))
 	}
+
 	count := c.runs(c.detectionTime(), minCrashRuns, maxCrashRuns)
 	simulation, runs, err := c.simulate(ctx, "a crash", count, words, "detect_last")
 
@@ -184,8 +188,12 @@ func (c checker) idle(ctx context.Context, goal float64) (IdleCheck, error) {
 	)
 
 	settle := c.maxSuspicion()
-	length := max(c.budget/idleRuns/c.workRate-settle, settle)
-	needed := hour * upperCount(0) / goal / idleRuns / c.nodes // runs this long without a false alarm confirm the goal
+	affordable := c.budget / idleRuns / c.workRate // the length of a run with its warm-up
+	length := max(affordable-settle, settle)
+
+	// Runs of the needed length confirm the goal if they have no false alarm. Without a goal, the length is infinite.
+	neededNodeSeconds := hour * upperCount(0) / goal
+	needed := neededNodeSeconds / idleRuns / c.nodes
 	if needed < maxExtension*length {
 		length = max(length, needed)
 	}

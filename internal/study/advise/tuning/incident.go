@@ -16,7 +16,8 @@ import (
 	"gossip/internal/study/experiment"
 )
 
-// IncidentCheck holds the results of the runs that replay the faults of the question.
+// IncidentCheck holds the results of the runs that replay the faults of the question. A member is affected if a fault
+// names it, and otherwise healthy.
 type IncidentCheck struct {
 	Simulation
 	Healthy  int `json:"false_alarms_healthy"`  // the false alarms about healthy members, in all runs together
@@ -34,7 +35,7 @@ const (
 	endlessFaultTime = 5 * time.Minute
 )
 
-// errFlapped ends the replay of a candidate.
+// errFlapped ends the replay of a candidate early. A flap is a false alarm: a live member is declared dead.
 var errFlapped = errors.New("a healthy member was declared dead")
 
 // replayer simulates the incident of a question. It never scales the network down, because no formulas could
@@ -80,6 +81,7 @@ func (n *network) incidentLength(seed uint64) (time.Duration, error) {
 	var lastEnd time.Duration
 	hasBegun := make(map[int]bool) // the key is the number of a fault
 	for _, span := range timeline.Spans(endless) {
+		// A fault that repeats has several spans. Only its first span must begin during the incident.
 		isAfterIncident := until > 0 && span.At >= until
 		if isAfterIncident && !hasBegun[span.Number] {
 			return 0, problem.Usagef("fault %q begins after the incident has ended", n.question.Faults[span.Number]).
@@ -87,7 +89,7 @@ func (n *network) incidentLength(seed uint64) (time.Duration, error) {
 		}
 		hasBegun[span.Number] = true
 
-		if span.Until < 0 {
+		if span.Until == endless {
 			span.Until = span.At + endlessFaultTime
 		}
 		lastEnd = max(lastEnd, span.Until)
@@ -116,7 +118,7 @@ func (r *replayer) replay(ctx context.Context, s Settings, givesUp bool) (*Incid
 // simulate makes the runs of a replay. Each run outlasts the incident by one suspicion timeout, so that settings
 // cannot pass by only postponing a false alarm.
 func (r *replayer) simulate(ctx context.Context, s Settings, givesUp bool) (Simulation, []experiment.Run, error) {
-	what := "the incident"
+	what := "the incident" // names the runs; other settings are named by their changes, without the prefix "swim_"
 	if s != r.net.start {
 		prefix := fullName("")
 		what = strings.ReplaceAll(s.changeText(r.net.start), prefix, "")
@@ -141,9 +143,11 @@ func (r *replayer) simulate(ctx context.Context, s Settings, givesUp bool) (Simu
 // multiply one or more of four settings that Consul has, and are sorted with the least change first.
 func (n *network) remedies(base Settings) []Settings {
 	all := []Settings{base}
+
+	// add adds the remedy that multiplies the four settings of base by the given factors.
 	add := func(suspicion, interval, retransmit, fanout float64) {
 		s := base
-		s.Suspicion = scaleUp(s.Suspicion, suspicion, maxSuspicion)
+		s.Suspicion = scaleUp(s.Suspicion, suspicion, maxSuspicionMultiplier)
 		s.Fanout = scaleUp(s.Fanout, fanout, maxFanout)
 		s.Retransmit = scaleUp(s.Retransmit, retransmit, maxRetransmit)
 		intervalMS := scaleUp(int(s.Interval.Milliseconds()), interval, int(maxInterval.Milliseconds()))
@@ -181,7 +185,8 @@ func scaleUp(value int, factor float64, limit int) int {
 	return max(value, min(scaled, limit))
 }
 
-// searchIncident replays the incident, and sets Recommended to the first remedy that also meets the other goals.
+// searchIncident replays the incident, and sets Recommended to the first remedy that also meets the other goals. It
+// runs after the search for these goals, and starts from the result of that search.
 func (a *Advice) searchIncident(ctx context.Context, r *replayer, assess func(Settings) (Result, error)) (err error) {
 	n := r.net
 	base := a.final().Settings
@@ -198,10 +203,11 @@ func (a *Advice) searchIncident(ctx context.Context, r *replayer, assess func(Se
 
 	a.Recommended = nil
 	for _, s := range n.remedies(base) {
-		if s == n.start {
+		if s == n.start { // the starting point was replayed above
 			continue
 		}
-		if s != base && !a.Goals.areMetBy(n.model(s, n.nodes).predict()) {
+		mayMeetGoals := s == base || a.Goals.areMetBy(n.model(s, n.nodes).predict()) // base is known to meet them
+		if !mayMeetGoals {
 			continue
 		}
 

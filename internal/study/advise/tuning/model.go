@@ -16,7 +16,7 @@ type Prediction struct {
 	Packets         float64 `json:"packets"`          // per node and second
 }
 
-// pauseSurvival is the fraction of the pauses that must cause no false alarm for their length to count as survived.
+// A node counts as surviving pauses of some length if at least the fraction pauseSurvival of them cause no false alarm.
 const pauseSurvival = 0.95
 
 // model has the formulas for one combination of settings in a network. Its times are in seconds, and its rates are per
@@ -53,9 +53,12 @@ func (m model) predict() Prediction {
 	}
 }
 
-// confirmations is memberlist's number of confirmations that reduce a suspicion to its minimum.
+// confirmations returns how many other nodes must confirm a suspicion to reduce its timeout to the minimum. memberlist
+// wants 2 fewer than the suspicion multiplier, or none if the network has too few nodes for that.
 func (m model) confirmations() float64 {
-	if wanted := float64(m.Suspicion - 2); wanted > 0 && wanted <= m.nodes-2 {
+	wanted := float64(m.Suspicion - 2)
+	others := m.nodes - 2 // all nodes except the suspect and the node that suspects it
+	if wanted > 0 && wanted <= others {
 		return wanted
 	}
 	return 0
@@ -78,33 +81,42 @@ func (m model) maxSuspicion() float64 {
 // node sends half an interval after it gets the update, on average. Probes and their replies carry updates too.
 func (m model) spreadTime() float64 {
 	interval := min(m.GossipInterval.Seconds(), m.period)
-	fanout := m.arrival * interval * m.maxUpdatePackets()
+	fanout := m.arrival * interval * m.maxUpdatePackets() // the members that a node reaches per interval
 	rounds := math.Log(m.nodes)/math.Log1p(fanout) + math.Log(m.nodes)/fanout
 	return rounds * (interval/2 + m.net.meanLatency.Seconds())
 }
 
 // maxUpdatePackets returns the rate at which a node sends packets with updates, as long as it has updates to send.
 func (m model) maxUpdatePackets() float64 {
-	return min(float64(m.Fanout), m.nodes-1)/m.GossipInterval.Seconds() + 2/m.period
+	gossipPackets := min(float64(m.Fanout), m.nodes-1) / m.GossipInterval.Seconds()
+	return gossipPackets + m.probePackets()
 }
+
+// probePackets returns the rate of a node's direct probes and its replies to probes: one of each per period. Updates
+// are piggybacked on both.
+func (m model) probePackets() float64 { return 2 / m.period }
 
 // detectionTime returns the mean time from a crash until the last node has declared the crashed node dead. On average,
 // some node probes the crashed node after one period, and suspects it one period later. Each further period brings one
 // confirmation.
 func (m model) detectionTime() float64 {
 	spread := m.spreadTime()
-	confirmed := m.confirmations() * (m.period/m.arrival + spread/2)
-	suspicion := min(max(m.minSuspicion(), confirmed), m.maxSuspicion())
-	return 2*m.period + suspicion + spread
+	perConfirmation := m.period/m.arrival + spread/2 // a confirmation may be lost, and takes time to spread
+	untilConfirmed := m.confirmations() * perConfirmation
+
+	untilSuspected := 2 * m.period
+	suspicion := min(max(m.minSuspicion(), untilConfirmed), m.maxSuspicion())
+	return untilSuspected + suspicion + spread
 }
 
 // longestPause returns the longest pause after which a node's refutation still reaches all nodes in time. It assumes
 // that the node is probed just as it stops. If refutations miss nodes too often, it returns the longest pause that
 // causes no suspicion at all.
 func (m model) longestPause(missedRefutations float64) time.Duration {
-	pause := m.period - m.net.longestRoundTrip.Seconds()
+	pause := m.period - m.net.longestRoundTrip.Seconds() // the node still answers the probe within the period
 	if missedRefutations <= 1-pauseSurvival {
-		pause = max(pause, m.period+m.minSuspicion()-m.spreadTime())
+		refutable := m.period + m.minSuspicion() - m.spreadTime()
+		pause = max(pause, refutable)
 	}
 
 	d := seconds(max(pause, 0))
@@ -123,16 +135,24 @@ func (m model) suspicionRate() float64 {
 
 	// The other probes start after the timeout, and only the end of the period limits them.
 	rest := m.Interval - m.Timeout
+
+	// The probe over TCP takes two round trips, one to connect and one to ask, so a round trip must be shorter than
+	// rest/2. fastEnough is the fraction of the round trips that are. Answered adds the effect of loss. It gets a round
+	// trip that is short enough, because it would otherwise return 0 even if some round trips are fast.
+	fastEnough := fractionBelow(m.net.direct, rest/2)
 	tcp := link.TCP{
 		Loss:       1 - m.arrival,
 		ReturnLoss: 1 - m.arrival,
-		RoundTrip:  min(2*m.net.meanLatency, rest/2-1),
+		RoundTrip:  min(2*m.net.meanLatency, rest/2-time.Nanosecond),
 		Timeout:    rest,
 	}
-	tcpFails := 1 - tcp.Answered(rest)*fractionBelow(m.net.direct, rest/2) // connecting takes a round trip too
+	tcpFails := 1 - tcp.Answered(rest)*fastEnough
 
-	helperWaits := fractionBelow(m.net.direct, m.Timeout) // a helper gives up after the timeout
-	indirectFails := 1 - twoWay*twoWay*min(helperWaits, fractionBelow(m.net.indirect, rest))
+	// An indirect probe has four packets. The helper gives up after the timeout, and the prober after the period.
+	inTimeForHelper := fractionBelow(m.net.direct, m.Timeout)
+	inTimeForProber := fractionBelow(m.net.indirect, rest)
+	indirectFails := 1 - twoWay*twoWay*min(inTimeForHelper, inTimeForProber)
+
 	return directFails * tcpFails * math.Pow(indirectFails, m.helpers()) / m.period
 }
 
@@ -154,11 +174,14 @@ func (m model) updateRates(suspicions float64) (wanted, sent float64) {
 
 // missedRefutations returns the expected number of nodes that a refutation does not reach in time.
 func (m model) missedRefutations(suspicions float64) float64 {
+	// copies is how often each node sends the refutation before the suspicion ends.
 	copies := min(m.transmissions(), m.maxUpdatePackets()*m.maxSuspicion())
-	if wanted, sent := m.updateRates(suspicions); sent < wanted {
+	if wanted, sent := m.updateRates(suspicions); sent < wanted { // not all updates fit into the packets
 		copies *= sent / wanted
 	}
-	return (m.nodes - 1) * math.Exp(-copies*m.arrival)
+
+	getsNoCopy := math.Exp(-copies * m.arrival)
+	return (m.nodes - 1) * getsNoCopy
 }
 
 // staysUnrepaired returns the probability that a node which has missed a refutation exchanges member lists with no
@@ -168,20 +191,32 @@ func (m model) staysUnrepaired() float64 {
 		return 1
 	}
 
-	// memberlist multiplies the interval between exchanges in networks of more than 32 nodes.
-	interval := m.Sync.Seconds() * max(1, math.Floor(math.Log2(m.nodes-1))-3)
+	// memberlist multiplies the interval between exchanges: by 2 above 32 nodes, by 3 above 64 nodes, and so on.
+	factor := max(1, math.Floor(math.Log2(m.nodes-1))-3)
+	interval := m.Sync.Seconds() * factor
+
+	// In each interval, the node takes part in 2 exchanges on average: its own, and one that another node begins.
 	tcp := link.TCP{Loss: 1 - m.arrival, ReturnLoss: 1 - m.arrival, Timeout: m.TCPTimeout}
-	return math.Exp(-2 * tcp.Answered(seconds(m.maxSuspicion())) * m.maxSuspicion() / interval)
+	succeeds := tcp.Answered(seconds(m.maxSuspicion()))
+	exchanges := 2 * succeeds * m.maxSuspicion() / interval
+	return math.Exp(-exchanges)
 }
 
 // packetRate returns the rate of probes, indirect probes, their replies, and gossip.
 func (m model) packetRate(suspicions float64) float64 {
+	// A period has one direct probe. If that is unanswered, a probe over TCP follows, and each helper adds two
+	// requests: the node asks the helper, and the helper probes the member.
 	unanswered := 1 - m.arrival*m.arrival*fractionBelow(m.net.direct, m.Timeout)
-	probes := (1 + m.arrival) * (1 + unanswered*(1+2*m.helpers()*m.arrival)) / m.period
+	furtherRequests := 1 + 2*m.helpers()*m.arrival
+	requests := 1 + unanswered*furtherRequests
+	packetsPerRequest := 1 + m.arrival // a request that arrives gets a reply
+	probes := packetsPerRequest * requests / m.period
 
+	// A node gossips only while it has an update to send.
 	wanted, _ := m.updateRates(suspicions)
-	hasUpdates := -math.Expm1(-wanted / m.maxUpdatePackets()) // the probability that a node has an update to send
-	return probes + hasUpdates*(m.maxUpdatePackets()-2/m.period)
+	hasUpdates := -math.Expm1(-wanted / m.maxUpdatePackets()) // the probability that the node has one
+	gossipPackets := m.maxUpdatePackets() - m.probePackets()  // the probes are already counted
+	return probes + hasUpdates*gossipPackets
 }
 
 // seconds converts x seconds to a Duration of at most a year, so that a simulation can run that long.

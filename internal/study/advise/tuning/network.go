@@ -24,16 +24,16 @@ import (
 // network is the network of a question, with a sample of its latencies.
 type network struct {
 	question Question
-	sweep    *scenario.Sweep // the scenario of the starting point; it is never run
-	setup    *scenario.Setup // the setup of the only point in sweep
+	sweep    *scenario.Sweep // the scenario with the settings in start; only variants of it are run
+	setup    *scenario.Setup // the only setup in sweep
 	nodes    int
 	preset   Settings // the settings of the preset, without Question.Params
 	start    Settings // the starting point: the preset with Question.Params
 
 	meanLatency time.Duration // the mean one-way latency
 
-	// longestRoundTrip covers 99.9 % of the sampled round trips, and all round trips between two rows of a latency
-	// matrix. It is rounded up to milliseconds.
+	// longestRoundTrip is the 99.9th percentile of the sampled round trips, or the longest round trip in the latency
+	// matrix if that is longer. It is rounded up to milliseconds.
 	longestRoundTrip time.Duration
 
 	// direct and indirect are the sampled times of direct and indirect probes between random nodes, ascending.
@@ -157,8 +157,9 @@ func (n *network) sampleLatencies() {
 	slices.Sort(n.direct)
 	slices.Sort(n.indirect)
 
-	longest := max(n.direct[samples-samples/1000], longestInMatrix(n.setup.Links.Table))
-	n.meanLatency = sum / (2 * samples)
+	percentile999 := n.direct[samples-samples/1000]
+	longest := max(percentile999, longestInMatrix(n.setup.Links.Table))
+	n.meanLatency = sum / (2 * samples) // each sample is a round trip
 	n.longestRoundTrip = roundUp(longest, time.Millisecond)
 }
 
@@ -234,13 +235,15 @@ func (n *network) scaleZones(nodes int) string {
 	value := param.ByName(n.question.Network)["zone-sizes"]
 	zones := strings.Split(value, ",")
 
-	// Each zone gets one node and a share of the other nodes. Rounding the running sum keeps the errors from adding up.
-	scale := float64(nodes-len(zones)) / float64(n.nodes)
-	sum, taken := 0, 0
+	// Each zone gets one node, and its share of the spare nodes. The shares are differences of rounded running totals,
+	// so that rounding errors do not add up.
+	spareNodes := nodes - len(zones)
+	scale := float64(spareNodes) / float64(n.nodes)
+	totalSize, totalShare := 0, 0
 	for i, size := range n.setup.Topology.GroupSizes() {
-		sum += size
-		share := int(math.Round(float64(sum)*scale)) - taken
-		taken += share
+		totalSize += size
+		share := int(math.Round(float64(totalSize)*scale)) - totalShare
+		totalShare += share
 
 		prefix := zones[i][:strings.Index(zones[i], "=")+1] // "NAME=", or "" for a zone without a name
 		zones[i] = prefix + strconv.Itoa(1+share)

@@ -62,11 +62,13 @@ func Presets() (presets []scenario.Preset) {
 	return presets
 }
 
-// canStartFrom reports whether a preset models memberlist: it uses swim, and does not verify reports.
+// canStartFrom reports whether a preset models memberlist: it uses swim, and turns off swim_verify, with which nodes
+// would ask a member directly before they accept news about it.
 func canStartFrom(p scenario.Preset) bool {
 	return p.Flag("membership") == Membership() && param.ByName(p.Params)[fullName("verify")] == "false"
 }
 
+// fullName adds the membership's prefix to the name of a parameter: "interval" becomes "swim_interval".
 func fullName(name string) string { return swim.Membership.FullName(name) }
 
 // complete fills in the preset, gives the parameters their full names, and checks both.
@@ -111,7 +113,8 @@ func Params() (names []string) {
 func lookupParam(name string) (string, error) {
 	short, isOtherName := swim.Membership.OtherNames.Find(name)
 	if !isOtherName {
-		short = strings.TrimPrefix(name, fullName(""))
+		prefix := fullName("")
+		short = strings.TrimPrefix(name, prefix)
 	}
 	if slices.Contains(Params(), fullName(short)) {
 		return fullName(short), nil
@@ -158,12 +161,12 @@ func ParseRate(value string) (Rate, error) {
 	}
 
 	switch {
-	case len(parts) == 1:
+	case len(parts) == 1: // COUNT
 		return Rate{PerHour: count}, nil
-	case len(parts) == 2 && hours[parts[1]] > 0:
+	case len(parts) == 2 && hours[parts[1]] > 0: // COUNT/TIME, which is ambiguous
 		return Rate{}, fmt.Errorf("write %[1]s/cluster/%[2]s for all nodes together, or %[1]s/node/%[2]s for each node",
 			parts[0], parts[1])
-	case len(parts) == 3 && hours[parts[2]] > 0:
+	case len(parts) == 3 && hours[parts[2]] > 0: // COUNT/SCOPE/TIME
 		if isForAll, known := isNetwork[parts[1]]; known {
 			return Rate{PerHour: count / hours[parts[2]], IsNetwork: isForAll}, nil
 		}

@@ -69,25 +69,27 @@ func (a Advice) questionText() string {
 	return question + " Goal: " + strings.Join(goals, "; ") + "."
 }
 
+// writeChanges writes the conclusion, and a table of the changed settings if there are any.
 func (a Advice) writeChanges(page text.Page) {
 	switch {
 	case a.hasNoRemedy:
 		page.Printf("No setting helps against this incident.\n\n")
-		return
 	case !a.hasGoals() && len(a.Faults) == 0:
-		return
+	// The question asks for no recommendation.
 	case a.Recommended != nil && len(a.Changes) == 0:
 		page.Printf("Recommended: change nothing.\n\n")
-		return
 	case a.Recommended != nil:
 		page.Printf("Recommended: change %s.\n\n", text.Count(len(a.Changes), "setting"))
+		a.writeChangeTable(page)
 	case len(a.Changes) == 0:
 		page.Printf("Found no settings that meet the goal, or come closer than the starting point.\n\n")
-		return
 	default:
 		page.Printf("Found no settings that meet the goal. These come closest:\n\n")
+		a.writeChangeTable(page)
 	}
+}
 
+func (a Advice) writeChangeTable(page text.Page) {
 	var t text.Table
 	t.Row("PARAMETER", "MEMBERLIST", "CONSUL", "OLD", "NEW")
 	for _, c := range a.Changes {
@@ -108,6 +110,7 @@ func (a Advice) figures() *text.Table {
 
 	var t text.Table
 	t.Row(header...)
+
 	// row adds a row to the table, unless cell returns "" for all results.
 	row := func(name string, cell func(Result) string) {
 		cells := []string{name}
@@ -255,7 +258,7 @@ false alarms       q/T x m x the probability that nothing repairs the miss
 
 // timeText formats a time in milliseconds with about three significant digits.
 func timeText(ms float64) string {
-	if ms < 999.5 {
+	if ms < 999.5 { // a longer time would be rounded to 1000ms
 		return threeDigits(ms) + "ms"
 	}
 	return threeDigits(ms/1000) + "s"
@@ -276,6 +279,7 @@ func rateText(x float64) string {
 	return strconv.FormatFloat(x, 'g', 2, 64)
 }
 
+// countText formats a count, rounded up. A huge count gets an exponent.
 func countText(x float64) string {
 	if x >= 1e9 {
 		return strconv.FormatFloat(x, 'g', 2, 64)

@@ -16,17 +16,18 @@ type candidate struct {
 
 // The limits of the search.
 const (
-	minInterval       = 100 * time.Millisecond
-	maxInterval       = 90 * time.Second
-	minSuspicion      = 2
-	maxSuspicion      = 18
-	maxRetransmit     = 12
-	maxFanout         = 12
-	minGossipInterval = 100 * time.Millisecond // as in memberlist's settings for one machine
-	maxIndirect       = 8
+	minInterval            = 100 * time.Millisecond
+	maxInterval            = 90 * time.Second
+	minSuspicionMultiplier = 2
+	maxSuspicionMultiplier = 18
+	maxRetransmit          = 12
+	maxFanout              = 12
+	minGossipInterval      = 100 * time.Millisecond // as in memberlist's settings for one machine
+	maxIndirect            = 8
 )
 
-// lifeguardFrom is the least suspicion multiplier with which memberlist waits for confirmations.
+// lifeguardFrom is the least suspicion multiplier with which memberlist waits for other nodes to confirm a suspicion.
+// This mechanism is part of Lifeguard.
 const lifeguardFrom = 3
 
 // candidates returns the settings that the search considers, the least change first.
@@ -43,7 +44,7 @@ func (n *network) candidates() (all []*candidate) {
 	}
 
 	// The search never reduces the retransmissions or the indirect probes, and never slows gossip down.
-	suspicions := between(minSuspicion, maxSuspicion)
+	suspicions := between(minSuspicionMultiplier, maxSuspicionMultiplier)
 	retransmits := between(start.Retransmit, maxRetransmit)
 	gossipIntervals := slices.DeleteFunc([]time.Duration{2 * minGossipInterval, minGossipInterval},
 		func(d time.Duration) bool { return d > start.GossipInterval })
@@ -62,9 +63,10 @@ func (n *network) candidates() (all []*candidate) {
 	return all
 }
 
-// vary appends variants to the settings: for each combination, one copy per value that its field does not have yet.
+// vary returns the settings, followed by copies of them in which one field is changed. Each element gets a copy for
+// each of the values, except for the value that its field already has.
 func vary[T comparable](settings []Settings, field func(*Settings) *T, values []T) []Settings {
-	for _, s := range settings {
+	for _, s := range settings { // s is a copy, and the loop does not visit the appended elements
 		old := *field(&s)
 		for _, value := range values {
 			if value != old {
@@ -97,8 +99,8 @@ func intervals(given time.Duration) []time.Duration {
 }
 
 // timeoutFor returns the probe timeout for a period. It keeps the timeout of the starting point if that fits the round
-// trips and takes at most half of the period, or at most the same fraction as before. Otherwise it returns about half
-// of the period.
+// trips and is not too large a fraction of the period. The limit is one half, or the fraction at the starting point if
+// that is larger. Otherwise it returns about half of the period.
 func (n *network) timeoutFor(interval time.Duration) time.Duration {
 	s := n.start
 	maxFraction := max(0.5, s.Timeout.Seconds()/s.Interval.Seconds())
@@ -107,11 +109,14 @@ func (n *network) timeoutFor(interval time.Duration) time.Duration {
 		return s.Timeout
 	}
 
-	// Leave two round trips for an indirect probe. Round down, unless the timeout would then be too short.
-	longest := min(interval/2, interval-2*n.longestRoundTrip-time.Millisecond)
-	rounded := longest.Truncate(10 * time.Millisecond)
+	// The rest of the period must exceed the two round trips of an indirect probe, so leave a millisecond more.
+	maxTimeout := interval - 2*n.longestRoundTrip - time.Millisecond
+	timeout := min(interval/2, maxTimeout)
+
+	// Round down, unless the timeout would then be too short.
+	rounded := timeout.Truncate(10 * time.Millisecond)
 	if rounded <= n.longestRoundTrip {
-		return longest
+		return timeout
 	}
 	return rounded
 }
@@ -130,6 +135,7 @@ func rankOf(s, start Settings) (rank [4]float64) {
 		rank[1] = 1
 	}
 
+	// Indirect and Fanout may be 0, so they are adjusted to keep their ratios finite.
 	ratios := []float64{
 		float64(s.Interval) / float64(start.Interval),
 		float64(s.Timeout) / float64(start.Timeout),
@@ -152,7 +158,9 @@ func rankOf(s, start Settings) (rank [4]float64) {
 // shortfalls returns the factors by which a prediction misses the targets for the pause, the false alarms and the
 // detection time, in this order. The factor is 1 for a target that is met or not set.
 func (t Targets) shortfalls(p Prediction) [3]float64 {
-	pause := max(1, t.PauseMS/max(p.PauseMS, 1))
+	predictedPauseMS := max(p.PauseMS, 1) // avoids a division by 0
+	pause := max(1, t.PauseMS/predictedPauseMS)
+
 	alarms, detect := 1.0, 1.0
 	if t.FalseAlarms > 0 {
 		alarms = max(1, p.FalseAlarms/t.FalseAlarms)
@@ -181,16 +189,17 @@ func firstMeeting(candidates []*candidate, t Targets) (_ Settings, found bool) {
 func closest(candidates []*candidate, t Targets) Settings {
 	const tolerance = 1.1 // a gain of less than this factor is not worth a larger change
 
+	// For each goal in turn, keep only the candidates that come about as close as the best one.
 	candidates = slices.Clone(candidates)
 	for goal := range 3 {
 		shortfall := func(c *candidate) float64 { return t.shortfalls(c.predicted)[goal] }
 		best := slices.MinFunc(candidates, func(a, b *candidate) int { return cmp.Compare(shortfall(a), shortfall(b)) })
 
 		limit := shortfall(best)
-		if limit > 1 {
+		if limit > 1 { // if some candidate meets the goal, the others must meet it too
 			limit *= tolerance
 		}
 		candidates = slices.DeleteFunc(candidates, func(c *candidate) bool { return shortfall(c) > limit })
 	}
-	return candidates[0].Settings
+	return candidates[0].Settings // the least change
 }

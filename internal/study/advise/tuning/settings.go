@@ -16,8 +16,17 @@ import (
 
 // Settings are the parameters of swim that memberlist has too. Their JSON has the values as --param takes them.
 type Settings struct {
-	Interval, Timeout, GossipInterval, Sync, TCPTimeout   time.Duration
-	Indirect, Suspicion, SuspicionMax, Retransmit, Fanout int
+	Interval       time.Duration // the period: the time between two probes of a node
+	Timeout        time.Duration // how long a node waits for the reply to a direct probe
+	GossipInterval time.Duration
+	Sync           time.Duration // the time between exchanges of member lists; 0 for none
+	TCPTimeout     time.Duration
+
+	Indirect     int // the number of helpers for an indirect probe
+	Suspicion    int // the multiplier of the suspicion timeout
+	SuspicionMax int // the factor by which the timeout of an unconfirmed suspicion is longer
+	Retransmit   int // the multiplier of how often a node sends each update
+	Fanout       int // the number of members that a node gossips to per GossipInterval
 }
 
 // fields returns pointers to the durations and to the integers. The keys are the short names of their parameters.
@@ -113,7 +122,8 @@ func (s Settings) changeText(old Settings) string {
 	return text.And(changes)
 }
 
-// consulConfig returns a block in HCL with the changes that Consul can make, or "" if there are none.
+// consulConfig returns a block in HCL with the changes that Consul can make, or "" if there are none. pool is the name
+// of the block: gossip_lan or gossip_wan.
 func consulConfig(pool string, changes []Change) string {
 	var lines strings.Builder
 	for _, c := range changes {

@@ -67,6 +67,7 @@ func Run(ctx context.Context, q Question, o Options) (a Advice, err error) {
 		}
 	}
 
+	// assess predicts what settings achieve, simulates them, and compares the result with the goals.
 	assess := func(s Settings) (r Result, err error) {
 		r = Result{Settings: s, Fits: n.fits(s), Predicted: n.model(s, n.nodes).predict()}
 		if !o.Theory {
@@ -135,12 +136,14 @@ func (a *Advice) search(candidates []*candidate, assess func(Settings) (Result, 
 		return r, err
 	}
 
+	// The targets begin as the goals. After each failed check they become stricter, which selects another candidate.
 	targets := a.Goals
 	for range maxAttempts {
 		s, found := firstMeeting(candidates, targets)
 		if !found {
 			break
 		}
+
 		r, err := assessOnce(s)
 		if err != nil || r.acceptable() {
 			a.Recommended = &r
@@ -177,6 +180,7 @@ func (a Advice) final() Result {
 
 // describeChanges sets Changes, ConsulConfig and Warnings.
 func (a *Advice) describeChanges() error {
+	// Consul has one block of settings for a LAN and one for a WAN, each with its own defaults.
 	pool, preset := "gossip_lan", DefaultPreset
 	if a.Preset == "consul-wan" {
 		pool, preset = "gossip_wan", a.Preset
@@ -198,6 +202,7 @@ func (a *Advice) describeChanges() error {
 		a.Warnings = append(a.Warnings, fmt.Sprintf("With a suspicion multiplier below %d, memberlist waits for no "+
 			"confirmations, so one overloaded node can get healthy members declared dead.", lifeguardFrom))
 	}
+	// Only a refutation lets a node survive a pause that is longer than the period; see model.longestPause.
 	if a.final().Predicted.PauseMS <= text.Milliseconds(final.Interval) {
 		a.Warnings = append(a.Warnings, "Refutations often fail to reach all nodes in time, so any pause that causes "+
 			"a suspicion risks a false alarm. More retransmissions (swim_retransmit) reduce that risk.")
@@ -256,6 +261,7 @@ func (a Advice) Err() error {
 
 // achievable describes what the settings in Closest achieve, with one phrase for each goal that is set.
 func (a Advice) achievable() (phrases []string) {
+	// A simulation of the whole network overrides a prediction that was too optimistic.
 	r := a.Closest
 	detect, alarms, pause := r.Predicted.DetectMS, r.Predicted.FalseAlarms, r.Predicted.PauseMS
 	if c := r.Check; c != nil && c.Nodes == a.Nodes {

@@ -79,6 +79,8 @@ func (r *Result) judge(t Targets, nodes int) {
 		alarms.shown = c.Idle.FalseAlarmsHigh <= t.FalseAlarms
 		alarms.refuted = c.Idle.FalseAlarms > t.FalseAlarms
 
+		// If the simulated pause is shorter than both the goal and the prediction, the predicted pause has failed; see
+		// longestSurvivedPause.
 		pause.shown = c.Pause.passed() && c.Pause.PauseMS >= t.PauseMS
 		pause.refuted = !c.Pause.passed() || c.Pause.PauseMS < min(t.PauseMS, c.Predicted.PauseMS)
 	}
@@ -95,19 +97,19 @@ func (r Result) detectScale() float64 { return r.Predicted.DetectMS / r.Check.Pr
 
 // tighten returns the targets for the next search, after a check has failed although its prediction met the targets.
 // Each missed target becomes stricter than that prediction, by at least as much as the check fell short.
-func (r Result) tighten(search, goals Targets) Targets {
-	const margin = 0.97
+func (r Result) tighten(targets, goals Targets) Targets {
+	const margin = 0.97 // makes the target for the detection time another 3 % stricter
 	p, c := r.Predicted, r.Check
 	if r.Verdicts.Detect == Missed {
 		simulatedMS := c.Crash.MeanMS * r.detectScale()
-		search.DetectMS = p.DetectMS * margin * min(1, goals.DetectMS/simulatedMS)
+		targets.DetectMS = p.DetectMS * margin * min(1, goals.DetectMS/simulatedMS)
 	}
 	if r.Verdicts.FalseAlarms == Missed {
 		const minRate = 1e-30 // 0 would mean no goal
-		search.FalseAlarms = max(minRate, p.FalseAlarms*goals.FalseAlarms/c.Idle.FalseAlarmsHigh)
+		targets.FalseAlarms = max(minRate, p.FalseAlarms*goals.FalseAlarms/c.Idle.FalseAlarmsHigh)
 	}
 	if r.Verdicts.Pause == Missed {
-		search.PauseMS = p.PauseMS / shorterPause
+		targets.PauseMS = p.PauseMS / shorterPause
 	}
-	return search
+	return targets
 }
