@@ -6,7 +6,8 @@ import "math"
 // a single line in such a dense picture, and curves are only noise.
 const maxBentEdges = 600
 
-// An edge passes under a node if it comes closer to the node's center than this multiple of the radius.
+// An edge passes under a node if it comes closer to the node's center than a multiple of the radius, the clearance.
+// Straight and bent edges have different clearances.
 const (
 	straightClearance = 0.9
 	bentClearance     = 1.15
@@ -19,11 +20,11 @@ func (s *scene) bendEdges(points []point) {
 		return
 	}
 
-	widest := 0.0
+	largestRadius := 0.0
 	for _, n := range s.nodes {
-		widest = max(widest, n.radius)
+		largestRadius = max(largestRadius, n.radius)
 	}
-	grid := newPointGrid(points, widest+2*s.edgeWidth)
+	grid := newPointGrid(points, largestRadius+2*s.edgeWidth)
 
 	var blocked []int
 	for k, e := range s.edges {
@@ -41,9 +42,10 @@ func (s *scene) bendEdges(points []point) {
 	}
 }
 
-// bendAround returns the edge with the smallest bend that avoids all nodes. If no bend does, it returns the bend that
-// passes under the fewest nodes, or the straight edge if no bend is better. Of two equal bends, it prefers the bend
-// toward the middle of the picture. unit is the smallest distance between two nodes.
+// bendAround returns the edge with the smallest bend that avoids all nodes. If every bend passes under some node, it
+// returns the version of the edge that passes under the fewest, which may be the straight edge. Of two equal bends, it
+// prefers the bend toward the middle of the picture. The bends are multiples of unit, the smallest distance between
+// two nodes.
 func (s *scene) bendAround(grid *pointGrid, straight edge, unit float64) edge {
 	best := straight
 	fewest := s.countNodesUnder(grid, straight, straightClearance)
@@ -76,14 +78,16 @@ func (s *scene) bend(e edge, amount float64) (bent edge, ok bool) {
 	middle := a.between(b)
 	toCenter := point{s.width / 2, s.height / 2}.minus(middle)
 	normal := point{-along.y, along.x}.times(1 / along.length())
-	if normal.dot(toCenter) < -1e-6 {
+	if normal.dot(toCenter) < -1e-6 { // for an edge through the center, a rounding error must not choose the side
 		normal = normal.times(-1)
 	}
 
 	apex := middle.plus(normal.times(amount))
-	if min(apex.x, apex.y, s.width-apex.x, s.height-apex.y) < margin/2 {
+	toBorder := min(apex.x, apex.y, s.width-apex.x, s.height-apex.y)
+	if toBorder < margin/2 {
 		return e, false
 	}
+
 	e.bent = true
 	e.control = middle.plus(normal.times(2 * amount)) // a quadratic curve gets halfway to its control point
 	return e, true
@@ -93,7 +97,8 @@ func (s *scene) bend(e edge, amount float64) (bent edge, ok bool) {
 // closer to its center than clearance times its radius.
 func (s *scene) countNodesUnder(grid *pointGrid, e edge, clearance float64) int {
 	a, b := s.nodes[e.a].at, s.nodes[e.b].at
-	steps := int(math.Ceil(a.distance(b) / (0.5 * grid.cell)))
+	stepLength := 0.5 * grid.cell // the edge is tested at points that are about this far apart
+	steps := int(math.Ceil(a.distance(b) / stepLength))
 
 	count := 0
 	lastCounted := -1 // several consecutive steps can be under the same node

@@ -12,12 +12,11 @@ const (
 	margin         = 28.0 // the space around the picture
 	maxCanvasWidth = 1600
 
-	// maxRadius is the radius of a node if there is room. The radius is also at most nodeShare of the smallest
-	// distance between two nodes, which keeps circles apart, and spacingShare of the mean spacing, which keeps edges
-	// visible.
+	// The radius of a node is the least of three bounds. The mean spacing is the side of the square that each node
+	// would have to itself.
 	maxRadius    = 19.0
-	nodeShare    = 0.36
-	spacingShare = 0.17
+	nodeShare    = 0.36 // a fraction of the smallest distance between two nodes; it keeps circles apart
+	spacingShare = 0.17 // a fraction of the mean spacing; it keeps edges visible
 
 	// maxAspect and minAspect bound the ratio of the picture's height to its width.
 	maxAspect, minAspect = 1.05, 0.16
@@ -34,7 +33,8 @@ func (s *scene) fit(points []point) []point {
 	if s.named {
 		s.width = math.Round(min(maxCanvasWidth, namedCanvas*s.width))
 	}
-	s.titleSize = 17 * min(1.8, max(0.7, s.width/640))
+	titleScale := min(1.8, max(0.7, s.width/640)) // the title grows with the canvas
+	s.titleSize = 17 * titleScale
 
 	// The centers of the nodes get an area below the header.
 	border := margin + maxRadius
@@ -48,9 +48,13 @@ func (s *scene) fit(points []point) []point {
 	extent := high.minus(low)
 	areaHeight, scale := areaWidth*0.3, 1.0 // the values for a single node
 	if extent.x > 0 || extent.y > 0 {
-		aspect := extent.y / max(extent.x, 1e-9)
+		const tiny = 1e-9 // avoids a division by 0 if all points are in one row or one column
+		aspect := extent.y / max(extent.x, tiny)
 		areaHeight = areaWidth * min(maxAspect, max(minAspect, aspect))
-		scale = min(maxScale, areaWidth/max(extent.x, 1e-9), areaHeight/max(extent.y, 1e-9))
+
+		scaleByWidth := areaWidth / max(extent.x, tiny)
+		scaleByHeight := areaHeight / max(extent.y, tiny)
+		scale = min(maxScale, scaleByWidth, scaleByHeight)
 	}
 	s.height = math.Round(top + areaHeight + border)
 
@@ -83,7 +87,7 @@ func (s *scene) growHubs(g *topology.Graph, points []point) {
 
 	meanDegree := 2 * float64(g.EdgeCount()) / float64(g.Len())
 	base := s.nodes[0].radius
-	grid := newPointGrid(points, 5*base)
+	grid := newPointGrid(points, 5*base) // 5 exceeds maxFactor/maxShare, so no node farther away limits a radius
 	for i := range s.nodes {
 		n := &s.nodes[i]
 		factor := math.Sqrt(float64(g.Degree(i)) / max(meanDegree, 1))
@@ -105,11 +109,15 @@ func (s *scene) styleEdges(points []point) {
 	}
 	density := length / (s.width * s.height) // 1/density is the mean distance between two lines
 
-	thinnest := max(0.6, 1.1-0.1*math.Log2(float64(len(points))/8))
-	s.edgeWidth = min(1.8, max(thinnest, 0.035/max(density, 1e-9)))
+	// The least width is 1.1 for 8 nodes, and 0.1 less for each doubling of the nodes.
+	doublings := math.Log2(float64(len(points)) / 8)
+	thinnest := max(0.6, 1.1-0.1*doublings)
+	wantedWidth := 0.035 / max(density, 1e-9) // with this width, the edges cover 3.5 % of the canvas
+	s.edgeWidth = min(1.8, max(thinnest, wantedWidth))
 
 	coverage := max(density*s.edgeWidth, 1e-9) // about the fraction of the canvas that edges cover
-	s.edgeOpacity = min(0.75, max(0.05, 0.24*math.Pow(coverage, -0.6)))
+	wantedOpacity := 0.24 * math.Pow(coverage, -0.6)
+	s.edgeOpacity = min(0.75, max(0.05, wantedOpacity))
 }
 
 // boldWidth returns the width of the edges over which a node first received the message.
@@ -131,6 +139,7 @@ const (
 func (s *scene) labelSize() float64 {
 	size := maxFontSize
 	for _, n := range s.nodes {
+		// The corners of the label may reach 90 % of the radius. width and halfDiagonal are for a font size of 1.
 		width := digitWidth * float64(len(strconv.Itoa(n.id)))
 		halfDiagonal := math.Hypot(width, digitHeight) / 2
 		size = min(size, 0.9*n.radius/halfDiagonal)
@@ -141,7 +150,8 @@ func (s *scene) labelSize() float64 {
 	return size
 }
 
-// header returns the lines of the title, the subtitle and the legend, from the top. It returns at least one line.
+// header returns the lines of the title, the subtitle and the legend, from the top. If all are blank, it returns
+// one empty line, because headerBottom needs a last line.
 func (s *scene) header() []line {
 	title, subtitle := s.headings()
 	titleAt := point{margin, margin + 0.75*s.titleSize}

@@ -60,10 +60,11 @@ type Series struct {
 	Keys []string // a value for each of Chart.Keys
 	X, Y []float64
 
-	// Low and High are the ends of the band around the curve at each X; nil for none.
+	// Low and High are the ends of the band around the curve at each X; nil for none. They are y values, unless Apart
+	// is set.
 	Low, High []float64
 
-	// Apart says that the points are not joined. Low and High are then the ends of horizontal error bars.
+	// Apart says that the points are not joined. Low and High are then x values: the ends of horizontal error bars.
 	Apart bool
 }
 
@@ -71,9 +72,10 @@ const (
 	// maxSeries limits the curves of a chart. There are twelve colors, and each is used at most twice.
 	maxSeries = 24
 
-	// maxFinite is the largest value that counts as finite. Values below 1/maxFinite count as 0. So
+	// maxFinite is the largest value that counts as finite, and nearlyZero the largest that counts as 0. So
 	// differences and ratios of two values cannot overflow.
-	maxFinite = 1e100
+	maxFinite  = 1e100
+	nearlyZero = 1 / maxFinite
 )
 
 // DrawChart writes a chart. The same chart gives the same bytes.
@@ -113,8 +115,9 @@ func (c Chart) check() error {
 	}
 
 	x, y := c.drawnValues()
+	hasPoint := len(c.X.rangeValues(x)) > 0 && len(c.Y.rangeValues(y)) > 0
 	switch {
-	case len(c.X.scaled(x)) > 0 && len(c.Y.scaled(y)) > 0:
+	case hasPoint:
 		return nil
 	case c.X.Log || c.Y.Log:
 		return fmt.Errorf("cannot draw a chart without a finite point; a logarithmic axis also needs " +
@@ -145,9 +148,9 @@ func (s Series) check(index int) error {
 // canShow reports whether v can be drawn on an axis of this kind, whatever its ends are.
 func (a Axis) canShow(v float64) bool { return finite(v) && (!a.Log || v >= 0) }
 
-// scaled returns the values that determine the ends of the axis. A logarithmic axis ignores the zeros.
-func (a Axis) scaled(values []float64) []float64 {
-	return slices.DeleteFunc(slices.Clone(values), func(v float64) bool { return a.Log && v <= 1/maxFinite })
+// rangeValues returns the values that determine the ends of the axis. A logarithmic axis ignores the zeros.
+func (a Axis) rangeValues(values []float64) []float64 {
+	return slices.DeleteFunc(slices.Clone(values), func(v float64) bool { return a.Log && v <= nearlyZero })
 }
 
 // finite reports whether v can be drawn.

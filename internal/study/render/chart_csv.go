@@ -48,6 +48,7 @@ func (c Chart) columns() []string {
 	return slices.Insert(own, 2, keys...) // after "curve" and "label"
 }
 
+// drawnSeries returns the series of the chart, or those of all its panels if it has panels.
 func (c Chart) drawnSeries() (all []Series) {
 	if c.Panels == nil {
 		return c.Series
@@ -70,6 +71,7 @@ func (a Axis) nameAt(v float64) string {
 	return ""
 }
 
+// cell formats values[k]. It returns "" if there are no values, or if that value is not finite.
 func cell(values []float64, k int) string {
 	if values == nil || !finite(values[k]) {
 		return ""

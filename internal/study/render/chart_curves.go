@@ -68,10 +68,13 @@ func segments(n int, join bool, pointAt func(k int) (curvePoint, bool)) [][]curv
 	return all
 }
 
-// thinOut removes the points of a line that are too close to the previous remaining point to be seen.
+// farAway returns a point that is infinitely far from all points of a figure.
+func farAway() point { return point{math.Inf(-1), 0} }
+
+// thinOut removes each point of a line that is so close to the last kept point that it makes no visible difference.
 func thinOut(line []point) []point {
 	const near = 0.2
-	last := point{math.Inf(-1), 0}
+	last := farAway()
 	return slices.DeleteFunc(line, func(at point) bool {
 		if at.distance(last) < near {
 			return true
@@ -81,18 +84,14 @@ func thinOut(line []point) []point {
 	})
 }
 
-// drawBand returns the band of a series as translucent areas. A point without neighbors gets a vertical error bar
-// instead, and the points of a series with Apart get horizontal bars.
+// drawBand returns the shapes for Low and High of a series. For a series with Apart, these are horizontal error bars.
+// Otherwise they are translucent areas, and a vertical error bar for each point without neighbors.
 func (p plot) drawBand(s Series, style curveStyle) []shape {
-	var all []shape
-	for k := range s.Low {
-		if s.Apart && s.Low[k] < s.High[k] {
-			y := p.y.place(s.Y[k])
-			left, right := p.x.place(s.Low[k]), p.x.place(s.High[k])
-			all = append(all, p.drawBar(point{left, y}, point{right, y}, style))
-		}
+	if s.Apart {
+		return p.drawHorizontalBars(s, style)
 	}
 
+	var all []shape
 	for _, segment := range p.band(s) {
 		if len(segment) == 1 {
 			c := segment[0]
@@ -118,6 +117,18 @@ func (p plot) drawBand(s Series, style curveStyle) []shape {
 	return all
 }
 
+// drawHorizontalBars returns the error bars of a series with Apart.
+func (p plot) drawHorizontalBars(s Series, style curveStyle) (bars []shape) {
+	for k := range s.Low {
+		if s.Low[k] < s.High[k] {
+			y := p.y.place(s.Y[k])
+			left, right := p.x.place(s.Low[k]), p.x.place(s.High[k])
+			bars = append(bars, p.drawBar(point{left, y}, point{right, y}, style))
+		}
+	}
+	return bars
+}
+
 // drawBar returns an error bar between two places in the plot.
 func (p plot) drawBar(low, high point, style curveStyle) shape {
 	low, high = p.on(low), p.on(high)
@@ -141,7 +152,7 @@ func (p plot) drawBar(low, high point, style curveStyle) shape {
 func (p plot) drawCurve(s Series, style curveStyle) shape {
 	curve := shape{class: "curve", title: s.Name, stroke: paint{style.color, 1}, width: curveWidth, dash: style.dash}
 	for _, segment := range p.curve(s) {
-		if len(segment) == 1 {
+		if len(segment) == 1 { // drawMarks shows a point without neighbors
 			continue
 		}
 		var line []point
@@ -160,7 +171,7 @@ const (
 )
 
 // drawMarks returns the markers of a series. If markPoints is true, it marks all points, or as many as there is room
-// for. Otherwise it marks only the points without neighbors, and a few others if the style is sparse.
+// for. Otherwise it marks only the points without neighbors, and a few others if style.alwaysMarked is set.
 func (p plot) drawMarks(s Series, style curveStyle, markPoints bool) []shape {
 	minGap := 0.0
 	switch {
@@ -171,14 +182,15 @@ func (p plot) drawMarks(s Series, style curveStyle, markPoints bool) []shape {
 	}
 
 	var all []shape
-	last := point{math.Inf(-1), 0}
+	last := farAway() // the position of the last marker
 	for _, segment := range p.curve(s) {
 		isAlone := len(segment) == 1
 		if !markPoints && !isAlone {
-			if !style.sparse {
+			if !style.alwaysMarked {
 				continue
 			}
-			last = p.on(segment[0].middle()) // no marker at the start, where many curves meet
+			// Many curves meet at the start, so treat the first point as if it had a marker already.
+			last = p.on(segment[0].middle())
 		}
 
 		for _, c := range segment {

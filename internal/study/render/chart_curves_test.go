@@ -99,7 +99,7 @@ func TestLoneBandIsABar(t *testing.T) {
 		return len(p.drawBand(s, style)[0].paths)
 	}
 	assert.Equal(t, 3, bar(0.4, 0.6), "a line and two caps")
-	p.y = scale{axis: Axis{Log: true}, low: 0.1, high: 1, zero: true}
+	p.y = scale{axis: Axis{Log: true}, low: 0.1, high: 1, showsZero: true}
 	assert.Equal(t, 3, bar(0, 0.6), "also where the low end is 0")
 }
 

@@ -2,7 +2,7 @@ package render
 
 // This file decides how large the plot of a chart is.
 
-// spacing holds the distances between the parts of a chart, in units.
+// spacing holds the distances between the parts of a chart, in units of the layout; see Size.scale.
 type spacing struct {
 	margin   float64 // the space around the chart
 	labelGap float64 // the space between the tick labels and the label of their axis
@@ -13,7 +13,7 @@ type spacing struct {
 	rowHeight float64 // the height of a row of the legend
 
 	panelTitle   float64 // the height of the title of a panel
-	band         float64 // the height of the row of a band
+	band         float64 // the height of the row that a Band has above the subplots
 	subplotTitle float64 // the height of the title of a subplot
 	subplotGap   float64 // the space below a subplot
 }
@@ -64,7 +64,8 @@ func (c Chart) plotHeightAt(share float64) float64 {
 	if c.Panels != nil {
 		return c.panelsHeight(share * subplotHeight)
 	}
-	return max(share*plotHeight, 1.4*tickSize*float64(len(c.Y.Names)))
+	namesHeight := 1.4 * tickSize * float64(len(c.Y.Names)) // each name on the y axis needs a line
+	return max(share*plotHeight, namesHeight)
 }
 
 // fit sizes the plot so that the figure has the chart's Size. The figure is larger if the plot would fall below its
@@ -80,6 +81,7 @@ func fit(c Chart, m textMeasurer) *chartLayout {
 	wantedWidth, wantedHeight := c.Size.inUnits()
 	width, height := wantedWidth, wantedHeight
 	for step := 0; ; step++ {
+		// The plot grows by as much as the figure is too small, or shrinks by as much as it is too large.
 		l := measure(c, m, width, height)
 		nextWidth := max(minPlotWidth, width+wantedWidth-l.figure.width)
 		nextHeight := max(c.plotHeightAt(minShare), height+wantedHeight-l.figure.height)

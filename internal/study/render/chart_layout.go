@@ -122,39 +122,54 @@ func (l *chartLayout) xLabelsHaveRoom() bool {
 // measureWidth sets the horizontal positions of the plot, the legend and the texts, and the width of the figure.
 func (l *chartLayout) measureWidth() {
 	p := &l.plot
-	widest := 0.0 // the width of the widest tick label of the y axis
+
+	// The label of the y axis is turned, so its height takes up width.
+	yLabel := line{text: l.chart.Y.Label, size: axisLabelSize, color: titleColor(), anchor: middle, upward: true}
+	l.yLabel = l.measurer.wrap(yLabel, p.height+2*(l.margin+topGap))
+	yLabelWidth := l.yLabel.height(l.labelGap + axisLabelSize)
+	p.at.x = l.margin + yLabelWidth + l.widestYTick() + tickGap + tickLength
+
+	plotRight := p.at.x + p.width
+	tickPadding := l.xTickOverhang() + l.margin/2 // the space that the tick labels need to the right of the plot
+	l.figure.width = plotRight + max(l.margin+topGap, tickPadding)
+
+	// The texts and a legend below the plot are as wide as the plot. In a chart with a Size, they need the whole width.
+	l.textLeft = p.at.x
+	textRight := plotRight
+	if l.chart.isSized() {
+		l.textLeft = l.margin
+		textRight = l.figure.width - l.margin
+	}
+
+	l.legend = newLegend(l.chart, l.measurer, textRight-l.textLeft, p.height)
+	legendWidth, _ := l.legend.size()
+	if l.legend.below {
+		centered := p.at.x + (p.width-legendWidth)/2
+		l.legendAt.x = min(centered, textRight-legendWidth)
+	} else if legendWidth > 0 {
+		l.legendAt.x = textRight + max(1.5*l.margin, tickPadding)
+		l.figure.width = l.legendAt.x + legendWidth + l.margin
+	}
+}
+
+// widestYTick returns the width of the widest tick label of all y axes.
+func (l *chartLayout) widestYTick() (widest float64) {
 	for _, y := range l.yScales() {
 		for _, t := range y.ticks {
 			widest = max(widest, l.measurer.labelWidth(t.label, tickSize))
 		}
 	}
-	overhang := 0.0 // how far the tick labels of the x axis reach beyond its right end
+	return widest
+}
+
+// xTickOverhang returns how far the tick labels of the x axis reach beyond its right end.
+func (l *chartLayout) xTickOverhang() (overhang float64) {
+	p := &l.plot
 	for _, t := range p.x.ticks {
 		labelEnd := p.x.place(t.at)*p.width + l.measurer.labelWidth(t.label, tickSize)/2
 		overhang = max(overhang, labelEnd-p.width)
 	}
-
-	yLabel := line{text: l.chart.Y.Label, size: axisLabelSize, color: titleColor(), anchor: middle, upward: true}
-	l.yLabel = l.measurer.wrap(yLabel, p.height+2*(l.margin+topGap))
-	p.at.x = l.margin + l.yLabel.height(l.labelGap+axisLabelSize) + widest + tickGap + tickLength
-	right := p.at.x + p.width
-	l.figure.width = right + max(l.margin+topGap, overhang+l.margin/2)
-
-	l.textLeft = p.at.x
-	if l.chart.isSized() { // the texts and the legend need the whole width
-		l.textLeft = l.margin
-		right = l.figure.width - l.margin
-	}
-
-	l.legend = newLegend(l.chart, l.measurer, right-l.textLeft, p.height)
-	legendWidth, _ := l.legend.size()
-	if l.legend.below {
-		centered := p.at.x + (p.width-legendWidth)/2
-		l.legendAt.x = min(centered, right-legendWidth)
-	} else if legendWidth > 0 {
-		l.legendAt.x = right + max(1.5*l.margin, overhang+l.margin/2)
-		l.figure.width = l.legendAt.x + legendWidth + l.margin
-	}
+	return overhang
 }
 
 // topGap is the padding above the plot, into which the highest tick label extends.
@@ -169,10 +184,14 @@ func (l *chartLayout) measureHeight() {
 	l.caption = m.wrap(line{text: c.Caption, size: captionSize, color: subtitleColor()}, maxWidth)
 	l.xLabel = m.wrap(line{text: c.X.Label, size: axisLabelSize, color: titleColor(), anchor: middle}, l.plot.width)
 
-	top := l.margin + topGap + l.title.height(1.5*chartTitleSize) + l.subtitle.height(1.6*chartSubtitleSize)
-	bottom := top + l.plot.height + tickLength + tickGap + tickSize + l.xLabel.height(l.labelGap+axisLabelSize)
-	l.plot.at.y = top
-	l.legendAt.y = top
+	titleHeight := l.title.height(1.5 * chartTitleSize)
+	subtitleHeight := l.subtitle.height(1.6 * chartSubtitleSize)
+	l.plot.at.y = l.margin + topGap + titleHeight + subtitleHeight
+
+	// bottom is the lower edge of the parts that have been placed so far.
+	tickLabelsBottom := l.plot.at.y + l.plot.height + tickLength + tickGap + tickSize
+	bottom := tickLabelsBottom + l.xLabel.height(l.labelGap+axisLabelSize)
+	l.legendAt.y = l.plot.at.y
 	if l.legend.below {
 		_, legendHeight := l.legend.size()
 		l.legendAt.y = bottom + l.legendGap
@@ -246,8 +265,8 @@ func (l *chartLayout) drawAxes() {
 			}
 		}
 
-		// The break after 0 on a logarithmic axis is a white gap between two short strokes.
-		if side.zero {
+		// A logarithmic axis that shows 0 has a break after it: a white gap between two short strokes.
+		if side.showsZero {
 			at := corner.plus(side.along.times(breakPlace))
 			halfBreak := point{side.outward.y, side.outward.x}.times(2.5) // a vector along the axis
 			from, to := at.minus(halfBreak), at.plus(halfBreak)
@@ -297,7 +316,8 @@ func (l *chartLayout) describe() {
 		strings.Join(names, ", "), l.plot.x.description("x"), l.plot.y.description("y"))
 }
 
-// description describes the axis with the given name for screen readers.
+// description describes the axis with the given name for screen readers, like "x axis (time) from 0 to 5" or
+// "y axis, logarithmic, with 0 and from 1 to 100".
 func (s scale) description(name string) string {
 	description := name + " axis"
 	if strings.TrimSpace(s.axis.Label) != "" {
@@ -306,16 +326,13 @@ func (s scale) description(name string) string {
 	if s.axis.Log {
 		description += ", logarithmic,"
 	}
-	if s.zero {
+	if s.showsZero {
 		description += " with 0 and"
 	}
 
 	if marks := s.axis.Marks; marks != nil {
 		return description + " from " + marks[0].Label + " to " + marks[len(marks)-1].Label
 	}
-	unit := 1.0
-	if s.axis.Percent {
-		unit = 100
-	}
-	return description + fmt.Sprintf(" from %.6g to %.6g", unit*s.low, unit*s.high)
+	factor := s.axis.labelFactor()
+	return description + fmt.Sprintf(" from %.6g to %.6g", factor*s.low, factor*s.high)
 }

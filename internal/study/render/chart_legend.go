@@ -8,39 +8,43 @@ import (
 // A curveStyle distinguishes a curve from the others in two ways. The first is its color. The second is its markers
 // if the chart marks points, and otherwise its dashes.
 type curveStyle struct {
-	color  RGB
-	dash   []float64
-	marker marker
-	hollow bool // the markers are not filled
-	sparse bool // the curve has a few markers even if the chart does not mark points
+	color        RGB
+	dash         []float64
+	marker       marker
+	hollow       bool // the markers are not filled
+	alwaysMarked bool // the curve has a few markers even if the chart does not mark points
 }
 
 const (
 	curveWidth   = 1.8
 	markerRadius = 3.6
-	styles       = 12 // how many curves differ in color
+	curveColors  = 12 // how many curves differ in color
 )
 
 // styleOf returns the style of the curve with the given index. The first eight curves have the hues of the palette,
-// but with a darker yellow, because a yellow line on white is hard to see. The next four have darker hues. Only six
-// dash patterns are easy to tell apart, so the second six curves also have markers.
+// but with a darker yellow, because a yellow line on white is hard to see. The next four have darker hues. Then the
+// colors repeat. There are six shapes of markers, so the markers of every second set of six curves are hollow.
 func styleOf(index int, markPoints bool) curveStyle {
 	const dark = 2 * paletteSize // the first color group with darkened hues; see Color
-	groups := [styles]int{0, 5, 2, 3, 1, 4, 7, dark + 6, dark, dark + 5, dark + 2, dark + 3}
+	groups := [curveColors]int{0, 5, 2, 3, 1, 4, 7, dark + 6, dark, dark + 5, dark + 2, dark + 3}
 	dashes := [...][]float64{nil, {7, 3}, {2, 2.4}, {8, 2.6, 2, 2.6}, {13, 4}, {8, 2.4, 2, 2.4, 2, 2.4}}
 
-	colorCycle := index / styles // how often all colors have been used before
-	markerCycle := index / int(markers)
+	colorCycle := index / curveColors // how often all colors have been used before
+	isSecondSix := (index/int(markerCount))%2 == 1
 	s := curveStyle{
-		color:  Color(groups[index%styles]),
-		marker: marker(index % int(markers)),
-		hollow: markerCycle%2 == 1,
+		color:  Color(groups[index%curveColors]),
+		marker: marker(index % int(markerCount)),
+		hollow: isSecondSix,
 	}
+
 	if markPoints {
+		// The markers tell the curves apart. Dashes are needed only when colors and markers repeat.
 		s.dash = dashes[colorCycle%len(dashes)]
 	} else {
+		// Only six dash patterns are easy to tell apart, so the second six curves also have markers. Adding colorCycle
+		// gives a repeated color another pattern.
 		s.dash = dashes[(index+colorCycle)%len(dashes)]
-		s.sparse = s.hollow
+		s.alwaysMarked = isSecondSix
 	}
 	return s
 }
@@ -53,8 +57,8 @@ func (c Chart) style(index int) curveStyle {
 		return styleOf(index, c.Points)
 	}
 
-	s := styleOf(index, false)
-	s.sparse = len(c.Series) > fewCurves
+	s := styleOf(index, false) // the style for a chart without marked points has the dashes
+	s.alwaysMarked = len(c.Series) > fewCurves
 	for s.color.luminance() > maxLuminance {
 		s.color = s.color.mix(black(), 0.05)
 	}
@@ -71,7 +75,7 @@ const (
 	diamond
 	triangleDown // a triangle on its tip
 	cross
-	markers // the number of shapes
+	markerCount // the number of shapes
 )
 
 // outline returns the corners of the marker around a point.
@@ -170,29 +174,36 @@ func newLegend(c Chart, m textMeasurer, width, height float64) legend {
 	}
 	l.columnWidth = sampleWidth + l.sampleGap + widest + l.columnGap
 
+	// The measured widths allow for a wider font. A chart with a Size is meant for print, where no font is substituted,
+	// so its columns can do without that allowance.
 	neededWidth := l.columnWidth
-	if c.isSized() { // such a chart is meant for print, where no wider font is substituted
-		neededWidth -= widest - widest/widerFont
+	if c.isSized() {
+		allowance := widest - widest/widerFont
+		neededWidth -= allowance
 	}
 	maxColumns := max(1, int((width+l.columnGap)/neededWidth))
 
 	n := len(l.names)
 	fitsOneRow := n <= maxInOneRow && n <= maxColumns
-	lacksRoomBeside := widest > maxBeside || l.rowTop(n) > height
+	oneColumnHeight := l.rowTop(n) // l.columns is still 1
+	lacksRoomBeside := widest > maxBeside || oneColumnHeight > height
 	l.below = fitsOneRow || lacksRoomBeside || c.isSized()
 	if l.below {
-		rows := (n + maxColumns - 1) / maxColumns
-		l.columns = (n + rows - 1) / rows // four names become two and two, not three and one
+		rows := divideUp(n, maxColumns)
+		l.columns = divideUp(n, rows) // four names become two and two, not three and one
 		l.columnWidth = min(l.columnWidth, (width+l.columnGap)/float64(l.columns))
 	}
 	return l
 }
 
+// divideUp returns a/b, rounded up.
+func divideUp(a, b int) int { return (a + b - 1) / b }
+
 func (l legend) size() (width, height float64) {
 	if len(l.names) == 0 {
 		return 0, 0
 	}
-	rows := (len(l.names) + l.columns - 1) / l.columns
+	rows := divideUp(len(l.names), l.columns)
 	return float64(l.columns)*l.columnWidth - l.columnGap, l.rowTop(rows)
 }
 
@@ -200,7 +211,7 @@ func (l legend) size() (width, height float64) {
 func (l legend) rowTop(row int) (top float64) {
 	namesAbove := l.names[:min(row*l.columns, len(l.names))]
 	for names := range slices.Chunk(namesAbove, l.columns) {
-		extra := 0.0
+		extra := 0.0 // the additional height for names that are wrapped
 		for _, name := range names {
 			extra = max(extra, name.extraHeight())
 		}
@@ -247,7 +258,7 @@ func (l legend) sample(index int, left, right point) (shapes []shape) {
 			dash:   style.dash,
 		})
 	}
-	if l.chart.Points || style.sparse || !isJoined {
+	if l.chart.Points || style.alwaysMarked || !isJoined {
 		mark := style.mark(left.between(right), "")
 		mark.class = "sample"
 		shapes = append(shapes, mark)

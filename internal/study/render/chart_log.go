@@ -16,6 +16,7 @@ func (c *Chart) FitLogAxes() (notes []string) {
 	return append(notes, c.Y.fitLog("y", y)...)
 }
 
+// fitLog is FitLogAxes for one axis, whose name is "x" or "y".
 func (a *Axis) fitLog(name string, values []float64) (notes []string) {
 	if !a.Log {
 		return nil
@@ -25,7 +26,7 @@ func (a *Axis) fitLog(name string, values []float64) (notes []string) {
 	for _, v := range values {
 		if v < 0 {
 			negatives++
-		} else if v <= 1/maxFinite {
+		} else if v <= nearlyZero {
 			zeros++
 		}
 	}

@@ -10,7 +10,7 @@ type Panel struct {
 	Plots []Subplot
 }
 
-// A Band marks some intervals of the x axis.
+// A Band marks some intervals of the x axis. It is not related to the band around a curve.
 type Band struct {
 	Label     string
 	Intervals [][2]float64
@@ -32,7 +32,7 @@ const (
 // labels below the last subplot.
 func (c Chart) panelsHeight(subplot float64) float64 {
 	s := c.spacing()
-	height := -s.subplotGap
+	height := -s.subplotGap // the loop adds a gap below each subplot, but the last subplot has none
 	for n, p := range c.Panels {
 		if p.Title != "" {
 			height += s.panelTitle
@@ -58,7 +58,8 @@ func (c Chart) bandRows(n int) []Band {
 func (l *chartLayout) subplotHeight() float64 {
 	c := l.chart
 	subplots := len(c.Panels) * len(c.Panels[0].Plots)
-	return (l.plot.height - c.panelsHeight(0)) / float64(subplots)
+	titlesAndGaps := c.panelsHeight(0)
+	return (l.plot.height - titlesAndGaps) / float64(subplots)
 }
 
 // yScales returns the y axis of the plot. For a chart with panels, it returns one axis for each subplot of a panel.
@@ -70,6 +71,7 @@ func (l *chartLayout) yScales() (scales []scale) {
 	}
 
 	for i := range c.Panels[0].Plots {
+		// The axis is that of a chart with the series of subplot i from all panels.
 		zeroToOne := Series{X: []float64{0, 1}, Y: []float64{0, 1}}
 		together := Chart{Y: c.Y, Series: []Series{zeroToOne}}
 		for _, p := range c.Panels {

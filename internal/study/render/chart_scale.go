@@ -11,7 +11,7 @@ type scale struct {
 	low, high float64 // the ends of the axis
 	minStep   float64 // the smallest step between ticks: 1 if all values are whole numbers, else 0
 	ticks     []tick
-	zero      bool // the axis is logarithmic, and begins with 0 and a break
+	showsZero bool // the axis is logarithmic, and begins with 0 and a break
 
 	isUnlabeled bool // the ticks have no labels, because a plot further down has them
 }
@@ -26,8 +26,8 @@ const (
 // place returns the place of v: 0 at the low end, 1 at the high end. The axis must be able to show v.
 func (s scale) place(v float64) float64 {
 	first := 0.0 // the place of the low end
-	if s.zero {
-		if v <= 1/maxFinite {
+	if s.showsZero {
+		if v <= nearlyZero {
 			return zeroPlace
 		}
 		first = lowPlace
@@ -51,8 +51,8 @@ func newXScale(c Chart, most int) scale {
 		minStep = 0
 	}
 
-	scaled := c.X.scaled(x)
-	low, high := slices.Min(scaled), slices.Max(scaled)
+	inRange := c.X.rangeValues(x)
+	low, high := slices.Min(inRange), slices.Max(inRange)
 	isSingleValue := low == high
 	fromZero := low == 0 && !c.Points
 	low, high = c.X.separateEnds(low, high, fromZero)
@@ -72,14 +72,14 @@ func newXScale(c Chart, most int) scale {
 		}
 	}
 
-	showsZero := len(scaled) < len(x)
+	showsZero := len(inRange) < len(x) // only a logarithmic axis leaves values out: its zeros
 	return c.X.scale(low, high, most, minStep, showsZero)
 }
 
 // newYScale returns a y axis with about most tick intervals. The axis ends at ticks, and includes 0 if the data come
 // near to it.
 func newYScale(c Chart, most int) scale {
-	if n := len(c.Y.Names); n > 0 {
+	if n := len(c.Y.Names); n > 0 { // the names are at 1 to n, with half a step of margin
 		return c.Y.scale(0.5, float64(n)+0.5, most, 0, false)
 	}
 	if c.Shares && !c.Y.Log {
@@ -87,18 +87,18 @@ func newYScale(c Chart, most int) scale {
 	}
 
 	_, y := c.drawnValues()
-	scaled := c.Y.scaled(y)
-	low, high := c.Y.separateEnds(slices.Min(scaled), slices.Max(scaled), true)
+	inRange := c.Y.rangeValues(y)
+	low, high := c.Y.separateEnds(slices.Min(inRange), slices.Max(inRange), true)
 	if c.Y.Log {
 		low, high = extendLog(low, high)
 	} else {
-		if low != 0 && c.marked() { // markers and ends of bars are hard to see on the x axis
+		if low != 0 && c.marked() { // keep markers and ends of bars off the x axis, where they are hard to see
 			low -= 0.03 * (high - low)
 		}
 		low, high = extendLinear(low, high, most)
 	}
 
-	showsZero := len(scaled) < len(y)
+	showsZero := len(inRange) < len(y) // only a logarithmic axis leaves values out: its zeros
 	return c.Y.scale(low, high, most, 0, showsZero)
 }
 
@@ -137,7 +137,7 @@ func (c Chart) drawnValues() (x, y []float64) {
 // moves them apart. Otherwise, if fromZero is set and 0 is near, it moves one end to 0.
 func (a Axis) separateEnds(low, high float64, fromZero bool) (float64, float64) {
 	size := max(math.Abs(low), math.Abs(high))
-	isZero := size < 1/maxFinite
+	isZero := size < nearlyZero
 	isSingleValue := isZero || high-low <= minRelativeLength*size
 	if isSingleValue {
 		center := (low + high) / 2
@@ -188,14 +188,13 @@ func extendLinear(low, high float64, most int) (float64, float64) {
 	return timesPower(first*digit, power), timesPower(last*digit, power)
 }
 
-// extendLog moves the ends outward: to powers of ten if these are near, else to 1, 2 or 5 times a power of
-// ten.
+// extendLog moves the ends outward: to powers of ten if these are near, else to 1, 2 or 5 times a power of ten.
 func extendLog(low, high float64) (float64, float64) {
 	near := max(0.16, 0.25*math.Log10(high/low)) // in decades
-	below := math.Pow10(int(math.Floor(math.Log10(low) + 1e-9)))
-	above := math.Pow10(int(math.Ceil(math.Log10(high) - 1e-9)))
+	below := math.Pow10(int(math.Floor(math.Log10(low) + logSlack)))
+	above := math.Pow10(int(math.Ceil(math.Log10(high) - logSlack)))
 	if math.Log10(low/below) > near {
-		below = 1 / timesPower(niceStep(1/low)) // niceStep rounds up, so the reciprocals round down
+		below = 1 / timesPower(niceStep(1/low)) // niceStep only rounds up; rounding 1/low up rounds low down
 	}
 	if math.Log10(above/high) > near {
 		above = timesPower(niceStep(high))
@@ -203,19 +202,26 @@ func extendLog(low, high float64) (float64, float64) {
 	return below, above
 }
 
-// scale returns a scale from low to high with about most tick intervals. See the type scale for minStep and zero.
-func (a Axis) scale(low, high float64, most int, minStep float64, zero bool) scale {
-	s := scale{axis: a, low: low, high: high, minStep: minStep, zero: zero}
+// scale returns a scale from low to high with about most tick intervals. The other arguments set the fields of the
+// same names.
+func (a Axis) scale(low, high float64, most int, minStep float64, showsZero bool) scale {
+	s := scale{axis: a, low: low, high: high, minStep: minStep, showsZero: showsZero}
 	s.setTicks(most)
 	return s
 }
 
+// labelFactor returns the factor from a value to the number in its label.
+func (a Axis) labelFactor() float64 {
+	if a.Percent {
+		return 100
+	}
+	return 1
+}
+
 // setTicks sets the ticks of the axis. The argument most limits the labeled ticks, but may be slightly exceeded.
 func (s *scale) setTicks(most int) {
-	factor := 1.0
-	if s.axis.Percent {
-		factor = 100
-	}
+	// The ticks are chosen for the numbers in the labels, and then converted back to values.
+	factor := s.axis.labelFactor()
 	if s.axis.Log {
 		s.ticks = logTicks(factor*s.low, factor*s.high, most)
 	} else {
@@ -239,13 +245,13 @@ func (s *scale) setTicks(most int) {
 		}
 	}
 
-	if s.zero {
+	if s.showsZero {
 		s.ticks = append([]tick{{at: 0, label: "0"}}, s.ticks...)
 	}
 }
 
-// spacedMarks returns the marks that lie on the axis, thinned out so that they are about 1/most of the axis or more
-// apart. It prefers the first and the last mark.
+// spacedMarks returns the marks that lie on the axis, thinned out so that their distance is at least about 1/most of
+// the axis. It keeps the first mark, and drops the marks that are too close to the last mark.
 func (s *scale) spacedMarks(most int) (ticks []tick) {
 	marks := slices.DeleteFunc(slices.Clone(s.axis.Marks), func(m Mark) bool { return m.At < s.low || m.At > s.high })
 	isApart := func(from, to float64) bool { return s.place(to)-s.place(from) >= 0.9/float64(most) }

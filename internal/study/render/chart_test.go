@@ -259,18 +259,18 @@ func TestStylesDiffer(t *testing.T) {
 		for i := range maxSeries {
 			s := styleOf(i, points)
 			form := fmt.Sprint(s.dash)
-			if points || s.sparse {
+			if points || s.alwaysMarked {
 				form += fmt.Sprint(s.marker, s.hollow)
 			}
-			if i < styles {
+			if i < curveColors {
 				colors[s.color] = true
 				forms[form] = true
 			}
 			both[s.color.String()+form] = true
 			assert.Greater(t, contrast(s.color, RGB{0xFF, 0xFF, 0xFF}), 2.0, "curve %d on white", i)
 		}
-		assert.Len(t, colors, styles)
-		assert.Len(t, forms, styles)
+		assert.Len(t, colors, curveColors)
+		assert.Len(t, forms, curveColors)
 		assert.Len(t, both, maxSeries)
 	}
 }

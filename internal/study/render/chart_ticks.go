@@ -20,7 +20,7 @@ type tick struct {
 func niceStep(least float64) (digit float64, power int) {
 	power = int(math.Floor(math.Log10(least)))
 	for _, digit = range [...]float64{1, 2, 5} {
-		if timesPower(digit, power) >= least*(1-1e-9) {
+		if timesPower(digit, power) >= least*(1-1e-9) { // tolerates a rounding error in least
 			return digit, power
 		}
 	}
@@ -39,6 +39,10 @@ func timesPower(v float64, power int) float64 {
 // stepSlack is the rounding error that is tolerated at the ends of a linear axis, as a fraction of a step.
 const stepSlack = 1e-6
 
+// logSlack is the rounding error that is tolerated in a logarithm. It keeps a power of ten from being assigned to the
+// neighboring decade.
+const logSlack = 1e-9
+
 // linearTicks returns at most most+1 ticks from low to high, at the multiples of a nice step that is not below
 // minStep.
 func linearTicks(low, high float64, most int, minStep float64) []tick {
@@ -47,7 +51,8 @@ func linearTicks(low, high float64, most int, minStep float64) []tick {
 
 	var ticks []tick
 	largest := 0.0
-	for i := math.Ceil(low/step - stepSlack); i <= high/step+stepSlack && len(ticks) <= most; i++ {
+	first, last := math.Ceil(low/step-stepSlack), high/step+stepSlack // in steps
+	for i := first; i <= last && len(ticks) <= most; i++ {
 		at := timesPower(i*digit, power)
 		ticks = append(ticks, tick{at: at})
 		largest = max(largest, math.Abs(at))
@@ -67,10 +72,10 @@ func linearLabel(v, largest float64, power int) string {
 		return "0"
 	}
 
-	leading := int(math.Floor(math.Log10(largest) + 1e-9)) // the power of ten of the largest number's first digit
+	leading := int(math.Floor(math.Log10(largest) + logSlack)) // the power of ten of the largest number's first digit
 	isShort := leading >= -3 && leading < 6
 	canUsePrefix := leading > 0 && leading < 12
-	needsAllDigits := canUsePrefix && leading-power > 4
+	needsAllDigits := canUsePrefix && leading-power > 4 // the step is so fine that a prefix would shorten little
 	if isShort || needsAllDigits {
 		return withCommas(v, max(0, -power))
 	}
@@ -148,14 +153,15 @@ func logTicks(low, high float64, most int) []tick {
 		}
 	}
 
+	// The axis should have at least 3 labels, and not many more than most.
 	switch {
 	case len(decades) >= 3 && len(decades) <= most+1:
 		return append(logLabels(decades), betweenDecades...)
-	case len(decades) >= 3:
+	case len(decades) >= 3: // too many decades to label all
 		return labelSomeDecades(decades, most)
 	case len(nice) >= 3 && len(nice) <= most+2:
 		return append(logLabels(nice), betweenNice...)
-	case len(decades) == 2:
+	case len(decades) == 2: // too many nice ticks, so two labels must do
 		return append(logLabels(decades), betweenDecades...)
 	}
 	return linearTicks(low, high, most, 0)
@@ -182,6 +188,7 @@ func labelSomeDecades(decades []tick, most int) []tick {
 // logLabels sets the labels of the ticks, all in the same notation: as ordinary numbers, or as powers of ten if any
 // label would be long.
 func logLabels(ticks []tick) []tick {
+	// Plain labels go from 0.001 to 100,000. The lower limit is a little less, because of rounding errors.
 	isLong := func(t tick) bool { return t.at <= 0.9e-3 || t.at >= 2e5 }
 	plain := !slices.ContainsFunc(ticks, isLong)
 
@@ -206,6 +213,6 @@ func logLabels(ticks []tick) []tick {
 
 // scientific splits a number with one significant digit into that digit and a power of ten.
 func scientific(v float64) (digit, power int) {
-	power = int(math.Floor(math.Log10(v) + 1e-9))
+	power = int(math.Floor(math.Log10(v) + logSlack))
 	return int(math.Round(timesPower(v, -power))), power
 }

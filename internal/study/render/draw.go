@@ -75,6 +75,7 @@ func Draw(w io.Writer, g *topology.Graph, format Format, opts Options) error {
 	return nil
 }
 
+// check reports an error if the graph cannot be drawn with these options.
 func check(g *topology.Graph, opts Options) error {
 	n := g.Len()
 	switch {
@@ -100,12 +101,12 @@ func Positions(g *topology.Graph, opts Options, size float64) (x, y []float64, e
 	in := input{g, opts}
 	points := choose(in).place(in)
 	low, high := bounds(points)
-	middle := low.plus(high).times(0.5)
+	center := low.plus(high).times(0.5)
 	extent := high.minus(low)
-	scale := size / max(extent.x, extent.y, 1e-9)
+	scale := size / max(extent.x, extent.y, 1e-9) // a single node has no extent
 
 	for _, p := range points {
-		p = p.minus(middle).times(scale)
+		p = p.minus(center).times(scale)
 		x = append(x, math.Round(p.x))
 		y = append(y, math.Round(p.y))
 	}

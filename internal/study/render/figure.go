@@ -119,7 +119,7 @@ const (
 	end
 )
 
-// share returns the fraction of the line's width that comes before line.at.
+// share returns the fraction of the line's width that comes before line.at: 0, 0.5 or 1.
 func (a anchor) share() float64 { return float64(a) / 2 }
 
 // cut shortens a text that must stay on one line to the width room, and ends it with an ellipsis. Line breaks and tabs
@@ -144,7 +144,8 @@ func (m textMeasurer) cut(l line, room float64) line {
 // The size of an exponent and its height above the baseline, both relative to the font size.
 const raisedSize, raise = 0.72, 0.4
 
-// label returns the lines for a tick's label, with the position and the style of l. An exponent is a second line.
+// label returns the lines for a tick's label, with the position and the style of l. If the text has a ^, the exponent
+// after it becomes a second, raised line.
 func (m textMeasurer) label(text string, l line) []line {
 	base, exponent, hasExponent := strings.Cut(text, "^")
 	l.text = base
@@ -152,11 +153,13 @@ func (m textMeasurer) label(text string, l line) []line {
 		return []line{l}
 	}
 
-	// The two parts are anchored where they meet, so that they stay together in any font.
+	// The base ends and the exponent starts at the same x, so that they stay together in any font. Move l.at from the
+	// anchor of the whole label to that x. Dividing by widerFont takes back the allowance that m.width adds.
 	above := line{text: exponent, size: raisedSize * l.size, color: l.color}
 	baseWidth := m.width(l)
 	totalWidth := baseWidth + m.width(above)
-	l.at.x += (baseWidth - l.anchor.share()*totalWidth) / widerFont
+	beforeAnchor := l.anchor.share() * totalWidth
+	l.at.x += (baseWidth - beforeAnchor) / widerFont
 	l.anchor = end
 	above.at = point{l.at.x, l.at.y - raise*l.size}
 	return []line{l, above}

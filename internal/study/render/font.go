@@ -44,12 +44,12 @@ var newTextMeasurer = sync.OnceValues(func() (m textMeasurer, err error) {
 
 // advance returns the width of a character relative to the font size, and whether the font has the character.
 func (m textMeasurer) advance(buffer *sfnt.Buffer, r rune, bold bool) (width float64, found bool) {
-	const size = 2048
+	const size = 2048                       // a large font size, because GlyphAdvance rounds its result
 	if unicode.IsControl(r) || r > 0xFFFF { // fpdf supports only 16-bit characters
 		return 0, false
 	}
 	glyph, err := m[bold].GlyphIndex(buffer, r)
-	if err != nil || glyph == 0 {
+	if err != nil || glyph == 0 { // glyph 0 stands for all missing characters
 		return 0, false
 	}
 
@@ -102,6 +102,8 @@ func (f *figure) fitToFont() error {
 	var missing []rune // the characters that the font lacks, in the order of their first use
 	isListed := make(map[rune]bool)
 	hasHebrew := false
+
+	// replace returns the character to draw for r, and collects the reasons for warnings.
 	replace := func(r rune, bold bool) rune {
 		if isInvisible(r) {
 			return -1 // strings.Map drops the character

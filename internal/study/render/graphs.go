@@ -74,9 +74,11 @@ func walk(g *topology.Graph, start int) []int {
 	return order
 }
 
-// distances sets hops to the number of hops from start to every node, or to -1 if there is no path. It returns the
-// nodes that it reached, nearest first, reusing the memory of queue. gonum's traverse.BreadthFirst would take ten to
-// twenty times as long, which is more than all the rest of a drawing.
+// distances sets hops[i] to the number of hops from start to node i, or to -1 if there is no path. It returns the
+// nodes that it reached, nearest first, in the memory of queue.
+//
+// It does not use gonum's traverse.BreadthFirst, which is ten to twenty times slower and would take more time than all
+// the rest of a drawing.
 func distances(g *topology.Graph, start int, hops []int32, queue []int32) []int32 {
 	for i := range hops {
 		hops[i] = -1

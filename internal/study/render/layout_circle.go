@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// maxSmallWorldRing is the largest small world that is drawn as a ring with chords. With more nodes the
-// chords would fill the circle, and the force layout shows more.
+// maxSmallWorldRing is the number of nodes in the largest small-world graph that is drawn as a ring with chords. With
+// more nodes the chords would fill the circle, and the force layout shows more.
 const maxSmallWorldRing = 64
 
 func isSmall(in input) bool { return in.graph.Len() <= maxSmallWorldRing }

@@ -18,10 +18,10 @@ func columns(groups []int) [][]int {
 
 // placeColumns puts each partition in a column of its own.
 //
-// In a Turán graph, nodes in different columns are always neighbors. If all columns were at the same
-// height, edges would run through the nodes in between. So every other column is lowered by a quarter of a
-// row. If there are more columns than rows, the columns are taller toward the middle instead, because no
-// straight line meets an arch in three points.
+// In a Turán graph, nodes in different columns are always neighbors. If all columns were at the same height, edges
+// would run through the nodes in between. So every second column is lowered by a quarter of a row. If there are more
+// columns than rows, each row is bent into an arch instead. A straight edge meets an arch in at most two points, so it
+// misses the other nodes of that row.
 func placeColumns(in input) []point {
 	all := columns(in.Groups)
 	rows := 0
@@ -49,12 +49,13 @@ func placeColumns(in input) []point {
 func arched(in input, all [][]int, rows int) []point {
 	points := make([]point, in.graph.Len())
 	last := float64(len(all) - 1)
-	arch := 0.4 * last / float64(rows)
+	arch := 0.4 * last / float64(rows) // the top row rises by 40 % of the picture's width
 	for c, column := range all {
 		t := float64(c) / last
 		stretch := 1 + arch*4*t*(1-t) // 1 at the sides, and 1+arch in the middle
 		for k, i := range column {
-			points[i] = point{float64(c), -float64(rows-k) * stretch}
+			rowsFromBottom := float64(rows - k)
+			points[i] = point{float64(c), -rowsFromBottom * stretch} // y grows downward
 		}
 	}
 	return points

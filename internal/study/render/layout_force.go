@@ -34,7 +34,7 @@ func meanEdge(in input, points []point) float64 {
 			sum += p.distance(points[j])
 		}
 	}
-	return sum / float64(2*in.graph.EdgeCount())
+	return sum / float64(2*in.graph.EdgeCount()) // the sum has each edge twice, once from each end
 }
 
 // alignToX rotates the points about their center until they extend most along the x axis. Then it mirrors them so
@@ -87,7 +87,8 @@ func separate(points []point, edgeLength float64) {
 	low, high := bounds(points)
 	size := high.minus(low)
 
-	// A long thin graph has hardly any area. With a minimum for each side, its edge length decides what is too close.
+	// A long thin graph has hardly any area, so its mean spacing would be tiny, and no points would be pushed apart.
+	// Each side therefore counts as at least a quarter of the longer side.
 	minSide := max(size.x, size.y) / 4
 	area := max(size.x, minSide) * max(size.y, minSide)
 	meanSpacing := math.Sqrt(area / float64(len(points)))
@@ -119,7 +120,7 @@ func pushApart(points []point, want float64) (moved bool) {
 			}
 			apart := points[i].minus(points[j])
 			length := apart.length()
-			if length >= want*0.999 {
+			if length >= want*0.999 { // a pair that was just moved must not count again because of rounding
 				return
 			}
 
@@ -129,7 +130,7 @@ func pushApart(points []point, want float64) (moved bool) {
 				apart = polar(tiny, float64(i)+2*float64(j))
 				length = tiny
 			}
-			shift := apart.times((want - length) / (2 * length))
+			shift := apart.times((want - length) / (2 * length)) // each point moves half of the missing distance
 			points[i] = points[i].plus(shift)
 			points[j] = points[j].minus(shift)
 		})

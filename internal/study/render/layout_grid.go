@@ -8,7 +8,7 @@ func isLattice(in input) bool {
 	return 2*explained >= in.graph.EdgeCount()
 }
 
-// placeGrid puts the nodes in rows, in the order of their numbers (see lattice). Missing numbers leave gaps. Edges
+// placeGrid puts each node into its cell of the grid (see lattice). Cells without a node leave gaps. Edges
 // that do not join neighbors on the grid, such as the closing edges of a torus and the random edges of an imperfect
 // grid, are later bent around the nodes in between.
 func placeGrid(in input) []point {
@@ -21,11 +21,12 @@ func placeGrid(in input) []point {
 	return points
 }
 
-// lattice finds the numbering of the nodes on the grid, which goes row by row from 0, and the width of a row. It also
-// counts the explained edges: those that join neighbors on the grid.
+// lattice finds out how the nodes lie on a grid whose cells are numbered row by row from 0. number returns the cell of
+// the node with index i, and width is the number of cells in a row. An edge is explained if it joins neighboring cells,
+// and explained counts these edges.
 //
-// The numbers follow the node IDs, or the indexes if these explain more edges. IDs fit if the network has lost nodes,
-// and indexes fit if the IDs had gaps before the grid was made.
+// The cells follow the node IDs, or the node indexes if that explains more edges. IDs are right if the network has lost
+// nodes, and indexes are right if the IDs had gaps before the grid was made.
 func lattice(in input) (number func(i int) int, width, explained int) {
 	byID := func(i int) int { return in.graph.ID(i) - 1 }
 	byIndex := func(i int) int { return i }
@@ -70,9 +71,9 @@ func rowWidth(in input, number func(i int) int) (width, explained int) {
 		}
 	}
 
-	explained = count[1]
+	explained = count[1] // the edges within rows
 	if width > 1 {
-		explained += count[width]
+		explained += count[width] // the edges within columns
 	}
 	return width, explained
 }
@@ -89,7 +90,8 @@ func arePaths(in input) bool {
 			return false
 		}
 	}
-	return g.EdgeCount() == g.Len()-len(components(g))
+	hasNoCycle := g.EdgeCount() == g.Len()-len(components(g)) // a tree has one edge fewer than nodes
+	return hasNoCycle
 }
 
 // placeLine places a path, beginning at the end with the lower index.
@@ -103,7 +105,7 @@ func placeLine(in input) []point {
 	n := g.Len()
 	columns := n
 	if n > maxStraightLine {
-		columns = int(math.Ceil(1.2 * math.Sqrt(float64(n))))
+		columns = int(math.Ceil(1.2 * math.Sqrt(float64(n)))) // a little wider than a square
 	}
 
 	points := make([]point, n)

@@ -40,8 +40,8 @@ func shells(in input) [][]int {
 	return rings
 }
 
-// shellRadius returns the radius of ring r. Rings are one unit apart; the first is a little farther from
-// the middle, because the hubs inside are drawn larger.
+// shellRadius returns the radius of ring r. Ring 0 is the node in the middle. The rings are one unit apart, except that
+// ring 1 is farther from the middle, because the hubs there are drawn larger.
 func shellRadius(r int) float64 {
 	if r == 0 {
 		return 0
@@ -66,6 +66,7 @@ func orderRing(in input, points []point, ring []int, radius float64) {
 	slices.SortStableFunc(ring, func(a, b int) int { return cmp.Compare(direction[a], direction[b]) })
 
 	// Turn the ring by the mean angle between each node's evenly spaced slot and the direction of its neighbors.
+	// The mean of angles is the direction of the sum of their unit vectors.
 	var turn point
 	for k, i := range ring {
 		slot := 2 * math.Pi * float64(k) / float64(len(ring))

@@ -16,7 +16,8 @@ const maxLayeredLeaves = 32
 func areTrees(in input) bool {
 	g := in.graph
 	parts := components(g)
-	if g.EdgeCount() != g.Len()-len(parts) {
+	hasCycle := g.EdgeCount() != g.Len()-len(parts) // a tree has one edge fewer than nodes
+	if hasCycle {
 		return false
 	}
 
@@ -33,7 +34,8 @@ func areTrees(in input) bool {
 				leaves++
 			}
 		}
-		if depth > 3*leaves+2 {
+		isTooNarrow := depth > 3*leaves+2 // the picture is about as wide as the tree has leaves
+		if isTooNarrow {
 			return false
 		}
 	}
@@ -54,7 +56,8 @@ func placeTree(in input) []point {
 	}
 
 	maxDepth := max(1, slices.Max(depth))
-	layerHeight := min(2, max(1, 0.7*float64(leaves)/float64(maxDepth)))
+	wantedHeight := 0.7 * float64(leaves) // 70 % of the picture's width
+	layerHeight := min(2, max(1, wantedHeight/float64(maxDepth)))
 	for i := range points {
 		points[i] = point{across[i], layerHeight * float64(depth[i])}
 	}
@@ -66,6 +69,7 @@ func placeTree(in input) []point {
 func measureTree(g *topology.Graph) (across []float64, depth []int, leaves int) {
 	order, parent, depth := traverseTree(g)
 
+	// Number the leaves from left to right.
 	across = make([]float64, g.Len())
 	for _, i := range order {
 		children := g.Degree(i)

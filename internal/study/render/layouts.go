@@ -23,10 +23,11 @@ type layout struct {
 	// input gives the same points.
 	place func(in input) []point
 
-	sized bool // a node's area grows with its degree
+	growsHubs bool // a node's area grows with its degree
 }
 
-// input is what a layout can use. Under byComponent, the graph is one component, and only the option Seed is set.
+// input is what a layout can use. If byComponent has split the graph, the layout gets one component, and Seed is the
+// only option that is set.
 type input struct {
 	graph *topology.Graph
 	Options
@@ -38,7 +39,7 @@ func layouts() []layout {
 	return []layout{
 		{name: "circle", kinds: []string{"circular", "full"}, recognizes: isCircle, place: placeCircle},
 		{name: "circle", kinds: []string{"smallworld"}, fits: isSmall, place: placeCircle},
-		{name: "shells", kinds: []string{"powerlaw"}, place: placeShells, sized: true},
+		{name: "shells", kinds: []string{"powerlaw"}, place: placeShells, growsHubs: true},
 		{name: "columns", kinds: []string{"turan"}, fits: hasColumns, place: placeColumns},
 		{name: "grid", kinds: []string{"grid", "torus", "imp2d"}, fits: isLattice, place: placeGrid},
 		{name: "line", kinds: []string{"line"}, fits: arePaths, recognizes: arePaths, place: byComponent(placeLine)},

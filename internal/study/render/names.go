@@ -42,6 +42,7 @@ func (r rectangle) distance(p point) float64 {
 	return math.Hypot(dx, dy)
 }
 
+// withName appends a node's name in parentheses to the word for that node, if the node has a name.
 func withName(word, name string) string {
 	if name == "" {
 		return word
@@ -78,8 +79,8 @@ func (s *scene) placeNames() error {
 	return nil
 }
 
-// placeNamesInSize places the names one after another. If a minority does not fit, it tries again with those names
-// first.
+// placeNamesInSize sets s.names. It places the names one after another, so early names can take the place that a later
+// name needs. If some names do not fit, but at least half of them do, it starts over with the unplaced names first.
 func (s *scene) placeNamesInSize(m textMeasurer, named []node, size float64) {
 	const attempts = 3
 	for range attempts {
@@ -132,7 +133,8 @@ func areaBeside(n node, angle float64, halfSize point) (area rectangle, center p
 	down, right := math.Sincos(angle)
 	contact := n.at.plus(point{right, down}.times(n.radius + 2))
 
-	// Shift the rectangle outward, so that contact lies on its border.
+	// Shift the rectangle outward, so that contact lies on its border. outward returns the shift along one axis, from
+	// -1 to 1 half sizes. In every direction, right or down is at least 0.5 in size, so one shift is always complete.
 	outward := func(x float64) float64 { return max(-1, min(1, 2*x)) }
 	center = contact.plus(point{outward(right) * halfSize.x, outward(down) * halfSize.y})
 	return rectangle{center.minus(halfSize), center.plus(halfSize)}, center
@@ -189,7 +191,7 @@ func (r rectangle) isCrossed(a, b point) bool {
 		return false
 	}
 
-	// The line passes through the rectangle if there are corners on both of its sides.
+	// The line passes through the rectangle if some corners are on one side of the line, and some on the other.
 	onOneSide := 0
 	for _, c := range r.corners() {
 		if (b.x-a.x)*(c.y-a.y) > (b.y-a.y)*(c.x-a.x) { // the sign of the cross product

@@ -27,8 +27,8 @@ func palette() [paletteSize]RGB {
 	}
 }
 
-// NodeGroup returns the color group of a node. That is its partition if the topology has partitions (Turán), and
-// otherwise a group that depends on its ID. A negative partition counts as none.
+// NodeGroup returns the color group of a node. If the topology has partitions (Turán), pass the node's partition, which
+// is then its group. Without that optional argument, or if it is negative, the group depends on the node's ID.
 func NodeGroup(id int, partition ...int) int {
 	if len(partition) > 0 && partition[0] >= 0 {
 		return partition[0]

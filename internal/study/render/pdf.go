@@ -80,6 +80,7 @@ func (p pdfPage) QuadraticTo(controlX, controlY, x, y float64) {
 	control := point{controlX, controlY}
 	to := point{x, y}
 
+	// The two control points of the cubic curve are two thirds of the way from each end to the given control point.
 	c1 := from.plus(control.times(2)).times(1.0 / 3)
 	c2 := to.plus(control.times(2)).times(1.0 / 3)
 	p.CurveBezierCubicTo(c1.x, c1.y, c2.x, c2.y, to.x, to.y)
@@ -90,13 +91,14 @@ func (p pdfPage) node(n node) {
 	p.SetFillColor(look.fill.parts())
 	p.SetDrawColor(look.outline.parts())
 	p.SetLineWidth(look.width)
+	// The outline is centered on the circle, and must end at the node's radius. "FD" fills and draws the outline.
 	p.Circle(n.at.x, n.at.y, n.radius-look.width/2, "FD")
 }
 
 // text draws the lines, which fitToFont must have rewritten: fpdf panics on characters beyond 16 bits, and on bytes
 // that are not UTF-8.
 func (p pdfPage) text(lines []line) {
-	var last line
+	var last line // the line for which the current font was selected
 	for _, l := range lines {
 		if l.bold != last.bold || l.size != last.size {
 			p.setFont(l)

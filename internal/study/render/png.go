@@ -115,8 +115,10 @@ func (c pngCanvas) node(n node) {
 
 // text draws the lines. It loads a font only when a line needs it.
 func (c pngCanvas) text(lines []line) error {
-	c.Identity() // with a scale, gg would enlarge the pixels of the letters
-	var last line
+	// Turn scaling off, because gg would enlarge the pixels of the letters. Sizes and positions are scaled below.
+	c.Identity()
+
+	var last line // the line for which the current font was loaded
 	for _, l := range lines {
 		if l.bold != last.bold || l.size != last.size {
 			if err := c.LoadFontFaceFromBytes(l.font(), c.resolution*l.size); err != nil {

@@ -34,7 +34,7 @@ func bounds(points []point) (low, high point) {
 // A pointGrid sorts points into square cells, to find the points near a place quickly.
 type pointGrid struct {
 	origin        point
-	cell          float64
+	cell          float64 // the side of a cell
 	columns, rows int
 	cells         [][]int32 // the cells, row by row; each lists the indexes of its points, ascending
 }
@@ -44,8 +44,12 @@ type pointGrid struct {
 func newPointGrid(points []point, cell float64) *pointGrid {
 	low, high := bounds(points)
 	size := high.minus(low)
+
+	// The area limits the cells of most pictures. Points along a line have no area, so the longer side is a limit too.
 	maxCells := 4*float64(len(points)) + 16
-	cell = max(cell, math.Sqrt(size.x*size.y/maxCells), max(size.x, size.y)/maxCells)
+	minCellForArea := math.Sqrt(size.x * size.y / maxCells)
+	minCellForSide := max(size.x, size.y) / maxCells
+	cell = max(cell, minCellForArea, minCellForSide)
 
 	grid := &pointGrid{origin: low, cell: cell, columns: 1, rows: 1}
 	if cell > 0 {
@@ -99,7 +103,7 @@ func minDistance(points []point) float64 {
 	slices.SortFunc(fromLeft, func(p, q point) int { return cmp.Compare(p.x, q.x) })
 	for i, p := range fromLeft {
 		for _, q := range fromLeft[i+1:] {
-			if q.x-p.x >= best {
+			if q.x-p.x >= best { // q and all later points are too far to the right
 				break
 			}
 			best = min(best, p.distance(q))

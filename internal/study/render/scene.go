@@ -37,7 +37,7 @@ type node struct {
 	name   string // may be empty
 	at     point
 	radius float64
-	group  int
+	group  int // the color group, or the hop in the picture of a spread; see node.classes
 	color  RGB
 	hollow bool
 	peers  string // the text of the tooltip, such as "3 peers: 1, 4, 9"
@@ -52,6 +52,9 @@ type edge struct {
 	color   RGB // the color of an edge that delivered the message; zero for an ordinary edge
 }
 
+// hasDelivered reports whether a node first received the message over this edge.
+func (e edge) hasDelivered() bool { return e.color != RGB{} }
+
 func newScene(in input) *scene {
 	l := choose(in)
 	s := &scene{edges: sample(in.graph, in.Seed), lastHop: in.LastHop, named: in.Names != nil}
@@ -60,7 +63,7 @@ func newScene(in input) *scene {
 
 	points := s.fit(l.place(in))
 	s.setNodes(in, points)
-	if l.sized {
+	if l.growsHubs {
 		s.growHubs(in.graph, points)
 	}
 
@@ -119,7 +122,7 @@ func sample(g *topology.Graph, seed uint64) []edge {
 
 	for i := range g.Len() {
 		for j := range g.Neighbors(i).All() {
-			if j < i {
+			if j < i { // each edge is seen from both of its ends
 				continue
 			}
 			if needed == remaining || rng.IntN(remaining) < needed {
@@ -135,12 +138,12 @@ func sample(g *topology.Graph, seed uint64) []edge {
 // describe sets the subtitle and the summary. The summary and the default subtitle say if edges were left out.
 func (s *scene) describe(in input, l layout) {
 	g := in.graph
-	s.subtitle = text.Amount(g.Len(), "node") + ", " + text.Amount(g.EdgeCount(), "edge")
+	counts := text.Amount(g.Len(), "node") + ", " + text.Amount(g.EdgeCount(), "edge")
 	if drawn := len(s.edges); drawn < g.EdgeCount() {
-		s.subtitle += fmt.Sprintf(" (%d of them drawn, a random sample)", drawn)
+		counts += fmt.Sprintf(" (%d of them drawn, a random sample)", drawn)
 	}
-	s.summary = "A network of " + s.subtitle + ". Layout: " + l.name + "."
-	s.subtitle = cmp.Or(in.Subtitle, s.subtitle)
+	s.summary = "A network of " + counts + ". Layout: " + l.name + "."
+	s.subtitle = cmp.Or(in.Subtitle, counts)
 }
 
 // maxListed is the largest number of peers that the tooltip of a node names.
@@ -179,7 +182,7 @@ func (s *scene) figure() *figure {
 		}
 
 		// The ordinary edges come first, and share one shape. Each colored edge after them gets its own shape.
-		if e.color != (RGB{}) {
+		if e.hasDelivered() {
 			shapes = append(shapes, shape{bent: true, stroke: paint{e.color, 1}, width: s.boldWidth()})
 		}
 		last := &shapes[len(shapes)-1]
@@ -187,8 +190,8 @@ func (s *scene) figure() *figure {
 	}
 
 	backgrounds, names := s.nameShapes()
-	text := slices.Concat(s.header(), s.labels(), names)
-	return &figure{page: s.page, shapes: append(shapes, backgrounds...), nodes: s.nodes, lines: text}
+	lines := slices.Concat(s.header(), s.labels(), names)
+	return &figure{page: s.page, shapes: append(shapes, backgrounds...), nodes: s.nodes, lines: lines}
 }
 
 // labels returns the IDs of the nodes, to be written into the circles. It returns nil if there is no room.

@@ -81,8 +81,9 @@ func (s Size) String() string {
 	return decimal(s.Width) + "x" + decimal(s.Height) + s.Unit
 }
 
-// scale returns the points per unit of the layout. In a small chart, the text keeps a size of 7 to 9 points. In a
-// large chart, such as a slide, the text grows with the chart.
+// scale returns the points per unit of the layout. A chart is laid out in these units, in which all fonts and gaps have
+// fixed sizes, and is then scaled to its Size. In a small chart, the text keeps a size of 7 to 9 points. In a large
+// chart, such as a slide, the text grows with the chart.
 func (s Size) scale() float64 {
 	const minScale, usualWidth, usualHeight = 0.7, 620, 450
 	byWidth := s.Width * s.points() / usualWidth
@@ -125,7 +126,8 @@ func (f *figure) resize(size Size) {
 	}
 }
 
-// mapped applies change to each element. It returns a new slice, because several shapes may share the original.
+// mapped returns a new slice with change applied to each element. It leaves the original as it is, which matters in
+// resize: several shapes may share one slice.
 func mapped[T any](all []T, change func(T) T) (changed []T) {
 	for _, each := range all {
 		changed = append(changed, change(each))

@@ -15,7 +15,7 @@ type Delivery struct {
 // showSpread colors each node by its hop, and also the link that delivered the message to the node. Nodes that the
 // message did not reach are hollow.
 func (s *scene) showSpread(in input) {
-	s.edgeOpacity /= 2
+	s.edgeOpacity /= 2 // the ordinary edges fade, so that the colored edges stand out
 	for i := range s.nodes {
 		n := &s.nodes[i]
 		d, reached := in.Deliveries[n.id]
@@ -26,6 +26,7 @@ func (s *scene) showSpread(in input) {
 			n.color = axisColor()
 		}
 
+		// The colored edge is drawn over the ordinary one. From is 0, which is no ID, if nobody sent the message.
 		if from, ok := in.graph.Index(d.From); ok {
 			s.edges = append(s.edges, edge{a: min(from, i), b: max(from, i), color: n.color})
 		}
@@ -38,6 +39,7 @@ func (s *scene) hopColor(hop int) RGB {
 	stops := [...]RGB{{0x44, 0x01, 0x54}, {0x3E, 0x4A, 0x89}, {0x24, 0x86, 0x8E}, {0x7A, 0xD1, 0x51}}
 	const lastStop = len(stops) - 1
 
+	// The hops from 0 to lastHop are spread evenly over the stops. Between two stops, their colors are mixed.
 	position := float64(lastStop) * float64(hop) / float64(max(s.lastHop, 1))
 	whole, fraction := math.Modf(position)
 	from := int(whole)

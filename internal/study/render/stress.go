@@ -18,23 +18,26 @@ type distanceTerm struct {
 	weight  float32
 }
 
-func newDistanceTerm(i, j int, d int32, weight float64, fixed bool) distanceTerm {
+// newDistanceTerm returns a term with the weight nodes/d². nodes is the number of nodes that j stands for, which is 1
+// unless j is a pivot.
+func newDistanceTerm(i, j int, d int32, nodes float64, fixed bool) distanceTerm {
 	return distanceTerm{
 		i:      uint16(i),
 		j:      uint16(j),
 		d:      uint16(d),
 		fixed:  fixed,
-		weight: float32(weight / float64(d*d)),
+		weight: float32(nodes / float64(d*d)),
 	}
 }
 
 const (
 	// Every pair of nodes gets a term if there are at most exactTerms pairs, and measuring them takes at
-	// most exactSteps steps along edges. Otherwise pivots represent the other nodes.
+	// most exactSteps steps along edges. Otherwise each node is paired only with its neighbors and with a few
+	// pivots: nodes that stand for all nodes near them.
 	exactTerms = 600_000
 	exactSteps = 60_000_000
 
-	// The bounds for the model with pivots.
+	// The same bounds for the model with pivots, and the bounds of the number of pivots.
 	sparseTerms = 1_500_000
 	sparseSteps = 60_000_000
 	minPivots   = 8
@@ -70,7 +73,8 @@ func allPairTerms(g *topology.Graph) []distanceTerm {
 
 // pivotTerms returns a term for every edge, and one for every pair of a node and a pivot, as Ortmann, Klimenta and
 // Brandes proposed (A Sparse Stress Model, 2016). The region of a pivot p consists of the nodes that have p as their
-// nearest pivot. p pulls node i with the weight of the nodes in its region that are at most half as far from p as i is.
+// nearest pivot. In its term with a node that is h hops away, p stands for the nodes of its region that are at most h/2
+// hops from p.
 func pivotTerms(g *topology.Graph, pivots int, rng *rand.Rand) []distanceTerm {
 	n := g.Len()
 	var all []distanceTerm
@@ -95,7 +99,7 @@ func pivotTerms(g *topology.Graph, pivots int, rng *rand.Rand) []distanceTerm {
 		}
 
 		for i, h := range hops[k] {
-			if h > 1 {
+			if h > 1 { // the neighbors of p already have the term of their edge
 				all = append(all, newDistanceTerm(i, p, h, float64(within[h/2]), true))
 			}
 		}
@@ -127,6 +131,8 @@ func choosePivots(g *topology.Graph, count int, rng *rand.Rand) (pivots []int, h
 				region[i] = k
 			}
 		}
+
+		// The next pivot is the node that is farthest from its nearest pivot.
 		for i, d := range nearest {
 			if d > nearest[next] {
 				next = i
@@ -165,7 +171,10 @@ func minimizeStress(points []point, all []distanceTerm, rng *rand.Rand) {
 				dx, length = 1e-9, 1e-9
 			}
 
-			pull := min(1, step*float64(t.weight)) * (length - float64(t.d)) / (2 * length)
+			// Each point makes up for half of the excess length, as a fraction of the vector (dx, dy).
+			strength := min(1, step*float64(t.weight))
+			excess := length - float64(t.d)
+			pull := strength * excess / (2 * length)
 			a.x -= pull * dx
 			a.y -= pull * dy
 			if !t.fixed {

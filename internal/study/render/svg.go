@@ -46,7 +46,7 @@ func (s shape) writeSVG(out *bufio.Writer) {
 	for _, path := range s.paths {
 		fmt.Fprintf(out, `<path class="%s" d="`, s.class)
 		for i, p := range path {
-			command := " "
+			command := " " // from the third point on, SVG repeats the command L by itself
 			if i == 0 {
 				command = "M"
 			} else if i == 1 {
@@ -62,9 +62,9 @@ func (s shape) writeSVG(out *bufio.Writer) {
 		s.writeLook(out)
 		if s.title != "" {
 			fmt.Fprintf(out, "><title>%s</title></path>\n", escape(s.title))
-			continue
+		} else {
+			out.WriteString("/>\n")
 		}
-		out.WriteString("/>\n")
 	}
 }
 
@@ -157,10 +157,11 @@ func (s *scene) writeSVG(w io.Writer) error {
 }
 
 func (n node) writeSVG(out *bufio.Writer) {
-	width := n.look().width
+	outline := n.look().width
+	radius := n.radius - outline/2 // the outline is centered on the circle, and must end at the node's radius
 	name := withName("Gossip-Node-"+strconv.Itoa(n.id), n.name)
 	fmt.Fprintf(out, `<circle class="node %s" data-id="%d" cx="%s" cy="%s" r="%s" stroke-width="%s">`,
-		n.classes(), n.id, decimal(n.at.x), decimal(n.at.y), decimal(n.radius-width/2), decimal(width))
+		n.classes(), n.id, decimal(n.at.x), decimal(n.at.y), decimal(radius), decimal(outline))
 	fmt.Fprintf(out, "<title>%s: %s</title></circle>\n", escape(name), escape(n.peers))
 }
 
@@ -178,7 +179,7 @@ func (s *scene) writeEdge(out *bufio.Writer, e edge) {
 	}
 
 	style := `class="edge"`
-	if e.color != (RGB{}) {
+	if e.hasDelivered() {
 		style = fmt.Sprintf(`class="first" fill="none" stroke="%s" stroke-width="%.2f"`, e.color, s.boldWidth())
 	}
 	fmt.Fprintf(out, `<%s %s data-a="%d" data-b="%d" %s/>`+"\n", element, style, a.id, b.id, geometry)

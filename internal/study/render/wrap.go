@@ -38,6 +38,8 @@ func (m textMeasurer) wrap(l line, maxWidth float64) (lines paragraph) {
 				word = " " + word
 			}
 
+			// The word fits by now, unless it is wider than a whole line. A character without width, such as an
+			// accent, stays with the character before it.
 			for _, r := range word {
 				width := widthOf(string(r))
 				if width > 0 && used+width > maxWidth {
@@ -58,6 +60,8 @@ func (m textMeasurer) wrapSubtitle(l line, maxWidth float64) paragraph {
 	if len(lines) <= 2 {
 		return lines
 	}
+
+	// If the ellipsis makes the line too long, cut shortens the line and ends it with an ellipsis again.
 	lines[1].text += " …"
 	return paragraph{lines[0], m.cut(lines[1], maxWidth)}
 }
