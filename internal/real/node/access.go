@@ -34,6 +34,8 @@ func (c Config) checkAccess() error {
 	return nil
 }
 
+// callerOf returns who holds the other end of a connection. If the node does not ask the kernel, every caller counts as
+// the owner: either the node is open to all, or TLS checks the key.
 func (n *Node) callerOf(conn net.Conn) peercred.Kind {
 	if !n.cfg.asksKernel() {
 		return peercred.Owner
@@ -78,27 +80,28 @@ func (n *Node) admitWithKey(plain net.Conn) {
 // admit starts to serve a connection, unless there are too many. It never waits for the caller.
 func (n *Node) admit(c *connection) {
 	if err := n.conns.add(c, n.connectionLimit()); err != nil {
-		if c.unidentified { // an identified caller could have evicted a silent connection
+		if c.unidentified { // it may be the owner, for whom the node would have tried to evict another connection
 			n.refused.unidentified.Add(1)
 		}
 		n.refuse(c, err)
 		return
 	}
 
-	// If the first request has already arrived, it is read before the next connection is admitted. Otherwise a burst
-	// of connections could fill the limits before any of their requests is counted.
-	read := make(chan struct{})
-	c.markRead = sync.OnceFunc(func() { close(read) })
+	// If the first request has already arrived, admit returns only after that request is read and counted in
+	// Node.requests. Otherwise a burst of connections could fill the limits before any of their requests is counted.
+	// If the request has not arrived, admit returns as soon as the first read would block.
+	unblocked := make(chan struct{})
+	c.unblockAdmit = sync.OnceFunc(func() { close(unblocked) })
 	n.tasks.Go(func() {
-		defer c.markRead()
-		notifyBeforeWait(c.Conn, c.markRead)
+		defer c.unblockAdmit()
+		notifyBeforeWait(c.Conn, c.unblockAdmit)
 		if c.unidentified {
 			n.serveUnidentified(c)
 		} else {
 			n.serve(c)
 		}
 	})
-	<-read
+	<-unblocked
 }
 
 func (n *Node) refuse(conn net.Conn, why error) {

@@ -29,8 +29,10 @@ const (
 
 // keeps is the state of the /KEPT requests on a link for one class of messages, ordinary or urgent.
 type keeps struct {
-	keepRequests []*confirmation // the unanswered requests, oldest first; a nil element is a probe
-	refusedKeep  bool            // whether this node has refused a /KEEP since the peer's last request
+	// keepRequests has the unanswered requests, oldest first. A nil element is a probe: a request without /KEEP lines
+	// that only measures how far the peer lags (see probe.go).
+	keepRequests []*confirmation
+	refusedKeep  bool // whether this node has refused a /KEEP since the peer's last request
 }
 
 func (l *link) keepsOf(isUrgent bool) *keeps {
@@ -62,6 +64,8 @@ type confirmation struct {
 	isUrgent bool
 }
 
+// isSettled reports whether the search is over: a peer has confirmed, or no further answer is expected. The unused
+// parameter makes it a condition for Node.await.
 func (c *confirmation) isSettled(*driver) bool { return c.holders > 1 || len(c.waiting) == 0 }
 
 // acknowledge replies to the messages that a client has published since the last call. These messages share one
@@ -81,12 +85,14 @@ func (n *Node) replicate(accepted []gossip.Packet) (holders map[keepGroup]int, d
 	holders = make(map[keepGroup]int, 1)
 	for i, p := range accepted {
 		group := groupOf(p.Message)
-		if holders[group] > 0 {
+		if _, isDone := holders[group]; isDone {
 			continue
 		}
-		holders[group] = 1
-		if !n.cfg.NoSpares {
-			request := n.keepRequest(accepted[i:], group)
+
+		if n.cfg.NoSpares {
+			holders[group] = 1 // only this node
+		} else {
+			request := n.keepLines(accepted[i:], group)
 			holders[group] = n.findHolders(request, group.isUrgent)
 		}
 	}
@@ -98,8 +104,8 @@ func (n *Node) replicate(accepted []gossip.Packet) (holders map[keepGroup]int, d
 	return holders, diskErr
 }
 
-// keepRequest returns the lines that ask a peer to hold the messages of one group.
-func (n *Node) keepRequest(accepted []gossip.Packet, group keepGroup) (request []byte) {
+// keepLines returns the lines that ask a peer to hold the messages of one group.
+func (n *Node) keepLines(accepted []gossip.Packet, group keepGroup) (request []byte) {
 	const usualOverhead = 64 // the typical size of a line without its text, in bytes
 	size := 0
 	for _, p := range accepted {
@@ -123,8 +129,8 @@ func (n *Node) keepRequest(accepted []gossip.Packet, group keepGroup) (request [
 	return append(request, keptRequest+"\n"...)
 }
 
-// maxKeptAccepted is the largest capacity at which a connection keeps its slice of accepted messages for reuse.
-const maxKeptAccepted = 128
+// maxReusedAccepted is the largest capacity at which a connection keeps its slice of accepted messages for reuse.
+const maxReusedAccepted = 128
 
 // replyAccepted writes a reply for each accepted message of a connection. holders and diskErr come from replicate.
 func (n *Node) replyAccepted(c *connection, out *bufio.Writer, holders map[keepGroup]int, diskErr error) {
@@ -139,7 +145,7 @@ func (n *Node) replyAccepted(c *connection, out *bufio.Writer, holders map[keepG
 
 	clear(c.accepted) // so that an idle connection keeps no message in memory
 	c.accepted = c.accepted[:0]
-	if cap(c.accepted) > maxKeptAccepted {
+	if cap(c.accepted) > maxReusedAccepted {
 		c.accepted = nil
 	}
 }
@@ -162,7 +168,7 @@ func (n *Node) findHolders(request []byte, isUrgent bool) (holders int) {
 		isLastRound := round >= maxConfirmRounds
 		var isSettled bool
 		n.do(func(d *driver) {
-			if c.holders == 1 {
+			if c.holders == 1 { // no peer has confirmed yet
 				d.giveUpSilent(c, isLastRound)
 				d.askAllToKeep(c, request)
 			}
@@ -181,7 +187,8 @@ func (d *driver) askAllToKeep(c *confirmation, request []byte) {
 	}
 }
 
-// askToKeep sends the request to a peer, and reports false if no answer can be expected. p may be nil.
+// askToKeep sends the request to a peer, and reports whether it did so. It does not ask a peer twice, nor a peer from
+// which no answer can be expected. p may be nil.
 func (d *driver) askToKeep(p *peer, c *confirmation, request []byte) bool {
 	if !p.isReachable() {
 		return false
@@ -192,7 +199,7 @@ func (d *driver) askToKeep(p *peer, c *confirmation, request []byte) bool {
 	isUnsupported := l.isOld || (c.isUrgent && l.lacksPriority)
 	unanswered := len(k.keepRequests)
 	if !c.isUrgent {
-		unanswered -= len(l.probes.sentAt) // probes share the list, but do not count toward the limit
+		unanswered -= len(l.probes.sentAt) // probes share the list, but do not count toward the limit below
 	}
 	isUnresponsive := l.givenUp || unanswered >= d.cfg.MaxConnections
 	if isUnsupported || isUnresponsive || slices.Contains(c.asked, l) {
@@ -246,8 +253,8 @@ func (d *driver) receiveKept(l *link, isUrgent, kept bool) {
 
 // refuseKeeps treats all unanswered requests as refused. It is called for a link that has ended.
 func (d *driver) refuseKeeps(l *link) {
-	d.refuseKeepsOf(l, false)
-	d.refuseKeepsOf(l, true)
+	d.refuseKeepsOf(l, false) // ordinary
+	d.refuseKeepsOf(l, true)  // urgent
 }
 
 func (d *driver) refuseKeepsOf(l *link, isUrgent bool) {
@@ -256,59 +263,66 @@ func (d *driver) refuseKeepsOf(l *link, isUrgent bool) {
 	}
 }
 
-// keep handles the payload of a /KEEP line.
+// keep handles the payload of a /KEEP line: it tries to hold a spare copy of the peer's message. The peer learns the
+// outcome later, from replyKept.
 func (d *driver) keep(l *link, payload []byte) error {
 	l.backlog.hasKeepLines = true
 	p, err := d.parser.Relay(payload)
 	if err == nil {
 		err = d.core.Check(l.peer, p)
 	}
+	if err != nil {
+		l.noteRefusedKeep(p.Message)
+		return err
+	}
 
 	// A node that is stopping or misbehaving refuses, because it would not pass the message on.
 	kept, isNew := false, false
-	if err == nil && !d.draining && d.core.Conduct() == gossip.Honest {
+	if !d.draining && d.core.Conduct() == gossip.Honest {
 		kept, isNew = d.core.KeepSpare(p)
 	}
-	if err == nil && !kept && !d.core.IsAuthentic(p.Message) {
-		d.noteRejected(l.peer, p.Message)
-	}
 
+	if !kept {
+		if !d.core.IsAuthentic(p.Message) {
+			d.noteRejected(l.peer, p.Message)
+		}
+		l.noteRefusedKeep(p.Message)
+	}
 	if isNew {
 		p.Path = p.Path.Append(d.core.ID())
 		d.persist(p)
 	}
+	return nil
+}
 
-	if !kept {
-		isMalformed := p.Message == nil // such a line may be of either class
-		if isMalformed || p.Message.IsUrgent {
-			l.urgentKeeps.refusedKeep = true
-		}
-		if isMalformed || !p.Message.IsUrgent {
-			l.refusedKeep = true
-		}
+// noteRefusedKeep makes the next answer for the class of a message a refusal. m is nil if the /KEEP line was malformed.
+// Its class is then unknown, so both classes get a refusal.
+func (l *link) noteRefusedKeep(m *gossip.Message) {
+	if m == nil {
+		l.keeps.refusedKeep = true
+		l.urgentKeeps.refusedKeep = true
+		return
 	}
-	return err
+	l.keepsOf(m.IsUrgent).refusedKeep = true
 }
 
 // replyKept answers a peer's /KEPT request of one class. The answer says whether this node has kept the messages of
 // all /KEEP lines since the previous request of that class.
 func (d *driver) replyKept(l *link, isUrgent bool) {
-	d.sendFeedback() // the answer to a probe follows the replies to earlier lines
-
-	k := l.keepsOf(isUrgent)
-	answer, refusal := keptAll, keptNotAll
-	if isUrgent {
-		answer, refusal = urgentKeptAll, urgentKeptNotAll
-	} else {
+	d.sendFeedback() // the request may be a probe, whose answer must follow this node's replies to all earlier lines
+	if !isUrgent {
 		l.backlog.noteRequest(d.clock.now)
 	}
-	if k.refusedKeep {
-		answer = refusal
-	} else if isFlushed := d.tryFlushJournal(); !isFlushed {
-		answer = refusal
+
+	k := l.keepsOf(isUrgent)
+	hasKeptAll := false
+	if !k.refusedKeep {
+		hasKeptAll = d.tryFlushJournal() // a durable node confirms only what is in its journal
 	}
 	k.refusedKeep = false
+	answer := keptAnswer(isUrgent, hasKeptAll)
 
+	// The limit is higher than that of any packet, so that an outbox full of packets still takes the answer.
 	out := l.out.ofClass(isUrgent)
 	limit := 2*d.cfg.OutboxLimit + 2*d.cfg.lineLimit()
 	isQueued := out.overtake([]byte(answer+"\n"), limit)
@@ -316,5 +330,18 @@ func (d *driver) replyKept(l *link, isUrgent bool) {
 		// The peer keeps asking but does not read. If one answer were dropped, the peer would match all later
 		// answers to the wrong requests.
 		l.abort()
+	}
+}
+
+func keptAnswer(isUrgent, hasKeptAll bool) string {
+	switch {
+	case isUrgent && hasKeptAll:
+		return urgentKeptAll
+	case isUrgent:
+		return urgentKeptNotAll
+	case hasKeptAll:
+		return keptAll
+	default:
+		return keptNotAll
 	}
 }

@@ -17,8 +17,8 @@ type storeWaiter struct {
 	text   string // the text of the wanted message, if the request names the message by ID
 	seen   int    // the store position up to which messages were checked; used only for a time range or an ID
 
-	// keys holds the keys of the messages whose time matches the wanted ID. A message with another text is included,
-	// because a conflict may still replace that text with the wanted one.
+	// keys holds the keys (origin and time) of the messages that have the time of the wanted ID. It includes messages
+	// with a different text. If two texts have the same key, the store may still replace one with the other.
 	keys []gossip.Key
 
 	wire.AwaitReply // the reply so far
@@ -36,8 +36,8 @@ func newStoreWaiter(wanted wire.AwaitRequest) (*storeWaiter, error) {
 	w := new(storeWaiter)
 	idFields := []struct {
 		name, id string // the name and the value of a field with a message ID
-		timeName string // the name of the field for which the ID is a substitute
-		ns       *int64 // the value of that field
+		timeName string // the name of the time field that a client can give instead of the ID
+		ns       *int64 // that time field, which receives the time of the ID
 	}{
 		{"id", string(wanted.ID), "time_ns", &wanted.TimeNS},
 		{"from_id", string(wanted.FromID), "from_ns", &wanted.FromNS},
@@ -78,6 +78,7 @@ func (w *storeWaiter) satisfied(store *gossip.Store) bool {
 		return w.holdsKey(store)
 	}
 
+	// The request asks only for a number of messages.
 	w.Messages = store.End()
 	w.Held = w.Messages >= w.wanted.Messages
 	return w.Held
@@ -150,6 +151,7 @@ func (w *storeWaiter) searchKeys(store *gossip.Store) {
 	w.seen = store.End()
 }
 
+// hasSpan reports whether a request has a time range.
 func hasSpan(wanted wire.AwaitRequest) bool { return wanted.FromNS != 0 || wanted.ToNS != 0 }
 
 func checkAwait(wanted wire.AwaitRequest) error {
@@ -186,8 +188,11 @@ func waitContext(ctx context.Context, ms int64) (_ context.Context, cancel conte
 }
 
 // requestContext returns the context for a request that may block. The context ends when the node stops or the
-// connection is evicted. If in is not nil, it also ends when the client hangs up. The connection counts as silent
-// during the request. Call the returned function before reading from the connection again.
+// connection is evicted. The connection counts as silent during the request, so it can be evicted. Call the returned
+// function before reading from the connection again.
+//
+// in is the reader of a persistent connection, on which the context also ends when the client hangs up. in is nil for a
+// one-shot connection, whose client may close its side and still wait for the reply.
 func (n *Node) requestContext(c *connection, in *wire.Reader) (context.Context, func()) {
 	ctx, cancel := context.WithCancel(n.ctx)
 	c.cancelRequest.Store(&cancel)
@@ -198,7 +203,7 @@ func (n *Node) requestContext(c *connection, in *wire.Reader) (context.Context, 
 	}
 
 	var listening sync.WaitGroup
-	if in != nil { // a one-shot client may close its side and still wait for the reply
+	if in != nil {
 		listening.Go(func() {
 			if in.Wait() != nil {
 				cancel()
@@ -209,7 +214,7 @@ func (n *Node) requestContext(c *connection, in *wire.Reader) (context.Context, 
 	return ctx, func() {
 		c.silentSince.Store(0)
 		c.cancelRequest.Store(nil)
-		_ = c.SetReadDeadline(longAgo)
+		_ = c.SetReadDeadline(longAgo) // interrupts in.Wait
 		listening.Wait()
 		cancel()
 	}

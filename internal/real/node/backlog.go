@@ -13,13 +13,14 @@ import (
 const backlogLine = `{"backlog":true}`
 
 const (
-	// backlogLag is how late the answer to a probe must be to indicate a backlog. It is also how long clients then
-	// wait.
+	// backlogLag is how late the answer to a probe (see probe.go) must be to indicate a backlog. It is also how long
+	// clients then wait.
 	backlogLag = 125 * time.Millisecond
 	// backlogRepeat is the shortest interval between two backlogLines on one link.
 	backlogRepeat = backlogLag / 4
-	// busyTime is how long after its last probe a peer still gets backlogLine. Other peers send little, or run a
-	// release that does not know the line. This rule also stops the line from circling if the tree has a cycle.
+	// busyTime is how long a peer counts as busy after it has sent a probe. Only busy peers get backlogLine. A peer
+	// that does not probe either sends little, or runs a release that does not know the line. This rule also stops the
+	// line from circling if the tree has a cycle.
 	busyTime = time.Second
 )
 
@@ -42,9 +43,9 @@ func (b *backlogNotices) isDue(now time.Duration) bool {
 	return now < b.peerBusyUntil && now >= b.nextAt
 }
 
-// noteBacklog makes this node's clients wait, and sends backlogLine to its other eager peers. It is called when
-// messages queue up at the peer of the slow link, or beyond that peer. The slow link may already be lazy, since a
-// tree avoids slow links.
+// noteBacklog is called when messages queue up at the peer of the link slow, or beyond that peer. It makes this node's
+// clients wait, and sends backlogLine on all other eager links, which are the links of the tree. slow itself need not
+// be eager, because a tree avoids slow links and may already have replaced it.
 func (d *driver) noteBacklog(slow *link) {
 	if !d.protocol.FormsTree {
 		return
@@ -62,8 +63,11 @@ func (d *driver) noteBacklog(slow *link) {
 	}
 }
 
-// isEager reports whether a link is part of the tree. The core lists either the eager peers or the lazy ones.
+// isEager reports whether a link is part of the tree.
 func (d *driver) isEager(l *link) bool {
-	listed, areEager := d.core.SplitPeers("")
-	return slices.Contains(listed, l.peer) == areEager
+	listed, listsEager := d.core.SplitPeers("")
+	if listsEager {
+		return slices.Contains(listed, l.peer)
+	}
+	return !slices.Contains(listed, l.peer) // the list has the lazy peers
 }

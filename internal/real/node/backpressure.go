@@ -19,6 +19,8 @@ const (
 // ignore the lag of the links, because ordinary messages may have caused it.
 func (d *driver) keepsUp(isUrgent bool) bool {
 	now := d.clock.now
+
+	// A protocol that spreads messages only in its cycles does its work long after it has accepted them; see pace.go.
 	defersWork := d.spreadsInCycles() && !d.protocol.Multicasts
 	if defersWork && !d.paceOf(isUrgent).admits(now, d.postponed.total(now)) {
 		return false
@@ -26,7 +28,9 @@ func (d *driver) keepsUp(isUrgent bool) bool {
 	if isUrgent {
 		return true
 	}
-	return now >= d.backlogUntil && !d.peersLag(d.cfg.StallTime/lagsPerStall, now)
+
+	hasBacklog := now < d.backlogUntil
+	return !hasBacklog && !d.peersLag(d.cfg.StallTime/lagsPerStall, now)
 }
 
 func (d *driver) paceOf(isUrgent bool) *pace {
@@ -39,7 +43,8 @@ func (d *driver) paceOf(isUrgent bool) *pace {
 // congested returns the links for which clients must wait, each with the total number of bytes written to it so far.
 // It returns nil if fewer than half of the links are above the high-water mark.
 func (d *driver) congested(isUrgent bool) map[*link]int64 {
-	var full map[*link]int64 // nil nearly always
+	mark := min(highWater, d.cfg.OutboxLimit/2)
+	var full map[*link]int64 // the links above the mark; allocated on demand, because there are rarely any
 	links := 0
 	for _, p := range d.peers {
 		if p.link == nil || *p.link.droppingOf(isUrgent) || p.link.stalled {
@@ -48,7 +53,7 @@ func (d *driver) congested(isUrgent bool) map[*link]int64 {
 		links++
 
 		out := p.link.out.ofClass(isUrgent)
-		if out.backlog()+out.uploading > min(highWater, d.cfg.OutboxLimit/2) {
+		if out.backlog()+out.uploading > mark {
 			if full == nil {
 				full = map[*link]int64{}
 			}
@@ -63,7 +68,7 @@ func (d *driver) congested(isUrgent bool) map[*link]int64 {
 }
 
 // doIfRoom calls f under the lock, like do, but only if a client may publish a message of the given class now. It
-// reports whether it called f.
+// reports whether it called f. A stopping node always calls f, so that the client gets its refusal at once.
 func (n *Node) doIfRoom(isUrgent bool, f func(*driver)) (hasRoom bool) {
 	n.do(func(d *driver) {
 		hasRoom = d.draining || (d.keepsUp(isUrgent) && len(d.congested(isUrgent)) == 0)
@@ -74,9 +79,9 @@ func (n *Node) doIfRoom(isUrgent bool, f func(*driver)) (hasRoom bool) {
 	return hasRoom
 }
 
-// doWhenRoom calls f under the lock, like do, as soon as a client may publish or has waited for maxWaitStalls. The
-// wait is unbounded only while packets wait for a limited upload rate: such an upload is slow on purpose, and must
-// lose nothing.
+// doWhenRoom calls f under the lock, like do, as soon as a client may publish. After maxWaitStalls it calls f even
+// without room, with one exception. If packets are waiting for a limited upload rate, it first waits for the outboxes,
+// without a time limit: such an upload is slow on purpose, and must lose nothing.
 func (n *Node) doWhenRoom(isUrgent bool, f func(*driver)) {
 	ctx, cancel := context.WithTimeout(n.ctx, maxWaitStalls*n.cfg.StallTime)
 	defer cancel()
@@ -87,7 +92,7 @@ func (n *Node) doWhenRoom(isUrgent bool, f func(*driver)) {
 		if keepsUp {
 			n.waitForOutboxes(ctx, isUrgent)
 		}
-		if n.doIfRoom(isUrgent, f) { // other clients may have been faster
+		if hadRoom := n.doIfRoom(isUrgent, f); hadRoom { // checks again, because other clients may have taken the room
 			return
 		}
 	}

@@ -36,7 +36,7 @@ func (p *played) count(verb string) <-chan int {
 
 // stopWhenSent stops a node when its outboxes are empty. Peers that the test plays reply to nothing.
 func (r *running) stopWhenSent() {
-	r.node.drain(departure{whole: true})
+	r.node.drain(departure{wholeNetwork: true})
 	r.stop()
 }
 

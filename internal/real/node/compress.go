@@ -25,7 +25,7 @@ type batch struct {
 	relays   int    // the number of packets that carry a message
 	number   uint64 // the sequence number among the batches of the link
 
-	priority  gossip.Priority // the priority that all packets of the batch have
+	priority  gossip.Priority // the priority of each packet in the batch
 	isAltered bool            // the link loses or duplicates some of the lines
 
 	// isMembership is true if the batch is a single packet of the membership. Such a packet is batched only to keep
@@ -40,6 +40,7 @@ type batch struct {
 // add appends the line of a packet. copies is the number of times that the packet arrives.
 func (b *batch) add(line []byte, kind *gossip.PacketKind, copies int) {
 	if copies != 1 && !b.isAltered {
+		// The earlier lines of the batch all arrive exactly once.
 		b.isAltered = true
 		b.arriving = bytes.Clone(b.lines)
 	}
@@ -80,13 +81,18 @@ func (d *driver) joinsBatch(l *link, kind *gossip.PacketKind) bool {
 	if !d.cfg.Compress {
 		return false
 	}
+	if l.out.hasBatches() {
+		return true // the packet must not overtake the waiting batches
+	}
 	mayCompress := l.compresses || l.conn == nil // whether the peer accepts frames is unknown until the link is open
-	return l.out.hasBatches() || (mayCompress && !kind.OfMembership())
+	return mayCompress && !kind.OfMembership()
 }
 
-// addToBatch does the work of carry for a packet that joins a batch. It reports false if the outbox is closed or full.
+// addToBatch adds the packet encoded in d.line to the last batch of a peer, or to a new batch. It reports false if the
+// outbox is closed or full.
 func (d *driver) addToBatch(p *peer, packet *gossip.Packet, priority gossip.Priority, limit int) bool {
 	o := p.link.out.ofClass(priority == gossip.Urgent)
+	// An Immediate packet overtakes the bytes that fill the outbox, so only the batches count toward its limit.
 	mayOvertake := priority == gossip.Immediate && o.batched < limit
 	if o.closed || (o.lacksRoom(len(d.line), limit) && !mayOvertake) {
 		return false
@@ -160,7 +166,7 @@ func (n *Node) sendBatch(l *link) {
 	n.do(func(d *driver) {
 		out := l.out.ofClass(b.priority == gossip.Urgent)
 		if len(out.batches) == 0 || out.batches[0] != b {
-			return // releaseBatches was faster
+			return // releaseBatches has meanwhile passed the batch on uncompressed
 		}
 
 		out.takeBatch()
@@ -229,9 +235,10 @@ func (n *Node) receiveFrame(l *link, frame []byte) {
 		if err != nil && !l.isForgotten {
 			d.refuseLine(l, err)
 		}
+
 		d.beginFeedback(l.peer)
 		for line := range bytes.Lines(lines) {
-			d.receive(l, line[:len(line)-1])
+			d.receive(l, line[:len(line)-1]) // without the newline
 		}
 		d.endFeedback()
 	})

@@ -128,7 +128,7 @@ func TestTheUploadTakesTheSizeOfTheFrame(t *testing.T) {
 	n, u, l := batchingNode(t, wire.Conditions{})
 	u.put(0, gossip.Relay, 3000)
 	u.put(0, gossip.Offer, 1000)
-	assert.Equal(t, 4000, u.backlog())
+	assert.Equal(t, 4000, u.unsentBytes())
 	n.sendBatch(l)
 	frame := len(l.out.held)
 	assert.Less(t, frame, 100)

@@ -21,7 +21,8 @@ func (d *driver) carry(p *peer, packet *gossip.Packet, priority gossip.Priority,
 	}
 
 	out := p.link.out
-	if !p.hasConditions() && !out.holdsAny(d.clock.now) {
+	needsModel := p.hasConditions() || out.holdsAny(d.clock.now) // an earlier latency may still delay packets
+	if !needsModel {
 		p.link.sentAt = d.clock.now
 		return out.ofClass(priority == gossip.Urgent).append(d.line, limit)
 	}
@@ -48,21 +49,27 @@ type transmission struct {
 	delay    time.Duration // the delay that TCP adds; see drawFate
 }
 
+func (t *transmission) isLost() bool { return len(t.lines) == 0 }
+
 // transmit applies the upload limit and the latency to a transmission. It reports false if the outbox is full.
 func (d *driver) transmit(p *peer, sent transmission, limit int) bool {
-	isLost := len(sent.lines) == 0
-	isUrgent := sent.priority == gossip.Urgent
-	out := p.link.out.ofClass(isUrgent)
-	if !d.limitsUpload(p) {
-		now := d.clock.now
-		p.link.sentAt = now + d.drawLatency(p) + sent.delay
-		if isLost {
-			return true
-		}
-		arrivesAt := p.link.out.arrival(isUrgent, p.link.sentAt)
-		return out.hold(sent.lines, limit, now, arrivesAt-now)
+	if d.limitsUpload(p) {
+		return d.transmitThroughUplink(p, sent, limit)
 	}
 
+	now := d.clock.now
+	p.link.sentAt = now + d.drawLatency(p) + sent.delay
+	if sent.isLost() {
+		return true
+	}
+
+	isUrgent := sent.priority == gossip.Urgent
+	arrivesAt := p.link.out.arrival(isUrgent, p.link.sentAt)
+	return p.link.out.ofClass(isUrgent).hold(sent.lines, limit, now, arrivesAt-now)
+}
+
+// transmitThroughUplink implements transmit for a limited upload rate. The latency is drawn later, in popUploads.
+func (d *driver) transmitThroughUplink(p *peer, sent transmission, limit int) bool {
 	p.link.sentAt = max(p.link.sentAt, d.clock.now)
 	packet := upload{
 		to:       p.id,
@@ -72,11 +79,13 @@ func (d *driver) transmit(p *peer, sent transmission, limit int) bool {
 		priority: sent.priority,
 		delay:    sent.delay,
 	}
+
 	switch {
-	case isLost: // it uses upload time, but there is nothing to hold
-	case sent.priority == gossip.Immediate:
+	case sent.isLost(): // it uses upload time, but there is nothing to hold
+	case sent.priority == gossip.Immediate: // it must not wait behind the held bytes of the outbox
 		packet.line = bytes.Clone(sent.lines)
 	default:
+		out := p.link.out.ofClass(sent.priority == gossip.Urgent)
 		part, fits := out.holdForUpload(sent.lines, limit)
 		if !fits {
 			return false
@@ -95,8 +104,11 @@ func (p *peer) hasConditions() bool {
 		p.RecentConditions != wire.RecentConditions{}
 }
 
-// drawFate draws how many times a packet on a link arrives. For a packet of the membership, it also draws the delay
-// that TCP adds. A datagram that has to use the link is lost as often as any other datagram.
+// drawFate draws how many times a packet on a link arrives, and how long TCP delays it. There are three cases:
+//
+//   - A packet of the protocol is lost at the loss rate of the link.
+//   - A packet that the membership meant as a datagram is lost as often as a real datagram.
+//   - Any other packet of the membership is modeled as TCP, whose retransmissions turn losses into a delay.
 func (d *driver) drawFate(p *peer, packet *gossip.Packet) (copies int, delay time.Duration) {
 	switch {
 	case !packet.Kind.OfMembership():
@@ -113,14 +125,14 @@ func (d *driver) drawFate(p *peer, packet *gossip.Packet) (copies int, delay tim
 		Timeout:    d.cfg.Protocol.TCPTimeout(packet.Kind),
 	}
 	delay, arrives := tcp.Delay(happens)
-	switch {
-	case !arrives:
+	if !arrives {
 		return 0, 0
-	case d.draining:
-		return p.drawCopies(0), 0
-	default:
-		return p.drawCopies(0), delay
 	}
+	if d.draining {
+		delay = 0 // a stopping node sends without delay
+	}
+	const noLoss = 0 // tcp.Delay has accounted for the loss, so only duplication is left to draw
+	return p.drawCopies(noLoss), delay
 }
 
 func (p *peer) lossOfDatagrams() float64 { return linkmodel.Either(p.Loss, p.DatagramLoss) }

@@ -288,7 +288,7 @@ func TestSeparatedPeersHaveNoLinkUntilItIsOver(t *testing.T) {
 			assert.Nil(t, nw.nodes[first].linkOf(), "it ends at once")
 			nw.setConditions(second, first, wire.Conditions{Separated: true})
 			assert.Nil(t, nw.nodes[second].linkOf())
-			nw.nodes[1].node.do(func(d *driver) { assert.Nil(t, d.peers[0].stop, "it does not dial") })
+			nw.nodes[1].node.do(func(d *driver) { assert.Nil(t, d.peers[0].stopDialing, "it does not dial") })
 			nw.linked() // nobody waits for this link
 			open := `{"peer":1,"network":"test","run":"run-1"}`
 			answer, err := io.ReadAll(strangerAs(t, nw.nodes[2].addr, open))

@@ -17,8 +17,9 @@ type lies struct {
 	claim string          // see wire.Conditions.Claim
 }
 
-// followConduct gives the core the conduct that the conditions of the peers specify. Call it before applying the
-// peers themselves, so that no packet leaves with the old conduct.
+// followConduct gives the core its conduct: whether this node is honest or how it misbehaves. A fault sets the conduct
+// through the conditions in a list of peers. Call followConduct before applying the rest of that list, so that no
+// packet leaves with the old conduct.
 func (d *driver) followConduct(peers []wire.Peer) {
 	conduct := gossip.Honest
 	d.lies = lies{}
@@ -28,7 +29,8 @@ func (d *driver) followConduct(peers []wire.Peer) {
 		if p.Liar {
 			d.lies.liars = append(d.lies.liars, gossip.NodeID(p.ID))
 		}
-		if p.Liar && p.Conduct.IsLying() && d.overlay != nil {
+		bothLie := p.Liar && p.Conduct.IsLying() // Liar describes the peer, and Conduct describes this node
+		if bothLie && d.overlay != nil {
 			// A liar advertises the other liars, so it needs their addresses even if it has never met them.
 			d.overlay.directory.set(gossip.NodeID(p.ID), p.Addr)
 		}
@@ -44,9 +46,10 @@ func (d *driver) followConduct(peers []wire.Peer) {
 	}
 }
 
+// setConduct passes a conduct to the core, with the value that the node claims if it lies.
 func (d *driver) setConduct(conduct gossip.Conduct) {
 	claim, err := fault.ParseValue(d.lies.claim)
-	if err != nil { // no claim is set
+	if err != nil { // no claim is set, so the node claims its own input
 		claim = d.cfg.value()
 	}
 	d.step(gossip.Event{Kind: gossip.SetConduct, Conduct: conduct, Amount: claim})

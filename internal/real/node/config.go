@@ -60,8 +60,9 @@ type Config struct {
 	// Founder says that the node starts together with all other nodes, and still has its journal if it had one.
 	// Such a node has missed nothing of the shared state.
 	Founder bool
-	// HiddenNodes says that a fault may make some nodes unreachable, including nodes more than two hops away. It
-	// stays in effect until the node's peers or their conditions change.
+	// HiddenNodes says that a fault may make some nodes unreachable, even nodes that are too far away for this node or
+	// its peers to notice. So the shared state of all peers together may still lack some writes; see state_fetch.go.
+	// The flag stays in effect until the node's peers or their conditions change.
 	HiddenNodes bool
 	// NotBefore is the earliest time at which the node's clock starts, since the Unix epoch. If the machine's
 	// clock was set back, NotBefore keeps a restarted node from reusing the message times of its earlier process.
@@ -143,9 +144,9 @@ func (c Config) Validate() error {
 		return errNoTopics(c.Protocol.Info().Name)
 	case c.Log == nil:
 		return errors.New("a node needs a logger")
-	case min(c.TextLimit, c.OutboxLimit, c.MaxConnections, c.Nodes) < 1, min(c.StoreLimit, c.InputBudget) < 1:
+	case min(c.TextLimit, c.OutboxLimit, c.MaxConnections, c.Nodes) < 1 || min(c.StoreLimit, c.InputBudget) < 1:
 		return errors.New("every limit of a node must be at least 1")
-	case min(c.RequestTimeout, c.IdleTimeout, c.StallTime, c.StopTimeout, c.RedialMin) <= 0,
+	case min(c.RequestTimeout, c.IdleTimeout, c.StallTime, c.StopTimeout, c.RedialMin) <= 0 ||
 		c.RedialMax < c.RedialMin:
 		return errors.New("every timeout of a node must be positive")
 	}
@@ -201,7 +202,8 @@ func (c Config) largestID() int { return cmp.Or(c.MaxNodes, gossip.DefaultMaxNod
 func (c Config) checkDegree(peers int) error {
 	limit := c.largestID() - 1
 	if !c.hasMembership() { // with a membership the peers are contacts, which need no links
-		limit = min(limit, max(socketLimit()-minConnections, 0))
+		maxLinks := max(socketLimit()-minConnections, 0)
+		limit = min(limit, maxLinks)
 	}
 	if peers > limit {
 		return fmt.Errorf("too many peers (%d): --max-nodes and the open file limit allow at most %d",

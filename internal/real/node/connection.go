@@ -23,8 +23,10 @@ type connection struct {
 	unidentified bool // the caller is foreign, or hung up before the node could identify it
 	foreign      bool // the caller's socket is in another kernel; see peercred.Foreign
 
-	// markRead tells admit that the first request has been read and counted. It may be called more than once.
-	markRead func()
+	// unblockAdmit lets Node.admit return, which waits until the first request has been read and counted. It may be
+	// called more than once.
+	unblockAdmit func()
+
 	accepted []gossip.Packet // the published messages whose replies are pending
 
 	// silentSince is when the node began to wait for the client, in Unix nanoseconds. It is 0 while the node works
@@ -38,7 +40,7 @@ type connection struct {
 }
 
 func newConnection(conn net.Conn) *connection {
-	c := &connection{Conn: conn, markRead: func() {}}
+	c := &connection{Conn: conn, unblockAdmit: func() {}}
 	c.silentSince.Store(time.Now().UnixNano())
 	return c
 }
@@ -83,8 +85,8 @@ type connections struct {
 	all   map[*connection]struct{}
 }
 
-// add adds a connection. At the limit, it evicts other connections to make room, and fails if none can be evicted. An
-// unidentified caller never evicts another one.
+// add adds a connection. At the limit, it evicts other connections to make room, and fails if none can be evicted. It
+// evicts nothing for an unidentified caller.
 func (cs *connections) add(c *connection, limit int) error {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()
@@ -93,7 +95,7 @@ func (cs *connections) add(c *connection, limit int) error {
 		if c.unidentified {
 			return errTooMany(limit)
 		}
-		if !cs.evictOne() {
+		if madeRoom := cs.evictOne(); !madeRoom {
 			return errTooMany(limit)
 		}
 	}
@@ -113,9 +115,10 @@ func (cs *connections) evictOne() bool {
 	for c := range cs.all {
 		since := c.silentSince.Load()
 		if c.unidentified {
-			since = 1 // earlier than any real time
+			since = 1 // earlier than any real time, so that this caller is evicted first
 		}
-		if since > 0 && (oldest == nil || since < oldestSince) {
+		isSilent := since > 0
+		if isSilent && (oldest == nil || since < oldestSince) {
 			oldest, oldestSince = c, since
 		}
 	}
@@ -181,6 +184,9 @@ func (n *Node) connectionLimit() int {
 // faster.
 const minReadRate = 64 << 10
 
+// chunkSize is the size of one write to a client, in bytes. The slowest allowed client reads it in one second.
+const chunkSize = minReadRate
+
 // replyWriter writes replies to a client. The client may keep the node waiting for the timeout, plus one second for
 // every minReadRate bytes that it reads. While the node waits, the client counts as silent.
 type replyWriter struct {
@@ -197,7 +203,7 @@ func newReplyWriter(c *connection, timeout time.Duration) *replyWriter {
 // for long and short replies.
 func (w *replyWriter) Write(b []byte) (written int, err error) {
 	for err == nil && written < len(b) {
-		end := min(len(b), written+minReadRate)
+		end := min(len(b), written+chunkSize)
 		var n int
 		n, err = w.writeChunk(b[written:end])
 		written += n
@@ -207,20 +213,21 @@ func (w *replyWriter) Write(b []byte) (written int, err error) {
 
 func (w *replyWriter) writeChunk(b []byte) (int, error) {
 	start := time.Now()
-	w.left += time.Duration(len(b)) * time.Second / minReadRate
+	timeForChunk := time.Duration(len(b)) * time.Second / minReadRate
+	w.left += timeForChunk
 
 	w.c.silentSince.Store(start.UnixNano())
 	w.c.allowWrite(start.Add(w.left))
 	n, err := w.c.Write(b)
 	w.c.silentSince.Store(0)
 
-	w.left = min(w.timeout, w.left-time.Since(start))
+	w.left = min(w.timeout, w.left-time.Since(start)) // a fast client cannot save up more than the timeout
 	return n, err
 }
 
-// send writes events to a watcher. It fails if the watcher does not read a chunk within the timeout.
-func (c *connection) send(b []byte, timeout time.Duration) error {
-	for chunk := range slices.Chunk(b, minReadRate) {
+// sendEvents writes events to a watcher. It fails if the watcher does not read a chunk within the timeout.
+func (c *connection) sendEvents(b []byte, timeout time.Duration) error {
+	for chunk := range slices.Chunk(b, chunkSize) {
 		c.allowWrite(time.Now().Add(timeout))
 		if _, err := c.Write(chunk); err != nil {
 			return err

@@ -31,11 +31,11 @@ func (d *driver) countNeedless(m *gossip.Message, copies int64) {
 
 // countDelay adds a message from a peer to the histogram of delays. delay is the message's age at its first arrival.
 func (d *driver) countDelay(delay time.Duration) {
-	i := 0
-	for i < len(wire.DelayBounds) && delay > wire.DelayBounds[i] {
-		i++
+	bucket := 0 // the last bucket has no bound
+	for bucket < len(wire.DelayBounds) && delay > wire.DelayBounds[bucket] {
+		bucket++
 	}
-	d.traffic.Delays[i]++
+	d.traffic.Delays[bucket]++
 
 	// The sum saturates, because a million messages that are three hours old would overflow it.
 	d.traffic.DelaySum += min(delay, math.MaxInt64-d.traffic.DelaySum)

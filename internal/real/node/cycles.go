@@ -14,9 +14,10 @@ import (
 const (
 	// minPostponement is the shortest time by which a timer is postponed.
 	minPostponement = 2 * time.Millisecond
-	// For urgentTime after a new urgent message, a cycle waits at most maxUrgentWait. It still waits that long, because
-	// otherwise the clients that publish many urgent messages would never be slowed down.
-	urgentTime    = 2 * time.Second
+	// urgentTime is how long the cycles hurry after a new urgent message.
+	urgentTime = 2 * time.Second
+	// maxUrgentWait is the longest wait of a cycle that hurries. It is not 0, because the clients that publish many
+	// urgent messages would then never be slowed down.
 	maxUrgentWait = 125 * time.Millisecond
 )
 
@@ -60,14 +61,18 @@ func (d *driver) postpone(timer gossip.Timer) bool {
 		return false
 	}
 
+	// The pause until the next check is an eighth of the wait so far, within fixed bounds.
 	delay := min(max(minPostponement, waited/8), maxUrgentWait)
 	d.timers.Set(now+delay, timer)
 	return true
 }
 
-// awaitsPeers reports whether a cycle that was due at dueAt still has to wait. The cycle does not wait for a minority
-// of peers that lag by more than StallTime, since they would set the speed of the whole network. It also ignores
-// probes sent after dueAt, because new probes could keep it waiting forever.
+// awaitsPeers reports whether a cycle that was due at dueAt still has to wait. The cycle waits for any peer that lags
+// by at most StallTime. It waits for peers that lag by more only if they are at least half of the peers, since a few
+// slow peers would otherwise set the speed of the whole network.
+//
+// A peer lags while its answer to a probe is overdue; see probe.go. Probes sent after dueAt do not count, because new
+// probes could keep the cycle waiting forever.
 func (d *driver) awaitsPeers(dueAt time.Duration) bool {
 	for _, p := range d.peers {
 		if p.link == nil {
@@ -84,14 +89,14 @@ func (d *driver) awaitsPeers(dueAt time.Duration) bool {
 
 // repairSkipped is called when the writer of a link has made progress. The relays of a periodic protocol are
 // skipped while an outbox is half full, and not every such protocol sends them again. So once the outbox is empty,
-// repairSkipped passes LinkDrained to the core, as drained does after an overflow.
+// repairSkipped passes a LinkDrained event to the core, which then recovers the skipped messages.
 func (d *driver) repairSkipped(l *link) {
 	if !l.hasSkipped || !l.out.isEmpty() || !l.out.priority.isEmpty() {
 		return
 	}
 
 	l.hasSkipped = false
-	if d.isCurrentLink(l) && !l.dropping { // if the link is dropping, drained passes the event
+	if d.isCurrentLink(l) && !l.dropping { // after an overflow, driver.drained passes the same event
 		d.step(gossip.Event{Kind: gossip.LinkDrained, Peer: l.peer})
 	}
 }

@@ -39,7 +39,7 @@ func (d *driver) sendOfMembership(to gossip.NodeID, p gossip.Packet) {
 	d.traffic.MemberBytesSent += int64(wire.Size(p))
 	d.line = d.appendAddresses(d.line[:0], p.Control.Members.List)
 	d.line = wire.AppendPacket(d.line, p)
-	d.encoded = gossip.Packet{}
+	d.encoded = gossip.Packet{} // d.line has been overwritten, so send must not reuse it
 
 	if p.Datagram() {
 		if isSent := d.sendDatagram(to, d.line); isSent {
@@ -52,13 +52,16 @@ func (d *driver) sendOfMembership(to gossip.NodeID, p gossip.Packet) {
 
 // sendDatagram sends the lines in body as a datagram. It reports false if they must be sent over a link instead.
 func (d *driver) sendDatagram(to gossip.NodeID, body []byte) bool {
-	known := d.overlay.directory.addr(to)
-	if known == "" {
-		return d.peer(to) == nil // with neither an address nor a link, the packet is lost
+	addrText := d.overlay.directory.addr(to)
+	if addrText == "" {
+		// An existing link can carry the packet without an address. If there is no link either, the packet is lost,
+		// which counts as sent.
+		hasLink := d.peer(to) != nil
+		return !hasLink
 	}
 
 	socket := d.cfg.Datagrams
-	addr, err := netip.ParseAddrPort(known) // host names are not resolved, because that could block
+	addr, err := netip.ParseAddrPort(addrText) // host names are not resolved, because that could block
 	datagram := append(d.cfg.header(d.core.ID(), to, d.clock.now, body), body...)
 	if socket == nil || err != nil || len(datagram) > maxDatagram {
 		return false
@@ -91,8 +94,8 @@ func (d *driver) sendDatagram(to gossip.NodeID, body []byte) bool {
 	return true
 }
 
-// delayedDatagrams lists the datagrams that wait for their latency. Datagrams that have been written stay in the list
-// until it is full. Node.mu guards it.
+// delayedDatagrams lists the datagrams that wait for their latency. A datagram stays in the list after it is written,
+// until add cleans up because the slice has reached its capacity. Node.mu guards the list.
 type delayedDatagrams []delayedDatagram
 
 type delayedDatagram struct {
@@ -148,13 +151,14 @@ func (n *Node) receiveDatagram(datagram []byte) error {
 		if d.hasMoved(from, addr) {
 			n.holdDatagram(d, from, addr, bytes.Clone(body))
 		} else {
-			err = d.receiveSigned(from, body)
+			err = d.receiveDatagramBody(from, body)
 		}
 	})
 	return err
 }
 
-// senderAddr returns the first address in the /AT line of a datagram, or "" if that address is not the sender's.
+// senderAddr returns the address that the sender gives for itself, or "" if there is none. The body of a datagram
+// begins with an /AT line, which lists addresses as ID=HOST:PORT, and the sender's address comes first.
 func senderAddr(from gossip.NodeID, body []byte) string {
 	prefix := fmt.Appendf(nil, "%s:%d=", wire.VerbAt, from)
 	rest, found := bytes.CutPrefix(body, prefix)
@@ -165,8 +169,8 @@ func senderAddr(from gossip.NodeID, body []byte) string {
 	return string(rest[:end])
 }
 
-// receiveSigned handles the body of a datagram whose MAC has been verified: an /AT line followed by one packet.
-func (d *driver) receiveSigned(from gossip.NodeID, body []byte) error {
+// receiveDatagramBody handles the body of a datagram whose MAC has been verified: an /AT line followed by one packet.
+func (d *driver) receiveDatagramBody(from gossip.NodeID, body []byte) error {
 	body = bytes.TrimPrefix(body, []byte(wire.VerbAt+":"))
 	addresses, line, _ := bytes.Cut(body, []byte("\n"))
 	if err := d.learnAddresses(from, addresses); err != nil {

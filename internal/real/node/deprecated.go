@@ -14,8 +14,12 @@ import (
 // noteOldPeer adapts a link to an older release if the peer's error line, complaint, comes from such a release.
 func (d *driver) noteOldPeer(l *link, complaint []byte) {
 	says := func(text string) bool { return bytes.Contains(complaint, []byte(text)) }
+	// Release 7dd5df4 has these errors for an unknown field and for an unknown verb.
 	refusesNewSyntax := says("is unknown, comes twice, or has no value") || says("is no verb of a link")
-	refusesUrgency := l.out.priority.written > 0 && (says("/RELAY takes") || says(" takes [["))
+	// A release without urgent messages sees a syntax error in an urgent line, and replies with the syntax it expects.
+	hasSentUrgent := l.out.priority.written > 0
+	refusesUrgency := hasSentUrgent && (says("/RELAY takes") || says(" takes [["))
+
 	switch {
 	case !l.isOld && refusesNewSyntax:
 		l.isOld = true
@@ -26,9 +30,10 @@ func (d *driver) noteOldPeer(l *link, complaint []byte) {
 		return
 	}
 
-	d.refuseKeepsOf(l, true)
+	// The peer will not answer the pending /KEPT requests that it does not understand.
+	d.refuseKeepsOf(l, true) // urgent
 	if l.isOld {
-		d.refuseKeepsOf(l, false)
+		d.refuseKeepsOf(l, false) // ordinary
 	}
 	d.step(gossip.Event{Kind: gossip.LinkDrained, Peer: l.peer}) // both ends repeat the refused reconciliation
 }
@@ -36,7 +41,9 @@ func (d *driver) noteOldPeer(l *link, complaint []byte) {
 // forOldPeer returns a packet without the optional fields that the older release at the other end refuses.
 func (l *link) forOldPeer(p gossip.Packet) gossip.Packet {
 	p.ControlPriority = gossip.Ordinary
-	if p.Kind.Payload() && p.Message.IsUrgent && p.Message.Signature == "" { // a signature covers the urgency
+
+	// A signed message stays urgent, because its signature covers that flag.
+	if p.Kind.Payload() && p.Message.IsUrgent && p.Message.Signature == "" {
 		ordinary := *p.Message
 		ordinary.IsUrgent = false
 		p.Message = &ordinary

@@ -73,7 +73,8 @@ func (d *driver) appendAddresses(b []byte, members []gossip.Descriptor) []byte {
 	return append(b, '\n')
 }
 
-// learnAddresses handles the payload of an /AT line. Only a member itself can change its address.
+// learnAddresses handles the payload of an /AT line. Any node can supply an address that is not known yet, but only a
+// member itself can change its known address.
 func (d *driver) learnAddresses(from gossip.NodeID, payload []byte) error {
 	for word := range strings.FieldsSeq(string(payload)) {
 		digits, addr, _ := strings.Cut(word, "=")
@@ -87,7 +88,8 @@ func (d *driver) learnAddresses(from gossip.NodeID, payload []byte) error {
 		}
 
 		_, known := d.overlay.directory.find(id)
-		mayChange := id == from && !net.ParseIP(host).IsUnspecified() // 0.0.0.0 would lead to this machine
+		isWildcard := net.ParseIP(host).IsUnspecified() // dialing 0.0.0.0 would reach this machine, not the sender
+		mayChange := id == from && !isWildcard
 		if int(id) != d.cfg.ID && (!known || mayChange) {
 			d.overlay.directory.set(id, addr)
 		}

@@ -29,7 +29,7 @@ type driver struct {
 	timers    gossip.Timers
 	alarm     *time.Timer // calls fireTimers when the first timer is due
 	repairLog *time.Timer // calls logRepaired
-	repaired  int         // the number of messages that reconciliation has brought since the last logRepaired
+	repaired  int         // the number of messages that reconciliation has brought and that are not logged yet
 
 	uplink     uploader
 	processing processing
@@ -145,7 +145,7 @@ func (d *driver) step(ev gossip.Event) (delivered *gossip.Message, err error) {
 		return nil, err
 	}
 
-	hasNewPeers, hasNewState := false, false
+	hasNewPeers, hasStateFromPeer := false, false
 	for i := range d.actions {
 		a := &d.actions[i]
 		switch a.Kind {
@@ -165,14 +165,14 @@ func (d *driver) step(ev gossip.Event) (delivered *gossip.Message, err error) {
 			d.noteConflict(a)
 		case gossip.Reject:
 			d.noteRejected(a.Peer, a.Packet.Message)
-			d.countNeedless(a.Packet.Message, -1)
+			d.countNeedless(a.Packet.Message, -1) // undoes the count of countReceived
 		case gossip.Notify:
 			d.noteMember(a)
 		case gossip.NewPeers:
 			hasNewPeers = true
 		case gossip.StateChanged:
 			d.noteState(a)
-			hasNewState = a.Peer != 0
+			hasStateFromPeer = a.Peer != 0
 		case gossip.StateExpired:
 			d.noteState(a)
 		}
@@ -180,11 +180,12 @@ func (d *driver) step(ev gossip.Event) (delivered *gossip.Message, err error) {
 
 	clear(d.actions) // so that the buffer keeps no path in memory
 	d.encoded = gossip.Packet{}
+
 	if hasNewPeers {
 		d.followPeers()
 	}
-	if hasNewState {
-		d.announceTags()
+	if hasStateFromPeer {
+		d.announceTags() // the peer may have sent the tags of an earlier process of this node
 	}
 	if len(d.watchers) > 0 {
 		d.reportEstimate()

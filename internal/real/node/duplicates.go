@@ -77,7 +77,7 @@ func (c Config) mayDial(addr string) bool {
 }
 
 // otherAddrOf returns the address of another process that may hold the ID that the claimant uses. It returns "" if
-// there is no such address.
+// there is no such address. With a membership, it also records the claimant's address if the ID has none yet.
 func (d *driver) otherAddrOf(id gossip.NodeID, claimant process) (addr string) {
 	var holder process
 	if c := d.claims[id]; c != nil {
@@ -91,13 +91,15 @@ func (d *driver) otherAddrOf(id gossip.NodeID, claimant process) (addr string) {
 		if addr == "" && isValidID && d.cfg.mayDial(claimant.addr) {
 			d.overlay.directory.set(id, claimant.addr) // record it now, so that a second claimant is noticed
 		}
-	case d.peer(id) == nil: // no address is known
+	case d.peer(id) == nil: // the ID is not that of a static peer, so no address is known
 	case d.cfg.mayDial(holder.addr):
 		addr = holder.addr
 	default:
 		addr = d.peer(id).Addr
 	}
 
+	// If the claimant was admitted before but cannot be dialed, its address was not recorded as the one to dial. So
+	// addr differs from the claimant's address, although no other process is known.
 	isUndialableHolder := holder == claimant && !d.cfg.mayDial(claimant.addr)
 	if addr == claimant.addr || isUndialableHolder {
 		return ""
@@ -134,7 +136,8 @@ func (n *Node) admitProcess(id gossip.NodeID, claimant process) (refusal error) 
 }
 
 // endLinksTo ends the links to a duplicate ID. The later process then opens a new link, which is refused. Without a
-// membership there is nothing to do, because the link of the first process replaces that of the later one.
+// membership there is nothing to do: a peer has only one link, so the link that the older process is opening replaces
+// that of the later process.
 func (d *driver) endLinksTo(id gossip.NodeID, why error) {
 	if d.overlay == nil {
 		return
@@ -144,6 +147,7 @@ func (d *driver) endLinksTo(id gossip.NodeID, why error) {
 	}
 }
 
+// noteDuplicate logs a duplicate ID, at most once per warningPause, and returns the error that describes it.
 func (d *driver) noteDuplicate(id gossip.NodeID, first, later process) *DuplicateError {
 	if c := d.claimsOf(id); d.clock.now >= c.nextWarning {
 		c.nextWarning = d.clock.now + warningPause
@@ -171,14 +175,16 @@ func (n *Node) holdDatagram(d *driver, from gossip.NodeID, addr string, body []b
 	n.tasks.Go(func() {
 		status, lives := n.inquire(int(from), addr)
 		if !lives {
-			status.StartedNS = math.MaxInt64 // the sender may move, but must not displace a live node
+			// The sender's start time is unknown, so it counts as the latest. It can then take over the ID from a dead
+			// process, but not from a live one.
+			status.StartedNS = math.MaxInt64
 		}
 		if err := n.admitProcess(from, process{addr, status.StartedNS}); err != nil {
 			return
 		}
 		n.do(func(d *driver) {
 			c.nextInquiry = 0
-			_ = d.receiveSigned(from, body) // an invalid datagram counts as lost
+			_ = d.receiveDatagramBody(from, body) // an invalid datagram counts as lost
 		})
 	})
 }
@@ -199,9 +205,12 @@ func (n *Node) inquire(id int, addr string) (status wire.Status, lives bool) {
 	in := wire.NewReader(conn, n.cfg.lineLimit(), nil)
 	defer in.Release()
 	_, _ = io.WriteString(conn, wire.VerbOpen+":{}\n"+wire.VerbStatus+":\n") // if this fails, the next read fails too
+
+	// Skip the reply to /OPEN. The kernel can identify the other end only after it has answered.
 	if _, err := in.Line(); err != nil || n.callerOf(conn) != peercred.Owner {
 		return status, false
 	}
+
 	line, err := in.Line()
 	if err != nil {
 		return status, false
@@ -222,9 +231,10 @@ func (n *Node) giveUpID(firstAddr string) {
 	}
 }
 
-// awaitDialers detects whether this node is a duplicate, if it has no membership. Peers with lower IDs dial the node,
-// so they would never hear from a duplicate. The node therefore asks each such peer which address it dials, and
-// repeats the question until that peer has opened a link.
+// awaitDialers detects whether this node is a duplicate, if it has no membership. A peer with a lower ID dials the one
+// address that it knows for this node's ID. If this node is a duplicate at another address, that peer never meets it.
+// The node therefore asks each such peer which address it dials, and repeats the question until that peer has opened a
+// link.
 func (n *Node) awaitDialers(dialers []wire.Peer) {
 	tick := time.NewTicker(n.cfg.RedialMax)
 	defer tick.Stop()
@@ -261,11 +271,11 @@ func (n *Node) checkDialer(dialer wire.Peer) (isDone bool) {
 
 	self := process{addr: n.cfg.Addr, startedNS: n.started.UnixNano()}
 	other := process{addr: dialedAddr}
-	status, lives = n.inquire(n.cfg.ID, other.addr)
+	otherStatus, otherLives := n.inquire(n.cfg.ID, other.addr)
 	switch {
-	case lives && status.StartedNS < self.startedNS:
+	case otherLives && otherStatus.StartedNS < self.startedNS:
 		n.giveUpID(other.addr)
-	case lives && status.StartedNS > self.startedNS:
+	case otherLives && otherStatus.StartedNS > self.startedNS:
 		n.do(func(d *driver) { _ = d.noteDuplicate(d.core.ID(), self, other) })
 	}
 	return false

@@ -40,11 +40,14 @@ func (d *driver) openJournal() (err error) {
 		return fmt.Errorf("open the journal: %w", err)
 	}
 
-	if d.damage != "" { // the header, which records the format, may be lost
+	// Damage may have destroyed the header, which records the format. So derive the format from the messages.
+	if d.damage != "" {
 		for _, r := range d.core.Store().From(0) {
 			d.extendJournalFor(r.Message)
 		}
 	}
+
+	// restoreMessage has counted these messages. They are part of the damage, not rejected traffic from peers.
 	if d.counts.Rejected > 0 {
 		d.damage += fmt.Sprintf(" (messages without a valid signature: %d)", d.counts.Rejected)
 		d.counts.Rejected = 0
@@ -54,7 +57,7 @@ func (d *driver) openJournal() (err error) {
 		if d.damage == "" {
 			replica.MarkOwnWritesComplete()
 		} else if len(d.cfg.Peers) > 0 {
-			replica.TrimDigest()
+			replica.TrimDigest() // so that the peers send the lost entries again
 		}
 	}
 
@@ -164,8 +167,9 @@ func (d *driver) flushJournal() {
 	const slack = 1 << 20
 	size := d.journal.Size()
 	content := d.core.Store().Bytes() + d.stateUsage().Total
-	// Escapes can make a text larger in the file than in the store, so the file must also have doubled since the
-	// last rewrite.
+
+	// Escapes can make a text larger in the file than in the store. Even a freshly rewritten file may then be twice as
+	// large as its content, so the file must also have doubled since the last rewrite.
 	isBloated := size > 2*max(content, d.rewrittenSize)+slack
 	if isBloated && d.clock.now >= d.nextRewrite {
 		d.rewriteJournal()

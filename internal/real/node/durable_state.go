@@ -9,13 +9,14 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// stateRecord is a record of the shared state in a journal: one piece of crdt.Delta.Split. Each record can be read
-// on its own. If a record is lost, the node knows which versions it lacks, and gets them from a peer.
+// stateRecord is a record of the shared state in a journal. It holds one piece of crdt.Delta.Split: a range of
+// versions, which package crdt calls a row, and at most one entry. Each record can be read on its own. If a record is
+// lost, the node knows which versions it lacks, and gets them from a peer.
 type stateRecord struct {
 	crdt.Entry        // only the ID is set if the range of versions has no entry
-	After      uint64 `json:"after,omitempty"` // the record covers the versions above this one
-	Forgotten  uint64 `json:"forgotten,omitempty"`
-	Reset      bool   `json:"reset,omitempty"` // other entries of the range are deleted
+	After      uint64 `json:"after,omitempty"`     // the record covers the versions above this one
+	Forgotten  uint64 `json:"forgotten,omitempty"` // see crdt.Seen
+	Reset      bool   `json:"reset,omitempty"`     // other entries of the range are deleted
 }
 
 // stateRecords yields the records of a delta. A record is valid only until the next one is yielded.
@@ -46,7 +47,7 @@ func parseStateRecord(line []byte) (crdt.Delta, error) {
 
 	row := crdt.Seen{ID: r.ID, After: r.After, Forgotten: r.Forgotten}
 	d := crdt.Delta{Seen: []crdt.Seen{row}, Reset: r.Reset}
-	if e := r.Entry; e.Op != "" {
+	if e := r.Entry; e.Op != "" { // the record has an entry
 		d.Entries = []*crdt.Entry{&e}
 	}
 	return d, cmp.Or(err, d.Check())
@@ -79,8 +80,8 @@ func (r *format1Reader) parse(line []byte) (crdt.Delta, error) {
 		r.hasGap = true
 	}
 	r.number = record.Number
-	if r.hasGap && !record.Reset { // a reset has all versions
-		record.Seen = nil
+	if r.hasGap && !record.Reset { // the ranges of a reset need no earlier record, because it has all versions
+		record.Seen = nil // drops the ranges, and keeps the entries
 	}
 	return record.Delta, nil
 }

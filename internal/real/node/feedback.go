@@ -56,7 +56,7 @@ func (d *driver) sendFeedback() {
 	}
 
 	peer := f.peer
-	f.peer = 0 // so that the packet is not collected again
+	f.peer = 0 // so that collectFeedback lets this packet pass
 	packet := gossip.Packet{Kind: f.kind, Control: &gossip.Control{Notices: f.notices}}
 	d.send(&gossip.Action{Kind: gossip.Send, Peer: peer, Packet: packet})
 	f.peer = peer

@@ -109,7 +109,7 @@ func (n *Node) writeHelp(out *bufio.Writer, isPersistent bool) error {
 
 	const exampleWidth = 34
 	for _, entry := range help.Verbs {
-		if entry.Verb == wire.VerbHelp {
+		if entry.Verb == wire.VerbHelp { // the first verb after the main ones
 			fmt.Fprint(out, "\nFurther verbs:\n")
 		}
 		if len(entry.Example) < exampleWidth {

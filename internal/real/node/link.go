@@ -36,7 +36,7 @@ type link struct {
 	ended    error // why the link ended; io.EOF if either side ended it on purpose
 
 	isForgotten bool          // the core knows that the link has ended, and gets no more packets from it
-	sentAt      time.Duration // when the last packet is due to be written
+	sentAt      time.Duration // when the last packet is due to be written; may be in the future
 	flowID      uint64        // the link's flow in the uplink; 0 until the link first uses the uplink
 	unprocessed int           // the number of received packets that wait for the processing delay
 	processedAt time.Duration // when the last packet that waits for the processing delay is due
@@ -45,7 +45,8 @@ type link struct {
 	droppingUrgent bool // outbox.priority was full, so urgent packets are dropped until it is empty
 	lacksPriority  bool // the peer runs a release without urgent messages; see noteOldPeer
 
-	// The state of /KEPT requests; see acknowledge.go.
+	// These fields are the state of the /KEPT requests, by which a peer confirms that it holds messages; see
+	// acknowledge.go.
 	heardAt     time.Duration // when the last line arrived
 	givenUp     bool          // a request has timed out, so the peer is not asked again until it answers
 	keeps                     // the requests for ordinary messages
@@ -67,8 +68,8 @@ const leaving = `{"leaving":true}`
 // abort ends the link at once.
 func (l *link) abort() { _ = l.conn.Close() }
 
-// closeWhenSent ends the link once the peer has read the waiting bytes and has closed its side. After the grace period
-// the node stops reading, and the peer has one more such period to read the rest.
+// closeWhenSent ends the link once the peer has read the waiting bytes and has closed its side. If that takes longer
+// than the grace period, this node stops reading. runLink then gives the peer Config.StopTimeout to read the rest.
 func (l *link) closeWhenSent(grace time.Duration) {
 	l.ended = io.EOF
 	l.out.releaseAll()
@@ -92,7 +93,7 @@ func (n *Node) dial(ctx context.Context, id gossip.NodeID, addr string) {
 
 		n.cfg.Log.Debug("no link", "peer", id, "err", err, "retry_in", pause)
 		jitter := rand.N(pause/2 + 1)
-		wait := time.NewTimer(pause/2 + jitter)
+		wait := time.NewTimer(pause/2 + jitter) // between half of the pause and all of it
 		select {
 		case <-ctx.Done():
 		case <-wait.C:
@@ -116,14 +117,15 @@ func (n *Node) handshake(ctx context.Context, id gossip.NodeID, addr string) (*l
 	stop := context.AfterFunc(ctx, func() { _ = conn.SetDeadline(longAgo) })
 	l := newLink(id, conn, wire.NewReader(conn, n.cfg.lineLimit(), nil))
 	err = n.introduce(l)
-	isExpired := !stop()
+	isExpired := !stop() // stop fails if ctx has ended, in which case the deadline makes the connection unusable
 	if isExpired && err == nil {
 		err = ctx.Err()
 	}
 	if err != nil {
 		l.in.Release()
 		_ = conn.SetWriteDeadline(time.Now().Add(time.Second))
-		_, _ = io.WriteString(conn, leaving+"\n") // a busy peer may still accept the link later
+		// A busy peer may still accept the link later. This line keeps it from logging a lost link.
+		_, _ = io.WriteString(conn, leaving+"\n")
 		_ = conn.Close()
 		return nil, fmt.Errorf("open a link to node %d at %s: %w", id, addr, err)
 	}
@@ -149,8 +151,8 @@ func (n *Node) introduce(l *link) error {
 		return err
 	}
 
-	if who := n.callerOf(l.conn); who != peercred.Owner { // any user can bind the port of a dead peer
-
+	// Check who has answered, because any user can bind the port of a dead peer.
+	if who := n.callerOf(l.conn); who != peercred.Owner {
 		if who == peercred.Stranger {
 			n.cfg.Log.Warn("another user has the port of a peer", "peer", l.peer)
 		}
@@ -164,7 +166,7 @@ func (n *Node) introduce(l *link) error {
 	if err := json.Unmarshal(line, &reply); err != nil {
 		return errors.New("the reply is not from a gossip node")
 	}
-	if CheckAddr(reply.FirstAddr) == nil { // the peer knows an older process with this node's ID
+	if CheckAddr(reply.FirstAddr) == nil { // FirstAddr is set if the peer knows an older process with this node's ID
 		n.giveUpID(reply.FirstAddr)
 	}
 	if reply.Error != "" {
@@ -179,7 +181,8 @@ func (n *Node) introduce(l *link) error {
 	return nil
 }
 
-// accept serves a link that a peer opened, until the link ends. It returns a refusedError if the node refuses the link.
+// accept serves a link that a peer opened, until the link ends. It calls joined as runLink does. It returns a
+// refusedError if the node refuses the link.
 func (n *Node) accept(conn net.Conn, in *wire.Reader, open wire.OpenRequest, joined func()) error {
 	if open.Network != n.cfg.Network || open.StartID != n.cfg.StartID {
 		return &refusedError{errOtherRun(n.cfg)}
@@ -218,7 +221,7 @@ func (n *Node) runLink(ctx context.Context, l *link, greeting []byte, joined fun
 		}
 	})
 	if refused != nil {
-		if greeting == nil {
+		if hasDialed := greeting == nil; hasDialed {
 			l.in.Release()
 			_ = l.conn.Close()
 		}
@@ -312,10 +315,13 @@ func (n *Node) readLink(l *link) error {
 			return err
 		}
 
-		frame := line
-		if !wire.IsFrame(line) {
-			n.do(func(d *driver) { frame = d.receiveReady(l, line) })
+		if wire.IsFrame(line) {
+			n.receiveFrame(l, line)
+			continue
 		}
+
+		var frame []byte
+		n.do(func(d *driver) { frame = d.receiveReady(l, line) })
 		if frame != nil {
 			n.receiveFrame(l, frame)
 		}

@@ -27,7 +27,7 @@ func (n *Node) listen() error {
 			pause = time.Millisecond
 			if n.cfg.TLS != nil {
 				n.tasks.Go(func() { n.admitWithKey(conn) })
-				runtime.Gosched() // a burst of callers must not fill the limit of handshakes
+				runtime.Gosched() // lets handshakes finish, so that a burst of callers does not fill their limit
 			} else if c := n.identify(conn); c != nil {
 				queue <- c
 			}
@@ -58,13 +58,14 @@ func (n *Node) listen() error {
 func (n *Node) admitInOrder(queue <-chan *connection) {
 	for c := range queue {
 		maxRequests := max(n.connectionLimit()/2, 1)
-		n.requests.waitBelow(maxRequests, n.cfg.InputBudget/8)
+		maxBytes := n.cfg.InputBudget / 8
+		n.requests.waitBelow(maxRequests, maxBytes)
 		n.admit(c)
 	}
 }
 
-// requestLoad counts the one-shot requests that have published a message, or are about to, and wait for the node's
-// peers or its disk. Such requests finish without further input from their clients.
+// requestLoad counts the one-shot requests, each the only request of its connection, that have published a message or
+// are about to. They wait for the node's peers or its disk, and finish without further input from their clients.
 type requestLoad struct {
 	mu       sync.Mutex
 	changed  sync.Cond

@@ -29,7 +29,7 @@ func (c *repeatCounter) Handle(ctx context.Context, r slog.Record) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if r.Level > slog.LevelDebug {
-		if len(c.counts) == 0 {
+		if len(c.counts) == 0 { // this line begins a new period
 			time.AfterFunc(repeatPeriod, c.report)
 		}
 		c.counts[r.Message]++

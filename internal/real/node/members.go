@@ -51,7 +51,7 @@ func handleMembers(_ context.Context, n *Node, _ []byte, out *bufio.Writer) erro
 		SinceNS: n.started.UnixNano(),
 	}}
 	n.do(func(d *driver) {
-		all[0].NodeTags = d.describeTags(d.cfg.ID)
+		all[0].NodeTags = d.describeTags(d.cfg.ID) // all[0] is this node
 		for _, m := range d.members() {
 			all = append(all, d.describeMember(m))
 		}
@@ -74,7 +74,7 @@ func (d *driver) describeMember(m gossip.Member) wire.Member {
 		Age:         d.core.Age(m, d.clock.now),
 		Incarnation: m.Incarnation,
 	}
-	if phi, accrues := d.core.Phi(m.ID, d.clock.now); accrues {
+	if phi, hasPhi := d.core.Phi(m.ID, d.clock.now); hasPhi {
 		member.Phi = &phi
 	}
 	if !m.State.Gone() {
@@ -86,6 +86,7 @@ func (d *driver) describeMember(m gossip.Member) wire.Member {
 // describeMembers fills in the peers and the members in the status of a node with a membership. Every peer counts as
 // linked, since the first packet to it would open a link.
 func (d *driver) describeMembers(status *wire.Status) {
+	// The lists are empty instead of nil, so that they encode as [].
 	idsByState := [...][]int{gossip.Alive: {}, gossip.Suspect: {}, gossip.Dead: {}, gossip.Left: {}}
 	status.Peers = []wire.PeerStatus{}
 	for _, m := range d.members() {

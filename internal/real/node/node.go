@@ -22,7 +22,7 @@ import (
 type Node struct {
 	cfg      Config
 	identity wire.Identity
-	budget   *wire.Budget
+	budget   *wire.Budget // bounds the incomplete lines of identified callers; see Config.InputBudget
 	conns    connections
 	started  time.Time
 	repeats  *repeatCounter
@@ -40,9 +40,9 @@ type Node struct {
 	mu     sync.Mutex // guards driver
 	driver *driver
 
-	tasks   sync.WaitGroup // the goroutines of the listener, the connections and the dialers
-	stop    sync.Once      // closes stopped
-	stopped chan struct{}  // closed when the node has carried out a /STOP
+	tasks    sync.WaitGroup // the goroutines of the listener, the connections and the dialers
+	stopOnce sync.Once      // closes stopped
+	stopped  chan struct{}  // closed when the node has carried out a /STOP
 
 	displaced chan *DuplicateError // receives an error if an older process has this node's ID; see giveUpID
 
@@ -74,7 +74,7 @@ func New(cfg Config) (*Node, error) {
 
 		displaced: make(chan *DuplicateError, 1),
 
-		queueLength:       min(max(socketLimit()/8, 0), maxQueueLength),
+		queueLength:       min(max(socketLimit()/8, 0), maxQueueLength), // at most an eighth of the file descriptors
 		unidentifiedInput: wire.NewBudget(maxUnidentifiedInput),
 		unidentifiedBurst: cfg.unidentifiedBurst(),
 	}
@@ -82,7 +82,7 @@ func New(cfg Config) (*Node, error) {
 
 	if d.overlay != nil {
 		d.overlay.dial = n.dialOnce
-		n.cfg.Peers = nil // the driver keeps the contacts until it starts
+		n.cfg.Peers = nil // only the driver's copy of the Config keeps the contacts, so that start can free them
 	} else {
 		for _, p := range cfg.Peers {
 			n.addPeer(d, p)
@@ -119,7 +119,7 @@ var ErrAbandoned = errors.New("the node is abandoned")
 // when all connections are closed. Run returns an error only if the listener or the journal fails, or if an older
 // process has the node's ID (a DuplicateError).
 func (n *Node) Run(ctx context.Context) error {
-	peers := len(n.driver.cfg.Peers)
+	peers := len(n.driver.cfg.Peers) // counted first, because start may free the list
 	n.do(n.start)
 	if n.cfg.Datagrams != nil {
 		n.tasks.Go(n.readDatagrams)
@@ -137,11 +137,12 @@ func (n *Node) Run(ctx context.Context) error {
 	select {
 	case <-ctx.Done():
 		isAbandoned := errors.Is(context.Cause(ctx), ErrAbandoned)
-		n.drain(departure{whole: isAbandoned, mayReturn: true})
+		n.drain(departure{wholeNetwork: isAbandoned, mayReturn: true})
 	case <-n.stopped:
 	case err = <-failed:
 	case err = <-n.displaced:
-		n.drain(departure{whole: true}) // do not announce a leave: peers would attribute it to the older process
+		// Stop as if the whole network did, which announces no leave. Peers would attribute it to the older process.
+		n.drain(departure{wholeNetwork: true})
 	}
 
 	n.do(func(*driver) { n.cancel() }) // under the lock, so that no task begins after it
@@ -157,7 +158,7 @@ func (n *Node) Run(ctx context.Context) error {
 		d.processing.waiting = nil
 		d.uplink.alarm.Stop()
 		d.uplink.Queue = uplink.Queue[upload]{}
-		d.timers = gossip.Timers{} // an alarm that is already waiting for the lock must find no timer to rearm for
+		d.timers = gossip.Timers{} // an alarm may already be waiting for the lock, and must not set itself again
 	})
 
 	if n.driver.journal != nil {
@@ -170,7 +171,7 @@ func (n *Node) Run(ctx context.Context) error {
 
 // start starts the core. The core assumes that all links are up, so start tells it that they are down.
 func (n *Node) start(d *driver) {
-	static := d.peers
+	static := d.peers // taken before join, which may add the links of a membership to the list
 	d.followConduct(d.cfg.Peers)
 	if d.overlay != nil {
 		d.join(d.cfg.Peers)
@@ -248,8 +249,11 @@ func (d *driver) endWaits() {
 
 // departure says why a node ends.
 type departure struct {
-	whole     bool // the whole network stops
-	mayReturn bool // the node restarts or got a signal, so it must not announce a leave, which releases its tokens
+	// wholeNetwork says that all nodes stop, so the node neither hands its messages on nor notifies its peers.
+	wholeNetwork bool
+	// mayReturn says that the node restarts or got a signal. It must then not announce a permanent leave, because that
+	// would release its tokens on the hash ring.
+	mayReturn bool
 }
 
 // drain makes the node refuse new messages, and hands its messages on to its peers, for at most StopTimeout. It returns
@@ -259,12 +263,12 @@ func (n *Node) drain(why departure) (unsent int, handedOn bool) {
 	ctx, cancel := context.WithTimeout(context.Background(), n.cfg.StopTimeout)
 	defer cancel()
 
-	n.do(func(d *driver) { d.leave(why.whole) })
+	n.do(func(d *driver) { d.leave(why.wholeNetwork) })
 	n.await(ctx, func(d *driver) bool { return !d.core.Leaving() })
 
 	n.do(func(d *driver) {
 		switch {
-		case !n.cfg.hasMembership() || why.whole: // there is nobody to notify
+		case !n.cfg.hasMembership() || why.wholeNetwork: // there is nobody to notify
 		case why.mayReturn:
 			d.step(gossip.Event{Kind: gossip.ShutDown})
 		default:
@@ -272,10 +276,10 @@ func (n *Node) drain(why departure) (unsent int, handedOn bool) {
 		}
 	})
 
-	n.await(ctx, func(d *driver) bool { return d.backlog() == 0 })
+	n.await(ctx, func(d *driver) bool { return d.unsentBytes() == 0 })
 	n.do(func(d *driver) {
-		unsent = d.backlog()
-		handedOn = why.whole || d.core.HandedOn()
+		unsent = d.unsentBytes()
+		handedOn = why.wholeNetwork || d.core.HandedOn()
 	})
 	if unsent > 0 || !handedOn {
 		n.cfg.Log.Warn("stopping with messages that peers did not take",
@@ -284,8 +288,8 @@ func (n *Node) drain(why departure) (unsent int, handedOn bool) {
 	return unsent, handedOn
 }
 
-// backlog returns the number of bytes in the outboxes of all links.
-func (d *driver) backlog() int {
+// unsentBytes returns the number of bytes in the outboxes of all links.
+func (d *driver) unsentBytes() int {
 	waiting := 0
 	for _, p := range d.peers {
 		if p.link != nil {
@@ -296,8 +300,8 @@ func (d *driver) backlog() int {
 }
 
 // leave starts to hand on the messages that only this node may have. Such messages exist if an outbox was full, or a
-// link was down, when the protocol sent them. whole is true if the whole network stops.
-func (d *driver) leave(whole bool) {
+// link was down, when the protocol sent them. If the whole network stops, leave only ends the delays of packets.
+func (d *driver) leave(wholeNetwork bool) {
 	wasDraining := d.draining
 	d.processAll()
 	d.draining = true
@@ -308,7 +312,7 @@ func (d *driver) leave(whole bool) {
 	}
 
 	hasData := d.core.Store().Bytes() != 0 || d.core.HasState()
-	if wasDraining || whole || !hasData {
+	if wasDraining || wholeNetwork || !hasData {
 		return
 	}
 

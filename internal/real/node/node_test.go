@@ -107,7 +107,7 @@ func (nw *network) run(cfg Config) *running {
 func (nw *network) stop() {
 	var draining sync.WaitGroup
 	for _, r := range nw.nodes {
-		draining.Go(func() { r.node.drain(departure{whole: true}); r.stop() })
+		draining.Go(func() { r.node.drain(departure{wholeNetwork: true}); r.stop() })
 	}
 	draining.Wait()
 	for _, r := range nw.nodes {

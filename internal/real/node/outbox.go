@@ -8,6 +8,9 @@ import (
 
 // outbox holds the bytes that wait for a link. It has two buffers: one is filled while the writer sends the other, and
 // then they are swapped. Node.mu guards the outbox.
+//
+// There are two classes of lines, ordinary and urgent. A link's outbox holds the ordinary lines, and has a second
+// outbox for the urgent lines.
 type outbox struct {
 	wake    chan struct{} // signals the writer that there are bytes to send, or that the outbox is closed; capacity 1
 	filling []byte
@@ -16,9 +19,10 @@ type outbox struct {
 	written int64 // the total number of bytes written so far
 	closed  bool  // the outbox accepts no more bytes
 
-	neededAt time.Duration // when a buffer larger than minSpare was last at least a quarter full
+	neededAt time.Duration // when a buffer larger than smallBuffer was last at least a quarter full
 
-	// held has the bytes that a latency or the uplink delays. They count toward the limit, but not as backlog.
+	// held has the bytes that are delayed, either by a latency or by the uplink, which limits the node's upload rate.
+	// They count toward the size limit of the outbox, but not toward its backlog.
 	held []byte
 	// parts divides held into its packets or batches. A part leaves when it is due and all earlier parts have left.
 	parts     []heldPart
@@ -28,7 +32,8 @@ type outbox struct {
 	// immediate has the lines of Immediate packets that a latency delays. They do not wait for the parts of held.
 	immediate []immediateLine
 
-	// priority is the outbox for urgent lines; see priority.go. It shares wake, and its own priority is nil.
+	// priority is the outbox for urgent lines; see priority.go. Both outboxes have the same channel wake. In the outbox
+	// for urgent lines, priority is nil.
 	priority    *outbox
 	turns       turns
 	lastArrival time.Duration // the latest time until which a packet is held
@@ -51,11 +56,11 @@ type heldPart struct {
 const (
 	// maxWrite bounds the size of one write, so that even a write to a slow peer completes within Config.StallTime.
 	maxWrite = 256 << 10
-	// minSpare is the capacity up to which a buffer is always kept, because freeing it is not worthwhile.
-	minSpare = 256 << 10
-	// spareTime is how long a larger buffer is kept while it is not needed. A periodic protocol fills the buffer
+	// smallBuffer is the capacity up to which a buffer is always kept, because freeing it is not worthwhile.
+	smallBuffer = 256 << 10
+	// shrinkDelay is how long a larger buffer is kept while it is not needed. A periodic protocol fills the buffer
 	// again in one of its next cycles.
-	spareTime = 2 * time.Second
+	shrinkDelay = 2 * time.Second
 	// maxImmediateBacklog is the backlog, in bytes, at which the lines of Immediate packets are dropped. They would
 	// arrive too late to be of use.
 	maxImmediateBacklog = 4 << 20
@@ -81,7 +86,7 @@ func (o *outbox) hold(b []byte, limit int, now, delay time.Duration) bool {
 		time.AfterFunc(delay, o.signal) // the writer calls release
 		return true
 	}
-	return o.overtake(b, math.MaxInt)
+	return o.overtake(b, math.MaxInt) // nothing is held that could be overtaken, and the limit is checked
 }
 
 // holdForUpload holds bytes until uploaded is called with the returned part number. Like hold, it reports false if
@@ -91,10 +96,11 @@ func (o *outbox) holdForUpload(b []byte, limit int) (part int64, fits bool) {
 		return 0, false
 	}
 
+	part = o.firstPart + int64(len(o.parts))
 	o.held = append(o.held, b...)
 	o.parts = append(o.parts, heldPart{at: awaitsUpload, size: len(b)})
 	o.uploading += len(b)
-	return o.firstPart + int64(len(o.parts)) - 1, true
+	return part, true
 }
 
 // awaitsUpload is the due time of a part that is still in the uplink.
@@ -127,10 +133,10 @@ func (o *outbox) overtake(b []byte, limit int) bool {
 		return false
 	}
 
-	if len(b) > cap(o.filling)-len(o.filling) { // append alone would grow a large buffer in small steps
+	if len(b) > cap(o.filling)-len(o.filling) { // double the buffer; append would grow a large one in small steps
 		o.filling = slices.Grow(o.filling, len(o.filling)+len(b))
 	}
-	if len(o.filling) == 0 { // otherwise the writer was already signaled, and continues until it has sent everything
+	if len(o.filling) == 0 { // with bytes in filling, the writer is already signaled, and goes on until all are sent
 		o.signal()
 	}
 	o.filling = append(o.filling, b...)
@@ -173,7 +179,7 @@ func (o *outbox) releaseParts(now time.Duration) {
 	}
 }
 
-// loseHeld drops the held bytes of both classes. They stand for packets that are in transit when a link breaks.
+// loseHeld drops the held bytes of both classes, as a broken link loses the packets that are in transit.
 func (o *outbox) loseHeld() {
 	for _, class := range [...]*outbox{o, o.priority} {
 		class.firstPart += int64(len(class.parts))
@@ -218,19 +224,19 @@ func (o *outbox) next(written int) []byte {
 	return rest[:min(len(rest), maxWrite)]
 }
 
-// shrink frees a large buffer once it has been less than a quarter full for spareTime.
+// shrink frees a large buffer once it has been less than a quarter full for shrinkDelay.
 func (o *outbox) shrink(now time.Duration) {
 	for _, class := range [...]*outbox{o, o.priority} {
 		capacity := cap(class.filling)
-		if capacity <= minSpare {
+		if capacity <= smallBuffer {
 			continue
 		}
 
 		used := max(len(class.filling), len(class.sending))
 		if capacity <= 4*used {
 			class.neededAt = now
-		} else if now-class.neededAt > spareTime {
-			class.filling = append([]byte(nil), class.filling...)
+		} else if now-class.neededAt > shrinkDelay {
+			class.filling = append([]byte(nil), class.filling...) // moves the bytes to a buffer that just fits
 		}
 	}
 }

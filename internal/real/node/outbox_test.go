@@ -60,13 +60,13 @@ func TestAnOutboxKeepsALargeBufferOnlyForAWhile(t *testing.T) {
 	}
 	capacity := func() int { return cap(o.filling) + cap(o.sending) }
 
-	send(time.Hour, 4*minSpare)
+	send(time.Hour, 4*smallBuffer)
 	for range 3 {
-		send(time.Hour+spareTime, 10)
+		send(time.Hour+shrinkDelay, 10)
 	}
-	assert.GreaterOrEqual(t, capacity(), 4*minSpare)
+	assert.GreaterOrEqual(t, capacity(), 4*smallBuffer)
 	for range 3 {
-		send(time.Hour+spareTime+1, 10)
+		send(time.Hour+shrinkDelay+1, 10)
 	}
-	assert.Less(t, capacity(), minSpare)
+	assert.Less(t, capacity(), smallBuffer)
 }

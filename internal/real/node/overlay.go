@@ -52,15 +52,17 @@ func (d *driver) join(peers []wire.Peer) {
 
 	d.setConditions(peers)
 	d.step(gossip.Event{Kind: gossip.Join, IsLate: d.cfg.JoinsLate})
-	if d.journal != nil && !d.cfg.Protocol.StandingLinks() { // with standing links, followPeers catches up
+
+	// A durable node fetches what its journal may lack. With standing links, followPeers does that for each new peer.
+	if d.journal != nil && !d.cfg.Protocol.StandingLinks() {
 		for _, p := range d.keepers() {
 			d.catchUp(p.id)
 		}
 	}
 }
 
-// setConditions replaces the conditions of the links to all nodes, and reports whether they changed. When a cut ends,
-// the link is closed so that a new one is opened, as in addPeer.
+// setConditions replaces the conditions of the links to all nodes, and reports whether they changed. A link that a
+// fault cuts stays up, with a loss of 1. When the cut ends, the link is closed so that a new one is opened.
 func (d *driver) setConditions(peers []wire.Peer) (changed bool) {
 	o := d.overlay
 	before := o.conditions
@@ -78,7 +80,7 @@ func (d *driver) setConditions(peers []wire.Peer) (changed bool) {
 		p.set(wire.Peer{ID: p.ID, Conditions: o.conditions[p.id]})
 	}
 
-	for _, l := range slices.Clone(o.links) {
+	for _, l := range slices.Clone(o.links) { // a copy, because endLink changes the list
 		after := o.conditions[l.peer]
 		endsCut := before[l.peer].Loss == 1 && after.Loss < 1
 		if after.Separated || endsCut {
@@ -145,8 +147,8 @@ func (o *overlay) linksTo(id gossip.NodeID) []*link {
 
 // attachToOverlay implements attach for a node with a membership. It accepts a link from any node of the network.
 func (d *driver) attachToOverlay(l *link, greeting []byte) error {
-	if greeting == nil { // this node has dialed, and may have given up since
-		return l.ended
+	if hasDialed := greeting == nil; hasDialed {
+		return l.ended // reach has already added the link; the error is set if the link has ended during the dial
 	}
 	if err := d.checkNewLink(l.peer); err != nil {
 		return err
@@ -156,6 +158,7 @@ func (d *driver) attachToOverlay(l *link, greeting []byte) error {
 	return nil
 }
 
+// addLink adds a link to the overlay. Packets to its node use the link, unless they already use another one.
 func (d *driver) addLink(l *link) {
 	l.heardAt = d.clock.now
 	d.overlay.links = append(d.overlay.links, l)
@@ -182,7 +185,8 @@ func (d *driver) endLink(l *link, why error) {
 		d.removeLink(l)
 		d.step(gossip.Event{Kind: gossip.LinkClosed, Peer: l.peer})
 		if d.isStandingPeer(l.peer) && !d.draining {
-			// The other end closed the link because it did not yet know that it is a peer. It may have missed packets.
+			// The other end closed the link because it did not yet know that it is a peer. It may have missed packets,
+			// so open a new link, and tell the core that packets were dropped.
 			d.reach(l.peer)
 			d.step(gossip.Event{Kind: gossip.LinkDrained, Peer: l.peer})
 		}
@@ -196,7 +200,8 @@ func (d *driver) endLink(l *link, why error) {
 			each.abort()
 		}
 	}
-	if d.isStandingPeer(l.peer) && l.conn != nil && !d.draining {
+	wasOpen := l.conn != nil
+	if d.isStandingPeer(l.peer) && wasOpen && !d.draining {
 		d.cfg.Log.Warn("link lost", "peer", l.peer, "err", why)
 	}
 	d.step(gossip.Event{Kind: gossip.LinkDown, Peer: l.peer})

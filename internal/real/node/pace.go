@@ -54,7 +54,7 @@ func (p *pace) admits(now, postponed time.Duration) bool {
 		elapsed := ticks * paceTick
 		lateFraction := min(float64(postponed-p.postponed)/float64(elapsed), 1)
 		for range ticks {
-			p.tick(lateFraction)
+			p.endTick(lateFraction)
 		}
 		p.tickAt += elapsed
 		p.postponed = postponed
@@ -62,21 +62,30 @@ func (p *pace) admits(now, postponed time.Duration) bool {
 	return p.credit > 0
 }
 
-// tick ends a tick. lateFraction is the fraction of the time for which cycles were postponed. The allowance settles at
-// a fraction below one half: the network is then busy, and cycles take less than twice their interval.
-func (p *pace) tick(lateFraction float64) {
-	if p.credit <= 0 {
-		p.allowance += max(1-2*lateFraction, 0) * (p.step() + p.allowance/8)
-	} else if p.allowance > p.step() { // an allowance that is not used says nothing about the network
+// endTick adapts the allowance, and adds it to the credit. lateFraction is the fraction of the time for which cycles
+// were postponed. Under load, the allowance settles at a value at which lateFraction is below one half. The network is
+// then busy, and cycles take less than twice their interval.
+func (p *pace) endTick(lateFraction float64) {
+	isUsedUp := p.credit <= 0
+	if isUsedUp {
+		fullGrowth := p.step() + p.allowance/8
+		growthFactor := max(1-2*lateFraction, 0) // 1 if cycles are on time, and 0 if they are late half of the time
+		p.allowance += growthFactor * fullGrowth
+	} else if p.allowance > p.step() {
+		// An allowance that is not used says nothing about the network, so it slowly decays.
 		p.allowance -= p.allowance / 16
 	}
+
+	// Late cycles shrink the allowance, by half if they were late for the whole tick.
 	p.allowance -= lateFraction * p.allowance / 2
-	p.credit = min(p.credit+p.allowance, max(p.burst, p.allowance))
+
+	maxCredit := max(p.burst, p.allowance)
+	p.credit = min(p.credit+p.allowance, maxCredit)
 }
 
 // charge deducts the cost of a message from the credit. The cost is at most two bursts, so that an idle network
-// accepts large texts without long pauses. Debts do not add up, because a client that has waited long enough
-// publishes even without credit.
+// accepts large texts without long pauses. A negative credit is first reset to 0. Otherwise the debt could grow
+// without bound, because a client that has waited long enough publishes even without credit.
 func (p *pace) charge(textBytes int) {
 	cost := min(float64(messageCost+textBytes), 2*p.burst)
 	p.credit = max(p.credit, 0) - cost

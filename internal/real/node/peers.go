@@ -17,12 +17,12 @@ import (
 // peer is a node that this node sends to.
 type peer struct {
 	wire.Peer
-	id         gossip.NodeID      // Peer.ID, converted to the core's type
-	latency    linkmodel.Sampler  // Peer.Latency, parsed
-	processing linkmodel.Sampler  // Peer.Processing, parsed
-	link       *link              // nil while the link is down
-	stop       context.CancelFunc // ends the dialer; nil if this node does not dial the peer
-	since      time.Duration      // when the link last came up or went down
+	id          gossip.NodeID      // Peer.ID, converted to the core's type
+	latency     linkmodel.Sampler  // Peer.Latency, parsed
+	processing  linkmodel.Sampler  // Peer.Processing, parsed
+	link        *link              // nil while the link is down
+	stopDialing context.CancelFunc // ends the dialer; nil if this node does not dial the peer
+	since       time.Duration      // when the link last came up or went down
 
 	isVolatile      bool  // the peer's last Offer or Delta said that the peer cannot write its journal
 	removalRequests int64 // the number of /REMOVE requests from unidentified callers that wait for the peer to die
@@ -40,8 +40,8 @@ func (l *peerList) At(i int) gossip.NodeID { return (*l)[i].id }
 
 // Weight returns the weight of a peer in millionths.
 func (l *peerList) Weight(i int) uint64 {
-	weight := cmp.Or((*l)[i].Weight, 1)
-	return uint64(math.Round(weight / wire.MinWeight))
+	weight := cmp.Or((*l)[i].Weight, 1)                // a weight of 0 means that none is set
+	return uint64(math.Round(weight / wire.MinWeight)) // MinWeight is one millionth
 }
 
 func (l *peerList) Dialed(id gossip.NodeID) (dialed, known bool) {
@@ -104,8 +104,8 @@ func (d *driver) isReady() bool {
 	return len(d.linksDown()) == 0
 }
 
-// attach makes l the link to its peer, and sends the greeting. The new link replaces an older one, because the peer
-// would not open a second link if the first still worked.
+// attach makes l the link to its peer, and sends the greeting: the reply to the peer's /OPEN, or nil if this node has
+// dialed. The new link replaces an older one, because the peer would not open a second link if the first still worked.
 func (d *driver) attach(l *link, greeting []byte) error {
 	if d.overlay != nil {
 		return d.attachToOverlay(l, greeting)
@@ -217,7 +217,7 @@ func (n *Node) addPeer(d *driver, added wire.Peer) bool {
 			existing.set(added)
 			return changed
 		}
-		n.dropPeer(d, id)
+		n.dropPeer(d, id) // the peer is added again below, at the same position i
 	}
 
 	p := &peer{id: id, since: d.clock.now}
@@ -249,7 +249,7 @@ func (n *Node) expectLink(d *driver, p *peer) {
 	d.step(gossip.Event{Kind: gossip.LinkDown, Peer: p.id})
 	if int(p.id) > d.cfg.ID && !p.Separated {
 		ctx, cancel := context.WithCancel(n.ctx)
-		p.stop = cancel
+		p.stopDialing = cancel
 		addr := p.Addr // copied here, because the goroutine does not hold the lock
 		n.tasks.Go(func() { n.dial(ctx, p.id, addr) })
 	}
@@ -262,8 +262,8 @@ func (n *Node) dropPeer(d *driver, id gossip.NodeID) bool {
 	}
 
 	p := d.peers[i]
-	if p.stop != nil {
-		p.stop()
+	if p.stopDialing != nil {
+		p.stopDialing()
 	}
 	if l := p.link; l != nil {
 		l.closeWhenSent(d.cfg.StopTimeout) // the waiting packets are still sent
@@ -275,7 +275,7 @@ func (n *Node) dropPeer(d *driver, id gossip.NodeID) bool {
 
 func (n *Node) setPeers(d *driver, peers map[gossip.NodeID]wire.Peer) bool {
 	changed := false
-	for _, p := range slices.Clone(d.peers) {
+	for _, p := range slices.Clone(d.peers) { // a copy, because dropPeer changes the list
 		if _, stays := peers[p.id]; stays {
 			continue
 		}

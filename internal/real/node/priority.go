@@ -10,7 +10,8 @@ import (
 
 // The lines that concern urgent messages wait in a second outbox, outbox.priority. Each outbox has its own
 // size limit, so an overflow of one class drops no lines of the other. The link's writer switches between the two
-// outboxes only at the end of a line. uplink.Share decides when ordinary lines get a turn although urgent lines wait.
+// outboxes only at the end of a line. Urgent lines go first, but ordinary lines get a share of the link, so that they
+// do not starve. uplink.Share decides when it is their turn.
 
 // turns records which of its two outboxes a link writes from.
 type turns struct {
@@ -57,11 +58,13 @@ func (o *outbox) arrival(isUrgent bool, at time.Duration) time.Duration {
 	return at
 }
 
-// nextByPriority is like next, but chooses the chunk from either outbox. Urgent lines go first, except for the share
-// that ordinary lines get.
+// nextByPriority records how much of the last chunk was written, and returns the next chunk from either outbox. Urgent
+// lines go first, except for the share that ordinary lines get.
 func (o *outbox) nextByPriority(written int) []byte {
 	t := &o.turns
-	o.ofClass(t.isUrgent).next(written)
+	o.ofClass(t.isUrgent).next(written) // counts the written bytes for the outbox that they came from
+
+	// With 0 bytes written, next only looks at what waits.
 	urgent := o.priority.next(0)
 	ordinary := o.next(0)
 
@@ -77,7 +80,7 @@ func (o *outbox) nextByPriority(written int) []byte {
 	}
 
 	t.isUrgent = true
-	if end := bytes.LastIndexByte(urgent, '\n'); end >= 0 {
+	if end := bytes.LastIndexByte(urgent, '\n'); end >= 0 { // stop after a whole line, where the writer can switch
 		urgent = urgent[:end+1]
 	}
 	if len(ordinary) > 0 {
@@ -92,7 +95,7 @@ func (o *outbox) takeOrdinaryTurn(ordinary []byte) int {
 	switch {
 	case o.isMidLine():
 		return lineLength(ordinary)
-	case o.totalWritten() == 0: // the first line may be the reply to /OPEN
+	case o.totalWritten() == 0: // the first ordinary line may be the reply to /OPEN, which must begin the link
 		return lineLength(ordinary)
 	case o.priority.isMidLine():
 		return 0
@@ -103,7 +106,7 @@ func (o *outbox) takeOrdinaryTurn(ordinary []byte) int {
 	return min(size, len(ordinary))
 }
 
-// takeShare returns the size of the ordinary lines that are due although urgent lines wait, and counts them as served.
+// takeShare returns the total size of the ordinary lines whose turn has come, and counts them toward their share.
 func (o *outbox) takeShare() (size int) {
 	share := &o.turns.share
 	rest := o.sending[o.sent:]
@@ -138,8 +141,8 @@ func (o *outbox) nextBatch() *batch {
 	}
 
 	urgent, ordinary := o.priority.batches[0], o.batches[0]
-	mustFollow := ordinary.priority == gossip.AfterUrgent && urgent.number < ordinary.number
-	if mustFollow || !share.IsDue(len(ordinary.lines)) {
+	mustAwaitUrgent := ordinary.priority == gossip.AfterUrgent && urgent.number < ordinary.number
+	if mustAwaitUrgent || !share.IsDue(len(ordinary.lines)) {
 		share.Overtake(1, len(urgent.lines))
 		return urgent
 	}

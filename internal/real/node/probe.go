@@ -25,19 +25,19 @@ type probes struct {
 func (d *driver) probe(l *link) {
 	out := l.out
 	p := &l.probes
-	queued := out.totalBacklog() - out.batched - out.priority.batched
+	queued := out.totalBacklog() - out.batched - out.priority.batched // batches count only once they are compressed
 	offset := out.totalWritten() + int64(queued)
-	unprobed := offset - p.offset
+	unprobed := offset - p.offset // the bytes since the last probe
 
-	burst := len(out.filling) + len(out.priority.filling)
-	isBurst := min(int64(burst), unprobed) >= probeBurst
+	addedAtOnce := len(out.filling) + len(out.priority.filling) // the bytes since the writer last took a buffer
+	isBurst := addedAtOnce >= probeBurst && unprobed >= probeBurst
 	isDue := unprobed >= probeInterval || (isBurst && d.spreadsInCycles())
 	if !isDue || l.isOld || l.isForgotten || len(p.sentAt) >= maxProbes {
 		return
 	}
 
 	if isQueued := out.overtake([]byte(keptRequest+"\n"), d.cfg.OutboxLimit); isQueued {
-		l.keepRequests = append(l.keepRequests, nil)
+		l.keepRequests = append(l.keepRequests, nil) // nil marks a probe
 		p.sentAt = append(p.sentAt, d.clock.now)
 		p.offset = offset
 	}
@@ -50,12 +50,17 @@ func (p *probes) answered(now time.Duration) (lag time.Duration) {
 		p.roundTrip = took
 	}
 	p.sentAt = slices.Delete(p.sentAt, 0, 1)
-	return took - 2*p.roundTrip
+	return took - p.grace()
 }
 
-// lag returns for how long the answer to the oldest probe has been overdue. An answer is overdue after twice the
-// shortest round trip, so that distance alone does not count as lag. isAlive is false if waiting is useless: either the
-// peer has been silent for StallTime since the probe, or it keeps sending lines but does not answer.
+// grace returns the time after which an answer is overdue. It is twice the shortest round trip, so that distance alone
+// does not count as lag.
+func (p *probes) grace() time.Duration {
+	return 2 * p.roundTrip
+}
+
+// lag returns for how long the answer to the oldest probe has been overdue. isAlive is false if waiting is useless:
+// either the peer has been silent for StallTime since the probe, or it keeps sending lines but does not answer.
 func (d *driver) lag(l *link) (lag time.Duration, isAlive bool) {
 	if len(l.probes.sentAt) == 0 {
 		return 0, true
@@ -68,7 +73,7 @@ func (d *driver) lag(l *link) (lag time.Duration, isAlive bool) {
 	if isSilent || hasTimedOut {
 		return 0, false
 	}
-	return max(now-sentAt-2*l.probes.roundTrip, 0), true
+	return max(now-sentAt-l.probes.grace(), 0), true
 }
 
 // peersLag reports whether at least half of the live links lag by more than limit. Only probes that were sent at or

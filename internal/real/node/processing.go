@@ -28,7 +28,8 @@ type arrivedLine struct {
 	isRelay bool
 }
 
-// delaysProcessing reports whether packets from a link may have to wait.
+// delaysProcessing is a quick test of whether packets from a link may have to wait. If the link's node is not in
+// d.peers, it reports true, and leaves looking up the conditions to startProcessing.
 func (d *driver) delaysProcessing(l *link) bool {
 	p := d.peer(l.peer)
 	return p == nil || p.Processing != "" || l.unprocessed > 0
@@ -38,15 +39,19 @@ func (d *driver) delaysProcessing(l *link) bool {
 // reports false if the packet need not wait, in which case the caller must pass it to the core.
 func (d *driver) startProcessing(l *link, line []byte, packet gossip.Packet) bool {
 	kind := packet.Kind
-	dueAt := max(d.clock.now, l.processedAt)
 	remote := d.peerOrPlaceholder(l.peer)
-	if remote.Processing != "" && !d.draining && uplink.IsProcessed(kind) {
-		delay := time.Duration(remote.processing.Draw(rand.Uint64()))
-		dueAt = max(dueAt, d.clock.now+delay)
-	} else if l.unprocessed == 0 {
+	hasOwnDelay := remote.Processing != "" && !d.draining && uplink.IsProcessed(kind)
+	if !hasOwnDelay && l.unprocessed == 0 {
 		return false
 	}
 
+	dueAt := max(d.clock.now, l.processedAt) // not before the earlier packets of the link
+	if hasOwnDelay {
+		delay := time.Duration(remote.processing.Draw(rand.Uint64()))
+		dueAt = max(dueAt, d.clock.now+delay)
+	}
+
+	// Some protocols act on a message as soon as it arrives, before its delay is over.
 	if d.core.Previews(kind) && d.core.Check(l.peer, packet) == nil {
 		d.packet = packet
 		d.step(gossip.Event{Kind: gossip.Preview, Peer: l.peer, Packet: &d.packet})
@@ -62,6 +67,7 @@ func (d *driver) startProcessing(l *link, line []byte, packet gossip.Packet) boo
 
 // insert adds a line behind all waiting lines that are due at the same time or earlier.
 func (p *processing) insert(a arrivedLine) {
+	// The comparison never reports a match, so the search finds the first line that is due later.
 	at, _ := slices.BinarySearchFunc(p.waiting, a.dueAt, func(other arrivedLine, dueAt time.Duration) int {
 		if other.dueAt <= dueAt {
 			return -1
@@ -80,8 +86,8 @@ func (d *driver) finishProcessing() { d.processUntil(d.clock.now) }
 // processAll ends all delays. A stopping node must process the waiting messages in order to hand them on.
 func (d *driver) processAll() { d.processUntil(math.MaxInt64) }
 
-// processRestOf ends the delays on a link that the peer closes on purpose. It does so only if a packet other than a
-// relay is waiting, because such a packet would be dropped with the link.
+// processRestOf ends the delays on a link that the peer closes on purpose. If only relays are waiting, it does nothing,
+// because they are processed even after their link has ended. Any other packet would be dropped with the link.
 func (d *driver) processRestOf(l *link) {
 	p := &d.processing
 	if !slices.ContainsFunc(p.waiting, func(a arrivedLine) bool { return a.link == l && !a.isRelay }) {
@@ -90,7 +96,7 @@ func (d *driver) processRestOf(l *link) {
 
 	for i := range p.waiting {
 		if p.waiting[i].link == l {
-			p.waiting[i].dueAt = 0
+			p.waiting[i].dueAt = 0 // due at once
 		}
 	}
 	p.sort()
@@ -106,7 +112,8 @@ func (p *processing) sort() {
 // passes later packets too.
 func (d *driver) processUntil(end time.Duration) {
 	p := &d.processing
-	for len(p.waiting) > 0 && (p.waiting[0].dueAt <= end || p.bytes > 4*d.cfg.OutboxLimit) {
+	maxBytes := 4 * d.cfg.OutboxLimit
+	for len(p.waiting) > 0 && (p.waiting[0].dueAt <= end || p.bytes > maxBytes) {
 		a := p.waiting[0]
 		p.waiting[0] = arrivedLine{}
 		p.waiting = p.waiting[1:]

@@ -33,7 +33,7 @@ func (n *Node) publish(c *connection, parse parseText, payload []byte, out *bufi
 	var m *gossip.Message
 	accept := func(d *driver) { m, err = d.publish(post) }
 	if hasRoom := n.doIfRoom(post.IsUrgent, accept); !hasRoom {
-		n.acknowledge(c, out) // replies to earlier requests need not wait
+		n.acknowledge(c, out) // send the replies to earlier requests first, so that they do not wait too
 		_ = out.Flush()
 		n.doWhenRoom(post.IsUrgent, accept)
 	}

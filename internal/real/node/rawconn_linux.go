@@ -13,8 +13,8 @@ import (
 )
 
 // rawConn is a TCP connection whose reads and writes bypass Go's scheduler. For an ordinary system call, the
-// scheduler wakes another thread in case the call blocks, which takes longer than all other work on a message. The
-// reads and writes of this socket never block.
+// scheduler wakes another thread in case the call blocks. That takes longer than all other work on a message, and is
+// needless here, because the socket is non-blocking.
 type rawConn struct {
 	*net.TCPConn
 	conn       syscall.RawConn
@@ -48,7 +48,7 @@ func (c *rawConn) Read(b []byte) (n int, err error) {
 			c.beforeWait()
 			c.beforeWait = nil
 		}
-		return err != syscall.EAGAIN
+		return err != syscall.EAGAIN // false waits until the socket is readable, and tries again
 	})
 	if waitErr != nil {
 		return 0, waitErr
@@ -109,13 +109,13 @@ func (c *rawDatagrams) ReadFrom(b []byte) (int, net.Addr, error) {
 // that could not be sent.
 func (c *rawDatagrams) WriteTo(b []byte, addr net.Addr) (int, error) {
 	udp := addr.(*net.UDPAddr)
-	bigEndianPort := []byte{byte(udp.Port >> 8), byte(udp.Port)}
-	to := syscall.RawSockaddrInet4{Family: syscall.AF_INET, Port: binary.NativeEndian.Uint16(bigEndianPort)}
 	ip := udp.IP.To4()
 	if ip == nil {
 		return 0, syscall.EAFNOSUPPORT
 	}
 
+	bigEndianPort := []byte{byte(udp.Port >> 8), byte(udp.Port)} // the kernel expects these bytes in the field Port
+	to := syscall.RawSockaddrInet4{Family: syscall.AF_INET, Port: binary.NativeEndian.Uint16(bigEndianPort)}
 	copy(to.Addr[:], ip)
 
 	return len(b), c.raw.conn.Control(func(fd uintptr) {

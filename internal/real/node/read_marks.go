@@ -9,8 +9,8 @@ import (
 // readMarks record which messages clients have read. A copy of readMarks is a snapshot, because mark replaces the map
 // instead of changing it.
 type readMarks struct {
-	all     int            // the store position before which all messages are read
-	byTopic map[string]int // the later positions before which the messages of individual topics are read
+	all     int            // all messages before this store position are read
+	byTopic map[string]int // for some topics, a later position before which all messages of the topic are read
 }
 
 func (r readMarks) isUnread(position int, m *gossip.Message) bool {
@@ -28,9 +28,11 @@ func (r *readMarks) mark(store *gossip.Store, topic string) {
 	if !r.hasUnread(store, topic) {
 		return
 	}
+
 	marks := map[string]int{}
 	maps.Copy(marks, r.byTopic)
-	maps.DeleteFunc(marks, func(_ string, position int) bool { return position <= store.Start() })
+	isBeforeStore := func(_ string, position int) bool { return position <= store.Start() }
+	maps.DeleteFunc(marks, isBeforeStore) // such a mark covers only forgotten messages
 	marks[topic] = store.End()
 	r.byTopic = marks
 }

@@ -46,7 +46,7 @@ func (d *driver) handleLine(l *link, line []byte) error {
 	case string(line) == backlogLine:
 		d.noteBacklog(l)
 	case string(line) == uploadingLine: // its only purpose is to update heardAt
-	case len(line) > 0 && line[0] == '{':
+	case len(line) > 0 && line[0] == '{': // any other JSON object is an error reply
 		excerpt := line[:min(len(line), 200)]
 		d.cfg.Log.Warn("a peer complains", "peer", l.peer, "line", string(excerpt))
 		d.noteOldPeer(l, line)
@@ -98,8 +98,8 @@ func (d *driver) handlePacket(from gossip.NodeID) error {
 	return nil
 }
 
-// parseOneShotRelay parses a relay that did not come over a link. Its sender is the last node of its path,
-// which must be a peer. In a signed network, the message must have a valid signature.
+// parseOneShotRelay parses a /RELAY that a client has sent, rather than a peer over its link. The last node of the path
+// counts as the sender, and must be a peer. In a signed network, the message must have a valid signature.
 func (d *driver) parseOneShotRelay(payload []byte) (gossip.Packet, error) {
 	packet, err := d.parser.Relay(payload)
 	if err != nil {

@@ -31,8 +31,10 @@ func handleSample(ctx context.Context, n *Node, payload []byte, out *bufio.Write
 
 		sampler := d.samplers.For(strings.Join(query.Filter, " "))
 		for _, m := range sampler.Sample(candidates, query.Count, query.Order, d.core.Rand()) {
-			peer := wire.SampledPeer{ID: int(m.ID), Addr: d.cfg.Addr, Age: m.Age, NodeTags: d.describeTags(int(m.ID))}
-			if peer.ID != d.cfg.ID {
+			peer := wire.SampledPeer{ID: int(m.ID), Age: m.Age, NodeTags: d.describeTags(int(m.ID))}
+			if peer.ID == d.cfg.ID {
+				peer.Addr = d.cfg.Addr
+			} else {
 				peer.Addr = d.addrOf(m.ID)
 			}
 			result.Peers = append(result.Peers, peer)

@@ -55,10 +55,10 @@ func (d *driver) send(a *gossip.Action) {
 	switch {
 	case fits:
 		d.countSent(p.link, a.Packet.Kind)
-	case !isResent:
-		d.overflow(p.link, isUrgent)
-	default:
+	case isResent:
 		p.link.hasSkipped = true
+	default:
+		d.overflow(p.link, isUrgent)
 	}
 }
 
@@ -66,17 +66,17 @@ func (d *driver) send(a *gossip.Action) {
 // compressed.
 func (d *driver) countSent(l *link, kind *gossip.PacketKind) {
 	size := int64(len(d.line))
-	if l.out.hasBatches() {
+	if isBatched := l.out.hasBatches(); isBatched { // while a batch waits, every packet joins one
 		size = 0
 	}
 
 	d.traffic.BytesSent += size
-	if !kind.Payload() {
+	if kind.Payload() {
+		d.traffic.CountRelay(kind)
+	} else {
 		d.traffic.ControlSent++
 		d.traffic.ControlBytesSent += size
-		return
 	}
-	d.traffic.CountRelay(kind)
 }
 
 // resentNextCycle reports whether the protocol sends packets of this kind again in its next cycle. Such a packet may

@@ -34,21 +34,25 @@ func (n *Node) serve(c *connection) {
 
 	line, err := n.firstLine(c, in)
 	isTerminated := err == nil
-	var r request
+	var r request // stays empty after an error
 	if isTerminated || err == wire.ErrUnterminated {
 		r, err = n.parseRequest(line)
 	}
+
+	// publishOneShot unblocks admit itself, after it has counted the request.
 	if r.verb == wire.VerbNew || r.verb == wire.VerbPost {
-		n.hangUp(c, in, out, n.publishOneShot(c, r, out))
+		err = n.publishOneShot(c, r, out)
+		n.hangUp(c, in, out, err)
 		return
 	}
 
-	c.markRead()
+	c.unblockAdmit()
 	switch {
 	case err != nil:
 		n.hangUp(c, in, out, err)
 	case r.verb != wire.VerbOpen:
-		n.hangUp(c, in, out, n.handle(c, r, nil, out))
+		err = n.handle(c, r, nil, out)
+		n.hangUp(c, in, out, err)
 	case isTerminated:
 		n.keepOpen(c, in, out, r, stop)
 	default:
@@ -60,7 +64,7 @@ func (n *Node) serve(c *connection) {
 // toward Node.requests until its reply is ready.
 func (n *Node) publishOneShot(c *connection, r request, out *bufio.Writer) error {
 	done := n.requests.add(len(r.payload))
-	c.markRead()
+	c.unblockAdmit()
 	err := n.handle(c, r, nil, out)
 	holders, diskErr := n.replicate(c.accepted)
 	done() // before the reply, which a client can delay by not reading it
@@ -68,25 +72,26 @@ func (n *Node) publishOneShot(c *connection, r request, out *bufio.Writer) error
 	return err
 }
 
-// firstLine returns the first line of a connection. A terminal sends nothing until its user has typed the whole line.
-// So a client that has sent nothing yet gets the IdleTimeout, as between the requests of a persistent connection.
+// firstLine returns the first line of a connection. A client that begins to send within RequestTimeout must complete
+// the line in that time. A client that has sent nothing by then gets the longer IdleTimeout, because a terminal sends
+// nothing until its user has typed the whole line.
 func (n *Node) firstLine(c *connection, in *wire.Reader) ([]byte, error) {
 	n.expectInput(c, n.cfg.RequestTimeout)
 	if errors.Is(in.Wait(), os.ErrDeadlineExceeded) {
-		return n.next(c, in, n.cfg.IdleTimeout)
+		return n.nextLine(c, in, n.cfg.IdleTimeout)
 	}
 	return n.readLine(c, in, n.cfg.RequestTimeout)
 }
 
-// next returns the next line, which must be complete within the timeout.
-func (n *Node) next(c *connection, in *wire.Reader, timeout time.Duration) ([]byte, error) {
+// nextLine returns the next line, which must be complete within the timeout.
+func (n *Node) nextLine(c *connection, in *wire.Reader, timeout time.Duration) ([]byte, error) {
 	if !in.Ready() {
 		n.expectInput(c, timeout)
 	}
 	return n.readLine(c, in, timeout)
 }
 
-// expectInput sets the deadline for reading. Until a line is read, the client counts as silent.
+// expectInput sets the deadline for reading. Until a line is read, the client counts as silent, so it can be evicted.
 func (n *Node) expectInput(c *connection, timeout time.Duration) {
 	c.silentSince.Store(time.Now().UnixNano())
 	_ = c.SetReadDeadline(time.Now().Add(timeout))
@@ -126,7 +131,7 @@ func (n *Node) handle(c *connection, r request, in *wire.Reader, out *bufio.Writ
 		return n.publish(c, r.parseText, r.payload, out)
 	}
 
-	n.acknowledge(c, out) // replies keep the order of the requests
+	n.acknowledge(c, out) // reply to the earlier published messages first, so that replies keep their order
 	isPersistent := in != nil
 	switch {
 	case r.verb == wire.VerbHelp:
@@ -137,8 +142,10 @@ func (n *Node) handle(c *connection, r request, in *wire.Reader, out *bufio.Writ
 		return r.run(n.ctx, n, r.payload, out)
 	}
 
-	_ = out.Flush()                   // replies to earlier requests need not wait
-	payload := bytes.Clone(r.payload) // the reader's buffer is reused while it watches for a hang-up
+	// The request may block for a long time. Flush the replies to earlier requests, so that they do not wait too. Copy
+	// the payload out of the reader's buffer, which requestContext reuses while it watches for a hang-up.
+	_ = out.Flush()
+	payload := bytes.Clone(r.payload)
 	ctx, done := n.requestContext(c, in)
 	defer done()
 	return r.run(ctx, n, payload, out)
@@ -153,7 +160,7 @@ func (n *Node) keepOpen(c *connection, in *wire.Reader, out *bufio.Writer, r req
 		return
 	}
 
-	if open.Peer == 0 {
+	if isClient := open.Peer == 0; isClient {
 		n.serveClient(c, in)
 		return
 	}
@@ -172,8 +179,8 @@ func (n *Node) serveClient(c *connection, in *wire.Reader) {
 	out := bufio.NewWriterSize(newReplyWriter(c, n.cfg.RequestTimeout), persistentReplyBuffer)
 	_, _ = out.Write(wire.AppendReply(nil, n.identity))
 	for {
-		_, writeErr := out.Write(nil) // returns the error of an earlier write
-		if writeErr == nil && !in.Ready() {
+		_, writeErr := out.Write(nil)       // returns the error of an earlier write
+		if writeErr == nil && !in.Ready() { // no further request has arrived, so send the replies before waiting
 			n.acknowledge(c, out)
 			writeErr = out.Flush()
 		}
@@ -181,7 +188,7 @@ func (n *Node) serveClient(c *connection, in *wire.Reader) {
 			return // the client accepts no more replies
 		}
 
-		line, err := n.next(c, in, n.cfg.IdleTimeout)
+		line, err := n.nextLine(c, in, n.cfg.IdleTimeout)
 		if err == wire.ErrUnterminated {
 			err = errors.New("the stream ended in the middle of a line")
 		}
@@ -194,7 +201,7 @@ func (n *Node) serveClient(c *connection, in *wire.Reader) {
 		if err == nil {
 			err = n.handle(c, r, in, out)
 		}
-		if err == errDisconnected { // a watcher has left
+		if err == errDisconnected { // the request was /WATCH, which ends with the connection
 			return
 		}
 		if err != nil {
@@ -223,12 +230,13 @@ func (n *Node) hangUp(c *connection, in *wire.Reader, out *bufio.Writer, err err
 	}
 
 	in.Release()
-	c.silentSince.Store(time.Now().UnixNano()) // before the client can have the whole reply
+	c.silentSince.Store(time.Now().UnixNano()) // set before CloseWrite lets the client see the end of the reply
 	if half, ok := c.Conn.(interface{ CloseWrite() error }); ok {
 		_ = half.CloseWrite()
 	}
+
 	_ = c.SetReadDeadline(time.Now().Add(n.cfg.RequestTimeout))
-	if n.ctx.Err() == nil && !c.evicted.Load() {
+	if n.ctx.Err() == nil && !c.evicted.Load() { // checked again: the deadline of finish or evict may be overwritten
 		_, _ = io.Copy(io.Discard, c.Conn)
 	}
 }

@@ -56,19 +56,20 @@ func writeState(ctx context.Context, n *Node, payload json.RawMessage) (_ any, e
 		return nil, diskErr
 	}
 	result := wire.WriteReply{Node: n.cfg.ID, Writes: len(query.Writes), Holders: holders, Incomplete: incomplete}
-	return result, err // after a refused write, the earlier writes have still been replicated
+	return result, err // if a write was refused, the client gets that error now that the earlier writes are replicated
 }
 
 // awaitHolders waits until the writes of this node up to a version are held by a peer, unless no peer can confirm
 // them. A durable node also waits until they are on disk. It returns how many nodes are known to hold the writes.
 func (n *Node) awaitHolders(ctx context.Context, version uint64) (int, error) {
-	holders := 1
+	holders := 1 // this node
 	n.awaitPeer(ctx, func(d *driver) bool {
 		if d.core.Confirmed(version) {
 			holders = 2
+			return true
 		}
 		canConfirm := func(p *peer) bool { return p.isReachable() && !p.isVolatile }
-		return holders == 2 || !slices.ContainsFunc(d.peers, canConfirm)
+		return !slices.ContainsFunc(d.peers, canConfirm)
 	})
 
 	// Node.mu is not needed here: the field never changes, and the journal has its own locks.
@@ -180,7 +181,7 @@ func (d *driver) noteState(a *gossip.Action) {
 
 	for _, key := range news.Changed {
 		if _, isOverride := tag.NodeOf(key); isOverride {
-			continue // each renewal of a tag changes this key; watchers get tag events instead
+			continue // this key changes with each renewal of a tag, so watchers get tag events instead
 		}
 		e := wire.Event{Event: wire.StateEvent, From: int(a.Peer), Key: key}
 		e.Kind, e.Value = d.core.State().Excerpt(key)

@@ -19,7 +19,7 @@ func (d *driver) shortenDelays(id gossip.NodeID, before, after wire.Conditions) 
 		return
 	}
 
-	var oldPeer, newPeer peer
+	var oldPeer, newPeer peer // placeholders that only parse the conditions and draw from them
 	oldPeer.set(wire.Peer{Conditions: before})
 	newPeer.set(wire.Peer{Conditions: after})
 	now := d.clock.now
@@ -99,8 +99,8 @@ func (list delayedDatagrams) shorten(to gossip.NodeID, now, deadline time.Durati
 	}
 }
 
-// shorten makes the packets from a node due by the deadline. Even packets that are due now are left to the alarm,
-// because the core must not run while the peers change.
+// shorten makes the packets from a node due by the deadline. It processes no packet itself, not even one that is due
+// now, because the core must not run while the peers change. The alarm processes them afterward.
 func (p *processing) shorten(from gossip.NodeID, now, deadline time.Duration) {
 	if len(p.waiting) == 0 {
 		return

@@ -16,13 +16,14 @@ type stateFetch struct {
 	gaveUp         bool // a wait for the shared state has failed, so later requests do not wait
 
 	// confirms has an entry for each peer that was asked in the latest round. The value is true if the peer has sent
-	// its state and is not cut off.
+	// its state and is not cut off, which means that the peer can reach all nodes that it should; see isCutOff.
 	confirms map[gossip.NodeID]bool
 }
 
 // fetchState gets the shared state from peers before a client sees it, because the node may have been restarted. It
-// asks a few peers first, and all keepers if that does not make the node complete. A node that is cut off serves the
-// state that it has. fetchState reports whether the node is still incomplete.
+// asks a few peers first. If that does not make the node complete, a second round asks all peers that driver.keepers
+// returns. If the peers cannot be reached, fetchState returns anyway, and the node serves the state that it has.
+// fetchState reports whether the node is still incomplete.
 func (n *Node) fetchState(ctx context.Context) (incomplete bool) {
 	const few = 3 // one peer is not enough, because the first to answer may lack the latest writes
 	n.do(func(d *driver) {
@@ -35,18 +36,18 @@ func (n *Node) fetchState(ctx context.Context) (incomplete bool) {
 	n.awaitFetch(ctx)
 
 	n.do(func(d *driver) {
-		incomplete = !d.isComplete()
+		incomplete = !d.updateComplete()
 		if incomplete {
 			d.askForState(d.keepers())
 		}
 	})
 	if incomplete {
 		n.awaitFetch(ctx)
-		n.do(func(d *driver) { incomplete = !d.isComplete() })
+		n.do(func(d *driver) { incomplete = !d.updateComplete() })
 	}
 
 	n.do(func(d *driver) {
-		if d.core.StateOverflows() {
+		if d.core.StateOverflows() { // the node has no room for the state of a peer
 			incomplete = true
 		}
 	})
@@ -66,6 +67,8 @@ func (d *driver) isFetching() bool {
 	return false
 }
 
+// askForState begins a round in which it asks these peers for their state. A peer that has confirmed in the previous
+// round stays confirmed.
 func (d *driver) askForState(peers []*peer) {
 	before := d.fetch.confirms
 	d.fetch.confirms = make(map[gossip.NodeID]bool, len(peers))
@@ -86,9 +89,10 @@ func (n *Node) awaitFetch(ctx context.Context) {
 	}
 }
 
-// isComplete updates and returns whether the node is complete. Even if no peer is complete, the node becomes complete
-// when there is nobody else to ask, as in a network of one node, or after all nodes were restarted.
-func (d *driver) isComplete() bool {
+// updateComplete checks whether the node has become complete, and reports whether it is complete now. Even if no peer
+// is complete, the node becomes complete when there is nobody else to ask, as in a network of one node, or after all
+// nodes were restarted.
+func (d *driver) updateComplete() bool {
 	f := &d.fetch
 	if f.isComplete {
 		return true
@@ -169,9 +173,15 @@ func (d *driver) receiveState(ev gossip.Event) {
 	hasPullEnded := wasPulling && !d.core.IsPulling(ev.Peer)
 	isFetched := isLastDelta && hasPullEnded && !d.core.StateOverflows()
 	isEqual := kind == gossip.Offer && d.core.HasState() && p.Hash == d.core.State().Hash()
+
+	// The node has the same state as a complete peer, so it is complete too.
 	if (isFetched || isEqual) && !p.Incomplete {
 		d.fetch.isComplete = true
-	} else if _, wasAsked := d.fetch.confirms[ev.Peer]; wasAsked && isFetched {
+		return
+	}
+
+	// The state of an incomplete peer counts only toward allPeersConfirm.
+	if _, wasAsked := d.fetch.confirms[ev.Peer]; wasAsked && isFetched {
 		d.fetch.confirms[ev.Peer] = !p.CutOff
 	}
 }

@@ -40,7 +40,8 @@ func (d *driver) nextPage(r *stateReader) (page []crdt.Value, isLast bool) {
 	return page, r.cursor.Done()
 }
 
-// limitReaders drops the stale snapshots. Their readers continue with the current state.
+// limitReaders drops the snapshots that keep too many replaced entries in memory. Their readers continue with the
+// current state.
 func (d *driver) limitReaders() {
 	d.readers = slices.DeleteFunc(d.readers, func(r *stateReader) bool {
 		if d.core.IsStale(r.snapshot) {
@@ -72,7 +73,8 @@ func handleRead(ctx context.Context, n *Node, payload []byte, out *bufio.Writer)
 		var page []crdt.Value
 		n.do(func(d *driver) { page, isLast = d.nextPage(r) })
 		for _, v := range page {
-			if query.Key != "" || !strings.HasPrefix(v.Key, tag.Prefix) {
+			isTagKey := strings.HasPrefix(v.Key, tag.Prefix)
+			if query.Key != "" || !isTagKey {
 				w.write(v)
 			}
 		}
@@ -96,7 +98,7 @@ type valueWriter struct {
 }
 
 func (w *valueWriter) write(v crdt.Value) {
-	separator := "," // precedes the next element of a set
+	separator := "," // precedes the next element of a set; the first element gets the opening bracket instead
 	if v.Key != w.key {
 		w.beginValue(v)
 		separator = "["

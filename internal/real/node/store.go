@@ -17,9 +17,9 @@ type span struct {
 	skips    func(position int, m *gossip.Message) bool // reports whether to leave out a message; may be nil
 }
 
-// fetch selects the messages of a topic, or of all topics if topic is "", and marks them as read. which is wire.All,
-// wire.Read or wire.Unread. fetch also returns the read marks as they were before the call.
-func (n *Node) fetch(which, topic string) (wanted span, before readMarks) {
+// selectAndMarkRead selects the messages of a topic, or of all topics if topic is "", and marks them as read. which is
+// wire.All, wire.Read or wire.Unread. It also returns the read marks as they were before the call.
+func (n *Node) selectAndMarkRead(which, topic string) (wanted span, before readMarks) {
 	n.do(func(d *driver) {
 		wanted.to = d.core.Store().End()
 		before = d.marks
@@ -44,16 +44,17 @@ func (n *Node) fetch(which, topic string) (wanted span, before readMarks) {
 	return wanted, before
 }
 
-// writeRecords calls write for each message of a span, and writes comma between the messages. It copies the messages
-// from the store a page at a time, so that the node need not keep a full list for a slow reader.
-func (n *Node) writeRecords(w *wire.RecordWriter, wanted span, comma string, write func(int, gossip.Record)) {
+// writeRecords calls write with the position and the record of each message of a span, and writes the delimiter between
+// the messages. It copies the messages from the store a page at a time, so that the node need not keep a full list for
+// a slow reader.
+func (n *Node) writeRecords(w *wire.RecordWriter, wanted span, delimiter string, write func(int, gossip.Record)) {
 	const pageSize = 32
 	separator := ""
 	for ; wanted.from < wanted.to; wanted.from += pageSize {
 		var page [pageSize]gossip.Record
 		n.do(func(d *driver) {
 			store := d.core.Store()
-			wanted.from = max(wanted.from, store.Start())
+			wanted.from = max(wanted.from, store.Start()) // skips the messages that the store has forgotten meanwhile
 			for k := range min(pageSize, wanted.to-wanted.from) {
 				page[k] = store.At(wanted.from + k)
 			}
@@ -61,14 +62,18 @@ func (n *Node) writeRecords(w *wire.RecordWriter, wanted span, comma string, wri
 
 		for k, r := range page {
 			position := wanted.from + k
-			if r.Message == nil || (wanted.skips != nil && wanted.skips(position, r.Message)) {
+			if r.Message == nil {
+				continue // a gap in the store, or the unused rest of the last page
+			}
+			if wanted.skips != nil && wanted.skips(position, r.Message) {
 				continue
 			}
+
 			if _, err := w.WriteString(separator); err != nil {
 				return // Flush returns the error
 			}
 			write(position, r)
-			separator = comma
+			separator = delimiter
 		}
 	}
 }
@@ -79,7 +84,7 @@ func handleGet(_ context.Context, n *Node, payload []byte, out *bufio.Writer) er
 		return invalid(err)
 	}
 
-	wanted, _ := n.fetch(which, "")
+	wanted, _ := n.selectAndMarkRead(which, "")
 	w := &wire.RecordWriter{Writer: out}
 	fmt.Fprint(w, "{")
 	n.writeRecords(w, wanted, ", ", func(_ int, r gossip.Record) { w.Paths(r, paths) })
@@ -93,7 +98,7 @@ func handleMessages(_ context.Context, n *Node, payload []byte, out *bufio.Write
 		return invalid(err)
 	}
 
-	wanted, read := n.fetch(which, topic)
+	wanted, read := n.selectAndMarkRead(which, topic)
 	w := &wire.RecordWriter{Writer: out}
 	fmt.Fprintf(w, `{"node":%d,"messages":[`, n.cfg.ID)
 	n.writeRecords(w, wanted, ",", func(i int, r gossip.Record) { w.Stored(r, read.isUnread(i, r.Message)) })
@@ -116,7 +121,7 @@ func handleTrace(_ context.Context, n *Node, payload []byte, out *bufio.Writer) 
 		}
 	}
 
-	found := n.records(text, ns)
+	found := n.tracedRecords(text, ns)
 	w := &wire.RecordWriter{Writer: out}
 	fmt.Fprintf(w, `{"node":%d,"messages":`, n.cfg.ID)
 	w.List(len(found), ",", func(i int) { w.Traced(found[i]) })
@@ -124,10 +129,12 @@ func handleTrace(_ context.Context, n *Node, payload []byte, out *bufio.Writer) 
 	return nil
 }
 
-// records returns the latest messages, oldest first. If a text or a time (Unix ns) is given, it returns only the
-// messages that match. A forged text matches the text that it replaced. If a time is given, a forged text matches any
-// text with that time.
-func (n *Node) records(text string, ns int64) []gossip.Record {
+// tracedRecords returns the latest messages that match a text and a time (Unix ns), oldest first. If both are zero, all
+// messages match.
+//
+// A Byzantine node can replace the text of a message with a forged one. Without a time, a forged message also matches
+// its original text. With a time, the texts need not be equal if either of them is forged.
+func (n *Node) tracedRecords(text string, ns int64) []gossip.Record {
 	var found []gossip.Record
 	wantsForged := gossip.IsForged(text)
 	matches := func(r *gossip.Record) bool {

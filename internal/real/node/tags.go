@@ -45,7 +45,8 @@ func changesTags(parse func([]byte) (tag.Change, error)) run {
 			return nil, invalid(err)
 		}
 
-		if change.TTL != 0 { // a silent peer must not delay the client's next renewal
+		// A tag that expires is renewed by its client. Bound the wait, so that a silent peer does not delay a renewal.
+		if change.TTL != 0 {
 			var cancel context.CancelFunc
 			ctx, cancel = context.WithTimeout(ctx, max(change.TTL/4, n.cfg.StallTime))
 			defer cancel()
@@ -64,7 +65,7 @@ func changesTags(parse func([]byte) (tag.Change, error)) run {
 			}
 		})
 
-		result.Holders = 1
+		result.Holders = 1 // this node
 		if err == nil && version > 0 {
 			result.Holders, err = n.awaitHolders(ctx, version)
 		}
@@ -78,7 +79,8 @@ func isSameButRenewed(a, b tag.Tag) bool {
 	return a.Text == b.Text && aExpires == bExpires
 }
 
-// changeTags applies a change completely or not at all.
+// changeTags applies a change completely or not at all. isComplete says that the shared state has all earlier writes of
+// this node.
 func (d *driver) changeTags(c tag.Change, isComplete bool) error {
 	if err := d.checkWritable(); err != nil {
 		return err

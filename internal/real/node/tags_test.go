@@ -100,7 +100,7 @@ func TestAWatcherSeesTagsExpireWithoutTheirOwner(t *testing.T) {
 	nw.setTags(1, 0, "before=x")
 	n, w := nw.nodes[2].node, &watcher{query: wire.WatchRequest{Tags: true}, wake: make(chan struct{}, 1)}
 	n.do(func(d *driver) {
-		require.NoError(t, d.subscribe(w))
+		require.NoError(t, d.addWatcher(w))
 		n.startTagWatch(d)
 	})
 	nw.setTags(1, time.Hour, "up=yes")

@@ -59,7 +59,7 @@ func (d *driver) noteExpiredTags() {
 			w.changed = append(w.changed, id)
 		}
 	}
-	if len(w.changed) == 0 {
+	if len(w.changed) == 0 { // with changes, reportTags sets the alarm
 		d.setTagAlarm()
 	}
 }
@@ -91,9 +91,10 @@ func (d *driver) reportTagChanges(id int, before, after []tag.Tag) {
 	}
 
 	for _, old := range before {
+		isStillSet := tag.Find(tag.Texts(after), tag.Name(old.Text)) != "" // possibly with another value
 		if old.HasExpired(now) {
 			report(old, wire.TagExpired)
-		} else if tag.Find(tag.Texts(after), tag.Name(old.Text)) == "" {
+		} else if !isStillSet {
 			report(old, wire.TagRemoved)
 		}
 	}

@@ -31,8 +31,10 @@ const (
 // quota of an eighth of the store is not enough: each node could accept its whole quota before it hears of the other
 // nodes' messages, so eight nodes would fill every store. With this limiter, all nodes together accept half a store.
 func (c Config) unidentifiedBurst() *rate.Limiter {
-	burst := max(c.StoreLimit/2/int64(c.Nodes), 16*messageOverhead)
-	return rate.NewLimiter(rate.Limit(burst/16), int(burst))
+	shareOfNode := c.StoreLimit / 2 / int64(c.Nodes)
+	burst := max(shareOfNode, 16*messageOverhead) // at least about 16 short messages
+	const refillSeconds = 16
+	return rate.NewLimiter(rate.Limit(burst/refillSeconds), int(burst))
 }
 
 // needsOwnerError is the error for a request that is refused only because the caller may not be the node's owner.
@@ -41,9 +43,10 @@ type needsOwnerError struct{ error }
 var errUnidentified = errors.New("permission denied: the kernel cannot identify this caller, as for a " +
 	"Windows program that calls into WSL 2; start the network with --open or GOSSIP_OPEN=1 to serve it")
 
-// serveUnidentified handles the request of an unidentified caller. Most such callers have hung up, so a refusal is
-// logged. It is also counted if the owner would have been served. The error is still sent, because a foreign caller
-// may be waiting for the reply, even after it has closed its half of the connection.
+// serveUnidentified handles the request of an unidentified caller. Most such callers have hung up and cannot see an
+// error, so the node logs each refusal. If it would have served its owner, it also counts the refusal for /STATUS. It
+// sends the error as well, because a foreign caller (see peercred.Foreign) may be waiting for the reply, even after it
+// has closed its half of the connection.
 func (n *Node) serveUnidentified(c *connection) {
 	defer c.Close()
 	defer n.conns.remove(c)
@@ -52,7 +55,7 @@ func (n *Node) serveUnidentified(c *connection) {
 	in := wire.NewReader(c, n.cfg.lineLimit(), n.unidentifiedInput)
 	defer in.Release()
 
-	line, err := n.next(c, in, n.cfg.RequestTimeout)
+	line, err := n.nextLine(c, in, n.cfg.RequestTimeout)
 	switch {
 	case err == nil || err == wire.ErrUnterminated:
 		err = n.handleUnidentified(c, line, in)
@@ -101,8 +104,9 @@ func (n *Node) handleUnidentified(c *connection, line []byte, rest *wire.Reader)
 	return err
 }
 
-// hasGivenUp reports whether an /OPEN comes from a peer, or from a client that has sent no request after it. Such
-// callers hang up if a stalled node does not reply, and lose nothing by that.
+// hasGivenUp reports whether an /OPEN, whose caller has hung up, can be ignored instead of refused. That is so if it
+// comes from a peer, or from a client that has sent no request after it. Such callers hang up if a stalled node does
+// not reply, and lose nothing by that.
 func hasGivenUp(payload []byte, rest *wire.Reader) bool {
 	var open wire.OpenRequest
 	if err := wire.ParseJSON(payload, &open); err == nil && open.Peer != 0 {
@@ -133,6 +137,7 @@ func (n *Node) relayUnidentified(d *driver, payload []byte) error {
 		return err
 	}
 
+	// Make sure that the relay cannot replace the text of a genuine message that is stored or may still arrive.
 	sinceNS := n.started.Add(-maxRepairAge).UnixNano()
 	if packet, err = d.core.Unverified(packet, sinceNS); err != nil {
 		return needsOwnerError{err}
@@ -150,12 +155,13 @@ func (n *Node) relayUnidentified(d *driver, payload []byte) error {
 func (n *Node) reserveUnidentified(d *driver, size int) error {
 	size += messageOverhead
 
-	// With a high relay limit, the paths of a few hundred messages can use the whole quota. So additional paths count
-	// only toward a second, larger bound. Otherwise they would make the node refuse messages that the owner sent.
+	// With a high relay limit, the paths of a few hundred messages can use the whole quota, and the node would then
+	// refuse messages that the owner sent. So the additional paths count only toward a second, larger bound.
 	store := d.core.Store()
 	quota := d.cfg.StoreLimit / 8
 	exceedsQuota := store.BytesWithoutRepeats()+int64(size) > quota
-	if exceedsQuota || store.Bytes()+int64(size) > 3*quota {
+	exceedsBoundWithPaths := store.Bytes()+int64(size) > 3*quota
+	if exceedsQuota || exceedsBoundWithPaths {
 		return needsOwnerError{errors.New("store quota exceeded for callers that do not wait for the reply")}
 	}
 
@@ -183,7 +189,7 @@ func (n *Node) removeUnidentified(d *driver, payload []byte) error {
 
 	n.refused.unidentified.Add(1)
 	p.removalRequests++
-	if p.removalRequests == 1 {
+	if p.removalRequests == 1 { // for later requests, the goroutine is already running
 		addr := p.Addr
 		n.tasks.Go(func() { n.removeWhenDead(p, addr) })
 	}
@@ -200,7 +206,7 @@ func (n *Node) removeWhenDead(p *peer, addr string) {
 				n.dropPeer(d, p.id)
 			}
 			if d.peer(p.id) != p { // the peer was removed, either just now or by the owner
-				n.refused.unidentified.Add(-p.removalRequests)
+				n.refused.unidentified.Add(-p.removalRequests) // so these requests were not refused after all
 				waiting = 0
 				return
 			}

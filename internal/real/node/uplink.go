@@ -41,13 +41,17 @@ const (
 	// maxUnheld bounds the number of packets to which no outbox limit applies. Further packets are dropped, as a full
 	// socket buffer would drop them.
 	maxUnheld = 1 << 14
-	// datagramFlows plus the ID of a node is the flow ID of the datagrams to that node.
+	// datagramFlows plus the ID of a node is the flow ID of the datagrams to that node. A flow is one of the queues
+	// that share the uplink. Each link has its own flow, with an ID far below datagramFlows.
 	datagramFlows = 1 << 63
 
 	// While packets wait, the node checks the uplink every uploadTick. A gap of more than maxUploadGap between two
 	// checks means that the process was suspended. Nothing is uploaded during a suspension.
 	uploadTick   = 50 * time.Millisecond
 	maxUploadGap = 5 * uploadTick
+
+	// noFlowLimit tells the uplink that only the total rate is limited, not that of each flow.
+	noFlowLimit = 0
 )
 
 // flow returns the link's flow ID in the uplink. It assigns the ID on the first call.
@@ -62,6 +66,7 @@ func (l *link) flow(u *uploader) uint64 {
 // limitsUpload reports whether packets to a peer go through the uplink. A stopping node sends without a limit.
 func (d *driver) limitsUpload(p *peer) bool { return p.Upload > 0 && !d.draining }
 
+// addUpload puts a packet of size bytes into the uplink, and sets the uplink's rate, in bytes per second.
 func (d *driver) addUpload(flow uint64, rate int64, size int, packet upload) {
 	u := &d.uplink
 	if packet.part == noPart && u.unheld >= maxUnheld {
@@ -69,12 +74,13 @@ func (d *driver) addUpload(flow uint64, rate int64, size int, packet upload) {
 	}
 
 	d.popUploads()
-	u.SetRates(d.clock.now, rate, 0)
+	u.SetRates(d.clock.now, rate, noFlowLimit)
 	u.AddWith(packet.priority, d.clock.now, flow, size, packet)
 	u.count(packet, 1)
 	d.finishUploads()
 }
 
+// count updates the counters of waiting packets. change is 1 if the packet enters the uplink, and -1 if it leaves.
 func (u *uploader) count(packet upload, change int) {
 	u.relays += change * packet.relays
 	if packet.part == noPart {
@@ -176,6 +182,6 @@ func (d *driver) followUploadRate(peers []wire.Peer) {
 	}
 
 	d.popUploads()
-	d.uplink.SetRates(d.clock.now, rate, 0)
+	d.uplink.SetRates(d.clock.now, rate, noFlowLimit)
 	d.finishUploads()
 }

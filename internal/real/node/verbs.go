@@ -16,7 +16,7 @@ import (
 type handler struct {
 	verb string
 	// example is a payload that works. $PEER and $ADDR stand for the ID and the address of a peer, and $RUN for
-	// the run token.
+	// the run token, which is Config.StartID.
 	example string
 	summary string // what the example does
 
@@ -247,7 +247,7 @@ func (n *Node) change(apply func(*driver) (changed bool, err error)) (_ any, err
 		}
 		result.Changed, err = apply(d)
 		if result.Changed {
-			d.cfg.HiddenNodes = false
+			d.cfg.HiddenNodes = false // the flag described the peers and conditions with which the node started
 		}
 	})
 	return result, err
@@ -269,7 +269,7 @@ func ready(ctx context.Context, n *Node, wait wire.ReadyRequest) (any, error) {
 	}
 	defer cancel()
 
-	n.Ready(ctx)
+	n.Ready(ctx) // only waits; both fields of the reply are then read together
 	var r wire.ReadyReply
 	n.do(func(d *driver) {
 		r.Ready = d.isReady()
@@ -287,10 +287,10 @@ func handleStop(_ context.Context, n *Node, payload []byte, out *bufio.Writer) e
 		return errOtherRun(n.cfg)
 	}
 
-	unsent, handedOn := n.drain(departure{whole: stop.WholeNetwork, mayReturn: stop.Restarts})
+	unsent, handedOn := n.drain(departure{wholeNetwork: stop.WholeNetwork, mayReturn: stop.Restarts})
 	err := reply(out, wire.StopReply{Node: n.cfg.ID, Unsent: unsent, HandedOn: handedOn})
 	_ = out.Flush()
-	n.stop.Do(func() { close(n.stopped) })
+	n.stopOnce.Do(func() { close(n.stopped) })
 	return err
 }
 

@@ -27,7 +27,7 @@ type watcher struct {
 
 	mu     sync.Mutex // guards lines and missed
 	lines  []byte     // the encoded events that wait
-	missed wire.Event // the MissedEvent that counts the later events, which did not fit
+	missed wire.Event // the MissedEvent that counts the events which did not fit after lines
 }
 
 // add queues an event. Once an event does not fit, add only counts it and all later events, until the next take.
@@ -92,7 +92,7 @@ func (d *driver) reportLink(peer gossip.NodeID, state string) {
 // reportEstimate sends the node's estimate to the watchers if it has changed in its first six digits.
 func (d *driver) reportEstimate() {
 	estimate, exists := d.core.Estimate()
-	tolerance := 1e-6*math.Abs(estimate) + 1e-12
+	tolerance := 1e-6*math.Abs(estimate) + 1e-12 // the second term is for an estimate near 0
 	for _, w := range d.watchers {
 		isNew := w.estimate == nil || math.Abs(estimate-*w.estimate) > tolerance
 		if exists && isNew && w.query.Estimates {
@@ -156,7 +156,7 @@ func (n *Node) watch(c *connection, in *wire.Reader, out *bufio.Writer, payload 
 
 	var refused error
 	n.do(func(d *driver) {
-		refused = d.subscribe(w)
+		refused = d.addWatcher(w)
 		if refused == nil && w.query.Tags {
 			n.startTagWatch(d)
 		}
@@ -165,8 +165,9 @@ func (n *Node) watch(c *connection, in *wire.Reader, out *bufio.Writer, payload 
 		return refused
 	}
 
+	// A watcher may stay silent forever. If the node is stopping, restore the deadline that c.finish has set.
 	_ = c.SetReadDeadline(time.Time{})
-	if n.ctx.Err() != nil { // the deadline of finish may just have been overwritten
+	if n.ctx.Err() != nil {
 		_ = c.SetReadDeadline(longAgo)
 	}
 
@@ -179,7 +180,7 @@ func (n *Node) watch(c *connection, in *wire.Reader, out *bufio.Writer, payload 
 	})
 
 	for range w.wake {
-		if c.send(w.take(), n.cfg.RequestTimeout) != nil {
+		if c.sendEvents(w.take(), n.cfg.RequestTimeout) != nil {
 			break
 		}
 	}
@@ -188,7 +189,7 @@ func (n *Node) watch(c *connection, in *wire.Reader, out *bufio.Writer, payload 
 	return errDisconnected
 }
 
-func (d *driver) subscribe(w *watcher) error {
+func (d *driver) addWatcher(w *watcher) error {
 	if len(d.watchers) >= maxWatchers {
 		return fmt.Errorf("node %d has reached the limit of %d watchers; stop one and try again",
 			d.cfg.ID, maxWatchers)
