@@ -60,14 +60,14 @@ func Dial(ctx context.Context, addr string) (*Client, error) { return DialWithKe
 // DialWithKey is like Dial, but uses TLS unless the key is nil.
 func DialWithKey(ctx context.Context, addr string, key *keytls.Key) (*Client, error) {
 	conn, err := key.Dial(ctx, addr)
-	if ctx.Err() != nil && err != nil {
-		return nil, fmt.Errorf("dial %s: %w", addr, context.Cause(ctx))
-	}
 	if err != nil {
+		if ctx.Err() != nil {
+			return nil, fmt.Errorf("dial %s: %w", addr, context.Cause(ctx))
+		}
 		return nil, err
 	}
 
-	c := NewForeign(conn, Codec{})
+	c := newClient(conn)
 	c.codec.Append = appendPublishRequest
 	c.codec.Read = func(*bufio.Reader) (wire.PostReply, error) { return c.readPostReply() }
 	if err := c.call(ctx, wire.VerbOpen, wire.OpenRequest{}, &c.identity); err != nil {
@@ -85,7 +85,14 @@ type Codec struct {
 
 // NewForeign returns a client for a node of another program. Such a client supports only PublishStream.
 func NewForeign(conn net.Conn, codec Codec) *Client {
-	return &Client{conn: conn, in: bufio.NewReaderSize(conn, 16<<10), codec: codec}
+	c := newClient(conn)
+	c.codec = codec
+	return c
+}
+
+// newClient returns a client that has no codec yet.
+func newClient(conn net.Conn) *Client {
+	return &Client{conn: conn, in: bufio.NewReaderSize(conn, 16<<10)}
 }
 
 // Close ends the connection.
@@ -117,10 +124,11 @@ func (c *Client) Messages(ctx context.Context, which string) ([]wire.StoredMessa
 }
 
 func messagesRequest(which, topic string) []byte {
+	payload := which
 	if topic != "" {
-		which += "|" + topic
+		payload += "|" + topic
 	}
-	return []byte(wire.VerbMessages + ":" + which + "\n")
+	return []byte(wire.VerbMessages + ":" + payload + "\n")
 }
 
 // Peers returns the peers of the node, ascending by ID.
@@ -148,7 +156,10 @@ func (c *Client) Members(ctx context.Context) (wire.MembersReply, error) {
 func (c *Client) Sample(ctx context.Context, query wire.SampleRequest) (wire.SampleReply, error) {
 	var reply wire.SampleReply
 	err := c.call(ctx, wire.VerbSample, query, &reply)
-	if err == nil && len(query.Tags) > 0 && len(reply.Tags) == 0 { // the node has ignored the filter
+
+	// A node that filters by tags repeats them in its reply. A node of an earlier release ignores them.
+	isFilterIgnored := len(query.Tags) > 0 && len(reply.Tags) == 0
+	if err == nil && isFilterIgnored {
 		return wire.SampleReply{}, &FixedTagsError{c.identity.Node}
 	}
 	return reply, err
@@ -173,8 +184,8 @@ func (c *Client) Read(ctx context.Context, key string) (reply wire.ReadReply, _ 
 	return reply, err
 }
 
-// FetchState makes the node fetch the shared state from its peers, unless it has done so. It reports whether
-// the node is still incomplete.
+// FetchState makes the node fetch the shared state from its peers, unless it has done so. incomplete is true if the
+// node may still lack some of the shared state.
 func (c *Client) FetchState(ctx context.Context) (incomplete bool, _ error) {
 	reply, err := c.Read(ctx, "@tags/0") // any read triggers the fetch, and this key never has a value
 	return reply.Incomplete, err
@@ -189,7 +200,7 @@ func (c *Client) SetInput(ctx context.Context, input float64) (reply wire.Change
 // SetPeers replaces all peers of the node, and reports whether that changed anything.
 func (c *Client) SetPeers(ctx context.Context, peers []wire.Peer) (bool, error) {
 	if peers == nil {
-		peers = []wire.Peer{}
+		peers = []wire.Peer{} // encodes as [] instead of null
 	}
 	var reply wire.ChangeReply
 	err := c.call(ctx, wire.VerbReplace, peers, &reply)
@@ -202,7 +213,8 @@ func (c *Client) Ready(ctx context.Context) (down []int, err error) {
 	wait := 10 * time.Second
 	if deadline, ok := ctx.Deadline(); ok {
 		left := time.Until(deadline)
-		wait = max(left-left/10, time.Millisecond) // leave time for the reply
+		replyTime := left / 10 // the reply must arrive before the deadline
+		wait = max(left-replyTime, time.Millisecond)
 	}
 
 	var reply wire.ReadyReply
@@ -218,6 +230,7 @@ func (c *Client) Stop(ctx context.Context, stop wire.StopRequest) (wire.StopRepl
 	return reply, err
 }
 
+// call sends a request with a JSON payload, and decodes the reply.
 func (c *Client) call(ctx context.Context, verb string, payload, reply any) error {
 	return c.send(ctx, wire.AppendRequest(nil, verb, payload), reply)
 }

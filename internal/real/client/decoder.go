@@ -91,16 +91,17 @@ func (d *decoder) sequence(opening, closing byte, element func() error) error {
 			return err
 		}
 		if c, err := d.peek(); err != nil || c == closing {
-			return d.expect(closing)
+			return d.expect(closing) // after an error of peek, expect fails too
 		}
 		if err := d.expect(','); err != nil {
 			return err
 		}
-		_, _ = d.peek() // skips white space; element reports an error
+		_, _ = d.peek() // only skips white space; after an error of peek, element fails too
 	}
 }
 
-// readRaw reads the text of one value into d.raw, without validating it.
+// readRaw reads the text of one value into d.raw, without validating it. The value must be inside an object or a list,
+// because readRaw finds its end by the delimiter that follows it. The delimiter is left unread.
 func (d *decoder) readRaw() error {
 	d.raw = d.raw[:0]
 	_, err := d.peek()
@@ -138,23 +139,23 @@ func (d *decoder) decode(v any) (err error) {
 		return err
 	}
 
-	isDone := false
+	isDecoded := false
 	switch v := v.(type) {
 	case *string:
-		*v, isDone = plainString(d.raw)
+		*v, isDecoded = plainString(d.raw)
 	case *int:
 		*v, err = strconv.Atoi(string(d.raw))
-		isDone = err == nil
+		isDecoded = err == nil
 	case *int64:
 		*v, err = strconv.ParseInt(string(d.raw), 10, 64)
-		isDone = err == nil
+		isDecoded = err == nil
 	case *[]int:
-		*v, isDone = plainNumbers(d.raw)
+		*v, isDecoded = plainNumbers(d.raw)
 	}
-	if isDone {
+	if isDecoded {
 		return nil
 	}
-	return json.Unmarshal(d.raw, v)
+	return json.Unmarshal(d.raw, v) // there is no fast path for the type, or for this text
 }
 
 // plainString decodes a string that has only printable ASCII characters and no escapes.

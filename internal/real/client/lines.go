@@ -34,10 +34,12 @@ func (c *Client) readLine() ([]byte, error) {
 // readStart is like readLine, but returns only the start of a long line, together with bufio.ErrBufferFull.
 func (c *Client) readStart() ([]byte, error) {
 	line, err := c.in.ReadSlice('\n')
-	if !bytes.HasPrefix(line, []byte(`{"error":`)) {
+	isRefusal := bytes.HasPrefix(line, []byte(`{"error":`))
+	if !isRefusal {
 		return line, err
 	}
 
+	// A refusal is read completely, however long it is.
 	if err == bufio.ErrBufferFull {
 		line, err = c.readRest(line)
 	}
@@ -50,7 +52,7 @@ func (c *Client) readStart() ([]byte, error) {
 
 // readRest reads the remainder of a line whose start was already read, and returns the whole line.
 func (c *Client) readRest(start []byte) ([]byte, error) {
-	start = bytes.Clone(start)
+	start = bytes.Clone(start) // start points into the buffer of c.in, which the next read overwrites
 	rest, err := c.in.ReadBytes('\n')
 	return append(start, rest...), err
 }
@@ -60,8 +62,11 @@ func (c *Client) readRest(start []byte) ([]byte, error) {
 type lineReader struct {
 	c     *Client
 	piece []byte // the bytes that were received but not yet returned by Read
-	state error  // the result of the last read: nil if the line is complete, bufio.ErrBufferFull if more follows
-	begun bool   // the start of the line has been read
+
+	// state is the error from reading the last piece. It is nil if that piece ends the line, and bufio.ErrBufferFull
+	// if more pieces follow. Any other error is a failure.
+	state error
+	begun bool // the start of the line has been read
 }
 
 // Read implements io.Reader. It returns io.EOF only at the end of a whole line.

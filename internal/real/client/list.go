@@ -12,14 +12,14 @@ type List[T any] struct {
 	reply *Reply
 }
 
-// shortList is the size of the longest List that is held in memory, in bytes of JSON.
-const shortList = 64 << 10
+// maxShortList is the size of the longest List that is held in memory, in bytes of JSON.
+const maxShortList = 64 << 10
 
 // readList reads a list, and calls visit for each element.
 func readList[T any](r *Reply, d *decoder, visit func(T)) (List[T], error) {
 	l := List[T]{reply: r}
 	start := d.offset
-	isShort := func() bool { return d.offset-start <= shortList }
+	isShort := func() bool { return d.offset-start <= maxShortList }
 
 	err := d.list(func() error {
 		var element T

@@ -44,14 +44,14 @@ func (c *Client) FetchValues(ctx context.Context, key string) (*Reply, error) {
 	return c.fetch(ctx, request, "values")
 }
 
-// fetch sends a request and spools the reply. list is the name of the field that holds the reply's list.
-func (c *Client) fetch(ctx context.Context, request []byte, list string) (*Reply, error) {
+// fetch sends a request and spools the reply. listName is the JSON field that holds the reply's messages or values.
+func (c *Client) fetch(ctx context.Context, request []byte, listName string) (*Reply, error) {
 	r := new(Reply)
 	err := c.exchange(ctx, request, func() error {
 		if _, err := io.Copy(&r.text, &lineReader{c: c}); err != nil {
 			return err
 		}
-		if err := r.readHead(list); err != nil {
+		if err := r.readHead(listName); err != nil {
 			return c.unexpectedReply(err)
 		}
 		return nil
@@ -64,7 +64,7 @@ func (c *Client) fetch(ctx context.Context, request []byte, list string) (*Reply
 }
 
 // readHead decodes the fields that precede the list with the given name. It fails if the reply has no such list.
-func (r *Reply) readHead(list string) error {
+func (r *Reply) readHead(listName string) error {
 	d := newDecoder(r.text.Reader())
 	hasList := false
 	err := d.object(func(name string) error {
@@ -73,26 +73,26 @@ func (r *Reply) readHead(list string) error {
 			return d.decode(&r.Node)
 		case "incomplete":
 			return d.decode(&r.Incomplete)
-		case list:
+		case listName:
 			hasList = true
 			return io.EOF // stops the decoding
 		}
 		return d.skip()
 	})
-	if !hasList {
-		return cmp.Or(err, fmt.Errorf("the reply has no %q", list))
+	if hasList {
+		return nil // err is the io.EOF from above
 	}
-	return nil
+	return cmp.Or(err, fmt.Errorf("the reply has no %q", listName))
 }
 
 // Close frees the reply.
 func (r *Reply) Close() error { return r.text.Close() }
 
 // each calls element for each element of the list with the given name, until ctx ends.
-func (r *Reply) each(ctx context.Context, list string, element func(*decoder) error) error {
+func (r *Reply) each(ctx context.Context, listName string, element func(*decoder) error) error {
 	d := newDecoder(r.text.Reader())
 	err := d.object(func(name string) error {
-		if name != list {
+		if name != listName {
 			return d.skip()
 		}
 		return d.list(func() error {
@@ -115,7 +115,7 @@ type Message struct {
 
 // EachMessage calls use for each message of a reply to /MESSAGES.
 func (r *Reply) EachMessage(ctx context.Context, use func(Message)) error {
-	var m Message
+	var m Message // reused for each message, so that the pointers in fields stay valid
 	fields := map[string]any{
 		"id":          &m.ID,
 		"text":        &m.Text,
@@ -138,11 +138,11 @@ func (r *Reply) EachMessage(ctx context.Context, use func(Message)) error {
 			if field := fields[name]; field != nil {
 				return d.decode(field)
 			}
-			if name != "paths" {
-				return d.skip()
+			if name == "paths" {
+				m.paths, err = readList(r, d, measure)
+				return err
 			}
-			m.paths, err = readList(r, d, measure)
-			return err
+			return d.skip()
 		})
 		if err == nil {
 			use(m)
@@ -161,7 +161,7 @@ func (m Message) SelectPaths(selection string) iter.Seq[[]int] {
 		lengths = []int{m.shortest}
 	case wire.Longest:
 		lengths = []int{m.longest}
-	default:
+	default: // wire.ShortestAndLongest
 		lengths = []int{m.shortest, m.longest}
 	}
 
@@ -209,6 +209,7 @@ func (r *Reply) EachValue(ctx context.Context, use func(Value)) error {
 	})
 }
 
+// readValue decodes the field "value" into v. Its first byte tells whether it is a set, a string or a counter.
 func (r *Reply) readValue(d *decoder, v *Value) (err error) {
 	first, _ := d.peek() // after an error, decode fails too
 	switch first {

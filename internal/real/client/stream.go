@@ -55,7 +55,7 @@ func (c *Client) PublishStream(ctx context.Context, requests <-chan PublishReque
 		answered(request, reply, err)
 	}
 
-	// If reading failed first, the writer reports only that it was canceled.
+	// Return the error of the side that failed first. A failed read cancels ctx, and the writer then reports only that.
 	writeErr := <-writerDone
 	readFailedFirst := readErr != nil && errors.Is(writeErr, context.Canceled)
 	if writeErr == nil || readFailedFirst {
@@ -152,7 +152,9 @@ func (c *Client) Deliveries(ctx context.Context, from int) ([]wire.Delivery, err
 		}
 
 		all = append(all, page.Deliveries...)
-		if page.Next <= from || page.Next >= page.Total {
+		isLastPage := page.Next >= page.Total
+		madeProgress := page.Next > from
+		if isLastPage || !madeProgress {
 			return all, nil
 		}
 		from = page.Next

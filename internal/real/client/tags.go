@@ -26,13 +26,15 @@ func (c *Client) ChangeTags(ctx context.Context, change tag.Change) (reply wire.
 		request := wire.UntagRequest{Names: change.Remove, Recorded: change.Recorded}
 		err = c.call(ctx, wire.VerbUntag, request, &reply)
 	} else {
-		request := wire.TagRequest{Tags: append([]string{}, change.Set...), Recorded: change.Recorded}
+		tags := append([]string{}, change.Set...) // never nil, so that no tags encode as [] instead of null
+		request := wire.TagRequest{Tags: tags, Recorded: change.Recorded}
 		if change.TTL != 0 {
 			request.TTLMS = new(change.TTL.Milliseconds())
 		}
 		err = c.call(ctx, wire.VerbTag, request, &reply)
 	}
 
+	// A node of an earlier release knows neither verb.
 	if refused, ok := errors.AsType[*RemoteError](err); ok && strings.HasPrefix(refused.Text, "unknown verb") {
 		return reply, &FixedTagsError{c.identity.Node}
 	}

@@ -24,6 +24,7 @@ func restartHint(node int) string {
 
 // CheckTopics returns a *NoTopicsError if the node does not know topics.
 func (c *Client) CheckTopics(ctx context.Context) error {
+	// A node that knows topics accepts this request, so a refusal means that the node does not know the verb.
 	changeNothing := wire.TopicsRequest{Topics: []string{}}
 	err := c.call(ctx, wire.VerbSubscribe, changeNothing, new(wire.TopicsReply))
 	if _, refused := errors.AsType[*RemoteError](err); refused {
@@ -39,7 +40,8 @@ func (c *Client) SetTopics(ctx context.Context, topics []string) (bool, error) {
 	}
 
 	var reply wire.TopicsReply
-	request := wire.TopicsRequest{Topics: append([]string{}, topics...), Only: true}
+	list := append([]string{}, topics...) // never nil, because the node refuses null
+	request := wire.TopicsRequest{Topics: list, Only: true}
 	err := c.call(ctx, wire.VerbSubscribe, request, &reply)
 	return reply.Changed, err
 }

@@ -29,6 +29,7 @@ func (c *Client) CheckUrgent(ctx context.Context) error {
 		return err
 	case strings.HasPrefix(refusal.Text, "unknown verb"):
 		return &NoPriorityError{c.identity.Node}
+	default: // the node knows the verb, and has refused the empty text
+		return nil
 	}
-	return nil
 }

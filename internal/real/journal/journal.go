@@ -43,7 +43,7 @@ func Open(path string, read func(record []byte) error) (j *Journal, damage strin
 	j.file, err = openLocked(path, 0)
 	if errors.Is(err, fs.ErrNotExist) {
 		noRecords := slices.Values([][]byte{})
-		return j, "", j.Rewrite(noRecords)
+		return j, "", j.Rewrite(noRecords) // creates the file
 	}
 	if err == nil {
 		damage, err = j.load(read)
@@ -54,7 +54,8 @@ func Open(path string, read func(record []byte) error) (j *Journal, damage strin
 	return j, damage, err
 }
 
-// openLocked opens a file and locks it. It fails if another process holds the lock, and ignores other errors of flock.
+// openLocked opens a file and locks it. It fails if another process holds the lock. If flock fails for any other
+// reason, openLocked returns the file without a lock.
 func openLocked(path string, flags int) (*os.File, error) {
 	file, err := os.OpenFile(path, os.O_RDWR|flags, 0o600)
 	if err != nil {
@@ -113,6 +114,8 @@ func (j *Journal) Flush() error {
 	return j.flush()
 }
 
+// flush implements Flush; j.mu must be held. If a failed write leaves more than maxPending bytes, flush drops them, and
+// the journal is broken.
 func (j *Journal) flush() error {
 	if j.broken != nil || len(j.pending) == 0 {
 		return j.broken
@@ -126,6 +129,7 @@ func (j *Journal) flush() error {
 	return err
 }
 
+// write appends the pending lines to the file, and then updates the header. Bytes that it cannot write stay pending.
 func (j *Journal) write() error {
 	// This uses Seek and Write because, unlike WriteAt, Write reports how much it wrote before an error.
 	if _, err := j.file.Seek(j.size, io.SeekStart); err != nil {
@@ -202,7 +206,7 @@ func (j *Journal) Rewrite(records iter.Seq[[]byte]) error {
 	j.size = next.size
 	j.synced = next.size
 	j.pending = nil
-	j.broken = SyncPath(filepath.Dir(j.path))
+	j.broken = SyncPath(filepath.Dir(j.path)) // makes the rename durable; success clears an earlier error
 	return j.broken
 }
 
@@ -213,7 +217,7 @@ func (j *Journal) fill(records iter.Seq[[]byte]) error {
 		if len(j.pending) < maxBuffered {
 			continue
 		}
-		buffer := j.pending
+		buffer := j.pending // write advances j.pending past the start of the buffer
 		if err := j.write(); err != nil {
 			return err
 		}

@@ -23,10 +23,11 @@ const (
 )
 
 const (
-	headerSize = 38
-	sumSize    = len("01234567 ")
+	headerSize = 38               // the size of the first line, in every format
+	sumSize    = len("01234567 ") // the size of the checksum and the space that precede each record
 )
 
+// header returns the first line of a journal whose file has the given size.
 func header(format int, size int64) []byte {
 	if format == 1 {
 		return fmt.Appendf(nil, "gossip journal 1 %020d\n", size)
@@ -68,14 +69,18 @@ func (j *Journal) load(read func(record []byte) error) (damage string, err error
 	body := io.NewSectionReader(j.file, headerSize, math.MaxInt64)
 	in := bufio.NewReaderSize(body, 64<<10)
 	unreadable := 0
-	line, err := j.readLine(in)
-	for err == nil {
+	var hasPartialLine bool
+	for {
+		line, err := j.readLine(in)
+		if err == io.EOF {
+			hasPartialLine = len(line) > 0
+			break
+		}
+		if err != nil {
+			return "", err
+		}
 		j.size += int64(len(line))
 		unreadable += readRecords(line, read)
-		line, err = j.readLine(in)
-	}
-	if err != io.EOF {
-		return "", err
 	}
 
 	var found []string
@@ -85,15 +90,17 @@ func (j *Journal) load(read func(record []byte) error) (damage string, err error
 	if unreadable > 0 {
 		found = append(found, fmt.Sprintf("%d bytes are unreadable", unreadable))
 	}
-	hasPartialLine := len(line) > 0
 	if hasPartialLine || j.size < recordedSize {
 		found = append(found, "its end is cut off")
 	}
 	return strings.Join(found, ", and "), nil
 }
 
-// readLine returns the line that starts at j.size. It reads a long line twice: first to measure it, and then into a
-// buffer of that size. So the line is allocated only once.
+// readLine returns the next line of in, which starts at the offset j.size of the file. At the end of the file it
+// returns io.EOF, and the result is not empty if the last line lacks its newline.
+//
+// readLine reads a long line twice: first from in to measure it, and then from the file into a buffer of that size. So
+// the line is allocated only once.
 func (j *Journal) readLine(in *bufio.Reader) ([]byte, error) {
 	piece, err := in.ReadSlice('\n')
 	if err != bufio.ErrBufferFull {
@@ -106,7 +113,7 @@ func (j *Journal) readLine(in *bufio.Reader) ([]byte, error) {
 		length += len(piece)
 	}
 	if err != nil {
-		return []byte{0}, err // the caller needs to know only that there is a partial line
+		return []byte{0}, err // a placeholder for the partial line, whose content the caller does not need
 	}
 
 	line := make([]byte, length)
@@ -118,12 +125,12 @@ func (j *Journal) readLine(in *bufio.Reader) ([]byte, error) {
 // records if the newline between them was corrupted.
 func readRecords(line []byte, read func(record []byte) error) (unreadable int) {
 	for len(line) > 0 {
-		length := firstRecord(line)
+		length := firstRecordLength(line)
 		if length == 0 {
 			return unreadable + readLastRecord(line, read)
 		}
 
-		if line[length-1] != '\n' {
+		if line[length-1] != '\n' { // the record is intact except for its newline, so restore the newline
 			line[length-1] = '\n'
 			unreadable++
 		}
@@ -135,33 +142,34 @@ func readRecords(line []byte, read func(record []byte) error) (unreadable int) {
 	return unreadable
 }
 
-// firstRecord returns the length of the first record of a line, including its checksum. It returns 0 if that record
-// is damaged.
-func firstRecord(line []byte) int {
+// firstRecordLength returns the length of the first record of a line, including its checksum. It returns 0 if that
+// record is damaged.
+func firstRecordLength(line []byte) int {
 	record := line[min(sumSize, len(line)):]
 	if bytes.HasPrefix(line, appendSum(nil, record)) {
 		return len(line)
 	}
 
-	// The record's newline may be corrupted. Try each position that is followed by what could be the next checksum.
+	// The record's newline may be corrupted, so that the next record follows on the same line. Try each position as
+	// the place of that newline, and check whether the record up to there has the checksum that begins the line.
 	var sum uint32 // the CRC-32 of record[:summed]
 	summed := 0
-	for end := 0; end+sumSize < len(record); end++ {
-		if record[end+sumSize] != ' ' {
-			continue // no checksum follows
+	for newlineAt := 0; newlineAt+sumSize < len(record); newlineAt++ {
+		if record[newlineAt+sumSize] != ' ' {
+			continue // the next record's checksum would end here, with a space
 		}
-		sum = crc32.Update(sum, crc32.IEEETable, record[summed:end])
-		summed = end
+		sum = crc32.Update(sum, crc32.IEEETable, record[summed:newlineAt])
+		summed = newlineAt
 		sumWithNewline := crc32.Update(sum, crc32.IEEETable, []byte("\n"))
 		if bytes.HasPrefix(line, fmt.Appendf(nil, "%08x ", sumWithNewline)) {
-			return sumSize + end + 1
+			return sumSize + newlineAt + len("\n")
 		}
 	}
 	return 0
 }
 
-// readLastRecord looks for an intact record at the end of a damaged line, and returns how many bytes precede that
-// record. If there is none, it returns the length of the line.
+// readLastRecord looks for an intact record at the end of a damaged line, and passes it to read. It returns how many
+// bytes precede that record, or the length of the line if there is no such record.
 func readLastRecord(line []byte, read func(record []byte) error) (unreadable int) {
 	const maxTries = 100 // each try computes a checksum over the rest of the line
 	tries := 0
@@ -188,8 +196,9 @@ func looksLikeSum(b []byte) bool {
 	return last == ' ' && len(bytes.Trim(digits, "0123456789abcdef")) == 0
 }
 
-// KeepCopy copies the journal to a new file beside it, and returns the path of the copy. If the disk is too full,
-// KeepCopy makes a hard link instead. A link takes no space, but also gets the records that are appended until Rewrite.
+// KeepCopy copies the journal to a new file beside it, and returns the path of the copy. If copying fails, as on a full
+// disk, KeepCopy makes a hard link instead. A link takes no space, but also gets the records that are appended until
+// Rewrite.
 func (j *Journal) KeepCopy() (path string, err error) {
 	for number := 1; ; number++ {
 		path = fmt.Sprintf("%s.damaged-%d", j.path, number)

@@ -12,8 +12,9 @@ import (
 )
 
 const (
-	// maxSilence is how long another machine may acknowledge nothing before the connection breaks. By default, TCP
-	// retries for a quarter of an hour with ever longer pauses, so it is also slow to notice that the machine is back.
+	// maxSilence is how long a connection survives while the other machine acknowledges nothing. Without this limit,
+	// TCP retries for a quarter of an hour. Its pauses get ever longer, so it is also slow to notice that the machine
+	// is back.
 	maxSilence = 4 * time.Second
 
 	// These limit the callers that have not yet proven the key: how long each may take, and how many there may be.
@@ -65,6 +66,7 @@ func (k *Key) Accept(ctx context.Context, plain net.Conn) (net.Conn, error) {
 	return handshake(ctx, tls.Server(plain, k.config()))
 }
 
+// handshake performs the TLS handshake at either end of a connection, and closes the connection if that fails.
 func handshake(ctx context.Context, c *tls.Conn) (net.Conn, error) {
 	limitSilence(c.NetConn())
 	err := c.HandshakeContext(ctx)
@@ -98,6 +100,7 @@ func limitSilence(plain net.Conn) {
 		return
 	}
 
+	// On an idle connection, the keep-alive probes are one second apart, and the last one times out at maxSilence.
 	const probes = 2
 	_ = tcp.SetKeepAliveConfig(net.KeepAliveConfig{
 		Enable:   true,

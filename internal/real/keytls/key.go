@@ -50,7 +50,7 @@ func ReadKey(path string) (*Key, error) {
 		return nil, err
 	}
 	defer file.Close()
-	secret, err := io.ReadAll(io.LimitReader(file, 2*maxSecret))
+	secret, err := io.ReadAll(io.LimitReader(file, 2*maxSecret)) // leaves room for white space around the secret
 	if err != nil {
 		return nil, err
 	}
@@ -91,7 +91,8 @@ func NewSecret() []byte { return []byte(rand.Text() + rand.Text()) }
 // configOf returns the TLS configuration for a secret. Clients and servers use the same configuration.
 func configOf(secret []byte) *tls.Config {
 	seed := sha256.Sum256(append([]byte("gossip certificate\n"), secret...))
-	seed[0] >>= 1 // keeps the number below the order of the curve
+	seed[0] >>= 1 // a private key must be below the order of the curve, which a zero top bit guarantees
+
 	// P-256 is the cheapest choice for a new process, because Ed25519 would first compute tables.
 	private, err := ecdsa.ParseRawPrivateKey(elliptic.P256(), seed[:])
 	if err != nil {

@@ -19,7 +19,7 @@ type driver struct {
 	links  map[gossip.NodeID]*link
 	timers gossip.Timers
 
-	began time.Time
+	began time.Time     // when the driver was created; tick adds the monotonic time since then
 	now   time.Duration // the time of the last tick, since the Unix epoch; it never decreases
 }
 
@@ -82,8 +82,9 @@ func (d *driver) step(ev gossip.Event) error {
 	return err
 }
 
-// receive handles a batch. The core assumes that links are reliable, so it must be told of a gap in the batch numbers.
-// Both nodes then fetch what they lack. Reordered batches cause many gaps, and one report per second is enough.
+// receive handles a batch. The core assumes that links are reliable, so receive reports a gap in the batch numbers to
+// the core, as a LinkDrained event. Both nodes then fetch what they lack. Reordered batches cause many gaps, so receive
+// reports at most one per second.
 func (d *driver) receive(from gossip.NodeID, b batch) error {
 	l := d.links[from]
 	if l == nil {

@@ -84,7 +84,7 @@ func Run(ctx context.Context, cfg Config, in io.Reader, out *bufio.Writer) error
 		case err := <-ended:
 			return err
 		case line = <-lines:
-		case <-alarm:
+		case <-alarm: // line stays empty, and handle ignores it
 		}
 
 		if n.driver != nil {
@@ -148,14 +148,15 @@ func (n *node) handle(line []byte) error {
 	var r request
 	m := message{Body: &r}
 	err := json.Unmarshal(line, &m)
-	if wrong, ok := errors.AsType[*json.UnmarshalTypeError](err); ok { // the other fields were still decoded
-		field := wrong.Field[strings.LastIndex(wrong.Field, ".")+1:]
+	if wrong, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
+		// Unmarshal has still decoded the other fields, so a client can get this error as its reply.
+		field := wrong.Field[strings.LastIndex(wrong.Field, ".")+1:] // the last name of a path such as body.type
 		err = fmt.Errorf("%s cannot be of type %s", cmp.Or(field, "a message"), wrong.Value)
 	}
 
 	if r.Type == batchType && err == nil {
 		if n.driver == nil {
-			return nil // the sender was ready first; its next batch will reveal the gap
+			return nil // this node has no peers yet; the sender's next batch will reveal that this one is missing
 		}
 		return n.driver.receive(n.id(m.Src), r.batch)
 	}
@@ -170,7 +171,8 @@ func (n *node) handle(line []byte) error {
 	if err != nil {
 		answer = reply{Type: "error", InReplyTo: r.ID, Code: codeOf(err), Text: err.Error()}
 	}
-	n.write(message{Src: cmp.Or(n.name, m.Dest), Dest: m.Src, Body: answer})
+	self := cmp.Or(n.name, m.Dest) // the node has no name before init
+	n.write(message{Src: self, Dest: m.Src, Body: answer})
 	return nil
 }
 

@@ -67,9 +67,9 @@ func (n *node) serve(r request, answer *reply) error {
 		return errNoPeers
 	case r.Type == "broadcast":
 		return n.publish("message", r.Message)
-	case r.Type == "add" && r.Delta == nil:
+	case r.Type == "add" && r.Delta == nil: // g-set
 		return n.publish("element", r.Element)
-	case r.Type == "add":
+	case r.Type == "add": // g-counter or pn-counter
 		return n.add(r.Delta)
 	case r.Type == "read":
 		n.answerRead(answer)
@@ -128,8 +128,8 @@ func hasDuplicate(names []string) bool {
 	return len(slices.Compact(sorted)) < len(names)
 }
 
-// takeTopology starts the core with the peers from Maelstrom's topology. The core is already running if the node has
-// its own topology, or if another client has sent the topology first. The new topology is then ignored.
+// takeTopology starts the core with the peers from Maelstrom's topology. It ignores the topology if the core is already
+// running, either because Config.Peers has chosen the peers, or because another client has sent the topology first.
 func (n *node) takeTopology(topology map[string][]string) error {
 	n.isBroadcast = true
 	if n.driver != nil {

@@ -48,7 +48,8 @@ var (
 )
 
 // userOf returns the user of the socket with exactly these addresses. Unlike common libraries, it does not request a
-// dump of sockets. A dump is filtered only by port, and another user can bind the same port at 127.0.0.2.
+// dump of sockets. A dump is filtered only by port, so it could also list the socket of another user who has bound the
+// same port at 127.0.0.2.
 func userOf(local, remote netip.AddrPort) (int, error) {
 	const loopback = 1 // the index of the loopback interface in every network namespace
 	return userOn(loopback, local, remote)
@@ -81,7 +82,7 @@ func userOn(index int, local, remote netip.AddrPort) (int, error) {
 
 	q.ID.Cookie = math.MaxUint64 // matches any cookie
 	q.ID.Interface = uint32(index)
-	binary.BigEndian.PutUint16(q.ID.LocalPort[:], local.Port())
+	binary.BigEndian.PutUint16(q.ID.LocalPort[:], local.Port()) // ports are in network byte order
 	binary.BigEndian.PutUint16(q.ID.RemotePort[:], remote.Port())
 	copy(q.ID.Local[:], local.Addr().AsSlice())
 	copy(q.ID.Remote[:], remote.Addr().AsSlice())
@@ -107,6 +108,7 @@ func mayBeForeign(conn net.Conn) bool {
 		return false
 	}
 
+	// The setting route_localnet of an interface is 1 if the interface admits such packets.
 	settings, _ := filepath.Glob("/proc/sys/net/ipv4/conf/*/route_localnet") // the pattern is valid
 	return slices.ContainsFunc(settings, func(path string) bool {
 		value, _ := os.ReadFile(path)
@@ -127,8 +129,9 @@ func isEstablished(conn net.Conn) bool {
 // time of a delayed acknowledgment.
 const finWait1 = 4
 
-// hasUser reports whether the field User is valid. An invalid User is 0, which looks like root. A socket without an
-// inode is closed, or not accepted yet. keptAfterClose says whether the kernel keeps the user of a closed socket.
+// hasUser reports whether the field User is valid. This check matters because an invalid User is 0, which looks like
+// root. The field is valid if the socket has an inode, which it lacks before it is accepted and after it is closed. If
+// keptAfterClose is true, the kernel also reports the user of a closed socket, while that socket is in finWait1.
 func (r response) hasUser(keptAfterClose bool) bool {
 	return r.Inode != 0 || (keptAfterClose && r.State == finWait1)
 }
@@ -160,7 +163,7 @@ func ask(q request) (r response, err error) {
 
 	asking.Lock()
 	defer asking.Unlock()
-	b := make([]byte, binary.Size(r)) // the kernel truncates a longer response
+	b := make([]byte, binary.Size(r)) // holds the request, and then the response, which the kernel truncates to fit
 	size, _ := binary.Encode(b, binary.NativeEndian, q)
 	if _, err = unix.Write(socket, b[:size]); err != nil {
 		return r, err

@@ -11,13 +11,13 @@ import (
 // isAmbiguous reports whether a user ID, which must be root's or this process's, can stand for several users. A user
 // namespace shows all users that it does not map under one ID, the overflow ID; see user_namespaces(7).
 func isAmbiguous(user int) bool {
-	overflow, inUse := overflowUser()
-	return inUse && user == overflow
+	overflow, isRisky := overflowUser()
+	return isRisky && user == overflow
 }
 
-// overflowUser returns the overflow ID. inUse is true if that ID is root's or this process's, and the namespace leaves
-// some users unmapped.
-var overflowUser = sync.OnceValues(func() (user int, inUse bool) {
+// overflowUser returns the overflow ID. isRisky is true if unmapped users could pass for the owner: the namespace
+// leaves some users unmapped, and the overflow ID is also the ID of root or of this process.
+var overflowUser = sync.OnceValues(func() (user int, isRisky bool) {
 	user = 65534 // the kernel's default
 	text, _ := os.ReadFile("/proc/sys/kernel/overflowuid")
 	_, _ = fmt.Sscan(string(text), &user) // on failure the default stays

@@ -32,10 +32,10 @@ var (
 // answered, because a socket has no user until it is accepted.
 func Of(conn net.Conn) Kind {
 	const root = 0
-	from, to := addrPort(conn.RemoteAddr()), addrPort(conn.LocalAddr())
-	user, err := userOf(from, to)
+	callerAddr, ownAddr := addrPort(conn.RemoteAddr()), addrPort(conn.LocalAddr())
+	user, err := userOf(callerAddr, ownAddr) // looks up the caller's socket, whose local address is callerAddr
 	if err == errNoSocket && mayBeForeign(conn) {
-		user, err = userOnAnyInterface(from, to)
+		user, err = userOnAnyInterface(callerAddr, ownAddr)
 		if err == errNoSocket {
 			return Foreign
 		}
@@ -44,10 +44,15 @@ func Of(conn net.Conn) Kind {
 	switch {
 	case err == errNoSocket, err == errNoUser:
 		return HungUp
-	case err != nil, user != root && user != os.Geteuid(), isAmbiguous(user):
+	case err != nil:
+		return Stranger
+	case user != root && user != os.Geteuid():
+		return Stranger
+	case isAmbiguous(user):
 		return Stranger
 	case !isConnected(conn):
-		// After a reset the addresses are free, so the kernel may have found a newer connection of the owner.
+		// The caller has reset the connection, which frees its address. So the socket that the kernel has found may
+		// belong to a newer connection of the owner, and says nothing about this caller.
 		return HungUp
 	}
 	return Owner

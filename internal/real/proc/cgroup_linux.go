@@ -67,7 +67,8 @@ func (c cgroups) cores() int64 {
 }
 
 // least returns the smallest value that read finds in the process's groups of a controller and in all their ancestors.
-// In a container, the group may be mounted as the root, so that only the topmost of these directories exists.
+// Some of these directories may be missing: in a container, the process's own group may be mounted as the root, and
+// then only the root exists.
 func (c cgroups) least(controller string, read func(dir string) (value int64, isLimited bool)) int64 {
 	least := int64(math.MaxInt64)
 	for line := range strings.Lines(c.membership) {
@@ -78,7 +79,7 @@ func (c cgroups) least(controller string, read func(dir string) (value int64, is
 		controllers, path := fields[1], fields[2]
 
 		mount := c.root
-		if isVersion1 := controllers != ""; isVersion1 {
+		if isVersion1 := controllers != ""; isVersion1 { // version 1 mounts each controller in its own directory
 			if !slices.Contains(strings.Split(controllers, ","), controller) {
 				continue
 			}

@@ -59,12 +59,14 @@ func Adopt(child *os.Process, node int, addr string) (*Handle, error) {
 // Wait returns nil once the process has ended. If ctx ends first, Wait returns the context's cause.
 func (h *Handle) Wait(ctx context.Context) error {
 	return wait.Until(ctx, func() bool {
-		// Polling the handle is a cheap first test: hundreds of nodes may be ending at once.
-		ready := 1 // stays 1 on systems without handles
-		_ = h.system.WithHandle(func(handle uintptr) {
-			ready, _ = unix.Poll([]unix.PollFd{{Fd: int32(handle), Events: unix.POLLIN}}, 0)
+		// Polling the pidfd is a cheap first test, which matters because hundreds of nodes may be ending at once.
+		// On a system without pidfds, WithHandle does not call the function.
+		mayHaveEnded := true
+		_ = h.system.WithHandle(func(pidfd uintptr) {
+			ready, _ := unix.Poll([]unix.PollFd{{Fd: int32(pidfd), Events: unix.POLLIN}}, 0)
+			mayHaveEnded = ready != 0
 		})
-		return ready != 0 && h.HasEnded()
+		return mayHaveEnded && h.HasEnded()
 	})
 }
 

@@ -35,8 +35,11 @@ type Status struct {
 // Inspect returns the status of the process. A process that cannot be identified counts as alive if its port is open.
 func (p Process) Inspect() Status {
 	info, err := p.read()
+	if err == ErrEnded {
+		return Status{}
+	}
 	if err != nil {
-		return Status{Alive: err != ErrEnded && !refusesConnections(p.Addr)}
+		return Status{Alive: !refusesConnections(p.Addr)}
 	}
 	return Status{Alive: true, Suspended: info.suspended, CPUTicks: info.cpuTicks}
 }
@@ -71,8 +74,10 @@ func (p Process) read() (processInfo, error) {
 
 	hasStartTime := p.StartTime != 0 || startTimesAlwaysRecorded
 	startDiffers := hasStartTime && info.start != p.StartTime
+	// On some systems, setting the clock changes the start time. There the command line still identifies the node.
+	hasNodeCommand := strings.Contains(info.command, " --listen "+p.Addr+" ")
 	switch {
-	case startDiffers && !strings.Contains(info.command, " --listen "+p.Addr+" "):
+	case startDiffers && !hasNodeCommand:
 		return processInfo{}, ErrEnded // another process has the ID
 	case info.zombie:
 		Reap(p.PID)

@@ -31,16 +31,17 @@ func askPS(pid int) (processInfo, error) {
 		return processInfo{}, fmt.Errorf("ask ps about process %d: %w", pid, err)
 	}
 
-	// The state is followed by five words for the start time. With the padding, a short line fails to parse instead
-	// of causing a panic.
-	words := append(strings.Fields(string(line)), make([]string, 6)...)
+	// The line begins with one word for the state and five for the start time. The empty words that are appended make
+	// a short line fail to parse, instead of causing a panic.
+	const leadingWords = 1 + 5
+	words := append(strings.Fields(string(line)), make([]string, leadingWords)...)
 	state := words[0]
-	start, err := time.Parse("Mon Jan 2 15:04:05 2006", strings.Join(words[1:6], " "))
+	start, err := time.Parse("Mon Jan 2 15:04:05 2006", strings.Join(words[1:leadingWords], " "))
 	if err != nil {
 		return processInfo{}, fmt.Errorf("cannot read the start time of process %d from %q", pid, line)
 	}
 
-	// The state Zl means that the first thread has ended while other threads still run.
+	// The state Zl is not a zombie: the first thread has ended, but other threads still run.
 	return processInfo{
 		start:     uint64(start.Unix()),
 		suspended: state[0] == 'T',

@@ -58,6 +58,24 @@ func MemoryAvailable() int64 {
 // LimitHeap returns how many more bytes this process can allocate: MemoryAvailable, or less under ulimit -v or -d.
 // Exceeding either ulimit is fatal, so LimitHeap also makes the garbage collector stay below them.
 func LimitHeap() int64 {
+	unmapped := bytesBelowUlimits()
+	if unmapped == math.MaxInt64 {
+		return MemoryAvailable()
+	}
+
+	var stats runtime.MemStats
+	runtime.ReadMemStats(&stats)
+	idleHeap := int64(stats.HeapIdle) // the ulimits count these bytes as used, but Go can allocate them again
+	inUse := int64(stats.Sys - stats.HeapIdle)
+
+	allocatable := (unmapped + idleHeap) / 4 * 3 // the last quarter is reserved for fragmentation
+	debug.SetMemoryLimit(allocatable + inUse)
+	return min(allocatable, MemoryAvailable())
+}
+
+// bytesBelowUlimits returns how many more bytes this process can map before it reaches ulimit -v or -d. It returns
+// math.MaxInt64 if neither limit is set.
+func bytesBelowUlimits() int64 {
 	left := int64(math.MaxInt64)
 	usageEntries := map[int]string{unix.RLIMIT_AS: "VmSize:", unix.RLIMIT_DATA: "VmData:"}
 	for resource, entry := range usageEntries {
@@ -69,14 +87,7 @@ func LimitHeap() int64 {
 		unused := int64(limit.Cur) - (usedKiB << 10)
 		left = min(left, max(unused, 0))
 	}
-
-	if left < math.MaxInt64 {
-		var heap runtime.MemStats
-		runtime.ReadMemStats(&heap)
-		left = (left + int64(heap.HeapIdle)) / 4 * 3 // the last quarter is reserved for fragmentation
-		debug.SetMemoryLimit(left + int64(heap.Sys-heap.HeapIdle))
-	}
-	return min(left, MemoryAvailable())
+	return left
 }
 
 // TasksAvailable returns how many processes and threads the kernel and the control group allow.

@@ -36,8 +36,11 @@ func (p Process) SignalAndWait(sig unix.Signal) error {
 		return p.signalError(err)
 	}
 	defer h.Close()
-	if err := h.Signal(sig); err != nil || sig == 0 {
+	if err := h.Signal(sig); err != nil {
 		return p.signalError(err)
+	}
+	if sig == 0 {
+		return nil // there is no effect to wait for
 	}
 
 	ctx, cancel := context.WithTimeout(context.Background(), KillWait)
@@ -88,7 +91,7 @@ func (p Process) End(ctx context.Context, o EndOptions) error {
 		return problem.Wrap(err, "stop node %d (process %d)", p.Node, p.PID)
 	}
 	defer h.Close()
-	if ctx.Err() != nil { // the node may not have had the time to reply
+	if ctx.Err() != nil { // send no signal, because the node may not have had the time to reply
 		return problem.Wrap(context.Cause(ctx), "stop node %d", p.Node)
 	}
 

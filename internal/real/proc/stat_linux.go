@@ -42,10 +42,13 @@ func readStat(pid int) (processInfo, error) {
 // are counted from the last parenthesis, because field 2, the command name, may contain spaces and
 // parentheses.
 func parseStat(line []byte) (stat, error) {
-	const firstField = 3 // the number of the first field after the command name
+	const (
+		firstField = 3  // the number of the first field after the command name
+		lastField  = 22 // the number of the last field that is needed
+	)
 	rest := line[bytes.LastIndexByte(line, ')')+1:]
 	fields := bytes.Fields(rest)
-	if len(fields) < 20 || len(fields[0]) != 1 {
+	if len(fields) <= lastField-firstField || len(fields[0]) != 1 { // the state is one letter
 		return stat{}, fmt.Errorf("cannot read a process status from %q", line)
 	}
 

@@ -29,12 +29,13 @@ func (s *Spool) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
+// flush moves the tail into the file, which it creates on the first call.
 func (s *Spool) flush() (err error) {
 	if s.file == nil {
 		if s.file, err = os.CreateTemp("", "gossip-"); err != nil {
 			return err
 		}
-		if err := os.Remove(s.file.Name()); err != nil {
+		if err := os.Remove(s.file.Name()); err != nil { // the open file stays usable without its name
 			return err
 		}
 	}
