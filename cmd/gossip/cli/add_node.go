@@ -54,9 +54,9 @@ func printPeers(p text.Page, intro string, peers []int) {
 // addNodeOptions are the flags of add-node.
 type addNodeOptions struct {
 	cluster.AddOptions
-	peerList string
+	peerList string // the value of --peers, which becomes AddOptions.Peers
 	seed     flags.Seed
-	port     int
+	port     int // the value of --port; AddOptions.Port points to it only if the flag was given
 }
 
 func newAddNodeCommand(c *cli) *cobra.Command {
@@ -104,6 +104,7 @@ func runAddNode(cmd *cobra.Command, c *cli, opts *addNodeOptions) (err error) {
 			return problem.Wrap(err, "invalid value %q for --peers", opts.peerList)
 		}
 	}
+
 	network, err := c.open(opts.Peers...)
 	if err != nil {
 		return err
@@ -114,6 +115,7 @@ func runAddNode(cmd *cobra.Command, c *cli, opts *addNodeOptions) (err error) {
 	if seedIsRandom {
 		opts.Seed = rand.Uint64N(randomSeedLimit)
 	}
+
 	report, err := network.AddNode(cmd.Context(), opts.AddOptions)
 	if err != nil {
 		return err

@@ -66,6 +66,7 @@ type adviseOptions struct {
 }
 
 func newAdviseCommand(c *cli) *cobra.Command {
+	// The seed is marked as given so that the help shows its default.
 	opts := &adviseOptions{seed: flags.Seed{Value: experiment.DefaultSeed, Given: true}}
 	cmd := &cobra.Command{
 		Use:   "advise",
@@ -135,6 +136,7 @@ func (o *adviseOptions) run(cmd *cobra.Command, c *cli) error {
 		return err
 	}
 	c.noteEach(o.network.InputNotes...)
+
 	var network settings.Network
 	o.network.Apply(&network, nil)
 	o.question.Loss = network.Links.Loss
@@ -147,8 +149,10 @@ func (o *adviseOptions) run(cmd *cobra.Command, c *cli) error {
 		return runAdvise(ctx, c, o.question, advise.Options{Seed: o.seed.Value, Theory: o.theory})
 	}
 
-	// The number of nodes can also come from the hidden flag --nodes, which does not mark --num-nodes as changed.
-	if cmd.Flags().Changed("num-nodes") || o.question.Nodes != defaultAdviceNodes {
+	// Advice on failure detection has its own default size, so it gets only a number that the user gave. That number
+	// can also come from the hidden flag --nodes, which does not mark --num-nodes as changed.
+	hasNodeCount := cmd.Flags().Changed("num-nodes") || o.question.Nodes != defaultAdviceNodes
+	if hasNodeCount {
 		o.membership.question.Nodes = o.question.Nodes
 	}
 	o.membership.question.Loss = o.question.Loss
@@ -158,8 +162,9 @@ func (o *adviseOptions) run(cmd *cobra.Command, c *cli) error {
 
 const defaultAdviceNodes = 1000
 
-// parseAdviceNodes parses --num-nodes. It accepts the range of advice on failure detection, which allows smaller
-// networks than advice on a protocol does. Its error names the range for a protocol.
+// parseAdviceNodes parses --num-nodes before the kind of advice is known. So it accepts the wider of the two ranges,
+// that of advice on failure detection; runAdvise checks the narrower range of advice on a protocol. For a value
+// outside both ranges, the error names the narrower one.
 func parseAdviceNodes(arg string) (nodes int, err error) {
 	if err := flags.Int(&nodes, 0, tuning.MinNodes, advise.MaxNodes).Set(arg); err == nil {
 		return nodes, nil

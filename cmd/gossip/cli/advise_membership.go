@@ -33,7 +33,7 @@ const (
 
 // membershipAdvice has the flags of advise --membership.
 type membershipAdvice struct {
-	membership string
+	membership string // the value of --membership; empty if none was chosen
 	question   tuning.Question
 }
 
@@ -82,10 +82,11 @@ func (m *membershipAdvice) takeSettings(given *scenario.Scenario) {
 	})
 }
 
+// completeAdviceParams offers NAME= for each parameter of the failure detection. It offers no values.
 func completeAdviceParams(_ *cobra.Command, _ []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	var words []cobra.Completion
-	for _, name := range tuning.Params() {
-		if !strings.Contains(word, "=") {
+	if !strings.Contains(word, "=") {
+		for _, name := range tuning.Params() {
 			words = append(words, name+"=")
 		}
 	}
@@ -93,7 +94,8 @@ func completeAdviceParams(_ *cobra.Command, _ []string, word string) ([]cobra.Co
 }
 
 // isWanted reports whether the flags ask for advice on failure detection rather than on a protocol. It refuses the
-// flags that belong to the other kind of advice. --fault without --preset selects the supported membership.
+// flags that belong to the other kind of advice. If --fault is given without --membership or --preset, it sets
+// m.membership to tuning.Membership, the only membership that advise has formulas for.
 func (m *membershipAdvice) isWanted(fs *pflag.FlagSet) (bool, error) {
 	preset := m.question.Preset
 	if fs.Changed("fault") && preset.Name == "" {
@@ -119,16 +121,23 @@ func (m *membershipAdvice) isWanted(fs *pflag.FlagSet) (bool, error) {
 			WithHint("omit --preset to choose a protocol, or run gossip simulate --preset " + preset.Name)
 	}
 
+	return false, m.refuseDetectionFlags(fs)
+}
+
+// refuseDetectionFlags is for advice on a protocol, whose membership is static. It returns an error if a flag for
+// failure detection was given.
+func (m *membershipAdvice) refuseDetectionFlags(fs *pflag.FlagSet) error {
 	flag := firstChanged(fs, detectionGoalFlags+" "+latencyAdviceFlags)
 	if flag == "" {
-		return false, nil
+		return nil
 	}
+
 	neededFlag := "--membership " + tuning.Membership()
 	if m.membership != "" {
-		return false, problem.Usagef("--%s is for failure detection, and membership %s detects no failures", flag,
-			info.Name).WithHint("use " + neededFlag)
+		return problem.Usagef("--%s is for failure detection, and membership %s detects no failures", flag,
+			catalog.Static).WithHint("use " + neededFlag)
 	}
-	return false, problem.Usagef("--%s applies only to advice on failure detection", flag).
+	return problem.Usagef("--%s applies only to advice on failure detection", flag).
 		WithHint("add " + neededFlag + ", or omit --" + flag + " to choose a protocol")
 }
 

@@ -18,8 +18,8 @@ const (
 	topologyAnnotation = "gossip_takes_topology"
 	// signedAnnotation holds the index of a command's argument that may be a negative number.
 	signedAnnotation = "gossip_signed_argument"
-	// exclusiveAnnotation holds the groups of mutually exclusive flags that begin with the annotated flag.
-	// Each group is a list of names, separated by spaces.
+	// exclusiveAnnotation is set on a flag, not on a command. It holds the groups of mutually exclusive flags in which
+	// that flag is listed first. Each group is a list of names, separated by spaces.
 	exclusiveAnnotation = "gossip_exclusive_flags"
 )
 

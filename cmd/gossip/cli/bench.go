@@ -132,13 +132,17 @@ func setLoad(c *cli, plan *load.Plan, given *settings.Given, rec record.Network)
 	if n.Load.Entropy != nil {
 		plan.Entropy = *n.Load.Entropy
 	}
-	if typed := given.Flag("size").Text; strings.HasSuffix(typed, "B") {
-		plan.SizeText = typed
+	sizeAsTyped := given.Flag("size").Text
+	hasUnit := strings.HasSuffix(sizeAsTyped, "B") // as in 100B or 1KiB
+	if hasUnit {
+		plan.SizeText = sizeAsTyped
 	}
+
 	if given.IsGiven("messages") {
 		plan.Messages = n.Load.Count
 	} else {
-		n.Load.Count = math.MaxInt // as many as the time allows
+		// The benchmark sends as many messages as the time allows. Check must not assume the default of one message.
+		n.Load.Count = math.MaxInt
 	}
 
 	notes, err := given.Check(n)
@@ -161,7 +165,7 @@ func (c *cli) parseOrigin(arg string) (int, error) {
 	}
 	return withNodeNames(c, func(names nodename.Table) (int, error) {
 		id, err := names.Find(arg)
-		if err != nil && names.Len() == 0 {
+		if err != nil && names.Len() == 0 { // the nodes have no names, so the error should not suggest one
 			err = problem.Usagef(`it must be "all" or a node ID`).WithHint(text.NodesHint)
 		}
 		if err != nil {

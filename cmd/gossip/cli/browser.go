@@ -13,7 +13,7 @@ import (
 func openBrowser(url string, getenv func(string) string) error {
 	proc.WithholdInheritedFiles() // the browser may outlive this command
 
-	err := errors.New("there is no display")
+	err := errors.New("there is no display") // the result if there is no opener to try
 	for _, opener := range browserOpeners(runtime.GOOS, getenv) {
 		cmd := exec.Command(opener[0], append(opener[1:], url)...)
 		cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true} // else Ctrl-C would end the browser, too
@@ -35,7 +35,7 @@ func browserOpeners(system string, getenv func(string) string) (openers [][]stri
 	hasDisplay := getenv("DISPLAY") != "" || getenv("WAYLAND_DISPLAY") != ""
 
 	desktop := []string{"xdg-open"}
-	if hasChosenBrowser {
+	if hasChosenBrowser { // xdg-open reads BROWSER, so it comes first
 		openers = append(openers, desktop)
 	}
 	if isWSL { // WSL sets DISPLAY too, but the browser is a Windows program

@@ -83,9 +83,10 @@ With protocol learning, both sides learn for 10 cycles, and the test errors are 
 
 // parse reads the arguments and checks the flags.
 func (o *compareOptions) parse(ctx context.Context, args []string) error {
-	if err := o.network.read(ctx, args, 0); err != nil {
+	if err := o.network.read(ctx, args, noOtherHosts); err != nil {
 		return err
 	}
+
 	o.Setup = *o.network.setup
 	o.Graph = o.network.graph
 	hasTimeout := o.network.IsGiven("timeout")
@@ -93,6 +94,7 @@ func (o *compareOptions) parse(ctx context.Context, args []string) error {
 
 	info := o.Protocol.Info()
 	switch {
+	// -n enforces the limit itself, but a latency matrix or --zone-sizes can also set the number of nodes.
 	case o.Nodes > scenario.MaxComparedNodes && o.Topology.Kind != topology.File:
 		return problem.Usagef("the matrix or the zones have %d nodes, but compare starts at most %d",
 			o.Nodes, scenario.MaxComparedNodes).WithHint("give --zone-sizes with percentages, and a smaller -n")

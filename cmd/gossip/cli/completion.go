@@ -43,11 +43,12 @@ names, and topologies. To enable it, run the line for your shell:
 		Example: "  source <(gossip completion bash)",
 		Args:    wants("a shell: bash, zsh, fish or powershell"),
 		RunE: func(cmd *cobra.Command, args []string) error {
+			const withDescriptions = true
 			root, shell := cmd.Root(), args[0]
 			generators := map[string]func(io.Writer) error{
-				"bash":       func(w io.Writer) error { return root.GenBashCompletionV2(w, true) },
+				"bash":       func(w io.Writer) error { return root.GenBashCompletionV2(w, withDescriptions) },
 				"zsh":        root.GenZshCompletion,
-				"fish":       func(w io.Writer) error { return root.GenFishCompletion(w, true) },
+				"fish":       func(w io.Writer) error { return root.GenFishCompletion(w, withDescriptions) },
 				"powershell": root.GenPowerShellCompletionWithDesc,
 			}
 			generate, ok := generators[shell]
@@ -120,8 +121,9 @@ func (c *cli) completeNetworks(cmd *cobra.Command, _ []string, _ string) (
 	return names, cobra.ShellCompDirectiveNoFileComp
 }
 
-// prepareCompletion makes the flags that collect a list ignore a repeated value, if the command line is a request from
-// a completion script. Cobra parses the flags of such a request twice, and a list would refuse the duplicates.
+// prepareCompletion does nothing unless the command line is a request from a completion script. Cobra parses the flags
+// of such a request twice, so a flag that collects a list would get each value twice, and refuse the duplicate.
+// prepareCompletion makes these flags ignore a repeated value.
 func prepareCompletion(root *cobra.Command, args []string) {
 	isRequest := len(args) > 0 && (args[0] == cobra.ShellCompRequestCmd || args[0] == cobra.ShellCompNoDescRequestCmd)
 	if !isRequest {

@@ -16,6 +16,7 @@ import (
 	"gossip/topology"
 )
 
+// nodesDirective tells the shell to offer no files, and not to sort the nodes.
 const nodesDirective = cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveKeepOrder
 
 // completeNodes offers the nodes that are not among the arguments yet.
@@ -34,9 +35,9 @@ func (c *cli) completeNodeList(_ *cobra.Command, _ []string, word string) (
 // listBefore returns a comma-separated list up to its last comma, that is, without the item that is being typed.
 func listBefore(word string) string { return word[:strings.LastIndexByte(word, ',')+1] }
 
-// nodesExcept offers the IDs and then the names of all nodes, except the nodes that words name. Each offer begins
-// with prefix. It reads only the recorded state, and contacts no node.
-func (c *cli) nodesExcept(words []string, prefix string) (offers []cobra.Completion) {
+// nodesExcept offers the IDs and then the names of all nodes, except the nodes in excluded, which holds IDs or names as
+// the user typed them. Each offer begins with prefix. It reads only the recorded state, and contacts no node.
+func (c *cli) nodesExcept(excluded []string, prefix string) (offers []cobra.Completion) {
 	network, err := c.open()
 	if err != nil {
 		return nil
@@ -45,7 +46,7 @@ func (c *cli) nodesExcept(words []string, prefix string) (offers []cobra.Complet
 	rec := network.Record()
 	names := rec.Names()
 	ids := rec.IDs()
-	for _, word := range words {
+	for _, word := range excluded {
 		if named, err := names.Find(strings.TrimSpace(word)); err == nil {
 			ids = slices.DeleteFunc(slices.Clone(ids), func(id int) bool { return id == named })
 		}
@@ -61,8 +62,8 @@ func (c *cli) nodesExcept(words []string, prefix string) (offers []cobra.Complet
 
 const maxOffers = 10_000 // shells are too slow with more offers
 
-// offerNames offers the names of the nodes in ids, which is ascending, or of all nodes if ids is nil. Each offer
-// begins with prefix. It omits names that are ambiguous.
+// offerNames offers the names of the nodes in ids, or of all nodes if ids is nil. ids must be ascending. Each offer
+// begins with prefix. Names that several nodes share are omitted.
 func offerNames(names nodename.Table, prefix string, ids []int) (offers []cobra.Completion) {
 	isAmbiguous := names.Ambiguous()
 	for id := 1; id <= names.Len() && len(offers) < maxOffers; id++ {
@@ -81,7 +82,7 @@ func offerNames(names nodename.Table, prefix string, ids []int) (offers []cobra.
 func completeSimulatedOrigins(cmd *cobra.Command, args []string, word string) (
 	[]cobra.Completion, cobra.ShellCompDirective) {
 	offers := []cobra.Completion{"all", "random", "1"}
-	if len(args) != 2 || !isSmallFile(args[1]) {
+	if len(args) != 2 || !isSmallFile(args[1]) { // only the arguments "file PATH" have node names
 		return offers, cobra.ShellCompDirectiveNoFileComp
 	}
 
@@ -94,7 +95,7 @@ func completeSimulatedOrigins(cmd *cobra.Command, args []string, word string) (
 	return offers, cobra.ShellCompDirectiveNoFileComp
 }
 
-// typedGraphFlags returns the values of the flags that decide how a graph file is read.
+// typedGraphFlags returns the options for reading a graph file, from the flags that the user has typed so far.
 func typedGraphFlags(cmd *cobra.Command) topology.FileOptions {
 	simulation := scenario.Simulation()
 	cmd.Flags().Visit(func(f *pflag.Flag) {

@@ -71,11 +71,11 @@ func newMembershipResult(info gossip.MembershipInfo) membershipResult {
 		systems:     info.OtherNames.Systems,
 	}
 
-	for i, system := range r.systems {
+	for column, system := range r.systems {
 		r.OtherNames[system] = make(map[string]string)
-		for short, names := range info.OtherNames.Names {
-			if names[i] != "" {
-				r.OtherNames[system][info.FullName(short)] = names[i]
+		for shortName, theirNames := range info.OtherNames.Names { // theirNames has a column for each system
+			if theirName := theirNames[column]; theirName != "" {
+				r.OtherNames[system][info.FullName(shortName)] = theirName
 			}
 		}
 	}

@@ -34,7 +34,7 @@ type componentSummary struct {
 }
 
 func newDescribeTopologyCommand(c *cli) *cobra.Command {
-	var layout topologyArgs
+	var given topologyArgs
 	var exact bool
 	cmd := &cobra.Command{
 		Use:        "describe-topology TOPOLOGY [PARAM]",
@@ -59,12 +59,12 @@ and marked with "about", unless you pass --exact.
   gossip describe-topology file Abilene.gml --largest-component`,
 		Args: wantsTopology("a topology: " + text.Or(kindNames())),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			spec, err := layout.spec(args)
+			spec, err := given.spec(args)
 			if err != nil {
 				return err
 			}
-			c.noteEach(layout.InputNotes...)
-			layout.noteSeed(c)
+			c.noteEach(given.InputNotes...)
+			given.noteSeed(c)
 
 			r, err := parallel.Interruptible(cmd.Context(), func() (*describeTopologyResult, error) {
 				return measure(spec, exact)
@@ -79,7 +79,7 @@ and marked with "about", unless you pass --exact.
 	}
 
 	fs := cmd.Flags()
-	layout.addTo(cmd, settings.DescribeTopology)
+	given.addTo(cmd, settings.DescribeTopology)
 	fs.BoolVar(&exact, "exact", false, "compute every metric exactly, however long it takes")
 	return cmd
 }
@@ -95,7 +95,7 @@ func measure(spec topology.Spec, exact bool) (*describeTopologyResult, error) {
 	if err != nil {
 		return nil, problem.AsUsage(err)
 	}
-	if graph.EdgeCount() == math.MaxInt {
+	if graph.EdgeCount() == math.MaxInt { // the count does not fit into an int
 		return nil, problem.Usagef("the graph has too many edges for a 32-bit program to count").
 			WithHint("use at most 65536 nodes, or a 64-bit build")
 	}
@@ -140,7 +140,8 @@ func (r *describeTopologyResult) WriteText(p text.Page) error {
 	return t.Write(p)
 }
 
-// topologyText describes a topology in words, such as "random, degree 3, seed 7".
+// topologyText describes a topology in words, such as "random, degree 3, seed 7". A parameter that is a number appears
+// with its name. A parameter that is a text, such as the path of a file, appears alone.
 func topologyText(t record.Topology) string {
 	parts := []string{t.Kind}
 	kind, _ := topology.Lookup(t.Kind) // the kind is known to exist

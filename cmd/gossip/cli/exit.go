@@ -100,7 +100,8 @@ type errorReport struct {
 	Incomplete bool `json:"incomplete,omitempty"` // see incompleteError
 }
 
-// incompleteError is an error that may be due to a node that has not fetched the shared state.
+// incompleteError marks an error whose cause may be that the node has not fetched the shared state from its peers, and
+// so lacks keys or tags that other nodes have.
 type incompleteError struct{ error }
 
 func (e incompleteError) Unwrap() error { return e.error }
@@ -118,6 +119,7 @@ func diagnose(err error) errorReport {
 	}
 
 	kind := problem.KindOf(err)
+	// KindOf sees only the outermost kind, but an error that wraps a mistake of the user is a usage error too.
 	if errors.Is(err, problem.Invalid) || errors.As(err, new(*topology.ParamError)) {
 		kind = problem.Invalid
 	}
@@ -160,6 +162,8 @@ func wants(names ...string) cobra.PositionalArgs {
 
 // flagError rewrites an error of the flag parser for users.
 func (c *cli) flagError(cmd *cobra.Command, err error) error {
+	// The root command parses the flags only if no subcommand matched. Its first argument is then a mistyped command,
+	// as in gossip lst-nodes --metrics, and that mistake is the one to report.
 	if !cmd.HasParent() && cmd.Flags().NArg() > 0 {
 		return unknownCommand(cmd, cmd.Flags().Arg(0))
 	}
@@ -200,7 +204,8 @@ func (c *cli) unknownFlagError(cmd *cobra.Command, unknown *pflag.NotExistError)
 	return problem.Usagef("%v", unknown).WithHint(hint)
 }
 
-// takesArguments reports whether a command accepts arguments. It tries one and two, since no command requires more.
+// takesArguments reports whether a command accepts arguments. It tries the command's check with one and with two dummy
+// arguments, since no command requires more than two.
 func takesArguments(cmd *cobra.Command) bool {
 	return cmd.ValidateArgs([]string{"1"}) == nil || cmd.ValidateArgs([]string{"1", "2"}) == nil
 }
@@ -216,9 +221,11 @@ func (c *cli) suggestForFlag(cmd *cobra.Command, name string) string {
 		return "the topology is an argument, not a flag: write " + value + " without --topology"
 	}
 
-	for _, sub := range cmd.Commands() {
-		if cmd.HasParent() && sub.Flag(name) != nil {
-			return fmt.Sprintf("--%s is a flag of %s; see %s", name, sub.CommandPath(), fullHelpCommand(sub))
+	if cmd.HasParent() { // look for a flag of a nested command, such as judge test
+		for _, sub := range cmd.Commands() {
+			if sub.Flag(name) != nil {
+				return fmt.Sprintf("--%s is a flag of %s; see %s", name, sub.CommandPath(), fullHelpCommand(sub))
+			}
 		}
 	}
 
@@ -237,11 +244,11 @@ func (c *cli) suggestForFlag(cmd *cobra.Command, name string) string {
 
 // typedValue returns the value that follows a long flag on the command line, or else the placeholder VALUE.
 func typedValue(args []string, flagName string) string {
-	// Joining the arguments with = gives "--flag value" and "--flag=value" the same form.
+	// With = after each argument, both "--flag value" and "--flag=value" become "--flag=value=".
 	line := strings.Join(args, "=") + "="
 	_, afterFlag, _ := strings.Cut(line, "--"+flagName+"=")
 	value, _, _ := strings.Cut(afterFlag, "=")
-	if value == "" || value[0] == '-' {
+	if value == "" || value[0] == '-' { // nothing follows the flag, or another flag does
 		return "VALUE"
 	}
 	return value

@@ -125,19 +125,21 @@ of 0 also clears it. --for does not apply to them. A slow fault multiplies the l
 }
 
 // parse checks the arguments and flags, and returns a plan with the fault. The plan is nil if only link settings were
-// given. timed says whether --for was given.
-func (o *faultOptions) parse(c *cli, args []string, timed bool) (fault.Plan, error) {
+// given. hasFor says whether --for was given.
+func (o *faultOptions) parse(c *cli, args []string, hasFor bool) (fault.Plan, error) {
 	linkFlags := o.links.Names()
+
+	// A latency with a source, such as world or geo, gives each link its own value.
 	if latency, _ := settings.ParseLatency(o.links.Text("latency")); latency.Source != "" {
 		return nil, problem.Usagef("--latency %s can be set only when a network starts", latency.Source).
 			WithHint("give the flag to gossip start-network")
 	}
-	if err := checkFaultArgs(args, linkFlags, timed); err != nil {
+	if err := checkFaultArgs(args, linkFlags, hasFor); err != nil {
 		return nil, err
 	}
 
 	phrase := strings.Join(args, " ")
-	if timed {
+	if hasFor {
 		phrase += " for " + o.length.String()
 	}
 	if phrase == "" && linkFlags != nil {
@@ -162,10 +164,12 @@ func setLinks(ctx context.Context, c *cli, network *cluster.Network, given *sett
 	if err != nil {
 		return err
 	}
+
 	if n.Upload, err = n.Upload.ResolveNames(rec.Names()); err != nil {
 		return err
 	}
-	if n.Links.Uploads, err = n.Upload.Assign(rec.NextID-1, seed); err != nil {
+	highestID := rec.NextID - 1
+	if n.Links.Uploads, err = n.Upload.Assign(highestID, seed); err != nil {
 		return err
 	}
 
@@ -185,11 +189,11 @@ func setLinks(ctx context.Context, c *cli, network *cluster.Network, given *sett
 	return nil
 }
 
-// checkFaultArgs checks the arguments of gossip fault against its flags. links names the link settings that were
-// given, and timed says whether --for was given.
-func checkFaultArgs(args []string, links []string, timed bool) error {
-	text := strings.Join(args, " ")
-	if err := settings.CheckFaultNames(text); err != nil {
+// checkFaultArgs checks the arguments of gossip fault against its flags. linkFlags names the link settings that were
+// given, and hasFor says whether --for was given.
+func checkFaultArgs(args []string, linkFlags []string, hasFor bool) error {
+	phrase := strings.Join(args, " ")
+	if err := settings.CheckFaultNames(phrase); err != nil {
 		return err
 	}
 
@@ -197,13 +201,13 @@ func checkFaultArgs(args []string, links []string, timed bool) error {
 	case len(args) > 1:
 		return problem.Usagef("the fault must be a single argument, but there are %d", len(args)).
 			WithHint("quote it, which also protects | and > from the shell: gossip fault '" +
-				strings.ReplaceAll(text, "'", `'\''`) + "'")
-	case timed && text == "" && links != nil:
+				strings.ReplaceAll(phrase, "'", `'\''`) + "'")
+	case hasFor && phrase == "" && linkFlags != nil:
 		return problem.Usagef("--for does not apply to link settings, which stay active until cleared").
-			WithHint("omit --for, and later run gossip heal " + strings.Join(links, " "))
-	case timed && text == "":
+			WithHint("omit --for, and later run gossip heal " + strings.Join(linkFlags, " "))
+	case hasFor && phrase == "":
 		return problem.Usagef("--for needs a fault").WithHint("gossip fault 'pause 3' --for 10s")
-	case len(args) == 0 && links == nil:
+	case len(args) == 0 && linkFlags == nil:
 		return problem.Usagef("specify a fault, --latency or --loss").
 			WithHint("write a fault such as 'crash 30% at 2s'; gossip help faults lists all kinds")
 	}
@@ -301,7 +305,7 @@ To clear those, name them explicitly.
 		Example: "  gossip heal\n  gossip heal partition slow-2\n  gossip heal latency loss",
 		Args:    cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, names []string) error {
-			c.process.OnClosedPipe(nodecmd.PipeWaits)
+			c.process.OnClosedPipe(nodecmd.PipeWaits) // finish healing even if nobody reads the output
 			network, err := c.open()
 			if err != nil {
 				return err

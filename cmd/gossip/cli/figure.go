@@ -43,7 +43,7 @@ func (h *headings) addFlags(fs *pflag.FlagSet) {
 	fs.Var(&h.subtitle, "subtitle", "use this `text` below the title of the plot; '' omits it")
 }
 
-// addFlags declares the flags for the texts and the x axis.
+// addFlags declares the flags that apply to every chart: those for the texts and the x axis.
 func (s *figureStyle) addFlags(fs *pflag.FlagSet) {
 	s.headings.addFlags(fs)
 	fs.Var(&s.caption, "caption",
@@ -88,7 +88,7 @@ func (s *figureStyle) firstGiven() string {
 	return ""
 }
 
-// checkPlot checks, before any run is made, that the plot can be written and that no style flag lacks a --plot.
+// checkPlot checks, before any run is made, that the plot can be written. It refuses style flags without --plot.
 func (o *figureOptions) checkPlot() error {
 	if o.plot == "" {
 		if name := o.firstGiven(); name != "" {
@@ -116,6 +116,8 @@ func (o *figureOptions) savePlot(c *cli, chart render.Chart) error {
 	chart.Y.Log = o.logY.or(chart.Y.Log)
 	for _, note := range chart.FitLogAxes() {
 		chart.Caption += " " + text.Capitalized(note) + "."
+
+		// Also print the note if the user asked for a logarithmic axis, or if --caption is about to replace it.
 		if o.logX.isOn || o.logY.isOn || o.caption.given {
 			c.note("note: %s", note)
 		}
@@ -134,8 +136,9 @@ func (o *figureOptions) savePlot(c *cli, chart render.Chart) error {
 	return saveFile(o.plot, func(w io.Writer) error { return render.DrawChart(w, chart, format) })
 }
 
-// omitDefaultTexts removes default texts while the chart is too small for them. It prints the removed texts, so that
-// the user can put them into the caption in a paper.
+// omitDefaultTexts makes room in a chart that is too small for its texts. It removes the caption, the subtitle and the
+// title, in this order, until there is enough room, but keeps each text that a flag has set. It prints the removed
+// texts, so that the user can put them into the caption in a paper.
 func (s *figureStyle) omitDefaultTexts(c *cli, chart *render.Chart) {
 	var omitted []string // in the order of the chart, from top to bottom
 	omitIfCrowded := func(words *string, flag plotText) {
@@ -183,7 +186,7 @@ func (t *plotText) or(fallback string) string {
 	case !t.given:
 		return fallback
 	case t.text == "":
-		return " " // for a drawing, "" would select its default
+		return " " // a blank omits the text; a drawing would replace "" by its default text
 	}
 	return t.text
 }

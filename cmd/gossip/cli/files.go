@@ -24,14 +24,15 @@ func checkWritable(what, path string) error {
 			return unwritableError(what, fmt.Errorf("%s is a directory", path))
 		}
 		if !info.Mode().IsRegular() {
-			return nil // saveFile writes it in place
+			return nil // saveFile writes to a device or a pipe directly, and needs no temporary file
 		}
 	}
 
+	// Check that saveFile can create its temporary file.
 	dir := filepath.Dir(path)
 	probe, err := os.CreateTemp(dir, ".gossip-*")
 	if err != nil {
-		if failure, ok := errors.AsType[*fs.PathError](err); ok {
+		if failure, ok := errors.AsType[*fs.PathError](err); ok { // name the directory instead of the probe
 			err = fmt.Errorf("directory %s: %w", dir, failure.Err)
 		}
 		return unwritableError(what, err)

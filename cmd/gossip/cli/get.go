@@ -44,7 +44,7 @@ has no value, the exit code is 1.
 		key := ""
 		if len(args) > 0 {
 			key = args[0]
-			// Check the key as a part of a deletion, which is the write that has no value.
+			// Only writes can be checked. A deletion has nothing but a key, so its check is a check of the key.
 			deletion := crdt.Write{Op: crdt.Delete, Key: key}
 			if err := deletion.Check(); err != nil {
 				return problem.AsUsage(err)
@@ -80,13 +80,15 @@ func runGet(ctx context.Context, c *cli, node, key string) error {
 		err = writeKeys(ctx, c.page(network.Record()), reply)
 	}
 
-	// An error in JSON must be the only output on stderr. It has a field that replaces this warning.
-	if err == nil || !c.wantsJSON() {
+	// An error in JSON must be the only output on stderr, so its field "incomplete" replaces the warning.
+	failsInJSON := err != nil && c.wantsJSON()
+	if !failsInJSON {
 		c.noteIncomplete(id, reply.Incomplete)
 	}
 	return err
 }
 
+// printKey prints the value in a reply to a request for one key. It fails if the reply has no value.
 func (c *cli) printKey(ctx context.Context, reply *client.Reply, key string) error {
 	found := false
 	out := jsonStream{s: &c.streams}
@@ -147,8 +149,8 @@ func (c *cli) printKeysAsJSON(ctx context.Context, reply *client.Reply) error {
 	return err
 }
 
-// printValueAsJSON prints an object whose last fields are those of withoutElements(v). If v is a set, it streams the
-// elements into the object's empty list.
+// printValueAsJSON prints object, which is withoutElements(v) or a struct that ends with it. If v is a set, object ends
+// with an empty list, and the elements of v are streamed into that list.
 func printValueAsJSON(out *jsonStream, object any, v client.Value) {
 	if v.Scalar != nil {
 		out.value(object)
@@ -177,7 +179,7 @@ func writeKeys(ctx context.Context, p text.Page, reply *client.Reply) error {
 		return err
 	}
 
-	if widths == nil {
+	if widths == nil { // Fit was never called
 		p.Printf("%s has no keys\n", p.FullName(reply.Node))
 		return nil
 	}
@@ -191,17 +193,17 @@ func writeKeys(ctx context.Context, p text.Page, reply *client.Reply) error {
 
 // excerptOf returns the beginning of a value. A set is written as [a b c].
 func excerptOf(v client.Value) string {
-	const limit = 50
+	const limit = 50 // in characters
 	if v.Scalar != nil {
 		return text.Excerpt(fmt.Sprint(v.Scalar), limit)
 	}
 
-	var first []string
+	var firstElements []string
 	for element := range v.Elements.All() {
-		first = append(first, text.Excerpt(element, limit))
-		if len(first) == limit {
+		firstElements = append(firstElements, text.Excerpt(element, limit))
+		if len(firstElements) == limit { // each element takes at least one character, so these fill the excerpt
 			break
 		}
 	}
-	return text.Excerpt(fmt.Sprint(first), limit)
+	return text.Excerpt(fmt.Sprint(firstElements), limit)
 }

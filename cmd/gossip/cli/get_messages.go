@@ -18,12 +18,12 @@ import (
 )
 
 type getMessagesOptions struct {
-	node     int
-	which    string // wire.All, wire.Unread or wire.Read
-	topic    string // the topic whose messages are shown; empty for all messages
-	path     int    // how often -p was given
-	allPaths bool
-	time     int // how often -t was given
+	node        int
+	which       string // wire.All, wire.Unread or wire.Read
+	topic       string // the topic whose messages are shown; empty for all messages
+	pathRepeats int    // how often -p was given
+	allPaths    bool
+	timeRepeats int // how often -t was given
 }
 
 // messageResult is a message in JSON.
@@ -78,10 +78,10 @@ The timestamp is the time at which the origin accepted the message, in the local
 	}
 
 	fs := cmd.Flags()
-	fs.CountVarP(&opts.path, "path", "p",
+	fs.CountVarP(&opts.pathRepeats, "path", "p",
 		"show only the shortest paths (-p), the longest (-pp), or both (-ppp)")
 	fs.BoolVarP(&opts.allPaths, "all-paths", "A", false, "show all paths (the default)")
-	fs.CountVarP(&opts.time, "time", "t",
+	fs.CountVarP(&opts.timeRepeats, "time", "t",
 		"show each message's time (-t), time and date (-tt), or full timestamp (-ttt)")
 	c.addTopicFlag(cmd, &opts.topic, "show only the messages of this `topic`")
 	markExclusive(cmd, "path", "all-paths")
@@ -94,11 +94,11 @@ func (o getMessagesOptions) validate() error {
 	case o.which != wire.All && o.which != wire.Unread && o.which != wire.Read:
 		return problem.Usagef("invalid filter %q: it must be unread, read or all", o.which).
 			WithHint(fmt.Sprintf("gossip get-messages %d all shows every message of the node", o.node))
-	case o.path < 0 || o.path > 3:
-		return problem.Usagef("-p cannot be given %d times", o.path).
+	case o.pathRepeats < 0 || o.pathRepeats > 3:
+		return problem.Usagef("-p cannot be given %d times", o.pathRepeats).
 			WithHint("-p shows the shortest paths, -pp the longest, -ppp both")
-	case o.time < 0 || o.time > 3:
-		return problem.Usagef("-t cannot be given %d times", o.time).
+	case o.timeRepeats < 0 || o.timeRepeats > 3:
+		return problem.Usagef("-t cannot be given %d times", o.timeRepeats).
 			WithHint("-t shows the time, -tt the time and date, -ttt the full timestamp")
 	}
 	return nil
@@ -107,7 +107,7 @@ func (o getMessagesOptions) validate() error {
 // selection returns which paths -p selects, as one of the constants of package wire.
 func (o getMessagesOptions) selection() string {
 	byCount := [...]string{wire.All, wire.Shortest, wire.Longest, wire.ShortestAndLongest}
-	return byCount[o.path]
+	return byCount[o.pathRepeats]
 }
 
 func runGetMessages(ctx context.Context, c *cli, opts getMessagesOptions) error {
@@ -160,7 +160,7 @@ func (o getMessagesOptions) writeText(ctx context.Context, p text.Page, reply *c
 	count := 0
 	err := reply.EachMessage(ctx, func(m client.Message) {
 		count++
-		line := stamped(text.Printable(m.Text), time.Unix(0, m.TimeNS), o.time)
+		line := stamped(text.Printable(m.Text), time.Unix(0, m.TimeNS), o.timeRepeats)
 		p.Printf("\n• %s%s\n", line, observe.MessageSuffix(m.Topic, m.IsUrgent))
 		for path := range m.SelectPaths(o.selection()) {
 			p.Printf("  ↳ %s\n", p.Numbers(path, " ➜ "))

@@ -27,7 +27,7 @@ func graphFileEndings() []string {
 type graphFile struct {
 	path    string
 	render  render.Format   // the format of a drawing
-	export  topology.Format // the format of an export; empty for a drawing
+	export  topology.Format // the format of an export; empty if the file is a drawing
 	gzipped bool            // the export is compressed
 }
 
@@ -35,13 +35,14 @@ type graphFile struct {
 // written.
 func newGraphFile(path string) (f graphFile, err error) {
 	f.path = path
-	f.render, err = render.FormatFromPath(path)
-	if err != nil { // not a drawing, so it must be an export
-		var plain string
-		plain, f.gzipped = strings.CutSuffix(strings.ToLower(path), ".gz")
-		f.export, err = topology.FormatFromPath(plain)
+	if f.render, err = render.FormatFromPath(path); err == nil {
+		return f, checkWritable("the plot", path)
 	}
-	if err != nil {
+
+	// The file is not a drawing, so it must be an export.
+	var withoutGzip string
+	withoutGzip, f.gzipped = strings.CutSuffix(strings.ToLower(path), ".gz")
+	if f.export, err = topology.FormatFromPath(withoutGzip); err != nil {
 		return f, problem.Usagef("cannot plot to %q: unsupported file extension", path).
 			WithHint("use .svg, .png or .pdf for a plot, or .csv, .tsv, .txt, .dot, .gexf, .gml, .graphml " +
 				"or .json to export the graph, with .gz added to compress it")
@@ -110,7 +111,7 @@ func exportOptions(rec record.Network) topology.WriteOptions {
 	return topology.WriteOptions{Name: rec.Network, Facts: facts, Node: describeNode}
 }
 
-// hasGroups reports whether the topology has partitions.
+// hasGroups reports whether the topology divides the nodes into groups, as a Turán graph does with its partitions.
 func hasGroups(rec record.Network) bool {
 	return slices.ContainsFunc(rec.Nodes, func(n record.Node) bool {
 		return n.Group != record.NoGroup

@@ -37,14 +37,14 @@ type helpFlagResult struct {
 func setHelp(c *cli, root *cobra.Command) {
 	help := newHelpCommand(c)
 	root.SetHelpCommand(help)
-	groupFlags(root, flagGroup{title: "Flags:"}) // the subcommands inherit this
+	groupFlags(root, flagGroup{title: "Flags:"}) // one group with all flags; it is the default for the subcommands
 
 	writeFullHelp := root.HelpFunc()
 	root.SetHelpFunc(func(cmd *cobra.Command, args []string) {
-		intro := introduction(cmd.Long)
+		intro := introduction(cmd.Long) // this must precede reflow, which removes the marker that ends the introduction
 		cmd.Long = reflow(cmd.Long)
 
-		isHelpCommand := help.CalledAs() != ""
+		isHelpCommand := help.CalledAs() != "" // the user has typed gossip help, not --help
 		switch {
 		case c.wantsJSON():
 			_ = c.printJSON(newHelpResult(cmd))
@@ -87,7 +87,7 @@ func (r *helpResult) addFlags(flags *pflag.FlagSet, shared bool) {
 			return
 		}
 		value, doc := pflag.UnquoteUsage(f)
-		if f.Value.Type() == "count" {
+		if f.Value.Type() == "count" { // a flag such as -p, which is repeated and takes no value
 			value = ""
 		}
 

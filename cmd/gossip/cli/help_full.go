@@ -18,9 +18,9 @@ import (
 // flagGroup is a section of the flags in a command's help.
 type flagGroup struct {
 	title string
-	// flags lists the names of the group's flags, in order and separated by spaces. The name "*" stands for the
-	// settings whose section has this title, except those that a group names. An empty list stands for all flags that
-	// no group names.
+	// flags lists the names of the group's flags, in order and separated by spaces. There are two shorthands, and both
+	// leave out the flags that any group lists by name. The name "*" stands for the flags whose settings.Section equals
+	// the title of this group. An empty list stands for all flags.
 	flags string
 }
 
@@ -47,23 +47,23 @@ func writeUsage(cmd *cobra.Command, groups []flagGroup) {
 	}
 	fmt.Fprintf(out, "Examples:\n%s\n", cmd.Example)
 
-	var named []string
+	var listed []string
 	for _, group := range groups {
-		named = append(named, strings.Fields(group.flags)...)
+		listed = append(listed, strings.Fields(group.flags)...)
 	}
 	local := cmd.LocalFlags()
 	for _, group := range groups {
-		writeFlags(out, group.title, local, group.resolve(local, named))
+		writeFlags(out, group.title, local, group.resolve(local, listed))
 	}
 	writeFlags(out, "Global Flags:", cmd.InheritedFlags(), flagNames(cmd.InheritedFlags()))
 }
 
-// resolve returns the names of the group's flags, with "*" or an empty list replaced by flags of the set. named
-// lists the flags that any group names explicitly.
-func (g flagGroup) resolve(set *pflag.FlagSet, named []string) []string {
-	unnamed := slices.DeleteFunc(flagNames(set), func(name string) bool { return slices.Contains(named, name) })
+// resolve returns the names of the group's flags, with "*" or an empty list replaced by flags of the set. listed
+// holds the flags that any group lists by name.
+func (g flagGroup) resolve(set *pflag.FlagSet, listed []string) []string {
+	unlisted := slices.DeleteFunc(flagNames(set), func(name string) bool { return slices.Contains(listed, name) })
 	if g.flags == "" {
-		return unnamed
+		return unlisted
 	}
 
 	names := strings.Fields(g.flags)
@@ -71,7 +71,8 @@ func (g flagGroup) resolve(set *pflag.FlagSet, named []string) []string {
 	if star < 0 {
 		return names
 	}
-	inSection := slices.DeleteFunc(unnamed, func(name string) bool {
+
+	inSection := slices.DeleteFunc(unlisted, func(name string) bool {
 		return string(settings.SectionOf(set.Lookup(name))) != g.title
 	})
 	return slices.Replace(names, star, star+1, inSection...)
@@ -80,7 +81,7 @@ func (g flagGroup) resolve(set *pflag.FlagSet, named []string) []string {
 // writeFlags lists the named flags under a title. It skips names that the set lacks, and writes nothing if no visible
 // flag remains.
 func writeFlags(out io.Writer, title string, set *pflag.FlagSet, names []string) {
-	shown := &pflag.FlagSet{} // unsorted
+	shown := &pflag.FlagSet{} // unlike a set from NewFlagSet, it keeps the flags in the order of names
 	for _, name := range names {
 		if f := set.Lookup(name); f != nil {
 			shown.AddFlag(flagAsShown(*f))
@@ -91,11 +92,12 @@ func writeFlags(out io.Writer, title string, set *pflag.FlagSet, names []string)
 	}
 }
 
-// flagAsShown changes a copy of a flag so that pflag prints an optional value as --plot [FILE], and omits a
-// default of 0s as it does for its own durations.
+// flagAsShown returns a copy of a flag that is changed for the help in two ways. An optional value is shown as
+// --plot [FILE], instead of pflag's --plot FILE[=default]. A default of 0s becomes 0, which pflag does not print.
 func flagAsShown(f pflag.Flag) *pflag.Flag {
 	placeholder, usage := pflag.UnquoteUsage(&f)
-	if f.NoOptDefVal != "" && placeholder != "" {
+	hasOptionalValue := f.NoOptDefVal != "" && placeholder != ""
+	if hasOptionalValue {
 		f.NoOptDefVal = ""
 		f.Value = optionalValue{f.Value, placeholder}
 		f.Usage = usage

@@ -15,7 +15,8 @@ import (
 
 // This file writes the answer to --help.
 
-// describedGroups is the number of groups whose commands have a line each in gossip --help.
+// describedGroups is the number of command groups, from the top of the table in root.go, for which gossip --help
+// describes each command. It only names the commands of the other groups.
 const describedGroups = 2
 
 // writeOverview describes the commands that most users need, and names the others.
@@ -61,7 +62,7 @@ func writeShortHelp(out io.Writer, cmd *cobra.Command, intro string) {
 	fmt.Fprintf(out, "\nRun %q for details, exit codes and %s.\n", fullHelpCommand(cmd), more)
 }
 
-// fullHelpCommand returns the command line that shows all help of a command.
+// fullHelpCommand returns the command line that shows all help of a command, such as "gossip help judge test".
 func fullHelpCommand(cmd *cobra.Command) string {
 	return strings.Replace(cmd.CommandPath(), " ", " help ", 1)
 }
@@ -85,11 +86,12 @@ func splitFlags(cmd *cobra.Command) (everyday, others []string) {
 	return everyday, others
 }
 
-// helpHint returns the command for the shortest help that explains both the flags that were given and the named flags.
-func helpHint(cmd *cobra.Command, named ...string) string {
-	_, others := splitFlags(cmd)
-	isUsed := func(name string) bool { return cmd.Flags().Changed(name) || slices.Contains(named, name) }
-	if slices.ContainsFunc(others, isUsed) {
+// helpHint returns the command line for a help that explains the flags in extraFlags and all flags that were given.
+// That is --help if all of them are everyday flags, and otherwise the full help.
+func helpHint(cmd *cobra.Command, extraFlags ...string) string {
+	_, onlyInFullHelp := splitFlags(cmd)
+	needsExplaining := func(name string) bool { return cmd.Flags().Changed(name) || slices.Contains(extraFlags, name) }
+	if slices.ContainsFunc(onlyInFullHelp, needsExplaining) {
 		return fullHelpCommand(cmd)
 	}
 	return cmd.CommandPath() + " --help"

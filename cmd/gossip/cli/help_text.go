@@ -26,7 +26,7 @@ func introduction(description string) string {
 // reflow wraps the paragraphs of a help text. Lines that begin with a space stay as they are.
 func reflow(help string) string {
 	help = strings.ReplaceAll(help, detailsMarker, "")
-	paragraph := regexp.MustCompile(`(?m)^\S.*(\n\S.*)*`)
+	paragraph := regexp.MustCompile(`(?m)^\S.*(\n\S.*)*`) // consecutive lines that are neither empty nor indented
 	return paragraph.ReplaceAllStringFunc(strings.TrimSpace(help), func(lines string) string {
 		return strings.Join(text.Wrap(lines, text.Width), "\n")
 	})

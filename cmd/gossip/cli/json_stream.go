@@ -13,13 +13,13 @@ type jsonStream struct {
 	needsSep bool // the next value needs a comma, because it is not the first in its list
 }
 
-// value prints a whole value.
-func (j *jsonStream) value(v any) { j.print(v, "\n") }
+// value prints a whole value, without the newline that ends a line of JSON.
+func (j *jsonStream) value(v any) { j.printWithout(v, "\n") }
 
 // open prints an object whose last field is an empty list, but leaves the list and the object unclosed. The values
 // that are printed next become the elements of the list.
 func (j *jsonStream) open(v any) {
-	j.print(v, "]}\n")
+	j.printWithout(v, "]}\n")
 	j.needsSep = false
 }
 
@@ -32,8 +32,8 @@ func (j *jsonStream) close() {
 // end closes the outermost list and object, and ends the line.
 func (j *jsonStream) end() { j.s.out.WriteString("]}\n") }
 
-// print prints a value as a line of JSON without the given suffix.
-func (j *jsonStream) print(v any, suffix string) {
+// printWithout encodes a value as a line of JSON, and prints that line without the given suffix.
+func (j *jsonStream) printWithout(v any, suffix string) {
 	line, _ := text.JSONLine(v) // cannot fail: the values were decoded from JSON
 	if j.needsSep {
 		j.s.out.WriteByte(',')

@@ -67,7 +67,7 @@ func checkJudgeArguments(cmd *cobra.Command, args []string) error {
 	switch {
 	case dash < 0 || dash == len(args):
 		return problem.Usagef("judge needs a PROGRAM after --").WithHint(hint)
-	case dash > 2:
+	case dash > 2: // more than TOPOLOGY PARAM
 		return problem.Usagef("unexpected argument %q for judge", args[2]).WithHint(hint)
 	}
 	return nil
@@ -85,7 +85,7 @@ func joinSearchRuns(args []string) []string {
 		return args
 	}
 
-	if _, err := strconv.Atoi(args[i+1]); err != nil {
+	if _, err := strconv.Atoi(args[i+1]); err != nil { // the next word is not a number of runs
 		return args
 	}
 	return slices.Replace(slices.Clone(args), i, i+2, args[i]+"="+args[i+1])

@@ -25,22 +25,27 @@ import (
 type judgeOptions struct {
 	judge.Config
 	network    networkArgs
-	firstValue int
+	firstValue int // the value of --first-value; Config.FirstValue is an int64
 
 	logs  string // the directory of --logs
 	trace string // the file of --trace
 	ui    bool
-	page  pageFlags
+	webUI webUIFlags
 	echo  echoed
 
-	searchRuns int // the number of runs of --search; 0 without that flag
-	crashes    bool
+	searchRuns int       // the number of runs of --search; 0 without that flag
+	crashes    bool      // the search may also crash nodes
 	began      time.Time // when the command began, for the JUnit report
 }
 
-// echoed says what is printed while the program runs: the standard error of the nodes, and their messages.
-type echoed struct{ stderr, sent, received bool }
+// echoed says what is printed while the program runs.
+type echoed struct {
+	stderr   bool // the standard error of the nodes
+	sent     bool // each message that a node sends
+	received bool // each message that reaches a node or is dropped
+}
 
+// These lists of flag names are sections of the help.
 const (
 	gradingFlags     = "max-messages-per-op max-latency max-median-latency min-rate min-availability"
 	explanationFlags = "value ui no-browser listen trace probe logs"
@@ -62,14 +67,14 @@ func (o *judgeOptions) addFlags(cmd *cobra.Command, c *cli) {
 	o.network.addTo(cmd, settings.Judge)
 	o.addLimitFlags(fs)
 
-	fs.Var(optionalFlag(&o.Value, "number", readInteger), "value",
+	fs.Var(optionalFlag(&o.Value, "number", readWorkloadValue), "value",
 		"`value` to explain and show (default: the first lost one, or else the slowest)")
 	fs.Var(durationFlag(&o.Probe, 0), "probe", "also read every node at this `interval`, to narrow down when values "+
 		"arrive; these reads affect no figure")
 	fs.Var(flags.Text(&o.trace, "", fileNoun), "trace",
 		"write the spread of that value to a `file` for gossip replay")
 	fs.BoolVar(&o.ui, "ui", false, "after the run, replay the spread of one value (see --value) in the web UI")
-	o.page.addTo(fs)
+	o.webUI.addTo(fs)
 	fs.Var(flags.Text(&o.logs, "", "a directory"), "logs",
 		"keep each node's standard error (n0.log and so on) and all messages in this `directory`; with --search, "+
 			"those of the failure")
@@ -156,7 +161,8 @@ func optionalFlag[T any](to **T, kind string, read func(string) (T, error)) pfla
 	return flags.New(to, nil, kind, readPointer, format)
 }
 
-func readInteger(arg string) (int64, error) {
+// readWorkloadValue parses --value, a value that a client submits. These values count up from --first-value.
+func readWorkloadValue(arg string) (int64, error) {
 	var n int
 	err := flags.Int(&n, 0, 0, judge.MaxFirstValue+judge.MaxOperations).Set(arg)
 	return int64(n), err
@@ -168,6 +174,7 @@ func durationFlag(to *time.Duration, low time.Duration) pflag.Value {
 	return flags.New(to, *to, "time", read, time.Duration.String)
 }
 
+// readDuration parses a duration from low to judge.MaxTime.
 func readDuration(arg string, low time.Duration) (time.Duration, error) {
 	d, err := time.ParseDuration(arg)
 	_, numberErr := strconv.ParseUint(arg, 10, 32)
@@ -193,7 +200,7 @@ func (o *judgeOptions) complete(ctx context.Context, c *cli, args []string) erro
 	if !o.network.Seed.Given {
 		o.network.Seed = flags.Seed{Value: rand.Uint64N(randomSeedLimit), Given: true}
 	}
-	if err := o.network.read(ctx, args, 0); err != nil {
+	if err := o.network.read(ctx, args, noOtherHosts); err != nil {
 		return err
 	}
 
@@ -217,8 +224,9 @@ func (o *judgeOptions) complete(ctx context.Context, c *cli, args []string) erro
 	return o.checkOutputs()
 }
 
-// parseFault parses a fault that names nodes as the program does, or else as the graph file does. As in the report and
-// in gossip replay, n0 is node 1 even if the file has a node named n0; name:n0 refers to the node in the file.
+// parseFault parses a fault. Its nodes can have the names that the program uses, such as n0, or the names from the
+// graph file. The program's names are tried first, as in the report and in gossip replay: n0 is node 1 even if the file
+// has another node named n0. The form name:n0 always refers to the file.
 func (o *judgeOptions) parseFault(words string) (fault.Fault, error) {
 	clock := fault.Clock{End: o.Duration}
 	f, err := fault.ParseWithNames(words, clock, o.Names.Table(o.Graph.Len()))
@@ -236,7 +244,7 @@ func (o *judgeOptions) checkOutputs() error {
 	switch {
 	case (o.ui || o.trace != "") && !o.HasValues():
 		return judge.NoValuesError(o.Workload, "--ui and --trace do")
-	case o.page.given() && !o.ui:
+	case o.webUI.given() && !o.ui:
 		return problem.Usagef("--no-browser and --listen need --ui").WithHint("add --ui, or omit them")
 	case o.trace == "":
 		return nil

@@ -23,7 +23,8 @@ import (
 	"gossip/internal/model/settings"
 )
 
-// maelstromTest holds the flags of maelstrom test, and translates them into those of judge.
+// maelstromTest holds the flags of gossip judge test, which are those of Maelstrom's command "maelstrom test". It
+// translates them into the flags of judge.
 type maelstromTest struct {
 	*judgeOptions
 	judgeFlags *pflag.FlagSet // the flags of judge, which translate sets
@@ -44,17 +45,19 @@ type maelstromTest struct {
 	testCount    int
 }
 
-// These flags of judge are also flags of judge test. Maelstrom has the first list too, but not the second.
+// These flags of judge are also flags of judge test.
 const (
+	// sharedWorkloadFlags are the flags that Maelstrom has too.
 	sharedWorkloadFlags = "workload rate concurrency"
-	ownJudgeFlags       = "seed search crashes fault loss duplicate duration recovery timeout init-timeout " +
+	// ownJudgeFlags are the flags that Maelstrom lacks.
+	ownJudgeFlags = "seed search crashes fault loss duplicate duration recovery timeout init-timeout " +
 		"first-value queue-clients " + gradingFlags + " " + explanationFlags + " output"
 )
 
 // newMaelstromTest returns the options of judge test. The flags that it shares with judge have Maelstrom's defaults.
 func newMaelstromTest() *maelstromTest {
 	m := &maelstromTest{judgeOptions: &judgeOptions{Config: judge.DefaultConfig()}}
-	m.Workload = ""
+	m.Workload = "" // Maelstrom's default is not supported, so -w is required; see checkRequired
 	m.Rate = 5
 	m.QueuesClients = true
 	return m
@@ -119,6 +122,7 @@ func (m *maelstromTest) addFlags(cmd *cobra.Command, c *cli) {
 
 // addMaelstromFlags declares the flags of Maelstrom that judge lacks, or that have another form there.
 func (m *maelstromTest) addMaelstromFlags(fs *pflag.FlagSet, topologies []string) {
+	const maxLatencyMS = 3_600_000 // one hour
 	seconds := func(to *float64, initial float64) pflag.Value {
 		return flags.Number(to, initial, 0.001, judge.MaxTime.Seconds(), "seconds", "a number of seconds")
 	}
@@ -131,7 +135,7 @@ func (m *maelstromTest) addMaelstromFlags(fs *pflag.FlagSet, topologies []string
 	fs.Var(flags.Text(&m.nodesFile, "", fileNoun), "nodes-file", "`file` with the name of a node on each line")
 
 	fs.Var(seconds(&m.timeLimit, 60), "time-limit", "`seconds` for which clients send requests")
-	fs.Var(flags.Number(&m.latency, 0, 0, 3_600_000, "ms", "a number of milliseconds"), "latency",
+	fs.Var(flags.Number(&m.latency, 0, 0, maxLatencyMS, "ms", "a number of milliseconds"), "latency",
 		"mean delay of a message between nodes, in `ms`")
 	fs.Var(flags.Choice(&m.latencyDist, "constant", "uniform", "exponential"), "latency-dist",
 		"`distribution` of that delay: constant, uniform or exponential")
@@ -209,7 +213,7 @@ func (m *maelstromTest) translate(fs *pflag.FlagSet, args []string) (topology []
 	}
 
 	m.Program = append([]string{m.bin}, args...)
-	if isLocalFile(m.bin) {
+	if isLocalFile(m.bin) { // without ./, the program would be looked up in PATH
 		m.Program[0] = "./" + m.bin
 	}
 
@@ -223,13 +227,7 @@ func (m *maelstromTest) translate(fs *pflag.FlagSet, args []string) (topology []
 	}
 
 	if m.searchRuns > 0 {
-		m.Names = nil
-		if !fs.Changed("queue-clients") {
-			m.QueuesClients = false
-		}
-		if slices.Contains(m.nemesis, "kill") {
-			m.crashes = true
-		}
+		m.adaptToSearch(fs)
 	}
 
 	if fs.Changed("topology") {
@@ -238,18 +236,31 @@ func (m *maelstromTest) translate(fs *pflag.FlagSet, args []string) (topology []
 	return topology, nil
 }
 
+// adaptToSearch replaces Maelstrom's defaults by those of judge --search. A search draws its own faults, so the
+// nemesis kill turns into --crashes.
+func (m *maelstromTest) adaptToSearch(fs *pflag.FlagSet) {
+	m.Names = nil // the default names n0, n1 and so on, which fit any number of nodes
+	if !fs.Changed("queue-clients") {
+		m.QueuesClients = false
+	}
+	if slices.Contains(m.nemesis, "kill") {
+		m.crashes = true
+	}
+}
+
 // setJudgeFlags passes the number of nodes, the duration and the latency on to the flags of judge. In a search, it
 // passes on only the values that were given, so that the search draws the others.
 func (m *maelstromTest) setJudgeFlags(fs *pflag.FlagSet) (err error) {
 	translations := []struct{ maelstromFlag, judgeFlag, value string }{
 		{"node-count", "num-nodes", strconv.Itoa(cmp.Or(m.nodeCount, len(m.Names)))},
-		{"time-limit", "duration", secondsOf(m.timeLimit).String()},
+		{"time-limit", "duration", durationOfSeconds(m.timeLimit).String()},
 		{"latency", "latency", m.linkLatency().String()},
 	}
 
 	for _, t := range translations {
-		needsDefault := m.searchRuns == 0 && !m.judgeFlags.Changed(t.judgeFlag)
-		if fs.Changed(t.maelstromFlag) || needsDefault {
+		// Outside a search, Maelstrom's default applies, unless the flag of judge was given instead (--duration).
+		passesDefault := m.searchRuns == 0 && !m.judgeFlags.Changed(t.judgeFlag)
+		if fs.Changed(t.maelstromFlag) || passesDefault {
 			setErr := m.judgeFlags.Set(t.judgeFlag, t.value)
 			err = errors.Join(err, setErr)
 		}
@@ -269,7 +280,8 @@ func (m *maelstromTest) linkLatency() link.Latency {
 	return link.Constant(mean)
 }
 
-func secondsOf(seconds float64) time.Duration {
+// durationOfSeconds converts a number of seconds to a duration in whole milliseconds.
+func durationOfSeconds(seconds float64) time.Duration {
 	return time.Duration(seconds * float64(time.Second)).Round(time.Millisecond)
 }
 
@@ -298,7 +310,8 @@ func (m *maelstromTest) checkRequired() error {
 	return nil
 }
 
-// readNames sets the names of the nodes. As in Maelstrom, --node-count overrides the other flags.
+// readNames sets the names of the nodes. As in Maelstrom, --node-count overrides the other flags. The names then stay
+// empty, which means n0, n1 and so on.
 func (m *maelstromTest) readNames() error {
 	if m.nodeCount > 0 {
 		return nil
@@ -316,7 +329,7 @@ func (m *maelstromTest) readNames() error {
 	}
 
 	if m.Names == nil {
-		m.Names = []string{"n1", "n2", "n3", "n4", "n5"}
+		m.Names = []string{"n1", "n2", "n3", "n4", "n5"} // Maelstrom's default
 	}
 	return judge.CheckNames(m.Names)
 }
@@ -341,7 +354,7 @@ func readNodesFile(path string) ([]string, error) {
 // valid, and returns the result of the last run that it made.
 func (m *maelstromTest) runTests(ctx context.Context, c *cli) (*judge.Result, error) {
 	given := m.Faults
-	nemesis := judge.Nemesis{Kinds: m.nemesis, Interval: secondsOf(m.interval)}
+	nemesis := judge.Nemesis{Kinds: m.nemesis, Interval: durationOfSeconds(m.interval)}
 	for number := 1; ; number++ {
 		drawn, err := nemesis.Draw(&m.Config)
 		if err != nil {

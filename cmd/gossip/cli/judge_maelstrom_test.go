@@ -23,7 +23,7 @@ func translateTest(t *testing.T, line string) *judgeOptions {
 	topology, err := m.translate(cmd.Flags(), cmd.Flags().Args())
 	require.NoError(t, err, line)
 	require.NoError(t, m.complete(t.Context(), c, topology), line)
-	m.Faults, err = judge.Nemesis{Kinds: m.nemesis, Interval: secondsOf(m.interval)}.Draw(&m.Config)
+	m.Faults, err = judge.Nemesis{Kinds: m.nemesis, Interval: durationOfSeconds(m.interval)}.Draw(&m.Config)
 	require.NoError(t, err)
 	return m.judgeOptions
 }

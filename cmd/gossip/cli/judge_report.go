@@ -24,10 +24,11 @@ type judgment interface {
 	Summary() string
 }
 
-// conclude prints the result of a run, or the error that ended it. It returns the error that decides the exit code.
-func (o *judgeOptions) conclude(ctx context.Context, c *cli, result *judge.Result, err error) error {
-	if err != nil {
-		return o.printJudgment(c, nil, err)
+// conclude prints the result of a run, or runErr if the run has ended with an error. It returns the error that decides
+// the exit code.
+func (o *judgeOptions) conclude(ctx context.Context, c *cli, result *judge.Result, runErr error) error {
+	if runErr != nil {
+		return o.printJudgment(c, nil, runErr)
 	}
 
 	var verdictErr error
@@ -42,14 +43,14 @@ func (o *judgeOptions) conclude(ctx context.Context, c *cli, result *judge.Resul
 		}
 	}
 
-	err = o.printJudgment(c, result, verdictErr)
+	err := o.printJudgment(c, result, verdictErr)
 	return o.showValue(ctx, c, result, err)
 }
 
-// printJudgment prints a result, which may be nil, in the format of -o. err says why the program has not passed.
-// printJudgment returns err, unless printing fails.
+// printJudgment prints a result, which may be nil, in the format of -o. err says why the program has not passed, and is
+// nil if it has. printJudgment returns err, unless printing fails.
 func (o *judgeOptions) printJudgment(c *cli, result judgment, err error) error {
-	hasNoVerdict := errors.Is(err, context.Canceled) || errors.Is(err, problem.Invalid)
+	hasNoVerdict := errors.Is(err, context.Canceled) || errors.Is(err, problem.Invalid) // Ctrl-C, or a usage error
 	if hasNoVerdict {
 		return err
 	}
@@ -91,11 +92,12 @@ type junitMessage struct {
 	Text    string `xml:",cdata"`
 }
 
-// printJUnit prints an invalid run as a failure, a broken protocol as an error, and an inconclusive run as skipped.
-func (o *judgeOptions) printJUnit(c *cli, result judgment, err error) error {
-	message, reportErr := newJUnitMessage(result, err)
-	if reportErr != nil {
-		return reportErr
+// printJUnit prints a result, which may be nil, as a JUnit report. runErr says why the program has not passed. An
+// invalid run is a failed test, an inconclusive run is a skipped test, and a broken protocol is an error.
+func (o *judgeOptions) printJUnit(c *cli, result judgment, runErr error) error {
+	message, err := newJUnitMessage(result, runErr)
+	if err != nil {
+		return err
 	}
 
 	suite := junitSuite{Name: "gossip judge", Tests: 1}
@@ -108,12 +110,12 @@ func (o *judgeOptions) printJUnit(c *cli, result judgment, err error) error {
 	test.Seconds = fmt.Sprintf("%.3f", time.Since(o.began).Seconds())
 
 	switch {
-	case err == nil:
+	case runErr == nil:
 		test.Output = &junitMessage{Text: message.Text}
-	case errors.Is(err, problem.Missed):
+	case errors.Is(runErr, problem.Missed): // the run is invalid
 		suite.Failures = 1
 		test.Failure = message
-	case errors.Is(err, problem.Inconclusive):
+	case errors.Is(runErr, problem.Inconclusive):
 		suite.Skipped = 1
 		test.Skipped = message
 	default:
@@ -143,15 +145,16 @@ func newJUnitMessage(result judgment, runErr error) (*junitMessage, error) {
 		message.Summary = judge.Summarize(nil, runErr)
 	}
 
-	if runErr != nil && !errors.Is(runErr, problem.Missed) {
+	isInvalidRun := errors.Is(runErr, problem.Missed) // the report of such a run already explains the error
+	if runErr != nil && !isInvalidRun {
 		text.WriteError(&report, runErr.Error(), problem.HintOf(runErr))
 	}
 	message.Text = report.String()
 	return message, nil
 }
 
-// showValue handles --trace and --ui, which show how one value spread. If that succeeds, it returns verdictErr,
-// wrapped so that closing the web UI with Ctrl-C does not change the exit code.
+// showValue handles --trace and --ui, which show how one value spread. Unless that fails, it returns verdictErr, the
+// outcome of the run. It wraps verdictErr so that closing the web UI with Ctrl-C does not change the exit code.
 func (o *judgeOptions) showValue(ctx context.Context, c *cli, result *judge.Result, verdictErr error) error {
 	if o.trace != "" || o.ui {
 		if err := o.showTrace(ctx, c, result); err != nil {
@@ -180,7 +183,7 @@ func (o *judgeOptions) showTrace(ctx context.Context, c *cli, result *judge.Resu
 	if !o.ui {
 		return nil
 	}
-	return o.page.open(ctx, c, web.Options{Judged: result}, url.Values{"show": {"replay"}})
+	return o.webUI.open(ctx, c, web.Options{Judged: result}, url.Values{"show": {"replay"}})
 }
 
 // nextStep returns the hint for an invalid run.

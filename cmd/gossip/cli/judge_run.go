@@ -31,9 +31,9 @@ func (o *judgeOptions) judge(ctx context.Context, c *cli) (*judge.Result, error)
 	return o.runProgram(ctx, c, cfg, o.logs)
 }
 
-// runProgram makes one run, and keeps its logs in the directory logs, unless that is empty. No process of the program
-// is left when it returns. Any goroutine may call it.
-func (o *judgeOptions) runProgram(ctx context.Context, c *cli, cfg judge.Config, logs string) (*judge.Result, error) {
+// runProgram makes one run, and keeps its logs in logDir, unless logDir is empty. No process of the program is left
+// when it returns. Any goroutine may call it.
+func (o *judgeOptions) runProgram(ctx context.Context, c *cli, cfg judge.Config, logDir string) (*judge.Result, error) {
 	var mu sync.Mutex
 	echo := func(line string) {
 		mu.Lock()
@@ -41,7 +41,7 @@ func (o *judgeOptions) runProgram(ctx context.Context, c *cli, cfg judge.Config,
 		fmt.Fprintln(c.err, text.Printable(line))
 	}
 
-	command := program.Command{Args: cfg.Program, LogDir: logs}
+	command := program.Command{Args: cfg.Program, LogDir: logDir}
 	if o.echo.stderr {
 		command.Echo = func(name, line string) {
 			withoutTabs := strings.ReplaceAll(line, "\t", "    ")
@@ -96,7 +96,8 @@ func (e echoed) observer(file io.Writer, echo func(line string)) (observe func(j
 }
 
 // explainShadowed adds a hint to the error of a program that was looked up in PATH, if the working directory has a
-// file of the same name. "node" is both Node.js and a likely name for a user's program.
+// file of the same name, which the user may have meant. For example, "node" is both Node.js and a likely name for a
+// user's program.
 func explainShadowed(err error, name string) error {
 	if err == nil || !isLocalFile(name) {
 		return err

@@ -90,7 +90,7 @@ func (o *judgeOptions) searchOptions(topology []string) (search.Options, error) 
 		s.Base.Timeout = search.DefaultTimeout
 	}
 
-	if o.Network.Table != nil {
+	if o.Network.Table != nil { // --latency gives each link its own value, as --latency world does
 		return s, problem.Usagef("--search does not take --latency %s", o.network.Text("latency")).
 			WithHint("give a delay such as 100ms, or omit --latency")
 	}
@@ -159,7 +159,7 @@ func (o *judgeOptions) concludeSearch(ctx context.Context, c *cli, result *searc
 // searchError returns the error for a search that has found a failure.
 func searchError(result *search.Result) error {
 	failure := result.Failure
-	if failure.Err != nil {
+	if failure.Err != nil { // the run has ended with an error instead of a verdict
 		return failure.Err
 	}
 

@@ -84,7 +84,7 @@ func TestMessagesInPiecesAreTheJSONOfTheWhole(t *testing.T) {
 	}
 	reply := playedMessages(t, wire.AppendJSON(nil, wire.MessagesReply{Node: 4, Messages: messages}))
 	for path := range 4 {
-		opts := getMessagesOptions{node: 4, path: path}
+		opts := getMessagesOptions{node: 4, pathRepeats: path}
 		var whole []messageResult
 		for _, m := range messages {
 			m.Paths = wire.SelectPaths(m.Paths, func(p []int) int { return len(p) }, opts.selection())

@@ -21,7 +21,7 @@ type listMembersResult struct {
 	wire.MembersReply
 	Incomplete bool `json:"incomplete,omitempty"` // only with --tag
 
-	filter tag.Filter
+	filter tag.Filter // the values of --tag, for the text that says that no member matches
 }
 
 func newListMembersCommand(c *cli) *cobra.Command {
@@ -88,12 +88,12 @@ func runListMembers(ctx context.Context, c *cli, args []string) error {
 // runListTagged lists the members that have the given tags. Tags are part of the shared state, so it prefers a node
 // that has fetched that state.
 func runListTagged(ctx context.Context, c *cli, args []string, tags tag.Filter) error {
-	node := ""
+	node := "" // an empty argument lets openNodeForState choose the node
 	if len(args) > 0 {
-		if _, err := c.parseNode(args[0]); err != nil {
+		node = args[0]
+		if _, err := c.parseNode(node); err != nil { // this also refuses an empty argument
 			return err
 		}
-		node = args[0]
 	}
 	id, network, err := c.openNodeForState(ctx, node)
 	if err != nil {
@@ -114,7 +114,7 @@ func runListTagged(ctx context.Context, c *cli, args []string, tags tag.Filter) 
 
 	result.Members = slices.DeleteFunc(result.Members, func(m wire.Member) bool { return !tags.Matches(m.Tags) })
 	result.filter = tags
-	defer c.noteIncomplete(id, result.Incomplete)
+	defer c.noteIncomplete(id, result.Incomplete) // the warning follows the result
 	return c.print(result, network.Record())
 }
 
@@ -138,7 +138,7 @@ func (c *cli) openNodeOrAll(args []string) (ids []int, network *cluster.Network,
 }
 
 func (r listMembersResult) WriteText(p text.Page) error {
-	if len(r.Members) == 0 {
+	if len(r.Members) == 0 { // --tag has removed all members from the list
 		p.Printf("%s knows no member that is tagged %s\n", p.FullName(r.Node), text.And(r.filter))
 		return nil
 	}

@@ -42,8 +42,10 @@ type nodeResult struct {
 	cluster.NodeInfo
 	Conduct  gossip.Conduct `json:"conduct,omitempty"` // the conduct under the active faults; absent if honest
 	UptimeMS int64          `json:"uptime_ms"`
-	Estimate any            `json:"estimate,omitempty"` // only if the protocol aggregates; null if the node has none
 
+	// Estimate and TestError each hold a *float64 if the protocol computes such a number. They have the type any so
+	// that JSON omits them for other protocols, but has null for a nil pointer.
+	Estimate  any `json:"estimate,omitempty"`   // only if the protocol aggregates; null if the node has none
 	TestError any `json:"test_error,omitempty"` // only if the protocol learns; null if the node does not respond
 
 	Metrics map[string]float64 `json:"metrics,omitempty"` // only with --metrics
@@ -159,7 +161,10 @@ func (r listNodesResult) WriteText(p text.Page) error {
 
 	r.writeRejected(p)
 	r.writeRefusals(p)
-	metricsErr := r.writeMetrics(p)
+	var metricsErr error
+	if r.metricsResult != nil {
+		metricsErr = r.writeMetrics(p)
+	}
 	return errors.Join(tableErr, opinionsErr, faultsErr, metricsErr)
 }
 
@@ -172,7 +177,7 @@ func (r listNodesResult) writeTable(p text.Page) error {
 		if hasNames {
 			row = append(row, cmp.Or(name, "-"))
 		}
-		if host != "" {
+		if host != "" { // either all nodes have a host, or none has
 			row = append(row, text.Printable(host))
 		}
 		t.Row(append(row, rest...)...)
@@ -283,10 +288,9 @@ func (r listNodesResult) writeRefusals(p text.Page) {
 	}
 
 	p.Printf("\n")
-	write := func(count int64, thing, whose string, nodes []int) {
+	write := func(count int64, noun, origin string, nodes []int) {
 		if count > 0 {
-			sentence := fmt.Sprintf("Refused by %s: %s %s", text.Nodes(nodes),
-				text.Count(int(count), thing), whose)
+			sentence := fmt.Sprintf("Refused by %s: %s %s", text.Nodes(nodes), text.Count(int(count), noun), origin)
 			p.Printf("%s\n", strings.Join(text.Wrap(sentence, text.Width), "\n"))
 		}
 	}
@@ -322,7 +326,7 @@ func shortDuration(d time.Duration) string {
 	case hours >= 24:
 		return fmt.Sprintf("%dd%dh", hours/24, hours%24)
 	case hours >= 1:
-		return strings.TrimSuffix(d.Truncate(time.Minute).String(), "0s")
+		return strings.TrimSuffix(d.Truncate(time.Minute).String(), "0s") // 1h5m0s becomes 1h5m
 	}
 	return d.Truncate(time.Second).String()
 }

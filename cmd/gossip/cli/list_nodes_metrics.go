@@ -11,11 +11,12 @@ import (
 type metricsResult struct {
 	Metrics map[string]float64 `json:"metrics"`
 
-	means sim.Result
-	nodes int // the number of honest nodes that have reported metrics
+	means sim.Result // the same values as Metrics, with their units and in the order of the table
+	nodes int        // the number of honest nodes that have reported metrics
 }
 
-// newMetricsResult computes the means of what the honest nodes measure, as a simulation does.
+// newMetricsResult computes the mean of each metric, as a simulation does. honest holds the metrics of each honest
+// node.
 func newMetricsResult(honest []map[string]float64) *metricsResult {
 	r := &metricsResult{Metrics: map[string]float64{}, nodes: len(honest)}
 	r.means.SetMeasurements(slices.Values(honest))
@@ -26,9 +27,6 @@ func newMetricsResult(honest []map[string]float64) *metricsResult {
 }
 
 func (r *metricsResult) writeMetrics(p text.Page) error {
-	if r == nil {
-		return nil
-	}
 	if len(r.Metrics) == 0 {
 		p.Printf("\nNo honest node reports metrics of its protocol or membership.\n")
 		return nil

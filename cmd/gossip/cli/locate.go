@@ -22,7 +22,7 @@ import (
 type locateOptions struct {
 	query   wire.LocateRequest
 	nodes   string // the nodes to ask, from --node; empty for all nodes
-	ownedBy string
+	ownedBy string // the node of --owned-by; empty without that flag
 	waits   bool
 	timeout time.Duration
 }
@@ -87,11 +87,12 @@ A KEY is UTF-8 text of 1 to 1,024 bytes. The network needs a membership with tok
 }
 
 func runLocate(ctx context.Context, c *cli, opts locateOptions) error {
-	keys := opts.query.Keys
+	checkedKeys := opts.query.Keys
 	if opts.ownedBy != "" {
-		keys = append(slices.Clone(keys), "key") // a placeholder, because the owned key counts toward the limit
+		// --owned-by adds a key below. It counts toward the limit on the number of keys, so check a placeholder for it.
+		checkedKeys = append(slices.Clone(checkedKeys), "key")
 	}
-	if err := wire.CheckRingKeys(keys); err != nil {
+	if err := wire.CheckRingKeys(checkedKeys); err != nil {
 		return problem.AsUsage(err)
 	}
 
@@ -122,8 +123,8 @@ func runLocate(ctx context.Context, c *cli, opts locateOptions) error {
 	return c.print(answers, network.Record())
 }
 
-// openRing opens the network, which must have a membership with tokens. It also returns the nodes that list names,
-// or nil for all nodes.
+// openRing opens the network, which must have a membership with tokens. It also returns the IDs of the nodes in list,
+// which is the value of --node, or nil for all nodes.
 func openRing(c *cli, list string) (network *cluster.Network, nodes []int, err error) {
 	if list != "" && list != "all" {
 		if nodes, err = c.parseNodeList(list); err != nil {
@@ -180,12 +181,14 @@ func awaitAgreement(ctx context.Context, c *cli, network *cluster.Network, ask o
 		return waitErr
 	}
 
-	if !c.wantsJSON() {
-		if hasChanged {
-			c.printf("\n")
-		} else if waitErr != nil {
-			return waitErr // the initial answers have been printed, and are still current
-		}
+	// If the wait has failed and no answer has changed, the text output already shows the current answers.
+	isAlreadyPrinted := !c.wantsJSON() && waitErr != nil && !hasChanged
+	if isAlreadyPrinted {
+		return waitErr
+	}
+
+	if !c.wantsJSON() && hasChanged {
+		c.printf("\n") // separate the last answers from the list of changes
 	}
 	if err := c.print(answers, network.Record()); err != nil {
 		return err

@@ -72,7 +72,7 @@ func runLogs(ctx context.Context, c *cli, opts logsOptions) error {
 	if err != nil {
 		return err
 	}
-	names, _ := c.nodeNames() // logs are also wanted if the state file is damaged
+	names, _ := c.nodeNames() // the logs are shown even if the state file is damaged, but then without names
 
 	for isFirstRead := true; ; isFirstRead = false {
 		lines, err := logs.Read()
@@ -82,7 +82,8 @@ func runLogs(ctx context.Context, c *cli, opts logsOptions) error {
 		if isFirstRead && opts.maxLines > 0 { // the limit does not apply to lines that are logged later
 			lines = lines[max(0, len(lines)-opts.maxLines):]
 		}
-		if err := printLog(c, names, opts.node == 0, lines); err != nil {
+		showsNode := opts.node == 0 // the lines come from all nodes
+		if err := printLog(c, names, showsNode, lines); err != nil {
 			return err
 		}
 

@@ -18,19 +18,19 @@ import (
 	"gossip/topology"
 )
 
-// With these defaults a message takes two hops, and either hub may fail. The linger is 80 ms and not 100 ms,
-// so that the slowest message stays below 300 ms as Maelstrom measures it. BenchmarkMaelstrom measures the
-// alternatives.
+// These are the defaults of the topology and of the parameter linger. In the topology hubs, a message takes two hops,
+// and either of the two hubs may fail. The linger is 80 ms and not 100 ms, so that the slowest message stays below
+// 300 ms as Maelstrom measures it. BenchmarkMaelstrom measures the alternatives.
 const (
 	maelstromTopology = topology.Hubs
 	maelstromLinger   = "80ms"
 )
 
-// givenTopology stands for the topology that Maelstrom sends.
+// givenTopology is the value of TOPOLOGY that selects the topology that Maelstrom sends.
 const givenTopology = "given"
 
 type maelstromOptions struct {
-	layout  topologyArgs
+	network topologyArgs
 	counter bool
 }
 
@@ -64,8 +64,8 @@ doc/reference/judge.md has the command line for Maelstrom.
 	fs := cmd.Flags()
 	fs.BoolVar(&o.counter, "counter", false,
 		"for the g-counter and pn-counter workloads: answer reads with 0 instead of [] before the first add")
-	o.layout.addTo(cmd, settings.Maelstrom)
-	o.layout.Seed.Given = true // each node generates the graph itself, so all must use the same seed
+	o.network.addTo(cmd, settings.Maelstrom)
+	o.network.Seed.Given = true // never draw a seed: each node generates the graph itself, so all must use the same one
 	registerCompletions(cmd, map[string]completer{"protocol": completeProtocols, "param": completeParams})
 	return cmd
 }
@@ -81,11 +81,11 @@ func runMaelstrom(ctx context.Context, c *cli, o maelstromOptions, args []string
 		args = []string{maelstromTopology}
 	}
 	if args[0] == givenTopology {
-		if len(args) > 1 || slices.ContainsFunc(o.layout.Names(), o.shapesGraph) {
-			return problem.Usagef("topology %s takes no parameters", givenTopology).
-				WithHint("choose the topology with Maelstrom's own --topology flag")
-		}
-	} else if err := o.useOwnTopology(c, &cfg, args); err != nil {
+		err = o.checkGivenTopology(args)
+	} else {
+		err = o.useOwnTopology(c, &cfg, args)
+	}
+	if err != nil {
 		return err
 	}
 
@@ -96,18 +96,28 @@ func runMaelstrom(ctx context.Context, c *cli, o maelstromOptions, args []string
 	return maelstrom.Run(ctx, cfg, c.in, c.out)
 }
 
+// checkGivenTopology refuses the arguments and flags that describe a graph, since Maelstrom chooses the graph.
+func (o *maelstromOptions) checkGivenTopology(args []string) error {
+	if len(args) > 1 || slices.ContainsFunc(o.network.Names(), o.shapesGraph) {
+		return problem.Usagef("topology %s takes no parameters", givenTopology).
+			WithHint("choose the topology with Maelstrom's own --topology flag")
+	}
+	return nil
+}
+
 // useOwnTopology makes the node take its peers from the graph that args describe, instead of from Maelstrom.
 func (o *maelstromOptions) useOwnTopology(c *cli, cfg *maelstrom.Config, args []string) error {
 	if _, err := topology.Lookup(args[0]); err != nil {
 		hint := problem.HintOf(err) + "\nto use the topology that Maelstrom sends, choose given"
 		return problem.Usagef("%v", err).WithHint(hint)
 	}
-	spec, err := o.layout.spec(args)
+	spec, err := o.network.spec(args)
 	if err != nil {
 		return err
 	}
 
-	// Peers generates the graph, because only Maelstrom knows the number of nodes. Dialer then uses the same graph.
+	// The graph is generated only when Peers is called, because the number of nodes is unknown until Maelstrom sends
+	// it. Dialer is called later, and uses the same graph.
 	var graph *topology.Graph
 	cfg.Peers = func(id, n int) (_ []int, err error) {
 		if graph, err = maelstromGraph(c, spec, n); err != nil {
@@ -120,15 +130,15 @@ func (o *maelstromOptions) useOwnTopology(c *cli, cfg *maelstrom.Config, args []
 }
 
 func (o *maelstromOptions) parseProtocol() (*gossip.Protocol, error) {
-	if info, _ := catalog.LookupProtocol(o.layout.Text("protocol")); !info.SpreadsMessages() {
+	if info, _ := catalog.LookupProtocol(o.network.Text("protocol")); !info.SpreadsMessages() {
 		return nil, problem.Usagef("protocol %s %s and spreads no messages", info.Name, info.Task.Work).
 			WithHint("choose another protocol, or omit --protocol")
 	}
 
-	if !o.layout.Params.Has("linger") {
-		o.layout.Params = append(o.layout.Params, param.Setting{Name: "linger", Value: maelstromLinger})
+	if !o.network.Params.Has("linger") {
+		o.network.Params = append(o.network.Params, param.Setting{Name: "linger", Value: maelstromLinger})
 	}
-	return o.layout.Protocol()
+	return o.network.Protocol()
 }
 
 // maelstromGraph returns the graph for a test with n nodes.
@@ -139,7 +149,7 @@ func maelstromGraph(c *cli, spec topology.Spec, n int) (*topology.Graph, error) 
 		return nil, problem.AsUsage(err)
 	}
 
-	if graph.Len() != n {
+	if graph.Len() != n { // only a graph from a file can have another size
 		return nil, problem.Usagef("the topology file has %s, but the test has %d",
 			text.Amount(graph.Len(), "node"), n).WithHint("change Maelstrom's --node-count")
 	}
@@ -149,6 +159,6 @@ func maelstromGraph(c *cli, spec topology.Spec, n int) (*topology.Graph, error) 
 
 // shapesGraph reports whether a setting is a parameter of a topology, or says how its file is read.
 func (o *maelstromOptions) shapesGraph(name string) bool {
-	section := o.layout.Flag(name).Section
+	section := o.network.Flag(name).Section
 	return section == settings.TopologySection || section == settings.FileSection
 }

@@ -21,7 +21,7 @@ import (
 // nodes are processes of the same program, so the caller should do nothing else. A protocol with the name of a built-in
 // protocol replaces it. If the declaration of a protocol is invalid, Main reports the error and exits with code 1.
 func Main(protocols ...protocol.Protocol) {
-	if len(os.Args) > 1 && os.Args[1] == nomad.HelperArgument {
+	if len(os.Args) > 1 && os.Args[1] == nomad.HelperArgument { // a command has started this process to talk to Nomad
 		os.Exit(nomad.RunHelper(os.Args[2:]))
 	}
 
@@ -70,7 +70,7 @@ func runCommandLine(ctx context.Context, args []string, s streams) int {
 	if err == nil {
 		return exitDone
 	}
-	if s.process.IsDueToClosedPipe(err) {
+	if s.process.IsDueToClosedPipe(err) { // such an error needs no message
 		return exitFailed
 	}
 	return c.reportError(ctx, cmd, err)
@@ -87,7 +87,8 @@ func rewriteForParser(root *cobra.Command, args []string) []string {
 func (c *cli) reportError(ctx context.Context, cmd *cobra.Command, err error) int {
 	report := diagnose(err)
 	report.Hint = c.nameNetwork(report.Hint)
-	if ctx.Err() != nil && !errors.As(err, new(settledError)) {
+	isInterrupted := ctx.Err() != nil && !errors.As(err, new(settledError))
+	if isInterrupted {
 		report.Code = exitInterrupted
 	}
 	if report.Code == exitUsage && report.Hint == "" {

@@ -21,10 +21,10 @@ func addProtocols(protocols []protocol.Protocol) (replaced []string, _ error) {
 		}
 
 		existing, err := catalog.LookupProtocol(p.Name)
-		if existing.IsAdded {
+		if existing.IsAdded { // an earlier round of this loop has added it
 			return nil, fmt.Errorf("protocol %s is passed to cli.Main twice; give each one its own Name", p.Name)
 		}
-		if err == nil {
+		if err == nil { // a built-in protocol has this name
 			replaced = append(replaced, p.Name)
 		}
 		catalog.Add(row)
@@ -32,7 +32,8 @@ func addProtocols(protocols []protocol.Protocol) (replaced []string, _ error) {
 	return replaced, nil
 }
 
-// warnOfPanic warns if a panic in a user's protocol has ended a node of the network that the command has opened.
+// warnOfPanic warns if a node has ended because a user's protocol has panicked. It does nothing unless the command has
+// opened the network.
 func (c *cli) warnOfPanic() {
 	if !c.hasOpened.Load() || !catalog.HasAdded() {
 		return
@@ -43,7 +44,7 @@ func (c *cli) warnOfPanic() {
 	}
 
 	if err := network.ProtocolPanic(); err != nil {
-		place, _, _ := strings.Cut(problem.HintOf(err), "\n")
+		place, _, _ := strings.Cut(problem.HintOf(err), "\n") // the hint begins with the place of the panic
 		c.noteUnlessJSON("warning: %s\n  %s", text.Printable(err.Error()), text.Printable(place))
 	}
 }

@@ -65,7 +65,8 @@ func manPage(name string, cmd *cobra.Command) string {
 		text += "\n" + cmd.UsageString()
 	}
 
-	// A heading is in capitals, or it is a few words and a colon.
+	// A heading is in capitals, or it is a few words and a colon. In roff, .SH begins a section, and .nf keeps the line
+	// breaks of the text that follows.
 	heading := regexp.MustCompile(`(?m)^([A-Z][A-Z ]+|[A-Z]\w*( \w+){0,2}:)$`)
 	text = heading.ReplaceAllStringFunc(roff(text), func(line string) string {
 		return ".SH " + strings.ToUpper(strings.TrimSuffix(line, ":")) + "\n.nf"
@@ -82,8 +83,8 @@ gossip(1), gossip\-exit\-codes(1)
 `, roff(strings.ToUpper(name)), version.Number, roffFallbacks(text), roff(name), roff(cmd.Short), text)
 }
 
-// roffFallbacks returns the requests that define ASCII replacements for the special characters in escaped text. Some
-// output devices of groff lack these characters.
+// roffFallbacks returns roff requests (commands) that define an ASCII replacement for each special character in a text
+// that the function roff has escaped. Some output devices of groff lack these characters.
 func roffFallbacks(escaped string) (requests string) {
 	fallbacks := []struct{ char, ascii string }{{"ő", "o"}, {"á", "a"}, {"ã", "a"}, {"é", "e"}, {"…", "..."}}
 	for _, f := range fallbacks {
@@ -94,8 +95,11 @@ func roffFallbacks(escaped string) (requests string) {
 	return requests
 }
 
-// roff escapes text for a man page. It escapes backslashes, hyphens, a leading period or apostrophe, which would make
-// its line a request, and all characters outside ASCII, which groff would read as Latin-1.
+// roff escapes text for a man page. It escapes:
+//
+//   - backslashes and hyphens
+//   - all characters outside ASCII, which groff would read as Latin-1
+//   - a period or an apostrophe at the start of a line, which would make the line a request
 func roff(text string) string {
 	text = strings.NewReplacer(`\`, `\e`, `-`, `\-`).Replace(text)
 	text = regexp.MustCompile(`[[:^ascii:]]`).ReplaceAllStringFunc(text, func(char string) string {

@@ -54,13 +54,13 @@ func TestTextOfMessages(t *testing.T) {
 func TestTextOfNoMessages(t *testing.T) {
 	t.Parallel()
 	assert.Equal(t, "Fetched unread messages from Gossip-Node-3; showing shortest & longest path(s):\n",
-		textOfMessages(t, getMessagesOptions{node: 3, which: wire.Unread, path: 3}))
+		textOfMessages(t, getMessagesOptions{node: 3, which: wire.Unread, pathRepeats: 3}))
 }
 
 func TestSelectionOfP(t *testing.T) {
 	t.Parallel()
 	for p, want := range []string{wire.All, wire.Shortest, wire.Longest, wire.ShortestAndLongest} {
-		assert.Equal(t, want, getMessagesOptions{path: p}.selection())
+		assert.Equal(t, want, getMessagesOptions{pathRepeats: p}.selection())
 	}
 }
 

@@ -61,7 +61,7 @@ func runMetrics(ctx context.Context, c *cli, addr string, hasOutputFlag bool) er
 	if err != nil {
 		return err
 	}
-	if hasOutputFlag {
+	if hasOutputFlag { // -o text
 		return exporter.Write(ctx, c.out, dir, c.network)
 	}
 

@@ -35,7 +35,8 @@ func withNodeNames[T any](c *cli, parse func(nodename.Table) (T, error)) (result
 	}
 
 	result, err = parse(names)
-	if err != nil && networkIsMissing && problem.HintOf(err) == text.NodesHint {
+	failedToFindNode := err != nil && problem.HintOf(err) == text.NodesHint // errors about a node have this hint
+	if failedToFindNode && networkIsMissing {
 		err = problem.WithHint(err, fmt.Sprintf("names from a graph file need a running network, and there is "+
 			"none named %q\n%s", c.network, text.NodesHint))
 	}

@@ -41,39 +41,42 @@ func (s *streams) printJSON(v any) error {
 
 // print prints a result as JSON or text. For a result about a network, pass the network's record as the optional
 // argument; see page.
-func (c *cli) print(result interface{ WriteText(text.Page) error }, of ...record.Network) error {
+func (c *cli) print(result interface{ WriteText(text.Page) error }, optionalRecord ...record.Network) error {
 	if c.wantsJSON() {
 		return c.printJSON(result)
 	}
-	return result.WriteText(c.page(of...))
+	return result.WriteText(c.page(optionalRecord...))
 }
 
 // page returns the writer for a result as text. It uses colors if the terminal shows them. With the optional record of
 // a network, nodes have the names from its graph file, and the same colors as in its drawings.
-func (c *cli) page(of ...record.Network) text.Page {
+func (c *cli) page(optionalRecord ...record.Network) text.Page {
 	p := text.Page{Writer: c.out}
 	if c.flags != nil {
 		p.Typed = settings.TypedValues(c.flags)
 	}
-	for _, rec := range of {
+	if len(optionalRecord) > 0 {
+		rec := optionalRecord[0]
 		p.Label = rec.File.Label
 	}
 
 	usesColor := !c.noColor && c.outTerminal && c.getenv("NO_COLOR") == "" && c.getenv("TERM") != "dumb"
 	if usesColor {
-		p.Painter = func(node int, label string) string { return render.ANSI(colorGroup(node, of...), label) }
+		p.Painter = func(node int, label string) string {
+			return render.ANSI(colorGroup(node, optionalRecord...), label)
+		}
 	}
 	return p
 }
 
-// colorGroup returns the group whose color a node has, in drawings and on the terminal. The record of the node's
-// network is optional.
-func colorGroup(id int, of ...record.Network) int {
-	group := record.NoGroup
-	for _, rec := range of {
-		group = rec.Group(id)
+// colorGroup returns the group whose color a node has, in drawings and on the terminal. That is the node's partition if
+// the record of its network has one, and otherwise a group that depends on the ID.
+func colorGroup(id int, optionalRecord ...record.Network) int {
+	partition := record.NoGroup
+	if len(optionalRecord) > 0 {
+		partition = optionalRecord[0].Group(id)
 	}
-	return render.NodeGroup(id, group)
+	return render.NodeGroup(id, partition)
 }
 
 // noteUnlessJSON prints a note, except with -o json. Use it for facts that the JSON result has in a field.
@@ -101,13 +104,11 @@ func (c *cli) noteSplit(parts [][]int, split bool) {
 	}
 }
 
-// noteMessagesLost warns if messages or keys were lost with the process of a node.
-func (c *cli) noteMessagesLost(node int, lost bool) {
-	if lost {
-		c.note("warning: %s%d could not hand over its messages or shared state to a peer; "+
-			"anything that was stored only there is lost",
-			text.NodePrefix, node)
-	}
+// noteMessagesLost warns that messages or keys were lost with the process of a node.
+func (c *cli) noteMessagesLost(node int) {
+	c.note("warning: %s%d could not hand over its messages or shared state to a peer; "+
+		"anything that was stored only there is lost",
+		text.NodePrefix, node)
 }
 
 // noteDamage warns that the journal of a node was damaged, unless the description of the damage is empty.
@@ -165,16 +166,18 @@ func (c *cli) runProgress() experiment.Progress {
 	}
 }
 
-// runsText formats the arguments of an experiment.Progress, as in "45%, 4 of 10 runs".
+// runsText formats the arguments of an experiment.Progress, as in "45%, 4 of 10 runs". running is the sum of the
+// completed fractions of the unfinished runs.
 func runsText(done, total int, running float64) string {
-	percent := int(100 * (float64(done) + running) / float64(max(total, 1)))
+	completed := float64(done) + running
+	percent := int(100 * completed / float64(max(total, 1)))
 	return fmt.Sprintf("%d%%, %s of %s", percent, text.Thousands(done), text.Count(total, "run"))
 }
 
 // eraseProgress clears the line of the terminal that shows progress.
 func (c *cli) eraseProgress() {
 	if c.errTerminal {
-		fmt.Fprint(c.err, "\r\x1b[K")
+		fmt.Fprint(c.err, "\r\x1b[K") // go to the start of the line, and erase to its end
 	}
 }
 

@@ -28,7 +28,7 @@ func readPairs(in io.Reader, use func(line int, w crdt.Write) error) error {
 		case errors.Is(err, io.EOF):
 			return nil
 		case errors.Is(err, textfile.ErrLineTooLong):
-			return problem.Usagef("line %d is too long: it has more than %d KiB", lines.Number(), maxPairLine>>10).
+			return problem.Usagef("line %d is too long: it has more than %d KiB", lines.Number(), maxPairLine/1024).
 				WithHint(pairHint)
 		case err != nil:
 			return problem.Usagef("read standard input: %v", cmp.Or(errors.Unwrap(err), err)).
@@ -54,10 +54,11 @@ func countPairs(ctx context.Context, in io.Reader) (total int, _ error) {
 	return total, err
 }
 
-func parsePair(number int, line string) (crdt.Write, error) {
+// parsePair parses an input line of "set -", which has a key and a value.
+func parsePair(lineNumber int, line string) (crdt.Write, error) {
 	gap := strings.IndexAny(line, " \t")
 	if gap < 0 { // as in color=green, which would be a key without a value
-		err := problem.Usagef("line %d has no space after its key", number).WithHint(pairHint)
+		err := problem.Usagef("line %d has no space after its key", lineNumber).WithHint(pairHint)
 		if strings.Contains(line, text.NoBreak) {
 			err.Text += ", only a no-break space (U+00A0)"
 		}
@@ -66,7 +67,7 @@ func parsePair(number int, line string) (crdt.Write, error) {
 
 	w := crdt.Write{Op: crdt.Set, Key: line[:gap], Value: line[gap+1:]}
 	if err := w.Check(); err != nil {
-		return w, problem.Usagef("line %d: %v", number, err).WithHint(pairHint)
+		return w, problem.Usagef("line %d: %v", lineNumber, err).WithHint(pairHint)
 	}
 	return w, nil
 }

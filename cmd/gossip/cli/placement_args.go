@@ -60,8 +60,8 @@ func (p *placementArgs) addFlags(cmd *cobra.Command) {
 	fs.BoolVar(&p.printJob, "print-job", false,
 		"with --on nomad, print the Nomad job as JSON instead of starting the network")
 
-	for _, local := range []string{"host", "open"} {
-		markExclusive(cmd, "slices", "on", local)
+	for _, localFlag := range []string{"host", "open"} { // these apply only to a network on this machine
+		markExclusive(cmd, "slices", "on", localFlag)
 	}
 	registerCompletions(cmd, map[string]completer{"on": completeWords("nomad"), "key-file": completeFiles()})
 }
@@ -70,7 +70,8 @@ func (p *placementArgs) addFlags(cmd *cobra.Command) {
 func (p *placementArgs) addSlices(list string) error {
 	for addr := range strings.SplitSeq(list, ",") {
 		addr = strings.TrimSpace(addr)
-		if !strings.Contains(addr, ":") || net.ParseIP(addr) != nil {
+		lacksPort := !strings.Contains(addr, ":") || net.ParseIP(addr) != nil // a bare IPv6 address has colons too
+		if lacksPort {
 			addr = net.JoinHostPort(addr, slicePort)
 		}
 		if host, _, _ := net.SplitHostPort(addr); host == "" || node.CheckAddr(addr) != nil {
@@ -84,7 +85,8 @@ func (p *placementArgs) addSlices(list string) error {
 	return nil
 }
 
-// parse checks that the flags fit together, and returns the placement that they describe.
+// parse checks that the flags fit together, and returns the placement that they describe. The zero Placement means this
+// machine.
 func (p *placementArgs) parse(c *cli, given func(flag string) bool) (cluster.Placement, error) {
 	none := cluster.Placement{}
 	for _, name := range []string{"hosts", "node-pool", "program", "host-memory", "print-job"} {

@@ -136,10 +136,13 @@ func runPlot(ctx context.Context, c *cli, opts plotOptions, file graphFile) erro
 // spreadOptions returns the options for a drawing that shows how a message spread.
 func spreadOptions(t observe.Traced, names nodename.Table) render.Options {
 	o := render.Options{Deliveries: make(map[int]render.Delivery), LastHop: t.LDH}
-	var lastDelivery observe.Moment
 	for _, d := range t.Deliveries {
 		o.Deliveries[d.Node] = render.Delivery{From: d.From, Hop: d.Hop}
-		lastDelivery = d.Moment
+	}
+
+	var lastDelivery observe.Moment
+	if len(t.Deliveries) > 0 { // they are ordered by time
+		lastDelivery = t.Deliveries[len(t.Deliveries)-1].Moment
 	}
 
 	excerpt := text.Printable(text.Excerpt(t.Text, 200))

@@ -21,8 +21,8 @@ func registerProtocolCompletions(cmd *cobra.Command) {
 	})
 }
 
-// noteAdaptations prints a note for each parameter whose given or default value was changed, and for the values that
-// the real system would refuse.
+// noteAdaptations prints a note for each parameter that was adapted, so that it differs from its given or default
+// value. It also notes the values that the real system, which the protocol models, would refuse.
 func (c *cli) noteAdaptations(protocol *gossip.Protocol) {
 	for _, a := range protocol.Adaptations() {
 		c.noteEach(a.String())
@@ -106,7 +106,7 @@ func chosenNames(cmd *cobra.Command, flagName string) []string {
 
 	list := flag.Value.String()
 	if presetFlag := cmd.Flag("preset"); presetFlag != nil && !flag.Changed {
-		preset, _ := scenario.LookupPreset(presetFlag.Value.String()) // without a preset, the result sets no flags
+		preset, _ := scenario.LookupPreset(presetFlag.Value.String()) // the zero Preset if the name is empty or unknown
 		list = cmp.Or(preset.Flag(flagName), list)
 	}
 	return strings.Split(list, ",")

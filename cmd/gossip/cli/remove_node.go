@@ -143,7 +143,7 @@ func (c *cli) noteRemoval(report cluster.Removals) {
 	}
 
 	for _, id := range report.WithLostMessages {
-		c.noteMessagesLost(id, true)
+		c.noteMessagesLost(id)
 	}
 	c.noteSplit(report.Components, report.Split)
 }

@@ -32,10 +32,10 @@ const createTraceHint = "create a trace with gossip simulate --trace FILE or gos
 type replayOptions struct {
 	file        string
 	plain       bool
-	page        pageFlags
-	from, until string // the values of --from and --until; empty for the start and the end of the trace
-	nodes       []string
-	message     int
+	webUI       webUIFlags
+	from, until string   // the values of --from and --until; empty for the start and the end of the trace
+	nodes       []string // the values of --node, each a list of nodes
+	message     int      // the number of the message that the summary reports on, from 1
 }
 
 func newReplayCommand(c *cli) *cobra.Command {
@@ -82,7 +82,7 @@ A trace that was modified or truncated is reported as an error.
 		"print only events at these `nodes` or on their links, like 3,7 or Berlin")
 	fs.Var(flags.Int(&opts.message, 1, 1, settings.MaxMessages), "message",
 		"`number` of the message whose coverage the summary reports")
-	opts.page.addTo(fs)
+	opts.webUI.addTo(fs)
 	registerCompletions(cmd, map[string]completer{"node": completeTracedNodes})
 	return cmd
 }
@@ -96,6 +96,7 @@ func runReplay(ctx context.Context, c *cli, opts *replayOptions) error {
 	}
 	defer file.Close()
 
+	// On an interrupt, end a read that is waiting for more input.
 	stop := context.AfterFunc(ctx, func() {
 		file.SetReadDeadline(time.Now()) //nolint:errcheck // only pipes have deadlines, and only they block
 	})
@@ -135,13 +136,13 @@ func showTrace(ctx context.Context, c *cli, file *os.File, opts *replayOptions) 
 			WithHint("give a trace file written by gossip simulate --trace or gossip judge --trace")
 	}
 
-	if info.Mode().IsRegular() { // a pipe can be read only once
+	if info.Mode().IsRegular() { // the check and the web UI need a file that can be read again, unlike a pipe
 		header, err := checkTrace(ctx, file)
 		if err != nil {
 			return err
 		}
 		if opts.wantsWebUI(c) && suitsWebUI(header) {
-			return opts.page.open(ctx, c, web.Options{Trace: opts.file}, url.Values{"show": {"replay"}})
+			return opts.webUI.open(ctx, c, web.Options{Trace: opts.file}, url.Values{"show": {"replay"}})
 		}
 	}
 	return replayPlain(ctx, c, file, opts)
@@ -154,11 +155,12 @@ func (o *replayOptions) wantsWebUI(c *cli) bool {
 	if o.plain || hasFilter || o.message != 1 {
 		return false
 	}
-	return o.page.given() || (c.outTerminal && !c.wantsJSON())
+	return o.webUI.given() || (c.outTerminal && !c.wantsJSON())
 }
 
-// suitsWebUI reports whether a trace has messages, or a membership whose failure detection the web UI can show.
-// The view of failure detection shows nothing of an aggregation, so the protocol must be one that spreads messages.
+// suitsWebUI reports whether the web UI has something to show for a trace: either messages, or the failure detection of
+// a membership. The view of failure detection would show nothing of an aggregation, so a trace without messages suits
+// only if its protocol is one that could spread them.
 func suitsWebUI(h trace.Header) bool {
 	if h.Messages > 0 {
 		return true
@@ -167,7 +169,8 @@ func suitsWebUI(h trace.Header) bool {
 	return h.Membership != "" && err == nil && protocol.SpreadsMessages()
 }
 
-// checkTrace reads a whole trace, and fails if it was modified or truncated. Otherwise it rewinds the file.
+// checkTrace reads a whole trace, and fails if it was modified or truncated. If the trace is intact, checkTrace rewinds
+// the file and returns the header.
 func checkTrace(ctx context.Context, file io.ReadSeeker) (trace.Header, error) {
 	reader, err := trace.NewReader(file)
 	if err != nil {
@@ -230,7 +233,7 @@ func (o *replayOptions) window(h *trace.Header) (w replayWindow, err error) {
 	if w.nodes, err = o.nodeIDs(h); err != nil {
 		return w, err
 	}
-	if o.message > max(h.Messages, 1) {
+	if o.message > max(h.Messages, 1) { // the default, 1, is valid even for a run without messages
 		return w, problem.Usagef("--message %d: the run had %s", o.message,
 			text.Amount(h.Messages, "message"))
 	}
@@ -256,7 +259,7 @@ func parseTraceTime(h *trace.Header, text string) (time.Duration, error) {
 	return d, nil
 }
 
-// replayPlain prints records as lines, and then a summary.
+// replayPlain prints the records of a trace as lines, and then a summary.
 func replayPlain(ctx context.Context, c *cli, in io.Reader, opts *replayOptions) error {
 	reader, err := trace.NewReader(in)
 	if err != nil {

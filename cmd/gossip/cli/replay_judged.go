@@ -61,14 +61,16 @@ func (j *judgedText) record(r *trace.ParsedRecord) string {
 }
 
 // name returns what the program calls a node, in the color of that node.
-func (j *judgedText) name(id int) string { return j.page.Paint(id, j.nodeList([]int{id})) }
+func (j *judgedText) name(id int) string { return j.page.Paint(id, j.plainName(id)) }
+
+// plainName is like name, but without color.
+func (j *judgedText) plainName(id int) string { return j.nodeList([]int{id}) }
 
 // fullName is like name, but adds the name that the node has in the graph file if it differs.
 func (j *judgedText) fullName(id gossip.NodeID) string {
 	name := j.name(int(id))
-	inProgram := j.nodeList([]int{int(id)})
 	inFile := j.header.Label(int(id))
-	if inFile != "" && inFile != inProgram {
+	if inFile != "" && inFile != j.plainName(int(id)) {
 		return name + " (" + inFile + ")"
 	}
 	return name
@@ -76,28 +78,38 @@ func (j *judgedText) fullName(id gossip.NodeID) string {
 
 // delivery describes a record in which a node gets the value.
 func (j *judgedText) delivery(r *trace.ParsedRecord) string {
-	gets := fmt.Sprintf("%s gets %s", j.fullName(r.Node), j.value)
+	receipt := fmt.Sprintf("%s gets %s", j.fullName(r.Node), j.value)
 	switch {
 	case r.SenderUnknown:
-		gets += fmt.Sprintf(" between %s and %s, sender unknown", traceTime(j.header, r.After, 0),
-			traceTime(j.header, r.At, 0))
-		if r.Service != "" {
-			gets += "; a reply of " + text.Printable(r.Service) + " named it"
-		}
-		return gets
+		return receipt + " " + j.unknownSource(r)
 	case r.Peer == 0:
-		return gets + " from the client"
+		return receipt + " from the client"
 	}
-
-	gets += fmt.Sprintf(" from %s with packet %d", j.fullName(r.Peer), r.PacketID)
-	if r.Hop == 0 {
-		return gets + ", hop count unknown"
-	}
-	byName := func(node int, _ string) string { return j.name(node) }
-	return fmt.Sprintf("%s, hop %d%s", gets, r.Hop, pathNote(r.Path, byName))
+	return receipt + " " + j.packetSource(r)
 }
 
-// judgedNote is an event that the trace of a judged run has in its header instead of a record: the beginning
+// unknownSource says what is known about a delivery whose sender is unknown: the interval in which it happened, and
+// any service whose reply named the value.
+func (j *judgedText) unknownSource(r *trace.ParsedRecord) string {
+	earliest, latest := traceTime(j.header, r.After, noRound), traceTime(j.header, r.At, noRound)
+	source := fmt.Sprintf("between %s and %s, sender unknown", earliest, latest)
+	if r.Service != "" {
+		source += "; a reply of " + text.Printable(r.Service) + " named it"
+	}
+	return source
+}
+
+// packetSource says which packet has caused a delivery, and which path the value has taken.
+func (j *judgedText) packetSource(r *trace.ParsedRecord) string {
+	source := fmt.Sprintf("from %s with packet %d", j.fullName(r.Peer), r.PacketID)
+	if r.Hop == 0 {
+		return source + ", hop count unknown"
+	}
+	byName := func(node int, _ string) string { return j.name(node) }
+	return fmt.Sprintf("%s, hop %d%s", source, r.Hop, pathNote(r.Path, byName))
+}
+
+// judgedNote is an event that has no record in the trace, because a judged run stores it in the header: the beginning
 // or the end of a fault, or the result of the final reads.
 type judgedNote struct {
 	at    time.Duration
@@ -161,7 +173,7 @@ func (j *judgedText) summary(t *replayTally, end *trace.Footer) *text.Table {
 	}
 
 	if end == nil {
-		table.Row("ended", "stopped by --until, "+traceTime(h, t.at, 0))
+		table.Row("ended", "stopped by --until, "+traceTime(h, t.at, noRound))
 		table.Row(j.value, t.coverage(h))
 	}
 	j.addMissing(&table)
@@ -210,11 +222,11 @@ func (j *judgedText) nodeList(nodes []int) string {
 	return text.Printable(j.header.Judged.Names.List(nodes...))
 }
 
-// programName matches the usual names of the nodes of a program.
+// programName matches the default names of the nodes of a program: n0, n1 and so on.
 var programName = lazyre.New(`^n(0|[1-9]\d*)$`)
 
-// replaceProgramNames replaces n0, n1 and so on in a list of nodes by their IDs. They take precedence over
-// equal names in a graph file, which stay available as name:n0.
+// replaceProgramNames takes a list of nodes, and replaces each name that the program uses, such as n0, by the ID of its
+// node. If a graph file has a node of the same name, the program's name wins; name:n0 still selects the file's node.
 func replaceProgramNames(list string, h *trace.Header) (string, error) {
 	programNames := h.Judged.Names.Table(h.NumNodes).Names
 	items := strings.Split(list, ",")
@@ -223,10 +235,11 @@ func replaceProgramNames(list string, h *trace.Header) (string, error) {
 		for k, word := range ends {
 			word = strings.TrimSpace(word)
 			if index := slices.Index(programNames, word); index >= 0 {
-				ends[k] = strconv.Itoa(index + 1)
+				ends[k] = strconv.Itoa(index + 1) // IDs count from 1
 				continue
 			}
 
+			// Refuse a word that looks like a name of the program, but names no node. The caller parses other words.
 			isInGraphFile := slices.Contains(h.Names, word)
 			if programName().MatchString(word) && !isInGraphFile {
 				first, last := programNames[0], programNames[len(programNames)-1]

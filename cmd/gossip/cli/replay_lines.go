@@ -19,12 +19,13 @@ type replayWindow struct {
 	nodes       []gossip.NodeID // nil for all nodes
 }
 
-// includes reports whether a record is printed. It ignores until, because the caller stops reading there.
+// includes reports whether a record is printed. It does not check w.until, because the caller stops reading at that
+// time.
 func (w *replayWindow) includes(r *trace.ParsedRecord) bool {
 	if r.At < w.from {
 		return false
 	}
-	atPeer := r.Peer != 0 && slices.Contains(w.nodes, r.Peer)
+	atPeer := r.Peer != 0 && slices.Contains(w.nodes, r.Peer) // Peer is 0 if the record concerns only one node
 	return w.nodes == nil || slices.Contains(w.nodes, r.Node) || atPeer
 }
 
@@ -69,7 +70,7 @@ func (l *replayLines) printRecords(ctx context.Context, reader *trace.Reader, w 
 }
 
 // printHeader prints the first line of the trace unchanged, so that the hash of the trace still matches. If the line
-// has characters that could control a terminal, it prints the header encoded anew.
+// has characters that could control a terminal, it encodes the header again instead, which escapes them.
 func (l *replayLines) printHeader(line []byte) error {
 	if content := strings.TrimSuffix(string(line), "\n"); text.Printable(content) != content {
 		return l.printJSON(l.header)
@@ -94,7 +95,8 @@ func (l *replayLines) print(r *trace.ParsedRecord) error {
 	return nil
 }
 
-// printNotes prints the pending notes of a judged run up to the time until, except those outside the window.
+// printNotes prints the notes of a judged run (see judgedNote) that are due by the time until, and removes them from
+// the queue. It drops the notes that are outside the window.
 func (l *replayLines) printNotes(until time.Duration, w *replayWindow) {
 	if l.judged == nil || l.wantsJSON() {
 		return
@@ -107,7 +109,7 @@ func (l *replayLines) printNotes(until time.Duration, w *replayWindow) {
 
 		hasSelectedNode := w.nodes == nil || slices.ContainsFunc(note.nodes, isSelected)
 		if note.at >= w.from && hasSelectedNode {
-			l.printEvent(note.at, 0, note.text)
+			l.printEvent(note.at, noRound, note.text)
 		}
 	}
 }

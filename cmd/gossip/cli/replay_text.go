@@ -18,14 +18,14 @@ type replayTally struct {
 	counts   map[trace.RecordKind]int
 	at       time.Duration // the time of the last record
 	round    int64         // the round of the last record
-	accepted int           // the number of messages that were accepted
+	accepted int           // the number of messages that were accepted, which is the highest message number so far
 
 	unknownSenders int // the number of deliveries whose sender is unknown, in a judged run
 
 	message int                    // the number of the tracked message
 	holders map[gossip.NodeID]bool // the live nodes that have the tracked message
 	crashed map[gossip.NodeID]bool // the nodes that are down
-	changed map[gossip.NodeID]bool // whether a holder has a changed text of the message
+	changed map[gossip.NodeID]bool // true for a holder whose copy of the tracked message has a corrupted text
 
 	uncounted map[gossip.NodeID]bool // the nodes that coverage leaves out: Byzantine nodes and non-subscribers
 }
@@ -127,22 +127,27 @@ func (t *replayTally) coverage(h *trace.Header) string {
 		}
 	}
 
-	counted := "nodes"
+	noun := "nodes"
 	if h.Subscribers != nil {
-		counted = "subscribers"
+		noun = "subscribers"
 	}
 	if len(h.Byzantine) > 0 {
-		counted = "honest " + counted
+		noun = "honest " + noun
 	}
 
 	coverage := fmt.Sprintf("at %s of %s live %s (%s)",
-		text.Thousands(len(t.holders)), text.Thousands(living), counted, text.Percent(len(t.holders), living))
+		text.Thousands(len(t.holders)), text.Thousands(living), noun, text.Percent(len(t.holders), living))
 	if changed > 0 {
 		coverage += fmt.Sprintf(", at %s with a changed text", text.Thousands(changed))
 	}
 	return coverage
 }
 
+// noRound is the round to pass for an event of a judged run, which has no rounds.
+const noRound = 0
+
+// traceTime formats the time of an event: as a round in a synchronous run, in seconds in a judged run, and otherwise in
+// milliseconds with all digits down to the nanosecond.
 func traceTime(h *trace.Header, at time.Duration, round int64) string {
 	if h.Synchronous {
 		return fmt.Sprintf("round %d", round)
@@ -160,7 +165,7 @@ func recordText(r *trace.ParsedRecord, p text.Page) string {
 	case trace.Published:
 		return fmt.Sprintf("a client submits a message to node %s", node)
 	case trace.Delivered:
-		if r.Peer == 0 {
+		if r.Peer == 0 { // the node is the origin of the message
 			return fmt.Sprintf("node %s accepts message %d, \"%s\"%s",
 				node, r.Message, text.Printable(r.Text), observe.MessageSuffix("", r.IsUrgent))
 		}
@@ -202,18 +207,19 @@ func recordText(r *trace.ParsedRecord, p text.Page) string {
 
 // pathNote formats a path as the suffix of a line. It omits the middle of a long path.
 func pathNote(path []gossip.NodeID, p text.Painter) string {
-	const shown = 12 // the maximum number of nodes, half of them from each end
+	const maxShown = 12 // the maximum number of nodes
+	const shownPerEnd = maxShown / 2
 	if len(path) == 0 {
 		return ""
 	}
 
-	words := make([]string, 0, shown+1)
+	words := make([]string, 0, maxShown+1)
 	for i, id := range path {
-		isNearEnd := i < shown/2 || i >= len(path)-shown/2
+		isNearEnd := i < shownPerEnd || i >= len(path)-shownPerEnd // true for all nodes of a short path
 		switch {
-		case len(path) <= shown || isNearEnd:
+		case isNearEnd:
 			words = append(words, p.Number(int(id)))
-		case i == shown/2:
+		case i == shownPerEnd: // the first omitted node
 			words = append(words, "…")
 		}
 	}

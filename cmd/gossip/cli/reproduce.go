@@ -21,7 +21,7 @@ func newReproduceCommand(c *cli) *cobra.Command {
 	var list bool
 	var dataPath string
 	var figure figureOptions
-	seed := flags.Seed{Value: experiment.DefaultSeed, Given: true}
+	seed := flags.Seed{Value: experiment.DefaultSeed, Given: true} // Given makes the help show this default
 	cmd := &cobra.Command{
 		Use:   "reproduce [TABLE]...",
 		Short: "Rerun experiments from papers and check the results",
@@ -87,7 +87,8 @@ func checkReproducePlot(figure *figureOptions, tables []reproduce.Table, dataPat
 	return figure.checkPlot()
 }
 
-// readSpambase reads the file of --data into opts. It refuses the flag if none of the named tables uses the data.
+// readSpambase reads the file of --data into opts. names lists the experiments to run, and is empty for all of them.
+// The flag is refused if none of these experiments uses the data.
 func readSpambase(opts *reproduce.Options, path string, names []string) (err error) {
 	if path == "" {
 		return nil
@@ -182,7 +183,7 @@ func runReproduce(ctx context.Context, c *cli, tables []reproduce.Table, figure 
 	c.setGCPercent(experiment.GCSmallRuns)
 	for i, t := range tables {
 		if c.errTerminal {
-			fmt.Fprint(c.err, t.Name) // until there is progress to show
+			fmt.Fprint(c.err, t.Name) // the first line of progress replaces this name
 		}
 		report, err := t.Run(ctx, c.runProgress())
 		c.eraseProgress()
@@ -225,6 +226,7 @@ func runReproduce(ctx context.Context, c *cli, tables []reproduce.Table, figure 
 	return result.Disagreement()
 }
 
+// tableList is the result of --list. A reproduce.Table is an experiment with its target values.
 type tableList []reproduce.Table
 
 func (l tableList) WriteText(p text.Page) error {

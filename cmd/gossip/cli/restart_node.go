@@ -41,7 +41,7 @@ the new process fails to start, nothing is changed. A node that has tokens on a 
 				return err
 			}
 
-			err = c.print(restartNodeResult{r}, network.Record())
+			printErr := c.print(restartNodeResult{r}, network.Record())
 			switch {
 			case len(r.Unreachable) > 0:
 				c.noteUnlessJSON("note: %s dead or not responding; a link comes up when its peer is back",
@@ -51,8 +51,10 @@ the new process fails to start, nothing is changed. A node that has tokens on a 
 					"link it with gossip connect %[2]d NODE", text.NodePrefix, id)
 			}
 			c.noteDamage(id, r.Damage)
-			c.noteMessagesLost(id, r.MessagesLost)
-			return err
+			if r.MessagesLost {
+				c.noteMessagesLost(id)
+			}
+			return printErr
 		},
 		ValidArgsFunction: completeByPosition(c.completeNodes),
 	}

@@ -8,7 +8,7 @@ import (
 )
 
 func newRestructureNetworkCommand(c *cli) *cobra.Command {
-	var layout topologyArgs
+	var given topologyArgs
 	cmd := &cobra.Command{
 		Use:   "restructure-network TOPOLOGY [PARAM]",
 		Short: "Change the topology of the running network",
@@ -26,7 +26,7 @@ place that has its name, and the other nodes get the remaining places and names 
 		Example: "  gossip restructure-network circular\n  gossip restructure-network random 4 --seed 7",
 		Args:    wantsTopology("a topology: " + text.Or(kindNames())),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			spec, err := layout.spec(args)
+			spec, err := given.spec(args)
 			if err != nil {
 				return err
 			}
@@ -40,7 +40,7 @@ place that has its name, and the other nodes get the remaining places and names 
 				return err
 			}
 
-			layout.noteSeed(c)
+			given.noteSeed(c)
 			if note := network.Record().File.Note; note != "" && !c.quiet {
 				c.noteUnlessJSON("note: %s", text.Printable(note))
 			}
@@ -50,7 +50,7 @@ place that has its name, and the other nodes get the remaining places and names 
 		ValidArgsFunction: completeTopology,
 	}
 
-	layout.addTo(cmd, settings.Restructure)
+	given.addTo(cmd, settings.Restructure)
 	c.addListFlags(cmd)
 	return cmd
 }

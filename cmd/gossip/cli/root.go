@@ -161,8 +161,8 @@ of nodes.`,
 		cmd.Flags().Lookup("help").Hidden = true // a user who reads the help already knows this flag
 	}
 
-	// The global flags come last, because they reset c.output to text. Declaring a command's own --output flag has
-	// set it to the default of that command.
+	// Declaring an --output flag sets c.output to that flag's default, such as tree for trace. The global flags are
+	// declared last, so that c.output starts as text whichever commands were built.
 	root.PersistentFlags().SortFlags = false
 	c.addFlags(root.PersistentFlags())
 	registerCompletions(root, map[string]completer{

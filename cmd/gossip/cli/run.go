@@ -42,7 +42,7 @@ Aggregation protocols cannot be combined with --fault. A run of protocol learnin
 			return wants("the name of a scenario file")(cmd, args)
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			opts.file = "" // FILE replaces the value of --scenario
+			opts.file = "" // ignore --scenario: only the argument FILE names the scenario
 			if len(args) > 0 {
 				opts.file = args[0]
 			}

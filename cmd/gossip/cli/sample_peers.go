@@ -23,7 +23,7 @@ type samplePeersResult wire.SampleReply
 
 func newSamplePeersCommand(c *cli) *cobra.Command {
 	var query wire.SampleRequest
-	count := flags.Int(&query.Count, 1, 1, gossip.MaxNodeID)
+	count := flags.Int(&query.Count, 1, 1, gossip.MaxNodeID) // not a flag: it parses the argument COUNT
 	cmd := &cobra.Command{
 		Use:        "sample-peers NODE [COUNT] [--by ORDER] [--tag NAME[=VALUE]]...",
 		Short:      "Query a node's peer sampling service",
@@ -84,11 +84,11 @@ func runSamplePeers(ctx context.Context, c *cli, node string, query wire.SampleR
 	if err != nil {
 		return err
 	}
-	if len(reply.Tags) > 0 && len(reply.Peers) == 0 {
+	if len(reply.Tags) > 0 && len(reply.Peers) == 0 { // reply.Tags repeats the values of --tag
 		return errNoneTagged(reply)
 	}
 
-	defer c.noteIncomplete(id, reply.Incomplete)
+	defer c.noteIncomplete(id, reply.Incomplete) // the warning follows the result
 	return c.print(samplePeersResult(reply), network.Record())
 }
 

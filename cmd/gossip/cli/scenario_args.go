@@ -48,7 +48,8 @@ func (a *scenarioArgs) addFileFlag(cmd *cobra.Command) {
 	registerCompletions(cmd, map[string]completer{"scenario": completeFiles()})
 }
 
-// readSettings completes the flags: it reads the scenario file, and replaces the textbook names of protocols.
+// readSettings completes the flags. It reads the scenario file, and replaces the names that protocols have in textbooks
+// by our protocols and their parameters.
 func (a *scenarioArgs) readSettings(ctx context.Context) error {
 	if err := a.readFile(ctx); err != nil {
 		return err
@@ -84,12 +85,17 @@ func (a *scenarioArgs) readFile(ctx context.Context) error {
 // networkArgs are the scenarioArgs of a command that starts one network of processes.
 type networkArgs struct {
 	scenarioArgs
-	sweep *scenario.Sweep
-	setup *scenario.Setup
+
+	// read sets these fields.
+	sweep *scenario.Sweep // a sweep with a single point
+	setup *scenario.Setup // the settings of that point
 	graph *topology.Graph
 }
 
-// read checks the settings, and generates the graph. hosts is 0 for a network on this machine.
+// noOtherHosts is the number of hosts to pass to read for a network on this machine.
+const noOtherHosts = 0
+
+// read checks the settings, and generates the graph. hosts is the number of machines that the network is spread over.
 func (a *networkArgs) read(ctx context.Context, args []string, hosts int) (err error) {
 	a.Topology = args
 	if err := a.readSettings(ctx); err != nil {
@@ -105,15 +111,16 @@ func (a *networkArgs) read(ctx context.Context, args []string, hosts int) (err e
 		return err
 	}
 
-	drawsCities := netmodel.IsWorld(a.setup.Links.Table)
+	drawsCities := netmodel.IsWorld(a.setup.Links.Table) // --latency world puts each node into a random city
 	seed := a.chooseSeed(a.setup.Topology.Kind, drawsCities)
 	a.graph, err = a.setup.Draw(seed)
 	return err
 }
 
-// checkOverwrite fails if output, the file that a flag writes, is an input file of the network or one of others.
-func (a *networkArgs) checkOverwrite(flag, output string, others ...string) error {
-	inputs := append([]string{a.setup.Topology.Path, a.file}, others...)
+// checkOverwrite fails if writing the file output would replace an input file of the network, or a file in otherInputs.
+// flag is the flag that names output, for the error.
+func (a *networkArgs) checkOverwrite(flag, output string, otherInputs ...string) error {
+	inputs := append([]string{a.setup.Topology.Path, a.file}, otherInputs...)
 	for _, input := range a.InputFiles() {
 		inputs = append(inputs, input.Path)
 	}
@@ -151,7 +158,8 @@ func (a *networkArgs) printNotes(c *cli) {
 	noteGraphFile(c, a.graph.FileInfo())
 }
 
-// notePreset prints the settings that a preset has chosen. args are the arguments TOPOLOGY [PARAM], which come first.
+// notePreset prints the settings that a preset has chosen, as a command line that begins with args, the arguments
+// TOPOLOGY [PARAM].
 func notePreset(c *cli, preset *scenario.PresetUse, args []string) {
 	if preset.Name == "" {
 		return
@@ -161,16 +169,18 @@ func notePreset(c *cli, preset *scenario.PresetUse, args []string) {
 	words := slices.Concat(args, preset.Words())
 	line := "preset " + preset.Name + ": " + text.Printable(strings.Join(words, " "))
 	wrapped := strings.Join(text.Wrap(line, text.Width), "\n")
+	// Words has joined each --param and its value with a no-break space, which a shell would not accept as a separator.
 	c.noteUnlessJSON("%s", strings.ReplaceAll(wrapped, text.NoBreak, " "))
 }
 
-// scenarioFlagGroups returns the flag groups of a command's help: one for each section of the settings, and then more.
-// own replaces the flag list of a section, to place the command's own flags in it; see flagGroup.flags for the format.
-func scenarioFlagGroups(own map[settings.Section]string, more ...flagGroup) (groups []flagGroup) {
-	usual := map[settings.Section]string{settings.ProtocolSection: "preset *", settings.RunSection: "scenario *"}
+// scenarioFlagGroups returns the flag groups of a command's help: one group for each section of the settings, followed
+// by extraGroups. To place its own flags in a section, a command passes the whole flag list of that section in
+// ownLists; see flagGroup.flags for the format.
+func scenarioFlagGroups(ownLists map[settings.Section]string, extraGroups ...flagGroup) (groups []flagGroup) {
+	usualLists := map[settings.Section]string{settings.ProtocolSection: "preset *", settings.RunSection: "scenario *"}
 	for _, section := range settings.Sections() {
-		names := cmp.Or(own[section], usual[section], "*")
+		names := cmp.Or(ownLists[section], usualLists[section], "*")
 		groups = append(groups, flagGroup{title: string(section), flags: names})
 	}
-	return append(groups, more...)
+	return append(groups, extraGroups...)
 }

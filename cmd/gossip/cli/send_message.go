@@ -83,12 +83,14 @@ func newSendMessageCommand(c *cli) *cobra.Command {
 				return err
 			}
 			if waits {
+				// A timeout that the user gave is strict. It also lets the wait outlast a fault without an end time.
 				hasTimeout := cmd.Flags().Changed("timeout")
 				wait.Patient = !hasTimeout
 				wait.AwaitsHeal = hasTimeout
 				opts.Wait = &wait
 			}
 
+			// The text "-" means standard input, unless it follows --, which makes it an ordinary message.
 			dash := cmd.ArgsLenAtDash() // how many arguments precede --; -1 if there is no --
 			textFollowsDash := dash >= 0 && dash != len(args)
 			if args[1] == "-" && !textFollowsDash {
@@ -137,7 +139,7 @@ func runSendMessage(ctx context.Context, c *cli, node int, text string, opts obs
 	opts.Note = c.note
 	// The acceptance is printed at once, because the wait that follows may be long.
 	opts.Accepted = func(holders int) error {
-		defer c.noteHolders(network.Record(), node, holders, "the message")
+		defer c.noteHolders(network.Record(), node, holders, "the message") // the warning follows the result
 		if !c.wantsJSON() {
 			c.printf("Message sent to %s\n", c.page(network.Record()).Name(node))
 		}
@@ -160,7 +162,8 @@ func runSendMessage(ctx context.Context, c *cli, node int, text string, opts obs
 // noteHolders warns if no peer has confirmed the data that a node has accepted. holders is the number of nodes that
 // are known to store the data, and what names the data, such as "the message".
 func (c *cli) noteHolders(rec record.Network, node, holders int, what string) {
-	if holders != 1 {
+	isOnlyHolder := holders == 1
+	if !isOnlyHolder {
 		return
 	}
 
@@ -175,7 +178,7 @@ func (c *cli) noteHolders(rec record.Network, node, holders int, what string) {
 type sendLines struct {
 	c       *cli
 	name    string   // the name of the node, in the node's color
-	reasons []string // why the first lines were refused; each reason has its line number
+	reasons []string // the reasons for up to maxRefusalsShown refused lines, each with its line number
 }
 
 // runSendLines sends each line of standard input to a node. With opts.Wait, it then waits until enough nodes
@@ -230,25 +233,28 @@ func (l *sendLines) reportRefusal(line int, why error) {
 	}
 }
 
-// finalError returns the error of the command: streamErr, which ended the stream or the wait early, or else an error
-// that counts the refused lines. With -o json it combines the two, because the refusals have not been reported yet.
+// finalError returns the error of the command. refused counts the refused lines, and streamErr is the error, if any,
+// that ended the stream or the wait early.
 func (l *sendLines) finalError(refused int, streamErr error) error {
 	if refused == 0 {
 		return streamErr
 	}
-	if streamErr != nil && !l.c.wantsJSON() {
-		return streamErr
+	refusals := text.CountWere(refused, "line") + " refused"
+
+	// As text, the reasons have been printed already, so the count is only needed if there is no other error.
+	if !l.c.wantsJSON() {
+		if streamErr != nil {
+			return streamErr
+		}
+		return errors.New(refusals)
 	}
 
-	message := text.CountWere(refused, "line") + " refused"
-	if l.c.wantsJSON() {
-		message += ": " + strings.Join(l.reasons, "; ")
-	}
-
+	// With -o json, this error is the only report of the reasons.
+	refusals += ": " + strings.Join(l.reasons, "; ")
 	if streamErr != nil {
-		return fmt.Errorf("%w; %s", streamErr, message)
+		return fmt.Errorf("%w; %s", streamErr, refusals)
 	}
-	return errors.New(message)
+	return errors.New(refusals)
 }
 
 // printSummary prints how many messages were sent. It is called before the wait for their delivery begins.

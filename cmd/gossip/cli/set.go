@@ -104,7 +104,8 @@ The command returns as soon as another node also holds the write, and warns if n
 
 	node := c.addNodeFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if cmd.Name() == string(crdt.Set) && len(args) == 1 {
+		readsInput := cmd.Name() == string(crdt.Set) && len(args) == 1 // a single argument is always "-"
+		if readsInput {
 			return runSetLines(cmd.Context(), c, *node)
 		}
 
@@ -131,7 +132,8 @@ func runWrite(ctx context.Context, c *cli, node string, w crdt.Write) error {
 
 // runSetLines sends each line of standard input as a write, for "set -".
 func runSetLines(ctx context.Context, c *cli, node string) error {
-	// Check all lines before the first write, so that a bad line changes nothing.
+	// Check all lines before the first write, so that a bad line changes nothing. The spool keeps the input, so that
+	// it can be read again for the writes.
 	var input spool.Spool
 	defer input.Close()
 	total, err := countPairs(ctx, io.TeeReader(c.in, &input))
@@ -146,7 +148,8 @@ func runSetLines(ctx context.Context, c *cli, node string) error {
 
 	show := c.progress()
 	w := batchWriter{
-		result: wire.WriteReply{Node: id, Holders: 2}, // with 2 holders, an empty input causes no warning
+		// The first reply replaces Holders. If the input is empty, the 2 avoids the warning that no peer has confirmed.
+		result: wire.WriteReply{Node: id, Holders: 2},
 		send: func(writes []crdt.Write) (wire.WriteReply, error) {
 			return sendWrites(ctx, network, id, writes)
 		},

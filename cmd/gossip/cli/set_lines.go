@@ -14,8 +14,8 @@ import (
 	"gossip/internal/real/client"
 )
 
-// The bounds on the size limit of a batch of writes, in bytes. A peer fetches a batch of minBatch in a round trip or
-// two, and a batch of maxBatch fits into the longest line that a node accepts.
+// The size limit of a batch of writes varies between these bounds, in bytes. A peer fetches a batch of minBatch bytes
+// in a round trip or two, and a batch of maxBatch bytes fits into the longest line that a node accepts.
 const (
 	minBatch = 1280 << 10
 	maxBatch = 4 * minBatch
@@ -43,8 +43,9 @@ func (w *batchWriter) writeAll(in io.Reader) error {
 	return w.flush()
 }
 
+// add puts a write into the batch. If the batch is full, it sends the batch first.
 func (w *batchWriter) add(line int, write crdt.Write) error {
-	for !w.batch.Add(write, w.maxSize) {
+	for !w.batch.Add(write, w.maxSize) { // an empty batch accepts any write
 		if err := w.flush(); err != nil {
 			return err
 		}
@@ -78,10 +79,10 @@ func (w *batchWriter) flush() error {
 }
 
 // nextBatchSize returns the size limit of the next batch, from the limit of the last batch and the time that it took.
-// On a slow link, batches grow, but stay within the 5 s for which a node waits for a peer. On a fast link they stay
-// small, which saves memory at the node.
+// On a fast link, the limit does not grow, which saves memory at the node. On a slow link, it is scaled so that a batch
+// takes the target time, which is safely below the 5 s for which a node waits for a peer.
 func nextBatchSize(size int, took time.Duration) int {
-	const quick = 200 * time.Millisecond
+	const quick = 200 * time.Millisecond // a link that takes less time for a batch counts as fast
 	const target = 3500 * time.Millisecond
 	if took < quick {
 		return size
@@ -100,17 +101,14 @@ func (w *batchWriter) explain(err error) error {
 
 	applied := w.result.Writes
 	line := w.lines[0] // the line at which to continue
-	uncertainty := fmt.Sprintf(", and up to %s more may have been", text.Thousands(len(w.lines)))
-	if remote, ok := errors.AsType[*client.RemoteError](err); ok && remote.Write != nil {
-		// The node has said how many writes of the batch it applied before it refused one.
-		if n := remote.Write.Applied; n >= 0 && n < len(w.lines) {
-			applied += n
-			line = w.lines[n]
-			uncertainty = ""
-			failure.Text = fmt.Sprintf("line %d: %v", line, remote.Write.Reason)
-		}
+	if refused := w.refusedWrite(err); refused != nil {
+		applied += refused.Applied
+		line = w.lines[refused.Applied]
+		failure.Text = fmt.Sprintf("line %d: %v; %s applied", line, refused.Reason, text.CountWere(applied, "write"))
+	} else {
+		failure.Text += fmt.Sprintf("; %s applied, and up to %s more may have been",
+			text.CountWere(applied, "write"), text.Thousands(len(w.lines)))
 	}
-	failure.Text += fmt.Sprintf("; %s applied%s", text.CountWere(applied, "write"), uncertainty)
 
 	failure.Hint = problem.HintOf(err)
 	if failure.Hint != "" {
@@ -118,4 +116,17 @@ func (w *batchWriter) explain(err error) error {
 	}
 	failure.Hint += fmt.Sprintf("to continue at line %d, use tail -n +%[1]d FILE | gossip set -", line)
 	return failure
+}
+
+// refusedWrite returns the node's report of which write of the batch it has refused, and how many it had applied by
+// then. It returns nil if err has no valid report, so that the fate of the batch is unknown.
+func (w *batchWriter) refusedWrite(err error) *wire.RefusedWrite {
+	remote, ok := errors.AsType[*client.RemoteError](err)
+	if !ok || remote.Write == nil {
+		return nil
+	}
+	if applied := remote.Write.Applied; applied < 0 || applied >= len(w.lines) {
+		return nil
+	}
+	return remote.Write
 }

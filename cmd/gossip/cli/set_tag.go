@@ -72,9 +72,9 @@ no such tag.`,
 	return cmd
 }
 
-// addTagAction adds the help, the flag and the action that set-tag and remove-tag share. The last three parameters
-// handle the arguments that follow the nodes: noun describes one of them in errors, completeRest completes them, and
-// parse turns them into the change.
+// addTagAction adds the help, the flag and the action that set-tag and remove-tag share. The commands differ in the
+// arguments that follow NODES: noun describes such an argument in errors, completeRest completes it, and parse turns
+// all these arguments into the change.
 func addTagAction(c *cli, cmd *cobra.Command, noun string, completeRest completer,
 	parse func([]string) (tag.Change, error)) {
 	seed := flags.Seed{Value: rand.Uint64N(randomSeedLimit)}
@@ -87,7 +87,7 @@ is recorded, so it survives restarts, and a dead or paused node gets it when it 
 ` + exitStatus(exitTimedOut, exitNotRunning, exitBusy, exitNoSuchNode)
 
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
-		if len(args) == 1 && strings.Contains(args[0], "=") { // a tag alone, or in the form of start-network --tag
+		if len(args) == 1 && strings.Contains(args[0], "=") { // NAME=VALUE, or NODES:NAME=VALUE as for start-network
 			return problem.Usagef("%s needs nodes, and then %s as a separate argument", cmd.Name(), noun).
 				WithHint("usage: " + cmd.UseLine())
 		}
@@ -148,10 +148,12 @@ func runTagChange(ctx context.Context, c *cli, nodes string, change tag.Change, 
 	return c.print(result, rec)
 }
 
-// warnOfClockSpread warns if the clocks of the hosts certainly differ by more than a tenth of the TTL.
+// warnOfClockSpread warns if the clocks of the hosts differ by more than a tenth of the TTL, even after allowing for
+// the error of the measurement.
 func warnOfClockSpread(ctx context.Context, c *cli, network *cluster.Network, ttl time.Duration) {
 	clocks := network.Clocks(ctx)
-	if clocks.Spread-clocks.Uncertainty > ttl/10 {
+	minSpread := clocks.Spread - clocks.Uncertainty
+	if minSpread > ttl/10 {
 		c.note("warning: the clocks of the hosts differ by %s, so the tags can expire that much early or late",
 			text.ShortTime(clocks.Spread))
 	}

@@ -77,7 +77,7 @@ and CSV have all metrics unless --metrics names some.
 
 	opts.addFlags(cmd, settings.Simulate)
 	cmd.Flags().BoolVar(&opts.ui, "ui", false, "open the simulation in the web UI; see gossip help ui")
-	opts.page.addTo(cmd.Flags())
+	opts.webUI.addTo(cmd.Flags())
 	opts.addShardFlags(cmd)
 	for _, name := range []string{"no-browser", "listen"} {
 		f := cmd.Flags().Lookup(name)
@@ -193,12 +193,12 @@ func runSimulate(ctx context.Context, c *cli, opts *simulateOptions) error {
 
 // openWebUI shows the experiment in the web UI, which makes the runs itself.
 func (o *simulateOptions) openWebUI(ctx context.Context, c *cli, d *experiment.Design) error {
-	query, err := pageSettings(d)
+	query, err := webUIQuery(d)
 	if err != nil {
 		return err
 	}
 	noteTopology(c, d)
-	return o.page.open(ctx, c, web.Options{}, query)
+	return o.webUI.open(ctx, c, web.Options{}, query)
 }
 
 // runSweep makes all runs of the experiment, prints the results, and writes the plot. After an interrupt, it reports
@@ -230,8 +230,8 @@ func (o *simulateOptions) runSweep(ctx context.Context, c *cli, d *experiment.De
 
 // runMerge prints the results of a sweep whose runs were made in shards.
 func runMerge(ctx context.Context, c *cli, opts *simulateOptions, paths []string) error {
-	// This must be read before the merge, which fills in the options from the files of the shards.
-	hasFigureFlag := opts.firstGiven() != "" || opts.Metric != "" || opts.Chart != ""
+	// Look at the flags before the merge, which fills in the options from the files of the shards.
+	hasFigureFlag := opts.figureStyle.firstGiven() != "" || opts.Metric != "" || opts.Chart != ""
 	results, err := parallel.Interruptible(ctx, func() (*report.Report, error) { // reading from a pipe may block
 		d, made, err := experiment.Merge(opts.Scenario, paths)
 		if err != nil {
@@ -260,6 +260,7 @@ func runMerge(ctx context.Context, c *cli, opts *simulateOptions, paths []string
 	return opts.saveFigure(c, results)
 }
 
+// print prints the results in the format of -o.
 func (o *simulateOptions) print(c *cli, r *report.Report) error {
 	switch c.output {
 	case outputJSON:
@@ -271,19 +272,23 @@ func (o *simulateOptions) print(c *cli, r *report.Report) error {
 		return r.WriteCSV(c.out)
 	case outputText:
 		return r.WriteText(c.page())
+	case outputLaTeX:
+		o.printTableNotes(c, r)
+		return r.WriteLaTeX(c.out)
+	default:
+		o.printTableNotes(c, r)
+		return r.WriteMarkdown(c.out)
 	}
+}
 
+// printTableNotes prints the notes that accompany a table in LaTeX or Markdown.
+func (o *simulateOptions) printTableNotes(c *cli, r *report.Report) {
 	for _, note := range r.TableNotes() {
 		c.note("%s", note)
 	}
 	if o.IsOn("every-run") {
 		c.note("note: -o %s has no rows for single runs; -o csv has them", c.output)
 	}
-
-	if c.output == outputLaTeX {
-		return r.WriteLaTeX(c.out)
-	}
-	return r.WriteMarkdown(c.out)
 }
 
 // check verifies, before any run is made, that the results can be shown and written as the flags ask.
@@ -307,6 +312,7 @@ func (o *simulateOptions) check(d *experiment.Design) error {
 func (o *simulateOptions) printNotes(c *cli, d *experiment.Design) {
 	noteTopology(c, d)
 
+	// The flag keeps only its last value, so only the command line shows whether it was repeated.
 	isPlot := func(arg string) bool { return arg == "--plot" || strings.HasPrefix(arg, "--plot=") }
 	first := slices.IndexFunc(c.args, isPlot)
 	isPlotRepeated := first >= 0 && slices.ContainsFunc(c.args[first+1:], isPlot)
@@ -328,8 +334,8 @@ func (o *simulateOptions) printNotes(c *cli, d *experiment.Design) {
 	c.noteEach(d.UnusedNotes...)
 }
 
-// noteTopology says if the topology is not the usual default, and how a preset and the parameters were adapted. It
-// does so with -o json, too, because these changes affect every result.
+// noteTopology prints a note if the default topology differs from the usual one, and notes on how a preset and the
+// parameters were adapted. It does so with -o json, too, because these changes affect every result.
 func noteTopology(c *cli, d *experiment.Design) {
 	if d.TopologyNote != "" {
 		c.note("note: %s", d.TopologyNote)

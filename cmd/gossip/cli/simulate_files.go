@@ -19,7 +19,7 @@ type simulateOptions struct {
 	scenarioArgs
 	trace string // the file of --trace
 	ui    bool   // show the experiment in the web UI instead of running it in this command
-	page  pageFlags
+	webUI webUIFlags
 	open  nodecmd.OpenFlag // only gossip run declares this flag
 
 	shard experiment.Shard // the shard to run; the zero value means all runs
@@ -53,7 +53,7 @@ func (o *simulateOptions) chooseFigure(d *experiment.Design) (err error) {
 		return err
 	}
 	drawsBands := o.bands.or(true)
-	o.figure.OmitsBands = !drawsBands && !o.plotsCSV()
+	o.figure.OmitsBands = !drawsBands && !o.plotsCSV() // a CSV file always has the intervals
 	return o.figure.NameCurves(d, o.legend)
 }
 
@@ -94,14 +94,14 @@ func (o *simulateOptions) writeTrace(ctx context.Context, d *experiment.Design) 
 		return nil
 	}
 
-	trace, err := parallel.Interruptible(ctx, func() (func(context.Context, io.Writer) error, error) {
+	runAndWrite, err := parallel.Interruptible(ctx, func() (func(context.Context, io.Writer) error, error) {
 		return d.Trace()
 	})
 	if err != nil {
 		return err
 	}
 
-	err = saveFile(o.trace, func(out io.Writer) error { return trace(ctx, out) })
+	err = saveFile(o.trace, func(out io.Writer) error { return runAndWrite(ctx, out) })
 	if err != nil && ctx.Err() == nil {
 		return fmt.Errorf("write the trace: %w", err)
 	}
@@ -114,7 +114,7 @@ func (o *simulateOptions) checkFiles(d *experiment.Design) error {
 		what, path string
 		written    bool
 	}
-	files := []file{
+	files := []file{ // the inputs come first, so each output only needs comparing with the files before it
 		{what: "--scenario", path: o.file},
 		{what: "the topology file", path: d.Points[0].Setup.Topology.Path},
 	}

@@ -16,7 +16,8 @@ func (o *simulateOptions) useProcesses(c *cli, d *experiment.Design) error {
 	if err != nil {
 		return err
 	}
-	realrun.Prepare(d, o.Runs > 0, realrun.NodeOptions{Open: isOpen})
+	hasRunsFlag := o.Runs > 0
+	realrun.Prepare(d, hasRunsFlag, realrun.NodeOptions{Open: isOpen})
 
 	const manyProcesses = 200
 	maxNodes := 0
@@ -40,8 +41,12 @@ func (o *simulateOptions) noteUnmeasured(c *cli, r *report.Report) {
 		return
 	}
 	for _, m := range o.Metrics {
-		isPresentOrUnexpected := func(p report.Summary) bool { return p.Metrics[m.Name] != nil || !p.Expects(m) }
-		if !m.IsSimulatedOnly() && !slices.ContainsFunc(r.Points, isPresentOrUnexpected) {
+		hasValue := func(p report.Summary) bool { return p.Metrics[m.Name] != nil }
+		lacksValueByDesign := func(p report.Summary) bool { return !p.Expects(m) }
+		if m.IsSimulatedOnly() || slices.ContainsFunc(r.Points, hasValue) {
+			continue
+		}
+		if !slices.ContainsFunc(r.Points, lacksValueByDesign) {
 			c.noteUnlessJSON("note: real processes gave no value for %s with these settings; try gossip simulate",
 				m.Name)
 		}

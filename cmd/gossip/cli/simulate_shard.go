@@ -26,7 +26,8 @@ func (o *simulateOptions) addShardFlags(cmd *cobra.Command) {
 	}
 }
 
-// checkShard replaces check when only one shard runs. It does not check the file of the plot, which the merge writes.
+// checkShard replaces simulateOptions.check when only one shard runs. It does not check that the plot can be written,
+// because the merge writes it.
 func (o *simulateOptions) checkShard(d *experiment.Design) error {
 	if !o.Seed.Given {
 		return problem.Usagef("--shard needs a seed: without one, each shard would use a different one").
@@ -40,8 +41,8 @@ func (o *simulateOptions) checkShard(d *experiment.Design) error {
 		return err
 	}
 
-	// The merge may draw a figure that nobody has asked for yet, so a figure is always chosen, and the runs record
-	// what it needs. Failing to choose one is an error only if the flags ask for a figure.
+	// Choosing a figure makes the runs record the data for it. Do so even without --plot, because the later merge may
+	// be asked for a plot. If no figure can be chosen, that is an error only if these flags already ask for one.
 	err := o.chooseFigure(d)
 	wantsFigure := o.plot != "" || o.Metric != "" || o.Chart != ""
 	if wantsFigure {

@@ -177,6 +177,7 @@ func (o *startNetworkOptions) parseHosts(c *cli) (err error) {
 		return err
 	}
 
+	// GOSSIP_OPEN can stand in for --open, but only for nodes on the loopback address of this machine.
 	o.Open = o.open.IsSet()
 	if o.Hosts() == 0 && node.IsLoopback(o.Host) {
 		if o.Open, err = o.open.OnLoopback(c.getenv); err != nil {
@@ -186,7 +187,8 @@ func (o *startNetworkOptions) parseHosts(c *cli) (err error) {
 	o.TLS = !node.IsLoopback(o.Host) && !o.Open
 
 	if o.Hosts() > 0 && !o.network.IsGiven("ports-origin") {
-		// Use free ports: the hosts are shared with other users, and node 400 would get 7400, the port of a slice.
+		// Use free ports: the hosts are shared with other users, and with the default origin of 7000, node 400 would
+		// get port 7400, on which a slice listens.
 		o.PortsOrigin = 0
 	}
 	return nil
@@ -206,7 +208,7 @@ func (o *startNetworkOptions) passSettings() {
 
 	o.Data = setup.Data
 	o.DataSeed = o.Spec.Seed
-	o.OwnArgs = make(map[int][]string)
+	o.OwnArgs = make(map[int][]string) // the arguments that differ between the nodes, by node ID
 	for i, value := range setup.Values.ForNodes(o.Graph.Len(), o.Spec.Seed) {
 		o.OwnArgs[o.Graph.ID(i)] = []string{fmt.Sprintf("--value=%g", value)}
 	}
@@ -214,10 +216,11 @@ func (o *startNetworkOptions) passSettings() {
 
 // passTags adds the tags of --tag to the arguments of their nodes. A tag replaces an earlier tag of the same name.
 func (o *startNetworkOptions) passTags() error {
+	fileNames := nodename.FromFile(o.Graph.FileInfo())
 	tags := make(map[int][]string) // the tags of each node, by node ID
 	for _, arg := range o.tags {
 		nodes, newTag := cutTag(arg)
-		idList, err := nodename.FromFile(o.Graph.FileInfo()).ReplaceNames(nodes, "all")
+		idList, err := fileNames.ReplaceNames(nodes, "all") // all is a keyword, not a name
 		if err != nil {
 			return problem.Wrap(problem.AsUsage(err), "--tag %s", arg)
 		}

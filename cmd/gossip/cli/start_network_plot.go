@@ -51,7 +51,7 @@ func joinPlotFile(root *cobra.Command, args []string) []string {
 
 	joined := slices.Replace(slices.Clone(args), i, i+2, args[i]+"="+args[i+1])
 	words := positionalArgs(cmd, joined)
-	topologyLacksPath := len(words) == 2 && words[1] == topology.File
+	topologyLacksPath := len(words) == 2 && words[1] == topology.File // only "start-network file" would remain
 	if topologyLacksPath {
 		return args
 	}

@@ -62,7 +62,7 @@ func announceStart(ctx context.Context, c *cli, network *cluster.Network, r star
 // printStarted prints the warnings about a new network, completes the result from the network's record, and prints it.
 func printStarted(c *cli, rec record.Network, r startNetworkResult) error {
 	c.noteLoss(rec)
-	if rec.KeyFile == "" {
+	if rec.KeyFile == "" { // without TLS, a network beyond loopback serves any caller
 		nodecmd.WarnIfOpenBeyondLoopback(c.err, rec.Host)
 	}
 	if rec.HasMembership() && !c.quiet {
@@ -120,7 +120,8 @@ func portsText(rec record.Network) string {
 // firstCommand returns a command to suggest to the user who has just started a network.
 func (c *cli) firstCommand(rec record.Network) string {
 	command := "gossip list-nodes"
-	if rec.SpreadsMessages() == nil { // nil means that the protocol spreads messages
+	spreadsMessages := rec.SpreadsMessages() == nil
+	if spreadsMessages {
 		command = fmt.Sprintf("gossip send-message %d hello", rec.Nodes[0].ID)
 		if rec.ProtocolInfo().Reliable {
 			command += " --wait"
@@ -140,9 +141,9 @@ func (c *cli) addListFlags(cmd *cobra.Command) {
 	markExclusive(cmd, "quiet", "verbose")
 }
 
-// printNodes prints the result of a command that has given nodes new peers. As text, it prints a line for each node,
-// which begins with introFormat applied to the node's name. For a large network it prints only a summary line, which
-// begins with verb, such as "Started".
+// printNodes prints the result of a command that has given nodes new peers. As text, it prints a line with the peers of
+// each node. The line begins with introFormat, such as "Starting %s with", where %s is the node's name. For a large
+// network it prints only a summary line, which begins with verb, such as "Started".
 func (c *cli) printNodes(result any, rec record.Network, verb, introFormat string, nodes []cluster.NewPeers) error {
 	switch {
 	case c.wantsJSON():

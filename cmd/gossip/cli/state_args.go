@@ -23,7 +23,8 @@ func (c *cli) addNodeFlag(cmd *cobra.Command) *string {
 }
 
 // openNodeOrFirst is like openNode, but for an empty argument it returns the first node that accepts a connection.
-// It only dials, and sends no request: a write that was tried at several nodes might be applied twice.
+// It only dials, and leaves the request to the caller. Trying the request itself at one node after another could apply
+// a write twice.
 func (c *cli) openNodeOrFirst(ctx context.Context, arg string) (int, *cluster.Network, error) {
 	if arg != "" {
 		return c.openNode(arg)
@@ -50,7 +51,7 @@ its JSON has "incomplete":true. Unless you name a node, it prefers one that has 
 
 // openNodeForState is like openNodeOrFirst, but prefers a node that has fetched the shared state.
 func (c *cli) openNodeForState(ctx context.Context, arg string) (int, *cluster.Network, error) {
-	const searchTime = 10 * time.Second // one node can take half of this time to give up on its peers
+	const searchTime = 10 * time.Second // a node that cannot reach its peers can take half of this time to reply
 	first, network, err := c.openNodeOrFirst(ctx, arg)
 	if err != nil || arg != "" {
 		return first, network, err
@@ -67,7 +68,7 @@ func (c *cli) openNodeForState(ctx context.Context, arg string) (int, *cluster.N
 			return node.ID, network, nil
 		}
 	}
-	return first, network, nil
+	return first, network, nil // no node is known to have the whole state
 }
 
 // noteIncomplete warns if a node has not fetched the shared state. It does so with -o json, too.
@@ -78,8 +79,8 @@ func (c *cli) noteIncomplete(node int, incomplete bool) {
 	}
 }
 
-// allowNegative lets a command with a signed argument take a number such as -3 without a -- before it. It puts a space
-// before the number, so that the parser does not mistake it for a flag.
+// allowNegative lets a command take a negative number such as -3 without a -- before it, if the command has called
+// markSignedArgument. It puts a space before the number, so that the flag parser does not mistake it for a flag.
 func allowNegative(root *cobra.Command, args []string) []string {
 	cmd, _, _ := root.Find(args)
 	index, ok := signedArgument(cmd)
@@ -88,10 +89,11 @@ func allowNegative(root *cobra.Command, args []string) []string {
 	}
 
 	negative := regexp.MustCompile(`^-[\d.]`)
-	first := slices.Index(args, cmd.Name()) + 1 + index // the earliest position of the signed argument
+	firstArgument := slices.Index(args, cmd.Name()) + 1
+	earliest := firstArgument + index // flags may push the signed argument further to the right
 	args = slices.Clone(args)
-	for i := first; i < len(args); i++ {
-		if slices.Contains(args[:i], "--") { // the parser finds no flags after it
+	for i := earliest; i < len(args); i++ {
+		if slices.Contains(args[:i], "--") { // the parser takes nothing after -- for a flag
 			break
 		}
 		if negative.MatchString(args[i]) {

@@ -55,7 +55,7 @@ restarted, renamed or removed, --forget records its network as stopped, without 
 					WithHint("use --all to stop every network, or -N NAME to stop one")
 			}
 
-			c.process.OnClosedPipe(nodecmd.PipeWaits)
+			c.process.OnClosedPipe(nodecmd.PipeWaits) // finish stopping even if nobody reads the output
 			if all {
 				return c.stopAll(cmd.Context())
 			}
@@ -83,7 +83,7 @@ func (c *cli) stopOne(ctx context.Context, forget bool) error {
 	}
 
 	machine, err := stateDir.Forget(ctx, c.network)
-	if err == nil && machine != "" {
+	if err == nil && machine != "" { // machine is empty if the network was on this machine, and so was really stopped
 		c.noteUnlessJSON("note: the network is only recorded as stopped; no process on %s was ended",
 			text.Printable(machine))
 	}

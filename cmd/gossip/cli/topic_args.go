@@ -45,7 +45,8 @@ func (c *cli) completeTopics(_ *cobra.Command, args []string, _ string) (
 }
 
 // chooseSubscribers parses the values of start-network --subscribe, and returns the topics of each node. Each topic
-// draws its nodes with its own seed, so that the other values do not affect the choice.
+// draws its nodes with a seed derived from its name, so that adding or removing another --subscribe does not change
+// them.
 func chooseSubscribers(values []string, graph *topology.Graph, seed uint64) (map[int][]string, error) {
 	topics := make(map[int][]string)
 	names := nodename.FromFile(graph.FileInfo())

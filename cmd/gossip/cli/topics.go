@@ -176,7 +176,7 @@ func metricGroups() []metricGroup {
 		spreading = iota
 		aggregation
 		learning
-		all
+		anyProtocol
 		membership
 		writes
 		ownedByPlugin
@@ -185,31 +185,33 @@ func metricGroups() []metricGroup {
 		spreading:     {title: "Protocols that spread messages"},
 		aggregation:   {title: "Protocols that compute a mean or a median", prefix: "aggregation: "},
 		learning:      {title: "Protocols that train a model", prefix: "learning: "},
-		all:           {title: "All protocols"},
+		anyProtocol:   {title: "All protocols"},
 		membership:    {title: "Runs with a membership other than static", prefix: "membership: "},
 		writes:        {title: "Runs that write shared state", prefix: "shared state: "},
 		ownedByPlugin: {title: "Single protocols and memberships"},
 	}
 
 	for _, m := range sim.Metrics() {
-		i := all
+		var group *metricGroup
 		switch {
 		case m.Owner() != "":
-			i = ownedByPlugin
+			group = &groups[ownedByPlugin]
 		case m.HasNeed(settings.Membership):
-			i = membership
+			group = &groups[membership]
 		case m.HasNeed(settings.Learning):
-			i = learning
+			group = &groups[learning]
 		case m.HasNeed(settings.Writes):
-			i = writes
+			group = &groups[writes]
 		case m.HasNeed(settings.Aggregation):
-			i = aggregation
+			group = &groups[aggregation]
 		case m.HasNeed(settings.Spreading):
-			i = spreading
+			group = &groups[spreading]
+		default:
+			group = &groups[anyProtocol]
 		}
 
-		m.Doc = strings.TrimPrefix(m.Doc, groups[i].prefix)
-		groups[i].metrics = append(groups[i].metrics, m)
+		m.Doc = strings.TrimPrefix(m.Doc, group.prefix)
+		group.metrics = append(group.metrics, m)
 	}
 	return slices.DeleteFunc(groups, func(g metricGroup) bool { return g.metrics == nil })
 }

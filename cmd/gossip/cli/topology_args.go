@@ -33,12 +33,14 @@ func (t *topologyArgs) addTo(cmd *cobra.Command, command settings.Command) {
 func (t *topologyArgs) spec(args []string) (topology.Spec, error) {
 	t.Topology = args
 	spec, err := t.Spec()
-	spec.Seed = t.chooseSeed(spec.Kind, false)
+	const drawsCities = false
+	spec.Seed = t.chooseSeed(spec.Kind, drawsCities)
 	return spec, err
 }
 
-// chooseSeed returns the given seed. If none was given, it draws a seed, provided that the network needs one: for a
-// random kind of topology, or to draw the cities of the nodes.
+// chooseSeed returns the given seed. If none was given, it draws a seed, provided that the network needs one. That is
+// the case if the kind of topology is random, or if drawsCities says that --latency world puts the nodes into random
+// cities.
 func (t *topologyArgs) chooseSeed(kindName string, drawsCities bool) uint64 {
 	kind, _ := topology.Lookup(kindName)
 	needsSeed := kind.Random || drawsCities
@@ -77,7 +79,7 @@ func completeTopology(_ *cobra.Command, args []string, _ string) (
 		}
 		if param.Positional() {
 			doc := text.Words(param.Name) + ": " + param.Doc
-			value, _, _ := strings.Cut(param.Default, ",") // after a comma, the default may describe an exception
+			value, _, _ := strings.Cut(param.Default, ",") // a default may read "8, or fewer below 17 nodes"
 			offers = append(offers, cobra.CompletionWithDesc(value, doc))
 		}
 	}
@@ -92,9 +94,10 @@ func kindNames() []string {
 	return names
 }
 
-// wantsTopology is like wants, for the arguments TOPOLOGY [PARAM]. The name of a topology may have two words.
-func wantsTopology(first string) cobra.PositionalArgs {
+// wantsTopology is like wants, for the arguments TOPOLOGY [PARAM]. topologyName describes the first argument, as for
+// wants. A topology in two words, such as power law, counts as one argument.
+func wantsTopology(topologyName string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
-		return wants(first, "[the parameter of the topology]")(cmd, scenario.JoinTopologyName(args))
+		return wants(topologyName, "[the parameter of the topology]")(cmd, scenario.JoinTopologyName(args))
 	}
 }

@@ -48,7 +48,7 @@ of the machine are refused. /metrics needs no token. To use it on a remote HOST,
 `
 
 func newUICommand(c *cli) *cobra.Command {
-	var page pageFlags
+	var webUI webUIFlags
 	var chosen lessonChoice
 	var preset scenario.Preset
 	cmd := &cobra.Command{
@@ -64,7 +64,8 @@ func newUICommand(c *cli) *cobra.Command {
   gossip simulate random 3 -n 100 --protocol rumor --ui
   gossip replay run.jsonl`,
 		Args: func(cmd *cobra.Command, args []string) error {
-			// Without an equals sign, --lesson 2 is parsed as a bare --lesson, which means lesson 1, and an argument.
+			// Without an equals sign, --lesson 2 is parsed as a bare --lesson, which means lesson 1, followed by the
+			// argument 2. In that case, the argument becomes the value of the flag.
 			isLessonArgument := chosen.number == 1 && len(args) == 1
 			if !isLessonArgument {
 				return wants()(cmd, args)
@@ -85,8 +86,8 @@ func newUICommand(c *cli) *cobra.Command {
 				}
 			}
 
-			settings := firstView(c, chosen, preset.Name, cmd.Flags().Changed("network"))
-			return page.open(cmd.Context(), c, shown, settings)
+			query := firstView(c, chosen, preset.Name, cmd.Flags().Changed("network"))
+			return webUI.open(cmd.Context(), c, shown, query)
 		},
 	}
 
@@ -100,13 +101,14 @@ func newUICommand(c *cli) *cobra.Command {
 	registerCompletions(cmd, map[string]completer{"preset": completePresets, "lesson": completeFiles("toml")})
 	markExclusive(cmd, "lesson", "preset")
 
-	page.addTo(fs)
-	page.openNodes.AddTo(fs)
+	webUI.addTo(fs)
+	webUI.openNodes.AddTo(fs)
 	return cmd
 }
 
-// firstView returns the URL query with which the web UI opens. namesNetwork says whether --network was given.
-func firstView(c *cli, chosen lessonChoice, preset string, namesNetwork bool) url.Values {
+// firstView returns the URL query with which the web UI opens, or nil for its first screen. hasNetworkFlag says whether
+// --network was given.
+func firstView(c *cli, chosen lessonChoice, preset string, hasNetworkFlag bool) url.Values {
 	switch {
 	case chosen.path != "":
 		return url.Values{"show": {"lesson"}, "lesson": {lesson.FileID}}
@@ -122,7 +124,7 @@ func firstView(c *cli, chosen lessonChoice, preset string, namesNetwork bool) ur
 	if err == nil {
 		return url.Values{"show": {"network"}}
 	}
-	if namesNetwork {
+	if hasNetworkFlag {
 		c.note("note: %v; the web UI will show its first screen instead", err)
 	}
 	return nil
@@ -150,7 +152,8 @@ func readLessonChoice(arg string) (lessonChoice, error) {
 
 func (l lessonChoice) String() string { return cmp.Or(l.path, strconv.Itoa(l.number)) }
 
-// completeLessonArgument offers files after --lesson and a space, where cobra expects an argument.
+// completeLessonArgument offers lesson files after --lesson and a space. The value of the flag is optional, so cobra
+// takes the word there for an argument of the command.
 func completeLessonArgument(cmd *cobra.Command, args []string, word string) (
 	[]cobra.Completion, cobra.ShellCompDirective) {
 	if !cmd.Flags().Changed("lesson") {

@@ -9,7 +9,7 @@ import (
 	"gossip/internal/base/problem"
 )
 
-// checkWait checks --wait and the flags that need it.
+// checkWait checks --wait and the flags that need it. A command need not have all of these flags.
 func checkWait(given *pflag.FlagSet, waits bool, timeout time.Duration) error {
 	for _, name := range []string{"coverage", "timeout"} {
 		if !waits && given.Changed(name) {

@@ -115,7 +115,7 @@ func runWatch(ctx context.Context, c *cli, opts watchOptions) error {
 		Tell:  func(events []observe.Event) error { return printEvents(c, rec, events) },
 		Over:  func() { c.note("the network was stopped by another command") },
 	})
-	if errors.Is(err, syscall.EPIPE) {
+	if errors.Is(err, syscall.EPIPE) { // the output is a closed pipe
 		c.out.Reset(io.Discard) // clear the writer's error, so that the last flush succeeds
 		return nil
 	}

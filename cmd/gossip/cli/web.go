@@ -28,22 +28,24 @@ import (
 	"gossip/internal/web/recording"
 )
 
-// pageFlags are the flags of the commands that open the web UI.
-type pageFlags struct {
+// webUIFlags are the flags of the commands that open the web UI.
+type webUIFlags struct {
 	noBrowser bool
 	listen    string
 	openNodes nodecmd.OpenFlag // only gossip ui declares this flag
 }
 
+// anyPort is the default of --listen: a free port on the loopback address.
 const anyPort = "127.0.0.1:0"
 
-func (p *pageFlags) addTo(fs *pflag.FlagSet) {
-	fs.BoolVar(&p.noBrowser, "no-browser", false, "print the URL of the web UI without opening a browser")
-	fs.Var(flags.New(&p.listen, anyPort, "address", readLoopback, strings.Clone), "listen",
+func (f *webUIFlags) addTo(fs *pflag.FlagSet) {
+	fs.BoolVar(&f.noBrowser, "no-browser", false, "print the URL of the web UI without opening a browser")
+	fs.Var(flags.New(&f.listen, anyPort, "address", readLoopback, strings.Clone), "listen",
 		"loopback `address` to serve the web UI on, as HOST:PORT; port 0 picks a free port")
 }
 
-func (p *pageFlags) given() bool { return p.noBrowser || p.listen != anyPort }
+// given reports whether --no-browser or --listen differs from its default.
+func (f *webUIFlags) given() bool { return f.noBrowser || f.listen != anyPort }
 
 // readLoopback parses an address that only this machine can reach. The restriction matters because a user of the web
 // UI can start programs.
@@ -62,9 +64,9 @@ func readLoopback(text string) (string, error) {
 	return text, nil
 }
 
-// open serves the web UI until ctx ends, and opens it in a browser, with settings as the query of its URL. It fills
-// in page.Token and page.Uploads.
-func (p *pageFlags) open(ctx context.Context, c *cli, page web.Options, settings url.Values) error {
+// open serves the web UI until ctx ends, and opens it in a browser, with the given query in its URL. It fills in
+// page.Token and page.Uploads.
+func (f *webUIFlags) open(ctx context.Context, c *cli, page web.Options, query url.Values) error {
 	dir, err := c.findStateDir()
 	if err != nil {
 		return err
@@ -77,24 +79,26 @@ func (p *pageFlags) open(ctx context.Context, c *cli, page web.Options, settings
 	page.Uploads = new(web.Uploads)
 	defer page.Uploads.Remove()
 	options := ui.Options{Page: page, StateDir: dir, Network: c.network}
-	if options.OpenNodes, err = p.openNodes.OnLoopback(c.getenv); err != nil {
+	if options.OpenNodes, err = f.openNodes.OnLoopback(c.getenv); err != nil {
 		return err
 	}
 
-	listener, err := nodecmd.Listen(ctx, p.listen)
+	listener, err := nodecmd.Listen(ctx, f.listen)
 	if err != nil {
 		return err
 	}
-	// Accept only the owner's connections. Other users of the machine could obtain the token: they can read the
-	// command line of a browser, and browsers send cookies to all ports of a host. On a system that cannot identify
-	// callers, the token is the only protection.
-	if peercred.Check(listener) == nil {
+
+	// Accept only connections of the user who runs this command. The token alone is not enough, because other users of
+	// the machine could obtain it: they can read the command line of a browser, and browsers send cookies to all ports
+	// of a host. Still, on a system that cannot identify callers, the token is the only protection.
+	canIdentifyCallers := peercred.Check(listener) == nil
+	if canIdentifyCallers {
 		listener = peercred.OwnerListener{Listener: listener}
 	}
 
-	address := fmt.Sprintf("http://%s/?token=%s&%s", listener.Addr(), page.Token, settings.Encode())
-	address = strings.TrimSuffix(address, "&")
-	if err := p.announce(c, address); err != nil {
+	address := fmt.Sprintf("http://%s/?token=%s&%s", listener.Addr(), page.Token, query.Encode())
+	address = strings.TrimSuffix(address, "&") // the query may be empty
+	if err := f.announce(c, address); err != nil {
 		return errors.Join(err, listener.Close())
 	}
 
@@ -104,7 +108,7 @@ func (p *pageFlags) open(ctx context.Context, c *cli, page web.Options, settings
 }
 
 // announce prints the URL of the web UI, and opens it in a browser unless --no-browser was given.
-func (p *pageFlags) announce(c *cli, address string) error {
+func (f *webUIFlags) announce(c *cli, address string) error {
 	if c.wantsJSON() {
 		fmt.Fprintf(c.out, "{\"url\":%q}\n", address)
 	} else {
@@ -114,7 +118,7 @@ func (p *pageFlags) announce(c *cli, address string) error {
 		return err
 	}
 
-	if !p.noBrowser {
+	if !f.noBrowser {
 		go func() {
 			if err := openBrowser(address, c.getenv); err != nil {
 				fmt.Fprintf(c.err, "cannot open a browser (%v); open the URL manually\n", err)
@@ -124,9 +128,9 @@ func (p *pageFlags) announce(c *cli, address string) error {
 	return nil
 }
 
-// pageSettings returns the URL query with which the web UI shows an experiment. It fails if the web UI could only
+// webUIQuery returns the URL query with which the web UI shows an experiment. It fails if the web UI could only
 // show an error.
-func pageSettings(d *experiment.Design) (url.Values, error) {
+func webUIQuery(d *experiment.Design) (url.Values, error) {
 	if len(d.Points) > 2 {
 		return nil, problem.Usagef("--ui shows one run or compares two, but the sweep has %s points",
 			text.Thousands(len(d.Points))).WithHint("sweep over at most two values, or replace --ui by --plot FILE")
@@ -137,11 +141,11 @@ func pageSettings(d *experiment.Design) (url.Values, error) {
 		}
 	}
 
-	settings := d.PageSettings()
-	if err := form.Check(settings); err != nil {
+	query := d.PageSettings()
+	if err := form.Check(query); err != nil {
 		return nil, problem.Usagef("%v", err).WithHint("omit --ui, or replace it by --plot FILE")
 	}
-	return settings, nil
+	return query, nil
 }
 
 func metricsMux(dir cluster.StateDir, network string) *http.ServeMux {
@@ -154,12 +158,12 @@ func metricsMux(dir cluster.StateDir, network string) *http.ServeMux {
 // such as a run in real processes.
 func serve(ctx context.Context, listener net.Listener, handler http.Handler) error {
 	server := http.Server{Handler: handler, BaseContext: func(net.Listener) context.Context { return ctx }}
-	ended := make(chan error, 1)
-	context.AfterFunc(ctx, func() { ended <- server.Shutdown(context.Background()) })
+	shutDown := make(chan error, 1)
+	context.AfterFunc(ctx, func() { shutDown <- server.Shutdown(context.Background()) })
 
 	err := server.Serve(listener)
 	if ctx.Err() == nil { // the server has failed
 		return err
 	}
-	return <-ended
+	return <-shutDown // Serve returns as soon as the shutdown begins, so wait for its end
 }
