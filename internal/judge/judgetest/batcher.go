@@ -14,6 +14,7 @@ import (
 type Batcher struct {
 	Retry time.Duration // the time between two tries of a batch
 
+	// Each of these fields adds a bug.
 	MaxTries       int  // the node gives up on a batch after this many tries; 0 means no limit
 	AckClearsQueue bool // an acknowledgement also removes the values that wait for the next batch
 	AckClearsLast  bool // an acknowledgement also removes the newest unacknowledged batch
@@ -45,7 +46,7 @@ type neighbor struct {
 	queue    []int64 // the values for the next batch
 	unacked  []*batch
 	newest   int64 // the number of the last batch that was accepted from the neighbor
-	isSynced bool  // the node need not ask the neighbor for its values
+	isSynced bool  // the neighbor has sent its values, or Batcher.Forgets keeps the node from asking for them
 }
 
 type batch struct {
@@ -61,9 +62,9 @@ type batcherState struct {
 	values    map[int64]bool
 	neighbors map[string]*neighbor
 
-	// batch is the number of the latest batch. It starts at the current time in milliseconds, so that a restarted
+	// lastBatch is the number of the latest batch. It starts at the current time in milliseconds, so that a restarted
 	// node repeats no number.
-	batch int64
+	lastBatch int64
 }
 
 // Main runs the node.
@@ -73,7 +74,7 @@ func (b Batcher) Main(_ context.Context, in io.Reader, out io.Writer) error {
 		out:       json.NewEncoder(out),
 		values:    map[int64]bool{},
 		neighbors: map[string]*neighbor{},
-		batch:     time.Now().UnixMilli(),
+		lastBatch: time.Now().UnixMilli(),
 	}
 
 	messages := make(chan batcherMessage)
@@ -112,6 +113,7 @@ func (s *batcherState) send(to string, b body) {
 	_ = s.out.Encode(batcherMessage{Src: s.name, Dest: to, Body: b})
 }
 
+// learn stores values, and queues the new ones for all neighbors but their sender.
 func (s *batcherState) learn(from string, values ...int64) {
 	for _, v := range values {
 		for name, n := range s.neighbors {
@@ -123,18 +125,20 @@ func (s *batcherState) learn(from string, values ...int64) {
 	}
 }
 
+// flush sends to each neighbor what is due: a request for its values, a new batch, and the retries of earlier batches.
 func (s *batcherState) flush() {
 	for name, n := range s.neighbors {
 		if !n.isSynced {
-			s.send(name, body{Type: "hello"})
+			s.send(name, body{Type: "hello"}) // the neighbor answers with its values, in a "state" message
 		}
 
 		if len(n.queue) > 0 {
-			s.batch++
-			n.unacked = append(n.unacked, &batch{body: body{Type: "batch", Messages: n.queue, Batch: s.batch}})
+			s.lastBatch++
+			n.unacked = append(n.unacked, &batch{body: body{Type: "batch", Messages: n.queue, Batch: s.lastBatch}})
 			n.queue = nil
 		}
 
+		// A new batch has the zero time as sentAt, so it is due at once.
 		for _, b := range n.unacked {
 			hasTriesLeft := s.MaxTries == 0 || b.tries < s.MaxTries
 			if time.Since(b.sentAt) >= s.Retry && hasTriesLeft {
@@ -149,7 +153,7 @@ func (s *batcherState) flush() {
 func (s *batcherState) handle(from string, b body) {
 	n := s.neighbors[from]
 	reply := body{Type: b.Type + "_ok", InReplyTo: b.ID}
-	all := func() []int64 { return slices.AppendSeq([]int64{}, maps.Keys(s.values)) }
+	all := func() []int64 { return slices.AppendSeq([]int64{}, maps.Keys(s.values)) } // not nil, because of omitzero
 
 	switch b.Type {
 	case "topology":

@@ -16,7 +16,7 @@ import (
 	"gossip/internal/real/proc"
 )
 
-// A child is a copy of the program. It implements Process.
+// A child is one running copy of the user's program, called "the copy" below. It implements Process.
 type child struct {
 	pid    int // also the ID of its process group
 	mark   mark
@@ -27,7 +27,7 @@ type child struct {
 	mu        sync.Mutex
 	hasExited bool // the process has exited, so it must get no more signals
 
-	released chan struct{} // closed when ending is set
+	released chan struct{} // closed by release, once the field ending is set
 	ending   string        // how the process ended; see Process.Wait
 }
 
@@ -45,7 +45,8 @@ func startChild(path string, args []string, m mark, stderr *log) (*child, error)
 	}
 
 	// An executable cannot be run while any process has it open for writing, so retry for a moment after ETXTBSY.
-	ctx, cancel := context.WithTimeout(context.Background(), 100*wait.Interval)
+	const busyTimeout = 100 * wait.Interval
+	ctx, cancel := context.WithTimeout(context.Background(), busyTimeout)
 	defer cancel()
 	var pid int
 	_ = wait.Until(ctx, func() bool {
@@ -101,10 +102,11 @@ func (c *child) signal(sig unix.Signal) {
 		return
 	}
 
-	_ = unix.Kill(-c.pid, sig)
-	_ = unix.Kill(c.pid, sig) // the copy may have joined another process group
+	_ = unix.Kill(-c.pid, sig) // a negative ID stands for the process group
+	_ = unix.Kill(c.pid, sig)  // the copy may have joined another process group
 
-	// Signal the descendants that have left the process group. For SIGKILL, endDescendants does this.
+	// Signal the descendants that have left the process group. SIGKILL is left to endDescendants, which runs once the
+	// copy has exited.
 	if sig != unix.SIGKILL {
 		c.mark.signal(sig, c.pid)
 	}
@@ -120,7 +122,10 @@ func (c *child) endDescendants() {
 	_ = unix.Kill(-c.pid, unix.SIGKILL)
 	ctx, cancel := context.WithTimeout(context.Background(), proc.KillWait)
 	defer cancel()
-	_ = wait.Until(ctx, func() bool { return c.mark.signal(unix.SIGKILL, c.pid) == 0 })
+	_ = wait.Until(ctx, func() bool {
+		stillAlive := c.mark.signal(unix.SIGKILL, c.pid)
+		return stillAlive == 0
+	})
 }
 
 // release collects the exit status, and closes the pipes.

@@ -20,7 +20,7 @@ type cpuWait struct {
 // these times. A single goroutine should call CPUWait, several times a second.
 func (g *Group) CPUWait() time.Duration {
 	waits := make(map[string]time.Duration)
-	addThreadWaits(waits, os.Getpid(), false)
+	addThreadWaits(waits, os.Getpid(), false) // without descendants, because the copies are sampled below
 	children := g.children()
 	slices.SortFunc(children, func(a, b *child) int { return a.pid - b.pid }) // so that each call has the same sample
 	for _, c := range children[:min(len(children), maxMeasuredCopies)] {

@@ -45,7 +45,7 @@ func lookPath(name string) (string, error) {
 
 // explainLookup says why lookPath found no executable file for a name.
 func explainLookup(name string, lookupErr error) error {
-	info, err := os.Stat(name)
+	info, err := os.Stat(name) // for a name without a slash, this looks in the working directory
 	isPath := strings.Contains(name, "/")
 	switch {
 	case err != nil && isCommandLine(name):
@@ -63,7 +63,7 @@ func explainLookup(name string, lookupErr error) error {
 		return problem.Usagef("%q is a directory, not a program", name).WithHint(directoryHint(name))
 	case !info.Mode().IsRegular():
 		return problem.Usagef("%q is not a regular file", name).WithHint(exampleHint)
-	case buildCommand(name) != "":
+	case isSourceFile(name):
 		return sourceError(name)
 	case !isPath:
 		return problem.Usagef("the program %q is not found in PATH, but is a file in this directory", name).
@@ -85,9 +85,10 @@ func isCommandLine(name string) bool {
 		return false
 	}
 	if dir := filepath.Dir(name); strings.Contains(dir, " ") && unix.Access(dir, unix.F_OK) == nil {
-		return false
+		return false // the space belongs to the name of an existing directory
 	}
 
+	// The first word must look like a program: a bare name, or the path of a file.
 	program := words[0]
 	if !strings.Contains(program, "/") {
 		return true
@@ -108,7 +109,7 @@ func notInPathHint(name string) string {
 		return "put the flags of gossip before --, and the program after it"
 	case strings.Contains(name, "="):
 		return "set a variable with env, as in: -- env " + shellWord(name) + " PROGRAM"
-	case interpreterOf(name) != "" || buildCommand(name) != "":
+	case interpreterOf(name) != "" || isSourceFile(name):
 		return "this directory has no such file either; check the name and the directory"
 	}
 	return "check the name, install the program, or give its path"
@@ -124,16 +125,19 @@ func directoryHint(dir string) string {
 // runHint says how to run a file that is not executable, or that was named without a directory.
 func runHint(name string, info fs.FileInfo) string {
 	path := name
-	if !strings.Contains(name, "/") {
+	lacksDirectory := !strings.Contains(name, "/")
+	if lacksDirectory {
 		path = "./" + name
 	}
 
-	hint := "write " + shellWord(path)
-	if !hasExecuteBit(info) {
+	var hint string
+	switch {
+	case hasExecuteBit(info):
+		hint = "write " + shellWord(path)
+	case lacksDirectory:
+		hint = "run chmod +x " + shellWord(path) + " and write " + shellWord(path)
+	default:
 		hint = "run chmod +x " + shellWord(path)
-		if path != name {
-			hint += " and write " + shellWord(path)
-		}
 	}
 
 	if interpreter := interpreterOf(name); interpreter != "" {
@@ -142,7 +146,10 @@ func runHint(name string, info fs.FileInfo) string {
 	return hint
 }
 
-// sourceError returns the error for a source file that was given as the program. buildCommand must know its extension.
+// isSourceFile reports whether a file has the extension of a language that must be compiled.
+func isSourceFile(path string) bool { return buildCommand(path) != "" }
+
+// sourceError returns the error for a source file that was given as the program; see isSourceFile.
 func sourceError(path string) error {
 	return problem.Usagef("%q is source code, not a program", path).
 		WithHint("build it with " + buildCommand(path) + ", and write ./mynode")
@@ -183,6 +190,8 @@ func shellWord(word string) string { return text.Printable(text.ShellWord(word))
 // explainStart says why the copy for the named node could not be started.
 func explainStart(err error, name, path string) error {
 	e := problem.Wrap(err, "start %s", name)
+	// A lack of resources can occur in any step. The errors that are compared with == are unwrapped, as they come from
+	// the exec of the program itself.
 	switch {
 	case errors.Is(err, unix.EMFILE), errors.Is(err, unix.ENFILE):
 		e.Hint = "each node needs up to 5 open files; use fewer nodes, or raise the limit with ulimit -n"

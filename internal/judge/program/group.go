@@ -23,7 +23,8 @@ type Command struct {
 	Echo func(name, line string)
 }
 
-// A Group manages the copies of one program. Any goroutine may call its methods.
+// A Group manages the copies of one program. It is not a process group: each copy leads a process group of its own.
+// Any goroutine may call its methods.
 type Group struct {
 	path  string // the path of the program
 	args  []string
@@ -87,6 +88,7 @@ func (g *Group) Start(name string) (Process, error) {
 	return c, nil
 }
 
+// start does the work of Start, which holds g.mu. The first call also starts the watchdog and the collection of logs.
 func (g *Group) start(name string) (*child, error) {
 	file, err := g.logs.file(name + ".log")
 	if err != nil {
@@ -174,7 +176,7 @@ func (g *Group) close() error {
 		c.Kill()
 	}
 	err := awaitKilled(children)
-	if err == nil {
+	if err == nil { // otherwise supervise still waits for a copy, and may never return
 		g.goroutines.Wait()
 	}
 

@@ -19,8 +19,8 @@ const (
 	// maxLogRate limits the bytes per second that are read from all copies together.
 	maxLogRate = 128 << 20
 
-	// maxLargeLogPipes is how many copies get a pipe that holds a whole batch. Linux gives tiny pipes to a
-	// user whose pipes hold more than 64 MiB together.
+	// maxLargeLogPipes is how many copies get a pipe that holds a whole batch. The number is limited, because once the
+	// pipes of a user hold more than 64 MiB together, Linux makes all further pipes tiny.
 	maxLargeLogPipes = 64
 )
 
@@ -44,8 +44,8 @@ type log struct {
 	pipe     int // a non-blocking file descriptor
 	isClosed bool
 
-	// end holds the last tailBytes+1 bytes of the log. The extra byte shows whether the tail begins at the start of
-	// a line.
+	// end holds the last tailBytes+1 bytes of the log: the tail, and the byte before it. That byte shows whether the
+	// tail begins at the start of a line.
 	end []byte
 
 	unechoed []byte // the beginning of a line that has not been passed to echo yet
@@ -63,6 +63,7 @@ func (l *log) collect(buffer []byte) int {
 	return n
 }
 
+// add passes new output to the file and to echo, and updates l.end. The caller holds l.mu.
 func (l *log) add(b []byte) {
 	if len(b) == 0 {
 		return
@@ -125,7 +126,7 @@ func lastLines(log []byte) []string {
 	ellipsis := ""
 	if omitted > 0 && log[omitted-1] != '\n' {
 		ellipsis = "..."
-		// Skip the rest of a character that was cut.
+		// The cut may have split a UTF-8 character, so skip its remaining bytes.
 		for i := 1; i < utf8.UTFMax && !utf8.RuneStart(kept[0]); i++ {
 			kept = kept[1:]
 		}

@@ -65,8 +65,11 @@ func openLogDir(path string) (*logDir, error) {
 func (d *logDir) file(name string) (*logFile, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if d.path == "" || d.files[name] != nil {
-		return d.files[name], nil
+	if d.path == "" {
+		return nil, nil
+	}
+	if f := d.files[name]; f != nil {
+		return f, nil
 	}
 
 	if filepath.Base(name) != name {
@@ -108,11 +111,12 @@ func (f *logFile) write(b []byte) {
 		return
 	}
 
+	// Find out which of the two limits leaves less room.
 	available := d.fileLimit - noticeBytes - f.written
-	limit := "a log is limited to " + text.FormatSize(d.fileLimit)
-	if left := d.totalLimit - d.written; left < available {
-		available = left
-		limit = "all logs together are limited to " + text.FormatSize(d.totalLimit)
+	limitText := "a log is limited to " + text.FormatSize(d.fileLimit)
+	if availableInDir := d.totalLimit - d.written; availableInDir < available {
+		available = availableInDir
+		limitText = "all logs together are limited to " + text.FormatSize(d.totalLimit)
 	}
 
 	fitting := min(int64(len(b)), available)
@@ -120,7 +124,7 @@ func (f *logFile) write(b []byte) {
 	d.written += fitting
 	if fitting < int64(len(b)) {
 		b = b[:fitting:fitting] // without spare capacity, so that Appendf does not overwrite the caller's bytes
-		b = fmt.Appendf(b, "\n[gossip: the rest is not kept, because %s]\n", limit)
+		b = fmt.Appendf(b, "\n[gossip: the rest is not kept, because %s]\n", limitText)
 		f.isStopped = true
 	}
 
@@ -151,7 +155,7 @@ func (d *logDir) close() error {
 	return d.err
 }
 
-// withoutPath returns the cause of an error about a file, for a message that names the file itself.
+// withoutPath strips the path from an error about a file. It is for messages that already name the file.
 func withoutPath(err error) error {
 	if e, ok := errors.AsType[*fs.PathError](err); ok {
 		return e.Err

@@ -18,7 +18,7 @@ import (
 // limit since version 2.4.25, but every process inherits it, and other processes of the user can read it.
 //
 // The alternatives are worse. An environment variable would be visible to the program, and is easily lost. A child
-// subreaper adopts orphans without learning which copy they came from, and adopts none after it was killed itself.
+// subreaper adopts orphans without learning which copy they came from, and stops working if it is killed itself.
 type mark uint64
 
 const marksPerGroup = 1_000_000
@@ -26,7 +26,7 @@ const marksPerGroup = 1_000_000
 // marks hands out the marks of a Group, which differ only in their last six digits.
 type marks struct{ prefix, count uint64 }
 
-// newMarks draws a random prefix of 13 digits.
+// newMarks draws a random prefix of 13 digits. It is below 9e12, which keeps the 19 digits of a mark within 63 bits.
 func newMarks() marks { return marks{prefix: 1e12 + rand.Uint64N(8e12)} }
 
 func (m *marks) next() mark {
@@ -48,7 +48,8 @@ func startMarked(path string, args []string, attributes syscall.ProcAttr, m mark
 		}
 	}
 
-	// Without tracing, the mark is set while the copy already runs, so a process that it starts at once may miss it.
+	// Without tracing, the mark is set only after the copy has begun to run. A process that the copy starts before then
+	// does not inherit the mark.
 	pid, err = syscall.ForkExec(path, args, &attributes)
 	if err == nil {
 		m.putOn(pid)
@@ -62,7 +63,7 @@ func startTraced(path string, args []string, attributes syscall.ProcAttr, m mark
 	runtime.LockOSThread() // all ptrace calls must come from the thread that started the process
 	defer runtime.UnlockOSThread()
 
-	traced := *attributes.Sys
+	traced := *attributes.Sys // a copy, because the caller uses the attributes again if tracing fails
 	traced.Ptrace = true
 	attributes.Sys = &traced
 	pid, err := syscall.ForkExec(path, args, &attributes)
@@ -98,7 +99,7 @@ func (m mark) isOn(pid int) bool {
 
 // signal sends a signal to the live processes with the mark, except the copy itself, and returns their number.
 //
-// A listed process may start a new one and exit before it gets the signal, as a daemon does. So signal lists the
+// A listed process may start a new one and exit before it gets the signal, as a daemon does. So this method lists the
 // processes again until it finds no new one. It stops after maxListings, in case the machine starts processes all the
 // time.
 func (m mark) signal(sig unix.Signal, copyPID int) (count int) {
@@ -132,13 +133,14 @@ func (m mark) signalOne(sig unix.Signal, pid int) bool {
 	if err != nil {
 		return false
 	}
-	handle, err := proc.Process{PID: pid, StartTime: start}.Find(false)
+	const hasIdentifiedItself = false // only the start time identifies the process
+	handle, err := proc.Process{PID: pid, StartTime: start}.Find(hasIdentifiedItself)
 	if err != nil {
 		return false
 	}
-
 	defer handle.Close()
-	// The PID may have been reused, so only a check after Find shows that the handle refers to a marked process.
+
+	// Check the mark again: the PID may have been reused between the first check and Find.
 	return m.isOn(pid) && handle.Signal(sig) == nil
 }
 

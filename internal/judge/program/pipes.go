@@ -26,7 +26,7 @@ type pipes struct {
 }
 
 func openPipes() (p pipes, err error) {
-	p.log = -1
+	p.log = -1 // not open yet; see closeOurs
 	p.theirs[0], p.input, err = os.Pipe()
 	if err == nil {
 		p.output, p.theirs[1], err = os.Pipe()
@@ -41,6 +41,8 @@ func openPipes() (p pipes, err error) {
 	return p, err
 }
 
+// openLogPipe opens the pipe for standard error. Our end is a duplicate of the descriptor that os.Pipe returns, so that
+// no os.File owns it; see pipes.log. After an error, the caller closes the ends that are not -1 or nil.
 func openLogPipe() (ours int, theirs *os.File, err error) {
 	reader, theirs, err := os.Pipe()
 	if err != nil {
@@ -81,7 +83,8 @@ func (o *output) Read(b []byte) (int, error) {
 	defer o.mu.Unlock()
 	if o.rest == nil {
 		n, err := o.pipe.Read(b)
-		if !errors.Is(err, os.ErrDeadlineExceeded) { // a deadline is set only by interrupt
+		isInterrupted := errors.Is(err, os.ErrDeadlineExceeded) // only interrupt sets a deadline
+		if !isInterrupted {
 			return n, err
 		}
 		o.keepRest()

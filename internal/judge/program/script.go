@@ -61,7 +61,7 @@ func missingInterpreterError(interpreter, path string) error {
 func explainFormat(path string) error {
 	head := readHead(path)
 	switch {
-	case buildCommand(path) != "":
+	case isSourceFile(path):
 		return sourceError(path)
 	case head == "":
 		return problem.Usagef("the program %q is empty or cannot be read", path).
@@ -69,10 +69,10 @@ func explainFormat(path string) error {
 	case filepath.Ext(path) == ".jar":
 		return problem.Usagef("%q is a Java archive, not a program", path).
 			WithHint("write: -- java -jar " + shellWord(path))
-	case strings.HasPrefix(head, "!<arch>\n"):
+	case strings.HasPrefix(head, "!<arch>\n"): // the magic number of an ar archive
 		return problem.Usagef("%q is a library, not a program", path).
 			WithHint("build an executable; in Go, that needs package main")
-	case strings.Contains(head, "\x00"):
+	case strings.Contains(head, "\x00"): // a binary file
 		return problem.Usagef("%q is not a program for this system (%s/%s)", path, runtime.GOOS, runtime.GOARCH).
 			WithHint("build it again on this machine")
 	case strings.HasPrefix(head, "#!"):

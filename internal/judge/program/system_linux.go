@@ -12,22 +12,23 @@ func awaitExit(pid int) {
 	if fd, err := unix.PidfdOpen(pid, unix.PIDFD_NONBLOCK); err == nil {
 		file := os.NewFile(uintptr(fd), "pidfd")
 		if raw, err := file.SyscallConn(); err == nil {
-			_ = raw.Read(func(uintptr) bool { return hasExited(pid, unix.WNOHANG) })
+			_ = raw.Read(func(uintptr) bool { return pollExit(pid, unix.WNOHANG) }) // waits until this returns true
 		}
 		_ = file.Close()
 	}
 
 	// This returns at once if the pidfd has worked. Otherwise, as before Linux 5.10, it blocks a thread.
-	hasExited(pid, 0)
+	pollExit(pid, 0)
 }
 
-// hasExited reports whether a child has exited. It blocks until then, unless options is WNOHANG.
-func hasExited(pid, options int) bool {
+// pollExit waits until a child has exited, and returns true. With the option WNOHANG, it does not wait, and returns
+// false if the child still runs. An error of waitid counts as an exit.
+func pollExit(pid, options int) (hasExited bool) {
 	for {
 		var info unix.Siginfo
 		err := unix.Waitid(unix.P_PID, pid, &info, unix.WEXITED|unix.WNOWAIT|options, nil)
 		if err != unix.EINTR {
-			return err != nil || info.Signo != 0
+			return err != nil || info.Signo != 0 // Signo stays 0 if WNOHANG finds no exit
 		}
 	}
 }

@@ -10,9 +10,10 @@ import (
 	"syscall"
 )
 
-// watchdogScript reads lines of the form "ID running" or "ID ended" about process groups. When its input ends, it
-// kills the groups that are still running. Then it kills the marked processes, whose limits match the pattern in $1.
-// It does so in several rounds, because they may be starting other processes.
+// watchdogScript reads lines of the form "ID running" or "ID ended" about process groups, and keeps the latest state of
+// each group in the variable state_ID. When its input ends, it kills the groups that are still running. Then it kills
+// the marked processes, whose limits match the pattern in $1. It repeats this last step, because the marked processes
+// may be starting others.
 const watchdogScript = `trap '' HUP INT QUIT TERM
 while read -r id state; do
 	[ "$state" = running ] && groups="$groups $id"

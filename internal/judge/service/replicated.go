@@ -2,9 +2,9 @@ package service
 
 import "math/rand/v2"
 
-// replicated is lww-kv. It has two replicas, and a random one answers each request. Before half of the requests on
-// average, one replica sends its writes to the other, which keeps the writes with a later Lamport timestamp.
-// The replicas therefore converge as requests arrive, and one of two concurrent writes is lost.
+// replicated is lww-kv. It has two replicas, and a random one answers each request. Before each request, there is a
+// 50% chance that one replica sends its writes to the other. For each key, the write with the later Lamport timestamp
+// wins. The replicas therefore converge as requests arrive, and one of two concurrent writes is lost.
 type replicated struct {
 	replicas [2]replica
 	space    *quota
@@ -39,14 +39,14 @@ func (s *replicated) handle(_ Caller, r request) (answer, error) {
 
 	number := s.rng.IntN(2)
 	chosen := &s.replicas[number]
-	r.createsKey = false // Maelstrom's lww-kv ignores the field
+	r.createsKey = false // Maelstrom's lww-kv ignores create_if_not_exists
 	a, next := r.apply(chosen.entries[r.key].value)
 	if next == absent {
 		return a, nil
 	}
 
-	other := s.replicas[1-number].entries[r.key].value
-	growth := replicatedSize(r.key, next, other) - s.sizeOf(r.key)
+	otherReplica := &s.replicas[1-number]
+	growth := replicatedSize(r.key, next, otherReplica.entries[r.key].value) - s.sizeOf(r.key)
 	if err := s.space.grow(growth); err != nil {
 		return answer{}, err
 	}
@@ -62,7 +62,8 @@ func (s *replicated) merge(from, to *replica) {
 		if entry := from.entries[key]; entry.stamp > to.entries[key].stamp {
 			before := s.sizeOf(key)
 			to.entries[key] = entry
-			s.space.used -= before - s.sizeOf(key)
+			freed := before - s.sizeOf(key)
+			s.space.used -= freed
 		}
 	}
 	from.unsent = nil

@@ -23,7 +23,7 @@ type sequential struct {
 	rng   *rand.Rand
 }
 
-// A change records the entry that a version replaced. It is the zero value if the version equals the previous one.
+// A change records the entry that a version replaced. It is the zero value if the version changed nothing.
 type change struct {
 	key      string
 	previous value
@@ -40,8 +40,9 @@ func newSequential(space *quota, rng *rand.Rand) *sequential {
 }
 
 func (s *sequential) handle(caller Caller, r request) (answer, error) {
-	oldest := s.newest - len(s.changes)
-	version := max(s.seen[caller.Name], oldest)
+	// Choose the version that answers: a random one from the oldest that the caller may see to the newest.
+	oldestKept := s.newest - len(s.changes)
+	version := max(s.seen[caller.Name], oldestKept)
 	if !caller.IsPinned {
 		version += s.rng.IntN(s.newest - version + 1)
 	}
@@ -50,6 +51,7 @@ func (s *sequential) handle(caller Caller, r request) (answer, error) {
 	a, next := r.apply(old)
 	wouldChange := next != absent && (old == absent || !next.equals(old))
 	if wouldChange {
+		// Start over with the newest version. A cas may fail there, in which case next is absent.
 		a, next = r.apply(s.values[r.key])
 		if err := s.addVersion(r.key, next); err != nil {
 			return answer{}, err
@@ -82,8 +84,8 @@ func (s *sequential) noteStaleness(caller Caller, r request, seen value) {
 	s.stale[caller.Name] = read
 }
 
-// valueAt returns the value of a key in one of the kept versions. If a later version changed the key, the first such
-// change has the value.
+// valueAt returns the value of a key in one of the kept versions. If later versions changed the key, the first of these
+// changes has recorded the value that it replaced. Otherwise the key still has that value.
 func (s *sequential) valueAt(version int, key string) value {
 	laterVersions := s.newest - version
 	for _, later := range s.changes[len(s.changes)-laterVersions:] {
@@ -96,7 +98,8 @@ func (s *sequential) valueAt(version int, key string) value {
 
 // addVersion creates a version in which the key has the value next. If next is absent, the key keeps its value.
 func (s *sequential) addVersion(key string, next value) error {
-	isFull := len(s.changes) == keptVersions-1
+	// The replaced value moves to s.changes, so it keeps its space until its change is the oldest and is discarded.
+	isFull := len(s.changes) == keptVersions-1 // there is one change between each two versions
 	growth := entrySize(key, next)
 	if isFull {
 		growth -= entrySize(s.changes[0].key, s.changes[0].previous)

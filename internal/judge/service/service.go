@@ -86,8 +86,11 @@ func (s *Services) Handle(service string, caller Caller, body []byte) (reply []b
 	if service == linTSO {
 		a = answer{Type: "ts_ok", Timestamp: new(s.timestamp)}
 		s.timestamp++
-	} else if a, err = s.stores[service].handle(caller, r); err != nil {
-		return nil, problem.Wrap(err, "%s cannot store the key %s", service, excerpt(r.key))
+	} else {
+		a, err = s.stores[service].handle(caller, r)
+		if err != nil {
+			return nil, problem.Wrap(err, "%s cannot store the key %s", service, excerpt(r.key))
+		}
 	}
 
 	a.InReplyTo = json.RawMessage(r.id)
@@ -138,7 +141,7 @@ func parseRequest(service string, body []byte) (request, error) {
 		r.to = field("value")
 	}
 	creates := field("create_if_not_exists")
-	r.createsKey = creates != null && creates != "false"
+	r.createsKey = creates != null && creates != "false" // any other JSON value counts as true
 	return r, nil
 }
 

@@ -21,13 +21,21 @@ const (
 // apply returns the answer to a request whose key has the value current. It also returns the value to store, which
 // is absent if the request stores nothing.
 func (r request) apply(current value) (_ answer, next value) {
-	switch {
-	case r.kind == "write":
+	missing := answer{Type: "error", Code: keyDoesNotExist, Text: "key does not exist"}
+	switch r.kind {
+	case "write":
 		return answer{Type: "write_ok"}, r.to
-	case current == absent && (r.kind == "read" || !r.createsKey):
-		return answer{Type: "error", Code: keyDoesNotExist, Text: "key does not exist"}, absent
-	case r.kind == "read":
+	case "read":
+		if current == absent {
+			return missing, absent
+		}
 		return answer{Type: "read_ok", Value: json.RawMessage(current)}, absent
+	}
+
+	// The request is a cas.
+	switch {
+	case current == absent && !r.createsKey:
+		return missing, absent
 	case current != absent && !current.equals(r.from):
 		mismatch := fmt.Sprintf("current value %s is not %s", current.canonical(), r.from.canonical())
 		return answer{Type: "error", Code: preconditionFailed, Text: mismatch}, absent
@@ -60,7 +68,7 @@ func (t *table) handle(_ Caller, r request) (answer, error) {
 
 const (
 	maxStoredBytes = 64 << 20
-	// entryOverhead is roughly the bytes that a map needs for an entry. It bounds the number of tiny entries.
+	// entryOverhead is roughly the bytes that a map needs for an entry. Counting it limits the number of tiny entries.
 	entryOverhead = 64
 )
 

@@ -64,6 +64,8 @@ func withCanonicalNumbers(decoded any) any {
 	return decoded
 }
 
+// canonicalNumber returns the one spelling of a number that Canonical uses. An integer stays an integer, and any other
+// number keeps a point or an exponent.
 func canonicalNumber(n json.Number) json.Number {
 	if n == "-0" {
 		return "0"
@@ -76,7 +78,7 @@ func canonicalNumber(n json.Number) json.Number {
 	switch {
 	case err != nil: // beyond the range of float64
 		return n
-	case x == 0:
+	case x == 0: // also -0.0
 		return "0.0"
 	}
 
@@ -87,11 +89,12 @@ func canonicalNumber(n json.Number) json.Number {
 	return json.Number(shortest)
 }
 
-// surrogateMark stands for the \u of an unpaired surrogate. It consists of Unicode noncharacters, which are
-// reserved for such internal use.
+// surrogateMark stands for the \u of an unpaired UTF-16 surrogate, such as \ud800, while Canonical decodes and encodes
+// a value. It consists of Unicode noncharacters, which are reserved for such internal use.
 const surrogateMark = "\ufdd0\ufdef\ufdd1"
 
-// escapes matches a surrogate pair, an unpaired surrogate, or the start of any other escape.
+// escapes matches a surrogate pair, an unpaired surrogate, or the start of any other escape. Matching the other escapes
+// keeps an escaped backslash before a "u" from being mistaken for the start of a surrogate.
 var escapes = lazyre.New(`\\(?:u(?i:d[89ab]..)\\u(?i:d[c-f]..)|u(?i:d[89a-f]..)|.)`)
 
 // protectSurrogates replaces the \u of each unpaired surrogate with surrogateMark. Strings in Java and JavaScript can
@@ -101,10 +104,12 @@ func protectSurrogates(raw []byte) []byte {
 		return raw
 	}
 	return escapes().ReplaceAllFunc(raw, func(escape []byte) []byte {
-		if len(escape) != len(`\ud800`) {
+		isUnpaired := len(escape) == len(`\ud800`) // a pair is longer, and any other match is shorter
+		if !isUnpaired {
 			return escape
 		}
-		return append([]byte(surrogateMark), bytes.ToLower(escape[2:])...)
+		digits := escape[len(`\u`):]
+		return append([]byte(surrogateMark), bytes.ToLower(digits)...)
 	})
 }
 
