@@ -33,7 +33,7 @@ type testCase struct {
 type timedFault struct {
 	kind        string // see faultKinds
 	nodes       []int  // ascending IDs; empty for loss, and otherwise some but not all nodes
-	by          int    // the percentage of loss, or the factor of slow
+	by          int    // the percentage of loss, or the factor of slow; unused by the other kinds
 	from, until time.Duration
 }
 
@@ -57,7 +57,8 @@ func (f timedFault) dropsMessages() bool {
 
 // texts returns the arguments of the --fault flags that make up the fault.
 func (f timedFault) texts() []string {
-	var names []string // each node by name, because the report would show a range as numbers
+	// List each node by name, because the report would show a range of nodes as IDs.
+	var names []string
 	for _, id := range f.nodes {
 		names = append(names, nodename.InProgram{}.Name(id))
 	}
@@ -97,7 +98,8 @@ func (c testCase) has(kind string) bool {
 	return slices.ContainsFunc(c.faults, func(f timedFault) bool { return f.kind == kind })
 }
 
-// ignores reports whether a kind of fault has no effect, because no message is ever in flight.
+// ignores reports whether a kind of fault has no effect in this case. Without latency, no message is ever in flight,
+// so slow and reset do nothing.
 func (c testCase) ignores(kind string) bool {
 	return (kind == slow || kind == reset) && c.latency.Longest() == 0
 }
@@ -107,6 +109,7 @@ func (c testCase) faultTexts() (texts []string) {
 	for _, f := range c.faults {
 		texts = append(texts, f.texts()...)
 	}
+	// Filter the texts and not the faults, because the texts of a crash include resets.
 	return slices.DeleteFunc(texts, func(words string) bool {
 		kind, _, _ := strings.Cut(words, " ")
 		return c.ignores(kind)
@@ -125,7 +128,7 @@ func (o *Options) config(c testCase) (cfg judge.Config, err error) {
 		cfg.Spec = topology.Spec{Kind: c.topology, N: c.nodes}
 	}
 	cfg.Spec.Seed = c.seed
-	if cfg.Spec.Kind != topology.File {
+	if cfg.Spec.Kind != topology.File { // a graph from a file stays that of o.Base
 		if cfg.Graph, err = topology.Generate(cfg.Spec); err != nil {
 			return cfg, err
 		}

@@ -35,8 +35,8 @@ const (
 	// a node that is paused or cut off makes no mistakes.
 	faultChance = 1.0 / 3
 
-	timeStep  = 100 * time.Millisecond
-	seedLimit = 1_000_000 // keeps the command short
+	timeStep  = 100 * time.Millisecond // drawn durations and fault times are multiples of this step
+	seedLimit = 1_000_000              // the seed of a case is below this limit, which keeps its command short
 )
 
 // generator draws the settings of one case.
@@ -52,7 +52,7 @@ func (g generator) logTime(low, high, step time.Duration) time.Duration {
 	return time.Duration(g.logUniform(float64(low), float64(high))).Round(step)
 }
 
-// timeBelow returns a time from 0 up to, but not including, a limit.
+// timeBelow returns a multiple of timeStep from 0 up to, but not including, a limit.
 func (g generator) timeBelow(limit time.Duration) time.Duration {
 	return time.Duration(g.Int64N(int64(limit))).Truncate(timeStep)
 }
@@ -64,7 +64,7 @@ func (o *Options) draw(number int) testCase {
 	c := testCase{
 		seed:        g.Uint64N(seedLimit),
 		nodes:       g.between(minNodes, maxNodes),
-		duration:    minDuration + g.timeBelow(maxDuration-minDuration+timeStep),
+		duration:    minDuration + g.timeBelow(maxDuration-minDuration+timeStep), // the step lets maxDuration occur
 		rate:        math.Round(g.logUniform(minRate, maxRate)),
 		concurrency: judge.Concurrency{Count: g.between(1, maxClientsPerNode), IsPerNode: true},
 	}
@@ -81,7 +81,8 @@ func (o *Options) draw(number int) testCase {
 	if o.Fixed.Duration {
 		c.duration = base.Duration
 	}
-	c.rate = max(c.rate, math.Ceil(1/c.duration.Seconds())) // at least one operation
+	rateForOneOperation := math.Ceil(1 / c.duration.Seconds())
+	c.rate = max(c.rate, rateForOneOperation)
 	if o.Fixed.Rate {
 		c.rate = base.Rate
 	}
@@ -97,7 +98,7 @@ func (o *Options) draw(number int) testCase {
 	return c
 }
 
-// topology draws a kind of topology. It prefers graphs without cycles, in which no second path hides a lost message.
+// topology draws a kind of topology. Half of the kinds have no cycles, so that no second path hides a lost message.
 func (g generator) topology(nodes int) string {
 	kinds := []string{topology.Line, topology.Star, topology.Tree, topology.Grid, topology.Full, topology.Circular}
 	if nodes < 3 {
@@ -145,7 +146,7 @@ func (o *Options) drawFaults(g generator, c *testCase) {
 		c.faults = slices.DeleteFunc(c.faults, func(f timedFault) bool { return f.kind == pause })
 	}
 
-	// The loss lasts from the start until after the workload, and at least as long as all other faults.
+	// The loss lasts from the start until after the workload, and ends no earlier than any other fault.
 	end := c.duration + minFaultLength
 	for _, f := range c.faults {
 		end = max(end, f.until)
@@ -156,19 +157,21 @@ func (o *Options) drawFaults(g generator, c *testCase) {
 	}
 }
 
+// fault draws a fault of any kind but loss. It draws a factor, a length and a number of nodes even for a kind that does
+// not use them.
 func (g generator) fault(kind string, c *testCase) timedFault {
 	f := timedFault{kind: kind, from: g.timeBelow(c.duration), by: g.between(minSlowness, maxSlowness)}
 
 	length := g.logTime(minFaultLength, maxFaultLength, timeStep)
 	f.until = min(f.from+length, c.duration+maxFaultOverrun)
-	count := g.between(1, c.nodes-1)
-	switch kind {
-	case crash:
-		count = 1
-	case reset:
+	if kind == reset { // a reset takes no time
 		f.until = f.from
 	}
 
+	count := g.between(1, c.nodes-1)
+	if kind == crash {
+		count = 1
+	}
 	for _, index := range g.Perm(c.nodes)[:count] {
 		f.nodes = append(f.nodes, index+1)
 	}

@@ -9,8 +9,8 @@ import (
 	"gossip/internal/base/text"
 )
 
-// maxOverloadsAlone is the number of inconclusive runs in a row at which the search gives up. Only runs that began
-// with a single slot count.
+// maxOverloadsAlone is the number of inconclusive runs in a row at which the search gives up. A run counts only if it
+// began when the search had already slowed down to one run at a time.
 const maxOverloadsAlone = 2
 
 // exploration runs the drawn cases until one fails. One goroutine owns it.
@@ -22,10 +22,10 @@ type exploration struct {
 
 	passes         []testCase // the cases that have passed
 	repeated       int        // the number of inconclusive runs that were repeated
-	overloadsAlone int        // see maxOverloadsAlone
+	overloadsAlone int        // the number of inconclusive runs since the last pass; see maxOverloadsAlone
 	lastOverload   *trial     // the run after which the search gave up; nil if it has not given up
 
-	shrinking *shrinking // the shrinking of a stalled run; nil if there is none
+	shrinking *shrinking // the shrinking of a suspect; nil if there is none
 }
 
 // shrinking is a call of searcher.shrink that is in progress.
@@ -44,7 +44,7 @@ func (e *exploration) run(ctx context.Context) (*trial, error) {
 	defer cancel()
 
 	ended := make(chan *trial, e.Parallel())
-	suspects := make(chan *trial)
+	suspects := make(chan *trial) // runs that are still going, but have stalled for the short recovery time
 	runCase := func(planned *trial) {
 		onStall := func() {
 			select {
@@ -64,7 +64,7 @@ func (e *exploration) run(ctx context.Context) (*trial, error) {
 
 		select {
 		case t := <-suspects:
-			e.suspect(ctx, t)
+			e.shrinkSuspect(ctx, t)
 		case t := <-ended:
 			switch t.outcome {
 			case aborted:
@@ -72,7 +72,7 @@ func (e *exploration) run(ctx context.Context) (*trial, error) {
 			case failed:
 				return t, nil
 			}
-			e.count(t)
+			e.handleEnd(t)
 		}
 	}
 	return nil, nil
@@ -96,8 +96,8 @@ func (e *exploration) next() (t *trial) {
 	return t
 }
 
-// count handles a run that has not failed.
-func (e *exploration) count(t *trial) {
+// handleEnd handles a run that has ended without failing.
+func (e *exploration) handleEnd(t *trial) {
 	e.running--
 	if e.shrinking != nil && e.shrinking.number == t.number {
 		e.stopShrinking()
@@ -109,7 +109,7 @@ func (e *exploration) count(t *trial) {
 		e.passes = append(e.passes, t.testCase)
 		e.overloadsAlone = 0
 		e.reportPasses()
-	case empty: // repeat the case without its faults
+	case noSuccess: // repeat the case without its faults
 		t.faults = nil
 		e.pending = append(e.pending, t)
 	case overloaded:
@@ -135,8 +135,8 @@ func (e *exploration) reportPasses() {
 	e.report(isMilestone, "%s of %s passed", text.Thousands(count), text.Count(e.Runs, "run"))
 }
 
-// suspect begins to shrink a run that is stalled, unless another run is being shrunk.
-func (e *exploration) suspect(ctx context.Context, t *trial) {
+// shrinkSuspect begins to shrink a run that is stalled, unless another run is being shrunk.
+func (e *exploration) shrinkSuspect(ctx context.Context, t *trial) {
 	if e.shrinking != nil {
 		return
 	}
@@ -146,7 +146,7 @@ func (e *exploration) suspect(ctx context.Context, t *trial) {
 	ctx, cancel := context.WithCancel(ctx)
 	s := &shrinking{number: t.number, cancel: cancel, result: make(chan repeats, 1)}
 	e.shrinking = s
-	go func() { s.result <- e.shrink(ctx, t.testCase) }() // stopShrinking or shrunk waits for this goroutine
+	go func() { s.result <- e.shrink(ctx, t.testCase) }() // stopShrinking or shrinkFailure waits for this goroutine
 }
 
 func (e *exploration) stopShrinking() {
@@ -157,9 +157,9 @@ func (e *exploration) stopShrinking() {
 	}
 }
 
-// shrunk returns the shrunk case for a run that has failed. If another suspect is already being shrunk, its result
-// is used if it fails too, and is no larger than the failed run.
-func (e *exploration) shrunk(ctx context.Context, first *trial) repeats {
+// shrinkFailure returns the shrunk case for first, the first run that has failed. It reuses a shrinking that is in
+// progress in two cases: that shrinking began with the same run, or its result also fails and is no larger than first.
+func (e *exploration) shrinkFailure(ctx context.Context, first *trial) repeats {
 	if s := e.shrinking; s != nil {
 		defer s.cancel()
 		e.shrinking = nil

@@ -39,7 +39,8 @@ type Failure struct {
 	logs    string // the temporary directory with the logs of the failed run
 }
 
-// setFailure makes the result invalid. It shows the shrunk case if that has failed again, and otherwise the first run.
+// setFailure makes the result invalid. The failure that it reports is a failed run of the shrunk case small, or else
+// first, the first run that failed.
 func (r *Result) setFailure(s *searcher, first *trial, small repeats) {
 	command := func(c testCase) string { return s.command(c, s.recovery(longRecovery)) }
 	shown := cmp.Or(small.example, first)
@@ -51,6 +52,7 @@ func (r *Result) setFailure(s *searcher, first *trial, small repeats) {
 		Err:          shown.err,
 		logs:         shown.logs,
 	}
+	// The counts of small apply only if they are about the command that is reported.
 	if small.runs > 0 && command(small.testCase) == f.Command {
 		f.Repeats = small.runs
 		f.Failures = small.failures
@@ -75,15 +77,15 @@ func (f *Failure) writeText(p text.Page) error {
 		p.Printf("\n")
 	}
 
-	words := fmt.Sprintf("Run %d of the search failed. This smaller run", f.Run)
+	subject := "This smaller run"
 	if f.Command == f.FirstCommand {
-		words = fmt.Sprintf("Run %d of the search failed. It", f.Run)
+		subject = "It"
 	}
+	outcome := "was not repeated"
 	if f.Repeats > 0 {
-		words += fmt.Sprintf(" fails %d of %s:", f.Failures, text.Count(f.Repeats, "time"))
-	} else {
-		words += " was not repeated:"
+		outcome = fmt.Sprintf("fails %d of %s", f.Failures, text.Count(f.Repeats, "time"))
 	}
+	words := fmt.Sprintf("Run %d of the search failed. %s %s:", f.Run, subject, outcome)
 
 	command := text.FoldCommand(text.Printable(f.Command))
 	command = strings.ReplaceAll(command, text.NoBreak, " ")
@@ -94,7 +96,8 @@ func (f *Failure) writeText(p text.Page) error {
 	return nil
 }
 
-// save writes the record into dir, or into a new directory if dir is "". It sets f.Record or f.SaveErr.
+// save writes the report, the trace and the logs of the failure into dir, or into a new directory if dir is "". It sets
+// f.Record or f.SaveErr.
 func (f *Failure) save(dir string) {
 	var err error
 	if dir == "" {

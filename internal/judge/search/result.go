@@ -62,7 +62,7 @@ func (e *exploration) result() *Result {
 	}
 
 	for _, kind := range faultKinds() {
-		isFixedLoss := kind == loss && e.Base.Network.Loss != 0
+		isFixedLoss := kind == loss && e.Base.Network.Loss != 0 // with --loss, every run has tried loss
 		switch {
 		case kind == crash && !e.Crashes:
 			r.NotTried = append(r.NotTried, "crashes (add --crashes)")
@@ -165,8 +165,10 @@ func (r *Result) WriteText(p text.Page) error {
 
 	conclusion := "The machine was too loaded to decide, even with one run at a time."
 	if r.IsValid {
-		// A bug that shows in more than this percentage of runs would have been found with a probability of 95%.
-		percent := 100 * (1 - math.Pow(0.05, 1/float64(r.Passed)))
+		// Find how rare a bug must be to slip through with a probability of 5%. A bug that shows in the fraction p of
+		// the runs is missed by all of them with the probability (1-p)^Passed, so solve that for p.
+		const missProbability = 0.05
+		percent := 100 * (1 - math.Pow(missProbability, 1/float64(r.Passed)))
 		conclusion = fmt.Sprintf("This is no proof: a bug that shows in less than %.2g%% of such runs may remain.",
 			percent)
 	}

@@ -23,8 +23,8 @@ const (
 
 // Options describes a search.
 type Options struct {
-	// Base is a valid config without faults and limits. The cases are drawn from its seed, and replace those of its
-	// settings that are not Fixed.
+	// Base is a valid config without faults and limits. The cases are drawn from its seed. Each case overrides the
+	// settings of Base, except those that Fixed lists.
 	Base  judge.Config
 	Fixed Fixed
 
@@ -76,8 +76,8 @@ type searcher struct {
 	mu    sync.Mutex
 	slots int // how many runs the machine can handle at once
 
-	// slowest is the longest stall after which the reads of a run made progress again.
-	slowest time.Duration
+	// longestStall is the longest time for which the reads of any run made no progress, and then made progress again.
+	longestStall time.Duration
 }
 
 // Run searches for a failure. It returns an error if the program cannot be run or fails its setup, or if ctx ends
@@ -109,7 +109,7 @@ func Run(ctx context.Context, o Options) (*Result, error) {
 	if first != nil {
 		s.report(asMilestone, "run %d fails: %s\nshrinking and repeating it takes a minute or two; Ctrl-C shows it now",
 			first.number, strings.TrimPrefix(first.summary(), "invalid: "))
-		r.setFailure(s, first, e.shrunk(ctx, first))
+		r.setFailure(s, first, e.shrinkFailure(ctx, first))
 		r.Failure.save(o.RecordDir)
 	}
 
@@ -141,9 +141,9 @@ const (
 	shortRecovery = false
 )
 
-// recovery returns how long the reads of a run may stall. Both the short and the long recovery grow with the longest
-// stall that the program has recovered from. They are multiples of that stall, because a node that sends to random
-// peers occasionally needs much longer than usual.
+// recovery returns the long or the short recovery time, which is how long the reads of a run may stall. Both times
+// grow with the longest stall that the program has recovered from. They are multiples of that stall, because a node
+// that sends to random peers occasionally needs much longer than usual.
 func (s *searcher) recovery(isLong bool) time.Duration {
 	const (
 		shortFactor = 2
@@ -156,13 +156,13 @@ func (s *searcher) recovery(isLong bool) time.Duration {
 
 	long := s.Base.Recovery
 	if !s.Fixed.Recovery {
-		grown := min(longFactor*s.slowest, maxLong).Round(time.Second)
+		grown := min(longFactor*s.longestStall, maxLong).Round(time.Second)
 		long = max(long, grown)
 	}
 	if isLong {
 		return long
 	}
 
-	short := max(shortFactor*s.slowest, minShort)
+	short := max(shortFactor*s.longestStall, minShort)
 	return min(short, long)
 }

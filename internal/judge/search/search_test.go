@@ -207,8 +207,8 @@ func TestEveryCaseIsValid(t *testing.T) {
 		}
 		for number := range 25 {
 			require.Equal(t, o.draw(number), o.draw(number))
-			check(o.draw(number), []func(testCase) []testCase{keepOneFault, dropFaults, o.dropNodes, o.simplifyLinks,
-				o.shorten})
+			check(o.draw(number), []func(testCase) []testCase{keepOneFault, removeFaults, o.removeNodes,
+				o.simplifyLinks, o.shorten})
 		}
 	}
 }

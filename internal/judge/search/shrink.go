@@ -15,8 +15,8 @@ import (
 
 // A seed does not fix the timing of a program, so a case fails only in some of its runs, and has to be repeated.
 const (
-	finalRepeats     = 8 // the runs of the case that is reported
-	candidateRepeats = 4 // the most runs of each smaller candidate; fewer if the slots do not suffice
+	finalRepeats     = 8 // how often the case that is reported is run
+	candidateRepeats = 4 // how often each smaller candidate is run, if the machine can handle that many runs at once
 )
 
 // repeats is the result of running one case several times. Inconclusive runs do not count.
@@ -34,8 +34,10 @@ func (r repeats) failsOften() bool { return r.failures > 0 && 2*r.failures >= r.
 // shrink looks for a smaller form of a failing case, and returns its repeats under the long recovery. If no smaller
 // case fails, it returns the repeats of the original. If ctx ends, it returns what it has found so far.
 func (s *searcher) shrink(ctx context.Context, original testCase) repeats {
+	// Each reducer proposes smaller cases, of which at most one becomes the next step. removeFaults is listed twice,
+	// so that it can remove more faults from its own result.
 	reducers := []func(testCase) []testCase{
-		keepOneFault, dropFaults, dropFaults, s.dropNodes, s.simplifyLinks, s.shorten,
+		keepOneFault, removeFaults, removeFaults, s.removeNodes, s.simplifyLinks, s.shorten,
 	}
 	steps := []repeats{{testCase: original}} // each step is smaller than the one before
 	for _, reduce := range reducers {
@@ -47,7 +49,9 @@ func (s *searcher) shrink(ctx context.Context, original testCase) repeats {
 	}
 
 	best, isOriginal := s.chooseReliable(ctx, steps)
-	// If no message was ever dropped, as in a program that only calls services, faults that drop messages are useless.
+
+	// If no run has ever dropped a message, as with a program that only calls services, the faults that merely drop
+	// messages have had no effect.
 	if !s.hasDropped.Load() {
 		best.faults = slices.DeleteFunc(slices.Clone(best.faults), timedFault.dropsMessages)
 	}
@@ -79,8 +83,9 @@ func (s *searcher) chooseSmallest(ctx context.Context, candidates []testCase) (r
 	return repeats{}, false
 }
 
-// chooseReliable chooses the step to report. It takes the last step if that has failed in all of several runs.
-// Otherwise it repeats the last few steps, backward until one fails often, and takes the step with the most failures.
+// chooseReliable chooses the step to report, and says whether that is step 0, the original case. It takes the last step
+// if that was run several times and always failed. Otherwise it repeats the last step and up to maxFallbacks earlier
+// ones, going backward until a step fails often. Of these steps, it takes the one with the most failures.
 func (s *searcher) chooseReliable(ctx context.Context, steps []repeats) (best testCase, isOriginal bool) {
 	const maxFallbacks = 2
 	last := len(steps) - 1
@@ -133,7 +138,7 @@ func (s *searcher) repeat(ctx context.Context, cases []testCase, times int, isLo
 					r.runs++
 					r.failures++
 					r.example = t
-				case passed, empty:
+				case passed, noSuccess:
 					r.runs++
 				}
 				return nil
@@ -160,8 +165,8 @@ func keepOneFault(c testCase) (smaller []testCase) {
 	return smaller
 }
 
-// dropFaults tries the case without each half of its faults, and without each single fault.
-func dropFaults(c testCase) (smaller []testCase) {
+// removeFaults tries the case without each half of its faults, and without each single fault.
+func removeFaults(c testCase) (smaller []testCase) {
 	count := len(c.faults)
 	if count <= 2 { // keepOneFault has tried all smaller sets of faults
 		return nil
@@ -171,7 +176,7 @@ func dropFaults(c testCase) (smaller []testCase) {
 		rest := slices.Delete(slices.Clone(c.faults), from, to)
 		smaller = append(smaller, c.withFaults(rest))
 	}
-	if half := count / 2; half > 1 {
+	if half := count / 2; half > 1 { // a half that is a single fault is covered by the loop below
 		addWithout(half, count)
 		addWithout(0, half)
 	}
@@ -181,9 +186,9 @@ func dropFaults(c testCase) (smaller []testCase) {
 	return smaller
 }
 
-// dropNodes tries a line of each smaller size. A fault that would then hit no node or all nodes hits the last node
-// instead.
-func (o *Options) dropNodes(c testCase) (smaller []testCase) {
+// removeNodes tries the line topology with each smaller number of nodes. A fault that would then hit no node or all
+// nodes hits the last node instead.
+func (o *Options) removeNodes(c testCase) (smaller []testCase) {
 	if o.Fixed.Nodes || o.Fixed.Topology != nil {
 		return nil
 	}
@@ -195,7 +200,7 @@ func (o *Options) dropNodes(c testCase) (smaller []testCase) {
 		for i, f := range c.faults {
 			kept := slices.DeleteFunc(slices.Clone(f.nodes), func(id int) bool { return id > nodes })
 			if len(kept) == 0 || len(kept) == nodes {
-				kept = []int{nodes}
+				kept = []int{nodes} // the ID of the last node
 			}
 			small.faults[i].nodes = kept
 		}
@@ -207,7 +212,7 @@ func (o *Options) dropNodes(c testCase) (smaller []testCase) {
 // simplifyLinks tries the case without latency, with a constant latency, and with one client per node.
 func (o *Options) simplifyLinks(c testCase) (smaller []testCase) {
 	latencies := []link.Latency{c.latency}
-	if c.meanLatency > 0 {
+	if c.meanLatency > 0 { // the latency was drawn, not given by the user
 		latencies = slices.Compact([]link.Latency{link.Constant(0), link.Constant(c.meanLatency), c.latency})
 	}
 	concurrencies := []judge.Concurrency{c.concurrency}
@@ -223,7 +228,7 @@ func (o *Options) simplifyLinks(c testCase) (smaller []testCase) {
 			smaller = append(smaller, small)
 		}
 	}
-	return smaller[:len(smaller)-1] // the last is c itself
+	return smaller[:len(smaller)-1] // without the last combination, which is c itself
 }
 
 // The times of a shortened workload.
@@ -252,7 +257,7 @@ func (o *Options) shorten(c testCase) (smaller []testCase) {
 		}
 		smaller = append(smaller, small)
 	}
-	return smaller[:len(smaller)-1] // the last is c itself
+	return smaller[:len(smaller)-1] // without the last combination, which is c itself
 }
 
 // withShortWorkload moves the faults to the beginning, and ends the workload soon after the last fault has begun.
@@ -265,8 +270,8 @@ func (c testCase) withShortWorkload() testCase {
 			last = max(last, f.from)
 		}
 	}
-	first = min(first, last) // 0 if there is no such fault
-	shift := max(first-shortLead, 0)
+	first = min(first, last)         // without such a fault, this makes first 0, like last
+	shift := max(first-shortLead, 0) // how much earlier the faults begin
 
 	short := c.withFaults(slices.Clone(c.faults))
 	short.duration = min(c.duration, last-shift+shortTail)

@@ -23,7 +23,7 @@ type trial struct {
 	err      error
 	logs     string // the log directory of a run with the long recovery; removed unless the run has failed
 	hasBegun bool   // the setup has succeeded
-	wasAlone bool   // the search had only one slot when the run began
+	wasAlone bool   // the search allowed only one run at a time when this run began
 }
 
 type outcome uint8
@@ -32,7 +32,7 @@ const (
 	passed     outcome = iota
 	failed             // the run is invalid, or the program broke the protocol
 	overloaded         // the run is inconclusive
-	empty              // the faults let no write succeed, which can happen to a correct program
+	noSuccess          // the faults let no write succeed, which can happen to a correct program
 	aborted            // the search cannot go on
 )
 
@@ -50,10 +50,10 @@ func (s *searcher) try(ctx context.Context, c testCase, isLong bool, onStall fun
 		return t
 	}
 
-	var lastStall time.Duration
+	var lastStall time.Duration // the length of the stall at the latest round of incomplete reads
 	cfg.Recovery = s.recovery(isLong)
 	cfg.Patience = func(stall time.Duration) time.Duration {
-		if stall < lastStall { // the reads have made progress
+		if stall < lastStall { // the reads have made progress, which has ended the previous stall
 			s.learnStall(lastStall)
 		}
 		lastStall = stall
@@ -64,7 +64,9 @@ func (s *searcher) try(ctx context.Context, c testCase, isLong bool, onStall fun
 		return s.recovery(isLong)
 	}
 
-	s.setups <- struct{}{} // cannot block forever, because the runs that hold the semaphore end with ctx
+	// Hold the semaphore until the workload begins, or until the run ends if its setup fails. The wait cannot last
+	// forever, because the runs that hold the semaphore end with ctx.
+	s.setups <- struct{}{}
 	endSetup := sync.OnceFunc(func() { <-s.setups })
 	cfg.Began = func() {
 		t.hasBegun = true
@@ -78,7 +80,8 @@ func (s *searcher) try(ctx context.Context, c testCase, isLong bool, onStall fun
 		_ = os.RemoveAll(t.logs) // if this fails, Run removes the parent directory later
 	}
 
-	// Ignore a stall that took three quarters of the recovery or more: the run may have been lucky rather than slow.
+	// A run that passed has recovered from its last stall too. Ignore that stall if it took three quarters of the
+	// recovery time or more: the run may have been lucky rather than slow.
 	if t.outcome == passed && 4*lastStall < 3*s.recovery(isLong) {
 		s.learnStall(lastStall)
 	}
@@ -90,9 +93,9 @@ func (s *searcher) try(ctx context.Context, c testCase, isLong bool, onStall fun
 }
 
 func (t *trial) classify(ctx context.Context) outcome {
-	showsSomething := func(p verdict.Problem) bool { return p.Kind != verdict.NoSuccess }
+	isRealProblem := func(p verdict.Problem) bool { return p.Kind != verdict.NoSuccess }
 	switch {
-	case ctx.Err() != nil, errors.Is(t.err, problem.Invalid):
+	case ctx.Err() != nil, errors.Is(t.err, problem.Invalid): // problem.Invalid is a usage error, not an invalid run
 		return aborted
 	case errors.Is(t.err, problem.Inconclusive):
 		return overloaded
@@ -102,16 +105,17 @@ func (t *trial) classify(ctx context.Context) outcome {
 		return overloaded
 	case t.result.IsValid:
 		return passed
-	case len(t.faults) > 0 && !slices.ContainsFunc(t.result.Problems, showsSomething):
-		return empty
+	case len(t.faults) > 0 && !slices.ContainsFunc(t.result.Problems, isRealProblem):
+		return noSuccess
 	}
 	return failed
 }
 
+// learnStall takes note of a stall that the program has recovered from.
 func (s *searcher) learnStall(stall time.Duration) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.slowest = max(s.slowest, stall)
+	s.longestStall = max(s.longestStall, stall)
 }
 
 // learnLoad adapts the number of slots to the machine: it halves them after an overloaded run, and otherwise adds one.

@@ -14,7 +14,8 @@ import (
 
 // spansDuring returns the faults, other than crashes, that were in force at any time between first and last.
 func spansDuring(run Run, first, last time.Duration) []fault.Span {
-	end := max(run.End, last+1)
+	// Faults are cut off at the end of the run. That end must be after last, or the trace would show them as ending.
+	end := max(run.End, last+time.Nanosecond)
 	spans := run.Faults.Spans(end)
 	for i := range spans {
 		spans[i].Until = min(spans[i].Until, end)
@@ -42,8 +43,7 @@ func faultEvents(run Run, spans []fault.Span, first, last time.Duration) []event
 	return slices.DeleteFunc(events, func(e event) bool { return e.at > last })
 }
 
-// crashEvents lists the crashes and restarts. A restart at or before the time first removes the earlier events of
-// its node instead.
+// crashEvents lists the crashes and restarts. It omits a crash and its restart if the node was back by the time first.
 func crashEvents(faults fault.Timeline, first time.Duration) (events []event) {
 	for _, c := range faults {
 		for _, node := range c.Nodes {
@@ -52,7 +52,7 @@ func crashEvents(faults fault.Timeline, first time.Duration) (events []event) {
 				events = append(events, event{at: c.At, kind: trace.Crashed, node: node})
 			case c.Kind == fault.Up && c.At > first:
 				events = append(events, event{at: c.At, kind: trace.Restarted, node: node})
-			case c.Kind == fault.Up:
+			case c.Kind == fault.Up: // the node was back in time, so forget its crash
 				events = slices.DeleteFunc(events, func(e event) bool { return e.node == node })
 			}
 		}
@@ -76,26 +76,32 @@ func linkEvents(graph *topology.Graph, spans []fault.Span) []event {
 	slices.SortStableFunc(events, func(a, b event) int { return cmp.Compare(a.at, b.at) })
 
 	// Keep only the events in which the first fault of a link begins, or its last fault ends.
-	faultsOn := make(map[direction]int)
-	return slices.DeleteFunc(events, func(e event) bool {
-		l := direction{e.node, e.peer, e.oneWay}
+	var kept []event
+	activeFaults := make(map[brokenLink]int)
+	for _, e := range events {
+		l := brokenLink{e.node, e.peer, e.oneWay}
+		wasDown := activeFaults[l] > 0
 		if e.kind == trace.LinkWentDown {
-			faultsOn[l]++
-			return faultsOn[l] > 1
+			activeFaults[l]++
+		} else {
+			activeFaults[l]--
 		}
-		faultsOn[l]--
-		return faultsOn[l] > 0
-	})
+		if isDown := activeFaults[l] > 0; isDown != wasDown {
+			kept = append(kept, e)
+		}
+	}
+	return kept
 }
 
-// direction is an edge of the graph. If oneWay is true, it is only the direction from node to peer.
-type direction struct {
+// brokenLink is an edge of the graph that a fault breaks. If oneWay is true, only the direction from node to peer is
+// broken.
+type brokenLink struct {
 	node, peer int
 	oneWay     bool
 }
 
 // brokenLinks returns the edges of the graph that a partition or a cut breaks.
-func brokenLinks(graph *topology.Graph, c fault.Change) (links []direction) {
+func brokenLinks(graph *topology.Graph, c fault.Change) (links []brokenLink) {
 	if c.Kind != fault.Split && c.Kind != fault.Cut {
 		return nil
 	}
@@ -105,11 +111,11 @@ func brokenLinks(graph *topology.Graph, c fault.Change) (links []direction) {
 	for a, b := range graph.Pairs() {
 		switch {
 		case isCut(a, b) && isCut(b, a):
-			links = append(links, direction{node: a, peer: b})
+			links = append(links, brokenLink{node: a, peer: b})
 		case isCut(a, b):
-			links = append(links, direction{node: a, peer: b, oneWay: true})
+			links = append(links, brokenLink{node: a, peer: b, oneWay: true})
 		case isCut(b, a):
-			links = append(links, direction{node: b, peer: a, oneWay: true})
+			links = append(links, brokenLink{node: b, peer: a, oneWay: true})
 		}
 	}
 	return links

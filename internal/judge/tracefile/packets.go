@@ -9,7 +9,7 @@ import (
 	"gossip/internal/model/trace"
 )
 
-// maxPackets is a fifth of what the web UI can show, so that a trace opens quickly.
+// maxPackets limits the packets in a trace. It is a fifth of what the web UI can show, so that a trace opens quickly.
 const maxPackets = 100_000
 
 // lastInformative returns the time of the last event that explains which nodes have the value. These events are
@@ -29,7 +29,7 @@ func lastInformative(spread explain.Spread, run Run) time.Duration {
 		}
 	}
 
-	awaitsPacket := make(map[int]bool)
+	awaitsPacket := make(map[int]bool) // the nodes that lack the value, until the first packet to them is found
 	for _, reason := range spread.Missing {
 		last = max(last, reason.At)
 		awaitsPacket[reason.Node] = true
@@ -52,13 +52,13 @@ type importance int
 
 const (
 	essential importance = iota // the packet delivered the value, or a reason mentions it
-	other                       // the packet was lost, or its receiver lacked the value
+	ordinary                    // the packet was lost, or its receiver lacked the value
 	duplicate                   // the receiver already had the value
 )
 
 // choosePackets returns the indexes of the packets that were sent up to the time last, in ascending order. If there
-// are more than limit, it first leaves out duplicates, and then other packets that are not essential. In both
-// classes, it leaves out the latest packets first.
+// are more than limit, it first leaves out duplicates, and then ordinary packets. In both classes, it leaves out the
+// latest packets first. Essential packets always stay.
 func choosePackets(spread explain.Spread, last time.Duration, limit int) ([]int, trace.OmittedPackets) {
 	var byImportance [duplicate + 1][]int
 	var omitted trace.OmittedPackets
@@ -71,14 +71,16 @@ func choosePackets(spread explain.Spread, last time.Duration, limit int) ([]int,
 	}
 
 	chosen := byImportance[essential]
+	// fill adds as many packets as the limit has room for.
 	fill := func(packets []int) (leftOut int) {
-		count := min(len(packets), max(0, limit-len(chosen)))
+		room := max(0, limit-len(chosen))
+		count := min(len(packets), room)
 		chosen = append(chosen, packets[:count]...)
 		return len(packets) - count
 	}
-
-	omitted.Others = fill(byImportance[other])
+	omitted.Others = fill(byImportance[ordinary])
 	omitted.Duplicates = fill(byImportance[duplicate])
+
 	slices.Sort(chosen)
 	return chosen, omitted
 }
@@ -102,17 +104,19 @@ func rankPackets(spread explain.Spread) []importance {
 		since, isHeld := heldSince[p.To]
 		reason, isMissing := reasons[p.To]
 		isInReason := reason.From == p.From && (reason.At == p.SentAt || reason.At == p.EndedAt)
-		wasAlreadyHeld := isHeld && !isMissing && (since <= p.EndedAt || p.EndedAt == 0)
+		isInFlight := p.EndedAt == 0
+		wasAlreadyHeld := isHeld && !isMissing && (since <= p.EndedAt || isInFlight)
 		switch {
 		case isInReason:
 			ranks[i] = essential
 		case p.DroppedBy == "" && wasAlreadyHeld:
 			ranks[i] = duplicate
 		default:
-			ranks[i] = other
+			ranks[i] = ordinary
 		}
 	}
 
+	// The packet of an arrival with a known sender has delivered the value.
 	for _, a := range spread.Arrivals {
 		if a.From != 0 {
 			ranks[a.Packet] = essential
@@ -128,7 +132,9 @@ const maxAcks = 5000
 // that were sent after the time last, so chooseAcks leaves out the acknowledgements that may answer those packets.
 func chooseAcks(spread explain.Spread, last time.Duration) (acks []trace.Ack) {
 	type way struct{ from, to int }
-	omittedSince := make(map[way]time.Duration) // when the first omitted packet was sent
+	// omittedSince says when the first omitted packet was sent on each link. The loop goes backward, so that the
+	// earliest time is the one that stays.
+	omittedSince := make(map[way]time.Duration)
 	for _, p := range slices.Backward(spread.Packets) {
 		if p.SentAt > last {
 			omittedSince[way{p.From, p.To}] = p.SentAt
@@ -136,7 +142,7 @@ func chooseAcks(spread explain.Spread, last time.Duration) (acks []trace.Ack) {
 	}
 
 	for _, a := range spread.Acks {
-		since, isOmitted := omittedSince[way{a.To, a.From}]
+		since, isOmitted := omittedSince[way{from: a.To, to: a.From}] // an answer travels against its packet
 		mayAnswerOmitted := isOmitted && a.SentAt >= since
 		if a.EndedAt > 0 && !mayAnswerOmitted && len(acks) < maxAcks {
 			acks = append(acks, trace.Ack{

@@ -34,6 +34,8 @@ const maxText = 500
 
 // Write writes the trace of a value. It fails only if out does.
 func Write(out io.Writer, run Run, spread explain.Spread) error {
+	// The trace runs from the submission of the value to the time last. That time is extended to include the
+	// arrivals and losses of the chosen packets.
 	last := lastInformative(spread, run)
 	chosen, omitted := choosePackets(spread, last, maxPackets)
 	for _, i := range chosen {
@@ -91,7 +93,8 @@ type event struct {
 	arrival    *explain.Arrival // the arrival that a delivery represents; nil at the origin
 }
 
-// spreadEvents lists the deliveries, and what happened to the chosen packets.
+// spreadEvents lists the deliveries, and what happened to the chosen packets. The argument chosen has ascending indexes
+// in spread.Packets. The ID of a packet in the trace is its position in chosen plus 1.
 func spreadEvents(spread explain.Spread, chosen []int) []event {
 	events := []event{
 		{at: spread.At, kind: trace.Published, node: spread.Origin},
@@ -110,7 +113,7 @@ func spreadEvents(spread explain.Spread, chosen []int) []event {
 		case p.DroppedBy != "":
 			lost := event{at: p.EndedAt, kind: trace.Lost, node: p.From, peer: p.To, packet: id, cause: p.DroppedBy}
 			events = append(events, lost)
-		case p.EndedAt > 0 || (p.SentAt == 0 && isFirstCopy(spread, i)):
+		case p.EndedAt > 0 || (p.SentAt == 0 && hasDelivered(spread, i)):
 			received := event{at: p.EndedAt, kind: trace.Received, node: p.To, peer: p.From, packet: id}
 			events = append(events, received)
 		}
@@ -127,10 +130,12 @@ func spreadEvents(spread explain.Spread, chosen []int) []event {
 	return events
 }
 
-func isFirstCopy(spread explain.Spread, packet int) bool {
+// hasDelivered reports whether the packet with the given index brought the value to its receiver.
+func hasDelivered(spread explain.Spread, packet int) bool {
 	return slices.ContainsFunc(spread.Arrivals, func(a explain.Arrival) bool { return a.Packet == packet })
 }
 
+// writeEvents writes a record for each event. It follows the packets to give each delivery its path from the origin.
 func writeEvents(writer *trace.Hasher, spread explain.Spread, events []event) {
 	pathTo := make(map[int][]gossip.NodeID) // by node: the path on which it last got the value; nil if unknown
 	pathOf := make(map[int][]gossip.NodeID) // by packet: the path to its sender at the time of sending
@@ -163,12 +168,13 @@ func describeDelivery(record *trace.ParsedRecord, e event, value int64, pathToSe
 	case e.arrival == nil: // the node is the origin
 		record.Text = strconv.FormatInt(value, 10)
 		record.Path = []gossip.NodeID{record.Node}
-	case e.peer == 0:
+	case e.peer == 0: // the event has no sender
 		record.SenderUnknown = true
 		record.After = e.arrival.After
 		record.Service = e.arrival.Service
 	default:
 		record.Hop = e.arrival.Hop
+		// The path to the sender is complete if it has one node for each hop.
 		if record.Hop > 0 && len(pathToSender) == record.Hop {
 			record.Path = append(slices.Clone(pathToSender), record.Node)
 		}
