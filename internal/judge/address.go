@@ -42,7 +42,8 @@ func (h *host) prepareAddresses() {
 
 func clientName(index int) string { return "c" + strconv.Itoa(index) }
 
-// The form of node names is so strict that a name needs no quoting in JSON, in a fault or as a file name.
+// The forms of the names of nodes and clients. A node name is restricted so that it needs no quoting in JSON, in a
+// fault or as a file name.
 var (
 	nodeNameForm   = lazyre.New(`^[A-Za-z]([-.]?\w){0,39}$`)
 	clientNameForm = lazyre.New(`^c\d+$`)

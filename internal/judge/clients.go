@@ -10,17 +10,18 @@ import (
 	"gossip/internal/judge/history"
 )
 
-// clients is the state of the workload.
+// clients holds the clients of a run, and how far they have got with the planned operations.
 type clients struct {
-	// all lists the main client of each node, then the prober of each node, and then the further workload clients.
+	// all lists the main client of each node, then the prober of each node, and then the remaining clients of the
+	// workload. The fields of type node describe these roles.
 	all []*client
 
 	plan []plannedOperation
 	next int // the index in plan of the next operation to begin
 
-	isBacklogged   bool // the next operation is due, and no client was free
-	hasReadFinally bool // the last round of reads has begun, so probing stops
-	pulls          pullCount
+	isBacklogged      bool      // the next operation is due, and no client was free
+	hasBegunLastRound bool      // the last round of reads has begun, so probing stops
+	pulls             pullCount // detects a program that pulls values from its peers when it is read
 
 	ignored    toleratedLines // messages to clients that answer no request
 	incomplete toleratedLines // replies to reads that lack the result field
@@ -32,10 +33,10 @@ type toleratedLines struct {
 	first string // a description of the first such line, for a warning
 }
 
-func (o *toleratedLines) add(n *node, number int, line string) {
-	o.count++
-	if o.count == 1 {
-		o.first = fmt.Sprintf("line %d of %s: %s", number, n.name, excerpt(line, excerptLength))
+func (t *toleratedLines) add(n *node, lineNumber int, line string) {
+	t.count++
+	if t.count == 1 {
+		t.first = fmt.Sprintf("line %d of %s: %s", lineNumber, n.name, excerpt(line, excerptLength))
 	}
 }
 
@@ -57,9 +58,12 @@ type request struct {
 	isDisturbed bool               // a fault crashed or paused the node while the request was open
 
 	// nearMiss describes a line that looks like the reply, but that the client cannot match to the request.
-	// It ends the run if the request times out.
+	// If the request times out, the run ends with this error.
 	nearMiss error
 }
+
+// isSetup reports whether the request is init or topology.
+func (r *request) isSetup() bool { return r.op == nil }
 
 func (h *host) prepareClients() {
 	h.clients.plan = h.cfg.plan(h.workload)
@@ -77,8 +81,9 @@ func (h *host) prepareClients() {
 		n.prober = newClient(n)
 	}
 
-	// The clients of the workload are assigned to the nodes in turn. A node's main client is its first worker.
-	for i := range h.cfg.clients() {
+	// Assign the workers, which are the clients of the workload, to the nodes in turn. The main client of a node
+	// serves as its first worker.
+	for i := range h.cfg.clientCount() {
 		n := h.nodes[i%len(h.nodes)]
 		if n.workers == nil {
 			n.workers = []*client{n.client}
@@ -117,9 +122,12 @@ func (h *host) dispatch() {
 		}
 
 		op := h.begin(c, planned.call, planned.argument, history.Workload)
-		isWatchingRead := c.node.lastRead != nil && c.node.lastRead.Outcome == history.Open // see notePull
-		if planned.call == h.workload.read && !isWatchingRead {
-			c.node.lastRead = op
+
+		// Watch one read per node at a time, to see whether the node pulls values during it; see notePull.
+		watched := c.node.watchedRead
+		isWatching := watched != nil && watched.Outcome == history.Open
+		if planned.call == h.workload.read && !isWatching {
+			c.node.watchedRead = op
 			cs.pulls.reads++
 		}
 	}
@@ -127,9 +135,10 @@ func (h *host) dispatch() {
 
 // freeClient returns a free client of the node with the given ID, or else of the next node that has a free client.
 // It returns nil if no client is free.
-func (h *host) freeClient(node int) *client {
+func (h *host) freeClient(nodeID int) *client {
+	first := nodeID - 1
 	for i := range h.nodes {
-		workers := h.nodes[(node-1+i)%len(h.nodes)].workers
+		workers := h.nodes[(first+i)%len(h.nodes)].workers
 		if k := slices.IndexFunc(workers, (*client).isFree); k >= 0 {
 			return workers[k]
 		}
@@ -139,7 +148,7 @@ func (h *host) freeClient(node int) *client {
 
 // probe reads each node whose prober is free, and schedules the next probe.
 func (h *host) probe() {
-	if h.clients.hasReadFinally {
+	if h.clients.hasBegunLastRound {
 		return
 	}
 	for _, n := range h.nodes {
@@ -150,7 +159,7 @@ func (h *host) probe() {
 	h.events.add(h.now+h.cfg.Probe, h.probe)
 }
 
-// begin starts an operation.
+// begin adds an operation to the history, and sends its request.
 func (h *host) begin(c *client, call *call, argument int, purpose history.Purpose) *history.Operation {
 	h.tick()
 	op := &history.Operation{
@@ -190,9 +199,10 @@ func (h *host) send(c *client, r *request, fields ...string) {
 	body := slices.Concat([]string{head}, fields, []string{"}"})
 
 	in := c.node.instance
-	write := func() { h.writeMessage(in, 0, c.name, body...) }
-	if h.cfg.QueuesClients && len(c.node.arrivals) > 0 {
-		next := slices.MinFunc(c.node.arrivals, func(a, b *packet) int { return cmp.Compare(a.dueAt, b.dueAt) })
+	write := func() { h.writeMessage(in, 0, c.name, body...) } // a request adds nothing to the backlog
+	if h.cfg.QueuesClients && len(c.node.inFlight) > 0 {
+		// As in Maelstrom, the request waits for the next packet to arrive at its node.
+		next := slices.MinFunc(c.node.inFlight, func(a, b *packet) int { return cmp.Compare(a.dueAt, b.dueAt) })
 		h.events.addAtArrival(next, write)
 	} else {
 		write()
@@ -202,7 +212,7 @@ func (h *host) send(c *client, r *request, fields ...string) {
 }
 
 func (h *host) timeoutOf(r *request) time.Duration {
-	if r.op == nil {
+	if r.isSetup() {
 		return h.cfg.InitTimeout
 	}
 	return h.cfg.Timeout
@@ -219,29 +229,36 @@ func (h *host) expireAt(at time.Duration, c *client, r *request) {
 // expire handles a request whose timeout has passed.
 //
 // A setup request gets more time while its node is paused. It also gets more time as long as other nodes answer
-// theirs, because many processes that start at once on few cores take long.
+// their setup requests, because starting is slow when many processes share few cores.
 func (h *host) expire(c *client, r *request) {
 	in := c.node.instance
 	timeout := h.timeoutOf(r)
-	isSetup := r.op == nil
+	if r.isSetup() {
+		if c.node.isPaused() {
+			h.expireAt(h.now+timeout, c, r)
+			return
+		}
+		if extended := h.setup.repliedAt + timeout; h.now < extended {
+			h.expireAt(extended, c, r)
+			return
+		}
+	}
 
-	switch {
-	case isSetup && c.node.isPaused():
-		h.expireAt(h.now+timeout, c, r)
-		return
-	case isSetup && h.now < h.setup.repliedAt+timeout:
-		h.expireAt(h.setup.repliedAt+timeout, c, r)
-		return
-	case r.nearMiss != nil:
+	// End the run if a mistake in the output of the process explains the missing reply.
+	if r.nearMiss != nil {
 		h.fail(r.nearMiss)
-	case !r.isDisturbed && !c.node.isPaused():
+	} else if !r.isDisturbed && !c.node.isPaused() {
 		h.fail(in.explainUnfinished(timeout)) // does nothing if the error is nil
 	}
 
-	if c == c.node.client && (isSetup || !r.isDisturbed) {
+	// Keep the request, so that examine can look for the cause of the silence after the run.
+	isMainClient := c == c.node.client
+	if isMainClient && (r.isSetup() || !r.isDisturbed) {
 		in.unanswered = r
 	}
-	if isSetup && h.err == nil {
+
+	// An unanswered setup request always ends the run.
+	if r.isSetup() && h.err == nil {
 		h.setup.silent = in
 		h.fail(h.noSetupReplyError(in, r))
 	}
@@ -255,13 +272,15 @@ func (h *host) complete(c *client, outcome history.Outcome, failure string) {
 	r := c.waiting
 	c.waiting = nil
 
-	if op := r.op; op != nil {
-		op.EndedAt = h.elapsed()
-		op.Outcome = outcome
-		op.Failure = failure
-		op.IsDisturbed = r.isDisturbed
-	} else if outcome == history.OK {
-		h.continueSetup(c.node.instance)
+	if r.isSetup() {
+		if outcome == history.OK {
+			h.continueSetup(c.node.instance)
+		}
+	} else {
+		r.op.EndedAt = h.elapsed()
+		r.op.Outcome = outcome
+		r.op.Failure = failure
+		r.op.IsDisturbed = r.isDisturbed
 	}
 
 	if h.clients.isBacklogged {

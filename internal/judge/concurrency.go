@@ -27,7 +27,10 @@ func ParseConcurrency(word string) (Concurrency, error) {
 
 // String returns the form that ParseConcurrency parses.
 func (c Concurrency) String() string {
-	if c.IsPerNode || c.Count == 0 {
+	switch {
+	case c.Count == 0:
+		return "1n"
+	case c.IsPerNode:
 		return strconv.Itoa(c.Clients(1)) + "n"
 	}
 	return strconv.Itoa(c.Count)

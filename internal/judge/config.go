@@ -23,7 +23,7 @@ type Config struct {
 	CPUWait func() time.Duration
 
 	Spec    topology.Spec      // the resolved topology; its Seed also draws operations, faults, latencies and losses
-	Graph   *topology.Graph    // advice to the nodes: they may send to any node
+	Graph   *topology.Graph    // the neighbors that are suggested to the nodes, which may still send to any node
 	Names   nodename.InProgram // the name of each node; empty means the default names
 	Network link.Settings      // the link settings; only those marked settings.Judge apply
 	Faults  fault.Plan         // the faults, with times that count from the start of the workload
@@ -37,8 +37,9 @@ type Config struct {
 
 	Recovery time.Duration // the longest time from the end of the last request and fault to the final reads
 
-	// Patience, unless nil, overrides Recovery after each round of incomplete reads. It gets the time since the
-	// reads last came closer to being complete, and returns how long such a stall may last before the final reads.
+	// Patience, unless nil, replaces the fixed limit Recovery. The recovery reads all nodes in rounds, and calls
+	// Patience after each round whose reads are incomplete. The argument stall is the time since a round last came
+	// closer to being complete. Patience returns how long the stall may last in all before the final reads begin.
 	Patience func(stall time.Duration) time.Duration
 
 	Timeout time.Duration // how long a client waits for a reply
@@ -93,9 +94,9 @@ func (c *Config) Validate() error {
 	switch {
 	case n > MaxNodes:
 		return tooManyNodesError(n)
-	case c.clients() > MaxClients:
+	case c.clientCount() > MaxClients:
 		return problem.Usagef("judge runs at most %s, not %s", text.Count(MaxClients, "client"),
-			text.Thousands(c.clients())).WithHint("lower --concurrency")
+			text.Thousands(c.clientCount())).WithHint("lower --concurrency")
 	case !(math.Round(operations) >= 1): // negated, so that NaN fails too
 		return problem.Usagef("--rate %v for %v is less than one operation", c.Rate, c.Duration).
 			WithHint("raise --rate or --duration")
@@ -135,7 +136,7 @@ func NoValuesError(workload, flags string) error {
 		WithHint("use the broadcast or g-set workload, or omit the flag")
 }
 
-func (c *Config) clients() int { return c.Concurrency.Clients(c.Graph.Len()) }
+func (c *Config) clientCount() int { return c.Concurrency.Clients(c.Graph.Len()) }
 
 // HasFaults reports whether the run has a fault, or links that lose or duplicate messages.
 func (c *Config) HasFaults() bool {
@@ -154,12 +155,13 @@ func (c *Config) validateValue(w *workload) error {
 		return nil
 	}
 
-	last := c.FirstValue - 1
+	submitted := int64(0)
 	for _, op := range c.plan(w) {
 		if op.call != w.read {
-			last++
+			submitted++
 		}
 	}
+	last := c.FirstValue + submitted - 1
 
 	if *c.Value < c.FirstValue || *c.Value > last {
 		return problem.Usagef("--value %d: with seed %d, clients submit the values %d to %d",
@@ -194,13 +196,11 @@ func (c *Config) timeline() (line fault.Timeline, healAt time.Duration, err erro
 		}
 	}
 
-	// End the faults that are still in force at healAt.
+	// End the faults that are still in force at healAt. The loop appends to line, and visits only the original changes.
 	for _, begin := range slices.Clone(line) {
-		end := begin
-		end.At = healAt
-		end.Kind = begin.Kind.End()
-		isEnd := func(c fault.Change) bool { return c.Number == end.Number && c.Kind == end.Kind }
-		needsEnd := end.Kind != 0 && begin.Kind != fault.Down && !slices.ContainsFunc(line, isEnd)
+		endKind := begin.Kind.End() // 0 unless the change begins a fault that can end
+		isEnd := func(c fault.Change) bool { return c.Number == begin.Number && c.Kind == endKind }
+		needsEnd := endKind != 0 && begin.Kind != fault.Down && !slices.ContainsFunc(line, isEnd)
 		if !needsEnd {
 			continue
 		}
@@ -209,6 +209,10 @@ func (c *Config) timeline() (line fault.Timeline, healAt time.Duration, err erro
 			return nil, 0, problem.Usagef("fault %q would have no effect, because the workload ends at %v",
 				c.Faults[begin.Number], c.Duration).WithHint("start the fault earlier, or raise --duration")
 		}
+
+		end := begin
+		end.At = healAt
+		end.Kind = endKind
 		line = append(line, end)
 	}
 	return line, healAt, nil

@@ -70,7 +70,7 @@ func (q *events) Push(e any) { q.list = append(q.list, e.(event)) }
 func (q *events) Pop() any {
 	last := len(q.list) - 1
 	e := q.list[last]
-	q.list[last] = event{}
+	q.list[last] = event{} // so that its closure and packet can be freed
 	q.list = q.list[:last]
 	return e
 }

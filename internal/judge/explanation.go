@@ -34,7 +34,7 @@ type ArrivalCounts struct {
 	Explained int `json:"explained"` // the arrivals whose sender is known
 }
 
-// LostValue is a value that a final read lacks.
+// LostValue is a value that a final read lacks. ShownValue embeds it for any value, so Missing may be empty there.
 type LostValue struct {
 	Value     int64   `json:"value"`
 	Origin    int     `json:"origin"`
@@ -81,23 +81,34 @@ func (r *Result) explain(h *history.History) {
 		isFollowed: h.CanFollow(),
 	}
 
+	r.describeLostValues(h)
+	r.describeShownValue(h)
+}
+
+// describeLostValues sets r.LostValues.
+func (r *Result) describeLostValues(h *history.History) {
+	limit := min(maxExplainedValues, maxReasons/h.Nodes)
 	var indexes []int32
 	for _, values := range []history.Set{r.Lost, r.Excused} {
 		for index := range values.All() {
-			if len(indexes) < min(maxExplainedValues, maxReasons/h.Nodes) {
+			if len(indexes) < limit {
 				indexes = append(indexes, int32(index))
 			}
 		}
 	}
-	lost := history.NewSet(slices.Clone(indexes)...) // a copy, because NewSet sorts its argument
-	reasons := explainer.Reasons(lost)
-	for _, index := range indexes {
-		r.LostValues = append(r.LostValues, r.describe(h, int(index), reasons[int(index)]))
-	}
 
-	index := r.chooseValue(h, indexes)
-	r.spread = explainer.Spread(index)
-	r.Shown = ShownValue{LostValue: r.describe(h, index, r.spread.Missing), Arrivals: []Arrival{}}
+	// NewSet sorts its argument, so it gets a copy: the lost values must stay ahead of the excused ones.
+	reasons := r.explainer.Reasons(history.NewSet(slices.Clone(indexes)...))
+	for _, index := range indexes {
+		r.LostValues = append(r.LostValues, r.describeValue(h, int(index), reasons[int(index)]))
+	}
+}
+
+// describeShownValue chooses the value to show, and sets r.spread and r.Shown.
+func (r *Result) describeShownValue(h *history.History) {
+	index := r.chooseValue(h)
+	r.spread = r.explainer.Spread(index)
+	r.Shown = ShownValue{LostValue: r.describeValue(h, index, r.spread.Missing), Arrivals: []Arrival{}}
 	for _, a := range r.spread.Arrivals {
 		r.Shown.Arrivals = append(r.Shown.Arrivals, Arrival{
 			Node:    a.Node,
@@ -111,7 +122,7 @@ func (r *Result) explain(h *history.History) {
 }
 
 // chooseValue returns the index of the value to show, and stores the reason in r.choice.
-func (r *Result) chooseValue(h *history.History, lost []int32) int {
+func (r *Result) chooseValue(h *history.History) int {
 	if value := r.cfg.Value; value != nil {
 		if index := int(*value - h.FirstValue); index < len(h.Adds) {
 			r.choice = "The chosen value"
@@ -120,22 +131,24 @@ func (r *Result) chooseValue(h *history.History, lost []int32) int {
 		r.Warn("value %d was never submitted, because the rate fell short", *value)
 	}
 
-	if len(lost) > 0 {
+	switch {
+	case len(r.Lost) > 0:
 		r.choice = "The first lost value"
-		if len(r.Lost) == 0 {
-			r.choice = "The first excused value"
-		}
-		return int(lost[0])
-	}
-
-	r.choice = "The slowest value"
-	if r.Latency == nil {
+		return int(r.Lost[0].From)
+	case len(r.Excused) > 0:
+		r.choice = "The first excused value"
+		return int(r.Excused[0].From)
+	case r.Latency != nil:
+		r.choice = "The slowest value"
+		return r.Slowest
+	default: // no latency was measured
 		r.choice = "The first value"
+		return 0
 	}
-	return r.Slowest
 }
 
-func (r *Result) describe(h *history.History, index int, reasons []explain.Reason) LostValue {
+// describeValue returns the JSON form of a value, with the reasons why nodes lack it.
+func (r *Result) describeValue(h *history.History, index int, reasons []explain.Reason) LostValue {
 	add := h.Adds[index]
 	v := LostValue{
 		Value:     h.Value(index),
@@ -172,7 +185,7 @@ func (r *Result) WriteTrace(out io.Writer) error {
 func (r *Result) TracedValues() []int64 {
 	values := []int64{r.spread.Value}
 	for index := range r.Lost.Union(r.Excused).All() {
-		if value := r.firstValue + int64(index); value != values[0] {
+		if value := r.firstValue + int64(index); value != r.spread.Value {
 			values = append(values, value)
 		}
 	}

@@ -18,6 +18,7 @@ func (h *host) warnOfIneffectiveFaults(r *Result) {
 	hasWarned := make(map[int]bool) // by fault number, because a fault may repeat
 	for _, c := range h.timeline {
 		isNewSlow := c.Kind == fault.Slow && !hasWarned[c.Number]
+		// Even without latency, a reset can drop packets, such as those that wait in an uplink.
 		isHarmlessReset := c.Kind == fault.Reset && h.network.dropped == 0
 		if isNewSlow || isHarmlessReset {
 			hasWarned[c.Number] = true
@@ -27,8 +28,8 @@ func (h *host) warnOfIneffectiveFaults(r *Result) {
 	}
 }
 
-// warnOfSplitTopology warns if values are lost and the live nodes are not connected in the topology, because other
-// nodes stay down. In that case, retrying to neighbors cannot help.
+// warnOfSplitTopology warns if values are lost, and the nodes that stay down leave the live nodes disconnected in the
+// topology. In that case, retrying to neighbors cannot help.
 func (h *host) warnOfSplitTopology(r *Result) {
 	if !h.workload.sendsTopology || len(r.Lost) == 0 || len(r.Down) == 0 {
 		return
@@ -39,7 +40,7 @@ func (h *host) warnOfSplitTopology(r *Result) {
 	}
 
 	// Search breadth-first from the first live node.
-	firstID := first + 1
+	firstID := h.nodes[first].id
 	reached := []int{firstID}
 	isReached := map[int]bool{firstID: true}
 	for i := 0; i < len(reached); i++ {
@@ -51,16 +52,17 @@ func (h *host) warnOfSplitTopology(r *Result) {
 		}
 	}
 
-	apart := slices.IndexFunc(h.nodes, func(n *node) bool { return n.instance != nil && !isReached[n.id] })
-	if apart >= 0 {
+	unreached := slices.IndexFunc(h.nodes, func(n *node) bool { return n.instance != nil && !isReached[n.id] })
+	if unreached >= 0 {
 		r.Warn("without the nodes that are down, the topology has no path from %s to %s; a program that sends "+
-			"only to its neighbors cannot pass", h.nodes[first].name, h.nodes[apart].name)
+			"only to its neighbors cannot pass", h.nodes[first].name, h.nodes[unreached].name)
 	}
 }
 
 // warnOfCrashedCopies warns if values are lost because all nodes that had them crashed. Such values had left their
 // origin, so they are not excused, but no retry would have saved them.
 func (h *host) warnOfCrashedCopies(r *Result) {
+	// With these reasons, a copy of the value may have outlived the crashes.
 	mayHaveSurvived := func(l Lack) bool {
 		return l.Reason == explain.NotKept || l.Reason == explain.Late || l.Reason == explain.Unknown
 	}

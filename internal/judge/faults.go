@@ -22,7 +22,7 @@ func (h *host) applyChange(c fault.Change) {
 		n := h.nodes[id-1]
 		switch {
 		case h.err != nil: // the run has failed, so leave the remaining nodes alone
-		case c.Kind == fault.Down && c.IsOrderly && !n.isPaused():
+		case c.Kind == fault.Down && c.IsOrderly && !n.isPaused(): // a paused process cannot shut down, so it crashes
 			h.shutDown(n, faultText)
 		case c.Kind == fault.Down:
 			h.crash(n, faultText)
@@ -60,29 +60,40 @@ func outagesOf(spans []fault.Span) (outages []history.Outage) {
 // dropCause returns the text of the fault that drops a packet arriving now, or "" if the packet gets through.
 func (h *host) dropCause(p *packet) string {
 	if p.crossesLink() {
-		c := h.network.conditions(p)
-		if c.Drops() {
-			return h.network.faultTexts[c.Cause]
+		if cause := h.linkDropCause(p); cause != "" {
+			return cause
 		}
+	}
+	if p.to.instance == nil {
+		return p.to.downBy // "" if the node has not started yet
+	}
+	return ""
+}
 
-		for _, n := range []*node{p.from, p.to} {
-			if n.resetAt > p.sentAt {
-				return n.resetBy
-			}
-		}
+// linkDropCause is the part of dropCause that concerns the link which the packet crosses.
+func (h *host) linkDropCause(p *packet) string {
+	c := h.network.conditions(p)
+	if c.Drops() {
+		return h.network.faultTexts[c.Cause]
+	}
 
-		draw := h.network.random.Float64()
-		loss := h.cfg.Network.Loss
-		switch {
-		case draw < loss:
-			return "loss " + new(flags.Fraction(loss)).String()
-		case draw < link.Either(c.Loss, c.DatagramLoss): // all messages are datagrams here
-			return h.network.faultTexts[c.Cause]
+	// A reset of either node drops the packets that were in flight at that time.
+	for _, n := range []*node{p.from, p.to} {
+		if n.resetAt > p.sentAt {
+			return n.resetBy
 		}
 	}
 
-	if p.to.instance == nil {
-		return p.to.downBy
+	// One draw decides on the loss. The total loss includes the loss of the settings, so only a draw between the two
+	// is due to a fault.
+	settingsLoss := h.cfg.Network.Loss
+	totalLoss := link.Either(c.Loss, c.DatagramLoss) // all messages are datagrams here
+	draw := h.network.random.Float64()
+	switch {
+	case draw < settingsLoss:
+		return "loss " + new(flags.Fraction(settingsLoss)).String()
+	case draw < totalLoss:
+		return h.network.faultTexts[c.Cause]
 	}
 	return ""
 }

@@ -2,7 +2,6 @@ package judge
 
 import (
 	"math"
-	"strings"
 	"time"
 
 	"gossip/internal/base/text"
@@ -18,6 +17,7 @@ type Limits struct {
 	MinAvailability  *float64 // the fraction of the operations that succeed
 }
 
+// needValues reports whether a limit is set that applies only to a workload with values.
 func (l Limits) needValues() bool { return l.MaxLatency != nil || l.MaxMedianLatency != nil }
 
 const maxLatencyFlag = "max-latency"
@@ -34,11 +34,12 @@ type Check struct {
 
 // figure is a quantity that can have a limit.
 type figure struct {
-	flag   string   // the name of the limit's flag, without dashes
-	name   string   // a description of the quantity, for the text of a problem
-	limit  *float64 // nil if there is no limit
-	value  float64
-	format func(float64) string
+	flag      string   // the name of the limit's flag, without dashes
+	name      string   // a description of the quantity, for the text of a problem
+	limit     *float64 // nil if there is no limit
+	isMinimum bool     // the limit is a lower bound, not an upper bound
+	value     float64
+	format    func(float64) string
 }
 
 // checkLimits sets r.Limits, and makes the result invalid if a figure misses its limit.
@@ -52,7 +53,7 @@ func (r *Result) checkLimits(l Limits) {
 		c := Check{Flag: f.flag, Limit: *f.limit, Value: f.value}
 		c.text = "--" + f.flag + " " + f.format(c.Limit)
 		var relation string
-		if strings.HasPrefix(f.flag, "min") {
+		if f.isMinimum {
 			c.IsMet = c.Value >= c.Limit
 			relation = "below"
 		} else {
@@ -79,18 +80,20 @@ func (r *Result) figures(l Limits) []figure {
 			format: text.Number,
 		},
 		{
-			flag:   "min-rate",
-			name:   "the rate",
-			limit:  l.MinRate,
-			value:  r.Rate.Reached,
-			format: text.Number,
+			flag:      "min-rate",
+			name:      "the rate",
+			limit:     l.MinRate,
+			isMinimum: true,
+			value:     r.Rate.Reached,
+			format:    text.Number,
 		},
 		{
-			flag:   "min-availability",
-			name:   "the fraction of successful operations",
-			limit:  l.MinAvailability,
-			value:  r.Availability,
-			format: text.Number,
+			flag:      "min-availability",
+			name:      "the fraction of successful operations",
+			limit:     l.MinAvailability,
+			isMinimum: true,
+			value:     r.Availability,
+			format:    text.Number,
 		},
 	}
 

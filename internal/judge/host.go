@@ -44,13 +44,13 @@ type host struct {
 	err     error         // the first error, which ends the run
 	isOver  bool          // the run has finished, so events and messages are ignored
 
-	nodes    []*node
-	leaving  []*instance // all processes that shutDown was called for
-	setup    setup
-	clients  clients
-	network  network
-	recovery time.Duration // how long the recovery took
-	history  history.History
+	nodes        []*node
+	leaving      []*instance // the processes that shutDown has detached from their nodes; stop kills them too
+	setup        setup
+	clients      clients
+	network      network
+	recoveryTook time.Duration // the time from the start of the recovery to the final reads
+	history      history.History
 }
 
 // Run judges a program. It returns an error if the config is invalid, if the program breaks the protocol, or if
@@ -71,16 +71,17 @@ func (h *host) run(ctx context.Context) error {
 	h.ticker.Stop()
 	h.measureLoad()
 
-	suspect := h.finish()
-	if suspect != nil && ctx.Err() == nil {
-		err = cmp.Or(h.examine(ctx, suspect), err)
+	// If a process has left a request unanswered, examine may find the cause. Its error then takes precedence.
+	silent := h.finish()
+	if silent != nil && ctx.Err() == nil {
+		err = cmp.Or(h.examine(ctx, silent), err)
 	}
 	h.stop()
 
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	return h.blameLoad(addLogTail(err), suspect)
+	return h.blameLoad(addLogTail(err), silent)
 }
 
 // newHost returns a host that is ready to run. The config must be valid.
@@ -104,13 +105,15 @@ func newHost(cfg Config) *host {
 	h.prepareNetwork()
 	h.prepareAddresses()
 
-	// When the timer fires, do runs the events that are due and sets the timer again.
+	// When the timer fires, the method do runs the events that are due and sets the timer again. The hour is only a
+	// placeholder until setTimer is called.
 	h.timer = time.AfterFunc(time.Hour, func() {
 		h.do(func() { h.timerAt = 0 })
 	})
 	return h
 }
 
+// runPhases runs the setup, the workload and the recovery.
 func (h *host) runPhases(ctx context.Context) error {
 	for _, n := range h.nodes {
 		if ctx.Err() == nil {
@@ -133,8 +136,12 @@ func (h *host) runPhases(ctx context.Context) error {
 
 	hasHealed := func() bool { return h.elapsed() >= h.healAt && h.network.applied == len(h.timeline) }
 	err := h.await(ctx, h.workloadStatus, func() bool { return hasHealed() && h.isIdle() })
-	if err != nil || h.workload.read == nil {
+	if err != nil {
 		return err
+	}
+
+	if h.workload.read == nil { // a workload without reads has no recovery
+		return nil
 	}
 	return h.recover(ctx)
 }
@@ -157,6 +164,9 @@ func (h *host) workloadStatus() string {
 
 // elapsed returns the time since the start of the workload. All times in the history are on this clock.
 func (h *host) elapsed() time.Duration { return h.now - h.workloadAt }
+
+// hasWorkloadBegun reports whether the setup at the start of the run is over.
+func (h *host) hasWorkloadBegun() bool { return h.workloadAt > 0 }
 
 // isIdle reports whether every live node is ready, and no client of the workload waits for a reply.
 func (h *host) isIdle() bool {
@@ -185,6 +195,7 @@ func (h *host) do(change func()) {
 	h.runDueEvents()
 	h.setTimer()
 
+	// Wake up await if it has nothing more to wait for.
 	if h.err != nil || (h.goal != nil && h.goal()) {
 		h.goal = nil
 		select {
@@ -255,7 +266,7 @@ func (h *host) finish() *instance {
 	h.timer.Stop()
 
 	if h.err != nil {
-		return h.setup.silent
+		return h.setup.silent // nil unless the error is a missing reply to init or topology
 	}
 	for _, n := range h.nodes {
 		if n.instance != nil && n.instance.unanswered != nil {

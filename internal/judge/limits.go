@@ -16,9 +16,9 @@ const (
 	MaxTime = 24 * time.Hour
 
 	// maxLineSize is the longest line that a node may write, in bytes. In large networks the limit is lower, so
-	// that the unfinished lines of all nodes together stay within maxLinesSize.
-	maxLineSize  = 8 << 20
-	maxLinesSize = 512 << 20
+	// that the unfinished lines of all nodes together stay within maxUnfinishedSize.
+	maxLineSize       = 8 << 20
+	maxUnfinishedSize = 512 << 20
 
 	// maxBacklog limits the bytes of all packets that are in flight or wait for their receiver. Each packet
 	// counts as the length of its line plus packetOverhead.

@@ -22,7 +22,7 @@ const (
 	overloadedFraction = 0.5
 	minLostTime        = time.Second
 
-	// minDistortion is the smallest relative distortion of a figure that can excuse a missed limit.
+	// minDistortion is how much the load must distort a figure, as a fraction, before it can excuse a missed limit.
 	minDistortion = 0.1
 
 	// LoadHint says what to do about an inconclusive run.
@@ -69,10 +69,11 @@ func (h *host) measureLoad() {
 	l.samples = append(l.samples, loadSample{at: now, lost: last.lost + lost, late: last.late + late})
 }
 
-// lostFractions returns the fraction of a period that was lost, and the fraction by which the judge itself was late.
-// The times from and to count from the start of the workload.
+// lostFractions returns the fraction of a period that was lost to the load. The result late is the fraction of the
+// period that was lost because the judge itself was late. The times from and to count from the start of the workload.
 func (h *host) lostFractions(from, to time.Duration) (lost, late float64) {
 	samples := h.load.samples
+	// firstAt returns the index of the first sample at or after a time, or len(samples) if there is none.
 	firstAt := func(at time.Duration) int {
 		i, _ := slices.BinarySearchFunc(samples, h.workloadAt+at, func(s loadSample, at time.Duration) int {
 			return cmp.Compare(s.at, at)
@@ -83,7 +84,7 @@ func (h *host) lostFractions(from, to time.Duration) (lost, late float64) {
 	// Use the two samples that enclose the period.
 	before := samples[max(firstAt(from)-1, 0)]
 	after := samples[min(firstAt(to), len(samples)-1)]
-	length := float64(max(after.at-before.at, 1))
+	length := float64(max(after.at-before.at, 1)) // at least 1 ns, to avoid a division by zero
 	lost = float64(after.lost-before.lost) / length
 	late = float64(after.late-before.late) / length
 	return min(lost, 1), min(late, 1)
@@ -104,8 +105,8 @@ func (h *host) describeLostTime(period string, from, to time.Duration) string {
 }
 
 // blameLoad turns the error of a run into an inconclusive one if the load may have caused it. Two kinds of error
-// qualify: a silent process, and a backlog that overflowed with a moderate number of messages. The argument silent
-// is nil if no process was silent.
+// qualify: a process left a request unanswered, or the backlog overflowed although the nodes sent only a moderate
+// number of messages per operation. The argument silent is the process that did not answer, or nil.
 func (h *host) blameLoad(err error, silent *instance) error {
 	if err == nil {
 		return nil
@@ -115,12 +116,12 @@ func (h *host) blameLoad(err error, silent *instance) error {
 		return err
 	}
 
-	// Only the load during the last timeout before the error matters.
+	// Only the load shortly before the error matters, so examine a period that is as long as the timeout.
 	timeout := h.cfg.Timeout
 	if silent != nil {
 		timeout = h.timeoutOf(silent.unanswered)
 	}
-	from := max(h.now-timeout, 0) - h.workloadAt
+	from := max(h.now-timeout, 0) - h.workloadAt // on the clock of h.elapsed
 	to := h.elapsed()
 	if !h.wasOverloaded(from, to) {
 		return err
@@ -136,24 +137,24 @@ func (h *host) blameLoad(err error, silent *instance) error {
 
 // weighLoad warns of a high load. It reports whether the run has problems and the load may have caused all of them.
 func (h *host) weighLoad(r *Result) (isInconclusive bool) {
-	warning := ""
+	var warning string
 	if h.wasOverloaded(0, h.cfg.Duration) {
 		warning = h.describeLostTime("the workload", 0, h.cfg.Duration)
 	}
 
-	isInconclusive = len(r.Problems) > 0
+	// There is only one warning, so the excuse for a problem replaces the general warning and earlier excuses.
+	excused := 0
 	for _, p := range r.Problems {
 		if excuse := h.findExcuse(r, p); excuse != "" {
 			warning = excuse
-		} else {
-			isInconclusive = false
+			excused++
 		}
 	}
 
 	if warning != "" {
 		r.Warn("%s", warning)
 	}
-	return isInconclusive
+	return excused > 0 && excused == len(r.Problems)
 }
 
 // findExcuse describes the load that may have caused a problem, or returns "".
@@ -165,15 +166,18 @@ func (h *host) findExcuse(r *Result, p verdict.Problem) string {
 		return h.findExcuseForLimits(r)
 	}
 
+	// An overloaded recovery excuses any of the other problems. With Config.Patience, the recovery can last longer
+	// than Config.Recovery, and then only its last part counts.
 	finalAt := h.elapsed()
 	if i := slices.IndexFunc(h.history.Operations, isFinalRead); i >= 0 {
 		finalAt = h.history.Operations[i].BeganAt
 	}
-	recoveryAt := finalAt - min(h.recovery, h.cfg.Recovery)
+	recoveryAt := finalAt - min(h.recoveryTook, h.cfg.Recovery)
 	if h.wasOverloaded(recoveryAt, finalAt) {
 		return h.describeLostTime("the recovery", recoveryAt, finalAt)
 	}
 
+	// A request that failed under load can excuse silence or a lack of success, but not the contents of a final read.
 	if p.Kind == verdict.Missing || p.Kind == verdict.WrongSum {
 		return ""
 	}
@@ -187,11 +191,9 @@ func (h *host) findExcuse(r *Result, p verdict.Problem) string {
 
 func isFinalRead(op *history.Operation) bool { return op.Purpose == history.FinalRead }
 
-// findExcuseForLimits describes the load if it can account for every missed limit, and otherwise returns "". For
-// the maximum latency, only the load during the spread of the slowest value counts.
-//
-// A late judge delays every message, whereas a wait for a CPU delays only some messages. So unless the machine is
-// overloaded, the square of the lost fraction bounds the effect of such waits.
+// findExcuseForLimits describes the load if it can account for every missed limit, and otherwise returns "". If
+// several limits are missed, the description is that for the last one. For the maximum latency, only the load during
+// the spread of the slowest value counts.
 func (h *host) findExcuseForLimits(r *Result) (excuse string) {
 	for _, c := range r.Limits {
 		if c.IsMet {
@@ -207,10 +209,14 @@ func (h *host) findExcuseForLimits(r *Result) (excuse string) {
 			to = add.EndedAt + time.Duration(r.Latency.Max)*time.Millisecond
 		}
 
+		// Estimate the fraction by which the load may have distorted the figure. A late judge delays every message, so
+		// its lateness counts in full. A wait for a CPU delays only some messages, so the square of the lost fraction
+		// bounds its effect, unless the machine is overloaded.
 		lost, late := h.lostFractions(from, to)
 		distortion := late + lost*lost
 		relativeMiss := 1 - min(c.Value, c.Limit)/max(c.Value, c.Limit)
-		if distortion < max(relativeMiss, minDistortion) && !h.wasOverloaded(from, to) {
+		isLoadTooLow := distortion < max(relativeMiss, minDistortion) && !h.wasOverloaded(from, to)
+		if isLoadTooLow {
 			return ""
 		}
 		excuse = h.describeLostTime(period, from, to)

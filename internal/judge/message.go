@@ -16,12 +16,12 @@ import (
 
 // message is one line that a node wrote.
 type message struct {
-	line      string // the line without surrounding white space; "" if it is blank
-	src, dest address
-	body      gjson.Result
-	bodyType  string
-	names     history.Set // the values that the body names; empty in a message to a client
-	mistake   *mistake    // why the line is not a valid message; nil if it is valid
+	line        string // the line without surrounding white space; "" if it is blank
+	src, dest   address
+	body        gjson.Result
+	bodyType    string
+	namedValues history.Set // the values that occur in the body (history.Named); empty in a message to a client
+	mistake     *mistake    // why the line is not a valid message; nil if it is valid
 }
 
 const (
@@ -35,7 +35,7 @@ func (h *host) parse(line string) message {
 	if m.line == "" {
 		return m
 	}
-	if !json.Valid([]byte(m.line)) { // gjson's check has no limit on the nesting
+	if !json.Valid([]byte(m.line)) { // not gjson.Valid, which puts no limit on the depth of nesting
 		m.mistake = explainSyntax(m.line)
 		return m
 	}
@@ -54,10 +54,11 @@ func (h *host) newMessage(src, dest address, body string) message {
 	return m
 }
 
+// parseBody sets the fields of a message that are derived from its body.
 func (h *host) parseBody(m *message) {
 	m.bodyType = m.body.Get("type").Str
 	if count := h.submitted.Load(); count > 0 && m.dest.kind != clientAddress {
-		m.names = history.Named(m.body.Raw, h.cfg.FirstValue, int(count))
+		m.namedValues = history.Named(m.body.Raw, h.cfg.FirstValue, int(count))
 	}
 }
 
@@ -126,26 +127,28 @@ func (h *host) lookUp(field string, value gjson.Result) (address, *mistake) {
 // explainSyntax says why a line is not valid JSON.
 func explainSyntax(line string) *mistake {
 	decoder := json.NewDecoder(strings.NewReader(line))
-	err := decoder.Decode(new(json.RawMessage))
+	err := decoder.Decode(new(json.RawMessage)) // decodes only the first JSON value of the line
 	rest := strings.TrimSpace(line[decoder.InputOffset():])
+	hasTrailingText := err == nil // the first value is valid, so the rest of the line is at fault
 	syntax, isSyntax := errors.AsType[*json.SyntaxError](err)
 
 	switch {
 	case strings.HasPrefix(line, "\uFEFF"):
 		return &mistake{"begins with a byte order mark", "write UTF-8 without a byte order mark"}
 	case strings.HasPrefix(line, "{'") || strings.HasPrefix(line, "{ src") || strings.HasPrefix(line, "b'"):
+		// This is how a Python dict, a JavaScript object and Python bytes are printed.
 		return &mistake{
 			what: "is not JSON, but an object in the notation of a programming language",
 			hint: "encode the message first, with json.dumps in Python or JSON.stringify in JavaScript",
 		}
 	case line[0] != '{':
 		return &mistake{"is not JSON", logHint}
-	case err == nil && rest[0] == '{':
+	case hasTrailingText && rest[0] == '{':
 		return &mistake{
 			what: "has several messages without a newline between them",
 			hint: "write each message and its newline with one call, and hold a lock if several threads write",
 		}
-	case err == nil:
+	case hasTrailingText:
 		return &mistake{"has other text after the message", logHint}
 	case isSyntax:
 		return &mistake{
@@ -156,8 +159,8 @@ func explainSyntax(line string) *mistake {
 	return &mistake{"ends before its JSON is complete", "write each message on one line, without indentation"}
 }
 
-// tooLong returns the message for a line that is longer than limit. It keeps enough of the line for an excerpt.
-func tooLong(start []byte, limit int) message {
+// tooLongMessage returns the message for a line that is longer than limit. It keeps enough of the line for an excerpt.
+func tooLongMessage(start []byte, limit int) message {
 	return message{
 		line: string(start[:utf8.UTFMax*excerptLength]),
 		mistake: &mistake{
@@ -192,7 +195,8 @@ func (h *host) receive(in *instance, m *message) {
 	case m.dest.kind == serviceAddress:
 		h.callService(in, m)
 	default:
-		h.open(in) // a node that calls its peers during its setup needs their replies
+		// A node that calls its peers during its setup needs their replies, so stop holding back packets to it.
+		h.open(in)
 		h.transmit(in.node, m)
 	}
 }

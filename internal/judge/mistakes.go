@@ -24,12 +24,14 @@ type mistake struct {
 const maxNamedFields = 20
 
 // missingField describes an object that lacks a field. The argument others lists the unexpected fields of the
-// object. If one of them looks like a misspelling of the missing field, the hint suggests renaming it.
+// object, and form is a hint that shows the correct form. If an unexpected field looks like a misspelling of the
+// missing one, the hint also suggests renaming it.
 func missingField(object, field string, others []string, form string) *mistake {
 	m := &mistake{fmt.Sprintf("has no field %q in %s", field, object), form}
-	plain := strings.NewReplacer("_", "", "-", "").Replace
+	withoutSeparators := strings.NewReplacer("_", "", "-", "").Replace
+	wanted := []string{withoutSeparators(field)}
 	for _, other := range others {
-		isSimilar := len(other) < shortExcerptLength && len(text.Nearest(plain(other), []string{plain(field)})) > 0
+		isSimilar := len(other) < shortExcerptLength && len(text.Nearest(withoutSeparators(other), wanted)) > 0
 		if isSimilar {
 			m.hint = fmt.Sprintf("rename %s to %q; %s", quote(other), field, form)
 		}
@@ -37,7 +39,8 @@ func missingField(object, field string, others []string, form string) *mistake {
 	return m
 }
 
-// excerpt returns the beginning of a program's text, safe to print. It shares no memory with the text.
+// excerpt returns the beginning of a program's text, safe to print. The result is a copy, so that keeping it does not
+// keep a long line in memory.
 func excerpt(s string, length int) string {
 	maxBytes := utf8.UTFMax * (length + 1) // enough to see whether s has more than length characters
 	start := text.Excerpt(s[:min(len(s), maxBytes)], length)
@@ -72,7 +75,8 @@ func (in *instance) lineError(m *message, wrong *mistake) error {
 // "closed its standard output", and at is the time since host.began.
 func (h *host) endedError(in *instance, how string, at time.Duration) error {
 	hint := "a node must keep reading its standard input and writing its standard output until the judge ends it"
-	if !strings.HasSuffix(how, "code 0") && len(in.process.LogTail()) > 0 {
+	hasExitedCleanly := strings.HasSuffix(how, "code 0") // see program.Process.Wait
+	if !hasExitedCleanly && len(in.process.LogTail()) > 0 {
 		hint = "fix the error in its log; --logs DIR keeps the whole log of every node"
 	}
 
@@ -84,7 +88,7 @@ func (h *host) endedError(in *instance, how string, at time.Duration) error {
 		hint += "\n" + otherWorkloadHint
 	case !in.isInitialized:
 		when = "before it answered init"
-	case h.workloadAt > 0:
+	case h.hasWorkloadBegun():
 		when = "at " + history.Time(max(at-h.workloadAt, 0))
 	}
 	return in.errorf(hint, " %s %s", how, when)
@@ -98,10 +102,11 @@ func addLogTail(err error) error {
 	}
 
 	lines := []string{err.Error()}
-	for i, line := range e.in.process.LogTail() {
-		if i == 0 {
-			lines = append(lines, "its log (standard error) ends with:")
-		}
+	tail := e.in.process.LogTail()
+	if len(tail) > 0 {
+		lines = append(lines, "its log (standard error) ends with:")
+	}
+	for _, line := range tail {
 		line = strings.ReplaceAll(line, "\t", "    ")
 		lines = append(lines, "  "+excerpt(line, excerptLength))
 	}

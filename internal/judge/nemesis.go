@@ -27,7 +27,8 @@ const maxNemesisFaults = 500
 // workload ends. A fault hits one node, a third of the nodes or half of them. The first fault of each kind begins
 // in the first half of the workload, so that no run passes without a fault.
 func (n Nemesis) Draw(c *Config) (plan fault.Plan, err error) {
-	if len(n.Kinds) > 0 && c.Duration/(2*n.Interval) > maxNemesisFaults {
+	meanCycle := 2 * n.Interval // one fault and one gap
+	if len(n.Kinds) > 0 && c.Duration/meanCycle > maxNemesisFaults {
 		return nil, problem.Usagef("--nemesis-interval %v makes more than %s of a kind", n.Interval.Seconds(),
 			text.Count(maxNemesisFaults, "fault")).WithHint("raise it, or lower --time-limit")
 	}
@@ -39,6 +40,7 @@ func (n Nemesis) Draw(c *Config) (plan fault.Plan, err error) {
 		}
 
 		random := rand.New(rand.NewPCG(c.Spec.Seed, uint64(nemesisStream+number)))
+		// upTo draws a positive number of whole milliseconds, uniformly up to about the limit.
 		upTo := func(limit time.Duration) time.Duration {
 			drawn := time.Duration(random.Float64() * float64(limit))
 			return drawn.Truncate(time.Millisecond) + time.Millisecond

@@ -24,7 +24,10 @@ type network struct {
 
 	applied int // how many changes of the timeline have been applied
 
-	backlog         atomic.Int64   // the bytes that maxBacklog limits; atomic, because writeInput lowers it
+	// backlog is the total cost of the packets that are in flight or wait for their receiver; see maxBacklog. It is
+	// atomic, because writeInput lowers it without the host's mutex.
+	backlog atomic.Int64
+
 	hasOverflowed   bool           // the backlog has exceeded maxBacklog, which ended the run
 	lastID          int            // the id field of the latest message to a node
 	unknownRequests toleratedLines // requests of a type that their service does not know
@@ -34,8 +37,8 @@ type network struct {
 // links is the state of the links of one node.
 type links struct {
 	uplink   *uplink.Queue[*packet] // the packets that wait to be uploaded; nil if the upload is unlimited
-	drainAt  time.Duration          // when the next packet leaves the uplink
-	arrivals []*packet              // the packets in flight to the node; only kept for Config.QueuesClients
+	drainAt  time.Duration          // when the latest scheduled call of drainUplink is due
+	inFlight []*packet              // the packets on their way to the node; only kept for Config.QueuesClients
 
 	resetAt time.Duration // the time of the latest reset, which drops the packets that were sent before it
 	resetBy string        // the text of the fault that made this reset
@@ -51,10 +54,10 @@ type packet struct {
 	body     string
 	cost     int64 // the bytes that the packet adds to the backlog
 
-	sentAt time.Duration
-	dueAt  time.Duration
-	record int  // the index in history.Packets, or -1
-	isCopy bool // the packet is a duplicate made by the link, so no figure counts it
+	sentAt       time.Duration
+	dueAt        time.Duration
+	historyIndex int  // the index in history.Packets; -1 if the packet is not recorded
+	isCopy       bool // the packet is a duplicate made by the link, so no figure counts it
 }
 
 // crossesLink reports whether losses and the faults of links apply to the packet.
@@ -83,7 +86,7 @@ func (h *host) prepareNetwork() {
 	for i, n := range h.nodes {
 		if rate := linkSettings.Uploads.Of(i); rate > 0 {
 			n.uplink = new(uplink.Queue[*packet])
-			n.uplink.SetRates(0, rate, 0)
+			n.uplink.SetRates(0, rate, 0) // from time 0, and without a limit per receiver
 		}
 	}
 }
@@ -98,8 +101,8 @@ func (h *host) writeMessage(in *instance, cost int64, src string, body ...string
 	h.observe(MessageEvent{Event: Received, Src: src, Dest: dest}, body...)
 }
 
-// newPacket counts and records a message. A node may write any src, so the argument from is the real sender, or nil
-// for a service.
+// newPacket makes a packet of a message, records it, and adds it to the backlog. The argument from is the real sender,
+// or nil for a service. It can differ from m.src, because a node may write any src.
 func (h *host) newPacket(from *node, m *message) *packet {
 	p := &packet{
 		from:   from,
@@ -134,9 +137,11 @@ func (h *host) transmit(from *node, m *message) {
 		return
 	}
 
-	h.drainUplink(from)
-	from.uplink.Add(h.now, uint64(p.to.id), len(m.line)+1, p) // the size includes the newline
-	h.drainUplink(from)
+	h.drainUplink(from)     // launches the packets that have left by now
+	flow := uint64(p.to.id) // the uplink has one flow per receiver
+	size := len(m.line) + len("\n")
+	from.uplink.Add(h.now, flow, size, p)
+	h.drainUplink(from) // schedules the next departure, which the new packet may have changed
 }
 
 // drainUplink launches the packets that have left the uplink of a node, and schedules itself for the next packet.
@@ -149,9 +154,10 @@ func (h *host) drainUplink(n *node) {
 		h.launch(p, h.arrive)
 	}
 
+	// Schedule a call for the next departure, unless one is already pending for that time or earlier.
 	at, hasPackets := n.uplink.Next()
-	isScheduledInTime := h.now < n.drainAt && n.drainAt <= at
-	if hasPackets && !isScheduledInTime {
+	isScheduled := h.now < n.drainAt && n.drainAt <= at
+	if hasPackets && !isScheduled {
 		n.drainAt = at
 		h.events.add(at, func() { h.drainUplink(n) })
 	}
@@ -166,13 +172,13 @@ func (h *host) takeUploads(n *node) []*packet {
 	return n.uplink.DropFlows(h.now, func(uint64) bool { return true })
 }
 
-// launch puts a packet in flight, and schedules a call of arrive for when its latency has passed.
-func (h *host) launch(p *packet, arrive func(*packet)) {
+// launch puts a packet in flight, and schedules a call of onArrival for when its latency has passed.
+func (h *host) launch(p *packet, onArrival func(*packet)) {
 	p.dueAt = h.now + h.drawLatency(p)
 	if h.cfg.QueuesClients && p.to != nil {
-		p.to.arrivals = append(p.to.arrivals, p)
+		p.to.inFlight = append(p.to.inFlight, p)
 	}
-	h.events.addAtArrival(p, func() { arrive(p) })
+	h.events.addAtArrival(p, func() { onArrival(p) })
 }
 
 func (h *host) drawLatency(p *packet) time.Duration {
@@ -189,8 +195,8 @@ func (h *host) drawLatency(p *packet) time.Duration {
 
 // arrive passes a packet to its receiver, unless a fault drops it.
 func (h *host) arrive(p *packet) {
-	if i := slices.Index(p.to.arrivals, p); i >= 0 {
-		p.to.arrivals = slices.Delete(p.to.arrivals, i, i+1)
+	if i := slices.Index(p.to.inFlight, p); i >= 0 {
+		p.to.inFlight = slices.Delete(p.to.inFlight, i, i+1)
 	}
 	if cause := h.dropCause(p); cause != "" {
 		h.drop(p, cause)
@@ -203,11 +209,12 @@ func (h *host) arrive(p *packet) {
 	}
 }
 
-// duplicate hands over a second copy of a packet, with the duplication probability of its link.
+// duplicate hands over a second copy of a packet, with the duplication probability of its link. The argument p is
+// passed by value, and becomes that copy.
 func (h *host) duplicate(p packet) {
 	chance := h.network.conditions(&p).Duplicate
 	if chance > 0 && h.network.random.Float64() < chance {
-		p.record = -1
+		p.historyIndex = -1
 		p.isCopy = true
 		h.network.backlog.Add(p.cost)
 		h.handOver(&p)
@@ -231,12 +238,12 @@ func (h *host) deliver(in *instance, p *packet) {
 		return
 	}
 
-	h.recordEnd(p, "")
+	h.recordArrival(p)
 	h.writeMessage(in, p.cost, p.src, p.body)
 }
 
 func (h *host) drop(p *packet, cause string) {
-	h.recordEnd(p, cause)
+	h.recordDrop(p, cause)
 	h.network.backlog.Add(-p.cost)
 	h.observe(MessageEvent{Event: Dropped, Src: p.src, Dest: p.to.name, Fault: cause}, p.body)
 }
@@ -249,7 +256,7 @@ func (h *host) open(in *instance) {
 	}
 }
 
-// release delivers the held packets that a process can take now.
+// release tries again to deliver the held packets of a process. Those that it still cannot take are held again.
 func (h *host) release(in *instance) {
 	held := in.held
 	in.held = nil

@@ -20,9 +20,9 @@ type node struct {
 	workers []*client // the clients of the workload; if there are any, the first is the main client
 	prober  *client   // the client that makes the reads of Config.Probe
 
-	lastRead *history.Operation // the workload read that notePull watches; nil if there is none
-	downBy   string             // the text of the fault that last crashed the node
-	pausedBy []int              // the numbers of the faults that currently pause the node
+	watchedRead *history.Operation // the workload read that notePull watches; nil if there is none
+	downBy      string             // the text of the fault that last crashed the node
+	pausedBy    []int              // the numbers of the faults that currently pause the node
 	links
 }
 
@@ -41,8 +41,8 @@ type instance struct {
 	lastLine  string          // the latest line that was not blank
 	succeeded map[string]bool // the request types that the process has answered successfully
 
-	// unanswered is the latest request of the node's main client that timed out, or nil if the process has replied
-	// to that client since. A workload request that a fault disturbed does not count.
+	// unanswered is the latest request of the node's main client that timed out. A workload request that a fault
+	// disturbed does not count. The field is set back to nil when the process answers this request or a later one.
 	unanswered *request
 }
 
@@ -66,7 +66,7 @@ type setup struct {
 	graph   string // the field "topology" of topology
 
 	initialized int           // the number of nodes that have answered init before the workload
-	repliedAt   time.Duration // when any node last answered init or topology
+	repliedAt   time.Duration // when any node last answered init or topology, or resumed after a pause
 	silent      *instance     // the process that ended the run by not answering init or topology, or nil
 }
 
@@ -124,13 +124,16 @@ func (h *host) continueSetup(in *instance) {
 	h.setup.repliedAt = h.now
 	sendTopology := func(n *node) { h.send(n.client, &request{call: h.setup.topology}, h.setup.graph) }
 
+	answeredTopology := in.isInitialized // the first reply of a process is to init, and the second to topology
+	in.isInitialized = true
+
 	switch {
-	case in.isInitialized || !h.workload.sendsTopology: // this was the last setup request
+	case answeredTopology || !h.workload.sendsTopology: // this was the last setup request
 		in.isReady = true
 		h.open(in)
-	case h.workloadAt > 0: // the node has restarted during the workload
+	case h.hasWorkloadBegun(): // the node has restarted, so it need not wait for the others
 		sendTopology(in.node)
-	default:
+	default: // the node has answered init at the start of the run
 		h.open(in)
 		h.setup.initialized++
 		if h.setup.initialized == len(h.nodes) {
@@ -139,7 +142,6 @@ func (h *host) continueSetup(in *instance) {
 			}
 		}
 	}
-	in.isInitialized = true
 }
 
 // crash kills the process of a node. The packets that are held for it or wait in its uplink are dropped.
@@ -151,8 +153,8 @@ func (h *host) crash(n *node, fault string) {
 	}
 }
 
-// shutDown closes the input of a node's process, and kills it after exitGrace. Until then, its messages to nodes
-// and services are delivered.
+// shutDown closes the input of a node's process, and kills the process after exitGrace. The messages that the process
+// sends to nodes and services until then are delivered.
 func (h *host) shutDown(n *node, fault string) {
 	in := n.instance
 	in.isLeaving = true

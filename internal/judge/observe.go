@@ -34,7 +34,7 @@ func (h *host) observe(e MessageEvent, body ...string) {
 		return
 	}
 
-	if h.workloadAt > 0 {
+	if h.hasWorkloadBegun() {
 		e.AtMS = text.Milliseconds(h.elapsed())
 	}
 	e.Body = json.RawMessage(strings.Join(body, ""))

@@ -20,13 +20,15 @@ type pipes struct {
 	ended   chan struct{} // closed when all output has been read
 	wake    chan struct{} // has a value if there may be new input
 
-	backlog atomic.Int64 // the total cost of the packets that are queued or being written to the process
+	// backlog is the total size of the packets that are queued or being written to the process. Sizes are counted as
+	// for maxBacklog; see packet.cost.
+	backlog atomic.Int64
 
 	mu         sync.Mutex
 	input      []string // the queued input, as parts of lines
-	inputCost  int64    // the total cost of the packets in input
+	inputCost  int64    // the part of backlog that is due to the packets in input
 	unfinished unfinishedLine
-	listener   func(message) // if not nil, messages go to this function and not to the host
+	listener   func(message) // set by examine; if not nil, messages go to this function and not to the host
 }
 
 // unfinishedLine is output that no newline has ended yet.
@@ -37,7 +39,8 @@ type unfinishedLine struct {
 
 const (
 	bufferSize = 16 << 10
-	// exitGrace is how long a process may take to exit after it has closed its output.
+	// exitGrace is how long a process may take to exit after it has closed its output, or after shutDown has closed
+	// its input.
 	exitGrace = time.Second
 )
 
@@ -55,7 +58,7 @@ func newPipes(process program.Process) *pipes {
 	return p
 }
 
-// write queues the parts of a line for the process. It never blocks.
+// write queues the parts of a line for the process, and adds cost to its backlog. It never blocks.
 func (p *pipes) write(cost int64, parts ...string) {
 	p.backlog.Add(cost)
 
@@ -75,7 +78,7 @@ func (p *pipes) write(cost int64, parts ...string) {
 func (h *host) writeInput(in *instance) {
 	out := bufio.NewWriterSize(in.process, bufferSize)
 	var parts []string
-	for isKilled := false; !isKilled; {
+	for isKilled := false; !isKilled; { // the pass after a kill removes the remaining input from the backlog
 		select {
 		case <-in.wake:
 		case <-in.killed:
@@ -83,7 +86,7 @@ func (h *host) writeInput(in *instance) {
 		}
 
 		in.mu.Lock()
-		parts, in.input = in.input, parts[:0] // swap the two buffers
+		parts, in.input = in.input, parts[:0] // take the queued input, and leave the old buffer for reuse
 		cost := in.inputCost
 		in.inputCost = 0
 		in.mu.Unlock()
@@ -102,17 +105,18 @@ func (h *host) writeInput(in *instance) {
 
 // readOutput passes the lines of a process to the host, and then reports its end.
 func (h *host) readOutput(in *instance) {
-	limit := min(maxLineSize, maxLinesSize/len(h.nodes))
+	limit := min(maxLineSize, maxUnfinishedSize/len(h.nodes))
 	buffer := make([]byte, 0, bufferSize)
 	var messages []message
 
 	for {
-		// The buffer begins with the unfinished line of the previous read.
+		// The buffer begins with the unfinished line of the previous read. Make room to read more after it.
 		buffer = slices.Grow(buffer, bufferSize/2)
 		kept := len(buffer)
 		n, err := in.process.Read(buffer[kept:cap(buffer)])
 		buffer = buffer[:kept+n]
 
+		// Parse the complete lines, and move the unfinished rest to the front of the buffer.
 		if i := bytes.LastIndexByte(buffer[kept:], '\n'); i >= 0 {
 			end := kept + i + 1
 			for line := range bytes.Lines(buffer[:end]) {
@@ -124,7 +128,7 @@ func (h *host) readOutput(in *instance) {
 		in.noteUnfinished(buffer, len(messages) > 0)
 		isTooLong := len(buffer) > limit
 		if isTooLong {
-			messages = append(messages, tooLong(buffer, limit))
+			messages = append(messages, tooLongMessage(buffer, limit))
 		}
 
 		h.pass(in, messages)
@@ -139,12 +143,12 @@ func (h *host) readOutput(in *instance) {
 	h.reportEnd(in)
 }
 
-// noteUnfinished records the output after the last newline. isNew says that a line has ended since the last call,
-// so that rest begins a new line.
-func (p *pipes) noteUnfinished(rest []byte, isNew bool) {
+// noteUnfinished records rest, the output after the last newline. isNewLine says that a line has ended since the last
+// call, so that rest does not continue the previous unfinished line.
+func (p *pipes) noteUnfinished(rest []byte, isNewLine bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if isNew || p.unfinished.start == "" {
+	if isNewLine || p.unfinished.start == "" {
 		p.unfinished.since = time.Now()
 	}
 	p.unfinished.start = strings.TrimSpace(string(rest[:min(len(rest), bufferSize)]))
@@ -162,6 +166,7 @@ func (h *host) pass(in *instance, messages []message) {
 		return
 	}
 
+	// A process that a fault has taken down is ignored, except that a leaving process may still send packets.
 	h.do(func() {
 		for i := 0; i < len(messages) && h.err == nil; i++ {
 			m := &messages[i]
@@ -188,7 +193,7 @@ func (h *host) reportEnd(in *instance) {
 	}
 
 	h.do(func() {
-		if in.node.instance == in {
+		if in.node.instance == in { // otherwise a fault has taken the process down
 			h.fail(h.endedError(in, how, at))
 		}
 	})

@@ -26,9 +26,9 @@ type plannedOperation struct {
 func (c *Config) plan(w *workload) []plannedOperation {
 	random := rand.New(rand.NewPCG(c.Spec.Seed, operationStream))
 	ops := make([]plannedOperation, int(math.Round(c.Rate*c.Duration.Seconds())))
-	nodesWithClients := min(c.Graph.Len(), c.clients())
+	nodesWithClients := min(c.Graph.Len(), c.clientCount())
 
-	// starts and end are in arbitrary units, until they are scaled to the duration.
+	// The times are first drawn in arbitrary units. They are then scaled, so that end falls on the end of the workload.
 	starts := make([]float64, len(ops))
 	end := 0.0
 	writes := 0
@@ -36,7 +36,8 @@ func (c *Config) plan(w *workload) []plannedOperation {
 		op := &ops[i]
 		op.node = 1 + random.IntN(nodesWithClients)
 		starts[i] = end
-		end += 1 - random.Float64()
+		gap := 1 - random.Float64() // above 0, so that the division by end is safe
+		end += gap
 
 		mayRead := i > 0 && w.read != nil
 		op.call, op.argument = w.drawCall(random, mayRead, writes)
@@ -51,8 +52,8 @@ func (c *Config) plan(w *workload) []plannedOperation {
 	return ops
 }
 
-// drawCall draws a read or a write, and its argument. Unless the workload draws the arguments of its writes, the
-// argument of a write is the number of earlier writes.
+// drawCall draws a read or a write, and its argument. The argument of a write is the number of earlier writes, unless
+// the workload has drawArgument. If drawArgument rejects its draw, the choice between read and write is repeated too.
 func (w *workload) drawCall(random *rand.Rand, mayRead bool, earlierWrites int) (_ *call, argument int) {
 	for {
 		if mayRead && random.IntN(2) == 0 {

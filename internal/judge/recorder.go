@@ -11,11 +11,12 @@ import (
 
 // recorder counts the packets, and records them in the history up to maxRecordSize.
 type recorder struct {
-	packets, dropped int
-	bytes            int64
+	packets int   // the number of packets that were sent
+	dropped int   // the number of packets that were dropped
+	bytes   int64 // the total length of the packets that were sent
 
-	size  int               // the bytes of the recorded packets; see maxRecordSize
-	types map[string]uint16 // the number of each packet type, from 1; types beyond maxPacketTypes share 0
+	packetsSize int               // the bytes of the recorded packets; see maxRecordSize
+	types       map[string]uint16 // the number of each packet type, from 1; types beyond maxPacketTypes share 0
 
 	readsSize int // the bytes of the recorded read results; see maxReadsSize
 }
@@ -32,30 +33,32 @@ func (h *host) recordPacket(p *packet, m *message) {
 	r.packets++
 	r.bytes += int64(len(m.line))
 
-	p.record = -1
-	if h.workloadAt == 0 || !h.workload.hasValues() || h.history.TruncatedAt > 0 {
+	p.historyIndex = -1
+	isHistoryFull := h.history.TruncatedAt > 0
+	if !h.hasWorkloadBegun() || !h.workload.hasValues() || isHistoryFull {
 		return
 	}
 
 	body := excerpt(m.body.Raw, recordedBodyLength)
-	r.size += recordedPacketSize + len(body) + recordedRangeSize*cap(m.names)
-	if r.size > maxRecordSize {
+	r.packetsSize += recordedPacketSize + len(body) + recordedRangeSize*cap(m.namedValues)
+	if r.packetsSize > maxRecordSize {
 		h.history.TruncatedAt = h.elapsed()
 		return
 	}
 
-	p.record = len(h.history.Packets)
+	p.historyIndex = len(h.history.Packets)
 	h.history.Packets = append(h.history.Packets, history.Packet{
-		From:   endpoint(p.from, m.src),
-		To:     endpoint(p.to, m.dest),
-		Type:   h.recordType(m),
-		SentAt: h.elapsed(),
-		Names:  m.names,
-		Body:   body,
+		From:        endpoint(p.from, m.src),
+		To:          endpoint(p.to, m.dest),
+		Type:        h.recordType(m),
+		SentAt:      h.elapsed(),
+		NamedValues: m.namedValues,
+		Body:        body,
 	})
 }
 
-// endpoint encodes a sender or a receiver for a history.Packet. It uses the node, or the service if n is nil.
+// endpoint encodes a sender or a receiver for a history.Packet: a node as its ID, and a service as a negative number.
+// The argument service is used only if n is nil.
 func endpoint(n *node, service address) int16 {
 	if n == nil {
 		return int16(-1 - service.index)
@@ -74,38 +77,48 @@ func (h *host) recordType(m *message) uint16 {
 	t := h.history.Types[number]
 	t.MinSize = min(t.MinSize, size)
 	t.MaxSize = max(t.MaxSize, size)
-	if len(m.names) > 0 {
+	if len(m.namedValues) > 0 {
 		t.NamesValues = true
 	}
 	return number
 }
 
+// typeNumber returns the number of a packet type, and assigns the next number to a new type. Once maxPacketTypes
+// numbers are taken, it returns 0 for every new type.
 func (r *recorder) typeNumber(name string) uint16 {
 	name = name[:min(len(name), excerptLength)]
 	if r.types[name] == 0 && len(r.types) < maxPacketTypes {
+		// The name is part of a line, which a copy does not keep in memory.
 		r.types[strings.Clone(name)] = uint16(len(r.types) + 1)
 	}
 	return r.types[name]
 }
 
-// recordEnd records that the fault named by cause has dropped a packet, or that the packet has arrived if cause is "".
-func (h *host) recordEnd(p *packet, cause string) {
-	if cause != "" && !p.isCopy {
+// recordArrival records that a packet has reached its receiver.
+func (h *host) recordArrival(p *packet) {
+	if p.historyIndex < 0 {
+		return
+	}
+	h.tick()
+	h.history.Packets[p.historyIndex].EndedAt = h.elapsed()
+}
+
+// recordDrop records that a packet was dropped by the fault with the text cause.
+func (h *host) recordDrop(p *packet, cause string) {
+	if !p.isCopy {
 		h.network.dropped++
 	}
-	if p.record < 0 {
+	if p.historyIndex < 0 {
 		return
 	}
 
-	h.tick()
-	record := &h.history.Packets[p.record]
-	record.EndedAt = h.elapsed()
-	if cause != "" {
-		if !slices.Contains(h.history.DropCause, cause) {
-			h.history.DropCause = append(h.history.DropCause, cause)
-		}
-		record.Cause = uint16(1 + slices.Index(h.history.DropCause, cause))
+	if !slices.Contains(h.history.DropCauses, cause) {
+		h.history.DropCauses = append(h.history.DropCauses, cause)
 	}
+	h.tick()
+	record := &h.history.Packets[p.historyIndex]
+	record.EndedAt = h.elapsed()
+	record.Cause = uint16(1 + slices.Index(h.history.DropCauses, cause)) // 0 would mean "not dropped"
 }
 
 // countRead adds up the memory for the results of reads, and ends the run if it exceeds maxReadsSize. Unlike packets,

@@ -11,28 +11,31 @@ import (
 	"gossip/internal/judge/verdict"
 )
 
-// The pause between two rounds of reads is a quarter of the recovery so far, within these bounds.
+// The pause between two rounds of reads is the length of the recovery so far divided by roundPauseDivisor, but at
+// least minRoundPause and at most maxRoundPause.
 const (
-	minRoundPause = 100 * time.Millisecond
-	maxRoundPause = time.Second
+	roundPauseDivisor = 4
+	minRoundPause     = 100 * time.Millisecond
+	maxRoundPause     = time.Second
 )
 
-// recover reads all live nodes in rounds. The final reads are the first round that is complete, or else the round at
-// the end of Config.Recovery.
+// recover reads all live nodes in rounds. A round is complete if more time could not improve its verdict. The final
+// reads are the first round that is complete, or else the round at the end of Config.Recovery. The rounds before that
+// time are called early rounds.
 func (h *host) recover(ctx context.Context) error {
 	var began time.Duration
 	var pullsWhenRead bool
 	h.do(func() {
 		began = h.now
-		pullsWhenRead = h.clients.pulls.isUsual()
+		pullsWhenRead = h.clients.pulls.isPullingUsual()
 	})
 
 	// The early rounds are skipped in two cases:
 	//   - The run has a limit on messages. As in Maelstrom, the messages of the whole recovery must count.
-	//   - The program pulls values when it is read, so the rounds would help it. A search gives even such a program
-	//     one early round, because it cannot afford its long recovery in every run.
-	finalAt := began + h.cfg.Recovery
-	nextAt := began
+	//   - The program pulls values when it is read, so the rounds would help it. A search still makes one early round
+	//     for such a program, because waiting for the long recovery in every run would take too long.
+	finalAt := began + h.cfg.Recovery // when the last round begins
+	nextAt := began                   // when the next round begins
 	isSearch := h.cfg.Patience != nil
 	if h.cfg.Limits.MaxMessagesPerOp != nil || (pullsWhenRead && !isSearch) {
 		nextAt = finalAt
@@ -45,28 +48,31 @@ func (h *host) recover(ctx context.Context) error {
 		return "waiting for the final reads"
 	}
 
-	leastShortfall := math.Inf(1)
-	improvedAt := began
+	leastShortfall := math.Inf(1) // the shortfall of the best round so far
+	improvedAt := began           // when that round began
 	for {
-		isLast := nextAt >= finalAt
-		r, err := h.readAll(ctx, status, nextAt, isLast)
+		roundAt := nextAt
+		isLast := roundAt >= finalAt
+		r, err := h.readAll(ctx, status, roundAt, isLast)
 		if err != nil || r.isFinal {
-			h.recovery = nextAt - began
+			h.recoveryTook = roundAt - began
 			return err
 		}
 
 		if r.shortfall < leastShortfall {
 			leastShortfall = r.shortfall
-			improvedAt = nextAt
+			improvedAt = roundAt
 		}
 		if h.cfg.Patience != nil {
-			finalAt = improvedAt + h.cfg.Patience(nextAt-improvedAt)
+			stall := roundAt - improvedAt
+			finalAt = improvedAt + h.cfg.Patience(stall)
 		}
 
-		took := r.endedAt - nextAt
-		pause := min(max((r.endedAt-began)/4, minRoundPause), maxRoundPause)
+		// Make another early round after a pause, or else go on to the last round.
+		pause := min(max((r.endedAt-began)/roundPauseDivisor, minRoundPause), maxRoundPause)
 		nextAt = r.endedAt + pause
-		wouldDelayFinalReads := nextAt+took > finalAt
+		roundTook := r.endedAt - roundAt
+		wouldDelayFinalReads := nextAt+roundTook > finalAt
 		if pullsWhenRead || wouldDelayFinalReads {
 			nextAt = max(finalAt, r.endedAt)
 		}
@@ -88,7 +94,7 @@ func (h *host) readAll(ctx context.Context, status func() string, at time.Durati
 	h.do(func() {
 		h.events.add(at, func() {
 			hasBegun = true
-			h.clients.hasReadFinally = isLast
+			h.clients.hasBegunLastRound = isLast
 			for _, n := range h.nodes {
 				if n.instance != nil {
 					reads = append(reads, h.begin(n.client, h.workload.read, 0, purposeOf(isLast)))
@@ -135,37 +141,37 @@ func dependsOnTime(p verdict.Problem) bool { return p.Kind.DependsOnTime() }
 // pullCount detects a program that pulls values from its peers when it is read. Additional reads would help such a
 // program to a verdict that it does not get in Maelstrom.
 type pullCount struct {
-	reads int // the workload reads that were watched
-	pulls int // the watched reads during which the node sent a message to a node
+	reads         int // the number of workload reads that were watched
+	readsWithPull int // the number of watched reads during which the node sent a message to a node
 }
 
-// isUsual reports whether more than 90% of the reads came with a pull.
-func (c pullCount) isUsual() bool { return 10*c.pulls > 9*c.reads }
+// isPullingUsual reports whether more than 90% of the reads came with a pull.
+func (c pullCount) isPullingUsual() bool { return 10*c.readsWithPull > 9*c.reads }
 
 // notePull is called when a node sends a message to a node. The message counts as a pull if the watched read is
 // still open or has just ended, because a node may reply first and pull afterwards.
 func (h *host) notePull(n *node) {
 	const grace = 2 * time.Millisecond
-	read := n.lastRead
+	read := n.watchedRead
 	if read == nil {
 		return
 	}
 
 	if read.Outcome == history.Open || h.elapsed()-read.EndedAt < grace {
-		h.clients.pulls.pulls++
+		h.clients.pulls.readsWithPull++
 	}
-	n.lastRead = nil
+	n.watchedRead = nil // each read counts at most once
 }
 
-// isProbed reports whether a node has open requests, and all of them are probes.
-func (n *node) isProbed() bool {
+// hasOnlyProbesOpen reports whether a node has open requests, and all of them are probes.
+func (n *node) hasOnlyProbesOpen() bool {
 	hasProbe := false
 	for _, c := range n.clients() {
 		r := c.waiting
 		if r == nil {
 			continue
 		}
-		if r.op == nil || r.op.Purpose != history.Probe {
+		if r.isSetup() || r.op.Purpose != history.Probe {
 			return false
 		}
 		hasProbe = true

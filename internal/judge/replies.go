@@ -17,21 +17,25 @@ func definiteErrors() []int64 { return []int64{1, 10, 11, 12, 14, 20, 21, 22, 30
 // that answers no request is ignored.
 func (h *host) receiveReply(in *instance, m *message) {
 	c := h.clients.all[m.dest.index]
+	isMainClient := c == in.node.client
 	id, err := strconv.Atoi(m.body.Get("in_reply_to").Raw)
-	r := c.waiting
-	switch {
-	case err == nil && c.expired[id]: // a late reply
+	hasID := err == nil
+
+	if hasID && c.expired[id] { // the request has timed out, so the reply only shows that the process is not silent
 		delete(c.expired, id)
-		if in.unanswered != nil && in.unanswered.id == id && c == in.node.client {
+		if isMainClient && in.unanswered != nil && in.unanswered.id == id {
 			in.unanswered = nil
 		}
 		return
-	case err != nil || r == nil || id != r.id:
+	}
+
+	r := c.waiting
+	if !hasID || r == nil || id != r.id {
 		h.ignoreReply(in, m)
 		return
 	}
 
-	if c == in.node.client {
+	if isMainClient {
 		in.unanswered = nil
 	}
 	if m.bodyType == "error" {
@@ -68,29 +72,31 @@ func (h *host) receiveError(in *instance, c *client, m *message) {
 		code, err = strconv.ParseInt(field.Raw, 10, 64)
 	}
 
+	r := c.waiting
+	if err != nil {
+		h.fail(in.lineError(m, &mistake{
+			what: "is an error whose code is not an integer",
+			hint: `an error has the form {"type": "error", "in_reply_to": 1, "code": 11, "text": "..."}`,
+		}))
+		return
+	}
+	if r.isSetup() {
+		h.fail(in.lineError(m, &mistake{"answers " + r.call.name + " with an error", h.setupHint(r, c.node)}))
+		return
+	}
+
 	failure := fmt.Sprintf("error %d", code)
 	if words := m.body.Get("text").String(); words != "" {
 		failure += ", " + quote(words)
 	}
 
-	outcome := history.Failed
-	if code == timeoutCode {
-		outcome = history.TimedOut
-	} else if slices.Contains(definiteErrors(), code) {
-		outcome = history.Refused
-	}
-
-	r := c.waiting
 	switch {
-	case err != nil:
-		h.fail(in.lineError(m, &mistake{
-			what: "is an error whose code is not an integer",
-			hint: `an error has the form {"type": "error", "in_reply_to": 1, "code": 11, "text": "..."}`,
-		}))
-	case r.op == nil:
-		h.fail(in.lineError(m, &mistake{"answers " + r.call.name + " with an error", h.setupHint(r, c.node)}))
+	case code == timeoutCode:
+		h.complete(c, history.TimedOut, failure)
+	case slices.Contains(definiteErrors(), code):
+		h.complete(c, history.Refused, failure)
 	default:
-		h.complete(c, outcome, failure)
+		h.complete(c, history.Failed, failure)
 	}
 }
 
@@ -105,12 +111,13 @@ func (h *host) setupHint(r *request, n *node) string {
 const otherWorkloadHint = "if the program is for another workload than broadcast, select it with --workload"
 
 // ignoreReply handles a message to a client that answers no request. The message may be a malformed attempt at the
-// reply that a client waits for. During the setup, such a message ends the run at once. Later, it ends the run only
-// if the request times out, and if the process had never answered a request of that type correctly.
+// reply that a client waits for. During the setup, such an attempt ends the run at once. Later, it ends the run only
+// if the request then times out, and the process has never answered a request of that type correctly.
 func (h *host) ignoreReply(in *instance, m *message) {
 	h.clients.ignored.add(in.node, in.lines, m.line)
 
-	// Find the request that the message may be meant for.
+	// Find the request that the message may be meant for: that of the addressed client if it waits for this node, and
+	// otherwise that of the node's main client.
 	c := h.clients.all[m.dest.index]
 	if c.node != in.node || c.waiting == nil {
 		c = in.node.client
@@ -134,7 +141,7 @@ func (h *host) ignoreReply(in *instance, m *message) {
 		wrong = &mistake{what, form}
 	}
 
-	if r.op == nil {
+	if r.isSetup() {
 		h.fail(in.lineError(m, wrong))
 	} else if !in.succeeded[r.call.name] {
 		r.nearMiss = in.lineError(m, wrong)
@@ -191,13 +198,15 @@ func isInteger(value gjson.Result) bool {
 // another field in its place. Go's omitempty produces such replies while a node is empty, and Maelstrom passes such
 // programs.
 func (r *request) omitsEmptyResult(m *message) bool {
-	isRead := r.call.shape != anything
+	isRead := r.call.shape != anything // only the results of reads have a fixed shape
 	if !isRead || r.op.Purpose == history.FinalRead || m.bodyType != r.call.name+"_ok" {
 		return false
 	}
 	return len(fieldsExcept(m.body, "type", "in_reply_to", "msg_id")) == 0
 }
 
+// emptyResultHint returns a further line for the hint about a missing result, if omitempty may be the cause: the call
+// is a read, and the reply has no other field in place of the result. Otherwise it returns "".
 func emptyResultHint(c *call, others []string) string {
 	if c.shape == anything || len(others) > 0 {
 		return ""

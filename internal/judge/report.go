@@ -46,6 +46,7 @@ func (r *Result) WriteText(p text.Page) error {
 	return nil
 }
 
+// searchCommand returns the command line of a search with the same program and workload.
 func (c *Config) searchCommand() string {
 	words := []string{"gossip", "judge", "--search"}
 	if workload := c.settings().Workload; workload != DefaultConfig().Workload {
@@ -76,6 +77,7 @@ func (r *Result) addSettings(table *text.Table, p text.Page) {
 	}
 	table.Row("run", fmt.Sprintf("%s for %v, %s, %s, seed %d", s.Workload, r.cfg.Duration, s.Topology, size, s.Seed))
 
+	// A table of latencies, if the run has one, is shown in place of the single latency.
 	links := []string{cmp.Or(s.Table, "latency "+p.AsTyped("latency", s.Latency))}
 	for _, setting := range settings.LinkTexts(r.cfg.Network) {
 		if setting.Name != "latency" {
@@ -89,18 +91,20 @@ func (r *Result) addSettings(table *text.Table, p text.Page) {
 	}
 }
 
-// nodesNote returns a note in parentheses that names the nodes that a fault hit, if the text of the fault does not:
-// if the nodes were drawn at random, or given by ID. Otherwise it returns "".
+// nodesNote returns a note in parentheses with the names of the nodes that a fault hit. The note is needed if the
+// nodes were drawn at random or given by ID, because the text of the fault then lacks their names. Otherwise
+// nodesNote returns "".
 func (r *Result) nodesNote(number int) string {
-	hit := r.hitNodes(number)
-	if hit == "" {
+	withNames := r.faultWithNames(number)
+	if withNames == "" {
 		return ""
 	}
 
 	f := r.cfg.Faults[number]
-	nodes := strings.TrimPrefix(hit, f.Kind+" ")
+	nodes := strings.TrimPrefix(withNames, f.Kind+" ") // "n1,n3" of "crash n1,n3"
+	drawsNodes := fault.Plan{f}.LargestDraw(r.Run.Nodes) > 0
 	switch {
-	case fault.Plan{f}.LargestDraw(r.Run.Nodes) > 0:
+	case drawsNodes:
 		return " (drawn: " + nodes + ")"
 	case hasNodeID().MatchString(f.WithoutTimes()):
 		return " (nodes: " + nodes + ")"
@@ -108,19 +112,20 @@ func (r *Result) nodesNote(number int) string {
 	return ""
 }
 
-// hasNodeID matches a fault that refers to a node by its ID. The program knows its nodes only by name.
+// hasNodeID matches a fault that refers to a node by its ID, which the program does not know. An ID is a bare number
+// that follows the kind of the fault or a separator between nodes, as in "crash 2" or "cut n0 -> 3".
 var hasNodeID = lazyre.New(`(^\w+ |[,.] ?|[>|] )\d+($|[ ,.])`)
 
-// hitNodes returns the text of a fault with the names of the nodes that it hit. It returns "" if the fault repeats
-// with different nodes.
-func (r *Result) hitNodes(number int) string {
+// faultWithNames returns the text of a fault with the names of the nodes that it hit. It returns "" if the fault
+// repeats with different nodes.
+func (r *Result) faultWithNames(number int) string {
 	first := ""
 	for _, c := range r.timeline {
 		if c.Number != number {
 			continue
 		}
 
-		isBeginning := c.Kind.End() != 0
+		isBeginning := c.Kind.End() != 0 // only a change that begins a fault has an end
 		if first == "" {
 			first = c.StringInProgram(r.cfg.Names)
 		} else if isBeginning && c.StringInProgram(r.cfg.Names) != first {
@@ -132,12 +137,12 @@ func (r *Result) hitNodes(number int) string {
 
 func (r *Result) addFigures(table *text.Table) {
 	ops := r.Operations
-	table.Row("operations", text.Thousands(ops.OK)+" ok"+optional(ops.Errors, "failed")+
-		optional(ops.TimedOut, "timed out"))
+	table.Row("operations", text.Thousands(ops.OK)+" ok"+optionalCount(ops.Errors, "failed")+
+		optionalCount(ops.TimedOut, "timed out"))
 	reached := text.Number(roundRate(r.Rate.Reached))
 	table.Row("rate", fmt.Sprintf("%s of %s operations per second", reached, text.Number(r.Rate.Target)))
 	table.Row("messages", fmt.Sprintf("%s per operation (%s in total%s)", text.Fixed(r.Messages.PerOperation, 2),
-		text.Thousands(r.Messages.Total), optional(r.Messages.Dropped, "dropped")))
+		text.Thousands(r.Messages.Total), optionalCount(r.Messages.Dropped, "dropped")))
 
 	if l := r.Latency; l != nil {
 		words := fmt.Sprintf("median %s ms, p95 %s ms, maximum %s ms", text.Thousands(int(l.Median)),
@@ -154,12 +159,12 @@ func (r *Result) addFigures(table *text.Table) {
 	if v := r.Values; v != nil {
 		table.Row("values", fmt.Sprintf("%s acknowledged, %s stable, %s lost%s", text.Thousands(v.Acknowledged),
 			text.Thousands(v.Stable), text.Thousands(v.Lost),
-			optional(v.Excused, "excused (never left a node before its crash)")))
+			optionalCount(v.Excused, "excused (never left a node before its crash)")))
 	}
 	if r.Sum != nil {
 		table.Row("sum", r.Sum.String())
 		if !r.IsValid {
-			table.Row("final reads", r.listCounts())
+			table.Row("final reads", r.listCounterValues())
 		}
 		table.Row("spread", "not explained: a counter has no values to follow")
 	}
@@ -180,29 +185,30 @@ func (r *Result) addFigures(table *text.Table) {
 	}
 }
 
-// listCounts lists the final values of a counter with the nodes that returned them, as in "6 at n1; 7 at n0, n2".
-func (r *Result) listCounts() string {
-	const maxCounts = 10
-	nodes := make(map[int64][]int)
+// listCounterValues lists the final values of a counter with the nodes that returned them, as in
+// "6 at n1; 7 at n0, n2".
+func (r *Result) listCounterValues() string {
+	const maxListed = 10
+	nodesWith := make(map[int64][]int) // by the value that they returned
 	for _, read := range r.FinalReads {
 		if read.Value != nil {
-			nodes[*read.Value] = append(nodes[*read.Value], read.Node)
+			nodesWith[*read.Value] = append(nodesWith[*read.Value], read.Node)
 		}
 	}
 
 	var parts []string
-	for _, count := range slices.Sorted(maps.Keys(nodes)) {
-		parts = append(parts, fmt.Sprintf("%d at %s", count, r.cfg.Names.List(nodes[count]...)))
+	for _, value := range slices.Sorted(maps.Keys(nodesWith)) {
+		parts = append(parts, fmt.Sprintf("%d at %s", value, r.cfg.Names.List(nodesWith[value]...)))
 	}
-	if len(parts) > maxCounts {
-		parts = append(parts[:maxCounts], "...")
+	if len(parts) > maxListed {
+		parts = append(parts[:maxListed], "...")
 	}
 	return cmp.Or(strings.Join(parts, "; "), "none")
 }
 
 func (r *Result) describeRecovery() string {
-	took := r.recovery.Round(10 * time.Millisecond)
-	if r.recovery >= r.cfg.Recovery {
+	took := r.recoveryTook.Round(10 * time.Millisecond)
+	if r.recoveryTook >= r.cfg.Recovery {
 		return took.String()
 	}
 	return fmt.Sprintf("complete after %v of %v; later messages are not counted", took, r.cfg.Recovery)
@@ -214,8 +220,8 @@ func roundRate(rate float64) float64 {
 	return float64(hundredths) / 100
 }
 
-// optional returns a further item for a list of counts, such as ", 3 failed". It returns "" if n is 0.
-func optional(n int, what string) string {
+// optionalCount returns a further item for a list of counts, such as ", 3 failed". It returns "" if n is 0.
+func optionalCount(n int, what string) string {
 	if n == 0 {
 		return ""
 	}

@@ -3,7 +3,6 @@ package judge
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"gossip/internal/base/text"
@@ -13,6 +12,7 @@ import (
 
 // This file has the parts of the report that explain what happened to values.
 
+// addExplanation adds the rows that say for how many arrivals the sender is known, and why nodes lack values.
 func (r *Result) addExplanation(table *text.Table) {
 	switch a := r.Arrivals; {
 	case !r.isFollowed:
@@ -52,15 +52,20 @@ func (r *Result) addExplanation(table *text.Table) {
 // writeSpread describes the shown value: how far it got, and why not further.
 func (r *Result) writeSpread(p text.Page) {
 	s := r.spread
-	words := fmt.Sprintf("%s, %d, was given to %s at %s.%s", r.choice, s.Value, r.cfg.Names.List(s.Origin),
-		history.Time(s.At), r.reach(s))
+	origin := r.cfg.Names.List(s.Origin)
+	sentences := []string{fmt.Sprintf("%s, %d, was given to %s at %s.", r.choice, s.Value, origin, history.Time(s.At))}
+	if len(s.Arrivals) > 0 {
+		sentences = append(sentences, r.describeReach(s))
+		sentences = append(sentences, describeUnknownSenders(s.Arrivals)...)
+	}
 	if r.Shown.IsExcused {
-		words += " It never left that node before its crash, so its loss is excused."
+		sentences = append(sentences, "It never left that node before its crash, so its loss is excused.")
 	}
 	if len(s.Missing) > 0 {
-		words += " It is missing at " + text.Count(len(s.Missing), "node") + ":"
+		sentences = append(sentences, "It is missing at "+text.Count(len(s.Missing), "node")+":")
 	}
-	p.Printf("\n%s\n", strings.Join(text.Wrap(words, text.Width), "\n"))
+	lines := text.Wrap(strings.Join(sentences, " "), text.Width)
+	p.Printf("\n%s\n", strings.Join(lines, "\n"))
 
 	// Nodes with the same reason share an item.
 	var texts []string
@@ -76,46 +81,54 @@ func (r *Result) writeSpread(p text.Page) {
 	}
 }
 
-// reach returns sentences about the arrivals of a value. Each sentence begins with a space.
-func (r *Result) reach(s explain.Spread) string {
-	if len(s.Arrivals) == 0 {
-		return ""
+// describeReach returns a sentence that says how many nodes a value reached, and when it reached the last of them.
+// The spread must have an arrival.
+func (r *Result) describeReach(s explain.Spread) string {
+	last := s.Arrivals[len(s.Arrivals)-1]
+	lastName := r.cfg.Names.List(last.Node)
+	if len(s.Arrivals) == 1 {
+		return fmt.Sprintf("It reached %s %s.", lastName, r.describeArrivalTime(last))
 	}
 
 	others := make(map[int]bool) // the nodes that the value reached, other than its origin
-	unknown := 0                 // the number of arrivals without a known sender
-	service := ""                // the first service that is named in such an arrival
 	for _, a := range s.Arrivals {
-		others[a.Node] = true
+		if a.Node != s.Origin {
+			others[a.Node] = true
+		}
+	}
+	return fmt.Sprintf("It reached %s; the last was %s, %s.", text.Count(len(others), "other node"), lastName,
+		r.describeArrivalTime(last))
+}
+
+// describeArrivalTime returns a phrase such as "at 1.200s after 3 hops".
+func (r *Result) describeArrivalTime(a explain.Arrival) string {
+	switch {
+	case a.From == 0: // the sender is unknown
+		return fmt.Sprintf("between %s and %s", history.Time(a.After), history.Time(a.At))
+	case a.Hop == 0: // an earlier sender on the path is unknown
+		return fmt.Sprintf("from %s at %s", r.cfg.Names.List(a.From), history.Time(a.At))
+	}
+	return fmt.Sprintf("at %s after %s", history.Time(a.At), text.Amount(a.Hop, "hop"))
+}
+
+// describeUnknownSenders returns sentences about the arrivals whose sender is unknown, if there are any.
+func describeUnknownSenders(arrivals []explain.Arrival) (sentences []string) {
+	unknown := 0
+	service := "" // the first service that may have brought the value in such an arrival
+	for _, a := range arrivals {
 		if a.From == 0 {
 			unknown++
 			service = cmp.Or(service, a.Service)
 		}
 	}
-	delete(others, s.Origin)
-
-	last := s.Arrivals[len(s.Arrivals)-1]
-	words := fmt.Sprintf(" It reached %s; the last was %s, ", text.Count(len(others), "other node"),
-		r.cfg.Names.List(last.Node))
-	if len(s.Arrivals) == 1 {
-		words = " It reached " + r.cfg.Names.List(last.Node) + " "
-	}
-	switch {
-	case last.From == 0:
-		words += fmt.Sprintf("between %s and %s.", history.Time(last.After), history.Time(last.At))
-	case last.Hop == 0:
-		words += fmt.Sprintf("from %s at %s.", r.cfg.Names.List(last.From), history.Time(last.At))
-	default:
-		words += fmt.Sprintf("at %s after %s.", history.Time(last.At), text.Amount(last.Hop, "hop"))
-	}
 
 	if unknown > 0 {
-		words += " The sender is unknown for " + text.Count(unknown, "arrival") + "."
+		sentences = append(sentences, "The sender is unknown for "+text.Count(unknown, "arrival")+".")
 	}
-	if slices.ContainsFunc(s.Arrivals, func(a explain.Arrival) bool { return a.Service != "" }) {
-		words += " Values are not followed through a service such as " + service + "."
+	if service != "" {
+		sentences = append(sentences, "Values are not followed through a service such as "+service+".")
 	}
-	return words
+	return sentences
 }
 
 // writeStaleReads explains wrong final reads by what seq-kv returned.

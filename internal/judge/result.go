@@ -28,9 +28,10 @@ type Result struct {
 	*Explanation          // nil for a workload without values
 	Run          Settings `json:"run"`
 
-	cfg           Config
-	timeline      fault.Timeline
-	end, recovery time.Duration
+	cfg          Config
+	timeline     fault.Timeline
+	end          time.Duration // when the run ended, counted from the start of the workload
+	recoveryTook time.Duration
 }
 
 // Outcome is the verdict in one word.
@@ -71,7 +72,7 @@ type Settings struct {
 	Loss       float64  `json:"loss"`
 	Faults     []string `json:"faults"`
 	DurationMS float64  `json:"duration_ms"`
-	RecoveryMS float64  `json:"recovery_ms"`
+	RecoveryMS float64  `json:"recovery_ms"` // the longest allowed recovery; see Config.Recovery
 
 	Scenario map[string]string `json:"scenario"` // see settings.Network.Texts
 }
@@ -80,17 +81,17 @@ type Settings struct {
 func (h *host) result() *Result {
 	cfg := h.cfg
 	r := &Result{
-		Verdict:    h.workload.judge(&h.history),
-		Down:       []int{},
-		RecoveryMS: text.Milliseconds(h.recovery),
-		Run:        cfg.settings(),
-		cfg:        cfg,
-		timeline:   h.timeline,
-		end:        h.elapsed(),
-		recovery:   h.recovery,
+		Verdict:      h.workload.judge(&h.history),
+		Down:         []int{},
+		RecoveryMS:   text.Milliseconds(h.recoveryTook),
+		Run:          cfg.settings(),
+		cfg:          cfg,
+		timeline:     h.timeline,
+		end:          h.elapsed(),
+		recoveryTook: h.recoveryTook,
 	}
 
-	operations := float64(max(r.Operations.Total, 1))
+	operations := float64(max(r.Operations.Total, 1)) // at least 1, to avoid a division by zero
 	r.Availability = float64(r.Operations.OK) / operations
 	begun, planned := float64(h.clients.next), float64(len(h.clients.plan))
 	r.Rate = Rate{Target: cfg.Rate, Reached: cfg.Rate * begun / planned}
@@ -135,7 +136,7 @@ func (c *Config) settings() Settings {
 		Workload:   text.Respell(c.Workload, Workloads()),
 		Topology:   c.Spec.Kind,
 		Nodes:      c.Graph.Len(),
-		Clients:    c.clients(),
+		Clients:    c.clientCount(),
 		Seed:       c.Spec.Seed,
 		Latency:    c.Network.Latency.String(),
 		Texts:      c.Network.Texts(),
@@ -164,6 +165,7 @@ func Summarize(r *Result, err error) string {
 	if err == nil {
 		return r.Summary()
 	}
+	// The first line of an error may end with a colon that introduces a quoted line.
 	line, _, _ := strings.Cut(err.Error(), "\n")
 	return strings.TrimSuffix(line, ":")
 }

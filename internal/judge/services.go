@@ -15,23 +15,24 @@ import (
 // callService sends a request to a service, and the reply back to the node. Both have latency, but no link fault
 // drops them. As in Maelstrom, a request that the service does not know gets no reply.
 func (h *host) callService(in *instance, m *message) {
-	// The request arrives later, when m and in.lines have changed.
+	// Copy what the closure below needs. It runs when the request arrives, and by then the memory of m has been reused
+	// and in.lines has grown.
 	dest := m.dest
 	line := m.line
 	lineNumber := in.lines
 
-	// Maelstrom reads a node only once after the recovery. Our additional reads must not let the node catch up with
-	// seq-kv before that final read.
-	isPinned := in.node.isProbed()
+	// Maelstrom reads a node only once after the recovery. Our additional reads, the probes, must not let the node
+	// catch up with seq-kv before that final read. So a request that serves a probe is pinned to an old version.
+	isPinned := in.node.hasOnlyProbesOpen()
 
 	h.launch(h.newPacket(in.node, m), func(p *packet) {
-		h.recordEnd(p, "")
+		h.recordArrival(p)
 		h.network.backlog.Add(-p.cost)
 
 		caller := service.Caller{Name: in.node.name, At: h.elapsed(), IsPinned: isPinned}
 		body, err := h.network.services.Handle(dest.name, caller, []byte(p.body))
 		switch {
-		case errors.Is(err, problem.Invalid):
+		case errors.Is(err, problem.Invalid): // the service does not know the request
 			h.network.unknownRequests.add(in.node, lineNumber, line)
 		case err != nil:
 			h.fail(in.errorf(problem.HintOf(err), ": %s refuses line %d of its output (%s):\n%s",

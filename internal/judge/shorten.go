@@ -6,8 +6,8 @@ import (
 	"gossip/internal/model/link"
 )
 
-// shortenDelays is called when the links selected by faster have become faster. It makes the packets in flight on
-// these links arrive no later than a packet that is sent now. All packets of a link get the same deadline.
+// shortenDelays is called when a fault ends that delayed some links. The filter faster selects these links. The
+// packets in flight on them then arrive no later than a packet that is sent now. That deadline is drawn once per link.
 func (h *host) shortenDelays(faster link.Filter) {
 	type direction struct{ from, to *node }
 	deadlines := make(map[direction]time.Duration)

@@ -18,8 +18,9 @@ const (
 	// examinationTime is how long a process gets to exit after its input was closed.
 	examinationTime = time.Second
 
-	// maxReplyWait is how long examine waits for a late reply before it closes the input. A node that waits for a
-	// peer often gives up and replies shortly after its client has timed out.
+	// maxReplyWait limits how long examine waits for a late reply before it closes the input; otherwise it waits for a
+	// third of the timeout. A node that waits for a peer often gives up and replies shortly after its client has
+	// timed out.
 	maxReplyWait = 1500 * time.Millisecond
 )
 
@@ -33,38 +34,47 @@ func (in *instance) explainUnfinished(timeout time.Duration) error {
 		return nil
 	}
 
-	hint := `end each message with a newline ("\n"), and then flush standard output`
+	var hint string
 	switch {
 	case unfinished.start[0] != '{':
 		hint = logHint
-	case json.NewDecoder(strings.NewReader(unfinished.start)).Decode(new(json.RawMessage)) != nil:
+	case !beginsWithJSON(unfinished.start):
 		hint = "the output stops inside a message; " + flushHint
+	default:
+		hint = `end each message with a newline ("\n"), and then flush standard output`
 	}
 	return in.errorf(hint, ": line %d of its output does not end with a newline:\n%s", in.lines+1,
 		excerpt(unfinished.start, excerptLength))
 }
 
+// beginsWithJSON reports whether a text begins with a complete JSON value.
+func beginsWithJSON(s string) bool {
+	return json.NewDecoder(strings.NewReader(s)).Decode(new(json.RawMessage)) == nil
+}
+
 // noSetupReplyError describes a node that has not answered init or topology in time.
 func (h *host) noSetupReplyError(in *instance, r *request) error {
-	hint := h.setupHint(r, in.node)
-	if in.lines == 0 {
-		hint += "\n" + flushHint
-	}
-
-	written := ""
-	isReply := func(line string) bool { return strings.Contains(line, `"`+r.call.name+`_ok"`) }
-	switch {
-	case in.process.UnreadInput() > 0:
+	if in.process.UnreadInput() > 0 {
 		return in.errorf("read messages from standard input, line by line; if the program needs longer to "+
 			"start, build it beforehand or raise --init-timeout",
 			" did not read its %s request within %v", r.call.name, h.cfg.InitTimeout)
-	case in.lines == 0 && slices.ContainsFunc(in.process.LogTail(), isReply):
-		hint = "the reply is in the log; write messages to standard output\n" + flushHint
-	case in.lastLine != "" && r.call == h.setup.init:
-		written = "; the last line of its output is:\n" + excerpt(in.lastLine, excerptLength)
 	}
-	return in.errorf(hint, " did not reply to %s with %[1]s_ok within %v%s", r.call.name, h.cfg.InitTimeout,
-		written)
+
+	hint := h.setupHint(r, in.node)
+	if in.lines == 0 {
+		isReply := func(line string) bool { return strings.Contains(line, `"`+r.call.name+`_ok"`) }
+		if slices.ContainsFunc(in.process.LogTail(), isReply) {
+			hint = "the reply is in the log; write messages to standard output"
+		}
+		hint += "\n" + flushHint
+	}
+
+	lastOutput := ""
+	if in.lastLine != "" && r.call == h.setup.init {
+		lastOutput = "; the last line of its output is:\n" + excerpt(in.lastLine, excerptLength)
+	}
+	return in.errorf(hint, " did not reply to %s with %s_ok within %v%s", r.call.name, r.call.name,
+		h.cfg.InitTimeout, lastOutput)
 }
 
 // examine finds out whether a process has left a request unanswered because it does not flush its output. It closes
@@ -75,8 +85,8 @@ func (h *host) examine(ctx context.Context, in *instance) error {
 		return nil // the process is busy or blocked
 	}
 
-	var replies atomic.Int32
-	var hasReplied atomic.Bool
+	var replies atomic.Int32   // the number of messages to clients from now on
+	var hasReplied atomic.Bool // one of these messages answers r
 	r := in.unanswered
 	in.mu.Lock()
 	in.listener = func(m message) {
@@ -97,8 +107,9 @@ func (h *host) examine(ctx context.Context, in *instance) error {
 	in.process.CloseInput()
 	in.awaitEnd(ctx, examinationTime)
 
-	// An unflushed buffer also holds the replies to all earlier requests, whereas a slow node owes only one reply.
-	mayBeSlow := r.op != nil && replies.Load() == 1
+	// A single reply to a request of the workload proves nothing, because the node may just have been slow. An
+	// unflushed buffer would also have held the replies to earlier requests.
+	mayBeSlow := !r.isSetup() && replies.Load() == 1
 	if !hasReplied.Load() || mayBeSlow {
 		return nil
 	}

@@ -54,29 +54,35 @@ func (h *host) addWarnings(r *Result) {
 // without testing it. Three kinds of late fault still test whether nodes catch up, and get no warning: a crash, a
 // reset at the time of a restart, and a fault that follows an earlier one without a gap.
 func (h *host) warnOfLateFaults(r *Result) {
-	var activeUntil time.Duration  // the latest end of a fault that began in time
+	var activeUntil time.Duration  // the latest end so far of a fault that was not late; crashes and resets aside
 	hasBegun := make(map[int]bool) // by fault number; only the first occurrence of a fault can be late
-	restartsAt := make(map[time.Duration]bool)
+	isRestartTime := make(map[time.Duration]bool)
 
-	for _, c := range h.timeline.Spans(h.healAt) {
-		isLate := c.At >= h.cfg.Duration && c.At > activeUntil && !hasBegun[c.Number]
-		switch {
-		case c.Kind == fault.Down:
-			restartsAt[c.Until] = true
-		case c.Kind == fault.Reset && restartsAt[c.At]: // the reset belongs to the restart
-		case isLate:
-			r.Warn("fault %q began after the workload, which ended at %v; raise --duration to test it",
-				h.network.faultTexts[c.Number], h.cfg.Duration)
-		case c.Kind != fault.Reset:
-			activeUntil = max(activeUntil, c.Until)
+	for _, span := range h.timeline.Spans(h.healAt) {
+		isRepetition := hasBegun[span.Number]
+		hasBegun[span.Number] = true
+		if span.Kind == fault.Down {
+			isRestartTime[span.Until] = true
+			continue
 		}
-		hasBegun[c.Number] = true
+		if span.Kind == fault.Reset && isRestartTime[span.At] {
+			continue
+		}
+
+		isLate := span.At >= h.cfg.Duration && span.At > activeUntil && !isRepetition
+		if isLate {
+			r.Warn("fault %q began after the workload, which ended at %v; raise --duration to test it",
+				h.network.faultTexts[span.Number], h.cfg.Duration)
+		} else if span.Kind != fault.Reset {
+			activeUntil = max(activeUntil, span.Until)
+		}
 	}
 }
 
 // warnOfStackTrace warns of the first live node whose log has a stack trace near its end. Such an error is easy to
 // miss: if it ends only a background thread, the node goes on answering.
 func (h *host) warnOfStackTrace(r *Result) {
+	// These texts begin the stack traces of Python, Java and Rust.
 	beginsTrace := func(line string) bool {
 		return strings.HasPrefix(line, "Traceback (most recent call last)") ||
 			strings.HasPrefix(line, "Exception in thread") || strings.Contains(line, "' panicked at ")

@@ -21,7 +21,7 @@ type workload struct {
 	sendsTopology bool
 	write         *call
 
-	// read is the request of the final reads, and of about half of the operations. It is nil if there are no reads.
+	// read is the call for the final reads, and for about half of the operations. It is nil if there are no reads.
 	read *call
 
 	// drawArgument draws the argument of a write. If ok is false, the whole operation is drawn again. If
@@ -124,9 +124,11 @@ func lookupWorkload(name string) (*workload, error) {
 	return nil, problem.Usagef("unknown workload %q", name).WithHint(hint)
 }
 
+// hasValues reports whether clients submit values that reads return as a list, as in broadcast and g-set.
 func (w *workload) hasValues() bool { return w.read != nil && w.read.shape == list }
 
-// deltasFrom draws deltas from -5 to 4 as Maelstrom does, and rejects those below lowest.
+// deltasFrom returns a function for workload.drawArgument. It draws deltas from -5 to 4 as Maelstrom does, and rejects
+// those below lowest.
 func deltasFrom(lowest int) func(*rand.Rand) (int, bool) {
 	return func(random *rand.Rand) (int, bool) {
 		delta := random.IntN(10) - 5
@@ -134,6 +136,7 @@ func deltasFrom(lowest int) func(*rand.Rand) (int, bool) {
 	}
 }
 
+// valueField returns a function for call.argument that puts the value with a given index into the named field.
 func valueField(name string) func(*history.History, int) string {
 	return func(h *history.History, index int) string {
 		return `"` + name + `":` + strconv.FormatInt(h.Value(index), 10)
@@ -146,25 +149,25 @@ func echoField(_ *history.History, argument int) string {
 
 // recordValues classifies each entry of a read as a submitted value, an invented value or a duplicate.
 func recordValues(h *history.History, op *history.Operation, result gjson.Result) {
-	if !result.IsArray() {
+	if !result.IsArray() { // null, which stands for an empty list
 		return
 	}
 
 	var indexes []int32
-	has := make([]bool, len(h.Adds)) // by index
+	isSeen := make([]bool, len(h.Adds)) // by the index of the value
 	result.ForEach(func(_, entry gjson.Result) bool {
 		describe := func() string { return excerpt(entry.Raw, shortExcerptLength) }
 		value, err := strconv.ParseInt(entry.Raw, 10, 64)
-		isSubmitted := err == nil && h.FirstValue <= value && value < h.Value(len(has))
+		isSubmitted := err == nil && h.FirstValue <= value && value < h.Value(len(h.Adds))
 		index := value - h.FirstValue
 
 		switch {
 		case !isSubmitted:
 			op.Invented.Add(describe)
-		case has[index]:
+		case isSeen[index]:
 			op.Duplicated.Add(describe)
 		default:
-			has[index] = true
+			isSeen[index] = true
 			indexes = append(indexes, int32(index))
 		}
 		return true
@@ -176,6 +179,7 @@ func recordCount(_ *history.History, op *history.Operation, result gjson.Result)
 	op.Count = result.Int()
 }
 
+// recordEcho stores the reply only if it differs from the request.
 func recordEcho(_ *history.History, op *history.Operation, result gjson.Result) {
 	if result.Type != gjson.String || result.Str != verdict.EchoText(op.Argument) {
 		op.Reply = excerpt(result.Raw, shortExcerptLength)

@@ -12,15 +12,16 @@ import (
 // link is one direction between two nodes.
 type link struct{ from, to int16 }
 
-// ackName matches the usual types of acknowledgements.
+// ackName matches the usual types of acknowledgements: those with a word that begins with "ack", or whose last word
+// is "ok". The second alternative finds such words in camel case, as in "gossipAck".
 var ackName = lazyre.New(`(?i:(^|[^a-z])(ack|ok$))|[a-z](Ack|Ok$)`)
 
-// ackFraction is the fraction of a type's packets that must be answers for the type to count as an acknowledgement,
-// if ackName does not match it.
+// ackFraction applies to packet types that ackName does not match. Such a type counts as an acknowledgement only if
+// more than this fraction of its packets are answers; see countAnswers.
 const ackFraction = 0.75
 
-// findAcks decides which packet types are acknowledgements. A type is one if its name says so, or if it names no
-// values and most of its packets are answers.
+// findAcks decides which packet types are acknowledgements. A type is an acknowledgement if ackName matches it, or if
+// its packets contain no values and most of them are answers.
 func (e *Explainer) findAcks() {
 	sent, answers := e.countAnswers()
 	for number, t := range e.h.Types {
@@ -30,16 +31,17 @@ func (e *Explainer) findAcks() {
 }
 
 // countAnswers returns for each type how many packets were sent between nodes, and how many of them are answers.
-// A packet from A to B is an answer if the last packet that brought values from B to A has another type, and arrived
-// less than raceTime earlier.
+// A packet from A to B is an answer if A sent it less than raceTime after the arrival of the latest packet with values
+// from B, and the two packets have different types.
 func (e *Explainer) countAnswers() (sent, answers map[uint16]int) {
 	sent, answers = make(map[uint16]int), make(map[uint16]int)
 	for l, packets := range e.links {
+		// Go through the packets of the link together with those that came in from the opposite direction.
 		incoming := e.nodes[l.from-1].arrivedFrom[l.to]
 		var last *history.Packet // the last incoming packet with values that arrived before p was sent
 		for _, p := range packets {
 			for len(incoming) > 0 && incoming[0].EndedAt <= p.SentAt {
-				if len(incoming[0].Names) > 0 {
+				if len(incoming[0].NamedValues) > 0 {
 					last = incoming[0]
 				}
 				incoming = incoming[1:]
@@ -55,8 +57,8 @@ func (e *Explainer) countAnswers() (sent, answers map[uint16]int) {
 }
 
 // ackNear returns the acknowledgement from one node to another whose arrival is closest to the time at, or nil. The
-// acknowledgement must have arrived before until. It may have arrived slightly before at, because a node handles its
-// input with a delay.
+// acknowledgement must have arrived before the time until. It may have arrived up to handlingDelay before the time at,
+// because a node handles its input with a delay.
 func (e *Explainer) ackNear(from, to int, at, until time.Duration) (nearest *history.Packet) {
 	const handlingDelay = 10 * time.Millisecond
 	distance := func(p *history.Packet) time.Duration { return (p.EndedAt - at).Abs() }
@@ -85,12 +87,13 @@ func (e *Explainer) firstOn(from, to int, after time.Duration, match func(*histo
 	return nil
 }
 
-// acksOf returns the acknowledgements that belong to the spread of a value: the answers to the packets that name the
-// value, and the acknowledgements that the reasons quote. It omits those that name the value themselves.
+// acksOf returns the acknowledgements that belong to the spread of the value with the given index. These are the
+// answers to the packets in naming, which name the value, and the acknowledgements that the reasons quote. It omits an
+// acknowledgement that itself names the value, because Spread.Packets already has it.
 func (e *Explainer) acksOf(index int, naming []*history.Packet, reasons []Reason) (acks []Packet) {
 	isListed := make(map[*history.Packet]bool)
 	add := func(ack *history.Packet) {
-		if ack == nil || isListed[ack] || ack.Names.Has(index) {
+		if ack == nil || isListed[ack] || ack.NamedValues.Has(index) {
 			return
 		}
 		described := e.describePacket(ack)
@@ -112,6 +115,8 @@ func (e *Explainer) acksOf(index int, naming []*history.Packet, reasons []Reason
 	return acks
 }
 
+// These patterns find the IDs in the excerpt of a body. An ID must be followed by a delimiter, so an ID that is cut off
+// at the end of the excerpt does not match.
 var (
 	messageID = lazyre.New(`"msg_id": ?(\d+)[,} ]`)
 	replyID   = lazyre.New(`"in_reply_to": ?(\d+)[,} ]`)
@@ -120,7 +125,7 @@ var (
 // answerTo returns the first acknowledgement that the receiver of a packet sent back within raceTime of its arrival,
 // or nil. It skips an acknowledgement whose in_reply_to shows that it answers another packet.
 func (e *Explainer) answerTo(p *history.Packet) *history.Packet {
-	id := messageID().FindStringSubmatch(p.Body)
+	id := messageID().FindStringSubmatch(p.Body) // nil if the body shows no msg_id; otherwise id[1] is the number
 	back := e.links[link{from: p.To, to: p.From}]
 	first, _ := slices.BinarySearchFunc(back, p.EndedAt, func(q *history.Packet, at time.Duration) int {
 		return cmp.Compare(q.SentAt, at)

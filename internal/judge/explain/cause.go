@@ -10,15 +10,15 @@ import (
 // program that handles messages concurrently: it may answer a read just before it stores a packet that arrived a
 // moment earlier. So a packet type still counts as delivering values if its contradictions are within these limits.
 const (
-	// raceTime is the longest time between the arrival of a packet and a read that contradicts it.
+	// raceTime is the longest time after the arrival of a packet in which a read may contradict it.
 	raceTime = 50 * time.Millisecond
-	// tolerance is how many packets of the type must have been kept for each packet that was contradicted.
-	tolerance = 10
+	// keptPerContradiction is how often nodes must have kept a value from packets of the type, for each contradiction.
+	keptPerContradiction = 10
 )
 
 // learn updates what is known about the program and its packet types from the evidence of one arrival.
 func (e *Explainer) learn(ev *evidence) {
-	if ev.hadAt == 0 {
+	if ev.hadAt == 0 { // no read has confirmed the arrival
 		return
 	}
 
@@ -26,20 +26,23 @@ func (e *Explainer) learn(ev *evidence) {
 		e.hidesValues = true
 	}
 
-	for _, packet := range ev.packets[:ev.contradicted] {
+	for _, packet := range ev.contradicted() {
 		e.typeOf(packet).notKept++
 	}
 	for _, packet := range ev.refuted {
 		e.typeOf(packet).isRefuted = true
 	}
 
-	// If packets of several types named the value before the read, the read does not show which type delivered it.
+	// Credit the delivery to a type. If packets of several types named the value before the read, the read does not
+	// show which type delivered it. The first type still gets the credit if the node relayed the value before a packet
+	// of another type arrived.
 	rest := ev.uncontradicted()
 	if len(rest) > 0 && (ev.isRelayed || e.hasOnlyType(ev, rest[0])) {
 		e.typeOf(rest[0]).kept++
 	}
 }
 
+// typeOf returns the record for the type of the packet with the given index. It creates the record if necessary.
 func (e *Explainer) typeOf(packet int) *typeRecord {
 	t := e.h.Packets[packet].Type
 	if e.types[t] == nil {
@@ -48,24 +51,25 @@ func (e *Explainer) typeOf(packet int) *typeRecord {
 	return e.types[t]
 }
 
-// delivers reports whether nodes were seen to keep the values that are named by packets of the given packet's type.
+// delivers reports whether the type of a packet is known to deliver values: the reads show that nodes keep the values
+// that packets of this type name.
 func (e *Explainer) delivers(packet int) bool {
 	t := e.typeOf(packet)
-	return t.kept > 0 && !t.isRefuted && t.notKept*tolerance <= t.kept
+	return t.kept > 0 && !t.isRefuted && t.notKept*keptPerContradiction <= t.kept
 }
 
-// onlyOffers reports whether packets of the given packet's type were contradicted by reads, and never seen to
-// deliver a value.
+// onlyOffers reports whether the type of a packet names values without delivering them: reads have contradicted
+// packets of this type, and have never shown a delivery.
 func (e *Explainer) onlyOffers(packet int) bool {
 	t := e.typeOf(packet)
 	return t.notKept > 0 && t.kept == 0
 }
 
-// isDelivered reports whether a node had a value when it crashed, although no read has confirmed this. The node may
-// not have handled a packet that arrived at the last moment. So a packet counts only if it arrived more than raceTime
-// before the crash, or if the node named the value afterwards.
-func (e *Explainer) isDelivered(ev *evidence, crashAt time.Duration) bool {
-	handledUntil := max(ev.sentAt, crashAt-raceTime)
+// hadValueAtCrash reports whether a node had a value when it crashed, although no read has confirmed this. The node
+// may not have handled a packet that arrived at the last moment. So a packet counts only if it arrived more than
+// raceTime before the crash, or if the node afterwards named the value in a packet of its own.
+func (e *Explainer) hadValueAtCrash(ev *evidence, crashAt time.Duration) bool {
+	handledUntil := max(ev.lastSentAt, crashAt-raceTime)
 	return slices.ContainsFunc(ev.uncontradicted(), func(packet int) bool {
 		return e.delivers(packet) && e.h.Packets[packet].EndedAt < handledUntil
 	})
@@ -80,7 +84,7 @@ const maxSizeSpread = 32
 func (e *Explainer) isOpaque(packet int) bool {
 	p := &e.h.Packets[packet]
 	t := e.h.Types[p.Type]
-	if p.From <= 0 || t == nil {
+	if !p.IsFromNode() || t == nil {
 		return false
 	}
 	return !t.NamesValues && t.MaxSize-t.MinSize > maxSizeSpread
@@ -99,21 +103,29 @@ func (e *Explainer) cause(ev *evidence) int {
 		return -1
 	}
 	first := &e.h.Packets[candidates[0]]
+	if first.IsFromService() {
+		return -1
+	}
 
-	// Collect the other packets that could have brought the value. A contradicted packet is among them if its type
-	// delivers, because the node may have stored it late.
+	// The first candidate is the cause, unless a packet from another sender could have brought the value too. Collect
+	// the packets that could have. A contradicted packet is among them if its type delivers, because the node may have
+	// stored it late.
 	var alternatives []int
-	for _, packet := range ev.packets[:ev.contradicted] {
+	for _, packet := range ev.contradicted() {
 		if e.delivers(packet) {
 			alternatives = append(alternatives, packet)
 		}
 	}
 
-	// If the first candidate is not known to deliver, the value may have come at any time until a read returned it.
+	// The node had the value by the time hadBy. If the first candidate is not known to deliver, any candidate may have
+	// brought the value, at any time until a read returned it.
 	hadBy := first.EndedAt
 	if !e.delivers(candidates[0]) {
 		alternatives = append(alternatives, candidates...)
-		hadBy = ev.hadAt
+		hadBy = ev.hadAt // 0 if no read returned the value
+	}
+	if hadBy == 0 || !e.isRecorded(hadBy) { // the packets up to that time cannot all be listed
+		return -1
 	}
 
 	// The value may also have come in a packet that does not name it.
@@ -125,16 +137,15 @@ func (e *Explainer) cause(ev *evidence) int {
 		}
 	}
 
-	isFromService := first.From < 0
-	knowsAllPackets := hadBy != 0 && e.isRecorded(hadBy)
 	hasOtherSender := func(packet int) bool { return e.h.Packets[packet].From != first.From }
-	if isFromService || !knowsAllPackets || slices.ContainsFunc(alternatives, hasOtherSender) {
+	if slices.ContainsFunc(alternatives, hasOtherSender) {
 		return -1
 	}
 	return candidates[0]
 }
 
-// arrivedBetween returns the indexes of the packets that arrived at a node between two times.
+// arrivedBetween returns the indexes of the packets that arrived at a node between two times. The result is empty if
+// the second time is before the first.
 func (e *Explainer) arrivedBetween(node int, from, to time.Duration) []int {
 	arrived := e.nodes[node-1].arrived
 	firstAt := func(at time.Duration) int {

@@ -22,7 +22,8 @@ type Explainer struct {
 	hidesValues bool
 
 	hasOpaqueType bool // isOpaque is true for some packet
-	Share         Share
+
+	Share Share // counts the arrivals of all values in the run
 }
 
 // Share says how many arrivals of values at nodes have a known sender.
@@ -56,8 +57,8 @@ const (
 	packetArrives eventKind = iota
 	packetLeaves
 	clientAdds
-	readBegins // the node still lacked the values that the read does not return
-	readEnds   // the node had the values that the read returns
+	readBegins // at this time, the node lacked every value that the read does not return
+	readEnds   // by this time, the node had every value that the read returns
 	nodeCrashes
 )
 
@@ -83,7 +84,7 @@ func New(h *history.History) *Explainer {
 	e.findAcks()
 
 	// The first pass learns what the packet types do. The second pass needs this to find the senders.
-	all := history.Set{{To: int32(len(h.Adds))}}
+	all := history.Set{{From: 0, To: int32(len(h.Adds))}} // all submitted values
 	for node := 1; node <= h.Nodes; node++ {
 		e.scan(node, all, e.learn)
 	}
@@ -104,7 +105,7 @@ func (e *Explainer) indexByNode() {
 		e.addEvent(op.Node, event{at: op.BeganAt, kind: clientAdds, op: op})
 	}
 	for _, op := range e.h.Operations {
-		if !op.IsRead() {
+		if !op.IsSuccessfulRead() {
 			continue
 		}
 		e.addEvent(op.Node, event{at: op.BeganAt, kind: readBegins, op: op})
@@ -131,11 +132,11 @@ func (e *Explainer) indexByNode() {
 // indexPacket adds a packet to the records of its nodes. It skips packets to a service or to the sender itself.
 func (e *Explainer) indexPacket(i int) {
 	p := &e.h.Packets[i]
-	if p.To < 0 || p.To == p.From {
+	if p.IsToService() || p.To == p.From {
 		return
 	}
 
-	if p.From > 0 && len(p.Names) > 0 {
+	if p.IsFromNode() && len(p.NamedValues) > 0 {
 		e.addEvent(int(p.From), event{at: p.SentAt, kind: packetLeaves, packet: i})
 	}
 	if !e.hasOpaqueType {
@@ -148,17 +149,19 @@ func (e *Explainer) indexPacket(i int) {
 		return
 	}
 	receiver.arrived = append(receiver.arrived, i)
-	if len(p.Names) > 0 {
+	if len(p.NamedValues) > 0 {
 		e.addEvent(int(p.To), event{at: p.EndedAt, kind: packetArrives, packet: i})
 	}
 }
 
-func (e *Explainer) addEvent(node int, ev event) {
+func (e *Explainer) addEvent(node int, added event) {
 	n := &e.nodes[node-1]
-	n.events = append(n.events, ev)
+	n.events = append(n.events, added)
 }
 
-func isBetweenNodes(p *history.Packet) bool { return p.From > 0 && p.To > 0 && p.From != p.To }
+func isBetweenNodes(p *history.Packet) bool {
+	return p.IsFromNode() && !p.IsToService() && p.From != p.To
+}
 
 // indexByLink groups the packets between nodes by link, and finds the peers of each node. It needs the order of
 // arrival from indexByNode.

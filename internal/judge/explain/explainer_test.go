@@ -22,10 +22,10 @@ func TestArrivalJustBeforeACrash(t *testing.T) {
 	for i, at := range []time.Duration{time.Second, 3 * time.Second, crashAt - moment, crashAt - moment} {
 		h.Adds = append(h.Adds, &history.Operation{Node: 1, BeganAt: at - 2, Argument: i})
 		h.Packets = append(h.Packets,
-			history.Packet{From: 1, To: 2, SentAt: at - 1, EndedAt: at, Names: history.NewSet(int32(i))})
+			history.Packet{From: 1, To: 2, SentAt: at - 1, EndedAt: at, NamedValues: history.NewSet(int32(i))})
 	}
 	h.Packets = append(h.Packets,
-		history.Packet{From: 2, To: 1, Type: 1, SentAt: crashAt - 1, Names: history.NewSet(3)})
+		history.Packet{From: 2, To: 1, Type: 1, SentAt: crashAt - 1, NamedValues: history.NewSet(3)})
 	for index, arrivals := range []int{1, 1, 0, 1} {
 		assert.Len(t, New(h).Spread(index).Arrivals, arrivals, "value %d", index)
 	}
@@ -44,9 +44,9 @@ func TestAcksOfAValue(t *testing.T) {
 	for i := range 3 {
 		h.Adds = append(h.Adds, &history.Operation{Node: 1, BeganAt: ms, Argument: i})
 		h.Packets = append(h.Packets, history.Packet{From: 1, To: 2, SentAt: 2 * ms, EndedAt: 100 * ms,
-			Names: history.NewSet(int32(i)), Body: fmt.Sprintf(`{"msg_id": %d}`, i)})
+			NamedValues: history.NewSet(int32(i)), Body: fmt.Sprintf(`{"msg_id": %d}`, i)})
 	}
-	h.Packets[2].Cause, h.DropCause = 1, []string{"loss 1%"}
+	h.Packets[2].Cause, h.DropCauses = 1, []string{"loss 1%"}
 	h.Adds = append(h.Adds, &history.Operation{Node: 1, BeganAt: 300 * ms, Argument: 3})
 	for i, id := range []int{1, 0} {
 		h.Packets = append(h.Packets, history.Packet{From: 2, To: 1, Type: 1, SentAt: 101 * ms,
@@ -73,7 +73,7 @@ func BenchmarkDeafNode(b *testing.B) {
 		h.Adds = append(h.Adds, &history.Operation{Node: 1, BeganAt: at, Argument: int(i)})
 		for range 10 {
 			h.Packets = append(h.Packets, history.Packet{From: 1, To: 2, SentAt: at + 1, EndedAt: at + 2,
-				Names: value})
+				NamedValues: value})
 		}
 		if i%2 == 0 {
 			kept = append(kept, value...)

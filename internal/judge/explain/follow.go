@@ -15,9 +15,9 @@ func (e *Explainer) Spread(index int) Spread {
 	s := Spread{Value: e.h.Value(index), Origin: add.Node, At: add.BeganAt, Missing: e.Reasons(value)[index]}
 
 	positions := make(map[int]int) // maps an index in the history's packets to the index in s.Packets
-	var naming []*history.Packet
+	var naming []*history.Packet   // the packets of s.Packets, in the form of the history
 	for i := range e.h.Packets {
-		if p := &e.h.Packets[i]; isBetweenNodes(p) && p.Names.Has(index) {
+		if p := &e.h.Packets[i]; isBetweenNodes(p) && p.NamedValues.Has(index) {
 			positions[i] = len(s.Packets)
 			s.Packets = append(s.Packets, e.describePacket(p))
 			naming = append(naming, p)
@@ -61,7 +61,9 @@ func (e *Explainer) describePacket(p *history.Packet) Packet {
 func (e *Explainer) unexplained(ev *evidence) Arrival {
 	a := Arrival{Node: ev.node, After: ev.lackedAt, At: ev.hadAt, Packet: -1}
 	rest := ev.uncontradicted()
-	if a.At == 0 { // the node crashed before the next read, so use the first packet that delivers
+	if ev.hadAt == 0 {
+		// The node crashed before a read returned the value, so take the time of the first packet that delivers. There
+		// is such a packet, because scan reports this case only if hadValueAtCrash is true.
 		i := slices.IndexFunc(rest, e.delivers)
 		a.At = e.h.Packets[rest[i]].EndedAt
 	}
@@ -76,7 +78,7 @@ func (e *Explainer) unexplained(ev *evidence) Arrival {
 func (e *Explainer) narrowTimes(s *Spread) {
 	for i := range s.Arrivals {
 		a := &s.Arrivals[i]
-		if a.From != 0 {
+		if a.From != 0 { // the sender is known, and so the time is exact
 			continue
 		}
 
@@ -84,6 +86,7 @@ func (e *Explainer) narrowTimes(s *Spread) {
 			if child.From != a.Node {
 				continue
 			}
+			// A packet that was sent before a.After stems from an earlier arrival at the node.
 			if sentAt := s.Packets[child.Packet].SentAt; sentAt > a.After {
 				a.At = min(a.At, sentAt)
 			}
@@ -93,7 +96,8 @@ func (e *Explainer) narrowTimes(s *Spread) {
 
 // countHops sets the hop count of each arrival whose whole path is known.
 func (e *Explainer) countHops(s *Spread) {
-	// A holding is an arrival with a known hop count. A node that restarts can have several.
+	// A holding is a period in which a node has the value, with a known hop count. It lasts until the node's next
+	// crash, so a node that restarts can have several.
 	type holding struct {
 		hop   int
 		since time.Duration
@@ -102,8 +106,13 @@ func (e *Explainer) countHops(s *Spread) {
 
 	for i := range s.Arrivals {
 		a := &s.Arrivals[i]
+		if a.From == 0 { // the sender is unknown
+			continue
+		}
+
+		// The arrival is one hop beyond the holding during which the sender sent the packet.
+		sentAt := s.Packets[a.Packet].SentAt
 		for _, parent := range holdings[a.From] {
-			sentAt := s.Packets[a.Packet].SentAt
 			crash, hasCrashed := e.h.NextCrash(a.From, parent.since)
 			wasHeld := parent.since <= sentAt && (!hasCrashed || crash.At > sentAt)
 			if wasHeld {

@@ -4,17 +4,22 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"gossip/internal/base/text"
 	"gossip/internal/judge/history"
 )
 
-// This file writes the texts of the reasons: what the nodes that had a lost value did with it.
+// This file writes the texts of the reasons why a node lacks a value. Most texts describe the behavior of the value's
+// holders, which are the nodes whose final read has the value.
 
 const (
 	// usualRetry is how soon a node is expected to repeat a packet, if it has not shown its own interval.
 	usualRetry = time.Second
+	// backoffMargin is how many of its retry intervals a node may stay silent and still count as retrying. The margin
+	// allows for a node that doubles its interval.
+	backoffMargin = 3
 	// minTriesForLimit is the lowest number of tries that suggests a limit in the program, rather than chance.
 	minTriesForLimit = 3
 )
@@ -38,11 +43,12 @@ func (e *Explainer) gotAt(node, index int) (time.Duration, bool) {
 	}
 
 	events := e.nodes[node-1].events
-	first, _ := slices.BinarySearchFunc(events, e.h.Adds[index].BeganAt, func(ev event, at time.Duration) int {
+	submittedAt := e.h.Adds[index].BeganAt
+	first, _ := slices.BinarySearchFunc(events, submittedAt, func(ev event, at time.Duration) int {
 		return cmp.Compare(ev.at, at)
 	})
 	for _, ev := range events[first:] {
-		if ev.kind == packetArrives && e.h.Packets[ev.packet].Names.Has(index) && !e.onlyOffers(ev.packet) {
+		if ev.kind == packetArrives && e.h.Packets[ev.packet].NamedValues.Has(index) && !e.onlyOffers(ev.packet) {
 			return ev.at, true
 		}
 	}
@@ -55,10 +61,11 @@ func (e *Explainer) mostTries(l link) int {
 		return e.tries[l]
 	}
 
-	// changes[i] is the number of packets that name value i, minus the number that name value i-1.
+	// Packets name ranges of values, so count by differences: changes[i] is the number of packets that name value i,
+	// minus the number that name value i-1. The running sum of changes is then the number of packets for each value.
 	changes := make([]int, len(e.h.Adds)+1)
 	for _, p := range e.links[l] {
-		for _, r := range p.Names {
+		for _, r := range p.NamedValues {
 			changes[r.From]++
 			changes[r.To]--
 		}
@@ -76,42 +83,61 @@ func (e *Explainer) mostTries(l link) int {
 // acknowledgement, it sets f.ack.
 func (e *Explainer) describeDrops(f *facts) string {
 	last := f.dropped
-	sender := int(last.From)
-	copies := "the only copy was dropped"
-	if f.drops == 2 {
-		copies = "both copies were dropped, the last"
-	} else if f.drops > 2 {
-		copies = "all " + text.Thousands(f.drops) + " copies were dropped, the last"
-	}
-	copies += fmt.Sprintf(" at %s by %s", history.Time(last.EndedAt), e.h.DroppedBy(last))
-	if sender < 0 {
-		return copies + ", on its way from " + e.h.Service(last)
+	drops := e.describeDroppedCopies(f)
+	if last.IsFromService() {
+		return drops + ", on its way from " + e.h.Service(last)
 	}
 
+	// The sender has given up only if it kept the value and stopped retrying before the final read.
+	sender := int(last.From)
 	name := e.h.Names.Name(sender)
 	finalAt := e.nodes[f.node-1].final.BeganAt
-	isRetrying := finalAt-last.SentAt < 3*f.retryInterval // allows for a node that doubles its interval
+	isRetrying := finalAt-last.SentAt < backoffMargin*f.retryInterval
 	if isRetrying || !e.holds(sender, f.index) {
-		return copies + ", on its way from " + name
+		return drops + ", on its way from " + name
 	}
 
-	words := name + " had it, but never sent it again after " + history.Time(last.SentAt)
+	gaveUp := name + " had it, but never sent it again after " + history.Time(last.SentAt)
 	if backAt := e.h.LinkBackAt(sender, f.node, last.EndedAt); backAt > last.EndedAt {
-		words += ", although the link was back at " + history.Time(backAt)
+		gaveUp += ", although the link was back at " + history.Time(backAt)
 	}
-	words += "; " + copies
+	clauses := []string{gaveUp, drops}
+	if guess := e.guessWhySenderGaveUp(f); guess != "" {
+		clauses = append(clauses, guess)
+	}
+	return strings.Join(clauses, "; ")
+}
 
-	// Suggest why the sender gave up: it has a limit on its tries, or it mistook an acknowledgement.
+// describeDroppedCopies says how many copies were dropped, and when and by which fault the last one was.
+func (e *Explainer) describeDroppedCopies(f *facts) string {
+	lastDrop := fmt.Sprintf("at %s by %s", history.Time(f.dropped.EndedAt), e.h.DroppedBy(f.dropped))
+	switch f.drops {
+	case 1:
+		return "the only copy was dropped " + lastDrop
+	case 2:
+		return "both copies were dropped, the last " + lastDrop
+	}
+	return "all " + text.Thousands(f.drops) + " copies were dropped, the last " + lastDrop
+}
+
+// guessWhySenderGaveUp suggests why the sender of the last dropped copy did not try again: it has a limit on its tries,
+// or it mistook an acknowledgement. If neither seems likely, the result is "". If the text quotes an acknowledgement,
+// it sets f.ack.
+func (e *Explainer) guessWhySenderGaveUp(f *facts) string {
+	last := f.dropped
+	sender := int(last.From)
 	if f.tries >= minTriesForLimit && f.tries == e.mostTries(link{last.From, last.To}) {
-		return words + fmt.Sprintf("; %s sent no value here more than %d times", name, f.tries)
+		return fmt.Sprintf("%s sent no value here more than %d times", e.h.Names.Name(sender), f.tries)
 	}
+
 	retryDueAt := last.SentAt + max(f.retryInterval, usualRetry)
-	if ack := e.ackNear(f.node, sender, last.SentAt, retryDueAt); ack != nil {
-		f.ack = ack
-		words += fmt.Sprintf("; check whether this acknowledgement of another message, at %s, ended the retries: %s",
-			history.Time(ack.EndedAt), ack.Body)
+	ack := e.ackNear(f.node, sender, last.SentAt, retryDueAt)
+	if ack == nil {
+		return ""
 	}
-	return words
+	f.ack = ack
+	return fmt.Sprintf("check whether this acknowledgement of another message, at %s, ended the retries: %s",
+		history.Time(ack.EndedAt), ack.Body)
 }
 
 // describeSilence says which peers could have sent a value to a node, when no packet to the node named the value. If
@@ -127,7 +153,8 @@ func (e *Explainer) describeSilence(f *facts) string {
 	}
 	words := e.h.Names.List(holders...) + " had it, but left it out of all messages to this node"
 
-	// Look for an acknowledgement that a holder received after it got the value, and before it next sent values here.
+	// A holder may have cleared its queue for this node because of an unrelated acknowledgement. Look for one that
+	// arrived after the holder got the value, and before the holder next sent values to this node.
 	const maxExamined = 3
 	for _, holder := range holders[:min(len(holders), maxExamined)] {
 		at, isKnown := e.gotAt(holder, f.index)
@@ -136,7 +163,7 @@ func (e *Explainer) describeSilence(f *facts) string {
 		}
 
 		until := at + usualRetry
-		hasValues := func(p *history.Packet) bool { return len(p.Names) > 0 && !e.isAck[p.Type] }
+		hasValues := func(p *history.Packet) bool { return len(p.NamedValues) > 0 && !e.isAck[p.Type] }
 		if next := e.firstOn(holder, f.node, at, hasValues); next != nil {
 			until = min(until, next.SentAt)
 		}
@@ -150,28 +177,22 @@ func (e *Explainer) describeSilence(f *facts) string {
 	return words
 }
 
-// describeReceipt continues the text about a packet whose value the node did not keep. It says whether a later packet
-// had overtaken that packet, and what the node answered. If the text quotes an acknowledgement, it sets f.ack.
+// describeReceipt continues the text about f.received, a packet whose value the node did not keep. It says whether a
+// newer packet had overtaken that packet, and what the node answered. If the text quotes an acknowledgement, it sets
+// f.ack.
 func (e *Explainer) describeReceipt(f *facts) (words string) {
 	received := f.received
-	sender := int(received.From)
-	if sender < 0 {
+	if received.IsFromService() {
 		return ""
 	}
 
-	namesValue := func(p *history.Packet) bool { return p.Names.Has(f.index) }
-	first := cmp.Or(e.firstOn(sender, f.node, 0, namesValue), received)
-	overtakes := func(p *history.Packet) bool {
-		arrivedEarlier := p.HasArrived() && p.EndedAt < received.EndedAt
-		return arrivedEarlier && p.Type == received.Type && !namesValue(p)
-	}
-	if newer := e.firstOn(sender, f.node, first.SentAt, overtakes); newer != nil {
+	if newer := e.findOvertaker(f); newer != nil {
 		words += fmt.Sprintf(", in %s; a newer message had arrived first, at %s: %s", received.Body,
 			history.Time(newer.EndedAt), newer.Body)
 	}
 
 	isAck := func(p *history.Packet) bool { return e.isAck[p.Type] }
-	ack := e.firstOn(f.node, sender, received.EndedAt, isAck)
+	ack := e.firstOn(f.node, int(received.From), received.EndedAt, isAck)
 	if ack != nil && ack.SentAt-received.EndedAt < usualRetry {
 		f.ack = ack
 		words += "; it acknowledged with " + ack.Body
@@ -179,7 +200,24 @@ func (e *Explainer) describeReceipt(f *facts) (words string) {
 	return words
 }
 
-// describeRestart continues the text about a crash with the nodes that could have restored the value.
+// findOvertaker returns a packet that is newer than f.received but arrived before it, or nil. That packet has the same
+// sender and type, and does not name the value.
+func (e *Explainer) findOvertaker(f *facts) *history.Packet {
+	received := f.received
+	sender := int(received.From)
+	namesValue := func(p *history.Packet) bool { return p.NamedValues.Has(f.index) }
+
+	// The received packet may be a retry, whose content is as old as the first try. So every packet that was sent
+	// after the first try counts as newer.
+	firstTry := cmp.Or(e.firstOn(sender, f.node, 0, namesValue), received)
+	return e.firstOn(sender, f.node, firstTry.SentAt, func(p *history.Packet) bool {
+		arrivedEarlier := p.HasArrived() && p.EndedAt < received.EndedAt
+		return arrivedEarlier && p.Type == received.Type && !namesValue(p)
+	})
+}
+
+// describeRestart continues the text about a crash. It names the holders that could have restored the value, unless
+// the value was sent again or may have been sent in a form that does not name it.
 func (e *Explainer) describeRestart(f *facts) string {
 	holders := e.holdersNear(f.node, f.index)
 	wasSentAgain := f.late != nil || (f.dropped != nil && f.dropped.SentAt > f.crash.At)

@@ -32,13 +32,15 @@ func (e *Explainer) Reasons(values history.Set) map[int][]Reason {
 	return reasons
 }
 
-// facts is what happened at a node to a value that its final read lacks.
+// facts is what happened at a node to a value that its final read lacks. A copy is a packet to the node that names the
+// value.
 type facts struct {
 	node, index int // the ID of the node, and the index of the value
 
-	// crash is the last crash in which the node lost the value, or the zero value if there is none. The next four
-	// fields describe only the time after this crash.
-	crash    history.Crash
+	// crash is the last crash in which the node lost the value. Its Node is 0 if there was no such crash.
+	crash history.Crash
+
+	// These fields describe only the time after that crash.
 	addedAt  time.Duration   // when a client gave the value to the node, or 0
 	readAt   time.Duration   // when the last read that returned the value began, or 0
 	received *history.Packet // the first packet that delivered the value, or else the first that offered it
@@ -98,10 +100,9 @@ func (e *Explainer) gatherUndelivered(n *nodeRecord, missing history.Set, all ma
 			continue
 		}
 
-		isDropped := p.Cause > 0
-		for index := range p.Names.Within(missing).All() {
+		for index := range p.NamedValues.Intersect(missing).All() {
 			f := all[index]
-			if !isDropped {
+			if !p.IsDropped() {
 				f.late = cmp.Or(f.late, p)
 				continue
 			}
@@ -111,7 +112,10 @@ func (e *Explainer) gatherUndelivered(n *nodeRecord, missing history.Set, all ma
 			f.dropped = p
 			f.drops++
 			f.tries = earlier.count + 1
-			f.retryInterval = p.SentAt - cmp.Or(earlier.lastSentAt, p.SentAt)
+			f.retryInterval = 0
+			if earlier.lastSentAt != 0 {
+				f.retryInterval = p.SentAt - earlier.lastSentAt
+			}
 			dropped[key] = copies{count: f.tries, lastSentAt: p.SentAt}
 		}
 	}
@@ -128,7 +132,7 @@ func (e *Explainer) apply(node int, event event, missing history.Set, all map[in
 	case packetArrives:
 		p := &e.h.Packets[event.packet]
 		isOffer := e.onlyOffers(event.packet)
-		for index := range p.Names.Within(missing).All() {
+		for index := range p.NamedValues.Intersect(missing).All() {
 			f := all[index]
 			if f.received == nil || (f.isOffer && !isOffer) {
 				f.received = p
@@ -146,7 +150,8 @@ func (e *Explainer) apply(node int, event event, missing history.Set, all map[in
 			}
 		}
 	case nodeCrashes:
-		crash, _ := e.h.NextCrash(node, event.at-1) // the crash of this event
+		// NextCrash looks strictly after a time, so begin 1 ns early to find the crash of this event.
+		crash, _ := e.h.NextCrash(node, event.at-time.Nanosecond)
 		for _, f := range all {
 			if f.isHeld {
 				*f = facts{node: node, index: f.index, crash: crash}
@@ -157,13 +162,15 @@ func (e *Explainer) apply(node int, event event, missing history.Set, all map[in
 
 // reason returns the first reason that applies.
 func (e *Explainer) reason(f *facts) Reason {
+	hasCrashed := f.crash.Node > 0
 	wasDelivered := f.received != nil && !f.isOffer
+	wasRead := f.readAt > 0
 	switch {
-	case f.crash.Node > 0 && !wasDelivered && f.readAt == 0:
+	case hasCrashed && !wasDelivered && !wasRead: // the node never got the value back after the crash
 		words := fmt.Sprintf("lost in a crash at %s (%s)", history.Time(f.crash.At), f.crash.Fault)
 		return Reason{Kind: Crashed, Text: words + e.describeRestart(f), At: f.crash.At, Fault: f.crash.Fault}
 
-	case f.readAt > 0:
+	case wasRead:
 		words := "had it at " + history.Time(f.readAt) + ", and did not keep it"
 		return Reason{Kind: NotKept, Text: words, At: f.readAt}
 
@@ -192,7 +199,7 @@ func (e *Explainer) reason(f *facts) Reason {
 			Fault: e.h.DroppedBy(f.dropped),
 		}
 
-	case f.received != nil:
+	case f.isOffer:
 		return e.aboutPacket(NotKept, f.received, f.received.EndedAt,
 			"only offered: %s named it at %s, in a type of message that never delivers a value")
 
@@ -219,4 +226,9 @@ func (e *Explainer) aboutPacket(kind ReasonKind, p *history.Packet, at time.Dura
 }
 
 // senderNode returns the ID of the node that sent a packet, or 0 if a service sent it.
-func senderNode(p *history.Packet) int { return max(0, int(p.From)) }
+func senderNode(p *history.Packet) int {
+	if p.IsFromService() {
+		return 0
+	}
+	return int(p.From)
+}

@@ -66,7 +66,7 @@ type Reason struct {
 // ReasonKind is a class of reasons. Its values are part of the JSON output and of traces.
 type ReasonKind string
 
-// The kinds of reasons, in the order in which they are tested.
+// The kinds of reasons. If several apply, Explainer.reason decides which one is given.
 const (
 	Crashed   ReasonKind = "crashed"    // the node had the value, and crashed
 	NotKept   ReasonKind = "not-kept"   // the node received the value, and did not keep it

@@ -10,18 +10,18 @@ import (
 
 // History is the record of one run.
 type History struct {
-	Nodes      int
-	Names      nodename.InProgram
-	FirstValue int64        // the value with index 0
-	Operations []*Operation // ascending by BeganAt
-	Adds       []*Operation // the operations that submitted a value, by the value's index
-	Crashes    []Crash      // ascending by time
-	Outages    []Outage     // ascending by From
+	Nodes      int                // the number of nodes
+	Names      nodename.InProgram // the names of the nodes
+	FirstValue int64              // the value with index 0
+	Operations []*Operation       // ascending by BeganAt
+	Adds       []*Operation       // the operations that submitted a value, by the value's index
+	Crashes    []Crash            // ascending by time
+	Outages    []Outage           // ascending by From
 
-	Packets   []Packet               // ascending by SentAt
-	Services  []string               // the names of the services; see Packet.From
-	DropCause []string               // the texts of the faults that dropped packets; see Packet.Cause
-	Types     map[uint16]*PacketType // the packet types, by Packet.Type
+	Packets    []Packet               // ascending by SentAt
+	Services   []string               // the names of the services; see Packet.From
+	DropCauses []string               // the texts of the faults that dropped packets; see Packet.Cause
+	Types      map[uint16]*PacketType // the packet types, by Packet.Type
 
 	// TruncatedAt is when Packets reached its size limit, or 0. Packets that were sent later are missing.
 	TruncatedAt time.Duration
@@ -69,8 +69,8 @@ const (
 	TimedOut                // the node reported a timeout, or did not reply; the request may have taken effect
 )
 
-// IsRead reports whether the operation is a read that the node answered.
-func (o *Operation) IsRead() bool { return o.Type == "read" && o.Outcome == OK }
+// IsSuccessfulRead reports whether the operation is a read that has succeeded.
+func (o *Operation) IsSuccessfulRead() bool { return o.Type == "read" && o.Outcome == OK }
 
 // Samples counts wrong values, and keeps the first few as the program wrote them.
 type Samples struct {
@@ -116,6 +116,7 @@ type Outage struct {
 
 // LinkBackAt returns the first time, at or after the given one, at which no outage breaks a link.
 func (h *History) LinkBackAt(from, to int, at time.Duration) time.Duration {
+	// The outages are ordered by their start, so one pass also skips outages that overlap.
 	for _, o := range h.Outages {
 		if o.From <= at && at < o.Until && o.Breaks(from, to) {
 			at = o.Until
@@ -132,13 +133,13 @@ func (h *History) Value(index int) int64 { return h.FirstValue + int64(index) }
 
 // Packet is a message without a client at either end. It is small, because a run can have millions.
 type Packet struct {
-	From, To int16  // a node ID, or for a service -1 minus its index in History.Services
-	Type     uint16 // a number for the type field of the body; see History.Types
-	Cause    uint16 // 1 plus an index in History.DropCause if the packet was dropped, otherwise 0
-	SentAt   time.Duration
-	EndedAt  time.Duration // when the packet arrived or was dropped; 0 if it is in flight
-	Names    Set           // the values that the body names; see Named
-	Body     string        // the beginning of the body, safe to print
+	From, To    int16  // a node ID if positive; -1 is the first of History.Services, -2 the second, and so on
+	Type        uint16 // a number for the type field of the body; see History.Types
+	Cause       uint16 // 1 plus an index in History.DropCauses if the packet was dropped, otherwise 0
+	SentAt      time.Duration
+	EndedAt     time.Duration // when the packet arrived or was dropped; 0 if it is in flight
+	NamedValues Set           // the values that occur in the body; see Named
+	Body        string        // the beginning of the body, safe to print
 }
 
 // PacketType describes the recorded packets of one type.
@@ -148,21 +149,33 @@ type PacketType struct {
 	NamesValues      bool   // at least one packet of this type names a value
 }
 
+// IsFromNode reports whether a node sent the packet.
+func (p *Packet) IsFromNode() bool { return p.From > 0 }
+
+// IsFromService reports whether a service sent the packet.
+func (p *Packet) IsFromService() bool { return p.From < 0 }
+
+// IsToService reports whether the packet is addressed to a service.
+func (p *Packet) IsToService() bool { return p.To < 0 }
+
+// IsDropped reports whether a fault dropped the packet.
+func (p *Packet) IsDropped() bool { return p.Cause > 0 }
+
 // HasArrived reports whether the packet was passed to its receiver.
-func (p *Packet) HasArrived() bool { return p.EndedAt > 0 && p.Cause == 0 }
+func (p *Packet) HasArrived() bool { return p.EndedAt > 0 && !p.IsDropped() }
 
 // DroppedBy returns the fault that dropped a packet, or "".
 func (h *History) DroppedBy(p *Packet) string {
-	if p.Cause == 0 {
+	if !p.IsDropped() {
 		return ""
 	}
-	return h.DropCause[p.Cause-1]
+	return h.DropCauses[p.Cause-1]
 }
 
 // Service returns the name of the service that sent a packet, or "" if a node sent it.
 func (h *History) Service(p *Packet) string {
-	if p.From > 0 {
+	if p.IsFromNode() {
 		return ""
 	}
-	return h.Services[-1-p.From]
+	return h.Services[-1-p.From] // see Packet.From
 }

@@ -18,14 +18,15 @@ func (h *History) CanFollow() bool { return h.FirstValue >= MinFollowedValue }
 // in_reply_to do not count, nor do the digits after a decimal point.
 func Named(body string, first int64, count int) Set {
 	var indexes []int32
-	shortest := len(strconv.FormatInt(first, 10))
+	minDigits := len(strconv.FormatInt(first, 10))
 
 	for i := 0; i < len(body); i++ {
+		// Take the sequence of digits that begins here, which may be empty. A value has no leading zero.
 		start := i
 		for i < len(body) && isDigit(body[i]) {
 			i++
 		}
-		if i-start < shortest || body[start] == '0' {
+		if i-start < minDigits || body[start] == '0' {
 			continue
 		}
 
@@ -40,8 +41,8 @@ func Named(body string, first int64, count int) Set {
 
 func isDigit(c byte) bool { return '0' <= c && c <= '9' }
 
-// canPrecedeValue reports whether digits that follow the text before can be a value. They cannot if they are the
-// decimals of a number, or the content of the field msg_id or in_reply_to.
+// canPrecedeValue gets the text before a sequence of digits, and reports whether these digits can be a value. They
+// cannot if they are the decimals of a number, or the content of the field msg_id or in_reply_to.
 func canPrecedeValue(before string) bool {
 	whole, endsWithPoint := strings.CutSuffix(before, ".")
 	if endsWithPoint && whole != "" && isDigit(whole[len(whole)-1]) {

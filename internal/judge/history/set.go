@@ -41,7 +41,10 @@ func (s Set) skipTo(index int) Set {
 	if len(s) == 0 || int(s[0].To) > index {
 		return s
 	}
-	compareLast := func(r Range, index int) int { return int(r.To) - 1 - index }
+	compareLast := func(r Range, index int) int {
+		last := int(r.To) - 1 // To is exclusive
+		return last - index
+	}
 	i, _ := slices.BinarySearchFunc(s, index, compareLast)
 	return s[i:]
 }
@@ -80,9 +83,10 @@ func (s Set) Union(other Set) (union Set) {
 	return union
 }
 
-// Without returns the indexes that the other set lacks.
+// Without returns the indexes of s that are not in the other set.
 func (s Set) Without(other Set) (rest Set) {
 	for _, r := range s {
+		// Cut the ranges of other out of r, from left to right. r shrinks to the part that is still to be examined.
 		for len(other) > 0 && other[0].From < r.To {
 			if other[0].From > r.From {
 				rest = append(rest, Range{r.From, other[0].From})
@@ -100,8 +104,8 @@ func (s Set) Without(other Set) (rest Set) {
 	return rest
 }
 
-// Within returns the indexes that the other set has too. It is fast if either set has few ranges.
-func (s Set) Within(other Set) (common Set) {
+// Intersect returns the indexes that are in both sets. It is fast if either set has few ranges.
+func (s Set) Intersect(other Set) (common Set) {
 	for len(s) > 0 && len(other) > 0 {
 		// Let s be the set whose first range ends first.
 		if s[0].To > other[0].To {
@@ -110,7 +114,7 @@ func (s Set) Within(other Set) (common Set) {
 		if from := max(s[0].From, other[0].From); from < s[0].To {
 			common = append(common, Range{from, s[0].To})
 		}
-		s = s[1:].skipTo(int(other[0].From))
+		s = s[1:].skipTo(int(other[0].From)) // ranges that end before other begins have nothing in common with it
 	}
 	return common
 }

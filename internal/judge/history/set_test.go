@@ -24,7 +24,7 @@ func TestSetAgreesWithLists(t *testing.T) {
 		setA, setB := NewSet(a...), NewSet(b...)
 		assert.Equal(t, where(func(inA, inB bool) bool { return inA || inB }), setA.Union(setB))
 		assert.Equal(t, where(func(inA, inB bool) bool { return inA && !inB }), setA.Without(setB))
-		assert.Equal(t, where(func(inA, inB bool) bool { return inA && inB }), setA.Within(setB))
+		assert.Equal(t, where(func(inA, inB bool) bool { return inA && inB }), setA.Intersect(setB))
 		assert.Len(t, slices.Collect(setA.All()), setA.Len())
 		for i := range 32 {
 			assert.Equal(t, slices.Contains(a, int32(i)), setA.Has(i))

@@ -22,17 +22,19 @@ type Sum struct {
 // Counter judges a run of the g-counter or pn-counter workload.
 //
 // A delta is uncertain if its request got an error or no reply. It is also uncertain if its node crashed later,
-// because nothing shows whether the delta had left that node. In that case, the final reads must agree with each
-// other. They must also show that the program does not simply ignore all deltas.
+// because nothing shows whether the delta had left that node. After such a crash, the final reads must agree with each
+// other. Uncertain deltas must also not let a program pass that simply ignores all deltas; see checkCounting.
 func Counter(h *history.History) Verdict {
 	v := newVerdict(h)
 	finals := v.checkFinalReads(h)
 	deltas := tallyDeltas(h)
 	v.Sum = newSum(deltas.certain, deltas.uncertain)
 
+	// A read is wrong if it is not a possible sum. It is differing if it is a possible sum, but not the one that
+	// the first answered read returned.
 	var answered, wrong, differing violations
 	for i, read := range finals {
-		if !read.IsRead() {
+		if !read.IsSuccessfulRead() {
 			continue
 		}
 
@@ -53,6 +55,7 @@ func Counter(h *history.History) Verdict {
 			v.names.List(answered.first.Node), answered.first.Count, v.names.List(read.Node), read.Count)
 	}
 
+	// Without problems, all final reads were answered, so answered.first is not nil.
 	if len(v.Problems) == 0 && answered.first.Count != deltas.acknowledged {
 		v.checkCounting(h, answered.first.Count)
 	}
@@ -98,10 +101,11 @@ func tallyDeltas(h *history.History) deltaTally {
 // checkCounting examines a final value that is possible only because some deltas are uncertain. It rejects the run
 // if a program that ignores all deltas would have returned the same value.
 func (v *Verdict) checkCounting(h *history.History, final int64) {
-	differs := func(op *history.Operation) bool { return op.IsRead() && op.Count != final }
+	readsOtherValue := func(op *history.Operation) bool { return op.IsSuccessfulRead() && op.Count != final }
+	isConstant := !slices.ContainsFunc(h.Operations, readsOtherValue)
 	const conclusion = "so the run shows nothing about the program"
 	switch {
-	case !slices.ContainsFunc(h.Operations, differs):
+	case isConstant:
 		v.Reject(NoSuccess, nil, "every read returned %d, %s", final, conclusion)
 	case final == 0 && v.Sum.Certain == 0:
 		v.Reject(NoSuccess, nil, "no delta is in the final reads, %s", conclusion)
@@ -120,7 +124,8 @@ func newSum(certain int64, uncertain map[int]int) *Sum {
 		}
 
 		// Relative to Min, including a positive delta and omitting a negative one both add the delta's magnitude.
-		// The equal deltas are added in groups of 1, 2, 4 and so on, since these groups can form every count.
+		// Shifting the bits of possible adds an amount to every possible sum, and the Or keeps the sums without it.
+		// To save steps, equal deltas are added in groups of 1, 2, 4 and so on, which can form every count.
 		magnitude := max(delta, -delta)
 		for group := 1; count > 0; group *= 2 {
 			group = min(group, count)

@@ -13,7 +13,7 @@ func Echo(h *history.History) Verdict {
 	var wrong, unanswered violations
 	for _, op := range h.Operations {
 		switch {
-		case op.Outcome == history.OK && op.Reply != "":
+		case op.Outcome == history.OK && op.Reply != "": // only an echo that differs is stored in Reply
 			wrong.add(op)
 		case op.Outcome != history.OK && !op.IsDisturbed:
 			unanswered.add(op)
@@ -24,6 +24,7 @@ func Echo(h *history.History) Verdict {
 		v.Reject(WrongEcho, wrong.nodes, "%s got another text back; for example, %s returned %s for %q",
 			v.amount(wrong, "request"), v.names.Name(op.Node), op.Reply, EchoText(op.Argument))
 	}
+	// If no request succeeded at all, newVerdict has already rejected the run for that.
 	if op := unanswered.first; op != nil && v.Operations.OK > 0 {
 		v.Reject(Silent, unanswered.nodes, "%s got no echo (%s: %s)",
 			v.amount(unanswered, "request"), v.names.Name(op.Node), op.Failure)
@@ -63,6 +64,7 @@ func UniqueIDs(h *history.History) Verdict {
 			silent.add(op)
 		}
 	}
+	// If no request succeeded at all, newVerdict has already rejected the run for that.
 	if op := silent.first; op != nil && v.Operations.OK > 0 {
 		v.Reject(Silent, silent.nodes, "%s never returned an ID (%s: %s)",
 			v.names.List(silent.nodes...), v.names.Name(op.Node), op.Failure)

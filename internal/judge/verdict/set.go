@@ -43,14 +43,14 @@ func Set(h *history.History) Verdict {
 	v := newVerdict(h)
 	finals := v.checkFinalReads(h)
 	reads := slices.DeleteFunc(slices.Clone(h.Operations), func(op *history.Operation) bool {
-		return !op.IsRead() || op.Purpose == history.Probe
+		return !op.IsSuccessfulRead() || op.Purpose == history.Probe
 	})
 	acknowledged, known, knownAt := findKnown(h, reads)
 
 	var lacking history.Set // the known values that some final read lacks
 	hasFinalRead := false
 	for _, read := range finals {
-		if read.IsRead() {
+		if read.IsSuccessfulRead() {
 			lacking = lacking.Union(known.Without(read.Values))
 			hasFinalRead = true
 		}
@@ -84,6 +84,7 @@ func Set(h *history.History) Verdict {
 // findKnown returns the acknowledged values, the known values, and the time at which each value became known, by index.
 func findKnown(h *history.History, reads []*history.Operation) (acknowledged, known history.Set,
 	knownAt []time.Duration) {
+	// A value becomes known when the first read returns it, or when its add is acknowledged if that is earlier.
 	knownAt = make([]time.Duration, len(h.Adds))
 	byEnd := slices.SortedFunc(slices.Values(reads), func(a, b *history.Operation) int {
 		return cmp.Compare(a.EndedAt, b.EndedAt)
@@ -110,8 +111,9 @@ func findKnown(h *history.History, reads []*history.Operation) (acknowledged, kn
 	return acknowledged, known.Union(acknowledged), knownAt
 }
 
-// findExcused returns the lacking values that never left their node before it crashed. Such a value was not named by
-// any packet that arrived elsewhere, and not returned by any read at another node or after the crash.
+// findExcused returns those values in lacking that never left their node before it crashed. A value has left its node
+// if a packet that names it has arrived elsewhere, or if a read at another node has returned it. A value that was seen
+// after the crash is not excused either.
 func findExcused(h *history.History, reads []*history.Operation, lacking history.Set) history.Set {
 	// The candidates are the values whose node crashed after it got them.
 	crashedAt := make(map[int]time.Duration) // by the value's index
@@ -126,7 +128,7 @@ func findExcused(h *history.History, reads []*history.Operation, lacking history
 	excused := history.NewSet(indexes...)
 	// noteSeen removes the candidates that were seen at another node or after the crash.
 	noteSeen := func(values history.Set, node int, at time.Duration) {
-		for i := range values.Within(excused).All() {
+		for i := range values.Intersect(excused).All() {
 			if node != h.Adds[i].Node || at > crashedAt[i] {
 				excused = excused.Without(history.NewSet(int32(i)))
 			}
@@ -138,7 +140,7 @@ func findExcused(h *history.History, reads []*history.Operation, lacking history
 	}
 	for i := 0; i < len(h.Packets) && len(excused) > 0; i++ {
 		if p := &h.Packets[i]; p.HasArrived() && p.From != p.To {
-			noteSeen(p.Names, int(p.To), p.EndedAt)
+			noteSeen(p.NamedValues, int(p.To), p.EndedAt)
 		}
 	}
 	return excused
@@ -149,7 +151,7 @@ func (v *Verdict) checkMissing(finals []*history.Operation) {
 	var nodes []int // the nodes that lack lost values
 	worstNode, mostMissing := 0, 0
 	for i, read := range finals {
-		if !read.IsRead() {
+		if !read.IsSuccessfulRead() {
 			continue
 		}
 
@@ -201,7 +203,8 @@ func (v *Verdict) checkContents(reads []*history.Operation) {
 
 	if read := invented.first; read != nil {
 		hint := ""
-		if strings.ContainsAny(read.Invented.First[0], `".[{`) {
+		isNotInteger := strings.ContainsAny(read.Invented.First[0], `".[{`) // a string, a fraction, a list or an object
+		if isNotInteger {
 			hint = "; a read must return each value as the integer that the client sent"
 		}
 		v.Reject(Invented, invented.nodes, "%s returned values that no client had sent, such as %s%s",
@@ -238,7 +241,8 @@ func (v *Verdict) measureLatency(reads []*history.Operation, stable history.Set,
 		return
 	}
 
-	// Go through the reads from the last to the first, so that the first read found to lack a value is the last one.
+	// The latency of a value ends with the last read that lacks it. So go through the reads backward, and measure each
+	// value at the first read found to lack it. A value that no read lacks keeps the latency 0.
 	byIndex := make([]int64, len(knownAt)) // the latency of each value, in ms
 	unmeasured := stable
 	for _, read := range slices.Backward(reads) {
@@ -250,7 +254,7 @@ func (v *Verdict) measureLatency(reads []*history.Operation, stable history.Set,
 	}
 
 	var latencies []int64
-	v.Slowest = int(stable[0].From)
+	v.Slowest = int(stable[0].From) // the first stable value, until a slower one is found
 	for i := range stable.All() {
 		latencies = append(latencies, byIndex[i])
 		if byIndex[i] > byIndex[v.Slowest] {
@@ -259,9 +263,15 @@ func (v *Verdict) measureLatency(reads []*history.Operation, stable history.Set,
 	}
 
 	slices.Sort(latencies)
-	at := func(percent int) int64 {
+	percentile := func(percent int) int64 {
 		rank := len(latencies) * percent / 100
 		return latencies[min(rank, len(latencies)-1)]
 	}
-	v.Latency = &Latency{Min: at(0), Median: at(50), P95: at(95), P99: at(99), Max: at(100)}
+	v.Latency = &Latency{
+		Min:    percentile(0),
+		Median: percentile(50),
+		P95:    percentile(95),
+		P99:    percentile(99),
+		Max:    percentile(100),
+	}
 }

@@ -105,7 +105,8 @@ func (v *Verdict) Shortfall() (total float64) {
 func newVerdict(h *history.History) Verdict {
 	v := Verdict{Problems: []Problem{}, Warnings: []string{}, names: h.Names}
 	var firsts []*history.Operation    // the first operation of each type
-	succeeded := make(map[string]bool) // by type; has an entry for each type in firsts
+	isListed := make(map[string]bool)  // the types in firsts
+	succeeded := make(map[string]bool) // the types of which some operation has succeeded
 
 	for _, op := range h.Operations {
 		if op.Purpose == history.Probe {
@@ -113,9 +114,9 @@ func newVerdict(h *history.History) Verdict {
 		}
 
 		v.Operations.add(op.Outcome)
-		if _, isKnown := succeeded[op.Type]; !isKnown {
+		if !isListed[op.Type] {
 			firsts = append(firsts, op)
-			succeeded[op.Type] = false
+			isListed[op.Type] = true
 		}
 		if op.Outcome == history.OK {
 			succeeded[op.Type] = true
@@ -161,10 +162,10 @@ func (v *Verdict) checkFinalReads(h *history.History) (reads []*history.Operatio
 		v.FinalReads = append(v.FinalReads, FinalRead{
 			Node:       op.Node,
 			Name:       v.names.Name(op.Node),
-			IsAnswered: op.IsRead(),
+			IsAnswered: op.IsSuccessfulRead(),
 			Failure:    op.Failure,
 		})
-		if !op.IsRead() {
+		if !op.IsSuccessfulRead() {
 			silent.add(op)
 		}
 	}
@@ -179,7 +180,7 @@ func (v *Verdict) checkFinalReads(h *history.History) (reads []*history.Operatio
 	return reads
 }
 
-// violations collects the operations that break one rule.
+// violations summarizes a group of operations, usually those that break one rule.
 type violations struct {
 	count int
 	first *history.Operation

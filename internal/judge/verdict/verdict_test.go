@@ -58,10 +58,10 @@ func TestOnlyAValueThatNeverLeftIsExcused(t *testing.T) {
 	}{
 		"it never left": {func(*script) {}, true},
 		"its copy was dropped": {func(s *script) {
-			s.Packets = []history.Packet{{From: 1, To: 2, EndedAt: 1, Cause: 1, Names: history.NewSet(1)}}
+			s.Packets = []history.Packet{{From: 1, To: 2, EndedAt: 1, Cause: 1, NamedValues: history.NewSet(1)}}
 		}, true},
 		"its copy arrived": {func(s *script) {
-			s.Packets = []history.Packet{{From: 1, To: 2, EndedAt: 1, Names: history.NewSet(1)}}
+			s.Packets = []history.Packet{{From: 1, To: 2, EndedAt: 1, NamedValues: history.NewSet(1)}}
 		}, false},
 		"another node had it":      {func(s *script) { s.read(2, 15, history.Workload, 0, 1) }, false},
 		"it survived the crash":    {func(s *script) { s.read(1, 30, history.Workload, 0, 1) }, false},
