@@ -14,7 +14,8 @@ import (
 )
 
 // AssignNodes maps the nodes of a new graph to the given node IDs: element i of the result is the ID for node i of the
-// graph. A node whose name is in the graph keeps that name. The other nodes are assigned in order.
+// graph. If the graph has a name that one of the given nodes has already, that node gets its place. The other nodes
+// fill the remaining places in order.
 func AssignNodes(r *record.Network, g *topology.Graph, ids []int) []int {
 	oldNames := nodename.Table{Names: r.File.Names}
 	byName := make(map[string][]int)
@@ -24,7 +25,7 @@ func AssignNodes(r *record.Network, g *topology.Graph, ids []int) []int {
 		}
 	}
 
-	assigned := make([]int, len(ids))
+	assigned := make([]int, len(ids)) // 0 marks a place that is still free
 	isTaken := make(map[int]bool)
 	for i, name := range g.FileInfo().Names {
 		if candidates := byName[name]; len(candidates) > 0 {
@@ -62,6 +63,10 @@ func setFile(r *record.Network, spec topology.Spec, g *topology.Graph, ids []int
 	positions := positionsOf(g, ids)
 	hasNames := nodename.Table{Names: info.Names}.ByID() != nil
 	if hasNames {
+		// An old position belongs to an old name, so it is dropped unless the node keeps that name.
+		maps.Copy(positions, positionsThatStay(r, info.Names, ids, positions))
+		r.File.Positions = nil
+
 		// Dead and removed nodes keep their old names, unless the new file uses these names.
 		kept := slices.Clone(r.File.Names)
 		for i, name := range kept {
@@ -69,10 +74,7 @@ func setFile(r *record.Network, spec topology.Spec, g *topology.Graph, ids []int
 				kept[i] = ""
 			}
 		}
-
-		maps.Copy(positions, positionsThatStay(r, info.Names, ids, positions))
 		r.File.Names = byNodeID(info.Names, ids, kept, "")
-		r.File.Positions = nil
 	}
 	if len(positions) > 0 {
 		r.File.Positions = positions
@@ -93,15 +95,15 @@ func positionsThatStay(r *record.Network, names []string, ids []int,
 	return staying
 }
 
-// byNodeID stores each values[i] in list at the index ids[i]-1, and returns the list. It pads the list with none as
-// needed. It returns nil if there are no values.
-func byNodeID[T any](values []T, ids []int, list []T, none T) []T {
+// byNodeID stores each values[i] in list at the index ids[i]-1, and returns the list. If the list has to grow, the gaps
+// are filled with padding. It returns nil if there are no values.
+func byNodeID[T any](values []T, ids []int, list []T, padding T) []T {
 	if len(values) == 0 {
 		return nil
 	}
 	for i, value := range values {
 		for len(list) < ids[i] {
-			list = append(list, none)
+			list = append(list, padding)
 		}
 		list[ids[i]-1] = value
 	}
@@ -117,9 +119,12 @@ func noteOf(info topology.FileInfo, ids []int) string {
 		return info.Note()
 	}
 
-	info.Names, info.IDs = nil, nil
-	const note = "gossip list-nodes shows which node of the file each node is"
-	return strings.TrimPrefix(info.Note()+"; "+note, "; ")
+	info.Names, info.IDs = nil, nil // Note then says nothing about the numbering
+	const hint = "gossip list-nodes shows which node of the file each node is"
+	if rest := info.Note(); rest != "" {
+		return rest + "; " + hint
+	}
+	return hint
 }
 
 func positionsOf(g *topology.Graph, ids []int) map[int][2]float64 {
@@ -157,7 +162,7 @@ func edgeValuesOf(g *topology.Graph, ids []int) map[int]string {
 }
 
 // WithFile returns g, a graph of the nodes of a network, with the positions and edge values from the network's file.
-// The graph must store its edges.
+// g must be a graph that stores its edges, rather than one that computes them on demand.
 func WithFile(g *topology.Graph, f record.GraphFile) *topology.Graph {
 	if len(f.Positions) > 0 {
 		positions := make([]topology.Position, g.Len())

@@ -68,7 +68,7 @@ func TopologyOf(spec topology.Spec) record.Topology {
 	return t
 }
 
-// CheckWeights refuses a graph whose file has unusable weights, if the protocol of the network needs them.
+// CheckWeights refuses a graph whose file has unusable weights, if the protocol of the network uses weights.
 func CheckWeights(r *record.Network, g *topology.Graph) error {
 	for name, value := range r.Params {
 		if gossip.SelectsWeights(name, value) {

@@ -55,7 +55,7 @@ func (o *Options) createSharedKey() (path string, err error) {
 	return dir.SharedKeyPath(), statedir.WrapError(err, "create the key of network %q", o.Network)
 }
 
-// readKey reads the key, which is either for TLS or for datagrams.
+// readKey reads the file of --key-file: into o.TLS if the node needs TLS, and otherwise into o.Key, for datagrams.
 func (o *Options) readKey() (err error) {
 	needsTLS := o.tls || (!o.Open && !o.isOnLoopback())
 	switch {

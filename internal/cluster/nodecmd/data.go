@@ -20,8 +20,8 @@ import (
 // only its own share.
 type dataFlags struct {
 	seed        flags.Seed
-	share       int // the number of the share that the node keeps; 0 means the node's ID
-	isInherited bool
+	share       int  // the number of the share that the node keeps; 0 means the node's ID
+	isInherited bool // the data comes from the starter, see package handover
 }
 
 func (d *dataFlags) addTo(fs *pflag.FlagSet) {

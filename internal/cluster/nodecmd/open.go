@@ -26,10 +26,11 @@ func (o *OpenFlag) AddTo(fs *pflag.FlagSet) {
 	o.flag = fs.Lookup("open")
 }
 
-// IsSet reports whether the flag itself is true.
+// IsSet reports whether the command line sets the flag to true. It ignores GOSSIP_OPEN.
 func (o *OpenFlag) IsSet() bool { return o.value }
 
-// OnLoopback reports whether nodes that listen on loopback without TLS serve all callers.
+// OnLoopback returns the setting for nodes that listen on loopback without TLS: true if they serve all callers. The
+// flag decides if it is given, and otherwise GOSSIP_OPEN does.
 func (o *OpenFlag) OnLoopback(getenv func(string) string) (bool, error) {
 	text := getenv(openVariable)
 	isFlagGiven := o.flag != nil && o.flag.Changed

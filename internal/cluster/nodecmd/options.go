@@ -20,7 +20,7 @@ import (
 // Options are the command line of a node.
 type Options struct {
 	node.Config
-	Settings *settings.Given // the settings of package settings; a command may add to them before Run
+	Settings *settings.Given // the flags that package settings declares; a command may add to them before Run
 	StateDir string          // the state directory with the default key; empty means statedir.DefaultRoot
 
 	open     OpenFlag
@@ -141,6 +141,6 @@ func (o *Options) applySettings() (notes []string, err error) {
 	for _, a := range o.Protocol.Adaptations() {
 		notes = append(notes, a.String())
 	}
-	unused, err := o.Settings.Check(network)
-	return append(notes, unused...), err
+	unusedNotes, err := o.Settings.Check(network)
+	return append(notes, unusedNotes...), err
 }

@@ -14,8 +14,8 @@ import (
 type Process struct {
 	Stdout, Stderr io.Writer // the command must write its output to these streams
 
-	interrupt context.CancelFunc
-	pipes     chan os.Signal
+	interrupt context.CancelFunc      // ends the context of the command
+	pipes     chan os.Signal          // catches SIGPIPE, so that the signal does not end the process
 	rule      atomic.Int32            // a PipeRule
 	closed    atomic.Pointer[os.File] // the stream whose reader has gone, if any
 }
@@ -38,16 +38,18 @@ const (
 // both the shell and the kernel send one.
 func NewProcess() (context.Context, *Process) {
 	if !signal.Ignored(syscall.SIGHUP) {
-		signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP) // keeps catching SIGHUP after release
+		signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP) // keeps catching SIGHUP after stopCatching
 	}
-	signaled, release := signal.NotifyContext(context.Background(), EndingSignals()...)
-	context.AfterFunc(signaled, release)
+	signaled, stopCatching := signal.NotifyContext(context.Background(), EndingSignals()...)
+	context.AfterFunc(signaled, stopCatching) // so that a second signal has its default effect
 
 	ctx, interrupt := context.WithCancel(signaled)
 	p := &Process{interrupt: interrupt, pipes: make(chan os.Signal, 1)}
 	p.Stdout = stream{file: os.Stdout, process: p}
 	p.Stderr = stream{file: os.Stderr, process: p}
-	signal.Notify(p.pipes, syscall.SIGPIPE) // the channel is never read, because sockets raise SIGPIPE, too
+	// The channel is never read, because the signal does not say whether a standard stream or a socket has raised it.
+	// Instead, stream.Write notices a closed pipe by its error.
+	signal.Notify(p.pipes, syscall.SIGPIPE)
 	return ctx, p
 }
 
@@ -70,10 +72,11 @@ func (p *Process) IsDueToClosedPipe(err error) bool {
 // Exit ends the process with an exit code, or by SIGPIPE if a pipe was closed, as shells expect.
 func (p *Process) Exit(code int) {
 	if file := p.closed.Load(); file != nil {
-		// A Go program dies of SIGPIPE only if a write to a closed standard stream raises the signal.
+		// A Go program dies of SIGPIPE only if a write to a closed standard stream raises the signal. So stop catching
+		// the signal, and write once more.
 		signal.Stop(p.pipes)
 		_, _ = file.WriteString("\n")
-		code = 128 + int(syscall.SIGPIPE)
+		code = 128 + int(syscall.SIGPIPE) // if the process is still alive: the code that shells report for the signal
 	}
 	os.Exit(code)
 }

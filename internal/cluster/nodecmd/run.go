@@ -23,8 +23,9 @@ import (
 // under load.
 const gcNode = 200
 
-// gcLargeState replaces gcNode while the shared state takes most of the memory. Overwriting keys makes as much garbage
-// as it stores, so with gcNode the process would always take three times the size of its state, plus its buffers.
+// gcLargeState replaces gcNode while the shared state takes most of the memory. Each overwritten key turns its old
+// value into garbage. With gcNode, the process would then always take three times the size of its state, plus its
+// buffers.
 const gcLargeState = 50
 
 func setGCPercent(hasLargeState bool) {
@@ -88,7 +89,7 @@ func (o *Options) runByHand(ctx context.Context, stderr io.Writer, notes []strin
 	}
 	o.Addr = o.Listener.Addr().String()
 	o.JoinsLate = true
-	if o.Key != nil {
+	if o.Key != nil { // a node uses UDP only if it has a key to sign the datagrams
 		if o.Datagrams, err = new(net.ListenConfig).ListenPacket(ctx, "udp", o.Addr); err != nil {
 			return errors.Join(listenError(err, o.Addr), o.Listener.Close())
 		}
@@ -115,6 +116,7 @@ func (o *Options) runByHand(ctx context.Context, stderr io.Writer, notes []strin
 	return explainDuplicate(err)
 }
 
+// explainDuplicate adds a hint to the error that another process has the ID of the node. Other errors stay unchanged.
 func explainDuplicate(err error) error {
 	if duplicate, ok := errors.AsType[*node.DuplicateError](err); ok {
 		return &problem.Error{Kind: problem.Busy, Err: err,
@@ -137,7 +139,8 @@ func (o *Options) runSpawned(ctx context.Context) error {
 	if err := o.inheritFrom(in); err != nil {
 		return in.Failed(err)
 	}
-	// A successor reports that it is ready before node.New checks the configuration, so check it here.
+	// A successor, the new process of a restarted node, reports that it is ready before node.New checks the
+	// configuration. So check the configuration here.
 	if in.IsSuccessor() {
 		if err := o.Validate(); err != nil {
 			return in.Failed(err)
@@ -148,6 +151,8 @@ func (o *Options) runSpawned(ctx context.Context) error {
 	ctx, cancel := context.WithCancelCause(signalCtx)
 	defer cancel(nil)
 	abandon := func(err error) { cancel(fmt.Errorf("%w: %w", node.ErrAbandoned, err)) }
+
+	// End the node as soon as no command could find it.
 	go func() {
 		err := in.Released()
 		if err == nil {
@@ -166,7 +171,8 @@ func (o *Options) runSpawned(ctx context.Context) error {
 	o.NotBefore = in.Now()
 	o.Founder = in.IsFounder()
 	o.HiddenNodes = in.HasHiddenNodes()
-	o.JoinsLate = o.Protocol.HasMembership() && (in.IsSuccessor() || o.ID > o.Nodes)
+	wasAdded := o.ID > o.Nodes // the ID is above the number of nodes at the start of the network
+	o.JoinsLate = o.Protocol.HasMembership() && (in.IsSuccessor() || wasAdded)
 
 	n, err := node.New(o.Config)
 	if err == nil && o.Protocol.HasMembership() {
@@ -176,9 +182,10 @@ func (o *Options) runSpawned(ctx context.Context) error {
 		return in.Failed(err)
 	}
 
+	// Report to the starter when the node has its links. This does nothing if AwaitTurn or AwaitOthers has reported.
 	go func() {
 		if down := n.Ready(ctx); len(down) > 0 {
-			return // the node is ending
+			return // n.Ready gives up on links only if the node is ending
 		}
 		if err := in.Ready(); err != nil {
 			abandon(err)
@@ -186,7 +193,7 @@ func (o *Options) runSpawned(ctx context.Context) error {
 	}()
 
 	err = n.Run(ctx)
-	if signalCtx.Err() == nil { // without a signal, the node may have been abandoned
+	if signalCtx.Err() == nil { // no signal has ended the node; if abandon has, the cause of ctx says why
 		err = errors.Join(context.Cause(ctx), err)
 	}
 	return err

@@ -14,7 +14,7 @@ import (
 	"gossip/internal/core/tag"
 )
 
-// ParseInput parses the number that a node contributes to an aggregation.
+// ParseInput parses the input of a node, which is the number that it contributes to an aggregation.
 func ParseInput(text string) (float64, error) {
 	x, err := strconv.ParseFloat(strings.TrimSpace(text), 64)
 	inRange := math.Abs(x) <= gossip.MaxValue // false for NaN
@@ -32,7 +32,7 @@ func AddTagFlag(fs *pflag.FlagSet, tags *[]string, usage string) {
 	})
 }
 
-// ReadInput reads a file or a pipe of at most maxSize bytes.
+// ReadInput reads a whole file or pipe. It fails if there are more than maxSize bytes.
 func ReadInput(path string, maxSize int64) ([]byte, error) {
 	file, err := os.Open(path)
 	if err != nil {

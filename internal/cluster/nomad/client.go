@@ -68,7 +68,8 @@ func (c *Client) Check(ctx context.Context, j record.Job) error {
 		return keyTaken(j)
 	}
 
-	// No variable has the index 0, so this deletes nothing, but Nomad checks the permission.
+	// Test the permission to delete. A delete that expects the index 0 removes nothing, because no variable has that
+	// index, but Nomad still checks the permission.
 	otherKey, err = c.deleteKey(ctx, j, 0)
 	if err != nil {
 		return c.explain(ctx, err, "check the permission to remove the variable "+variablePath(j))
@@ -130,12 +131,14 @@ func (c *Client) storeKey(ctx context.Context, j record.Job) (mayExist bool, _ e
 // register creates the job, and returns the Raft index of its creation.
 func (c *Client) register(ctx context.Context, j record.Job, job *api.Job) (index uint64, _ error) {
 	err := c.retryCreation(ctx, func(w *api.WriteOptions) error {
-		registered, _, err := c.api.Jobs().EnforceRegister(job, 0, w)
+		const onlyIfNew = 0 // the modify index that the job must have; 0 means that it must not exist
+		registered, _, err := c.api.Jobs().EnforceRegister(job, onlyIfNew, w)
 		if err == nil {
 			index = registered.JobModifyIndex
 		}
 		return err
 	})
+
 	_, body := replyOf(err)
 	alreadyExists := strings.Contains(body, api.RegisterEnforceIndexErrPrefix)
 	if !alreadyExists {
@@ -149,7 +152,9 @@ func (c *Client) register(ctx context.Context, j record.Job, job *api.Job) (inde
 	if !ownsJob(j, existing) {
 		return 0, jobTaken(j)
 	}
-	if existing.CreateIndex != nil { // the reply to an earlier attempt was lost
+
+	// The job is our own: an earlier attempt has registered it, but the reply was lost.
+	if existing.CreateIndex != nil {
 		index = *existing.CreateIndex
 	}
 	return index, nil
@@ -177,8 +182,8 @@ func ownsJob(j record.Job, job *api.Job) bool { return job != nil && job.Meta[st
 
 func ownsKey(j record.Job, v *api.Variable) bool { return v != nil && v.Items[startItem] == j.StartID }
 
-// ignoreNotFound returns nil if Nomad says that a job does not exist. A proxy that has lost its route replies
-// with the same status, but not with these words.
+// ignoreNotFound returns nil if Nomad says that a job does not exist, and otherwise err. It also checks the text of the
+// reply, because a proxy that has lost its route to Nomad replies with the status 404, too.
 func ignoreNotFound(err error) error {
 	if status, body := replyOf(err); status == http.StatusNotFound && strings.Contains(body, "job not found") {
 		return nil
@@ -186,6 +191,7 @@ func ignoreNotFound(err error) error {
 	return err
 }
 
+// query and write return the options for a reading and a writing request that end with ctx.
 func query(ctx context.Context) *api.QueryOptions { return new(api.QueryOptions).WithContext(ctx) }
 
 func write(ctx context.Context) *api.WriteOptions { return new(api.WriteOptions).WithContext(ctx) }

@@ -1,8 +1,8 @@
 // Package nomad puts the slices of a network on the hosts of a Nomad cluster, through its official client.
 //
-// A network is the job gossip-<network>, with one allocation on each host. Its key is in the Nomad variable
-// of that job, from which a template writes it into a file of mode 0600. The job and the variable both record the
-// start that has created them, so that no command removes what belongs to another start.
+// A network is the job gossip-<network>, with one allocation on each host. The TLS key of the network is in the Nomad
+// variable of that job, from which a template writes it into a file of mode 0600. The job and the variable both have
+// the ID of the start that has created them, so that no command removes what belongs to another start.
 //
 //	c, err := nomad.NewClient() // from NOMAD_ADDR and the like
 //	err = c.Check(ctx, job)

@@ -24,10 +24,11 @@ const policy = `namespace %q {
   }
 }`
 
-// errorCount matches the heading of a list of errors, which is how Nomad refuses an invalid job.
-var errorCount = regexp.MustCompile(`\d+ errors? occurred:`)
+// errorListHeading matches the heading of a list of errors. Nomad replies with such a list to an invalid job.
+var errorListHeading = regexp.MustCompile(`\d+ errors? occurred:`)
 
-// explain turns the error of a request into an error for users. what says what was attempted. It returns nil for nil.
+// explain turns the error of a request into an error for users. The argument what names the attempt, as in "store the
+// key". explain returns nil if err is nil.
 func (c *Client) explain(ctx context.Context, err error, what string) error {
 	if err == nil {
 		return nil
@@ -53,7 +54,7 @@ func (c *Client) explain(ctx context.Context, err error, what string) error {
 		e.Hint = "set NOMAD_NAMESPACE to a namespace that nomad namespace list shows"
 	case strings.Contains(body, "No path to region"):
 		e.Hint = "check NOMAD_REGION; nomad server members shows the regions"
-	case errorCount.MatchString(body):
+	case errorListHeading.MatchString(body):
 		e.Hint = "--print-job shows the job that Nomad has refused"
 	case c.hasAnswered.Load() && c.isTransient(err):
 		e.Hint = "Nomad was unavailable until the timeout; check it with nomad server members, and try again"
@@ -88,7 +89,7 @@ func (c *Client) tokenHint(ctx context.Context) string {
 // with a heading, bullets, tabs and empty lines.
 func splitErrors(message string) (lines []string) {
 	const maxLines = 10 // a proxy may send a whole web page
-	message = errorCount.ReplaceAllString(message, "")
+	message = errorListHeading.ReplaceAllString(message, "")
 	for line := range strings.Lines(message) {
 		withoutBullet := strings.TrimPrefix(strings.TrimSpace(line), "*")
 		line = strings.Join(strings.Fields(withoutBullet), " ")

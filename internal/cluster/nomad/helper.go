@@ -21,7 +21,8 @@ const removeTimeout = 10 * time.Second
 // one verb: print, check, place or remove. RunHelper returns the exit code.
 //
 // The helper reads a record.Job from its standard input, and prints a helperReply. After place, it waits for a second
-// JSON value. If the input ends instead, gossip has failed or was killed, and the helper removes the job again.
+// JSON value, which tells it to keep the job. If the input ends instead, gossip has failed or was killed, and the
+// helper removes the job again.
 func RunHelper(args []string) int {
 	signal.Ignore(syscall.SIGPIPE) // there is still work to do if nobody reads the reply
 
@@ -33,19 +34,26 @@ func RunHelper(args []string) int {
 		return problem.Invalid.ExitCode()
 	}
 
-	client, err := NewClient()
-	switch {
-	case args[0] == verbPrint:
+	verb := args[0]
+	if verb == verbPrint { // needs no client
 		reply(printJob(job))
-	case err != nil:
+		return 0
+	}
+
+	client, err := NewClient()
+	if err != nil {
 		reply(helperReply{}, err)
-	case args[0] == verbCheck:
+		return 0
+	}
+
+	switch verb {
+	case verbCheck:
 		ctx, cancel, _ := untilInputEnds(job, in)
 		defer cancel()
 		reply(helperReply{}, client.Check(ctx, job))
-	case args[0] == verbPlace:
+	case verbPlace:
 		place(client, job, in)
-	default:
+	case verbRemove:
 		reply(helperReply{}, remove(client, job))
 	}
 	return 0

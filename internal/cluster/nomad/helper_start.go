@@ -106,13 +106,13 @@ func (p *PendingJob) Close() {
 	}
 }
 
-// ask starts the helper process, and reads its reply. If lock is not nil, the process shares it. The caller closes
-// the PendingJob, even after an error.
+// ask starts the helper process, and reads its reply. If lock is not nil, the process shares it. For every verb, the
+// PendingJob stands for the process, and the caller closes it, even after an error.
 func (h Helper) ask(ctx context.Context, verb string, lock *os.File) (
 	_ *PendingJob, reply helperReply, _ error) {
 	p := &PendingJob{cmd: exec.Command(h.Program, HelperArgument, verb)}
 	p.cmd.Env = append(os.Environ(), h.Job.Env...)
-	p.cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
+	p.cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true} // so that Ctrl-C in the terminal does not reach the helper
 	if lock != nil {
 		p.cmd.ExtraFiles = []*os.File{lock}
 	}
@@ -128,7 +128,7 @@ func (h Helper) ask(ctx context.Context, verb string, lock *os.File) (
 		return nil, reply, problem.Wrap(err, "start %s", h.Program)
 	}
 
-	stopWatching := context.AfterFunc(ctx, func() { _ = p.input.Close() })
+	stopWatching := context.AfterFunc(ctx, func() { _ = p.input.Close() }) // the end of its input cancels the helper
 	defer stopWatching()
 	_, writeErr := p.input.Write(wire.AppendJSON(nil, h.Job))
 	readErr := json.NewDecoder(output).Decode(&reply)

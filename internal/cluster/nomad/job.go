@@ -16,8 +16,9 @@ const (
 	groupName = "slices"
 	portLabel = "control"
 
-	keyItem   = "key" // the item of the variable that has the key
-	startItem = "run" // the item of the variable, and of the job's metadata, that has the start ID
+	// A Nomad variable is a map of items.
+	keyItem   = "key" // the item with the TLS key
+	startItem = "run" // the item with the start ID; the job's metadata has that ID under the same name
 )
 
 func jobID(j record.Job) string { return "gossip-" + j.Network }
@@ -44,6 +45,7 @@ func CheckOptions(j record.Job) error {
 
 // Describe returns a job in the form of Nomad's API.
 func Describe(j record.Job) (*api.Job, error) {
+	// The job's ID is also the name of its service. Such a name has at most 63 characters, of which "gossip-" takes 7.
 	if !regexp.MustCompile(`^[A-Za-z0-9-]{0,55}[A-Za-z0-9]$`).MatchString(j.Network) {
 		return nil, problem.Usagef("Nomad does not allow the name %q for a service", jobID(j)).
 			WithHint("use a network name of at most 56 characters from A-Z a-z 0-9 and -")
@@ -72,8 +74,8 @@ func sliceGroup(j record.Job) *api.TaskGroup {
 		Name:  new(groupName),
 		Count: new(j.Hosts),
 
-		// A restarted slice keeps its address and its logs, and can start its nodes again. Nomad never gives up:
-		// after the last attempt, it waits for the end of the interval.
+		// A restarted slice keeps its address and its logs, and can start its nodes again. In the mode "delay", Nomad
+		// never gives up: when the attempts are used up, it waits for the end of the interval, and then tries again.
 		RestartPolicy: &api.RestartPolicy{
 			Mode:     new("delay"),
 			Delay:    new(500 * time.Millisecond),

@@ -18,7 +18,8 @@ import (
 	"gossip/internal/cluster/record"
 )
 
-// A placement is what Nomad has last reported about a job that is starting.
+// A placement is what Nomad has last reported about a job that is starting. An evaluation is a decision of Nomad's
+// scheduler about the job, and an allocation is one slice that the scheduler has assigned to a host.
 type placement struct {
 	job         record.Job
 	createIndex uint64 // the Raft index at which the job was created
@@ -61,6 +62,8 @@ func (c *Client) explainWatchError(ctx context.Context, err error, p placement) 
 	if errors.Is(err, context.Cause(ctx)) {
 		return timeout
 	}
+
+	// The requests have been failing until the timeout, so add the reason.
 	timeout.Text += "\n" + explained.Error()
 	return timeout.WithHint(problem.HintOf(explained))
 }
@@ -78,13 +81,14 @@ func (p placement) awaitChange(ctx context.Context) error {
 	return p.allocations.refresh(ctx)
 }
 
-// wanted returns the allocations of all evaluations, except those that Nomad has stopped or evicted.
+// wanted returns the allocations that Nomad wants to run: all except those that it has stopped or evicted.
 func (p placement) wanted() []*api.AllocationListStub {
 	return slices.DeleteFunc(slices.Clone(p.allocations.list), func(a *api.AllocationListStub) bool {
 		return a.DesiredStatus == api.AllocDesiredStatusStop || a.DesiredStatus == api.AllocDesiredStatusEvict
 	})
 }
 
+// isPlaced reports whether every slice has an allocation. The slices need not run yet.
 func (p placement) isPlaced() bool { return len(p.wanted()) >= p.job.Hosts }
 
 func (p placement) withStatus(status string) []*api.AllocationListStub {
@@ -108,14 +112,15 @@ func (p placement) checkAllocations() error {
 		case api.AllocClientStatusFailed, api.AllocClientStatusComplete:
 			return &problem.Error{Text: describeSlice(a), Hint: fmt.Sprintf(
 				"each host needs this version of gossip at %s; --program sets another path", p.job.Program)}
-		default:
+		default: // the host is lost or silent
 			return &problem.Error{Text: describeSlice(a), Hint: "check the host with nomad node status"}
 		}
 	}
 	return nil
 }
 
-// statusOf returns the status of an allocation of a starting job. A slice that Nomad has to restart has failed.
+// statusOf returns the status of an allocation of a starting job. If Nomad has had to restart the slice, the allocation
+// counts as failed.
 func statusOf(a *api.AllocationListStub) string {
 	for _, task := range a.TaskStates {
 		if task.Restarts > 0 {
@@ -159,7 +164,7 @@ func (p placement) placementError(m *api.AllocationMetric) error {
 			"the pool of each host, and --node-pool selects one", pool)
 	}
 
-	failed := m.CoalescedFailures + 1
+	failed := m.CoalescedFailures + 1 // the metric describes the first failure, and counts only the further ones
 	return &problem.Error{
 		Text: fmt.Sprintf("Nomad failed to place %d of %s: %s", failed, text.Count(p.job.Hosts, "slice"), reasons(m)),
 		Hint: hint,

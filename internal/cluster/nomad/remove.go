@@ -13,7 +13,7 @@ import (
 // Remove removes the job and the variable, if they exist and belong to this start. If one of the two cannot be
 // removed, Remove still removes the other. The error names each one that may be left.
 func (c *Client) Remove(ctx context.Context, j record.Job) error {
-	c.hasAnswered.Store(true)
+	c.hasAnswered.Store(true) // Nomad has answered when the job was placed, possibly in another process
 
 	keyResult := make(chan error)
 	go func() {
@@ -28,15 +28,17 @@ func (c *Client) Remove(ctx context.Context, j record.Job) error {
 }
 
 func (c *Client) removeKey(ctx context.Context, j record.Job) error {
+	// deleteKey returns nil after a success. If somebody has edited the variable meanwhile, it returns the new version,
+	// and the loop tries again.
 	variable, err := c.findKey(ctx, j)
-	for err == nil && ownsKey(j, variable) { // repeats if somebody has edited the variable meanwhile
+	for err == nil && ownsKey(j, variable) {
 		variable, err = c.deleteKey(ctx, j, variable.ModifyIndex)
 	}
 	return err
 }
 
-// deleteKey deletes the variable if it was last modified at this index. Otherwise it returns the variable,
-// which is empty if it does not exist.
+// deleteKey deletes the variable if it was last modified at this index, and then returns nil. Otherwise it returns the
+// current variable, which is empty if it does not exist.
 func (c *Client) deleteKey(ctx context.Context, j record.Job, index uint64) (*api.Variable, error) {
 	err := c.retry(ctx, func(ctx context.Context) error {
 		_, err := c.api.Variables().CheckedDelete(variablePath(j), index, write(ctx))
@@ -55,7 +57,8 @@ func (c *Client) removeJob(ctx context.Context, j record.Job) error {
 	if !ownsJob(j, job) {
 		return err // nil unless the lookup has failed
 	}
-	if err := c.deregister(ctx, j, false); err != nil {
+	const stopOnly, purge = false, true
+	if err := c.deregister(ctx, j, stopOnly); err != nil {
 		return err
 	}
 
@@ -65,7 +68,7 @@ func (c *Client) removeJob(ctx context.Context, j record.Job) error {
 			return err
 		}
 		if !slices.ContainsFunc(evals.list, isPending) {
-			return c.deregister(ctx, j, true)
+			return c.deregister(ctx, j, purge)
 		}
 		pause(ctx, minPause)
 	}

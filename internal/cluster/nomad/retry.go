@@ -30,7 +30,7 @@ func (c *Client) retry(ctx context.Context, attempt func(context.Context) error)
 		cancel()
 
 		status, _ := replyOf(err)
-		if err == nil || status != 0 {
+		if err == nil || status != 0 { // there was a reply
 			c.hasAnswered.Store(true)
 		}
 
@@ -60,21 +60,23 @@ func (c *Client) retryCreation(ctx context.Context, attempt func(*api.WriteOptio
 // isTransient reports whether a request that has failed with err may succeed if it is repeated.
 func (c *Client) isTransient(err error) bool {
 	if status, body := replyOf(err); status != 0 {
-		// Nomad also uses status 500 for an invalid job, a job that exists, and at times an expired token.
-		isRefusal := errorCount.MatchString(body) || isDenied(err) ||
+		// Status 500 is usually transient. But Nomad also uses it to refuse an invalid job, a job that exists, and at
+		// times an expired token.
+		isRefusal := errorListHeading.MatchString(body) || isDenied(err) ||
 			strings.Contains(body, api.RegisterEnforceIndexErrPrefix)
 		return status == http.StatusTooManyRequests || (status >= 500 && !isRefusal)
 	}
 
 	if isDialError(err) {
-		return c.hasAnswered.Load()
+		return c.hasAnswered.Load() // if Nomad has answered before, it is restarting; otherwise the address is wrong
 	}
 	return isBrokenConnection(err)
 }
 
 func isBrokenConnection(err error) bool {
 	if op, ok := errors.AsType[*net.OpError](err); ok {
-		return op.Op != "remote error" && op.Op != "local error" // these are TLS alerts
+		isTLSAlert := op.Op == "remote error" || op.Op == "local error"
+		return !isTLSAlert
 	}
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, context.DeadlineExceeded) {
 		return true

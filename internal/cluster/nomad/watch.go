@@ -9,7 +9,8 @@ import (
 	"gossip/internal/cluster/record"
 )
 
-// blockingTime is how long Nomad may hold a blocking query. It must be well below requestTimeout.
+// blockingTime is how long Nomad may hold a blocking query, which it answers only when the result has changed. It must
+// be well below requestTimeout.
 const blockingTime = 5 * time.Second
 
 // A watch follows a list on Nomad with blocking queries.
@@ -30,7 +31,8 @@ func (c *Client) watchEvaluations(j record.Job) *watch[*api.Evaluation] {
 // watchAllocations watches the allocations of a job, without those of earlier jobs of the same name.
 func (c *Client) watchAllocations(j record.Job) *watch[*api.AllocationListStub] {
 	fetch := func(q *api.QueryOptions) ([]*api.AllocationListStub, *api.QueryMeta, error) {
-		return c.api.Jobs().Allocations(jobID(j), false, q)
+		const withEarlierJobs = false
+		return c.api.Jobs().Allocations(jobID(j), withEarlierJobs, q)
 	}
 	return &watch[*api.AllocationListStub]{client: c, fetch: fetch}
 }
@@ -49,7 +51,7 @@ func (w *watch[T]) awaitChange(ctx context.Context) error {
 		}
 
 		w.list = list
-		w.index = max(meta.LastIndex, 1)
+		w.index = max(meta.LastIndex, 1) // with 0, the next query would not block
 		return nil
 	})
 }
@@ -60,7 +62,8 @@ func (w *watch[T]) refresh(ctx context.Context) error {
 	return w.awaitChange(ctx)
 }
 
-// isPending reports whether an evaluation is under way. An evaluation that waits for a silent host does not count.
+// isPending reports whether an evaluation is under way. An evaluation that Nomad has postponed, as it does for a silent
+// host, does not count.
 func isPending(e *api.Evaluation) bool {
 	return e.Status == api.EvalStatusPending && e.WaitUntil.IsZero()
 }

@@ -40,8 +40,9 @@ type processList struct {
 	at     time.Time // when the request ended
 }
 
-// processes returns the live processes by node ID. If the host was unreachable at the last request, processes
-// returns that error at once, and asks again in the background.
+// processes returns the live processes by node ID. It reuses the latest list for processesTTL. After that it waits for
+// a new list, for which all callers share one request. There is one exception: if the last request has found the host
+// unreachable, processes returns that error again at once, and the new request runs in the background.
 func (c *Client) processes() (map[int]proc.Status, error) {
 	c.mu.Lock()
 	list := c.latest
@@ -62,6 +63,7 @@ func (c *Client) processes() (map[int]proc.Status, error) {
 	return list.byNode, list.err
 }
 
+// askForProcesses fills in list, and makes it the latest one.
 func (c *Client) askForProcesses(ctx context.Context, list *processList) {
 	defer close(list.done)
 	reply, err := c.query(ctx, request{Verb: verbProcesses}, nil)
@@ -72,7 +74,7 @@ func (c *Client) askForProcesses(ctx context.Context, list *processList) {
 
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.asking == list {
+	if c.asking == list { // otherwise DiscardStatus was called meanwhile, and the list may be out of date
 		c.latest, c.asking = list, nil
 	}
 }
@@ -127,7 +129,8 @@ func (c *Client) query(ctx context.Context, q request, partial func(reply)) (rep
 	if conn := c.pool.takeIdle(c); conn != nil {
 		r, err := c.queryOn(ctx, conn, q, partial)
 		hasReply := err == nil || r.Error != nil
-		if hasReply || ctx.Err() != nil || problem.KindOf(err) == problem.TimedOut {
+		isFinal := hasReply || ctx.Err() != nil || problem.KindOf(err) == problem.TimedOut
+		if isFinal {
 			return r, err
 		}
 	}
@@ -224,7 +227,7 @@ func (c *Client) RemoveFiles(id int) {
 	_, _ = c.change(context.Background(), request{Verb: verbRemove, IDs: []int{id}})
 }
 
-// RemoveJournals deletes the journals of the network that was created at this time, see record.Network.
+// RemoveJournals deletes the journals of the network whose record.Network.CreatedNS is createdNS.
 func (c *Client) RemoveJournals(createdNS int64) error {
 	_, err := c.change(context.Background(), request{Verb: verbRemoveJournals, CreatedNS: createdNS})
 	return err

@@ -14,8 +14,8 @@ import (
 // ClockOffset is how far a clock is ahead of another, give or take the uncertainty.
 type ClockOffset struct{ Ahead, Uncertainty time.Duration }
 
-// MeasureOffsets compares the clocks of some slices of a network with the clock now, which returns Unix ns. The result
-// maps the address of each slice to its offset, and leaves out the slices that do not reply.
+// MeasureOffsets compares the clocks of some slices of a network with the reference clock now, which returns Unix ns.
+// The result maps the address of each slice to its offset, and leaves out the slices that do not reply.
 func MeasureOffsets(ctx context.Context, rec *record.Network, key *keytls.Key, addrs []string,
 	now func() int64) map[string]ClockOffset {
 	measured := parallel.Each(addrs, func(addr string) *ClockOffset {
@@ -57,6 +57,8 @@ func (e endpoint) measureOffset(ctx context.Context, now func() int64) *ClockOff
 			return nil
 		}
 
+		// Assume that the slice has read its clock in the middle of the round trip. That is off by at most half the
+		// trip.
 		halfTrip := time.Duration(now()-sent) / 2
 		if halfTrip < best.Uncertainty {
 			best = ClockOffset{Ahead: time.Duration(reply.NowNS-sent) - halfTrip, Uncertainty: halfTrip}

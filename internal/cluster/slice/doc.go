@@ -1,14 +1,14 @@
 // Package slice has both ends of the connection between a command and another host. A slice is the process
 // `gossip slice`, which runs some nodes of a network on that host. Its nodes always end with it.
 //
-// Run is the slice, and carries out requests with host.Local. A Client is the host.Host of a command, and
-// sends each call to the slice:
+// Run is the main function of the slice, which carries out requests with host.Local. In a command, a Client
+// implements host.Host by sending each call to the slice:
 //
 //	pool := slice.NewPool()
 //	defer pool.Close()
 //	status := pool.Client(rec, rec.Hosts[0], key).Inspect(node)
 //
-// Requests and replies are JSON over TLS, and both ends prove the key of the network. A launch uses one
+// Requests and replies are JSON over TLS, and both ends prove that they have the key of the network. A launch uses one
 // connection from the bind to the commit. The slice kills the new nodes if that connection ends early, because the
 // slice cannot read the state file of the command to find out whether they were recorded.
 //

@@ -17,7 +17,7 @@ import (
 
 // handle carries out one request.
 func (c *serverConn) handle(ctx context.Context, q request) (r reply, err error) {
-	if q.Protocol != q.version() {
+	if q.Protocol != q.version() { // a command of another release has computed another version for the request
 		return r, &problem.Error{Text: "its slice runs a different version of gossip",
 			Hint: "install the same version on all hosts"}
 	}
@@ -87,6 +87,8 @@ func (s *server) checkServes(q request, startID string) error {
 			Hint: "start it with gossip slice -N " + q.Network}
 	}
 
+	// A request for another start usually sees a slice without processes. But a slice that runs the nodes of its own
+	// start is in use, and so is not the caller's slice.
 	if q.Verb == verbProcesses && q.StartID != startID {
 		_, ownNodes := s.current(startID)
 		if len(liveProcesses(ownNodes)) > 0 {

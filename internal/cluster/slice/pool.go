@@ -29,7 +29,7 @@ type Pool struct {
 	mu         sync.Mutex
 	clients    map[clientKey]*pooledClient
 	idle       map[*Client]idleConn         // the idle connection of each client; nil if the pool keeps none
-	cancels    map[*context.CancelFunc]bool // the cancel functions of the background requests that are under way
+	cancels    map[*context.CancelFunc]bool // cancels the running background requests; a func itself cannot be a key
 	isClosed   bool
 	background sync.WaitGroup
 }
@@ -114,7 +114,9 @@ func (p *Pool) takeIdle(c *Client) *clientConn {
 func (p *Pool) putIdle(c *Client, conn *clientConn) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if _, hasOne := p.idle[c]; hasOne || p.idle == nil {
+	_, hasOne := p.idle[c]
+	keepsConnections := p.idle != nil
+	if hasOne || !keepsConnections {
 		conn.close()
 		return
 	}

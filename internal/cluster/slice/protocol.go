@@ -16,7 +16,8 @@ const (
 	heartbeat = 500 * time.Millisecond
 )
 
-// protocolVersion is raised when requests or replies change.
+// protocolVersion is the version of an ordinary request. It is raised when requests or replies change. The higher
+// versions below are only for the requests that need them, so that older slices can still serve all other requests.
 const protocolVersion = 1
 
 // topicsVersion is the version of a request whose record has subscriptions. A slice that knows only protocolVersion
@@ -62,7 +63,7 @@ type reply struct {
 	Processes    map[int]proc.Status    `json:",omitempty"`
 	Usage        map[int]host.Usage     `json:",omitempty"`
 	Bound        host.Bound             `json:",omitzero"`
-	Ready        int                    `json:",omitempty"`
+	Ready        int                    `json:",omitempty"` // the number of new nodes that are ready so far
 	Nodes        []record.Node          `json:",omitempty"`
 	MessagesLost bool                   `json:",omitempty"`
 	Log          *host.LogCopy          `json:",omitempty"`

@@ -51,7 +51,7 @@ type server struct {
 	pending []record.Node       // the processes of the launch that is under way
 }
 
-// Run serves the callers that prove the key, until ctx ends. Then it ends its nodes.
+// Run serves the callers that have the key, until ctx ends. Then it ends its nodes.
 func Run(ctx context.Context, o Options) error {
 	defer o.Listener.Close()
 	key, err := statedir.ReadKey(o.KeyFile)
@@ -82,9 +82,9 @@ func Run(ctx context.Context, o Options) error {
 	defer s.lifeline.Close()
 
 	// Continue with the record of an earlier run of this slice, if there is one.
-	s.record = *s.adopt(new(record.Network))
+	s.record = *s.localize(new(record.Network))
 	if earlier, err := dir.Read(); err == nil {
-		s.record = *s.adopt(&earlier.Record)
+		s.record = *s.localize(&earlier.Record)
 	}
 
 	s.log.Info("slice started", "network", dir.Network, "addr", o.Listener.Addr(), "key_file", o.KeyFile,
@@ -92,7 +92,8 @@ func Run(ctx context.Context, o Options) error {
 	s.serve(ctx, o.Listener)
 
 	local, nodes := s.current(s.record.StartID)
-	err = local.EndAll(context.WithoutCancel(ctx), nodes, false)
+	const isWholeNetwork = false // the nodes of other hosts go on, and take over the messages
+	err = local.EndAll(context.WithoutCancel(ctx), nodes, isWholeNetwork)
 	s.log.Info("slice stopped")
 	return err
 }
@@ -125,8 +126,8 @@ func (s *server) serve(ctx context.Context, listener *net.TCPListener) {
 	}
 }
 
-// current returns this machine as a host, with a copy of the record. It also returns the nodes that have processes
-// here, but only if startID identifies the start that this slice serves.
+// current returns this machine as a host, with a copy of the record. If startID identifies the start that this slice
+// serves, it also returns the nodes that have processes here. For any other start, it returns no nodes.
 func (s *server) current(startID string) (_ host.Local, nodes []record.Node) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -137,9 +138,9 @@ func (s *server) current(startID string) (_ host.Local, nodes []record.Node) {
 	return host.Local{Dir: s.dir, Record: new(s.record), Key: s.key, Lock: s.lock, Lifeline: s.lifeline}, nodes
 }
 
-// adopt rewrites the record that a command has sent, so that it describes a network on this machine, and returns it.
+// localize rewrites the record that a command has sent, so that it describes a network on this machine, and returns it.
 // The processes of this host come from s.nodes, because only this slice knows them.
-func (s *server) adopt(next *record.Network) *record.Network {
+func (s *server) localize(next *record.Network) *record.Network {
 	next.Network = s.dir.Network
 	next.Hosts = nil
 	next.Job = nil
@@ -147,6 +148,7 @@ func (s *server) adopt(next *record.Network) *record.Network {
 	next.BootID = proc.BootID()
 	next.Machine = statedir.CurrentMachine()
 
+	// Each host has its own boot time. Within one start it is never lowered, even if the clock was set back.
 	next.BootNS = 0
 	stored, err := s.dir.Read()
 	if err == nil && statedir.CanBeRunning(&stored.Record) && stored.Record.StartID == next.StartID {
@@ -161,7 +163,8 @@ func (s *server) adopt(next *record.Network) *record.Network {
 			next.Nodes[i].PID = own.PID
 			next.Nodes[i].StartTime = own.StartTime
 		} else {
-			// No process has this start time, so the recorded process of another host counts as ended here.
+			// The recorded PID belongs to another host, but an unrelated process may have it here. An impossible start
+			// time keeps that process from being taken for the node.
 			next.Nodes[i].StartTime = math.MaxUint64
 		}
 	}
@@ -175,12 +178,13 @@ type serverConn struct {
 	launch host.Launch // the launch that is under way, from its bind to its commit; otherwise nil
 }
 
+// serve handles the requests of one connection, one after the other, and sends heartbeats all the while.
 func (c *serverConn) serve(ctx context.Context) {
 	ctx, cancel := context.WithCancel(ctx)
 	var tasks sync.WaitGroup
 	defer tasks.Wait()
 	defer cancel()
-	defer c.closeLaunch(true)
+	defer c.closeLaunch(true) // a launch that is still open when the connection ends has failed
 	context.AfterFunc(ctx, func() { c.conn.Close() })
 
 	requests := make(chan request)

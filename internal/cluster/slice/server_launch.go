@@ -25,7 +25,7 @@ func (c *serverConn) bind(ctx context.Context, q request) (bound host.Bound, err
 	}
 
 	select {
-	case c.launching <- struct{}{}:
+	case c.launching <- struct{}{}: // closeLaunch releases the semaphore
 	case <-time.After(statedir.LockWait):
 		return bound, &problem.Error{Kind: problem.Busy, Text: "its slice is busy starting other nodes",
 			Hint: "try again, and check that no slice is listed twice"}
@@ -35,7 +35,7 @@ func (c *serverConn) bind(ctx context.Context, q request) (bound host.Bound, err
 	err = c.switchTo(q.Record, q.IDs)
 	if err == nil {
 		local, _ := c.current(q.StartID)
-		next := c.adopt(q.Record)
+		next := c.localize(q.Record)
 		c.launch, bound, err = local.Bind(ctx, next, q.IDs)
 	}
 	if err != nil {
@@ -65,7 +65,9 @@ func (s *server) switchTo(next *record.Network, ids []int) error {
 		return err
 	}
 
-	if !next.Resumed { // journals stay until a command says that nobody will resume them
+	// Remove the files of the previous start, except its journals. They stay until a command says that nobody will
+	// resume them.
+	if !next.Resumed {
 		if err := s.dir.Empty(s.dir.JournalDirs()...); err != nil {
 			return err
 		}
@@ -83,12 +85,12 @@ func (c *serverConn) handleLaunch(ctx context.Context, q request) (r reply, err 
 	case q.Verb == verbOpenGate:
 		return r, c.launch.OpenGate(ctx)
 	case q.Verb == verbSpawn && q.Record != nil:
-		next := c.adopt(q.Record)
+		next := c.localize(q.Record)
 		r.Nodes, err = c.launch.Spawn(ctx, next, q.Spawn, func(ready int) { _ = c.send(reply{Ready: ready}) })
 		c.setPending(r.Nodes)
 		return r, err
 	case q.Verb == verbCommit && q.Record != nil:
-		next := c.adopt(q.Record)
+		next := c.localize(q.Record)
 		r.MessagesLost, err = c.commit(context.WithoutCancel(ctx), next)
 		return r, err
 	}

@@ -58,7 +58,7 @@ func (d NetworkDir) remove() error {
 	if err := os.Remove(filepath.Join(dir, lockFile)); err != nil {
 		return WrapError(err, "remove the lock of network %q", d.Network)
 	}
-	os.Remove(dir)
+	os.Remove(dir) // fails if the directory is not empty
 	return nil
 }
 

@@ -28,6 +28,6 @@
 // Process IDs mean nothing on another machine or in another container. For a network that was started there,
 // Read returns an ElsewhereError, so that it is left alone.
 //
-// A directory stays after the end of its network, so that the logs can be read until the next start of that
-// name. The directories of the 16 networks that ended last are kept, as are the directories of all durable networks.
+// A directory stays after the end of its network, so that the logs can be read until a network of the same name starts.
+// Only the directories of the 16 networks that ended last are kept, and those of all durable networks.
 package statedir

@@ -27,7 +27,8 @@ func (d NetworkDir) JournalDirs() []string {
 	return slices.DeleteFunc(names, func(name string) bool { return !ownName().MatchString(name) })
 }
 
-// RemoveOtherJournals removes what an earlier durable network of the same name has left.
+// RemoveOtherJournals removes the journals of earlier durable networks of the same name. Unless rec is durable itself,
+// it also removes their backup of the state file.
 func (d NetworkDir) RemoveOtherJournals(rec *record.Network) {
 	if !rec.Durable {
 		_ = os.Remove(filepath.Join(d.Path(), BackupFile))
@@ -39,7 +40,8 @@ func (d NetworkDir) RemoveOtherJournals(rec *record.Network) {
 	}
 }
 
-// MakeJournalDir creates the directory for the journals of a network, unless it exists.
+// MakeJournalDir creates the directory for the journals of a network, unless it exists. The new directory is marked
+// with unrecordedFile until Write records the network.
 func (d NetworkDir) MakeJournalDir(rec *record.Network) error {
 	if d.hasJournalDir(rec) {
 		return nil
@@ -58,7 +60,7 @@ func (d NetworkDir) hasJournalDir(rec *record.Network) bool {
 // newestJournals returns the path of the newest directory that has journals and whose network was recorded. It returns
 // "" if there is none.
 func (d NetworkDir) newestJournals() string {
-	for _, name := range slices.Backward(d.JournalDirs()) {
+	for _, name := range slices.Backward(d.JournalDirs()) { // the names are sorted, and end with the creation time
 		dir := filepath.Join(d.Path(), name)
 		if lastJournal(dir) > 0 && !exists(filepath.Join(dir, unrecordedFile)) {
 			return dir

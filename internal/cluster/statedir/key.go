@@ -21,7 +21,7 @@ func ReadKey(path string) (*keytls.Key, error) {
 	return key, nil
 }
 
-// KeyOf reads the key that every connection of a network must prove. It returns nil for a network without TLS.
+// KeyOf reads the TLS key of a network. It returns nil for a network without TLS.
 func KeyOf(rec *record.Network) (*keytls.Key, error) {
 	if rec.KeyFile == "" {
 		return nil, nil

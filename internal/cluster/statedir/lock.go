@@ -55,7 +55,8 @@ func (d NetworkDir) Lock(ctx context.Context, timeout time.Duration) (held *Lock
 	return nil, d.LockedError()
 }
 
-// TryLock returns the lock, or nil if another command holds it.
+// TryLock returns the lock without waiting. If another command holds the lock, or is just removing the directory, it
+// returns nil and no error, and the caller may try again.
 func (d NetworkDir) TryLock() (*Lock, error) {
 	path := filepath.Join(d.Path(), lockFile)
 	if err := d.checkForeignKey(); err != nil {
@@ -87,7 +88,7 @@ func (d NetworkDir) TryLock() (*Lock, error) {
 		return nil, nil
 	}
 
-	if file.Truncate(0) == nil {
+	if file.Truncate(0) == nil { // leave the process ID for lockHolder
 		fmt.Fprintf(file, "%d\n", os.Getpid())
 	}
 	return &Lock{file}, nil
@@ -118,8 +119,8 @@ func (d NetworkDir) lockHolder() int {
 	return pid
 }
 
-// IsBeingChanged reports whether a running command holds the lock. If that command was killed, its nodes may still
-// share the lock, and IsBeingChanged waits at most the given time for them to release it.
+// IsBeingChanged reports whether a running command holds the lock. After a command was killed, its nodes may share the
+// lock a little longer. IsBeingChanged waits for them to release it, and reports true if they have not after timeout.
 func (d NetworkDir) IsBeingChanged(timeout time.Duration) (locked bool) {
 	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()

@@ -48,7 +48,8 @@ func (e *ElsewhereError) Hint() string {
 	return hint
 }
 
-// vantage says where this process runs, relative to where a network was started.
+// vantage says where this process runs, relative to where a network was started. It determines what this process can
+// find out about the recorded processes.
 type vantage int
 
 const (
@@ -76,31 +77,31 @@ func (d NetworkDir) vantageOf(rec *record.Network) vantage {
 	return sameKernel
 }
 
-// locate returns an ElsewhereError unless this process can tell whether the network runs. If the record says
-// that the network has died or was forgotten, but its processes run, locate corrects the record.
+// locate returns an ElsewhereError if the network runs, or may run, where this process cannot see its processes. If the
+// record says that the network has died or was forgotten, but its processes run here, locate corrects the record.
 func (d NetworkDir) locate(rec *record.Network) error {
 	hasEndedForCertain := rec.HasEnded() && !rec.Died && !rec.Forgotten
 	if len(rec.Hosts) > 0 || hasEndedForCertain {
-		return nil
+		return nil // slices can be asked from anywhere, and a stopped network has no processes
 	}
+
 	from := d.vantageOf(rec)
-	if from == sameProcesses && !rec.HasEnded() {
-		return nil
-	}
-
-	isUnnamed := rec.Machine == record.Machine{}
-	mayBeHere := from == sameProcesses || (from == sameKernel && isUnnamed)
-	if mayBeHere && AnyAlive(rec.Nodes) {
-		rec.EndedNS = 0
-		rec.Died = false
-		rec.Forgotten = false
-		return nil
-	}
 	if from == sameProcesses {
+		if rec.HasEnded() && AnyAlive(rec.Nodes) {
+			markRunning(rec)
+		}
 		return nil
 	}
 
-	// If a record names no machine, its nodes hold no presence file, so they have to be dialed.
+	// If the record names no machine, the network may have been started here, or in another container.
+	mayBeHere := from == sameKernel && rec.Machine == record.Machine{}
+	if mayBeHere && AnyAlive(rec.Nodes) {
+		markRunning(rec)
+		return nil
+	}
+
+	// The processes cannot be seen from here, but the presence file shows whether they run. The nodes of a record that
+	// names no machine hold no presence file, so they have to be dialed.
 	isAlive := d.hasPresence() || (mayBeHere && anyNodeAnswers(rec))
 	name := text.Printable(cmp.Or(rec.Machine.Name, "another machine"))
 	switch {
@@ -115,6 +116,13 @@ func (d NetworkDir) locate(rec *record.Network) error {
 	return nil
 }
 
+// markRunning takes back the end of a network whose processes have turned out to be alive.
+func markRunning(rec *record.Network) {
+	rec.EndedNS = 0
+	rec.Died = false
+	rec.Forgotten = false
+}
+
 // isSameMachine reports whether this machine is the recorded one, although their boot IDs differ.
 func (d NetworkDir) isSameMachine(here, there record.Machine) bool {
 	if there.ID != here.ID {
@@ -124,9 +132,10 @@ func (d NetworkDir) isSameMachine(here, there record.Machine) bool {
 		return true
 	}
 
-	// A Mac can change its name, see isPrivateDisk. But a Linux container can share a private disk of a Mac.
-	isLinux := there.Namespaces != ""
-	return !isLinux && isPrivateDisk(d.Root)
+	// The names differ. A Mac can change its name, so a record on its own disk counts as its own; see isPrivateDisk.
+	// The exception is a record from Linux, because a Linux container on a Mac can share that disk.
+	wasStartedOnLinux := there.Namespaces != ""
+	return !wasStartedOnLinux && isPrivateDisk(d.Root)
 }
 
 func onMachine(m record.Machine) string {

@@ -34,6 +34,7 @@ func (d NetworkDir) isInUse() bool {
 	return slices.ContainsFunc(entries, showsNetwork)
 }
 
+// showsNetwork reports whether a directory entry proves that a network has used the directory.
 func showsNetwork(e fs.DirEntry) bool { return e.Name() != KeyFile && ownName().MatchString(e.Name()) }
 
 // checkForeignKey refuses a directory that belongs to the user and has a file that a network would mistake for its key.

@@ -55,7 +55,7 @@ func (d NetworkDir) hasPresence() bool {
 		err := unix.Flock(int(file.Fd()), unix.LOCK_EX|unix.LOCK_NB)
 		return !errors.Is(err, unix.EWOULDBLOCK)
 	})
-	return timeoutErr != nil
+	return timeoutErr != nil // the file was locked all the time
 }
 
 // anyNodeAnswers reports whether a node of the recorded start replies at its address. It does not dial the nodes of a

@@ -15,7 +15,8 @@ import (
 )
 
 const (
-	// BackupFile is a copy of the state file of a durable network, which could not be resumed without a state file.
+	// BackupFile is a copy of the state file. Only a durable network has one, so that it can be resumed even if its
+	// state file is lost.
 	BackupFile = RecordFile + ".backup"
 	// unrecordedFile marks a directory of journals until its network is recorded. It distinguishes the leftovers of a
 	// killed start from journals whose state file is lost.
@@ -42,11 +43,14 @@ func (d NetworkDir) readCopy(name string) (c recordCopy) {
 }
 
 // readSoundCopy reads the state file. If that file is damaged or missing, it reads the backup instead, unless a later
-// version has written the state file. The error is fs.ErrNotExist only if the directory has no journals to lose.
+// version has written the state file. A state file also counts as damaged if it is valid, but would make commands
+// overlook the journals of the network.
+//
+// The error is fs.ErrNotExist only if the directory has no journals, because callers then treat the name as free.
 func (d NetworkDir) readSoundCopy() (recordCopy, error) {
 	primary := d.readCopy(RecordFile)
 	if primary.err == nil && d.hasJournalDir(&primary.record) {
-		return primary, nil
+		return primary, nil // the network is durable, and its journals are where the state file says
 	}
 	if primary.err == nil && !primary.record.Durable && exists(d.JournalDir(&primary.record)) {
 		primary.err = errors.New("the network has journals, but is not recorded as durable")
@@ -55,6 +59,7 @@ func (d NetworkDir) readSoundCopy() (recordCopy, error) {
 	backup := d.readCopy(BackupFile)
 	isFromLaterVersion := primary.record.Format > record.LatestFormat
 	if backup.err == nil && !isFromLaterVersion {
+		// The state file leads to no journals. It is wrong if the backup of the same start does lead to them.
 		isSameStart := primary.record.StartID == backup.record.StartID
 		if primary.err == nil && isSameStart && d.hasJournalDir(&backup.record) {
 			primary.err = errors.New("it does not name the journals of the network")
@@ -76,7 +81,7 @@ func (d NetworkDir) explainUnusable(primary recordCopy) error {
 	if isMissing && (d.newestJournals() == "" || d.wasJustRecorded(primary)) {
 		return primary.err // the network does not exist, or did not when the file was read
 	}
-	if !isMissing && primary.data == nil {
+	if !isMissing && primary.data == nil { // the file could not be read, so nothing is known about its content
 		return WrapError(primary.err, "read the state of network %q", d.Network)
 	}
 
@@ -117,13 +122,13 @@ func (d NetworkDir) backUp(rec *record.Network, data []byte) {
 	_ = os.Remove(filepath.Join(d.JournalDir(rec), unrecordedFile))
 }
 
-// AbandonHint returns a hint that begins with the given words, and says how to get rid of a network that cannot be
+// AbandonHint returns a hint that begins with the words in prefix, and says how to get rid of a network that cannot be
 // used any more. Every hint to remove the directory of a network comes from here, so that no hint makes a user lose
 // journals.
-func (d NetworkDir) AbandonHint(when string) string {
+func (d NetworkDir) AbandonHint(prefix string) string {
 	journals := d.newestJournals()
 	if journals == "" {
-		return when + " remove " + d.Path()
+		return prefix + " remove " + d.Path()
 	}
 
 	const suffix = "-restored"
@@ -133,7 +138,7 @@ func (d NetworkDir) AbandonHint(when string) string {
 	flags := "-N " + name + " --state-dir " + text.ShellWord(d.Root)
 
 	return strings.Join([]string{
-		when + " copy the journals, which hold the messages and the shared state, into a new network:",
+		prefix + " copy the journals, which hold the messages and the shared state, into a new network:",
 		fmt.Sprintf("  gossip start-network line -n %d --durable --ports-origin 0 %s &&",
 			lastJournal(journals), flags),
 		"  gossip stop-network " + flags + " &&",

@@ -35,13 +35,14 @@ func (d NetworkDir) removeOldest() {
 		loaded, err := sibling(name).Read()
 		switch {
 		case name == d.Network: // d always stays
-		case errors.Is(err, fs.ErrNotExist):
+		case errors.Is(err, fs.ErrNotExist): // no state file: the start was killed, or it still holds the lock
 			sibling(name).removeIfEnded()
 		case err == nil && isRemovable(&loaded.Record):
 			ended = append(ended, &loaded.Record)
 		}
 	}
 
+	// Sort the networks that ended last to the front.
 	slices.SortFunc(ended, func(a, b *record.Network) int { return cmp.Compare(b.EndedNS, a.EndedNS) })
 	keptCount := min(len(ended), MaxEndedKept-1) // d is one of the MaxEndedKept
 	for _, old := range ended[keptCount:] {
