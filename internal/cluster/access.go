@@ -29,21 +29,23 @@ func (n *Network) hasTLSOnLoopback() bool {
 func (n *Network) resumeAccess(o ResumeOptions) {
 	rec := &n.record
 	if o.SetAccess && n.hasTLSOnLoopback() {
-		rec.KeyFile = ""
+		rec.KeyFile = "" // whether the nodes need a key is decided anew below
 	}
 
+	// CheckCallers fails if the setting relies on the kernel to identify callers, and this kernel cannot do that.
 	replacesSetting := o.SetAccess && rec.KeyFile == ""
 	if replacesSetting || host.CheckCallers(rec) != nil {
 		rec.SetOpen(o.Open)
 	}
 
-	// Nodes that are not open need a key if the kernel cannot identify their callers.
+	// Check again, with the new setting: nodes that are not open need a key if the kernel cannot identify callers.
 	if host.CheckCallers(rec) != nil {
 		n.requireKey(n.dir.KeyPath())
 	}
 }
 
-// checkDatagramFaults refuses faults on UDP where TLS is the default: nodes with TLS send no datagrams.
+// checkDatagramFaults refuses a fault on UDP if the network has TLS only because the kernel cannot identify callers.
+// Nodes with TLS send no datagrams, so the fault would have no effect.
 func (n *Network) checkDatagramFaults(line fault.Timeline) error {
 	isOnUDP := slices.ContainsFunc(line, func(c fault.Change) bool { return c.IsOnUDP })
 	if !isOnUDP || !n.record.HasMembership() || !n.hasTLSOnLoopback() {

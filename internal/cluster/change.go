@@ -35,7 +35,7 @@ func (n *Network) update(ctx context.Context, do func() error) error {
 		return n.invalidPeersError(err)
 	}
 
-	if err := n.finish(ctx); err != nil {
+	if err := n.reconcile(ctx); err != nil {
 		return err
 	}
 
@@ -44,13 +44,15 @@ func (n *Network) update(ctx context.Context, do func() error) error {
 		return nothingChanged(ctx, err)
 	}
 	err = do()
-	_, _ = n.sendPendingTags(ctx, n.record.IDs()) // nodes may have come back; the next change tries again
+
+	// The change may have brought back nodes that have missed changes of their tags.
+	_, _ = n.sendPendingTags(ctx, n.record.IDs()) // the next change tries again
 
 	// The next command has to complete the change if an interrupt has left healthy nodes without their peers, or if
 	// an unreachable host may have missed a part of the change.
 	wasCutShort := ctx.Err() != nil && len(n.notInformed()) > 0
 	n.record.Changing = wasCutShort || !n.allReachable()
-	_ = n.saveRecord(n.record) // the change is recorded already; the next command would only check it again
+	_ = n.saveRecord(n.record) // if this fails, Changing stays set, and the next command only checks the change again
 	return err
 }
 
@@ -67,15 +69,16 @@ func (n *Network) invalidPeersError(err error) error {
 		Hint: hint}
 }
 
-// finish makes the processes and links match the state file. They can differ from it if a command was killed, or if
-// a node was stalled. Each step is idempotent.
-func (n *Network) finish(ctx context.Context) error {
+// reconcile makes the processes and links match the state file. They can differ from it if a command was killed, or if
+// a node was stalled. Each step is idempotent. If a stop was interrupted, reconcile completes it, and returns the
+// error that the network was stopped.
+func (n *Network) reconcile(ctx context.Context) error {
 	if n.record.Stopping {
 		return cmp.Or(n.endNodes(ctx), n.endedError("was stopped"))
 	}
 
 	if n.record.Changing {
-		// A slice may have started a node that the interrupted command did not get to record.
+		// End any node that a slice has started, but that the interrupted command did not get to record.
 		parallel.Each(n.sliceClients(), func(c *slice.Client) error { return c.KeepOnly(ctx, n.record.IDs()) })
 		if err := n.enforceOutages(); err != nil {
 			return problem.Wrap(err, "complete an interrupted change of network %q", n.record.Network)
@@ -91,6 +94,7 @@ func (n *Network) finish(ctx context.Context) error {
 		return nil
 	}
 
+	// Complete the removal. The links that were added to replace those of the node must be up before the node ends.
 	_, _ = n.informAndWait(ctx, n.notInformed())
 	_, err := n.finishRemoval(context.WithoutCancel(ctx))
 	return err
@@ -106,10 +110,18 @@ func (n *Network) changeOrRevert(ctx context.Context, do func() error) error {
 	if reflect.DeepEqual(before, n.record) {
 		return nothingChanged(ctx, cause)
 	}
+	return n.revert(ctx, before, cause)
+}
 
+// revert restores the record before, and sends the nodes their old peers and topics, even if ctx has ended. It returns
+// the error for the user, which says whether that has worked. cause is why the change has failed.
+func (n *Network) revert(ctx context.Context, before record.Network, cause error) error {
+	// The change may have raised the format by adding the first topics. inform sends topics only in the raised format,
+	// so that format has to stay until all nodes have their old topics back.
 	oldFormat := before.Format
-	before.Format = n.record.Format // inform may have to take back topics, which needs the raised format
-	before.NextID = n.record.NextID // a node may know the new ID already
+	before.Format = n.record.Format
+
+	before.NextID = n.record.NextID // the ID of a new node is not used again, because other nodes may know it already
 	for i, node := range before.Nodes {
 		if current, _ := n.record.Node(node.ID); current != node {
 			before.Nodes[i].NotInformed = true
@@ -122,17 +134,17 @@ func (n *Network) changeOrRevert(ctx context.Context, do func() error) error {
 
 	undoCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), readyTimeout(len(before.Nodes), 0))
 	defer cancel()
-	if _, err := n.inform(undoCtx, n.notInformed()); err == nil {
-		if len(n.notInformed()) == 0 {
-			n.record.Format = oldFormat // update saves the record
-		}
-		return nothingChanged(ctx, cause)
+	if _, err := n.inform(undoCtx, n.notInformed()); err != nil {
+		notReverted := slices.DeleteFunc(n.notInformed(), func(id int) bool { return !n.Alive(id) })
+		return &problem.Error{Kind: problem.KindOf(cause), Err: cause,
+			Text: fmt.Sprintf("the change failed and could not be rolled back at %s", text.Nodes(notReverted)),
+			Hint: fmt.Sprintf("gossip list-nodes -N %s shows which nodes answer", n.record.Network)}
 	}
 
-	untold := slices.DeleteFunc(n.notInformed(), func(id int) bool { return !n.Alive(id) })
-	return &problem.Error{Kind: problem.KindOf(cause), Err: cause,
-		Text: fmt.Sprintf("the change failed and could not be rolled back at %s", text.Nodes(untold)),
-		Hint: fmt.Sprintf("gossip list-nodes -N %s shows which nodes answer", n.record.Network)}
+	if len(n.notInformed()) == 0 {
+		n.record.Format = oldFormat // update saves the record
+	}
+	return nothingChanged(ctx, cause)
 }
 
 // nothingChanged wraps an error with the words "nothing was changed". If ctx has ended, it wraps
@@ -152,8 +164,12 @@ func (n *Network) saveRecord(next record.Network) error {
 	return nil
 }
 
-// checkReplies fails unless each of the given nodes replies, is paused by a fault or, with allowDead, is dead.
-func (n *Network) checkReplies(ctx context.Context, ids []int, allowDead bool) (living, dead []int, err error) {
+// The values for the last argument of checkReplies.
+const allowDead, refuseDead = true, false
+
+// checkReplies fails unless each of the given nodes replies, is paused by a fault or, if mayBeDead is set, is dead. It
+// returns the nodes divided into the living and the dead.
+func (n *Network) checkReplies(ctx context.Context, ids []int, mayBeDead bool) (living, dead []int, err error) {
 	dead = []int{} // an empty list in JSON, not null
 	for _, id := range ids {
 		if _, err := n.record.Node(id); err != nil {
@@ -170,7 +186,7 @@ func (n *Network) checkReplies(ctx context.Context, ids []int, allowDead bool) (
 		switch {
 		case node.State == NodeRunning, n.record.InFault(fault.Pause, node.ID):
 			living = append(living, node.ID) // paused nodes are informed later
-		case node.State == NodeDead && allowDead:
+		case node.State == NodeDead && mayBeDead:
 			dead = append(dead, node.ID)
 		default:
 			return nil, nil, nothingChanged(ctx, node.Problem)
@@ -214,14 +230,15 @@ func (n *Network) notInformed() (ids []int) {
 }
 
 // inform sends each given node all its recorded peers and topics, and notes in the record which nodes got them. It
-// informs the nodes in parallel, because one end of a link may dial in vain until the other end knows of the link.
-// A dead, paused or unreachable node is not an error.
+// reports whether any node had different ones. A dead, paused or unreachable node is not an error.
+//
+// The nodes are informed in parallel, because one end of a link may dial in vain until the other end knows of the link.
 func (n *Network) inform(ctx context.Context, ids []int) (changed bool, err error) {
 	ids = sortedSet(ids)
-	changes := make([]bool, len(n.record.Nodes))
+	changes := make([]bool, len(n.record.Nodes)) // in the order of n.record.Nodes
 	failures := parallel.Each(ids, func(id int) (failure error) {
 		at, _ := n.record.Position(id)
-		changes[at], failure = n.informNode(ctx, n.record.Nodes[at], n.record.PeersToSend(id, false))
+		changes[at], failure = n.informNode(ctx, n.record.Nodes[at], n.record.PeersToSend(id))
 		return failure
 	})
 
@@ -262,8 +279,9 @@ func (n *Network) informNode(ctx context.Context, node record.Node, peers []wire
 	return changed || topicsChanged, nil
 }
 
-// awaitLinks waits until a node has links to those of its peers that are in ids. It does not wait for a peer that
-// was not informed, that cannot reply, or that a fault separates from the node.
+// awaitLinks waits until the node id has links to those of its peers that are in ids. It does not wait for a peer that
+// was not informed, that cannot reply, or that a fault separates from the node. With a membership, it waits until the
+// node has joined instead.
 func (n *Network) awaitLinks(ctx context.Context, id int, ids []int) error {
 	if n.record.HasMembership() {
 		return n.awaitJoined(ctx, id)
@@ -272,7 +290,7 @@ func (n *Network) awaitLinks(ctx context.Context, id int, ids []int) error {
 	ctx, cancel := context.WithTimeout(ctx, readyTimeout(len(ids), 0))
 	defer cancel()
 	node, _ := n.record.Node(id)
-	isExcused := func(peerID int) bool {
+	isNotAwaited := func(peerID int) bool {
 		peer, _ := n.record.Node(peerID)
 		if !slices.Contains(ids, peerID) || peer.NotInformed {
 			return true
@@ -283,14 +301,14 @@ func (n *Network) awaitLinks(ctx context.Context, id int, ids []int) error {
 	var missing []int // the peers whose links are still awaited
 	err := wait.Until(ctx, func() bool {
 		info := n.snapshot(ctx, node)
-		missing = slices.DeleteFunc(info.Down, isExcused)
+		missing = slices.DeleteFunc(info.Down, isNotAwaited)
 		hasAllLinks := info.State == NodeRunning && len(missing) == 0
 		return !n.inspect(node).CanReply() || hasAllLinks
 	})
 	switch {
 	case err == nil:
 		return nil
-	case len(missing) == 0:
+	case len(missing) == 0: // a node that does not reply lists no missing links
 		return problem.Wrap(err, "node %d does not answer", id)
 	}
 	return problem.Wrap(err, "node %d has no link to %s", id, text.Nodes(missing))

@@ -16,7 +16,7 @@ type Clocks struct {
 	// Spread is the largest difference between the clocks of two hosts.
 	Spread time.Duration `json:"spread_ns"`
 
-	hosts   record.Network               // a record in which only Hosts is set
+	hosts   record.Network               // a record in which only Hosts is set, to find the host of a node
 	offsets map[string]slice.ClockOffset // each host's offset from this machine's clock, by slice address
 }
 
@@ -31,7 +31,15 @@ func (c *Clocks) Convert(node int, ns int64) int64 {
 // Knows reports whether the clock of a node was measured. If not, Convert cannot correct it.
 func (c *Clocks) Knows(node int) bool {
 	i := c.hosts.HostIndex(node)
-	return i < 0 || c.offsets[c.hosts.Hosts[i].Addr] != slice.ClockOffset{}
+	if i < 0 {
+		return true // the node runs on this machine
+	}
+	return c.isMeasured(c.hosts.Hosts[i].Addr)
+}
+
+// isMeasured reports whether the clock of the slice at addr was measured.
+func (c *Clocks) isMeasured(addr string) bool {
+	return c.offsets[addr] != slice.ClockOffset{}
 }
 
 // Clocks measures the clocks of the reachable hosts. The first host also measures the others, because hosts are
@@ -45,7 +53,7 @@ func (n *Network) Clocks(ctx context.Context) *Clocks {
 
 	now := func() int64 { return time.Now().UnixNano() }
 	c.offsets = slice.MeasureOffsets(ctx, &n.record, n.key, addrs, now)
-	addrs = slices.DeleteFunc(addrs, func(addr string) bool { return c.offsets[addr] == slice.ClockOffset{} })
+	addrs = slices.DeleteFunc(addrs, func(addr string) bool { return !c.isMeasured(addr) })
 	if len(addrs) < 2 {
 		return c
 	}
@@ -53,12 +61,14 @@ func (n *Network) Clocks(ctx context.Context) *Clocks {
 	first := c.offsets[addrs[0]]
 	fromFirst := n.sliceClient(record.Host{Addr: addrs[0]}).MeasureOffsets(ctx, addrs[1:])
 	aheads := []time.Duration{first.Ahead}
-	uncertainties := []time.Duration{0} // relative to the first host
+	uncertainties := []time.Duration{0} // of each host relative to the first host, which itself therefore has none
 	for _, addr := range addrs[1:] {
+		// There are two ways to compare this host with the first one, and the more exact one is used. The way through
+		// this machine takes two measurements, so their uncertainties add up.
 		best := c.offsets[addr]
 		best.Uncertainty += first.Uncertainty
-		if o, ok := fromFirst[addr]; ok && o.Uncertainty < best.Uncertainty {
-			best = slice.ClockOffset{Ahead: first.Ahead + o.Ahead, Uncertainty: o.Uncertainty}
+		if direct, ok := fromFirst[addr]; ok && direct.Uncertainty < best.Uncertainty {
+			best = slice.ClockOffset{Ahead: first.Ahead + direct.Ahead, Uncertainty: direct.Uncertainty}
 		}
 
 		c.offsets[addr] = best

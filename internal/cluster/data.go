@@ -13,12 +13,14 @@ import (
 func addDataArgs(rec *record.Network, o StartOptions) {
 	rec.NodeArgs = append(slices.Clip(rec.NodeArgs), record.DataFlag, fmt.Sprintf("--data-seed=%d", o.DataSeed))
 
-	own := make(map[int][]string)
-	maps.Copy(own, rec.OwnArgs)
+	ownArgs := make(map[int][]string) // a copy, because rec.OwnArgs is the caller's map
+	maps.Copy(ownArgs, rec.OwnArgs)
 	for i, node := range rec.Nodes {
-		if node.ID != i+1 {
-			own[node.ID] = append(slices.Clip(own[node.ID]), fmt.Sprintf("--data-share=%d", i+1))
-			rec.OwnArgs = own
+		share := i + 1
+		if share == node.ID {
+			continue // without the flag, a node takes the share with the number of its ID
 		}
+		ownArgs[node.ID] = append(slices.Clip(ownArgs[node.ID]), fmt.Sprintf("--data-share=%d", share))
+		rec.OwnArgs = ownArgs
 	}
 }

@@ -18,7 +18,7 @@
 // have. Every change locks the network and takes the same steps:
 //
 //  1. prepare: check that the nodes concerned reply, and start new processes;
-//  2. record: write the new state file, which is the commit point of the change;
+//  2. record: write the new state file; from then on the change counts, even if the command is killed;
 //  3. switch: end old processes, send the nodes all their recorded peers, and wait for the links;
 //  4. if new links fail, restore the old state file and the old peers.
 //
@@ -34,10 +34,14 @@
 // # Other hosts
 //
 // Everything that touches the machine of a node goes through a host.Host. Without a Placement, the host is
-// host.Local. Otherwise it is a slice.Client from the pool StateDir.Slices. A slice cannot read the state file, so
-// a launch has one more step, the commit, just before the state file is written. A host that is silent for
-// slice.Timeout is unreachable: its nodes count as alive, changes that need them are refused, and the record says
-// Changing until the host is back.
+// host.Local. Otherwise each host runs a slice, a process that starts and ends the nodes of that host on request, and
+// the Host is a slice.Client from the pool StateDir.Slices.
+//
+// A slice cannot read the state file to see whether its new nodes were recorded. So just before a command writes the
+// state file, it tells the slices to keep these nodes; see host.Launch.Commit.
+//
+// A host that is silent for slice.Timeout is unreachable: its nodes count as alive, changes that need them are
+// refused, and the record says Changing until the host is back.
 //
 // # Example
 //
@@ -54,7 +58,7 @@
 //
 //	record    the description of a network as plain data
 //	statedir  the files and the lock of a network
-//	layout    putting a graph into the record; separate, so that a node process does not link topology
+//	layout    putting a graph into the record; separate, so that the node program does not import package topology
 //	host      ports and processes on this machine
 //	slice     ports and processes on another host
 //	nomad     placement by Nomad

@@ -10,8 +10,11 @@ import (
 	"gossip/internal/cluster/record"
 )
 
-// evictors is the number of nodes that are told to release the tokens of a removed node. Their gossip tells the
-// others. One node would be enough, but it might crash before its next cycle.
+// With some memberships, each node owns tokens: positions on a hash ring. The other nodes keep the tokens of a removed
+// node on their rings until they evict that node, which releases its tokens.
+
+// evictors is the number of nodes that are told to evict a removed node. Their gossip tells the others. One node would
+// be enough, but it might crash before its next cycle.
 const evictors = 3
 
 // checkEviction fails if the nodes have tokens on a ring, and none of the remaining nodes could be told of a removal.
@@ -29,8 +32,8 @@ func (n *Network) checkEviction(ctx context.Context, remaining []int) error {
 		Hint: fmt.Sprintf("gossip list-nodes -N %s shows the state of each node", n.record.Network)})
 }
 
-// evict releases the tokens of a node whose process has ended. A node announces its own departure, but not if it has
-// crashed or is paused, and the announcement can get lost.
+// evict releases the tokens of a node whose process has ended. Usually the node has announced its own departure, but
+// it has not if it had crashed or was paused, and the announcement can get lost.
 func (n *Network) evict(ctx context.Context, id int) {
 	if !n.record.HasTokens() {
 		return
@@ -47,8 +50,9 @@ func (n *Network) evict(ctx context.Context, id int) {
 	}
 }
 
-// evictAgain tells the nodes in ids to release the tokens of the removed nodes, and reports whether any of them still
-// had such tokens. A new process needs this, or it would take the tokens back from a node that has missed the removal.
+// evictAgain tells the nodes in ids to release the tokens of the removed nodes, and reports whether any node in ids
+// still had such tokens. A restarted node must be told again, because it would otherwise learn these tokens anew from a
+// node that has missed the removal.
 func (n *Network) evictAgain(ctx context.Context, ids, removed []int) (changed bool) {
 	if len(removed) == 0 || !n.record.HasTokens() {
 		return false
@@ -56,7 +60,7 @@ func (n *Network) evictAgain(ctx context.Context, ids, removed []int) (changed b
 
 	changes := parallel.Each(ids, func(id int) bool {
 		node, _ := n.record.Node(id)
-		changed, _ := n.tellToEvict(ctx, node, removed...) // gossip tells a node that does not answer
+		changed, _ := n.tellToEvict(ctx, node, removed...) // a node that does not answer learns it by gossip
 		return changed
 	})
 	return slices.Contains(changes, true)
@@ -72,6 +76,7 @@ func (n *Network) removedIDs() (ids []int) {
 	return ids
 }
 
+// tellToEvict tells one node to release the tokens of the evicted nodes, and reports whether it still had any of them.
 func (n *Network) tellToEvict(ctx context.Context, node record.Node, evicted ...int) (changed bool, _ error) {
 	c, err := n.dial(ctx, node)
 	if err != nil {

@@ -24,6 +24,8 @@ func (n *Network) Timeline(plan fault.Plan, seed uint64) (fault.Timeline, error)
 		return nil, err
 	}
 
+	// Package fault assumes that the nodes 1 to lastID all run and are honest. So the plan is preceded by faults that
+	// lead to the actual state. Each of them makes one change, and these changes are cut from the result.
 	lastID := n.record.Nodes[len(n.record.Nodes)-1].ID
 	existing := n.existingFaults(plan, lastID)
 	line, err := slices.Concat(existing, plan).DrawingLive().Timeline(lastID, seed)
@@ -52,9 +54,10 @@ func (n *Network) existingFaults(plan fault.Plan, lastID int) fault.Plan {
 		}
 	}
 
+	// A fault.Fault can be made only from its text. A change without nodes does not parse, and so is left out.
 	var existing fault.Plan
 	for _, c := range []fault.Change{crashed, misbehaving} {
-		if f, err := fault.Parse(c.String(), fault.Clock{}); err == nil { // a change without nodes does not parse
+		if f, err := fault.Parse(c.String(), fault.Clock{}); err == nil {
 			existing = append(existing, f)
 		}
 	}
@@ -63,29 +66,29 @@ func (n *Network) existingFaults(plan fault.Plan, lastID int) fault.Plan {
 
 // RunFaults makes the changes of a timeline, each at its time. After the last change, it waits for restarted nodes as
 // Heal does. Faults without an end stay in force. If a change fails or ctx ends, RunFaults undoes the faults that it
-// has begun. It calls made whenever a fault begins or ends.
+// has begun. It calls onChange whenever a fault begins or ends.
 //
 // The clock starts after the changes at time 0 are made, so that a slow disk does not shorten those faults.
 //
 // A Network is for one goroutine at a time. While RunFaults runs, other goroutines need their own from Network.Reload.
-func (n *Network) RunFaults(ctx context.Context, line fault.Timeline, made func(record.Fault)) (err error) {
+func (n *Network) RunFaults(ctx context.Context, line fault.Timeline, onChange func(record.Fault)) (err error) {
 	if err := n.checkDatagramFaults(line); err != nil {
 		return err
 	}
 
 	before := n.record.Clone()
 	start := time.Now()
-	run := start.UnixNano() // see record.Fault.Run
-	change := func(ctx context.Context, isOver func(record.Fault) bool, begin ...record.Fault) error {
+	run := start.UnixNano() // marks the faults of this call, see record.Fault.Run
+	changeAndReport := func(ctx context.Context, isOver func(record.Fault) bool, begin ...record.Fault) error {
 		changed, err := n.changeFaults(ctx, isOver, begin...)
 		for _, f := range changed {
-			made(f)
+			onChange(f)
 		}
 		return err
 	}
 	defer func() {
 		if err != nil {
-			undoErr := change(context.WithoutCancel(ctx), func(f record.Fault) bool { return f.Run == run })
+			undoErr := changeAndReport(context.WithoutCancel(ctx), func(f record.Fault) bool { return f.Run == run })
 			err = cmp.Or(undoErr, context.Cause(ctx), err)
 		}
 	}()
@@ -97,29 +100,24 @@ func (n *Network) RunFaults(ctx context.Context, line fault.Timeline, made func(
 		case <-time.After(time.Until(start.Add(c.At))):
 		}
 
-		isOfSameFault := func(other fault.Change) bool { return other.Number == c.Number }
-		hasBegun := slices.ContainsFunc(line[:i], isOfSameFault)
-		var begin []record.Fault
-		if !hasBegun || c.Kind.End() != 0 { // each occurrence is recorded as a new fault
-			isTimed := slices.ContainsFunc(line[i+1:], isOfSameFault)
-			begin = []record.Fault{{Name: c.Fault(), Text: c.String(), Change: c, Run: run, IsTimed: isTimed}}
-		}
-
+		// Each change ends what the previous change of the same fault has put on record, and may begin a new entry.
+		begin, isFirst := faultsBegunBy(line, i, run)
 		isThisFault := func(f record.Fault) bool { return f.Run == run && f.Number == c.Number }
-		err = change(ctx, isThisFault, begin...)
-		needsRecentNodes := !hasBegun && (c.IsOnUDP || c.Delay > 0)
-		if err == nil && needsRecentNodes && n.ignoresRecentConditions(ctx) {
+		if err := changeAndReport(ctx, isThisFault, begin...); err != nil {
+			return err
+		}
+		oldNodesWouldIgnore := c.IsOnUDP || c.Delay > 0
+		if isFirst && oldNodesWouldIgnore && n.hasOldNodes(ctx) {
 			return oldNodesError(begin[0].Quoted())
 		}
 
 		if c.At == 0 {
 			start = time.Now()
 		}
-		if err == nil && (c.Kind == fault.Reset || c.Kind == fault.Up) {
-			_, err = n.changeFaults(ctx, isThisFault) // these faults end as soon as they have begun
-		}
-		if err != nil {
-			return err
+		if c.Kind == fault.Reset || c.Kind == fault.Up { // these faults end as soon as they have begun
+			if _, err := n.changeFaults(ctx, isThisFault); err != nil {
+				return err
+			}
 		}
 	}
 	if err := context.Cause(ctx); err != nil {
@@ -131,6 +129,21 @@ func (n *Network) RunFaults(ctx context.Context, line fault.Timeline, made func(
 		n.awaitMeshes(ctx)
 	}
 	return nil
+}
+
+// faultsBegunBy returns what the change line[i] adds to the record: one fault, or none if the change only ends a fault.
+// Each occurrence of a repeating fault is recorded anew. isFirst says that line[i] is the first change of its fault.
+func faultsBegunBy(line fault.Timeline, i int, run int64) (begin []record.Fault, isFirst bool) {
+	c := line[i]
+	isOfSameFault := func(other fault.Change) bool { return other.Number == c.Number }
+	isFirst = !slices.ContainsFunc(line[:i], isOfSameFault)
+	beginsOccurrence := c.Kind.End() != 0 // only a beginning has a kind of change that ends it
+	if !isFirst && !beginsOccurrence {
+		return nil, false
+	}
+
+	isTimed := slices.ContainsFunc(line[i+1:], isOfSameFault)
+	return []record.Fault{{Name: c.Fault(), Text: c.String(), Change: c, Run: run, IsTimed: isTimed}}, isFirst
 }
 
 // opensLinks reports whether a change makes nodes open links again.
@@ -151,7 +164,7 @@ func (n *Network) Heal(ctx context.Context, names ...string) ([]record.Fault, er
 	before := n.record.Clone()
 	healed, err := n.changeFaults(ctx, func(f record.Fault) bool {
 		if len(names) == 0 {
-			return f.Kind != 0 // a link setting has no kind
+			return !f.IsLinkSetting()
 		}
 		return slices.Contains(names, f.Name)
 	})
@@ -189,18 +202,21 @@ func (n *Network) changeFaults(ctx context.Context, isOver func(record.Fault) bo
 	err = n.update(ctx, func() error {
 		ctx := context.WithoutCancel(ctx) // an interrupt must not leave the change incomplete
 		before, next := n.record.Clone(), n.record.Clone()
-		replaced := next.ReplaceFaults(isOver, n.withCurrentNodes(begin), time.Now())
+		endedOrBegun := next.ReplaceFaults(isOver, n.withCurrentNodes(begin), time.Now())
 
-		crashed := next.HitUnlike(before, fault.Down)
-		paused := next.HitUnlike(before, fault.Pause)
-		resumed := before.HitUnlike(next, fault.Pause)
-		restarted := append(before.HitUnlike(next, fault.Down), next.HitUnlike(before, fault.Up)...)
+		crashed := onlyIn(&next, &before, fault.Down)
+		paused := onlyIn(&next, &before, fault.Pause)
+		resumed := onlyIn(&before, &next, fault.Pause)
+		afterCrash := onlyIn(&before, &next, fault.Down) // the nodes whose crash fault ends
+		onRequest := onlyIn(&next, &before, fault.Up)    // the nodes that a new fault restarts
+		restarted := append(afterCrash, onRequest...)
 
 		survives := func(id int) bool { return n.Alive(id) && !next.InFault(fault.Down, id) }
 		if !slices.ContainsFunc(n.record.IDs(), survives) {
 			return problem.Usagef("this would leave no node alive").
 				WithHint("gossip stop-network stops all nodes; gossip fault 'pause all' suspends them")
 		}
+
 		signaled := slices.Concat(crashed, paused, resumed)
 		affected := slices.Concat(signaled, restarted)
 		err := cmp.Or(n.checkReachable(affected...), n.checkSignals(signaled))
@@ -214,7 +230,7 @@ func (n *Network) changeFaults(ctx context.Context, isOver func(record.Fault) bo
 		next.Nodes = slices.Clone(n.record.Nodes) // with the new processes
 		next.EndOutage(restarted...)
 		for i, node := range next.Nodes {
-			if !slices.Equal(before.PeersToSend(node.ID, false), next.PeersToSend(node.ID, false)) {
+			if !slices.Equal(before.PeersToSend(node.ID), next.PeersToSend(node.ID)) {
 				next.Nodes[i].NotInformed = true
 			}
 		}
@@ -224,30 +240,37 @@ func (n *Network) changeFaults(ctx context.Context, isOver func(record.Fault) bo
 			err = n.saveRecord(next)
 		}
 		if err != nil {
-			return errors.Join(nothingChanged(ctx, err), n.finish(ctx)) // the old faults are in force again
+			undoErr := n.reconcile(ctx) // puts the old faults in force again
+			return errors.Join(nothingChanged(ctx, err), undoErr)
 		}
-		changed = replaced
+		changed = endedOrBegun
 
 		crashSignal := unix.SIGKILL
 		if slices.ContainsFunc(begin, func(f record.Fault) bool { return f.IsOrderly }) {
 			crashSignal = unix.SIGTERM
 		}
 		crashErr := n.signal(crashed, crashSignal)
-		_, informErr := n.inform(ctx, n.notInformed())
+		_, informErr := n.inform(ctx, n.notInformed()) // before the pause, because a suspended node cannot be informed
 		pauseErr := n.signal(paused, unix.SIGSTOP)
 		return cmp.Or(crashErr, pauseErr, informErr)
 	})
 	return changed, err
 }
 
+// onlyIn lists the nodes that are subject to a fault of the given kind in rec, but not in other.
+func onlyIn(rec, other *record.Network, kind fault.ChangeKind) []int {
+	return slices.DeleteFunc(rec.NodesInFault(kind), func(id int) bool { return other.InFault(kind, id) })
+}
+
 // withCurrentNodes updates the nodes of faults that begin now. If a fault names "all" or "rest", these words may have
-// come to include more nodes since its timeline was made.
+// come to include more nodes since its timeline was made. A restart gains only nodes that are down. A crash, a pause
+// and a reset gain only nodes that are not down.
 func (n *Network) withCurrentNodes(begin []record.Fault) (current []record.Fault) {
 	isDown := func(id int) bool { return n.record.InFault(fault.Down, id) || !n.Alive(id) }
 	for _, f := range begin {
 		ids := n.record.IDs()
 		switch {
-		case !f.NodesGrow: // f.Nodes gets no new nodes, so skip the slow inspection of all processes
+		case !f.NodesGrow: // f.Nodes gains nothing, so there is no need to filter ids, which inspects all processes
 		case f.Kind == fault.Up:
 			ids = slices.DeleteFunc(ids, func(id int) bool { return !isDown(id) })
 		case f.Kind == fault.Down, f.Kind == fault.Pause, f.Kind == fault.Reset:

@@ -35,7 +35,8 @@ func (n *Network) Graph(ctx context.Context) (g *topology.Graph, stalled []int, 
 }
 
 // components returns the connected components of the live nodes (see topology.Components), and whether the given
-// nodes are in more than one of them. It works even if ctx has ended, because it describes the result of a change.
+// nodes are spread over several components. It works even if ctx has ended, because it reports on a change that has
+// been made already.
 func (n *Network) components(ctx context.Context, ids []int) (parts [][]int, split bool, err error) {
 	infos, err := n.snapshots(context.WithoutCancel(ctx), n.record.IDs())
 	if err != nil {
@@ -73,7 +74,7 @@ func graphOf(infos []NodeInfo) (*topology.Graph, error) {
 
 		ids = append(ids, node.ID)
 		for _, p := range node.Status.Peers {
-			weights[[2]int{node.ID, p.ID}] = cmp.Or(p.Weight, 1)
+			weights[[2]int{node.ID, p.ID}] = cmp.Or(p.Weight, 1) // a peer without a weight has the weight 1
 		}
 	}
 
@@ -94,7 +95,7 @@ func graphOf(infos []NodeInfo) (*topology.Graph, error) {
 	g, err := topology.NewGraphWithIDs(ids, edges)
 	if err == nil {
 		g, err = g.WithWeights(func(a, b int) float64 {
-			return cmp.Or(weights[[2]int{a, b}], weights[[2]int{b, a}]) // a may be stalled
+			return cmp.Or(weights[[2]int{a, b}], weights[[2]int{b, a}]) // only one end may have reported the edge
 		})
 	}
 	if err != nil {
@@ -127,8 +128,9 @@ func (n *Network) Disconnect(ctx context.Context, a, b int) (EdgeReport, error) 
 	return n.changeEdge(ctx, a, b, false)
 }
 
-func (n *Network) changeEdge(ctx context.Context, a, b int, connected bool) (report EdgeReport, err error) {
-	report = EdgeReport{A: a, B: b, Connected: connected}
+// changeEdge adds the edge between two nodes if connect is true, and otherwise removes it.
+func (n *Network) changeEdge(ctx context.Context, a, b int, connect bool) (report EdgeReport, err error) {
+	report = EdgeReport{A: a, B: b, Connected: connect}
 	if a == b {
 		return report, problem.Usagef("a node cannot be its own peer").WithHint("name two different nodes")
 	}
@@ -138,12 +140,13 @@ func (n *Network) changeEdge(ctx context.Context, a, b int, connected bool) (rep
 
 	ends := []int{a, b}
 	err = n.update(ctx, func() (err error) {
-		if _, report.Dead, err = n.checkReplies(ctx, ends, !connected); err != nil {
+		mayBeDead := !connect
+		if _, report.Dead, err = n.checkReplies(ctx, ends, mayBeDead); err != nil {
 			return err
 		}
 
 		next := n.record.Clone()
-		if connected {
+		if connect {
 			next.Dial(a, b)
 		} else {
 			next.Disconnect(a, b)
@@ -152,8 +155,11 @@ func (n *Network) changeEdge(ctx context.Context, a, b int, connected bool) (rep
 			report.Changed, err = n.changePeers(ctx, next, ends)
 			return err
 		})
-		if err != nil || connected {
+		if err != nil {
 			return err
+		}
+		if connect {
+			return nil // a new edge cannot split the network
 		}
 
 		report.Components, report.Split, err = n.components(ctx, ends)

@@ -39,28 +39,28 @@ func (n *Network) hostOf(rec *record.Network, id int) host.Host {
 	return n.local()
 }
 
-// A share is a group of nodes that run on the same host.
-type share struct {
+// A hostGroup is a group of nodes that run on the same host.
+type hostGroup struct {
 	host  host.Host
 	nodes []record.Node
 }
 
-// shares groups some nodes of a record by their hosts.
-func (n *Network) shares(rec *record.Network, ids []int) (shares []share) {
-	positions := make(map[int]int) // maps the index of a host to its position in shares
+// groupByHost groups some nodes of a record by their hosts.
+func (n *Network) groupByHost(rec *record.Network, ids []int) (groups []hostGroup) {
+	groupOfHost := make(map[int]int) // maps the result of rec.HostIndex to an index in groups
 	for _, id := range ids {
-		index := rec.HostIndex(id)
-		i, exists := positions[index]
+		hostIndex := rec.HostIndex(id)
+		i, exists := groupOfHost[hostIndex]
 		if !exists {
-			i = len(shares)
-			positions[index] = i
-			shares = append(shares, share{host: n.hostOf(rec, id)})
+			i = len(groups)
+			groupOfHost[hostIndex] = i
+			groups = append(groups, hostGroup{host: n.hostOf(rec, id)})
 		}
 
 		node, _ := rec.Node(id)
-		shares[i].nodes = append(shares[i].nodes, node)
+		groups[i].nodes = append(groups[i].nodes, node)
 	}
-	return shares
+	return groups
 }
 
 func (n *Network) inspect(node record.Node) host.Status {
@@ -75,12 +75,15 @@ func (n *Network) requestContext(ctx context.Context, node record.Node) (context
 	return host.RequestContext(ctx, n.hostOf(&n.record, node.ID), node)
 }
 
+// The values for the argument of usage.
+const cpuAndMemory, cpuOnly = true, false
+
 // usage returns the resources that the live nodes use, by node ID.
 func (n *Network) usage(withMemory bool) map[int]host.Usage {
 	all := make(map[int]host.Usage)
-	shares := n.shares(&n.record, n.record.IDs())
-	ask := func(sh share) map[int]host.Usage { return sh.host.Usage(sh.nodes, withMemory) }
-	for _, usageOnHost := range parallel.Each(shares, ask) {
+	groups := n.groupByHost(&n.record, n.record.IDs())
+	ask := func(g hostGroup) map[int]host.Usage { return g.host.Usage(g.nodes, withMemory) }
+	for _, usageOnHost := range parallel.Each(groups, ask) {
 		maps.Copy(all, usageOnHost)
 	}
 	return all
@@ -129,7 +132,9 @@ func (n *Network) countProcesses() (live, unreachable int) {
 		return 0, 0
 	}
 
-	_ = n.reachableHosts() // asks all hosts at once, so that the loop does not wait for each silent host in turn
+	// Ask all hosts at once. Their clients remember the outcome, so the loop does not wait for each silent host in
+	// turn.
+	_ = n.reachableHosts()
 	for _, node := range n.record.Nodes {
 		status := n.inspect(node)
 		switch {

@@ -47,7 +47,7 @@ func (n *Network) AddNode(ctx context.Context, o AddOptions) (AddReport, error) 
 		if err != nil {
 			return err
 		}
-		if _, _, err = n.checkReplies(ctx, peers, false); err != nil {
+		if _, _, err = n.checkReplies(ctx, peers, refuseDead); err != nil {
 			return err
 		}
 
@@ -56,7 +56,7 @@ func (n *Network) AddNode(ctx context.Context, o AddOptions) (AddReport, error) 
 			return err
 		}
 
-		if n.record.InFault(fault.Pause, report.Node.ID) {
+		if n.record.InFault(fault.Pause, report.Node.ID) { // a fault such as "pause all" includes new nodes
 			return n.signal([]int{report.Node.ID}, unix.SIGSTOP)
 		}
 		n.awaitSharedState(ctx, report.Node)
@@ -86,6 +86,7 @@ func (n *Network) choosePeers(ctx context.Context, o AddOptions) ([]int, error) 
 	if err != nil {
 		return nil, nothingChanged(ctx, err)
 	}
+
 	// Only a node that replies can get a new peer.
 	replying := slices.DeleteFunc(nodes, func(node NodeInfo) bool { return node.State != NodeRunning })
 	if len(replying) == 0 {
@@ -95,7 +96,8 @@ func (n *Network) choosePeers(ctx context.Context, o AddOptions) ([]int, error) 
 	}
 
 	random := rand.New(rand.NewPCG(o.Seed, uint64(n.record.NextID)))
-	if n.record.Topology.Outbound() > 0 && !n.record.HasMembership() {
+	hasDialTopology := n.record.Topology.Outbound() > 0
+	if hasDialTopology && !n.record.HasMembership() {
 		return n.drawReachable(replying, o.Degree, random)
 	}
 	return n.drawPeers(replying, o.Degree, random)
@@ -130,7 +132,7 @@ func (n *Network) drawPeers(nodes []NodeInfo, degree int, random *rand.Rand) ([]
 // drawReachable draws the peers of a new node in the "dial" topology, from those of the given nodes that accept links.
 // The result is ascending. A degree of 0 means as many peers as the other nodes dial.
 func (n *Network) drawReachable(nodes []NodeInfo, degree int, random *rand.Rand) ([]int, error) {
-	var ids []int
+	var ids []int // the nodes that accept links, in random order
 	for _, i := range random.Perm(len(nodes)) {
 		if n.record.AcceptsLinks(nodes[i].ID) {
 			ids = append(ids, nodes[i].ID)
@@ -160,7 +162,8 @@ func (n *Network) add(ctx context.Context, peers []int, o AddOptions) (record.No
 		next.Dial(id, peer)
 	}
 	concerned := append([]int{id}, peers...)
-	if next.HasMembership() && len(next.Faults) > 0 { // any node may meet the new one
+	if next.HasMembership() && len(next.Faults) > 0 {
+		// Any node may become a peer of the new one, so all nodes need the conditions of their links to it.
 		concerned = next.IDs()
 		n.informInAdvance(ctx, &next)
 	}
@@ -192,7 +195,7 @@ func (n *Network) informInAdvance(ctx context.Context, next *record.Network) {
 	isPaused := func(node record.Node) bool { return n.record.InFault(fault.Pause, node.ID) }
 	notPaused := slices.DeleteFunc(slices.Clone(n.record.Nodes), isPaused)
 	parallel.Each(notPaused, func(node record.Node) error {
-		_, err := n.informNode(ctx, node, next.PeersToSend(node.ID, false))
+		_, err := n.informNode(ctx, node, next.PeersToSend(node.ID))
 		return err // ignored: the node is informed again after the start
 	})
 }
@@ -204,8 +207,9 @@ func (n *Network) bindNew(ctx context.Context, next *record.Network, o AddOption
 	if o.Port != nil {
 		wanted = *o.Port
 	} else if next.PortsOrigin == 0 { // each host has found its own block of ports, so there is no common origin
-		wanted = 0
+		wanted = 0 // any free port
 	}
+
 	const hint = "use --port 0 to pick any free port"
 	if wanted < 0 || wanted > host.LastPort {
 		return nil, problem.Usagef(
@@ -227,7 +231,8 @@ func (n *Network) bindNew(ctx context.Context, next *record.Network, o AddOption
 	n.placeNew(ctx, next, id)
 	l, err := n.bind(ctx, next, []int{id})
 	if errors.Is(err, problem.Busy) && o.Port == nil && next.AnyPorts {
-		// The start has found free ports only for the first nodes, and the user accepts any port.
+		// The user has left the choice of ports to gossip. The block of free ports that the start has found covers only
+		// the original nodes, so take any free port instead.
 		next.Nodes[len(next.Nodes)-1].Addr = ":0"
 		l, err = n.bind(ctx, next, []int{id})
 	}

@@ -16,8 +16,9 @@ import (
 	"gossip/internal/cluster/statedir"
 )
 
-// A launch is a set of node processes that are being started, on one host or several. Its steps are bind,
-// spawn, commit, host.Launch.EndReplaced and close. The caller writes the record right after the commit.
+// A launch is a set of node processes that are being started, on one host or several. Its steps are bind, spawn,
+// commit and close. Between the commit and the close, the caller writes the record, and then ends any old processes of
+// the same nodes with host.Launch.EndReplaced.
 type launch struct {
 	next     *record.Network     // the next record of the network; it gets the addresses and the processes
 	hosts    []host.Launch       // the part of the launch on each host
@@ -40,9 +41,9 @@ func (n *Network) bind(ctx context.Context, next *record.Network, ids []int) (*l
 		keys *host.SigningKeys
 		err  error
 	}
-	results := parallel.Each(n.shares(next, ids), func(sh share) (r result) {
-		r.launch, r.Bound, r.err = sh.host.Bind(ctx, next, record.IDsOf(sh.nodes))
-		r.keys = keys.keysFor(sh.nodes)
+	results := parallel.Each(n.groupByHost(next, ids), func(g hostGroup) (r result) {
+		r.launch, r.Bound, r.err = g.host.Bind(ctx, next, record.IDsOf(g.nodes))
+		r.keys = keys.keysFor(g.nodes)
 		return r
 	})
 
@@ -88,7 +89,7 @@ func (l *launch) spawn(ctx context.Context, o host.SpawnOptions, progress func(r
 	group, spawnCtx := errgroup.WithContext(ctx)
 	for i, h := range l.hosts {
 		group.Go(func() error {
-			counted := 0 // the nodes of this host that ready includes
+			counted := 0 // how many nodes of this host have been added to ready
 			countReady := func(readyOnHost int) {
 				mu.Lock()
 				defer mu.Unlock()
@@ -137,8 +138,8 @@ func (l *launch) close(err error) error {
 	return err
 }
 
-// run takes all steps after bind, for nodes that start in a running network. It calls join after the commit, and join
-// must save the next record.
+// run spawns, commits and closes a launch of nodes that start in a running network. Between the commit and the close,
+// it calls join, which must save the next record.
 func (l *launch) run(ctx context.Context, join func() error) error {
 	err := l.spawn(ctx, host.SpawnOptions{Timeout: readyTimeout(l.total, 0) + l.readingTime()}, nil)
 	if err != nil {
@@ -152,15 +153,15 @@ func (l *launch) run(ctx context.Context, join func() error) error {
 	return l.close(err)
 }
 
-// readingTime returns how long the new processes may take to read their journals. For journals with small keys, one
-// core needs a fifth of that time.
+// readingTime returns how long the new processes may take to read their journals. It has a wide margin: for journals
+// with small keys, one core needs only a fifth of that time.
 func (l *launch) readingTime() time.Duration {
 	var size int64
 	for _, bytes := range l.journals {
 		size += bytes
 	}
 	if l.next.NodeSettings().Signed {
-		size *= 5 // a node verifies each message that it reads
+		size *= 5 // reading is slower, because a node verifies the signature of each message
 	}
 
 	const timePerMiB = 400 * time.Millisecond

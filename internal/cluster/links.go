@@ -24,8 +24,8 @@ func (n *Network) SetLinks(ctx context.Context, links link.Settings, names ...st
 	if err != nil {
 		return changed, err
 	}
-	recent := slices.IndexFunc(begin, record.Fault.HasRecentConditions)
-	if recent < 0 || !n.ignoresRecentConditions(ctx) {
+	firstNewer := slices.IndexFunc(begin, record.Fault.NeedsNewerRelease)
+	if firstNewer < 0 || !n.hasOldNodes(ctx) {
 		return changed, nil
 	}
 
@@ -33,7 +33,7 @@ func (n *Network) SetLinks(ctx context.Context, links link.Settings, names ...st
 	if _, err := n.changeFaults(ctx, isNamed, before...); err != nil {
 		return nil, err
 	}
-	return nil, oldNodesError("--" + begin[recent].Name)
+	return nil, oldNodesError("--" + begin[firstNewer].Name)
 }
 
 func oldNodesError(what string) error {
@@ -41,11 +41,12 @@ func oldNodesError(what string) error {
 		WithHint("stop the network, and start it again with this version of gossip")
 }
 
-// ignoresRecentConditions reports whether some node runs an earlier release that ignores wire.RecentConditions. The
-// links in the status of such a node lack the conditions that the node was sent.
-func (n *Network) ignoresRecentConditions(ctx context.Context) bool {
+// hasOldNodes reports whether some node ignores conditions that it was sent, because it runs a release from before
+// wire.RecentConditions. The status of such a node shows its links without these conditions. So hasOldNodes can detect
+// the node only while the conditions are in force.
+func (n *Network) hasOldNodes(ctx context.Context) bool {
 	infos, _ := n.snapshots(context.WithoutCancel(ctx), n.record.IDs()) // fails only if its context ends
-	wanted := n.record.LinkModel()
+	wanted := n.record.LinkModel()                                      // numbers the nodes from 0
 	return slices.ContainsFunc(infos, func(info NodeInfo) bool {
 		return slices.ContainsFunc(info.Status.Peers, func(p wire.PeerStatus) bool {
 			_, isRecorded := n.record.Position(p.ID)

@@ -12,13 +12,16 @@ import (
 // awaitMeshes waits after a change until the nodes have grafted the peers that they need, see gossip.MeshKeeper.
 // A timeout is not an error, because faults can prevent a graft, and the nodes keep trying.
 func (n *Network) awaitMeshes(ctx context.Context) {
-	const linkTime, maxTimeout = 2 * time.Second, 30 * time.Second
 	meshTime := n.record.MeshTime()
-	latency := n.record.LongestLatency()
 	if meshTime == 0 {
-		return
+		return // the protocol has no mesh
 	}
-	ctx, cancel := context.WithTimeout(ctx, min(linkTime+meshTime+3*latency, maxTimeout))
+
+	const linkTime = 2 * time.Second // for the links to come up
+	const maxTimeout = 30 * time.Second
+	latency := n.record.LongestLatency()
+	timeout := min(linkTime+meshTime+3*latency, maxTimeout)
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 
 	ids := n.record.IDs()
@@ -30,5 +33,5 @@ func (n *Network) awaitMeshes(ctx context.Context) {
 			return !n.inspect(node).CanReply() || !n.snapshot(ctx, node).Status.Grafting
 		})
 	})
-	wait.Sleep(ctx, latency) // the last graft is in flight
+	wait.Sleep(ctx, latency) // the last graft that a node has sent may still be on its way
 }

@@ -62,8 +62,8 @@ func (d StateDir) Open(network string) (*Network, error) {
 		if busy {
 			return nil, dir.LockedError() // it is being started
 		}
-		return nil, cmp.Or(d.releaseEnded(network),
-			notRunning(network, "no network named %q is running", network))
+		releaseErr := d.releaseEnded(network) // a killed start may have left something on other hosts
+		return nil, cmp.Or(releaseErr, notRunning(network, "no network named %q is running", network))
 	}
 	if _, isElsewhere := errors.AsType[*statedir.ElsewhereError](err); isElsewhere && busy {
 		return nil, dir.LockedError() // it may be being resumed here
@@ -84,17 +84,17 @@ func (d StateDir) Open(network string) (*Network, error) {
 	return nil, n.noteEnd()
 }
 
-// finishInterrupted completes a stop or a change that an earlier command has left half done. It ignores a failure,
-// after which the next command tries again, except the failure to stop a network on other hosts.
+// finishInterrupted completes a stop or a change that an earlier command has left half done. It returns an error only
+// for the stop of a network on other hosts. It ignores all other failures, because the next command tries again.
 func (n *Network) finishInterrupted() error {
-	found := n.record // update changes n.record
+	found := n.record // the record as it was found; update changes n.record
 	isUnfinished := found.Stopping || (found.Changing && n.allReachable())
 	if !isUnfinished || !n.anyAlive() || n.dir.IsLocked() {
 		return nil
 	}
 
-	err := n.update(context.Background(), func() error { return nil })
-	if found.Stopping && len(found.Hosts) > 0 { // only the nodes of silent hosts can be left
+	err := n.update(context.Background(), func() error { return nil }) // update completes what was interrupted
+	if found.Stopping && len(found.Hosts) > 0 {
 		return err
 	}
 	return nil
@@ -110,7 +110,8 @@ func (n *Network) noteEnd() error {
 
 	died := n.endedError("is not running: its processes have exited, although it was not stopped")
 	if len(n.record.Hosts) > 0 {
-		// The end is not recorded, because a firewall can refuse connections to slices that still run.
+		// The end is not recorded, because it is not certain. A slice counts as ended if its host refuses connections,
+		// but a firewall can also refuse connections to a slice that still runs.
 		return problem.WithHint(died, "gossip stop-network -N "+name+" releases its hosts\n"+
 			problem.HintOf(died))
 	}
@@ -118,6 +119,7 @@ func (n *Network) noteEnd() error {
 	return cmp.Or(n.stateDir.releaseEnded(name), died)
 }
 
+// endedError returns the NotRunning error for this network. how completes the sentence that begins with its name.
 func (n *Network) endedError(how string) error {
 	err := notRunning(n.record.Network, "network %q %s", n.record.Network, how)
 	if n.record.Durable {
@@ -142,9 +144,9 @@ func (n *Network) Reload() (*Network, error) {
 	return now, err
 }
 
-// HasEnded reports whether the network has ended, after opening it again has failed with openErr. If the network has
-// ended although nobody stopped it, HasEnded also returns openErr. A network counts as running while a command is
-// changing it, because its last node may be restarting.
+// HasEnded reports whether the network has ended. It is for a caller whose Reload has failed with openErr. err is
+// openErr if the network has died without a stop, and nil in all other cases. A network counts as running while a
+// command is changing it, because its last node may be restarting.
 func (n *Network) HasEnded(openErr error) (ended bool, err error) {
 	if n.dir.IsLocked() {
 		return false, nil

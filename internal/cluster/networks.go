@@ -35,8 +35,8 @@ type Summary struct {
 	Alive     int             `json:"alive"`
 	Topology  record.Topology `json:"topology"`
 
-	Host        string   `json:"host"`
-	Hosts       []string `json:"hosts,omitempty"` // the names of the other machines; replaces Host
+	Host        string   `json:"host"`            // the address on which the nodes listen
+	Hosts       []string `json:"hosts,omitempty"` // the names of the other machines; if there are any, Host is empty
 	PortsOrigin int      `json:"ports_origin"`
 
 	CreatedNS int64  `json:"started_ns"`         // Unix ns
@@ -69,8 +69,8 @@ func (d StateDir) Networks(ctx context.Context) ([]Summary, error) {
 		case isElsewhere:
 			sum := d.newNetwork(*away.Record).summary()
 			sum.Condition = Elsewhere
-			sum.Alive = 0
-			sum.EndedNS = 0
+			sum.Alive = 0   // the recorded process IDs mean nothing here
+			sum.EndedNS = 0 // the network may still run, whatever its record says
 			sum.Problem = away.Where
 			list = append(list, sum)
 		case errors.Is(err, fs.ErrNotExist):

@@ -64,7 +64,7 @@ func (n *Network) Nodes(ctx context.Context) ([]NodeInfo, error) {
 	}
 
 	infos, err := n.snapshots(ctx, n.record.IDs())
-	used := n.usage(true)
+	used := n.usage(cpuAndMemory)
 	for i, info := range infos {
 		infos[i].PSSBytes = used[info.ID].PSSBytes
 	}
@@ -74,12 +74,13 @@ func (n *Network) Nodes(ctx context.Context) ([]NodeInfo, error) {
 // ProcessorTimes returns the processor time that each live node has used, by node ID. See proc.ProcessorTime.
 func (n *Network) ProcessorTimes() map[int]time.Duration {
 	times := make(map[int]time.Duration)
-	for id, used := range n.usage(false) {
+	for id, used := range n.usage(cpuOnly) {
 		times[id] = used.CPU
 	}
 	return times
 }
 
+// snapshots asks the given nodes for their status, in parallel. It fails only if ctx has ended.
 func (n *Network) snapshots(ctx context.Context, ids []int) ([]NodeInfo, error) {
 	infos := parallel.Each(ids, func(id int) NodeInfo {
 		node, _ := n.record.Node(id)
@@ -108,7 +109,8 @@ func (n *Network) snapshot(ctx context.Context, node record.Node) NodeInfo {
 	if err == nil {
 		request, cancel := n.requestContext(ctx, node)
 		info.Status, err = c.Status(request)
-		// The recorded PID is out of date if a slice has replaced the process for a command that was then killed.
+		// Take the PID from the node itself. The recorded PID is out of date if a command was killed after a slice had
+		// restarted the node, and before the state file was written.
 		info.PID = c.Identity().PID
 		cancel()
 		c.Close()

@@ -76,8 +76,8 @@ func (n *Network) checkAddresses() error {
 		rec.HostName(rec.Nodes[firstOnLoopback].ID)).WithHint("list each slice by an address that all hosts can reach")
 }
 
-// placeNew assigns a new node of the next record to the host with the fewest live nodes, among the hosts whose slice
-// replies.
+// placeNew assigns a new node of the next record to the host with the fewest live nodes. It avoids hosts whose slice
+// does not reply.
 func (n *Network) placeNew(ctx context.Context, next *record.Network, id int) {
 	if len(next.Hosts) == 0 {
 		return

@@ -27,15 +27,17 @@ func (d StateDir) PrintJob(ctx context.Context, o StartOptions) (json.RawMessage
 	return helper.Print(ctx)
 }
 
-// recordJob completes the job that the user has chosen, puts it into the record, and returns its helper.
+// recordJob completes the job that the user has chosen, puts it into the record, and returns the nomad.Helper that
+// talks to Nomad about it.
 func (n *Network) recordJob(job record.Job) (nomad.Helper, error) {
-	const spareMemory = 256 << 20 // bytes on each host for the slice, for messages, and for added nodes
-	n.record.Job = &job
+	n.record.Job = &job // the record and the helper point to job, so they get the changes below
 	helper, err := n.nomadHelper()
 
+	const spareMemory = 256 << 20 // bytes on each host for the slice, for messages, and for added nodes
 	cost := host.CostOf(&n.record, n.record.IDs())
-	nodeMemory := cost.Memory() / int64(job.Hosts) // what the nodes of one host need
-	job.MemoryBytes = cmp.Or(job.MemoryBytes, spareMemory+nodeMemory*5/4)
+	idleMemory := cost.Memory() / int64(job.Hosts) // what the idle nodes of one host need
+	withMargin := idleMemory * 5 / 4
+	job.MemoryBytes = cmp.Or(job.MemoryBytes, spareMemory+withMargin)
 	job.Nodes = (cost.Nodes + job.Hosts - 1) / job.Hosts // rounded up
 
 	job.Network = n.record.Network
@@ -60,8 +62,8 @@ func (n *Network) placeJob(ctx context.Context, job record.Job, timeout time.Dur
 		return nil, err
 	}
 
-	// The check comes before the job is recorded. If the Nomad token fails the check, no command could use that token
-	// to confirm that nothing is left on Nomad, and so clear the record.
+	// Check before the job is recorded. A recorded job is forgotten only when Nomad confirms that nothing of it is
+	// left. With a Nomad token that fails the check, no command could get that confirmation.
 	if err := helper.Check(ctx); err != nil {
 		return nil, err
 	}
@@ -78,14 +80,14 @@ func (n *Network) placeJob(ctx context.Context, job record.Job, timeout time.Dur
 	}
 
 	n.record.Hosts = pending.Hosts
-	n.awaitSlices(ctx, true)
+	n.awaitSlices(ctx, untilListening)
 	return pending, nil
 }
 
 // saveLogsOfJob copies the logs of all hosts, which Nomad deletes with the job. It waits a while for slices that
 // Nomad is restarting, and warns of the logs that it cannot copy.
 func (n *Network) saveLogsOfJob(ctx context.Context) {
-	n.awaitSlices(ctx, true)
+	n.awaitSlices(ctx, untilListening)
 	for _, err := range n.copyLogs(ctx) {
 		if ctx.Err() == nil && n.stateDir.Warn != nil {
 			n.stateDir.Warn("some logs could not be fetched, and Nomad deletes them with the job: " + err.Error())
@@ -99,11 +101,14 @@ func (n *Network) removeJob(ctx context.Context) error {
 	if err == nil {
 		err = helper.Remove(ctx)
 	}
-	if err == nil && n.key != nil {
-		n.awaitSlices(ctx, false)
+	if err == nil && n.key != nil { // without the key, the slices cannot be asked
+		n.awaitSlices(ctx, untilEnded)
 	}
 	return err
 }
+
+// The values for the last argument of awaitSlices.
+const untilListening, untilEnded = true, false
 
 // awaitSlices waits up to slice.Timeout until the slices listen or, if listening is false, until they have ended. It
 // does not wait for silent hosts.

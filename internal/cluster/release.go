@@ -35,6 +35,7 @@ func (d StateDir) release(ctx context.Context, network string) error {
 	return dir.ForgetHosts()
 }
 
+// releaseError returns the error for hosts that could not be released, with hints on how to retry or give up.
 func releaseError(dir statedir.NetworkDir, onNomad bool, err error) error {
 	network := dir.Network
 	retry := "retry with gossip stop-network -N " + network
@@ -81,7 +82,8 @@ func (n *Network) releaseHosts(ctx context.Context) error {
 	}
 
 	if n.record.Job != nil {
-		// err does not matter: Nomad ends all slices, even those of silent hosts when these hosts are back.
+		// err does not matter, because removing the job ends all slices. Nomad even ends the slice of a silent host,
+		// when that host is back.
 		return n.removeJob(ctx)
 	}
 	return err

@@ -30,7 +30,8 @@ type RemoveReport struct {
 // accepted to a peer. With Rewire, the new edges exist before the node leaves, so the network stays connected. If a
 // neighbor does not reply, nothing is changed. Removing the last live node stops the network.
 //
-// The removal of a node can be repeated as long as another node still has the tokens of the removed node.
+// Removing a node that was removed already succeeds if other nodes still have its tokens on their hash ring. They are
+// then told again to release these tokens. Otherwise it fails as for any unknown node.
 func (n *Network) RemoveNode(ctx context.Context, id int, o RemoveOptions) (RemoveReport, error) {
 	var report RemoveReport
 	err := n.update(ctx, func() error {
@@ -77,8 +78,8 @@ func (n *Network) RemoveNode(ctx context.Context, id int, o RemoveOptions) (Remo
 	return report, err
 }
 
-// remove records the new edges and the removal in one write. Until the new links are up, both can be reverted. The
-// remaining steps are completed even if ctx ends.
+// remove records the new edges and the removal in one write, and waits for the new links. If they do not come up, it
+// reverts both. Otherwise it ends the node, even if ctx ends meanwhile.
 func (n *Network) remove(ctx context.Context, node record.Node, report *RemoveReport) error {
 	next := n.record.Clone()
 	next.Removing = node.ID
@@ -89,7 +90,7 @@ func (n *Network) remove(ctx context.Context, node record.Node, report *RemoveRe
 	}
 	concerned = sortedSet(concerned)
 
-	if _, _, err := n.checkReplies(ctx, concerned, true); err != nil {
+	if _, _, err := n.checkReplies(ctx, concerned, allowDead); err != nil {
 		return err
 	}
 	err := n.changeOrRevert(ctx, func() error {
@@ -119,11 +120,12 @@ func (n *Network) remove(ctx context.Context, node record.Node, report *RemoveRe
 func (n *Network) finishRemoval(ctx context.Context) (messagesLost bool, err error) {
 	rec := &n.record
 	node, err := rec.Node(rec.Removing)
-	canHandOn := n.inspect(node).CanReply() // the node can pass its messages to a peer
-	if err == nil {
-		messagesLost, err = n.hostOf(rec, node.ID).End(ctx, node)
-	}
 	if err != nil {
+		return false, err
+	}
+
+	canHandOn := n.inspect(node).CanReply() // the node can pass its messages to a peer
+	if messagesLost, err = n.hostOf(rec, node.ID).End(ctx, node); err != nil {
 		return false, err
 	}
 	n.evict(ctx, node.ID)

@@ -28,7 +28,7 @@ type Removals struct {
 func (n *Network) RemoveNodes(ctx context.Context, ids []int, o RemoveOptions) (all Removals, err error) {
 	ids = sortedSet(ids)
 	for _, id := range ids {
-		mayHoldTokens := n.record.HasTokens() && id < n.record.NextID // then RemoveNode can be repeated
+		mayHoldTokens := n.record.HasTokens() && id < n.record.NextID // RemoveNode may accept a node that is gone
 		if err := n.CheckNode(id); err != nil && !mayHoldTokens {
 			return all, err
 		}
@@ -62,16 +62,19 @@ func (n *Network) removalOrder(ids []int) []int {
 	live := slices.DeleteFunc(n.record.IDs(), func(id int) bool { return !n.Alive(id) })
 	queue := slices.DeleteFunc(slices.Clone(live), isRemoved)
 	if len(queue) == 0 && len(live) > 0 {
-		queue = live[:1:1] // the network stops with this node
+		queue = live[:1:1] // no live node remains, so start at one of them; it is removed last, and stops the network
 	}
 
-	// rank[id] is the position of a node in a breadth-first search from the remaining nodes. The live nodes that the
-	// search does not reach have a higher rank, and the dead nodes have the highest.
+	// rank[id] is the position of a node in a breadth-first search from the remaining nodes. The search overwrites the
+	// ranks that are set here, which are above all positions.
+	unreachedRank := len(live) + 1
+	deadRank := len(live) + 2
 	rank := make(map[int]int)
 	for _, id := range ids {
-		rank[id] = len(live) + 2
 		if slices.Contains(live, id) {
-			rank[id] = len(live) + 1
+			rank[id] = unreachedRank
+		} else {
+			rank[id] = deadRank
 		}
 	}
 

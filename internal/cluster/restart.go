@@ -68,8 +68,8 @@ func (n *Network) RestartNode(ctx context.Context, id int) (RestartReport, error
 	return report, err
 }
 
-// awaitSharedState waits until a new process has fetched the shared state from its peers, as a node does before it
-// answers a read. Otherwise restarting all nodes in turn could outrun the transfer of the state, and lose keys.
+// awaitSharedState waits until a new process has fetched the shared state from its peers. Otherwise a user who restarts
+// all nodes in turn could end the last old process before any new one has the state, and keys would be lost.
 func (n *Network) awaitSharedState(ctx context.Context, node record.Node) {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
@@ -114,20 +114,23 @@ func (n *Network) replaceProcess(ctx context.Context, id int) (messagesLost bool
 			return nothingChanged(ctx, err)
 		}
 		ctx := context.WithoutCancel(ctx)
+		// A launch of one node has one host.
 		if messagesLost, err = l.hosts[0].EndReplaced(ctx); err != nil {
 			return err
 		}
 		return n.rejoin(ctx, ids, l.readingTime())
 	})
-	return messagesLost && !next.Durable, err
+	return messagesLost && !next.Durable, err // a durable node gets its messages back from its journal
 }
 
 // restartHint says what to do if the port of a node could not be bound for its new process.
 func (n *Network) restartHint(id int, err error) string {
-	switch {
-	case !slice.HasEnded(err):
+	if !slice.HasEnded(err) {
 		return fmt.Sprintf("retry with gossip restart-node %d", id)
-	case n.record.Job != nil:
+	}
+
+	// The slice of the node does not run.
+	if n.record.Job != nil {
 		return problem.HintOf(err) // only Nomad can restart the slice
 	}
 	return fmt.Sprintf("restart that slice, or replace the node with gossip remove-node %d and gossip add-node", id)
@@ -135,8 +138,8 @@ func (n *Network) restartHint(id int, err error) string {
 
 // startAgain starts new processes for dead nodes, all of them or none. It leaves live nodes alone.
 func (n *Network) startAgain(ctx context.Context, ids []int) error {
-	dead := slices.DeleteFunc(slices.Clone(ids),
-		func(id int) bool { return n.CheckNode(id) != nil || n.Alive(id) })
+	isGoneOrAlive := func(id int) bool { return n.CheckNode(id) != nil || n.Alive(id) }
+	dead := slices.DeleteFunc(slices.Clone(ids), isGoneOrAlive)
 	if len(dead) == 0 {
 		return nil
 	}

@@ -22,8 +22,11 @@ type ResumeOptions struct {
 	// MovePorts moves the nodes to the ports that PortsOrigin selects. Without it, they keep their ports.
 	MovePorts bool
 
-	// SetAccess makes Open replace the saved setting, unless the network has TLS beyond loopback. Without SetAccess,
-	// Open is used only if the saved setting requires the nodes to identify callers, and this system cannot do that.
+	// SetAccess says that the user has chosen a value for Open, which then replaces the saved setting. A network with
+	// TLS beyond loopback keeps its setting in any case.
+	//
+	// Without SetAccess, the saved setting stays, with one exception. If it requires the kernel to identify callers,
+	// and this system cannot do that, Open replaces it, too.
 	SetAccess bool
 }
 
@@ -71,7 +74,7 @@ func (d StateDir) Resume(ctx context.Context, o ResumeOptions) (*Network, []Dama
 
 	if slices.ContainsFunc(n.record.Nodes, func(node record.Node) bool { return node.PendingTags != "" }) {
 		_, _ = n.sendPendingTags(ctx, n.record.IDs())
-		_ = n.saveRecord(n.record) // after a failure, the next change sends them again
+		_ = n.saveRecord(n.record) // after a failure, the tags stay pending, and the next change sends them again
 	}
 
 	infos, _ := n.snapshots(context.WithoutCancel(ctx), n.record.IDs()) // fails only if its context ends
@@ -83,6 +86,7 @@ func (d StateDir) Resume(ctx context.Context, o ResumeOptions) (*Network, []Dama
 	return n, damaged, nil
 }
 
+// readResumable reads a network, and fails unless it is durable, has ended, and has valid peers.
 func (d StateDir) readResumable(ctx context.Context, network string) (*Network, error) {
 	n, err := d.read(network)
 	switch {
@@ -119,15 +123,14 @@ func (n *Network) prepareResume(o ResumeOptions) error {
 	rec.Forgotten = false
 	rec.Resumed = true
 
-	// Only the link settings stay. They are the faults without a kind.
-	rec.Faults = slices.DeleteFunc(rec.Faults, func(f record.Fault) bool { return f.Kind != 0 })
+	rec.Faults = slices.DeleteFunc(rec.Faults, func(f record.Fault) bool { return !f.IsLinkSetting() })
 	if rec.BootID != proc.BootID() {
-		rec.BootNS = 0
+		rec.BootNS = 0 // the machine was restarted, so the launch has to find its boot time again
 	}
 	for i := range rec.Nodes {
 		rec.Nodes[i].PID = 0
 		if o.MovePorts {
-			rec.Nodes[i].Addr = ""
+			rec.Nodes[i].Addr = "" // a node without an address gets the port PortsOrigin + ID
 		}
 	}
 	n.resumeAccess(o)

@@ -7,14 +7,13 @@ import (
 	"golang.org/x/sys/unix"
 
 	"gossip/internal/base/parallel"
-	"gossip/internal/cluster/record"
 	"gossip/internal/model/fault"
 )
 
 // signal sends a signal to nodes on all hosts, and waits for its effect. It returns the first failure.
 func (n *Network) signal(ids []int, sig unix.Signal) error {
-	errs := parallel.Each(n.shares(&n.record, ids), func(sh share) error {
-		return sh.host.Signal(sh.nodes, sig)
+	errs := parallel.Each(n.groupByHost(&n.record, ids), func(g hostGroup) error {
+		return g.host.Signal(g.nodes, sig)
 	})
 	return cmp.Or(errs...)
 }
@@ -25,15 +24,14 @@ func (n *Network) checkSignals(ids []int) error {
 	if len(n.record.Hosts) > 0 {
 		return nil
 	}
-	return n.signal(ids, 0)
+	return n.signal(ids, 0) // signal 0 only checks the permission
 }
 
 // enforceOutages ends the nodes that a fault has crashed, and suspends the nodes that a fault has paused. It skips the
 // nodes of unreachable hosts; the record says Changing until these hosts are back.
 func (n *Network) enforceOutages() error {
 	reachableInFault := func(kind fault.ChangeKind) []int {
-		inFault := n.record.HitUnlike(record.Network{}, kind) // an empty record has no faults
-		return slices.DeleteFunc(inFault, n.Unreachable)
+		return slices.DeleteFunc(n.record.NodesInFault(kind), n.Unreachable)
 	}
 
 	killErr := n.signal(reachableInFault(fault.Down), unix.SIGKILL)

@@ -13,10 +13,11 @@ import (
 // MaxSignedIDs is the highest node ID of a signed network. Each node holds the public keys of all possible IDs.
 const MaxSignedIDs = 1 << 16
 
+// checkSignedIDs refuses a signed network whose IDs could grow beyond MaxSignedIDs when nodes are added.
 func checkSignedIDs(lastID int) error {
 	if maxNodes(lastID) > MaxSignedIDs {
 		return problem.Usagef("a signed network can start with node IDs up to %d, but this one has the ID %d",
-			MaxSignedIDs/4, lastID).WithHint("use fewer nodes or smaller IDs, or omit --signed")
+			MaxSignedIDs/idGrowthFactor, lastID).WithHint("use fewer nodes or smaller IDs, or omit --signed")
 	}
 	return nil
 }
@@ -27,7 +28,7 @@ type keySource struct {
 	public []byte // see host.SigningKeys
 }
 
-// readKeySource returns nil for a network that is not signed.
+// readKeySource reads the signing secret, and derives the public keys. It returns nil for a network that is not signed.
 func (n *Network) readKeySource(rec *record.Network) (*keySource, error) {
 	if !rec.NodeSettings().Signed {
 		return nil, nil

@@ -27,7 +27,8 @@ type StateDir struct {
 	LockWait time.Duration
 
 	// Slices has the connections to other hosts, for all networks that are opened here; the caller closes it.
-	// If it is nil, each Network gets its own pool, which Reload passes on, and which keeps no connection open.
+	// If it is nil, each Network gets its own pool, which keeps no connection open and so need not be closed. Reload
+	// passes that pool on to the new Network.
 	Slices *slice.Pool
 }
 

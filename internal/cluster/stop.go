@@ -30,8 +30,10 @@ func (n *Network) Stop(ctx context.Context) error {
 	}
 
 	rec := &now.record
-	needsStop := !rec.HasEnded() || (rec.Durable && rec.Died) // see StateDir.Stop
-	if needsStop && rec.StartID == n.record.StartID {
+	// A durable network that has died needs a stop, too: only then may a new network replace it.
+	needsStop := !rec.HasEnded() || (rec.Durable && rec.Died)
+	isSameStart := rec.StartID == n.record.StartID
+	if needsStop && isSameStart {
 		if err := now.endNodes(ctx); err != nil {
 			return err
 		}
@@ -42,8 +44,8 @@ func (n *Network) Stop(ctx context.Context) error {
 }
 
 // Stop stops a network by its name. It also works for a network whose stop was interrupted, for a network on other
-// hosts that has died, and for a durable network that has died. The latter must be stopped before a new network may
-// replace it.
+// hosts that has died, and for a durable network that has died. A durable network must be stopped before a new network
+// may replace it.
 func (d StateDir) Stop(ctx context.Context, network string) error {
 	if n, err := d.read(network); err == nil {
 		interrupted := n.record.Stopping && !n.record.HasEnded()
@@ -53,9 +55,9 @@ func (d StateDir) Stop(ctx context.Context, network string) error {
 		}
 	}
 
-	held := d.dirOf(network).HoldsHosts()
+	heldHosts := d.dirOf(network).HoldsHosts()
 	n, err := d.Open(network)
-	if held && errors.Is(err, problem.NotRunning) && !d.dirOf(network).HoldsHosts() {
+	if heldHosts && errors.Is(err, problem.NotRunning) && !d.dirOf(network).HoldsHosts() {
 		return nil // Open has released what a failed start had left
 	}
 	if err != nil {
@@ -78,7 +80,7 @@ func (d StateDir) StopAll(ctx context.Context) (stopped []string, err error) {
 	stopped = []string{}
 	var failures []error
 	for _, name := range names {
-		if d.dirOf(name).HoldsHosts() {
+		if d.dirOf(name).HoldsHosts() { // even a network that does not run has to release its hosts
 			err = d.Stop(ctx, name)
 		} else {
 			var network *Network
@@ -113,7 +115,7 @@ func (n *Network) endNodes(ctx context.Context) error {
 	n.record.Stopping = true
 	n.record.Died = false
 	_ = n.dir.Write(&n.record)
-	if n.record.Job != nil && isFirstAttempt { // a later attempt may find slices that the first has ended
+	if n.record.Job != nil && isFirstAttempt { // a later attempt would wait for slices that have ended already
 		n.saveLogsOfJob(ctx)
 	}
 
@@ -121,7 +123,8 @@ func (n *Network) endNodes(ctx context.Context) error {
 	if len(n.record.Hosts) > 0 {
 		err = n.stateDir.release(ctx, n.record.Network)
 	} else if statedir.CanBeRunning(&n.record) {
-		err = n.local().EndAll(ctx, n.record.Nodes, true)
+		const isWholeNetwork = true
+		err = n.local().EndAll(ctx, n.record.Nodes, isWholeNetwork)
 	}
 	if err != nil && ctx.Err() != nil {
 		return problem.Wrap(context.Cause(ctx), "stop network %q: not all nodes have exited", n.record.Network)
@@ -137,7 +140,8 @@ func (n *Network) endNodes(ctx context.Context) error {
 // Stop.
 func (d StateDir) Forget(ctx context.Context, network string) (machine string, _ error) {
 	stopErr := d.Stop(ctx, network)
-	if away, ok := errors.AsType[*statedir.ElsewhereError](stopErr); !ok || away.IsAlive {
+	away, isElsewhere := errors.AsType[*statedir.ElsewhereError](stopErr)
+	if !isElsewhere || away.IsAlive {
 		return "", stopErr
 	}
 
@@ -147,8 +151,10 @@ func (d StateDir) Forget(ctx context.Context, network string) (machine string, _
 	}
 	defer lock.Close()
 
+	// Read the record again, now under the lock.
 	_, err = d.dirOf(network).Read()
-	if away, ok := errors.AsType[*statedir.ElsewhereError](err); ok && !away.IsAlive {
+	away, isElsewhere = errors.AsType[*statedir.ElsewhereError](err)
+	if isElsewhere && !away.IsAlive {
 		away.Record.Forgotten = true
 		return away.Record.Machine.Name, d.dirOf(network).MarkEnded(away.Record)
 	}

@@ -13,17 +13,20 @@ import (
 // by then is reported as stalled, and memory that was not measured by then is reported as 0. A silent host does not
 // delay the nodes of other hosts; the requests to it end in the background, within slice.Timeout.
 func (n *Network) Survey(ctx context.Context) []NodeInfo {
-	n = new(*n) // a copy, because requests may outlast this call
-	shares := n.shares(&n.record, n.record.IDs())
+	// The goroutines below may outlast this call. They use a copy of n, because the caller may then replace n.record.
+	n = new(*n)
+	groups := n.groupByHost(&n.record, n.record.IDs())
 
 	replies := make(chan NodeInfo, len(n.record.Nodes))
-	usages := make(chan map[int]host.Usage, len(shares))
+	usages := make(chan map[int]host.Usage, len(groups))
 	slots := make(chan struct{}, parallel.Limit) // limits the open requests to all hosts together
-	for _, sh := range shares {
-		go func() { usages <- sh.host.Usage(sh.nodes, true) }()
+	for _, g := range groups {
+		go func() { usages <- g.host.Usage(g.nodes, cpuAndMemory) }()
 		go func() {
-			sh.host.Inspect(sh.nodes[0]) // waits for a silent host without taking a slot
-			parallel.Each(sh.nodes, func(node record.Node) error {
+			// If the host is silent, wait for its timeout here, where no slot is held. The requests then fail at once.
+			g.host.Inspect(g.nodes[0])
+
+			parallel.Each(g.nodes, func(node record.Node) error {
 				slots <- struct{}{}
 				replies <- n.snapshot(ctx, node)
 				<-slots
@@ -34,7 +37,7 @@ func (n *Network) Survey(ctx context.Context) []NodeInfo {
 
 	replied := make(map[int]NodeInfo)
 	used := make(map[int]host.Usage)
-	expected := len(n.record.Nodes) + len(shares) // one reply for each node, and one usage for each host
+	expected := len(n.record.Nodes) + len(groups) // one reply for each node, and one usage for each host
 	for received := 0; received < expected && ctx.Err() == nil; received++ {
 		select {
 		case info := <-replies:

@@ -14,7 +14,8 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// tagsTimeout allows for a node that fetches the shared state, and then waits for a peer to hold the change.
+// tagsTimeout limits a change of the tags of one node. It is long because the node may first fetch the shared state,
+// and then waits until a peer has stored the change.
 const tagsTimeout = 30 * time.Second
 
 // TagsReport says what ChangeTags did. Its lists are ascending.
@@ -22,7 +23,7 @@ type TagsReport struct {
 	Nodes   []int `json:"nodes"`
 	Changed []int `json:"changed"` // the nodes whose tags were different before; a renewal is not a change
 	Pending []int `json:"pending"` // the nodes that are dead or paused, and get the change when they come back
-	// Unconfirmed lists the nodes that got tags with a TTL, but do not know that any peer holds these tags.
+	// Unconfirmed lists the nodes that got tags with a TTL, but do not know whether any peer has stored these tags.
 	Unconfirmed []int `json:"unconfirmed,omitempty"`
 }
 
@@ -31,7 +32,7 @@ type TagsReport struct {
 // A change without a TTL is recorded for all of the nodes or for none. Dead and paused nodes get it later.
 //
 // Tags with a TTL are only in the shared state, so a renewal neither locks nor writes the record. Each node that
-// replies gets them, and the error names the others.
+// replies gets them, and the error names the others. The record changes only if such a tag replaces a recorded one.
 func (n *Network) ChangeTags(ctx context.Context, ids []int, c tag.Change) (TagsReport, error) {
 	report := TagsReport{Nodes: ids, Changed: []int{}, Pending: []int{}}
 	for _, id := range ids {
@@ -67,7 +68,7 @@ func (n *Network) recordsTag(id int, names []string) bool {
 func (n *Network) recordTags(ctx context.Context, c tag.Change, report *TagsReport) error {
 	ids := report.Nodes
 	next := n.record.Clone()
-	if _, _, err := n.checkReplies(ctx, ids, true); err != nil {
+	if _, _, err := n.checkReplies(ctx, ids, allowDead); err != nil {
 		return err
 	}
 	refusals := parallel.Each(ids, func(id int) error { return n.checkRoomForTags(ctx, id, c) })
@@ -157,7 +158,7 @@ func (n *Network) setExpiringTags(ctx context.Context, c tag.Change, report *Tag
 	return problem.Wrap(err, "the tags were set at %s, but not at %s", text.Nodes(done), text.Nodes(failed))
 }
 
-// forgetTags removes the tags that a change with a TTL replaces from the record of the given nodes.
+// forgetTags removes the recorded tags of the given nodes that have the names of the tags in c, a change with a TTL.
 func (n *Network) forgetTags(ids []int, c tag.Change) error {
 	next := n.record.Clone()
 	if err := next.ChangeTags(ids, c); err != nil {
@@ -171,9 +172,11 @@ func (n *Network) forgetTags(ids []int, c tag.Change) error {
 	return n.saveRecord(next)
 }
 
-// sendPendingTags sends live nodes the recorded changes of their tags that they may lack, and returns the nodes whose
-// tags have changed as a result. The caller saves the record. Even a restarted node needs these changes: it has the
-// recorded tags on its command line, but the shared state may hold older changes that programs have made.
+// sendPendingTags sends live nodes the recorded changes of their tags that they may have missed, and returns the nodes
+// whose tags have changed as a result. The caller saves the record.
+//
+// Even a restarted node needs these changes. It has the recorded tags on its command line, but the shared state may
+// still have older values of these tags, which programs have set.
 func (n *Network) sendPendingTags(ctx context.Context, ids []int) (changed []int, err error) {
 	var nodes []record.Node
 	for _, id := range ids {

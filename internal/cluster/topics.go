@@ -30,11 +30,12 @@ func (n *Network) Unsubscribe(ctx context.Context, ids []int, topics []string) (
 	})
 }
 
+// changeTopics replaces the topics of each given node by the result of change. topics is only for the report.
 func (n *Network) changeTopics(ctx context.Context, ids []int, topics []string,
 	change func(old []string) []string) (TopicsReport, error) {
 	report := TopicsReport{Topics: topics, Nodes: ids, Changed: []int{}}
 	err := n.update(ctx, func() (err error) {
-		if _, report.Dead, err = n.checkReplies(ctx, ids, true); err != nil {
+		if _, report.Dead, err = n.checkReplies(ctx, ids, allowDead); err != nil {
 			return err
 		}
 
@@ -75,7 +76,7 @@ func (n *Network) informOfTopics(ctx context.Context, c *client.Client, node rec
 
 	changed, err := c.SetTopics(ctx, node.TopicList())
 	if _, isOld := errors.AsType[*client.NoTopicsError](err); isOld && node.Topics == "" {
-		return false, nil // a node of an earlier release knows no topics, and this one needs none
+		return false, nil // the node runs an earlier release that has no topics, but it subscribes to none anyway
 	}
 	return changed, err
 }

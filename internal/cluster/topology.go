@@ -11,11 +11,11 @@ import (
 	"gossip/topology"
 )
 
-// CheckSize refuses a graph that is too large for this machine, or for this number of other hosts, before it is
-// generated.
+// CheckSize refuses a graph that is too large, without generating it. hosts is the number of other hosts among which
+// the nodes are divided; 0 means that they run on this machine.
 func CheckSize(spec topology.Spec, hosts int) error {
 	if spec.Kind == topology.File {
-		return nil // the file would be read twice, which a pipe does not allow
+		return nil // an estimate would have to read the file, which may be a pipe that can be read only once
 	}
 
 	edges, err := topology.EstimateEdges(spec)
@@ -60,7 +60,7 @@ func (n *Network) Restructure(ctx context.Context, spec topology.Spec) (Restruct
 	}
 
 	err := n.update(ctx, func() error {
-		living, dead, err := n.checkReplies(ctx, n.record.IDs(), true)
+		living, dead, err := n.checkReplies(ctx, n.record.IDs(), allowDead)
 		if err != nil {
 			return err
 		}
@@ -111,8 +111,8 @@ func (n *Network) restructured(spec topology.Spec, living []int) (record.Network
 	}
 	layout.SetGraph(&next, spec, g, layout.AssignNodes(&next, g, living))
 
-	for _, sh := range n.shares(&next, living) { // other hosts are assumed to have the limits of this machine
-		cost := host.CostOf(&next, record.IDsOf(sh.nodes))
+	for _, group := range n.groupByHost(&next, living) { // other hosts are assumed to have the limits of this machine
+		cost := host.CostOf(&next, record.IDsOf(group.nodes))
 		if err := cost.CheckLinks(); err != nil {
 			return record.Network{}, err
 		}

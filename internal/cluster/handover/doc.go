@@ -8,8 +8,10 @@
 //	go func() { abandonIf(in.Released()) }()
 //	err = in.Ready() // when it serves in.Listener and has its links
 //
-// When all nodes are ready, the starter writes the state file, and then one byte for each node into the
-// lifeline. From then on the nodes run without the starter. If the starter dies earlier, the lifeline is closed, and
-// the nodes exit unless they are in the state file. With Info.EndWithParent they always end with their starter.
+// When all nodes are ready, the starter writes the state file. Then it writes one byte for each node into the
+// lifeline, a pipe that all new nodes read. From then on the nodes run without the starter. If the starter dies
+// earlier, the lifeline is closed, and the nodes exit unless they are in the state file. With Info.EndWithParent they
+// always end with their starter.
+//
 // A node that has outlived its starter ends when the state of its network is deleted, see Handover.AwaitDeletedState.
 package handover

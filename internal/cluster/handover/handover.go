@@ -76,12 +76,12 @@ func (in *Handover) AwaitOthers() error {
 	}
 	gate := os.NewFile(gateFD, "gate")
 	defer gate.Close()
-	_, err := io.Copy(io.Discard, gate)
+	_, err := io.Copy(io.Discard, gate) // nothing is written into this pipe; the copy ends when the starter closes it
 	return err
 }
 
-// Now returns the time of the network, since the Unix epoch. It is later than the time of the machine if the
-// machine's clock was set back.
+// Now returns the time of the network, since the Unix epoch. It is the recorded boot time plus the uptime, so it does
+// not go back when the clock of the machine is set back.
 func (in *Handover) Now() time.Duration { return time.Duration(in.info.BootNS) + proc.Uptime() }
 
 // Log returns the log of the node.
@@ -116,7 +116,7 @@ func (in *Handover) AwaitTurn(ctx context.Context) ([]wire.Peer, error) {
 	if err != nil {
 		return nil, err
 	}
-	return rec.PeersToSend(in.info.Before.ID, true), nil
+	return rec.PeersAfterRestart(in.info.Before.ID), nil
 }
 
 // recordedIn returns the record of the network if this process is in it. Otherwise it returns nil.
@@ -149,25 +149,32 @@ func (in *Handover) writeReport(verb, reason string) error {
 	return report.Close()
 }
 
-// Released waits until the node may outlive its starter. If the starter dies first, the state file decides. If this
-// process is recorded there, it stays, and ends the process that it replaces. Otherwise Released fails.
+// Released waits until the node may outlive its starter, and then closes the node's copy of the network's lock.
+// Normally the starter releases the node by writing to the lifeline. An error means that the node has to end.
 func (in *Handover) Released() error {
 	lifeline := os.NewFile(lifelineFD, "lifeline")
 	defer lifeline.Close()
 
 	if _, err := lifeline.Read(make([]byte, 1)); err != nil { // one byte: the other bytes are for other nodes
-		if in.recordedIn() == nil || in.info.EndWithParent {
-			return fmt.Errorf("the process that started this node exited before detaching it: %w", err)
-		}
-		if in.IsSuccessor() {
-			old := statedir.ProcessOf(in.info.Before)
-			if err := old.End(context.Background(), proc.EndOptions{}); err != nil {
-				return err
-			}
+		if err := in.survive(err); err != nil {
+			return err
 		}
 	}
-
 	return syscall.Close(lockFD)
+}
+
+// survive decides whether this process stays, after the starter has died without releasing it. The process stays if it
+// is in the state file, and then ends the process that it replaces. readErr is the error from the lifeline.
+func (in *Handover) survive(readErr error) error {
+	if in.recordedIn() == nil || in.info.EndWithParent {
+		return fmt.Errorf("the process that started this node exited before detaching it: %w", readErr)
+	}
+	if !in.IsSuccessor() {
+		return nil
+	}
+
+	old := statedir.ProcessOf(in.info.Before)
+	return old.End(context.Background(), proc.EndOptions{})
 }
 
 func (in *Handover) dir() statedir.NetworkDir {

@@ -20,7 +20,8 @@ const stateCheckInterval = 3 * time.Second
 // AwaitDeletedState returns an error as soon as the state of the network is deleted. No command could find or stop
 // the node after that. It returns nil when ctx ends. Call it after Released, when the node is recorded.
 func (in *Handover) AwaitDeletedState(ctx context.Context) error {
-	// An open directory follows a rename, after which commands can still reach the network with --state-dir.
+	// Keep the directory open, so that a rename does not look like a deletion. After a rename, commands can still reach
+	// the network with --state-dir. If the directory cannot be opened, dir is nil.
 	dir, err := os.OpenRoot(in.dir().Path())
 	if err == nil {
 		defer dir.Close()
@@ -28,7 +29,8 @@ func (in *Handover) AwaitDeletedState(ctx context.Context) error {
 
 	for wait.Sleep(ctx, stateCheckInterval) {
 		isDeleted := isPresenceDeleted() || (dir != nil && lacksRecord(dir))
-		if isDeleted && in.recordedIn() == nil { // the user may have replaced the state with a copy
+		// The user may have replaced the state with a copy. The node stays if it is recorded in that copy.
+		if isDeleted && in.recordedIn() == nil {
 			return fmt.Errorf("the state of its network in %s was deleted", in.dir().Path())
 		}
 	}

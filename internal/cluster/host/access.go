@@ -16,8 +16,9 @@ func CheckCallers(rec *record.Network) error {
 	return peercred.CheckSystem()
 }
 
-// checkNamespaces fails if a node that this process starts could not work with the others of its network.
-func checkNamespaces(rec *record.Network) error {
+// checkCanJoin fails if a node that this process starts could not work with the others of its network: it would be in
+// another network namespace, or could not identify its callers.
+func checkCanJoin(rec *record.Network) error {
 	const hint = "run the command where the network was started"
 	recorded := rec.Machine.NetNamespace
 	if recorded != "" && recorded != statedir.CurrentMachine().NetNamespace {

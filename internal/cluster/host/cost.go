@@ -20,8 +20,8 @@ import (
 const (
 	memoryPerNode = 4 << 20  // bytes of an idle node; measured: 1.7 MiB, of which 0.4 MiB is in the kernel
 	memoryPerLink = 64 << 10 // bytes of both ends of a link; measured: 46 KiB, of which 12 KiB is in the kernel
-	// memoryForLists is what a node needs in addition if it keeps exchanging lists of all members. Within minutes,
-	// the garbage from these lists reaches the 8 MiB at which it is collected.
+	// memoryForLists is what a node needs in addition if it keeps exchanging lists of all members. The garbage from
+	// these lists is collected only when it has reached 8 MiB, which takes a few minutes.
 	memoryForLists = 8 << 20
 
 	filesPerNode = 24 // open files of a node besides its links: 11 of its own, and some for its clients
@@ -73,13 +73,14 @@ func CheckCapacity(rec *record.Network, ids []int) error {
 		return nil // the nodes report this error when they start
 	}
 
-	// With TLS, a packet to a member that is not a peer costs a handshake instead of a datagram. SWIM, which has a
-	// full view, sends the most such packets.
+	// With TLS, a packet to a member that is not a peer costs a handshake instead of a datagram. A membership with a
+	// full view, such as SWIM, sends the most such packets.
+	const workWithTLS, workWithTLSAndFullView = 3, 8
 	load := memberLoad{period: protocol.Period(), listExchanges: protocol.ListExchanges(), workFactor: 1}
 	if rec.KeyFile != "" {
-		load.workFactor = 3
+		load.workFactor = workWithTLS
 		if protocol.Membership().FullView {
-			load.workFactor = 8
+			load.workFactor = workWithTLSAndFullView
 		}
 	}
 
@@ -173,9 +174,12 @@ func checkCores(nodes int, load memberLoad, cores int) error {
 		return nil
 	}
 
+	// The processor time that one node needs in each second. With a period above a second, repairs are spread over the
+	// period.
 	perPeriod := perCycle + time.Duration(load.listExchanges)*perExchange
 	idlePerSecond := perPeriod * time.Second / period
 	churnPerSecond := forChurn * time.Second / max(period, time.Second)
+
 	nodesPerCore := int(time.Second / (idlePerSecond + churnPerSecond))
 	maxNodes := cores * nodesPerCore / load.workFactor
 	if nodes <= maxNodes {
@@ -187,8 +191,9 @@ func checkCores(nodes int, load memberLoad, cores int) error {
 		WithHint("use fewer nodes, a longer interval (see gossip describe-membership), or gossip simulate")
 }
 
+// thisMachine returns the resources that are available here.
 func thisMachine() limits {
-	// The hard limit counts here, because a Go program raises its soft limit of open files. It raises no other limit.
+	// For open files the hard limit counts, because a Go program raises its soft limit of open files by itself.
 	_, files := resourceLimit(unix.RLIMIT_NOFILE)
 	m := limits{
 		memoryBytes: proc.MemoryAvailable(),
@@ -197,7 +202,7 @@ func thisMachine() limits {
 	}
 
 	if unix.Geteuid() != 0 { // the limit of processes does not apply to the superuser
-		tasks, _ := resourceLimit(unix.RLIMIT_NPROC)
+		tasks, _ := resourceLimit(unix.RLIMIT_NPROC) // the soft limit, which Go does not raise
 		m.tasks = min(m.tasks, tasks)
 	}
 	return m

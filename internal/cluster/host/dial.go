@@ -38,7 +38,7 @@ func Dial(ctx context.Context, h Host, rec *record.Network, key *keytls.Key, nod
 	defer cancel()
 	c, err := client.DialWithKey(request, node.Addr, key)
 	if errors.Is(err, unix.ECONNREFUSED) {
-		h.DiscardStatus() // the node has just ended
+		h.DiscardStatus() // the node has just ended, so a cached status that shows it alive is out of date
 	}
 	if err != nil {
 		return nil, stalledError(h, node, err)
@@ -81,11 +81,12 @@ func stalledError(h Host, node record.Node, err error) error {
 	return e
 }
 
-// busyTimeout is the timeout for a node that uses processor time: on a busy machine nodes are slow.
+// busyTimeout limits a request to a node that keeps using processor time. It is long because nodes are slow on a busy
+// machine.
 const busyTimeout = 15 * time.Second
 
 // RequestContext returns the context of one request to a node on a host. It ends when ctx ends, when the node has
-// used no processor time for statedir.StallTimeout, or after 15 s.
+// used no processor time for statedir.StallTimeout, or after busyTimeout.
 func RequestContext(ctx context.Context, h Host, node record.Node) (context.Context, context.CancelFunc) {
 	return requestContext(ctx, func() uint64 { return h.Inspect(node).CPUTicks })
 }

@@ -12,9 +12,9 @@ import (
 	"gossip/internal/real/proc"
 )
 
-// A Host does everything that has to be done on the machine of a node: to the node's port, process and files. A Host
-// is either Local, or the client of a slice, which then uses Local on its own machine. It serves one start of one
-// network.
+// A Host does everything that has to be done on the machine of a node: it binds the node's port, controls its process,
+// and manages its files. A Host is either Local or a slice.Client, whose slice uses Local on the other machine. A Host
+// serves one start of one network.
 type Host interface {
 	// Bind begins a Launch by binding the ports of some nodes of next. Each node gets the port of its Addr. If the
 	// nodes have no addresses yet, they get a block of ports at PortsOrigin.
@@ -43,14 +43,17 @@ type Host interface {
 // are called in this order. After a failure, only Close follows.
 type Launch interface {
 	// Spawn starts the processes, and returns when they are ready. It calls progress with the number of ready
-	// processes, or with 0 as a heartbeat.
+	// processes. It may also call progress with 0, only to show that it is still at work.
 	Spawn(ctx context.Context, next *record.Network, o SpawnOptions, progress func(ready int)) (
 		[]record.Node, error)
-	// OpenGate lets nodes with a membership begin. They wait for it, see handover.Handover.AwaitOthers.
+	// OpenGate tells nodes with a membership that all nodes are ready, so that they begin together. See
+	// handover.Handover.AwaitOthers.
 	OpenGate(ctx context.Context) error
-	// Commit is called just before next is recorded. Until then, the nodes end if this process ends.
+	// Commit tells the host to keep the new processes. It is called just before next is written to the state file.
+	// Before the commit, the nodes end if this process ends.
 	Commit(ctx context.Context, next *record.Network) error
-	// EndReplaced ends the processes that the new ones replace. A slice has done so at the commit.
+	// EndReplaced ends the processes that the new ones replace. A slice ends them at the commit already, so its client
+	// only returns the result here.
 	EndReplaced(ctx context.Context) (messagesLost bool, _ error)
 	// Close ends the launch. If the launch has failed and its processes are not recorded, Close kills them.
 	Close(hasFailed bool) error

@@ -25,7 +25,7 @@ type localLaunch struct {
 	replaced []replacedNode  // the old processes that still run
 
 	command     []string  // the program that runs a node, see nodeCommand
-	ownLifeline *Lifeline // the lifeline of this launch; nil if the nodes end with this process
+	ownLifeline *Lifeline // the lifeline of this launch; nil if host.Lifeline is used instead
 	null        *os.File  // the standard input of the nodes
 	presence    *os.File  // see handover.Files
 
@@ -52,7 +52,7 @@ type replacedNode struct {
 
 // Bind implements Host.
 func (h Local) Bind(ctx context.Context, next *record.Network, ids []int) (Launch, Bound, error) {
-	if err := checkNamespaces(next); err != nil {
+	if err := checkCanJoin(next); err != nil {
 		return nil, Bound{}, err
 	}
 
@@ -81,7 +81,7 @@ func (h Local) Bind(ctx context.Context, next *record.Network, ids []int) (Launc
 // bindPorts binds the ports of the nodes, see Host.Bind.
 func (l *localLaunch) bindPorts(ctx context.Context) (err error) {
 	rec := l.next
-	if l.before[0].Addr == "" {
+	if l.before[0].Addr == "" { // either all nodes have addresses, or none has
 		ids := record.IDsOf(l.before)
 		l.ports, rec.PortsOrigin, err = bindPorts(ctx, rec.Host, rec.PortsOrigin, ids, rec.HasDatagrams())
 		return err
@@ -109,7 +109,7 @@ func (l *localLaunch) bindPorts(ctx context.Context) (err error) {
 func (l *localLaunch) Spawn(ctx context.Context, next *record.Network, o SpawnOptions, progress func(int)) (
 	spawned []record.Node, _ error) {
 	l.next = next
-	next.BootNS = max(next.BootNS, proc.BootTimeNS())
+	next.BootNS = max(next.BootNS, proc.BootTimeNS()) // never lowered, even if the clock was set back
 	l.hasHiddenNodes = next.HidesNodes(record.IDsOf(l.before))
 
 	if err := l.prepare(ctx); err != nil {
@@ -137,7 +137,8 @@ func (l *localLaunch) Spawn(ctx context.Context, next *record.Network, o SpawnOp
 			peers = next.Peers(node.ID)
 		}
 		node.Addr = l.ports[i].addr
-		isFounder := o.WithPeers && !l.lacksJournal(node.ID)
+		startsWithAll := o.WithPeers // see SpawnOptions
+		isFounder := startsWithAll && !l.lacksJournal(node.ID)
 		if err := l.spawnNode(&node, l.ports[i], peers, isFounder); err != nil {
 			return nil, err
 		}
@@ -211,8 +212,8 @@ func (l *localLaunch) Close(hasFailed bool) (err error) {
 	if hasFailed && !l.isRecorded() {
 		err = proc.KillAll(l.children)
 	} else if l.ownLifeline != nil {
-		// Release the nodes with one byte each. Errors do not matter: a node that gets no byte reads the state file
-		// instead, which only takes longer.
+		// The nodes stay, so let them outlive this process: write one byte for each into the lifeline. Errors do not
+		// matter: a node that gets no byte reads the state file instead, which only takes longer.
 		_ = l.ownLifeline.write.SetWriteDeadline(time.Now().Add(proc.KillWait))
 		_, _ = l.ownLifeline.write.Write(make([]byte, len(l.children)))
 	}
@@ -233,6 +234,7 @@ func (l *localLaunch) Close(hasFailed bool) (err error) {
 	return err
 }
 
+// isRecorded reports whether the new processes are in the state file.
 func (l *localLaunch) isRecorded() bool {
 	if len(l.children) == 0 {
 		return false

@@ -16,22 +16,22 @@ type Lifeline struct{ read, write *os.File }
 // NewLifeline returns an open Lifeline.
 func NewLifeline() (*Lifeline, error) {
 	read, write, err := os.Pipe()
-	if err == nil {
-		defer read.Close()
-		read, err = nonblockingCopy(read)
-		if err != nil {
-			write.Close()
-		}
-	}
 	if err != nil {
 		return nil, problem.Wrap(err, "prepare to spawn nodes")
 	}
-	return &Lifeline{read: read, write: write}, nil
+	defer read.Close() // the Lifeline gets a copy
+
+	nonblockingRead, err := nonblockingCopy(read)
+	if err != nil {
+		write.Close()
+		return nil, problem.Wrap(err, "prepare to spawn nodes")
+	}
+	return &Lifeline{read: nonblockingRead, write: write}, nil
 }
 
-// nonblockingCopy returns a duplicate of a pipe that a child inherits in non-blocking mode, so that the child
-// needs no thread to wait for it. os.StartProcess makes the files of os.Pipe blocking, but not those of
-// os.NewFile.
+// nonblockingCopy returns a duplicate of one end of a pipe. A child inherits the duplicate in non-blocking mode, and so
+// needs no thread to wait for it. The original would not do, because os.StartProcess switches a file from os.Pipe to
+// blocking mode. It leaves a file from os.NewFile as it is.
 func nonblockingCopy(pipe *os.File) (*os.File, error) {
 	fd, err := unix.FcntlInt(pipe.Fd(), unix.F_DUPFD_CLOEXEC, 0)
 	if err != nil {
@@ -43,7 +43,8 @@ func nonblockingCopy(pipe *os.File) (*os.File, error) {
 	return os.NewFile(uintptr(fd), pipe.Name()), nil
 }
 
-// Close ends the nodes that still wait for their byte. It does nothing if l is nil.
+// Close closes the pipe, upon which the nodes that still wait for their byte act as if the starter had died. It does
+// nothing if l is nil.
 func (l *Lifeline) Close() {
 	if l != nil {
 		l.read.Close()

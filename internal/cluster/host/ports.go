@@ -93,7 +93,8 @@ type boundSocket interface {
 }
 
 // fileToShare returns a duplicate of a bound socket, which stays open when the socket is closed. It also allows other
-// sockets to share the port. That must come after the bind, so that the bind fails if another network has the port.
+// sockets to share the port, as the successor of a restarted node has to. Sharing is allowed only now, after the bind,
+// so that the bind fails if a node of another network has the port.
 func fileToShare(bound boundSocket) (*os.File, error) {
 	socket, err := bound.SyscallConn()
 	if err == nil {
@@ -127,8 +128,8 @@ func (ps ports) close() {
 func bindPorts(ctx context.Context, host string, origin int, ids []int, withUDP bool) (ports, int, error) {
 	low, high := origin, origin // the range of the origins to try
 	if origin == 0 {
-		firstReserved := ephemeralStart()
-		if os.Getenv("NOMAD_ALLOC_ID") != "" {
+		firstReserved := ephemeralStart()      // the ports from here on may be taken by others at any time
+		if os.Getenv("NOMAD_ALLOC_ID") != "" { // this process is a task of Nomad
 			firstReserved = min(firstReserved, nomadPort)
 		}
 
@@ -143,32 +144,32 @@ func bindPorts(ctx context.Context, host string, origin int, ids []int, withUDP 
 
 	for try := 1; ; try++ {
 		origin = low + rand.IntN(high-low+1)
-		bound, err := bindBlock(ctx, host, origin, ids, withUDP)
+		bound, failedID, err := bindBlock(ctx, host, origin, ids, withUDP)
 		if err == nil {
 			return bound, origin, nil
 		}
 
 		canRetry := low != high && try < maxBlockTries && errors.Is(err, unix.EADDRINUSE)
 		if !canRetry {
-			failed := ids[len(bound)]
-			return nil, 0, portError(ctx, err, address(host, origin+failed), failed)
+			return nil, 0, portError(ctx, err, address(host, origin+failedID), failedID)
 		}
 	}
 }
 
 // bindBlock binds origin + id for every id. If a port cannot be bound, bindBlock closes the ports that it has bound so
-// far. It still returns them, because their number tells the caller which ID has failed.
+// far, and returns the ID of that port's node.
 func bindBlock(ctx context.Context, host string, origin int, ids []int, withUDP bool) (
-	bound ports, err error) {
+	bound ports, failedID int, err error) {
+	const isShared = false
 	for _, id := range ids {
-		p, err := bindPort(ctx, address(host, origin+id), false, withUDP)
+		p, err := bindPort(ctx, address(host, origin+id), isShared, withUDP)
 		if err != nil {
 			bound.close()
-			return bound, err
+			return nil, id, err
 		}
 		bound = append(bound, p)
 	}
-	return bound, nil
+	return bound, 0, nil
 }
 
 func address(host string, port int) string { return net.JoinHostPort(host, strconv.Itoa(port)) }
@@ -185,9 +186,9 @@ func CheckPorts(origin, last int) error {
 }
 
 // freeRange returns the smallest and the largest origin to try for a block of ports up to origin + last. The block is
-// below the ephemeral ports if it fits there, and otherwise anywhere above the privileged ports.
-func freeRange(last, ephemeral int) (low, high int) {
-	high = ephemeral - 1 - last
+// below the port firstReserved if it fits there, and otherwise anywhere above the privileged ports.
+func freeRange(last, firstReserved int) (low, high int) {
+	high = firstReserved - 1 - last
 	if high >= firstFreePort {
 		return firstFreePort, high
 	}
@@ -228,7 +229,7 @@ func portError(ctx context.Context, err error, addr string, id int) error {
 	return e
 }
 
-// portUser describes the node that listens on an address; "" if there is none.
+// portUser returns the words " by NODE of network ..." for the node that listens on an address; "" if no node does.
 func portUser(ctx context.Context, addr string) string {
 	ctx, cancel := context.WithTimeout(ctx, statedir.StallTimeout())
 	defer cancel()

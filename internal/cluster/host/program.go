@@ -18,7 +18,7 @@ import (
 const (
 	// versionTimeout bounds the wait for a program to print its version, which takes milliseconds.
 	versionTimeout = 5 * time.Second
-	// sameBuildWindow is the largest age difference at which gossip-node and a newer gossip count as built together.
+	// sameBuildWindow is how much older than gossip the file gossip-node may be, and still count as built with it.
 	sameBuildWindow = time.Minute
 )
 
@@ -36,7 +36,8 @@ func Program(executable string) (string, error) {
 }
 
 // nodeCommand returns the program that runs a node, and its arguments before the flags. That is the gossip-node beside
-// gossip, if it is of the same build and has all protocols. Otherwise it is `gossip node`.
+// gossip, if both are of the same build, and gossip has no user's protocol, which gossip-node would lack. Otherwise it
+// is `gossip node`.
 func nodeCommand(ctx context.Context, executable string) ([]string, error) {
 	program, err := Program(executable)
 	if err != nil {
@@ -45,7 +46,8 @@ func nodeCommand(ctx context.Context, executable string) ([]string, error) {
 
 	if resolved, err := filepath.EvalSymlinks(program); err == nil && !catalog.HasAdded() {
 		nodeProgram := filepath.Join(filepath.Dir(resolved), handover.NodeProgram)
-		if isSameBuild(ctx, resolved, nodeProgram, executable == "") {
+		isThisProgram := executable == ""
+		if isSameBuild(ctx, resolved, nodeProgram, isThisProgram) {
 			return []string{nodeProgram}, nil
 		}
 	}
@@ -75,8 +77,10 @@ func isSameBuild(ctx context.Context, program, nodeProgram string, isThisProgram
 	if version.IdentifiesSource(build) {
 		return true
 	}
-	ageDifference := programFile.ModTime().Sub(nodeFile.ModTime())
-	return ageDifference < sameBuildWindow
+
+	// The version does not name an unmodified commit, so different sources may have it. Go by the ages of the files.
+	nodeIsOlderBy := programFile.ModTime().Sub(nodeFile.ModTime())
+	return nodeIsOlderBy < sameBuildWindow
 }
 
 func ownerOf(file os.FileInfo) uint32 { return file.Sys().(*syscall.Stat_t).Uid }

@@ -43,7 +43,7 @@ func (l *localLaunch) waitReady(ctx context.Context, timeout time.Duration, prog
 		piece, err := reports.ReadString('\n')
 		line += piece
 		switch {
-		case err == nil:
+		case err == nil: // the line is complete
 			report := handover.ParseReport(line)
 			line = ""
 			switch report.Verb { // a node that reports anything else times out
@@ -54,11 +54,14 @@ func (l *localLaunch) waitReady(ctx context.Context, timeout time.Duration, prog
 				progress(len(l.children) - len(waiting))
 			}
 		case endedID != 0:
-			// The pipe has been drained since the process ended, and had no report with a better reason.
+			// The previous round has found an ended process. The pipe has been read to its end since, and had no report
+			// from that process with a better reason.
 			return l.startError(endedID, howEnded)
 		default:
+			// There is no report for now. If a process has ended, read once more, for a report that it has just
+			// written.
 			endedID, howEnded = l.firstEnded()
-			if err == io.EOF { // all nodes have closed the pipe
+			if err == io.EOF { // all nodes have closed the pipe, so reading does not wait anymore
 				time.Sleep(wait.Interval)
 			}
 		}
@@ -74,6 +77,7 @@ func (l *localLaunch) notReadyError(ids []int, timeout time.Duration) error {
 		Hint: "none of the new nodes was left running; on a busy machine, start fewer nodes"}
 }
 
+// startError is the error for a node that has failed to start. A panic in a user's protocol replaces the given reason.
 func (l *localLaunch) startError(id int, reason string) error {
 	if err := ProtocolPanic(l.host.Dir, l.next, id); err != nil {
 		return err
@@ -110,7 +114,7 @@ func (l *localLaunch) logTail(id int) string {
 	_, _ = log.Seek(-maxBytes, io.SeekEnd) // fails if the log is shorter: then all of it is read
 	end, _ := io.ReadAll(log)
 	lines := strings.Split(strings.TrimSpace(string(end)), "\n")
-	if lines[0] == "" {
+	if lines[0] == "" { // the log is empty
 		return ""
 	}
 

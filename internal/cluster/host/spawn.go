@@ -76,7 +76,8 @@ func (l *localLaunch) spawnNode(node *record.Node, p port, peers []wire.Peer, is
 
 // handoverInfo returns what a new node is told about its start. peers are the peers on its command line.
 func (l *localLaunch) handoverInfo(node record.Node, peers []wire.Peer, isFounder bool) handover.Info {
-	// A command line cannot express faults, but they must apply even to the first packets of a node.
+	// A command line cannot express faults, but they must apply even to the first packets of a node. So the node then
+	// gets its peers in the file of contacts, too.
 	hasPeersWithFaults := len(peers) > 0 && len(l.next.Faults) > 0
 
 	info := handover.Info{
@@ -125,8 +126,8 @@ func (l *localLaunch) commandLine(node record.Node, peers []wire.Peer) []string 
 }
 
 // environment returns the environment of a node, given that of this process. The nodes run in parallel already, so
-// each uses one processor unless GOMAXPROCS is set. With that, 16 nodes on two cores need a fifth less memory, and
-// messages reach all nodes sooner.
+// each uses one processor unless GOMAXPROCS is set. With one processor each, 16 nodes on two cores need a fifth less
+// memory, and messages reach all nodes sooner.
 func environment(own []string) []string {
 	const processors = "GOMAXPROCS="
 	if slices.ContainsFunc(own, func(entry string) bool { return strings.HasPrefix(entry, processors) }) {
@@ -162,7 +163,7 @@ func nodeFlags(rec *record.Network, node record.Node, peers []wire.Peer) []strin
 	}
 
 	if rec.HasMembership() {
-		return append(line, "--membership", rec.Membership)
+		return append(line, "--membership", rec.Membership) // no --peer: the node gets its contacts in a file
 	}
 	for _, p := range peers {
 		word := fmt.Sprintf("%d=%s", p.ID, p.Addr)
@@ -180,18 +181,18 @@ func nodeFlags(rec *record.Network, node record.Node, peers []wire.Peer) []strin
 // contactsFile returns an unnamed file with the peers or contacts of a new node. That list can be too long for a
 // command line.
 func (l *localLaunch) contactsFile(id int) (*os.File, error) {
-	contacts := l.next.PeersToSend(id, false)
+	contacts := l.next.PeersToSend(id)
 	return l.unnamedFile(wire.AppendJSON(nil, contacts))
 }
 
 // unnamedFile returns an open file with the given content. The file is already unlinked, so it needs no cleanup.
 func (l *localLaunch) unnamedFile(content []byte) (*os.File, error) {
-	file, err := os.CreateTemp(l.host.Dir.Path(), "contacts")
+	file, err := os.CreateTemp(l.host.Dir.Path(), "contacts") // statedir cleans up this name after a kill
 	if err != nil {
 		return nil, err
 	}
 
-	_, writeErr := file.WriteAt(content, 0)
+	_, writeErr := file.WriteAt(content, 0) // unlike Write, leaves the offset at 0 for the node that reads the file
 	removeErr := os.Remove(file.Name())
 	err = errors.Join(writeErr, removeErr)
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 
 // Dial is like Connect, but also records that node a has opened the link. An existing edge keeps its direction.
 func (r *Network) Dial(a, b int) {
+	// Each node is described as the other one sees it: a is an inbound peer of b, and b is an outbound peer of a.
 	r.connect(wire.Peer{ID: a, Direction: wire.Inbound}, wire.Peer{ID: b, Direction: wire.Outbound})
 }
 
@@ -23,8 +24,9 @@ func (t Topology) Outbound() int {
 // that others have dialed is known to be reachable.
 func (r *Network) AcceptsLinks(id int) bool {
 	node, _ := r.Node(id)
-	reachable, isLimited := r.Topology.Params["reachable"].(float64)
-	return !isLimited || reachable == 1 || node.Inbound != ""
+	reachable, hasParam := r.Topology.Params["reachable"].(float64)
+	allAccept := !hasParam || reachable == 1 // a value up to 1 is a fraction of the nodes
+	return allAccept || node.Inbound != ""
 }
 
 // setDirections gives a direction to the peers whose IDs are in list, which has the format of Node.Outbound. The peers

@@ -6,7 +6,7 @@
 //
 //	next := current.Clone()
 //	next.Connect(1, 3)
-//	peers := next.PeersToSend(1, false)
+//	peers := next.PeersToSend(1)
 //
 // The JSON of a Network is a stored format, and commands also send it to slices. Fields can be added to it,
 // but never renamed or removed.

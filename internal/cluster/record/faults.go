@@ -15,7 +15,7 @@ import (
 	"gossip/internal/plugin/catalog"
 )
 
-// Fault is an active fault.
+// Fault is an active fault. A link setting, such as the latency of all links, is stored as a Fault, too.
 type Fault struct {
 	Name    string `json:"name"`     // the kind of the fault, with a number if that name is taken
 	Text    string `json:"fault"`    // the fault as users write it, with the nodes that were drawn
@@ -28,10 +28,14 @@ type Fault struct {
 	IsTimed bool  `json:"timed,omitempty"` // the fault has an end time, at which that command clears it
 	Over    bool  `json:"over,omitempty"`  // marks an ended fault in a list of changes; never true in a record
 
-	// The data of a link setting. ReplaceFaults moves it to the Network, so that lists of faults do not show it.
+	// The data of the link settings latency-table and upload. ReplaceFaults moves it to the Network, so that lists of
+	// faults do not show it.
 	table   *link.Table
 	uploads *link.Uploads
 }
+
+// IsLinkSetting reports whether f stands for a link setting, see LinkFaults.
+func (f Fault) IsLinkSetting() bool { return f.Kind == 0 }
 
 // Including returns the fault with the given nodes added to each of its lists that was written as "all" or "rest".
 func (f Fault) Including(ids ...int) Fault {
@@ -47,7 +51,7 @@ func (f Fault) Quoted() string { return strconv.Quote(text.Excerpt(f.Text, 48)) 
 
 // TextWithNames returns the text of the fault with the names of its nodes.
 func (f Fault) TextWithNames(names nodename.Table) string {
-	if f.Kind == 0 || names.Len() == 0 {
+	if f.IsLinkSetting() || names.Len() == 0 {
 		return f.Text
 	}
 	return f.StringWithNames(names)
@@ -61,22 +65,22 @@ func (f Fault) Blocks() bool {
 	case f.Kind == fault.Lose && !f.IsOnUDP:
 		return true
 	}
-	return f.Kind.Conduct().Forwarding() != gossip.Honest
+	return f.Kind.Conduct().Forwarding() != gossip.Honest // the nodes drop or corrupt what they send
 }
 
 // HidesNodes reports whether an active fault may prevent the starting nodes from reaching some other nodes.
 func (r *Network) HidesNodes(starting []int) bool {
-	staysAway := func(id int) bool { return !slices.Contains(starting, id) }
+	isNotStarting := func(id int) bool { return !slices.Contains(starting, id) }
 	return slices.ContainsFunc(r.Faults, func(f Fault) bool {
 		if f.Kind == fault.Down || f.Kind == fault.Pause {
-			return slices.ContainsFunc(f.Nodes, staysAway)
+			return slices.ContainsFunc(f.Nodes, isNotStarting)
 		}
 		return slices.Contains([]fault.ChangeKind{fault.Split, fault.Cut, fault.Lose, fault.Lag, fault.Reset}, f.Kind)
 	})
 }
 
 // ReplaceFaults ends the faults that isOver selects, and begins the given ones, each under a unique name. It returns
-// the faults that have ended, followed by the faults that have begun.
+// the faults that have ended, followed by the faults that have begun. isOver may be nil if the record has no faults.
 func (r *Network) ReplaceFaults(isOver func(Fault) bool, begin []Fault, now time.Time) (changed []Fault) {
 	for _, f := range r.Faults {
 		f.Over = isOver(f)
@@ -96,7 +100,7 @@ func (r *Network) ReplaceFaults(isOver func(Fault) bool, begin []Fault, now time
 		changed = append(changed, f)
 	}
 
-	r.followConditions()
+	r.adjustFormatToFaults()
 	return changed
 }
 
@@ -120,11 +124,9 @@ func (r *Network) IncludeInFaults(id int) {
 	}
 }
 
-// HitUnlike lists the nodes that are subject to a fault of the given kind in this record, but not in the other record.
-func (r *Network) HitUnlike(other Network, kind fault.ChangeKind) []int {
-	return slices.DeleteFunc(r.IDs(), func(id int) bool {
-		return !r.InFault(kind, id) || other.InFault(kind, id)
-	})
+// NodesInFault lists the nodes that an active fault of a kind names, ascending.
+func (r *Network) NodesInFault(kind fault.ChangeKind) []int {
+	return slices.DeleteFunc(r.IDs(), func(id int) bool { return !r.InFault(kind, id) })
 }
 
 // InFault reports whether an active fault of a kind names a node.
@@ -144,7 +146,8 @@ func (r *Network) Conduct(id int) (conduct gossip.Conduct) {
 	return conduct
 }
 
-// claim returns the value that the active faults make a node report, or "" if no fault sets a value for the node.
+// claim returns the value that a lying node reports, or "" if no fault sets a value for the node. If several faults do,
+// the latest one counts.
 func (r *Network) claim(id int) string {
 	for _, f := range slices.Backward(r.Faults) {
 		if f.Value != nil && slices.Contains(f.Nodes, id) {
@@ -171,10 +174,10 @@ func (r *Network) Byzantine() []int {
 // EndOutage removes nodes from the crash and pause faults, because they have new processes or have left the network.
 // A fault that has no nodes left ends.
 func (r *Network) EndOutage(ids ...int) {
-	isOver := func(id int) bool { return slices.Contains(ids, id) }
+	isListed := func(id int) bool { return slices.Contains(ids, id) }
 	for i, f := range r.Faults {
 		if f.Kind == fault.Down || f.Kind == fault.Pause {
-			f.Nodes = slices.DeleteFunc(slices.Clone(f.Nodes), isOver)
+			f.Nodes = slices.DeleteFunc(slices.Clone(f.Nodes), isListed)
 			f.Text = f.String()
 			f.Over = len(f.Nodes) == 0
 			r.Faults[i] = f

@@ -12,9 +12,11 @@ type GraphFile struct {
 	Note      string             `json:"note,omitempty"`      // how the file was read
 	Positions map[int][2]float64 `json:"positions,omitempty"` // latitude and longitude, by node ID
 
-	// EdgeValues has, by node ID, the values of the edges to peers with higher IDs. If some edge has a value for each
-	// direction, it also has the edges to peers with lower IDs. Like Node.Peers, each list is a string, which is the
-	// fastest form to read. "2=35 7=0.5" gives the edge to node 2 the value 35, and the edge to node 7 the value 0.5.
+	// EdgeValues has the values of the edges, by node ID. Each edge is listed under its end with the lower ID. If any
+	// edge has a different value in each direction, all edges are listed under both ends instead.
+	//
+	// Like Node.Peers, each list is a string, which is the fastest form to read. "2=35 7=0.5" gives the edge to node 2
+	// the value 35, and the edge to node 7 the value 0.5.
 	EdgeValues map[int]string `json:"edge_values,omitempty"`
 }
 

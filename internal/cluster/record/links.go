@@ -27,12 +27,14 @@ func LinkFaults(s link.Settings) (faults []Fault) {
 		f := Fault{Name: setting.Name, Text: setting.Name + " " + setting.Value}
 		switch setting.Name {
 		case latencyJitter:
-			continue
+			continue // see tableFault
 		case upload:
 			f.uploads = s.Uploads
 		default:
-			// The conditions are those of a link that has only this setting, between two nodes in different zones.
-			model := link.NewModel(settings.ParseLinks(setting), []int{0, 1})
+			// Find the conditions of a link that has only this setting. Its ends, the nodes 0 and 1, are in different
+			// zones, so that the latency between zones applies, too.
+			zones := []int{0, 1}
+			model := link.NewModel(settings.ParseLinks(setting), zones)
 			f.Conditions = model.Wire(0, 1)
 		}
 		faults = append(faults, f)
@@ -41,15 +43,22 @@ func LinkFaults(s link.Settings) (faults []Fault) {
 		return faults
 	}
 
-	f := Fault{Name: latencyTable, Text: s.Table.Source, table: s.Table}
-	f.Latency = s.Jitter.TextOrEmpty()
-	if f.Latency != "" {
-		f.Text += ", jitter " + f.Latency
-	}
+	// The list begins with the faults of the other latencies. The fault of the table goes right after them.
+	otherLatencies := link.Settings{Latency: s.Latency, Between: s.Between}
+	tableIndex := len(settings.LinkTexts(otherLatencies))
+	return slices.Insert(faults, tableIndex, tableFault(s))
+}
 
-	// The fault of the table goes after the faults of the other latencies, which begin the list.
-	latencies := settings.LinkTexts(link.Settings{Latency: s.Latency, Between: s.Between})
-	return slices.Insert(faults, len(latencies), f)
+// tableFault returns the fault for the latency table and its jitter. The table itself has the latencies, so this fault
+// uses its field Latency to store the jitter.
+func tableFault(s link.Settings) Fault {
+	jitter := s.Jitter.TextOrEmpty()
+	f := Fault{Name: latencyTable, Text: s.Table.Source, table: s.Table}
+	f.Latency = jitter
+	if jitter != "" {
+		f.Text += ", jitter " + jitter
+	}
+	return f
 }
 
 // setData stores the latency table or the upload rates of a fault in the network, if it is such a fault.
@@ -67,9 +76,11 @@ func (r *Network) Links() link.Settings {
 	var texts []param.Setting
 	for _, f := range r.Faults {
 		if f.Name == latencyTable {
-			texts = append(texts, param.Setting{Name: latencyJitter, Value: f.Latency})
-		} else if f.Kind == 0 { // any other link setting
-			texts = append(texts, param.Setting{Name: f.Name, Value: strings.TrimPrefix(f.Text, f.Name+" ")})
+			jitter := f.Latency // see tableFault
+			texts = append(texts, param.Setting{Name: latencyJitter, Value: jitter})
+		} else if f.IsLinkSetting() {
+			value := strings.TrimPrefix(f.Text, f.Name+" ")
+			texts = append(texts, param.Setting{Name: f.Name, Value: value})
 		}
 	}
 
@@ -86,7 +97,8 @@ func (r *Network) LongestLatency() time.Duration {
 	return links.LongestLatency() - links.Processing.Longest()
 }
 
-// LinkModel returns the link settings with the rules of the active faults.
+// LinkModel returns the link settings with the rules of the active faults. The model numbers the nodes from 0, so a
+// node has the index ID - 1.
 func (r *Network) LinkModel() *link.Model {
 	links := r.Links()
 	var zones []int
@@ -131,18 +143,18 @@ func (r *Network) conditionsFrom(from int) func(to int) wire.Conditions {
 	}
 }
 
-// HasRecentConditions reports whether earlier releases would ignore or misread the fault.
-func (f Fault) HasRecentConditions() bool {
+// NeedsNewerRelease reports whether the fault is of a kind that early releases of gossip would ignore or misread.
+func (f Fault) NeedsNewerRelease() bool {
 	if f.RecentConditions != (wire.RecentConditions{}) {
 		return true
 	}
 	return f.Kind == fault.Lose || f.Kind == fault.Lag || f.IsBothWays
 }
 
-// followConditions raises the format of the record while it has a fault that earlier releases would drop, so that
-// they refuse to use the network. It lowers the format again when no such fault is left.
-func (r *Network) followConditions() {
-	if slices.ContainsFunc(r.Faults, Fault.HasRecentConditions) {
+// adjustFormatToFaults raises r.Format while the record has a fault that early releases would drop, so that these
+// releases refuse to use the network. It lowers the format again when no such fault is left.
+func (r *Network) adjustFormatToFaults() {
+	if slices.ContainsFunc(r.Faults, Fault.NeedsNewerRelease) {
 		r.Format = ConditionsFormat
 	} else {
 		r.Format = min(r.Format, TopicsFormat)

@@ -21,8 +21,8 @@ const (
 	// TopicsFormat is the format of a network in which a node has or had a subscription, which older versions would
 	// drop.
 	TopicsFormat = 6
-	// ConditionsFormat is the format of a network while its links have wire.RecentConditions. The first field that is
-	// added to that struct after a release needs a new format.
+	// ConditionsFormat is the format of a network while it has a fault for which Fault.NeedsNewerRelease is true, such
+	// as one that sets wire.RecentConditions. If that struct gains a field after a release, a new format is needed.
 	ConditionsFormat = 7
 
 	LatestFormat = ConditionsFormat
@@ -75,7 +75,7 @@ type Network struct {
 	LatencyTable *link.Table   `json:"latency_table,omitempty"`
 	Uploads      *link.Uploads `json:"uploads,omitempty"`
 
-	// KeyFile is the path of the key that every connection must prove by TLS. It is empty without TLS.
+	// KeyFile is the path of the TLS key, which both ends of every connection must have. It is empty without TLS.
 	KeyFile string `json:"key_file,omitempty"`
 	Hosts   []Host `json:"hosts,omitempty"` // empty if all nodes run on this machine
 	Job     *Job   `json:"job,omitempty"`   // nil unless Nomad runs the slices
@@ -94,7 +94,7 @@ type Node struct {
 	PID       int    `json:"pid"`
 	StartTime uint64 `json:"start_time"` // the start time of the process, see proc.StartTime; 0 where unknown
 
-	Group       int    `json:"group"`            // the node's group, such as its Turán partition, from 0; or NoGroup
+	Group       int    `json:"group"`            // the node's group, such as its zone, counted from 0; or NoGroup
 	Peers       string `json:"peers"`            // see Network.Peers
 	NotInformed bool   `json:"untold,omitempty"` // the node may not know its recorded peers and topics
 	Topics      string `json:"topics,omitempty"` // the subscribed topics, ascending and separated by commas
@@ -164,7 +164,7 @@ func (r *Network) Validate(network string) error {
 			return fmt.Errorf("node IDs are not ascending from 1 to %d", r.NextID-1)
 		}
 		last = n.ID
-		if n.PID <= 1 {
+		if n.PID <= 1 { // 1 is init, and a signal to a lower number goes to a whole group of processes
 			return fmt.Errorf("node %d cannot have the process ID %d", n.ID, n.PID)
 		}
 		if err := n.checkTopics(); err != nil {
@@ -174,7 +174,8 @@ func (r *Network) Validate(network string) error {
 	return r.LatencyTable.Validate()
 }
 
-// WasStopped reports whether a network without processes was stopped, or is being stopped. Otherwise it has died.
+// WasStopped reports whether the network was stopped, or is being stopped. A network without processes for which
+// WasStopped is false has died.
 func (r *Network) WasStopped() bool { return (r.HasEnded() && !r.Died) || r.Stopping }
 
 // IDs returns the IDs of all nodes, ascending.

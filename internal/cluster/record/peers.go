@@ -23,7 +23,8 @@ func (r *Network) Peers(id int) []wire.Peer {
 	var peers []wire.Peer
 	for word := range strings.FieldsSeq(node.Peers) {
 		first, last, weight := parsePeerRange(word)
-		for peerID := first; peerID <= min(last, r.NextID-1); peerID++ {
+		last = min(last, r.NextID-1) // a damaged file may have a huge range
+		for peerID := first; peerID <= last; peerID++ {
 			peer, _ := r.Node(peerID)
 			peers = append(peers, wire.Peer{ID: peerID, Addr: peer.Addr, Weight: weight,
 				Conditions: conditions(peerID)})
@@ -56,6 +57,7 @@ func (r *Network) CheckPeers() error {
 		return errors.New("it was started by an older version of gossip")
 	}
 
+	// rewritten gets the peer lists as this program writes them. The recorded lists must be the same.
 	rewritten := r.Clone()
 	weights := make(map[[2]int]float64) // weights[{a, b}] is set if node a has b as a peer
 	for _, node := range r.Nodes {
@@ -111,7 +113,7 @@ func formatPeers(peers []wire.Peer) string {
 		if last := peers[i].ID; last > first.ID {
 			word += "-" + strconv.Itoa(last)
 		}
-		if first.Weight != 0 && first.Weight != 1 {
+		if first.Weight != 0 && first.Weight != 1 { // 0 stands for the default weight, which is 1
 			word += "@" + strconv.FormatFloat(first.Weight, 'g', -1, 64)
 		}
 		words = append(words, word)
@@ -131,6 +133,7 @@ func (r *Network) PeerIDs(id int) []int {
 // Connect makes two nodes peers of each other. An edge that exists keeps its weight.
 func (r *Network) Connect(a, b int) { r.connect(wire.Peer{ID: a}, wire.Peer{ID: b}) }
 
+// connect adds b to the peers of a, and a to the peers of b, unless the edge exists.
 func (r *Network) connect(a, b wire.Peer) {
 	if !slices.Contains(r.PeerIDs(a.ID), b.ID) {
 		r.SetPeers(a.ID, append(r.Peers(a.ID), b))
@@ -145,16 +148,21 @@ func (r *Network) Disconnect(a, b int) {
 }
 
 // PeersToSend returns what a node is told about other nodes. Without a membership, that is its peers. With a
-// membership, it is the node's contacts, and the link conditions toward any other node that a fault affects. If the
-// node comes back after a restart, all nodes are its contacts, since its own contacts may be dead.
-func (r *Network) PeersToSend(id int, comesBack bool) (peers []wire.Peer) {
+// membership, it is the node's contacts, and the link conditions toward any other node that a fault affects.
+func (r *Network) PeersToSend(id int) []wire.Peer { return r.peersToSend(id, false) }
+
+// PeersAfterRestart is like PeersToSend, but for the new process of a restarted node. With a membership, all nodes are
+// its contacts, since its recorded contacts may be dead.
+func (r *Network) PeersAfterRestart(id int) []wire.Peer { return r.peersToSend(id, true) }
+
+func (r *Network) peersToSend(id int, isRestarted bool) (peers []wire.Peer) {
 	if !r.HasMembership() {
 		return r.Peers(id)
 	}
 
 	membership, _ := catalog.LookupMembership(r.Membership)
 	startsWithFullView := membership.FullView && id <= r.StartNodes
-	knowsAll := comesBack || r.Resumed || startsWithFullView
+	knowsAll := isRestarted || r.Resumed || startsWithFullView
 	contacts := r.PeerIDs(id)
 	conditions := r.conditionsFrom(id)
 

@@ -18,8 +18,8 @@ func (r Network) ProtocolInfo() gossip.ProtocolInfo {
 	return row
 }
 
-// SpreadsMessages returns an error if the protocol does not spread messages. Its nodes then compute something
-// instead, and refuse messages.
+// SpreadsMessages returns nil if the protocol spreads messages. Otherwise it returns an error for the user: the nodes
+// of such a protocol compute something instead, and refuse messages.
 func (r Network) SpreadsMessages() error {
 	row := r.ProtocolInfo()
 	if row.SpreadsMessages() {
@@ -69,7 +69,7 @@ func (r Network) MeshTime() time.Duration {
 // only its first contacts.
 func (r Network) HasMembership() bool { return r.Membership != "" && r.Membership != catalog.Static }
 
-// HasTokens reports whether the nodes have tokens on a ring.
+// HasTokens reports whether the membership gives each node tokens, which are positions on a hash ring.
 func (r Network) HasTokens() bool {
 	membership, err := catalog.LookupMembership(r.Membership)
 	return err == nil && membership.KeepsTokens()
@@ -91,8 +91,9 @@ func (r *Network) SetOpen(isOpen bool) {
 	}
 }
 
-// NodeSettings returns the settings that all nodes have. They are stored only in NodeArgs, because an older version
-// refuses an argument that it does not know. So it cannot add a node that lacks one of the settings.
+// NodeSettings returns the settings that all nodes have. They are stored only in NodeArgs, which protects them from an
+// older version of gossip. That version would ignore an unknown field of the record, and add a node without the
+// setting. With an unknown argument, the node refuses to start.
 func (r Network) NodeSettings() settings.Node { return settings.ParseNode(r.NodeArgs) }
 
 // Scenario returns the settings of the nodes and the links, see settings.Network.Texts.

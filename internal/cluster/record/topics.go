@@ -67,8 +67,8 @@ func (r Network) Subscribers() map[string][]int {
 	return byTopic
 }
 
-// CutOff returns the subscribers that no path from origin reaches, if paths may pass only through the given
-// subscribers. It follows the recorded links, so its result means nothing with a membership.
+// CutOff returns those of the given subscribers that cannot be reached from the node origin if only subscribers forward
+// a message. It follows the recorded links, so its result means nothing with a membership.
 func (r Network) CutOff(origin int, subscribers []int) []int {
 	isUnreached := make(map[int]bool, len(subscribers))
 	for _, id := range subscribers {
