@@ -14,19 +14,21 @@ import (
 func (r Result) Chart() render.Chart {
 	ours := render.Series{Name: fmt.Sprintf("ours, ±%d combined standard errors", MaxDeviation), Apart: true}
 	var names []string
-	for _, row := range slices.Backward(r.Rows) { // the first row is at the top
+	for _, row := range slices.Backward(r.Rows) { // the y axis points up, and the first row belongs at the top
 		name := fmt.Sprintf("%s, %s: %s, ours %s", row.Case, row.name(), row.firstTarget().Text, measuredText(row))
 		names = append(names, name)
+		y := float64(len(names)) // the names label the positions 1, 2, ... of the y axis
 
 		ratio, low, high := row.chartBar()
 		ours.X = append(ours.X, ratio)
-		ours.Y = append(ours.Y, float64(len(names)))
+		ours.Y = append(ours.Y, y)
 		ours.Low = append(ours.Low, low)
 		ours.High = append(ours.High, high)
 	}
 
 	label := "our result divided by the target"
-	if !slices.ContainsFunc(r.Rows, func(row Row) bool { return row.Paper != nil && row.Origin != Measured }) {
+	isFromLiterature := func(row Row) bool { return row.Paper != nil && row.Origin != Measured }
+	if !slices.ContainsFunc(r.Rows, isFromLiterature) {
 		label += " (not from a published table)"
 	}
 
@@ -63,21 +65,28 @@ func (r Row) chartBar() (ratio, low, high float64) {
 
 	theirs := r.firstTarget()
 	ratio = r.Mean / theirs.Value
-	meetsZeroTarget := theirs.Value == 0 && !r.Failed
+	meetsZeroTarget := theirs.Value == 0 && !r.Failed // the division has given no finite ratio
 	if r.Mean == theirs.Value || meetsZeroTarget {
 		ratio = 1
 	}
 
 	margin := 0.0
 	if theirs.Value != 0 {
-		if r.hasOwnTolerance {
-			margin = (r.Bounds[1] - r.Bounds[0]) / 2 / theirs.Value
-		} else if r.Verdict != Unjudged && !r.Exact && r.StdErr != nil {
-			combinedStdErr := math.Hypot(*r.StdErr, theirs.StdErr)
-			margin = (MaxDeviation*combinedStdErr + r.tolerance) / theirs.Value
-		}
+		margin = r.allowedDifference() / theirs.Value
 	}
 	return ratio, max(0, ratio-margin), ratio + margin
+}
+
+// allowedDifference returns half the length of a row's bar, in the unit of the row. It is 0 if the row has no bar.
+func (r Row) allowedDifference() float64 {
+	if r.hasOwnTolerance {
+		return (r.Bounds[1] - r.Bounds[0]) / 2
+	}
+	if r.Verdict == Unjudged || r.Exact || r.StdErr == nil {
+		return 0
+	}
+	combinedStdErr := math.Hypot(*r.StdErr, r.firstTarget().StdErr)
+	return MaxDeviation*combinedStdErr + r.ignoredDifference
 }
 
 // isUpperLimit reports whether the target is a range that starts at 0.
@@ -93,8 +102,9 @@ func (r Result) targetLines() (lines []render.Series) {
 			lines = append(lines, render.Series{Name: name})
 		}
 
+		// Each row adds a segment of the line that is as high as the row. NaN separates it from the next segment.
 		y := float64(len(r.Rows) - i)
-		lines[k].X = append(lines[k].X, 1, 1, math.NaN()) // NaN leaves a gap
+		lines[k].X = append(lines[k].X, 1, 1, math.NaN())
 		lines[k].Y = append(lines[k].Y, y+0.5, y-0.5, math.NaN())
 	}
 	return lines

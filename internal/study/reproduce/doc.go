@@ -8,6 +8,8 @@
 //		fmt.Println(row.Case, row.Quantity, row.Paper.Text, row.Mean, row.Verdict)
 //	}
 //
+// A figure is one quantity that is compared with its targets, and a row is our result for a figure.
+//
 // A measured value is a mean over independent runs, with a standard error. The target has an error, too: half
 // a unit of its last digit, or its standard error if the target comes from a simulation. The value of a formula
 // has no error. The deviation is

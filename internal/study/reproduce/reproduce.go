@@ -39,7 +39,7 @@ type Table struct {
 // series is one sweep of gossip simulate, with the targets of its points.
 type series struct {
 	args    string // the arguments of gossip simulate; * stands for the values of the points
-	inputs  string // extra arguments that are only printed: the files whose data measure passes to the runs
+	inputs  string // further arguments for Table.Command only; they name files that measure gives to the runs itself
 	runs    int    // the number of runs of each point
 	points  []point
 	measure measure // nil if the metrics of the simulator are sufficient
@@ -120,13 +120,16 @@ func Lookup(name string, o Options) (Table, error) {
 // Result has the measured values of a table, each with its targets and its verdict.
 type Result struct {
 	Table
-	Runs        int     `json:"runs"` // the runs per point; the maximum if the series differ
-	Seed        uint64  `json:"seed"`
-	Seconds     float64 `json:"seconds"`
-	Series      int     `json:"series"`          // the number of points in all series
-	Finished    int     `json:"series_finished"` // the number of finished points; only they have rows
-	Rows        []Row   `json:"rows"`
-	Interrupted bool    `json:"-"` // some points are missing
+	Runs    int     `json:"runs"` // the runs per point; the maximum if the series differ
+	Seed    uint64  `json:"seed"`
+	Seconds float64 `json:"seconds"`
+
+	// Series and Finished count points, which the output calls series.
+	Series   int `json:"series"`          // the number of points
+	Finished int `json:"series_finished"` // the number of finished points; only they have rows
+
+	Rows        []Row `json:"rows"`
+	Interrupted bool  `json:"-"` // some points are missing
 }
 
 // Run runs a table. If the context ends first, the result has the finished points.
@@ -142,9 +145,9 @@ func (t Table) Run(ctx context.Context, progress experiment.Progress) (Result, e
 	}
 
 	for _, s := range t.series {
-		results, err := s.run(ctx, t.options.Workers, func(runs, _ int, running float64) {
+		results, err := s.run(ctx, t.options.Workers, func(doneInSeries, _ int, running float64) {
 			if progress != nil {
-				progress(done+runs, total, running)
+				progress(done+doneInSeries, total, running)
 			}
 		})
 		if err != nil {
@@ -153,7 +156,7 @@ func (t Table) Run(ctx context.Context, progress experiment.Progress) (Result, e
 
 		for i, p := range s.points {
 			runs := results.Points[i].Runs
-			if len(runs) < s.runs {
+			if len(runs) < s.runs { // the series was interrupted
 				break
 			}
 			rows, err := s.rows(p, runs)
@@ -192,23 +195,24 @@ func (s *series) rows(p point, runs []experiment.Run) ([]Row, error) {
 	return rows, nil
 }
 
+// run makes the runs of all points of a series.
 func (s *series) run(ctx context.Context, workers int, progress experiment.Progress) (*report.Report, error) {
 	design, err := experiment.ParseDesign(shellWords(s.args)...)
 	if err != nil {
 		return nil, err
 	}
 
-	// The arguments of pushSum also sweep --error, so its design has a group of points for each point of the
-	// series. Only the first point of each group is kept, because pushSumRun covers all values of --error.
+	// Usually the design has one point for each point of the series, and this step changes nothing. But the table
+	// pushSum also sweeps --error, so its design has a group of points for each point of the series. Only the first
+	// point of each group is kept, because pushSumRun itself tries all values of --error.
 	groupSize := len(design.Points) / len(s.points)
-	points := design.Points[:0]
+	points := design.Points[:0] // the points are filtered in place
 	for group := range slices.Chunk(design.Points, groupSize) {
 		points = append(points, group[0])
 	}
 	design.Points = points
 
 	design.Workers = workers
-
 	if s.measure != nil {
 		design.Make = s.measure
 	}
@@ -271,7 +275,6 @@ func (r *Results) Add(result Result) {
 		if row.Verdict != Unjudged && row.Verdict != ForComparison {
 			r.judged = true
 		}
-
 		if row.Failed {
 			r.failed++
 		}
@@ -330,4 +333,7 @@ func pick[T any](condition bool, ifTrue, ifFalse T) T {
 }
 
 // powerText formats a power of ten, such as 1000 as "1e3".
-func powerText(n int) string { return strings.Replace(fmt.Sprintf("%.0e", float64(n)), "e+0", "e", 1) }
+func powerText(n int) string {
+	padded := fmt.Sprintf("%.0e", float64(n)) // such as "1e+03"
+	return strings.Replace(padded, "e+0", "e", 1)
+}

@@ -53,9 +53,10 @@ func (o Origin) words() string {
 	}[o]
 }
 
-// printed parses a target as its source prints it. The standard error depends on the form, and is never less than
-// half a unit of the last digit:
+// printed parses a target as its source prints it. The standard error depends on the form of the text, but is never
+// less than half a unit of the last digit:
 //
+//	text       standard error
 //	0.18       half a unit of the last digit
 //	16.79±.06  half the margin
 //	11 to 13   half the width of the range
@@ -96,10 +97,10 @@ func parseNumber(text string) float64 {
 }
 
 // deviation returns how far a mean is from a reference, in units of their combined standard error. Only the part
-// of the difference that exceeds tolerance counts.
-func (r *Reference) deviation(mean, stderr, tolerance float64) float64 {
+// of the difference that exceeds ignored counts.
+func (r *Reference) deviation(mean, stderr, ignored float64) float64 {
 	difference := mean - r.Value
-	excess := math.Max(0, math.Abs(difference)-tolerance)
+	excess := math.Max(0, math.Abs(difference)-ignored)
 	if excess == 0 {
 		return 0
 	}
@@ -121,17 +122,24 @@ type figure struct {
 	// Tolerance describes how far Bounds extends the target, such as "±8%", if the target has its own tolerance.
 	Tolerance string `json:"tolerance,omitempty"`
 
-	hasOwnTolerance bool // the figure was made by the function target
+	// hasOwnTolerance says that the figure was made by the function target. Such a figure has a single target, and
+	// its Bounds are that target widened by Tolerance.
+	hasOwnTolerance bool
 	isForComparison bool // the target is shown without a verdict; see forComparison
 
-	label        string  // the name of the quantity in text and plots; empty means Quantity
+	measured string // the name of the measured value or metric; empty means Quantity
+	// equals makes the figure exact. It names a second measured value, which the figure must equal in every run. The
+	// mean of that second value replaces Paper.
+	equals string
+
 	maxDeviation float64 // the largest deviation from Paper that agrees; 0 means MaxDeviation
-	measured     string  // the name of the measured value or metric; empty means Quantity
-	// equals names a second measured value, which the figure must equal in every run. Its mean replaces Paper.
-	equals      string
-	tolerance   float64 // the difference from Paper that is ignored, if a theorem holds only up to a constant
-	explanation string  // the known reason for a difference from Paper, which is then not a failure
-	note        string  // a footnote for the row
+	// ignoredDifference is the part of a difference from Paper that does not count, because the theorem holds only up
+	// to a constant.
+	ignoredDifference float64
+	explanation       string // the known reason for a difference from Paper, which is then not a failure
+
+	label string // the name of the quantity in text and plots; empty means Quantity
+	note  string // a footnote for the row
 }
 
 func (f figure) name() string { return cmp.Or(f.label, f.Quantity) }
@@ -185,10 +193,10 @@ type Row struct {
 	StdErr *float64 `json:"stderr"` // the standard error of Mean; nil if it is not known
 	Runs   int      `json:"runs"`   // the number of runs that have a value for the figure
 
-	// Deviation and FromOther are the deviations of Mean from Paper and from Independent, in combined standard
+	// Deviation and FromIndependent are the deviations of Mean from Paper and from Independent, in combined standard
 	// errors. Each is nil if it is not known.
-	Deviation *float64 `json:"deviation"`
-	FromOther *float64 `json:"deviation_from_independent"`
+	Deviation       *float64 `json:"deviation"`
+	FromIndependent *float64 `json:"deviation_from_independent"`
 
 	Exact     bool    `json:"exact"` // the figure must equal its target in every run
 	MustAgree bool    `json:"gated"` // a difference is a failure
@@ -205,6 +213,8 @@ func (f figure) row(runs []experiment.Run) (Row, error) {
 	}
 
 	stat := report.StatOf(ours)
+	// An explanation excuses a difference from only one target. With two targets, the mean must still agree with
+	// Independent.
 	hasBothTargets := f.Paper != nil && f.Independent != nil
 	r := Row{
 		figure:    f,
@@ -212,7 +222,7 @@ func (f figure) row(runs []experiment.Run) (Row, error) {
 		Mean:      stat.Mean,
 		Runs:      len(ours),
 		Exact:     f.equals != "",
-		MustAgree: f.explanation == "" || hasBothTargets, // an explanation covers only one target
+		MustAgree: f.explanation == "" || hasBothTargets,
 		Verdict:   Agrees,
 		Note:      f.note,
 	}
@@ -232,7 +242,7 @@ func (f figure) row(runs []experiment.Run) (Row, error) {
 	case r.StdErr == nil || r.Runs < FewestRuns:
 		r.Verdict = Unjudged
 	default:
-		r.compare()
+		r.compareByDeviation()
 	}
 	return r, nil
 }
@@ -273,14 +283,14 @@ func (r *Row) compareExactly(expected []float64, differing int) {
 
 // compareWithBounds sets the verdict of a figure with Bounds.
 func (r *Row) compareWithBounds() {
-	nearest := min(max(r.Mean, r.Bounds[0]), r.Bounds[1])
+	nearest := min(max(r.Mean, r.Bounds[0]), r.Bounds[1]) // the value within the bounds that is nearest to the mean
 	if report.NearlyEqual(r.Mean, nearest) {
-		return
+		return // the verdict stays Agrees
 	}
 
 	r.Note = cmp.Or(r.explanation, r.note)
-	isExact := r.Bounds[0] == r.Bounds[1]
-	mayBeChance := !isExact && r.StdErr != nil && math.Abs(r.Mean-nearest) <= *r.StdErr*MaxMiss
+	allowsOneValue := r.Bounds[0] == r.Bounds[1]
+	mayBeChance := !allowsOneValue && r.StdErr != nil && math.Abs(r.Mean-nearest) <= *r.StdErr*MaxMiss
 	isExplained := r.explanation != "" // a known difference is never attributed to chance
 	if r.hasOwnTolerance && !isExplained && mayBeChance {
 		r.Verdict = Unjudged
@@ -304,10 +314,10 @@ func (r *Row) withholdFailure() {
 	}
 }
 
-// compare sets the deviations and the verdict.
-func (r *Row) compare() {
+// compareByDeviation sets the deviations from both targets, and the verdict that follows from them.
+func (r *Row) compareByDeviation() {
 	if r.Paper != nil {
-		r.Deviation = new(r.Paper.deviation(r.Mean, *r.StdErr, r.tolerance))
+		r.Deviation = new(r.Paper.deviation(r.Mean, *r.StdErr, r.ignoredDifference))
 		if math.Abs(*r.Deviation) > cmp.Or(r.maxDeviation, MaxDeviation) {
 			r.Verdict = Differs
 			r.Failed = r.explanation == ""
@@ -316,8 +326,8 @@ func (r *Row) compare() {
 	}
 
 	if r.Independent != nil {
-		r.FromOther = new(r.Independent.deviation(r.Mean, *r.StdErr, 0))
-		if math.Abs(*r.FromOther) > MaxDeviation {
+		r.FromIndependent = new(r.Independent.deviation(r.Mean, *r.StdErr, 0))
+		if math.Abs(*r.FromIndependent) > MaxDeviation {
 			r.Verdict = Differs
 			r.Failed = true
 		}

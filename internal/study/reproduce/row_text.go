@@ -9,7 +9,8 @@ import (
 	"gossip/internal/base/text"
 )
 
-// writeRows writes a table of rows, with a column for each of the two targets that at least one row has.
+// writeRows writes a table of rows. A row can have two targets, Paper and Independent. The column of a target is
+// omitted if no row has that target.
 func writeRows(p text.Page, rows []Row) {
 	hasFirst := slices.ContainsFunc(rows, func(r Row) bool { return r.Paper != nil })
 	hasIndependent := slices.ContainsFunc(rows, func(r Row) bool { return r.Independent != nil })
@@ -33,10 +34,10 @@ func writeRows(p text.Page, rows []Row) {
 	var notes footnotes
 	for i, row := range rows {
 		if i == 0 || row.Case != rows[i-1].Case {
-			t.Row(row.Case)
+			t.Row(row.Case) // a heading for the rows of a point
 		}
 		first := referenceText(row.Paper, row.Deviation, row.Exact)
-		independent := referenceText(row.Independent, row.FromOther, false)
+		independent := referenceText(row.Independent, row.FromIndependent, false)
 		marks := notes.add(row.formulaText(), row.boundsText(), row.Note)
 		addRow("  "+row.name(), first, independent, measuredText(row), row.verdictText()+marks)
 	}
@@ -84,6 +85,7 @@ func (f figure) formulaText() string {
 	return f.Origin.words() + ": " + f.Formula
 }
 
+// boundsText returns the footnote that says when a figure agrees, or "" if the usual rule applies.
 func (f figure) boundsText() string {
 	switch {
 	case f.Bounds == nil && f.maxDeviation > 0:
@@ -118,8 +120,8 @@ func measuredText(r Row) string {
 		return strconv.FormatFloat(r.Mean, 'g', 6, 64)
 	}
 
-	const errorDigits = 2
-	exponent := int(math.Floor(math.Log10(*r.StdErr)))
-	decimals := max(0, errorDigits-1-exponent)
+	firstDigitPlace := int(math.Floor(math.Log10(*r.StdErr))) // 0 for ones, -1 for tenths, and so on
+	secondDigitPlace := firstDigitPlace - 1
+	decimals := max(0, -secondDigitPlace)
 	return fmt.Sprintf("%.*f ±%.*f", decimals, r.Mean, decimals, *r.StdErr)
 }

@@ -17,8 +17,8 @@ const SpambaseURL = "https://archive.ics.uci.edu/dataset/94/spambase"
 
 const spambaseCredit = "Spambase is by Hopkins, Reeber, Forman and Suermondt (1999), " + SpambaseURL
 
-// spambaseHash is the SHA-256 of Spambase as an encoded dataset.Set. So it does not depend on whether the file has
-// a header, or on its separator.
+// spambaseHash is the SHA-256 of Spambase after it has been parsed and encoded as a dataset.Set. So the hash does not
+// depend on whether the file has a header, or on the separator in the file.
 const spambaseHash = "0dfe2f88d15772841ea19c58f1c618c4044acc984d34615c445fd69fc0eb31c8"
 
 // Spambase holds the file that --data names. The file is read only once, because it may be a pipe.

@@ -9,7 +9,8 @@ import (
 	"gossip/internal/study/experiment"
 )
 
-// bitcoin measures how long a transaction takes with Bitcoin Core's timers, and what its announcements cost.
+// bitcoin measures how long a transaction takes with Bitcoin Core's timers, and what its announcements cost. An
+// announcement is called an inv.
 func bitcoin(quick bool) Table {
 	const transactions = " --protocol inv --param relay=transactions --size 192 --from random " +
 		"--metrics t_90,t_100,inv_per_link,inv_announce_share"

@@ -17,7 +17,7 @@ import (
 // The names of the quantities in bloomTable.
 const (
 	bitsPerID      = "bits per ID"
-	hiddenFraction = "false positives"
+	missedFraction = "false positives"
 	pullCount      = "pulls"
 	idleBytes      = "idle bytes"
 )
@@ -49,10 +49,12 @@ func bloomTable(quick bool) Table {
 		all = append(all, c.series(pick(quick, 100, 1000), c.pullFigures()...))
 	}
 
+	// The remaining series compare the idle cost of filters with that of ranges.
+	const bitsPerBase64Byte, maxOtherBytes = 6, 150
 	for _, held := range pick(quick, []int{1000}, []int{100, 1000, 10_000}) {
 		filters := usual(held, 1)
-		size := float64(held) * filters.bitsPerID() / 6
-		filterBytes := target(idleBytes, FormulaTarget, fmt.Sprintf("%.0f to %.0f", size, size+150)).
+		size := float64(held) * filters.bitsPerID() / bitsPerBase64Byte
+		filterBytes := target(idleBytes, FormulaTarget, fmt.Sprintf("%.0f to %.0f", size, size+maxOtherBytes)).
 			byFormula("the filter in base64, 6 bits per byte, plus at most 150 bytes of other fields")
 
 		ranges := bloomCase{held: held, missing: 1}
@@ -74,19 +76,23 @@ func bloomTable(quick bool) Table {
 	}
 }
 
+// series returns a series with one point, which has the given figures.
 func (c bloomCase) series(runs int, figures ...figure) series {
+	usesFilters := c.percent > 0
+	measuresIdleCost := figures[0].Quantity == idleBytes
+
 	name := fmt.Sprintf("n=%d", c.held)
 	switch {
-	case c.percent == 0:
+	case !usesFilters:
 		name += ", ranges"
-	case figures[0].Quantity == idleBytes:
+	case measuresIdleCost:
 		name += ", filters"
 	default:
 		name += fmt.Sprintf(" d=%d p=%d%% k=%d", c.missing, c.percent, c.hashes)
 	}
 
 	args := fmt.Sprintf("line -n 2 --protocol antientropy --synchronous --messages %d --param mode=pull", c.held)
-	if c.percent > 0 {
+	if usesFilters {
 		args += fmt.Sprintf(" --param digest=bloom --param bloom_false_positives=%d%% --param bloom_hashes=%d",
 			c.percent, c.hashes)
 	}
@@ -96,17 +102,19 @@ func (c bloomCase) series(runs int, figures ...figure) series {
 // rate returns the false-positive rate as a fraction.
 func (c bloomCase) rate() float64 { return float64(c.percent) / 100 }
 
+// bitsPerID returns the size that a filter needs for the false-positive rate, in bits per message ID.
 func (c bloomCase) bitsPerID() float64 {
 	k := float64(c.hashes)
 	return -k / math.Log(1-math.Pow(c.rate(), 1/k))
 }
 
+// pullFigures returns the figures for how a node gets its missing messages.
 func (c bloomCase) pullFigures() (figures []figure) {
 	if c.held >= 100 && c.missing == 100 { // a smaller filter takes a few more bits per ID than the formula says
 		figures = append(figures, formulaTarget(bitsPerID, c.bitsPerID(), "−k / ln(1 − p^(1/k))").withinPercent(1))
 	}
 	if c.missing >= 100 {
-		figures = append(figures, formulaTarget(hiddenFraction, c.rate(), "p").withinPercent(5))
+		figures = append(figures, formulaTarget(missedFraction, c.rate(), "p").withinPercent(5))
 	}
 
 	// The expected number of pulls is the sum, over r, of the probability that r pulls are not enough.
@@ -120,8 +128,8 @@ func (c bloomCase) pullFigures() (figures []figure) {
 }
 
 // run makes a run in which node 1 publishes the missing messages at the end of an idle round, that is, a round in
-// which both nodes have the same messages. Node 2 has all earlier messages by then, because the filters that it
-// sends in its first round are empty.
+// which both nodes have the same messages. Node 2 has all earlier messages by then: the filters that it sends in its
+// first round are empty, so they have no false positives.
 func (c bloomCase) run(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
 	round := sim.RoundLength(cfg.Protocol)
 	idleAt := 2 * round
@@ -146,7 +154,7 @@ func (c bloomCase) run(ctx context.Context, w *sim.Worker, cfg sim.Config) (run 
 	run.Result, err = w.Run(ctx, cfg)
 	run.Measured = map[string]float64{
 		bitsPerID:      float64(filterBits) / float64(c.held),
-		hiddenFraction: 1 - float64(deliveredByFirstPull)/float64(c.missing),
+		missedFraction: 1 - float64(deliveredByFirstPull)/float64(c.missing),
 		pullCount:      float64((lastDeliveryAt - idleAt) / round),
 		idleBytes:      float64(bytesWhileIdle) / 2, // each of the two nodes pulls once
 	}

@@ -16,7 +16,7 @@ const cassandraCluster = "--preset cassandra -n 100 --latency 0.1ms --messages 0
 
 // cassandra measures the failure detector, and how fast the gossip spreads a change.
 func cassandra(quick bool) Table {
-	seconds := func(quantity, metric, value string) figure {
+	withinASecond := func(quantity, metric, value string) figure {
 		return target(quantity, ReimplementedTarget, value).within(1).from(metric)
 	}
 
@@ -35,9 +35,9 @@ func cassandra(quick bool) Table {
 			measure: heartbeatsRun,
 			points: []point{{name: "100 nodes", figures: []figure{
 				target("mean gap", ReimplementedTarget, "1.15").within(0.03).from("phi_mean_gap"),
-				seconds("first node convicts", "detect_dead", "20.1"),
-				seconds("average node convicts", "detect_mean", "23.7"),
-				seconds("last node convicts", "detect_last", "26.4"),
+				withinASecond("first node convicts", "detect_dead", "20.1"),
+				withinASecond("average node convicts", "detect_mean", "23.7"),
+				withinASecond("last node convicts", "detect_last", "26.4"),
 				target("silence in mean gaps", FormulaTarget, "18.42").withinPercent(2).from("silence").
 					byFormula("the threshold 8 times ln 10"),
 				target("false convictions", ReimplementedTarget, "0").from("false_positives"),
@@ -49,7 +49,7 @@ func cassandra(quick bool) Table {
 }
 
 // heartbeatsRun makes a run with one crash. It adds two kinds of values: how long the crashed node is silent before
-// it is convicted, and how long a change of a node's state takes to spread.
+// it is convicted (declared dead), and how long a change of a node's state takes to spread.
 func heartbeatsRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
 	n := cfg.Graph.Len()
 	crashed := gossip.NodeID(cfg.Faults[0].Nodes[0])
@@ -76,9 +76,11 @@ func heartbeatsRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experime
 	return experiment.Run{Result: r, Measured: measured}, err
 }
 
-// changes tracks how a hypothetical change of each node's state, made at the start of the run, would spread: an Ack
-// or an Ack2 brings its receiver all changes that its sender has. Tracking heartbeats instead would give wrong times.
-// A heartbeat rises just before its node sends a Syn, and so arrives a third of a cycle earlier than a change.
+// changes tracks how a hypothetical change of each node's state, made at the start of the run, would spread. An
+// exchange consists of a Syn, an Ack and an Ack2. The last two bring their receiver all changes that the sender has.
+//
+// Tracking real heartbeats instead would give wrong times. A heartbeat rises just before its node sends a Syn, and so
+// arrives a third of a cycle earlier than a change.
 //
 // Element [i][k] is the time at which node i+1 got the change of node k+1, or 0 if it has not got that change.
 type changes [][]time.Duration
@@ -96,7 +98,7 @@ func (c changes) pass(from, to gossip.NodeID, now time.Duration) {
 	sender, receiver := int(from-1), int(to-1)
 	for k := range c[sender] {
 		senderHas := k == sender || c[sender][k] > 0
-		receiverHas := k == receiver || c[receiver][k] != 0
+		receiverHas := k == receiver || c[receiver][k] > 0
 		if senderHas && !receiverHas {
 			c[receiver][k] = now
 		}
@@ -113,14 +115,15 @@ func (c changes) meanTimes() (average, last float64) {
 			sum += c[i][k]
 			longest = max(longest, c[i][k])
 		}
-		average += sum.Seconds() / (n - 1) / n
+		meanOfChange := sum.Seconds() / (n - 1) // all nodes but the changed one have to get the change
+		average += meanOfChange / n
 		last += longest.Seconds() / n
 	}
 	return average, last
 }
 
-// silences measures the time from the last new heartbeat that an observer receives of the crashed node until the
-// observer convicts that node.
+// silences measures how long each observer waits before it convicts the crashed node. The wait begins when the
+// observer last receives a new heartbeat of that node.
 type silences struct {
 	heartbeats []uint32        // the highest known heartbeat of the crashed node, by the ID of the observer
 	roseAt     []time.Duration // when that heartbeat last rose, by the ID of the observer

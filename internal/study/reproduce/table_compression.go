@@ -50,6 +50,7 @@ func compression(quick bool, data *Spambase) Table {
 	}
 }
 
+// entropyPoint returns the point for random texts with the given bits of entropy per byte.
 func entropyPoint(bits int) point {
 	h := float64(bits)
 	ratio := target("ratio", FormulaTarget, fmt.Sprintf("%v to %v", h/8, (h+1)/8)).
@@ -61,9 +62,13 @@ func entropyPoint(bits int) point {
 	return point{value: strconv.Itoa(bits), name: fmt.Sprint("100 KB, h = ", bits), figures: []figure{ratio}}
 }
 
+// batchingPoints returns the points for texts of the given size in bytes, sent one by one and in batches. The values
+// of the points are for the parameter linger.
 func batchingPoints(size float64) []point {
 	line := size + relayOverhead
-	least, most := size*6/8/line, (size+timeDigits)/line
+	entropy := size * 6 / 8 // in bytes; a text has 6 bits of entropy per byte
+	least := entropy / line
+	most := (size + timeDigits) / line
 	batched := target("ratio", FormulaTarget, fmt.Sprintf("%.2f to %.2f", least, most)).
 		byFormula("of a line of 71 bytes, at least the 24 bytes of entropy remain, and at most the text and " +
 			"the 19 digits of the time, because all else repeats")
@@ -77,13 +82,14 @@ func batchingPoints(size float64) []point {
 
 // singleTexts returns the series that compresses a short text and, unless data is nil, each row of Spambase.
 func singleTexts(runs int, data *Spambase) series {
-	const hello, rows = "DEFLATE bytes", "DEFLATE ratio"
+	const helloBytes, rowsRatio = "DEFLATE bytes", "DEFLATE ratio" // the names of two quantities
 	figures := []figure{
-		target(hello, MeasuredTarget, "17").labeled(strconv.Quote(helloWorld) + ", bytes"),
+		target(helloBytes, MeasuredTarget, "17").labeled(strconv.Quote(helloWorld) + ", bytes"),
 		formulaTarget("ratio", 1, "the shorter form is sent").labeled("as a relay, ratio"),
 	}
 	if data != nil {
-		figures = append(figures, target(rows, MeasuredTarget, "0.36").within(0.02).labeled("Spambase rows, ratio"))
+		figures = append(figures,
+			target(rowsRatio, MeasuredTarget, "0.36").within(0.02).labeled("Spambase rows, ratio"))
 	}
 
 	ratioOfRows := sync.OnceValue(func() float64 { return deflateRows(data.content) })
@@ -99,9 +105,9 @@ func singleTexts(runs int, data *Spambase) series {
 
 			var compressor wire.Compressor
 			deflated := compressor.Deflate([]byte(helloWorld))
-			run.Measured[hello] = float64(len(deflated))
+			run.Measured[helloBytes] = float64(len(deflated))
 			if data != nil {
-				run.Measured[rows] = ratioOfRows()
+				run.Measured[rowsRatio] = ratioOfRows()
 			}
 			return run, nil
 		},
@@ -110,15 +116,19 @@ func singleTexts(runs int, data *Spambase) series {
 
 // ratioRun makes a run without compression and a run with it, and adds the ratio of their payload bytes.
 func ratioRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
-	var sent [2]float64
-	for i, compress := range []bool{false, true} {
-		cfg.Compress = compress
-		if run.Result, err = w.Run(ctx, cfg); err != nil {
-			return run, err
-		}
-		sent[i], _ = run.Value("payload_bytes")
+	cfg.Compress = false
+	if run.Result, err = w.Run(ctx, cfg); err != nil {
+		return run, err
 	}
-	run.Measured = map[string]float64{"ratio": sent[1] / sent[0]}
+	plain, _ := run.Value("payload_bytes")
+
+	cfg.Compress = true
+	if run.Result, err = w.Run(ctx, cfg); err != nil {
+		return run, err
+	}
+	compressed, _ := run.Value("payload_bytes")
+
+	run.Measured = map[string]float64{"ratio": compressed / plain}
 	return run, nil
 }
 

@@ -20,6 +20,7 @@ const (
 		"occasionally differs by as much as seen here"
 )
 
+// demers1, demers2 and demers3 reproduce tables 1 to 3 of the paper. See demers for the layout of the numbers.
 func demers1(quick bool) Table {
 	t := Table{Name: "demers1", Title: "rumor mongering: push, feedback, counter", Source: "table 1"}
 	return demers(quick, t, "--param mode=push", unresolvedMean, [][2]string{

@@ -11,7 +11,8 @@ import (
 )
 
 // demers45 reproduces the rows with uniformly chosen partners in tables 4 and 5 of Demers et al. The other rows need
-// the map of a network that was never published.
+// the map of a network that was never published. As in the paper, nodes are called sites. Table 4 has no connection
+// limit, and in table 5 a site accepts one contact per round.
 func demers45(quick bool) Table {
 	published := func(quantity, paper, independent string) figure {
 		return figure{Quantity: quantity, Paper: printed(paper), Origin: Published, Independent: printed(independent)}
@@ -19,14 +20,23 @@ func demers45(quick bool) Table {
 	unlimited := []figure{
 		published("t_last", "7.8", "7.82±.05"),
 		published("t_avg", "5.3", "5.33"),
-		{Quantity: "conversations", equals: "one", Origin: Derived, Formula: "every site makes 1 contact per round"},
+		{
+			Quantity: "conversations",
+			equals:   alwaysOne,
+			Origin:   Derived,
+			Formula:  "every site makes 1 contact per round",
+		},
 	}
 
 	const sites = 300
 	// notCalled is the probability that no other site contacts a site.
 	notCalled := math.Pow(1-1.0/(sites-1), sites-1)
+
 	// The paper gives the mean comparisons per link: 3.7 in table 5 and 5.9 in table 4, each with an error of 0.05.
-	ratio := &Reference{Text: "3.7/5.9", Value: 3.7 / 5.9, StdErr: 3.7 / 5.9 * math.Hypot(.05/3.7, .05/5.9)}
+	// The relative errors of the two numbers combine to the relative error of their ratio.
+	relativeError := math.Hypot(.05/3.7, .05/5.9)
+	ratio := &Reference{Text: "3.7/5.9", Value: 3.7 / 5.9, StdErr: 3.7 / 5.9 * relativeError}
+
 	limited := []figure{
 		published("t_last", "11.0", "11.1±.1"),
 		published("t_avg", "7.0", "7.09"),
@@ -40,7 +50,7 @@ func demers45(quick bool) Table {
 		{
 			Quantity: "to table 4",
 			label:    "ratio to table 4",
-			measured: "conversations",
+			measured: "conversations", // this is already the ratio, because the value for table 4 is 1
 			Paper:    ratio,
 			Origin:   Published,
 			note: "the paper counts comparisons per link and we count them per site, so this " +
@@ -69,20 +79,24 @@ func demers45(quick bool) Table {
 	}
 }
 
+// alwaysOne names a measured value that is 1 in every run, so that an exact figure can be compared with it.
+const alwaysOne = "one"
+
 // conversationRun makes a run, and measures how often a site contacts another one in a round.
 func conversationRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
 	var counted contactCount
 	cfg.Observer = &counted
 	r, err := w.Run(ctx, cfg)
 
-	perRound := float64(counted.contacts) / (float64(cfg.Graph.Len()) * r.Time)
-	return experiment.Run{Result: r, Measured: map[string]float64{"conversations": perRound, "one": 1}}, err
+	rounds := r.Time // a synchronous run measures time in rounds
+	perRound := float64(counted.contacts) / (float64(cfg.Graph.Len()) * rounds)
+	return experiment.Run{Result: r, Measured: map[string]float64{"conversations": perRound, alwaysOne: 1}}, err
 }
 
 // contactCount is a trace.Observer that counts contacts. A contact is a packet that a node sends right after its
 // timer has fired.
 type contactCount struct {
-	acting   gossip.NodeID // the node whose timer has just fired; 0 if there is none
+	acting   gossip.NodeID // the node whose timer fired in the previous record; otherwise 0
 	contacts int
 }
 
@@ -90,6 +104,7 @@ func (c *contactCount) Observe(r trace.Record) {
 	if r.Kind == trace.Sent && r.Node == c.acting {
 		c.contacts++
 	}
+
 	c.acting = 0
 	if r.Kind == trace.TimerFired {
 		c.acting = r.Node

@@ -25,8 +25,9 @@ func floodingAmongDroppers(quick bool) []series {
 	const formula = "S², where S = 1 − u^d, and u is the least root of u = f + (1−f) u^(d−1) for the " +
 		"degree d and the fraction f of nodes that forward nothing"
 	flooding := func(name, args string, degree int, silent float64, more ...figure) series {
-		reached := giantComponent(degree, silent)
-		coverage := target("coverage", FormulaTarget, fmt.Sprintf("%.2f", reached*reached)).
+		// A message reaches a node if both the origin and that node are connected to the giant component.
+		connected := giantComponent(degree, silent)
+		coverage := target("coverage", FormulaTarget, fmt.Sprintf("%.2f", connected*connected)).
 			within(0.06).byFormula(formula)
 		return series{
 			args:   fmt.Sprintf("random %d %s --protocol dedup --from random --messages 25", degree, args),
@@ -44,8 +45,8 @@ func floodingAmongDroppers(quick bool) []series {
 	}
 }
 
-// giantComponent returns the fraction of the forwarding nodes that are connected with each other, in a large
-// random regular graph in which some nodes forward nothing. silent is the fraction of such nodes.
+// giantComponent returns the fraction of the forwarding nodes that belong to the largest connected component of such
+// nodes, in a large random regular graph. silent is the fraction of all nodes that forward nothing.
 func giantComponent(degree int, silent float64) float64 {
 	u := 0.0 // the probability that a link does not lead to the component, found by fixed-point iteration
 	for range 1000 {

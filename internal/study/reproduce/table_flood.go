@@ -31,8 +31,8 @@ func flood(quick bool) Table {
 	}
 }
 
-// floodSeries floods random graphs of degree 3, 5 and 8. For each degree, eccentricities has the range that the
-// independent implementation found over 200 nodes.
+// floodSeries floods random graphs of degree 3, 5 and 8. eccentricities has one range for each degree: the range of
+// the eccentricities of 200 nodes, as found by the independent implementation.
 func floodSeries(n, runs int, eccentricities ...string) series {
 	s := series{
 		args:    fmt.Sprintf("random * -n %d --latency 1s --protocol dedup --metrics t_100,payload_messages", n),
@@ -51,7 +51,7 @@ func floodSeries(n, runs int, eccentricities ...string) series {
 		}, {
 			Quantity: "payload",
 			measured: "payload_messages",
-			equals:   "links",
+			equals:   floodedCopiesName,
 			Origin:   Derived,
 			Formula:  "sum of degrees - (n-1)",
 		}}
@@ -61,14 +61,24 @@ func floodSeries(n, runs int, eccentricities ...string) series {
 	return s
 }
 
+// floodedCopiesName names the measured value that holds the result of floodedCopies.
+const floodedCopiesName = "links"
+
 // floodRun makes a run, and adds the values that theory gives for its graph.
 func floodRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
 	r, err := w.Run(ctx, cfg)
-	n := cfg.Graph.Len()
+	originIndex := cfg.Messages[0].Origin - 1
 	return experiment.Run{Result: r, Measured: map[string]float64{
-		"eccentricity": float64(eccentricity(cfg.Graph, cfg.Messages[0].Origin-1)),
-		"links":        float64(2*cfg.Graph.EdgeCount() - (n - 1)),
+		"eccentricity":    float64(eccentricity(cfg.Graph, originIndex)),
+		floodedCopiesName: float64(floodedCopies(cfg.Graph)),
 	}}, err
+}
+
+// floodedCopies returns the number of copies that flooding sends of one message. Each node sends it to all its peers,
+// except to the peer from which it got the message. Only the origin has no such peer.
+func floodedCopies(g *topology.Graph) int {
+	sumOfDegrees := 2 * g.EdgeCount()
+	return sumOfDegrees - (g.Len() - 1)
 }
 
 // eccentricity returns the distance, in edges, from the node with the index source to the farthest node.
@@ -86,6 +96,6 @@ func eccentricity(g *topology.Graph, source int) int {
 		}
 	}
 
-	farthest := queue[len(queue)-1]
+	farthest := queue[len(queue)-1] // a breadth-first search visits the nodes in the order of their distance
 	return distance[farthest]
 }

@@ -17,7 +17,7 @@ const (
 
 // gossipSub compares the mesh, the copies and the delivery times with those of the real library.
 func gossipSub(quick bool) Table {
-	small := func(name, params, mesh, copies, hops, average, last string) series {
+	smallSeries := func(name, params, mesh, copies, hops, average, last string) series {
 		return series{
 			args:    smallMessages + params + "--messages 30",
 			runs:    pick(quick, 8, 30),
@@ -33,7 +33,7 @@ func gossipSub(quick bool) Table {
 		}
 	}
 
-	large := func(idontwant, name, copies, average string) point {
+	largePoint := func(idontwant, name, copies, average string) point {
 		return point{value: idontwant, name: name, figures: []figure{
 			target("copies", MeasuredTarget, copies).within(0.7),
 			target("t_avg", MeasuredTarget, average).withinPercent(25),
@@ -50,16 +50,16 @@ func gossipSub(quick bool) Table {
 			"3 s among 50 nodes with Ethereum's parameters and 50 Mbit/s. The library's downloads were limited " +
 			"too, and ours are not",
 		series: []series{
-			small("Go defaults", "", "7.4", "6.5", "2.86", "0.119", "0.183"),
-			small("Ethereum", ethereumParams, "8.7", "7.8", "2.77", "0.112", "0.172"),
+			smallSeries("Go defaults", "", "7.4", "6.5", "2.86", "0.119", "0.183"),
+			smallSeries("Ethereum", ethereumParams, "8.7", "7.8", "2.77", "0.112", "0.172"),
 			{
 				args: libraryNetwork + ethereumParams + "--param idontwant=* -n 50 --size 128KiB " +
 					"--upload 50Mbit --rate 0.333 --messages 10",
 				runs:    pick(quick, 8, 30),
 				measure: copiesRun,
 				points: []point{
-					large("false", "large, v1.1", "8.4", "0.50"),
-					large("true", "large, IDONTWANT", "6.1", "0.52"),
+					largePoint("false", "large, v1.1", "8.4", "0.50"),
+					largePoint("true", "large, IDONTWANT", "6.1", "0.52"),
 				},
 			},
 		},
@@ -69,6 +69,6 @@ func gossipSub(quick bool) Table {
 // copiesRun makes a run, and adds the number of arrivals per delivery.
 func copiesRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
 	r, err := w.Run(ctx, cfg)
-	rmr, _ := r.Value("rmr")
+	rmr, _ := r.Value("rmr") // the relative message redundancy: the arrivals per delivery, minus 1
 	return experiment.Run{Result: r, Measured: map[string]float64{"copies": rmr + 1}}, err
 }

@@ -14,11 +14,14 @@ func hyParView(quick bool) Table {
 	n := pick(quick, 1000, 10_000)
 	base := fmt.Sprintf("random 4 -n %d --membership hyparview --protocol plumtree --latency 10ms ", n)
 
-	// Two tolerances, in percent, depend on the number of nodes n.
-	fullViewTolerance := pick(quick, 0.37, 0.12) // three standard errors of the count of such nodes
-	firstRMRTolerance := pick(quick, 0.4, 0.2)   // the RMR of the first message exceeds its limit by about 5/n
+	// Two tolerances, in percent, depend on the number of nodes n. The first is three standard errors of the number of
+	// nodes that have 5 peers. The second is for the relative message redundancy (RMR) of the first message, which
+	// exceeds its limit for large networks by about 5/n.
+	fivePeersTolerance := pick(quick, 0.37, 0.12)
+	firstRMRTolerance := pick(quick, 0.4, 0.2)
+
 	settled := []figure{
-		near("share with 5 peers", "0.9985", fullViewTolerance).labeled("fraction with 5 peers"),
+		near("share with 5 peers", "0.9985", fivePeersTolerance).labeled("fraction with 5 peers"),
 		near("one_sided", "0", 0),
 		near("passive_view", "30.0", 0.17),
 		near("RMR of message 1", "2.998", firstRMRTolerance),

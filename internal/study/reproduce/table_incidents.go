@@ -8,6 +8,8 @@ import (
 // incidents compares the simulator with the real memberlist under the faults of typical incidents. The targets were
 // measured with scripts/memberlist.
 func incidents(quick bool) Table {
+	// The columns of numbers are the false suspicions about the affected nodes and about the healthy nodes, and then
+	// the false deaths of the same two groups.
 	all := [][]series{
 		incident("rack loses 20% outgoing", 50, "cut 10% -> rest by 20%",
 			ranged{"0.10", 0, 0.6}, ranged{"0.15", 0, 0.6}, ranged{"0", 0, 0.1}, ranged{"0", 0, 0.1}),
@@ -25,9 +27,11 @@ func incidents(quick bool) Table {
 			ranged{"43", 32, 53}, ranged{"36", 27, 46}, ranged{"0", 0, 0.8}, ranged{"0", 0, 0.8}),
 	}
 
-	// The fourth incident, in which a rack stalls, has one more figure in its first series.
-	stalls := &all[3][0].points[0]
+	// The incident in which a rack stalls has one more figure, in its series about the affected nodes.
+	const rackStalls, aboutAffected = 3, 0
+	stalls := &all[rackStalls][aboutAffected].points[0]
 	stalls.figures = append(stalls.figures, libraryTarget("false_positives", "407"))
+
 	if quick {
 		all = all[:5]
 	}

@@ -9,6 +9,7 @@ import (
 	"gossip/internal/study/experiment"
 )
 
+// learningArgs holds the arguments of all series. The number of cycles must be appended.
 const learningArgs = "full -n 100 --protocol learning --synchronous --metrics test_error --param mode=* --until "
 
 // learning compares the test errors of the four modes with their targets, which are for Spambase. If data is nil,
@@ -37,26 +38,26 @@ func learning(quick bool, data *Spambase) Table {
 
 // learningSeries measures the test error of each mode after a number of cycles. The targets are for the modes gossip,
 // nomerge, federated and alone, in this order.
-func (s *Spambase) learningSeries(quick bool, cycles int, targets ...string) series {
-	all := series{
+func (data *Spambase) learningSeries(quick bool, cycles int, targets ...string) series {
+	s := series{
 		args:   fmt.Sprint(learningArgs, cycles),
 		runs:   pick(quick, 3, 10),
-		inputs: " --data " + text.ShellWord(s.path),
+		inputs: " --data " + text.ShellWord(data.path),
 		measure: func(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experiment.Run, err error) {
-			cfg.Data = s.set
+			cfg.Data = data.set
 			run.Result, err = w.Run(ctx, cfg)
 			return run, err
 		},
 	}
 
 	for i, mode := range []string{"gossip", "nomerge", "federated", "alone"} {
-		all.points = append(all.points, point{
+		s.points = append(s.points, point{
 			value:   mode,
 			name:    fmt.Sprintf("%s, %d cycles", mode, cycles),
 			figures: []figure{target("test_error", ReimplementedTarget, targets[i]).within(0.012)},
 		})
 	}
-	return all
+	return s
 }
 
 func syntheticLearning(quick bool) series {

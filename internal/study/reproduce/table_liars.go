@@ -27,7 +27,10 @@ func liarsInAggregations(quick bool) []series {
 		cycles    = 30
 		few, many = 10, 100 // the two numbers of liars
 	)
-	pull := func(value, margin float64, formula string) []figure {
+
+	// shift returns the figure for how far the liars move the result of the honest nodes, as a fraction of the way
+	// from the true value to the lie.
+	shift := func(value, margin float64, formula string) []figure {
 		return []figure{target("pull", FormulaTarget, fmt.Sprintf("%.3f", value)).from("liar_pull").
 			within(margin).byFormula(formula)}
 	}
@@ -44,12 +47,12 @@ func liarsInAggregations(quick bool) []series {
 	const misled = "the fraction x of the nodes that hold the lie: the least root of x (1−q)² = (1−x) q², where " +
 		"q = f + (1−f) x, for the fraction f of liars"
 	all := []series{
-		among(few, "averaging", pull(1-math.Exp(-exposure), 0.02,
+		among(few, "averaging", shift(1-math.Exp(-exposure), 0.02,
 			"1 − e^(−kt/(n−k)) of the way, for k liars among n nodes and t cycles")),
-		among(few, "median", pull(misledFraction(float64(few)/nodes), 0.001, misled)),
-		among(few, "pushsum", pull(1-math.Exp(-exposure/2), 0.02,
+		among(few, "median", shift(misledFraction(float64(few)/nodes), 0.001, misled)),
+		among(few, "pushsum", shift(1-math.Exp(-exposure/2), 0.02,
 			"1 − e^(−kt/(2(n−k))), because a liar sends half of its weight in each cycle")),
-		among(many, "median", pull(misledFraction(float64(many)/nodes), 0.005, misled)),
+		among(many, "median", shift(misledFraction(float64(many)/nodes), 0.005, misled)),
 	}
 	if quick {
 		return all[:2]
@@ -64,6 +67,8 @@ func misledFraction(liars float64) float64 {
 	x := 0.0 // the result, found by fixed-point iteration
 	for range 1000 {
 		q := liars + (1-liars)*x // the probability that a peer holds the lie
+
+		// The first term is for the nodes that adopt the lie, and the second for the nodes that abandon it.
 		x += (1-x)*q*q - x*(1-q)*(1-q)
 	}
 	return x
@@ -83,13 +88,13 @@ func liarsInViews(quick bool) []series {
 	}
 
 	const asInTarget = " --param refresh=append --param reconnect=0"
-	const defaults = "by default, a younger entry for a known member does not protect it from being swapped " +
+	const whyDefaultsDiffer = "by default, a younger entry for a known member does not protect it from being swapped " +
 		"out, and nodes also contact members that have left their views; both work against the liars"
 	all := []series{
 		after(10, "sampling", asInTarget, share("0.43")),
 		after(50, "sampling", asInTarget, share("0.87")),
-		after(10, "with our defaults", "", share("0.43").forComparison(defaults)),
-		after(50, "with our defaults", "", share("0.87").forComparison(defaults)),
+		after(10, "with our defaults", "", share("0.43").forComparison(whyDefaultsDiffer)),
+		after(50, "with our defaults", "", share("0.87").forComparison(whyDefaultsDiffer)),
 		after(10, "with heal=15", asInTarget+" --param heal=15", share("0.43").
 			forComparison("the target is for heal=0; healing keeps the youngest entries, and liars claim the age 0")),
 	}

@@ -47,8 +47,8 @@ func libraryTarget(metric, value string) figure {
 	return target(metric, MeasuredTarget, value).withinPercent(10)
 }
 
-// libraryConfig returns the arguments for memberlist's default configuration "lan" or "wan". Consul's preset for
-// "wan" has a different gossip_nodes, so the arguments restore the library's value.
+// libraryConfig returns the arguments for one of memberlist's default configurations; pool is "lan" or "wan". Consul's
+// preset for "wan" has a different gossip_nodes, so the arguments restore the library's value.
 func libraryConfig(pool string) string {
 	return "--preset consul-" + pool + pick(pool == "wan", " --param gossip_nodes=4", "")
 }
@@ -66,12 +66,15 @@ func crashSeries(pool, until string, runs int, first, last string) series {
 	}
 }
 
-// eventSeries measures how fast events spread. aligned and independent are the targets for t_50 and t_99 with these
-// two kinds of timers. The 19 events in 50 s are spread evenly over the phases of the timers.
+// eventSeries measures how fast events spread. aligned has the targets for t_50 and t_99 if the timers of all nodes
+// fire together, and independent has them if each node has its own phase. The 19 events in 50 s are spread evenly
+// over the phases of the timers. intervalSeconds and fanout are the pool's settings, which Serf's formula needs.
 func eventSeries(pool string, runs int, aligned, independent [2]string, intervalSeconds, fanout float64) series {
-	// curve solves Serf's formula for the time at which the coverage is reached; 101 is n+1.
+	// curve solves Serf's formula, which is quoted below, for the time at which the coverage is reached.
 	curve := func(metric string, coverage float64) figure {
-		seconds := intervalSeconds / (fanout / 2) * math.Log(101*coverage/(1-coverage))
+		const n = 100
+		r := fanout / 2
+		seconds := intervalSeconds / r * math.Log((n+1)*coverage/(1-coverage))
 		f := target("Serf's "+metric, FormulaTarget, fmt.Sprintf("%.2f", seconds)).from(metric).
 			byFormula("Serf's coverage is 1 / (1 + (n+1) e^(-r t / interval)) with r = fanout / 2").
 			forComparison("Serf's curve is slower than the library, most of all at its end")

@@ -11,6 +11,13 @@ import (
 	"gossip/internal/study/experiment"
 )
 
+// The names of the values that theory gives for a run. plumtreeRun computes them, and each figure must equal one.
+const (
+	zeroRMR          = "nothing" // the redundancy of a message that follows the tree
+	floodedRMR       = "first"   // the redundancy of the first message, which is flooded
+	linksOutsideTree = "outside" // the links per node that are not in the tree, counted in both directions
+)
+
 // plumtreeTable measures how Plumtree builds its tree, message by message.
 func plumtreeTable(quick bool) Table {
 	n := pick(quick, 1000, 10_000)
@@ -24,13 +31,13 @@ func plumtreeTable(quick bool) Table {
 	}
 	p.figures = append(p.figures, figure{
 		Quantity: "PRUNE",
-		equals:   "outside",
+		equals:   linksOutsideTree,
 		Origin:   Derived,
 		Formula:  "one packet per duplicate of message 1",
 	}, figure{
 		Quantity: "IHAVE of the last",
 		label:    "IHAVE, last message",
-		equals:   "outside",
+		equals:   linksOutsideTree,
 		Origin:   Derived,
 		Formula:  "one packet in each direction of every link outside the tree",
 	})
@@ -61,12 +68,12 @@ func plumtreeTable(quick bool) Table {
 func plumtreeMessageFigures(quick bool, number int) []figure {
 	rmr := figure{
 		Quantity: fmt.Sprintf("RMR of message %d", number),
-		equals:   "nothing",
+		equals:   zeroRMR,
 		Origin:   Derived,
 		Formula:  "0, because a tree delivers no duplicates",
 	}
 	if number == 1 { // the first message is flooded, and builds the tree
-		rmr.equals = "first"
+		rmr.equals = floodedRMR
 		rmr.Formula = "(sum of degrees - (n-1))/(n-1) - 1, d-2 in the limit"
 	}
 
@@ -77,7 +84,7 @@ func plumtreeMessageFigures(quick bool, number int) []figure {
 		Formula:  "eccentricity of the origin",
 	}
 
-	if !quick {
+	if !quick { // the independent results are for the full size
 		rmr.Independent = printed(pick(number == 1, "2.998", "0"))
 		ldh.Independent = printed("9")
 	}
@@ -92,14 +99,14 @@ func plumtreeRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment
 	r, err := w.Run(ctx, cfg)
 
 	nodes, edges := float64(cfg.Graph.Len()), float64(cfg.Graph.EdgeCount())
-	outside := 2 * (edges - (nodes - 1)) // the links outside the tree, counted in both directions
-	floodedCopies := 2*edges - (nodes - 1)
+	treeEdges := nodes - 1
+	copiesOfFirst := float64(floodedCopies(cfg.Graph))
+	originIndex := cfg.Messages[0].Origin - 1
 	measured := map[string]float64{
-		// The values that theory gives, which the figures name in their field equals.
-		"nothing":      0,
-		"outside":      outside / nodes,
-		"first":        floodedCopies/(nodes-1) - 1,
-		"eccentricity": float64(eccentricity(cfg.Graph, cfg.Messages[0].Origin-1)),
+		zeroRMR:          0,
+		floodedRMR:       copiesOfFirst/(nodes-1) - 1,
+		linksOutsideTree: 2 * (edges - treeEdges) / nodes,
+		"eccentricity":   float64(eccentricity(cfg.Graph, originIndex)),
 
 		"PRUNE":             float64(count.prunes) / nodes,
 		"IHAVE of the last": float64(count.announced[messages-1]) / nodes,
@@ -114,7 +121,7 @@ func plumtreeRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment
 // messageCount is a trace.Observer that counts packets by message. It assumes that each message reaches all nodes
 // before the next one is published. The slices are indexed by message.
 type messageCount struct {
-	current int // the index of the message that was published last
+	current int // the index of the message that was published last; -1 before the first
 
 	copies     []int // the number of payloads received
 	deliveries []int // the number of deliveries, without the one at the origin
@@ -143,8 +150,9 @@ func (c *messageCount) Observe(r trace.Record) {
 	case trace.Published:
 		c.current++
 	case trace.Delivered:
-		c.hops[c.current] = max(c.hops[c.current], r.Packet.Path.Len()-1)
-		if r.Peer != 0 {
+		hops := r.Packet.Path.Len() - 1 // a path has one more node than it has hops
+		c.hops[c.current] = max(c.hops[c.current], hops)
+		if r.Peer != 0 { // the delivery is not at the origin
 			c.deliveries[c.current]++
 		}
 	case trace.Received:

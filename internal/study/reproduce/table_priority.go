@@ -49,16 +49,18 @@ type poissonClass struct {
 // load returns the fraction of the time in which the link uploads messages of the class.
 func (c poissonClass) load() float64 { return float64(c.rate*c.ms) / 1000 }
 
-// residual returns the part of the mean residual upload time W that is due to the class: rate × time² / 2, in ms.
-func (c poissonClass) residual() float64 { return float64(c.rate*c.ms*c.ms) / 2000 }
+// residual returns the class's part of W, in ms. W is the mean time that a new message waits for the upload in
+// progress to finish. Each class contributes rate × time² / 2, where the rate is per millisecond.
+func (c poissonClass) residual() float64 { return float64(c.rate*c.ms*c.ms) / (2 * 1000) }
 
+// twoClasses is the traffic on the link in one series.
 type twoClasses struct{ ordinary, urgent poissonClass }
 
 // Sizes in bytes.
 const (
-	bytesPerMS      = 100
-	lineOverhead    = 39 // the size of a relay from node 1, without its text
-	urgentAttribute = len(`, {"urgent": true}`)
+	bytesPerMS      = 100                       // what the link uploads in a millisecond
+	lineOverhead    = 39                        // the size of a relay from node 1, without its text
+	urgentAttribute = len(`, {"urgent": true}`) // what marks a relay as urgent
 )
 
 func (c twoClasses) series(runs, messages int) series {
@@ -72,6 +74,8 @@ func (c twoClasses) series(runs, messages int) series {
 	name := fmt.Sprintf("%d × %d ms, %d × %d ms", c.ordinary.rate, c.ordinary.ms, c.urgent.rate, c.urgent.ms)
 	rate := c.ordinary.rate + c.urgent.rate
 	urgentFraction := math.Round(1e4*float64(c.urgent.rate)/float64(rate)) / 1e4 // rounded to four decimals
+
+	// The sizes of the texts are chosen so that a whole relay takes the upload time of its class.
 	ordinarySize := c.ordinary.ms*bytesPerMS - lineOverhead
 	urgentSize := c.urgent.ms*bytesPerMS - lineOverhead - urgentAttribute
 
@@ -100,12 +104,14 @@ func (c twoClasses) run(ctx context.Context, w *sim.Worker, cfg sim.Config) (exp
 	urgent, _ := r.Value("t_urgent")
 	ordinary, _ := r.Value("t_ordinary")
 
-	urgentMS := float64(c.urgent.ms)
+	urgentUploadMS := float64(c.urgent.ms)
 	if cfg.NoPriority { // without priority, the line of an urgent message lacks the attribute
-		urgentMS -= float64(urgentAttribute) / bytesPerMS
+		urgentUploadMS -= float64(urgentAttribute) / bytesPerMS
 	}
+
+	// The metrics are in seconds. The conversions of the products prevent fused multiply-adds.
 	return experiment.Run{Result: r, Measured: map[string]float64{
-		"urgent wait":   float64(urgent*1000) - urgentMS,
+		"urgent wait":   float64(urgent*1000) - urgentUploadMS,
 		"ordinary wait": float64(ordinary*1000) - float64(c.ordinary.ms),
 	}}, err
 }

@@ -9,36 +9,19 @@ import (
 	"gossip/internal/study/experiment"
 )
 
+const bimodalArgs = "full -n 1000 --protocol bimodal --synchronous "
+
 // purge measures how fast the digests of Bimodal Multicast repair the losses of its initial multicast.
 func purge(quick bool) Table {
-	const args = "full -n 1000 --protocol bimodal --synchronous "
 	runs := pick(quick, 20, 300)
 
 	var all []series
 	for _, percent := range pick(quick, []int{5}, []int{5, 20}) {
-		loss := float64(percent) / 100
-		stale := loss          // the expected fraction of the nodes that lack the message
-		for round := range 4 { // round 0 is the multicast
-			name := fmt.Sprintf("%d%% loss, multicast", percent)
-			formula := "the loss q"
-			if round > 0 {
-				stale *= math.Exp(-(1 - stale) * math.Pow(1-loss, 3))
-				name = fmt.Sprintf("%d%% loss, round %d", percent, round)
-				formula = "each round turns the stale fraction p into p × e^(−(1−p)(1−q)³) for the loss q"
-			}
-
-			f := target("stale", FormulaTarget, fmt.Sprintf("%.4f", stale)).withinPercent(10).from("residue").
-				byFormula(formula)
-			all = append(all, series{
-				args:   args + fmt.Sprintf("--loss %d%% --until %d --metrics residue", percent, round+1),
-				runs:   runs,
-				points: []point{{name: name, figures: []figure{f}}},
-			})
-		}
+		all = append(all, staleSeries(percent, runs)...)
 	}
 
 	all = append(all, series{
-		args:    args + "--loss 5% --metrics t_100",
+		args:    bimodalArgs + "--loss 5% --metrics t_100",
 		runs:    runs,
 		measure: digestRoundsRun,
 		points: []point{{name: "5% loss, all clean", figures: []figure{
@@ -58,14 +41,41 @@ func purge(quick bool) Table {
 	}
 }
 
+// staleSeries measures the fraction of the nodes that lack the message: after the multicast, and after each of three
+// rounds of digests.
+func staleSeries(lossPercent, runs int) []series {
+	after := func(rounds int, name string, stale float64, formula string) series {
+		f := target("stale", FormulaTarget, fmt.Sprintf("%.4f", stale)).withinPercent(10).from("residue").
+			byFormula(formula)
+		until := rounds + 1 // the multicast takes the first round of the simulation
+		return series{
+			args:   bimodalArgs + fmt.Sprintf("--loss %d%% --until %d --metrics residue", lossPercent, until),
+			runs:   runs,
+			points: []point{{name: name, figures: []figure{f}}},
+		}
+	}
+
+	loss := float64(lossPercent) / 100
+	stale := loss
+	all := []series{after(0, fmt.Sprintf("%d%% loss, multicast", lossPercent), stale, "the loss q")}
+
+	const formula = "each round turns the stale fraction p into p × e^(−(1−p)(1−q)³) for the loss q"
+	repairSucceeds := math.Pow(1-loss, 3) // a repair needs three packets: a digest, a request and the message
+	for round := 1; round <= 3; round++ {
+		stale *= math.Exp(-(1 - stale) * repairSucceeds)
+		all = append(all, after(round, fmt.Sprintf("%d%% loss, round %d", lossPercent, round), stale, formula))
+	}
+	return all
+}
+
 const digestRounds = "digest rounds"
 
 // digestRoundsRun makes a run, and adds the number of rounds until full coverage, without the round of the multicast.
 func digestRoundsRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
 	r, err := w.Run(ctx, cfg)
 	measured := make(map[string]float64)
-	if all, ok := r.Value("t_100"); ok {
-		measured[digestRounds] = all - 1
+	if rounds, ok := r.Value("t_100"); ok {
+		measured[digestRounds] = rounds - 1
 	}
 	return experiment.Run{Result: r, Measured: measured}, err
 }

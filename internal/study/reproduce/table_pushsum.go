@@ -12,11 +12,15 @@ import (
 
 // pushSum measures how fast push-sum approaches the mean.
 func pushSum(quick bool) Table {
+	// factor and rounds are the results of the independent implementation; rounds has one for each error bound.
 	figures := func(n float64, factor string, rounds ...string) []figure {
 		var all []figure
 		for i, bound := range pushSumErrors() {
 			all = append(all, figure{Quantity: roundsTo(bound), Independent: printed(rounds[i])})
 		}
+
+		// The slope is the number of rounds that divide the error by 100, and so the variance by 10^4. Each round
+		// halves the variance.
 		return append(all, figure{
 			Quantity: "slope",
 			Paper:    computed(math.Log2(1e4)),
@@ -62,6 +66,7 @@ func pushSum(quick bool) Table {
 // pushSumErrors returns the bounds on the maximum relative error at which the rounds are counted.
 func pushSumErrors() []float64 { return []float64{1e-2, 1e-4, 1e-6} }
 
+// roundsTo returns the name of the quantity "rounds until the error is below the bound".
 func roundsTo(bound float64) string { return fmt.Sprintf("rounds to %.0e", bound) }
 
 // pushSumRun repeats a run with different stopping conditions: at each error bound, at round 20 and at round 40. The
@@ -79,21 +84,20 @@ func pushSumRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.
 	}
 
 	// The slope is the mean number of rounds from one bound to the next.
-	steps := len(bounds) - 1
 	firstRounds := measured[roundsTo(bounds[0])]
-	lastRounds := measured[roundsTo(bounds[steps])]
-	measured["slope"] = (lastRounds - firstRounds) / float64(steps)
+	lastRounds := measured[roundsTo(bounds[len(bounds)-1])]
+	measured["slope"] = (lastRounds - firstRounds) / float64(len(bounds)-1)
 
 	const from, to = 20, 40
 	var variance [2]float64 // the variance at these two rounds, relative to the variance at the start
 	for i, round := range []int{from, to} {
-		cfg.Error = 0
+		cfg.Error = 0 // do not stop at an error bound
 		cfg.Until = time.Duration(round) * sim.RoundLength(cfg.Protocol)
 		r, err := w.Run(ctx, cfg)
 		if err != nil {
 			return experiment.Run{}, err
 		}
-		factor, _ := r.Value("variance_factor")
+		factor, _ := r.Value("variance_factor") // the geometric mean over all rounds of the run
 		variance[i] = math.Pow(factor, float64(round))
 	}
 	measured["factor"] = math.Pow(variance[1]/variance[0], 1/float64(to-from))

@@ -62,8 +62,8 @@ func ringTable(quick bool) Table {
 	}
 }
 
-// disputes returns the figures for the time in which nodes disagree about the ring. explanation, unless it is empty,
-// says why that time may be shorter than its target.
+// disputes returns the figures for the time in which nodes disagree about the ring. If that time is known to be
+// shorter than its target, explanation says why; otherwise it is empty.
 func disputes(explanation string) []figure {
 	duration := target("disagreement (s)", ReimplementedTarget, "4.3").withinPercent(10)
 	duration.explanation = explanation
@@ -125,10 +125,11 @@ func loadsRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experimen
 		return run, err
 	}
 
-	shares := ring.New(ring.MembersOf(w.Node(1))).Shares(1)
+	const replicas = 1 // only the owner of each key matters
+	shares := ring.New(ring.MembersOf(w.Node(1))).Shares(replicas)
 	var squares, largest float64
-	for id := range gossip.NodeID(ringNodes) {
-		load := shares[id+1].Owned * ringNodes
+	for id := gossip.NodeID(1); id <= ringNodes; id++ {
+		load := shares[id].Owned * ringNodes
 		squares += (load - 1) * (load - 1) // the mean load is 1
 		largest = max(largest, load)
 	}
@@ -150,12 +151,13 @@ func (c *ringChange) Observe(r trace.Record) {
 	// Record the initial rings once, halfway to the change.
 	if len(c.rings) == 0 && r.At >= ringChangeAt/2 {
 		c.before = c.noteRing(1)
-		for id := range lastNode - 1 {
-			c.noteRing(id + 1)
+		for id := gossip.NodeID(1); id <= ringNodes; id++ {
+			c.noteRing(id)
 		}
 	}
 
-	// In the step in which a node learns of the change, it sends an echo request or notes that the member has left.
+	// A node that learns of the change leaves a record in the same step: for a join it sends an echo request, and for
+	// a removal it notes that the member has left.
 	mayHaveLearned := r.Kind == trace.Sent || r.Kind == trace.MemberChanged
 	if r.At < ringChangeAt || !mayHaveLearned {
 		return
@@ -182,13 +184,15 @@ func (c *ringChange) noteRing(id gossip.NodeID) ring.Ring {
 	return c.rings[digest]
 }
 
+// joinRun is changeRun for a join.
 func joinRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
-	cfg.Newcomers = 1
+	cfg.Newcomers = 1 // no node knows lastNode at the start, so its restart is a join
 	return changeRun(ctx, w, cfg)
 }
 
+// removalRun is changeRun for a removal.
 func removalRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
-	evictor := 1 + int(cfg.Seed%ringNodes)
+	evictor := 1 + int(cfg.Seed%ringNodes) // the ID of a random node
 	cfg.Evictions = []sim.Eviction{{At: ringChangeAt, Node: evictor, Member: int(lastNode)}}
 	return changeRun(ctx, w, cfg)
 }
@@ -211,7 +215,7 @@ func changeRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experime
 		return run, err
 	}
 
-	delete(c.learned, lastNode)
+	delete(c.learned, lastNode) // only the other nodes have to learn of the change
 	if len(c.learned) < ringNodes {
 		return run, fmt.Errorf("only %d of %d nodes have learned of the change", len(c.learned), ringNodes)
 	}
@@ -219,13 +223,14 @@ func changeRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (run experime
 	after := c.noteRing(1)
 	moved := ring.Compare(ring.DefaultReplicas, c.before, after)
 	allRings := slices.Collect(maps.Values(c.rings))
+	disputed := ring.Compare(1, allRings...) // with one replica, because only the owners matter
 	delays := slices.Collect(maps.Values(c.learned))
 	run.Measured = map[string]float64{
 		"keys moved":       moved.Owners,
 		"lists changed":    moved.Lists,
 		"to the new node":  ring.Gains(c.before, after)[lastNode] / moved.Owners,
 		"moved by mod n":   movedByModulo(cfg.Seed),
-		"disputed / moved": ring.Compare(1, allRings...).Owners / moved.Owners,
+		"disputed / moved": disputed.Owners / moved.Owners,
 		"disagreement (s)": slices.Max(delays).Seconds(),
 	}
 	return run, nil

@@ -11,7 +11,7 @@ func rounds(quick bool) Table {
 	all := []series{
 		completeRounds(1000, 1000, "18.05±.08 10.07", "13.77±.08 10.07±.06", "9.16±.03 6.42"),
 		completeRounds(10_000, 200, "23.67±.08 13.39", "17.53±.09 13.42±.06", "11.61±.03 8.52"),
-		completeRounds(100_000, 10, "", "", ""),
+		completeRounds(100_000, 10, "", "", ""), // the independent implementation has no results for this size
 		regularRounds(1000, 100, "22.2±.3", "19.9±.3"),
 		regularRounds(10_000, 100, "29.1±.2", "26.5±.2"),
 		regularRounds(100_000, 20, "36.1±.5", "32.1±.5"),
@@ -36,12 +36,13 @@ func rounds(quick bool) Table {
 	}
 }
 
-// upToConstant is the tolerance, in rounds, for theorems that hold up to an unknown constant. The constants that we
-// measured are between 0 and 1.6.
+// upToConstant is the difference, in rounds, that is ignored for theorems that hold up to an unknown constant. The
+// constants that we measured are between 0 and 1.6.
 const upToConstant = 2
 
 // completeRounds runs each mode on a complete graph. push, pull and pushpull are the results of the independent
-// implementation, in the form that modePoint describes. The mode pull has no formula, so it is omitted if pull is "".
+// implementation, in the form that modePoint describes. If pull is empty, that mode is omitted: it has no formula
+// either, and so no target at all.
 func completeRounds(n, runs int, push, pull, pushpull string) series {
 	s := series{
 		args: fmt.Sprintf(
@@ -52,11 +53,11 @@ func completeRounds(n, runs int, push, pull, pushpull string) series {
 	note := fmt.Sprintf("for a formula with O(1), only the difference beyond %d rounds counts", upToConstant)
 	byFormula := func(origin Origin, formula string, expected float64) figure {
 		return figure{
-			Paper:     computed(expected),
-			Origin:    origin,
-			Formula:   formula,
-			tolerance: upToConstant,
-			note:      note,
+			Paper:             computed(expected),
+			Origin:            origin,
+			Formula:           formula,
+			ignoredDifference: upToConstant,
+			note:              note,
 		}
 	}
 	ln := math.Log(float64(n))
@@ -65,20 +66,23 @@ func completeRounds(n, runs int, push, pull, pushpull string) series {
 
 	s.points = []point{modePoint(n, "push", pushFormula, push)}
 	if pull != "" {
-		s.args += ",t_avg"
+		s.args += ",t_avg" // extends --metrics, because the independent results have targets for t_avg too
 		s.points = append(s.points, modePoint(n, "pull", figure{}, pull))
 	}
 	s.points = append(s.points, modePoint(n, "pushpull", pushPullFormula, pushpull))
 	return s
 }
 
-// modePoint returns the point for one mode on a complete graph. The figure all has the first target, if any, for the
-// rounds until all nodes have the rumor. independent is empty, or has two results of the independent implementation,
-// separated by a space: the rounds until all nodes have the rumor, and the mean rounds until a node has it.
-func modePoint(n int, mode string, all figure, independent string) point {
-	all.Quantity = "all"
-	all.measured = "t_100"
-	figures := []figure{all}
+// modePoint returns the point for one mode on a complete graph. Its first figure is the number of rounds until all
+// nodes have the rumor. formula has the theoretical target for that figure, or is the zero value if there is none.
+//
+// independent is empty, or has two results of the independent implementation, separated by a space: the rounds until
+// all nodes have the rumor, and the mean rounds until a node has it.
+func modePoint(n int, mode string, formula figure, independent string) point {
+	untilAll := formula
+	untilAll.Quantity = "all"
+	untilAll.measured = "t_100"
+	figures := []figure{untilAll}
 
 	if last, mean, ok := strings.Cut(independent, " "); ok {
 		figures[0].Independent = printed(last)
@@ -102,20 +106,20 @@ func regularRounds(n, runs int, independent ...string) series {
 		// The theorem of Fountoulakis and Panagiotou gives the rounds as coefficient × ln n.
 		coefficient := 1/math.Log(2*(1-1/d)) - 1/(d*math.Log(1-1/d))
 		expected := coefficient * math.Log(float64(n))
-		all := figure{
-			Quantity:    "all",
-			measured:    "t_100",
-			Paper:       computed(expected),
-			Origin:      PaperFormula,
-			Formula:     fmt.Sprintf("%.3f ln n + o(ln n)", coefficient),
-			Independent: printed(result),
-			tolerance:   upToConstant,
+		untilAll := figure{
+			Quantity:          "all",
+			measured:          "t_100",
+			Paper:             computed(expected),
+			Origin:            PaperFormula,
+			Formula:           fmt.Sprintf("%.3f ln n + o(ln n)", coefficient),
+			Independent:       printed(result),
+			ignoredDifference: upToConstant,
 			note: fmt.Sprintf("for a formula with o(ln n), only the difference beyond %d rounds counts",
 				upToConstant),
 		}
 
 		name := fmt.Sprintf("random %v %s push", d, powerText(n))
-		s.points = append(s.points, point{value: fmt.Sprint(d), name: name, figures: []figure{all}})
+		s.points = append(s.points, point{value: fmt.Sprint(d), name: name, figures: []figure{untilAll}})
 	}
 	return s
 }

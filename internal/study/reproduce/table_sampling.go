@@ -13,6 +13,7 @@ func sampling(quick bool) Table {
 	base := fmt.Sprintf("random 30 -n %d --membership sampling --protocol rumor --latency 0s --param "+
 		"timeout=0 --param reconnect=0 --param quick_start=0 ", n)
 
+	// overlay measures the graph of the views after settle seconds in total: the warm-up, and a run of 1 s.
 	overlay := func(name, params, sd, clustering string, percent float64) series {
 		figures := []figure{near("in_degree_sd", sd, percent)}
 		if !quick {
@@ -39,10 +40,13 @@ func sampling(quick bool) Table {
 	}
 
 	blind := overlay("blind", "--param heal=0 --param swap=0", "22.7", "0.0265", 10)
-	if quick { // blind has not converged after so few cycles, so it only has to be worse than the healer
+	if quick {
+		// After so few cycles, the in-degrees of blind have not converged. So their standard deviation only has to be
+		// clearly larger than the healer's 10.8.
 		inDegree := &blind.points[0].figures[0]
 		inDegree.Bounds[0] = 15
 	}
+
 	all := []series{
 		overlay("swapper", "--param heal=0 --param swap=15", "3.96", "0.0067", 15),
 		blind,

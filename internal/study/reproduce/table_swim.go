@@ -69,18 +69,19 @@ func swimDetection(quick bool) series {
 }
 
 func swimLongestGap(periods int) series {
+	const n = 64
 	gap := figure{
 		Quantity: "longest gap",
-		Paper:    computed(127),
+		Paper:    computed(2*n - 1),
 		Origin:   PaperFormula,
 		Formula:  "at most 2n-1 periods between two probes of a member by the same node",
-		Bounds:   &[2]float64{63, 127},
+		Bounds:   &[2]float64{n - 1, 2*n - 1}, // a node needs n-1 periods to probe each other member once
 	}
 	return series{
-		args:    fmt.Sprintf("%s-n 64 --until %ds", swimWithoutHealth, periods),
+		args:    fmt.Sprintf("%s-n %d --until %ds", swimWithoutHealth, n, periods),
 		runs:    2,
 		measure: probesRun,
-		points:  []point{{name: "64 members", figures: []figure{gap}}},
+		points:  []point{{name: fmt.Sprint(n, " members"), figures: []figure{gap}}},
 	}
 }
 
@@ -128,7 +129,7 @@ func swimLoad(quick bool) series {
 // probesRun makes a run, and adds the quantities that depend on the probes. A protocol period is one second.
 func probesRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
 	measured := make(map[string]float64)
-	undetected := make(map[gossip.NodeID]bool)            // by crashed node: true until the node is first probed
+	undetected := make(map[gossip.NodeID]bool)            // has every crashed node; true until it is probed
 	lastProbe := make(map[[2]gossip.NodeID]time.Duration) // the time of the last probe, by sender and receiver
 	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
 		if r.Kind == trace.Crashed {
@@ -138,7 +139,9 @@ func probesRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.R
 			return
 		}
 
-		if undetected[r.Peer] { // add this node's part to the means over the crashed nodes
+		// The nodes crash at time 0, so the time of the first probe is the detection time. Both quantities are means
+		// over the crashed nodes.
+		if undetected[r.Peer] {
 			crashed := float64(len(undetected))
 			measured["first detection"] += r.At.Seconds() / crashed
 			measured["its period"] += math.Ceil(r.At.Seconds()) / crashed
@@ -153,7 +156,7 @@ func probesRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.R
 	r, err := w.Run(ctx, cfg)
 
 	suspicions, _ := r.Value("false_suspicions")
-	probes := float64(r.Living) * r.Time
+	probes := float64(r.Living) * r.Time // each node sends one probe per second
 	measured["false suspicions"] = suspicions / probes
 	return experiment.Run{Result: r, Measured: measured}, err
 }
@@ -175,12 +178,13 @@ func lifeguard(quick bool) Table {
 }
 
 func lifeguardTimeouts(quick bool) []series {
-	// suspicion partitions cutOff of the n nodes from the rest. Their shortest suspicion must last the given seconds.
+	// suspicion returns a series that partitions the first cutOff of n nodes from the rest. The shortest suspicion at
+	// these nodes must last exactly the given seconds.
 	suspicion := func(n, cutOff int, confirm bool, f figure, seconds float64) series {
 		f.measured = "suspicion"
 		f.Bounds = &[2]float64{seconds, seconds}
 		f.Paper = &Reference{Text: fmt.Sprint(seconds), Value: seconds}
-		until := seconds + 3*float64(cutOff)
+		until := seconds + 3*float64(cutOff) // the run also needs time for the suspicion to begin
 		return series{
 			args: fmt.Sprintf("%s-n %d --param health=false --param confirm=%t --param retransmit=30 "+
 				"--settle 0s --fault 'partition 1..%d' --until %.0fs", plainSwim, n, confirm, cutOff, until),
@@ -203,11 +207,12 @@ func lifeguardTimeouts(quick bool) []series {
 		const formula = "min = 4 max(1, log10 n) seconds and max = 6 min, from memberlist's defaults"
 		return figure{Quantity: quantity, label: label, Origin: Derived, Formula: formula}
 	}
-	for i, n := range pick(quick, []int{10, 100}, []int{10, 100, 1000}) {
-		least := float64(4 * (i + 1)) // i+1 is log10 n
+	for _, n := range pick(quick, []int{10, 100}, []int{10, 100, 1000}) {
+		minTimeout := 4 * math.Round(math.Log10(float64(n)))
+		maxTimeout := 6 * minTimeout
 		all = append(all,
-			suspicion(n, 1, false, limit("least", "minimum timeout"), least),
-			suspicion(n, 1, true, limit("unconfirmed", "no confirmation"), 6*least))
+			suspicion(n, 1, false, limit("least", "minimum timeout"), minTimeout),
+			suspicion(n, 1, true, limit("unconfirmed", "no confirmation"), maxTimeout))
 	}
 	return all
 }
@@ -233,7 +238,7 @@ func lifeguardReduction(quick bool) series {
 // suspicionRun makes a run, and adds the shortest time from a suspicion to its timeout at the partitioned nodes.
 func suspicionRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experiment.Run, error) {
 	began := make(map[[2]gossip.NodeID]time.Duration) // the start of each suspicion, by observer and suspect
-	shortest := cfg.Until
+	shortest := cfg.Until                             // no suspicion can be longer than the run
 	cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
 		if r.Kind != trace.MemberChanged {
 			return
@@ -247,7 +252,7 @@ func suspicionRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (experimen
 		switch {
 		case r.State == gossip.Suspect:
 			began[pair] = r.At
-		case r.Cause == gossip.NoAnswer:
+		case r.Cause == gossip.NoAnswer: // the suspicion has timed out
 			shortest = min(shortest, r.At-began[pair])
 		}
 	})
@@ -271,7 +276,8 @@ func lifeguardRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (run exper
 
 		cfg.Observer = trace.ObserverFunc(func(r trace.Record) {
 			declaresDead := r.State == gossip.Dead && r.Cause == gossip.NoAnswer
-			if declaresDead && !slices.Contains(cfg.Faults[0].Nodes, int(r.Peer)) {
+			slowNodes := cfg.Faults[0].Nodes
+			if declaresDead && !slices.Contains(slowNodes, int(r.Peer)) {
 				falsePositives[i]++
 			}
 		})
@@ -280,6 +286,7 @@ func lifeguardRun(ctx context.Context, w *sim.Worker, cfg sim.Config) (run exper
 		}
 	}
 
-	run.Measured = map[string]float64{"times fewer": falsePositives[0] / max(falsePositives[1], 1)}
+	without, with := falsePositives[0], falsePositives[1]
+	run.Measured = map[string]float64{"times fewer": without / max(with, 1)}
 	return run, nil
 }
