@@ -15,7 +15,8 @@ type menus struct {
 	Memberships []membershipChoice `json:"memberships"`
 	Presets     []presetChoice     `json:"presets"`
 
-	// PeriodicProtocol replaces a protocol that needs standing links when the membership has no such links.
+	// PeriodicProtocol is a protocol that needs no standing links, that is, no permanent connections to a few peers.
+	// The page uses it if the chosen protocol needs such links and the membership has none.
 	PeriodicProtocol string `json:"periodicProtocol"`
 
 	// IsSite says that the page is the static site, whose back end is a worker.
@@ -90,6 +91,7 @@ func newMenus(isSite bool) menus {
 // the summary. It joins the lines of a paragraph, but an indented line keeps its line break.
 func aboutPreset(p scenario.Preset) []string {
 	comment, _, _ := strings.Cut(p.Text, "\n\n")
+	// The patterns match the line breaks of the TOML comment, in which each line begins with "#".
 	unwrap := strings.NewReplacer(
 		"\n#\n# ", "\n\n", // a new paragraph
 		"\n#     ", " ", // the continuation of an indented line

@@ -15,8 +15,8 @@ import (
 // generator returns the content of a file.
 type generator func(context.Context) ([]byte, error)
 
-// generatedFiles returns the generators of the files that the page loads but that are not in the folder page, by
-// file name.
+// generatedFiles returns a generator for each file that the page loads but that is not in the folder "page". The keys
+// are the file names.
 func generatedFiles(isSite bool) map[string]generator {
 	return map[string]generator{
 		"first-run.json": firstRun,

@@ -8,15 +8,16 @@ import (
 	"strings"
 )
 
-// guard passes a request to next only if it has the token: in the printed URL, in the cookie that this URL sets, or
-// as a bearer token, which is how programs send it. Other pages in the same browser do not have the token, and cannot
-// pretend to be this machine. The caller that serves the page must keep out the other users of the machine.
+// guard passes a request to next only if it has the token. The token can be in the URL that gossip ui prints, in the
+// cookie that this URL sets, or in a bearer header, which is how programs send it. Other pages in the same browser do
+// not have the token, and cannot pretend to be this machine. guard does not keep out the other users of the machine;
+// the caller that serves the page must do that.
 func guard(token string, next http.Handler) http.Handler {
 	isToken := func(text string) bool { return subtle.ConstantTimeCompare([]byte(text), []byte(token)) == 1 }
 
 	guarded := func(w http.ResponseWriter, r *http.Request) {
 		// If another site's name resolves to 127.0.0.1 (DNS rebinding), the browser treats this page as part of that
-		// site. So other names are refused.
+		// site. So a request must address this machine as localhost, or by a loopback address.
 		host := url.URL{Host: r.Host}
 		if !isLoopback(host.Hostname()) {
 			http.Error(w, "the web UI is only available at localhost or a loopback address", http.StatusForbidden)
@@ -24,7 +25,8 @@ func guard(token string, next http.Handler) http.Handler {
 		}
 		setSecurityHeaders(w.Header())
 
-		cookieName := "gossip-" + host.Port() // browsers send a cookie to all ports of a machine
+		// Browsers send a cookie to all ports of a machine. With the port in its name, each server has its own cookie.
+		cookieName := "gossip-" + host.Port()
 		query := r.URL.Query()
 		if isToken(query.Get("token")) { // move the token from the URL to a cookie
 			http.SetCookie(w, &http.Cookie{

@@ -30,7 +30,7 @@ func serveMap(r *http.Request) (nodeMap, error) {
 
 // placeNodes lays out the nodes of a recording as gossip plot does.
 func placeNodes(network *recording.Recording) (placed nodeMap, err error) {
-	edges := make([][2]int32, len(network.Edges)/2)
+	edges := make([][2]int32, len(network.Edges)/2) // network.Edges is a flat list with two nodes for each edge
 	for i := range edges {
 		from, to := network.Edges[2*i], network.Edges[2*i+1]
 		edges[i] = [2]int32{int32(from) + 1, int32(to) + 1} // a recording counts nodes from 0, and a graph from 1

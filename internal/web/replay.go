@@ -15,7 +15,8 @@ import (
 	"gossip/internal/web/recording"
 )
 
-// JudgedRun is a run of a user's program. For some of the values in the run, it has a trace of how the value spread.
+// JudgedRun is a run of a user's program. Clients give the nodes values to spread, and the run has a trace of how some
+// of these values spread.
 type JudgedRun interface {
 	// TracedValues returns the values that have a trace, beginning with the value to show first.
 	TracedValues() []int64
@@ -27,8 +28,8 @@ type JudgedRun interface {
 type replayer struct {
 	trace string // the path of a trace file; empty if there is none
 
-	mu     sync.Mutex
-	judged JudgedRun // may be nil
+	mu     sync.Mutex // serializes the calls of judged
+	judged JudgedRun  // may be nil
 }
 
 func (p *replayer) replay(r *http.Request) (*recording.Recording, error) {

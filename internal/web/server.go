@@ -70,7 +70,7 @@ func pageFiles() fs.FS {
 	return page
 }
 
-// withoutFolders keeps a file server from listing folders, some of which have the names of routes.
+// withoutFolders keeps a file server from listing folders. Some folders have the same path as a route, such as /run.
 func withoutFolders(files http.Handler) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		info, err := fs.Stat(assets, "page"+strings.TrimSuffix(r.URL.Path, "/"))

@@ -19,7 +19,9 @@ func (o Options) describeSettings(_ context.Context, settings url.Values) (form.
 	if err != nil {
 		return described, err
 	}
-	described.Commands = form.Commands(o.Uploads.withOwnName(settings))
+
+	// The commands are made again, so that they show the name of an uploaded file instead of its temporary path.
+	described.Commands = form.Commands(o.Uploads.withFileNames(settings))
 	return described, nil
 }
 

@@ -39,7 +39,7 @@ func SiteFiles(ctx context.Context) (map[string][]byte, error) {
 }
 
 // NewWorkerHandler returns the back end of the static site. Only the site's own page can reach this back end, so it
-// needs no token. It reads files through page/worker/files.js, which provides the two folders that are named here.
+// needs no token. The folders of the uploads and of the lessons are virtual: page/worker/files.js provides them.
 func NewWorkerHandler() http.Handler {
 	options := Options{
 		Uploads:      &Uploads{dir: "/dropped"},

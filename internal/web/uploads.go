@@ -66,12 +66,12 @@ func (u *Uploads) hideDirectory(s string) string {
 	if u.dir == "" {
 		return s
 	}
-	uploadDir := regexp.MustCompile(regexp.QuoteMeta(u.dir) + `/\d+/`)
+	uploadDir := regexp.MustCompile(regexp.QuoteMeta(u.dir) + `/\d+/`) // the numbered directories of newPath
 	return uploadDir.ReplaceAllString(s, "")
 }
 
-// withOwnName returns the settings with the name of an uploaded file in place of its path.
-func (u *Uploads) withOwnName(settings url.Values) url.Values {
+// withFileNames returns a copy of the settings in which each uploaded file has its name in place of its path.
+func (u *Uploads) withFileNames(settings url.Values) url.Values {
 	named := maps.Clone(settings)
 	for _, name := range []string{"topology", form.RightPrefix + "topology"} {
 		if named.Has(name) {

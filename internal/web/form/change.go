@@ -23,7 +23,8 @@ type Change struct {
 func Apply(settings url.Values, c Change) (_ url.Values, notes []string, err error) {
 	changed, flag := change(settings, c)
 
-	// A second run that compares another protocol is derived again from the changed first run.
+	// If the second run differs from the first only in its protocol, it has to follow the change of the first run. So
+	// its settings are derived again.
 	compared := comparedProtocol(settings)
 	if c.Name == "protocol" && c.Value == compared { // the two runs swap their protocols
 		compared = protocolOf(settings)
@@ -42,7 +43,7 @@ func Apply(settings url.Values, c Change) (_ url.Values, notes []string, err err
 }
 
 // change applies c, together with the changes of other settings that usually go with it. It also returns the name
-// of the setting that c has changed, or RightPrefix if c has changed the second run.
+// of the flag that c has changed. If c has changed the second run as a whole, that name is RightPrefix.
 func change(settings url.Values, c Change) (changed url.Values, flag string) {
 	if name, isParam := strings.CutPrefix(c.Name, paramPrefix); isParam {
 		return withParam(settings, name, c.Value), "param"
@@ -66,11 +67,14 @@ func change(settings url.Values, c Change) (changed url.Values, flag string) {
 		kind, _, _ := strings.Cut(current, " ")
 		return with(settings, "topology", kind+" "+c.Value), "topology"
 	case "num-nodes":
-		if n, err := strconv.Atoi(c.Value); err == nil {
-			return withSize(settings, n), c.Name
+		n, err := strconv.Atoi(c.Value)
+		if err != nil { // set the text as it is, and leave it to repair to check it
+			return withFlag(settings, c.Name, c.Value), c.Name
 		}
+		return withSize(settings, n), c.Name
 	case "messages":
-		settings = withRateFor(settings, c.Value)
+		changed = withRateFor(settings, c.Value)
+		return withFlag(changed, c.Name, c.Value), c.Name
 	case comparison:
 		changed = withComparison(settings, c.Value)
 		if usual := withUsualTopology(changed, changed.Get(RightPrefix+"protocol")); isAffordable(usual) {
@@ -78,7 +82,9 @@ func change(settings url.Values, c Change) (changed url.Values, flag string) {
 		}
 		return changed, RightPrefix
 	}
-	return withFlag(settings, c.Name, c.Value), strings.TrimSuffix(c.Name, ".source")
+
+	flag = strings.TrimSuffix(c.Name, ".source") // the control "latency.source" changes the flag "latency"
+	return withFlag(settings, c.Name, c.Value), flag
 }
 
 // withRateFor adapts the rate to a new number of messages. Fewer than two messages need no rate. A change from one
@@ -109,7 +115,8 @@ func withFlag(settings url.Values, name, value string) url.Values {
 		"relays":   "1",
 		"signed":   "false",
 	}
-	if value == "" || value == cmp.Or(presetOf(settings).Flag(name), defaults[name]) {
+	defaultValue := cmp.Or(presetOf(settings).Flag(name), defaults[name])
+	if value == "" || value == defaultValue {
 		return without(settings, name)
 	}
 	return with(settings, name, value)
@@ -132,16 +139,19 @@ func withPreset(settings url.Values, name string) url.Values {
 		delete(changed, flag.Name)
 	}
 
+	// Set the latency that goes with the new preset, or else remove the latency that came with the former preset.
 	formerLatency := PresetLatency(presetOf(settings).Name)
 	if latency := PresetLatency(preset.Name); latency != "" {
 		changed.Set("latency", latency)
 	} else if changed.Get("latency") == formerLatency {
 		delete(changed, "latency")
 	}
-	if preset.Flag("protocol") == "" {
+
+	if preset.Flag("protocol") == "" { // the preset has only a membership; a periodic protocol works with any
 		changed.Set("protocol", catalog.DefaultPeriodicProtocol)
 	}
 
+	// A membership with a full view detects failures, so it gets a crash to detect. It does not use the graph.
 	if membership, _ := catalog.LookupMembership(membershipOf(changed)); membership.FullView {
 		return withCrash(changed)
 	}
@@ -165,7 +175,7 @@ func withoutPreset(settings url.Values) url.Values {
 // use the membership, it changes the membership to static.
 func withProtocol(settings url.Values, name string) url.Values {
 	membership, _ := catalog.LookupMembership(membershipOf(settings))
-	changed := withParamsOf(settings, membership.FullParams())
+	changed := withOnlyParams(settings, membership.FullParams())
 	changed = with(changed, "protocol", name)
 	delete(changed, "relays")
 
@@ -179,7 +189,7 @@ func withProtocol(settings url.Values, name string) url.Values {
 // that cannot use the new membership.
 func withMembership(settings url.Values, name string) url.Values {
 	protocol, _ := catalog.LookupProtocol(protocolOf(settings))
-	changed := withParamsOf(settings, protocol.AllParams())
+	changed := withOnlyParams(settings, protocol.AllParams())
 	changed = withMembershipFlag(changed, name)
 	if _, err := protocolFor(changed, nil); err != nil {
 		changed = without(changed, "param", "relays")
@@ -215,12 +225,12 @@ func withCrash(settings url.Values) url.Values {
 	return crashed
 }
 
-// withUsualTopology replaces a random graph that is too sparse for a protocol by the topology that the protocol is
-// designed for. A graph is too sparse if it has less than half of the protocol's usual degree, or if the protocol
-// multicasts to all nodes.
+// withUsualTopology replaces a random graph that is too sparse for a protocol by the protocol's usual topology, which
+// is the topology that it is designed for. A graph is too sparse if it has less than half of the protocol's usual
+// degree, or if the protocol multicasts to all nodes.
 func withUsualTopology(settings url.Values, protocol string) url.Values {
 	degree, err := strconv.Atoi(strings.TrimPrefix(settings.Get("topology"), topology.Random+" "))
-	isRandomGraph := err == nil
+	isRandomGraph := err == nil // the topology has the form "random DEGREE"
 	if !isRandomGraph || membershipOf(settings) != catalog.Static {
 		return settings
 	}
@@ -234,12 +244,14 @@ func withUsualTopology(settings url.Values, protocol string) url.Values {
 	return with(settings, "topology", strings.Join(args, " "))
 }
 
-// withoutUsualTopology undoes withUsualTopology for the protocol of the first run, unless there is a second run.
-// Most protocols would be hard to follow on such a dense graph.
+// withoutUsualTopology undoes withUsualTopology for the protocol of the first run, because most other protocols would
+// be hard to follow on such a dense graph. It changes nothing if there is a second run.
 func withoutUsualTopology(settings url.Values) url.Values {
+	// The topology is the usual one if withUsualTopology would choose it in place of a sparse graph.
 	sparse := with(settings, "topology", topology.Random+" 4")
 	usual := withUsualTopology(sparse, protocolOf(settings))
 	hasUsualTopology := usual.Get("topology") == settings.Get("topology")
+
 	hasSecondRun := len(Sides(settings)) > 1
 	if hasSecondRun || !hasUsualTopology || Check(sparse) != nil {
 		return settings
@@ -259,7 +271,8 @@ func withTopology(settings url.Values, value string) url.Values {
 		return changed
 	}
 
-	// Write out the default of the parameter, so that the title and the command line show it.
+	// If the topology has a parameter whose default is an integer, write out that default, so that the title and the
+	// command line show it.
 	if p, has := argumentOf(value); has {
 		if _, err := strconv.Atoi(p.Default); err == nil {
 			changed.Set("topology", value+" "+p.Default)

@@ -29,7 +29,8 @@ func Check(settings url.Values) error {
 	return err
 }
 
-// designsOf returns the design of each run. It fails if the page cannot show these runs together.
+// designsOf returns the design of each run, that is, its parsed and validated settings. It fails if the page cannot
+// show these runs together.
 func designsOf(settings url.Values) (designs []*experiment.Design, _ error) {
 	for _, side := range Sides(settings) {
 		design, err := Design(side)
@@ -72,7 +73,7 @@ func isAffordable(settings url.Values) bool {
 		if UsesProcesses(sides[i]) && !canStartProcesses {
 			return false
 		}
-		if setup.Topology.Kind == topology.File {
+		if setup.Topology.Kind == topology.File { // the limits below apply only to generated graphs
 			continue
 		}
 		if hasTooManyEdges(setup) || design.RunTime() > maxRunTime {

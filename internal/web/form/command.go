@@ -24,7 +24,7 @@ func Commands(settings url.Values) (commands []string) {
 // commandWords returns the part of a run's command that precedes the flags: the program and the topology.
 func commandWords(side url.Values) []string {
 	graph := scenario.SplitTopology(side.Get("topology"))
-	if UsesProcesses(side) { // gossip run takes the topology only from a scenario file
+	if UsesProcesses(side) { // gossip run takes the topology only from a scenario file, so one is piped to it
 		content := ""
 		if len(graph) > 0 {
 			content = fmt.Sprintf("topology = %q", side.Get("topology"))
@@ -63,17 +63,12 @@ func flagWords(side url.Values) (words []string) {
 	return words
 }
 
-// flagRank orders the flags of a command. It is negative for the flags that come first, positive for the flags that
-// come last, and 0 for all others.
+// flagRank orders the flags of a command: the main flags, then all others with one common rank, then seed and runs.
 func flagRank(name string) int {
-	first := []string{"preset", "num-nodes", "protocol", "membership", "param"}
-	if i := slices.Index(first, name); i >= 0 {
-		return i - len(first)
+	const anyOther = "*"
+	order := []string{"preset", "num-nodes", "protocol", "membership", "param", anyOther, "seed", "runs"}
+	if rank := slices.Index(order, name); rank >= 0 {
+		return rank
 	}
-
-	last := []string{"seed", "runs"}
-	if i := slices.Index(last, name); i >= 0 {
-		return i + 1
-	}
-	return 0
+	return slices.Index(order, anyOther)
 }

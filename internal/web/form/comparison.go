@@ -42,6 +42,9 @@ func (d describer) comparisonMenu() Control {
 		key := RightPrefix + name
 		query := url.Values{key: {value}}.Encode()
 		changed := withComparison(d.settings, query)
+
+		// The chosen option gets currentQuery as its value, because the value of the menu must match an option. That
+		// query can have further settings, which withComparison has added.
 		isChosen := current.Has(key) && current.Get(key) == value && areEqual(changed, d.settings)
 		if isChosen {
 			options = append(options, Option{Value: currentQuery, Label: label, Doc: doc})
@@ -56,6 +59,7 @@ func (d describer) comparisonMenu() Control {
 	offer("processes", "true", "Real processes",
 		"The second run starts a process for each node, with TCP between them.")
 
+	// The first run's protocol is offered only if the second run already names it.
 	firstProtocol := d.setup.Protocol.Info().Name
 	secondProtocol := current.Get(RightPrefix + "protocol")
 	for _, protocol := range protocolOptions() {
@@ -82,6 +86,7 @@ func withComparison(settings url.Values, query string) url.Values {
 		return changed
 	}
 
+	// Find the settings that the first run would have with that protocol, and give the differences to the second run.
 	right := withProtocol(leftOnly(settings), protocol)
 	for _, flag := range []string{"membership", "param", "relays"} {
 		switch {

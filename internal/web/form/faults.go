@@ -20,7 +20,8 @@ type FaultKind struct {
 	Ending string `json:"ending"`
 }
 
-// faultKinds returns the kinds of faults that have an effect with the current settings.
+// faultKinds returns the kinds of faults that have an effect with the current settings. To find out, it checks the
+// settings with an example of each kind.
 func (d describer) faultKinds() []FaultKind {
 	start, length := "0s", "1s"
 	if d.setup.Rounds.Synchronous {
@@ -41,9 +42,12 @@ func (d describer) faultKinds() []FaultKind {
 
 // newFaultKind derives the templates of a kind from its synopsis, such as "slow NODES by FACTOR from TIME [to TIME]".
 func newFaultKind(kind fault.Kind) FaultKind {
+	// The user chooses only the nodes and the times of a fault. Its factor and its delay are fixed.
+	const factor, delay = "10", "2s"
+
 	firstSentence, _, _ := strings.Cut(kind.Doc, ". ")
 	doc := sentence(strings.ReplaceAll(firstSentence, "\n", " "))
-	doc = strings.NewReplacer("FACTOR", "10", "DELAY", "2s", "PERCENT", "some").Replace(doc)
+	doc = strings.NewReplacer("FACTOR", factor, "DELAY", delay, "PERCENT", "some").Replace(doc)
 	offered := FaultKind{Name: kind.Name, Doc: doc}
 
 	switch {
@@ -55,16 +59,16 @@ func newFaultKind(kind fault.Kind) FaultKind {
 	}
 
 	// The template has the start of the fault, but none of the other optional parts.
-	optionalPart := regexp.MustCompile(` \[[^]]*\](\.\.\.)?`)
+	optionalPart := regexp.MustCompile(` \[[^]]*\](\.\.\.)?`) // such as " [to TIME]" or " [| GROUP]..."
 	required := strings.Replace(kind.Synopsis, "[from TIME]", "from TIME", 1)
 	required = optionalPart.ReplaceAllString(required, "")
 	offered.Text = strings.NewReplacer(
 		"-> NODES", "-> all",
 		"NODES", "{nodes}",
 		"GROUP", "{nodes}",
-		"PERCENT", "{nodes}",
-		"FACTOR", "10",
-		"DELAY", "2s",
+		"PERCENT", "{nodes}", // as in "churn PERCENT", where the percentage selects nodes
+		"FACTOR", factor,
+		"DELAY", delay,
 		"every TIME", "every {length}",
 		"TIME", "{start}",
 	).Replace(required)

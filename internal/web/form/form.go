@@ -93,9 +93,9 @@ func (d describer) flag(name, fallback string) string {
 	return cmp.Or(d.settings.Get(name), d.preset.Flag(name), fallback)
 }
 
-// flagControls returns the controls that offer a choice, and whose flags apply to the current settings. To find out
+// usefulControls returns the controls that offer a choice, and whose flags apply to the current settings. To find out
 // whether a flag applies, it tries the second option of the control.
-func (d describer) flagControls(controls ...Control) []Control {
+func (d describer) usefulControls(controls ...Control) []Control {
 	return slices.DeleteFunc(controls, func(c Control) bool {
 		if len(c.Options) < 2 {
 			return true
@@ -105,7 +105,7 @@ func (d describer) flagControls(controls ...Control) []Control {
 	})
 }
 
-// newMenu returns a menu that explains its current value.
+// newMenu returns a menu whose Doc is the Doc of its current option.
 func newMenu(name, label, value string, options []Option) Control {
 	c := Control{Name: name, Kind: Menu, Label: label, Value: value, Options: withValue(options, value)}
 	c.Doc = c.current().Doc

@@ -20,7 +20,8 @@ func PresetLatency(preset string) string {
 	return ""
 }
 
-// latencySources are the values of --latency that give each link its own latency.
+// latencySources returns the values of --latency that give each link its own latency. They are called sources, and
+// the alternative to a source is a range from which each packet draws a random latency.
 func latencySources() []Option {
 	return []Option{
 		{worldLatency, "Cities around the world", "Each node is in a random city, and the distance gives the latency."},
@@ -29,9 +30,9 @@ func latencySources() []Option {
 	}
 }
 
-// latencyControls returns two controls for --latency: main is always shown, and more is shown on request. For a
-// random latency, main is a slider and more is the menu of sources. For any other source, main is that menu and more
-// is the zero Control.
+// latencyControls returns two controls for --latency: main is always shown, and more is shown on request. If the
+// latency is random, main is a slider of ranges and more is the menu of sources. If it comes from a source, main is
+// that menu and more is the zero Control.
 func (d describer) latencyControls() (main, more Control) {
 	value := d.flag("latency", usualLatency)
 	if indexOfValue(latencySources(), value) >= 0 {
@@ -41,7 +42,7 @@ func (d describer) latencyControls() (main, more Control) {
 	ranges := []string{"1ms..4ms", "2ms..10ms", usualLatency, "5ms..100ms", "50ms..200ms", "100ms..400ms"}
 	rangeLabel := strings.NewReplacer("ms..", "–", "ms", " ms").Replace // such as "1–4 ms"
 	slider := newSlider("latency", "Latency", "", value, ranges, rangeLabel)
-	return slider, d.latencySourceMenu(value, value)
+	return slider, d.latencySourceMenu(value, value) // the option "Random" keeps the current range
 }
 
 // latencySourceMenu offers a random latency, and the sources that are valid with the other settings. value is the

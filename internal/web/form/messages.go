@@ -32,17 +32,17 @@ func (d describer) messagesGroup() Group {
 	})
 	controls := []Control{origins}
 	if load.Count > 1 {
-		rates := []string{"1", "2", "5", usualRate, "20", "50", "100", ""}
+		rates := []string{"1", "2", "5", usualRate, "20", "50", "100", ""} // without a rate, all are sent at once
 		rate := newSlider("rate", "Rate", "", d.flag("rate", ""), rates, d.rateLabel)
 		controls = append(controls, rate)
 	}
-	group.Controls = append(group.Controls, d.flagControls(controls...)...)
+	group.Controls = append(group.Controls, d.usefulControls(controls...)...)
 
 	size := newSlider("size", "Size", "It matters if the upload rate is limited, and for some protocols.",
 		d.flag("size", ""), []string{"", "1KiB", "16KiB", "128KiB"}, sizeLabel)
 	signed := newSwitch("signed", "Signed", "Nodes reject a message whose text was changed on its way.",
 		strconv.FormatBool(d.setup.Node.Signed))
-	group.More = d.flagControls(size, signed)
+	group.More = d.usefulControls(size, signed)
 	return group
 }
 

@@ -14,7 +14,7 @@ import (
 	"gossip/topology"
 )
 
-// argumentControl is the name of the control for PARAM in TOPOLOGY [PARAM].
+// argumentControl is the name of the control for the argument of a topology, such as the 3 in "random 3".
 const argumentControl = "topology.param"
 
 func (d describer) networkGroup() Group {
@@ -32,8 +32,8 @@ func (d describer) networkGroup() Group {
 	}
 
 	latency, source := d.latencyControls()
-	group.Controls = append(group.Controls, d.flagControls(latency, d.lossSlider())...)
-	group.More = d.flagControls(source, d.uploadSlider())
+	group.Controls = append(group.Controls, d.usefulControls(latency, d.lossSlider())...)
+	group.More = d.usefulControls(source, d.uploadSlider())
 	return group
 }
 
@@ -93,15 +93,17 @@ func sizeOf(settings url.Values) int {
 // allowed number, however far from n.
 func withSize(settings url.Values, n int) url.Values {
 	changed := with(settings, "num-nodes", strconv.Itoa(n))
+
+	// If the topology allows n, there are no alternatives, and each of the three steps leaves the settings as they are.
 	for _, spec := range alternatives(changed) {
-		isClose := 4*distance(spec.N, n) <= n
+		isClose := 4*distance(spec.N, n) <= n // within 25%
 		if spec.N != n && isClose {
 			return with(changed, "num-nodes", strconv.Itoa(spec.N))
 		}
 	}
 
 	for _, spec := range alternatives(changed) {
-		if spec.N == n {
+		if spec.N == n { // the alternative differs in its parameter
 			return with(changed, "topology", topologyText(spec))
 		}
 	}
@@ -137,6 +139,7 @@ func alternatives(settings url.Values) []topology.Spec {
 		return nil
 	}
 
+	// EstimateEdges validates the spec without building the graph. Its error lists the nearest specs that work.
 	_, err = topology.EstimateEdges(spec)
 	impossible, ok := errors.AsType[*topology.ParamError](err)
 	if !ok {
@@ -167,7 +170,7 @@ func argumentOf(name string) (topology.Param, bool) {
 	return kind.Params[i], true
 }
 
-// argumentSliders returns the slider for the parameter of the topology, if it has one.
+// argumentSliders returns one slider for the argument of the topology, or no slider if there is nothing to choose.
 func (d describer) argumentSliders() []Control {
 	spec, err := d.setup.Topology.Resolved()
 	p, has := argumentOf(spec.Kind)

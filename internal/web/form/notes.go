@@ -8,11 +8,11 @@ import (
 	"gossip/internal/base/text"
 )
 
-// describeChanges returns a note for each setting that differs between before and after, except for flag, which the
-// user has changed.
-func describeChanges(before, after url.Values, flag string) (notes []string) {
+// describeChanges returns a note for each setting that differs between before and after. changedByUser names the
+// setting that the user has changed, which needs no note.
+func describeChanges(before, after url.Values, changedByUser string) (notes []string) {
 	note := func(name, format string, args ...any) {
-		if name != flag {
+		if name != changedByUser {
 			notes = append(notes, fmt.Sprintf(format, args...))
 		}
 	}

@@ -18,8 +18,8 @@ import (
 // paramPrefix is the prefix of the names of the controls for parameters.
 const paramPrefix = "param."
 
-// mainParams is the maximum number of parameters that a group shows before the user asks for more.
-const mainParams = 2
+// maxMainParams is the maximum number of parameters that a group shows before the user asks for more.
+const maxMainParams = 2
 
 // paramControls returns the controls for the parameters that apply to the run. The controls in main are always shown,
 // and the controls in more are shown on request. prefix is removed from the names of the parameters in the labels.
@@ -37,9 +37,9 @@ func (d describer) paramControls(params []param.Param, prefix string) (main, mor
 			continue
 		}
 
-		isJitterOrLimit := p.Unit == "percent" || p.Unit == "bytes"
+		isJitterOrLimit := p.Unit == "percent" || p.Unit == "bytes" // these units belong to jitters and size limits
 		isDetail := p.Minor || c.Kind == Switch || isJitterOrLimit
-		if isDetail || len(main) == mainParams {
+		if isDetail || len(main) == maxMainParams {
 			more = append(more, c)
 		} else {
 			main = append(main, c)
@@ -65,16 +65,22 @@ func (d describer) paramControl(p param.Param, value string) Control {
 		}
 	}
 
-	// The control is explained by the first clause of the parameter's documentation. If that clause lists choices,
-	// the explanation of the current choice replaces the list, unless it is a single word such as "both", which
-	// makes sense only next to the other choices.
-	lead, _, _ := strings.Cut(p.Doc, "; ")
-	if doc := c.current().Doc; strings.Contains(doc, " ") {
-		subject, _, _ := strings.Cut(lead, ": ")
-		lead = subject + ": " + doc
-	}
-	c.Doc = sentence(lead)
+	c.Doc = controlDoc(p.Doc, c.current().Doc)
 	return c
+}
+
+// controlDoc returns the line that explains the control of a parameter: the first clause of the parameter's
+// documentation. If that clause has the form "subject: list of choices", the explanation of the current choice
+// replaces the list. A single word such as "both" does not, because it makes sense only next to the other choices.
+func controlDoc(paramDoc, currentChoiceDoc string) string {
+	firstClause, _, _ := strings.Cut(paramDoc, "; ")
+	hasSeveralWords := strings.Contains(currentChoiceDoc, " ")
+	if !hasSeveralWords {
+		return sentence(firstClause)
+	}
+
+	subject, _, _ := strings.Cut(firstClause, ": ")
+	return sentence(subject + ": " + currentChoiceDoc)
 }
 
 // paramTitle turns the name of a parameter into capitalized words. A name whose first word is one letter, such as
@@ -101,8 +107,9 @@ func choiceDoc(p param.Param, v int64) string {
 	return match[1]
 }
 
-// accepts reports whether the value v of a parameter is valid together with the other parameters in the settings,
-// and would take effect without changing how the nodes are paired.
+// accepts reports whether the value v of a parameter can be offered. The value must be valid together with the other
+// parameters in the settings, and must take effect. It also must not change how the simulator pairs the nodes; see
+// gossip.Pairing.
 func (d describer) accepts(p param.Param, v int64) bool {
 	changed := withParam(d.settings, p.Name, p.Format(v))
 	protocol, err := protocolFor(changed, givenParams(changed))
@@ -135,6 +142,7 @@ func givenParams(settings url.Values) map[string]string {
 	return given
 }
 
+// withParams replaces all parameters of the first run.
 func withParams(settings url.Values, given map[string]string) url.Values {
 	var texts []string
 	for _, name := range slices.Sorted(maps.Keys(given)) {
@@ -143,8 +151,8 @@ func withParams(settings url.Values, given map[string]string) url.Values {
 	return with(settings, "param", texts...)
 }
 
-// withParam sets a parameter of the first run, and removes the parameters that require it to have a different value.
-// If the value is the default, the parameter is left out of the settings.
+// withParam sets a parameter of the first run. It removes the other parameters that apply only if this parameter has
+// a different value. If the value is the default, the parameter is left out of the settings.
 func withParam(settings url.Values, name, value string) url.Values {
 	given := givenParams(settings)
 	for _, p := range declaredParams(settings) {
@@ -153,6 +161,7 @@ func withParam(settings url.Values, name, value string) url.Values {
 		}
 	}
 
+	// To find the default, build the protocol without the parameter.
 	delete(given, name)
 	protocol, err := protocolFor(settings, given)
 	isDefault := err == nil && param.ByName(protocol.Settings())[name] == value
@@ -169,9 +178,9 @@ func declaredParams(settings url.Values) []param.Param {
 	return append(protocol.AllParams(), membership.FullParams()...)
 }
 
-// withParamsOf removes the parameters that are not among the declared ones.
-func withParamsOf(settings url.Values, declared []param.Param) url.Values {
+// withOnlyParams removes all parameters of the first run but the kept ones.
+func withOnlyParams(settings url.Values, kept []param.Param) url.Values {
 	given := givenParams(settings)
-	maps.DeleteFunc(given, func(name, _ string) bool { return !param.Has(declared, name) })
+	maps.DeleteFunc(given, func(name, _ string) bool { return !param.Has(kept, name) })
 	return withParams(settings, given)
 }

@@ -12,8 +12,10 @@ import (
 func (d describer) protocolGroup() Group {
 	info := d.setup.Protocol.Info()
 	main, more := d.paramControls(info.Params, "")
-	addedByNode := info.AllParams()[len(info.Params):]
-	addedMain, addedMore := d.paramControls(addedByNode, "")
+
+	// AllParams appends the parameters that the core adds to every protocol. These are only shown on request.
+	coreParams := info.AllParams()[len(info.Params):]
+	coreMain, coreMore := d.paramControls(coreParams, "")
 
 	menu := newMenu("protocol", "Protocol", info.Name, protocolOptions())
 	group := Group{
@@ -21,7 +23,7 @@ func (d describer) protocolGroup() Group {
 		Title:    "Protocol",
 		Summary:  info.Name,
 		Controls: append([]Control{menu}, main...),
-		More:     slices.Concat(more, addedMain, addedMore),
+		More:     slices.Concat(more, coreMain, coreMore),
 	}
 	if info.RelaysDuplicates {
 		relays := newSlider("relays", "Relay limit", "How many times a node may forward a message to each peer.",
@@ -29,6 +31,7 @@ func (d describer) protocolGroup() Group {
 		group.Controls = append(group.Controls, relays)
 	}
 
+	// The menu of presets comes first, but until a preset is chosen, it is only shown on request.
 	preset := d.presetMenu()
 	if d.preset.Name == "" {
 		group.More = append([]Control{preset}, group.More...)

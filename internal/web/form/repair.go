@@ -7,19 +7,20 @@ import (
 	"strings"
 )
 
-// repair makes settings valid and, if possible, affordable. It keeps the flag that has just changed, and removes as
-// few other flags as it can. If changed is empty, it only makes the settings valid.
+// repair makes settings valid and, if possible, affordable (see isAffordable). changed names the flag that has just
+// changed, or is RightPrefix for the second run. repair keeps that flag, and removes as few other flags as it can. If
+// changed is empty, it only makes the settings valid.
 func repair(settings url.Values, changed string) (url.Values, error) {
 	if changed == "seed" { // the user has typed the seed, and no other setting depends on it
 		return settings, Check(settings)
 	}
 
 	if Check(settings) != nil {
-		kept, rest := splitCore(settings, changed)
-		if err := Check(kept); err != nil {
+		core, rest := splitCore(settings, changed)
+		if err := Check(core); err != nil {
 			return nil, err
 		}
-		settings = addWhatFits(kept, rest)
+		settings = addWhatFits(core, rest)
 	}
 	if changed == "" || isAffordable(settings) {
 		return settings, nil
@@ -45,7 +46,7 @@ func repair(settings url.Values, changed string) (url.Values, error) {
 // that define the network and its protocol, and of the setting that has changed.
 func splitCore(settings url.Values, changed string) (core, rest url.Values) {
 	coreNames := []string{"preset", "topology", "num-nodes", "protocol", "membership", "seed", changed}
-	if changed != "num-nodes" {
+	if changed != "num-nodes" { // a flag such as zone-sizes may contradict a new size, and must then be removable
 		coreNames = append(coreNames, graphFlags()...)
 	}
 
@@ -61,8 +62,8 @@ func splitCore(settings url.Values, changed string) (core, rest url.Values) {
 	return core, rest
 }
 
-// addWhatFits adds as much of rest to the settings as leaves them valid. It tries the values of the first run one by
-// one, and then all settings of the second run together.
+// addWhatFits adds as many of the values in rest to the settings as it can without making them invalid. It tries the
+// values of the first run one by one, and then all settings of the second run together.
 func addWhatFits(settings, rest url.Values) url.Values {
 	pending := leftOnly(rest)
 	names := slices.Sorted(maps.Keys(pending))
@@ -81,7 +82,8 @@ func addWhatFits(settings, rest url.Values) url.Values {
 		}
 	}
 
-	bothRuns := without(rest, names...) // only the settings of the second run remain
+	// Combine the settings of the second run, which are the others in rest, with the settings accepted so far.
+	bothRuns := without(rest, names...)
 	maps.Copy(bothRuns, settings)
 	if Check(bothRuns) == nil {
 		return bothRuns

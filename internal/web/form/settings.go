@@ -24,20 +24,21 @@ const RightPrefix = "right."
 // Sides returns the flags of the first run and, if there is one, of the second run. The second run inherits the flags
 // of the first. A setting with RightPrefix replaces an inherited flag, or removes it if the value is empty.
 func Sides(settings url.Values) []url.Values {
-	left, changes := make(url.Values), make(url.Values)
+	left, overrides := make(url.Values), make(url.Values)
 	for name, values := range settings {
 		if flag, isRight := strings.CutPrefix(name, RightPrefix); isRight {
-			changes[flag] = slices.DeleteFunc(slices.Clone(values), func(value string) bool { return value == "" })
+			// An empty value leaves the flag without any values, which has the effect of removing it.
+			overrides[flag] = slices.DeleteFunc(slices.Clone(values), func(value string) bool { return value == "" })
 		} else {
 			left[name] = values
 		}
 	}
-	if len(changes) == 0 {
+	if len(overrides) == 0 {
 		return []url.Values{left}
 	}
 
 	right := maps.Clone(left)
-	maps.Copy(right, changes)
+	maps.Copy(right, overrides)
 	return []url.Values{left, right}
 }
 
@@ -74,7 +75,7 @@ func Design(side url.Values) (*experiment.Design, error) {
 	}
 
 	sweep, err := scenario.ParseFor(command, graphsFor(side), Words(side)...)
-	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
+	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok { // replace pflag's wording with ours
 		flag := invalid.GetFlag()
 		explained := flags.ExplainError(flag, errors.Unwrap(invalid))
 		err = fmt.Errorf("%s: %w", flag.Name, explained)
@@ -104,7 +105,7 @@ func without(settings url.Values, names ...string) url.Values {
 	rest := make(url.Values, len(settings))
 	for name, values := range settings {
 		if !slices.Contains(names, name) {
-			rest[name] = slices.Clip(values)
+			rest[name] = slices.Clip(values) // an append to the copy must not write into the original's array
 		}
 	}
 	return rest

@@ -14,9 +14,10 @@ import (
 const billion = 1_000_000_000
 
 // paramValues returns the values to offer for a parameter, in ascending order: round values near the default, the
-// default itself, and the current value. The bounds of a parameter are far too wide for a slider.
+// default itself, and the current value. It does not offer the whole allowed range, which is far too wide for a
+// slider.
 func paramValues(p param.Param, current int64) []int64 {
-	usual, _ := p.Parse(p.Default)
+	defaultValue, _ := p.Parse(p.Default)
 	var values []int64
 	switch {
 	case p.Type == param.Boolean:
@@ -27,34 +28,37 @@ func paramValues(p param.Param, current int64) []int64 {
 		}
 		return values
 	case p.Type == param.Fraction:
-		values = scale([]int64{0, 1, 5, 10, 25, 50, 75, 90, 99, 100}, billion/100)
+		percents := []int64{0, 1, 5, 10, 25, 50, 75, 90, 99, 100}
+		values = scale(percents, billion/100)
 	case p.Unit == "percent":
 		values = []int64{0, 10, 20, 30, 50, 75, 100}
 	case p.Type == param.Number:
-		values = scale(countsNear(usual/billion), billion)
-	case p.Type == param.Duration && usual == 0:
+		values = scale(countsNear(defaultValue/billion), billion)
+	case p.Type == param.Duration && defaultValue == 0:
 		values = append(roundNumbers(int64(time.Millisecond), int64(time.Second)), 0)
 	case p.Type == param.Duration:
-		values = append(roundNumbers(usual/10, usual*10), 0)
+		values = append(roundNumbers(defaultValue/10, defaultValue*10), 0)
 	default:
-		values = countsNear(usual)
+		values = countsNear(defaultValue)
 	}
 
 	values = slices.DeleteFunc(values, func(v int64) bool {
 		_, isAllowed := p.Parse(p.Format(v))
 		return !isAllowed
 	})
-	return ascending(append(values, usual, current))
+	return ascending(append(values, defaultValue, current))
 }
 
-// countsNear returns round integers from 0 to a few times the usual value.
-func countsNear(usual int64) []int64 {
-	const largestSmall = 16
-	if usual > largestSmall {
-		return append(roundNumbers(usual/10, usual*10), 0)
+// countsNear returns round integers from 0 to a few times the default value.
+func countsNear(defaultValue int64) []int64 {
+	const largestSmallDefault = 16
+	if defaultValue > largestSmallDefault {
+		return append(roundNumbers(defaultValue/10, defaultValue*10), 0)
 	}
-	small := []int64{0, 1, 2, 3, 4, 5, 6, 7, 8, 10, 12, 16, 20, 24, 32, 48, 64}
-	return slices.DeleteFunc(small, func(v int64) bool { return v > max(10, 4*usual) })
+
+	counts := []int64{0, 1, 2, 3, 4, 5, 6, 7, 8, 10, 12, 16, 20, 24, 32, 48, 64}
+	highest := max(10, 4*defaultValue)
+	return slices.DeleteFunc(counts, func(v int64) bool { return v > highest })
 }
 
 // roundNumbers returns the numbers of the sequence 1, 2, 5, 10, 20, ... that lie between low and high, inclusive.
@@ -93,11 +97,16 @@ func paramLabel(p param.Param, v int64) string {
 	case p.Unit == "percent":
 		return p.Format(v) + "%"
 	case p.Unit != "":
-		plural := strings.Replace(p.Unit, "copies", "times", 1)
-		singular := strings.TrimSuffix(plural, "s")
-		return text.Amount(int(v), singular)
+		return text.Amount(int(v), singularUnit(p.Unit))
 	}
 	return p.Format(v)
+}
+
+// singularUnit turns the unit of a parameter, such as "peers", into the singular that text.Amount needs. Amount makes
+// the plural by appending an "s". That would misspell "copies", so copies are counted as "1 time" and "2 times".
+func singularUnit(unit string) string {
+	unit = strings.Replace(unit, "copies", "times", 1)
+	return strings.TrimSuffix(unit, "s")
 }
 
 func durationLabel(d time.Duration) string {
@@ -115,6 +124,7 @@ func percentages(fractions ...float64) (texts []string) {
 	return texts
 }
 
+// percentage formats a fraction. It keeps 10 digits, which hides the rounding error of the multiplication.
 func percentage(fraction float64) string { return strconv.FormatFloat(100*fraction, 'g', 10, 64) + "%" }
 
 // integers returns numbers as texts, ascending and without duplicates.

@@ -17,12 +17,14 @@ import (
 	"gossip/internal/web/recording"
 )
 
-// measurements holds the results of a step by name: the metrics, and for each written value, such as "drink=tea", the
-// fraction of the nodes that end with that value. The names for the second side begin with form.RightPrefix.
+// measurements holds the results of a lesson's step by name. It has the metrics of the run. If the run writes values to
+// keys, it also has a name such as "drink=tea" for each value, with the fraction of the nodes that end with that
+// value. If the step shows a second run beside the first, the names of its results begin with form.RightPrefix.
 type measurements map[string]float64
 
-// measure returns the measurements of the run that the page shows, and their means over a number of runs. The
-// fractions for written values are not averaged: both results have the fractions of the shown run.
+// measure makes the given number of runs for each side. It returns the measurements of the first of these runs, which
+// is the run that the page shows, and the means over all runs. The fractions for written values are not averaged:
+// both results have the fractions of the shown run.
 func measure(ctx context.Context, sides []url.Values, runs int) (shown, mean measurements, _ error) {
 	shown, mean = make(measurements), make(measurements)
 	for i, side := range sides {
@@ -80,6 +82,8 @@ func finalValues(ctx context.Context, design *experiment.Design) (measurements, 
 		node int
 		key  string
 	}
+
+	// A recording has one message for each written value, and a later delivery replaces the value of the same key.
 	lastValue := make(map[nodeKey]int) // the message that was delivered last, by node and key
 	for i, node := range r.Deliveries.Node {
 		message := r.Deliveries.Message[i]
@@ -87,12 +91,12 @@ func finalValues(ctx context.Context, design *experiment.Design) (measurements, 
 		lastValue[nodeKey{node, key}] = message
 	}
 
-	holders := make([]int, len(r.Messages))
+	holders := make([]int, len(r.Messages)) // the number of nodes that end with each message
 	for _, message := range lastValue {
 		holders[message]++
 	}
 	for i, m := range r.Messages {
-		name := strings.ReplaceAll(m.Text, " ", "")
+		name := strings.ReplaceAll(m.Text, " ", "") // "KEY=VALUE"
 		fractions[name] += float64(holders[i]) / float64(len(r.IDs))
 	}
 	return fractions, nil
@@ -152,7 +156,8 @@ func (m measurements) evaluate(condition string) (holds bool, measured string, _
 	holds = true
 	var descriptions []string
 	for part := range strings.SplitSeq(condition, " and ") {
-		at := strings.LastIndex(part, "=") // the last one, because the name of a written value has one too
+		// A part is "QUANTITY = WANTED". It is cut at the last "=", because a quantity can be a name like "drink=tea".
+		at := strings.LastIndex(part, "=")
 		matches, ok := parseWanted(strings.TrimSpace(part[at+1:]))
 		if at < 0 || !ok {
 			return false, "", problem.Usagef("%q is not a condition", part).
@@ -195,6 +200,7 @@ func (m measurements) valueOf(quantity string) (value float64, hasValue bool, _ 
 	return value / divisor, hasValue && hasDivisor, nil
 }
 
+// checkMeasurementName refuses a name that is neither a metric nor of the form "KEY=VALUE".
 func checkMeasurementName(name string) error {
 	name = strings.TrimPrefix(name, form.RightPrefix)
 	var metrics []string

@@ -21,7 +21,7 @@ import (
 
 const maxLessonSize = 1 << 20 // bytes; a built-in lesson has about 5,000
 
-// A File is a lesson that a user wrote. It is read for each request, so that an edit needs no restart.
+// A File is a lesson that a user wrote. The file is read again for each request, so that an edit needs no restart.
 type File struct {
 	path     string
 	recorder recording.Recorder
@@ -130,8 +130,8 @@ func checkUTF8(path, content string) error {
 	return nil
 }
 
-// completeSettings rewrites the settings as the page needs them, and returns those of each side. dir is the directory
-// of the lesson file.
+// completeSettings rewrites the settings of a step as the page needs them. It returns the settings of each side, that
+// is, of each of the one or two runs that the step shows. dir is the directory of the lesson file.
 func (s *lessonStep) completeSettings(dir string) ([]url.Values, error) {
 	settings, err := readLessonSettings(s.Settings, dir)
 	if err != nil {
@@ -161,7 +161,7 @@ func (s *lessonStep) prepare(ctx context.Context, dir string, recorder recording
 	if !s.hasConditions() {
 		return nil
 	}
-	shown, _, err := measure(ctx, sides, 1)
+	shown, _, err := measure(ctx, sides, 1) // one run for each side
 	if err != nil {
 		return err
 	}
@@ -170,7 +170,7 @@ func (s *lessonStep) prepare(ctx context.Context, dir string, recorder recording
 
 // tryRuns makes the runs of a step as the page will request them.
 func tryRuns(ctx context.Context, sides []url.Values, recorder recording.Recorder) error {
-	var hasRounds []bool
+	var hasRounds []bool // for each side, whether its time is measured in rounds
 	for i, side := range sides {
 		run, err := recorder.Run(ctx, side)
 		if err != nil {
@@ -187,7 +187,7 @@ func tryRuns(ctx context.Context, sides []url.Values, recorder recording.Recorde
 		hasRounds = append(hasRounds, run.Round > 0)
 	}
 
-	if hasRounds[0] != hasRounds[len(hasRounds)-1] {
+	if len(hasRounds) == 2 && hasRounds[0] != hasRounds[1] {
 		return problem.Usagef("settings: a run in rounds cannot be compared with a run in milliseconds").
 			WithHint("set synchronous on both sides or on neither")
 	}

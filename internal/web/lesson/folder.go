@@ -47,6 +47,7 @@ func ReadFolder(dir string) (lessons []Lesson, _ error) {
 	return lessons, nil
 }
 
+// isLessonName reports whether a name is that of a .toml file, has no directory, and is not hidden.
 func isLessonName(name string) bool {
 	return strings.EqualFold(filepath.Ext(name), ".toml") && name == filepath.Base(name) && name[0] != '.'
 }

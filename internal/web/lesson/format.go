@@ -76,8 +76,9 @@ func parseLesson(path, content string) (Lesson, error) {
 		return Lesson{}, problem.Usagef("%s, line %d: %s", path, bad.Position.Line, bad.Message).
 			WithHint(`a lesson is a TOML file: put text in "quotes", or in """three""" if it has several lines`)
 	}
-	// The types are checked here, because the decoder's own errors about types name the wrong line: the line of the
-	// last step that has the key.
+
+	// The keys are checked in a generic table first, because the decoder would report a wrong type with the wrong
+	// line: the line of the last step that has the key.
 	if err := checkKeys(path, table, lessonKeys); err != nil {
 		return Lesson{}, err
 	}
@@ -111,7 +112,7 @@ func checkKeys(where string, table map[string]any, keys map[string]tomlKey) erro
 			return problem.Usagef("%s: %s must be %s", where, name, key.kind).WithHint("write " + key.example)
 		}
 
-		items, _ := arrayOf[map[string]any](table[name])
+		items, _ := arrayOf[map[string]any](table[name]) // nil unless the value is an array of tables
 		for i, item := range items {
 			itemWhere := fmt.Sprintf("%s, %s %d", where, key.item, i+1)
 			if err := checkKeys(itemWhere, item, key.keys); err != nil {
@@ -122,6 +123,7 @@ func checkKeys(where string, table map[string]any, keys map[string]tomlKey) erro
 	return nil
 }
 
+// unknownKeyHint returns the hint for a name that is not among the keys that a table may have.
 func unknownKeyHint(name string, keys map[string]tomlKey) string {
 	if _, ok := lessonKeys[name]; ok {
 		hint := name + " belongs at the top of the file, above the first step"
@@ -156,7 +158,8 @@ func hasKind(value any, kind string) (ok bool) {
 	return ok
 }
 
-// arrayOf returns the items of a decoded array, and whether all have the type T.
+// arrayOf returns the items of a decoded array, and whether all have the type T. The decoder returns some arrays as
+// []T, and others as []any.
 func arrayOf[T any](value any) ([]T, bool) {
 	if items, ok := value.([]T); ok {
 		return items, true
@@ -175,6 +178,7 @@ func arrayOf[T any](value any) ([]T, bool) {
 	return items, true
 }
 
+// checkForm refuses a lesson that lacks a required key.
 func (l *Lesson) checkForm(path string) error {
 	if isBlank(l.Title) {
 		return problem.Wrap(missingKey("title", lessonKeys), "%s", path)
@@ -190,13 +194,18 @@ func (l *Lesson) checkForm(path string) error {
 	return nil
 }
 
+// checkForm refuses a step that lacks a required key. A step needs either a question with answers, or a text.
 func (s *lessonStep) checkForm() error {
-	switch {
-	case isBlank(s.Settings):
+	if isBlank(s.Settings) {
 		return missingKey("settings", stepKeys)
-	case !isBlank(s.Question):
+	}
+	if !isBlank(s.Question) {
 		return s.checkAnswers()
-	case s.Question != "" || len(s.Answers) > 0 || s.Right != 0:
+	}
+
+	hasPartsOfQuestion := s.Question != "" || len(s.Answers) > 0 || s.Right != 0 // the question may be only spaces
+	switch {
+	case hasPartsOfQuestion:
 		return missingKey("question", stepKeys)
 	case isBlank(s.Text):
 		return missingKey("text", stepKeys)

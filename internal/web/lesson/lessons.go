@@ -36,7 +36,7 @@ type lessonStep struct {
 	Heading  string   `json:"heading,omitempty"`
 	Text     string   `json:"text"`
 	Settings string   `json:"settings"`         // the settings of the run, as a URL query
-	Titles   []string `json:"titles,omitempty"` // one title for each side
+	Titles   []string `json:"titles,omitempty"` // one title for each of the runs that are shown side by side
 
 	Question string         `json:"question,omitempty"`
 	Answers  []lessonAnswer `json:"answers,omitempty"`
@@ -83,7 +83,8 @@ func builtInLessons() ([]Lesson, error) {
 		id, _, _ := strings.Cut(file.Name(), "-")
 		number, _ := strconv.Atoi(id)
 		isInRange := 1 <= number && number <= len(files)
-		if !isInRange || lessons[number-1].ID != "" { // a lesson that has an ID means a duplicate number
+		isTaken := isInRange && lessons[number-1].ID != "" // an earlier file has the same number
+		if !isInRange || isTaken {
 			return nil, fmt.Errorf("%s: the built-in lessons must be numbered from 1 to %d", file.Name(), len(files))
 		}
 

@@ -30,8 +30,9 @@ func readLessonSettings(written, dir string) (url.Values, error) {
 	known := scenario.Simulation()
 	for name, values := range settings {
 		flag := strings.TrimPrefix(name, form.RightPrefix)
-		if flag == "processes" {
-			if slices.ContainsFunc(values, func(value string) bool { return value != "" && value != "false" }) {
+		if flag == "processes" { // a setting of the page, which gossip simulate does not know
+			isOn := func(value string) bool { return value != "" && value != "false" }
+			if slices.ContainsFunc(values, isOn) {
 				return nil, problem.Usagef("a lesson cannot start real processes").
 					WithHint("remove " + name + " from the settings")
 			}
@@ -42,7 +43,7 @@ func readLessonSettings(written, dir string) (url.Values, error) {
 			return nil, unknownSetting(flag, known)
 		}
 		for i, value := range values {
-			values[i] = withAbsolutePath(known.Flag(flag), value, dir)
+			values[i] = withAbsolutePath(known.Flag(flag), value, dir) // Flag returns nil for the topology
 		}
 	}
 
@@ -94,8 +95,8 @@ func unknownSetting(name string, known *scenario.Scenario) error {
 	return problem.Usagef("unknown setting %q", text.Excerpt(name, 40)).WithHint(hint)
 }
 
-// withAbsolutePath returns the value of a flag, or of the topology if flag is nil. If the value names a file, the
-// result has the absolute path that findBeside returns for that file.
+// withAbsolutePath returns a value in which the path of a file, if it has one, is replaced by the result of findBeside.
+// The value belongs to flag or, if flag is nil, to the topology.
 func withAbsolutePath(flag *settings.Flag, value, dir string) string {
 	if flag == nil {
 		if words := scenario.SplitTopology(value); len(words) == 2 && words[0] == topology.File {
@@ -111,7 +112,8 @@ func withAbsolutePath(flag *settings.Flag, value, dir string) string {
 }
 
 // findBeside returns the absolute path of a file. It looks for the file in dir, and then in the working directory,
-// as is done for the files of a scenario. A file that is in neither place is assumed to be in dir.
+// as is done for the files of a scenario. A file that is in neither place is assumed to be in dir. dir must be empty,
+// or end with a separator.
 func findBeside(dir, path string) string {
 	if filepath.IsAbs(path) {
 		return path
@@ -134,19 +136,20 @@ func exists(path string) bool {
 	return err == nil
 }
 
-// AddPageDefaults adds the defaults that withDefaults in settings.js would add, so that the run that is checked is the
-// run that the page shows.
+// AddPageDefaults adds the defaults that the page would add to the settings; see withDefaults in
+// page/experiment/settings.js. This way, a lesson is checked with the same run that the page shows.
 func AddPageDefaults(settings url.Values) {
 	defaults := map[string]string{"topology": "random 3", "num-nodes": "16", "protocol": "dedup", "seed": "3"}
 
 	preset, err := scenario.LookupPreset(settings.Get("preset"))
-	if err == nil { // an unknown preset is reported when the run is made
+	if err == nil { // there is a preset; an unknown one is reported when the run is made
 		defaults["num-nodes"] = "100"
 	}
 	if preset.Topology != "" {
 		delete(defaults, "topology")
 	}
 
+	// The default protocol needs standing links, which some memberships do not have.
 	membership := cmp.Or(settings.Get("membership"), preset.Flag("membership"))
 	for _, info := range catalog.Memberships() {
 		setup, _ := info.Setup(nil) // the default parameters are valid

@@ -8,8 +8,8 @@ import (
 	"gossip/internal/model/trace"
 )
 
-// audience says which nodes of a Recording misbehave, and which nodes subscribe to its messages. The figures of the
-// page leave out Byzantine nodes and nodes that do not subscribe.
+// audience says which nodes of a Recording count as the receivers of its messages. The statistics of the page leave
+// out the Byzantine nodes, which misbehave, and the nodes that do not subscribe to the messages.
 type audience struct {
 	Conducts    []ConductChange `json:"conducts,omitempty"`
 	Texts       []TextChange    `json:"texts,omitempty"`
@@ -25,8 +25,8 @@ type ConductChange struct {
 	Conduct gossip.Conduct `json:"conduct"`
 }
 
-// TextChange says that a node gets an altered text of a message or, if Changed is false, replaces an altered text by
-// the original.
+// TextChange says that a node gets an altered text of a message. If Changed is false, it says instead that the node
+// replaces an altered text by the original.
 type TextChange struct {
 	Node    int   `json:"node"`
 	Message int   `json:"message"`
@@ -34,7 +34,8 @@ type TextChange struct {
 	Changed bool  `json:"changed"`
 }
 
-// SetAudience sets the Byzantine nodes and the subscribers. It takes node IDs, which must be numbered from 1 to n.
+// SetAudience sets the Byzantine nodes and the subscribers. It takes node IDs and stores indexes, so the nodes of the
+// run must have the IDs 1 to n.
 func (a *audience) SetAudience(byzantine, subscribers []int) {
 	for _, id := range byzantine {
 		a.Byzantine = append(a.Byzantine, id-1)

@@ -18,7 +18,8 @@ const (
 	maxFaultText = 60 // characters
 )
 
-// maxPairedNodes is the largest number of nodes for which cut links are listed if the membership has a full view.
+// maxPairedNodes limits the listing of cut links if the membership has a full view. Every pair of nodes is then a link,
+// so the cut links are listed only for networks of at most this many nodes.
 const maxPairedNodes = 64
 
 // never is the end of a fault that does not end.
@@ -30,7 +31,7 @@ type simulatedFault struct {
 	From  int64  `json:"from"`
 	To    *int64 `json:"to,omitempty"`    // nil if it does not end
 	Nodes []int  `json:"nodes,omitempty"` // the affected nodes; empty for a fault of links
-	Cut   []int  `json:"cut,omitempty"`   // the cut links, as pairs of a sender and a receiver
+	Cut   []int  `json:"cut,omitempty"`   // the cut links, as a flat list: sender, receiver, sender, receiver, ...
 }
 
 // pause is a period in which nodes are suspended. If a node crashes, the pause ends early for that node.
@@ -46,13 +47,16 @@ type faultInspector struct {
 	faults fault.Timeline
 }
 
+// inspect only fetches the timeline of faults, which is the same at every record.
 func (f *faultInspector) inspect(_ trace.Record, w *sim.Worker) { f.faults = w.Faults() }
 
 func (f *faultInspector) addTo(r *Recording) {
 	timeOf := func(at time.Duration) int64 { return recordingTime(at, f.round) }
 	r.addPartitions(f.faults, timeOf)
 
-	spans := slices.DeleteFunc(f.faults.Spans(never), func(s fault.Span) bool { return s.Kind == fault.Down })
+	isCrash := func(s fault.Span) bool { return s.Kind == fault.Down } // crashes are in Recording.Changes
+	spans := slices.DeleteFunc(f.faults.Spans(never), isCrash)
+
 	cutLinks := 0
 	for _, span := range spans {
 		added := simulatedFault{Text: text.Excerpt(span.String(), maxFaultText), From: timeOf(span.At)}
@@ -70,20 +74,20 @@ func (f *faultInspector) addTo(r *Recording) {
 			r.Members.Pauses = append(r.Members.Pauses, pause{Nodes: added.Nodes, From: added.From, To: added.To})
 		}
 
-		if len(r.Faults) == maxFaults {
+		if len(r.Faults) == maxFaults { // the loop goes on, because the pauses have no limit
 			continue
 		}
 		if span.Kind == fault.Cut && cutLinks < maxCutLinks {
 			added.Cut = r.linksCutBy(span.Change, maxCutLinks-cutLinks)
-			cutLinks += len(added.Cut) / 2
+			cutLinks += len(added.Cut) / 2 // two nodes for each link
 		}
 		r.Faults = append(r.Faults, added)
 	}
 }
 
-// linksCutBy returns the links that a fault cuts, as pairs of a sender and a receiver, or nil if there are more than
-// limit. If the membership has a full view, any two nodes can be such a pair. With a partial view, it returns nil,
-// because most pairs of nodes have no link.
+// linksCutBy returns the links that a fault cuts, in the form of simulatedFault.Cut, or nil if there are more than
+// limit. In a static network, the links are the edges. If the membership has a full view, any two nodes have a link.
+// With a partial view, the result is nil, because most pairs of nodes have no link.
 func (r *Recording) linksCutBy(cut fault.Change, limit int) (pairs []int) {
 	links := cut.Links()
 	add := func(from, to int) {
@@ -107,7 +111,7 @@ func (r *Recording) linksCutBy(cut fault.Change, limit int) (pairs []int) {
 		}
 	}
 
-	if len(pairs) > 2*limit {
+	if cutLinks := len(pairs) / 2; cutLinks > limit {
 		return nil
 	}
 	return pairs

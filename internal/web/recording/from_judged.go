@@ -25,8 +25,8 @@ type judgedRun struct {
 
 	InFlight []int `json:"in_flight"` // the packets that were in flight at the end; their End is their Start
 
-	// Types has the program's name for the type of each packet. The names are empty in a trace that was written by
-	// version e8844d3.
+	// Types has the program's name for the type of each packet. The names are empty in a trace from the old version
+	// e8844d3 of gossip, which did not write them.
 	Types []string `json:"types"`
 	Acks  []ack    `json:"acks"`
 
@@ -57,14 +57,17 @@ type faultSpan struct {
 	Text   string `json:"text"`
 	From   int64  `json:"from"`
 	Until  int64  `json:"until"`
-	Paused []int  `json:"paused"`
+	Paused []int  `json:"paused"` // the nodes that the fault suspends
 }
 
 // source says where a delivery came from.
 type source struct {
-	Parent  int    `json:"parent"`  // the index of the sender's own delivery; -1 if there is none
-	Packet  int    `json:"packet"`  // the index of the packet with the first copy; -1 if there is none
-	Unknown bool   `json:"unknown"` // the sender is unknown, and the value arrived later than After
+	Parent int `json:"parent"` // the index of the sender's own delivery; -1 if there is none
+	Packet int `json:"packet"` // the index of the packet with the first copy; -1 if there is none
+
+	// Unknown says that the sender is not known. The value then arrived between After and the time of the delivery,
+	// and Service is the service whose reply named the value, if any.
+	Unknown bool   `json:"unknown"`
 	After   int64  `json:"after"`
 	Service string `json:"service,omitempty"`
 }
@@ -78,6 +81,9 @@ type Drop struct {
 
 // UnknownHop is the hop count of a delivery whose path includes an unknown sender.
 const UnknownHop = -1
+
+// onlyMessage is the index in Recording.Messages of the value that a judged run follows.
+const onlyMessage = 0
 
 // judgedRecorder adds the records of a judged run to a recording. These records carry the IDs of their packets, so
 // unlike traceRecorder, it never has to identify a packet by its link.
@@ -102,6 +108,7 @@ func readJudged(reader *trace.Reader, recording *Recording) (*Recording, error) 
 	}
 
 	r.End = reader.End().At.Microseconds()
+
 	// If a node got the value but its final read lacks it, the trace does not show when the node discarded the value.
 	// So the recording is extended to the final reads, and the node keeps the value until then.
 	if slices.ContainsFunc(r.Judged.Missing, r.holdsValue) {
@@ -175,6 +182,7 @@ func newJudgedRun(j *trace.Judged) *judgedRun {
 	return run
 }
 
+// holdsValue reports whether the trace ends with the value at a node, although the node's final read lacks it.
 func (r *judgedRecorder) holdsValue(m missingNode) bool {
 	_, isHeld := r.holding[m.Node]
 	return isHeld
@@ -190,7 +198,8 @@ func (r *judgedRecorder) add(record *trace.ParsedRecord) error {
 		if !isHeld {
 			parent = -1
 		}
-		index := r.Packets.Add(node, peer, at, at, Control, 0)
+		// The end and the kind are provisional; endPacket and deliver correct them.
+		index := r.Packets.Add(node, peer, at, at, Control, onlyMessage)
 		r.inFlight[record.PacketID] = sentPacket{index: index, parent: parent}
 		r.Judged.Types = append(r.Judged.Types, text.Printable(record.Type))
 	case trace.Received, trace.Lost:
@@ -199,7 +208,7 @@ func (r *judgedRecorder) add(record *trace.ParsedRecord) error {
 		r.deliver(record)
 	case trace.Crashed, trace.Restarted:
 		delete(r.holding, node)
-		r.Changes.Add(node, -1, at, record.Kind == trace.Restarted)
+		r.Changes.Add(node, noPeer, at, record.Kind == trace.Restarted)
 		r.Changes.OneWay = append(r.Changes.OneWay, false)
 	case trace.LinkWentDown, trace.LinkWentUp:
 		r.Changes.Add(node, peer, at, record.Kind == trace.LinkWentUp)
@@ -208,8 +217,9 @@ func (r *judgedRecorder) add(record *trace.ParsedRecord) error {
 	return nil
 }
 
-// endPacket records the arrival or the loss of a packet. A packet that arrives at a node that lacks the value stays a
-// control packet, unless deliver marks it as the first copy: such a packet named the value, but did not deliver it.
+// endPacket records the arrival or the loss of a packet. If the receiver already has the value, the packet is a
+// duplicate. Otherwise it keeps the kind Control for now, and deliver marks it as the first copy if a delivery
+// follows. If none follows, the packet has named the value without delivering it.
 func (r *judgedRecorder) endPacket(record *trace.ParsedRecord) {
 	packet, isInFlight := r.inFlight[record.PacketID]
 	if !isInFlight {
@@ -256,15 +266,15 @@ func (r *judgedRecorder) deliver(record *trace.ParsedRecord) {
 	}
 
 	hop := record.Hop
-	isOrigin := peer < 0 && !record.SenderUnknown
+	isOrigin := peer == noPeer && !record.SenderUnknown
 	if isOrigin {
 		r.Messages = []Message{{Text: r.Title, Origin: node, At: at}}
-	} else if hop == 0 {
+	} else if hop == 0 { // away from the origin, a trace uses 0 for an unknown hop count
 		hop = UnknownHop
 	}
 
-	r.holding[node] = len(r.Deliveries.Node)
-	r.Deliveries.Add(node, peer, at, hop, 0)
+	r.holding[node] = len(r.Deliveries.Node) // the index of the delivery that is added next
+	r.Deliveries.Add(node, peer, at, hop, onlyMessage)
 	r.Judged.Sources = append(r.Judged.Sources, from)
 }
 

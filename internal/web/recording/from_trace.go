@@ -22,9 +22,13 @@ const (
 	maxMembersSize = 2_000_000 // the limit of Members.size; about 10 MB of JSON
 )
 
-// roundLength is the length of a round in a recording, in µs. It is the same for all protocols, although their rounds
-// differ in length, because the page compares two runs round by round.
+// roundLength is the length of a round in a recording, in µs. In the simulator, the length of a round depends on the
+// protocol. In recordings it is always the same, because the page compares two runs round by round.
 const roundLength = 100_000
+
+// noPeer is the index of the peer in a record that has none. A trace uses the ID 0 for that, and an index is the ID
+// minus 1.
+const noPeer = -1
 
 // traceRecorder builds a recording from the records of a trace.
 type traceRecorder struct {
@@ -68,7 +72,7 @@ func ReadTrace(in io.Reader) (*Recording, error) {
 		return nil, err
 	}
 
-	if r.Members != nil && len(r.Messages) == 0 { // the protocol has nothing to do
+	if r.Members != nil && len(r.Messages) == 0 { // without messages, the title names only the membership
 		r.Title = h.Membership
 	}
 	return &r.Recording, nil
@@ -86,7 +90,7 @@ func newTraceRecorder(h trace.Header) (*traceRecorder, error) {
 	r.Protocol = h.Protocol
 	if r.round > 0 {
 		r.Round = roundLength
-		r.lastLatency = 0
+		r.lastLatency = 0 // all times are whole rounds, and initialLatency is not
 	}
 	r.SetGraph(graph, spec)
 	r.SetAudience(h.Byzantine, h.Subscribers)
@@ -179,7 +183,7 @@ func recordingTime(at, round time.Duration) int64 {
 func (r *traceRecorder) add(record *trace.ParsedRecord) {
 	at := r.time(record.At)
 	node, peer := int(record.Node)-1, int(record.Peer)-1
-	if record.Kind == trace.Delivered && peer < 0 { // a delivery at the origin introduces a message
+	if record.Kind == trace.Delivered && peer == noPeer { // a delivery at the origin introduces a message
 		r.addMessage(record, node, at)
 	}
 	message := r.messageOf(record.Message)
@@ -200,7 +204,7 @@ func (r *traceRecorder) add(record *trace.ParsedRecord) {
 	case trace.Crashed, trace.Restarted:
 		delete(r.held, node)
 		delete(r.delivered, node)
-		r.Changes.Add(node, -1, at, record.Kind == trace.Restarted)
+		r.Changes.Add(node, noPeer, at, record.Kind == trace.Restarted)
 	case trace.LinkWentDown, trace.LinkWentUp:
 		r.Changes.Add(node, peer, at, record.Kind == trace.LinkWentUp)
 	}
@@ -220,7 +224,8 @@ func (r *traceRecorder) addMessage(record *trace.ParsedRecord, origin int, at in
 func (r *traceRecorder) addKeyChange(record *trace.ParsedRecord, node, peer int, at int64) {
 	label := text.KeyValue(record.Key, record.ValueKind, record.Text)
 	message := r.AddValue(r.held, node, peer, at, record.Key, label)
-	isNew, isFromPeer := message >= 0, peer >= 0
+	isNew := message >= 0
+	isFromPeer := peer != noPeer
 	if isNew && isFromPeer && r.lastArrived >= 0 {
 		r.Packets.Kind[r.lastArrived] = FirstCopy
 		r.Packets.Message[r.lastArrived] = message

@@ -13,8 +13,8 @@ type Members struct {
 	AllArePeers   bool `json:"all_are_peers"` // all nodes are peers of each other, so no views are listed
 	FullView      bool `json:"full_view"`     // each node tracks the state of every other node
 
-	// These lists have one element for each change. Others has node IDs instead of indexes, because a node that has
-	// left has no index.
+	// These lists have one element for each change. A change concerns what the node Node knows of the nodes Others.
+	// Others has node IDs instead of indexes, because a node that has left has no index.
 	Node   []int    `json:"node,omitempty"`
 	At     []int64  `json:"at,omitempty"`
 	What   []string `json:"what,omitempty"` // NewPeers, forgetsAll, or the new gossip.MemberState of Others
@@ -31,7 +31,10 @@ type Members struct {
 
 	size     int // the total number of values in Node, At, What and Others
 	detector gossip.Detector
-	sender   int // the sender of the packet that the current step of the trace handles, or -1
+
+	// sender is the sender of the packet that the current step handles, or -1 if that step handles no packet. A step is
+	// the handling of one event by one node: its records are that event and the node's reactions.
+	sender int
 }
 
 // The values of Members.What that are not the state of a member.
@@ -46,7 +49,7 @@ func (m *Members) Add(node int, at int64, what string, others ...int) {
 	m.At = append(m.At, at)
 	m.What = append(m.What, what)
 	m.Others = append(m.Others, others)
-	m.size += 3 + len(others)
+	m.size += 3 + len(others) // one value each for Node, At and What
 }
 
 // SetMembership sets Members, and adds the name of the membership to the title. It does nothing for a static network.
@@ -85,7 +88,9 @@ func (r *traceRecorder) addWithMembers(record *trace.ParsedRecord) error {
 	case trace.Crashed:
 		r.Members.Add(node, at, forgetsAll)
 		r.add(record)
-	case trace.LinkWentDown: // ignored: such a link never comes up again, and its peer leaves the view instead
+	case trace.LinkWentDown:
+		// This record is ignored. With a membership, a broken link never comes up again, and the recording shows
+		// instead that the peer leaves the view.
 	default:
 		if record.Packet == nil || !record.Packet.OfMembership() {
 			r.add(record)
@@ -117,7 +122,7 @@ func (m *Members) noteCause(record *trace.ParsedRecord) {
 	switch record.Kind {
 	case trace.Received:
 		m.sender = int(record.Peer) - 1
-	case trace.TimerFired, trace.Published, trace.Restarted, trace.LinkWentDown:
+	case trace.TimerFired, trace.Published, trace.Restarted, trace.LinkWentDown: // a step without a packet begins
 		m.sender = -1
 	case trace.ViewChanged, trace.Crashed:
 		m.By = append(m.By, -1)

@@ -14,7 +14,7 @@ import (
 const maxOverlayChanges = 300_000
 
 // overlay says which peers of each node are eager, that is, get whole messages from the node. All other peers are
-// lazy. It is a list of changes, and at first no peer is eager.
+// lazy. The overlay is a list of changes, and at first no peer is eager.
 type overlay struct {
 	Name string `json:"name"` // the name of the graph that the eager links form; see gossip.Protocol.Overlay
 
@@ -69,8 +69,9 @@ func (o *overlayInspector) inspect(record trace.Record, worker *sim.Worker) {
 		o.worker = worker
 		o.nodes = make([]peerSplit, o.n)
 		o.marked = make([]bool, o.n+1)
+		const hasNewPeers = true
 		for i := range o.n {
-			o.read(gossip.NodeID(i+1), 0, true)
+			o.read(gossip.NodeID(i+1), 0, hasNewPeers)
 		}
 	}
 
@@ -80,6 +81,7 @@ func (o *overlayInspector) inspect(record trace.Record, worker *sim.Worker) {
 	}
 }
 
+// readAfter reads the eager peers of a node that has handled an event.
 func (o *overlayInspector) readAfter(event trace.Record) {
 	hasNewPeers := event.Kind == trace.ViewChanged || event.Kind == trace.Restarted
 	o.read(event.Node, event.At, hasNewPeers)
@@ -148,7 +150,8 @@ func (o *overlayInspector) addTo(r *Recording) {
 	o.unread.flush(o.readAfter)
 
 	shown, _ := slices.BinarySearch(o.At, r.End+1) // the number of changes until the end of the recording
-	lacksChanges := o.isFull() && shown > maxOverlayChanges
+
+	lacksChanges := o.isFull() && shown > maxOverlayChanges        // the limit was reached before that end
 	lacksEdges := len(r.Edges) == 0 && r.Members == nil && o.n > 1 // the graph has more than maxEdges
 	if lacksChanges || lacksEdges {
 		r.AddNotes("the " + o.Name + " is not shown, because the run has too many links")

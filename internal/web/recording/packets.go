@@ -19,7 +19,7 @@ const (
 	Ignored                     // the receiver lacked the message but did not accept it, for example from a former peer
 )
 
-// Packets are what nodes sent to each other.
+// Packets are what nodes sent to each other. Each of the first six lists has one element for each packet.
 type Packets struct {
 	From    []int        `json:"from"`
 	To      []int        `json:"to"`
@@ -31,7 +31,7 @@ type Packets struct {
 	// The following lists are set only in the recording of a simulation.
 
 	// Type has, for each packet, an index in Types, or -1 if the packet is a copy of a message. The list ends at the
-	// last control packet.
+	// last control packet, so it can be shorter than the lists above.
 	Type  []int        `json:"type,omitempty"`
 	Types []packetType `json:"types,omitempty"`
 

@@ -11,8 +11,8 @@ import (
 	"gossip/internal/model/trace"
 )
 
-// Partition is a period during which the network is divided into the same sides. If partition faults overlap, two nodes
-// are on the same side only if none of the faults separates them.
+// Partition is a period during which the network is divided into sides, and these sides do not change. If partition
+// faults overlap, two nodes are on the same side only if none of the faults separates them.
 type Partition struct {
 	From int64  `json:"from"`
 	To   *int64 `json:"to,omitempty"` // nil if it does not end
@@ -61,9 +61,9 @@ func (r *Recording) addJudgedPartitions(j *trace.Judged) {
 	r.addPartitions(line, time.Duration.Microseconds)
 }
 
-// groupsIn returns the node IDs of each group in the text of a fault, such as "partition n0..n2 | n6,n8". Traces that
-// were written by version e8844d3 have numbers instead of names. It returns nil if the fault is not a partition, or if
-// its text was shortened.
+// groupsIn returns the node IDs of each group in the text of a fault, such as "partition n0..n2 | n6,n8". It returns
+// nil if the fault is not a partition, or if its text was shortened. It also accepts numbers in place of the names, as
+// in traces from the old version e8844d3 of gossip.
 func groupsIn(text string, names nodename.Table) (groups [][]int) {
 	lists, isPartition := strings.CutPrefix(text, fault.Split.Fault()+" ")
 	if !isPartition {
@@ -84,7 +84,8 @@ func groupsIn(text string, names nodename.Table) (groups [][]int) {
 	return groups
 }
 
-// Divide ends the current partition, and begins the partition that the active splits cause, if any.
+// Divide ends the current partition, and begins the partition that the active faults cause, if any. All these faults
+// have the kind fault.Split.
 func (r *Recording) Divide(at int64, active []fault.Change) {
 	sides := sidesOf(r.IDs, active)
 
@@ -101,7 +102,7 @@ func (r *Recording) Divide(at int64, active []fault.Change) {
 		}
 	}
 
-	isDivided := slices.Contains(sides, 1) // sides are numbered from 0, so there are at least two
+	isDivided := slices.Contains(sides, 1) // sides are numbered from 0, so side 1 is the second
 	if isDivided {
 		r.Partitions = append(r.Partitions, Partition{From: at, Sides: sides})
 	}
@@ -118,6 +119,8 @@ func sidesOf(ids []int, splits []fault.Change) []int {
 			}
 		}
 
+		// Nodes stay together only if they have both the same side so far and the same group. Each such combination
+		// gets the next free number.
 		type sideAndGroup struct{ side, group int }
 		newSides := make(map[sideAndGroup]int)
 		for i, id := range ids {

@@ -14,9 +14,9 @@ const (
 	samplesPerPeriod = 10
 	maxPhiSamples    = 600 // the limit for each node; a longer run is sampled at longer intervals
 
-	// Reading the phi that all other nodes have for a node is expensive. So in a network of more than maxPhiNodes
-	// nodes, phi is recorded for at most maxFailedPhiNodes of them, from the time when they stop running or are
-	// declared dead.
+	// Phi is the level of suspicion that one node has for another. Reading it from all other nodes is expensive. So
+	// every node gets a series of samples only if the network has at most maxPhiNodes nodes. A larger network has at
+	// most maxFailedPhiNodes series, each of which begins when its node stops running or is declared dead.
 	maxPhiNodes       = 64
 	maxFailedPhiNodes = 8
 )
@@ -53,7 +53,8 @@ func newPhiSampler(threshold float64, period time.Duration) *phiSampler {
 }
 
 // inspect takes the samples that were due before a record. A node handles an event only after the event is recorded,
-// so the nodes are still in the state that they had at the times of these samples.
+// so the nodes are still in the state that they had at the times of these samples. If the record declares a node
+// dead, inspect also begins a series for that node.
 func (s *phiSampler) inspect(r trace.Record, w *sim.Worker) {
 	for s.nextSampleAt() < r.At {
 		s.sample(w, s.nextSampleAt())
@@ -83,10 +84,11 @@ func (s *phiSampler) follow(id gossip.NodeID, limit int) {
 
 // sample begins the series of the nodes that need one, and then appends a sample to each series.
 func (s *phiSampler) sample(w *sim.Worker, at time.Duration) {
+	followsAll := w.NodeCount() <= maxPhiNodes && s.samples == 0 // in a small network, all series begin at time 0
 	var running []*gossip.Node
 	for i := range w.NodeCount() {
 		id := gossip.NodeID(i + 1)
-		if w.NodeCount() <= maxPhiNodes && s.samples == 0 {
+		if followsAll {
 			s.follow(id, maxPhiNodes)
 		}
 		if w.IsRunning(id) {
@@ -137,7 +139,7 @@ func (s *phiSampler) halve() {
 	}
 }
 
-// result returns the samples. round is 0 if the run has no rounds.
+// result returns the samples, with their interval in µs of the recording. round is 0 if the run has no rounds.
 func (s *phiSampler) result(round time.Duration) *phiLevels {
 	s.levels.Interval = float64(s.interval) / float64(time.Microsecond)
 	if round > 0 {

@@ -8,9 +8,9 @@ import (
 	"gossip/internal/model/trace"
 )
 
-// The limits of the probes in a recording. After every thinEvery probes, the list is thinned to at most
-// maxRoutineProbes routine probes and maxTroubledProbes other probes, plus the probes that still await an answer. See
-// probeLog.thin.
+// The limits of the probes in a recording. A probe is routine if it is direct and was answered in time. It is troubled
+// if it is neither routine nor still awaiting its answer. After every thinEvery probes, probeLog.thin reduces both
+// kinds to these limits.
 const (
 	maxRoutineProbes  = 4000
 	maxTroubledProbes = 8000
@@ -34,8 +34,8 @@ type probe struct {
 	serial int // the number of the probe in the run, counted from 1
 }
 
-// probeRequest is a request to another node for an indirect probe. The request arrives at the time when that node
-// sends the probe.
+// probeRequest is a request for an indirect probe: the node From asks another node to probe on its behalf. The request
+// needs no time of arrival, because the other node sends the probe at once.
 type probeRequest struct {
 	From     int    `json:"from"`
 	Sent     int64  `json:"sent"`
@@ -50,8 +50,10 @@ type probeLog struct {
 
 	kinds    gossip.Detector             // the kinds of the packets for probes, answers and requests
 	inFlight map[probeKey][]*probePacket // the packets in flight, oldest first
-	cause    *probePacket                // the packet that the current step handles; nil if there is none
-	indirect *probe                      // the indirect probe that the current step has sent; nil if there is none
+
+	// A step is the handling of one event by one node. These two fields describe the current step.
+	cause    *probePacket // the packet that the step handles; nil if there is none
+	indirect *probe       // the indirect probe that the step has sent; nil if there is none
 
 	failed map[int]bool // the nodes that have crashed, or that some node has suspected
 	stride uint64       // thin keeps about one in every stride routine probes
@@ -108,7 +110,7 @@ func (l *probeLog) add(record *trace.ParsedRecord, at int64) {
 	case trace.Sent:
 		packet := l.send(outgoing, at)
 		l.inFlight[outgoing] = append(l.inFlight[outgoing], packet)
-	case trace.Doubled:
+	case trace.Doubled: // the network has duplicated the packet that was sent last
 		if packets := l.inFlight[outgoing]; len(packets) > 0 {
 			l.inFlight[outgoing] = append(packets, packets[len(packets)-1])
 		}
@@ -136,11 +138,7 @@ func (l *probeLog) send(key probeKey, at int64) *probePacket {
 
 	switch {
 	case key.kind == l.kinds.Probe && cause.kind == l.kinds.Request:
-		if l.indirect != nil {
-			l.indirect.Request = nil // only the last probe of the step is the requested one
-		}
-		l.indirect = packet.probe
-		l.indirect.Request = &probeRequest{From: cause.from, Sent: cause.sent}
+		l.markIndirect(packet.probe, cause)
 	case key.kind == l.kinds.Answer && cause.probe != nil:
 		request := cause.probe.Request
 		if cause.kind == l.kinds.Probe { // the probed node answers
@@ -151,6 +149,16 @@ func (l *probeLog) send(key probeKey, at int64) *probePacket {
 		}
 	}
 	return packet
+}
+
+// markIndirect notes that a probe was sent because of a request. A node that handles a request may send several probes
+// in that step, and only the last of them is the requested one. So the mark of an earlier probe is taken back.
+func (l *probeLog) markIndirect(p *probe, request *probePacket) {
+	if l.indirect != nil {
+		l.indirect.Request = nil
+	}
+	p.Request = &probeRequest{From: request.from, Sent: request.sent}
+	l.indirect = p
 }
 
 func (l *probeLog) newProbe(key probeKey, at int64) *probe {
@@ -164,8 +172,8 @@ func (l *probeLog) newProbe(key probeKey, at int64) *probe {
 	return p
 }
 
-// lose removes a lost packet from the packets in flight: the newest packet with the key if it was just sent, and
-// otherwise the oldest.
+// lose removes a lost packet from the packets in flight. A packet is lost either when it is sent or when it would
+// arrive. So it is the newest packet with the key if that was just sent, and otherwise the oldest.
 func (l *probeLog) lose(key probeKey, at int64) {
 	packets := l.inFlight[key]
 	newest := len(packets) - 1
@@ -213,7 +221,7 @@ func (l *probeLog) isRoutine(p *probe) bool {
 }
 
 // thin shortens List. It keeps a uniform sample of the routine probes, and all probes that may still be answered in
-// time. The remaining probes are troubled. Of these it keeps the earliest, but probes to failed nodes first.
+// time. Of the troubled probes, it prefers those to failed nodes, and then the earlier ones.
 func (l *probeLog) thin(now int64) {
 	var routine, pending, toFailed, toOthers []*probe
 	for _, p := range l.List {
@@ -229,6 +237,8 @@ func (l *probeLog) thin(now int64) {
 		}
 	}
 
+	// The sample depends on a hash of the serial number. So doubling the stride drops about half of the probes that
+	// were kept, and samples earlier and later probes alike.
 	isSkipped := func(p *probe) bool { return gossip.Scramble(uint64(p.serial))%l.stride != 0 }
 	routine = slices.DeleteFunc(routine, isSkipped)
 	for len(routine) > maxRoutineProbes {

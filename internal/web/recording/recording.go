@@ -21,7 +21,7 @@ type Recording struct {
 
 	Round    int64     `json:"round"` // the length of a round; 0 if the run has no rounds
 	IDs      []int     `json:"ids"`   // the ID of each node
-	Edges    []int     `json:"edges"` // pairs of node indexes; empty if there are more than maxEdges edges
+	Edges    []int     `json:"edges"` // a flat list with two nodes for each edge; empty if there are more than maxEdges
 	Messages []Message `json:"messages"`
 
 	Names []string `json:"names,omitempty"` // the name of each node; see nodename.Table.Labels
@@ -140,7 +140,7 @@ func (r *Recording) SetCoordinates(byID map[int][2]float64) {
 		}
 
 		latitude, longitude := at[0], at[1]
-		isOnEarth := math.Abs(latitude) <= 90 && math.Abs(longitude) <= 360
+		isOnEarth := math.Abs(latitude) <= 90 && math.Abs(longitude) <= 360 // the same limits as for a graph file
 		if !isOnEarth {
 			return
 		}

@@ -14,7 +14,8 @@ import (
 // maxWait is the longest estimated time that simulating a membership may take while the page waits.
 const maxWait = 2 * time.Minute
 
-// A Recorder makes runs and records them. The zero value only simulates, and does not limit memory.
+// A Recorder makes runs and records them. The zero value can simulate but not start processes, and does not limit
+// memory.
 type Recorder struct {
 	// Memory returns the number of bytes that are available for a run.
 	Memory func() int64
@@ -22,7 +23,7 @@ type Recorder struct {
 	RunProcesses func(context.Context, *experiment.Design) (*Recording, error)
 }
 
-// Run makes and records the run that the settings of one side describe: the flags of gossip simulate, by name.
+// Run makes a run and records it. side has the flags of gossip simulate by name; see form.Sides.
 func (r Recorder) Run(ctx context.Context, side url.Values) (*Recording, error) {
 	design, err := r.design(side)
 	if err != nil {
@@ -51,7 +52,7 @@ func (r Recorder) design(side url.Values) (*experiment.Design, error) {
 		return nil, err
 	}
 
-	wait := design.PairTime()
+	wait := design.PairTime() // 0 unless the time of the run grows with the square of the number of nodes
 	if wait > maxWait && !form.UsesProcesses(side) {
 		return nil, problem.Usagef("simulating this membership with so many nodes would take about %.0f minutes",
 			wait.Minutes()).WithHint("choose fewer nodes or another membership, or use gossip simulate")
@@ -64,16 +65,18 @@ func (r Recorder) design(side url.Values) (*experiment.Design, error) {
 
 // checkShowable refuses a recording that has nothing for the page to show.
 func checkShowable(r *Recording, setup *scenario.Setup) error {
-	err := problem.Usagef("the web UI shows how messages spread, but this run has no messages")
-	switch {
-	case len(r.Messages) > 0:
+	if len(r.Messages) > 0 {
 		return nil
+	}
+
+	noMessages := problem.Usagef("the web UI shows how messages spread, but this run has no messages")
+	switch {
 	case !setup.Protocol.Info().SpreadsMessages():
-		return err.WithHint("choose another protocol; see gossip help protocols")
-	case r.Members != nil:
+		return noMessages.WithHint("choose another protocol; see gossip help protocols")
+	case r.Members != nil: // the page shows the membership instead
 		return nil
 	case setup.Load.Count == 0 && len(setup.Writes) == 0:
-		return err.WithHint("publish a message, or choose a membership to watch")
+		return noMessages.WithHint("publish a message, or choose a membership to watch")
 	}
-	return err.WithHint("no node accepted one; start the faults later")
+	return noMessages.WithHint("no node accepted one; start the faults later")
 }

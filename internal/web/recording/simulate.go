@@ -41,8 +41,9 @@ func roundOf(setup *scenario.Setup) time.Duration {
 	return 0
 }
 
-// unreadEvent is the last event whose node an inspector has not read yet. Its Node is 0 if there is no such event. An
-// event is recorded before its node handles it, so an inspector must wait for the next record to read the node.
+// unreadEvent lets an inspector read a node after the node has handled an event. An event is recorded before it is
+// handled, so the inspector must keep the event until the next record, and read the node only then. Node is 0 if no
+// event is waiting.
 type unreadEvent trace.Record
 
 // advance passes the unread event to read. Then, if record is an event, it becomes the unread event.
@@ -77,6 +78,7 @@ func Simulate(ctx context.Context, design *experiment.Design) (*Recording, error
 		return nil, err
 	}
 
+	// The simulation writes its trace into a pipe, from which this goroutine reads it.
 	ctx, cancel := context.WithCancel(ctx)
 	traceReader, traceWriter := io.Pipe()
 	var running sync.WaitGroup

@@ -50,7 +50,7 @@ func newStateInspector(setup *scenario.Setup) inspector {
 		return nil
 	}
 	return &stateInspector{
-		states:  states{Known: []nodeState{{}}},
+		states:  states{Known: []nodeState{{}}}, // the zero state has the index 0
 		round:   roundOf(setup),
 		current: make([]int, setup.Topology.N),
 		indexes: map[protocol.State]int{{}: 0},
@@ -61,7 +61,7 @@ func (s *stateInspector) inspect(record trace.Record, worker *sim.Worker) {
 	if s.worker == nil { // at the first record, read the initial states of all nodes
 		s.worker = worker
 		for i := range s.current {
-			s.read(trace.Record{Node: gossip.NodeID(i + 1)})
+			s.read(trace.Record{Node: gossip.NodeID(i + 1)}) // as if the node had handled an event at time 0
 		}
 	}
 

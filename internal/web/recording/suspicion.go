@@ -10,14 +10,14 @@ import (
 	"gossip/internal/study/scenario"
 )
 
-// suspicionInspector adds the data that explains suspicions and that a trace lacks: the values of phi, and which
-// probes only check a link.
+// suspicionInspector adds what the page needs to explain suspicions, and cannot find in a trace: the suspicion levels
+// (phi) of an accrual detector, and which probes only check a link.
 type suspicionInspector struct {
 	round    time.Duration // 0 if the run has no rounds
 	detector gossip.Detector
 	phi      *phiSampler // nil unless the membership has an accrual detector
-	probes   int         // the number of probes sent so far
-	checks   []int       // the serial numbers of the probes that check a link
+	probes   int         // the number of probes sent so far, which is the probe.serial of the latest one
+	checks   []int       // the serial numbers of the probes that check a link, ascending
 }
 
 // newSuspicionInspector returns nil for a run without a membership.

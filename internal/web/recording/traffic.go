@@ -17,12 +17,14 @@ type traffic struct {
 	inFlight map[packetKey][]int // the indexes of the packets in flight, oldest first
 
 	lastArrived int // the index of the packet that arrived last, or -1
-	// lastLatency is the latency of the packet that arrived last. The page shows a packet that never arrives for as
-	// long as that.
+	// lastLatency is the latency of the packet that arrived last. A packet that never arrives has no latency of its
+	// own, so the page shows it in flight for this long.
 	lastLatency int64
 
 	delivered map[int]map[int]bool // the messages that each node has got since its last start
-	requested map[packetKey]bool   // the copies that were requested but not sent yet; the keys have a nil kind
+
+	// requested has the copies of messages that were requested but not sent yet. The kind in its keys is nil.
+	requested map[packetKey]bool
 }
 
 // packetKey is all that a trace tells about a packet. Packets with the same key are assumed to arrive in order.
@@ -42,7 +44,7 @@ func newTraffic(h trace.Header) traffic {
 	}
 }
 
-// send adds a packet. A copy of a message counts as a duplicate until it arrives.
+// send adds a packet, with a provisional end. A copy of a message counts as a duplicate until it arrives.
 func (r *traceRecorder) send(key packetKey, at int64) {
 	i := r.Packets.Add(key.from, key.to, at, at+r.lastLatency, Duplicate, key.message)
 	r.inFlight[key] = append(r.inFlight[key], i)
@@ -70,6 +72,7 @@ func (r *traceRecorder) receive(key packetKey, at int64, record *trace.ParsedRec
 	r.lastLatency = at - r.Packets.Start[i]
 	r.Packets.End[i] = at
 
+	// number is the number of a message in the trace.
 	receiverLacks := func(number int) bool { return !r.delivered[key.to][r.messageOf(number)] }
 	switch {
 	case key.kind.Payload() && r.isSigned && record.IsChanged:
@@ -86,7 +89,8 @@ func (r *traceRecorder) receive(key packetKey, at int64, record *trace.ParsedRec
 	}
 }
 
-// lose marks a packet as lost: the newest packet with the key if it was just sent, and otherwise the oldest.
+// lose marks a packet as lost. A packet is lost either when it is sent or when it would arrive. So it is the newest
+// packet with the key if that was just sent, and otherwise the oldest.
 func (r *traceRecorder) lose(key packetKey, at int64) {
 	packets := r.inFlight[key]
 	if len(packets) == 0 {
@@ -104,9 +108,9 @@ func (r *traceRecorder) lose(key packetKey, at int64) {
 	r.Packets.Kind[oldest] = Lost
 }
 
-// deliver notes that a node has a message: from the packet that arrived last or, if peer is -1, from a client.
+// deliver notes that a node has a message: from the packet that arrived last or, if peer is noPeer, from a client.
 func (r *traceRecorder) deliver(node, peer, message int) {
-	if peer >= 0 && r.lastArrived >= 0 {
+	if peer != noPeer && r.lastArrived >= 0 {
 		r.Packets.Kind[r.lastArrived] = FirstCopy
 	}
 

@@ -6,9 +6,9 @@ import "slices"
 // Recording.Deliveries.
 type HeldValues map[int]map[string]int
 
-// AddValue records that a node has a value, given as text, for a key. The page shows each value of a key as a message,
-// which replaces the message of the previous value. AddValue returns the index of that message, or -1 if the node
-// already had the value.
+// AddValue records that a node has got a value for a key from the node from. text is the value. The page shows each
+// value of a key as a message, which replaces the message of the previous value. AddValue returns the index of that
+// message, or -1 if the node already had the value.
 func (r *Recording) AddValue(held HeldValues, node, from int, at int64, key, text string) int {
 	if delivery, has := held[node][key]; has {
 		previous := r.Deliveries.Message[delivery]
@@ -31,7 +31,7 @@ func (r *Recording) AddValue(held HeldValues, node, from int, at int64, key, tex
 	if held[node] == nil {
 		held[node] = make(map[string]int)
 	}
-	held[node][key] = len(r.Deliveries.At)
+	held[node][key] = len(r.Deliveries.At) // the index of the delivery that is added next
 	r.Deliveries.Add(node, from, at, hop, message)
 	return message
 }

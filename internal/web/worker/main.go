@@ -17,7 +17,7 @@ import (
 )
 
 func main() {
-	// With the small heap of most requests, the default would collect garbage all the time.
+	// Most requests have a small heap, so with the default percentage the garbage collector would run all the time.
 	debug.SetGCPercent(400)
 	debug.SetMemoryLimit(2 << 30)
 
