@@ -69,8 +69,8 @@ func parseFactor(text string) (float64, error) {
 }
 
 func parseLoss(text string) (percent float64, _ error) {
-	number, hasSign := strings.CutSuffix(text, "%")
-	if !hasSign {
+	number, hasPercentSign := strings.CutSuffix(text, "%")
+	if !hasPercentSign {
 		return 0, refuse("write the share of the packets that are lost, such as 20%", "%q is not a percentage", text)
 	}
 	share, err := parseShare(strings.TrimSpace(number))

@@ -36,14 +36,16 @@ func corrupt(f Fault, net *network) ([]Change, error) {
 	return f.beginAndEnd(Change{Kind: Corrupt, Nodes: net.pickHonest(f)}), nil
 }
 
-// pickHonest chooses the nodes of a Byzantine fault. A draw takes no node that misbehaves already. It also takes
-// crashed nodes, so that the result of Plan.Byzantine does not depend on which nodes the crashes spare.
+// pickHonest chooses the nodes of a Byzantine fault. A draw avoids the nodes that misbehave already.
+//
+// Unlike the draws of other faults, it may choose crashed nodes (but see Plan.DrawingLive). The result therefore does
+// not depend on which nodes have crashed, and Plan.Byzantine relies on this.
 func (net *network) pickHonest(f Fault) []int {
-	for _, c := range net.line.Misbehaving() {
-		net.take(c.Nodes)
+	for _, c := range net.applied.Misbehaving() {
+		net.exclude(c.Nodes)
 	}
 	if f.drawsLive {
-		return net.pick(f.targets[0], anyone)
+		return net.pick(f.targets[0], liveIfDrawn)
 	}
 	return net.pick(f.targets[0], liveOrCrashed)
 }
@@ -92,8 +94,10 @@ func (t Timeline) Byzantine() (ids []int) {
 	return slices.Compact(ids)
 }
 
-// Byzantine returns the nodes that misbehave at any time in the Timeline with the same arguments. The result stays the
-// same if that Timeline also spares some honest nodes, so a run can draw its origins among the honest nodes.
+// Byzantine returns the nodes that misbehave at any time in the result of Plan.Timeline with the same arguments.
+//
+// A run needs these nodes first, in order to draw its origins among the honest nodes. It then makes its timeline with
+// the origins spared. Sparing honest nodes does not change which nodes are Byzantine.
 func (p Plan) Byzantine(n int, seed uint64, spared ...int) ([]int, error) {
 	if !slices.ContainsFunc(p, Fault.IsByzantine) {
 		return nil, nil
@@ -102,7 +106,8 @@ func (p Plan) Byzantine(n int, seed uint64, spared ...int) ([]int, error) {
 	return line.Byzantine(), err
 }
 
-// LeavesHonest reports whether at least one of n nodes is named by no Byzantine fault.
+// LeavesHonest reports whether a network of n nodes has a node that no Byzantine fault names. It ignores the nodes that
+// faults draw.
 func (p Plan) LeavesHonest(n int) bool {
 	var named Nodes
 	for _, f := range p {

@@ -15,18 +15,19 @@ func crash(f Fault, net *network) ([]Change, error) {
 		net.anyDrawnCrash = true
 	}
 
-	net.takeSoleSpared()
+	net.excludeSoleSpared()
 	return f.beginAndEnd(Change{Kind: Down, Nodes: net.pick(f.targets[0], living)}), nil
 }
 
+// leave is a crash that begins with an orderly shutdown.
 func leave(f Fault, net *network) ([]Change, error) {
 	changes, err := crash(f, net)
 	changes[0].IsOrderly = true
 	return changes, err
 }
 
-// restart refuses a node that certainly did not crash before. If an earlier crash drew its nodes, that is never
-// certain.
+// restart refuses a fault that names a node which has never crashed. If an earlier crash drew its nodes, it may have
+// hit any node, depending on the seed, so restart then accepts all nodes.
 func restart(f Fault, net *network) ([]Change, error) {
 	const hint = "restart applies only to nodes that crashed earlier"
 	if !net.anyCrash {
@@ -35,7 +36,7 @@ func restart(f Fault, net *network) ([]Change, error) {
 
 	if !net.anyDrawnCrash {
 		for _, id := range f.targets[0].ids() {
-			if net.down[id-1] == neverCrashed {
+			if net.state[id-1] == neverCrashed {
 				return nil, refuse(hint, "node %d is alive at %s", id, f.clock.Format(f.from))
 			}
 		}
@@ -45,18 +46,23 @@ func restart(f Fault, net *network) ([]Change, error) {
 }
 
 func pause(f Fault, net *network) ([]Change, error) {
-	net.takeSoleSpared()
+	net.excludeSoleSpared()
 	return f.beginAndEnd(Change{Kind: Pause, Nodes: net.pick(f.targets[0], living)}), nil
 }
 
-// partition leaves the spared nodes in the group of the unlisted nodes. But it spares no node if several groups leave
-// no other node unlisted, as in 50% | 50%, because the spared nodes would then be cut off from all others.
+// partition draws the groups. As in any draw, the spared nodes are avoided, so they end up among the unlisted nodes,
+// which form one more group.
+//
+// If several groups need all other nodes, as in 50% | 50%, the spared nodes would be alone in that group, and cut off
+// from the whole network. In this case, partition draws as if no node were spared.
 func partition(f Fault, net *network) ([]Change, error) {
 	unlisted := net.alive
 	for _, group := range f.targets {
 		unlisted -= group.Count(net.alive)
 	}
-	if len(f.targets) > 1 && unlisted <= len(net.spared) {
+
+	isolatesSpared := len(f.targets) > 1 && unlisted <= len(net.spared)
+	if isolatesSpared {
 		spared := net.spared
 		net.spared = nil
 		defer func() { net.spared = spared }()
@@ -85,12 +91,12 @@ func checkPartition(f Fault, n int) error {
 }
 
 func slow(f Fault, net *network) ([]Change, error) {
-	nodes := net.pick(f.targets[0], anyone)
+	nodes := net.pick(f.targets[0], liveIfDrawn)
 	return f.beginAndEnd(Change{Kind: Slow, Nodes: nodes, Factor: f.amount}), nil
 }
 
 func lag(f Fault, net *network) ([]Change, error) {
-	nodes := net.pick(f.targets[0], anyone)
+	nodes := net.pick(f.targets[0], liveIfDrawn)
 	return f.beginAndEnd(Change{Kind: Lag, Nodes: nodes, Delay: time.Duration(f.amount)}), nil
 }
 

@@ -11,6 +11,7 @@ import (
 // nodes in ascending order, and whether the seed drew them. ids lists the nodes of the network, ascending. A range
 // skips the IDs that the network does not have.
 func ChooseNodes(text string, names nodename.Table, ids []int, seed uint64) (_ []int, isDrawn bool, err error) {
+	// In a count such as "5 nodes", the word "nodes" must not be taken for a name.
 	if _, isCount := parseCount(strings.TrimSpace(text)); !isCount {
 		if text, err = names.ReplaceNames(text, "all"); err != nil {
 			return nil, false, err
@@ -26,22 +27,24 @@ func ChooseNodes(text string, names nodename.Table, ids []int, seed uint64) (_ [
 	case nodes.Which == Named:
 		return nodes.among(ids), false, nil
 	}
+
 	if err := nodes.checkSize(len(ids)); err != nil {
 		return nil, false, err
 	}
 
 	// Draw among the positions 1 to len(ids), and then convert the positions to IDs.
-	net := network{size: len(ids), alive: len(ids), down: make([]int32, len(ids))}
-	net.reseed(seed, 0)
-	chosen := net.pick(nodes, anyone)
+	net := network{size: len(ids), alive: len(ids), state: make([]int32, len(ids))}
+	net.reseed(seed, 0) // draw as the first fault of a plan does
+	chosen := net.pick(nodes, liveIfDrawn)
 	for i, position := range chosen {
 		chosen[i] = ids[position-1]
 	}
 	return chosen, nodes.isDrawn(), nil
 }
 
-// among returns both ends of each range, and the given IDs that lie between the ends. It includes an end that is not
-// among the IDs, so that the caller can report that this node does not exist.
+// among returns the nodes of a Named choice in a network that has the given IDs. Within a range, it skips the IDs that
+// the network lacks. But it always includes both ends of a range, so that the caller can report an end that does not
+// exist.
 func (nodes Nodes) among(ids []int) (chosen []int) {
 	for _, r := range nodes.Ranges {
 		from, _ := slices.BinarySearch(ids, r.First)

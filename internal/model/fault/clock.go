@@ -46,7 +46,7 @@ func (c Clock) parseRounds(text string) (time.Duration, error) {
 	const hint = "write a whole number of rounds, such as 3"
 	maxRounds := math.MaxInt64 / int64(c.Round)
 
-	if rounds, err := strconv.ParseUint(text, 10, 63); err == nil {
+	if rounds, err := strconv.ParseUint(text, 10, 63); err == nil { // 63 bits fit into an int64
 		if int64(rounds) > maxRounds {
 			return 0, refuse("the maximum is "+strconv.FormatInt(maxRounds, 10)+" rounds",
 				"round %s is out of range", text)
@@ -54,7 +54,7 @@ func (c Clock) parseRounds(text string) (time.Duration, error) {
 		return time.Duration(rounds) * c.Round, nil
 	}
 
-	if _, err := time.ParseDuration(text); err == nil && text != "" {
+	if _, err := time.ParseDuration(text); err == nil {
 		return 0, refuse(hint+"; durations apply only to the asynchronous model",
 			"%q is a duration, but the synchronous model counts time in rounds", text)
 	}

@@ -5,6 +5,9 @@ import (
 	"strings"
 )
 
+// intBits is the size of an unsigned number that fits into an int on every machine.
+const intBits = 31
+
 // isCountUnit reports whether a word turns the number before it into a count of nodes.
 func isCountUnit(word string) bool {
 	return strings.EqualFold(word, "nodes") || strings.EqualFold(word, "node")
@@ -16,7 +19,7 @@ func parseCount(text string) (Nodes, bool) {
 	if len(words) != 2 || !isCountUnit(words[1]) {
 		return Nodes{}, false
 	}
-	count, err := strconv.ParseUint(words[0], 10, 31)
+	count, err := strconv.ParseUint(words[0], 10, intBits)
 	return Nodes{Which: Counted, Number: int(count)}, err == nil
 }
 

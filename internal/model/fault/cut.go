@@ -39,6 +39,9 @@ func (p Plan) LosesPackets() bool {
 func checkCut(f Fault, n int) error {
 	from, to := f.targets[0], f.targets[1]
 	isDrawn := from.isDrawn() || to.isDrawn()
+
+	// "rest" and "all" never need more nodes than there are. But "all" before the arrow is picked first, and so would
+	// leave no node for a draw after the arrow.
 	adaptsToOtherSide := from.Which == Rest || to.Which == Rest || to.Which == All
 	if !isDrawn || adaptsToOtherSide || from.Count(n)+to.Count(n) <= n {
 		return nil
@@ -47,5 +50,5 @@ func checkCut(f Fault, n int) error {
 		"%s and %s add up to more nodes than the network has", from, to)
 }
 
-// NoDatagramsNote is for a cut on UDP in a network without a membership.
+// NoDatagramsNote tells the user that a cut on UDP has no effect, because the network has no membership.
 const NoDatagramsNote = `a cut "on udp" has no effect with static peers, because only memberships send datagrams`

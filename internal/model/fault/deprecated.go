@@ -57,7 +57,7 @@ func TextOfTable(table map[string]any) (string, error) {
 
 		word, ok := scalarText(value)
 		if list, isList := value.([]any); isList && len(list) > 1 {
-			word, ok = nodesText(list) // a sweep
+			word, ok = nodesText(list) // an array is a sweep, whose values are joined by commas just as nodes are
 		}
 		if !ok || len(strings.Fields(word)) != 1 {
 			return "", refuse(`write a time like "2s", a number of rounds, or a factor`,
@@ -71,10 +71,15 @@ func TextOfTable(table map[string]any) (string, error) {
 // targetsOfTable returns the part of the text that selects the nodes.
 func (k Kind) targetsOfTable(table map[string]any) (string, error) {
 	needed := []string{keyNodes}
-	if k.separator == arrow {
+	switch k.separator {
+	case arrow:
 		needed = []string{keyNodes, keyOthers}
-	} else if k.separator == bar && (table[keyGroups] != nil || table[keyNodes] == nil) {
-		needed = []string{keyGroups} // a partition may also give its only group as "nodes"
+	case bar:
+		// A partition needs "groups", but may give its only group as "nodes" instead.
+		hasOnlyNodes := table[keyNodes] != nil && table[keyGroups] == nil
+		if !hasOnlyNodes {
+			needed = []string{keyGroups}
+		}
 	}
 
 	hint := "give the targets of " + k.Name + ` as "` + strings.Join(needed, `" and "`) + `"`
@@ -92,9 +97,10 @@ func (k Kind) targetsOfTable(table map[string]any) (string, error) {
 			continue
 		}
 
-		choices, isList := value.([]any)
-		if !isList || key != keyGroups {
-			choices = []any{value}
+		// Under "groups", each element of an array is a choice of nodes. Under other keys, the array is one choice.
+		choices := []any{value}
+		if groups, isList := value.([]any); isList && key == keyGroups {
+			choices = groups
 		}
 		for _, choice := range choices {
 			text, ok := nodesText(choice)
@@ -105,17 +111,21 @@ func (k Kind) targetsOfTable(table map[string]any) (string, error) {
 			parts = append(parts, text)
 		}
 	}
-	text := strings.Join(parts, " "+k.separator+" ")
+	return k.checkTargetsText(strings.Join(parts, " "+k.separator+" "), hint)
+}
 
-	// Check the text before the times are appended, so that Parse cannot take a part of the targets for a time.
+// checkTargetsText returns a text if it selects nodes and does nothing else. The check comes before the times are
+// appended, because Parse would accept a keyword and its value among the nodes, as in nodes = "3 at 2s".
+func (k Kind) checkTargetsText(text, hint string) (string, error) {
 	template := NewTemplate(k.Name + " " + text)
 	for _, sweep := range template.Sweeps {
 		if sweep.Quantity.IsTime() || sweep.Quantity == Factor || sweep.Quantity == Loss {
 			return "", refuse(hint, "%q is not a choice of nodes", text)
 		}
 	}
+
 	if len(template.Sweeps) > 0 {
-		return text, nil
+		return text, nil // parseTargets cannot read a sweep; Template.ParsePoint checks each of its values
 	}
 	_, err := k.parseTargets(text)
 	return text, err

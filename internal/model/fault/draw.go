@@ -14,35 +14,37 @@ import (
 type network struct {
 	size  int     // the number of nodes
 	alive int     // the number of live nodes
-	down  []int32 // the state of each node, by ID - 1: neverCrashed, restarted, or a result of crashedBy
+	state []int32 // the state of each node, by ID - 1: neverCrashed, restarted, or a result of crashedBy
 
-	line  Timeline // the changes that have been applied
-	later []Change // the changes that faults have scheduled, ascending by time
+	applied   Timeline // the changes that have been applied
+	scheduled []Change // the changes that faults have scheduled, ascending by time
 
-	taken  []bool // taken[id-1] says that further draws of the current fault cannot take the node
-	pcg    rand.PCG
-	spared []int // the IDs that draws avoid, ascending; see Plan.Timeline
+	excluded []bool // excluded[id-1] says that further draws of the current fault must not choose the node
+	pcg      rand.PCG
+	spared   []int // the IDs that draws avoid, ascending; see Plan.Timeline
 
-	first map[int]Change // the change that began each fault, by its number; later occurrences may reuse it
+	// firstChange has the change that began each fault, by the number of the fault. If the fault repeats, its later
+	// occurrences take their nodes from this change.
+	firstChange map[int]Change
 
 	anyCrash      bool // an earlier fault was a crash
 	anyDrawnCrash bool // an earlier crash drew its nodes
 }
 
-// The values of network.down for live nodes.
+// The values of network.state for live nodes.
 const (
 	neverCrashed = 0
 	restarted    = -1
 )
 
-// crashedBy returns the value of network.down for a node that the fault with the given number has crashed. It is
+// crashedBy returns the value of network.state for a node that the fault with the given number has crashed. It is
 // positive.
 func crashedBy(number int) int32 { return int32(number) + 1 }
 
 // schedule keeps changes for applyUntil. Changes with equal times keep the order of the plan.
 func (net *network) schedule(changes []Change) {
-	net.later = append(net.later, changes...)
-	slices.SortStableFunc(net.later, func(a, b Change) int {
+	net.scheduled = append(net.scheduled, changes...)
+	slices.SortStableFunc(net.scheduled, func(a, b Change) int {
 		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Number, b.Number))
 	})
 }
@@ -50,13 +52,13 @@ func (net *network) schedule(changes []Change) {
 // applyUntil applies the scheduled changes up to a time. The end of a crash skips the nodes that another fault has
 // restarted in the meantime.
 func (net *network) applyUntil(now time.Duration) {
-	for len(net.later) > 0 && net.later[0].At <= now {
-		c := net.later[0]
-		net.later = net.later[1:]
+	for len(net.scheduled) > 0 && net.scheduled[0].At <= now {
+		c := net.scheduled[0]
+		net.scheduled = net.scheduled[1:]
 
 		if c.Kind == Up {
 			c.Nodes = slices.DeleteFunc(slices.Clone(c.Nodes), func(id int) bool {
-				return net.down[id-1] != crashedBy(c.Number)
+				return net.state[id-1] != crashedBy(c.Number)
 			})
 		}
 		net.apply(c)
@@ -65,31 +67,32 @@ func (net *network) applyUntil(now time.Duration) {
 
 // apply adds a change to the timeline, unless it has no effect.
 func (net *network) apply(c Change) {
-	if c.idle(net.size) {
+	if c.hasNoEffect(net.size) {
 		return
 	}
 
-	net.line = append(net.line, c)
+	net.applied = append(net.applied, c)
 	switch c.Kind {
 	case Down:
 		for _, id := range c.Nodes {
-			net.down[id-1] = crashedBy(c.Number)
+			net.state[id-1] = crashedBy(c.Number)
 		}
 		net.alive -= len(c.Nodes)
 	case Up:
 		for _, id := range c.Nodes {
-			net.down[id-1] = restarted
+			net.state[id-1] = restarted
 		}
 		net.alive += len(c.Nodes)
 	}
 }
 
-// idle reports whether the change has no effect in a network of n nodes.
-func (c Change) idle(n int) bool {
+// hasNoEffect reports whether the change would do nothing in a network of n nodes.
+func (c Change) hasNoEffect(n int) bool {
 	if c.Kind == Split || c.Kind == SplitEnd {
-		return len(c.Groups) == 0 || len(c.Groups[0]) == n
+		isAllInOneGroup := len(c.Groups) == 0 || len(c.Groups[0]) == n
+		return isAllInOneGroup
 	}
-	hasEmptyOtherSide := c.Others != nil && len(c.Others) == 0
+	hasEmptyOtherSide := c.hasTwoSides() && len(c.Others) == 0
 	return len(c.Nodes) == 0 || hasEmptyOtherSide
 }
 
@@ -97,32 +100,34 @@ func (c Change) idle(n int) bool {
 type candidates uint8
 
 const (
-	anyone candidates = iota // a fault may name any node, but its draws take only live nodes
-	living
-	crashed
-	liveOrCrashed
+	liveIfDrawn   candidates = iota // a draw chooses only live nodes, but IDs, "all" and "rest" include crashed nodes
+	living                          // only live nodes
+	crashed                         // only nodes that are down
+	liveOrCrashed                   // all nodes, even in a draw
 )
 
 // seedSalt separates the random numbers of faults from others that are derived from the same seed.
 const seedSalt = 0x6661756c74 << 16
 
-// reseed prepares the draws of a fault. The draws depend on other faults only through which nodes are alive.
+// reseed prepares the draws of the fault with the given number. Each fault has its own random numbers, so other faults
+// affect its draws only by changing the candidates.
 func (net *network) reseed(seed uint64, number int) {
-	net.taken = make([]bool, net.size)
+	net.excluded = make([]bool, net.size)
 	saltedSeed := gossip.Scramble(seed + seedSalt)
 	x := gossip.Scramble(saltedSeed + uint64(number))
 	net.pcg.Seed(x, gossip.Scramble(x))
 }
 
-// pickApart chooses nodes for several targets. Draws take no node that another target has.
+// pickApart chooses nodes for several targets. A draw avoids the nodes that any target names, and the nodes that were
+// picked for earlier targets.
 func (net *network) pickApart(targets []Nodes) [][]int {
 	for _, nodes := range targets {
-		net.take(nodes.ids())
+		net.exclude(nodes.ids())
 	}
 
 	picked := make([][]int, len(targets))
 	for i, nodes := range targets {
-		picked[i] = net.pick(nodes, anyone)
+		picked[i] = net.pick(nodes, liveIfDrawn)
 	}
 	return picked
 }
@@ -135,20 +140,20 @@ func (net *network) pick(choice Nodes, from candidates) []int {
 		ids = choice.ids()
 	case Percentage, Counted:
 		ids = net.draw(choice, from)
-	default:
+	case All, Rest:
 		ids = allNodes(net.size).ids()
 	}
 
 	ids = slices.DeleteFunc(ids, func(id int) bool {
-		isCandidate := from == anyone || net.isAmong(id, from)
-		isOnOtherSide := choice.Which == Rest && net.taken[id-1]
+		isCandidate := from == liveIfDrawn || net.isAmong(id, from)
+		isOnOtherSide := choice.Which == Rest && net.excluded[id-1] // pickApart has picked the other side already
 		return !isCandidate || isOnOtherSide
 	})
-	net.take(ids)
+	net.exclude(ids)
 	return ids
 }
 
-// isAmong reports whether a draw can take a node.
+// isAmong reports whether a node is among the candidates of a draw.
 func (net *network) isAmong(id int, from candidates) bool {
 	switch from {
 	case liveOrCrashed:
@@ -159,19 +164,19 @@ func (net *network) isAmong(id int, from candidates) bool {
 	return !net.isDown(id)
 }
 
-func (net *network) isDown(id int) bool { return net.down[id-1] > 0 }
+func (net *network) isDown(id int) bool { return net.state[id-1] > 0 }
 
-// take keeps nodes out of later draws of the same fault.
-func (net *network) take(ids []int) {
+// exclude keeps nodes out of later draws of the same fault.
+func (net *network) exclude(ids []int) {
 	for _, id := range ids {
-		net.taken[id-1] = true
+		net.excluded[id-1] = true
 	}
 }
 
-// draw chooses some of the candidates at random, but none that are taken. The order in which it draws does not depend
-// on how many nodes it needs, so a larger draw contains a smaller one.
+// draw chooses some of the candidates at random, but none that are excluded. The order in which it draws does not
+// depend on how many nodes it needs, so a larger draw contains a smaller one.
 func (net *network) draw(choice Nodes, from candidates) []int {
-	total := net.alive
+	total := net.alive // the number of nodes to which a percentage refers
 	switch from {
 	case crashed:
 		total = net.size - net.alive
@@ -181,7 +186,7 @@ func (net *network) draw(choice Nodes, from candidates) []int {
 
 	ids := make([]int, 0, total)
 	for id := 1; id <= net.size; id++ {
-		if net.isAmong(id, from) && !net.taken[id-1] {
+		if net.isAmong(id, from) && !net.excluded[id-1] {
 			ids = append(ids, id)
 		}
 	}
@@ -193,14 +198,17 @@ func (net *network) draw(choice Nodes, from candidates) []int {
 	for i := 0; i < len(ids) && len(drawn) < wanted; i++ {
 		j := i + net.below(len(ids)-i)
 		ids[i], ids[j] = ids[j], ids[i]
-		if _, isSpared := slices.BinarySearch(net.spared, ids[i]); isSpared && from != crashed {
+
+		_, isSpared := slices.BinarySearch(net.spared, ids[i])
+		isRestart := from == crashed // a restart does no harm, and so spares no node
+		if isSpared && !isRestart {
 			skipped = append(skipped, ids[i])
 		} else {
 			drawn = append(drawn, ids[i])
 		}
 	}
 
-	// If several nodes are spared, they are drawn after all when no other node is left.
+	// If too few other nodes were left, the spared nodes fill up the draw. But a sole spared node is never drawn.
 	if len(net.spared) > 1 {
 		drawn = append(drawn, skipped[:wanted-len(drawn)]...)
 	}
@@ -209,12 +217,12 @@ func (net *network) draw(choice Nodes, from candidates) []int {
 	return drawn
 }
 
-// takeSoleSpared removes the spared node from the candidates, if there is exactly one. draw would skip that node
-// anyway, but the same seed would then select different nodes, and the published seeds of crashes and pauses rely on
-// this selection.
-func (net *network) takeSoleSpared() {
+// excludeSoleSpared removes the spared node from the candidates, if there is exactly one. Without this call, draw would
+// skip that node too. But it would shuffle a longer list, so each seed would select other nodes, and the published
+// results of crashes and pauses could not be reproduced.
+func (net *network) excludeSoleSpared() {
 	if len(net.spared) == 1 {
-		net.take(net.spared)
+		net.exclude(net.spared)
 	}
 }
 

@@ -13,13 +13,14 @@ func (f Fault) String() string {
 	repeats := f.every != 0
 
 	words := []string{f.WithoutTimes()}
-	if repeats && !kind.redraws {
+	if repeats && !kind.redraws { // churn has no length of its own: each occurrence lasts until the next
 		words = append(words, keyFor, f.clock.Format(f.length))
 	}
 	if repeats {
 		words = append(words, keyEvery, f.clock.Format(f.every))
 	}
 
+	// A repeating fault has used "for" for the length of an occurrence, so it writes its end with "to".
 	if kind.end == keyTo || repeats {
 		words = append(words, keyFrom, f.clock.Format(f.from))
 		if f.to != 0 {
@@ -52,8 +53,11 @@ func (f Fault) phrase(sides []string) string {
 	}
 	words := []string{f.Kind, strings.Join(sides, " "+separator+" ")}
 
-	if a := kind.amount; a != nil && (a.implied == 0 || f.amount != a.implied) { // an implied amount is omitted
-		words = append(words, keyBy, a.format(f.amount))
+	if a := kind.amount; a != nil {
+		isImplied := a.implied != 0 && f.amount == a.implied
+		if !isImplied {
+			words = append(words, keyBy, a.format(f.amount))
+		}
 	}
 	if f.isOnUDP {
 		words = append(words, keyOn, "udp")

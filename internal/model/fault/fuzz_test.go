@@ -40,7 +40,7 @@ func FuzzParse(f *testing.F) {
 			return
 		}
 		for _, c := range line {
-			assert.False(t, c.idle(20))
+			assert.False(t, c.hasNoEffect(20))
 		}
 	})
 }

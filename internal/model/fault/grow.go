@@ -5,8 +5,14 @@ import "slices"
 // A timeline replaces the words "all" and "rest" by lists of the nodes that exist when it is made. Only a running
 // network can get more nodes afterwards. It then adds the new nodes to these lists, so the lists are said to grow.
 
-// grows reports whether the target with the given index is "all" or "rest".
-func (f Fault) grows(target int) bool {
+// The indexes in Fault.targets of the choices that become Change.Nodes and Change.Others.
+const (
+	nodesTarget  = 0
+	othersTarget = 1
+)
+
+// isAllOrRest reports whether the fault has a target with the given index, and that target is "all" or "rest".
+func (f Fault) isAllOrRest(target int) bool {
 	if target >= len(f.targets) {
 		return false
 	}

@@ -8,7 +8,7 @@ import (
 
 // Fault is one thing that goes wrong. Only Parse makes one.
 type Fault struct {
-	Kind string // a Kind.Name
+	Kind string // the Name of a row in Kinds
 
 	targets []Nodes  // one choice of nodes, the two sides of an arrow, or groups
 	amount  float64  // the number after "by"; see Kind.amount
@@ -22,8 +22,8 @@ type Fault struct {
 	isBothWays bool // the fault is a cut with the arrow <->
 	isOnUDP    bool // the fault is a cut of datagrams only
 	drawsLive  bool // a Byzantine fault draws only live nodes; see Plan.DrawingLive
-	mayBeEmpty bool // the parser accepts a fault without duration; see Template.ParsePoint
-	isEmpty    bool // the fault ends when it begins
+	mayBeEmpty bool // an option for the parser: accept a fault that ends when it begins; see Template.ParsePoint
+	isEmpty    bool // the fault ends when it begins, and so changes nothing
 }
 
 // Kind is a row of the table of faults. It has everything that sets one kind apart from the others.
@@ -34,7 +34,7 @@ type Kind struct {
 	Examples []string // examples for the help, whose times are durations and not rounds
 	Timed    bool     // the fault only changes delays, so it has no effect in the synchronous model
 
-	aliases    []string // other names, which are not accepted, but make the error suggest this kind
+	aliases    []string // words that users may try for this kind; the parser refuses them, and suggests Name
 	separator  string   // the separator between the targets: arrow or bar; "" if there is only one target
 	amount     *amount  // the number after "by"; nil if the kind takes none
 	takesValue bool     // the fault may have a value after "with"

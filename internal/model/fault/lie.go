@@ -60,17 +60,22 @@ func ParseValue(text string) (float64, error) {
 	return value, nil
 }
 
-// endsWithValue reports whether a text has a value after another word, as in "1..10 1000".
+// endsWithValue reports whether a text looks like nodes and a value without "with" between them, as in "1..10 1000".
 func endsWithValue(text string) bool {
 	words := strings.Fields(text)
-	if len(words) < 2 || strings.HasSuffix(words[len(words)-2], ",") {
+	if len(words) < 2 {
 		return false
 	}
-	_, err := ParseValue(words[len(words)-1])
+
+	previous, last := words[len(words)-2], words[len(words)-1]
+	if strings.HasSuffix(previous, ",") { // the last word continues a list of nodes, as in "1, 2"
+		return false
+	}
+	_, err := ParseValue(last)
 	return err == nil
 }
 
-// FormatValue writes a value as ParseValue reads it.
+// FormatValue writes a value as ParseValue reads it. Only very large and very small values get an exponent.
 func FormatValue(value float64) string {
 	if size := math.Abs(value); size >= 1e15 || size < 1e-6 {
 		return strconv.FormatFloat(value, 'g', -1, 64)

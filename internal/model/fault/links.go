@@ -13,7 +13,7 @@ func (c Change) Links() link.Set {
 		return link.Toward(c.Nodes)
 	case c.IsBothWays:
 		return link.Mutual(c.Nodes, c.Others)
-	case c.Kind == Cut, c.Kind == CutEnd, c.Others != nil:
+	case c.Kind == Cut, c.Kind == CutEnd, c.hasTwoSides(): // the last case is a Lose or its RuleEnd
 		return link.Directed(c.Nodes, c.Others)
 	}
 	return link.Touching(c.Nodes)
@@ -47,12 +47,14 @@ func (c Change) Rule() (link.Rule, bool) {
 	return r, true
 }
 
-// ApplyTo begins or ends the rule of a change in a model. A reset takes no time in a timeline, so it leaves no rule.
-// If the change ends a delay, ApplyTo returns the links that have become faster. Otherwise it returns nil.
+// ApplyTo updates a model for a change: it adds the rule that the change begins, or removes the rule of the fault that
+// the change ends. A Reset adds no rule, because it takes no time in a timeline, and no change would end its rule.
+//
+// If the change ends a Slow or a Lag, ApplyTo returns the links that have become faster. Otherwise it returns nil.
 func (c Change) ApplyTo(m *link.Model) (faster link.Filter) {
 	if rule, begins := c.Rule(); begins && c.Kind != Reset {
 		m.Begin(rule)
 		return nil
 	}
-	return m.End(c.Number)
+	return m.End(c.Number) // does nothing if the fault has no rule
 }

@@ -34,7 +34,8 @@ func parseWithNames(text string, f Fault, names nodename.Table) (Fault, error) {
 		return Fault{}, problem.Wrap(problem.AsUsage(err), "fault %q", text)
 	}
 
-	if withIDs != text {
+	usesNames := withIDs != text
+	if usesNames {
 		for i := range f.targets {
 			f.targets[i].spell(names)
 		}
@@ -54,8 +55,10 @@ func replaceNames(text string, names nodename.Table) (string, error) {
 		return text, nil //nolint:nilerr // the parser reports the unknown kind
 	}
 
-	kindEnd := len(text) - len(trimmed) + kindLength
+	kindStart := len(text) - len(trimmed)
+	kindEnd := kindStart + kindLength
 	targets, rest := nodename.CutAtKeyword(text[kindEnd:], kind.keywords(text)...)
+
 	hasSeveralFaults := strings.ContainsAny(nodename.Mask(targets), ";\n")
 	if hasSeveralFaults || refuseSweeps(text) != nil {
 		return text, nil // the parser refuses several faults, and sweeps
@@ -80,7 +83,7 @@ func replaceNamesInGroup(group string, names nodename.Table) (_ string, err erro
 	sides := nodename.Split(group, separator)
 	for i, side := range sides {
 		if _, isCount := parseCount(strings.TrimSpace(side)); isCount {
-			continue
+			continue // in a count such as "5 nodes", the word "nodes" is not a name
 		}
 		if sides[i], err = names.ReplaceNames(side, "all", "rest"); err != nil {
 			return "", err
@@ -97,9 +100,10 @@ func (nodes *Nodes) spell(names nodename.Table) {
 
 	words := make([]string, len(nodes.Ranges))
 	for i, r := range nodes.Ranges {
-		words[i] = r.String() // a range of names would hide which nodes lie between them
 		if r.First == r.Last {
 			words[i] = names.Spell(r.First)
+		} else {
+			words[i] = r.String() // a range keeps its IDs, because names would hide which nodes lie between its ends
 		}
 	}
 	nodes.spelled = strings.Join(words, ",")

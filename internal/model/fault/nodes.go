@@ -113,8 +113,8 @@ func parseRange(text string) (Range, error) {
 		last = first
 	}
 
-	firstID, firstErr := strconv.ParseUint(strings.TrimSpace(first), 10, 31)
-	lastID, lastErr := strconv.ParseUint(strings.TrimSpace(last), 10, 31)
+	firstID, firstErr := strconv.ParseUint(strings.TrimSpace(first), 10, intBits)
+	lastID, lastErr := strconv.ParseUint(strings.TrimSpace(last), 10, intBits)
 	if firstErr != nil || lastErr != nil {
 		hint := nodesHint
 		if share, err := strconv.ParseFloat(text, 64); err == nil && share > 0 && share < 1 {
@@ -129,7 +129,8 @@ func parseRange(text string) (Range, error) {
 		return r, refuse("node IDs start at 1", "there is no node %d", r.First)
 	}
 	if r.Last < r.First {
-		return r, refuse(fmt.Sprintf("write %d..%d", max(r.Last, 1), r.First),
+		suggested := Range{First: max(r.Last, 1), Last: r.First} // the ends are swapped, and 0 is not an ID
+		return r, refuse(fmt.Sprintf("write %d..%d", suggested.First, suggested.Last),
 			"the range %s ends before it begins", r)
 	}
 	return r, nil
@@ -205,8 +206,9 @@ func (nodes Nodes) checkSize(n int) error {
 		return refuse("write a smaller number", "a network of %s does not have %s", text.Amount(n, "node"), nodes)
 	}
 	if nodes.Which == Percentage && nodes.Percent > 0 && nodes.Count(n) == 0 {
-		// Half a node is 50/n percent. The hint rounds that up to two decimal places.
-		least := formatFloat(math.Ceil(5000/float64(n)) / 100)
+		// A percentage must amount to half a node, which is 50/n percent. The hint rounds that up to hundredths.
+		hundredths := math.Ceil(50 * 100 / float64(n))
+		least := formatFloat(hundredths / 100)
 		return refuse("write at least "+least+"%, or node IDs",
 			"%s of %s is less than half a node", nodes, text.Amount(n, "node"))
 	}
@@ -219,7 +221,8 @@ func (nodes Nodes) Count(n int) int {
 	case Named:
 		return len(nodes.ids())
 	case Percentage:
-		return int(math.Round(nodes.Percent * float64(n) / 100)) // the same on every machine
+		// The result is the same on every machine, because IEEE 754 defines these operations exactly.
+		return int(math.Round(nodes.Percent * float64(n) / 100))
 	case Counted:
 		return nodes.Number
 	}
@@ -240,16 +243,19 @@ func (nodes Nodes) ids() []int {
 
 // sharedNode returns the lowest ID that both choices name, or 0 if there is none.
 func sharedNode(a, b Nodes) int {
-	first := 0
+	lowest := 0
 	for _, x := range a.Ranges {
 		for _, y := range b.Ranges {
-			id := max(x.First, y.First)
-			if id <= min(x.Last, y.Last) && (first == 0 || id < first) {
-				first = id
+			overlap := Range{First: max(x.First, y.First), Last: min(x.Last, y.Last)}
+			if overlap.First > overlap.Last {
+				continue
+			}
+			if lowest == 0 || overlap.First < lowest {
+				lowest = overlap.First
 			}
 		}
 	}
-	return first
+	return lowest
 }
 
 func formatFloat(f float64) string { return strconv.FormatFloat(f, 'f', -1, 64) }

@@ -49,8 +49,8 @@ func (k Kind) keywords(text string) []string {
 // LossHint gives the form of a fault that loses packets.
 const LossHint = "to lose packets between some nodes, write 'cut 1..4 -> rest by 20% from 1s to 4s'"
 
-// formHint returns a hint with complete faults for a word that no single kind of fault matches, such as "flapping".
-// It returns "" for any other word.
+// formHint returns a hint for a word such as "flapping", which is not a kind of fault, but describes a particular use
+// of one. The hint shows such faults in full. For any other word, formHint returns "".
 func formHint(word string) string {
 	switch word {
 	case "loss", "lose", "lossy", "lost", "packet", "packetloss", "packet-loss":
@@ -77,7 +77,7 @@ func LookupKind(name string) (Kind, error) {
 		names[i] = k.Name
 	}
 
-	meant := slices.IndexFunc(kinds, func(k Kind) bool { return slices.Contains(k.aliases, name) })
+	meant := slices.IndexFunc(kinds, func(k Kind) bool { return slices.Contains(k.aliases, name) }) // -1 if none
 	if meant < 0 {
 		if near := text.Nearest(name, names); len(near) > 0 {
 			meant = slices.Index(names, near[0])
@@ -153,10 +153,11 @@ func (k Kind) parseValues(f *Fault, values map[string]string) (err error) {
 	}
 
 	if transport, given := values[keyOn]; given {
-		f.isOnUDP = k.separator == arrow && strings.EqualFold(transport, "udp")
-		if !f.isOnUDP {
+		isCut := k.separator == arrow
+		if !isCut || !strings.EqualFold(transport, "udp") {
 			return refuse(formHint("udp"), "%s cannot be limited to %q", k.Name, transport)
 		}
+		f.isOnUDP = true
 	}
 
 	if text, given := values[keyWith]; given {
@@ -186,7 +187,7 @@ func untilKeyword(fields, keywords []string) (joined string, rest []string) {
 
 // parseTargets reads the nodes that a fault of this kind affects.
 func (k Kind) parseTargets(text string) ([]Nodes, error) {
-	text = strings.Replace(text, bothWays, arrow, 1)
+	text = strings.Replace(text, bothWays, arrow, 1) // both arrows have the same targets; parse notes the direction
 	hasArrow := strings.Contains(text, arrow)
 	switch {
 	case text == "" && k.separator == bar:
@@ -214,7 +215,9 @@ func (k Kind) parseTargets(text string) ([]Nodes, error) {
 		targets = append(targets, nodes)
 	}
 
-	if targets[0].Which == Rest && targets[len(targets)-1].Which == Rest { // on both sides, or without an arrow
+	// "rest" needs other nodes to refer to. Without an arrow, the first target is also the last.
+	isOnlyRest := targets[0].Which == Rest && targets[len(targets)-1].Which == Rest
+	if isOnlyRest {
 		return nil, refuse(nodesHint, "%q is allowed only on one side of the arrow of a cut", "rest")
 	}
 	return targets, nil
@@ -222,7 +225,7 @@ func (k Kind) parseTargets(text string) ([]Nodes, error) {
 
 // parseTimes reads when the fault begins and ends. A fault without a start time begins at time 0.
 func (k Kind) parseTimes(f *Fault, values map[string]string) error {
-	const noEnd = "omit the end time to keep the fault active until the run ends"
+	const noEndHint = "omit the end time to keep the fault active until the run ends"
 	times, err := k.timesByKeyword(f.clock, values)
 	if err != nil {
 		return err
@@ -232,7 +235,7 @@ func (k Kind) parseTimes(f *Fault, values map[string]string) error {
 	to, hasEnd := times[keyTo]
 	if length, hasLength := times[keyFor]; hasLength {
 		if length > math.MaxInt64-f.from {
-			return refuse(noEnd, "the end time is out of range")
+			return refuse(noEndHint, "the end time is out of range")
 		}
 		to = f.from + length
 		hasEnd = true
@@ -240,7 +243,7 @@ func (k Kind) parseTimes(f *Fault, values map[string]string) error {
 
 	f.isEmpty = f.mayBeEmpty && hasEnd && to == f.from
 	if hasEnd && to <= f.from && !f.isEmpty {
-		return refuse("choose a later end time, or "+noEnd,
+		return refuse("choose a later end time, or "+noEndHint,
 			"the end time %s is not after the start time %s", f.clock.Format(to), f.clock.Format(f.from))
 	}
 	f.to = to
@@ -255,7 +258,7 @@ func (k Kind) timesByKeyword(clock Clock, values map[string]string) (map[string]
 		if !given {
 			continue
 		}
-		if key != keyAt && k.end == "" {
+		if key != keyAt && k.end == "" { // a fault without a duration takes only "at"
 			return nil, k.refuse("%s takes no time after %q", k.Name, key)
 		}
 

@@ -34,7 +34,7 @@ type Change struct {
 	Number int `json:"number,omitempty"`
 
 	Nodes  []int   `json:"nodes,omitempty"`
-	Others []int   `json:"others,omitempty"` // the nodes after the arrow of a cut
+	Others []int   `json:"others,omitempty"` // the nodes after the arrow of a cut; nil in all other faults
 	Groups [][]int `json:"groups,omitempty"` // the groups of a partition
 
 	Factor  float64       `json:"factor,omitempty"`
@@ -52,29 +52,40 @@ type Change struct {
 	OthersGrow bool `json:"others_grow,omitempty"`
 }
 
-// Validate checks the plan for a network of n nodes. If it returns nil, Timeline succeeds with every seed. It
-// also refuses a plan that leaves no node alive, even if Timeline would spare one.
+// hasTwoSides reports whether the change begins or ends a cut of any form: Nodes and Others are the sides of its arrow.
+func (c Change) hasTwoSides() bool { return c.Others != nil }
+
+// Validate checks the plan for a network of n nodes. If it returns nil, Timeline succeeds with every seed. Validate
+// also refuses a plan that leaves no node alive. For this check, it assumes that no node is spared.
 func (p Plan) Validate(n int) error {
 	// If some crashes name nodes and others draw them, a few seeds may leave no node alive by chance. So the plan is
 	// refused only if every seed that is tried leaves no node alive.
-	var lastCrash Change
+	var fatal Change // the crash that took the last live nodes, for the error
 	for seed := range p.seedsToTry(n) {
 		line, alive, err := p.build(n, seed)
-		if err != nil || alive > 0 {
+		if err != nil {
 			return err
 		}
-
-		for _, c := range line {
-			if c.Kind == Down {
-				lastCrash = c
-			}
+		if alive > 0 {
+			return nil
 		}
+		fatal = line.lastCrash()
 	}
 
 	const hint = "leave some nodes alive, or restart some with \"for TIME\" or a fault such as " +
 		"'restart all at TIME'"
 	return refuse(hint, "fault %q: it would leave no live node in a network of %s",
-		p[lastCrash.Number], text.Amount(n, "node"))
+		p[fatal.Number], text.Amount(n, "node"))
+}
+
+// lastCrash returns the last Down of the timeline, or the zero Change if there is none.
+func (t Timeline) lastCrash() Change {
+	for _, c := range slices.Backward(t) {
+		if c.Kind == Down {
+			return c
+		}
+	}
+	return Change{}
 }
 
 // seedsToTry returns how many seeds Validate tries in a network of n nodes. It is lower if a timeline takes more work.
@@ -82,7 +93,7 @@ func (p Plan) seedsToTry(n int) uint64 {
 	const (
 		minSeeds = 10
 		maxSeeds = 1000
-		budget   = 10_000_000 // for nodes times occurrences times seeds
+		budget   = 10_000_000 // the limit for the product of nodes, occurrences and seeds
 	)
 
 	mostOccurrences := int64(1)
@@ -106,7 +117,8 @@ func (p Plan) Timeline(n int, seed uint64, spared ...int) (Timeline, error) {
 	return line, err
 }
 
-// LargestDraw returns how many of n live nodes one fault of the plan draws at most.
+// LargestDraw returns the largest number of nodes that a single fault of the plan draws from n live nodes. A restart
+// does not count, because it draws from the nodes that are down.
 func (p Plan) LargestDraw(n int) (largest int) {
 	for _, f := range p {
 		drawn := 0
@@ -127,20 +139,26 @@ func (p Plan) Crashes(n int) bool {
 	})
 }
 
-// Affected returns the nodes that the faults name or draw in a timeline of the plan, ascending. The side of a cut that
-// is "all" or "rest" does not count, because it only stands for the network from which the other side is cut off.
+// Affected returns the nodes that the faults name or draw in a timeline of the plan, ascending. In a cut such as
+// "cut 7 -> rest", only node 7 is affected: "all" or "rest" only stands for the network from which it is cut off.
 func (p Plan) Affected(line Timeline) []int {
 	affected := make(map[int]bool)
+	add := func(ids []int) {
+		for _, id := range ids {
+			affected[id] = true
+		}
+	}
+	standsForNetwork := func(c Change, target int) bool { return c.hasTwoSides() && p[c.Number].isAllOrRest(target) }
+
 	for _, c := range line {
-		isCut := c.Others != nil
-		lists := append([][]int{c.Nodes, c.Others}, c.Groups...)
-		for side, ids := range lists {
-			if isCut && p[c.Number].grows(side) {
-				continue
-			}
-			for _, id := range ids {
-				affected[id] = true
-			}
+		if !standsForNetwork(c, nodesTarget) {
+			add(c.Nodes)
+		}
+		if !standsForNetwork(c, othersTarget) {
+			add(c.Others)
+		}
+		for _, group := range c.Groups {
+			add(group)
 		}
 	}
 	return slices.Sorted(maps.Keys(affected))
@@ -170,10 +188,11 @@ func (t Timeline) Spans(end time.Duration) (spans []Span) {
 				}
 			}
 		case c.Kind == Down:
+			span := len(spans) // the index of the span that this change begins
 			for _, id := range c.Nodes {
-				crashOf[id] = len(spans)
+				crashOf[id] = span
 			}
-			stillDown[len(spans)] = len(c.Nodes)
+			stillDown[span] = len(c.Nodes)
 			spans = append(spans, Span{Change: c, Until: end})
 		case c.Kind == Reset:
 			spans = append(spans, Span{Change: c, Until: c.At})
@@ -199,8 +218,10 @@ func (p Plan) build(n int, seed uint64, spared ...int) (line Timeline, alive int
 		return nil, 0, err
 	}
 
-	net := &network{size: n, down: make([]int32, n), alive: n, spared: spared, first: make(map[int]Change)}
-	// A restart stays valid at the point of a sweep where its crash has no duration.
+	net := &network{size: n, state: make([]int32, n), alive: n, spared: spared, firstChange: make(map[int]Change)}
+
+	// A sweep can shrink a crash to no duration, so that it never happens. A later restart of its nodes must stay
+	// valid then. These two flags make restart accept any node.
 	hasEmptyCrash := slices.ContainsFunc(p, func(f Fault) bool { return f.isEmpty && f.kind().crashes })
 	net.anyCrash = hasEmptyCrash
 	net.anyDrawnCrash = hasEmptyCrash
@@ -209,6 +230,7 @@ func (p Plan) build(n int, seed uint64, spared ...int) (line Timeline, alive int
 		f := s.fault
 		net.applyUntil(f.from)
 
+		// Each occurrence has its own seed, so that churn draws other nodes each time.
 		occurrenceSeed := seed + (uint64(s.occurrence) << 32)
 		net.reseed(occurrenceSeed, s.number)
 		changes, err := net.changesOf(f, s.number)
@@ -218,15 +240,17 @@ func (p Plan) build(n int, seed uint64, spared ...int) (line Timeline, alive int
 
 		for i := range changes {
 			changes[i].Number = s.number
-			changes[i].NodesGrow = f.grows(0)
-			changes[i].OthersGrow = f.grows(1)
+			changes[i].NodesGrow = f.isAllOrRest(nodesTarget)
+			changes[i].OthersGrow = f.isAllOrRest(othersTarget)
 		}
+
+		// The first change happens now. The end of the fault has to wait, because other faults may begin before it.
 		net.apply(changes[0])
 		net.schedule(changes[1:])
 	}
 
 	net.applyUntil(math.MaxInt64)
-	return net.line, net.alive, nil
+	return net.applied, net.alive, nil
 }
 
 // A step is one occurrence of a fault.

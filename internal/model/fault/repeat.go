@@ -19,14 +19,18 @@ const (
 	maxOccurrencesTimesNodes = 100_000_000
 )
 
-// parseRepetition is parseTimes for a fault with "every". In such a fault, "for" gives the length of each occurrence,
-// and "to" ends the last occurrence. Without "for", the start and end times are those of the first occurrence.
+// parseRepetition is parseTimes for a fault with "every". Such a fault has two forms:
+//
+//   - With "for", that keyword gives the length of each occurrence, and "to" ends the whole repetition.
+//   - Without "for", the start and end times are those of the first occurrence, and the repetition has no end.
+//
+// Churn is different: each occurrence lasts until the next, and all its times are those of the whole repetition.
 func (k Kind) parseRepetition(f *Fault, values map[string]string) (err error) {
 	interval, given := values[keyEvery]
 	switch {
 	case k.end == "":
 		return k.refuse("%s has no duration, and so takes no interval after %q", k.Name, keyEvery)
-	case !given:
+	case !given: // a kind that redraws, such as churn, comes here even without "every"
 		return k.refuse("%s needs an interval after %q", k.Name, keyEvery)
 	}
 	if f.every, err = f.clock.Parse(interval); err != nil {
@@ -44,10 +48,11 @@ func (k Kind) parseRepetition(f *Fault, values map[string]string) (err error) {
 	}
 
 	hint := "give the length of each occurrence, as in: " + f.WithoutTimes() + " for TIME every " + interval
+	longestInterval := (math.MaxInt64 - f.from) / defaultIntervals // with a longer one, the default end would overflow
 	switch {
 	case f.every == 0:
 		return refuse(`write a time greater than 0 after "every"`, "the %s interval is 0", k.Name)
-	case f.every > (math.MaxInt64-f.from)/defaultIntervals:
+	case f.every > longestInterval:
 		return refuse("write shorter times", "the end time is out of range")
 	case f.length == 0 && !f.isEmpty:
 		return refuse(hint, "only a fault with a duration can repeat")
@@ -76,7 +81,7 @@ func (k Kind) parseLength(f *Fault, values map[string]string) error {
 		return err
 	}
 
-	f.length = max(first.to-first.from, 0)
+	f.length = max(first.to-first.from, 0) // first.to is 0 if the first occurrence has no end
 	if first.isEmpty {
 		f.isEmpty = true
 	}
@@ -107,7 +112,8 @@ func checkChurn(f Fault, n int) error {
 	return nil
 }
 
-// occurrences returns how often the fault happens, and when the last occurrence is over.
+// occurrences returns how often the fault happens, and when the fault as a whole ends. The end is 0 if a fault that
+// happens once has no end.
 func (f Fault) occurrences() (count int64, end time.Duration) {
 	switch {
 	case f.isEmpty:
@@ -117,8 +123,8 @@ func (f Fault) occurrences() (count int64, end time.Duration) {
 	case f.to != 0:
 		return f.occurrencesBefore(f.to), f.to
 	case f.clock.End != 0:
-		// The fault ends just after the run. Nodes that came back at the last moment of the run would count as not
-		// reached.
+		// The fault ends one tick after the run. If it ended with the run, its nodes would come back at the last
+		// moment, and count as live nodes that the messages did not reach.
 		tick := max(f.clock.Round, time.Nanosecond)
 		return f.occurrencesBefore(f.clock.End), max(f.clock.End, f.from) + tick
 	}
@@ -127,20 +133,22 @@ func (f Fault) occurrences() (count int64, end time.Duration) {
 
 // occurrencesBefore returns how many occurrences of a repeating fault begin before a time, but at least 1.
 func (f Fault) occurrencesBefore(end time.Duration) int64 {
-	latestOffset := max(end-f.from-1, 0)
-	return int64(latestOffset/f.every) + 1
+	// The first occurrence begins at f.from, and another begins after each full interval. The last moment before
+	// the end is one nanosecond earlier than the end.
+	latestOffset := max(end-f.from-time.Nanosecond, 0)
+	return 1 + int64(latestOffset/f.every)
 }
 
 // occurrence returns the fault with the times of one occurrence, counted from 0.
 func (f Fault) occurrence(i int64) Fault {
 	count, end := f.occurrences()
 	f.from += time.Duration(i) * f.every
-	f.to = end
 
-	// The last occurrence of a fault without breaks, such as churn, lasts until the end.
 	isLast := i >= count-1
 	hasBreaks := f.length < f.every
-	if !isLast || hasBreaks {
+	if isLast && !hasBreaks { // a fault that happens once, or the last occurrence of a fault such as churn
+		f.to = end
+	} else {
 		f.to = f.from + min(f.length, end-f.from)
 	}
 	return f
@@ -150,18 +158,19 @@ func (f Fault) occurrence(i int64) Fault {
 // except in churn.
 func (net *network) changesOf(f Fault, number int) ([]Change, error) {
 	kind := f.kind()
-	begin, hasOccurred := net.first[number]
+	begin, hasOccurred := net.firstChange[number]
 	keepsDrawnNodes := !kind.redraws && slices.ContainsFunc(f.targets, Nodes.isDrawn)
 	if hasOccurred && keepsDrawnNodes {
-		if begin.Kind == Down || begin.Kind == Pause {
+		if begin.Kind == Down || begin.Kind == Pause { // these changes must name only live nodes
 			begin.Nodes = slices.DeleteFunc(slices.Clone(begin.Nodes), net.isDown)
 		}
 		return f.beginAndEnd(begin), nil
 	}
 
 	changes, err := kind.changes(f, net)
-	if err == nil {
-		net.first[number] = changes[0]
+	if err != nil {
+		return nil, err
 	}
-	return changes, err
+	net.firstChange[number] = changes[0]
+	return changes, nil
 }

@@ -49,9 +49,13 @@ type Sweep struct {
 }
 
 var (
-	// wordPattern matches a quoted name, a separator, or a word. A list is one word even with spaces after its
-	// commas.
-	wordPattern = lazyre.New(`"(?:[^"\\]|\\.)*"|->|\||(?:,\s+|[^\s\pZ|"<-]|-[^\s\pZ|">])+`)
+	// wordPattern splits the text of a fault into words.
+	wordPattern = lazyre.New(
+		`"(?:[^"\\]|\\.)*"` + // a quoted name
+			`|->` + // an arrow, or the end of <->
+			`|\|` + // a bar
+			`|(?:,\s+|[^\s\pZ|"<-]|-[^\s\pZ|">])+`, // any other word; spaces after a comma do not end a list
+	)
 
 	// numbersPattern matches a number, a percentage, or a list or range of these.
 	numbersPattern = lazyre.New(`^[0-9][0-9.,:%\s]*$`)
@@ -75,7 +79,7 @@ func NewTemplate(text string) Template {
 	t.Kind = word(0)
 	afterKeyword := quantitiesAfterKeywords(t.Kind)
 
-	target := 0
+	target := 0       // the index of the group, or of the side of the arrow, that the current word belongs to
 	inTargets := true // the targets end at the first keyword
 	for i := 1; i < len(spans); i++ {
 		quantity, followsKeyword := afterKeyword[word(i-1)]
@@ -142,14 +146,14 @@ func quantityOfNodes(word, next string) Quantity {
 // Fill returns the text with one value in place of each sweep.
 func (t Template) Fill(values []string) string {
 	filled := t.text
-	for i, s := range slices.Backward(t.Sweeps) {
+	for i, s := range slices.Backward(t.Sweeps) { // backward, so that the remaining offsets stay valid
 		filled = filled[:s.offset] + values[i] + filled[s.offset+len(s.Text):]
 	}
 	return filled
 }
 
-// ParsePoint reads the fault with one value for each sweep. Unlike Parse, it lets a swept time shrink the
-// fault to no duration, so that a sweep can begin without the fault; see Fault.IsEmpty.
+// ParsePoint reads the fault at one point of the sweeps, that is, with one value for each sweep. Unlike Parse, it lets
+// a swept time shrink the fault to no duration, so that a sweep can begin without the fault; see Fault.IsEmpty.
 func (t Template) ParsePoint(values []string, clock Clock) (Fault, error) {
 	text := t.Fill(values)
 	sweepsTime := slices.ContainsFunc(t.Sweeps, func(s Sweep) bool { return s.Quantity.IsTime() })
