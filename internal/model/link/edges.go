@@ -19,6 +19,10 @@ type EdgeTimes struct {
 	routes sync.Map
 }
 
+// nodes returns the number of nodes. First has one more entry, for the end of the last node's neighbors.
+func (e *EdgeTimes) nodes() int { return len(e.First) - 1 }
+
+// between returns the latency from node index a to node index b: that of their edge, or else of the shortest route.
 func (e *EdgeTimes) between(a, b int) time.Duration {
 	neighbors := e.Neighbors[e.First[a]:e.First[a+1]]
 	if k, found := slices.BinarySearch(neighbors, int32(b)); found {
@@ -28,7 +32,7 @@ func (e *EdgeTimes) between(a, b int) time.Duration {
 		return row.([]time.Duration)[b]
 	}
 
-	row := slices.Repeat([]time.Duration{Gap}, len(e.First)-1)
+	row := slices.Repeat([]time.Duration{Gap}, e.nodes())
 	FillGaps(row, a, func(from int, visit func(int, time.Duration)) {
 		for at := e.First[from]; at < e.First[from+1]; at++ {
 			visit(int(e.Neighbors[at]), e.Times[at])
@@ -41,8 +45,9 @@ func (e *EdgeTimes) between(a, b int) time.Duration {
 // LongestRoute returns an upper bound for the latency of all shortest routes: the highest latency to the first node
 // plus the highest latency from the first node.
 func (e *EdgeTimes) LongestRoute() time.Duration {
+	// With the two directions of each edge swapped, the routes from the first node are the original routes to it.
 	reversed := &EdgeTimes{First: e.First, Neighbors: e.Neighbors, Times: make([]time.Duration, len(e.Times))}
-	for from := range len(e.First) - 1 {
+	for from := range e.nodes() {
 		for at := e.First[from]; at < e.First[from+1]; at++ {
 			reversed.Times[at] = e.between(int(e.Neighbors[at]), from)
 		}
@@ -53,14 +58,14 @@ func (e *EdgeTimes) LongestRoute() time.Duration {
 
 // longestFromFirst returns the highest latency from the first node to any other node.
 func (e *EdgeTimes) longestFromFirst() (longest time.Duration) {
-	for i := 1; i < len(e.First)-1; i++ {
+	for i := 1; i < e.nodes(); i++ {
 		longest = max(longest, e.between(0, i))
 	}
 	return longest
 }
 
 func (e *EdgeTimes) isValid() bool {
-	nodes := len(e.First) - 1
+	nodes := e.nodes()
 	hasValidOffsets := nodes >= 0 && e.First[0] == 0 && slices.IsSorted(e.First) && e.First[nodes] == len(e.Neighbors)
 	if !hasValidOffsets || !allBelow(e.Neighbors, nodes) {
 		return false

@@ -55,9 +55,10 @@ func (l Latency) Plus(d time.Duration) Latency {
 
 // String returns the form that ParseLatency reads.
 func (l Latency) String() string {
-	if base := l.base; base > 0 {
-		l.base = 0
-		return base.String() + "+" + l.String()
+	if l.base > 0 {
+		distribution := l
+		distribution.base = 0
+		return l.base.String() + "+" + distribution.String()
 	}
 
 	switch l.kind {
@@ -95,7 +96,7 @@ const MaxLatency = time.Hour
 func ParseLatency(text string) (Latency, error) {
 	first, rest, isSum := strings.Cut(text, "+")
 	base, err := parseTime(first)
-	if !isSum || err != nil { // a plus that follows no duration may be the sign of a number
+	if !isSum || err != nil { // without a duration before it, the plus may be a sign, as in +5ms
 		return parseDistribution(text)
 	}
 
@@ -206,13 +207,17 @@ func (l Latency) mean() time.Duration {
 func (s *Sampler) Draw(random uint64) int64 {
 	switch s.kind {
 	case uniform:
-		aboveLow, _ := bits.Mul64(random, uint64(s.b-s.a)+1) // scales the random bits to the width of the range
+		// The high half of the product is uniform from 0 to width-1.
+		width := uint64(s.b-s.a) + 1
+		aboveLow, _ := bits.Mul64(random, width)
 		return int64(s.base+s.a) + int64(aboveLow)
 	case exponential:
-		units := s.table.draw(random >> 1) // the table takes 63 bits
+		units := s.table.draw(random >> 1) // the table covers the chances below 2^63
 		return int64(s.base) + timesUnits(int64(s.a), units)
 	case normal:
-		units := s.table.draw(random >> 2) // the table takes 62 bits, and the lowest bit is the sign
+		// The table has only the upper half of the distribution, and so covers the chances below 2^62. The lowest
+		// random bit chooses the half.
+		units := s.table.draw(random >> 2)
 		deviation := timesUnits(int64(s.b), units)
 		if random&1 == 1 {
 			deviation = -deviation
@@ -225,6 +230,7 @@ func (s *Sampler) Draw(random uint64) int64 {
 // timesUnits multiplies a time by a fixed-point result of delayTable.draw. If the product overflows, it returns the
 // largest int64.
 func timesUnits(ns, units int64) int64 {
+	// The result is the 128-bit product without its lowest unitBits bits. It must fit into 63 bits.
 	high, low := bits.Mul64(uint64(ns), uint64(units))
 	if high>>(unitBits-1) > 0 {
 		return math.MaxInt64
@@ -232,8 +238,9 @@ func timesUnits(ns, units int64) int64 {
 	return int64((high << (64 - unitBits)) | (low >> unitBits))
 }
 
-// delayTable is the upper tail of a distribution. Its unit is the mean of an exponential distribution, or the standard
-// deviation of a normal distribution.
+// delayTable is the upper tail of a distribution: for delays at equal steps, it has the probability of exceeding the
+// delay. It measures delays in units. A unit is the mean of an exponential distribution, or the standard deviation of a
+// normal distribution.
 //
 // The tables use only integer arithmetic, because math.Exp and math.Log may differ in the last bit between machines,
 // and an event that comes a nanosecond earlier can change a whole run.
@@ -245,16 +252,17 @@ type delayTable struct {
 // unitBits is the number of fractional bits in a result of draw: 2^32 is one unit.
 const unitBits = 32
 
-// draw returns the value that is exceeded with the given chance, which must be less than values[0]. It
-// interpolates linearly, with an error of less than a step squared.
+// draw returns the delay that is exceeded with the given chance, as a fixed-point number of units. The chance is a
+// probability times 2^63, and must be less than values[0]. draw interpolates linearly between two steps, with an error
+// of less than a step squared.
 func (t *delayTable) draw(chance uint64) int64 {
 	i := sort.Search(len(t.values), func(i int) bool { return t.values[i] <= chance })
-	if i == len(t.values) {
+	if i == len(t.values) { // the delay is beyond the table, so use the last step
 		return (int64(i-1) << unitBits) / t.steps
 	}
 
 	above, below := t.values[i-1], t.values[i] // above > chance >= below
-	if chance == below {
+	if chance == below {                       // the fraction below would be 1, which Div64 cannot return
 		return (int64(i) << unitBits) / t.steps
 	}
 
@@ -290,7 +298,7 @@ var normalTable = sync.OnceValue(func() *delayTable {
 	const (
 		steps       = 128
 		reach       = 9 * 2 * steps        // in half steps
-		peak        = 28746820885731650    // 2^64 h/sqrt(2 pi), where h is 1/256
+		peak        = 28746820885731650    // 2^64 h/sqrt(2 pi), where h is 1/256: the density at 0, times h
 		firstRatio  = 18446603336758065834 // 2^64 e^(-h*h/2)
 		ratioFactor = 18446462600880313685 // 2^64 e^(-h*h)
 	)
@@ -306,9 +314,10 @@ var normalTable = sync.OnceValue(func() *delayTable {
 	t := &delayTable{steps: steps, values: make([]uint64, reach/2+1)}
 	var sum uint64 // three times the integral, times 2^63
 	for i := reach - 2; i >= 0; i -= 2 {
-		sum += (density[i] + 4*density[i+1] + density[i+2]) / 2
+		simpson := density[i] + 4*density[i+1] + density[i+2]
+		sum += simpson / 2 // converts from a scale of 2^64 to 2^63
 		t.values[i/2] = sum / 3
 	}
-	t.values[0] = 1 << 62
+	t.values[0] = 1 << 62 // exactly 1/2, without the error of the integration
 	return t
 })

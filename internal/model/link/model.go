@@ -17,20 +17,20 @@ type Model struct {
 	across Sampler // the latency between nodes of different zones
 	jitter Sampler // the delay that is added to a latency from the table
 
-	base   Conditions // the conditions of a link to which no rule applies
-	result Conditions // the buffer that applyRules fills and returns
-	rules  []Rule     // the rules in force, in the order in which they began
+	withoutRules Conditions // the conditions of a link to which no rule applies
+	result       Conditions // the buffer that applyRules fills and returns
+	rules        []Rule     // the rules in force, in the order in which they began
 }
 
 // NewModel returns a model without rules. zones has the zone of each node by index, or is nil.
 func NewModel(s Settings, zones []int) Model {
 	return Model{
-		Settings: s,
-		zones:    zones,
-		within:   s.Latency.Sampler(),
-		across:   cmp.Or(s.Between, s.Latency).Sampler(),
-		jitter:   s.Jitter.Sampler(),
-		base:     s.conditions(),
+		Settings:     s,
+		zones:        zones,
+		within:       s.Latency.Sampler(),
+		across:       cmp.Or(s.Between, s.Latency).Sampler(),
+		jitter:       s.Jitter.Sampler(),
+		withoutRules: s.conditions(),
 	}
 }
 
@@ -47,9 +47,11 @@ func (m *Model) End(number int) (faster Filter) {
 	ended := m.rules[i]
 	m.rules = slices.Delete(m.rules, i, i+1)
 
-	if !ended.lengthensDelay(m.base) {
+	if !ended.lengthensDelay(m.withoutRules) {
 		return nil
 	}
+
+	// A link does not get faster if another rule still delays it at least as much.
 	return func(from, to int) bool {
 		return ended.Links.Has(from, to) && ended.lengthensDelay(*m.Conditions(from, to))
 	}
@@ -77,18 +79,19 @@ func (m *Model) Delay(from, to int) (time.Duration, *Sampler) {
 	return 0, &m.within
 }
 
-// Conditions returns what the settings and the rules do to a packet from one node to another. The result is valid
-// until the next call, and must not be changed. It is not a copy, because the simulator asks for each packet.
+// Conditions returns what the settings and the rules do to a packet from one node to another. The simulator calls it
+// for each packet, so it returns a pointer into the model instead of a copy. The result is valid until the next call,
+// and must not be changed.
 func (m *Model) Conditions(from, to int) *Conditions {
 	if len(m.rules) == 0 {
-		return &m.base
+		return &m.withoutRules
 	}
 	return m.applyRules(from, to)
 }
 
 func (m *Model) applyRules(from, to int) *Conditions {
 	c := &m.result
-	*c = m.base
+	*c = m.withoutRules
 
 	for i := range m.rules {
 		r := &m.rules[i]
@@ -99,7 +102,10 @@ func (m *Model) applyRules(from, to int) *Conditions {
 		wasDropped := c.Drops()
 		lossBefore := c.Loss + c.DatagramLoss
 		r.Effect(c, r.Amount)
-		if !wasDropped && (c.Drops() || c.Loss+c.DatagramLoss > lossBefore) {
+
+		// See Conditions.Cause. Once a rule drops all packets, it remains the cause.
+		raisesLoss := c.Loss+c.DatagramLoss > lossBefore
+		if !wasDropped && (c.Drops() || raisesLoss) {
 			c.Cause = r.Number
 		}
 	}
@@ -109,10 +115,10 @@ func (m *Model) applyRules(from, to int) *Conditions {
 // Wire returns all that a real node must know about its link to another node.
 func (m *Model) Wire(from, to int) wire.Conditions {
 	c := m.Conditions(from, to)
-	base, sampler := m.Delay(from, to)
+	fixedPart, sampler := m.Delay(from, to)
 
 	w := c.toWire()
-	w.Latency = sampler.Plus(base).Times(c.Factor).TextOrEmpty()
+	w.Latency = sampler.Plus(fixedPart).Times(c.Factor).TextOrEmpty()
 	w.Processing = m.Processing.TextOrEmpty()
 	w.Upload = m.Uploads.Of(from)
 	return w

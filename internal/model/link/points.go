@@ -20,13 +20,14 @@ type Point struct{ X, Y, Z float64 }
 // to microseconds, because the last bits of trigonometric functions differ between machines.
 func (p Points) Between(a, b int) time.Duration {
 	chord := math.Hypot(p[a].X-p[b].X, math.Hypot(p[a].Y-p[b].Y, p[a].Z-p[b].Z))
-	angle := 2 * math.Asin(min(chord/2, 1))
-	microseconds := math.Round(angle * earthRadius / FiberSpeed * 1000)
+	angle := 2 * math.Asin(min(chord/2, 1)) // rounding could make the chord longer than the diameter
+	km := angle * earthRadius
+	microseconds := math.Round(km / FiberSpeed * 1000)
 	return time.Duration(microseconds) * time.Microsecond
 }
 
-// LongestDistance returns an upper bound for the latency between any two nodes: twice the highest latency from the
-// first node.
+// LongestDistance returns an upper bound for the latency between any two nodes. No path is longer than a detour
+// through the first node, so the bound is twice the highest latency from that node.
 func (p Points) LongestDistance() (longest time.Duration) {
 	for i := range p {
 		longest = max(longest, p.Between(0, i))

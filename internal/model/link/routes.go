@@ -10,8 +10,8 @@ import (
 // The row has the latencies from the place with index self, where all routes begin. row[self] and the entries that are
 // not gaps stay as they are, even if a detour is shorter.
 //
-// links must call visit for each measured latency from the given place. It may skip the destinations whose entries in
-// the row are not gaps.
+// links describes the graph. It must call visit for each place to which a latency from the given place is known. It may
+// skip a destination whose entry in the row is not a gap.
 func FillGaps(row []time.Duration, self int, links func(from int, visit func(to int, takes time.Duration))) {
 	isGap := make([]bool, len(row))
 	for i, latency := range row {
@@ -27,22 +27,25 @@ func FillGaps(row []time.Duration, self int, links func(from int, visit func(to 
 		}
 	}
 
-	// The entries that are not gaps are final, so their order does not matter.
+	// First follow the links from self, and from the places whose latencies are given. These latencies are final, so
+	// the order does not matter.
 	for i, latency := range row {
 		if isGap[i] {
 			continue
 		}
 		soFar = latency
 		if i == self {
-			soFar = 0
+			soFar = 0 // row[self] may be a gap, or the latency within a region
 		}
 		links(i, visit)
 	}
 
+	// Then follow the links from the filled gaps, nearest first. The heap may have outdated entries for a place to
+	// which a shorter route was found later.
 	for len(reached) > 0 {
 		next := reached.Pop()
-		isShortest := next.Key == row[next.Value]
-		if isShortest {
+		isCurrent := next.Key == row[next.Value]
+		if isCurrent {
 			soFar = next.Key
 			links(next.Value, visit)
 		}

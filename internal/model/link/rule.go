@@ -51,8 +51,8 @@ const MaxLag = time.Hour
 // Lag makes the receiver handle packets ns nanoseconds late. Of several lags, the longest counts.
 func Lag(c *Conditions, ns float64) { c.Lag = max(c.Lag, time.Duration(ns)) }
 
-// A Set is a set of link directions. It also covers the links of nodes that join later, although its lists do not
-// name these nodes.
+// A Set is a set of link directions. It is defined by lists of nodes, but also covers links to unlisted nodes that join
+// later: for example, Touching covers the link from a listed node to a new node.
 type Set struct {
 	shape  shape
 	nodes  nodeSet // the listed nodes; for Directed and Mutual, the first list
@@ -94,7 +94,7 @@ func Across(groups [][]int) Set {
 
 	for g, ids := range groups {
 		for _, id := range ids {
-			if s.nodes.has(id - 1) {
+			if s.nodes.has(id - 1) { // false if newNodeSet has skipped the ID
 				s.groups[id-1] = int32(g + 1)
 			}
 		}
@@ -117,7 +117,8 @@ func (s *Set) Has(from, to int) bool {
 	return s.nodes.has(from) || s.nodes.has(to)
 }
 
-// Names reports whether a node was listed. For Directed and Mutual, only the first list counts.
+// Names reports whether the set was made from a list that has the node with the given index. For Directed and Mutual,
+// only the first list counts.
 func (s *Set) Names(node int) bool { return s.nodes.has(node) }
 
 // Group returns the number of a node's group, counted from 1, or 0 if the node is in no group.

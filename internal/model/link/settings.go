@@ -47,7 +47,7 @@ func (s Settings) LongestLatency() time.Duration {
 }
 
 // IsPlain reports whether the links only add latency: nothing loses, duplicates or queues a packet. The simulator
-// then takes a faster path. Any nonzero setting that is not listed here disables that path.
+// then takes a faster path. The function lists the settings that plain links may have, and all others must be zero.
 func (s Settings) IsPlain() bool {
 	return s == Settings{
 		Latency:    s.Latency,
@@ -104,7 +104,9 @@ func (s Settings) conditions() Conditions {
 
 // toWire returns the conditions in the form that a real node receives. In that form, a cut is a loss of 100%.
 func (c *Conditions) toWire() wire.Conditions {
-	w := wire.Conditions{Loss: c.Loss, Separated: c.IsSeparated}
+	var w wire.Conditions
+	w.Separated = c.IsSeparated
+	w.Loss = c.Loss
 	w.Duplicate = c.Duplicate
 	w.DatagramLoss = c.DatagramLoss
 	w.Lag = c.Lag

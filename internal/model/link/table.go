@@ -11,8 +11,8 @@ import (
 // A Table gives the one-way latency of pairs of nodes. Exactly one of Regions, Edges and Points is set. Its
 // JSON is part of the state file of a network. It is safe for concurrent use.
 type Table struct {
-	Source  string        `json:"source"` // the flag that made the table and its value, such as "latency geo"
-	Longest time.Duration `json:"longest_ns"`
+	Source  string        `json:"source"`     // the flag that made the table and its value, such as "latency geo"
+	Longest time.Duration `json:"longest_ns"` // the highest latency between possible peers, or an upper bound for it
 
 	Regions *RegionTimes `json:"regions,omitempty"`
 	Edges   *EdgeTimes   `json:"edges,omitempty"`
@@ -46,7 +46,7 @@ func (t *Table) nodes() int {
 	case t.Regions != nil:
 		return len(t.Regions.RowOf)
 	case t.Edges != nil:
-		return len(t.Edges.First) - 1
+		return t.Edges.nodes()
 	}
 	return len(t.Points)
 }
@@ -83,6 +83,7 @@ func (r *RegionTimes) RouteGaps(route func(row int) []time.Duration) {
 
 func (r *RegionTimes) between(from, to int32) time.Duration {
 	latency := r.Times[from][to]
+	// A gap on the diagonal stays, because no route through other regions can give the latency within a region.
 	if latency != Gap || r.routed == nil || from == to {
 		return latency
 	}
@@ -100,12 +101,14 @@ func (r *RegionTimes) All() [][]time.Duration {
 
 // MarshalJSON writes the matrix as All returns it.
 func (r *RegionTimes) MarshalJSON() ([]byte, error) {
-	type plain RegionTimes
+	type plain RegionTimes // lacks this method, which Marshal would otherwise call again
 	return json.Marshal(plain{RowOf: r.RowOf, Times: r.All()})
 }
 
 func (r *RegionTimes) isValid() bool {
-	isInvalidRow := func(row []time.Duration) bool { return len(row) != len(r.Times) || slices.Min(row) < Gap }
+	isInvalidRow := func(row []time.Duration) bool {
+		return len(row) != len(r.Times) || slices.Min(row) < Gap // Gap is the only valid negative time
+	}
 	return allBelow(r.RowOf, len(r.Times)) && !slices.ContainsFunc(r.Times, isInvalidRow)
 }
 

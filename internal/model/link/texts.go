@@ -1,7 +1,7 @@
 package link
 
-// Texts has the optional delays and limits of a network for use in results, in the syntax of their flags.
-// A new setting needs no field here: results get its text from its row in package settings.
+// Texts has the optional delays and limits of a network, in the syntax of their flags. Results and traces embed it.
+// Do not add a field for a new setting: results get the text of such a setting from its row in package settings.
 type Texts struct {
 	Between    string `json:"latency_between,omitempty"`
 	Table      string `json:"latency_table,omitempty"` // see Table.Source

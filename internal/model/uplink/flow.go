@@ -6,8 +6,9 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// flowTable has the busy flows of a queue by their IDs. A flow is busy while it sends a packet. Its *flow is nil until
-// another packet has to wait behind that packet. The zero value is an empty table.
+// flowTable has the busy flows of a queue by their IDs. A flow is busy while it sends a packet. That packet is in
+// Queue.sending, so the table has a nil *flow for the ID until another packet has to wait. The zero value is an empty
+// table.
 type flowTable[T any] struct {
 	// few has up to maxFewFlows flows. Most nodes have few links, which a scan finds faster than a map.
 	few  []flowEntry[T]
@@ -61,8 +62,8 @@ func (t *flowTable[T]) set(id uint64, f *flow[T]) {
 	}
 }
 
-// remove removes a flow. In t.few, the last entry takes its place. Splitting the paired assignments would make
-// Queue.endFlow too large to inline.
+// remove removes a flow. In t.few, the last entry takes its place. The assignments are paired because Queue.endFlow,
+// which calls remove, would otherwise be too large to inline.
 func (t *flowTable[T]) remove(id uint64) {
 	i, last := t.index(id), len(t.few)-1
 	if i >= 0 {
@@ -171,7 +172,8 @@ func (f *flow[T]) take() (queuedPacket[T], bool) {
 		return p, true
 	}
 
-	// A packet of size 0 is the rest of the previous packet of its priority, so the other priority must wait.
+	// A packet of size 0 is the rest of the previous packet of its priority (see Queue.AddWith). It goes first, so that
+	// no packet of the other priority comes between the two.
 	urgent, ordinary := f.ahead.urgent.first(), f.ordinary.first()
 	if ordinary != nil && ordinary.size == 0 {
 		return f.ordinary.take()
@@ -180,6 +182,7 @@ func (f *flow[T]) take() (queuedPacket[T], bool) {
 		return f.ahead.urgent.take()
 	}
 
+	// An ordinary packet waits. An urgent packet overtakes it, unless the ordinary packets are due for their share.
 	if urgent != nil {
 		urgentIsOlder := int32(urgent.number-ordinary.number) < 0 // the numbers may wrap around
 		ordinaryMustWait := ordinary.isAfterUrgent && urgentIsOlder

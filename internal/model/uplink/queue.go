@@ -28,14 +28,15 @@ type Queue[T any] struct {
 	flows flowTable[T]
 	spare []*flow[T] // empty flows, kept for reuse
 
-	// added counts the packets. It numbers them, so that packets with equal marks keep their order. It may wrap around.
+	// added counts the packets, and gives each its sequence number. Packets with equal marks leave in the order of
+	// these numbers. The counter may wrap around.
 	added uint32
 
-	// waiting has the packet that each busy flow is sending, ordered by mark.
-	waiting minheap.Heap[float64, waitingPacket[T]]
+	// sending has the packet that each busy flow is sending. The key of a packet is its mark.
+	sending minheap.Heap[float64, sendingPacket[T]]
 }
 
-type waitingPacket[T any] struct {
+type sendingPacket[T any] struct {
 	flow uint64
 	item T
 }
@@ -58,7 +59,7 @@ func (q *Queue[T]) Add(now time.Duration, flowID uint64, size int, item T) {
 func (q *Queue[T]) AddWith(priority gossip.Priority, now time.Duration, flowID uint64, size int, item T) {
 	f := q.startIfIdle(now, flowID, size, item)
 	if f == nil {
-		return
+		return // the flow was idle, and is sending the packet now
 	}
 
 	b := f.backlogOf(priority)
@@ -85,7 +86,7 @@ func (q *Queue[T]) startIfIdle(now time.Duration, flowID uint64, size int, item 
 
 	q.flows.add(flowID)
 	mark := q.served + float64(size)
-	q.waiting.Push(mark, q.added, waitingPacket[T]{flowID, item})
+	q.sending.Push(mark, q.added, sendingPacket[T]{flowID, item})
 	return nil
 }
 
@@ -114,38 +115,39 @@ const never = 1 << 62
 // Next returns when the next packet will leave if no others are added. The second result is false if the queue is
 // empty.
 func (q *Queue[T]) Next() (time.Duration, bool) {
-	if len(q.waiting) == 0 {
+	if len(q.sending) == 0 {
 		return 0, false
 	}
 
-	bytesLeft := q.waiting[0].Key - q.served
-	ns := math.Round(bytesLeft * float64(time.Second) / q.share())
-	ns = min(ns, float64(never-q.servedAt))
+	bytesLeft := q.sending[0].Key - q.served
+	ns := math.Round(bytesLeft * float64(time.Second) / q.rateOfEachFlow())
+	ns = min(ns, float64(never-q.servedAt)) // a very low rate must not overflow the result
 	return q.servedAt + time.Duration(ns), true
 }
 
 // Pop removes the next packet if it has left by now, and returns when it did.
 func (q *Queue[T]) Pop(now time.Duration) (item T, leftAt time.Duration, ok bool) {
-	leftAt, waits := q.Next()
-	if !waits || leftAt > now {
+	leftAt, hasPackets := q.Next()
+	if !hasPackets || leftAt > now {
 		return item, 0, false
 	}
 
-	first := &q.waiting[0]
+	first := &q.sending[0]
 	item = first.Value.item
 	q.served = first.Key
 	q.servedAt = leftAt
 
-	// The next packet of the same flow, if there is one, takes the place in the heap.
+	// The next packet of the same flow, if there is one, takes the place of this packet in the heap. Its mark is later
+	// by its size.
 	f, _ := q.flows.get(first.Value.flow)
 	if next, ok := f.take(); ok {
 		first.Key += float64(next.size)
 		first.Order = next.number
 		first.Value.item = next.item
-		q.waiting.FixFirst()
+		q.sending.FixFirst()
 	} else {
 		q.endFlow(first.Value.flow, f)
-		q.waiting.Pop()
+		q.sending.Pop()
 	}
 	return item, leftAt, true
 }
@@ -155,12 +157,12 @@ func (q *Queue[T]) DropFlows(now time.Duration, hasEnded func(flowID uint64) boo
 	q.advance(now)
 
 	// Rebuild the heap in place from the flows that remain.
-	all := q.waiting
-	q.waiting = all[:0]
+	all := q.sending
+	q.sending = all[:0]
 	for _, entry := range all {
 		p := entry.Value
 		if !hasEnded(p.flow) {
-			q.waiting.Push(entry.Key, entry.Order, p)
+			q.sending.Push(entry.Key, entry.Order, p)
 			continue
 		}
 
@@ -172,14 +174,14 @@ func (q *Queue[T]) DropFlows(now time.Duration, hasEnded func(flowID uint64) boo
 		q.endFlow(p.flow, f)
 	}
 
-	clear(all[len(q.waiting):])
+	clear(all[len(q.sending):]) // lets the garbage collector free the dropped items
 	return dropped
 }
 
 // Update lets the caller change the item of each queued packet, in no particular order.
 func (q *Queue[T]) Update(change func(item *T)) {
-	for i := range q.waiting {
-		first := &q.waiting[i].Value
+	for i := range q.sending {
+		first := &q.sending[i].Value
 		change(&first.item)
 		if f, _ := q.flows.get(first.flow); f != nil {
 			f.update(change)
@@ -193,23 +195,23 @@ func (q *Queue[T]) Skip(from, to time.Duration) {
 	q.servedAt = to
 }
 
-// share returns the bytes per second that each busy flow gets.
-func (q *Queue[T]) share() float64 {
-	share := q.rate / float64(len(q.waiting))
+// rateOfEachFlow returns the bytes per second that each busy flow gets.
+func (q *Queue[T]) rateOfEachFlow() float64 {
+	evenShare := q.rate / float64(len(q.sending))
 	if q.flowRate > 0 {
-		return min(share, q.flowRate)
+		return min(evenShare, q.flowRate)
 	}
-	return share
+	return evenShare
 }
 
 // advance brings served up to date.
 func (q *Queue[T]) advance(now time.Duration) {
-	if len(q.waiting) == 0 {
+	if len(q.sending) == 0 {
 		q.served = 0
 	} else {
 		// The conversion forbids a fused multiply-add, which would round differently on some machines.
-		progress := float64(float64(now-q.servedAt) / float64(time.Second) * q.share())
-		q.served = min(q.served+progress, q.waiting[0].Key)
+		progress := float64(float64(now-q.servedAt) / float64(time.Second) * q.rateOfEachFlow())
+		q.served = min(q.served+progress, q.sending[0].Key) // only Pop moves past the next mark
 	}
 	q.servedAt = now
 }

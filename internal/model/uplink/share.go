@@ -5,16 +5,19 @@ const (
 	// urgentWeight is how many urgent bytes leave for each ordinary byte while both wait, so ordinary packets
 	// keep a tenth of the link.
 	urgentWeight = 9
-	// minOvertakes is how many urgent packets may go first, whatever their size. If urgent packets use a link half of
-	// the time, such a long run of them is rare, so their priority is in effect strict.
+	// minOvertakes is how many urgent packets may overtake an ordinary packet, whatever their size. Even if urgent
+	// packets use a link half of the time, a run of this length is rare. At such a load, urgent packets therefore
+	// almost always go first.
 	minOvertakes = 32
 )
 
 // Share decides when an ordinary packet leaves although urgent packets wait. It is a deficit round robin
-// that tolerates bursts. The zero value is the state of a link on which no ordinary packet waits.
+// that tolerates bursts. The ordinary packets earn a credit for each urgent byte that overtakes them, and pay
+// urgentWeight credits for each of their own bytes. The zero value is the state of a link on which no ordinary packet
+// waits.
 type Share struct {
 	overtakes int   // the urgent packets that have overtaken since the ordinary packets last used up their credit
-	credit    int64 // the urgent bytes for which the ordinary packets have not had their share yet
+	credit    int64 // the credits that the ordinary packets have earned and not spent
 }
 
 // Overtake counts urgent packets that leave while an ordinary packet waits.
@@ -28,13 +31,15 @@ func (s *Share) IsDue(size int) bool {
 	return s.overtakes >= minOvertakes && s.credit >= urgentWeight*int64(size)
 }
 
-// Serve counts ordinary bytes that leave. next is the size of the next ordinary packet, or 0 if there is none.
-func (s *Share) Serve(bytes, next int) {
+// Serve counts ordinary bytes that leave. nextSize is the size of the next ordinary packet, or 0 if there is none.
+func (s *Share) Serve(bytes, nextSize int) {
 	s.credit = max(s.credit-urgentWeight*int64(bytes), 0)
-	if next == 0 {
-		s.credit = 0
+	if nextSize == 0 {
+		s.credit = 0 // credit is not saved for later packets
 	}
-	if s.credit == 0 || s.credit < urgentWeight*int64(next) {
+
+	// When the credit does not cover the next packet, the turn of the ordinary packets is over.
+	if s.credit == 0 || s.credit < urgentWeight*int64(nextSize) {
 		s.overtakes = 0
 	}
 }
