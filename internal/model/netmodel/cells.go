@@ -17,11 +17,15 @@ import (
 const (
 	maxFileSize  = 256 << 20 // bytes
 	maxListLines = 1 << 20
-	maxCells     = (MaxRows + 1) * (MaxRows + 2)
+	maxCells     = maxMatrixLines * maxMatrixWidth
+
+	maxMatrixLines = MaxRows + 1 // includes the line of labels
+	maxMatrixWidth = MaxRows + 2 // includes the label of the row, and an empty cell after a final separator
 )
 
 // matrixDialect returns how the tables of times are written.
 func matrixDialect() table.Dialect {
+	// A header has no times. It has a label after its first cell, which may be the corner of a matrix.
 	isHeader := func(cells []string) bool {
 		return len(cells) > 1 && slices.ContainsFunc(cells[1:], isLabel) && !slices.ContainsFunc(cells, isTime)
 	}
@@ -47,8 +51,8 @@ func readLines(t *table.Table) (lines []table.Row, _ error) {
 	}
 
 	// If a bar closes each line, as in Markdown, then each row ends with an empty cell that is not part of the table.
-	hasLastCell := func(r table.Row) bool { return r.Width() == len(r.Cells) || len(r.Cells) == 1 }
-	if t.Separator == '|' && !slices.ContainsFunc(lines, hasLastCell) {
+	lacksClosingBar := func(r table.Row) bool { return len(r.Cells) == 1 || r.Width() == len(r.Cells) }
+	if t.Separator == '|' && !slices.ContainsFunc(lines, lacksClosingBar) {
 		for i, r := range lines {
 			lines[i].Cells = r.Cells[:len(r.Cells)-1]
 		}
@@ -76,11 +80,11 @@ func joinUnits(cells []string) (joined []string) {
 }
 
 // checkSize refuses a table that is too large. It gets the numbers of lines and cells so far, and the width of the
-// latest line. Labels add a line and a column to a matrix, and a separator at the end of a line adds another cell.
+// latest line. Whether the table is a matrix or a list of pairs is not known yet, and a list may have more lines.
 func checkSize(lines, width, cells int) error {
-	canBeList := width >= 3 && width < MaxRows
+	canBeList := width >= 3 && width < MaxRows // a list has two places and a time on each line
 	switch {
-	case width > MaxRows+2, lines > MaxRows+1 && !canBeList:
+	case width > maxMatrixWidth, lines > maxMatrixLines && !canBeList:
 		return fmt.Errorf("a matrix can have at most %d rows and columns", MaxRows)
 	case lines > maxListLines || cells > maxCells:
 		return fmt.Errorf("a list can have at most %d lines and %d cells; write a matrix instead", maxListLines,
@@ -96,6 +100,7 @@ func unitOf(word string) time.Duration {
 		return time.Second
 	case "ms", "msec", "msecs", "millis", "millisecond", "milliseconds":
 		return time.Millisecond
+	// The two spellings of µs begin with the micro sign and with the Greek letter mu.
 	case "us", "µs", "μs", "usec", "usecs", "µsec", "micros", "microsecond", "microseconds":
 		return time.Microsecond
 	case "ns", "nsec", "nsecs", "nanos", "nanosecond", "nanoseconds":
@@ -125,13 +130,6 @@ func splitTime(cell string) (x float64, unit time.Duration, ok bool) {
 // isGapWord reports whether a cell says that nothing was measured. Tables often mark their diagonal with x.
 func isGapWord(cell string) bool { return table.IsMissing(cell) || strings.EqualFold(cell, "x") }
 
-// timeFormat says how the times of a table are written.
-type timeFormat struct {
-	unit   time.Duration // the unit of numbers that have none; 0 if it is not known yet
-	titles []string      // the lines above the header, which may name the unit
-	marks  *table.Marks  // collects the decimal marks of the numbers
-}
-
 // isTime reports whether a cell is a number, with or without a unit.
 func isTime(cell string) bool {
 	_, _, ok := splitTime(cell)
@@ -140,6 +138,13 @@ func isTime(cell string) bool {
 
 // isLabel reports whether a cell is neither a time nor a gap.
 func isLabel(cell string) bool { return !isTime(cell) && !isGapWord(cell) }
+
+// timeFormat says how the times of a table are written.
+type timeFormat struct {
+	unit     time.Duration // the unit for numbers that are written without one; 0 if it is not known yet
+	preamble []string      // the lines above the header, which may name the unit
+	marks    *table.Marks  // collects the decimal marks of the numbers
+}
 
 // parse returns the time in a cell, or gap. Data sets write 0 or -1 for a failed measurement, so these numbers are
 // gaps too. But 0 with a unit, such as 0ms, is a time.
@@ -166,9 +171,13 @@ func (f timeFormat) parse(line int, cell string) (time.Duration, error) {
 	return time.Duration(ns), nil
 }
 
-// withUnitOf returns the format with its unit set. The unit is the first of these that exists: the unit that the
-// format has already, the unit at the end of a title such as "rtt (s)" or "rtt_us", a unit in the lines above the
-// header, or milliseconds.
+// withUnitOf returns the format with its unit set. title is the cell of the header that describes the times. The unit
+// is the first of these that exists:
+//
+//  1. the unit that the format has already,
+//  2. the unit at the end of the title, as in "rtt (s)" or "rtt_us",
+//  3. a unit in the lines above the header,
+//  4. milliseconds.
 func (f timeFormat) withUnitOf(title string) (timeFormat, error) {
 	words := strings.FieldsFunc(strings.ToLower(title), func(r rune) bool { return !unicode.IsLetter(r) })
 	if f.unit == 0 && len(words) > 0 {
@@ -179,7 +188,7 @@ func (f timeFormat) withUnitOf(title string) (timeFormat, error) {
 		f.unit = unitOf(last)
 	}
 
-	for word := range strings.FieldsSeq(strings.Join(f.titles, " ")) {
+	for word := range strings.FieldsSeq(strings.Join(f.preamble, " ")) {
 		word = strings.Trim(word, `()[].,;:"`)
 		if isUnit(word) && word != "second" { // "second" may be an ordinal number
 			f.unit = cmp.Or(f.unit, unitOf(word))

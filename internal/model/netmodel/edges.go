@@ -31,7 +31,8 @@ func edgeTable(g *topology.Graph, unit time.Duration) (*link.Table, string, erro
 	e.Times = make([]time.Duration, len(e.Neighbors))
 	for i := range g.Len() {
 		for at := e.First[i]; at < e.First[i+1]; at++ {
-			value, ok := g.EdgeValue(i, at-e.First[i])
+			nthNeighbor := at - e.First[i]
+			value, ok := g.EdgeValue(i, nthNeighbor)
 			ns := math.Round(value * float64(unit))
 			isInRange := ns >= 0 && ns <= float64(link.MaxLatency)
 			if !ok || !isInRange {

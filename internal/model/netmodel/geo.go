@@ -47,11 +47,11 @@ func geoTable(g *topology.Graph) (*link.Table, string, error) {
 	table := &link.Table{Source: "latency " + string(settings.FromGeo), Points: points}
 	shortest := time.Duration(math.MaxInt64)
 	for a, b := range g.Pairs() {
-		latency := points.Between(a-1, b-1)
+		latency := points.Between(a-1, b-1) // Pairs yields IDs, and Between takes indexes
 		shortest = min(shortest, latency)
 		table.Longest = max(table.Longest, latency)
 	}
-	shortest = min(shortest, table.Longest) // for a graph without edges
+	shortest = min(shortest, table.Longest) // a graph without edges gets 0 instead of the initial value
 
 	span := spanText(shortest, table.Longest)
 	note := fmt.Sprintf("at %g km per ms, the edges take %s one way", link.FiberSpeed, span)
@@ -78,18 +78,8 @@ func placeAmongNeighbors(positions []r3.Vec, g *topology.Graph, missing []int) {
 	for len(candidates) > 0 {
 		centers := make(map[int]r3.Vec)
 		for _, i := range candidates {
-			var sum, last r3.Vec
-			for j := range g.Neighbors(i).All() {
-				if isPlaced(j) {
-					sum = r3.Add(sum, positions[j])
-					last = positions[j]
-				}
-			}
-
-			if r3.Norm(sum) > 1e-9 {
-				centers[i] = r3.Unit(sum)
-			} else if last != (r3.Vec{}) { // points on opposite sides of the Earth have no center
-				centers[i] = last
+			if center, ok := centerOfNeighbors(positions, g, i); ok {
+				centers[i] = center
 			}
 		}
 
@@ -102,4 +92,22 @@ func placeAmongNeighbors(positions []r3.Vec, g *topology.Graph, missing []int) {
 		slices.Sort(candidates)
 		candidates = slices.DeleteFunc(slices.Compact(candidates), isPlaced)
 	}
+}
+
+// centerOfNeighbors returns the center of those neighbors of node i that have a position, and whether it has any.
+func centerOfNeighbors(positions []r3.Vec, g *topology.Graph, i int) (center r3.Vec, ok bool) {
+	var sum, last r3.Vec
+	for j := range g.Neighbors(i).All() {
+		if positions[j] != (r3.Vec{}) {
+			sum = r3.Add(sum, positions[j])
+			last = positions[j]
+			ok = true
+		}
+	}
+
+	if r3.Norm(sum) > 1e-9 {
+		return r3.Unit(sum), true
+	}
+	// Points on opposite sides of the Earth cancel out, and have no center. The last of them takes its place.
+	return last, ok
 }

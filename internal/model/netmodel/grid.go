@@ -18,8 +18,8 @@ type grid struct {
 	body          []table.Row // the lines of times, without their labels
 }
 
-// readGrid reads a matrix. If both its rows and its columns have labels, they may differ in order, and rows
-// may be missing.
+// readGrid reads a table that has the form of a matrix. If both its rows and its columns have labels, then the rows may
+// be in another order than the columns, and some rows may be missing.
 func readGrid(lines []table.Row, format timeFormat) (*Matrix, error) {
 	g, err := newGrid(lines)
 	if err != nil {
@@ -56,8 +56,9 @@ func newGrid(lines []table.Row) (g grid, err error) {
 		return g, errors.New("the file has a header, but no times")
 	}
 
-	width := len(g.body[len(g.body)-1].Cells)
-	if width == 1 && len(g.body) > 1 && len(g.body[0].Cells) == 1 {
+	width := len(g.body[len(g.body)-1].Cells) // the last line has the full width even in a triangle
+	isSingleColumn := width == 1 && len(g.body) > 1 && len(g.body[0].Cells) == 1
+	if isSingleColumn {
 		return g, errors.New("the file has only one column; separate the cells with commas, semicolons or blanks")
 	}
 
@@ -74,7 +75,8 @@ func newGrid(lines []table.Row) (g grid, err error) {
 // cutRowLabels moves the first cell of each line to the labels of the rows. If the header has a cell above these
 // labels, that cell becomes the corner. width is the number of cells in the last line.
 func (g *grid) cutRowLabels(width int) {
-	if len(g.columns) >= width {
+	hasCorner := len(g.columns) >= width // a header without a corner is one cell shorter than the line
+	if hasCorner {
 		g.corner = g.columns[0]
 		g.columns = g.columns[1:]
 	}
@@ -95,6 +97,7 @@ func (g *grid) isAmbiguousTriangle(width int) bool {
 		return false
 	}
 
+	// A plain 0 is a gap (see timeFormat.parse), and marks the diagonal.
 	x, unit, ok := splitTime(firstLine[0])
 	return ok && (x > 0 || (x == 0 && unit > 0))
 }
@@ -102,8 +105,10 @@ func (g *grid) isAmbiguousTriangle(width int) bool {
 // withoutFinalSeparators removes the empty last cells of a table whose lines all end with a separator. It stops when
 // the table is square, because the remaining empty cells are gaps.
 func withoutFinalSeparators(lines []table.Row) []table.Row {
-	needsLastCell := func(l table.Row) bool { return len(l.Cells) < len(lines) || l.Cells[len(l.Cells)-1] != "" }
-	for len(lines[0].Cells) > len(lines) && !slices.ContainsFunc(lines, needsLastCell) {
+	side := len(lines) // the width at which the table is square
+	needsLastCell := func(l table.Row) bool { return len(l.Cells) < side || l.Cells[len(l.Cells)-1] != "" }
+
+	for len(lines[0].Cells) > side && !slices.ContainsFunc(lines, needsLastCell) {
 		for i := range lines {
 			lines[i].Cells = lines[i].Cells[:len(lines[i].Cells)-1]
 		}
@@ -115,26 +120,32 @@ func withoutFinalSeparators(lines []table.Row) []table.Row {
 func hasHeader(lines []table.Row) bool {
 	firstLine := lines[0].Cells
 	corner, rest := firstLine[0], firstLine[1:]
-	equalsFirstColumn := func() bool { return slices.Equal(rest, firstColumn(lines[1:])) }
+	repeatsRowLabels := func() bool { return slices.Equal(rest, firstColumn(lines[1:])) }
 
-	// A line with words is a header. But a word among numbers is a typing error, for which timeFormat.parse has the
-	// better message, unless the rows have the same labels.
+	// A line with words and without numbers is a header. A line with both is a header only if the rows have the same
+	// labels. Otherwise, the word is a mistyped time, which timeFormat.parse reports.
 	if slices.ContainsFunc(rest, isLabel) {
-		return !slices.ContainsFunc(firstLine, isNumber) || equalsFirstColumn()
+		return !slices.ContainsFunc(firstLine, isNumber) || repeatsRowLabels()
+	}
+	if len(rest) == 0 {
+		return false
 	}
 
-	// If the other lines form a square, the first line may number the columns, without a corner.
-	if len(lines) == len(firstLine)+1 && len(rest) > 0 {
+	// From here on, the labels can only be numbers. If the other lines form a square, a header has no corner, and
+	// must count the columns.
+	othersAreSquare := len(lines)-1 == len(firstLine)
+	if othersAreSquare {
 		return isSequence(firstLine)
 	}
 
 	// Any other header is a corner followed by integers, which also label the rows.
-	if len(rest) == 0 || isNumber(corner) || !allIntegers(rest) || !equalsFirstColumn() {
+	if isNumber(corner) || !allIntegers(rest) || !repeatsRowLabels() {
 		return false
 	}
 
-	// The first row of a symmetric matrix with an empty diagonal equals its first column too. In such a matrix, the
-	// second cell of the diagonal equals the corner.
+	// A symmetric matrix without labels and with an empty diagonal also passes these tests, because its first row
+	// equals its first column. In such a matrix, the second cell of the diagonal is the same as the first. So the line
+	// is a header only if these cells differ, or if its integers count the columns.
 	diagonalDiffers := len(lines[1].Cells) > 1 && lines[1].Cells[1] != corner
 	return diagonalDiffers || isSequence(rest)
 }
@@ -172,7 +183,8 @@ func (g *grid) hasRowLabels(width int) bool {
 			words++
 		}
 	}
-	if 2*words > rows {
+	areMostlyWords := 2*words > rows
+	if areMostlyWords {
 		return true
 	}
 
@@ -181,8 +193,8 @@ func (g *grid) hasRowLabels(width int) bool {
 		return false
 	}
 	if g.columns != nil {
-		lastColumns := g.columns[max(len(g.columns)-rows, 0):]
-		return slices.Equal(firstCells, lastColumns)
+		withoutCorner := g.columns[max(len(g.columns)-rows, 0):]
+		return slices.Equal(firstCells, withoutCorner)
 	}
 	return isSequence(firstCells)
 }
@@ -194,7 +206,8 @@ func (g *grid) checkShape() error {
 		columns = len(g.columns)
 	}
 
-	// The first line of a triangle has one time if the triangle includes the diagonal, and otherwise none.
+	// In a triangle, each line has one more time than the line before it. The first line has one time if the triangle
+	// includes the diagonal, and otherwise none.
 	firstWidth := len(g.body[0].Cells)
 	growsFromOne := firstWidth == 1 && len(g.body) > 1 && len(g.body[1].Cells) == 2
 	isTriangle := growsFromOne || firstWidth == 0
@@ -248,10 +261,10 @@ func (g *grid) emptyMatrix() (m *Matrix, rowAt, columnAt []int32, err error) {
 	if m, err = labeledMatrix(slices.Concat(rows, columns)); err != nil {
 		return nil, nil, nil, err
 	}
-	rowAt, columnAt = m.rows(rows), m.rows(columns)
+	rowAt, columnAt = m.indexesOf(rows), m.indexesOf(columns)
 
-	// A row without a matching column is an error, except in a triangle without its diagonal. There, the rows lack
-	// the label at one end, and the columns lack the label at the other end.
+	// A row without a matching column is an error, except in a triangle without its diagonal. For the places A, B and
+	// C, such a triangle may have the rows B and C, and the columns A and B.
 	isTriangle := isShiftedByOne(rowAt, columnAt)
 	for i, row := range rowAt {
 		if !isTriangle && !slices.Contains(columnAt, row) {
@@ -271,11 +284,11 @@ func isShiftedByOne(a, b []int32) bool {
 	return slices.Equal(a[1:], b[:n-1]) || slices.Equal(a[:n-1], b[1:])
 }
 
-// rows returns the index of the row for each label. The matrix must have all the labels.
-func (m *Matrix) rows(labels []string) []int32 {
-	rows := make([]int32, len(labels))
+// indexesOf returns the index of each label in the matrix, which must have all of them.
+func (m *Matrix) indexesOf(labels []string) []int32 {
+	indexes := make([]int32, len(labels))
 	for i, label := range labels {
-		rows[i], _ = m.row(label)
+		indexes[i], _ = m.row(label)
 	}
-	return rows
+	return indexes
 }

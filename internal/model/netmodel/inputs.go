@@ -34,7 +34,7 @@ const (
 func (in *Inputs) Rows() []settings.Row {
 	const fileNoun = "the name of a file"
 	const commands = settings.AllDrivers | settings.Advise
-	inTime := []*settings.Need{settings.ContinuousTime}
+	continuousTime := []*settings.Need{settings.ContinuousTime}
 
 	rows := settings.InSection(settings.LinkSection, []settings.Row{
 		{
@@ -45,7 +45,7 @@ func (in *Inputs) Rows() []settings.Row {
 			Domain:  settings.File(fileNoun),
 			Example: "matrix.csv",
 			For:     commands,
-			Needs:   inTime,
+			Needs:   continuousTime,
 		},
 		{
 			Name:    RTTMatrixFlag,
@@ -54,7 +54,7 @@ func (in *Inputs) Rows() []settings.Row {
 			Domain:  settings.File(fileNoun),
 			Example: "matrix.csv",
 			For:     commands,
-			Needs:   inTime,
+			Needs:   continuousTime,
 		},
 		{
 			Name:    "latency-unit",
@@ -158,8 +158,8 @@ func (in *Inputs) Read() error {
 	return nil
 }
 
-// Nodes returns the number of nodes that the inputs imply for a kind of topology, or 0 if they imply none.
-// Each row of a matrix without names stands for one node, unless the network has zones.
+// Nodes returns the number of nodes that the inputs imply for a kind of topology, or 0 if they imply none. The rows of
+// a matrix stand for single nodes, unless they have names or the network has zones.
 func (in *Inputs) Nodes(kind string) int {
 	switch {
 	case kind == topology.File:
@@ -181,7 +181,7 @@ type Request struct {
 	HasLatency    bool // --latency is given
 	HasBetween    bool // --latency-between is given
 	HasJitter     bool // --latency-jitter is given
-	HasMembership bool // any two nodes may be peers
+	HasMembership bool // the network has a membership protocol, so any two nodes may become peers
 }
 
 // Table returns the table of latencies, and a note that describes it for the user. The table is nil if all latencies
@@ -212,7 +212,8 @@ func unusedUnitError() error {
 		WithHint("omit it; other times have their own units, as in --latency 10ms")
 }
 
-// graphTable takes the latencies from the graph file.
+// graphTable takes the latencies from the graph file. With a membership, nodes without an edge between them can become
+// peers, so the Longest of the table must cover all pairs of nodes.
 func (in *Inputs) graphTable(r Request) (table *link.Table, note string, err error) {
 	switch {
 	case r.Graph == nil:
@@ -229,7 +230,7 @@ func (in *Inputs) graphTable(r Request) (table *link.Table, note string, err err
 	case r.HasMembership && r.Graph.Len() > MaxRows:
 		return nil, "", problem.Usagef("--latency edges with a membership needs the routes between all nodes, "+
 			"and is limited to %d nodes", MaxRows).WithHint("use a smaller graph, or a matrix of regions")
-	default:
+	default: // settings.FromEdges
 		table, note, err = edgeTable(r.Graph, cmp.Or(in.unit, time.Millisecond))
 		if err == nil && r.HasMembership {
 			table.Longest = max(table.Longest, table.Edges.LongestRoute())

@@ -16,40 +16,43 @@ var (
 	toTitle   = lazyre.New(`(?i)^(to|target|dst|dest|destination|receiver)(\PL|$)`)
 	timeTitle = lazyre.New(`(?i)^(rtt|latency|delay|time|ping|weight|value|avg|mean|median|ms)(\PL|$)`)
 
-	// sideTitle matches an additional column that may look like the column of the times, such as rtt_max.
+	// sideTitle matches a title that timeTitle may match too, but whose column has a statistic or a timestamp, such as
+	// rtt_max. If several columns could have the times, these columns are ruled out.
 	sideTitle = lazyre.New(`(?i)^time$|min|max|std|dev|jitter|count|loss|sent|received|stamp`)
 )
 
 // keepListColumns reduces a list to the columns from, to and time, in this order. The header must have exactly one
 // title for each of the three. Any other table is returned as it is.
 func keepListColumns(lines []table.Row) []table.Row {
-	var columns []int
 	header := lines[0].Cells
-	for _, title := range []*regexp.Regexp{fromTitle(), toTitle(), timeTitle()} {
-		var matches []int
-		for i, cell := range header {
-			if title.MatchString(cell) {
-				matches = append(matches, i)
-			}
-		}
-
-		if len(matches) > 1 && title == timeTitle() {
-			matches = slices.DeleteFunc(matches, func(i int) bool { return sideTitle().MatchString(header[i]) })
-		}
-		if len(matches) != 1 {
-			return lines
-		}
-		columns = append(columns, matches[0])
+	from := columnsMatching(header, fromTitle())
+	to := columnsMatching(header, toTitle())
+	times := columnsMatching(header, timeTitle())
+	if len(times) > 1 {
+		times = slices.DeleteFunc(times, func(i int) bool { return sideTitle().MatchString(header[i]) })
+	}
+	if len(from) != 1 || len(to) != 1 || len(times) != 1 {
+		return lines
 	}
 
 	for i, l := range lines {
 		if len(l.Cells) == len(header) {
-			lines[i].Cells = []string{l.Cells[columns[0]], l.Cells[columns[1]], l.Cells[columns[2]]}
+			lines[i].Cells = []string{l.Cells[from[0]], l.Cells[to[0]], l.Cells[times[0]]}
 		} else {
-			lines[i].Cells = nil // readList refuses this line
+			lines[i].Cells = nil // readPairs refuses this line
 		}
 	}
 	return lines
+}
+
+// columnsMatching returns the indexes of the cells of a header that match a title.
+func columnsMatching(header []string, title *regexp.Regexp) (columns []int) {
+	for i, cell := range header {
+		if title.MatchString(cell) {
+			columns = append(columns, i)
+		}
+	}
+	return columns
 }
 
 // hasListHeader reports whether a line names the columns of a list.
@@ -57,8 +60,8 @@ func hasListHeader(first table.Row) bool {
 	return len(first.Cells) == 3 && timeTitle().MatchString(first.Cells[2])
 }
 
-// isList reports whether a table is a list or a matrix. It returns an error if that is ambiguous, or if the table is
-// a list whose columns keepListColumns could not identify.
+// isList returns true if a table is a list, and false if it is a matrix. It returns an error if the table could be
+// either, or if it is a list with further columns that keepListColumns could not remove.
 func isList(lines []table.Row) (bool, error) {
 	header := lines[0].Cells
 	last := lines[len(lines)-1].Cells
@@ -68,8 +71,9 @@ func isList(lines []table.Row) (bool, error) {
 			"a list needs exactly one column of times and two of places, but line %d does not say which of its %d "+
 				"columns these are", lines[0].Line, len(header))
 	}
+
 	if len(header) != 3 || len(last) != 3 {
-		return hasListHeader(lines[0]), nil
+		return hasListHeader(lines[0]), nil // a malformed list stays a list, so that readPairs reports the bad line
 	}
 
 	isTooLongForMatrix := len(lines) > 4 // three rows and a header
@@ -87,7 +91,7 @@ func looksLikeWideList(lines []table.Row) bool {
 	hasPlaceTitles := slices.ContainsFunc(header, fromTitle().MatchString) &&
 		slices.ContainsFunc(header[1:], toTitle().MatchString)
 	lastHasTwoNames := len(lines) > 1 && len(last) > 3 && isLabel(last[0]) && isLabel(last[1])
-	isTooLongForMatrix := len(lines) > len(header)+2
+	isTooLongForMatrix := len(lines) > len(header)+2 // a matrix has about as many lines as columns
 	return hasPlaceTitles || lastHasTwoNames || isTooLongForMatrix
 }
 
@@ -105,6 +109,8 @@ func isShortList(lines []table.Row) (bool, error) {
 	if len(lines) == 4 && !slices.ContainsFunc(lines[0].Cells, isNumber) {
 		lines = lines[1:] // the header has the names of three places, or unknown titles
 	}
+
+	// In a list, the first two cells of each line are places.
 	for _, l := range lines {
 		if len(l.Cells) != 3 || !allIntegers(l.Cells[:2]) {
 			return false, nil
@@ -112,7 +118,7 @@ func isShortList(lines []table.Row) (bool, error) {
 	}
 
 	switch {
-	case len(lines) < 3:
+	case len(lines) < 3: // too short for a matrix
 		return true, nil
 	case hasShortestDiagonal(lines[len(lines)-3:]): // in a matrix, each place is nearest to itself
 		return false, nil
@@ -120,10 +126,11 @@ func isShortList(lines []table.Row) (bool, error) {
 		return false, errors.New("three lines of three numbers can be a matrix or a list of pairs; " +
 			"give a list the header from,to,time, and the rows of a matrix labels")
 	}
-	return true, nil
+	return true, nil // four lines, and the last three are not a matrix
 }
 
-// hasShortestDiagonal reports whether no line of a square has a positive number below its number on the diagonal.
+// hasShortestDiagonal reports whether each line of a square has its lowest number on the diagonal. In the other cells,
+// it ignores zeros and negative numbers, which are gaps.
 func hasShortestDiagonal(square []table.Row) bool {
 	for i, l := range square {
 		onDiagonal, _, _ := splitTime(l.Cells[i])
@@ -144,7 +151,8 @@ func readList(lines []table.Row, format timeFormat) (*Matrix, error) {
 		return readPairs(lines, format, "")
 	}
 
-	if slices.ContainsFunc(first.Cells[:2], timeTitle().MatchString) && !hasListHeader(first) {
+	hasMisplacedTimes := slices.ContainsFunc(first.Cells[:2], timeTitle().MatchString) && !hasListHeader(first)
+	if hasMisplacedTimes {
 		return nil, errors.New("the times of a list must be in the third column, unless the two others " +
 			"have the titles from and to")
 	}
@@ -185,7 +193,8 @@ func readPairs(lines []table.Row, format timeFormat, title string) (*Matrix, err
 	return m, nil
 }
 
-// atPair adds the line number of a row to an error. A row from JSON has no line number, so atPair adds its places.
+// atPair says in an error where the row is: by its line number, or by its two places if it is from JSON, and so has no
+// line number.
 func atPair(l table.Row, err error) error {
 	if l.Line == 0 {
 		return fmt.Errorf("%s to %s: %w", quoted(l.Cells[0]), quoted(l.Cells[1]), err)

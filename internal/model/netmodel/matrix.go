@@ -20,6 +20,9 @@ import (
 // MaxRows limits the rows of a matrix, and the nodes among which all routes are computed.
 const MaxRows = 4096
 
+// gap stands for a time that was not measured. It is less than any time.
+const gap = link.Gap
+
 // A Matrix has the measured times between places, which are nodes or regions. Its JSON leaves out the times, and has
 // only what is needed to assign nodes to rows.
 type Matrix struct {
@@ -46,7 +49,7 @@ func ReadMatrix(r io.Reader, unit time.Duration) (*Matrix, error) {
 	if jsonBeginning().MatchString(t.Text()) {
 		m, err = readJSON([]byte(t.Text()), format)
 	} else {
-		format.titles = t.Titles
+		format.preamble = t.Titles
 		m, err = readTable(t, format)
 	}
 	if err != nil {
@@ -146,13 +149,14 @@ func withoutEmptyLines(lines []table.Row) []table.Row {
 	}
 
 	first := kept[0].Cells
-	if len(lines) == len(first) && !slices.ContainsFunc(first, isLabel) {
+	isUnlabeledSquare := len(lines) == len(first) && !slices.ContainsFunc(first, isLabel)
+	if isUnlabeledSquare {
 		return lines
 	}
 	return kept
 }
 
-// hasNames reports whether the labels are names, and not only numbers.
+// hasNames reports whether the matrix has labels that are names, and not only numbers.
 func (m *Matrix) hasNames() bool { return !allIntegers(m.Labels) }
 
 // label returns the label of a row for a message.
@@ -172,5 +176,3 @@ func allIntegers(words []string) bool {
 
 // sizeText describes the size of the matrix for a message.
 func (m *Matrix) sizeText() string { return text.Amount(m.Size, "row") }
-
-const gap = link.Gap

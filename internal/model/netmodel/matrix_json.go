@@ -23,11 +23,13 @@ type member struct {
 // be the member "data" of an outer object, as cloudping publishes it.
 func readJSON(text []byte, format timeFormat) (*Matrix, error) {
 	rows, err := members(text)
-	if at := slices.IndexFunc(rows, func(m member) bool { return m.key == "data" }); at >= 0 {
-		rows, err = members(rows[at].value)
-	}
 	if err != nil {
 		return nil, err
+	}
+	if at := slices.IndexFunc(rows, func(m member) bool { return m.key == "data" }); at >= 0 {
+		if rows, err = members(rows[at].value); err != nil {
+			return nil, err
+		}
 	}
 
 	var pairs []table.Row
@@ -38,7 +40,7 @@ func readJSON(text []byte, format timeFormat) (*Matrix, error) {
 		}
 
 		for _, cell := range cells {
-			timeText := string(bytes.Trim(cell.value, `"`))
+			timeText := string(bytes.Trim(cell.value, `"`)) // a time may be a number, or a string such as "90ms"
 			pairs = append(pairs, table.Row{Cells: []string{row.key, cell.key, timeText}})
 		}
 		if len(pairs) > maxListLines {

@@ -12,20 +12,25 @@ import (
 
 // matrixTable makes the table from the rows of the matrix that have nodes. It also returns a note for the user.
 //
-// A gap takes the time of the opposite direction. If that time is missing too, the gap takes the latency that would
-// apply without a matrix (--latency-between or --latency), if that flag is given. Otherwise it takes the shortest
-// route through other rows.
+// A gap takes the first of these that exists:
+//
+//  1. the time of the opposite direction,
+//  2. --latency-between, if it is given,
+//  3. --latency, if it is given and the rows are single nodes,
+//  4. the shortest route through other rows.
+//
+// In the cases 2 and 3, the gap stays in the table, and link.Model falls back on the flag.
 func (in *Inputs) matrixTable(r Request) (*link.Table, string, error) {
 	flag, path := in.matrixFlag()
 	times := newOneWayTimes(in.Matrix, flag == RTTMatrixFlag)
-	used := slices.Sorted(slices.Values(r.Placement.rowOf))
+	used := slices.Sorted(slices.Values(r.Placement.rowOf)) // the rows that have nodes
 	used = slices.Compact(used)
 	table := &link.Table{Source: flag + " " + path, Regions: times.among(used, r.Placement.rowOf)}
 
 	notes := []string{r.Placement.how}
-	measured, gaps := survey(table.Regions.Times)
+	measured, gaps := measuredAndMissing(table.Regions.Times)
 	for i, row := range table.Regions.Times {
-		table.Longest = max(table.Longest, row[i]) // measured does not include the diagonal
+		table.Longest = max(table.Longest, row[i]) // the time within a region, which measured does not include
 	}
 	if len(measured) > 0 {
 		shortest, longest := slices.Min(measured), slices.Max(measured)
@@ -36,7 +41,7 @@ func (in *Inputs) matrixTable(r Request) (*link.Table, string, error) {
 	latencyFillsGaps := gaps != 0 && !r.HasBetween && r.HasLatency && !r.Placement.hasRegions
 	pairs := text.Amount(gaps, "pair")
 	switch {
-	case gaps == 0:
+	case gaps == 0: // nothing to fill
 	case r.HasBetween:
 		notes = append(notes, "--latency-between applies to "+pairs+" without a time")
 	case latencyFillsGaps:
@@ -48,6 +53,7 @@ func (in *Inputs) matrixTable(r Request) (*link.Table, string, error) {
 		notes = append(notes, "the shortest route through other rows applies to "+pairs+" without a time")
 	}
 
+	// Tell the user what the other flags do.
 	if in.Matrix.LacksTimeWithin(r.Placement) {
 		notes = append(notes, "--latency applies within a region")
 	} else if r.HasLatency && !latencyFillsGaps {
@@ -62,8 +68,9 @@ func (in *Inputs) matrixTable(r Request) (*link.Table, string, error) {
 	return table, path + ": " + strings.Join(notes, "; "), nil
 }
 
-// survey returns the times between different rows, and how many pairs of rows have no time in either direction.
-func survey(times [][]time.Duration) (measured []time.Duration, gaps int) {
+// measuredAndMissing returns the times between different rows, and how many pairs of rows have no time. In the given
+// table, each pair has a time in both directions or in neither.
+func measuredAndMissing(times [][]time.Duration) (measured []time.Duration, gaps int) {
 	for from, row := range times {
 		for to, latency := range row {
 			if latency != gap && from != to {
@@ -73,7 +80,8 @@ func survey(times [][]time.Duration) (measured []time.Duration, gaps int) {
 	}
 
 	directions := len(times) * (len(times) - 1)
-	return measured, (directions - len(measured)) / 2
+	missingDirections := directions - len(measured)
+	return measured, missingDirections / 2
 }
 
 // areMostlyTiny reports whether more than half of the times are too short for a network of several sites.
@@ -90,6 +98,7 @@ func areMostlyTiny(times []time.Duration) bool {
 // routeGaps fills the gaps of a table with the shortest routes through the whole matrix, and updates table.Longest.
 // used lists the rows of the matrix that the table has.
 func (in *Inputs) routeGaps(table *link.Table, times *oneWayTimes, used []int32, hasRegions bool) error {
+	// route returns row i of the table with its gaps filled.
 	route := func(i int) []time.Duration {
 		all := times.routesFrom(int(used[i]), times.between)
 		row := make([]time.Duration, len(used))
@@ -100,8 +109,9 @@ func (in *Inputs) routeGaps(table *link.Table, times *oneWayTimes, used []int32,
 	}
 
 	// All rows are connected if the first row has a route to each of the others.
-	if missing := slices.Index(route(0)[1:], gap); missing >= 0 {
-		return in.noRouteError(int(used[0]), int(used[1+missing]), hasRegions)
+	toOthers, others := route(0)[1:], used[1:]
+	if missing := slices.Index(toOthers, gap); missing >= 0 {
+		return in.noRouteError(int(used[0]), int(others[missing]), hasRegions)
 	}
 	table.Regions.RouteGaps(route)
 

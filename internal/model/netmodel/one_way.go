@@ -22,7 +22,7 @@ func newOneWayTimes(m *Matrix, isRoundTrip bool) *oneWayTimes {
 				continue
 			}
 			t.measuredTo[from] = append(t.measuredTo[from], int32(to))
-			if m.times[to][from] == gap {
+			if m.times[to][from] == gap { // otherwise the loop adds the opposite direction when it comes to it
 				t.measuredTo[to] = append(t.measuredTo[to], int32(from))
 			}
 		}
@@ -41,7 +41,8 @@ func (t *oneWayTimes) between(from, to int) time.Duration {
 	return latency
 }
 
-// among returns the times among the used rows, which are ascending. rowOf has the row of each node in the matrix.
+// among returns the table that has only the used rows and their columns. used is ascending. rowOf has the row of each
+// node in the matrix.
 func (t *oneWayTimes) among(used, rowOf []int32) *link.RegionTimes {
 	newRow := slices.Repeat([]int32{-1}, len(t.times)) // the index of each row in the result; -1 if it is not used
 	for i, row := range used {
@@ -81,8 +82,8 @@ func (t *oneWayTimes) routesFrom(self int, takes func(from, to int) time.Duratio
 	}
 
 	link.FillGaps(row, self, func(from int, visit func(int, time.Duration)) {
-		// Only the destinations that are in both lists matter, so scan the shorter list. That is fast even for a large
-		// matrix with few gaps.
+		// Only a destination that is measured from here, and is also a gap in the row, can change the row. So it is
+		// enough to scan the shorter of these two lists. That is fast even for a large matrix with few gaps.
 		candidates := t.measuredTo[from]
 		if len(gaps) < len(candidates) {
 			candidates = gaps
@@ -96,9 +97,11 @@ func (t *oneWayTimes) routesFrom(self int, takes func(from, to int) time.Duratio
 	return row
 }
 
-// boundOfRoutes returns an upper bound for the routes between the used rows. Any two of them are connected through
-// the first used row, which gives twice the longest route from that row. The bound adds the longest link, because the
-// first link of a route keeps its time even if a detour is shorter.
+// boundOfRoutes returns an upper bound for the routes between the used rows. Any two of these rows are connected
+// through the first used row, and this detour takes at most twice the longest route from that row.
+//
+// But link.FillGaps keeps the measured times from the start of a route, even where a detour would be shorter. To allow
+// for this, the bound adds the longest measured time.
 func (t *oneWayTimes) boundOfRoutes(used []int32) time.Duration {
 	slower := func(a, b int) time.Duration { return max(t.between(a, b), t.between(b, a)) }
 	fromFirst := t.routesFrom(int(used[0]), slower)

@@ -29,7 +29,7 @@ func (in *Inputs) Place(spec *topology.Spec, file topology.FileInfo) (Placement,
 		return Placement{}, nil
 	}
 
-	zones := len(spec.ZoneSizes)
+	zones := len(spec.ZoneSizes) // 0 if the network has no zones
 	if spec.Kind == topology.Zones {
 		if _, given := spec.Values["zones"]; !given {
 			spec.Values["zones"] = float64(m.Size) // one zone for each row
@@ -37,18 +37,21 @@ func (in *Inputs) Place(spec *topology.Spec, file topology.FileInfo) (Placement,
 		zones = int(spec.Values["zones"])
 	}
 
+	// A Turán graph has its own groups, and so cannot be divided into regions.
+	canBeRegions := m.hasNames() && m.Size < spec.N && spec.Kind != topology.Turan
+
 	switch {
 	case in.zoneSizes.names != nil:
 		return in.placeInNamedZones(spec)
-	case zones == m.Size:
+	case zones == m.Size: // a row for each zone
 		return in.placeInZones(spec, countUp(zones))
-	case zones > 0 && spec.N != m.Size:
+	case zones > 0 && spec.N != m.Size: // neither a row for each zone, nor a row for each node
 		return Placement{}, in.matrixError("give a row for each zone or for each node; --zone-sizes "+
 			"NAME=SIZE,... chooses some of the rows", "it has %s, but the network has %s and %s",
 			m.sizeText(), text.Amount(zones, "zone"), text.Amount(spec.N, "node"))
 	case m.hasNames() && file.Names != nil:
 		return in.placeByLabel(spec.N, file, file.Name, "name")
-	case m.hasNames() && m.Size < spec.N && spec.Kind != topology.Turan: // the rows are regions of equal size
+	case canBeRegions: // each row becomes a zone, and all zones have the same size
 		equalWeights := slices.Repeat([]float64{1}, m.Size)
 		spec.ZoneSizes = divide(spec.N, equalWeights)
 		return in.placeInZones(spec, countUp(m.Size))
@@ -71,16 +74,16 @@ func (m *Matrix) LacksTimeWithin(p Placement) bool {
 // setZones applies --zone-sizes.
 func (in *Inputs) setZones(spec *topology.Spec) (err error) {
 	zones := len(in.zoneSizes.sizes)
-	count, given := spec.Values["zones"]
+	topologyZones, given := spec.Values["zones"]
 	switch {
 	case zones == 0:
 		return nil
 	case spec.Kind == topology.Turan:
 		return problem.Usagef("--zone-sizes cannot be used with the topology turan, which has its own groups").
 			WithHint("choose another topology, such as zones or random")
-	case given && count != float64(zones):
+	case given && topologyZones != float64(zones):
 		return problem.Usagef("--zone-sizes %s has %s, but the topology has %g", in.zoneSizes,
-			text.Amount(zones, "zone"), count).WithHint("omit the number after zones")
+			text.Amount(zones, "zone"), topologyZones).WithHint("omit the number after zones")
 	case spec.Kind == topology.Zones:
 		spec.Values["zones"] = float64(zones)
 	}
@@ -122,7 +125,8 @@ func (in *Inputs) placeInZones(spec *topology.Spec, rowOfZone []int32) (Placemen
 	sizes := spec.GroupSizes()
 	p := Placement{hasRegions: true}
 	for zone, size := range sizes {
-		p.rowOf = append(p.rowOf, slices.Repeat(rowOfZone[zone:zone+1], size)...)
+		row := rowOfZone[zone]
+		p.rowOf = append(p.rowOf, slices.Repeat([]int32{row}, size)...)
 	}
 
 	describeZone := func(zone int) string {
@@ -162,13 +166,17 @@ func (in *Inputs) placeByLabel(n int, file topology.FileInfo, labelOf func(id in
 // placeNumbered assigns nodes without regard to their names: by ID if the labels allow it, and otherwise in order.
 func (in *Inputs) placeNumbered(n int, file topology.FileInfo) (Placement, error) {
 	m := in.Matrix
+
+	// Numeric labels are sorted. If they begin at 0, they can only be the IDs of a graph file, since ours begin at 1.
 	hasNumericLabels := m.Labels != nil && !m.hasNames()
-	if hasNumericLabels && (file.IDs != nil || m.Labels[0] != "0") { // only a graph file can have a node 0
+	labelsMayBeIDs := hasNumericLabels && (file.IDs != nil || m.Labels[0] != "0")
+	if labelsMayBeIDs {
 		idOf := strconv.Itoa
 		if file.IDs != nil {
 			idOf = func(id int) string { return strconv.Itoa(file.IDs[id-1]) }
 		}
 
+		// If some IDs have no row, but there is one row for each node, fall back on the order of the rows.
 		p, err := in.placeByLabel(n, file, idOf, "ID")
 		canPlaceInOrder := m.Size == n
 		if err == nil || !canPlaceInOrder {

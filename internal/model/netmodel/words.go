@@ -16,6 +16,7 @@ const maxQuoted = 40
 // spanText writes a range of latencies for a note.
 func spanText(shortest, longest time.Duration) string {
 	ms := func(d time.Duration) string {
+		// Round to four significant digits, and then format again, because %g may write an exponent.
 		fourDigits := fmt.Sprintf("%.4g", float64(d)/float64(time.Millisecond))
 		rounded, _ := strconv.ParseFloat(fourDigits, 64)
 		return strconv.FormatFloat(rounded, 'f', -1, 64)

@@ -27,7 +27,8 @@ func (in *Inputs) worldTable(r Request) (*link.Table, string, error) {
 	case r.HasBetween:
 		return nil, "", problem.Usagef("--latency world cannot be used with --latency-between").
 			WithHint("the cities of the nodes give the latency of every link; omit one of the two")
-	case in.unit != 0 && r.Graph == nil: // with a graph file, the unit may be for another point of a sweep
+	case in.unit != 0 && r.Graph == nil:
+		// With a graph file, the unit is accepted, because a sweep such as --latency world,edges may need it.
 		return nil, "", unusedUnitError()
 	}
 
@@ -71,7 +72,8 @@ func PlaceInCities(table *link.Table, n int, seed uint64) *link.Table {
 		return table
 	}
 
-	var rowByPercent []int32 // has one entry for each percent of the nodes
+	// Each city appears once for each percent of the nodes that it has, so a uniform draw follows the percentages.
+	var rowByPercent []int32
 	for row, c := range cities() {
 		rowByPercent = append(rowByPercent, slices.Repeat([]int32{int32(row)}, c.percent)...)
 	}
