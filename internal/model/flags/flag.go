@@ -78,7 +78,7 @@ func SuggestPercent(arg string, low, high float64) string {
 	}
 
 	takesFractions := high <= 1
-	isAboveOnePercent := x > 0.01
+	isAboveOnePercent := x > 0.01 // a number up to 1 is itself a fraction, so it needs no percent sign
 	isInRange := x >= low && x <= high
 	if takesFractions && isAboveOnePercent && isInRange {
 		return "; did you mean " + arg + "%?"
@@ -130,7 +130,7 @@ func (s *Seed) Set(arg string) error {
 	digits, ok := param.NormalizeInteger(arg)
 	n, err := strconv.ParseUint(digits, 10, 64)
 	if !ok || err != nil {
-		return fmt.Errorf("it must be an integer from 0 to %d", uint64(1<<64-1))
+		return fmt.Errorf("it must be an integer from 0 to %d", uint64(math.MaxUint64))
 	}
 
 	s.Value = n
@@ -150,8 +150,8 @@ func (s *Seed) Type() string { return "number" }
 // Params is a pflag.Value for the parameters of a protocol. Each use of the flag adds one parameter.
 type Params []param.Setting
 
-// Set adds a parameter. It accepts a parameter that was given before, because cobra parses a command line twice for
-// shell completion.
+// Set adds a parameter. It does not refuse a parameter that was given before, because cobra parses a command line twice
+// for shell completion. Callers check for that with Repeated.
 func (p *Params) Set(arg string) error {
 	name, value, ok := strings.Cut(arg, "=")
 	if !ok || name == "" || value == "" {
@@ -229,7 +229,8 @@ func (f *Fraction) Type() string { return "fraction" }
 
 // Of returns this fraction of n, rounded up. The result is at least 1.
 func (f *Fraction) Of(n int) int {
-	const rounding = 1e-9 // 0.07 * 100 is a little more than 7
-	count := math.Ceil(float64(*f)*float64(n) - rounding)
+	// The tolerance keeps a rounding error from adding 1: as a float64, 0.07 * 100 is a little more than 7.
+	const tolerance = 1e-9
+	count := math.Ceil(float64(*f)*float64(n) - tolerance)
 	return max(int(count), 1)
 }

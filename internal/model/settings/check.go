@@ -10,21 +10,22 @@ import (
 	"gossip/internal/model/fault"
 )
 
-// Unmet returns the error of the first need that a network does not meet, or nil. The error uses what as the name of
-// the setting or metric that has the needs, such as "--size".
-func Unmet(needs []*Need, what string, n *Network) error {
+// Unmet returns the error of the first need that a network does not meet, or nil. subject is the name of the setting
+// or metric that has the needs, such as "--size", for use in the error.
+func Unmet(needs []*Need, subject string, n *Network) error {
 	for _, need := range needs {
 		if !need.Holds(n) {
-			return need.Error(what, n)
+			return need.Error(subject, n)
 		}
 	}
 	return nil
 }
 
-// CountUnmet returns how many points of a sweep fail any of the needs, and the error of the first such point.
-func CountUnmet(needs []*Need, what string, points []*Network) (count int, first error) {
+// CountUnmet returns how many points of a sweep fail any of the needs, and the error of the first such point. A point
+// is the network for one combination of the swept values.
+func CountUnmet(needs []*Need, subject string, points []*Network) (count int, first error) {
 	for _, n := range points {
-		if err := Unmet(needs, what, n); err != nil {
+		if err := Unmet(needs, subject, n); err != nil {
 			count++
 			first = cmp.Or(first, err)
 		}
@@ -49,9 +50,13 @@ func (g *Given) CheckCommand() error {
 func CheckFaultNames(faults ...string) error {
 	for _, f := range faults {
 		words := strings.Fields(f)
-		if len(words) == 0 || slices.Contains(words, "by") { // with "by", the user meant the fault slow
+
+		// A text such as "latency 7 by 3" means the fault slow, which the parser of faults suggests.
+		if len(words) == 0 || slices.Contains(words, "by") {
 			continue
 		}
+
+		// The link settings in question are those that the command gossip fault can change.
 		row, ok := storedRow(strings.ToLower(words[0]))
 		if !ok || !row.For.Has(Fault) {
 			continue
@@ -77,13 +82,14 @@ func (g *Given) Check(points ...*Network) (notes []string, _ error) {
 		if !f.isGiven() || !f.For.Has(g.Command) {
 			continue
 		}
-		if f.isSwitch() && f.isNeutral() {
+		if f.isSwitch() && f.isNeutral() { // a switch that is off, such as --signed=false, needs nothing
 			continue
 		}
 
 		for _, need := range f.Needs {
 			unmet, err := CountUnmet([]*Need{need}, "--"+f.Name, points)
-			if unmet == len(points) || (unmet > 0 && !need.AtAnyPoint) {
+			failsEverywhere := unmet == len(points)
+			if failsEverywhere || (unmet > 0 && !need.AtAnyPoint) {
 				return nil, err
 			}
 		}
@@ -96,18 +102,25 @@ func (g *Given) Check(points ...*Network) (notes []string, _ error) {
 	return notes, nil
 }
 
-// Skips reports whether the command skips a setting of a scenario file or a preset, with a note. Skipping lets one
-// file serve all commands, although some of them have no workload or no protocol.
+// Skips reports whether the command skips a setting of a scenario file or a preset, with a note. A command skips most
+// settings that it does not support. This lets one file serve all commands, although some of them have no workload or
+// no protocol.
 //
-// Two kinds of unsupported settings are refused instead of skipped. Every command refuses the link settings that only
-// the simulator has. gossip run refuses all settings that would make its experiment differ from the simulated one.
+// Two kinds of unsupported settings are not skipped, so that CheckCommand refuses them:
+//
+//   - the link settings that only the simulator has;
+//   - in gossip run, all settings of the simulator, because its experiment would differ from the simulated one.
 func (g *Given) Skips(name string) bool {
 	f := g.Flag(name)
 	if f == nil {
 		return true
 	}
+	if f.For.Has(g.Command) {
+		return false
+	}
 
-	changesLinks := f.Section == LinkSection && (f.For&AllDrivers) == Simulate
+	isSimulatorOnly := (f.For & AllDrivers) == Simulate
+	changesLinks := f.Section == LinkSection && isSimulatorOnly
 	changesExperiment := g.Command == Run && f.For.Has(Simulate)
-	return !f.For.Has(g.Command) && !changesLinks && !changesExperiment
+	return !changesLinks && !changesExperiment
 }

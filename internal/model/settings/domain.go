@@ -32,7 +32,8 @@ type Domain struct {
 	numbers *Domain
 	// parseOwn, unless it is nil, replaces Parse. It is for values that have their own syntax for lists.
 	parseOwn func(text string) ([]Value, error)
-	// hasOwnCommas reports whether the commas of a text are within one value. If it is nil, they never are.
+	// hasOwnCommas reports whether the commas of a text are part of one value, instead of separating the values of a
+	// list. If it is nil, commas separate values.
 	hasOwnCommas func(text string) bool
 
 	isFile   bool     // the values are paths of input files; see File
@@ -104,8 +105,9 @@ type invalidValue struct{ text, noun string }
 
 func (e *invalidValue) Error() string { return fmt.Sprintf("%q is not %s", e.text, e.noun) }
 
-// explainOnly shortens an invalidValue error to "it must be ..." if the invalid value is the whole text.
-func explainOnly(err error, text string) error {
+// withoutValue shortens an invalidValue error to "it must be ..." if the invalid value is the whole text, because the
+// caller quotes that text already. If the value is only a part of a list or a range, the error keeps naming it.
+func withoutValue(err error, text string) error {
 	if bad, ok := errors.AsType[*invalidValue](err); ok && bad.text == text {
 		return errors.New("it must be " + bad.noun)
 	}
@@ -125,7 +127,7 @@ func (d Domain) Parse(text string) ([]Value, error) {
 		piece = strings.TrimSpace(piece)
 		more, err := d.parsePiece(piece)
 		if err != nil {
-			return nil, explainOnly(err, text)
+			return nil, withoutValue(err, text)
 		}
 		if len(values)+len(more) > MaxPoints {
 			return nil, fmt.Errorf("the list has more than %d values", MaxPoints)
@@ -168,7 +170,7 @@ func (d Domain) checkDistinct(values []Value) error {
 func (d Domain) parsePiece(text string) ([]Value, error) {
 	low, rest, isRange := strings.Cut(text, "..")
 	switch {
-	case isRange && d.kind >= Whole:
+	case isRange && d.kind.isNumeric():
 		return d.parseRange(text, low, rest)
 	case isRange && d.numbers != nil:
 		values, err := d.numbers.parseRange(text, low, rest)
@@ -182,10 +184,9 @@ func (d Domain) parsePiece(text string) ([]Value, error) {
 	return []Value{v}, err
 }
 
-// ParseValue reads one value. Its text stays as typed, except for unusual forms of numbers, such as .5 for
-// 0.5.
+// ParseValue reads one value. The Text of a number stays as typed, unless its form is unusual: .5 becomes 0.5.
 func (d Domain) ParseValue(text string) (Value, error) {
-	if d.kind < Whole {
+	if !d.kind.isNumeric() {
 		return d.parseWord(text)
 	}
 
@@ -198,7 +199,7 @@ func (d Domain) ParseValue(text string) (Value, error) {
 	if d.kind.needsReformatting(text, x) {
 		v.Text = d.kind.Format(x)
 	}
-	if d.kind == Size || strings.HasSuffix(text, "%") {
+	if d.kind == Size || strings.HasSuffix(text, "%") { // text output keeps the user's unit
 		v = v.typedAs(text)
 	}
 	return v, nil
@@ -214,7 +215,7 @@ func (k Kind) needsReformatting(text string, x float64) bool {
 	case DurationValue:
 		return x == 0
 	}
-	return !json.Valid([]byte(text))
+	return !json.Valid([]byte(text)) // keep the text if it is a number in JSON
 }
 
 func (d Domain) parseWord(typed string) (Value, error) {
@@ -249,6 +250,8 @@ func (d Domain) parseRange(text, low, rest string) ([]Value, error) {
 	}
 	length := to.Number - from.Number
 
+	// Without a step in the text, a range of whole numbers has the step 1. So has a range of decimals that is written
+	// like 1..5, but not 0..1.
 	step := 0.0 // 0 means that the range has no step
 	looksWhole := length > 1 && !strings.Contains(low+high, ".")
 	if d.kind == Whole || (d.kind == Decimal && looksWhole) {
@@ -276,11 +279,14 @@ func (d Domain) parseRange(text, low, rest string) ([]Value, error) {
 		return nil, fmt.Errorf("%s has more than %d values", text, MaxPoints)
 	}
 
-	const rounding = 1e-6 // as a fraction of a step; 0.3 / 0.1 is a little less than 3
-	values := make([]Value, int(length/step+rounding)+1)
+	// The tolerance for rounding errors is a fraction of a step. For example, 0.3 / 0.1 is a little less than 3.
+	const tolerance = 1e-6
+	steps := int(length/step + tolerance)
+
+	values := make([]Value, steps+1)
 	for i := range values {
 		x := from.Number + float64(i)*step // adding up the steps would add up their errors
-		if math.Abs(x) < rounding*step {
+		if math.Abs(x) < tolerance*step {  // a range that crosses 0 must not miss it by a rounding error
 			x = 0
 		}
 		if values[i], err = d.valueInRange(x, high, stepText); err != nil {
@@ -297,7 +303,7 @@ func (d Domain) valueInRange(x float64, high, stepText string) (Value, error) {
 	typed := d.kind.formatLike(x, high)
 	switch d.kind {
 	case Rate:
-		plain = typed // 10MB and 80Mbit are both usual
+		plain = typed // rates have no standard unit: 10MB and 80Mbit are both usual
 	case Size:
 		typed = d.kind.formatLike(x, stepText) // avoids 0.064MB in 64KB..1MB:64KB
 	}

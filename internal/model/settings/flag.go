@@ -24,7 +24,7 @@ const sectionAnnotation = "gossip_section"
 
 // SectionOf returns the section of a flag, or "" if the flag is not a setting.
 func SectionOf(f *pflag.Flag) Section {
-	return Section(strings.Join(f.Annotations[sectionAnnotation], ""))
+	return Section(strings.Join(f.Annotations[sectionAnnotation], "")) // the annotation has one element or none
 }
 
 // everydayAnnotation marks a flag that --help lists.
@@ -71,7 +71,8 @@ func (f *Flag) Set(arg string) (err error) {
 	case f.Form == Repeated:
 		f.Values = append(f.Values, Value{Text: arg})
 		return nil
-	case f.IsList(), f.hasOwnCommas(): // repeating the flag extends its text
+	case f.IsList(), f.hasOwnCommas():
+		// Repeating the flag extends its text. At the first use, the text is empty, and needs no comma.
 		f.Text = strings.TrimPrefix(f.Text+","+arg, ",")
 	default:
 		f.Text = arg
@@ -81,18 +82,19 @@ func (f *Flag) Set(arg string) (err error) {
 	return err
 }
 
+// hasOwnCommas reports whether the text so far is one value that may contain commas, such as classes of --upload.
 func (f *Flag) hasOwnCommas() bool {
 	return f.Domain.hasOwnCommas != nil && f.Domain.hasOwnCommas(f.Text)
 }
 
 func (f *Flag) parse(arg string) ([]Value, error) {
 	if isOn, err := strconv.ParseBool(arg); err == nil && f.isSwitch() {
-		arg = strconv.FormatBool(isOn)
+		arg = strconv.FormatBool(isOn) // the domain knows only true and false, and not 1, T and so on
 	}
 
 	if f.Form == Single {
 		v, err := f.Domain.ParseValue(arg)
-		return []Value{v}, explainOnly(err, arg)
+		return []Value{v}, withoutValue(err, arg)
 	}
 
 	values, err := f.Domain.Parse(arg)

@@ -30,19 +30,21 @@ type Given struct {
 	typedNames map[string]string // the names of the parameters as the user typed them, by their full names
 }
 
-// Bind declares a flag for each row that a command supports. The rows in more extend the table. The commands of
-// AllDrivers also get each other's rows as hidden flags, so that CheckCommand can say which commands support them.
-// Bind skips a row if the command has already declared a flag with the same name.
+// Bind declares a flag for each row that a command supports. The rows in more extend the table. Bind skips a row if the
+// command has already declared a flag with the same name.
+//
+// A command of AllDrivers also gets hidden flags for the rows that only other commands of AllDrivers support. If the
+// user gives such a flag, CheckCommand can then say which commands support it.
 func Bind(fs *pflag.FlagSet, c Command, more ...Row) *Given {
 	g := &Given{Command: c, FlagSet: fs, typedNames: make(map[string]string)}
-	g.rows = slices.Clip(table())
+	g.rows = slices.Clip(table()) // with Clip, append cannot write into the table, which all commands share
 	for i := range more {
 		g.rows = append(g.rows, &more[i])
 	}
 
 	for _, section := range Sections() {
 		for _, row := range g.rows {
-			isSharedByDrivers := AllDrivers.Has(c) && AllDrivers.Has(row.For)
+			isSharedByDrivers := AllDrivers.Has(c) && row.For.Has(AllDrivers)
 			getsFlag := row.For.Has(c) || isSharedByDrivers
 			if row.Section == section && getsFlag && fs.Lookup(row.Name) == nil {
 				g.All = append(g.All, g.declare(row))
@@ -110,8 +112,8 @@ func (g *Given) Supports(name string) bool {
 	return f != nil && f.For.Has(g.Command)
 }
 
-// IsGiven reports whether a flag, the scenario file or the preset has a value for a setting. Unlike Text, it accepts
-// any name, because some callers take the name from a file.
+// IsGiven reports whether a flag, the scenario file or the preset has a value for a setting. Unlike Text, it does not
+// panic if the name is unknown, because some callers take the name from a file.
 func (g *Given) IsGiven(name string) bool { return g.FlagSet.Changed(name) }
 
 // Text returns the values of a setting as its flag takes them. It returns "" if the setting has no value, or if
@@ -154,6 +156,8 @@ func (g *Given) Apply(n *Network, point map[string]Value) {
 		if f.Row.Set == nil || f.Values == nil || !f.For.Has(g.Command) {
 			continue
 		}
+
+		// f.Row.Set puts a value into the network, whereas f.Set would parse an argument.
 		if !f.IsList() {
 			f.Row.Set(n, f.Values[0])
 		} else if v, ok := point[f.Key()]; ok {
@@ -167,8 +171,9 @@ func (g *Given) Apply(n *Network, point map[string]Value) {
 	n.chooseEntropy()
 }
 
-// chooseEntropy sets Load.Entropy only if the nodes compress and the texts have a size (--size or --urgent-size).
-// Such texts are random, with the default entropy unless --entropy is given.
+// chooseEntropy decides whether the texts are random. Their content matters only if the nodes compress and the texts
+// have a size (--size or --urgent-size). Such texts get the default entropy, unless --entropy is given. In all other
+// cases, Load.Entropy becomes nil.
 func (n *Network) chooseEntropy() {
 	hasSizedTexts := n.Load.Size != 0 || n.Load.UrgentSize != 0
 	if !n.Node.Compress || !hasSizedTexts {
@@ -193,6 +198,7 @@ func (g *Given) Protocol() (*gossip.Protocol, error) {
 		return nil, problem.Usagef("--param: %s is given twice", name).WithHint("give each parameter once")
 	}
 
+	// Complete the names before checking err, because ErrorAsTyped needs the names that CompleteParamNames records.
 	protocol, err := catalog.NewProtocolOver(g.Text("membership"), g.ProtocolName(), g.Params.Values())
 	membership, _ := catalog.LookupMembership(g.Text("membership")) // if the membership is unknown, err says so
 	g.CompleteParamNames(membership, g.ProtocolName())

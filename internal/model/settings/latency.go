@@ -40,7 +40,8 @@ func ParseLatency(value string) (l Latency, err error) {
 	}
 
 	l.Distribution, err = link.ParseLatency(value)
-	if err != nil && !strings.ContainsAny(value, "0123456789") {
+	looksLikeName := !strings.ContainsAny(value, "0123456789")
+	if err != nil && looksLikeName {
 		err = fmt.Errorf("%w; the named latencies are world, geo and edges", err)
 	}
 	return l, err

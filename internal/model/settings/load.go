@@ -44,6 +44,8 @@ func (l Load) MeanSize() float64 {
 	if l.Urgent == nil || l.UrgentSize == 0 {
 		return float64(l.Size)
 	}
+
+	// The conversion prevents a fused multiply-add, which would round differently on some machines.
 	urgentExtra := float64(*l.Urgent * float64(l.UrgentSize-l.Size))
 	return float64(l.Size) + urgentExtra
 }

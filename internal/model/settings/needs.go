@@ -11,9 +11,9 @@ import (
 // A Need is a condition under which a setting has an effect, or a metric has a value.
 type Need struct {
 	Holds func(*Network) bool
-	// Error returns the error for a network in which the condition does not hold, with a hint. what names the setting
-	// or metric that has the need, such as "--size".
-	Error func(what string, n *Network) error
+	// Error returns the error for a network in which the condition does not hold, with a hint. subject is the name of
+	// the setting or metric that has the need, such as "--size".
+	Error func(subject string, n *Network) error
 	// AtAnyPoint means that it is enough if one point of a sweep meets the need. Otherwise, all points must meet it.
 	AtAnyPoint bool
 }
@@ -22,7 +22,7 @@ type Need struct {
 func newNeed(format, hint string, holds func(*Network) bool) *Need {
 	return &Need{
 		Holds: holds,
-		Error: func(what string, _ *Network) error { return problem.Usagef(format, what).WithHint(hint) },
+		Error: func(subject string, _ *Network) error { return problem.Usagef(format, subject).WithHint(hint) },
 	}
 }
 
@@ -96,14 +96,15 @@ var (
 		"omit it, or add --membership NAME; gossip describe-membership lists the names",
 		func(n *Network) bool { return n.Protocol.HasMembership() })
 
-	warmup = &Need{
+	// settling holds if the membership or the protocol has a use for the warm-up time of --settle.
+	settling = &Need{
 		Holds: func(n *Network) bool { return n.Protocol.HasMembership() || n.Protocol.Settle() > 0 },
 		Error: Membership.Error,
 	}
 
-	// namedWarmup is like warmup, but also holds for --membership static.
-	namedWarmup = &Need{
-		Holds:      func(n *Network) bool { return n.NamesMembership || warmup.Holds(n) },
+	// settlingOrStatic is like settling, but also holds if the user has given --membership static.
+	settlingOrStatic = &Need{
+		Holds:      func(n *Network) bool { return n.NamesMembership || settling.Holds(n) },
 		Error:      Membership.Error,
 		AtAnyPoint: true,
 	}
@@ -111,41 +112,41 @@ var (
 
 // goalError returns the error for a setting or metric that needs a protocol with another goal. The goal of a protocol
 // is to spread messages, to aggregate, or to learn.
-func goalError(what string, n *Network) error {
+func goalError(subject string, n *Network) error {
 	const hint = "omit it, or choose another --protocol"
 	info := n.Protocol.Info()
 
 	if info.Learns() {
-		return problem.Usagef("protocol %s trains a model, so %s does not apply", info.Name, what).WithHint(hint)
+		return problem.Usagef("protocol %s trains a model, so %s does not apply", info.Name, subject).WithHint(hint)
 	}
 	if info.Aggregates() {
 		return problem.Usagef("protocol %s %s and spreads no messages, so %s does not apply",
-			info.Name, info.Task.Work, what).WithHint(hint)
+			info.Name, info.Task.Work, subject).WithHint(hint)
 	}
-	return problem.Usagef("protocol %s spreads messages and computes no mean, so %s does not apply", info.Name, what).
-		WithHint(protocolHint(gossip.ProtocolInfo.Aggregates))
+	return problem.Usagef("protocol %s spreads messages and computes no mean, so %s does not apply",
+		info.Name, subject).WithHint(protocolHint(gossip.ProtocolInfo.Aggregates))
 }
 
-func noModelError(what string, n *Network) error {
-	return problem.Usagef("protocol %s trains no model, so %s does not apply", n.Protocol.Info().Name, what).
+func noModelError(subject string, n *Network) error {
+	return problem.Usagef("protocol %s trains no model, so %s does not apply", n.Protocol.Info().Name, subject).
 		WithHint(protocolHint(gossip.ProtocolInfo.Learns))
 }
 
-func noContactsError(what string, n *Network) error {
+func noContactsError(subject string, n *Network) error {
 	protocol := n.Protocol
 	name := protocol.Info().Name
 
 	if pairing := protocol.Pairing(); pairing != "" {
 		return problem.Usagef("protocol %s with pairing=%s chooses the pairs centrally, so %s does not apply",
-			name, pairing, what).
+			name, pairing, subject).
 			WithHint("omit it, or let the nodes choose their peers: gossip describe-protocol " + name)
 	}
 	if protocol.Info().Periodic {
 		return problem.Usagef("with these parameters, protocol %s chooses no peers to contact, so %s does not apply",
-			name, what).WithHint("omit it, or change the parameters: gossip describe-protocol " + name)
+			name, subject).WithHint("omit it, or change the parameters: gossip describe-protocol " + name)
 	}
 	return problem.Usagef("protocol %s does not contact peers periodically, so %s does not apply",
-		name, what).WithHint(protocolHint(func(p gossip.ProtocolInfo) bool { return p.Periodic }))
+		name, subject).WithHint(protocolHint(func(p gossip.ProtocolInfo) bool { return p.Periodic }))
 }
 
 // protocolHint returns a hint that names the protocols for which a condition holds.

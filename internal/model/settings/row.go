@@ -27,13 +27,13 @@ const (
 	Restructure
 	DescribeTopology
 
-	// Sweeps are the commands that take several values for a setting.
+	// Sweeps is the set of the commands that take several values for a setting.
 	Sweeps = Simulate | Run
-	// Measuring are the commands that start a network, and measure a workload in it.
+	// Measuring is the set of the commands that start a network, and measure a workload in it.
 	Measuring = Sweeps | Compare
-	// Starting are the commands that start nodes with the protocol core, simulated or real.
+	// Starting is the set of the commands that start nodes with the protocol core, simulated or real.
 	Starting = Measuring | StartNetwork
-	// AllDrivers are the commands of the simulator, of real nodes and of the judge. They read scenario files.
+	// AllDrivers is the set of the commands of the simulator, of real nodes and of the judge. They read scenario files.
 	AllDrivers = Starting | Judge
 )
 
@@ -107,8 +107,8 @@ type Row struct {
 	// Set puts a value into a network. Set is nil if the value needs the graph or a file; package scenario then reads
 	// the value from the Flag.
 	Set func(*Network, Value)
-	// Get returns the value in the syntax of the flag, or "" if the value is neutral. Only a setting with a Get reaches
-	// real nodes, because the state file and the command line of a node contain this text.
+	// Get returns the value in the syntax of the flag, or "" if the value is neutral. The state file and the command
+	// line of a node contain this text, so a setting must have a Get in order to reach real nodes.
 	Get func(*Network) string
 
 	// Var, unless it is nil, parses the value and stores it in a variable of its own. It replaces Domain and Set.

@@ -49,6 +49,7 @@ func isDistribution(item string) bool {
 // parseUploads reads the values of --upload. Commas separate plain rates. Values with classes contain commas
 // themselves, so semicolons separate them.
 func parseUploads(arg string) ([]Value, error) {
+	// Plain rates are numbers. But classes and "unlimited" are not, so a list with one of these is a list of words.
 	hasClasses := HasClasses(arg)
 	if !hasClasses && !slices.ContainsFunc(SplitList(arg), IsUnlimited) {
 		return rates().Parse(arg)
@@ -67,7 +68,7 @@ func parseUploads(arg string) ([]Value, error) {
 		}
 		values = append(values, Value{Text: setting})
 	}
-	return values, Domain{}.checkDistinct(values)
+	return values, DomainOf(WordValue).checkDistinct(values)
 }
 
 // canonicalLatency returns the one form that all spellings of a latency share.
@@ -78,6 +79,8 @@ func canonicalLatency(text string) (string, error) {
 
 func canonicalTopic(name string) (string, error) { return name, gossip.CheckTopic(name) }
 
+// canonicalMembership returns the standard name of a membership. For an unknown name, the error is only the hint of the
+// catalog's error.
 func canonicalMembership(text string) (string, error) {
 	info, err := catalog.LookupMembership(text)
 	if err != nil {
@@ -99,8 +102,8 @@ func canonicalOrigin(arg string) (string, error) {
 	return strconv.Itoa(node), nil
 }
 
-// MayNameOrigins reports whether the names of the nodes are needed to read the text of --from, or to explain its
-// error. They are also needed for the word 0, because only a graph file can have a node 0.
+// MayNameOrigins reports whether the text of --from can be read, or its error explained, only when the graph is known.
+// That is so if the text has a name, or if it has the ID 0, which only a node of a graph file can have.
 func MayNameOrigins(list string) bool {
 	return nodename.HasNames(list, "all", "random") || slices.Contains(strings.Split(list, ","), "0")
 }

@@ -224,13 +224,14 @@ var (
 
 	Zones = &Need{Holds: func(n *Network) bool { return n.HasZones }, Error: noZonesError}
 
+	// zonesForLatency is like Zones, but also holds for --latency-between 0s, which means the same as no value.
 	zonesForLatency = &Need{
 		Holds: func(n *Network) bool { return n.HasZones || n.Links.Between.Longest() == 0 },
 		Error: noZonesError,
 	}
 )
 
-func noZonesError(what string, n *Network) error {
-	return problem.Usagef("topology %s has no zones, so %s does not apply", n.TopologyKind, what).
+func noZonesError(subject string, n *Network) error {
+	return problem.Usagef("topology %s has no zones, so %s does not apply", n.TopologyKind, subject).
 		WithHint("omit it, choose a topology with zones, such as zones 4, or add --zone-sizes")
 }

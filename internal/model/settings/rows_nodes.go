@@ -102,8 +102,8 @@ func protocolOptionRows() []Row {
 			Domain:  Between(DurationValue, "0s", "24h"),
 			Example: "3s",
 			For:     Sweeps,
-			Needs:   []*Need{namedWarmup},
-			Wants:   []*Need{warmup},
+			Needs:   []*Need{settlingOrStatic},
+			Wants:   []*Need{settling},
 			In: []Override{
 				{
 					For: Run,
@@ -111,7 +111,7 @@ func protocolOptionRows() []Row {
 						"(default: what the protocol needs)",
 				},
 			},
-			Set: func(n *Network, v Value) { n.Settle = new(time.Duration(v.Number * 1e9)) },
+			Set: func(n *Network, v Value) { n.Settle = new(time.Duration(v.Number * float64(time.Second))) },
 		},
 	}
 }

@@ -26,7 +26,7 @@ func (n *Network) texts() (texts []param.Setting) {
 	return texts
 }
 
-// storedRow returns the row with a name, and whether state files store that setting, which is so if it has a Get.
+// storedRow returns the row with a name, and whether state files store that setting. They store the rows with a Get.
 func storedRow(name string) (*Row, bool) {
 	for _, row := range table() {
 		if row.Name == name {
@@ -46,7 +46,7 @@ func (r *Row) read(n *Network, value string) {
 // LinkTexts lists the settings of real links that are not neutral, except the latency table.
 func LinkTexts(links link.Settings) []param.Setting { return (&Network{Links: links}).texts() }
 
-// ParseLinks is the inverse of LinkTexts, except for the uploads, which need a seed.
+// ParseLinks is the inverse of LinkTexts. It leaves Uploads nil, because assigning the rates to the nodes needs a seed.
 func ParseLinks(texts ...param.Setting) link.Settings {
 	var n Network
 	for _, s := range texts {

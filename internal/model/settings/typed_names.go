@@ -13,7 +13,8 @@ import (
 // A parameter of a membership has a full name, a short name, and the names that real systems use for it. JSON and CSV
 // use the full name. Text output uses the name that the user typed.
 
-// CompleteParamNames gives the parameters of a membership their full names.
+// CompleteParamNames replaces the name of each membership parameter in g.Params by its full name. It records the
+// names that the user typed, for AsTyped.
 func (g *Given) CompleteParamNames(m gossip.MembershipInfo, protocol string) {
 	for i, p := range g.Params {
 		full := catalog.FullParamName(m, protocol, p.Name)
@@ -23,7 +24,8 @@ func (g *Given) CompleteParamNames(m gossip.MembershipInfo, protocol string) {
 		g.Params[i].Name = full
 		g.typedNames[full] = p.Name
 
-		// p.Name is in lower case, so restore the capital letters of a name from a real system.
+		// Parsing the flag has put p.Name in lower case. If it is the name that a real system uses, record the
+		// spelling of that system, with its capital letters.
 		short, _ := m.OtherNames.Find(p.Name)
 		for _, other := range m.OtherNames.Names[short] {
 			if strings.EqualFold(other, p.Name) {

@@ -55,7 +55,9 @@ func (u *UploadClasses) parseClasses(value string) error {
 	u.rateTexts = make(map[int64]string)
 	value = strings.ReplaceAll(value, "%:", "%=") // 20%:1Gbit is accepted too
 
-	nodes := "" // the nodes of the current class; they may span several parts, because a list has commas too
+	// A comma may separate two classes, or two nodes of one class, as in 1,7=1Gbit. So a part without a rate is the
+	// beginning of a list of nodes, which is collected here until the part with its rate comes.
+	nodes := ""
 	totalPercent := 0.0
 	hasRest := false
 	for part := range strings.SplitSeq(value, ",") {
@@ -147,7 +149,8 @@ func (u UploadClasses) String() string { return u.text }
 func (u UploadClasses) Slowest() int64 {
 	slowest := u.rest
 	for _, class := range u.classes {
-		if slowest == 0 || (class.rate > 0 && class.rate < slowest) {
+		isSlower := class.rate > 0 && (slowest == 0 || class.rate < slowest) // a rate of 0 means unlimited
+		if isSlower {
 			slowest = class.rate
 		}
 	}
@@ -186,26 +189,27 @@ func (u UploadClasses) Assign(n int, seed uint64) (*link.Uploads, error) {
 	}
 
 	assigned.Rates = make([]int64, n)
-	others, err := u.assignListed(assigned.Rates)
+	unlisted, err := u.assignListed(assigned.Rates)
 	if err != nil {
 		return nil, problem.Usagef("--upload %s: %v", u.text, err).WithHint(problem.HintOf(err))
 	}
 
 	random := rand.New(rand.NewPCG(seed, uploadDraws))
-	random.Shuffle(len(others), func(i, j int) { others[i], others[j] = others[j], others[i] })
+	random.Shuffle(len(unlisted), func(i, j int) { unlisted[i], unlisted[j] = unlisted[j], unlisted[i] })
 
 	// Each class takes the next nodes in the shuffled order. Rounding the cumulative percentage keeps the total exact.
+	// A class that lists its nodes has the percentage 0, and so takes none here.
 	cumulativePercent, taken := 0.0, 0
 	for _, class := range u.classes {
 		cumulativePercent += class.percent
 		cumulativeNodes := int(math.Round(cumulativePercent * float64(n) / 100))
-		end := min(cumulativeNodes, len(others))
+		end := min(cumulativeNodes, len(unlisted))
 		if class.percent > 0 && end == taken {
 			return nil, problem.Usagef("--upload %s: no node is left for the class of %g%% in a network of %s",
 				u.text, class.percent, text.Amount(n, "node")).WithHint("use more nodes, or other percentages")
 		}
 		for ; taken < end; taken++ {
-			assigned.Rates[others[taken]] = class.rate
+			assigned.Rates[unlisted[taken]] = class.rate
 		}
 	}
 	return assigned, nil
@@ -213,7 +217,7 @@ func (u UploadClasses) Assign(n int, seed uint64) (*link.Uploads, error) {
 
 // assignListed sets the rates of the nodes that a class lists. It gives all other nodes the rate u.rest, and returns
 // their indexes.
-func (u UploadClasses) assignListed(rates []int64) (others []int, err error) {
+func (u UploadClasses) assignListed(rates []int64) (unlisted []int, err error) {
 	isListed := make([]bool, len(rates))
 	for _, class := range u.classes {
 		if class.nodes == "" {
@@ -236,8 +240,8 @@ func (u UploadClasses) assignListed(rates []int64) (others []int, err error) {
 	for i := range rates {
 		if !isListed[i] {
 			rates[i] = u.rest
-			others = append(others, i)
+			unlisted = append(unlisted, i)
 		}
 	}
-	return others, nil
+	return unlisted, nil
 }

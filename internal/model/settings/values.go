@@ -13,7 +13,7 @@ import (
 	"gossip/internal/model/link"
 )
 
-// MaxPoints limits the points of an experiment, and the values of one setting.
+// MaxPoints limits the values of one setting, and also the points of an experiment: the combinations of these values.
 const MaxPoints = 10_000
 
 // Kind is the type of the values of a setting.
@@ -30,6 +30,8 @@ const (
 	DurationValue
 	Rate // in bytes per second, which may be written in bits
 )
+
+func (k Kind) isNumeric() bool { return k >= Whole }
 
 // Value is one value of a setting.
 type Value struct {
@@ -52,7 +54,7 @@ func (v Value) typedAs(typed string) Value {
 }
 
 // Numeric reports whether the value is a number, so that it has a place on an axis.
-func (v Value) Numeric() bool { return v.Kind >= Whole }
+func (v Value) Numeric() bool { return v.Kind.isNumeric() }
 
 // Int returns the value as a whole number.
 func (v Value) Int() int { return int(v.Number) }
@@ -78,10 +80,10 @@ func (v Value) MarshalJSON() ([]byte, error) {
 	switch {
 	case v.Kind == WordValue, v.Kind == DurationValue:
 		return json.Marshal(v.Text)
-	case json.Valid([]byte(v.Text)):
+	case json.Valid([]byte(v.Text)): // a boolean or a plain number
 		return []byte(v.Text), nil
 	}
-	return json.Marshal(v.Number)
+	return json.Marshal(v.Number) // a number with a unit, such as 1KiB
 }
 
 // Parse reads a number of this kind.
@@ -102,6 +104,7 @@ func (k Kind) Parse(arg string) (x float64, ok bool) {
 		return d.Seconds(), err == nil
 	}
 
+	// The kind is Decimal or Share. Only a Share may be written as a percentage.
 	x, err := text.ParseShare(arg)
 	if k != Share && strings.HasSuffix(arg, "%") {
 		return 0, false
@@ -119,7 +122,8 @@ func (k Kind) Format(x float64) string {
 		return param.FormatDuration(time.Duration(math.Round(x * float64(time.Second))))
 	}
 
-	const digits = 15 // a float64 has 17 digits, but sums are wrong in the last two: 0.30000000000000004
+	// Round to 15 of the 17 digits of a float64, because a sum may be wrong in the last two: 0.30000000000000004.
+	const digits = 15
 	rounded, _ := strconv.ParseFloat(strconv.FormatFloat(x, 'g', digits, 64), 64)
 	return strconv.FormatFloat(rounded, 'f', -1, 64)
 }
@@ -129,7 +133,7 @@ func (k Kind) formatLike(x float64, example string) string {
 	unit := strings.TrimLeft(example, "0123456789.")
 	switch {
 	case k == Rate, k == Size:
-		return text.FormatRate(int64(x), example)
+		return text.FormatRate(int64(x), example) // the units of rates include those of sizes
 	case k == Share && unit == "%":
 		return Value{Number: x}.Percentage()
 	case k == DurationValue && (unit == "ms" || unit == "s"):

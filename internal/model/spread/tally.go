@@ -115,7 +115,8 @@ func (t *Tally) Milestones(message int) (reached []Milestone) {
 // Metrics iterates over the metrics that are defined, by their names in results. Times are multiples of unit.
 //
 // Coverage, residue and the times are means over the messages. Such a mean is defined only if every message has a
-// value, except for t_avg, which needs only one such message. The other metrics pool the deliveries of all messages.
+// value. The exception is t_avg, which is the mean over those messages that have a value. The other metrics pool the
+// deliveries of all messages.
 func (t *Tally) Metrics(unit time.Duration) iter.Seq2[string, float64] {
 	return func(yield func(string, float64) bool) {
 		if len(t.messages) == 0 || t.live == 0 {
@@ -188,11 +189,13 @@ func (t *Tally) meanDelay(unit float64) metric {
 // pooledMetrics returns the metrics that take the deliveries of all messages together.
 func (t *Tally) pooledMetrics() []metric {
 	duplicates := float64(t.copies - t.deliveriesFromPeers())
+	duplicatesPerMessageAndNode := duplicates / float64(len(t.messages)) / float64(t.live)
 	meanHop, hasDeliveries := t.MeanHop()
 	rmr, hasRedundancy := t.Redundancy()
+
 	return []metric{
-		{"duplicates", duplicates / float64(len(t.messages)) / float64(t.live), true},
-		{"ldh", float64(t.LastHop()), hasDeliveries},
+		{"duplicates", duplicatesPerMessageAndNode, true},
+		{"ldh", float64(t.LastHop()), hasDeliveries}, // the last delivery hop
 		{"mean_hop", meanHop, hasDeliveries},
 		{"rmr", rmr, hasRedundancy},
 	}

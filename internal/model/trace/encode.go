@@ -63,15 +63,16 @@ func (e *traceEncoder) append(b []byte, r *Record) []byte {
 	return append(b, "}\n"...)
 }
 
-// appendDelivery appends a delivery. At the origin it has a text instead of a peer.
+// appendDelivery appends the fields of a delivery. A delivery at the origin has the text of the message, and no peer.
 func (e *traceEncoder) appendDelivery(b []byte, r *Record) []byte {
-	if r.Peer != 0 {
+	isAtOrigin := r.Peer == 0
+	if !isAtOrigin {
 		b = appendField(b, "peer", int64(r.Peer))
 	}
 
 	m := r.Packet.Message
 	b = appendField(b, "message", int64(e.numberOf(m.Key)))
-	if r.Peer == 0 {
+	if isAtOrigin {
 		b = append(b, `,"text":`...)
 		b = appendExcerpt(b, m.Text)
 		if m.IsUrgent {
@@ -79,6 +80,7 @@ func (e *traceEncoder) appendDelivery(b []byte, r *Record) []byte {
 		}
 	}
 
+	// The path of a delivery includes the node itself, and so has one node more than it has hops.
 	b = appendField(b, "hop", int64(r.Packet.Path.Len()-1))
 	e.path = r.Packet.Path.AppendIDs(e.path[:0])
 	return appendIDs(b, "path", e.path)
@@ -91,6 +93,7 @@ func (e *traceEncoder) appendPacket(b []byte, r *Record) []byte {
 	switch p.Kind.Content {
 	case gossip.MessageContent:
 		b = appendField(b, "message", int64(e.numberOf(p.Message.Key)))
+		// The path of a packet ends at its sender, so its length is the hop at which the packet arrives.
 		b = appendField(b, "hop", int64(p.Path.Len()))
 		if r.Kind == Received {
 			e.path = p.Path.AppendIDs(e.path[:0])
@@ -112,7 +115,8 @@ func (e *traceEncoder) appendPacket(b []byte, r *Record) []byte {
 		b = appendNumber(b, "sum", p.SumWeight.Sum)
 	}
 
-	if p.Kind.Parse != nil {
+	hasBody := p.Kind.Parse != nil
+	if hasBody {
 		e.body = wire.AppendBody(e.body[:0], *p)
 		b = append(b, `,"body":`...)
 		b = appendExcerpt(b, string(e.body))
@@ -229,7 +233,7 @@ func appendASCII(b []byte, text string, limit int) []byte {
 			b = append(b, '\\', byte(r))
 		case ' ' <= r && r <= '~':
 			b = append(b, byte(r))
-		case r < 0x10000:
+		case r < 0x10000: // fits into one UTF-16 code unit
 			b = appendEscape(b, r)
 		default:
 			high, low := utf16.EncodeRune(r)

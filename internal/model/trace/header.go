@@ -17,8 +17,8 @@ import (
 // traceFormat is the version of the format.
 const traceFormat = "gossip-simulation-2"
 
-// maxHeaderNames is the most bytes that the names of the nodes may take in a header. It keeps the header within the
-// line length that readers accept.
+// maxHeaderNames is the most bytes that the names of the nodes may take in a header. Of the longest line that readers
+// accept, it leaves 1 MiB for the other fields.
 const maxHeaderNames = maxTraceLine - (1 << 20)
 
 // Header is the first line of a trace.
@@ -150,7 +150,7 @@ func (h Header) check() error {
 		return fmt.Errorf("num_nodes is %d, but must be from 1 to %d", h.NumNodes, gossip.MaxNodeID)
 	case h.Topology == "" || h.Protocol == "":
 		return errors.New("the topology or the protocol is missing")
-	case h.Synchronous != (h.RoundNS > 0) || h.RoundNS < 0:
+	case h.RoundNS < 0, h.Synchronous != (h.RoundNS > 0):
 		return errors.New("round_ns must be positive in a synchronous run, and absent otherwise")
 	case h.Messages < 0 || h.Faults < 0:
 		return errors.New("messages and faults cannot be negative")

@@ -19,8 +19,9 @@ import (
 // a protocol in the catalog may have the same name.
 const judgedProtocol = "external"
 
-// Judged is the part of a header that describes a run of a user's program. Such a trace follows one value, as
-// message 1. All texts are for display only, and may contain any character.
+// Judged is the part of a header that describes a run of a user's program. The trace of such a run follows a single
+// value through the network, and treats this value as message 1. All texts are for display only, and may contain any
+// character.
 type Judged struct {
 	Program string        `json:"program"` // the command line of the program
 	Value   int64         `json:"value"`
@@ -34,8 +35,8 @@ type Judged struct {
 	Acks    []Ack              `json:"acks,omitempty"` // ascending by Sent
 }
 
-// Ack is an acknowledgement that does not name the value. It is in the header and not among the records, because each
-// packet in the records counts as a copy of the value.
+// Ack is a packet that acknowledges the value without containing it. Acks are in the header, because a packet in the
+// records would count as a copy of the value.
 type Ack struct {
 	From  int           `json:"from"`
 	To    int           `json:"to"`
@@ -110,7 +111,7 @@ func (h Header) checkJudged() error {
 
 	var nodes []int // all node IDs that the header mentions
 	for i, missing := range h.Judged.Missing {
-		if i > 0 && missing.Node <= nodes[i-1] {
+		if i > 0 && missing.Node <= h.Judged.Missing[i-1].Node {
 			return errors.New("the nodes that lack the value must be in ascending order")
 		}
 		nodes = append(nodes, missing.Node)
@@ -143,8 +144,8 @@ func (r *ParsedRecord) checkJudged() error {
 	return nil
 }
 
-// maxCause is the most characters that a record shows of the type of a packet, and of the cause of its loss.
-const maxCause = 250
+// maxTypeOrCause is the most characters that a record shows of the type of a packet, and of the cause of its loss.
+const maxTypeOrCause = 250
 
 // WriteJudged writes a record of a judged run. Fields that are zero are left out.
 func (h *Hasher) WriteJudged(r *ParsedRecord) {
@@ -171,15 +172,15 @@ func (h *Hasher) WriteJudged(r *ParsedRecord) {
 	}
 	if r.Type != "" {
 		b = append(b, `,"type":`...)
-		b = appendASCII(b, r.Type, maxCause)
+		b = appendASCII(b, r.Type, maxTypeOrCause)
 	}
 	if r.Cause != "" {
 		b = append(b, `,"cause":`...)
-		b = appendASCII(b, r.Cause, maxCause)
+		b = appendASCII(b, r.Cause, maxTypeOrCause)
 	}
 
 	h.pending = append(b, "}\n"...)
-	h.count(r.At)
+	h.finishRecord(r.At)
 }
 
 func appendJudgedDelivery(b []byte, r *ParsedRecord) []byte {
@@ -189,6 +190,7 @@ func appendJudgedDelivery(b []byte, r *ParsedRecord) []byte {
 		b = appendExcerpt(b, r.Text)
 	}
 
+	// Hop 0 is written only for the origin. For any other node, 0 means that the hop is not known.
 	isAtOrigin := r.Peer == 0 && !r.SenderUnknown
 	if r.Hop > 0 || isAtOrigin {
 		b = appendField(b, "hop", int64(r.Hop))

@@ -56,7 +56,7 @@ type ParsedRecord struct {
 
 	// Only the trace of a judged run has the following fields. In such a trace, Cause is the fault that dropped a
 	// packet.
-	PacketID      int           `json:"packet_id"`      // the ID of the packet or first copy, from 1
+	PacketID      int           `json:"packet_id"`      // from 1; in a delivery, the packet that brought the value
 	Type          string        `json:"type"`           // the type in the body of a sent packet
 	SenderUnknown bool          `json:"sender_unknown"` // the delivery is not at the origin, but has no known Peer
 	After         time.Duration `json:"after"`          // with SenderUnknown, the delivery was between After and At
@@ -93,8 +93,8 @@ type Reader struct {
 // through a million nodes takes half of this length.
 const maxTraceLine = 16 << 20
 
-// NewReader returns a Reader that has read the header. The hashes of a trace still match if its text encoding or its
-// line ends were converted.
+// NewReader returns a Reader that has read the header. It undoes a conversion of the text encoding or of the line ends,
+// so the hashes of a converted trace still match.
 func NewReader(in io.Reader) (*Reader, error) {
 	r := &Reader{lines: bufio.NewScanner(textfile.NewReader(in)), recordsHash: sha256.New()}
 	r.lines.Buffer(make([]byte, traceBuffer), maxTraceLine)
@@ -131,14 +131,13 @@ func packetKindsOf(h Header) []*gossip.PacketKind {
 
 // withLineEnds is a bufio.SplitFunc for lines. It keeps the line ends, because the hashes include them.
 func withLineEnds(data []byte, atEnd bool) (int, []byte, error) {
-	length := bytes.IndexByte(data, '\n') + 1
-	if length == 0 && atEnd {
-		length = len(data)
+	if end := bytes.IndexByte(data, '\n'); end >= 0 {
+		return end + 1, data[:end+1], nil
 	}
-	if length == 0 {
-		return 0, nil, nil
+	if atEnd && len(data) > 0 { // a last line without a line end
+		return len(data), data, nil
 	}
-	return length, data[:length], nil
+	return 0, nil, nil
 }
 
 func (r *Reader) Header() Header { return r.header }
@@ -174,7 +173,8 @@ func (r *Reader) Skip() error {
 	return err
 }
 
-// advance returns the next line if it is a record. If the line is the footer, advance returns the result of checkEnd.
+// advance returns the next line if it is a record. At the footer, it returns io.EOF if the trace is intact, and
+// otherwise an error that says what is wrong.
 func (r *Reader) advance() ([]byte, error) {
 	line, err := r.nextLine()
 	switch {
@@ -183,7 +183,8 @@ func (r *Reader) advance() ([]byte, error) {
 		return nil, &Error{r.line, err}
 	case err != nil:
 		return nil, err
-	case bytes.Contains(line, []byte(`"event":"end"`)): // inside a text the quotes would have backslashes
+	case bytes.Contains(line, []byte(`"event":"end"`)):
+		// The line is the footer. A text in a record cannot match, because its quotes would be escaped.
 		return nil, r.checkEnd(line)
 	}
 	r.recordsHash.Write(line)
@@ -228,7 +229,7 @@ func (r *Reader) parse(line []byte) error {
 // resolveKinds sets Kind and Packet of r.record from their names in the trace.
 func (r *Reader) resolveKinds(eventName, packetName string) error {
 	kind := slices.Index(eventNames[:], eventName)
-	if kind < 1 {
+	if kind < 1 { // index 0 is not a kind, but it would match an empty name
 		return fmt.Errorf("unknown event %.40q", eventName)
 	}
 	r.record.Kind = RecordKind(kind)
@@ -286,6 +287,7 @@ func (r *Reader) checkEnd(line []byte) error {
 		return &Error{r.line, err}
 	}
 
+	// Nothing may follow the footer, so the expected result of reading on is io.EOF.
 	if _, err := r.nextLine(); err != nil {
 		return err
 	}

@@ -38,18 +38,18 @@ func newHasher(round time.Duration, out io.Writer) *Hasher {
 		encoder: traceEncoder{round: round, numbers: make(map[gossip.Key]int)},
 		hash:    sha256.New(),
 		out:     out,
-		pending: make([]byte, 0, traceBuffer+traceBuffer/4),
+		pending: make([]byte, 0, traceBuffer+traceBuffer/4), // with room for the record that exceeds traceBuffer
 	}
 }
 
 // Observe implements Observer.
 func (h *Hasher) Observe(r Record) {
 	h.pending = h.encoder.append(h.pending, &r)
-	h.count(r.At)
+	h.finishRecord(r.At)
 }
 
-// count counts the record that was just appended to pending, and flushes pending if it is full.
-func (h *Hasher) count(at time.Duration) {
+// finishRecord counts the record that was just appended to pending, and flushes pending if it is full.
+func (h *Hasher) finishRecord(at time.Duration) {
 	h.records++
 	h.lastAt = at
 	if len(h.pending) >= traceBuffer {
@@ -94,7 +94,7 @@ func NewWriter(out io.Writer, header Header) (*Hasher, error) {
 		return nil, fmt.Errorf("write the trace header: %w", err)
 	}
 	if header.Judged != nil {
-		line = escapeNonASCII(line)
+		line = escapeNonASCII(line) // the header has texts from the user's program
 	}
 	line = append(line, '\n')
 
