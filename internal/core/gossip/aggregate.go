@@ -29,8 +29,9 @@ type Aggregator interface {
 	Settled() bool
 }
 
-// MassHolder is an Aggregator that computes a Mean. Each node, and each packet in flight, holds some mass: a
-// SumWeight. Exchanges move mass without changing its total, so the estimates can only converge to the right result.
+// MassHolder is an Aggregator that computes a Mean. Each node, and each packet in flight, holds some mass, which is a
+// sum together with a weight (SumWeight). Exchanges move mass without changing its total, so the estimates can only
+// converge to the right result.
 type MassHolder interface {
 	// AddMass adds s to the mass that the node holds, unless the result would fail SumWeight.Check.
 	AddMass(e protocol.Env, s SumWeight)
@@ -47,7 +48,7 @@ type Exchanger interface {
 // of all values stays far below MaxMass.
 const MaxValue = 1e290
 
-// MaxMass is the largest absolute value in a SumWeight. Twice as much is still a finite number.
+// MaxMass is the largest absolute value in a SumWeight. Adding two such values cannot overflow a float64.
 const MaxMass = 0x1p1000
 
 func checkValue(value float64) error {

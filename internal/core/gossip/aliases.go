@@ -13,3 +13,6 @@ type (
 	Timer  = protocol.Timer
 	Alarm  = protocol.Alarm
 )
+
+// noNode is the ID that no node has. As the argument except, it excludes no peer.
+const noNode NodeID = 0

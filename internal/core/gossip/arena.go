@@ -16,8 +16,8 @@ import (
 // current Step, and the memory blocks of their paths and arrivals. A block stays in memory as long as any part
 // of it is in use. A real node has its own Arena.
 type Arena struct {
-	hasByzantine bool // a SetConduct event has changed the conduct of some node
-	forger       forger
+	hasByzantine bool   // a SetConduct event has changed the conduct of some node
+	forger       forger // makes the forged messages of the nodes with the conduct Corrupts
 
 	cfg           ArenaConfig
 	newBehavior   func() protocol.Behavior
@@ -28,7 +28,7 @@ type Arena struct {
 	arrivals  slab.Allocator[Arrival]
 	admission admission // the limits; they are set only if the Arena has a single node, see New
 
-	lastLookup  lastLookup
+	lastLookup  lastLookup       // the cache of Store.Find
 	lastNotices [2]*singleNotice // the caches of contentOf: [0] for a notice with the value 0, [1] for other values
 	lastList    *Control         // the cache of contentOfList
 	contacts    []NodeID         // the buffer for the result of Env.Contacts
@@ -52,8 +52,8 @@ type ArenaConfig struct {
 	Grace  time.Duration // how long deletions in the shared state are remembered; 0 means DefaultGrace
 	Budget int           // the size limit of one Delta packet, in bytes; 0 means DefaultBudget
 
-	// Dense says that each node is a peer of a large fraction of all nodes. News of the shared state then reaches all
-	// nodes even if each node offers it to only a few random peers.
+	// Dense says that each node is a peer of a large fraction of all nodes. A change of the shared state then reaches
+	// all nodes even if each node offers it to only a few random peers.
 	Dense bool
 
 	// Signer makes the nodes sign their messages, and reject all copies that are not authentic. If it is nil, the
@@ -63,8 +63,8 @@ type ArenaConfig struct {
 	// Rand is the only source of randomness.
 	Rand *rand.Rand
 
-	// PathsKept is the number of paths that a node keeps for each message. 0 means 64 paths, or one per peer if the
-	// node has more peers. The limit does not apply to InnerEnv.AcceptCopy, which keeps all paths.
+	// PathsKept is the number of paths that a node keeps for each message. 0 means 64 paths, or one more than the
+	// node has peers if that is more. The limit does not apply to InnerEnv.AcceptCopy, which keeps all paths.
 	PathsKept int
 
 	// AcceptsContact reports whether a peer accepts being contacted; nil means that every peer accepts. If a peer
@@ -95,8 +95,9 @@ type NodeConfig struct {
 	Examples *dataset.Share // the node's share of the data, if the protocol learns; nil means no data
 }
 
-// maxAddedActions limits the actions of one Step of a user's protocol (ProtocolInfo.IsAdded), on top of one action
-// per node. It stops an endless loop before the packets fill the memory.
+// maxAddedActions limits the actions of one Step in a protocol that a user has added (ProtocolInfo.IsAdded). Such a
+// Step may have one action per node of the network, plus maxAddedActions. The limit stops an endless loop before the
+// packets fill the memory.
 const maxAddedActions = 1 << 21
 
 // NewArena returns an Arena that no node uses yet.
@@ -127,7 +128,7 @@ func NewArena(cfg ArenaConfig) (*Arena, error) {
 
 	a := &Arena{
 		cfg:           cfg,
-		modulus:       1,
+		modulus:       powerOfTwoAtLeast(cfg.MaxNodes),
 		newBehavior:   setup.New,
 		newMembership: membership.New,
 		maxActions:    math.MaxInt,
@@ -135,10 +136,16 @@ func NewArena(cfg ArenaConfig) (*Arena, error) {
 	if p.info.IsAdded {
 		a.maxActions = cfg.MaxNodes + maxAddedActions
 	}
-	for a.modulus < int64(cfg.MaxNodes) {
-		a.modulus *= 2
-	}
 	return a, nil
+}
+
+// powerOfTwoAtLeast returns the smallest power of two that is not below n.
+func powerOfTwoAtLeast(n int) int64 {
+	power := int64(1)
+	for power < int64(n) {
+		power *= 2
+	}
+	return power
 }
 
 // Init makes *n a new node without messages, and discards any earlier state of *n. The node assumes that the links

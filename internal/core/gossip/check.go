@@ -32,10 +32,11 @@ func (n *Node) CheckAt(from NodeID, p *Packet) error {
 
 	// All other kinds have their content in p.Control.
 	switch c := p.Control; {
-	case c == nil,
-		p.Kind.Content == StateContent && c.State == nil,
+	case c == nil:
+		return errNoContent
+	case p.Kind.Content == StateContent && c.State == nil,
 		p.Kind.Content == SyncContent && c.Sync == nil,
-		p.Kind.Parse != nil && c.Body == nil:
+		p.Kind.Parse != nil && c.Body == nil: // a kind with a Parse function has a body
 		return errNoContent
 	case p.Kind.Content == StateContent:
 		return c.State.Check()
@@ -58,7 +59,7 @@ func (n *Node) checkMessage(from NodeID, p *Packet) error {
 		return err
 	}
 
-	if last := p.Path.Last(); last != from || last == 0 {
+	if last := p.Path.Last(); last != from || last == noNode { // an empty path ends at noNode
 		return fmt.Errorf("the path ends at node %d, but the relay comes from node %d", last, from)
 	}
 	origin, repeated := p.Path.inspect()
@@ -87,7 +88,8 @@ func (n *Node) checkMembers(from NodeID, p *MemberPacket) error {
 	}
 
 	for _, d := range p.List {
-		if d.ID < 1 || max(d.ID, d.Accuser) > largest || d.State > Left {
+		hasValidIDs := d.ID >= 1 && d.ID <= largest && d.Accuser <= largest // the Accuser may be 0
+		if !hasValidIDs || d.State > Left {
 			return fmt.Errorf("invalid entry for member %d: IDs must be 1 to %d, and states 0 to %d",
 				d.ID, largest, Left)
 		}

@@ -14,16 +14,18 @@ import (
 // has to know about them.
 type Conduct uint8
 
-// The conducts. The method And combines two of them.
+// The conducts. The method And combines two of them. Honest, Corrupts and Drops are ordered: the larger the value, the
+// less a node forwards.
 const (
 	Honest Conduct = iota
-	// Corrupts makes a node forge the text whenever it sends a message of another origin, see IsForged. In an
-	// aggregation the node sends 0 in place of each value, and in learning it sends a corrupted model.
+	// Corrupts makes a node forge the text whenever it sends a message that another node has published, see IsForged.
+	// In an aggregation the node sends 0 in place of each value, and in learning it sends a corrupted model.
 	Corrupts
-	// Drops keeps a node from sending or announcing messages of other origins. The node also withholds the values of
-	// an aggregation, models, and the shared state.
+	// Drops keeps a node from sending or announcing messages that other nodes have published. The node also withholds
+	// models, the shared state, and the values of an aggregation.
 	Drops
-	// Lies is a bit that can be added to each of the other conducts. It affects only a Liar.
+	// Lies is a bit that can be added to each of the other conducts. It has an effect only if the protocol or the
+	// membership implements Liar.
 	Lies Conduct = 4
 )
 
@@ -58,15 +60,15 @@ func (c Conduct) MarshalText() ([]byte, error) { return []byte(c.String()), nil 
 // UnmarshalText implements encoding.TextUnmarshaler.
 func (c *Conduct) UnmarshalText(text []byte) error {
 	i := slices.Index(conductNames[:], string(text))
-	if i < 0 || len(text) == 0 {
+	if i < 0 || len(text) == 0 { // an empty text would match the unused index 3 of conductNames
 		return fmt.Errorf("unknown conduct %.40q; expected honest, corrupt, drop, lie, lie+corrupt or lie+drop", text)
 	}
 	*c = Conduct(i)
 	return nil
 }
 
-// PassesOn reports whether peers can get a message from a node with this conduct, with either the original text or
-// a forged one. Peers refuse a forged text if the message is signed.
+// PassesOn reports whether peers can get the message m from the given node, which has this conduct. A forged text
+// counts too, unless the message is signed, because peers then refuse the forgery.
 func (c Conduct) PassesOn(node NodeID, m *Message) bool {
 	c = c.Forwarding()
 	if c == Honest || m.Origin == node {
@@ -83,7 +85,8 @@ func (n *Node) Conduct() Conduct {
 	return n.extras.conduct
 }
 
-// setConduct changes the conduct. With a Reliable protocol, the peers then fetch what the node has withheld.
+// setConduct handles a SetConduct event. claim is the value that a Liar reports. If the node has withheld something and
+// now stops doing so, it prompts its peers to fetch the shared state and, with a Reliable protocol, the messages.
 func (n *Node) setConduct(c Conduct, claim float64) error {
 	if c.Forwarding() > Drops {
 		return fmt.Errorf("unknown conduct %d", c)
@@ -104,11 +107,11 @@ func (n *Node) setConduct(c Conduct, claim float64) error {
 
 	forwardsMore := c.Forwarding() < before.Forwarding()
 	if forwardsMore && n.isReliable() && n.store.Len() > 0 {
-		n.poke(0)
+		n.poke(noNode)
 	}
 	stopsDropping := before.Forwarding() == Drops && c.Forwarding() != Drops
 	if stopsDropping && n.HasState() {
-		n.sharedState().offerNews(n, 0)
+		n.sharedState().offerNews(n, noNode)
 	}
 	return nil
 }
@@ -116,12 +119,18 @@ func (n *Node) setConduct(c Conduct, claim float64) error {
 // misbehave applies the node's conduct to the actions from index first on: it corrupts or drops their packets.
 func (n *Node) misbehave(first int) {
 	arena := n.arena
+	corrupts := n.extras.conduct.Forwarding() == Corrupts
+
 	kept := arena.actions[:first]
 	for _, a := range arena.actions[first:] {
-		if a.Kind == Send {
-			if n.extras.conduct.Forwarding() == Corrupts {
-				n.corrupt(&a.Packet)
-			} else if !n.keepOwn(&a.Packet) {
+		switch {
+		case a.Kind != Send:
+		// The action has no packet to change.
+		case corrupts:
+			n.corrupt(&a.Packet)
+		default: // the conduct is Drops
+			isStillSent := n.keepOwn(&a.Packet)
+			if !isStillSent {
 				continue
 			}
 		}
@@ -132,8 +141,8 @@ func (n *Node) misbehave(first int) {
 	arena.actions = kept
 }
 
-// keepOwn is for a node with the conduct Drops. It removes from a packet all that concerns the messages of other
-// origins, and reports whether the packet is still to be sent.
+// keepOwn is for a node with the conduct Drops. It removes from a packet all that concerns messages which other nodes
+// have published, and reports whether the packet is still to be sent.
 func (n *Node) keepOwn(p *Packet) bool {
 	switch kind := p.Kind; {
 	case kind.Payload():
@@ -150,13 +159,16 @@ func (n *Node) keepOwn(p *Packet) bool {
 		}
 		p.Control = &Control{Notices: own}
 		return true
-	case kind.Announces(), kind.Aggregates(), kind.CarriesModel, kind == Offer, kind == Delta:
+	case kind.Announces(): // without notices, the core cannot tell which messages the packet announces
+		return false
+	case kind.Aggregates(), kind.CarriesModel, kind == Offer, kind == Delta:
 		return false
 	default:
 		return true
 	}
 }
 
+// corrupt changes an outgoing packet as the conduct Corrupts prescribes.
 func (n *Node) corrupt(p *Packet) {
 	switch {
 	case p.Kind.Payload() && p.Message.Origin != n.id:
@@ -168,24 +180,28 @@ func (n *Node) corrupt(p *Packet) {
 	}
 }
 
-// forgedWord is repeated to make a forged text. It begins with "!", the first visible character in byte order, so
-// that the forgery wins a conflict even if the original has only one byte and cannot be shortened.
+// forgedWord is repeated to make a forged text. In a conflict the shorter text wins, and then the first in byte order.
+// An original of one byte cannot be shortened, so the word begins with "!", the first visible character.
 const forgedWord = "!forged"
 
 // IsForged reports whether a text is one that a node with the conduct Corrupts sends: a prefix of "!forged!forged...".
 //
-// A forged text is one byte shorter than the original, but never empty, so it beats the original in a conflict. It is
-// not forged again, or a node and its peers would take turns shortening it.
+// A forged text is one byte shorter than the original, but never empty, so it beats the original in a conflict. A text
+// that is already forged is not forged again, or a node and its peers would take turns shortening it.
 func IsForged(text string) bool {
-	// The text must begin like forgedWord, and then repeat itself with that period.
-	period := min(len(text), len(forgedWord))
-	return period > 0 && text[:period] == forgedWord[:period] && text[period:] == text[:len(text)-period]
+	head := min(len(text), len(forgedWord))
+	if head == 0 || text[:head] != forgedWord[:head] {
+		return false
+	}
+
+	// The text repeats its head if it equals itself when shifted by the length of the head.
+	return text[head:] == text[:len(text)-head]
 }
 
 func forgedLength(original string) int { return max(len(original)-1, 1) }
 
-// forger makes the forged messages of an Arena. Their texts are prefixes of one string, so they take no memory,
-// and Go compares two of them without reading their bytes.
+// forger makes the forged messages of an Arena. All forged texts are prefixes of one string, so they take no extra
+// memory, and Go compares two of them without reading their bytes.
 type forger struct {
 	text             string   // forgedWord, repeated often enough for the longest text so far
 	original, forged *Message // the last message that was forged, and its forgery
@@ -209,22 +225,23 @@ func (f *forger) forge(m *Message) *Message {
 	return f.forged
 }
 
-// patientCycles is the number of cycles after a delivery during which a Byzantine node may count as active, see
+// maxActiveCycles is the number of cycles after a delivery during which a Byzantine node may count as active, see
 // mayStillSpread.
-const patientCycles = 64
+const maxActiveCycles = 64
 
-// mayStillSpread limits Node.Active for a Byzantine node. Such a node gets no feedback for the messages that it
-// withholds, so its protocol would stay active forever.
+// mayStillSpread reports whether Node.Active may be true. It is false only for some Byzantine nodes. Such a node gets
+// no feedback for the messages that it withholds, so its protocol would stay active forever.
 //
 // The node counts as active only while it has a message that it does pass on, and that was delivered within the last
-// patientCycles. If the protocol Waits, the age of the message does not matter, since the timers may take longer.
+// maxActiveCycles. If the protocol sets Waits, the age of the message does not matter, since its timers may take
+// longer.
 func (n *Node) mayStillSpread() bool {
 	p, conduct := n.Protocol(), n.Conduct().Forwarding()
 	passesAllOn := conduct == Honest || (conduct == Corrupts && n.arena.cfg.Signer == nil)
 	if passesAllOn || !p.info.SpreadsMessages() {
 		return true
 	}
-	if p.info.Reliable && p.Endless() {
+	if p.info.Reliable && p.Endless() { // such a run ends even if nodes stay active, see protocol.Setup.Endless
 		return true
 	}
 
@@ -233,13 +250,14 @@ func (n *Node) mayStillSpread() bool {
 		interval = time.Second
 	}
 
+	// Go from the latest delivery to the oldest.
 	for i := n.store.end - 1; i >= n.store.Start(); i-- {
 		r := n.store.record(i)
-		if r.Message == nil {
+		if r.Message == nil { // the message was forgotten
 			continue
 		}
 		age := n.now() - r.Arrivals[0].At
-		if age > patientCycles*interval && !p.info.Waits {
+		if age > maxActiveCycles*interval && !p.info.Waits {
 			return false
 		}
 		if conduct.PassesOn(n.id, r.Message) {

@@ -17,8 +17,8 @@ func (m *Message) beats(other *Message) bool {
 	return order < 0
 }
 
-// resolveConflict handles a copy whose text or topic differs from the stored message at position i. It sends the
-// winner to every peer that may have the loser.
+// resolveConflict handles other, a copy whose text or topic differs from the stored message at position i. If the copy
+// wins, it replaces the stored message and goes to all other peers. If it loses, its sender gets the stored message.
 func (n *Node) resolveConflict(from NodeID, i int, other *Message) {
 	n.store.countArrival(i)
 	if other.beats(n.store.record(i).Message) {
@@ -32,14 +32,14 @@ func (n *Node) resolveConflict(from NodeID, i int, other *Message) {
 	n.send(from, n.packetFor(Repair, i))
 }
 
-// replace gives the message at position i another text. Its arrivals stay.
+// replace puts m in place of the message at position i, which has the same key. The arrivals stay.
 func (s *Store) replace(i int, m *Message) {
 	r := s.record(i)
 	if !r.IsReplaced {
 		r.firstHash = uint16(r.Message.textHash())
 	}
 
-	keys := s.sortedKeys()
+	keys := s.sortedKeys() // this also creates s.more, and brings its counts of the topics up to date
 	s.charge(i, m.size()-r.Message.size())
 	s.more.countTopic(r.Message.Topic, -1)
 	s.more.countTopic(m.Topic, 1)
@@ -47,13 +47,14 @@ func (s *Store) replace(i int, m *Message) {
 	r.Message = m
 	r.IsReplaced = true
 
+	// The new text changes the fingerprints from this key on.
 	at := keys.rank(m.Key)
 	keys[at].textHash = m.textHash()
 	keys.sumFrom(at)
 }
 
-// WasForgedFrom reports whether the given text was delivered, and a forgery of it has replaced it since. It compares
-// only a 16-bit hash, so it wrongly accepts one in 65,536 other texts of the same length.
+// WasForgedFrom reports whether the node first delivered the given text, and later replaced it with a forgery. It
+// compares only a 16-bit hash, so it wrongly accepts one in 65,536 other texts of the same length.
 func (r *Record) WasForgedFrom(text string) bool {
 	if !r.IsReplaced || len(r.Message.Text) != forgedLength(text) || !IsForged(r.Message.Text) {
 		return false
@@ -66,12 +67,13 @@ func (r *Record) WasForgedFrom(text string) bool {
 var ErrConflict = errors.New("a stored message has the same origin and time")
 
 // Unverified makes a relay from an untrusted sender safe, and returns the packet to receive in its place. The relay
-// must have passed Check. The returned packet cannot replace any text at this node. At other nodes, it cannot replace
-// a text that was published after since (Unix ns).
+// must have passed Check. Safe means that the packet cannot win a conflict against an existing text: against none at
+// this node, and at other nodes against none that was published after the time since (Unix ns).
 //
-// A message that this node lacks may be stored elsewhere. So if its origin could have issued its key, the message
-// gets another origin: the peer at the end of its path or, if that peer is the origin, this node. The message ID
-// stays the same. Of messages with arbitrary times, at most one in ArenaConfig.MaxNodes is affected.
+// If this node has another text under the same key, Unverified returns ErrConflict. If it lacks the key, another node
+// may still have it, provided that the claimed origin could have issued the key. The message then gets another origin,
+// and so another key. The new origin is the sender, or this node if the sender is the claimed origin. The message ID
+// stays the same. Of messages with arbitrary times, at most one in ArenaConfig.MaxNodes gets a new origin.
 //
 // With a Signer, the signature proves the origin, so the packet is returned unchanged.
 func (n *Node) Unverified(p Packet, since int64) (Packet, error) {
@@ -80,25 +82,28 @@ func (n *Node) Unverified(p Packet, since int64) (Packet, error) {
 		return p, nil
 	}
 
-	mayExistElsewhere := n.lookUp(m.Key) == nil && m.Time >= since && arena.couldIssue(m.Key)
+	mayExistElsewhere := n.heldMessage(m.Key) == nil && m.Time >= since && arena.couldIssue(m.Key)
 	if mayExistElsewhere {
-		path := []NodeID{p.Path.Last()}
-		if path[0] == m.Origin {
-			path = []NodeID{n.id, m.Origin}
+		sender := p.Path.Last()
+		path := []NodeID{sender}
+		if sender == m.Origin {
+			path = []NodeID{n.id, sender}
 		}
-		m = &Message{Key: Key{Origin: path[0], Time: m.Time}, Text: m.Text, Topic: m.Topic, IsUrgent: m.IsUrgent}
+
+		newKey := Key{Origin: path[0], Time: m.Time}
+		m = &Message{Key: newKey, Text: m.Text, Topic: m.Topic, IsUrgent: m.IsUrgent}
 		p.Message = m
 		p.Path = n.Paths().New(path)
 	}
 
-	if stored := n.lookUp(m.Key); stored != nil && !stored.sameAs(m) {
+	if stored := n.heldMessage(m.Key); stored != nil && !stored.sameAs(m) {
 		return Packet{}, ErrConflict
 	}
 	return p, nil
 }
 
-// lookUp returns the stored message or the spare with this key, or nil.
-func (n *Node) lookUp(key Key) *Message {
+// heldMessage returns the stored message or the spare (see KeepSpare) with this key, or nil.
+func (n *Node) heldMessage(key Key) *Message {
 	if i, known := n.store.Find(key); known {
 		return n.store.record(i).Message
 	}

@@ -6,7 +6,8 @@ import (
 	"gossip/internal/core/param"
 )
 
-// Weights can be implemented by the Peers of a node, for peers=weighted. Without it all peers weigh the same.
+// Weights can be implemented by the Peers of a node, for the parameter peers=weighted. If the Peers do not implement
+// it, all peers weigh the same.
 type Weights interface {
 	Weight(i int) uint64 // the weight of the peer At(i), from 1 to MaxWeight
 }
@@ -36,8 +37,8 @@ func SelectsWeights(name, value string) bool {
 // UsesWeights reports whether the nodes choose their peers by the weights of the edges.
 func (p *Protocol) UsesWeights() bool { return p.peerChoice == byWeight }
 
-// choose returns one peer, as the parameter peers prescribes. count is the number of the node's peers. If r is nil,
-// round-robin uses the node's own Rotation.
+// choose returns one peer, in the way that the parameter "peers" prescribes. count is the number of the node's peers.
+// r matters only for peers=roundrobin, where nil stands for the node's default Rotation.
 func (e *Env) choose(count int, r *Rotation) NodeID {
 	switch e.arena.cfg.Protocol.peerChoice {
 	case byWeight:
@@ -72,6 +73,7 @@ func weighted(e *Env) NodeID {
 		return InnerEnv{e}.DrawOne(e.peers)
 	}
 
+	// Subtract one weight after the other, until the drawn number falls within the weight of a peer.
 	drawn := e.Rand().Uint64N(sum)
 	i := 0
 	for drawn >= weights.Weight(i) {
@@ -85,7 +87,7 @@ func weighted(e *Env) NodeID {
 // again. It takes four bytes for each peer.
 type Rotation struct {
 	// order holds the shuffled positions in the list of peers. With a membership it holds node IDs instead, because
-	// the positions change.
+	// the membership keeps changing the list.
 	order []int32
 	next  int // the index in order of the next peer to return
 }
@@ -130,8 +132,9 @@ func (r *Rotation) shuffle(e *Env) {
 	e.Rand().Shuffle(len(r.order), func(i, j int) { r.order[i], r.order[j] = r.order[j], r.order[i] })
 }
 
-// Contact chooses a peer that accepts a contact, and reports whether it found one. Most callers pass nil. A cycle
-// that must visit all peers independently of the calls of Contacts passes its own Rotation.
+// Contact chooses a peer that accepts a contact, and reports whether it found one. own matters only for
+// peers=roundrobin. With nil, Contact shares one Rotation with Env.Contacts. A cycle that must visit all peers, however
+// often Env.Contacts is called in between, passes a Rotation of its own.
 func (e InnerEnv) Contact(own *Rotation) (NodeID, bool) {
 	count := e.peers.Len()
 	if count == 0 {
@@ -145,7 +148,8 @@ func (e InnerEnv) Contact(own *Rotation) (NodeID, bool) {
 	return e.hunt(peer, own)
 }
 
-// triesPerContact bounds the draws of Env.Contacts. With very unequal weights, the same peers are drawn repeatedly.
+// triesPerContact bounds the draws of Env.Contacts for each peer that it is asked for. With very unequal weights, the
+// same peers are drawn repeatedly.
 const triesPerContact = 16
 
 // Contacts implements protocol.Env. It may return fewer than count peers, see triesPerContact.
@@ -156,23 +160,24 @@ func (e *Env) Contacts(count int) []NodeID {
 		for i := range peerCount {
 			chosen = append(chosen, e.peers.At(i))
 		}
-	}
-
-	wanted := min(count, peerCount)
-	for tries := 0; len(chosen) < wanted && tries < triesPerContact*count; tries++ {
-		if peer := e.choose(peerCount, nil); !slices.Contains(chosen, peer) {
-			chosen = append(chosen, peer)
+	} else {
+		for tries := 0; len(chosen) < count && tries < triesPerContact*count; tries++ {
+			if peer := e.choose(peerCount, nil); !slices.Contains(chosen, peer) {
+				chosen = append(chosen, peer)
+			}
 		}
 	}
 	e.arena.contacts = chosen
+
 	if e.arena.cfg.AcceptsContact == nil {
 		return chosen
 	}
 
+	// Replace or remove the peers that refuse the contact.
 	accepted := chosen[:0]
 	for _, peer := range chosen {
-		if peer, ok := e.hunt(peer, nil); ok {
-			accepted = append(accepted, peer)
+		if accepting, ok := e.hunt(peer, nil); ok {
+			accepted = append(accepted, accepting)
 		}
 	}
 	return accepted

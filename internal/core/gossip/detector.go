@@ -9,9 +9,9 @@ type Detector struct {
 	// receiver sends in the same Step. Both are nil if there are no probes.
 	Probe, Answer *PacketKind
 
-	// Request, unless nil, is the kind of packet that asks its receiver for an indirect probe. The indirect probe is
-	// the last Probe that the receiver sends in the same Step. When the Answer arrives, the receiver forwards it
-	// within that Step.
+	// Request, unless nil, is the kind of packet that asks another node to probe a member on the sender's behalf. This
+	// indirect probe is the last Probe that the asked node sends in the Step that handles the Request. The asked node
+	// later forwards the Answer in the Step in which the Answer arrives.
 	Request *PacketKind
 
 	// ChecksLink, unless nil, reports whether a Probe only tests the link to its receiver. If such a probe fails,

@@ -3,14 +3,14 @@ package gossip
 import "iter"
 
 // This file supports anti-entropy protocols. Such a protocol either calls Reconcile, which compares ranges of keys, or
-// sends a digest of its own design. With the other methods, that digest follows the same rules as Reconcile for
-// topics, limits and conflicting texts.
+// sends a digest of its own design. In the second case it builds and answers its digests with Retained, Held,
+// SharedWith and SendRepairs, which follow the same rules as Reconcile for topics, limits and conflicting texts.
 
 // Exchange says in which directions a reconciliation moves messages.
 type Exchange struct {
 	Push bool // the node sends what the peer lacks
 	Pull bool // the node gets what it lacks
-	// TracksPeer makes the node remember whether the peer lacked nothing, see InnerEnv.PeersComplete.
+	// TracksPeer makes the node remember if the peer turns out to have all its messages, see InnerEnv.PeersComplete.
 	TracksPeer bool
 }
 
@@ -19,9 +19,9 @@ type Exchange struct {
 func (e InnerEnv) Reconcile(peer NodeID, x Exchange) {
 	s := session{peer: peer, push: x.Push, pull: x.Pull}
 	if x.TracksPeer {
-		s.offered = e.store.end
+		s.endAtStart = e.store.end
 	}
-	e.node().ensureSessions().startRound(e.node(), s)
+	e.node().ensureSessions().startForProtocol(e.node(), s)
 }
 
 // PeersComplete reports whether every peer is known to have all messages of the node.
@@ -33,10 +33,10 @@ func (e InnerEnv) PeersComplete() bool {
 type Hashed struct {
 	Position int    // the position of the message in the store
 	OfKey    uint64 // the hash of the key
-	OfAll    uint64 // the hash of the key, text and topic, so that a conflicting text counts as missing
+	OfAll    uint64 // the hash of the key, text and topic; a peer with a conflicting text seems to lack the message
 }
 
-// Window is a range of keys, from one bound (inclusive) to another (exclusive).
+// Window is the range of keys between From (inclusive) and To (exclusive).
 type Window struct{ From, To Bound }
 
 // Retained returns the range of keys that the node would store now, see Limits.Retain. A digest must exclude all
@@ -46,16 +46,19 @@ func (e InnerEnv) Retained() Window {
 	if limits.Retain == 0 {
 		return Window{To: LastBound()}
 	}
+
+	latestTime := int64(e.Now() + MaxClockLead)
 	return Window{
 		From: Bound{Time: max(limits.horizon, 0)},
-		To:   Bound{Time: int64(e.Now()+MaxClockLead) + 1},
+		To:   Bound{Time: latestTime + 1}, // To is exclusive
 	}
 }
 
 // Held yields the messages that the node's digest describes, ascending by key. These are the stored messages that
-// the node published itself, or whose topic it subscribes to.
+// have no topic, that the node published itself, or whose topic it subscribes to.
 func (e InnerEnv) Held() iter.Seq[Hashed] {
-	return e.hashed(party{interest: anyTopic}, Window{To: LastBound()})
+	takesAll := party{interest: anyTopic}
+	return e.hashed(takesAll, Window{To: LastBound()})
 }
 
 // SharedWith is like Held, but yields only the messages in a window that a peer with the given topics accepts too.
@@ -68,9 +71,10 @@ func (e InnerEnv) SharedWith(peer NodeID, topics []string, w Window) iter.Seq[Ha
 	return e.hashed(other, w)
 }
 
+// hashed yields the stored messages within a window that both this node and the peer take, see party.takes.
 func (e InnerEnv) hashed(peer party, w Window) iter.Seq[Hashed] {
 	return func(yield func(Hashed) bool) {
-		if compareKeys(w.From, w.To) >= 0 {
+		if compareKeys(w.From, w.To) >= 0 { // the window is empty
 			return
 		}
 
@@ -85,9 +89,9 @@ func (e InnerEnv) hashed(peer party, w Window) iter.Seq[Hashed] {
 	}
 }
 
-// SendRepairs sends the messages at the given positions as Repair packets, up to the limits of one reply in a
-// reconciliation. hasSent reports whether the peer gets any message. rest is the key of the first message that did
-// not fit, or the zero Key if all did.
+// SendRepairs sends the messages at the given positions as Repair packets, but no more than a reconciliation sends in
+// one reply. hasSent reports whether the peer gets any message. rest is the key of the first message that did not fit,
+// or the zero Key if all did.
 func (e InnerEnv) SendRepairs(peer NodeID, positions iter.Seq[int]) (hasSent bool, rest Key) {
 	r := reconciliation{store: &e.store}
 	for i := range positions {
@@ -103,28 +107,28 @@ func (e InnerEnv) SendRepairs(peer NodeID, positions iter.Seq[int]) (hasSent boo
 	return len(r.send) > 0 && passesOn, rest
 }
 
-// EndRepairs must be called for the packet that follows the repairs from a peer. The node then forgets whether any of
-// these repairs were forged, so that they do not affect later reconciliations; see forgers.
+// EndRepairs must be called when the packet arrives that a peer has sent after its repairs. The node then forgets
+// whether any of these repairs were forged, so that they do not affect later reconciliations; see forgers.
 func (e InnerEnv) EndRepairs(peer NodeID) {
 	if e.extras != nil {
 		e.extras.sessions.forgers.remove(peer)
 	}
 }
 
-// NotePeerHas tells PeersComplete that a peer has the messages before a position in the store.
+// NotePeerHas records, for PeersComplete, that a peer has all messages that this node stores at positions below end.
 func (e InnerEnv) NotePeerHas(peer NodeID, end int) {
 	e.node().ensureSessions().peerProgress.set(peer, end)
 }
 
-// peerProgress says how many messages each peer is known to have, counted from the first one in this
-// node's store. A node that only pushes may slow down when its peers lack nothing.
+// peerProgress maps a peer to a position in this node's store. The peer is known to have all messages below that
+// position. A node that only pushes may slow down when its peers lack nothing.
 type peerProgress map[NodeID]int
 
-func (p *peerProgress) set(peer NodeID, messages int) {
+func (p *peerProgress) set(peer NodeID, end int) {
 	if *p == nil {
 		*p = make(peerProgress)
 	}
-	(*p)[peer] = messages
+	(*p)[peer] = end
 }
 
 // complete reports whether every peer has all messages of the node.

@@ -50,7 +50,8 @@
 // # How to write a driver
 //
 //   - One goroutine at a time calls Step, with a time that never decreases.
-//   - The first event is Start. Then the driver reports LinkDown for each link that is not up.
+//   - The first event is Start, and only SetConduct may precede it. After Start, the driver reports LinkDown for
+//     each link that is not up.
 //   - A link is ordered and reliable while it is up. The driver reports LinkUp and LinkDown. Packets in
 //     flight may be lost when a link goes down. If the driver has to drop packets on a link that is up, it
 //     reports LinkDrained as soon as the link has room again.
@@ -60,7 +61,7 @@
 //   - Messages and paths never change, so nodes may share them.
 //
 // A link that uses datagrams can lose packets while it is up, so its driver numbers the packets. If a number is
-// missing, the receiving driver reports LinkDrained, and both nodes fetch what they lack from each other.
+// missing, the receiving driver reports the loss as LinkDrained, and both nodes fetch what they lack from each other.
 //
 // PeerList and Timers are enough for a simple driver. doc/dev/drivers.md walks through such a driver, package
 // maelstrom.
@@ -70,7 +71,7 @@
 // With a membership, a node finds its peers itself, and the driver's list holds only the node's first contacts. The
 // rules for the driver change:
 //
-//   - The first event is Join. The contacts do not change after it.
+//   - The driver passes Join before Start. The contacts do not change after the Join.
 //   - A node may send to any other node. The driver opens a link if there is none, unless the packet is a
 //     Datagram.
 //   - LinkDown says that a link broke or could not be opened. There is no LinkUp.

@@ -34,7 +34,7 @@ type waitingTimer struct {
 	timer Timer
 }
 
-// Set adds the timer of a SetTimer action, and reports whether this timer is the first to fire.
+// Set adds the timer of a SetTimer action, and reports whether it is now the earliest of the waiting timers.
 func (t *Timers) Set(at time.Duration, timer Timer) bool {
 	i := len(t.waiting)
 	for i > 0 && t.waiting[i-1].at > at {
@@ -44,7 +44,7 @@ func (t *Timers) Set(at time.Duration, timer Timer) bool {
 	return i == 0
 }
 
-// Drop removes all settings of a timer, for a DropTimer action.
+// Drop removes a timer, however often it was set. It is for a DropTimer action.
 func (t *Timers) Drop(timer Timer) {
 	t.waiting = slices.DeleteFunc(t.waiting, func(w waitingTimer) bool { return w.timer == timer })
 }
@@ -69,7 +69,7 @@ func (t *Timers) OfProtocol() (count int) {
 
 // Due removes and returns one timer that is due, for a TimerFired event. It reports whether there was one.
 func (t *Timers) Due(now time.Duration) (Timer, bool) {
-	if at, waits := t.Next(); !waits || at > now {
+	if at, exists := t.Next(); !exists || at > now {
 		return 0, false
 	}
 	first := t.waiting[0].timer

@@ -8,7 +8,7 @@ import (
 	"gossip/protocol"
 )
 
-// Env implements protocol.Env, which documents its methods. An *Env is a *Node converted to a type with other
+// Env implements protocol.Env; the methods are documented there. An *Env is a *Node converted to a type with other
 // methods, so passing it allocates nothing. What a protocol sends becomes actions of the current Step.
 type Env Node
 
@@ -33,7 +33,7 @@ func (e *Env) Declines(key Key) bool           { return e.store.declines(key) ||
 // record returns the record at position i, and panics if the node has no message there.
 func (e *Env) record(i int) *Record {
 	s := &e.store
-	if i < s.end && (i == 0 || i >= s.Start()) {
+	if i < s.end && (i == 0 || i >= s.Start()) { // the record at position 0 is never freed, so it is safe to read
 		if r := s.record(i); r.Message != nil {
 			return r
 		}
@@ -101,6 +101,7 @@ func (e *Env) addPacket(to NodeID) *Packet {
 	return &e.node().addAction(Send, to).Packet
 }
 
+// kindOf returns the PacketKind that was made from a protocol's declaration, and panics if there is none.
 func (e *Env) kindOf(declared *protocol.Kind) *PacketKind {
 	for _, kind := range e.arena.cfg.Protocol.info.Packets {
 		if kind.Declared == declared {

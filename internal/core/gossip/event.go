@@ -9,8 +9,13 @@ import (
 // EventKind says what happened to a node.
 type EventKind uint8
 
+// The kinds of events. A node's life begins with SetConduct if it has a fault, then Join if it has a membership, and
+// then Start.
+//
+// Despite its name, LinkDrained reports a loss. Typically the link's outbox has overflowed, and the driver reports the
+// event once that outbox has drained.
 const (
-	Start        EventKind = iota + 1 // the first event of a node
+	Start        EventKind = iota + 1 // the node starts its protocol
 	Publish                           // a client published Event.Text with the relay limit Event.Relays
 	Receive                           // Event.Packet arrived from Event.Peer
 	LinkUp                            // the link to Event.Peer came up
@@ -25,18 +30,19 @@ const (
 	AddInput                          // a client changed the node's value for aggregation by Event.Amount
 	Subscribe                         // a client subscribed the node to Event.Topic
 	Unsubscribe                       // a client ended the subscription to Event.Topic
-	Preview                           // Event.Packet has arrived, but Receive is delayed; see Node.Previews
-	SetConduct                        // a fault gives the node Event.Conduct; it may come before Join and Start
+	Preview                           // Event.Packet has arrived, but its Receive event is delayed; see Node.Previews
+	SetConduct                        // a fault gives the node Event.Conduct
 
 	// Only with a membership:
-	Join       // enter the network through the contacts; it comes before all other events
+	Join       // enter the network through the contacts; other events may arrive between Join and Start
 	Quit       // announce the departure, after the Leave is done
-	ShutDown   // like Quit, but the node may start again, and so keeps its tokens
+	ShutDown   // like Quit, but the node may start again, and so keeps its tokens; see TokenKeeper
 	LinkClosed // the link to Event.Peer was idle, and was closed gracefully
 	Evict      // Event.Peer is permanently gone, so its tokens are released; only if Node.KeepsTokens
 )
 
-// Event is one thing that happened to a node. Only the fields that its kind needs are set.
+// Event is one thing that happened to a node. Only the fields that its kind needs are set. The comment of a field names
+// the kinds that use it.
 type Event struct {
 	Kind     EventKind
 	Relays   uint8 // Publish: the relay limit, 1 to MaxRelays
@@ -46,7 +52,7 @@ type Event struct {
 	IsUrgent bool // Publish: see Message.IsUrgent
 	AreEmpty bool // LinkUp: neither end has a message, so the node need not reconcile
 	Peer     NodeID
-	Packet   *Packet // Receive and Preview: the node may change it, and does not keep it after the Step
+	Packet   *Packet // Receive and Preview: the node may change the packet, and does not keep it after the Step
 	Text     string  // Publish: UTF-8, not empty
 	Topic    string  // Publish: may be empty; Subscribe and Unsubscribe: one or more, separated by spaces
 	Write    *crdt.Write
@@ -59,13 +65,13 @@ type ActionKind uint8
 const (
 	Send         ActionKind = iota + 1 // put Action.Packet on the link to Action.Peer, if it is up
 	Deliver                            // Action.Packet brought a new message: inform whoever waits for it
-	SetTimer                           // from Action.At on, call Step with TimerFired and Action.Timer
+	SetTimer                           // at Action.At or later, call Step with TimerFired and Action.Timer
 	Conflict                           // Action.Peer sent a conflicting text, which lost; Action.Packet has the winner
 	Replace                            // Action.Peer sent a conflicting text, which has replaced the stored text
 	DropTimer                          // Action.Timer is not needed any more: a driver need not wake for it
 	NewPeers                           // the membership has changed Node.Peers
 	Notify                             // the node now considers Action.Peer to be in Action.State
-	StateChanged                       // Action.Packet.Control.State was merged; Action.Peer is as in Deliver
+	StateChanged                       // Action.Packet.Control.State was merged into the shared state
 	StateExpired                       // Action.Packet.Control.State lists expired tombstones; only a journal needs it
 	Reject                             // Action.Peer sent Action.Packet, whose message is not authentic
 )
@@ -76,7 +82,7 @@ type Action struct {
 	Timer  Timer
 	State  MemberState   // Notify: the new state of the member
 	Cause  Cause         // Notify: the reason for the new state
-	Peer   NodeID        // Send: the receiver; Deliver: the sender, 0 if a client published it here
+	Peer   NodeID        // Send: the receiver; Deliver and StateChanged: the sender, or 0 for a client of this node
 	At     time.Duration // SetTimer: when the timer is due, since the Unix epoch
 	Packet Packet
 }

@@ -25,7 +25,7 @@ func (n *Node) QueuedPulls() int          { return len(n.ensureSessions().pullQu
 // LeaveSessionNumber returns the number of the first session that hands on messages after a Leave.
 func (n *Node) LeaveSessionNumber() uint32 {
 	active := n.ensureSessions().active
-	return active[slices.IndexFunc(active, func(s session) bool { return s.leave })].number
+	return active[slices.IndexFunc(active, func(s session) bool { return s.isLeave })].number
 }
 
 func (s *Store) IndexLen() int            { return len(s.more.index.byOrigin) }

@@ -11,7 +11,7 @@ import (
 type Extension struct {
 	Goal      ProtocolGoal
 	Statistic Statistic // what an Aggregation computes
-	Task      Task      // zero for Spreading
+	Task      Task      // what the nodes do, in words; zero if the Goal is Spreading
 
 	// RelaysDuplicates says that nodes forward each copy, up to the relay limit of its message. The node then does not
 	// store a Relay, but passes it to Behavior.Receive; see InnerEnv.AcceptCopy.
@@ -23,8 +23,8 @@ type Extension struct {
 	// PrepareInner, unless nil, derives the InnerSetup from the parameters.
 	PrepareInner func(protocol.Values) InnerSetup
 
-	// WarmupNote, unless empty, says how the first message spreads differently from later messages. A simulation
-	// prints the note if it has no later messages.
+	// WarmupNote, unless empty, says how the first message of a run spreads differently from later messages. A
+	// simulation prints the note if it has no later messages.
 	WarmupNote string
 
 	// Notes, unless nil, returns remarks on what may be surprising in a run, or differs from the real system. Commands
@@ -37,7 +37,7 @@ type Task struct {
 	Work      string // what the nodes do, such as "computes a mean"
 	Result    string // what the nodes end up with, such as "mean"
 	Progress  string // what a node reports meanwhile, such as "estimate"
-	Guarantee string
+	Guarantee string // what the protocol promises about the result
 }
 
 // InnerSetup extends protocol.Setup.
@@ -50,7 +50,7 @@ type InnerSetup struct {
 	// then starts at a random moment within the period, as a real run does.
 	AlignedPeriod time.Duration
 
-	// NoContacts says that with these parameters, a Periodic protocol chooses no peers to contact.
+	// NoContacts says that, with the given parameters, the nodes of a Periodic protocol choose no peers to contact.
 	NoContacts bool
 
 	// ClassSkew says how unevenly the driver has to split the classes among nodes that learn, see dataset.Set.Deal.
@@ -60,8 +60,8 @@ type InnerSetup struct {
 	Pairing Pairing
 }
 
-// Pusher is a Behavior that is always Active, but only sometimes sends messages without being asked; see
-// protocol.Setup.Pushes.
+// Pusher is a Behavior that is always Active, but only at times sends messages without being asked. The method Pushes
+// reports whether the node does so now, and so takes the place of the fixed value protocol.Setup.Pushes.
 type Pusher interface {
 	Pushes(e protocol.Env) bool
 }
@@ -83,6 +83,6 @@ type Pairing string
 // The pairings.
 const (
 	NoPairing   Pairing = ""         // nodes choose their peers themselves
-	RandomPairs Pairing = "random"   // as many random pairs as there are nodes
-	Matchings   Pairing = "matching" // two perfect matchings
+	RandomPairs Pairing = "random"   // each round has as many random pairs as there are nodes
+	Matchings   Pairing = "matching" // each round has two random matchings, which are perfect in a complete graph
 )

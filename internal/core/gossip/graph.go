@@ -1,8 +1,8 @@
 package gossip
 
 // Graph lists the peers of all nodes of an Arena. It identifies a node by its index, which is its ID minus 1. The
-// peers of the node with index i are Neighbors[First[i]:First[i+1]]. The zero value is the complete graph of
-// ArenaConfig.MaxNodes nodes.
+// node with index i has the peers with the indexes Neighbors[First[i]:First[i+1]]. The zero value is the complete
+// graph of ArenaConfig.MaxNodes nodes.
 type Graph struct {
 	First     []int
 	Neighbors []int32
@@ -25,7 +25,7 @@ func (n *allOthers) Len() int { return n.arena.cfg.MaxNodes - 1 }
 
 func (n *allOthers) At(k int) NodeID {
 	id := NodeID(k + 1)
-	if id >= n.id {
+	if id >= n.id { // skip the node itself
 		id++
 	}
 	return id
@@ -36,11 +36,13 @@ type neighbors Node
 
 func (n *neighbors) Len() int {
 	first := n.arena.cfg.Graph.First
-	return first[n.id] - first[n.id-1]
+	self := n.id - 1
+	return first[self+1] - first[self]
 }
 
 func (n *neighbors) At(k int) NodeID {
 	g := &n.arena.cfg.Graph
-	indexes := g.Neighbors[g.First[n.id-1]:g.First[n.id]]
+	self := n.id - 1
+	indexes := g.Neighbors[g.First[self]:g.First[self+1]]
 	return NodeID(indexes[k] + 1)
 }

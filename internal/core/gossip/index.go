@@ -40,7 +40,8 @@ func (x *index) add(s *Store, position int) {
 	x.turnTo(key.Origin)
 	i := s.rank(x.positions, key.Time)
 
-	if size := len(x.positions); size == cap(x.positions) { // append would grow a long list in small steps
+	// Double a full list, because append would grow a long list in smaller steps.
+	if size := len(x.positions); size == cap(x.positions) {
 		x.positions = slices.Grow(x.positions, size)
 	}
 	if i == len(x.positions) {
@@ -56,13 +57,16 @@ func (x *index) add(s *Store, position int) {
 // dropOldest removes the oldest message of an origin.
 func (x *index) dropOldest(origin NodeID) {
 	x.turnTo(origin)
-	x.isChanged = len(x.positions) > 1
-	if x.isChanged {
+	if len(x.positions) > 1 {
 		x.positions = x.positions[1:]
-	} else {
-		x.positions = nil
-		delete(x.byOrigin, origin)
+		x.isChanged = true
+		return
 	}
+
+	// This was the last message of the origin, so no list is left to write back.
+	delete(x.byOrigin, origin)
+	x.positions = nil
+	x.isChanged = false
 }
 
 // turnTo loads the list of an origin into x.positions, after writing the previous list back if it has changed.
@@ -80,7 +84,8 @@ func (x *index) turnTo(origin NodeID) {
 	x.next = len(x.positions)
 }
 
-// rank returns how many of the positions hold messages from before a time.
+// rank returns how many of the messages at the given positions are older than a time. The positions must be ordered by
+// the times of their messages.
 func (s *Store) rank(positions []int, time int64) int {
 	// The result is usually near the end, so narrow the range from there, in steps that double.
 	from, to := len(positions), len(positions)

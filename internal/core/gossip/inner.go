@@ -7,8 +7,8 @@ import (
 // InnerEnv is an Env with the methods that package protocol does not publish.
 type InnerEnv struct{ *Env }
 
-// Inner is the only way for a built-in protocol to use more of the core than package protocol offers. Such a
-// protocol cannot be copied to another module. Its row may have an Extension.
+// Inner gives a built-in protocol access to more of the core than package protocol offers; there is no other way. A
+// protocol that calls Inner cannot be copied to another module. Its row in package catalog may have an Extension.
 func Inner(e protocol.Env) InnerEnv { return InnerEnv{e.(*Env)} }
 
 func (n *Node) inner() InnerEnv { return InnerEnv{n.env()} }
@@ -23,7 +23,7 @@ func (e InnerEnv) Received() *Packet { return e.arena.received }
 // SendPacket sends a packet of any kind.
 func (e InnerEnv) SendPacket(to NodeID, p *Packet) { e.node().addAction(Send, to).Packet.Set(p) }
 
-// SendSumWeight sends a packet of a kind with SumWeightContent or ValueContent.
+// SendSumWeight sends a packet of a kind with SumWeightContent or ValueContent. number becomes Packet.Number.
 func (e InnerEnv) SendSumWeight(to NodeID, kind *PacketKind, number uint16, s SumWeight) {
 	p := &e.node().addAction(Send, to).Packet
 	p.Kind = kind
@@ -41,7 +41,7 @@ func (e InnerEnv) AcceptCopy(from NodeID, p *Packet) *Path {
 		return e.store.record(position).Arrivals[0].Path
 	}
 
-	if path := e.store.addArrival(e.node(), i, p.Path, true); path != nil {
+	if path := e.store.addArrival(e.node(), i, p.Path, keepAllPaths); path != nil {
 		return path
 	}
 	return e.arena.paths.Append(p.Path, e.id) // the store has no room for the path, but the peers need it

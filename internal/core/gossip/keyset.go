@@ -35,7 +35,7 @@ func (f Fingerprint) minus(g Fingerprint) Fingerprint {
 	return Fingerprint{f[0] - g[0], f[1] - g[1]}
 }
 
-// textHash tells two texts or topics with the same key apart.
+// textHash returns a hash of the text and the topic. It tells conflicting messages, which have the same key, apart.
 func (m *Message) textHash() uint32 {
 	hash := xxhash.Sum64String(m.Text)
 	if m.Topic != "" {
@@ -47,12 +47,15 @@ func (m *Message) textHash() uint32 {
 // fingerprint returns the hash of one message. The first word depends only on the key, and the second word also on
 // the text and the topic.
 func (e *entry) fingerprint() Fingerprint {
+	const offset = 0xd1b54a32d192ed03 // part of the wire format, since nodes compare fingerprints
+
 	ofKey := mix64(uint64(e.Time) ^ Scramble(uint64(e.Origin)))
-	return Fingerprint{ofKey, mix64(ofKey + 0xd1b54a32d192ed03 + uint64(e.textHash))}
+	ofAll := mix64(ofKey + offset + uint64(e.textHash))
+	return Fingerprint{ofKey, ofAll}
 }
 
-// Scramble maps neighboring numbers to unrelated ones. It serves to derive seeds, and to make pseudorandom choices
-// that depend only on a number.
+// Scramble maps neighboring numbers to unrelated ones, by one step of SplitMix64. It serves to derive seeds, and to
+// make pseudorandom choices that depend only on a number.
 func Scramble(x uint64) uint64 { return mix64(x + 0x9e3779b97f4a7c15) }
 
 // mix64 is the output function of SplitMix64 (Steele, Lea, Flood, OOPSLA 2014): a bijection in which
@@ -73,8 +76,8 @@ func compareKeys(a, b Key) int {
 // add adds keys that are not in the set yet.
 func (s *keySet) add(added []entry) {
 	slices.SortFunc(added, func(a, b entry) int { return compareKeys(a.Key, b.Key) })
-	unmoved := len(*s) // all[:unmoved] are old entries that are still in their place
-	all := append(*s, added...)
+	unmoved := len(*s)          // all[:unmoved] are old entries that are still in their place
+	all := append(*s, added...) // only makes room; the loop puts the added entries in their places
 
 	// Merge from the end, so that the old entries before the smallest new key do not have to move.
 	for to := len(all) - 1; len(added) > 0; to-- {
@@ -92,7 +95,7 @@ func (s *keySet) add(added []entry) {
 	all.sumFrom(unmoved)
 }
 
-// sumFrom computes the sums from the i-th entry on.
+// sumFrom recomputes the field sum of the entries from index i on.
 func (s keySet) sumFrom(i int) {
 	var sum Fingerprint
 	if i > 0 {
@@ -104,6 +107,7 @@ func (s keySet) sumFrom(i int) {
 	}
 }
 
+// between returns the keys between from (inclusive) and to (exclusive).
 func (s keySet) between(from, to Bound) keySet { return s[s.rank(from):s.rank(to)] }
 
 // rank returns the number of keys before a bound.
@@ -117,5 +121,9 @@ func (s keySet) fingerprint() Fingerprint {
 	if len(s) == 0 {
 		return Fingerprint{}
 	}
-	return s[len(s)-1].sum.minus(s[0].sum).plus(s[0].fingerprint())
+
+	// The sums also include the entries before the slice, so subtract them.
+	first, last := &s[0], &s[len(s)-1]
+	afterFirst := last.sum.minus(first.sum)
+	return afterFirst.plus(first.fingerprint())
 }

@@ -12,10 +12,11 @@ func (s *sessions) leave(n *Node) {
 
 // handOn starts a session that pushes the messages of a leaving node to one peer.
 func (s *sessions) handOn(n *Node, peer NodeID) {
-	s.start(n, session{peer: peer, push: true, leave: true})
+	s.start(n, session{peer: peer, push: true, isLeave: true})
 }
 
-// addTaker records that a peer has all of the node's messages that it subscribes to, and updates s.handedOn.
+// addTaker records a taker: a peer that has those messages of this leaving node whose topics it subscribes to. It then
+// updates s.handedOn. If no message has a topic, one taker has them all.
 func (s *sessions) addTaker(n *Node, peer party) {
 	if s.handedOn {
 		return
@@ -34,14 +35,14 @@ func (s *sessions) addTaker(n *Node, peer party) {
 //   - Some message is not known to be at any peer, and a peer that has not answered yet may still take it.
 //   - A session is still pushing messages.
 func (s *sessions) leaving(n *Node) bool {
-	answered := 0
+	takerCount := 0
 	if s.takers != nil {
-		answered = len(*s.takers)
+		takerCount = len(*s.takers)
 	}
 
 	needsTaker := s.leaveRequested && !s.handedOn && n.store.Len() > 0
-	if needsTaker && n.peers.Len() > answered {
+	if needsTaker && takerCount < n.peers.Len() { // some peer has not answered yet
 		return true
 	}
-	return slices.ContainsFunc(s.active, func(a session) bool { return a.leave })
+	return slices.ContainsFunc(s.active, func(a session) bool { return a.isLeave })
 }

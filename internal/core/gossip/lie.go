@@ -21,15 +21,17 @@ func (e InnerEnv) Liars() *PeerList {
 	return new(PeerList)
 }
 
-// IsLiar reports whether a fault makes a node lie. As with IsByzantine, only Measure may call it.
+// IsLiar reports whether a fault makes a node lie. Only protocol.Measurer.Measure may call it, because a real protocol
+// could not know the answer.
 func (e InnerEnv) IsLiar(id NodeID) bool { return e.arena.cfg.IsLiar != nil && e.arena.cfg.IsLiar(id) }
 
+// setLying calls SetLying of the protocol and of the membership, as far as they are Liars.
 func (n *Node) setLying(isLying bool, claim float64) error {
 	if err := checkValue(claim); err != nil {
 		return err
 	}
 
-	for _, part := range []any{n.behavior, n.peers} {
+	for _, part := range []any{n.behavior, n.peers} { // n.peers is the Membership, if the node has one
 		if liar, ok := part.(Liar); ok {
 			liar.SetLying(n.env(), isLying, claim)
 		}
@@ -49,7 +51,7 @@ func (info ProtocolInfo) CanLie() bool {
 
 // CanLie reports whether the membership is a Liar.
 func (m MembershipInfo) CanLie() bool {
-	setup, err := m.Setup(nil)
+	setup, err := m.Setup(nil) // with the default parameters
 	if err != nil || setup.New == nil {
 		return false
 	}

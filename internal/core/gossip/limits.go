@@ -11,7 +11,7 @@ import (
 // Limits bound what a node keeps, whether it comes from a client or from a peer. A field that is 0 sets no limit.
 type Limits struct {
 	Text   int           // the largest text that a peer may send, in bytes
-	Store  int64         // the limit for Store.Bytes; the shared state may take the same amount in addition
+	Store  int64         // the limit for Store.Bytes, and separately for the size of the shared state
 	Retain time.Duration // the age at which messages are forgotten; it must be the same at all nodes
 	Nodes  int           // the size of the network, for MaxPath and Founders; it must be the same at all nodes
 	Grace  time.Duration // see ArenaConfig.Grace
@@ -23,25 +23,28 @@ var ErrFull = errors.New("no room for the message")
 // admission decides which messages a node stores: it holds the Limits, and the state that they need.
 type admission struct {
 	Limits
-	horizon int64 // messages from before this time (Unix ns) are forgotten
-	full    bool  // see Store.Full
-	missed  bool  // there was no room for a message from a peer
-	passed  passedKeys
+	horizon int64          // messages from before this time (Unix ns) are forgotten
+	full    bool           // see Store.Full
+	missed  bool           // there was no room for a message from a peer, see forgetOld
+	passed  passedKeys     // the messages that were relayed without being stored
 	spares  map[Key]Packet // see Node.KeepSpare
 }
 
-// MaxClockLead is how far a time from another node may be ahead of the local clock, in the cases where that time
-// matters. Without this limit, a message from the far future would never be forgotten.
+// MaxClockLead is how far a time from another node may be ahead of the local clock. It applies wherever the node relies
+// on such a time, as for Limits.Retain: without this limit, a message from the far future would never be forgotten.
 const MaxClockLead = time.Minute
 
-// MaxPath returns the largest number of nodes that the path of a relay can have. With RelaysDuplicates, a copy can
-// visit each node up to twice its relay limit. Drivers refuse longer paths before they allocate them.
+// MaxPath returns the largest number of nodes that the path of a relay with the given relay limit can have. With
+// RelaysDuplicates, a copy can visit each node up to 2*relays times. Drivers refuse longer paths before they allocate
+// them.
 func (n *Node) MaxPath(relays uint8) int {
 	arena := n.arena
 	if arena.admission.Nodes == 0 {
 		return math.MaxInt
 	}
-	return max(arena.cfg.MaxNodes, 2*int(relays)*arena.admission.Nodes)
+
+	visitsPerNode := 2 * int(relays)
+	return max(arena.cfg.MaxNodes, visitsPerNode*arena.admission.Nodes)
 }
 
 // screen reports whether an incoming copy of a message may go on to the protocol. It returns false, and deals with
@@ -52,11 +55,15 @@ func (n *Node) MaxPath(relays uint8) int {
 //   - the message is too old, or too far in the future;
 //   - the store has no room for the message.
 //
-// For a copy that goes on, screen drops the spare of the message, and may replace the path with a shorter one.
+// For a copy that goes on, screen drops the spare of the message (see KeepSpare), and may replace the path with a
+// shorter one.
 func (n *Node) screen(from NodeID, p *Packet) bool {
 	m := p.Message
-	if p.Path.Len() >= n.MaxPath(p.Relays) { // peers would refuse a longer path, and so never get the message
-		p.Path = n.Paths().New(slices.Compact([]NodeID{m.Origin, from}))
+
+	// Peers would refuse the path once this node has extended it, and so never get the message. Keep only its ends.
+	if p.Path.Len() >= n.MaxPath(p.Relays) {
+		ends := slices.Compact([]NodeID{m.Origin, from}) // one node, if the sender is the origin
+		p.Path = n.Paths().New(ends)
 	}
 
 	i, known := n.store.Find(m.Key)
@@ -75,23 +82,24 @@ func (n *Node) screen(from NodeID, p *Packet) bool {
 	}
 
 	// The message is new, so it needs room.
-	if sparePath, kept := n.store.releaseSpare(m); kept {
-		if !n.store.tryRoom(m.size()) { // the spare has reserved room only for its own path
+	if sparePath, hadSpare := n.store.releaseSpare(m); hadSpare {
+		// The spare has reserved room for the message, but only with the spare's own path.
+		if !n.store.tryRoom(m.size()) {
 			p.Path = sparePath
-			n.Paths().discard()
+			n.Paths().dropUncharged()
 		}
 		return true
 	}
 	if n.store.tryRoom(m.size()) {
 		return true
 	}
-	n.passOn(from, p)
+	n.relayUnstored(from, p)
 	return false
 }
 
-// passOn relays a message for which the store has no room, but only on its first arrival. The relay goes to all
+// relayUnstored relays a message for which the store has no room, but only on its first arrival. The relay goes to all
 // peers, whatever the protocol is, because they cannot ask this node for the message later.
-func (n *Node) passOn(from NodeID, p *Packet) {
+func (n *Node) relayUnstored(from NodeID, p *Packet) {
 	limits := &n.arena.admission
 	limits.missed = true
 	if limits.passed.has(p.Message.Key) || n.store.isAhead(p.Message.Key) {
@@ -107,10 +115,12 @@ func (n *Node) passOn(from NodeID, p *Packet) {
 // least half empty does not count as full, because then that one text was just too large.
 func (s *Store) Full() bool { return s.arena.admission.full }
 
-// tryRoom reports whether there is room for a new message, and notes the result for Full.
+// tryRoom reports whether there is room for a new message with the given Message.size, and notes the result for Full.
+// It reserves nothing.
 func (s *Store) tryRoom(size int64) bool {
 	limits := &s.arena.admission
-	fits := limits.Store == 0 || s.Bytes()+recordBytes+size+s.arrivalSize() <= limits.Store
+	needed := recordBytes + size + s.arrivalSize()
+	fits := limits.Store == 0 || s.Bytes()+needed <= limits.Store
 	limits.full = !fits && s.Bytes() > limits.Store/2
 	return fits
 }
@@ -122,7 +132,8 @@ func (s *Store) hasRoomForPath() bool {
 	return limit == 0 || s.Bytes()+s.arrivalSize() <= limit-limit/4
 }
 
-// arrivalSize returns the most that the arrival of the current packet can add to Bytes.
+// arrivalSize returns the most that the arrival of the current packet can add to Bytes: the Arrival itself, the path
+// elements that were newly allocated for the packet, and one more element for this node.
 func (s *Store) arrivalSize() int64 { return arrivalBytes + s.arena.paths.bytes + pathBytes }
 
 // retains reports whether the time of a key is within the range that the store keeps.
@@ -134,13 +145,14 @@ func (s *Store) retains(key Key) bool {
 // isAhead reports whether the time of a key is too far in the future.
 func (s *Store) isAhead(key Key) bool { return key.Time > int64(s.arena.now+MaxClockLead) }
 
-// declines reports whether it is useless to ask for a message: the node would neither keep it nor pass it on.
+// declines reports whether it is useless to ask for a message: the node would neither store it nor relay it.
 func (s *Store) declines(key Key) bool {
 	return !s.retains(key) || (s.Full() && s.arena.admission.passed.has(key))
 }
 
-// forgetOld forgets the messages that are too old. If that frees memory, it fetches the messages for which there was
-// no room. It runs at multiples of a fixed period, so that all nodes forget the same messages at the same moment.
+// forgetOld forgets the messages that are too old, and sets the timer for its next run. If it has freed memory, it
+// fetches the messages for which there was no room. It runs at multiples of a fixed period, so that all nodes forget
+// the same messages at the same moment.
 func (n *Node) forgetOld() {
 	limits := &n.arena.admission
 	if limits.Retain == 0 {
@@ -149,7 +161,7 @@ func (n *Node) forgetOld() {
 
 	period := min(limits.Retain/10, time.Second)
 	tick := n.now().Truncate(period)
-	new(Alarm).Set(n.inner(), timerForget, tick+period)
+	n.inner().SetTimer(timerForget, tick+period)
 
 	limits.horizon = int64(tick - limits.Retain)
 	bytesBefore := n.store.Bytes()
@@ -174,7 +186,7 @@ func (s *Store) forgetBefore(horizon int64) {
 	expired := keys.rank(Bound{Time: horizon})
 	for _, e := range keys[:expired] {
 		r := s.record(e.position)
-		if e.position > 0 {
+		if e.position > 0 { // more.repeatBytes does not include the record at position 0
 			more.repeatBytes -= r.repeatBytes()
 		}
 		more.countTopic(r.Message.Topic, -1)
@@ -192,8 +204,8 @@ func (s *Store) forgetBefore(horizon int64) {
 	for more.start < s.end && !s.Has(more.start) {
 		more.start++
 	}
-	more.rest.DropBefore(more.start - 1)
-	s.arena.lastLookup = lastLookup{}
+	more.rest.DropBefore(more.start - 1) // the index in rest is the position minus 1
+	s.arena.lastLookup = lastLookup{}    // the cached lookup may refer to a forgotten message
 
 	for key, spare := range s.arena.admission.spares {
 		if key.Time < horizon {
@@ -202,14 +214,14 @@ func (s *Store) forgetBefore(horizon int64) {
 	}
 }
 
-// passedKeys is the set of messages that a node passed on without keeping them. It lists only the latest keys.
-// All older keys count as passed, so that no message can circle among full nodes.
+// passedKeys is the set of messages that a node has passed on without storing them, see relayUnstored. It lists only
+// the latest keys. All older keys count as passed on, so that no message can circulate among full nodes.
 type passedKeys struct {
-	upTo  int64        // all keys up to this time (Unix ns) count as passed
-	later map[Key]bool // the passed keys after upTo
+	upTo  int64        // all keys up to this time (Unix ns) count as passed on
+	later map[Key]bool // the keys after upTo that were passed on
 }
 
-// maxPassed bounds passedKeys.later. When it is reached, the older half of the keys is merged into upTo.
+// maxPassed bounds passedKeys.later. When the map is full, upTo moves forward to cover the older half of its keys.
 const maxPassed = 1 << 14
 
 func (p *passedKeys) has(key Key) bool { return key.Time <= p.upTo || p.later[key] }

@@ -12,10 +12,11 @@ import (
 //
 //   - A node that has sent nothing for the linger time sends at once.
 //   - Otherwise a packet waits for the linger time, and all packets that follow meanwhile leave with it.
-//   - A waiting relay is dropped if its receiver sends the same message meanwhile. This is why the first packet waits
-//     the whole linger time, and not only the rest of it as in Nagle's algorithm (RFC 896).
-//   - A message from a client leaves at once, since no peer can have it yet. It waits only if another message from a
-//     client has left at once within the linger time.
+//   - A waiting relay is dropped if the peer that it is meant for sends the same message to this node. To give peers
+//     time for that, the first packet waits the whole linger time. In Nagle's algorithm (RFC 896) it would wait only
+//     for the rest of that time.
+//   - A message from a client leaves at once, since no peer can have it yet. But if such a message has already left
+//     at once within the linger time, the next one waits.
 //
 // The packets of a membership never wait, because the membership would mistake the delay for a failure. Packets with
 // the priority Urgent or Immediate do not wait either.
@@ -27,7 +28,7 @@ type lingering struct {
 	textBytes int                    // the total size of the texts in the waiting packets
 	peerHas   map[peerMessage]string // the texts that peers have sent since the first packet began to wait
 
-	timer       Alarm
+	timer       Alarm         // fires when the first waiting packet has waited for the linger time
 	sentAt      time.Duration // when the last batch was sent
 	publishedAt time.Duration // when a message from a client last left at once
 }
@@ -84,16 +85,18 @@ func (l *lingering) afterEvent(n *Node, ev *Event, first int) {
 	clear(arena.actions[len(kept):])
 	arena.actions = kept
 
-	isOver := l.timer.Due(n.inner())
+	hasWaitedEnough := l.timer.Due(n.inner())
 	wasSilent := wasEmpty && n.now() >= l.sentAt+l.linger
-	joinsLast := wasEmpty && n.now() == l.sentAt // packets that arrived in one batch are forwarded in one batch
+	// Packets that arrived in one batch have the same time. If the first was forwarded at once, so are the others.
+	joinsLastBatch := wasEmpty && n.now() == l.sentAt
+
 	switch {
 	case len(l.waiting) == 0:
 		// There is nothing to send.
 	case ev.Kind == Publish && n.now() >= l.publishedAt+l.linger:
 		l.publishedAt = n.now()
 		l.flush(n)
-	case isOver, wasSilent, joinsLast, l.isFull(n), isHandingOn(n, ev):
+	case hasWaitedEnough, wasSilent, joinsLastBatch, l.isFull(n), isHandingOn(n, ev):
 		l.flush(n)
 	case wasEmpty:
 		l.timer.Set(n.inner(), timerLinger, n.now()+l.linger)
@@ -134,16 +137,15 @@ func (l *lingering) isFull(n *Node) bool {
 // A leaving peer is recognized by a reconciliation that only pushes. As a side effect, the replies to a protocol's own
 // push-only reconciliations never wait either.
 func isHandingOn(n *Node, ev *Event) bool {
-	if ev.Kind == Receive && ev.Packet.Kind == Sync && !ev.Packet.Control.Sync.Pull {
-		return true
-	}
-	return n.leaveRequested()
+	peerOnlyPushes := ev.Kind == Receive && ev.Packet.Kind == Sync && !ev.Packet.Control.Sync.Pull
+	return peerOnlyPushes || n.leaveRequested()
 }
 
 // flush sends the waiting packets in their order.
 func (l *lingering) flush(n *Node) {
 	for _, w := range l.waiting {
-		// A text is never empty, so a missing entry of peerHas does not match.
+		// Skip a relay whose receiver has the same text. A missing entry of peerHas does not match, since no text is
+		// empty.
 		m := w.packet.Message
 		isNeedless := w.packet.Kind == Relay && l.peerHas[peerMessage{w.peer, m.Key}] == m.Text
 		if !isNeedless {

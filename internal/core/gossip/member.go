@@ -43,13 +43,13 @@ func (c Cause) String() string {
 type Member struct {
 	ID          NodeID
 	Incarnation uint32        // a version that the member raises to refute a suspicion; 0 if there is none
-	Since       time.Duration // when the member got this state or entered the view, since the Unix epoch
+	Since       time.Duration // when the member got this state or was added to the list, since the Unix epoch
 	By          NodeID        // the node that reported the state; 0 if none did
 	State       MemberState
 	Cause       Cause
 }
 
-// Descriptor is what a packet says about a member. The driver adds the address of that member.
+// Descriptor is what a packet says about a member. The driver adds the address of that member to the packet.
 type Descriptor struct {
 	ID      NodeID
 	Number  uint32 // the membership defines its meaning, such as an age or an incarnation
@@ -62,10 +62,11 @@ type MemberPacket struct {
 	List   []Descriptor
 	Number uint32 // the meaning depends on the kind of the packet
 
-	// Datagram says that the packet needs no link, and may get lost or overtake other packets. On arrival, the driver
-	// sets the field.
+	// Datagram says that the packet needs no link, and may get lost or overtake other packets. In a packet that has
+	// arrived, the driver sets the field according to how the packet came.
 	Datagram bool
-	// Stream is visible only to the driver of the sender.
+
+	// Stream is the connection that the modeled system would use. Only the sender's driver sees this field.
 	Stream Stream
 }
 
@@ -82,7 +83,8 @@ const (
 // Datagram reports whether the packet travels without a link.
 func (p *Packet) Datagram() bool { return p.Kind.OfMembership() && p.Control.Members.Datagram }
 
-// The header sizes of one packet in bytes, including the IPv4 header. TCP has the timestamp option, as on Linux.
+// The header sizes of one packet in bytes, including the IPv4 header. The TCP header includes the timestamp option, as
+// on Linux.
 const (
 	UDPHeaders = 28
 	TCPHeaders = 52

@@ -51,7 +51,10 @@ func (e MemberEnv) Notify(m Member) {
 func (e MemberEnv) PeersChanged() { e.node().addAction(NewPeers, 0) }
 
 // LinkUp tells the protocol, reconciliation and the shared state that the standing link to a peer is up.
-func (e MemberEnv) LinkUp(peer NodeID) { e.node().linkUp(peer, false) }
+func (e MemberEnv) LinkUp(peer NodeID) {
+	const areEmpty = false // either end may have messages, see Event.AreEmpty
+	e.node().linkUp(peer, areEmpty)
+}
 
 // ResetLink aborts all exchanges that the protocol, reconciliation and the shared state have in progress with another
 // node. If they send to that node again, the driver opens a new link.

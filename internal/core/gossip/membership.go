@@ -30,14 +30,14 @@ type Membership interface {
 	Receive(e MemberEnv, from NodeID, p *Packet)
 	// LinkFailed is called when the link to any node broke, or could not be opened.
 	LinkFailed(e MemberEnv, id NodeID)
-	// TimerFired is called for the timers from FirstMembershipTimer on.
+	// TimerFired is called for the membership's own timers, whose numbers begin at FirstMembershipTimer.
 	TimerFired(e MemberEnv, timer Timer)
 }
 
-// TrafficObserver is a Membership that also sees the packets of the protocol and of the shared state.
+// TrafficObserver is a Membership that also sees the packets which the protocol and the shared state send and receive.
 type TrafficObserver interface {
-	// AfterEvent is called after each event, with its actions. The event is a copy, because a pointer would
-	// make it escape to the heap in every Step.
+	// AfterEvent is called after each event, with the actions that the event has caused. The event is passed by
+	// value, because a pointer would make it escape to the heap in every Step.
 	AfterEvent(e MemberEnv, ev Event, actions []Action)
 }
 
@@ -59,8 +59,8 @@ type AccrualDetector interface {
 // TokenKeeper is a Membership whose nodes own tokens on a hash ring, and gossip these tokens; see Node.Tokens.
 type TokenKeeper interface {
 	Tokens(id NodeID) []uint64
-	// TokenOwners yields the nodes that have tokens, in ascending order. They may include contacts that are not
-	// among the Members.
+	// TokenOwners yields the nodes that have tokens, in ascending order. These nodes may include contacts that are
+	// not among the Members.
 	TokenOwners(yield func(NodeID) bool)
 	// Evict announces that another node has left, which releases its tokens.
 	Evict(e MemberEnv, id NodeID)
@@ -68,8 +68,8 @@ type TokenKeeper interface {
 	ShutDown(e MemberEnv)
 }
 
-// MembershipInfo describes a membership. It is the membership's row in package catalog. The fields mean the
-// same as in protocol.Protocol.
+// MembershipInfo describes a membership. It is the membership's row in package catalog. Name, Summary, Doc and Source
+// mean the same as in protocol.Protocol.
 type MembershipInfo struct {
 	Name    string
 	Summary string
@@ -103,10 +103,10 @@ type NameTable struct {
 	Advice map[string]string
 }
 
-// Find returns the short name of the parameter that some system calls other. It ignores case.
-func (t NameTable) Find(other string) (short string, found bool) {
-	matches := func(name string) bool { return name != "" && strings.EqualFold(name, other) }
-	for short, names := range t.Names { // at most one matches
+// Find returns the short name of the parameter that has the name otherName in one of the Systems. It ignores case.
+func (t NameTable) Find(otherName string) (short string, found bool) {
+	matches := func(name string) bool { return name != "" && strings.EqualFold(name, otherName) }
+	for short, names := range t.Names { // the order does not matter, since at most one parameter matches
 		if slices.ContainsFunc(names, matches) {
 			return short, true
 		}
@@ -139,8 +139,8 @@ type MembershipSetup struct {
 	PairBytes int
 	PairTime  time.Duration
 
-	// PairBytesSent is the memory of the packets that are sent per pair and period. The packets in flight need memory
-	// in addition to PairBytes.
+	// PairBytesSent is the memory of the packets that are sent per pair and period. A simulation needs it, in addition
+	// to PairBytes, while these packets are in flight.
 	PairBytesSent int
 
 	// ListExchanges is the number of exchanges of the full member list that a node starts per period. Between real
@@ -163,21 +163,26 @@ type MembershipSetup struct {
 }
 
 // FullName returns the name that a parameter has on the command line, such as swim_interval.
-func (m MembershipInfo) FullName(short string) string { return m.Name + "_" + short }
+func (m MembershipInfo) FullName(short string) string { return m.prefix() + short }
+
+// prefix returns what a full name has in front of the short name.
+func (m MembershipInfo) prefix() string { return m.Name + "_" }
 
 // FullParams returns the parameters with their full names.
 func (m MembershipInfo) FullParams() []param.Param {
 	params := slices.Clone(m.Params)
 	for i := range params {
-		for _, name := range []*string{&params[i].Name, &params[i].NotAbove, &params[i].NotBelow} {
+		p := &params[i]
+		for _, name := range []*string{&p.Name, &p.NotAbove, &p.NotBelow} { // the fields that hold a parameter's name
 			if *name != "" {
 				*name = m.FullName(*name)
 			}
 		}
 
-		if adapt := params[i].Adapt; adapt != nil {
-			params[i].Adapt = func(v param.Values, isGiven bool) (int64, string) {
-				return adapt(v.Under(m.FullName("")), isGiven)
+		// The membership's Adapt function still looks parameters up by their short names.
+		if adapt := p.Adapt; adapt != nil {
+			p.Adapt = func(v param.Values, isGiven bool) (int64, string) {
+				return adapt(v.Under(m.prefix()), isGiven)
 			}
 		}
 	}
@@ -198,15 +203,15 @@ func (m MembershipInfo) parse(given map[string]string) (param.Values, error) {
 }
 
 func (m MembershipInfo) prepare(values param.Values) (MembershipSetup, error) {
-	if m.Prepare == nil {
+	if m.Prepare == nil { // the peers are fixed, and the driver keeps a link to each
 		return MembershipSetup{StandingLinks: true}, nil
 	}
-	return m.Prepare(values.Under(m.FullName("")))
+	return m.Prepare(values.Under(m.prefix()))
 }
 
 // KeepsTokens reports whether the membership is a TokenKeeper.
 func (m MembershipInfo) KeepsTokens() bool {
-	setup, err := m.Setup(nil)
+	setup, err := m.Setup(nil) // with the default parameters
 	if err != nil || setup.New == nil {
 		return false
 	}
@@ -260,8 +265,8 @@ func (n *Node) Tokens(id NodeID) []uint64 {
 // TokenOwners yields the nodes that have Tokens, ascending. It is only for a node that KeepsTokens.
 func (n *Node) TokenOwners() iter.Seq[NodeID] { return n.peers.(TokenKeeper).TokenOwners }
 
-// Age returns the age of a member: the periods since Member.Since, unless the membership is an AgeKeeper.
-// Without a membership it is 0.
+// Age returns the age of a member, which is the number of periods since Member.Since. An AgeKeeper defines the age in
+// its own way. Without a membership the age is 0.
 func (n *Node) Age(m Member, now time.Duration) uint32 {
 	if !n.hasMembership {
 		return 0
@@ -274,8 +279,8 @@ func (n *Node) Age(m Member, now time.Duration) uint32 {
 
 func (n *Node) membership() Membership { return n.peers.(Membership) }
 
-// handleAsMember passes an event to the membership if it is meant for it. It reports whether the event is finished,
-// which is also true of an event that the node must ignore. Otherwise Step has to handle the event.
+// handleAsMember passes an event to the membership if the event is meant for it. It returns true if nothing is left to
+// do, because the membership has handled the event or the node must ignore it. Otherwise Step has to handle the event.
 func (n *Node) handleAsMember(ev *Event) bool {
 	m := n.membership()
 	e := MemberEnv{n.inner()}
@@ -299,14 +304,19 @@ func (n *Node) handleAsMember(ev *Event) bool {
 		m.LinkFailed(e, ev.Peer)
 		e.ResetLink(ev.Peer)
 	case ev.Kind == LinkClosed:
-		n.deliverSpares(ev.Peer) // without a link, the node would not notice the death of their origin
-	case ev.Kind != Receive || ev.Packet == nil || ev.Packet.Kind.Content == StateContent:
+		// Without a link, this node would not notice the death of the peer, and so would never deliver its spares.
+		n.deliverSpares(ev.Peer)
+	case ev.Kind != Receive || ev.Packet == nil:
 		return false
+
+	// The remaining cases are for received packets.
+	case ev.Packet.Kind.Content == StateContent:
+		return false // the shared state accepts packets from any node
 	case ev.Packet.Kind.OfMembership():
 		m.Receive(e, ev.Peer, ev.Packet)
 	default:
-		// This is a packet for the protocol. Unless the protocol is Periodic, it keeps state for each link, and so
-		// must not see packets from a former peer.
+		// This is a packet for the protocol. A protocol that is not Periodic keeps state for each link, and so must
+		// not see packets from a former peer.
 		isIgnored := !n.Protocol().info.Periodic && !m.IsPeer(ev.Peer)
 		return isIgnored
 	}

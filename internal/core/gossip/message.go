@@ -76,9 +76,9 @@ func ParseID(id string) (text string, ns int64, err error) {
 
 // ParseIDBytes is like ParseID, for a byte slice. The returned text is a part of id, not a copy.
 func ParseIDBytes(id []byte) (text []byte, ns int64, err error) {
-	// Fast path: all times since 2001 have 19 digits.
+	// Fast path: all times since 2001 have 19 digits, which tells where the underscore is.
 	const usualDigits = 19
-	if cut := len(id) - usualDigits - 1; cut > 0 && id[cut] == '_' {
+	if cut := len(id) - usualDigits - len("_"); cut > 0 && id[cut] == '_' {
 		if ns, size := decimal.Prefix(id[cut+1:]); size == usualDigits {
 			return id[:cut], ns, nil
 		}
@@ -109,7 +109,9 @@ type messageClock struct {
 
 // next returns the first unused time of the node, at or after now.
 func (c *messageClock) next(now int64, id NodeID, modulus int64) int64 {
-	earliest := max(now, c.last+1, 1)
+	earliest := max(now, c.last+1, 1) // the time of a valid Key is at least 1
+
+	// Time is divided into blocks of length modulus, and the node has one time in each block.
 	blockStart := earliest - earliest%modulus
 	ns := blockStart + int64(id)%modulus
 	if ns < earliest {

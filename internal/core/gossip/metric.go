@@ -6,8 +6,9 @@ import (
 	"gossip/protocol"
 )
 
-// Metric is a protocol.Metric of a protocol or a membership, but with full names such as "gossipsub_mesh". The Behavior
-// or Membership that has metrics must be a protocol.Measurer. Its Measure method gets an InnerEnv as the Oracle.
+// Metric is like protocol.Metric, but for a protocol or a membership, and with full names such as "gossipsub_mesh". A
+// Behavior or Membership that has metrics must be a protocol.Measurer. Its Measure method gets an InnerEnv as the
+// Oracle.
 type Metric struct {
 	Name, Unit, Doc string
 	Ratio           [2]string
@@ -16,8 +17,8 @@ type Metric struct {
 	OfLiars bool
 }
 
-// IsByzantine reports whether a fault makes a node misbehave. Only Measure may call it, because a real protocol could
-// not know the answer.
+// IsByzantine reports whether a fault makes a node misbehave. Only protocol.Measurer.Measure may call it, because a
+// real protocol could not know the answer.
 func (e InnerEnv) IsByzantine(id NodeID) bool {
 	return e.arena.cfg.IsByzantine != nil && e.arena.cfg.IsByzantine(id)
 }
@@ -25,14 +26,15 @@ func (e InnerEnv) IsByzantine(id NodeID) bool {
 // Measurements returns the metrics of the node's protocol and membership, by name. It leaves out values that
 // are not finite, and returns nil if no value remains.
 func (n *Node) Measurements() (values map[string]float64) {
+	// source is the Behavior or the Membership, and owner is its name.
 	measure := func(source any, owner string, metrics []Metric) {
 		for _, m := range metrics {
-			value := math.NaN()
-			if m.Ratio[0] == "" {
+			var value float64
+			if isRatio := m.Ratio[0] != ""; isRatio {
+				value = ratioOf(values, m.Ratio[0], m.Ratio[1])
+			} else {
 				shortName := m.Name[len(owner)+len("_"):]
 				value = source.(protocol.Measurer).Measure(n.inner(), shortName)
-			} else if dividend, isMeasured := values[m.Ratio[0]]; isMeasured {
-				value = dividend / values[m.Ratio[1]]
 			}
 			if math.IsNaN(value) || math.IsInf(value, 0) {
 				continue
@@ -49,4 +51,12 @@ func (n *Node) Measurements() (values map[string]float64) {
 	measure(n.behavior, p.info.Name, p.info.Metrics)
 	measure(n.peers, p.membership.Name, p.membership.Metrics)
 	return values
+}
+
+// ratioOf divides one measured value by another. If either is missing, the result is not finite.
+func ratioOf(values map[string]float64, dividend, divisor string) float64 {
+	if _, isMeasured := values[dividend]; !isMeasured {
+		return math.NaN()
+	}
+	return values[dividend] / values[divisor]
 }

@@ -9,7 +9,7 @@ import (
 	"gossip/protocol"
 )
 
-// Config describes one node.
+// Config describes a node that has an Arena to itself, as a real node does. See New.
 type Config struct {
 	ID       NodeID    // 1 to MaxNodes
 	Peers    Peers     // see NodeConfig.Peers
@@ -45,7 +45,7 @@ const (
 	DefaultStoreLimit = 512 << 20 // the limit for all messages that a node stores
 )
 
-// Node is one node of a gossip network. It has 128 bytes, two cache lines, because a simulator has millions.
+// Node is one node of a gossip network. It is kept to 128 bytes, two cache lines, because a simulator has millions.
 // State that only some nodes need belongs in extras.
 type Node struct {
 	private.Seal // lets Env implement the sealed interface protocol.Env
@@ -56,9 +56,9 @@ type Node struct {
 	extras   *extras // nil until the node needs one of its fields
 
 	id            NodeID
-	hasMembership bool // peers is a Membership
-	hasQuit       bool
-	lingers       bool // extras.linger is set
+	hasMembership bool // the field peers holds a Membership
+	hasQuit       bool // the node has had a Quit or ShutDown event
+	lingers       bool // the node batches its packets, so extras.linger is set
 
 	// DriverCount is a counter for the driver's own use. A driver can update it cheaply at each event, because it is
 	// in the cache line that every Step reads. Init sets it to 0, and the core does not use it.
@@ -135,7 +135,7 @@ func (n *Node) Behavior() protocol.Behavior { return n.behavior }
 
 // Leaving reports whether the node is still handing its messages and its shared state to its peers after a Leave.
 //
-// The messages are handed on when at least one peer, and every peer with a link, has all messages of the topics that
+// The messages count as handed on when every peer with a link, and at least one peer, has those messages whose topics
 // it subscribes to. For the shared state, one peer is enough. A driver that cannot wait that long may stop the node,
 // but messages that only this node has are then lost.
 func (n *Node) Leaving() bool {
@@ -147,7 +147,7 @@ func (n *Node) Leaving() bool {
 
 func (n *Node) leaveRequested() bool { return n.extras != nil && n.extras.sessions.leaveRequested }
 
-// HandedOn reports whether the node has confirmed since the Leave that each of its messages, and its shared state,
+// HandedOn reports whether the node has found out since the Leave that each of its messages, and its shared state,
 // is held by some peer.
 func (n *Node) HandedOn() bool {
 	messagesHandedOn := n.store.Len() == 0 || (n.extras != nil && n.extras.sessions.handedOn)
@@ -180,8 +180,9 @@ func (n *Node) ensureExtras() *extras {
 
 func (n *Node) ensureSessions() *sessions { return &n.ensureExtras().sessions }
 
-// Restore stores a message that an earlier process of this node had, with its first arrival. It must be called
-// before Start. It does not check the limits, because the message was within them when it first arrived.
+// Restore stores a message that an earlier process of this node had, with its first arrival. If the key was restored
+// before, the text that wins the conflict stays. Restore must be called before Start. It does not check the limits,
+// because the message was within them when it first arrived.
 func (n *Node) Restore(m *Message, relays uint8, first Arrival) {
 	i, known := n.store.Find(m.Key)
 	if !known {

@@ -29,13 +29,13 @@ func isSameSlice(a, b []Notice) bool {
 
 // contentOf returns the content for a packet with one notice. Successive calls with equal notices share one Control.
 func (n *Node) contentOf(notice Notice) *Control {
-	slot := min(notice.Value, 1)
+	slot := min(notice.Value, 1) // slot 0 is for the value 0, and slot 1 for all other values
 	cached := n.arena.lastNotices[slot]
 	if cached != nil && cached.notices[0] == notice {
 		return &cached.control
 	}
 
-	// Overwrite the cached content, unless a packet may still refer to it.
+	// Reuse the memory of the cached content. If a packet may still refer to that content, allocate a new one.
 	if cached == nil || n.mayBeInUse(&cached.control) {
 		cached = new(singleNotice)
 		cached.control.Notices = cached.notices[:]
@@ -48,7 +48,7 @@ func (n *Node) contentOf(notice Notice) *Control {
 // mayBeInUse reports whether a packet that the driver has not encoded yet may refer to this content.
 func (n *Node) mayBeInUse(c *Control) bool {
 	if !n.arena.driverEncodes || n.lingers {
-		return true
+		return true // the driver or the waiting batch may hold packets of earlier Steps
 	}
 	return slices.ContainsFunc(n.arena.actions, func(a Action) bool { return a.Packet.Control == c })
 }

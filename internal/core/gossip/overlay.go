@@ -41,7 +41,8 @@ func (n *Node) Describe() protocol.State {
 	return protocol.State{}
 }
 
-// KeepsMesh reports whether the Behavior is a protocol.Settler.
+// KeepsMesh reports whether the Behavior is a protocol.Settler. The name comes from the usual case: a protocol that
+// needs time to add a new peer to its mesh, which is called grafting.
 func (p *Protocol) KeepsMesh() bool {
 	_, keeps := p.setup.New().(protocol.Settler)
 	return keeps

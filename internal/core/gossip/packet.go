@@ -17,11 +17,12 @@ type Packet struct {
 	SumWeight       SumWeight
 	Relays          uint8    // relay limit, 1 to MaxRelays
 	ControlPriority Priority // the priority of a control packet, set by the node; drivers call Packet.Priority instead
-	Number          uint16   // ValueContent: matches a reply to its request; Poke: Dropped or 0
+	Number          uint16   // with ValueContent, it matches a reply to its request; in a Poke, it is Dropped or 0
 }
 
-// Set copies q to p. It is faster than an assignment if q was written only a moment ago: it copies field by field,
-// because a processor stalls if it reads in one wide load what it has just written in several narrow stores.
+// Set copies q to p, field by field. That is faster than an assignment if q was written only a moment ago. An
+// assignment reads in wide loads, and a processor stalls if such a load covers several narrow stores that it has just
+// made.
 func (p *Packet) Set(q *Packet) {
 	p.Kind = q.Kind
 	p.Relays = q.Relays
@@ -44,7 +45,8 @@ type SumWeight struct {
 	Weight float64 // how much the sum counts in the mean; 0 or more
 }
 
-// Control is the content of a control packet. It never changes after it was sent.
+// Control is the content of a control packet, which is any packet that carries no message. It never changes after it
+// was sent.
 type Control struct {
 	Notices []Notice
 	Body    any // see protocol.Kind.Body
@@ -60,7 +62,7 @@ type SyncPacket struct {
 	Reply   bool   // the packet comes from the responder
 	Push    bool   // the initiator sends messages that the responder lacks
 	Pull    bool   // the initiator gets messages that it lacks
-	Full    bool   // the sender's store is full, so the sender gets only the messages that it asks for
+	Full    bool   // the sender's store is full, so the receiver must send only the messages in Want
 
 	Ranges []Range
 	Want   []Key // messages that the sender asks for
@@ -75,8 +77,8 @@ type Bound = Key
 // LastBound returns the Bound that lies after all keys.
 func LastBound() Bound { return Bound{Origin: MaxNodeID + 1, Time: (1 << 63) - 1} }
 
-// Range describes the keys that the sender has from one bound (inclusive) to another (exclusive). If List is set,
-// it lists the Keys. Otherwise it gives their Count and Fingerprint.
+// Range describes the keys that the sender has between From (inclusive) and To (exclusive). If List is set, the range
+// lists the Keys. Otherwise it gives only their Count and Fingerprint.
 type Range struct {
 	From, To    Bound
 	List        bool

@@ -33,8 +33,8 @@ type PacketKind struct {
 	CarriesMass bool
 	// CarriesModel says that the body is a ModelBody. Byzantine nodes withhold or corrupt it.
 	CarriesModel bool
-	// Urgent gives the packet the priority Immediate: it does not linger, and it overtakes all packets in the upload
-	// queue of its sender, even urgent messages.
+	// Urgent gives the packet the priority Immediate, which is above the priority Urgent of urgent messages. Such a
+	// packet does not wait for a batch (see lingering), and overtakes all packets in the upload queue of its sender.
 	Urgent bool
 }
 
@@ -43,12 +43,12 @@ type Content uint8
 
 // The contents. The first five are for protocols.
 const (
-	SignalContent    Content = iota // nothing; only a Poke has a Number
+	SignalContent    Content = iota // no field, except that a Poke uses Number
 	NoticesContent                  // Control.Notices: message keys, each with a number
 	BodyContent                     // Control.Body: a type of the protocol
 	SumWeightContent                // SumWeight, for aggregation
 	ValueContent                    // SumWeight.Sum and Number, for aggregation
-	MembersContent                  // Control.Members; used by all kinds of memberships, and only by these
+	MembersContent                  // Control.Members; the content of all packets of memberships, and of no others
 	MessageContent                  // Message, Path and Relays
 	SyncContent                     // Control.Sync
 	StateContent                    // Control.State

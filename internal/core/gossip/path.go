@@ -19,9 +19,11 @@ func NewPath(ids []NodeID) *Path { return new(PathAllocator).New(ids) }
 // Append returns a new path: p, then the given node.
 func (p *Path) Append(node NodeID) *Path { return new(PathAllocator).Append(p, node) }
 
-// PathAllocator allocates the elements of paths. Without a cache it allocates them in blocks, and a block stays in
-// memory as long as any of its paths does. With a cache it allocates each element separately. Otherwise each block
-// would point to an older block, and no block would ever be freed.
+// PathAllocator allocates the elements of paths, in one of two ways:
+//
+//   - Without a cache, it allocates them in blocks. A block stays in memory as long as any of its paths does.
+//   - With a cache, it allocates each element separately. Blocks would never be freed, because new paths extend cached
+//     paths, so that each block would point to an older block.
 type PathAllocator struct {
 	blocks slab.Allocator[Path]
 
@@ -30,7 +32,9 @@ type PathAllocator struct {
 	recent []*Path
 	newest *Path // the element that was added to the cache last
 
-	bytes int64 // the memory of the elements that were allocated since the last takeBytes
+	// bytes is the memory of the uncharged elements: those that were allocated, but that no message counts in its
+	// share of Store.Bytes yet. See takeBytes.
+	bytes int64
 }
 
 const pathBytes = 24 // the size of one element of a path
@@ -43,17 +47,17 @@ func (a *PathAllocator) enableCache() { a.recent = make([]*Path, recentPaths) }
 
 // New returns the path through the given nodes, nil for none.
 func (a *PathAllocator) New(ids []NodeID) (p *Path) {
-	a.discard()
+	a.dropUncharged()
 	for _, id := range ids {
 		p = a.Append(p, id)
 	}
 	return p
 }
 
-// Reuse is a shortcut for calling New with the nodes of p. It reports whether that call would return p from the cache,
-// without allocating. If so, Reuse has had the same effect as that call.
+// Reuse saves the caller a call of New with the nodes of p. If p is in the cache, New would return p itself. Reuse then
+// returns true, and the caller can use p as if New had returned it. Otherwise the caller has to call New.
 func (a *PathAllocator) Reuse(p *Path) bool {
-	a.discard()
+	a.dropUncharged()
 	return a.recent != nil && a.recent[p.hash%recentPaths] == p
 }
 
@@ -91,16 +95,16 @@ func (a *PathAllocator) Append(p *Path, node NodeID) *Path {
 	return next
 }
 
-// takeBytes returns the memory of the elements that were allocated since its last call, and resets that count.
+// takeBytes returns the memory of the uncharged elements, for the caller to charge to a message. It resets that count.
 func (a *PathAllocator) takeBytes() int64 {
 	bytes := a.bytes
 	a.bytes = 0
 	return bytes
 }
 
-// discard removes from the cache the elements that were allocated since the last takeBytes. No message was charged
-// for their memory, so a later path must not get them from the cache for free.
-func (a *PathAllocator) discard() {
+// dropUncharged removes the uncharged elements from the cache. Otherwise a later path could get them from the cache,
+// and no message would ever be charged for their memory. They are the last elements of the path that ends at newest.
+func (a *PathAllocator) dropUncharged() {
 	uncharged := a.takeBytes()
 	for p := a.newest; p != nil && uncharged > 0; p = p.before {
 		a.recent[p.hash%recentPaths] = nil
@@ -124,9 +128,12 @@ func (p *Path) Digits() int {
 	return int(p.digits)
 }
 
+// digits returns the number of decimal digits of an ID.
 func digits(id NodeID) int32 {
+	const maxDigits = 9 // enough for MaxNodeID, and keeps bound from overflowing
+
 	d := int32(1)
-	for bound := NodeID(10); id >= bound && d < 9; bound *= 10 {
+	for bound := NodeID(10); id >= bound && d < maxDigits; bound *= 10 {
 		d++
 	}
 	return d
@@ -158,7 +165,7 @@ func (p *Path) Origin() (origin NodeID) {
 
 // AppendIDs appends the nodes of the path, origin first.
 func (p *Path) AppendIDs(ids []NodeID) []NodeID {
-	end := len(ids) + p.Len()
+	end := len(ids) + p.Len() // the list runs backward, so fill in the nodes from the end
 	ids = append(ids, make([]NodeID, p.Len())...)
 	for ; p != nil; p = p.before {
 		end--
@@ -169,12 +176,14 @@ func (p *Path) AppendIDs(ids []NodeID) []NodeID {
 
 // inspect returns the origin of the path, and the last node that occurs twice in a row, or 0 if no node does.
 func (p *Path) inspect() (origin, repeated NodeID) {
-	// The walk goes backward, and origin is the node that it has visited last.
+	var following NodeID // the node after p.last; the loop goes from the end of the path to its origin
 	for ; p != nil; p = p.before {
-		if p.last == origin && repeated == 0 {
-			repeated = origin
+		if p.last == following && repeated == noNode {
+			repeated = following
 		}
-		origin = p.last
+		following = p.last
 	}
+
+	origin = following // the node that the loop has visited last
 	return origin, repeated
 }

@@ -4,21 +4,21 @@ import "time"
 
 // pendingPoke is a planned Poke: a peer has pushed new messages, and the node's other peers must learn of them.
 type pendingPoke struct {
-	except NodeID        // the peer that sent the messages, and so gets no Poke; 0 if several peers did
+	except NodeID        // the peer that sent the messages, and so gets no Poke; noNode if all peers get one
 	at     time.Duration // when to send the Poke; 0 if none is planned
 }
 
 // pokeDelay lets one Poke announce many messages. Each Poke makes a peer start a session.
 const pokeDelay = 20 * time.Millisecond
 
-// poke tells all peers but one to reconcile with this node.
+// poke tells all peers but except to reconcile with this node.
 func (n *Node) poke(except NodeID) { n.sendToPeers(Packet{Kind: Poke}, except) }
 
 // schedulePoke makes sure that the node's other peers learn of a message that a repair from peer has brought. If a
 // session is pulling from that peer, they get a Poke when the session ends. Otherwise they get it after pokeDelay.
 func (s *sessions) schedulePoke(n *Node, peer NodeID) {
 	for i := range s.active {
-		if s.active[i].peer == peer && s.active[i].repair {
+		if s.active[i].peer == peer && s.active[i].isCatchUp {
 			s.active[i].pokeAtEnd = true
 			return
 		}
@@ -27,8 +27,8 @@ func (s *sessions) schedulePoke(n *Node, peer NodeID) {
 	switch {
 	case s.pendingPoke.at == 0:
 		s.pendingPoke = pendingPoke{except: peer, at: n.now() + pokeDelay}
-	case s.pendingPoke.except != peer:
-		s.pendingPoke.except = 0
+	case s.pendingPoke.except != peer: // two peers have sent messages, and each must learn of the other's
+		s.pendingPoke.except = noNode
 	}
 	s.setTimer(n)
 }

@@ -11,7 +11,8 @@ func (n *Node) Previews(kind *PacketKind) bool {
 	return isPreviewer && kind == Relay
 }
 
-// preview shows the protocol a message whose Receive is delayed, but only if the node would deliver that message.
+// preview shows the protocol a message whose Receive event is delayed. It does so only if that event would deliver the
+// message.
 func (n *Node) preview(from NodeID, p *Packet) {
 	if !n.Previews(p.Kind) {
 		return

@@ -2,8 +2,8 @@ package gossip
 
 import "slices"
 
-// Priority decides the order in which the packets that wait for a link leave. Packets of the same priority keep their
-// order, and for this rule Ordinary and AfterUrgent are the same priority. Package uplink has the queue.
+// Priority decides in which order packets leave when they wait for a link. Packets of the same priority keep their
+// order, and so do Ordinary and AfterUrgent packets among each other. Package uplink has the queue.
 type Priority uint8
 
 // The priorities, ascending.
@@ -11,8 +11,8 @@ const (
 	Ordinary Priority = iota
 	// AfterUrgent is like Ordinary, but the packet never leaves before an Urgent packet that was sent earlier.
 	AfterUrgent
-	// Urgent packets carry, announce or request an urgent message. They overtake Ordinary packets, but leave those
-	// a share of the link.
+	// Urgent packets carry, announce or request an urgent message. They overtake Ordinary packets, but Ordinary packets
+	// still get a share of the link.
 	Urgent
 	// Immediate is the priority of the kinds with PacketKind.Urgent. Such packets overtake all others.
 	Immediate
@@ -33,8 +33,8 @@ func (p *Packet) Priority() Priority {
 // on. So no protocol has to know about priorities.
 func (n *Node) prioritize(first int) {
 	arena := n.arena
-	end := len(arena.actions) // prioritizeNotices appends actions, which need no visit
-	var repaired NodeID       // the last peer that got an urgent repair
+	end := len(arena.actions) // the actions that prioritizeNotices appends already have their priority
+	var repairedPeer NodeID   // the last peer that got an urgent repair
 
 	for i := first; i < end; i++ {
 		a := &arena.actions[i]
@@ -46,8 +46,8 @@ func (n *Node) prioritize(first int) {
 		mayBeDigest := p.Kind == Sync || p.Kind.Content == BodyContent // a body may be a protocol's own digest
 		switch {
 		case p.Kind == Repair && p.Message.IsUrgent:
-			repaired = a.Peer
-		case a.Peer == repaired && mayBeDigest:
+			repairedPeer = a.Peer
+		case a.Peer == repairedPeer && mayBeDigest:
 			// If the digest overtook the repairs, the peer would ask for them again.
 			p.ControlPriority = AfterUrgent
 		case p.Kind.Content == NoticesContent:
@@ -56,8 +56,8 @@ func (n *Node) prioritize(first int) {
 	}
 }
 
-// prioritizeNotices moves the notices of urgent messages to an Urgent packet. The other notices must stay Ordinary:
-// if they overtook, the peer would request messages that are already queued for it.
+// prioritizeNotices moves the notices of urgent messages to an Urgent packet. The other notices must stay Ordinary. If
+// they overtook the queue too, the peer would request messages that are already queued for it.
 func (n *Node) prioritizeNotices(peer NodeID, p *Packet) {
 	isUrgent := func(notice Notice) bool { return n.isUrgent(notice.Key) }
 	if !slices.ContainsFunc(p.Control.Notices, isUrgent) {
@@ -73,7 +73,7 @@ func (n *Node) prioritizeNotices(peer NodeID, p *Packet) {
 		}
 	}
 
-	if ordinary == nil {
+	if ordinary == nil { // the packet need not be split
 		p.ControlPriority = Urgent
 		return
 	}
@@ -93,7 +93,8 @@ func (n *Node) isUrgent(key Key) bool {
 // messages that were in the set are then Ordinary.
 const maxAnnouncedUrgent = 1 << 12
 
-// noteUrgent remembers which of the messages in an Urgent announcement the node lacks.
+// noteUrgent remembers which of the messages in an Urgent announcement the node lacks, so that its requests for them
+// are Urgent too.
 func (n *Node) noteUrgent(notices []Notice) {
 	n.arena.hasUrgent = true
 	for _, notice := range notices {

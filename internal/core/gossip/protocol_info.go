@@ -12,7 +12,8 @@ type ProtocolInfo struct {
 	protocol.Protocol // the declaration; its field Prepare is always set
 	Extension
 
-	// These fields hold the Params, Kinds and Metrics of the declaration, converted to the types that memberships use.
+	// These fields hold the Params, Kinds and Metrics of the declaration, converted to the types that the core uses for
+	// both protocols and memberships. Params and Metrics hide the fields of the embedded declaration.
 	Params  []param.Param
 	Packets []*PacketKind
 	Metrics []Metric
@@ -20,7 +21,7 @@ type ProtocolInfo struct {
 	IsAdded bool // a user has added the protocol, so drivers check it for mistakes
 }
 
-// IsBestEffort reports whether the nodes spread messages, and may miss some nodes.
+// IsBestEffort reports whether the protocol spreads messages, but does not promise that they reach all nodes.
 func (info ProtocolInfo) IsBestEffort() bool { return info.SpreadsMessages() && !info.Reliable }
 
 // Aggregates reports whether the goal is Aggregation.
@@ -37,7 +38,7 @@ func (info ProtocolInfo) RepairsLoss() bool {
 	return (info.Reliable && info.Periodic) || info.Multicasts
 }
 
-// AllParams returns the parameters of the protocol, followed by the parameter that the core adds: linger.
+// AllParams returns the parameters of the protocol. If it spreads messages, the core adds the parameter linger.
 func (info ProtocolInfo) AllParams() []param.Param {
 	if !info.SpreadsMessages() {
 		return slices.Clone(info.Params)

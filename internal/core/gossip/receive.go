@@ -16,6 +16,7 @@ func (n *Node) receive(from NodeID, p *Packet) {
 			n.receiveContent(from, p)
 			return
 		}
+		// The packet is a signal, or has one of the Extension.InnerKinds, whose content is in InnerEnv.Received.
 		n.arena.received = p
 		n.behavior.Receive(n.env(), from, protocol.Packet{Kind: kind.Declared})
 	case kind == Sync:
@@ -23,7 +24,7 @@ func (n *Node) receive(from NodeID, p *Packet) {
 	case kind.Content == StateContent:
 		n.ensureSharedState().receive(n, from, kind, p.Control.State)
 	case kind == Poke && n.isReliable():
-		if p.Number == Dropped {
+		if p.Number == Dropped { // the peer has had a LinkDrained event
 			n.ensureSessions().restart(n, from)
 		} else {
 			n.ensureSessions().pullFrom(n, from)
@@ -67,10 +68,11 @@ func (n *Node) receiveCopy(from NodeID, p *Packet) {
 	case info.Goal != Spreading:
 		// A protocol that does not spread messages ignores relays.
 	case info.RelaysDuplicates:
+		// The protocol gets the relay from InnerEnv.Received, and stores it itself.
 		n.arena.received = p
 		n.behavior.Receive(n.env(), from, protocol.Packet{})
 	case known:
-		n.store.addArrival(n, i, p.Path, false)
+		n.store.addArrival(n, i, p.Path, limitPaths)
 		n.behavior.Duplicate(n.env(), from, i)
 	default:
 		position := n.accept(from, p)
@@ -81,7 +83,7 @@ func (n *Node) receiveCopy(from NodeID, p *Packet) {
 // accept stores and delivers a new message, and returns its position.
 func (n *Node) accept(from NodeID, p *Packet) int {
 	i := n.store.add(p.Message, p.Relays)
-	path := n.store.addArrival(n, i, p.Path, false)
+	path := n.store.addArrival(n, i, p.Path, limitPaths)
 
 	delivery := &n.addAction(Deliver, from).Packet
 	delivery.Kind = p.Kind

@@ -6,8 +6,8 @@ import (
 )
 
 // Range-based set reconciliation (Meyer, arXiv 2212.13567; the constants are those of negentropy). Two nodes
-// compare the fingerprints of ranges of keys. If they differ, the node that notices splits the range. It
-// replies with the fingerprints of the parts or, if it has few keys there, with the keys themselves. A node
+// compare the fingerprints of ranges of keys. If the fingerprints differ, the node that notices splits the range. It
+// replies with the fingerprints of the parts or, if it has few keys in the range, with the keys themselves. A node
 // that gets a list of keys sends its messages that are not listed, and asks for the listed messages that it lacks.
 // Neither node keeps any state between two packets. The cost grows with the difference of the two sets, not
 // with their size.
@@ -18,12 +18,13 @@ const (
 )
 
 // Limits for the repairs that answer one packet. If more messages are missing, the reply has a fingerprint of the
-// remaining range, so that the other node asks again once it has handled these repairs.
+// remaining range. That fingerprint will not match, so the other node asks again once it has handled these repairs.
 const (
 	maxRepairs     = 512
 	maxRepairBytes = 256 << 10
 )
 
+// check reports what is wrong with a packet from the network.
 func (p *SyncPacket) check() error {
 	var previousEnd Bound
 	for i, r := range p.Ranges {
@@ -78,7 +79,7 @@ func newReconciliation(store *Store, sc scope, push, pull bool) *reconciliation 
 }
 
 // startWithAll builds the first packet of a session, which describes all keys.
-func (r *reconciliation) startWithAll() { r.split(Bound{}, LastBound()) }
+func (r *reconciliation) startWithAll() { r.describe(Bound{}, LastBound()) }
 
 // answer builds the reply to a packet of the other node. The messages that the other node asks for come first. If
 // they do not all fit, the reply has only one fingerprint for all that remains, so that the other node asks again.
@@ -94,22 +95,26 @@ func (r *reconciliation) answer(p *SyncPacket) {
 
 	for i := range p.Ranges {
 		theirs := &p.Ranges[i]
-		if !theirs.List {
+		if theirs.List {
+			comparedUpTo := r.compareList(theirs)
+			if comparedUpTo != theirs.To {
+				r.addFingerprint(comparedUpTo, theirs.To) // makes the other node ask again
+			}
+		} else {
 			r.compareFingerprint(theirs)
-		} else if stop := r.compareList(theirs); stop != theirs.To {
-			r.fingerprint(stop, theirs.To)
 		}
 
 		// Once the reply is full, one fingerprint covers all remaining ranges.
 		end := p.Ranges[len(p.Ranges)-1].To
 		if r.entries >= maxEntries && theirs.To != end {
-			r.fingerprint(theirs.To, end)
+			r.addFingerprint(theirs.To, end)
 			return
 		}
 	}
 }
 
-// postpone adds the fingerprint of the smallest range that includes all the given keys and ranges.
+// postpone puts off keys and ranges until the other node asks again. For that, it adds the fingerprint of the smallest
+// range that includes them all.
 func (r *reconciliation) postpone(keys []Key, ranges []Range) {
 	var bounds []Bound
 	for _, k := range keys {
@@ -119,10 +124,11 @@ func (r *reconciliation) postpone(keys []Key, ranges []Range) {
 	for _, theirs := range ranges {
 		bounds = append(bounds, theirs.From, theirs.To)
 	}
-	r.fingerprint(slices.MinFunc(bounds, compareKeys), slices.MaxFunc(bounds, compareKeys))
+	r.addFingerprint(slices.MinFunc(bounds, compareKeys), slices.MaxFunc(bounds, compareKeys))
 }
 
-// sendWanted adds the messages that the other node asks for, and returns how many keys it handled.
+// sendWanted adds the messages that the other node asks for, up to the limits for repairs. It returns how many keys it
+// has dealt with, including those for which it has no message.
 func (r *reconciliation) sendWanted(want []Key) int {
 	for i, key := range want {
 		position, ok := r.store.Find(key)
@@ -137,6 +143,7 @@ func (r *reconciliation) sendWanted(want []Key) int {
 	return len(want)
 }
 
+// atLimit reports whether the reply has as many repairs as it may have.
 func (r *reconciliation) atLimit() bool {
 	return len(r.send) >= maxRepairs || r.bytes >= maxRepairBytes
 }
@@ -151,16 +158,17 @@ func (r *reconciliation) compareFingerprint(theirs *Range) {
 	mine := r.keys.between(theirs.From, theirs.To)
 	switch {
 	case len(mine) == theirs.Count && mine.fingerprint() == theirs.Fingerprint:
-	// Both nodes have the same messages in this range.
+		// Both nodes have the same messages in this range.
 	case len(mine) == 0 && !r.pull, theirs.Count == 0 && !r.push:
 		// Messages are missing only in a direction in which this session moves none.
 	default:
-		r.split(theirs.From, theirs.To)
+		r.describe(theirs.From, theirs.To)
 	}
 }
 
-// split describes this node's keys in a range: as a list if they are few, or else as the fingerprints of its parts.
-func (r *reconciliation) split(from, to Bound) {
+// describe adds this node's keys in a range to the reply. It lists them if they are few. Otherwise it splits the range,
+// and adds the fingerprints of the parts.
+func (r *reconciliation) describe(from, to Bound) {
 	mine := r.keys.between(from, to)
 	n := len(mine)
 	if n < listBelow {
@@ -169,7 +177,7 @@ func (r *reconciliation) split(from, to Bound) {
 			keys[i], hashes[i] = mine[i].Key, mine[i].textHash
 		}
 		r.ranges = append(r.ranges, Range{From: from, To: to, List: true, Keys: keys, TextHashes: hashes})
-		r.entries += n + 1
+		r.entries += n + 1 // the keys, and the range itself
 		return
 	}
 
@@ -179,13 +187,13 @@ func (r *reconciliation) split(from, to Bound) {
 			firstOfNext := n * (part + 1) / splitWays
 			partEnd = mine[firstOfNext].Key
 		}
-		r.fingerprint(from, partEnd)
+		r.addFingerprint(from, partEnd)
 		from = partEnd
 	}
 }
 
-// fingerprint adds the count and the fingerprint of this node's keys in a range to the reply.
-func (r *reconciliation) fingerprint(from, to Bound) {
+// addFingerprint adds the count and the fingerprint of this node's keys in a range to the reply.
+func (r *reconciliation) addFingerprint(from, to Bound) {
 	mine := r.keys.between(from, to)
 	r.ranges = append(r.ranges, Range{From: from, To: to, Count: len(mine), Fingerprint: mine.fingerprint()})
 	r.entries++
@@ -195,7 +203,7 @@ func (r *reconciliation) fingerprint(from, to Bound) {
 // unless the messages to send do not all fit.
 func (r *reconciliation) compareList(theirs *Range) Bound {
 	own := r.keys.between(theirs.From, theirs.To)
-	if r.pull {
+	if r.pull { // ask for the listed messages that this node lacks
 		for k, key := range theirs.Keys {
 			i := own.rank(key)
 			have := i < len(own) && theirs.lists(k, &own[i])
@@ -209,17 +217,18 @@ func (r *reconciliation) compareList(theirs *Range) Bound {
 		return theirs.To
 	}
 
+	// Send the messages that are not listed.
 	for _, mine := range own {
 		k, _ := slices.BinarySearchFunc(theirs.Keys, mine.Key, compareKeys)
 		if theirs.lists(k, &mine) {
 			continue
 		}
 
-		// A full peer gets this node's keys instead of messages, so that it can choose what to ask for. Two full
-		// nodes would exchange keys forever, so a full node sends nothing.
+		// A peer whose store is full gets this node's keys instead of messages, so that it can choose what to ask for.
+		// If this node is full too, it sends nothing, because the two would exchange keys forever.
 		if r.peerFull {
 			if !r.store.Full() {
-				r.split(theirs.From, theirs.To)
+				r.describe(theirs.From, theirs.To)
 			}
 			break
 		}
@@ -232,7 +241,8 @@ func (r *reconciliation) compareList(theirs *Range) Bound {
 	return theirs.To
 }
 
-// lists reports whether the k-th key of the range is the key of the entry, with the same text.
+// lists reports whether the range has the key of the entry at index k, with the same text. If the range has no
+// TextHashes, any text counts as the same.
 func (r *Range) lists(k int, e *entry) bool {
 	if k >= len(r.Keys) || r.Keys[k] != e.Key {
 		return false

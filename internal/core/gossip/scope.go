@@ -7,8 +7,8 @@ import (
 	"gossip/protocol"
 )
 
-// Interest lists the topics whose messages the sender of a SyncPacket compares. The sender always compares the
-// messages without a topic, and those that it published itself. A nil Interest has no topics.
+// Interest lists the topics whose messages the sender of a SyncPacket compares. In addition, the sender always compares
+// the messages without a topic, and those that it published itself. A nil Interest has no topics.
 type Interest struct {
 	Topics []string // ascending
 	All    bool     // the sender is leaving, and offers all stored messages
@@ -69,23 +69,23 @@ func (s scope) equal(other scope) bool {
 
 // topicIndex is what a store needs to reconcile messages with topics.
 type topicIndex struct {
-	counts map[string]int // the number of messages in records.sorted for each topic; no count is 0
+	counts map[string]int // the number of messages in storeExtras.sorted for each topic; no count is 0
 	views  []*view        // a cache, with the most recently used view first
 }
 
-// view has the keys of the messages in one scope.
+// view caches the keys of the messages in one scope.
 type view struct {
 	scope scope
 	keys  keySet
 	end   int // the view is up to date for the store positions before end
 }
 
-// maxViews bounds the memory of the views. A session needs two views. If more than maxViews scopes are used in turn,
-// the store is scanned once per session.
+// maxViews bounds the memory of the views. A session needs two views: one for its first packet, and one for the later
+// packets (see scope). If more than maxViews scopes are used in turn, the store is scanned once per session.
 const maxViews = 4
 
 // countTopic notes that a message with a topic entered (1) or left (-1) the sorted keys.
-func (r *records) countTopic(topic string, change int) {
+func (r *storeExtras) countTopic(topic string, change int) {
 	if topic == "" {
 		return
 	}
@@ -100,7 +100,7 @@ func (r *records) countTopic(topic string, change int) {
 }
 
 // dropViews discards the cached views. It is called when a stored message is replaced or forgotten.
-func (r *records) dropViews() {
+func (r *storeExtras) dropViews() {
 	if r.topics != nil {
 		r.topics.views = nil
 	}
@@ -116,23 +116,12 @@ func (s *Store) hasTopics() bool {
 func (s *Store) keysIn(sc scope) keySet {
 	all := s.sortedKeys()
 	topics := s.more.topics
-	if topics == nil || topics.isWithin(sc) {
+	if topics == nil || topics.areAllIn(sc) {
 		return all
 	}
 
-	// Find the view of the scope, or create it. If the cache is full, the least recently used view is evicted.
-	at := slices.IndexFunc(topics.views, func(v *view) bool { return v.scope.equal(sc) })
-	if at < 0 {
-		at = min(len(topics.views), maxViews-1)
-		topics.views = append(topics.views[:at], s.newView(sc))
-	}
-
-	// Move the view to the front.
-	v := topics.views[at]
-	copy(topics.views[1:], topics.views[:at])
-	topics.views[0] = v
-
 	// Add the messages that have arrived since the view was last used.
+	v := s.useView(sc)
 	var added []entry
 	for ; v.end < s.end; v.end++ {
 		if m := s.record(v.end).Message; sc.has(m) {
@@ -143,8 +132,24 @@ func (s *Store) keysIn(sc scope) keySet {
 	return v.keys
 }
 
-// isWithin reports whether both nodes of a scope subscribe to all topics of the store.
-func (x *topicIndex) isWithin(sc scope) bool {
+// useView returns the view of a scope, and moves it to the front of the cache. It creates the view if necessary, in
+// place of the least recently used view if the cache is full.
+func (s *Store) useView(sc scope) *view {
+	topics := s.more.topics
+	at := slices.IndexFunc(topics.views, func(v *view) bool { return v.scope.equal(sc) })
+	if at < 0 {
+		at = min(len(topics.views), maxViews-1)
+		topics.views = append(topics.views[:at], s.newView(sc))
+	}
+
+	v := topics.views[at]
+	copy(topics.views[1:], topics.views[:at]) // the views before v move back by one
+	topics.views[0] = v
+	return v
+}
+
+// areAllIn reports whether both nodes of a scope subscribe to all topics of the store.
+func (x *topicIndex) areAllIn(sc scope) bool {
 	for topic := range x.counts {
 		if !sc.self.interest.includes(topic) || !sc.peer.interest.includes(topic) {
 			return false

@@ -10,9 +10,10 @@ import (
 // for the reconciliations that its peers have started.
 //
 // The node pulls missing messages from one peer at a time, unless that takes too long. After a partition, every peer
-// may have the same messages to offer, and the node wants each message only once. It asks for the next part only
-// after it has handled the previous part. So the node sets the pace, and the outbox of a peer never holds more than
-// one part for it.
+// may have the same messages to offer, and the node wants each message only once.
+//
+// The messages come in parts, and the node asks for the next part only after it has handled the previous part. So the
+// node sets the pace, and the outbox of a peer never holds more than one part for this node.
 type sessions struct {
 	active     []session
 	pullQueue  []NodeID // the peers to pull from next, without duplicates
@@ -26,34 +27,38 @@ type sessions struct {
 
 	leaveRequested bool     // the node has received a Leave event
 	handedOn       bool     // since the Leave, each message of the node was found to be at some peer
-	takers         *[]party // the peers that have all messages that they take, see addTaker; nil if there are none
+	takers         *[]party // the peers that have taken over messages since the Leave, see addTaker; may be nil
 }
 
-// session is a reconciliation that this node started and that has not ended.
+// session is a reconciliation that this node started and that has not ended. There are three kinds:
+//
+//   - A catch-up pulls from a peer that may have new messages, such as after a LinkUp, a LinkDrained or a Poke.
+//   - A leave pushes to a peer because of a Leave event.
+//   - Any other session belongs to the protocol, see InnerEnv.Reconcile.
 type session struct {
 	peer       NodeID
 	number     uint32
 	push, pull bool
 
-	repair     bool // the session pulls because of a LinkUp, a LinkDrained or a Poke
-	leave      bool // the session pushes because of a Leave
+	isCatchUp  bool
+	isLeave    bool
 	pullAgain  bool // the peer may have received new messages since the session started
 	pokeAtEnd  bool // the session has brought messages that the protocol does not pass on
 	peerLacked bool // the session has sent the peer messages that it lacked
 
 	retries     uint8
 	idleReplies int32 // the number of replies since a message was last sent or received
-	offered     int   // Store.End at the start of the session; 0 if peerProgress is not needed
+	endAtStart  int   // Store.End at the start of the session; 0 unless Exchange.TracksPeer is set
 
 	requestedAt time.Duration // when the node last sent a packet of the session
 	timeoutAt   time.Duration // when the reply is overdue
-	turnEndsAt  time.Duration // for a repair: when the next peer in the pullQueue stops waiting for this session
+	turnEndsAt  time.Duration // for a catch-up: when the next peer in the pullQueue stops waiting for this session
 }
 
 // If a peer does not reply within sessionTimeout, or within twice the time of recent replies if that is longer, the
 // node turns to the next peer and retries later. Each retry waits twice as long, up to maxSessionTimeout. A link that
-// is up loses nothing, so the timeout is for peers that stall and for simulated datagram loss. Both values are our
-// choice: far longer than a round trip, far shorter than people wait.
+// is up loses nothing, so the timeout is for peers that stall and for simulated datagram loss. Both constants are our
+// choice: far longer than a round trip, and far shorter than people are willing to wait.
 const (
 	sessionTimeout    = time.Second
 	maxSessionTimeout = 30 * time.Second
@@ -66,15 +71,15 @@ const maxRetries = 5
 // block them forever.
 const maxTurn = 3 * time.Second
 
-// maxIdleReplies returns after how many replies that move no message the node ends a session, which a lying peer
-// could otherwise prolong forever. Honest peers need far fewer replies: each reply divides the ranges by splitWays, or
-// settles thousands of keys.
+// maxIdleReplies returns how many replies in a row may move no message before the node ends the session. messages is
+// the number of stored messages. Without this limit, a lying peer could prolong a session forever. Honest peers need
+// far fewer replies: each reply divides the ranges by splitWays, or settles thousands of keys.
 func maxIdleReplies(messages int) int32 { return int32(32 + messages/256) }
 
-// pullFrom plans a session with a peer that may have new messages.
+// pullFrom plans a catch-up with a peer that may have new messages.
 func (s *sessions) pullFrom(n *Node, peer NodeID) {
 	for i := range s.active {
-		if s.active[i].peer == peer && s.active[i].repair {
+		if s.active[i].peer == peer && s.active[i].isCatchUp {
 			s.active[i].pullAgain = true
 			return
 		}
@@ -87,55 +92,58 @@ func (s *sessions) pullFrom(n *Node, peer NodeID) {
 }
 
 // restart is called after packets between this node and a peer were dropped. They may include the packets of a
-// session, so the sessions with this peer start again at once.
+// session, so the catch-up and the leave with this peer start again at once. If there was no catch-up, it plans one.
 func (s *sessions) restart(n *Node, peer NodeID) {
-	pulling := false
-	for _, a := range slices.Clone(s.active) {
-		if a.peer == peer && (a.repair || a.leave) {
+	hasCatchUp := false
+	for _, a := range slices.Clone(s.active) { // a copy, because start changes s.active
+		if a.peer == peer && (a.isCatchUp || a.isLeave) {
 			a.pullAgain = false
 			s.start(n, a)
-			if a.repair {
-				pulling = true
+			if a.isCatchUp {
+				hasCatchUp = true
 			}
 		}
 	}
 
-	if !pulling {
+	if !hasCatchUp {
 		s.pullFrom(n, peer)
 	}
 }
 
-// startRound starts a session for InnerEnv.Reconcile, unless an earlier such session with the same peer still waits
-// for a reply. If each cycle restarted the session, it would never end.
-func (s *sessions) startRound(n *Node, begun session) {
+// startForProtocol starts a session for InnerEnv.Reconcile, unless an earlier such session with the same peer still
+// waits for a reply. If each cycle of the protocol restarted the session, the session might never end.
+func (s *sessions) startForProtocol(n *Node, begun session) {
 	for _, a := range s.active {
-		isEarlierRound := a.peer == begun.peer && !a.repair && !a.leave
-		if isEarlierRound && n.now() < a.requestedAt+s.replyTimeout() {
+		isSameKind := a.peer == begun.peer && !a.isCatchUp && !a.isLeave
+		if isSameKind && n.now() < a.requestedAt+s.replyTimeout() {
 			return
 		}
 	}
 	s.start(n, begun)
 }
 
+// replyTimeout returns twice the time that recent replies took, or sessionTimeout before the first reply.
 func (s *sessions) replyTimeout() time.Duration { return cmp.Or(2*s.replyTime, sessionTimeout) }
 
-// timeout returns how long the node waits for a peer before it turns to other peers. It doubles with each retry.
+// timeout returns how long the node waits for a peer before it turns to other peers. The first try waits for
+// replyTimeout, but at least for sessionTimeout. Each retry waits twice as long, up to maxSessionTimeout.
 func (s *sessions) timeout(retries uint8) time.Duration {
 	return min(max(s.replyTimeout(), sessionTimeout)<<retries, maxSessionTimeout)
 }
 
-// startNextPull starts the next planned session, unless an active repair still has its turn. A repair that is being
-// retried has lost its turn, because its peer may be stuck.
+// startNextPull starts the next planned catch-up, unless an active catch-up still has its turn. A catch-up that is
+// being retried has lost its turn, because its peer may be stuck.
 func (s *sessions) startNextPull(n *Node) {
-	busy := func(a session) bool { return a.repair && a.retries == 0 && n.now() < a.turnEndsAt }
-	if len(s.pullQueue) > 0 && !slices.ContainsFunc(s.active, busy) {
+	hasTurn := func(a session) bool { return a.isCatchUp && a.retries == 0 && n.now() < a.turnEndsAt }
+	if len(s.pullQueue) > 0 && !slices.ContainsFunc(s.active, hasTurn) {
 		s.startPull(n)
 	}
 }
 
-// shortenQueue is called when a pull is complete, at which point the node probably has most of what it lacked. It
-// starts one more pull for each second that the waiting peers would take to reply one by one. Without this, a
-// hub with slow links needs many times as long to recover as its peers.
+// shortenQueue starts several planned catch-ups at once, if the queue is long. It is called when a catch-up is
+// complete, at which point the node probably has most of what it lacked. It starts one catch-up for each second that
+// the waiting peers would take to reply one by one. Without this, a hub with slow links needs many times as long to
+// recover as its peers.
 func (s *sessions) shortenQueue(n *Node) {
 	waiting := len(s.pullQueue)
 	sequentialTime := time.Duration(waiting) * s.replyTime
@@ -144,16 +152,17 @@ func (s *sessions) shortenQueue(n *Node) {
 	}
 }
 
+// startPull starts a catch-up with the first peer of the pullQueue.
 func (s *sessions) startPull(n *Node) {
 	peer := s.pullQueue[0]
 	s.pullQueue = slices.Delete(s.pullQueue, 0, 1)
-	s.start(n, session{peer: peer, pull: true, repair: true, turnEndsAt: n.now() + maxTurn})
+	s.start(n, session{peer: peer, pull: true, isCatchUp: true, turnEndsAt: n.now() + maxTurn})
 }
 
 // start starts a session. It replaces any active session of the same kind with the same peer.
 func (s *sessions) start(n *Node, begun session) {
 	s.active = slices.DeleteFunc(s.active, func(a session) bool {
-		return a.peer == begun.peer && a.repair == begun.repair && a.leave == begun.leave
+		return a.peer == begun.peer && a.isCatchUp == begun.isCatchUp && a.isLeave == begun.isLeave
 	})
 
 	s.lastNumber++
@@ -163,23 +172,32 @@ func (s *sessions) start(n *Node, begun session) {
 	begun.timeoutAt = n.now() + s.timeout(begun.retries)
 	s.active = append(s.active, begun)
 
-	r := newReconciliation(&n.store, n.scopeOf(begun, anyTopic), begun.push, begun.pull)
+	sc := n.scopeOf(begun, anyTopic) // the peer's topics are not known yet
+	r := newReconciliation(&n.store, sc, begun.push, begun.pull)
 	r.startWithAll()
-	n.sendSync(begun, false, r)
+	n.sendSync(begun, asRequest, r)
 	s.setTimer(n)
 }
 
 // scopeOf returns what the node compares in a session with a peer that has the given Interest.
 func (n *Node) scopeOf(s session, theirs *Interest) scope {
 	own := n.interest()
-	if s.leave && n.store.hasTopics() { // a leaving node also hands on the messages of topics that it has left
+	if s.isLeave && n.store.hasTopics() { // a leaving node also hands on the messages of its former subscriptions
 		own = anyTopic
 	}
 	return scope{self: party{n.id, own}, peer: party{s.peer, theirs}}
 }
 
+// The values of the argument reply of sendSync.
+const (
+	asRequest = false
+	asReply   = true
+)
+
+// sendSync sends the ranges and keys that r has collected, as a packet of a session.
 func (n *Node) sendSync(s session, reply bool, r *reconciliation) {
-	if n.Protocol().info.KeepsFirstText { // without the hashes, the peer does not notice a conflicting text
+	// If nodes keep their first text, the peer must not notice a conflicting text. So leave out the hashes.
+	if n.Protocol().info.KeepsFirstText {
 		for i := range r.ranges {
 			r.ranges[i].TextHashes = nil
 		}
@@ -200,19 +218,20 @@ func (n *Node) sendSync(s session, reply bool, r *reconciliation) {
 
 // receive handles a Sync packet: either a request in a session of the peer, or a reply in a session of this node.
 func (s *sessions) receive(n *Node, from NodeID, p *SyncPacket) {
-	hasForged := s.forgers.remove(from)
+	hasForged := s.forgers.remove(from) // the peer has sent a forged repair since its last Sync packet
 	if !p.Reply {
 		n.answerSync(from, p, hasForged)
 		return
 	}
 
 	i := slices.IndexFunc(s.active, func(a session) bool { return a.peer == from && a.number == p.Session })
-	if i < 0 { // the reply came too late, so later replies get more time
+	if i < 0 {
+		// The session is over, so the reply came too late. Double the estimate, to give later replies more time.
 		s.replyTime = min(s.replyTimeout(), maxSessionTimeout)
 		return
 	}
 
-	// The estimate rises at once after a slow reply, but falls by at most an eighth per reply.
+	// The estimate of the reply time rises at once after a slow reply, but falls by at most an eighth per reply.
 	a := &s.active[i]
 	s.replyTime = max(n.now()-a.requestedAt, s.replyTime-s.replyTime/8)
 
@@ -248,31 +267,33 @@ func (s *sessions) handleReply(n *Node, i int, p *SyncPacket) {
 		a.retries = 0
 		a.requestedAt = n.now()
 		a.timeoutAt = n.now() + s.timeout(0)
-		n.sendSync(*a, false, r)
+		n.sendSync(*a, asRequest, r)
 		return
 	}
-	if a.leave && hasSent { // compare again, because a full outbox may have dropped the repairs
+	if a.isLeave && hasSent { // compare again, because a full outbox may have dropped the repairs
 		s.start(n, *a)
 		return
 	}
 
 	// The session is complete.
-	if a.leave && !p.Full {
+	if a.isLeave && !p.Full { // a full peer may not have stored the messages
 		s.addTaker(n, r.scope.peer)
 	}
-	if a.offered > 0 && !a.peerLacked {
-		s.peerProgress.set(a.peer, a.offered)
+	if a.endAtStart > 0 && !a.peerLacked {
+		s.peerProgress.set(a.peer, a.endAtStart)
 	}
-	if a.repair && n.store.Len() > 0 {
+	if a.isCatchUp && n.store.Len() > 0 {
 		s.shortenQueue(n)
 	}
 	s.end(n, i)
 }
 
 // answerSync replies to a packet of a session that a peer has started. If the peer has just forged a repair, the node
-// asks it for nothing. If that peer only pushes, the reply ends the session without confirming the peer's messages.
+// asks it for nothing.
 func (n *Node) answerSync(from NodeID, p *SyncPacket, hasForged bool) {
 	if hasForged && !p.Pull {
+		// The peer only pushes, so nothing is left to do, and an empty reply ends the session. The reply claims that
+		// the store is full, so that a leaving peer does not count on this node having its messages.
 		refusal := SyncPacket{Session: p.Session, Reply: true, Push: p.Push, Full: true}
 		n.send(from, Packet{Kind: Sync, Control: &Control{Sync: &refusal}})
 		return
@@ -285,7 +306,7 @@ func (n *Node) answerSync(from NodeID, p *SyncPacket, hasForged bool) {
 	r := newReconciliation(&n.store, n.scopeOf(theirs, p.Interest), push, pull)
 	r.answer(p)
 	n.sendRepairs(from, r)
-	n.sendSync(theirs, true, r)
+	n.sendSync(theirs, asReply, r)
 }
 
 func (n *Node) sendRepairs(peer NodeID, r *reconciliation) {
@@ -294,11 +315,11 @@ func (n *Node) sendRepairs(peer NodeID, r *reconciliation) {
 	}
 }
 
-// end removes the i-th active session. After a repair, it sends the planned Poke and starts the next pull.
+// end removes the i-th active session. After a catch-up, it sends the planned Poke and starts the next catch-up.
 func (s *sessions) end(n *Node, i int) {
 	ended := s.active[i]
 	s.active = slices.Delete(s.active, i, i+1)
-	if !ended.repair {
+	if !ended.isCatchUp {
 		return
 	}
 
@@ -311,8 +332,8 @@ func (s *sessions) end(n *Node, i int) {
 	s.startNextPull(n)
 }
 
-// extendTimeout is called when a repair arrives. A peer is not overdue while its repairs keep arriving, since asking
-// again would only bring the same repairs twice.
+// extendTimeout is called when a Repair packet arrives. A peer is not overdue while its repairs keep arriving, since
+// asking again would only bring the same repairs twice.
 func (s *sessions) extendTimeout(n *Node, peer NodeID) {
 	for i := range s.active {
 		if a := &s.active[i]; a.peer == peer {
@@ -322,6 +343,7 @@ func (s *sessions) extendTimeout(n *Node, peer NodeID) {
 	}
 }
 
+// linkDown ends all sessions with a peer, and cancels the planned catch-up.
 func (s *sessions) linkDown(n *Node, peer NodeID) {
 	s.pullQueue = slices.DeleteFunc(s.pullQueue, func(id NodeID) bool { return id == peer })
 	for i := len(s.active) - 1; i >= 0; i-- {
@@ -334,8 +356,8 @@ func (s *sessions) linkDown(n *Node, peer NodeID) {
 }
 
 // timerFired sends a Poke that is due, and ends the sessions whose peer is overdue. It then starts the next planned
-// session, and retries the overdue sessions that repair or leave. It does not retry the sessions of
-// InnerEnv.Reconcile, because the protocol starts a new one in its next cycle.
+// catch-up, and retries the overdue catch-ups and leaves. It does not retry the protocol's sessions, because the
+// protocol starts a new one in its next cycle.
 func (s *sessions) timerFired(n *Node) {
 	if !s.timer.Due(n.inner()) {
 		return
@@ -346,20 +368,18 @@ func (s *sessions) timerFired(n *Node) {
 		s.pendingPoke = pendingPoke{}
 	}
 
+	isOverdue := func(a session) bool { return a.timeoutAt <= n.now() }
 	var retry []session
-	s.active = slices.DeleteFunc(s.active, func(a session) bool {
-		if a.timeoutAt > n.now() {
-			return false
-		}
-		if a.repair || a.leave {
+	for _, a := range s.active {
+		if isOverdue(a) && (a.isCatchUp || a.isLeave) {
 			retry = append(retry, a)
 		}
-		return true
-	})
+	}
+	s.active = slices.DeleteFunc(s.active, isOverdue)
 
 	s.startNextPull(n)
 	for _, a := range retry {
-		if a.repair {
+		if a.isCatchUp {
 			a.retries = min(a.retries+1, maxRetries)
 		}
 		s.start(n, a)
@@ -369,7 +389,7 @@ func (s *sessions) timerFired(n *Node) {
 
 // setTimer sets the timer to the earliest deadline: the planned Poke, a timeout, or the end of a turn.
 func (s *sessions) setTimer(n *Node) {
-	first := s.pendingPoke.at
+	first := s.pendingPoke.at // 0 while there is no deadline
 	for _, a := range s.active {
 		if first == 0 || a.timeoutAt < first {
 			first = a.timeoutAt

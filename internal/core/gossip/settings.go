@@ -35,7 +35,7 @@ type Protocol struct {
 	membershipValues param.Values
 	membershipSetup  MembershipSetup
 
-	kinds []*PacketKind
+	kinds []*PacketKind // see Kinds
 }
 
 // NewProtocol parses the parameters of a selection. Parameters that are not given have their defaults.
@@ -60,12 +60,16 @@ func NewProtocol(s Selection) (_ *Protocol, err error) {
 	}
 
 	for _, setting := range p.values.Settings() {
-		p.peerChoice = cmp.Or(p.peerChoice, peerChoices[setting])
+		if choice, isListed := peerChoices[setting]; isListed {
+			p.peerChoice = choice
+			break
+		}
 	}
 	if p.info.SpreadsMessages() {
 		p.linger = p.values.Duration(lingerParam().Name)
 	}
 
+	// Of several kinds with the same verb, the first one counts.
 	for _, kind := range slices.Concat(CoreKinds(), p.info.Packets, p.membership.Packets, s.OtherKinds) {
 		if !slices.ContainsFunc(p.kinds, func(k *PacketKind) bool { return k.Verb == kind.Verb }) {
 			p.kinds = append(p.kinds, kind)
@@ -74,8 +78,8 @@ func NewProtocol(s Selection) (_ *Protocol, err error) {
 	return p, nil
 }
 
-// withFollowed returns the given parameters, plus the defaults that parameters of the protocol take from the
-// membership; see param.Param.Follows.
+// withFollowed returns the given parameters, plus defaults from the membership: a parameter of the protocol that is not
+// given gets the value of the membership's parameter that it follows. See param.Param.Follows.
 func (p *Protocol) withFollowed(given map[string]string) map[string]string {
 	all := make(map[string]string)
 	ofMembership := param.ByName(p.membershipValues.Settings())
@@ -124,7 +128,7 @@ func (p *Protocol) MaxInterval() time.Duration {
 	return max(p.setup.Interval, p.values.DurationOrZero("max_interval"), p.inner.SlowRepair)
 }
 
-// Settle returns the time that the protocol needs before the first message; 0 if it needs none.
+// Settle returns the time that the protocol needs after Start before it is ready for messages; 0 if it needs none.
 func (p *Protocol) Settle() time.Duration { return p.setup.Settle }
 
 // Endless reports whether nodes keep sending when all of them have every message.
@@ -146,7 +150,7 @@ func (p *Protocol) ParamNotes() []string {
 	return slices.DeleteFunc(notes, func(note string) bool { return note == "" })
 }
 
-// Notes returns what the user should know about a run with messages, see Extension.Notes.
+// Notes returns what the user should know about a run, see Extension.Notes. A run without messages has no notes.
 func (p *Protocol) Notes(w Workload) (notes []string) {
 	if p.info.Notes == nil || w.Messages == 0 {
 		return nil
@@ -178,7 +182,8 @@ func (p *Protocol) HasMembership() bool { return p.membershipSetup.New != nil }
 // StandingLinks reports whether the driver keeps a link to each peer, see MembershipSetup.StandingLinks.
 func (p *Protocol) StandingLinks() bool { return p.membershipSetup.StandingLinks }
 
-// HasOverlay reports whether a membership chooses only some of the nodes as peers.
+// HasOverlay reports whether a membership chooses only some of the nodes as peers. Either each node knows only some
+// nodes, or it knows all of them but keeps standing links to a few.
 func (p *Protocol) HasOverlay() bool {
 	return p.HasMembership() && (p.StandingLinks() || !p.membership.FullView)
 }
@@ -192,7 +197,8 @@ func (p *Protocol) SettlePeriods() int {
 	return cmp.Or(p.membershipSetup.SettlePeriods, usual)
 }
 
-// DependsOnWarmup reports whether the membership keeps statistics, such as mean gaps, that need time to converge.
+// DependsOnWarmup reports whether the membership keeps statistics that need time to converge, such as the mean time
+// between two heartbeats.
 func (p *Protocol) DependsOnWarmup() bool { return p.membershipSetup.SettlePeriods > 0 }
 
 // LongestDetection calls MembershipSetup.LongestDetection, or returns 0 if that function is nil.

@@ -28,9 +28,12 @@ type sharedState struct {
 	cycleTimer protocol.Cycle
 	retry      Alarm // fires when the answer to a Pull is overdue
 
-	offeredAt  time.Duration // when the node last offered news; 0 if a peer has sent a StatePacket since
+	// offeredAt is when the node last offered news. It is reset to 0 whenever a StatePacket arrives, so that later news
+	// at the same time gets an Offer of its own.
+	offeredAt time.Duration
+
 	hasNews    bool          // the next cycle has to send an Offer to all peers, see manyPeers
-	pacedUntil time.Duration // before this time, a node with many peers leaves news to the next cycle
+	pacedUntil time.Duration // before this time, a node with many peers postpones its offers to the next cycle
 
 	confirmed uint64 // some peer has this node's writes up to this version
 	hasPulled bool   // some pull was completed
@@ -40,17 +43,34 @@ type sharedState struct {
 // StatePacket is the content of an Offer, a Pull, a Delta, and a StateChanged action. The comment of a field names
 // the kinds that use it.
 type StatePacket struct {
-	Number     uint32      `json:"number,omitempty"` // Pull, Delta: the first Delta repeats the Number of its Pull
-	Next       uint32      `json:"next,omitempty"`   // Delta: the Number of the next part, if that needs no Pull
-	Hash       crdt.Hash   `json:"hash,omitzero"`    // Offer, Delta: the hash of the sender's replica
-	Window     int         `json:"window,omitempty"` // Pull: the size of the answer in budgets; 0 means firstWindow
-	Digest     []crdt.Seen `json:"digest,omitempty"` // Pull: the sender's digest; Offer: its rows for the receiver
-	From       crdt.Owner  `json:"from,omitzero"`    // Delta: the current life of the sender
-	crdt.Delta             // a Pull uses only More, which asks to continue an unfinished delta
-	Changed    []string    `json:"-"` // StateChanged: the keys that have changed
+	// Number (Pull, Delta) matches an answer to its request. A Delta has the Number of the Pull that it answers, or the
+	// Next of the Delta before it.
+	Number uint32 `json:"number,omitempty"`
 
-	// Volatile is set by the driver of a durable node that cannot write its journal. Such an Offer or Delta
-	// confirms nothing.
+	// Next (Delta) is the Number of the next part if that part follows without another Pull, and otherwise 0.
+	Next uint32 `json:"next,omitempty"`
+
+	// Hash (Offer, Delta) is the hash of the sender's replica.
+	Hash crdt.Hash `json:"hash,omitzero"`
+
+	// Window (Pull) is the size of the answer, as a multiple of ArenaConfig.Budget; 0 means firstWindow.
+	Window int `json:"window,omitempty"`
+
+	// Digest (Pull, Offer) is the sender's digest. An Offer has only the rows about the receiver's own writes.
+	Digest []crdt.Seen `json:"digest,omitempty"`
+
+	// From (Delta) identifies the sender's process. It changes when the sender restarts.
+	From crdt.Owner `json:"from,omitzero"`
+
+	// Delta (Delta, StateChanged) holds the entries. A Pull uses only its field More, which asks to continue an
+	// unfinished delta.
+	crdt.Delta
+
+	// Changed (StateChanged) lists the keys that have changed.
+	Changed []string `json:"-"`
+
+	// Volatile (Offer, Delta) is set by the driver of a durable node that cannot write its journal. Such a packet does
+	// not confirm that its sender holds the receiver's writes, see noteHolder.
 	Volatile bool `json:"volatile,omitempty"`
 
 	// Only the driver sets and reads the following fields.
@@ -64,18 +84,24 @@ const (
 	// DefaultBudget is the size limit of one Delta packet, in bytes. The largest entry fits into it.
 	DefaultBudget = 96 << 10
 
-	// A node normally offers news to all its peers, since a leaf has no other source. With more than manyPeers peers,
-	// it does so at most once per cycle.
+	// A node normally offers news to all its peers, since a peer may have no other link. With more than manyPeers
+	// peers, it does so at most once per cycle.
 	//
-	// It offers news to only fewOffers random peers if each Offer would need a new link, or if it has more than
-	// manyPeers peers in a dense graph. The offers then miss about one node in 400, until a cycle reaches that node.
+	// In two cases it offers news to only fewOffers random peers: if each Offer would need a new link, or if it has
+	// more than manyPeers peers in a dense graph. The offers then miss about one node in 400, until a cycle reaches
+	// that node.
 	manyPeers = 1024
 	fewOffers = 6
+
+	// maxPulls is the number of planned and running pulls at which a node ignores the offers of further peers.
+	maxPulls = manyPeers
 )
 
-// stateInterval is our choice: quick enough for people who watch, and next to no load while nothing changes.
+// stateInterval is the shortest time between two cycles. It is our choice: quick enough for people who watch, and next
+// to no load while nothing changes.
 const stateInterval = 200 * time.Millisecond
 
+// stateCycle is the initial value of sharedState.cycleTimer. It has no parameters that users can set.
 var stateCycle = protocol.Cycles{
 	Interval:    stateInterval,
 	MaxInterval: 2 * time.Second,
@@ -99,21 +125,21 @@ func (n *Node) HasState() bool { return n.State() != nil && n.State().Hash() != 
 // FetchState event has named. It does not wait for a peer that is overdue, or whose state does not fit.
 func (n *Node) HasFetchedState() bool {
 	s := n.sharedState()
-	isAwaited := func(t *pull) bool { return t.isFetch && !t.isOverdue() && !t.isBlocked() }
+	isAwaited := func(pl *pull) bool { return pl.isFetch && !pl.isOverdue() && !pl.isBlocked() }
 	return s != nil && s.hasPulled && !slices.ContainsFunc(s.pulls, isAwaited)
 }
 
 // StateOverflows reports whether the node lacks the state of a peer because it has no room for it.
 func (n *Node) StateOverflows() bool {
 	s := n.sharedState()
-	return s != nil && slices.ContainsFunc(s.pulls, func(t *pull) bool { return t.refused != nil })
+	return s != nil && slices.ContainsFunc(s.pulls, func(pl *pull) bool { return pl.refused != nil })
 }
 
-// PulledBytes returns the size of the parts that the node has received of deltas that are not complete yet.
+// PulledBytes returns the total size of the parts that the node has received for its unfinished pulls.
 func (n *Node) PulledBytes() (size int64) {
 	if s := n.sharedState(); s != nil {
-		for _, t := range s.pulls {
-			size += t.gotBytes
+		for _, pl := range s.pulls {
+			size += pl.gotBytes
 		}
 	}
 	return size
@@ -129,16 +155,18 @@ func (n *Node) StateFull() bool {
 // large enough to merge the states of two full nodes.
 func (n *Node) maxStateBytes() int64 {
 	const slack = 1 << 20 // each full node may have exceeded the limit with its last write
-	if limit := n.arena.admission.Store; limit > 0 && limit < math.MaxInt64/4 {
-		return 2*limit + slack
+
+	limit := n.arena.admission.Store
+	if limit <= 0 || limit >= math.MaxInt64/4 { // there is no limit, or it is so large that sums could overflow
+		return math.MaxInt64
 	}
-	return math.MaxInt64
+	return 2*limit + slack
 }
 
 // IsPulling reports whether the node is getting the state of a peer, or plans to.
 func (n *Node) IsPulling(peer NodeID) bool {
 	s := n.sharedState()
-	return s != nil && s.pullFrom(peer) != nil && !s.pullFrom(peer).isBlocked()
+	return s != nil && s.findPull(peer) != nil && !s.findPull(peer).isBlocked()
 }
 
 // Confirmed reports whether a peer is known to have the writes of this node up to a version.
@@ -167,6 +195,7 @@ func (n *Node) ensureSharedState() *sharedState {
 	return n.extras.state
 }
 
+// write handles a Write event.
 func (s *sharedState) write(n *Node, w *crdt.Write) error {
 	if w == nil {
 		return errNoWrite
@@ -176,18 +205,18 @@ func (s *sharedState) write(n *Node, w *crdt.Write) error {
 	if err != nil {
 		return err
 	}
-	if n.StateFull() && !s.mayDelete(n, *w, d) {
+	if n.StateFull() && !s.acceptsWhenFull(n, *w, d) {
 		return ErrFull
 	}
 
-	s.merge(n, 0, d)
+	s.merge(n, noNode, d)
 	return nil
 }
 
-// mayDelete reports whether a full node accepts a write, which it does only for deletions. The node can always delete
-// a value that it holds, even if the tombstone is larger than the value. Any other deletion only adds a tombstone, and
-// so is subject to a limit.
-func (s *sharedState) mayDelete(n *Node, w crdt.Write, d crdt.Delta) bool {
+// acceptsWhenFull reports whether a full node accepts a write, which it does only for deletions. The node can always
+// delete a value that it holds, even if the tombstone is larger than the value. Deleting a value that it does not hold
+// only adds a tombstone, and is refused once the state is about one and a half times the limit.
+func (s *sharedState) acceptsWhenFull(n *Node, w crdt.Write, d crdt.Delta) bool {
 	if w.Op != crdt.Delete && w.Op != crdt.RemoveElement {
 		return false
 	}
@@ -197,7 +226,8 @@ func (s *sharedState) mayDelete(n *Node, w crdt.Write, d crdt.Delta) bool {
 	return s.replica.Holds(w) || s.replica.Fits(d, tombstoneLimit)
 }
 
-// merge merges a complete delta, and passes the news on.
+// merge merges a complete delta, and passes the news on. from is the peer that has sent the delta, or noNode for a
+// client's write.
 func (s *sharedState) merge(n *Node, from NodeID, d crdt.Delta) {
 	before := s.replica.Hash()
 	changed := s.replica.Merge(d)
@@ -220,7 +250,7 @@ func (s *sharedState) merge(n *Node, from NodeID, d crdt.Delta) {
 	}
 }
 
-// offerNews tells peers that the state has changed, and skips the peer except. See manyPeers for who gets an Offer.
+// offerNews tells peers that the state has changed. The peer except gets no Offer. See manyPeers for who gets one.
 func (s *sharedState) offerNews(n *Node, except NodeID) {
 	s.cycleTimer.Hurry(n.inner())
 	if s.offeredAt == n.now() {
@@ -253,6 +283,7 @@ func (s *sharedState) offerToAll(n *Node, except NodeID) {
 	}
 }
 
+// offer sends an Offer to a peer, unless the state is empty.
 func (s *sharedState) offer(n *Node, peer NodeID) {
 	if hash := s.replica.Hash(); hash != (crdt.Hash{}) {
 		n.sendState(Offer, peer, StatePacket{Hash: hash, Digest: s.replica.DigestOf(uint32(peer))})
@@ -269,25 +300,26 @@ func (s *sharedState) receive(n *Node, from NodeID, kind *PacketKind, p *StatePa
 	case Offer:
 		s.noteHolder(n, p)
 		s.endSentTransfer(from)
-		if len(s.pulls) >= manyPeers && s.pullFrom(from) == nil {
+		if len(s.pulls) >= maxPulls && s.findPull(from) == nil {
 			return // the peer offers again in a later cycle
 		}
-		t := s.ensurePull(from)
-		t.offered = p.Hash
-		t.heardAt = n.now()
+		pl := s.ensurePull(from)
+		pl.offered = p.Hash
+		pl.heardAt = n.now()
 	case Pull:
 		s.answer(n, from, p)
 	case Delta:
-		t := s.pullFrom(from)
-		isExpected := t != nil && !t.isWaiting() && t.number == p.Number
+		pl := s.findPull(from)
+		isExpected := pl != nil && !pl.isQueued() && pl.number == p.Number
 		if isExpected {
-			s.takePart(n, t, p)
+			s.addPart(n, pl, p)
 		}
 	}
 
 	s.runPulls(n)
 }
 
+// fetch handles a FetchState event: it plans a pull from a peer without waiting for an Offer.
 func (s *sharedState) fetch(n *Node, peer NodeID) {
 	s.ensurePull(peer).isFetch = true
 	s.runPulls(n)
@@ -308,6 +340,7 @@ func (s *sharedState) noteHolder(n *Node, p *StatePacket) {
 	}
 
 	for _, row := range p.Digest {
+		// Only a row that starts at version 0 shows that the peer has all of this node's writes up to row.Version.
 		if row.Owner == s.replica.Self().Owner && row.After == 0 {
 			s.confirmed = max(s.confirmed, row.Version)
 		}
@@ -321,20 +354,21 @@ func (s *sharedState) noteHolder(n *Node, p *StatePacket) {
 // stateHandedOn is the part of HandedOn that concerns the shared state.
 func (n *Node) stateHandedOn() bool { return !n.HasState() || n.sharedState().handedOn }
 
+// linkChanged handles a LinkUp, LinkDown or LinkDrained event.
 func (s *sharedState) linkChanged(n *Node, kind EventKind, peer NodeID) {
-	t := s.pullFrom(peer)
-	switch {
-	case t != nil && kind == LinkDown:
-		s.endPull(t)
-	case t != nil && !t.isWaiting():
-		s.repeat(n, t) // the last request, or its answer, may have been dropped
-	}
-
+	pl := s.findPull(peer)
 	if kind == LinkDown {
+		if pl != nil {
+			s.endPull(pl)
+		}
 		s.endTransfer(peer)
 	} else {
+		if pl != nil && !pl.isQueued() {
+			s.repeat(n, pl) // the last request, or its answer, may have been dropped
+		}
 		s.offer(n, peer)
 	}
+
 	s.runPulls(n)
 }
 
@@ -346,11 +380,13 @@ func (s *sharedState) timerFired(n *Node, timer Timer) {
 	if s.cycleTimer.Due(n.inner(), timer) {
 		s.expire(n)
 		if s.hasNews {
-			s.offerToAll(n, 0)
+			s.offerToAll(n, noNode)
 		} else if n.peers.Len() > 0 {
 			s.offer(n, n.inner().DrawOne(n.peers))
 		}
-		s.cycleTimer.Next(n.inner(), true)
+
+		const idle = true // the interval keeps growing until offerNews resets it
+		s.cycleTimer.Next(n.inner(), idle)
 	}
 }
 
@@ -361,11 +397,11 @@ const maxSilence = 2 * maxSessionTimeout
 func (s *sharedState) expire(n *Node) {
 	grace := cmp.Or(n.arena.cfg.Grace, DefaultGrace)
 	expired := s.replica.Forget(int64(n.now() - grace))
-	if expired.Seen != nil {
+	if expired.Seen != nil { // some tombstone has expired
 		n.addAction(StateExpired, 0).Packet.Control = &Control{State: &StatePacket{Delta: expired}}
 	}
 
 	since := n.now() - maxSilence
-	s.transfers = slices.DeleteFunc(s.transfers, func(t *transfer) bool { return t.usedAt < since })
-	s.pulls = slices.DeleteFunc(s.pulls, func(t *pull) bool { return t.refused != nil && t.heardAt < since })
+	s.transfers = slices.DeleteFunc(s.transfers, func(tr *transfer) bool { return tr.usedAt < since })
+	s.pulls = slices.DeleteFunc(s.pulls, func(pl *pull) bool { return pl.refused != nil && pl.heardAt < since })
 }

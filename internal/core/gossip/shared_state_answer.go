@@ -18,15 +18,16 @@ type transfer struct {
 	isSent   bool          // the last part has been sent; the snapshot stays in case that part gets lost
 }
 
-// The window is the size of the answer to one Pull, as a multiple of ArenaConfig.Budget.
+// The window is the size of the answer to one Pull, as a multiple of ArenaConfig.Budget. The answer consists of parts,
+// which are Delta packets of at most one budget each.
 const (
-	firstWindow = 16 // fills a tenth of an outbox
+	firstWindow = 16 // the default; it fills a tenth of an outbox
 	maxWindow   = 64 // for links whose latency limits the throughput
 )
 
 // answer replies to a Pull with the next parts of a delta.
 func (s *sharedState) answer(n *Node, peer NodeID, request *StatePacket) {
-	if !request.More {
+	if !request.More { // the peer begins a new delta
 		s.endTransfer(peer)
 	}
 
@@ -45,24 +46,26 @@ func (s *sharedState) answer(n *Node, peer NodeID, request *StatePacket) {
 	t.usedAt = n.now()
 	hasMore := s.sendWindow(n, peer, t.snapshot, request)
 	t.isSent = !hasMore
-	if t.isSent && t.snapshot.Hash() != s.replica.Hash() {
+	if t.isSent && t.snapshot.Hash() != s.replica.Hash() { // the peer lacks what has changed since the snapshot
 		s.offer(n, peer)
 	}
 }
 
-// sendWindow sends parts until the window is full, and reports whether more remain. Each part names the number of the
+// sendWindow sends parts until the window is full, and reports whether more remain. Each part names the Number of the
 // next part, so that the peer cannot mix up the parts of two answers.
 func (s *sharedState) sendWindow(n *Node, peer NodeID, source *crdt.Replica, request *StatePacket) bool {
 	budget := cmp.Or(n.arena.cfg.Budget, DefaultBudget)
 	window := cmp.Or(request.Window, firstWindow)
 	window = min(max(window, 1), maxWindow)
-	room := (window - 1) * budget // the bytes that remain of the window if the next part takes a whole budget
+
+	// The last part may take a whole budget. room is what remains of the window for the parts before it.
+	room := (window - 1) * budget
 
 	part := StatePacket{Number: request.Number, Hash: source.Hash(), From: source.Self().Owner}
 	digest := slices.Clone(request.Digest)
 	for {
 		part.Delta = source.Delta(digest, budget)
-		if !part.More || room <= 0 {
+		if !part.More || room <= 0 { // this is the last part of the window
 			part.Next = 0
 			n.sendState(Delta, peer, part)
 			return part.More
@@ -73,7 +76,7 @@ func (s *sharedState) sendWindow(n *Node, peer NodeID, source *crdt.Replica, req
 		n.sendState(Delta, peer, part)
 
 		part.Number = part.Next
-		digest = append(digest, part.Seen...)
+		digest = append(digest, part.Seen...) // the next part leaves out what this part has covered
 	}
 }
 
@@ -87,8 +90,8 @@ func (s *sharedState) endSentTransfer(peer NodeID) {
 	s.transfers = slices.DeleteFunc(s.transfers, func(t *transfer) bool { return t.peer == peer && t.isSent })
 }
 
-// limitSnapshots drops the snapshots that keep too many replaced entries in memory. It never drops the oldest
-// snapshot, so that every transfer eventually completes.
+// limitSnapshots drops the snapshots that keep too many replaced entries in memory, see IsStale. It never drops the
+// oldest snapshot, transfers[0], so that every transfer eventually completes.
 func (s *sharedState) limitSnapshots(n *Node) {
 	if len(s.transfers) > 1 {
 		others := slices.DeleteFunc(s.transfers[1:], func(t *transfer) bool { return n.IsStale(t.snapshot) })
@@ -96,9 +99,9 @@ func (s *sharedState) limitSnapshots(n *Node) {
 	}
 }
 
-// IsStale reports whether a clone of the shared state may keep too many replaced entries in memory. It may keep half
-// the size of the state or 32 MiB, whichever is more, but at most half of the store limit. Without a store limit, no
-// clone is stale.
+// IsStale reports whether a clone of the shared state should be dropped, because it may keep too many entries in memory
+// that the state has replaced since. The allowed amount is half the size of the state or 32 MiB, whichever is more, but
+// at most half of the store limit. Without a store limit, no clone is stale.
 func (n *Node) IsStale(snapshot *crdt.Replica) bool {
 	usage := n.State().Usage()
 	limit := n.arena.admission.Store
@@ -107,6 +110,7 @@ func (n *Node) IsStale(snapshot *crdt.Replica) bool {
 	}
 
 	replaced := usage.Removed - snapshot.Usage().Removed
-	allowed := min(max(usage.Total, 64<<20), limit) / 2
+	allowed := max(usage.Total/2, 32<<20)
+	allowed = min(allowed, limit/2)
 	return replaced > allowed
 }

@@ -8,7 +8,8 @@ import (
 	"gossip/internal/core/crdt"
 )
 
-// pull is the transfer of one delta from a peer.
+// pull is one incoming delta. It is first planned, and waits for its turn. Then the node requests the delta from the
+// peer, which sends it in parts, one window of parts for each request.
 type pull struct {
 	peer    NodeID
 	offered crdt.Hash     // the hash that the peer has offered last
@@ -18,7 +19,7 @@ type pull struct {
 
 	got      crdt.Delta    // the parts that have arrived so far
 	gotBytes int64         // the size of these parts
-	from     crdt.Owner    // the life of the peer that has sent the parts
+	from     crdt.Owner    // the StatePacket.From of the parts, which shows whether the peer has restarted
 	number   uint32        // the Number that the next part must have
 	tries    int           // the number of requests for the next part; 0 while the pull waits for its turn
 	retryAt  time.Duration // when to repeat the request
@@ -40,38 +41,41 @@ const (
 	refusalPause = 5 * time.Second
 	// longRoundTrip is the round-trip time above which a larger window is worth its memory.
 	longRoundTrip = 100 * time.Millisecond
+	// defaultWindow is the value of StatePacket.Window that stands for firstWindow.
+	defaultWindow = 0
 )
 
-// isWaiting reports whether the pull waits for its turn, and so has no request outstanding.
-func (t *pull) isWaiting() bool { return t.tries == 0 }
+// isQueued reports whether the pull waits for its turn, and so has no request outstanding.
+func (pl *pull) isQueued() bool { return pl.tries == 0 }
 
-// isOverdue reports whether the peer has not answered in time. The peer may be stuck, so other pulls do not wait.
-func (t *pull) isOverdue() bool { return t.tries > 1 }
+// isOverdue reports whether the peer has not answered in time, so that the request was repeated. The peer may be stuck,
+// so other pulls do not wait for this one.
+func (pl *pull) isOverdue() bool { return pl.tries > 1 }
 
 // isBlocked reports whether the pull waits after a refusal.
-func (t *pull) isBlocked() bool { return t.refused != nil && t.isWaiting() }
+func (pl *pull) isBlocked() bool { return pl.refused != nil && pl.isQueued() }
 
-// mayStart reports whether a waiting pull has a chance to succeed. After a refusal, the peer's state must have changed,
-// or this node's state must have shrunk. A hash does not show that tombstones have expired, so after a long time the
-// pull may start in any case.
-func (s *sharedState) mayStart(n *Node, t *pull) bool {
-	r := t.refused
+// mayStart reports whether a queued pull has a chance to succeed, which is in doubt only after a refusal. Then the
+// peer's state must have changed, or this node's state must have shrunk. The peer's state can also shrink without a
+// change of its hash, when tombstones expire. So after a long time the pull may start in any case.
+func (s *sharedState) mayStart(n *Node, pl *pull) bool {
+	r := pl.refused
 	if r == nil || n.now() >= r.until+maxSilence {
 		return true
 	}
-	return n.now() >= r.until && (t.offered != r.theirs || s.replica.Bytes() < r.ourBytes)
+	return n.now() >= r.until && (pl.offered != r.theirs || s.replica.Bytes() < r.ourBytes)
 }
 
 // stop drops the parts, and makes the pull wait for its turn again.
-func (t *pull) stop() {
-	t.got = crdt.Delta{}
-	t.gotBytes = 0
-	t.tries = 0
+func (pl *pull) stop() {
+	pl.got = crdt.Delta{}
+	pl.gotBytes = 0
+	pl.tries = 0
 }
 
-// pullFrom returns the planned or running pull from a peer, or nil.
-func (s *sharedState) pullFrom(peer NodeID) *pull {
-	if i := slices.IndexFunc(s.pulls, func(t *pull) bool { return t.peer == peer }); i >= 0 {
+// findPull returns the planned or running pull from a peer, or nil.
+func (s *sharedState) findPull(peer NodeID) *pull {
+	if i := slices.IndexFunc(s.pulls, func(pl *pull) bool { return pl.peer == peer }); i >= 0 {
 		return s.pulls[i]
 	}
 	return nil
@@ -80,96 +84,99 @@ func (s *sharedState) pullFrom(peer NodeID) *pull {
 // ensurePull returns the pull from a peer, and plans one if there is none. A pull that has already begun misses no
 // news: either its last part includes the news, or the peer sends another Offer afterwards.
 func (s *sharedState) ensurePull(peer NodeID) *pull {
-	if s.pullFrom(peer) == nil {
+	if s.findPull(peer) == nil {
 		s.pulls = append(s.pulls, &pull{peer: peer})
 	}
-	return s.pullFrom(peer)
+	return s.findPull(peer)
 }
 
-func (s *sharedState) endPull(t *pull) {
-	s.pulls = slices.DeleteFunc(s.pulls, func(other *pull) bool { return other == t })
+func (s *sharedState) endPull(pl *pull) {
+	s.pulls = slices.DeleteFunc(s.pulls, func(other *pull) bool { return other == pl })
 }
 
 // runPulls repeats the requests that got no answer, and starts the next pull unless one is under way.
 func (s *sharedState) runPulls(n *Node) {
-	isNeedless := func(t *pull) bool { return t.isWaiting() && !t.isFetch && t.offered == s.replica.Hash() }
+	isNeedless := func(pl *pull) bool { return pl.isQueued() && !pl.isFetch && pl.offered == s.replica.Hash() }
 	s.pulls = slices.DeleteFunc(s.pulls, isNeedless)
 
-	isBusy := false
-	for _, t := range s.pulls {
-		if !t.isWaiting() && t.retryAt <= n.now() {
-			s.repeat(n, t)
+	isBusy := false // some pull is under way, and its peer is not overdue
+	for _, pl := range s.pulls {
+		if !pl.isQueued() && pl.retryAt <= n.now() {
+			s.repeat(n, pl)
 		}
-		if !t.isWaiting() && !t.isOverdue() {
+		if !pl.isQueued() && !pl.isOverdue() {
 			isBusy = true
 		}
 	}
 
-	for _, t := range s.pulls {
-		if t.isWaiting() && !isBusy && s.mayStart(n, t) {
+	// Start at most one pull, and set the timer to the earliest retry.
+	for _, pl := range s.pulls {
+		if pl.isQueued() && !isBusy && s.mayStart(n, pl) {
+			// An empty replica gets all entries anyway, so it can ask for a reset right away.
 			isEmpty := s.replica.Hash() == crdt.Hash{}
-			t.got.Reset = isEmpty // an empty replica asks for everything anyway
-			s.requestNext(n, t, 0)
+			pl.got.Reset = isEmpty
+			s.requestNext(n, pl, defaultWindow)
 			isBusy = true
 		}
-		if !t.isWaiting() {
-			s.retry.Advance(n.inner(), timerStatePull, t.retryAt)
+		if !pl.isQueued() {
+			s.retry.Advance(n.inner(), timerStatePull, pl.retryAt)
 		}
 	}
 }
 
-// requestNext asks for the next window. The number of the request is random, so that a Delta for an earlier life of
-// this node is not mistaken for the answer.
-func (s *sharedState) requestNext(n *Node, t *pull, window int) {
-	t.number = n.Rand().Uint32()
-	t.tries = 0
-	t.askedAt = n.now()
-	t.firstAt = 0
-	t.partAt = n.now()
-	s.request(n, t, window)
+// requestNext asks for the next window. The number of the request is random, so that a Delta that was meant for an
+// earlier process of this node is not mistaken for the answer.
+func (s *sharedState) requestNext(n *Node, pl *pull, window int) {
+	pl.number = n.Rand().Uint32()
+	pl.tries = 0
+	pl.askedAt = n.now()
+	pl.firstAt = 0
+	pl.partAt = n.now()
+	s.request(n, pl, window)
 }
 
 // repeat sends the last request again. It keeps the number, so that an answer counts however late it is. It asks for
-// only one part, because on a slow link the first answer is still in flight.
-func (s *sharedState) repeat(n *Node, t *pull) { s.request(n, t, 1) }
+// a window of only one part, because on a slow link the first answer is still in flight.
+func (s *sharedState) repeat(n *Node, pl *pull) { s.request(n, pl, 1) }
 
-func (s *sharedState) request(n *Node, t *pull, window int) {
-	t.tries++
-	t.retryAt = n.now() + min(time.Duration(t.tries)*sessionTimeout, maxSessionTimeout)
+// request sends a Pull. Each try waits one sessionTimeout longer for the answer than the try before it.
+func (s *sharedState) request(n *Node, pl *pull, window int) {
+	pl.tries++
+	pl.retryAt = n.now() + min(time.Duration(pl.tries)*sessionTimeout, maxSessionTimeout)
 
-	p := StatePacket{Number: t.number, Window: window, Digest: s.replica.Digest(t.got)}
-	p.More = t.got.More
-	n.sendState(Pull, t.peer, p)
+	p := StatePacket{Number: pl.number, Window: window, Digest: s.replica.Digest(pl.got)}
+	p.More = pl.got.More
+	n.sendState(Pull, pl.peer, p)
 }
 
-// takePart adds a part to the delta of a pull, and then continues, restarts or finishes the pull.
-func (s *sharedState) takePart(n *Node, t *pull, p *StatePacket) {
-	hasRestarted := len(t.got.Seen) > 0 && t.from != p.From
-	waited := n.now() - t.partAt
+// addPart adds a part to the delta of a pull, and then continues, restarts or finishes the pull.
+func (s *sharedState) addPart(n *Node, pl *pull, p *StatePacket) {
+	hasRestarted := len(pl.got.Seen) > 0 && pl.from != p.From
+	waited := n.now() - pl.partAt
 
-	t.from = p.From
-	t.heardAt = n.now()
-	t.partAt = n.now()
-	t.got.Append(p.Delta)
-	t.gotBytes += int64(p.Bytes())
+	pl.from = p.From
+	pl.heardAt = n.now()
+	pl.partAt = n.now()
+	pl.got.Append(p.Delta)
+	pl.gotBytes += int64(p.Bytes())
 
 	switch {
-	case hasRestarted: // parts from two lives of the peer cannot be combined
-		t.stop()
-	case !t.got.Reset && s.replica.NeedsReset(crdt.Delta{Seen: p.Seen}):
-		s.reset(n, t)
-	case t.gotBytes > n.maxStateBytes():
-		s.refuse(n, t, p.Hash)
+	case hasRestarted: // parts from before and after a restart of the peer cannot be combined
+		pl.stop()
+	case !pl.got.Reset && s.replica.NeedsReset(crdt.Delta{Seen: p.Seen}):
+		s.reset(n, pl)
+	case pl.gotBytes > n.maxStateBytes():
+		s.refuse(n, pl, p.Hash)
 	case p.More && p.Next != 0: // the next part follows without a request
-		t.firstAt = cmp.Or(t.firstAt, n.now())
-		t.number = p.Next
-		t.tries = 1
+		pl.firstAt = cmp.Or(pl.firstAt, n.now())
+		pl.number = p.Next
+		pl.tries = 1                             // as if the next part had just been requested
 		timeout := max(2*waited, sessionTimeout) // on a slow link, each part takes long
-		t.retryAt = n.now() + min(timeout, maxSessionTimeout)
+		pl.retryAt = n.now() + min(timeout, maxSessionTimeout)
 	case p.More:
-		s.requestNext(n, t, t.nextWindow(n.now()))
+		s.requestNext(n, pl, pl.nextWindow(n.now()))
 	default:
-		s.finish(n, t, p)
+		s.finish(n, pl, p)
 	}
 
 	if p.More {
@@ -179,17 +186,17 @@ func (s *sharedState) takePart(n *Node, t *pull, p *StatePacket) {
 
 // nextWindow returns the StatePacket.Window for the next request. It asks for maxWindow if the round trip of the last
 // window was long, and took more time than the transmission.
-func (t *pull) nextWindow(now time.Duration) int {
-	if t.firstAt == 0 {
-		return 0
+func (pl *pull) nextWindow(now time.Duration) int {
+	if pl.firstAt == 0 { // the last window had only one part, so there is no transmission time to compare
+		return defaultWindow
 	}
 
-	roundTrip := t.firstAt - t.askedAt
-	transmission := now - t.firstAt
+	roundTrip := pl.firstAt - pl.askedAt
+	transmission := now - pl.firstAt
 	if roundTrip > max(transmission, longRoundTrip) {
 		return maxWindow
 	}
-	return 0
+	return defaultWindow
 }
 
 // limitParts stops pulls until PulledBytes is within the limit. It first stops the pulls whose peer has long been
@@ -197,56 +204,57 @@ func (t *pull) nextWindow(now time.Duration) int {
 func (s *sharedState) limitParts(n *Node) {
 	excess := n.PulledBytes() - n.maxStateBytes()
 	for _, onlySilent := range []bool{true, false} {
-		for _, t := range slices.Backward(s.pulls) {
-			isSilent := n.now()-t.partAt > maxSessionTimeout
+		for _, pl := range slices.Backward(s.pulls) {
+			isSilent := n.now()-pl.partAt > maxSessionTimeout
 			mayStop := isSilent || !onlySilent
-			if excess > 0 && t.gotBytes > 0 && mayStop {
-				excess -= t.gotBytes
-				t.stop()
+			if excess > 0 && pl.gotBytes > 0 && mayStop {
+				excess -= pl.gotBytes
+				pl.stop()
 			}
 		}
 	}
 }
 
-// reset restarts a pull, and asks for all entries.
-func (s *sharedState) reset(n *Node, t *pull) {
-	t.got = crdt.Delta{Reset: true}
-	t.gotBytes = 0
-	s.requestNext(n, t, 0)
+// reset restarts a pull, and asks for all entries. See crdt.Replica.NeedsReset.
+func (s *sharedState) reset(n *Node, pl *pull) {
+	pl.got = crdt.Delta{Reset: true}
+	pl.gotBytes = 0
+	s.requestNext(n, pl, defaultWindow)
 }
 
 // refuse gives up a delta for which there is no room. It sends an Offer, since the peer may still have room for this
 // node's state.
-func (s *sharedState) refuse(n *Node, t *pull, theirs crdt.Hash) {
-	t.stop()
-	t.offered = theirs
-	t.isFetch = false
-	t.refused = &refusal{theirs: theirs, ourBytes: s.replica.Bytes(), until: n.now() + refusalPause}
-	s.offer(n, t.peer)
+func (s *sharedState) refuse(n *Node, pl *pull, theirs crdt.Hash) {
+	pl.stop()
+	pl.offered = theirs
+	pl.isFetch = false
+	pl.refused = &refusal{theirs: theirs, ourBytes: s.replica.Bytes(), until: n.now() + refusalPause}
+	s.offer(n, pl.peer)
 }
 
 // finish merges a complete delta, and ends the pull.
-func (s *sharedState) finish(n *Node, t *pull, last *StatePacket) {
+func (s *sharedState) finish(n *Node, pl *pull, last *StatePacket) {
 	theirs := last.Hash
-	if !s.replica.Fits(t.got, n.maxStateBytes()) {
-		s.refuse(n, t, theirs)
+	if !s.replica.Fits(pl.got, n.maxStateBytes()) {
+		s.refuse(n, pl, theirs)
 		return
 	}
 
-	s.merge(n, t.peer, t.got)
+	s.merge(n, pl.peer, pl.got)
 	s.hasPulled = true
 	s.noteHolder(n, last)
 
 	// If both nodes have seen the same versions and still differ, one of them had already forgotten a deletion when an
 	// older write arrived. Only a reset repairs that.
 	ours := s.replica.Hash()
-	if ours.Versions == theirs.Versions && ours != theirs && !t.got.Reset {
-		s.reset(n, t)
+	if ours.Versions == theirs.Versions && ours != theirs && !pl.got.Reset {
+		s.reset(n, pl)
 		return
 	}
 
-	s.endPull(t)
-	if ours != theirs || len(t.got.Seen) > 0 { // the Offer also confirms the peer's writes
-		s.offer(n, t.peer)
+	s.endPull(pl)
+	// The Offer makes the peer pull what it lacks. It also confirms to the peer that its writes have arrived here.
+	if ours != theirs || len(pl.got.Seen) > 0 {
+		s.offer(n, pl.peer)
 	}
 }

@@ -25,7 +25,7 @@ var ErrNotAuthentic = errors.New("the network is signed, and the message has no 
 func (n *Node) IsAuthentic(m *Message) bool { return n.arena.cfg.Signer == nil || n.verify(m) }
 
 func (n *Node) verify(m *Message) bool {
-	if held := n.lookUp(m.Key); held != nil && *held == *m {
+	if held := n.heldMessage(m.Key); held != nil && *held == *m {
 		return true
 	}
 	return n.arena.cfg.Signer.Verify(m)
@@ -34,7 +34,7 @@ func (n *Node) verify(m *Message) bool {
 // reject handles a copy that is not authentic. The copy leaves no trace in the store, so the node still accepts the
 // true message from any peer.
 func (n *Node) reject(from NodeID, p *Packet) {
-	n.Paths().discard()
+	n.Paths().dropUncharged()
 	n.addAction(Reject, from).Packet.Set(p)
 	if p.Kind == Repair {
 		n.ensureSessions().forgers.add(from)

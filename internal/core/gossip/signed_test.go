@@ -72,8 +72,8 @@ func TestAReconciliationWithAForgerEnds(t *testing.T) {
 		starter NodeID
 		session session
 	}{
-		{1, session{pull: true, repair: true}}, {1, session{push: true, pull: true}},
-		{2, session{push: true, leave: true}}, {2, session{push: true, pull: true}},
+		{1, session{pull: true, isCatchUp: true}}, {1, session{push: true, pull: true}},
+		{2, session{push: true, isLeave: true}}, {2, session{push: true, pull: true}},
 	} {
 		honest, _ := signedNode(t, 1, Limits{})
 		forger, _ := signedNode(t, 2, Limits{})

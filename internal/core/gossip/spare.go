@@ -40,9 +40,9 @@ func (n *Node) KeepSpare(p Packet) (kept, isNew bool) {
 	if limits.spares == nil {
 		limits.spares = make(map[Key]Packet)
 	}
-	p.Kind = Repair
+	p.Kind = Repair // see deliverSpares
 	limits.spares[m.Key] = p
-	s.moreRecords().bytes += spareSize(m)
+	s.ensureMore().bytes += spareSize(m)
 	return true, true
 }
 
@@ -67,10 +67,12 @@ func (s *Store) releaseSpare(m *Message) (path *Path, kept bool) {
 	return spare.Path, true
 }
 
-// deliverSpares delivers the spares of an origin as if a reconciliation had brought them. If origin is 0, it delivers
-// all spares.
+// allOrigins makes deliverSpares deliver all spares.
+const allOrigins = noNode
+
+// deliverSpares delivers the spares of an origin as if a reconciliation had brought them.
 func (n *Node) deliverSpares(origin NodeID) {
-	n.deliverSparesIf(func(m *Message) bool { return m.Origin == origin || origin == 0 })
+	n.deliverSparesIf(func(m *Message) bool { return m.Origin == origin || origin == allOrigins })
 }
 
 func (n *Node) deliverSparesIf(isDue func(*Message) bool) {

@@ -35,6 +35,7 @@ func (n *Node) Step(now time.Duration, ev Event, actions []Action) ([]Action, er
 	var err error
 	switch {
 	case isHandled:
+		// The membership has dealt with the event.
 	case ev.Kind == Receive && ev.Packet != nil:
 		n.receive(ev.Peer, ev.Packet)
 	case ev.Kind == TimerFired:
@@ -83,8 +84,8 @@ func (n *Node) handle(ev *Event) error {
 	case Start:
 		n.behavior.Start(n.env())
 		n.forgetOld()
-		if s := n.sharedState(); s != nil { // the state comes from RestoreState
-			s.offerNews(n, 0)
+		if s := n.sharedState(); s != nil { // at Start, any shared state has come from RestoreState
+			s.offerNews(n, noNode)
 		}
 	case Publish:
 		return n.publish(ev)
@@ -98,7 +99,7 @@ func (n *Node) handle(ev *Event) error {
 	case LinkUp, LinkDown, LinkDrained:
 		return n.linkChanged(ev)
 	case Leave:
-		n.deliverSpares(0)
+		n.deliverSpares(allOrigins)
 		n.ensureSessions().leave(n)
 		if n.HasState() {
 			n.sharedState().leave(n)
@@ -125,7 +126,8 @@ func (n *Node) handle(ev *Event) error {
 	return nil
 }
 
-// timerFired passes a timer to its owner. timerLinger needs no case, because lingering checks it after every event.
+// timerFired passes a timer to its owner. timerLinger needs no case, because lingering.afterEvent checks after every
+// event whether its batch is due.
 func (n *Node) timerFired(timer Timer) {
 	switch {
 	case isProtocolTimer(timer):
@@ -155,6 +157,7 @@ func (n *Node) linkChanged(ev *Event) error {
 	return nil
 }
 
+// linkUp tells all parts of the node that the link to a peer is up. For areEmpty, see Event.AreEmpty.
 func (n *Node) linkUp(peer NodeID, areEmpty bool) {
 	if s := n.sharedState(); s != nil {
 		s.linkChanged(n, LinkUp, peer)
@@ -181,6 +184,8 @@ func (n *Node) linkDown(peer NodeID, change protocol.LinkChange) {
 	n.deliverSpares(peer)
 }
 
+// linkDrained recovers from the loss of packets on a link that is still up. With a Reliable protocol, both ends fetch
+// what they lack: this node by restarting its sessions, and the peer because of a Poke.
 func (n *Node) linkDrained(peer NodeID) {
 	if s := n.sharedState(); s != nil {
 		s.linkChanged(n, LinkDrained, peer)
@@ -209,7 +214,7 @@ func (n *Node) publish(ev *Event) error {
 	if err := CheckOptionalTopic(ev.Topic); err != nil {
 		return err
 	}
-	n.Paths().discard()
+	n.Paths().dropUncharged() // path elements of an earlier packet must not count toward this message
 	if !n.store.tryRoom(n.publishedSize(ev)) {
 		return ErrFull
 	}
@@ -225,8 +230,8 @@ func (n *Node) publish(ev *Event) error {
 	i := n.store.add(m, ev.Relays)
 	n.store.addArrivalHere(n, i, path, arrivedAt)
 
-	n.deliver(0, Packet{Kind: Relay, Message: m, Path: path, Relays: ev.Relays})
-	n.behavior.Delivered(n.env(), 0, i)
+	n.deliver(noNode, Packet{Kind: Relay, Message: m, Path: path, Relays: ev.Relays})
+	n.behavior.Delivered(n.env(), noNode, i)
 	return nil
 }
 

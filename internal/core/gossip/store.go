@@ -21,7 +21,7 @@ type Record struct {
 	WithoutPath uint32 // the number of further arrivals, whose paths are not kept
 	Relays      uint8  // relay limit
 	IsReplaced  bool   // a conflicting text has replaced the delivered text, see Replace
-	firstHash   uint16 // the hash of the delivered text; only if IsReplaced
+	firstHash   uint16 // the hash of the text that was first delivered; only set if IsReplaced
 	bytes       int64  // the message's share of Store.Bytes
 }
 
@@ -29,18 +29,18 @@ type Record struct {
 // from 0. A position never changes: a forgotten message leaves a gap.
 type Store struct {
 	arena *Arena
-	first Record   // the record at position 0; it is inline because most simulated nodes have only one message
-	end   int      // see End
-	more  *records // nil while there is only one message
+	first Record       // the record at position 0; it is inline because most simulated nodes have only one message
+	end   int          // see End
+	more  *storeExtras // nil until the store has a second message, a spare, or sorted keys
 }
 
-// records is what only a store with several messages needs.
-type records struct {
-	// Most packets are about one of the latest messages, or about a new message. The first three fields answer such
+// storeExtras is the part of a Store that most simulated nodes, which have only one message, never need.
+type storeExtras struct {
+	// Most packets are about one of the last deliveries, or about a new message. The first three fields answer such
 	// lookups from one cache line.
-	lastKeys  [3]Key // the keys of the latest messages; the key of position i is at index i%3
-	latest    int64  // no key has a later time
-	forgotten int    // the number of gaps
+	lastKeys  [3]Key // the keys of the last three deliveries; the key of position i is at index i%3
+	latest    int64  // the largest Key.Time of all messages so far
+	forgotten int    // the number of forgotten messages, and so of gaps
 
 	rest        slab.Chunks[Record] // the records from position 1 on; a gap is a zero Record
 	bytes       int64               // the memory of the records in rest, and of the spares
@@ -117,10 +117,11 @@ func (s *Store) LenFrom(position int) (messages int) {
 	return messages
 }
 
-// At returns the record at a position from Start on, or a zero Record for a gap. Later Steps do not change the result.
+// At returns a copy of the record at a position, which must not be below Start. For a gap, it returns a zero Record.
+// Later Steps do not change the result.
 func (s *Store) At(i int) Record { return *s.record(i) }
 
-// record returns the i-th record. The pointer is valid until the next add.
+// record returns the record at position i. The pointer is valid until the next add.
 func (s *Store) record(i int) *Record {
 	if i == 0 {
 		return &s.first
@@ -128,9 +129,9 @@ func (s *Store) record(i int) *Record {
 	return s.more.rest.At(i - 1)
 }
 
-func (s *Store) moreRecords() *records {
+func (s *Store) ensureMore() *storeExtras {
 	if s.more == nil {
-		s.more = new(records)
+		s.more = new(storeExtras)
 	}
 	return s.more
 }
@@ -164,19 +165,20 @@ func (s *Store) BytesWithoutRepeats() int64 {
 	return bytes
 }
 
-// repeatBytes estimates how much of the memory of a message's paths is due to a relay limit above 1.
+// repeatBytes estimates how much of the memory of a message's paths is due to a relay limit above 1. It assumes that
+// this memory grows in proportion to the relay limit.
 func (r *Record) repeatBytes() int64 {
 	if r.Relays <= 1 {
 		return 0
 	}
 	ofPaths := r.bytes - recordBytes - r.Message.size()
-	return ofPaths - ofPaths/int64(r.Relays)
+	return ofPaths - ofPaths/int64(r.Relays) // subtract what the paths would take with the relay limit 1
 }
 
-// charge adds to the bytes of the message at position i.
+// charge adds bytes to the share of Store.Bytes that the message at position i has.
 func (s *Store) charge(i int, bytes int64) {
 	s.record(i).bytes += bytes
-	if i > 0 {
+	if i > 0 { // more.bytes does not include the record at position 0
 		s.more.bytes += bytes
 	}
 }
@@ -185,31 +187,31 @@ func (s *Store) charge(i int, bytes int64) {
 func (s *Store) Find(key Key) (int, bool) {
 	last := &s.arena.lastLookup
 	if last.key != key || last.store != s {
-		s.lookUp(key)
+		s.findAndCache(key)
 	}
 	return last.position, last.found
 }
 
-// lookUp finds a key, and stores the result in the Arena's lastLookup.
-func (s *Store) lookUp(key Key) {
+// findAndCache finds a key, and stores the result in the Arena's lastLookup.
+func (s *Store) findAndCache(key Key) {
 	last := &s.arena.lastLookup
 	last.store, last.key = s, key
 	last.position, last.found = s.find(key)
 }
 
-// find looks for a key among the latest keys, and then in the index or, in a small store, in all records.
+// find looks for a key among the last deliveries, and then in the index or, in a small store, in all records.
 func (s *Store) find(key Key) (int, bool) {
 	if more := s.more; more != nil && s.end > 1 {
 		if key.Time > more.latest {
 			return 0, false
 		}
 
-		oldestCached := max(s.end-len(more.lastKeys), 1)
+		oldestCached := max(s.end-len(more.lastKeys), 1) // position 0 is never in lastKeys
 		for i := s.end - 1; i >= oldestCached; i-- {
 			if more.lastKeys[i%len(more.lastKeys)] != key {
 				continue
 			}
-			if more.forgotten == 0 || s.Has(i) {
+			if more.forgotten == 0 || s.Has(i) { // the first test saves reading the record
 				return i, true
 			}
 		}
@@ -227,8 +229,8 @@ func (s *Store) find(key Key) (int, bool) {
 	return 0, false
 }
 
-// Known returns the stored message with this key and text, or nil. It saves a driver that decodes packets from
-// allocating a new Message for each copy.
+// Known returns the stored message with this key and text, or nil. With it, a driver that decodes packets need not
+// allocate a new Message for each copy.
 func (s *Store) Known(key Key, text []byte) *Message {
 	if i, ok := s.Find(key); ok {
 		if m := s.record(i).Message; m.Text == string(text) {
@@ -246,6 +248,7 @@ func (s *Store) add(m *Message, relays uint8) int {
 		s.arena.hasUrgent = true
 	}
 
+	// Update the cache of Find, which may say that the message is missing.
 	last := &s.arena.lastLookup
 	last.store, last.key = s, m.Key
 	last.position, last.found = i, true
@@ -256,8 +259,8 @@ func (s *Store) add(m *Message, relays uint8) int {
 		return i
 	}
 
-	more := s.moreRecords()
-	if i == 1 && s.first.Message != nil {
+	more := s.ensureMore()
+	if i == 1 && s.first.Message != nil { // latest does not include the message at position 0 yet
 		more.latest = s.first.Message.Time
 	}
 	more.latest = max(more.latest, m.Time)
@@ -277,16 +280,22 @@ func (s *Store) add(m *Message, relays uint8) int {
 	return i
 }
 
-// addArrival adds an arrival whose path ends at the sender, and returns the path extended to this node. It only counts
-// the arrival, and returns nil, if the message has enough paths or the store has no room. If keepsAll is set, the
-// number of paths is not limited.
+// The values of the argument keepsAll of addArrival.
+const (
+	limitPaths   = false
+	keepAllPaths = true
+)
+
+// addArrival adds an arrival whose path ends at the sender, and returns the path extended to this node. If the message
+// has enough paths or the store has no room, it only counts the arrival, and returns nil. With keepAllPaths, a message
+// never has enough paths.
 func (s *Store) addArrival(n *Node, i int, path *Path, keepsAll bool) *Path {
 	r := s.record(i)
 	hasEnough := !keepsAll && n.pathsFull(len(r.Arrivals))
 	isDuplicate := len(r.Arrivals) > 0
 	if hasEnough || (isDuplicate && !s.hasRoomForPath()) {
 		r.WithoutPath++
-		s.arena.paths.discard()
+		s.arena.paths.dropUncharged()
 		return nil
 	}
 
@@ -309,7 +318,7 @@ func (s *Store) addArrivalHere(n *Node, i int, path *Path, at time.Duration) {
 	repeatBytesBefore := r.repeatBytes()
 	newPathBytes := s.arena.paths.takeBytes()
 	s.charge(i, arrivalBytes+newPathBytes)
-	if i > 0 {
+	if i > 0 { // BytesWithoutRepeats asks the record at position 0 directly
 		s.more.repeatBytes += r.repeatBytes() - repeatBytesBefore
 	}
 }
@@ -317,8 +326,9 @@ func (s *Store) addArrivalHere(n *Node, i int, path *Path, at time.Duration) {
 // sortedKeys returns all keys in ascending order. It only sorts what was added since the last call, so a
 // store that is never reconciled pays nothing for it.
 func (s *Store) sortedKeys() keySet {
-	more := s.moreRecords()
-	known := len(more.sorted) + more.forgotten // only sorted keys are ever forgotten
+	more := s.ensureMore()
+	// The positions below known were sorted before. This includes the gaps, since forgetBefore sorts first.
+	known := len(more.sorted) + more.forgotten
 	if known == s.end {
 		return more.sorted
 	}
@@ -333,8 +343,8 @@ func (s *Store) sortedKeys() keySet {
 	return more.sorted
 }
 
-// minPathsKept is the number of paths that a node keeps for each message. A node with more peers keeps one path per
-// peer. Without a limit, protocols that send a message again and again could fill the memory.
+// minPathsKept is the number of paths that a node keeps for each message. A node with at least as many peers keeps one
+// path more than it has peers. Without a limit, protocols that send a message again and again could fill the memory.
 const minPathsKept = 64
 
 // pathsFull reports whether a message with the given number of arrivals gets no more paths.
@@ -351,7 +361,8 @@ func (n *Node) arrivalsExpected() int {
 	if n.arena.cfg.PathsKept == 1 {
 		return 1
 	}
-	if degree := n.peers.Len(); degree > 0 && degree <= 4 {
+	const fewPeers = 4
+	if degree := n.peers.Len(); degree > 0 && degree <= fewPeers {
 		return degree
 	}
 	return 1

@@ -5,8 +5,8 @@ import "time"
 // FirstMembershipTimer is the first number of the membership's timers. The protocol's timers have lower numbers, and
 // the core's timers begin at firstCoreTimer.
 //
-// Drivers need not interpret a Timer, but only hand it back. Each SetTimer action fires once, and none has to be
-// canceled.
+// Drivers need not interpret a Timer, but only hand it back. Each SetTimer action fires once. A driver never has to
+// cancel one, because it does no harm if a timer fires that is no longer needed.
 const FirstMembershipTimer Timer = 64
 
 const firstCoreTimer Timer = 128
@@ -45,8 +45,9 @@ func (e InnerEnv) SetTimer(t Timer, at time.Duration) {
 // DropTimer is like Env.DropTimer, but also accepts the timers of the membership and the core.
 func (e InnerEnv) DropTimer(t Timer) { e.node().addAction(DropTimer, 0).Timer = t }
 
-// Within returns a random time in the next interval, so that nodes that start together do not act together.
+// Within returns a random time after now, and at most interval later. With it, nodes that start together do not act
+// together.
 func (e InnerEnv) Within(interval time.Duration) time.Duration {
-	offset := e.Rand().Int64N(int64(interval))
-	return e.Now() + 1 + time.Duration(offset)
+	wait := 1 + e.Rand().Int64N(int64(interval)) // 1 ns to interval
+	return e.Now() + time.Duration(wait)
 }

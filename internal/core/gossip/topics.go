@@ -60,8 +60,9 @@ func (n *Node) Topics() []string {
 // Subscribes reports whether the node takes the messages of a topic. Every node takes messages without a topic.
 func (n *Node) Subscribes(topic string) bool { return topic == "" || n.interest().includes(topic) }
 
-// takes reports whether the node handles a copy of a message. An origin keeps its own messages whatever their
-// topic is, and a reconciliation brings them back after a restart.
+// takes reports whether the node handles a copy of a message, as far as its topic is concerned. Without a subscription,
+// a node handles only copies of its own messages: an origin keeps these whatever their topic is, and gets them back as
+// repairs after a restart.
 func (n *Node) takes(p *Packet, isStored bool) bool {
 	if n.Subscribes(p.Message.Topic) {
 		return true
@@ -90,30 +91,45 @@ func (n *Node) hasDeclined(key Key) bool {
 	return n.extras != nil && n.extras.topics != nil && n.extras.topics.declined[key]
 }
 
+// setFirstTopics sets the subscriptions of a new node, without telling the protocol.
 func (n *Node) setFirstTopics(topics []string) error {
-	changed, err := n.topicsToChange(topics, true)
-	if len(changed) > 0 {
-		n.ensureTopics().interest = &Interest{Topics: changed}
-	}
-	return err
-}
-
-// setSubscriptions subscribes to topics, or unsubscribes from them. It applies all changes before it tells the
-// protocol of the first change. A protocol's packets carry the whole list of topics, so a new packet for each change
-// would take quadratic time.
-func (n *Node) setSubscriptions(topics []string, subscribes bool) error {
-	changed, err := n.topicsToChange(topics, subscribes)
-	if len(changed) == 0 {
+	const subscribes = true
+	sorted, err := n.topicsToChange(topics, subscribes)
+	if err != nil {
 		return err
 	}
 
-	isChanged := (&Interest{Topics: changed}).includes
-	all := slices.Concat(n.Topics(), changed) // a new list, so that packets can share the old one
+	if len(sorted) > 0 {
+		n.ensureTopics().interest = &Interest{Topics: sorted}
+	}
+	return nil
+}
+
+// setSubscriptions subscribes to topics, or unsubscribes from them. It applies all changes before it tells the
+// protocol of the first change. A protocol's packets carry the whole list of topics, so if the protocol saw each
+// intermediate list, it would send them all, which takes quadratic time.
+func (n *Node) setSubscriptions(topics []string, subscribes bool) error {
+	changed, err := n.topicsToChange(topics, subscribes)
+	if err != nil {
+		return err
+	}
+	if len(changed) == 0 {
+		return nil
+	}
+
+	isChanged := func(topic string) bool {
+		_, found := slices.BinarySearch(changed, topic)
+		return found
+	}
+	var all []string // a new list, because packets may share the old one
 	if subscribes {
+		all = slices.Concat(n.Topics(), changed)
 		slices.Sort(all)
 	} else {
-		n.deliverSparesIf(func(m *Message) bool { return isChanged(m.Topic) }) // the origins rely on these spares
-		all = slices.DeleteFunc(all, isChanged)
+		all = slices.DeleteFunc(slices.Clone(n.Topics()), isChanged)
+
+		// The origins rely on the spares of these topics. Deliver them now, while the node still takes these topics.
+		n.deliverSparesIf(func(m *Message) bool { return isChanged(m.Topic) })
 	}
 
 	t := n.ensureTopics()
@@ -165,6 +181,6 @@ func (n *Node) catchUpOn(topics []string) {
 
 	isStored := func(topic string) bool { return n.store.more.topics.counts[topic] > 0 }
 	if n.store.hasTopics() && slices.ContainsFunc(topics, isStored) {
-		s.schedulePoke(n, 0)
+		s.schedulePoke(n, noNode)
 	}
 }

@@ -18,10 +18,13 @@ type Workload struct {
 	ChangesTexts bool // nodes corrupt messages that have no signatures
 }
 
-// Backlog returns the largest number of messages that wait in a queue which needs the given seconds per message.
+// Backlog returns the largest number of the run's messages that wait in a queue, if the queue needs the given number of
+// seconds for each message.
 func (w Workload) Backlog(seconds float64) float64 {
-	if w.Gap == 0 {
+	if w.Gap == 0 { // all messages arrive at once
 		return float64(w.Messages)
 	}
-	return float64(w.Messages) * max(0, 1-w.Gap.Seconds()/seconds)
+
+	servedPerArrival := w.Gap.Seconds() / seconds
+	return float64(w.Messages) * max(0, 1-servedPerArrival)
 }
