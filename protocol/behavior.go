@@ -10,7 +10,8 @@ type Behavior interface {
 	Start(e Env)
 
 	// Delivered is called for the first copy of a message, which the protocol has to spread. from is 0 if a client has
-	// published the message at this node. Only such a message can have a topic that the node does not subscribe to.
+	// published the message at this node. Only in that case can the message have a topic that the node does not
+	// subscribe to.
 	Delivered(e Env, from NodeID, i int)
 
 	// Duplicate is called for each further copy of a message.
@@ -48,8 +49,8 @@ type Behavior interface {
 	// Active reports whether the node will still send, offer or request a message even if it receives nothing. It must
 	// not change or send anything.
 	//
-	// A protocol needs this method only if it has a Setup.Interval or sets Protocol.Waits. An Endless protocol does
-	// not need it.
+	// A protocol needs this method only if it has a Setup.Interval or sets Protocol.Waits. Even then, a protocol that
+	// sets Setup.Endless does not need it.
 	Active(e Env) bool
 }
 
@@ -94,7 +95,7 @@ type Measurer interface {
 	Measure(o Oracle, metric string) float64
 }
 
-// Previewer is a Behavior that acts on a new message before it is validated.
+// Previewer is a Behavior that acts on a new message as soon as it arrives, before the node has validated it.
 type Previewer interface {
 	// Preview is called when a copy of a message that the node lacks begins its processing delay (--processing-delay).
 	// Delivered or Duplicate follows after the delay. Without a delay, Preview is not called.

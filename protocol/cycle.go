@@ -11,8 +11,8 @@ type Cycles struct {
 	Interval time.Duration // the default of the parameter interval
 	Timer    Timer         // the timer that starts each cycle
 
-	// Idle, unless empty, adds the parameter max_interval. It is a phrase for the help that says when the interval
-	// grows, such as "a node learns nothing new".
+	// Idle, unless empty, lets the interval grow, and adds the parameter max_interval. It is a phrase for the help that
+	// says when the interval grows, such as "a node learns nothing new".
 	Idle string
 	// MaxInterval is the default of the parameter max_interval; 0 keeps the interval fixed.
 	MaxInterval time.Duration
@@ -91,7 +91,7 @@ func (c *Cycle) Start(e Env) {
 	c.interval = c.timing.shortest
 	wait := c.interval
 	if c.timing.jitter > 0 {
-		wait = 1 + time.Duration(e.Rand().Int64N(int64(wait)))
+		wait = 1 + time.Duration(e.Rand().Int64N(int64(c.interval))) // 1 ns to the whole interval
 	}
 	c.alarm.Set(e, c.timing.timer, e.Now()+wait)
 }
@@ -103,8 +103,11 @@ func (c *Cycle) Due(e Env, t Timer) bool { return t == c.timing.timer && c.alarm
 // Next schedules the next cycle. If the last cycle was idle, the interval doubles, up to max_interval. Otherwise the
 // interval is reset.
 func (c *Cycle) Next(e Env, idle bool) {
-	c.interval = min(2*c.interval, c.timing.longest)
-	if !idle || c.interval == 0 {
+	// The doubled interval is 0 if the interval never grows, or if no cycle was scheduled before.
+	doubled := min(2*c.interval, c.timing.longest)
+	if idle && doubled != 0 {
+		c.interval = doubled
+	} else {
 		c.interval = c.timing.shortest
 	}
 
@@ -119,7 +122,9 @@ func (c *Cycle) Next(e Env, idle bool) {
 // Hurry resets the interval, and makes sure that a cycle begins within one interval. Call it when there is news.
 func (c *Cycle) Hurry(e Env) {
 	c.interval = c.timing.shortest
-	if c.alarm.at == 0 || c.alarm.at > e.Now()+c.interval+c.spread() {
+
+	latest := e.Now() + c.interval + c.spread() // the latest time that Next could choose
+	if c.alarm.at == 0 || c.alarm.at > latest {
 		c.Next(e, false)
 	}
 }

@@ -2,7 +2,7 @@
 // real processes and in the web UI.
 //
 // A [Protocol] declares a name, parameters, packets and metrics. At each node it is a [Behavior], which is told of
-// events and acts through an [Env]. This program is gossip with one more protocol:
+// events and acts through an [Env]. The following program is the command gossip, with one more protocol:
 //
 //	package main
 //
@@ -44,7 +44,8 @@
 // A run ends when no packet is in flight and no timer is set.
 //
 // A protocol whose timers never stop must set Setup.Interval. Its runs end when no node is Active, and nothing that can
-// lead to a delivery is in flight: no copy of a message, and no Announcement or Request with content.
+// lead to a delivery is in flight. Such packets are copies of messages, and packets with content whose Role is
+// Announcement or Request.
 //
 // The nodes of some protocols, such as those that pull, cannot tell when they are done. Such a protocol sets
 // Setup.Endless, and need not implement Behavior.Active.
@@ -58,8 +59,8 @@
 //  3. The copies of messages arrive.
 //  4. The Feedback to these copies arrives.
 //
-// All other packets that a copy causes arrive in the next round, after the timers of that round. So a timeout for the
-// answer to a forwarded copy must last two rounds.
+// If a copy causes any packet other than Feedback, that packet arrives in the next round, after the timers of that
+// round. So a timeout for the answer to a forwarded copy must last two rounds.
 //
 // # Compatibility
 //

@@ -68,7 +68,8 @@ type Env interface {
 	// SetTimer makes a timer fire once, at a time such as e.Now()+delay. It does not cancel earlier settings of the
 	// same timer. If only the last setting should count, use an Alarm.
 	SetTimer(t Timer, at time.Duration)
-	// DropTimer says that the settings of a timer are no longer needed. They may still fire.
+	// DropTimer says that the protocol no longer needs a timer that it has set. This is only a hint: the timer may
+	// still fire.
 	DropTimer(t Timer)
 
 	private.Sealed

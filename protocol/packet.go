@@ -13,8 +13,9 @@ type Kind struct {
 	// messages to a separate packet, so a list may arrive in two parts.
 	Notices bool
 
-	// Body, unless nil, is an arbitrary value of the type that the packet carries. A body travels as JSON, so all its
-	// fields must be exported, and none may be an interface. Its encoding should stay below 1 MiB.
+	// Body, unless nil, says that the packet carries a value of the same type as Body. Only the type matters here, so
+	// any value of it will do. A body travels as JSON, so all its fields must be exported, and none may be an
+	// interface. Its encoding should stay below 1 MiB.
 	//
 	// A type that implements encoding.TextAppender and encoding.TextUnmarshaler travels as that text instead, which
 	// must be one line of UTF-8. If the type has a method "Validate() error", real nodes refuse a body for which that

@@ -6,8 +6,8 @@ import (
 	"gossip/internal/base/private"
 )
 
-// Param declares a parameter. Users set and sweep it with --param, and the web UI has a control for it. A preset also
-// sets it if the preset has a parameter of the same name. Only Name and Default are required.
+// Param declares a parameter. Users set and sweep it with --param, and the web UI has a control for it. A preset sets
+// it too, if the preset has a value for a parameter of this name. Only Name and Default are required.
 type Param struct {
 	Name string // must differ from the settings of gossip simulate, such as loss or size
 

@@ -47,8 +47,8 @@ type Protocol struct {
 	FormsTree bool
 
 	// Waits says that messages can wait many seconds for a timer. Behavior.Active must be true while a message waits,
-	// and while a request is unanswered. A run then ends when no node is Active, and default timeouts do not count
-	// the time in which a node is Active.
+	// and while a request is unanswered. A run then ends when no node is Active. The time in which some node is Active
+	// does not count toward the default timeouts of commands.
 	Waits bool
 
 	// KeepsFirstText says that a copy counts as a duplicate even if its text differs from the stored text, as in
@@ -71,8 +71,8 @@ type Setup struct {
 	Settle time.Duration
 
 	// Endless says that nodes keep offering a message even when all of them have it. A run then ends at full coverage,
-	// or when no node can reach a peer that lacks one of its messages. If any node is ever Active, only the Active
-	// nodes count as senders.
+	// or when no node can reach a peer that lacks one of its messages. For the second condition, a protocol that
+	// implements Behavior.Active gets a stricter rule: once any node has been Active, only Active nodes count.
 	Endless bool
 
 	// Pushes says that the Active nodes of an Endless protocol send messages unasked, and so reach a peer even if the

@@ -5,7 +5,7 @@ import "time"
 // Timer identifies a timer of a node. A protocol numbers its timers from 0 to 63.
 type Timer uint8
 
-// Alarm wraps a timer so that only its last setting counts. The zero value is an alarm that is not set.
+// Alarm wraps a timer so that only the time that was set last counts. The zero value is an alarm that is not set.
 type Alarm struct{ at time.Duration }
 
 // Set makes a timer fire at a time such as e.Now()+delay, in place of any earlier setting.

@@ -32,6 +32,7 @@ func Check(t *testing.T, p protocol.Protocol, variants ...string) {
 		t.Fatalf("%v\n%s", err, problem.HintOf(err))
 	}
 
+	// Before the full suite, make a few small runs of each variant, and stop at the first mistake.
 	const defaults = "" // the variant without parameters
 	for _, variant := range append([]string{defaults}, variants...) {
 		if err := sim.Try(gossiptest.NewProtocol(t, row, variant)); err != nil {

@@ -8,82 +8,86 @@ import (
 	"sort"
 )
 
-// A counter has one Add entry for each owner, with the running total of that owner's additions. A Delete removes the
-// entry. But an owner that has not learned of the deletion continues its running total, and so would bring the deleted
-// additions back. Undo entries prevent that. An Undo names an addition, and its Amount is the total up to that
-// addition, which readers subtract.
+// A counter has one Add entry for each owner, with the running total of that owner's additions. A deletion, which is a
+// Delete or a Set of the same key, removes these entries. But an owner that has not learned of the deletion continues
+// its running total, and so would bring the deleted additions back. Undo entries prevent that. An Undo names an
+// addition, and its Amount is the running total up to that addition. Readers subtract this amount.
 //
 //   - A node writes an Undo when a deletion removes another owner's addition that no Undo covers yet. Usually
-//     this is the node that deletes.
-//   - An owner that learns of a deletion too late writes an Undo for its additions from before the deletion.
-//   - An Undo does not expire while its total may have later additions, however long their owner is unreachable.
-//     Once the owner knows that there are none, it rewrites the Undo as Final, which makes it a tombstone.
+//     the node that writes the Undo is the one that has accepted the deletion.
+//   - An owner that has added more before it learns of a deletion writes an Undo for those of its additions that are
+//     older than the deletion.
+//   - An Undo does not expire while its running total may have later additions, however long the owner of that total
+//     is unreachable. Once that owner knows that there are none, it rewrites the Undo as Final, which makes the Undo a
+//     tombstone.
 
-// last returns the last addition in the total of an Add or an Undo.
-func (e *Entry) last() ID {
+// lastAddition returns the last addition in the running total of an Add or an Undo.
+func (e *Entry) lastAddition() ID {
 	if e.Op == Undo {
 		return e.Saw[0]
 	}
 	return e.ID
 }
 
-// first returns the first addition in the total of an Add or an Undo. It identifies the total.
-func (e *Entry) first() ID {
-	last := e.last()
+// firstAddition returns the first addition in the running total of an Add or an Undo. It identifies the total.
+func (e *Entry) firstAddition() ID {
+	last := e.lastAddition()
 	return ID{Owner: last.Owner, Version: cmp.Or(e.First, last.Version)}
 }
 
 // replacesInCounter implements Entry.replaces if e is an Add or an Undo.
 func (e *Entry) replacesInCounter(old *Entry) bool {
 	isCounter := old.Op == Add || old.Op == Undo
-	if !isCounter || e.last().Owner != old.last().Owner {
+	if !isCounter || e.lastAddition().Owner != old.lastAddition().Owner {
 		return false
 	}
 
-	ours, theirs := e.last().Version, old.last().Version
+	// An Add replaces an earlier Add, but never an Undo. An Undo replaces what it covers, whether Add or Undo.
+	version, oldVersion := e.lastAddition().Version, old.lastAddition().Version
 	switch {
 	case e.Op == Add:
-		return old.Op == Add && ours > theirs
+		return old.Op == Add && version > oldVersion
 	case old.Op == Add:
-		return ours >= theirs
-	case ours != theirs: // from here on, both entries are Undos
-		return ours > theirs
+		return version >= oldVersion
+	case version != oldVersion: // two Undos of different additions
+		return version > oldVersion
+	default: // two Undos of the same addition
+		return e.isLater(old.Time, old.Owner)
 	}
-	return e.isLater(old.Time, old.Owner)
 }
 
 // sameTotal returns the entry that has the operation op and concerns the same running total as e, or nil.
 func sameTotal(entries []*Entry, e *Entry, op Op) *Entry {
 	for _, other := range entries {
-		if other.Op == op && other.first() == e.first() {
+		if other.Op == op && other.firstAddition() == e.firstAddition() {
 			return other
 		}
 	}
 	return nil
 }
 
-// maxSum is where the value of a counter saturates. Only hundreds of nodes that each add MaxCount at the same
-// time can reach it.
+// maxSum is where the value of a counter saturates. A counter can reach it only if hundreds of nodes each add MaxCount
+// at the same time.
 const maxSum = 1 << 62
 
 // sumOf returns the value of a counter with these entries.
 func sumOf(entries []*Entry) int64 {
-	var undone map[ID]int64 // nil nearly always
+	var undone map[ID]int64 // the undone amount of each running total; nil nearly always
 	for _, e := range entries {
 		if e.Op == Undo {
 			if undone == nil {
 				undone = make(map[ID]int64)
 			}
-			undone[e.first()] = e.Amount
+			undone[e.firstAddition()] = e.Amount
 		}
 	}
 
-	// The exact sum can overflow. The rough sum cannot, and so shows when to saturate.
+	// The exact sum can overflow. The rough sum in floating point cannot, and so shows when to saturate.
 	var exact int64
 	var rough float64
 	for _, e := range entries {
 		if e.Op == Add {
-			amount := e.Amount - undone[e.first()]
+			amount := e.Amount - undone[e.firstAddition()]
 			exact += amount
 			rough += float64(amount)
 		}
@@ -103,7 +107,7 @@ func (r *Replica) prepareAdd(e *Entry) error {
 
 	if own := r.ownAddition(entries); own != nil {
 		e.Amount += own.Amount
-		e.First = own.first().Version
+		e.First = own.firstAddition().Version
 	}
 
 	// Concurrent additions may have taken the counter beyond the limit. It may then still move toward 0.
@@ -128,7 +132,7 @@ func (r *Replica) ownAddition(entries []*Entry) *Entry {
 func undoOf(e *Entry, final bool) *Entry {
 	return &Entry{
 		Write: Write{Op: Undo, Key: e.Key, Amount: e.Amount},
-		Saw:   []ID{e.last()},
+		Saw:   []ID{e.lastAddition()},
 		First: e.First,
 		Final: final,
 	}
@@ -152,8 +156,9 @@ func (r *Replica) noteReplaced(old, by *Entry) {
 
 	switch {
 	case by.Op == Add && old.Owner == r.self:
-		r.history.add(old)
+		r.history.add(old) // a deletion may still arrive that is later than old, but earlier than by
 	case by.class() == registerClass && old.Owner != r.self && old.Owner != by.Owner:
+		// A deletion has removed an addition whose owner may not know of the deletion.
 		r.deleted = append(r.deleted, old)
 	}
 }
@@ -162,6 +167,7 @@ func (r *Replica) noteReplaced(old, by *Entry) {
 // Merge, and changed is its result. There are nearly always no such entries. The caller merges them like a delta from
 // Prepare.
 func (r *Replica) FollowUp(now int64, merged Delta, changed []string) Delta {
+	// Undo the additions of other owners that a deletion has removed.
 	var undos []*Entry
 	for _, e := range r.deleted {
 		isUndone := func(other *Entry) bool { return other.Op == Undo && other.replaces(e) }
@@ -171,7 +177,9 @@ func (r *Replica) FollowUp(now int64, merged Delta, changed []string) Delta {
 		}
 	}
 
-	if r.undos > 0 || !r.history.isEmpty() {
+	// Look at the keys that have changed or have got an Undo. A replica without Undos and without a history has
+	// nothing to write for them.
+	if r.undoCount > 0 || !r.history.isEmpty() {
 		keys := slices.Clone(changed)
 		for _, e := range merged.Entries {
 			if e.Op == Undo {
@@ -199,7 +207,7 @@ func (r *Replica) undosAsOwner(entries []*Entry) (undos []*Entry) {
 		if e.Op != Undo || e.Final {
 			continue
 		}
-		if r.knowsAllOf(e.last().Owner) && sameTotal(entries, e, Add) == nil {
+		if r.knowsAllOf(e.lastAddition().Owner) && sameTotal(entries, e, Add) == nil {
 			undos = append(undos, undoOf(e, true))
 		}
 	}
@@ -210,29 +218,37 @@ func (r *Replica) undosAsOwner(entries []*Entry) (undos []*Entry) {
 // nil if there are no such additions, or if they are undone already.
 func (r *Replica) undoEarlierAdditions(entries []*Entry) *Entry {
 	own := r.ownAddition(entries)
-	if own == nil || entries[0].class() != registerClass {
+	if own == nil {
+		return nil
+	}
+	deletion := entries[0] // a Set or Delete sorts first, if the key has one
+	if deletion.class() != registerClass {
 		return nil
 	}
 
-	undoneUpTo := own.first().Version - 1
+	undoneUpTo := own.firstAddition().Version - 1 // without an Undo, none of the total's additions is undone
 	if undo := sameTotal(entries, own, Undo); undo != nil {
-		undoneUpTo = undo.last().Version
+		undoneUpTo = undo.lastAddition().Version
 	}
-	last := r.history.lastBefore(entries[0], own)
+	last := r.history.lastBefore(deletion, own)
 	if last.version <= undoneUpTo {
 		return nil
 	}
 
+	// Rebuild the Add entry as it was at that addition.
 	earlier := *own
 	earlier.Version = last.version
 	earlier.Amount = last.total
-	return undoOf(&earlier, false)
+
+	const final = false // the total has later additions
+	return undoOf(&earlier, final)
 }
 
 // history holds the times and totals of a replica's own additions that later additions have replaced. It keeps two
 // generations, and so at least the last maxHistory additions.
 type history struct {
-	// older and newer are the generations. Each maps the Entry.first of a total to its additions, oldest first.
+	// older and newer are the generations. Each maps the Entry.firstAddition of a total to the additions of that total,
+	// oldest first.
 	older, newer map[ID][]addition
 	count        int // the number of additions in newer
 }
@@ -253,20 +269,19 @@ func (h *history) add(e *Entry) {
 		h.count = 0
 	}
 
-	first := e.first()
+	first := e.firstAddition()
 	h.newer[first] = append(h.newer[first], addition{version: e.Version, time: e.Time, total: e.Amount})
 	h.count++
 }
 
-// lastBefore returns the last addition to a total that is older than a deletion, which is a Set or a Delete. The
-// version of the result is 0 if there is no such addition.
-func (h *history) lastBefore(deletion, total *Entry) (last addition) {
-	for _, additions := range [][]addition{h.older[total.first()], h.newer[total.first()]} {
-		deleted := sort.Search(len(additions), func(i int) bool {
-			return !deletion.isLater(additions[i].time, total.Owner)
-		})
-		if deleted > 0 {
-			last = additions[deleted-1]
+// lastBefore looks at the additions in the running total of an Add entry, and returns the last one that is older than
+// a deletion. The version of the result is 0 if there is no such addition.
+func (h *history) lastBefore(deletion, add *Entry) (last addition) {
+	total := add.firstAddition()
+	for _, additions := range [][]addition{h.older[total], h.newer[total]} {
+		survives := func(i int) bool { return !deletion.isLater(additions[i].time, add.Owner) }
+		if firstSurvivor := sort.Search(len(additions), survives); firstSurvivor > 0 {
+			last = additions[firstSurvivor-1]
 		}
 	}
 	return last

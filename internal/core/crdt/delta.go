@@ -10,9 +10,9 @@ import (
 
 // Delta is what one replica has and another lacks.
 type Delta struct {
-	Seen    []Seen   `json:"seen,omitempty"`    // the covered versions, besides those of the Entries
+	Seen    []Seen   `json:"seen,omitempty"`    // the versions that the delta covers, besides those of the Entries
 	Entries []*Entry `json:"entries,omitempty"` // the entries of each owner ascend by version
-	More    bool     `json:"more,omitempty"`    // the budget was too small for the rest
+	More    bool     `json:"more,omitempty"`    // this is only a part, because the rest exceeded the size budget
 	Reset   bool     `json:"reset,omitempty"`   // the receiver asked for all entries, so unlisted ones are deleted
 }
 
@@ -26,7 +26,7 @@ func (d *Delta) Append(part Delta) {
 	d.More = part.More
 }
 
-// Bytes estimates the size, as the budget counts it.
+// Bytes estimates the size of the delta, in the way that Replica.Delta counts it toward its budget.
 func (d Delta) Bytes() int {
 	size := idBytes * len(d.Seen)
 	for _, e := range d.Entries {
@@ -44,13 +44,14 @@ func (d Delta) EncodedBytes() int {
 	return size
 }
 
+// escapeBytes returns by how many bytes a string can grow when it is escaped.
 func escapeBytes(s string) (extra int) {
 	for _, c := range []byte(s) {
 		switch {
 		case c < ' ' || c == '<' || c == '>' || c == '&':
 			extra += len(`\u0000`) - 1
 		case c >= utf8.RuneSelf:
-			extra += 2 // an escape is at most three times as long as the UTF-8
+			extra += 2 // for each byte, since an escape is at most three times as long as the UTF-8
 		case c == '"' || c == '\\':
 			extra++
 		}
@@ -65,7 +66,9 @@ func (d Delta) Check() error {
 		return errors.New("delta has a version that is out of range")
 	}
 
-	isBadEntry := func(e *Entry) bool { return isBadRow(Seen{ID: e.ID}) || e.Time > maxVersion || e.First > maxVersion }
+	isBadEntry := func(e *Entry) bool {
+		return e.Version == 0 || e.Version > maxVersion || e.Time > maxVersion || e.First > maxVersion
+	}
 	for _, e := range d.Entries {
 		if e == nil || isBadEntry(e) {
 			return errors.New("entry has a version or time that is out of range")
@@ -77,19 +80,20 @@ func (d Delta) Check() error {
 	return nil
 }
 
-// Split yields a delta in the smallest possible pieces. Each piece is one range, with at most one entry at its end. The
-// pieces can be merged one by one. If some are lost, the replica knows that it has not seen their versions.
+// Split yields a delta in the smallest possible pieces. Each piece is one range of versions, with the entry that has
+// the last version of the range, or with nil. The pieces can be merged one by one. If some are lost, the replica knows
+// that it has not seen their versions.
 func (d Delta) Split() iter.Seq2[Seen, *Entry] {
 	return func(yield func(Seen, *Entry) bool) {
 		entries := slices.Clone(d.Entries)
 		slices.SortFunc(entries, func(a, b *Entry) int { return compareIDs(a.ID, b.ID) })
 
 		for _, row := range d.covered() {
-			// Each entry of the row ends a piece.
+			// Each entry of the row ends a piece. row.After moves up, so that row is always what remains.
 			for len(entries) > 0 && compareIDs(entries[0].ID, row.ID) <= 0 {
 				e := entries[0]
 				entries = entries[1:]
-				if e.Version > row.After {
+				if e.Version > row.After { // false only if the delta lists the entry twice
 					piece := Seen{ID: e.ID, After: row.After, Forgotten: row.Forgotten}
 					if !yield(piece, e) {
 						return
@@ -118,21 +122,24 @@ func (d Delta) covered() ranges {
 	return unionOf(all)
 }
 
-// maxGaps bounds the rows of a digest that follow a gap, so that the digest fits into a packet. Only a damaged journal
-// causes gaps. Omitting a row is safe: the peer then sends entries that the replica already has.
+// maxGaps bounds the rows of a digest that follow a gap in the versions, so that the digest fits into a packet. Only a
+// damaged journal causes gaps. Omitting a row is safe: the peer then merely sends entries that the replica already has.
 const maxGaps = 1 << 12
 
-// Digest returns the versions that the replica has seen, plus the versions in got, the parts of a delta that have
-// arrived so far. If got is a Reset, the digest has only the versions in got.
+// Digest returns the versions that a peer need not send: those that the replica has seen, and those in got. got holds
+// the parts of the peer's delta that have arrived so far. If got is a Reset, the digest has only the versions in got.
 func (r *Replica) Digest(got Delta) []Seen {
 	var digest []Seen
-	gaps := 0
-	for _, row := range r.seen {
-		if row.After > 0 {
-			gaps++
-		}
-		if !got.Reset && (row.After == 0 || gaps <= maxGaps) {
-			digest = append(digest, row)
+	if !got.Reset {
+		gaps := 0
+		for _, row := range r.seen {
+			followsGap := row.After > 0
+			if followsGap {
+				gaps++
+			}
+			if !followsGap || gaps <= maxGaps {
+				digest = append(digest, row)
+			}
 		}
 	}
 
@@ -142,7 +149,8 @@ func (r *Replica) Digest(got Delta) []Seen {
 	return unionOf(digest)
 }
 
-// DigestOf returns, for each life of a node, the version up to which the replica has seen all its writes.
+// DigestOf returns one row for each Owner that a node has been. The row ends at the version up to which the replica
+// has seen all writes of that owner.
 func (r *Replica) DigestOf(node uint32) (lives []Seen) {
 	start := r.seen.search(ID{Owner: Owner{Node: node}})
 	for _, row := range r.seen[start:] {
@@ -191,8 +199,8 @@ func (r *Replica) Delta(digest []Seen, budget int) (d Delta) {
 	return d
 }
 
-// compareLacking orders the ranges that a peer lacks. The owners that the peer does not know come first, and then the
-// owners of which it lacks the most versions (scuttle-depth).
+// compareLacking orders the ranges that a peer lacks. The owners that the peer does not know come first. Apart from
+// that, longer ranges come first, which the paper calls scuttle-depth.
 func compareLacking(a, b Seen) int {
 	unknownFirst := cmp.Compare(min(a.After, 1), min(b.After, 1)) // After is 0 for an unknown owner
 	longestFirst := cmp.Compare(b.Version-b.After, a.Version-a.After)
@@ -202,6 +210,7 @@ func compareLacking(a, b Seen) int {
 // NeedsReset reports whether the sender of a delta may have forgotten a tombstone that this replica has never seen.
 // Such a delta must not be merged, because it does not tell what was deleted. The replica has to ask for a Reset.
 func (r *Replica) NeedsReset(d Delta) bool {
+	// The sender's expired tombstones have versions up to s.Forgotten. The replica must have seen this part of a row.
 	isMissed := func(s Seen) bool {
 		s.Version = min(s.Version, s.Forgotten)
 		return !r.seen.covers(s)
@@ -248,8 +257,8 @@ func (r *Replica) Merge(d Delta) (changed []string) {
 	return slices.Compact(changed)
 }
 
-// removeMissing removes the entries that the sender of a reset has seen and does not list. It returns their
-// keys.
+// removeMissing removes the entries that the sender of a reset has seen but does not list, and so knows to be deleted.
+// It returns their keys.
 func (r *Replica) removeMissing(covered ranges, listed []*Entry) (keys []string) {
 	var held []*Entry
 	for _, row := range covered {

@@ -17,18 +17,19 @@
 //	changed := ours.Merge(all)
 //	ours.Merge(ours.FollowUp(now, all, changed))
 //
-// Only a complete delta may be merged, because a single part can lack both an entry and the entry that has replaced it.
+// Only a complete delta may be merged. A single part can cover the version of a replaced entry, and so make that entry
+// look deleted, while the entry that has replaced it is in a later part.
 //
 // A replica forgets old deletions. A replica that has missed a forgotten deletion needs a reset, see
 // Replica.NeedsReset.
 //
-// Four rules differ from the paper, so that no acknowledged write is lost:
+// Four rules differ from that paper, so that no acknowledged write is lost:
 //
 //   - A restarted node is a new owner. If it continued its old versions it could reuse one, because the only
 //     peer that has its last write may be unreachable.
 //   - The parts of a delta are merged together. If the sender crashed between two parts, an entry that the
 //     second part replaces would otherwise look deleted.
 //   - A reset covers all owners, because one node can delete what another node has written.
-//   - A digest lists ranges of versions, not only the highest. A replica whose journal has lost a record would
-//     otherwise never get the entry again, and would tell its peers that it was deleted.
+//   - A digest lists ranges of versions, not only the highest. A replica whose journal has lost an entry would
+//     otherwise never get that entry again, and would tell its peers that the entry was deleted.
 package crdt

@@ -30,7 +30,7 @@ const (
 // write it, not clients.
 const Undo Op = "undo"
 
-// kinds says which kind of value each operation is for.
+// kinds says which kind of value each operation of a client is for. Delete has "", because it works on any kind.
 var kinds = map[Op]string{
 	Set: "register", Delete: "", Add: "counter", AddElement: "set", RemoveElement: "set",
 }
@@ -59,7 +59,11 @@ func ParseWrite(words []string) (w Write, err error) {
 		return w, errors.New("expected a write such as 'set color green', 'add visits 5' or 'delete color'")
 	}
 
-	w = Write{Op: Op(words[0]), Key: words[1], Value: strings.Join(words[2:], "")}
+	w = Write{Op: Op(words[0]), Key: words[1]}
+	if len(words) == 3 {
+		w.Value = words[2]
+	}
+
 	if w.Op == Add {
 		digits := strings.TrimSpace(w.Value)
 		if w.Amount, err = strconv.ParseInt(digits, 10, 64); err != nil {
@@ -98,8 +102,8 @@ func (w Write) Check() error {
 	return nil
 }
 
-// Owner is one life of a node. A restarted node is a new owner: it cannot know which versions it has used before,
-// since the only peer that has its last write may be unreachable.
+// Owner is one life of a node: the time from a start to the next stop. A restarted node is a new owner. It cannot know
+// which versions it has used before, since the only peer that has its last write may be unreachable.
 type Owner struct {
 	Node uint32 `json:"node"`
 	Born int64  `json:"born"` // Unix ns
@@ -117,7 +121,7 @@ type ID struct {
 
 func compareIDs(a, b ID) int {
 	if a.Owner != b.Owner {
-		return a.compare(b.Owner)
+		return a.Owner.compare(b.Owner)
 	}
 	return cmp.Compare(a.Version, b.Version)
 }
@@ -157,7 +161,7 @@ func (e *Entry) check() error {
 		if len(e.Saw) != 1 {
 			return errors.New("an undo entry must name one addition in saw")
 		}
-		w.Op = Add
+		w.Op = Add // apart from Saw, the same rules apply as for an Add
 	}
 	return w.Check()
 }
@@ -172,16 +176,17 @@ func (e *Entry) replaces(old *Entry) bool {
 		return e.replacesInCounter(old)
 	}
 
+	// e adds or removes a set element, and replaces only the writes to that element which its writer had seen.
 	covers := func(saw ID) bool { return saw.Owner == old.Owner && saw.Version >= old.Version }
 	return e.element() == old.element() && slices.ContainsFunc(e.Saw, covers)
 }
 
 // isLater reports whether e is later than a write with the given time and owner. The owner breaks ties.
 func (e *Entry) isLater(time int64, owner Owner) bool {
-	return cmp.Or(cmp.Compare(e.Time, time), e.compare(owner)) > 0
+	return cmp.Or(cmp.Compare(e.Time, time), e.Owner.compare(owner)) > 0
 }
 
-// class groups the entries of a key. A replica keeps them in this order.
+// class groups the entries of a key by their operation. A replica keeps the entries of a key sorted by class.
 type class int
 
 const (
@@ -224,10 +229,12 @@ const idBytes = 128
 
 // size estimates the bytes of an entry, in memory and in a delta.
 func (e *Entry) size() int {
-	if e.Op == Undo { // an Undo must not count for more than the Add that it replaces
-		return len(e.Key) + 2*idBytes
+	const fixedBytes = 2 * idBytes // the ID, and as much again for the other fields of fixed size
+
+	if e.Op == Undo { // Saw is left out, because an Undo must not count for more than the Add that it replaces
+		return fixedBytes + len(e.Key)
 	}
-	return len(e.Key) + len(e.Value) + idBytes*(2+len(e.Saw))
+	return fixedBytes + len(e.Key) + len(e.Value) + idBytes*len(e.Saw)
 }
 
 // MaxGrowth returns an upper bound for what the given Set and Delete writes add to Replica.Bytes.

@@ -71,7 +71,8 @@ func (x index) remove(e *Entry) {
 }
 
 // from yields the entries in the order of byKey. It starts at the key, class and element of the given write, and
-// continues to the last key. The index must not change during the iteration.
+// continues to the last key. Set has the lowest class, so a write with the operation Set starts at the first entry of
+// its key. The index must not change during the iteration.
 func (x index) from(w Write) iter.Seq[*Entry] {
 	return func(yield func(*Entry) bool) {
 		lowestID := ID{Owner: Owner{Born: -1 << 63}}
@@ -80,10 +81,10 @@ func (x index) from(w Write) iter.Seq[*Entry] {
 	}
 }
 
-// ofKey returns the entries of a key whose class is at most last.
-func (x index) ofKey(key string, last class) (entries []*Entry) {
+// ofKey returns the entries of a key, sorted by class, up to and including lastClass.
+func (x index) ofKey(key string, lastClass class) (entries []*Entry) {
 	for e := range x.from(Write{Op: Set, Key: key}) {
-		if e.Key != key || e.class() > last {
+		if e.Key != key || e.class() > lastClass {
 			break
 		}
 		entries = append(entries, e)
@@ -91,7 +92,7 @@ func (x index) ofKey(key string, last class) (entries []*Entry) {
 	return entries
 }
 
-// ofElement returns the additions and removals of one element.
+// ofElement returns the additions of one element, followed by its removals.
 func (x index) ofElement(key, element string) (entries []*Entry) {
 	for _, op := range []Op{AddElement, RemoveElement} {
 		for e := range x.from(Write{Op: op, Key: key, Value: element}) {
@@ -107,12 +108,13 @@ func (x index) ofElement(key, element string) (entries []*Entry) {
 // related returns the entries that e can replace, or be replaced by.
 func (x index) related(e *Entry) []*Entry {
 	switch e.class() {
-	case registerClass:
+	case registerClass: // all entries of the key
 		return x.ofKey(e.Key, removalClass)
-	case addClass, undoClass:
+	case addClass, undoClass: // the register and the counter
 		return x.ofKey(e.Key, undoClass)
+	default: // the register and the same element
+		return slices.Concat(x.ofKey(e.Key, registerClass), x.ofElement(e.Key, e.Value))
 	}
-	return slices.Concat(x.ofKey(e.Key, registerClass), x.ofElement(e.Key, e.Value))
 }
 
 // within yields the entries of a range, ascending by version. The index must not change during the iteration.

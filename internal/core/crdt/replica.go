@@ -18,7 +18,7 @@ type Replica struct {
 	usage     Usage
 
 	// For counters, see counter.go.
-	undos           int // the number of Undo entries
+	undoCount       int // the number of Undo entries
 	history         history
 	deleted         []*Entry // the additions of other owners that a deletion has replaced in the last Merge
 	hasEarlierLives bool     // see MarkOwnWritesComplete
@@ -27,7 +27,7 @@ type Replica struct {
 // Hash summarizes a replica. Two replicas that have nothing to tell each other have the same Hash.
 type Hash struct {
 	Versions uint64 `json:"versions"` // the hash of the digest
-	Entries  uint64 `json:"entries"`  // the hash of the entries except tombstones, which expire independently
+	Entries  uint64 `json:"entries"`  // the hash of the entries, without tombstones: these expire at different times
 }
 
 // Usage estimates the memory of a replica, in bytes.
@@ -117,7 +117,7 @@ func (r *Replica) checkKind(w Write) error {
 	if wanted == "" {
 		return nil
 	}
-	if has := r.read(w.Key, 1).Kind; has != "" && has != wanted {
+	if has := r.kindOf(w.Key); has != "" && has != wanted {
 		return fmt.Errorf("%q is a %s, but %s needs a %s; delete the key first", w.Key, has, w.Op, wanted)
 	}
 	return nil
@@ -125,8 +125,9 @@ func (r *Replica) checkKind(w Write) error {
 
 // lastOfEach keeps the highest version of each owner.
 func lastOfEach(ids []ID) []ID {
+	// Sort by owner, and then by descending version, because CompactFunc keeps the first ID of each owner.
 	slices.SortFunc(ids, func(a, b ID) int {
-		return cmp.Or(a.compare(b.Owner), cmp.Compare(b.Version, a.Version))
+		return cmp.Or(a.Owner.compare(b.Owner), cmp.Compare(b.Version, a.Version))
 	})
 	return slices.CompactFunc(ids, func(a, b ID) bool { return a.Owner == b.Owner })
 }
@@ -135,9 +136,9 @@ func lastOfEach(ids []ID) []ID {
 func (r *Replica) Holds(w Write) bool {
 	if w.Op == RemoveElement {
 		entries := r.entries.ofElement(w.Key, w.Value)
-		return len(entries) > 0 && entries[0].Op == AddElement
+		return len(entries) > 0 && entries[0].Op == AddElement // additions come before removals
 	}
-	return r.read(w.Key, 1).Kind != ""
+	return r.kindOf(w.Key) != ""
 }
 
 // insert adds an entry, unless a stored entry replaces it, and removes the stored entries that it replaces. It reports
@@ -157,31 +158,34 @@ func (r *Replica) insert(e *Entry) bool {
 	}
 
 	r.entries.insert(e)
-	r.count(e, 1)
+	r.account(e, 1)
+
+	// An Undo affects the value only while there is an Add from which to subtract it.
 	return e.Op != Undo || sameTotal(related, e, Add) != nil
 }
 
 func (r *Replica) remove(e *Entry) {
 	r.entries.remove(e)
-	r.count(e, -1)
+	r.account(e, -1)
 	r.usage.Removed += int64(e.size())
 }
 
-// count updates the usage, the hash and the number of Undo entries for an entry that is added (sign 1) or removed (-1).
-func (r *Replica) count(e *Entry, sign int) {
+// account updates the usage, the hash and undoCount for an entry that is added (sign 1) or removed (sign -1).
+func (r *Replica) account(e *Entry, sign int) {
 	r.usage.Total += int64(sign * e.size())
 	if e.isTombstone() {
 		r.usage.Tombstones += int64(sign * e.size())
 	} else {
-		r.hash.Entries ^= e.hash()
+		r.hash.Entries ^= e.ID.hash() // XOR both adds and removes
 	}
 	if e.Op == Undo {
-		r.undos += sign
+		r.undoCount += sign
 	}
 }
 
 // Forget discards the tombstones from before a time in Unix ns. It returns a delta for the journal, which has the same
-// effect when it is merged after a restart. If no tombstone has expired, that delta has no rows.
+// effect when it is merged after a restart: a Reset that covers the versions of these tombstones, but does not list
+// them. If no tombstone has expired, that delta has no rows.
 func (r *Replica) Forget(before int64) Delta {
 	d := Delta{Reset: true}
 	for {
@@ -210,7 +214,7 @@ func (r *Replica) noteForgotten(owner Owner, version uint64) {
 // still holds, and that entry would then wrongly count as deleted. So the replica removes from its digest the versions
 // that it does not hold, and peers send these versions again if they have them.
 //
-// If any tombstone has expired, TrimDigest does nothing, since it could bring back what was deleted.
+// If any tombstone has expired, TrimDigest does nothing, since trimming could then bring back what was deleted.
 func (r *Replica) TrimDigest() {
 	const maxRows = 1 << 15 // keeps the digest small enough for one packet
 	if len(r.forgotten) > 0 {

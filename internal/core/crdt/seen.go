@@ -17,16 +17,19 @@ type Seen struct {
 // seenOf returns the range that has only the version of one entry.
 func seenOf(e *Entry) Seen { return Seen{ID: e.ID, After: e.Version - 1} }
 
+// lowerBound returns the ID just before the first version of the range.
+func (s Seen) lowerBound() ID { return ID{Owner: s.Owner, Version: s.After} }
+
 // hash returns the range's contribution to Hash.Versions. The XOR of the hashes of two adjacent ranges is the hash of
-// their union.
-func (s Seen) hash() uint64 { return s.ID.hash() ^ ID{s.Owner, s.After}.hash() }
+// their union, because the hash of their common bound cancels out.
+func (s Seen) hash() uint64 { return s.ID.hash() ^ s.lowerBound().hash() }
 
 // ranges is a set of IDs. Its rows ascend by owner and version. The rows of one owner neither overlap nor touch.
 type ranges []Seen
 
 // unionOf sorts and joins rows in place.
 func unionOf(rows []Seen) ranges {
-	slices.SortFunc(rows, func(a, b Seen) int { return compareIDs(ID{a.Owner, a.After}, ID{b.Owner, b.After}) })
+	slices.SortFunc(rows, func(a, b Seen) int { return compareIDs(a.lowerBound(), b.lowerBound()) })
 
 	union := rows[:0]
 	for _, row := range rows {
@@ -35,6 +38,7 @@ func unionOf(rows []Seen) ranges {
 		case row.Version <= row.After:
 			// The row is empty.
 		case last >= 0 && union[last].Owner == row.Owner && row.After <= union[last].Version:
+			// The row overlaps or touches the previous row.
 			union[last].Version = max(union[last].Version, row.Version)
 			union[last].Forgotten = max(union[last].Forgotten, row.Forgotten)
 		default:
@@ -72,7 +76,7 @@ func (rs *ranges) add(s Seen) (hashChange uint64) {
 	}
 
 	// Extend s over the rows that it overlaps or touches. These rows are (*rs)[from:to].
-	from := rs.search(ID{s.Owner, s.After})
+	from := rs.search(s.lowerBound())
 	to := from
 	for _, old := range (*rs)[from:] {
 		if old.Owner != s.Owner || old.After > s.Version {
@@ -94,13 +98,13 @@ func (rs ranges) without(other ranges) (rest ranges) {
 		// Cut the rows of other out of this row, from its start to its end.
 		for len(other) > 0 && row.After < row.Version {
 			cut := other[0]
-			startsAfterRow := compareIDs(ID{cut.Owner, cut.After}, row.ID) >= 0
+			startsAfterRow := compareIDs(cut.lowerBound(), row.ID) >= 0
 			if startsAfterRow {
 				break
 			}
 
-			if cut.Owner == row.Owner && cut.Version > row.After {
-				if cut.After > row.After {
+			if cut.Owner == row.Owner && cut.Version > row.After { // the cut overlaps the row
+				if cut.After > row.After { // keep the part of the row before the cut
 					rest = append(rest, Seen{ID: ID{row.Owner, cut.After}, After: row.After})
 				}
 				row.After = cut.Version

@@ -44,10 +44,17 @@ func (r *Replica) Excerpt(key string) (kind, text string) {
 	return "", ""
 }
 
+// kindOf returns the Value.Kind of a key.
+func (r *Replica) kindOf(key string) string {
+	const maxElements = 1 // the elements of a set do not matter here
+	return r.read(key, maxElements).Kind
+}
+
 // read returns the value of a key. For a set, it returns at most maxElements elements.
 //
 // Nodes that did not know of each other's writes may have written different kinds of values to one key. Then a set
-// hides a counter, and both hide a register. The register must be the oldest of them, or it would have replaced them.
+// hides a counter, and both hide a register. The register is then the oldest of these values, because a newer Set would
+// have replaced the others.
 func (r *Replica) read(key string, maxElements int) Value {
 	var scalars []*Entry // the entries of the register and of the counter
 	for e := range r.entries.from(Write{Op: Set, Key: key}) {
@@ -69,15 +76,17 @@ func (r *Replica) read(key string, maxElements int) Value {
 	return Value{Key: key}
 }
 
-// elements returns up to count elements of a set that sort after the given element.
+// elements returns up to count elements of the set at key. It starts after the element after, or at the first element
+// if after is "".
 func (r *Replica) elements(key, after string, count int) (elements []string) {
+	previous := after
 	for e := range r.entries.from(Write{Op: AddElement, Key: key, Value: after}) {
 		if e.Key != key || e.Op != AddElement || len(elements) == count {
 			break
 		}
-		if e.Value != after { // an element may have several entries
+		if e.Value != previous { // an element may have several entries
 			elements = append(elements, e.Value)
-			after = e.Value
+			previous = e.Value
 		}
 	}
 	return elements
@@ -95,9 +104,9 @@ type Cursor struct {
 // Done reports whether all pages were read.
 func (c *Cursor) Done() bool { return c.done }
 
-// Next returns the next page, which covers up to size keys and elements, and can be empty. A large set is
-// continued in the first value of the following page. The pages are consistent with each other if they all come from
-// the same Clone.
+// Next returns the next page. size limits the number of keys that it reads, where each element of a set counts as one
+// key. The page can be empty, because keys without a value count too. A large set is continued in the first value of
+// the following page. The pages are consistent with each other if they all come from the same Clone.
 func (c *Cursor) Next(r *Replica, size int) (page []Value) {
 	for size > 0 && !c.done {
 		v := c.readNext(r, size)
@@ -106,7 +115,7 @@ func (c *Cursor) Next(r *Replica, size int) (page []Value) {
 		}
 
 		// A set that fills the page may have more elements.
-		elements, _ := v.Value.([]string)
+		elements, _ := v.Value.([]string) // nil unless the value is a set
 		c.element = ""
 		if len(elements) == size {
 			c.element = elements[size-1]
@@ -145,9 +154,9 @@ func (c *Cursor) advance(r *Replica) {
 	successor := c.key + "\x00" // the smallest string after c.key
 	for e := range r.entries.from(Write{Op: Set, Key: successor}) {
 		c.key = e.Key
-		return
+		return // only the first entry is needed
 	}
-	c.done = true
+	c.done = true // no entry follows
 }
 
 // ReadAll returns the values of all keys that have a value, ascending by key.

@@ -10,10 +10,11 @@ import (
 func NormalizeInteger(text string) (string, bool) {
 	const (
 		maxLength = 40  // the longest text, in characters
-		maxBits   = 999 // far beyond any integer, but quick to write out
+		maxBits   = 999 // far more than any integer type holds, but still quick to convert to digits
 	)
 
-	if len(text) > maxLength || strings.Trim(text, "0123456789.eE+-") != "" {
+	hasOtherCharacters := strings.Trim(text, "0123456789.eE+-") != ""
+	if len(text) > maxLength || hasOtherCharacters {
 		return "", false
 	}
 

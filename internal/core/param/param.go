@@ -48,22 +48,22 @@ type Param struct {
 	// bound is moved to the bound, so that the other parameter can be swept alone.
 	NotAbove, NotBelow string
 
-	// Needs, unless zero, is the value that an earlier parameter must have for this parameter to apply. Otherwise
-	// this parameter must not be given, and is not among the Settings.
+	// Needs, unless zero, names an earlier parameter and a value. This parameter applies only if the earlier parameter
+	// has that value. A parameter that does not apply must not be given, and is not among the Settings.
 	Needs Setting
 
-	// Follows is the full name of a membership's parameter. With that membership, the value of that parameter is the
-	// default of this parameter.
+	// Follows, in a parameter of a protocol, is the full name of a membership's parameter. If the protocol runs over
+	// that membership, the value of the membership's parameter becomes the default.
 	Follows string
 
 	// DefaultFrom is like protocol.Param.DefaultFrom, but returns the value as a user would type it.
 	DefaultFrom func(v Values) (text, reason string)
 
-	// Adapt, unless nil, returns the value that applies, which may depend on earlier parameters. v holds the earlier
-	// parameters and this parameter.
+	// Adapt, unless nil, can change the parsed value depending on earlier parameters. v holds the earlier parameters
+	// and this parameter. Adapt returns the value to use.
 	//
-	// A reason, such as "it must be less than interval", makes a change an Adaptation, which users are told about. The
-	// reason is "" if the value stays, or if Doc already defines the default in terms of other parameters.
+	// If the value changes and Adapt returns a reason, such as "it must be less than interval", users are told; see
+	// Adaptation. No reason is needed if Doc already defines the default in terms of other parameters.
 	Adapt func(v Values, isGiven bool) (value int64, reason string)
 }
 
@@ -72,9 +72,9 @@ type RoundRule uint8
 
 // The rules. ZeroByDefault and AlwaysZero are for parameters that would keep nodes from acting in every round.
 const (
-	Unchanged RoundRule = iota
-	ZeroByDefault
-	AlwaysZero
+	Unchanged     RoundRule = iota // the parameter has its usual default and values
+	ZeroByDefault                  // the default is 0, but users may give another value
+	AlwaysZero                     // any value but 0 is refused
 )
 
 // NewInteger declares an integer from least to most. byDefault is the default, as a user would type it.
@@ -95,12 +95,12 @@ func NewDuration(name, byDefault, doc, source string) Param {
 	}
 }
 
-// one represents the value 1 of a Fraction or a Number, since these are stored in billionths.
-const one = 1_000_000_000
+// billion is the stored form of the value 1, since a Fraction or a Number is stored in billionths.
+const billion = 1_000_000_000
 
 // NewFraction declares a number from 0 to 1.
 func NewFraction(name, byDefault, doc, source string) Param {
-	return Param{Name: name, Type: Fraction, Max: one, Default: byDefault, Doc: doc, Source: source}
+	return Param{Name: name, Type: Fraction, Max: billion, Default: byDefault, Doc: doc, Source: source}
 }
 
 // NewNumber declares a decimal number from least to most. It is kept with nine decimal places.
@@ -108,8 +108,8 @@ func NewNumber(name, byDefault string, least, most float64, doc, source string) 
 	return Param{
 		Name:    name,
 		Type:    Number,
-		Min:     int64(math.Round(least * one)),
-		Max:     int64(math.Round(most * one)),
+		Min:     int64(math.Round(least * billion)),
+		Max:     int64(math.Round(most * billion)),
 		Default: byDefault,
 		Doc:     doc,
 		Source:  source,
@@ -220,7 +220,7 @@ func (p Param) Parse(arg string) (int64, bool) {
 	case Boolean:
 		v, err := strconv.ParseBool(arg)
 		if v {
-			return 1, err == nil
+			return 1, true
 		}
 		return 0, err == nil
 	case Choice:
@@ -234,8 +234,8 @@ func (p Param) Parse(arg string) (int64, bool) {
 		return v, ok && p.inRange(v)
 	case Number:
 		x, err := strconv.ParseFloat(arg, 64)
-		v := int64(math.Round(x * one))
-		isRepresentable := math.Abs(x) < math.MaxInt64/one
+		v := int64(math.Round(x * billion))
+		isRepresentable := math.Abs(x) < math.MaxInt64/billion
 		return v, err == nil && isRepresentable && p.inRange(v)
 	}
 
@@ -263,7 +263,7 @@ func (p Param) Format(v int64) string {
 	case Choice:
 		return p.Choices[v]
 	case Fraction, Number:
-		return strconv.FormatFloat(float64(v)/one, 'f', -1, 64)
+		return strconv.FormatFloat(float64(v)/billion, 'f', -1, 64)
 	case Duration:
 		if v == 0 {
 			return "0"
@@ -282,7 +282,7 @@ func parseFraction(text string) (billionths int64, ok bool) {
 	if err != nil || !(x >= 0 && x <= 1) { // negated, so that NaN fails too
 		return 0, false
 	}
-	return int64(math.Round(x * one)), true
+	return int64(math.Round(x * billion)), true
 }
 
 func (p Param) inRange(v int64) bool {

@@ -128,11 +128,14 @@ func (v *Values) defaultOf(p Param) string {
 // applies reports whether the condition in p.Needs holds, or p has no such condition.
 func (v Values) applies(p Param) bool {
 	i := Index(v.params, p.Needs.Name)
-	return i < 0 || v.params[i].Format(v.numbers[i]) == p.Needs.Value
+	if i < 0 { // p.Needs is zero, or names no declared parameter
+		return true
+	}
+	return v.params[i].Format(v.numbers[i]) == p.Needs.Value
 }
 
-// keepWithinOthers applies NotAbove and NotBelow to the i-th parameter. If the value violates a bound, it moves a
-// default to the bound, but refuses a value that was given.
+// keepWithinOthers applies NotAbove and NotBelow to the i-th parameter. If a default violates a bound, it is moved to
+// the bound. If a given value violates a bound, the result is an error.
 func (v *Values) keepWithinOthers(owner Owner, i int, isGiven bool) error {
 	p := v.params[i]
 	bounds := []struct {
@@ -145,7 +148,7 @@ func (v *Values) keepWithinOthers(owner Owner, i int, isGiven bool) error {
 	}
 
 	for _, bound := range bounds {
-		k := Index(v.params[:i], bound.name)
+		k := Index(v.params[:i], bound.name) // -1 if p has no such bound
 		if k < 0 || cmp.Compare(v.numbers[i], v.numbers[k]) != bound.wrongSign {
 			continue
 		}
@@ -180,7 +183,7 @@ func (v *Values) change(i int, to int64, reason string) {
 // Adaptations returns the changes that Parse has made. The caller must not change the list.
 func (v Values) Adaptations() []Adaptation { return v.adaptations }
 
-// FullName returns a name with the prefix of Under.
+// FullName returns a name with the prefix that was passed to Under, if any.
 func (v Values) FullName(name string) string { return v.prefix + name }
 
 // Under returns a view of the same values whose methods put a prefix before each name that they look up.
@@ -206,7 +209,9 @@ func (v Values) DurationOrZero(name string) time.Duration {
 }
 
 // Float returns the value of a Number or a Fraction.
-func (v Values) Float(name string) float64 { return float64(v.numbers[v.index(name, Number)]) / one }
+func (v Values) Float(name string) float64 {
+	return float64(v.numbers[v.index(name, Number)]) / billion
+}
 
 // Bool returns the value of a Boolean.
 func (v Values) Bool(name string) bool { return v.numbers[v.index(name, Boolean)] != 0 }
