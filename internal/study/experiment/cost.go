@@ -17,7 +17,7 @@ import (
 // million packets in flight. The estimate only has to be good enough to refuse runs that are too large for the machine.
 const (
 	memoryPerNode        = 600
-	memoryPerTimers      = 1000 // added for each node of a protocol that works in cycles
+	memoryPerTimers      = 1000 // added for each node of a protocol that works in cycles, for its timers
 	memoryPerHeartbeats  = 1500 // added for each node of a protocol that reacts to messages and has heartbeats
 	memoryPerUplink      = 600  // added for each node with --upload
 	memoryPerEdge        = 32
@@ -32,11 +32,20 @@ const (
 // meshCopies is how many copies of a message a node gets with a protocol that has heartbeats.
 const meshCopies = 8
 
+// Estimates are computed as float64, and then capped so that they fit into an int64. The parts that Design.estimate
+// adds to the main estimate have lower caps, to leave room for the sum.
+const (
+	maxMainEstimate   = 1 << 62
+	maxAddedEstimate  = 1 << 61
+	maxDigestEstimate = 1 << 60
+)
+
 // estimateMemory returns the bytes that one run needs on a graph of this size.
 func estimateMemory(s *scenario.Setup, nodes int, edges float64) int64 {
 	n := float64(nodes)
 	need := n * memoryPerNode
-	if 2*edges < n*(n-1) { // a complete graph stores no edges
+	isComplete := 2*edges >= n*(n-1)
+	if !isComplete { // a complete graph stores no edges
 		need += edges * memoryPerEdge
 	}
 	hasPriorityQueues := s.Links.Bandwidth > 0 && s.Load.Urgent != nil
@@ -49,7 +58,7 @@ func estimateMemory(s *scenario.Setup, nodes int, edges float64) int64 {
 	switch {
 	case !s.Protocol.Info().SpreadsMessages(): // there are no deliveries and no copies
 	case hasHeartbeats(s.Protocol):
-		copies := min(2*edges, n*meshCopies)
+		copies := min(2*edges, n*meshCopies) // the copies of one message; a link carries at most one in each direction
 		perMessage := n*memoryPerDelivery + copies*memoryPerPacket
 		atHeartbeat := edges * memoryPerPacket // at a heartbeat, a node may send packets to some of its peers
 		need += n*memoryPerHeartbeats + messages*perMessage + atHeartbeat
@@ -59,7 +68,7 @@ func estimateMemory(s *scenario.Setup, nodes int, edges float64) int64 {
 	default:
 		need += floodingMemory(s, n, edges)
 	}
-	return int64(math.Min(need, math.MaxInt64/2))
+	return int64(math.Min(need, maxMainEstimate))
 }
 
 // floodingMemory returns the bytes for the deliveries and the packets of a protocol that sends over every link.
@@ -76,7 +85,8 @@ func floodingMemory(s *scenario.Setup, n, edges float64) float64 {
 		perPacket += memoryPerRoundPacket
 	}
 
-	// The denser the graph, the larger the fraction of the copies that exist at once.
+	// The denser the graph, the larger the fraction of the copies that exist at once. The estimate for that fraction is
+	// degree/(degree+4): a half at degree 4, and nearly all in a dense graph.
 	degree := 2 * edges / n
 	inFlight := copies * perPacket * degree / (degree + 4)
 	return n*messages*memoryPerDelivery + inFlight
@@ -97,7 +107,8 @@ func topicLists(s *scenario.Setup, edges float64) float64 {
 	if s.Load.Topic == "" || !hasHeartbeats(s.Protocol) {
 		return 0
 	}
-	return 2 * edges * cmp.Or(s.Load.Subscribers, 1)
+	subscribing := cmp.Or(s.Load.Subscribers, 1) // the fraction of the nodes; Subscribers is 0 if all subscribe
+	return 2 * edges * subscribing
 }
 
 // These constants give the time of a run on one core, rounded up. They were measured with up to a million packets in
@@ -118,6 +129,7 @@ func estimateTime(protocol *gossip.Protocol, nodes int, edges float64, messages,
 	case protocol.Info().Aggregates():
 		estimate = n * float64(timePerAggregate)
 	case hasHeartbeats(protocol):
+		// Apart from the messages, count a fixed cost: one more delivery per node, and a packet each way on each link.
 		deliveries := n * float64(messages+1)
 		estimate = deliveries*float64(timePerDelivery) + 2*edges*float64(timePerPacket)
 	case hasCycles(protocol):
@@ -129,11 +141,12 @@ func estimateTime(protocol *gossip.Protocol, nodes int, edges float64, messages,
 		}
 		estimate = packets * float64(timePerPacket)
 	}
-	return time.Duration(math.Min(estimate, 1<<62))
+	return time.Duration(math.Min(estimate, maxMainEstimate))
 }
 
-// estimateDigests returns the time that the cycles add to a run of a protocol that gives up on messages. The cycles
-// continue between the messages, and after a fault until the nodes have given up.
+// estimateDigests returns the time that sending digests adds to a run. It applies only to a protocol that gives up on
+// a message after some time. Its nodes send a digest in each cycle: between the messages, and after the last fault
+// until they have given up.
 func estimateDigests(s *scenario.Setup) time.Duration {
 	const (
 		timePerCycle = 2 * time.Microsecond
@@ -156,12 +169,14 @@ func estimateDigests(s *scenario.Setup) time.Duration {
 		runLength = min(runLength, float64(s.Until))
 	}
 
+	// A digest lists the messages that the node has not given up on yet. Interval is 0 if all are published at once.
 	recentMessages := givesUpAfter / float64(max(s.Load.Interval, 1))
 	idsPerDigest := min(messages, usualMaxIDs, recentMessages)
 	perCycle := float64(timePerCycle) + idsPerDigest*float64(timePerID)
-	interval, _ := s.Protocol.Interval()
-	cycles := float64(s.Topology.N) * runLength / float64(interval)
-	return time.Duration(min(cycles*perCycle, 1<<60))
+
+	cycleLength, _ := s.Protocol.Interval()
+	cycles := float64(s.Topology.N) * runLength / float64(cycleLength) // the cycles of all nodes together
+	return time.Duration(min(cycles*perCycle, maxDigestEstimate))
 }
 
 // estimateMembership returns the memory and the time that a membership adds to a run. With a full view, each node
@@ -174,7 +189,7 @@ func estimateMembership(s *scenario.Setup) (int64, time.Duration) {
 
 		timePerPeriod = 20 * time.Microsecond
 		timePerNews   = 20 * time.Microsecond
-		usualPeriods  = 40
+		usualPeriods  = 40 // the length of a run, to which --until is added
 	)
 	if !s.Protocol.HasMembership() {
 		return 0, 0
@@ -182,36 +197,39 @@ func estimateMembership(s *scenario.Setup) (int64, time.Duration) {
 
 	n := float64(s.Topology.N)
 	hasFullView := s.Protocol.Membership().FullView
-	hit := 0.0
+	newsPerNode := 0.0
 	if hasFullView {
-		hit = nodesHitByFaults(s)
+		newsPerNode = nodesHitByFaults(s)
 	}
 	periods := float64(usualPeriods + s.Until/s.Protocol.Period())
-	runTime := n * (periods*float64(timePerPeriod) + hit*float64(timePerNews))
-	memory := n * (memoryPerMember + hit*memoryPerNews)
+	runTime := n * (periods*float64(timePerPeriod) + newsPerNode*float64(timePerNews))
+	memory := n * (memoryPerMember + newsPerNode*memoryPerNews)
 
 	// Add the costs that grow with the number of pairs of nodes.
 	pairBytes, pairTime := s.Protocol.PairCost(s.Links.LongestLatency())
 	memory += n * n * pairBytes
-	if hasFullView && pairBytes == 0 {
+	if hasFullView && pairBytes == 0 { // as in SWIM: a pair costs memory only once loss has caused a suspicion
 		suspectedFraction := min(periods*failedProbes(s.Links.Loss), 1)
 		memory += n * n * suspectedFraction * memoryPerSuspect
 	}
-	runTime += n * n * (periods + float64(s.Protocol.SettlePeriods())) * float64(pairTime)
-	return int64(min(memory, 1<<61)), time.Duration(min(runTime, 1<<61))
+	periodsWithSettling := periods + float64(s.Protocol.SettlePeriods())
+	runTime += n * n * periodsWithSettling * float64(pairTime)
+	return int64(min(memory, maxAddedEstimate)), time.Duration(min(runTime, maxAddedEstimate))
 }
 
 // nodesHitByFaults estimates how many nodes the faults hit. A node counts once for each change in the timeline that
-// names it, but the result is at most the number of nodes.
+// names it, except for the end of a Lose. The result is at most the number of nodes.
 func nodesHitByFaults(s *scenario.Setup) float64 {
 	n := float64(s.Topology.N)
 	timeline, _ := s.Faults.Timeline(s.Topology.N, 0) // Scenario.Sweep has checked the plan
 
 	hit := 0.0
 	for _, change := range timeline {
-		if change.Kind == fault.RuleEnd && change.Others != nil {
+		endsLose := change.Kind == fault.RuleEnd && change.Others != nil // no other rule has Others
+		if endsLose {
 			continue
 		}
+
 		named := len(change.Nodes)
 		if change.Kind == fault.Lose { // the news is about the smaller side
 			named = min(named, len(change.Others))
@@ -222,14 +240,19 @@ func nodesHitByFaults(s *scenario.Setup) float64 {
 	return hit
 }
 
-// failedProbes estimates the fraction of SWIM's probes that fail because of packet loss. For that, the direct ping must
-// lose one of its two packets, and so must the ping over TCP. Each of three helpers must lose one of its four packets.
-func failedProbes(loss float64) float64 { return math.Pow(2*loss, 2) * math.Pow(4*loss, 3) }
+// failedProbes estimates the fraction of SWIM's probes that fail because of packet loss. A probe fails only if all its
+// attempts fail, and an attempt fails if it loses any of its packets.
+func failedProbes(loss float64) float64 {
+	direct := math.Pow(2*loss, 2)   // the ping and the ping over TCP, with two packets each
+	indirect := math.Pow(4*loss, 3) // the pings through three helpers, with four packets each
+	return direct * indirect
+}
 
 // RunTime returns the estimated time of the longest run.
 func (d *Design) RunTime() time.Duration { return d.runTime }
 
-// PairTime returns RunTime if the time of some run grows with the square of the number of nodes, and 0 otherwise.
+// PairTime returns RunTime if the time of some run grows with the square of the number of nodes, and 0 otherwise. The
+// time grows that way if the nodes keep exchanging their full member lists.
 func (d *Design) PairTime() time.Duration {
 	for _, point := range d.Points {
 		if point.Setup.Protocol.ListExchanges() > 0 {
@@ -291,8 +314,8 @@ func estimateLearning(s *scenario.Setup, data dataset.Size, edges float64) (int6
 	trainingCells := float64(data.TrainingRows) * features
 	testCells := float64(data.TestRows) * features
 
-	weights := n * modelsPerNode * features
-	packets := min(edges, 4*n)
+	weights := n * modelsPerNode * features // a model has one weight per feature
+	packets := min(edges, 4*n)              // the packets in flight: one per link, but at most 4 per node
 	memory := bytesPerWeight*(weights+trainingCells) + packets*memoryPerPacket
 
 	// The conversions to float64 prevent fused operations, so that the estimate is the same on every machine.
@@ -301,5 +324,5 @@ func estimateLearning(s *scenario.Setup, data dataset.Size, edges float64) (int6
 	perCycle := float64(trainingCells*nsPerTrainingCell) + float64(n*perPacket)
 	tests := min(cycles, testsPerNode) * n
 	runTime := float64(cycles*perCycle) + float64(tests*testCells*nsPerTestCell)
-	return int64(min(memory, 1<<61)), time.Duration(min(runTime, 1<<61))
+	return int64(min(memory, maxAddedEstimate)), time.Duration(min(runTime, maxAddedEstimate))
 }

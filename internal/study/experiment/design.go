@@ -16,7 +16,7 @@ type Design struct {
 	Runs    int // the number of runs per point
 	Workers int // the number of concurrent runs, see Fit; 0 means one per processor
 
-	// Make makes one run. It may execute several simulations with the same seed for that. Several goroutines call it at
+	// Make makes one run, which may consist of several simulations with the same seed. Several goroutines call Make at
 	// once.
 	Make func(context.Context, *sim.Worker, sim.Config) (Run, error)
 
@@ -50,7 +50,9 @@ func (d *Design) estimate(p scenario.Point) (int64, time.Duration) {
 	s := p.Setup
 	edges := p.Edges
 	if s.Protocol.HasMembership() {
-		edges = min(edges, 3*float64(s.Topology.N)) // messages use the links of the membership, not those of the graph
+		// Messages use the links of the membership, not those of the graph. Assume that these are few.
+		const maxLinksPerNode = 3
+		edges = min(edges, maxLinksPerNode*float64(s.Topology.N))
 	}
 
 	memory, runTime := estimateMembership(s)

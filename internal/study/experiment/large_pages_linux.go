@@ -26,7 +26,7 @@ func useLargePages(size int64) {
 	// A Builder allocates without clearing. make would clear reused memory, and thereby touch it.
 	var builder strings.Builder
 	builder.Grow(int(size))
-	_ = builder.WriteByte(0)
+	_ = builder.WriteByte(0) // StringData needs a string that is not empty
 	block := unsafe.Slice(unsafe.StringData(builder.String()), size)
 	_ = unix.Madvise(block, unix.MADV_HUGEPAGE) // without large pages the run is only slower
 

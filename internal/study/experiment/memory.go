@@ -9,14 +9,14 @@ import (
 	"gossip/internal/base/text"
 )
 
-// Percentages for the garbage collector, see debug.SetGCPercent.
+// Percentages for the garbage collector, by the memory of a run; see debug.SetGCPercent. The default is 100.
 const (
-	GCSmallRuns  = 800 // otherwise thousands of runs with 1 MB of garbage each keep the collector busy
-	gcMediumRuns = 200 // otherwise collecting takes half of the time, with a million packets in flight
+	GCSmallRuns  = 800 // at the default, thousands of runs with 1 MB of garbage each keep the collector busy
+	gcMediumRuns = 200 // at the default, collecting takes half of the time with a million packets in flight
 	gcLargeRuns  = 100 // large runs leave little garbage
 )
 
-// largePagesFrom is the memory of a run, in bytes, from which on we ask for large pages. At this size, ordinary pages
+// largePagesFrom is the least memory of a run, in bytes, for which we ask for large pages. At this size, ordinary pages
 // exceed the capacity of the processor's page table cache (TLB).
 const largePagesFrom = 64 << 20
 
@@ -32,8 +32,8 @@ func (d *Design) GCPercent() int {
 	return gcLargeRuns
 }
 
-// Fit sets Workers to the number of runs that fit into the available bytes at the same time. It fails if not even one
-// run fits.
+// Fit sets Workers to the number of runs that fit into the available bytes at the same time, but at most one per
+// processor. It fails if not even one run fits. For large runs, it also asks the kernel for large pages.
 func (d *Design) Fit(available int64) error {
 	available = min(available, math.MaxInt) // the address space of a 32-bit program
 	if d.memory > available {
@@ -51,6 +51,7 @@ func (d *Design) Fit(available int64) error {
 	return nil
 }
 
+// memoryHint says how to make a run smaller. A second line says why the topology is not the default, if it is not.
 func (d *Design) memoryHint() string {
 	ways := []string{"fewer nodes", "a sparser topology", "fewer messages"}
 	for _, flag := range []string{"size", "relays"} {

@@ -18,8 +18,8 @@ import (
 const remakeHint = "run the shard again: gossip simulate ... --shard I/N > FILE"
 
 // Merge reads the parts in the files at paths, fills the scenario from them, and returns the design with all its runs.
-// It reads no other files. The scenario may have flags that choose how results are shown, and these take precedence;
-// Merge refuses other flags. The parts may be from an earlier version of the program, but all from the same version.
+// It reads no other files. On entry, the scenario may only have flags that choose how results are shown; these override
+// the ones in the parts. The parts may be from an earlier version of the program, but all from the same version.
 func Merge(s *scenario.Scenario, paths []string) (d *Design, made []*Run, _ error) {
 	if given := s.GivenFlags().Settings; len(given) > 0 {
 		name, _, _ := strings.Cut(given[0], "=")
@@ -42,7 +42,7 @@ func Merge(s *scenario.Scenario, paths []string) (d *Design, made []*Run, _ erro
 	d.Version = parts[0].Version
 	made = make([]*Run, len(d.Points)*d.Runs)
 	for _, p := range parts {
-		if err := p.fill(made, d); err != nil {
+		if err := p.placeRuns(made, d); err != nil {
 			return nil, nil, err
 		}
 	}
@@ -56,8 +56,8 @@ func readParts(paths []string) ([]*Part, error) {
 			WithHint("gossip simulate --merge part*.json")
 	}
 
-	var first *Part
-	var parts []*Part
+	var first *Part   // the part that was read first; all others must match it
+	var parts []*Part // shard I is at index I-1
 	for _, path := range paths {
 		p, err := readPart(path)
 		if err != nil {
@@ -115,7 +115,7 @@ func readPart(path string) (*Part, error) {
 			WithHint(remakeHint)
 	case textfile.IsLimit(err):
 		return nil, problem.Usagef("%s: %v", path, err).WithHint("pass only the files that --shard wrote")
-	case err != nil, !p.valid(), decoder.More():
+	case err != nil, !p.Shard.valid(), decoder.More():
 		return nil, problem.Usagef("%s is not the output of a single --shard command", path).
 			WithHint("pass only the files that --shard wrote")
 	case p.Checksum != p.checksum():
@@ -133,16 +133,17 @@ func (p *Part) difference(other *Part) string {
 	case !slices.Equal(p.Settings, other.Settings):
 		return fmt.Sprintf("their settings differ in value or order\n%s\n%s",
 			strings.Join(p.Settings, " "), strings.Join(other.Settings, " "))
-	case p.Inputs != other.Inputs:
+	case p.InputHash != other.InputHash:
 		return "the topology file, the matrix, or the file of --values or --data had different contents"
 	}
 	return ""
 }
 
-// fill puts the runs of a part at their places among all runs.
-func (p *Part) fill(made []*Run, d *Design) error {
-	hasIndex := func(r partRun, i int) bool { return r.Index == i }
-	if !slices.EqualFunc(p.Runs, p.indexes(d), hasIndex) {
+// placeRuns stores the runs of a part in made, which has an element for every run of the design.
+func (p *Part) placeRuns(made []*Run, d *Design) error {
+	hasIndex := func(r partRun, index int) bool { return r.Index == index }
+	hasRunsOfShard := slices.EqualFunc(p.Runs, p.Shard.indexes(d), hasIndex)
+	if !hasRunsOfShard {
 		return problem.Usagef("%s does not contain the runs of shard %d", p.path, p.Number).
 			WithHint(remakeHint)
 	}

@@ -7,14 +7,14 @@ import (
 	"gossip/internal/sim"
 )
 
-// Progress is called after each run, and twice a second in between. done of total runs are finished. Each unfinished
-// run adds its completed fraction to running. The calls do not overlap.
+// Progress is called after each run, and twice a second in between. The calls do not overlap. done is the number of
+// finished runs, out of total. running is the sum of the completed fractions of the runs that are under way.
 type Progress func(done, total int, running float64)
 
 // Periodically calls f twice a second, until stop is called. stop waits for a call that has begun.
 func Periodically(f func()) (stop func()) {
 	ticker := time.NewTicker(time.Second / 2)
-	stopped := make(chan struct{})
+	stopped := make(chan struct{}) // unbuffered, so a send waits until f has returned
 	go func() {
 		defer ticker.Stop()
 		for {
@@ -39,8 +39,8 @@ type meter struct {
 	done int
 }
 
-// report adds finished to the number of finished runs, and calls the Progress.
-func (m *meter) report(finished int) {
+// report adds newlyDone to the number of finished runs, and calls the Progress.
+func (m *meter) report(newlyDone int) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 
@@ -48,7 +48,7 @@ func (m *meter) report(finished int) {
 	for _, w := range m.workers {
 		running += w.Progress()
 	}
-	m.done += finished
+	m.done += newlyDone
 	if m.progress != nil {
 		m.progress(m.done, m.total, running)
 	}

@@ -62,7 +62,7 @@ func (d *Design) makeRuns(ctx context.Context, indexes []int, progress Progress)
 		group.Go(func() error {
 			for i := range todo {
 				point, number := i/d.Runs, i%d.Runs
-				run, err := d.run(groupCtx, worker, point, number)
+				run, err := d.makeRun(groupCtx, worker, point, number)
 				if groupCtx.Err() != nil {
 					break // the run may be incomplete
 				}
@@ -71,22 +71,26 @@ func (d *Design) makeRuns(ctx context.Context, indexes []int, progress Progress)
 				}
 
 				made[i] = &run
-				worker.SetProgress(0)
+				worker.SetProgress(0) // otherwise the run would count as both done and running
 				m.report(1)
 			}
 			return nil
 		})
 	}
 
-	if err := group.Wait(); err != nil && ctx.Err() == nil {
+	err := group.Wait()
+	isInterrupted := ctx.Err() != nil
+	if err != nil && !isInterrupted {
 		return nil, err
 	}
 	return made, nil
 }
 
-func (d *Design) run(ctx context.Context, worker *sim.Worker, point, number int) (run Run, err error) {
+// makeRun sets up and makes one run. point is the index of its point, and number is its Run.Number.
+func (d *Design) makeRun(ctx context.Context, worker *sim.Worker, point, number int) (run Run, err error) {
 	seed := RunSeed(d.Scenario.Seed.Value, number)
-	// Generating large graphs and texts takes seconds.
+
+	// The setup must be interruptible too, because generating large graphs and texts takes seconds.
 	cfg, err := parallel.Interruptible(ctx, func() (sim.Config, error) {
 		return d.Points[point].Setup.Config(seed)
 	})

@@ -54,6 +54,7 @@ type Part struct {
 	path string // the file from which the part was read
 }
 
+// partRun is a Run as a Part stores it.
 type partRun struct {
 	Index   int                `json:"index"` // see Shard.indexes
 	End     trace.End          `json:"end"`
@@ -99,7 +100,9 @@ func (d *Design) RunShard(ctx context.Context, shard Shard, progress Progress) (
 	return p, nil
 }
 
+// checksum returns the value that the field Checksum must have.
 func (p Part) checksum() string {
+	// The checksum does not cover itself. p is a copy, so the caller keeps its value.
 	p.Checksum = ""
 	text, _ := json.Marshal(p) // cannot fail: all its numbers are finite
 	return fmt.Sprintf("%x", sha256.Sum256(text))

@@ -21,7 +21,7 @@ type among struct {
 
 const amongHint = "write affected, unaffected, reachable, unreachable, node IDs such as 3,7,10..20, or a percentage"
 
-// setAmong reads --among, and checks that it selects at least one node of a point.
+// setAmong reads --among, and checks that it selects at least one node. The check uses the arbitrary seed 0.
 func (s *Scenario) setAmong(setup *Setup, _ Combination) error {
 	setup.among = among{words: s.Text("among"), names: s.names()}
 	if setup.among.words == "" {
@@ -51,30 +51,32 @@ func (s *Scenario) setAmong(setup *Setup, _ Combination) error {
 	return problem.Usagef("--among %q selects no node", setup.among.words).WithHint(hint)
 }
 
-// measuredNodes returns the nodes that --among selects, for sim.Config.Among. Nil means all nodes.
+// measuredNodes returns the nodes that --among selects, for sim.Config.Among. Nil means all nodes. affected lists the
+// nodes that the faults affect, ascending.
 func (s *Setup) measuredNodes(affected []int, seed uint64) ([]int, error) {
 	if s.among.words == "" {
 		return nil, nil
 	}
 
 	n := s.Topology.N
-	all, _ := fault.ParseIDs("all", n) // this text is valid
+	all, _ := fault.ParseIDs("all", n) // the IDs from 1 to n
+	isAffected := func(id int) bool {
+		_, found := slices.BinarySearch(affected, id)
+		return found
+	}
+
 	switch word := strings.ToLower(strings.TrimSpace(s.among.words)); word {
-	case "affected", "unaffected", "healthy":
-		return slices.DeleteFunc(all, func(id int) bool {
-			_, isAffected := slices.BinarySearch(affected, id)
-			if word == "affected" {
-				return !isAffected
-			}
-			return isAffected
-		}), nil
+	case "affected":
+		return slices.DeleteFunc(all, func(id int) bool { return !isAffected(id) }), nil
+	case "unaffected", "healthy":
+		return slices.DeleteFunc(all, isAffected), nil
 	case "reachable", "unreachable":
-		count, isDial := s.Topology.Values["reachable"]
+		count, isDial := s.Topology.Values["reachable"] // only the topology dial has this parameter
 		if !isDial {
 			return nil, problem.Usagef("in topology %s, all nodes accept links", s.Topology.Kind).
 				WithHint("use the topology dial with --reachable")
 		}
-		if count <= 1 { // the value is a fraction of the nodes
+		if count <= 1 { // up to 1, the parameter is a fraction of the nodes, and not a count
 			count = math.Round(count * float64(n))
 		}
 		if word == "reachable" { // the reachable nodes have the lowest IDs
@@ -83,6 +85,7 @@ func (s *Setup) measuredNodes(affected []int, seed uint64) ([]int, error) {
 		return all[int(count):], nil
 	}
 
+	// Any other text selects nodes in the syntax of a fault.
 	ids, _, err := fault.ChooseNodes(s.among.words, s.among.names, all, gossip.Scramble(seed)+amongDraws)
 	if err == nil && len(ids) > 0 && slices.Max(ids) > n {
 		err = problem.Usagef("there is no node %d in a network of %s", slices.Max(ids), text.Amount(n, "node"))

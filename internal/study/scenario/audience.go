@@ -26,10 +26,11 @@ func (s *Setup) SetWorkload(cfg *sim.Config) (err error) {
 		return err
 	}
 
+	// Random faults spare the origins. With a protocol that learns, they also spare node 1, which may be the server:
+	// otherwise a mean would mix runs with and without a server.
 	spared := origins(cfg.Messages, s.Writes)
 	if cfg.Protocol.Info().Learns() && !slices.Contains(spared, 1) {
-		// Node 1 may be the server. If faults could hit it, a mean would mix runs with and without a server.
-		spared = slices.Insert(spared, 0, 1)
+		spared = slices.Insert(spared, 0, 1) // at the front, to keep the list ascending
 	}
 	cfg.Faults, err = s.Faults.Timeline(n, cfg.Seed, spared...)
 	return err
@@ -47,12 +48,15 @@ func (s *Setup) Workload(n int, seed uint64) (messages []sim.Message, subscriber
 
 	writers := origins(nil, s.Writes)
 	byzantine, err := s.Faults.Byzantine(n, seed, writers...)
-	allCanPublish := byzantine == nil && subscribers == nil
-	if err != nil || allCanPublish {
+	if err != nil {
 		return drawMessages(s.Load, n, seed), nil, err
 	}
+	if byzantine == nil && subscribers == nil { // every node can be an origin
+		return drawMessages(s.Load, n, seed), nil, nil
+	}
 
-	// Draw each origin as a position among the candidates, and then replace the position with the node's ID.
+	// Let drawMessages draw the origins as if only the candidates existed, numbered from 1. Then replace each such
+	// number with the candidate's ID.
 	candidates := possibleOrigins(n, subscribers, byzantine)
 	messages = drawMessages(s.Load, len(candidates), seed)
 	for i := range messages {
@@ -92,7 +96,7 @@ func drawSubscribers(l settings.Load, n int, seed uint64) []int {
 
 	ids := rand.New(rand.NewPCG(seed, subscriberDraws)).Perm(n)
 	for i := range ids {
-		ids[i]++
+		ids[i]++ // IDs begin at 1
 	}
 	if !l.DrawsOrigins() {
 		// Move the fixed origin to the front, so that it is among the first count nodes.

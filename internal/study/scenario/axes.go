@@ -35,19 +35,19 @@ func (a Axis) texts() (texts []string) {
 
 // Listed joins the values with commas. It replaces the middle of a long list with "...".
 func (a Axis) Listed() string {
-	const shown = 8
+	const maxWords = 8 // including the "..." and the last value
 	words := make([]string, len(a.Values))
 	for i, v := range a.Values {
 		words[i] = text.Printable(v.Shown())
 	}
-	if len(words) > shown {
+	if len(words) > maxWords {
 		last := words[len(words)-1]
-		words = append(words[:shown-2], "...", last)
+		words = append(words[:maxWords-2], "...", last)
 	}
 	return strings.Join(words, ", ")
 }
 
-// Combination maps the name of each axis to one of its values.
+// Combination maps the name of each axis to one of its values. Each point of a sweep has its own combination.
 type Combination map[string]settings.Value
 
 // Combinations returns all combinations of the values of the axes. The first axis changes slowest.
@@ -61,17 +61,19 @@ func Combinations(axes []Axis) ([]Combination, error) {
 		}
 	}
 
-	// The digits of i, in a number system with one digit per axis, are the indexes of the values of combination i.
-	points := make([]Combination, count)
-	for i := range points {
-		points[i] = make(Combination)
+	// Read i as a number with one digit per axis, where the base of a digit is the number of values of its axis. Each
+	// digit then selects a value. The last axis has the lowest digit.
+	combinations := make([]Combination, count)
+	for i := range combinations {
+		combinations[i] = make(Combination)
 		rest := i
 		for _, axis := range slices.Backward(axes) {
-			points[i][axis.Name] = axis.Values[rest%len(axis.Values)]
-			rest /= len(axis.Values)
+			base := len(axis.Values)
+			combinations[i][axis.Name] = axis.Values[rest%base]
+			rest /= base
 		}
 	}
-	return points, nil
+	return combinations, nil
 }
 
 // axes returns an axis for each setting that has a value. The topology comes first, then the flags in the order of

@@ -9,12 +9,13 @@ import (
 	"gossip/internal/model/settings"
 )
 
-// addBaseline takes a value of --baseline, and returns all values so far as one list. An empty value clears the list.
+// addBaseline takes one occurrence of --baseline, and returns its list appended to the lists of the earlier
+// occurrences. An empty list clears those.
 func (s *Scenario) addBaseline(list string) (string, error) {
 	if list == "" {
 		return "", nil
 	}
-	return strings.TrimPrefix(s.baseline+","+list, ","), nil
+	return strings.TrimPrefix(s.baseline+","+list, ","), nil // the first occurrence needs no comma
 }
 
 // findBaseline reads --baseline, which is a list of NAME=VALUE for some of the swept settings.
@@ -56,7 +57,9 @@ func (w *Sweep) findBaseline() (baseline Combination, _ error) {
 func (w *Sweep) splitBaseline(list string) (items []string) {
 	for part := range strings.SplitSeq(list, ",") {
 		name, _, _ := strings.Cut(part, "=")
-		if _, isSwept := w.sweptAxis(name); isSwept || items == nil {
+		_, isSwept := w.sweptAxis(name)
+		isFirstPart := items == nil
+		if isSwept || isFirstPart {
 			items = append(items, part)
 		} else {
 			items[len(items)-1] += "," + part
@@ -96,6 +99,7 @@ func (w *Sweep) baselineFromFile() string {
 	return "\n--baseline '' removes the baseline of the scenario file"
 }
 
+// baselineExamples returns a valid NAME=VALUE for each swept setting, for a hint.
 func (w *Sweep) baselineExamples() string {
 	var examples []string
 	for _, axis := range w.Swept {

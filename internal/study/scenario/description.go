@@ -19,11 +19,11 @@ import (
 // Description holds all that is needed to rebuild a sweep without its input files. Each shard of a sweep stores one.
 type Description struct {
 	givenFlags
-	Graph  fileGraph        `json:"graph,omitzero"`
-	Matrix *netmodel.Matrix `json:"matrix,omitempty"`
-	Data   DataInfo         `json:"data,omitzero"`
-	Inputs string           `json:"inputs"` // a hash of the topology file, the matrix, --values and --data
-	Files  []Input          `json:"files,omitempty"`
+	Graph     fileGraph        `json:"graph,omitzero"`
+	Matrix    *netmodel.Matrix `json:"matrix,omitempty"`
+	Data      DataInfo         `json:"data,omitzero"`
+	InputHash string           `json:"inputs"`          // a hash of the topology file, the matrix, --values and --data
+	Files     []Input          `json:"files,omitempty"` // the value of Sweep.Inputs
 }
 
 // Describe returns what Restore needs.
@@ -34,22 +34,26 @@ func (w *Sweep) Describe() Description {
 		Graph:      s.graph,
 		Matrix:     s.network.Matrix,
 		Data:       s.Data,
-		Inputs:     w.hashContents(),
+		InputHash:  w.hashContents(),
 		Files:      w.Inputs,
 	}
 }
 
 // Restore fills the scenario from a description, and returns its sweep. The sweep serves to report existing runs. It
 // cannot make runs, because the input files are not read.
-func (s *Scenario) Restore(p Description) (*Sweep, error) {
+func (s *Scenario) Restore(stored Description) (*Sweep, error) {
 	s.merging = true
-	s.graph = p.Graph
-	s.network.Matrix = p.Matrix
-	s.Data = p.Data
+	s.graph = stored.Graph
+	s.network.Matrix = stored.Matrix
+	s.Data = stored.Data
 
-	isOverridden := func(text string) bool { return s.IsGiven(strings.Split(text, "=")[0]) }
-	display := slices.DeleteFunc(p.Display, isOverridden)
-	for _, text := range slices.Concat(p.Settings, display) {
+	// A display flag on the current command line overrides the stored one.
+	isOverridden := func(text string) bool {
+		name, _, _ := strings.Cut(text, "=")
+		return s.IsGiven(name)
+	}
+	display := slices.DeleteFunc(stored.Display, isOverridden)
+	for _, text := range slices.Concat(stored.Settings, display) {
 		name, value, _ := strings.Cut(text, "=")
 		if name == topologyKey {
 			s.Topology = append(s.Topology, value)
@@ -60,7 +64,7 @@ func (s *Scenario) Restore(p Description) (*Sweep, error) {
 
 	w, err := s.Sweep()
 	if err == nil {
-		w.Inputs = p.Files
+		w.Inputs = stored.Files
 	}
 	return w, err
 }
@@ -68,7 +72,8 @@ func (s *Scenario) Restore(p Description) (*Sweep, error) {
 // hashContents hashes the data that was read from the input files. It does not read the files again, because they
 // may be pipes.
 func (w *Sweep) hashContents() string {
-	s := w.Points[0].Setup
+	s := w.Points[0].Setup // all points share the input files
+
 	hash := sha256.New() // writing to a hash cannot fail
 	for _, table := range w.Scenario.network.madeTables {
 		_ = json.NewEncoder(hash).Encode([]any{table.Regions, table.Edges, table.Points})
@@ -79,7 +84,7 @@ func (w *Sweep) hashContents() string {
 	}
 
 	if s.Topology.Kind == topology.File {
-		graph, _ := s.Graphs.Generate(s.Topology) // setTopology has returned the error
+		graph, _ := s.Graphs.Generate(s.Topology) // cannot fail: setTopology has read the same graph
 		fmt.Fprintln(hash, graph.FileIDs())
 		for _, name := range graph.FileInfo().Names { // the names decide which nodes the flags refer to
 			fmt.Fprintf(hash, "%q", name)
@@ -106,6 +111,7 @@ func tableFlags() []string { return []string{"metrics", "every-run", "baseline"}
 
 // GivenFlags returns the settings that were given, in the form in which shards store them.
 func (s *Scenario) GivenFlags() (given givenFlags) {
+	// add sorts a flag into Display or Settings. It drops a flag that is neither for display nor a setting.
 	add := func(name string, values ...string) {
 		for _, value := range values {
 			text := name + "=" + strings.ToValidUTF8(s.asWritten(value), "\uFFFD") // JSON allows only valid UTF-8

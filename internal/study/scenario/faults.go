@@ -17,12 +17,13 @@ import (
 // faultAxis is a number in a fault that is given as a list or a range.
 type faultAxis struct {
 	Axis
-	fault    int // the index of the fault in Scenario.FaultTexts
-	quantity fault.Quantity
-	words    string // the label of the axis in figures
+	faultIndex int // the index of the fault in Scenario.FaultTexts
+	quantity   fault.Quantity
+	label      string // the label of the axis in figures
 }
 
-// readFaultAxes finds the lists and ranges in the faults, and returns their axes in the order of the text.
+// readFaultAxes finds the lists and ranges in the faults, and returns their axes in the order of the text. Package
+// fault calls each such list or range a Sweep.
 func (s *Scenario) readFaultAxes() (axes []Axis, err error) {
 	s.FaultAxes = nil
 	seen := make(map[string]int) // the number of faults of each kind so far
@@ -31,18 +32,18 @@ func (s *Scenario) readFaultAxes() (axes []Axis, err error) {
 		seen[template.Kind]++
 		for _, sweep := range template.Sweeps {
 			if _, err := fault.LookupKind(template.Kind); err != nil {
-				_, err = fault.Parse(arg, fault.Clock{}) // the error of Parse has a better hint
+				_, err = fault.Parse(arg, fault.Clock{}) // Parse also refuses the unknown kind, with a better hint
 				return nil, problem.AsUsage(err)
 			}
 
-			axis := faultAxis{fault: i, quantity: sweep.Quantity}
-			axis.Name, axis.words = s.nameSweep(template.Kind, seen[template.Kind], sweep)
+			axis := faultAxis{faultIndex: i, quantity: sweep.Quantity}
+			axis.Name, axis.label = s.nameFaultAxis(template.Kind, seen[template.Kind], sweep)
 			if slices.ContainsFunc(axes, func(a Axis) bool { return a.Name == axis.Name }) {
-				return nil, problem.Usagef("fault %q: the %s is given twice", arg, axis.words).
+				return nil, problem.Usagef("fault %q: the %s is given twice", arg, axis.label).
 					WithHint("write its values as one list, like 1s,2s or 10%,20%")
 			}
 
-			if axis.Values, err = s.parseSweep(sweep); err != nil {
+			if axis.Values, err = s.parseFaultAxis(sweep); err != nil {
 				return nil, problem.Usagef("fault %q: %v", arg, err).
 					WithHint("write a list like 10%,20% or a range with a step like 1s..5s:1s; " +
 						"see gossip help faults")
@@ -54,39 +55,39 @@ func (s *Scenario) readFaultAxes() (axes []Axis, err error) {
 	return axes, nil
 }
 
-// nameSweep returns the name of a sweep in results, such as crash_fraction, and its label in figures. The sweep
-// belongs to the nth fault of its kind, counted from 1. Faults and targets after the first get a number, as in
-// crash2_start and cut_fraction2.
-func (s *Scenario) nameSweep(kind string, nth int, sweep fault.Sweep) (name, words string) {
-	name, words = kind, kind
+// nameFaultAxis returns the name in results, such as crash_fraction, and the label in figures for a list or a range.
+// Its fault is the nth of its kind, counted from 1. From the second fault of a kind on, the name includes nth, as in
+// crash2_start. From the second set of nodes in a fault on, it includes the number of the set, as in cut_fraction2.
+func (s *Scenario) nameFaultAxis(kind string, nth int, sweep fault.Sweep) (name, label string) {
+	name, label = kind, kind
 	if nth > 1 {
 		name = kind + strconv.Itoa(nth)
-		words = fmt.Sprintf("%s %d", kind, nth)
+		label = fmt.Sprintf("%s %d", kind, nth)
 	}
 
 	name += "_" + string(sweep.Quantity)
 	switch sweep.Quantity {
 	case fault.FractionOfNodes, fault.CountOfNodes:
-		words = "nodes affected by " + words
+		label = "nodes affected by " + label
 	default:
-		words += " " + string(sweep.Quantity)
+		label += " " + string(sweep.Quantity)
 	}
 
-	if sweep.Target > 0 {
-		name += strconv.Itoa(sweep.Target + 1)
-		words += fmt.Sprintf(", set %d", sweep.Target+1)
+	if set := sweep.Target + 1; set > 1 {
+		name += strconv.Itoa(set)
+		label += fmt.Sprintf(", set %d", set)
 	}
 	if sweep.Quantity.IsTime() && s.IsSynchronous() {
-		words += " in rounds"
+		label += " in rounds"
 	}
-	return name, words
+	return name, label
 }
 
 // rangeStart matches the start of a range if that number has no unit, such as the 10 in 10..50%.
 var rangeStart = regexp.MustCompile(`(^|,)\s*([0-9]+(?:\.[0-9]+)?)\.\.`)
 
-// parseSweep reads the values of a list or a range in a fault.
-func (s *Scenario) parseSweep(sweep fault.Sweep) ([]settings.Value, error) {
+// parseFaultAxis reads the values of a list or a range in a fault.
+func (s *Scenario) parseFaultAxis(sweep fault.Sweep) ([]settings.Value, error) {
 	switch q := sweep.Quantity; {
 	case q == fault.FractionOfNodes, q == fault.Loss:
 		return parsePercentages(sweep.Text)
@@ -94,9 +95,9 @@ func (s *Scenario) parseSweep(sweep fault.Sweep) ([]settings.Value, error) {
 		return settings.DomainOf(settings.Decimal).Parse(sweep.Text)
 	case q == fault.Delay:
 		return settings.DomainOf(settings.DurationValue).Parse(sweep.Text)
-	case !q.IsTime():
+	case !q.IsTime(): // a count
 		return settings.Between(settings.Whole, "0", strconv.Itoa(topology.MaxNodes)).Parse(sweep.Text)
-	case s.IsSynchronous():
+	case s.IsSynchronous(): // a time, in rounds
 		return settings.DomainOf(settings.Whole).Called("a whole number of rounds").Parse(sweep.Text)
 	}
 	return settings.DomainOf(settings.DurationValue).Parse(sweep.Text)
@@ -105,7 +106,7 @@ func (s *Scenario) parseSweep(sweep fault.Sweep) ([]settings.Value, error) {
 // parsePercentages reads fractions of nodes or packets. Only 0 and the start of a range may omit the percent sign.
 // Other bare numbers would be ambiguous: they are node IDs elsewhere in a fault, and fractions of 1 in flags.
 func parsePercentages(list string) ([]settings.Value, error) {
-	list = rangeStart.ReplaceAllString(list, "$1$2%..")
+	list = rangeStart.ReplaceAllString(list, "$1$2%..") // 10..50% becomes 10%..50%
 
 	isSeparator := func(r rune) bool { return strings.ContainsRune(",: ", r) }
 	numbers := strings.FieldsFunc(strings.ReplaceAll(list, "..", ","), isSeparator)
@@ -126,25 +127,26 @@ func (s *Scenario) FaultAxisNamed(name string) (faultAxis, bool) {
 	return s.FaultAxes[i], true
 }
 
-// faultValues returns the values that a point has for the sweeps of the fault with an index, in the syntax of faults.
-func (s *Scenario) faultValues(index int, p Combination) (values []string) {
+// faultValues returns what replaces the lists and ranges of one fault at a point, in the syntax of faults.
+func (s *Scenario) faultValues(faultIndex int, values Combination) (texts []string) {
 	for _, axis := range s.FaultAxes {
-		if axis.fault != index {
+		if axis.faultIndex != faultIndex {
 			continue
 		}
-		if v := p[axis.Name]; v.Kind == settings.Share {
-			values = append(values, v.Percentage())
+		if v := values[axis.Name]; v.Kind == settings.Share {
+			texts = append(texts, v.Percentage())
 		} else {
-			values = append(values, v.Text)
+			texts = append(texts, v.Text)
 		}
 	}
-	return values
+	return texts
 }
 
-func (s *Scenario) setFaults(setup *Setup, p Combination) error {
+// setFaults parses the faults with the values of a point, and checks them.
+func (s *Scenario) setFaults(setup *Setup, values Combination) error {
 	for i, text := range s.FaultTexts() {
 		template := fault.NewTemplate(text).WithNames(s.names())
-		f, err := template.ParsePoint(s.faultValues(i, p), s.clock(setup))
+		f, err := template.ParsePoint(s.faultValues(i, values), s.clock(setup))
 		if err != nil {
 			return problem.AsUsage(err)
 		}
@@ -174,7 +176,7 @@ func (w *Sweep) Faults() []string {
 	texts := []string{}
 	typed := w.TypedFaults()
 	for i, f := range w.Points[0].Setup.Faults {
-		isSwept := slices.ContainsFunc(w.Scenario.FaultAxes, func(a faultAxis) bool { return a.fault == i })
+		isSwept := slices.ContainsFunc(w.Scenario.FaultAxes, func(a faultAxis) bool { return a.faultIndex == i })
 		if isSwept {
 			texts = append(texts, typed[i])
 		} else {
@@ -193,7 +195,7 @@ func (w *Sweep) TypedFaults() (texts []string) {
 	return texts
 }
 
-// Faults lists the faults of the point in the syntax of --fault.
+// Faults lists the faults of the point in the syntax of --fault. It omits a fault that is empty at this point.
 func (p *Point) Faults() []string {
 	texts := []string{}
 	for _, f := range p.Setup.Faults {

@@ -27,6 +27,7 @@ const (
 	topologyKey = "topology"
 	paramsKey   = "params"
 
+	// mustBeValue is the format of the error for a key whose value no flag can take.
 	mustBeValue = "%s must be a number, a string, a boolean, or an array of these"
 )
 
@@ -73,50 +74,50 @@ func (s *Scenario) ReadFile(path string, content []byte) error {
 	return nil
 }
 
-// setKey applies one key of the file to the scenario. A dotted key, such as params.k, has several parts. values holds
-// the whole file.
-func (s *scenarioFile) setKey(key []string, values map[string]any) error {
+// setKey applies one key of the file to the scenario. key holds the parts of a dotted key, such as "params" and "k".
+// values holds the whole file.
+func (f *scenarioFile) setKey(key []string, values map[string]any) error {
 	name := key[0]
 	if name == topologyKey {
-		return s.setTopology(values[name])
+		return f.setTopology(values[name])
 	}
 	if name != paramsKey {
-		return s.setFlag(name, values[name])
+		return f.setFlag(name, values[name])
 	}
 
 	if len(key) == 1 { // the table itself; each parameter follows with a key of its own
 		if _, ok := values[name].(map[string]any); !ok {
-			return s.keyError(name, "write [params], followed by lines such as k = 3", "%s must be a table", name)
+			return f.keyError(name, "write [params], followed by lines such as k = 3", "%s must be a table", name)
 		}
 		return nil
 	}
-	if s.scenario.Skips("param") {
-		s.skipped = appendNew(s.skipped, paramsKey)
+	if f.scenario.Skips("param") {
+		f.skipped = appendNew(f.skipped, paramsKey)
 		return nil
 	}
 
 	param := key[1]
-	if s.scenario.Params.Has(flags.ParamName(param)) {
+	if f.scenario.Params.Has(flags.ParamName(param)) {
 		return nil // the command line takes precedence
 	}
-	return s.setParam(param, values[paramsKey].(map[string]any)[param])
+	return f.setParam(param, values[paramsKey].(map[string]any)[param])
 }
 
 // decodeTOML returns the values of the file, and its keys in their order.
-func (s *scenarioFile) decodeTOML() (values map[string]any, keys [][]string, _ error) {
-	if err := s.refuseConsul(); err != nil {
+func (f *scenarioFile) decodeTOML() (values map[string]any, keys [][]string, _ error) {
+	if err := f.refuseConsul(); err != nil {
 		return nil, nil, err
 	}
-	if err := textfile.CheckTOML(s.text); err != nil {
-		return nil, nil, problem.Usagef("%s, %v", s.path, err).WithHint("see gossip help scenarios for the format")
+	if err := textfile.CheckTOML(f.text); err != nil {
+		return nil, nil, problem.Usagef("%s, %v", f.path, err).WithHint("see gossip help scenarios for the format")
 	}
 
-	meta, err := toml.Decode(s.text, &values)
+	meta, err := toml.Decode(f.text, &values)
 	if bad, ok := errors.AsType[toml.ParseError](err); ok {
-		return nil, nil, s.syntaxError(bad)
+		return nil, nil, f.syntaxError(bad)
 	}
 	if err != nil {
-		return nil, nil, problem.Usagef("%s: %v", s.path, err)
+		return nil, nil, problem.Usagef("%s: %v", f.path, err)
 	}
 
 	for _, key := range meta.Keys() {
@@ -128,11 +129,12 @@ func (s *scenarioFile) decodeTOML() (values map[string]any, keys [][]string, _ e
 // consulPattern matches the keys of a Consul agent's configuration, in HCL or JSON. A scenario has none of these keys.
 var consulPattern = lazyre.New(`(?m)^(\s*|\s*\{.*)"?(gossip_[lw]an|datacenter|data_dir|retry_join)"?\s*[={:]`)
 
-func (s *scenarioFile) refuseConsul() error {
-	if !consulPattern().MatchString(s.text) {
+// refuseConsul returns an error if the file is a configuration of Consul, and nil otherwise.
+func (f *scenarioFile) refuseConsul() error {
+	if !consulPattern().MatchString(f.text) {
 		return nil
 	}
-	return problem.Usagef("%s is a configuration of Consul, not a scenario", s.path).
+	return problem.Usagef("%s is a configuration of Consul, not a scenario", f.path).
 		WithHint("give each setting of its gossip_lan block as a parameter, like\n" +
 			"--preset consul-lan --param probe_interval=2s --param suspicion_mult=6\n" +
 			"for gossip_wan, use --preset consul-wan")
@@ -140,29 +142,30 @@ func (s *scenarioFile) refuseConsul() error {
 
 // syntaxError returns the error for invalid TOML. A large seed gets an error of its own, because seeds may exceed
 // 2^63-1, the largest integer of TOML.
-func (s *scenarioFile) syntaxError(bad toml.ParseError) error {
+func (f *scenarioFile) syntaxError(bad toml.ParseError) error {
 	if bad.LastKey == "seed" {
-		start := min(max(bad.Position.Start, 0), len(s.text))
-		end := min(start+max(bad.Position.Len, 0), len(s.text))
-		literal := s.text[start:end]
+		// Cut the literal out of the file, without trusting that the position is within the text.
+		start := min(max(bad.Position.Start, 0), len(f.text))
+		end := min(start+max(bad.Position.Len, 0), len(f.text))
+		literal := f.text[start:end]
 
 		seed, err := strconv.ParseUint(literal, 0, 64)
 		switch {
 		case errors.Is(err, strconv.ErrRange):
-			return s.set("seed", "seed", literal) // the flag refuses the number, and explains why
+			return f.set("seed", "seed", literal) // the flag refuses the number, and explains why
 		case err == nil && seed > math.MaxInt64:
-			return s.keyError("seed", fmt.Sprintf(`write it as a string: seed = "%d"`, seed),
+			return f.keyError("seed", fmt.Sprintf(`write it as a string: seed = "%d"`, seed),
 				"seed: a TOML integer can be at most %d", int64(math.MaxInt64))
 		}
 	}
-	return problem.Usagef("%s, line %d: %s", s.path, bad.Position.Line, bad.Message)
+	return problem.Usagef("%s, line %d: %s", f.path, bad.Position.Line, bad.Message)
 }
 
-// keys returns the keys that a file may have: the settings, and the flags for the output of simulate and run.
-var keys = sync.OnceValue(func() []string {
+// validKeys returns the keys that a file may have: the settings, and the flags for the output of simulate and run.
+var validKeys = sync.OnceValue(func() []string {
 	names := []string{topologyKey, paramsKey}
 	for _, f := range Simulation().All {
-		if f.Name != "param" {
+		if f.Name != "param" { // a file has the table params instead
 			names = append(names, f.Name)
 		}
 	}
@@ -171,60 +174,65 @@ var keys = sync.OnceValue(func() []string {
 })
 
 // setFlag sets the flag with the name of a key.
-func (s *scenarioFile) setFlag(key string, value any) error {
-	if names := keys(); !slices.Contains(names, key) {
+func (f *scenarioFile) setFlag(key string, value any) error {
+	if names := validKeys(); !slices.Contains(names, key) {
 		hint := "valid keys are " + strings.Join(names, ", ")
 		if near := text.Nearest(strings.ReplaceAll(key, "_", "-"), names); len(near) > 0 {
 			hint = "did you mean " + text.Or(near) + "?"
 		}
-		return s.keyError(key, hint, "unknown scenario key %q", key)
+		return f.keyError(key, hint, "unknown scenario key %q", key)
 	}
 
-	if s.scenario.Command == settings.Advise && key == "messages" && fmt.Sprint(value) == "0" {
-		return nil // the simulations of advise have no messages either
+	if f.scenario.Command == settings.Advise && key == "messages" && fmt.Sprint(value) == "0" {
+		return nil // advise simulates without messages anyway, so the key needs no note that it is unused
 	}
 
-	// The commands that sweep or advise have flags outside the table of settings, such as --plot.
-	setting := s.scenario.Flag(key)
-	hasOwnFlags := s.scenario.Command.Has(settings.Sweeps | settings.Advise)
-	isOwnFlag := hasOwnFlags && setting == nil && s.flags.Lookup(key) != nil
-	if !isOwnFlag && s.scenario.Skips(key) {
-		s.skipped = appendNew(s.skipped, key)
+	// Skips knows only the table of settings. The commands that sweep or advise also have flags of their own outside
+	// that table, such as --plot, and these must not be skipped.
+	isSetting := f.scenario.Flag(key) != nil
+	hasOwnFlags := f.scenario.Command.Has(settings.Sweeps | settings.Advise)
+	isOwnFlag := hasOwnFlags && !isSetting && f.flags.Lookup(key) != nil
+	if !isOwnFlag && f.scenario.Skips(key) {
+		f.skipped = appendNew(f.skipped, key)
 		return nil
 	}
-	if s.flags.Changed(key) {
+	if f.flags.Changed(key) {
 		return nil // the command line takes precedence
 	}
 
-	switch key {
-	case "fault":
-		texts, err := s.withFaultTexts(value)
+	if key == "fault" {
+		texts, err := f.withFaultTexts(value)
 		if err != nil {
 			return err
 		}
-		return s.setTexts(key, texts)
-	case "write", "legend":
-		return s.setTexts(key, value)
+		return f.setTexts(key, texts)
 	}
+	if key == "write" || key == "legend" {
+		return f.setTexts(key, value)
+	}
+	return f.setValue(key, value)
+}
 
+// setValue sets a flag that takes one argument. An array becomes a list, and the path of an input file is resolved.
+func (f *scenarioFile) setValue(key string, value any) error {
 	arg, ok := scenarioValue(value)
 	if !ok {
-		return s.keyError(key, "see gossip help simulate", mustBeValue, key)
+		return f.keyError(key, "see gossip help simulate", mustBeValue, key)
 	}
 	if list, isList := value.([]any); isList && key == "upload" && settings.HasClasses(arg) {
-		arg = joinUploads(list)
+		arg = joinUploads(list) // commas already separate the classes within each value
 	}
-	if setting != nil && setting.Domain.NamesFile(arg) {
+	if setting := f.scenario.Flag(key); setting != nil && setting.Domain.NamesFile(arg) {
 		var err error
-		if arg, err = s.findInput(key, arg); err != nil {
+		if arg, err = f.findInput(key, arg); err != nil {
 			return err
 		}
 	}
-	return s.set(key, key, arg)
+	return f.set(key, key, arg)
 }
 
 // setTexts sets a flag that can be repeated: fault, write or legend. The value is one string, or a list of strings.
-func (s *scenarioFile) setTexts(key string, value any) error {
+func (f *scenarioFile) setTexts(key string, value any) error {
 	texts, isList := value.([]any)
 	if !isList {
 		texts = []any{value}
@@ -237,58 +245,58 @@ func (s *scenarioFile) setTexts(key string, value any) error {
 			if key != "fault" {
 				hint = "put it in quotation marks"
 			}
-			return s.keyError(key, hint, "a %s must be a string", key)
+			return f.keyError(key, hint, "a %s must be a string", key)
 		}
-		if err := s.set(key, key, text); err != nil {
+		if err := f.set(key, key, text); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (s *scenarioFile) setParam(name string, value any) error {
+func (f *scenarioFile) setParam(name string, value any) error {
 	text, ok := scenarioValue(value)
 	if !ok || text == "" {
-		return s.keyError(name, "see gossip describe-protocol", mustBeValue, name)
+		return f.keyError(name, "see gossip describe-protocol", mustBeValue, name)
 	}
-	return s.set(name, "param", name+"="+text)
+	return f.set(name, "param", name+"="+text)
 }
 
 // set sets a flag to a text. Its error names the key of the file that the text came from.
-func (s *scenarioFile) set(key, flag, text string) error {
-	err := s.flags.Set(flag, text)
+func (f *scenarioFile) set(key, flag, text string) error {
+	err := f.flags.Set(flag, text)
 	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
-		err = flags.ExplainError(s.flags.Lookup(flag), errors.Unwrap(invalid))
+		err = flags.ExplainError(f.flags.Lookup(flag), errors.Unwrap(invalid))
 	}
 	if err != nil {
-		hint := fmt.Sprintf("correct it, or override it with --%s; see gossip help %v", flag, s.scenario.Command)
-		return s.keyError(key, hint, "%s: %v", key, err)
+		hint := fmt.Sprintf("correct it, or override it with --%s; see gossip help %v", flag, f.scenario.Command)
+		return f.keyError(key, hint, "%s: %v", key, err)
 	}
 	return nil
 }
 
 // keyError returns an error about a key, which includes the key's line number.
-func (s *scenarioFile) keyError(key, hint string, format string, args ...any) error {
-	return problem.Usagef("%s: %s", s.position(key, 1), fmt.Sprintf(format, args...)).WithHint(hint)
+func (f *scenarioFile) keyError(key, hint string, format string, args ...any) error {
+	return problem.Usagef("%s: %s", f.position(key, 1), fmt.Sprintf(format, args...)).WithHint(hint)
 }
 
 // position returns the path of the file and the line of the nth occurrence of a key, counted from 1. If there is no
 // such line, it returns only the path.
-func (s *scenarioFile) position(key string, nth int) string {
+func (f *scenarioFile) position(key string, nth int) string {
 	number, occurrences := 0, 0
-	for line := range strings.Lines(s.text) {
+	for line := range strings.Lines(f.text) {
 		number++
 		name, _, _ := strings.Cut(line, "=")
-		if strings.Trim(name, " \t\r\n[]\"'") != key {
+		if strings.Trim(name, " \t\r\n[]\"'") != key { // a key may be quoted, or be the [[header]] of a table
 			continue
 		}
 
 		occurrences++
 		if occurrences == nth {
-			return fmt.Sprintf("%s, line %d", s.path, number)
+			return fmt.Sprintf("%s, line %d", f.path, number)
 		}
 	}
-	return s.path
+	return f.path
 }
 
 // scenarioValue converts a decoded value to the text that a flag takes. It reports false if no flag takes such a value.

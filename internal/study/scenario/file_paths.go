@@ -38,12 +38,13 @@ func takesPath(name string) bool {
 }
 
 // topologyArgs returns the arguments TOPOLOGY [PARAM] for the value of the key "topology".
-func (s *scenarioFile) topologyArgs(value any) ([]string, error) {
+func (f *scenarioFile) topologyArgs(value any) ([]string, error) {
 	text, ok := scenarioValue(value)
 	if !ok || strings.TrimSpace(text) == "" {
-		return nil, s.keyError(topologyKey, `write topology = "random 3"`,
+		return nil, f.keyError(topologyKey, `write topology = "random 3"`,
 			"%s must be a non-empty string", topologyKey)
 	}
+	// In the form ["file", PATH], the path is already a separate argument.
 	if list, _ := value.([]any); len(list) == 2 && takesPath(fmt.Sprint(list[0])) {
 		return []string{fmt.Sprint(list[0]), fmt.Sprint(list[1])}, nil
 	}
@@ -51,26 +52,32 @@ func (s *scenarioFile) topologyArgs(value any) ([]string, error) {
 }
 
 // setTopology sets the topology, unless the command line has one.
-func (s *scenarioFile) setTopology(value any) error {
-	args, err := s.topologyArgs(value)
-	if err != nil || len(s.scenario.Topology) > 0 {
+func (f *scenarioFile) setTopology(value any) error {
+	args, err := f.topologyArgs(value)
+	if err != nil {
 		return err
 	}
-	if len(args) == 2 && takesPath(args[0]) {
-		args[1], err = s.findInput(topologyKey, args[1])
+	if len(f.scenario.Topology) > 0 {
+		return nil
 	}
-	s.scenario.Topology = args
+
+	if len(args) == 2 && takesPath(args[0]) {
+		args[1], err = f.findInput(topologyKey, args[1])
+	}
+	f.scenario.Topology = args
 	return err
 }
 
 // findInput returns the location of the input file that a key names. A relative path is looked up beside the scenario
-// file first, and then in the working directory.
-func (s *scenarioFile) findInput(key, path string) (string, error) {
+// file first, and then in the working directory. If the scenario is the JSON of earlier results that recorded the
+// file, its hash decides instead.
+func (f *scenarioFile) findInput(key, path string) (string, error) {
 	isRecorded := func(in Input) bool { return in.Key == key && in.Path == path }
-	if i := slices.IndexFunc(s.inputs, isRecorded); i >= 0 {
-		return s.findRepeatedInput(s.inputs[i])
+	if i := slices.IndexFunc(f.inputs, isRecorded); i >= 0 {
+		return f.findRecordedInput(f.inputs[i])
 	}
-	dir := s.directory()
+
+	dir := f.directory()
 	if dir == "" || path == "" || filepath.IsAbs(path) {
 		return path, nil
 	}
@@ -79,36 +86,37 @@ func (s *scenarioFile) findInput(key, path string) (string, error) {
 	besideInfo, besideErr := os.Stat(beside)
 	workingInfo, workingErr := os.Stat(path)
 	if errors.Is(besideErr, fs.ErrNotExist) && errors.Is(workingErr, fs.ErrNotExist) {
-		return "", s.keyError(key, "a path is relative to the scenario file, or else to the working directory",
+		return "", f.keyError(key, "a path is relative to the scenario file, or else to the working directory",
 			"%s: there is no file %q or %q", key, beside, path)
 	}
 
-	if workingErr == nil {
-		isOtherFileBeside := besideErr == nil && !besideInfo.IsDir() && !os.SameFile(besideInfo, workingInfo)
-		if !isOtherFileBeside {
-			return path, nil
-		}
-		s.scenario.InputNotes = append(s.scenario.InputNotes, fmt.Sprintf(
-			"%s: reading %q, not the file %q in the working directory", s.position(key, 1), beside, path))
+	isInWorkingDir := workingErr == nil
+	isShadowed := isInWorkingDir && besideErr == nil && !besideInfo.IsDir() && !os.SameFile(besideInfo, workingInfo)
+	if isInWorkingDir && !isShadowed {
+		return path, nil // there is no other file beside the scenario
 	}
-	s.scenario.writtenPaths[beside] = path
+	if isShadowed {
+		f.scenario.InputNotes = append(f.scenario.InputNotes, fmt.Sprintf(
+			"%s: reading %q, not the file %q in the working directory", f.position(key, 1), beside, path))
+	}
+	f.scenario.writtenPaths[beside] = path
 	return beside, nil
 }
 
 // directory returns the directory of the scenario file with a final separator. It returns "" if the file is in the
 // working directory, or if it is a pipe or standard input.
-func (s *scenarioFile) directory() string {
-	dir, _ := filepath.Split(s.path)
-	info, err := os.Stat(s.path)
+func (f *scenarioFile) directory() string {
+	dir, _ := filepath.Split(f.path)
+	info, err := os.Stat(f.path)
 	isRegular := err == nil && info.Mode().IsRegular()
-	isDevice := dir == "/dev/" || dir == "/dev/fd/"
+	isDevice := dir == "/dev/" || dir == "/dev/fd/" // redirected input, such as /dev/stdin, can be a regular file
 	if !isRegular || isDevice {
 		return ""
 	}
 	return dir
 }
 
-// asWritten returns a path that findInput has resolved in the form in which the scenario file wrote it. Any other text
+// asWritten undoes findInput: for a resolved path, it returns the path as the scenario file wrote it. Any other text
 // stays as it is. Results and shards use the written form, so that they do not depend on the working directory.
 func (s *Scenario) asWritten(text string) string {
 	if written, found := s.writtenPaths[text]; found {

@@ -18,26 +18,26 @@ import (
 func isJSON(content []byte) bool { return bytes.HasPrefix(bytes.TrimSpace(content), []byte("{")) }
 
 // decodeResults returns the scenario in the JSON of simulate or run, and its keys in their order.
-func (s *scenarioFile) decodeResults() (values map[string]any, keys [][]string, _ error) {
+func (f *scenarioFile) decodeResults() (values map[string]any, keys [][]string, _ error) {
 	const hint = "give a TOML file, or the whole output of gossip simulate -o json"
 	// The standard library checks the syntax first. Unlike gjson, it limits the depth, and says what is wrong.
-	if err := json.Unmarshal([]byte(s.text), new(struct{})); err != nil {
-		invalid := problem.Usagef("%s is not valid JSON: %v", s.path, err).WithHint(hint)
-		return nil, nil, cmp.Or[error](s.refuseConsul(), invalid)
+	if err := json.Unmarshal([]byte(f.text), new(struct{})); err != nil {
+		invalid := problem.Usagef("%s is not valid JSON: %v", f.path, err).WithHint(hint)
+		return nil, nil, cmp.Or[error](f.refuseConsul(), invalid) // the error about Consul, if any, helps more
 	}
 
-	results := gjson.Parse(s.text)
+	results := gjson.Parse(f.text)
 	stored := results.Get("scenario")
 	switch {
 	case results.Get("shard").Exists():
-		return nil, nil, problem.Usagef("%s is a part of a sweep, not its results", s.path).
+		return nil, nil, problem.Usagef("%s is a part of a sweep, not its results", f.path).
 			WithHint("gossip simulate --merge part*.json -o json prints the results")
 	case !results.Get("points").IsArray():
-		noResults := problem.Usagef("%s is JSON, but has no results of gossip simulate or gossip run", s.path).
+		noResults := problem.Usagef("%s is JSON, but has no results of gossip simulate or gossip run", f.path).
 			WithHint(hint)
-		return nil, nil, cmp.Or[error](s.refuseConsul(), noResults)
+		return nil, nil, cmp.Or[error](f.refuseConsul(), noResults)
 	case !stored.IsObject():
-		return nil, nil, problem.Usagef("%s has no scenario; earlier versions did not record it", s.path).
+		return nil, nil, problem.Usagef("%s has no scenario; earlier versions did not record it", f.path).
 			WithHint("give the flags that its points list under params, and its seed")
 	}
 
@@ -53,13 +53,13 @@ func (s *scenarioFile) decodeResults() (values map[string]any, keys [][]string, 
 	}
 
 	for _, in := range results.Get("inputs").Array() {
-		s.inputs = append(s.inputs, Input{
+		f.inputs = append(f.inputs, Input{
 			Key:    in.Get("key").Str,
 			Path:   in.Get("path").Str,
 			SHA256: in.Get("sha256").Str,
 		})
 	}
-	s.noteOrigin(results.Get("command").Str, results.Get("version").Str)
+	f.noteOtherProgram(results.Get("command").Str, results.Get("version").Str)
 	return values, keys, nil
 }
 
@@ -85,14 +85,15 @@ func valueOf(value gjson.Result) any {
 	return value.Value()
 }
 
-// noteOrigin adds a note if the results come from another version of gossip, and a note if from another command.
-func (s *scenarioFile) noteOrigin(command, source string) {
-	if source != version.Source() {
-		s.scenario.InputNotes = append(s.scenario.InputNotes, fmt.Sprintf(
-			"%s is from gossip %s, and this is gossip %s; the results can differ", s.path, source, version.Source()))
+// noteOtherProgram takes the command and the version of gossip that made the results. It adds a note for each of the
+// two that differs from the running program.
+func (f *scenarioFile) noteOtherProgram(command, release string) {
+	if release != version.Source() {
+		f.scenario.InputNotes = append(f.scenario.InputNotes, fmt.Sprintf(
+			"%s is from gossip %s, and this is gossip %s; the results can differ", f.path, release, version.Source()))
 	}
-	if current := s.scenario.Command.String(); command != current {
-		s.scenario.InputNotes = append(s.scenario.InputNotes, fmt.Sprintf(
-			"%s is from gossip %s; gossip %s takes only its settings", s.path, command, current))
+	if current := f.scenario.Command.String(); command != current {
+		f.scenario.InputNotes = append(f.scenario.InputNotes, fmt.Sprintf(
+			"%s is from gossip %s; gossip %s takes only its settings", f.path, command, current))
 	}
 }

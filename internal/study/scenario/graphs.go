@@ -17,7 +17,7 @@ type Graphs struct {
 
 // cachedGraph is a graph that is generated at its first use.
 type cachedGraph struct {
-	spec     string
+	spec     string // the topology.Spec as text, which is the key of the cache
 	generate func() (*topology.Graph, error)
 }
 
@@ -26,7 +26,8 @@ func (g *Graphs) Generate(spec topology.Spec) (*topology.Graph, error) {
 	const maxGraphs = 4
 	spec.Seed = 0
 	if spec.Kind == topology.File {
-		// A file ignores these fields. If they stayed in the key, two values of them would read a pipe twice.
+		// The graph of a file does not depend on these fields. Clear them, or else two specs that differ only in
+		// them would read the file twice, which is impossible for a pipe.
 		spec.N = 0
 		spec.ZoneSizes = nil
 	}
@@ -37,7 +38,7 @@ func (g *Graphs) Generate(spec topology.Spec) (*topology.Graph, error) {
 	if i < 0 {
 		generate := sync.OnceValues(func() (*topology.Graph, error) { return topology.Generate(spec) })
 		if len(g.latest) == maxGraphs {
-			g.latest = g.latest[1:]
+			g.latest = g.latest[1:] // drop the oldest graph
 		}
 		g.latest = append(g.latest, cachedGraph{spec: key, generate: generate})
 		i = len(g.latest) - 1
@@ -45,5 +46,5 @@ func (g *Graphs) Generate(spec topology.Spec) (*topology.Graph, error) {
 	generate := g.latest[i].generate
 	g.mu.Unlock()
 
-	return generate()
+	return generate() // outside the lock, so that different graphs are generated concurrently
 }

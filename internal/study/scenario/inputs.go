@@ -32,6 +32,7 @@ func (v Values) ForNodes(n int, seed uint64) []float64 {
 	draws := rand.New(rand.NewPCG(seed, valueDraws))
 	values := make([]float64, n)
 	for i := range values {
+		// The conversion prevents a fused multiply-add, so that the value is the same on every machine.
 		values[i] = v.Low + float64((v.High-v.Low)*draws.Float64())
 	}
 	return values
@@ -48,7 +49,7 @@ func readValues(name string) (Values, error) {
 	}
 
 	if span, isUniform := strings.CutPrefix(name, "uniform:"); isUniform {
-		onePerLine := strings.Replace(span, "..", "\n", 1)
+		onePerLine := strings.Replace(span, "..", "\n", 1) // LOW and HIGH are read like a file of two lines
 		ends, err := readNumbers(strings.NewReader(onePerLine))
 		if err != nil || len(ends) != 2 || ends[0] > ends[1] {
 			return Values{}, problem.Usagef("--values: %q is not a numeric range LOW..HIGH", span).
@@ -75,8 +76,10 @@ func readNumbers(in io.Reader) ([]float64, error) {
 	const largest = 1e100 // the sum of squares must be finite
 	lines := bufio.NewScanner(in)
 	var numbers []float64
-	line := 1
-	for ; lines.Scan(); line++ {
+	line := 0 // the number of the last line that was read
+	for lines.Scan() {
+		line++
+
 		// Each of several concatenated files may begin with a byte order mark.
 		text := strings.TrimSpace(strings.TrimPrefix(lines.Text(), "\ufeff"))
 		if text == "" {
@@ -97,7 +100,7 @@ func readNumbers(in io.Reader) ([]float64, error) {
 
 	switch err := lines.Err(); {
 	case errors.Is(err, bufio.ErrTooLong):
-		return nil, fmt.Errorf("line %d is too long to be a number", line)
+		return nil, fmt.Errorf("line %d is too long to be a number", line+1)
 	case err == nil && len(numbers) == 0:
 		return nil, errors.New("the file contains no numbers")
 	default:

@@ -38,8 +38,8 @@ func (s *Scenario) readData() (*dataset.Set, error) {
 	return file.Set, nil
 }
 
-// dataNote returns a note if there are fewer training rows than nodes, and "" otherwise.
-func dataNote(data dataset.Size, nodes int) string {
+// fewRowsNote returns a note if there are fewer training rows than nodes, and "" otherwise.
+func fewRowsNote(data dataset.Size, nodes int) string {
 	if data.TrainingRows >= nodes {
 		return ""
 	}
@@ -50,7 +50,7 @@ func dataNote(data dataset.Size, nodes int) string {
 // noteLearning adds the notes about a point whose protocol learns.
 func (w *Sweep) noteLearning(p Point) {
 	s := p.Setup
-	if note := dataNote(w.Scenario.Data.Size, s.Topology.N); note != "" {
+	if note := fewRowsNote(w.Scenario.Data.Size, s.Topology.N); note != "" {
 		w.addNote(note)
 	}
 

@@ -10,16 +10,16 @@ import (
 	"gossip/internal/sim"
 )
 
-// checkLies refuses a lie that has no effect on a protocol and its membership.
-func checkLies(plan fault.Plan, protocol *gossip.Protocol) error {
+// checkLieHasEffect refuses a lie that has no effect on a protocol and its membership.
+func checkLieHasEffect(plan fault.Plan, protocol *gossip.Protocol) error {
 	if !plan.Has(fault.Lie) {
 		return nil
 	}
 	return catalog.CheckLie(protocol.Info(), protocol.Membership(), plan.HasValue())
 }
 
-// checkLies refuses a lie that has no effect at any point. If the lie has no effect at only some points, it adds a
-// note for these.
+// checkLies refuses a sweep in which some point lacks honest nodes, or in which a lie is without effect at every point.
+// If the lie is without effect at only some points, it adds a note for these.
 func (w *Sweep) checkLies() error {
 	var refusals []error
 	for _, p := range w.Points {
@@ -27,7 +27,7 @@ func (w *Sweep) checkLies() error {
 			return problem.Usagef("the faults make every node Byzantine, but metrics count only honest nodes").
 				WithHint("select fewer nodes")
 		}
-		if err := checkLies(p.Setup.Faults, p.Setup.Protocol); err != nil {
+		if err := checkLieHasEffect(p.Setup.Faults, p.Setup.Protocol); err != nil {
 			refusals = append(refusals, err)
 		}
 	}
@@ -42,7 +42,7 @@ func (w *Sweep) checkLies() error {
 }
 
 // lacksHonestNodes reports whether the faults make every node Byzantine in a run that has liars or computes a median.
-// This happens only without messages and writes, because the faults spare the origins of these.
+// That cannot happen in a run with messages or writes, because the faults spare their origins.
 func (p Point) lacksHonestNodes() bool {
 	s := p.Setup
 	hasOrigins := p.Publishes() || p.Writes()
@@ -61,7 +61,8 @@ func (w *Sweep) noteLiars(p Point) {
 	if p.Aggregates() && s.Faults.Has(fault.Lie) && !s.Faults.HasValue() {
 		w.addNote("the liars report their own inputs; 'lie NODES with 1e6' gives them an extreme value")
 	}
-	if s.Until > 0 {
+
+	if s.Until > 0 { // the remaining notes are about the length of the runs
 		return
 	}
 

@@ -22,8 +22,8 @@ type Setting struct {
 	IsMinor bool // the text of a report omits the setting
 }
 
-// settings lists everything that is set for a point, given or by default.
-func (s *Scenario) settings(p Combination, setup *Setup) []Setting {
+// listSettings lists everything that is set for a point, given or by default.
+func (s *Scenario) listSettings(values Combination, setup *Setup) []Setting {
 	var all []Setting
 	if module := version.Module(); module != "" {
 		all = append(all, s.textSetting("module", module))
@@ -32,9 +32,9 @@ func (s *Scenario) settings(p Combination, setup *Setup) []Setting {
 		all = append(all, s.textSetting("preset", s.Preset.Name))
 	}
 
-	all = append(all, s.topologySettings(p, setup.Topology)...)
-	all = append(all, s.protocolSettings(p, setup.Protocol)...)
-	all = append(all, s.flagSettings(p, setup)...)
+	all = append(all, s.topologySettings(values, setup.Topology)...)
+	all = append(all, s.protocolSettings(values, setup.Protocol)...)
+	all = append(all, s.flagSettings(values, setup)...)
 	return append(all, s.runSettings(setup.Protocol.Info())...)
 }
 
@@ -53,13 +53,13 @@ func decimalValue(x float64) settings.Value {
 }
 
 // topologySettings lists the number of nodes, the topology, and the parameters and the file of the topology.
-func (s *Scenario) topologySettings(p Combination, spec topology.Spec) []Setting {
+func (s *Scenario) topologySettings(values Combination, spec topology.Spec) []Setting {
 	all := []Setting{
 		s.setting("num_nodes", decimalValue(float64(spec.N))),
-		s.setting("topology", p["topology"]),
+		s.setting("topology", values["topology"]),
 	}
 	for _, name := range slices.Sorted(maps.Keys(spec.Values)) {
-		v, given := p[topologyParamName(name)]
+		v, given := values[topologyParamName(name)]
 		if !given {
 			v = decimalValue(spec.Values[name])
 		}
@@ -76,20 +76,20 @@ func (s *Scenario) topologySettings(p Combination, spec topology.Spec) []Setting
 }
 
 // protocolSettings lists the protocol, its parameters, and the parameters of its membership.
-func (s *Scenario) protocolSettings(p Combination, protocol *gossip.Protocol) []Setting {
-	all := []Setting{s.setting("protocol", p["protocol"])}
-	declared := protocol.Params() // the parameters of the protocol come before those of the membership
-	protocolParams := len(protocol.Info().AllParams())
+func (s *Scenario) protocolSettings(values Combination, protocol *gossip.Protocol) []Setting {
+	all := []Setting{s.setting("protocol", values["protocol"])}
+	declared := protocol.Params() // the parameters of the protocol, followed by those of the membership
+	firstOfMembership := len(protocol.Info().AllParams())
 
 	for _, used := range protocol.Settings() {
-		given, isGiven := p[used.Name]
+		given, isGiven := values[used.Name]
 		if used.Name == "linger" && !isGiven {
 			continue // all protocols have linger, so it would fill a column of every table
 		}
 
 		i := param.Index(declared, used.Name)
 		owner := "protocol"
-		if i >= protocolParams {
+		if i >= firstOfMembership {
 			owner = "membership"
 		}
 		all = append(all, Setting{
@@ -118,16 +118,17 @@ func paramValue(declared param.Param, used string, given settings.Value) setting
 }
 
 // flagSettings lists the remaining flags that can be swept, the inputs of the network, and the swept parts of faults.
-func (s *Scenario) flagSettings(p Combination, setup *Setup) (all []Setting) {
+func (s *Scenario) flagSettings(values Combination, setup *Setup) (all []Setting) {
 	for _, f := range s.All {
-		v, isSet := p[f.Key()]
+		v, isSet := values[f.Key()]
 		isListedAlready := f.Section == settings.TopologySection || f.Name == "protocol"
 		if !isSet || !f.IsList() || isListedAlready {
 			continue
 		}
-		if f.Name != "latency" || s.showsLatency(setup) {
-			all = append(all, s.setting(f.Key(), v))
+		if f.Name == "latency" && !s.showsLatency(setup) {
+			continue
 		}
+		all = append(all, s.setting(f.Key(), v))
 	}
 
 	for _, given := range s.network.Settings() {
@@ -135,7 +136,7 @@ func (s *Scenario) flagSettings(p Combination, setup *Setup) (all []Setting) {
 		all = append(all, s.textSetting(name, given.Value))
 	}
 	for _, axis := range s.FaultAxes {
-		all = append(all, s.setting(axis.Name, p[axis.Name]))
+		all = append(all, s.setting(axis.Name, values[axis.Name]))
 	}
 	return all
 }

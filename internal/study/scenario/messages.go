@@ -72,7 +72,7 @@ func drawMessages(l settings.Load, n int, seed uint64) []sim.Message {
 	for i := range messages {
 		m := sim.Message{At: nextTime(), Origin: l.Node, Relays: uint8(l.Relays), IsUrgent: nextIsUrgent()}
 		if l.Round > 0 {
-			m.At -= m.At % l.Round
+			m.At -= m.At % l.Round // round down to the start of a round
 		}
 
 		switch l.From {
@@ -92,8 +92,8 @@ func drawMessages(l settings.Load, n int, seed uint64) []sim.Message {
 	return messages
 }
 
-// messageText returns a text of size bytes for the message with a number. The text is longer if the number has more
-// digits than that. Its length does not depend on l.Entropy.
+// messageText returns a text of size bytes for a message, given its number. If the number has more than size digits,
+// the text is as long as the number, with or without l.Entropy.
 func messageText(l settings.Load, number, size int, seed uint64) string {
 	if l.Entropy == nil {
 		return paddedNumber(number, size)

@@ -22,7 +22,7 @@ func (p Point) Expects(m sim.Metric) bool {
 	return p.CanHave(m) && settings.Unmet(m.Wants(), "", &p.Setup.Network) == nil
 }
 
-// CheckMetrics refuses the chosen metrics that no run can have, and notes those that some runs will lack.
+// CheckMetrics refuses a chosen metric that no run can have. It adds a note for a metric that some runs will lack.
 func (w *Sweep) CheckMetrics() error {
 	for _, m := range w.Scenario.Metrics {
 		if err := w.checkMetric("--metrics", m); err != nil {
@@ -41,21 +41,24 @@ func (w *Sweep) CheckMetrics() error {
 	return w.checkMetric("--metric", m)
 }
 
+// checkMetric refuses a metric if no point has what the metric needs. It only adds a note if some points lack that, or
+// if points lack what the metric wants (see Point.Expects). flag is the flag that has chosen the metric.
 func (w *Sweep) checkMetric(flag string, m sim.Metric) error {
 	points := w.networks()
-	if count, err := settings.CountUnmet(m.Needs(), flag+" "+m.Name, points); count == len(points) {
+	unmet, err := settings.CountUnmet(m.Needs(), flag+" "+m.Name, points)
+	if unmet == len(points) {
 		return err
 	}
 
 	needsAndWants := slices.Concat(m.Needs(), m.Wants())
-	count, err := settings.CountUnmet(needsAndWants, "the metric "+m.Name, points)
+	lacking, reason := settings.CountUnmet(needsAndWants, "the metric "+m.Name, points)
 	switch {
 	case m.IsSimulatedOnly() && w.Scenario.Command == settings.Run:
 		w.addNote("only gossip simulate measures " + m.Name)
-	case count == len(points):
-		w.addNote(err.Error())
-	case count > 0:
-		w.addNote(fmt.Sprintf("no value at %d of %d points: %v", count, len(points), err))
+	case lacking == len(points):
+		w.addNote(reason.Error())
+	case lacking > 0:
+		w.addNote(fmt.Sprintf("no value at %d of %d points: %v", lacking, len(points), reason))
 	}
 	return nil
 }

@@ -46,21 +46,23 @@ func (s *Scenario) resolveOrigins(axes []Axis) error {
 			WithHint(problem.HintOf(err))
 	}
 
+	// The names have become IDs. Results show the names again, and s.origins leads from each name back to its ID.
 	s.origins = make(map[string]int)
 	for i, v := range from.Values {
-		if id, err := text.ParseNode(v.Text); err == nil {
+		if id, err := text.ParseNode(v.Text); err == nil { // the other values are all and random
 			from.Values[i].Text = names.Spell(id)
 			s.origins[from.Values[i].Text] = id
 		}
 	}
+
 	axis := slices.IndexFunc(axes, func(a Axis) bool { return a.Name == originFlag })
 	axes[axis].Values = from.Values
 	return nil
 }
 
 // setOrigin sets the origin of the messages if it is given by name.
-func (s *Scenario) setOrigin(setup *Setup, p Combination) error {
-	if id, isNamed := s.origins[p[originFlag].Text]; isNamed {
+func (s *Scenario) setOrigin(setup *Setup, values Combination) error {
+	if id, isNamed := s.origins[values[originFlag].Text]; isNamed {
 		setup.Load.Node = id
 	}
 	return nil
@@ -70,11 +72,12 @@ func (s *Scenario) setOrigin(setup *Setup, p Combination) error {
 // have several words.
 func writeWords(write string, names nodename.Table) ([]string, error) {
 	words := strings.Fields(write)
-	on := commandLength(words) // becomes the index of "on"; pairs of a keyword and a value follow the command
+	on := commandLength(words) // the index of the word "on", once the loop has found it
 	for on < len(words) && words[on] != "on" {
-		on += 2
+		on += 2 // skip another keyword and its value
 	}
-	if on+1 >= len(words) {
+	namesNode := on+1 < len(words)
+	if !namesNode {
 		return words, nil
 	}
 	mayBeName := names.Len() > 0 || strings.HasPrefix(words[on+1], nodename.Prefix)
@@ -82,7 +85,7 @@ func writeWords(write string, names nodename.Table) ([]string, error) {
 		return words, nil
 	}
 
-	// Take the node from the original text, which has the spaces inside of a name.
+	// Take the node from the original text, because words has lost the exact spaces inside of a name.
 	head := words[:on+1]
 	afterOn := write
 	for _, word := range head {
@@ -91,7 +94,7 @@ func writeWords(write string, names nodename.Table) ([]string, error) {
 	node, rest := nodename.CutAtKeyword(afterOn, "at", "on")
 	node = strings.TrimSpace(node)
 
-	// ReplaceNames is called for its errors, which also cover a number that is a node's name but not an ID.
+	// Only the error of ReplaceNames is needed. It also refuses a number that is a node's name, but not its ID.
 	if _, err := names.ReplaceNames(node); err != nil {
 		return nil, err
 	}

@@ -46,23 +46,29 @@ func (s *Scenario) SetDefaultNodes(n int) {
 	}
 }
 
-// setNetwork gives a point its latency table, and checks its upload classes.
-func (s *Scenario) setNetwork(setup *Setup, p Combination) (err error) {
+// setNetwork checks the upload classes of a point, and gives the point its latency table.
+func (s *Scenario) setNetwork(setup *Setup, values Combination) (err error) {
 	if setup.Upload, err = setup.Upload.ResolveNames(s.names()); err != nil {
 		return err
 	}
-	if _, err := setup.Upload.Assign(setup.Topology.N, 0); err != nil || s.merging {
+	if _, err := setup.Upload.Assign(setup.Topology.N, 0); err != nil { // a trial; each run assigns with its own seed
 		return err
 	}
+	if s.merging {
+		return nil // only runs need a table
+	}
 
-	latency, _ := settings.ParseLatency(p["latency"].Text) // the flag has checked the text, unless it is empty
+	latency, _ := settings.ParseLatency(values["latency"].Text) // the flag has checked the text, unless it is empty
 	request := netmodel.Request{
 		Placement:  setup.placement,
 		Source:     latency.Source,
 		HasLatency: s.IsGiven("latency"),
 		HasBetween: setup.Links.Between.Longest() > 0,
-		HasJitter:  setup.Links.Jitter.Longest() > 0 && !s.sweepsSource(),
-		// Without a protocol, the nodes run a user's program, which may send to any node.
+
+		// Table refuses jitter without a matrix or a source. In a sweep, the jitter may be meant for other points.
+		HasJitter: setup.Links.Jitter.Longest() > 0 && !s.hasLatencySource(),
+
+		// A nil protocol means that the nodes run a user's program. Like a membership, it may send to any node.
 		HasMembership: setup.Protocol == nil || setup.Protocol.HasMembership(),
 	}
 
@@ -74,10 +80,11 @@ func (s *Scenario) setNetwork(setup *Setup, p Combination) (err error) {
 	}
 
 	if setup.Topology.Kind == topology.File {
-		request.Graph, _ = setup.Graphs.Generate(setup.Topology) // setTopology has returned the error
+		request.Graph, _ = setup.Graphs.Generate(setup.Topology) // cannot fail: setTopology has read the same graph
 	}
-	if latency.Source == "" && s.sweepsSource() {
-		return nil // --latency-unit applies only to the points that have a source
+	if latency.Source == "" && s.hasLatencySource() {
+		// This point needs no table. Table would refuse --latency-unit, which is meant for the points with a source.
+		return nil
 	}
 
 	table, note, err := s.network.Table(request)
@@ -98,8 +105,8 @@ func (w *Sweep) noteUnusedNumbers() {
 	}
 }
 
-// sweepsSource reports whether some point takes its latencies from the graph file or from the cities.
-func (s *Scenario) sweepsSource() bool {
+// hasLatencySource reports whether some value of --latency is a source (world, geo or edges), and not a distribution.
+func (s *Scenario) hasLatencySource() bool {
 	return slices.ContainsFunc(s.Flag("latency").Values, func(v settings.Value) bool {
 		latency, _ := settings.ParseLatency(v.Text)
 		return latency.Source != ""
@@ -121,17 +128,18 @@ func (n *networkInputs) add(key string, table *link.Table, note string) {
 	n.madeTables = append(n.madeTables, table)
 }
 
-// showsLatency reports whether --latency is among the settings of a point. Its default is left out if a
-// matrix replaces it for all nodes.
+// showsLatency reports whether the settings of a point list --latency. They omit it if it is not given and a matrix
+// has the latencies between all nodes.
 func (s *Scenario) showsLatency(setup *Setup) bool {
 	return s.IsGiven("latency") || s.network.Matrix == nil || s.network.Matrix.LacksTimeWithin(setup.placement)
 }
 
-// joinUploads joins the values of an array in a scenario file with semicolons, which is a sweep over upload classes.
+// joinUploads joins the values of an array in a scenario file with semicolons. That is how --upload writes a sweep
+// whose values have classes.
 func joinUploads(list []any) string {
-	settings := make([]string, len(list))
+	texts := make([]string, len(list))
 	for i, value := range list {
-		settings[i], _ = scenarioValue(value) // the caller has checked it
+		texts[i], _ = scenarioValue(value) // the caller has checked it
 	}
-	return strings.Join(settings, ";")
+	return strings.Join(texts, ";")
 }

@@ -37,11 +37,11 @@ func (w *Sweep) noteModel(s *Setup, edges float64) {
 
 func (w *Sweep) addNote(note string) { w.Notes = appendNew(w.Notes, note) }
 
-// appendNew appends the notes that a list does not have yet.
-func appendNew(list []string, notes ...string) []string {
-	for _, note := range notes {
-		if !slices.Contains(list, note) {
-			list = append(list, note)
+// appendNew appends the texts that a list does not have yet.
+func appendNew(list []string, texts ...string) []string {
+	for _, each := range texts {
+		if !slices.Contains(list, each) {
+			list = append(list, each)
 		}
 	}
 	return list
@@ -97,7 +97,9 @@ func (w *Sweep) noteFaults(p Point) {
 	}
 
 	n := s.Topology.N
-	if drawn := s.Faults.LargestDraw(n); drawn > 0 && s.Load.Count+len(s.Writes) > 1 {
+	drawn := s.Faults.LargestDraw(n) // the most nodes that one fault draws at random
+	mayHaveSeveralOrigins := s.Load.Count+len(s.Writes) > 1
+	if drawn > 0 && mayHaveSeveralOrigins {
 		messages, _, _ := s.Workload(n, w.Scenario.Seed.Value) // the faults are valid
 		originCount := len(origins(messages, s.Writes))
 		if originCount > 1 && originCount+drawn > n {
@@ -109,10 +111,14 @@ func (w *Sweep) noteFaults(p Point) {
 
 // lightRate returns a number of messages per second, at most 1, at which flooding leaves the uploads mostly idle.
 func (p Point) lightRate() float64 {
-	const maxLoad, minRate = 0.25, 0.001
+	const (
+		maxLoad = 0.25 // the fraction of the slowest upload that flooding may use
+		minRate = 0.001
+	)
 	s := p.Setup
-	upload := float64(s.Upload.Slowest())
-	bytesPerNode := float64(s.Load.Size) * 2 * p.Edges / float64(s.Topology.N) // to flood one message
+	upload := float64(s.Upload.Slowest()) // 0 means unlimited
+	// To flood one message, a node sends it to each of its peers, and has 2*Edges/N peers on average.
+	bytesPerNode := float64(s.Load.Size) * 2 * p.Edges / float64(s.Topology.N)
 
 	rate := 1.0
 	for upload > 0 && rate*bytesPerNode > maxLoad*upload && rate > minRate {
@@ -121,7 +127,8 @@ func (p Point) lightRate() float64 {
 	return rate
 }
 
-// adaptationNotes returns one note for each parameter that was adapted at some point, and for each reason.
+// adaptationNotes returns notes about the parameters whose values were adapted at some points. Adaptations of the same
+// parameter for the same reason share one note.
 func (w *Sweep) adaptationNotes() (notes []string) {
 	var remaining []param.Adaptation
 	for _, p := range w.Points {
@@ -154,7 +161,7 @@ func (w *Sweep) adaptationNotes() (notes []string) {
 
 // SomeDistinct returns each value once. It replaces the middle of a long list with "...".
 func SomeDistinct(values []string) (distinct []string) {
-	const listed = 8
+	const maxWords = 8 // including the "..." and the last value
 	seen := make(map[string]bool)
 	for _, v := range values {
 		if !seen[v] {
@@ -163,8 +170,8 @@ func SomeDistinct(values []string) (distinct []string) {
 		}
 	}
 
-	if len(distinct) > listed {
-		return slices.Replace(distinct, listed-2, len(distinct)-1, "...")
+	if len(distinct) > maxWords {
+		return slices.Replace(distinct, maxWords-2, len(distinct)-1, "...")
 	}
 	return distinct
 }

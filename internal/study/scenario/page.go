@@ -17,7 +17,8 @@ func (w *Sweep) PageSettings() url.Values {
 		return settings // one point needs no split, and the page refuses larger sweeps
 	}
 
-	// An empty value makes the right side replace the list of the left side, even if its own list is empty.
+	// A list for the right side gets an empty value at its end. That keeps an empty list in the URL, so that it
+	// replaces the list of the left side.
 	const replacesLeft = ""
 	swept := w.Swept[0]
 	if _, isFault := w.Scenario.FaultAxisNamed(swept.Name); isFault {
@@ -27,7 +28,7 @@ func (w *Sweep) PageSettings() url.Values {
 	}
 
 	splitSides(settings, swept)
-	if swept.Name == "membership" { // each side takes only the parameters of its own membership
+	if swept.Name == "membership" { // each side drops the parameters of the other side's membership
 		left, right := swept.Values[0].Text, swept.Values[1].Text
 		params := settings["param"]
 		settings["param"] = withoutParamsOf(right, params)
@@ -71,8 +72,8 @@ func (w *Sweep) givenPageSettings() url.Values {
 	return settings
 }
 
-// splitSides finds the settings that end with the two values of the swept axis, A,B. It leaves A in such a setting,
-// and adds a copy with B for the right side.
+// splitSides finds the settings whose text ends with the two values of the swept axis, such as param with k=A,B. It
+// leaves k=A in such a setting, and adds a copy with k=B for the right side.
 func splitSides(settings url.Values, swept Axis) {
 	first, second := swept.Values[0], swept.Values[1]
 	for name, left := range settings {

@@ -21,21 +21,22 @@ func (p Point) Aggregates() bool { return p.Setup.Protocol.Info().Aggregates() }
 
 func (p Point) spreads() bool { return p.Setup.Protocol.Info().SpreadsMessages() }
 
-// newPoint makes one point from the inputs that all points share. Its error is a usage error.
-func (s *Scenario) newPoint(p Combination, inputs Setup) (Point, error) {
+// newPoint makes the point with these values. inputs holds what all points share; the point gets a copy of it. The
+// error is a usage error.
+func (s *Scenario) newPoint(values Combination, inputs Setup) (Point, error) {
 	setup := &inputs
-	err := setup.fill(p, s.setTopology, s.setProtocol, s.setUntil, s.setRows, s.setNetwork, s.setOrigin,
+	err := setup.fill(values, s.setTopology, s.setProtocol, s.setUntil, s.setRows, s.setNetwork, s.setOrigin,
 		s.setFaults, s.setAmong, s.setWrites, s.checkFileWeights)
 	if err != nil {
 		return Point{}, err
 	}
-	return Point{Values: p, Settings: s.settings(p, setup), Setup: setup}, nil
+	return Point{Values: values, Settings: s.listSettings(values, setup), Setup: setup}, nil
 }
 
 // fill calls each step until one fails.
-func (s *Setup) fill(p Combination, steps ...func(*Setup, Combination) error) error {
+func (s *Setup) fill(values Combination, steps ...func(*Setup, Combination) error) error {
 	for _, step := range steps {
-		if err := step(s, p); err != nil {
+		if err := step(s, values); err != nil {
 			return err
 		}
 	}
@@ -43,12 +44,12 @@ func (s *Setup) fill(p Combination, steps ...func(*Setup, Combination) error) er
 }
 
 // setRows applies the table of settings to a point, and checks the values against each other and the number of nodes.
-func (s *Scenario) setRows(setup *Setup, p Combination) error {
-	s.Apply(&setup.Network, p)
+func (s *Scenario) setRows(setup *Setup, values Combination) error {
+	s.Apply(&setup.Network, values)
 
 	nodes := setup.Topology.N
 	load := setup.Load
-	listed := len(setup.Values.Listed)
+	listed := len(setup.Values.Listed) // the numbers in the file of --values
 	switch {
 	case listed > 0 && listed != nodes && setup.Protocol.Info().Aggregates():
 		hint := "give one number per line and node, starting with node 1"
@@ -66,7 +67,7 @@ func (s *Scenario) setRows(setup *Setup, p Combination) error {
 		return problem.Usagef("--from %d: node IDs range from 1 to %d", load.Node, nodes).
 			WithHint("use a node ID in that range, all, or random")
 	}
-	return s.setRate(setup, p["rate"])
+	return s.setRate(setup, values["rate"])
 }
 
 // Publishes reports whether the runs have messages.
@@ -83,7 +84,8 @@ func (p Point) DetectsCrashes() bool {
 	return p.HasMembership() && p.Setup.Faults.Crashes(p.Setup.Topology.N)
 }
 
-// OnlyRunsMembership reports whether the point has a membership, and no other work.
+// OnlyRunsMembership reports whether the point has a membership, and no other work: no messages, no writes, and no
+// protocol that aggregates or learns.
 func (p Point) OnlyRunsMembership() bool {
 	return p.HasMembership() && !p.Publishes() && !p.Writes() && p.spreads()
 }

@@ -42,7 +42,7 @@ func (u *PresetUse) SetFlags(given *settings.Given) error {
 	}
 
 	for _, f := range slices.Concat(first, others) {
-		if !u.isOpen(f.Name) || isTopologyFlag(f.Name) {
+		if !u.canSet(f.Name) || isTopologyFlag(f.Name) {
 			continue
 		}
 		if why := u.conflict(f); why != "" {
@@ -58,8 +58,8 @@ func (u *PresetUse) SetFlags(given *settings.Given) error {
 	return nil
 }
 
-// isOpen reports whether the command has a flag that is not set yet.
-func (u *PresetUse) isOpen(flag string) bool {
+// canSet reports whether the command has this flag, and the flag is not set yet.
+func (u *PresetUse) canSet(flag string) bool {
 	return u.settings.Flag(flag) != nil && !u.settings.IsGiven(flag)
 }
 
@@ -76,8 +76,8 @@ func (u *PresetUse) note(format string, args ...any) {
 	u.Notes = appendNew(u.Notes, note)
 }
 
-// given returns the values of a flag, or nil if it is not set.
-func (u *PresetUse) given(flag string) []string {
+// givenValues returns the values of a flag, or nil if it is not set.
+func (u *PresetUse) givenValues(flag string) []string {
 	if !u.settings.IsGiven(flag) {
 		return nil
 	}
@@ -90,17 +90,21 @@ func (u *PresetUse) conflict(f param.Setting) string {
 	if !u.settings.Supports(f.Name) {
 		return fmt.Sprintf("%s does not apply to gossip %v", what, u.settings.Command)
 	}
-	for _, membership := range u.given("membership") {
+
+	// The preset's protocol must run over each of the user's memberships.
+	for _, membership := range u.givenValues("membership") {
 		if f.Name == "protocol" && cannotRun(membership, f.Value) {
 			return what + " does not apply to membership " + membership
 		}
 	}
 
 	for name := range strings.SplitSeq(u.settings.Text("protocol"), ",") {
+		// The preset's membership must suit each of the user's protocols.
 		if f.Name == "membership" && u.settings.IsGiven("protocol") && cannotRun(f.Value, name) {
 			return what + " does not apply to protocol " + name
 		}
 
+		// Each protocol must meet the needs of the flag.
 		protocol, err := catalog.NewProtocol(name, nil)
 		if err != nil {
 			continue // the command reports the unknown protocol
@@ -126,10 +130,11 @@ func cannotRun(membership, protocol string) bool {
 }
 
 // AddParams returns the given parameters of a protocol and its membership, together with the preset's parameters for
-// them (see openParams). It leaves out a parameter of the preset that is invalid in combination with the given ones,
-// either in gossip or in the real system.
+// them (see candidateParams). It leaves out a parameter of the preset that is invalid in combination with the given
+// ones, either in gossip or in the real system.
 func (u *PresetUse) AddParams(membership, protocol string, given map[string]string) map[string]string {
-	// ParamNotes has the warnings, such as about values that the real system refuses. The preset must not add one.
+	// Parameters count as valid if gossip accepts them, and if they cause no more ParamNotes than the given ones alone.
+	// Such a note warns, for example, of a value that the real system refuses.
 	withoutPreset, _ := catalog.NewProtocolOver(membership, protocol, given) // nil if given is invalid on its own
 	isValid := func(params map[string]string) bool {
 		p, err := catalog.NewProtocolOver(membership, protocol, params)
@@ -139,16 +144,17 @@ func (u *PresetUse) AddParams(membership, protocol string, given map[string]stri
 		return withoutPreset == nil || len(p.ParamNotes()) <= len(withoutPreset.ParamNotes())
 	}
 
-	open := u.openParams(membership, protocol, given)
-	if len(open) == 0 {
+	candidates := u.candidateParams(membership, protocol, given)
+	if len(candidates) == 0 {
 		return given
 	}
-	if all := withParams(given, open...); isValid(all) {
+	if all := withParams(given, candidates...); isValid(all) {
 		return all
 	}
 
-	params, rejected := addValidParams(given, open, isValid)
-	if isValid(params) { // otherwise the caller's error is the same as without the preset
+	// If the result is still invalid, the given parameters are at fault. That needs no note: the caller reports it.
+	params, rejected := addValidParams(given, candidates, isValid)
+	if isValid(params) {
 		var names []string
 		for _, p := range rejected {
 			names = append(names, p.Name+"="+p.Value)
@@ -186,21 +192,25 @@ func withParams(params map[string]string, more ...param.Setting) map[string]stri
 	return merged
 }
 
-// openParams returns the parameters of the preset that are not given, and that apply to a membership and a protocol.
-// The parameters of the preset's membership apply only to that membership. SetsParamOf decides about the others.
-func (u *PresetUse) openParams(membership, protocol string, given map[string]string) []param.Setting {
-	own, _ := catalog.LookupMembership(u.Flag("membership")) // a test checks the names in all presets
+// candidateParams returns the parameters of the preset that are not given, and that apply to a membership and a
+// protocol. The parameters of the preset's membership apply only to that membership. SetsParamOf decides about the
+// others.
+func (u *PresetUse) candidateParams(membership, protocol string, given map[string]string) []param.Setting {
+	ofPreset, _ := catalog.LookupMembership(u.Flag("membership")) // a test checks the names in all presets
 	chosen, _ := catalog.LookupMembership(membership)
 	isGiven := make(map[string]bool)
 	for name := range given {
 		isGiven[catalog.FullParamName(chosen, protocol, name)] = true
 	}
 
-	return slices.DeleteFunc(slices.Clone(u.Params), func(p param.Setting) bool {
-		if param.Has(own.FullParams(), p.Name) {
-			return isGiven[p.Name] || own.Name != chosen.Name
+	applies := func(name string) bool {
+		if param.Has(ofPreset.FullParams(), name) {
+			return chosen.Name == ofPreset.Name
 		}
-		return isGiven[p.Name] || !u.SetsParamOf(protocol, p.Name)
+		return u.SetsParamOf(protocol, name)
+	}
+	return slices.DeleteFunc(slices.Clone(u.Params), func(p param.Setting) bool {
+		return isGiven[p.Name] || !applies(p.Name)
 	})
 }
 

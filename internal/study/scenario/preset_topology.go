@@ -22,37 +22,38 @@ func (u *PresetUse) SetTopology(args []string, sizes []int) ([]string, error) {
 	if len(presetArgs) == 0 {
 		return args, nil
 	}
-	isGiven := len(args) > 0
-	if isGiven && spellTopology(args[0]) != presetArgs[0] {
-		return args, nil
+	hasUserArgs := len(args) > 0
+	if hasUserArgs && spellTopology(args[0]) != presetArgs[0] {
+		return args, nil // the user has chosen another kind of topology
 	}
 	kind, err := topology.Lookup(presetArgs[0])
 	if err != nil {
 		return nil, err
 	}
 
-	given, wanted := u.topologyValues(kind, args, presetArgs)
-	search := graphSearch{kind: kind, sizes: sizes, given: given}
-	found, isPossible := search.nearest(wanted)
+	userValues, presetValues := u.topologyValues(kind, args, presetArgs)
+	search := graphSearch{kind: kind, sizes: sizes, given: userValues}
+	found, isPossible := search.nearest(presetValues)
 
-	if !isGiven {
+	if !hasUserArgs {
 		u.applied = append(u.applied, topologyKey)
-		if !isPossible && len(given) == 0 {
+		if !isPossible && len(userValues) == 0 {
 			u.note("using the topology full, because %s is impossible with %s", u.Topology, search.sizesText())
 			return []string{topology.Full}, nil
 		}
 		args = presetArgs
 	}
-	if isPossible && !maps.Equal(found, wanted) {
+
+	if isPossible && !maps.Equal(found, presetValues) {
 		u.note("using %s, because %s is impossible with %s", search.describe(args, found),
-			search.describe(args, wanted), search.sizesText())
+			search.describe(args, presetValues), search.sizesText())
 	}
 	return u.setTopologyValues(kind, args, found)
 }
 
 // topologyValues returns the values of the parameters of a kind of topology, by parameter name. given holds the user's
 // values, and wanted holds the preset's values for the other parameters. If the user's text is invalid, the parameter
-// is given without values; the command reports the error later.
+// has an empty entry in given; the command reports the error later.
 func (u *PresetUse) topologyValues(kind topology.Kind,
 	args, presetArgs []string) (given map[string][]settings.Value, wanted map[string]float64) {
 	given = make(map[string][]settings.Value)
@@ -61,7 +62,7 @@ func (u *PresetUse) topologyValues(kind topology.Kind,
 		var userText, presetText string
 		switch {
 		case !p.Positional():
-			userText = strings.Join(u.given(p.Flag), ",")
+			userText = strings.Join(u.givenValues(p.Flag), ",")
 			presetText = u.Flag(p.Flag)
 		case len(args) > 0: // the user's arguments replace the preset's, even if they have no PARAM
 			userText = strings.Join(args[1:], " ")
@@ -180,18 +181,18 @@ func (g *graphSearch) allows(values map[string]float64) bool {
 	for name, given := range g.given {
 		axes = append(axes, Axis{name, given})
 	}
-	points, _ := Combinations(axes) // the command reports a sweep that is too large
+	combinations, _ := Combinations(axes) // the command reports a sweep that is too large
 
-	for _, point := range points {
+	for _, combination := range combinations {
 		spec := topology.Spec{Kind: g.kind.Name, Values: maps.Clone(values)}
-		for name, v := range point {
+		for name, v := range combination {
 			spec.Values[name] = v.Number
 		}
 
 		for _, n := range g.sizes {
 			spec.N = n
-			// Unlike Spec.Resolved, EstimateEdges accepts a graph with too many edges. A lower degree would be no
-			// remedy for that error.
+			// EstimateEdges serves as the check here. Spec.Resolved would also refuse a graph with too many edges,
+			// and a lower degree would be no remedy for that error.
 			if _, err := topology.EstimateEdges(spec); err != nil {
 				return false
 			}

@@ -13,12 +13,13 @@ import (
 	"gossip/internal/plugin/catalog"
 )
 
-func (s *Scenario) setProtocol(setup *Setup, p Combination) error {
-	info, _ := catalog.LookupProtocol(p["protocol"].Text) // protocolAxis has checked it
-	membership := p["membership"].Text
-	params := s.ownParams(p, info, membership)
+// setProtocol makes the protocol of a point, with its membership and its parameters.
+func (s *Scenario) setProtocol(setup *Setup, values Combination) error {
+	info, _ := catalog.LookupProtocol(values["protocol"].Text) // protocolAxis has checked it
+	membership := values["membership"].Text
+	params := s.ownParams(values, info, membership)
 	if s.IsSynchronous() {
-		if err := zeroPaceParams(info, params); err != nil {
+		if err := zeroParamsForRounds(info, params); err != nil {
 			return err
 		}
 	}
@@ -43,12 +44,13 @@ func (s *Scenario) setProtocol(setup *Setup, p Combination) error {
 
 // ownParams returns the values of --param at a point. It leaves out the parameters that are meant for the other
 // protocols, memberships or points of the sweep.
-func (s *Scenario) ownParams(p Combination, info gossip.ProtocolInfo, membership string) map[string]string {
+func (s *Scenario) ownParams(values Combination, info gossip.ProtocolInfo, membership string) map[string]string {
 	params := make(map[string]string)
 	for _, given := range s.Params {
-		params[given.Name] = p[given.Name].Text
+		params[given.Name] = values[given.Name].Text
 	}
 
+	// Drop the parameters that only other protocols of the sweep have, and then those of other memberships.
 	for _, other := range s.protocols() {
 		for _, declared := range other.Params {
 			if !param.Has(info.Params, declared.Name) {
@@ -69,12 +71,14 @@ func (s *Scenario) ownParams(p Combination, info gossip.ProtocolInfo, membership
 	return params
 }
 
-// dropUnneeded removes the parameters that apply only at other points of a sweep. Such a parameter needs a certain
-// value of another parameter (see param.Param.Needs), which the sweep has, but this point does not.
+// dropUnneeded removes the parameters that apply only at other points of a sweep. A parameter may apply only if a
+// second parameter has a certain value (see param.Param.Needs). It is removed if the second parameter is swept over
+// that value, but has another one at this point.
 func (s *Scenario) dropUnneeded(info gossip.ProtocolInfo, params map[string]string) {
 	for _, given := range s.Params {
 		for _, p := range info.Params {
-			if p.Needs.Name != given.Name || params[given.Name] == p.Needs.Value {
+			isNeedUnmet := p.Needs.Name == given.Name && params[given.Name] != p.Needs.Value
+			if !isNeedUnmet {
 				continue
 			}
 
@@ -87,9 +91,9 @@ func (s *Scenario) dropUnneeded(info gossip.ProtocolInfo, params map[string]stri
 	}
 }
 
-// zeroPaceParams handles the parameters that would keep nodes from acting in every synchronous round. It sets them to
-// 0 unless they are given, and refuses another value for a parameter that must be 0.
-func zeroPaceParams(info gossip.ProtocolInfo, params map[string]string) error {
+// zeroParamsForRounds handles the parameters that would keep nodes from acting in every synchronous round. It sets them
+// to 0 unless they are given, and refuses another value for a parameter that must be 0.
+func zeroParamsForRounds(info gossip.ProtocolInfo, params map[string]string) error {
 	for _, p := range info.Params {
 		if p.InRounds == param.Unchanged {
 			continue
@@ -124,7 +128,8 @@ func (s *Scenario) completeProtocol() {
 	for _, m := range s.memberships() {
 		s.CompleteParamNames(m, firstProtocol)
 
-		// A membership without standing links needs its own default protocol.
+		// Over a membership without standing links, the catalog has a different default protocol, which the empty name
+		// selects. Whether there are standing links can depend on a parameter, so try each value that is given.
 		for _, params := range s.paramVariants() {
 			p, err := catalog.NewProtocolOver(m.Name, "", params)
 			if err == nil && !p.StandingLinks() && !s.IsGiven("protocol") {
@@ -134,8 +139,8 @@ func (s *Scenario) completeProtocol() {
 	}
 }
 
-// paramVariants returns an empty set of parameters, and then a set with one parameter for each value in --param. Of a
-// range, it takes only the ends.
+// paramVariants returns sets of parameters to try: first the empty set, and then each value in --param as a set of its
+// own. Of a range, it takes only the ends.
 func (s *Scenario) paramVariants() []map[string]string {
 	variants := []map[string]string{nil}
 	for _, given := range s.Params {
@@ -206,7 +211,7 @@ func (s *Scenario) paramAxes() ([]Axis, error) {
 	memberships := s.memberships()
 	var axes []Axis
 	for _, given := range s.Params {
-		// Take the first protocol that has the parameter, or else the first protocol.
+		// Find the protocol that declares the parameter. If none does, the first one serves for the error.
 		info := protocols[0]
 		hasParam := func(info gossip.ProtocolInfo) bool { return info.HasParam(given.Name) }
 		if i := slices.IndexFunc(protocols, hasParam); i >= 0 {
@@ -224,13 +229,13 @@ func (s *Scenario) paramAxes() ([]Axis, error) {
 
 		i := param.Index(declared, given.Name)
 		if i < 0 {
-			// The catalog has the error for an unknown parameter.
+			// No protocol or membership has the parameter. Let the catalog write the error.
 			_, err := catalog.NewProtocolOver(memberships[0].Name, info.Name,
 				map[string]string{given.Name: given.Value})
 			return nil, problem.AsUsage(err)
 		}
 
-		if declared[i].Unit == "percent" { // a list of whole numbers cannot have percent signs
+		if declared[i].Unit == "percent" { // the values are parsed as whole numbers, so 10% must become 10
 			given.Value = strings.ReplaceAll(given.Value, "%", "")
 		}
 		axis, err := NewAxis(given.Name, given.Value, settings.ParamDomain(declared[i]))

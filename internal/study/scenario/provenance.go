@@ -22,16 +22,16 @@ type Provenance struct {
 // Provenance describes the sweep for its results. runs is the number of runs per point.
 func (w *Sweep) Provenance(runs int) Provenance {
 	p := Provenance{Version: w.Version, Command: w.Scenario.Command.String(), Inputs: text.OrEmpty(w.Inputs)}
-	for _, g := range w.canonical(w.repeatingFlags(runs), w.axesOfFlag) {
+	for _, g := range w.groupByName(w.repeatingFlags(runs), w.axesOfFlag) {
 		hasPath := g.name == topologyKey && takesPath(g.values[0])
 		switch {
 		case g.name == "param":
 			var params text.Object
-			for _, param := range w.canonical(g.values, w.axesOfParam) {
+			for _, param := range w.groupByName(g.values, w.axesOfParam) {
 				params.Add(param.name, param.values[0])
 			}
 			p.Scenario.Add(paramsKey, params)
-		case g.name == "fault", g.name == "write", hasPath:
+		case g.name == "fault", g.name == "write", hasPath: // an array, because the values may contain spaces
 			p.Scenario.Add(g.name, g.values)
 		default:
 			p.Scenario.Add(g.name, strings.Join(g.values, " "))
@@ -47,44 +47,55 @@ type flagGroup struct {
 	rank   int // groups are sorted by rank, and then by name
 }
 
-// canonical groups NAME=VALUE texts by name, and normalizes their order and spelling. The topology comes first, then
+// groupByName groups NAME=VALUE texts by name, and normalizes their order and spelling. The topology comes first, then
 // the swept settings in the order of their axes, and then the others alphabetically. axesOf returns the names of the
 // axes that belong to a NAME.
-func (w *Sweep) canonical(texts []string, axesOf func(name string) []string) (groups []flagGroup) {
+func (w *Sweep) groupByName(texts []string, axesOf func(name string) []string) (groups []flagGroup) {
 	for _, each := range texts {
 		name, value, _ := strings.Cut(each, "=")
 		if i := slices.IndexFunc(groups, func(g flagGroup) bool { return g.name == name }); i >= 0 {
 			groups[i].values = append(groups[i].values, value)
-		} else {
-			groups = append(groups, w.newFlagGroup(name, value, axesOf(name)))
+			continue
 		}
+
+		axisNames := axesOf(name)
+		groups = append(groups, flagGroup{
+			name:   name,
+			values: []string{w.standardSpelling(name, value, axisNames)},
+			rank:   w.rankOf(name, axisNames),
+		})
 	}
 
 	slices.SortFunc(groups, func(a, b flagGroup) int { return cmp.Or(a.rank-b.rank, strings.Compare(a.name, b.name)) })
 	return groups
 }
 
-// newFlagGroup returns a group with its rank and its first value, in the standard spelling. axisNames are the axes
-// that have their values from the group.
-func (w *Sweep) newFlagGroup(name, value string, axisNames []string) flagGroup {
-	rank := len(w.axes)
-	isOneAxis := name != "param" && name != "fault"
+// rankOf returns the rank of a group: the index of its first swept axis. The topology ranks before all axes, and a
+// group without a swept axis ranks after them. axisNames are the axes that have their values from the group.
+func (w *Sweep) rankOf(name string, axisNames []string) int {
+	if name == topologyKey {
+		return -1
+	}
 	for i, axis := range w.axes {
-		if !slices.Contains(axisNames, axis.Name) {
-			continue
+		if axis.Swept() && slices.Contains(axisNames, axis.Name) {
+			return i
 		}
-		if axis.Swept() {
-			rank = min(rank, i)
-		}
-		if isOneAxis && slices.ContainsFunc(axis.Values, isRespelledWord) {
+	}
+	return len(w.axes)
+}
+
+// standardSpelling returns the value of a flag or a parameter, with its words in their standard spelling. axisNames
+// are the axes that have their values from it.
+func (w *Sweep) standardSpelling(name, value string, axisNames []string) string {
+	if name == "param" || name == "fault" {
+		return value // the value of these flags is more than the list of one axis
+	}
+	for _, axis := range w.axes {
+		if slices.Contains(axisNames, axis.Name) && slices.ContainsFunc(axis.Values, isRespelledWord) {
 			value = strings.Join(axis.texts(), ",")
 		}
 	}
-
-	if name == topologyKey {
-		rank = -1
-	}
-	return flagGroup{name: name, values: []string{value}, rank: rank}
+	return value
 }
 
 // isRespelledWord reports whether a value is a word that the user did not type in its standard spelling.
@@ -111,7 +122,8 @@ func (w *Sweep) axesOfFlag(flag string) (names []string) {
 	return names
 }
 
-// axesOfParam takes the name of a parameter as the user typed it, and names its axis, which has the full name.
+// axesOfParam returns the name of a parameter's axis, which is the parameter's full name. typed is the name as the user
+// typed it.
 func (w *Sweep) axesOfParam(typed string) []string {
 	return slices.DeleteFunc(w.axesOfFlag("param"), func(name string) bool {
 		return name != typed && !strings.EqualFold(w.Scenario.AsTyped(name), typed)
@@ -119,19 +131,22 @@ func (w *Sweep) axesOfParam(typed string) []string {
 }
 
 // repeatingFlags returns the flags that repeat the sweep, as NAME=VALUE: the given ones, the seed, the number of runs,
-// and the defaults that differ between commands. It omits the flags that the preset will set again.
+// and the defaults that differ between commands. It omits the flags that the preset will set again, except the flags
+// of the topology.
 func (w *Sweep) repeatingFlags(runs int) []string {
 	s := w.Scenario
 	first := w.Points[0]
-	flags := slices.DeleteFunc(slices.Clone(w.given.Settings), func(flag string) bool {
+	isSetByPreset := func(flag string) bool {
 		name, value, _ := strings.Cut(flag, "=")
-		return value != "" && value == s.Preset.Flag(name) && !isTopologyFlag(name)
-	})
+		presetValue := s.Preset.Flag(name)
+		return presetValue != "" && value == presetValue && !isTopologyFlag(name)
+	}
+	flags := slices.DeleteFunc(slices.Clone(w.given.Settings), isSetByPreset)
 
-	if len(s.Topology) == 0 {
+	if len(s.Topology) == 0 { // write out the default topology, such as "random 3"
 		args := first.Values[topologyKey].Text
 		for _, setting := range first.Settings {
-			if setting.Owner == topologyKey {
+			if setting.Owner == "topology" {
 				args += " " + setting.Value.Text
 			}
 		}

@@ -50,41 +50,41 @@ func hashFile(path string) string {
 	return fmt.Sprintf("%x", hash.Sum(nil))
 }
 
-// findRepeatedInput returns the path of the file that has the recorded hash.
-func (s *scenarioFile) findRepeatedInput(in Input) (string, error) {
+// findRecordedInput finds an input file of earlier results. It returns the path of a file that has the recorded hash.
+func (f *scenarioFile) findRecordedInput(in Input) (string, error) {
 	var override string // tells the user how to name another file
 	switch {
 	case in.Key != topologyKey:
 		override = "add --" + in.Key + " FILE"
-	case s.scenario.Command == settings.Run: // the only argument of gossip run is the scenario
+	case f.scenario.Command == settings.Run: // the only argument of gossip run is the scenario
 		override = `write its path into "topology" in the JSON, and remove its entry from "inputs"`
 	default:
 		override = "add the arguments file FILE"
 	}
 	if in.SHA256 == "" {
-		return "", s.keyError(in.Key, override, "%s: the results have no hash of %q, which was a pipe", in.Key, in.Path)
+		return "", f.keyError(in.Key, override, "%s: the results have no hash of %q, which was a pipe", in.Key, in.Path)
 	}
 
-	places := s.placesOf(in.Path)
+	places := f.placesOf(in.Path)
 	isSameFile := func(path string) bool { return hashFile(path) == in.SHA256 }
 	if i := slices.IndexFunc(places, isSameFile); i >= 0 {
-		s.scenario.writtenPaths[places[i]] = in.Path
+		f.scenario.writtenPaths[places[i]] = in.Path
 		return places[i], nil
 	}
 
 	isReadable := func(path string) bool { return hashFile(path) != "" }
 	if i := slices.IndexFunc(places, isReadable); i >= 0 {
-		return "", s.keyError(in.Key, "restore the file; to use another one, or this one as it is, "+override,
+		return "", f.keyError(in.Key, "restore the file; to use another one, or this one as it is, "+override,
 			"%s: %q is not the file from which the results were made; its SHA-256 was %s", in.Key, places[i], in.SHA256)
 	}
-	return "", s.keyError(in.Key, "copy it beside "+text.ShellWord(s.path)+", or "+override,
+	return "", f.keyError(in.Key, "copy it beside "+text.ShellWord(f.path)+", or "+override,
 		"%s: there is no file %q", in.Key, in.Path)
 }
 
 // placesOf returns the paths at which an input file of earlier results may be. The recorded path can be relative to a
 // scenario file in a subdirectory of the working directory, or it can be from another machine.
-func (s *scenarioFile) placesOf(path string) []string {
-	places := []string{s.directory() + path, path, s.directory() + filepath.Base(path)}
+func (f *scenarioFile) placesOf(path string) []string {
+	places := []string{f.directory() + path, path, f.directory() + filepath.Base(path)}
 	entries, _ := os.ReadDir(".") // an error only means fewer places
 	for _, entry := range entries {
 		if entry.IsDir() {

@@ -20,8 +20,8 @@ import (
 // The limits of the commands.
 const (
 	MaxRuns          = 1_000_000 // the runs of all points together
-	MaxComparedNodes = 256
-	MaxJudgedNodes   = 1000
+	MaxComparedNodes = 256       // the nodes of gossip compare
+	MaxJudgedNodes   = 1000      // the nodes of gossip judge
 )
 
 const nodesFlag = "num-nodes"
@@ -73,7 +73,8 @@ var topologyRows = sync.OnceValue(func() []settings.Row {
 
 // isTopologyFlag reports whether a flag sets a parameter of a kind of topology. It is false for --num-nodes.
 func isTopologyFlag(name string) bool {
-	return slices.ContainsFunc(topologyRows()[1:], func(r settings.Row) bool { return r.Name == name })
+	kindRows := topologyRows()[1:] // the first row is --num-nodes
+	return slices.ContainsFunc(kindRows, func(r settings.Row) bool { return r.Name == name })
 }
 
 // graphFileRows returns the settings that decide how the file of a topology is read.
@@ -85,7 +86,9 @@ func (s *Scenario) graphFileRows() []settings.Row {
 		return value
 	}
 	readColumns := func(arg string) (string, error) {
-		trial := topology.FileOptions{NodeColumns: cmp.Or(arg, ",")} // an empty value would pass as not set
+		// Validate takes "" to mean that the option is not set. So that it refuses an empty argument, it gets ","
+		// instead, which names no columns either.
+		trial := topology.FileOptions{NodeColumns: cmp.Or(arg, ",")}
 		return arg, trial.Validate()
 	}
 

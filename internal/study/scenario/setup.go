@@ -16,9 +16,9 @@ type Setup struct {
 	Topology topology.Spec // each run replaces the seed of the spec with its own
 	Writes   []sim.Write
 	Values   Values
-	Data     *dataset.Set // see sim.Config
-	Curve    bool         // see sim.Config
-	Timeline bool         // see sim.Config
+	Data     *dataset.Set // the data for a protocol that learns
+	Curve    bool         // the runs record sim.Result.Curve
+	Timeline bool         // the runs record sim.Result.Timeline
 	Graphs   *Graphs      // the cache of graphs that runs share; if nil, each run makes its own graph
 
 	among     among
@@ -77,14 +77,16 @@ func (s *Setup) Config(seed uint64) (sim.Config, error) {
 	return cfg, err
 }
 
+// graph returns the graph of a run. Only a graph that does not depend on the seed comes from the cache.
 func (s *Setup) graph(seed uint64) (*topology.Graph, error) {
 	spec := s.Topology
 	spec.Seed = seed
 	kind, err := topology.Lookup(spec.Kind)
-	if err != nil || kind.Random || s.Graphs == nil {
-		return topology.Generate(spec)
+	isCacheable := err == nil && !kind.Random && s.Graphs != nil
+	if isCacheable {
+		return s.Graphs.Generate(spec)
 	}
-	return s.Graphs.Generate(spec)
+	return topology.Generate(spec)
 }
 
 // origins returns the nodes that publish a message or take a write, ascending. Random faults spare them.

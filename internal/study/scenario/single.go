@@ -16,8 +16,8 @@ import (
 
 // This file is for the commands that take one value for each setting.
 
-// Single checks the scenario of a command that starts one network, and returns a sweep with one point. The judge
-// parses its faults itself, because they name the nodes of a program.
+// Single checks the scenario of a command that starts one network, and returns a sweep with one point. It parses the
+// faults only for gossip compare. gossip judge parses its faults itself, because they name the nodes of a program.
 func (s *Scenario) Single() (*Sweep, error) {
 	if err := s.complete(); err != nil {
 		return nil, err
@@ -33,16 +33,16 @@ func (s *Scenario) Single() (*Sweep, error) {
 		return nil, err
 	}
 
-	p, err := s.onlyCombination()
+	values, err := s.onlyCombination()
 	if err != nil {
 		return nil, err
 	}
-	if err := setup.fill(p, s.setTopology, s.setRows, s.setNetwork, s.checkFileWeights); err != nil {
+	if err := setup.fill(values, s.setTopology, s.setRows, s.setNetwork, s.checkFileWeights); err != nil {
 		return nil, err
 	}
 
-	w.Points = []Point{{Values: p, Setup: &setup}}
-	if note := dataNote(s.Data.Size, setup.Nodes); setup.Data != nil && note != "" {
+	w.Points = []Point{{Values: values, Setup: &setup}}
+	if note := fewRowsNote(s.Data.Size, setup.Nodes); setup.Data != nil && note != "" {
 		w.addNote(note)
 	}
 	if err := w.check(); err != nil {
@@ -57,7 +57,7 @@ func (s *Scenario) Single() (*Sweep, error) {
 // chooseProtocol sets the protocol. If no topology is given, it chooses one that suits the protocol.
 func (w *Sweep) chooseProtocol(setup *Setup) (err error) {
 	s := w.Scenario
-	if !s.Supports("protocol") {
+	if !s.Supports("protocol") { // the nodes run a user's program
 		if len(s.Topology) == 0 {
 			s.Topology = []string{topology.Grid} // as in Maelstrom
 		}
@@ -83,17 +83,18 @@ func (w *Sweep) noteOtherDefaults() {
 	}
 
 	var names []string
-	if len(s.Topology) == 0 && !s.Supports("protocol") {
+	if len(s.Topology) == 0 && !s.Supports("protocol") { // chooseProtocol will choose a grid
 		names = append(names, topologyKey)
 	}
 	readsGraph := len(s.Topology) > 0 && s.Topology[0] == topology.File
 	for _, simulated := range Simulation().All {
 		f := s.Flag(simulated.Name)
 		if f == nil || (f.Name == nodesFlag && readsGraph) {
-			continue
+			continue // the command lacks the flag, or the graph file decides the number of nodes
 		}
 		defaultsDiffer := simulated.Default != "" && simulated.Default != f.Default
-		if defaultsDiffer && !s.IsGiven(f.Name) && f.String() == f.Default {
+		hasDefault := !s.IsGiven(f.Name) && f.String() == f.Default
+		if defaultsDiffer && hasDefault {
 			names = append(names, f.Name)
 		}
 	}
@@ -104,7 +105,8 @@ func (w *Sweep) noteOtherDefaults() {
 	}
 }
 
-// onlyCombination returns the values of the topology and the settings. The flags have refused lists already.
+// onlyCombination returns the values of the topology and the settings, for a command that has a single point. It
+// refuses a list in the topology. The flags of such a command have refused their lists already.
 func (s *Scenario) onlyCombination() (Combination, error) {
 	axes, err := s.topologyAxes()
 	if err != nil {
@@ -119,8 +121,8 @@ func (s *Scenario) onlyCombination() (Combination, error) {
 			axes = append(axes, axisOf(f))
 		}
 	}
-	points, err := Combinations(axes)
-	return points[0], err
+	combinations, err := Combinations(axes) // each axis has one value, so there is exactly one combination
+	return combinations[0], err
 }
 
 // setPermanentFaults reads the faults of gossip compare. It accepts only faults that do not depend on time, because
@@ -137,7 +139,7 @@ func (s *Scenario) setPermanentFaults(setup *Setup) error {
 		}
 		setup.Faults = append(setup.Faults, f)
 	}
-	return cmp.Or(checkFaults(setup.Faults, setup.Nodes), checkLies(setup.Faults, setup.Protocol))
+	return cmp.Or(checkFaults(setup.Faults, setup.Nodes), checkLieHasEffect(setup.Faults, setup.Protocol))
 }
 
 // Draw returns the graph for a seed, and draws the cities and the upload rates of its nodes. The graph is the same as
@@ -159,16 +161,16 @@ func (s *Scenario) Spec() (topology.Spec, error) {
 	if err := s.readNetwork(); err != nil {
 		return topology.Spec{}, err
 	}
-	p, err := s.onlyCombination()
+	values, err := s.onlyCombination()
 	if err != nil {
 		return topology.Spec{}, err
 	}
 	if !s.Supports(nodesFlag) {
-		return s.specOf(p)
+		return s.specOf(values)
 	}
 
 	var setup Setup
-	err = s.resolveTopology(&setup, p)
+	err = s.resolveTopology(&setup, values)
 	if setup.Topology.Kind == topology.File && s.IsGiven("zone-sizes") {
 		s.InputNotes = append(s.InputNotes, "--zone-sizes does not change the graph of a file")
 	}

@@ -71,7 +71,7 @@ func (s *Scenario) Sweep() (*Sweep, error) {
 		topologyNote = s.fallBackToFull()
 	}
 
-	given := s.GivenFlags() // must precede s.axes, which completes the names of parameters
+	given := s.GivenFlags() // before s.axes, which replaces the typed names of parameters with their full names
 	axes, err := s.axes()
 	if err != nil {
 		return nil, err
@@ -79,7 +79,7 @@ func (s *Scenario) Sweep() (*Sweep, error) {
 	if err := s.resolveOrigins(axes); err != nil {
 		return nil, err
 	}
-	points, err := Combinations(axes)
+	combinations, err := Combinations(axes)
 	if err != nil {
 		return nil, err
 	}
@@ -98,12 +98,12 @@ func (s *Scenario) Sweep() (*Sweep, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, p := range points {
-		made, err := s.newPoint(p, inputs)
+	for _, values := range combinations {
+		point, err := s.newPoint(values, inputs)
 		if err != nil {
 			return nil, err
 		}
-		if err := w.addPoint(made); err != nil {
+		if err := w.addPoint(point); err != nil {
 			return nil, problem.AsUsage(err)
 		}
 	}
@@ -128,7 +128,8 @@ func (s *Scenario) readInputs() (inputs Setup, err error) {
 	return inputs, err
 }
 
-// check tests whether the points meet the needs of the given settings, and collects the notes about the whole sweep.
+// check tests whether the points meet the needs of the given settings. It collects the notes about the whole sweep,
+// even if that test fails.
 func (w *Sweep) check() (err error) {
 	s := w.Scenario
 	w.UnusedNotes, err = s.Check(w.networks()...)
@@ -139,7 +140,7 @@ func (w *Sweep) check() (err error) {
 		w.ParamNotes = append(w.adaptationNotes(), w.ParamNotes...)
 	}
 	for i, note := range w.ParamNotes {
-		w.ParamNotes[i] = s.AsTyped(note)
+		w.ParamNotes[i] = s.AsTyped(note) // name the parameters as the user did
 	}
 	w.noteUnusedNumbers()
 	return err

@@ -17,7 +17,7 @@ func (s *Scenario) setRate(setup *Setup, rate settings.Value) error {
 		return nil
 	}
 
-	unit := time.Second
+	unit := time.Second // the rate counts messages per unit
 	until := time.Duration(sim.DefaultUntil)
 	if s.IsSynchronous() {
 		unit = sim.RoundLength(setup.Protocol)
@@ -29,11 +29,12 @@ func (s *Scenario) setRate(setup *Setup, rate settings.Value) error {
 	}
 
 	interval := float64(unit) / rate.Number
-	gaps := float64(setup.Load.Count - 1)
+	gaps := float64(setup.Load.Count - 1) // the time of the last message, in intervals
 	if setup.Load.IsPoisson && gaps > 0 {
-		gaps += float64(4 * math.Sqrt(gaps)) // a margin of four standard deviations of the sum of the gaps
+		// The sum of random gaps has a standard deviation of sqrt(gaps) intervals. Allow for four of these.
+		gaps += float64(4 * math.Sqrt(gaps))
 	}
-	if last := interval * gaps; last >= float64(until) {
+	if lastMessage := interval * gaps; lastMessage >= float64(until) {
 		take := "take"
 		if setup.Load.IsPoisson {
 			take = "may take"
@@ -56,7 +57,7 @@ func (s *Scenario) clock(setup *Setup) fault.Clock {
 	return clock
 }
 
-// setUntil reads --until: a time, or a number of rounds.
+// setUntil reads --until: a time, or a number of rounds. Without the flag, only a protocol that learns gets a limit.
 func (s *Scenario) setUntil(setup *Setup, _ Combination) error {
 	const (
 		maxRounds = 10_000_000

@@ -82,9 +82,8 @@ func (s *Scenario) topologyAxes() ([]Axis, error) {
 		return nil, problem.Usagef("TOPOLOGY: %v", err).
 			WithHint("give one topology, like random, or a comma-separated list, like line,full")
 	}
-	var kind topology.Kind
 	for _, v := range kinds.Values {
-		if kind, err = topology.Lookup(v.Text); err != nil {
+		if _, err := topology.Lookup(v.Text); err != nil {
 			return nil, s.explainMisplaced(problem.AsUsage(err))
 		}
 	}
@@ -96,12 +95,14 @@ func (s *Scenario) topologyAxes() ([]Axis, error) {
 		return nil, problem.Usagef("the topology parameter %q cannot be used with several topologies: %s",
 			s.Topology[1], name).WithHint("omit the parameter, or simulate one topology at a time")
 	}
+
+	kind, _ := topology.Lookup(kinds.Values[0].Text) // the only kind, which is checked above
 	argument, err := argumentAxis(kind, s.Topology)
 	return []Axis{kinds, argument}, s.explainMisplaced(err)
 }
 
-// topologyError turns an error about a topology into a usage error. If args is empty, the hint also says what the
-// default topology is.
+// topologyError turns an error about a topology into a usage error; nil stays nil. If args is empty, the hint also says
+// what the default topology is.
 func topologyError(err error, args []string) error {
 	if err != nil && len(args) == 0 {
 		err = problem.WithHint(err,
@@ -136,19 +137,24 @@ func (s *Scenario) explainMisplaced(err error) error {
 	return err
 }
 
-// argumentAxis returns the axis of the positional parameter of a topology.
+// argumentAxis returns the axis of the positional parameter of a topology. args is TOPOLOGY PARAM.
 func argumentAxis(kind topology.Kind, args []string) (Axis, error) {
 	i := slices.IndexFunc(kind.Params, topology.Param.Positional)
-	if i < 0 || len(args) > 2 || kind.Params[i].Type == topology.Path {
-		// The argument is a path, which cannot be swept, or it is a mistake, which SetArgument explains.
-		spec := topology.Spec{Values: make(map[string]float64)}
-		err := spec.SetArgument(kind, args)
-		return Axis{Name: "path", Values: []settings.Value{{Text: spec.Path}}}, problem.AsUsage(err)
+	hasTooManyArgs := i < 0 || len(args) > 2
+	if hasTooManyArgs {
+		var spec topology.Spec
+		return Axis{}, problem.AsUsage(spec.SetArgument(kind, args)) // SetArgument fails, and explains the mistake
 	}
 
 	param := kind.Params[i]
+	if param.Type == topology.Path { // a path is one value, even if it has commas
+		return Axis{Name: "path", Values: []settings.Value{{Text: args[1]}}}, nil
+	}
+
 	axis, err := NewAxis(topologyParamName(param.Name), args[1], topologyParamDomain(param))
 	if err != nil {
+		// If the whole argument is one invalid value, Domain.Parse only says "it must be ...". Its other errors
+		// already show the value.
 		if strings.HasPrefix(err.Error(), "it must be") {
 			err = fmt.Errorf("%w, not %q", err, args[1])
 		}
@@ -178,13 +184,13 @@ func (s *Scenario) GraphOptions() topology.FileOptions {
 	return opts
 }
 
-// specOf returns the topology of a point. It leaves out the checks that depend on the number of nodes.
-func (s *Scenario) specOf(p Combination) (topology.Spec, error) {
-	kind, _ := topology.Lookup(p["topology"].Text) // topologyAxes has checked it
+// specOf returns the topology for a combination of values. It leaves out the checks that depend on the number of nodes.
+func (s *Scenario) specOf(values Combination) (topology.Spec, error) {
+	kind, _ := topology.Lookup(values["topology"].Text) // topologyAxes has checked it
 	spec := topology.Spec{
 		Kind:   kind.Name,
-		N:      p["num_nodes"].Int(),
-		Path:   p["path"].Text,
+		N:      values["num_nodes"].Int(),
+		Path:   values["path"].Text,
 		File:   s.GraphOptions(),
 		Values: make(map[string]float64),
 	}
@@ -195,7 +201,7 @@ func (s *Scenario) specOf(p Combination) (topology.Spec, error) {
 	}
 
 	for _, param := range kind.Params {
-		if v := p[topologyParamName(param.Name)]; v.Numeric() {
+		if v := values[topologyParamName(param.Name)]; v.Numeric() {
 			spec.Values[param.Name] = v.Number
 		}
 	}
@@ -210,10 +216,10 @@ func (s *Scenario) specOf(p Combination) (topology.Spec, error) {
 	return spec, nil
 }
 
-// resolveTopology completes the topology of a point, and assigns its nodes to the rows of the latency matrix. For a
-// topology file, readGraph assigns the nodes later.
-func (s *Scenario) resolveTopology(setup *Setup, p Combination) error {
-	spec, err := s.specOf(p)
+// resolveTopology sets setup.Topology for a combination of values, with the defaults filled in. It also assigns the
+// nodes to the rows of the latency matrix, except for a topology file, where readGraph does that later.
+func (s *Scenario) resolveTopology(setup *Setup, values Combination) error {
+	spec, err := s.specOf(values)
 	if err != nil {
 		return err
 	}
@@ -227,22 +233,27 @@ func (s *Scenario) resolveTopology(setup *Setup, p Combination) error {
 	return topologyError(err, s.Topology)
 }
 
-func (s *Scenario) setTopology(setup *Setup, p Combination) error {
-	err := s.resolveTopology(setup, p)
-	if err == nil && setup.Topology.Kind == topology.File {
-		err = s.readGraph(setup, p["num_nodes"].Int())
+// setTopology gives a setup its topology, and reads the topology file if there is one.
+func (s *Scenario) setTopology(setup *Setup, values Combination) error {
+	if err := s.resolveTopology(setup, values); err != nil {
+		return err
+	}
+	if setup.Topology.Kind == topology.File {
+		if err := s.readGraph(setup, values["num_nodes"].Int()); err != nil {
+			return err
+		}
 	}
 
 	setup.Nodes = setup.Topology.N
 	setup.TopologyKind = setup.Topology.Kind
 	setup.HasZones = setup.Topology.HasZones()
-	return err
+	return nil
 }
 
 // readGraph reads the topology file, and assigns its nodes to the rows of the latency matrix. If -n is given, the file
 // must have that number of nodes.
 func (s *Scenario) readGraph(setup *Setup, nodes int) (err error) {
-	if !s.merging {
+	if !s.merging { // in a merge, Restore has set s.graph
 		graph, err := setup.Graphs.Generate(setup.Topology)
 		if err != nil {
 			return problem.AsUsage(err)

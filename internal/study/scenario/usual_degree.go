@@ -23,7 +23,7 @@ func UsualTopology(info gossip.ProtocolInfo, n int) (args []string, note string)
 		return nil, ""
 	}
 
-	degree := info.Degree + info.Degree%2 // an even degree is possible for any number of nodes
+	degree := info.Degree + info.Degree%2 // rounded up to even, because an odd degree needs an even number of nodes
 	args = []string{topology.Random, strconv.Itoa(degree)}
 	if n <= degree {
 		args = []string{topology.Full}
@@ -42,9 +42,10 @@ func (s *Scenario) useUsualDegree() (note string) {
 	}
 
 	densest := slices.MaxFunc(protocols, func(a, b gossip.ProtocolInfo) int { return a.Degree - b.Degree })
-	// A multicast gets a complete graph only if it is the sole protocol: most others would send over all its links.
+	// A protocol that multicasts gets a complete graph only if it is alone in the sweep, because most other protocols
+	// would send over every link of that graph.
 	if len(protocols) == 1 && densest.Multicasts {
-		s.Topology, note = UsualTopology(densest, 0)
+		s.Topology, note = UsualTopology(densest, 0) // the number of nodes does not matter here
 		return note
 	}
 	if densest.Degree == 0 {
@@ -53,8 +54,9 @@ func (s *Scenario) useUsualDegree() (note string) {
 
 	byNumber := func(a, b settings.Value) int { return cmp.Compare(a.Number, b.Number) }
 	fewest, most := slices.MinFunc(s.sizes(), byNumber), slices.MaxFunc(s.sizes(), byNumber)
+	// The smallest network would get a complete graph, which would be far too dense for the largest one.
 	if fewest.Int() <= densest.Degree && most.Int() > 2*densest.Degree {
-		return "" // no single topology suits all these sizes
+		return ""
 	}
 	s.Topology, note = UsualTopology(densest, fewest.Int())
 	return note
@@ -65,8 +67,9 @@ func (w *Sweep) noteFewPeers(s *Setup, edges float64) {
 	info := s.Protocol.Info()
 	n := float64(s.Topology.N)
 	isComplete := 2*edges >= n*(n-1)
-	hasAllPeers := !s.Protocol.HasOverlay() && (s.Protocol.HasMembership() || isComplete)
-	if info.Multicasts && !hasAllPeers {
+	meetsAllNodes := s.Protocol.HasMembership() || isComplete
+	allNodesArePeers := meetsAllNodes && !s.Protocol.HasOverlay() // an overlay picks only some nodes as peers
+	if info.Multicasts && !allNodesArePeers {
 		w.addNote("with protocol " + info.Name + ", the first copies reach only the origin's peers, and the other " +
 			"nodes wait for the repair; the protocol is designed for networks in which all nodes are peers")
 	}

@@ -14,7 +14,7 @@ import (
 // Label returns the name of a setting in figures and tables.
 func (s *Scenario) Label(name string) string {
 	if axis, ok := s.FaultAxisNamed(name); ok {
-		return axis.words
+		return axis.label
 	}
 	if f := s.flagOf(name); f != nil && f.Label != "" {
 		return f.Label
@@ -52,8 +52,11 @@ func (s *Scenario) SettingText(name string, v settings.Value) string {
 }
 
 var (
+	// quantity matches a number and its unit, such as 128KB.
 	quantity = lazyre.New(`\b(\d+)(ns|us|µs|ms|s|h|[kKMG]i?B|B|[kKMG]bit|[kKMG]bps)\b`)
-	minutes  = lazyre.New(`\b(\d+)m\b`)
+	// minutes matches a time such as 5m, whose unit is spelled min in a paper.
+	minutes = lazyre.New(`\b(\d+)m\b`)
+	// rateUnit matches the end of the unit of a rate, where the user may have omitted the /s.
 	rateUnit = lazyre.New(`(B|bit)(/s)?\b`)
 )
 
@@ -68,11 +71,11 @@ func (s *Scenario) ValueText(name string, v settings.Value) string {
 	case v.Kind == settings.Share && v.Typed == "": // write a percentage, as the axes of figures do
 		fraction := flags.Fraction(v.Number)
 		return fraction.String()
-	case v.Kind == settings.Size && !strings.HasSuffix(words, "B"):
+	case v.Kind == settings.Size && !strings.HasSuffix(words, "B"): // the text lacks a full unit, such as KB
 		words = text.DecimalSize(int64(v.Number))
 	case v.Kind == settings.Rate, name == "upload":
 		words = rateUnit().ReplaceAllString(words, "$1/s")
-		words = strings.NewReplacer("=", " at ", ",", ", ").Replace(words)
+		words = strings.NewReplacer("=", " at ", ",", ", ").Replace(words) // for upload classes, such as 10%=1MB
 	case !v.Numeric() && !isLinkSetting:
 		return words // the value may be a name or a path
 	}

@@ -48,8 +48,11 @@ func commandLength(words []string) int {
 func parseWrite(words []string, clock fault.Clock) (w sim.Write, err error) {
 	length := commandLength(words)
 	w.Node = 1
-	w.Write, err = crdt.ParseWrite(words[:length])
-	for rest := words[length:]; len(rest) > 0 && err == nil; rest = rest[2:] {
+	if w.Write, err = crdt.ParseWrite(words[:length]); err != nil {
+		return w, err
+	}
+
+	for rest := words[length:]; len(rest) > 0; rest = rest[2:] { // each pass reads a keyword and its value
 		switch {
 		case len(rest) > 1 && rest[0] == "on":
 			w.Node, err = text.ParseNode(rest[1])
@@ -58,6 +61,9 @@ func parseWrite(words []string, clock fault.Clock) (w sim.Write, err error) {
 		default:
 			return w, errors.New(`expected "on NODE" or "at TIME"; keys and values cannot contain spaces`)
 		}
+		if err != nil {
+			return w, err
+		}
 	}
-	return w, err
+	return w, nil
 }
