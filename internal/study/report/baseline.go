@@ -11,8 +11,9 @@ import (
 	"gossip/internal/study/experiment"
 )
 
-// Difference summarizes by how much a metric at a point exceeds the same metric at the point's baseline. It compares
-// pairs of runs that have the same seed and both have the metric, so its interval is that of the paired t-test.
+// Difference summarizes by how much a metric at a point exceeds the same metric at the point's baseline. It pairs the
+// runs that have the same seed, and uses the pairs in which both runs have the metric. So its interval is that of the
+// paired t-test.
 type Difference struct {
 	Stat
 
@@ -21,9 +22,9 @@ type Difference struct {
 	IsSignificant *bool `json:"significant"`
 }
 
-// compareWithBaseline assigns each point its baseline. That is the point with the values of --baseline, and with the
-// same values as the compared point for all other settings.
-func (r *Report) compareWithBaseline() {
+// assignBaselines gives each point its baseline. That is the point that has the values of --baseline, and that agrees
+// with the compared point in all other settings.
+func (r *Report) assignBaselines() {
 	baselines := make(map[string]*Summary)
 	for i, p := range r.Points {
 		if r.isBaseline(p) {
@@ -101,7 +102,7 @@ func (s *Summary) runDifference(run experiment.Run, metric string) (difference f
 	value, has := run.Value(metric)
 	base, baseHas := s.baseline.Runs[i].Value(metric)
 	if NearlyEqual(value, base) {
-		value = base
+		value = base // a rounding error is not a difference
 	}
 	return value - base, has && baseHas
 }
@@ -117,12 +118,18 @@ func differenceText(d *Difference) string {
 	if d.Mean > 0 {
 		words = "+" + words
 	}
-	isInsignificant := d.IsSignificant != nil && !*d.IsSignificant
-	isZero := d.Min == 0 && d.Max == 0
-	if isInsignificant && !isZero {
+	if d.isMarkedInsignificant() {
 		words += " " + notSignificant
 	}
 	return words
+}
+
+// isMarkedInsignificant reports whether the text of a difference ends with "n.s.". A difference that is 0 in all runs
+// needs no such mark.
+func (d *Difference) isMarkedInsignificant() bool {
+	isInsignificant := d.IsSignificant != nil && !*d.IsSignificant
+	isZero := d.Min == 0 && d.Max == 0
+	return isInsignificant && !isZero
 }
 
 // baselineText lists the values of --baseline. wordsOf returns the text for the setting with a name.
@@ -148,9 +155,9 @@ func (r *Report) explainDifferences(metrics []sim.Metric) string {
 			switch {
 			case d.IsSignificant == nil:
 				hasSingleRun = true
-			case strings.HasSuffix(differenceText(d), notSignificant):
+			case d.isMarkedInsignificant():
 				hasMark = true
-				if *d.CI95 == 0 {
+				if *d.CI95 == 0 { // the interval excludes 0, so the mark is for too few equal runs
 					hasEqualRuns = true
 				}
 			}
@@ -172,8 +179,8 @@ func (r *Report) explainDifferences(metrics []sim.Metric) string {
 
 // writeDifferences writes the differences from the baseline, in a table with the same layout as the table of points.
 func (r *Report) writeDifferences(page text.Page) {
-	name := r.baselineText(func(name string) string { return r.nameOf(name) + " " + r.design.Baseline[name].Shown() })
-	heading := text.Wrap("Difference from "+name+", between runs with the same seed:", text.Width)
+	withValue := func(name string) string { return r.nameOf(name) + " " + r.design.Baseline[name].Shown() }
+	heading := text.Wrap("Difference from "+r.baselineText(withValue)+", between runs with the same seed:", text.Width)
 	page.Printf("\n%s\n\n", strings.Join(heading, "\n"))
 
 	compared := slices.DeleteFunc(slices.Clone(r.Points), func(p Summary) bool { return p.baseline == nil })

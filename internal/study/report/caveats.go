@@ -37,12 +37,14 @@ func (r *Report) caveats(shown []string) []string {
 	showsAlarms := slices.ContainsFunc(shown, func(name string) bool {
 		return strings.HasPrefix(name, "false_positive") || strings.HasPrefix(name, "false_alarm")
 	})
-	if showsAlarms && (r.design.Scenario.Metrics != nil || studiesDetection(r.design)) {
+	asksForAlarms := r.design.Scenario.Metrics != nil || studiesDetection(r.design) // not shown merely by default
+	if showsAlarms && asksForAlarms {
 		notes = append(notes, r.noFalsePositiveNotes()...)
 	}
 	return notes
 }
 
+// shownMetrics names the metrics in the table of results.
 func (r *Report) shownMetrics() []string {
 	if len(r.design.Swept) == 0 {
 		return scenario.MetricNames(r.rows())
@@ -68,7 +70,8 @@ func (r *Report) notedMetrics() []string {
 	return scenario.MetricNames(r.measured(names))
 }
 
-// runLengthNotes returns a note if some of the shown metrics depend on the length of a run, because it has faults.
+// runLengthNotes returns a note if the runs have faults, and the shown metrics include the mean cost of the membership.
+// That mean then depends on the length of a run, unlike the corresponding member_idle_ metric.
 func (r *Report) runLengthNotes(shown []string) []string {
 	var means, idle []string
 	for _, quantity := range []string{"load", "bytes", "bandwidth"} {
@@ -88,10 +91,10 @@ func (r *Report) runLengthNotes(shown []string) []string {
 // noFalsePositiveNotes returns a note with an upper bound for the rate of false positives, if some points have none.
 // With a constant rate r, the probability of none in h node-hours is e^(-r h), which is 5 % for r = ln(20) / h.
 func (r *Report) noFalsePositiveNotes() []string {
-	var hours []float64
+	var hours []float64 // for each point without a false positive, the node-hours of all its runs
 	for _, p := range r.Points {
 		if alarms := p.Metrics["false_alarms"]; alarms != nil && alarms.Max > 0 {
-			continue // even without a false positive, a point can have alarms from the warm-up
+			continue // a point with alarms gets no note, even if they are from the warm-up and not false positives
 		}
 		falsePositives := p.Metrics["false_positives"]
 		nodeHours := p.Metrics["node_hours"]
@@ -105,6 +108,16 @@ func (r *Report) noFalsePositiveNotes() []string {
 	}
 
 	least := slices.Min(hours)
+	maxRate := math.Log(20) / least
+	return []string{fmt.Sprintf("no false positive in %s: under these conditions the rate is below %s per node "+
+		"and hour, with 95%% confidence; a longer --until or more --runs lower this bound",
+		r.nodeHoursText(hours), text.Rounded(maxRate))}
+}
+
+// nodeHoursText says how long some points were observed, as in "at least 12 node-hours at 2 of 3 points". hours has
+// the node-hours of each of these points.
+func (r *Report) nodeHoursText(hours []float64) string {
+	least := slices.Min(hours)
 	observed := text.Rounded(least) + " node-hours"
 	if text.Rounded(least) == "1" {
 		observed = "1 node-hour"
@@ -115,9 +128,7 @@ func (r *Report) noFalsePositiveNotes() []string {
 	if len(r.Points) > 1 {
 		observed += fmt.Sprintf(" at %d of %d points", len(hours), len(r.Points))
 	}
-	return []string{fmt.Sprintf("no false positive in %s: under these conditions the rate is below %s per node "+
-		"and hour, with 95%% confidence; a longer --until or more --runs lower this bound",
-		observed, text.Rounded(math.Log(20)/least))}
+	return observed
 }
 
 // notesOfPoints returns the notes of the first few points for which noteOf has a note, and a count of the other such
@@ -152,6 +163,7 @@ func twoGroupsNote(p Summary) string {
 		}
 	}
 
+	// Look for a gap in the sorted values. If it is below coverage[i], the lower group has i runs.
 	slices.Sort(coverage)
 	for i := 1; i < len(coverage); i++ {
 		low, high := coverage[i-1], coverage[i]
@@ -173,21 +185,21 @@ func isDeliveryTime(metric string) bool {
 // names the worst point.
 func (r *Report) missedNodesNotes(metrics ...string) []string {
 	const enoughCoverage = 0.95
-	missing := slices.DeleteFunc(slices.Clone(r.Points), func(p Summary) bool {
+	withMisses := slices.DeleteFunc(slices.Clone(r.Points), func(p Summary) bool {
 		return p.Metrics["coverage"] == nil || p.Metrics["coverage"].Min >= enoughCoverage
 	})
-	if len(missing) == 0 || !slices.ContainsFunc(metrics, isDeliveryTime) {
+	if len(withMisses) == 0 || !slices.ContainsFunc(metrics, isDeliveryTime) {
 		return nil
 	}
 
 	coverage := func(p Summary) float64 { return p.Metrics["coverage"].Mean }
-	worst := slices.MinFunc(missing, func(a, b Summary) int { return cmp.Compare(coverage(a), coverage(b)) })
+	worst := slices.MinFunc(withMisses, func(a, b Summary) int { return cmp.Compare(coverage(a), coverage(b)) })
 	const note = "the times count only the nodes that were reached, and runs missed more than 5% of the nodes"
 	if len(r.Points) == 1 {
 		return []string{note + "; the mean coverage is " + text.FourDigits(coverage(worst))}
 	}
 	return []string{fmt.Sprintf("%s at %d of %d points; the lowest mean coverage is %s, with %s",
-		note, len(missing), len(r.Points), text.FourDigits(coverage(worst)), r.pointName(worst))}
+		note, len(withMisses), len(r.Points), text.FourDigits(coverage(worst)), r.pointName(worst))}
 }
 
 // originClassNote returns a note if the delivery times fall into groups, because each run has a single origin and draws
@@ -212,19 +224,21 @@ func originClassNote(p Summary) string {
 		groups = append(groups, fmt.Sprintf("%s s in %s with %s", text.FourDigits(meanOf(rate)),
 			text.Amount(len(times[rate]), "run"), p.Setup.Upload.RateText(rate)))
 	}
+
 	count := "two"
 	if len(groups) > 2 {
 		count = fmt.Sprint(len(groups))
 	}
+	origin := max(p.Setup.Load.Node, 1) // suggest node 1 if the origin is not fixed
 	return fmt.Sprintf("the means mix %s groups of runs, because each run draws the upload of the origin: t_avg is "+
 		"%s; to measure one group, use --from %d and add %[3]d=%s to --upload",
-		count, text.And(groups), max(p.Setup.Load.Node, 1), p.Setup.Upload.RateText(fastest))
+		count, text.And(groups), origin, p.Setup.Upload.RateText(fastest))
 }
 
 // timesByOriginUpload groups the t_avg of the runs by the upload rate of their origin. It returns nil if there are no
 // upload classes, or if a run can have several origins.
 func (s *Summary) timesByOriginUpload() map[int64][]float64 {
-	setup := *s.Setup
+	setup := *s.Setup // a copy, because its load is changed below
 	hasSeveralOrigins := setup.Load.DrawsOrigins() && setup.Load.Count > 1
 	if !settings.HasClasses(setup.Upload.String()) || hasSeveralOrigins {
 		return nil
@@ -243,7 +257,7 @@ func (s *Summary) timesByOriginUpload() map[int64][]float64 {
 		// These calls cannot fail, because the run was made with the same settings.
 		messages, _, _ := setup.Workload(setup.Topology.N, run.Seed)
 		uploads, _ := setup.Upload.Assign(setup.Topology.N, run.Seed)
-		rate := uploads.Of(messages[0].Origin - 1)
+		rate := uploads.Of(messages[0].Origin - 1) // Of takes an index, and IDs begin at 1
 		times[rate] = append(times[rate], seconds)
 	}
 	return times
@@ -264,10 +278,13 @@ func (r *Report) noEffectNotes() (notes []string) {
 func (r *Report) dependsOn(axis scenario.Axis) bool {
 	first := make(map[string][]experiment.Run) // the runs of the first point for each combination of the other settings
 	for _, p := range r.Points {
-		others := curveName(r.design, p.Values, axis.Name)
-		if runs, found := first[others]; !found {
+		others := curveName(r.design, p.Values, axis.Name) // the values of the other swept settings
+		runs, found := first[others]
+		if !found {
 			first[others] = p.Runs
-		} else if !slices.EqualFunc(runs, p.Runs, haveSameMetrics) {
+			continue
+		}
+		if !slices.EqualFunc(runs, p.Runs, haveSameMetrics) {
 			return true
 		}
 	}
@@ -277,13 +294,13 @@ func (r *Report) dependsOn(axis scenario.Axis) bool {
 // haveSameMetrics reports whether two runs have equal metrics. It ignores the number of events, which includes timers
 // that had nothing to do.
 func haveSameMetrics(a, b experiment.Run) bool {
-	a.Set("events", 0)
+	a.Set("events", 0) // a and b are copies
 	b.Set("events", 0)
 	return maps.Equal(maps.Collect(a.Values), maps.Collect(b.Values))
 }
 
-// earlyLastNote returns a note if the mean of t_last is below the mean of a shown time that cannot be later in any run.
-// That happens if some runs have a t_last, but lack the other time.
+// earlyLastNote returns a note if the mean of t_last is below the mean of another shown time, such as t_90. Within one
+// run, t_last is always the latest. But the means can cover different runs, because a run may lack the other time.
 func earlyLastNote(p Summary, shown []string) string {
 	last := p.Metrics["t_last"]
 	for _, name := range []string{"t_avg", "t_50", "t_90", "t_99", "t_100"} {
@@ -306,9 +323,9 @@ func wrapNote(note string) string { return strings.Join(text.Wrap("note: "+note,
 func slowUploadNote(p Summary) string {
 	const largeFrom = 10_000 // bytes
 	s := p.Setup
-	declared := p.Metrics["false_positives"]
 	isLimited := s.Upload.String() != "" || s.Links.Bandwidth > 0
-	hasFalsePositives := declared != nil && declared.Mean != 0
+	falsePositives := p.Metrics["false_positives"]
+	hasFalsePositives := falsePositives != nil && falsePositives.Mean != 0
 	if !isLimited || s.Load.Size < largeFrom || !hasFalsePositives {
 		return ""
 	}

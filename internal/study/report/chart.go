@@ -29,7 +29,7 @@ const maxCurves = 24
 type Figure struct {
 	OmitsBands bool // the confidence intervals are not drawn
 
-	x      string            // the setting on the x axis; "" for time
+	x      string            // the setting on the x axis; "" if that axis shows time or cycles
 	metric sim.Metric        // the metric on the y axis; if it is zero, Report.plottedMetric chooses one
 	names  map[string]string // maps the default name of each curve to the name that the user gave it
 
@@ -59,10 +59,11 @@ func ChooseFigure(d *experiment.Design) (f Figure, _ error) {
 		return f, problem.Usagef("--chart %s plots a metric against a number, but no number is swept", chart).
 			WithHint("sweep over one, like -n 100,1000,10000, or omit --chart")
 	case chart == "" && prefersLearningCurves(d):
-		return f, nil
+		return f, nil // for protocols that learn, Report.Chart draws the zero Figure as learning curves
 	}
 
-	// The first numeric setting goes on the x axis. Each combination of the others gets a curve.
+	// The first numeric setting goes on the x axis, unless --chart asks for the coverage over time. Each combination of
+	// the other settings gets a curve.
 	curves := 1
 	for _, axis := range d.Swept {
 		if f.x == "" && axis.IsNumeric() && chart != CoverageChart {
@@ -72,12 +73,15 @@ func ChooseFigure(d *experiment.Design) (f Figure, _ error) {
 		curves *= len(axis.Values)
 	}
 
-	switch {
-	case curves > maxCurves:
+	if curves > maxCurves {
 		return f, problem.Usagef("the plot would have %d curves; the maximum is %d",
 			curves, maxCurves).WithHint("sweep over fewer values, or omit --plot")
-	case f.x == "":
-		return f, checkCoverage(d)
+	}
+	if f.x == "" {
+		return f, prepareCoverageChart(d)
+	}
+
+	switch {
 	case d.Scenario.Metric != "":
 		f.metric = scenario.MetricNamed(d.Scenario.Metric)
 	case len(d.Scenario.Metrics) > 0:
@@ -91,42 +95,45 @@ func sweepsNumber(d *experiment.Design) bool {
 	return slices.ContainsFunc(d.Swept, scenario.Axis.IsNumeric)
 }
 
-// prefersLearningCurves reports whether the test error by cycle is the default figure. It is if all protocols learn,
-// unless the user asks for another metric or there would be too many curves.
+// prefersLearningCurves reports whether the test error by cycle is the default figure. That requires that all protocols
+// learn, that --metric is not given, and that the curves are not too many. If --metrics begins with a metric that is
+// not about learning, and a number is swept, that metric is plotted instead.
 func prefersLearningCurves(d *experiment.Design) bool {
 	s := d.Scenario
 	if !d.AllLearn() || s.Metric != "" || len(d.Points) > maxCurves {
 		return false
 	}
 	namesOtherMetric := len(s.Metrics) > 0 && !s.Metrics[0].HasNeed(settings.Learning)
-	return !namesOtherMetric || !sweepsNumber(d)
+	plotsOtherMetric := namesOtherMetric && sweepsNumber(d)
+	return !plotsOtherMetric
 }
 
 // NameCurves replaces the names in the legend, in their order. A single string may list all names, separated by commas.
 // A single empty string removes the legend.
 func (f *Figure) NameCurves(d *experiment.Design, names []string) error {
-	usual := f.curveNames(d)
+	defaults := f.curveNames(d)
 	switch {
 	case len(names) == 0:
 		return nil
 	case len(names) == 1 && names[0] == "":
-		names = make([]string, len(usual))
-	case len(names) == 1 && len(usual) > 1:
+		names = make([]string, len(defaults))
+	case len(names) == 1 && len(defaults) > 1:
 		names = strings.Split(names[0], ",")
 	}
 
-	if len(names) != len(usual) {
+	if len(names) != len(defaults) {
 		hint := "give one name"
-		if len(usual) > 1 {
-			hint = "name them in this order, and repeat the flag if a name has a comma:\n" + strings.Join(usual, "\n")
+		if len(defaults) > 1 {
+			hint = "name them in this order, and repeat the flag if a name has a comma:\n" +
+				strings.Join(defaults, "\n")
 		}
 		return problem.Usagef("--legend has %s, but the plot has %s", text.Count(len(names), "name"),
-			text.Count(len(usual), "curve")).WithHint(hint)
+			text.Count(len(defaults), "curve")).WithHint(hint)
 	}
 
 	f.names = make(map[string]string)
 	for i, name := range names {
-		f.names[usual[i]] = strings.TrimSpace(name)
+		f.names[defaults[i]] = strings.TrimSpace(name)
 	}
 	return nil
 }
@@ -146,12 +153,12 @@ func (f Figure) curveNames(d *experiment.Design) (names []string) {
 	return names
 }
 
-// nameOf takes the default name of a curve, and returns the name that the legend shows.
-func (f Figure) nameOf(usual string) string {
-	if name, isGiven := f.names[usual]; isGiven {
+// legendName takes the default name of a curve, and returns the name that the legend shows.
+func (f Figure) legendName(defaultName string) string {
+	if name, isGiven := f.names[defaultName]; isGiven {
 		return name
 	}
-	return usual
+	return defaultName
 }
 
 // Chart returns the figure that ChooseFigure chose. It is an error if no run has a value to show.
@@ -161,17 +168,19 @@ func (r *Report) Chart(f Figure) (render.Chart, error) {
 		return r.timelineChart(f), nil
 	}
 
-	// If shards lack the timeline and --chart does not ask for it, the coverage can take its place.
+	// The figure is a timeline, but the merged shards have recorded none. The coverage over time can take its place,
+	// if there is a coverage and --chart does not insist on the timeline.
 	lacksTimeline := f.isTimeline && (r.design.Scenario.Chart != "" || !r.hasMetric("coverage"))
+	isOverTime := f.x == ""
 	switch {
-	case lacksTimeline, f.x == "" && r.lacksCurves():
+	case lacksTimeline, isOverTime && r.lacksCurves():
 		return render.Chart{}, problem.Usagef("the shards were not made for this chart").
 			WithHint("run them again with the same --plot and --chart")
-	case f.x == "" && r.design.AllLearn() && r.Made > 0:
+	case isOverTime && r.design.AllLearn() && r.Made > 0:
 		return r.learningChart(f), nil
-	case f.x == "" && !r.hasMetric("coverage"):
+	case isOverTime && !r.hasMetric("coverage"):
 		return render.Chart{}, errors.New("no run accepted a message")
-	case f.x == "":
+	case isOverTime:
 		return r.coverageChart(f), nil
 	case !r.hasMetric(f.metric.Name):
 		return render.Chart{}, fmt.Errorf("no run has a value for %s", f.metric.Name)
@@ -192,7 +201,7 @@ func (r *Report) timeAxis(label string) render.Axis {
 	return newAxis("time", label+" ("+r.unitOf("time")+")", false)
 }
 
-// curveKeys names the settings that vary, except x.
+// curveKeys names the swept settings that tell the curves apart: all except x, the setting on the x axis. x may be "".
 func (r *Report) curveKeys(x string) (names []string) {
 	for _, axis := range r.design.Swept {
 		if axis.Name != x {
@@ -204,7 +213,7 @@ func (r *Report) curveKeys(x string) (names []string) {
 
 // newCurve returns the curve to which a point belongs, without values.
 func (r *Report) newCurve(f Figure, p Summary) render.Series {
-	curve := render.Series{Name: f.nameOf(curveName(r.design, p.Values, f.x))}
+	curve := render.Series{Name: f.legendName(curveName(r.design, p.Values, f.x))}
 	for _, name := range r.curveKeys(f.x) {
 		key := p.Values[name].Text
 		if p.Values[name].Numeric() { // write the number in the same unit as on an axis

@@ -13,8 +13,8 @@ import (
 	"gossip/internal/study/scenario"
 )
 
-// checkCoverage checks that the coverage over time can be plotted, and makes all runs record it.
-func checkCoverage(d *experiment.Design) error {
+// prepareCoverageChart checks that the coverage over time can be plotted, and makes all runs record it.
+func prepareCoverageChart(d *experiment.Design) error {
 	if d.Scenario.Metric != "" {
 		shown := "coverage over time"
 		if d.AllLearn() {
@@ -65,7 +65,7 @@ func (r *Report) coverageChart(f Figure) render.Chart {
 	m := scenario.MetricNamed("coverage")
 	c := render.Chart{
 		Title:    "Coverage over time",
-		Subtitle: r.caption(),
+		Subtitle: r.subtitle(),
 		Shares:   true,
 		Keys:     r.curveKeys(""),
 		X:        r.timeAxis("time"),
@@ -124,6 +124,7 @@ func meanCurve(curves [][]sim.Point, rounds bool) (times []float64, means []Stat
 	for _, t := range times {
 		values := make([]float64, len(curves))
 		for k, c := range curves {
+			// The value at t is that of the last point up to t, or 0 before the first point.
 			next := sort.Search(len(c), func(i int) bool { return c[i].Time > t })
 			if next > 0 {
 				values[k] = c[next-1].Value
@@ -141,13 +142,14 @@ func sampleTimes(points []sim.Point, rounds bool) (times []float64) {
 	slices.SortFunc(points, func(a, b sim.Point) int { return cmp.Compare(a.Time, b.Time) })
 	end := points[len(points)-1].Time
 	if rounds {
-		for round := range int(math.Ceil(end)) + 1 {
+		lastRound := int(math.Ceil(end))
+		for round := range lastRound + 1 {
 			times = append(times, float64(round))
 		}
 		return times
 	}
 
-	const perSecond = 1e9 // times are whole nanoseconds
+	const perSecond = 1e9 // for rounding to whole nanoseconds, which is the precision of the points' times
 	for i := range curveSteps + 1 {
 		even := math.Round(perSecond*end*float64(i)/curveSteps) / perSecond
 		quantile := points[i*(len(points)-1)/curveSteps].Time

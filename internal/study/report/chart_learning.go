@@ -42,7 +42,7 @@ func (r *Report) learningChart(f Figure) render.Chart {
 	m := scenario.MetricNamed("test_error")
 	c := render.Chart{
 		Title:    "Test error by cycle",
-		Subtitle: r.caption(),
+		Subtitle: r.subtitle(),
 		Keys:     r.curveKeys(""),
 		X:        newAxis("cycle", "cycles", false),
 		Y:        newAxis(m.Name, "mean "+m.Axis, true),

@@ -19,7 +19,7 @@ func (r *Report) metricChart(f Figure) render.Chart {
 	label, unit := r.metricLabel(m)
 	c := render.Chart{
 		Title:    text.Capitalized(label) + ", by " + r.design.Scenario.Label(x),
-		Subtitle: r.caption(),
+		Subtitle: r.subtitle(),
 		Points:   true,
 		Keys:     r.curveKeys(x),
 		X:        r.settingAxis(axis),
@@ -79,9 +79,9 @@ func (r *Report) settingAxis(swept scenario.Axis) render.Axis {
 	case settings.Size, settings.DurationValue:
 		label = func(v settings.Value) string { return s.ValueText(swept.Name, v) }
 	case settings.Rate: // the unit is too long to repeat at each tick
-		suffix, bytes := text.RateUnit(first.Text)
+		suffix, bytesPerUnit := text.RateUnit(first.Text)
 		axis.Label += " (" + cmp.Or(suffix, "bytes") + "/s)"
-		label = func(v settings.Value) string { return text.FourDigits(v.Number / float64(bytes)) }
+		label = func(v settings.Value) string { return text.FourDigits(v.Number / float64(bytesPerUnit)) }
 	default:
 		return axis
 	}
@@ -94,7 +94,7 @@ func (r *Report) settingAxis(swept scenario.Axis) render.Axis {
 }
 
 // wideRange reports whether the numbers span a range that needs a logarithmic axis. It ignores zeros, because such an
-// axis has a separate place for them.
+// axis has a separate place for them. A negative number rules the axis out.
 func wideRange(numbers []float64) bool {
 	const factor = 50
 	uncounted := func(x float64) bool { return x == 0 || math.IsNaN(x) }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"gossip/internal/base/problem"
@@ -24,8 +25,8 @@ const (
 	maxBands  = 6 // with more faults than this, all faults of one kind share a band
 )
 
-// prefersTimeline reports whether the timeline is the default figure. A network with messages, but without faults and
-// loss, gets another figure, because its timeline would be empty.
+// prefersTimeline reports whether the timeline is the default figure. Without faults and packet loss, the timeline
+// would be empty, so then it is the default only if there are no messages to plot instead.
 func prefersTimeline(d *experiment.Design) bool {
 	if checkTimeline(d) != nil || sweepsNumber(d) || d.AllLearn() {
 		return false
@@ -68,13 +69,13 @@ func (r *Report) hasTimelines() bool {
 func (r *Report) timelineChart(f Figure) render.Chart {
 	c := render.Chart{
 		Title:    "Members suspected and declared dead",
-		Subtitle: r.captionWith(nil),
+		Subtitle: r.subtitleWith(nil), // the panels show the faults as bands
 		Keys:     append(r.curveKeys(""), "state"),
 		X:        r.timeAxis("time"),
 		Y:        newAxis("members", "members", false),
 	}
 
-	end := 1.0
+	end := 1.0 // the end of the longest run, but at least 1 second or round
 	for _, p := range r.Points {
 		for _, run := range p.Runs {
 			end = max(end, run.Timeline.End)
@@ -86,7 +87,7 @@ func (r *Report) timelineChart(f Figure) render.Chart {
 			c.Panels = append(c.Panels, r.timelinePanel(f, p, end))
 		}
 	}
-	c.Series = c.Panels[0].Plots[0].Series
+	c.Series = c.Panels[0].Plots[0].Series // not drawn; a chart with panels takes its x axis and legend from Series
 	c.Caption = r.timelineCaption(end)
 	return c
 }
@@ -110,24 +111,23 @@ func (r *Report) timelinePanel(f Figure, p Summary, end float64) render.Panel {
 	}
 }
 
+// timelineCaption returns the text below a timeline whose x axis goes from 0 to end.
 func (r *Report) timelineCaption(end float64) string {
-	caption := fmt.Sprintf("A member counts while at least one node lists it so. Each value is the peak within %s %s",
-		text.Rounded(end/curveSteps), r.unitOf("time"))
+	peak := fmt.Sprintf("Each value is the peak within %s %s", text.Rounded(end/curveSteps), r.unitOf("time"))
 	if r.design.Runs > 1 {
-		caption += ", averaged over the runs"
+		peak += ", averaged over the runs"
 	}
+	sentences := []string{"A member counts while at least one node lists it so.", peak + "."}
 
 	noFlaps := "No live member was declared dead."
 	if r.design.Scenario.Text("among") != "" {
-		caption += ". Only the members selected by --among count"
+		sentences = append(sentences, "Only the members selected by --among count.")
 		noFlaps = "None of them flapped."
 	}
-	caption += "."
-
 	if len(r.Points) == 1 {
-		caption += " " + cmp.Or(r.flapText(r.Points[0]), noFlaps)
+		sentences = append(sentences, cmp.Or(r.flapText(r.Points[0]), noFlaps))
 	}
-	return caption
+	return strings.Join(sentences, " ")
 }
 
 // countsPlot plots the numbers of affected and healthy members, averaged over the runs of a point. keys holds the
@@ -135,8 +135,8 @@ func (r *Report) timelineCaption(end float64) string {
 func (f Figure) countsPlot(title string, keys []string, runs []sim.MemberCounts, end float64) render.Subplot {
 	series := func(name string, curveOf func(sim.MemberCounts) []sim.Point) render.Series {
 		s := render.Series{
-			Name: f.nameOf(name),
-			Keys: append(slices.Clip(keys), title),
+			Name: f.legendName(name),
+			Keys: append(slices.Clip(keys), title), // Clip makes append copy, because other series share keys
 			Y:    make([]float64, curveSteps+1),
 		}
 		for step := range s.Y {
@@ -157,10 +157,10 @@ func (f Figure) countsPlot(title string, keys []string, runs []sim.MemberCounts,
 	}}
 }
 
-// peaks returns the highest value of a step curve in each interval that ends at one of the times, which are ascending.
-// Plain samples would miss a member that is dead for only a moment.
+// peaks returns, for each of the ascending times, the highest value of a step curve since the previous time. Plain
+// samples would miss a member that is dead for only a moment.
 func peaks(curve []sim.Point, times []float64) (highest []float64) {
-	value := 0.0
+	value := 0.0 // the current value of the curve
 	for _, t := range times {
 		peak := value
 		for len(curve) > 0 && curve[0].Time <= t {
@@ -175,17 +175,18 @@ func peaks(curve []sim.Point, times []float64) (highest []float64) {
 
 // faultBands returns the intervals in which the faults of a point are active, up to the time end.
 func (r *Report) faultBands(p Summary, end float64) (bands []render.Band) {
-	unit := float64(time.Second)
+	unit := float64(time.Second) // the unit of the x axis
 	if r.design.Scenario.IsSynchronous() {
 		unit = float64(sim.RoundLength(p.Setup.Protocol))
 	}
 
+	const forever = math.MaxInt64 // the end of a fault that has none
 	plan := p.Setup.Faults
 	timeline, _ := plan.Timeline(p.Setup.Topology.N, p.Runs[0].Seed) // cannot fail: the runs have used this plan
-	for _, span := range timeline.Spans(math.MaxInt64) {
+	for _, span := range timeline.Spans(forever) {
 		from := float64(span.At) / unit
 		if from > end {
-			break
+			break // the remaining spans begin even later
 		}
 		until := min(float64(span.Until)/unit, end)
 

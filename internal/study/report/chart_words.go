@@ -34,7 +34,7 @@ func (r *Report) metricLabel(m sim.Metric) (name, unit string) {
 		"t_agree":      "convergence time",
 	}
 	short := shortNames[m.Name]
-	if m.Owner() != "" {
+	if m.Owner() != "" { // a protocol or a membership has declared the metric
 		short = text.Words(m.Name)
 	}
 	return cmp.Or(short, "time "+m.Axis), " (" + r.unitOf("time") + ")"
@@ -51,6 +51,15 @@ func (r *Report) explainCurves(m sim.Metric, curves []render.Series) string {
 		return explanation
 	}
 
+	runs := text.Count(r.design.Runs, "run")
+	partial := r.partialRuns(m)
+	switch {
+	case partial != "" && r.Interrupted:
+		runs = "the finished runs in which " + m.Name + " is defined (" + partial + ")"
+	case partial != "":
+		runs = "the runs in which " + m.Name + " is defined (" + partial + ")"
+	}
+
 	var marks []string
 	if slices.ContainsFunc(curves, hasBand) {
 		marks = append(marks, "bands")
@@ -58,24 +67,16 @@ func (r *Report) explainCurves(m sim.Metric, curves []render.Series) string {
 	if slices.ContainsFunc(curves, hasBar) {
 		marks = append(marks, "bars")
 	}
-
-	runs := text.Count(r.design.Runs, "run")
-	caveat := ""
-	if partial := r.partialRuns(m); partial != "" {
-		runs = "the runs in which " + m.Name + " is defined (" + partial + ")"
-		if r.Interrupted {
-			runs = "the finished " + strings.TrimPrefix(runs, "the ")
-		}
-		if slices.ContainsFunc(r.Points, func(p Summary) bool { return p.RunsWith(m.Name) == 1 }) {
-			caveat = " A value from a single run has no interval."
-		}
-	}
-
 	if marks == nil {
 		return "Means of " + runs + "."
 	}
-	return fmt.Sprintf("Means of %s; %s show 95%% confidence intervals (Student's t).%s",
-		runs, text.And(marks), caveat)
+
+	explanation := fmt.Sprintf("Means of %s; %s show 95%% confidence intervals (Student's t).", runs, text.And(marks))
+	hasSingleRun := func(p Summary) bool { return p.RunsWith(m.Name) == 1 }
+	if partial != "" && slices.ContainsFunc(r.Points, hasSingleRun) {
+		explanation += " A value from a single run has no interval."
+	}
+	return explanation
 }
 
 // hasBand reports whether two consecutive points of a curve have an interval.
@@ -99,26 +100,27 @@ func hasBar(s render.Series) bool {
 	return false
 }
 
+// hasInterval reports whether point k of a curve has a confidence interval. k may be out of range.
 func hasInterval(s render.Series, k int) bool {
 	return k >= 0 && k < len(s.Low) && !math.IsNaN(s.Low[k])
 }
 
 // partialRuns says how many runs per point have the metric, as in "9 to 10 of 10". It returns "" if all runs have it.
 func (r *Report) partialRuns(m sim.Metric) string {
-	low, high := r.design.Runs, 0
+	fewest, most := r.design.Runs, 0
 	for _, p := range r.Points {
 		if p.Expects(m) {
 			runs := p.RunsWith(m.Name)
-			low, high = min(low, runs), max(high, runs)
+			fewest, most = min(fewest, runs), max(most, runs)
 		}
 	}
 
-	if low == r.design.Runs {
+	if fewest == r.design.Runs {
 		return ""
 	}
-	counts := text.Thousands(low)
-	if high > low {
-		counts += " to " + text.Thousands(high)
+	counts := text.Thousands(fewest)
+	if most > fewest {
+		counts += " to " + text.Thousands(most)
 	}
 	return counts + " of " + text.Thousands(r.design.Runs)
 }
@@ -135,11 +137,11 @@ func curveName(d *experiment.Design, values scenario.Combination, x string) stri
 	return strings.Join(parts, ", ")
 }
 
-// caption lists the settings that do not vary, except defaults.
-func (r *Report) caption() string { return r.captionWith(r.design.TypedFaults()) }
+// subtitle lists the settings that do not vary (see belongsInSubtitle), the faults, and the number of runs.
+func (r *Report) subtitle() string { return r.subtitleWith(r.design.TypedFaults()) }
 
-// captionWith is caption with a given list of faults.
-func (r *Report) captionWith(faults []string) string {
+// subtitleWith is subtitle with a given list of faults.
+func (r *Report) subtitleWith(faults []string) string {
 	var parts []string
 	for _, s := range r.Points[0].Settings {
 		if r.design.Sweeps(s.Name) {
@@ -150,7 +152,7 @@ func (r *Report) captionWith(faults []string) string {
 			parts[len(parts)-1] += " " + filepath.Base(s.Value.Text)
 		case s.Name == "data":
 			parts = append(parts, "data "+filepath.Base(s.Value.Text))
-		case r.belongsInCaption(s):
+		case r.belongsInSubtitle(s):
 			parts = append(parts, r.design.Scenario.SettingText(s.Name, s.Value))
 		}
 	}
@@ -169,16 +171,15 @@ func (r *Report) captionWith(faults []string) string {
 	return strings.Join(parts, ", ")
 }
 
-// belongsInCaption reports whether a caption lists a setting that does not vary. It always lists the size, the topology
-// and the protocol. It lists other settings if they were given, except switches and --values.
-func (r *Report) belongsInCaption(s scenario.Setting) bool {
-	given := r.design.Scenario
+// belongsInSubtitle reports whether the subtitle lists a setting that does not vary. It always lists the number of
+// nodes, the topology and the protocol. It lists other settings if they were given, except switches and --values.
+func (r *Report) belongsInSubtitle(s scenario.Setting) bool {
 	isBasic := s.Name == "num_nodes" || s.Name == "topology" || s.Name == "protocol" || s.Owner == "topology"
-	if isBasic || given.Params.Has(s.Name) {
+	if isBasic || r.design.Scenario.Params.Has(s.Name) {
 		return true
 	}
 	flag := strings.ReplaceAll(s.Name, "_", "-")
-	return s.Value.Kind != settings.BoolValue && flag != "values" && given.IsGiven(flag)
+	return s.Value.Kind != settings.BoolValue && flag != "values" && r.design.Scenario.IsGiven(flag)
 }
 
 // faultsText lists faults, or counts them if the list is too long for a subtitle.

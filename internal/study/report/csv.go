@@ -55,6 +55,7 @@ func (r *Report) settingTexts(p Summary, names []string) []string {
 	return cells
 }
 
+// writePoints writes a line for each point.
 func (r *Report) writePoints(w *textfile.CSVWriter) {
 	settings := r.settingNames()
 	metrics := r.metrics()
@@ -127,7 +128,7 @@ func (r *Report) writeRuns(w *textfile.CSVWriter) {
 	}
 }
 
-// statCells returns the CSV cells of a metric. They are empty if no run has it.
+// statCells returns the six CSV cells of a metric: mean, sd, ci95, min, max and runs. They are empty if no run has it.
 func statCells(s *Stat, runs int) []string {
 	if s == nil {
 		return make([]string, 6)
@@ -149,7 +150,8 @@ func (r *Report) comparedMetrics() []sim.Metric {
 	return r.metrics()
 }
 
-// differenceCells returns the CSV cells of a difference. runs is the number of finished runs of the point.
+// differenceCells returns the four CSV cells of a difference: mean, ci95, significant and runs. They are empty if d is
+// nil. runs is the number of finished runs of the point.
 func differenceCells(d *Difference, runs int) []string {
 	if d == nil {
 		return make([]string, 4)
@@ -160,7 +162,7 @@ func differenceCells(d *Difference, runs int) []string {
 		ci = formatNumber(*d.CI95)
 		significant = strconv.FormatBool(*d.IsSignificant)
 	}
-	pairs := cmp.Or(d.Runs, runs)
+	pairs := cmp.Or(d.Runs, runs) // d.Runs is 0 if every run has a difference
 	return []string{formatNumber(d.Mean), ci, significant, strconv.Itoa(pairs)}
 }
 

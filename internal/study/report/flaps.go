@@ -11,10 +11,11 @@ import (
 	"gossip/internal/sim"
 )
 
-// Flaps adds up the false alarms of all runs for each member, and sorts the members by descending count. A member can
-// have two entries if a fault affects it in only some of the runs.
+// Flaps adds up the false alarms of all runs for each member, and sorts the members by descending count. A member
+// flaps when it is declared dead although it is alive. A member can have two entries if a fault affects it in only
+// some of the runs.
 func (s *Summary) Flaps() (flaps []sim.Flap) {
-	index := make(map[sim.Flap]int) // the position of each member in flaps
+	index := make(map[sim.Flap]int) // the position of each member in flaps; the keys have no Count
 	for _, run := range s.Runs {
 		for _, f := range run.Flaps {
 			member := sim.Flap{Node: f.Node, IsAffected: f.IsAffected}
@@ -41,14 +42,18 @@ func (r *Report) flapText(p Summary) string {
 		}
 	}
 
+	if len(affected) == 0 && len(healthy) == 0 {
+		return ""
+	}
+
 	var sentences []string
 	if sentence := r.flapSentence("Affected", affected, len(p.Runs)); sentence != "" {
 		sentences = append(sentences, sentence)
 	}
-	hasFlaps := len(affected) > 0 || len(healthy) > 0
+	countsAllMembers := r.design.Scenario.Text("among") == ""
 	if sentence := r.flapSentence("Healthy", healthy, len(p.Runs)); sentence != "" {
 		sentences = append(sentences, sentence)
-	} else if hasFlaps && r.design.Scenario.Text("among") == "" {
+	} else if countsAllMembers {
 		sentences = append(sentences, "No healthy member flapped.")
 	}
 	return strings.Join(sentences, " ")
@@ -75,7 +80,8 @@ func (r *Report) flapSentence(group string, flaps []sim.Flap, runs int) string {
 		text.Count(total, "time"), text.Count(runs, "run"), text.And(named))
 }
 
-// writeFlaps writes flapText for each point of a small sweep, if the results are about false alarms.
+// writeFlaps writes flapText for each point, if the results are about false alarms. Like the timeline, it is only for
+// sweeps of up to maxPanels points.
 func (r *Report) writeFlaps(page text.Page) {
 	if len(r.Points) > maxPanels {
 		return

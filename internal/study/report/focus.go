@@ -30,14 +30,15 @@ func studiesMembership(d *experiment.Design) bool {
 	return allPoints(d, scenario.Point.OnlyRunsMembership) || d.AnyPoint(sweepsDetector)
 }
 
-// studiesDetection reports whether the experiment is also about the quality and the cost of failure detection.
+// studiesDetection reports whether the quality and the cost of failure detection are among the subjects of the
+// experiment. They are if there is a crash to detect, if studiesMembership holds, or if a preset chose the membership.
 func studiesDetection(d *experiment.Design) bool {
 	return d.AnyPoint(scenario.Point.DetectsCrashes) || studiesMembership(d) ||
 		d.Scenario.Preset.HasSet("membership")
 }
 
-// falseRate names the metric for how often live nodes are declared dead. It prefers the rate of false alarms, which
-// only memberships with a full view have.
+// falseRate names the metric for how often live nodes are declared dead. That is the rate of false alarms, unless some
+// membership has a partial view and therefore lacks that metric.
 func falseRate(d *experiment.Design) string {
 	if d.AnyPoint(func(p scenario.Point) bool { return p.HasMembership() && !detectsFailures(p) }) {
 		return "false_positive_rate"
@@ -45,7 +46,8 @@ func falseRate(d *experiment.Design) string {
 	return "false_alarm_rate"
 }
 
-// leadingMetrics names the metrics that come before the metrics of messages, most important first.
+// leadingMetrics names the metrics that come before the metrics of messages, most important first. The caller drops
+// those that no run has.
 func (r *Report) leadingMetrics() []string {
 	names := append(liarMetrics(), r.membershipMetrics()...)
 	names = append(names, "agreement", "t_agree", "test_error_10", "test_error", "test_error_max")
@@ -67,21 +69,24 @@ func (r *Report) membershipMetrics() []string {
 		cost = "member_idle_bandwidth" // this metric does not depend on the length of the run
 	}
 
+	hasOnlyPartialViews := !d.AnyPoint(detectsFailures)
+	hasCrashesOnly := d.AnyPoint(scenario.Point.DetectsCrashes) && !d.AnyPoint(impairsLiveNodes)
 	switch {
-	case !d.AnyPoint(detectsFailures) && studiesMembership(d):
+	case hasOnlyPartialViews && studiesMembership(d):
 		return []string{"detect_last", "components", "dead_links", "in_degree", "clustering", cost}
-	case !d.AnyPoint(detectsFailures):
+	case hasOnlyPartialViews:
 		return []string{"detect_last", "components"}
-	case d.AnyPoint(scenario.Point.DetectsCrashes) && !d.AnyPoint(impairsLiveNodes):
+	case hasCrashesOnly:
 		return []string{"detect_first", "detect_dead", "detect_last", "false_positives", falseRate(d), cost}
 	case len(d.Scenario.FaultTexts()) > 0:
 		return []string{"detect_last", "false_alarms", "false_positives", falseRate(d), "false_suspicions", cost}
 	case studiesMembership(d):
 		return []string{"false_positives", falseRate(d), "false_suspicions", cost}
 	}
-	return []string{"false_positives", cost}
+	return []string{"false_positives", cost} // a preset chose the membership, and there are no faults
 }
 
+// impairsLiveNodes reports whether a fault of the point can make a live node look dead.
 func impairsLiveNodes(p scenario.Point) bool {
 	return slices.ContainsFunc([]fault.ChangeKind{fault.Cut, fault.Lag, fault.Pause}, p.Setup.Faults.Has)
 }
@@ -90,7 +95,8 @@ func impairsLiveNodes(p scenario.Point) bool {
 func detectsFailures(p scenario.Point) bool { return p.Setup.Protocol.Membership().FullView }
 
 // messageMetrics names the metrics for how far and how fast the messages spread, and at what cost. It returns nil for a
-// test of a failure detector, which has a message only by default, unless the user has given a setting about messages.
+// test of a failure detector in which the user has given no setting about messages. Such a test has a message only
+// because that is the default.
 func (r *Report) messageMetrics() []string {
 	d := r.design
 	s := d.Scenario
@@ -98,6 +104,7 @@ func (r *Report) messageMetrics() []string {
 	isProtocolParam := func(set scenario.Setting) bool { return set.Owner == "protocol" && s.Params.Has(set.Name) }
 	asksAboutMessages := slices.ContainsFunc([]string{"protocol", "messages", "size", "from"}, isTyped) ||
 		slices.ContainsFunc(d.Points[0].Settings, isProtocolParam)
+
 	testsDetector := allPoints(d, detectsFailures) &&
 		(d.AnyPoint(scenario.Point.DetectsCrashes) || studiesMembership(d))
 	if testsDetector && !asksAboutMessages {
@@ -115,13 +122,13 @@ func (r *Report) messageMetrics() []string {
 // rows lists the metrics in the table of a single point. That table has room for more metrics than the columns of a
 // sweep, so it adds the hops, the number of packets, and the metrics that a user's protocol declares.
 func (r *Report) rows() []sim.Metric {
-	const handful = 6
+	const fewMetrics = 6 // a table with fewer metrics gets the hops and the number of packets
 	if r.design.Scenario.Metrics != nil {
 		return r.design.Scenario.Metrics
 	}
 
 	names := scenario.MetricNames(r.columns())
-	if slices.Contains(names, "coverage") && len(names) < handful {
+	if slices.Contains(names, "coverage") && len(names) < fewMetrics {
 		names = append(names, "mean_hop", "messages")
 	}
 
@@ -150,23 +157,27 @@ func (r *Report) columns() []sim.Metric {
 		names = append(names, r.messageMetrics()...)
 	case r.design.AllLearn():
 		names = append(names, "messages")
-	case !allPoints(r.design, scenario.Point.OnlyRunsMembership):
+	case !allPoints(r.design, scenario.Point.OnlyRunsMembership): // for example, an aggregation
 		names = append(names, "end_time", "variance_factor", "relative_error", "messages")
 	}
 
+	// If detection is not studied, but a failure detector runs, its main metrics come after the others.
 	if !studiesDetection(r.design) && r.design.AnyPoint(detectsFailures) {
 		names = append(names, "false_positives", "member_bandwidth")
 	}
-	if slices.Contains(names, "coverage") || !studiesDetection(r.design) {
+	isOnlyAboutDetection := studiesDetection(r.design) && !slices.Contains(names, "coverage")
+	if !isOnlyAboutDetection {
 		names = append(names, "between_messages", "between_bytes")
 	}
-	return r.measured(append(names, r.design.Scenario.Metric))
+	names = append(names, r.design.Scenario.Metric) // the metric of --metric; measured skips it if it is ""
+	return r.measured(names)
 }
 
 // measured returns the named metrics for which some run has a value, without duplicates.
 func (r *Report) measured(names []string) (metrics []sim.Metric) {
 	for i, name := range names {
-		if r.hasMetric(name) && slices.Index(names, name) == i {
+		isFirstMention := slices.Index(names, name) == i
+		if isFirstMention && r.hasMetric(name) {
 			metrics = append(metrics, scenario.MetricNamed(name))
 		}
 	}
@@ -174,7 +185,7 @@ func (r *Report) measured(names []string) (metrics []sim.Metric) {
 }
 
 // plottedMetric returns the metric on the y axis of a sweep. That is the figure's metric if it has one. Otherwise it is
-// the first metric about liars or the membership that is above 0 in some run, or else the main metric of the work.
+// the first metric about liars or the membership that is above 0 in some run, or else the result of mainMetricOfWork.
 func (r *Report) plottedMetric(f Figure) sim.Metric {
 	d := r.design
 	if f.metric.Name != "" {
@@ -183,7 +194,8 @@ func (r *Report) plottedMetric(f Figure) sim.Metric {
 
 	names := liarMetrics()
 	if allPoints(d, scenario.Point.HasMembership) && d.AnyPoint(scenario.Point.DetectsCrashes) {
-		// detect_dead needs fallbacks: it is 0 if nodes keep their links open, because they notice a crash at once.
+		// detect_dead is 0 if nodes keep their links open, because they notice a crash at once. The other two metrics
+		// are for that case.
 		names = append(names, "detect_dead", "detect_last", "detect_first")
 	}
 	if studiesMembership(d) {

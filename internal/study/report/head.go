@@ -31,9 +31,11 @@ func (r *Report) addSettingRows(t *text.Table) {
 
 	var fixed, following []string
 	for _, s := range r.Points[0].Settings {
+		// Skip the swept settings, and the parameters of a swept protocol, membership or topology.
 		if varies[s.Name] || varies[s.Owner] {
 			continue
 		}
+
 		follows := r.followsSweep(s)
 		isParam := s.Owner == "protocol" || s.Owner == "membership"
 		switch {
@@ -49,10 +51,10 @@ func (r *Report) addSettingRows(t *text.Table) {
 		t.Row("follows", entry)
 	}
 
-	if params := r.ownParams(varies, r.isFromPreset); len(params) > 0 {
+	if params := r.paramsOfSweptOwners(varies, r.isFromPreset); len(params) > 0 {
 		t.Row("preset", strings.Join(params, ", "))
 	}
-	if params := r.ownParams(varies, r.isGivenForSome); len(params) > 0 {
+	if params := r.paramsOfSweptOwners(varies, r.isGivenForSome); len(params) > 0 {
 		t.Row("params", strings.Join(params, ", "))
 	}
 }
@@ -109,16 +111,17 @@ func (r *Report) valuesOf(name string) (values []string) {
 	return values
 }
 
-// isFromPreset reports whether the preset sets a parameter of owner, which is the name of a protocol, a membership or
-// a topology. It excludes the parameters that isGivenForSome accepts.
-func (r *Report) isFromPreset(owner string, s scenario.Setting) bool {
+// isFromPreset reports whether the preset sets the parameter s. ownerName is the name of the protocol, membership or
+// topology that has the parameter, such as gossipsub. A parameter that isGivenForSome accepts does not count.
+func (r *Report) isFromPreset(ownerName string, s scenario.Setting) bool {
 	preset := r.design.Scenario.Preset
-	isPresetsOwn := owner == preset.Flag(s.Owner) && preset.HasParam(s.Name)
-	isSet := isPresetsOwn || preset.SetsParamOf(owner, s.Name)
-	return isSet && !r.isGivenForSome(owner, s)
+	presetChoosesOwner := preset.Flag(s.Owner) == ownerName // s.Owner, such as "protocol", is also the name of a flag
+	isSet := (presetChoosesOwner && preset.HasParam(s.Name)) || preset.SetsParamOf(ownerName, s.Name)
+	return isSet && !r.isGivenForSome(ownerName, s)
 }
 
-// isGivenForSome reports whether --param sets a parameter that not all protocols of the sweep have.
+// isGivenForSome reports whether --param sets a parameter that not all protocols of the sweep have. The first argument
+// exists only so that the function fits paramsOfSweptOwners.
 func (r *Report) isGivenForSome(_ string, s scenario.Setting) bool {
 	lacksParam := func(p scenario.Point) bool {
 		return !slices.ContainsFunc(p.Settings, func(other scenario.Setting) bool { return other.Name == s.Name })
@@ -126,29 +129,30 @@ func (r *Report) isGivenForSome(_ string, s scenario.Setting) bool {
 	return s.Owner == "protocol" && r.design.Scenario.Params.Has(s.Name) && r.design.AnyPoint(lacksParam)
 }
 
-// ownParams lists the parameters that only some points have, because their protocol, membership or topology is swept.
-// It takes only the parameters that isChosen accepts, and writes them as in "for gossipsub: d 8".
-func (r *Report) ownParams(varies map[string]bool,
-	isChosen func(owner string, s scenario.Setting) bool) (params []string) {
-	var listed []scenario.Setting
+// paramsOfSweptOwners lists the parameters that only some points have, because their protocol, membership or topology
+// is swept. It takes only the parameters that isChosen accepts, and writes them as in "for gossipsub: d 8".
+func (r *Report) paramsOfSweptOwners(varies map[string]bool,
+	isChosen func(ownerName string, s scenario.Setting) bool) (params []string) {
+	var listed []scenario.Setting       // each chosen parameter once
 	owners := make(map[string][]string) // the names of the owners of each parameter
 	for _, p := range r.design.Points {
 		for _, s := range p.Settings {
 			if !varies[s.Owner] || varies[s.Name] {
 				continue
 			}
-			owner := p.Values[s.Owner].Text
-			if slices.Contains(owners[s.Name], owner) || !isChosen(owner, s) {
+			ownerName := p.Values[s.Owner].Text // for example, gossipsub if s.Owner is "protocol"
+			if slices.Contains(owners[s.Name], ownerName) || !isChosen(ownerName, s) {
 				continue
 			}
 
 			if len(owners[s.Name]) == 0 {
 				listed = append(listed, s)
 			}
-			owners[s.Name] = append(owners[s.Name], owner)
+			owners[s.Name] = append(owners[s.Name], ownerName)
 		}
 	}
 
+	// Consecutive parameters with the same owners share one "for ...:".
 	for i, s := range listed {
 		entry := r.nameOf(s.Name) + text.NoBreak + s.Value.Shown()
 		hasNewOwners := i == 0 || !slices.Equal(owners[s.Name], owners[listed[i-1].Name])

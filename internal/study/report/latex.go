@@ -18,14 +18,16 @@ func (r *Report) WriteLaTeX(out io.Writer) error {
 		fmt.Fprintf(&b, "%% %s\n", latexCaption(sentence))
 	}
 
+	// Define the rules of booktabs in case the document lacks them. The leading brace keeps the definitions local; it
+	// is closed after the table.
 	b.WriteString(`{\providecommand{\toprule}{\hline}\providecommand{\midrule}{\hline}` +
 		`\providecommand{\bottomrule}{\hline}%` + "\n")
-	fmt.Fprintf(&b, "\\begin{tabular}{@{}%s%s@{}}\n\\toprule\n", strings.Repeat("l", t.keys),
-		strings.Repeat("r", len(t.head)-t.keys))
+	fmt.Fprintf(&b, "\\begin{tabular}{@{}%s%s@{}}\n\\toprule\n", strings.Repeat("l", t.keyColumns),
+		strings.Repeat("r", len(t.head)-t.keyColumns))
 
-	writeRows := func(words, number func(string) string, rows ...[]string) {
+	writeRows := func(formatKey, formatValue func(string) string, rows ...[]string) {
 		for _, row := range rows {
-			cells := t.written(row, words, number)
+			cells := t.formatRow(row, formatKey, formatValue)
 			fmt.Fprintf(&b, "%s \\\\\n", strings.Join(cells, " & "))
 		}
 	}
@@ -44,7 +46,8 @@ func (r *Report) WriteLaTeX(out io.Writer) error {
 	return err
 }
 
-// latexCaption writes a sentence so that it can be pasted into a \caption.
+// latexCaption writes a sentence so that it can be pasted into a \caption. The table shows a dagger in place of "n.s.",
+// so the sentence that explains this mark gets a dagger too.
 func latexCaption(sentence string) string {
 	if rest, explainsMark := strings.CutPrefix(sentence, notSignificant); explainsMark {
 		return `$\dagger$` + latexText(rest)
@@ -66,9 +69,9 @@ func latexHeading(alignment string, width int) func(string) string {
 	}
 }
 
-// latexText escapes text for LaTeX. It handles the special characters, the characters that TeX's default fonts would
-// show as other glyphs, ligatures, and the [ and * that a preceding \\ would take as arguments. Other letters stay
-// UTF-8.
+// latexText escapes text for LaTeX. It handles the special characters, and those that TeX's default fonts would show
+// as other glyphs. It protects [ and *, which the \\ of the previous row would take as arguments, and it prevents
+// ligatures. Other letters stay UTF-8.
 func latexText(words string) string {
 	escaped := strings.NewReplacer(
 		`\`, `\textbackslash{}`,
@@ -99,15 +102,15 @@ func latexText(words string) string {
 
 var (
 	ligature  = lazyre.New(`--+|,,+|''+`)
-	meanAndCI = lazyre.New(`^[-+]?\d[^ ]*`)
-	exponent  = lazyre.New(`e\+?(-?)0*(\d+)`)
+	meanAndCI = lazyre.New(`^[-+]?\d[^ ]*`)   // the start of a cell, such as +0.12±0.31
+	exponent  = lazyre.New(`e\+?(-?)0*(\d+)`) // such as e-07; the groups omit a plus sign and leading zeros
 )
 
 // latexNumber converts a result of statText or differenceText to LaTeX.
 func latexNumber(cell string) string {
 	number := meanAndCI().FindString(cell)
 	if number == "" {
-		return "--"
+		return "--" // the cell has no value
 	}
 	formula := exponent().ReplaceAllString(number, `\times10^{$1$2}`)
 	formula = strings.NewReplacer("±", ` \pm `, ",", "{,}").Replace(formula)

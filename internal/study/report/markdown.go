@@ -15,10 +15,11 @@ func (r *Report) WriteMarkdown(out io.Writer) error {
 	writeRow := func(cells []string) { fmt.Fprintf(&b, "| %s |\n", strings.Join(cells, " | ")) }
 	markdownNumber := strings.NewReplacer("±", " ± ").Replace
 	writeTable := func(rows [][]string) {
-		writeRow(t.written(t.head, markdownText, markdownText))
-		b.WriteString(strings.Repeat("|:--", t.keys) + strings.Repeat("|--:", len(t.head)-t.keys) + "|\n")
+		writeRow(t.formatRow(t.head, markdownText, markdownText))
+		numberColumns := len(t.head) - t.keyColumns
+		b.WriteString(strings.Repeat("|:--", t.keyColumns) + strings.Repeat("|--:", numberColumns) + "|\n")
 		for _, row := range rows {
-			writeRow(t.written(row, markdownText, markdownNumber))
+			writeRow(t.formatRow(row, markdownText, markdownNumber))
 		}
 	}
 

@@ -13,9 +13,9 @@ import (
 // A paperTable is the table of results with readable names and units, before it is written as LaTeX or Markdown. Its
 // texts contain only printable characters.
 type paperTable struct {
-	keys int // the number of leading columns that hold words; the other columns hold numbers
-	head []string
-	rows [][]string
+	keyColumns int // the number of leading columns that hold words; the other columns hold numbers
+	head       []string
+	rows       [][]string
 
 	// With a baseline, a heading and more rows follow.
 	differenceHeading string
@@ -26,7 +26,7 @@ type paperTable struct {
 
 func (r *Report) paperTable() (t paperTable) {
 	if len(r.design.Swept) == 0 {
-		t.keys = 1
+		t.keyColumns = 1
 		t.head = []string{"Metric", "Value"}
 		for _, m := range r.rows() {
 			c := r.paperColumn(m)
@@ -40,7 +40,7 @@ func (r *Report) paperTable() (t paperTable) {
 	if r.design.Runs == 1 {
 		values = "Each value is from a single run."
 	}
-	settings := fmt.Sprintf("Settings: %s, seed %d; gossip %s.", text.Printable(r.caption()),
+	settings := fmt.Sprintf("Settings: %s, seed %d; gossip %s.", text.Printable(r.subtitle()),
 		r.design.Scenario.Seed.Value, text.Printable(r.design.Version))
 	t.caption = []string{settings, values}
 	if r.design.Baseline != nil {
@@ -58,7 +58,7 @@ func (r *Report) fillWithPoints(t *paperTable) {
 	for _, axis := range d.Swept {
 		t.head = append(t.head, d.Scenario.Heading(axis.Name))
 	}
-	t.keys = len(d.Swept)
+	t.keyColumns = len(d.Swept)
 
 	var columns []paperColumn
 	for _, m := range r.columns() {
@@ -68,8 +68,9 @@ func (r *Report) fillWithPoints(t *paperTable) {
 	}
 
 	for _, p := range r.Points {
-		means := r.paperKeys(p)
-		differences := slices.Clone(means)
+		keys := r.paperKeys(p)
+		means := slices.Clone(keys)
+		differences := slices.Clone(keys)
 		for _, c := range columns {
 			means = append(means, c.meanText(p))
 			differences = append(differences, c.differenceText(p))
@@ -89,7 +90,7 @@ func (r *Report) fillWithPoints(t *paperTable) {
 func (r *Report) paperKeys(p Summary) []string {
 	cells := r.sweptTexts(p)
 	for i, axis := range r.design.Swept {
-		if axis.Name != "topology" { // sweptTexts has added the parameters to the topology
+		if axis.Name != "topology" { // keep the cell of the topology, which also has its parameters
 			value := r.design.Scenario.ValueText(axis.Name, p.Values[axis.Name])
 			cells[i] = text.Printable(value)
 		}
@@ -108,11 +109,11 @@ func (r *Report) paperColumn(m sim.Metric) paperColumn {
 	name, unitText := r.metricLabel(m)
 	c := paperColumn{metric: m.Name, unit: 1}
 	if m.Unit == "bytes" {
-		reachesNextUnit := func(s *Stat) bool { return s.Mean >= 1000*c.unit }
-		for _, larger := range []string{" (KB)", " (MB)", " (GB)"} {
-			if r.anyStat(m.Name, reachesNextUnit) {
-				c.unit *= 1000
-				unitText = larger
+		for _, largerText := range []string{" (KB)", " (MB)", " (GB)"} {
+			larger := 1000 * c.unit
+			if r.anyStat(m.Name, func(s *Stat) bool { return s.Mean >= larger }) {
+				c.unit = larger
+				unitText = largerText
 			}
 		}
 	}
@@ -155,13 +156,13 @@ func (c paperColumn) inUnit(s Stat) Stat {
 	return s
 }
 
-// written formats the cells of a row. It applies words to the leading key columns, and number to the others.
-func (t paperTable) written(row []string, words, number func(string) string) (cells []string) {
+// formatRow formats the cells of a row. It applies formatKey to the key columns, and formatValue to the others.
+func (t paperTable) formatRow(row []string, formatKey, formatValue func(string) string) (cells []string) {
 	for i, cell := range row {
-		if i < t.keys {
-			cells = append(cells, words(cell))
+		if i < t.keyColumns {
+			cells = append(cells, formatKey(cell))
 		} else {
-			cells = append(cells, number(cell))
+			cells = append(cells, formatValue(cell))
 		}
 	}
 	return cells

@@ -46,7 +46,7 @@ func New(d *experiment.Design, made []*experiment.Run) *Report {
 
 	r.Interrupted = r.Made < len(made)
 	if d.Baseline != nil {
-		r.compareWithBaseline()
+		r.assignBaselines()
 	}
 	return r
 }
@@ -107,34 +107,34 @@ func (r *Report) metrics() []sim.Metric {
 }
 
 // WriteText writes what all points have in common, and then a table.
-func (r *Report) WriteText(p text.Page) error {
-	r.head().Write(p)
-	p.Printf("\n")
+func (r *Report) WriteText(page text.Page) error {
+	r.head().Write(page)
+	page.Printf("\n")
 	if len(r.design.Swept) > 0 {
-		cell := func(point Summary, metric string) string { return statText(point.Metrics[metric]) }
-		r.pointTable(r.Points, cell).Write(p)
+		cell := func(p Summary, metric string) string { return statText(p.Metrics[metric]) }
+		r.pointTable(r.Points, cell).Write(page)
 	} else {
-		r.metricTable().Write(p)
+		r.metricTable().Write(page)
 		if hops := r.Points[0].Hops; len(hops) > 0 && r.design.Scenario.ShowsAll {
-			p.Printf("\n")
-			p.Paragraph("mean deliveries: " + hopsText(hops))
+			page.Printf("\n")
+			page.Paragraph("mean deliveries: " + hopsText(hops))
 		}
 	}
 
 	if r.design.Baseline != nil {
-		r.writeDifferences(p)
+		r.writeDifferences(page)
 	}
 	if r.design.Scenario.IsOn("every-run") {
-		p.Printf("\n")
-		r.runTable().Write(p)
+		page.Printf("\n")
+		r.runTable().Write(page)
 	}
 
-	r.writeFlaps(p)
+	r.writeFlaps(page)
 	for _, note := range r.notes(r.shownMetrics()) {
-		p.Printf("\n%s\n", note)
+		page.Printf("\n%s\n", note)
 	}
 	if all := len(r.metrics()); len(r.shownMetrics()) < all {
-		p.Printf("\n--metrics all shows all %d metrics; gossip help simulate-metrics defines them.\n", all)
+		page.Printf("\n--metrics all shows all %d metrics; gossip help simulate-metrics defines them.\n", all)
 	}
 	return nil
 }
@@ -152,7 +152,7 @@ func (r *Report) metricTable() *text.Table {
 
 		shown := *st
 		if st.hasTooFewEqualRuns(r.Points[0].RunsWith(m.Name)) {
-			shown.CI95 = nil
+			shown.CI95 = nil // an interval of 0 would claim too much
 		}
 		mean, ci := meanText(shown)
 		sd := "-"
@@ -165,7 +165,8 @@ func (r *Report) metricTable() *text.Table {
 	return &t
 }
 
-// pointTable returns a table with a row for each of the points, and a column for each metric.
+// pointTable returns a table with a row for each of the points, and a column for each metric. cell returns the text for
+// a metric at a point.
 func (r *Report) pointTable(points []Summary, cell func(p Summary, metric string) string) *text.Table {
 	heads := r.sweptHeads()
 	t := text.Table{Keys: len(heads)}
@@ -236,9 +237,11 @@ func (r *Report) sweptHeads() (heads []string) {
 func (r *Report) sweptTexts(p Summary) (cells []string) {
 	for _, axis := range r.design.Swept {
 		cell := p.Values[axis.Name].Shown()
-		for _, s := range p.Settings {
-			if axis.Name == "topology" && s.Owner == axis.Name {
-				cell += " " + s.Value.Text // add the parameter, as in "random 3"
+		if axis.Name == "topology" { // add its parameters, as in "random 3"
+			for _, s := range p.Settings {
+				if s.Owner == "topology" {
+					cell += " " + s.Value.Text
+				}
 			}
 		}
 		cells = append(cells, text.Printable(cell))

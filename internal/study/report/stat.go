@@ -24,12 +24,12 @@ type Stat struct {
 	Runs int      `json:"runs,omitempty"` // the number of runs with a value; 0 means all runs
 }
 
-// fewestEqualRuns is how many runs with equal values justify an interval of zero width. Student's t needs a variance,
-// so we use the sign test: n values are all on one side of their median with probability 2/2^n, which is below 5 %
-// from n = 6.
+// fewestEqualRuns is how many runs with equal values justify an interval of zero width. Student's t says nothing about
+// values without a variance, so the number comes from the sign test: by chance, n values are all on the same side of
+// the true median with probability 2/2^n, which is below 5 % for n >= 6.
 const fewestEqualRuns = 6
 
-// hasTooFewEqualRuns reports whether the interval has zero width only for lack of runs.
+// hasTooFewEqualRuns reports whether all values are equal, but there are too few runs to trust an interval of 0.
 func (s Stat) hasTooFewEqualRuns(runs int) bool {
 	return runs < fewestEqualRuns && NearlyEqual(s.Min, s.Max)
 }
@@ -53,19 +53,20 @@ func StatOf(values []float64) Stat {
 
 	n := float64(len(values))
 	sd := math.Sqrt(squares / (n - 1))
-	t := distuv.StudentsT{Sigma: 1, Nu: n - 1}.Quantile(0.975)
+	t := distuv.StudentsT{Sigma: 1, Nu: n - 1}.Quantile(0.975) // leaves 2.5 % on each side
 	ci := t * sd / math.Sqrt(n)
-	if ci <= math.MaxFloat64 { // the squares may overflow
+	isFinite := ci <= math.MaxFloat64 // false for infinity and NaN, which result if squares has overflowed
+	if isFinite {
 		s.SD = &sd
 		s.CI95 = &ci
 	}
 	return s
 }
 
-// ChanceOfAtMost returns the probability that the number of successes in some runs is at most succeeded. each is the
-// probability that a single run succeeds.
-func ChanceOfAtMost(succeeded, runs int, each float64) float64 {
-	return distuv.Binomial{N: float64(runs), P: each}.CDF(float64(succeeded))
+// ChanceOfAtMost returns the probability that at most k out of a number of runs succeed, if each run succeeds with
+// probability p.
+func ChanceOfAtMost(k, runs int, p float64) float64 {
+	return distuv.Binomial{N: float64(runs), P: p}.CDF(float64(k))
 }
 
 // Summary summarizes the runs of a point.
@@ -162,7 +163,7 @@ func (r *Report) endsText() string {
 		}
 
 		reason := fmt.Sprintf("%s (%s)", end, endMeaning(end))
-		if n == r.Made {
+		if n == r.Made { // all runs ended this way
 			return reason
 		}
 		if n > 0 {
@@ -179,10 +180,10 @@ func statText(s *Stat) string {
 		return "-"
 	}
 	mean, ci := meanText(*s)
-	if s.CI95 != nil && *s.CI95 != 0 {
-		mean += "±" + ci
+	if s.CI95 == nil || *s.CI95 == 0 {
+		return mean + statRunsNote(s)
 	}
-	return mean + statRunsNote(s)
+	return mean + "±" + ci + statRunsNote(s)
 }
 
 // statRunsNote says how many runs have a value, if not all have one.
@@ -208,7 +209,7 @@ func meanText(s Stat) (mean, ci string) {
 		maxNumber = 1e15 // a float64 cannot hold all digits of larger numbers
 	)
 	magnitude := int(math.Floor(math.Log10(*s.CI95))) // the power of ten of the interval's first digit
-	places := max(0, 1-magnitude)
+	places := max(0, 1-magnitude)                     // the decimal places up to the interval's second digit
 	if places > maxPlaces || max(math.Abs(s.Mean), *s.CI95) >= maxNumber {
 		return strconv.FormatFloat(s.Mean, 'g', 3, 64), strconv.FormatFloat(*s.CI95, 'g', 2, 64)
 	}
