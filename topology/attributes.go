@@ -2,38 +2,38 @@ package topology
 
 import (
 	"math"
-	"slices"
 )
 
 // WithEdgeValues returns a copy of the graph in which each edge has a numeric value; see [Graph.EdgeValue]. It calls
 // value once for each edge, in ascending order, with the IDs of the two ends, a < b. A result of NaN means that the
 // edge has no value. The graph must store its edges, which a complete graph such as [Full] does not.
 func (g *Graph) WithEdgeValues(value func(a, b int) float64) *Graph {
-	v := *g
-	v.value = make([]float64, len(g.adj))
+	valued := *g
+	valued.value = make([]float64, len(g.adj))
 	for i := range g.n {
 		for at := g.first[i]; at < g.first[i+1]; at++ {
 			if j := int(g.adj[at]); i < j {
-				back, _ := slices.BinarySearch(g.row(j), int32(i))
-				v.value[at] = value(g.ID(i), g.ID(j))
-				v.value[g.first[j]+back] = v.value[at]
+				x := value(g.ID(i), g.ID(j))
+				valued.value[at] = x
+				valued.value[g.edgeAt(j, i)] = x
 			}
 		}
 	}
-	return &v
+	return &valued
 }
 
 // WithDirectedEdgeValues is like [Graph.WithEdgeValues], but each direction of an edge has its own value. An edge
 // must have a value in both directions or in neither.
 func (g *Graph) WithDirectedEdgeValues(value func(from, to int) float64) *Graph {
-	v := *g
-	v.value = make([]float64, len(g.adj))
+	valued := *g
+	valued.value = make([]float64, len(g.adj))
 	for i := range g.n {
 		for at := g.first[i]; at < g.first[i+1]; at++ {
-			v.value[at] = value(g.ID(i), g.ID(int(g.adj[at])))
+			j := int(g.adj[at])
+			valued.value[at] = value(g.ID(i), g.ID(j))
 		}
 	}
-	return &v
+	return &valued
 }
 
 // HasDirectedEdgeValues reports whether the two directions of some edge have different values.
@@ -44,9 +44,11 @@ func (g *Graph) HasDirectedEdgeValues() bool {
 
 	for i := range g.n {
 		for k, j := range g.row(i) {
-			back, _ := slices.BinarySearch(g.row(int(j)), int32(i))
-			// Each edge is visited from both ends, so < finds every difference. Unlike !=, it is false for NaN.
-			if g.value[g.first[i]+k] < g.value[g.first[j]+back] {
+			forward := g.value[g.first[i]+k]
+			backward := g.value[g.edgeAt(int(j), i)]
+			// With !=, an edge without a value (NaN) would differ from itself. Testing only < is enough, because the
+			// loops visit each edge from both ends.
+			if forward < backward {
 				return true
 			}
 		}

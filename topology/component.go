@@ -9,20 +9,20 @@ import (
 // components have that size, it takes the one that contains the lowest ID. Nodes and edges keep their IDs and
 // attributes.
 func LargestComponent(g *Graph) *Graph {
-	label, count := labelComponents(g)
+	componentOf, count := labelComponents(g)
 	if count <= 1 {
 		return g
 	}
 
 	sizes := make([]int, count)
-	for _, l := range label {
-		sizes[l]++
+	for _, component := range componentOf {
+		sizes[component]++
 	}
 	largest := int32(slices.Index(sizes, slices.Max(sizes)))
 
 	var kept []int
-	for i, l := range label {
-		if l == largest {
+	for i, component := range componentOf {
+		if component == largest {
 			kept = append(kept, i)
 		}
 	}
@@ -46,8 +46,8 @@ func (g *Graph) component(kept []int) *Graph {
 		c.ids = append(c.ids, g.ID(i))
 		c.first = append(c.first, c.first[k]+g.Degree(i))
 	}
-	if c.ids[c.n-1] == c.n {
-		c.ids = nil // the IDs are 1 to n
+	if lastID := c.ids[c.n-1]; lastID == c.n {
+		c.ids = nil // ascending IDs that end at n are 1 to n, which a Graph does not store
 	}
 
 	c.adj = rowsAt(g, g.adj, kept)

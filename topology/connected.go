@@ -2,20 +2,24 @@ package topology
 
 // connected reports whether a path joins every two nodes.
 //
-// It searches breadth first, one level at a time. The neighbors of a large level are collected in a bit set, which
-// yields the next level in ascending order. The rows of g.adj are then read in order; otherwise the search would wait
-// for memory at each row.
+// It searches breadth first, one level at a time. To be fast on large graphs, it collects the neighbors of a large
+// level in a bit set, which yields the next level in ascending order. The search then reads the rows of g.adj in the
+// order in which they are stored, instead of waiting for memory at each row.
 func connected(g *Graph) bool {
-	if g.first == nil || g.n == 0 {
+	if g.isImplicitComplete() || g.n == 0 {
 		return true
 	}
 
-	reached, candidates := newBitSet(g.n), newBitSet(g.n)
+	reached := newBitSet(g.n)
 	reached.add(0)
-	queue := make([]int32, 1, g.n)
-	for begin := 0; begin < len(queue) && len(queue) < g.n; {
-		level := queue[begin:]
-		begin = len(queue)
+	queue := make([]int32, 0, g.n) // all nodes reached so far, level by level
+	queue = append(queue, 0)
+	candidates := newBitSet(g.n) // the neighbors of the large levels
+
+	levelStart := 0
+	for levelStart < len(queue) && len(queue) < g.n {
+		level := queue[levelStart:]
+		levelStart = len(queue)
 
 		// A level is large if it has more nodes than the bit set has words, so that a pass over the set is cheap.
 		isLarge := len(level) > len(candidates)

@@ -2,15 +2,18 @@ package topology
 
 import "slices"
 
+// skipNone is the value for an argument skip that leaves out no node.
+const skipNone = -1
+
 // Components returns the node IDs of each connected component, in ascending order. The components are sorted by
 // their lowest IDs.
 func Components(g *Graph) [][]int {
-	return componentsWithout(g, -1)
+	return componentsWithout(g, skipNone)
 }
 
-// Splits returns the components that remain of a node's component when the node is removed, in the same form as
-// [Components]. It returns one component if the other nodes stay connected, and none if the node has no neighbors or
-// does not exist.
+// Splits returns the parts into which the component of a node falls when that node is removed, in the same form as
+// [Components]. It returns one part if the other nodes stay connected, and none if the node has no neighbors or does
+// not exist.
 func Splits(g *Graph, id int) [][]int {
 	self, ok := g.Index(id)
 	if !ok {
@@ -27,7 +30,7 @@ func Splits(g *Graph, id int) [][]int {
 	return parts
 }
 
-// componentsWithout is like Components, but leaves out the node with the index skip. If skip is -1, it keeps all nodes.
+// componentsWithout is like Components, but leaves out the node with the index skip.
 func componentsWithout(g *Graph, skip int) [][]int {
 	label, count := labelWithout(g, skip)
 	if count == 0 {
@@ -43,31 +46,33 @@ func componentsWithout(g *Graph, skip int) [][]int {
 	return parts
 }
 
-// labelComponents returns the number of each node's component, by node index, and how many components there are. The
-// components are numbered from 0, in the order of their lowest node indexes.
-func labelComponents(g *Graph) (label []int32, count int) { return labelWithout(g, -1) }
+// labelComponents numbers the components from 0, in the order of their lowest node indexes. For the node with index i,
+// label[i] is the number of its component. The result count says how many components there are.
+func labelComponents(g *Graph) (label []int32, count int) { return labelWithout(g, skipNone) }
 
 // labelWithout is like labelComponents, but leaves out the node with the index skip, whose label is meaningless.
 func labelWithout(g *Graph, skip int) (label []int32, count int) {
 	label = make([]int32, g.Len())
-	if g.first == nil {
+	if g.isImplicitComplete() {
 		// A complete graph has at most one component, and a search would take quadratic time.
-		if skip >= 0 {
-			return label, min(1, g.Len()-1)
+		remaining := g.Len()
+		if skip != skipNone {
+			remaining--
 		}
-		return label, min(1, g.Len())
+		return label, min(1, remaining)
 	}
 
+	const unlabeled = -1
 	for i := range label {
-		label[i] = -1
+		label[i] = unlabeled
 	}
-	if skip >= 0 {
-		label[skip] = 0 // the search does not enter a node with a label
+	if skip != skipNone {
+		label[skip] = 0 // any label will do: it keeps the search from entering the node
 	}
 
 	queue := make([]int32, 0, g.Len())
 	for start := range label {
-		if label[start] >= 0 {
+		if label[start] != unlabeled {
 			continue
 		}
 
@@ -75,7 +80,7 @@ func labelWithout(g *Graph, skip int) (label []int32, count int) {
 		queue = append(queue[:0], int32(start))
 		for head := 0; head < len(queue); head++ {
 			for _, w := range g.row(int(queue[head])) {
-				if label[w] < 0 {
+				if label[w] == unlabeled {
 					label[w] = int32(count)
 					queue = append(queue, w)
 				}
@@ -90,32 +95,36 @@ func labelWithout(g *Graph, skip int) (label []int32, count int) {
 // the number of components. See R. Tarjan, Depth-first search and linear graph algorithms, SIAM J. Comput. 1 (1972),
 // section 3.
 func CutNodes(g *Graph) []int {
-	if g.first == nil {
+	if g.isImplicitComplete() {
 		return nil
 	}
 
-	order, found, parent := depthFirst(g)
-	// low[v] becomes the smallest value of found that v can reach by going down the search tree and then following one
-	// edge up. The loop visits children before their parents.
-	low := slices.Clone(found)
+	order, visitTime, parent := depthFirst(g)
+
+	// low[v] becomes the earliest visit time among the nodes that v can reach by going down the search tree and then
+	// following one edge up. The loop goes backward, so that it finishes the children before their parent.
+	low := slices.Clone(visitTime)
 	var ids []int
 	for _, v := range slices.Backward(order) {
 		cutOff := 0 // the number of subtrees below v that have no edge to a node above v
-		if parent[v] < 0 {
-			cutOff = -1 // a root is a cut node only if it has two subtrees or more
-		}
-
 		for _, w := range g.row(int(v)) {
-			if parent[w] != v {
-				low[v] = min(low[v], found[w])
+			isChild := parent[w] == v
+			if !isChild {
+				low[v] = min(low[v], visitTime[w])
 				continue
 			}
 			low[v] = min(low[v], low[w])
-			if low[w] >= found[v] {
+			if low[w] >= visitTime[v] {
 				cutOff++
 			}
 		}
-		if cutOff > 0 {
+
+		// Removing v leaves each of these subtrees as a part, and the nodes above v as one more.
+		parts := cutOff
+		if parent[v] != none {
+			parts++
+		}
+		if parts > 1 {
 			ids = append(ids, g.ID(int(v)))
 		}
 	}
@@ -125,28 +134,28 @@ func CutNodes(g *Graph) []int {
 }
 
 // depthFirst searches the graph depth first, and returns the node indexes in the order of their visits. For the node
-// with index v, found[v] is its position in that order, counted from 1, and parent[v] is its parent in the search
-// tree, or -1 for a root. The search uses its own stack, because recursion could overflow the goroutine's stack.
-func depthFirst(g *Graph) (order, found, parent []int32) {
-	found = make([]int32, g.Len())
+// with index v, visitTime[v] is its position in that order, counted from 1, and parent[v] is its parent in the search
+// tree, or none for a root. The search uses its own stack, because recursion could overflow the goroutine's stack.
+func depthFirst(g *Graph) (order, visitTime, parent []int32) {
+	visitTime = make([]int32, g.Len()) // 0 until the node is visited
 	parent = make([]int32, g.Len())
 	for root := range int32(g.Len()) {
-		if found[root] > 0 {
+		if visitTime[root] > 0 {
 			continue
 		}
 
-		parent[root] = -1
+		parent[root] = none
 		for stack := []int32{root}; len(stack) > 0; {
 			v := stack[len(stack)-1]
 			stack = stack[:len(stack)-1]
-			if found[v] > 0 {
+			if visitTime[v] > 0 {
 				continue
 			}
 
 			order = append(order, v)
-			found[v] = int32(len(order))
+			visitTime[v] = int32(len(order))
 			for _, w := range g.row(int(v)) {
-				if found[w] == 0 {
+				if visitTime[w] == 0 {
 					// Several nodes may push w. The last of them is the parent, because its entry is popped first.
 					parent[w] = v
 					stack = append(stack, w)
@@ -154,5 +163,5 @@ func depthFirst(g *Graph) (order, found, parent []int32) {
 			}
 		}
 	}
-	return order, found, parent
+	return order, visitTime, parent
 }

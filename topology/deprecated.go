@@ -1,7 +1,6 @@
 package topology
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"math"
@@ -46,8 +45,8 @@ func (g *Graph) WeightBetween(a, b int) (w float64, ok bool) {
 // Deprecated: Use string(t).
 func (t ParamType) String() string { return string(t) }
 
-// MarshalJSON writes the keys of two earlier releases: the lowercase keys of 7dd5df4, with [] for an empty list, and
-// the capitalized field names of 8fedcfe.
+// MarshalJSON writes the plan under two sets of keys, so that the readers of two earlier releases both work. Release
+// 7dd5df4 wrote lowercase keys, and [] for an empty list. Release 8fedcfe wrote the capitalized field names, and null.
 func (p Plan) MarshalJSON() ([]byte, error) {
 	return json.Marshal(map[string]any{
 		"add":        append([][2]int{}, p.Add...),
@@ -95,8 +94,9 @@ type Attribute struct {
 	Value any    // a string, a bool, or a number
 }
 
-// addDeprecated applies the deprecated fields of the options to c. If any of them is set, it also rejects every value
-// that some format cannot hold, so that options that work for one format work for all.
+// addDeprecated applies the deprecated fields of the options to c. If any of these fields is set, it also checks the
+// name, the attributes, the labels and the colors. It rejects a value if even one format cannot hold it, so that the
+// same options work for all formats.
 func (c *contents) addDeprecated(g *Graph, o WriteOptions) error {
 	usesDeprecated := len(o.Attributes) > 0 || o.Label != nil || o.Group != nil || o.Color != nil
 	if !usesDeprecated {
@@ -111,9 +111,9 @@ func (c *contents) addDeprecated(g *Graph, o WriteOptions) error {
 	}
 
 	c.labeled = o.Node != nil || o.Label != nil
-	base := c.node
+	baseInfo := c.node
 	c.node = func(id int) NodeInfo {
-		info := base(id)
+		info := baseInfo(id)
 		if o.Label != nil {
 			info.Label = o.Label(id)
 		}
@@ -123,12 +123,12 @@ func (c *contents) addDeprecated(g *Graph, o WriteOptions) error {
 		if o.Color != nil {
 			info.Color = o.Color(id)
 		}
-
 		return info
 	}
 	return c.checkNodes(g)
 }
 
+// addAttributes checks the attributes and appends them to c.facts.
 func (c *contents) addAttributes(attributes []Attribute) error {
 	identifier := regexp.MustCompile(`^[A-Za-z_]\w*$`)
 	for _, a := range attributes {
@@ -136,8 +136,8 @@ func (c *contents) addAttributes(attributes []Attribute) error {
 			return fmt.Errorf("attribute %q: a key is letters, digits and underscores, and does not begin "+
 				"with a digit", a.Key)
 		}
-		isDeclared := slices.ContainsFunc(c.facts, func(f fact) bool { return f.key == a.Key })
-		if a.Key == "name" || isDeclared {
+		isRepeated := slices.ContainsFunc(c.facts, func(f fact) bool { return f.key == a.Key })
+		if isRepeated || a.Key == "name" { // the name of the graph is written under the key "name"
 			return fmt.Errorf("attribute %q appears twice", a.Key)
 		}
 
@@ -154,13 +154,17 @@ func (c *contents) addAttributes(attributes []Attribute) error {
 	return nil
 }
 
+// checkNodes checks the label and the color of every node.
 func (c *contents) checkNodes(g *Graph) error {
 	for id := range g.IDs() {
 		info := c.node(id)
 		if err := checkText(info.Label); err != nil {
 			return fmt.Errorf("the label of node %d: %w", id, err)
 		}
-		if _, err := parseColor(cmp.Or(info.Color, "#000000")); err != nil {
+		if info.Color == "" {
+			continue
+		}
+		if _, err := parseColor(info.Color); err != nil {
 			return fmt.Errorf("the color of node %d: %w", id, err)
 		}
 	}

@@ -28,7 +28,7 @@ type Description struct {
 	// Clustering is the average local clustering coefficient of Watts and Strogatz. The coefficient of a node is the
 	// fraction of the pairs of its neighbors that are joined by an edge.
 	Clustering Figure `json:"clustering"`
-	// Transitivity is the fraction of joined pairs among the pairs of neighbors of all nodes taken together.
+	// Transitivity is the same fraction for the whole graph: it pools the pairs of neighbors of all nodes.
 	Transitivity Figure `json:"transitivity"`
 
 	// Connectivity is the vertex connectivity: the smallest number of nodes whose removal disconnects the
@@ -51,9 +51,9 @@ type Figure struct {
 	How string `json:"how,omitempty"`
 }
 
-// Describe measures a graph. Unless exact is set, it estimates or bounds the figures that would take too long to
-// compute. Even if exact is set, the spectral gap is only a bound if Lanczos's method does not converge in a million
-// steps.
+// Describe measures a graph. If exact is false, it estimates or bounds the figures that would take too long to compute.
+// If exact is true, only the spectral gap can be inexact: it is a bound if Lanczos's method does not converge in a
+// million steps.
 //
 // The same graph gives the same description on every run. Describe takes a fraction of a second for a thousand nodes,
 // and about ten seconds for a sparse graph with a million nodes.
@@ -62,13 +62,14 @@ func Describe(g *Graph, exact bool) Description { return describe(g, effortFor(e
 func describe(g *Graph, e effort) Description {
 	label, count := labelComponents(g)
 	d := Description{Nodes: g.Len(), Edges: g.EdgeCount(), Degree: degrees(g), Components: count}
+
 	sizes := make([]int, count)
 	for _, l := range label {
 		sizes[l]++
 		d.LargestComponent = max(d.LargestComponent, sizes[l])
 	}
 
-	if g.edgeTotal() == pairCount(d.Nodes) {
+	if g.isComplete() {
 		d.describeComplete()
 		return d
 	}
@@ -82,13 +83,16 @@ func describe(g *Graph, e effort) Description {
 
 // Diameter returns the diameter as [Describe] measures it, without computing the other figures.
 func Diameter(g *Graph, exact bool) Figure {
-	if g.edgeTotal() == pairCount(g.Len()) {
+	if g.isComplete() {
 		return Describe(g, exact).Diameter // Describe takes no time for a complete graph
 	}
 	_, components := labelComponents(g)
 	diameter, _ := distances(g, components, effortFor(exact))
 	return diameter
 }
+
+// isComplete reports whether an edge joins every two nodes.
+func (g *Graph) isComplete() bool { return g.edgeTotal() == pairCount(g.n) }
 
 // describeComplete describes the complete graph without visiting its edges, which may be far too many.
 func (d *Description) describeComplete() {
@@ -111,7 +115,7 @@ func (d *Description) describeComplete() {
 	d.Diameter, d.MeanPathLength = oneHop, oneHop
 
 	coefficient := Figure{Exact: true}
-	if d.Nodes >= 3 {
+	if d.Nodes >= 3 { // with two nodes, neither has a pair of neighbors
 		coefficient.Value = 1
 	}
 	d.Clustering, d.Transitivity = coefficient, coefficient
@@ -176,15 +180,18 @@ func effortFor(exact bool) effort {
 	return e
 }
 
-// affords reports whether the given number of elementary steps is within a measurement's limit, which is given in
-// billions of steps. A step takes one to ten nanoseconds.
-func (e effort) affords(steps, billions float64) bool {
-	return steps <= billions*1e9*e.stepFactor
+// billion is the unit in which the measurements state their step limits.
+const billion = 1e9
+
+// affords reports whether a measurement may take the given number of elementary steps. Its usual limit is usualLimit,
+// which e.stepFactor scales. A step takes one to ten nanoseconds.
+func (e effort) affords(steps, usualLimit float64) bool {
+	return steps <= usualLimit*e.stepFactor
 }
 
-// each calls work(worker, task) for the tasks 0 to tasks-1 and returns when all are done. Each goroutine
-// has its own worker number, from 0.
-func (e effort) each(tasks int, work func(worker, task int)) {
+// inParallel calls work(worker, task) for the tasks 0 to tasks-1, on up to e.workers goroutines, and returns when all
+// are done. The argument worker is the number of the goroutine, counted from 0.
+func (e effort) inParallel(tasks int, work func(worker, task int)) {
 	workers := min(e.workers, tasks)
 	if workers <= 1 {
 		for task := range tasks {

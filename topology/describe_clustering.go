@@ -17,15 +17,15 @@ func Clustering(g *Graph) float64 {
 	return local.Value
 }
 
-// clustering measures the average local clustering coefficient and the transitivity. It counts all
+// clustering measures the average local clustering coefficient (local) and the transitivity (global). It counts all
 // triangles if that does not take too long, and otherwise samples pairs of neighbors.
 func clustering(g *Graph, e effort) (local, global Figure) {
 	oriented := orient(g)
-	steps := 0.0
+	steps := 0.0 // the number of iterations of the innermost loop in triangles
 	for _, w := range oriented.adj {
 		steps += float64(oriented.Degree(int(w)))
 	}
-	if !e.affords(steps, 2) {
+	if !e.affords(steps, 2*billion) {
 		return sampledClustering(g)
 	}
 
@@ -70,7 +70,7 @@ func orient(g *Graph) *Graph {
 // triangles returns the number of triangles that each node belongs to, by node index. The graph o comes from orient.
 func triangles(o *Graph) []int {
 	count := make([]int, o.n)
-	marked := make([]bool, o.n)
+	marked := make([]bool, o.n) // set for the neighbors that v stores
 
 	// Each triangle is found once, at the node v that stores two of its edges.
 	for v := range o.n {
@@ -95,9 +95,9 @@ func triangles(o *Graph) []int {
 	return count
 }
 
-// sampledClustering estimates both coefficients from random pairs of neighbors. For a uniformly drawn node,
-// the pair is joined with the probability of the local coefficient. For a node drawn in proportion to its
-// number of pairs, the probability is the transitivity.
+// sampledClustering estimates both coefficients. It draws nodes, and tests whether an edge joins a random pair of
+// each node's neighbors. If the nodes are drawn uniformly, the fraction of joined pairs estimates the average local
+// coefficient. If each node is drawn in proportion to its number of pairs, the fraction estimates the transitivity.
 //
 // See T. Schank and D. Wagner, Approximating clustering coefficient and transitivity, J. Graph Algorithms Appl. 9
 // (2005).
@@ -120,7 +120,7 @@ func sampledClustering(g *Graph) (local, global Figure) {
 
 		at := rng.Float64() * allPairs
 		weightedNode := sort.Search(n, func(v int) bool { return pairsUpTo[v] > at })
-		weightedNode = min(weightedNode, n-1)
+		weightedNode = min(weightedNode, n-1) // Search returns n if it finds no node
 		if randomPairIsJoined(g, weightedNode, rng) {
 			joinedWeighted++
 		}
@@ -139,6 +139,7 @@ func randomPairIsJoined(g *Graph, v int, rng *rand.Rand) bool {
 		return false
 	}
 
+	// Draw b among the positions other than a.
 	a := rng.IntN(len(row))
 	b := rng.IntN(len(row) - 1)
 	if b >= a {

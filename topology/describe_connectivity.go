@@ -2,9 +2,11 @@ package topology
 
 import "fmt"
 
-// connectivity measures the vertex connectivity of a graph that is not complete. The minimum degree is an
-// upper bound, because removing all neighbors of a node cuts the node off. So disjoint paths have to be counted only
-// if the minimum degree is 3 or more.
+// connectivity measures the vertex connectivity of a graph that is not complete.
+//
+// A connected graph without a cut node has a connectivity of at least 2. The minimum degree is an upper bound, because
+// removing all neighbors of a node cuts the node off. So the expensive fanCount is needed only if the minimum degree
+// is 3 or more.
 func connectivity(g *Graph, components int, e effort) Figure {
 	if components > 1 {
 		return Figure{Exact: true, How: "the graph is disconnected"}
@@ -12,8 +14,8 @@ func connectivity(g *Graph, components int, e effort) Figure {
 	if len(CutNodes(g)) > 0 {
 		return Figure{Value: 1, Exact: true}
 	}
-	if least := degrees(g).Min; least > 2 {
-		return newFanCount(g, least, e).run()
+	if minDegree := degrees(g).Min; minDegree > 2 {
+		return newFanCount(g, minDegree, e).run()
 	}
 	return Figure{Value: 2, Exact: true}
 }
@@ -25,10 +27,11 @@ func connectivity(g *Graph, components int, e effort) Figure {
 //     inner node, and
 //   - each later node has k paths to earlier nodes that share nothing but their start. Such paths are called a fan.
 //
-// Proof: suppose that removing a set C of fewer than k nodes disconnects the graph. One of the first k
-// nodes, u, is not in C. Let v be the first node that is neither in C nor in the component of u. All nodes
-// before v are in C or in that component, so each path from v to one of them uses up a node of C.
-// Conversely, if a fan has only f < k paths, some f nodes separate v from an earlier node (Menger).
+// To see that the conditions are sufficient, suppose that removing a set C of fewer than k nodes disconnects the
+// graph. One of the first k nodes, u, is not in C. Let v be the first node that is neither in C nor in the component
+// of u. All nodes before v are in C or in that component, so each path from v to one of them uses up a node of C. So v
+// has fewer than k such paths, and a condition fails. The conditions are also necessary: if a fan has only f < k
+// paths, then some f nodes separate its start from an earlier node (Menger's theorem).
 //
 // See S. Even, An algorithm for determining whether the connectivity of a graph is at least k, SIAM J. Comput. 4
 // (1975). The order here is random, so the earlier nodes are spread over the whole graph, and most fans have short
@@ -36,7 +39,7 @@ func connectivity(g *Graph, components int, e effort) Figure {
 type fanCount struct {
 	g     *Graph
 	e     effort
-	k     int     // the smallest number of paths found so far; at first the minimum degree
+	k     int     // the upper bound on the connectivity: the minimum degree, or the fewest paths found so far
 	order []int32 // the node indexes in random order
 	rank  []int32 // the position of each node in order, by node index
 
@@ -58,14 +61,15 @@ func newFanCount(g *Graph, minDegree int, e effort) *fanCount {
 // fanBatch is the number of nodes that are checked in parallel between two updates of fanCount.k and fanCount.steps.
 const fanBatch = 256
 
-// run checks both conditions: the first for the first k nodes, and the second for the later nodes. If that takes too
-// long, it stops and returns an upper bound.
+// run checks the two conditions of fanCount, and lowers c.k until they hold. If that takes too long, it stops and
+// returns c.k as an upper bound.
 func (c *fanCount) run() Figure {
 	n := len(c.order)
-	early := min(c.k, n)
-	checked := c.batches(early, c.countPairPaths)
+	early := min(c.k, n) // the number of nodes to which the first condition applies
+	checked := c.checkInBatches(early, c.countPairPaths)
 	if checked == early {
-		checked += c.batches(n-early, func(f *fan, i int) int { return c.countFan(f, early+i) })
+		countLaterFan := func(f *fan, i int) int { return c.countFan(f, early+i) }
+		checked += c.checkInBatches(n-early, countLaterFan)
 	}
 
 	if checked == n {
@@ -75,16 +79,16 @@ func (c *fanCount) run() Figure {
 	return Figure{Value: float64(c.k), How: how}
 }
 
-// batches calls check for each i from 0 to count-1, and lowers c.k to the smallest result. It returns the number of
-// calls, which is less than count if the step limit was reached.
-func (c *fanCount) batches(count int, check func(f *fan, i int) int) int {
+// checkInBatches calls check for each i from 0 to count-1, and lowers c.k to the smallest result. It returns the
+// number of calls, which is less than count if the step limit was reached.
+func (c *fanCount) checkInBatches(count int, check func(f *fan, i int) int) int {
 	for from := 0; from < count; from += fanBatch {
-		if !c.e.affords(c.steps, 1) {
+		if !c.e.affords(c.steps, 1*billion) {
 			return from
 		}
 
 		paths := make([]int, min(fanBatch, count-from))
-		c.e.each(len(paths), func(worker, task int) {
+		c.e.inParallel(len(paths), func(worker, task int) {
 			if c.fans[worker] == nil {
 				c.fans[worker] = newFan(c.g)
 			}
@@ -94,6 +98,7 @@ func (c *fanCount) batches(count int, check func(f *fan, i int) int) int {
 		for _, p := range paths {
 			c.k = min(c.k, p)
 		}
+
 		c.steps = 0
 		for _, f := range c.fans {
 			if f != nil {
@@ -112,9 +117,11 @@ func (c *fanCount) countFan(f *fan, i int) int {
 	return f.count(c.order[i], c.k)
 }
 
-// countPairPaths returns the smallest number of disjoint paths, at most k, between v, the i-th node of c.order, and
-// any earlier node u that is not a neighbor of v. It counts these paths as a fan from u to the neighbors of v that
-// avoids v itself.
+// countPairPaths checks the first condition for v, the i-th node of c.order. For each earlier node u that is not a
+// neighbor of v, it counts the disjoint paths between u and v. It returns the smallest count, or c.k if that is less.
+//
+// Each such path reaches v through a different neighbor of v. So the paths are counted as a fan from u to the
+// neighbors of v, which must not pass through v itself.
 func (c *fanCount) countPairPaths(f *fan, i int) int {
 	v := c.order[i]
 

@@ -10,23 +10,28 @@ import (
 // long, and otherwise from a sample of the nodes.
 func distances(g *Graph, components int, e effort) (diameter, mean Figure) {
 	n := g.Len()
-	steps := float64(n) * (float64(n) + 2*float64(g.EdgeCount())) / 4 // see multiSearch
+	// One search visits every node and both ends of every edge. The searches share much of this work (see
+	// multiSearch), which the estimate counts as a factor of 4.
+	const sharingFactor = 4
+	stepsPerSearch := float64(n) + 2*float64(g.EdgeCount())
+	steps := float64(n) * stepsPerSearch / sharingFactor
+
 	sourceCount := e.samples
-	if e.affords(steps, 1) {
+	if e.affords(steps, 1*billion) {
 		sourceCount = n
 	}
 	sources := sample(n, sourceCount, sampler(distanceStream))
-	first := searchAll(g, sources, e)
+	sweep := searchAll(g, sources, e)
 
 	isExact := sourceCount >= n
-	diameter = Figure{Value: float64(first.ends[0].depth), Exact: isExact}
+	diameter = Figure{Value: float64(sweep.maxDepth()), Exact: isExact}
 	mean = Figure{Exact: isExact}
-	if first.pairs > 0 {
-		mean.Value = float64(first.distance) / float64(first.pairs)
+	if sweep.pairs > 0 {
+		mean.Value = float64(sweep.distanceSum) / float64(sweep.pairs)
 	}
 	if !isExact {
 		mean.How = fmt.Sprintf("mean over the distances from %d of %d nodes", sourceCount, n)
-		diameter = boundDiameter(g, first, components, e)
+		diameter = boundDiameter(g, sweep, components, e)
 	}
 
 	if components > 1 {
@@ -40,45 +45,51 @@ func distances(g *Graph, components int, e effort) (diameter, mean Figure) {
 	return diameter, mean
 }
 
-// boundDiameter searches again, from the nodes where the longest of the first searches ended (the double sweep). In
-// a tree this gives the diameter, because the longest search ends at one end of a longest path. In other graphs it
-// gives a lower bound, which is usually close.
+// boundDiameter bounds the diameter by a double sweep. The first sweep holds the searches from a sample of the nodes.
+// The second sweep searches from the nodes where the deepest of those searches ended. In a tree this gives the
+// diameter, because every search ends at one end of a longest path. In other graphs it gives a lower bound, which is
+// usually close.
 func boundDiameter(g *Graph, first searchResult, components int, e effort) Figure {
-	var far []int32 // the sources of the second sweep: at most a third as many as in the first, rounded up
+	maxSources := (len(first.ends) + 2) / 3 // a third as many as in the first sweep, rounded up
+	var sources []int32
 	for _, end := range first.ends {
-		if 3*len(far) < len(first.ends) && !slices.Contains(far, end.node) {
-			far = append(far, end.node)
+		if len(sources) < maxSources && !slices.Contains(sources, end.node) {
+			sources = append(sources, end.node)
 		}
 	}
-	second := searchAll(g, far, e)
+	second := searchAll(g, sources, e)
 
 	searches := len(first.ends) + len(second.ends)
-	low := max(first.ends[0].depth, second.ends[0].depth)
+	lowerBound := max(first.maxDepth(), second.maxDepth())
 	d := Figure{
-		Value: float64(low),
+		Value: float64(lowerBound),
 		How:   fmt.Sprintf("at least this value, the longest distance in %d breadth-first searches", searches),
 	}
 	if components > 1 {
 		return d
 	}
 
-	// Any two nodes are joined by a path through the most central source, which is the one with the shallowest search.
-	shallowest := min(first.ends[len(first.ends)-1].depth, second.ends[len(second.ends)-1].depth)
-	high := 2 * shallowest
+	// In a connected graph, any two nodes are joined by a path through any source, and each half of that path is at
+	// most as long as the search from the source is deep.
+	upperBound := 2 * min(first.minDepth(), second.minDepth())
 	isTree := g.EdgeCount() == g.Len()-1
-	if isTree || low == high {
+	if isTree || lowerBound == upperBound {
 		return Figure{Value: d.Value, Exact: true}
 	}
-	d.How += fmt.Sprintf("; at most %d", high)
+	d.How += fmt.Sprintf("; at most %d", upperBound)
 	return d
 }
 
 // A searchResult sums up the breadth-first searches from several sources.
 type searchResult struct {
-	pairs    int64       // the number of pairs of a source and another node that the source reaches
-	distance int64       // the sum of the distances over all these pairs
-	ends     []searchEnd // the end of each search; searchAll sorts them by descending depth
+	pairs       int64       // the number of pairs of a source and another node that the source reaches
+	distanceSum int64       // the sum of the distances over all these pairs
+	ends        []searchEnd // the end of each search; searchAll sorts them by descending depth
 }
+
+// maxDepth and minDepth return the depth of the deepest and of the shallowest search in a result of searchAll.
+func (r searchResult) maxDepth() int { return r.ends[0].depth }
+func (r searchResult) minDepth() int { return r.ends[len(r.ends)-1].depth }
 
 // A searchEnd says where a breadth-first search ended.
 type searchEnd struct {
@@ -94,7 +105,7 @@ func searchAll(g *Graph, sources []int32, e effort) searchResult {
 
 	found := make([]searchResult, len(batches))
 	searchers := make([]*multiSearch, e.workers)
-	e.each(len(batches), func(worker, task int) {
+	e.inParallel(len(batches), func(worker, task int) {
 		if searchers[worker] == nil {
 			searchers[worker] = newMultiSearch(g)
 		}
@@ -104,7 +115,7 @@ func searchAll(g *Graph, sources []int32, e effort) searchResult {
 	var total searchResult
 	for _, f := range found {
 		total.pairs += f.pairs
-		total.distance += f.distance
+		total.distanceSum += f.distanceSum
 		total.ends = append(total.ends, f.ends...)
 	}
 	slices.SortStableFunc(total.ends, func(a, b searchEnd) int { return b.depth - a.depth })
@@ -122,9 +133,9 @@ const searchesAtOnce = 64
 type multiSearch struct {
 	g     *Graph
 	at    []searchBits // the state of each node, by node index
-	fresh []uint64     // the searches that reached each node in this step, by node index
-	front []int32      // the nodes that some search reached in this step
-	next  []int32      // the nodes that searches reach in the next step
+	fresh []uint64     // the searches that have just reached each node, by node index
+	front []int32      // the nodes that some search has just reached
+	next  []int32      // the buffer in which walk collects the next front
 }
 
 // searchBits holds what the inner loop needs to know about a node. The two fields are adjacent in memory, because the
@@ -155,13 +166,14 @@ func (s *multiSearch) from(sources []int32) searchResult {
 		s.walk()
 		found := s.arrive(depth, ends)
 		total.pairs += found
-		total.distance += found * int64(depth)
+		total.distanceSum += found * int64(depth)
 	}
 	total.ends = ends
 	return total
 }
 
-// walk sends every search along all edges of the nodes that it has just reached.
+// walk sends every search along all edges of the nodes that it has just reached. It sets the field coming of the nodes
+// that some search reaches for the first time, and makes these nodes the front.
 func (s *multiSearch) walk() {
 	s.next = s.next[:0]
 	for _, v := range s.front {
@@ -169,14 +181,14 @@ func (s *multiSearch) walk() {
 		s.fresh[v] = 0
 		for _, w := range s.g.row(int(v)) {
 			there := &s.at[w]
-			news := here &^ there.seen // the searches that are at v and have not been at w
-			if news == 0 {
+			newcomers := here &^ there.seen // the searches that are at v and have not been at w
+			if newcomers == 0 {
 				continue
 			}
-			if there.coming == 0 {
+			if there.coming == 0 { // w is not yet in s.next
 				s.next = append(s.next, w)
 			}
-			there.coming |= news
+			there.coming |= newcomers
 		}
 	}
 
@@ -193,11 +205,11 @@ func (s *multiSearch) walk() {
 	}
 }
 
-// arrive marks the nodes that searches have reached in this step, and records in ends how far each search has come.
-// It returns the number of arrivals, counting each search at each node.
+// arrive completes a step: it moves the searches that are coming to the nodes of the front into seen and fresh. It
+// records in ends how far each search has come. It returns the number of arrivals, counting each search at each node.
 func (s *multiSearch) arrive(depth int, ends []searchEnd) int64 {
 	found := 0
-	var placed uint64 // the searches whose end was set in this step
+	var recorded uint64 // the searches whose entry in ends was updated in this step
 	for _, w := range s.front {
 		there := &s.at[w]
 		arrived := there.coming
@@ -206,13 +218,14 @@ func (s *multiSearch) arrive(depth int, ends []searchEnd) int64 {
 		s.fresh[w] = arrived
 		found += bits.OnesCount64(arrived)
 
-		unplaced := arrived &^ placed
-		for unplaced != 0 {
-			search := bits.TrailingZeros64(unplaced)
+		// For now, a search ends at the first node of the front that it has reached.
+		unrecorded := arrived &^ recorded
+		for unrecorded != 0 {
+			search := bits.TrailingZeros64(unrecorded)
 			ends[search] = searchEnd{node: w, depth: depth}
-			unplaced &= unplaced - 1 // clear the lowest bit that is set
+			unrecorded &= unrecorded - 1 // clear the lowest bit that is set
 		}
-		placed |= arrived
+		recorded |= arrived
 	}
 	return int64(found)
 }

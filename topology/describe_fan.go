@@ -2,9 +2,9 @@ package topology
 
 import "slices"
 
-// A fan is a largest set of paths from a source node to different targets that share no node but the source. It is a
-// maximum flow in which one unit can pass through each node except the source, and it is found with shortest
-// augmenting paths.
+// A fan is a largest set of paths that lead from a source node to different targets, and that have only the source in
+// common. Finding it is a maximum flow problem in which each node other than the source can carry one unit. The
+// methods solve it with shortest augmenting paths.
 type fan struct {
 	g *Graph
 
@@ -15,21 +15,18 @@ type fan struct {
 	source int32   // the node at which all paths start
 	found  int     // the number of paths so far
 	prev   []int32 // the predecessor of each node on its path, by node index; none for a node on no path
-	onPath []int32 // all nodes that are or were on a path
+	onPath []int32 // all nodes that are or were on a path, so that count can reset their entries in prev
 
-	// The search for an augmenting path alternately enters a node and leaves a node. Usually it leaves the node that
-	// it has just entered. But if that node is on a path, the search must go back along the path and leave the
-	// predecessor instead.
+	// The search for an augmenting path treats entering a node and leaving a node as separate steps, which alternate.
+	// If it enters a node that is on no path, it leaves that same node. If it enters a node that is already on a path,
+	// it cannot pass through. It then goes one edge back along that path, and leaves the predecessor instead.
 	cameFrom []int32 // cameFrom[v] is the node that the search left to enter v; none if v was not entered
 	leftBy   []int32 // leftBy[u] is the node that the search entered just before leaving u; none if u was not left
-	arrived  []int32 // the nodes that the search has entered
+	entered  []int32 // the nodes that the search has entered
 	queue    []int32 // the nodes that the search has left or will leave
 
 	steps int64 // the number of neighbors visited in all searches
 }
-
-// none stands for no node where a node index is expected.
-const none = int32(-1)
 
 func newFan(g *Graph) *fan {
 	nowhere := slices.Repeat([]int32{none}, g.Len())
@@ -91,8 +88,8 @@ func (f *fan) takeShortPaths(atMost int) {
 	}
 }
 
-// freeTarget returns an unused target among the neighbors of w, or none. It starts at a position that is a hash of w,
-// because the targets at the front of the row are mostly taken.
+// freeTarget returns an unused target among the neighbors of w, or none. It scans the row of w from a position that is
+// a hash of w, and wraps around. If every scan began at the front, the first targets would mostly be taken already.
 func (f *fan) freeTarget(w int32) int32 {
 	row := f.g.row(int(w))
 	hash := uint32(w) * 0x9e3779b1
@@ -116,23 +113,26 @@ func (f *fan) freeTarget(w int32) int32 {
 // augment looks for one more path, and reports whether it found one. The new path may reroute the existing paths.
 func (f *fan) augment() bool {
 	end := f.search()
-	for v := end; v != none; { // from the end back to the source
+
+	// Follow the augmenting path from its end back to the source, and update the predecessors.
+	for v := end; v != none; {
 		u := f.cameFrom[v]
 		if u == v {
-			f.prev[v] = none // the path that went through v is rerouted around it
+			f.prev[v] = none // the search went backward through v (see search), so v drops out of its path
 		} else {
 			f.extend(u, v)
 		}
 		v = f.leftBy[u]
 	}
 
-	for _, v := range f.arrived {
+	// Reset the state of the search.
+	for _, v := range f.entered {
 		f.cameFrom[v] = none
 	}
 	for _, v := range f.queue {
 		f.leftBy[v] = none
 	}
-	f.arrived = f.arrived[:0]
+	f.entered = f.entered[:0]
 	return end != none
 }
 
@@ -142,18 +142,24 @@ func (f *fan) search() int32 {
 	for head := 0; head < len(f.queue); head++ {
 		u := f.queue[head]
 		if f.isUsed(u) && f.cameFrom[u] == none {
-			f.arrive(u, u) // the path through u may be rerouted
+			// The search has come to u backward along a path, and may go further back to the predecessor of u. This
+			// step is recorded as entering u from u itself.
+			f.enter(u, u)
 		}
 
 		row := f.g.row(int(u))
 		f.steps += int64(len(row))
 		for _, w := range row {
 			isAllowed := w != f.source && w != f.blocked
-			// Skip w also if it was entered before, or if a path already uses the edge from u to w.
-			if !isAllowed || f.cameFrom[w] != none || f.prev[w] == u {
+			wasEntered := f.cameFrom[w] != none
+			if !isAllowed || wasEntered {
 				continue
 			}
-			f.arrive(w, u)
+			if f.prev[w] == u {
+				continue // a path already uses the edge from u to w
+			}
+
+			f.enter(w, u)
 			if f.isTarget(w) && !f.isUsed(w) {
 				return w
 			}
@@ -162,11 +168,11 @@ func (f *fan) search() int32 {
 	return none
 }
 
-// arrive enters the node w, and queues the node that the search leaves next: w itself, or its predecessor if w is on
-// a path.
-func (f *fan) arrive(w, from int32) {
+// enter records that the search enters the node w. It queues the node that the search leaves next: w itself, or the
+// predecessor of w if w is on a path.
+func (f *fan) enter(w, from int32) {
 	f.cameFrom[w] = from
-	f.arrived = append(f.arrived, w)
+	f.entered = append(f.entered, w)
 
 	next := w
 	if f.isUsed(w) {

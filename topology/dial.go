@@ -10,8 +10,8 @@ import (
 // parameter outbound), and only the reachable nodes accept links. The graph records which node opened each link; see
 // [Graph.Dialer].
 //
-// The reachable nodes are those with the lowest IDs. A value of up to 1 for the parameter reachable is their fraction
-// of all nodes, which is rounded to the nearest number of nodes. A larger value is their number.
+// The reachable nodes are those with the lowest IDs, and the parameter reachable says how many there are. A value of up
+// to 1 is a fraction of all nodes, and the resulting number is rounded. A larger value is the number itself.
 //
 // The nodes take turns. Each dials a node drawn uniformly among the reachable nodes that are not yet its neighbors.
 // If no such node is left, the dialer takes over a link that another node has opened to it, and the other node dials
@@ -26,24 +26,24 @@ func dialKind() Kind {
 		Summary: "each node dials some of the reachable nodes at random, as in Bitcoin",
 		Nodes:   "more than twice outbound",
 		Params: []Param{{
-			Name:     "outbound",
-			Type:     Int,
-			Default:  "8, or fewer below 17 nodes",
-			Doc:      "number of nodes that each node dials",
-			Bounds:   "1 to (reachable nodes - 1) / 2",
-			min:      1,
-			max:      MaxNodes,
-			fallback: func(n int) float64 { return float64(min(8, maxOutbound(n))) },
+			Name:       "outbound",
+			Type:       Int,
+			Default:    "8, or fewer below 17 nodes",
+			Doc:        "number of nodes that each node dials",
+			Bounds:     "1 to (reachable nodes - 1) / 2",
+			min:        1,
+			max:        MaxNodes,
+			defaultFor: func(n int) float64 { return float64(min(8, maxOutbound(n))) },
 		}, {
-			Name:     "reachable",
-			Flag:     "reachable",
-			Type:     Float,
-			Default:  "1",
-			Doc:      "fraction of the nodes that accept links, or above 1 their number",
-			Bounds:   "0 to 1, or a whole number up to n",
-			min:      0,
-			max:      MaxNodes,
-			fallback: constant(1),
+			Name:       "reachable",
+			Flag:       "reachable",
+			Type:       Float,
+			Default:    "1",
+			Doc:        "fraction of the nodes that accept links, or above 1 their number",
+			Bounds:     "0 to 1, or a whole number up to n",
+			min:        0,
+			max:        MaxNodes,
+			defaultFor: constant(1),
 		}},
 		Random:   true,
 		related:  []string{"bitcoin", "outbound", "k-out", "kout"},
@@ -69,7 +69,7 @@ func reachableCount(s Spec) int {
 func maxOutbound(reachable int) int { return max(1, (reachable-1)/2) }
 
 func checkDial(s Spec) *ParamError {
-	given := s.float("reachable")
+	given := s.float("reachable") // a fraction or a number of nodes
 	reachable := reachableCount(s)
 	outbound := s.int("outbound")
 	needed := 2*outbound + 1
@@ -101,7 +101,8 @@ func generateDial(s Spec, rng *randomSource) (*Graph, error) {
 	dialed := make([]int32, s.N*outbound)
 	dialAmongReachable(dialed[:reachable*outbound], outbound, rng)
 
-	// Nobody dials an unreachable node, so such a node only has to avoid dialing the same node twice.
+	// Nobody dials an unreachable node, so such a node only has to avoid dialing the same node twice. lastDialer[v] is
+	// the last unreachable node that has dialed v. Its initial value, 0, matches none of them, as node 0 is reachable.
 	lastDialer := make([]int32, reachable)
 	for e := reachable * outbound; e < len(dialed); e++ {
 		u := int32(e / outbound)
@@ -130,15 +131,16 @@ func dialAmongReachable(dialed []int32, outbound int, rng *randomSource) {
 		dialed[e] = nobody
 	}
 
-	known := newEdgeSet(n, len(dialed))
+	linked := newEdgeSet(n, len(dialed))
 	degree := make([]int, n)
 	for turn := range dialed {
 		u := turn % n
 		round := turn / n
 		e := u*outbound + round // the slot to fill
 
-		// If all other nodes are neighbors of u already, more than half of them have dialed u. Then u takes over the
-		// link of one of them, v, and it becomes v's turn to fill the freed slot.
+		// If all other nodes are neighbors of u already, u has nobody left to dial. It takes over a link instead: draw
+		// nodes until one, v, has dialed u (more than half of them have), and let that link count as dialed by u. This
+		// frees a slot of v, so v goes on in the place of u.
 		for degree[u] == n-1 {
 			v := rng.below(n)
 			dialedByV := dialed[v*outbound : (v+1)*outbound]
@@ -150,8 +152,8 @@ func dialAmongReachable(dialed []int32, outbound int, rng *randomSource) {
 			}
 		}
 
-		v := drawNonNeighbor(known, n, int32(u), degree[u], rng)
-		known.add(int32(u), v)
+		v := drawNonNeighbor(linked, n, int32(u), degree[u], rng)
+		linked.add(int32(u), v)
 		dialed[e] = v
 		degree[u]++
 		degree[v]++
@@ -186,12 +188,4 @@ func (g *Graph) Dialer(a, b int) int {
 		return a
 	}
 	return b
-}
-
-// edgeAt returns the position in g.adj of the edge from index i to index j, or -1 if there is no such edge.
-func (g *Graph) edgeAt(i, j int) int {
-	if k, found := slices.BinarySearch(g.row(i), int32(j)); found {
-		return g.first[i] + k
-	}
-	return -1
 }

@@ -11,7 +11,7 @@ type edgeSet interface {
 }
 
 // newEdgeSet returns an empty set for n nodes and about the given number of edges. The set is a matrix if the graph
-// is small or dense, and neighborLists otherwise.
+// is small, or so dense that a matrix takes at most 16 bytes per edge. Otherwise it is a neighborLists.
 func newEdgeSet(n, edges int) edgeSet {
 	matrixBytes := int64(n) * int64(n) / 8
 	isDense := matrixBytes <= 16*int64(edges)
@@ -27,13 +27,13 @@ func newEdgeSet(n, edges int) edgeSet {
 	return l
 }
 
-// drawNonNeighbor draws uniformly among the n nodes, except for u and its neighbors. The argument neighbors is the
-// degree of u. At least one node must be left to draw.
-func drawNonNeighbor(s edgeSet, n int, u int32, neighbors int, rng *randomSource) int32 {
+// drawNonNeighbor draws uniformly among the free nodes: those of the n nodes that are neither u nor a neighbor of u.
+// The argument degree is the number of neighbors of u. At least one node must be free.
+func drawNonNeighbor(s edgeSet, n int, u int32, degree int, rng *randomSource) int32 {
 	isFree := func(v int32) bool { return v != u && !s.has(u, v) }
 
 	// If at least about half of the nodes are free, draw until a free node comes up.
-	if 2*neighbors < n {
+	if 2*degree < n {
 		for {
 			v := int32(rng.below(n))
 			if isFree(v) {
@@ -43,7 +43,8 @@ func drawNonNeighbor(s edgeSet, n int, u int32, neighbors int, rng *randomSource
 	}
 
 	// Otherwise draw a rank among the free nodes, and find the node with that rank.
-	rank := rng.below(n - 1 - neighbors)
+	freeNodes := n - 1 - degree
+	rank := rng.below(freeNodes)
 	for v := int32(0); ; v++ {
 		if isFree(v) {
 			if rank == 0 {

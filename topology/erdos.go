@@ -12,9 +12,9 @@ import (
 // The model is from E. N. Gilbert: Random graphs, Annals of Mathematical Statistics 30, 1959. It is named after
 // P. Erdős and A. Rényi: On random graphs I, Publicationes Mathematicae Debrecen 6, 1959.
 //
-// With p = (ln n + c)/n, the graph is connected with a probability that tends to e^(-e^(-c)). That is about 0.37 at
-// the threshold p = ln n / n, and nearly 0 a little below the threshold, so a smaller p is an error. The default is
-// twice the threshold, at which about one graph in n is disconnected.
+// For large n, the graph begins to be connected at the threshold p = ln n / n. With p = (ln n + c)/n, the probability
+// that it is connected tends to e^(-e^(-c)). That is about 0.37 at the threshold, and nearly 0 a little below. So a p
+// below the threshold is an error. The default is twice the threshold, at which about one graph in n is disconnected.
 //
 // The generator skips from one edge to the next (V. Batagelj and U. Brandes: Efficient generation of large
 // random networks, Physical Review E 71, 036113, 2005).
@@ -27,15 +27,15 @@ func erdosKind() Kind {
 			"the same probability",
 		Nodes: "any number",
 		Params: []Param{{
-			Name:     "edge_probability",
-			Flag:     "edge-probability",
-			Type:     Float,
-			Default:  "2 ln n / n",
-			Doc:      "probability that a pair of nodes is connected",
-			Bounds:   "ln n / n to 1",
-			min:      0,
-			max:      1,
-			fallback: defaultEdgeProbability,
+			Name:       "edge_probability",
+			Flag:       "edge-probability",
+			Type:       Float,
+			Default:    "2 ln n / n",
+			Doc:        "probability that a pair of nodes is connected",
+			Bounds:     "ln n / n to 1",
+			min:        0,
+			max:        1,
+			defaultFor: defaultEdgeProbability,
 		}},
 		Random:  true,
 		aliases: []string{"erdos-renyi", "gnp"},
@@ -74,14 +74,15 @@ func defaultEdgeProbability(n int) float64 { return round4(2 * threshold(n)) }
 func threshold(n int) float64 { return math.Log(float64(n)) / float64(n) }
 
 // drawPairs makes each pair of node indexes an edge with probability p, and returns the edges. It goes through the
-// pairs (v,w) in the order (1,0), (2,0), (2,1), (3,0), ...
+// pairs (v,w) in the order (1,0), (2,0), (2,1), (3,0), ... Instead of deciding each pair, it draws how many pairs to
+// skip before the next edge.
 func drawPairs(n int, p float64, rng *randomSource) [][2]int32 {
 	expected := p * pairCount(n)
-	margin := 4*int(math.Sqrt(expected)) + 1
+	margin := 4*int(math.Sqrt(expected)) + 1 // about four standard deviations
 	edges := make([][2]int32, 0, int(expected)+margin)
 
 	digits := skipDigits(p)
-	v, w := 1, -1
+	v, w := 1, -1 // just before the first pair
 	for v < n {
 		w += 1 + rng.skip(digits)
 		for w >= v && v < n { // node v has only v pairs, so carry the rest over to the next node
@@ -96,11 +97,11 @@ func drawPairs(n int, p float64, rng *randomSource) [][2]int32 {
 }
 
 // skip draws the number of pairs without an edge before the next edge. It sets binary digit j of the result with the
-// chance digits[j].
+// chance digits[j]; see skipDigits.
 //
-// One random word serves four digits: for each digit, 16 random bits are compared with the high 16 bits of its
-// chance. Only if they are equal, which happens once in 65,536 times, another word is drawn and compared with the
-// low 47 bits.
+// Deciding a digit means comparing a random number of 63 bits with its chance. The high 16 bits nearly always settle
+// the comparison, so one random word serves four digits. Only if the high bits are equal, which happens once in 65,536
+// times, does skip draw another word for the low 47 bits.
 func (rng *randomSource) skip(digits []chance) int {
 	const (
 		highBits = 16
@@ -120,7 +121,7 @@ func (rng *randomSource) skip(digits []chance) int {
 
 		digit := 0
 		chanceHigh := c >> lowBits
-		if drawnHigh < chanceHigh { // compiles without a branch, which would be mispredicted half of the time
+		if drawnHigh < chanceHigh { // this if compiles without a branch; a branch would often be mispredicted
 			digit = 1
 		}
 		if drawnHigh == chanceHigh {
@@ -134,16 +135,20 @@ func (rng *randomSource) skip(digits []chance) int {
 	return skip
 }
 
-// skipDigits returns the chances with which skip sets its binary digits, so that it returns s with
-// probability p·q^s, where q = 1-p. The power q^s is the product of q^(2^j) over the digits j that are set in s. So
-// the digits are independent, and digit j is set with probability q^(2^j) / (1 + q^(2^j)).
+// skipDigits returns the chances with which skip sets its binary digits, for the edge probability p.
+//
+// With q = 1-p, exactly s pairs are skipped with probability p·q^s. The power q^s is the product of q^(2^j) over the
+// digits j that are set in s. Because the probability factors in this way, the digits are independent, and digit j is
+// set with probability q^(2^j) / (1 + q^(2^j)).
 //
 // All arithmetic is on integers, because logarithms may differ between machines.
 func skipDigits(p float64) []chance {
-	// qPower is q^(2^j) in units of 2^-64, rounded down. It starts as 1-p, which the negation computes modulo 2^64.
-	// That is wrong for p = 0, but p is 0 only for a single node, which has no pairs.
-	qPower := -(uint64(chanceOf(p)) << 1)
+	// qPower is q^(2^j) in units of 2^-64, rounded down. In these units, 1 is 2^64, which wraps around to 0. So 1-p is
+	// the negation of p. That is wrong for p = 0, but p is 0 only for a single node, which has no pairs.
+	scaledP := uint64(chanceOf(p)) << 1 // a chance has units of 2^-63
+	qPower := -scaledP
 
+	// The list ends when the chance of a digit rounds to 0.
 	var digits []chance
 	for qPower > 1 && len(digits) < 62 {
 		x := qPower / 2 // q^(2^j) in the units of a chance
@@ -151,7 +156,7 @@ func skipDigits(p float64) []chance {
 		quotient, _ := bits.Div64(high, low, uint64(sure)+x) // x / (1+x) in the same units
 		digits = append(digits, chance(quotient))
 
-		qPower, _ = bits.Mul64(qPower, qPower)
+		qPower, _ = bits.Mul64(qPower, qPower) // the high word of the product is the square in units of 2^-64
 	}
 	return digits
 }

@@ -54,8 +54,9 @@ func Load(path string, opts FileOptions) (*Graph, error) {
 		g = LargestComponent(g)
 	}
 
-	// If the IDs are not 1 to n, renumber the nodes.
+	// If the IDs are not 1 to n, renumber the nodes by dropping the list of IDs.
 	if g.ids != nil {
+		// Remember the old IDs only if they are from the file. Otherwise they come from an earlier renumbering.
 		if g.hasFileIDs {
 			g.file.IDs = g.ids
 		}
@@ -82,15 +83,19 @@ func (g *Graph) disconnectedError(path string) error {
 	for k, part := range parts {
 		largest = max(largest, len(part))
 		if k < maxExamples {
-			examples = append(examples, g.fileLabel(part[0]-1))
+			firstIndex := part[0] - 1 // Load has made the IDs 1 to n
+			examples = append(examples, g.fileLabel(firstIndex))
 		}
 	}
 
-	last := len(examples) - 1
-	list := strings.Join(examples[:last], ", ") + " and " + examples[last]
+	var list string
 	if len(parts) > maxExamples {
 		list = strings.Join(examples, ", ") + ", ..."
+	} else {
+		last := len(examples) - 1
+		list = strings.Join(examples[:last], ", ") + " and " + examples[last]
 	}
+
 	remark := ""
 	if g.file.Remark != "" { // the remark may show that the file was misunderstood
 		remark = " (" + g.file.Remark + ")"
@@ -109,12 +114,13 @@ type FileInfo struct {
 	// if the file identifies some node by a name or by a number that is too large for an int.
 	IDs []int
 
-	// Names holds the name of each node, by node index, or is nil if no node has a name. The name is the node's
-	// label in the file. If there is no label, it is the node's identifier in the file, unless that identifier is in
-	// IDs or is still the node's ID. A name may be empty or repeated.
+	// Names holds the name of each node, by node index, or is nil if no node has a name. The name is the node's label
+	// in the file. A node without a label is named after its identifier in the file, if that identifier would otherwise
+	// be lost: that is, if it is neither in IDs nor the node's present ID. A name may be empty or repeated.
 	Names []string
 
-	// KeptIDs is set if the nodes have Names, but were not renumbered.
+	// KeptIDs is set if the file has both Names and the IDs 1 to n, and the nodes still have these IDs. Without it,
+	// Names together with a nil IDs would suggest that the nodes were renumbered.
 	KeptIDs bool
 
 	// Remark says what was read, dropped and assumed. It is empty if there is nothing to point out.
@@ -153,10 +159,12 @@ func (f FileInfo) Note() string {
 	// Collect one change more than is shown, to learn whether the list is cut short.
 	const shown = 4
 	var changes []string
-	nodes := max(len(f.IDs), len(f.Names))
-	for id := 1; id <= nodes && len(changes) <= shown; id++ {
-		if len(f.IDs) == 0 || f.IDs[id-1] != id {
-			changes = append(changes, fmt.Sprintf("%s is now %d", f.label(id-1, id), id))
+	nodes := max(len(f.IDs), len(f.Names)) // either list may be nil
+	for i := 0; i < nodes && len(changes) <= shown; i++ {
+		id := i + 1
+		keptID := len(f.IDs) > 0 && f.IDs[i] == id
+		if !keptID {
+			changes = append(changes, fmt.Sprintf("%s is now %d", f.label(i, id), id))
 		}
 	}
 	if len(changes) == 0 {
@@ -188,7 +196,8 @@ func (f FileInfo) whyRenumbered() (cause, jsonKey string) {
 	return "the node IDs in the file have gaps", "file_ids"
 }
 
-// label returns what the file calls the node with index i and the given ID, for a message.
+// label returns what the file calls the node with index i, for a message. If f has neither a name nor an ID for the
+// node, it returns id, the node's present ID.
 func (f FileInfo) label(i, id int) string {
 	hasName := i < len(f.Names) && f.Names[i] != ""
 	switch {

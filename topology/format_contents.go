@@ -16,11 +16,14 @@ type contents struct {
 	name    string                // the name of the graph
 	facts   []fact                // the facts about the graph, in the order in which they are written
 	node    func(id int) NodeInfo // returns the attributes of a node
-	labeled bool                  // write the node labels; only DOT, GraphML and JSON can omit them
+	labeled bool                  // write the node labels; formats other than DOT, GraphML and JSON ignore this
 
-	directed bool // each edge is written in both directions, because their values differ
+	directed bool // each edge is written in both directions, because the two directions have different values
 	weighted bool // the edges have the attribute "weight"
-	hasGaps  bool // only some edges have the attribute "weight"
+
+	// partlyWeighted is set if the values are written as the weights, and some edges have no value. These edges get no
+	// attribute "weight".
+	partlyWeighted bool
 
 	// valueName is the name of the attribute that holds the edge values. It is empty if the edges have no values, or
 	// if the values are written as the weights.
@@ -33,14 +36,15 @@ type fact struct {
 	value any
 }
 
-// contents returns what to write for the graph in the given format. Without o.Node, the nodes get default labels,
-// except that GraphML has no labels if the nodes have no names.
+// contents returns what to write for the graph in the given format. Without o.Node, the nodes get default labels.
 func (o WriteOptions) contents(g *Graph, format Format) contents {
+	labelsAreOnlyIDs := o.Node == nil && g.file.Names == nil
+	omitsLabels := format == GraphML && labelsAreOnlyIDs
 	c := contents{
 		name:     o.Name,
 		facts:    o.sortedFacts(format),
 		node:     o.Node,
-		labeled:  o.Node != nil || format != GraphML || g.file.Names != nil,
+		labeled:  !omitsLabels,
 		directed: g.HasDirectedEdgeValues(),
 		weighted: g.Weighted(),
 	}
@@ -48,12 +52,13 @@ func (o WriteOptions) contents(g *Graph, format Format) contents {
 		c.node = g.defaultNodeInfo
 	}
 
+	// Choose the attribute that holds the edge values.
 	switch {
 	case g.valuesAreWeights():
 		c.weighted = true
-		c.hasGaps = slices.ContainsFunc(g.value, math.IsNaN)
+		c.partlyWeighted = slices.ContainsFunc(g.value, math.IsNaN)
 	case g.value != nil && c.weighted:
-		c.valueName = "latency" // our readers take this attribute as the value even if there is also a weight
+		c.valueName = "latency" // when the file is read, "latency" takes precedence over "weight" as the edge value
 	case g.value != nil:
 		c.valueName = "value"
 	}
@@ -83,8 +88,12 @@ func (g *Graph) defaultNodeInfo(id int) NodeInfo {
 }
 
 // valuesAreWeights reports whether the graph has edge values and these are the same as its weights. An edge without
-// a value must have the default weight, 1.
+// a value counts as the same if it has the default weight, 1.
 func (g *Graph) valuesAreWeights() bool {
+	if g.value == nil {
+		return false
+	}
+
 	for at, value := range g.value {
 		weight := 1.0
 		if g.weight != nil {
@@ -95,7 +104,7 @@ func (g *Graph) valuesAreWeights() bool {
 			return false
 		}
 	}
-	return g.value != nil
+	return true
 }
 
 // A number is a numeric attribute of a node or an edge.
@@ -104,35 +113,37 @@ type number struct {
 	value float64
 }
 
-func (n number) text() string { return weightText(n.value) }
+func (n number) text() string { return decimalText(n.value) }
 
-// A numberedEdge joins the nodes with the IDs a < b, or leads from a to b if the contents are directed.
-type numberedEdge struct {
+// An edgeEntry is an edge as it is written to a file. It joins the nodes with the IDs a < b, or leads from a to b if
+// the contents are directed.
+type edgeEntry struct {
 	a, b    int
 	numbers []number // the attributes of the edge; the weight comes first
 }
 
 // edges yields the edges in ascending order. The slice of numbers is reused, so it is valid only until the next edge.
-func (c contents) edges(g *Graph) iter.Seq[numberedEdge] {
-	return func(yield func(numberedEdge) bool) {
+func (c contents) edges(g *Graph) iter.Seq[edgeEntry] {
+	return func(yield func(edgeEntry) bool) {
 		var numbers []number
 		for i := range g.n {
 			ns := g.Neighbors(i)
 			for k := range ns.Len() {
 				if ns.At(k) < i && !c.directed {
-					continue
+					continue // the edge was yielded at its other end
 				}
 
 				numbers = numbers[:0]
 				value, hasValue := g.EdgeValue(i, k)
-				if c.weighted && (hasValue || !c.hasGaps) {
+				omitsWeight := c.partlyWeighted && !hasValue
+				if c.weighted && !omitsWeight {
 					numbers = append(numbers, number{"weight", g.Weight(i, k)})
 				}
 				if hasValue && c.valueName != "" {
 					numbers = append(numbers, number{c.valueName, value})
 				}
 
-				edge := numberedEdge{a: g.ID(i), b: g.ID(ns.At(k)), numbers: numbers}
+				edge := edgeEntry{a: g.ID(i), b: g.ID(ns.At(k)), numbers: numbers}
 				if !yield(edge) {
 					return
 				}
@@ -169,8 +180,8 @@ func (g *Graph) coordinates(id int) []number {
 	return nil
 }
 
-// nodeName returns the name that the node gets when its label is read from a file. It returns "" if that name only
-// repeats the ID or is a default label.
+// nodeName returns the label of a node, cleaned in the way that a reader of the file would clean it. It returns "" if
+// the label says nothing: if it only repeats the ID, or has the form Gossip-Node-N.
 func (c contents) nodeName(id int) string {
 	name := graphfile.CleanName(c.node(id).Label)
 	if name == strconv.Itoa(id) || graphfile.IsDefaultLabel(name) {

@@ -24,9 +24,12 @@ func writeDOT(w io.Writer, g *Graph, c contents) error {
 	for _, f := range c.facts {
 		facts.add(f.key, f.value)
 	}
-	var d dotBuilder = dotGraph{simple.NewUndirectedGraph(), facts}
+
+	var d dotBuilder
 	if c.directed {
 		d = dotDigraph{simple.NewDirectedGraph(), facts}
+	} else {
+		d = dotGraph{simple.NewUndirectedGraph(), facts}
 	}
 
 	for id := range g.IDs() {
@@ -69,6 +72,7 @@ func newDOTNode(id int, g *Graph, c contents) dotNode {
 	return node
 }
 
+// A dotBuilder is a dotGraph or a dotDigraph.
 type dotBuilder interface {
 	graph.Graph
 	graph.Builder
@@ -85,6 +89,7 @@ type dotDigraph struct {
 	dotFacts
 }
 
+// dotFacts holds the attributes of the whole graph.
 type dotFacts struct{ attributes }
 
 type dotNode struct {

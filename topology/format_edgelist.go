@@ -53,14 +53,14 @@ func writeNodeComments(w io.Writer, g *Graph, c contents) {
 	}
 }
 
-// edgeListNumbers returns the text that follows the two nodes of an edge. A weight alone is written as a third
-// column. If the edges also have values, the numbers are written as a networkx dictionary. The dictionary is also used
-// if only some edges have a weight, because a third column in only some lines would look like an adjacency list.
-func edgeListNumbers(e numberedEdge, c contents) string {
+// edgeListNumbers returns the text that follows the two nodes of an edge. If every edge has a weight and nothing else,
+// the text is a third column. Otherwise it is a networkx dictionary, such as {'weight': 2, 'latency': 30}. Weights on
+// only some edges need the dictionary too, because lines of different lengths would look like an adjacency list.
+func edgeListNumbers(e edgeEntry, c contents) string {
 	switch {
 	case len(e.numbers) == 0:
 		return ""
-	case c.valueName == "" && !c.hasGaps:
+	case c.valueName == "" && !c.partlyWeighted:
 		return " " + e.numbers[0].text()
 	}
 
@@ -87,18 +87,23 @@ func writeCSV(w io.Writer, g *Graph, c contents, separator rune) error {
 	const firstEdgeColumn = 2
 	firstNodeColumn := firstEdgeColumn + len(edgeTitles)
 
-	write := func(e numberedEdge) error {
+	writeRow := func(e edgeEntry) error {
 		row := make([]string, len(header))
 		for end, id := range []int{e.a, e.b} { // end is 0 for the source and 1 for the target
-			if i, exists := g.Index(id); exists {
-				row[end] = strconv.Itoa(id)
-				for k, cells := range nodeCells {
-					row[firstNodeColumn+2*k+end] = cells[i]
-				}
+			i, exists := g.Index(id)
+			if !exists {
+				continue // the row of a node without neighbors has no target
+			}
+			row[end] = strconv.Itoa(id)
+			for k, cells := range nodeCells {
+				sourceColumn := firstNodeColumn + 2*k
+				row[sourceColumn+end] = cells[i]
 			}
 		}
+
 		for _, n := range e.numbers {
-			row[firstEdgeColumn+slices.Index(edgeTitles, n.name)] = n.text()
+			column := firstEdgeColumn + slices.Index(edgeTitles, n.name)
+			row[column] = n.text()
 		}
 		return out.Write(row)
 	}
@@ -106,11 +111,11 @@ func writeCSV(w io.Writer, g *Graph, c contents, separator rune) error {
 	_ = out.Write(header) // out remembers an error, and out.Error returns it below
 	for i := range g.Len() {
 		if g.Degree(i) == 0 {
-			_ = write(numberedEdge{a: g.ID(i)})
+			_ = writeRow(edgeEntry{a: g.ID(i)})
 		}
 	}
 	for e := range c.edges(g) {
-		if err := write(e); err != nil {
+		if err := writeRow(e); err != nil {
 			return err
 		}
 	}

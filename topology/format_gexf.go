@@ -41,7 +41,8 @@ func writeGEXF(w io.Writer, g *Graph, c contents) error {
 	edgeKeys := gexfKeys{Class: "edge"}
 	var edges []gexf12.Edge
 	for e := range c.edges(g) {
-		edges = append(edges, edgeKeys.edge(len(edges), e))
+		id := len(edges) // the edges are numbered from 0
+		edges = append(edges, edgeKeys.edge(id, e))
 	}
 	file.Graph.Edges.Edges = edges
 	file.Graph.Edges.Count = len(edges)
@@ -54,11 +55,12 @@ func writeGEXF(w io.Writer, g *Graph, c contents) error {
 	return writeXML(w, file)
 }
 
-// gexfKeys are the declared attributes of the nodes or of the edges.
+// gexfKeys collects the declarations of the node attributes, or of the edge attributes. A GEXF file must declare each
+// attribute that it uses.
 type gexfKeys gexf12.Attributes
 
-// add appends the value of the named attribute to *list, which it creates if it is nil. It also declares the
-// attribute, unless that was done before.
+// add appends the value of the named attribute to *list, and first creates the list if *list is nil. It also declares
+// the attribute, unless that was done before.
 func (k *gexfKeys) add(list **gexf12.AttValues, name, kind, text string) {
 	if !slices.ContainsFunc(k.Attributes, func(a gexf12.Attribute) bool { return a.ID == name }) {
 		k.Attributes = append(k.Attributes, gexf12.Attribute{ID: name, Title: name, Type: kind})
@@ -91,7 +93,7 @@ func (k *gexfKeys) node(id int, info NodeInfo, coordinates []number) (gexf12.Nod
 }
 
 // edge returns the GEXF element of an edge, and declares the attributes that the edge uses.
-func (k *gexfKeys) edge(id int, e numberedEdge) gexf12.Edge {
+func (k *gexfKeys) edge(id int, e edgeEntry) gexf12.Edge {
 	edge := gexf12.Edge{ID: fmt.Sprint(id), Source: fmt.Sprint(e.a), Target: fmt.Sprint(e.b)}
 	for _, n := range e.numbers {
 		if n.name == "weight" {

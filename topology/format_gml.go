@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// writeGML writes GML. By default networkx identifies the nodes by their labels, so it can read a file with repeated
-// names only with the option label="id".
+// writeGML writes GML. If several nodes have the same label, networkx needs the option label="id" to read the file,
+// because by default it identifies the nodes by their labels.
 func writeGML(w io.Writer, g *Graph, c contents) error {
 	directed := 0
 	if c.directed {
@@ -16,6 +16,7 @@ func writeGML(w io.Writer, g *Graph, c contents) error {
 	}
 	fmt.Fprintf(w, "graph [\n  directed %d\n  name %s\n", directed, gmlString(c.name))
 
+	// Leave out the facts whose keys are invalid in GML, or have a meaning of their own there.
 	isKey := regexp.MustCompile(`^[A-Za-z]\w*$`).MatchString
 	isReserved := regexp.MustCompile(`^(?i)(name|directed|node|edge)$`).MatchString
 	for _, f := range c.facts {
@@ -47,6 +48,7 @@ func writeGML(w io.Writer, g *Graph, c contents) error {
 	return err
 }
 
+// gmlNumbers returns a line for each attribute, indented for the inside of a node or an edge.
 func gmlNumbers(numbers []number) (lines string) {
 	for _, n := range numbers {
 		lines += fmt.Sprintf("    %s %s\n", n.name, n.text())
@@ -54,13 +56,14 @@ func gmlNumbers(numbers []number) (lines string) {
 	return lines
 }
 
+// gmlValue formats a number as a GML number, and any other value as a quoted string.
 func gmlValue(value any) string {
-	plain, _ := plainValue(value)
+	plain, _ := plainValue(value) // nil after an error, so the value becomes a string
 	switch plain := plain.(type) {
 	case int64:
 		return fmt.Sprint(plain)
 	case float64:
-		return weightText(plain)
+		return decimalText(plain)
 	}
 	return gmlString(fmt.Sprint(value))
 }

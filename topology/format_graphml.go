@@ -50,7 +50,7 @@ type graphMLEdge struct {
 
 // graphMLEdges encodes the edges one at a time, because there may be too many to store.
 type graphMLEdges struct {
-	all iter.Seq[numberedEdge]
+	all iter.Seq[edgeEntry]
 }
 
 // MarshalXML implements xml.Marshaler.
@@ -87,9 +87,10 @@ func writeGraphML(w io.Writer, g *Graph, c contents) error {
 		}
 	}
 
+	// The edges are encoded only while the file is written, but their keys come earlier in the file.
 	file.Graph.Edges.all = c.edges(g)
 	for _, name := range c.edgeAttributes() {
-		file.data("edge", name, "double", "") // only declares the key, which must be written before the edges
+		file.declareKey("edge", name, "double")
 	}
 
 	if err := writeXML(w, file); err != nil {
@@ -131,18 +132,26 @@ func (f *graphML) addNode(id int, info NodeInfo, labeled bool, coordinates []num
 	return nil
 }
 
-// data returns an attribute of a graph, node or edge, and declares its key. A key whose values have different
-// types is declared as a string.
+// data returns the element for the value of an attribute, and declares its key. The arguments are as for declareKey.
 func (f *graphML) data(owner, name, kind, text string) graphMLData {
+	id := f.declareKey(owner, name, kind)
+	return graphMLData{Key: id, Value: text}
+}
+
+// declareKey declares an attribute, unless that was done before, and returns the ID of its key. The owner is "graph",
+// "node" or "edge", and kind is a GraphML type. An attribute that is declared with different types becomes a string.
+func (f *graphML) declareKey(owner, name, kind string) (id string) {
 	i := slices.IndexFunc(f.Keys, func(k graphMLKey) bool { return k.For == owner && k.Name == name })
 	if i < 0 {
-		i = len(f.Keys)
-		f.Keys = append(f.Keys, graphMLKey{ID: graphMLKeyID(owner, name), For: owner, Name: name, Type: kind})
+		id = graphMLKeyID(owner, name)
+		f.Keys = append(f.Keys, graphMLKey{ID: id, For: owner, Name: name, Type: kind})
+		return id
 	}
+
 	if f.Keys[i].Type != kind {
 		f.Keys[i].Type = "string"
 	}
-	return graphMLData{Key: f.Keys[i].ID, Value: text}
+	return f.Keys[i].ID
 }
 
 func graphMLKeyID(owner, name string) string { return owner + "_" + name }

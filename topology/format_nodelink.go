@@ -17,6 +17,7 @@ type nodeLink struct {
 	Edges []jsonLink `json:"edges"`
 }
 
+// The optional fields of jsonNode and jsonLink have the type any, so that omitempty omits only nil, and not 0 or "".
 type jsonNode struct {
 	ID    int `json:"id"`
 	Label any `json:"label,omitempty"`

@@ -41,10 +41,14 @@ type Graph struct {
 	// unusableWeights holds the weights from the file, parallel to adj, if at least one of them is out of range (see
 	// WeightError). Otherwise it is nil.
 	unusableWeights []float64
-	hasFileIDs      bool // the nodes have the same IDs as in the file
+
+	hasFileIDs bool // the nodes have the same IDs as in the file
 }
 
 var _ graph.Undirected = (*Graph)(nil)
+
+// none stands for no node where a node index is expected.
+const none = int32(-1)
 
 // NewGraph returns the graph with the nodes 1 to n and the given edges, which are pairs of node IDs in any order. It
 // fails on an ID outside 1 to n, a loop or a repeated edge. It does not keep the slice.
@@ -65,6 +69,9 @@ func NewGraphWithIDs(ids []int, edges [][2]int32) (*Graph, error) {
 // completeGraph returns the complete graph on nodes 1 to n. It stores no edges.
 func completeGraph(n int) *Graph { return &Graph{n: n} }
 
+// isImplicitComplete reports whether g comes from completeGraph, and so has no rows.
+func (g *Graph) isImplicitComplete() bool { return g.first == nil }
+
 // build checks the edges, which are pairs of node IDs, and returns the graph. If ids is nil, the IDs are 1 to n.
 func build(n int, ids []int, edges [][2]int32) (*Graph, error) {
 	if n < 0 || n > math.MaxInt32 {
@@ -72,7 +79,7 @@ func build(n int, ids []int, edges [][2]int32) (*Graph, error) {
 			n, math.MaxInt32)
 	}
 	if n > 0 && ids != nil && ids[n-1] == n {
-		ids = nil // the IDs are 1 to n
+		ids = nil // ascending IDs that end at n are 1 to n, which a Graph does not store
 	}
 
 	edgeless := &Graph{n: n, ids: ids} // used only to convert IDs to indexes
@@ -147,6 +154,14 @@ func (g *Graph) sortRows() {
 // row returns the neighbors of the node with index i. It panics for a complete graph that stores no edges.
 func (g *Graph) row(i int) []int32 { return g.adj[g.first[i]:g.first[i+1]] }
 
+// edgeAt returns the position in g.adj of the edge from index i to index j, or -1 if there is no such edge.
+func (g *Graph) edgeAt(i, j int) int {
+	if k, found := slices.BinarySearch(g.row(i), int32(j)); found {
+		return g.first[i] + k
+	}
+	return -1
+}
+
 // Len returns the number of nodes.
 func (g *Graph) Len() int { return g.n }
 
@@ -156,7 +171,7 @@ func (g *Graph) EdgeCount() int { return int(min(g.edgeTotal(), math.MaxInt)) }
 
 // edgeTotal returns the number of edges as a float64, which is exact on every platform.
 func (g *Graph) edgeTotal() float64 {
-	if g.first == nil {
+	if g.isImplicitComplete() {
 		return pairCount(g.n)
 	}
 	return float64(len(g.adj) / 2)
@@ -180,7 +195,7 @@ func (g *Graph) Index(id int) (int, bool) {
 
 // Degree returns the number of neighbors of the node with index i.
 func (g *Graph) Degree(i int) int {
-	if g.first == nil {
+	if g.isImplicitComplete() {
 		return g.n - 1
 	}
 	return g.first[i+1] - g.first[i]
@@ -188,7 +203,7 @@ func (g *Graph) Degree(i int) int {
 
 // Neighbors returns the neighbors of the node with index i.
 func (g *Graph) Neighbors(i int) Neighbors {
-	if g.first == nil {
+	if g.isImplicitComplete() {
 		return Neighbors{self: int32(i), n: g.n - 1}
 	}
 	row := g.row(i)
@@ -210,6 +225,8 @@ func (ns Neighbors) At(k int) int {
 	if ns.row != nil {
 		return int(ns.row[k])
 	}
+
+	// In a complete graph, count through all indexes and step over self.
 	if k >= int(ns.self) {
 		return k + 1
 	}
@@ -270,7 +287,7 @@ func (g *Graph) hasEdge(i, j int) bool {
 	if i == j {
 		return false
 	}
-	if g.first == nil {
+	if g.isImplicitComplete() {
 		return true
 	}
 	_, found := slices.BinarySearch(g.row(i), int32(j))

@@ -39,7 +39,7 @@ func gridKind() Kind {
 		aliases:  []string{"2d", "grid2d"},
 		related:  []string{"lattice", "square"},
 		edges:    func(s Spec) float64 { return gridEdges(s.N, 2) },
-		generate: generateGrid(2, false),
+		generate: generateGrid(2, noWrap),
 	}
 }
 
@@ -50,9 +50,9 @@ func torusKind() Kind {
 		Nodes:    "a perfect square of at least 9 (9, 16, 25, 36, 49, 64, 81, 100, ...)",
 		aliases:  []string{"torus2d"},
 		related:  []string{"periodic"},
-		check:    checkPower(2, 3),
+		check:    checkPower(2, 3), // a square with a side of at least 3
 		edges:    func(s Spec) float64 { return 2 * float64(s.N) },
-		generate: generateGrid(2, true),
+		generate: generateGrid(2, wrapAround),
 	}
 }
 
@@ -65,7 +65,7 @@ func grid3DKind() Kind {
 		related:  []string{"cube"},
 		check:    checkPower(3, 1),
 		edges:    func(s Spec) float64 { return gridEdges(s.N, 3) },
-		generate: generateGrid(3, false),
+		generate: generateGrid(3, noWrap),
 	}
 }
 
@@ -96,9 +96,16 @@ func imp3DKind() Kind {
 	}
 }
 
+// squares and cubes are values of Kind.Nodes.
 const (
 	squares = "a perfect square (1, 4, 9, 16, 25, 36, 49, 64, 81, 100, ...)"
 	cubes   = "a perfect cube (1, 8, 27, 64, 125, 216, 343, 512, 729, 1000, ...)"
+)
+
+// These are the values of the argument wrap; see lattice.
+const (
+	noWrap     = false
+	wrapAround = true
 )
 
 // checkPower returns a check that the number of nodes is side^dims for some side >= minSide.
@@ -128,7 +135,8 @@ func gridEdges(n, dims int) float64 {
 	edges := 0.0
 	stride := 1 // the difference between the indexes of two neighbors along the axis
 	for range dims {
-		// A full block of consecutive nodes forms stride lines. The last block may be incomplete.
+		// The lines along this axis are interleaved: each block of stride*side consecutive nodes forms stride lines. If
+		// the last block is incomplete, each of its first stride nodes still begins a line.
 		block := stride * side
 		fullBlocks, rest := n/block, n%block
 		lines := fullBlocks*stride + min(rest, stride)
@@ -139,6 +147,7 @@ func gridEdges(n, dims int) float64 {
 	return edges
 }
 
+// generateGrid returns the Kind.generate function for a grid with dims dimensions.
 func generateGrid(dims int, wrap bool) func(Spec, *randomSource) (*Graph, error) {
 	return func(s Spec, _ *randomSource) (*Graph, error) {
 		return fromList(s.N, lattice(s.N, dims, wrap)), nil
@@ -167,16 +176,18 @@ func lattice(n, dims int, wrap bool) [][2]int32 {
 	return edges
 }
 
-// impEdges returns the number of edges in an imperfect grid. It is exact unless some node has no neighbor left to draw.
+// impEdges returns the number of edges in an imperfect grid. It may be too high if some node has no neighbor left to
+// draw.
 func impEdges(n, dims int) float64 { return min(gridEdges(n, dims)+float64(n), pairCount(n)) }
 
+// generateImp returns the Kind.generate function for an imperfect grid with dims dimensions.
 func generateImp(dims int) func(Spec, *randomSource) (*Graph, error) {
 	return func(s Spec, rng *randomSource) (*Graph, error) {
-		edges := lattice(s.N, dims, false)
-		known := newEdgeSet(s.N, len(edges)+s.N)
+		edges := lattice(s.N, dims, noWrap)
+		linked := newEdgeSet(s.N, len(edges)+s.N)
 		degree := make([]int32, s.N)
 		link := func(a, b int32) {
-			known.add(a, b)
+			linked.add(a, b)
 			degree[a]++
 			degree[b]++
 		}
@@ -186,9 +197,9 @@ func generateImp(dims int) func(Spec, *randomSource) (*Graph, error) {
 
 		for u := range int32(s.N) {
 			if int(degree[u]) == s.N-1 {
-				continue
+				continue // all other nodes are neighbors of u already
 			}
-			v := drawNonNeighbor(known, s.N, u, int(degree[u]), rng)
+			v := drawNonNeighbor(linked, s.N, u, int(degree[u]), rng)
 			link(u, v)
 			edges = append(edges, [2]int32{u, v})
 		}

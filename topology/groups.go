@@ -7,8 +7,8 @@ import (
 	"gossip/internal/base/text"
 )
 
-// Groups returns the group of each node of g, by node index. Groups are numbered from 0. A node that was added after g
-// was generated from the spec has the group -1.
+// Groups returns the group of each node of g, by node index. Groups are numbered from 0. If g has more nodes than the
+// spec, because nodes were added later, the nodes with IDs above s.N have the group -1.
 //
 // The groups of a [Turan] graph are its partitions. The groups of a [Zones] graph, and of any spec with ZoneSizes, are
 // its zones. Other specs have no groups, and the result is nil.
@@ -55,7 +55,7 @@ func (s Spec) GroupSizes() []int {
 func equalSizes(n, groups int) []int {
 	sizes := make([]int, groups)
 	for i := range sizes {
-		sizes[i] = (n + i) / groups
+		sizes[i] = (n + i) / groups // n/groups, plus 1 for the last n%groups groups
 	}
 	return sizes
 }

@@ -14,14 +14,14 @@ func hubsKind() Kind {
 		Summary: "a few hubs, each connected to every other node",
 		Nodes:   "at least the number of hubs",
 		Params: []Param{{
-			Name:     "hubs",
-			Type:     Int,
-			Default:  "2",
-			Doc:      "number of hubs",
-			Bounds:   "1 to n",
-			min:      1,
-			max:      MaxNodes,
-			fallback: func(n int) float64 { return float64(min(2, n)) },
+			Name:       "hubs",
+			Type:       Int,
+			Default:    "2",
+			Doc:        "number of hubs",
+			Bounds:     "1 to n",
+			min:        1,
+			max:        MaxNodes,
+			defaultFor: func(n int) float64 { return float64(min(2, n)) },
 		}},
 		check:    checkHubs,
 		edges:    func(s Spec) float64 { return hubsEdges(s.N, s.int("hubs")) },
@@ -46,7 +46,9 @@ func generateHubs(s Spec, _ *randomSource) (*Graph, error) {
 	g := &Graph{n: n, first: make([]int, n+1), adj: make([]int32, 0, 2*edges)}
 
 	for i := range n {
-		if i < k {
+		isHub := i < k
+		if isHub {
+			// The row of a hub holds all nodes except the hub itself.
 			g.adj = appendRange(g.adj, 0, i)
 			g.adj = appendRange(g.adj, i+1, n)
 		} else {

@@ -45,8 +45,8 @@ type Param struct {
 	Doc     string    // a short description for help
 	Bounds  string    // the valid values, in words
 
-	min, max float64             // the bounds that hold for any number of nodes; unused for a Path
-	fallback func(n int) float64 // returns the default for n nodes
+	min, max   float64             // the bounds that hold for any number of nodes; unused for a Path
+	defaultFor func(n int) float64 // returns the default for n nodes
 }
 
 // Positional reports whether the parameter follows the kind's name instead of having a flag.
@@ -66,7 +66,7 @@ func (p Param) Parse(text string) (float64, error) {
 	return v, nil
 }
 
-// constant returns a Param.fallback for a default that does not depend on the number of nodes.
+// constant returns a Param.defaultFor for a default that does not depend on the number of nodes.
 func constant(v float64) func(n int) float64 { return func(int) float64 { return v } }
 
 // ParamType is the type of a parameter, as help shows it.
@@ -144,7 +144,7 @@ func (e *UnknownKindError) Hint() string {
 func nearestKind(kinds []Kind, name string) string {
 	name = strings.ToLower(name)
 	nearest := ""
-	fewestEdits := len(name)/3 + 1
+	fewestEdits := len(name)/3 + 1 // the first number of edits that is too high
 	for _, k := range kinds {
 		for _, known := range slices.Concat([]string{k.Name}, k.aliases, k.related) {
 			if edits := text.EditDistance(name, known); edits < fewestEdits {
@@ -167,6 +167,7 @@ type hintedError struct {
 func (e *hintedError) Unwrap() error { return e.error }
 func (e *hintedError) Hint() string  { return e.hint }
 
+// refuseArgument returns an error that is formatted as by fmt.Errorf and has the given hint.
 func refuseArgument(hint, format string, args ...any) error {
 	return &hintedError{fmt.Errorf(format, args...), hint}
 }
@@ -177,7 +178,8 @@ func (k Kind) Synopsis() string {
 		if !param.Positional() {
 			continue
 		}
-		if param.Default == "" {
+		isRequired := param.Default == ""
+		if isRequired {
 			return k.Name + " " + strings.ToUpper(withSpaces(param.Name))
 		}
 		return k.Name + " [" + withSpaces(param.Name) + "]"
@@ -218,7 +220,8 @@ func (s *Spec) SetArgument(kind Kind, args []string) error {
 	return nil
 }
 
-// argumentHint returns the hint for a user who gave an argument to a kind that takes none.
+// argumentHint returns the hint for a user who gave an argument to a kind that takes none. It points to the kind's
+// first flag, or to -n if the kind has no flags.
 func (k Kind) argumentHint() string {
 	for _, param := range k.Params {
 		if !param.Positional() {

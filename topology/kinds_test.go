@@ -47,7 +47,7 @@ func TestRows(t *testing.T) {
 				}
 				assert.NotEmpty(t, p.Default)
 				if shown, err := p.Parse(p.Default); err == nil {
-					assert.Equal(t, shown, p.fallback(16), "help shows the true default")
+					assert.Equal(t, shown, p.defaultFor(16), "help shows the true default")
 				}
 			}
 			assert.LessOrEqual(t, positional, 1)

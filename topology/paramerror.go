@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// maxChanges is the largest number of changes that fixedSpecs combines. A single value may need one change for each
-// bound that it violates.
+// maxChanges is the largest number of changes that fixedSpecs applies in a row. Even one wrong value may need several
+// changes, one for each bound that it violates.
 const maxChanges = 8
 
 // nodesParam is the name of Spec.N in a ParamError.
@@ -21,14 +21,14 @@ type ParamError struct {
 	Param string // a Param.Name, or "n" for the number of nodes
 	Bound string // the bound that is violated, such as "must be below the number of nodes, 16"
 
-	// Works holds the nearest specs that work, each with as few values changed as possible. It
-	// is empty only if a path is missing.
+	// Works holds the nearest specs that work, each with as few values changed as possible. It is empty only if the
+	// error is that Spec.Path is missing.
 	Works []Spec
 
-	given   Spec     // the spec as the caller gave it
-	subject string   // the value that violates the bound, such as "degree 16"
-	unknown bool     // the kind has no such parameter
-	fixes   []change // the changes that may fix the spec, the nearest first
+	given     Spec     // the spec as the caller gave it
+	subject   string   // the value that violates the bound, such as "degree 16"
+	isUnknown bool     // Param is not the name of a numeric parameter of the kind
+	fixes     []change // the changes that may fix the spec, the nearest first
 }
 
 func (e *ParamError) Error() string { return fmt.Sprintf("%s: %s: %s", e.Kind, e.subject, e.Bound) }
@@ -40,16 +40,16 @@ func (e *ParamError) Hint() string {
 		return "give the path of a file with the edges of a graph"
 	}
 
-	// Alternatives that set only the same parameter are merged, as in "degree 2 or 4".
+	// Sort the alternatives into two groups. Those that set just one parameter are merged by parameter, as in "degree 2
+	// or 4". The others are described one by one.
 	var singleParams []string           // the parameters that fix the spec when set alone
 	singleValues := map[string]string{} // the values of each parameter in singleParams, such as "2 or 4"
 	var others []string                 // the alternatives that change several values or remove one, as text
 	for _, spec := range e.Works {
 		changes := difference(e.given, spec)
 		c := changes[0]
-		isRemoval := c.text() == ""
 		switch {
-		case len(changes) > 1 || isRemoval:
+		case len(changes) > 1 || c.isRemoval():
 			others = append(others, e.changesText(changes))
 		case singleValues[c.param] == "":
 			singleParams = append(singleParams, c.param)
@@ -80,11 +80,11 @@ func (e *ParamError) changesText(changes []change) string {
 	return strings.Join(texts, " with ")
 }
 
-// valueText returns the text for a parameter and its values. If values is empty, the text advises not to set the
-// parameter.
+// valueText returns the text for a parameter and its values, such as "degree 2 or 4". An empty string of values stands
+// for removing the parameter.
 func (e *ParamError) valueText(param, values string) string {
 	switch {
-	case values == "" && e.unknown:
+	case values == "" && e.isUnknown:
 		return "no " + withSpaces(param)
 	case values == "":
 		return "the default " + withSpaces(param)
@@ -112,9 +112,11 @@ type change struct {
 func set(param string, value float64) change { return change{param, value} }
 func unset(param string) change              { return change{param, math.NaN()} }
 
+func (c change) isRemoval() bool { return math.IsNaN(c.value) }
+
 // text returns the new value as text, or "" if the change removes the parameter.
 func (c change) text() string {
-	if math.IsNaN(c.value) {
+	if c.isRemoval() {
 		return ""
 	}
 	return numberText(c.value)
@@ -131,7 +133,7 @@ func (s Spec) with(c change) Spec {
 	if s.Values == nil {
 		s.Values = map[string]float64{}
 	}
-	if math.IsNaN(c.value) {
+	if c.isRemoval() {
 		delete(s.Values, c.param)
 	} else {
 		s.Values[c.param] = c.value
@@ -139,11 +141,11 @@ func (s Spec) with(c change) Spec {
 	return s
 }
 
-// difference returns the changes that turn the spec from into the spec to.
+// difference returns the changes that turn one spec, from, into another spec, to.
 func difference(from, to Spec) []change {
 	var changes []change
 	for _, name := range slices.Sorted(maps.Keys(to.Values)) {
-		if old, given := from.Values[name]; !given || old != to.Values[name] {
+		if old, wasSet := from.Values[name]; !wasSet || old != to.Values[name] {
 			changes = append(changes, set(name, to.Values[name]))
 		}
 	}
@@ -158,18 +160,20 @@ func difference(from, to Spec) []change {
 	return changes
 }
 
-// refuse returns an unfinished ParamError, which its method complete must finish. The fixes are single changes that
-// may help, the nearest first; complete drops the fixes that do not help.
+// refuse returns a ParamError that holds only the parameter, the bound and the fixes. Before the error leaves this
+// package, ParamError.complete must fill in the rest. The fixes are single changes that may help, the nearest first.
+// They are only candidates: complete tries them, and drops those that do not help.
 func refuse(param, bound string, fixes ...change) *ParamError {
 	return &ParamError{Param: param, Bound: bound, fixes: fixes}
 }
 
-// complete finishes a ParamError for the spec that was given.
+// complete fills in the fields that refuse has left empty. The spec given is the one that the caller passed in, without
+// defaults.
 func (e *ParamError) complete(given Spec, kind Kind) *ParamError {
 	e.Kind = kind.Name
 	e.given = given
 	i := slices.IndexFunc(kind.Params, func(p Param) bool { return p.Name == e.Param })
-	e.unknown = i < 0 || kind.Params[i].Type == Path
+	e.isUnknown = i < 0 || kind.Params[i].Type == Path
 
 	v, isGiven := given.Values[e.Param]
 	e.subject = withSpaces(e.Param)
@@ -178,8 +182,8 @@ func (e *ParamError) complete(given Spec, kind Kind) *ParamError {
 		e.subject = nodesText(given.N)
 	case isGiven:
 		e.subject += " " + numberText(v)
-	case !e.unknown:
-		defaultValue := kind.Params[i].fallback(given.N)
+	case !e.isUnknown:
+		defaultValue := kind.Params[i].defaultFor(given.N)
 		e.subject += " " + numberText(defaultValue) + " (the default)"
 	}
 

@@ -39,14 +39,14 @@ func powerLawKind() Kind {
 			"many nodes of low degree",
 		Nodes: "more than the parameter edges",
 		Params: []Param{{
-			Name:     "edges",
-			Type:     Int,
-			Default:  "3",
-			Doc:      "number of edges added with each new node",
-			Bounds:   "1 to n-1",
-			min:      1,
-			max:      MaxNodes - 1,
-			fallback: constant(3),
+			Name:       "edges",
+			Type:       Int,
+			Default:    "3",
+			Doc:        "number of edges added with each new node",
+			Bounds:     "1 to n-1",
+			min:        1,
+			max:        MaxNodes - 1,
+			defaultFor: constant(3),
 		}},
 		Random:  true,
 		aliases: []string{"scale-free", "holme-kim", "powerlaw-cluster"},
@@ -88,15 +88,18 @@ type powerLawBuilder struct {
 	// a node in proportion to its degree.
 	ends []int32
 
-	// mark[v] is the node that most recently chose v as a neighbor.
-	mark []int32
+	// lastChooser[v] is the node that most recently chose v as a neighbor. So v is a neighbor of the node that is being
+	// added if lastChooser[v] is that node. The initial value, 0, is harmless, because node 0 never chooses.
+	lastChooser []int32
 }
 
+// growPowerLaw generates a [PowerLaw] graph without gonum. The argument triad is the chance of a triad step.
 func growPowerLaw(n, m int, triad chance, rng *randomSource) *Graph {
+	edges := m * (n - m)
 	p := &powerLawBuilder{
-		rows: make([][]int32, n),
-		ends: make([]int32, 0, m+2*m*(n-m)),
-		mark: make([]int32, n),
+		rows:        make([][]int32, n),
+		ends:        make([]int32, 0, m+2*edges),
+		lastChooser: make([]int32, n),
 	}
 	for i := range p.rows {
 		p.rows[i] = make([]int32, 0, m+2) // enough for about half of the nodes
@@ -107,7 +110,8 @@ func growPowerLaw(n, m int, triad chance, rng *randomSource) *Graph {
 		p.addNode(int32(source), m, triad, rng)
 	}
 
-	return fromEdges(n, m*(n-m), func(k int) (a, b int32) {
+	// The edges are the m choices of each added node, which are at the front of its row.
+	return fromEdges(n, edges, func(k int) (a, b int32) {
 		source := m + k/m
 		return int32(source), p.rows[source][k%m]
 	})
@@ -115,46 +119,45 @@ func growPowerLaw(n, m int, triad chance, rng *randomSource) *Graph {
 
 // addNode adds the node source with its m edges.
 func (p *powerLawBuilder) addNode(source int32, m int, triad chance, rng *randomSource) {
-	known := len(p.ends) // the number of ends that can be drawn; the new node's own ends are added last
-	hub := int32(-1)     // the target of the last attachment step
+	attached := none // the target of the last attachment step
 	for k := range m {
-		target := int32(-1)
+		target := none
 		if k > 0 && rng.happens(triad) {
-			target = p.neighborOf(hub, source, rng)
+			target = p.drawTriadTarget(attached, source, rng)
 		}
-		if target < 0 {
-			target = p.attach(source, known, rng)
-			hub = target
+		if target == none { // there was no triad step, or it found no node
+			target = p.drawAttachmentTarget(source, rng)
+			attached = target
 		}
 
-		p.mark[target] = source
+		p.lastChooser[target] = source
 		p.rows[source] = append(p.rows[source], target)
 		p.rows[target] = append(p.rows[target], source)
 		p.ends = append(p.ends, target)
-		known++
 	}
 
+	// Add the new node's own ends last, so that it cannot draw itself.
 	for range m {
 		p.ends = append(p.ends, source)
 	}
 }
 
-// attach draws a node that is not yet a neighbor of source, with a probability in proportion to its degree. It draws
-// from p.ends[:known].
-func (p *powerLawBuilder) attach(source int32, known int, rng *randomSource) int32 {
+// drawAttachmentTarget draws a node that is not yet a neighbor of source, with a probability in proportion to its
+// degree.
+func (p *powerLawBuilder) drawAttachmentTarget(source int32, rng *randomSource) int32 {
 	for {
-		v := p.ends[rng.below(known)]
-		if p.mark[v] != source {
+		v := p.ends[rng.below(len(p.ends))]
+		if p.lastChooser[v] != source {
 			return v
 		}
 	}
 }
 
-// neighborOf draws uniformly among the neighbors of hub that are neither source nor a neighbor of source. It returns
-// -1 if there is no such node.
-func (p *powerLawBuilder) neighborOf(hub, source int32, rng *randomSource) int32 {
-	row := p.rows[hub]
-	isFree := func(v int32) bool { return v != source && p.mark[v] != source }
+// drawTriadTarget draws uniformly among the neighbors of attached that are neither source nor a neighbor of source. It
+// returns none if there is no such node.
+func (p *powerLawBuilder) drawTriadTarget(attached, source int32, rng *randomSource) int32 {
+	row := p.rows[attached]
+	isFree := func(v int32) bool { return v != source && p.lastChooser[v] != source }
 
 	// The first draw nearly always succeeds.
 	for range 8 {
@@ -172,7 +175,7 @@ func (p *powerLawBuilder) neighborOf(hub, source int32, rng *randomSource) int32
 		}
 	}
 	if len(free) == 0 {
-		return -1
+		return none
 	}
 	return free[rng.below(len(free))]
 }

@@ -31,14 +31,14 @@ func randomKind() Kind {
 		Summary: "a random regular graph: every node has the same number of random neighbors",
 		Nodes:   "more than the degree, and an even number if the degree is odd",
 		Params: []Param{{
-			Name:     "degree",
-			Type:     Int,
-			Default:  "3",
-			Doc:      "number of neighbors per node",
-			Bounds:   "2 to n-1, even if n is odd (1 if n = 2, 0 if n = 1)",
-			min:      0,
-			max:      MaxNodes - 1,
-			fallback: constant(3),
+			Name:       "degree",
+			Type:       Int,
+			Default:    "3",
+			Doc:        "number of neighbors per node",
+			Bounds:     "2 to n-1, even if n is odd (1 if n = 2, 0 if n = 1)",
+			min:        0,
+			max:        MaxNodes - 1,
+			defaultFor: constant(3),
 		}},
 		Random:   true,
 		aliases:  []string{"regular", "random-regular", "k-regular"},
@@ -46,7 +46,7 @@ func randomKind() Kind {
 		edges:    func(s Spec) float64 { return float64(s.N) * s.float("degree") / 2 },
 		generate: generateRandom,
 		whyDisconnected: func(s Spec, attempts int) *ParamError {
-			higherDegree := min(s.float("degree")+2, float64(s.N-1))
+			higherDegree := min(s.float("degree")+2, float64(s.N-1)) // a step of 2 keeps n·d even
 			return refuse("degree", fmt.Sprintf("none of %d attempts gave a connected graph", attempts),
 				set("degree", higherDegree))
 		},
@@ -84,11 +84,11 @@ func generateRandom(s Spec, rng *randomSource) (*Graph, error) {
 		order := rng.permutation(n)
 		return fromEdges(n, n, func(k int) (a, b int32) { return order[k], order[(k+1)%n] }), nil
 	case 2*degree > n-1:
-		rest, err := drawRegular(n, n-1-degree, rng)
+		missingEdges, err := drawRegular(n, n-1-degree, rng)
 		if err != nil {
 			return nil, err
 		}
-		return complement(rest), nil
+		return complement(missingEdges), nil
 	}
 	return drawRegular(n, degree, rng)
 }
@@ -97,11 +97,14 @@ func generateRandom(s Spec, rng *randomSource) (*Graph, error) {
 // after a repair.
 const maxMixedStubs = 200_000
 
-// A pairing is an unfinished regular graph. Stub s belongs to node s/degree.
+// freeStub is the mate of a stub that is not paired.
+const freeStub = -1
+
+// A pairing is an unfinished regular graph. A stub is one end of an edge, and stub s belongs to node s/degree.
 type pairing struct {
 	n, degree int
-	mate      []int32 // mate[s] is the stub that s is paired with, or -1 if s is free
-	matrix    *matrix // the edges, for fast lookups in a dense graph; if it is nil, adjacent searches mate
+	mate      []int32 // mate[s] is the stub that s is paired with, or freeStub
+	matrix    *matrix // the edges, for fast lookups in a dense graph; nil in a sparse graph
 }
 
 // drawRegular returns a simple regular graph, which may be disconnected.
@@ -113,7 +116,9 @@ func drawRegular(n, degree int, rng *randomSource) (*Graph, error) {
 	}
 
 	bad := p.removeBadPairs()
-	if len(bad) > 0 && degree >= n/64 {
+	needsRepair := len(bad) > 0
+	isDense := degree >= n/64 // a matrix then takes at most about 16 bytes per edge
+	if needsRepair && isDense {
 		p.fillMatrix()
 	}
 	for _, pair := range bad {
@@ -122,27 +127,33 @@ func drawRegular(n, degree int, rng *randomSource) (*Graph, error) {
 		}
 	}
 
-	if len(bad) > 0 && len(stubs) <= maxMixedStubs {
-		for range 5 * len(p.mate) { // ten switchings for each pair of stubs
-			s := int32(rng.below(len(p.mate)))
-			x := int32(rng.below(len(p.mate)))
-			p.switchWith(s, p.mate[s], x)
-		}
+	if needsRepair && len(stubs) <= maxMixedStubs {
+		p.mix(rng)
 	}
-	return p.finish(stubs), nil
+	return p.finish(stubs), nil // the graph reuses the memory of stubs
+}
+
+// mix attempts ten random switchings per edge, to remove the bias that repairs leave in the distribution.
+func (p *pairing) mix(rng *randomSource) {
+	edges := len(p.mate) / 2
+	for range 10 * edges {
+		s := int32(rng.below(len(p.mate)))
+		x := int32(rng.below(len(p.mate)))
+		p.switchWith(s, p.mate[s], x)
+	}
 }
 
 // removeBadPairs frees the stubs of all loops, and of all but one edge in each set of parallel edges. It returns the
 // pairs of stubs that it has freed.
 func (p *pairing) removeBadPairs() [][2]int32 {
 	var bad [][2]int32
-	isNeighbor := newBitSet(p.n)            // the neighbors of u so far, as a set that is small enough for the caches
+	isNeighbor := newBitSet(p.n)            // the neighbors of the current node, u; a bit set fits in the caches
 	neighbors := make([]int32, 0, p.degree) // the same nodes as a list, for clearing the set
 	degree := int32(p.degree)
 	for u := range int32(p.n) {
 		for s := u * degree; s < (u+1)*degree; s++ {
 			t := p.mate[s]
-			if t < 0 {
+			if t == freeStub {
 				continue
 			}
 
@@ -152,7 +163,7 @@ func (p *pairing) removeBadPairs() [][2]int32 {
 				neighbors = append(neighbors, v)
 			} else {
 				bad = append(bad, [2]int32{s, t})
-				p.mate[s], p.mate[t] = -1, -1
+				p.mate[s], p.mate[t] = freeStub, freeStub
 			}
 		}
 
@@ -164,10 +175,11 @@ func (p *pairing) removeBadPairs() [][2]int32 {
 	return bad
 }
 
+// fillMatrix creates p.matrix from the present pairs.
 func (p *pairing) fillMatrix() {
 	p.matrix = newMatrix(p.n)
 	for s, t := range p.mate {
-		if int32(s) < t {
+		if int32(s) < t { // takes each pair once, and skips free stubs, because freeStub is negative
 			p.matrix.add(p.node(int32(s)), p.node(t))
 		}
 	}
@@ -178,7 +190,7 @@ func (p *pairing) fillMatrix() {
 func (p *pairing) repair(s, t int32, rng *randomSource) bool {
 	for range 1000 {
 		x := int32(rng.below(len(p.mate)))
-		if p.mate[x] < 0 {
+		if p.mate[x] == freeStub {
 			continue
 		}
 		switched := p.switchWith(s, t, x)
@@ -201,7 +213,7 @@ func (p *pairing) switchWith(s, t, x int32) bool {
 	}
 
 	if p.matrix != nil {
-		if p.mate[s] == t {
+		if p.mate[s] == t { // otherwise s and t are free, and have no edge in the matrix
 			p.matrix.remove(u, v)
 		}
 		p.matrix.remove(a, b)
@@ -222,8 +234,8 @@ func (p *pairing) adjacent(u, v int32) bool {
 
 	firstStubOfV := v * int32(p.degree)
 	for _, t := range p.mate[int(u)*p.degree : (int(u)+1)*p.degree] { // the mates of u's stubs
-		// The unsigned comparison tests both ends of v's range of stubs at once. Unlike two comparisons, it has a
-		// result that the processor can predict.
+		// Test whether firstStubOfV <= t < firstStubOfV+degree. A negative difference wraps around to a large unsigned
+		// number, so one comparison is enough. The processor predicts it well, because it is nearly always false.
 		if uint32(t-firstStubOfV) < uint32(p.degree) {
 			return true
 		}
@@ -248,7 +260,8 @@ func (p *pairing) finish(adj []int32) *Graph {
 
 // complement returns the graph with exactly the edges that g lacks. The edges of g must be stored.
 func complement(g *Graph) *Graph {
-	c := &Graph{n: g.n, first: make([]int, g.n+1), adj: make([]int32, 0, g.n*(g.n-1)-len(g.adj))}
+	allEnds := g.n * (g.n - 1) // the length of adj in a complete graph
+	c := &Graph{n: g.n, first: make([]int, g.n+1), adj: make([]int32, 0, allEnds-len(g.adj))}
 	for i := range g.n {
 		// The new row holds all nodes except i and its old neighbors.
 		row := g.row(i)

@@ -63,14 +63,15 @@ func (rng *randomSource) happens(c chance) bool { return (rng.pcg.Uint64() >> 1)
 // positions before it swaps their elements, so that the processor fetches the elements from memory in parallel.
 func (rng *randomSource) permutation(n int) []int32 {
 	xs := appendRange(make([]int32, 0, n), 0, n)
-	var places [128]int
-	for last := n - 1; last > 0; last -= len(places) {
-		batch := places[:min(len(places), last)]
-		for k := range batch {
-			batch[k] = rng.below(last - k + 1)
+	var buffer [128]int
+	for last := n - 1; last > 0; last -= len(buffer) {
+		// Each element, from xs[last] downward, is swapped with a random element at or below its own position.
+		partners := buffer[:min(len(buffer), last)]
+		for k := range partners {
+			partners[k] = rng.below(last - k + 1)
 		}
-		for k, place := range batch {
-			xs[last-k], xs[place] = xs[place], xs[last-k]
+		for k, partner := range partners {
+			xs[last-k], xs[partner] = xs[partner], xs[last-k]
 		}
 	}
 	return xs

@@ -122,8 +122,8 @@ func fromFile(file *graphfile.Graph) *Graph {
 	g := fromList(file.Nodes, file.Edges)
 	g.file = FileInfo{Names: file.Names, Remark: file.Summary()}
 
-	switch ids := file.IDs; {
-	case ids == nil: // the nodes have no integer IDs
+	switch ids := file.IDs; { // the IDs are in ascending order
+	case ids == nil: // the nodes have no integer IDs, and get the IDs 1 to n
 	case ids[0] < 1 || ids[g.n-1] > MaxID: // the IDs are out of range, so the nodes are renumbered
 		g.file.IDs = ids
 	case ids[g.n-1] != g.n: // the IDs are in range, but are not 1 to n
@@ -139,6 +139,8 @@ func fromFile(file *graphfile.Graph) *Graph {
 	}
 
 	g.value = g.toRows(file.Edges, file.Values, file.Reverse)
+
+	// If the weights are the values, the parser returns one slice for both, and the graph shares one slice too.
 	areSameSlice := file.Weights != nil && file.Values != nil && &file.Weights[0] == &file.Values[0]
 	if areSameSlice {
 		g.setFileWeights(g.value)
@@ -148,7 +150,9 @@ func fromFile(file *graphfile.Graph) *Graph {
 	return g
 }
 
-// toRows rearranges one number per edge into a list that is parallel to g.adj. The edges must be in ascending order.
+// toRows rearranges one number per edge into a list that is parallel to g.adj. The edges must be in ascending order,
+// because each row is filled from left to right.
+//
 // For edges[k], numbers[k] applies from the lower to the higher node index, and reverse[k] in the other direction. If
 // reverse is nil, numbers applies in both directions. If numbers is nil, the result is nil.
 func (g *Graph) toRows(edges [][2]int32, numbers, reverse []float64) []float64 {
@@ -207,7 +211,7 @@ func (g *Graph) WeightError() error {
 		return nil
 	}
 
-	// The row that contains the position at is the last one that begins at or before it.
+	// Find the node whose row contains this position: its row comes just before the first row that begins later.
 	nextRow, _ := slices.BinarySearch(g.first, at+1)
 	from := g.fileLabel(nextRow - 1)
 	to := g.fileLabel(int(g.adj[at]))

@@ -15,8 +15,8 @@ type Plan struct {
 	//
 	// Deprecated: PlanRewire removes no edges, so Add is the whole change.
 	Remove     [][2]int `json:"remove"`
-	Unrestored []int    `json:"unrestored"` // the former neighbors that get no new neighbor
-	Raised     []int    `json:"raised"`     // the former neighbors that get two new neighbors, to connect the network
+	Unrestored []int    `json:"unrestored"` // the removed node's former neighbors that get no new neighbor
+	Raised     []int    `json:"raised"`     // the former neighbors that get two new neighbors, so their degree rises
 }
 
 // PlanRewire plans how to repair a network after a node was removed. The graph g is the network without that node,
@@ -25,11 +25,12 @@ type Plan struct {
 //
 // First, new edges join the components that contain orphans. An orphan gets a second new neighbor only if there
 // are too few orphans for these edges. Then the remaining orphans are joined in pairs, except for pairs that are
-// already neighbors. A plan never has both Unrestored and Raised nodes.
+// already neighbors. Orphans are either too few or left over, so a plan never has both Raised and Unrestored nodes.
 func PlanRewire(g *Graph, orphans []int) Plan {
-	orphans = slices.Sorted(slices.Values(orphans)) // a copy
+	orphans = slices.Sorted(slices.Values(orphans)) // a copy, so that the caller's slice is not changed
 	orphans = slices.Compact(orphans)
-	orphans = slices.DeleteFunc(orphans, func(id int) bool { return g.Node(int64(id)) == nil })
+	isNotInGraph := func(id int) bool { return g.Node(int64(id)) == nil }
+	orphans = slices.DeleteFunc(orphans, isNotInGraph)
 
 	orphanNeighbors := make(map[int]int) // for each orphan, the number of its neighbors that are orphans too
 	for _, a := range orphans {
@@ -129,6 +130,7 @@ func PickPeers(g *Graph, degree int, rng *rand.Rand) ([]int, error) {
 	}
 
 	order := rng.Perm(g.Len())
+	// The sort is stable, so nodes of equal degree stay in their random order.
 	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(g.Degree(a), g.Degree(b)) })
 
 	peers := make([]int, degree)

@@ -21,24 +21,24 @@ func smallWorldKind() Kind {
 		Summary: "a small-world graph (Watts and Strogatz): a ring with random shortcuts",
 		Nodes:   "more than k",
 		Params: []Param{{
-			Name:     "k",
-			Type:     Int,
-			Default:  "4",
-			Doc:      "number of nearest ring neighbors per node",
-			Bounds:   "2 to n-1, even",
-			min:      2,
-			max:      MaxNodes - 1,
-			fallback: constant(4),
+			Name:       "k",
+			Type:       Int,
+			Default:    "4",
+			Doc:        "number of nearest ring neighbors per node",
+			Bounds:     "2 to n-1, even",
+			min:        2,
+			max:        MaxNodes - 1,
+			defaultFor: constant(4),
 		}, {
-			Name:     "rewire_probability",
-			Flag:     "rewire-probability",
-			Type:     Float,
-			Default:  "0.1",
-			Doc:      "probability that an edge is rewired",
-			Bounds:   "0 to 1",
-			min:      0,
-			max:      1,
-			fallback: constant(0.1),
+			Name:       "rewire_probability",
+			Flag:       "rewire-probability",
+			Type:       Float,
+			Default:    "0.1",
+			Doc:        "probability that an edge is rewired",
+			Bounds:     "0 to 1",
+			min:        0,
+			max:        1,
+			defaultFor: constant(0.1),
 		}},
 		Random:   true,
 		aliases:  []string{"watts-strogatz"},
@@ -71,14 +71,15 @@ func generateSmallWorld(s Spec, rng *randomSource) (*Graph, error) {
 	n := s.N
 	laps := s.int("k") / 2
 
-	// Build the ring. The edge that starts at u in a lap ends at far[lap*n+u].
+	// Build the ring. In each lap, counted from 0, every node u gets an edge to u+lap+1. That edge has the number
+	// e = lap*n+u, so it starts at the node e%n, and far[e] is its other end.
 	far := make([]int32, laps*n)
-	known := newEdgeSet(n, len(far))
+	linked := newEdgeSet(n, len(far))
 	for lap := range laps {
 		for u := range n {
 			v := (u + lap + 1) % n
 			far[lap*n+u] = int32(v)
-			known.add(int32(u), int32(v))
+			linked.add(int32(u), int32(v))
 		}
 	}
 	degree := make([]int32, n)
@@ -96,9 +97,9 @@ func generateSmallWorld(s Spec, rng *randomSource) (*Graph, error) {
 			continue // u has no other node to connect to
 		}
 
-		w := drawNonNeighbor(known, n, u, int(degree[u]), rng)
-		known.remove(u, v)
-		known.add(u, w)
+		w := drawNonNeighbor(linked, n, u, int(degree[u]), rng)
+		linked.remove(u, v)
+		linked.add(u, w)
 		degree[v]--
 		degree[w]++
 		far[e] = w

@@ -28,8 +28,8 @@ type Spec struct {
 	Seed   uint64             // any number; only random kinds use it
 
 	// ZoneSizes divides the nodes into zones, in the order of their IDs. The sizes must add up to the number of nodes.
-	// For the kind Zones they shape the graph, whose zones would otherwise be of equal size. For other kinds they only
-	// label the nodes; see [Groups]. The kind Turan does not allow zones.
+	// For the kind Zones, the sizes replace the default of equal zones, and so change the graph. For other kinds, they
+	// only assign the nodes to [Groups]. The kind Turan does not allow zones.
 	ZoneSizes []int
 }
 
@@ -73,7 +73,7 @@ func EstimateEdges(s Spec) (float64, error) {
 		return 0, bad.complete(s, kind)
 	}
 
-	if kind.edges == nil {
+	if kind.edges == nil { // only the kind File has no formula, and it needs no random numbers
 		g, err := kind.generate(resolved, nil)
 		if err != nil {
 			return 0, err
@@ -124,8 +124,8 @@ func (k Kind) generateConnected(s Spec) (*Graph, error) {
 // errDeadEnd is the error of an attempt that cannot be finished; another attempt may succeed.
 var errDeadEnd = errors.New("this attempt found no graph")
 
-// maxAttempts returns how many times a random graph with the given number of edges is drawn before giving up: 1,000
-// times if it is small, and for about ten seconds if it is large, but at least 20 times.
+// maxAttempts returns how many times a random graph with the given number of edges is drawn before giving up. That is
+// as many attempts as take about ten seconds, but at least 20 and at most 1,000.
 func maxAttempts(edges float64) int {
 	const edgesInTenSeconds = 2.5e7
 	affordable := edgesInTenSeconds / max(edges, 1)
@@ -161,12 +161,13 @@ func (s Spec) checkValues(kind Kind) (Spec, *ParamError) {
 			set(nodesParam, float64(nearest)))
 	}
 
+	// ZoneSizes, if present, supplies the default for the number of zones.
 	if _, given := resolved.Values["zones"]; !given && kind.Name == Zones && s.ZoneSizes != nil {
 		resolved.Values["zones"] = float64(len(s.ZoneSizes))
 	}
 	for _, p := range kind.Params {
 		if _, given := resolved.Values[p.Name]; !given {
-			resolved.Values[p.Name] = p.fallback(s.N)
+			resolved.Values[p.Name] = p.defaultFor(s.N)
 		}
 		if bad := p.checkValue(resolved.Values[p.Name]); bad != nil {
 			return resolved, bad
@@ -215,10 +216,9 @@ func (s Spec) checkEdgeCount(kind Kind) *ParamError {
 	return refuse(nodesParam, bound, fixes...)
 }
 
-// largestAllowed returns a change of one parameter to the largest value that keeps the graph within
-// MaxEdges. If that value violates another bound, such as a product that must be even, it chooses a slightly smaller
-// value.
+// largestAllowed returns a change of one parameter to the largest value that keeps the graph within MaxEdges.
 func (s Spec) largestAllowed(kind Kind, param string) change {
+	// Bisect between 0 and the present value, which gives too many edges.
 	low, high := 0.0, s.Values[param]
 	if param == nodesParam {
 		high = float64(s.N)
@@ -239,9 +239,11 @@ func (s Spec) largestAllowed(kind Kind, param string) change {
 		return set(param, roundDown4(low))
 	}
 
+	// The largest whole number may violate another bound, such as that a product must be even. So also try the two
+	// numbers below it.
 	largest := math.Floor(low)
-	for less := range 3 {
-		c := set(param, largest-float64(less))
+	for _, value := range []float64{largest, largest - 1, largest - 2} {
+		c := set(param, value)
 		if _, bad := s.with(c).checkValues(kind); bad == nil {
 			return c
 		}
@@ -261,7 +263,7 @@ func roundDown4(x float64) float64 {
 	if r := round4(x); r <= x {
 		return r
 	}
-	return round4(x * 0.9995)
+	return round4(x * 0.9995) // rounding adds at most 0.05%, so subtract that much first
 }
 
 // numberText formats a number for a message. Only huge numbers get an exponent.

@@ -16,20 +16,23 @@ func treeKind() Kind {
 		Summary: "a tree, filled level by level from its root, node 1",
 		Nodes:   "any number",
 		Params: []Param{{
-			Name:     "branching",
-			Type:     Int,
-			Default:  "2",
-			Doc:      "number of children per node",
-			Bounds:   "1 or more",
-			min:      1,
-			max:      MaxNodes,
-			fallback: constant(2),
+			Name:       "branching",
+			Type:       Int,
+			Default:    "2",
+			Doc:        "number of children per node",
+			Bounds:     "1 or more",
+			min:        1,
+			max:        MaxNodes,
+			defaultFor: constant(2),
 		}},
 		related: []string{"binary", "binarytree", "binary-tree", "heap"},
 		edges:   func(s Spec) float64 { return float64(s.N - 1) },
 		generate: func(s Spec, _ *randomSource) (*Graph, error) {
 			branching := s.int("branching")
-			generate := func(b *gonumBuilder) { gen.Tree(b, min(branching, s.N-1), b.allNodes()) }
+			generate := func(b *gonumBuilder) {
+				fanOut := min(branching, s.N-1) // gonum panics on a larger value, which would give the same tree
+				gen.Tree(b, fanOut, b.allNodes())
+			}
 			edge := func(k int) (parent, child int32) { return int32(k / branching), int32(k + 1) }
 			return byGonum(s.N, generate, s.N-1, edge)
 		},

@@ -18,14 +18,14 @@ func turanKind() Kind {
 			"the other partitions",
 		Nodes: "at least one per partition",
 		Params: []Param{{
-			Name:     "partitions",
-			Type:     Int,
-			Default:  "4",
-			Doc:      "number of partitions",
-			Bounds:   "2 to n",
-			min:      1,
-			max:      MaxNodes,
-			fallback: constant(4),
+			Name:       "partitions",
+			Type:       Int,
+			Default:    "4",
+			Doc:        "number of partitions",
+			Bounds:     "2 to n",
+			min:        1,
+			max:        MaxNodes,
+			defaultFor: constant(4),
 		}},
 		aliases:  []string{"multipartite"},
 		related:  []string{"partite"},
@@ -64,8 +64,11 @@ func generateTuran(s Spec, _ *randomSource) (*Graph, error) {
 	edges := int(turanEdges(n, r))
 	g := &Graph{n: n, first: make([]int, n+1), adj: make([]int32, 0, 2*edges)}
 	begin := 0
-	for group := range r {
-		end := begin + (n+group)/r // these sizes add up to n, and the larger ones come last
+	for partition := range r {
+		size := (n + partition) / r // n/r, plus 1 for the last n%r partitions
+
+		// The partition holds the nodes begin to end-1. Their neighbors are all nodes before and after that range.
+		end := begin + size
 		for i := begin; i < end; i++ {
 			g.adj = appendRange(g.adj, 0, begin)
 			g.adj = appendRange(g.adj, end, n)

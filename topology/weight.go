@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"iter"
 	"math"
-	"slices"
 	"strconv"
 )
 
@@ -20,7 +19,7 @@ const (
 // graphs share the memory of their nodes and edges.
 func (g *Graph) WithWeights(weight func(a, b int) float64) (*Graph, error) {
 	w := *g
-	if w.first == nil { // only stored edges can have weights
+	if w.isImplicitComplete() { // only stored edges can have weights
 		if w.EdgeCount() > MaxEdges {
 			return nil, fmt.Errorf("a weighted graph cannot have %d edges: the limit is %d",
 				w.EdgeCount(), MaxEdges)
@@ -43,9 +42,8 @@ func (g *Graph) WithWeights(weight func(a, b int) float64) (*Graph, error) {
 				return nil, fmt.Errorf("edge %d-%d: %w", w.ID(i), w.ID(j), err)
 			}
 
-			back, _ := slices.BinarySearch(w.row(j), int32(i))
 			w.weight[at] = x
-			w.weight[w.first[j]+back] = x
+			w.weight[w.edgeAt(j, i)] = x
 			if x != 1 {
 				isWeighted = true
 			}
@@ -105,9 +103,9 @@ func checkWeight(x float64) error {
 
 func badWeight(text string) error {
 	return fmt.Errorf("%q is not a weight: weights are numbers from %s to %s, such as 2.5",
-		text, weightText(MinWeight), weightText(MaxWeight))
+		text, decimalText(MinWeight), decimalText(MaxWeight))
 }
 
-// weightText formats a number so that it is read back exactly. It uses no exponent, because DOT does not allow
+// decimalText formats a number so that it is read back exactly. It uses no exponent, because DOT does not allow
 // exponents.
-func weightText(x float64) string { return strconv.FormatFloat(x, 'f', -1, 64) }
+func decimalText(x float64) string { return strconv.FormatFloat(x, 'f', -1, 64) }

@@ -22,34 +22,34 @@ func zonesKind() Kind {
 		Summary: "zones, like data centers: many links within a zone, few between zones",
 		Nodes:   "at least one per zone",
 		Params: []Param{{
-			Name:     "zones",
-			Type:     Int,
-			Default:  "4",
-			Doc:      "number of zones",
-			Bounds:   "1 to n",
-			min:      1,
-			max:      MaxNodes,
-			fallback: func(n int) float64 { return float64(min(n, 4)) },
+			Name:       "zones",
+			Type:       Int,
+			Default:    "4",
+			Doc:        "number of zones",
+			Bounds:     "1 to n",
+			min:        1,
+			max:        MaxNodes,
+			defaultFor: func(n int) float64 { return float64(min(n, 4)) },
 		}, {
-			Name:     "zone_degree",
-			Flag:     "zone-degree",
-			Type:     Int,
-			Default:  "6",
-			Doc:      "number of neighbors that a node has within its zone",
-			Bounds:   "2 or more (reduced for small zones)",
-			min:      2,
-			max:      MaxNodes,
-			fallback: constant(6),
+			Name:       "zone_degree",
+			Flag:       "zone-degree",
+			Type:       Int,
+			Default:    "6",
+			Doc:        "number of neighbors that a node has within its zone",
+			Bounds:     "2 or more (reduced for small zones)",
+			min:        2,
+			max:        MaxNodes,
+			defaultFor: constant(6),
 		}, {
-			Name:     "zone_links",
-			Flag:     "zone-links",
-			Type:     Int,
-			Default:  "2",
-			Doc:      "number of links between each pair of zones",
-			Bounds:   "1 or more (reduced for small zones)",
-			min:      1,
-			max:      MaxNodes,
-			fallback: constant(2),
+			Name:       "zone_links",
+			Flag:       "zone-links",
+			Type:       Int,
+			Default:    "2",
+			Doc:        "number of links between each pair of zones",
+			Bounds:     "1 or more (reduced for small zones)",
+			min:        1,
+			max:        MaxNodes,
+			defaultFor: constant(2),
 		}},
 		Random:   true,
 		related:  []string{"regions", "datacenters", "hierarchical", "geographic"},
@@ -70,13 +70,16 @@ func checkZones(s Spec) *ParamError {
 // zoneDegree returns the degree within a zone of the given size.
 func zoneDegree(s Spec, size int) float64 {
 	degree := min(s.int("zone_degree"), size-1)
-	oddEnd := (degree * size) % 2 // the number of edge ends must be even
-	return float64(degree + oddEnd)
+	if (degree*size)%2 == 1 {
+		degree++ // the number of edge ends must be even
+	}
+	return float64(degree)
 }
 
 // zonesEdges returns the number of edges within and between the zones.
 func zonesEdges(s Spec) float64 {
-	zones := max(s.int("zones"), 1) // largestAllowed also tries 0
+	zones := max(s.int("zones"), 1) // Spec.largestAllowed may pass 0 zones, and the code below divides by this number
+	// edgesWithin returns the number of edges inside count zones of the given size.
 	edgesWithin := func(count, size int) float64 { return float64(count*size) * zoneDegree(s, size) / 2 }
 
 	var smallest int // the size of the smallest zone
@@ -104,13 +107,16 @@ func generateZones(s Spec, rng *randomSource) (*Graph, error) {
 	}
 	links := min(s.int("zone_links"), slices.Min(sizes))
 
-	first := make([]int, zones+1) // zone z has the indexes from first[z] to first[z+1]-1
+	start := make([]int, zones) // the index of the first node of each zone
+	for z := 1; z < zones; z++ {
+		start[z] = start[z-1] + sizes[z-1]
+	}
 	// node returns the index of the i-th node of zone z, wrapping around at the end of the zone.
-	node := func(z, i int) int32 { return int32(first[z] + i%sizes[z]) }
+	node := func(z, i int) int32 { return int32(start[z] + i%sizes[z]) }
 
 	edges := make([][2]int32, 0, int(zonesEdges(s)))
 	for z := range zones {
-		first[z+1] = first[z] + sizes[z]
+		// Generate the zone as a graph of its own, and copy its edges.
 		seed := rng.pcg.Uint64()
 		zoneSpec := Spec{N: sizes[z], Seed: seed, Values: map[string]float64{"degree": zoneDegree(s, sizes[z])}}
 		zone, err := randomKind().generateConnected(zoneSpec)
@@ -127,8 +133,9 @@ func generateZones(s Spec, rng *randomSource) (*Graph, error) {
 			}
 		}
 
-		// The links to an earlier zone join consecutive nodes, from a random start in each of the two zones. So they
-		// share no node. Because the zones are random graphs, consecutive nodes are as good as randomly drawn ones.
+		// Link the zone to each earlier zone. The links begin at a random node of each of the two zones, and continue
+		// with the next nodes, so no two links share a node. Consecutive nodes are as good as randomly drawn ones,
+		// because each zone is a random graph.
 		for other := range z {
 			i := rng.below(sizes[z])
 			j := rng.below(sizes[other])
