@@ -30,16 +30,19 @@ func (b *bench) gossip(ctx context.Context, args ...string) *exec.Cmd {
 	return cmd
 }
 
-// output runs a command, and returns its standard output. If the command fails, the error includes its standard
-// error output, or its standard output if the former is empty.
+// output runs a command, and returns its standard output. If the command fails, the error includes what it wrote to
+// stderr, or else what it wrote to stdout.
 func output(cmd *exec.Cmd) (string, error) {
 	var stdout, stderr strings.Builder
 	cmd.Stdout = &stdout
 	cmd.Stderr = &stderr
 	if err := cmd.Run(); err != nil {
-		written := cmp.Or(stderr.String(), stdout.String())
-		written = strings.TrimRight("\n"+written, "\n") // on its own line, unless it is empty
-		return "", fmt.Errorf("%s: %w%s", strings.Join(cmd.Args, " "), err, written)
+		detail := cmp.Or(stderr.String(), stdout.String())
+		detail = strings.TrimRight(detail, "\n")
+		if detail != "" {
+			detail = "\n" + detail
+		}
+		return "", fmt.Errorf("%s: %w%s", strings.Join(cmd.Args, " "), err, detail)
 	}
 	return stdout.String(), nil
 }
@@ -75,6 +78,7 @@ func cpuTimeOf(ended *exec.Cmd) time.Duration {
 // goBenchmark runs a Go benchmark of package node, and returns one metric for each of the given units. The name omits
 // the prefix "Benchmark" and includes the sub-benchmark, as in "Relay/flood".
 func goBenchmark(ctx context.Context, name string, iterations int, units ...string) ([]float64, error) {
+	// The go command matches each part between slashes separately, so anchor each part.
 	pattern := "^Benchmark" + strings.ReplaceAll(name, "/", "$/^") + "$"
 	out, err := output(command(ctx, "go", "test", "-vet=off", "-run", "^$", "-bench", pattern,
 		"-benchtime", fmt.Sprint(iterations, "x"), "./internal/real/node"))

@@ -21,14 +21,14 @@ const (
 	textSize     = 64      // the length of a message's text, in bytes
 	window       = 64      // the number of messages that a client may have sent without a reply
 	warmMessages = 2000    // the number of messages that warm up a network before it is measured
-	maxMessages  = 300_000 // the most messages in one measurement; twice as many fit in the default store limit
+	maxMessages  = 300_000 // the most messages in one measurement; at most half of what a node stores by default
 	idleRate     = 100     // the messages/s for the idle latency: few enough that messages do not overlap
 	idleMessages = 50      // the number of messages for the idle latency
 
 	// arrivalTimeout is how long to wait for messages to arrive. If a message is lost, the wait lasts this long.
 	arrivalTimeout = 10 * time.Second
-	// lostAfter replaces arrivalTimeout for a contender that loses messages instead of queueing them.
-	lostAfter = time.Second
+	// lossyArrivalTimeout replaces arrivalTimeout for a contender that loses messages instead of queueing them.
+	lossyArrivalTimeout = time.Second
 	// runTimeout limits the lifetime of one network of a contender.
 	runTimeout = time.Minute
 )
@@ -47,41 +47,46 @@ type comparison struct {
 
 // A result has the figures of one contender in one run.
 type result struct {
-	loaded, idle load.Result
+	loaded load.Result // the figures under the main load
+	idle   load.Result // the figures at idleRate; set only with comparison.withIdle
 }
 
-// compare returns the result of each run, by the name of the contender.
+// compare measures all contenders. It returns the results of each contender's runs, by the name of the contender.
 func (c comparison) compare(ctx context.Context, all []contender) (map[string][]result, error) {
 	begin := time.Now()
-	messages := make(map[string]int)
+	messages := make(map[string]int) // the number of messages in one measurement, by the name of the contender
 	for _, who := range all {
 		n, err := c.calibrate(ctx, who)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", who.name, err)
 		}
 		if c.deliveries > 0 {
-			n = min(n, c.deliveries/c.graph.Len())
+			n = min(n, c.deliveries/c.graph.Len()) // each message is delivered at every node
 		}
 		n = max(n, 1)
 		note("%s gets %s", who.name, text.Count(n, "message"))
 		messages[who.name] = n
 	}
 
+	// All contenders take part in the first c.runs runs. The further runs are only for those with extra runs.
+	withExtraRuns := slices.DeleteFunc(slices.Clone(all), func(who contender) bool { return !who.hasExtraRuns })
 	results := make(map[string][]result)
 	for run := range c.runs * extraRunsFactor {
-		if run == c.runs { // only the contenders with extra runs go on
-			all = slices.DeleteFunc(slices.Clone(all), func(who contender) bool { return !who.hasExtraRuns })
+		participants := all
+		if run >= c.runs {
+			participants = withExtraRuns
 		}
-		if len(all) == 0 {
+		if len(participants) == 0 {
 			break
 		}
+
 		isOverBudget := c.budget > 0 && time.Since(begin) > c.budget
 		if run > 0 && isOverBudget {
 			note("the budget is used up after %s", text.Count(run, "repetition"))
 			break
 		}
 
-		for _, who := range all {
+		for _, who := range participants {
 			r, err := c.run(ctx, who, messages[who.name])
 			if err != nil {
 				return nil, fmt.Errorf("%s: %w", who.name, err)
@@ -113,9 +118,10 @@ func (c comparison) calibrate(ctx context.Context, who contender) (messages int,
 			if err != nil {
 				return err
 			}
-			fitting := r.MessagesPerS * c.loadTime.Seconds()
-			messages = int(min(max(fitting, 1), maxMessages))
-			if r.Seconds >= c.loadTime.Seconds()/2 || messages == maxMessages {
+			messagesInLoadTime := r.MessagesPerS * c.loadTime.Seconds()
+			messages = int(min(max(messagesInLoadTime, 1), maxMessages))
+			wasLongEnough := r.Seconds >= c.loadTime.Seconds()/2
+			if wasLongEnough || messages == maxMessages {
 				break
 			}
 		}
@@ -127,7 +133,8 @@ func (c comparison) calibrate(ctx context.Context, who contender) (messages int,
 // run measures one contender once, in a new network.
 func (c comparison) run(ctx context.Context, who contender, messages int) (r result, err error) {
 	err = c.withNetwork(ctx, who, func(ctx context.Context, net network) (err error) {
-		// Warm up the network first, so that heaps grow and trees form.
+		// Warm up the network first, so that heaps grow and trees form. The warm-up has at most about a quarter as many
+		// messages as the measurement.
 		warmUp := who.plan(min(warmMessages, messages/4+1))
 		if _, err := load.Run(ctx, net, warmUp, note); err != nil {
 			return err
@@ -171,8 +178,9 @@ func (c comparison) withNetwork(ctx context.Context, who contender,
 // plan returns the plan of a load with the given number of messages for the contender.
 func (c contender) plan(messages int) load.Plan {
 	p := load.Plan{Messages: messages, Size: textSize, Window: window, Rate: c.rate, Timeout: arrivalTimeout}
-	if c.capacity > 0 {
-		p.Timeout = lostAfter
+	losesMessages := c.capacity > 0
+	if losesMessages {
+		p.Timeout = lossyArrivalTimeout
 	}
 	return p
 }
@@ -188,7 +196,8 @@ func (r result) idleLatencyMS() float64   { return orNaN(r.idle.LatencyMS.P50) }
 
 // cpuMicroseconds returns the CPU time of all nodes together, divided by the number of deliveries.
 func (r result) cpuMicroseconds() float64 {
-	seconds := orNaN(r.loaded.CPUSecondsPer1000) / 1000 * float64(r.loaded.Messages)
+	secondsPerMessage := orNaN(r.loaded.CPUSecondsPer1000) / 1000
+	seconds := secondsPerMessage * float64(r.loaded.Messages)
 	deliveries := r.loaded.DeliveriesPerS * r.loaded.Seconds
 	return seconds * 1e6 / deliveries
 }

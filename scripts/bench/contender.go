@@ -19,8 +19,8 @@ import (
 
 // These are the names of the contenders that serve as baselines for the others.
 const (
-	reference = "raw"
-	library   = "libp2p"
+	referenceName = "raw"    // the minimal forwarder of package rawflood, called "the reference"
+	libp2pName    = "libp2p" // go-libp2p-pubsub
 )
 
 const (
@@ -43,19 +43,19 @@ type contender struct {
 
 	options cluster.StartOptions // the options for starting the network, if the contender is a protocol of gossip
 	module  string               // the directory of the node program, if the contender is a library
-	command []string             // the command that starts a node of another program, without the ID; set by prepare
+	command []string             // the command that starts a node, without the node ID; nil for a protocol of gossip
 
-	// hasExtraRuns is set if the contender is measured extraRunsFactor times as often as the others, because its
-	// ratios in single runs differ by a third.
+	// hasExtraRuns is set if the contender is measured extraRunsFactor times as often as the others. That is for
+	// contenders whose throughput relative to the reference varies by a third from run to run.
 	hasExtraRuns bool
 
-	isFull bool          // all nodes know each other, so the network is a complete graph
-	settle time.Duration // the time between the start of the network and the first message
+	needsFullGraph bool          // all nodes know each other, so the network must be a complete graph
+	settle         time.Duration // the time between the start of the network and the first message
 
 	// rate is the load in messages/s. If it is 0, the clients send as fast as the nodes acknowledge.
 	rate float64
-	// capacity is set for a contender that loses messages when it is overloaded. Its rate is then limited to
-	// capacity divided by the number of nodes.
+	// capacity is the most deliveries per second that the contender can take, summed over all nodes. It is 0 unless the
+	// contender loses messages when it is overloaded. The rate is limited to capacity divided by the number of nodes.
 	capacity float64
 }
 
@@ -82,7 +82,7 @@ func contenders() []contender {
 
 	return []contender{
 		protocol("dedup"),
-		{name: reference, title: "`raw`"},
+		{name: referenceName, title: "`raw`"},
 		protocol("flood"),
 		protocol("plumtree"),
 		protocol("rumor"),
@@ -92,8 +92,8 @@ func contenders() []contender {
 		durable,
 		encrypted,
 		gossipsub,
-		{name: library, title: "go-libp2p-pubsub", module: "scripts/libp2p", settle: meshTime},
-		{name: "memberlist", title: "memberlist", module: "scripts/memberlist", isFull: true,
+		{name: libp2pName, title: "go-libp2p-pubsub", module: "scripts/libp2p", settle: meshTime},
+		{name: "memberlist", title: "memberlist", module: "scripts/memberlist", needsFullGraph: true,
 			capacity: memberlistCapacity},
 	}
 }
@@ -112,18 +112,19 @@ func lingering(name string, linger time.Duration) contender {
 	}
 }
 
-// chooseContenders returns the reference and the named contenders or protocols, or all contenders if no name is
-// given.
+// chooseContenders returns the reference and the named contenders, in the order in which they run. A name may also be a
+// protocol that is not in contenders. If no name is given, it returns all contenders, and gives three of them extra
+// runs.
 func chooseContenders(names []string) ([]contender, error) {
 	all := contenders()
 	if len(names) == 0 {
 		for i := range all {
-			all[i].hasExtraRuns = slices.Contains([]string{"dedup", reference, "flood"}, all[i].name)
+			all[i].hasExtraRuns = slices.Contains([]string{"dedup", referenceName, "flood"}, all[i].name)
 		}
 		return all, nil
 	}
 
-	chosen := map[string]bool{reference: true}
+	chosen := map[string]bool{referenceName: true}
 	for _, name := range names {
 		who, err := contenderNamed(name)
 		if err != nil {
@@ -142,7 +143,7 @@ func chooseContenders(names []string) ([]contender, error) {
 func contenderNamed(name string) (contender, error) {
 	var known []string
 	for _, c := range contenders() {
-		isOldName := c.name == "memberlist" && name == "memberlist-fast" // as in release 8fedcfe
+		isOldName := c.name == "memberlist" && name == "memberlist-fast" // its name in release 8fedcfe
 		if c.name == name || isOldName {
 			return c, nil
 		}
@@ -166,9 +167,10 @@ func contenderNamed(name string) (contender, error) {
 	return protocol(name), nil
 }
 
-// prepare sets c.command if the contender is another program. For a library, it first builds the node program in dir.
+// prepare sets c.command if the contender is not a protocol of gossip. The nodes of the reference run this very
+// program. For a library, prepare first builds the node program in dir.
 func (c *contender) prepare(ctx context.Context, dir string) error {
-	if c.name == reference {
+	if c.name == referenceName {
 		self, err := os.Executable()
 		c.command = []string{self, rawNode}
 		return err
@@ -185,7 +187,8 @@ func (c *contender) prepare(ctx context.Context, dir string) error {
 	return err
 }
 
-// findModules downloads the dependencies of the Go module in the given directory, unless they are in the cache.
+// findModules downloads the dependencies of the Go module in the given directory, unless they are in the cache. Listing
+// the dependencies has that effect.
 func findModules(ctx context.Context, module string) error {
 	if _, err := output(command(ctx, "go", "list", "-C", module, "-deps", "-test", ".")); err != nil {
 		return fmt.Errorf("%w: %w", errUnavailable, err)
@@ -193,12 +196,12 @@ func findModules(ctx context.Context, module string) error {
 	return nil
 }
 
-// start starts a network of the contender with the graph g, or with a complete graph of the same size if c.isFull.
+// start starts a network of the contender with the graph g, or with a complete graph of the same size if it needs one.
 func (c contender) start(ctx context.Context, home cluster.StateDir, g *topology.Graph) (network, error) {
 	if c.command == nil {
 		return startOurs(ctx, home, g, c.options)
 	}
-	if c.isFull {
+	if c.needsFullGraph {
 		var err error
 		if g, err = topology.Generate(topology.Spec{Kind: topology.Full, N: g.Len()}); err != nil {
 			return nil, err

@@ -28,17 +28,17 @@ import (
 	"gossip/topology"
 )
 
-// foreign is a network whose nodes run a program other than gossip. Package rawflood describes the calls that control
-// these nodes.
+// foreign is a network whose nodes run a program other than gossip. The node with the ID i is at index i-1. Package
+// rawflood describes the calls that control these nodes.
 type foreign []*foreignNode
 
 // A foreignNode is the process of one node in a foreign network. It implements load.Node.
 type foreignNode struct {
-	id      int
-	cmd     *exec.Cmd
-	control *rpc.Client // the RPC client, connected to the standard input and output of the process
-	client  string      // the address on which the node accepts clients
-	peer    string      // the address on which the node accepts other nodes
+	id         int
+	cmd        *exec.Cmd
+	control    *rpc.Client // the RPC client, connected to the standard input and output of the process
+	clientAddr string      // the address on which the node accepts clients
+	peerAddr   string      // the address on which the node accepts other nodes
 }
 
 // startForeign starts a process for each node of g, by running command with the node ID as a last argument, and links
@@ -58,13 +58,13 @@ func startForeign(ctx context.Context, g *topology.Graph, command ...string) (_ 
 		}
 		nodes = append(nodes, n)
 
-		var peers []string
+		var peerAddrs []string
 		for _, peer := range g.NeighborIDs(id) {
 			if peer < id {
-				peers = append(peers, nodes[peer-1].peer)
+				peerAddrs = append(peerAddrs, nodes[peer-1].peerAddr)
 			}
 		}
-		if err := n.control.Call("Node.Connect", peers, nil); err != nil {
+		if err := n.control.Call("Node.Connect", peerAddrs, nil); err != nil {
 			return nil, fmt.Errorf("link node %d: %w", id, err)
 		}
 	}
@@ -82,8 +82,9 @@ func spawn(ctx context.Context, id int, command ...string) (*foreignNode, error)
 	cmd.Env = append(os.Environ(), "GOMAXPROCS=1")
 
 	// Each node gets its own session, also as in gossip's networks, because Linux divides the processors among
-	// sessions. The node still ends with this process, because its input is closed then.
-	cmd.SysProcAttr = proc.NodeAttributes(true)
+	// sessions. The node still ends when the benchmark ends, because that closes the node's input.
+	const endWithParent = true
+	cmd.SysProcAttr = proc.NodeAttributes(endWithParent)
 
 	in, err := cmd.StdinPipe()
 	if err != nil {
@@ -108,7 +109,7 @@ func spawn(ctx context.Context, id int, command ...string) (*foreignNode, error)
 		stopErr := n.stop()
 		return nil, errors.Join(err, stopErr)
 	}
-	n.client, n.peer = addrs[0], addrs[1]
+	n.clientAddr, n.peerAddr = addrs[0], addrs[1]
 	return n, nil
 }
 
@@ -131,6 +132,7 @@ func (f foreign) Record() record.Network { return record.Network{} }
 
 func (f foreign) Dial(_ context.Context, id int) (load.Node, error) { return f[id-1], nil }
 
+// Clocks returns the zero value, which says that all nodes use the clock of this machine.
 func (f foreign) Clocks(context.Context) *cluster.Clocks { return new(cluster.Clocks) }
 
 func (f foreign) ProcessorTimes() map[int]time.Duration {
@@ -175,7 +177,7 @@ func (n *foreignNode) Close() error { return nil }
 // PublishStream publishes messages as frames, whose format package rawflood describes.
 func (n *foreignNode) PublishStream(ctx context.Context, messages <-chan client.PublishRequest, window int,
 	answered func(client.PublishRequest, wire.PostReply, error)) error {
-	conn, err := net.Dial("tcp", n.client)
+	conn, err := net.Dial("tcp", n.clientAddr)
 	if err != nil {
 		return err
 	}
@@ -185,7 +187,8 @@ func (n *foreignNode) PublishStream(ctx context.Context, messages <-chan client.
 	return client.NewForeign(conn, frames).PublishStream(ctx, messages, window, answered)
 }
 
-// readReply reads the reply to a frame, which is the time at which the node accepted the message.
+// readReply reads the reply to a frame, which is the time at which the node accepted the message. A PostReply carries
+// that time inside the message ID, which has the form TEXT_TIME, so readReply makes up such an ID.
 func (n *foreignNode) readReply(in *bufio.Reader) (wire.PostReply, error) {
 	var accepted [8]byte
 	_, err := io.ReadFull(in, accepted[:])
@@ -200,6 +203,7 @@ func appendFrame(to []byte, m client.PublishRequest) []byte {
 	to = binary.BigEndian.AppendUint32(to, uint32(keySize+len(m.Text)))
 	to = append(to, make([]byte, keySize)...)
 
+	// Append random words, and cut off what the last word adds beyond the length of the text.
 	end := len(to) + len(m.Text)
 	for len(to) < end {
 		to = binary.BigEndian.AppendUint64(to, rand.Uint64())
@@ -215,7 +219,8 @@ func (n *foreignNode) Await(ctx context.Context, wanted wire.AwaitRequest) (wire
 	for {
 		var count [3]int64
 		err := n.control.Call("Node.Count", 0, &count)
-		held := int(count[0]) >= wanted.Messages
+		messages := int(count[0])
+		held := messages >= wanted.Messages
 		reply := wire.AwaitReply{Node: n.id, Held: held}
 		if err != nil || held {
 			return reply, err

@@ -60,10 +60,11 @@ func number(x float64, digits int) string {
 		return "0"
 	}
 
+	// Round to the significant digits, and then find out how many of them follow the decimal point.
 	rounded, _ := strconv.ParseFloat(strconv.FormatFloat(x, 'e', digits-1, 64), 64)
 	logarithm := math.Log10(math.Abs(rounded))
-	magnitude := int(math.Floor(logarithm + 1e-9)) // the logarithm of a power of ten may be slightly too small
-	decimals := max(digits-1-magnitude, 0)
+	exponent := int(math.Floor(logarithm + 1e-9)) // the logarithm of a power of ten may be slightly too small
+	decimals := max(digits-1-exponent, 0)
 	return text.Fixed(rounded, decimals)
 }
 
@@ -108,6 +109,7 @@ func pairedRatio[Run any](runs, baseline []Run, figure func(Run) float64) float6
 	return median(pairedRatios(runs, baseline, figure))
 }
 
+// pairedRatios returns the ratios of which pairedRatio takes the median. It ignores runs that have no partner.
 func pairedRatios[Run any](runs, baseline []Run, figure func(Run) float64) (ratios []float64) {
 	for i := range min(len(runs), len(baseline)) {
 		ratios = append(ratios, figure(runs[i])/figure(baseline[i]))

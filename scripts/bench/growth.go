@@ -12,10 +12,14 @@ import (
 	"gossip/topology"
 )
 
-// A growthStep adds a number of items, such as topics or keys, to a network. It is measured with two numbers of items.
+// growthFactor is the ratio of the larger to the smaller number of items in a growthStep.
+const growthFactor = 10
+
+// A growthStep adds a number of items, such as topics or keys, to a network. It is measured twice: with the larger
+// number of items, and with the smaller number.
 type growthStep struct {
 	title string
-	most  int // the larger number of items; the smaller number is a tenth of it
+	most  int // the larger number of items
 
 	// run adds count items, and returns when they have spread.
 	run func(ctx context.Context, count int) error
@@ -23,6 +27,7 @@ type growthStep struct {
 
 // growth measures how the CPU time of gossipsub's nodes grows with their topics, tags and keys.
 func (b *bench) growth(ctx context.Context) (string, error) {
+	// forAll returns a growthStep.run that passes the items to one gossip command; see commandForAll.
 	forAll := func(command, format string) func(context.Context, int) error {
 		return func(ctx context.Context, count int) error {
 			_, err := output(b.commandForAll(ctx, command, format, count))
@@ -41,7 +46,7 @@ func (b *bench) growth(ctx context.Context) (string, error) {
 	few := make([][]float64, len(steps))
 	many := make([][]float64, len(steps))
 	for range b.fewRuns() {
-		if err := b.runSteps(ctx, steps, 10, few); err != nil {
+		if err := b.runSteps(ctx, steps, growthFactor, few); err != nil {
 			return "", err
 		}
 		if err := b.runSteps(ctx, steps, 1, many); err != nil {
@@ -54,7 +59,7 @@ func (b *bench) growth(ctx context.Context) (string, error) {
 		growth := pairedRatio(many[i], few[i], func(seconds float64) float64 { return seconds })
 		fewSeconds, manySeconds := median(few[i]), median(many[i])
 		t.add(s.title,
-			text.Thousands(s.most/10), amount(fewSeconds, 2, "s"),
+			text.Thousands(s.most/growthFactor), amount(fewSeconds, 2, "s"),
 			text.Thousands(s.most), amount(manySeconds, 2, "s"),
 			number(growth, 2))
 	}
@@ -74,7 +79,7 @@ func (b *bench) commandForAll(ctx context.Context, command, format string, count
 // runSteps runs the steps in a new network, each with most/divisor items. It appends the CPU time of step i to
 // seconds[i].
 func (b *bench) runSteps(ctx context.Context, steps []growthStep, divisor int, seconds [][]float64) error {
-	g, err := topology.Generate(topology.Spec{Kind: topology.Full, N: b.sizes.compared[0]})
+	g, err := topology.Generate(topology.Spec{Kind: topology.Full, N: b.sizes.baseNetwork()})
 	if err != nil {
 		return err
 	}

@@ -7,10 +7,10 @@ import (
 	"gossip/internal/base/text"
 )
 
-// A figure names a result of a section that the headline needs.
-type figure struct {
+// A figureKey names a result of a section that the headline needs.
+type figureKey struct {
 	quantity quantity
-	of       string // the name of the protocol, if the quantity is measured for each protocol
+	protocol string // empty unless the quantity is measured for each protocol
 }
 
 type quantity int
@@ -34,11 +34,11 @@ const (
 )
 
 // figures holds the values of the figures that were measured.
-type figures map[figure]float64
+type figures map[figureKey]float64
 
 // value returns a figure, or NaN if it was not measured.
-func (f figures) value(q quantity, of string) float64 {
-	if x, ok := f[figure{q, of}]; ok {
+func (f figures) value(q quantity, protocol string) float64 {
+	if x, ok := f[figureKey{q, protocol}]; ok {
 		return x
 	}
 	return math.NaN()
@@ -55,7 +55,7 @@ func (b *bench) headline(context.Context) (string, error) {
 		items += listItem("%d real nodes spread %s messages per second with `dedup`, which is flooding with "+
 			"duplicate suppression. That is %s times the rate of a bare TCP forwarder that stores nothing "+
 			"(quartiles: %s to %s).",
-			b.sizes.compared[0], number(rate, 3), number(ratio, 2), number(lower, 2), number(upper, 2))
+			b.sizes.baseNetwork(), number(rate, 3), number(ratio, 2), number(lower, 2), number(upper, 2))
 	}
 
 	if ratio := value(ratioToLibrary, "gossipsub"); !math.IsNaN(ratio) {

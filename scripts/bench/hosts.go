@@ -22,6 +22,7 @@ func (b *bench) hosts(ctx context.Context) (string, error) {
 		return "", err
 	}
 
+	// The script prints a line for each start, with its flag and its time. Only a start on the hosts has --slices.
 	loopback := findNumbers(out, `--ports-origin=\S+ +(\S+) s`)
 	hosted := findNumbers(out, `--slices=\S+ +(\S+) s`)
 	if len(loopback) != b.fewRuns() || len(hosted) != b.fewRuns() {

@@ -18,11 +18,11 @@ func (b *bench) memory(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	otherHome, err := b.withoutNodeProgram()
+	fullProgramHome, err := b.withoutNodeProgram()
 	if err != nil {
 		return "", err
 	}
-	fullProgramKiB, err := b.privateKiB(ctx, otherHome)
+	fullProgramKiB, err := b.privateKiB(ctx, fullProgramHome)
 	if err != nil {
 		return "", err
 	}
@@ -33,9 +33,9 @@ func (b *bench) memory(ctx context.Context) (string, error) {
 	t.add("An idle node that runs `gossip node`",
 		fmt.Sprintf("%s (%s times as much)", amount(fullProgramKiB, 3, "KiB"), number(ratio, 3)))
 
-	const relays = 600_000 // three for each message
+	const iterations = 600_000 // each iteration is one relay, and each message takes three
 	for _, name := range []string{"dedup", "flood"} {
-		stored, err := goBenchmark(ctx, "Relay/"+name, relays, "B/message")
+		stored, err := goBenchmark(ctx, "Relay/"+name, iterations, "B/message")
 		if err != nil {
 			return "", err
 		}
@@ -46,13 +46,14 @@ func (b *bench) memory(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	t.add("One of 1,000 members with `swim`", amount(member[0], 2, "bytes"))
-	t.add("The same, once its state has changed", amount(member[1], 2, "bytes"))
+	idleBytes, changedBytes := member[0], member[1]
+	t.add("One of 1,000 members with `swim`", amount(idleBytes, 2, "bytes"))
+	t.add("The same, once its state has changed", amount(changedBytes, 2, "bytes"))
 	return t.String(), nil
 }
 
-// withoutNodeProgram returns a state directory whose nodes run the gossip program instead of gossip-node. For this it
-// copies gossip into a directory that has no gossip-node.
+// withoutNodeProgram returns a state directory whose nodes run the full gossip program. Nodes run gossip-node if that
+// program is next to gossip, so this function copies gossip into a directory that has no gossip-node.
 func (b *bench) withoutNodeProgram() (cluster.StateDir, error) {
 	home := cluster.StateDir{Path: b.home.Path, Executable: filepath.Join(b.dir, "gossip")}
 	program, err := os.ReadFile(b.program)

@@ -49,9 +49,9 @@ func (b *bench) size(ctx context.Context) (string, error) {
 			amount(stop, 2, "s"), amount(memory, 3, "MiB"), amount(latency, 2, "ms"))
 
 		if n == b.sizes.largestNetwork() {
-			b.figures[figure{startSeconds, ""}] = start
-			b.figures[figure{startToListeners, ""}] = ratio
-			b.figures[figure{nodeMiB, ""}] = memory
+			b.figures[figureKey{startSeconds, ""}] = start
+			b.figures[figureKey{startToListeners, ""}] = ratio
+			b.figures[figureKey{nodeMiB, ""}] = memory
 		}
 	}
 	return t.String(), nil
@@ -65,43 +65,46 @@ func (b *bench) measureLifecycles(ctx context.Context, listener string, nodes in
 		if err != nil {
 			return nil, err
 		}
-		figures, err := b.measureLifecycle(ctx, nodes, run)
+		measured, err := b.measureLifecycle(ctx, nodes, run)
 		if err != nil {
 			return nil, err
 		}
-		figures.listenersSeconds = baseline.Seconds()
-		runs = append(runs, figures)
+		measured.listenersSeconds = baseline.Seconds()
+		runs = append(runs, measured)
 	}
 	return runs, nil
 }
 
-// measureLifecycle starts a network, measures it, and stops it.
-func (b *bench) measureLifecycle(ctx context.Context, nodes, run int) (figures lifecycle, err error) {
+// measureLifecycle starts a network, measures it, and stops it. The number of the run, counted from 0, chooses the
+// graph and the node that publishes.
+func (b *bench) measureLifecycle(ctx context.Context, nodes, run int) (measured lifecycle, err error) {
 	g, err := randomGraph(nodes, uint64(run+1))
 	if err != nil {
-		return figures, err
+		return measured, err
 	}
 
 	begin := time.Now()
 	network, err := startOurs(ctx, b.home, g, cluster.StartOptions{Protocol: "flood"})
 	if err != nil {
-		return figures, err
+		return measured, err
 	}
-	figures.startSeconds = time.Since(begin).Seconds()
+	measured.startSeconds = time.Since(begin).Seconds()
 
+	// The network is stopped on every return. The time that this takes is added to the result.
 	defer func() {
 		begin := time.Now()
 		stopErr := network.Stop(context.WithoutCancel(ctx))
 		err = errors.Join(err, stopErr)
-		figures.stopSeconds = time.Since(begin).Seconds()
+		measured.stopSeconds = time.Since(begin).Seconds()
 	}()
 
 	infos, err := network.Nodes(ctx)
 	if err != nil {
-		return figures, err
+		return measured, err
 	}
 	for _, info := range infos {
-		figures.idleMiB += float64(info.PSSBytes) / (1 << 20) / float64(nodes)
+		mib := float64(info.PSSBytes) / (1 << 20)
+		measured.idleMiB += mib / float64(nodes)
 	}
 
 	// The interval is long enough for the network to be quiet again before the next message.
@@ -115,6 +118,6 @@ func (b *bench) measureLifecycle(ctx context.Context, nodes, run int) (figures l
 		Timeout:  arrivalTimeout,
 	}
 	result, err := load.Run(ctx, network, plan, note)
-	figures.lastNodeMS = orNaN(result.LatencyMS.P50)
-	return figures, err
+	measured.lastNodeMS = orNaN(result.LatencyMS.P50)
+	return measured, err
 }

@@ -26,12 +26,13 @@ func buildListener(ctx context.Context, dir string) (string, error) {
 func timeListeners(ctx context.Context, program string, n int) (_ time.Duration, err error) {
 	begin := time.Now()
 
-	// The listeners read from input, and exit when lifeline is closed.
-	input, lifeline, err := os.Pipe()
+	// All listeners share one pipe as their standard input. They exit when its other end, lifeline, is closed.
+	stdin, lifeline, err := os.Pipe()
 	if err != nil {
 		return 0, err
 	}
-	defer input.Close()
+	defer stdin.Close()
+
 	var started []*os.Process
 	defer func() {
 		lifeline.Close()
@@ -41,17 +42,17 @@ func timeListeners(ctx context.Context, program string, n int) (_ time.Duration,
 		}
 	}()
 
-	// Each listener writes one byte to output when it listens.
-	reports, output, err := os.Pipe()
+	// They also share one pipe as their standard output. Each listener writes one byte to it when it listens.
+	reports, stdout, err := os.Pipe()
 	if err != nil {
 		return 0, err
 	}
 	defer reports.Close()
-	defer output.Close()
+	defer stdout.Close()
 
 	attributes := &os.ProcAttr{
 		Env:   append([]string{"GOMAXPROCS=1"}, os.Environ()...),
-		Files: []*os.File{input, output, os.Stderr},
+		Files: []*os.File{stdin, stdout, os.Stderr},
 	}
 	for len(started) < n && ctx.Err() == nil {
 		p, err := os.StartProcess(program, []string{program}, attributes)
@@ -61,7 +62,8 @@ func timeListeners(ctx context.Context, program string, n int) (_ time.Duration,
 		started = append(started, p)
 	}
 
-	output.Close() // so that the read below ends if a listener fails
+	// Close this process's copy of stdout. Otherwise the read would wait forever for the byte of a failed listener.
+	stdout.Close()
 	if ready, err := io.ReadFull(reports, make([]byte, n)); err != nil {
 		return 0, errors.Join(ctx.Err(), fmt.Errorf("only %d of %d listeners became ready", ready, n))
 	}

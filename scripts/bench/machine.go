@@ -16,7 +16,7 @@ func (b *bench) machine(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("%w; run make build, or name the program with -program", err)
 	}
-	memory, err := readKiB("/proc/meminfo", "MemTotal")
+	memoryKiB, err := readKiB("/proc/meminfo", "MemTotal")
 	if err != nil {
 		return "", fmt.Errorf("%w; the benchmark needs Linux", err)
 	}
@@ -27,7 +27,7 @@ func (b *bench) machine(ctx context.Context) (string, error) {
 
 	t := newTable("Setting", "Value")
 	t.add("Processor", fmt.Sprintf("%s, %d cores", processorName(), runtime.NumCPU()))
-	t.add("Memory", amount(memory/(1<<20), 2, "GiB"))
+	t.add("Memory", amount(memoryKiB/(1<<20), 2, "GiB"))
 	kernel := regexp.MustCompile(`^\d+\.\d+`).Find(release)
 	t.add("System", fmt.Sprintf("Linux %s, %s", kernel, b.fileSystem(ctx)))
 	t.add("Program", strings.TrimSpace(version))

@@ -43,7 +43,7 @@ func parseOptions(args []string) (options, error) {
 	var compare, nodes sizeList
 	flags.Var(&compare, "compare", "measure the section throughput with these `sizes` of networks, such as 16,64")
 	flags.Var(&nodes, "nodes", "measure the section size with these `sizes` of networks")
-	only := flags.String("only", "", "compare only these `contenders` with "+reference+
+	only := flags.String("only", "", "compare only these `contenders` with "+referenceName+
 		": libp2p, memberlist, or any protocol, also with a linger like dedup/5ms")
 	protocols := flags.String("protocols", "", "without -only, compare these `protocols` and the libraries")
 	o.addLoadFlags(flags)
@@ -61,21 +61,23 @@ func parseOptions(args []string) (options, error) {
 
 	names := words(*only)
 	if len(names) == 0 && *protocols != "" {
-		names = append(words(*protocols), library, "memberlist")
+		names = append(words(*protocols), libp2pName, "memberlist")
 	}
 	var contendersErr error
 	o.contenders, contendersErr = chooseContenders(names)
 
+	// Run all checks, so that all mistakes are reported together.
 	var programErr error
 	o.program, programErr = filepath.Abs(o.program)
 	valuesErr := o.check()
 	networksErr := o.setNetworks(compare, nodes)
-	completeErr := o.checkComplete(flags)
-	return o, errors.Join(valuesErr, networksErr, completeErr, contendersErr, programErr)
+	overwriteErr := o.checkOverwrite(flags)
+	return o, errors.Join(valuesErr, networksErr, overwriteErr, contendersErr, programErr)
 }
 
-// checkComplete refuses to replace the project's pages with the figures of a partial or different run.
-func (o *options) checkComplete(flags *flag.FlagSet) (err error) {
+// checkOverwrite refuses to replace the project's own pages if a flag changes what is measured. Only a full run with
+// the usual sizes may update them.
+func (o *options) checkOverwrite(flags *flag.FlagSet) (err error) {
 	here, _ := os.Stat(".")
 	target, statErr := os.Stat(o.writeTo)
 	writesHere := statErr == nil && os.SameFile(here, target)
@@ -111,8 +113,12 @@ func (o *options) check() error {
 	return checkSections(o.sections)
 }
 
-// setNetworks applies the flags -compare and -nodes. Without -sections, they also choose the sections: a list of sizes
-// chooses its own section, and an empty list chooses the section of the other flag.
+// setNetworks applies the flags -compare and -nodes, which set the network sizes of the sections "throughput" and
+// "size". Without -sections, they also choose what is measured:
+//
+//   - A flag with sizes chooses its section.
+//   - A flag with an empty list, as in -compare=, means "the other of the two sections".
+//   - If neither flag is given, no section is chosen, so all are measured.
 func (o *options) setNetworks(compare, nodes sizeList) error {
 	if len(compare.sizes) > 0 {
 		o.sizes.compared = compare.sizes
@@ -124,15 +130,15 @@ func (o *options) setNetworks(compare, nodes sizeList) error {
 	if len(o.sections) > 0 {
 		return nil
 	}
-	if compare.isEmpty() && nodes.isEmpty() {
+	if compare.isSetEmpty() && nodes.isSetEmpty() {
 		return errors.New("-compare and -nodes are both empty, so nothing would be measured; give one a size")
 	}
 
 	var chosen []string
-	if len(compare.sizes) > 0 || nodes.isEmpty() {
+	if len(compare.sizes) > 0 || nodes.isSetEmpty() {
 		chosen = append(chosen, "throughput")
 	}
-	if len(nodes.sizes) > 0 || compare.isEmpty() {
+	if len(nodes.sizes) > 0 || compare.isSetEmpty() {
 		chosen = append(chosen, "size")
 	}
 	o.sections = chosen
@@ -145,8 +151,8 @@ type sizeList struct {
 	isSet bool  // the flag was given
 }
 
-// isEmpty reports whether the flag was given with an empty list.
-func (l *sizeList) isEmpty() bool { return l.isSet && len(l.sizes) == 0 }
+// isSetEmpty reports whether the flag was given with an empty list.
+func (l *sizeList) isSetEmpty() bool { return l.isSet && len(l.sizes) == 0 }
 
 // String implements flag.Value.
 func (l *sizeList) String() string { return "" }

@@ -26,7 +26,8 @@ func checkPages(root string) error {
 			return fmt.Errorf("%w; run the benchmark in the root of the checkout", err)
 		}
 		for _, match := range markedBlock.FindAllStringSubmatch(string(page), -1) {
-			marked = append(marked, match[2])
+			name := match[2]
+			marked = append(marked, name)
 		}
 	}
 
@@ -56,20 +57,20 @@ func writePages(root, target string, blocks map[string]string) error {
 		}
 		filled := fill(string(page), blocks)
 
-		path = filepath.Join(target, path)
-		if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
+		targetPath := filepath.Join(target, path)
+		if err := os.MkdirAll(filepath.Dir(targetPath), 0o777); err != nil {
 			return err
 		}
-		defer os.Remove(path + tempSuffix)
-		if err := os.WriteFile(path+tempSuffix, []byte(filled), 0o666); err != nil {
+		defer os.Remove(targetPath + tempSuffix) // the file is left only after a failure
+		if err := os.WriteFile(targetPath+tempSuffix, []byte(filled), 0o666); err != nil {
 			return err
 		}
 	}
 
 	var failures []error
 	for _, path := range pagePaths() {
-		path = filepath.Join(target, path)
-		err := os.Rename(path+tempSuffix, path)
+		targetPath := filepath.Join(target, path)
+		err := os.Rename(targetPath+tempSuffix, targetPath)
 		failures = append(failures, err)
 	}
 	return errors.Join(failures...)

@@ -15,16 +15,17 @@ import (
 
 // A section measures the figures of one block of a page.
 type section struct {
-	name     string
-	measure  func(*bench, context.Context) (markdown string, err error)
-	isAlways bool // the section only reports, and is part of every run
+	name      string
+	measure   func(*bench, context.Context) (markdown string, err error)
+	isSummary bool // the section measures nothing itself, and is part of every run
 }
 
-// sections returns the sections in the order in which they run. The simulator's sections come early, because Linux
-// counts the peak memory of this process toward the peak memory of any program that it starts.
+// sections returns the sections in the order in which they run. The simulator's sections come early, while this process
+// is still small. They report the peak memory of child processes, and Linux never reports a lower peak for a child than
+// its parent had when it started the child.
 func sections() []section {
 	return []section{
-		{name: "machine", measure: (*bench).machine, isAlways: true},
+		{name: "machine", measure: (*bench).machine, isSummary: true},
 		{name: "simulator", measure: (*bench).simulator},
 		{name: "scaling", measure: (*bench).scaling},
 		{name: "systems", measure: (*bench).systems},
@@ -36,7 +37,7 @@ func sections() []section {
 		{name: "state", measure: (*bench).state},
 		{name: "growth", measure: (*bench).growth},
 		{name: "hosts", measure: (*bench).hosts},
-		{name: "headline", measure: (*bench).headline, isAlways: true},
+		{name: "headline", measure: (*bench).headline, isSummary: true},
 	}
 }
 
@@ -59,7 +60,7 @@ func checkSections(names []string) error {
 
 // sizes are the amounts of work in the sections.
 type sizes struct {
-	compared []int         // the network sizes for "throughput", ascending; other sections use the first size
+	compared []int         // the network sizes for "throughput", ascending
 	loadTime time.Duration // the approximate duration of one measurement of throughput
 	networks []int         // the network sizes for "size", ascending
 
@@ -72,7 +73,7 @@ type sizes struct {
 
 	hostedNodes     int // the network size for "hosts"
 	simulated       int // the number of nodes for "simulator"
-	members         int // the number of simulated nodes with a membership; "scaling" and "systems" use multiples too
+	members         int // the base number of simulated nodes, from which "scaling" and "systems" derive their sizes
 	memberlistNodes int // the number of nodes for the real memberlist library, which runs in virtual time
 }
 
@@ -112,6 +113,10 @@ func smallSizes() sizes {
 	}
 }
 
+// baseNetwork returns the network size for the sections that need only one. The throughput in the headline is
+// also for this size.
+func (s sizes) baseNetwork() int { return s.compared[0] }
+
 func (s sizes) largestNetwork() int { return slices.Max(s.networks) }
 
 // A bench is one run of the benchmark.
@@ -131,7 +136,7 @@ func (b *bench) measure(ctx context.Context, all []section, out io.Writer) (map[
 	blocks := make(map[string]string)
 	for _, s := range all {
 		isChosen := len(b.sections) == 0 || slices.Contains(b.sections, s.name)
-		if !isChosen && !s.isAlways {
+		if !isChosen && !s.isSummary {
 			blocks[s.name] = skipped("this section was not chosen")
 			continue
 		}
@@ -144,7 +149,7 @@ func (b *bench) measure(ctx context.Context, all []section, out io.Writer) (map[
 		}
 
 		fmt.Fprintln(out, block)
-		if !s.isAlways {
+		if !s.isSummary {
 			fmt.Fprintf(out, "(%.0f s)\n\n", time.Since(begin).Seconds())
 		}
 		blocks[s.name] = block

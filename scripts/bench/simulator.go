@@ -65,7 +65,7 @@ func (b *bench) simulator(ctx context.Context) (string, error) {
 		seconds := medianOf(ours, cost.seconds)
 		memory := medianOf(ours, cost.peakMiB)
 		cpu := medianOf(ours, cost.cpuSeconds)
-		b.figures[figure{simulationSeconds, s.protocol}] = seconds
+		b.figures[figureKey{simulationSeconds, s.protocol}] = seconds
 		row := []string{
 			s.title, text.Thousands(s.nodes), amount(seconds, 2, "s"), amount(memory, 3, "MiB"), amount(cpu, 2, "s"),
 		}
@@ -73,7 +73,7 @@ func (b *bench) simulator(ctx context.Context) (string, error) {
 		if len(bare) > 0 {
 			bareCPU := medianOf(bare, cost.cpuSeconds)
 			ratio := pairedRatio(ours, bare, cost.cpuSeconds)
-			b.figures[figure{cpuToBareLoop, s.protocol}] = ratio
+			b.figures[figureKey{cpuToBareLoop, s.protocol}] = ratio
 			row = append(row, amount(bareCPU, 2, "s"), number(ratio, 2))
 		}
 		t.add(row...)
@@ -81,7 +81,8 @@ func (b *bench) simulator(ctx context.Context) (string, error) {
 	return t.String(), nil
 }
 
-// measureSimulation returns the cost of each run of the simulator, and of the bare loop if there is one.
+// measureSimulation returns the cost of each run of the simulator. If s has bareArgs, it also returns the cost of each
+// run of the program bareLoop.
 func (b *bench) measureSimulation(ctx context.Context, s simulation, bareLoop string) (ours, bare []cost, _ error) {
 	for range b.fewRuns() {
 		used, err := b.simulate(ctx, s.nodes, s.args+" --protocol "+s.protocol)
@@ -129,7 +130,7 @@ func (b *bench) scaling(ctx context.Context) (string, error) {
 	for i, nodes := range []int{b.sizes.members / 10, b.sizes.members, b.sizes.members * 10} {
 		runs := b.fewRuns()
 		if nodes > b.sizes.members {
-			runs = 1
+			runs = 1 // the largest size takes long
 		}
 		seconds, row, err := b.simulateMembers(ctx, "swim", nodes, runs)
 		if err != nil {
@@ -137,7 +138,8 @@ func (b *bench) scaling(ctx context.Context) (string, error) {
 		}
 
 		if i > 0 {
-			row = append(row, number(seconds/previousSeconds, 3))
+			growth := seconds / previousSeconds
+			row = append(row, number(growth, 3))
 		}
 		previousSeconds = seconds
 		t.add(row...)

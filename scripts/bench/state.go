@@ -32,21 +32,21 @@ func (b *bench) state(ctx context.Context) (string, error) {
 			restart = append(restart, time.Since(begin).Seconds())
 			return nil
 		}
-		if err := withNetwork(ctx, b.home, b.sizes.compared[0], cluster.StartOptions{}, measure); err != nil {
+		if err := withNetwork(ctx, b.home, b.sizes.baseNetwork(), cluster.StartOptions{}, measure); err != nil {
 			return "", err
 		}
 	}
 
-	costs, err := b.durableKeys(ctx)
+	durableTable, err := b.durableKeys(ctx)
 	if err != nil {
 		return "", err
 	}
 
 	summary := paragraph("%s keys written to one of %d nodes reach all of them in %s. "+
 		"Restarting a node then takes %s, including fetching the keys.",
-		text.Thousands(b.sizes.keys), b.sizes.compared[0],
+		text.Thousands(b.sizes.keys), b.sizes.baseNetwork(),
 		amount(median(spread), 2, "s"), amount(median(restart), 2, "s"))
-	return summary + "\n" + costs, nil
+	return summary + "\n" + durableTable, nil
 }
 
 // spreadKeys writes the given number of keys at one node, and waits until all nodes have the last key.
@@ -62,7 +62,7 @@ func (b *bench) spreadKeys(ctx context.Context, keys int) error {
 		return err
 	}
 
-	for id := 1; id <= b.sizes.compared[0]; id++ {
+	for id := 1; id <= b.sizes.baseNetwork(); id++ {
 		if err := b.awaitKey(ctx, id, keys); err != nil {
 			return err
 		}
@@ -72,7 +72,7 @@ func (b *bench) spreadKeys(ctx context.Context, keys int) error {
 
 // restartWithKeys restarts a node, and waits until it has the last key again.
 func (b *bench) restartWithKeys(ctx context.Context, net load.ClusterNetwork) error {
-	id := min(5, b.sizes.compared[0])
+	id := min(5, b.sizes.baseNetwork()) // node 5, or the last node of a smaller network
 	if _, err := net.RestartNode(ctx, id); err != nil {
 		return err
 	}

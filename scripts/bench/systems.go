@@ -19,11 +19,14 @@ type systemRun struct {
 	args  []string // the arguments of gossip simulate
 }
 
-// consulArgs returns the arguments for simulating the scenario that the real memberlist also runs, followed by more.
-func consulArgs(more ...string) []string {
-	return append(strings.Fields("--preset consul-lan --messages 0 --until 2m --loss 20%"), more...)
+// consulArgs returns the arguments that simulate Consul under packet loss, with extra appended. The real memberlist
+// runs the same scenario in compareWithMemberlist.
+func consulArgs(extra ...string) []string {
+	return append(strings.Fields("--preset consul-lan --messages 0 --until 2m --loss 20%"), extra...)
 }
 
+// systemRuns returns the rows of the section "systems". Their sizes are fractions of members; a full run has 800, 1,000
+// and 10,000 nodes.
 func systemRuns(members int) []systemRun {
 	return []systemRun{
 		{
@@ -65,8 +68,8 @@ func (b *bench) systems(ctx context.Context) (string, error) {
 	comparison, err := b.compareWithMemberlist(ctx)
 	if errors.Is(err, errUnavailable) {
 		note("memberlist is left out: %v", err)
-		comparison = paragraph("memberlist was not measured in this run: %v.", errUnavailable)
-		err = nil
+		remark := paragraph("memberlist was not measured in this run: %v.", errUnavailable)
+		return t.String() + "\n" + remark, nil
 	}
 	return t.String() + "\n" + comparison, err
 }
@@ -86,15 +89,16 @@ func (b *bench) compareWithMemberlist(ctx context.Context) (string, error) {
 	var ours, theirs []lossyRun
 	for range b.fewRuns() {
 		simulator := b.simulateCommand(ctx, nodes, consulArgs("--latency", "1ms", "--metrics", "all")...)
-		our, err := measureLossy(simulator, false)
+		our, err := measureLossy(simulator, wholeProcess)
 		if err != nil {
 			return "", err
 		}
 
-		library := command(ctx, program, "-test.run", "Measure", "-scenario", "idle", "-n", strconv.Itoa(nodes),
+		memberlist := command(ctx, program, "-test.run", "Measure", "-scenario", "idle", "-n", strconv.Itoa(nodes),
 			"-length", "2m", "-loss", "0.2")
-		library.Env = append(library.Env, "GOMAXPROCS=1", "GOGC=800") // like one small run of the simulator
-		their, err := measureLossy(library, true)
+		// The simulator uses the same settings for one small run.
+		memberlist.Env = append(memberlist.Env, "GOMAXPROCS=1", "GOGC=800")
+		their, err := measureLossy(memberlist, printedByProgram)
 		if err != nil {
 			return "", err
 		}
@@ -121,9 +125,16 @@ type lossyRun struct{ cpuSeconds, falseSuspicions float64 }
 func (r lossyRun) seconds() float64    { return r.cpuSeconds }
 func (r lossyRun) suspicions() float64 { return r.falseSuspicions }
 
-// measureLossy runs a program that prints its metrics. If printsTime is set, the program also prints its CPU time,
-// which excludes the time for forming the cluster. Otherwise the CPU time of the whole process is used.
-func measureLossy(cmd *exec.Cmd, printsTime bool) (lossyRun, error) {
+// A cpuSource says where measureLossy gets the CPU time.
+type cpuSource int
+
+const (
+	wholeProcess     cpuSource = iota // the time of the whole process, as the system reports it
+	printedByProgram                  // the metric cpu_seconds, which excludes the time for forming the cluster
+)
+
+// measureLossy runs a program that prints its metrics, and returns its CPU time and its false suspicions.
+func measureLossy(cmd *exec.Cmd, cpu cpuSource) (lossyRun, error) {
 	out, err := output(cmd)
 	if err != nil {
 		return lossyRun{}, err
@@ -132,7 +143,7 @@ func measureLossy(cmd *exec.Cmd, printsTime bool) (lossyRun, error) {
 	out = strings.ReplaceAll(out, ",", "") // remove the thousands separators
 	suspicions := findNumbers(out, `(?m)^false_suspicions +(\S+)`)
 	seconds := []float64{cpuTimeOf(cmd).Seconds()}
-	if printsTime {
+	if cpu == printedByProgram {
 		seconds = findNumbers(out, `(?m)^cpu_seconds +(\S+)`)
 	}
 	if len(seconds) != 1 || len(suspicions) != 1 {

@@ -63,12 +63,15 @@ func (b *bench) compareAt(ctx context.Context, nodes int, all []contender) (map[
 		return nil, err
 	}
 
-	all = slices.Clone(all)
+	all = slices.Clone(all) // the rates depend on the size, so leave the caller's contenders unchanged
 	for i := range all {
 		all[i].rate = b.rate
+		if all[i].capacity == 0 {
+			continue
+		}
 		maxRate := all[i].capacity / float64(nodes)
-		isLimited := maxRate > 0
-		if isLimited && (b.rate == 0 || b.rate > maxRate) {
+		isUnlimited := b.rate == 0
+		if isUnlimited || b.rate > maxRate {
 			all[i].rate = maxRate
 		}
 	}
@@ -95,18 +98,18 @@ func throughputTable(all []contender, results map[string][]result, measured figu
 		"Relays per delivery", "Bytes per delivery", "CPU per delivery")
 	for _, who := range slices.SortedStableFunc(slices.Values(all), fastestFirst) {
 		runs := results[who.name]
-		ratios := pairedRatios(runs, results[reference], result.throughput)
+		ratios := pairedRatios(runs, results[referenceName], result.throughput)
 		ratio := median(ratios)
 		lower, upper := quantile(ratios, 0.25), quantile(ratios, 0.75)
 		quartiles := number(lower, 2) + " to " + number(upper, 2)
-		if who.name == reference {
+		if who.name == referenceName {
 			quartiles = ""
 		}
 
-		measured[figure{messagesPerSecond, who.name}] = speed(who)
-		measured[figure{ratioToReference, who.name}] = ratio
-		measured[figure{lowerQuartile, who.name}] = lower
-		measured[figure{upperQuartile, who.name}] = upper
+		measured[figureKey{messagesPerSecond, who.name}] = speed(who)
+		measured[figureKey{ratioToReference, who.name}] = ratio
+		measured[figureKey{lowerQuartile, who.name}] = lower
+		measured[figureKey{upperQuartile, who.name}] = upper
 
 		latency := medianOf(runs, result.idleLatencyMS)
 		relays := medianOf(runs, result.relays)
@@ -125,7 +128,8 @@ func leastDelivered(runs []result) string {
 	for _, r := range runs {
 		least = min(least, r.delivered())
 	}
-	return text.Number(math.Floor(least*1000)/10) + "%"
+	perMille := math.Floor(least * 1000)
+	return text.Number(perMille/10) + "%"
 }
 
 // throughputRatios returns list items with the ratios to baselines other than the reference, omitting the ratios that
@@ -135,8 +139,8 @@ func throughputRatios(results map[string][]result, measured figures) (items stri
 		return pairedRatio(results[name], results[baseline], result.throughput)
 	}
 
-	if x := ratio("gossipsub", library); !math.IsNaN(x) {
-		measured[figure{ratioToLibrary, "gossipsub"}] = x
+	if x := ratio("gossipsub", libp2pName); !math.IsNaN(x) {
+		measured[figureKey{ratioToLibrary, "gossipsub"}] = x
 		items += listItem("`gossipsub` has %s times the throughput of go-libp2p-pubsub.", number(x, 2))
 	}
 	if x := ratio("flood/durable", "flood"); !math.IsNaN(x) {
@@ -158,7 +162,7 @@ func (b *bench) batching(ctx context.Context) (string, error) {
 		all = append(all, who)
 	}
 
-	g, err := randomGraph(b.sizes.compared[0], graphSeed)
+	g, err := randomGraph(b.sizes.baseNetwork(), graphSeed)
 	if err != nil {
 		return "", err
 	}

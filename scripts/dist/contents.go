@@ -25,8 +25,8 @@ func output(ctx context.Context, env []string, words ...string) ([]byte, error) 
 	return out, nil
 }
 
-// environment returns the environment variables for building for the platform. They override those of the user's
-// settings that would change the programs.
+// environment returns the environment variables for building for the platform. Besides choosing the platform, they
+// override settings in the user's environment that would change the programs.
 func (p platform) environment() []string {
 	return []string{"GOOS=" + p.os, "GOARCH=" + p.arch, "CGO_ENABLED=0", "GOFLAGS=-trimpath", "GOAMD64=v1",
 		"GOARM64=v8.0", "GOEXPERIMENT=", "GOWORK=off"}
@@ -65,8 +65,8 @@ func programFiles(ctx context.Context, dir string, p platform) ([]file, error) {
 	return files, nil
 }
 
-// documentation returns the files that all platforms share: completions, man pages, and the manual
-// with its example nodes.
+// documentation returns the files that all platforms share: completions, man pages, and the manual with its example
+// nodes. It runs program, a gossip for this machine, to generate the first two.
 func documentation(ctx context.Context, program string) (files []file, _ error) {
 	env := []string{"GOSSIP_NETWORK="} // the help would show the value of this variable as a default
 	completionPaths := map[string]string{

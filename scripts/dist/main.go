@@ -52,9 +52,10 @@ func main() {
 	}
 }
 
-// install writes the programs from the directory of program, and all files that go with them, below prefix.
+// install installs gossip below prefix: the programs that are in the same directory as program, their license notices
+// and the documentation.
 func install(ctx context.Context, program, prefix string) error {
-	files, err := documentation(ctx, program)
+	docs, err := documentation(ctx, program)
 	if err != nil {
 		return err
 	}
@@ -63,7 +64,7 @@ func install(ctx context.Context, program, prefix string) error {
 		return err
 	}
 
-	for _, f := range append(programs, files...) {
+	for _, f := range append(programs, docs...) {
 		if err := f.install(prefix); err != nil {
 			return fmt.Errorf("install: %w; choose another directory with make install PREFIX=DIR", err)
 		}
@@ -79,7 +80,7 @@ func writeArchives(ctx context.Context, program string, names []string, out stri
 	if err != nil {
 		return err
 	}
-	files, err := documentation(ctx, program)
+	docs, err := documentation(ctx, program)
 	if err != nil {
 		return err
 	}
@@ -107,7 +108,7 @@ func writeArchives(ctx context.Context, program string, names []string, out stri
 		if err != nil {
 			return err
 		}
-		if err := write(p.os+"-"+p.arch, append(programs, files...)); err != nil {
+		if err := write(p.os+"-"+p.arch, append(programs, docs...)); err != nil {
 			return err
 		}
 	}

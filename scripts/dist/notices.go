@@ -43,8 +43,8 @@ func newComponent(root string) component {
 	return component{root: root, used: map[string]bool{".": true}}
 }
 
-// notices returns the license texts of all components that are linked into some programs. The argument programs is a
-// Go package pattern, such as "./cmd/...".
+// notices returns the license texts of all components that are linked into the given programs. The argument programs is
+// a Go package pattern, such as "./cmd/...".
 func notices(ctx context.Context, p platform, programs string) ([]byte, error) {
 	components, err := listComponents(ctx, p, programs)
 	if err != nil {
@@ -122,13 +122,16 @@ func listComponents(ctx context.Context, p platform, programs string) (map[strin
 		if _, exists := components[name]; !exists {
 			components[name] = newComponent(m.Dir)
 		}
+
+		// Mark the directory of the package and its parents, up to the root of the module.
 		dir, _ := filepath.Rel(m.Dir, listed.Dir)
 		for dir != "." {
 			components[name].used[dir] = true
 			dir = path.Dir(dir)
 		}
 
-		// Some distributions of Go omit its LICENSE and PATENTS files, so take the identical files of x/sync.
+		// Go itself needs a notice too, but some distributions of Go omit its LICENSE and PATENTS files. The module
+		// x/sync has identical files, so it stands in for Go.
 		if m.Path == "golang.org/x/sync" {
 			components["Go and its standard library"] = newComponent(m.Dir)
 		}

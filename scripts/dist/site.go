@@ -57,7 +57,8 @@ func siteFiles(ctx context.Context, index string) ([]file, error) {
 	}
 
 	for path, content := range page {
-		if !strings.HasSuffix(path, ".d.ts") {
+		isTypeDeclaration := strings.HasSuffix(path, ".d.ts") // a browser has no use for TypeScript's declarations
+		if !isTypeDeclaration {
 			files = append(files, file{path: path, content: content})
 		}
 	}

@@ -33,8 +33,8 @@ func newHost() (host.Host, error) {
 	)
 }
 
-// newPubSub returns GossipSub for messages without signatures, authors and sequence numbers. It uses the key of a
-// message as the message ID, so that the message need not be hashed.
+// newPubSub returns GossipSub for messages without signatures, authors and sequence numbers. The message ID is the key
+// at the start of the data (see keySize), so that the message need not be hashed.
 func newPubSub(h host.Host, sent *traffic) (*pubsub.PubSub, error) {
 	return pubsub.NewGossipSub(context.Background(), h,
 		pubsub.WithMessageSignaturePolicy(pubsub.StrictNoSign),

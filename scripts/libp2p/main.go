@@ -2,7 +2,7 @@
 // from a client is published to a single topic, and the node records when each message first arrived. The command is
 // a separate module, so that gossip's go.mod does not need the dependencies of libp2p.
 //
-// The parameters of GossipSub are the library's defaults, which are also those of the protocol gossipsub.
+// The parameters of GossipSub are the library's defaults. Gossip's own protocol "gossipsub" has the same defaults.
 // Everything else is set for speed: see newHost and newPubSub.
 //
 // Package gossip/scripts/bench/rawflood describes the calls that the node serves on its standard input and output,

@@ -122,8 +122,8 @@ func (n *node) serveClients() {
 	}
 }
 
-// serveClient publishes the messages of a client until its connection ends. Like the reference, it writes
-// all replies to a batch of frames at once.
+// serveClient publishes the messages of a client until its connection ends. Like package rawflood, it buffers the
+// replies, and sends them together when it has handled all frames that it has received.
 func (n *node) serveClient(conn net.Conn) {
 	defer conn.Close()
 	in := bufio.NewReaderSize(conn, 1<<16)
@@ -165,7 +165,7 @@ func readFrame(in io.Reader) ([]byte, error) {
 	return message, err
 }
 
-// setKey fills in the origin and the time of acceptance.
+// setKey fills in the origin and the time of acceptance. The time identifies the message, so it never repeats.
 func (n *node) setKey(message []byte) {
 	n.mu.Lock()
 	defer n.mu.Unlock()

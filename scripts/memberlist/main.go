@@ -7,7 +7,7 @@
 // broadcast may not reach all nodes.
 //
 // Package gossip/scripts/bench/rawflood describes the calls that the node serves on its standard input and output,
-// and the frames that clients send. They are the same in both programs, so that the benchmark can use the same code.
+// and the frames that clients send.
 package main
 
 import (
@@ -71,7 +71,7 @@ type node struct {
 	list     *memberlist.Memberlist
 	queue    *memberlist.TransmitLimitedQueue
 	listener net.Listener // accepts the connections of clients
-	wire     *counting
+	wire     *counting    // the transport, which counts the bytes sent
 	relays   atomic.Int64 // the number of broadcasts sent
 
 	mu       sync.Mutex // guards the fields below
@@ -234,7 +234,7 @@ func (n *node) serveClient(conn net.Conn) {
 			return
 		}
 
-		// Fill in the key: the time of acceptance and the origin.
+		// Fill in the key: the time of acceptance and the origin. The time identifies the message, so it never repeats.
 		n.mu.Lock()
 		n.accepted = max(n.accepted+1, time.Now().UnixNano())
 		binary.BigEndian.PutUint64(message[4:], uint64(n.accepted))

@@ -15,8 +15,8 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// samples holds the measurements, with one element for each sample. Each element is the mean over the nodes that are
-// not killed before the end.
+// samples holds the measurements, with one element for each sample. Each element is the mean over the first
+// soak.neverKilled nodes.
 type samples struct {
 	messages []float64 // the number of stored messages
 	stored   []float64 // the size of the stored messages as the nodes report it, in bytes
@@ -31,17 +31,18 @@ func (s *soak) sample(ctx context.Context, at time.Duration, happened []string) 
 	}
 
 	var messages, stored, pss float64
-	n := float64(s.neverKilled())
-	for _, node := range nodes[:s.neverKilled()] {
+	sampled := nodes[:s.neverKilled()]
+	n := float64(len(sampled))
+	for _, node := range sampled {
 		messages += float64(node.Messages) / n
 		stored += float64(node.Status.StoredBytes) / n
 		pss += float64(node.PSSBytes) / n
 	}
-	s.messages = append(s.messages, messages)
-	s.stored = append(s.stored, stored)
-	s.pss = append(s.pss, pss)
+	s.samples.messages = append(s.samples.messages, messages)
+	s.samples.stored = append(s.samples.stored, stored)
+	s.samples.pss = append(s.samples.pss, pss)
 
-	open, err := s.files()
+	open, err := s.openFiles()
 	if err != nil {
 		return err
 	}
@@ -61,22 +62,24 @@ func (s *soak) checkMemory() error {
 		// the garbage collector lets memory grow in steps, so the cost in one half can differ much from the average.
 		maxGrowth = 2
 	)
-	from := len(s.messages) / warmUpDivisor
-	to := len(s.messages)
+
+	// The samples that count have the indexes from to to-1, and their second half begins at half.
+	to := len(s.samples.messages)
+	from := to / warmUpDivisor
 	half := (from + to) / 2
-	if half-from < 2 {
+	if half-from < 2 { // fitting a line takes two samples
 		fmt.Printf("\n%d samples are too few to say what a message costs\n", to)
 		return nil
 	}
 
 	// fit fits a line to some samples of the memory, as a function of the number of messages.
 	fit := func(memory []float64, from, to int) (base, perMessage float64) {
-		return stat.LinearRegression(s.messages[from:to], memory[from:to], nil, false)
+		return stat.LinearRegression(s.samples.messages[from:to], memory[from:to], nil, false)
 	}
-	idleBytes, overall := fit(s.pss, from, to)
-	_, reported := fit(s.stored, from, to)
-	_, firstHalf := fit(s.pss, from, half)
-	_, secondHalf := fit(s.pss, half, to)
+	idleBytes, overall := fit(s.samples.pss, from, to)
+	_, reported := fit(s.samples.stored, from, to)
+	_, firstHalf := fit(s.samples.pss, from, half)
+	_, secondHalf := fit(s.samples.pss, half, to)
 
 	fmt.Printf("\nmemory of a node = %.1f MiB + %.0f bytes a message: %d of its text, %.0f beside it\n",
 		idleBytes/(1<<20), overall, s.size, overall-float64(s.size))
@@ -90,8 +93,8 @@ func (s *soak) checkMemory() error {
 	return nil
 }
 
-// files returns the number of open files of each node, or 0 for a node that has no entry in /proc.
-func (s *soak) files() ([]int, error) {
+// openFiles returns the number of open files of each node, or 0 for a node that has no entry in /proc.
+func (s *soak) openFiles() ([]int, error) {
 	open := make([]int, s.nodes)
 	for i, n := range s.network.Record().Nodes {
 		entries, err := os.ReadDir(fmt.Sprintf("/proc/%d/fd", n.PID))
@@ -129,6 +132,7 @@ const deliveryTimeout = time.Minute
 
 // checkMessages waits until all nodes have the same messages, including all messages that must not be lost.
 func (s *soak) checkMessages(ctx context.Context) error {
+	// Each node has one client, so a kill explains at most one broken connection.
 	if s.broken > s.kills {
 		return fmt.Errorf("%d connections of clients broke, but only %d nodes were killed", s.broken, s.kills)
 	}
@@ -152,23 +156,25 @@ func (s *soak) checkMessages(ctx context.Context) error {
 	}
 }
 
-// compareStores compares the messages of all nodes with the expected messages. The result missing describes a
-// difference that may still disappear, and is empty if there is none. An error means that waiting will not help.
+// compareStores checks that node 1 has all required messages, and that every other node has the same messages as node
+// 1. The result missing describes a difference that may still disappear, and is empty if there is none. An error means
+// that waiting will not help.
 func (s *soak) compareStores(ctx context.Context) (missing string, err error) {
-	var first map[gossip.Key]bool // the messages of node 1
-	for node := 1; node <= s.nodes; node++ {
+	const firstNode = 1
+	first, err := s.messagesAt(ctx, firstNode)
+	if err != nil {
+		return "", err
+	}
+	for key, isRequired := range s.expected {
+		if isRequired && !first[key] {
+			return fmt.Sprintf("node %d lacks what node %d accepted at %d", firstNode, key.Origin, key.Time), nil
+		}
+	}
+
+	for node := firstNode + 1; node <= s.nodes; node++ {
 		held, err := s.messagesAt(ctx, node)
 		if err != nil {
 			return "", err
-		}
-
-		if first == nil {
-			first = held
-			for key, isRequired := range s.expected {
-				if isRequired && !held[key] {
-					return fmt.Sprintf("node %d lacks what node %d accepted at %d", node, key.Origin, key.Time), nil
-				}
-			}
 		}
 		if !maps.Equal(held, first) {
 			return fmt.Sprintf("node %d holds %d messages, and not the %d of node 1",

@@ -33,12 +33,16 @@ const (
 // publish publishes messages at a node until ctx ends. If the node is killed, publish reconnects to the node's new
 // process.
 func (s *soak) publish(ctx context.Context, node record.Node) error {
+	// The plan is for the whole network, and each node publishes its share of the messages.
 	plan := load.Plan{Messages: math.MaxInt, Size: s.size, Rate: s.rate}
 	next := plan.Source(time.Now(), node.ID-1, s.nodes)
-	countingNext := func(streaming context.Context) (message client.PublishRequest, more bool) {
-		if ctx.Err() == nil {
-			message, more = next(streaming)
+
+	// countingNext is like next, but counts the messages, and has no more messages once ctx has ended.
+	countingNext := func(streaming context.Context) (client.PublishRequest, bool) {
+		if ctx.Err() != nil {
+			return client.PublishRequest{}, false
 		}
+		message, more := next(streaming)
 		if more {
 			s.submitted.Add(1)
 		}
@@ -85,7 +89,8 @@ func (s *soak) publishOver(ctx context.Context, c *client.Client, node int, sour
 	streamErr := stream.Run(context.WithoutCancel(ctx), c, source)
 	_ = c.Close()
 
-	noteErr := s.noteAccepted(accepted, streamErr != nil)
+	broken := streamErr != nil
+	noteErr := s.noteAccepted(accepted, broken)
 	return cmp.Or(refusal, noteErr)
 }
 
@@ -122,7 +127,8 @@ func (s *soak) noteAccepted(accepted []acknowledgement, broken bool) error {
 		if _, twice := s.expected[a.Key]; twice {
 			return fmt.Errorf("node %d gave two messages the time %d", a.Origin, a.Time)
 		}
-		s.expected[a.Key] = !broken || a.holders > 1
+		mayBeLost := broken && a.holders <= 1 // the only holder may have been killed
+		s.expected[a.Key] = !mayBeLost
 	}
 	return nil
 }
@@ -132,8 +138,10 @@ func (s *soak) fault(ctx context.Context) (string, error) {
 	kinds := []string{"pause", "partition", "crash", "interrupt", "attack"}
 	kind := kinds[s.random.IntN(len(kinds))]
 	s.faults++
+
 	node := 1 + s.random.IntN(s.nodes)
 	if kind == "crash" || kind == "interrupt" {
+		// These faults kill the node, so draw again among the nodes that may be killed.
 		killable := s.nodes - s.neverKilled()
 		node = s.neverKilled() + 1 + s.random.IntN(killable)
 		s.kills++
@@ -164,8 +172,9 @@ func (s *soak) timedFault(ctx context.Context, kind string, node int) (string, e
 	}
 
 	var truncateErr error
-	err = s.network.RunFaults(ctx, timeline, func(f record.Fault) {
-		if f.Kind == fault.Down && !f.Over {
+	err = s.network.RunFaults(ctx, timeline, func(change record.Fault) {
+		hasJustCrashed := change.Kind == fault.Down && !change.Over
+		if hasJustCrashed {
 			truncateErr = s.truncateJournal(node)
 		}
 	})
@@ -214,7 +223,7 @@ func (s *soak) attack(node int) error {
 		if err != nil {
 			return err
 		}
-		defer conn.Close()
+		defer conn.Close() // all connections stay open until the function returns
 		fmt.Fprintln(conn, line)
 	}
 	return nil
@@ -252,5 +261,6 @@ func (s *soak) killAllAndResume(ctx context.Context) error {
 	return nil
 }
 
-// neverKilled returns the number of nodes that are not killed before the end. They are the first half of the nodes.
+// neverKilled returns the number of nodes that no fault kills, apart from killAllAndResume at the end. They are the
+// first half of the nodes.
 func (s *soak) neverKilled() int { return s.nodes / 2 }

@@ -9,12 +9,12 @@
 // The last line of the output is the verdict. The exit status is 1 unless all of the following is true (checks.go):
 //
 //   - Every node has every acknowledged message. As an exception, a message whose only holder was killed may be lost,
-//     but then no node may have it.
+//     but then it must be lost at all nodes.
 //   - The memory has grown only by the stored messages.
 //   - No node has more open files than at the beginning.
 //
-// The cost of a stored message is the slope of the memory as a function of the number of messages. It includes the
-// free memory that the garbage collector keeps, which is small with GOGC=20 in the environment.
+// The cost of a stored message is the slope of the memory as a function of the number of messages. This cost includes
+// the free memory that the garbage collector keeps. To make that part small, set GOGC=20 in the environment.
 //
 //	go run ./scripts/soak [-program bin/gossip] [-duration 10m] [-rate 200] [-nodes 16] [-protocol flood]
 package main
@@ -78,6 +78,7 @@ func (s *soak) parse(args []string) (err error) {
 	return err
 }
 
+// run starts the network that the arguments describe, runs the soak test on it, and stops it.
 func run(ctx context.Context, s *soak, args []string) (err error) {
 	if err := s.parse(args); err != nil {
 		return err
@@ -115,7 +116,7 @@ func run(ctx context.Context, s *soak, args []string) (err error) {
 		stopErr := s.network.Stop(context.WithoutCancel(ctx))
 		err = errors.Join(err, stopErr)
 	}()
-	return s.run(ctx)
+	return s.loadAndCheck(ctx)
 }
 
 // A soak is a network under load.
@@ -135,7 +136,7 @@ type soak struct {
 	random  *rand.Rand
 	faults  int // the number of faults so far
 	kills   int // the number of node processes killed so far
-	samples
+	samples samples
 
 	submitted, accepted atomic.Int64 // the numbers of messages sent to the nodes and accepted by them
 
@@ -146,9 +147,9 @@ type soak struct {
 	broken   int // the number of client connections that broke
 }
 
-// run puts the network under load, and checks it afterward.
-func (s *soak) run(ctx context.Context) error {
-	before, err := s.files()
+// loadAndCheck puts the network under load, and checks it afterward.
+func (s *soak) loadAndCheck(ctx context.Context) error {
+	filesBefore, err := s.openFiles()
 	if err != nil {
 		return err
 	}
@@ -161,8 +162,9 @@ func (s *soak) run(ctx context.Context) error {
 		publishers.Go(func() { failures[i] = s.publish(publishing, node) })
 	}
 
-	err = s.loadAndSample(ctx)
-	after, filesErr := s.files()
+	// The publishers keep running while all nodes are killed and resumed. They must be stopped even after an error.
+	err = s.injectFaultsAndSample(ctx)
+	filesAfter, filesErr := s.openFiles()
 	err = cmp.Or(err, filesErr)
 	if err == nil {
 		err = s.killAllAndResume(ctx)
@@ -173,20 +175,20 @@ func (s *soak) run(ctx context.Context) error {
 	if err := cmp.Or(err, errors.Join(failures...)); err != nil {
 		return err
 	}
-	return errors.Join(s.checkMessages(ctx), s.checkMemory(), checkFiles(before, after))
+	return errors.Join(s.checkMessages(ctx), s.checkMemory(), checkFiles(filesBefore, filesAfter))
 }
 
-// loadAndSample injects faults and takes samples until the duration is over.
-func (s *soak) loadAndSample(ctx context.Context) error {
+// injectFaultsAndSample injects faults and takes samples until the duration is over.
+func (s *soak) injectFaultsAndSample(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 
 	over := time.NewTimer(s.duration)
 	defer over.Stop()
-	faults := time.NewTicker(s.faultInterval)
-	defer faults.Stop()
-	samples := time.NewTicker(s.sampleInterval)
-	defer samples.Stop()
+	faultTicker := time.NewTicker(s.faultInterval)
+	defer faultTicker.Stop()
+	sampleTicker := time.NewTicker(s.sampleInterval)
+	defer sampleTicker.Stop()
 
 	begin := time.Now()
 	fmt.Printf("%d nodes, random 3-regular, %s, %g messages/s of %d bytes, %v\n\n",
@@ -202,11 +204,11 @@ func (s *soak) loadAndSample(ctx context.Context) error {
 			return ctx.Err()
 		case <-over.C:
 			return s.sample(ctx, time.Since(begin), happened)
-		case <-faults.C:
+		case <-faultTicker.C:
 			var what string
 			what, err = s.fault(ctx)
 			happened = append(happened, what)
-		case <-samples.C:
+		case <-sampleTicker.C:
 			err = s.sample(ctx, time.Since(begin), happened)
 			happened = nil
 		}

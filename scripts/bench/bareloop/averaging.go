@@ -22,6 +22,7 @@ func average(values []float64, rounds int, random *rand.Rand) {
 	for range rounds {
 		shuffle(order, random)
 		for _, node := range order {
+			// Draw among the other nodes: draw from one number fewer, and step over node.
 			peer := int32(random.IntN(len(values) - 1))
 			if peer >= node {
 				peer++

@@ -31,8 +31,8 @@ func randomGraph(nodes int, random *rand.Rand) graph {
 	return g
 }
 
-// Times are in microseconds. The timing wheel has a slot for each microsecond, and one turn of the wheel is longer
-// than any latency.
+// Times are in microseconds. Relays in flight wait in a timing wheel, a circular array with a slot for each
+// microsecond. One turn of the wheel is longer than any latency, so the relays in a slot are all due at the same time.
 const (
 	minLatency = 5_000
 	maxLatency = 20_000
@@ -51,11 +51,11 @@ type spread struct {
 // flood spreads a message from node 0. When a node first receives the message, it relays the message over all its
 // links except the one on which it arrived.
 func flood(g graph, random *rand.Rand) spread {
-	const client = -1
+	const nobody = -1
 	var s spread
 	hasMessage := make([]bool, len(g))
 	wheel := make([][]relay, wheelSlots)
-	wheel[0] = []relay{{from: client, to: 0}}
+	wheel[0] = []relay{{from: nobody, to: 0}}
 
 	for now, inFlight := 0, 1; inFlight > 0; now++ {
 		due := wheel[now%wheelSlots]
@@ -70,10 +70,10 @@ func flood(g graph, random *rand.Rand) spread {
 			s.reached++
 			s.lastDelivery = time.Duration(now) * time.Microsecond
 
-			sender := r.from
+			toSkip := r.from
 			for _, peer := range g[r.to] {
-				if peer == sender {
-					sender = client // skip only one link of a double edge
+				if peer == toSkip {
+					toSkip = nobody // if a double edge leads to the sender, skip only one of its links
 					continue
 				}
 				latency := minLatency + random.IntN(maxLatency-minLatency+1)

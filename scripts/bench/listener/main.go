@@ -24,11 +24,13 @@ func run() error {
 	if _, err := os.Stdout.Write([]byte{'\n'}); err != nil {
 		return err
 	}
-	// All listeners write to the same pipe. Its reader sees the end when every listener has closed it or has failed.
+
+	// All listeners write to the same pipe. Close it, so that the benchmark reads EOF once every listener is ready or
+	// has failed.
 	if err := os.Stdout.Close(); err != nil {
 		return err
 	}
 
-	_, _ = os.Stdin.Read(make([]byte, 1))
+	_, _ = os.Stdin.Read(make([]byte, 1)) // blocks until the input is closed
 	return nil
 }

@@ -15,6 +15,13 @@ const (
 	bufferSize = 1 << 17 // the size of a connection's read buffer; larger frames are refused
 )
 
+// These are the offsets of the fields in a frame's header, which begins with the length; see doc.go.
+const (
+	lengthSize   = 4
+	originOffset = lengthSize
+	timeOffset   = originOffset + 4
+)
+
 // key identifies a message: its origin, and the time of acceptance.
 type key struct {
 	origin uint32
@@ -46,7 +53,7 @@ type link struct {
 // because Run does not stop its goroutines.
 func Run(id uint32, in io.Reader, out io.WriteCloser) error {
 	n := &node{id: id, seen: map[key]struct{}{}}
-	for i, serve := range []func(net.Conn){n.serveClient, n.servePeer} {
+	for i, serve := range []func(net.Conn){n.serveClient, n.servePeer} { // in the order of n.addrs
 		listener, err := net.Listen("tcp", "127.0.0.1:0")
 		if err != nil {
 			return fmt.Errorf("listen: %w", err)
@@ -89,7 +96,8 @@ func (n *node) Connect(addrs []string, _ *int) error {
 		if err != nil {
 			return err
 		}
-		if _, err := io.ReadFull(conn, make([]byte, 1)); err != nil { // see servePeer
+		// Wait for the byte with which the peer confirms the link; see servePeer.
+		if _, err := io.ReadFull(conn, make([]byte, 1)); err != nil {
 			return err
 		}
 
@@ -133,16 +141,17 @@ func (n *node) addLink(conn net.Conn) *link {
 func (n *node) serveLink(l *link) {
 	go n.write(l)
 	handle := func(frame []byte, at int64) { n.arrive(frame, l, at) }
-	n.read(l.conn, handle, func() error { return nil })
+	nothingAfterBatch := func() error { return nil }
+	n.read(l.conn, handle, nothingAfterBatch)
 }
 
 // serveClient accepts the messages of a client. It writes all replies to a batch of frames at once.
 func (n *node) serveClient(conn net.Conn) {
 	var replies []byte
 	handle := func(frame []byte, at int64) {
-		n.accepted = max(n.accepted+1, at)
-		binary.BigEndian.PutUint32(frame[4:], n.id)
-		binary.BigEndian.PutUint64(frame[8:], uint64(n.accepted))
+		n.accepted = max(n.accepted+1, at) // the time identifies the message, so it must not repeat
+		binary.BigEndian.PutUint32(frame[originOffset:], n.id)
+		binary.BigEndian.PutUint64(frame[timeOffset:], uint64(n.accepted))
 		replies = binary.BigEndian.AppendUint64(replies, uint64(n.accepted))
 		n.arrive(frame, nil, at)
 	}
@@ -172,7 +181,7 @@ func (n *node) read(conn net.Conn, handle func(frame []byte, at int64), afterBat
 
 		n.mu.Lock()
 		for len(rest) >= HeaderSize {
-			size := 4 + int(binary.BigEndian.Uint32(rest))
+			size := lengthSize + int(binary.BigEndian.Uint32(rest))
 			if size < HeaderSize || size > len(buf) {
 				n.mu.Unlock()
 				return
@@ -186,19 +195,19 @@ func (n *node) read(conn net.Conn, handle func(frame []byte, at int64), afterBat
 		n.wake()
 		n.mu.Unlock()
 
-		buffered = copy(buf, rest)
+		buffered = copy(buf, rest) // move an incomplete frame to the front
 		if err := afterBatch(); err != nil {
 			return
 		}
 	}
 }
 
-// arrive records a frame and relays it over every link except from, unless the frame has arrived before. The caller
-// holds mu.
+// arrive records a frame and relays it, unless the frame has arrived before. It skips from, the link on which the frame
+// came, which is nil for a frame from a client. The caller holds mu.
 func (n *node) arrive(frame []byte, from *link, at int64) {
 	k := key{
-		origin: binary.BigEndian.Uint32(frame[4:]),
-		time:   int64(binary.BigEndian.Uint64(frame[8:])),
+		origin: binary.BigEndian.Uint32(frame[originOffset:]),
+		time:   int64(binary.BigEndian.Uint64(frame[timeOffset:])),
 	}
 
 	// Comparing the sizes of the map detects a duplicate with a single map operation.
@@ -234,6 +243,7 @@ func (n *node) wake() {
 func (n *node) write(l *link) {
 	var batch []byte
 	for range l.wake {
+		// Take the queued frames, and give the link the buffer of the previous batch to fill next.
 		n.mu.Lock()
 		l.out, batch = batch[:0], l.out
 		n.mu.Unlock()
