@@ -18,12 +18,13 @@ func attributesOf(m *gossip.Message) attributes {
 	return attributes{topic: m.Topic, signature: m.Signature, isUrgent: m.IsUrgent}
 }
 
-// belongTo reports whether m has these attributes.
+// belongTo reports whether the attributes of m are exactly these.
 func (a *attributes) belongTo(m *gossip.Message) bool {
 	return a.topic == m.Topic && a.signature == m.Signature && a.isUrgent == m.IsUrgent
 }
 
-// appendAttributes appends the third element of a relay, or nothing if the message has no attributes:
+// appendAttributes appends the attributes of a message to the list in a relay, where they follow the ID and the path.
+// It appends nothing if the message has no attributes. Otherwise it appends a comma and an object:
 //
 //	, {"topic": "blocks", "signature": "<base64>", "urgent": true}
 func appendAttributes(b []byte, m *gossip.Message) []byte {
@@ -57,6 +58,7 @@ func appendAttributes(b []byte, m *gossip.Message) []byte {
 
 // attributesSize returns the length of what appendAttributes writes.
 func attributesSize(m *gossip.Message) (n int) {
+	// Each attribute is counted with the comma before it. For the first one, that is the comma before the object.
 	if m.Topic != "" {
 		n += len(`, "topic": ""`) + stringSize(m.Topic)
 	}
@@ -92,7 +94,8 @@ func (s *scanner) attributes() (a attributes, err error) {
 	}
 }
 
-// attribute reads one attribute into a. It has the form "<name>": "<value>", or is "urgent": true.
+// attribute reads one attribute into a. An attribute has the form "<name>": "<value>", or is "urgent": true. It is an
+// error if a has that attribute already.
 func (s *scanner) attribute(a *attributes) error {
 	name, err := s.str()
 	if err != nil {

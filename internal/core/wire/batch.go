@@ -10,9 +10,11 @@ import (
 type Batch struct {
 	Writes []crdt.Write
 
-	size   int // the estimated size of Writes in bytes, including entryOverhead
-	lists  int // the number of opening brackets and braces in the JSON of Writes
-	commas int // the number of commas in the JSON of Writes, plus one per write
+	size int // the estimated size of Writes in bytes, including entryOverhead
+
+	// lists and commas count what ParseLists limits. lists is the number of opening brackets and braces in the JSON of
+	// Writes. commas is the number of commas in that JSON, including a separating comma after each write.
+	lists, commas int
 }
 
 // entryOverhead estimates how many bytes a write grows by when it is stored or sent to a peer.
@@ -28,7 +30,7 @@ func (b *Batch) Add(w crdt.Write, maxSize int) (added bool) {
 	commas := b.commas + count(",") + 1
 
 	const requestLists = len(`{[`) // the object and the list that enclose the writes
-	exceedsLimit := size > maxSize || lists+requestLists > maxLists || commas > 2*maxLists
+	exceedsLimit := size > maxSize || lists+requestLists > maxLists || commas > maxCommas
 	if exceedsLimit && len(b.Writes) > 0 {
 		return false
 	}

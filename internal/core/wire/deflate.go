@@ -23,6 +23,7 @@ const framePrefix = VerbDeflate + ":"
 // Deflate is the value of the JSON field "compress" by which both ends of a link agree to exchange frames.
 const Deflate = "deflate"
 
+// A batch is a sequence of lines that are compressed together into one frame.
 const (
 	// MaxBatch is the largest unpacked size of a frame with several lines. DEFLATE looks back only 32 KiB, so
 	// larger frames would save next to nothing.
@@ -35,17 +36,18 @@ const (
 	// third of the time if the lines have low entropy. Package shortflate makes the same choices as this level.
 	level = 5
 
-	// maxExpansion bounds what one byte of DEFLATE data can expand to: two bits for a match of 258 bytes.
+	// maxExpansion is the most bytes that one byte of DEFLATE data can unpack to. A match of 258 bytes takes at least
+	// two bits, so one byte holds at most four such matches.
 	maxExpansion = 4 * 258
 )
 
-// FitsBatch reports whether a line of the given length may join a batch that has size bytes so far.
-func FitsBatch(size, line int) bool { return size+line <= MaxBatch }
+// FitsBatch reports whether a line of lineSize bytes may join a batch that has batchSize bytes so far.
+func FitsBatch(batchSize, lineSize int) bool { return batchSize+lineSize <= MaxBatch }
 
-// PartOfFrame returns the share of a frame's size that is attributed to a part of its lines, in proportion to the
-// unpacked size. All values are in bytes.
-func PartOfFrame(frame, part, unpacked int) int {
-	return int(int64(frame) * int64(part) / int64(unpacked))
+// PartOfFrame returns how many bytes of a frame are attributed to some of its lines, in proportion to their size. The
+// frame has frameSize bytes and unpacks to unpackedSize bytes, of which these lines have partSize.
+func PartOfFrame(frameSize, partSize, unpackedSize int) int {
+	return int(int64(frameSize) * int64(partSize) / int64(unpackedSize))
 }
 
 // Compressor makes frames. A Compressor takes up to 1 MB of memory, so all links should share one. The zero value is
@@ -60,7 +62,8 @@ type Compressor struct {
 	frame []byte // empty if deflate found that the frame would be too long
 }
 
-// Deflate returns the bare DEFLATE data of b. The result is valid until the next call of any method.
+// Deflate compresses b, and returns the DEFLATE data without a frame or escapes. The result is valid until the next
+// call of any method.
 func (c *Compressor) Deflate(b []byte) []byte { return c.deflate(b, math.MaxInt) }
 
 // deflate is like Deflate, but may return nil if the data would exceed limit bytes.
@@ -97,7 +100,7 @@ func (c *Compressor) Shorten(lines []byte) []byte {
 
 	if !bytes.Equal(lines, c.lines) {
 		c.lines = append(c.lines[:0], lines...)
-		c.frame = c.appendFrame(c.frame[:0], lines)
+		c.frame = c.makeFrame(c.frame, lines)
 	}
 	if len(c.frame) == 0 || len(c.frame) >= len(lines) {
 		return lines
@@ -105,14 +108,15 @@ func (c *Compressor) Shorten(lines []byte) []byte {
 	return c.frame
 }
 
-// appendFrame appends the frame for lines to an empty buffer. It may leave the buffer empty if the frame would be
+// makeFrame returns the frame for lines, in the memory of buffer. It may return an empty slice if the frame would be
 // longer than the lines.
-func (c *Compressor) appendFrame(b, lines []byte) []byte {
-	b = append(b, framePrefix...)
+func (c *Compressor) makeFrame(buffer, lines []byte) []byte {
+	b := append(buffer[:0], framePrefix...)
 	b = strconv.AppendInt(b, int64(len(lines)), 10)
 	b = append(b, '|')
 
-	data := c.deflate(lines, len(lines)-len(b)-len("\n"))
+	roomForData := len(lines) - len(b) - len("\n")
+	data := c.deflate(lines, roomForData)
 	if data == nil {
 		return b[:0]
 	}
@@ -142,7 +146,8 @@ func appendData(b, data []byte) []byte {
 func IsFrame(line []byte) bool { return bytes.HasPrefix(line, []byte(framePrefix)) }
 
 // Unpack returns the lines in a frame, each with its newline. The caller passes the frame without its own newline.
-// lineLimit is like the limit of NewReader. Unpack checks the declared size first, and decompresses no more than that.
+// lineLimit is the maximum length of a line without its newline, and also limits all lines together. Unpack checks the
+// size that the frame declares first, and decompresses no more than that size.
 func Unpack(frame []byte, lineLimit int) ([]byte, error) {
 	lines, err := unpack(bytes.TrimPrefix(frame, []byte(framePrefix)), lineLimit+len("\n"))
 	if err != nil {
@@ -151,13 +156,17 @@ func Unpack(frame []byte, lineLimit int) ([]byte, error) {
 	return lines, nil
 }
 
+// unpack decompresses <unpacked size>|<data>. limit is the largest unpacked size that it accepts.
 func unpack(payload []byte, limit int) ([]byte, error) {
-	const maxDigits = 21 // more than a uint64 has, so a longer number still fails to parse
 	digits, data, found := bytes.Cut(payload, []byte("|"))
+
+	// Overlong digits are cut off before they are copied. What remains is too long for a uint64, and still fails.
+	const maxDigits = 21
 	digits = digits[:min(len(digits), maxDigits)]
 	size, err := strconv.ParseUint(string(digits), 10, 64)
+
 	switch {
-	case !found || err != nil || digits[0] == '0':
+	case !found || err != nil || digits[0] == '0': // the size must be positive, and have no leading zero
 		return nil, fmt.Errorf("expected <unpacked size>|<data>, not %s", excerpt(payload))
 	case size > uint64(limit):
 		return nil, fmt.Errorf("the unpacked size of %d bytes exceeds the limit of %d", size, limit)
@@ -174,7 +183,7 @@ func unpack(payload []byte, limit int) ([]byte, error) {
 	switch {
 	case lines[last] != '\n':
 		return nil, errors.New("the last line has no newline")
-	case size > MaxBatch && bytes.IndexByte(lines, '\n') < last:
+	case size > MaxBatch && bytes.IndexByte(lines, '\n') < last: // only a single line may exceed MaxBatch
 		return nil, fmt.Errorf("several lines have %d bytes together; the limit is %d", size, MaxBatch)
 	case IsFrame(lines) || bytes.Contains(lines, []byte("\n"+framePrefix)):
 		return nil, errors.New("frames cannot be nested")

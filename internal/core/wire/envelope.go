@@ -8,10 +8,11 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// maxEnvelope is the length in bytes of the longest envelope that is remembered.
-const maxEnvelope = 1 << 10
-
-// An envelope is a relay without the ID of its message: the bytes before and after the ID, and their parsed values.
+// An envelope is a relay without the ID of its message: the bytes before and after the ID, and their parsed values. In
+// this relay, the ID is Hello_1700000000000000001:
+//
+//	/RELAY:1|["Hello_1700000000000000001", [1, 8]]
+//
 // Under load, the messages of one origin arrive one after another and by the same path. So a Parser and an Encoder
 // remember the last envelope, and process only the ID if the next relay has the same envelope.
 type envelope struct {
@@ -25,10 +26,13 @@ type envelope struct {
 	attributes attributes
 }
 
+// maxEnvelope is the length in bytes of the longest envelope that is remembered. It also limits a remembered ID.
+const maxEnvelope = 1 << 10
+
 // remember stores the envelope of p, unless it is longer than maxEnvelope. encoded is the encoding of p, and its last
 // tailSize bytes begin with the closing quote of the ID.
 func (e *envelope) remember(encoded []byte, tailSize int, p *gossip.Packet) {
-	headSize := bytes.IndexByte(encoded, '"') + 1
+	headSize := bytes.IndexByte(encoded, '"') + 1 // the first quote of a relay opens the ID
 	if headSize+tailSize > maxEnvelope {
 		return
 	}
@@ -44,20 +48,23 @@ func (e *envelope) remember(encoded []byte, tailSize int, p *gossip.Packet) {
 
 // idIn returns the ID if the input consists of this envelope around an ID without escapes. Otherwise it returns nil.
 func (e *envelope) idIn(input []byte) []byte {
-	start, end := len(e.head), len(input)-len(e.tail)
-	if start == 0 || end <= start {
+	idStart, idEnd := len(e.head), len(input)-len(e.tail)
+	if len(e.head) == 0 || idEnd <= idStart {
 		return nil
 	}
-	if !bytes.Equal(input[end:], e.tail) || !bytes.Equal(input[:start], e.head) {
+	if !bytes.Equal(input[idEnd:], e.tail) || !bytes.Equal(input[:idStart], e.head) {
 		return nil
 	}
-	if plainPrefix(input[start:]) != end-start {
+
+	// If the ID has no escapes, the first byte that is not plain is its closing quote.
+	if plainPrefix(input[idStart:]) != idEnd-idStart {
 		return nil
 	}
-	return input[start:end]
+	return input[idStart:idEnd]
 }
 
-// parseInEnvelope parses a relay into p if it has the given envelope and a valid ID. Otherwise it returns false.
+// parseInEnvelope parses a relay into p if it has the given envelope and a valid ID, and if the PathAllocator still has
+// the envelope's path in its cache. Otherwise it returns false, and the caller must parse the whole relay.
 func (parser *Parser) parseInEnvelope(e *envelope, input []byte, p *gossip.Packet) bool {
 	id := e.idIn(input)
 	if id == nil {
@@ -74,6 +81,7 @@ func (parser *Parser) parseInEnvelope(e *envelope, input []byte, p *gossip.Packe
 	p.Relays = e.relays
 	p.Message = parser.message(gossip.Key{Origin: e.origin, Time: ns}, text, &e.attributes)
 
+	// The node may forward this message next. Its Encoder can then copy the ID.
 	if len(id) <= maxEnvelope {
 		parser.lastID.message = p.Message
 		parser.lastID.encoded = append(parser.lastID.encoded[:0], id...)

@@ -23,6 +23,7 @@ const BeforeExample = "; for example: "
 
 // Reason returns the error without its example, which is of no use to someone who has not typed the request.
 func (r ErrorReply) Reason() string {
+	// An example is a request, so it begins with the slash of its verb.
 	if end := strings.LastIndex(r.Error, BeforeExample+"/"); end >= 0 {
 		return r.Error[:end]
 	}
@@ -38,7 +39,8 @@ func NewErrorReply(err error) ErrorReply {
 	return reply
 }
 
-// RefusedWrite is the error of a /WRITE in which the node refused a write. The later writes were not applied either.
+// RefusedWrite is the error of a /WRITE request in which the node refused one of the writes. The node has applied the
+// writes before the refused one, and none after it.
 type RefusedWrite struct {
 	Reason  error
 	Applied int // the number of writes that were applied before the refused one

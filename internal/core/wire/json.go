@@ -18,8 +18,9 @@ func AppendString(b []byte, s string) []byte {
 
 // appendEscaped is AppendString without the quotes.
 func appendEscaped(b []byte, s string) []byte {
-	start := 0 // s[start:i] needs no escapes, and has not been appended yet
-	for i := plainStringPrefix(s); i < len(s); {
+	start := 0                // s[start:i] needs no escapes, and has not been appended yet
+	i := plainStringPrefix(s) // skips most of a text without escapes quickly
+	for i < len(s) {
 		c := s[i]
 		if isPlain(c) {
 			i++
@@ -43,7 +44,8 @@ func appendEscaped(b []byte, s string) []byte {
 // isPlain reports whether a byte needs no escape: it is printable ASCII, and neither a quote nor a backslash.
 func isPlain(c byte) bool { return c >= 0x20 && c < 0x7f && c != '"' && c != '\\' }
 
-// plainStringPrefix is like plainPrefix for a string, but counts only whole groups of eight bytes.
+// plainStringPrefix returns how many bytes at the beginning of s need no escape, rounded down to a multiple of eight.
+// It checks eight bytes at a time.
 func plainStringPrefix(s string) int {
 	size := len(s)
 	for ; len(s) >= 8; s = s[8:] {
@@ -77,8 +79,9 @@ func appendEscape(b []byte, c byte) []byte {
 
 // appendRune appends a character as one or two escaped UTF-16 code units.
 func appendRune(b []byte, r rune) []byte {
-	if r1, r2 := utf16.EncodeRune(r); r1 != utf8.RuneError {
-		return appendCodeUnit(appendCodeUnit(b, r1), r2)
+	// EncodeRune returns RuneError for a character that needs no surrogate pair.
+	if high, low := utf16.EncodeRune(r); high != utf8.RuneError {
+		return appendCodeUnit(appendCodeUnit(b, high), low)
 	}
 	return appendCodeUnit(b, r)
 }
@@ -108,17 +111,19 @@ func appendASCII(b, json []byte) []byte {
 // errLoneSurrogate is the error for half of a surrogate pair, which the JSON decoder would replace by U+FFFD.
 var errLoneSurrogate = errors.New(`not valid UTF-8: it contains an unpaired surrogate such as \ud800`)
 
-// lostSurrogate reports whether the JSON decoder replaced half of a surrogate pair when it decoded text from json. In
-// that case, U+FFFD occurs more often in text than in json.
+// lostSurrogate reports whether the JSON decoder met half of a surrogate pair when it decoded text from json. The
+// decoder silently replaces such a half by U+FFFD, so that character then occurs more often in text than in json.
 func lostSurrogate(text string, json []byte) bool {
 	const replacement = string(utf8.RuneError)
-	n := strings.Count(text, replacement)
-	if n == 0 {
+	inText := strings.Count(text, replacement)
+	if inText == 0 {
 		return false
 	}
 
-	// Escaped backslashes are removed first, because \\ufffd is not U+FFFD.
+	// The JSON may have the character itself, or its escape in either letter case. Escaped backslashes are removed
+	// first, because \\ufffd is a backslash followed by five letters.
 	source := strings.ReplaceAll(string(json), `\\`, "")
 	source = strings.ToLower(source)
-	return n > strings.Count(source, replacement)+strings.Count(source, `\ufffd`)
+	inSource := strings.Count(source, replacement) + strings.Count(source, `\ufffd`)
+	return inText > inSource
 }

@@ -15,8 +15,9 @@ import (
 	"gossip/internal/core/tag"
 )
 
-// appendMembers appends [number,[id,state,number,accuser],...]. If the kind has a body, a space and the body
-// follow.
+// appendMembers appends a gossip.MemberPacket as [number,[id,state,number,accuser],...]. The first number is that of
+// the packet, and each inner list is a gossip.Descriptor. If the kind of the packet has a body, and so has a Parse
+// function, a space and the body follow.
 func appendMembers(b []byte, p gossip.Packet) []byte {
 	b = strconv.AppendUint(append(b, '['), uint64(p.Control.Members.Number), 10)
 	for _, d := range p.Control.Members.List {
@@ -35,9 +36,10 @@ func appendMembers(b []byte, p gossip.Packet) []byte {
 }
 
 func membersSize(p gossip.Packet) int {
-	n := len("[]") + digits(int64(p.Control.Members.Number))
+	n := len("[]") + digitCount(int64(p.Control.Members.Number))
 	for _, d := range p.Control.Members.List {
-		n += len(",[,0,,]") + decimal.Len(uint32(d.ID)) + decimal.Len(d.Number) + decimal.Len(uint32(d.Accuser))
+		n += len(",[,,,]") + 1 // the punctuation, and the single digit of the state
+		n += decimal.Len(uint32(d.ID)) + decimal.Len(d.Number) + decimal.Len(uint32(d.Accuser))
 	}
 	if p.Kind.Parse != nil {
 		n += len(" ") + bodySize(p)
@@ -86,7 +88,7 @@ func (s *scanner) members() (_ *gossip.MemberPacket, ok bool) {
 // descriptor reads [id,state,number,accuser].
 func (s *scanner) descriptor() (_ gossip.Descriptor, ok bool) {
 	id, hasID := s.numberAfter('[', gossip.MaxNodeID)
-	state, hasState := s.numberAfter(',', int64(gossip.Left))
+	state, hasState := s.numberAfter(',', int64(gossip.Left)) // Left is the highest state
 	number, hasNumber := s.numberAfter(',', math.MaxUint32)
 	accuser, hasAccuser := s.numberAfter(',', gossip.MaxNodeID)
 	isClosed := s.take(']')
@@ -147,7 +149,7 @@ type SampleQuery struct {
 
 // ParseSample parses the payload of /SAMPLE. The default is one peer, chosen uniformly.
 func ParseSample(payload []byte) (SampleQuery, error) {
-	orders := sample.Orders()
+	orders := sample.Orders() // the names, indexed by sample.Order
 	r := SampleRequest{Count: 1, By: orders[sample.Uniform]}
 	if len(payload) > 0 {
 		if err := ParseLists(payload, &r); err != nil {
@@ -160,6 +162,7 @@ func ParseSample(payload []byte) (SampleQuery, error) {
 		return SampleQuery{}, errors.New(`"count" must be at least 1, and "by" must be one of ` +
 			strings.Join(orders, ", "))
 	}
+
 	filter, err := tag.Filter{}.With(r.Tags...)
 	return SampleQuery{Count: r.Count, Order: sample.Order(order), Filter: filter}, err
 }

@@ -53,6 +53,7 @@ func (parser *Parser) Line(line []byte) (p gossip.Packet, err error) {
 
 // Read is like Line, but parses into a packet that the caller provides.
 func (parser *Parser) Read(line []byte, p *gossip.Packet) error {
+	// Fast path: the line is a relay that differs from the previous relay only in its ID.
 	if parser.parseInEnvelope(&parser.lastLine, line, p) {
 		return nil
 	}
@@ -86,6 +87,7 @@ func (parser *Parser) kindOf(verb []byte) *gossip.PacketKind {
 // droppedPayload is the payload of a Poke that a node sends after it has dropped packets.
 const droppedPayload = "dropped"
 
+// appendSignal appends the payload of a packet without content. That payload is empty, except for droppedPayload.
 func appendSignal(b []byte, p gossip.Packet) []byte {
 	if p.Number == gossip.Dropped {
 		b = append(b, droppedPayload...)
@@ -154,10 +156,12 @@ func (s *scanner) notices() ([]gossip.Notice, error) {
 		return notices, s.end()
 	}
 
-	// Each notice has a bracket. The second bound keeps a payload of mere brackets from taking much memory.
-	const shortest = len("[1,1,0],")
+	// Each notice has one opening bracket, so counting them gives the capacity. The capacity is also limited to the
+	// number of notices that fit into the input, so that a payload of mere brackets cannot take much memory.
+	const shortestNotice = len("[1,1,0],")
 	brackets := bytes.Count(s.rest, []byte("["))
-	notices = make([]gossip.Notice, 0, min(brackets, len(s.rest)/shortest))
+	notices = make([]gossip.Notice, 0, min(brackets, len(s.rest)/shortestNotice))
+
 	for {
 		n, err := s.notice()
 		if err != nil {

@@ -14,13 +14,21 @@ var (
 	ErrUnterminated = errors.New("the stream ended in the middle of a line")
 )
 
-// Sizes of a Reader's buffer, in bytes. A node acknowledges the messages of one read together, so maxIdleBuffer is
-// large enough for the requests that a client usually sends before it waits for replies.
+// Sizes of a Reader's buffer, in bytes.
 const (
-	minBuffer      = 512       // the initial size, which a silent connection keeps
-	maxIdleBuffer  = 16 << 10  // a client's larger buffer is freed when it is empty and no input waits
-	maxKeptBuffer  = 64 << 10  // a larger buffer is freed whenever it is empty
-	unbudgetedSize = minBuffer // this much of each buffer does not count against the budget
+	// minBuffer is the initial size. The buffer of a connection that sends nothing keeps this size.
+	minBuffer = 512
+
+	// maxIdleBuffer is the largest empty buffer that the Reader of a client keeps while no input waits. It is large
+	// enough for the requests that a client usually sends before it waits for replies, because a node acknowledges
+	// the messages of one read together.
+	maxIdleBuffer = 16 << 10
+
+	// maxKeptBuffer is the largest empty buffer that any Reader keeps.
+	maxKeptBuffer = 64 << 10
+
+	// unbudgetedSize is the part of each buffer that does not count against the Budget.
+	unbudgetedSize = minBuffer
 )
 
 // Budget limits the total memory that the Readers of a node use for incomplete lines. It is safe for concurrent use.
@@ -171,7 +179,7 @@ func (r *Reader) fill() error {
 
 // makeRoom adapts the size of the buffer to the input, and moves the unread bytes to its beginning.
 func (r *Reader) makeRoom() error {
-	isIdleClient := r.budget != nil && !r.filledBuffer
+	isIdleClient := r.budget != nil && !r.filledBuffer // a link has no budget; see Exempt
 	isTooLarge := len(r.buf) > maxKeptBuffer || (isIdleClient && len(r.buf) > maxIdleBuffer)
 	if r.start == r.end && isTooLarge {
 		r.freeBuffer()
@@ -184,6 +192,8 @@ func (r *Reader) makeRoom() error {
 		r.start = 0
 	}
 
+	// A buffer that is full of one incomplete line must grow. A buffer that the last read has filled should grow, so
+	// that reads get larger, but it still works if the budget forbids that.
 	mustGrow := r.end == len(r.buf)
 	shouldGrow := r.filledBuffer && len(r.buf) < maxKeptBuffer
 	if mustGrow || shouldGrow {
@@ -196,8 +206,8 @@ func (r *Reader) makeRoom() error {
 
 // grow doubles the buffer, up to the size of the longest line. It returns ErrBusy if the budget does not allow that.
 func (r *Reader) grow() error {
-	size := max(2*len(r.buf), minBuffer)
-	size = min(size, max(r.limit+1, minBuffer))
+	largestUseful := max(r.limit+len("\n"), minBuffer)
+	size := min(max(2*len(r.buf), minBuffer), largestUseful)
 
 	need := size - unbudgetedSize
 	if more := need - r.reserved; more > 0 && r.budget != nil {

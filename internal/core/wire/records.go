@@ -68,12 +68,12 @@ func (w *RecordWriter) Delivery(r gossip.Record) {
 	w.Write(w.piece)
 }
 
-// List writes a JSON list of n elements that are separated by comma. It calls element to write each one.
-func (w *RecordWriter) List(n int, comma string, element func(i int)) {
+// List writes a JSON list of n elements, with separator between them. It calls element to write each one.
+func (w *RecordWriter) List(n int, separator string, element func(i int)) {
 	w.WriteString("[")
 	for i := range n {
 		if i > 0 {
-			w.WriteString(comma)
+			w.WriteString(separator)
 		}
 		element(i)
 	}
@@ -86,11 +86,15 @@ func (w *RecordWriter) head(m *gossip.Message) {
 	w.id(m)
 	w.WriteString(`,"text":"`)
 	w.escaped(m.Text)
+	w.WriteString(`"`)
+
 	if m.Topic != "" {
-		w.WriteString(`","topic":"`)
+		w.WriteString(`,"topic":"`)
 		w.escaped(m.Topic)
+		w.WriteString(`"`)
 	}
-	fmt.Fprintf(w, `","origin":%d,"time_ns":%d`, m.Origin, m.Time)
+
+	fmt.Fprintf(w, `,"origin":%d,"time_ns":%d`, m.Origin, m.Time)
 	if m.IsUrgent {
 		w.WriteString(`,"urgent":true`)
 	}
@@ -106,24 +110,25 @@ func (w *RecordWriter) id(m *gossip.Message) {
 func (w *RecordWriter) escaped(text string) {
 	const pieceSize = 8 << 10
 	for text != "" {
+		// A piece must not end in the middle of a character.
 		end := min(len(text), pieceSize)
 		for end < len(text) && !utf8.RuneStart(text[end]) {
 			end++
 		}
 
-		w.piece = AppendString(w.piece[:0], text[:end])
-		w.Write(w.piece[1 : len(w.piece)-1])
+		w.piece = appendEscaped(w.piece[:0], text[:end])
+		w.Write(w.piece)
 		text = text[end:]
 	}
 }
 
-func (w *RecordWriter) paths(arrivals []gossip.Arrival, comma string) {
-	w.List(len(arrivals), comma, func(i int) { w.path(arrivals[i].Path, comma) })
+func (w *RecordWriter) paths(arrivals []gossip.Arrival, separator string) {
+	w.List(len(arrivals), separator, func(i int) { w.path(arrivals[i].Path, separator) })
 }
 
-func (w *RecordWriter) path(p *gossip.Path, comma string) {
+func (w *RecordWriter) path(p *gossip.Path, separator string) {
 	w.ids = p.AppendIDs(w.ids[:0])
-	w.List(len(w.ids), comma, func(i int) { w.number(int64(w.ids[i])) })
+	w.List(len(w.ids), separator, func(i int) { w.number(int64(w.ids[i])) })
 }
 
 func (w *RecordWriter) number(n int64) { w.Write(strconv.AppendInt(w.AvailableBuffer(), n, 10)) }

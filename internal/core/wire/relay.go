@@ -38,7 +38,7 @@ func appendPath(b []byte, ids []gossip.NodeID) []byte {
 }
 
 // Parser parses the packets that one node receives. It does not allocate a Message that the node already has. It is
-// not safe for concurrent use. All fields are optional, except that Line needs Kinds.
+// not safe for concurrent use. All fields are optional, except that Line and Read need Kinds.
 type Parser struct {
 	// Kinds are the packets that Line accepts; see gossip.Protocol.Kinds.
 	Kinds []*gossip.PacketKind
@@ -49,8 +49,9 @@ type Parser struct {
 	// MaxPath returns the length of the longest path for a relay limit; see gossip.Node.MaxPath.
 	MaxPath func(relays uint8) int
 
-	ids      []gossip.NodeID // the nodes of the last path that was parsed
-	tailSize int             // the length of the last relay from the closing quote of its ID; see envelope.remember
+	// scanMessage leaves two further results in these fields.
+	ids      []gossip.NodeID // the nodes of the path
+	tailSize int             // the number of bytes from the closing quote of the ID to the end of the relay
 
 	lastLine    envelope  // the envelope of the last relay that Read parsed
 	lastPayload envelope  // the envelope of the last payload that Relay parsed
@@ -71,6 +72,7 @@ func NewParser(node *gossip.Node) *Parser {
 // the origin. The packet shares no memory with the payload.
 func (parser *Parser) Relay(payload []byte) (gossip.Packet, error) {
 	var p gossip.Packet
+	// Fast path: the payload differs from the previous one only in its ID.
 	if parser.parseInEnvelope(&parser.lastPayload, payload, &p) {
 		return p, nil
 	}
@@ -97,6 +99,7 @@ func (parser *Parser) parseRelay(_ *gossip.PacketKind, payload []byte) (p gossip
 	if err != nil {
 		return p, fmt.Errorf(`%w in %s; /RELAY takes <relay limit>|["<id>", [<path>]]`, err, excerpt(payload))
 	}
+
 	text, ns, err := gossip.ParseIDBytes(id)
 	if err != nil {
 		return p, err
@@ -153,7 +156,7 @@ func (parser *Parser) scanMessage(s *scanner) (id []byte, a attributes, err erro
 			return nil, a, err
 		}
 	}
-	if !s.take(']') || s.peek() != 0 {
+	if !s.take(']') || !s.isAtEnd() {
 		return nil, a, errors.New("expected the end of the list after the path")
 	}
 	return id, a, nil

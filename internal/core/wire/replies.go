@@ -44,11 +44,11 @@ func SelectPaths[T any](paths []T, length func(T) int, selection string) []T {
 	}
 
 	byLength := func(a, b T) int { return length(a) - length(b) }
-	if selection != Longest {
+	if selection != Longest { // Shortest or ShortestAndLongest
 		shortest := slices.MinFunc(paths, byLength)
 		selectLength(length(shortest))
 	}
-	if selection != Shortest {
+	if selection != Shortest { // Longest or ShortestAndLongest
 		longest := slices.MaxFunc(paths, byLength)
 		selectLength(length(longest))
 	}
@@ -64,14 +64,14 @@ func AppendPostReply(b []byte, r PostReply) []byte {
 	return append(b, "}\n"...)
 }
 
-// ParsePostReply parses a reply to /NEW or /POST that is not an ErrorReply. It reads the form that AppendPostReply
-// writes without encoding/json.
+// ParsePostReply parses a reply to /NEW or /POST that is not an ErrorReply. For speed, it uses a scanner for the
+// exact form that AppendPostReply writes, and encoding/json only for other forms.
 func ParsePostReply(line []byte) (PostReply, error) {
 	if rest, ok := bytes.CutPrefix(line, []byte(`{"id":`)); ok {
 		s := scanner{rest: rest}
 		id, err := s.str()
-		node := s.field(`,"node":`)
-		holders := s.field(`,"holders":`)
+		node := s.numberOrZeroAfter(`,"node":`)
+		holders := s.numberOrZeroAfter(`,"holders":`)
 		if err == nil && node > 0 && holders > 0 && s.take('}') {
 			return PostReply{ID: string(id), Node: node, Holders: holders}, nil
 		}
@@ -82,8 +82,9 @@ func ParsePostReply(line []byte) (PostReply, error) {
 	return reply, err
 }
 
-// field reads a prefix and then a number up to gossip.MaxNodeID. It returns the number, or 0 if either is missing.
-func (s *scanner) field(prefix string) int {
+// numberOrZeroAfter reads a prefix and then a number up to gossip.MaxNodeID. It returns the number, or 0 if the prefix
+// or the number is missing.
+func (s *scanner) numberOrZeroAfter(prefix string) int {
 	rest, ok := bytes.CutPrefix(s.rest, []byte(prefix))
 	if !ok {
 		return 0

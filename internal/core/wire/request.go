@@ -40,8 +40,9 @@ func ParseRequest(line []byte) (verb string, payload []byte, err error) {
 
 // completeNew adds the default relay limit to a payload of /NEW that has none.
 //
-// After a colon, "|" always ends a relay limit, so that a program with an invalid limit gets an error. After a blank,
-// it does so only if it follows a number, so that a person can type "/NEW this|that".
+// If a colon follows the verb, the text before the first "|" always counts as the relay limit, so that a program that
+// sends an invalid limit gets an error. If a blank follows the verb, that text counts as the limit only if it is a
+// number, so that a person can type "/NEW this|that".
 func completeNew(payload []byte, hasColon bool) []byte {
 	before, _, hasBar := bytes.Cut(payload, []byte("|"))
 	if hasBar && (hasColon || isDigits(before)) {
@@ -74,7 +75,7 @@ func complete(verb string, payload []byte) []byte {
 func completeGet(payload []byte) []byte {
 	filters := strings.ToLower(string(payload))
 	if filters == "" || isPathFilter(filters) {
-		filters = strings.TrimRight(All+" "+filters, blanks)
+		filters = strings.TrimRight(All+" "+filters, blanks) // the message filter is omitted
 	}
 
 	which, paths, hasPaths := cutFilter(filters)

@@ -16,8 +16,8 @@ import (
 // contain.
 const MaxLocateKeys = 256
 
-// Position is a token or the position of a key on the ring. In JSON it is a string of 16 hexadecimal digits,
-// because many parsers round 64-bit numbers.
+// Position is the position of a token or a key on the ring. RingReply also uses the type for a 64-bit hash. In JSON it
+// is a string of 16 hexadecimal digits, because many parsers round 64-bit numbers.
 type Position uint64
 
 func (p Position) String() string { return fmt.Sprintf("%016x", uint64(p)) }

@@ -27,20 +27,27 @@ func (s *scanner) until(c byte) []byte {
 	return before
 }
 
-// peek skips white space and returns the next byte, or 0 at the end.
+// peek skips white space and returns the next byte without consuming it. It returns 0 only at the end of the input. For
+// a NUL byte it returns 1, which is just as invalid in JSON.
 func (s *scanner) peek() byte {
 	for len(s.rest) > 0 {
 		switch c := s.rest[0]; c {
 		case ' ', '\t', '\r', '\n':
 			s.rest = s.rest[1:]
 		case 0:
-			return 1 // a NUL in the input is not the end
+			return 1
 		default:
 			return c
 		}
 	}
 	return 0
 }
+
+// skipSpace consumes white space.
+func (s *scanner) skipSpace() { s.peek() }
+
+// isAtEnd skips white space, and reports whether the input ends there.
+func (s *scanner) isAtEnd() bool { return s.peek() == 0 }
 
 // take skips white space, and consumes the next byte if it is c. It reports whether it was.
 func (s *scanner) take(c byte) bool {
@@ -53,7 +60,7 @@ func (s *scanner) take(c byte) bool {
 
 // takeWord is like take for several bytes.
 func (s *scanner) takeWord(word string) (found bool) {
-	s.peek()
+	s.skipSpace()
 	s.rest, found = bytes.CutPrefix(s.rest, []byte(word))
 	return found
 }
@@ -76,7 +83,7 @@ func (s *scanner) str() ([]byte, error) {
 	for ; i < len(s.rest); i++ {
 		switch c := s.rest[i]; {
 		case c == '\\':
-			i++
+			i++ // skip the escaped byte, which may be a quote
 		case c < 0x20:
 			return nil, errors.New("unescaped control character")
 		case c == '"':
@@ -105,7 +112,7 @@ func plainPrefix(b []byte) int {
 	n := 0
 	for rest := b; len(rest) >= 8; rest = rest[8:] {
 		if special := specialBytes(binary.LittleEndian.Uint64(rest)); special != 0 {
-			return n + bits.TrailingZeros64(special)/8
+			return n + bits.TrailingZeros64(special)/8 // the index of the byte with the lowest set bit
 		}
 		n += 8
 	}
@@ -119,17 +126,22 @@ func plainPrefix(b []byte) int {
 // specialBytes returns 0 if none of the eight bytes in w needs an escape. Otherwise the lowest set bit of the result is
 // in the first byte that needs one.
 //
-// The four terms set the high bit of a byte that is 0x7f or above, below 0x20, a quote, or a backslash. A carry or a
-// borrow may also mark a later byte, but it can only start at a byte that needs an escape.
+// Each of the four terms sets the high bit of the bytes that need an escape for one reason. A carry or a borrow may
+// also mark a later byte, but it can only start at a byte that needs an escape.
 func specialBytes(w uint64) uint64 {
-	const ones, high = 0x0101010101010101, 0x8080808080808080
-	quote, backslash := w^(ones*'"'), w^(ones*'\\') // a byte of these is 0 where w has that character
-	return ((w + ones) | (w - ones*0x20) | (quote - ones) | (backslash - ones)) & high
+	const ones, highBits = 0x0101010101010101, 0x8080808080808080
+	aboveTilde := w + ones // 0x7f to 0xfe; the next term marks 0xff
+	control := w - ones*0x20
+
+	// The XOR turns the wanted character into 0, and subtracting 1 from 0 sets the high bit.
+	quote := (w ^ (ones * '"')) - ones
+	backslash := (w ^ (ones * '\\')) - ones
+	return (aboveTilde | control | quote | backslash) & highBits
 }
 
 // end returns an error unless only white space is left.
 func (s *scanner) end() error {
-	if s.peek() != 0 {
+	if !s.isAtEnd() {
 		return errors.New("unexpected data after the list")
 	}
 	return nil
@@ -141,20 +153,20 @@ func (s *scanner) nodeID() (int64, bool) {
 		s.rest = s.rest[1:] // our nodes write a space after a comma
 	}
 
-	const maxDigits = 8
-	v, n := int64(0), 0
-	for n < len(s.rest) && n < maxDigits && s.rest[n] >= '0' && s.rest[n] <= '9' {
-		v = 10*v + int64(s.rest[n]-'0')
-		n++
+	const maxDigits = 8 // as many as gossip.MaxNodeID has
+	id, size := int64(0), 0
+	for size < len(s.rest) && size < maxDigits && s.rest[size] >= '0' && s.rest[size] <= '9' {
+		id = 10*id + int64(s.rest[size]-'0')
+		size++
 	}
 
-	// Unusual input is left to number, which either reads or refuses it.
-	if n == 0 || n == maxDigits || s.rest[0] == '0' || v > gossip.MaxNodeID {
-		v, ok := s.number(gossip.MaxNodeID)
-		return v, ok && v > 0
+	// Unusual input is left to s.number, which either reads or refuses it. After maxDigits, more digits may follow.
+	if size == 0 || size == maxDigits || s.rest[0] == '0' || id > gossip.MaxNodeID {
+		n, ok := s.number(gossip.MaxNodeID)
+		return n, ok && n > 0
 	}
-	s.rest = s.rest[n:]
-	return v, true
+	s.rest = s.rest[size:]
+	return id, true
 }
 
 // numberAfter reads the byte c, and then a number from 0 to maxValue.
@@ -167,7 +179,7 @@ func (s *scanner) numberAfter(c byte, maxValue int64) (int64, bool) {
 
 // number reads an integer from 0 to maxValue, without leading zeros.
 func (s *scanner) number(maxValue int64) (int64, bool) {
-	s.peek()
+	s.skipSpace()
 	v, n := decimal.Prefix(s.rest)
 	if n == 0 || v > maxValue {
 		return 0, false

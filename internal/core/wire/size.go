@@ -6,17 +6,20 @@ import (
 	"gossip/internal/core/gossip"
 )
 
+// The functions in this file compute how many bytes the payload of a packet has, mostly without encoding it. Each one
+// must agree with the append function of the same name: relaySize with appendRelay, and so on.
+
 func relaySize(p gossip.Packet) int {
 	const punctuation = len(`|["_", []]`)
-	idSize := stringSize(p.Message.Text) + digits(p.Message.Time)
+	idSize := stringSize(p.Message.Text) + digitCount(p.Message.Time)
 	pathSize := p.Path.Digits() + len(", ")*max(p.Path.Len()-1, 0)
-	return punctuation + digits(int64(p.Relays)) + idSize + pathSize + attributesSize(p.Message)
+	return punctuation + digitCount(int64(p.Relays)) + idSize + pathSize + attributesSize(p.Message)
 }
 
 // stringSize returns the length of what AppendString writes, without the quotes.
 func stringSize(s string) int {
 	i := plainStringPrefix(s)
-	n := i
+	n := i // the size of s[:i] with its escapes
 	for i < len(s) {
 		c := s[i]
 		if c < utf8.RuneSelf {
@@ -50,12 +53,13 @@ func escapeSize(c byte) int {
 
 func noticesSize(p gossip.Packet) int {
 	notices := p.Control.Notices
-	n := len("[]") + max(len(notices)-1, 0)
+	commas := max(len(notices)-1, 0)
+	n := len("[]") + commas
 	if p.ControlPriority == gossip.Urgent {
 		n += len(urgentNotices)
 	}
 	for _, notice := range notices {
-		n += len("[,,]") + digits(int64(notice.Origin)) + digits(notice.Time) + digits(int64(notice.Value))
+		n += len("[,,]") + digitCount(int64(notice.Origin)) + digitCount(notice.Time) + digitCount(int64(notice.Value))
 	}
 	return n
 }
@@ -72,7 +76,7 @@ func valueSize(p gossip.Packet) int {
 
 func syncSize(packet gossip.Packet) int {
 	p := packet.Control.Sync
-	n := len(`{"session":}`) + digits(int64(p.Session))
+	n := len(`{"session":}`) + digitCount(int64(p.Session))
 	if p.Reply {
 		n += len(`,"reply":true`)
 	}
@@ -87,11 +91,12 @@ func syncSize(packet gossip.Packet) int {
 	}
 
 	if len(p.Ranges) > 0 {
-		n += len(`,"ranges":`) + len("[]") + len(p.Ranges) - 1
-		var last gossip.Bound
+		commas := len(p.Ranges) - 1
+		n += len(`,"ranges":[]`) + commas
+		var previousEnd gossip.Bound
 		for i := range p.Ranges {
-			n += rangeSize(&p.Ranges[i], last)
-			last = p.Ranges[i].To
+			n += rangeSize(&p.Ranges[i], previousEnd)
+			previousEnd = p.Ranges[i].To
 		}
 	}
 	if len(p.Want) > 0 {
@@ -105,7 +110,7 @@ func interestSize(in *gossip.Interest) (n int) {
 		return 0
 	}
 	if len(in.Topics) > 0 {
-		n += len(`,"topics":[]`) - len(",")
+		n += len(`,"topics":[]`) - len(",") // the last topic has no comma after it
 	}
 	for _, topic := range in.Topics {
 		n += len(`"",`) + len(topic) // a topic needs no escapes
@@ -116,10 +121,11 @@ func interestSize(in *gossip.Interest) (n int) {
 	return n
 }
 
-// rangeSize returns the length of a rangeJSON. last is the end of the previous range.
-func rangeSize(r *gossip.Range, last gossip.Bound) int {
+// rangeSize returns the length of a rangeJSON. previousEnd is where the previous range ends.
+func rangeSize(r *gossip.Range, previousEnd gossip.Bound) int {
+	const hexDigitsPerByte = 2
 	n := len("{}") - len(",") // the first field has no comma
-	if r.From != last {
+	if r.From != previousEnd {
 		n += len(`,"from":`) + keySize(r.From)
 	}
 	if r.To != gossip.LastBound() {
@@ -127,30 +133,31 @@ func rangeSize(r *gossip.Range, last gossip.Bound) int {
 	}
 
 	if len(r.TextHashes) > 0 {
-		n += len(`,"hashes":""`) + 2*hashSize*len(r.TextHashes)
+		n += len(`,"hashes":""`) + hexDigitsPerByte*hashSize*len(r.TextHashes)
 	}
 
 	if r.List {
 		return n + len(`,"keys":`) + keysSize(r.Keys)
 	}
 	if r.Count != 0 {
-		n += len(`,"count":`) + digits(int64(r.Count))
+		n += len(`,"count":`) + digitCount(int64(r.Count))
 	}
-	return n + len(`,"fingerprint":""`) + 2*fingerprintSize
+	return n + len(`,"fingerprint":""`) + hexDigitsPerByte*fingerprintSize
 }
 
 func keysSize(keys []gossip.Key) int {
-	n := len("[]") + max(len(keys)-1, 0)
+	commas := max(len(keys)-1, 0)
+	n := len("[]") + commas
 	for _, k := range keys {
 		n += keySize(k)
 	}
 	return n
 }
 
-func keySize(k gossip.Key) int { return len("[,]") + digits(int64(k.Origin)) + digits(k.Time) }
+func keySize(k gossip.Key) int { return len("[,]") + digitCount(int64(k.Origin)) + digitCount(k.Time) }
 
-// digits returns the number of decimal digits of v, which must not be negative.
-func digits(v int64) int {
+// digitCount returns the number of decimal digits of v, which must not be negative.
+func digitCount(v int64) int {
 	d := 1
 	if v >= 1e9 {
 		if v >= 1e18 { // the usual case: a Unix time in ns

@@ -37,7 +37,8 @@ func ParseWrites(payload []byte, r *WriteRequest) error {
 		return errors.New(`the request has no "writes"`)
 	}
 
-	var texts strings.Builder // the keys and values that may have lost a surrogate
+	// texts collects the keys and values that have U+FFFD, which the decoder may have put there; see lostSurrogate.
+	var texts strings.Builder
 	for _, w := range r.Writes {
 		if err := w.Check(); err != nil {
 			return err

@@ -43,9 +43,10 @@ type Status struct {
 	Pending bool `json:"pending,omitempty"`
 	// Timers counts the timers that the protocol has set and that have not fired yet.
 	Timers int `json:"timers"`
-	// Spreading says that a protocol without a guarantee of delivery still offers a message to peers.
+	// Spreading says that the node still offers a message to peers. It is set only for a best-effort protocol.
 	Spreading bool `json:"spreading,omitempty"`
-	Grafting  bool `json:"grafting,omitempty"` // see gossip.Node.IsGrafting
+	// Grafting says that the protocol has yet to adapt to a new link or subscription; see gossip.Node.IsGrafting.
+	Grafting bool `json:"grafting,omitempty"`
 
 	Metrics map[string]float64 `json:"metrics,omitempty"` // see gossip.Node.Measurements
 	Conduct gossip.Conduct     `json:"conduct,omitempty"` // absent if the node is honest

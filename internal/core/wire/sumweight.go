@@ -19,7 +19,8 @@ func parseSumWeight(_ *Parser, _ *gossip.PacketKind, payload []byte) (p gossip.P
 	return p, err
 }
 
-// appendValue appends [value,number].
+// appendValue appends [value,exchange number]. A packet holds its value in SumWeight.Sum, and the exchange number
+// matches a reply to its request.
 func appendValue(b []byte, p gossip.Packet) []byte {
 	b = appendFloat(append(b, '['), p.SumWeight.Sum)
 	b = strconv.AppendUint(append(b, ','), uint64(p.Number), 10)
@@ -30,7 +31,8 @@ func parseValue(_ *Parser, _ *gossip.PacketKind, payload []byte) (p gossip.Packe
 	value, number, err := parsePair(payload)
 	p.SumWeight.Sum = value
 	p.Number = uint16(number)
-	if err == nil && float64(p.Number) != number {
+	survivesConversion := float64(p.Number) == number
+	if err == nil && !survivesConversion {
 		err = fmt.Errorf("exchange number %v in %s is not an integer between 0 and 65535", number, excerpt(payload))
 	}
 	return p, err

@@ -10,7 +10,7 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// syncJSON is the payload of /SYNC.
+// syncJSON is the payload of /SYNC, and the JSON form of a gossip.SyncPacket. Give and Take are its Push and Pull.
 type syncJSON struct {
 	Session uint32      `json:"session"`
 	Reply   bool        `json:"reply,omitempty"`
@@ -24,7 +24,7 @@ type syncJSON struct {
 	AllTopics bool     `json:"all_topics,omitempty"`
 }
 
-// Sizes in bytes of the values that a rangeJSON has in hexadecimal.
+// The sizes in bytes of a text hash and of a fingerprint. A rangeJSON has two hexadecimal digits for each byte.
 const (
 	hashSize        = 4
 	fingerprintSize = 16
@@ -60,10 +60,10 @@ func newSyncJSON(p *gossip.SyncPacket) syncJSON {
 		s.AllTopics = p.Interest.All
 	}
 
-	var last gossip.Bound
+	var previousEnd gossip.Bound
 	for i := range p.Ranges {
-		s.Ranges = append(s.Ranges, newRangeJSON(&p.Ranges[i], last))
-		last = p.Ranges[i].To
+		s.Ranges = append(s.Ranges, newRangeJSON(&p.Ranges[i], previousEnd))
+		previousEnd = p.Ranges[i].To
 	}
 	for _, k := range p.Want {
 		s.Want = append(s.Want, newKeyJSON(k))
@@ -71,10 +71,10 @@ func newSyncJSON(p *gossip.SyncPacket) syncJSON {
 	return s
 }
 
-// newRangeJSON converts a range. last is the end of the previous range.
-func newRangeJSON(r *gossip.Range, last gossip.Bound) rangeJSON {
+// newRangeJSON converts a range. previousEnd is where the previous range ends.
+func newRangeJSON(r *gossip.Range, previousEnd gossip.Bound) rangeJSON {
 	var out rangeJSON
-	if r.From != last {
+	if r.From != previousEnd {
 		from := newKeyJSON(r.From)
 		out.From = &from
 	}
@@ -94,6 +94,7 @@ func newRangeJSON(r *gossip.Range, last gossip.Bound) rangeJSON {
 		keys[i] = newKeyJSON(k)
 	}
 	out.Keys = &keys
+
 	hashes, _ := binary.Append(nil, binary.BigEndian, r.TextHashes) // encoding integers cannot fail
 	out.Hashes = hex.EncodeToString(hashes)
 	return out
@@ -101,6 +102,7 @@ func newRangeJSON(r *gossip.Range, last gossip.Bound) rangeJSON {
 
 func parseSync(_ *Parser, _ *gossip.PacketKind, payload []byte) (p gossip.Packet, err error) {
 	// Ranges is allocated in advance, because a slice that grows during decoding allocates five times its final size.
+	// Each range is a JSON object, so there are no more ranges than opening braces.
 	objects := bytes.Count(payload, []byte("{"))
 	in := syncJSON{Ranges: make([]rangeJSON, 0, min(objects, maxLists))}
 	if err := ParseLists(payload, &in); err != nil {
@@ -120,22 +122,22 @@ func parseSync(_ *Parser, _ *gossip.PacketKind, payload []byte) (p gossip.Packet
 	}
 
 	sync.Ranges = slices.Grow(sync.Ranges, len(in.Ranges))
-	var last gossip.Bound
+	var previousEnd gossip.Bound
 	for i := range in.Ranges {
-		r, err := parseRange(&in.Ranges[i], last, i+1, payload)
+		r, err := parseRange(&in.Ranges[i], previousEnd, i+1, payload)
 		if err != nil {
 			return p, err
 		}
 		sync.Ranges = append(sync.Ranges, r)
-		last = r.To
+		previousEnd = r.To
 	}
 	return gossip.Packet{Control: &gossip.Control{Sync: &sync}}, nil
 }
 
-// parseRange checks and converts a range. last is the end of the previous range. An error names the range by its
-// number, and quotes the payload.
-func parseRange(in *rangeJSON, last gossip.Bound, number int, payload []byte) (gossip.Range, error) {
-	r := gossip.Range{From: last, To: gossip.LastBound(), Count: int(in.Count), List: in.Keys != nil}
+// parseRange checks and converts a range. previousEnd is where the previous range ends. The arguments number and
+// payload serve only for errors, which name the range by its number and quote the payload.
+func parseRange(in *rangeJSON, previousEnd gossip.Bound, number int, payload []byte) (gossip.Range, error) {
+	r := gossip.Range{From: previousEnd, To: gossip.LastBound(), Count: int(in.Count), List: in.Keys != nil}
 	if in.From != nil {
 		r.From = in.From.key()
 	}
@@ -143,6 +145,7 @@ func parseRange(in *rangeJSON, last gossip.Bound, number int, payload []byte) (g
 		r.To = in.To.key()
 	}
 
+	// A range must have either a list of keys or a fingerprint.
 	fingerprint, err := hex.DecodeString(in.Fingerprint)
 	hasBoth := r.List && (in.Fingerprint != "" || in.Count > 0)
 	hasNeither := !r.List && (err != nil || len(fingerprint) != fingerprintSize)
@@ -150,6 +153,7 @@ func parseRange(in *rangeJSON, last gossip.Bound, number int, payload []byte) (g
 		return r, fmt.Errorf("range %d in %s must have either keys, "+
 			"or a fingerprint of 32 hex digits and a count", number, excerpt(payload))
 	}
+
 	if !r.List {
 		r.Fingerprint[0] = binary.BigEndian.Uint64(fingerprint)
 		r.Fingerprint[1] = binary.BigEndian.Uint64(fingerprint[8:])

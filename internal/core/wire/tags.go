@@ -38,7 +38,8 @@ type NodeTags struct {
 	TTLMS map[string]int64 `json:"tag_ttl_ms,omitempty"` // the remaining time of each tag that expires, by name
 }
 
-// NewNodeTags describes tags at the time now. None of them may have expired by then.
+// NewNodeTags describes tags at the time now. The caller passes only tags that have not expired, so a remaining time
+// is reported as at least 1 ms.
 func NewNodeTags(tags []tag.Tag, now time.Duration) NodeTags {
 	result := NodeTags{Tags: tag.Texts(tags)}
 	for _, t := range tags {

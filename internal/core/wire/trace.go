@@ -32,7 +32,7 @@ type TracedMessage struct {
 	IsUrgent    bool      `json:"urgent,omitempty"`
 	Arrivals    []Arrival `json:"arrivals"`           // the first arrival is the delivery
 	WithoutPath int       `json:"unkept"`             // the number of further arrivals, whose paths were not kept
-	Replaced    bool      `json:"replaced,omitempty"` // Text has replaced the text that was delivered
+	Replaced    bool      `json:"replaced,omitempty"` // the node delivered another text, which Text has replaced since
 }
 
 // Arrival is the arrival of one copy of a message.
@@ -62,7 +62,7 @@ const MaxDeliveries = 50_000
 type Delivery [4]int64
 
 // ParseDeliveriesReply parses a reply to /DELIVERIES that is not an ErrorReply. A benchmark fetches millions of
-// deliveries, so the form that nodes write is read without encoding/json.
+// deliveries, so it uses a scanner for the exact form that nodes write, and encoding/json only for other forms.
 func ParseDeliveriesReply(line []byte) (DeliveriesReply, error) {
 	s := scanner{rest: line}
 	if reply, ok := s.deliveriesReply(); ok {

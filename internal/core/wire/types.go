@@ -30,7 +30,8 @@ type VerbHelpEntry struct {
 	Summary string `json:"summary"` // what the example does
 }
 
-// OpenRequest is the payload of /OPEN. Only a peer fills it in; a client leaves it empty.
+// OpenRequest is the payload of /OPEN. A node that opens a link fills it in, and is called the peer here. A client
+// leaves it empty.
 type OpenRequest struct {
 	Peer    int    `json:"peer,omitempty"`
 	Network string `json:"network,omitempty"`
@@ -57,12 +58,12 @@ type Peer struct {
 	Addr   string  `json:"addr"`             // host:port
 	Weight float64 `json:"weight,omitempty"` // the weight of the link for peers=weighted; 0 means 1
 
-	// Direction says whether the node or the peer has dialed in the modeled network; "" if that is not known. It does
-	// not decide which process opens the connection.
+	// Direction says which end of the link counts as having dialed the other in the modeled topology; "" if that is
+	// not known. It does not decide which process opens the TCP connection.
 	Direction Direction `json:"direction,omitempty"`
 
-	// OnlyConditions tells a node with a membership that this peer is not one of its contacts. The entry only provides
-	// the Conditions that apply if the node discovers the peer.
+	// OnlyConditions tells a node with a membership not to use this peer as a contact, through which it would join.
+	// The entry only provides the Conditions that apply if the node discovers the peer.
 	OnlyConditions bool `json:"only_conditions,omitempty"`
 
 	Conditions
@@ -92,11 +93,11 @@ type Conditions struct {
 	ReturnLoss float64 `json:"return_loss,omitempty"`
 	// Processing is how long the node takes to process a packet with data from the peer, in the syntax of Latency.
 	Processing string `json:"processing,omitempty"`
-	// Upload is the node's upload rate in bytes per second; 0 means unlimited. All peers that have a rate share it, and
-	// must have the same value.
+	// Upload is the node's upload rate in bytes per second; 0 means unlimited. It limits the total that the node sends
+	// to all peers whose Upload is not 0, so these peers must have the same value.
 	Upload int64 `json:"upload,omitempty"`
 
-	// Conduct is how the node itself behaves toward its peers. All peers must have the same value.
+	// Conduct is how the node itself behaves toward its peers. The entries of all its peers must have the same value.
 	Conduct gossip.Conduct `json:"conduct,omitempty"`
 	// Byzantine says that the peer misbehaves. The node uses it for metrics, and to choose the peer that holds the
 	// second copy of a new message. The protocol does not see it.
@@ -104,11 +105,12 @@ type Conditions struct {
 	// Liar says that the peer lies. The node uses it for metrics, and to recognize other liars if it lies itself.
 	Liar bool `json:"liar,omitempty"`
 	// Claim is the number that the node itself reports while it lies, in the syntax of fault.ParseValue; "" means the
-	// node's input. All peers must have the same value.
+	// node's input. The entries of all its peers must have the same value.
 	Claim string `json:"claim,omitempty"`
 }
 
-// RecentConditions are the conditions that the nodes of earlier releases ignore. Commands refuse them for such nodes.
+// RecentConditions are the conditions that were added in later releases. A node of an earlier release would ignore
+// them, so commands refuse to set them in a network that has such a node.
 type RecentConditions struct {
 	Duplicate    float64       `json:"duplicate,omitempty"`     // probability that a packet arrives twice
 	DatagramLoss float64       `json:"datagram_loss,omitempty"` // additional probability that a datagram is lost
@@ -198,7 +200,8 @@ func (id *OptionalID) UnmarshalJSON(data []byte) error {
 //
 //   - One message, which is given by ID, or by Origin and TimeNS.
 //   - A number of messages, which is given by Messages.
-//   - A number of messages that Origin accepted from FromNS to ToNS, inclusive, and that have the given Topic.
+//   - A number of messages, given by Messages, among those that have the given Topic and that Origin accepted from
+//     FromNS to ToNS, inclusive.
 type AwaitRequest struct {
 	// These message IDs can replace TimeNS, FromNS and ToNS, which clients without 64-bit integers would round.
 	ID     OptionalID `json:"id,omitempty"`
@@ -220,8 +223,8 @@ type AwaitReply struct {
 	Node int  `json:"node"`
 	Held bool `json:"held"` // the node had the requested messages before the timeout
 
-	// ReceivedNS is when the requested message first arrived, in Unix ns. For a request with a time range, it refers to
-	// the message that completed the requested number. Otherwise it is 0.
+	// ReceivedNS is a time of first arrival, in Unix ns. For a request for one message, it refers to that message. For
+	// a request with a time range, it refers to the message that completed the requested number. Otherwise it is 0.
 	ReceivedNS int64 `json:"received_ns"`
 
 	// Messages is the number of messages that the node has. For a request with a time range, it counts only the
@@ -311,7 +314,7 @@ type StopReply struct {
 	Node   int `json:"node"`
 	Unsent int `json:"unsent"` // the bytes that peers did not read in time
 
-	// HandedOn reports whether each of the node's messages is also at a peer. If not, the messages that only this node
-	// had are lost. It is also true if the node had no messages, or if the whole network stops.
+	// HandedOn reports whether each of the node's messages is also at a peer. It is also true if the node had no
+	// messages, or if the whole network stops. If it is false, the messages that only this node had are lost.
 	HandedOn bool `json:"handed_on"`
 }

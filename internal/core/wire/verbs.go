@@ -72,7 +72,8 @@ func split(line []byte) (verb, payload []byte, err error) {
 	return line[:cut], line[cut+1:], nil
 }
 
-// checkLine refuses a line that can be neither a request nor a packet. That includes the first line of HTTP.
+// checkLine refuses a line that can be neither a request nor a packet. Both begin with a slash, so it also refuses the
+// first line of an HTTP request.
 func checkLine(line []byte) error {
 	switch {
 	case len(line) == 0:
@@ -106,8 +107,8 @@ func ParseNew(payload []byte) (relays uint8, text string, err error) {
 	return relays, string(rest), nil
 }
 
-// ParsePost parses the payload of /POST. The relay limit is 1 by default. ParsePost does not check the limit, and
-// returns 0 for one that does not fit into a uint8.
+// ParsePost parses the payload of /POST. The relay limit is 1 by default. The caller must check that limit: ParsePost
+// accepts any integer, and returns the invalid limit 0 for one that does not fit into a uint8.
 func ParsePost(payload []byte) (relays uint8, text string, err error) {
 	if relays, text, ok := parsePlainPost(payload); ok {
 		return relays, text, nil
@@ -151,7 +152,8 @@ func parsePostRequest(payload []byte) (PostRequest, error) {
 		return PostRequest{}, fmt.Errorf("the text is %w", errLoneSurrogate)
 	}
 	if post.Relays < 0 || post.Relays > 255 {
-		post.Relays = 0 // a conversion to uint8 could make the limit valid, whereas 0 stays invalid
+		// The limit is checked after its conversion to uint8, which would turn 257 into a valid 1. 0 stays invalid.
+		post.Relays = 0
 	}
 	return post, nil
 }
@@ -253,18 +255,19 @@ func ParseJSON(payload []byte, v any) error {
 	return nil
 }
 
-// maxLists limits the number of lists and objects in a payload. A payload may have twice as many commas. The limit is
-// needed because a decoded element, even an invalid one, takes more memory than its text. Our own nodes send at most
-// half of the limit.
-const maxLists = 1 << 17
+// The limits of a payload that ParseLists accepts. They are needed because a decoded element, even an invalid one,
+// takes more memory than its text. Our own nodes send at most half as many.
+const (
+	maxLists  = 1 << 17 // the number of lists and objects
+	maxCommas = 2 * maxLists
+)
 
 // ParseLists is like ParseJSON, but limits the memory that long lists take; see maxLists. It also counts brackets and
 // commas inside strings, so it is not suitable for payloads with the texts of messages.
 func ParseLists(payload []byte, v any) error {
 	count := func(c string) int { return bytes.Count(payload, []byte(c)) }
-	if count("[")+count("{") > maxLists || count(",") > 2*maxLists {
-		return fmt.Errorf("the line has more than %d lists and objects, or more than %d commas",
-			maxLists, 2*maxLists)
+	if count("[")+count("{") > maxLists || count(",") > maxCommas {
+		return fmt.Errorf("the line has more than %d lists and objects, or more than %d commas", maxLists, maxCommas)
 	}
 	return ParseJSON(payload, v)
 }
@@ -279,7 +282,7 @@ func AppendJSON(b []byte, v any) []byte {
 }
 
 // AppendReply is like AppendJSON, for lines that a person may read: it does not escape <, > and &. Packets and journals
-// keep these escapes, because simulated traffic counts their bytes.
+// use AppendJSON, which escapes them, because the traffic of a simulation counts the bytes of these escapes.
 func AppendReply(b []byte, v any) []byte {
 	var line bytes.Buffer
 	encoder := json.NewEncoder(&line)
@@ -312,7 +315,8 @@ func explainJSONError(err error) error {
 	return fmt.Errorf("%s is %s, but must be %s", subject, value, expected)
 }
 
-// describeValue translates the Value of an UnmarshalTypeError.
+// describeValue turns the Value of an UnmarshalTypeError, such as "array" or "number -5", into the words for an error:
+// "a list" or "-5".
 func describeValue(value string) string {
 	if digits, ok := strings.CutPrefix(value, "number "); ok {
 		return digits
