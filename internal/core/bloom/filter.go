@@ -29,7 +29,7 @@ func (f *Filter) Check() error {
 		return fmt.Errorf("the filter has %d bits, but must have 0 to %d", f.Size, 8*MaxBytes)
 	case len(f.Bits) != bytesFor(f.Size):
 		return fmt.Errorf("a filter of %d bits takes %d bytes, not %d", f.Size, bytesFor(f.Size), len(f.Bits))
-	case f.Size%8 != 0 && (f.Bits[f.Size/8]>>(f.Size%8)) != 0:
+	case f.Size%8 != 0 && (f.Bits[f.Size/8]>>(f.Size%8)) != 0: // the unused high bits of the last byte
 		return errors.New("the filter has set bits beyond its size")
 	}
 	return nil
@@ -43,9 +43,9 @@ func (f *Filter) Contains(item uint64) bool {
 		return false
 	}
 
-	start := f.start(item)
+	hash := f.keyedHash(item)
 	for i := range f.Hashes {
-		at := f.position(start, i)
+		at := f.position(hash, i)
 		if (f.Bits[at/8]>>(at%8))&1 == 0 {
 			return false
 		}
@@ -59,10 +59,11 @@ func (f *Filter) FalsePositiveRate() float64 {
 	for _, b := range f.Bits {
 		ones += bits.OnesCount8(b)
 	}
-	return rateOf(ones, max(f.Size, 1), f.Hashes)
+	return rateOf(ones, max(f.Size, 1), f.Hashes) // a Size of 0 must give the rate 0, not 0/0
 }
 
-// rateOf returns the false-positive rate of a filter that has size bits, of which ones are set.
+// rateOf returns the false-positive rate of a filter that has size bits, of which ones are set. That is the fraction
+// of set bits to the power of hashes.
 func rateOf(ones, size, hashes int) float64 {
 	fill := float64(ones) / float64(size)
 	rate := 1.0
@@ -73,22 +74,23 @@ func rateOf(ones, size, hashes int) float64 {
 }
 
 func (f *Filter) add(item uint64) {
-	start := f.start(item)
+	hash := f.keyedHash(item)
 	for i := range f.Hashes {
-		at := f.position(start, i)
+		at := f.position(hash, i)
 		f.Bits[at/8] |= 1 << (at % 8)
 	}
 }
 
-// start returns the value from which position derives the bits of an item.
-func (f *Filter) start(item uint64) uint64 { return mix(item ^ uint64(f.Key)) }
+// keyedHash combines an item with the filter's key. position derives all bits of the item from the result.
+func (f *Filter) keyedHash(item uint64) uint64 { return mix(item ^ uint64(f.Key)) }
 
 // position returns the index of the bit that the i-th hash function selects. Each function has its own round of mixing.
-// With the usual a + i×b, the positions in a small filter would be correlated, which raises the false-positive rate.
-func (f *Filter) position(start uint64, i int) uint64 {
+// The usual shortcut computes only two hashes a and b, and uses a + i×b. But in a small filter these positions would be
+// correlated, which raises the false-positive rate.
+func (f *Filter) position(keyedHash uint64, i int) uint64 {
 	const gamma = 0x9e3779b97f4a7c15 // the increment of SplitMix64
-	hash := mix(start + uint64(i+1)*gamma)
-	at, _ := bits.Mul64(hash, uint64(f.Size)) // the high word of the product is below Size
+	hash := mix(keyedHash + uint64(i+1)*gamma)
+	at, _ := bits.Mul64(hash, uint64(f.Size)) // the high word, hash × Size / 2^64, is from 0 to Size-1
 	return at
 }
 

@@ -18,9 +18,9 @@ type Plan struct {
 // varies widely with the key: at 5.77 bits per item, a filter of one item would have twice the planned rate on
 // average. So Build adds a few bits where that helps, and tries several keys.
 const (
-	maxExtraBits = 16
-	maxKeys      = 32
-	tolerance    = 1.08 // the largest acceptable result of Plan.mismatch
+	maxExtraBits = 16   // how many bits Build may add to the size that the formula gives
+	maxKeys      = 32   // how many keys Build tries
+	tolerance    = 1.08 // Build accepts a size or a key if Plan.mismatch is at most this factor
 )
 
 // NewPlan returns a plan for a false-positive rate between 0 and 1, both exclusive. The filters have 1 to MaxHashes
@@ -46,8 +46,8 @@ func (p *Plan) BitsPerItem() float64 { return p.bitsPerItem }
 func (p *Plan) Capacity() int { return int(float64(p.maxSize) / p.bitsPerItem) }
 
 // Build returns a filter of distinct items, with a random key. With more items than Capacity, the filter's rate is
-// higher than planned. With very few items, no filter may have the planned rate, and Build returns the nearest one
-// that it finds.
+// higher than planned. With very few items, it may be that no filter has the planned rate. Build then returns the
+// filter with the nearest rate that it finds.
 func (p *Plan) Build(items []uint64, random *rand.Rand) Filter {
 	if len(items) == 0 {
 		return Filter{Hashes: p.hashes}
@@ -80,9 +80,9 @@ func (p *Plan) filterOf(items []uint64, size int, key uint32) Filter {
 	return f
 }
 
-// sizeFor returns the size in bits of a filter for a number of items. It starts with the size that the formula gives,
-// and adds bits until a whole number of set bits gives the planned rate. If no size up to maxExtraBits larger does, it
-// returns the size that comes nearest.
+// sizeFor returns the size in bits of a filter for a number of items. The number of set bits is an integer, so a small
+// filter can have only a few distinct rates. sizeFor starts with the size that the formula gives, and adds bits until
+// one of these rates is within the tolerance. If maxExtraBits do not suffice, it returns the size that comes nearest.
 func (p *Plan) sizeFor(items int) int {
 	formulaSize := int(math.Ceil(float64(items) * p.bitsPerItem))
 	first := min(formulaSize, p.maxSize)
@@ -90,6 +90,7 @@ func (p *Plan) sizeFor(items int) int {
 
 	best, leastMismatch := first, math.Inf(1)
 	for size := first; size <= last && leastMismatch > tolerance; size++ {
+		// The items set at most one bit per hash function, and a filter with all bits set would contain everything.
 		plannedOnes := int(math.Round(float64(size) * p.fill))
 		ones := min(plannedOnes, items*p.hashes, size-1)
 		if mismatch := p.mismatch(rateOf(ones, size, p.hashes)); mismatch < leastMismatch {

@@ -36,20 +36,24 @@ func (s *Set) Deal(shares int, skew float64, seed uint64) Deal {
 	draws := rand.New(rand.NewPCG(seed, dealStream))
 	order := draws.Perm(s.Train.Len())
 
-	// sortedAmong returns how many of the first n rows that are dealt come from the sorted rows.
+	// sortedAmong returns how many of n rows come from the sorted rows: n × skew, rounded down.
 	const billion = 1_000_000_000
 	skewInBillionths := int(math.Round(skew * billion))
 	sortedAmong := func(n int) int { return partOf(n, skewInBillionths, billion) }
 
+	// The shuffled rows form two piles, of which one is sorted by class.
 	split := sortedAmong(len(order))
 	sorted, mixed := order[:split], order[split:]
 	slices.SortStableFunc(sorted, func(a, b int) int { return cmp.Compare(s.Train.Classes[a], s.Train.Classes[b]) })
 
+	// In random order, each share takes the next rows of both piles.
 	d := Deal{set: s, rows: make([][]int, shares)}
 	for k, share := range draws.Perm(shares) {
-		begin, end := partOf(len(order), k, shares), partOf(len(order), k+1, shares)
-		sortedBegin, sortedEnd := sortedAmong(begin), sortedAmong(end)
-		rows := slices.Concat(sorted[sortedBegin:sortedEnd], mixed[begin-sortedBegin:end-sortedEnd])
+		dealtBefore, dealtAfter := partOf(len(order), k, shares), partOf(len(order), k+1, shares)
+		sortedBegin, sortedEnd := sortedAmong(dealtBefore), sortedAmong(dealtAfter)
+		mixedBegin, mixedEnd := dealtBefore-sortedBegin, dealtAfter-sortedEnd
+
+		rows := slices.Concat(sorted[sortedBegin:sortedEnd], mixed[mixedBegin:mixedEnd])
 		draws.Shuffle(len(rows), func(i, j int) { rows[i], rows[j] = rows[j], rows[i] })
 		d.rows[share] = rows
 	}

@@ -5,5 +5,6 @@
 //   - Set.Deal gives each node a Share of the training rows.
 //   - Set.Encode and Decode pass a Set to node processes.
 //
-// Every product is rounded before it is added, so all machines compute the same bits.
+// All machines compute the same bits. To that end, a product is written as float64(a * b) before it is added: the
+// conversion rounds it, and so keeps the compiler from fusing the two operations on some processors.
 package dataset

@@ -10,6 +10,14 @@ import (
 // magic is the beginning of an encoded Set, and includes the version of the format.
 const magic = "gossip-data-1\n"
 
+// The sizes in bytes of the numbers in an encoded Set.
+const (
+	countSize    = 4
+	classSize    = 1
+	valueSize    = 8
+	checksumSize = 4
+)
+
 // Encode returns the Set as bytes, in this order:
 //
 //   - magic
@@ -38,7 +46,7 @@ var errDamaged = errors.New("it is damaged, or from a later version of gossip")
 
 // Decode reads what Encode wrote.
 func Decode(b []byte) (*Set, error) {
-	const headerSize, checksumSize = len(magic) + 3*4, 4
+	const headerSize = len(magic) + 3*countSize
 	end := len(b) - checksumSize
 	if end < headerSize || string(b[:len(magic)]) != magic {
 		return nil, errDamaged
@@ -47,9 +55,9 @@ func Decode(b []byte) (*Set, error) {
 		return nil, errDamaged
 	}
 
-	count := func(k int) int64 { return int64(binary.LittleEndian.Uint32(b[len(magic)+4*k:])) }
+	count := func(k int) int64 { return int64(binary.LittleEndian.Uint32(b[len(magic)+countSize*k:])) }
 	features, trainRows, testRows := count(0), count(1), count(2)
-	rowSize := 1 + 8*features
+	rowSize := classSize + valueSize*features
 	if features > MaxFeatures || (trainRows+testRows)*rowSize != int64(end-headerSize) {
 		return nil, errDamaged
 	}
@@ -64,12 +72,12 @@ func Decode(b []byte) (*Set, error) {
 func decodeTable(b []byte, rows, features int) (t Table, rest []byte) {
 	t = Table{Features: features, Classes: make([]uint8, rows), Values: make([]float64, rows*features)}
 	for i := range t.Classes {
-		t.Classes[i] = b[i] & 1
+		t.Classes[i] = b[i] & 1 // a class must be 0 or 1, whatever the input holds
 	}
 
 	values := b[rows:]
 	for i := range t.Values {
-		t.Values[i] = math.Float64frombits(binary.LittleEndian.Uint64(values[8*i:]))
+		t.Values[i] = math.Float64frombits(binary.LittleEndian.Uint64(values[valueSize*i:]))
 	}
-	return t, values[8*len(t.Values):]
+	return t, values[valueSize*len(t.Values):]
 }

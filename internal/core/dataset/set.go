@@ -52,14 +52,14 @@ const (
 	MaxValue    = 1e100     // the sum of squares must be finite
 )
 
-// Set is a Table that is ready for learning. It never changes, so goroutines may share it.
+// Set holds the training and test rows of a Table, ready for learning. It never changes, so goroutines may share it.
 //
 // Class 0 is the more frequent class of the training rows, so that a model without weights predicts that class.
 type Set struct {
 	Train, Test Table
 }
 
-// testEvery is the distance between two test rows.
+// testEvery says that one in this many rows is a test row.
 const testEvery = 10
 
 // New makes a Set. Rows 1, 11, 21 and so on are the test rows. If these misrepresent the classes, as in a table whose
@@ -106,13 +106,13 @@ func divide(all *Table, byClass bool) *Set {
 	return &Set{Train: all.pick(train), Test: all.pick(test)}
 }
 
-// hasTypicalTest reports whether, for each class, between a twentieth and a fifth of its rows are test rows.
+// hasTypicalTest reports whether each class has about the expected number of test rows: from half to twice as many.
 func (s *Set) hasTypicalTest() bool {
 	train := s.Train.countClasses()
 	for class, testRows := range s.Test.countClasses() {
 		allRows := testRows + train[class]
-		isTooFew := 2*testEvery*testRows < allRows
-		isTooMany := testEvery*testRows > 2*allRows
+		isTooFew := 2*testEvery*testRows < allRows  // testRows < allRows/testEvery / 2, without rounding
+		isTooMany := testEvery*testRows > 2*allRows // testRows > allRows/testEvery * 2
 		if isTooFew || isTooMany {
 			return false
 		}
@@ -172,7 +172,7 @@ func (s *Set) Size() Size {
 	return Size{TrainingRows: s.Train.Len(), TestRows: s.Test.Len(), Features: s.Train.Features}
 }
 
-// BaselineError returns the test error of always predicting the more frequent class.
+// BaselineError returns the test error of always predicting class 0, which is the more frequent class.
 func (s *Set) BaselineError() float64 {
 	return float64(s.Test.countClasses()[1]) / float64(s.Test.Len())
 }

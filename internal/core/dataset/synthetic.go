@@ -15,8 +15,8 @@ const (
 )
 
 // Synthetic returns the same Set on every call and machine. Its features are independent and nearly normal, and
-// their means differ between the classes by 0.02, 0.04, ... 0.8 standard deviations. The class means are then 3
-// standard deviations apart, so the best possible classifier errs on about 7 % of all rows.
+// their means differ between the classes by 0.02, 0.04, ... 0.8 standard deviations. Over all features together, the
+// classes are then 3 standard deviations apart, so the best possible classifier errs on about 7 % of all rows.
 func Synthetic() *Set { return synthetic() }
 
 var synthetic = sync.OnceValue(func() *Set {
@@ -30,6 +30,7 @@ var synthetic = sync.OnceValue(func() *Set {
 		all.Classes = append(all.Classes, class)
 
 		for column := range syntheticFeatures {
+			// The mean is 0 in class 0. In class 1, it grows from column to column up to largestShift.
 			shift := largestShift * float64(int(class)*(column+1)) / syntheticFeatures
 			all.Values = append(all.Values, nearlyNormal(draws)+shift)
 		}
@@ -47,5 +48,5 @@ func nearlyNormal(draws *rand.Rand) float64 {
 	for range terms {
 		sum += draws.IntN(steps)
 	}
-	return float64(sum-terms*steps/2) / steps
+	return float64(sum-terms*steps/2) / steps // each term/steps has about the mean 1/2 and the variance 1/12
 }

@@ -14,6 +14,7 @@ const (
 // Prefix returns the number at the beginning of b, and its size in digits. The size is 0 if there is no digit, if the
 // number has a leading zero, or if it does not fit into an int64.
 func Prefix(b []byte) (n int64, size int) {
+	// Read eight digits at a time, and then the remaining digits one by one.
 	var v uint64
 	for size+8 <= min(len(b), maxDigits) {
 		w := binary.LittleEndian.Uint64(b[size:])
@@ -23,7 +24,7 @@ func Prefix(b []byte) (n int64, size int) {
 		v = v*1e8 + valueOf(w)
 		size += 8
 	}
-	for size < len(b) && b[size]-'0' <= 9 {
+	for size < len(b) && b[size]-'0' <= 9 { // a byte below '0' wraps around to a large value
 		v = v*10 + uint64(b[size]-'0')
 		size++
 	}
@@ -35,11 +36,11 @@ func Prefix(b []byte) (n int64, size int) {
 	return int64(v), size
 }
 
-// areDigits reports whether all eight bytes of w are digits. In the lowest byte that is not a digit, either the
-// subtraction or the addition sets the highest bit.
+// areDigits reports whether all eight bytes of w are digits. Subtracting '0' sets the high bit of a byte below '0', and
+// adding 0x46 sets the high bit of a byte above '9'. One of the two always marks the first byte that is not a digit.
 func areDigits(w uint64) bool {
-	const aboveNine, high = 0x4646464646464646, 0x8080808080808080 // '9' + 0x46 is 0x7f
-	return ((w-zeros)|(w+aboveNine))&high == 0
+	const aboveNine, highBits = 0x4646464646464646, 0x8080808080808080 // '9' + 0x46 is 0x7f
+	return ((w-zeros)|(w+aboveNine))&highBits == 0
 }
 
 // valueOf returns the value of eight ASCII digits, the first of which is in the lowest byte of w. Each step combines
@@ -65,8 +66,9 @@ func Append(b []byte, n int64) []byte {
 	return append(b, byte('0'+last/100), byte('0'+(last/10)%10), byte('0'+last%10))
 }
 
-// digitsOf is the inverse of valueOf, for v below 10^8. Each step splits all groups of digits at once. A multiplication
-// and a shift replace each division, and are exact for the values that a group can have.
+// digitsOf returns the eight ASCII digits of a number below 10^8, with the first digit in the lowest byte. Each step
+// splits all groups of digits at once. It divides by multiplying and shifting: 5243/2^19 is about 1/100, and 103/2^10
+// is about 1/10. The quotients are exact for the values that a group can have.
 func digitsOf(v uint64) uint64 {
 	w := (v / 10000) | ((v % 10000) << 32) // two groups of four digits
 

@@ -8,10 +8,13 @@ import (
 // Len returns the number of decimal digits of v. It avoids branches, because the processor could not predict them in
 // a list of numbers.
 func Len(v uint32) int {
-	// 1233/4096 is about log10(2), so v has either least or least+1 digits.
-	least := (bits.Len64(2*uint64(v)+1) * 1233) >> 12
-	// If v exceeds nines[least], the difference wraps around, and its highest bit is 1. v|1 gives 0 one digit.
-	return least + int((nines[least]-uint64(v|1))>>63)
+	// The bit length of 2v+1, times log10(2) and rounded down, is either the number of digits of v or one less.
+	// 1233/4096 is about log10(2).
+	estimate := (bits.Len64(2*uint64(v)+1) * 1233) >> 12
+
+	// The estimate is one too low if v exceeds the largest number with that many digits. The difference then wraps
+	// around, so its highest bit is 1. v|1 makes the number 0 count as one digit, and changes no other result.
+	return estimate + int((nines[estimate]-uint64(v|1))>>63)
 }
 
 // nines[i] is the largest number with i digits.
@@ -37,5 +40,6 @@ func RangeOf(v uint32) Range {
 	return Range{Len: digits, least: uint32(least), span: uint32(most - least)}
 }
 
-// Has reports whether a number is in the range.
+// Has reports whether a number is in the range. For a number below the range, the difference wraps around to a large
+// value, so one comparison tests both bounds.
 func (r Range) Has(v uint32) bool { return v-r.least <= r.span }

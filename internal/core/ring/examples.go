@@ -6,8 +6,8 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// maxExamples is the number of ExampleKeys, and so limits the search for a key. A node with a millionth of the ring
-// still owns one of these keys more often than not.
+// maxExamples is the number of ExampleKeys, and so limits the search for a key. It is large enough that even a node
+// with only a millionth of the ring probably owns one of these keys.
 const maxExamples = 1 << 20
 
 // ExampleKeys yields key-1, key-2 and so on, each with its position.

@@ -23,7 +23,8 @@ type Member struct {
 	IsDown bool
 }
 
-// MembersOf returns the members of the ring as a node sees them, ascending by ID. The node must keep tokens.
+// MembersOf returns the members of the ring as a node sees them, ascending by ID. The node's membership must be a
+// gossip.TokenKeeper.
 func MembersOf(node *gossip.Node) (members []Member) {
 	for id := range node.TokenOwners() {
 		m, isKnown := node.Member(id)
@@ -90,12 +91,12 @@ type Placement struct {
 func (r Ring) Locate(position uint64, replicas int) (p Placement) {
 	for m := range r.clockwise(position) {
 		switch {
-		case len(p.Nodes) < replicas:
+		case len(p.Nodes) < replicas: // the first members form the preference list
 			p.Nodes = append(p.Nodes, m.ID)
 			if m.IsDown {
 				p.Down = append(p.Down, m.ID)
 			}
-		case len(p.StandIns) == len(p.Down):
+		case len(p.StandIns) == len(p.Down): // the list is complete, and no stand-in is missing
 			return p
 		case !m.IsDown:
 			p.StandIns = append(p.StandIns, m.ID)
@@ -117,7 +118,7 @@ func (r Ring) next(position uint64) int {
 	i, _ := slices.BinarySearchFunc(r.tokens, position, func(t token, position uint64) int {
 		return cmp.Compare(t.position, position)
 	})
-	return i % len(r.tokens)
+	return i % len(r.tokens) // after the last token, the ring continues with the first
 }
 
 // clockwise yields each member once, in the order in which a clockwise walk from a position meets their tokens.

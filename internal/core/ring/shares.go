@@ -85,10 +85,11 @@ func arcs(rings ...Ring) iter.Seq2[uint64, float64] {
 
 	return func(yield func(uint64, float64) bool) {
 		for i, end := range ends {
-			previous := ends[(i+len(ends)-1)%len(ends)]
-			length := fraction(end) - fraction(previous)
-			if i == 0 {
-				length++ // the first arc wraps around position 0
+			var length float64
+			if i == 0 { // the first arc begins at the last token, and wraps around position 0
+				length = fraction(end) - fraction(ends[len(ends)-1]) + 1
+			} else {
+				length = fraction(end) - fraction(ends[i-1])
 			}
 			if !yield(end, length) {
 				return
@@ -97,6 +98,6 @@ func arcs(rings ...Ring) iter.Seq2[uint64, float64] {
 	}
 }
 
-// fraction returns a position as a fraction of the ring. It keeps 53 bits, so that sums of arcs have no rounding
-// errors.
+// fraction returns a position as a fraction of the ring. It keeps only the highest 53 bits, which a float64 holds
+// exactly, so that sums of arcs have no rounding errors.
 func fraction(position uint64) float64 { return float64(position>>11) / (1 << 53) }

@@ -18,7 +18,7 @@ const (
 	Tail                 // the oldest first
 )
 
-// Orders returns the names of the orders.
+// Orders returns the names of the orders, indexed by Order.
 func Orders() []string { return []string{Uniform: "uniform", Head: "head", Tail: "tail"} }
 
 // SortByAge arranges members in the given order.
@@ -52,33 +52,38 @@ func (s *Sampler) Sample(members []Candidate, count int, order Order, random *ra
 		return members[:count]
 	}
 
-	var fresh, returned []Candidate
+	// The members that this round has not returned yet come first.
+	var fresh, used []Candidate
 	for _, m := range members {
 		if s.returned[m.ID] {
-			returned = append(returned, m)
+			used = append(used, m)
 		} else {
 			fresh = append(fresh, m)
 		}
 	}
-	sample := slices.Concat(fresh, returned)[:count]
+	sample := slices.Concat(fresh, used)[:count]
 
 	if count < len(fresh) {
-		returned = append(returned, sample...)
+		s.setReturned(append(used, sample...)) // the round goes on
 	} else {
-		returned = sample[len(fresh):] // the round is complete, and the rest of the sample begins the next one
-	}
-	s.returned = make(map[gossip.NodeID]bool)
-	for _, m := range returned {
-		s.returned[m.ID] = true
+		s.setReturned(sample[len(fresh):]) // the round is complete, and the rest of the sample begins the next one
 	}
 	return sample
+}
+
+// setReturned replaces the set of members that the current round has returned.
+func (s *Sampler) setReturned(members []Candidate) {
+	s.returned = make(map[gossip.NodeID]bool)
+	for _, m := range members {
+		s.returned[m.ID] = true
+	}
 }
 
 // maxSamplers limits the Samplers that a node keeps, and so the memory that the queries of its clients can take.
 const maxSamplers = 256
 
 // Samplers has a Sampler for each kind of query, so that each kind gets fair samples however the queries interleave.
-// Beyond 256 kinds, it forgets the least recently used Sampler. The zero value is ready to use.
+// Beyond maxSamplers kinds, it forgets the least recently used Sampler. The zero value is ready to use.
 type Samplers struct {
 	byUse []namedSampler // ordered from the least to the most recently used
 }
@@ -88,15 +93,18 @@ type namedSampler struct {
 	*Sampler
 }
 
-// For returns the Sampler of a kind of query.
+// For returns the Sampler of a kind of query, which it creates at the first use.
 func (s *Samplers) For(query string) *Sampler {
-	used := namedSampler{query, new(Sampler)}
 	if i := slices.IndexFunc(s.byUse, func(n namedSampler) bool { return n.query == query }); i >= 0 {
-		used = s.byUse[i]
-		s.byUse = slices.Delete(s.byUse, i, i+1)
-	} else if len(s.byUse) == maxSamplers {
+		found := s.byUse[i]
+		s.byUse = append(slices.Delete(s.byUse, i, i+1), found) // move it to the end
+		return found.Sampler
+	}
+
+	if len(s.byUse) == maxSamplers {
 		s.byUse = slices.Delete(s.byUse, 0, 1)
 	}
-	s.byUse = append(s.byUse, used)
-	return used.Sampler
+	created := new(Sampler)
+	s.byUse = append(s.byUse, namedSampler{query, created})
+	return created
 }

@@ -41,7 +41,7 @@ const emptyBlockLengths = "\x00\x00\xff\xff"
 // headerOrder is the order in which a dynamic block lists the code lengths of the header alphabet.
 var headerOrder = [headerSymbols]int{16, 17, 18, 0, 8, 7, 9, 6, 10, 5, 11, 4, 12, 3, 13, 2, 14, 1, 15}
 
-// minListed is the number of these code lengths that a dynamic block must list at least.
+// minListed is the least number of entries of headerOrder for which a dynamic block lists a code length.
 const minListed = 4
 
 // Encoder holds the memory for compressing, and the result of the last Plan. The zero value is ready to use.
@@ -70,6 +70,8 @@ func (e *Encoder) Plan(text []byte) (size int, ok bool) {
 	}
 
 	extraBits := e.findMatches(text)
+
+	// The text is ASCII if the counts of the ASCII symbols add up to the number of all literals.
 	e.literals.findUsed(0, utf8.RuneSelf)
 	isASCII := e.literals.total() == e.literalCount
 	if !isASCII {
@@ -108,8 +110,9 @@ func (e *Encoder) planHeader() (bits int, ok bool) {
 		e.listed--
 	}
 
-	const countBits = 5 + 5 + 4 // see writeHeader
-	return countBits + 3*e.listed + e.header.size(&e.header) + extraBits, true
+	const countBits = 5 + 5 + 4 // the three counts with which writeHeader begins
+	const bitsPerListed = 3
+	return countBits + bitsPerListed*e.listed + e.header.ownBits() + extraBits, true
 }
 
 // chooseCodes decides between the fixed and the dynamic codes. It returns how many bits the symbols take with the
@@ -120,8 +123,8 @@ func (e *Encoder) chooseCodes(headerBits int) (bits int) {
 		e.fixedDistances = fixedAlphabet([]codeRange{{distanceSymbols, 5}})
 	}
 
-	fixedBits := e.literals.size(e.fixedLiterals) + e.distances.size(e.fixedDistances)
-	dynamicBits := headerBits + e.literals.size(&e.literals) + e.distances.size(&e.distances)
+	fixedBits := e.literals.bitsWith(e.fixedLiterals) + e.distances.bitsWith(e.fixedDistances)
+	dynamicBits := headerBits + e.literals.ownBits() + e.distances.ownBits()
 	e.isFixed = fixedBits <= dynamicBits
 
 	bits, distances := dynamicBits, &e.distances
@@ -129,7 +132,8 @@ func (e *Encoder) chooseCodes(headerBits int) (bits int) {
 		bits, distances = fixedBits, e.fixedDistances
 	}
 	if !e.hasMatches() {
-		bits -= int(distances.lengths[0]) // findMatches has counted a distance that is never written
+		// findMatches has counted the distance symbol 0 once so that it gets a code, but that symbol is never written.
+		bits -= int(distances.lengths[0])
 	}
 	return bits
 }
@@ -149,7 +153,7 @@ func (e *Encoder) Append(out []byte) []byte {
 		w = e.writeHeader(w)
 		w = e.writeData(w, &e.literals, &e.distances)
 	}
-	w.write(lastStoredBlock, blockTypeBits)
+	w.write(lastStoredBlock, blockTypeBits) // the bits are in e.buffer, and Plan has computed their size
 
 	out = append(out, e.buffer[:e.size-len(emptyBlockLengths)]...)
 	return append(out, emptyBlockLengths...)
@@ -199,14 +203,14 @@ func (e *Encoder) findRuns() (extraBits int) {
 	runs := e.runs[:0]
 	for rest := e.lengths; len(rest) > 0; {
 		length := uint16(rest[0])
-		// A run has at least three equal lengths. The XORs compare them with a single branch.
+		// A run needs at least three equal lengths. The XORs test with a single branch whether the next three differ.
 		if len(rest) < 3 || ((rest[0]^rest[1])|(rest[0]^rest[2])) != 0 {
 			runs = append(runs, symbol{number: length})
 			rest = rest[1:]
 			continue
 		}
 
-		count := 1 + commonPrefix(rest[1:], rest)
+		count := 1 + commonPrefix(rest[1:], rest) // compares each length with the one before it
 		runs = appendRun(runs, length, count)
 		rest = rest[count:]
 	}
@@ -220,7 +224,8 @@ func (e *Encoder) findRuns() (extraBits int) {
 	return extraBits
 }
 
-// appendRun appends the symbols of the header alphabet for a code length that occurs count times in a row.
+// appendRun appends the symbols of the header alphabet for a code length that occurs count times in a row. The extra
+// bits of a symbol hold the size of its run, minus the smallest size that the symbol can stand for.
 func appendRun(runs []symbol, length uint16, count int) []symbol {
 	if length == 0 {
 		for count >= 11 {
@@ -232,7 +237,7 @@ func appendRun(runs []symbol, length uint16, count int) []symbol {
 			return append(runs, symbol{number: fewZeros, extra: uint16(count - 3), extraBits: 3})
 		}
 	} else {
-		runs = append(runs, symbol{number: length})
+		runs = append(runs, symbol{number: length}) // repeatLength needs a previous length to repeat
 		count--
 		for count >= 3 {
 			n := min(count, 6)
@@ -301,6 +306,8 @@ func (w bitWriter) write(value uint32, bits uint8) bitWriter {
 	binary.LittleEndian.PutUint64(w.out[w.count/8:], pending)
 
 	end := w.count + uint(bits)
-	completed := (end &^ 7) - (w.count &^ 7) // the bits of the bytes that this write has completed
+	completed := (end &^ 7) - (w.count &^ 7) // 8 times the number of bytes that this write has completed
+
+	// The remainder changes no value, but lets the compiler omit its check of the shift.
 	return bitWriter{out: w.out, count: end, last: pending >> (completed % 64)}
 }

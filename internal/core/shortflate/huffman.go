@@ -35,8 +35,9 @@ func (a *alphabet) reset(symbols int) {
 func (a *alphabet) findUsed(first, end int) {
 	count := len(a.used)
 	for i, occurrences := range a.counts[first:end] {
+		// Each symbol is written after the end of the list, but the list grows only if the symbol occurs: negating a
+		// positive count sets the highest bit. That avoids a branch, which the processor could not predict.
 		a.space[count] = uint16(first + i)
-		// This adds 1 if the symbol occurs. It avoids a branch, which the processor could not predict.
 		count += int(-uint32(occurrences) >> 31)
 	}
 	a.used = a.space[:count]
@@ -60,7 +61,7 @@ func (a *alphabet) setLengths(limit uint8) bool {
 		return true
 	}
 
-	var sorted, weights [maxUsed + 1]uint16
+	var sorted, weights [maxUsed + 1]uint16 // leafDepths needs one spare element
 	a.sortByCount(sorted[:count])
 	for i, s := range sorted[:count] {
 		weights[i] = a.counts[s]
@@ -77,12 +78,15 @@ func (a *alphabet) setLengths(limit uint8) bool {
 // small, so it uses a counting sort. All large counts share the last bucket, which an insertion sort keeps in order.
 func (a *alphabet) sortByCount(sorted []uint16) {
 	const largeCount = 31
-	var places [largeCount + 2]uint16 // the next free index of sorted for each bucket, once the sums are formed
+
+	// places[b] becomes the next free index of sorted for bucket b. The first loop counts each bucket one element
+	// further on, so that the running sums of the second loop give the index at which each bucket begins.
+	var places [largeCount + 2]uint16
 	for _, s := range a.used {
 		places[min(a.counts[s], largeCount)+1]++
 	}
-	for count := range largeCount {
-		places[count+1] += places[count]
+	for bucket := range largeCount {
+		places[bucket+1] += places[bucket]
 	}
 
 	firstLarge := int(places[largeCount])
@@ -91,6 +95,7 @@ func (a *alphabet) sortByCount(sorted []uint16) {
 		i := int(places[bucket])
 		places[bucket]++
 
+		// Only in the last bucket can a symbol have to move before earlier ones.
 		for i > firstLarge && a.counts[sorted[i-1]] > a.counts[s] {
 			sorted[i] = sorted[i-1]
 			i--
@@ -107,8 +112,9 @@ func leafDepths(leaves []uint16) []uint16 {
 	count := len(leaves) - 1
 	leaves[count] = none
 
-	// The subtrees are created in ascending order of weight. So the lightest node without a parent is always the next
-	// leaf or the next subtree.
+	// Each new subtree merges the two lightest nodes that have no parent yet. The subtrees are thus created in
+	// ascending order of weight. So the leaves and the subtrees form two sorted queues, and the lightest node is at the
+	// head of one of them.
 	var trees [maxUsed + 1]uint16                    // the weight of each subtree
 	var treeParents, leafParents [maxUsed + 1]uint16 // indexes into trees
 	leaf, tree := 0, 0                               // the first leaf and the first subtree without a parent
@@ -130,10 +136,12 @@ func leafDepths(leaves []uint16) []uint16 {
 		trees[next] = sum
 	}
 
-	// The last subtree is the root. The depths of the subtrees reuse the memory of their weights.
-	depths := trees[:count-1]
-	depths[count-2] = 0
-	for i := count - 3; i >= 0; i-- {
+	// The last subtree is the root, and each other subtree precedes its parent. The depths of the subtrees reuse the
+	// memory of their weights.
+	root := count - 2
+	depths := trees[:root+1]
+	depths[root] = 0
+	for i := root - 1; i >= 0; i-- {
 		depths[i] = depths[treeParents[i]] + 1
 	}
 	for i, parent := range leafParents[:count] {
@@ -144,6 +152,7 @@ func leafDepths(leaves []uint16) []uint16 {
 
 // setCodes assigns the codes that follow from the lengths (section 3.2.2).
 func (a *alphabet) setCodes() {
+	// Both arrays are indexed by code length: how many codes have that length, and the next such code to assign.
 	var counts, next [maxCodeLength + 1]uint16
 	for _, s := range a.used {
 		counts[a.lengths[s]]++
@@ -154,7 +163,7 @@ func (a *alphabet) setCodes() {
 
 	for _, s := range a.used {
 		length := a.lengths[s]
-		a.codes[s] = bits.Reverse16(next[length]) >> (16 - length)
+		a.codes[s] = bits.Reverse16(next[length]) >> (16 - length) // the first bit of the code becomes the lowest
 		next[length]++
 	}
 }
@@ -162,11 +171,15 @@ func (a *alphabet) setCodes() {
 // bitsOf returns the code of a symbol followed by its extra bits, and the total number of these bits.
 func (a *alphabet) bitsOf(s symbol) (uint32, uint8) {
 	length := a.lengths[s.number]
+	// The remainder changes no value, but lets the compiler omit its check of the shift.
 	return uint32(a.codes[s.number]) | (uint32(s.extra) << (length % 32)), length + s.extraBits
 }
 
-// size returns how many bits the symbols that a has counted take with the code of the given alphabet.
-func (a *alphabet) size(code *alphabet) (size int) {
+// ownBits returns how many bits the counted symbols take with the alphabet's own code.
+func (a *alphabet) ownBits() int { return a.bitsWith(a) }
+
+// bitsWith returns how many bits the counted symbols take if they are written with the code of the given alphabet.
+func (a *alphabet) bitsWith(code *alphabet) (size int) {
 	for _, s := range a.used {
 		size += int(a.counts[s]) * int(code.lengths[s])
 	}

@@ -15,7 +15,7 @@ const (
 
 const (
 	hashBits  = 17 // the size of a hash
-	tableBits = 12 // the most leading bits of a hash that select its bucket
+	tableBits = 12 // the leading bits of a hash select its bucket, and this is their maximum number
 )
 
 // matcher finds repetitions in the data. It puts each position into a bucket, by the hash of the four bytes that begin
@@ -35,7 +35,7 @@ func hashOf(data []byte) uint32 {
 func (m *matcher) index(data []byte) {
 	m.data = data
 
-	// Short data uses fewer buckets, so that there is less to clear.
+	// Short data uses fewer buckets, so that there is less to clear: 8 to 16 for each byte, as far as the table allows.
 	lengthBits := uint(bits.Len(uint(len(data))))
 	bucketBits := min(lengthBits+3, tableBits)
 	clear(m.last[:1<<bucketBits])
@@ -60,7 +60,7 @@ type match struct{ position, length, distance int }
 func (m *matcher) next(from int) match {
 	for offset, previous := range m.previous[from:len(m.data)] {
 		if previous == 0 {
-			continue
+			continue // no earlier position is in the same bucket
 		}
 		best := m.longestAt(from + offset)
 		if best.length == 0 {
@@ -88,7 +88,7 @@ func (m *matcher) longestAt(position int) match {
 	tries := 0
 	for i := m.before(position); i >= 0 && tries < maxCandidates; i = m.before(i) {
 		if hashOf(m.data[i:]) != hashOf(rest) {
-			continue
+			continue // different hashes can share a bucket
 		}
 		tries++
 
@@ -132,18 +132,24 @@ type symbol struct {
 // lengthSymbol returns the symbol of the literal alphabet for the length of the match.
 func (m match) lengthSymbol() symbol {
 	if m.length == maxMatch {
-		return symbol{number: literalSymbols - 1}
+		return symbol{number: literalSymbols - 1} // the longest match has the last symbol to itself
 	}
-	return groupedSymbol(endOfBlock+1, 2, m.length-3) // the first symbol means a length of 3
+	const firstSymbol, shortestLength, groupBits = endOfBlock + 1, 3, 2
+	return groupedSymbol(firstSymbol, groupBits, m.length-shortestLength)
 }
 
 // distanceSymbol returns the symbol of the distance alphabet for the distance of the match.
-func (m match) distanceSymbol() symbol { return groupedSymbol(0, 1, m.distance-1) }
+func (m match) distanceSymbol() symbol {
+	const firstSymbol, shortestDistance, groupBits = 0, 1, 1
+	return groupedSymbol(firstSymbol, groupBits, m.distance-shortestDistance)
+}
 
-// groupedSymbol computes an entry of the tables in section 3.2.5, where the symbol first stands for the value 0. The
-// symbols come in groups of 2^groupBits. The first two groups have no extra bits, and each further group has one more.
-func groupedSymbol(first, groupBits, value int) symbol {
+// groupedSymbol returns the symbol and the extra bits for a value, as the tables in section 3.2.5 give them.
+// firstSymbol stands for the value 0. The symbols come in groups of 2^groupBits. The first two groups have no extra
+// bits, and each further group has one more. The high bits of the value select the symbol within its group, and the
+// low bits are the extra bits.
+func groupedSymbol(firstSymbol, groupBits, value int) symbol {
 	extraBits := max(bits.Len(uint(value))-groupBits-1, 0)
-	number := first + (extraBits << groupBits) + (value >> extraBits)
+	number := firstSymbol + (extraBits << groupBits) + (value >> extraBits)
 	return symbol{number: uint16(number), extra: uint16(value & ((1 << extraBits) - 1)), extraBits: uint8(extraBits)}
 }

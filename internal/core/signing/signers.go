@@ -39,8 +39,8 @@ type Simulated struct {
 	secret []byte
 	keys   map[gossip.NodeID]ed25519.PrivateKey
 
-	// verdicts caches the results of Verify. It is indexed by the key of a message, so that a lookup need not hash a
-	// long text.
+	// verdicts caches the results of Verify. It is indexed by a message's origin and time, so that a lookup need not
+	// hash a long text. A forged message can have the same origin and time as another one, so each entry is a list.
 	verdicts map[gossip.Key][]verdict
 }
 

@@ -7,17 +7,17 @@ import "slices"
 // ready to use.
 type Allocator[T any] struct {
 	free []T   // the unused rest of the current block
-	size int32 // the regular number of elements in a block, which grows with each block
+	size int32 // the number of elements in the current block, unless one large Take has made that block larger
 }
 
-// slabSize is the largest regular number of elements in a block. It is one less than a power of two, so that a block
-// fits a size class of Go's allocator together with the 8-byte header that Go adds to objects above 512 bytes.
+// slabSize is the number of elements at which the blocks stop growing. Go adds a header of 8 bytes to objects above
+// 512 bytes. With one element less than a power of two, a block and that header fit a size class of Go's allocator.
 const slabSize = 255
 
 // Take returns a slice of n zero elements, without spare capacity.
 func (s *Allocator[T]) Take(n int) []T {
 	if len(s.free) < n {
-		s.size = min(2*s.size+1, slabSize)
+		s.size = min(2*s.size+1, slabSize) // 1, 3, 7 and so on
 		s.free = make([]T, max(int(s.size), n))
 	}
 	taken := s.free[:n:n]
@@ -25,7 +25,8 @@ func (s *Allocator[T]) Take(n int) []T {
 	return taken
 }
 
-// Chunks is a list that copies at most ChunkSize elements when it grows, and that can free its first elements.
+// Chunks is a list that is stored in chunks of ChunkSize elements. So it copies at most one chunk when it grows, and it
+// can free its first elements.
 type Chunks[T any] struct {
 	list    [][]T // the chunks in memory; all but the last are full
 	dropped int   // the number of freed chunks, which precede list
@@ -38,7 +39,8 @@ const ChunkSize = 256
 // At returns the i-th element. The pointer is valid until the next Add.
 func (c *Chunks[T]) At(i int) *T {
 	// Unsigned division is faster, because it needs no correction for negative numbers.
-	return &c.list[int(uint(i)/ChunkSize)-c.dropped][uint(i)%ChunkSize]
+	chunk := int(uint(i) / ChunkSize)
+	return &c.list[chunk-c.dropped][uint(i)%ChunkSize]
 }
 
 // Len returns the number of elements, including the dropped ones.
@@ -58,7 +60,8 @@ func (c *Chunks[T]) Add(element T) {
 	c.len++
 }
 
-// DropBefore frees the chunks that precede the chunk of the i-th element. The other elements keep their indexes.
+// DropBefore frees the chunks that precede the chunk of the i-th element. The other elements keep their indexes. If
+// that chunk lies beyond the end of the list, the next Add appends the first element of that chunk.
 func (c *Chunks[T]) DropBefore(i int) {
 	firstKept := i / ChunkSize
 	c.list = slices.Delete(c.list, 0, min(firstKept-c.dropped, len(c.list)))

@@ -22,8 +22,8 @@ type Change struct {
 	TTL    time.Duration // the time after which the tags in Set expire; 0 means never
 	Remove []string      // the names of the tags to remove
 
-	// Recorded says that the change also applies to the command line of the node's next start. A tag with a TTL is not
-	// put on that command line, but removes the start tag of the same name.
+	// Recorded says that the change also applies to the command line of the node's next start, and so to its start
+	// tags. A tag with a TTL does not become a start tag, but it removes the start tag of the same name.
 	Recorded bool
 }
 
@@ -62,8 +62,8 @@ func (o Owner) Tags(state *crdt.Replica, now time.Duration) []Tag {
 	return apply(o.Start, current, now)
 }
 
-// Announce returns the writes that make other nodes see what Tags returns. They are needed after a start, and
-// when registers of an earlier process of the node have arrived.
+// Announce returns the writes that make other nodes see what Tags returns: they delete outdated overrides, and update
+// the list. They are needed after a start, and when registers that an earlier process of the node wrote have arrived.
 func (o Owner) Announce(state *crdt.Replica) (writes []crdt.Write) {
 	all := overrides(state, o.Node)
 	for _, old := range all {
@@ -73,11 +73,12 @@ func (o Owner) Announce(state *crdt.Replica) (writes []crdt.Write) {
 	}
 
 	current := slices.DeleteFunc(all, o.isOutdated)
-	return append(writes, o.list(state, current)...)
+	return append(writes, o.listUpdate(state, current)...)
 }
 
 // Prepare returns the writes that make a change at the time now, and the Owner as it is after these writes.
-// isComplete says that the state has all earlier writes of the node.
+// isComplete says that the state has all earlier writes of the node. Otherwise the node may have overrides that the
+// state does not show yet.
 func (o Owner) Prepare(state *crdt.Replica, now time.Duration, c Change, isComplete bool) (
 	next Owner, writes []crdt.Write, err error) {
 	tags := Texts(o.Tags(state, now))
@@ -100,7 +101,8 @@ func (o Owner) Prepare(state *crdt.Replica, now time.Duration, c Change, isCompl
 		if slices.Contains(names, old.name) {
 			continue
 		}
-		// An expired override is still needed if it hides a start tag, and an incomplete state may lack its renewal.
+		// An override that is not in force is useless, with two exceptions: it may still hide a start tag, and if the
+		// state is incomplete, it may have been renewed.
 		hasNoEffect := isComplete && old.Over == "" && !old.isInForce(now)
 		if hasNoEffect || next.isOutdated(old) {
 			writes = append(writes, o.deletion(old.name))
@@ -109,8 +111,8 @@ func (o Owner) Prepare(state *crdt.Replica, now time.Duration, c Change, isCompl
 		}
 	}
 
-	// A changed name needs an override unless its start tag already says the same. Only a complete state can show that
-	// a write is unnecessary.
+	// A changed name needs an override unless its start tag already says the same. A write is left out only if a
+	// complete state shows that it would change nothing.
 	for _, name := range names {
 		changed := override{name: name, Tag: Find(c.Set, name), Over: Find(next.Start, name)}
 		if changed.Tag != "" && c.TTL != 0 {
@@ -127,7 +129,7 @@ func (o Owner) Prepare(state *crdt.Replica, now time.Duration, c Change, isCompl
 			writes = append(writes, o.deletion(name))
 		}
 	}
-	return next, append(writes, next.list(state, after)...), nil
+	return next, append(writes, next.listUpdate(state, after)...), nil
 }
 
 // isOutdated reports whether the start tag of the override's name has changed since the override was made.
@@ -144,10 +146,11 @@ func (o Owner) deletion(name string) crdt.Write {
 	return crdt.Write{Op: crdt.Delete, Key: overrideKey(o.Node, name)}
 }
 
-// list returns the write that updates the register with the tags that do not expire. It returns nil if that register
-// is up to date.
-func (o Owner) list(state *crdt.Replica, overrides []override) []crdt.Write {
-	tags := apply(o.Start, overrides, 0)
+// listUpdate returns the write that updates the list, which is the register with the tags that do not expire. It
+// returns nil if the list is up to date.
+func (o Owner) listUpdate(state *crdt.Replica, overrides []override) []crdt.Write {
+	const anyTime = 0 // the time matters only for tags that expire, which are left out
+	tags := apply(o.Start, overrides, anyTime)
 	permanent := slices.DeleteFunc(tags, func(t Tag) bool { return t.Expires != 0 })
 	texts := Texts(permanent)
 

@@ -66,8 +66,8 @@ type override struct {
 	Tag     string        `json:"tag,omitempty"`        // the new NAME=VALUE; "" if the tag is removed
 	Expires time.Duration `json:"expires_ns,omitempty"` // see Tag.Expires
 
-	// Over is the start tag that the node had for this name when the change was made; "" if it had none. If the node
-	// starts with a different one, the override is outdated.
+	// Over is the start tag that this change overrides: the one that the node had for this name when the change was
+	// made, or "" if it had none. If the node later starts with a different start tag, the override is outdated.
 	Over string `json:"over,omitempty"`
 }
 
@@ -80,11 +80,12 @@ func hasOverride(overrides []override, name string) bool {
 	return slices.ContainsFunc(overrides, func(o override) bool { return o.name == name })
 }
 
+// listKey returns the key of the register that lists a node's tags that do not expire.
 func listKey(node int) string { return Prefix + strconv.Itoa(node) }
 
 func overrideKey(node int, name string) string { return listKey(node) + "/" + name }
 
-// announced returns the tags in the register that lists a node's tags that do not expire.
+// announced returns the tags in a node's list; see listKey.
 func announced(state *crdt.Replica, node int) []string {
 	if state == nil {
 		return nil
@@ -101,13 +102,15 @@ func overrides(state *crdt.Replica, node int) (all []override) {
 		if err := json.Unmarshal([]byte(value), &o); err != nil {
 			continue
 		}
-		if o.Tag == "" || strings.HasPrefix(o.Tag, o.name+"=") {
+		isRemoval := o.Tag == ""
+		if isRemoval || strings.HasPrefix(o.Tag, o.name+"=") {
 			all = append(all, o)
 		}
 	}
 	return all
 }
 
+// registers yields the keys and values of the registers that have a prefix. It yields nothing if the state is nil.
 func registers(state *crdt.Replica, prefix string) iter.Seq2[string, string] {
 	if state == nil {
 		return func(func(string, string) bool) {}

@@ -20,7 +20,10 @@ const (
 
 var (
 	namePattern = lazyre.New(`^[\w.-]+$`)
-	tagPattern  = lazyre.New(`^[\w.-]+=[^\pZ\pC\x{fffd}]*$`)
+
+	// A value has no spaces (\pZ), no control or other invisible characters (\pC), and no invalid UTF-8, which a
+	// pattern sees as U+FFFD.
+	tagPattern = lazyre.New(`^[\w.-]+=[^\pZ\pC\x{fffd}]*$`)
 )
 
 // Name returns the name of a tag.
@@ -43,7 +46,7 @@ func Check(tag string) error {
 
 // CheckName returns an error if a text is not a valid name for a tag.
 func CheckName(name string) error {
-	if len(name) >= MaxBytes || !namePattern().MatchString(name) {
+	if len(name) >= MaxBytes || !namePattern().MatchString(name) { // a tag needs one more byte for "="
 		return fmt.Errorf("%.40q is not the name of a tag: a name, such as role, has 1 to %d ASCII letters, "+
 			"digits and the characters ._-", name, MaxBytes-1)
 	}
@@ -98,8 +101,8 @@ func Find(tags []string, name string) string {
 // conditions are sorted, and each name has only one, so filters that mean the same are equal.
 type Filter []string
 
-// With returns the filter with additional conditions. A condition with a value replaces an earlier condition for the
-// same name.
+// With returns the filter with additional conditions. NAME=VALUE replaces an earlier condition for the same name. A
+// bare NAME is ignored if the filter has a condition for that name already.
 func (f Filter) With(conditions ...string) (Filter, error) {
 	for _, condition := range conditions {
 		name, _, hasValue := strings.Cut(condition, "=")
@@ -124,7 +127,8 @@ func (f Filter) With(conditions ...string) (Filter, error) {
 // Matches reports whether the tags of a node meet all conditions.
 func (f Filter) Matches(tags []string) bool {
 	for _, condition := range f {
-		isMet := slices.Contains(tags, condition) || Find(tags, condition) != "" // as NAME=VALUE, or as NAME
+		// A condition NAME=VALUE must equal a tag, and a condition NAME must equal the name of a tag.
+		isMet := slices.Contains(tags, condition) || Find(tags, condition) != ""
 		if !isMet {
 			return false
 		}
