@@ -28,12 +28,12 @@ func Panic(protocolName string, cause any) *problem.Error {
 // none. It must be called from the deferred function.
 func PlaceOfPanic() string {
 	stack := string(debug.Stack())
-	_, belowPanic, _ := strings.Cut(stack, "\npanic(")
+	_, belowPanic, _ := strings.Cut(stack, "\npanic(") // skips the deferred calls, which come first in the trace
 	return cmp.Or(usersCalls(belowPanic), stack)
 }
 
-// LogPanic is deferred by a real node. It logs a panic before any client sees its connection close, and then panics
-// again.
+// LogPanic logs a panic, and then panics again. A real node defers it, so that the panic is in the log before any
+// client sees its connection close.
 func LogPanic(log *slog.Logger, protocolName string) {
 	if cause := recover(); cause != nil {
 		err := Panic(protocolName, cause)
@@ -68,9 +68,10 @@ func (w *Watchdog) Progress() { w.progress.Add(1) }
 // Run returns the result of work, or an error if the protocol hangs. Go cannot stop a goroutine, so hanging work is
 // abandoned, and its memory is never freed.
 //
-// The work itself must return when ctx ends. For Run, the end of ctx only means that it gives up on a stalled protocol
-// without waiting for the whole Limit.
+// The work itself must return when ctx ends, and Run waits for that. Only if the protocol is stalled at that time does
+// Run return the error of ctx, without waiting for the whole Limit.
 func (w *Watchdog) Run(ctx context.Context, work func() error) error {
+	// The goroutine of the work reports the header of its stack trace, by which stackOf finds it later.
 	headers := make(chan string, 1)
 	done := make(chan error, 1)
 	go func() {
@@ -80,7 +81,7 @@ func (w *Watchdog) Run(ctx context.Context, work func() error) error {
 	}()
 	header := <-headers
 
-	// Run counts checks instead of measuring the time, because the process may be suspended.
+	// Run counts checks instead of measuring the time, so that a suspension of the process does not look like a hang.
 	const checksPerLimit = 20
 	ticker := time.NewTicker(w.Limit / checksPerLimit)
 	defer ticker.Stop()
@@ -128,11 +129,12 @@ func stackOf(header string) string {
 // frame matches the function and the position of a call in a stack trace.
 var frame = lazyre.New(`(?m)^(\S+)\(.*\)\n\t(.+:\d+)`)
 
-// usersCalls lists the calls of the user's code in a stack trace, innermost first. These are the calls outside this
-// module, or in a test, that the core has made directly or indirectly.
+// usersCalls lists the calls of the user's code in a stack trace, innermost first. The user's code is the code outside
+// this module, and the code in tests. A call counts only if the core has made it, directly or indirectly. That leaves
+// out the user's main function, for example.
 func usersCalls(stack string) string {
 	var calls []string
-	calledByCore := 0 // how many of the calls are nested in a call of the core
+	calledByCore := 0 // the trace lists callees first, so this many calls come before the core's outermost call
 	for _, match := range frame().FindAllStringSubmatch(stack, -1) {
 		function, position := match[1], match[2]
 		isRuntime := strings.HasPrefix(function, "runtime.") || function == "panic"
@@ -150,6 +152,6 @@ func usersCalls(stack string) string {
 	}
 
 	const maxCalls = 8
-	calls = slices.Compact(calls[:calledByCore])
+	calls = slices.Compact(calls[:calledByCore]) // a recursion repeats the same call
 	return strings.Join(calls[:min(len(calls), maxCalls)], "\n")
 }

@@ -44,7 +44,7 @@ func (h *Heap[K, V]) Pop() Entry[K, V] {
 
 	last := len(all) - 1
 	all[0] = all[last]
-	all[last] = Entry[K, V]{}
+	all[last] = Entry[K, V]{} // the unused capacity must not keep a value in memory
 	*h = all[:last]
 	if last > 0 {
 		h.FixFirst()
@@ -52,7 +52,7 @@ func (h *Heap[K, V]) Pop() Entry[K, V] {
 	return first
 }
 
-// FixFirst restores the order after the entry at position 0 has changed.
+// FixFirst restores the order of the heap after the entry at position 0 has changed.
 func (h Heap[K, V]) FixFirst() {
 	e := h[0]
 

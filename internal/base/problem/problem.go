@@ -119,6 +119,7 @@ func HintOf(err error) string {
 		return e.Hint
 	}
 
+	// Errors of other types may provide a hint through a method.
 	type hinter interface {
 		error
 		Hint() string
@@ -129,8 +130,8 @@ func HintOf(err error) string {
 	return ""
 }
 
-// KindOf returns the kind of an error. An expired deadline is TimedOut, whether it is the deadline of a context or of
-// a socket, which have different errors.
+// KindOf returns the kind of an error. An expired deadline is TimedOut. Contexts and sockets have different errors for
+// that, and KindOf recognizes both.
 func KindOf(err error) Kind {
 	if e, ok := errors.AsType[*Error](err); ok {
 		return e.Kind

@@ -10,15 +10,19 @@ func EditDistance(a, b string) int {
 	}
 
 	for i := range len(a) {
-		diagonal := row[0] // the value of row[j] before a[i] was read
+		diagonal := row[0] // the value that row[j] had before a[i] was read
 		row[0]++
 		for j := range len(b) {
-			replaced := diagonal
+			// There are three ways to turn a[:i+1] into b[:j+1].
+			byReplacing := diagonal
 			if a[i] != b[j] {
-				replaced++
+				byReplacing++
 			}
+			byInserting := row[j] + 1
+			byDeleting := row[j+1] + 1
+
 			diagonal = row[j+1]
-			row[j+1] = min(replaced, row[j]+1, row[j+1]+1)
+			row[j+1] = min(byReplacing, byInserting, byDeleting)
 		}
 	}
 	return row[len(b)]

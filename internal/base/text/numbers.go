@@ -14,7 +14,7 @@ func Rounded(x float64) string {
 		return withCommas(strconv.FormatFloat(x, 'f', 0, 64))
 	}
 	text := strconv.FormatFloat(x, 'g', 3, 64)
-	if strings.Contains(text, "e") {
+	if strings.Contains(text, "e") { // the number is tiny, and has an exponent
 		return Number(x)
 	}
 	return text
@@ -50,6 +50,7 @@ func Fixed(x float64, decimals int) string {
 	return withCommas(whole) + "." + fraction
 }
 
+// withCommas groups the digits of an integer in threes, from the right. The integer may have a minus sign.
 func withCommas(digits string) string {
 	for i := len(digits) - 3; i > 0 && digits[i-1] != '-'; i -= 3 {
 		digits = digits[:i] + "," + digits[i:]
@@ -65,7 +66,7 @@ func plural(n int, thing string) string {
 	return thing + "s"
 }
 
-// Amount writes a number of things: 1 node, 2000 nodes.
+// Amount writes a number of things without commas: 1 node, 2000 nodes. See also Count.
 func Amount(n int, thing string) string { return strconv.Itoa(n) + " " + plural(n, thing) }
 
 // Count writes a number of things with commas: 1 node, 2,000 nodes.
@@ -100,9 +101,11 @@ func ShortTime(d time.Duration) string {
 // Milliseconds returns a duration in ms, for JSON.
 func Milliseconds(d time.Duration) float64 { return float64(d) / float64(time.Millisecond) }
 
-// FourDigits writes a number with four significant digits, or as an integer if its magnitude is at least 1,000.
+// FourDigits writes a number with four significant digits. From a magnitude of 1,000 up to 1e15, it writes the whole
+// integer instead.
 func FourDigits(x float64) string {
-	if math.Abs(x) >= 999.95 && math.Abs(x) < 1e15 {
+	const roundsTo1000 = 999.95 // the least number that is 1000 with four significant digits
+	if math.Abs(x) >= roundsTo1000 && math.Abs(x) < 1e15 {
 		return Thousands(int(math.Round(x)))
 	}
 	return strconv.FormatFloat(x, 'g', 4, 64)

@@ -19,9 +19,9 @@ type Page struct {
 	Typed map[string]string
 }
 
-// AsTyped returns a setting as the user typed it, and so in the user's unit. If the user has not given the flag, it
-// returns value.
-func (p Page) AsTyped(flag, value string) string { return cmp.Or(p.Typed[flag], value) }
+// AsTyped returns the value of a flag as the user typed it, and so in the user's unit. If the user has not given the
+// flag, it returns fallback.
+func (p Page) AsTyped(flag, fallback string) string { return cmp.Or(p.Typed[flag], fallback) }
 
 // Printf writes a part of the result.
 func (p Page) Printf(format string, args ...any) { fmt.Fprintf(p, format, args...) }
@@ -54,10 +54,11 @@ func (t *Table) Write(w io.Writer) error {
 	}
 
 	if t.Keys > 0 {
-		end := 0
+		right := 0 // the total width of the columns up to i, with their gaps
 		for i, width := range widths {
-			end += width
-			if i > t.Keys && end-columnGap > Width {
+			right += width
+			// A table keeps at least one column after its keys, even if that column is too wide.
+			if i > t.Keys && right-columnGap > Width {
 				return t.writeParts(w, i)
 			}
 		}
@@ -79,7 +80,7 @@ func (t *Table) writeParts(w io.Writer, n int) error {
 		rest.Row(slices.Concat(row[:t.Keys], row[n:])...)
 	}
 
-	_ = first.Write(w) // if this write fails, the last one fails too
+	_ = first.Write(w) // if w fails here, rest.Write reports that too
 	fmt.Fprintln(w)
 	return rest.Write(w)
 }
@@ -94,18 +95,19 @@ func (c *Columns) Fit(cells ...string) {
 		if i == len(*c) {
 			*c = append(*c, 0)
 		}
-		(*c)[i] = max((*c)[i], columns(cell)+columnGap)
+		(*c)[i] = max((*c)[i], screenWidth(cell)+columnGap)
 	}
 }
 
 // Line returns the text of a row, with its newline.
 func (c Columns) Line(cells ...string) string {
 	var b strings.Builder
-	start := 0 // the screen column at which the cell begins
+	start := 0 // the total width of the cells before this one
 	for i, cell := range cells {
-		if i < len(cells)-1 {
-			cell += strings.Repeat(" ", c[i]-columns(cell))
-		} else if start+columns(cell) > Width {
+		isLast := i == len(cells)-1
+		if !isLast {
+			cell += strings.Repeat(" ", c[i]-screenWidth(cell))
+		} else if start+screenWidth(cell) > Width {
 			indent := strings.Repeat(" ", start)
 			cell = strings.Join(Wrap(cell, Width-start), "\n"+indent)
 		}

@@ -45,6 +45,8 @@ func bitUnits() []sizeUnit {
 	return []sizeUnit{{"Gbit", 1e9 / 8}, {"Mbit", 1e6 / 8}, {"kbit", 1e3 / 8}, {"Kbit", 1e3 / 8}}
 }
 
+// bitsSuffix matches the ways to write "bits per second" at the end of a rate. Replacing the match by "bit" gives the
+// suffixes of bitUnits.
 var bitsSuffix = lazyre.New(`(bps|bits?(/s)?|b/s)$`)
 
 // ParseRate reads a number of bytes per second: a size such as 10MB or 10MB/s, or bits, such as 50Mbit,
@@ -107,11 +109,11 @@ func parseAmount(s string, units []sizeUnit) (int64, bool) {
 		return 0, false
 	}
 	if factor == 1 && !x.IsInt() {
-		return 0, false
+		return 0, false // a plain number of bytes must be whole
 	}
 
 	x.Mul(x, big.NewRat(factor, 1))
-	n, err := strconv.ParseInt(x.FloatString(0), 10, 64)
+	n, err := strconv.ParseInt(x.FloatString(0), 10, 64) // rounds, and fails if the amount is too large
 	return n, err == nil && n >= 1
 }
 

@@ -27,8 +27,8 @@ func foldLetter(r rune) rune {
 	return r
 }
 
-// Respell returns the name that word is a different spelling of; see SameName. It returns word itself if word is one of
-// the names, or if it matches none.
+// Respell corrects the spelling of a word: it returns the first of the names for which SameName is true. It returns the
+// word itself if that is one of the names, or if no name matches.
 func Respell[T ~string](word T, names []T) T {
 	i := slices.IndexFunc(names, func(name T) bool { return SameName(string(word), string(name)) })
 	if i < 0 || slices.Contains(names, word) {

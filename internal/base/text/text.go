@@ -31,7 +31,7 @@ func Wrap(text string, width int) []string {
 		switch {
 		case line == "":
 			line = word
-		case columns(line)+1+columns(word) > width:
+		case screenWidth(line)+len(" ")+screenWidth(word) > width:
 			lines = append(lines, line)
 			line = word
 		default:
@@ -43,7 +43,7 @@ func Wrap(text string, width int) []string {
 
 // FoldCommand wraps a long command so that it can still be pasted into a shell. It breaks lines only before flags.
 func FoldCommand(command string) string {
-	// Only the spaces before flags stay ordinary ones, at which Wrap may break.
+	// Wrap may break at any ordinary space. So all spaces become NoBreak, except those before flags.
 	var b strings.Builder
 	for i, word := range shellWordPattern().FindAllString(command, -1) {
 		switch {
@@ -65,8 +65,8 @@ var shellWordPattern = lazyre.New(`(?:\\.|'[^']*'|[^ ])+`)
 
 var colorCode = lazyre.New(`\x1b\[[0-9;]*m`)
 
-// columns counts the characters that a terminal shows.
-func columns(text string) int {
+// screenWidth counts the characters that a terminal shows. It leaves out color codes.
+func screenWidth(text string) int {
 	if strings.Contains(text, "\x1b") { // most texts have no color, and the search is slow
 		text = colorCode().ReplaceAllString(text, "")
 	}
@@ -144,6 +144,7 @@ func JSONLine(v any) ([]byte, error) {
 		return nil, err
 	}
 
+	// The only newline is the one that ends the line, because the encoder escapes those in strings.
 	harmful := func(r rune) bool { return r != '\n' && controlsTerminal(r) }
 	if !bytes.ContainsFunc(b.Bytes(), harmful) {
 		return b.Bytes(), nil

@@ -54,7 +54,7 @@ var module = sync.OnceValue(func() string {
 	switch {
 	case !ok || info.Main.Path == "gossip":
 		return ""
-	case strings.HasPrefix(info.Main.Version, "v"):
+	case strings.HasPrefix(info.Main.Version, "v"): // an unknown version is "(devel)" or ""
 		return info.Main.Path + "@" + info.Main.Version
 	default:
 		return info.Main.Path
@@ -69,7 +69,7 @@ func Source() string {
 	if b.Modified {
 		words += " modified"
 	}
-	return strings.Join(strings.Fields(words), " ")
+	return strings.Join(strings.Fields(words), " ") // an empty module or commit has left a surplus space
 }
 
 // String returns what --version prints after the name of the program.
@@ -90,5 +90,6 @@ func (b Build) String() string {
 // IdentifiesSource reports whether a result of Build.String names an unmodified commit. Otherwise two builds
 // with the same description may come from different sources.
 func IdentifiesSource(description string) bool {
+	// String writes "(<commit>)" for an unmodified commit, and "(<commit>, modified)" otherwise.
 	return regexp.MustCompile(`\([0-9a-f]+\)`).MatchString(description)
 }

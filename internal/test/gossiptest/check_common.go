@@ -28,7 +28,7 @@ func commonChecks() []check {
 // checkDeterminism runs the same schedule twice without the wire format, and then once with it. The transcripts must be
 // equal.
 func checkDeterminism(t testing.TB, protocol *gossip.Protocol, seed uint64) {
-	const minLength = 1000
+	const minLength = 1000 // the bytes that a transcript needs for a meaningful comparison
 	record := func(seed uint64, wireFormat *codec) string {
 		s := newSchedule(t, protocol, seed)
 		s.codec = wireFormat
@@ -62,9 +62,10 @@ func requireSameTranscript(t testing.TB, a, b, advice string) {
 	}
 
 	linesA, linesB := strings.Split(a, "\n"), strings.Split(b, "\n")
+	// Only the last line of a transcript is empty. So if one transcript is a prefix of the other, they differ there.
 	i := 0
 	for linesA[i] == linesB[i] {
-		i++ // only the last line of a transcript is empty, so the loop ends there at the latest
+		i++
 	}
 	t.Fatalf("%s\nline %d of one transcript: %s\nand of the other: %s", advice, i+1, linesA[i], linesB[i])
 }
@@ -80,14 +81,18 @@ func checkBadInput(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	s.publishAt(s.drawNode())
 	s.Elapse(2 * max(time.Second, protocol.MaxInterval(), protocol.Period()))
 
+	// The kinds of the core, other than Relay, are left to the tests of package wire.
 	examples := slices.DeleteFunc(slices.Clone(s.codec.examples), func(e example) bool {
-		return e.kind != gossip.Relay && slices.Contains(gossip.CoreKinds(), e.kind) // package wire tests these kinds
+		return e.kind != gossip.Relay && slices.Contains(gossip.CoreKinds(), e.kind)
 	})
 
-	stranger := gossip.NodeID(len(s.nodes) + 1)
+	stranger := gossip.NodeID(len(s.nodes) + 1) // a node that does not exist
 	for _, e := range examples {
+		// The receiver is replaced by a new node, which has sent no request that the line could be a reply to.
 		s.Crash(e.to)
-		s.Restart(e.to) // a new node expects no reply
+		s.Restart(e.to)
+
+		// The intact line comes twice from its sender, and then from others. The damaged lines follow.
 		for _, from := range []gossip.NodeID{e.from, e.from, stranger, s.drawNode()} {
 			s.inject(route{from, e.to}, e.line)
 		}
@@ -98,6 +103,7 @@ func checkBadInput(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 		s.Elapse(20 * time.Millisecond)
 	}
 
+	// Much later, the intact lines arrive once more.
 	s.Elapse(2 * max(protocol.MaxInterval(), protocol.Period(), time.Second))
 	for _, e := range examples {
 		s.inject(e.route, e.line)
@@ -134,7 +140,7 @@ var extremeNumbers = []string{
 func mutations(random *rand.Rand, line []byte) (lines [][]byte) {
 	const perMethod = 8 // how often each method of damaging is applied
 	const replacements = `09-,:[]{}" x`
-	start := bytes.IndexByte(line, ':') + 1
+	start := bytes.IndexByte(line, ':') + 1 // where the payload begins
 	replace := func(from, to int, with string) {
 		lines = append(lines, slices.Concat(line[:from], []byte(with), line[to:]))
 	}

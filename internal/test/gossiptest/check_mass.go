@@ -10,7 +10,8 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// massChecks returns the checks for an aggregation that computes a mean.
+// massChecks returns the checks for an aggregation that computes a mean. Each of its nodes holds a sum and a weight,
+// which together are called mass. Exchanges move mass between nodes, and must not change the total.
 func massChecks() []check {
 	agreement := func(isLossy bool) checkFunc {
 		return inEachComponent(isLossy, (*schedule).requireAgreement, (*schedule).requireMass)
@@ -42,8 +43,8 @@ func inEachComponent(isLossy bool, checkComponent func(*schedule, []gossip.NodeI
 type massBalance struct {
 	gossip.SumWeight
 
-	// peak is the largest sum or weight so far, and the scale of rounding errors. Duplicated packets can make
-	// the mass grow a billionfold, and crashes can remove nearly all of it again.
+	// peak is the largest sum or weight so far. Rounding errors are proportional to the peak, not to the current mass:
+	// duplicated packets can make the mass grow a billionfold, and crashes can remove nearly all of it again.
 	peak float64
 }
 
@@ -93,11 +94,12 @@ func (s *schedule) requireMass() {
 	require.InDelta(s.t, s.mass.Weight, held.Weight, 1e-9*s.mass.peak, advice)
 }
 
-// requireAgreement waits until all nodes of a component have settled on the sum of its mass divided by the weight.
+// requireAgreement waits until all nodes of a component have settled on the same estimate: the total sum in the
+// component divided by its total weight.
 func (s *schedule) requireAgreement(component []gossip.NodeID) {
 	held := s.massAt(component)
 	if held.Weight == 0 {
-		return // only a node in another component had a weight
+		return // the component has no weight, so it has no mean to agree on
 	}
 
 	want := held.Sum / held.Weight

@@ -24,13 +24,15 @@ func aggregationChecks(statistic gossip.Statistic) []check {
 	}
 }
 
-// requireConsensus waits until all nodes of a component have settled on the same input. The inputs are node IDs.
+// requireConsensus waits until all nodes of a component have settled on the same value, which must be the input of
+// some node. The inputs are the node IDs, so it checks that the value is a positive integer.
 func (s *schedule) requireConsensus(component []gossip.NodeID) {
 	estimate := func(id gossip.NodeID) float64 {
 		value, _ := s.Node(id).Estimate()
 		return value
 	}
 	isUnfinished := func(id gossip.NodeID) bool {
+		// A node without reachable peers receives nothing, so it does not settle.
 		return estimate(id) != estimate(component[0]) || (len(component) > 1 && !s.Node(id).Settled())
 	}
 	s.ElapseUntil(func() bool { return !slices.ContainsFunc(component, isUnfinished) })

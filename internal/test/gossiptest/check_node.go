@@ -45,15 +45,18 @@ func checkOutdatedTimers(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	node.Publish("x")
 	node.Now += 2 * time.Minute
 
-	for round := range 3 {
-		timers := slices.Sorted(maps.Keys(node.dueAt)) // these include timers of the core
+	const lastRound = 2
+	for round := range lastRound + 1 {
+		// Fire the timers that the node has set, including those of the core, and then every timer number that a
+		// protocol may use. These are the numbers below FirstMembershipTimer.
+		timers := slices.Sorted(maps.Keys(node.dueAt))
 		for timer := range gossip.FirstMembershipTimer {
 			timers = append(timers, timer)
 		}
 
 		for _, timer := range timers {
 			sent := node.Fire(timer)
-			if round == 2 && len(sent) > 0 {
+			if round == lastRound && len(sent) > 0 {
 				t.Fatalf("the node sends a packet of kind %s when timer %d fires without being due: "+
 					"TimerFired must check Alarm.Due", sent[0].Packet.Kind, timer)
 			}
@@ -80,6 +83,8 @@ func foreignPackets() (packets []gossip.Packet) {
 	return packets
 }
 
+// checkForeignKinds checks that a node ignores the packets of other protocols. For a protocol that is not Reliable,
+// that includes a Poke, which asks for a reconciliation.
 func checkForeignKinds(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	packets := foreignPackets()
 	if !protocol.Info().Reliable {
@@ -121,6 +126,7 @@ func CountContacts(t testing.TB, protocol *gossip.Protocol) (contacts int) {
 	node := new(gossip.Node)
 	require.NoError(t, arena.Init(node, gossip.NodeConfig{ID: 1, Peers: &gossip.PeerList{2, 3, 4}}))
 
+	// The events happen at 0, 1 and 2 ns. Their actions accumulate.
 	actions := MustStep(node, 0, gossip.Event{Kind: gossip.Start}, nil)
 	actions = MustStep(node, 1, gossip.Event{Kind: gossip.Publish, Relays: 1, Text: "b"}, actions)
 	if protocol.Info().SpreadsMessages() {
@@ -128,6 +134,7 @@ func CountContacts(t testing.TB, protocol *gossip.Protocol) (contacts int) {
 		actions = MustStep(node, 2, gossip.Event{Kind: gossip.Receive, Peer: 2, Packet: &relay}, actions)
 	}
 
+	// The actions serve as a queue: each round fires the first timer in it, and appends the resulting actions.
 	now := time.Duration(2)
 	for range 10 {
 		i := slices.IndexFunc(actions, func(a gossip.Action) bool { return a.Kind == gossip.SetTimer })
@@ -141,6 +148,7 @@ func CountContacts(t testing.TB, protocol *gossip.Protocol) (contacts int) {
 	return contacts
 }
 
+// checkDrainedLink checks how a node reacts to LinkDrained, which reports that packets on a link were dropped.
 func checkDrainedLink(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	node := startSingleNode(t, protocol, 2, 3)
 	sent := node.Do(gossip.Event{Kind: gossip.LinkDrained, Peer: 3})
@@ -151,6 +159,7 @@ func checkDrainedLink(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	}
 }
 
+// checkNoPairing checks that a node ignores ExchangeWith if its protocol does not let the driver pair nodes.
 func checkNoPairing(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	node := startSingleNode(t, protocol, 2)
 	actions := MustStep(node.Node, node.Now, gossip.Event{Kind: gossip.ExchangeWith, Peer: 2}, nil)

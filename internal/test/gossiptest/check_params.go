@@ -15,8 +15,8 @@ import (
 	"gossip/internal/core/param"
 )
 
-// checkParams checks the declarations of parameters, and how the selection treats wrong and extreme values for them.
-// The parameters must have their full names.
+// checkParams checks the declarations of parameters, and how gossip.NewProtocol treats wrong and extreme values for
+// them. The parameters of a membership must have their full names, such as swim_rings.
 func checkParams(t testing.TB, s gossip.Selection, params []param.Param) {
 	for i, p := range params {
 		assert.Regexp(t, namePattern, p.Name, "set the Name of each parameter to one word in lower case")
@@ -24,6 +24,7 @@ func checkParams(t testing.TB, s gossip.Selection, params []param.Param) {
 		require.Contains(t,
 			[]param.Type{param.Integer, param.Duration, param.Fraction, param.Number, param.Boolean, param.Choice},
 			p.Type, "set the Type of %s", p.Name)
+		// NotAbove and NotBelow name other parameters.
 		for _, bound := range []string{p.NotAbove, p.NotBelow} {
 			require.True(t, bound == "" || param.Has(params[:i], bound), "declare %s before %s", bound, p.Name)
 		}
@@ -47,9 +48,11 @@ func checkParams(t testing.TB, s gossip.Selection, params []param.Param) {
 	}
 }
 
+// checkPercentSign checks that a value may end in "%" only if the unit is percent, and that the sign does not change
+// the value.
 func checkPercentSign(t testing.TB, p param.Param) {
 	if p.Type == param.Fraction {
-		return // 25% is 0.25
+		return // a Fraction always takes the sign, and there it changes the value: 25% is 0.25
 	}
 
 	withSign, isAllowed := p.Parse(strings.TrimSuffix(p.Default, "%") + "%")
@@ -64,7 +67,7 @@ func checkPercentSign(t testing.TB, p param.Param) {
 func checkWrongValues(t testing.TB, s gossip.Selection, p param.Param) {
 	for _, value := range wrongValues(p) {
 		if v, isAllowed := p.Parse(value); isAllowed && v == 0 && p.ZeroIsOff {
-			continue // one less than the minimum is 0, which means off
+			continue // Min-1 is not wrong if it is 0, and 0 turns the feature off
 		}
 
 		s.Params = map[string]string{p.Name: value}
@@ -128,6 +131,7 @@ func checkExtremeValue(t testing.TB, s gossip.Selection, params []param.Param, s
 	v, isAllowed := p.Parse(setting.Value)
 	require.True(t, isAllowed, "the Min of %s must not exceed its Max", p.Name)
 
+	// The protocol must use the value, unless it reports that it has adapted the value.
 	applied := p.Format(v)
 	for _, a := range protocol.Adaptations() {
 		if a.Name == p.Name {
@@ -149,7 +153,7 @@ func checkExtremeValue(t testing.TB, s gossip.Selection, params []param.Param, s
 // max_interval does. In that case protocolWith also sets the other parameters to their bounds: first one at a time, and
 // then all together.
 func protocolWith(s gossip.Selection, params []param.Param, setting param.Setting) (*gossip.Protocol, error) {
-	attempts := []map[string]string{{}}
+	attempts := []map[string]string{{}} // the first attempt leaves all other parameters at their defaults
 	lowest, highest := map[string]string{}, map[string]string{}
 	for _, other := range params {
 		for _, value := range extremeValues(other) {

@@ -70,6 +70,8 @@ func checkFullNode(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	n := newLine(t, protocol)
 	n.RestartWithLimits(gossip.Limits{Retain: time.Minute}, 1, 3)
 	n.RestartWithLimits(gossip.Limits{Retain: time.Minute, Store: smallStore}, 2)
+
+	// Three messages fill node 2. Three more are published 25 s later, and find no room there.
 	for _, letter := range []string{"a", "b"} {
 		for range 3 {
 			n.Publish(1, strings.Repeat(letter, largeText), 1)
@@ -87,7 +89,7 @@ func checkFullNode(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	_, err := n.Node(2).Step(n.Now, publish, nil)
 	assert.Equal(t, gossip.ErrFull, err)
 
-	n.Elapse(15 * time.Second) // the nodes forget the first three messages
+	n.Elapse(15 * time.Second) // after a minute, the nodes forget the first three messages
 	assert.False(t, store.Full())
 	secondText := strings.Repeat("b", largeText)
 	assert.Equal(t, slices.Repeat([]string{secondText}, 3), n.Texts(2))
@@ -122,9 +124,11 @@ func checkConflictingTexts(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 		n.ElapseUntil(func() bool { return n.Deliveries(1) == others && n.Deliveries(3) == others })
 		n.Elapse(5 * time.Second)
 
+		// While the line is cut, its two ends get different texts with the same key, from a node that does not exist.
+		const origin, timeNS = 9, 7
 		n.SetLink(1, 2, false)
-		n.Receive(1, 9, MessagePacket(gossip.Relay, "one", 7, 9))
-		n.Receive(3, 9, MessagePacket(gossip.Relay, "two", 7, 9))
+		n.Receive(1, origin, MessagePacket(gossip.Relay, "one", timeNS, origin))
+		n.Receive(3, origin, MessagePacket(gossip.Relay, "two", timeNS, origin))
 		n.Elapse(10 * time.Second)
 		n.SetLink(1, 2, true)
 		n.Elapse(max(5*time.Second, 2*protocol.MaxInterval()))
@@ -135,7 +139,9 @@ func checkConflictingTexts(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	}
 }
 
-// checkSpare checks that a spare (see gossip.Node.KeepSpare) is delivered only if its origin crashes.
+// checkSpare checks a spare, which is a hidden copy of a new message at a peer of the origin (see
+// gossip.Node.KeepSpare). The peer must drop the spare when the protocol brings the message, and deliver the spare if
+// the origin crashes first.
 func checkSpare(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 	n := newLine(t, protocol)
 	publishWithSpare := func(text string) {

@@ -80,7 +80,8 @@ func checkMetrics(t testing.TB, owner string, metrics []gossip.Metric) {
 	}
 }
 
-// measurer names the interface for require.Implements. Inside checkSetup, a parameter shadows package protocol.
+// measurer is the nil pointer by which require.Implements identifies the interface. It is declared here because the
+// parameter of checkSetup shadows package protocol.
 var measurer *protocol.Measurer
 
 // checkSetup checks that what Prepare returns agrees with the rows.

@@ -42,7 +42,7 @@ func checkWithoutFaults(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 		for _, id := range s.IDs() {
 			deliveries += s.Deliveries(id)
 		}
-		return deliveries > messages
+		return deliveries > messages // the origins alone account for one delivery per message
 	}
 	require.True(t, s.ElapseUntil(hasSpread),
 		"no message reaches a second node: Delivered must spread it")
@@ -71,9 +71,9 @@ func checkLossyLinks(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	s.requireSafety()
 }
 
-// checkReliableLinks uses the links that drivers promise: they are ordered and reliable while they are up, and
-// a full outbox is reported. Links that are up at the end are not reset. Some other links come up again, and
-// some nodes stay dead.
+// checkReliableLinks uses the links that drivers promise: they are ordered and reliable while they are up, and a full
+// outbox is reported. After each series of faults, only some of the crashed nodes and broken links recover. Unlike
+// checkLossyLinks, it does not bring working links down and up, so no extra reconciliation hides a lost message.
 func checkReliableLinks(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	s := newSchedule(t, protocol, seed)
 	for range 2 {
@@ -126,10 +126,11 @@ func checkLeaving(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	s.requireSafety()
 }
 
-// checkEndless compares Protocol.Endless with what nodes do long after a message was published. Requests for messages
-// may continue in any case. Some parameters make a protocol endless only in large networks, so the check requires an
-// endless protocol to keep sending only if it has its default parameters.
+// checkEndless checks that Protocol.Endless tells the truth: long after a message was published, the nodes of an
+// endless protocol must still send, and those of any other protocol must have stopped offering the message. They may
+// still send requests for messages.
 func checkEndless(t testing.TB, protocol *gossip.Protocol, seed uint64) {
+	// Some parameters make a protocol endless only in large networks, which the three nodes here cannot show.
 	defaults := NewProtocol(t, protocol.Info(), "")
 	if protocol.Endless() && !slices.Equal(protocol.Settings(), defaults.Settings()) {
 		return
@@ -171,10 +172,13 @@ func checkForgetting(t testing.TB, protocol *gossip.Protocol, _ uint64) {
 		n.Elapse(5 * time.Millisecond)
 	}
 
+	// A message from the future must be refused, because it would not be forgotten in time. The store forgets every
+	// tenth of Retain, so it holds the messages of up to 1.1 s, which are 220 at one per 5 ms.
 	n.Receive(2, 1, MessagePacket(gossip.Relay, "it would stay for ever", int64(n.Now+time.Hour), 1))
 	assert.Greater(t, n.Node(2).Store().End(), chunkSize)
 	assert.LessOrEqual(t, n.Node(2).Store().Len(), 220, "the store must have only the messages of 1.1 s")
 
+	// When nodes 1 and 2 have forgotten everything, a reconciliation with node 3 must not bring the messages back.
 	n.Elapse(2 * time.Second)
 	n.SetLink(2, 3, false)
 	n.SetLink(2, 3, true)

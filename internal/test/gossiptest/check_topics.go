@@ -11,8 +11,9 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// checkTopics checks that the messages of a topic reach only its subscribers. Nodes 2 and 3 subscribe to the topic "a",
-// and lie between nodes 1 and 4, which do not. Node 5 subscribes too, but can be reached only through node 4.
+// checkTopics checks that the messages of a topic reach only its subscribers. The network is the line 1-2-3-4-5, with
+// an additional link between 2 and 4. Nodes 2, 3 and 5 subscribe to the topic "a", but node 5 can be reached only
+// through node 4, which does not subscribe.
 func checkTopics(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	const messages = 6
 	n := emptyNetwork(t, protocol, seed)
@@ -23,6 +24,7 @@ func checkTopics(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 	n.Publish(4, "for all", 1) // lets a protocol that prunes links do so before the topics are used
 	n.Elapse(3 * time.Second)
 
+	// Nodes 1 and 2 publish half of the messages each.
 	for i := range messages {
 		n.PublishTo("a", gossip.NodeID(1+i%2), "a")
 	}
@@ -32,6 +34,8 @@ func checkTopics(t testing.TB, protocol *gossip.Protocol, seed uint64) {
 		heldOfTopic := slices.DeleteFunc(n.Texts(id), func(text string) bool { return text != "a" })
 		return len(heldOfTopic)
 	}
+
+	// A Reliable protocol must bring all messages to node 3. For any other, it suffices that one message has moved.
 	hasSpread := func() bool { return held(2) > messages/2 || held(3) > 0 }
 	if protocol.Info().Reliable {
 		hasSpread = func() bool { return held(3) == messages }

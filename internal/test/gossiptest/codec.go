@@ -13,7 +13,7 @@ import (
 // codec passes packets through the wire format, as between real nodes. It keeps two example lines of each kind.
 type codec struct {
 	line     []byte    // the encoding of the current packet
-	again    []byte    // a copy of line for the decoder, and then the encoding of the decoded packet
+	scratch  []byte    // a buffer that roundTrip reuses
 	examples []example // two adjacent entries for each kind; see keep
 }
 
@@ -37,10 +37,11 @@ func (c *codec) roundTrip(t testing.TB, from gossip.NodeID, to *gossip.Node, p g
 			size, len(c.line), c.line)
 	}
 
-	c.again = append(c.again[:0], c.line...)
-	decoded, err := wire.Decode(c.again, from, to)
+	// The decoder gets a copy of the line, so that the copy can be erased below.
+	c.scratch = append(c.scratch[:0], c.line...)
+	decoded, err := wire.Decode(c.scratch, from, to)
 	switch {
-	case err != nil && p.Kind.Parse == nil:
+	case err != nil && p.Kind.Parse == nil: // the kind has no body
 		t.Fatalf("the receiver refuses the packet %q: %v; if the node took this content from a body, the "+
 			"method Validate of that body must refuse it", text, err)
 	case err != nil:
@@ -48,15 +49,17 @@ func (c *codec) roundTrip(t testing.TB, from gossip.NodeID, to *gossip.Node, p g
 			"is sent", text, err)
 	}
 
-	clear(c.again) // real nodes reuse their buffers too
-	c.again = wire.AppendPacket(c.again[:0], *decoded)
-	if !bytes.Equal(c.again, c.line) {
+	// Real nodes reuse their input buffers too. If the decoded packet still refers to its input, erasing that input
+	// changes its encoding.
+	clear(c.scratch)
+	c.scratch = wire.AppendPacket(c.scratch[:0], *decoded)
+	if !bytes.Equal(c.scratch, c.line) {
 		t.Fatalf("the packet %q becomes %q when it is parsed and written again: UnmarshalText must restore "+
-			"all that AppendText writes, and must not keep its argument", c.line, c.again)
+			"all that AppendText writes, and must not keep its argument", c.line, c.scratch)
 	}
 
 	if p.Datagram() {
-		decoded.Control.Members.Datagram = true
+		decoded.Control.Members.Datagram = true // the line does not say this, so the receiver's driver sets it
 	}
 	c.keep(example{route: route{from, to.ID()}, kind: p.Kind, line: text})
 	return *decoded
@@ -64,13 +67,15 @@ func (c *codec) roundTrip(t testing.TB, from gossip.NodeID, to *gossip.Node, p g
 
 // keep records two examples of each kind: the first line, and the longest line so far.
 func (c *codec) keep(e example) {
-	i := slices.IndexFunc(c.examples, func(other example) bool { return other.kind == e.kind })
-	switch {
-	case i < 0:
+	first := slices.IndexFunc(c.examples, func(other example) bool { return other.kind == e.kind })
+	if first < 0 {
 		e.line = bytes.Clone(e.line)
-		c.examples = append(c.examples, e, e)
-	case len(e.line) > len(c.examples[i+1].line):
+		c.examples = append(c.examples, e, e) // the first line is also the longest so far
+		return
+	}
+
+	if longest := &c.examples[first+1]; len(e.line) > len(longest.line) {
 		e.line = bytes.Clone(e.line)
-		c.examples[i+1] = e
+		*longest = e
 	}
 }

@@ -11,7 +11,7 @@ import (
 // pendingTimer is a timer that a node has set.
 type pendingTimer struct {
 	at    time.Duration
-	node  *gossip.Node // a restarted node does not get the timers of its predecessor
+	node  *gossip.Node // not an ID, so that a restarted node does not get the timers of its predecessor
 	timer gossip.Timer
 }
 
@@ -117,6 +117,8 @@ func (n *Network) Elapse(span time.Duration) {
 		n.fireDueTimers()
 		switch {
 		case len(n.busy) > 0:
+			// Each busy link should deliver a packet per millisecond, so the gaps between arrivals average 1 ms divided
+			// by the number of these links.
 			maxGap := int(2*time.Millisecond) / len(n.busy)
 			n.Now += time.Duration(n.random.IntN(1 + maxGap))
 			n.arriveAtRandom()

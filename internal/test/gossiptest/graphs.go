@@ -47,7 +47,7 @@ func RandomRegular(n, degree int, seed uint64) []Edge {
 	for range 10 * len(chords) {
 		a := &chords[random.IntN(len(chords))]
 		b := &chords[random.IntN(len(chords))]
-		slices.Reverse(a[:])
+		slices.Reverse(a[:]) // so that later swaps can move either end of the chord
 		newA, newB := Edge{a[0], b[1]}, Edge{b[0], a[1]}
 		if isNew(newA) && isNew(newB) {
 			*a, *b = newA, newB
@@ -88,6 +88,7 @@ type allOthers struct {
 
 func (a allOthers) Len() int { return a.n - 1 }
 
+// At counts the IDs from 1, and skips self.
 func (a allOthers) At(i int) gossip.NodeID {
 	if id := gossip.NodeID(i + 1); id < a.self {
 		return id

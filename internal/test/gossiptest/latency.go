@@ -2,8 +2,8 @@ package gossiptest
 
 import "time"
 
-// FixedLatency runs a Network in which all packets take the same time. While it is in use, no link may go
-// down, and only its own Elapse may let time pass.
+// FixedLatency runs a Network in which all packets take the same time. While it is in use, no link may go down, and the
+// test must let time pass only with FixedLatency.Elapse.
 type FixedLatency struct {
 	network   *Network
 	latency   time.Duration
@@ -36,6 +36,7 @@ func (f *FixedLatency) Elapse(span time.Duration) {
 			nextArrival = f.arrivals[0].at
 		}
 
+		// If the times are equal, the end comes first, then an arrival, and then the timers.
 		next := min(nextTimer, nextArrival, end)
 		n.Now = max(n.Now, next)
 		switch next {

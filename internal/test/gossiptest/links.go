@@ -24,6 +24,7 @@ type link struct {
 // maxInFlight is how many packets one link may hold. Beyond that, the protocol is assumed to multiply them endlessly.
 const maxInFlight = 100_000
 
+// link returns one direction of a link, which it creates at the first use.
 func (n *Network) link(from, to gossip.NodeID) *link {
 	r := route{from, to}
 	l := n.links[r]
@@ -82,7 +83,8 @@ func (n *Network) DrainOutbox(from, to gossip.NodeID) {
 	n.Step(from, gossip.Event{Kind: gossip.LinkDrained, Peer: to})
 }
 
-// Hold keeps the packets from one node to another in flight, until Release. Their link must be idle.
+// Hold keeps the packets from one node to another in flight, until Release. No packet may be in flight in that
+// direction when Hold is called.
 func (n *Network) Hold(from, to gossip.NodeID) { n.link(from, to).isHeld = true }
 
 // Release lets the packets on all links arrive again.
@@ -113,7 +115,7 @@ func (n *Network) dropPackets(l *link) {
 	n.busy = slices.DeleteFunc(n.busy, func(other *link) bool { return other == l })
 }
 
-// send puts a packet on a link, and reports whether the link could take it.
+// send puts a packet on a link, and reports whether the link was open. A packet that PacketFaults drops counts as sent.
 func (n *Network) send(l *link, p gossip.Packet) (isOpen bool) {
 	if !l.isUp || l.isOutboxFull || n.isDown(l.to) {
 		n.mass.remove(p.Mass())
@@ -125,7 +127,7 @@ func (n *Network) send(l *link, p gossip.Packet) (isOpen bool) {
 		n.Notices[p.Kind] += len(c.Notices)
 	}
 
-	if n.random.IntN(100) < n.Faults.Loss && n.mayGoWrong(&p) {
+	if n.random.IntN(100) < n.Faults.Loss && n.faultsApplyTo(&p) {
 		n.mass.remove(p.Mass())
 		l.hasLostPacket = true
 		return true
@@ -135,7 +137,7 @@ func (n *Network) send(l *link, p gossip.Packet) (isOpen bool) {
 		n.busy = append(n.busy, l)
 	}
 	l.packets = append(l.packets, p)
-	if n.random.IntN(100) < n.Faults.Duplication && n.mayGoWrong(&p) {
+	if n.random.IntN(100) < n.Faults.Duplication && n.faultsApplyTo(&p) {
 		l.packets = append(l.packets, p)
 		n.mass.add(p.Mass())
 	}
@@ -147,8 +149,8 @@ func (n *Network) send(l *link, p gossip.Packet) (isOpen bool) {
 	return true
 }
 
-// mayGoWrong reports whether PacketFaults apply to a packet.
-func (n *Network) mayGoWrong(p *gossip.Packet) bool {
+// faultsApplyTo reports whether PacketFaults may affect a packet. With a membership, they affect only datagrams.
+func (n *Network) faultsApplyTo(p *gossip.Packet) bool {
 	return !n.protocol.HasMembership() || p.Datagram()
 }
 
@@ -158,7 +160,7 @@ func (n *Network) arriveAtRandom() {
 	position := 0
 	if n.random.IntN(100) < n.Faults.Reordering {
 		k := n.random.IntN(len(l.packets))
-		if n.mayGoWrong(&l.packets[k]) {
+		if n.faultsApplyTo(&l.packets[k]) {
 			position = k
 		}
 	}
@@ -168,7 +170,7 @@ func (n *Network) arriveAtRandom() {
 // arrive removes the packet at a position from a link, and delivers it.
 func (n *Network) arrive(l *link, position int) {
 	p := l.packets[position]
-	copy(l.packets[1:], l.packets[:position])
+	copy(l.packets[1:], l.packets[:position]) // the earlier packets move up to close the gap
 	l.packets = l.packets[1:]
 	if len(l.packets) == 0 {
 		n.busy = slices.DeleteFunc(n.busy, func(other *link) bool { return other == l })

@@ -35,7 +35,7 @@ type Network struct {
 
 	nodes  map[gossip.NodeID]*process
 	links  map[route]*link
-	busy   []*link        // the links whose packets may arrive, in a deterministic order
+	busy   []*link        // the links that have packets in flight and are not held, in a deterministic order
 	timers []pendingTimer // ascending by time
 
 	mass       massBalance
@@ -55,7 +55,7 @@ type process struct {
 	isCrashed bool
 }
 
-// NewNetwork starts the nodes of a graph, and brings all links up. The parameters have the form of Params.
+// NewNetwork starts the nodes of a graph, and brings all links up. params has the form "mode=pull k=2".
 func NewNetwork(t testing.TB, row gossip.ProtocolInfo, params string, seed uint64, edges []Edge) *Network {
 	t.Helper()
 	n := emptyNetwork(t, NewProtocol(t, row, params), seed)
@@ -89,6 +89,7 @@ func emptyNetwork(t testing.TB, protocol *gossip.Protocol, seed uint64) *Network
 	}
 }
 
+// startGraph starts the nodes of a graph with fixed peers, and brings all links up.
 func (n *Network) startGraph(edges []Edge) {
 	for _, e := range edges {
 		n.ensureNode(e[0])
@@ -252,7 +253,7 @@ func (n *Network) start(id gossip.NodeID) {
 // create gives a process a new node, which has had no event yet.
 func (n *Network) create(id gossip.NodeID, peers gossip.Peers) {
 	p := n.nodes[id]
-	var topics []string
+	var topics []string // a restarted node keeps its subscriptions
 	if p.node != nil {
 		topics = p.node.Topics()
 	}

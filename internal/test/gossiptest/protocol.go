@@ -27,7 +27,7 @@ func Params(text string) map[string]string {
 	return params
 }
 
-// Row returns the row of a built-in protocol that has no Extension.
+// Row returns the catalog entry of a built-in protocol that has no Extension.
 func Row(p protocol.Protocol) gossip.ProtocolInfo { return declare.BuiltIn(p, gossip.Extension{}) }
 
 // KindOf returns the PacketKind of the core that corresponds to one of the kinds that a row declares.
@@ -35,8 +35,8 @@ func KindOf(row gossip.ProtocolInfo, kind *protocol.Kind) *gossip.PacketKind {
 	return row.Packets[slices.Index(row.Kinds, kind)]
 }
 
-// State returns a field of a node's Behavior, such as "scores.byPeer". The protocols that users copy have their tests
-// outside their packages, so these tests can reach unexported fields only by reflection.
+// State returns a field of a node's Behavior, such as "scores.byPeer". The protocols that serve as templates for users
+// are tested from outside their packages, so those tests can reach unexported fields only by reflection.
 func State(node *gossip.Node, path string) reflect.Value {
 	v := reflect.ValueOf(node.Behavior())
 	for name := range strings.SplitSeq(path, ".") {
@@ -45,7 +45,7 @@ func State(node *gossip.Node, path string) reflect.Value {
 	return v
 }
 
-// NewProtocol returns the protocol of a row with fixed peers. The parameters have the form of Params.
+// NewProtocol returns the protocol of a row, without a membership. params has the form "mode=pull k=2".
 func NewProtocol(t testing.TB, row gossip.ProtocolInfo, params string) *gossip.Protocol {
 	t.Helper()
 	return NewProtocolOver(t, gossip.MembershipInfo{}, row, params)

@@ -64,7 +64,8 @@ func (s *schedule) run(events int) {
 	s.Faults = PacketFaults{}
 }
 
-// runEvent runs one random event. If the drawn event is impossible, the next possible case applies.
+// runEvent runs one random event. A percentage selects a case of the switch. If that case is impossible, such as the
+// crash of a node that is down, the next possible case applies.
 func (s *schedule) runEvent() {
 	edge := s.edges[s.random.IntN(len(s.edges))]
 	a, b := edge[0], edge[1]
@@ -169,6 +170,8 @@ func (s *schedule) requireSoundRecord(id gossip.NodeID, r gossip.Record) {
 		s.t.Fatalf("node %d stores a message that nobody published: %v", id, r.Message)
 	}
 
+	// The number of stored paths is limited. A protocol that relays duplicates may send each message as often as its
+	// relay limit says, so each peer may contribute that many paths.
 	limit := pathsKept
 	if s.protocol.Info().RelaysDuplicates {
 		peers := len(s.nodes[id].neighbors)

@@ -14,7 +14,7 @@ import (
 type SingleNode struct {
 	*gossip.Node
 	Now      time.Duration   // since the Unix epoch
-	SetTimes []time.Duration // the time to which each SetTimer action so far has set its timer
+	SetTimes []time.Duration // the due time of each SetTimer action so far, in the order of the actions
 
 	t       testing.TB
 	pending gossip.Timers                  // the timers that Elapse has yet to fire

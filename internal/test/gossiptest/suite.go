@@ -28,11 +28,11 @@ func flags() *flag.FlagSet {
 
 var seeds = flags().Int("seeds", 12, "number of random schedules for each check of each variant")
 
-// lingerVariant is a variant of every protocol that spreads messages.
+// lingerVariant holds parameters with which the suite also runs every protocol that spreads messages.
 const lingerVariant = "linger=30ms"
 
-// CheckProtocol runs the conformance suite on a protocol: with its defaults, with linger if it spreads
-// messages, and with each variant. A variant has the form of Params.
+// CheckProtocol runs the conformance suite on a protocol: with its defaults, with lingerVariant if it spreads
+// messages, and with each variant. A variant is a set of parameters in the form "mode=pull k=2".
 //
 // The suite checks that the row is consistent, that all packets survive the wire format, that no input causes
 // a panic, and that the protocol achieves its goal in random schedules of lost packets, lost links, crashes
@@ -73,7 +73,8 @@ type check struct {
 	scope scope
 }
 
-// seedCounts says how many seeds a quick test runs, and how many the quick and the long test run together.
+// seedCounts says with how many seeds a check runs. The quick test runs the first quick seeds. The long test, whose
+// name begins with TestLong, runs the remaining seeds up to total.
 type seedCounts struct{ quick, total int }
 
 // once is for the checks that need only one seed.
@@ -125,7 +126,7 @@ func membershipSuite(row gossip.MembershipInfo, protocol gossip.ProtocolInfo, va
 		},
 	}
 
-	if row.Prepare != nil { // with fixed peers there is nothing to run
+	if row.Prepare != nil { // a row without Prepare stands for fixed peers, and has no code to check
 		s.variants = []string{""}
 		s.checks = slices.Concat(commonChecks(), membershipChecks())
 		s.addVariants(variants)
@@ -144,7 +145,8 @@ func (s *suite) addVariants(variants []string) {
 func (s suite) run(t *testing.T) {
 	t.Helper()
 
-	// The row is checked only in the quick test, which is the one that runs the checks with a single seed.
+	// The row is checked only in the quick test. The long test is recognized by getting no seed for a check that needs
+	// just one.
 	isQuick := len(s.seeds(t, once)) > 0
 	if isQuick {
 		hasPassed := t.Run("row", func(t *testing.T) {
@@ -230,7 +232,8 @@ func failOnPanic(t testing.TB, run func()) {
 
 // logCommand logs how to repeat a test that has failed.
 func (s suite) logCommand(t *testing.T) {
-	args, _ := os.Getwd()
+	dir, _ := os.Getwd() // the directory of the tested package
+	args := dir
 	if !s.isAdded {
 		args += fmt.Sprint(" -seeds ", *seeds)
 	}

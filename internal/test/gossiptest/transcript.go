@@ -17,7 +17,8 @@ import (
 
 var update = flags().Bool("update", false, "rewrite the transcripts in testdata")
 
-// NewScript returns a Network that records a transcript from the moment at which its links are up.
+// NewScript returns a Network with the seed 1 that records a transcript. The transcript begins after the links have
+// come up.
 func NewScript(t testing.TB, row gossip.ProtocolInfo, params string, edges []Edge) *Network {
 	t.Helper()
 	n := NewNetwork(t, row, params, 1, edges)
@@ -63,7 +64,7 @@ func describePacket(p gossip.Packet) string {
 	switch p.Kind.Content {
 	case gossip.MessageContent:
 		if p.Kind == gossip.Relay {
-			return describeMessage(p)
+			return describeMessage(p) // a transcript omits the name of this most common kind
 		}
 		text += " " + describeMessage(p)
 	case gossip.SyncContent:

@@ -5,8 +5,8 @@ import (
 	"testing"
 )
 
-// Long skips a test under -short, which "make test" passes. "make test-long" selects these tests by name, so the name
-// must begin with TestLong.
+// Long marks a long test. It skips the test under the flag -short, with which "make test" runs. "make test-long"
+// selects the long tests by name, so the name must begin with TestLong.
 func Long(t testing.TB) {
 	t.Helper()
 	if !isLong(t) {
