@@ -7,17 +7,18 @@ import (
 	"gossip/internal/model/fault"
 )
 
-// activeNodes tracks which nodes still send messages on their own initiative.
+// activeNodes tracks which nodes are active, which means that they still send messages on their own initiative.
 type activeNodes struct {
-	// counted means that timers do not show when the nodes are done, so the end of the run depends on count.
-	counted bool
+	// tracked means that active and count are kept up to date, and that the run ends when count is 0. This is for
+	// protocols whose timers do not show when the nodes are done.
+	tracked bool
 	// endless means that the nodes never stop, so the run ends when nothing is left to spread.
 	endless bool
-	// givesUp means that endless nodes offer each message only for a limited time.
+	// givesUp means that the nodes are endless, but offer each message only for a limited time.
 	givesUp bool
 
-	active    []bool // whether each node is active; valid only if counted
-	count     int    // the number of active nodes; 0 unless counted
+	active    []bool // whether each node is active; valid only if tracked
+	count     int    // the number of active nodes; 0 unless tracked
 	nextCheck int64  // when to check next whether the run is stuck, in ns
 }
 
@@ -31,15 +32,15 @@ func (a *activeNodes) prepare(s *simulation) {
 	a.endless = s.cfg.Protocol.Endless()
 	a.givesUp = s.cfg.Protocol.GivesUpAfter() > 0
 	_, hasCycles := s.cfg.Protocol.Interval()
-	a.counted = (hasCycles || info.Waits) && !a.endless
-	if a.counted {
+	a.tracked = (hasCycles || info.Waits) && !a.endless
+	if a.tracked {
 		a.active = resized(a.active, s.n)
 		clear(a.active)
 	}
 }
 
 func (a *activeNodes) note(i uint32, active bool) {
-	if !a.counted || active == a.active[i] {
+	if !a.tracked || active == a.active[i] {
 		return
 	}
 	a.active[i] = active
@@ -62,11 +63,11 @@ func (s *simulation) isCheckDue() bool { return s.now >= s.active.nextCheck }
 func (s *simulation) stuck() bool {
 	s.scheduleCheck()
 
-	if first, _ := s.cfg.Graph.Adjacency(); first == nil { // the graph is complete
+	if s.peers.isComplete {
 		if len(s.faults.active) == 0 && s.links.Loss < 1 {
 			return false // every node reaches every other one
 		}
-		if s.n >= onDemandFrom {
+		if s.n >= onDemandFrom { // the graph has too many links for canSpread to visit
 			return stuckInParts(s, func(i int) int { return s.nodes[i].Store().Len() })
 		}
 	}
@@ -97,28 +98,31 @@ func (s *simulation) canSpread(peersOf func(i int) gossip.Peers) bool {
 	return false
 }
 
-// scheduleCheck sets the next check to when the time without a delivery has doubled.
+// scheduleCheck sets the next check to when the time without a delivery has doubled, and is at least idleRounds long.
 func (s *simulation) scheduleCheck() {
-	last := int64(0)
-	if n := len(s.tally.log); n > 0 {
-		last = s.tally.log[n-1].at
+	lastDelivery := int64(0)
+	if n := len(s.tally.deliveries); n > 0 {
+		lastDelivery = s.tally.deliveries[n-1].at
 	}
-	s.active.nextCheck = max(2*s.now-last, last+idleRounds*int64(RoundLength(s.cfg.Protocol)))
+
+	idle := s.now - lastDelivery
+	minIdle := idleRounds * int64(RoundLength(s.cfg.Protocol))
+	s.active.nextCheck = max(s.now+idle, lastDelivery+minIdle)
 }
 
-// hasGivenUp reports whether the nodes have stopped offering the messages that others lack, and the others have had
-// time to notice what they lack. It also schedules the next check.
+// hasGivenUp reports whether all nodes have stopped offering their messages, and a node that lacks a message has had
+// time to notice that. It also schedules the next check.
 func (s *simulation) hasGivenUp() bool {
 	s.active.nextCheck = s.now + int64(RoundLength(s.cfg.Protocol))
 
-	hasWaited := s.now-s.lastChange() >= int64(s.cfg.Protocol.GivesUpAfter())
+	hasWaited := s.now-s.lastDeliveryOrFault() >= int64(s.cfg.Protocol.GivesUpAfter())
 	return hasWaited && s.tally.copiesInFlight == 0 && !s.anyActive()
 }
 
-// lastChange returns the time of the last delivery or fault. All faults must have happened.
-func (s *simulation) lastChange() (last int64) {
-	if n := len(s.tally.log); n > 0 {
-		last = s.tally.log[n-1].at
+// lastDeliveryOrFault returns the time of the last delivery or fault. Call it only after all faults have happened.
+func (s *simulation) lastDeliveryOrFault() (last int64) {
+	if n := len(s.tally.deliveries); n > 0 {
+		last = s.tally.deliveries[n-1].at
 	}
 	if n := len(s.cfg.Faults); n > 0 {
 		last = max(last, int64(s.cfg.Faults[n-1].At))
@@ -141,8 +145,8 @@ func (s *simulation) reaches(from, to uint32) bool {
 	return s.links.Loss < 1 && !s.faults.blocks(from, to)
 }
 
-// noneReachable reports whether no active node can reach a peer. Such nodes get no feedback, so they would stay active
-// forever. It also schedules the next check.
+// noneReachable reports whether all active nodes are cut off from their peers. Such nodes get no feedback, so they
+// would stay active forever. It also schedules the next check.
 func (s *simulation) noneReachable() bool {
 	s.scheduleCheck()
 	for i, active := range s.active.active {
@@ -164,13 +168,14 @@ func (s *simulation) reachesAny(i int) bool {
 	return false
 }
 
-// stuckInParts replaces stuck for complete graphs, which have too many links to visit. Nothing can spread any more
-// if, within each part of a split network, holdings returns the same value for all nodes.
+// stuckInParts reports whether nothing can spread any more in a complete graph, without visiting its links. The active
+// partitions divide the nodes into parts; without a partition, there is one part. Nothing can spread if holdings
+// returns the same value for all nodes of each part, or if the links lose every packet.
 func stuckInParts[T comparable](s *simulation, holdings func(node int) T) bool {
 	parts := make(map[string]T) // the holdings of the first node of each part
 	var groups []byte           // the key of a part: the node's group in each active partition
 	for i := range s.nodes {
-		if s.faults.silent(uint32(i)) || !s.audience.counts(uint32(i)) {
+		if s.faults.silent(uint32(i)) || !s.audience.includes(uint32(i)) {
 			continue
 		}
 
@@ -182,11 +187,11 @@ func stuckInParts[T comparable](s *simulation, holdings func(node int) T) bool {
 		}
 
 		held := holdings(i)
-		others, known := parts[string(groups)]
+		heldByFirst, known := parts[string(groups)]
 		switch {
 		case !known:
 			parts[string(groups)] = held
-		case held != others && s.links.Loss < 1:
+		case held != heldByFirst && s.links.Loss < 1:
 			return false
 		}
 	}

@@ -27,7 +27,7 @@ func (c Config) measuredNodes() int {
 
 // NodeTime returns the total time for which the measured nodes have been live between the start and end, in ns.
 func (c Config) NodeTime(applied fault.Timeline, end time.Duration) float64 {
-	lived := float64(c.measuredNodes()) * float64(end)
+	lived := float64(c.measuredNodes()) * float64(end) // as if no node ever crashed
 	for _, change := range applied {
 		nodes := 0
 		for _, id := range change.Nodes {
@@ -36,21 +36,23 @@ func (c Config) NodeTime(applied fault.Timeline, end time.Duration) float64 {
 			}
 		}
 
-		rest := float64(float64(nodes) * float64(end-change.At)) // the outer conversion prevents a fused multiply-add
+		// The change affects its nodes for the rest of the run. The outer conversion prevents a fused multiply-add.
+		remaining := float64(float64(nodes) * float64(end-change.At))
 		switch change.Kind {
 		case fault.Down:
-			lived -= rest
+			lived -= remaining
 		case fault.Up:
-			lived += rest
+			lived += remaining
 		}
 	}
 	return lived
 }
 
+// isAmong is Config.IsAmong for the node with index i.
 func (a *audience) isAmong(i uint32) bool { return a.among == nil || a.among[i] }
 
-// measures reports whether the metrics of messages count a node.
-func (a *audience) measures(i uint32) bool { return a.counts(i) && a.isAmong(i) }
+// measures reports whether the metrics of messages include a node: it is in the audience, and in Config.Among.
+func (a *audience) measures(i uint32) bool { return a.includes(i) && a.isAmong(i) }
 
 // measuredAudience returns how many nodes the metrics of messages count, and how many of them are alive.
 func (s *simulation) measuredAudience() (size, living int) {

@@ -8,20 +8,21 @@ import (
 	"gossip/internal/model/trace"
 )
 
-// audience says which nodes count for the metrics. A node that is Byzantine at any time of the run is not honest,
-// and counts for no metric. The metrics of messages count the honest nodes that subscribe to the topic of the run.
+// audience says which nodes the messages of a run are meant for: the honest nodes that subscribe to the topic. The
+// metrics of messages count only these nodes, and the other metrics count all honest nodes. A node that is Byzantine at
+// any time of the run is not honest.
 type audience struct {
 	byzantine  []bool           // whether each node is ever Byzantine; nil if all nodes are honest
 	conducts   []gossip.Conduct // the current conduct of each node; nil if all nodes are honest
 	atEnd      []gossip.Conduct // the conduct of each node after the last fault; nil if all nodes are honest
 	subscribes []bool           // whether each node subscribes to the topic; nil if all nodes do
-	isPartial  bool             // byzantine or subscribes is not nil
+	isPartial  bool             // some nodes may be outside the audience: byzantine or subscribes is not nil
 	among      []bool           // whether each node is in Config.Among; nil if Config.Among is nil
 	topics     []string         // the topics that every subscriber has
 
-	size       int // the number of nodes that count for the metrics of messages
-	living     int // the number of live nodes that count for the metrics of messages
-	liveHonest int // the number of live honest nodes
+	size       int // the number of nodes in the audience
+	living     int // the number of live nodes in the audience
+	liveHonest int // the number of live honest nodes, whether or not they subscribe
 }
 
 func (a *audience) prepare(cfg Config) {
@@ -99,10 +100,12 @@ func (a *audience) isHonest(i uint32) bool { return a.byzantine == nil || !a.byz
 
 func (a *audience) isSubscriber(i uint32) bool { return a.subscribes == nil || a.subscribes[i] }
 
-// counts reports whether the messages are meant for a node. A run ends when the messages have reached all such nodes.
-func (a *audience) counts(i uint32) bool { return !a.isPartial || (a.isHonest(i) && a.isSubscriber(i)) }
+// includes reports whether a node is in the audience. A run ends when the messages have reached all such nodes.
+func (a *audience) includes(i uint32) bool {
+	return !a.isPartial || (a.isHonest(i) && a.isSubscriber(i))
+}
 
-// isSource reports whether others can get a message from a node that holds it, once all faults have begun.
+// isSource reports whether a node that holds m passes it on, judged by the node's conduct after the last fault.
 func (a *audience) isSource(i uint32, m *gossip.Message) bool {
 	return a.atEnd == nil || a.atEnd[i].PassesOn(gossip.NodeID(i+1), m)
 }
@@ -124,7 +127,7 @@ func (a *audience) addLiving(i uint32, change int) {
 	if a.isHonest(i) {
 		a.liveHonest += change
 	}
-	if a.counts(i) {
+	if a.includes(i) {
 		a.living += change
 	}
 }
@@ -150,9 +153,11 @@ func (s *simulation) tellConduct(i uint32) {
 	if s.audience.conducts == nil || s.faults.down(i) {
 		return
 	}
+
 	conduct := s.audience.conducts[i]
+	// A liar is told even an unchanged conduct, because the value that it claims may have changed.
 	if conduct == s.nodes[i].Conduct() && !conduct.IsLying() {
-		return // nothing is new; a liar is told again, because the value that it claims may have changed
+		return
 	}
 
 	if s.faults.isPaused(i) {

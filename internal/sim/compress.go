@@ -12,25 +12,26 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// batches compresses the packets that a node sends to one peer together: in one step or, if packets linger, at one
-// instant. Compression changes only the byte counts, and the times that depend on them. Each packet of a frame still
-// has its own latency and chance of loss, as without compression.
+// batches compresses groups of packets into frames. A batch has the packets that a node sends to one peer in one step
+// or, if the protocol lets packets linger, at one instant. Compression changes only the byte counts, and the times that
+// depend on them. Each packet of a frame still has its own latency and chance of loss, as without compression.
 type batches struct {
-	sim        *simulation
-	on         bool
-	ctxErr     func() error    // the Err method of the run's context; one flush can take many seconds
-	at         int64           // when the packets were sent
-	packets    []batchedPacket // the packets since the last flush, in the order of sending
-	isAwaited  bool            // the queue has a fromBatches event
-	compressor *wire.Compressor
-	savings    map[string]int // the bytes that compression saves for batches of long texts; see setKey
+	sim           *simulation
+	on            bool
+	ctxErr        func() error    // the Err method of the run's context; one flush can take many seconds
+	at            int64           // when the packets were sent
+	packets       []batchedPacket // the packets since the last flush, in the order of sending
+	isFlushQueued bool            // the queue has a fromBatches event, which will call flush
+	compressor    *wire.Compressor
+	savings       map[string]int // the bytes that compression saves for batches of long texts; see setKey
 
-	last       gossip.Packet // the last packet without a long text that was alone in its batch
-	lastSaving int           // the bytes that compression saved for that batch
+	lastSingle       gossip.Packet // the last packet without a long text that was alone in its batch
+	lastSingleSaving int           // the bytes that compression saved for lastSingle
 
 	// These buffers are reused for each batch.
-	byLink     []*batchedPacket
-	lines, key []byte
+	byLink []*batchedPacket // the packets, sorted so that those of a batch are adjacent
+	lines  []byte           // the encoded packets of a batch
+	key    []byte           // the key of a batch in savings
 }
 
 type batchedPacket struct {
@@ -44,7 +45,8 @@ type batchedPacket struct {
 	isHeld bool
 }
 
-// class is 1 for urgent packets and 0 for the others. A packet does not end a batch of the other class.
+// class is 1 for urgent packets and 0 for the others. The two cannot share a frame, so flush sorts by class. Otherwise
+// an urgent packet between two ordinary ones would split their batch, and vice versa.
 func (p *batchedPacket) class() int {
 	if p.packet.Priority() == gossip.Urgent {
 		return 1
@@ -72,8 +74,8 @@ func (b *batches) add(from, to uint32, p *gossip.Packet, size int) (isHeld bool)
 	b.at = s.now
 	b.packets = append(b.packets, batchedPacket{from: from, to: to, packet: *p, size: size, isHeld: isHeld})
 
-	if isHeld && s.links.lingers && !b.isAwaited {
-		b.isAwaited = true
+	if isHeld && s.links.lingers && !b.isFlushQueued {
+		b.isFlushQueued = true
 		s.queue.push(event{at: s.now, from: fromBatches}) // it follows the other events of this instant
 	}
 	return isHeld
@@ -99,7 +101,7 @@ func (b *batches) flush() {
 		rest = rest[count:]
 	}
 
-	b.sim.packets.startStep()
+	b.sim.packets.startStep() // these packets share no place in the pool with earlier ones
 	for i := range b.packets {
 		if p := &b.packets[i]; p.isHeld {
 			b.sim.transmit(p.from, p.to, &p.packet, p.size)
@@ -108,7 +110,7 @@ func (b *batches) flush() {
 	b.packets = b.packets[:0]
 }
 
-// firstBatch returns how many of the first packets form a batch, and their uncompressed size.
+// firstBatch returns the length of the batch at the start of packets, and its uncompressed size.
 func firstBatch(packets []*batchedPacket) (count, size int) {
 	first := packets[0]
 	size = first.size
@@ -130,8 +132,8 @@ func mayShareFrame(p, q *gossip.Packet) bool {
 	return p.Priority() == q.Priority() && p.Priority() != gossip.AfterUrgent
 }
 
-// compress corrects the tally and the packet sizes of a batch, if its frame is shorter than its uncompressed size,
-// plain.
+// compress replaces the sizes of a batch's packets by the size of its frame, and subtracts the saving from the tally.
+// plain is the uncompressed size of the batch. It does nothing if compression saves nothing.
 func (b *batches) compress(batch []*batchedPacket, plain int) {
 	first := batch[0]
 	if plain < wire.MinBatch || first.packet.Kind.OfMembership() {
@@ -153,21 +155,22 @@ func (b *batches) compress(batch []*batchedPacket, plain int) {
 		p.size = 0
 	}
 	first.size = frame
+
 	if !b.sim.audience.isAmong(first.from) {
-		return
+		return // the tally has not counted the packets of this sender
 	}
 
-	// Divide the saving among control, warm-up and other payload packets. The tally has not counted the warm-up
-	// packets.
+	// Divide the saving among control packets, copies of warm-up messages and other payload packets. The tally has not
+	// counted the copies of warm-up messages, so their part is left out.
 	savedOfControl := controlBytes - wire.PartOfFrame(frame, controlBytes, plain)
 	savedOfWarmup := warmupBytes - wire.PartOfFrame(frame, warmupBytes, plain)
-	saved = max(saved-savedOfWarmup, savedOfControl) // rounding must not make the payload's saving negative
+	savedOfPayload := max(saved-savedOfWarmup-savedOfControl, 0) // rounding could make it negative
 
 	t := &b.sim.tally
 	t.control.bytes -= int64(savedOfControl)
-	t.payload.bytes -= int64(saved - savedOfControl)
+	t.payload.bytes -= int64(savedOfPayload)
 	if b.sim.links.CrossesZones(int(first.from), int(first.to)) {
-		t.between.bytes -= int64(saved)
+		t.between.bytes -= int64(savedOfControl + savedOfPayload)
 	}
 }
 
@@ -175,19 +178,19 @@ func (b *batches) compress(batch []*batchedPacket, plain int) {
 const maxSavings = 1 << 14
 
 // saving returns by how many bytes the frame of a batch is shorter than its lines. Compressing a long text again at
-// each hop would take most of the time of a run. So a batch that differs from an earlier batch only in its paths
-// reuses the earlier result, which is off by a few bytes for each message.
+// each hop would take most of the time of a run. So if a batch of long texts differs from an earlier batch only in the
+// paths of its messages, the earlier result is reused. That result is off by a few bytes for each message.
 func (b *batches) saving(batch []*batchedPacket) int {
-	if len(batch) == 1 && batch[0].packet == b.last {
-		return b.lastSaving // a node sends most packets to several peers
+	if len(batch) == 1 && batch[0].packet == b.lastSingle {
+		return b.lastSingleSaving // a node sends most packets to several peers
 	}
 
 	hasKey := b.setKey(batch)
 	if !hasKey {
 		saved := b.measure(batch)
 		if len(batch) == 1 {
-			b.last = batch[0].packet
-			b.lastSaving = saved
+			b.lastSingle = batch[0].packet
+			b.lastSingleSaving = saved
 		}
 		return saved
 	}
@@ -240,7 +243,7 @@ func roughenTimes(lines []byte) []byte {
 		prefix = "17000"              // the first digits of all times in the first day after epochStart
 		digits = 19                   // the length of these times
 		offset = 98_364_527_193 * 1e6 // moves the times to an arbitrary moment in 2026
-		jitter = 1_000_000            // ns
+		jitter = 1_000_000            // the range of the noise that is added to each time, in ns
 	)
 
 	for rest := lines; ; {

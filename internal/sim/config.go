@@ -40,13 +40,14 @@ type Config struct {
 	// EndsAtHealthyAlarm ends the run soon after the first false alarm about a healthy node.
 	EndsAtHealthyAlarm bool
 
-	// CountChanged measures changed texts even if no fault changes one, as at the first point of a sweep.
+	// CountChanged measures changed texts even if no fault changes one. A sweep over the number of corrupt nodes
+	// needs this for its runs with none.
 	CountChanged bool
 	// CountLiars adds the metrics of liars even if no node lies.
 	CountLiars bool
 
-	// SplitTimes measures urgent and ordinary messages separately even if none is urgent, as at the first point of a
-	// sweep.
+	// SplitTimes measures urgent and ordinary messages separately even if none is urgent. A sweep over the share of
+	// urgent messages needs this for its runs with none.
 	SplitTimes bool
 	// NoPriority publishes urgent messages as ordinary ones. They still have a metric of their own.
 	NoPriority bool
@@ -55,8 +56,9 @@ type Config struct {
 	Grace  time.Duration // see gossip.ArenaConfig
 	Budget int           // see gossip.ArenaConfig
 
-	// Warmup is how many of the first messages are left out of all metrics except end_time and events. Plumtree builds
-	// its tree with these messages. Control packets count only once the first message after the warm-up is published.
+	// Warmup is the number of warm-up messages: the first messages, which are left out of all metrics except end_time
+	// and events. Plumtree builds its tree with them. Control packets count only from when the next message is
+	// published. Warm-up messages are part of the run, unlike the settle time; see Settle.
 	Warmup int
 
 	// Values are the inputs of an aggregation, by node index; nil means that each node's input is its ID.
@@ -75,13 +77,13 @@ type Config struct {
 	// 0 means DefaultUntil, DefaultRounds or DefaultLearningCycles, depending on the kind of run. An aggregation may
 	// then also end after LiarRounds.
 	Until time.Duration
-	// Settle is the length of the warm-up before the start, in which the membership runs, and also the protocol if it
-	// needs a warm-up. nil means Protocol.SettlePeriods periods of the membership plus Protocol.Settle.
+	// Settle is the settle time: a time before the start, in which the membership runs, and also the protocol if it
+	// needs to settle. nil means Protocol.SettlePeriods periods of the membership plus Protocol.Settle.
 	Settle *time.Duration
 
-	// Newcomers is the number of nodes, counted from the highest ID down, that are not among the initial contacts of
-	// the other nodes. It applies to a membership with a full view. If Settle is 0 and a newcomer is down from the
-	// start, its restart is a join.
+	// Newcomers is the number of nodes that the others, the founders, do not know at the start. The newcomers have the
+	// highest IDs. It applies to a membership with a full view. To simulate a join, set Settle to 0, crash a newcomer
+	// at the start, and restart it later.
 	Newcomers int
 	Evictions []Eviction // in any order
 
@@ -96,6 +98,19 @@ const (
 	DefaultUntil  = time.Hour
 	DefaultRounds = 100_000
 )
+
+// until returns the time limit of the run.
+func (c Config) until() time.Duration {
+	switch {
+	case c.Until > 0:
+		return c.Until
+	case c.Protocol != nil && c.Protocol.Info().Learns():
+		return DefaultLearningCycles * RoundLength(c.Protocol)
+	case c.Rounds.Synchronous:
+		return DefaultRounds * RoundLength(c.Protocol)
+	}
+	return DefaultUntil
+}
 
 // Message is a text that a client publishes.
 type Message struct {

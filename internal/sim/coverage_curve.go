@@ -9,11 +9,11 @@ import (
 const curvePoints = 512
 
 // CoverageCurve returns the mean coverage over the time since publishing, in multiples of unit. delays has the delay
-// of each delivery, and is sorted in place. all is the number of deliveries that full coverage takes.
+// of each delivery, and is sorted in place. fullCoverage is the number of deliveries that full coverage takes.
 //
-// If there are at most 1,024 different delays, as with rounds, each gets a point. Otherwise a point is left out if it
-// would add less than 0.2% of the deliveries.
-func CoverageCurve(delays []time.Duration, all int, unit time.Duration) (points []Point) {
+// If there are at most 2*curvePoints different delays, as with rounds, each gets a point. Otherwise a point is left out
+// if it would add less than 1/curvePoints of the deliveries.
+func CoverageCurve(delays []time.Duration, fullCoverage int, unit time.Duration) (points []Point) {
 	if len(delays) == 0 {
 		return []Point{{}} // the coverage stays 0
 	}
@@ -39,7 +39,8 @@ func CoverageCurve(delays []time.Duration, all int, unit time.Duration) (points 
 			continue
 		}
 		if i-lastRecorded >= stride || i < exactAtStart || i+1 == len(delays) {
-			points = append(points, Point{Time: float64(delay) / float64(unit), Value: float64(i+1) / float64(all)})
+			coverage := float64(i+1) / float64(fullCoverage)
+			points = append(points, Point{Time: float64(delay) / float64(unit), Value: coverage})
 			lastRecorded = i
 		}
 	}

@@ -10,18 +10,23 @@ import (
 
 // Detection measures how soon nodes notice crashes, and how often they wrongly accuse live nodes. Report the events to
 // it in chronological order. The zero value is ready to use.
+//
+// A false positive is one node's wrong verdict that a live member is dead. A false alarm spans all such verdicts about
+// one member that overlap in time; see alarm.
 type Detection struct {
 	skipsAlarms     bool      // alarms are not tracked, because SetAlarms will not be called
 	among, affected []int     // see Config.Among and Config.Affected
 	listings        *listings // nil without Config.Timeline
 
-	crashedAt map[int]time.Duration   // when each node that is down crashed, by ID
-	noticed   map[int]*detectionTimes // the detection of each node's latest crash, by ID; nil until it is noticed
-	all       []*detectionTimes       // the detections of all crashes that were noticed
-	wrong     [gossip.Left + 1]int    // how often nodes gave a live member each state without being told
+	crashedAt  map[int]time.Duration   // when each node that is down crashed, by ID
+	latest     map[int]*detectionTimes // the detection of each node's latest crash, by ID; nil until it is noticed
+	detections []*detectionTimes       // the detections of all crashes that were noticed
 
-	alarms map[int]*alarm // the latest alarm about each live node, by ID
-	flaps  map[int]int    // the number of alarms about each node, by ID
+	// ownVerdicts counts, by state, how often a node gave a live member that state without being told by another node.
+	ownVerdicts [gossip.Left + 1]int
+
+	alarms      map[int]*alarm // the latest alarm about each live node, by ID
+	alarmCounts map[int]int    // the number of alarms about each node, by ID
 }
 
 // NewDetection returns the detection for a run with a membership.
@@ -46,8 +51,9 @@ type alarm struct {
 	endedAt  time.Duration // when an accuser last withdrew
 }
 
-// alarmGap is how long after the end of an alarm a false positive continues that alarm, instead of raising a new one.
-// If each node judges by itself, some nodes take a member back before others declare it dead for the same silence.
+// alarmGap is the longest interruption of an alarm: a false positive within this time after an alarm has ended
+// continues that alarm, instead of raising a new one. If each node judges by itself, some nodes already list a member
+// as alive again before others declare it dead for the same silence.
 const alarmGap = 10 * time.Second
 
 // detectionTimes says how long after one crash the other nodes noticed it.
@@ -63,11 +69,12 @@ type detectionTimes struct {
 func (d *Detection) Crashed(at time.Duration, id int) {
 	if d.crashedAt == nil {
 		d.crashedAt = make(map[int]time.Duration)
-		d.noticed = make(map[int]*detectionTimes)
+		d.latest = make(map[int]*detectionTimes)
 	}
 	d.crashedAt[id] = at
-	d.noticed[id] = nil
+	d.latest[id] = nil
 
+	// A crashed node accuses no other node, and an accusation against it is not false.
 	d.listings.withdrawAll(at, id)
 	delete(d.alarms, id)
 	for _, a := range d.alarms {
@@ -78,26 +85,27 @@ func (d *Detection) Crashed(at time.Duration, id int) {
 // Restarted notes that a crashed node runs again. If it was declared dead, other nodes may still declare it dead
 // before they hear of the restart. These declarations raise no false alarm.
 func (d *Detection) Restarted(at time.Duration, id int) {
-	if t := d.noticed[id]; t != nil && t.count > 0 {
-		d.setAlarm(id, &alarm{endedAt: at})
+	if t := d.latest[id]; t != nil && t.count > 0 {
+		d.setAlarm(id, &alarm{endedAt: at}) // declarations within alarmGap continue this alarm, which is not counted
 	}
 	delete(d.crashedAt, id)
 }
 
-// endWarmup forgets what has happened so far, except for the alarms that continue. Nodes that have declared each
-// other dead in the warm-up must not count as a network without false alarms.
-func (d *Detection) endWarmup() {
+// endSettling forgets what has happened in the settle time, except for the alarms that continue. If these were
+// forgotten too, a network whose nodes have already declared each other dead would seem to have no false alarms.
+func (d *Detection) endSettling() {
 	maps.DeleteFunc(d.alarms, func(_ int, a *alarm) bool { return a.accusers.len == 0 })
-	clear(d.wrong[:])
-	clear(d.flaps)
+	clear(d.ownVerdicts[:])
+	clear(d.alarmCounts)
 	for id := range d.alarms {
-		d.flaps[id] = 1
+		d.alarmCounts[id] = 1
 	}
-	d.listings.endWarmup()
+	d.listings.endSettling()
 }
 
+// hasHealthyAlarm reports whether there has been an alarm about a node that no fault names.
 func (d *Detection) hasHealthyAlarm() bool {
-	for id := range d.flaps {
+	for id := range d.alarmCounts {
 		if !isListed(d.affected, id) {
 			return true
 		}
@@ -111,7 +119,7 @@ func (d *Detection) setAlarm(id int, a *alarm) {
 	}
 	if d.alarms == nil {
 		d.alarms = make(map[int]*alarm)
-		d.flaps = make(map[int]int)
+		d.alarmCounts = make(map[int]int)
 	}
 	d.alarms[id] = a
 }
@@ -142,7 +150,7 @@ func (d *Detection) Noticed(o Opinion) {
 // noticedLive notes an opinion about a member that is in fact alive.
 func (d *Detection) noticedLive(o Opinion) {
 	if !o.IsTold {
-		d.wrong[o.State]++
+		d.ownVerdicts[o.State]++
 	}
 
 	a := d.alarms[o.Member]
@@ -155,7 +163,7 @@ func (d *Detection) noticedLive(o Opinion) {
 		a = new(alarm)
 		a.accusers.add(o.Node)
 		d.setAlarm(o.Member, a)
-		d.flaps[o.Member]++
+		d.alarmCounts[o.Member]++
 	}
 }
 
@@ -168,11 +176,11 @@ func (a *alarm) withdraw(node int, now time.Duration) {
 
 // noticedCrash notes that a node has given a crashed member a state other than Alive, some time after the crash.
 func (d *Detection) noticedCrash(id int, after time.Duration, state gossip.MemberState) {
-	t := d.noticed[id]
+	t := d.latest[id]
 	if t == nil {
 		t = &detectionTimes{first: after}
-		d.noticed[id] = t
-		d.all = append(d.all, t)
+		d.latest[id] = t
+		d.detections = append(d.detections, t)
 	}
 	if !state.Gone() {
 		return
@@ -186,11 +194,12 @@ func (d *Detection) noticedCrash(id int, after time.Duration, state gossip.Membe
 	t.count++
 }
 
-// SetMetrics sets the metrics of detection. inUnits converts nanoseconds to the time unit of the result.
+// SetMetrics sets the metrics of detection. inUnits converts nanoseconds to the time unit of the result. A mean over no
+// crashes is NaN, which Result.Set ignores.
 func (d *Detection) SetMetrics(r *Result, inUnits func(ns float64) float64) {
-	var first, dead, mean, last float64 // sums over the crashes
+	var first, dead, mean, last float64 // sums over the crashes; see detectionTimes
 	var declared float64                // the number of crashes after which the node was declared dead
-	for _, t := range d.all {
+	for _, t := range d.detections {
 		first += float64(t.first)
 		dead += float64(t.dead)
 		last += float64(t.last)
@@ -200,18 +209,18 @@ func (d *Detection) SetMetrics(r *Result, inUnits func(ns float64) float64) {
 		}
 	}
 
-	r.Set("detect_first", inUnits(first/float64(len(d.all))))
+	r.Set("detect_first", inUnits(first/float64(len(d.detections))))
 	r.Set("detect_dead", inUnits(dead/declared))
 	r.Set("detect_mean", inUnits(mean/declared))
 	r.Set("detect_last", inUnits(last/declared))
-	r.Set("false_suspicions", float64(d.wrong[gossip.Suspect]))
-	r.Set("false_positives", float64(d.wrong[gossip.Dead]))
+	r.Set("false_suspicions", float64(d.ownVerdicts[gossip.Suspect]))
+	r.Set("false_positives", float64(d.ownVerdicts[gossip.Dead]))
 }
 
 // SetRate sets the rate of false positives. nodeTime is a result of Config.NodeTime.
 func (d *Detection) SetRate(r *Result, nodeTime float64) {
 	hours := nodeTime / float64(time.Hour)
-	r.Set("false_positive_rate", float64(d.wrong[gossip.Dead])/hours)
+	r.Set("false_positive_rate", float64(d.ownVerdicts[gossip.Dead])/hours)
 	r.Set("node_hours", hours)
 }
 
@@ -219,9 +228,9 @@ func (d *Detection) SetRate(r *Result, nodeTime float64) {
 // a partial view forgets a dead member, and so never withdraws its accusation.
 func (d *Detection) SetAlarms(r *Result, nodeTime float64) {
 	count := 0
-	for _, id := range slices.Sorted(maps.Keys(d.flaps)) {
-		count += d.flaps[id]
-		r.Flaps = append(r.Flaps, Flap{Node: id, IsAffected: isListed(d.affected, id), Count: d.flaps[id]})
+	for _, id := range slices.Sorted(maps.Keys(d.alarmCounts)) {
+		count += d.alarmCounts[id]
+		r.Flaps = append(r.Flaps, Flap{Node: id, IsAffected: isListed(d.affected, id), Count: d.alarmCounts[id]})
 	}
 
 	hours := nodeTime / float64(time.Hour)

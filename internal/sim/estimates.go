@@ -2,7 +2,6 @@ package sim
 
 import (
 	"math"
-	"time"
 
 	"gossip/internal/core/gossip"
 	"gossip/internal/model/trace"
@@ -15,7 +14,7 @@ type estimates struct {
 	ranks      Ranks   // nil unless the protocol computes a median
 	scale      float64 // the divisor of relative errors: |truth|, or the largest absolute input if truth is nearly 0
 
-	mass         float64 // the sum of the initial values
+	mass         float64 // the sum of the initial values, which the exchanges should conserve
 	absoluteMass float64 // the sum of the absolute initial values; the mass error is relative to it
 
 	roundLength int64 // in ns
@@ -42,47 +41,61 @@ func (e *estimates) prepare(s *simulation) {
 		return
 	}
 	e.roundLength = int64(RoundLength(protocol))
-	e.varianceEvery = 1 + s.n/100_000
+	e.varianceEvery = 1 + s.n/100_000 // computing the variance visits all nodes
 
 	var largest float64 // the largest absolute input
 	if protocol.Info().Statistic == gossip.Mean {
-		e.truth, largest = e.weigh(s)
+		e.noteMass(s)
+		e.truth, largest = s.trueMean()
 	} else {
 		e.ranks = s.honestRanks()
 		if n := len(e.ranks); n > 0 {
 			e.truth = e.ranks.Median()
-			largest = max(-e.ranks[0], e.ranks[n-1])
+			largest = max(-e.ranks[0], e.ranks[n-1]) // the inputs are sorted, so it is at one of the ends
 		}
 	}
 
 	e.scale = math.Abs(e.truth)
 	if e.scale <= nearZero*largest {
-		e.scale = max(largest, math.SmallestNonzeroFloat64)
+		e.scale = max(largest, math.SmallestNonzeroFloat64) // a divisor must not be 0
 	}
+
 	e.firstVariance = e.variance(s)
 	e.lastVariance = e.firstVariance
 }
 
-// weigh notes the mass of all nodes, and returns the mean and the largest absolute value. If the run has liars, both
-// results consider only the honest nodes.
-func (e *estimates) weigh(s *simulation) (mean, largest float64) {
-	var counted gossip.SumWeight
-	for i := range s.nodes {
-		initial := s.nodes[i].SumWeight()
-		e.mass += initial.Sum
-		e.absoluteMass += math.Abs(initial.Sum)
-		if len(s.liars.ever) == 0 || s.audience.isHonest(uint32(i)) {
-			counted.Sum += initial.Sum
-			counted.Weight += initial.Weight
-			largest = max(largest, math.Abs(initial.Sum))
-		}
-	}
+// isMedian reports whether the protocol computes a median.
+func (e *estimates) isMedian() bool { return e.ranks != nil }
 
-	// When the protocol computes a sum, only one node has a weight, and that node may be a liar.
-	return counted.Sum / max(counted.Weight, 1), largest
+// noteMass sums up the initial values of all nodes.
+func (e *estimates) noteMass(s *simulation) {
+	for i := range s.nodes {
+		initial := s.nodes[i].SumWeight().Sum
+		e.mass += initial
+		e.absoluteMass += math.Abs(initial)
+	}
 }
 
-// endRound is called after each round. It returns "" if the run goes on.
+// trueMean returns the weighted mean of the initial values, and the largest absolute value. If the run has liars, both
+// results consider only the honest nodes.
+func (s *simulation) trueMean() (mean, largest float64) {
+	var total gossip.SumWeight
+	for i := range s.nodes {
+		if len(s.liars.ever) > 0 && !s.audience.isHonest(uint32(i)) {
+			continue
+		}
+		initial := s.nodes[i].SumWeight()
+		total.Sum += initial.Sum
+		total.Weight += initial.Weight
+		largest = max(largest, math.Abs(initial.Sum))
+	}
+
+	// When the protocol computes a sum, one node has the weight 1 and the others have 0. If that node was left out
+	// above, the total weight is 0, and must still count as 1.
+	return total.Sum / max(total.Weight, 1), largest
+}
+
+// endRound is called after each round. It returns the reason to end the run, or "" if the run goes on.
 func (e *estimates) endRound(s *simulation) trace.End {
 	e.rounds++
 	if e.rounds%e.varianceEvery == 0 {
@@ -93,15 +106,15 @@ func (e *estimates) endRound(s *simulation) trace.End {
 	}
 
 	switch {
-	case s.pending(), s.stateSpreads():
+	case s.hasPendingInput(), s.stateSpreads():
 		return ""
 	case s.cfg.Error == 0 && e.allSettled(s):
 		return trace.Converged
 	case s.cfg.Error > 0 && e.withinError(s):
 		return trace.Converged
 	case s.cfg.Error > 0 && e.allSettled(s):
-		return trace.Settled
-	case e.outlastsLiars(s):
+		return trace.Settled // the estimates are too far off, and will not improve
+	case e.isDisturbedTooLong(s):
 		return trace.Expired
 	}
 	return ""
@@ -130,13 +143,17 @@ func (e *estimates) allSettled(s *simulation) bool {
 
 // isolated reports whether faults or loss keep a node from exchanging values with any peer.
 func (s *simulation) isolated(i int) bool {
-	linksCanFail := s.faults.dead != nil || s.links.Loss >= 1
+	linksCanFail := s.hasFaults() || s.links.Loss >= 1
 	return (linksCanFail && !s.reachesAny(i)) || s.isAmongDroppers(i)
 }
 
 // isAmongDroppers reports whether all peers that a node reaches are Byzantine nodes that drop packets, so that the node
-// receives no value.
+// receives no value. It is false in a run without Byzantine nodes.
 func (s *simulation) isAmongDroppers(i int) bool {
+	if s.audience.byzantine == nil {
+		return false
+	}
+
 	peers := s.nodes[i].Peers()
 	for k := range peers.Len() {
 		j := uint32(peers.At(k) - 1)
@@ -144,7 +161,7 @@ func (s *simulation) isAmongDroppers(i int) bool {
 			return false
 		}
 	}
-	return s.audience.byzantine != nil
+	return true
 }
 
 // withinError reports whether all estimates are as exact as Config.Error demands.
@@ -163,8 +180,9 @@ func (e *estimates) withinError(s *simulation) bool {
 	return true
 }
 
-// variance returns the variance of the estimates of the live nodes around their own mean. The conversions
-// round each product before it is added, so that every machine gets the same result.
+// variance returns the variance of the estimates of the live honest nodes. It computes the variance of their distances
+// from the truth, which is the same. The conversions to float64 round each product before it is added, so that every
+// machine gets the same result.
 func (e *estimates) variance(s *simulation) float64 {
 	var sum, squares, count float64
 	for i := range s.nodes {
@@ -182,7 +200,7 @@ func (e *estimates) variance(s *simulation) float64 {
 		return 0
 	}
 	mean := sum / count
-	return max(0, squares/count-float64(mean*mean))
+	return max(0, squares/count-float64(mean*mean)) // rounding could make it negative
 }
 
 func (e *estimates) setMetrics(s *simulation, r *Result) {
@@ -195,13 +213,22 @@ func (e *estimates) setMetrics(s *simulation, r *Result) {
 		r.Set("variance_factor", nthRoot(e.lastVariance/e.firstVariance, int64(e.lastVarianceRound)))
 	}
 
-	var worst float64 // the largest relative error
-	totalMass := s.tally.massInFlight + s.tally.lostMass
+	r.Set("relative_error", e.maxRelativeError(s))
+	if e.absoluteMass > 0 {
+		r.Set("mass_error", math.Abs(s.totalMass()-e.mass)/e.absoluteMass)
+	}
+	r.Set("rounds", float64(e.rounds))
+
+	e.setLiarPull(s, r)
+	if e.isMedian() {
+		e.setRankError(s, r)
+	}
+}
+
+// maxRelativeError returns the largest relative error of a live honest node. It is infinite if such a node has no
+// estimate.
+func (e *estimates) maxRelativeError(s *simulation) (worst float64) {
 	for i := range s.nodes {
-		if s.faults.down(uint32(i)) {
-			continue
-		}
-		totalMass += s.nodes[i].SumWeight().Sum
 		if !s.isLiveHonest(i) {
 			continue
 		}
@@ -211,27 +238,16 @@ func (e *estimates) setMetrics(s *simulation, r *Result) {
 			worst = math.Inf(1)
 		}
 	}
-
-	r.Set("relative_error", worst)
-	if e.absoluteMass > 0 {
-		r.Set("mass_error", math.Abs(totalMass-e.mass)/e.absoluteMass)
-	}
-	r.Set("rounds", float64(e.rounds))
-	e.setPull(s, r)
-	if e.ranks != nil {
-		e.setRankError(s, r)
-	}
+	return worst
 }
 
-// until returns the time limit of the run.
-func (c Config) until() time.Duration {
-	switch {
-	case c.Until > 0:
-		return c.Until
-	case c.Protocol != nil && c.Protocol.Info().Learns():
-		return DefaultLearningCycles * RoundLength(c.Protocol)
-	case c.Rounds.Synchronous:
-		return DefaultRounds * RoundLength(c.Protocol)
+// totalMass returns the mass that is in flight, was lost, or is held by live nodes.
+func (s *simulation) totalMass() float64 {
+	total := s.tally.massInFlight + s.tally.lostMass
+	for i := range s.nodes {
+		if !s.faults.down(uint32(i)) {
+			total += s.nodes[i].SumWeight().Sum
+		}
 	}
-	return DefaultUntil
+	return total
 }

@@ -15,39 +15,44 @@ type faults struct {
 	sim     *simulation
 	applied int // the number of changes of Config.Faults that have been applied
 
-	// breakCount is the length of log. It serves as a logical clock: each packet and timer keeps the value from when
-	// it was created, which shows whether a break came later.
+	// breakCount is the number of breaks so far; see linkBreak. It serves as a logical clock: each packet and timer
+	// keeps the value from when it was created, which shows whether a break came later.
 	breakCount uint32
 	log        []*linkBreak // all breaks so far, in order
 	active     []*linkBreak // the partitions, cuts and pauses that have not ended
 
 	dead      []bool    // whether each node is dead; nil in a run without faults
 	startedAt []uint32  // the breakCount at the last restart of each node; nil in a run without faults
-	waiting   []func()  // the events that paused nodes get when they resume, in order
+	waiting   []func()  // each function passes an event to a paused node; see retryWaiting
 	leaving   *shutdown // nil unless nodes are shutting down
 	living    int       // the number of live nodes
 
 	standingLinks bool // nodes keep their links open, and learn when a link goes up or down
 }
 
-// onDemandFrom is the smallest size of a complete graph whose nodes do not keep links to all others. Instead, they
-// connect for each contact. They do not learn of links that go down, and learn of only a few links that come up.
+// onDemandFrom is the smallest number of nodes for which a complete graph is too large for standing links. Its nodes
+// connect for each contact instead. They do not learn of links that go down, and learn of only a few that come up.
 const onDemandFrom = 2049
 
-// linkBreak is a change that loses the packets in flight on certain links, in one or both directions. A pause is
-// recorded as a linkBreak too, but loses no packets.
+// linkBreak is a change that loses the packets in flight on certain links, in one or both directions: a crash, a
+// restart, a reset, the beginning of a partition, or the beginning or end of a cut. A pause is recorded as a linkBreak
+// too, but loses no packets.
 type linkBreak struct {
-	at     uint32 // the breakCount when the break began
+	at     uint32 // the breakCount just after the break began
 	kind   fault.ChangeKind
-	number int // the number of the fault, which its beginning and its end share
+	number int // the fault.Change.Number, which ties the end of a fault to its beginning
 	links  link.Set
 }
+
+// linkEnd is a link as one of its two nodes sees it. Both fields are indexes.
+type linkEnd struct{ node, peer uint32 }
 
 func (f *faults) prepare(s *simulation) {
 	*f = faults{sim: s, living: s.n, dead: f.dead, startedAt: f.startedAt}
 
-	first, _ := s.cfg.Graph.Adjacency() // nil for a complete graph
-	f.standingLinks = first != nil || s.n < onDemandFrom
+	first, _ := s.cfg.Graph.Adjacency()
+	isComplete := first == nil
+	f.standingLinks = !isComplete || s.n < onDemandFrom
 	if s.members.on {
 		f.standingLinks = s.cfg.Protocol.StandingLinks()
 	}
@@ -62,6 +67,9 @@ func (f *faults) prepare(s *simulation) {
 	clear(f.startedAt)
 }
 
+// hasFaults reports whether the run has any fault, past or future.
+func (s *simulation) hasFaults() bool { return s.faults.dead != nil }
+
 // down reports whether a node is dead.
 func (f *faults) down(i uint32) bool { return f.dead != nil && f.dead[i] }
 
@@ -71,12 +79,13 @@ func (f *faults) silent(i uint32) bool {
 	return f.down(i) || (f.applied == len(f.sim.cfg.Faults) && f.isPaused(i))
 }
 
-// isPaused reports whether a node is suspended. A crash ends all pauses of the node.
+// isPaused reports whether a node is suspended.
 func (f *faults) isPaused(i uint32) bool { return len(f.active) > 0 && f.hasPause(i) }
 
+// hasPause reports whether an active pause names a node. A crash of the node ends the pauses that began before it.
 func (f *faults) hasPause(i uint32) bool {
 	return slices.ContainsFunc(f.active, func(b *linkBreak) bool {
-		return b.kind == fault.Pause && b.names(i) && !f.gone(i, b.at)
+		return b.kind == fault.Pause && b.names(i) && !f.hasCrashedSince(i, b.at)
 	})
 }
 
@@ -84,8 +93,8 @@ func (f *faults) hasPause(i uint32) bool {
 // the packets that have waited.
 func (f *faults) wait(e event) { f.waiting = append(f.waiting, func() { f.sim.queue.push(e) }) }
 
-// gone reports whether a node has crashed since breakCount had the given value.
-func (f *faults) gone(i uint32, breakCount uint32) bool {
+// hasCrashedSince reports whether a node is dead, or has restarted since faults.breakCount had the given value.
+func (f *faults) hasCrashedSince(i uint32, breakCount uint32) bool {
 	return f.dead[i] || f.startedAt[i] > breakCount
 }
 
@@ -101,9 +110,10 @@ func (f *faults) isEitherSilent(a, b uint32) bool {
 	return f.dead != nil && (f.silent(a) || f.silent(b))
 }
 
-// lost reports whether the link has broken since a packet was sent. breakCount is the value at the time of sending.
-func (f *faults) lost(from, to uint32, breakCount uint32) bool {
-	return f.breakCount != breakCount &&
+// hasBrokenSince reports whether a link has broken since faults.breakCount had the given value. A packet that was sent
+// before the break is lost.
+func (f *faults) hasBrokenSince(from, to uint32, breakCount uint32) bool {
+	return f.breakCount != breakCount && // the first breakCount entries of the log are older than the packet
 		slices.ContainsFunc(f.log[breakCount:], func(b *linkBreak) bool { return b.breaks(from, to) })
 }
 
@@ -118,10 +128,11 @@ func (b *linkBreak) breaks(from, to uint32) bool {
 	return b.links.Has(int(from), int(to))
 }
 
-// breaksLink reports whether packets are lost in at least one direction.
-func (b *linkBreak) breaksLink(from, to uint32) bool { return b.breaks(from, to) || b.breaks(to, from) }
+// breaksEitherWay reports whether packets between two nodes are lost in at least one direction.
+func (b *linkBreak) breaksEitherWay(x, y uint32) bool { return b.breaks(x, y) || b.breaks(y, x) }
 
-// breakLinks loses the packets that are in flight on the links that a change affects, and returns the new break.
+// breakLinks records a change as a break, and returns the break. The packets in flight on its links are dropped when
+// they arrive, see hasBrokenSince, and the packets that wait in uplinks are dropped at once.
 func (f *faults) breakLinks(c *fault.Change) *linkBreak {
 	b := &linkBreak{kind: c.Kind, number: c.Number, links: c.Links()}
 	f.log = append(f.log, b)
@@ -135,10 +146,11 @@ func (f *faults) breakLinks(c *fault.Change) *linkBreak {
 func (f *faults) apply(c *fault.Change) {
 	f.applied++
 
-	var separated [][2]uint32 // the links that were up before a Split
+	// The links that a partition separates must be listed before ApplyTo, after which they count as down.
+	var separated []linkEnd
 	if c.Kind == fault.Split {
 		b := f.breakLinks(c)
-		separated = f.upLinks(b)
+		separated = f.workingLinks(b)
 		f.active = append(f.active, b)
 	}
 
@@ -205,7 +217,7 @@ func (f *faults) crash(c *fault.Change) {
 	}
 
 	b := f.breakLinks(c)
-	links := f.upLinks(b)
+	links := f.workingLinks(b) // list them while the nodes are not yet dead
 	for _, id := range c.Nodes {
 		f.dead[id-1] = true
 	}
@@ -224,12 +236,13 @@ func (f *faults) restart(c *fault.Change) {
 	for _, id := range c.Nodes {
 		i := uint32(id - 1)
 		f.sim.observe(trace.Restarted, i, 0, nil)
-		load := f.sim.nodes[i].DriverCount // the load of a node counts across its restarts
+
+		load := f.sim.nodes[i].DriverCount // the load of a node counts across its restarts; see load.go
 		if err := f.sim.create(int(i)); err != nil {
 			panic(err) // the same settings worked before
 		}
 		f.sim.nodes[i].DriverCount = load
-		f.sim.tally.lostMass -= f.sim.nodes[i].SumWeight().Sum // a new node adds its value
+		f.sim.tally.lostMass -= f.sim.nodes[i].SumWeight().Sum // the node brings its input into the aggregation again
 
 		f.sim.tellConduct(i)
 		if f.sim.members.on {
@@ -244,7 +257,7 @@ func (f *faults) restart(c *fault.Change) {
 
 // downLinks lists the links that a restarted node with static peers cannot open. The node must be told of them,
 // because a new core assumes that all its links are up.
-func (f *faults) downLinks(i uint32) (down [][2]uint32) {
+func (f *faults) downLinks(i uint32) (down []linkEnd) {
 	if !f.standingLinks || f.sim.members.on {
 		return nil
 	}
@@ -253,7 +266,7 @@ func (f *faults) downLinks(i uint32) (down [][2]uint32) {
 	for k := range peers.Len() {
 		j := uint32(peers.At(k))
 		if f.linkDown(i, j) {
-			down = append(down, [2]uint32{i, j})
+			down = append(down, linkEnd{i, j})
 		}
 	}
 	return down
@@ -270,12 +283,12 @@ func (f *faults) end(c *fault.Change) *linkBreak {
 // resetLinks breaks links and restores them at once.
 func (f *faults) resetLinks(c *fault.Change) {
 	b := f.breakLinks(c)
-	f.notify(gossip.LinkDown, f.upLinks(b))
+	f.notify(gossip.LinkDown, f.workingLinks(b))
 	f.notify(gossip.LinkUp, f.linksToRestore(b))
 }
 
-// upLinks lists both ends of the links that are up and that b breaks in at least one direction.
-func (f *faults) upLinks(b *linkBreak) (up [][2]uint32) {
+// workingLinks lists both ends of the links that are up and that b breaks in at least one direction.
+func (f *faults) workingLinks(b *linkBreak) (up []linkEnd) {
 	if !f.standingLinks {
 		return nil
 	}
@@ -291,34 +304,34 @@ func (f *faults) upLinks(b *linkBreak) (up [][2]uint32) {
 		peers := g.Neighbors(i)
 		for k := range peers.Len() {
 			from, to := uint32(i), uint32(peers.At(k))
-			if from < to && b.breaksLink(from, to) && !f.linkDown(from, to) {
-				up = append(up, [2]uint32{from, to}, [2]uint32{to, from})
+			if from < to && b.breaksEitherWay(from, to) && !f.linkDown(from, to) {
+				up = append(up, linkEnd{from, to}, linkEnd{to, from})
 			}
 		}
 	}
 	return up
 }
 
-// linksToRestore lists both ends of the links that come up when a break ends. If nodes keep no links, each
+// linksToRestore lists both ends of the links that come up when a break ends. Without standing links, each
 // node that was cut off connects to one random node on the other side, which is enough to reconcile their messages.
-func (f *faults) linksToRestore(b *linkBreak) [][2]uint32 {
+func (f *faults) linksToRestore(b *linkBreak) []linkEnd {
 	if f.sim.members.on {
 		return nil // nodes with a membership must find each other themselves
 	}
 	if f.standingLinks {
-		return f.upLinks(b)
+		return f.workingLinks(b)
 	}
 
-	const tries = 64
-	var links [][2]uint32
+	const tries = 64 // how many random nodes are drawn to find one on the other side
+	var links []linkEnd
 	for i := range uint32(f.sim.n) {
 		if f.dead[i] || !b.names(i) {
 			continue
 		}
 		for range tries {
 			j := uint32(f.sim.networkRandom.IntN(f.sim.n))
-			if i != j && b.breaksLink(i, j) && !f.linkDown(i, j) {
-				links = append(links, [2]uint32{i, j}, [2]uint32{j, i})
+			if i != j && b.breaksEitherWay(i, j) && !f.linkDown(i, j) {
+				links = append(links, linkEnd{i, j}, linkEnd{j, i})
 				break
 			}
 		}
@@ -337,19 +350,19 @@ func (f *faults) linkDown(from, to uint32) bool {
 	return f.sim.links.HasRules() && f.sim.links.Conditions(int(from), int(to)).IsSeparated
 }
 
-// notify tells live nodes that their links went up or down. Each link is a pair of the node to tell and its peer.
-func (f *faults) notify(kind gossip.EventKind, links [][2]uint32) {
+// notify tells the node at each of the given ends that its link went up or down.
+func (f *faults) notify(kind gossip.EventKind, ends []linkEnd) {
 	record := trace.LinkWentUp
 	if kind == gossip.LinkDown {
 		record = trace.LinkWentDown
 	}
 
-	for _, l := range links {
-		node, peer := l[0], l[1]
+	for _, end := range ends {
+		node, peer := end.node, end.peer
 		switch {
 		case f.dead[node]: // it learns nothing
 		case f.isPaused(node):
-			f.waiting = append(f.waiting, func() { f.notify(kind, [][2]uint32{l}) })
+			f.waiting = append(f.waiting, func() { f.notify(kind, []linkEnd{end}) })
 		default:
 			f.sim.observe(record, node, peer, nil)
 			f.sim.step(node, gossip.Event{Kind: kind, Peer: gossip.NodeID(peer + 1)})

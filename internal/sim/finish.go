@@ -20,12 +20,13 @@ func (s *simulation) setMetrics(r *Result) {
 	r.Set("payload_messages", float64(t.payload.packets))
 	r.Set("control_messages", float64(t.control.packets))
 	r.Set("payload_bytes", float64(t.payload.bytes))
-	if !t.skipBytes || !s.estimates.aggregates {
+	hasAllBytes := !t.skipBytes || !s.estimates.aggregates
+	if hasAllBytes {
 		r.Set("control_bytes", float64(t.control.bytes))
 	}
 	if s.cfg.Zones != nil {
 		r.Set("between_messages", float64(t.between.packets))
-		if _, counted := r.Value("control_bytes"); counted {
+		if hasAllBytes {
 			r.Set("between_bytes", float64(t.between.bytes))
 		}
 	}
@@ -79,7 +80,7 @@ func (s *simulation) setSpreadMetrics(r *Result) {
 	for name, value := range measured.Metrics(s.timeUnit()) {
 		r.Set(name, value)
 	}
-	r.Set("traffic", spread.Traffic(s.tally.payload.packets-s.tally.sentByOthers, accepted, size))
+	r.Set("traffic", spread.Traffic(s.tally.payload.packets-s.tally.sentByOutsiders, accepted, size))
 
 	if s.tally.countsChanged {
 		s.setChangedMetrics(r, numbers)
@@ -94,11 +95,11 @@ func (s *simulation) setSpreadMetrics(r *Result) {
 	}
 }
 
-// notMeasured is the number of a message that belongs to the warm-up, or that no node accepted.
+// notMeasured takes the place of a message's number if it is a warm-up message, or if no node accepted it.
 const notMeasured = -1
 
-// numberMeasuredMessages numbers the messages that count for the metrics, from 0. numbers[i] belongs to
-// message i of the configuration.
+// numberMeasuredMessages gives the messages that count for the metrics consecutive numbers from 0, as spread.Tally
+// needs them. numbers[i] is the number of Config.Messages[i], or notMeasured.
 func (s *simulation) numberMeasuredMessages() (numbers []int, count int) {
 	numbers = make([]int, len(s.tally.messages))
 	for i, m := range s.tally.messages {
@@ -111,13 +112,13 @@ func (s *simulation) numberMeasuredMessages() (numbers []int, count int) {
 	return numbers, count
 }
 
-// addArrivals adds the deliveries and copies of the run to measured. If the run records a curve, it returns
-// the delays of the deliveries at live nodes.
+// addArrivals adds the deliveries and copies of the run to measured. numbers is the result of numberMeasuredMessages.
+// If the run records a curve, addArrivals returns the delays of the deliveries at live nodes.
 func (s *simulation) addArrivals(measured *spread.Tally, numbers []int) (delays []time.Duration) {
 	t := &s.tally
 	crashedDeliveries := 0
 
-	for k, d := range t.log {
+	for k, d := range t.deliveries {
 		index := t.messageOf(k)
 		switch {
 		case numbers[index] == notMeasured, !s.audience.measures(d.node): // the metrics leave this delivery out
@@ -139,18 +140,18 @@ func (s *simulation) addArrivals(measured *spread.Tally, numbers []int) (delays 
 
 // messageOf returns the index of the message of the k-th delivery.
 func (t *tally) messageOf(k int) int {
-	if len(t.logMessages) == 0 {
+	if len(t.deliveryMessages) == 0 { // the run has only one message
 		return 0
 	}
-	return int(t.logMessages[k])
+	return int(t.deliveryMessages[k])
 }
 
 // setChangedMetrics sets the metrics of changed texts.
 func (s *simulation) setChangedMetrics(r *Result, numbers []int) {
 	t := &s.tally
 	var counts ChangedTexts
-	for k, d := range t.log {
-		if !t.logChanged[k] || numbers[t.messageOf(k)] == notMeasured {
+	for k, d := range t.deliveries {
+		if !t.deliveryIsChanged[k] || numbers[t.messageOf(k)] == notMeasured {
 			continue
 		}
 		if s.audience.measures(d.node) && t.stillHeld(k, d) {
@@ -175,19 +176,20 @@ func (s *simulation) setChangedMetrics(r *Result, numbers []int) {
 	counts.SetMetrics(r)
 }
 
-// ChangedTexts counts how many deliveries at live, measured nodes have another text than the origin published.
+// ChangedTexts counts the deliveries at live, measured nodes whose text differs from the one that the origin published.
 type ChangedTexts struct {
 	Deliveries int // all deliveries
 	Delivered  int // the deliveries whose text was changed when it arrived
 	Held       int // the deliveries whose text is changed at the end of the run
 }
 
-// SetMetrics sets changed_delivered and changed_held, unless there is no delivery.
+// SetMetrics sets changed_delivered and changed_held. Without a delivery both are NaN, which Result.Set ignores.
 func (c ChangedTexts) SetMetrics(r *Result) {
 	r.Set("changed_delivered", float64(c.Delivered)/float64(c.Deliveries))
 	r.Set("changed_held", float64(c.Held)/float64(c.Deliveries))
 }
 
+// textOf returns the text of the message with the given index in Config.Messages; see Message.Text.
 func textOf(m *Message, index int) string {
 	if m.Text != "" {
 		return m.Text

@@ -23,12 +23,12 @@ type guard struct {
 
 	hasSeenActive bool // a node was active after a delivery, which shows that the protocol implements Active
 
-	// Work is a number of events and actions. maxWork limits the work at one instant, the work between two
-	// deliveries, and the length of the queue. A correct protocol stays far below it.
+	// A step counts as one unit of work, and so does each of its actions. maxWork limits the work at one instant, the
+	// work between two deliveries, and the length of the queue. A correct protocol stays far below it.
 	maxWork     float64
-	instantWork float64 // the work at the time instant
+	instantWork float64 // the work of the steps at lastStepAt
 	idleWork    float64 // the work since the last delivery, while awaitsEnd was true
-	instant     int64   // the time of the latest step, in ns
+	lastStepAt  int64   // the time of the latest step, in ns
 }
 
 // mistake is the value of the panic with which a guard ends a run.
@@ -40,24 +40,27 @@ var maxCallTime = 10 * time.Second
 // runGuarded calls run with a guard. After an error the simulation must not be used again.
 func (s *simulation) runGuarded(ctx context.Context, cfg Config, run func() error) error {
 	info := cfg.Protocol.Info()
+
+	// The limit on work grows with the nodes, and with the cost of spreading each message or write.
 	nodes := float64(cfg.Graph.Len())
 	workPerMessage := 16*float64(cfg.Graph.EdgeCount()) + 64*nodes
+	messages := float64(1 + len(cfg.Messages) + len(cfg.Writes))
 	s.guard = &guard{
 		sim:      s,
 		watchdog: blame.Watchdog{ProtocolName: info.Name, Limit: maxCallTime},
 		kinds:    info.Packets,
 		sent:     make([]int, len(info.Packets)),
-		maxWork:  1e6 + 1000*nodes + workPerMessage*float64(1+len(cfg.Messages)+len(cfg.Writes)),
+		maxWork:  1e6 + 1000*nodes + workPerMessage*messages,
 	}
 
 	return s.guard.watchdog.Run(ctx, func() (err error) {
 		defer func() {
 			switch cause := recover().(type) {
-			case nil:
+			case nil: // no panic
 				s.guard = nil
-			case mistake:
+			case mistake: // the guard has ended the run
 				err = cause.err
-			default:
+			default: // the protocol has panicked
 				err = situationalError{blame.Panic(info.Name, cause)}
 			}
 		}()
@@ -92,6 +95,9 @@ func (g *guard) afterStep(i uint32, actions []gossip.Action) {
 
 // checkAction checks one action of the node with index i, and notes it if it is a delivery.
 func (g *guard) checkAction(i uint32, a *gossip.Action) error {
+	// A timer that is set to a time before longAgo was given a delay by mistake.
+	const longAgo = epochStart / 2
+
 	switch {
 	case a.Kind == gossip.Deliver:
 		g.idleWork = 0
@@ -101,7 +107,7 @@ func (g *guard) checkAction(i uint32, a *gossip.Action) error {
 		}
 	case a.Kind == gossip.Send:
 		return g.checkPacket(gossip.NodeID(i+1), a.Peer, &a.Packet)
-	case a.Kind == gossip.SetTimer && a.At < epochStart/2:
+	case a.Kind == gossip.SetTimer && a.At < longAgo:
 		return g.errorf("sets timer %d to %v after the Unix epoch, which has long passed", a.Timer, a.At).
 			WithHint("a timer takes a time, not a delay: add e.Now()")
 	}
@@ -115,8 +121,8 @@ func (g *guard) checkWork(work float64) error {
 	const patience = 2e7
 
 	s := g.sim
-	if s.now != g.instant {
-		g.instant = s.now
+	if s.now != g.lastStepAt {
+		g.lastStepAt = s.now
 		g.instantWork = 0
 	}
 	g.instantWork += work
@@ -141,17 +147,18 @@ func (g *guard) checkWork(work float64) error {
 func (g *guard) awaitsEnd() bool {
 	s := g.sim
 	neverRests := s.members.on || s.active.endless || len(s.cfg.Writes) > 0
-	return s.cfg.Until == 0 && !neverRests && !s.pending()
+	return s.cfg.Until == 0 && !neverRests && !s.hasPendingInput()
 }
 
-// checkEnd refuses a run that reaches the default time limit with nodes that still act long after the last delivery.
+// checkEnd returns an error if the run has reached the default time limit, and its nodes acted in its second half
+// although that half had no delivery or fault.
 func (g *guard) checkEnd(end trace.End) error {
 	if end != trace.Expired || !g.awaitsEnd() {
 		return nil
 	}
 
 	halfTime := g.sim.now / 2
-	if g.sim.lastChange() < halfTime && g.instant > halfTime {
+	if g.sim.lastDeliveryOrFault() < halfTime && g.lastStepAt > halfTime {
 		return g.endlessError()
 	}
 	return nil
@@ -164,7 +171,7 @@ func (g *guard) endlessError() error {
 		cause = "are Active"
 	}
 
-	idle := time.Duration(s.now - s.lastChange()).Round(time.Millisecond)
+	idle := time.Duration(s.now - s.lastDeliveryOrFault()).Round(time.Millisecond)
 	return g.errorf("never ends: %v after the last delivery, its nodes still %s", idle, cause).
 		WithHint("a protocol with heartbeats sets Setup.Interval, and one that is never done Setup.Endless\n" +
 			`see "When a run ends" in go doc gossip/protocol, or limit the run with --until`)

@@ -16,6 +16,7 @@ type sample struct {
 	hash   uint64
 }
 
+// maxSamples is the number of samples that a guard collects before it checks them.
 const maxSamples = 1024
 
 func hashOfLine(p gossip.Packet) uint64 { return xxhash.Sum64(wire.AppendPacket(nil, p)) }
@@ -30,7 +31,7 @@ func (g *guard) checkPacket(from, to gossip.NodeID, p *gossip.Packet) error {
 
 	k := slices.Index(g.kinds, p.Kind)
 	if k < 0 || p.Control == nil {
-		return nil
+		return nil // the packet has no content that the protocol defines
 	}
 
 	// Check the content of the first packets of each kind, and then only at intervals.
@@ -51,7 +52,8 @@ func (g *guard) checkPacket(from, to gossip.NodeID, p *gossip.Packet) error {
 	return nil
 }
 
-// checkSamples finds content that has changed since it was sent, and drops the samples.
+// checkSamples returns an error if the content of a sampled packet has changed since it was sent. Otherwise it
+// drops the samples.
 func (g *guard) checkSamples() error {
 	for _, s := range g.samples {
 		if hashOfLine(s.packet) != s.hash {
@@ -68,7 +70,7 @@ func (g *guard) hasLink(from, to gossip.NodeID) bool {
 	if to == 0 || to == from || int64(to) > int64(s.n) {
 		return false
 	}
-	if s.members.on || s.peers.isFull {
+	if s.members.on || s.peers.isComplete {
 		return true
 	}
 

@@ -13,24 +13,24 @@ type messageState struct {
 	sources  int             // the number of live nodes from which others can get the message; see audience.isSource
 }
 
-// progress counts the accepted messages that have not finished spreading.
-type progress struct {
+// unfinished counts the accepted messages that have not finished spreading.
+type unfinished struct {
 	incomplete int // the messages that some live node in the audience lacks
-	heldByNone int // the incomplete messages that no live node can pass on
+	sourceless int // the incomplete messages that no live node can pass on
 	disputed   int // the messages of which the nodes in the audience hold different texts
 }
 
-// add adds a message to the counts (sign is 1), or removes it from them (sign is -1). To change a messageState, remove
-// it first and add it again afterward.
-func (p *progress) add(x *messageState, living, sign int) {
-	if x.holders < living {
-		p.incomplete += sign
-		if x.sources == 0 {
-			p.heldByNone += sign
+// add adds a message to the counts (sign is 1), or removes it from them (sign is -1). living is the number of live
+// nodes in the audience. To change a messageState, remove it first and add it again afterward.
+func (u *unfinished) add(state *messageState, living, sign int) {
+	if state.holders < living {
+		u.incomplete += sign
+		if state.sources == 0 {
+			u.sourceless += sign
 		}
 	}
-	if x.changed > 0 && x.changed < x.holders {
-		p.disputed += sign
+	if state.changed > 0 && state.changed < state.holders {
+		u.disputed += sign
 	}
 }
 
@@ -41,6 +41,7 @@ func (t *tally) beginPublish(index int, now int64) {
 	t.accepting = int32(index)
 }
 
+// indexOf returns the position of an accepted message in Config.Messages.
 func (t *tally) indexOf(m *gossip.Message) int32 {
 	if len(t.messages) == 1 {
 		return 0
@@ -54,78 +55,80 @@ func (t *tally) isChanged(m *gossip.Message) bool {
 	return m != original && m.Text != original.Text
 }
 
+// addDelivery notes that the node with index i has received a message for the first time, from a peer or a client.
 func (t *tally) addDelivery(i uint32, now int64, m *gossip.Message, path *gossip.Path) {
-	if t.accepting >= 0 { // the origin accepts it
+	if t.accepting >= 0 { // the node is the origin, and accepts the message of beginPublish
 		t.messages[t.accepting].original = m
 		t.indexes[m.Key] = t.accepting
-		t.progress.add(&t.messages[t.accepting], t.sim.audience.living, 1)
+		t.unfinished.add(&t.messages[t.accepting], t.sim.audience.living, 1)
 		t.accepting = -1
 		t.accepted++
 	}
 
 	index := t.indexOf(m)
-	t.log = append(t.log, delivery{at: now, node: i, hop: int32(path.Len() - 1)})
+	hop := int32(path.Len() - 1) // the path begins with the origin
+	t.deliveries = append(t.deliveries, delivery{at: now, node: i, hop: hop})
 	if len(t.messages) > 1 {
-		t.logMessages = append(t.logMessages, index)
+		t.deliveryMessages = append(t.deliveryMessages, index)
 	}
 	if t.countsChanged {
-		t.logChanged = append(t.logChanged, t.isChanged(m))
+		t.deliveryIsChanged = append(t.deliveryIsChanged, t.isChanged(m))
 	}
 	t.addHolder(i, &t.messages[index], m, 1)
 }
 
 // addHolder notes that a node has received (sign is 1) or lost (sign is -1) a message.
-func (t *tally) addHolder(i uint32, x *messageState, m *gossip.Message, sign int) {
+func (t *tally) addHolder(i uint32, state *messageState, m *gossip.Message, sign int) {
 	audience := &t.sim.audience
-	t.progress.add(x, audience.living, -1)
+	t.unfinished.add(state, audience.living, -1)
 	if audience.isSource(i, m) {
-		x.sources += sign
+		state.sources += sign
 	}
-	if audience.counts(i) {
-		x.holders += sign
+	if audience.includes(i) {
+		state.holders += sign
 		if t.countsChanged && t.isChanged(m) {
-			x.changed += sign
+			state.changed += sign
 		}
 	}
-	t.progress.add(x, audience.living, 1)
+	t.unfinished.add(state, audience.living, 1)
 }
 
-// textReplaced notes that a node has replaced its text of a message. A message has only two texts: the original and
-// the changed one.
+// textReplaced notes that a node has replaced its text of a message by that of m. A message has only two texts, the
+// original and the changed one, so the node had the other one before.
 func (t *tally) textReplaced(i uint32, m *gossip.Message) {
 	audience := &t.sim.audience
-	x := &t.messages[t.indexOf(m)]
-	if !audience.counts(i) {
+	state := &t.messages[t.indexOf(m)]
+	if !audience.includes(i) {
 		return
 	}
 
-	t.progress.add(x, audience.living, -1)
+	t.unfinished.add(state, audience.living, -1)
 	if t.isChanged(m) {
-		x.changed++
+		state.changed++
 	} else {
-		x.changed--
+		state.changed--
 	}
-	t.progress.add(x, audience.living, 1)
+	t.unfinished.add(state, audience.living, 1)
 }
 
-// nodeEnded notes that a node has crashed, and has lost its messages and its mass.
+// nodeEnded notes that a node has crashed, and has lost its messages and its value of an aggregation.
 func (t *tally) nodeEnded(i uint32) {
 	for _, r := range t.sim.nodes[i].Store().From(0) {
 		t.addHolder(i, &t.messages[t.indexOf(r.Message)], r.Message, -1)
 	}
 
-	t.logStart[i] = int32(len(t.log))
+	t.deliveriesAtCrash[i] = int32(len(t.deliveries))
 	t.arrivedAtDead += int64(t.copiesByNode[i])
 	t.copiesByNode[i] = 0
 	t.lostMass += t.sim.nodes[i].SumWeight().Sum
 }
 
-// recount updates what depends on the number of live nodes.
+// recount recomputes t.unfinished, which depends on the number of live nodes.
 func (t *tally) recount() {
-	t.progress = progress{}
+	t.unfinished = unfinished{}
 	for i := range t.messages {
-		if x := &t.messages[i]; x.original != nil {
-			t.progress.add(x, t.sim.audience.living, 1)
+		if state := &t.messages[i]; state.original != nil {
+			t.unfinished.add(state, t.sim.audience.living, 1)
 		}
 	}
 }
@@ -140,14 +143,16 @@ func (t *tally) covered() bool {
 	if t.countsChanged && t.copiesInFlight > 0 && t.sim.audience.byzantine != nil {
 		return false // a copy in flight may bring a changed text
 	}
-	return t.incomplete == 0 || (t.copiesInFlight == 0 && t.incomplete == t.heldByNone)
+
+	// A message without a source cannot spread any more, unless a copy is still in flight.
+	return t.incomplete == 0 || (t.copiesInFlight == 0 && t.incomplete == t.sourceless)
 }
 
 // stillHeld reports whether the node of the k-th delivery is alive and has not restarted since.
 func (t *tally) stillHeld(k int, d delivery) bool {
-	if len(t.logStart) == 0 {
-		return true
+	if len(t.deliveriesAtCrash) == 0 {
+		return true // no node has crashed
 	}
-	start, restarted := t.logStart[d.node]
-	return !t.sim.faults.down(d.node) && (!restarted || int32(k) >= start)
+	beforeCrash, hasCrashed := t.deliveriesAtCrash[d.node]
+	return !t.sim.faults.down(d.node) && (!hasCrashed || int32(k) >= beforeCrash)
 }

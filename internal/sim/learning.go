@@ -11,8 +11,8 @@ const DefaultLearningCycles = 100
 // learning distributes the data among the nodes of a protocol that learns, and measures their test errors.
 type learning struct {
 	on     bool
-	deal   dataset.Deal
-	cycles int // the number of cycles that are over
+	deal   dataset.Deal // the distribution of the examples among the nodes
+	cycles int          // the number of cycles that are over
 	curve  LearningCurve
 }
 
@@ -77,7 +77,8 @@ func (l *learning) setMetrics(s *simulation, r *Result) {
 // clock that ends each cycle.
 func (s *simulation) worksInCycles() bool { return s.estimates.aggregates || s.learning.on }
 
-// endCycle is called after each cycle of a run that works in cycles. It returns "" if the run goes on.
+// endCycle is called after each cycle of a run that works in cycles. It returns the reason to end the run, or "" if the
+// run goes on.
 func (s *simulation) endCycle() trace.End {
 	if s.learning.on {
 		s.learning.endCycle(s)

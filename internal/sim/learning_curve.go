@@ -53,7 +53,6 @@ func (c *LearningCurve) Add(cycle int, errs TestErrors) {
 // Finish sets the curve and the metrics of a run. cycles is the number of completed cycles, and errs has the errors at
 // the end of the run.
 func (c LearningCurve) Finish(r *Result, cycles int, errs TestErrors) {
-	const earlyCycle = 10
 	if lastMeasured := int(c[len(c)-1].Time); lastMeasured < cycles {
 		c.Add(cycles, errs)
 	}
@@ -62,6 +61,8 @@ func (c LearningCurve) Finish(r *Result, cycles int, errs TestErrors) {
 		r.Set("test_error", errs.mean())
 		r.Set("test_error_max", errs.largest)
 	}
+
+	const earlyCycle = 10 // the cycle of test_error_10
 	for _, p := range c {
 		if p.Time == earlyCycle {
 			r.Set("test_error_10", p.Value)

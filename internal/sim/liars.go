@@ -14,10 +14,10 @@ const LiarRounds = 100
 
 // liars says which nodes lie.
 type liars struct {
-	all    fault.Timeline  // the lies of the run
-	ever   []int           // the IDs of the nodes that lie at any time, ascending
-	active fault.Timeline  // the lies that have begun and not ended
-	now    gossip.PeerList // the nodes that currently lie
+	all     fault.Timeline  // the lies of the run
+	ever    []int           // the IDs of the nodes that lie at any time, ascending
+	active  fault.Timeline  // the lies that have begun and not ended
+	current gossip.PeerList // the IDs of the nodes that currently lie
 }
 
 func (l *liars) prepare(cfg Config) {
@@ -27,9 +27,9 @@ func (l *liars) prepare(cfg Config) {
 
 func (l *liars) update(applied fault.Timeline) {
 	l.active = applied.Misbehaving().Lies()
-	l.now = l.now[:0]
+	l.current = l.current[:0]
 	for _, id := range l.active.Byzantine() {
-		l.now = append(l.now, gossip.NodeID(id))
+		l.current = append(l.current, gossip.NodeID(id))
 	}
 }
 
@@ -50,9 +50,9 @@ func (s *simulation) claim(lies fault.Timeline, i int) float64 {
 	return s.input(i)
 }
 
-// outlastsLiars reports whether Byzantine nodes are still disturbing the estimates LiarRounds rounds after the last
-// fault, so that the run must end.
-func (e *estimates) outlastsLiars(s *simulation) bool {
+// isDisturbedTooLong reports whether Byzantine nodes are still disturbing the estimates LiarRounds rounds after the
+// last fault, so that the run must end.
+func (e *estimates) isDisturbedTooLong(s *simulation) bool {
 	faults := s.cfg.Faults
 	if s.cfg.Until > 0 || len(faults) == 0 {
 		return false
@@ -62,21 +62,21 @@ func (e *estimates) outlastsLiars(s *simulation) bool {
 		return false
 	}
 
-	if len(s.liars.now) > 0 {
-		return true
-	}
-	// Nodes that corrupt report 0, so they also keep a median from settling.
-	return e.ranks != nil && slices.Contains(s.audience.conducts, gossip.Corrupts)
+	hasLiars := len(s.liars.current) > 0
+	// A node with the conduct Corrupts sends 0 in place of each value, which keeps a median from settling.
+	hasCorruptMedian := e.isMedian() && slices.Contains(s.audience.conducts, gossip.Corrupts)
+	return hasLiars || hasCorruptMedian
 }
 
-// setPull sets liar_pull, unless the liars claim the true result on average.
-func (e *estimates) setPull(s *simulation, r *Result) {
+// setLiarPull sets liar_pull: the mean error of the honest nodes, as a fraction of the mean error of the liars' claims.
+// It sets nothing if the liars claim the true result on average.
+func (e *estimates) setLiarPull(s *simulation, r *Result) {
 	var claims float64
 	for _, id := range s.liars.ever {
 		claims += s.claim(s.liars.all, id-1)
 	}
 	claimError := claims/float64(len(s.liars.ever)) - e.truth // NaN if there are no liars
-	isClaimFalse := math.Abs(claimError) > nearZero*e.scale
+	isClaimFalse := math.Abs(claimError) > nearZero*e.scale   // false for NaN
 	if !isClaimFalse {
 		return
 	}

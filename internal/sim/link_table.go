@@ -11,8 +11,8 @@ type linkTable struct {
 }
 
 type linkSlot struct {
-	direction int64 // 0 if the slot is free: no link leads from the first node to itself
-	at        int64
+	direction int64 // see links.directionIndex; 0 marks a free slot, as it would be a link from a node to itself
+	at        int64 // in ns
 }
 
 const minLinkSlots = 256
@@ -21,7 +21,8 @@ func newLinkTable() *linkTable { return &linkTable{slots: make([]linkSlot, minLi
 
 // find returns the slot of a direction or, if there is none, the free slot where the direction belongs.
 func (t *linkTable) find(direction int64) *linkSlot {
-	const goldenRatio = 0x9e3779b97f4a7c15 // Fibonacci hashing: the high bits of the product are the first index
+	// This is Fibonacci hashing: the search starts at the high bits of the product, as many as the mask has.
+	const goldenRatio = 0x9e3779b97f4a7c15
 	mask := uint64(len(t.slots) - 1)
 	for i := (uint64(direction) * goldenRatio) >> bits.LeadingZeros64(mask); ; i = (i + 1) & mask {
 		if s := &t.slots[i]; s.direction == direction || s.direction == 0 {
@@ -52,7 +53,7 @@ func (t *linkTable) rebuild(now int64) {
 	}
 
 	t.used = len(t.kept)
-	size := 1 << bits.Len(uint(4*t.used)) // the next power of 2
+	size := 1 << bits.Len(uint(4*t.used)) // the smallest power of 2 above 4*t.used
 	t.slots = resized(t.slots, max(size, minLinkSlots))
 	clear(t.slots)
 	for _, s := range t.kept {

@@ -18,14 +18,15 @@ type links struct {
 	protocol *gossip.Protocol
 
 	// These fields describe the packet that is being sent; see setPacket.
-	size     int             // the size of the packet in bytes
-	isSent   bool            // the packet comes from an uplink, which has already applied the bandwidth
-	datagram bool            // the packet is a datagram of a membership
-	stream   stream          // what TCP does to the packet
-	priority gossip.Priority // the priority of the packet; set only if it goes into an uplink
+	size         int             // the size of the packet in bytes
+	isFromUplink bool            // the packet comes from an uplink, which has already applied the bandwidth
+	datagram     bool            // the packet is a datagram of a membership; Model.Datagrams is about all packets
+	stream       stream          // what TCP does to the packet
+	priority     gossip.Priority // the priority of the packet; set only if it goes into an uplink
 
-	// The times of a link are stored at its index in the adjacency list (first and adj). Complete graphs have no such
-	// list: we use a matrix, or hash tables if the matrix would be too large.
+	// These fields give each direction of a link its index in linkTimes; see directionIndex. It is normally the
+	// position in the graph's adjacency list, first and adj. A complete graph has no such list, and a membership
+	// ignores it. The times are then in a matrix, or in a hash table if there is a membership or too many nodes.
 	first      []int
 	adj        []int32
 	matrixSize int // the number of nodes; 0 if there is no matrix
@@ -35,7 +36,7 @@ type links struct {
 
 	lastArrival linkTimes // when the last packet arrives; only if keepOrder
 	busyUntil   linkTimes // when all packets so far will have been sent; only with a bandwidth
-	lastBatch   linkTimes // when packets last left, plus 1 so that 0 means never; only if lingers
+	lastBatch   linkTimes // 1 ns after packets last left, so that 0 can mean that none has; only if lingers
 	lingers     bool      // the protocol holds packets back to send them in batches
 }
 
@@ -45,7 +46,7 @@ type linkTimes struct {
 	table *linkTable // if not nil, it is used instead of list
 }
 
-// tooManyDirections is the number of directions that makes linkTimes use a hash table instead of a list.
+// tooManyDirections takes the place of the number of directions, to make linkTimes use a hash table instead of a list.
 const tooManyDirections = -1
 
 func (t *linkTimes) prepare(directions int) {
@@ -73,6 +74,7 @@ func (t *linkTimes) set(direction, ns, now int64) {
 	}
 }
 
+// setBack subtracts a number of ns from all times.
 func (t *linkTimes) setBack(by int64) {
 	if t.table != nil {
 		for i := range t.table.slots {
@@ -109,13 +111,15 @@ func (l *links) prepare(s *simulation) {
 		l.keepOrder = l.CanReorder() || len(cfg.Faults) > 0 || (l.retransmits && l.LosesPackets())
 	}
 
-	directions := len(adj)
-	if first == nil {
+	var directions int
+	switch {
+	case first != nil:
+		directions = len(adj)
+	case s.n < onDemandFrom && !s.members.on:
+		l.matrixSize = s.n
+		directions = s.n * s.n
+	default:
 		directions = tooManyDirections
-		if s.n < onDemandFrom && !s.members.on {
-			l.matrixSize = s.n
-			directions = s.n * s.n
-		}
 	}
 
 	if l.keepOrder {
@@ -140,20 +144,22 @@ func Latencies(n link.Settings, zoneOf []int, seed uint64) func(from, to int) ti
 // instant.
 func (l *links) joinsBatch(from, to uint32, now int64) bool {
 	direction := l.directionIndex(from, to)
-	joins := l.lastBatch.get(direction) == now+1
-	l.lastBatch.set(direction, now+1, now)
+	stamp := now + 1 // see lastBatch
+	joins := l.lastBatch.get(direction) == stamp
+	l.lastBatch.set(direction, stamp, now)
 	return joins
 }
 
-// draw returns true with the given probability. If the probability is 0, it consumes no random number.
+// draw returns true with the given probability. If the probability is 0, it consumes no random number. It compares 63
+// random bits, not 64, so that the bound for a probability of 1 fits a uint64.
 func (l *links) draw(probability float64) bool {
 	return probability > 0 && (l.random.Uint64()>>1) < uint64(probability*(1<<63))
 }
 
-// setPacket notes the properties of the next packet on which its delay and its loss depend.
+// setPacket describes the packet that is about to be sent. Its delay and its loss depend on these properties.
 func (l *links) setPacket(p *gossip.Packet, size int, hasMembership bool) {
 	l.size = size
-	l.isSent = false
+	l.isFromUplink = false
 	l.datagram = hasMembership && p.Datagram()
 	l.stream = stream{}
 }
@@ -168,8 +174,8 @@ func (l *links) arrivalTime(from, to uint32, now int64) int64 {
 		direction = l.directionIndex(from, to)
 	}
 	leaves := now
-	if l.Bandwidth > 0 && !l.isSent {
-		leaves = l.sentAt(direction, now)
+	if l.Bandwidth > 0 && !l.isFromUplink {
+		leaves = l.occupy(direction, now)
 	}
 
 	delay := l.latency(from, to)
@@ -178,7 +184,7 @@ func (l *links) arrivalTime(from, to uint32, now int64) int64 {
 		delay = slowed(delay, c) + int64(c.Lag)
 	}
 	delay += l.stream.delay
-	if delay > never-leaves {
+	if delay > never-leaves { // the packet would arrive after never; the sum itself could overflow
 		delay = never - leaves
 	}
 
@@ -193,7 +199,7 @@ func (l *links) arrivalTime(from, to uint32, now int64) int64 {
 // useBandwidth lets a lost packet occupy the link, as if it were dropped at the far end.
 func (l *links) useBandwidth(from, to uint32, now int64) {
 	if l.Bandwidth > 0 {
-		l.sentAt(l.directionIndex(from, to), now)
+		l.occupy(l.directionIndex(from, to), now)
 	}
 }
 
@@ -203,16 +209,17 @@ func slowed(ns int64, c *link.Conditions) int64 {
 	return timesThousandths(ns, thousandths)
 }
 
-// timesThousandths returns ns * thousandths / 1000, or a very large number if that overflows.
+// timesThousandths returns ns * thousandths / 1000. If that overflows, it returns a time just before never.
 func timesThousandths(ns, thousandths int64) int64 {
 	high, low := bits.Mul64(uint64(ns), uint64(thousandths))
-	if high >= 500 { // the result would be at least 2^63
+	if high >= 500 { // the product is at least 500 * 2^64, so the result would be at least 2^63
 		return never - 1
 	}
 	scaled, _ := bits.Div64(high, low, 1000)
 	return int64(scaled)
 }
 
+// latency draws the latency of a packet in ns, without the effects of faults.
 func (l *links) latency(from, to uint32) int64 {
 	measured, sampler := l.Delay(int(from), int(to))
 	base := int64(measured)
@@ -255,14 +262,15 @@ func (l *links) directionIndex(from, to uint32) int64 {
 	panic("sim: a packet to a node that is no peer")
 }
 
-// sentAt lets the current packet occupy the bandwidth of a link, and returns when the link will have sent it.
-func (l *links) sentAt(direction, now int64) int64 {
+// occupy lets the current packet occupy the bandwidth of a link, and returns when the link will have sent it.
+func (l *links) occupy(direction, now int64) int64 {
+	// The packet takes size / Bandwidth seconds. In ns, this cannot overflow: a packet has less than 2^33 bytes.
 	high, low := bits.Mul64(uint64(l.size), uint64(time.Second))
-	// This cannot overflow: a packet has less than 2^33 bytes.
 	takes, _ := bits.Div64(high, low, uint64(l.Bandwidth))
 
+	const maxBusyUntil = never / 2 // keeps a growing backlog from overflowing
 	begins := max(l.busyUntil.get(direction), now)
-	sent := min(begins+int64(takes), never/2)
+	sent := min(begins+int64(takes), maxBusyUntil)
 	l.busyUntil.set(direction, sent, now)
 	return sent
 }

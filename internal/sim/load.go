@@ -1,7 +1,7 @@
 package sim
 
 // The load of a node is the number of packets that it has sent and received. The low byte of the load is stored in
-// Node.DriverCount, where counting a packet causes no further cache miss. The higher bytes are in tally.highLoad.
+// Node.DriverCount, where counting a packet causes no further cache miss. The other bytes are in tally.highLoad.
 
 func (t *tally) addLoad(i uint32) {
 	count := &t.sim.nodes[i].DriverCount

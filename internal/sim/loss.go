@@ -21,13 +21,14 @@ func (l *links) loses(from, to uint32, p *gossip.Packet) bool {
 		return true
 	case l.usesTCP(p):
 		return !l.drawStream(from, to, p)
-	case l.datagram || l.Datagrams:
+	case l.datagram || l.Datagrams: // this packet is a datagram, or all packets are
 		return l.draw(link.Either(c.Loss, c.DatagramLoss))
 	default:
 		return l.draw(c.Loss)
 	}
 }
 
+// usesTCP reports whether a loss delays the packet, because TCP sends it again.
 func (l *links) usesTCP(p *gossip.Packet) bool {
 	return l.retransmits && !l.datagram && p.Kind.OfMembership()
 }
@@ -36,7 +37,7 @@ func (l *links) usesTCP(p *gossip.Packet) bool {
 func (l *links) drawStream(from, to uint32, p *gossip.Packet) bool {
 	kind := p.Control.Members.Stream
 	tcp := link.TCP{Loss: l.Conditions(int(from), int(to)).Loss, Dials: kind == gossip.NewStream}
-	if tcp.Dials || tcp.Loss > 0 {
+	if tcp.Dials || tcp.Loss > 0 { // only a handshake or a retransmission depends on the way back
 		back := l.Conditions(int(to), int(from))
 		tcp.ReturnLoss = back.Loss
 		if back.Drops() {

@@ -14,7 +14,7 @@ import (
 // node unless a fault prevents it, in which case the sender learns at once that the link failed.
 type members struct {
 	on        bool
-	failed    [][2]uint32 // the links that have failed in this step, of which the sender has not been told yet
+	failed    []linkEnd // the links that have failed in this step, of which the sender has not been told yet
 	detection Detection
 	nextCheck int64 // when to check next whether the run is over, in ns
 
@@ -25,8 +25,9 @@ type members struct {
 	idleLength int64       // the length of the second half of the settle time, in ns
 }
 
-// maxIdlePeriods is how long we wait for a network to mend without a fault or a delivery, before we end the run. It
-// counts periods of at least one second. We wait longer if the parameters of the run make it that slow.
+// maxIdlePeriods is how long we wait for the membership to recover, counted from the last fault or delivery, before we
+// end the run. Its unit is the longest of a second, a round and the period of the membership. We wait longer if a slow
+// mechanism is still at work; see membersAreDone.
 const maxIdlePeriods = 100
 
 func newMembers(cfg Config) members {
@@ -34,47 +35,52 @@ func newMembers(cfg Config) members {
 		return members{}
 	}
 
+	const forever = math.MaxInt64 // the end of a span whose fault never ends
 	impairs := func(s fault.Span) bool {
 		degradesLinks := s.Kind == fault.Cut || s.Kind == fault.Lose || s.Kind == fault.Lag
-		return degradesLinks && s.Until == math.MaxInt64
+		return degradesLinks && s.Until == forever
 	}
 	return members{
 		on:            true,
 		detection:     NewDetection(cfg),
 		nextCheck:     int64(cfg.Protocol.Period()),
-		staysImpaired: slices.ContainsFunc(cfg.Faults.Spans(math.MaxInt64), impairs),
+		staysImpaired: slices.ContainsFunc(cfg.Faults.Spans(forever), impairs),
 	}
 }
 
-// contactsOf returns the contacts that the node with index i gets when it starts. With a membership, a node that
-// restarts gets all nodes, as a real process does, because its neighbors in the graph may be dead.
+// contactsOf returns the contacts that the node with index i gets when it starts. These are its neighbors in the graph,
+// except with a membership that has a full view, or with any membership after a restart. A restarted node needs more
+// contacts, as a real process does, because its neighbors may be dead. In these two cases a founder gets all founders,
+// and a newcomer gets all nodes; see Config.Newcomers.
 func (s *simulation) contactsOf(i int) gossip.Peers {
-	isRestart := s.faults.breakCount > 0
-	if s.members.on && (s.cfg.Protocol.Membership().FullView || isRestart) {
-		founders := s.n - s.cfg.Newcomers
-		if i < founders {
-			return &completePeers{self: int32(i), n: int32(founders)}
-		}
-		return &completePeers{self: int32(i), n: int32(s.n)}
+	isRestart := s.faults.breakCount > 0 // all nodes are first created before any break
+	needsAll := s.members.on && (s.cfg.Protocol.Membership().FullView || isRestart)
+	if !needsAll {
+		return s.peers.of(i)
 	}
-	return s.peers.of(i)
+
+	if founders := s.n - s.cfg.Newcomers; i < founders {
+		return &completePeers{self: int32(i), n: int32(founders)}
+	}
+	return &completePeers{self: int32(i), n: int32(s.n)}
 }
 
 // reportFailedLinks tells a node of the links that failed in its last step.
 func (s *simulation) reportFailedLinks() {
 	failed := slices.Compact(s.members.failed)
-	s.members.failed = nil
+	s.members.failed = nil // notify steps the node, in which further links may fail
 	s.faults.notify(gossip.LinkDown, failed)
 }
 
-// linksOfMembers replaces upLinks for nodes with a membership, whose links lead to their current peers.
-func (f *faults) linksOfMembers(b *linkBreak) (up [][2]uint32) {
+// linksOfMembers does the work of workingLinks if the nodes have a membership, so that their links lead to their
+// current peers.
+func (f *faults) linksOfMembers(b *linkBreak) (up []linkEnd) {
 	for i := range uint32(f.sim.n) {
 		peers := f.sim.nodes[i].Peers()
 		for k := range peers.Len() {
 			j := uint32(peers.At(k) - 1)
-			if b.breaksLink(i, j) && !f.linkDown(i, j) {
-				up = append(up, [2]uint32{i, j})
+			if b.breaksEitherWay(i, j) && !f.linkDown(i, j) {
+				up = append(up, linkEnd{i, j})
 			}
 		}
 	}
@@ -107,6 +113,7 @@ func (s *simulation) noteMember(i uint32, a *gossip.Action) {
 	}
 }
 
+// observeView passes the current peers of the node with index i to the observer, if a membership chooses them.
 func (s *simulation) observeView(i uint32) {
 	if s.cfg.Observer != nil && s.cfg.Protocol.HasOverlay() {
 		s.cfg.Observer.Observe(trace.Record{
@@ -118,8 +125,8 @@ func (s *simulation) observeView(i uint32) {
 	}
 }
 
-// membersAreDone replaces isOver for nodes with a membership, which never rest. Without Config.Until the run ends
-// with the first period in which the messages have spread and the network has mended.
+// membersAreDone does the work of isOver if the nodes have a membership, and so never rest. It checks once per period.
+// Without Config.Until, the run ends as soon as the messages have spread and the membership has recovered.
 func (s *simulation) membersAreDone() bool {
 	if s.now < s.members.nextCheck {
 		return false
@@ -130,34 +137,37 @@ func (s *simulation) membersAreDone() bool {
 	if s.cfg.EndsAtHealthyAlarm && s.members.detection.hasHealthyAlarm() {
 		return true
 	}
-	if s.cfg.Until > 0 || s.pending() || s.worksInCycles() {
+	if s.cfg.Until > 0 || s.hasPendingInput() || s.worksInCycles() {
 		return false
 	}
 
-	hasSpread := s.tally.covered()
-	if s.active.counted {
+	var hasSpread bool
+	if s.active.tracked {
 		hasSpread = s.active.count == 0 && s.tally.nothingInFlight()
+	} else {
+		hasSpread = s.tally.covered()
 	}
 	if !hasSpread && s.uplinks.waitingCopies > 0 {
-		return false // a slow upload may take longer than the timeout
+		return false // a slow upload may take longer than the timeout below
 	}
-	if hasSpread && s.isMended() {
+	if hasSpread && s.hasRecovered() {
 		return true
 	}
 
 	// Give up after a long time without a delivery or a fault, unless a slow mechanism is still at work.
 	timeout := maxIdlePeriods * max(period, int64(RoundLength(s.cfg.Protocol)), int64(time.Second))
-	if s.now-s.lastChange() < timeout || s.timersWillSpread() || s.willDetect() {
+	if s.now-s.lastDeliveryOrFault() < timeout || s.timersWillSpread() || s.willDetect() {
 		return false
 	}
-	return hasSpread || !s.willRepair()
+	awaitsRepair := !hasSpread && s.willRepair()
+	return !awaitsRepair
 }
 
 // willDetect reports whether some node has not yet declared an unreachable member dead, and may still do so.
 func (s *simulation) willDetect() bool {
 	protocol := s.cfg.Protocol
 	longestDetection := protocol.LongestDetection(s.n) * float64(protocol.Period())
-	if float64(s.now-s.lastChange()) >= longestDetection {
+	if float64(s.now-s.lastDeliveryOrFault()) >= longestDetection {
 		return false
 	}
 	return s.anyMember(func(i uint32, m gossip.Member) bool { return s.isAway(i, m.ID) && !m.State.Gone() })
@@ -173,8 +183,8 @@ func (s *simulation) timersWillSpread() bool {
 	return s.cfg.Protocol.Info().Waits && s.active.count > 0 && !s.noneReachable()
 }
 
-// isMended reports whether the nodes know correctly which members are reachable, and have found each other again.
-func (s *simulation) isMended() bool {
+// hasRecovered reports whether the nodes know correctly which members are reachable, and have found each other again.
+func (s *simulation) hasRecovered() bool {
 	if len(s.cfg.Faults) == 0 {
 		return true
 	}
@@ -188,7 +198,7 @@ func (s *simulation) isMended() bool {
 		if isAway && s.nodes[i].IsPeer(m.ID) {
 			return true
 		}
-		return fullView && isAway != m.State.Gone()
+		return fullView && isAway != m.State.Gone() // a full view must list exactly the members that are away as gone
 	}
 	if s.anyMember(isWrong) {
 		return false
@@ -210,7 +220,7 @@ func (s *simulation) overlay() Overlay {
 
 // setMemberRates sets the metrics of the membership that are per node and time.
 func (s *simulation) setMemberRates(r *Result) {
-	lived := s.cfg.NodeTime(s.cfg.Faults[:s.faults.applied], time.Duration(s.now))
+	lived := s.cfg.NodeTime(s.cfg.Faults[:s.faults.applied], time.Duration(s.now)) // in ns, summed over the nodes
 	s.members.detection.SetRate(r, lived)
 	if s.cfg.Protocol.Membership().FullView {
 		s.members.detection.SetAlarms(r, lived)

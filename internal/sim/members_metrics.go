@@ -15,20 +15,23 @@ type Overlay map[int][]int
 // SetMetrics sets the metrics that describe the overlay. applied has the changes that faults have made so far.
 func (o Overlay) SetMetrics(r *Result, applied fault.Timeline) {
 	links := o.links()
-	var count, squares int
+	var sum, squares int
 	for _, degree := range links.inDegree {
-		count += degree
+		sum += degree
 		squares += degree * degree
 	}
 
 	nodes := float64(len(o))
-	graph := links.graph()
-	r.Set("in_degree", float64(count)/nodes)
-	r.Set("in_degree_sd", math.Sqrt(float64(squares*len(o)-count*count))/nodes)
+	scaledVariance := squares*len(o) - sum*sum // the variance times the square of the number of nodes
+	r.Set("in_degree", float64(sum)/nodes)
+	r.Set("in_degree_sd", math.Sqrt(float64(scaledVariance))/nodes)
 	r.Set("dead_links", float64(links.dead))
 	r.Set("one_sided", float64(links.oneSided))
+
+	graph := links.graph()
 	r.Set("clustering", topology.Clustering(graph))
 
+	// Unlike the metrics above, components leaves out the links that a fault blocks.
 	if working, hasFault := o.working(applied); hasFault {
 		graph = working.links().graph()
 	}
@@ -64,6 +67,7 @@ func (o Overlay) working(applied fault.Timeline) (_ Overlay, hasFault bool) {
 
 // separates reports whether a cut or a partition drops packets between two nodes, in either direction.
 func separates(c fault.Change, a, b int) bool {
+	// A partition has Groups, and a cut has Nodes and Others.
 	for _, group := range c.Groups {
 		if isListed(group, a) != isListed(group, b) {
 			return true
@@ -113,7 +117,7 @@ func (o Overlay) links() *overlayLinks {
 			if !isMutual {
 				l.oneSided++
 			}
-			if id < peer || !isMutual {
+			if id < peer || !isMutual { // a mutual link is seen from both ends, and gives only one edge
 				l.edges = append(l.edges, [2]int32{int32(id), int32(peer)})
 			}
 		}

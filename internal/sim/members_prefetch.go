@@ -11,8 +11,8 @@ import (
 type prefetchable interface {
 	// PrefetchFields reads the membership's own fields.
 	PrefetchFields() int
-	// PrefetchLists reads the lists that the fields point to, as far as the packet p will need them. If p is nil, it
-	// reads what a timer will need that fires at the given time.
+	// PrefetchLists reads the lists that the fields point to, as far as the packet p will need them. If p is nil, the
+	// event is a timer that fires at the given time, and it reads what that timer will need.
 	PrefetchLists(p *gossip.Packet, at time.Duration) int
 }
 
@@ -23,10 +23,11 @@ type memberEvent struct {
 	at         time.Duration  // since the Unix epoch
 }
 
-// memberLookahead is how many events to prefetch at a time if nodes have views. Each needs about a kilobyte.
+// memberLookahead is how many events to prefetch at a time if the nodes have an overlay. The memory that an event needs
+// is about a kilobyte.
 const memberLookahead = 48
 
-// memberships prefetches for events of the queue if the nodes have an overlay.
+// memberships prefetches what the given events need, in a run whose nodes have an overlay.
 func (p *prefetcher) memberships(events []event) {
 	s := p.sim
 	sum := 0
@@ -36,7 +37,7 @@ func (p *prefetcher) memberships(events []event) {
 			continue
 		}
 		sum += int(s.nodes[e.to].ID())
-		if e.index >= 0 {
+		if !e.isTimer() {
 			sum += int(s.packets.packet(e.index).Relays)
 		}
 	}
@@ -46,7 +47,7 @@ func (p *prefetcher) memberships(events []event) {
 		e := &p.memberEvents[i]
 		sum += e.membership.PrefetchFields()
 		if e.packet != nil && e.packet.Control != nil && e.packet.Control.Members != nil {
-			sum++
+			sum++ // the condition has read the packet
 		}
 	}
 
@@ -71,7 +72,7 @@ func (p *prefetcher) selectMemberEvents(events []event) {
 		if !e.byNode() {
 			continue
 		}
-		if e.index < 0 && timerOf(e.index) < gossip.FirstMembershipTimer {
+		if e.isTimer() && timerOf(e.index) < gossip.FirstMembershipTimer {
 			continue // a timer of the protocol
 		}
 		membership, ok := s.nodes[e.to].Peers().(prefetchable)
@@ -83,7 +84,7 @@ func (p *prefetcher) selectMemberEvents(events []event) {
 		selected.membership = membership
 		selected.packet = nil
 		selected.at = s.epoch + time.Duration(e.at)
-		if e.index >= 0 {
+		if !e.isTimer() {
 			selected.packet = s.packets.packet(e.index)
 		}
 		count++
@@ -93,7 +94,7 @@ func (p *prefetcher) selectMemberEvents(events []event) {
 
 // prefetchDescriptors reads the first cache lines of a list. In a long list, the processor itself reads further ahead.
 func prefetchDescriptors(list []gossip.Descriptor) (sum int) {
-	const perLine, lines = 4, 4
+	const perLine, lines = 4, 4 // the descriptors in a cache line, and the number of lines to read
 	for i := min(len(list), perLine*lines) - 1; i >= 0; i -= perLine {
 		sum += int(list[i].ID)
 	}

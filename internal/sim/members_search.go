@@ -7,11 +7,11 @@ import (
 	"gossip/internal/model/fault"
 )
 
-// anyMember reports whether holds(i, m) is true for any running node with index i and any of its members m.
+// anyMember reports whether matches(i, m) is true for any running node with index i and any of its members m.
 //
-// holds must be false for a member that is neither away (see isAway) nor listed as gone. This allows us to ask most
-// nodes with a full view about only a few members, instead of all.
-func (s *simulation) anyMember(holds func(i uint32, m gossip.Member) bool) bool {
+// matches may be true only for members that are away (see isAway) or listed as gone. Few members are, so most nodes
+// with a full view need to be asked about only these candidates, instead of all their members.
+func (s *simulation) anyMember(matches func(i uint32, m gossip.Member) bool) bool {
 	fullView := s.cfg.Protocol.Membership().FullView
 	var candidates []gossip.NodeID
 	if fullView {
@@ -23,9 +23,10 @@ func (s *simulation) anyMember(holds func(i uint32, m gossip.Member) bool) bool 
 			continue
 		}
 
-		if !fullView || s.hasRestarted(i) || s.isSplitOff(i) {
+		needsFullSearch := !fullView || s.hasRestarted(i) || s.isSplitOff(i)
+		if needsFullSearch {
 			for m := range s.nodes[i].Members() {
-				if holds(i, m) {
+				if matches(i, m) {
 					return true
 				}
 			}
@@ -33,7 +34,7 @@ func (s *simulation) anyMember(holds func(i uint32, m gossip.Member) bool) bool 
 		}
 
 		for _, id := range candidates {
-			if m, known := s.nodes[i].Member(id); known && holds(i, m) {
+			if m, known := s.nodes[i].Member(id); known && matches(i, m) {
 				return true
 			}
 		}
@@ -41,8 +42,9 @@ func (s *simulation) anyMember(holds func(i uint32, m gossip.Member) bool) bool 
 	return false
 }
 
-// possiblyAwayOrGone returns all members that can be away or gone for a node that has neither restarted nor been
-// split off. Such a node started with all founders listed as alive, and has reported each change of their states.
+// possiblyAwayOrGone returns the candidates of anyMember: the members that may be away from a node, or that it may list
+// as gone. The list is complete only for a node that has neither restarted nor been split off. Such a node started with
+// all founders listed as alive, so a founder that it lists as gone is in members.declaredGone.
 func (s *simulation) possiblyAwayOrGone() (ids []gossip.NodeID) {
 	for i := range uint32(s.n) {
 		isNewcomer := int(i) >= s.n-s.cfg.Newcomers
@@ -65,7 +67,8 @@ func (s *simulation) isSplitOff(i uint32) bool {
 	})
 }
 
-// isAway reports whether a member is down, paused, or separated from the node with index i.
+// isAway reports whether the node with index i cannot reach a member, because the member is down, paused for the rest
+// of the run, or separated from the node by a partition.
 func (s *simulation) isAway(i uint32, member gossip.NodeID) bool {
 	return s.faults.silent(uint32(member-1)) || s.faults.linkDown(i, uint32(member-1))
 }

@@ -77,14 +77,14 @@ func TestStormsOverMemberships(t *testing.T) {
 					}
 					r, err := w.Run(t.Context(), cfg)
 					require.NoError(t, err)
-					lost, want := w.sim.tally.heldByNone, trace.Covered // with all the nodes that had them
+					lost, want := w.sim.tally.sourceless, trace.Covered // with all the nodes that had them
 					if lost > 0 {
 						want = trace.Quiet
 					}
 					require.Equal(t, want, r.End, "seed %d", seed)
 					require.Equal(t, lost, w.sim.tally.incomplete, "seed %d: all others reach every node", seed)
 					require.Less(t, lost, w.sim.tally.accepted, "seed %d", seed)
-					require.True(t, w.sim.isMended(), "seed %d", seed)
+					require.True(t, w.sim.hasRecovered(), "seed %d", seed)
 				}
 			})
 		}

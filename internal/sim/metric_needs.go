@@ -12,7 +12,7 @@ import (
 
 // scope says which runs have a metric.
 type scope struct {
-	needs, wants []*settings.Need // the conditions of the metric; see settings.Row
+	needs, wants []*settings.Need // the conditions of the metric; see Metric.Needs and Metric.Wants
 	isSimulated  bool             // real processes do not measure the metric
 }
 
@@ -72,7 +72,8 @@ func (m Metric) Needs() []*settings.Need {
 		return m.scope.needs
 	}
 
-	owner := &settings.Need{
+	// The metric belongs to a protocol or a membership, which the run must use.
+	usesOwner := &settings.Need{
 		Holds: func(n *settings.Network) bool { return m.IsAmong(n.Protocol.Metrics()) },
 		Error: func(what string, _ *settings.Network) error {
 			return problem.Usagef("%s is measured only by %s", what, m.Owner()).
@@ -80,9 +81,9 @@ func (m Metric) Needs() []*settings.Need {
 		},
 	}
 	if m.IsAmong(liarMetrics()) {
-		return []*settings.Need{settings.Liars, owner}
+		return []*settings.Need{settings.Liars, usesOwner}
 	}
-	return []*settings.Need{owner}
+	return []*settings.Need{usesOwner}
 }
 
 // Wants returns further conditions of the metric. If they are not met, the user gets a note instead of an error.

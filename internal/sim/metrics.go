@@ -19,7 +19,7 @@ type Metric struct {
 }
 
 // Metrics returns all metrics. The metrics of how messages spread are computed by package spread.
-func Metrics() []Metric { return append(slices.Clip(metrics[:]), rowMetrics()...) }
+func Metrics() []Metric { return append(slices.Clip(metrics[:]), pluginMetrics()...) }
 
 // The values of Metric.Source.
 const (
@@ -233,9 +233,11 @@ type Result struct {
 	Flaps    []Flap    // ascending by node; only for a membership with a full view
 	Timeline *Timeline // see Config.Timeline
 
-	values   [len(metrics)]float64 // the value of each metric of the table metrics
-	measured [len(metrics)]bool    // whether the run has each metric of the table metrics
-	ofRows   map[string]float64    // the metrics that the protocol and the membership define; see SetMeasurements
+	// The metrics that the simulator defines are stored at their positions in the variable metrics.
+	values   [len(metrics)]float64
+	measured [len(metrics)]bool // whether the run has the metric
+
+	ofPlugins map[string]float64 // the metrics that the protocol and the membership define; see SetMeasurements
 }
 
 // Point is a point of a curve.
@@ -252,7 +254,7 @@ func (r *Result) Value(name string) (float64, bool) {
 			return r.values[i], r.measured[i]
 		}
 	}
-	value, measured := r.ofRows[name]
+	value, measured := r.ofPlugins[name]
 	return value, measured
 }
 
@@ -264,11 +266,11 @@ func (r *Result) Values(yield func(Metric, float64) bool) {
 		}
 	}
 
-	if r.ofRows == nil {
+	if r.ofPlugins == nil {
 		return
 	}
-	for _, m := range rowMetrics() {
-		if value, measured := r.ofRows[m.Name]; measured && !yield(m, value) {
+	for _, m := range pluginMetrics() {
+		if value, measured := r.ofPlugins[m.Name]; measured && !yield(m, value) {
 			return
 		}
 	}
@@ -286,17 +288,17 @@ func (r *Result) Set(name string, value float64) {
 		return
 	}
 
-	if !slices.ContainsFunc(rowMetrics(), func(m Metric) bool { return m.Name == name }) {
+	if !slices.ContainsFunc(pluginMetrics(), func(m Metric) bool { return m.Name == name }) {
 		panic("sim: there is no metric " + name)
 	}
-	r.setOfRow(name, value)
+	r.setOfPlugin(name, value)
 }
 
-// setOfRow sets a metric that a protocol or a membership defines. It does not check the name, because the catalog may
-// lack the metrics of a user's protocol.
-func (r *Result) setOfRow(name string, value float64) {
-	if r.ofRows == nil {
-		r.ofRows = make(map[string]float64)
+// setOfPlugin sets a metric that a protocol or a membership defines. It does not check the name, because the catalog
+// may lack the metrics of a user's protocol.
+func (r *Result) setOfPlugin(name string, value float64) {
+	if r.ofPlugins == nil {
+		r.ofPlugins = make(map[string]float64)
 	}
-	r.ofRows[name] = value
+	r.ofPlugins[name] = value
 }

@@ -10,11 +10,11 @@ func (r *rounds) drawPairs() {
 		for range r.sim.n {
 			a := uint32(r.sim.networkRandom.IntN(r.sim.n))
 			b := r.sim.peers.random(a, r.sim.networkRandom)
-			if b != a {
+			if b != a { // a has a peer
 				r.exchange(a, b)
 			}
 		}
-	case gossip.Matchings:
+	case gossip.Matchings: // each matching has about half as many pairs as there are nodes
 		r.drawMatching()
 		r.drawMatching()
 	}
@@ -24,7 +24,7 @@ func (r *rounds) drawPairs() {
 // maximal in others.
 func (r *rounds) drawMatching() {
 	order := r.sim.networkRandom.Perm(r.sim.n)
-	if first, _ := r.sim.cfg.Graph.Adjacency(); first == nil { // the graph is complete
+	if r.sim.peers.isComplete {
 		for i := 0; i+1 < len(order); i += 2 {
 			r.exchange(uint32(order[i]), uint32(order[i+1]))
 		}

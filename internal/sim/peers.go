@@ -10,10 +10,10 @@ import (
 // peerSet has the peers of all nodes. It stores them only if the edges have dialers or weights; otherwise it asks the
 // arena.
 type peerSet struct {
-	sim      *simulation
-	isFull   bool            // the graph is complete
-	dialed   []dialedPeers   // the peers of each node if the edges have dialers, but no weights; otherwise empty
-	weighted []weightedPeers // the peers of each node if the edges have weights; otherwise empty
+	sim        *simulation
+	isComplete bool            // the graph is complete
+	dialed     []dialedPeers   // the peers of each node if the edges have dialers, but no weights; otherwise empty
+	weighted   []weightedPeers // the peers of each node if the edges have weights; otherwise empty
 }
 
 // completePeers are the first n nodes, except the node with the index self.
@@ -23,9 +23,9 @@ func (p *completePeers) Len() int { return int(p.n) - 1 }
 
 func (p *completePeers) At(k int) gossip.NodeID {
 	if k < int(p.self) {
-		return gossip.NodeID(k + 1)
+		return gossip.NodeID(k + 1) // the ID of index k
 	}
-	return gossip.NodeID(k + 2)
+	return gossip.NodeID(k + 2) // the ID of index k+1, which skips the node itself
 }
 
 // dialedPeers are the neighbors of a node. They also implement gossip.Dialer.
@@ -38,6 +38,7 @@ type dialedPeers struct {
 func (p *dialedPeers) Len() int               { return len(p.row) }
 func (p *dialedPeers) At(k int) gossip.NodeID { return gossip.NodeID(p.row[k] + 1) }
 
+// Dialed reports whether the node has opened the link to a peer, and whether the graph names a dialer for that link.
 func (p *dialedPeers) Dialed(peer gossip.NodeID) (dialed, known bool) {
 	self := p.graph.ID(p.index)
 	dialer := p.graph.Dialer(self, p.graph.ID(int(peer)-1))
@@ -54,10 +55,10 @@ func (p *weightedPeers) Weight(k int) uint64 {
 func (s *peerSet) prepare(sim *simulation) {
 	g := sim.cfg.Graph
 	first, adj := g.Adjacency()
-	*s = peerSet{sim: sim, isFull: first == nil, dialed: s.dialed[:0], weighted: s.weighted[:0]}
+	*s = peerSet{sim: sim, isComplete: first == nil, dialed: s.dialed[:0], weighted: s.weighted[:0]}
 
 	switch {
-	case s.isFull:
+	case s.isComplete: // the arena has the peers
 	case g.Weighted():
 		s.weighted = resized(s.weighted, sim.n)
 		for i := range s.weighted {
@@ -84,13 +85,13 @@ func (s *peerSet) of(i int) gossip.Peers {
 
 // random draws a peer of the node with index i, without reading the node. It returns i if there is none.
 func (s *peerSet) random(i uint32, random *rand.Rand) uint32 {
-	if s.isFull {
+	if s.isComplete {
 		others := s.sim.n - 1
 		if others == 0 {
 			return i
 		}
 		peer := uint32(random.IntN(others))
-		if peer >= i {
+		if peer >= i { // skip the node itself
 			peer++
 		}
 		return peer
@@ -104,7 +105,7 @@ func (s *peerSet) random(i uint32, random *rand.Rand) uint32 {
 	return uint32(adj[first[i]+random.IntN(degree)])
 }
 
-// resized returns a slice of n elements, if possible in the memory of s.
+// resized returns a slice of n elements, if possible in the memory of s. The elements may hold old data.
 func resized[T any](s []T, n int) []T {
 	if cap(s) < n {
 		return make([]T, n)

@@ -2,8 +2,8 @@ package sim
 
 import "gossip/internal/core/gossip"
 
-// pool holds the packets in flight, so that events need no pointers. A packet that a node sends to several
-// peers in one step is stored once.
+// pool holds the packets in flight, so that events need no pointers: an event has the place of its packet, which is an
+// index into the pool. A packet that a node sends to several peers in one step is stored once.
 type pool struct {
 	blocks[pooledPacket]
 	free []int32 // the places that can be reused
@@ -22,6 +22,7 @@ func (p *pool) reset() {
 	p.last = -1
 }
 
+// startStep begins the step of a node. Only packets of the same step share a place.
 func (p *pool) startStep() { p.last = -1 }
 
 // put stores a packet for one event, and returns its place.

@@ -4,7 +4,8 @@ import (
 	"math/rand/v2"
 )
 
-// prefetchFrom is the smallest network for which we prefetch. Its nodes do not fit the cache of a processor core.
+// prefetchFrom is the smallest number of nodes for which we prefetch. A network of this size does not fit the cache of
+// a processor core.
 const prefetchFrom = 4_000
 
 // prefetcher reads the memory that upcoming events will need, so that the processor fetches it in parallel. Otherwise
@@ -21,24 +22,25 @@ type prefetcher struct {
 	memberEvents []memberEvent // the events of the current batch that concern a membership
 
 	state            stateReader
-	relaysDuplicates bool
-	readsArrivals    bool // a duplicate makes a node read or extend the arrivals of its message
+	relaysDuplicates bool // nodes relay every copy of a message, not only the first
+	readsArrivals    bool // a duplicate makes a node read or extend its list of the paths on which the message arrived
 }
 
 func (p *prefetcher) prepare(s *simulation) {
 	info := s.cfg.Protocol.Info()
-	onlyForwards := len(info.Packets) == 0 && !info.Periodic
+	onlyForwards := len(info.Packets) == 0 && !info.Periodic // the protocol has neither control packets nor cycles
+	keepsOnePath := pathsKept(s.cfg, s.n) == 1
 	*p = prefetcher{
 		sim:              s,
 		on:               s.n >= prefetchFrom,
 		relaysDuplicates: info.RelaysDuplicates,
-		readsArrivals:    !onlyForwards || pathsKept(s.cfg, s.n) != 1,
+		readsArrivals:    !onlyForwards || !keepsOnePath,
 	}
 
 	s.queue.prefetch = nil
 	s.queue.lookahead = 0
 	switch {
-	case !p.on:
+	case !p.on: // the queue prefetches nothing
 	case s.cfg.Protocol.HasOverlay(): // the membership has most of the events
 		s.queue.prefetch = p.memberships
 		s.queue.lookahead = memberLookahead
@@ -47,7 +49,7 @@ func (p *prefetcher) prepare(s *simulation) {
 	}
 }
 
-// events prefetches for up to prefetchCount events of the queue.
+// events prefetches what the given events need. There must be at most prefetchCount of them.
 func (p *prefetcher) events(events []event) {
 	s := p.sim
 	sum := 0
@@ -78,12 +80,12 @@ func (p *prefetcher) events(events []event) {
 
 	p.sum += sum + p.state.read(s.nodes, woken)
 	p.protocols(receivers)
-	if !s.members.on && !s.peers.isFull {
+	if !s.members.on && !s.peers.isComplete {
 		p.links(p.relaying(receivers))
 	}
 }
 
-// protocols reads the state of the protocol, and the arrivals of the first message.
+// protocols reads the protocol's state at the given nodes, and what their stores will need for the next packet.
 func (p *prefetcher) protocols(nodes []uint32) {
 	all := p.sim.nodes
 	sum := p.state.read(all, nodes)
@@ -95,14 +97,16 @@ func (p *prefetcher) protocols(nodes []uint32) {
 	p.sum += sum
 }
 
-// relaying returns the receivers that will probably relay a message. It overwrites its argument.
+// relaying returns the receivers that will probably relay a message. Unless the protocol relays duplicates, these are
+// the receivers that have no message yet. It overwrites its argument.
 func (p *prefetcher) relaying(receivers []uint32) []uint32 {
 	if p.relaysDuplicates {
 		return receivers
 	}
+
 	count := 0
 	for _, i := range receivers {
-		receivers[count] = i
+		receivers[count] = i // the next iteration overwrites it, unless count grows
 		if p.sim.nodes[i].Store().End() == 0 {
 			count++
 		}
@@ -119,8 +123,8 @@ func (p *prefetcher) links(senders []uint32) {
 	}
 
 	for _, i := range senders {
-		first, last := l.first[i], l.first[i+1]-1
-		if first > last {
+		first, last := l.first[i], l.first[i+1]-1 // the positions of the sender's first and last link
+		if first > last {                         // the sender has no peers
 			continue
 		}
 		sum += int(l.adj[first] + l.adj[last])
@@ -131,7 +135,7 @@ func (p *prefetcher) links(senders []uint32) {
 	p.sum += sum
 }
 
-// packets prefetches for up to batchSize packets of a round.
+// packets prefetches what the given packets of a round need. There must be at most batchSize of them.
 func (p *prefetcher) packets(packets []packetInFlight) {
 	var receivers [batchSize]uint32
 	sum := 0
@@ -143,8 +147,9 @@ func (p *prefetcher) packets(packets []packetInFlight) {
 	p.nodes(receivers[:len(packets)])
 }
 
-// pairs prefetches for up to pairsPerBatch nodes that are about to choose a peer for an exchange. It predicts the
-// peers with a copy of the random generator. A wrong prediction costs only time.
+// pairs prefetches what the exchanges of the given timers need: each timer's node, and the peer that the node is about
+// to choose. There must be at most pairsPerBatch timers. The peers are predicted with a copy of the nodes' random
+// generator. A wrong prediction costs only time.
 func (p *prefetcher) pairs(due []nodeTimer) {
 	s := p.sim
 	if first, _ := s.cfg.Graph.Adjacency(); first != nil {

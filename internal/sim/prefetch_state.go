@@ -11,8 +11,8 @@ import (
 // stateReader prefetches the struct to which the Behavior of a node points, so that protocols need no prefetching
 // code of their own.
 type stateReader struct {
-	itab    unsafe.Pointer // identifies the type of the behaviors that are read
-	offsets []uintptr      // the bytes to read, at least one in each cache line of the struct; nil if there is none
+	itab    unsafe.Pointer // identifies the type of the behaviors that are read; see interfaceValue
+	offsets []uintptr      // the bytes to read, at least one per cache line of the struct; nil if there is no struct
 	isDeep  bool           // all behaviors are deepPrefetchers
 
 	// These buffers are reused for each batch.
@@ -20,7 +20,8 @@ type stateReader struct {
 	deep   []deepPrefetcher
 }
 
-// deepPrefetcher is a built-in protocol that follows a pointer at nearly every event.
+// deepPrefetcher is a built-in protocol whose struct has a pointer that nearly every event follows. Prefetch reads the
+// memory behind that pointer.
 type deepPrefetcher interface{ Prefetch() int }
 
 // interfaceValue is how Go represents a protocol.Behavior. Using package reflect instead would take more time than
@@ -46,7 +47,7 @@ func newStateReader(example protocol.Behavior) stateReader {
 	for offset := uintptr(0); offset < size; offset += cacheLine {
 		r.offsets = append(r.offsets, offset)
 	}
-	if size > cacheLine { // the struct may begin in the middle of a cache line
+	if size > cacheLine { // if the struct begins in the middle of a cache line, its last byte is in a further one
 		r.offsets = append(r.offsets, size-1)
 	}
 	_, r.isDeep = example.(deepPrefetcher)
@@ -77,7 +78,7 @@ func (r *stateReader) read(all []gossip.Node, nodes []uint32) (sum int) {
 			deep = append(deep, all[i].Behavior().(deepPrefetcher))
 		}
 	}
-	r.states, r.deep = states, deep
+	r.states, r.deep = states, deep // keep the buffers
 	return sum + readDeep(deep)
 }
 

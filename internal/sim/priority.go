@@ -35,9 +35,10 @@ func (c ClassTimes) SetMetrics(r *Result, unit time.Duration) {
 func (s *simulation) setPriorityMetrics(r *Result, numbers []int) {
 	t := &s.tally
 	var times ClassTimes
-	for k, d := range t.log {
+	for k, d := range t.deliveries {
 		index := t.messageOf(k)
-		if d.hop <= 0 || numbers[index] == notMeasured {
+		isFromPeer := d.hop > 0
+		if !isFromPeer || numbers[index] == notMeasured {
 			continue
 		}
 		if s.audience.measures(d.node) && t.stillHeld(k, d) {

@@ -17,8 +17,11 @@ type processing struct {
 
 // busyLink is a link whose packets wait to be processed.
 type busyLink struct {
-	packets  int   // the number of waiting packets
-	lastDone int64 // when the last packet is done; in ns since 1970, because the clock is set back after the warm-up
+	packets int // the number of waiting packets
+
+	// lastDone is when the last waiting packet is done. It is in ns since 1970, and not since the start, because the
+	// clock of the run is set back after the settle time.
+	lastDone int64
 }
 
 func (p *processing) prepare(delay link.Latency) {
@@ -54,20 +57,23 @@ func (p *processing) store(e *event) int32 {
 // It reports whether it holds the packet. If not, the caller must pass the packet to the node now.
 func (s *simulation) startProcessing(e *event, packet *gossip.Packet) bool {
 	if s.members.on && packet.Datagram() {
-		return false
+		return false // datagrams have no processing delay, and do not wait for other packets
 	}
 
 	p := &s.processing
-	link, isBehind := p.busy[linkOf(e)]
-	done := int64(s.epoch) + s.now
-	if uplink.IsProcessed(packet.Kind) {
-		done += p.delay.Draw(s.networkRandom.Uint64())
-	} else if !isBehind {
+	waiting, isLinkBusy := p.busy[linkOf(e)]
+	takesTime := uplink.IsProcessed(packet.Kind)
+	if !takesTime && !isLinkBusy {
 		return false
 	}
-	if !s.links.Datagrams {
-		done = max(done, link.lastDone)
-		p.busy[linkOf(e)] = busyLink{packets: link.packets + 1, lastDone: done}
+
+	done := int64(s.epoch) + s.now // in ns since 1970, like lastDone
+	if takesTime {
+		done += p.delay.Draw(s.networkRandom.Uint64())
+	}
+	if !s.links.Datagrams { // the packets of a link keep their order
+		done = max(done, waiting.lastDone)
+		p.busy[linkOf(e)] = busyLink{packets: waiting.packets + 1, lastDone: done}
 	}
 
 	index := p.store(e)
@@ -83,24 +89,24 @@ func (s *simulation) startProcessing(e *event, packet *gossip.Packet) bool {
 func (s *simulation) finishProcessing(index int32) {
 	p, f := &s.processing, &s.faults
 	e := p.arrivals[index]
-	if f.isPaused(e.to) && !f.silent(e.to) {
+	if f.isPaused(e.to) && !f.silent(e.to) { // the receiver may still resume
 		f.waiting = append(f.waiting, func() { s.finishProcessing(index) })
 		return
 	}
 
 	p.free = append(p.free, index)
-	if link := p.busy[linkOf(&e)]; link.packets > 1 {
-		link.packets--
-		p.busy[linkOf(&e)] = link
+	if waiting := p.busy[linkOf(&e)]; waiting.packets > 1 {
+		waiting.packets--
+		p.busy[linkOf(&e)] = waiting
 	} else {
 		delete(p.busy, linkOf(&e))
 	}
 
 	packet := s.packets.packet(e.index)
 	isLost := false
-	if f.dead != nil { // the run has faults
-		receiverHasEnded := f.silent(e.to) || f.gone(e.to, e.breakCount)
-		isLost = receiverHasEnded || (!packet.Kind.Payload() && f.lost(e.from, e.to, e.breakCount))
+	if s.hasFaults() {
+		receiverHasEnded := f.silent(e.to) || f.hasCrashedSince(e.to, e.breakCount)
+		isLost = receiverHasEnded || (!packet.Kind.Payload() && f.hasBrokenSince(e.from, e.to, e.breakCount))
 	}
 	if isLost {
 		s.lose(e.from, e.to, packet)

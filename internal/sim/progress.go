@@ -8,6 +8,7 @@ import (
 // runProgress is the completed fraction of a run. It is the only state of a run that other goroutines may read.
 type runProgress struct{ millionths atomic.Int64 }
 
+// set stores an estimate, but at most 99%, since the run is not over. p may be nil.
 func (p *runProgress) set(fraction float64) {
 	if p != nil && fraction >= 0 { // the comparison is false for NaN
 		p.millionths.Store(int64(min(fraction, 0.99) * 1e6))
@@ -24,7 +25,7 @@ func (w *Worker) SetProgress(fraction float64) { w.progress.set(fraction) }
 // PlannedLength returns the minimum time for which the run is expected to last.
 func (c Config) PlannedLength() (length time.Duration) {
 	if c.Until > 0 && (c.Protocol.HasMembership() || !c.Protocol.Info().SpreadsMessages()) {
-		return c.Until
+		return c.Until // such a run is expected to last until its time limit
 	}
 
 	if n := len(c.Faults); n > 0 {
@@ -45,6 +46,6 @@ func (s *simulation) noteProgress() {
 	if length := s.cfg.PlannedLength(); length > 0 {
 		s.progress.set(float64(s.now) / float64(length))
 	} else {
-		s.progress.set(float64(len(s.tally.log)) / float64(s.n*len(s.cfg.Messages)))
+		s.progress.set(float64(len(s.tally.deliveries)) / float64(s.n*len(s.cfg.Messages)))
 	}
 }

@@ -8,10 +8,13 @@ import (
 
 // event is a packet that arrives, a timer that fires, or something that no node caused, such as a fault. It has no
 // pointers, so the garbage collector need not scan millions of events.
+//
+// The fields to, from and index are described for packets and timers. For the other events, see fromClient and the
+// constants that follow it.
 type event struct {
 	at         int64  // ns since the start
 	to         uint32 // the index of the node that gets the event
-	from       uint32 // the index of the sender, or one of the constants fromClient, fromTimeline and so on
+	from       uint32 // the index of the sender; 0 for a timer
 	index      int32  // the place of the packet in the pool or, if negative, a timer; see timerIndex
 	breakCount uint32 // faults.breakCount when the event was caused
 }
@@ -21,6 +24,9 @@ func (e *event) byNode() bool { return e.from < gossip.MaxNodeID }
 
 // isArrival reports whether the event is a packet that arrives.
 func (e *event) isArrival() bool { return e.byNode() && e.index >= 0 }
+
+// isTimer reports whether the event is a timer that fires.
+func (e *event) isTimer() bool { return e.index < 0 }
 
 // timerIndex encodes a timer as a negative event.index, which distinguishes it from the place of a packet.
 func timerIndex(t gossip.Timer) int32 { return -1 - int32(t) }
@@ -36,13 +42,13 @@ func (e *event) timer() nodeTimer {
 // queue is a priority queue for a clock that never goes back. Events of the same time come out in the order in which
 // they went in.
 //
-// It is a hierarchical timing wheel whose levels are the bytes of the time (Varghese and Lauck 1987), and so also a
-// radix heap. An event is in the level of the highest byte in which its time differs from the clock. The value of that
-// byte, called the digit, selects the slot. When the clock reaches a slot, its events move to lower levels. So an
-// event moves at most once for each byte of its delay, however many other events there are.
+// It is a hierarchical timing wheel (Varghese and Lauck 1987), and so also a radix heap. Each byte of the time has a
+// level: a wheel with 256 slots. An event is in the level of the highest byte in which its time differs from the clock.
+// The value of that byte, called the digit, selects the slot. When the clock reaches a slot, its events move to lower
+// levels. So an event moves at most once for each byte of its delay, however many other events there are.
 //
-// If the slot is short and in a low level, its events are sorted instead of moved; see sortedSlot. While they come
-// out, the levels below the slot are empty.
+// If the clock reaches a slot that is in a low level and has few events, they are sorted instead of moved; see
+// sortedSlot. They then come out of queue.sorted, and meanwhile the levels below their slot are empty.
 type queue struct {
 	now    int64 // the clock, in ns
 	len    int   // the number of events
@@ -55,8 +61,9 @@ type queue struct {
 	prefetch        func([]event)
 	prefetchedUntil int64 // all events before this time were prefetched
 
-	// lookahead is how many events of consecutive short slots to prefetch together. If it is 0, a whole slot of a
-	// high level is prefetched instead.
+	// lookahead selects how the events of higher levels are prefetched. If it is positive, up to that many events of
+	// consecutive slots are prefetched together; see prefetchAhead. If it is 0, one whole slot is prefetched at a time;
+	// see maxPrefetchedSlot.
 	lookahead int
 	ahead     []event // the buffer of prefetchAhead
 }
@@ -64,8 +71,8 @@ type queue struct {
 const (
 	// prefetchCount is how many events we prefetch at a time: the memory that they need fits the caches.
 	prefetchCount = chunkSize
-	// maxPrefetchedSlot is the length up to which a slot of a high level is prefetched as a whole. The times of its
-	// events are too far apart for them to share a lower slot, where they could be prefetched together.
+	// maxPrefetchedSlot is the most events that a slot of a high level may have to be prefetched as a whole. So few
+	// events are spread thinly over the lower slots, where too few of them could be prefetched together.
 	maxPrefetchedSlot = 1024
 )
 
@@ -95,6 +102,7 @@ type slot struct {
 	chunks     int // the number of chunks that were added to the slot
 }
 
+// chunkSize is the number of events that fill a chunk.
 const chunkSize = 42
 
 // chunk is a part of a slot. It takes a kilobyte, which is enough to be read and written at the full speed of memory,
@@ -124,7 +132,7 @@ func (q *queue) reset() {
 func (q *queue) push(e event) {
 	e.at = max(e.at, q.now)
 	q.len++
-	if e.at < q.sorted.until {
+	if e.at < q.sorted.until { // the event belongs in the sorted slot
 		isInserted := q.sorted.insert(e)
 		if isInserted {
 			return
@@ -148,7 +156,7 @@ func (q *queue) placeAll(events []event) {
 
 // place appends an event to its slot in the wheels.
 func (q *queue) place(e *event) {
-	l := 0
+	l := 0 // the level
 	if differing := uint64(e.at ^ q.now); differing > 0xff {
 		highestBit := 63 - bits.LeadingZeros64(differing)
 		l = highestBit / 8
@@ -177,7 +185,7 @@ func (q *queue) place(e *event) {
 func (q *queue) grow(s *slot) *chunk {
 	c := q.free
 	if c == nil {
-		block := make([]chunk, 64)
+		block := make([]chunk, 64) // allocate many chunks at once
 		for i := range block {
 			q.release(&block[i])
 		}
@@ -210,8 +218,9 @@ func (q *queue) releaseAll(s *slot) {
 	*s = slot{}
 }
 
-// due reports whether there is an event at or before limit. The clock does not pass limit, so events that
-// are pushed later keep their times.
+// due reports whether there is an event at or before limit. To find the first event, it may advance the clock and move
+// events to lower levels. It never advances the clock past limit, because push would delay an event with an earlier
+// time to the time of the clock.
 func (q *queue) due(limit int64) bool {
 	for {
 		if s := &q.sorted; !s.isEmpty() {
@@ -276,7 +285,7 @@ func (q *queue) popFromWheel() *event {
 	return &q.popped
 }
 
-// descend moves the clock to the next used slot of a higher level, and moves the events of that slot down. It returns
+// descend moves the clock to the next used slot above level 0, and moves the events of that slot down. It returns
 // false if there is no such slot, or if the slot begins after limit.
 func (q *queue) descend(limit int64) bool {
 	for l := 1; l < len(q.levels); l++ {
@@ -300,8 +309,8 @@ func (q *queue) descend(limit int64) bool {
 
 // open empties the slot of level l that begins now, into the lower levels or into the sorted slot.
 func (q *queue) open(s *slot, l int) {
-	count := (s.chunks-1)*chunkSize + s.tail.len
-	until := q.now + (1 << (8 * l)) // the end of the slot
+	count := (s.chunks-1)*chunkSize + s.tail.len // all chunks but the last are full
+	until := q.now + (1 << (8 * l))              // the end of the slot
 
 	if q.lookahead > 0 && l == maxSortedLevel && q.now >= q.prefetchedUntil {
 		q.prefetchAhead(s, l)

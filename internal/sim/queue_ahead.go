@@ -8,6 +8,7 @@ func (q *queue) prefetchAhead(s *slot, l int) {
 	slotLength := int64(1) << (8 * l) // in ns
 
 	events := q.ahead[:0]
+	// Add one slot after another, while it has only one chunk and its events fit.
 	for s.chunks == 1 && len(events)+s.head.len <= q.lookahead {
 		events = append(events, s.head.events[:s.head.len]...)
 		q.prefetchedUntil = q.slotBegin(l, digit) + slotLength

@@ -33,9 +33,9 @@ func (q *queue) remove(matches func(*event) bool) (removed []event) {
 	return removed
 }
 
-// divide appends each event of the slot to one of two lists, and returns both.
+// divide appends each event of the slot to matching or to others, and returns both lists. It does not change the slot.
 func (s *slot) divide(matches func(*event) bool, matching, others []event) (_, _ []event) {
-	first := s.read
+	first := s.read // the events before it have already come out; only the first chunk has such events
 	for c := s.head; c != nil; c = c.next {
 		for i := first; i < c.len; i++ {
 			if e := &c.events[i]; matches(e) {

@@ -2,7 +2,7 @@ package sim
 
 import "slices"
 
-// sortedSlot holds the events of one slot of the lowest wheels, in the order in which they come out. Sorting
+// sortedSlot holds the events of one slot of a low level, in the order in which they come out. Sorting
 // them at once takes less time than moving each one through the remaining levels.
 type sortedSlot struct {
 	events []event
@@ -47,17 +47,18 @@ func (s *sortedSlot) fill(list *chunk, until int64) {
 	}
 }
 
-// insert adds an event after those of the same time. It reports false if too many events would have to move.
+// insert adds an event after those of the same time. If more than maxMovedEvents events are left, which might all have
+// to move, it does nothing and returns false.
 func (s *sortedSlot) insert(e event) bool {
-	at := len(s.events)
-	if at-s.read > maxMovedEvents {
+	place := len(s.events)
+	if place-s.read > maxMovedEvents {
 		return false
 	}
 
-	for at > s.read && s.events[at-1].at > e.at {
-		at--
+	for place > s.read && s.events[place-1].at > e.at {
+		place--
 	}
-	s.events = slices.Insert(s.events, at, e)
+	s.events = slices.Insert(s.events, place, e)
 	return true
 }
 

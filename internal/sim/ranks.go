@@ -33,7 +33,8 @@ func (r Ranks) Offset(value float64) float64 {
 	below := sort.SearchFloat64s(r, value)
 	above := len(r) - sort.Search(len(r), func(i int) bool { return r[i] > value })
 
-	// Everything is doubled, so that half of an odd number of inputs is an integer.
+	// The excess is the number of inputs by which the larger side exceeds half of all inputs. Both it and the divisor
+	// are doubled, so that half of an odd number of inputs is an integer.
 	excess := max(2*max(below, above)-len(r), 0)
 	return float64(excess) / float64(2*len(r))
 }

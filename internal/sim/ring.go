@@ -8,6 +8,8 @@ import (
 	"gossip/internal/core/gossip"
 )
 
+// This file has the parts of a run that concern a membership with a token ring: nodes that join it, and evictions.
+
 // Eviction is a client's request that a node release the tokens of a member; see gossip.Evict.
 type Eviction struct {
 	At           time.Duration // since the start of the run

@@ -21,9 +21,9 @@ import (
 // Anything else that a node sends in response to a message arrives in the next round. So flooding takes one round
 // per hop.
 //
-// In averaging, nodes act one after the other, and each exchange ends before the next begins (Jelasity et
-// al. 2005, section 3). Their order is random in each round. With a fixed order the variance would fall by
-// the factor .294 per round, and not by .303 as in the paper. The order is also random if connections are
+// In averaging, nodes act one after the other, and each exchange ends before the next begins (Jelasity et al. 2005,
+// section 3). The order of the nodes is drawn anew in each round, because only then is the variance multiplied by the
+// paper's factor of 0.303 per round; a fixed order would give 0.294. The order is also random if connections are
 // limited, so that no node is always first.
 type rounds struct {
 	sim    *simulation
@@ -32,7 +32,7 @@ type rounds struct {
 	round  int64 // the number of the current round, from 0
 
 	nextRound blocks[packetInFlight] // packets that arrive in the next round
-	lastRound blocks[packetInFlight] // packets from the last round
+	heldOver  blocks[packetInFlight] // the packets that the previous round put into nextRound
 	control   blocks[packetInFlight] // control packets that arrive in this round
 	exchanges blocks[packetInFlight] // packets of the current exchange
 	messages  blocks[packetInFlight] // packets with messages that arrive in this round
@@ -44,11 +44,13 @@ type rounds struct {
 
 	contactLimit int     // the most contacts that a node accepts in a round; 0 means no limit
 	contacts     []int32 // the number of contacts that each node has accepted in this round
-	published    []event // the requests from clients in this round
+	requests     []event // the requests from clients in this round
 
-	due          []nodeTimer // the timers that fire in this round
+	due []nodeTimer // the buffer for the timers that fire in this round
+
+	// Timers that fire exactly one round after they are set bypass the queue; see simulation.schedule.
 	spareTimers  []nodeTimer // the second buffer for nextTimers; the two are swapped in each round
-	nextTimers   []nodeTimer // the timers that fire in the next round, after the timers in the queue
+	nextTimers   []nodeTimer // the bypassing timers, which fire after the timers of the queue
 	nextTimersAt int64       // when nextTimers fire, in ns
 }
 
@@ -59,7 +61,7 @@ const (
 	phaseExternal phase = iota // faults and clients
 	phaseContacts              // timers and control packets
 	phaseMessages              // packets with messages
-	phaseFeedback
+	phaseFeedback              // the feedback about these messages
 )
 
 type packetInFlight struct {
@@ -85,7 +87,7 @@ func (r *rounds) prepare(ctx context.Context, s *simulation) {
 		contactLimit: s.cfg.Rounds.ConnectionLimit,
 
 		nextRound: r.nextRound.reuse(),
-		lastRound: r.lastRound.reuse(),
+		heldOver:  r.heldOver.reuse(),
 		control:   r.control.reuse(),
 		exchanges: r.exchanges.reuse(),
 		messages:  r.messages.reuse(),
@@ -106,30 +108,30 @@ func (r *rounds) prepare(ctx context.Context, s *simulation) {
 }
 
 func (r *rounds) carry(from, to uint32, p *gossip.Packet) {
-	f := r.listFor(p.Kind).add()
-	f.from, f.to = from, to
-	f.breakCount = r.sim.faults.breakCount
-	f.packet.Set(p)
+	sent := r.listFor(p.Kind).add()
+	sent.from, sent.to = from, to
+	sent.breakCount = r.sim.faults.breakCount
+	sent.packet.Set(p)
 }
 
 // listFor returns the list for packets of this kind that are sent now.
 func (r *rounds) listFor(kind *gossip.PacketKind) *blocks[packetInFlight] {
-	to := &r.nextRound
 	switch {
 	case r.phase == phaseContacts && kind.Phase == gossip.ExchangePhase:
-		to = &r.exchanges
+		return &r.exchanges
 	case r.phase == phaseContacts && kind.Phase == gossip.MessagePhase:
-		to = &r.messages
+		return &r.messages
 	case r.phase == phaseContacts:
-		to = &r.control
+		return &r.control
 	case r.phase == phaseMessages && kind.Phase == gossip.FeedbackPhase:
-		to = &r.feedback
+		return &r.feedback
 	}
-	return to
+	return &r.nextRound
 }
 
 // cancelled reports whether the context has ended. It is called within a round, because a single round can take
-// minutes if there are many nodes, or if they hunt far. Only some of the calls look at the context.
+// minutes if there are many nodes, or if they hunt for long: try peer after peer until one accepts their contact. Only
+// some of the calls look at the context.
 func (r *rounds) cancelled() bool {
 	r.cancelChecks++
 	if r.cancelChecks%contextCheckEvery == 0 {
@@ -141,7 +143,7 @@ func (r *rounds) cancelled() bool {
 // acceptsContact counts a contact in this round, and reports whether the peer accepts it.
 func (r *rounds) acceptsContact(peer gossip.NodeID) bool {
 	if r.cancelled() {
-		return true // the caller stops hunting
+		return true // an accepted contact makes the node stop hunting
 	}
 	if int(r.contacts[peer-1]) >= r.contactLimit {
 		return false
@@ -152,14 +154,14 @@ func (r *rounds) acceptsContact(peer gossip.NodeID) bool {
 
 func (r *rounds) run(ctx context.Context) (trace.End, error) {
 	s := r.sim
-	lastRound := int64(s.cfg.until()) / r.length
+	finalRound := int64(s.cfg.until()) / r.length
 	for {
 		r.runRound()
 		if ctx.Err() != nil {
 			return "", ctx.Err()
 		}
 
-		if s.worksInCycles() && r.round > 0 {
+		if s.worksInCycles() && r.round > 0 { // round 0 is the start, so the first cycle ends with round 1
 			if end := s.endCycle(); end != "" {
 				return end, nil
 			}
@@ -167,7 +169,7 @@ func (r *rounds) run(ctx context.Context) (trace.End, error) {
 		switch {
 		case r.isOver():
 			return s.endReason(), nil
-		case r.round >= lastRound:
+		case r.round >= finalRound:
 			return trace.Expired, nil
 		}
 
@@ -184,8 +186,9 @@ func (r *rounds) isOver() bool {
 		return true
 	}
 
-	hasEvents := s.pending() || s.queue.len > 0 || len(r.nextTimers) > 0 || r.nextRound.len > 0
-	return !hasEvents && s.cfg.Protocol.Pairing() == gossip.NoPairing && !s.learning.on
+	hasEvents := s.hasPendingInput() || s.queue.len > 0 || len(r.nextTimers) > 0 || r.nextRound.len > 0
+	goesOnWithoutEvents := s.cfg.Protocol.Pairing() != gossip.NoPairing || s.learning.on
+	return !hasEvents && !goesOnWithoutEvents
 }
 
 const (
@@ -193,18 +196,21 @@ const (
 	pairsPerBatch = batchSize / 2
 )
 
+// runRound runs the steps that the comment of rounds lists.
 func (r *rounds) runRound() {
 	s := r.sim
-	r.lastRound, r.nextRound = r.nextRound, r.lastRound
+	r.heldOver, r.nextRound = r.nextRound, r.heldOver
 	r.nextRound.len = 0
 	due := r.applyExternal()
 
+	// The packets from the previous round arrive as if they were sent now.
 	r.phase = phaseContacts
-	for i := range r.lastRound.len {
-		f := r.lastRound.at(i)
-		list := r.listFor(f.packet.Kind)
-		*list.add() = *f
+	for i := range r.heldOver.len {
+		held := r.heldOver.at(i)
+		list := r.listFor(held.packet.Kind)
+		*list.add() = *held
 	}
+
 	if r.contactLimit > 0 {
 		clear(r.contacts)
 	}
@@ -232,11 +238,12 @@ func (r *rounds) runRound() {
 	r.phase = phaseFeedback
 	r.receiveAll(&r.feedback)
 
+	// Clients come last, so that their messages begin to spread in the next round.
 	r.phase = phaseExternal
-	for _, e := range r.published { // too late for the contacts of this round
-		s.publish(e.to, int(e.index))
+	for _, e := range r.requests {
+		s.serveClient(e.to, int(e.index))
 	}
-	r.published = r.published[:0]
+	r.requests = r.requests[:0]
 }
 
 // shuffle gives the same order as rand.Shuffle. It draws a batch of places before it swaps, so that the
@@ -254,35 +261,35 @@ func shuffle(timers []nodeTimer, random *rand.Rand) {
 	}
 }
 
-// applyExternal applies the faults of this round, collects its messages, and returns the timers that fire.
+// applyExternal empties the queue up to this round. It applies the faults, saves the requests from clients for the end
+// of the round, and returns the timers that fire.
 func (r *rounds) applyExternal() []nodeTimer {
 	s := r.sim
 
-	var regular []nodeTimer // the timers that bypass the queue; see simulation.schedule
+	var bypassing []nodeTimer
 	if len(r.nextTimers) > 0 && r.nextTimersAt <= s.now {
-		regular = r.nextTimers
+		bypassing = r.nextTimers
 		r.nextTimers = r.spareTimers[:0]
-		r.spareTimers = regular
+		r.spareTimers = bypassing
 	}
 
-	due := r.due[:0]
+	r.due = r.due[:0]
 	for s.queue.due(s.now) {
 		e := s.queue.pop()
 		switch e.from {
 		case fromClient:
-			r.published = append(r.published, *e)
+			r.requests = append(r.requests, *e)
 		case fromTimeline:
 			s.faults.apply(&s.cfg.Faults[e.index])
 		default:
-			due = append(due, e.timer())
+			r.due = append(r.due, e.timer())
 		}
 	}
 
-	r.due = due
-	if len(due) == 0 {
-		return regular
+	if len(r.due) == 0 {
+		return bypassing // without copying them
 	}
-	r.due = append(due, regular...)
+	r.due = append(r.due, bypassing...)
 	return r.due
 }
 
@@ -294,14 +301,14 @@ func (r *rounds) receiveAll(l *blocks[packetInFlight]) {
 			s.prefetcher.packets(l.batch(i))
 		}
 
-		f := l.at(i)
+		p := l.at(i)
 		switch {
-		case s.faults.dead != nil && (s.faults.silent(f.to) || s.faults.lost(f.from, f.to, f.breakCount)):
-			s.lose(f.from, f.to, &f.packet)
-		case s.faults.isPaused(f.to):
-			*r.nextRound.add() = *f // the packet waits for the next round
+		case s.hasFaults() && (s.faults.silent(p.to) || s.faults.hasBrokenSince(p.from, p.to, p.breakCount)):
+			s.lose(p.from, p.to, &p.packet)
+		case s.faults.isPaused(p.to):
+			*r.nextRound.add() = *p // the packet waits for the next round
 		default:
-			s.receive(f.from, f.to, &f.packet)
+			s.receive(p.from, p.to, &p.packet)
 		}
 	}
 	l.len = 0

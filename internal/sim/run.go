@@ -31,6 +31,7 @@ func (w *Worker) Run(ctx context.Context, cfg Config) (Result, error) {
 		return s.run(ctx, cfg)
 	}
 
+	// A user's protocol is checked for mistakes, both in small trial runs and during this run.
 	if err := TryOnce(ctx, cfg.Protocol); err != nil {
 		return Result{}, err
 	}
@@ -44,7 +45,7 @@ func (w *Worker) Run(ctx context.Context, cfg Config) (Result, error) {
 		return s.guard.checkEnd(r.End)
 	})
 	if err != nil {
-		w.sim = new(simulation) // a protocol that hangs still uses the old simulation
+		w.sim = new(simulation) // if the protocol hangs, its goroutine still uses the old simulation
 		return Result{}, err
 	}
 	return r, nil
@@ -121,7 +122,7 @@ func (s *simulation) runQueue(ctx context.Context) (trace.End, error) {
 		s.now = e.at
 		switch {
 		case e.from == fromClient:
-			s.publish(e.to, int(e.index))
+			s.serveClient(e.to, int(e.index))
 		case e.from == fromTimeline:
 			s.batches.flush()
 			s.faults.apply(&s.cfg.Faults[e.index])
@@ -142,11 +143,11 @@ func (s *simulation) handleNodeEvent(e *event) {
 	case e.from == fromUplink:
 		s.uplinks.wake(e.to)
 	case e.from == fromBatches:
-		s.batches.isAwaited = false
+		s.batches.isFlushQueued = false
 		s.batches.flush()
 	case e.from == fromProcessing:
 		s.finishProcessing(e.index)
-	case e.index < 0:
+	case e.isTimer():
 		s.fireTimer(e.timer())
 	default:
 		s.arrive(e)
@@ -160,10 +161,10 @@ func (s *simulation) arrive(e *event) {
 	f := &s.faults
 
 	switch {
-	case f.dead != nil && (f.silent(e.to) || f.lost(e.from, e.to, e.breakCount)):
+	case s.hasFaults() && (f.silent(e.to) || f.hasBrokenSince(e.from, e.to, e.breakCount)):
 		s.lose(e.from, e.to, p)
 	case f.isPaused(e.to):
-		later := *e
+		later := *e // the queue reuses the memory of e
 		f.waiting = append(f.waiting, func() { s.arrive(&later) })
 		return
 	case s.processing.on:
@@ -186,13 +187,13 @@ func (s *simulation) isOver() bool {
 		return false
 	case s.members.on:
 		return s.membersAreDone()
-	case s.pending() || s.worksInCycles():
+	case s.hasPendingInput() || s.worksInCycles():
 		return false
 	case s.active.givesUp:
 		return s.tally.covered() || (s.isCheckDue() && s.hasGivenUp())
 	case s.active.endless:
 		return s.tally.covered() || (s.isCheckDue() && s.stuck())
-	case s.active.counted:
+	case s.active.tracked:
 		if !s.tally.nothingInFlight() {
 			return false
 		}
@@ -210,8 +211,8 @@ func (s *simulation) isOver() bool {
 	return (s.tally.covered() || s.isCutOff()) && !s.copiesLinger()
 }
 
-// isCutOff reports whether the nodes that lack a message have waited a long time, and could get it only through
-// nodes that do not forward it.
+// isCutOff reports whether the messages have stopped spreading for a long time, because the nodes that lack one could
+// get it only through nodes outside the audience, which do not forward it.
 func (s *simulation) isCutOff() bool {
 	return s.audience.isPartial && s.isCheckDue() && s.stuck()
 }
@@ -227,7 +228,7 @@ func (s *simulation) endReason() trace.End {
 		return trace.Covered
 	}
 
-	missingMessageHasSource := t.incomplete > t.heldByNone
+	missingMessageHasSource := t.incomplete > t.sourceless
 	nodesKeepTrying := (s.active.endless && !s.active.givesUp) || s.active.count > 0
 	if missingMessageHasSource && nodesKeepTrying {
 		return trace.Stuck

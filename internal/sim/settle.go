@@ -10,15 +10,15 @@ import (
 	"gossip/internal/model/settings"
 )
 
-// settle runs the warm-up before the start: it lets the membership run, and the protocol too if the protocol needs a
-// warm-up. It then sets the clock back to 0. Of the warm-up, the metrics include only the idle load of the membership
-// and the false alarms that continue. The observer gets only the peers that the nodes have when the warm-up ends.
+// settle runs the settle time before the start: it lets the membership run, and the protocol too if the protocol needs
+// to settle. It then sets the clock back to 0. Only two things from this time reach the metrics: the idle load of the
+// membership, and the false alarms that continue. The observer gets only the peers that the nodes have at its end.
 func (s *simulation) settle(ctx context.Context) error {
 	protocol := s.cfg.Protocol
 	usual := time.Duration(protocol.SettlePeriods())*protocol.Period() + protocol.Settle()
 	length := int64(*cmp.Or(s.cfg.Settle, &usual))
 
-	// The warm-up is asynchronous, and has no observer and no faults.
+	// The settle time is asynchronous, and has no observer and no faults. The settings are restored below.
 	cfg, carrier := s.cfg, s.carrier
 	s.cfg.Observer = nil
 	s.cfg.Rounds = settings.Rounds{}
@@ -27,7 +27,8 @@ func (s *simulation) settle(ctx context.Context) error {
 	s.isDirect = sendsDirectly(s.cfg)
 	s.epoch -= time.Duration(length)
 
-	// The packets of the first half are not counted.
+	// The packets of the first half do not matter for the metrics. If they are sent directly, their sizes do not matter
+	// for their delays either, so they need not be measured at all.
 	s.tally.skipSent = s.isDirect
 	if s.members.on {
 		s.stepAll(ctx, gossip.Join)
@@ -49,7 +50,7 @@ func (s *simulation) settle(ctx context.Context) error {
 	s.isDirect = sendsDirectly(cfg)
 	s.setClockBack(length)
 	s.tally.prepare(s)
-	s.members.detection.endWarmup()
+	s.members.detection.endSettling()
 	for i := range uint32(s.n) {
 		s.observeView(i)
 	}
@@ -75,7 +76,7 @@ func (s *simulation) runNodesUntil(ctx context.Context, end int64) {
 	}
 }
 
-// setClockBack subtracts by nanoseconds from all times of the run. The clocks of the nodes do not jump, because the
+// setClockBack subtracts a number of ns from all times of the run. The clocks of the nodes do not jump, because the
 // epoch advances by the same amount.
 func (s *simulation) setClockBack(by int64) {
 	var later []event

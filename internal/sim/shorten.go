@@ -2,8 +2,9 @@ package sim
 
 import "gossip/internal/model/link"
 
-// shortenDelays lets the packets in flight on links that have become faster arrive no later than a packet that is sent
-// now. All packets of a link get the same deadline, so they keep their order.
+// shortenDelays is called when a fault that delayed links has ended. It makes the packets in flight on these links
+// arrive no later than a packet that is sent now. All packets of a link get the same deadline, so they keep their
+// order.
 func (s *simulation) shortenDelays(faster link.Filter) {
 	late := s.queue.remove(func(e *event) bool {
 		return e.isArrival() && faster(int(e.from), int(e.to)) && e.at > s.links.deadline(e.from, e.to, s.now)
@@ -36,7 +37,7 @@ func (u *uplinks) forgetStreamDelays(faster link.Filter) {
 // arrive. The same arguments give the same result, and the random numbers of the run are not used.
 func (l *links) deadline(from, to uint32, now int64) int64 {
 	seed := l.seed
-	if !l.PerLink {
+	if !l.PerLink { // each packet has a latency of its own, so the draw must vary with the time
 		seed += uint64(now)
 	}
 	measured, sampler := l.Delay(int(from), int(to))

@@ -12,9 +12,12 @@ type shutdown struct {
 	sim     *simulation
 	nodes   idSet            // the IDs of the nodes that leave
 	packets []packetInFlight // the packets that were sent and not yet delivered
+
+	haveLeft bool // the nodes have announced that they leave, so packets to them are lost
 }
 
-// maxShutdownTrips ends the exchange if a protocol answers every packet.
+// maxShutdownTrips limits the depth of replies to replies, so that the exchange ends even if a protocol answers every
+// packet.
 const maxShutdownTrips = 100
 
 // shutDown lets the given nodes hand their messages and their state to their peers, and then announce that they leave.
@@ -29,10 +32,10 @@ func (s *simulation) shutDown(ids []int) {
 
 	for _, id := range ids {
 		node := &s.nodes[id-1]
-		holdsMessages := s.tally.incomplete > 0 && node.Store().Len() > 0 // that another node may lack
-		if holdsMessages || node.HasState() {
+		mayHaveNews := s.tally.incomplete > 0 && node.Store().Len() > 0 // a message that another node lacks
+		if mayHaveNews || node.HasState() {
 			s.step(uint32(id-1), gossip.Event{Kind: gossip.Leave})
-			d.exchange(false)
+			d.exchange()
 		}
 	}
 
@@ -40,7 +43,8 @@ func (s *simulation) shutDown(ids []int) {
 		for _, id := range ids {
 			s.step(uint32(id-1), gossip.Event{Kind: gossip.ShutDown})
 		}
-		d.exchange(true)
+		d.haveLeft = true
+		d.exchange()
 	}
 
 	s.faults.leaving = nil
@@ -54,8 +58,8 @@ func (d *shutdown) carry(from, to uint32, p *gossip.Packet) {
 	d.packets = append(d.packets, packetInFlight{from: from, to: to, packet: *p})
 }
 
-// exchange delivers the packets and their replies. If haveLeft is true, packets to the leaving nodes are lost.
-func (d *shutdown) exchange(haveLeft bool) {
+// exchange delivers the packets and their replies.
+func (d *shutdown) exchange() {
 	s := d.sim
 	s.batches.flush()
 	for trip := 0; len(d.packets) > 0; trip++ {
@@ -63,7 +67,7 @@ func (d *shutdown) exchange(haveLeft bool) {
 		d.packets = nil
 
 		for _, p := range packets {
-			receiverHasLeft := haveLeft && d.nodes.has(int(p.to+1))
+			receiverHasLeft := d.haveLeft && d.nodes.has(int(p.to+1))
 			if trip == maxShutdownTrips || s.faults.isPaused(p.to) || receiverHasLeft {
 				s.lose(p.from, p.to, &p.packet)
 			} else {

@@ -36,7 +36,7 @@ type simulation struct {
 
 	carrier carrier
 
-	isDirect bool            // see sendsDirectly
+	isDirect bool            // packets go straight to the carrier; see sendsDirectly
 	guard    *guard          // nil for a built-in protocol
 	actions  []gossip.Action // the buffer for the result of each Step
 
@@ -118,6 +118,8 @@ func (s *simulation) prepare(ctx context.Context, cfg Config) error {
 func epochOf(cfg Config) time.Duration {
 	length := RoundLength(cfg.Protocol)
 	epoch := (epochStart + length - 1) / length * length // rounded up to a multiple of the round length
+
+	// If the timers of all nodes are aligned, the run starts at a random moment of their period, as a real run does.
 	if period := cfg.Protocol.AlignedPeriod(); period > 0 && !cfg.Rounds.Synchronous {
 		epoch += time.Duration(gossip.Scramble(cfg.Seed) % uint64(period))
 	}
@@ -146,7 +148,7 @@ func (s *simulation) newArena() (*gossip.Arena, error) {
 		Graph:          gossip.Graph{First: first, Neighbors: adj},
 		IsByzantine:    func(id gossip.NodeID) bool { return !s.audience.isHonest(uint32(id - 1)) },
 		IsLiar:         s.liars.has,
-		Liars:          &s.liars.now,
+		Liars:          &s.liars.current,
 		Signer:         signerOf(*cfg),
 	})
 }
@@ -186,7 +188,8 @@ func pathsKept(cfg Config, nodes int) int {
 	return 0
 }
 
-// The random streams of a run. The graph and the experiment use other streams.
+// The second halves of the seeds of a run's two random generators. They differ from each other, and from those that the
+// graph and the experiment use, so that one Config.Seed gives independent streams.
 const (
 	streamNodes = 0x6e6f646573 + (iota << 40) // "nodes" in ASCII
 	streamNetwork
@@ -211,8 +214,8 @@ func (s *simulation) create(i int) error {
 	})
 }
 
-// start runs the warm-up, if there is one. It then schedules the faults and the requests of the clients, and starts
-// the nodes that the warm-up has not started.
+// start runs the settle time, if there is one. It then schedules the faults and the requests of the clients, and starts
+// the protocol on all nodes, unless the settle time has done so.
 func (s *simulation) start(ctx context.Context) error {
 	startsEarly := s.cfg.Protocol.Settle() > 0
 	if s.members.on || startsEarly {
@@ -242,28 +245,34 @@ func (s *simulation) start(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// publish passes a client's message, write or eviction to the node with index i. For the meaning of index, see
+// serveClient passes a client's message, write or eviction to the node with index i. For the meaning of index, see
 // fromClient. A dead node does not accept the request, and a paused node gets it when it resumes.
-func (s *simulation) publish(i uint32, index int) {
+func (s *simulation) serveClient(i uint32, index int) {
 	if s.faults.isPaused(i) && !s.faults.silent(i) {
 		s.faults.wait(event{from: fromClient, to: i, index: int32(index)})
 		return
 	}
 
-	if k := index - len(s.cfg.Messages) - len(s.cfg.Writes); k >= 0 {
-		s.evict(i, s.cfg.Evictions[k])
-		return
+	firstWrite := len(s.cfg.Messages)
+	firstEviction := firstWrite + len(s.cfg.Writes)
+	switch {
+	case index < firstWrite:
+		s.publish(i, index)
+	case index < firstEviction:
+		s.write(i, &s.cfg.Writes[index-firstWrite])
+	default:
+		s.evict(i, s.cfg.Evictions[index-firstEviction])
 	}
-	if index >= len(s.cfg.Messages) {
-		s.write(i, &s.cfg.Writes[index-len(s.cfg.Messages)])
-		return
-	}
+}
 
+// publish passes Config.Messages[index] to the node with index i.
+func (s *simulation) publish(i uint32, index int) {
 	m := &s.cfg.Messages[index]
-	if s.tally.warmingUp && index >= s.cfg.Warmup {
+	if s.tally.warmingUp && index >= s.cfg.Warmup { // this is the first message after the warm-up messages
 		s.batches.flush()
 		s.tally.resetCounts()
 	}
+
 	s.tally.published++
 	if s.faults.silent(i) {
 		return
@@ -280,8 +289,8 @@ func (s *simulation) publish(i uint32, index int) {
 	})
 }
 
-// pending reports whether a fault, a message or a write is still to come.
-func (s *simulation) pending() bool {
+// hasPendingInput reports whether a fault, a message or a write is still to come.
+func (s *simulation) hasPendingInput() bool {
 	return s.faults.applied < len(s.cfg.Faults) ||
 		s.tally.published < len(s.cfg.Messages) ||
 		s.sharing.submitted < len(s.cfg.Writes)

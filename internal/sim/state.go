@@ -73,13 +73,13 @@ func isDense(g *topology.Graph) bool {
 }
 
 // stateSpreads reports whether a run must continue because of its shared state. Nodes with state never rest, so we
-// check every 100 ms whether they agree. When nothing has happened for maxIdlePeriods seconds, we check whether
-// they can still come to agree.
+// check every 100 ms whether they agree. If they do not, and nothing has happened for as many seconds as maxIdlePeriods
+// says, we check whether they can still come to agree.
 func (s *simulation) stateSpreads() bool {
 	if len(s.cfg.Writes) == 0 {
 		return false
 	}
-	if s.now < s.sharing.nextCheck || s.pending() {
+	if s.now < s.sharing.nextCheck || s.hasPendingInput() {
 		return true
 	}
 
@@ -88,32 +88,35 @@ func (s *simulation) stateSpreads() bool {
 		return false
 	}
 
-	last := max(s.sharing.lastChange, s.sharing.couldSpread)
+	lastActivity := max(s.sharing.lastChange, s.sharing.couldSpread)
 	if n := len(s.cfg.Faults); n > 0 {
-		last = max(last, int64(s.cfg.Faults[n-1].At))
+		lastActivity = max(lastActivity, int64(s.cfg.Faults[n-1].At))
 	}
-	if s.now-last >= maxIdlePeriods*int64(time.Second) {
-		if !s.peersDisagree() {
-			return false
-		}
-		s.sharing.couldSpread = s.now
+	if s.now-lastActivity < maxIdlePeriods*int64(time.Second) {
+		return true
 	}
+
+	if !s.peersDisagree() {
+		return false
+	}
+	s.sharing.couldSpread = s.now
 	return true
 }
 
 // peersDisagree reports whether two peers that reach each other have different states.
 func (s *simulation) peersDisagree() bool {
-	first, _ := s.cfg.Graph.Adjacency()
 	hasCut := slices.ContainsFunc(s.faults.active, func(b *linkBreak) bool { return b.kind == fault.Cut })
-	if first == nil && !s.members.on && !hasCut {
-		return !stuckInParts(s, s.stateHash)
+	if s.peers.isComplete && !s.members.on && !hasCut {
+		return !stuckInParts(s, s.stateHash) // all nodes in a part of the network are peers that reach each other
 	}
 
 	common, _ := s.commonState()
 	for i := range uint32(s.n) {
 		hash := s.stateHash(int(i))
+		// Without a membership, links are symmetric. Of two peers that differ, at least one lacks the common state, so
+		// it is enough to search from such nodes.
 		if hash == common && !s.members.on {
-			continue // a difference is found from the other end of the link
+			continue
 		}
 
 		peers := s.nodes[i].Peers()

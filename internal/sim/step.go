@@ -40,7 +40,7 @@ func (s *simulation) carryOut(i uint32, actions []gossip.Action, err error) {
 	for k := range actions {
 		a := &actions[k]
 		switch {
-		case a.Kind == gossip.Send && s.isDirect:
+		case a.Kind == gossip.Send && s.isDirect: // a short form of send and transmit
 			to := uint32(a.Peer - 1)
 			size := s.tally.countSent(i, to, &a.Packet)
 			s.links.setPacket(&a.Packet, size, s.members.on)
@@ -61,7 +61,7 @@ func (s *simulation) carryOut(i uint32, actions []gossip.Action, err error) {
 	if s.batches.on && !s.links.lingers {
 		s.batches.flush()
 	}
-	if s.active.counted {
+	if s.active.tracked {
 		s.active.note(i, s.nodes[i].Active())
 	}
 	if len(s.members.failed) > 0 {
@@ -74,6 +74,7 @@ func (s *simulation) note(i uint32, a *gossip.Action) {
 	switch a.Kind {
 	case gossip.Deliver:
 		s.tally.addDelivery(i, s.now, a.Packet.Message, a.Packet.Path)
+		// At the origin, a.Peer is 0. The index then wraps around, and record turns it back into 0.
 		s.observe(trace.Delivered, i, uint32(a.Peer)-1, &a.Packet)
 	case gossip.Replace:
 		s.tally.textReplaced(i, a.Packet.Message)
@@ -110,12 +111,13 @@ func sendsDirectly(cfg Config) bool {
 		cfg.Network.IsPlain()
 }
 
-// send puts a packet on a link. If the link is down, the packet is dropped and not counted, unless it is a datagram.
+// send puts a packet on a link. If the link is down, the packet is dropped without being counted, and a node with a
+// membership learns that the link failed. A datagram needs no link, so it is counted as sent even then.
 func (s *simulation) send(from, to uint32, p *gossip.Packet) {
-	if s.faults.dead != nil && s.faults.linkDown(from, to) && !p.Datagram() {
+	if s.hasFaults() && s.faults.linkDown(from, to) && !p.Datagram() {
 		s.tally.lostMass += p.Mass().Sum
 		if s.members.on {
-			s.members.failed = append(s.members.failed, [2]uint32{from, to})
+			s.members.failed = append(s.members.failed, linkEnd{from, to})
 		}
 		return
 	}
@@ -142,18 +144,21 @@ func (s *simulation) send(from, to uint32, p *gossip.Packet) {
 func (s *simulation) transmit(from, to uint32, p *gossip.Packet, size int) {
 	s.links.setPacket(p, size, s.members.on)
 
+	leaving := s.faults.leaving
+	isOfShutdown := leaving != nil && leaving.involves(from, to)
+	usesUplink := !isOfShutdown && (s.links.Uploads.Of(int(from)) > 0 || s.uplinks.defaultRate > 0)
+
 	carrier := s.carrier
-	hasUplink := s.links.Uploads.Of(int(from)) > 0 || s.uplinks.defaultRate > 0
-	if leaving := s.faults.leaving; leaving != nil && leaving.involves(from, to) {
+	switch {
+	case isOfShutdown:
 		carrier = leaving
-		hasUplink = false
-	} else if hasUplink {
+	case usesUplink:
 		carrier = &s.uplinks
 		s.links.priority = p.Priority()
 	}
 
 	if s.faults.isEitherSilent(from, to) || s.links.loses(from, to, p) {
-		if hasUplink {
+		if usesUplink {
 			s.uplinks.enqueue(from, to, noPacket) // it uses the upload before it is lost
 		} else {
 			s.links.useBandwidth(from, to, s.now)
@@ -197,7 +202,7 @@ type nodeTimer struct {
 
 // fireTimer fires a timer, unless its node has crashed since setting it. If the node is paused, the timer waits.
 func (s *simulation) fireTimer(t nodeTimer) {
-	if s.faults.breakCount > 0 && s.faults.gone(t.node, t.breakCount) {
+	if s.faults.breakCount > 0 && s.faults.hasCrashedSince(t.node, t.breakCount) {
 		return
 	}
 	if s.faults.isPaused(t.node) {
@@ -211,7 +216,8 @@ func (s *simulation) fireTimer(t nodeTimer) {
 	s.carryOut(t.node, actions, err)
 }
 
-// observe passes a record to the observer, if there is one.
+// observe passes a record to the observer, if there is one. If the kind of record has no peer or no packet, pass 0 or
+// nil.
 func (s *simulation) observe(kind trace.RecordKind, node, peer uint32, p *gossip.Packet) {
 	if s.cfg.Observer != nil {
 		s.record(kind, node, peer, p)
@@ -248,7 +254,7 @@ func (s *simulation) passThroughWire(from, to uint32, p *gossip.Packet) *gossip.
 	if err != nil {
 		panic(fmt.Sprintf("sim: node %d refuses a packet of node %d: %v in %q", to+1, from+1, err, line))
 	}
-	if p.Datagram() {
+	if p.Datagram() { // the line does not say how the packet travels
 		read.Control.Members.Datagram = true
 	}
 	return read

@@ -15,14 +15,14 @@ type tally struct {
 	events int64 // the number of events that the nodes have handled
 	lost   int64 // the number of packets that were lost
 
-	payload        packetCount // the packets sent that carry a message
-	control        packetCount // the packets sent that carry no message
-	membership     packetCount // the packets sent by the membership; part of neither payload nor control
-	between        packetCount // the packets of any kind that were sent to another zone
-	betweenMembers int64       // the number of membership packets that were sent to another zone
-	warmupMembers  int64       // the number of membership packets that were sent during the warm-up messages
-	joinedBatch    int64       // the number of payload and control packets that left together with an earlier packet
-	sentByOthers   int64       // the number of payload packets that were sent by nodes outside the audience
+	payload         packetCount // the packets sent that carry a message
+	control         packetCount // the packets sent that carry no message
+	membership      packetCount // the packets sent by the membership; part of neither payload nor control
+	between         packetCount // the packets of any kind that were sent to another zone
+	betweenMembers  int64       // the number of membership packets that were sent to another zone
+	warmupMembers   int64       // the number of membership packets that were sent during the warm-up messages
+	joinedBatch     int64       // the number of payload and control packets that left together with an earlier packet
+	sentByOutsiders int64       // the number of payload packets that were sent by nodes outside the audience
 
 	arrived       int64    // the number of copies of messages that arrived at measured nodes
 	arrivedAtDead int64    // the number of arrived copies whose receivers have crashed since
@@ -33,19 +33,19 @@ type tally struct {
 	offersInFlight int      // the number of packets in flight that announce messages; see also awaitsRequests
 	highLoad       []uint32 // the load of each node without its low byte; see load.go
 
-	messages  []messageState       // the state of each message of Config.Messages
-	indexes   map[gossip.Key]int32 // the position of each accepted message in Config.Messages
-	warmingUp bool                 // only warm-up messages have been published so far
-	published int                  // the number of messages from clients, including those for dead nodes
-	accepting int32                // the index of the message that its origin is accepting, or -1
-	accepted  int                  // the number of messages that their origins have accepted
-	progress
-	countsChanged bool // see Config.MeasuresChangedTexts
+	messages      []messageState       // the state of each message of Config.Messages
+	indexes       map[gossip.Key]int32 // the position of each accepted message in Config.Messages
+	warmingUp     bool                 // only warm-up messages have been published so far
+	published     int                  // the number of messages from clients, including those for dead nodes
+	accepting     int32                // the index of the message that its origin is accepting, or -1
+	accepted      int                  // the number of messages that their origins have accepted
+	unfinished                         // the counts of the messages that are still spreading
+	countsChanged bool                 // changed texts are measured; see Config.MeasuresChangedTexts
 
-	log         []delivery       // all deliveries, ascending by time
-	logMessages []int32          // the index of the message of each delivery; empty if there is only one message
-	logChanged  []bool           // whether each delivery had a changed text; empty unless countsChanged
-	logStart    map[uint32]int32 // the length of the log at the last crash of each node that has crashed
+	deliveries        []delivery       // all deliveries, ascending by time
+	deliveryMessages  []int32          // the index of each delivery's message; empty if there is only one message
+	deliveryIsChanged []bool           // whether each delivery had a changed text; empty unless countsChanged
+	deliveriesAtCrash map[uint32]int32 // len(deliveries) at the last crash of each node that has crashed
 
 	// These fields cache the sizes of packets.
 	lastControl      sizedPacket      // the last packet that controlSize has measured
@@ -56,7 +56,8 @@ type tally struct {
 	skipBytes bool // do not compute the size of aggregation packets
 	skipSent  bool // do not count or measure sent packets, because the results would be unused; see settle
 
-	massInFlight float64 // the mass (the sum of an aggregation) that the packets in flight carry
+	// The mass of an aggregation is the sum of the values that nodes and packets hold.
+	massInFlight float64 // the mass that the packets in flight carry
 	lostMass     float64 // the lost mass, minus the mass that duplicates and restarted nodes added
 
 	// awaitsRequests makes offersInFlight include requests. It is set for a user's protocol, whose nodes need not be
@@ -82,26 +83,26 @@ const skipBytesFrom = 10_001
 
 func (t *tally) prepare(s *simulation) {
 	*t = tally{
-		sim:           s,
-		highLoad:      t.highLoad,
-		copiesByNode:  t.copiesByNode,
-		messages:      resized(t.messages, len(s.cfg.Messages)),
-		indexes:       map[gossip.Key]int32{},
-		accepting:     -1,
-		log:           t.log[:0],
-		logMessages:   t.logMessages[:0],
-		logStart:      map[uint32]int32{},
-		skipBytes:     s.n >= skipBytesFrom,
-		warmingUp:     s.cfg.Warmup > 0,
-		countsChanged: s.cfg.MeasuresChangedTexts(),
-		longSizes:     map[longText]int{},
+		sim:               s,
+		highLoad:          t.highLoad,
+		copiesByNode:      t.copiesByNode,
+		messages:          resized(t.messages, len(s.cfg.Messages)),
+		indexes:           map[gossip.Key]int32{},
+		accepting:         -1,
+		deliveries:        t.deliveries[:0],
+		deliveryMessages:  t.deliveryMessages[:0],
+		deliveriesAtCrash: map[uint32]int32{},
+		skipBytes:         s.n >= skipBytesFrom,
+		warmingUp:         s.cfg.Warmup > 0,
+		countsChanged:     s.cfg.MeasuresChangedTexts(),
+		longSizes:         map[longText]int{},
 	}
 
 	t.resetLoads()
 	clear(t.messages)
 	t.prepareCopiesByNode()
-	if len(s.cfg.Messages) == 1 && cap(t.log) < s.n {
-		t.log = make([]delivery, 0, s.n)
+	if len(s.cfg.Messages) == 1 && cap(t.deliveries) < s.n { // reserve one delivery per node
+		t.deliveries = make([]delivery, 0, s.n)
 	}
 	t.awaitsRequests = s.cfg.Protocol.Info().IsAdded && !s.cfg.Protocol.Info().Waits
 }
@@ -136,7 +137,7 @@ func (t *tally) countSent(from, to uint32, p *gossip.Packet) int {
 	if p.Kind.Payload() {
 		count = &t.payload
 		if !t.sim.audience.measures(from) {
-			t.sentByOthers++
+			t.sentByOutsiders++
 		}
 	} else if p.Kind.OfMembership() {
 		count = &t.membership
@@ -149,7 +150,7 @@ func (t *tally) countSent(from, to uint32, p *gossip.Packet) int {
 	if t.sim.links.CrossesZones(int(from), int(to)) {
 		t.between.packets++
 		t.between.bytes += int64(size)
-		if count == &t.membership {
+		if count == &t.membership { // it is a membership packet
 			t.betweenMembers++
 		}
 	}
@@ -171,7 +172,7 @@ func (t *tally) size(p *gossip.Packet) int {
 	}
 
 	size := t.lastMessageBytes + pathBytes
-	if p.Kind == gossip.Repair {
+	if p.Kind == gossip.Repair { // its line is that of a relay, with another verb
 		size += len(gossip.Repair.Verb) - len(gossip.Relay.Verb)
 	}
 	return size
@@ -191,7 +192,7 @@ func (t *tally) controlSize(p *gossip.Packet) int {
 	}
 
 	last := &t.lastControl
-	if p.Control != last.packet.Control || *p != last.packet {
+	if p.Control != last.packet.Control || *p != last.packet { // the first comparison is only a shortcut
 		last.packet.Set(p)
 		last.bytes = wire.Size(*p)
 		if p.Kind.OfMembership() {
@@ -217,7 +218,7 @@ func (t *tally) relaySize(p *gossip.Packet, pathBytes int) int {
 	if text.length < minLongText {
 		return wire.Size(relay) - pathBytes
 	}
-	if t.longSizes[text] == 0 {
+	if t.longSizes[text] == 0 { // not measured yet
 		t.longSizes[text] = wire.Size(relay) - pathBytes
 	}
 	return t.longSizes[text]
@@ -284,7 +285,7 @@ func (t *tally) resetCounts() {
 	t.betweenMembers = 0
 	t.warmupMembers = t.membership.packets
 	t.joinedBatch = 0
-	t.sentByOthers = 0
+	t.sentByOutsiders = 0
 	t.lost = 0
 
 	t.arrived, t.arrivedAtDead = 0, 0

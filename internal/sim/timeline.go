@@ -94,8 +94,8 @@ func (l *listings) withdrawAll(at time.Duration, node int) {
 	}
 }
 
-// endWarmup restarts each curve at time 0 with its current value.
-func (l *listings) endWarmup() {
+// endSettling is called after the settle time. It restarts each curve at time 0 with its current value.
+func (l *listings) endSettling() {
 	if l == nil {
 		return
 	}

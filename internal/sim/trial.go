@@ -31,7 +31,7 @@ func Try(p *gossip.Protocol) error {
 		return err
 	}
 	single := cfg
-	single.Messages = cfg.Messages[:1] // no other message keeps this run going
+	single.Messages = cfg.Messages[:1] // with only one message, runTrial sees if the run ends too early
 
 	var outcomes [4]string
 	for i, cfg := range []Config{cfg, cfg, separate, single} {
@@ -40,6 +40,7 @@ func Try(p *gossip.Protocol) error {
 		}
 	}
 
+	// The fourth run only had to end without an error.
 	original, repeated, withSeparateState := outcomes[0], outcomes[1], outcomes[2]
 	name := p.Info().Name
 	switch {
@@ -80,6 +81,8 @@ func withSeparateSetups(p *gossip.Protocol) (*gossip.Protocol, error) {
 // trialRounds limits a trial, in units of RoundLength.
 const trialRounds = 100
 
+// trialConfig returns a run on a small random graph with latency and loss, in which three nodes publish two messages
+// each.
 func trialConfig(p *gossip.Protocol) (Config, error) {
 	const nodes, messages = 40, 6
 	degree := min(max(p.Info().Degree, 6), nodes-1)
@@ -119,7 +122,7 @@ func runTrial(cfg Config) (string, error) {
 		if err != nil {
 			return err
 		}
-		if r.End == trace.Quiet && s.active.counted {
+		if r.End == trace.Quiet && s.active.tracked {
 			return s.checkIsDone(ctx)
 		}
 		return nil
@@ -127,17 +130,17 @@ func runTrial(cfg Config) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return fmt.Sprint(hasher.Hex(), r.ofRows), nil
+	return fmt.Sprint(hasher.Hex(), r.ofPlugins), nil
 }
 
 // checkIsDone lets the nodes continue after the end of the run, and returns an error if they still deliver a message.
 func (s *simulation) checkIsDone(ctx context.Context) error {
 	const laterRounds = 10
-	deliveries := len(s.tally.log)
+	deliveries := len(s.tally.deliveries)
 
 	roundLength := max(RoundLength(s.cfg.Protocol), 100*time.Millisecond)
 	s.runNodesUntil(ctx, s.now+laterRounds*int64(roundLength))
-	if len(s.tally.log) == deliveries {
+	if len(s.tally.deliveries) == deliveries {
 		return nil
 	}
 	return s.guard.errorf("still spreads messages when no node is Active, so runs would end too early").
@@ -148,9 +151,11 @@ func (s *simulation) checkIsDone(ctx context.Context) error {
 // trials maps the name and the settings of a user's protocol to a func() error that calls Try only once.
 var trials sync.Map
 
-// TryOnce calls Try the first time that it sees a protocol with certain settings, and afterward reuses the result. It
-// ignores situational mistakes, because the protocol may be meant only for the network of the actual run, whose guard
-// finds them if they occur there.
+// TryOnce calls Try the first time that it sees a protocol with certain settings, and afterward reuses the result.
+//
+// It ignores mistakes that may depend on the network, such as a panic or a packet to a node that is no peer. The
+// protocol may not be meant for the network of the trial. If such a mistake also occurs in the actual run, the guard of
+// that run finds it.
 func TryOnce(ctx context.Context, p *gossip.Protocol) error {
 	key := fmt.Sprint(p.Info().Name, p.Settings())
 	stored, _ := trials.LoadOrStore(key, sync.OnceValue(func() error { return Try(p) }))

@@ -12,7 +12,7 @@ import (
 // uplinks is the carrier for nodes with an upload limit. A packet waits in the uplink of its sender, and
 // enters the queue of arrivals when its last byte has left.
 //
-// Uplinks count time from 1970, because the clock of the run is set back after the warm-up.
+// Uplinks count time from 1970, and not from the start, because the clock of the run is set back after the settle time.
 type uplinks struct {
 	sim           *simulation
 	busy          []*nodeUplink // the uplink of each node; nil while the node has nothing to send
@@ -39,11 +39,11 @@ type departure struct {
 	stream     stream
 }
 
-// noPacket stands for a packet that is lost, but takes its share of the upload.
+// noPacket is the index of a departure whose packet is lost, but still takes its share of the upload.
 const noPacket = -1
 
-// datagramFlow is the bit that distinguishes the flow of datagrams to a node from the flow of the other packets to
-// that node. Datagrams do not wait for those packets.
+// datagramFlow is a bit in the number of a flow. An uplink has one flow of packets for each receiver, whose number is
+// the receiver's index. Datagrams have a second flow with this bit set, so that they do not wait for the other packets.
 const datagramFlow = 1 << 32
 
 func (u *uplinks) prepare(s *simulation) {
@@ -69,7 +69,9 @@ func (u *uplinks) carry(from, to uint32, p *gossip.Packet) {
 		u.waitingCopies++
 	}
 	u.enqueue(from, to, u.sim.packets.put(p))
-	u.sim.links.size = 0 // if a duplicate follows, the network has made it, and not the sender
+
+	// If the network duplicates the packet, carry is called again. That copy must not use up the sender's upload.
+	u.sim.links.size = 0
 }
 
 // enqueue adds the packet that links.setPacket has described to the uplink of its sender.
@@ -124,7 +126,7 @@ func (u *uplinks) wake(from uint32) {
 	s := u.sim
 	up := u.busy[from]
 	if up == nil || up.wakeAt != u.now() {
-		return // an earlier event has taken the place of this one
+		return // the event is out of date: the uplink was rescheduled, paused or released
 	}
 
 	up.wakeAt = 0
@@ -138,8 +140,8 @@ func (u *uplinks) wake(from uint32) {
 		}
 
 		packet := u.take(d)
-		s.links.setPacket(packet, 0, s.members.on)
-		s.links.isSent = true
+		s.links.setPacket(packet, 0, s.members.on) // the size does not matter after the uplink
+		s.links.isFromUplink = true
 		s.links.stream = d.stream
 		arrives := s.links.arrivalTime(from, d.to, s.now)
 		s.queue.push(event{at: arrives, from: from, to: d.to, index: d.index, breakCount: d.breakCount})
@@ -156,14 +158,17 @@ func (u *uplinks) take(d departure) *gossip.Packet {
 	return p
 }
 
-// drop loses the packets that wait for a link that b breaks, so that the other links get their share of the upload.
+// drop discards the packets that wait for a link that b breaks, so that the other links get their share of the upload.
 func (u *uplinks) drop(b *linkBreak) {
 	for i, up := range u.busy {
 		if up == nil {
 			continue
 		}
 		from := uint32(i)
-		u.dropFlows(from, func(flow uint64) bool { return b.breaks(from, uint32(flow)) })
+		u.dropFlows(from, func(flow uint64) bool {
+			to := uint32(flow) // without the bit datagramFlow
+			return b.breaks(from, to)
+		})
 	}
 }
 

@@ -10,8 +10,8 @@ import (
 	"gossip/internal/plugin/catalog"
 )
 
-// rowMetrics returns the metrics that the rows of the catalog, its protocols and memberships, define for themselves.
-func rowMetrics() (all []Metric) {
+// pluginMetrics returns the metrics that the protocols and memberships of the catalog define for themselves.
+func pluginMetrics() (all []Metric) {
 	add := func(owner, source string, declared []gossip.Metric) {
 		for _, m := range declared {
 			summary := "the mean over the live nodes at the end of the run"
@@ -71,7 +71,7 @@ func (r *Result) SetMeasurements(nodes iter.Seq[map[string]float64]) {
 
 	for name, sum := range sums {
 		if !math.IsInf(sum, 0) {
-			r.setOfRow(name, sum/float64(counts[name]))
+			r.setOfPlugin(name, sum/float64(counts[name]))
 		}
 	}
 
@@ -104,7 +104,8 @@ func declaredMetrics(isWanted func(gossip.Metric) bool) func() []gossip.Metric {
 	})
 }
 
-// MeasuresRows reports whether the result has a metric of the protocol or the membership.
+// MeasuresRows reports whether the result has a metric that the protocol or the membership defines. The name refers to
+// their rows in the catalog.
 func (c Config) MeasuresRows() bool {
 	return slices.ContainsFunc(c.Protocol.Metrics(), func(m gossip.Metric) bool {
 		return !m.OfLiars || c.MeasuresLiars()
@@ -115,7 +116,7 @@ func (c Config) MeasuresRows() bool {
 func (c Config) DropUnmeasured(r *Result) {
 	for _, m := range liarMetrics() {
 		if !c.MeasuresLiars() {
-			delete(r.ofRows, m.Name)
+			delete(r.ofPlugins, m.Name)
 		}
 	}
 }
