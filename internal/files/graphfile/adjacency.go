@@ -19,18 +19,18 @@ func (t *textTable) readAdjacencyList() error {
 // readSIF reads the simple interaction format of Cytoscape: lines of a node, a kind of edge, and its neighbors.
 func (t *textTable) readSIF() error { return t.readNeighbors(2) }
 
-// readNeighbors reads lines that begin with a node, and list its neighbors from the field firstNeighbor on.
+// readNeighbors reads lines that have a node in field 0, and the neighbors of that node in fields[firstNeighbor:].
 func (t *textTable) readNeighbors(firstNeighbor int) error {
-	first := 0
+	headerRecords := 0
 	if t.opts.Header == HeaderYes {
-		first = 1
+		headerRecords = 1
 	}
 
-	return t.each(first, func(r record) error {
+	return t.eachRecord(headerRecords, func(r record) error {
 		if r.dictionary != "" {
 			return table.Hinted("add --graph-format edgelist", "%s has no dictionaries", t.format.title())
 		}
-		if len(r.fields) == firstNeighbor && t.format == SIF {
+		if t.format == SIF && len(r.fields) == firstNeighbor { // a kind of edge, but no neighbor
 			return table.Hinted("if each line has just two nodes, add --graph-format edgelist",
 				"a line of SIF needs a node, a kind of edge and further nodes, but this one has two fields")
 		}
@@ -56,7 +56,7 @@ func (t *textTable) readNeighbors(firstNeighbor int) error {
 func (t *textTable) readMultilineList() error {
 	node := ""
 	remaining := 0 // the number of neighbors of node that are still to come
-	err := t.each(0, func(r record) (err error) {
+	err := t.eachRecord(0, func(r record) (err error) {
 		if remaining > 0 {
 			if len(r.fields) != 1 {
 				return fmt.Errorf("expected another neighbor of %s", table.Quote(node))
@@ -68,6 +68,7 @@ func (t *textTable) readMultilineList() error {
 			return t.setDictionary(r.dictionary)
 		}
 
+		// This line begins the next node.
 		node = r.fields[0]
 		remaining, err = strconv.Atoi(r.fields[len(r.fields)-1])
 		if err != nil || len(r.fields) != 2 {

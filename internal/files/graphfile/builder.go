@@ -43,7 +43,7 @@ func (b *builder) node(text string) (int32, error) {
 	return b.nodes.add(text)
 }
 
-// countMention records that the file has named a node. A mention counts as progress for the source, unless the
+// countMention records that the file has named a node. A mention counts as progress (see maxIdleBytes), unless the
 // mentions far outnumber the nodes and edges, as in a file that repeats its nodes endlessly.
 func (b *builder) countMention() {
 	const maxPerElement = 8
@@ -99,15 +99,15 @@ func (b *builder) setDirected(isDirected bool) {
 	}
 }
 
-// markUndirected records that the edges from the index first on have no direction, so their numbers apply to both
+// markUndirected records that the edges in b.edges[start:] have no direction, so their numbers apply to both
 // directions.
-func (b *builder) markUndirected(first int) {
-	b.undirected = extended(b.undirected, first, false)
+func (b *builder) markUndirected(start int) {
+	b.undirected = extended(b.undirected, start, false)
 	b.undirected = extended(b.undirected, len(b.edges), true)
 }
 
-// doubled ensures capacity for one more element. Unlike append, it also doubles large slices, so that each element
-// is copied about once instead of four times.
+// doubled returns the list with room for one more element, and doubles the capacity if the list is full. append grows
+// a large slice by only a quarter, and thus copies each element about four times instead of once.
 func doubled[T any](list []T) []T {
 	if len(list) < cap(list) {
 		return list
@@ -141,7 +141,8 @@ func (b *builder) setEdgeNumber(text string) error {
 	return b.numbers.set(b.numbers.positional(), len(b.edges)-1, text)
 }
 
-// graph numbers the nodes, and makes the graph simple.
+// graph makes the Graph: it sorts the nodes, chooses the numbers of the edges, and removes self-loops and repeated
+// edges.
 func (b *builder) graph() (*Graph, error) {
 	b.removeGroups()
 	if b.nodes.len() == 0 {
@@ -149,7 +150,7 @@ func (b *builder) graph() (*Graph, error) {
 	}
 
 	g := &Graph{Format: b.format}
-	indexes := b.nodes.number(g)
+	indexes := b.nodes.assignIndexes(g)
 	if err := b.checkDeclared(indexes, g.Nodes); err != nil {
 		return nil, err
 	}
@@ -210,8 +211,9 @@ func (b *builder) removeNodes(isRemoved func(node int32) bool) {
 	}
 }
 
-// checkDeclared refuses a node that only an edge names, if the file has a list of nodes. GraphML and GEXF may have
-// such nodes, which networkx accepts too. indexes maps each handle to the index of its node.
+// checkDeclared refuses a node that occurs in an edge but is missing from the file's list of nodes, if the file has
+// such a list. In GraphML and GEXF, such a node causes only a remark, because networkx accepts it too. indexes maps
+// each handle to the index of its node.
 func (b *builder) checkDeclared(indexes []int32, nodes int) error {
 	if !slices.Contains(b.nodes.declared, true) {
 		return nil

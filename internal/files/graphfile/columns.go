@@ -30,7 +30,7 @@ func (l *edgeList) planColumns(rows []record) error {
 	}
 
 	l.maxFields = len(l.plan.titles)
-	remark, err := l.plan.findTitled(&l.numbers, l.header.line)
+	remark, err := l.plan.planOtherColumns(&l.numbers, l.header.line)
 	l.remark("%s", remark)
 	return err
 }
@@ -40,8 +40,7 @@ func (l *edgeList) planColumns(rows []record) error {
 func (l *edgeList) planUntitled(rows []record) error {
 	least, most := widths(rows)
 	knowsEnds := l.opts.Format == EdgeList || l.opts.NodeColumns != "" || l.hints.konect
-	hasConnectorColumn := least >= 3 && !columnHas(l.sample, 1, isNoConnector) // as in "1 -> 2"
-	if hasConnectorColumn && l.opts.NodeColumns == "" {
+	if least >= 3 && hasConnectorColumn(l.sample) && l.opts.NodeColumns == "" {
 		l.plan.ends = [2]int{0, 2}
 		knowsEnds = true
 	}
@@ -59,8 +58,9 @@ func (l *edgeList) planUntitled(rows []record) error {
 
 	decided := knowsEnds || l.opts.EdgeColumn != ""
 	if !decided {
+		// A line may have two nodes and a number. More fields are accepted only if they are clearly further columns.
 		l.maxFields = 3
-		if least == most && !l.mayHaveBlanks(rows) {
+		if least == most && !l.mayHaveSpacesInNames(rows) {
 			l.maxFields = max(most, 3)
 		}
 	}
@@ -82,7 +82,7 @@ func (l *edgeList) planNumberColumn(rows []record, decided bool) error {
 	// A column of text after the nodes is ignored if the text cannot be a further node. That is the case if the
 	// layout is decided, or if the nodes have IDs instead of names.
 	afterNodes := slices.Max(l.plan.ends[:]) + 1
-	isText := columnHas(rows, afterNodes, isWord) && !columnHas(rows, afterNodes, isValue)
+	isText := columnHas(rows, afterNodes, isWord) && !columnHas(rows, afterNodes, isAnyNumber)
 	nodesHaveNames := columnHas(rows, 0, isWord) || columnHas(rows, 1, isWord)
 	isIgnored := l.opts.EdgeColumn == "" && isText && (decided || !nodesHaveNames)
 
@@ -97,16 +97,19 @@ func (l *edgeList) planNumberColumn(rows []record, decided bool) error {
 	return nil
 }
 
-func isNoConnector(field string) bool {
-	return !slices.Contains([]string{"-", "--", "->", "<->"}, field)
+// hasConnectorColumn reports whether the second column has only arrows and dashes, as in "1 -> 2".
+func hasConnectorColumn(rows []record) bool {
+	isOther := func(field string) bool { return !slices.Contains([]string{"-", "--", "->", "<->"}, field) }
+	return !columnHas(rows, 1, isOther)
 }
 
-// hasRelationColumn reports whether the second column has words that are not nodes, as in "1 pp 2". Either the word
-// is always the same, or the first and third columns share nodes that the second column lacks.
+// hasRelationColumn reports whether the second column has kinds of edges instead of nodes, such as pp in "1 pp 2". The
+// sign is either that the word is always the same, or that the first and third columns share nodes with each other
+// but none with the second column.
 func hasRelationColumn(rows []record) bool {
 	rows = slices.DeleteFunc(slices.Clone(rows), func(r record) bool { return len(r.fields) == 1 })
 	least, _ := widths(rows)
-	if least < 3 || len(rows) < 2 || columnHas(rows, 1, isValue) {
+	if least < 3 || len(rows) < 2 || columnHas(rows, 1, isAnyNumber) {
 		return false
 	}
 
@@ -123,18 +126,22 @@ func hasRelationColumn(rows []record) bool {
 	return shared >= 0.5 || (isWord(target) && shared > 0)
 }
 
+// errRelationColumn returns the error for rows for which hasRelationColumn holds.
 func errRelationColumn(rows []record) error {
 	least, most := widths(rows)
 
-	// The ONE simulator writes a contact as a time, a kind of event and two nodes.
-	hasEvents := least >= 4 && overlap(rows, 2, 3) > max(overlap(rows, 0, 2), 1.0/3)
+	// The simulator called "The ONE" writes a contact as a time, a kind of event and two nodes. Then the nodes recur
+	// between the third and fourth columns, more than between the first and third.
+	overlapAsEvents := overlap(rows, 2, 3)
+	overlapAsRelations := overlap(rows, 0, 2)
+	hasEvents := least >= 4 && overlapAsEvents > 1.0/3 && overlapAsEvents > overlapAsRelations
 	if hasEvents {
 		return table.Hinted("add --node-columns 3,4 if each line has a time, a kind of event and two nodes",
 			"the second column can have kinds of events, such as %s", table.Quote(rows[0].fields[1]))
 	}
 
 	flag := "--node-columns 1,3"
-	if least < most {
+	if least < most { // in SIF, a line can have several targets
 		flag = "--graph-format sif"
 	}
 	relations := columnSet(rows, 1)
@@ -143,8 +150,8 @@ func errRelationColumn(rows []record) error {
 		"the second column can have kinds of edges, such as %s", quoteAll(examples))
 }
 
-// mayHaveBlanks reports whether the columns after the second may be parts of names that contain spaces.
-func (l *edgeList) mayHaveBlanks(rows []record) bool {
+// mayHaveSpacesInNames reports whether the columns after the second may be parts of names that contain spaces.
+func (l *edgeList) mayHaveSpacesInNames(rows []record) bool {
 	return l.splitter.separator == ' ' && slices.ContainsFunc(rows, func(r record) bool {
 		return len(r.fields) > 2 && isWord(r.fields[0]) && slices.ContainsFunc(r.fields[2:], isWord)
 	})
@@ -153,8 +160,9 @@ func (l *edgeList) mayHaveBlanks(rows []record) bool {
 // hasIndexColumn reports whether the first column may be a row index. pandas counts rows from 0. R counts them from 1,
 // and quotes the numbers.
 func hasIndexColumn(rows []record) bool {
+	// After an index, the second and third columns would be the nodes, and a node cannot be a fraction.
 	least, _ := widths(rows)
-	isFraction := func(field string) bool { return isValue(field) && !isID(field) }
+	isFraction := func(field string) bool { return isAnyNumber(field) && !isID(field) }
 	if least < 3 || columnHas(rows, 2, isFraction) {
 		return false
 	}
@@ -169,5 +177,5 @@ func hasIndexColumn(rows []record) bool {
 	if 2*pathSteps >= len(rows) {
 		return false
 	}
-	return firstColumnCounts(rows, 0) || (rows[0].quoted && firstColumnCounts(rows, 1))
+	return firstColumnCountsFrom(rows, 0) || (rows[0].quoted && firstColumnCountsFrom(rows, 1))
 }

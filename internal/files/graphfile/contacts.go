@@ -46,6 +46,7 @@ func (t *textTable) findContacts() (isAmbiguous bool) {
 		}
 	}
 
+	// Proceed as if the user had given --node-columns, which counts the columns from 1.
 	source, target := timeColumns+1, timeColumns+2
 	t.opts.NodeColumns = fmt.Sprintf("%d,%d", source, target)
 	t.remark("the lines begin with a time, so the nodes are in columns %d and %d (to choose others, add "+
@@ -66,11 +67,13 @@ func countTimestampColumns(rows []record) (count int) {
 	for count < least && !columnHas(rows, count, isOther) {
 		count++
 	}
-	if count == 0 || count+2 > least || columnHas(rows, count, timestamp().MatchString) {
+	twoColumnsFollow := count+2 <= least
+	if count == 0 || !twoColumnsFollow || columnHas(rows, count, timestamp().MatchString) {
 		return 0
 	}
 
-	// Long node IDs look like Unix times. If the next two columns share no value, they are numbers of the edges.
+	// Long node IDs look like Unix times, so two leading columns of them may be the nodes. That is assumed if the two
+	// columns after them share no value, because two columns of nodes would share some.
 	areLongIDs := count > 1 && isID(rows[0].fields[0]) && overlap(rows, count, count+1) == 0
 	if areLongIDs {
 		return 0
@@ -88,10 +91,13 @@ func likelihoodOfTimes(rows []record) likelihood {
 	}
 	times := columnNumbers(rows, 0)
 	selfContacts := countSelfContacts(rows)
-	if len(times) < len(rows) || 100*selfContacts > len(rows) {
+	hasManySelfContacts := 100*selfContacts > len(rows) // in more than 1% of the rows
+	if len(times) < len(rows) || hasManySelfContacts {
 		return unlikely
 	}
 
+	// The two columns of the nodes share values. They are the columns 0 and 1 in an edge list, but 1 and 2 in a contact
+	// list.
 	first := examineFirstColumn(rows, times)
 	overlapAsEdges := overlap(rows, 0, 1)
 	overlapAsContacts := overlap(rows, 1, 2)
@@ -101,7 +107,7 @@ func likelihoodOfTimes(rows []record) likelihood {
 	switch {
 	case sharesNodes && differsFromNodes:
 		// Consecutive numbers may also be one side of a bipartite graph. In a contact list, pairs of nodes recur.
-		contactsRecur := 10*countRepeatedPairs(rows, 1) > len(rows)
+		contactsRecur := 10*countRepeatedPairs(rows, 1) > len(rows) // in more than 10% of the rows
 		couldBeBipartite := first.isConsecutive && !first.isConstant && !contactsRecur
 		if first.isSeries && !couldBeBipartite {
 			return certain
@@ -145,8 +151,9 @@ func examineFirstColumn(rows []record, numbers []float64) firstColumn {
 		repeatsEdges:  countRepeatedPairs(rows, 0) > 0,
 	}
 
-	// A sorted edge list begins with consecutive IDs, which the second column may lack. Either the rows are the edges
-	// of one hub, or the IDs reach the range of the numbers in the next two columns.
+	// The first column of a sorted edge list ascends too, and its IDs need not occur in the second column. Consecutive
+	// numbers could be such IDs in two cases: all rows are different edges of one node, or the largest number is within
+	// or next to the range of the numbers in the next two columns.
 	isOneHub := c.isConstant && !c.repeatsEdges
 	others := slices.Concat(columnNumbers(rows, 1), columnNumbers(rows, 2))
 	reachesOthers := len(others) > 0 && largest >= slices.Min(others)-1 && largest <= slices.Max(others)+1

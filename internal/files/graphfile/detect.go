@@ -35,11 +35,13 @@ func detect(beginning, path string) Format {
 	return byExtension
 }
 
+// isMatrixMarketBanner reports whether text begins with %%MatrixMarket, in any case. Any nonempty run of percent signs
+// and white space is accepted in place of %%.
 func isMatrixMarketBanner(text string) bool {
 	const banner = "matrixmarket"
 	rest := strings.TrimLeft(text, "% \t\n")
-	hasPrefix := len(rest) < len(text)
-	return hasPrefix && len(rest) >= len(banner) && strings.EqualFold(rest[:len(banner)], banner)
+	wasTrimmed := len(rest) < len(text)
+	return wasTrimmed && len(rest) >= len(banner) && strings.EqualFold(rest[:len(banner)], banner)
 }
 
 // withoutLeadingComments skips spaces and the comments of all formats but XML.

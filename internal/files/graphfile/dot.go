@@ -9,7 +9,8 @@ import (
 	"gossip/internal/files/table"
 )
 
-// maxGroupEdges limits the edges to and from groups in braces, where a few bytes stand for many edges.
+// maxGroupEdges limits the edges to and from groups of nodes, as in {a b} -- {c d}, where a few bytes stand for many
+// edges.
 const maxGroupEdges = 10_000_000
 
 // A dotParser reads DOT, the language of Graphviz. Ports and the attributes of graphs are ignored.
@@ -17,10 +18,13 @@ type dotParser struct {
 	*builder
 	scanner
 
-	ahead       token            // the next token
-	depth       int              // the number of open blocks
-	groupEdges  int              // the number of edges to and from groups so far; see maxGroupEdges
-	strictEdges map[[2]int32]int // the index of each edge by its ends; nil unless the graph is strict
+	ahead      token // the next token
+	depth      int   // the number of open blocks
+	groupEdges int   // the number of edges to and from groups so far; see maxGroupEdges
+
+	// strictEdges holds the index of each edge by its ends. It is nil unless the graph is declared "strict", which
+	// means that a repeated edge is the same edge.
+	strictEdges map[[2]int32]int
 }
 
 // A subgraph is a block in braces, or the list of nodes at one end of an edge. A named block continues any earlier
@@ -42,7 +46,7 @@ func parseDOT(src *source, b *builder) error {
 	p.nodes.idsAreStrings = true
 	p.next() // scan the first token
 	err := p.file()
-	return p.result(err)
+	return p.finalError(err)
 }
 
 func (p *dotParser) file() error {
@@ -97,7 +101,7 @@ func (p *dotParser) block(g *subgraph, inherited defaults) (err error) {
 			err = p.changeDefaults(&g.own.edge, &current.edge)
 		case p.ahead.is("node"):
 			err = p.changeDefaults(&g.own.node, &current.node)
-		case p.ahead.is("graph"):
+		case p.ahead.is("graph"): // skip the attributes of the graph
 			p.next()
 			_, err = p.attributes()
 		default:
@@ -113,9 +117,10 @@ func (p *dotParser) block(g *subgraph, inherited defaults) (err error) {
 	return err
 }
 
-// changeDefaults reads a statement such as "edge [weight=2]", and applies it to both lists of defaults.
+// changeDefaults reads a statement such as "edge [weight=2]". It applies the statement to own, the defaults that the
+// subgraph itself has set, and to current, which also includes the inherited defaults.
 func (p *dotParser) changeDefaults(own, current *[]attribute) error {
-	p.next()
+	p.next() // skip the keyword
 	changes, err := p.attributes()
 	*own = overridden(*own, changes)
 	*current = overridden(*current, changes)
@@ -132,7 +137,7 @@ func (p *dotParser) statement(g *subgraph, d defaults) error {
 			return err
 		}
 		chain = append(chain, operand)
-		if !p.accept('-') {
+		if !p.accept('-') { // the token of -- and ->
 			break
 		}
 	}
@@ -155,34 +160,35 @@ func (p *dotParser) statement(g *subgraph, d defaults) error {
 	return nil
 }
 
-// operand reads a subgraph or a list of nodes, and also adds its nodes to the parent g. It returns nil if it finds
+// operand reads a subgraph or a list of nodes, and also adds its nodes to the parent. It returns nil if it finds
 // name=value instead, which is an attribute of the graph.
-func (p *dotParser) operand(g *subgraph, d defaults) (*subgraph, error) {
+func (p *dotParser) operand(parent *subgraph, d defaults) (*subgraph, error) {
 	if p.ahead.kind == '{' || p.ahead.is("subgraph") {
-		return p.innerGraph(g, d)
+		return p.innerGraph(parent, d)
 	}
-	return p.nodeList(g, d)
+	return p.nodeList(parent, d)
 }
 
-// innerGraph reads a block in braces, which the keyword subgraph and a name may precede.
-func (p *dotParser) innerGraph(g *subgraph, d defaults) (*subgraph, error) {
+// innerGraph reads a block in braces, which may begin with the keyword subgraph and a name.
+func (p *dotParser) innerGraph(parent *subgraph, d defaults) (*subgraph, error) {
 	inner := new(subgraph)
 	if p.ahead.is("subgraph") {
 		p.next()
 		if p.ahead.isText() {
 			name := p.next()
-			inner = g.named(name.text)
+			inner = parent.named(name.text)
 		}
 	}
 
+	// A named subgraph may already have nodes from an earlier block. The parent gets only the nodes of this block.
 	earlier := len(inner.nodes)
 	err := p.block(inner, d)
-	g.nodes = append(g.nodes, inner.nodes[earlier:]...)
+	parent.nodes = append(parent.nodes, inner.nodes[earlier:]...)
 	return inner, err
 }
 
 // nodeList reads nodes that are separated by commas. It returns nil for name=value.
-func (p *dotParser) nodeList(g *subgraph, d defaults) (*subgraph, error) {
+func (p *dotParser) nodeList(parent *subgraph, d defaults) (*subgraph, error) {
 	list := new(subgraph)
 	for {
 		id := p.next()
@@ -199,8 +205,8 @@ func (p *dotParser) nodeList(g *subgraph, d defaults) (*subgraph, error) {
 			return nil, err
 		}
 		list.nodes = append(list.nodes, node)
-		g.nodes = append(g.nodes, node)
-		if len(g.nodes) > MaxEdges {
+		parent.nodes = append(parent.nodes, node)
+		if len(parent.nodes) > MaxEdges {
 			return nil, fmt.Errorf("a statement names more than %d nodes", MaxEdges)
 		}
 
@@ -229,8 +235,9 @@ func (g *subgraph) named(name string) *subgraph {
 func (p *dotParser) nodeWithDefaults(id token, defaults []attribute) (int32, error) {
 	nextHandle := p.nodes.len()
 	node, err := p.node(id.text)
-	if err == nil && int(node) == nextHandle {
-		p.nodes.setAttribute(node, "name", shown(id))
+	isNew := err == nil && int(node) == nextHandle
+	if isNew {
+		p.nodes.setAttribute(node, "name", asDisplayed(id))
 		p.setNodeAttributes(node, defaults)
 	}
 	return node, err
@@ -239,6 +246,7 @@ func (p *dotParser) nodeWithDefaults(id token, defaults []attribute) (int32, err
 func (p *dotParser) setNodeAttributes(node int32, attributes []attribute) {
 	for _, a := range attributes {
 		if a.name == "label" {
+			// Replace the placeholder of \N by the ID of the node. An empty label stands for the ID too.
 			label := cmp.Or(a.text, ownID)
 			a.text = strings.Replace(label, ownID, p.nodes.text(node), 1)
 		}
@@ -265,10 +273,10 @@ func (p *dotParser) joinAll(left, right *subgraph, defaults, attributes []attrib
 		p.groupEdges += len(left.nodes) * len(right.nodes)
 	}
 
-	all := overridden(defaults, attributes)
+	withDefaults := overridden(defaults, attributes)
 	for _, from := range left.nodes {
 		for _, to := range right.nodes {
-			if err := p.addEdge(from, to, all, attributes); err != nil {
+			if err := p.addEdge(from, to, withDefaults, attributes); err != nil {
 				return err
 			}
 		}
@@ -276,16 +284,16 @@ func (p *dotParser) joinAll(left, right *subgraph, defaults, attributes []attrib
 	return nil
 }
 
-// addEdge adds an edge. own holds the attributes of its statement, and all also includes the defaults. If a strict
-// graph already has the edge, addEdge only applies own to the existing edge.
-func (p *dotParser) addEdge(from, to int32, all, own []attribute) error {
+// addEdge adds an edge with the attributes withDefaults. If a strict graph already has the edge, the existing edge
+// instead gets the attributes that the statement lists explicitly.
+func (p *dotParser) addEdge(from, to int32, withDefaults, explicit []attribute) error {
 	if p.strictEdges != nil {
 		ends := [2]int32{from, to}
 		if !p.directed {
 			ends = [2]int32{min(from, to), max(from, to)}
 		}
 		if edge, exists := p.strictEdges[ends]; exists {
-			return p.setAttributesOf(edge, own)
+			return p.setAttributesOf(edge, explicit)
 		}
 		p.strictEdges[ends] = len(p.edges)
 	}
@@ -293,7 +301,7 @@ func (p *dotParser) addEdge(from, to int32, all, own []attribute) error {
 	if err := p.join(from, to); err != nil {
 		return err
 	}
-	return p.setEdgeAttributes(all)
+	return p.setEdgeAttributes(withDefaults)
 }
 
 // attributes reads any number of lists in brackets.
@@ -331,7 +339,7 @@ func (p *dotParser) attribute() (attribute, error) {
 	if !value.isText() {
 		return attribute{}, value.unexpected("a value for " + table.Quote(name.text))
 	}
-	return attribute{name: name.text, text: shown(value)}, nil
+	return attribute{name: name.text, text: asDisplayed(value)}, nil
 }
 
 // overridden returns a list of attributes with some changes. It modifies neither argument.

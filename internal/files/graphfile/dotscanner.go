@@ -8,13 +8,14 @@ import (
 	"gossip/internal/base/lazyre"
 )
 
-// ownID stands for \N, the ID of a node within its label.
+// ownID marks the place of the escape \N in a label, until setNodeAttributes inserts the ID of the node.
 const ownID = "\x00"
 
 // stringEscapes resolves the escapes that apply to every string, including IDs. labelEscapes resolves the escapes that
 // apply only when a string is displayed as a label.
 var (
 	stringEscapes = sync.OnceValue(func() *strings.Replacer {
+		// A doubled backslash is replaced by itself, so that its second half does not begin another escape.
 		return strings.NewReplacer(`\"`, `"`, `\\`, `\\`, "\\\n", "")
 	})
 	labelEscapes = sync.OnceValue(func() *strings.Replacer {
@@ -106,8 +107,9 @@ func (p *dotParser) markup() string {
 	})
 }
 
-// shown returns a string as Graphviz displays it in a label. The escape \N becomes ownID, for the caller to replace.
-func shown(t token) string {
+// asDisplayed returns a string as Graphviz displays it in a label. The escape \N becomes ownID, for the caller to
+// replace.
+func asDisplayed(t token) string {
 	if t.kind == markupToken {
 		withoutTags := htmlTag().ReplaceAllString(t.text, " ")
 		words := strings.Fields(html.UnescapeString(withoutTags))

@@ -32,7 +32,6 @@ const (
 
 func (t *textTable) readEdgeList() error {
 	l := &edgeList{textTable: t, spellings: spellings{unchecked: t.opts.Format == EdgeList}}
-	held := l.sample[:l.countHeldRecords()]
 	rows := l.sample
 	if l.header != nil || l.opts.Header == HeaderYes {
 		rows = rows[1:]
@@ -41,7 +40,9 @@ func (t *textTable) readEdgeList() error {
 		return err
 	}
 
-	if err := l.each(len(held), l.add); err != nil {
+	// The first records may be a header or counts. Hold them back until the rest of the file shows what they are.
+	held := l.sample[:l.countHeldRecords()]
+	if err := l.eachRecord(len(held), l.add); err != nil {
 		return err
 	}
 	if err := l.resolveHeld(held); err != nil {
@@ -55,7 +56,8 @@ func (t *textTable) readEdgeList() error {
 		l.remark("the graph is bipartite, so its nodes are named left1, right1 and so on")
 	}
 
-	// Extra edges deserve a remark only in KONECT, because SNAP may count an edge once and list both directions.
+	// Compare the edges with the number that a comment declares. Extra edges deserve a remark only in a file from
+	// KONECT, because a file from SNAP may count an edge once and list both directions.
 	declared := l.hints.edges
 	hasTooFew := len(l.edges) < declared
 	hasTooMany := l.hints.konect && declared > 0 && len(l.edges) > declared
@@ -70,6 +72,7 @@ func (t *textTable) readEdgeList() error {
 	return l.spellings.check(&l.nodes, hasSeparator)
 }
 
+// isID reports whether a text is an integer in any spelling that a node ID may have, such as 7, 007 or 7.0.
 func isID(text string) bool {
 	_, ok := integerDigits(text)
 	return ok
@@ -102,7 +105,7 @@ func (l *edgeList) add(r record) error {
 		return err
 	}
 	if err := l.addEdgeFrom(from, r); err != nil {
-		if l.plan.titles == nil && isWord(r.fields[0]) {
+		if l.plan.titles == nil && isWord(r.fields[0]) { // a name with spaces may have shifted the columns
 			return table.Hinted(blanksHint+"; otherwise choose the columns with --node-columns and --edge-column "+
 				"(none for no numbers), or add --graph-format adjlist", "%v", err)
 		}
@@ -147,10 +150,9 @@ func (l *edgeList) checkWidth(r record) error {
 	return table.Hinted(layoutHint+"; "+blanksHint, "%d fields are too many for an edge and its number", len(r.fields))
 }
 
-// addLoneNode adds the node of a record that has no second node. It refuses a single name, which is more likely a
-// title, a footer or part of another format than a node. In CSV with a header, the empty cells of the other columns
-// must follow a single ID, as they do in exports.
+// addLoneNode adds the node of a record that has no second node, unless the record is probably not a node.
 func (l *edgeList) addLoneNode(r record) error {
+	// A single name is more likely a title, a footer or part of another format than a node.
 	isChecked := !l.spellings.unchecked
 	isName := !isID(r.fields[0])
 	isSuspect := r.dictionary != "" || (isName && isChecked)
@@ -160,6 +162,7 @@ func (l *edgeList) addLoneNode(r record) error {
 			table.Quote(r.fields[0]))
 	}
 
+	// In CSV with a header, exports write a node without edges as an ID with empty cells after it, such as "7,,".
 	hasCSVHeader := l.header != nil && l.splitter.separator != ' '
 	isStrayCell := len(r.fields) == 1 && (r.unpadded || isName)
 	if hasCSVHeader && isChecked && isStrayCell {
@@ -182,7 +185,7 @@ func (l *edgeList) addLoneNode(r record) error {
 // addEnd adds the source (0) or the target (1) of a record, with its attributes.
 func (l *edgeList) addEnd(r record, end int) (int32, error) {
 	text := r.field(l.plan.ends[end])
-	if l.hints.bipartite && text != "" {
+	if l.hints.bipartite && text != "" { // KONECT numbers each side from 1, so the IDs alone are not unique
 		side := []string{"left", "right"}[end]
 		return l.node(side + text)
 	}

@@ -26,7 +26,7 @@ type splitter struct {
 func (s *splitter) split(line string) (fields []string, dictionary string, err error) {
 	if s.separator == 0 {
 		s.fields, dictionary = splitNumbers(s.fields[:0], line)
-		if areIDs(s.fields, line) {
+		if isCorrectSplit(s.fields, line) {
 			return s.fields, dictionary, nil
 		}
 		s.separator = chooseSeparator(line)
@@ -35,8 +35,8 @@ func (s *splitter) split(line string) (fields []string, dictionary string, err e
 	return s.fields, dictionary, err
 }
 
-// areIDs reports whether splitNumbers has split a line correctly, which requires that the nodes are integers.
-func areIDs(fields []string, line string) bool {
+// isCorrectSplit reports whether splitNumbers has split a line correctly, which requires that the nodes are integers.
+func isCorrectSplit(fields []string, line string) bool {
 	n := len(fields)
 	switch {
 	case n >= 1 && !isInteger(fields[0]), n >= 2 && !isInteger(fields[1]):
@@ -66,7 +66,7 @@ func splitNumbers(fields []string, line string) (_ []string, dictionary string) 
 	for part := range strings.SplitSeq(strings.ReplaceAll(line, ";", ","), ",") {
 		before := len(fields)
 		fields = slices.AppendSeq(fields, strings.FieldsSeq(part))
-		if len(fields) == before {
+		if len(fields) == before { // there is nothing between two separators
 			fields = append(fields, "") // an ID is missing
 		}
 	}
@@ -81,6 +81,8 @@ func chooseSeparator(line string) rune {
 		if err != nil || len(fields) < 2 {
 			continue
 		}
+
+		// In "a,\tb", the tab splits the line, but the real separator is the comma that remains in the first field.
 		endsWithSeparator := strings.HasSuffix(fields[0], ",") || strings.HasSuffix(fields[0], ";")
 		if !endsWithSeparator {
 			return separator
@@ -101,7 +103,7 @@ func separatorCandidates(line string) string {
 		return "|"
 	case hasEncodedBlanks(line):
 		return "\t"
-	case hasSpace && !strings.Contains(line, " | "): // a bar can be part of a name such as gi|123
+	case hasSpace && !strings.Contains(line, " | "): // in "gi|1 gi|2", the bars are part of the names
 		return "\t;,"
 	}
 	return "\t;,|"
@@ -121,15 +123,20 @@ func hasEncodedBlanks(line string) bool {
 // splitAt appends the fields of a line, which it splits at s.separator. It also returns the dictionary that follows
 // them.
 func (s *splitter) splitAt(fields []string, line string) (_ []string, dictionary string, err error) {
-	isPadding := func(r rune) bool { return unicode.IsSpace(r) && (r != '\t' || s.separator != '\t') }
+	isPadding := func(r rune) bool {
+		isSeparatingTab := r == '\t' && s.separator == '\t' // it ends an empty field
+		return unicode.IsSpace(r) && !isSeparatingTab
+	}
+
 	for {
 		line = strings.TrimLeftFunc(line, isPadding)
 		isCommentLine := len(fields) == 0 && beginsComment(line)
 		if line == "" || isCommentLine {
 			break
 		}
-		endsFields := s.beginsTrailer(len(fields))
-		if endsFields(line) {
+
+		beginsTrailer := s.trailerTest(len(fields))
+		if beginsTrailer(line) {
 			if line[0] == '{' {
 				dictionary = line
 			}
@@ -139,14 +146,14 @@ func (s *splitter) splitAt(fields []string, line string) (_ []string, dictionary
 		var field string
 		switch {
 		case line[0] == '"':
-			field, line, err = cutQuotedField(line, s.separator, endsFields)
+			field, line, err = cutQuotedField(line, s.separator, beginsTrailer)
 			if err != nil {
 				return nil, "", err
 			}
 		case s.plainCSV:
 			field, line, _ = strings.Cut(line, string(s.separator))
 		default:
-			field, line = cutField(line, s.separator, endsFields)
+			field, line = cutField(line, s.separator, beginsTrailer)
 		}
 		fields = append(fields, strings.TrimSpace(field))
 	}
@@ -157,9 +164,10 @@ func (s *splitter) splitAt(fields []string, line string) (_ []string, dictionary
 	return fields, dictionary, nil
 }
 
-// beginsTrailer returns a test for whether the rest of a line, in the given column, is a comment or a dictionary.
-// The test is strict unless spaces separate the fields, because #N/A, Room #1 and {x} are values in CSV.
-func (s *splitter) beginsTrailer(column int) func(rest string) bool {
+// trailerTest returns a test for whether the rest of a line, in the given column, is a trailer: a comment or a
+// dictionary after the fields. If spaces separate the fields, every #, % or { begins a trailer. With other separators,
+// the test needs further signs, because #N/A, Room #1 and {x} are values in CSV.
+func (s *splitter) trailerTest(column int) func(rest string) bool {
 	return func(rest string) bool {
 		switch {
 		case s.plainCSV, !beginsComment(rest) && rest[0] != '{':
@@ -168,8 +176,8 @@ func (s *splitter) beginsTrailer(column int) func(rest string) bool {
 			return true
 		case column < s.columns-1 && strings.ContainsRune(rest, s.separator): // further columns follow
 			return false
-		case rest[0] == '{':
-			return strings.IndexAny(rest, `'"}`) == 1 // a dictionary is empty or begins with a quoted key
+		case rest[0] == '{': // in a dictionary, a quoted key or the closing brace follows directly
+			return strings.IndexAny(rest, `'"}`) == 1
 		}
 		return !isGlued(rest)
 	}
@@ -254,7 +262,7 @@ func (b *builder) setDictionary(dictionary string) error {
 
 	depth := 0
 	key := ""  // the key of the current entry; "" until its colon
-	start := 1 // the index at which the current key or value begins
+	start := 1 // the index at which the current key or value begins; at first, after the opening brace
 	for i := 0; i < len(dictionary); i++ {
 		c := dictionary[i]
 		switch c {
@@ -271,6 +279,7 @@ func (b *builder) setDictionary(dictionary string) error {
 		if !endsKey && !endsEntry {
 			continue
 		}
+
 		text := strings.Trim(dictionary[start:i], ` '"`)
 		start = i + 1
 		if endsKey {

@@ -46,14 +46,7 @@ func (l *edgeList) resolveHeld(held []record) (err error) {
 	if err != nil || !isData {
 		return err
 	}
-
-	for _, r := range held {
-		l.numbers.line = r.line
-		if err := l.add(r); err != nil {
-			return table.AtLine(r.line, err)
-		}
-	}
-	return nil
+	return l.addAll(held, l.add)
 }
 
 // resolveHeader reports whether a first line of names is an edge. The line is an edge if one of its names occurs
@@ -73,7 +66,7 @@ func (l *edgeList) resolveHeader() (isEdge bool, err error) {
 	switch {
 	case hasSource, hasTarget, isOnlyLine && !h.recognized:
 		return true, nil
-	case !h.recognized && l.spellings.hasWords():
+	case !h.recognized && l.spellings.hasNames():
 		err = table.Hinted(headerHint, "%s and %s occur in no other line, so this is either a header or an edge that "+
 			"is not connected to the rest", table.Quote(source), table.Quote(target))
 	case most > len(h.titles):
@@ -85,15 +78,20 @@ func (l *edgeList) resolveHeader() (isEdge bool, err error) {
 	return false, table.AtLine(h.line, err)
 }
 
-// resolveCounts reports whether the held numbers are data, that is, an edge or single nodes. The alternative is that
-// they are the counts of the nodes and edges. They are taken as counts if they match the rest of the file, and if as
-// data they would add a node or a self-loop. The count of the nodes may include nodes without edges.
+// resolveCounts decides whether the held numbers are the counts of the nodes and edges, or data (an edge, or single
+// nodes). They are counts if both of these hold:
+//
+//   - They match the rest of the file. The count of the nodes may include nodes without edges.
+//   - Reading them as data would add a node that no other line has, or a self-loop.
 func (l *edgeList) resolveCounts(held []record) (isData bool) {
+	// The held lines are "NODES EDGES", "NODES NODES EDGES", or "NODES" with an optional second line "EDGES".
 	last := held[len(held)-1]
 	nodesText := held[0].fields[0]
 	edgesText := last.fields[len(last.fields)-1]
 	nodeCount, _ := strconv.Atoi(nodesText)
 	edgeCount, _ := strconv.Atoi(edgesText)
+
+	// Find out which of the numbers also occur as node IDs in the rest of the file.
 	_, nodeCountIsID := l.nodes.find(nodesText)
 	_, edgeCountIsID := l.nodes.find(edgesText)
 	_, hasZero := l.nodes.find("0")
@@ -106,8 +104,9 @@ func (l *edgeList) resolveCounts(held []record) (isData bool) {
 
 	var areCounts, couldBeCounts bool
 	if len(last.fields) == 1 {
-		// A single number is a node, unless the other nodes have names or IDs that start at 0.
-		isUnlikeNodes := !nodeCountIsID && (hasZero || l.spellings.hasWords())
+		// A line with the single number n can be the last of the nodes 1 to n. It is unlike the other nodes only if
+		// those have names, or the IDs 0 to n-1.
+		isUnlikeNodes := !nodeCountIsID && (hasZero || l.spellings.hasNames())
 		areCounts = nodesMatch && isUnlikeNodes && (len(held) == 1 || edgesMatch)
 	} else {
 		// If the larger number is the next unused ID, the line may well be an edge to one more node.
@@ -117,6 +116,7 @@ func (l *edgeList) resolveCounts(held []record) (isData bool) {
 		wouldAddLoop := nodesText == last.field(1)
 		areCounts = edgesMatch && (nodesMatch || countsUnlistedNodes) && (wouldAddNode || wouldAddLoop)
 
+		// Weaker signs of counts cause only a remark.
 		isFarFromIDs := !edgeCountIsID && edgeCount > nodeCount+1
 		couldBeCounts = (edgesMatch && nodeCount >= nodes) || (nodesMatch && isFarFromIDs)
 	}

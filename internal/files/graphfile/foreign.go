@@ -43,7 +43,7 @@ func (t *textTable) isMETIS() bool {
 	isListed := make(map[[2]int]bool) // by node and neighbor
 	entries := 0
 	for _, r := range rows {
-		node := r.line - counts.line
+		node := r.line - counts.line // not the index of r, because a node without neighbors has a blank line
 		for _, field := range r.fields {
 			neighbor, _ := strconv.Atoi(field)
 			isOtherNode := neighbor >= 1 && neighbor <= nodes && neighbor != node
@@ -62,12 +62,12 @@ func (t *textTable) isMETIS() bool {
 		node, neighbor := pair[0], pair[1]
 		if isListed[[2]int{neighbor, node}] {
 			hasMutualEdge = true
-		} else if t.complete || neighbor <= lastNode {
+		} else if t.sampleIsWholeFile || neighbor <= lastNode {
 			return false
 		}
 	}
 
-	if t.complete {
+	if t.sampleIsWholeFile {
 		return entries == 2*edges
 	}
 	return hasMutualEdge

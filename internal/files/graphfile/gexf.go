@@ -22,7 +22,7 @@ func (p *xmlParser) gexfElement(graph xml.StartElement) error {
 		case "attributes":
 			return p.gexfAttributes(e)
 		case "nodes", "edges":
-			return p.each(visit)
+			return p.eachChild(visit)
 		case "node":
 			return p.gexfNode(e, visit)
 		case "edge":
@@ -31,7 +31,7 @@ func (p *xmlParser) gexfElement(graph xml.StartElement) error {
 		}
 		return nil
 	}
-	return p.each(visit)
+	return p.eachChild(visit)
 }
 
 // gexfAttributes reads the declarations of the attributes of nodes or of edges.
@@ -41,7 +41,7 @@ func (p *xmlParser) gexfAttributes(list xml.StartElement) error {
 		keys = &p.edgeKeys
 	}
 
-	return p.each(func(e xml.StartElement) error {
+	return p.eachChild(func(e xml.StartElement) error {
 		id := xmlAttribute(e, "id")
 		title := cmp.Or(xmlAttribute(e, "title"), id)
 		return p.declareKey(id, title, keys)
@@ -55,7 +55,7 @@ func (p *xmlParser) gexfNode(element xml.StartElement, visit func(xml.StartEleme
 		return err
 	}
 
-	return p.each(func(e xml.StartElement) error {
+	return p.eachChild(func(e xml.StartElement) error {
 		if e.Name.Local != "attvalues" {
 			return visit(e)
 		}
@@ -70,7 +70,7 @@ func (p *xmlParser) gexfEdge(element xml.StartElement, isDirected bool) error {
 	if err := p.beginEdge(element, isDirected); err != nil {
 		return err
 	}
-	return p.each(func(e xml.StartElement) error {
+	return p.eachChild(func(e xml.StartElement) error {
 		if e.Name.Local != "attvalues" {
 			return nil
 		}
@@ -80,7 +80,7 @@ func (p *xmlParser) gexfEdge(element xml.StartElement, isDirected bool) error {
 
 // gexfValues reads the content of attvalues. Early files have "id" instead of "for".
 func (p *xmlParser) gexfValues(keys xmlKeys, set func(name, text string) error) error {
-	return p.each(func(e xml.StartElement) error {
+	return p.eachChild(func(e xml.StartElement) error {
 		id := cmp.Or(xmlAttribute(e, "for"), xmlAttribute(e, "id"))
 		return set(keys.title(id), xmlAttribute(e, "value"))
 	})

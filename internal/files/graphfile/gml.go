@@ -19,9 +19,9 @@ type gmlParser struct {
 func parseGML(src *source, b *builder) error {
 	p := gmlParser{builder: b, scanner: scanner{src: src, line: 1}}
 	graphs := 0
-	err := p.list(nil, func(key string) error {
+	err := p.list(nil, func(key string) error { // the file itself is a list, without brackets
 		if key != "graph" {
-			return p.list(nil, nil)
+			return p.skipList()
 		}
 		graphs++
 		if graphs > 1 {
@@ -33,7 +33,7 @@ func parseGML(src *source, b *builder) error {
 	if !p.directed {
 		p.markUndirected(0)
 	}
-	return p.result(err)
+	return p.finalError(err)
 }
 
 // graphAttribute handles a plain value of the graph. Only "directed" has an effect.
@@ -60,8 +60,8 @@ func (p *gmlParser) next() token {
 	return token{wordToken, word}
 }
 
-// list reads the rest of a list. It passes each plain value to visit. After the opening bracket of an inner list, it
-// calls enter with the key in lower case, and enter must read that list. If visit or enter is nil, the plain values or
+// list reads the rest of a list. It passes each number or string to visit, unless visit is nil. After the opening
+// bracket of an inner list, it calls enter with the key in lower case, and enter must read that list. If enter is nil,
 // the inner lists are skipped.
 func (p *gmlParser) list(visit func(attribute), enter func(key string) error) error {
 	p.depth++
@@ -87,7 +87,7 @@ func (p *gmlParser) list(visit func(attribute), enter func(key string) error) er
 		case value.kind == '[' && enter != nil:
 			err = enter(strings.ToLower(key.text))
 		case value.kind == '[':
-			err = p.list(nil, nil)
+			err = p.skipList()
 		case !value.isText():
 			err = value.unexpected("a value for " + table.Quote(key.text))
 		case visit != nil:
@@ -98,6 +98,9 @@ func (p *gmlParser) list(visit func(attribute), enter func(key string) error) er
 		}
 	}
 }
+
+// skipList reads the rest of a list, and ignores its content.
+func (p *gmlParser) skipList() error { return p.list(nil, nil) }
 
 // element reads a list within the graph, and adds it if it is a node or an edge. kind is the key of the list.
 func (p *gmlParser) element(kind string) error {
@@ -111,7 +114,7 @@ func (p *gmlParser) element(kind string) error {
 			source = a.text
 		case strings.EqualFold(a.name, "target") && target == "":
 			target = a.text
-		case len(attributes) <= maxAttributes:
+		case len(attributes) <= maxAttributes: // one attribute too many is kept, for the check below
 			attributes = append(attributes, a)
 		}
 	}, nil)

@@ -40,7 +40,7 @@ func (p *xmlParser) keyOwners(domain string) []*xmlKeys {
 // graphMLGraph reads a graph, which may be within a node.
 func (p *xmlParser) graphMLGraph(graph xml.StartElement) error {
 	directedByDefault := xmlAttribute(graph, "edgedefault") == "directed"
-	return p.each(func(e xml.StartElement) error {
+	return p.eachChild(func(e xml.StartElement) error {
 		switch e.Name.Local {
 		case "node":
 			return p.graphMLNode(e)
@@ -61,23 +61,24 @@ func (p *xmlParser) graphMLNode(element xml.StartElement) error {
 		return err
 	}
 
-	// yEd nests the label within the description of the shape.
+	// yEd nests the label within the description of the shape. It is stored as "name", so an attribute "label" takes
+	// precedence.
 	var findLabel func(xml.StartElement) error
 	findLabel = func(e xml.StartElement) error {
-		text, err := p.children(findLabel)
+		text, err := p.readContent(findLabel)
 		if e.Name.Local == "NodeLabel" {
 			p.nodes.setAttribute(node, "name", text)
 		}
 		return err
 	}
 
-	return p.each(func(e xml.StartElement) error {
+	return p.eachChild(func(e xml.StartElement) error {
 		switch e.Name.Local {
 		case "graph":
 			p.groups = append(p.groups, node)
 			return p.graphMLGraph(e)
 		case "data":
-			text, err := p.children(findLabel)
+			text, err := p.readContent(findLabel)
 			title := p.nodeKeys.title(xmlAttribute(e, "key"))
 			p.nodes.setAttribute(node, title, text)
 			return err
@@ -91,12 +92,12 @@ func (p *xmlParser) graphMLEdge(element xml.StartElement, isDirected bool) error
 		return err
 	}
 
-	return p.each(func(e xml.StartElement) error {
+	return p.eachChild(func(e xml.StartElement) error {
 		if e.Name.Local == "graph" {
 			return errSeveralGraphs()
 		}
 
-		text, err := p.children(nil)
+		text, err := p.readContent(nil)
 		if err != nil || e.Name.Local != "data" {
 			return err
 		}

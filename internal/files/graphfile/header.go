@@ -28,22 +28,22 @@ func newHeader(r record, opts Options) *header {
 	_, _, h.recognized = findNodeTitles(r.fields)
 
 	if opts.Header == HeaderYes {
-		hasText := slices.ContainsFunc(r.fields, func(field string) bool { return !isNumber(field) })
+		hasText := slices.ContainsFunc(r.fields, func(field string) bool { return !isPlainNumber(field) })
 		if !hasText {
-			return nil // the line has counts, or the column numbers of pandas
+			return nil // the line is skipped, but has no titles: it has counts, or the column numbers of pandas
 		}
 		h.certain = true
 		return h
 	}
 
-	hasThirdTitle := h.recognized && len(r.fields) > 2 && !isValue(r.fields[2])
+	hasThirdTitle := h.recognized && len(r.fields) > 2 && !isAnyNumber(r.fields[2])
 	hasUntitledIndex := r.fields[0] == "" && len(r.fields) > 2
 	if hasThirdTitle || hasUntitledIndex || slices.ContainsFunc(r.fields, opts.choosesTitle) {
 		h.certain = true
 		return h
 	}
 
-	cannotBeTitle := func(field string) bool { return isValue(field) || checkName(field) != nil }
+	cannotBeTitle := func(field string) bool { return isAnyNumber(field) || checkName(field) != nil }
 	if slices.ContainsFunc(r.fields, cannotBeTitle) {
 		return nil
 	}
@@ -105,6 +105,7 @@ func nodeAttribute(title string) (end int, name string) {
 	return end, name
 }
 
+// hasNodeAttributes reports whether the header has a title such as source_label.
 func (h *header) hasNodeAttributes() bool {
 	return slices.ContainsFunc(h.titles, func(title string) bool {
 		_, name := nodeAttribute(title)
@@ -124,7 +125,7 @@ func (h *header) confirm(rows []record) {
 	least, most := widths(rows)
 	isOneShort := least == most && most == len(h.titles)+1
 	beginsWithQuotedNumber := len(rows) > 0 && rows[0].quoted && isInteger(rows[0].fields[0])
-	hasRowNames := beginsWithQuotedNumber || firstColumnCounts(rows, 1)
+	hasRowNames := beginsWithQuotedNumber || firstColumnCountsFrom(rows, 1)
 	if isOneShort && hasRowNames {
 		h.titles = append([]string{""}, h.titles...)
 		h.certain = true
@@ -133,13 +134,13 @@ func (h *header) confirm(rows []record) {
 		return
 	}
 
-	// A word above a column of numbers is a title. If one of the first two titles recurs as a node, the word must
-	// also be a known name such as "weight".
+	// A word above a column of numbers shows that the record is a header. But if one of the first two fields recurs as
+	// a node, the record looks like an edge, and only a known title such as "weight" outweighs that.
 	isTitle := func(field string) bool { return slices.Contains(h.titles[:2], field) }
 	recursAsNode := columnHas(rows, 0, isTitle) || columnHas(rows, 1, isTitle)
 	for i := 2; i < len(h.titles); i++ {
 		title := h.titles[i]
-		isWordAboveNumbers := isWord(title) && columnHas(rows, i, isValue) && !columnHas(rows, i, isWord)
+		isWordAboveNumbers := isWord(title) && columnHas(rows, i, isAnyNumber) && !columnHas(rows, i, isWord)
 		if !isWordAboveNumbers {
 			continue
 		}
@@ -166,7 +167,7 @@ type columnPlan struct {
 // A numberField is a field that holds a number of the edge.
 type numberField struct {
 	index  int     // the index of the field in a record
-	column *column // the column that stores the numbers; nil if they are not kept
+	column *column // where edgeNumbers stores the numbers of this field; nil if they are not kept
 }
 
 // An attributeField is a field that holds an attribute of one end of the edge.
@@ -220,10 +221,10 @@ func (p *columnPlan) findEnds(chosen string) (err error) {
 	return nil
 }
 
-// findTitled plans the columns other than the nodes, in a table that has a header in the given line. It returns a
-// remark on the header.
-func (p *columnPlan) findTitled(numbers *edgeNumbers, line int) (remark string, err error) {
-	chosen := -1 // the index of the column that --edge-column names
+// planOtherColumns decides by their titles what the columns other than the nodes hold. It returns a remark on the
+// header, which is in the given line.
+func (p *columnPlan) planOtherColumns(numbers *edgeNumbers, line int) (remark string, err error) {
+	chosen := -1 // the index of the column that --edge-column names; -1 if it names none
 	if numbers.chosen != "" && numbers.chosen != NoColumn {
 		if chosen, err = p.findColumn("--edge-column", numbers.chosen); err != nil {
 			return "", err
@@ -237,9 +238,9 @@ func (p *columnPlan) findTitled(numbers *edgeNumbers, line int) (remark string, 
 		case i == chosen:
 			p.numbers = append(p.numbers, numberField{i, numbers.named(weightName, title)})
 		case i == p.ends[0], i == p.ends[1], title == "": // skip the nodes, and any column without a title
-		case name != "":
+		case name != "": // a title such as source_label
 			p.attributes = append(p.attributes, attributeField{index: i, end: end, name: name})
-		case chosen < 0 && numbers.column(title, "") != nil:
+		case chosen < 0 && numbers.column(title, "") != nil: // a known title of numbers, such as "latency"
 			p.numbers = append(p.numbers, numberField{i, numbers.column(title, "")})
 		default:
 			ignored = append(ignored, title)

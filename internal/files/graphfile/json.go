@@ -41,8 +41,8 @@ func decodeNodeLink(src *source) (file nodeLinkFile, err error) {
 	return file, err
 }
 
-// readJSON reads a text, and checks its size and nesting while reading. If more text follows the first value, it
-// stops at the end of the current block.
+// readJSON reads a text in blocks, and checks its size and nesting while reading. If more text follows the first value,
+// it stops after that block, which is enough for the decoder to report the syntax error.
 func readJSON(src *source) ([]byte, error) {
 	var blocks [][]byte // unlike one growing slice, the blocks take no more memory than the text
 	filter := jsonFilter{src: src}
@@ -79,6 +79,7 @@ type jsonFilter struct {
 	hasEnded  bool // the first value is complete
 	hasExcess bool // something other than white space follows the first value
 
+	// These hashes let close detect a file that repeats one node or edge endlessly.
 	hash         uint64 // the hash of the text of the current node or edge
 	previousHash uint64 // the hash of the text of the previous node or edge
 }
@@ -94,13 +95,13 @@ func (f *jsonFilter) convert(block []byte) ([]byte, error) {
 	}
 
 	for i, c := range block {
-		endsWord := f.inWord && (c < 'A' || c > 'z' || c == ']')
-		if endsWord {
+		continuesWord := 'A' <= c && c <= 'z' && c != ']' // in ASCII, ] is between the upper and lower case letters
+		if f.inWord && !continuesWord {
 			insertQuote(i)
 			f.inWord = false
 		}
 
-		f.hash = 131*f.hash + uint64(c)
+		f.hash = 131*f.hash + uint64(c) // a simple polynomial hash
 		switch {
 		case f.escaped:
 			f.escaped = false
@@ -136,7 +137,7 @@ func (f *jsonFilter) follows(rest []byte, c byte) bool {
 	return len(rest) > 0 && rest[0] == c
 }
 
-// close ends an object or an array. A node or an edge counts as progress for the source, unless it repeats the
+// close ends an object or an array. A node or an edge counts as progress (see maxIdleBytes), unless it repeats the
 // previous node or edge.
 func (f *jsonFilter) close() {
 	const elementDepth = 2 // nodes and edges are in an array within the top-level object
@@ -193,7 +194,7 @@ func jsonText(value json.RawMessage) string {
 		var text string
 		_ = json.Unmarshal(value, &text) // the value is valid
 		return text
-	case value[0] != '[' || len(value) > maxName:
+	case value[0] != '[' || len(value) > maxName: // not an array, or too long for a name
 		return string(value)
 	}
 
@@ -207,7 +208,7 @@ func jsonText(value json.RawMessage) string {
 		}
 	}
 
-	if len(texts) == 1 {
+	if len(texts) == 1 { // Python writes a comma after the only element
 		return "(" + texts[0] + ",)"
 	}
 	return "(" + strings.Join(texts, ", ") + ")"

@@ -21,6 +21,7 @@ func (f *nodeLinkFile) findLists(text []byte) error {
 		return nil
 	}
 	if bytes.HasPrefix(f.Elements, []byte("{")) {
+		// Decode a copy, because a nested key "elements" would overwrite f.Elements while it is being read.
 		return json.Unmarshal(slices.Clone(f.Elements), f)
 	}
 
@@ -29,6 +30,7 @@ func (f *nodeLinkFile) findLists(text []byte) error {
 		return err
 	}
 
+	// Keep only the arrays of objects that could be the edges.
 	maps.DeleteFunc(all, func(key string, value json.RawMessage) bool {
 		if strings.EqualFold(key, "nodes") || key == "elements" {
 			return true
@@ -74,9 +76,9 @@ func (p *nodeLinkParser) ends(edge jsonObject) (source, target json.RawMessage, 
 		"a node ID is missing: the edge has the keys %s", quoteAll(keys))
 }
 
-// findIDKey finds the key that identifies the nodes, such as "pub_key": the key under which some node has the source
-// of the first edge. It returns "" if the nodes have the usual keys, or if the edges refer to the nodes by name or by
-// position in the list.
+// findIDKey finds the key that holds the IDs of the nodes, such as "pub_key". It takes the source of the first edge,
+// searches the nodes for a field with that value, and returns the key of that field. It returns "" if the nodes have
+// "id" or "key", or if the edges refer to the nodes by name or by position in the list.
 func (p *nodeLinkParser) findIDKey(nodes, edges json.RawMessage) string {
 	node, edge := firstElement(nodes), firstElement(edges)
 	if node == nil || edge == nil {
@@ -107,7 +109,7 @@ func (p *nodeLinkParser) findIDKey(nodes, edges json.RawMessage) string {
 				continue
 			}
 			anyKey = max(anyKey, key)
-			if plainNodeTitle(key) == "" {
+			if plainNodeTitle(key) == "" { // the key consists only of words such as "node" and "id"
 				idLikeKey = max(idLikeKey, key)
 			}
 		}

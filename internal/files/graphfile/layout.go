@@ -22,7 +22,7 @@ func (t *textTable) chooseLayout() error {
 	case t.hints.konect, t.opts.NodeColumns != "", hasNodeTitles:
 		t.format = EdgeList
 	case t.mayHaveTimes && !t.isMatrix():
-		t.format = EdgeList
+		t.format = EdgeList // without a header, planUntitled then asks whether the first column has times
 	case t.hints.adjacency, t.hasColons, t.isMultiline():
 		t.format = AdjacencyList
 	case hasChosenNumbers:
@@ -55,9 +55,8 @@ func widths(records []record) (least, most int) {
 	return least, most
 }
 
-// detectAdjacencyList changes the format to AdjacencyList if the table is not an edge list with further columns. It
-// returns an error if the table can be either. A table of up to three columns is an edge list, unless that is very
-// unlikely.
+// detectAdjacencyList decides between an edge list with further columns, which t.format says so far, and an adjacency
+// list. It changes t.format if the table is an adjacency list, and returns an error if the table can be either.
 func (t *textTable) detectAdjacencyList() error {
 	records := t.sample
 	if t.opts.Header == HeaderYes {
@@ -69,35 +68,55 @@ func (t *textTable) detectAdjacencyList() error {
 		return nil
 	}
 	neighbors := neighborSets(records)
-	if neighbors == nil {
+	if neighbors == nil { // the table cannot be an adjacency list
 		return nil
 	}
 
-	closed, symmetric := false, false // only the whole file can show these properties
-	if t.complete {
-		closed, symmetric = checkNeighbors(neighbors)
+	signs := adjacencySigns{ragged: least < most, hasIDs: isInteger(records[0].fields[0]), hasLoneNode: least == 1}
+	if t.sampleIsWholeFile {
+		signs.closed, signs.symmetric = checkNeighbors(neighbors)
 	}
-	ragged := least < most
-	hasIDs := isInteger(records[0].fields[0])
-
-	if most > 3 {
-		switch {
-		case symmetric, ragged && closed, ragged && hasIDs && !t.complete:
-			t.format = AdjacencyList
-			t.remark("each line has a node and its neighbors (if it has one edge, add --graph-format edgelist)")
-		case !ragged && hasCommonThirdField(records): // an edge list with weights
-		case ragged, closed, !t.complete:
-			return errAdjacencyOrEdges()
-		}
-		return nil
+	if most == 3 {
+		return t.checkThreeColumns(records, signs)
 	}
+	return t.chooseWideLayout(records, signs)
+}
 
-	isLikely := (closed && least == 1) || (symmetric && len(records) > 3)
-	if isLikely && !isSimpleEdgeList(records) {
+// adjacencySigns holds the properties of a table that suggest an adjacency list.
+type adjacencySigns struct {
+	ragged      bool // the lines have different numbers of fields
+	hasIDs      bool // the fields are integers instead of names
+	hasLoneNode bool // some line has a single field
+
+	// Only the whole file can show these properties. They are false if the file is longer than the sample.
+	closed    bool // every neighbor has its own line
+	symmetric bool // every neighbor has its own line, which lists the node in return
+}
+
+// chooseWideLayout is detectAdjacencyList for a table in which some line has more than three fields.
+func (t *textTable) chooseWideLayout(records []record, signs adjacencySigns) error {
+	isLongRaggedListOfIDs := signs.ragged && signs.hasIDs && !t.sampleIsWholeFile
+	switch {
+	case signs.symmetric, signs.ragged && signs.closed, isLongRaggedListOfIDs:
+		t.format = AdjacencyList
+		t.remark("each line has a node and its neighbors (if it has one edge, add --graph-format edgelist)")
+	case !signs.ragged && hasCommonThirdField(records): // the table stays an edge list, with weights
+	case signs.ragged, signs.closed, !t.sampleIsWholeFile:
 		return errAdjacencyOrEdges()
 	}
-	thirdMayBeNeighbor := ragged && hasIDs && (!t.complete || thirdFieldsAreNodes(records))
-	if isLikely || symmetric || thirdMayBeNeighbor {
+	return nil
+}
+
+// checkThreeColumns is detectAdjacencyList for a table whose longest lines have three fields. Such a table stays an
+// edge list with weights. If it could also be an adjacency list, the result is a remark, or an error for strong signs.
+func (t *textTable) checkThreeColumns(records []record, signs adjacencySigns) error {
+	hasStrongSigns := (signs.closed && signs.hasLoneNode) || (signs.symmetric && len(records) > 3)
+	if hasStrongSigns && !isSimpleEdgeList(records) {
+		return errAdjacencyOrEdges()
+	}
+
+	thirdMayBeNeighbor := signs.ragged && signs.hasIDs && (!t.sampleIsWholeFile || thirdFieldsAreNodes(records))
+	if hasStrongSigns || signs.symmetric || thirdMayBeNeighbor {
 		t.remark("the third column has the numbers of the edges (if it has further neighbors, add " +
 			"--graph-format adjlist)")
 	}
@@ -108,8 +127,7 @@ func errAdjacencyOrEdges() error {
 	return table.Hinted(layoutHint, "the file can be an adjacency list, or an edge list with further columns")
 }
 
-// checkNeighbors examines an adjacency list. The list is closed if every neighbor has its own line. It is symmetric if
-// that line also lists the node in return.
+// checkNeighbors reports whether an adjacency list is closed, and whether it is symmetric; see adjacencySigns.
 func checkNeighbors(neighbors map[string]map[string]bool) (closed, symmetric bool) {
 	symmetric = true
 	for node, set := range neighbors {
@@ -177,7 +195,8 @@ func isSimpleEdgeList(records []record) bool {
 }
 
 // hasCommonThirdField reports whether most records have the same third field, as is common with ratings and weights.
-// In an adjacency list with equal degrees, no node is the neighbor of more nodes than a line has fields.
+// The records must be equally long. The field must also occur more often than a record has fields, which rules out an
+// adjacency list: there, a node occurs as a neighbor only as often as it has neighbors itself.
 func hasCommonThirdField(records []record) bool {
 	counts := make(map[string]int)
 	for _, r := range records {
@@ -190,7 +209,7 @@ func hasCommonThirdField(records []record) bool {
 	return false
 }
 
-// thirdFieldsAreNodes reports whether each third field could be the ID of another node.
+// thirdFieldsAreNodes reports whether each third field could be the ID of a neighbor of the node in the first field.
 func thirdFieldsAreNodes(records []record) bool {
 	nodes := make(map[string]bool)
 	for _, r := range records {
@@ -205,7 +224,8 @@ func thirdFieldsAreNodes(records []record) bool {
 		}
 		third := r.fields[2]
 		id, _ := strconv.Atoi(third)
-		isTooLarge := !nodes[third] && id > len(nodes)+len(records)
+		maxNodes := len(nodes) + len(records) // the number of nodes if every third field added one
+		isTooLarge := !nodes[third] && id > maxNodes
 		if third == r.fields[0] || isTooLarge {
 			return false
 		}
@@ -227,11 +247,11 @@ func (t *textTable) isMultiline() bool {
 	return len(first.fields) == 2 && first.dictionary == "" && slices.ContainsFunc(t.sample, isNeighborLine)
 }
 
-// firstColumnCounts reports whether there are at least three records, and their first fields are first, first+1 and
-// so on.
-func firstColumnCounts(records []record, first int) bool {
+// firstColumnCountsFrom reports whether there are at least three records, and their first fields are start, start+1
+// and so on.
+func firstColumnCountsFrom(records []record, start int) bool {
 	for i, r := range records {
-		if r.fields[0] != strconv.Itoa(first+i) {
+		if r.fields[0] != strconv.Itoa(start+i) {
 			return false
 		}
 	}

@@ -26,6 +26,7 @@ func (t *textTable) matrixShape() (m matrixShape) {
 		second = t.sample[1].fields
 	}
 
+	// A word is a corner if the title after it is the label of the next row, as in "rtt,fra,iad" above "fra,2,90".
 	hasNamedCorner := isWord(first[0]) && len(first) > 1 && first[1] == second[0]
 	hasCorner := first[0] == "" || hasNamedCorner
 	hasTitles := hasCorner || slices.ContainsFunc(first[1:], isWord)
@@ -34,6 +35,7 @@ func (t *textTable) matrixShape() (m matrixShape) {
 		m.titles = first
 	}
 
+	// The rows have labels if they begin with words, or if the first column has no title above it.
 	_, width := widths(t.sample[m.titleRows:])
 	titlesLeaveRoom := m.titleRows == 1 && (hasCorner || width > len(first))
 	if isWord(second[0]) || titlesLeaveRoom {
@@ -49,8 +51,8 @@ func (t *textTable) matrixShape() (m matrixShape) {
 	return m
 }
 
-// isMatrix reports whether the table has numbers, and either the same labels on its rows and columns, or a
-// square shape with the smallest numbers on the diagonal.
+// isMatrix reports whether the table is a matrix of numbers. Either its rows and columns must have the same labels, or
+// it must be square with the smallest numbers on the diagonal.
 func (t *textTable) isMatrix() bool {
 	m := t.matrixShape()
 	rows := t.sample[m.titleRows:]
@@ -75,7 +77,7 @@ func (t *textTable) isMatrix() bool {
 
 	mostRowsFit := m.size >= 8 && 2*fitting > len(rows) // measurements have outliers
 	hasDiagonal := fitting == len(rows) || mostRowsFit
-	couldBeSquare := len(rows) == m.size || (!t.complete && len(rows) < m.size)
+	couldBeSquare := len(rows) == m.size || (!t.sampleIsWholeFile && len(rows) < m.size)
 	return m.size >= 3 && hasDiagonal && couldBeSquare
 }
 
@@ -83,7 +85,7 @@ func (t *textTable) isMatrix() bool {
 // distance from a node to itself, so it must be missing, not positive, or the smallest positive number of the row.
 func fitsDiagonal(cells []string, row, size int) bool {
 	isFullRow := len(cells) >= size-1 // an empty cell at the end of the line is cut off
-	if row >= len(cells) {
+	if row >= len(cells) {            // the cell on the diagonal is missing
 		return isFullRow
 	}
 	isRowOfTriangle := len(cells) == row+1
@@ -127,9 +129,11 @@ func (t *textTable) readMatrix() error {
 		return table.AtLine(t.sample[0].line, err)
 	}
 
-	byLabel := m.titles != nil && m.labelColumns == 1 // the label of a row names its node; else its position does
+	// If both the rows and the columns are named, the label of a row identifies its node. Otherwise the node of row i
+	// is the node of column i.
+	byLabel := m.titles != nil && m.labelColumns == 1
 	rows := 0
-	err = t.each(m.titleRows, func(r record) error {
+	err = t.eachRecord(m.titleRows, func(r record) error {
 		rows++
 		cells := r.fields[m.labelColumns:]
 		if len(cells) > len(columns) {

@@ -13,6 +13,9 @@ import (
 
 // A matrixMarketParser reads a matrix in the Matrix Market exchange format (NIST IR 5935). A square matrix is an
 // adjacency matrix. Any other matrix is a bipartite graph, with a node for each row and a node for each column.
+//
+// A file has a banner, a line with the size, and one entry per line. If the banner says "array", the entries are the
+// numbers of all cells. Otherwise each entry has a row, a column and an optional number.
 type matrixMarketParser struct {
 	*builder
 	banner []string // the words of the %%MatrixMarket line, in lower case
@@ -22,7 +25,7 @@ type matrixMarketParser struct {
 
 	sized         bool // the size of the matrix has been read
 	rows, columns int
-	offset        int32 // the handle of the node of the first column
+	offset        int32 // the handle of the node of the first column; 0 if the matrix is square
 	entries       int64 // the number of entries that the file declares
 	read          int64 // the number of entries that have been read
 
@@ -41,8 +44,7 @@ func parseMatrixMarket(src *source, b *builder) error {
 	return nil
 }
 
-// has reports whether the banner has a word.
-func (p *matrixMarketParser) has(word string) bool { return slices.Contains(p.banner, word) }
+func (p *matrixMarketParser) bannerHas(word string) bool { return slices.Contains(p.banner, word) }
 
 func (p *matrixMarketParser) addLine(line string) error {
 	p.fields = slices.AppendSeq(p.fields[:0], strings.FieldsSeq(line))
@@ -57,7 +59,7 @@ func (p *matrixMarketParser) addLine(line string) error {
 	}
 
 	p.sized = true
-	sizeIsInComment := p.commentedSize != nil && !p.has("array") && !isSquareSize(p.fields)
+	sizeIsInComment := p.commentedSize != nil && !p.bannerHas("array") && !isSquareSize(p.fields)
 	if !sizeIsInComment {
 		return p.setSize()
 	}
@@ -88,10 +90,10 @@ func (p *matrixMarketParser) addEntry() error {
 	}
 	p.read++
 
-	if !p.has("array") {
+	if !p.bannerHas("array") {
 		return p.addCoordinates()
 	}
-	if len(p.fields) > 1 && !p.has("complex") {
+	if len(p.fields) > 1 && !p.bannerHas("complex") {
 		return errors.New("an array has one entry per line")
 	}
 	return p.addArrayEntry()
@@ -105,7 +107,7 @@ func isSquareSize(fields []string) bool {
 // setSize reads the size of the matrix from p.fields, and adds the nodes.
 func (p *matrixMarketParser) setSize() (err error) {
 	wantedFields := 3
-	if p.has("array") {
+	if p.bannerHas("array") {
 		wantedFields = 2
 	}
 	if len(p.fields) != wantedFields {
@@ -121,11 +123,13 @@ func (p *matrixMarketParser) setSize() (err error) {
 	if err := p.setEntries(); err != nil {
 		return err
 	}
+	p.row = p.firstRow()
 
-	if p.has("complex") {
+	if p.bannerHas("complex") {
 		p.remark("took the real parts of the complex numbers")
 	}
 	if p.rows != p.columns {
+		// The rows and the columns are different nodes, so their sum must be within the limit too.
 		if _, err := parseNodeCount(strconv.Itoa(p.rows + p.columns)); err != nil {
 			return err
 		}
@@ -138,10 +142,9 @@ func (p *matrixMarketParser) setSize() (err error) {
 
 // setEntries sets the number of entries that must follow. An array implies it, and any other matrix declares it.
 func (p *matrixMarketParser) setEntries() (err error) {
-	p.row = p.firstRow()
 	n := int64(p.rows)
 	switch {
-	case !p.has("array"):
+	case !p.bannerHas("array"):
 		p.entries, err = strconv.ParseInt(p.fields[2], 10, 64)
 		if err != nil || p.entries < 0 || p.entries > MaxEdges {
 			return fmt.Errorf("the number of entries is %s, but must be from 0 to %d", table.Quote(p.fields[2]),
@@ -151,7 +154,7 @@ func (p *matrixMarketParser) setEntries() (err error) {
 		p.entries = n * int64(p.columns)
 	case p.rows != p.columns:
 		return errors.New("a symmetric matrix must be square")
-	case p.has("skew-symmetric"): // the triangle below the diagonal
+	case p.bannerHas("skew-symmetric"): // the triangle below the diagonal
 		p.entries = n * (n - 1) / 2
 	default: // the triangle that includes the diagonal
 		p.entries = n * (n + 1) / 2
@@ -161,13 +164,13 @@ func (p *matrixMarketParser) setEntries() (err error) {
 
 // isTriangular reports whether the file has only the lower triangle of the matrix.
 func (p *matrixMarketParser) isTriangular() bool {
-	return p.has("symmetric") || p.has("hermitian") || p.has("skew-symmetric")
+	return p.bannerHas("symmetric") || p.bannerHas("hermitian") || p.bannerHas("skew-symmetric")
 }
 
 // firstRow returns the first row that an array stores for the current column.
 func (p *matrixMarketParser) firstRow() int {
 	switch {
-	case p.has("skew-symmetric"):
+	case p.bannerHas("skew-symmetric"):
 		return p.column + 1
 	case p.isTriangular():
 		return p.column
@@ -187,6 +190,7 @@ func (p *matrixMarketParser) addArrayEntry() error {
 	return err
 }
 
+// addCoordinates adds an entry that has a row, a column and an optional number.
 func (p *matrixMarketParser) addCoordinates() error {
 	if len(p.fields) < 2 {
 		return errors.New("a node ID is missing")

@@ -77,16 +77,18 @@ func addLists(b *builder, file nodeLinkFile) error {
 		if areDisjoint {
 			b.remark(`took the edges of both "links" and "edges", which have none in common`)
 			openLinks := file.Links[:len(file.Links)-1] // without the closing bracket
-			file.Edges = slices.Concat(openLinks, []byte(","), file.Edges[1:])
+			restOfEdges := file.Edges[1:]               // without the opening bracket
+			file.Edges = slices.Concat(openLinks, []byte(","), restOfEdges)
 		}
 	}
 	return addNodeLink(b, file.Nodes, "edges", file.Edges)
 }
 
-// compareLists fails unless "links" and "edges" give the same graph, or have no edge in common.
+// compareLists builds one graph from "links" and one from "edges". It accepts two cases: the graphs are the same, or
+// they are disjoint, that is, they have no edge in common. Anything else is an error.
 func compareLists(b *builder, file nodeLinkFile) (areDisjoint bool, err error) {
-	var lists [2][]string // the edges of each list with their weights, as text
-	seen := make(map[[2]int32]bool)
+	var lists [2][]string           // the edges of each list with their weights, as text
+	seen := make(map[[2]int32]bool) // the union of the edges of both lists
 	edges := []json.RawMessage{file.Links, file.Edges}
 	for i, name := range []string{"links", "edges"} {
 		trial := newBuilder(b.src, b.opts)
@@ -177,8 +179,8 @@ func (p *nodeLinkParser) addLink(element json.RawMessage) error {
 		return err
 	}
 
-	from := p.end(source)
-	to := p.end(target)
+	from := p.idOfEnd(source)
+	to := p.idOfEnd(target)
 	if err := p.edge(from, to); err != nil {
 		return err
 	}
@@ -196,9 +198,9 @@ func (p *nodeLinkParser) addLink(element json.RawMessage) error {
 	return nil
 }
 
-// end returns the ID at one end of an edge, and updates p.indexesOnly. The value may be the whole node, because a d3
-// simulation replaces the ID with the node.
-func (p *nodeLinkParser) end(value json.RawMessage) string {
+// idOfEnd returns the ID at one end of an edge, and updates p.indexesOnly. The value may be the whole node, because a
+// d3 simulation replaces the ID with the node.
+func (p *nodeLinkParser) idOfEnd(value json.RawMessage) string {
 	if len(value) > 0 && value[0] == '{' {
 		node, _ := jsonFields(value) // the text is valid
 		value = node.first("id", "index", "name")
@@ -212,9 +214,10 @@ func (p *nodeLinkParser) end(value json.RawMessage) string {
 }
 
 // resolveEnds corrects the edges if their ends are the indexes or the names of the listed nodes, instead of their IDs.
-// Such ends have been added as further nodes, which resolveEnds removes.
+// addLink has taken such ends for the IDs of further nodes, which resolveEnds removes.
 func (p *nodeLinkParser) resolveEnds() error {
-	if p.listed == 0 || p.nodes.len() == p.listed {
+	hasFurtherNodes := p.nodes.len() > p.listed
+	if p.listed == 0 || !hasFurtherNodes {
 		return nil
 	}
 
@@ -255,8 +258,10 @@ func (p *nodeLinkParser) resolveEnds() error {
 // jsonObject holds the values of an object by their keys.
 type jsonObject map[string]json.RawMessage
 
-// jsonFields returns the fields of an object. If the value is an array and there are several keys, its elements get
-// these keys, in order. Any other value gets the first key.
+// jsonFields returns the fields of a node or an edge. If the value is not an object, the keys name its parts:
+//
+//   - With several keys, the elements of an array get these keys in order, as for the edge [1, 2].
+//   - Otherwise the whole value gets the first key, as for the node "a".
 func jsonFields(value json.RawMessage, keys ...string) (jsonObject, error) {
 	fields := make(jsonObject)
 	if value[0] == '{' {

@@ -14,8 +14,8 @@ import (
 // A nodeTable gives each spelling of a node a handle: 0, 1, 2 and so on, in the order of the file. A spelling is the
 // text by which the file names a node, so 7 and 007 have different handles.
 type nodeTable struct {
-	// keys holds the spelling of each handle. A key of 0 or more is a small ID; see smallID. The key -1-i stands
-	// for the text in byText.entries[i].
+	// keys holds the spelling of each handle, in compact form. If the spelling is a small ID (see smallID), the key is
+	// that ID. Any other spelling is in byText.entries[i], and its key is the negative number -1-i.
 	keys []int32
 
 	// declared reports for each handle whether the file defines the node, instead of only naming it in an edge.
@@ -25,7 +25,7 @@ type nodeTable struct {
 
 	bySmallID  []int32 // the handle of each small ID, plus 1; 0 if the ID is unused
 	byText     textSet // the handles of all other spellings
-	prefetched int     // keeps the compiler from removing the loads of prefetch
+	prefetched int     // never read; prefetch stores a sum here so that the compiler keeps its loads
 
 	// These slices are indexed by handle, and may lack the elements of the last nodes.
 	labels      []label
@@ -55,7 +55,8 @@ func (t *nodeTable) find(text string) (int32, bool) {
 	if id >= len(t.bySmallID) {
 		return 0, false
 	}
-	return t.bySmallID[id] - 1, t.bySmallID[id] > 0
+	handlePlusOne := t.bySmallID[id]
+	return handlePlusOne - 1, handlePlusOne > 0
 }
 
 // add returns the handle of a spelling, and adds the spelling if it is new.
@@ -156,7 +157,8 @@ func smallID(text string) (id int, ok bool) {
 // text returns the spelling of a handle.
 func (t *nodeTable) text(node int32) string {
 	if key := t.keys[node]; key < 0 {
-		return t.byText.entries[-1-key].text
+		entry := -1 - key // see nodeTable.keys
+		return t.byText.entries[entry].text
 	}
 	return strconv.Itoa(int(t.keys[node]))
 }
@@ -180,13 +182,14 @@ func (t *nodeTable) setLabel(node int32, l label) {
 	repeatsID := l.text == t.text(node)
 	hasLabel := int(node) < len(t.labels) && t.labels[node].isLabel
 	if repeatsID && l.isLabel && hasLabel {
-		t.labels[node] = label{} // the new label overrides an earlier one, such as a default of the file
+		// The new label is not kept, but it still cancels an earlier label, such as a default of the file.
+		t.labels[node] = label{}
 	}
 	if l.text == "" || repeatsID || IsDefaultLabel(l.text) {
 		return
 	}
 
-	if l.isLabel || !hasLabel {
+	if l.isLabel || !hasLabel { // the attribute "name" does not replace the attribute "label"
 		l.text = strings.Clone(l.text)
 		t.labels = extended(t.labels, int(node)+1, label{})
 		t.labels[node] = l
@@ -234,7 +237,8 @@ func CleanName(text string) string {
 	text = text[:min(len(text), maxName)]
 	text = strings.ToValidUTF8(text, "")
 	text = strings.Map(func(r rune) rune {
-		if unicode.IsControl(r) || r == 0xfffe || r == 0xffff {
+		isNoncharacter := r == 0xfffe || r == 0xffff // XML does not allow these
+		if unicode.IsControl(r) || isNoncharacter {
 			return ' '
 		}
 		return r

@@ -29,14 +29,15 @@ const (
 	named                        // any other text
 )
 
-// number sorts the nodes, and gives the graph their IDs and names. It returns the index of the node of each handle.
-// Spellings of the same integer, such as 7, 007 and 7.0, become one node, unless the file distinguishes them.
-func (t *nodeTable) number(g *Graph) (indexes []int32) {
+// assignIndexes sorts the nodes, and gives the graph their IDs and names. It returns the index of the node of each
+// handle. Spellings of the same integer, such as 7, 007 and 7.0, become one node, unless the file distinguishes them.
+func (t *nodeTable) assignIndexes(g *Graph) (indexes []int32) {
 	keys := t.sortKeys(true)
 	if t.distinguishesSpellings(keys) {
-		keys = t.sortKeys(false)
+		keys = t.sortKeys(false) // sort again, with spellings such as 007 as names
 	}
 
+	// Handles with equal keys get the same index.
 	indexes = make([]int32, t.len())
 	distinct := keys[:0]
 	for _, key := range keys {
@@ -113,7 +114,7 @@ func compareKeys(a, b sortKey) int {
 		return cmp.Compare(a.class, b.class)
 	case a.class == fitsInt:
 		return cmp.Compare(a.id, b.id)
-	case a.class == hugeNegative:
+	case a.class == hugeNegative: // reversed, because the number with the larger magnitude is the smaller one
 		return compareNames(b.text, a.text)
 	case a.prefix != b.prefix:
 		return bytes.Compare(a.prefix[:], b.prefix[:])
@@ -170,7 +171,7 @@ func integerDigits(text string) (string, bool) {
 		}
 		return digits, true
 	}
-	if text == "" || text[0] > '9' { // a shortcut for most names
+	if text == "" || text[0] > '9' { // a shortcut for most names: letters come after the digits and signs in ASCII
 		return "", false
 	}
 
@@ -180,11 +181,12 @@ func integerDigits(text string) (string, bool) {
 	}
 
 	hasExponent := strings.Contains(text, "e+") || strings.Contains(text, "E+")
-	if !hasExponent || !isNumber(text) {
+	if !hasExponent || !isPlainNumber(text) {
 		return "", false
 	}
 	x, _ := strconv.ParseFloat(text, 64)
-	isExactInteger := x == math.Trunc(x) && math.Abs(x) <= 1<<53
+	const maxExact = 1 << 53 // beyond this, a float64 cannot hold every integer
+	isExactInteger := x == math.Trunc(x) && math.Abs(x) <= maxExact
 	return strconv.FormatInt(int64(x), 10), isExactInteger
 }
 
@@ -195,6 +197,7 @@ func compareNames(a, b string) int {
 		runA, runB := leadingDigits(restA), leadingDigits(restB)
 		order := cmp.Compare(restA[0], restB[0])
 		if runA > 0 && runB > 0 {
+			// Without leading zeros, the longer number is the larger one.
 			digitsA := strings.TrimLeft(restA[:runA], "0")
 			digitsB := strings.TrimLeft(restB[:runB], "0")
 			order = cmp.Or(cmp.Compare(len(digitsA), len(digitsB)), strings.Compare(digitsA, digitsB))
@@ -203,15 +206,20 @@ func compareNames(a, b string) int {
 			return order
 		}
 
+		// Skip the run of digits, or else one byte.
 		restA = restA[max(runA, 1):]
 		restB = restB[max(runB, 1):]
 	}
+
+	// A name that ends first comes first. The bytes break a tie such as n01 and n1.
 	return cmp.Or(cmp.Compare(len(restA), len(restB)), strings.Compare(a, b))
 }
 
-// namePrefix encodes the beginning of a name for sorting. If two prefixes differ, their bytes have the order that
-// compareNames gives the names, so the names need not be loaded from memory. A run of digits is encoded as '0', the
-// length of the number, and its digits without leading zeros.
+// namePrefix encodes the beginning of a name for faster sorting. If the prefixes of two names differ, comparing their
+// bytes gives the same order as compareNames, so the names need not be loaded from memory.
+//
+// A run of digits is encoded in three parts: the byte '0', which sorts the run like a digit among other characters;
+// the length of the number, which sorts shorter numbers first; and the digits without leading zeros.
 func namePrefix(name string) (prefix [24]byte) {
 	for at := 0; name != "" && at < len(prefix); {
 		run := leadingDigits(name)
@@ -243,6 +251,7 @@ func leadingDigits(text string) int {
 	return n
 }
 
+// isInteger reports whether a text consists of digits and an optional sign. Unlike isID, it does not accept 7.0.
 func isInteger(text string) bool {
 	if text != "" && (text[0] == '+' || text[0] == '-') {
 		text = text[1:]
@@ -250,8 +259,9 @@ func isInteger(text string) bool {
 	return text != "" && leadingDigits(text) == len(text)
 }
 
-// isNumber reports whether a text is a decimal number. Words such as Infinity and Nan are not.
-func isNumber(text string) bool {
+// isPlainNumber reports whether a text is a decimal number such as 2.5 or 1e3. Unlike strconv.ParseFloat, it does not
+// accept underscores, hexadecimal numbers, or words such as Infinity and Nan.
+func isPlainNumber(text string) bool {
 	beginsWithDigit := leadingDigits(strings.TrimLeft(text, "+-.")) > 0
 	if !beginsWithDigit || strings.ContainsAny(text, "_xX") {
 		return false

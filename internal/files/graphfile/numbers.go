@@ -14,10 +14,10 @@ import (
 	"gossip/internal/files/table"
 )
 
+// weightName is the name of the attribute that gives the edges their weights.
 const weightName = "weight"
 
-// valueNames lists the attributes that can be the values of the edges, in order of preference. Only weightName also
-// gives the edges their weights.
+// valueNames lists the attributes that can become Graph.Values, in order of preference.
 func valueNames() []string {
 	return []string{"latency", "delay", "rtt", weightName, "value", "cost", "distance", "dist", "length"}
 }
@@ -28,7 +28,7 @@ type edgeNumbers struct {
 	chosen  string             // the value of Options.EdgeColumn
 	columns []*column          // the attributes that are kept
 	byTitle map[string]*column // the column of each title seen so far; nil for an attribute that is not kept
-	ignored []string           // the titles of the first attributes that have numbers but are not kept
+	ignored []string           // the titles of attributes that have numbers but are not kept, for a hint
 
 	marks     table.Marks
 	line      int  // the number of the line that is being read; 0 unless the file is a table
@@ -46,7 +46,7 @@ type column struct {
 // column returns the column of an attribute, or nil if the attribute is not kept. text is one value of the attribute,
 // which shows whether an ignored attribute has numbers.
 func (n *edgeNumbers) column(title, text string) *column {
-	const maxTitles = 1000
+	const maxTitles = 1000 // limits n.byTitle and n.ignored
 	c, known := n.byTitle[title]
 	if known || n.chosen == NoColumn {
 		return c
@@ -56,10 +56,10 @@ func (n *edgeNumbers) column(title, text string) *column {
 	isIdentifier := name == "id" || name == "key"
 	switch {
 	case n.chosen != "" && strings.EqualFold(title, n.chosen):
-		c = n.named(weightName, title)
+		c = n.named(weightName, title) // the chosen attribute gives both the weights and the values
 	case n.chosen == "" && slices.Contains(valueNames(), name):
 		c = n.named(name, title)
-	case len(n.byTitle) < maxTitles && isNumber(text) && !isIdentifier:
+	case len(n.byTitle) < maxTitles && isPlainNumber(text) && !isIdentifier:
 		n.ignored = append(n.ignored, strings.Clone(title))
 	}
 
@@ -78,7 +78,8 @@ func plainTitle(title string) string {
 	return strings.Trim(strings.TrimSuffix(title, "ms"), " _-.([")
 }
 
-// positional returns the column for numbers that have no title, or nil if these numbers are not kept.
+// positional returns the column for numbers that have no title, which count as weights. It returns nil if
+// --edge-column is "none", or names another attribute by its title.
 func (n *edgeNumbers) positional() *column {
 	if n.chosen != "" && n.chosen != weightName && !isInteger(n.chosen) {
 		return nil
@@ -99,7 +100,8 @@ func (n *edgeNumbers) named(name, title string) *column {
 	return c
 }
 
-// set stores the number of an edge in a column. It does nothing if the column is nil.
+// set stores the number of an edge in a column. It does nothing if the column is nil. A text that is not a number is
+// an error in the column of the weights. In any other column, such a text only disables the column.
 func (n *edgeNumbers) set(c *column, edge int, text string) error {
 	if c == nil || c.badCell != "" {
 		return nil
@@ -140,7 +142,8 @@ func (n *edgeNumbers) choose(g *Graph, edges int) (remarks []string, err error) 
 			remarks = append(remarks, fmt.Sprintf("ignored %s, which is not always a number (%s)", table.Quote(c.title),
 				c.badCell))
 		}
-		if countNaN(c.numbers) == len(c.numbers) {
+		hasNoNumbers := countNaN(c.numbers) == len(c.numbers) // also true after a bad cell, which empties the column
+		if hasNoNumbers {
 			continue
 		}
 
@@ -223,8 +226,9 @@ func parseNumber(text string) (float64, error) {
 	return 0, errors.New("not a number")
 }
 
-// isValue reports whether a text is a number in any spelling that parseNumber reads. A missing value is not a number.
-func isValue(text string) bool {
+// isAnyNumber reports whether a text is a number in any spelling that parseNumber reads, such as 0,5 or 1.5s. A
+// missing value is not a number.
+func isAnyNumber(text string) bool {
 	x, err := parseNumber(text)
 	return err == nil && !math.IsNaN(x)
 }

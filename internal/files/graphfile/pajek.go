@@ -15,9 +15,12 @@ type pajekParser struct {
 	*builder
 	section  string   // the name of the current section, in lower case
 	vertices int      // the number of vertices; -1 before *Vertices
-	rows     int      // the number of vertices in the first mode of a two-mode network; else 0
 	cells    int64    // the number of cells that have been read from the current matrix
 	fields   []string // the fields of the current line
+
+	// A two-mode network is a bipartite graph, whose two sides are called modes. firstMode is the number of vertices on
+	// the first side, or 0 for an ordinary network.
+	firstMode int
 }
 
 func parsePajek(src *source, b *builder) error {
@@ -41,7 +44,7 @@ func (p *pajekParser) addLine(line string) error {
 	}
 
 	switch p.section {
-	case "", "*network":
+	case "", "*network": // before *Vertices, only comments may occur, which may also begin with # or /
 		if beginsComment(p.fields[0]) || strings.HasPrefix(p.fields[0], "/") {
 			return nil
 		}
@@ -55,7 +58,7 @@ func (p *pajekParser) addLine(line string) error {
 	case "*matrix":
 		return p.addCells()
 	}
-	return nil
+	return nil // the lines of any other section are skipped
 }
 
 // split sets p.fields to the fields of a line, which it splits at the spaces outside double quotes.
@@ -124,15 +127,15 @@ func (p *pajekParser) declareVertices() (err error) {
 		return err
 	}
 	if len(p.fields) > 2 { // a two-mode network also declares the size of its first mode
-		rows, err := strconv.Atoi(p.fields[2])
-		if err == nil && rows > 0 && rows < p.vertices {
-			p.rows = rows
+		size, err := strconv.Atoi(p.fields[2])
+		if err == nil && size > 0 && size < p.vertices {
+			p.firstMode = size
 		}
 	}
 	return p.addNumberedNodes(p.vertices)
 }
 
-// vertex returns the handle of the vertex with a number.
+// vertex returns the handle of the vertex whose number is in text. Before *Vertices, no number is valid.
 func (p *pajekParser) vertex(text string) (int32, error) { return parseIndex(text, max(p.vertices, 0)) }
 
 // addVertex reads the number of a vertex, its label, and its layout. networkx writes further attributes among the
@@ -146,7 +149,7 @@ func (p *pajekParser) addVertex() error {
 	p.countMention()
 	p.nodes.setAttribute(node, "label", html.UnescapeString(p.fields[1]))
 	for i := 2; i+1 < len(p.fields); i++ {
-		if isNumber(p.fields[i+1]) {
+		if isPlainNumber(p.fields[i+1]) {
 			p.nodes.setAttribute(node, p.fields[i], p.fields[i+1])
 		}
 	}
@@ -167,7 +170,7 @@ func (p *pajekParser) addEdge() error {
 	}
 	fields = fields[2:]
 
-	if len(fields) > 0 && isValue(fields[0]) {
+	if len(fields) > 0 && isAnyNumber(fields[0]) {
 		if err := p.setEdgeNumber(fields[0]); err != nil {
 			return err
 		}
@@ -209,9 +212,11 @@ func (p *pajekParser) joinVertices(source, target string) error {
 	return nil
 }
 
+// matrixSize returns the size of a *Matrix. In a two-mode network, the rows are the first mode, and the columns are the
+// second.
 func (p *pajekParser) matrixSize() (rows, columns int64) {
-	if p.rows > 0 {
-		return int64(p.rows), int64(p.vertices - p.rows)
+	if p.firstMode > 0 {
+		return int64(p.firstMode), int64(p.vertices - p.firstMode)
 	}
 	n := int64(max(p.vertices, 0))
 	return n, n
@@ -226,7 +231,7 @@ func (p *pajekParser) addCells() error {
 		}
 
 		from := int32(p.cells / columns)
-		to := int32(p.cells%columns) + int32(p.rows) // in a two-mode network, the columns are the second mode
+		to := int32(p.cells%columns) + int32(p.firstMode) // the vertices of the second mode follow those of the first
 		if err := p.addCell(from, to, text); err != nil {
 			return err
 		}

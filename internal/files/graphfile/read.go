@@ -43,7 +43,7 @@ func Formats() []Format {
 	return []Format{EdgeList, AdjacencyList, Matrix, GraphML, GEXF, GML, DOT, Pajek, MatrixMarket, NodeLink, SIF}
 }
 
-// title names the format in a sentence.
+// title names the format in a sentence. It returns "" for an unknown format.
 func (f Format) title() string {
 	titles := map[Format]string{
 		EdgeList:      "an edge list",
@@ -102,8 +102,9 @@ type Graph struct {
 	// nil if no edge has a weight.
 	Weights []float64
 
-	// Values is like Weights, but holds the preferred number of each edge, such as its latency; see valueNames. If
-	// that number is the weight, Values is the same slice as Weights.
+	// Values holds the number that each edge has for --latency edges, with NaN and nil as in Weights. The numbers come
+	// from the first attribute of valueNames that the file has. If that attribute is the weight, Values is the same
+	// slice as Weights.
 	Values []float64
 
 	// Reverse is nil unless some edge has different values in its two directions. Then Reverse holds the values from
@@ -146,6 +147,7 @@ func Read(r io.Reader, path string, opts Options) (*Graph, error) {
 	return b.graph()
 }
 
+// parse runs the parser of b.format. If the format is still "", the file is a table.
 func parse(src *source, b *builder) error {
 	parsers := map[Format]func(*source, *builder) error{
 		GraphML:      parseXML,
@@ -173,7 +175,7 @@ func parse(src *source, b *builder) error {
 	return nil
 }
 
-// withFormatHint gives an error that has no hint yet a hint that names the format in which the file was read.
+// withFormatHint adds a hint that names the format in which the file was read, unless the error already has a hint.
 func withFormatHint(err error, format Format) error {
 	if _, hasHint := errors.AsType[*table.HintedError](err); hasHint {
 		return err

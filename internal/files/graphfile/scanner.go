@@ -96,7 +96,7 @@ func (s *scanner) takeEnclosed(belongs func(c int) bool) string {
 
 	closing := s.take()
 	if closing == endOfText && s.err == nil {
-		s.line = firstLine
+		s.line = firstLine // report the line in which the string begins
 		s.err = errors.New("a string has no end")
 	}
 	return text
@@ -122,8 +122,8 @@ func (s *scanner) skipBlanks() {
 
 // skipBlockComment skips a comment from /* to */, or to the end of the text.
 func (s *scanner) skipBlockComment() {
-	s.take()
-	s.take()
+	s.take() // the slash
+	s.take() // the asterisk
 
 	for {
 		c := s.take()
@@ -131,12 +131,12 @@ func (s *scanner) skipBlockComment() {
 			break
 		}
 	}
-	s.take()
+	s.take() // the closing slash
 }
 
-// result adds the line number to the error of a parser. If the scanner has failed, result returns that failure instead,
-// because it is the cause of the parser's error.
-func (s *scanner) result(err error) error {
+// finalError adds the line number to the error of a parser, which may be nil. If the scanner has failed, its failure
+// replaces the parser's error, because the parser has only seen the text end early.
+func (s *scanner) finalError(err error) error {
 	if s.err != nil {
 		err = s.err
 	}

@@ -10,8 +10,8 @@ import (
 )
 
 const (
-	// maxIdleBytes is how much text may pass without a node or an edge. It stops the reading of endless comments
-	// and blank lines, and bounds the tokens of encoding/xml.
+	// maxIdleBytes is how much text may be read without progress, that is, without a node or an edge for the builder.
+	// It stops the reading of endless comments and blank lines, and bounds the tokens of encoding/xml.
 	maxIdleBytes = 2 * maxLine
 
 	// beginningSize is the number of bytes from which the format is detected.
@@ -35,7 +35,7 @@ func openSource(r io.Reader) (*source, error) {
 
 	s := &source{text: text}
 	s.Reader = bufio.NewReaderSize(watcher{s}, beginningSize)
-	beginning, _ := s.Peek(beginningSize)
+	beginning, _ := s.Peek(beginningSize) // the watcher records any error in s.failure
 	s.beginning = string(beginning)
 
 	switch {

@@ -16,16 +16,19 @@ const forceHint = "correct it, or add --graph-format edgelist to accept every fi
 type spellings struct {
 	unchecked bool // the user has said that the file is an edge list, so every name is accepted
 
-	checked   int32  // the names whose handles are below this value have been checked
-	words     [2]int // the number of names in the columns of the sources and of the targets
-	ids       [2]int // the number of IDs in the columns of the sources and of the targets
+	// nextToCheck is the handle after that of the last name that was checked. Handles are given out in ascending order,
+	// so a name with a smaller handle has occurred before.
+	nextToCheck int32
+
+	names     [2]int // how many sources and how many targets were names
+	ids       [2]int // how many sources and how many targets were IDs
 	largestID int
 	stray     error // the error about the first name, which check returns if the file has mostly IDs
 }
 
 // add counts the source (0) or the target (1) of a record.
 func (s *spellings) add(node int32, text string, end int, r record) error {
-	id, isID := smallID(text)
+	id, isID := smallID(text) // the fast path
 	if !isID {
 		var digits string
 		digits, isID = integerDigits(text)
@@ -40,17 +43,17 @@ func (s *spellings) add(node int32, text string, end int, r record) error {
 		return nil
 	}
 
-	s.words[end]++
-	if s.unchecked || node < s.checked {
+	s.names[end]++
+	if s.unchecked || node < s.nextToCheck {
 		return nil
 	}
-	s.checked = node + 1
+	s.nextToCheck = node + 1
 	return s.checkWord(text, r)
 }
 
 // checkWord refuses a node that is neither an integer nor a plausible name.
 func (s *spellings) checkWord(text string, r record) error {
-	hasDecimalPoint := isNumber(text) && strings.Contains(text, ".")
+	hasDecimalPoint := isPlainNumber(text) && strings.Contains(text, ".")
 	hasOnlyDigitsAndCommas := strings.Trim(text, "0123456789, ") == ""
 	if hasDecimalPoint || hasOnlyDigitsAndCommas {
 		return table.Hinted("choose the columns of the nodes with --node-columns, or add --graph-format edgelist to "+
@@ -76,29 +79,27 @@ func checkName(text string) error {
 	return nil
 }
 
-func (s *spellings) hasWords() bool { return s.words != [2]int{} }
+func (s *spellings) hasNames() bool { return s.names != [2]int{} }
 
 // check refuses names in a column of mostly IDs, where they are more likely typos, missing values such as NA, or a
-// repeated header.
-//
-// It also refuses a file that has both 01 and 1, which may be the codes of two nodes. The exception is a plain list
-// of IDs from 1: a file without the ID 0, for which the splitter has not had to choose a separator.
+// repeated header. It then calls checkLeadingZeros.
 func (s *spellings) check(nodes *nodeTable, hasSeparator bool) error {
 	if s.unchecked {
 		return nil
 	}
 
-	sourcesAreMixed := s.words[0] > 0 && s.ids[0] > 0
-	targetsAreMixed := s.words[1] > 0 && s.ids[1] > 0
-	hasMostlyIDs := s.words[0]+s.words[1] <= s.ids[0]+s.ids[1]
+	sourcesAreMixed := s.names[0] > 0 && s.ids[0] > 0
+	targetsAreMixed := s.names[1] > 0 && s.ids[1] > 0
+	hasMostlyIDs := s.names[0]+s.names[1] <= s.ids[0]+s.ids[1]
 	if (sourcesAreMixed || targetsAreMixed) && hasMostlyIDs && s.stray != nil {
 		return s.stray
 	}
 	return checkLeadingZeros(nodes, hasSeparator)
 }
 
-// checkLeadingZeros refuses an ID with leading zeros that also has another spelling, except in a plain list of IDs
-// from 1.
+// checkLeadingZeros refuses a file that has both 01 and 1, or both 01 and 001, because these may be the codes of two
+// different nodes. The exception is a plain list of IDs from 1: a file without the ID 0, for which the splitter has not
+// had to choose a separator (hasSeparator is false).
 func checkLeadingZeros(nodes *nodeTable, hasSeparator bool) error {
 	var conflict error
 	padded := make(map[string]bool) // the IDs that have occurred with leading zeros

@@ -18,13 +18,15 @@ type textTable struct {
 	lines    *table.Lines
 	splitter splitter
 
-	sample   []record // the first records, from which the layout is chosen
-	complete bool     // the sample is the whole file
-	header   *header  // the first record, if it may be a header
+	sample            []record // the first records, from which the layout is chosen
+	sampleIsWholeFile bool
+	header            *header // the first record, if it may be a header
 
-	hints        commentHints
-	hasColons    bool // a colon follows the first node of each line
-	mayHaveTimes bool // the table can be a contact list or an edge list with numbers
+	hints     commentHints
+	hasColons bool // a colon follows the first node of each line
+
+	// mayHaveTimes is set if it is ambiguous whether the first column has times or nodes; see findContacts.
+	mayHaveTimes bool
 
 	// doubtfulComment is the number of the first comment line that could instead begin with a name, such as #go.
 	// It is 0 if there is no such line.
@@ -37,7 +39,7 @@ type record struct {
 	fields     []string
 	dictionary string // the Python dictionary after the fields; "" if there is none
 	quoted     bool   // the first field is in quotes
-	unpadded   bool   // the record has one field, and no separator follows that field
+	unpadded   bool   // the record has one field, without empty cells after it: "7", but not "7,,"
 }
 
 // commentHints holds what the comments above the first record say about the file.
@@ -53,7 +55,9 @@ func parseTable(src *source, b *builder) error {
 	if err := t.readPreamble(); err != nil {
 		return err
 	}
-	// If the first line of SIF is a single node, it does not show that tabs are the separator.
+
+	// The splitter chooses the separator from a single line. In SIF, that line may be a node without neighbors, which
+	// has no separator, so look for tabs in the lines after it too.
 	if t.format == SIF && strings.Contains(src.beginning, "\t") {
 		t.splitter.separator = '\t'
 	}
@@ -66,7 +70,7 @@ func parseTable(src *source, b *builder) error {
 			return err
 		}
 	}
-	if t.mayLackNodeColumns() {
+	if t.hasUnknownNodeColumns() {
 		t.mayHaveTimes = t.findContacts()
 	}
 	if err := t.chooseLayout(); err != nil {
@@ -102,9 +106,9 @@ func (t *textTable) readRecords() error {
 	}
 }
 
-// mayLackNodeColumns reports whether the table may be an edge list in which neither the file nor a flag says which
+// hasUnknownNodeColumns reports whether the table may be an edge list in which neither the file nor a flag says which
 // columns have the nodes.
-func (t *textTable) mayLackNodeColumns() bool {
+func (t *textTable) hasUnknownNodeColumns() bool {
 	mayBeEdgeList := (t.format == "" || t.format == EdgeList) && !t.hints.adjacency && !t.hasColons
 	hasNodeTitles := t.header != nil && t.header.recognized
 	knowsNodeColumns := t.opts.NodeColumns != "" || t.hints.konect || hasNodeTitles
@@ -134,6 +138,8 @@ func (t *textTable) readPreamble() error {
 func (t *textTable) readSample() error {
 	const minRecords, maxRecords, maxFields = 3, 1000, 100_000
 	fields := 0
+
+	// The builder gets no node or edge meanwhile, so all the text of the sample counts toward maxIdleBytes.
 	for len(t.sample) < maxRecords && t.src.idleBytes < maxLine {
 		if fields >= maxFields && len(t.sample) >= minRecords {
 			break
@@ -141,14 +147,14 @@ func (t *textTable) readSample() error {
 
 		r, err := t.next()
 		if errors.Is(err, io.EOF) {
-			t.complete = true
+			t.sampleIsWholeFile = true
 			break
 		}
 		if err != nil {
 			return err
 		}
 
-		r.fields = slices.Clone(r.fields)
+		r.fields = slices.Clone(r.fields) // the splitter reuses its buffer
 		t.sample = append(t.sample, r)
 		fields += len(r.fields)
 		if len(t.sample) == 1 {
@@ -164,17 +170,20 @@ func (t *textTable) setHeader(first record) {
 	t.header = newHeader(first, t.opts)
 	if t.header != nil && t.header.certain {
 		t.splitter.columns = len(t.header.titles)
+
+		// Columns such as source_label hold free text, in which parentheses, braces and # have no special meaning.
 		t.splitter.plainCSV = t.header.hasNodeAttributes() && t.splitter.separator != ' '
 	}
 }
 
-// each calls add for the records of the sample from the index from on, and then for the rest of the file. The fields
-// of a record are valid only during the call.
-func (t *textTable) each(from int, add func(record) error) error {
-	if err := t.addAll(t.sample[from:], add); err != nil {
+// eachRecord calls add for each record of the file but the first skip records, which must be part of the sample. The
+// fields of a record are valid only during the call.
+func (t *textTable) eachRecord(skip int, add func(record) error) error {
+	if err := t.addAll(t.sample[skip:], add); err != nil {
 		return err
 	}
 
+	// Read the rest of the file in batches, so that the nodes of many records can be prefetched together.
 	var batch []record
 	var fields []string
 	for {
@@ -223,6 +232,7 @@ func (t *textTable) readBatch(batch []record, fields []string) ([]record, []stri
 		r.fields = fields[start:]
 		batch = append(batch, r)
 
+		// The text of a batch counts toward maxIdleBytes until its records are added, so long lines end a batch early.
 		if len(fields) >= batchFields || t.src.idleBytes >= maxLine/2 {
 			return batch, fields, nil
 		}
@@ -250,6 +260,7 @@ func (t *textTable) next() (record, error) {
 			return r, nil
 		}
 
+		// The line has no fields, so it must be blank or a comment.
 		if r.dictionary != "" {
 			return record{}, table.AtLine(r.line, errors.New("a node ID is missing before the dictionary"))
 		}
@@ -262,6 +273,7 @@ func (t *textTable) next() (record, error) {
 // split splits a line into fields. If a quoted field is still open at the end of the line, split also consumes the
 // lines in which that field continues.
 func (t *textTable) split(line string) (fields []string, dictionary string, err error) {
+	// The first record shows whether the lines have the form "1: 2, 3".
 	mayBeFirstRecord := t.sample == nil && !beginsComment(line)
 	if mayBeFirstRecord && t.opts.Format != EdgeList && strings.Contains(line, ":") {
 		t.hasColons = regexp.MustCompile(`^\s*\w+ ?:(\s*$|\s+[\w\[])`).MatchString(line)
@@ -313,7 +325,8 @@ func (t *textTable) readComment(line string) error {
 		return t.readNodeComment(rest)
 	}
 
-	if t.splitter.separator != 0 && isGlued(line) {
+	mayHaveNames := t.splitter.separator != 0 // a plain list of IDs has no fixed separator
+	if mayHaveNames && isGlued(line) {
 		t.doubtfulComment = cmp.Or(t.doubtfulComment, t.lines.Number())
 	}
 	if t.sample == nil {
@@ -330,15 +343,16 @@ func (t *textTable) readHint(line string) {
 	}
 
 	switch {
-	case line[0] == '%' && len(words) <= 3 && slices.Contains([]string{"sym", "asym", "bip"}, words[0]): // KONECT
+	case line[0] == '%' && len(words) <= 3 && slices.Contains([]string{"sym", "asym", "bip"}, words[0]):
+		// The first line of KONECT, such as "% sym unweighted", says if the graph is undirected, directed or bipartite.
 		t.hints.konect = true
 		t.hints.bipartite = words[0] == "bip"
 		t.directed = words[0] == "asym"
-	case t.hints.konect && len(words) == 3 && isInteger(words[0]):
+	case t.hints.konect && len(words) == 3 && isInteger(words[0]): // KONECT's counts, of which the first is the edges
 		t.hints.edges, _ = strconv.Atoi(words[0])
 	case len(words) == 4 && words[0] == "Nodes:" && words[2] == "Edges:": // SNAP
 		t.hints.edges, _ = strconv.Atoi(words[3])
-	case strings.HasPrefix(line, "# GMT ") && t.lines.Number() == 2: // networkx
+	case strings.HasPrefix(line, "# GMT ") && t.lines.Number() == 2: // networkx dates its adjacency lists this way
 		t.hints.adjacency = true
 	case strings.HasPrefix(line, "# Directed graph"): // SNAP
 		t.directed = true

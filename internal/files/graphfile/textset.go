@@ -54,7 +54,7 @@ func (s *textSet) add(text string, node int32) {
 	if s.slots == nil {
 		s.seed = maphash.MakeSeed()
 	}
-	if 2*len(s.entries) >= len(s.slots) {
+	if 2*len(s.entries) >= len(s.slots) { // half of the slots are used, so double them
 		old := s.slots
 		s.slots = make([]textSlot, max(2*len(old), 16))
 		for _, slot := range old {
@@ -82,19 +82,22 @@ func (s *textSet) place(slot textSlot) {
 // prefetch loads the memory that find will read for the texts with these hashes: first the slots, then the entries,
 // then the texts. Each step has its own loop, so that its loads do not wait for each other.
 //
-// prefetch overwrites hashes. Its result only keeps the compiler from removing the loads.
+// prefetch overwrites hashes. The returned sum is meaningless: it only keeps the compiler from removing the loads.
 func (s *textSet) prefetch(hashes []uint32) (sum int) {
 	for _, hash := range hashes {
 		sum += int(s.slot(hash).entry)
 	}
 
-	entries := hashes // each hash is replaced by the index of its entry, or by 0 if it has none
+	// Replace each hash by the index of its entry. A text that is not in the set gets entry 0, which is harmless to
+	// load.
+	entries := hashes
 	for i, hash := range hashes {
 		at := hash
 		for s.slot(at).entry != 0 && s.slot(at).hash != hash {
 			at++
 		}
-		entries[i] = uint32(max(s.slot(at).entry, 1) - 1)
+		index := s.slot(at).entry - 1 // -1 for an empty slot
+		entries[i] = uint32(max(index, 0))
 	}
 
 	for _, entry := range entries {

@@ -21,7 +21,7 @@ type xmlParser struct {
 	nodeKeys, edgeKeys xmlKeys
 }
 
-// xmlKeys are the declared attributes of nodes or of edges.
+// xmlKeys are the attributes that a file declares for its nodes or for its edges. GraphML calls them keys.
 type xmlKeys struct {
 	titles   map[string]string // the title of each attribute, by its ID
 	defaults []attribute
@@ -43,7 +43,7 @@ func parseXML(src *source, b *builder) error {
 		return text, nil // the source has already converted the text to UTF-8
 	}
 
-	_, err := p.children(p.root)
+	_, err := p.readContent(p.root)
 	if syntax, ok := errors.AsType[*xml.SyntaxError](err); ok {
 		return fmt.Errorf("line %d: invalid XML: %s", syntax.Line, CleanName(syntax.Msg))
 	}
@@ -55,23 +55,23 @@ func (p *xmlParser) root(e xml.StartElement) error {
 	switch e.Name.Local {
 	case "graphml":
 		p.format = GraphML
-		return p.each(p.graphMLElement)
+		return p.eachChild(p.graphMLElement)
 	case "gexf":
 		p.format = GEXF
-		return p.each(p.gexfElement)
+		return p.eachChild(p.gexfElement)
 	}
 	return table.Hinted("use GraphML or GEXF; if this is a web page, download the raw file",
 		"the root element is %s, and not graphml or gexf", table.Quote(e.Name.Local))
 }
 
-// children reads the rest of the open element. It calls visit, unless that is nil, for each child element, and skips
-// whatever visit leaves unread of the child. It returns the text between the children.
-func (p *xmlParser) children(visit func(xml.StartElement) error) (string, error) {
+// readContent reads the rest of the open element, and returns the text that is directly within it. If visit is not
+// nil, it is called at the start of each child element. Whatever visit leaves unread of the child is skipped.
+func (p *xmlParser) readContent(visit func(xml.StartElement) error) (string, error) {
 	var text []byte
-	depth := p.depth
+	depth := p.depth // the depth of the open element
 	for p.depth >= depth {
 		token, err := p.decoder.Token()
-		if errors.Is(err, io.EOF) { // the decoder reports open elements as a syntax error
+		if errors.Is(err, io.EOF) { // the regular end; if an element were still open, err would be a syntax error
 			break
 		}
 
@@ -97,9 +97,9 @@ func (p *xmlParser) children(visit func(xml.StartElement) error) (string, error)
 	return strings.TrimSpace(string(text)), nil
 }
 
-// each is like children, but discards the text.
-func (p *xmlParser) each(visit func(xml.StartElement) error) error {
-	_, err := p.children(visit)
+// eachChild is like readContent, but discards the text.
+func (p *xmlParser) eachChild(visit func(xml.StartElement) error) error {
+	_, err := p.readContent(visit)
 	return err
 }
 
@@ -125,15 +125,16 @@ func errSeveralGraphs() error {
 	return table.Hinted("save each graph in a file of its own", "the file has more than one graph")
 }
 
-// declareKey reads the declaration of an attribute, and adds its title and any default value to each of the owners.
+// declareKey reads the declaration of an attribute, and adds its title and any default value to each of the owners,
+// which are p.nodeKeys, p.edgeKeys or both.
 func (p *xmlParser) declareKey(id, title string, owners ...*xmlKeys) error {
 	const maxDefaults = 100 // each default takes time for every node or edge
 	for _, keys := range owners {
 		keys.titles[id] = title
 	}
 
-	return p.each(func(e xml.StartElement) error {
-		text, err := p.children(nil)
+	return p.eachChild(func(e xml.StartElement) error {
+		text, err := p.readContent(nil)
 		for _, keys := range owners {
 			if e.Name.Local == "default" && text != "" {
 				keys.defaults = append(keys.defaults, attribute{title, text})
