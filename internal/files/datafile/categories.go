@@ -17,8 +17,8 @@ func (c categories) number(cell string) int {
 	return c[cell]
 }
 
-// features returns how many features the column becomes. A column with two categories needs only one feature. So
-// does a numeric column, which has no categories.
+// features returns how many features the column becomes, which is usually one per category. A column with at most two
+// categories becomes a single feature. This includes a numeric column, which has no categories.
 func (c categories) features() int {
 	if len(c) <= 2 {
 		return 1
@@ -27,14 +27,15 @@ func (c categories) features() int {
 }
 
 // encodeCategories applies one-hot encoding to t: it replaces the number of a category by one feature per category,
-// of which one is 1 and the others are 0. columns[i] holds the categories of feature i before the encoding.
+// of which one is 1 and the others are 0. Before the encoding, t has one feature per column, and columns[i] holds the
+// categories of column i.
 func encodeCategories(t *dataset.Table, columns []categories) error {
 	features := 0
 	for _, c := range columns {
 		features += c.features()
 	}
 
-	if features == t.Features {
+	if features == t.Features { // every column stays a single feature
 		return nil
 	}
 	if features > dataset.MaxFeatures || features > dataset.MaxCells/t.Len() {
@@ -45,13 +46,15 @@ func encodeCategories(t *dataset.Table, columns []categories) error {
 	}
 
 	values := make([]float64, features*t.Len())
-	at := 0
+	at := 0 // the index in values of the first feature that x becomes
 	for i, x := range t.Values {
-		width := columns[i%len(columns)].features()
+		column := i % len(columns) // t.Values holds one row after another
+		width := columns[column].features()
 		if width == 1 {
 			values[at] = x
 		} else {
-			values[at+int(x)] = 1
+			category := int(x)
+			values[at+category] = 1
 		}
 		at += width
 	}

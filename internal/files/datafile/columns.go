@@ -28,7 +28,7 @@ var keyName = lazyre.New(`[a-z]I[dD]$|(?i:(^|\PL)(id|uuid|guid)(\PL|$)|` +
 const (
 	// maxNumericCategories limits the categories of a column whose cells look like numbers, such as 10-19.
 	maxNumericCategories = 20
-	// manyRows is the number of rows from which the texts of a categorical column can be expected to recur.
+	// manyRows is a number of rows that is large enough for the texts of a categorical column to recur.
 	manyRows = 50
 )
 
@@ -56,7 +56,8 @@ func (l layout) roleOf(column int, s sample) role {
 		name = l.names[column]
 	}
 
-	isSavedIndex := strings.HasPrefix(strings.ToLower(name), "unnamed: 0") // pandas has read the index as a column
+	// pandas saves the row index without a name. If it reads such a file back, it calls that column "Unnamed: 0".
+	isSavedIndex := strings.HasPrefix(strings.ToLower(name), "unnamed: 0")
 	isUnnamedIndex := column == 0 && l.names != nil && name == ""
 	if strings.EqualFold(name, "id") || isSavedIndex || isUnnamedIndex || s.countsRows(column) {
 		return key
@@ -81,8 +82,9 @@ func (l layout) roleOf(column int, s sample) role {
 	return numeric
 }
 
-// isText reports whether a column has texts and no numbers. If no cell begins with a letter, the column must have
-// only a few different cells: many different cells such as 45% or $3 are probably numbers that need a correction.
+// isText reports whether a column has texts and no numbers. Cells that do not begin with a letter, such as 45% or $3,
+// count as texts only if they have a few different values. With many values, they are probably numbers that the user
+// must correct.
 func (s sample) isText() bool {
 	if slices.ContainsFunc(s.cells, isFeature) {
 		return false
@@ -108,7 +110,7 @@ func (s sample) mixesCategories() bool {
 		}
 	}
 
-	textsAreFrequent := texts > 2 && 10*texts >= len(s.cells)
+	textsAreFrequent := texts > 2 && 10*texts >= len(s.cells) // at least 10% of the cells
 	return textsAreFrequent && s.hasFewValues()
 }
 
@@ -138,15 +140,18 @@ func (s sample) integers() []uint64 {
 	return numbers
 }
 
-// countsRows reports whether the column holds the row numbers. In the first column, the count may restart after
-// minRowsOfPart rows, as the index of concatenated tables does.
+// countsRows reports whether the column holds the row numbers.
 func (s sample) countsRows(column int) bool {
-	const minRows, minRowsOfPart = 4, 50 // fewer rows could be consecutive by chance
-	if column == 0 {
-		firstPart := s.cells[:min(len(s.cells), minRowsOfPart)]
-		return len(s.cells) >= minRows && isCount(firstPart)
+	// Fewer rows than these could be consecutive by chance.
+	const minRowsInFirstColumn, minRowsElsewhere = 4, 8
+	if column > 0 {
+		return len(s.cells) >= minRowsElsewhere && isCount(s.cells)
 	}
-	return len(s.cells) >= 2*minRows && isCount(s.cells)
+
+	// Examine only the top of the first column, because the index of concatenated tables restarts with each table.
+	const examinedRows = 50
+	top := s.cells[:min(len(s.cells), examinedRows)]
+	return len(s.cells) >= minRowsInFirstColumn && isCount(top)
 }
 
 // looksLikeIDs reports whether a column has different integers that mostly ascend, or that have six digits or more.
@@ -164,7 +169,7 @@ func (s sample) looksLikeIDs() bool {
 			ascents++
 		}
 	}
-	mostlyAscend := 4*ascents >= 3*len(ids)
+	mostlyAscend := 4*ascents >= 3*len(ids) // in at least 75% of the rows
 
 	slices.Sort(ids)
 	median := ids[len(ids)/2]

@@ -27,8 +27,8 @@ type layout struct {
 // layoutRows is how many rows decide the layout.
 const layoutRows = 1000
 
-// findLayout derives the layout from the first rows. label is the value of --label.
-func findLayout(rows *records, label string) (l layout, err error) {
+// findLayout derives the layout from the first rows. labelFlag is the value of --label.
+func findLayout(rows *records, labelFlag string) (l layout, err error) {
 	head, err := rows.first(layoutRows)
 	if err != nil {
 		return l, err
@@ -43,25 +43,29 @@ func findLayout(rows *records, label string) (l layout, err error) {
 		return l, problem.Usagef("line %d has only one column", first.Line).WithHint(tableHint)
 	}
 
-	// R's write.table omits the header cell above the row names.
+	// R's write.table puts row names in the first column, and omits the header cell above them. Insert that cell.
 	hasRowNames := !isNumber(rest[0].Cells[0]) || couldNumberRows(rest)
 	isShortHeader := first.Width() == l.width-1 && !hasNumber(first.Cells)
 	if isShortHeader && hasRowNames {
 		first.Cells = slices.Insert(first.Cells, 0, "")
 	}
 
-	if l.label, err = findLabel(first, l.width, label); err != nil {
+	if l.label, err = findLabel(first, l.width, labelFlag); err != nil {
 		return l, err
 	}
-	labelIsName := label != "" && !isColumnNumber(label)
+
+	// If --label gives a name, findLabel has found that name in the first row, so that row is a header.
+	labelIsName := labelFlag != "" && !isColumnNumber(labelFlag)
 	dataRows := head
 	if labelIsName || l.isHeader(first, rest, rows) {
 		l.names = first.Cells
 		dataRows = rest
 	}
 
+	// At first, every column but the labels counts as a feature. Leaving out the keys can bring a table within the
+	// limit, but a table with more than twice the limit is refused without examining each column.
 	features := l.width - 1
-	if features <= 2*dataset.MaxFeatures { // a wider table is refused without examining each column
+	if features <= 2*dataset.MaxFeatures {
 		l.assignRoles(dataRows)
 		features = len(l.columns(numeric, categorical))
 	}
@@ -162,8 +166,8 @@ func findLabel(first table.Row, width int, label string) (int, error) {
 }
 
 // isHeader reports whether the first row names the columns. A row of data with one bad cell must not pass for a
-// header, because it would be skipped silently. So a header must meet two conditions: it names the features, and no
-// other row has its cell in the column of the class labels.
+// header, because it would be skipped silently. So a header must meet two conditions: it names the features, and its
+// cell in the column of the class labels does not recur as the label of another row.
 func (l layout) isHeader(first table.Row, rest []table.Row, rows *records) bool {
 	if !l.namesFeatures(first) {
 		return false
@@ -171,16 +175,20 @@ func (l layout) isHeader(first table.Row, rest []table.Row, rows *records) bool 
 
 	label := canonicalLabel(first.Cell(l.label))
 	isFraction := isNumber(label) && strings.Contains(label, ".")
-	if isFraction {
+	if isFraction { // a number such as 0.5 is data, not the name of a column
 		return false
 	}
+
+	// pandas.concat restarts the column numbers at 0 for the column of the labels, as in the header 0,1,2,0. This 0 is
+	// a name even if it recurs as a label.
 	beforeLabel := first.Cells[:min(l.label, len(first.Cells))]
-	if label == "0" && numbersColumnsOf(beforeLabel, rest[0]) {
-		return true // pandas.concat restarts the column numbers at 0 for the column of the labels
+	if label == "0" && areColumnNumbers(beforeLabel, rest[0]) {
+		return true
 	}
 
+	// Search the whole file for the label. If it recurs, the first row is data, unless the file repeats its header.
 	for row, err := range rows.all {
-		if err != nil || row.Line < rest[0].Line {
+		if err != nil || row.Line == first.Line { // Read reports the error
 			continue
 		}
 		if canonicalLabel(row.Cell(l.label)) == label {
@@ -208,11 +216,11 @@ func (l layout) namesFeatures(row table.Row) bool {
 	return isCount(slices.DeleteFunc(cells, isMissing))
 }
 
-// numbersColumnsOf reports whether the cells are 0, 1, 2 and so on, above a row of numbers with decimal marks.
-func numbersColumnsOf(cells []string, row table.Row) bool {
+// areColumnNumbers reports whether the cells are 0, 1, 2 and so on, while the cells below them have decimal marks.
+func areColumnNumbers(cells []string, below table.Row) bool {
 	const minColumns = 3 // fewer cells could be consecutive by chance
 	for column := range cells {
-		if !strings.ContainsAny(row.Cell(column), ".,") {
+		if !strings.ContainsAny(below.Cell(column), ".,") {
 			return false
 		}
 	}

@@ -72,13 +72,15 @@ type builder struct {
 	categories []categories // the categories of each feature; empty for a numeric feature
 
 	table  dataset.Table
-	labels []string // the label of each class, as canonicalLabel returns it
-	marks  table.Marks
+	labels []string    // the label of each class, as canonicalLabel returns it
+	marks  table.Marks // the decimal marks of the numbers
 }
 
 func (b *builder) add(row table.Row) error {
-	// Empty cells at the end of the row count only as far as the table has columns.
-	count := max(row.Width(), min(len(row.Cells), b.width))
+	count := len(row.Cells)
+	if count > b.width { // tolerate empty cells beyond the last column; Width does not count them
+		count = max(row.Width(), b.width)
+	}
 	if count != b.width {
 		return problem.Usagef("line %d has %s, but the table has %d", row.Line, text.Amount(count, "column"),
 			b.width).WithHint("each row needs a cell for every column; quote a cell that contains the separator")
@@ -150,6 +152,7 @@ func (b *builder) missingError(line, column int, cell string) error {
 	return b.cellError(line, column, "the value is missing%s", mark).WithHint("fill it in, or remove the row")
 }
 
+// finish checks the table as a whole, and makes the data set.
 func (b *builder) finish(p table.Preamble) (File, error) {
 	if len(b.labels) < 2 {
 		return File{}, problem.Usagef("all rows have the class %s in %s", quote(b.labels[0]),

@@ -12,8 +12,8 @@ import (
 // maxFileSize limits a file, in bytes. It is enough for dataset.MaxCells numbers with all their digits.
 const maxFileSize = 128 << 20
 
-// separators lists the separators of cells other than the space, by precedence. If one of the first three separates
-// the cells, a comma can be part of a number.
+// separators lists the separators of cells other than the space, by precedence. The comma is last, because in a line
+// with any of the other separators, a comma can be part of a number.
 const separators = "\t;|,"
 
 // records are the rows of a file that have at least one cell that is not empty.

@@ -27,9 +27,10 @@ func (t Table) Find(word string) (int, error) {
 		return 0, problem.WithHint(err, hint)
 	}
 
+	// Quotes may be part of a name. Only if no node has the name with its quotes, try again without them.
 	ids := t.lookup(name)
 	if unquoted, isQuoted := unquote(name); isQuoted && len(ids) == 0 {
-		prefix := strings.TrimSuffix(word, name)
+		prefix := strings.TrimSuffix(word, name) // Prefix or ""
 		return t.Find(prefix + unquoted)
 	}
 
@@ -44,35 +45,37 @@ func (t Table) Find(word string) (int, error) {
 		WithHint(fmt.Sprintf("use the ID of one of them, such as %d", ids[0]))
 }
 
-// lookup returns the nodes that have a name, in ascending order. If the name is a number that is no node's name,
-// lookup returns the nodes that have this number as their ID in the file.
+// lookup returns the nodes with the given name, in ascending order. If there are none and the name is a number, it
+// returns the nodes that have this number as their ID in the file.
 func (t Table) lookup(name string) []int {
 	if name == "" {
 		return nil
 	}
 
-	ids := t.matching(func(id int) bool { return t.fileName(id) == name })
+	ids := t.matching(func(id int) bool { return t.nameInFile(id) == name })
 	if len(ids) > 0 || !isDigits(name) {
 		return ids
 	}
-	ids = t.matching(func(id int) bool { return t.fileID(id) == name })
+	ids = t.matching(func(id int) bool { return t.idInFile(id) == name })
 	if len(ids) > 0 {
 		return ids
 	}
 
-	// If the nodes were not renumbered, the ID in the file of a node without a name is its node ID.
+	// t.IDs is nil if the nodes were not renumbered. The IDs in the file are then the node IDs, so the number itself
+	// is the result, provided that this node has no name.
 	id, err := text.ParseNode(name)
 	if err != nil {
 		return nil
 	}
-	isInRange := t.Len() == 0 || id <= t.Len()
-	if t.IDs == nil && t.fileName(id) == "" && isInRange {
+	isInRange := t.Len() == 0 || id <= t.Len() // an empty table does not know the number of nodes
+	if t.IDs == nil && t.nameInFile(id) == "" && isInRange {
 		return []int{id}
 	}
 	return nil
 }
 
-// matching returns the nodes that match. It returns removed nodes only if no present node matches.
+// matching returns the nodes that match. Nodes that have been removed from the network (see Among) are returned only
+// if no other node matches.
 func (t Table) matching(matches func(id int) bool) []int {
 	var present, removed []int
 	for id := 1; id <= t.Len(); id++ {
@@ -99,7 +102,9 @@ func (t Table) NumberHint(number string) string {
 	if !isDigits(number) || len(ids) == 0 {
 		return ""
 	}
-	if strconv.Itoa(ids[0]) == number || !t.has(ids[0]) {
+
+	meansSameNode := strconv.Itoa(ids[0]) == number // with or without Prefix
+	if meansSameNode || !t.has(ids[0]) {
 		return ""
 	}
 	return fmt.Sprintf("a number is a node ID; write %s%s for the node that the graph file calls %[2]s (%s)",
@@ -163,9 +168,15 @@ func (t Table) nearest(typed string) (near []string) {
 // nameDistance returns the number of typos that turn name into typed, and whether name is near enough to suggest.
 // A name that has too many typos but contains typed is near too, and ranks last.
 func nameDistance(typed, name string) (distance int, isNear bool) {
-	maxTypos := min(2, len(typed)/3+1)
+	maxTypos := 2
+	if len(typed) < 3 {
+		maxTypos = 1
+	}
+
+	// The edit distance takes quadratic time, so skip it if the lengths differ too much, or if the name is very long.
+	const maxComparedLength = 4 * maxLabel
 	lengthDifference := max(len(name)-len(typed), len(typed)-len(name))
-	if lengthDifference <= maxTypos && len(name) <= 4*maxLabel {
+	if lengthDifference <= maxTypos && len(name) <= maxComparedLength {
 		if typos := text.EditDistance(typed, name); typos <= maxTypos {
 			return typos, true
 		}

@@ -33,14 +33,15 @@ func (t Table) ReplaceNames(list string, keywords ...string) (string, error) {
 			if err != nil {
 				return "", err
 			}
-			item = strings.Replace(item, word, ids, 1)
+			item = strings.Replace(item, word, ids, 1) // keeps the spaces around the word
 		}
 		items = append(items, item)
 	}
 	return strings.Join(items, ","), nil
 }
 
-// piecesOfName returns how many of the first pieces of a list make one item.
+// piecesOfName returns how many of the first pieces make one item of a list that has been split at its commas. That is
+// more than one piece only for a name with commas. The longest such name wins.
 func (t Table) piecesOfName(pieces []string) int {
 	if isNumeric(strings.TrimSpace(pieces[0])) {
 		return 1
@@ -64,7 +65,9 @@ func (t Table) isName(word string) bool {
 func (t Table) replaceItem(word string) (string, error) {
 	ends := Split(word, "..")
 	switch {
-	case word == "", t.Len() == 0 && !strings.HasPrefix(word, Prefix):
+	case word == "":
+		return word, nil
+	case t.Len() == 0 && !strings.HasPrefix(word, Prefix): // the table has no names
 		return word, nil
 	case isNumeric(word):
 		return word, t.checkNumbers(word, ends)
@@ -157,7 +160,10 @@ func HasNames(list string, keywords ...string) bool {
 
 func isDigits(word string) bool { return word != "" && strings.Trim(word, "0123456789") == "" }
 
-// numeric matches a number, a percentage, or a range of them with an optional step.
-var numeric = lazyre.New(strings.ReplaceAll(`^N( *\.\. *N(:N)?)?$`, "N", `[-+]?\d*\.?\d+(e\d+)?( *%)?`))
+// numberPattern matches a number or a percentage.
+const numberPattern = `[-+]?\d*\.?\d+(e\d+)?( *%)?`
+
+// numeric matches a number, a percentage, or a range of them with an optional step, such as 1..9:2.
+var numeric = lazyre.New(`^` + numberPattern + `( *\.\. *` + numberPattern + `(:` + numberPattern + `)?)?$`)
 
 func isNumeric(word string) bool { return numeric().MatchString(word) }

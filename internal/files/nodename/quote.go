@@ -56,6 +56,7 @@ func quotedLength(s string) int {
 
 // Split is strings.Split, but does not split within quoted names.
 func Split(s, separator string) []string {
+	// Split the masked text, and replace each part by the text at the same position of s.
 	parts := strings.Split(Mask(s), separator)
 	at := 0
 	for i, part := range parts {

@@ -64,15 +64,15 @@ func (t Table) has(id int) bool {
 // Name returns the name of a node in the file, or else its ID in the file. It returns "" if the node has neither,
 // or if the result would only repeat the node ID.
 func (t Table) Name(id int) string {
-	if name := t.fileName(id); name != strconv.Itoa(id) {
+	if name := t.nameInFile(id); name != strconv.Itoa(id) {
 		return name
 	}
 	return ""
 }
 
-// fileName is like Name, but also returns a name that equals the node ID. Exported graphs label unnamed nodes
-// Gossip-Node-N; such a label is not a name.
-func (t Table) fileName(id int) string {
+// nameInFile returns the name of a node in the file, or else its ID in the file, or else "". The label Gossip-Node-N,
+// which exported graphs give to unnamed nodes, does not count as a name.
+func (t Table) nameInFile(id int) string {
 	if id >= 1 && id <= len(t.Names) {
 		name := t.Names[id-1]
 		number, hasNodePrefix := strings.CutPrefix(name, text.NodePrefix)
@@ -81,11 +81,11 @@ func (t Table) fileName(id int) string {
 			return name
 		}
 	}
-	return t.fileID(id)
+	return t.idInFile(id)
 }
 
-// fileID returns the ID that a renumbered node has in the file, or "" if it has none.
-func (t Table) fileID(id int) string {
+// idInFile returns the ID that a renumbered node has in the file, or "" if it has none.
+func (t Table) idInFile(id int) string {
 	if id < 1 || id > len(t.IDs) || t.IDs[id-1] == NoID {
 		return ""
 	}
@@ -147,9 +147,9 @@ func (t Table) Argument(id int) string {
 func (t Table) Ambiguous() map[string]bool {
 	isRepeated := make(map[string]bool)
 	for id := 1; id <= t.Len(); id++ {
-		if name := t.fileName(id); name != "" && t.has(id) {
+		if name := t.nameInFile(id); name != "" && t.has(id) {
 			_, wasSeen := isRepeated[name]
-			isRepeated[name] = wasSeen
+			isRepeated[name] = wasSeen // false for the first node with this name, true from the second on
 		}
 	}
 	return isRepeated
@@ -168,8 +168,9 @@ func (t Table) Spell(id int) string {
 		return strconv.Itoa(id)
 	}
 
-	_, fromKeyword := CutAtKeyword(word, "at", "by", "every", "for", "from", "on", "to", "with")
-	hasKeyword := fromKeyword != ""
+	// Without quotes, a keyword of faults would end the name.
+	_, rest := CutAtKeyword(word, "at", "by", "every", "for", "from", "on", "to", "with")
+	hasKeyword := rest != ""
 	if hasKeyword || !needsNoQuotes().MatchString(word) {
 		return quote(word)
 	}

@@ -38,6 +38,7 @@ func Decode(r io.Reader) (*Text, error) {
 	text := transform.NewReader(textfile.NewReader(raw), &t.latin1)
 	decoded := bufio.NewReader(text)
 
+	// Text has no NUL characters, so a NUL near the start shows a binary file.
 	head, err := decoded.Peek(1024)
 	if err != nil && !errors.Is(err, io.EOF) {
 		return nil, err
@@ -74,7 +75,8 @@ func decompress(r io.Reader) (*bufio.Reader, error) {
 	if err != nil && !errors.Is(err, io.EOF) {
 		return nil, err
 	}
-	if !bytes.HasPrefix(magic, []byte("\x1f\x8b")) {
+	isGzip := bytes.HasPrefix(magic, []byte("\x1f\x8b"))
+	if !isGzip {
 		return raw, checkCompression(string(magic))
 	}
 
@@ -108,7 +110,7 @@ func checkCompression(magic string) error {
 	case strings.HasPrefix(magic, "PK\x03\x04"):
 		return Hinted("unpack the archive, or save the spreadsheet as CSV",
 			"the file is a ZIP archive or a spreadsheet")
-	case strings.HasPrefix(magic, "BZh") && strings.HasSuffix(magic, "1AY&SY"):
+	case strings.HasPrefix(magic, "BZh") && strings.HasSuffix(magic, "1AY&SY"): // the marks of the file and of a block
 		kind = "bzip2"
 	case strings.HasPrefix(magic, "\xfd7zXZ"):
 		kind = "xz"
@@ -137,7 +139,7 @@ func (l *latin1Fallback) Transform(dst, src []byte, atEOF bool) (written, read i
 			return written, read, transform.ErrShortSrc
 		}
 		r, size := utf8.DecodeRune(src[read:])
-		if r == utf8.RuneError && size == 1 {
+		if r == utf8.RuneError && size == 1 { // the byte is not UTF-8
 			r = fromWindows1252(src[read])
 			l.used = true
 		}
@@ -154,6 +156,7 @@ func (l *latin1Fallback) Transform(dst, src []byte, atEOF bool) (written, read i
 // fromWindows1252 decodes a byte. It avoids package charmap, which would add the tables of all its encodings to
 // each node process.
 func fromWindows1252(b byte) rune {
+	// These are the characters of the bytes 0x80 to 0x9f. Every other byte equals its Unicode code point.
 	const from0x80 = "€\ufffd‚ƒ„…†‡ˆ‰Š‹Œ\ufffdŽ\ufffd\ufffd‘’“”•–—˜™š›œ\ufffdžŸ"
 	if b >= 0x80 && b < 0xa0 {
 		return []rune(from0x80)[b-0x80]

@@ -61,11 +61,12 @@ func (l *Lines) putBack(lines []string) {
 func (l *Lines) fill() error {
 	var block strings.Builder
 	for block.Len() <= MaxLine {
-		// Take the buffered bytes up to their last line end. Take all if they have none, or if the input has ended.
+		// Take the buffered bytes up to their last line end. If there is no line end, or if the input has ended, take
+		// all of the bytes.
 		chunk, err := l.src.Peek(l.src.Size())
-		end := bytes.LastIndexByte(chunk, '\n') + 1
-		if end == 0 || err != nil {
-			end = len(chunk)
+		end := len(chunk)
+		if lastLF := bytes.LastIndexByte(chunk, '\n'); lastLF >= 0 && err == nil {
+			end = lastLF + 1
 		}
 		block.Write(chunk[:end])
 		_, _ = l.src.Discard(end) // the bytes are buffered

@@ -28,7 +28,7 @@ func Normalize(cell string) string {
 	cell = strings.Map(func(r rune) rune {
 		switch r {
 		case '\u00a0', '\u202f': // the no-break spaces that group digits
-			return -1
+			return -1 // drop the character
 		case '\u2212': // the minus sign
 			return '-'
 		}
@@ -49,10 +49,11 @@ func withDecimalPoint(text string) string {
 		return text
 	}
 	isRepeated := strings.IndexByte(text, text[mark]) < mark
-	if isRepeated {
+	if isRepeated { // as in 1,234,567; a decimal mark occurs only once
 		return text
 	}
 
+	// The separators before the mark must separate thousands, so every group but the first needs three digits.
 	groups := strings.FieldsFunc(text[:mark], func(r rune) bool { return r == ',' || r == '.' })
 	hasWrongLength := func(group string) bool { return len(group) != 3 }
 	if len(groups) > 1 && slices.ContainsFunc(groups[1:], hasWrongLength) {
@@ -75,9 +76,11 @@ func IsMissing(cell string) bool {
 // Marks collects the decimal marks of a file's numbers, so that Check can refuse marks that may be thousands
 // separators. The zero value is ready to use.
 type Marks struct {
-	point     place // the first number whose decimal mark is a point
-	comma     place // the first number whose decimal mark is a comma
-	isDecimal bool  // some comma cannot be a thousands separator
+	point place // the first number whose decimal mark is a point
+	comma place // the first number whose decimal mark is a comma
+
+	// commaIsDecimal is set once some number has a comma that cannot be a thousands separator, as in 0,5.
+	commaIsDecimal bool
 }
 
 // A place is a cell and its line number, which is 0 if the format has no lines.
@@ -106,12 +109,12 @@ func (m *Marks) Add(line int, cell string) {
 	first := &m.point
 	if cell[at] == ',' {
 		first = &m.comma
-		if !m.isDecimal && !thousands().MatchString(cell) {
-			m.isDecimal = true
+		if !m.commaIsDecimal && !thousands().MatchString(cell) {
+			m.commaIsDecimal = true
 		}
 	}
 	if first.cell == "" {
-		*first = place{line, strings.Clone(cell)}
+		*first = place{line, strings.Clone(cell)} // without a clone, the cell would keep its block of lines in memory
 	}
 }
 
@@ -123,7 +126,7 @@ func (m *Marks) Check(separator rune) error {
 	switch {
 	case m.comma.cell != "" && m.point.cell != "":
 		return Hinted(hint, "the numbers %v and %v have different decimal separators", m.comma, m.point)
-	case m.comma.cell != "" && !m.isDecimal && separator != ';':
+	case m.comma.cell != "" && !m.commaIsDecimal && separator != ';':
 		return Hinted("remove the commas, or write decimal points", "the comma of %v can mark thousands or decimals",
 			m.comma)
 	}

@@ -23,8 +23,7 @@ type Dialect struct {
 	IsHeader func(cells []string) bool
 }
 
-// skips reports whether a line is blank or a comment.
-func (d Dialect) skips(line string) bool {
+func (d Dialect) isBlankOrComment(line string) bool {
 	line = strings.TrimSpace(line)
 	return line == "" || d.IsComment(line)
 }
@@ -62,7 +61,8 @@ func (l *Lines) SkipPreamble(d Dialect) (Preamble, error) {
 // separator, and only the lines below the declaration.
 func (l *Lines) readFirstLines(d Dialect) (lines []string, declared rune, _ error) {
 	const maxTitleLines, maxSize = 10, 64 << 10
-	rows, size := 0, 0
+	rows := 0 // the number of lines that are neither blank nor comments; titles count too
+	size := 0 // in bytes
 	for rows <= maxTitleLines && size < maxSize {
 		line, err := l.Next()
 		if errors.Is(err, io.EOF) {
@@ -82,7 +82,7 @@ func (l *Lines) readFirstLines(d Dialect) (lines []string, declared rune, _ erro
 
 		lines = append(lines, line)
 		size += len(line) + 1
-		if !d.skips(line) {
+		if !d.isBlankOrComment(line) {
 			rows++
 		}
 	}
@@ -112,7 +112,7 @@ func (d Dialect) isMarkdown(lines []string) bool {
 		return true
 	}
 
-	isRow := func(line string) bool { return !d.skips(line) }
+	isRow := func(line string) bool { return !d.isBlankOrComment(line) }
 	lacksBar := func(line string) bool { return isRow(line) && strings.TrimSpace(line)[0] != '|' }
 	return slices.ContainsFunc(lines, isRow) && !slices.ContainsFunc(lines, lacksBar)
 }
@@ -131,10 +131,12 @@ func withoutMarkdown(line string) string {
 // in parentheses, as in "Links (Europe, 2024)".
 var aside = lazyre.New(`"[^"]*"|\([^()]*\)| [#%] .*`)
 
+// maskAsides replaces each aside by a letter, so that only the separators that count remain.
 func maskAsides(line string) string { return aside().ReplaceAllString(line, "x") }
 
-// countTitleLines returns the number of lines above the header. It returns 0 if none of these lines is a title, or if
-// any of them has several cells.
+// countTitleLines looks for a header below at least one title, and returns the number of lines above that header. A
+// title is a line with a single cell. The result is 0 if there is no such header, or if a line above the header has
+// several cells.
 func (d Dialect) countTitleLines(lines []string, declared rune) int {
 	for at, line := range lines {
 		separator := cmp.Or(declared, d.separatorOf(maskAsides(line)))
@@ -144,8 +146,9 @@ func (d Dialect) countTitleLines(lines []string, declared rune) int {
 
 		hasTitle := false
 		for _, above := range lines[:at] {
+			// A spreadsheet pads a title with empty cells, as in "My net;;".
 			title := strings.TrimRight(maskAsides(above), " \t"+string(separator))
-			if d.skips(title) {
+			if d.isBlankOrComment(title) {
 				continue
 			}
 			if strings.ContainsRune(title, separator) {
@@ -160,10 +163,10 @@ func (d Dialect) countTitleLines(lines []string, declared rune) int {
 	return 0
 }
 
-// beginsWithHeader reports whether the first of the lines is the header of a table with the given separator, which
-// must not be the space.
+// beginsWithHeader reports whether the first of the lines is the header of a table with the given separator. It always
+// reports false if the separator is the space.
 func (d Dialect) beginsWithHeader(lines []string, separator rune) bool {
-	if d.skips(lines[0]) || separator == ' ' {
+	if d.isBlankOrComment(lines[0]) || separator == ' ' {
 		return false
 	}
 	if cells, err := split(lines[0], separator); err != nil || !d.IsHeader(cells) {
@@ -172,6 +175,6 @@ func (d Dialect) beginsWithHeader(lines []string, separator rune) bool {
 
 	// The next row must have the separator too. Otherwise a row with a stray separator would turn the rows above it
 	// into titles.
-	below := slices.DeleteFunc(slices.Clone(lines[1:]), d.skips)
+	below := slices.DeleteFunc(slices.Clone(lines[1:]), d.isBlankOrComment)
 	return len(below) > 0 && strings.ContainsRune(below[0], separator)
 }

@@ -79,16 +79,18 @@ func (t *Table) lines() *Lines {
 
 var quotedText = lazyre.New(`"[^"]*"`)
 
-// chooseSeparator returns the separator of the first line that has several cells. The declared separator takes
-// precedence if that line contains it.
+// chooseSeparator returns the separator of the first line that has several cells, or a comma if there is no such line.
+// The declared separator takes precedence if that line contains it.
 func (d Dialect) chooseSeparator(lines *Lines, declared rune) rune {
-	var fallback rune // the separator of an earlier line whose tabs were ambiguous
+	// A line can have tabs only at its ends, and another separator within. The tabs may be mere white space, or may
+	// delimit empty cells. The other separator is then tentative, and the next line decides.
+	var tentative rune
 	for {
 		line, err := lines.Next()
 		if err != nil { // Rows reports any error other than io.EOF
 			break
 		}
-		if d.skips(line) {
+		if d.isBlankOrComment(line) {
 			continue
 		}
 
@@ -97,16 +99,15 @@ func (d Dialect) chooseSeparator(lines *Lines, declared rune) rune {
 		switch {
 		case strings.ContainsRune(unquoted, declared):
 			return declared
-		case fallback != 0 && separator != '\t':
-			return fallback
+		case tentative != 0 && separator != '\t': // tabs do not separate this line, so they were white space
+			return tentative
 		case separator != '\t' && strings.Contains(line, "\t"):
-			// The tabs may be mere white space, or may delimit empty cells. The next line decides.
-			fallback = separator
-		case strings.ContainsRune(unquoted, separator):
+			tentative = separator
+		case strings.ContainsRune(unquoted, separator): // false for a line with a single cell
 			return separator
 		}
 	}
-	return cmp.Or(fallback, ',')
+	return cmp.Or(tentative, ',')
 }
 
 // separatorOf returns the first separator of the dialect that a line has, or else a space.
@@ -130,20 +131,22 @@ func (t *Table) Rows(yield func(Row, error) bool) {
 		if errors.Is(err, io.EOF) {
 			return
 		}
-		if err == nil && t.dialect.skips(line) {
+
+		row := Row{Line: lines.Number()}
+		if err != nil {
+			yield(row, err)
+			return
+		}
+		if t.dialect.isBlankOrComment(line) {
 			continue
 		}
 
-		row := Row{Line: lines.Number()}
 		for i := 0; i < maxQuotedLines && hasOpenQuote(line); i++ {
 			more, _ := lines.Next() // if no line follows, split reports the open quote
 			line += "\n" + more
 		}
-		if err == nil {
-			row.Cells, err = split(line, t.Separator)
-			err = AtLine(row.Line, err)
-		}
-		if !yield(row, err) || err != nil {
+		row.Cells, err = split(line, t.Separator)
+		if !yield(row, AtLine(row.Line, err)) || err != nil {
 			return
 		}
 	}
@@ -161,7 +164,7 @@ func split(line string, separator rune) (cells []string, err error) {
 	case strings.Contains(line, `"`):
 		reader := csv.NewReader(strings.NewReader(line))
 		reader.Comma = separator
-		reader.TrimLeadingSpace = separator != '\t'
+		reader.TrimLeadingSpace = separator != '\t' // trimming would also remove the tabs of empty cells
 		if cells, err = reader.Read(); err != nil {
 			return nil, Hinted(`quote whole cells, and write "" for a quotation mark within one`,
 				"a quotation mark is misplaced or not closed")

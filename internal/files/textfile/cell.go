@@ -55,6 +55,7 @@ func needsEscape(text string) bool {
 		return false
 	}
 
+	// ParseFloat also accepts texts such as -Inf and -0x1p2, so check the characters too.
 	_, err := strconv.ParseFloat(trimmed, 64)
 	isDecimalNumber := err == nil && strings.Trim(trimmed, "+-.0123456789eE") == ""
 	return !isDecimalNumber

@@ -44,7 +44,9 @@ type decoder struct {
 func (d *decoder) Read(p []byte) (int, error) {
 	if d.decoded == nil {
 		head, err := readHead(d.source)
-		if err != nil { // keep the error for later, because a terminal reports the end of the input only once
+		if err != nil {
+			// Return the error after head. Reading the source again would not reproduce it, because a terminal reports
+			// the end of the input only once.
 			d.source = failedReader{err}
 		}
 		d.decoded = decode(head, d.source)
@@ -72,6 +74,8 @@ func readHead(r io.Reader) ([]byte, error) {
 
 // hasWholeLine reports whether head contains a line end, and ends with a whole code unit.
 func hasWholeLine(head []byte) bool {
+	// The encoding is not known yet, so guess the unit size from the zero bytes. An ASCII character has three of them
+	// in UTF-32, one in UTF-16, and none in UTF-8.
 	unitSize := 1
 	switch {
 	case bytes.Contains(head, []byte{0, 0}):
@@ -128,5 +132,8 @@ func (e wideEncoding) fits(head []byte) bool {
 		}
 		units++
 	}
-	return len(head) == 0 && 2*ascii > units
+
+	endsWithWholeUnit := len(head) == 0
+	isMostlyASCII := 2*ascii > units
+	return endsWithWholeUnit && isMostlyASCII
 }

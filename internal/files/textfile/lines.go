@@ -25,10 +25,10 @@ type Lines struct {
 	in        *bufio.Reader
 	maxLength int // the limit of a line, in bytes
 
-	end    byte  // the byte that ends a line; 0 before the first read
-	number int   // the number of the last line that was read
-	inLine bool  // the last line was too long, and its rest is unread
-	err    error // the error that ended the input
+	end           byte  // the byte that ends a line; 0 before the first read
+	number        int   // the number of the last line that was read
+	hasUnreadRest bool  // the last line was too long, and its rest is unread
+	err           error // the error that ended the input
 }
 
 // NewLines returns the lines of r, which may have maxLength bytes each. It uses memory proportional to maxLength.
@@ -46,16 +46,18 @@ func (l *Lines) Next() (string, error) {
 	if l.end == 0 {
 		l.chooseEnd()
 	}
-	if l.inLine {
+	if l.hasUnreadRest {
 		l.skipRest()
 	}
 
 	for l.err == nil {
 		line, err := l.in.ReadSlice(l.end)
-		l.inLine = errors.Is(err, bufio.ErrBufferFull)
-		if !l.inLine {
+		l.hasUnreadRest = errors.Is(err, bufio.ErrBufferFull)
+		if !l.hasUnreadRest {
 			l.err = err
 		}
+
+		// io.EOF is no failure: it may come with a last line that has no line end.
 		hasFailed := l.err != nil && l.err != io.EOF
 		if len(line) == 0 || hasFailed {
 			break
@@ -63,7 +65,7 @@ func (l *Lines) Next() (string, error) {
 
 		l.number++
 		line = l.trim(line)
-		if l.inLine || len(line) > l.maxLength {
+		if l.hasUnreadRest || len(line) > l.maxLength {
 			return "", ErrLineTooLong
 		}
 		if len(bytes.TrimSpace(line)) > 0 {
@@ -87,15 +89,20 @@ func (l *Lines) trim(line []byte) []byte {
 func (l *Lines) chooseEnd() {
 	l.end = '\n'
 	head, err := l.waitForLF()
-	if err == nil {
+	if err == nil { // an LF has arrived
 		return
 	}
 
-	if bytes.IndexByte(head, '\r') >= 0 && !endsBeforeLF(head, err) {
+	isBufferFull := errors.Is(err, bufio.ErrBufferFull)
+	firstCR := bytes.IndexByte(head, '\r')
+	mayBeCutCRLF := isBufferFull && firstCR == len(head)-1 // an LF may follow just beyond the buffer
+	if firstCR >= 0 && !mayBeCutCRLF {
 		l.end = '\r'
 	}
-	if !errors.Is(err, bufio.ErrBufferFull) {
-		// Peek has consumed the error. Put it back after the buffered bytes.
+
+	if !isBufferFull {
+		// The input has ended or failed, and l.in reports that error only once. Put it back after the buffered bytes,
+		// so that Next sees it. head is cloned because it points into the buffer, which l.in will overwrite.
 		buffered := bytes.NewReader(bytes.Clone(head))
 		l.in.Reset(io.MultiReader(buffered, failedReader{err}))
 	}
@@ -106,8 +113,8 @@ func (l *Lines) chooseEnd() {
 func (l *Lines) waitForLF() (head []byte, err error) {
 	for err == nil {
 		searched := len(head)
-		_, err = l.in.Peek(searched + 1)
-		head, _ = l.in.Peek(l.in.Buffered())
+		_, err = l.in.Peek(searched + 1)     // wait for at least one more byte
+		head, _ = l.in.Peek(l.in.Buffered()) // take all that has arrived
 		if bytes.IndexByte(head[searched:], '\n') >= 0 {
 			return head, nil
 		}
@@ -115,15 +122,11 @@ func (l *Lines) waitForLF() (head []byte, err error) {
 	return head, err
 }
 
-// endsBeforeLF reports whether the only CR of a full buffer is its last byte, so that an LF may follow.
-func endsBeforeLF(head []byte, err error) bool {
-	return errors.Is(err, bufio.ErrBufferFull) && bytes.IndexByte(head, '\r') == len(head)-1
-}
-
-// skipRest reads to the end of the current line.
+// skipRest reads to the end of a line that is too long.
 func (l *Lines) skipRest() {
-	l.inLine = false
-	for skipped := l.in.Size(); skipped < maxSkipped; {
+	l.hasUnreadRest = false
+	skipped := l.in.Size() // Next has already read one full buffer of the line
+	for skipped < maxSkipped {
 		rest, err := l.in.ReadSlice(l.end)
 		skipped += len(rest)
 		if !errors.Is(err, bufio.ErrBufferFull) {

@@ -59,7 +59,9 @@ type tomlLevel struct {
 func (s *tomlScanner) scan(token string) error {
 	s.advance(token)
 
-	endsKey := token == "=" || token == "]" // long text that ends otherwise is a syntax error
+	// The length is checked only at the end of a key or of a table header. Long text without such an end is not a key
+	// at all, but a syntax error, which is left to the decoder to report.
+	endsKey := token == "=" || token == "]"
 	switch {
 	case s.depth > MaxNesting:
 		return ErrTooDeep
@@ -69,6 +71,7 @@ func (s *tomlScanner) scan(token string) error {
 	return nil
 }
 
+// advance updates the state of the scanner for one token.
 func (s *tomlScanner) advance(token string) {
 	c := token[0]
 	isNested := len(s.open) > 0
@@ -132,10 +135,10 @@ func tomlStringLength(text string) int {
 
 	for at := len(quote); at < len(text); at++ {
 		switch {
-		case text[at] == '\\' && quote[0] == '"':
+		case text[at] == '\\' && quote[0] == '"': // only strings in double quotes have escapes
 			at++ // skip the escaped character
 		case !strings.HasPrefix(text[at:], quote): // the string continues
-		case len(quote) == 1:
+		case len(quote) == 1: // the closing quote of a single-line string
 			return at + 1
 		default: // the content of a multi-line string may end with quotes, so take all consecutive quotes
 			rest := strings.TrimLeft(text[at:], quote[:1])
