@@ -50,17 +50,18 @@ func (c messageCache) find(position int) *cachedMessage {
 	return &c[at]
 }
 
-// recent returns the notices of the messages that the node announces: one list for each element of r.meshes. The
-// result reuses the memory of space.
-func (r *router) recent(space [][]protocol.Notice) [][]protocol.Notice {
+// recentByMesh returns the notices of the messages that the node announces: one list for each element of r.meshes.
+// The result reuses the memory of space, if space is large enough.
+func (r *router) recentByMesh(space [][]protocol.Notice) [][]protocol.Notice {
 	// Only the messages of the last mcache_gossip heartbeats are announced.
+	tooOld := r.beats - r.cfg.cacheGossip
 	first := len(r.cache)
-	for first > 0 && r.cache[first-1].beat > r.beats-r.cfg.cacheGossip {
+	for first > 0 && r.cache[first-1].beat > tooOld {
 		first--
 	}
 
 	byMesh := append(space[:0], make([][]protocol.Notice, len(r.meshes))...)
-	if len(r.meshes) == 1 {
+	if len(r.meshes) == 1 { // the only list gets all the notices, so its size is known
 		byMesh[0] = make([]protocol.Notice, 0, len(r.cache)-first)
 	}
 
@@ -93,6 +94,7 @@ func (r *router) announce(e protocol.Env, m *mesh, recent []protocol.Notice) {
 	for _, peer := range draw(e, outside, count) {
 		notices := recent
 		if len(recent) > r.cfg.maxIHave {
+			// A copy, because the next draw reorders recent, and the notices of a sent packet must not change.
 			notices = slices.Clone(draw(e, recent, r.cfg.maxIHave))
 		}
 		e.Send(peer, protocol.Packet{Kind: IHave, Notices: notices})
@@ -145,7 +147,7 @@ func (r *router) receiveIWant(e protocol.Env, from protocol.NodeID, notices []pr
 	}
 }
 
-// servedTo returns how many IWANTs of a peer for the message the node has answered.
+// servedTo returns how often the node has sent the message to a peer in answer to an IWANT.
 func (m *messagePeers) servedTo(peer protocol.NodeID) (times int) {
 	for _, requester := range m.requesters {
 		if requester == peer {
@@ -161,7 +163,8 @@ func (r *router) Describe(protocol.Env) protocol.State {
 		return protocol.State{}
 	}
 
-	left := r.cache[len(r.cache)-1].beat + r.cfg.cacheGossip - r.beats
+	age := r.beats - r.cache[len(r.cache)-1].beat // in heartbeats
+	left := r.cfg.cacheGossip - age
 	if left <= 0 {
 		return protocol.State{Text: "announces nothing, but still answers IWANT"}
 	}

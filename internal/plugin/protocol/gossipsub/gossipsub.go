@@ -15,7 +15,7 @@ type router struct {
 	meshes []*mesh                        // ascending by topic; meshes[0] is for messages without a topic
 	peers  map[protocol.NodeID]*peerState // the state of the peers; a peer gets its entry on first use
 
-	// version is the version of the node's topic list; see topicList. It is 0 until the node first sends the list.
+	// version is the version of the node's topic list; see topicList. It is 0 until the list is first sent.
 	version int64
 
 	cache    messageCache
@@ -23,9 +23,9 @@ type router struct {
 	quotas   []quota // one entry for each peer that has used its quota since the last heartbeat
 	scores   scores
 
-	heartbeat  protocol.Alarm
-	beats      int // the number of heartbeats so far
-	topicCount int // the number of the node's topics when version last changed
+	heartbeatAlarm protocol.Alarm
+	beats          int // the number of heartbeats so far
+	topicCount     int // the number of the node's topics when version last changed
 
 	announced int // the number of IDs sent in IHAVEs, for the metrics
 	requested int // the number of IDs sent in IWANTs, for the metrics
@@ -47,7 +47,8 @@ type quota struct {
 }
 
 func newRouter(cfg *config) *router {
-	return &router{cfg: cfg, meshes: []*mesh{{isJoined: true}}, scores: scores{cfg: cfg.score}}
+	withoutTopic := &mesh{isJoined: true} // every node takes the messages without a topic
+	return &router{cfg: cfg, meshes: []*mesh{withoutTopic}, scores: scores{cfg: cfg.score}}
 }
 
 // peer returns the state of a peer, and creates it on first use.
@@ -82,10 +83,13 @@ func (r *router) Start(e protocol.Env) {
 	}
 
 	r.scores.decayedAt = e.Now()
+
+	// The first heartbeat is at a random time within one interval. The extra nanosecond keeps that time in the future.
 	phase := time.Duration(e.Rand().Int64N(int64(r.cfg.heartbeat)))
-	r.heartbeat.Set(e, timerHeartbeat, e.Now()+1+phase)
+	r.heartbeatAlarm.Set(e, timerHeartbeat, e.Now()+1+phase)
 }
 
+// publish sends the message at position i, which a client has published at this node.
 func (r *router) publish(e protocol.Env, i int) {
 	message := e.Message(i)
 	r.cache.add(i, message, r.beats)
@@ -132,9 +136,10 @@ func (r *router) Delivered(e protocol.Env, from protocol.NodeID, i int) {
 	message := e.Message(i)
 	m := r.joinedMesh(message.Topic)
 	if m == nil {
-		return // the node has not started yet
+		return // peers deliver only subscribed topics, so Start has not yet joined the mesh
 	}
 
+	// If the message had a processing delay, Preview has already sent the IDONTWANT.
 	wasPreviewed := r.unwanted.endValidation(message.Key)
 	if !wasPreviewed {
 		r.sendIDontWant(e, from, m, message)
@@ -150,7 +155,8 @@ func (r *router) Delivered(e protocol.Env, from protocol.NodeID, i int) {
 	r.forward(e, i, message.Key, m.peers, from)
 }
 
-// Duplicate gives a peer credit for a timely copy of the message at position i. A peer gets credit once per message.
+// Duplicate raises the score of a peer whose copy of the message at position i is timely: it has arrived soon after the
+// first copy. While the message is cached, each peer gets this credit only once.
 func (r *router) Duplicate(e protocol.Env, from protocol.NodeID, i int) {
 	if r.scores.cfg == nil {
 		return
@@ -183,11 +189,13 @@ func (r *router) forward(e protocol.Env, i int, key protocol.Key, peers []protoc
 			e.Relay(peer, i)
 		}
 	}
+
+	// A message is forwarded only once, so its refusals are no longer needed.
 	r.unwanted.refusals = slices.Delete(r.unwanted.refusals, first, end)
 }
 
 // Repaired receives the messages of an origin that has left or crashed. The peers may already have most of these
-// messages, so the node announces them instead of forwarding them.
+// messages, so the node does not forward them. It only caches them, and the next heartbeats announce them.
 func (r *router) Repaired(e protocol.Env, i int) bool {
 	r.cache.add(i, e.Message(i), r.beats)
 	return true
@@ -195,8 +203,9 @@ func (r *router) Repaired(e protocol.Env, i int) bool {
 
 func (r *router) Forgot(e protocol.Env) { r.cache.dropForgotten(e) }
 
-// LinkChanged removes the peer from all meshes, whatever the change is: the peer does the same, or has restarted. The
-// node keeps the peer's backoffs and score counters, so that the peer gains little by opening a new link.
+// LinkChanged removes the peer from all meshes, even if the link went up. The peer has dropped this node from its own
+// meshes too, because it saw the same change or has restarted. The node keeps the peer's backoffs and score counters,
+// so that the peer gains little by opening a new link.
 func (r *router) LinkChanged(e protocol.Env, peer protocol.NodeID, change protocol.LinkChange) {
 	for _, m := range r.meshes {
 		r.remove(e, m, peer)
@@ -205,7 +214,7 @@ func (r *router) LinkChanged(e protocol.Env, peer protocol.NodeID, change protoc
 
 	p := r.peer(peer)
 	p.isDown = change == protocol.WentDown
-	p.confirmed = 0
+	p.confirmed = 0 // the peer may have lost this node's topic list
 	if p.isDown {
 		p.topics = nil
 		p.version = 0

@@ -11,32 +11,36 @@ import (
 
 const timerHeartbeat protocol.Timer = 0
 
-// As in go-libp2p-pubsub, a node grafts a pruned peer only after a clean-up has dropped its backoff.
+// As in go-libp2p-pubsub, a node does not graft a pruned peer as soon as the backoff ends, but only after cleanUp has
+// dropped the backoff.
 const (
 	cleanUpEvery = 15              // the number of heartbeats between two clean-ups
 	backoffSlack = 2 * time.Second // extends a backoff, because it may have begun later at the peer
 )
 
+// TimerFired is the heartbeat. It corrects each mesh, announces the recent messages, and drops old state.
 func (r *router) TimerFired(e protocol.Env, _ protocol.Timer) {
-	if !r.heartbeat.Due(e) {
+	if !r.heartbeatAlarm.Due(e) {
 		return
 	}
-	r.heartbeat.Set(e, timerHeartbeat, e.Now()+r.cfg.heartbeat)
+	r.heartbeatAlarm.Set(e, timerHeartbeat, e.Now()+r.cfg.heartbeat)
 
-	if (r.beats+1)%cleanUpEvery == 0 {
+	thisBeat := r.beats + 1
+	if thisBeat%cleanUpEvery == 0 {
 		r.cleanUp(e)
 	}
 	r.scores.decay(e)
 	r.repeatTopics(e)
 
-	recent := r.recent(make([][]protocol.Notice, 0, 1)) // room for the list of a node with a single mesh
+	space := make([][]protocol.Notice, 0, 1) // stays on the stack, which saves an allocation if there is a single mesh
+	recent := r.recentByMesh(space)
 	for at, m := range r.meshes {
 		switch {
 		case m.isJoined:
 			r.maintain(e, m)
 		case r.hasFanout(e, m):
 			r.fillFanout(e, m)
-		default:
+		default: // the node neither subscribes to the topic nor has published to it recently
 			m.peers = nil
 			continue
 		}
@@ -54,7 +58,7 @@ func (r *router) hasFanout(e protocol.Env, m *mesh) bool {
 	return m.publishedAt > 0 && e.Now() < m.publishedAt+r.cfg.fanoutTTL
 }
 
-// maintain corrects the size of a mesh, and the number of its outbound peers.
+// maintain corrects the size of a mesh, and the number of its outbound peers: the peers that this node has dialed.
 func (r *router) maintain(e protocol.Env, m *mesh) {
 	// Iterate backward, because prune removes the peer from m.peers.
 	for k := len(m.peers) - 1; k >= 0; k-- {
@@ -66,7 +70,7 @@ func (r *router) maintain(e protocol.Env, m *mesh) {
 	if len(m.peers) < r.cfg.dLow {
 		r.fill(e, m)
 	}
-	if len(m.peers) >= r.cfg.dHigh { // the specification says "more than"
+	if len(m.peers) >= r.cfg.dHigh { // as in go-libp2p-pubsub; the specification reduces only above d_high
 		r.reduce(e, m)
 	}
 
@@ -83,8 +87,11 @@ func (r *router) maintain(e protocol.Env, m *mesh) {
 // IsSettling implements protocol.Settler. The node is settling if a peer has not confirmed its current topics, or if
 // the next heartbeat would graft a peer.
 func (r *router) IsSettling(e protocol.Env) bool {
-	isUnconfirmed := func(id protocol.NodeID) bool { return r.peers[id] != nil && r.peers[id].confirmed != r.version }
-	if len(r.candidates(e, "", isUnconfirmed)) > 0 {
+	isUnconfirmed := func(id protocol.NodeID) bool {
+		return r.peers[id] != nil && r.peers[id].confirmed != r.version
+	}
+	const noTopic = "" // every peer whose link is up takes the messages without a topic
+	if len(r.candidates(e, noTopic, isUnconfirmed)) > 0 {
 		return true
 	}
 	return slices.ContainsFunc(r.meshes, func(m *mesh) bool { return m.isJoined && r.wouldGraft(e, m) })
@@ -104,12 +111,14 @@ func (r *router) wouldGraft(e protocol.Env, m *mesh) bool {
 // reduce prunes all but d peers. It keeps the d_score peers with the best scores, and fills the other places at random.
 // If fewer than d_out of the kept peers are outbound, outbound peers replace the last inbound ones.
 func (r *router) reduce(e protocol.Env, m *mesh) {
-	// Sort by score, best first and with ties in random order. Then shuffle all but the d_score best peers.
+	// Sort by score, best first and with ties in random order. Then shuffle all but the d_score best peers. Drawing
+	// all elements of a list shuffles it in place.
 	peers := draw(e, slices.Clone(m.peers), len(m.peers))
 	slices.SortStableFunc(peers, func(a, b protocol.NodeID) int {
 		return cmp.Compare(r.scores.of(b), r.scores.of(a))
 	})
-	draw(e, peers[r.cfg.dScore:], len(peers))
+	others := peers[r.cfg.dScore:]
+	draw(e, others, len(others))
 
 	kept, surplus := peers[:r.cfg.d], peers[r.cfg.d:]
 	for k := len(kept) - 1; k >= 0 && countOutbound(e, kept) < r.cfg.dOut; k-- {

@@ -13,13 +13,16 @@ type mesh struct {
 	topic    string
 	isJoined bool // the node subscribes to the topic
 
-	// peers lists the peers to which the node sends the messages of the topic. If the node does not subscribe, they are
-	// what the specification calls the fanout: they get only the node's own messages, and do not know that they were
-	// chosen.
+	// peers lists the peers to which the node sends the messages of the topic. If the node does not subscribe, these
+	// peers are what the specification calls the fanout. They get only the node's own messages, and do not know that
+	// they were chosen.
 	peers []protocol.NodeID
 
-	publishedAt time.Duration                     // when the node last published without subscribing
-	backoffs    map[protocol.NodeID]time.Duration // the time at which the backoff of each peer ends
+	publishedAt time.Duration // when the node last published without subscribing; 0 if it never has
+
+	// backoffs holds the time at which the backoff of each peer ends. A backoff follows a prune: while it lasts,
+	// neither node may graft the other into this mesh.
+	backoffs map[protocol.NodeID]time.Duration
 }
 
 func (r *router) findMesh(topic string) (at int, found bool) {
@@ -76,12 +79,14 @@ func (r *router) join(e protocol.Env, m *mesh) {
 }
 
 func (r *router) leave(e protocol.Env, m *mesh) {
-	for _, peer := range slices.Clone(m.peers) {
+	for _, peer := range slices.Clone(m.peers) { // a copy, because prune removes the peer from m.peers
 		r.prune(e, m, peer, r.cfg.unsubscribeBackoff)
 	}
 	m.isJoined = false
 }
 
+// mayGraft reports whether the node may add a peer to a mesh. Even a backoff that has ended prevents this, until
+// cleanUp drops the backoff.
 func (r *router) mayGraft(e protocol.Env, m *mesh, peer protocol.NodeID) bool {
 	_, hasBackoff := m.backoffs[peer]
 	return !m.has(peer) && !hasBackoff && r.scores.of(peer) >= 0
@@ -111,6 +116,7 @@ func (r *router) fillFanout(e protocol.Env, m *mesh) {
 	}
 }
 
+// add adds a peer to a mesh. It sends nothing.
 func (r *router) add(e protocol.Env, m *mesh, peer protocol.NodeID) {
 	m.peers = append(m.peers, peer)
 	r.scores.grafted(peer, m.topic, e.Now())
@@ -133,7 +139,7 @@ func (r *router) prune(e protocol.Env, m *mesh, peer protocol.NodeID, backoff ti
 	r.remove(e, m, peer)
 	m.backOff(peer, e.Now()+backoff)
 
-	body := prune{topic: m.topic, backoff: backoff.Truncate(time.Millisecond)}
+	body := prune{topic: m.topic, backoff: backoff.Truncate(time.Millisecond)} // the wire format has whole ms
 	e.Send(peer, protocol.Packet{Kind: Prune, Body: body})
 }
 
@@ -141,7 +147,7 @@ func (r *router) receiveGraft(e protocol.Env, from protocol.NodeID, topic string
 	m := r.joinedMesh(topic)
 	if m == nil { // the peer has an outdated list of this node's topics, perhaps from before a restart
 		if r.version == 0 {
-			r.version = int64(e.Now())
+			r.version = int64(e.Now()) // the peer would take a list with version 0 for a mere confirmation
 		}
 		r.sendTopics(e, from)
 		return
@@ -150,9 +156,10 @@ func (r *router) receiveGraft(e protocol.Env, from protocol.NodeID, topic string
 		return
 	}
 
-	isFull := len(m.peers) >= r.cfg.dHigh && !e.Dialed(from) // a full mesh still accepts outbound peers
+	// A full mesh still accepts outbound peers, which are the peers that this node has dialed.
+	hasNoRoom := len(m.peers) >= r.cfg.dHigh && !e.Dialed(from)
 	isInBackoff := e.Now() < m.backoffs[from]
-	if isFull || isInBackoff || r.scores.of(from) < 0 {
+	if hasNoRoom || isInBackoff || r.scores.of(from) < 0 {
 		r.prune(e, m, from, r.cfg.pruneBackoff)
 	} else {
 		r.add(e, m, from)

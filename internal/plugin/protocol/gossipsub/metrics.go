@@ -20,7 +20,8 @@ func (r *router) Measure(e protocol.Oracle, metric string) float64 {
 	hasTopics := len(e.Topics()) > 0
 	meshes, members, byzantine := 0, 0, 0
 	for _, m := range r.meshes {
-		if !m.isJoined || (hasTopics && m.topic == "") {
+		isReported := m.isJoined && (m.topic != "" || !hasTopics)
+		if !isReported {
 			continue
 		}
 

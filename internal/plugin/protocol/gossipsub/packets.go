@@ -99,11 +99,11 @@ var errTopicList = errors.New("expected a version, the confirmed version, and th
 
 func (l *topicList) UnmarshalText(text []byte) error {
 	const (
-		numbers  = 2    // the words before the first topic
-		maxWords = 4096 // bounds the split; CheckTopics rejects a list of this length
+		firstTopic = 2    // the index of the first topic among the words, after the two versions
+		maxWords   = 4096 // bounds the memory for the split; CheckTopics rejects a list that is this long
 	)
 	words := strings.SplitN(string(text), " ", maxWords)
-	if len(words) < numbers {
+	if len(words) < firstTopic {
 		return errTopicList
 	}
 
@@ -116,6 +116,6 @@ func (l *topicList) UnmarshalText(text []byte) error {
 		return errTopicList
 	}
 
-	*l = topicList{version: version, confirmed: confirmed, topics: words[numbers:]}
+	*l = topicList{version: version, confirmed: confirmed, topics: words[firstTopic:]}
 	return protocol.CheckTopics(l.topics...)
 }

@@ -49,7 +49,7 @@ func params() []protocol.Param {
 	return all
 }
 
-// The bounds of most parameters.
+// The upper bound of the numbers of peers, and the lower bound of most durations.
 const (
 	maxPeers = 10_000
 	shortest = 10 * time.Millisecond
@@ -141,7 +141,8 @@ func defaultOutbound(v protocol.Values) (value any, reason string) {
 
 const outboundRule = library + " refuses a d_out that is not below both d_low and d/2, rounded down"
 
-// mostOutbound returns the largest d_out that go-libp2p-pubsub accepts, or -1 if it accepts none.
+// mostOutbound returns the largest d_out that go-libp2p-pubsub accepts, or -1 if it accepts none. The library requires
+// d_out to be below both d/2 and d_low.
 func mostOutbound(d, dLow int) int { return min(d/2, dLow) - 1 }
 
 // paramNote returns a warning if go-libp2p-pubsub would refuse d_out, and otherwise "".
@@ -165,7 +166,7 @@ type config struct {
 	cacheGossip     int // mcache_gossip: for how many heartbeats a node announces a message
 	retransmissions int
 	maxIHave        int
-	largeFrom       int          // the smallest text, in bytes, that causes IDONTWANT; 0 disables IDONTWANT
+	minLargeSize    int          // the smallest text, in bytes, that causes IDONTWANT; 0 disables IDONTWANT
 	score           *scoreConfig // nil without scoring
 
 	candidates []protocol.NodeID // scratch space of router.candidates
@@ -198,7 +199,7 @@ func prepare(v protocol.Values) (protocol.Setup, error) {
 	}
 
 	if v.Bool("idontwant") {
-		cfg.largeFrom = v.Int("idontwant_message_threshold")
+		cfg.minLargeSize = v.Int("idontwant_message_threshold")
 	}
 	if v.Bool("scoring") {
 		cfg.score = newScoreConfig(v)

@@ -8,6 +8,13 @@ import (
 	"gossip/protocol"
 )
 
+// The score of a peer has three of the terms of GossipSub v1.1, with their names from the specification:
+//
+//   - P2 rewards the peer for each message that it was the first to deliver.
+//   - P3 penalizes a mesh peer that delivers too few timely copies. A copy is timely if it is the first copy of its
+//     message, or arrives soon after the first.
+//   - P3b is a lasting penalty for a peer that had a P3 penalty when it left the mesh.
+
 // scoreConfig holds the parameters of scoring. At each decayInterval, every counter is multiplied by its decay factor.
 type scoreConfig struct {
 	decayInterval          time.Duration
@@ -22,7 +29,7 @@ type scoreConfig struct {
 // decayToZero is the value below which a counter becomes 0, as in go-libp2p-pubsub.
 const decayToZero = 0.01
 
-// scores rates the peers of a node with three terms of GossipSub v1.1, summed over the topics: P2 − P3 − P3b.
+// scores rates the peers of a node. The score of a peer is P2 − P3 − P3b, summed over the topics.
 // If cfg is nil, scoring is off and all scores are 0.
 type scores struct {
 	cfg       *scoreConfig
@@ -45,10 +52,11 @@ type counters struct {
 	failure float64 // P3b: the sum of the P3 penalties that the peer had each time it left the mesh
 	inMesh  bool
 
-	// isActive reports whether P3 applies. As in go-libp2p-pubsub, it is set by the first decay after the activation
-	// time, and a prune does not clear it.
-	isActive  bool
-	graftedAt time.Duration
+	// hasP3 says that P3 applies to the peer. As in go-libp2p-pubsub, the first decay sets it once the peer has been in
+	// the mesh for scoreConfig.activation, and a prune does not clear it.
+	hasP3 bool
+
+	graftedAt time.Duration // when the peer last joined the mesh
 }
 
 // of returns the score of a peer.
@@ -71,11 +79,11 @@ func (s *scores) of(peer protocol.NodeID) float64 {
 
 // deficitPenalty returns P3: the square of the amount by which a peer's count of timely copies is below the threshold.
 func (s *scores) deficitPenalty(c *counters) float64 {
-	if !c.isActive {
+	if !c.hasP3 {
 		return 0
 	}
 	deficit := max(s.cfg.threshold-c.timely, 0)
-	return float64(deficit * deficit) // the conversion forbids a fused multiply-add
+	return float64(deficit * deficit) // the conversion forces the rounding, so that all processors get the same sum
 }
 
 // counters returns the counters of a peer in a topic, or nil without scoring. It invalidates the peer's cached sum, so
@@ -120,7 +128,7 @@ func (s *scores) timelyCopy(peer protocol.NodeID, topic string) {
 func (s *scores) grafted(peer protocol.NodeID, topic string, now time.Duration) {
 	if c := s.counters(peer, topic); c != nil {
 		c.inMesh = true
-		c.isActive = false
+		c.hasP3 = false
 		c.graftedAt = now
 	}
 }
@@ -138,13 +146,13 @@ func (s *scores) disconnected(peer protocol.NodeID) {
 	if p := s.byPeer[peer]; p != nil {
 		p.isSummed = false
 		for i := range p.topics {
-			p.topics[i].isActive = false
+			p.topics[i].hasP3 = false
 		}
 	}
 }
 
-// decay shrinks the counters once for each decay interval that has passed, and drops the zero counters of peers outside
-// the mesh. The intervals count from the start of the node, and are independent of its heartbeats.
+// decay shrinks the counters once for each decay interval that has passed. It drops the counters of a peer outside the
+// mesh once they are all 0. The intervals count from the start of the node, and are independent of its heartbeats.
 func (s *scores) decay(e protocol.Env) {
 	if s.cfg == nil || e.Now()-s.decayedAt < s.cfg.decayInterval {
 		return
@@ -158,7 +166,7 @@ func (s *scores) decay(e protocol.Env) {
 		for i := range p.topics {
 			c := &p.topics[i]
 			if c.inMesh && s.decayedAt-c.graftedAt > s.cfg.activation {
-				c.isActive = true
+				c.hasP3 = true
 			}
 			c.first = decayed(c.first, s.cfg.firstDecay, int64(intervals))
 			c.timely = decayed(c.timely, s.cfg.timelyDecay, int64(intervals))
@@ -170,7 +178,7 @@ func (s *scores) decay(e protocol.Env) {
 }
 
 func (c counters) isZero() bool {
-	return c.first == 0 && c.timely == 0 && c.failure == 0 && !c.isActive
+	return c.first == 0 && c.timely == 0 && c.failure == 0 && !c.hasP3
 }
 
 // decayed returns counter × factor^times, or 0 if that is below decayToZero. It exponentiates by squaring, which unlike

@@ -10,7 +10,8 @@ import (
 // it. So a lost packet does not hide a subscriber permanently.
 
 func (r *router) SubscriptionChanged(e protocol.Env, topic string, subscribes bool) {
-	// If a client changes several topics at once, this method is called for each, but the list is sent only once.
+	// If a client changes several topics at once, this method is called for each of them, but e.Topics already has all
+	// changes in the first call. So the count differs only in that call, and the list is sent only once.
 	if len(e.Topics()) != r.topicCount {
 		r.topicsChanged(e)
 	}
@@ -23,7 +24,7 @@ func (r *router) SubscriptionChanged(e protocol.Env, topic string, subscribes bo
 }
 
 // topicsChanged gives the topic list a new version, and sends the list to all peers. The version is the current time,
-// so it also increases across a restart.
+// so that it also increases across a restart. If the time has not advanced, the version still grows by 1.
 func (r *router) topicsChanged(e protocol.Env) {
 	r.version = max(int64(e.Now()), r.version+1)
 	r.topicCount = len(e.Topics())
@@ -33,7 +34,7 @@ func (r *router) topicsChanged(e protocol.Env) {
 // repeatTopics sends the topic list to each connected peer that has not confirmed its current version.
 func (r *router) repeatTopics(e protocol.Env) {
 	if r.version == 0 {
-		return
+		return // the node has never had a list to send
 	}
 
 	peers := e.Peers()
@@ -69,10 +70,13 @@ func (r *router) receiveTopics(e protocol.Env, from protocol.NodeID, list *topic
 			}
 		}
 	}
-	e.Send(from, protocol.Packet{Kind: Topics, Body: &topicList{confirmed: p.version}})
+
+	confirmation := &topicList{confirmed: p.version}
+	e.Send(from, protocol.Packet{Kind: Topics, Body: confirmation})
 }
 
-// takes reports whether messages of a topic can be sent to the peer. p is nil for a peer without state.
+// takes reports whether messages of a topic can be sent to the peer. p may be nil: a peer without state has sent no
+// topics, so it takes only the messages without a topic.
 func (p *peerState) takes(topic string) bool {
 	if p == nil {
 		return topic == ""
@@ -81,8 +85,8 @@ func (p *peerState) takes(topic string) bool {
 	return !p.isDown && (topic == "" || subscribes)
 }
 
-// candidates returns the peers to which messages of a topic can be sent, and for which fits is true. The list is valid
-// until the next call.
+// candidates returns the peers to which messages of a topic can be sent, and for which fits is true. The list is
+// scratch space that all nodes share, and is valid until the next call.
 func (r *router) candidates(e protocol.Env, topic string, fits func(protocol.NodeID) bool) []protocol.NodeID {
 	list := r.cfg.candidates[:0]
 	peers := e.Peers()

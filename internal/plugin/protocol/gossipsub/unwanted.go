@@ -17,8 +17,8 @@ const (
 // maxValidating bounds the messages that a node remembers while it validates them.
 const maxValidating = 1 << 14
 
-// unwanted tracks who needs no copy of the messages that the node has not forwarded yet: the peers that have sent
-// IDONTWANT, and the node itself while it validates a copy.
+// unwanted tracks which copies are unwanted, for the messages that the node has not forwarded yet. A peer wants no copy
+// once it has sent IDONTWANT. The node itself wants no further copy while it validates the first one.
 type unwanted struct {
 	refusals []refusal // ascending by the time of the key, then by its origin
 
@@ -27,7 +27,7 @@ type unwanted struct {
 	validating map[protocol.Key]int
 }
 
-// refusal is an ID in the IDONTWANT of a peer.
+// refusal records that a peer has sent IDONTWANT for a message. It is unrelated to protocol.Refusal.
 type refusal struct {
 	key  protocol.Key
 	peer protocol.NodeID
@@ -82,8 +82,9 @@ func (r *router) Preview(e protocol.Env, from protocol.NodeID, message protocol.
 	r.sendIDontWant(e, from, m, message)
 }
 
+// sendIDontWant tells the mesh peers, except the sender, not to send a message. It does so only for a large message.
 func (r *router) sendIDontWant(e protocol.Env, from protocol.NodeID, m *mesh, message protocol.Message) {
-	if r.cfg.largeFrom == 0 || len(message.Text) < r.cfg.largeFrom {
+	if r.cfg.minLargeSize == 0 || len(message.Text) < r.cfg.minLargeSize {
 		return
 	}
 	for _, peer := range m.peers {
@@ -93,8 +94,8 @@ func (r *router) sendIDontWant(e protocol.Env, from protocol.NodeID, m *mesh, me
 	}
 }
 
-// receiveIDontWant records a peer's refusals, up to its quota. It ignores the messages that the node already has: their
-// copies are already queued for sending, and are not withdrawn.
+// receiveIDontWant records a peer's refusals, up to its quota. It ignores the messages that the node already has. The
+// node has forwarded those, and does not withdraw copies from its send queue.
 func (r *router) receiveIDontWant(e protocol.Env, from protocol.NodeID, notices []protocol.Notice) {
 	u := &r.unwanted
 	for _, n := range notices {

@@ -5,7 +5,8 @@ import (
 	"time"
 )
 
-// agenda is a heap of the wanted messages. The one with the earliest deadline comes first.
+// agenda is a heap of the wanted messages. The one with the earliest deadline comes first. Each message knows its place
+// in the heap, which is its index plus 1, so that the place 0 can mean that it is not in the heap.
 type agenda []*wantedMessage
 
 // schedule sets the deadline of a message, and adds the message unless it is there already.

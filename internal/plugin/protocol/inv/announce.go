@@ -13,7 +13,7 @@ import (
 // queue holds the transactions that the node has yet to announce to one peer.
 type queue struct {
 	peer       protocol.NodeID
-	isOutbound bool
+	isOutbound bool // this node has dialed the peer; otherwise the peer is inbound
 
 	// positions lists the store positions of the transactions, ascending. Several queues may share the same
 	// one-element slice; see enqueue.
@@ -35,63 +35,67 @@ const allInbound protocol.NodeID = 0
 
 // announce announces the message at position i to all peers except the holders, which are known to have it. It sorts
 // holders in place. A transaction waits for each peer's timer, but a block or an urgent message is announced at once.
-func (r *relay) announce(e protocol.Env, i int, holders []protocol.NodeID) {
+func (n *node) announce(e protocol.Env, i int, holders []protocol.NodeID) {
 	slices.Sort(holders)
 	m := e.Message(i)
-	notice := protocol.Notice{Key: m.Key, Value: r.cfg.typeOf(len(m.Text))}
+	notice := protocol.Notice{Key: m.Key, Value: n.cfg.typeOf(len(m.Text))}
 	mayWait := notice.Value == transaction && !m.IsUrgent
-	position := []int{i}
+	onlyThis := []int{i} // one slice for all peers; see enqueue
 
 	peers := e.Peers()
 	for k := range peers.Len() {
 		peer := peers.At(k)
 		_, isHolder := slices.BinarySearch(holders, peer)
-		if isHolder || r.down[peer] {
+		if isHolder || n.down[peer] {
 			continue
 		}
 
 		if mayWait {
-			isQueued := r.enqueue(e, peer, position)
+			isQueued := n.enqueue(e, peer, onlyThis)
 			if isQueued {
 				continue
 			}
 		}
-		r.counts.idsSent++
+		n.counts.idsSent++
 		e.SendNotice(peer, Inv, notice)
 	}
 
-	r.setAnnounceAlarm(e)
+	n.setAnnounceAlarm(e)
 }
 
 // enqueue makes a transaction wait for the timer of a peer. It returns false, and queues nothing, if that timer is
-// disabled. position is a one-element slice with the transaction's store position. An empty queue adopts this slice
-// instead of allocating its own.
-func (r *relay) enqueue(e protocol.Env, peer protocol.NodeID, position []int) bool {
+// disabled.
+//
+// position is a one-element slice with the transaction's store position. To save an allocation for each peer, all empty
+// queues adopt this same slice, so its element must never be overwritten. Appending to it is safe: the slice has no
+// spare capacity, so append makes a copy.
+func (n *node) enqueue(e protocol.Env, peer protocol.NodeID, position []int) bool {
 	isOutbound := e.Dialed(peer)
-	if r.cfg.interval(isOutbound) == 0 {
+	if n.cfg.interval(isOutbound) == 0 {
 		return false
 	}
 
-	if r.queues == nil {
-		r.queues = make([]queue, 0, e.Peers().Len())
+	if n.queues == nil {
+		n.queues = make([]queue, 0, e.Peers().Len())
 	}
-	at, found := r.findQueue(peer)
+	at, found := n.findQueue(peer)
 	if !found {
-		r.queues = slices.Insert(r.queues, at, queue{peer: peer})
+		n.queues = slices.Insert(n.queues, at, queue{peer: peer})
 	}
 
-	r.queued++
-	q := &r.queues[at]
+	n.queuedCount++
+	q := &n.queues[at]
 	if len(q.positions) > 0 {
 		q.positions = append(q.positions, position...)
 	} else {
 		q.positions = position
 		q.isOutbound = isOutbound
-		r.startTimer(e, q)
+		n.startTimer(e, q)
 	}
 	return true
 }
 
+// interval returns the mean time between two firings of a peer's timer; 0 if the timer is disabled.
 func (c *config) interval(isOutbound bool) time.Duration {
 	if isOutbound {
 		return c.outboundInterval
@@ -99,96 +103,98 @@ func (c *config) interval(isOutbound bool) time.Duration {
 	return c.inboundInterval
 }
 
-func (r *relay) findQueue(peer protocol.NodeID) (at int, found bool) {
-	return slices.BinarySearchFunc(r.queues, peer, func(q queue, peer protocol.NodeID) int {
+func (n *node) findQueue(peer protocol.NodeID) (at int, found bool) {
+	return slices.BinarySearchFunc(n.queues, peer, func(q queue, peer protocol.NodeID) int {
 		return cmp.Compare(q.peer, peer)
 	})
 }
 
 // timerOf returns the trickle.peer of the timer that a queue waits for.
-func (r *relay) timerOf(q *queue) protocol.NodeID {
-	if !q.isOutbound && r.cfg.sharesTimer {
+func (n *node) timerOf(q *queue) protocol.NodeID {
+	if !q.isOutbound && n.cfg.sharesTimer {
 		return allInbound
 	}
 	return q.peer
 }
 
 // startTimer starts the timer of a queue, unless the queue uses the shared timer and that timer is already running.
-func (r *relay) startTimer(e protocol.Env, q *queue) {
-	t := trickle{peer: r.timerOf(q)}
+func (n *node) startTimer(e protocol.Env, q *queue) {
+	t := trickle{peer: n.timerOf(q)}
 	if t.peer == allInbound {
-		if r.sharedTimerRuns {
+		if n.sharedTimerRuns {
 			return
 		}
-		r.sharedTimerRuns = true
+		n.sharedTimerRuns = true
 	}
 
-	mean := r.cfg.interval(q.isOutbound)
-	t.at = e.Now() + 1 + exponential(e.Rand(), mean)
+	mean := n.cfg.interval(q.isOutbound)
+	t.at = e.Now() + 1 + exponential(e.Rand(), mean) // the extra nanosecond keeps the time in the future
+
 	latestFirst := func(a, b trickle) int { return cmp.Compare(b.at, a.at) }
-	at, _ := slices.BinarySearchFunc(r.trickles, t, latestFirst)
-	r.trickles = slices.Insert(r.trickles, at, t)
+	at, _ := slices.BinarySearchFunc(n.trickles, t, latestFirst)
+	n.trickles = slices.Insert(n.trickles, at, t)
 }
 
-func (r *relay) setAnnounceAlarm(e protocol.Env) {
-	if len(r.trickles) > 0 {
-		r.announceAlarm.Advance(e, timerAnnounce, r.trickles[len(r.trickles)-1].at)
+func (n *node) setAnnounceAlarm(e protocol.Env) {
+	if len(n.trickles) > 0 {
+		n.announceAlarm.Advance(e, timerAnnounce, n.trickles[len(n.trickles)-1].at)
 	}
 }
 
 // announceDue sends the announcements of the timers that are due.
-func (r *relay) announceDue(e protocol.Env) {
-	for len(r.trickles) > 0 {
-		last := len(r.trickles) - 1
-		earliest := r.trickles[last]
+func (n *node) announceDue(e protocol.Env) {
+	for len(n.trickles) > 0 {
+		last := len(n.trickles) - 1
+		earliest := n.trickles[last]
 		if earliest.at > e.Now() {
 			break
 		}
-		r.trickles = r.trickles[:last]
+		n.trickles = n.trickles[:last]
 
-		if at, isOwnTimer := r.findQueue(earliest.peer); isOwnTimer {
-			r.sendQueued(e, &r.queues[at])
+		if earliest.peer == allInbound {
+			n.sharedTimerFired(e)
 		} else {
-			r.sharedTimerFired(e)
+			at, _ := n.findQueue(earliest.peer)
+			n.sendQueued(e, &n.queues[at])
 		}
 	}
 
-	if len(r.trickles) == 0 {
-		r.queues, r.trickles = nil, nil
+	if len(n.trickles) == 0 {
+		n.queues, n.trickles = nil, nil // without a running timer all queues are empty, so release their memory
 	}
-	r.setAnnounceAlarm(e)
+	n.setAnnounceAlarm(e)
 }
 
 // sharedTimerFired sends an announcement from each queue that waits for the timer of the inbound peers.
-func (r *relay) sharedTimerFired(e protocol.Env) {
-	r.sharedTimerRuns = false
-	for at := range r.queues {
-		q := &r.queues[at]
-		if len(q.positions) > 0 && r.timerOf(q) == allInbound {
-			r.sendQueued(e, q)
+func (n *node) sharedTimerFired(e protocol.Env) {
+	n.sharedTimerRuns = false
+	for at := range n.queues {
+		q := &n.queues[at]
+		if len(q.positions) > 0 && n.timerOf(q) == allInbound {
+			n.sendQueued(e, q)
 		}
 	}
 }
 
 // sendQueued announces the oldest transactions of a queue, and restarts the timer if any remain.
-func (r *relay) sendQueued(e protocol.Env, q *queue) {
+func (n *node) sendQueued(e protocol.Env, q *queue) {
 	// As in Bitcoin Core, every 1,000 queued transactions raise the limit by 5.
 	thousands := len(q.positions) / 1000
-	limit := min(r.cfg.maxIDs+5*thousands, maxIDsPerPacket)
+	limit := min(n.cfg.maxIDs+5*thousands, maxIDsPerPacket)
 	count := min(len(q.positions), limit)
 
-	r.queued -= count
-	r.counts.idsSent += int64(count)
+	n.queuedCount -= count
+	n.counts.idsSent += int64(count)
 	sendTransactions(e, q.peer, q.positions[:count])
 
 	q.positions = q.positions[count:]
 	if len(q.positions) > 0 {
-		r.startTimer(e, q)
+		n.startTimer(e, q)
 	}
 }
 
 func sendTransactions(e protocol.Env, peer protocol.NodeID, positions []int) {
-	if len(positions) == 1 {
+	if len(positions) == 1 { // a single notice needs no list
 		e.SendNotice(peer, Inv, protocol.Notice{Key: e.Message(positions[0]).Key, Value: transaction})
 		return
 	}
@@ -200,55 +206,55 @@ func sendTransactions(e protocol.Env, peer protocol.NodeID, positions []int) {
 	e.Send(peer, protocol.Packet{Kind: Inv, Notices: notices})
 }
 
-// skip removes the message at position i from the queue of a peer that turns out to have the message already.
-func (r *relay) skip(peer protocol.NodeID, i int) {
-	at, found := r.findQueue(peer)
-	if !found || !r.cfg.skipsKnown {
+// unqueue removes the message at position i from the queue of a peer that turns out to have the message already.
+func (n *node) unqueue(peer protocol.NodeID, i int) {
+	at, found := n.findQueue(peer)
+	if !found || !n.cfg.skipsKnown {
 		return
 	}
 
-	q := &r.queues[at]
+	q := &n.queues[at]
 	k, isQueued := slices.BinarySearch(q.positions, i)
 	if !isQueued {
 		return
 	}
 
 	if len(q.positions) == 1 {
-		r.clearQueue(q) // the slice may be shared, so it must not be modified
+		n.clearQueue(q) // the slice may be shared, so it must not be modified
 	} else {
 		q.positions = slices.Delete(q.positions, k, k+1)
-		r.queued--
+		n.queuedCount--
 	}
 }
 
 // clearQueue empties a queue, and stops its timer unless that is the shared timer.
-func (r *relay) clearQueue(q *queue) {
-	r.queued -= len(q.positions)
+func (n *node) clearQueue(q *queue) {
+	n.queuedCount -= len(q.positions)
 	q.positions = nil
-	r.trickles = slices.DeleteFunc(r.trickles, func(t trickle) bool { return t.peer == q.peer })
+	n.trickles = slices.DeleteFunc(n.trickles, func(t trickle) bool { return t.peer == q.peer })
 }
 
-func (r *relay) Forgot(e protocol.Env) {
+func (n *node) Forgot(e protocol.Env) {
 	isForgotten := func(i int) bool { return !e.Has(i) }
-	for at := range r.queues {
-		q := &r.queues[at]
+	for at := range n.queues {
+		q := &n.queues[at]
 		if !slices.ContainsFunc(q.positions, e.Has) {
-			r.clearQueue(q)
+			n.clearQueue(q) // no message is left; DeleteFunc would overwrite a slice that may be shared
 			continue
 		}
 
 		before := len(q.positions)
 		q.positions = slices.DeleteFunc(q.positions, isForgotten)
-		r.queued -= before - len(q.positions)
+		n.queuedCount -= before - len(q.positions)
 	}
 }
 
 // exponential draws a time from the exponential distribution. It uses von Neumann's method, which only compares
 // integers, because math.Log may differ in the last bit between machines.
 //
-// The method draws random numbers for as long as they descend. If the length of this run is odd, its first number,
-// read as a fraction of the mean, completes the result. If the length is even, the result grows by one whole mean, and
-// a new run begins.
+// The result is a whole multiple of the mean, plus a fraction of the mean. The method draws a run of random numbers,
+// for as long as they descend. If the length of the run is even, it adds one to the multiple, and starts a new run. If
+// the length is odd, it stops, and the first number of the run, divided by 2^64, is the fraction.
 func exponential(random *rand.Rand, mean time.Duration) time.Duration {
 	for whole := time.Duration(0); ; whole += mean {
 		first := random.Uint64()

@@ -25,59 +25,60 @@ const (
 const maxIDsPerPacket = 1000
 
 const (
-	timerAnnounce protocol.Timer = iota // the earliest of relay.trickles is due
-	timerRequest                        // the earliest of relay.requests is due
+	timerAnnounce protocol.Timer = iota // the earliest of node.trickles is due
+	timerRequest                        // the earliest of node.agenda is due
 )
 
-// relay is the protocol at one node.
-type relay struct {
+// node is the protocol at one node.
+type node struct {
 	protocol.Base
 	cfg *config
 
 	down map[protocol.NodeID]bool // the peers whose links are down, for which nothing is queued; may be nil
 
 	queues          []queue   // the announcement queues, ascending by peer
-	queued          int       // the number of transactions in all queues together
-	trickles        []trickle // the running timers; the earliest comes last
-	sharedTimerRuns bool
+	queuedCount     int       // the number of transactions in all queues together
+	trickles        []trickle // the running announcement timers; the earliest comes last
+	sharedTimerRuns bool      // trickles includes the timer that all inbound peers share
 	announceAlarm   protocol.Alarm
 
-	wanted       map[protocol.Key]*wantedMessage // the messages that were announced but have not arrived; may be nil
-	announcers   int                             // the number of announcers of all wanted messages together
-	requests     agenda                          // the wanted messages, ordered by deadline
-	requestAlarm protocol.Alarm
+	wanted         map[protocol.Key]*wantedMessage // the messages that were announced but have not arrived; may be nil
+	announcerCount int                             // the number of announcers of all wanted messages together
+	agenda         agenda                          // the wanted messages, ordered by deadline
+	requestAlarm   protocol.Alarm
 
 	counts counts
 }
 
-func (r *relay) Delivered(e protocol.Env, from protocol.NodeID, i int) {
+func (n *node) Delivered(e protocol.Env, from protocol.NodeID, i int) {
 	if from == 0 {
-		r.announce(e, i, nil)
+		n.announce(e, i, nil)
 		return
 	}
-	r.counts.textBytes += int64(len(e.Message(i).Text))
-	r.arrived(e, i, from)
+
+	n.counts.textBytes += int64(len(e.Message(i).Text))
+	n.arrived(e, i, from)
 }
 
-func (r *relay) Duplicate(e protocol.Env, from protocol.NodeID, i int) {
-	r.counts.textBytes += int64(len(e.Message(i).Text))
-	r.skip(from, i)
+func (n *node) Duplicate(e protocol.Env, from protocol.NodeID, i int) {
+	n.counts.textBytes += int64(len(e.Message(i).Text))
+	n.unqueue(from, i)
 }
 
-func (r *relay) Receive(e protocol.Env, from protocol.NodeID, p protocol.Packet) {
+func (n *node) Receive(e protocol.Env, from protocol.NodeID, p protocol.Packet) {
 	switch p.Kind {
 	case Inv:
-		r.counts.idsReceived += int64(len(p.Notices))
+		n.counts.idsReceived += int64(len(p.Notices))
 		for _, notice := range p.Notices {
 			if i, known := e.Find(notice.Key); known {
-				r.skip(from, i)
+				n.unqueue(from, i)
 			} else {
-				r.addAnnouncer(e, from, notice)
+				n.addAnnouncer(e, from, notice)
 			}
 		}
-		r.requestDue(e)
+		n.requestDue(e)
 	case GetData:
-		r.counts.idsRequested += int64(len(p.Notices))
+		n.counts.idsRequested += int64(len(p.Notices))
 		for _, notice := range p.Notices {
 			if i, known := e.Find(notice.Key); known {
 				e.Relay(from, i)
@@ -86,88 +87,89 @@ func (r *relay) Receive(e protocol.Env, from protocol.NodeID, p protocol.Packet)
 	}
 }
 
-func (r *relay) Repaired(e protocol.Env, i int) bool {
-	r.arrived(e, i, e.Sender(i))
+func (n *node) Repaired(e protocol.Env, i int) bool {
+	n.arrived(e, i, e.Sender(i))
 	return true
 }
 
 // arrived ends the requests for the new message at position i, and announces it.
-func (r *relay) arrived(e protocol.Env, i int, from protocol.NodeID) {
-	holders := []protocol.NodeID{from}
-	if m := r.wanted[e.Message(i).Key]; m != nil {
+func (n *node) arrived(e protocol.Env, i int, from protocol.NodeID) {
+	holders := []protocol.NodeID{from} // the peers that are known to have the message
+	if m := n.wanted[e.Message(i).Key]; m != nil {
 		for _, a := range m.announcers {
 			holders = append(holders, a.peer)
 		}
-		r.forget(m)
-		r.setRequestAlarm(e)
+		n.stopWanting(m)
+		n.setRequestAlarm(e)
 	}
 
-	if !r.cfg.skipsKnown {
+	if !n.cfg.skipsKnown {
 		holders = nil
 	}
-	r.announce(e, i, holders)
+	n.announce(e, i, holders)
 }
 
-// Refused ends the requests for a message whose topic the node does not subscribe to. If the awaited announcer has
-// instead sent a forged copy, the node asks the next announcer at once.
-func (r *relay) Refused(e protocol.Env, from protocol.NodeID, key protocol.Key, why protocol.Refusal) {
-	m := r.wanted[key]
+// Refused ends the requests for a message whose topic the node does not subscribe to. The other reason for a
+// refusal is a forged copy. If that copy is from the peer whose reply the node awaits, it asks the next announcer at
+// once.
+func (n *node) Refused(e protocol.Env, from protocol.NodeID, key protocol.Key, why protocol.Refusal) {
+	m := n.wanted[key]
 	if m == nil {
 		return
 	}
 
 	switch {
 	case why == protocol.OtherTopic:
-		r.forget(m)
-		r.setRequestAlarm(e)
+		n.stopWanting(m)
+		n.setRequestAlarm(e)
 	case m.awaited == from:
-		r.requests.schedule(m, e.Now())
-		r.requestDue(e)
+		n.agenda.schedule(m, e.Now())
+		n.requestDue(e)
 	}
 }
 
-func (r *relay) TimerFired(e protocol.Env, timer protocol.Timer) {
+func (n *node) TimerFired(e protocol.Env, timer protocol.Timer) {
 	switch {
-	case timer == timerAnnounce && r.announceAlarm.Due(e):
-		r.announceDue(e)
-	case timer == timerRequest && r.requestAlarm.Due(e):
-		r.requestDue(e)
+	case timer == timerAnnounce && n.announceAlarm.Due(e):
+		n.announceDue(e)
+	case timer == timerRequest && n.requestAlarm.Due(e):
+		n.requestDue(e)
 	}
 }
 
-// LinkChanged forgets a peer whose link has ended, as Bitcoin Core does. Whatever the change is, a request on the old
-// link may have been lost, so the node does not wait for the request to time out.
-func (r *relay) LinkChanged(e protocol.Env, peer protocol.NodeID, change protocol.LinkChange) {
-	if r.down == nil {
-		r.down = make(map[protocol.NodeID]bool)
+// LinkChanged forgets a peer whose link has ended, as Bitcoin Core does. After any change, even if the link went up, a
+// request to the peer may have been lost. So the node asks again at once, instead of waiting for the timeout.
+func (n *node) LinkChanged(e protocol.Env, peer protocol.NodeID, change protocol.LinkChange) {
+	if n.down == nil {
+		n.down = make(map[protocol.NodeID]bool)
 	}
-	delete(r.down, peer)
+	delete(n.down, peer)
 	if change == protocol.WentDown {
-		r.down[peer] = true
+		n.down[peer] = true
 	}
 
 	hasEnded := change != protocol.WentUp
-	if at, found := r.findQueue(peer); found && hasEnded {
-		r.clearQueue(&r.queues[at])
+	if at, found := n.findQueue(peer); found && hasEnded {
+		n.clearQueue(&n.queues[at])
 	}
-	r.cancelRequests(e, peer, hasEnded)
+	n.reassignRequests(e, peer, hasEnded)
 }
 
-func (r *relay) Active(protocol.Env) bool { return r.queued > 0 || len(r.wanted) > 0 }
+func (n *node) Active(protocol.Env) bool { return n.queuedCount > 0 || len(n.wanted) > 0 }
 
 // Describe implements protocol.Describer. If several messages are wanted, it describes the one that is due first.
-func (r *relay) Describe(protocol.Env) protocol.State {
+func (n *node) Describe(protocol.Env) protocol.State {
 	var facts []string
-	if len(r.requests) > 0 {
-		if awaited := r.requests[0].awaited; awaited != 0 {
+	if len(n.agenda) > 0 {
+		if awaited := n.agenda[0].awaited; awaited != 0 {
 			facts = append(facts, fmt.Sprintf("has requested a message from node %d", awaited))
 		} else {
 			facts = append(facts, "delays a request, so that a peer that it has dialed can announce the message too")
 		}
 	}
 
-	if r.queued > 0 {
-		facts = append(facts, fmt.Sprintf("has announcements (%d) that wait for a timer", r.queued))
+	if n.queuedCount > 0 {
+		facts = append(facts, fmt.Sprintf("has announcements (%d) that wait for a timer", n.queuedCount))
 	}
 	return protocol.State{Text: strings.Join(facts, "; ")}
 }

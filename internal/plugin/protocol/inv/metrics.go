@@ -36,15 +36,16 @@ func metrics() []protocol.Metric {
 	}
 }
 
-func (r *relay) Measure(e protocol.Oracle, metric string) float64 {
-	c := &r.counts
+func (n *node) Measure(e protocol.Oracle, metric string) float64 {
+	c := &n.counts
 	announced := float64(idBytes * c.idsReceived)
 	total := float64(idBytes*(c.idsReceived+c.idsRequested) + c.textBytes)
 
 	switch metric {
 	case idsPerLink:
 		_, messages := e.Stored()
-		return float64(c.idsSent+c.idsReceived) / (float64(e.Peers().Len()) * float64(messages))
+		links := e.Peers().Len()
+		return float64(c.idsSent+c.idsReceived) / (float64(links) * float64(messages))
 	case announceBytes:
 		return announced
 	case totalBytes:

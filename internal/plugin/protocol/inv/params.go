@@ -95,13 +95,14 @@ func prepare(v protocol.Values) (protocol.Setup, error) {
 		maxIDs:           v.Int("max_ids"),
 	}
 
+	// To give all messages the same type, set a blockSize that no text reaches, or that every text reaches.
 	switch v.Choice("relay") {
 	case allTransactions:
 		cfg.blockSize = largestText + 1
 	case allBlocks:
 		cfg.blockSize = 0
 	}
-	return protocol.Setup{New: func() protocol.Behavior { return &relay{cfg: cfg} }}, nil
+	return protocol.Setup{New: func() protocol.Behavior { return &node{cfg: cfg} }}, nil
 }
 
 // typeOf returns whether a text of the given size in bytes is relayed as a block or as a transaction.

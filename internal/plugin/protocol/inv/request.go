@@ -13,8 +13,9 @@ type wantedMessage struct {
 	// next announcer may be asked.
 	deadline time.Duration
 
-	place      int // the index of the message in the agenda, plus 1; 0 if it is not in the agenda
-	notice     protocol.Notice
+	place int // the index of the message in the agenda, plus 1; 0 if it is not in the agenda
+
+	notice     protocol.Notice // the first announcement of the message, which the requests repeat
 	announcers []announcer
 	awaited    protocol.NodeID // the announcer whose reply the node waits for; 0 if there is none
 }
@@ -22,7 +23,7 @@ type wantedMessage struct {
 // announcer is a peer that has a wanted message.
 type announcer struct {
 	peer        protocol.NodeID
-	isPreferred bool // the node has dialed the peer
+	isPreferred bool // the node has dialed the peer, and so asks it before the other announcers
 	wasAsked    bool
 	readyAt     time.Duration // the earliest time at which the peer may be asked
 }
@@ -31,37 +32,37 @@ type announcer struct {
 const maxAnnouncers = 1 << 17
 
 // addAnnouncer notes that a peer has a message that the node lacks. The caller must call requestDue.
-func (r *relay) addAnnouncer(e protocol.Env, peer protocol.NodeID, notice protocol.Notice) {
-	m := r.wanted[notice.Key]
+func (n *node) addAnnouncer(e protocol.Env, peer protocol.NodeID, notice protocol.Notice) {
+	m := n.wanted[notice.Key]
 	isKnownAnnouncer := m != nil && m.indexOf(peer) >= 0
 	if e.Declines(notice.Key) || isKnownAnnouncer {
 		return
 	}
-	if r.announcers >= maxAnnouncers {
+	if n.announcerCount >= maxAnnouncers {
 		// Reconcile instead, so that one peer that fills the table cannot block the messages of the other peers.
 		e.PullFrom(peer)
 		return
 	}
 
 	if m == nil {
-		if r.wanted == nil {
-			r.wanted = make(map[protocol.Key]*wantedMessage)
+		if n.wanted == nil {
+			n.wanted = make(map[protocol.Key]*wantedMessage)
 		}
 		m = &wantedMessage{notice: notice}
-		r.wanted[notice.Key] = m
+		n.wanted[notice.Key] = m
 	}
 
 	a := announcer{peer: peer, isPreferred: e.Dialed(peer), readyAt: e.Now()}
 	if !a.isPreferred && notice.Value != block {
-		a.readyAt += r.cfg.inboundDelay
+		a.readyAt += n.cfg.inboundDelay
 	}
 	m.announcers = append(m.announcers, a)
-	r.announcers++
+	n.announcerCount++
 
 	isFirst := len(m.announcers) == 1
 	isReadySooner := m.awaited == 0 && a.readyAt < m.deadline
 	if isFirst || isReadySooner {
-		r.requests.schedule(m, a.readyAt)
+		n.agenda.schedule(m, a.readyAt)
 	}
 }
 
@@ -69,25 +70,25 @@ func (m *wantedMessage) indexOf(peer protocol.NodeID) int {
 	return slices.IndexFunc(m.announcers, func(a announcer) bool { return a.peer == peer })
 }
 
-// requestDue requests the messages whose deadline has come. It gives up on a message once all its announcers have been
-// asked.
-func (r *relay) requestDue(e protocol.Env) {
+// requestDue requests each message whose deadline has come from its next announcer. It gives up on a message once all
+// its announcers have been asked. The requests to one peer are sent together.
+func (n *node) requestDue(e protocol.Env) {
 	var asked []protocol.NodeID
 	var notices [][]protocol.Notice // notices[k] lists the messages to request from asked[k]
-	for len(r.requests) > 0 && r.requests[0].deadline <= e.Now() {
-		m := r.requests[0]
+	for len(n.agenda) > 0 && n.agenda[0].deadline <= e.Now() {
+		m := n.agenda[0]
 		m.awaited = 0
 
 		a := m.nextAnnouncer(e)
 		switch {
 		case a == nil || e.Declines(m.notice.Key):
-			r.forget(m)
+			n.stopWanting(m)
 		case a.readyAt > e.Now():
-			r.requests.schedule(m, a.readyAt)
+			n.agenda.schedule(m, a.readyAt)
 		default:
 			a.wasAsked = true
 			m.awaited = a.peer
-			r.requests.schedule(m, e.Now()+r.cfg.requestTimeout)
+			n.agenda.schedule(m, e.Now()+n.cfg.requestTimeout)
 
 			at := slices.Index(asked, a.peer)
 			if at < 0 {
@@ -104,14 +105,14 @@ func (r *relay) requestDue(e protocol.Env) {
 			e.Send(peer, protocol.Packet{Kind: GetData, Notices: part})
 		}
 	}
-	r.setRequestAlarm(e)
+	n.setRequestAlarm(e)
 }
 
-func (r *relay) setRequestAlarm(e protocol.Env) {
-	if len(r.requests) > 0 {
-		r.requestAlarm.Advance(e, timerRequest, r.requests[0].deadline)
-	} else if r.requestAlarm.At() != 0 {
-		r.requestAlarm.Clear(e, timerRequest)
+func (n *node) setRequestAlarm(e protocol.Env) {
+	if len(n.agenda) > 0 {
+		n.requestAlarm.Advance(e, timerRequest, n.agenda[0].deadline)
+	} else if n.requestAlarm.At() != 0 {
+		n.requestAlarm.Clear(e, timerRequest)
 	}
 }
 
@@ -119,7 +120,7 @@ func (r *relay) setRequestAlarm(e protocol.Env) {
 // chooses at random among the announcers that are ready, and takes a preferred one if it can. If none is ready, it
 // returns the announcer that becomes ready first.
 func (m *wantedMessage) nextAnnouncer(e protocol.Env) (best *announcer) {
-	ties := 0 // the number of announcers so far that are as good as best
+	ties := 0 // the number of announcers so far that are as good as best, including best itself
 	for i := range m.announcers {
 		a := &m.announcers[i]
 		if a.wasAsked {
@@ -143,26 +144,27 @@ func (m *wantedMessage) nextAnnouncer(e protocol.Env) (best *announcer) {
 // precedes reports whether a should be asked before other: it is ready sooner, or it is ready equally soon and only a
 // is preferred.
 func (a *announcer) precedes(other *announcer, now time.Duration) bool {
-	at, otherAt := max(a.readyAt, now), max(other.readyAt, now)
+	at, otherAt := max(a.readyAt, now), max(other.readyAt, now) // all announcers that are ready now count as equal
 	if at != otherAt {
 		return at < otherAt
 	}
 	return a.isPreferred && !other.isPreferred
 }
 
-func (r *relay) forget(m *wantedMessage) {
-	r.requests.remove(m)
-	r.announcers -= len(m.announcers)
-	delete(r.wanted, m.notice.Key)
-	if len(r.wanted) == 0 {
-		r.wanted = nil // releases the memory, because a map never shrinks
+// stopWanting drops a wanted message, because it has arrived or because the node gives up on it.
+func (n *node) stopWanting(m *wantedMessage) {
+	n.agenda.remove(m)
+	n.announcerCount -= len(m.announcers)
+	delete(n.wanted, m.notice.Key)
+	if len(n.wanted) == 0 {
+		n.wanted = nil // releases the memory, because a map never shrinks
 	}
 }
 
-// cancelRequests requests again the messages that the node awaits from a peer. If isGone is true, it also removes the
-// peer from all announcers. Otherwise the peer may be asked again.
-func (r *relay) cancelRequests(e protocol.Env, peer protocol.NodeID, isGone bool) {
-	for _, m := range slices.Clone(r.requests) {
+// reassignRequests stops waiting for the replies of a peer, and chooses anew whom to ask for the messages that the
+// peer has announced. If isGone is true, the peer no longer counts as an announcer. Otherwise it may be asked again.
+func (n *node) reassignRequests(e protocol.Env, peer protocol.NodeID, isGone bool) {
+	for _, m := range slices.Clone(n.agenda) { // a copy, because schedule reorders the agenda
 		at := m.indexOf(peer)
 		if at < 0 {
 			continue
@@ -170,13 +172,15 @@ func (r *relay) cancelRequests(e protocol.Env, peer protocol.NodeID, isGone bool
 
 		if isGone {
 			m.announcers = slices.Delete(m.announcers, at, at+1)
-			r.announcers--
+			n.announcerCount--
 		} else {
 			m.announcers[at].wasAsked = false
 		}
-		if m.awaited == peer || m.awaited == 0 {
-			r.requests.schedule(m, e.Now())
+
+		awaitsOtherPeer := m.awaited != 0 && m.awaited != peer
+		if !awaitsOtherPeer {
+			n.agenda.schedule(m, e.Now())
 		}
 	}
-	r.requestDue(e)
+	n.requestDue(e)
 }

@@ -20,6 +20,7 @@ func (q *graftQueue) push(due graftDue) {
 	*q = append(*q, due)
 	heap := *q
 
+	// Sift the new entry up.
 	for i := len(heap) - 1; i > 0; {
 		parent := (i - 1) / 2
 		if heap[parent].at <= heap[i].at {

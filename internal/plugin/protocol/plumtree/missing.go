@@ -13,11 +13,13 @@ type missingMessage struct {
 	announcers  []announcer   // the peers to ask, in order; those already asked come last
 	announcedAt time.Duration // when the first announcement arrived
 	graftAt     time.Duration // when the node next asks for the message
-	grafts      int           // the number of requests for the message so far
-	first       [1]announcer  // the backing array of announcers while there is only one, to save an allocation
+	timesAsked  int           // the number of requests for the message so far, to all announcers together
+
+	// space is the backing array of announcers while there is only one announcer. It saves an allocation.
+	space [1]announcer
 }
 
-// announcer is a peer that has a missing message.
+// announcer is a peer that has announced a message which this node lacked.
 type announcer struct {
 	peer  protocol.NodeID
 	hops  uint32 // the number of hops from the origin to the peer
@@ -38,9 +40,9 @@ func (m *missingMessage) add(a announcer) bool {
 	return true
 }
 
-// askedAnyway returns the index of the first announcer that already gets one of the requests, or -1. Asking that
-// announcer adds no needless link to the tree.
-func (m *missingMessage) askedAnyway(requests []request) int {
+// indexOfAddressee returns the index of the first announcer to which one of the requests is addressed, or -1. If the
+// node asks that announcer for this message too, no further link joins the tree.
+func (m *missingMessage) indexOfAddressee(requests []request) int {
 	return slices.IndexFunc(m.announcers, func(a announcer) bool { return requestTo(requests, a.peer) != nil })
 }
 
@@ -50,10 +52,11 @@ func (m *missingMessage) ask(key protocol.Key, i int) protocol.Notice {
 	a.asked = true
 	m.announcers = slices.Delete(m.announcers, i, i+1)
 	m.announcers = append(m.announcers, a)
-	m.grafts++
+	m.timesAsked++
 	return protocol.Notice{Key: key, Value: a.hops}
 }
 
+// includes reports whether a peer is among the announcers.
 func includes(announcers []announcer, peer protocol.NodeID) bool {
 	return slices.ContainsFunc(announcers, func(a announcer) bool { return a.peer == peer })
 }
@@ -62,7 +65,7 @@ func includes(announcers []announcer, peer protocol.NodeID) bool {
 func (t *plumtree) Describe(protocol.Env) protocol.State {
 	requested := 0
 	for _, m := range t.missing {
-		if m.grafts > 0 {
+		if m.timesAsked > 0 {
 			requested++
 		}
 	}

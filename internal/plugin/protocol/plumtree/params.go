@@ -19,8 +19,8 @@ type config struct {
 const defaultsSource = "our choice: longer than scheduling delays on a busy machine; ports of the paper's " +
 	"code for fast networks use "
 
-// longest bounds the parameters that are durations.
-const longest = time.Minute
+// maxDuration bounds the parameters that are durations.
+const maxDuration = time.Minute
 
 // Protocol declares plumtree.
 var Protocol = protocol.Protocol{
@@ -36,7 +36,7 @@ same time, only the messages of one of them, the root, prune links.`[1:],
 	Reliable: true,
 	Kinds:    []*protocol.Kind{IHave, Graft, Prune},
 	Params: []protocol.Param{{
-		Name: "graft_timeout", Max: longest, Default: 200 * time.Millisecond,
+		Name: "graft_timeout", Max: maxDuration, Default: 200 * time.Millisecond,
 		Doc: "minimum time that a node waits for an announced message before requesting it; the wait " +
 			"grows while messages arrive slowly",
 		Source: defaultsSource + "80ms",
@@ -46,12 +46,12 @@ same time, only the messages of one of them, the root, prune links.`[1:],
 		Source: "our choice: the first node to request a message forwards it before its " +
 			"peers request it too",
 	}, {
-		Name: "graft_retry", Max: longest, Default: 100 * time.Millisecond,
+		Name: "graft_retry", Max: maxDuration, Default: 100 * time.Millisecond,
 		Doc: "time that a node waits for a requested message before asking the next " +
 			"peer that announced it",
 		Source: defaultsSource + "40ms",
 	}, {
-		Name: "announce_delay", Max: longest, Default: 5 * time.Millisecond, ZeroIsOff: true,
+		Name: "announce_delay", Max: maxDuration, Default: 5 * time.Millisecond, ZeroIsOff: true,
 		Doc:    "time for which announcements are held to be sent in one batch; 0 sends each immediately",
 		Source: defaultsSource + "5ms",
 	}, {
@@ -61,7 +61,7 @@ same time, only the messages of one of them, the root, prune links.`[1:],
 		Source: "our choice: with several origins, shortening the paths from one lengthens those from " +
 			"another; Leitão et al. 2007, section 4.2, use 7 with a single origin",
 	}, {
-		Name: "root_timeout", Max: longest, Default: 2 * time.Second, ZeroIsOff: true,
+		Name: "root_timeout", Max: maxDuration, Default: 2 * time.Second, ZeroIsOff: true,
 		Doc: "time for which the root, the one origin whose messages prune links, keeps this role after its " +
 			"last message; with 0 the messages of all origins prune, as in the paper",
 		Source: "our choice: longer than a message takes to reach all nodes, and short enough to replace " +

@@ -8,9 +8,9 @@ import (
 // before this node did, or has a newer message. So the links to the parents form no cycle, and connect all nodes to the
 // root.
 //
-// If many messages of the root spread at once, their duplicates can cut a cycle in several places, and late duplicates
-// can also cut the link that was grafted as a repair. The tree then has a gap. So while there are several origins, a
-// node keeps the link to its parent eager at both ends.
+// If many messages of the root spread at once, their duplicates can prune several links of one cycle, and late
+// duplicates can also prune a link that was just grafted as a repair. The tree then has a gap. So while there are
+// several origins, a node keeps the link to its parent eager at both ends.
 type parent struct {
 	peer   protocol.NodeID // 0 at the root
 	newest protocol.Key    // the root's newest message
@@ -36,8 +36,8 @@ func (t *plumtree) chooseParent(e protocol.Env, peer protocol.NodeID, key protoc
 		}
 
 		// The link may be lazy at the peer's end. Without this GRAFT, only a timeout would make it eager again.
-		hasMoved := key.Origin == t.parent.newest.Origin && peer != t.parent.peer
-		if hasMoved || t.isLazy(peer) {
+		isNewParent := key.Origin == t.parent.newest.Origin && peer != t.parent.peer
+		if isNewParent || t.isLazy(peer) {
 			e.Send(peer, protocol.Packet{Kind: Graft})
 		}
 	}

@@ -18,8 +18,8 @@ import (
 // Three rules go beyond the paper. Without them the tree falls apart when many messages spread at once,
 // and takes long to become stable.
 //
-//   - Only the messages of one origin, the root, prune links; see election. The other origins use the
-//     root's tree, in which each node keeps the link to its parent.
+//   - Only the messages of one origin, the root, prune links; see election. The messages of the other
+//     origins use the root's tree, in which each node keeps the link to its parent.
 //   - If a broken tree leaves several nodes without messages, these nodes ask at different times
 //     (graft_jitter), and each asks for all the messages that it misses. So the first node to ask serves
 //     the others. If all asked at once, the new links would form a cycle.
@@ -40,12 +40,12 @@ type plumtree struct {
 	graftQueue graftQueue                       // the times at which to ask for the missing messages
 	graftTimer protocol.Alarm
 
-	// needed lists the lazy peers that the node had to ask for a message. A peer stays listed until its link becomes
-	// eager, or until the tree delivers a message that the peer has announced.
-	needed []protocol.NodeID
+	// askedLazy lists the lazy peers that the node had to ask for a message. A peer stays listed until its link
+	// becomes eager, or until the tree delivers a message that the peer has announced.
+	askedLazy []protocol.NodeID
 
-	// cutUntil is root_timeout after the last loss of a tree link; see isCut.
-	cutUntil time.Duration
+	// lostLinkUntil is the time of the last loss of a tree link, plus root_timeout; see hasLostTreeLink.
+	lostLinkUntil time.Duration
 
 	// caughtUp holds, for each announcer, when the tree last delivered a message that this peer had announced.
 	caughtUp []peerTime
@@ -76,13 +76,14 @@ type announcement struct {
 	holders  []announcer     // the peers that have announced the message to this node
 }
 
+// isFor reports whether a peer should get the announcement.
 func (a announcement) isFor(peer protocol.NodeID) bool {
 	return peer != a.from && !includes(a.holders, peer)
 }
 
 // maxAnnounceAge is the age up to which a node announces a message that arrived through a reconciliation. After an
-// interruption there can be many older messages, and most other peers have them already. For those messages, the peers
-// are told to reconcile instead.
+// interruption there can be many older messages, and most peers have them already. For an older message, Repaired
+// returns false, which makes the node tell its peers to reconcile instead.
 const maxAnnounceAge = 10 * time.Second
 
 // Delivered forwards a new message. If the message is from the root, the link that delivered it joins the tree.
@@ -96,7 +97,7 @@ func (t *plumtree) Delivered(e protocol.Env, from protocol.NodeID, i int) {
 
 	t.election.observe(now, t.cfg.rootTimeout, key.Origin)
 	if t.election.isRoot(now, key.Origin) {
-		if from == 0 {
+		if from == 0 { // this node is the root, and so has no parent
 			t.parent = parent{newest: key}
 		} else {
 			t.chooseParent(e, from, key)
@@ -116,9 +117,11 @@ func (t *plumtree) spread(e protocol.Env, a announcement) {
 		}
 	}
 
-	if !slices.ContainsFunc(t.lazy, a.isFor) {
+	hasReceiver := slices.ContainsFunc(t.lazy, a.isFor)
+	if !hasReceiver {
 		return
 	}
+
 	t.announcements = append(t.announcements, a)
 	if t.cfg.announceDelay == 0 {
 		t.sendAnnouncements(e)
@@ -134,6 +137,7 @@ func (t *plumtree) sendAnnouncements(e protocol.Env) {
 	t.announcements = t.announcements[:0]
 }
 
+// announceTo sends a peer the waiting announcements that are meant for it, in one packet.
 func (t *plumtree) announceTo(e protocol.Env, peer protocol.NodeID) {
 	if len(t.announcements) == 1 { // the usual case needs no list
 		if a := t.announcements[0]; a.isFor(peer) {
@@ -176,13 +180,13 @@ func (t *plumtree) Receive(e protocol.Env, from protocol.NodeID, p protocol.Pack
 	}
 }
 
-// Until the nodes agree on the root, each of two links can deliver the first copy of one message and a duplicate of
-// another. If a node pruned both links, it would get every later message only by requesting it after a timeout.
-// Duplicate and receivePrune have rules that prevent most of these cases. With a single origin, the rules have no
-// effect.
+// Until the nodes agree on the root, the messages of two origins can both prune links. One link may then deliver the
+// first copy of message A and a duplicate of B, while another link delivers the first copy of B and a duplicate of A.
+// If a node pruned both links, it would get every later message only by requesting it after a timeout. Duplicate and
+// receivePrune have rules that prevent most of these cases. With a single origin, the rules have no effect.
 
-// Duplicate prunes the link that delivered a duplicate of a message of the root. It keeps the link if the link that
-// delivered the first copy has already been pruned.
+// Duplicate prunes the link that delivered a duplicate of a message of the root. There are two exceptions: the link
+// that delivered the first copy has already been pruned, or keepsEager protects the link of the duplicate.
 func (t *plumtree) Duplicate(e protocol.Env, peer protocol.NodeID, i int) {
 	if !t.election.isRoot(e.Now(), e.Message(i).Origin) {
 		return
@@ -223,11 +227,13 @@ func (t *plumtree) setLazy(peer protocol.NodeID) {
 func (t *plumtree) setEager(e protocol.Env, peer protocol.NodeID) {
 	if at := slices.Index(t.lazy, peer); at >= 0 {
 		t.lazy = slices.Delete(t.lazy, at, at+1)
-		t.needed = slices.DeleteFunc(t.needed, func(other protocol.NodeID) bool { return other == peer })
+		t.askedLazy = slices.DeleteFunc(t.askedLazy, func(other protocol.NodeID) bool { return other == peer })
 		t.announceTo(e, peer)
 	}
 }
 
+// receiveIHave handles the announcement of one message. If the node lacks the message, it remembers the announcer, and
+// schedules a request in case the tree does not deliver the message.
 func (t *plumtree) receiveIHave(e protocol.Env, from protocol.NodeID, notice protocol.Notice) {
 	if i, known := e.Find(notice.Key); known {
 		t.optimize(e, i, from, notice)
@@ -236,7 +242,7 @@ func (t *plumtree) receiveIHave(e protocol.Env, from protocol.NodeID, notice pro
 
 	m := t.missing[notice.Key]
 	if m == nil {
-		if len(t.missing) >= maxMissing {
+		if len(t.missing) >= maxMissing { // there is no room to track the message, so reconcile instead
 			e.PullFrom(from)
 			return
 		}
@@ -245,21 +251,22 @@ func (t *plumtree) receiveIHave(e protocol.Env, from protocol.NodeID, notice pro
 			t.missing = make(map[protocol.Key]*missingMessage)
 		}
 		m = &missingMessage{announcedAt: e.Now()}
-		m.announcers = m.first[:0]
+		m.announcers = m.space[:0]
 		t.missing[notice.Key] = m
-		t.scheduleGraft(notice.Key, m, e.Now()+t.graftTimeout(e))
+		t.scheduleGraft(notice.Key, m, e.Now()+t.jitteredTimeout(e))
 	}
 
 	isNew := m.add(announcer{peer: from, hops: notice.Value})
 	retryAt := e.Now() + t.cfg.graftRetry
-	if isNew && m.grafts > 0 && retryAt < m.graftAt {
+	if isNew && m.timesAsked > 0 && retryAt < m.graftAt {
 		t.scheduleGraft(notice.Key, m, retryAt) // the earlier announcers have not replied, so ask the new one soon
 	}
 	t.setGraftTimer(e)
 }
 
-// optimize makes the announcer of a message the parent, instead of the peer that sent it first, if that
-// makes the path shorter by at least the threshold.
+// optimize handles the announcement of a message that the node already has, at position i. If the path through the
+// announcer is shorter than the path of the first copy by at least the threshold, the announcer becomes the parent,
+// and the link to the sender of the first copy is pruned.
 func (t *plumtree) optimize(e protocol.Env, i int, from protocol.NodeID, notice protocol.Notice) {
 	if t.cfg.threshold == 0 || !t.election.isRoot(e.Now(), notice.Origin) {
 		return
@@ -267,9 +274,10 @@ func (t *plumtree) optimize(e protocol.Env, i int, from protocol.NodeID, notice 
 
 	sender := e.Sender(i)
 	if sender == 0 || sender == from || t.isLazy(sender) {
-		return
+		return // there is no tree link for the announcer's link to replace
 	}
-	offeredHops := int(notice.Value) + 1
+
+	offeredHops := int(notice.Value) + 1 // the hops to the announcer, and one more to this node
 	savedHops := e.Hops(i) - offeredHops
 	if savedHops < t.cfg.threshold {
 		return
@@ -290,6 +298,7 @@ func (t *plumtree) TimerFired(e protocol.Env, timer protocol.Timer) {
 	}
 }
 
+// Repaired announces a message that a reconciliation has brought, unless the message is older than maxAnnounceAge.
 func (t *plumtree) Repaired(e protocol.Env, i int) bool {
 	key := e.Message(i).Key
 	delete(t.missing, key)
@@ -312,14 +321,14 @@ func (t *plumtree) Forgot(e protocol.Env) {
 	t.announcements = slices.DeleteFunc(t.announcements, isForgotten)
 }
 
-// LinkChanged makes the link eager, as in the paper. If the link has ended, the node also stops asking the peer for
-// missing messages.
+// LinkChanged makes the link eager after any change, because in the paper a new link starts as part of the tree. If the
+// link has ended, the node also stops asking the peer for missing messages.
 func (t *plumtree) LinkChanged(e protocol.Env, peer protocol.NodeID, change protocol.LinkChange) {
 	if change != protocol.WentUp {
 		_, delivered := e.Stored()
 		hasTree := delivered > 0 // the tree forms with the first message
 		if hasTree && !t.isLazy(peer) {
-			t.cutUntil = e.Now() + t.cfg.rootTimeout
+			t.lostLinkUntil = e.Now() + t.cfg.rootTimeout
 		}
 
 		t.caughtUp = slices.DeleteFunc(t.caughtUp, func(c peerTime) bool { return c.peer == peer })

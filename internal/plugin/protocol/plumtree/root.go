@@ -16,7 +16,8 @@ import (
 type election struct {
 	// candidates lists the root first, and then the origins that succeed it if it stays silent. The ranks and the
 	// expiry times both ascend along the list.
-	candidates     []candidate
+	candidates []candidate
+
 	contestedUntil time.Duration // see isContested
 }
 
@@ -29,9 +30,9 @@ type candidate struct {
 // maxCandidates bounds election.candidates, whose expected length is the logarithm of the number of origins.
 const maxCandidates = 32
 
-// rank hashes the ID of an origin. The ID itself would be a poor rank: nodes may publish in the order of their IDs, and
-// if they published in the order of their ranks, no new message would be from the root. No two IDs have the same rank,
-// because the factor (2^32 divided by the golden ratio) is odd.
+// rank hashes the ID of an origin. The ID itself would be a poor rank: nodes may publish in ascending order of
+// their IDs. Each new origin would then have a higher rank than the recent ones, so no new message would be from the
+// root. No two IDs have the same rank, because the factor (2^32 divided by the golden ratio) is odd.
 func rank(origin protocol.NodeID) uint32 { return uint32(origin) * 0x9e3779b1 }
 
 // observe records that the node got a new message from an origin. With the timeout 0 it does nothing, so
@@ -47,6 +48,7 @@ func (el *election) observe(now, timeout time.Duration, origin protocol.NodeID) 
 		list = slices.Delete(list, 0, 1)
 	}
 
+	// If the previous message was from another origin, there are several origins until that candidate expires.
 	newest := candidate{rank: rank(origin), until: now + timeout}
 	if len(list) > 0 {
 		if previous := list[len(list)-1]; previous.rank != newest.rank {
@@ -54,7 +56,8 @@ func (el *election) observe(now, timeout time.Duration, origin protocol.NodeID) 
 		}
 	}
 
-	// The newest candidate outlasts all others, so it replaces those that do not have a lower rank.
+	// The newest candidate expires last, so a candidate with a higher rank can never become the root, and is dropped.
+	// A candidate with the same rank is an older entry for the same origin.
 	for len(list) > 0 && list[len(list)-1].rank >= newest.rank {
 		list = list[:len(list)-1]
 	}
@@ -64,10 +67,10 @@ func (el *election) observe(now, timeout time.Duration, origin protocol.NodeID) 
 	el.candidates = list
 }
 
-// isRoot reports whether the messages of an origin change the tree: no candidate has a lower rank.
+// isRoot reports whether the messages of an origin change the tree: no unexpired candidate has a lower rank.
 func (el *election) isRoot(now time.Duration, origin protocol.NodeID) bool {
 	for _, c := range el.candidates {
-		if c.until > now {
+		if c.until > now { // the first unexpired candidate has the lowest rank
 			return rank(origin) <= c.rank
 		}
 	}
