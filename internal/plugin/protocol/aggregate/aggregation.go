@@ -10,8 +10,9 @@ import (
 
 // aggregation is what the protocols of this package have in common.
 //
-// A node that has settled keeps exchanging. If it stopped, it would withhold its mass from the peers that have not
-// settled, and they would agree on a different result. A settled node may slow down, as far as max_interval allows.
+// A node has settled when its estimate of the result has stopped changing. It then keeps exchanging. If it stopped, it
+// would withhold its mass (its share of the sum of all values) from the peers that have not settled, and they would
+// agree on a different result. A settled node may slow down, as far as max_interval allows.
 type aggregation struct {
 	protocol.Base
 	cfg        *config
@@ -30,11 +31,11 @@ type aggregation struct {
 // config holds the parameters; all nodes share it.
 type config struct {
 	timing         protocol.Cycle
-	interval       time.Duration
-	tolerance      float64 // a change of the estimate below this amount is ignored
-	rounds         uint16  // the number of stable cycles after which a node has settled
-	oneWeight      bool    // in pushsum, only node 1 starts with a weight
-	pairedByDriver bool    // in averaging, the driver chooses which nodes exchange
+	interval       time.Duration // the time between two cycles of a node that has not slowed down
+	tolerance      float64       // a change of the estimate below this amount is ignored
+	cyclesToSettle uint16        // the number of stable cycles after which a node has settled
+	oneWeight      bool          // in pushsum, only node 1 starts with a weight
+	pairedByDriver bool          // in averaging, the simulator (the driver) chooses which nodes exchange
 }
 
 const timerCycle protocol.Timer = 0
@@ -68,10 +69,10 @@ func aggregationParams() []protocol.Param {
 
 func newConfig(v protocol.Values) *config {
 	return &config{
-		timing:    cycles.New(v),
-		interval:  v.Duration("interval"),
-		tolerance: math.Pow10(-v.Int("digits")),
-		rounds:    uint16(v.Int("rounds")),
+		timing:         cycles.New(v),
+		interval:       v.Duration("interval"),
+		tolerance:      math.Pow10(-v.Int("digits")),
+		cyclesToSettle: uint16(v.Int("rounds")),
 	}
 }
 
@@ -82,7 +83,7 @@ func newAggregation(cfg *config) aggregation {
 // isSettled reports whether the node has settled, given its current estimate. The estimate must have been stable
 // for enough cycles, and the packets that arrived since the last cycle must not have changed it.
 func (a *aggregation) isSettled(estimate float64) bool {
-	return a.stableCycles >= a.cfg.rounds && a.unchanged(estimate)
+	return a.stableCycles >= a.cfg.cyclesToSettle && a.unchanged(estimate)
 }
 
 func (a *aggregation) Start(e protocol.Env) {
@@ -91,14 +92,14 @@ func (a *aggregation) Start(e protocol.Env) {
 	}
 }
 
-// startsCycle reports whether the timer starts a new cycle. If so, it ends the previous cycle and counts the new one.
+// startsCycle reports whether the timer starts a new cycle. If so, it ends the previous cycle and increments a.cycle.
 func (a *aggregation) startsCycle(e protocol.Env, timer protocol.Timer, estimate float64) bool {
 	if !a.cycleTimer.Due(e, timer) {
 		return false
 	}
 
 	if e.Peers().Len() == 0 {
-		a.hasHeard = true // without peers the estimate is final
+		a.hasHeard = true // count the cycle although nothing can arrive, because the estimate is final
 	}
 	a.endCycle(estimate)
 	a.cycle++
@@ -107,10 +108,11 @@ func (a *aggregation) startsCycle(e protocol.Env, timer protocol.Timer, estimate
 
 // setNextCycle sets the timer for the next cycle, which may come later if the node has settled.
 func (a *aggregation) setNextCycle(e protocol.Env) {
-	a.cycleTimer.Next(e, a.stableCycles >= a.cfg.rounds)
+	isIdle := a.stableCycles >= a.cfg.cyclesToSettle
+	a.cycleTimer.Next(e, isIdle)
 }
 
-// speedUp returns a settled node that has slowed down to the normal interval, if its estimate has changed.
+// speedUp restores the normal interval if the node has slowed down and the given estimate differs from lastEstimate.
 func (a *aggregation) speedUp(e protocol.Env, estimate float64) {
 	if a.cycleTimer.Interval() > a.cfg.interval {
 		a.hurryIfChanged(e, estimate) // a separate function, so that speedUp is small enough to inline
@@ -133,7 +135,7 @@ func (a *aggregation) endCycle(estimate float64) {
 
 	if !a.unchanged(estimate) {
 		a.stableCycles = 0
-	} else if a.stableCycles < a.cfg.rounds {
+	} else if a.stableCycles < a.cfg.cyclesToSettle {
 		a.stableCycles++
 	}
 	a.lastEstimate = estimate

@@ -17,8 +17,8 @@ import (
 //
 // The values must also converge. A node that sent more requests before the first reply came would correct the
 // same difference several times, and if replies took longer than a cycle, the values would grow without bound. So
-// a node waits for one reply at a time, for up to replyCycles cycles. Unless replies are slow, replyCycles is 1, so
-// a lost reply causes no delay.
+// a node waits for one reply at a time, for up to replyCycles cycles. While replies are fast, replyCycles is 1: the
+// wait ends with the next cycle, so a lost reply causes no delay.
 //
 // If two nodes send each other a request at the same time, only one of the replies changes the values. Otherwise
 // the two nodes would just swap their values.
@@ -30,8 +30,12 @@ type averaging struct {
 	replyCycles   uint16          // the number of cycles that the node waits for a reply
 }
 
-// maxReplyCycles is the upper limit of replyCycles.
+// maxReplyCycles is the longest time, in cycles, that a reply counts as having taken. So it also bounds replyCycles.
 const maxReplyCycles = 1 << 10
+
+// replyCyclesAfter returns how many cycles to wait for the next reply, after a timely reply that took the given number
+// of cycles: 1.5 times as many, plus one.
+func replyCyclesAfter(took uint16) uint16 { return took + took/2 + 1 }
 
 // The packets of averaging.
 var (
@@ -115,7 +119,8 @@ func (a *averaging) TimerFired(e protocol.Env, timer protocol.Timer) {
 		return
 	}
 
-	if a.waitingFor == 0 || a.cycle-a.exchangeCycle >= a.replyCycles {
+	cyclesWaited := a.cycle - a.exchangeCycle
+	if a.waitingFor == 0 || cyclesWaited >= a.replyCycles {
 		a.waitingFor = 0
 		if peer, ok := gossip.Inner(e).Contact(nil); ok {
 			a.waitingFor = peer
@@ -144,12 +149,14 @@ func (a *averaging) Receive(e protocol.Env, from protocol.NodeID, _ protocol.Pac
 	p := inner.Received()
 	switch p.Kind {
 	case Exchange:
-		// If both nodes have sent a request, the node with the lower ID replies with a correction of 0.
+		// If the two nodes have sent each other a request, only one of the replies may change the values. So the node
+		// with the lower ID replies with a correction of 0.
 		if a.waitingFor == from && e.ID() < from {
 			inner.SendSumWeight(from, Correct, p.Number, gossip.SumWeight{})
 			return
 		}
 
+		// Both nodes move to the mean: the peer adds half of the difference, and this node subtracts it.
 		half := float64((a.value - p.SumWeight.Sum) / 2)
 		inner.SendSumWeight(from, Correct, p.Number, gossip.SumWeight{Sum: half})
 		a.AddMass(e, gossip.SumWeight{Sum: -half})
@@ -160,15 +167,15 @@ func (a *averaging) Receive(e protocol.Env, from protocol.NodeID, _ protocol.Pac
 }
 
 // replyReceived adapts replyCycles to the time that a reply took. A late reply raises replyCycles to a value that would
-// have been enough. A timely reply sets it to 1.5 times the cycles that the reply took, plus one.
+// have been enough. A timely reply also ends the wait.
 func (a *averaging) replyReceived(requestCycle uint16) {
 	took := min(a.cycle-requestCycle, maxReplyCycles)
 	switch {
 	case requestCycle != a.exchangeCycle: // a late reply to an earlier request
 		a.replyCycles = max(a.replyCycles, took+1)
-	case a.waitingFor != 0:
+	case a.waitingFor != 0: // the reply that the node waits for
 		a.waitingFor = 0
-		a.replyCycles = took + took/2 + 1
+		a.replyCycles = replyCyclesAfter(took)
 	}
 }
 
@@ -180,7 +187,7 @@ func (a *averaging) AddMass(e protocol.Env, s gossip.SumWeight) {
 		value += s.Sum
 	}
 	if !(math.Abs(value) <= gossip.MaxMass) { // negated, so that NaN is rejected too
-		return // valid values cannot add up to this mass
+		return // ignore s, because valid values never add up to such a result
 	}
 
 	a.value = value

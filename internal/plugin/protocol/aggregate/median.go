@@ -11,8 +11,8 @@ import (
 // median is the median rule (Doerr, Goldberg, Minder, Sauerwald, Scheideler, SPAA 2011): in each cycle a node
 // polls two random peers, and continues with the median of their values and its own.
 //
-// The two peers are drawn independently, so they can be the same. If they had to differ, two groups of a sparse
-// graph could keep different values forever.
+// The two peers are drawn independently, so they can be the same. If they had to differ, two groups of nodes in a
+// sparse graph could keep different values forever.
 //
 // A node accepts only the replies to its own polls, so a liar gains nothing by sending more. If one of the two replies
 // is lost, the node keeps the other value and polls one more peer. It times out replies in the same way as averaging.
@@ -73,10 +73,10 @@ liars hardly move it. No messages are spread. A node that starts later adopts th
 
 func prepareMedian(v protocol.Values) (protocol.Setup, error) {
 	cfg := &config{
-		timing:    cycles.New(v),
-		interval:  v.Duration("interval"),
-		tolerance: math.SmallestNonzeroFloat64,
-		rounds:    uint16(v.Int("rounds")),
+		timing:         cycles.New(v),
+		interval:       v.Duration("interval"),
+		tolerance:      math.SmallestNonzeroFloat64, // nodes only copy values, so they can agree exactly
+		cyclesToSettle: uint16(v.Int("rounds")),
 	}
 	return protocol.Setup{
 		New: func() protocol.Behavior { return &median{aggregation: newAggregation(cfg)} },
@@ -108,7 +108,8 @@ func (m *median) TimerFired(e protocol.Env, timer protocol.Timer) {
 	}
 
 	isWaiting := m.samples[0].waitingFor != 0 || m.samples[1].waitingFor != 0
-	if !isWaiting || m.cycle-m.pollCycle >= m.replyCycles {
+	cyclesWaited := m.cycle - m.pollCycle
+	if !isWaiting || cyclesWaited >= m.replyCycles {
 		m.poll(e)
 	}
 	m.setNextCycle(e)
@@ -118,7 +119,7 @@ func (m *median) TimerFired(e protocol.Env, timer protocol.Timer) {
 func (m *median) poll(e protocol.Env) {
 	m.pollCycle = m.cycle
 
-	var polled protocol.NodeID
+	var polled protocol.NodeID // the peer that was drawn for the previous sample
 	for i := range m.samples {
 		s := &m.samples[i]
 		s.waitingFor = 0
@@ -143,7 +144,7 @@ func (m *median) Receive(e protocol.Env, from protocol.NodeID, _ protocol.Packet
 	switch p.Kind {
 	case Poll:
 		gossip.Inner(e).SendSumWeight(from, Value, p.Number, gossip.SumWeight{Sum: m.value})
-		m.speedUp(e, p.SumWeight.Sum)
+		m.speedUp(e, p.SumWeight.Sum) // if the poller has a different value, the nodes do not agree yet
 	case Value:
 		m.replyReceived(e, from, p)
 	}
@@ -165,7 +166,7 @@ func (m *median) replyReceived(e protocol.Env, from protocol.NodeID, p *gossip.P
 	}
 
 	if m.samples[0].hasValue && m.samples[1].hasValue {
-		m.replyCycles = took + took/2 + 1
+		m.replyCycles = replyCyclesAfter(took)
 		m.step(e, m.samples[0].value, m.samples[1].value)
 		m.samples = [2]sample{}
 	}
@@ -181,7 +182,7 @@ func (m *median) step(e protocol.Env, a, b float64) {
 
 	if !m.isLying {
 		low, high := min(a, b), max(a, b)
-		m.value = min(max(m.value, low), high)
+		m.value = min(max(m.value, low), high) // the median of the three values
 	}
 	m.lastEstimate = math.NaN() // so that this cycle counts as a change
 	m.speedUp(e, m.value)

@@ -13,7 +13,7 @@ import (
 // weight. In each cycle it sends half of both to a peer. It adds what it receives. Its estimate is the
 // sum divided by the weight.
 //
-// The mass of a lost packet is gone, and the estimates then converge to a wrong result. So a node
+// The sum and weight (the mass) in a lost packet are gone, and the estimates then converge to a wrong result. So a node
 // sends nothing on a link that it knows to be down.
 type pushSum struct {
 	aggregation
@@ -98,11 +98,14 @@ func (p *pushSum) TimerFired(e protocol.Env, timer protocol.Timer) {
 	if peer, ok := gossip.Inner(e).Contact(nil); ok && !slices.Contains(p.down, peer) {
 		half := gossip.SumWeight{Sum: float64(p.held.Sum / 2), Weight: float64(p.held.Weight / 2)}
 		if !p.isLying {
-			// Subtract instead of assigning half, because the smallest numbers cannot be halved exactly.
+			// Subtract what is sent instead of keeping half. The smallest numbers cannot be halved exactly, and the two
+			// parts must still add up to the whole.
 			p.held.Sum -= half.Sum
 			p.held.Weight -= half.Weight
 		}
-		gossip.Inner(e).SendSumWeight(peer, Push, 0, half)
+
+		const noNumber = 0 // a Push has no reply that would have to refer to it
+		gossip.Inner(e).SendSumWeight(peer, Push, noNumber, half)
 	}
 
 	p.setNextCycle(e)
@@ -114,12 +117,12 @@ func (p *pushSum) Receive(e protocol.Env, _ protocol.NodeID, _ protocol.Packet) 
 
 func (p *pushSum) AddMass(e protocol.Env, s gossip.SumWeight) {
 	if p.isLying {
-		s = gossip.SumWeight{}
+		s = gossip.SumWeight{} // a liar keeps its claim, but the packet still counts as heard
 	}
 
 	held := gossip.SumWeight{Sum: p.held.Sum + s.Sum, Weight: p.held.Weight + s.Weight}
 	if held.Check() != nil {
-		return // valid values cannot add up to this mass
+		return // ignore s, because valid values never add up to such a result
 	}
 
 	p.held = held

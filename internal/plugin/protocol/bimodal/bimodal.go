@@ -18,15 +18,16 @@ type bimodal struct {
 
 	// firstRecent is the store position of the oldest message that the node still offers. Earlier ones have expired.
 	firstRecent int
-	// digest caches the notices of all recent messages. It is nil if the recent messages have changed since it was
-	// built, or if they are too many for one packet.
+
+	// digest holds the notices of all recent messages, so that they need not be collected in each cycle. It is reset to
+	// nil when the recent messages change, and stays nil while they are too many for one packet.
 	digest []protocol.Notice
 
 	sentInCycle     int // the number of copies retransmitted in the current cycle
 	retransmissions int // the number of copies retransmitted in all
 
-	// warningCycles counts down the cycles after the node has found that it missed a message. Until the count reaches
-	// 0, some peers may not have heard of that message yet.
+	// warningCycles is the number of cycles for which the node will stay Active, to warn its peers of a missed message.
+	// The countdown starts when the node finds that it has missed a message, which its peers may have missed too.
 	warningCycles int
 }
 
@@ -53,6 +54,7 @@ func (b *bimodal) Repaired(e protocol.Env, i int) bool {
 	return true
 }
 
+// addRecent records the new message at position i, which the node offers from its next cycle on.
 func (b *bimodal) addRecent(e protocol.Env, i int) {
 	m := e.Message(i)
 	wasMissed := b.ledger.deliver(m)
@@ -85,9 +87,12 @@ func (b *bimodal) Receive(e protocol.Env, from protocol.NodeID, p protocol.Packe
 func (b *bimodal) solicit(e protocol.Env, peer protocol.NodeID, offered []protocol.Notice) {
 	var lacking []protocol.Notice
 	for k, n := range offered {
+		// The node has every message in its own digest. Most nodes deliver in the same order, so the message is
+		// usually at the same index there, which saves the lookup.
 		if k < len(b.digest) && b.digest[k] == n {
-			continue // most nodes deliver in the same order, so this comparison usually saves the lookup
+			continue
 		}
+
 		_, has := e.Find(n.Key)
 		isWanted := !has && !e.Declines(n.Key)
 		if isWanted && len(lacking) < maxIDsPerPacket {
@@ -116,7 +121,8 @@ func (b *bimodal) retransmit(e protocol.Env, peer protocol.NodeID, requested []p
 	}
 }
 
-// findMissed compares a peer's tallies with the ledger, and records the messages that the node has missed.
+// findMissed compares a peer's tallies (its counts of expired messages) with the ledger, and records the messages that
+// the node has missed.
 func (b *bimodal) findMissed(e protocol.Env, list tallies) {
 	for _, t := range list {
 		_, subscribes := slices.BinarySearch(e.Topics(), t.topic)
@@ -126,7 +132,7 @@ func (b *bimodal) findMissed(e protocol.Env, list tallies) {
 
 		revealed := b.ledger.compare(t)
 		if revealed > 0 {
-			b.warningCycles = noticeCycles
+			b.warningCycles = detectionCycles
 			b.cache.missed(revealed, t.upTo)
 			b.cycleTimer.Hurry(e)
 		}
@@ -181,10 +187,14 @@ func (b *bimodal) expire(e protocol.Env) {
 // If the recent messages are too many for one digest, half of the digest lists the newest messages, and the other half
 // lists a random range of the older ones. The newest messages alone would never repair the beginning of a burst.
 func (b *bimodal) nextDigest(e protocol.Env) []protocol.Notice {
+	if b.digest != nil {
+		return b.digest
+	}
+
 	_, end := e.Stored()
 	recent := end - b.firstRecent
-	if recent == 0 || b.digest != nil {
-		return b.digest
+	if recent == 0 {
+		return nil
 	}
 
 	notices := make([]protocol.Notice, 0, min(recent, b.cfg.maxIDs))
@@ -195,26 +205,31 @@ func (b *bimodal) nextDigest(e protocol.Env) []protocol.Notice {
 			}
 		}
 	}
+
 	if recent <= b.cfg.maxIDs {
 		add(b.firstRecent, end)
 		b.digest = notices
 		return b.digest
 	}
 
-	firstNewest := end - b.cfg.maxIDs/2
-	olderCount := (b.cfg.maxIDs + 1) / 2
+	newestCount := b.cfg.maxIDs / 2
+	olderCount := b.cfg.maxIDs - newestCount
+	firstNewest := end - newestCount
+
+	// The random range lies among the older messages. If it runs into the newest ones, it wraps around to the oldest.
 	rangeStart := b.firstRecent + e.Rand().IntN(firstNewest-b.firstRecent)
 	rangeEnd := rangeStart + olderCount
-	overflow := rangeEnd - firstNewest // if positive, this many positions wrap around to the oldest messages
+	wrapped := max(rangeEnd-firstNewest, 0)
 
-	add(b.firstRecent, b.firstRecent+overflow)
+	add(b.firstRecent, b.firstRecent+wrapped)
 	add(rangeStart, min(rangeEnd, firstNewest))
 	add(firstNewest, end)
 	return notices
 }
 
-// Active reports whether the node is still telling its peers about a missed message. Setup.GivesUpAfter does not cover
-// this time: on a sparse graph, it takes many cycles until all nodes know that they have missed a message.
+// Active reports whether the node is still telling its peers about a missed message. This keeps a run going beyond
+// Setup.GivesUpAfter, which is too short for a sparse graph: there, it takes many cycles until all nodes know that they
+// have missed a message.
 func (b *bimodal) Active(protocol.Env) bool { return b.warningCycles > 0 }
 
 func (b *bimodal) Measure(_ protocol.Oracle, metric string) float64 {

@@ -2,40 +2,42 @@ package bimodal
 
 import "time"
 
-// cache counts how often a node would have to empty a cache, if each message were a purge.
+// cache models the cache of a CDN node, for the metric flushes. Each message stands for a purge: an order to remove one
+// object from the cache. A node that has missed a purge does not know which object is stale, so it must flush (empty)
+// the whole cache.
 type cache struct {
-	flushes   int
-	flushedAt int64 // the time of the last flush, in the unit of protocol.Key.Time
-	stale     int64 // the number of missed purges that may be later than the last flush
-	cycles    int   // the number of cycles that have ended since stale became positive
+	flushes      int
+	flushedAt    int64 // the time of the last flush, in the unit of protocol.Key.Time
+	missedPurges int64 // the number of missed purges that may be later than the last flush
+	cyclesWaited int   // the number of cycles that have ended since missedPurges became positive
 }
 
-// graceCycles is the number of cycles that must end before a missed purge causes a flush. The purge may yet arrive:
-// after a pause, its copy may still wait on one link while the node reads on another link that it has expired.
+// graceCycles is the number of cycles that must end before a missed purge causes a flush. The purge may yet arrive.
+// If the node was paused, the purge may still be unread on one link when another link reports that it has expired.
 const graceCycles = 2
 
-// missed records count missed purges, none of which is later than upTo. Purges from before the last flush need no
-// further flush, because that flush has removed their objects too.
+// missed records that the node has missed count purges, all published at or before upTo. Purges from before the last
+// flush need no further flush, because that flush has removed their objects too.
 func (c *cache) missed(count, upTo int64) {
 	if upTo > c.flushedAt {
-		c.stale = min(c.stale+count, maxCount)
+		c.missedPurges = min(c.missedPurges+count, maxCount)
 	}
 }
 
-// arrivedLate records that a purge that counted as missed has arrived after all.
+// arrivedLate records the arrival of a purge that was already counted as missed.
 func (c *cache) arrivedLate(publishedAt int64) {
-	if publishedAt > c.flushedAt && c.stale > 0 {
-		c.stale--
+	if publishedAt > c.flushedAt && c.missedPurges > 0 {
+		c.missedPurges--
 	}
 }
 
 // endCycle counts a flush if purges have been missing for graceCycles cycles.
 func (c *cache) endCycle(now time.Duration) {
-	c.cycles++
+	c.cyclesWaited++
 	switch {
-	case c.stale == 0:
-		c.cycles = 0
-	case c.cycles == graceCycles:
+	case c.missedPurges == 0:
+		c.cyclesWaited = 0
+	case c.cyclesWaited == graceCycles:
 		*c = cache{flushes: c.flushes + 1, flushedAt: int64(now)}
 	}
 }

@@ -15,13 +15,14 @@ type streamID struct {
 
 func streamOf(m protocol.Message) streamID { return streamID{m.Origin, m.Topic} }
 
-// stream is what a node knows about the messages of a streamID.
+// stream is what a node knows about the messages of a streamID. A delivered message expires when the node stops
+// offering it. A message is missed if it has expired at a peer, and this node has not delivered it.
 type stream struct {
 	streamID
 	times     []int64 // the publication times of the stored messages, ascending
 	forgotten int64   // the number of messages that the store has removed; they are older than the stored ones
 
-	expired     int64 // the number of delivered messages that have left the window
+	expired     int64 // the number of delivered messages that have expired
 	expiredUpTo int64 // the latest publication time among the expired messages
 
 	missed     int64 // the number of messages that the node is known to lack
@@ -38,6 +39,9 @@ func (s *stream) deliveredUpTo(time int64) int64 {
 // missed, so that nodes that hear only from this node learn of them too.
 func (s *stream) tally() tally {
 	t := tally{streamID: s.streamID, upTo: s.expiredUpTo, count: min(s.expired+s.missed, maxCount)}
+
+	// If a missed message may be later than all expired ones, the tally has to reach up to the missed message. It then
+	// counts all messages delivered up to that time, even those that the node still offers.
 	if s.missed > 0 && s.missedUpTo > t.upTo {
 		t.upTo = s.missedUpTo
 		t.count = min(s.deliveredUpTo(s.missedUpTo)+s.missed, maxCount)
@@ -49,7 +53,7 @@ func (s *stream) tally() tally {
 type ledger struct {
 	streams    []stream
 	index      map[streamID]int // the position of each stream in streams; nil while a linear scan is faster
-	hasTallies bool             // a message has expired or was missed
+	hasTallies bool             // there is something to report, because a message has expired or was missed
 }
 
 // scanLimit is the number of streams up to which a ledger has no index.
@@ -61,15 +65,10 @@ const maxStreams = 1 << 16
 // stream returns the stream with an ID, and adds it if it is new. It returns nil if a new stream would exceed
 // maxStreams. The result is valid until the next call.
 func (l *ledger) stream(id streamID) *stream {
-	at, found := l.index[id]
-	if l.index == nil {
-		at = slices.IndexFunc(l.streams, func(s stream) bool { return s.streamID == id })
-		found = at >= 0
-	}
-	switch {
-	case found:
+	if at, found := l.find(id); found {
 		return &l.streams[at]
-	case len(l.streams) == maxStreams:
+	}
+	if len(l.streams) == maxStreams {
 		return nil
 	}
 
@@ -78,6 +77,7 @@ func (l *ledger) stream(id streamID) *stream {
 		if l.index == nil {
 			l.index = make(map[streamID]int)
 		}
+		// Add the streams that the index lacks: all of them if the index is new, and otherwise only the last one.
 		for i := len(l.index); i < len(l.streams); i++ {
 			l.index[l.streams[i].streamID] = i
 		}
@@ -85,8 +85,18 @@ func (l *ledger) stream(id streamID) *stream {
 	return &l.streams[len(l.streams)-1]
 }
 
+// find returns the position of a stream in l.streams, and whether the stream exists.
+func (l *ledger) find(id streamID) (at int, found bool) {
+	if l.index != nil {
+		at, found = l.index[id]
+		return at, found
+	}
+	at = slices.IndexFunc(l.streams, func(s stream) bool { return s.streamID == id })
+	return at, at >= 0
+}
+
 // deliver records a new message, and reports whether the message had counted as missed. A missed message can still
-// arrive, because a peer that received it late also offers it until later.
+// arrive: each node's window starts at its own delivery, so a peer that received the message late may still offer it.
 func (l *ledger) deliver(m protocol.Message) (wasMissed bool) {
 	s := l.stream(streamOf(m))
 	if s == nil {
@@ -125,7 +135,7 @@ func (l *ledger) forget(e protocol.Env) {
 
 			s.times = s.times[1:]
 			s.forgotten++
-			s.expired = max(s.expired, s.forgotten)
+			s.expired = max(s.expired, s.forgotten) // not +1, because the message may have expired already
 			s.expiredUpTo = max(s.expiredUpTo, oldest)
 			l.hasTallies = true
 		}
@@ -140,7 +150,8 @@ func (l *ledger) compare(t tally) (revealed int64) {
 		return 0
 	}
 
-	revealed = t.count - s.deliveredUpTo(t.upTo) - s.missed
+	lacking := t.count - s.deliveredUpTo(t.upTo)
+	revealed = lacking - s.missed
 	if revealed <= 0 {
 		return 0
 	}

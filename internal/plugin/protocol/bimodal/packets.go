@@ -16,11 +16,11 @@ var (
 	Recent = &protocol.Kind{Name: "recent", Verb: "/RECENT", Notices: true, Role: protocol.Announcement}
 	// Solicit requests messages of a digest, in the order of the digest.
 	Solicit = &protocol.Kind{Name: "solicit", Verb: "/SOLICIT", Notices: true, Role: protocol.Request}
-	// Expired reports, for each stream, how many messages the sender has stopped offering.
+	// Expired reports, for each origin and topic, how many messages the sender has stopped offering.
 	Expired = &protocol.Kind{Name: "expired", Verb: "/EXPIRED", Body: tallies{}}
 )
 
-// tally says that at least count messages of a stream have expired, none of which is later than upTo.
+// tally says that at least count messages of a stream, all published at or before upTo, have expired.
 type tally struct {
 	streamID
 	upTo  int64 // in the unit of protocol.Key.Time
@@ -49,7 +49,7 @@ func (list tallies) AppendText(b []byte) ([]byte, error) {
 	return b, nil
 }
 
-// maxCount keeps the sum of the counts of all streams within an int64.
+// maxCount bounds the count of a tally, so that the sum over all streams takes at most half the range of an int64.
 const maxCount = math.MaxInt64 / (2 * maxStreams)
 
 var errTally = errors.New("expected origin,time,count or origin,time,count,topic, with positive numbers")
@@ -68,6 +68,7 @@ func (list *tallies) UnmarshalText(text []byte) error {
 	return nil
 }
 
+// parseTally parses "origin,time,count" or "origin,time,count,topic".
 func parseTally(entry []byte) (tally, error) {
 	fields := bytes.SplitN(entry, []byte(","), 4)
 	if len(fields) < 3 {
@@ -75,7 +76,8 @@ func parseTally(entry []byte) (tally, error) {
 	}
 
 	var numbers [3]int64
-	for i, largest := range [...]int64{math.MaxUint32, math.MaxInt64, maxCount} {
+	limits := [...]int64{math.MaxUint32, math.MaxInt64, maxCount} // for the origin, the time and the count
+	for i, largest := range limits {
 		n, err := strconv.ParseInt(string(fields[i]), 10, 64)
 		if err != nil || n < 1 || n > largest {
 			return tally{}, errTally

@@ -15,12 +15,13 @@ type config struct {
 	maxIDs, maxRetransmissions int
 }
 
-// maxIDsPerPacket keeps a list of tallies with the longest topics below 1 MiB.
+// maxIDsPerPacket bounds the notices or tallies in one packet. Even with the longest topics, this many tallies take
+// less than 1 MiB.
 const maxIDsPerPacket = 4096
 
-// noticeCycles is the number of cycles that it may take until a node hears of a message that it has missed. Without
-// packet loss, the probability that no peer contacts a node for this many cycles is about e^-32.
-const noticeCycles = 32
+// detectionCycles is the number of cycles that it may take until a node hears of a message that it has missed.
+// Without packet loss, the probability that no peer contacts a node for this many cycles is about e^-32.
+const detectionCycles = 32
 
 // The names of the metrics.
 const (
@@ -92,6 +93,6 @@ func prepare(v protocol.Values) (protocol.Setup, error) {
 	return protocol.Setup{
 		New:          func() protocol.Behavior { return &bimodal{cfg: cfg, cycleTimer: cfg.timing} },
 		Endless:      true,
-		GivesUpAfter: cfg.window + noticeCycles*longestInterval,
+		GivesUpAfter: cfg.window + detectionCycles*longestInterval,
 	}, nil
 }

@@ -21,9 +21,9 @@ type antiEntropy struct {
 	// rotation, because in hybrid it must visit all peers independently of the rumors.
 	rotation *gossip.Rotation
 
-	lastCount int // the number of messages that the node had delivered at its last cycle
+	lastDelivered int // the number of messages that the node had delivered at its last cycle
 
-	filters *bloomExchanges // the exchanges that the node has started; nil with digest=ranges
+	bloomExchanges *bloomExchanges // the exchanges that the node has started; nil with digest=ranges
 }
 
 // antiEntropyConfig holds the parameters; all nodes share it.
@@ -61,6 +61,7 @@ their IDs instead, and a false positive delays a message until a later cycle.`[1
 	},
 }, gossip.Extension{InnerParams: digestParams(), Notes: antiEntropyNotes})
 
+// plainCycles is the timing of antientropy, where anti-entropy runs alone; hybrid has backstopCycles.
 var plainCycles = antiEntropyCycles("", 100*time.Millisecond)
 
 // plainParams returns the parameters of antientropy, where anti-entropy runs alone.
@@ -102,10 +103,16 @@ func newAntiEntropyConfig(v protocol.Values, cycles protocol.Cycles) (*antiEntro
 	}, err
 }
 
+// exchange returns the options of a reconciliation by ranges.
 func (c *antiEntropyConfig) exchange() gossip.Exchange {
-	return gossip.Exchange{Push: c.push, Pull: c.pull, TracksPeer: !c.pull && c.slowsDown}
+	return gossip.Exchange{Push: c.push, Pull: c.pull, TracksPeer: c.tracksPeers()}
 }
 
+// tracksPeers reports whether a node has to know which peers have all its messages. A node that only pushes needs this
+// to decide when to slow down.
+func (c *antiEntropyConfig) tracksPeers() bool { return !c.pull && c.slowsDown }
+
+// antiEntropyNotes warns if nodes pull and also slow down while they are idle.
 func antiEntropyNotes(v protocol.Values, _ gossip.Workload) []string {
 	if v.Choice("mode") == "push" || v.Duration("max_interval") <= v.Duration("interval") {
 		return nil
@@ -120,7 +127,7 @@ func newAntiEntropy(cfg *antiEntropyConfig) *antiEntropy {
 		a.rotation = new(gossip.Rotation)
 	}
 	if cfg.usesBloom {
-		a.filters = &bloomExchanges{cfg: cfg}
+		a.bloomExchanges = &bloomExchanges{cfg: cfg}
 	}
 	return a
 }
@@ -139,31 +146,32 @@ func (a *antiEntropy) Repaired(e protocol.Env, _ int) bool {
 }
 
 // LinkChanged resets what the node knows about the peer. A node that only pushes slows down once its peers have all its
-// messages. It counts a peer whose link is down as having them all, so that this peer does not keep it busy. The two
-// nodes reconcile when the link comes back up.
+// messages. A peer whose link is down counts as having all messages, because otherwise the node could never slow down.
+// The two nodes reconcile when the link comes back up.
 func (a *antiEntropy) LinkChanged(e protocol.Env, peer protocol.NodeID, change protocol.LinkChange) {
 	if !a.cfg.pull {
-		peerHas := 0
+		peerHas := 0 // the number of this node's messages that the peer is known to have
 		if change == protocol.WentDown {
 			peerHas = math.MaxInt
 		}
 		gossip.Inner(e).NotePeerHas(peer, peerHas)
 	}
 
-	if a.filters != nil {
-		a.filters.linkChanged(peer)
+	if a.bloomExchanges != nil {
+		a.bloomExchanges.linkChanged(peer)
 	}
 }
 
+// Receive handles Bloom packets. The node itself handles the packets of a reconciliation by ranges.
 func (a *antiEntropy) Receive(env protocol.Env, from protocol.NodeID, p protocol.Packet) {
 	e := gossip.Inner(env)
-	e.EndRepairs(from)
+	e.EndRepairs(from) // a Bloom packet follows the messages that the peer has sent in answer to a filter
 
 	body := p.Body.(*bloomPacket)
 	if !body.Reply {
 		answerBloom(e, &a.cfg.plan, from, body)
-	} else if a.filters != nil {
-		a.filters.receiveReply(e, from, body)
+	} else if a.bloomExchanges != nil {
+		a.bloomExchanges.receiveReply(e, from, body)
 	}
 }
 
@@ -174,19 +182,25 @@ func (a *antiEntropy) TimerFired(env protocol.Env, timer protocol.Timer) {
 	}
 
 	if peer, ok := e.Contact(a.rotation); ok {
-		if a.filters != nil {
-			a.filters.cycle(e, peer)
+		if a.bloomExchanges != nil {
+			a.bloomExchanges.cycle(e, peer)
 		} else {
 			e.Reconcile(peer, a.cfg.exchange())
 		}
 	}
 
-	idle := e.Store().End() == a.lastCount
-	if !a.cfg.pull { // a node that only pushes learns nothing from its cycles; it is idle if its peers lack nothing
-		idle = e.PeersComplete()
-	}
-	a.lastCount = e.Store().End()
+	idle := a.isIdle(e)
+	a.lastDelivered = e.Store().End()
 	a.cycleTimer.Next(e, idle)
+}
+
+// isIdle reports whether the node may slow down. A node that pulls is idle if it has got no new message since its last
+// cycle. A node that only pushes learns nothing from its own cycles, so it is idle if its peers lack nothing.
+func (a *antiEntropy) isIdle(e gossip.InnerEnv) bool {
+	if a.cfg.pull {
+		return e.Store().End() == a.lastDelivered
+	}
+	return e.PeersComplete()
 }
 
 func (*antiEntropy) Active(protocol.Env) bool { return true }

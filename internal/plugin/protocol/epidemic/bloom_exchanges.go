@@ -1,7 +1,6 @@
 package epidemic
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -12,17 +11,17 @@ import (
 
 // bloomExchanges tracks the exchanges of Bloom filters that a node has started. To pull, the node sends its own
 // filters. To push, it asks for the peer's filters. The node sends a request only after the reply to the previous one
-// has arrived, so a peer's outbox never holds more than one reply for the node. The peer keeps no state; see
+// has arrived, so a peer's send queue never holds more than one reply for the node. The peer keeps no state; see
 // answerBloom.
 //
-// A node whose store is full cannot express in a filter which messages it has refused, so it would be sent them again
-// in every cycle. An exchange that needs the filter of such a node uses ranges instead.
+// A node whose store is full refuses new messages. They stay missing from its filters, so peers would send them again
+// in every cycle. An exchange that needs the filter of such a node uses a reconciliation by ranges instead.
 type bloomExchanges struct {
-	cfg        *antiEntropyConfig
-	active     []bloomExchange // at most one for each peer, ascending by requestedAt
-	lastNumber uint32          // the number of the node's last request
-	abandoned  uint32          // the highest number of a request that the node has given up on
-	replyTime  time.Duration   // the recent time from a request to its reply; 0 before the first reply
+	cfg           *antiEntropyConfig
+	active        []bloomExchange // at most one for each peer, ascending by requestedAt
+	lastNumber    uint32          // the number of the node's last request
+	lastAbandoned uint32          // the highest number of a request that the node has given up on
+	replyTime     time.Duration   // the recent time from a request to its reply; 0 before the first reply
 }
 
 // bloomExchange is an exchange that waits for a reply.
@@ -30,23 +29,27 @@ type bloomExchange struct {
 	peer        protocol.NodeID
 	number      uint32 // the number of the last request in this exchange
 	requestedAt time.Duration
-	offered     int  // the node's Store.End when the exchange began
+	offered     int  // the number of messages that the node had delivered when the exchange began
 	peerLacked  bool // the node has sent the peer a missing message in this exchange
 	isProbe     bool // the request was empty; see bloomExchanges.cycle
 }
 
-// A reply is overdue after twice the recent reply time. The limits are the same as for a reconciliation by ranges.
+// The limits of bloomExchanges.timeout. They are the same as for a reconciliation by ranges.
 const (
 	firstTimeout = time.Second // the timeout until the first reply has arrived
 	maxTimeout   = 30 * time.Second
 )
 
-// maxOverdue bounds the list of active exchanges. While the list is longer, a node abandons its oldest exchange,
-// provided that the reply is overdue.
+// maxOverdue bounds the list of active exchanges. While the list is longer than this, a node abandons its oldest
+// exchange, but only if the reply is overdue.
 const maxOverdue = 64
 
+// timeout returns the time after which a reply is overdue: twice the recent reply time.
 func (b *bloomExchanges) timeout() time.Duration {
-	return min(cmp.Or(2*b.replyTime, firstTimeout), maxTimeout)
+	if b.replyTime == 0 {
+		return firstTimeout
+	}
+	return min(2*b.replyTime, maxTimeout)
 }
 
 func (b *bloomExchanges) indexOf(peer protocol.NodeID) int {
@@ -80,10 +83,11 @@ func (b *bloomExchanges) isOverdue(e gossip.InnerEnv, i int) bool {
 
 // abandon stops waiting for the reply to b.active[i].
 func (b *bloomExchanges) abandon(i int) {
-	b.abandoned = max(b.abandoned, b.active[i].number)
+	b.lastAbandoned = max(b.lastAbandoned, b.active[i].number)
 	b.active = slices.Delete(b.active, i, i+1)
 }
 
+// start begins an exchange. The zero cursor asks a node for its first filter.
 func (b *bloomExchanges) start(e gossip.InnerEnv, peer protocol.NodeID) {
 	var own, theirs *cursor
 	if b.cfg.pull {
@@ -95,8 +99,8 @@ func (b *bloomExchanges) start(e gossip.InnerEnv, peer protocol.NodeID) {
 	b.request(e, bloomExchange{peer: peer, offered: e.Store().End()}, own, theirs)
 }
 
-// request sends the next request of an exchange. The two cursors select the node's own filter to send, and the
-// peer's filter to ask for. Either cursor may be nil.
+// request sends the next request of an exchange. The cursor own selects which of its filters the node sends, in order
+// to pull. The cursor theirs selects which of the peer's filters it asks for, in order to push. Either may be nil.
 func (b *bloomExchanges) request(e gossip.InnerEnv, x bloomExchange, own, theirs *cursor) {
 	if own != nil && e.Store().Full() {
 		e.Reconcile(x.peer, b.cfg.exchange())
@@ -118,8 +122,9 @@ func (b *bloomExchanges) request(e gossip.InnerEnv, x bloomExchange, own, theirs
 func (b *bloomExchanges) receiveReply(e gossip.InnerEnv, from protocol.NodeID, p *bloomPacket) {
 	i := b.indexOf(from)
 	if i < 0 || b.active[i].number != p.Number {
-		// A reply to an abandoned request is late rather than a duplicate, so later replies get more time.
-		if p.Number <= b.abandoned {
+		// The node does not wait for this reply. If it may belong to an abandoned request, then the timeout was too
+		// short. Taking the timeout as the reply time doubles the next timeout.
+		if p.Number <= b.lastAbandoned {
 			b.replyTime = b.timeout()
 		}
 		return
@@ -128,17 +133,18 @@ func (b *bloomExchanges) receiveReply(e gossip.InnerEnv, from protocol.NodeID, p
 	x := b.active[i]
 	b.active = slices.Delete(b.active, i, i+1)
 
-	// replyTime rises at once after a slow reply, but falls by at most an eighth per reply. It never returns to 0.
+	// replyTime rises at once after a slow reply, but falls by at most an eighth per reply. It stays at least 1 ns,
+	// because 0 means that no reply has arrived yet.
 	took := e.Now() - x.requestedAt
 	decayed := b.replyTime - b.replyTime/8
 	b.replyTime = max(took, decayed, 1)
 
-	if x.isProbe {
+	if x.isProbe { // the link has caught up
 		b.start(e, from)
 		return
 	}
 
-	if p.Full {
+	if p.Full { // the peer's store is full, so it has sent no filter
 		e.Reconcile(from, b.cfg.exchange())
 		return
 	}
@@ -162,14 +168,15 @@ func (b *bloomExchanges) push(e gossip.InnerEnv, x *bloomExchange, f *partFilter
 	if hasSent {
 		x.peerLacked = true
 	}
-	if !b.cfg.exchange().TracksPeer {
+	if !b.cfg.tracksPeers() {
 		return next
 	}
 
 	switch {
-	case x.peerLacked: // false positives may have made the peer seem complete in an earlier exchange
+	case x.peerLacked:
+		// Forget what the peer was known to have. False positives may have made it seem complete earlier.
 		e.NotePeerHas(x.peer, 0)
-	case next == nil:
+	case next == nil: // all parts were tested, and the peer lacked nothing
 		e.NotePeerHas(x.peer, x.offered)
 	}
 	return next
@@ -180,7 +187,8 @@ func (b *bloomExchanges) linkChanged(peer protocol.NodeID) {
 	b.active = slices.DeleteFunc(b.active, func(x bloomExchange) bool { return x.peer == peer })
 }
 
-// answerBloom replies to a request of a peer.
+// answerBloom replies to a request of a peer. If the request has a filter, the node sends the messages that the peer
+// lacks, and asks for the next filter. If the request asks for a filter, the reply contains it.
 func answerBloom(e gossip.InnerEnv, plan *bloom.Plan, from protocol.NodeID, p *bloomPacket) {
 	reply := &bloomPacket{Number: p.Number, Reply: true}
 	reply.Full = p.Ask != nil && e.Store().Full()

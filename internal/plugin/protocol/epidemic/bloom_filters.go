@@ -13,6 +13,7 @@ import (
 // withBloom is the setting that selects Bloom filters.
 var withBloom = param.Setting{Name: "digest", Value: "bloom"}
 
+// digestParams returns the parameter digest, and the parameters of the Bloom filters.
 func digestParams() []param.Param {
 	const solana = "Solana's gossip, in anza-xyz/agave"
 	digest := param.NewChoice(withBloom.Name, []string{"ranges", withBloom.Value},
@@ -23,9 +24,9 @@ func digestParams() []param.Param {
 
 	rate := param.NewFraction("bloom_false_positives", "10%",
 		"chance that a filter hides a missing message until a later exchange", solana)
-	whole := rate.Max // 100%
-	rate.Min = whole / 1_000_000
-	rate.Max = whole / 10 * 9
+	whole := rate.Max            // 100%
+	rate.Min = whole / 1_000_000 // 0.0001%
+	rate.Max = whole / 10 * 9    // 90%
 
 	hashes := param.NewInteger("bloom_hashes", "8", 1, bloom.MaxHashes, "number of hash functions of a filter", solana)
 	size := param.NewInteger("bloom_max_bytes", "16384", 128, bloom.MaxBytes,
@@ -52,7 +53,8 @@ func newBloomPlan(v protocol.Values) (bloom.Plan, error) {
 	return plan, nil
 }
 
-// partOf returns the number of the part that a message belongs to: the leading split bits of the hash of its key.
+// partOf returns the number of the part that a message belongs to: the first bits of the hash of its key. split is
+// the number of these bits.
 func partOf(m gossip.Hashed, split uint8) uint16 { return uint16(m.OfKey >> (64 - split)) }
 
 // firstCursor splits the messages of the node into parts that each fit into a filter. The cursor starts at a random
@@ -60,7 +62,7 @@ func partOf(m gossip.Hashed, split uint8) uint16 { return uint16(m.OfKey >> (64 
 func firstCursor(e gossip.InnerEnv, plan *bloom.Plan) (c cursor) {
 	stored := e.Store().Len()
 	if stored <= plan.Capacity() {
-		return c
+		return cursor{} // a single part
 	}
 
 	// Split until the average part fits, which is cheap to compute, and then until the largest part fits.
@@ -91,15 +93,19 @@ func (c *cursor) partAfter(part uint16) uint16 {
 	return uint16((int(part) + 1) % parts)
 }
 
-// newPartFilter returns a filter of the node's messages in the current part of a cursor. Each filter has a new random
-// hash key. The filter also includes the messages before at.From, although they need no more testing, so that the rate
-// of false positives does not depend on where a reply was cut off.
+// newPartFilter returns a filter of the node's messages in the current part of a cursor. Each filter has new random
+// hash functions.
+//
+// If the peer's last reply was full, at.From says where the peer continues to test. The filter still includes the
+// messages before at.From, so that the rate of false positives does not depend on where a reply was cut off.
 func newPartFilter(e gossip.InnerEnv, plan *bloom.Plan, at cursor) *partFilter {
 	if at == (cursor{}) {
 		at = firstCursor(e, plan)
 	}
 
 	f := &partFilter{cursor: at, Topics: e.Topics()}
+
+	// Ask only for messages that the node would store now, or the peer would send the others again and again.
 	retained := e.Retained()
 	if retained.From.Time > at.From.bound().Time {
 		f.From = wireKeyOf(retained.From)
@@ -108,7 +114,8 @@ func newPartFilter(e gossip.InnerEnv, plan *bloom.Plan, at cursor) *partFilter {
 		f.Before = retained.To.Time
 	}
 
-	items := make([]uint64, 0, e.Store().Len()>>at.Split)
+	meanPartSize := e.Store().Len() >> at.Split
+	items := make([]uint64, 0, meanPartSize)
 	for m := range e.Held() {
 		if partOf(m, at.Split) == at.Part {
 			items = append(items, m.OfAll)
@@ -126,11 +133,11 @@ func (f *partFilter) window() gossip.Window {
 	return gossip.Window{From: f.From.bound(), To: gossip.Bound{Time: f.Before}}
 }
 
-// serve sends a peer the messages that are not in its filter, as many as fit into one reply. It returns the cursor of
-// the filter that the peer should send next, or nil after the last part. The cursor continues where the reply ended,
-// so an exchange tests each message only once.
+// serve sends a peer the messages that are not in its filter, as many as fit into one reply. hasSent says whether
+// there were any. next is the cursor of the filter that the peer should send next, or nil after the last part. That
+// cursor continues where the reply ended, so an exchange tests each message only once.
 func (f *partFilter) serve(e gossip.InnerEnv, peer protocol.NodeID) (hasSent bool, next *cursor) {
-	hasSent, rest := e.SendRepairs(peer, func(yield func(int) bool) {
+	missing := func(yield func(int) bool) {
 		for m := range e.SharedWith(peer, f.Topics, f.window()) {
 			isMissing := partOf(m, f.Split) == f.Part && !f.Contains(m.OfAll)
 			if !isMissing {
@@ -140,7 +147,8 @@ func (f *partFilter) serve(e gossip.InnerEnv, peer protocol.NodeID) (hasSent boo
 				return
 			}
 		}
-	})
+	}
+	hasSent, rest := e.SendRepairs(peer, missing)
 
 	switch {
 	case rest.Valid(): // the reply is full, and rest is the first message that did not fit

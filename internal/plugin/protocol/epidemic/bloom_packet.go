@@ -13,8 +13,8 @@ import (
 	"gossip/protocol"
 )
 
-// Bloom is a request or a reply in an exchange of Bloom filters. If the previous packet of the exchange had a filter,
-// the sender first sends the messages that are missing from that filter, and then this packet.
+// Bloom is a request or a reply in an exchange of Bloom filters. A node that has received a filter first sends the
+// messages that are missing from that filter, and then its next Bloom packet.
 var Bloom = &protocol.Kind{
 	Name: "bloom", Verb: "/BLOOM", Body: &bloomPacket{}, Role: protocol.Digest,
 }
@@ -29,18 +29,19 @@ type bloomPacket struct {
 }
 
 // cursor is a position in the sequence of filters that one node sends during an exchange. The node splits its messages
-// into parts, and sends a filter for each part. The zero cursor is the start, where the node chooses the split.
+// into 2^Split parts by the hashes of their keys, and sends a filter for each part. The receiver tests its own messages
+// against the filter. The zero cursor asks the node to begin: to choose the split and the first part.
 type cursor struct {
 	Split uint8   `json:"split"` // the number of leading bits of a key's hash that select its part
 	Part  uint16  `json:"part"`  // the current part
 	Last  uint16  `json:"last"`  // the part at which the exchange ends; part 0 follows the highest part
-	From  wireKey `json:"from"`  // the first key of the current part that has not been tested yet
+	From  wireKey `json:"from"`  // the first key of the current part that the receiver has yet to test
 }
 
 // maxSplit is the largest cursor.Split.
 const maxSplit = 16
 
-// wireKey is a gossip.Bound in its JSON form, [origin, time].
+// wireKey is a gossip.Bound, which is a place in the order of message keys, in its JSON form: [origin, time].
 type wireKey [2]int64
 
 func wireKeyOf(b gossip.Bound) wireKey { return wireKey{int64(b.Origin), b.Time} }
@@ -64,7 +65,7 @@ func (k *wireKey) UnmarshalJSON(text []byte) error {
 
 func (k wireKey) bound() gossip.Bound { return gossip.Bound{Origin: protocol.NodeID(k[0]), Time: k[1]} }
 
-// partFilter is a filter of the messages that its sender has in the current part of a cursor.
+// partFilter is a Bloom filter of one part of its sender's messages. The cursor says which part.
 type partFilter struct {
 	cursor
 	Before int64    `json:"before"` // the sender wants only messages from before this time; 0 means no limit
@@ -121,7 +122,7 @@ func (c *cursor) check() error {
 	switch {
 	case c.Split > maxSplit:
 		return fmt.Errorf("split is %d, but the limit is %d", c.Split, maxSplit)
-	case (max(c.Part, c.Last) >> c.Split) != 0:
+	case int(max(c.Part, c.Last)) >= 1<<c.Split:
 		return fmt.Errorf("part and last must be less than %d with split %d", 1<<c.Split, c.Split)
 	}
 	return nil
@@ -143,7 +144,7 @@ func (f *partFilter) check() error {
 // AppendText appends the packet as JSON, without the fields that are false, 0 or empty.
 func (p *bloomPacket) AppendText(b []byte) ([]byte, error) { return p.appendWith(b, p.bits()), nil }
 
-// WireSize implements gossip.SizedBody.
+// WireSize implements gossip.SizedBody. It computes the length of the filter's bits without encoding them.
 func (p *bloomPacket) WireSize() int {
 	var space [256]byte
 	withoutBits := p.appendWith(space[:0], nil)
@@ -218,7 +219,7 @@ func (f *partFilter) appendFields(b, bits []byte) []byte {
 	}
 
 	b = appendNumber(b, "hashes", int64(f.Hashes))
-	b = appendNumber(b, "key", int64(f.Key))
+	b = appendNumber(b, "key", int64(f.Key)) // the key of the hash functions, not of a message
 	if f.Size > 0 {
 		b = appendNumber(b, "size", int64(f.Size))
 		b = appendName(b, "bits")

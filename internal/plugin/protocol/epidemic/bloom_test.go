@@ -127,7 +127,7 @@ func TestSilentPeersTakeBoundedMemory(t *testing.T) {
 	node := newNode(t, AntiEntropy, "digest=bloom max_interval=0 peers=roundrobin", peers...)
 	node.Do(gossip.Event{Kind: gossip.Start})
 	node.Elapse(15 * time.Second)
-	assert.Len(t, node.Behavior().(*antiEntropy).filters.active, maxOverdue+1)
+	assert.Len(t, node.Behavior().(*antiEntropy).bloomExchanges.active, maxOverdue+1)
 }
 
 func TestNoRepairsOfWhatANodeRefuses(t *testing.T) {

@@ -13,9 +13,9 @@ import (
 // hybrid spreads messages by rumor mongering, and uses anti-entropy to repair what the rumors missed (Demers et al.,
 // PODC 1987, section 1.5). A message that arrives through anti-entropy becomes a hot rumor again.
 type hybrid struct {
-	protocol.Behavior // the rumor mongering, from package rumor
-	pushesRumors      bool
-	backstop          *antiEntropy
+	protocol.Behavior              // the rumor mongering, from package rumor
+	pushesRumors      bool         // the mode of the rumors is push or pushpull
+	backstop          *antiEntropy // repairs what the rumors missed
 }
 
 // Hybrid is the catalog row of the protocol hybrid.
@@ -65,6 +65,7 @@ func (h *hybrid) Repaired(e protocol.Env, i int) bool {
 	return h.backstop.Repaired(e, i)
 }
 
+// LinkChanged concerns only the backstop, because rumor mongering keeps no state for links.
 func (h *hybrid) LinkChanged(e protocol.Env, peer protocol.NodeID, change protocol.LinkChange) {
 	h.backstop.LinkChanged(e, peer, change)
 }

@@ -34,13 +34,14 @@ func newSerfConfig(v protocol.Values) *serfConfig {
 		interval:          v.Duration("event_interval"),
 		sync:              v.Duration("event_sync"),
 		piggybackInterval: v.Duration("event_piggyback"),
-		piggybackPackets:  2, // a probe and a reply
+		piggybackPackets:  2, // a probe and a reply, which leave together if the timers are aligned
 		fanout:            v.Int("event_fanout"),
 		retransmit:        v.Int("event_retransmit"),
 		isAligned:         v.Choice("event_timers") == "aligned",
 	}
 
-	if !cfg.isAligned { // the probe and the reply leave at different times
+	// With independent timers, the probe and the reply leave at different times: one packet every half interval.
+	if !cfg.isAligned {
 		cfg.piggybackInterval /= 2
 		cfg.piggybackPackets = 1
 	}
@@ -82,7 +83,7 @@ func serfParams() []param.Param {
 		param.NewChoice("event_timers", []string{"independent", "aligned"}, "whether each node's timers have a "+
 			"random phase, or all fire together, as when a test starts all nodes at one instant; a message then "+
 			"takes one hop per round", "servers start at different times"),
-		declare.Params(protocol.ContactParam())[0],
+		declare.Params(protocol.ContactParam())[0], // converts the one parameter to a param.Param
 	}
 }
 
@@ -100,8 +101,10 @@ type serfConfig struct {
 }
 
 // transmissions returns how often a node sends a message: the retransmission multiplier times ceil(log10(nodes+1)).
-// The second factor equals the number of decimal digits of nodes.
-func (c *serfConfig) transmissions(nodes int) int { return c.retransmit * len(strconv.Itoa(nodes)) }
+func (c *serfConfig) transmissions(nodes int) int {
+	digits := len(strconv.Itoa(nodes)) // equals ceil(log10(nodes+1))
+	return c.retransmit * digits
+}
 
 // serfNotes says where a run differs from Serf, whose packets have a limited size.
 func serfNotes(v protocol.Values, w gossip.Workload) (notes []string) {
@@ -113,14 +116,16 @@ func serfNotes(v protocol.Values, w gossip.Workload) (notes []string) {
 
 	c := newSerfConfig(v)
 	eventsPerPacket := float64(packetBytes / (w.Size + headerBytes))
-	packetRate := float64(c.fanout)/c.interval.Seconds() + float64(c.piggybackPackets)/c.piggybackInterval.Seconds()
+	gossipRate := float64(c.fanout) / c.interval.Seconds()
+	piggybackRate := float64(c.piggybackPackets) / c.piggybackInterval.Seconds()
+	packetRate := gossipRate + piggybackRate                                     // in packets per second
 	capacity := eventsPerPacket * packetRate / float64(c.transmissions(w.Nodes)) // in events per second
 
 	switch {
 	case w.Size+headerBytes > maxEventBytes:
 		notes = append(notes, fmt.Sprintf("the model takes messages of any size, but by default Serf refuses an "+
 			"event of more than %d bytes, including its name and encoding", maxEventBytes))
-	case w.Backlog(1/capacity) > eventsPerPacket:
+	case w.Backlog(1/capacity) > eventsPerPacket: // more events queue up than fit into one packet
 		notes = append(notes, fmt.Sprintf("this load exceeds Serf's capacity of about %.1f such events per second, "+
 			"which the model does not limit; real events would be slower, or get lost", capacity))
 	}
@@ -131,14 +136,15 @@ func serfNotes(v protocol.Values, w gossip.Workload) (notes []string) {
 	return notes
 }
 
-// serf is the protocol at one node. It sets its two timers for sending only while messages are queued. They then fire
-// at the same times as if they had been running all along.
+// serf is the protocol at one node. It sends messages on two timers, the gossip timer and the piggyback timer. These
+// timers are set only while messages are queued, but they fire at the same times as if they had been running all along.
 type serf struct {
 	protocol.Base
 	cfg   *serfConfig
 	queue []queuedMessage
 
-	// Each phase is a past time at which the timer would have fired.
+	// The phase of a timer is a past time at which it would have fired, so the timer ticks at the phase plus multiples
+	// of its interval. With aligned timers, the phases are 0 at all nodes.
 	gossipPhase, piggybackPhase time.Duration
 
 	gossipAlarm, piggybackAlarm, syncAlarm protocol.Alarm
@@ -150,10 +156,12 @@ type queuedMessage struct {
 	sent     int // the number of copies sent so far
 }
 
-// Start schedules an early reconciliation, because a Serf node fetches the recent events when it joins.
+// Start chooses the phases of the timers. It also schedules an early reconciliation, because a Serf node fetches the
+// recent events when it joins.
 func (s *serf) Start(env protocol.Env) {
 	e := gossip.Inner(env)
 	if !s.cfg.isAligned {
+		// Within returns a random time in the next interval. A phase must be in the past, so go back one interval.
 		s.gossipPhase = e.Within(s.cfg.interval) - s.cfg.interval
 		s.piggybackPhase = e.Within(s.cfg.piggybackInterval) - s.cfg.piggybackInterval
 	}
@@ -165,7 +173,8 @@ func (s *serf) Delivered(e protocol.Env, _ protocol.NodeID, i int) {
 	s.planSending(e)
 }
 
-// Repaired does not queue the message, and neither does Serf.
+// Repaired does not queue the message, and neither does Serf. It still returns true, because otherwise the node would
+// make its other peers fetch the message at once.
 func (*serf) Repaired(protocol.Env, int) bool { return true }
 
 func (s *serf) Forgot(e protocol.Env) {
@@ -185,13 +194,14 @@ func (s *serf) TimerFired(e protocol.Env, timer protocol.Timer) {
 
 // planSending sets the gossip timer and the piggyback timer to their next ticks, if any message is queued.
 func (s *serf) planSending(e protocol.Env) {
-	next := func(phase, interval time.Duration) time.Duration {
+	nextTick := func(phase, interval time.Duration) time.Duration {
 		sinceLastTick := (e.Now() - phase) % interval
 		return e.Now() + interval - sinceLastTick
 	}
+
 	if len(s.queue) > 0 {
-		s.gossipAlarm.Advance(e, rumorTimer, next(s.gossipPhase, s.cfg.interval))
-		s.piggybackAlarm.Advance(e, piggybackTimer, next(s.piggybackPhase, s.cfg.piggybackInterval))
+		s.gossipAlarm.Advance(e, rumorTimer, nextTick(s.gossipPhase, s.cfg.interval))
+		s.piggybackAlarm.Advance(e, piggybackTimer, nextTick(s.piggybackPhase, s.cfg.piggybackInterval))
 	}
 }
 
@@ -202,7 +212,7 @@ func (s *serf) sendQueue(e protocol.Env, count int) {
 		return
 	}
 
-	limit := s.cfg.transmissions(e.Peers().Len() + 1)
+	limit := s.cfg.transmissions(e.Peers().Len() + 1) // the cluster is the peers and this node
 	for _, peer := range e.Contacts(count) {
 		for i, m := range s.queue {
 			e.Relay(peer, m.position)
@@ -215,17 +225,18 @@ func (s *serf) sendQueue(e protocol.Env, count int) {
 
 // reconcile starts a reconciliation with a random peer, and schedules the next one.
 func (s *serf) reconcile(e gossip.InnerEnv) {
-	peer, ok := e.Contact(nil)
-	if ok {
+	peer, hasPeer := e.Contact(nil)
+	if hasPeer {
 		e.Reconcile(peer, gossip.Exchange{Push: true, Pull: true})
 	}
 
 	// The interval is twice as long from 32 peers, three times from 64, and so on.
-	scale := 1 + bits.Len(uint(e.Peers().Len()/32))
+	doublings := bits.Len(uint(e.Peers().Len() / 32)) // 0 below 32 peers, 1 from 32, 2 from 64
+	scale := 1 + doublings
 	interval := s.cfg.sync * time.Duration(scale)
 
 	switch {
-	case !ok && !s.hasJoined: // no peer to join yet: try again soon
+	case !hasPeer && !s.hasJoined: // no peer to join yet: try again soon
 		s.syncAlarm.Set(e, antiEntropyTimer, e.Now()+s.cfg.interval)
 	case interval == 0: // periodic reconciliations are disabled
 	case !s.hasJoined: // the periodic reconciliations start at a random phase
@@ -243,7 +254,7 @@ func (s *serf) Pushes(protocol.Env) bool { return len(s.queue) > 0 }
 
 // Describe implements protocol.Describer. If several messages are queued, it describes the latest one.
 func (s *serf) Describe(e protocol.Env) protocol.State {
-	limit := s.cfg.transmissions(e.Peers().Len() + 1)
+	limit := s.cfg.transmissions(e.Peers().Len() + 1) // the cluster is the peers and this node
 	if len(s.queue) > 0 {
 		sent := s.queue[len(s.queue)-1].sent
 		return protocol.State{Text: fmt.Sprintf("has sent %d of %d copies", sent, limit), IsSpreading: true}

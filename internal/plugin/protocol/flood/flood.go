@@ -22,20 +22,26 @@ import (
 // A node with only one peer has nobody to relay to, so it sends nothing back to that peer.
 type flood struct {
 	protocol.Base
-	first   linkCounts                 // the counters of the message at position 0
-	more    *slab.Chunks[linkCounts]   // the counters of the later messages: message i is at index i-1
-	memory  *slab.Allocator[linkCount] // the allocator of counters, shared with the other nodes of the arena
-	changes uint32                     // the number of times that a link came up or went down
+	first  linkCounts                 // the counters of the message at position 0
+	more   *slab.Chunks[linkCounts]   // the counters of the later messages: message i is at index i-1
+	memory *slab.Allocator[linkCount] // the allocator of counters, shared with the other nodes of the arena
+
+	linkChanges uint32 // the number of times that a link came up or went down
 }
 
 // linkCounts says how often one message crossed each link of the node.
 type linkCounts struct {
-	counts []linkCount // one per peer, in the order of the peer list when the message arrived; later peers follow
+	// counts has one entry for each peer, in the order that the peer list had when the message arrived. The entries of
+	// peers that were added later are at the end.
+	counts []linkCount
 
-	// fullSince is flood.changes + 1 as of the moment when every peer had been sent as many copies as the relay limit
-	// allows, or 0 before that moment. Until the next link change, relay has nothing to send.
-	fullSince uint32
+	// exhaustedIn is the epoch in which relay found that every peer had been sent as many copies as the relay limit
+	// allows, or 0 if that has not happened. For the rest of that epoch, relay has nothing to send.
+	exhaustedIn uint32
 }
+
+// epoch numbers the periods between link changes. It starts at 1, so that 0 can mean no epoch.
+func (f *flood) epoch() uint32 { return f.linkChanges + 1 }
 
 // Flood is the catalog row of the protocol flood.
 var Flood = declare.BuiltIn(protocol.Protocol{
@@ -78,6 +84,7 @@ func (f *flood) countsOf(e gossip.InnerEnv, i int) *linkCounts {
 	return c
 }
 
+// moreCounts returns f.more, and creates it on first use.
 func (f *flood) moreCounts() *slab.Chunks[linkCounts] {
 	if f.more == nil {
 		f.more = new(slab.Chunks[linkCounts])
@@ -87,14 +94,15 @@ func (f *flood) moreCounts() *slab.Chunks[linkCounts] {
 
 func (f *flood) Forgot(e protocol.Env) {
 	firstStored := gossip.Inner(e).Store().Start()
-	f.moreCounts().DropBefore(firstStored - 1)
+	f.moreCounts().DropBefore(firstStored - 1) // message i is at index i-1
 }
 
 // countScanLimit is the number of counters up to which a linear scan is faster than a binary search.
 const countScanLimit = 16
 
-// at returns the counter for a peer, and adds one if there is none. It tries the index hint first. A long list is
-// usually in ascending order, but not always, so a linear scan follows if the binary search fails.
+// at returns the counter for a peer, and adds one if there is none. hint is a guess at the index of the counter, and
+// is tried first. In a long list, a binary search comes next. That search can miss, because the list is usually but
+// not always in ascending order of the peers, so a linear scan comes last.
 func (c *linkCounts) at(peer protocol.NodeID, hint int) *linkCount {
 	if hint < len(c.counts) && c.counts[hint].peer == peer {
 		return &c.counts[hint]
@@ -119,12 +127,12 @@ func (c *linkCounts) at(peer protocol.NodeID, hint int) *linkCount {
 	return &c.counts[len(c.counts)-1]
 }
 
-// LinkChanged invalidates fullSince for all messages, because a new peer may have joined.
+// LinkChanged starts a new epoch, because a new peer may have joined that has not been sent any copies.
 func (f *flood) LinkChanged(_ protocol.Env, _ protocol.NodeID, _ protocol.LinkChange) {
-	f.changes++
+	f.linkChanges++
 }
 
-// Delivered is called only at the origin.
+// Delivered is called only at the origin, because with RelaysDuplicates all copies from peers go to Receive.
 func (f *flood) Delivered(env protocol.Env, _ protocol.NodeID, i int) {
 	e := gossip.Inner(env)
 	record := e.Store().At(i)
@@ -137,11 +145,11 @@ func (f *flood) Delivered(env protocol.Env, _ protocol.NodeID, i int) {
 // already been sent as many copies as the relay limit allows.
 func (f *flood) relay(e gossip.InnerEnv, i int, from protocol.NodeID, p *gossip.Packet) {
 	c := f.countsOf(e, i)
-	if c.fullSince == f.changes+1 {
+	if c.exhaustedIn == f.epoch() {
 		return
 	}
 
-	isFull := true
+	isExhausted := true
 	peers := e.Peers()
 	for k := range peers.Len() {
 		peer := peers.At(k)
@@ -151,12 +159,12 @@ func (f *flood) relay(e gossip.InnerEnv, i int, from protocol.NodeID, p *gossip.
 			e.SendPacket(peer, p)
 		}
 		if link.sent < p.Relays {
-			isFull = false
+			isExhausted = false
 		}
 	}
 
-	if isFull {
-		c.fullSince = f.changes + 1
+	if isExhausted {
+		c.exhaustedIn = f.epoch()
 	}
 }
 
@@ -173,7 +181,8 @@ func (f *flood) Receive(env protocol.Env, from protocol.NodeID, _ protocol.Packe
 		limit = e.Store().At(stored).Relays
 	}
 
-	link := f.countsOf(e, i).at(from, 0)
+	const noHint = 0
+	link := f.countsOf(e, i).at(from, noHint)
 	if link.accepted >= limit {
 		e.Discard(i)
 		return

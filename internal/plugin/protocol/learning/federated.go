@@ -24,7 +24,7 @@ type federated struct {
 
 	// Only the server uses the remaining fields.
 	results    average // the results that have arrived in the current cycle
-	reachesAll bool    // the server has had all nodes as peers, so no node has to forward the global model
+	reachesAll bool    // all nodes were peers of the server at some time, so none has to forward the global model
 }
 
 func (f *federated) isServer() bool { return f.share.Number == 1 }
@@ -50,13 +50,16 @@ func (f *federated) TimerFired(e protocol.Env, timer protocol.Timer) {
 
 // sendGlobal sends the global model to the server's peers. The server also trains it, like any other node.
 func (f *federated) sendGlobal(e protocol.Env) {
-	if e.Peers().Len() >= f.share.Count-1 {
+	otherNodes := f.share.Count - 1 // the data was split into one share for each node
+	if e.Peers().Len() >= otherNodes {
 		f.reachesAll = true
 	}
 
 	global := body{model: f.model, version: e.Now()}
 	if !f.reachesAll {
-		global.hops = min(2*f.share.Count, maxHops) // twice the number of shares, because nodes may have been added
+		// A path has fewer hops than there are nodes. Allow twice the original number of nodes, because nodes may have
+		// been added.
+		global.hops = min(2*f.share.Count, maxHops)
 	}
 	floodGlobal(e, global, 0)
 
@@ -102,7 +105,7 @@ func (f *federated) takeGlobal(e protocol.Env, from protocol.NodeID, global body
 	f.version = global.version
 	f.parent = from
 
-	if global.hops > 0 {
+	if global.hops > 0 { // 0 means that the server reaches all nodes itself
 		floodGlobal(e, global, from)
 	}
 	if f.share.Train.Len() > 0 {
@@ -111,6 +114,7 @@ func (f *federated) takeGlobal(e protocol.Env, from protocol.NodeID, global body
 	}
 }
 
+// floodGlobal sends the global model to all peers but except. If except is 0, it sends the model to all peers.
 func floodGlobal(e protocol.Env, global body, except protocol.NodeID) {
 	p := protocol.Packet{Kind: globalKind, Body: global}
 	peers := e.Peers()

@@ -55,6 +55,7 @@ var cycles = protocol.Cycles{
 	Source:   "our choice: slow enough to watch real nodes learn, and a time in seconds is a number of cycles",
 }
 
+// authors is the source of the defaults for training.
 const authors = "the authors' Gossip Learning Framework, for Spambase"
 
 func params() []param.Param {
@@ -77,6 +78,7 @@ func params() []param.Param {
 	return slices.Concat(own, contactParams, cycleParams)
 }
 
+// etaParam returns the parameter eta, whose value is lowered to 1/lambda if it is larger.
 func etaParam() param.Param {
 	p := param.NewNumber("eta", "10000", 1e-6, 1e6, "learning rate: a batch changes the weights by eta divided by "+
 		"the model's age, times the summed gradient; capped at 1/lambda", authors)
@@ -125,7 +127,7 @@ func prepareInner(v protocol.Values) gossip.InnerSetup {
 type learner struct {
 	protocol.Base
 	cfg        *config
-	share      *dataset.Share
+	share      *dataset.Share // the node's part of the data: its own training rows, and the common test rows
 	model      *model
 	cycleTimer protocol.Cycle
 
@@ -142,7 +144,7 @@ func (l *learner) TestError() (float64, bool) {
 	if l.share.Test.Len() == 0 {
 		return 0, false
 	}
-	if l.tested != l.model {
+	if l.tested != l.model { // a model never changes, so it is enough to compare the pointers
 		l.tested = l.model
 		l.testError = l.model.errorOn(&l.share.Test)
 	}
@@ -157,7 +159,8 @@ func (*learner) Active(protocol.Env) bool { return true }
 func (l *learner) startsCycle(e protocol.Env, timer protocol.Timer) bool {
 	isDue := l.cycleTimer.Due(e, timer)
 	if isDue {
-		l.cycleTimer.Next(e, false)
+		const isIdle = false // a learning node never slows down
+		l.cycleTimer.Next(e, isIdle)
 	}
 	return isDue
 }

@@ -69,7 +69,7 @@ type training struct {
 }
 
 // trainedOn returns the model after one pass over the rows. Each batch first adds its size to the age, and then updates
-// the weights w from its rows x and their classes y:
+// the weights w. The sum is over the rows x of the batch, y is the class of a row, and σ is the sigmoid:
 //
 //	w ← w − eta/age × Σ ((σ(w·x) − y) x + lambda w)
 func (m *model) trainedOn(rows *dataset.Table, t training) *model {
@@ -94,7 +94,7 @@ func (m *model) trainedOn(rows *dataset.Table, t training) *model {
 
 		next.age = min(next.age+int64(size), maxAge)
 		rate := t.eta / float64(next.age)
-		decay := t.lambda * float64(size)
+		decay := t.lambda * float64(size) // the sum has the term lambda w once for each row
 		for k, w := range next.weights {
 			regularized := gradient[k] + float64(decay*w)
 			next.weights[k] = w - float64(rate*regularized)
@@ -109,6 +109,8 @@ func (m *model) score(row []float64) float64 {
 	w := m.weights[:len(row)]
 	a := m.weights[len(row)] // the bias
 	var b, c, d float64
+
+	// row and w have the same length. Testing both lets the compiler omit the bounds checks.
 	for ; len(row) >= 4 && len(w) >= 4; row, w = row[4:], w[4:] {
 		a += float64(w[0] * row[0])
 		b += float64(w[1] * row[1])
@@ -116,7 +118,7 @@ func (m *model) score(row []float64) float64 {
 		d += float64(w[3] * row[3])
 	}
 
-	for k, x := range row {
+	for k, x := range row { // up to three features remain
 		a += float64(w[k] * x)
 	}
 	return a + b + c + d
@@ -134,7 +136,8 @@ func (m *model) errorOn(rows *dataset.Table) float64 {
 	return float64(wrong) / float64(rows.Len())
 }
 
-// sigmoid returns 1 / (1 + e^-x).
+// sigmoid returns 1 / (1 + e^-x). For a negative x it computes the equal e^x / (1 + e^x), so that the exponent is never
+// positive.
 func sigmoid(x float64) float64 {
 	small := expNegative(math.Abs(x))
 	if x < 0 {
@@ -154,6 +157,8 @@ func expNegative(x float64) float64 {
 	// e^-x = e^rest / 2^halvings. The rest is within ±0.35, where the Taylor series converges fast.
 	halvings := math.Round(x / math.Ln2)
 	rest := float64(halvings*math.Ln2) - x
+
+	// The Taylor series of e^rest, in Horner's form: 1 + rest/1 × (1 + rest/2 × (1 + …)).
 	sum := 1.0
 	for k := float64(terms); k > 0; k-- {
 		sum = 1 + float64(sum*rest)/k

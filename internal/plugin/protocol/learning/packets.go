@@ -33,15 +33,18 @@ type body struct {
 	// Only federated learning uses the remaining fields.
 	version time.Duration // the version of the global model
 
-	// hops is the number of times that a result may still be forwarded. In a global model, it is the initial value for
-	// the results, and 0 also means that the global model itself is not forwarded.
+	// hops limits the forwarding. In a result, it is the number of times that the result may still be forwarded. In a
+	// global model, it is the limit with which the results start. There, 0 means that the server reaches all nodes
+	// itself, so nodes forward neither the global model nor the results.
 	hops int
 }
 
+// maxHops bounds body.hops: twice the number of nodes in the largest possible network.
 const maxHops = 2 * gossip.MaxNodeID
 
 const weightSize = 8 // bytes
 
+// appendNumbers appends "AGE:VERSION:HOPS:".
 func (b body) appendNumbers(line []byte) []byte {
 	for _, number := range [...]int64{b.model.age, int64(b.version), int64(b.hops)} {
 		line = strconv.AppendInt(line, number, 10)
@@ -81,9 +84,10 @@ var errBody = errors.New("expected AGE:VERSION:HOPS:WEIGHTS, with up to 10,001 f
 
 func (b *body) UnmarshalText(text []byte) error {
 	var numbers [3]int64
-	for i, largest := range [...]int64{maxAge, math.MaxInt64, maxHops} {
+	limits := [...]int64{maxAge, math.MaxInt64, maxHops} // for AGE, VERSION and HOPS
+	for i, largest := range limits {
 		digits, rest, found := bytes.Cut(text, []byte(":"))
-		number, err := strconv.ParseUint(string(digits), 10, 63)
+		number, err := strconv.ParseUint(string(digits), 10, 63) // 63 bits, so that the number fits into an int64
 		if !found || err != nil || int64(number) > largest {
 			return errBody
 		}
@@ -107,7 +111,7 @@ func parseWeights(text []byte) ([]float64, error) {
 		return nil, errBody
 	}
 	count := len(raw) / weightSize
-	if count < 1 || count > dataset.MaxFeatures+1 {
+	if count < 1 || count > dataset.MaxFeatures+1 { // one weight for each feature, and the bias
 		return nil, errBody
 	}
 

@@ -41,6 +41,7 @@ func (c *config) progressOf(h hotMessage) string {
 		return fmt.Sprintf("counter %d of %d cycles", h.count, c.k)
 	}
 
+	// What remains is stop=counter with feedback.
 	counter := fmt.Sprintf("counter %d of %d useless cycles", h.count, c.k)
 	switch {
 	case h.useful:
@@ -51,6 +52,7 @@ func (c *config) progressOf(h hotMessage) string {
 	return counter
 }
 
+// reasonToStop says why a node has lost interest in a message.
 func (c *config) reasonToStop() string {
 	switch {
 	case c.stop == stopHeard:

@@ -11,12 +11,13 @@ import (
 type config struct {
 	push, pull bool // which way messages move between a node and the peer that it contacts
 	fanout     int
-	feedback   bool
+	feedback   bool // the parameter feedback; see usesFeedback for whether Feedback packets are sent
 	stop       stopRule
 	k          uint32 // the threshold of the stop rule
 }
 
-// usesFeedback reports whether the receiver of a message tells the sender if it needed the message.
+// usesFeedback reports whether the receiver of a message tells the sender if it needed the message. Only the
+// rules counter and coin depend on that answer.
 func (c *config) usesFeedback() bool {
 	return c.feedback && (c.stop == stopCounter || c.stop == stopCoin)
 }
@@ -117,14 +118,15 @@ func params() []protocol.Param {
 	return append(own, cycleParams()...)
 }
 
-// cycleParams returns the parameters of the cycles, in which max_interval defaults to 0 if nodes pull. The idle nodes
-// are the ones that lack a message. If they pulled less often, a rumor would die out among the nodes that have it.
+// cycleParams returns the parameters of the cycles. If nodes pull, max_interval defaults to 0, so that idle nodes do
+// not slow down. The idle nodes are the ones that lack a message. If they pulled less often, the nodes that have the
+// message would mostly be asked by each other, and would lose interest before the message had spread.
 func cycleParams() []protocol.Param {
 	all := cycles.Params()
 	at := slices.IndexFunc(all, func(p protocol.Param) bool { return p.Name == "max_interval" })
 
 	p := &all[at]
-	p.Doc += " and with mode=pull or pushpull"
+	p.Doc += " and with mode=pull or pushpull" // Doc ends with the cases in which the default is 0
 	p.DefaultFrom = func(v protocol.Values) (any, string) {
 		if v.Choice("mode") != "push" {
 			return 0, ""

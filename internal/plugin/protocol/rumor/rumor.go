@@ -13,52 +13,68 @@ import (
 // the node loses interest in it. In each cycle the node contacts random peers. In push mode it sends
 // them its hot messages, and in pull mode it asks them for theirs.
 //
-// The paper's text leaves two points open. The following rules are needed to reproduce its tables.
+// A contact is useful if the receiver needed the message, and useless otherwise. The receiver says which in its
+// feedback. The paper's text leaves two points open, and only the following rules reproduce its tables.
 //
-//   - Whether a contact was needed depends on the state at the start of the receiver's cycle. If two
-//     nodes send a message in the same cycle to a node that lacked it, both contacts were needed.
-//   - The counter counts consecutive useless cycles. A cycle with a needed contact resets the counter. A
-//     cycle with only useless contacts adds one, regardless of their number. A cycle without feedback
-//     changes nothing.
+//   - The receiver needed a message if it lacked the message at the start of its current cycle. If two
+//     nodes send a message in the same cycle to a node that lacked it, both contacts are useful.
+//   - With stop=counter, a node counts consecutive useless cycles. A cycle with a useful contact resets the
+//     counter. A cycle with only useless contacts adds one, regardless of their number. A cycle without
+//     feedback changes nothing.
 type rumor struct {
 	protocol.Base
-	cfg        *config
-	hot        []hotMessage // ascending by position
-	cycleTimer protocol.Cycle
-	cycleStart time.Duration // when the current cycle began
-	hasNews    bool          // a new message has arrived since the last cycle
-	expected   int32         // the index in hot of the message that the next feedback is probably for
+	cfg          *config
+	hot          []hotMessage // ascending by position
+	cycleTimer   protocol.Cycle
+	cycleStart   time.Duration // when the current cycle began
+	hasNews      bool          // a new message has arrived since the last cycle
+	nextFeedback int32         // the index in hot of the message that the next feedback is probably for
 }
 
 // The packets of rumor mongering.
 var (
 	// Request asks the receiver to send its hot messages.
 	Request = &protocol.Kind{Name: "request", Verb: "/REQUEST", Role: protocol.Request}
-	// Feedback tells the sender of a relay whether it was needed: the value of the notice is 1 if so, else 0.
+	// Feedback tells the sender of a relay whether it was needed. The value of a notice is needed or notNeeded.
 	Feedback = &protocol.Kind{
 		Name: "feedback", Verb: "/FEEDBACK", Notices: true, Role: protocol.Feedback, Label: "feedback",
 	}
 )
 
+// The values of a Feedback notice.
+const (
+	notNeeded uint32 = 0
+	needed    uint32 = 1
+)
+
 // hotMessage is a message in which the node has not lost interest.
 type hotMessage struct {
-	position  int    // the position of the message in the store
-	count     uint32 // the number of consecutive useless cycles; with stop=heard, of copies received
-	waiting   uint16 // the number of cycles that the node has waited for feedback; 0 if it is not waiting
-	contacted bool   // feedback arrived in this cycle or, with feedback=false, the message was sent
-	useful    bool   // a receiver needed the message in this cycle
+	position int // the position of the message in the store
+
+	// count is the counter of the stop rule: the node loses interest when it reaches k. With stop=counter, it counts
+	// consecutive useless cycles. With stop=heard, it counts the copies received. The other rules leave it at 0.
+	count uint32
+
+	cyclesWaited uint16 // the number of cycles that the node has waited for feedback; 0 if it is not waiting
+
+	// contacted says that the current cycle had a contact that counts for the stop rule. Normally a contact counts when
+	// its feedback arrives. With feedback=false, it counts as soon as the message is sent.
+	contacted bool
+
+	useful bool // a receiver needed the message in the current cycle
 }
 
 // lateCycles is the number of cycles for which a node attributes missing feedback to packet loss. After that, it
 // assumes that the network is slow.
 const lateCycles = 4
 
-// due reports whether to send the message in this cycle. While feedback is late, the message is sent only when waiting
-// is a power of two, because each copy makes a busy network slower.
+// due reports whether to send the message in this cycle. Once feedback is more than lateCycles late, the node
+// backs off, because each copy makes a busy network slower: it sends only when cyclesWaited is a power of two.
 func (h *hotMessage) due() bool {
-	return h.waiting <= lateCycles || bits.OnesCount16(h.waiting) == 1
+	return h.cyclesWaited <= lateCycles || bits.OnesCount16(h.cyclesWaited) == 1
 }
 
+// Start starts the cycles if the node pulls. A node that only pushes has no cycles until a message becomes hot.
 func (r *rumor) Start(e protocol.Env) {
 	if r.cfg.pull {
 		r.cycleTimer.Start(e)
@@ -66,14 +82,14 @@ func (r *rumor) Start(e protocol.Env) {
 }
 
 func (r *rumor) Delivered(e protocol.Env, from protocol.NodeID, i int) {
-	if from == 0 {
+	if from == 0 { // the message was published here, so the node has received no copy
 		r.makeHot(e, i, 0)
 		return
 	}
 
 	r.makeHot(e, i, 1)
 	if r.cfg.usesFeedback() {
-		e.SendNotice(from, Feedback, protocol.Notice{Key: e.Message(i).Key, Value: 1})
+		e.SendNotice(from, Feedback, protocol.Notice{Key: e.Message(i).Key, Value: needed})
 	}
 }
 
@@ -87,7 +103,7 @@ func (r *rumor) makeHot(e protocol.Env, i int, heard uint32) {
 		h.count = heard
 	}
 	if h.count >= r.cfg.k {
-		return
+		return // with stop=heard and k=1, the first copy already ends the interest
 	}
 
 	isNewest := len(r.hot) == 0 || r.hot[len(r.hot)-1].position < i
@@ -142,10 +158,10 @@ func (r *rumor) Duplicate(e protocol.Env, from protocol.NodeID, i int) {
 		return
 	}
 
-	notice := protocol.Notice{Key: e.Message(i).Key}
-	wasNeeded := e.DeliveredAt(i) >= r.cycleStart
-	if wasNeeded {
-		notice.Value = 1
+	notice := protocol.Notice{Key: e.Message(i).Key, Value: notNeeded}
+	lackedAtCycleStart := e.DeliveredAt(i) >= r.cycleStart
+	if lackedAtCycleStart {
+		notice.Value = needed
 	}
 	e.SendNotice(from, Feedback, notice)
 }
@@ -154,7 +170,7 @@ func (r *rumor) Duplicate(e protocol.Env, from protocol.NodeID, i int) {
 // message would stay hot at the sender.
 func (r *rumor) Refused(e protocol.Env, from protocol.NodeID, key protocol.Key, why protocol.Refusal) {
 	if why == protocol.OtherTopic && r.cfg.usesFeedback() {
-		e.SendNotice(from, Feedback, protocol.Notice{Key: key})
+		e.SendNotice(from, Feedback, protocol.Notice{Key: key, Value: notNeeded})
 	}
 }
 
@@ -166,21 +182,21 @@ func (r *rumor) receiveFeedback(e protocol.Env, notice protocol.Notice) {
 
 	h := &r.hot[at]
 	h.contacted = true
-	r.expected = int32(at + 1)
+	r.nextFeedback = int32(at + 1)
 
 	switch {
-	case notice.Value != 0:
+	case notice.Value != notNeeded:
 		h.useful = true
-	case r.cfg.stop == stopCoin && e.Rand().Uint32N(r.cfg.k) == 0:
+	case r.cfg.stop == stopCoin && e.Rand().Uint32N(r.cfg.k) == 0: // with probability 1/k, the node loses interest
 		r.hot = slices.Delete(r.hot, at, at+1)
-		r.expected = int32(at)
+		r.nextFeedback = int32(at) // the next message has moved into the gap
 	}
 }
 
 // findKey is like find, but takes the key of the message. Feedback arrives in the order of the relays, so the message
-// is usually at r.expected, and no search is needed.
+// is usually at r.nextFeedback, and no search is needed.
 func (r *rumor) findKey(e protocol.Env, key protocol.Key) (at int, hot bool) {
-	expected := int(r.expected)
+	expected := int(r.nextFeedback)
 	if expected < len(r.hot) && e.Message(r.hot[expected].position).Key == key {
 		return expected, true
 	}
@@ -192,8 +208,8 @@ func (r *rumor) findKey(e protocol.Env, key protocol.Key) (at int, hot bool) {
 	return r.find(i)
 }
 
-// send relays the hot messages that are due to a peer. With feedback=false, each relay counts as a contact, and the
-// coin rule may remove the message at once.
+// send relays to a peer each hot message that is due. With feedback=false, each relay counts as a useless contact, so
+// stop=coin may remove the message at once.
 func (r *rumor) send(e protocol.Env, peer protocol.NodeID) {
 	kept := r.hot[:0]
 	for _, h := range r.hot {
@@ -204,12 +220,12 @@ func (r *rumor) send(e protocol.Env, peer protocol.NodeID) {
 
 		e.Relay(peer, h.position)
 		if r.cfg.usesFeedback() {
-			h.waiting = max(h.waiting, 1) // start waiting for feedback, unless the node already waits
+			h.cyclesWaited = max(h.cyclesWaited, 1) // start waiting for feedback, unless the node already waits
 		}
 		if !r.cfg.feedback {
 			h.contacted = true
 			if r.cfg.stop == stopCoin && e.Rand().Uint32N(r.cfg.k) == 0 {
-				continue // the node loses interest
+				continue // with probability 1/k, the node loses interest
 			}
 		}
 		kept = append(kept, h)
@@ -221,6 +237,7 @@ func (r *rumor) TimerFired(e protocol.Env, timer protocol.Timer) {
 	if !r.cycleTimer.Due(e, timer) {
 		return
 	}
+
 	r.cycleStart = e.Now()
 	r.endCycle()
 
@@ -249,9 +266,10 @@ func (r *rumor) endCycle() {
 	kept := r.hot[:0]
 	for _, h := range r.hot {
 		if r.cfg.stop == stopCounter && h.contacted {
-			h.count++
 			if h.useful {
 				h.count = 0
+			} else {
+				h.count++
 			}
 			if h.count >= r.cfg.k {
 				continue // the node loses interest
@@ -259,9 +277,9 @@ func (r *rumor) endCycle() {
 		}
 
 		if h.contacted {
-			h.waiting = 0
-		} else if h.waiting > 0 {
-			h.waiting++
+			h.cyclesWaited = 0
+		} else if h.cyclesWaited > 0 {
+			h.cyclesWaited++
 		}
 		h.contacted, h.useful = false, false
 		kept = append(kept, h)
@@ -269,5 +287,6 @@ func (r *rumor) endCycle() {
 	r.hot = kept
 }
 
-// Active reports whether the node has hot messages. Without any, it may still pull, but has nothing new for its peers.
+// Active reports whether the node has hot messages. A node without any may still pull, but it has nothing new
+// for its peers.
 func (r *rumor) Active(protocol.Env) bool { return len(r.hot) > 0 }
