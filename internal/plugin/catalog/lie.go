@@ -7,7 +7,8 @@ import (
 )
 
 // CheckLie returns an error if the fault "lie" would have no effect. hasValue says that the fault names a value for
-// the liars to claim. Only protocols use such a value.
+// the liars to claim. A fault with a value needs a protocol that can lie. For a fault without a value, a membership
+// that can lie is enough.
 func CheckLie(protocol gossip.ProtocolInfo, membership gossip.MembershipInfo, hasValue bool) error {
 	if protocol.CanLie() || (membership.CanLie() && !hasValue) {
 		return nil
@@ -19,7 +20,7 @@ func CheckLie(protocol gossip.ProtocolInfo, membership gossip.MembershipInfo, ha
 			protocols = append(protocols, info.Name)
 		}
 	}
-	if membership.CanLie() {
+	if membership.CanLie() && hasValue {
 		return problem.Usagef("the value of the fault lie has no effect with protocol %s", protocol.Name).
 			WithHint(`omit "with" and the value, or use --protocol ` + text.Or(protocols))
 	}

@@ -95,8 +95,10 @@ func PacketKinds() []*gossip.PacketKind {
 	kinds := gossip.CoreKinds()
 	add := func(more []*gossip.PacketKind) {
 		for _, kind := range more {
+			// Protocols that share a declaration each have their own PacketKind for it.
 			isSame := func(k *gossip.PacketKind) bool {
-				return k == kind || (k.Declared != nil && k.Declared == kind.Declared)
+				sharesDeclaration := k.Declared != nil && k.Declared == kind.Declared
+				return k == kind || sharesDeclaration
 			}
 			if !slices.ContainsFunc(kinds, isSame) {
 				kinds = append(kinds, kind)

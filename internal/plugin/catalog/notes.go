@@ -8,8 +8,9 @@ import (
 	"gossip/protocol"
 )
 
-// This file has the gossip.Extension.Notes functions of the protocols that import only package protocol. The notes
-// compare a model with the real system, so they would not be true of a user's variant of the protocol.
+// This file has the gossip.Extension.Notes functions of some built-in protocols. A note tells the user where a run
+// differs from the real system. These protocols import only the public package protocol, like a user's protocol, and
+// the notes are kept apart from them because they would not be true of a user's variant.
 
 func rumorNotes(v protocol.Values, w gossip.Workload) []string {
 	if v.Bool("feedback") && w.LosesPackets {
@@ -18,9 +19,11 @@ func rumorNotes(v protocol.Values, w gossip.Workload) []string {
 	return nil
 }
 
-// The default limits of go-libp2p-pubsub. The protocol gossipsub does not model them.
+// library is the real implementation with which the notes compare the protocol gossipsub.
+const library = "go-libp2p-pubsub"
+
+// The default limits of the library. The protocol gossipsub does not model them.
 const (
-	library        = "go-libp2p-pubsub"
 	libraryQueue   = 32      // the number of packets that may wait for one peer
 	libraryMaxSize = 1 << 20 // the size of a packet, in bytes
 )
@@ -40,15 +43,16 @@ func gossipsubNotes(v protocol.Values, w gossip.Workload) (notes []string) {
 	return notes
 }
 
-// secondsPerCopy estimates the time that the slowest node needs to send one copy of a message over one link. The
-// links of its mesh share its upload bandwidth.
+// secondsPerCopy estimates the time that the slowest node needs to send one copy of a message over one link. All links
+// on which the node sends the message share its upload bandwidth. The result is 0 if no bandwidth is limited.
 func secondsPerCopy(v protocol.Values, w gossip.Workload) (seconds float64) {
 	const headerBytes = 40
 	bytes := float64(w.Size + headerBytes)
 
+	// A mesh is assumed to be halfway between its target size, d, and its largest size, d_high.
 	meshDegree := float64(v.Int("d")+v.Int("d_high")) / 2
 	links := min(meshDegree, w.Degree)
-	if v.Bool("flood_publish") {
+	if v.Bool("flood_publish") { // the origin sends to all its peers
 		links = w.Degree
 	}
 
@@ -62,8 +66,8 @@ func secondsPerCopy(v protocol.Values, w gossip.Workload) (seconds float64) {
 }
 
 const (
-	compactBlockSize = 20_000           // in bytes: about 3,000 transaction IDs of 6 bytes (BIP 152)
-	coreBlockTimeout = 10 * time.Minute // the minimum time that Bitcoin Core waits for a block
+	compactBlockSize    = 20_000           // in bytes: about 3,000 transaction IDs of 6 bytes (BIP 152)
+	bitcoinBlockTimeout = 10 * time.Minute // the minimum time that Bitcoin Core waits for a block
 )
 
 // invNotes says where a run differs from Bitcoin Core.
@@ -71,15 +75,16 @@ func invNotes(v protocol.Values, w gossip.Workload) (notes []string) {
 	isBlock := v.Choice("relay") == "blocks"
 	if v.Choice("relay") == "auto" {
 		isBlock = w.Size >= v.Int("block_size")
-		notes = append(notes, sizeNote(isBlock, v.Int("block_size")))
+		notes = append(notes, autoRelayNote(isBlock, v.Int("block_size")))
 	}
 
-	if isBlock && w.Size > 2*compactBlockSize {
+	isFarAboveCompactSize := w.Size > 2*compactBlockSize
+	if isBlock && isFarAboveCompactSize {
 		notes = append(notes, "blocks are sent whole, but Bitcoin Core sends compact blocks, which are much faster; "+
 			"--size 20KB --param relay=blocks approximates them")
 	}
 	mayLoseBlocks := isBlock && (w.HasOutages || w.LosesPackets)
-	if mayLoseBlocks && v.Duration("request_timeout") < coreBlockTimeout {
+	if mayLoseBlocks && v.Duration("request_timeout") < bitcoinBlockTimeout {
 		notes = append(notes, "Bitcoin Core waits longer for a requested block; use --param request_timeout=10m")
 	}
 
@@ -94,7 +99,8 @@ func invNotes(v protocol.Values, w gossip.Workload) (notes []string) {
 	return notes
 }
 
-func sizeNote(isBlock bool, blockSize int) string {
+// autoRelayNote says which way of relaying the parameter relay=auto has chosen for the size of the messages.
+func autoRelayNote(isBlock bool, blockSize int) string {
 	if isBlock {
 		return fmt.Sprintf("messages of at least %d bytes are relayed as blocks, without timers; "+
 			"--param relay=transactions adds the timers", blockSize)

@@ -1,7 +1,6 @@
 package catalog
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -20,16 +19,16 @@ func NewProtocol(name string, params map[string]string) (*gossip.Protocol, error
 
 // NewProtocolOver is NewProtocol with a membership. The given parameters are those of both the protocol and the
 // membership; see FullParamName.
-func NewProtocolOver(membership, name string, given map[string]string) (_ *gossip.Protocol, err error) {
+func NewProtocolOver(membership, protocol string, given map[string]string) (_ *gossip.Protocol, err error) {
 	s := gossip.Selection{Params: make(map[string]string), OtherKinds: PacketKinds()}
 	if s.Membership, err = LookupMembership(membership); err != nil {
 		return nil, err
 	}
 
 	for paramName, value := range given {
-		s.Params[FullParamName(s.Membership, name, paramName)] = value
+		s.Params[FullParamName(s.Membership, protocol, paramName)] = value
 	}
-	if len(s.Params) < len(given) {
+	if len(s.Params) < len(given) { // two of the given names have the same full name
 		return nil, &param.Error{
 			Text:   "a parameter is given twice",
 			Advice: "use only one of its names",
@@ -40,10 +39,10 @@ func NewProtocolOver(membership, name string, given map[string]string) (_ *gossi
 	if err != nil {
 		return nil, err
 	}
-	if name == "" && !setup.StandingLinks {
-		name = DefaultPeriodicProtocol
+	if protocol == "" && !setup.StandingLinks {
+		protocol = DefaultPeriodicProtocol
 	}
-	if s.Protocol, err = LookupProtocol(name); err != nil {
+	if s.Protocol, err = LookupProtocol(protocol); err != nil {
 		return nil, err
 	}
 
@@ -60,9 +59,9 @@ func NewProtocolOver(membership, name string, given map[string]string) (_ *gossi
 	return p, nil
 }
 
-// FullParamName returns the full name of a parameter. If the protocol has a parameter with this name, the name is
-// already complete. Otherwise a short name of the membership, or one of its OtherNames, is expanded to the full name
-// of the membership's parameter. An unknown name is returned unchanged.
+// FullParamName returns the full name of a parameter that a user has named. A parameter of the protocol has only one
+// name, and takes precedence. A parameter of the membership has a full name, such as swim_interval, but may also be
+// given by its short name, such as interval, or by its name in a real system. An unknown name is returned unchanged.
 func FullParamName(membership gossip.MembershipInfo, protocol, paramName string) string {
 	info, _ := LookupProtocol(protocol) // an unknown protocol has no parameters of its own
 	if info.HasParam(paramName) {
@@ -81,16 +80,17 @@ func FullParamName(membership gossip.MembershipInfo, protocol, paramName string)
 // adviceForOtherMemberships returns a line of advice for each membership that knows the name, either as one of its
 // parameters or as a setting of a real system. It returns "" if no membership knows the name.
 func adviceForOtherMemberships(name string) string {
-	const needs = "needs --membership %s, or a preset with that membership"
 	var lines []string
 	for _, m := range Memberships() {
+		requirement := fmt.Sprintf("--membership %s, or a preset with that membership", m.Name)
 		short, isOtherName := m.OtherNames.Find(name)
 		advice := m.OtherNames.Advice[strings.ToLower(name)]
+
 		switch {
 		case param.Has(m.FullParams(), name):
-			lines = append(lines, fmt.Sprintf("%s "+needs, name, m.Name))
+			lines = append(lines, fmt.Sprintf("%s needs %s", name, requirement))
 		case isOtherName:
-			lines = append(lines, fmt.Sprintf("%s is %s here; it "+needs, name, m.FullName(short), m.Name))
+			lines = append(lines, fmt.Sprintf("%s is %s here; it needs %s", name, m.FullName(short), requirement))
 		case advice != "":
 			lines = append(lines, advice)
 		}
@@ -104,24 +104,34 @@ func checkParamNames(s gossip.Selection) error {
 	if s.Membership.Name != Static {
 		subject += " over " + s.Membership.Name
 	}
+
 	var declared []string
 	for _, p := range slices.Concat(s.Protocol.AllParams(), s.Membership.FullParams()) {
 		declared = append(declared, p.Name)
 	}
 
 	for _, name := range slices.Sorted(maps.Keys(s.Params)) {
-		if slices.Contains(declared, name) {
-			continue
+		if !slices.Contains(declared, name) {
+			return &param.Error{
+				Text:   fmt.Sprintf("protocol %s has no parameter %q", subject, name),
+				Advice: adviceForUnknownParam(name, declared),
+			}
 		}
-
-		advice := "its parameters are " + strings.Join(declared, ", ")
-		if others := ProtocolsWith(name); others != nil {
-			advice += fmt.Sprintf("\nprotocols that have %s: %s", name, strings.Join(others, ", "))
-		}
-		advice = cmp.Or(adviceForOtherMemberships(name), advice)
-		return &param.Error{Text: fmt.Sprintf("protocol %s has no parameter %q", subject, name), Advice: advice}
 	}
 	return nil
+}
+
+// adviceForUnknownParam returns the advice for a name that is not among the declared parameters.
+func adviceForUnknownParam(name string, declared []string) string {
+	if advice := adviceForOtherMemberships(name); advice != "" {
+		return advice
+	}
+
+	advice := "its parameters are " + strings.Join(declared, ", ")
+	if others := ProtocolsWith(name); others != nil {
+		advice += fmt.Sprintf("\nprotocols that have %s: %s", name, strings.Join(others, ", "))
+	}
+	return advice
 }
 
 // checkCombination refuses a protocol that cannot run over its membership.

@@ -18,7 +18,8 @@ func rumorMode(name string) (mode string, ok bool) {
 	modes := params[i].Choices
 
 	mode = text.Respell(name, modes)
-	return mode, slices.Contains(modes, mode) && !slices.Contains(protocolNames(), SpellProtocol(name))
+	isProtocol := slices.Contains(protocolNames(), SpellProtocol(name))
+	return mode, slices.Contains(modes, mode) && !isProtocol
 }
 
 // An Expansion is the protocol and the parameter that a list of textbook names stands for.
@@ -28,9 +29,12 @@ type Expansion struct {
 	Note     string // a note that tells the user about the expansion
 }
 
-// ExpandTextbookNames expands a list of protocol names such as "push,pull" if all of them are modes of the protocol
-// rumor, and the parameter mode is not given. Other protocols may have a parameter mode of their own, so a list that
-// mixes modes and protocols is left for ParseProtocol to refuse.
+// ExpandTextbookNames handles a user who gives modes of the protocol rumor, such as "push,pull", in place of protocol
+// names. It returns the protocol rumor with these modes as its parameter mode. ok is false if that parameter is already
+// given, or if some name in the list is not a mode.
+//
+// A list that mixes modes and protocols is left for ParseProtocol to refuse, because the other protocols may have a
+// parameter mode of their own.
 func ExpandTextbookNames(list string, isGiven func(param string) bool) (e Expansion, ok bool) {
 	for name := range strings.SplitSeq(list, ",") {
 		_, isMode := rumorMode(name)
@@ -51,6 +55,9 @@ func ExpandTextbookNames(list string, isGiven func(param string) bool) (e Expans
 // unchanged.
 func SpellProtocol(name string) string {
 	name = text.Respell(name, protocolNames())
+	if slices.Contains(protocolNames(), name) {
+		return name
+	}
 
 	aliases := map[string]string{
 		"flooding":         "flood",
@@ -58,9 +65,9 @@ func SpellProtocol(name string) string {
 		"rumor-mongering":  "rumor",
 		"rumour-mongering": "rumor",
 	}
-	for alias, own := range aliases {
-		if text.SameName(name, alias) && !slices.Contains(protocolNames(), name) {
-			return own
+	for alias, official := range aliases {
+		if text.SameName(name, alias) {
+			return official
 		}
 	}
 	return name
@@ -68,7 +75,10 @@ func SpellProtocol(name string) string {
 
 // SpellMembership is SpellProtocol for a membership.
 func SpellMembership(name string) string {
-	if info, err := LookupMembership(name); err == nil && name != "" {
+	if name == "" { // LookupMembership would return the default
+		return name
+	}
+	if info, err := LookupMembership(name); err == nil {
 		return info.Name
 	}
 	return name

@@ -20,19 +20,21 @@ var (
 // newParser returns the inverse of gossip.EncodeBody for bodies of type t. It refuses a type that would lose data on
 // the wire. A simulation would not reveal that loss, because simulated nodes share bodies instead of encoding them.
 func newParser(t reflect.Type) (func(text []byte) (any, error), error) {
+	isPointer := t.Kind() == reflect.Pointer
 	target := t // the type of the value that is decoded
-	if t.Kind() == reflect.Pointer {
+	if isPointer {
 		target = t.Elem()
 	}
 	pointer := reflect.PointerTo(target)
 
-	decode := json.Unmarshal
+	var decode func(text []byte, body any) error
 	switch {
 	case t.Implements(textAppender) && pointer.Implements(textUnmarshaler):
 		decode = func(text []byte, body any) error { return body.(encoding.TextUnmarshaler).UnmarshalText(text) }
-	case pointer.Implements(textAppender):
+	case pointer.Implements(textAppender): // UnmarshalText is missing, or AppendText is only on the pointer
 		return nil, fmt.Errorf("%v needs the method AppendText, and %v the method UnmarshalText", t, pointer)
 	default:
+		decode = json.Unmarshal
 		if err := checkJSON(target, target.String(), map[reflect.Type]bool{}); err != nil {
 			return nil, fmt.Errorf("its Body does not survive the wire as JSON: %w", err)
 		}
@@ -45,14 +47,15 @@ func newParser(t reflect.Type) (func(text []byte) (any, error), error) {
 			err = v.Validate()
 		}
 
-		if target == t {
+		if !isPointer {
 			body = body.Elem()
 		}
 		return body.Interface(), err
 	}, nil
 }
 
-// checkJSON returns an error if JSON cannot restore some part of a type. The path names the type in that error.
+// checkJSON returns an error if JSON cannot restore some part of a type. The path names the type in that error. seen
+// holds the types that were already visited, so that the check of a recursive type ends.
 func checkJSON(t reflect.Type, path string, seen map[reflect.Type]bool) error {
 	pointer := reflect.PointerTo(t)
 	decodesItself := pointer.Implements(jsonUnmarshaler) || pointer.Implements(textUnmarshaler)
@@ -65,6 +68,7 @@ func checkJSON(t reflect.Type, path string, seen map[reflect.Type]bool) error {
 	case reflect.Interface, reflect.Func, reflect.Chan, reflect.Complex64, reflect.Complex128, reflect.UnsafePointer:
 		return fmt.Errorf("%s has the type %v", path, t)
 	case reflect.Map:
+		// Encoding an empty map fails only if JSON does not support the type of its keys.
 		emptyMap := reflect.MakeMap(t).Interface()
 		if _, err := json.Marshal(emptyMap); err != nil {
 			return fmt.Errorf("%s is a map with keys of type %v; use a slice", path, t.Key())
@@ -75,8 +79,8 @@ func checkJSON(t reflect.Type, path string, seen map[reflect.Type]bool) error {
 	case reflect.Struct:
 		for i := range t.NumField() {
 			f := t.Field(i)
-			isPromoted := f.Anonymous && f.Type.Kind() == reflect.Struct
-			isEncoded := (f.IsExported() || isPromoted) && f.Tag.Get("json") != "-"
+			isEmbeddedStruct := f.Anonymous && f.Type.Kind() == reflect.Struct // JSON encodes its fields in its place
+			isEncoded := (f.IsExported() || isEmbeddedStruct) && f.Tag.Get("json") != "-"
 			if !isEncoded {
 				return fmt.Errorf("the field %s.%s is not exported", path, f.Name)
 			}

@@ -19,7 +19,7 @@ func BuiltIn(p protocol.Protocol, x gossip.Extension) gossip.ProtocolInfo { retu
 
 // Added returns the catalog row of a user's protocol. The error names the protocol and the mistake in its declaration.
 func Added(p protocol.Protocol) (row gossip.ProtocolInfo, err error) {
-	if row, err = newRow(withTexts(p), gossip.Extension{}); err != nil {
+	if row, err = newRow(withDefaultTexts(p), gossip.Extension{}); err != nil {
 		return row, fmt.Errorf("protocol %q: %w", p.Name, err)
 	}
 	row.Prepare = checkedPrepare(row)
@@ -31,8 +31,8 @@ func Added(p protocol.Protocol) (row gossip.ProtocolInfo, err error) {
 	return row, err
 }
 
-// withTexts gives the optional texts of a protocol default values, so that the help and the web UI have no gaps.
-func withTexts(p protocol.Protocol) protocol.Protocol {
+// withDefaultTexts fills in the optional texts that a protocol lacks, so that the help and the web UI have no gaps.
+func withDefaultTexts(p protocol.Protocol) protocol.Protocol {
 	const noDoc, noSource = "not described", "no source given"
 	p.Summary = cmp.Or(p.Summary, "added by this program")
 	p.Source = cmp.Or(p.Source, noSource)
@@ -51,9 +51,11 @@ func withTexts(p protocol.Protocol) protocol.Protocol {
 	return p
 }
 
+// newRow converts a declaration to a catalog row. The error is the first mistake in the declaration.
 func newRow(p protocol.Protocol, x gossip.Extension) (row gossip.ProtocolInfo, err error) {
+	hasNew, hasPrepare := p.New != nil, p.Prepare != nil
 	switch {
-	case (p.New == nil) == (p.Prepare == nil):
+	case hasNew == hasPrepare: // both or neither
 		return row, errors.New("set either New or Prepare")
 	case strings.Contains(p.Summary, "\n"):
 		return row, errors.New("the Summary must be one line")
@@ -80,8 +82,9 @@ func newRow(p protocol.Protocol, x gossip.Extension) (row gossip.ProtocolInfo, e
 
 type prepareFunc = func(protocol.Values) (protocol.Setup, error)
 
-// prepareWithDefaults returns the Prepare function of a row. That function checks the intervals, and fills in the
-// defaults of a Setup that package protocol documents.
+// prepareWithDefaults returns the Prepare function of a row. That function checks the interval parameters, and gets a
+// Setup from the protocol's own Prepare or New. For a periodic protocol, Setup.Interval defaults to the parameter
+// interval.
 func prepareWithDefaults(p protocol.Protocol, params []param.Param) prepareFunc {
 	return func(v protocol.Values) (setup protocol.Setup, err error) {
 		if err := checkIntervals(params, v); err != nil {
@@ -148,6 +151,7 @@ func reportPanic(protocolName string, err *error) {
 	}
 }
 
+// newMetrics converts the metrics of a protocol, and prefixes their names with owner, the name of that protocol.
 func newMetrics(owner string, declared []protocol.Metric) (metrics []gossip.Metric, err error) {
 	var names []string
 	for _, m := range declared {
@@ -185,8 +189,9 @@ var errTwice = errors.New("it is declared twice")
 const nameCharacters = "abcdefghijklmnopqrstuvwxyz0123456789_-"
 
 func checkName(name string) error {
+	startsWithLetter := name != "" && 'a' <= name[0] && name[0] <= 'z'
 	hasOnlyNameCharacters := strings.Trim(name, nameCharacters) == ""
-	if name == "" || name[0] < 'a' || !hasOnlyNameCharacters {
+	if !startsWithLetter || !hasOnlyNameCharacters {
 		return errors.New(`a name must begin with a lower-case letter, and have only such letters, digits, "_" and "-"`)
 	}
 	return nil

@@ -18,9 +18,8 @@ func newKinds(declared []*protocol.Kind) (kinds []*gossip.PacketKind, _ error) {
 			return nil, errors.New("its Kinds have a nil entry")
 		}
 
-		kind, err := newKind(d)
-		err = cmp.Or(CheckKind(kind, kinds), err)
-		if err != nil {
+		kind, contentErr := newKind(d)
+		if err := cmp.Or(CheckKind(kind, kinds), contentErr); err != nil {
 			return nil, fmt.Errorf("kind %q: %w", d.Name, err)
 		}
 		kinds = append(kinds, kind)
@@ -28,6 +27,8 @@ func newKinds(declared []*protocol.Kind) (kinds []*gossip.PacketKind, _ error) {
 	return kinds, nil
 }
 
+// newKind converts the declaration of a kind. The error is about the Notices or the Body. The kind is returned even
+// with an error, so that the caller can check its name and its verb.
 func newKind(d *protocol.Kind) (kind *gossip.PacketKind, err error) {
 	kind = &gossip.PacketKind{
 		Declared: d,

@@ -25,9 +25,10 @@ func newParams(declared []protocol.Param) ([]param.Param, error) {
 			return nil, fmt.Errorf("parameter %q: %w", d.Name, err)
 		}
 
-		if intervalOf(p, "max_interval", param.Duration, params) != "" {
+		// A simulation in synchronous rounds needs cycles that neither slow down nor vary in length.
+		if isCycleParam(p, "max_interval", param.Duration, params) {
 			p.InRounds = param.ZeroByDefault
-		} else if intervalOf(p, "jitter", param.Integer, params) != "" {
+		} else if isCycleParam(p, "jitter", param.Integer, params) {
 			p.InRounds = param.AlwaysZero
 		}
 		params[i] = p
@@ -97,6 +98,7 @@ func setTypeAndBounds(p *param.Param, d protocol.Param) error {
 		return fmt.Errorf("its Default has the type %T; use int, float64, time.Duration, bool or string", d.Default)
 	}
 
+	// The declared bounds are parsed like values, by a parameter of the same type that accepts any value.
 	unbounded := param.Param{Type: p.Type, Min: math.MinInt64, Max: math.MaxInt64}
 	minText := fmt.Sprint(cmp.Or(d.Min, defaultMin))
 	maxText := fmt.Sprint(cmp.Or(d.Max, defaultMax))
@@ -107,18 +109,22 @@ func setTypeAndBounds(p *param.Param, d protocol.Param) error {
 		return fmt.Errorf("its Min and Max must be a range of %T, the type of its Default", d.Default)
 	}
 
-	one, _ := unbounded.Parse("1") // the bounds of a Number are fixed-point values
+	// A Number that cannot leave the range from 0 to 1 is a Fraction. Its bounds are fixed-point values, in which the
+	// number 1 is not the integer 1.
+	one, _ := unbounded.Parse("1")
 	if p.Type == param.Number && p.Min >= 0 && p.Max <= one {
 		p.Type = param.Fraction
 	}
 	return nil
 }
 
+// checkWithEarlier checks that the name of a parameter is new, and that its bounds name earlier parameters.
 func checkWithEarlier(p param.Param, earlier []param.Param) error {
+	var emptyProtocol gossip.ProtocolInfo // has only the parameters that all protocols have
 	switch {
 	case param.Has(earlier, p.Name):
 		return errTwice
-	case gossip.ProtocolInfo{}.HasParam(p.Name):
+	case emptyProtocol.HasParam(p.Name):
 		return errors.New("every protocol has it already")
 	}
 
@@ -130,29 +136,31 @@ func checkWithEarlier(p param.Param, earlier []param.Param) error {
 	return nil
 }
 
-// intervalOf recognizes a parameter of protocol.Cycles: its name ends in suffix, it has the type t, and it may be 0.
-// It returns the name of the interval parameter with the same prefix, or "" if p is not such a parameter.
-func intervalOf(p param.Param, suffix string, t param.Type, all []param.Param) string {
-	prefix, hasSuffix := strings.CutSuffix(p.Name, suffix)
+// isCycleParam reports whether p looks like a max_interval or a jitter that protocol.Cycles declares. Such a parameter
+// has a name that ends in suffix, has the type t, may be 0, and has a matching interval among all parameters.
+func isCycleParam(p param.Param, suffix string, t param.Type, all []param.Param) bool {
 	allowsZero := p.Min <= 0 || p.ZeroIsOff
-	if !hasSuffix || p.Type != t || !allowsZero {
-		return ""
+	if !strings.HasSuffix(p.Name, suffix) || p.Type != t || !allowsZero {
+		return false
 	}
 
-	if i := param.Index(all, prefix+"interval"); i >= 0 && all[i].Type == param.Duration {
-		return all[i].Name
-	}
-	return ""
+	i := param.Index(all, intervalNameFor(p.Name, suffix))
+	return i >= 0 && all[i].Type == param.Duration
+}
+
+// intervalNameFor replaces the suffix of a parameter's name by "interval", so that pull_jitter becomes pull_interval.
+func intervalNameFor(name, suffix string) string {
+	return strings.TrimSuffix(name, suffix) + "interval"
 }
 
 // checkIntervals refuses a max_interval below its interval.
 func checkIntervals(params []param.Param, v protocol.Values) error {
 	for _, p := range params {
-		intervalName := intervalOf(p, "max_interval", param.Duration, params)
-		if intervalName == "" {
+		if !isCycleParam(p, "max_interval", param.Duration, params) {
 			continue
 		}
 
+		intervalName := intervalNameFor(p.Name, "max_interval")
 		maxInterval, interval := v.Duration(p.Name), v.Duration(intervalName)
 		if maxInterval != 0 && maxInterval < interval {
 			return &param.Error{
