@@ -9,6 +9,8 @@ import (
 
 // This file has the steps by which members enter and leave the active view.
 
+// receiveNeighbor accepts or refuses a request to become a peer. If the sender is joining the network, the node also
+// announces it to the other peers.
 func (h *hyParView) receiveNeighbor(e gossip.MemberEnv, from gossip.NodeID, priority uint32) {
 	if !h.makeRoom(e, from, priority) {
 		e.Signal(from, view.Disconnect)
@@ -34,29 +36,32 @@ func (h *hyParView) receiveAccept(e gossip.MemberEnv, from gossip.NodeID) {
 		return // the Accept is a heartbeat
 	}
 
-	if asked, wasAsked := h.asked.Find(from); wasAsked {
-		priority := asked.Data.priority
-		if h.makeRoom(e, from, priority) {
-			h.promote(e, from, priority)
-			return
-		}
+	request, wasAsked := h.asked.Find(from)
+	if !wasAsked {
+		e.Signal(from, view.Disconnect)
+		return
 	}
 
-	h.asked.Remove(from)
-	e.Signal(from, view.Disconnect)
+	priority := request.Data.priority
+	if h.makeRoom(e, from, priority) {
+		h.promote(e, from, priority)
+	} else {
+		h.asked.Remove(from)
+		e.Signal(from, view.Disconnect)
+	}
 }
 
 func (h *hyParView) receiveDisconnect(e gossip.MemberEnv, from gossip.NodeID) {
 	h.asked.Remove(from)
-	if h.demote(e, from) {
+	if wasPeer := h.demote(e, from); wasPeer {
 		h.evictions++
 	}
 }
 
-// makeRoom reports whether a member can enter the active view. If the view is full and the priority is above
-// IfRoom, it drops a random peer, but never the other end of a bridge.
+// makeRoom tries to make room for a member in the active view, and reports whether the member can enter. If the view is
+// full and the priority is above IfRoom, it drops a random peer, but never the other end of a bridge; see split.go.
 func (h *hyParView) makeRoom(e gossip.MemberEnv, id gossip.NodeID, priority uint32) bool {
-	if len(h.active) < h.cfg.active || h.active.Has(id) {
+	if len(h.active) < h.cfg.activeSize || h.active.Has(id) {
 		return true
 	}
 	if priority == view.IfRoom {
@@ -67,7 +72,8 @@ func (h *hyParView) makeRoom(e gossip.MemberEnv, id gossip.NodeID, priority uint
 		return slices.Contains(h.bridges, m.ID)
 	})
 	if len(droppable) == 0 {
-		return priority == bridging && len(h.active) < h.cfg.active+maxExtraBridges
+		// All links are bridges. Only another bridge may make the view exceed its size.
+		return priority == bridging && len(h.active) < h.cfg.activeSize+maxExtraBridges
 	}
 
 	dropped := e.DrawOne(&droppable)
@@ -76,6 +82,7 @@ func (h *hyParView) makeRoom(e gossip.MemberEnv, id gossip.NodeID, priority uint
 	return true
 }
 
+// promote makes a member a peer. The priority is that of the Neighbor request that has led to the link.
 func (h *hyParView) promote(e gossip.MemberEnv, id gossip.NodeID, priority uint32) {
 	h.asked.Remove(id)
 	h.passive.Remove(id)
@@ -90,18 +97,19 @@ func (h *hyParView) demote(e gossip.MemberEnv, id gossip.NodeID) bool {
 	wasPeer := h.unlink(e, id)
 	if wasPeer {
 		h.addPassive(e, id, view.Descriptors(id), nil)
-		h.tries = maxRefusals
+		h.triesLeft = maxTries // a new search for peers begins
 	}
 	return wasPeer
 }
 
+// unlink removes a member from the active view, and reports whether it was a peer.
 func (h *hyParView) unlink(e gossip.MemberEnv, id gossip.NodeID) bool {
 	h.bridges = slices.DeleteFunc(h.bridges, func(peer gossip.NodeID) bool { return peer == id })
 	return h.active.Unlink(e, id)
 }
 
-// LinkFailed declares a member dead and looks for a replacement. It ignores a node that is in none of the lists,
-// because this node has only probed or answered such a node.
+// LinkFailed declares a member dead and looks for a replacement. It ignores an ID that is in none of the lists: the
+// link to such a node has served only for a probe or a reply.
 func (h *hyParView) LinkFailed(e gossip.MemberEnv, id gossip.NodeID) {
 	if h.knows(id) || h.asked.Has(id) {
 		h.drop(e, id, gossip.Dead, gossip.LinkLost)
@@ -109,15 +117,16 @@ func (h *hyParView) LinkFailed(e gossip.MemberEnv, id gossip.NodeID) {
 	}
 }
 
+// drop moves a member that is gone to the lost members, and resets the limits of the search for peers.
 func (h *hyParView) drop(e gossip.MemberEnv, id gossip.NodeID, state gossip.MemberState, cause gossip.Cause) {
 	h.NoteLost(e, id, state, cause)
 	h.asked.Remove(id)
 	h.passive.Remove(id)
-	if h.unlink(e, id) {
+	if wasPeer := h.unlink(e, id); wasPeer {
 		i := h.Lost.Index(id)
 		h.Lost[i].Data.WasPeer = true
 	}
 
-	h.tries = maxRefusals
-	h.forced = 0
+	h.triesLeft = maxTries
+	h.urgentSent = 0
 }

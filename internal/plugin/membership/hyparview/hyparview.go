@@ -17,9 +17,9 @@ import (
 //   - No member enters the active view before it has answered, so forged entries displace no peer.
 //   - A node repeats its Accept to all peers in each cycle, as a heartbeat. That reveals unresponsive peers, and links
 //     that only one end knows about because a packet was lost.
-//   - A request is urgent not only if the node has no peers, but also if it goes to a lost peer that is back, or if two
-//     places of the active view stay empty. That mixes the parts of a network after a partition, even if their views
-//     are full.
+//   - An urgent request makes a receiver with a full view drop a peer. In the paper, only a node without peers sends
+//     one. Here a node also sends one to a lost peer that is back, or if two places of its active view stay empty.
+//     That mixes the parts of a network after a partition, even if their views are full.
 //   - Nodes find out whether the overlay is split, and then join its parts with a bridge: a link that no
 //     request displaces. See split.go.
 type hyParView struct {
@@ -30,9 +30,9 @@ type hyParView struct {
 	offered []gossip.Descriptor    // the members that the last shuffle offered
 
 	// These counters limit the search for peers; see fill.
-	tries     int // how many more members the node may ask before it waits for the next cycle
-	forced    int // the number of urgent requests sent since the cycle began or a member was lost
-	evictions int // how often peers have dropped this node since its active view was last nearly full
+	triesLeft  int // how many more members the node may ask before it waits for the next cycle
+	urgentSent int // the number of urgent requests sent since the cycle began or a member was lost
+	evictions  int // how often peers have dropped this node since its active view was last nearly full
 
 	returned   gossip.NodeID // a lost peer that is back, and has not been asked yet; 0 if there is none
 	nextReturn time.Duration // the earliest time at which the node may ask another returned peer
@@ -63,15 +63,15 @@ type request struct {
 	priority uint32
 }
 
-// maxRefusals bounds the Neighbor requests of one search for peers. If all views of the network are full,
-// each request opens a link that is then refused.
-const maxRefusals = 12
+// maxTries bounds the Neighbor requests of one search for peers. Without a bound, a node in a network where all views
+// are full would keep opening links for requests that are then refused.
+const maxTries = 12
 
 // Nodes that lack peers and can all reach only the same member push each other out of that member's view. So that the
-// overlay becomes stable, a node sends at most maxForced urgent requests in a cycle, and none after maxEvictions
+// overlay becomes stable, a node sends at most maxUrgent urgent requests in a cycle, and none after maxEvictions
 // evictions.
 const (
-	maxForced    = 3
+	maxUrgent    = 3
 	maxEvictions = 6
 )
 
@@ -102,8 +102,9 @@ func (h *hyParView) knows(id gossip.NodeID) bool {
 	return h.active.Has(id) || h.passive.Has(id) || h.Lost.Has(id)
 }
 
-// Join starts the quick cycles, which fill the passive view before the node asks for its first peer. If all nodes of a
-// line topology joined through their neighbors at once, the overlay would fall into disconnected parts.
+// Join starts the quick cycles, which fill the passive view before the node asks for its first peer. Without them, a
+// node would know only its contacts. If all nodes of a line topology joined through these at once, the overlay would
+// fall into disconnected parts.
 func (h *hyParView) Join(e gossip.MemberEnv, _ bool) {
 	h.root.claim(e, h.cfg)
 	h.addContacts(e)
@@ -111,12 +112,12 @@ func (h *hyParView) Join(e gossip.MemberEnv, _ bool) {
 
 	// Try all contacts at once, because most of them may be dead.
 	for _, m := range h.passive {
-		h.shuffle(e, m.ID, gossip.MemberPacket{Datagram: true})
+		h.shuffleDirectly(e, m.ID)
 	}
 }
 
 func (h *hyParView) addContacts(e gossip.MemberEnv) {
-	contacts := e.DrawSome(h.Contacts, h.cfg.passive, 0)
+	contacts := e.DrawSome(h.Contacts, h.cfg.passiveSize, 0)
 	h.addPassive(e, 0, view.Descriptors(contacts...), nil)
 }
 
@@ -134,19 +135,22 @@ func (h *hyParView) TimerFired(e gossip.MemberEnv, _ gossip.Timer) {
 	if len(h.passive) == 0 {
 		h.addContacts(e)
 	}
-	switch {
-	case h.QuickCycles == 0 || len(h.passive) == 0:
-		h.QuickCycles = 0
+	if len(h.passive) == 0 {
+		h.QuickCycles = 0 // a quick cycle needs a member to contact
+	}
+
+	switch h.QuickCycles {
+	case 0:
 		h.cycle(e)
-	case h.QuickCycles == 1:
+	case 1: // the last quick cycle requests the first peer
 		h.ask(e, e.DrawOne(&h.passive), joining)
 	default:
-		h.shuffle(e, e.DrawOne(&h.passive), gossip.MemberPacket{Datagram: true})
+		h.shuffleDirectly(e, e.DrawOne(&h.passive))
 	}
 
 	h.SetNextCycle(e, h.cfg.interval)
-	h.tries = maxRefusals
-	h.forced = 0
+	h.triesLeft = maxTries
+	h.urgentSent = 0
 	h.fill(e)
 }
 
@@ -159,7 +163,7 @@ func (h *hyParView) cycle(e gossip.MemberEnv) {
 		h.evictions = 0
 	}
 
-	if view.TakeTurn(e, &h.NextCall, h.cfg.reconnect) {
+	if view.TakeTurn(e, &h.NextReconnect, h.cfg.reconnect) {
 		lost := h.callLost(e)
 		probed := h.probe(e)
 		h.ReferMembers(e, lost, probed)
@@ -167,9 +171,9 @@ func (h *hyParView) cycle(e gossip.MemberEnv) {
 	h.askReturned(e)
 
 	if len(h.active) > 0 {
-		h.shuffle(e, e.DrawOne(h), gossip.MemberPacket{Number: h.cfg.activeWalk})
+		h.shuffle(e, e.DrawOne(&h.active), gossip.MemberPacket{Number: h.cfg.activeWalk}) // begins a random walk
 	} else if len(h.passive) > 0 {
-		h.shuffle(e, e.DrawOne(&h.passive), gossip.MemberPacket{Datagram: true})
+		h.shuffleDirectly(e, e.DrawOne(&h.passive))
 	}
 }
 
@@ -180,7 +184,7 @@ func (h *hyParView) dropSilentMembers(e gossip.MemberEnv) {
 		h.drop(e, h.asked[0].ID, gossip.Dead, gossip.NoAnswer)
 	}
 
-	for i, peer := range slices.Backward(h.active) {
+	for i, peer := range slices.Backward(h.active) { // backward, because drop removes the peer from the list
 		if peer.Data.silentCycles >= h.cfg.silence {
 			h.drop(e, peer.ID, gossip.Dead, gossip.NoAnswer)
 			e.Signal(peer.ID, view.Disconnect)
@@ -191,12 +195,12 @@ func (h *hyParView) dropSilentMembers(e gossip.MemberEnv) {
 }
 
 // lacksPeers reports whether at least two places of the active view are empty.
-func (h *hyParView) lacksPeers() bool { return h.cfg.active-len(h.active) >= 2 }
+func (h *hyParView) lacksPeers() bool { return h.cfg.activeSize-len(h.active) >= 2 }
 
 // askReturned asks the lost peer that came back last to be a peer again. The node sends at most one such request per
 // reconnect interval.
 func (h *hyParView) askReturned(e gossip.MemberEnv) {
-	if !h.passive.Has(h.returned) {
+	if !h.passive.Has(h.returned) { // no peer has returned, or it is no longer a candidate
 		return
 	}
 	if view.TakeTurn(e, &h.nextReturn, h.cfg.reconnect) {
@@ -209,16 +213,17 @@ func (h *hyParView) askReturned(e gossip.MemberEnv) {
 func (h *hyParView) callLost(e gossip.MemberEnv) gossip.NodeID {
 	id := h.NextLost()
 	if id != 0 {
-		h.shuffle(e, id, gossip.MemberPacket{Datagram: true})
+		h.shuffleDirectly(e, id)
 	}
 	return id
 }
 
-// fill asks members of the passive view to take the empty places of the active one.
+// fill asks members of the passive view to take the empty places of the active view. A place with an unanswered request
+// counts as taken.
 func (h *hyParView) fill(e gossip.MemberEnv) {
 	for range len(h.passive) {
-		empty := h.cfg.active - len(h.active) - len(h.asked)
-		if empty <= 0 || h.tries <= 0 || h.QuickCycles > 0 {
+		empty := h.cfg.activeSize - len(h.active) - len(h.asked)
+		if empty <= 0 || h.triesLeft <= 0 || h.QuickCycles > 0 {
 			return
 		}
 
@@ -229,12 +234,12 @@ func (h *hyParView) fill(e gossip.MemberEnv) {
 			continue
 		}
 
-		h.tries--
-		isAlone := empty == h.cfg.active
-		isLastTry := h.tries == 0
+		h.triesLeft--
+		isAlone := len(h.active) == 0 && len(h.asked) == 0
+		isLastTry := h.triesLeft == 0
 		isUrgent := isAlone || (isLastTry && h.lacksPeers())
-		if isUrgent && h.forced < maxForced && h.evictions < maxEvictions {
-			h.forced++
+		if isUrgent && h.urgentSent < maxUrgent && h.evictions < maxEvictions {
+			h.urgentSent++
 			h.ask(e, next.ID, view.Urgent)
 		} else {
 			h.ask(e, next.ID, view.IfRoom)
@@ -247,7 +252,8 @@ func (h *hyParView) ask(e gossip.MemberEnv, id gossip.NodeID, priority uint32) {
 	if id == e.ID() || h.active.Has(id) || h.asked.Has(id) {
 		return
 	}
-	if len(h.asked) >= 2*h.cfg.active {
+	maxUnanswered := 2 * h.cfg.activeSize
+	if len(h.asked) >= maxUnanswered {
 		return
 	}
 
@@ -257,6 +263,7 @@ func (h *hyParView) ask(e gossip.MemberEnv, id gossip.NodeID, priority uint32) {
 
 func (h *hyParView) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossip.Packet) {
 	kind, p := packet.Kind, packet.Control.Members
+	// Ignore a list that is longer than any that a correct node sends. ReceiveReferral limits the list of a PingFor.
 	if kind != view.PingFor && len(p.List) > h.cfg.shuffleLength() {
 		return
 	}
@@ -291,7 +298,9 @@ func (h *hyParView) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *goss
 		h.walk(e, from, kind, p)
 	case view.Shuffled:
 		h.addPassive(e, from, p.List, h.offered)
-		if p.Number == 0 { // the sender has no quick cycles left: it has joined, so the network exists
+		// The Number is the sender's count of remaining quick cycles. If it is 0, the sender has joined, so there is an
+		// overlay to join, and this node skips to its last quick cycle.
+		if p.Number == 0 {
 			h.QuickCycles = min(h.QuickCycles, 1)
 		}
 		h.Hurry(e)
@@ -303,19 +312,22 @@ func (h *hyParView) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *goss
 	h.fill(e)
 }
 
-// readmit handles a lost member that has sent a packet. Only a former peer may displace a current peer. Otherwise
-// every request that gets lost would change the overlay.
+// readmit returns a lost member that has sent a packet to the passive view. Only a former peer also gets an urgent
+// request, which may displace a current peer. A member also becomes lost by missing a single request, so urgent
+// requests to all returning members would let every lost packet change the overlay.
 func (h *hyParView) readmit(e gossip.MemberEnv, m view.Entry[view.Loss]) {
 	h.addPassive(e, m.ID, view.Descriptors(m.ID), nil)
 	if m.Data.WasPeer {
 		h.returned = m.ID
 		h.askReturned(e)
 	}
-	h.callLost(e) // a partition may be over
+	h.callLost(e) // a partition may be over, so try another lost member
 }
 
+// receiveDeparture handles the news that the member id has left. A peer is dropped only if it says so itself.
 func (h *hyParView) receiveDeparture(e gossip.MemberEnv, from, id gossip.NodeID, hops uint32) {
-	h.NoteDeparture(e, from, id, hops, false)
+	const asDatagram = false
+	h.NoteDeparture(e, from, id, hops, asDatagram)
 	h.passive.Remove(id)
 	if id == from {
 		h.drop(e, id, gossip.Left, gossip.Told)

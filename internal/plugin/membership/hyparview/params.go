@@ -10,9 +10,9 @@ import (
 
 // config holds the parameters; all nodes share it.
 type config struct {
-	active, passive, shuffleActive, shufflePassive, quickStart int
-	activeWalk, passiveWalk, silence                           uint32
-	interval, reconnect                                        time.Duration
+	activeSize, passiveSize, shuffleActive, shufflePassive, quickStart int
+	activeWalk, passiveWalk, silence                                   uint32
+	interval, reconnect                                                time.Duration
 }
 
 // shuffleLength returns the maximum number of members in a Shuffle, including the node that starts it.
@@ -64,8 +64,8 @@ designed for it.`[1:],
 
 func prepare(v param.Values) (gossip.MembershipSetup, error) {
 	cfg := &config{
-		active:         v.Int("active"),
-		passive:        v.Int("passive"),
+		activeSize:     v.Int("active"),
+		passiveSize:    v.Int("passive"),
 		quickStart:     v.Int("quick_start"),
 		shuffleActive:  v.Int("shuffle_active"),
 		shufflePassive: v.Int("shuffle_passive"),
@@ -80,8 +80,8 @@ func prepare(v param.Values) (gossip.MembershipSetup, error) {
 		return &hyParView{
 			cfg:     cfg,
 			Partial: view.Partial{Contacts: contacts},
-			active:  make(view.List[peerState], 0, cfg.active),
-			passive: make(view.List[view.NoData], 0, cfg.passive),
+			active:  make(view.List[peerState], 0, cfg.activeSize),
+			passive: make(view.List[view.NoData], 0, cfg.passiveSize),
 		}
 	}
 	return gossip.MembershipSetup{New: create, Period: cfg.interval, StandingLinks: true}, nil

@@ -16,16 +16,21 @@ func (h *hyParView) shuffle(e gossip.MemberEnv, to gossip.NodeID, p gossip.Membe
 	e.SendMembers(to, view.Shuffle, p)
 }
 
+// shuffleDirectly sends a Shuffle without a random walk, as a datagram. The receiver itself replies.
+func (h *hyParView) shuffleDirectly(e gossip.MemberEnv, to gossip.NodeID) {
+	h.shuffle(e, to, gossip.MemberPacket{Datagram: true})
+}
+
 // appendDrawn appends descriptors of the members that Env.DrawSome returns.
 func appendDrawn(e gossip.MemberEnv, list []gossip.Descriptor, from gossip.Peers, count int,
 	except gossip.NodeID) []gossip.Descriptor {
 	var space [16]gossip.NodeID
 	drawn := e.DrawSomeInto(space[:], from, count, except)
 
-	end := len(list)
+	firstNew := len(list)
 	list = append(list, make([]gossip.Descriptor, len(drawn))...)
 	for i, id := range drawn {
-		list[end+i].ID = id
+		list[firstNew+i].ID = id
 	}
 	return list
 }
@@ -39,18 +44,25 @@ func (h *hyParView) walk(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.Pa
 
 	origin := p.List[0].ID
 	hops := min(p.Number, h.cfg.activeWalk)
-	var space [2]gossip.NodeID
-	next := e.DrawSomeInto(space[:], h, 1, from)
+	var space [2]gossip.NodeID                           // DrawSomeInto needs room for one more than it returns
+	next := e.DrawSomeInto(space[:], &h.active, 1, from) // a peer other than the sender, if there is one
+
+	// At one step of its walk, a ForwardJoin leaves the new node in the passive view.
 	if kind == ForwardJoin && hops == h.cfg.passiveWalk {
 		h.addPassive(e, from, p.List, nil)
 	}
 
-	switch {
-	case hops > 0 && len(next) > 0:
+	if hops > 0 && len(next) > 0 {
 		e.SendMembers(next[0], kind, gossip.MemberPacket{List: p.List, Number: hops - 1})
+		return
+	}
+
+	// The walk ends here.
+	switch {
 	case kind == ForwardJoin:
 		h.ask(e, origin, view.Urgent)
-	case origin != e.ID():
+	case kind == view.Shuffle && origin != e.ID():
+		// The reply has as many members as the offer. Its Number tells the origin whether this node has joined.
 		reply := appendDrawn(e, nil, &h.passive, len(p.List), origin)
 		e.SendMembers(origin, view.Shuffled,
 			gossip.MemberPacket{List: reply, Number: uint32(h.QuickCycles), Datagram: true})
@@ -75,11 +87,11 @@ func (h *hyParView) addPassive(e gossip.MemberEnv, by gossip.NodeID, list, sent 
 			continue
 		}
 
-		for len(h.passive) == h.cfg.passive && len(sent) > 0 {
+		for len(h.passive) == h.cfg.passiveSize && len(sent) > 0 {
 			h.passive.Remove(sent[0].ID)
 			sent = sent[1:]
 		}
-		if len(h.passive) == h.cfg.passive {
+		if len(h.passive) == h.cfg.passiveSize {
 			h.passive.Remove(e.DrawOne(&h.passive))
 		}
 

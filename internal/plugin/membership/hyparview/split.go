@@ -11,9 +11,11 @@ import (
 // This file finds and repairs a split overlay.
 //
 // Each connected part of the overlay elects the node with the lowest ID as its root, using the heartbeats that peers
-// send each other anyway. Periodically, a node probes a member that is not its peer. If that member has a different
-// root, the two nodes are in different parts, and they open a link. In a connected overlay all nodes have the same
-// root, so probes change no view.
+// send each other anyway. A heartbeat names the sender's root with a beat: a number that the root raises in each cycle,
+// to show that it is still reachable.
+//
+// Periodically, a node probes a member that is not its peer. If that member has a different root, the two nodes are in
+// different parts, and they open a link. In a connected overlay all nodes have the same root, so probes change no view.
 //
 // Such a link is called a bridge. A bridge may displace another link and so split off another part, but no request
 // displaces a bridge. So the set of bridges only grows, and the repair ends, even if few pairs of nodes can reach
@@ -33,8 +35,9 @@ const (
 	// maxAnnouncements bounds the changes of the root that a node announces between two heartbeats.
 	maxAnnouncements = 8
 
-	// A node remembers up to maxExpired roots that fell silent, each for expiredCycles. That is long enough for their
-	// last beats to cross any overlay.
+	// A node remembers up to maxExpired roots that fell silent, so that it does not adopt them again from old
+	// heartbeats. It keeps each for expiredCycles plus the parameter silence, which is long enough for their last beats
+	// to cross any overlay.
 	maxExpired    = 8
 	expiredCycles = 32
 )
@@ -46,7 +49,7 @@ type rootElection struct {
 	current gossip.Descriptor
 
 	silentCycles  uint32                 // the number of cycles since the last new beat
-	cycles        uint32                 // the number of cycles since the root changed, up to settledCycles
+	stableCycles  uint32                 // the number of cycles since the root changed, up to settledCycles
 	announcements int                    // the number of changes of the root that the node has announced in this cycle
 	expired       view.List[expiredRoot] // the roots that fell silent, oldest first
 }
@@ -62,10 +65,11 @@ func (r *rootElection) claim(e gossip.MemberEnv, cfg *config) {
 	r.adopt(gossip.Descriptor{ID: e.ID(), Number: beat})
 }
 
+// adopt stores a root with its beat, and reports whether the root is a different node than before.
 func (r *rootElection) adopt(root gossip.Descriptor) (changed bool) {
 	changed = root.ID != r.current.ID
 	if changed {
-		r.cycles = 0
+		r.stableCycles = 0
 	}
 	r.current = gossip.Descriptor{ID: root.ID, Number: root.Number}
 	r.silentCycles = 0
@@ -74,13 +78,12 @@ func (r *rootElection) adopt(root gossip.Descriptor) (changed bool) {
 
 // cycle renews the beat if the node is the root, and otherwise gives up a root whose beats have stopped.
 func (r *rootElection) cycle(e gossip.MemberEnv, cfg *config) {
-	r.cycles = min(r.cycles+1, settledCycles)
+	r.stableCycles = min(r.stableCycles+1, settledCycles)
 	r.silentCycles++
 	r.announcements = 0
 
-	r.expired = slices.DeleteFunc(r.expired, func(m view.Entry[expiredRoot]) bool {
-		return e.Now()-m.Since > time.Duration(expiredCycles+cfg.silence)*cfg.interval
-	})
+	memory := time.Duration(expiredCycles+cfg.silence) * cfg.interval
+	r.expired = slices.DeleteFunc(r.expired, func(m view.Entry[expiredRoot]) bool { return e.Now()-m.Since > memory })
 
 	switch {
 	case r.current.ID == e.ID():
@@ -112,8 +115,8 @@ func (r *rootElection) hear(e gossip.MemberEnv, root gossip.Descriptor) bool {
 	return r.adopt(root)
 }
 
-// hasExpired reports whether the node has given up this root, and the root's beat is no later than the last beat that
-// the node knew.
+// hasExpired reports whether a report of a root is stale: the node has given up that root, and the report has no later
+// beat than the node knew then.
 func (r *rootElection) hasExpired(root gossip.Descriptor) bool {
 	m, found := r.expired.Find(root.ID)
 	return found && !isLaterBeat(root.Number, m.Data.lastBeat)
@@ -132,11 +135,12 @@ func (r *rootElection) differsFrom(list []gossip.Descriptor) bool {
 	return other.ID != r.current.ID && !r.hasExpired(other)
 }
 
-func (r *rootElection) isSettled() bool { return r.cycles == settledCycles }
+func (r *rootElection) isSettled() bool { return r.stableCycles == settledCycles }
 
-// sendHeartbeats repeats the Accept to all peers but one.
+// sendHeartbeats repeats the Accept, with the node's root, to all peers other than except, which may be 0.
 func (h *hyParView) sendHeartbeats(e gossip.MemberEnv, except gossip.NodeID) {
-	heartbeat := new(struct { // in one allocation
+	// The three parts of the packet point to each other, and share one allocation.
+	heartbeat := new(struct {
 		control gossip.Control
 		members gossip.MemberPacket
 		list    [1]gossip.Descriptor
@@ -149,7 +153,8 @@ func (h *hyParView) sendHeartbeats(e gossip.MemberEnv, except gossip.NodeID) {
 }
 
 // receiveHeartbeat handles the root that a peer reports, and announces a new root at once. So the nodes of a part agree
-// on their root long before they are settled, and once a bridge exists, other nodes see no reason to ask for another.
+// on their root long before settledCycles have passed. After a bridge has joined two parts, their nodes thus have the
+// same root before they could ask for a second bridge.
 func (h *hyParView) receiveHeartbeat(e gossip.MemberEnv, from gossip.NodeID, list []gossip.Descriptor) {
 	if len(list) != 1 || !h.active.Has(from) {
 		return
@@ -178,7 +183,8 @@ func (h *hyParView) probe(e gossip.MemberEnv) gossip.NodeID {
 	}
 
 	for i, id := range members {
-		if id != 0 && !slices.Contains(members[:i], id) {
+		isRepeated := slices.Contains(members[:i], id)
+		if id != 0 && !isRepeated {
 			e.SendMembers(id, view.Ping,
 				gossip.MemberPacket{List: []gossip.Descriptor{h.root.current}, Datagram: true})
 		}
@@ -198,6 +204,7 @@ func (h *hyParView) answerProbe(e gossip.MemberEnv, from gossip.NodeID, list []g
 	}
 }
 
+// receiveAck adds the sender of an Ack to the passive view, and asks it for a bridge if it has a different root.
 func (h *hyParView) receiveAck(e gossip.MemberEnv, from gossip.NodeID, list []gossip.Descriptor) {
 	h.addPassive(e, from, view.Descriptors(from), nil)
 	if !h.root.differsFrom(list) || h.active.Has(from) || h.asked.Has(from) {

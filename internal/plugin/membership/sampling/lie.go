@@ -27,7 +27,7 @@ func isAccomplice(e gossip.MemberEnv, id gossip.NodeID) bool {
 
 // offerLiars returns the node itself and as many random liars as an offer can hold, all with the age 0.
 func (s *sampling) offerLiars(e gossip.MemberEnv) []gossip.Descriptor {
-	others := e.DrawSome(e.Liars(), s.cfg.size/2-1, e.ID())
+	others := e.DrawSome(e.Liars(), s.cfg.offerSize()-1, e.ID()) // one entry is the node itself
 	return append(view.Descriptors(e.ID()), view.Descriptors(others...)...)
 }
 

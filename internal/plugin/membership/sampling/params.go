@@ -9,7 +9,7 @@ import (
 	"gossip/internal/plugin/membership/view"
 )
 
-// config holds the parameters; all nodes of an arena share it.
+// config holds the parameters; all nodes of a gossip.Arena share it.
 type config struct {
 	size, heal, swap, fanout, quickStart int
 	order                                sample.Order // the order in which members are chosen as exchange partners
@@ -96,7 +96,7 @@ func prepare(v param.Values) (gossip.MembershipSetup, error) {
 		quickStart:     v.Int("quick_start"),
 		movesRefreshed: v.Choice("refresh") == "append",
 	}
-	cfg.merged = make(view.List[aged], 0, cfg.size+cfg.size/2)
+	cfg.merged = make(view.List[aged], 0, cfg.size+cfg.offerSize())
 	cfg.shuffled = make(view.List[aged], 0, cfg.size)
 
 	create := func(contacts gossip.Peers) gossip.Membership {
@@ -108,6 +108,9 @@ func prepare(v param.Values) (gossip.MembershipSetup, error) {
 	}
 	return gossip.MembershipSetup{New: create, Period: cfg.interval}, nil
 }
+
+// offerSize returns the maximum number of entries that a node sends in an exchange, including its own.
+func (c *config) offerSize() int { return c.size / 2 }
 
 // noticesSilence reports whether a node expects replies, and drops a partner that sends none.
 func (c *config) noticesSilence() bool { return c.pull && c.timeout > 0 }

@@ -11,16 +11,16 @@ import (
 // sampling is the peer sampling service (Jelasity et al., TOCS 2007, section 2). In each cycle a node swaps
 // half of its view with a partner.
 //
-// Both sides age their views after the merge; see exchange.
+// Both nodes of an exchange raise the ages in their views after they have merged the other's list; see exchange.
 type sampling struct {
 	view view.List[aged]
 	cfg  *config
 
-	asked    view.List[view.NoData] // the partners that have not replied yet, with the times of the requests
-	mustAge  bool                   // the view has not yet been aged for the last request
-	replied  gossip.NodeID          // the last partner that has replied; 0 if none has
-	timedOut bool                   // a request has timed out since the last reconnect
-	isLying  bool
+	asked       view.List[view.NoData] // the partners that have not replied yet, with the times of the requests
+	mustAge     bool                   // the ages are yet to be raised for this cycle, because no reply has arrived
+	lastReplier gossip.NodeID          // the last partner that has replied; 0 if none has
+	timedOut    bool                   // a request has timed out since the last call of reconnect
+	isLying     bool
 
 	view.Partial
 }
@@ -79,14 +79,14 @@ func (s *sampling) TimerFired(e gossip.MemberEnv, _ gossip.Timer) {
 	}
 	s.SetNextCycle(e, s.cfg.interval)
 
-	if s.mustAge {
+	if s.mustAge { // the previous cycle got no reply
 		s.raiseAges()
 	}
 	for len(s.asked) > 0 && e.Now()-s.asked[0].Since >= s.cfg.timeout {
 		s.drop(e, s.asked[0].ID, gossip.Dead, gossip.NoAnswer)
 		s.timedOut = true
 	}
-	if view.TakeTurn(e, &s.NextCall, s.cfg.reconnect) {
+	if view.TakeTurn(e, &s.NextReconnect, s.cfg.reconnect) {
 		s.reconnect(e)
 	}
 
@@ -101,11 +101,13 @@ func (s *sampling) TimerFired(e gossip.MemberEnv, _ gossip.Timer) {
 
 // startExchanges selects the partners of a cycle, and sends a request to each.
 func (s *sampling) startExchanges(e gossip.MemberEnv) {
+	// Bring the preferred partners to the head of the view.
 	if s.cfg.order == sample.Uniform {
 		s.shuffleView(e)
 	} else {
 		sample.SortByAge(s.view, s.cfg.order, ageOf, e.Rand())
 	}
+
 	partners := make([]gossip.NodeID, 0, 8) // a copy, because each request reorders the view
 	for i := range min(s.cfg.fanout, len(s.view)) {
 		partners = append(partners, s.view[i].ID)
@@ -128,9 +130,9 @@ func (s *sampling) reconnect(e gossip.MemberEnv) {
 	s.request(e, probed)
 	s.ReferMembers(e, lost, probed)
 
-	// The partner that replied last may be the only member that the node can reach.
-	if s.timedOut && !s.view.Has(s.replied) {
-		s.request(e, s.replied)
+	// After a timeout, the partner that replied last may be the only member that the node can reach.
+	if s.timedOut && !s.view.Has(s.lastReplier) {
+		s.request(e, s.lastReplier)
 	}
 	s.timedOut = false
 
@@ -152,8 +154,9 @@ func (s *sampling) request(e gossip.MemberEnv, partner gossip.NodeID) {
 	e.SendMembers(partner, view.Shuffle, p)
 }
 
-// offer returns the list that a node sends in an exchange: the node itself and random members, size/2 entries in all.
-// It avoids the oldest members (H in the paper) if it can. Afterwards the offered members are at the head of the view.
+// offer returns the list that a node sends in an exchange: the node itself and random members, up to offerSize entries.
+// It offers the cfg.heal oldest members only if there are too few others. Afterwards the offered members are at the
+// head of the view.
 func (s *sampling) offer(e gossip.MemberEnv) []gossip.Descriptor {
 	s.shuffleView(e)
 	if s.isLying {
@@ -161,7 +164,7 @@ func (s *sampling) offer(e gossip.MemberEnv) []gossip.Descriptor {
 	}
 	s.moveOldestToEnd(min(s.cfg.heal, len(s.view)))
 
-	list := make([]gossip.Descriptor, min(s.cfg.size/2, 1+len(s.view)))
+	list := make([]gossip.Descriptor, min(s.cfg.offerSize(), 1+len(s.view)))
 	list[0].ID = e.ID()
 	others := list[1:]
 	for i := range others {
@@ -171,8 +174,8 @@ func (s *sampling) offer(e gossip.MemberEnv) []gossip.Descriptor {
 	return list
 }
 
-// shuffleView has the effect of sample.SortByAge with sample.Uniform. It shuffles the positions, and then moves
-// each entry once.
+// shuffleView puts the view into a random order, like sample.SortByAge with sample.Uniform. It shuffles a list of
+// positions instead of the larger entries, and then moves each entry only once.
 func (s *sampling) shuffleView(e gossip.MemberEnv) {
 	var space [maxViewSize]uint8
 	positions := space[:len(s.view)]
@@ -186,6 +189,7 @@ func (s *sampling) shuffleView(e gossip.MemberEnv) {
 		positions[i], positions[j] = positions[j], positions[i]
 	}
 
+	// Fill the shared buffer, and make it the view. The old view becomes the shared buffer.
 	shuffled := s.cfg.shuffled[:len(positions)]
 	old := s.view
 	for i, position := range positions {
@@ -217,10 +221,11 @@ func (s *sampling) moveOldestToEnd(count int) {
 func (s *sampling) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossip.Packet) {
 	kind, p := packet.Kind, packet.Control.Members
 	if id, hops := view.DepartureIn(e, from, kind, p); id != 0 {
-		s.NoteDeparture(e, from, id, hops, true)
+		const asDatagram = true
+		s.NoteDeparture(e, from, id, hops, asDatagram)
 		if id == from {
 			s.drop(e, id, gossip.Left, gossip.Told)
-		} else if s.view.Remove(id) {
+		} else if wasInView := s.view.Remove(id); wasInView { // second-hand news does not make the member lost
 			e.PeersChanged()
 		}
 		return
@@ -228,10 +233,10 @@ func (s *sampling) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossi
 
 	s.asked.Remove(from)
 	if kind == view.Shuffled {
-		s.replied = from
+		s.lastReplier = from
 	}
-	if s.NoteHeard(e, from) {
-		s.request(e, s.NextLost()) // a partition may be over
+	if wasLost := s.NoteHeard(e, from); wasLost {
+		s.request(e, s.NextLost()) // a partition may be over, so try another lost member
 	}
 
 	switch {
@@ -239,9 +244,9 @@ func (s *sampling) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossi
 		e.SendMembers(from, view.Ack, gossip.MemberPacket{Datagram: true})
 	case kind == view.PingFor:
 		s.ReceiveReferral(e, from, p.List)
-	case kind == view.Ack:
+	case kind == view.Ack: // the sender has shown that it exists; see Partial.Verify
 		s.merge(e, from, view.Descriptors(from))
-	case (kind == view.Shuffle || kind == view.Shuffled) && len(p.List) <= s.cfg.size/2:
+	case (kind == view.Shuffle || kind == view.Shuffled) && len(p.List) <= s.cfg.offerSize():
 		s.exchange(e, from, kind, p)
 	}
 }
@@ -254,9 +259,11 @@ func (s *sampling) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossi
 // That would skew the distribution of in-degrees.
 func (s *sampling) exchange(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.PacketKind,
 	p *gossip.MemberPacket) {
-	if kind == view.Shuffle && s.cfg.pull {
+	needsReply := kind == view.Shuffle && s.cfg.pull
+	if needsReply {
 		e.SendMembers(from, view.Shuffled, gossip.MemberPacket{List: s.offer(e), Datagram: true})
 	} else {
+		// This packet completes an exchange: it is a reply, or a request in the mode push, which has no replies.
 		s.mustAge = false
 		s.Hurry(e)
 	}
@@ -340,7 +347,7 @@ func (s *sampling) removeHead(count int) { s.view = s.view[count:] }
 
 func (s *sampling) removeAtRandom(e gossip.MemberEnv, count int) {
 	for range count {
-		s.view.Remove(e.DrawOne(s))
+		s.view.Remove(e.DrawOne(&s.view))
 	}
 }
 
@@ -357,6 +364,7 @@ func (s *sampling) LinkFailed(e gossip.MemberEnv, id gossip.NodeID) {
 	}
 }
 
+// drop moves a member that is gone from the view to the lost members.
 func (s *sampling) drop(e gossip.MemberEnv, id gossip.NodeID, state gossip.MemberState, cause gossip.Cause) {
 	s.asked.Remove(id)
 	s.NoteLost(e, id, state, cause)

@@ -9,8 +9,9 @@ import (
 // A node that leaves cannot know which other nodes have it in their views. So it sends a Goodbye to its peers, and they
 // flood the news through the overlay. Otherwise the other nodes would declare it dead when they next contact it.
 //
-// The news is unverified, so it only removes the member from views that hold samples, and keeps the member out of them
-// until it answers a Ping. A member is listed as left only if it has sent the Goodbye itself, or is also unreachable.
+// Any node can forge such news. So it removes the member only from the lists that are random samples of the network,
+// such as a passive view, and the member may enter them again when it answers a Ping. A node lists the member as Left
+// only if it has received the Goodbye from the member itself, or has also failed to reach the member.
 const (
 	// departureHops is the maximum number of hops that the news travels. An overlay of a million nodes with 3 peers
 	// each needs about 25.
@@ -20,8 +21,8 @@ const (
 	// misses one node in e^departureFanout.
 	departureFanout = 12
 
-	// departureEcho is how long further news of a member counts as a duplicate, not as another departure.
-	departureEcho = 5 * time.Second
+	// duplicateWindow is how long further news of a member counts as a duplicate, not as another departure.
+	duplicateWindow = 5 * time.Second
 )
 
 // DepartureIn returns the member whose departure a packet announces, and how many hops that news may still travel.
@@ -43,12 +44,13 @@ func DepartureIn(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.PacketKind
 // NoteDeparture records that the member id has left, as reported by the node by. It forwards the news unless that is a
 // duplicate or has no hops left.
 func (v *Partial) NoteDeparture(e gossip.MemberEnv, by, id gossip.NodeID, hops uint32, asDatagram bool) {
+	// If the node has declared the member dead, the news corrects that state.
 	if i := v.Lost.Index(id); i >= 0 && v.Lost[i].State == gossip.Dead {
 		v.Lost[i] = Entry[Loss]{ID: id, Since: e.Now(), By: by, State: gossip.Left, Cause: gossip.Told}
 		e.Notify(v.Lost[i].Member())
 	}
 
-	if at, known := v.departed[id]; known && e.Now()-at < departureEcho {
+	if at, known := v.departed[id]; known && e.Now()-at < duplicateWindow {
 		return
 	}
 	if v.departed == nil {

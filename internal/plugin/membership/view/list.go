@@ -10,7 +10,7 @@ import (
 // Entry is a member in a List. The fields other than Data are those of gossip.Member.
 type Entry[T any] struct {
 	ID    gossip.NodeID
-	Data  T // what the membership keeps about the member; up to 4 bytes take no additional memory
+	Data  T // what the membership keeps about the member; up to 4 bytes fit into the padding after ID
 	Since time.Duration
 	By    gossip.NodeID
 	State gossip.MemberState
@@ -99,8 +99,8 @@ func (l *List[T]) Remove(id gossip.NodeID) bool {
 	return i >= 0
 }
 
-// Prefetch reads each cache line of the list. The result is meaningless, but keeps the compiler from removing the
-// reads.
+// Prefetch loads the list into the processor's cache. It reads every second entry, because a cache line holds more than
+// two entries. The result is meaningless, but keeps the compiler from removing the reads.
 func (l List[T]) Prefetch() (sum int) {
 	for i := len(l) - 1; i >= 0; i -= 2 {
 		sum += int(l[i].ID)
@@ -108,13 +108,13 @@ func (l List[T]) Prefetch() (sum int) {
 	return sum
 }
 
-// Link adds a peer to a list of standing links. If the peer is already in the list, Link resets its link and reports
-// it as a new one.
+// Link adds a peer to a list of standing links. If the peer is already in the list, Link aborts the exchanges that are
+// in progress with that peer. In both cases it tells the protocol that the link is up.
 func (l *List[T]) Link(e gossip.MemberEnv, id gossip.NodeID) {
 	if l.Has(id) {
 		e.ResetLink(id)
 	} else {
-		l.Add(e, id, id)
+		l.Add(e, id, id) // the peer counts as reported by itself
 		e.PeersChanged()
 	}
 	e.LinkUp(id)

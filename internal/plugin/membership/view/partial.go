@@ -1,7 +1,6 @@
 package view
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -12,13 +11,16 @@ import (
 // Partial is the common state of the memberships in which a node knows only some other nodes. It holds the schedule of
 // the node's cycles, and what the node remembers about members outside its views.
 type Partial struct {
-	Contacts    gossip.Peers  // the nodes through which this node joins
-	Lost        List[Loss]    // members that are gone, in the order of the next attempts to reconnect
-	Period      gossip.Alarm  // the alarm of PeriodTimer
-	QuickCycles int           // the number of quick cycles that remain; see quickPause
-	NextCall    time.Duration // the time of the next attempt to reconnect
+	Contacts      gossip.Peers  // the nodes through which this node joins
+	Lost          List[Loss]    // members that are gone, in the order of the next attempts to reconnect
+	Period        gossip.Alarm  // the alarm of PeriodTimer
+	QuickCycles   int           // the number of quick cycles that remain; see quickPause
+	NextReconnect time.Duration // the time of the next attempt to reconnect
 
-	met      map[gossip.NodeID]bool          // the members that have sent a packet to this node, except founders
+	// met holds the members that have sent a packet to this node, and so are known to exist. It omits the founders,
+	// which are the nodes that started the network, because they are known to exist anyway.
+	met map[gossip.NodeID]bool
+
 	departed map[gossip.NodeID]time.Duration // the members that are said to have left, with the time of the last news
 	reserve  reserve
 }
@@ -47,23 +49,26 @@ func QuickStartParam() param.Param {
 // partition.
 const maxLost = 32
 
-// StartCycles schedules the first cycle.
+// StartCycles schedules the first cycle at a random time. A node without contacts runs no quick cycles.
 func (v *Partial) StartCycles(e gossip.MemberEnv, interval time.Duration, quickCycles int) {
+	maxDelay := interval
 	if v.Contacts.Len() > 0 && quickCycles > 0 {
 		v.QuickCycles = quickCycles
-		interval = quickPause
+		maxDelay = quickPause
 	}
-	v.Period.Set(e, PeriodTimer, e.Within(interval))
+	v.Period.Set(e, PeriodTimer, e.Within(maxDelay))
 }
 
 // SetNextCycle schedules the next cycle, and counts down the quick cycles. It is called in each cycle.
 func (v *Partial) SetNextCycle(e gossip.MemberEnv, interval time.Duration) {
-	at := e.Now() + interval
+	var at time.Duration
 	switch {
-	case v.QuickCycles > 1:
+	case v.QuickCycles > 1: // the next cycle is a quick one
 		at = e.Now() + min(interval, quickWait)
-	case v.QuickCycles == 1:
+	case v.QuickCycles == 1: // the first regular cycle is at a random time, so that nodes do not act together
 		at = e.Within(interval)
+	default:
+		at = e.Now() + interval
 	}
 
 	v.QuickCycles = max(v.QuickCycles-1, 0)
@@ -77,8 +82,8 @@ func (v *Partial) Hurry(e gossip.MemberEnv) {
 	}
 }
 
-// NoteLost remembers a member that is gone. If the list is full, it drops a random entry, so that both old
-// and recent losses remain.
+// NoteLost remembers a member that is gone. If there was news that the member has left, it is listed as Left whatever
+// the given state. If the list is full, NoteLost drops a random entry, so that both old and recent losses remain.
 func (v *Partial) NoteLost(e gossip.MemberEnv, id gossip.NodeID, state gossip.MemberState, cause gossip.Cause) {
 	if v.Lost.Has(id) {
 		return
@@ -93,7 +98,7 @@ func (v *Partial) NoteLost(e gossip.MemberEnv, id gossip.NodeID, state gossip.Me
 
 	m := Entry[Loss]{ID: id, Since: e.Now(), State: state, Cause: cause}
 	if cause == gossip.Told {
-		m.By = id
+		m.By = id // the news of a departure comes from the member itself
 	}
 	v.Lost = append(v.Lost, m)
 	e.Notify(m.Member())
@@ -121,9 +126,10 @@ func (v *Partial) NoteHeard(e gossip.MemberEnv, id gossip.NodeID) bool {
 
 // Verify reports whether the member id, which the node by has named, is known to exist. If so, it adds the member to
 // the reserve. If not, it pings the member, which enters the view when its Ack arrives. So neither forged entries nor
-// members that have left can displace another member.
+// members that have left can displace another member. by is 0 for a contact, which is trusted.
 func (v *Partial) Verify(e gossip.MemberEnv, by, id gossip.NodeID) bool {
-	exists := !v.hasLeft(id) && (by == 0 || e.IsFounder(id) || v.met[id])
+	isContact := by == 0
+	exists := !v.hasLeft(id) && (isContact || e.IsFounder(id) || v.met[id])
 	if exists {
 		v.reserve.add(id)
 	} else {
@@ -132,6 +138,7 @@ func (v *Partial) Verify(e gossip.MemberEnv, by, id gossip.NodeID) bool {
 	return exists
 }
 
+// hasLeft reports whether a member is said to have left, and has sent no packet since.
 func (v *Partial) hasLeft(id gossip.NodeID) bool {
 	if len(v.departed) == 0 {
 		return false
@@ -153,9 +160,10 @@ func (v *Partial) NextLost() gossip.NodeID {
 // reserveSize is the number of slots in a reserve. In a network with fewer nodes, a node forgets no member.
 const reserveSize = 64
 
-// reserve holds members that a node has known. Views forget members, so two parts of a network can end up
-// with views that name nobody in the other part. A member stays in the reserve until another one takes its
-// slot, and a small part has too few members to take all slots.
+// reserve holds members that a node has known, and that it probes in turn. Views forget members, so two parts of a
+// network can end up with views that name nobody in the other part. The reserve outlasts that: a member stays until
+// another member takes its slot. A small part of the network has too few members to take all slots, so its nodes keep
+// some members of the other part.
 type reserve struct {
 	// slots holds each member at the index ID modulo reserveSize. An empty slot holds 0.
 	slots [reserveSize]gossip.NodeID
@@ -168,7 +176,7 @@ func (r *reserve) add(id gossip.NodeID) { r.slots[id%reserveSize] = id }
 
 // Prefetch reads the fields that most events need. The result is meaningless, but keeps the compiler from removing the
 // reads.
-func (v *Partial) Prefetch() int { return len(v.Lost) + int(v.Period.At()) + int(v.NextCall) }
+func (v *Partial) Prefetch() int { return len(v.Lost) + int(v.Period.At()) + int(v.NextReconnect) }
 
 // IsCycleDue reports whether a timer that fires at the given time will start a cycle, provided that the cycle is not
 // rescheduled before then.
@@ -183,11 +191,12 @@ func (v *Partial) InReserve(id gossip.NodeID) bool { return v.reserve.slots[id%r
 // NextToProbe returns the member of the reserve whose turn it is, or once in each round a random contact. It
 // skips peers and lost members, which are contacted anyway, and returns 0 if there is no other member.
 func (v *Partial) NextToProbe(e gossip.MemberEnv, isPeer func(gossip.NodeID) bool) gossip.NodeID {
-	const turns = reserveSize + 1
+	const turns = reserveSize + 1 // one for each slot, and one for the contacts
 	r := &v.reserve
 	for range turns {
-		// Each node starts at a different slot, so that the network as a whole probes all members in each cycle.
 		r.turn = (r.turn + 1) % turns
+
+		// Each node starts at a different slot, so that the network as a whole probes all members in each cycle.
 		slot := (r.turn + int(e.ID())) % turns
 
 		var id gossip.NodeID
@@ -204,22 +213,27 @@ func (v *Partial) NextToProbe(e gossip.MemberEnv, isPeer func(gossip.NodeID) boo
 	return 0
 }
 
-// ReferMembers tells a random peer about the two members that the node has just tried to contact: a lost member, and a
-// probed member unless that is 0. It does nothing if lost is 0. After links were cut, that peer may be the only node
-// that can reach the two members, and may never have heard of them.
+// ReferMembers tells a random peer about the two members that the node has just tried to contact: lost, from NextLost,
+// and probed, from NextToProbe. After links were cut, that peer may be the only node that can reach the two members,
+// and may never have heard of them. If lost is 0, nothing is sent. If probed is 0, it is left out.
 func (v *Partial) ReferMembers(e gossip.MemberEnv, lost, probed gossip.NodeID) {
 	if lost == 0 || e.Peers().Len() == 0 {
 		return
 	}
 
-	list := Descriptors(lost, cmp.Or(probed, lost))
-	list = slices.Compact(list)
+	var list []gossip.Descriptor
+	if probed == 0 || probed == lost {
+		list = Descriptors(lost)
+	} else {
+		list = Descriptors(lost, probed)
+	}
+
 	peer := e.DrawOne(e.Peers())
 	e.SendMembers(peer, PingFor, gossip.MemberPacket{List: list, Datagram: true})
 }
 
-// ReceiveReferral handles the list that a peer has sent with ReferMembers. It puts the members into the reserve, where
-// they wait for their turn to be probed.
+// ReceiveReferral handles the list that a peer has sent with ReferMembers. Verify pings each member, or puts it into
+// the reserve, where it waits for its turn to be probed.
 func (v *Partial) ReceiveReferral(e gossip.MemberEnv, from gossip.NodeID, list []gossip.Descriptor) {
 	const maxReferred = 2
 	for _, d := range list[:min(len(list), maxReferred)] {
