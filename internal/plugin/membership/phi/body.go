@@ -27,11 +27,11 @@ type Body struct {
 type extra struct {
 	id      gossip.NodeID
 	hasLeft bool
-	tokens  *tokens // nil if the receiver knows this generation
+	tokens  *tokens // nil if the receiver knows this generation of the member, and so has its tokens
 }
 
-// takeExtra is for walking through the states of a body and their extras together. It returns the extra of the state
-// with the given ID, or an empty one, and the extras that remain for the later states.
+// takeExtra returns the extra of the state with the given ID, or an empty extra if the state has none, and the extras
+// that remain. The caller visits the states of a body in order, so only the first of the extras can match.
 func takeExtra(extras []extra, id gossip.NodeID) (extra, []extra) {
 	if len(extras) > 0 && extras[0].id == id {
 		return extras[0], extras[1:]
@@ -82,7 +82,8 @@ func (b *Body) AppendText(text []byte) ([]byte, error) {
 
 // WireSize implements gossip.SizedBody.
 func (b *Body) WireSize() int {
-	size := b.digest.textSize() + len(";") + b.states.textSize() + len(b.states.ids)*len(":0")
+	size := b.digest.textSize() + len(";") + b.states.textSize()
+	size += len(b.states.ids) * len(":0") // the field <has left> of each state
 	for _, x := range b.extras {
 		if x.tokens != nil {
 			size += len(":") + hex.EncodedLen(tokenBytes)*len(*x.tokens)
@@ -130,8 +131,9 @@ func parseItems(list string, take func(id gossip.NodeID, v version, rest string)
 		return true
 	}
 
-	var last gossip.NodeID
-	for rest := range strings.SplitSeq(list, ",") {
+	var previousID gossip.NodeID
+	for item := range strings.SplitSeq(list, ",") {
+		rest := item
 		var numbers [3]uint64 // the ID, the generation and the heartbeat
 		for i := range numbers {
 			var field string
@@ -144,7 +146,7 @@ func parseItems(list string, take func(id gossip.NodeID, v version, rest string)
 
 		id := gossip.NodeID(numbers[0])
 		v := newVersion(uint32(numbers[1]), uint32(numbers[2]))
-		if id > gossip.MaxNodeID || id <= last {
+		if id > gossip.MaxNodeID || id <= previousID {
 			return false
 		}
 		if v.generation() == unknownGeneration && v.heartbeat() != 0 {
@@ -154,15 +156,16 @@ func parseItems(list string, take func(id gossip.NodeID, v version, rest string)
 		if !take(id, v, rest) {
 			return false
 		}
-		last = id
+		previousID = id
 	}
 	return true
 }
 
+// parseExtra parses the fields <has left>[:<tokens>] of a state, and reports whether they are valid.
 func parseExtra(id gossip.NodeID, fields string) (extra, bool) {
-	hasLeft, digits, hasTokens := strings.Cut(fields, ":")
-	x := extra{id: id, hasLeft: hasLeft == "1"}
-	if !x.hasLeft && hasLeft != "0" {
+	flag, digits, hasTokens := strings.Cut(fields, ":")
+	x := extra{id: id, hasLeft: flag == "1"}
+	if flag != "0" && flag != "1" {
 		return x, false
 	}
 	if !hasTokens {

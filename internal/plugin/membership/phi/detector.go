@@ -15,7 +15,7 @@ func (c *config) restartArrivals(s *status, now time.Duration) {
 	s.gaps = c.initialGaps
 }
 
-// addArrival notes that the heartbeat of a member has risen.
+// addArrival notes an arrival, which is the moment when a node learns that the heartbeat of a member has risen.
 //
 // Cassandra stores the last 1,000 gaps between arrivals, which would take n² × 1,000 numbers in a simulation. This
 // function keeps a running mean instead. The mean is exact until the window is full, and then gives each new gap the
@@ -23,13 +23,15 @@ func (c *config) restartArrivals(s *status, now time.Duration) {
 func (c *config) addArrival(s *status, now time.Duration) {
 	if gap := now - s.heardAt; gap <= c.maxGap {
 		s.gaps = min(s.gaps+1, c.window)
-		// Gaps are below 2^52, so this equals an integer division, which would take several times as long.
+		// Dividing floats is several times faster than dividing integers, and gives the same result here, because gaps
+		// are below 2^52.
 		s.meanGap += time.Duration(float64(gap-s.meanGap) / float64(s.gaps))
 	}
 	s.heardAt = now
 }
 
-func (c *config) phi(s *status, now time.Duration) float64 {
+// phiOf returns the level of suspicion of a member. It is proportional to the member's silence, measured in mean gaps.
+func (c *config) phiOf(s *status, now time.Duration) float64 {
 	const minGap = time.Millisecond // with a tiny window, two arrivals at once would make the mean 0
 	silence := now - s.heardAt
 	meanGap := max(s.meanGap, minGap)
@@ -37,17 +39,18 @@ func (c *config) phi(s *status, now time.Duration) float64 {
 }
 
 // longestDetection returns the number of cycles after which a silent member is declared dead if it has the largest
-// possible mean gap. It adds some cycles for the spread of the member's last heartbeat.
+// possible mean gap. It adds some cycles in which the member's last heartbeat reaches all nodes.
 func (c *config) longestDetection(int) float64 {
 	const spreadCycles = 20
 	maxMeanGap := max(c.maxGap, c.initialGap)
-	return spreadCycles + c.threshold*c.gapsPerPhi*float64(maxMeanGap/c.interval)
+	cyclesPerGap := float64(maxMeanGap / c.interval)
+	return spreadCycles + c.threshold*c.gapsPerPhi*cyclesPerGap
 }
 
 // Phi implements gossip.AccrualDetector.
 func (p *phi) Phi(id gossip.NodeID, now time.Duration) (float64, bool) {
 	if m, found := p.findOther(id); found && m.state != gossip.Left {
-		return p.cfg.phi(m.status, now), true
+		return p.cfg.phiOf(m.status, now), true
 	}
 	return 0, false
 }
@@ -60,40 +63,44 @@ func (p *phi) notePause(now, delay time.Duration) {
 	}
 }
 
-// convict declares the members dead whose phi exceeds the threshold.
+// convict declares dead the members whose phi exceeds the threshold.
+//
+// No member that can be convicted has a higher phi than p.worst, so in most cycles convict does not have to look at the
+// members. When it does, it computes p.worst anew from the members that remain.
 func (p *phi) convict(e gossip.MemberEnv) {
 	now := e.Now()
-	if now < p.quietUntil || p.cfg.phi(&p.worst, now) <= p.cfg.threshold {
+	if now < p.quietUntil || p.cfg.phiOf(&p.worst, now) <= p.cfg.threshold {
 		return
 	}
 
-	worst := status{heardAt: now, meanGap: math.MaxInt64}
+	worst := status{heardAt: now, meanGap: math.MaxInt64} // any member lowers these values
 	for i := range p.list.statuses {
 		s := &p.list.statuses[i]
+
+		// An unconfirmed member is listed as dead only until there is proof that it is alive.
 		canBeConvicted := s.state == gossip.Alive || s.cause == gossip.Unconfirmed
 		if !canBeConvicted || p.list.ids[i] == p.self {
 			continue
 		}
 
 		switch {
-		case p.cfg.phi(s, now) <= p.cfg.threshold:
-			worst.include(s)
+		case p.cfg.phiOf(s, now) <= p.cfg.threshold:
+			worst.lowerTo(s)
 		case s.state == gossip.Alive:
 			p.setState(e, p.list.at(i), gossip.Dead, 0)
-		default: // the member was unconfirmed, so it is already listed as dead
+		default: // the member was unconfirmed, so only the cause of its state changes
 			s.cause = gossip.NoHeartbeat
 		}
 	}
 	p.worst = worst
 }
 
-// watch is called when a member changes. It keeps p.worst at the earliest arrival and the smallest mean gap of the
-// members that can be convicted. No member then has a higher phi than p.worst, so in most cycles convict does not have
-// to look at the members.
-func (p *phi) watch(m member) { p.worst.include(m.status) }
+// updateWorst is called when a member changes. It keeps p.worst at the earliest arrival and the smallest mean gap of
+// the members that can be convicted, so that none of them has a higher phi than p.worst.
+func (p *phi) updateWorst(m member) { p.worst.lowerTo(m.status) }
 
-// include lowers the arrival time and the mean gap of s to those of other, where these are lower.
-func (s *status) include(other *status) {
+// lowerTo lowers the arrival time and the mean gap of s to those of other, where these are lower.
+func (s *status) lowerTo(other *status) {
 	s.heardAt = min(s.heardAt, other.heardAt)
 	s.meanGap = min(s.meanGap, other.meanGap)
 }
@@ -110,7 +117,7 @@ func (p *phi) noteRise(e gossip.MemberEnv, from gossip.NodeID, m member, hasLeft
 		if m.state != gossip.Dead {
 			p.setState(e, m, gossip.Dead, from)
 		} else {
-			m.hasRisen = false
+			m.mayBeBack = false // a late answer to an Echo must not revive the member
 		}
 	case m.state != gossip.Alive:
 		if p.cfg.echo {
@@ -124,26 +131,26 @@ func (p *phi) noteRise(e gossip.MemberEnv, from gossip.NodeID, m member, hasLeft
 // requestEcho sends an Echo to a member that is not alive, but whose heartbeat has risen. The member counts as dead
 // until it answers.
 func (p *phi) requestEcho(e gossip.MemberEnv, m member) {
-	if m.state == gossip.Left { // the member has started again, so it is back on the ring
+	if m.state == gossip.Left { // the member has started again; unlike a member that has left, a dead one owns tokens
 		m.state = gossip.Dead
 		m.since = e.Now()
 		m.by = 0
 		setListed(&p.dead, m.id, true)
 	}
 
-	m.hasRisen = true
+	m.mayBeBack = true
 	m.cause = gossip.Unconfirmed
 	p.await(m)
 	e.SendMembers(m.id, Echo, gossip.MemberPacket{Datagram: p.cfg.datagrams})
 }
 
 func (p *phi) receiveEchoed(e gossip.MemberEnv, from gossip.NodeID) {
-	if m, found := p.list.find(from); found && m.hasRisen {
+	if m, found := p.list.find(from); found && m.mayBeBack {
 		p.setState(e, m, gossip.Alive, from)
 	}
 }
 
-// Measure implements gossip.Measurer.
+// Measure implements gossip.Measurer. It returns the metric phi_mean_gap, in seconds.
 func (p *phi) Measure(protocol.Oracle, string) float64 {
 	if len(p.live) == 0 {
 		return math.NaN()

@@ -13,8 +13,8 @@ import (
 var (
 	// Syn has the versions of all members that the sender knows.
 	Syn = newKind("syn", "/SYN")
-	// Ack answers a Syn. It has the states for which the sender's version is newer. Its digest requests the states for
-	// which the sender's version is older.
+	// Ack answers a Syn. It has the states that are newer at the sender of the Ack. Its digest requests the states that
+	// are newer in the Syn.
 	Ack = newKind("syn-ack", "/SYNACK")
 	// Ack2 has the states that an Ack has asked for.
 	Ack2 = newKind("ack2", "/ACKTWO")
@@ -33,8 +33,11 @@ func newKind(name, verb string) *gossip.PacketKind {
 func (p *phi) sendSyn(e gossip.MemberEnv, to ...gossip.NodeID) {
 	l := &p.list
 	body := new(Body)
-	// The digest omits unknown members, which have the version 0. These are all listed as dead.
-	if len(p.dead) == 0 || !slices.Contains(l.versions, 0) {
+
+	// The digest omits unknown members, which have the version 0. Each of them is in p.dead, so the search for them is
+	// needed only if that list is not empty.
+	hasUnknown := len(p.dead) > 0 && slices.Contains(l.versions, 0)
+	if !hasUnknown {
 		body.digest = versionList{ids: l.ids, versions: slices.Clone(l.versions)}
 	} else {
 		for i, v := range l.versions {
@@ -66,6 +69,7 @@ type workspace struct {
 	newer, older []int32   // the positions at which this node's version is newer, or older
 }
 
+// workspace returns the scratch memory that all nodes share, cut to the length of this node's list.
 func (p *phi) workspace() workspace {
 	w := &p.cfg.workspace
 	size := len(p.list.ids)
@@ -75,6 +79,7 @@ func (p *phi) workspace() workspace {
 	return workspace{theirs: w.theirs[:size], newer: w.newer[:size], older: w.older[:size]}
 }
 
+// receiveSyn compares the digest of a Syn with the node's list, and sends the Ack.
 func (p *phi) receiveSyn(e gossip.MemberEnv, from gossip.NodeID, syn *Body) {
 	l := &p.list
 	w := p.workspace()
@@ -88,7 +93,8 @@ func (p *phi) receiveSyn(e gossip.MemberEnv, from gossip.NodeID, syn *Body) {
 		older = p.takeHeartbeats(e, from, older, theirs)
 	}
 
-	// Request the states that are newer at the other node, and with the version 0 those of unknown members.
+	// Request the states that are newer at the other node. For a member that the list lacks, the request has the
+	// version 0.
 	r.digest = l.pick(older)
 	for _, id := range unknown {
 		i, _ := slices.BinarySearch(r.digest.ids, id)
@@ -101,7 +107,7 @@ func (p *phi) receiveSyn(e gossip.MemberEnv, from gossip.NodeID, syn *Body) {
 // align rearranges the versions of a digest, so that theirs[i] is the version of the member at position i of the list,
 // or 0. The result may use the memory of space. align also returns the members of the digest that the list lacks.
 func (l *memberList) align(digest versionList, space []version) (theirs []version, unknown []gossip.NodeID) {
-	sharesIDs := len(digest.ids) == len(l.ids) && &digest.ids[0] == &l.ids[0]
+	sharesIDs := len(digest.ids) == len(l.ids) && &digest.ids[0] == &l.ids[0] // the same slice; see setIDs
 	if sharesIDs {
 		return digest.versions, nil
 	}
@@ -125,7 +131,8 @@ func (l *memberList) align(digest versionList, space []version) (theirs []versio
 // the memory of newer and older.
 //
 // Both cases are equally likely, so the loop avoids branches, which the processor could not predict. It writes each
-// position to both results, and keeps it by advancing the count. The borrow of a - b is 1 if a < b, and otherwise 0.
+// position to the end of both results, where the next position overwrites it unless the count has advanced. The second
+// result of bits.Sub64(a, b, 0), the borrow, is 1 if a < b, and otherwise 0.
 func compare(ours, theirs []version, newer, older []int32) (_, _ []int32) {
 	var newerCount, olderCount uint64
 	for i, v := range theirs[:len(ours)] {
@@ -149,15 +156,16 @@ func (l *memberList) pick(positions []int32) versionList {
 	return picked
 }
 
-// statesAt returns a reply with the states at the given positions, for a node whose versions at these positions are
-// older. It overwrites positions.
+// statesAt returns a reply with the states of the members at the given positions of the list. theirs has the older
+// versions that the receiver knows, indexed by position. The slice positions is overwritten.
 func (p *phi) statesAt(positions []int32, theirs []version) *reply {
 	l := &p.list
 	ours := l.versions
-	hasAnyLeft := len(p.live)+len(p.dead)+1 < len(l.ids) // the 1 is the node itself
+	// The list consists of the live and the dead members, the node itself, and the members that have left.
+	hasAnyLeft := len(p.live)+len(p.dead)+1 < len(l.ids)
 
 	r := new(reply)
-	count := 0
+	count := 0 // the number of states that fit into the packet; their positions are moved to the front
 	for _, i := range positions {
 		needsExtra := !ours[i].continues(theirs[i]) || (hasAnyLeft && l.statuses[i].state == gossip.Left)
 		if needsExtra {
@@ -173,7 +181,7 @@ func (p *phi) statesAt(positions []int32, theirs []version) *reply {
 	return r
 }
 
-// maxTokensPerPacket keeps a line well below 1 MiB. The states that do not fit follow in later exchanges.
+// maxTokensPerPacket keeps the text of a packet well below 1 MiB. The states that do not fit follow in later exchanges.
 const maxTokensPerPacket = 1 << 15
 
 // addExtra adds the extra of a member to a reply, for a node that has the older version theirs. If the member's tokens

@@ -6,18 +6,18 @@ import "gossip/internal/core/gossip"
 // after the other and without waiting for its cycles. It skips the contacts that it has heard of meanwhile. It has
 // joined when it has no contact left to ask, and awaits no answer to a Syn or an Echo.
 type joining struct {
-	asked   int // the position of the next contact to ask
-	awaited int // the number of members whose isAwaited is set
-	cycles  int // the number of cycles since the node last sent a request
+	nextContact int // the position of the next contact to ask
+	awaited     int // the number of members whose isAwaited is set
+	cycles      int // the number of cycles since the node last sent a request
 }
 
-// answerCycles is the number of cycles that must begin before the node gives up on its requests. With two, the node
-// waits for at least one full interval.
+// answerCycles is the number of cycles that must begin before the node gives up on its requests. The first of them may
+// begin just after a request, so it takes two to wait for a full interval.
 const answerCycles = 2
 
 func (p *phi) Joined() bool { return p.joining == nil }
 
-// await notes that a request was sent to a member.
+// await notes that a request was sent to a member. It does nothing once the node has joined.
 func (p *phi) await(m member) {
 	if j := p.joining; j != nil && !m.isAwaited {
 		m.isAwaited = true
@@ -56,13 +56,13 @@ func (p *phi) expireJoinRequests(e gossip.MemberEnv) {
 // has joined.
 func (p *phi) continueJoining(e gossip.MemberEnv) {
 	j := p.joining
-	for j.awaited == 0 && j.asked < p.contacts.Len() {
-		m := p.ensure(p.contacts.At(j.asked))
+	for j.awaited == 0 && j.nextContact < p.contacts.Len() {
+		m := p.ensure(p.contacts.At(j.nextContact))
 		if !m.isKnown() {
 			p.await(m)
 			p.sendSyn(e, m.id)
 		}
-		j.asked++
+		j.nextContact++
 	}
 
 	if j.awaited == 0 {

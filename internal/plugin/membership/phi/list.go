@@ -14,7 +14,8 @@ type memberList struct {
 	// The slice of IDs is shared with other nodes and with packets, so it is replaced instead of changed.
 	versionList
 
-	// consecutive is the number of IDs at the start of the list that are 1, 2, 3 and so on. Usually all IDs are.
+	// consecutive is the number of IDs at the start of the list that are 1, 2, 3 and so on. Usually that is all of
+	// them. The position of such an ID is the ID minus 1.
 	consecutive int
 
 	statuses  []status
@@ -30,7 +31,7 @@ type status struct {
 	state gossip.MemberState // never Suspect
 	cause gossip.Cause
 
-	hasRisen  bool // the member is dead, but its heartbeat has risen since it was declared dead
+	mayBeBack bool // the member is dead, but its heartbeat has risen since, and it was sent an Echo
 	isAwaited bool // the node needs an answer from the member to finish joining; see join.go
 }
 
@@ -48,6 +49,7 @@ type member struct {
 	*history
 }
 
+// isKnown reports whether the node has any state of the member. A late node has entries for its contacts before that.
 func (m member) isKnown() bool { return *m.version != 0 }
 
 func (m member) exported() gossip.Member {
@@ -102,7 +104,9 @@ func (p *phi) setIDs(ids []gossip.NodeID) {
 		p.cfg.lastIDs = ids
 	}
 	p.list.ids = p.cfg.lastIDs
-	p.list.consecutive = sort.Search(len(ids), func(i int) bool { return int(ids[i]) != i+1 })
+
+	isPastGap := func(i int) bool { return int(ids[i]) != i+1 }
+	p.list.consecutive = sort.Search(len(ids), isPastGap)
 }
 
 // own returns the entry of the node itself.
@@ -114,7 +118,7 @@ func (p *phi) setState(e gossip.MemberEnv, m member, state gossip.MemberState, b
 	m.state = state
 	m.since = e.Now()
 	m.by = by
-	m.hasRisen = false
+	m.mayBeBack = false
 	m.cause = gossip.Told
 	if by == 0 {
 		m.cause = gossip.NoHeartbeat
@@ -122,11 +126,11 @@ func (p *phi) setState(e gossip.MemberEnv, m member, state gossip.MemberState, b
 
 	setListed(&p.live, m.id, state == gossip.Alive)
 	setListed(&p.dead, m.id, state == gossip.Dead)
-	p.watch(m)
+	p.updateWorst(m)
 	e.Notify(m.exported())
 }
 
-// setListed adds an ID to an ascending list, or removes it.
+// setListed adds an ID to an ascending list if isListed is true, and otherwise removes the ID.
 func setListed(list *gossip.PeerList, id gossip.NodeID, isListed bool) {
 	i, wasListed := slices.BinarySearch(*list, id)
 	switch {

@@ -10,18 +10,13 @@ import (
 
 // merge adopts the states of a body that are newer than the node's own. listed is the MemberPacket.List of the packet.
 //
-// Runs of states without an extra take the fast path, mergeHeartbeats. The state that ends a run goes to mergeState.
+// It alternates between two paths. mergeHeartbeats handles as many consecutive states as it can, but never one with an
+// extra. mergeState then handles the one state at which mergeHeartbeats has stopped.
 func (p *phi) merge(e gossip.MemberEnv, from gossip.NodeID, body *Body, listed []gossip.Descriptor) {
 	ids, versions, extras := body.states.ids, body.states.versions, body.extras
-	nextExtra := -1 // the position of the next state that has an extra, or len(ids) if there is none
-	for k := 0; k < len(ids); k++ {
-		if nextExtra < k {
-			nextExtra = len(ids)
-			if len(extras) > 0 {
-				nextExtra = k + slices.Index(ids[k:], extras[0].id)
-			}
-		}
+	nextExtra := findNextExtra(ids, 0, extras)
 
+	for k := 0; k < len(ids); k++ {
 		k += p.mergeHeartbeats(ids[k:nextExtra], versions[k:nextExtra], e.Now())
 		if k == len(ids) {
 			return
@@ -30,16 +25,29 @@ func (p *phi) merge(e gossip.MemberEnv, from gossip.NodeID, body *Body, listed [
 		var x extra
 		x, extras = takeExtra(extras, ids[k])
 		p.mergeState(e, from, versions[k], x, listed)
+		if k == nextExtra {
+			nextExtra = findNextExtra(ids, k+1, extras)
+		}
 	}
+}
+
+// findNextExtra returns the position in ids of the state to which the first of the extras belongs, or len(ids) if there
+// are no extras. The search begins at the position start.
+func findNextExtra(ids []gossip.NodeID, start int, extras []extra) int {
+	if len(extras) == 0 {
+		return len(ids)
+	}
+	return start + slices.Index(ids[start:], extras[0].id)
 }
 
 // mergeHeartbeats is a fast mergeState for the usual states, which either are not new or only raise the heartbeat of a
 // live member. It stops at the first state of another sort, and returns the number of states that it has handled.
 func (p *phi) mergeHeartbeats(ids []gossip.NodeID, versions []version, now time.Duration) int {
 	cfg, self := p.cfg, p.self
-	minGap := p.worst.meanGap
+	minGap := p.worst.meanGap // the loop does the work of updateWorst, for which only the mean gaps can matter here
 
-	// A member with a consecutive ID is at the position ID - 1. Slices of equal length save bounds checks.
+	// This path covers only the members whose position is their ID minus 1; see memberList.consecutive. Slices of equal
+	// length save bounds checks.
 	known := p.list.versions[:p.list.consecutive]
 	statuses := p.list.statuses[:len(known)]
 	versions = versions[:len(ids)]
@@ -82,35 +90,40 @@ func (p *phi) mergeState(e gossip.MemberEnv, from gossip.NodeID, v version, x ex
 	if found && v.generation() == m.generation() {
 		*m.version = v
 		p.cfg.addArrival(m.status, e.Now())
-		p.watch(m)
+		p.updateWorst(m)
 		p.noteRise(e, from, m, x.hasLeft)
 		return
 	}
 
-	// The member is new, or has a new generation.
-	if x.tokens != nil && !isForged(v, e.Now()) && isListed(listed, x.id) {
-		p.replace(e, from, v, x)
+	// The member is new, or has a new generation. Such a state must come with tokens, and the packet's list must
+	// name the member.
+	if x.tokens != nil && !isForged(v, e.Now()) && hasDescriptor(listed, x.id) {
+		p.adoptGeneration(e, from, v, x)
 	}
 }
 
-// isListed reports whether a packet names a member in its list, whose IDs the core has checked.
-func isListed(list []gossip.Descriptor, id gossip.NodeID) bool {
+// hasDescriptor reports whether the ascending list of a packet names a member. The core checks the IDs in that list,
+// but not the IDs in a body.
+func hasDescriptor(list []gossip.Descriptor, id gossip.NodeID) bool {
 	_, found := slices.BinarySearchFunc(list, id,
 		func(d gossip.Descriptor, id gossip.NodeID) int { return cmp.Compare(d.ID, id) })
 	return found
 }
 
-// isForged reports whether the generation of a version is higher than any that a process can have. If nodes accepted
-// the largest possible generation for a member, that member could never supersede it.
+// isForged reports whether the generation of a version is higher than any that a process can have. A generation is the
+// Unix time at which a process started, so it cannot be far in the future. If nodes accepted the largest possible
+// generation for a member, that member could never supersede it.
 func isForged(v version, now time.Duration) bool {
 	maxGeneration := int64((now + gossip.MaxClockLead) / time.Second)
 	return int64(v.generation()) > maxGeneration
 }
 
-// replace adopts the state of a new member, or of a member's new generation.
-func (p *phi) replace(e gossip.MemberEnv, from gossip.NodeID, v version, x extra) {
+// adoptGeneration adopts the state of a new member, or of a member's new generation.
+func (p *phi) adoptGeneration(e gossip.MemberEnv, from gossip.NodeID, v version, x extra) {
 	m := p.ensure(x.id)
 	wasKnown := m.isKnown()
+
+	// founderGeneration is only a placeholder, so a generation that replaces it is not a sign of a restart.
 	wasRunning := m.state == gossip.Alive && m.generation() != founderGeneration
 
 	*m.version = v
@@ -119,19 +132,23 @@ func (p *phi) replace(e gossip.MemberEnv, from gossip.NodeID, v version, x extra
 	if m.state != gossip.Alive {
 		p.cfg.restartArrivals(m.status, e.Now())
 	}
-	p.watch(m)
+	p.updateWorst(m)
 
 	if !wasKnown {
 		m.since = e.Now()
 		m.by = 0
 		m.cause = gossip.Unconfirmed
-		if !p.cfg.echo && !x.hasLeft && from != m.id {
-			return // the state may be of a member that died long ago, so the heartbeat has to rise first
+
+		// The state may be of a member that died long ago. Unless the member has sent the state itself, or will be
+		// sent an Echo, it counts as alive only when its heartbeat rises again.
+		isSecondHand := from != m.id
+		if isSecondHand && !p.cfg.echo && !x.hasLeft {
+			return
 		}
 	}
 
 	p.noteRise(e, from, m, x.hasLeft)
-	if wasRunning && m.state == gossip.Alive {
+	if wasRunning && m.state == gossip.Alive { // the member has restarted without having been declared dead
 		m.since = e.Now()
 		m.by = 0
 		m.cause = gossip.Restarted

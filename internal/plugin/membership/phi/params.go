@@ -57,7 +57,7 @@ other, regardless of the topology. All live members are peers.`[1:],
 	Prepare:    prepare,
 }
 
-// warmupCycles is a warm-up after which Cassandra's initial gap changes the mean gap by less than 1 %.
+// warmupCycles is the number of cycles after which Cassandra's initial gap changes the mean gap by less than 1 %.
 const warmupCycles = 100
 
 func prepare(v param.Values) (gossip.MembershipSetup, error) {

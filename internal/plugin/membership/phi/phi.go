@@ -24,7 +24,7 @@ type phi struct {
 
 	cycle      gossip.Alarm
 	quietUntil time.Duration // the time before which no member is declared dead; see notePause
-	worst      status        // a status whose phi is at least that of any member; see watch
+	worst      status        // a status whose phi is at least that of any member; see updateWorst
 }
 
 func (p *phi) Join(e gossip.MemberEnv, isLate bool) {
@@ -66,7 +66,8 @@ func (p *phi) initList(e gossip.MemberEnv, ids []gossip.NodeID, isLate bool) {
 		m := l.at(i)
 		switch {
 		case m.id == p.self:
-			generation := max(uint32(e.Now()/time.Second), founderGeneration+1)
+			startSecond := uint32(e.Now() / time.Second)
+			generation := max(startSecond, founderGeneration+1) // the lower generations are reserved
 			*m.version = newVersion(generation, 0)
 		case isLate:
 			m.state = gossip.Dead
@@ -95,13 +96,17 @@ func (p *phi) ShutDown(e gossip.MemberEnv) {
 	}
 }
 
+// sendLastHeartbeat ends the node's heartbeats, and sends its final state to some members in an unrequested Ack2.
 func (p *phi) sendLastHeartbeat(e gossip.MemberEnv, to []gossip.NodeID) {
 	own := p.own()
-	*own.version |= lastHeartbeat
+	*own.version = newVersion(own.generation(), lastHeartbeat)
 
-	i, _ := p.list.index(p.self)
-	theirs := make([]version, i+1) // all 0, so that the state is complete even for a node that does not know this one
-	r := p.statesAt([]int32{int32(i)}, theirs)
+	// statesAt looks up the receiver's version at the node's own position. The version 0 there makes it include the
+	// tokens, which a receiver needs if it does not know this node.
+	position, _ := p.list.index(p.self)
+	theirs := make([]version, position+1)
+	r := p.statesAt([]int32{int32(position)}, theirs)
+
 	for _, id := range to {
 		p.sendReply(e, id, Ack2, r)
 	}
@@ -114,7 +119,7 @@ func (p *phi) TimerFired(e gossip.MemberEnv, timer gossip.Timer) {
 	}
 
 	p.cycle.Set(e, view.PeriodTimer, e.Now()+p.cfg.interval)
-	*p.own().version++ // raises the heartbeat
+	p.raiseHeartbeat()
 	p.sendSyn(e, p.drawPartners(e)...)
 
 	p.notePause(e.Now(), e.Now()-dueAt)
@@ -122,20 +127,25 @@ func (p *phi) TimerFired(e gossip.MemberEnv, timer gossip.Timer) {
 	p.expireJoinRequests(e)
 }
 
+// raiseHeartbeat adds 1 to the node's own heartbeat, which is the low half of its version.
+func (p *phi) raiseHeartbeat() { *p.own().version++ }
+
 // drawPartners returns the members that get a Syn in this cycle: live members, and with some probability a dead member
 // and a seed node. The probabilities are such that all nodes together contact each dead member and each seed node about
 // once per cycle.
 func (p *phi) drawPartners(e gossip.MemberEnv) []gossip.NodeID {
 	partners := e.DrawSome(&p.live, p.cfg.fanout, 0)
-	hasSeed := slices.ContainsFunc(partners, func(id gossip.NodeID) bool { return slices.Contains(p.seeds, id) })
+	drewSeed := slices.ContainsFunc(partners, func(id gossip.NodeID) bool { return slices.Contains(p.seeds, id) })
 
 	live, dead := len(p.live), len(p.dead)
-	if dead > 0 && withChance(e, dead, live+1) {
+	runningNodes := live + 1 // including this node
+	if dead > 0 && withChance(e, dead, runningNodes) {
 		partners = append(partners, e.DrawOne(&p.dead))
 	}
 
+	// A seed node among the live partners is enough, unless there are fewer live members than seed nodes.
 	seeds := len(p.seeds)
-	needsSeed := seeds > 0 && (!hasSeed || live < seeds)
+	needsSeed := seeds > 0 && (!drewSeed || live < seeds)
 	if needsSeed && (live == 0 || withChance(e, seeds, live+dead)) {
 		partners = append(partners, e.DrawOne(&p.seeds))
 	}
@@ -146,8 +156,8 @@ func (p *phi) drawPartners(e gossip.MemberEnv) []gossip.NodeID {
 func withChance(e gossip.MemberEnv, k, n int) bool { return e.Rand().IntN(n) < k }
 
 func (p *phi) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossip.Packet) {
-	if p.cfg.likeChitchat {
-		*p.own().version++ // raises the heartbeat
+	if p.cfg.likeChitchat { // chitchat also counts each received packet as a heartbeat
+		p.raiseHeartbeat()
 	}
 
 	switch packet.Kind {
@@ -161,7 +171,8 @@ func (p *phi) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossip.Pac
 		p.merge(e, from, BodyOf(packet), packet.Control.Members.List)
 	case Echo:
 		if m, found := p.findOther(from); found && m.heartbeat() == lastHeartbeat {
-			// The member has started again. In a quick rolling restart, gossip would bring that news too late.
+			// The member had shut down, so it must have started again. Fetch its new state at once, because in a quick
+			// rolling restart gossip would bring that news too late.
 			p.sendSyn(e, from)
 		}
 		e.SendMembers(from, Echoed, gossip.MemberPacket{Datagram: p.cfg.datagrams})

@@ -16,14 +16,14 @@ func cassandraSize(p *gossip.Packet, _ int) int {
 		address  = 7
 		digest   = address + 4 + 4         // an address, a generation and a version
 		state    = address + 4 + 4 + count // like a digest, plus an empty list of application state
-		token    = 4 + 8
+		token    = 4 + tokenBytes          // a length and the token
 	)
 
 	size := envelope
 	switch p.Kind {
 	case Syn:
 		size += names + count
-	case Ack:
+	case Ack: // has both a digest and states
 		size += 2 * count
 	case Ack2:
 		size += count
@@ -32,7 +32,9 @@ func cassandraSize(p *gossip.Packet, _ int) int {
 	if body, hasBody := p.Control.Body.(*Body); hasBody {
 		size += digest*len(body.digest.ids) + state*len(body.states.ids) + token*body.countTokens()
 	}
-	return size + gossip.TCPHeaders*ceilDiv(size, mtu-gossip.TCPHeaders)
+
+	segments := ceilDiv(size, mtu-gossip.TCPHeaders)
+	return size + segments*gossip.TCPHeaders
 }
 
 func (b *Body) countTokens() (count int) {
@@ -54,11 +56,14 @@ func chitchatSize(p *gossip.Packet, nodes int) int {
 		ipHeader = 20
 	)
 
-	size := gossip.UDPHeaders - ipHeader + envelope
+	const udpHeader = gossip.UDPHeaders - ipHeader
+	size := udpHeader + envelope
 	if p.Kind == Syn || p.Kind == Ack {
 		size += digest * nodes
 	}
-	return size + ipHeader*ceilDiv(size, mtu-ipHeader)
+
+	fragments := ceilDiv(size, mtu-ipHeader) // each has its own IP header
+	return size + fragments*ipHeader
 }
 
 func ceilDiv(a, b int) int { return (a + b - 1) / b }

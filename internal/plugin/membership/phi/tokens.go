@@ -26,7 +26,7 @@ func (p *phi) tokensOf(id gossip.NodeID) *tokens {
 	return p.cfg.usualTokensOf(id)
 }
 
-// setTokens stores the tokens that a member has announced.
+// setTokens stores the tokens that a member has announced, unless usualTokensOf can compute them.
 func (p *phi) setTokens(id gossip.NodeID, t *tokens) {
 	usual := p.cfg.usualTokensOf(id)
 	if t == usual || slices.Equal(*t, *usual) {
@@ -53,7 +53,7 @@ func (c *config) usualTokensOf(id gossip.NodeID) *tokens {
 }
 
 // TokenOwners implements gossip.TokenKeeper. It includes the contacts of which nothing is known yet, so a node
-// that restarts has the whole ring at once. A Cassandra node reads the ring from its disk.
+// that restarts has the whole ring at once, like a Cassandra node, which reads the ring from its disk.
 func (p *phi) TokenOwners(yield func(gossip.NodeID) bool) {
 	for i, id := range p.list.ids {
 		if p.list.statuses[i].state == gossip.Left {
@@ -66,8 +66,8 @@ func (p *phi) TokenOwners(yield func(gossip.NodeID) bool) {
 }
 
 // Evict implements gossip.TokenKeeper. Like nodetool removenode, it gossips a new generation of the member, in which
-// the member has left. That generation is above the generation of any process that has started so far, because other
-// nodes may know a later generation than this node does.
+// the member has left. Other nodes may know a later generation than this node does. A generation is the Unix time of a
+// start, so one above the current time exceeds that of any process that has started so far.
 func (p *phi) Evict(e gossip.MemberEnv, id gossip.NodeID) {
 	m := p.ensure(id)
 	if id == p.self || m.state == gossip.Left {

@@ -21,7 +21,8 @@ func newVersion(generation, heartbeat uint32) version {
 func (v version) generation() uint32 { return uint32(v >> 32) }
 func (v version) heartbeat() uint32  { return uint32(v) }
 
-// The generation of a process is the Unix time of its start, in seconds. No process has one of these generations.
+// The generation of a process is the Unix time of its start, in seconds. These two generations are placeholders, which
+// no process has.
 const (
 	// unknownGeneration is the generation that a late node gives a contact until it hears of that contact.
 	unknownGeneration = 0
@@ -33,8 +34,8 @@ const (
 // exceed it.
 const lastHeartbeat = math.MaxUint32
 
-// continues reports whether v differs from an older version only by an ordinary heartbeat, so that it merely shows that
-// the same process is still running.
+// continues reports whether v merely shows that the process of an older version is still running: it has the same
+// generation, and its heartbeat is not lastHeartbeat.
 func (v version) continues(older version) bool {
 	return v.generation() == older.generation() && v.heartbeat() != lastHeartbeat
 }
@@ -73,8 +74,8 @@ func (l *versionList) textSize() int {
 // that it reaches.
 func countIDDigits(ids []gossip.NodeID) (digits int) {
 	for power := gossip.NodeID(1); len(ids) > 0; power *= 10 {
-		below, _ := slices.BinarySearch(ids, power)
-		ids = ids[below:]
+		tooSmall, _ := slices.BinarySearch(ids, power) // the number of IDs below this power
+		ids = ids[tooSmall:]
 		digits += len(ids)
 	}
 	return digits
@@ -84,6 +85,7 @@ func countIDDigits(ids []gossip.NodeID) (digits int) {
 // version has as many digits as the version before it, so the function counts runs of such versions.
 func countVersionDigits(versions []version) (digits int) {
 	for len(versions) > 0 {
+		// These are the ranges of all numbers with as many digits as the first generation, and as the first heartbeat.
 		generations := decimal.RangeOf(versions[0].generation())
 		heartbeats := decimal.RangeOf(versions[0].heartbeat())
 		run := 1
