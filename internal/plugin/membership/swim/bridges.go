@@ -8,21 +8,23 @@ import (
 	"gossip/internal/plugin/membership/view"
 )
 
-// Skipping silent members does not always connect the rings, because the only working link between two groups of nodes
-// may be between two nodes that are not ring neighbors. A bridge is an additional link for that case.
+// A member is silent if the node cannot reach it directly; see reach.go. The rings skip such members, but that does not
+// always connect the overlay, because the only working link between two groups of nodes may be between two nodes that
+// are not ring neighbors. A bridge is an additional link for that case.
 //
-// In each packet, a node names its witness for the receiver. To choose the witness, the node looks at its peers on the
-// shorter arc of the first ring between itself and the receiver, and takes the peer nearest to the receiver. Two nodes
-// open a bridge if neither can reach the other's witness. So two nodes that can reach each other are either peers, or
-// one of them has a peer that is nearer to the other node and can reach it. By induction over the distance, the overlay
-// connects the two nodes.
+// In each packet, a node names its witness for the receiver: a peer through which the two may already be connected. To
+// choose the witness, the node looks at its peers on the shorter arc of the first ring between itself and the receiver,
+// and takes the peer nearest to the receiver. Two nodes open a bridge if neither can reach the other's witness.
+//
+// So if two nodes can reach each other, either they are peers, or one of them has a peer that is nearer to the other
+// node and can reach it. The same then holds for that nearer pair, and so on, so the overlay connects the two nodes.
 
 // bridge is a possible link to a member whose witness the node may be unable to reach. It is removed when the
 // witness answers.
 type bridge struct {
-	id       gossip.NodeID
-	asked    bool // a Neighbor request was sent in this period
-	witness  gossip.NodeID
+	id       gossip.NodeID // the member at the other end
+	asked    bool          // a Neighbor request was sent in this period
+	witness  gossip.NodeID // the witness that the member has named last
 	isNeeded bool          // the member's current witness is silent, or an earlier witness was
 	nextAsk  time.Duration // the earliest time of the next request after a refusal
 }
@@ -43,12 +45,13 @@ func (r *rings) witnessFor(e gossip.MemberEnv, id gossip.NodeID) (witness gossip
 	// Distances are measured from the member, in the direction of the shorter arc to this node. Like the ring, the
 	// unsigned arithmetic wraps around, so -d is the distance in the other direction.
 	origin := ringPosition(0, id)
-	nearest := ringPosition(0, e.ID()) - origin
-	isDownward := -nearest < nearest
+	ownDistance := ringPosition(0, e.ID()) - origin
+	isDownward := -ownDistance < ownDistance
 	if isDownward {
-		nearest = -nearest
+		ownDistance = -ownDistance
 	}
 
+	nearest := ownDistance // only the peers that are nearer than this node lie between the two
 	for _, peer := range r.peers {
 		distance := ringPosition(0, peer.ID) - origin
 		if isDownward {
@@ -62,8 +65,8 @@ func (r *rings) witnessFor(e gossip.MemberEnv, id gossip.NodeID) (witness gossip
 	return witness
 }
 
-// noteWitness starts a check of the witness that a member names. A live witness that is not silent is assumed to be
-// reachable and is not checked, unless the member requests a bridge or already has an entry in r.bridges.
+// noteWitness handles the witness that a member names: it notes a possible bridge to the member, and starts a check of
+// the witness. isRequest says that the member asks for a bridge.
 func (r *rings) noteWitness(e gossip.MemberEnv, from, witness gossip.NodeID, isRequest bool) {
 	if witness == e.ID() {
 		return
@@ -72,6 +75,7 @@ func (r *rings) noteWitness(e gossip.MemberEnv, from, witness gossip.NodeID, isR
 	isSilent := r.reach.isSilent(witness)
 	i := r.findBridge(from)
 	if i < 0 {
+		// Unless there is a reason for doubt, a live witness is assumed to be reachable.
 		if !isSilent && !isRequest && r.members.lives(witness) {
 			return
 		}
@@ -95,19 +99,19 @@ func (r *rings) askForBridges(e gossip.MemberEnv) {
 		if !isDue || r.peers.Has(b.id) {
 			continue
 		}
-		if !r.isUsable(b.id) || r.isNearest(b.id) {
+		if !r.isUsable(b.id) || r.isNearest(b.id) { // relink asks the ring neighbors
 			continue
 		}
 
 		r.bridges[i].asked = true
 		r.reach.check(e, b.id)
-		self := gossip.Descriptor{ID: e.ID(), Accuser: r.witnessFor(e, b.id)}
+		self := gossip.Descriptor{ID: e.ID(), Accuser: r.witnessFor(e, b.id)} // the Accuser field carries the witness
 		e.SendMembers(b.id, view.Neighbor, gossip.MemberPacket{List: []gossip.Descriptor{self}})
 	}
 }
 
-// noteRefusal delays the next request for a bridge after a Disconnect. If the member finds that it needs the
-// bridge, it sends a request itself.
+// noteRefusal delays the next request for a bridge after a Disconnect. The delay does no harm: if the other member
+// finds that it needs the bridge, it sends a request itself.
 func (r *rings) noteRefusal(e gossip.MemberEnv, from gossip.NodeID) {
 	if i := r.findBridge(from); i >= 0 {
 		r.bridges[i].nextAsk = e.Now() + refusalPeriods*r.reach.interval

@@ -17,7 +17,8 @@ func (s *swim) markUnconfirmed() {
 	}
 }
 
-func (s *swim) confirm(id gossip.NodeID) {
+// markConfirmed notes that a member is not, or no longer, an unconfirmed contact.
+func (s *swim) markConfirmed(id gossip.NodeID) {
 	delete(s.unconfirmed, id)
 	if len(s.unconfirmed) == 0 {
 		s.unconfirmed = nil // frees its memory
@@ -27,19 +28,19 @@ func (s *swim) confirm(id gossip.NodeID) {
 // confirmContacts confirms the sender of a packet, and the live members in a MemberList. Other kinds confirm
 // only their sender, because the list of a PingFor names a member that may be dead.
 func (s *swim) confirmContacts(from gossip.NodeID, kind *gossip.PacketKind, p *gossip.MemberPacket) {
-	s.confirm(from)
+	s.markConfirmed(from)
 	if kind != MemberList {
 		return
 	}
 	for _, d := range p.List {
 		if d.State == gossip.Alive {
-			s.confirm(d.ID)
+			s.markConfirmed(d.ID)
 		}
 	}
 }
 
-// askContacts pings some of the contacts that are still unconfirmed after a MemberList, and reports whether
-// it has pinged all of them. A MemberList can be incomplete, because its sender may have joined late, too.
+// askContacts pings some of the contacts that are still unconfirmed after a MemberList, which can be incomplete because
+// its sender may have joined late, too. It skips suspected contacts, and reports whether it has pinged all the others.
 func (s *swim) askContacts(e gossip.MemberEnv) bool {
 	if s.unconfirmed == nil {
 		return true

@@ -6,8 +6,9 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// directPeers holds the peers of a node without rings: the members that are neither gone nor silent. If silent members
-// were peers, a node that can reach only a few members would waste nearly all cycles of its protocol on the others.
+// directPeers holds the peers of a node without rings: the members that are neither gone nor silent. A member is silent
+// if the node cannot reach it directly; see reach.go. If silent members were peers, a node that can reach only a few
+// members would waste nearly all cycles of its protocol on the others.
 type directPeers struct {
 	list    *memberList
 	skipped []int32 // the positions in the list of the members that are not peers, ascending

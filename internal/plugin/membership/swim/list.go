@@ -24,7 +24,8 @@ type memberList struct {
 	joinedAt time.Duration   // the Member.Since of the contacts that have no record
 	digest   uint32          // the XOR of digestOf of all members
 
-	// A pass of probes visits all positions in steps of stride, so it needs no shuffled copy of the list.
+	// A pass is a series of probes that visits each position once. It goes around the list in steps of stride, so it
+	// needs no shuffled copy of the list.
 	passSize int // the size of the list when the current pass began
 	passLeft int // the number of positions that the pass has yet to visit
 	position int // the position that was visited last
@@ -38,10 +39,11 @@ func (l *memberList) Len() int { return l.size() - len(l.gone) }
 // At implements gossip.Peers.
 func (l *memberList) At(i int) gossip.NodeID { return l.idAt(positionWithout(l.gone, i)) }
 
-// positionWithout returns the i-th position that is not in skipped, which must be ascending.
+// positionWithout returns the i-th position that is not in skipped, which must be ascending. That is i plus the number
+// of skipped positions before the result.
 func positionWithout(skipped []int32, i int) int {
-	// skipped[k] - k is the number of positions before skipped[k] that are not skipped. So the search counts the
-	// skipped positions that precede the result.
+	// Before skipped[k] there are k skipped positions, and so skipped[k] - k others. If these are more than i, the
+	// result lies before skipped[k].
 	return i + sort.Search(len(skipped), func(k int) bool { return int(skipped[k])-k > i })
 }
 
@@ -62,7 +64,7 @@ func (l *memberList) idAt(position int) gossip.NodeID {
 	return l.contacts.At(position)
 }
 
-// rosterCount returns how many of the first positions the roster covers.
+// rosterCount returns the number of members that are in the roster. They have the first positions of the list.
 func (l *memberList) rosterCount() int {
 	if l.roster == nil {
 		return 0
@@ -83,7 +85,8 @@ func (l *memberList) findContact(id gossip.NodeID) (position int, found bool) {
 		return 0, false
 	}
 
-	// With a roster, the contacts are all IDs from 1 on, except the node's own.
+	// With a roster, the contacts are all IDs from 1 on, except the node's own. So ID 1 has the position 0, and the IDs
+	// above the node's own are one position further down.
 	if l.roster != nil {
 		if id < l.self {
 			return int(id) - 1, l.isInRoster(id)
@@ -91,15 +94,17 @@ func (l *memberList) findContact(id gossip.NodeID) (position int, found bool) {
 		return int(id) - 2, l.isInRoster(id)
 	}
 
-	// The position is id - 1, less the number of lower IDs that are not contacts.
+	// The position is id - 1, less the number of lower IDs that are not contacts. That number is between 0 and missing,
+	// so the position is in the range from first to end.
 	highestID := int(l.contacts.At(count - 1))
-	missing := highestID - count
+	missing := highestID - count // the number of IDs up to highestID that are not contacts
 	first := max(int(id)-1-missing, 0)
 	end := min(int(id), count)
 	i, found := sort.Find(end-first, func(i int) int { return int(id) - int(l.contacts.At(first+i)) })
 	return first + i, found
 }
 
+// get returns the state of a member. A contact without a record has been alive since the node joined.
 func (l *memberList) get(id gossip.NodeID) (_ gossip.Member, known bool) {
 	if r, d := l.changed.find(id); r != nil {
 		return gossip.Member{
@@ -139,6 +144,7 @@ func (l *memberList) knows(id gossip.NodeID) bool {
 	return known
 }
 
+// lives reports whether a member is known and not gone. A suspect counts as live.
 func (l *memberList) lives(id gossip.NodeID) bool {
 	r, known := l.recordOf(id)
 	return known && !r.state.Gone()
@@ -164,7 +170,8 @@ func (l *memberList) addContacts(e gossip.MemberEnv, r *roster) {
 	}
 
 	if r != nil {
-		l.digest ^= r.digest ^ digestOf(gossip.Member{ID: l.self}) // the roster includes the node itself
+		// The roster's digest includes the node itself, which a second XOR removes.
+		l.digest ^= r.digest ^ digestOf(gossip.Member{ID: l.self})
 		return
 	}
 	for i := range l.contactCount {
@@ -172,10 +179,11 @@ func (l *memberList) addContacts(e gossip.MemberEnv, r *roster) {
 	}
 }
 
+// set stores the state of a member, which may be new, and updates the digest and the positions in l.gone.
 func (l *memberList) set(m gossip.Member) {
 	old, known := l.get(m.ID)
 	if known {
-		l.digest ^= digestOf(old)
+		l.digest ^= digestOf(old) // a second XOR removes the old hash
 	} else {
 		l.others = append(l.others, m.ID)
 	}
@@ -237,7 +245,7 @@ func (l *memberList) beginPass(random *rand.Rand) {
 	l.passLeft = l.passSize
 
 	l.position = random.IntN(l.passSize)
-	l.stride = 0
+	l.stride = 0 // coprime only to a size of 1, so any longer list draws a stride
 	for gcd(l.stride, l.passSize) != 1 {
 		l.stride = random.IntN(l.passSize)
 	}

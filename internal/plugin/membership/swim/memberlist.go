@@ -11,18 +11,22 @@ import (
 // This file has the rules in which hashicorp/memberlist v0.7.0 differs from the papers. The parameter rules=memberlist
 // selects them.
 //
-// In memberlist, periods have a fixed length, and a node's health extends only the deadline of a probe. A probe that is
-// answered in time therefore delays nothing. A node learns only from updates and lists: packets say nothing about their
-// sender, and only a probe tells its receiver of an accusation.
+// In memberlist, periods have a fixed length. A node's health penalty extends only the deadline of a probe, so a probe
+// that is answered in time delays nothing.
+//
+// A node also learns less from packets than with the rules of the papers. It learns of a member only from updates and
+// full lists, and not from the mere fact that the member has sent a packet. A suspected member is told of the suspicion
+// on purpose only in the Ping of a probe, and not in every packet.
 
-// maxAwareness is the worst health: memberlist's AwarenessMaxMultiplier minus 1.
+// maxAwareness is the highest health penalty: memberlist's AwarenessMaxMultiplier minus 1.
 const maxAwareness = 7
 
 // nextTick returns when a ticker with the given interval fires next.
 //
-// memberlist starts its probe ticker and its gossip ticker together. So a suspicion begins at the same time as a round
-// of gossip, and just misses that round. The later news of the member's death has a shorter wait, unless the suspicion
-// timeout is a multiple of the gossip interval. That news thus reaches more nodes before their own timeouts end.
+// memberlist starts its probe ticker and its gossip ticker together, and the model keeps them aligned because that
+// affects the results. A suspicion begins on a tick, so its news just misses a round of gossip and waits a whole gossip
+// interval. The later news of the member's death waits less, unless the suspicion timeout is a multiple of the gossip
+// interval. The news of the death thus reaches more nodes before their own suspicion timeouts end.
 func (s *swim) nextTick(e gossip.MemberEnv, interval time.Duration) time.Duration {
 	sinceLastTick := (e.Now() - s.tickersBegan) % interval
 	return e.Now() + interval - sinceLastTick
@@ -31,6 +35,8 @@ func (s *swim) nextTick(e gossip.MemberEnv, interval time.Duration) time.Duratio
 // tick begins a period. The probe of this period waits until the previous probe has ended.
 func (s *swim) tick(e gossip.MemberEnv) {
 	s.period.Set(e, view.PeriodTimer, s.nextTick(e, s.cfg.interval))
+
+	// The parameter sync also serves as memberlist's GossipToTheDeadTime; see gossipTargets.
 	s.recentDead = slices.DeleteFunc(s.recentDead, func(id gossip.NodeID) bool {
 		m, _ := s.list.get(id)
 		return e.Now()-m.Since > s.cfg.sync
@@ -40,6 +46,8 @@ func (s *swim) tick(e gossip.MemberEnv) {
 	s.startDueProbe(e)
 }
 
+// startDueProbe starts the probe of the current period, unless it has started already or the previous probe is still
+// running.
 func (s *swim) startDueProbe(e gossip.MemberEnv) {
 	if s.probe.target != 0 || !s.probe.isNextDue {
 		return
@@ -48,8 +56,10 @@ func (s *swim) startDueProbe(e gossip.MemberEnv) {
 	passesBefore := s.list.passes
 	target := s.list.nextTarget(e.Rand())
 	s.probe = probe{target: target, deadline: e.Now() + s.slowed(s.cfg.interval)}
-	if s.list.passes != passesBefore || target == 0 { // a pass has ended; see isForgotten
-		s.forgetBefore = e.Now() - s.cfg.sync
+
+	hasPassEnded := s.list.passes != passesBefore || target == 0
+	if hasPassEnded {
+		s.forgetBefore = e.Now() - s.cfg.sync // see isForgotten
 	}
 	if target == 0 {
 		return
@@ -65,8 +75,9 @@ func (s *swim) startDueProbe(e gossip.MemberEnv) {
 	s.probeTimer.Set(e, timerProbe, e.Now()+s.cfg.timeout)
 }
 
-// continueTimedProbe starts the indirect probes after the timeout, and ends the probe at its deadline.
-func (s *swim) continueTimedProbe(e gossip.MemberEnv) {
+// continueMemberlistProbe handles the timer of an unanswered probe, which fires twice. After the timeout it starts the
+// indirect probes, and at the deadline it ends the probe.
+func (s *swim) continueMemberlistProbe(e gossip.MemberEnv) {
 	p := &s.probe
 	switch {
 	case e.Now() < p.deadline:
@@ -75,19 +86,19 @@ func (s *swim) continueTimedProbe(e gossip.MemberEnv) {
 	case p.hasTCPAck:
 		s.probeSucceeded(e)
 	default:
-		s.timedProbeFailed(e)
+		s.memberlistProbeFailed(e)
 	}
 	s.startDueProbe(e)
 }
 
-// timedProbeFailed worsens the health by 1 for each missing Nack, or by 1 if no helper was asked. It suspects the
-// target, unless the target has refuted a suspicion meanwhile.
-func (s *swim) timedProbeFailed(e gossip.MemberEnv) {
+// memberlistProbeFailed raises the health penalty by 1 for each missing Nack, or by 1 if no helper was asked. It
+// suspects the target, unless the target has refuted a suspicion meanwhile.
+func (s *swim) memberlistProbeFailed(e gossip.MemberEnv) {
 	p := &s.probe
-	if p.helped {
-		s.changeHealth(len(p.helpers))
+	if p.askedHelpers {
+		s.addHealthPenalty(len(p.pendingHelpers))
 	} else {
-		s.changeHealth(+1)
+		s.addHealthPenalty(+1)
 	}
 
 	m, _ := s.list.get(p.target)
@@ -98,9 +109,9 @@ func (s *swim) timedProbeFailed(e gossip.MemberEnv) {
 	}
 }
 
-// receiveTimedAck handles the Ack of the current probe. memberlist looks at the result of a probe over TCP only at
-// the deadline.
-func (s *swim) receiveTimedAck(e gossip.MemberEnv, ack *gossip.MemberPacket) {
+// receiveMemberlistAck handles the Ack of the current probe. An Ack over TCP is only noted, because memberlist looks at
+// the result of a probe over TCP only at the deadline. Any other Ack ends the probe at once.
+func (s *swim) receiveMemberlistAck(e gossip.MemberEnv, ack *gossip.MemberPacket) {
 	p := &s.probe
 	if !ack.Datagram && p.triesTCP {
 		if e.Now() <= p.deadline {
@@ -136,6 +147,7 @@ func (c *config) tcpTimeoutOf(kind *gossip.PacketKind) time.Duration {
 	return c.tcpTimeout
 }
 
+// noteRecentDead adds a member to recentDead if it is dead, and otherwise removes it.
 func (s *swim) noteRecentDead(m gossip.Member) {
 	s.recentDead = without(s.recentDead, m.ID)
 	if m.State == gossip.Dead {
@@ -151,22 +163,24 @@ func (s *swim) isForgotten(dead gossip.NodeID) bool {
 	return m.Since < s.forgetBefore
 }
 
-// isForgottenBySender reports whether memberlist would have omitted an entry from a MemberList; describeAll marks such
-// entries with an Accuser. Only a node that joins late uses them, because it needs to know which of its contacts are
-// dead.
+// isForgottenBySender reports whether memberlist would have omitted an entry from a MemberList, because the sender had
+// forgotten that dead member. Here the entry is sent anyway, and describeAll marks it with an Accuser. Only a node that
+// joins late uses such entries, because it needs to know which of its contacts are dead.
 func isForgottenBySender(d gossip.Descriptor) bool { return d.State == gossip.Dead && d.Accuser != 0 }
 
-// resumeReconnecting schedules the next attempt to reconnect at a random time if the node has made no attempts for a
-// while. Serf's reconnect timer runs all the time, so its nodes do not all make an attempt when they learn of a death.
+// resumeReconnecting moves the next attempt to reconnect to a random time if it is overdue by more than a period, as
+// happens while no member is gone. Otherwise all nodes would make an attempt as soon as they learn of a death. Serf's
+// nodes do not, because their reconnect timers run all the time.
 func (s *swim) resumeReconnecting(e gossip.MemberEnv) {
-	if s.cfg.reconnect > 0 && s.nextCall+s.cfg.interval < e.Now() {
-		s.nextCall = e.Within(s.cfg.reconnect)
+	overdue := e.Now() - s.nextReconnect
+	if s.cfg.reconnect > 0 && overdue > s.cfg.interval {
+		s.nextReconnect = e.Within(s.cfg.reconnect)
 	}
 }
 
 // isReconnect reports whether a packet belongs to a comparison of lists with a member that the node has declared
-// dead. Serf exchanges its recent events on that connection, so the node then fetches the messages that it lacks.
-// With rings, opening the new links has the same effect.
+// dead. Serf exchanges its recent events on that connection. To model this, the node reports such a packet as a new
+// link, which makes it fetch the messages that it lacks. With rings that is not needed, because new links open anyway.
 func (s *swim) isReconnect(from gossip.NodeID, kind *gossip.PacketKind) bool {
 	comparesLists := kind == Digest || kind == MemberList
 	if !s.cfg.likeMemberlist || s.cfg.rings > 0 || !comparesLists {
@@ -176,12 +190,13 @@ func (s *swim) isReconnect(from gossip.NodeID, kind *gossip.PacketKind) bool {
 	return m.State == gossip.Dead
 }
 
-// clusterSize returns the number of members n in the formulas of the suspicion timeout and the retransmit limit.
+// clusterSize returns the number of members n in the formulas of the suspicion timeout and the retransmit limit: the
+// gossipTargets, and the node itself.
 func (s *swim) clusterSize() int { return (*gossipTargets)(s).Len() + 1 }
 
-// gossipTargets is the members that a node gossips to. These are the live members, and the members that were declared
-// dead within memberlist's GossipToTheDeadTime, so that they can refute their death. That time equals the parameter
-// sync in all three configurations of memberlist.
+// gossipTargets presents a node as the list of members that it gossips to. These are the live members, and the members
+// that were declared dead within memberlist's GossipToTheDeadTime, so that they can refute their death. The parameter
+// sync stands in for that time, because the two are equal in all three default configurations of memberlist.
 type gossipTargets swim
 
 // Len implements gossip.Peers.

@@ -9,14 +9,16 @@ import (
 	"gossip/internal/plugin/membership/view"
 )
 
-// isForged reports whether an incarnation is higher than any that a member can have. The bound is the Unix time in
-// seconds, and a little higher for a refutation. With a fixed bound, an accusation with the largest allowed incarnation
-// could not be refuted.
+// isForged reports whether the incarnation in a report is higher than any that a member can have.
+//
+// The bound is the Unix time in seconds, and a little higher for a report that the member is alive. So a member can
+// refute even an accusation with the highest allowed incarnation. With a fixed bound, it could not.
 func isForged(d gossip.Descriptor, now time.Duration) bool {
+	bound := now
 	if d.State == gossip.Alive {
-		now += gossip.MaxClockLead
+		bound += gossip.MaxClockLead
 	}
-	return int64(d.Number) > int64(now/time.Second)
+	return int64(d.Number) > int64(bound/time.Second)
 }
 
 // learn handles what the node from says about a member.
@@ -30,10 +32,8 @@ func (s *swim) learn(e gossip.MemberEnv, from gossip.NodeID, d gossip.Descriptor
 	}
 
 	old, known := s.list.recordOf(d.ID)
-	if d.State == gossip.Alive && old.state == gossip.Dead && s.isForgotten(d.ID) {
-		known = false
-	}
-	if !known {
+	revivesForgotten := d.State == gossip.Alive && old.state == gossip.Dead && s.isForgotten(d.ID)
+	if !known || revivesForgotten {
 		s.learnOfUnknown(e, from, d)
 		return
 	}
@@ -48,7 +48,7 @@ func (s *swim) learn(e gossip.MemberEnv, from gossip.NodeID, d gossip.Descriptor
 		}
 	case d.State == gossip.Suspect:
 		s.suspect(e, from, d)
-	case d.State > old.state: // it is news that the member is dead or has left
+	case d.State > old.state: // the member is newly reported as Dead or Left, where Left overrides Dead
 		if s.trusts(from, d) || old.state.Gone() {
 			s.believe(e, from, d)
 		} else {
@@ -74,13 +74,13 @@ func (s *swim) trusts(from gossip.NodeID, d gossip.Descriptor) bool {
 	return from == d.ID || !s.cfg.verify
 }
 
-// refute raises the node's incarnation if d accuses the node, or has a higher incarnation, which an earlier process of
-// this node has used.
+// refute handles a report d about the node itself. If d accuses the node's current incarnation, or has a higher
+// incarnation, the node announces an incarnation above that of d. A higher one is from an earlier process of this node.
 func (s *swim) refute(e gossip.MemberEnv, d gossip.Descriptor) {
 	isAccused := d.Number == s.self.Number && d.State != gossip.Alive
 	if isAccused || d.Number > s.self.Number {
 		s.self.Number = d.Number + 1
-		s.changeHealth(+1)
+		s.addHealthPenalty(+1)
 		s.announce(e, e.ID())
 	}
 }
@@ -99,10 +99,11 @@ func (s *swim) believe(e gossip.MemberEnv, by gossip.NodeID, d gossip.Descriptor
 	} else {
 		e.Notify(m)
 	}
+
 	s.list.set(m)
 	if d.State != gossip.Suspect {
 		s.setSuspicion(d.ID, nil)
-		s.confirm(d.ID)
+		s.markConfirmed(d.ID)
 	}
 
 	remainsLive := known && !old.State.Gone() && !m.State.Gone()
@@ -110,10 +111,11 @@ func (s *swim) believe(e gossip.MemberEnv, by gossip.NodeID, d gossip.Descriptor
 		s.noteRecentDead(m)
 	}
 	s.announce(e, d.ID)
+	// The direct peers depend only on whether the member is gone, but the rings are updated after any change.
 	if s.cfg.rings > 0 || !remainsLive {
 		s.updatePeers(e, d.ID)
 	}
-	if d.State == gossip.Alive && s.reach.isSilent(d.ID) {
+	if d.State == gossip.Alive && s.reach.isSilent(d.ID) { // the next round of checks retries a silent member
 		s.reach.planRound(e)
 	}
 }
@@ -128,7 +130,7 @@ func (s *swim) send(e gossip.MemberEnv, kind *gossip.PacketKind, to gossip.NodeI
 // the packet's stream.
 func (s *swim) complete(e gossip.MemberEnv, kind *gossip.PacketKind, to gossip.NodeID, p *gossip.MemberPacket) {
 	self := s.self
-	self.Accuser = s.rings.witnessFor(e, to)
+	self.Accuser = s.rings.witnessFor(e, to) // in the sender's own entry, this field is the witness; see bridges.go
 	p.List = slices.Grow(p.List, 1+min(len(s.news), maxNews))
 	p.List = append(p.List, self)
 
@@ -168,11 +170,12 @@ func (s *swim) appendNews(list []gossip.Descriptor) []gossip.Descriptor {
 		if !s.cfg.likeMemberlist {
 			return slices.Delete(list, i, i+1)
 		}
-		list[i] = s.self
+		list[i] = s.self // the queued update has only the ID, because the member list has no record of the node itself
 	}
 	return list
 }
 
+// describe returns the entry of a member for a packet. A member without a record is alive, with the incarnation 0.
 func (s *swim) describe(id gossip.NodeID) gossip.Descriptor {
 	if r, _ := s.list.changed.find(id); r != nil {
 		return r.descriptor()
@@ -194,7 +197,7 @@ func (s *swim) describeAll() []gossip.Descriptor {
 		}
 	}
 
-	// A contact without a record is alive and has the incarnation 0, so its entry is complete.
+	// Of the contacts, only those with a record need more than their ID. All other members have a record.
 	for r := range s.list.changed.all() {
 		if position, isContact := s.list.findContact(r.id); isContact {
 			describeAt(position, r)
@@ -224,7 +227,8 @@ func (s *swim) retransmitLimit() int {
 // announce queues an update with the current state of a member, and schedules a round of gossip if none is scheduled.
 func (s *swim) announce(e gossip.MemberEnv, id gossip.NodeID) {
 	s.news.add(s.describe(id))
-	if s.cfg.fanout == 0 || s.gossipTimer.At() != 0 {
+	isScheduled := s.gossipTimer.At() != 0
+	if s.cfg.fanout == 0 || isScheduled {
 		return
 	}
 
@@ -248,20 +252,20 @@ func (s *swim) sendNews(e gossip.MemberEnv) {
 	var space [8]gossip.NodeID
 	targets := e.DrawSomeInto(space[:], (*gossipTargets)(s), s.cfg.fanout, 0)
 
-	var content *gossip.Control
+	var content *gossip.Control // the content of the previous packet
 	for _, id := range targets {
 		if len(s.news) == 0 {
 			return
 		}
 
-		p := gossip.MemberPacket{List: s.cfg.listSpace[:0], Datagram: s.udpPasses()}
+		p := gossip.MemberPacket{List: s.cfg.listSpace[:0], Datagram: s.usesDatagrams()}
 		s.complete(e, view.News, id, &p)
 		if content == nil || !slices.Equal(p.List, content.Members.List) {
-			p.List = slices.Clone(p.List)
+			p.List = slices.Clone(p.List) // the next packet overwrites listSpace
 			content = gossip.NewMemberContent(p)
 		}
 
 		e.SendPacket(id, &gossip.Packet{Kind: view.News, Control: content})
-		s.gossipTimer.Set(e, timerGossip, s.nextGossip(e))
+		s.gossipTimer.Set(e, timerGossip, s.nextGossip(e)) // only a round that sends something is followed by another
 	}
 }

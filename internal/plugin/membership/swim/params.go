@@ -9,7 +9,8 @@ import (
 	"gossip/internal/plugin/membership/view"
 )
 
-// config holds the parameters, and the caches and buffers that all nodes of an arena share.
+// config holds the parameters, and the caches and buffers that all nodes of a gossip.Arena share. The fields are named
+// after the parameters, which the function params describes.
 type config struct {
 	interval, timeout, gossipInterval, sync, reconnect time.Duration
 	tcpTimeout                                         time.Duration
@@ -23,7 +24,8 @@ type config struct {
 	listSpace [maxAppended]gossip.Descriptor // scratch memory of sendNews
 }
 
-// checksReach reports whether nodes look for silent members. The SWIM of the papers does not.
+// checksReach reports whether nodes look for members that they cannot reach directly; see reach.go. The SWIM of the
+// papers does not.
 func (c *config) checksReach() bool { return c.rings > 0 || c.verify }
 
 // longestDetection returns the timeout of an unconfirmed suspicion in periods, plus some periods for the probe that
@@ -158,7 +160,7 @@ func timeoutParam() param.Param {
 	p := param.NewDuration("timeout", "500ms", "time that a node waits for the reply to a probe before it probes "+
 		"indirectly; half of swim_interval replaces a larger default, and a value that is not below swim_interval",
 		lan)
-	p.Min /= 2 // half of the shortest interval
+	p.Min /= 2 // Adapt may choose half of the shortest allowed interval
 
 	p.Adapt = func(v param.Values, isGiven bool) (int64, string) {
 		timeout, interval := v.Duration("timeout"), v.Duration("interval")

@@ -10,7 +10,7 @@ import (
 func (s *swim) PrefetchFields() int {
 	return int(s.self.ID) + s.list.contactCount + s.list.changed.used + s.list.passLeft +
 		len(s.rings.nearest) + len(s.rings.watches) + len(s.reach.checks) + len(s.reach.silent) +
-		int(s.probe.target) + len(s.forOthers) + s.health + len(s.news) + int(s.period.At()) + int(s.nextSync)
+		int(s.probe.target) + len(s.forOthers) + s.healthPenalty + len(s.news) + int(s.period.At()) + int(s.nextSync)
 }
 
 // PrefetchLists reads the lists that a packet, or a timer if p is nil, will need; see sim/members_prefetch.go.
@@ -19,6 +19,7 @@ func (s *swim) PrefetchLists(p *gossip.Packet, at time.Duration) int {
 		return 0 // most likely the timer of a probe that was answered
 	}
 
+	// Reading one element loads its whole cache line. The sum only keeps the compiler from removing the reads.
 	r := &s.rings
 	sum := r.peers.Prefetch() + s.list.contacts.Len()
 	if last := len(r.watches) - 1; last >= 0 {

@@ -8,12 +8,13 @@ import (
 	"gossip/internal/plugin/membership/view"
 )
 
-// probe is the probe of the current period.
+// probe is the probe of the current period. If the target does not answer a Ping in time, the node sends a PingFor to
+// some other members, its helpers. A helper pings the target, and replies with an Ack, or with a Nack if it gets none.
 type probe struct {
-	target  gossip.NodeID   // 0 once the probe is answered
-	number  uint32          // the Number of the probe's Ping
-	helpers []gossip.NodeID // the members that were sent a PingFor and have not sent a Nack
-	helped  bool            // the node has sent at least one PingFor
+	target         gossip.NodeID   // 0 once the probe is answered
+	number         uint32          // the Number of the probe's Ping
+	pendingHelpers []gossip.NodeID // the helpers that have not sent a Nack
+	askedHelpers   bool            // the node has sent at least one PingFor
 
 	// Only for memberlist's rules.
 	incarnation uint32 // the target's incarnation when the probe began
@@ -32,16 +33,17 @@ type indirectProbe struct {
 }
 
 const (
-	maxHealth    = 8  // the worst local health: S in the Lifeguard paper
-	maxForOthers = 64 // the maximum number of indirect probes that a node remembers
+	maxHealthPenalty = 8  // S in the Lifeguard paper
+	maxForOthers     = 64 // the maximum number of indirect probes that a node remembers
 
 	// UDP counts as blocked after minTCPAcks probes in a row were answered only on a link. One such probe is
 	// not enough: it also happens on a busy machine, where more links would add to the load.
 	minTCPAcks = 3
 )
 
-// udpPasses reports whether to send updates as datagrams. memberlist always does.
-func (s *swim) udpPasses() bool { return s.tcpAcks < minTCPAcks || s.cfg.likeMemberlist }
+// usesDatagrams reports whether to send updates as datagrams, which a node does unless UDP counts as blocked.
+// memberlist always does.
+func (s *swim) usesDatagrams() bool { return s.tcpAcks < minTCPAcks || s.cfg.likeMemberlist }
 
 func (s *swim) startProbe(e gossip.MemberEnv) {
 	target := s.list.nextTarget(e.Rand())
@@ -61,16 +63,17 @@ func (s *swim) ping(e gossip.MemberEnv, id gossip.NodeID, list ...gossip.Descrip
 }
 
 // askForHelp starts the indirect probes for a target that has not answered in time, and retries the probe over TCP.
+// With the parameter verify, it may set the probe's timer again. The second call then only asks more helpers.
 func (s *swim) askForHelp(e gossip.MemberEnv) {
 	p := &s.probe
-	if p.helped {
+	if p.askedHelpers {
 		s.askForMoreHelp(e)
 		return
 	}
 
-	p.helpers = s.drawHelpers(e, p.target, s.cfg.indirect)
-	p.helped = len(p.helpers) > 0
-	for _, id := range p.helpers {
+	p.pendingHelpers = s.drawHelpers(e, p.target, s.cfg.indirect)
+	p.askedHelpers = len(p.pendingHelpers) > 0
+	for _, id := range p.pendingHelpers {
 		s.send(e, view.PingFor, id,
 			gossip.MemberPacket{Number: p.number, List: view.Descriptors(p.target), Datagram: true})
 	}
@@ -83,9 +86,10 @@ func (s *swim) askForHelp(e gossip.MemberEnv) {
 		s.reach.check(e, p.target)
 	}
 
-	isSlow := s.health > 0 || s.reach.roundTrip > s.cfg.timeout // more helpers would only add to the load
+	// Ask more helpers halfway through the rest of the period, except on a slow node, where they would only add load.
+	isSlow := s.healthPenalty > 0 || s.reach.roundTrip > s.cfg.timeout
 	m, _ := s.list.get(p.target)
-	wantsMoreHelp := s.cfg.verify && p.helped && !isSlow && m.State == gossip.Alive
+	wantsMoreHelp := s.cfg.verify && p.askedHelpers && !isSlow && m.State == gossip.Alive
 	if wantsMoreHelp {
 		restOfPeriod := s.cfg.interval - s.cfg.timeout
 		s.probeTimer.Set(e, timerProbe, e.Now()+restOfPeriod/2)
@@ -102,8 +106,8 @@ func (s *swim) askForMoreHelp(e gossip.MemberEnv) {
 	}
 }
 
-// endProbe suspects a target that has not answered. If a helper has not replied either, the fault may be
-// local, so the health multiplier rises.
+// endProbe suspects a target that has not answered. Nacks from all helpers show that the node's own network works.
+// Without them the fault may be local, so the health penalty rises.
 func (s *swim) endProbe(e gossip.MemberEnv) {
 	if s.probe.target == 0 {
 		return
@@ -111,23 +115,24 @@ func (s *swim) endProbe(e gossip.MemberEnv) {
 
 	m, _ := s.list.get(s.probe.target)
 	s.reach.noteHelper(m.ID, 0)
-	if !s.probe.helped || len(s.probe.helpers) > 0 {
-		s.changeHealth(+1)
+	hasAllNacks := s.probe.askedHelpers && len(s.probe.pendingHelpers) == 0
+	if !hasAllNacks {
+		s.addHealthPenalty(+1)
 	}
 	s.suspect(e, 0, gossip.Descriptor{ID: m.ID, Number: m.Incarnation, State: gossip.Suspect, Accuser: e.ID()})
 }
 
-// slowed multiplies a duration by the local health multiplier. Unlike in Lifeguard, the multiplier also applies to the
-// gossip interval: on an overloaded machine, updates would cause more suspicions, which would cause more updates.
-func (s *swim) slowed(d time.Duration) time.Duration { return d * time.Duration(1+s.health) }
+// slowed extends a duration according to the health penalty. Unlike in Lifeguard, this also applies to the gossip
+// interval. Otherwise, on an overloaded machine, updates would cause more suspicions, which would cause more updates.
+func (s *swim) slowed(d time.Duration) time.Duration { return d * time.Duration(1+s.healthPenalty) }
 
-func (s *swim) changeHealth(by int) {
-	worst := maxHealth
+func (s *swim) addHealthPenalty(by int) {
+	worst := maxHealthPenalty
 	if s.cfg.likeMemberlist {
 		worst = maxAwareness
 	}
 	if s.cfg.health {
-		s.health = min(max(s.health+by, 0), worst)
+		s.healthPenalty = min(max(s.healthPenalty+by, 0), worst)
 	}
 }
 
@@ -145,11 +150,12 @@ func (s *swim) receiveAck(e gossip.MemberEnv, from gossip.NodeID, p *gossip.Memb
 	}
 }
 
+// receiveOwnAck handles an Ack for the node's own probe, from the target or from a helper.
 func (s *swim) receiveOwnAck(e gossip.MemberEnv, from gossip.NodeID, p *gossip.MemberPacket) {
 	if !p.Datagram {
 		s.tcpAcks++
 	}
-	if s.tcpAcks == minTCPAcks {
+	if s.tcpAcks == minTCPAcks { // UDP has come to count as blocked, so tell the driver
 		if m, _ := s.list.get(from); m.State == gossip.Alive {
 			e.Notify(gossip.Member{ID: from, Cause: gossip.OnlyTCP})
 		}
@@ -157,7 +163,7 @@ func (s *swim) receiveOwnAck(e gossip.MemberEnv, from gossip.NodeID, p *gossip.M
 
 	s.reach.noteHelper(s.probe.target, from)
 	if s.cfg.likeMemberlist {
-		s.receiveTimedAck(e, p)
+		s.receiveMemberlistAck(e, p)
 	} else {
 		s.probeSucceeded(e)
 	}
@@ -166,7 +172,7 @@ func (s *swim) receiveOwnAck(e gossip.MemberEnv, from gossip.NodeID, p *gossip.M
 func (s *swim) probeSucceeded(e gossip.MemberEnv) {
 	s.probe.target = 0
 	s.probeTimer.Clear(e, timerProbe)
-	s.changeHealth(-1)
+	s.addHealthPenalty(-1)
 }
 
 // probeFor handles a PingFor: it pings the target on behalf of the asker.
@@ -175,7 +181,8 @@ func (s *swim) probeFor(e gossip.MemberEnv, asker gossip.NodeID, p *gossip.Membe
 		return
 	}
 
-	// This entry tells the target that it has missed a probe of the asker; see receiveForPeers.
+	// This entry tells the target that it has missed a probe of the asker; see receiveForPeers. Its state is Alive, so
+	// the target does not take it for a suspicion.
 	missed := gossip.Descriptor{ID: p.List[0].ID, Accuser: asker}
 	number := s.ping(e, missed.ID, missed)
 	o := indirectProbe{asker: asker, number: number, askerNumber: p.Number}
@@ -184,10 +191,11 @@ func (s *swim) probeFor(e gossip.MemberEnv, asker gossip.NodeID, p *gossip.Membe
 		s.nackTimer.Advance(e, timerNack, o.nackAt)
 	}
 
-	excess := max(len(s.forOthers)+1-maxForOthers, 0)
+	excess := max(len(s.forOthers)+1-maxForOthers, 0) // the oldest probes make room for the new one
 	s.forOthers = append(s.forOthers[excess:], o)
 }
 
+// sendNacks sends the Nacks that are due, and sets the timer for the next one.
 func (s *swim) sendNacks(e gossip.MemberEnv) {
 	for i, o := range s.forOthers {
 		if o.nackAt > e.Now() {
@@ -204,11 +212,13 @@ func (s *swim) sendNacks(e gossip.MemberEnv) {
 }
 
 // nackDelay returns how long a helper waits for an Ack before it sends a Nack. With Lifeguard's rules, the Nack arrives
-// before the end of the asker's period. With memberlist's defaults, it is in time only if the asker's health has
-// extended the deadline of its probe.
+// before the end of the asker's period. With memberlist's defaults, it is in time only if the asker's health penalty
+// has extended the deadline of its probe.
 func (c *config) nackDelay() time.Duration {
 	if c.likeMemberlist {
 		return c.timeout
 	}
-	return min(c.timeout, c.interval-c.timeout) * 4 / 5
+
+	restOfPeriod := c.interval - c.timeout      // the asker has waited for one timeout before it sent the PingFor
+	return min(c.timeout, restOfPeriod) * 4 / 5 // leaves time for the PingFor and the Nack to travel
 }

@@ -50,7 +50,8 @@ func (q *newsQueue) take(list []gossip.Descriptor, limit int) []gossip.Descripto
 	all := *q
 	lowest := max(len(all)-maxNews, 0) // the updates before this position do not fit
 
-	// Take the updates from the end, in groups that were sent equally often. The latest group is all[first:end].
+	// Take the updates from the end, in groups that were sent equally often. The group that was taken last is
+	// all[first:end].
 	first, end := len(all), len(all)
 	for first > lowest && int(all[first-1].sent) < limit {
 		end = first
@@ -66,7 +67,8 @@ func (q *newsQueue) take(list []gossip.Descriptor, limit int) []gossip.Descripto
 		}
 	}
 
-	// Only the last group can have reached the limit, or be out of order because only a part of it was taken.
+	// The counts have all risen by 1, so the groups are still in order among themselves. Only the group that was taken
+	// last can have reached the limit, or have overtaken the updates before it, if some of its own did not fit.
 	if first < end {
 		if int(all[first].sent) == limit {
 			all = slices.Delete(all, first, end)
@@ -75,8 +77,9 @@ func (q *newsQueue) take(list []gossip.Descriptor, limit int) []gossip.Descripto
 		}
 	}
 
+	// The limit falls when the network shrinks, so the queue may hold only updates that are already over it.
 	if len(all) == 0 || int(all[len(all)-1].sent) >= limit {
-		all = nil // no update is left to send
+		all = nil
 	}
 	*q = all
 	return list
@@ -92,7 +95,7 @@ func (q newsQueue) moveForward(first, end int) {
 	if to < first {
 		moved := make([]update, 0, maxNews) // a constant capacity keeps the copy on the stack
 		moved = append(moved, q[first:end]...)
-		copy(q[to+len(moved):], q[to:first])
+		copy(q[to+len(moved):], q[to:first]) // shifts the overtaken updates toward the end
 		copy(q[to:], moved)
 	}
 }

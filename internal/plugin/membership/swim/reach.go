@@ -11,10 +11,10 @@ import (
 
 // reach is what a node knows about the members that it cannot reach directly. The failure detector does not need this
 // information, because an indirect probe shows that such a member is alive. But the member is useless as a peer,
-// because other nodes do not forward the packets of the protocol in that way.
+// because the protocol's packets, unlike probes, cannot take a detour through a helper.
 //
-// A check of a member consists of a few Pings, one in each round. A member that answers none of them is called silent
-// until it answers again. Checks never make a member a suspect.
+// A check of a member consists of a few Pings, one in each round of checks; a round takes at least a protocol period. A
+// member that answers none of the Pings is called silent until it answers again. Checks never make a member a suspect.
 type reach struct {
 	interval  time.Duration  // the protocol period
 	checks    []check        // the checks in progress
@@ -45,13 +45,16 @@ const (
 
 	// manyHelpers is the number of helpers of an indirect probe if few members may be able to reach the target.
 	manyHelpers = 16
+
+	// maxSpareHelpers is the maximum number of members that drawHelpers draws in addition to those that it needs.
+	maxSpareHelpers = 64
 )
 
 // The Number of a check's Ping consists of two flags and the time at which the Ping was sent.
 const (
-	checkFlag = 1 << 31      // the Ping belongs to a check
-	peerFlag  = 1 << 30      // the sender has the receiver as a peer
-	checkTime = peerFlag - 1 // the mask of the time, which is in milliseconds
+	checkFlag     = 1 << 31      // the Ping belongs to a check
+	peerFlag      = 1 << 30      // the sender has the receiver as a peer
+	checkTimeMask = peerFlag - 1 // the remaining bits hold the time, in milliseconds
 )
 
 // isCheck reports whether a Ping or its Ack belongs to a check.
@@ -79,15 +82,15 @@ func (r *reach) check(e gossip.MemberEnv, id gossip.NodeID) {
 	}
 }
 
-// planRound schedules the next round of checks. It ignores the local health multiplier, because the multiplier is high
-// at exactly those nodes whose links are cut.
+// planRound schedules the next round of checks. Unlike probes, checks are not slowed by the health penalty, because the
+// penalty is high at exactly those nodes whose links are cut.
 func (r *reach) planRound(e gossip.MemberEnv) {
 	delay := min(max(r.interval, r.roundTrip), r.maxDelay())
 	r.timer.Advance(e, timerCheck, e.Now()+delay)
 }
 
 // maxDelay returns the upper bound of the time between two rounds, and of roundTrip.
-func (r *reach) maxDelay() time.Duration { return (1 + maxHealth) * r.interval }
+func (r *reach) maxDelay() time.Duration { return (1 + maxHealthPenalty) * r.interval }
 
 // runChecks runs one round: it pings each member that is being checked, and marks a member as silent if it has missed
 // checkPings Pings.
@@ -99,15 +102,16 @@ func (s *swim) runChecks(e gossip.MemberEnv) {
 	var failed []gossip.NodeID
 	for i := range r.checks {
 		id, missed := r.checks[i].id, r.checks[i].pings
-		r.checks[i].pings++ // for a failed check, this exceeds checkPings and so marks it for removal
+		r.checks[i].pings++ // a failed check thus exceeds checkPings, and is removed below
 		if missed == checkPings {
 			failed = append(failed, id)
 			continue
 		}
 
-		// Every second Ping to a peer is a datagram, because a datagram overtakes the packets on a congested link.
+		// The Pings to a peer alternate between its link and datagrams, because a datagram overtakes the packets on a
+		// congested link.
 		usesLink := s.rings.peers.Has(id) && missed%2 == 0
-		s.sendCheck(e, id, s.udpPasses() && !usesLink)
+		s.sendCheck(e, id, s.usesDatagrams() && !usesLink)
 	}
 
 	for _, id := range failed {
@@ -123,7 +127,7 @@ func (s *swim) runChecks(e gossip.MemberEnv) {
 }
 
 func (s *swim) sendCheck(e gossip.MemberEnv, id gossip.NodeID, asDatagram bool) {
-	sentAt := uint32(e.Now().Milliseconds()) & checkTime
+	sentAt := uint32(e.Now().Milliseconds()) & checkTimeMask
 	number := checkFlag | sentAt
 	if !asDatagram && s.rings.peers.Has(id) {
 		number |= peerFlag
@@ -131,8 +135,8 @@ func (s *swim) sendCheck(e gossip.MemberEnv, id gossip.NodeID, asDatagram bool) 
 	s.send(e, view.Ping, id, gossip.MemberPacket{Number: number, Datagram: asDatagram})
 }
 
-// noteSilent records a failed check. If the member is a peer, it may not know yet that the link is useless,
-// so an indirect probe tells it. The node then checks its other peers, whose links may be cut, too.
+// noteSilent records a failed check. If the member is a peer, it may not know yet that the link is useless, so the node
+// tells it through helpers; see probeFor. The node then checks its other peers, whose links may be cut, too.
 func (s *swim) noteSilent(e gossip.MemberEnv, id gossip.NodeID) {
 	i, _ := s.reach.findSilent(id)
 	s.reach.silent = slices.Insert(s.reach.silent, i, silentMember{id: id})
@@ -141,21 +145,21 @@ func (s *swim) noteSilent(e gossip.MemberEnv, id gossip.NodeID) {
 	if s.rings.peers.Has(id) {
 		for _, helper := range s.drawHelpers(e, id, max(s.cfg.indirect, 1)) {
 			s.send(e, view.PingFor, helper,
-				gossip.MemberPacket{List: view.Descriptors(id), Datagram: s.udpPasses()})
+				gossip.MemberPacket{List: view.Descriptors(id), Datagram: s.usesDatagrams()})
 		}
 		for _, peer := range s.rings.peers {
 			s.reach.check(e, peer.ID)
 		}
 	}
 
-	if s.cfg.rings == 0 { // runChecks rebuilds the rings at the end of the round
+	if s.cfg.rings == 0 { // with rings, runChecks updates the peers at the end of the round
 		s.updatePeers(e, id)
 	}
 }
 
-// survey checks all members in turn as long as some silent member is considered alive, which means that links are cut.
-// The probes alone would take too long to find the few members that the node can still reach. Each round checks one
-// member for each such silent member, up to maxSurveyed.
+// survey starts checks of the next few members of the list, if links seem to be cut. A silent member that is alive is
+// the sign of such a cut. Each round checks one member for each such sign, up to maxSurveyed. The probes alone would
+// take too long to find the few members that the node can still reach.
 func (s *swim) survey(e gossip.MemberEnv) {
 	r := &s.reach
 	count := 0
@@ -181,7 +185,7 @@ func (s *swim) retrySilent(e gossip.MemberEnv) bool {
 	for range r.silent {
 		r.lastRetried = (r.lastRetried + 1) % len(r.silent)
 		if id := r.silent[r.lastRetried].id; s.list.lives(id) {
-			s.sendCheck(e, id, s.udpPasses())
+			s.sendCheck(e, id, s.usesDatagrams())
 			return true
 		}
 	}
@@ -193,11 +197,12 @@ func (s *swim) noteAnswer(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.P
 	p *gossip.MemberPacket) {
 	r := &s.reach
 	if kind == view.Ack && isCheck(p) {
-		// The mask removes the flags, and allows for a time that has wrapped around.
+		// The Ack repeats the Number of the Ping. The mask removes the flags, and allows for a time that has
+		// wrapped around.
 		nowMillis := uint32(e.Now().Milliseconds())
-		tookMillis := (nowMillis - p.Number) & checkTime
+		tookMillis := (nowMillis - p.Number) & checkTimeMask
 		took := min(time.Duration(tookMillis)*time.Millisecond, r.maxDelay())
-		r.roundTrip = max(took, r.roundTrip/2)
+		r.roundTrip = max(took, r.roundTrip/2) // the estimate rises at once, but falls by at most half
 	}
 
 	if i := r.findCheck(from); i >= 0 {
@@ -219,9 +224,10 @@ func (s *swim) noteAnswer(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.P
 	}
 }
 
-// drawHelpers returns up to count members for an indirect probe, and skips silent members. If the target is silent, few
-// members may be able to reach it. The result then begins with the helper that reached the target last. If there is no
-// such helper, count is raised to manyHelpers.
+// drawHelpers returns count members for an indirect probe, or fewer if it finds too few. It skips silent members.
+//
+// If the target is silent, few members may be able to reach it. The result then begins with the helper that reached the
+// target last. If there is no such helper, count is raised to manyHelpers, unless it is 0.
 func (s *swim) drawHelpers(e gossip.MemberEnv, target gossip.NodeID, count int) []gossip.NodeID {
 	r := &s.reach
 	var lastHelper gossip.NodeID
@@ -238,7 +244,7 @@ func (s *swim) drawHelpers(e gossip.MemberEnv, target gossip.NodeID, count int) 
 	if s.cfg.likeMemberlist { // memberlist does not ask suspects
 		unsuitable += s.suspects
 	}
-	drawn := e.DrawSome(&s.list, count+min(unsuitable, maxForOthers), target)
+	drawn := e.DrawSome(&s.list, count+min(unsuitable, maxSpareHelpers), target)
 	if lastHelper != 0 {
 		drawn = slices.Insert(without(drawn, lastHelper), 0, lastHelper)
 	}

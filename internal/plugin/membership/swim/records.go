@@ -10,19 +10,19 @@ import (
 // record is the part of a member's state that a node needs to decide that an update is not new. Records are kept small,
 // because under packet loss each packet has dozens of updates.
 type record struct {
-	id          gossip.NodeID // 0 in a free slot
-	incarnation uint32
-	accuser     gossip.NodeID // while the member is suspected, the latest node whose probe it has missed; or 0
-	state       gossip.MemberState
-	cause       gossip.Cause
-	isFinal     bool // the member's suspicion has all confirmations that the parameters ask for
+	id               gossip.NodeID // 0 in a free slot
+	incarnation      uint32
+	accuser          gossip.NodeID // while the member is suspected, the latest node whose probe it has missed; or 0
+	state            gossip.MemberState
+	cause            gossip.Cause
+	isFullyConfirmed bool // the member's suspicion has all confirmations that the parameters ask for
 }
 
 // details is the rest of a member's state, besides its record.
 type details struct {
 	since     time.Duration
 	by        gossip.NodeID
-	alarm     uint32     // the number of the member's current alarm; its other alarms have been replaced
+	review    uint32     // the number of the member's current entry in swim.reviews; its other entries are stale
 	suspicion *suspicion // nil if there is none
 }
 
@@ -30,16 +30,17 @@ func (r *record) descriptor() gossip.Descriptor {
 	return gossip.Descriptor{ID: r.id, Number: r.incarnation, State: r.state, Accuser: r.accuser}
 }
 
-// covers reports whether an update says nothing new about the member, as is true of most updates. It may return false
-// even for an update that is not new.
+// covers reports whether an update says nothing new about the member, as is true of most updates. It is only a quick
+// filter: true is always right, but false may also be returned for an update that is not new.
 func (r *record) covers(d gossip.Descriptor) bool {
 	if r.id != d.ID {
 		return false
 	}
 	if d.Number != r.incarnation {
-		return d.Number < r.incarnation && r.state != gossip.Dead // for dead members, see isForgotten
+		// An older incarnation is not new, except that it can revive a dead member; see isForgotten.
+		return d.Number < r.incarnation && r.state != gossip.Dead
 	}
-	return d.State == r.state && (d.Accuser == r.accuser || r.isFinal)
+	return d.State == r.state && (d.Accuser == r.accuser || r.isFullyConfirmed)
 }
 
 // records is a hash table with linear probing, from which entries are never removed. When it holds a large fraction of
@@ -60,8 +61,9 @@ func (t *records) find(id gossip.NodeID) (*record, *details) {
 	return nil, nil
 }
 
-// countCovered returns the number of leading updates that are covered by their records and are not about the sender.
-// It looks only at the home slot of each member, so that the processor can fetch many records at once.
+// countCovered returns how many updates at the start of a list can be skipped, because their records cover them and
+// they are not about the sender. It looks only at the home slot of each member, and stops if the record is elsewhere.
+// Without a search, the processor can fetch many records at once.
 func (t *records) countCovered(updates []gossip.Descriptor, sender gossip.NodeID) int {
 	for k, d := range updates {
 		i := t.home(d.ID)
@@ -72,7 +74,8 @@ func (t *records) countCovered(updates []gossip.Descriptor, sender gossip.NodeID
 	return len(updates)
 }
 
-// home returns the slot where the search for a member begins. That slot may be beyond the end of the table.
+// home returns the slot where the search for a member begins. That slot is beyond the end of the table if the table is
+// empty, or is indexed by ID and too short for this ID.
 func (t *records) home(id gossip.NodeID) int {
 	const goldenRatio = 0x9e3779b9 // Fibonacci hashing
 	if t.isByID {
@@ -118,7 +121,7 @@ func (t *records) mustGrowFor(id gossip.NodeID) bool {
 func (t *records) grow() {
 	old := *t
 	t.isByID = 5*t.used > int(t.maxID) // more than a fifth of all IDs have records
-	size := 3 * t.used
+	size := 3 * t.used                 // a hash table starts one third full
 	if t.isByID {
 		spare := int(t.maxID) / 16 // for members that join, which get the next IDs
 		size = int(t.maxID) + 1 + spare

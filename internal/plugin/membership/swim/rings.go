@@ -11,9 +11,9 @@ import (
 // links with the next member on either side. So nodes with equal lists choose each other, and one ring alone connects
 // all of them.
 //
-// A node skips a member that is silent, or to which it cannot open a link. So the rings close long before a crashed
-// member is declared dead. The member after the skipped one may still consider the skipped one its neighbor, but it
-// accepts an urgent request anyway.
+// A node skips a member that is silent (see reach.go), or to which it cannot open a link. So the rings close long
+// before a crashed member is declared dead. If node A skips B and asks C for a link, C may still consider B its
+// neighbor, and refuse. A therefore marks its request as urgent, and C accepts an urgent request anyway.
 type rings struct {
 	members *memberList
 	reach   *reach
@@ -31,9 +31,11 @@ type ringNeighbor struct {
 	id       gossip.NodeID // 0 if the node is alone
 	asked    bool          // a Neighbor request was sent in this period
 	isUrgent bool          // the request of the previous period did not lead to a link
-	distance uint64
+	distance uint64        // the difference between the ring positions of the neighbor and the node
 }
 
+// ringPosition returns the position of a member on a ring, which is a hash of the two. The upper half of the key only
+// tells the rings apart, but all nodes must compute it alike.
 func ringPosition(ring int, id gossip.NodeID) uint64 {
 	key := (uint64(2*ring) << 32) | uint64(id)
 	return gossip.Scramble(key)
@@ -43,7 +45,7 @@ func ringPosition(ring int, id gossip.NodeID) uint64 {
 // lower positions.
 func ringDistances(ring int, self, id gossip.NodeID) [2]uint64 {
 	ahead := ringPosition(ring, id) - ringPosition(ring, self)
-	return [...]uint64{ahead, -ahead}
+	return [...]uint64{ahead, -ahead} // unsigned arithmetic wraps around, like the ring
 }
 
 func (r *rings) isNearest(id gossip.NodeID) bool {
@@ -66,7 +68,8 @@ func (r *rings) isComplete() bool { return !slices.ContainsFunc(r.nearest, r.lac
 
 // consider makes a member the neighbor on each side of each ring where it is nearer than the current neighbor.
 func (r *rings) consider(e gossip.MemberEnv, id gossip.NodeID) {
-	for ring := range len(r.nearest) / 2 {
+	ringCount := len(r.nearest) / 2
+	for ring := range ringCount {
 		for side, distance := range ringDistances(ring, e.ID(), id) {
 			near := &r.nearest[2*ring+side]
 			isNearer := near.id == 0 || distance < near.distance
@@ -77,11 +80,12 @@ func (r *rings) consider(e gossip.MemberEnv, id gossip.NodeID) {
 	}
 }
 
+// isUsable reports whether a member can be a peer.
 func (r *rings) isUsable(id gossip.NodeID) bool {
 	return r.members.lives(id) && !r.unreachable.has(id) && !r.reach.isSilent(id)
 }
 
-// join chooses the first ring neighbors, and requests their links.
+// join chooses the first ring neighbors, and requests their links. Without a roster, rebuild finds all of them.
 func (r *rings) join(e gossip.MemberEnv) {
 	if r.members.roster != nil {
 		for i := range r.nearest {
@@ -113,8 +117,9 @@ func (r *rings) rebuild(e gossip.MemberEnv) {
 
 // nextInRoster returns the nearest usable contact in the roster for nearest[i], or the zero value if there is none.
 //
-// The search starts after the previous neighbor. No nearer contact can be usable, because consider is called for each
-// member that becomes usable. For the same reason, no contact at all is usable if previous is 0.
+// previous is the neighbor to be replaced, and the search starts after it. No nearer contact can be usable: consider is
+// called for each member that becomes usable, and would have made it the neighbor. For the same reason, no contact at
+// all is usable if previous is 0. If previous is not in the roster, the search starts at the node itself.
 func (r *rings) nextInRoster(i int, previous gossip.NodeID) ringNeighbor {
 	list := r.members
 	if list.roster == nil || previous == 0 {
@@ -126,7 +131,7 @@ func (r *rings) nextInRoster(i int, previous gossip.NodeID) ringNeighbor {
 
 	ring, side := i/2, i%2
 	for id := range list.roster.walk(ring, side, previous) {
-		if id == list.self {
+		if id == list.self { // the walk has gone around the whole ring
 			break
 		}
 		if r.isUsable(id) {
@@ -148,11 +153,13 @@ func (r *rings) update(e gossip.MemberEnv, id gossip.NodeID) {
 // relink drops the links that neither end needs, and requests the missing ones. A peer that still needs a
 // dropped link requests it again.
 func (r *rings) relink(e gossip.MemberEnv) {
-	for i, w := range slices.Backward(r.watches) {
+	for i, w := range slices.Backward(r.watches) { // backward, because unlink removes the watch
 		switch {
 		case r.wants(w.id):
 			r.watches[i].isInbound = false
-		case !w.isInbound || !r.isUsable(w.id):
+		case w.isInbound && r.isUsable(w.id):
+		// The link stays, because the peer has asked for it.
+		default:
 			r.unlink(e, w.id)
 			e.Signal(w.id, view.Disconnect)
 		}
@@ -167,6 +174,8 @@ func (r *rings) relink(e gossip.MemberEnv) {
 	r.askForBridges(e)
 }
 
+// ask requests the link to a ring neighbor. The request is urgent if an earlier one has failed, or if the node may have
+// skipped a silent member.
 func (r *rings) ask(e gossip.MemberEnv, near ringNeighbor) {
 	r.reach.check(e, near.id)
 	if near.isUrgent || len(r.reach.silent) > 0 {
@@ -176,7 +185,8 @@ func (r *rings) ask(e gossip.MemberEnv, near ringNeighbor) {
 	}
 }
 
-// retry repeats the link requests that were refused or did not arrive. It is called once in each period.
+// retry repeats the link requests that were refused or did not arrive, and those to unreachable members. It is called
+// once in each period.
 func (r *rings) retry(e gossip.MemberEnv) {
 	for i, near := range r.nearest {
 		r.nearest[i].isUrgent = near.asked && r.lacks(near)
@@ -232,7 +242,7 @@ func (r *rings) receive(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.Pac
 	case kind == view.Accept && r.wants(from):
 		r.link(e, from)
 		r.noteHeard(e, from)
-	default:
+	default: // the node refuses a request, or does not want the link that was accepted
 		r.unlink(e, from)
 		e.Signal(from, view.Disconnect)
 	}

@@ -36,8 +36,8 @@ func newRoster(size, rings int) *roster {
 	return r
 }
 
-// walk yields the IDs that follow the ID from on a ring, and keeps going around the ring until the caller stops. On
-// side 0 it walks toward the higher positions, and on side 1 toward the lower positions.
+// walk yields the IDs on a ring, beginning after the ID from, and keeps going around the ring until the caller stops.
+// On side 0 it walks toward the higher positions, and on side 1 toward the lower positions.
 func (r *roster) walk(ring, side int, from gossip.NodeID) iter.Seq[gossip.NodeID] {
 	return func(yield func(gossip.NodeID) bool) {
 		order := r.rings[ring]
@@ -70,6 +70,8 @@ func (r *rosters) find(self gossip.NodeID, contacts gossip.Peers, rings int) *ro
 	if r.nodes < 2 || size < 2 {
 		return nil
 	}
+
+	// The IDs are distinct and positive, so they are exactly 1 to size if the highest is size.
 	lastContact := contacts.At(contacts.Len() - 1)
 	if highestID := max(self, lastContact); int(highestID) != size {
 		return nil

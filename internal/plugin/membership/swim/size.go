@@ -25,8 +25,8 @@ const (
 
 	segmentBytes = 1448 // the payload of a TCP segment
 
-	// connectionBytes covers the three segments that open a connection, two of which have further options, and the
-	// three segments that close it.
+	// connectionBytes covers the three segments that open a connection, two of which have 8 bytes of further options,
+	// and the three segments that close it.
 	connectionBytes = 6*gossip.TCPHeaders + 2*8
 )
 
@@ -56,8 +56,11 @@ func (c curve) at(x int) int {
 	return from.y + int(int64(x-from.x)*rise/run)
 }
 
-// memberlistSize implements gossip.MembershipSetup.SystemSize. A Digest counts as memberlist's whole push/pull,
-// in which both nodes send their lists. memberlist has no packets that manage links.
+// memberlistSize implements gossip.MembershipSetup.SystemSize.
+//
+// The packet that begins a comparison of lists counts as memberlist's whole push/pull, in which both nodes send their
+// lists. That packet is a Digest, or a MemberList on a new stream. The replies count as 0 bytes, and so do the packets
+// that manage links, which memberlist does not have.
 func memberlistSize(packet *gossip.Packet, nodes int) int {
 	kind, p := packet.Kind, packet.Control.Members
 	switch {
@@ -95,7 +98,7 @@ func isForOther(list []gossip.Descriptor) bool {
 }
 
 // datagramSize returns the size of a datagram that has a message and the updates in a list. messageBytes is 0 if the
-// datagram has only updates. The first entry of a live member in the list is the sender's own, which is not an update.
+// datagram has only updates. The first entry with the state Alive is the sender's own, which memberlist does not send.
 func datagramSize(messageBytes int, list []gossip.Descriptor) int {
 	size := messageBytes
 	parts := 0
@@ -109,16 +112,16 @@ func datagramSize(messageBytes int, list []gossip.Descriptor) int {
 		case d.State != gossip.Alive:
 			size += accusationBytes
 			parts++
-		case hasSkippedSender:
+		case !hasSkippedSender:
+			hasSkippedSender = true
+		default:
 			size += aliveBytes
 			parts++
-		default:
-			hasSkippedSender = true
 		}
 	}
 
 	switch {
-	case parts == 0: // gossip about the sender itself
+	case parts == 0: // the skipped entry was the only content, so it stands for an update about the sender
 		size = aliveBytes
 	case parts > 1:
 		size = compressedBytes.at(size + compoundBytes + parts*partBytes)

@@ -11,17 +11,18 @@ import (
 
 // suspicion is the state of a suspected member, which has some time to show that it is alive.
 type suspicion struct {
-	outcome gossip.Descriptor // the state that the member gets when its time is over
-	by      gossip.NodeID     // the node that reported the outcome; 0 for this node
-	asked   bool              // the member was pinged directly, so the deadline is final
-	start   time.Duration
+	outcome   gossip.Descriptor // the state that the member gets when its time is over
+	by        gossip.NodeID     // the node that reported the outcome; 0 for this node
+	wasPinged bool              // the member was pinged directly, so the deadline is final
+	start     time.Duration
 
-	// confirmers has the accusers that preceded the latest one, which is record.accuser. Its length is the number of
-	// confirmations.
+	// confirmers has all accusers except the latest, which is record.accuser. Each accuser after the first is a
+	// confirmation, so the length of this list is the number of confirmations.
 	confirmers []gossip.NodeID
 }
 
-// suspect begins a suspicion, or counts a confirmation of it.
+// suspect handles a report d that a member is suspected. It begins a suspicion, or counts a confirmation of the current
+// one. by is the node that sent the report, or 0 if this node suspects the member itself.
 func (s *swim) suspect(e gossip.MemberEnv, by gossip.NodeID, d gossip.Descriptor) {
 	r, info := s.list.ensureRecord(d.ID)
 	if r.state.Gone() {
@@ -43,15 +44,16 @@ func (s *swim) suspect(e gossip.MemberEnv, by gossip.NodeID, d gossip.Descriptor
 	}
 
 	r.accuser = d.Accuser
-	r.isFinal = len(x.confirmers) >= s.cfg.confirmations || !s.cfg.confirm
+	r.isFullyConfirmed = len(x.confirmers) >= s.cfg.confirmations || !s.cfg.confirm
 	s.announce(e, d.ID)
 	timeout := s.suspicionTime(len(x.confirmers))
-	s.setAlarm(e, x, x.start+timeout)
+	s.scheduleReview(e, x, x.start+timeout)
 }
 
-// isConfirmation reports whether an accuser is new, and the suspicion x of the member r can still be shortened.
+// isConfirmation reports whether an accuser is new, and the suspicion x can still be shortened. r is the record of the
+// suspected member.
 func (s *swim) isConfirmation(r *record, x *suspicion, accuser gossip.NodeID) bool {
-	if x.asked || accuser == 0 || len(x.confirmers) >= s.confirmations() {
+	if x.wasPinged || accuser == 0 || len(x.confirmers) >= s.confirmations() {
 		return false
 	}
 	return accuser != r.accuser && !slices.Contains(x.confirmers, accuser)
@@ -59,26 +61,27 @@ func (s *swim) isConfirmation(r *record, x *suspicion, accuser gossip.NodeID) bo
 
 // isSuspected reports whether a member has a suspicion, which either suspect or doubt has begun.
 func (s *swim) isSuspected(id gossip.NodeID) bool {
-	_, d := s.list.changed.find(id)
-	return d != nil && d.suspicion != nil
+	_, info := s.list.changed.find(id)
+	return info != nil && info.suspicion != nil
 }
 
 // setSuspicion replaces the suspicion of a known member. If x is nil, the member's suspicion ends.
 func (s *swim) setSuspicion(id gossip.NodeID, x *suspicion) {
-	r, d := s.list.ensureRecord(id)
-	if d.suspicion != nil {
+	r, info := s.list.ensureRecord(id)
+	if info.suspicion != nil {
 		s.suspects--
 	}
 	if x != nil {
 		s.suspects++
 	}
 
-	d.suspicion = x
+	info.suspicion = x
 	r.accuser = 0
-	r.isFinal = false
+	r.isFullyConfirmed = false
 }
 
-// confirmations returns the number of confirmations that reduce a suspicion to its shortest timeout.
+// confirmations returns the number of confirmations that reduce a suspicion to its shortest timeout. It is 0, so that
+// the shortest timeout applies at once, if confirmations are turned off or the network is too small to supply them.
 func (s *swim) confirmations() int {
 	possibleConfirmers := s.clusterSize() - 2 // all members except this node and the suspect
 	if !s.cfg.confirm || possibleConfirmers < s.cfg.confirmations {
@@ -97,8 +100,10 @@ func (s *swim) suspicionTime(confirmed int) time.Duration {
 
 	periods := s.cfg.minSuspicion(s.clusterSize())
 	if wanted := s.confirmations(); confirmed < wanted {
+		// The factor falls logarithmically, from maxFactor without confirmations to 1 with all wanted ones.
 		maxFactor := float64(s.cfg.suspicionMax)
-		periods *= maxFactor - (maxFactor-1)*math.Log(float64(confirmed+1))/math.Log(float64(wanted+1))
+		reduction := (maxFactor - 1) * math.Log(float64(confirmed+1)) / math.Log(float64(wanted+1))
+		periods *= maxFactor - reduction
 	}
 
 	timeout := time.Duration(periods * float64(s.cfg.interval)).Round(time.Millisecond)
@@ -111,60 +116,63 @@ type timeoutKey struct{ members, confirmed int32 }
 
 // doubt pings a member, and gives it one probe timeout to refute a report that it is dead or has left.
 func (s *swim) doubt(e gossip.MemberEnv, by gossip.NodeID, outcome gossip.Descriptor) {
-	_, d := s.list.ensureRecord(outcome.ID)
-	if d.suspicion != nil && d.suspicion.asked {
+	_, info := s.list.ensureRecord(outcome.ID)
+	if info.suspicion != nil && info.suspicion.wasPinged {
 		return
 	}
 
-	x := &suspicion{outcome: outcome, by: by, asked: true}
+	x := &suspicion{outcome: outcome, by: by, wasPinged: true}
 	s.setSuspicion(outcome.ID, x)
 	if i := s.news.index(outcome.ID); i >= 0 {
 		s.news[i].accuser = 0 // the update is a copy of the record, whose accuser setSuspicion has cleared
 	}
 
 	s.askDirectly(e, outcome)
-	s.setAlarm(e, x, e.Now()+s.cfg.timeout)
+	s.scheduleReview(e, x, e.Now()+s.cfg.timeout)
 }
 
 // askDirectly pings a member with a report about that member. The Ack carries the member's own entry. The Ping
 // carries no updates, because the member is often dead, and their retransmissions would be wasted.
 func (s *swim) askDirectly(e gossip.MemberEnv, d gossip.Descriptor) {
 	e.SendMembers(d.ID, view.Ping,
-		gossip.MemberPacket{List: []gossip.Descriptor{s.self, d}, Datagram: s.udpPasses()})
+		gossip.MemberPacket{List: []gossip.Descriptor{s.self, d}, Datagram: s.usesDatagrams()})
 }
 
-// setAlarm replaces the alarm of a suspicion. With the parameter verify, the alarm comes one probe timeout before the
-// deadline, which leaves time to ping the member directly.
-func (s *swim) setAlarm(e gossip.MemberEnv, x *suspicion, deadline time.Duration) {
+// scheduleReview sets the time at which reviewSuspicions looks at a suspicion, in place of any earlier setting. With
+// the parameter verify, the review comes one probe timeout before the deadline, which leaves time to ping the member.
+func (s *swim) scheduleReview(e gossip.MemberEnv, x *suspicion, deadline time.Duration) {
 	at := deadline
-	if s.cfg.verify && !x.asked {
+	if s.cfg.verify && !x.wasPinged {
 		at -= s.cfg.timeout
 	}
 
-	s.alarmsSet++
-	_, d := s.list.changed.find(x.outcome.ID)
-	d.alarm = s.alarmsSet
-	s.alarms.Push(at, s.alarmsSet, x.outcome.ID)
+	// The member's earlier review stays in the heap, and is recognized as stale by its number.
+	s.lastReview++
+	_, info := s.list.changed.find(x.outcome.ID)
+	info.review = s.lastReview
+	s.reviews.Push(at, s.lastReview, x.outcome.ID)
 	s.suspicionTimer.Advance(e, timerSuspicion, max(at, e.Now()))
 }
 
-// endSuspicions handles the alarms that are due, and sets the timer for the next alarm.
-func (s *swim) endSuspicions(e gossip.MemberEnv) {
-	for len(s.alarms) > 0 {
-		next := s.alarms[0]
-		_, d := s.list.changed.find(next.Value)
-		isReplaced := d.alarm != next.Order
-		if !isReplaced && next.Key > e.Now() {
-			s.suspicionTimer.Advance(e, timerSuspicion, next.Key)
+// reviewSuspicions handles the reviews that are due, and sets the timer for the next one. A review ends a suspicion,
+// unless the member has to be pinged first.
+func (s *swim) reviewSuspicions(e gossip.MemberEnv) {
+	for len(s.reviews) > 0 {
+		next := s.reviews[0]
+		at, number, id := next.Key, next.Order, next.Value
+		_, info := s.list.changed.find(id)
+		isStale := info.review != number
+		if !isStale && at > e.Now() {
+			s.suspicionTimer.Advance(e, timerSuspicion, at)
 			return
 		}
 
-		s.alarms.Pop()
-		x := d.suspicion
-		if isReplaced || x == nil {
+		s.reviews.Pop()
+		x := info.suspicion
+		if isStale || x == nil {
 			continue
 		}
-		if s.cfg.verify && !x.asked {
+		if s.cfg.verify && !x.wasPinged {
 			s.doubt(e, 0, x.outcome)
 		} else {
 			s.believe(e, x.by, x.outcome)

@@ -30,23 +30,23 @@ type swim struct {
 	direct directPeers
 	reach  reach
 
-	probe      probe
-	forOthers  []indirectProbe // probes sent on behalf of other nodes, oldest first
-	lastNumber uint32          // the Number of the latest Ping of a probe
-	health     int             // Lifeguard's local health multiplier; 0 is healthy
+	probe         probe
+	forOthers     []indirectProbe // probes sent on behalf of other nodes, oldest first
+	lastNumber    uint32          // the Number of the latest Ping of a probe
+	healthPenalty int             // Lifeguard's local health multiplier, which slows the node down; 0 is healthy
 
 	suspects int // the number of members with a suspicion
 
-	// alarms has the times at which to review the suspicions of members. A suspicion may have ended by then.
-	alarms    minheap.Heap[time.Duration, gossip.NodeID]
-	alarmsSet uint32 // the number of alarms set so far, which is also the number of the latest alarm
+	// reviews has the times at which to review the suspicions of members. A suspicion may have ended by then.
+	reviews    minheap.Heap[time.Duration, gossip.NodeID]
+	lastReview uint32 // the number of the review that was scheduled last; reviews are numbered from 1
 
 	period, probeTimer, nackTimer, suspicionTimer gossip.Alarm
 
-	nextSync   time.Duration // the time of the next comparison of member lists
-	nextCall   time.Duration // the time of the next attempt to reconnect
-	lastCalled int           // the index in list.gone of the last attempt to reconnect, modulo the length of that list
-	synced     bool          // a MemberList has arrived, and all unconfirmed contacts have been pinged
+	nextSync      time.Duration // the time of the next comparison of member lists
+	nextReconnect time.Duration // the time of the next attempt to reconnect
+	reconnectTurn int           // counts through list.gone, modulo its length; 0 before the first attempt to reconnect
+	synced        bool          // a MemberList has arrived, and all unconfirmed contacts have been pinged
 }
 
 // The packets that only SWIM has.
@@ -116,7 +116,7 @@ func (s *swim) Join(e gossip.MemberEnv, isLate bool) {
 
 	s.nextSync = e.Within(1 + s.syncInterval()) // the 1 ns keeps the range from being empty if sync is off
 	s.period.Set(e, view.PeriodTimer, e.Within(s.cfg.interval))
-	s.tickersBegan = s.period.At() - s.cfg.interval
+	s.tickersBegan = s.period.At() - s.cfg.interval // so the first period begins on a tick; see nextTick
 }
 
 // Quit announces the departure to some random members, and to each peer on its link, so that the peer knows
@@ -127,7 +127,7 @@ func (s *swim) Quit(e gossip.MemberEnv) {
 		s.send(e, view.News, peer.ID, gossip.MemberPacket{})
 	}
 	for _, id := range e.DrawSome(&s.list, s.retransmitLimit(), 0) {
-		s.send(e, view.News, id, gossip.MemberPacket{Datagram: s.udpPasses()})
+		s.send(e, view.News, id, gossip.MemberPacket{Datagram: s.usesDatagrams()})
 	}
 }
 
@@ -147,7 +147,7 @@ func (s *swim) TimerFired(e gossip.MemberEnv, timer gossip.Timer) {
 		}
 	case timerSuspicion:
 		if s.suspicionTimer.Due(e) {
-			s.endSuspicions(e)
+			s.reviewSuspicions(e)
 		}
 	case timerGossip:
 		if s.gossipTimer.Due(e) {
@@ -175,7 +175,7 @@ func (s *swim) probeTimedOut(e gossip.MemberEnv) {
 		return
 	}
 	if s.cfg.likeMemberlist {
-		s.continueTimedProbe(e)
+		s.continueMemberlistProbe(e)
 	} else {
 		s.askForHelp(e)
 	}
@@ -186,7 +186,7 @@ func (s *swim) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossip.Pa
 	if p.Datagram {
 		s.tcpAcks = 0
 	}
-	reconnects := s.isReconnect(from, kind) // before the packet changes the state of its sender
+	isReconnect := s.isReconnect(from, kind) // must be asked before the packet changes the state of its sender
 
 	// memberlist replies with its own list before it merges the received one.
 	if s.cfg.likeMemberlist && kind == MemberList && p.Number == wantsList {
@@ -210,40 +210,46 @@ func (s *swim) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *gossip.Pa
 		s.probeFor(e, from, p)
 	case Nack:
 		if p.Number == s.probe.number {
-			s.probe.helpers = without(s.probe.helpers, from)
+			s.probe.pendingHelpers = without(s.probe.pendingHelpers, from)
 		}
 	case Digest, MemberList:
 		s.receiveSync(e, from, kind, p)
 	}
 
-	if reconnects {
-		e.LinkUp(from)
+	if isReconnect {
+		e.LinkUp(from) // makes the node fetch the messages that it lacks
 	}
 }
 
 // learnAll calls learn for the entries of a packet's list that may be new.
 func (s *swim) learnAll(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.PacketKind, list []gossip.Descriptor) {
-	isFullList := kind == MemberList
+	if kind != MemberList {
+		s.learnUpdates(e, from, list)
+		return
+	}
+
+	for _, d := range list {
+		if d.ID == from || !s.isInitialEntry(d) {
+			s.learnFromFullList(e, from, d)
+		}
+	}
+}
+
+// learnUpdates is learnAll for a packet other than a MemberList. Its list has the sender's own entry, and updates.
+func (s *swim) learnUpdates(e gossip.MemberEnv, from gossip.NodeID, list []gossip.Descriptor) {
 	// memberlist's packets lack the sender's own entry, so with its rules that entry is skipped for a known sender.
-	skipsOwnEntry := s.cfg.likeMemberlist && !s.cfg.verify && !isFullList
+	skipsOwnEntry := s.cfg.likeMemberlist && !s.cfg.verify
 
 	for k := 0; k < len(list); k++ {
-		if !isFullList {
-			k += s.list.changed.countCovered(list[k:], from)
-			if k == len(list) {
-				break
-			}
+		k += s.list.changed.countCovered(list[k:], from) // skips updates that are not new
+		if k == len(list) {
+			break
 		}
+
 		d := list[k]
 		if d.ID != from && s.isInitialEntry(d) {
 			continue
 		}
-
-		if isFullList {
-			s.learnFromFullList(e, from, d)
-			continue
-		}
-
 		if skipsOwnEntry && d.ID == from && d.State == gossip.Alive {
 			skipsOwnEntry = false // a later entry about the sender is an update
 			if s.list.knows(from) {
@@ -261,7 +267,8 @@ func (s *swim) learnFromFullList(e gossip.MemberEnv, from gossip.NodeID, d gossi
 	}
 
 	if d.State == gossip.Dead && !s.cfg.verify {
-		d.State = gossip.Suspect // after a partition, each side lists the other side as dead
+		// After a partition, each side lists the other side as dead. As suspects, these members can still refute that.
+		d.State = gossip.Suspect
 	}
 	if d.State == gossip.Suspect && s.cfg.likeMemberlist {
 		d.Accuser = e.ID() // memberlist's lists name no accusers
@@ -275,7 +282,9 @@ func (s *swim) isInitialEntry(d gossip.Descriptor) bool {
 	if d.State != gossip.Alive || d.Number != 0 || !s.list.isInRoster(d.ID) {
 		return false
 	}
-	return !s.cfg.likeMemberlist || s.list.lives(d.ID) // see isForgotten
+
+	// With memberlist's rules, even such an entry can revive a dead member; see isForgotten.
+	return !s.cfg.likeMemberlist || s.list.lives(d.ID)
 }
 
 // receiveForPeers handles what a packet says about links, and about which nodes can reach each other.
@@ -287,6 +296,7 @@ func (s *swim) receiveForPeers(e gossip.MemberEnv, from gossip.NodeID, kind *gos
 		s.noteAnswer(e, from, kind, p)
 	}
 
+	// In an entry with the state Alive, the Accuser field accuses nobody, and has two other uses.
 	for _, d := range p.List {
 		if d.State != gossip.Alive || d.Accuser == 0 {
 			continue
@@ -305,18 +315,21 @@ func (s *swim) receiveForPeers(e gossip.MemberEnv, from gossip.NodeID, kind *gos
 
 	switch kind {
 	case view.Ping:
-		isPeerOfSender := p.Number&peerFlag != 0
-		if isPeerOfSender && !r.peers.Has(from) && !r.wants(from) {
+		senderHasLink := p.Number&peerFlag != 0
+		if senderHasLink && !r.peers.Has(from) && !r.wants(from) { // only the sender believes that the two are peers
 			e.Signal(from, view.Disconnect)
 		}
 	case view.Neighbor:
+		// The node cannot accept a sender that is silent or gone. An answer to a check could make that sender usable.
 		isUrgentButGone := p.Number == view.Urgent && !s.list.lives(from)
 		if s.reach.isSilent(from) || isUrgentButGone {
-			s.sendCheck(e, from, false) // an answer would make the sender usable as a peer
+			const asDatagram = false
+			s.sendCheck(e, from, asDatagram)
 		}
 	}
 }
 
+// without removes an ID from a list, in place.
 func without(ids []gossip.NodeID, id gossip.NodeID) []gossip.NodeID {
 	if i := slices.Index(ids, id); i >= 0 {
 		return slices.Delete(ids, i, i+1)

@@ -26,54 +26,59 @@ func (s *swim) reconnect(e gossip.MemberEnv) {
 	if s.cfg.likeMemberlist {
 		s.resumeReconnecting(e)
 	}
-	if !view.TakeTurn(e, &s.nextCall, s.cfg.reconnect) {
+	if !view.TakeTurn(e, &s.nextReconnect, s.cfg.reconnect) {
 		return
 	}
 
-	// The probability of an attempt is such that all nodes together contact each gone member about once.
+	// The probability of an attempt is the number of gone members divided by the number of live ones, at most 1. So all
+	// nodes together contact each gone member about once.
 	gone := s.list.gone
 	drawn := e.Rand().IntN(max(len(gone), s.list.Len()))
 	if drawn >= len(gone) {
 		return
 	}
 
-	// After a random start, the members are contacted in turn, because only one of them may be reachable.
-	if s.lastCalled == 0 {
-		s.lastCalled = drawn
+	// The first attempt starts at a random member. Later attempts take the members in turn, so that none is missed if
+	// only one of them is reachable.
+	if s.reconnectTurn == 0 {
+		s.reconnectTurn = drawn
 	}
-	s.lastCalled++
-	position := gone[s.lastCalled%len(gone)]
+	s.reconnectTurn++
+	position := gone[s.reconnectTurn%len(gone)]
 	s.compareLists(e, s.list.idAt(int(position)))
 }
 
 // syncInterval returns the time between two comparisons of lists. It is the parameter sync, twice that from 32 other
 // members, three times that from 64, and so on.
 func (s *swim) syncInterval() time.Duration {
-	factor := 1 + bits.Len(uint(s.list.Len()/32))
+	factor := 1 + bits.Len(uint(s.list.Len()/32)) // bits.Len is 0 for 0, and grows by 1 with each doubling
 	return s.cfg.sync * time.Duration(factor)
 }
 
-// digest returns a hash of the live members. Two nodes have the same hash if they agree on these members and
-// have no unconfirmed contacts.
+// digest returns a hash of the live members, including the node itself. Two nodes with the same hash skip the exchange
+// of their lists. In two cases the exchange is needed even if they agree on the live members:
 //
-// memberlist always exchanges the lists, and each suspect in them counts as a confirmation. With memberlist's rules,
-// the hashes are therefore equal only if neither node has a suspect. Only then would the exchange change nothing.
+//   - The node has unconfirmed contacts.
+//   - The node has a suspect, and follows memberlist's rules. memberlist always exchanges the lists, and each suspect
+//     in them counts as a confirmation.
 func (s *swim) digest() uint32 {
 	mustDiffer := s.unconfirmed != nil || (s.cfg.likeMemberlist && s.suspects > 0)
 	if mustDiffer {
-		return hashPair(s.self.ID, s.list.digest)
+		return hashPair(s.self.ID, s.list.digest) // the node's ID makes this differ from the digest of any other node
 	}
 	return s.list.digest ^ digestOf(gossip.Member{ID: s.self.ID, Incarnation: s.self.Number})
 }
 
+// sync compares lists with a random live member.
 func (s *swim) sync(e gossip.MemberEnv) {
 	if s.list.Len() > 0 {
 		s.compareLists(e, e.DrawOne(&s.list))
 	}
 }
 
-// compareLists begins a comparison of member lists by sending a Digest. With memberlist's rules, a node that knows that
-// the digests differ sends its list at once, as the library always does. The list then arrives even if no reply does.
+// compareLists begins a comparison of member lists by sending a Digest. With memberlist's rules, a node with a suspect
+// knows that the digests would differ, and sends its list at once, as memberlist always does. The list then arrives
+// even if no reply does.
 func (s *swim) compareLists(e gossip.MemberEnv, id gossip.NodeID) {
 	if s.cfg.likeMemberlist && s.suspects > 0 {
 		p := gossip.MemberPacket{List: s.describeAll(), Number: wantsList, Stream: gossip.NewStream}
@@ -86,7 +91,7 @@ func (s *swim) compareLists(e gossip.MemberEnv, id gossip.NodeID) {
 // wantsList is the Number of a MemberList whose receiver should reply with its own list.
 const wantsList = 1
 
-// receiveSync exchanges whole lists if the digests differ.
+// receiveSync handles a Digest or a MemberList. If the digests of two nodes differ, they exchange their whole lists.
 func (s *swim) receiveSync(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.PacketKind,
 	p *gossip.MemberPacket) {
 	if kind == MemberList {

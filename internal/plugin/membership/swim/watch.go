@@ -7,8 +7,8 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// A node notices a silent peer without heartbeats, so an idle network sends nothing but its probes. The node checks a
-// peer in three cases:
+// Peers send each other no heartbeats, so an idle network sends nothing but its probes. To notice a peer that it cannot
+// reach, a node starts a check of that peer (see reach.go) in three cases:
 //
 //   - The peer has missed a probe of the node.
 //   - The node has missed a probe of the peer.
@@ -19,7 +19,10 @@ type watch struct {
 	id        gossip.NodeID
 	isInbound bool          // only the peer wants the link
 	heardAt   time.Duration // when the peer last sent an answer, or a packet of the protocol or the core
-	sentAt    time.Duration // when the node first sent the peer a protocol or core packet after heardAt; 0 if never
+
+	// sentAt is when the node first sent the peer a packet of the protocol or the core after heardAt, or else when the
+	// link was added. It is 0 if the peer has been heard since.
+	sentAt time.Duration
 }
 
 // quietPeriods is the minimum time between two checks of a working link, in protocol periods.
