@@ -59,7 +59,7 @@ func TestDeliveriesOfCrashedNodesDoNotCount(t *testing.T) {
 			r.countDeliveries(t.Context())
 			got := r.messages.totals(r.usage.living)
 			assert.Equal(t, []int{test.deliveries, test.expected}, []int{got.deliveries, got.expected})
-			assert.Empty(t, got.accepted, "the message has not reached all nodes")
+			assert.Empty(t, got.latencies, "the message has not reached all nodes")
 		})
 	}
 }

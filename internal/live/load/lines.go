@@ -22,7 +22,7 @@ import (
 // lineWindow is how many messages may wait for their reply: enough to keep a node busy.
 const lineWindow = 1024
 
-// progressInterval is the shortest time between two calls of LineOptions.Shown.
+// progressInterval is the shortest time between two reports of progress; see LineOptions.Shown.
 const progressInterval = 200 * time.Millisecond
 
 // Sent is the result of publishing the lines of an input.
@@ -46,10 +46,14 @@ type LineOptions struct {
 	IsUrgent bool                 // see gossip.Priority
 	Wait     *observe.WaitOptions // nil: do not wait for other nodes
 
-	Note    func(format string, args ...any) // see observe.OriginOptions
-	Refused func(line int, why error)        // called for each refused line; the other lines are still published
-	Shown   func(accepted, perSecond int)    // called several times a second while messages are accepted
-	Sent    func(Sent) error                 // called after the node's last reply, before the wait begins
+	Note func(format string, args ...any) // see observe.OriginOptions
+
+	// Refused is called for each refused line. The other lines are still published.
+	Refused func(line int, why error)
+	// Shown displays the progress. It is called several times a second while messages are accepted.
+	Shown func(accepted, perSecond int)
+	// Sent is called with the result after the node's last reply, before the wait for other nodes begins.
+	Sent func(Sent) error
 }
 
 // Lines publishes the lines of an input at a node. It returns when the node has replied to all lines or, with
@@ -88,19 +92,20 @@ func Lines(ctx context.Context, in io.Reader, network *cluster.Network, node int
 	return sent, err
 }
 
-// Wait waits until enough nodes have every message that the origin accepted between the first line and the last.
-// This includes other clients' messages with the same topic, because nodes only count messages.
-func (s Sent) Wait(ctx context.Context, w *observe.Waiter, node *client.Client) (*observe.Spread, error) {
+// Wait waits until enough nodes have every message that the origin accepted from s.FirstID to s.LastID. This
+// includes other clients' messages with the same topic, because nodes only count messages.
+func (s Sent) Wait(ctx context.Context, w *observe.Waiter, origin *client.Client) (*observe.Spread, error) {
 	_, first, firstErr := gossip.ParseID(s.FirstID)
 	_, last, lastErr := gossip.ParseID(s.LastID)
 	if err := errors.Join(firstErr, lastErr); err != nil {
 		return nil, fmt.Errorf("invalid reply from node %d: %w", s.Node, err)
 	}
 
+	// Ask the origin how many messages there are. The request has no TimeoutMS, so the origin replies at once.
 	asking, cancel := context.WithTimeout(ctx, observe.Timeout)
 	defer cancel()
 	wanted := wire.AwaitRequest{Origin: s.Node, FromNS: first, ToNS: last, Topic: s.Topic}
-	atOrigin, err := node.Await(asking, wanted)
+	atOrigin, err := origin.Await(asking, wanted)
 	if err != nil {
 		return nil, fmt.Errorf("query the messages that node %d accepted: %w", s.Node, err)
 	}
@@ -115,10 +120,10 @@ type lineStream struct {
 	stream  Stream
 	readErr error // why reading ended; io.EOF at the end of the input
 
-	mu    sync.Mutex // held while a callback of LineOptions runs
-	begun time.Time
-	shown time.Time // time of the last call of Shown; zero if none
-	sent  Sent
+	mu         sync.Mutex // held while a callback of LineOptions runs
+	begun      time.Time
+	progressAt time.Time // when progress was last reported; zero before the first report
+	sent       Sent
 }
 
 // endError returns why the stream ended early, or nil if all lines were read and answered. err is the result of
@@ -126,9 +131,9 @@ type lineStream struct {
 func (s *lineStream) endError(ctx context.Context, err error) error {
 	node := s.sent.Node
 	accepted := text.CountWere(s.sent.Accepted, "message") + " accepted"
-	unknown := ""
+	perhapsMore := ""
 	if unanswered := s.stream.Unanswered(); unanswered > 0 {
-		unknown = fmt.Sprintf(", and up to %s more may have been", text.Thousands(unanswered))
+		perhapsMore = fmt.Sprintf(", and up to %s more may have been", text.Thousands(unanswered))
 	}
 	if errors.Is(err, errNoReply) {
 		err = fmt.Errorf("%w within %v: %w", err, s.stream.ReplyTimeout, context.DeadlineExceeded)
@@ -136,9 +141,9 @@ func (s *lineStream) endError(ctx context.Context, err error) error {
 
 	switch {
 	case ctx.Err() != nil:
-		return fmt.Errorf("interrupted: %s by node %d%s", accepted, node, unknown)
+		return fmt.Errorf("interrupted: %s by node %d%s", accepted, node, perhapsMore)
 	case err != nil:
-		return fmt.Errorf("send messages to node %d: %w; %s%s", node, err, accepted, unknown)
+		return fmt.Errorf("send messages to node %d: %w; %s%s", node, err, accepted, perhapsMore)
 	case errors.Is(s.readErr, textfile.ErrEndlessLine):
 		return problem.WithHint(fmt.Errorf("read standard input: %w; %s", s.readErr, accepted),
 			"each line is a message of at most "+text.FormatSize(gossip.DefaultTextLimit))
@@ -165,10 +170,10 @@ func (s *lineStream) read(ctx context.Context, in io.Reader) Source {
 		input := textfile.NewLines(in, gossip.DefaultTextLimit)
 		for {
 			text, err := input.Next()
-			switch {
-			case errors.Is(err, textfile.ErrLineTooLong):
-				err = errLineTooLong
-			case err != nil:
+			var tooLong error
+			if errors.Is(err, textfile.ErrLineTooLong) {
+				tooLong = errLineTooLong // only this line is refused, and reading continues
+			} else if err != nil {
 				s.readErr = err
 				return
 			}
@@ -180,7 +185,7 @@ func (s *lineStream) read(ctx context.Context, in io.Reader) Source {
 				Number:   input.Number(),
 				IsUrgent: s.IsUrgent,
 			}
-			invalid := cmp.Or(err, observe.CheckText(text))
+			invalid := cmp.Or(tooLong, observe.CheckText(text))
 			select {
 			case lines <- line{message, invalid}:
 			case <-ctx.Done():
@@ -193,8 +198,11 @@ func (s *lineStream) read(ctx context.Context, in io.Reader) Source {
 		for {
 			select {
 			case l, more := <-lines:
+				if !more {
+					return client.PublishRequest{}, false
+				}
 				if l.invalid == nil {
-					return l.PublishRequest, more
+					return l.PublishRequest, true
 				}
 				s.refuse(l.Number, l.invalid)
 			case <-ctx.Done():
@@ -221,9 +229,8 @@ func (s *lineStream) noteReply(line client.PublishRequest, reply wire.PostReply,
 	s.sent.LastID = reply.ID
 
 	now := time.Now()
-	lastShown := cmp.Or(s.shown, s.begun)
-	if now.Sub(lastShown) > progressInterval {
-		s.shown = now
+	if now.Sub(cmp.Or(s.progressAt, s.begun)) > progressInterval {
+		s.progressAt = now
 		perSecond := float64(s.sent.Accepted) / now.Sub(s.begun).Seconds()
 		s.Shown(s.sent.Accepted, int(perSecond))
 	}

@@ -60,5 +60,5 @@ func TestTheEndOfAStream(t *testing.T) {
 	s := lineStream{readErr: errors.New("broken"), sent: Sent{Node: 1, Accepted: 1}}
 	assert.EqualError(t, s.endError(interrupted, nil), "interrupted: 1 message was accepted by node 1")
 	assert.EqualError(t, s.endError(t.Context(), nil), "read standard input: broken; 1 message was accepted")
-	assert.Equal(t, "1 message of 64 B, up to 0 in flight", Plan{Messages: 1, Size: 64}.words(1))
+	assert.Equal(t, "1 message of 64 B, up to 0 in flight", Plan{Messages: 1, Size: 64}.describe(1))
 }

@@ -38,7 +38,7 @@ type Network interface {
 // ClusterNetwork is a running network of this program.
 type ClusterNetwork struct{ *cluster.Network }
 
-// Nodes returns the state of the nodes. It fails if the network has ended, even if nobody stopped it.
+// Nodes returns the state of the nodes. It fails if the network was stopped or has ended by itself.
 func (n ClusterNetwork) Nodes(ctx context.Context) ([]cluster.NodeInfo, error) {
 	current, err := n.Reload()
 	if err != nil {
@@ -47,7 +47,7 @@ func (n ClusterNetwork) Nodes(ctx context.Context) ([]cluster.NodeInfo, error) {
 	return current.Nodes(ctx)
 }
 
-// ProcessorTimes includes nodes that were restarted since the network was opened.
+// ProcessorTimes returns the CPU time of each node, including nodes that were restarted since the network was opened.
 func (n ClusterNetwork) ProcessorTimes() map[int]time.Duration {
 	current, err := n.Reload()
 	if err != nil {
@@ -56,7 +56,7 @@ func (n ClusterNetwork) ProcessorTimes() map[int]time.Duration {
 	return current.ProcessorTimes()
 }
 
-// Dial also finds a node that was restarted since the network was opened.
+// Dial connects to a node, even if the node was restarted since the network was opened.
 func (n ClusterNetwork) Dial(ctx context.Context, id int) (Node, error) {
 	node, err := n.Network.Dial(ctx, id)
 	if err != nil {
@@ -77,14 +77,18 @@ const (
 // A target is a node that takes part in a run.
 type target struct {
 	id, pid int
-	err     error         // why the node has stopped replying; nil while it replies
-	cpu     time.Duration // the CPU time that the node had used before the load; 0 if unknown
-	traffic wire.Traffic  // the node's counters before the load
+	err     error // why the node has stopped replying; nil while it replies
 
-	fetched int   // the number of deliveries that preceded the load or have been fetched since
-	lastNS  int64 // the origination time of the message in the last fetched delivery
-	missing int   // the number of the run's messages whose delivery has not been fetched
+	cpuBefore     time.Duration // the CPU time that the node had used before the load; 0 if unknown
+	trafficBefore wire.Traffic  // the node's counters before the load
 
+	// fetched is the position in the node's list of deliveries at which the next fetch begins. It starts after
+	// the deliveries that preceded the load.
+	fetched int
+	// lastFetchedNS identifies the message of the last fetched delivery, by the time at which its origin accepted it.
+	lastFetchedNS int64
+
+	missing    int // the number of the run's messages whose delivery has not been fetched
 	countedPID int // the process whose deliveries have been counted; 0 if there is none
 
 	// The remaining fields are only used if messages are published at the node.
@@ -96,26 +100,29 @@ type target struct {
 	broken     error         // why no more messages can be sent to the node
 }
 
-// publish publishes messages at the node.
+// publish publishes messages at the node, and records its replies. begin is the time from which the plan counts.
 func (n *target) publish(ctx context.Context, node Node, p Plan, messages Source, begin time.Time) {
 	s := Stream{Window: p.Window, ReplyTimeout: replyTimeout}
 	s.Answered = func(request client.PublishRequest, reply wire.PostReply, err error) {
-		m := message{Key: gossip.Key{Origin: gossip.NodeID(reply.Node)}}
+		var plannedNS int64
 		if p.Rate > 0 {
 			due := begin.Add(p.due(request.Number))
-			m.planned = due.UnixNano()
+			plannedNS = due.UnixNano()
 			n.behind = max(n.behind, request.Sent.Sub(due))
 		}
 
-		if err == nil {
-			_, m.Time, err = gossip.ParseIDBytes([]byte(reply.ID))
+		var acceptedNS int64
+		if err == nil { // a reply with an invalid ID counts as a refusal too
+			_, acceptedNS, err = gossip.ParseIDBytes([]byte(reply.ID))
 		}
 		if err != nil {
 			n.refused++
 			n.refusal = cmp.Or(n.refusal, err)
 			return
 		}
-		n.accepted = append(n.accepted, m)
+
+		key := gossip.Key{Origin: gossip.NodeID(reply.Node), Time: acceptedNS}
+		n.accepted = append(n.accepted, message{Key: key, planned: plannedNS})
 	}
 
 	n.broken = s.Run(ctx, node, messages)
@@ -148,12 +155,13 @@ func (n *target) fetch(ctx context.Context, network Network, clocks *cluster.Clo
 		arrived, err = node.Deliveries(ctx, n.fetched)
 		n.fetched += len(arrived)
 
-		// If the node forgets messages, n.fetched falls behind, and the reply repeats some deliveries. Skip them.
-		isLastFetched := func(d wire.Delivery) bool { return d[deliveryOriginNS] == n.lastNS }
-		repeated := slices.IndexFunc(arrived, isLastFetched) + 1
-		arrived = arrived[repeated:]
+		// A node that forgets messages may repeat deliveries from the previous fetch. Skip them.
+		isLastFetched := func(d wire.Delivery) bool { return d[deliveryOriginNS] == n.lastFetchedNS }
+		if i := slices.IndexFunc(arrived, isLastFetched); i >= 0 {
+			arrived = arrived[i+1:]
+		}
 		if len(arrived) > 0 {
-			n.lastNS = arrived[len(arrived)-1][deliveryOriginNS]
+			n.lastFetchedNS = arrived[len(arrived)-1][deliveryOriginNS]
 		}
 		return err
 	}
@@ -181,10 +189,10 @@ func (n *target) ask(ctx context.Context, network Network, within time.Duration,
 
 	if pid := node.Identity().PID; pid != n.pid { // the node was restarted, so its counters start from 0
 		n.pid = pid
-		n.cpu = 0
-		n.traffic = wire.Traffic{}
+		n.cpuBefore = 0
+		n.trafficBefore = wire.Traffic{}
 		n.fetched = 0
-		n.lastNS = 0
+		n.lastFetchedNS = 0
 	}
 
 	if err := request(ctx, node); err != nil {

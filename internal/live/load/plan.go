@@ -17,16 +17,20 @@ import (
 	"gossip/internal/real/client"
 )
 
-// These are the defaults of a run, which then takes less than ten seconds. Publishing takes at most publishLimit.
-// After that, the last replies have replyGrace to arrive, and at the same time the messages have defaultTimeout.
+// These constants determine the number of messages if the user gives none.
 const (
-	maxPresetMessages   = 10_000
-	maxPresetDeliveries = 400_000 // summed over all nodes; more would take long to fetch
-	cyclicDivisor       = 5       // divides the number of messages if each is relayed in many cycles
-	maxWaitingMessages  = 200     // the limit if messages wait for long timers, which release few at a time
-	defaultSeconds      = 2       // how long messages are published if there is a rate
-	publishLimit        = 3 * time.Second
-	defaultTimeout      = 4 * time.Second
+	maxDefaultMessages   = 10_000
+	maxDefaultDeliveries = 400_000 // summed over all nodes; more would take long to fetch
+	cyclicDivisor        = 5       // divides the number of messages if each is relayed in many cycles
+	maxWaitingMessages   = 200     // the limit if messages wait for long timers, which release few at a time
+	defaultSeconds       = 2       // how long messages are published if there is a rate
+)
+
+// These limits keep a default run below ten seconds. The node's last replies (see replyGrace) are awaited during
+// defaultTimeout, so they add no time.
+const (
+	publishLimit   = 3 * time.Second // how long publishing may take
+	defaultTimeout = 4 * time.Second // how long the messages may then take to arrive everywhere
 )
 
 // rateWindow replaces Plan.Window if there is a rate. It limits how many messages a client keeps for a node that
@@ -57,7 +61,7 @@ func DefaultPlan() Plan { return Plan{Size: 64, Window: 32, Timeout: defaultTime
 
 // fit completes the plan for a protocol and a number of nodes. room is the number of further messages that each
 // node can store.
-func (p Plan) fit(row gossip.ProtocolInfo, nodes, room int) (Plan, error) {
+func (p Plan) fit(protocol gossip.ProtocolInfo, nodes, room int) (Plan, error) {
 	p.tag = strconv.FormatInt(time.Now().UnixMilli(), 36)
 	if p.Rate > 0 {
 		p.Window = rateWindow
@@ -72,18 +76,18 @@ func (p Plan) fit(row gossip.ProtocolInfo, nodes, room int) (Plan, error) {
 			p.Messages, p.sizeText()).
 			WithHint(fmt.Sprintf("at most %d fit within the store limit and this machine's memory", room))
 	case p.Messages == 0:
-		p.Messages = min(defaultMessages(nodes, p.Rate, row.Periodic), room)
+		p.Messages = min(defaultMessages(nodes, p.Rate, protocol.Periodic), room)
 		p.limit = publishLimit
-		if row.Waits {
+		if protocol.Waits {
 			p.Messages = min(p.Messages, maxWaitingMessages)
 		}
 	}
 	return p, nil
 }
 
-// defaultMessages returns the default number of messages.
+// defaultMessages returns the default number of messages. cyclic says that the protocol works in cycles.
 func defaultMessages(nodes int, rate float64, cyclic bool) int {
-	n := min(maxPresetMessages, maxPresetDeliveries/max(nodes, 1))
+	n := min(maxDefaultMessages, maxDefaultDeliveries/max(nodes, 1))
 	if cyclic {
 		n /= cyclicDivisor
 	}
@@ -97,13 +101,14 @@ func defaultMessages(nodes int, rate float64, cyclic bool) int {
 func (p Plan) Source(begin time.Time, first, clients int) Source {
 	number := first
 	return func(ctx context.Context) (client.PublishRequest, bool) {
+		if number >= p.Messages {
+			return client.PublishRequest{}, false
+		}
+
 		var delay time.Duration
 		if p.Rate > 0 {
 			due := begin.Add(p.due(number))
 			delay = time.Until(due)
-		}
-		if number >= p.Messages {
-			return client.PublishRequest{}, false
 		}
 		if !wait.Sleep(ctx, delay) {
 			return client.PublishRequest{}, false
@@ -146,8 +151,8 @@ func (p Plan) text(number int) string {
 
 func (p Plan) sizeText() string { return cmp.Or(p.SizeText, text.RoundSize(int64(p.Size))) }
 
-// words describes the plan for the "load" row of the result.
-func (p Plan) words(clients int) string {
+// describe describes the plan for the "load" row of the result.
+func (p Plan) describe(clients int) string {
 	phrase := fmt.Sprintf("%s of %s, ", text.Amount(p.Messages, "message"), p.sizeText())
 	if p.Rate > 0 {
 		return phrase + text.Number(p.Rate) + " per second"

@@ -98,31 +98,31 @@ func (r *run) result(interrupted bool) Result {
 		Module:             version.Module(),
 		Nodes:              len(r.usage.living),
 		Messages:           len(r.messages),
-		Complete:           len(t.accepted),
+		Complete:           len(t.latencies),
 		SizeBytes:          r.plan.Size,
 		Window:             r.plan.Window,
 		Rate:               r.plan.Rate,
 		Seconds:            seconds,
 		MessagesPerS:       ratio(messages, seconds),
 		DeliveriesPerS:     ratio(deliveries, seconds),
-		DeliveredFraction:  1,
-		LatencyMS:          newLatency(t.accepted),
+		DeliveredFraction:  1, // stays 1 if no delivery is expected
+		LatencyMS:          newLatency(t.latencies),
 		RelaysPerDelivery:  ratio(float64(r.usage.relays), deliveries),
 		ControlPerDelivery: ratio(float64(r.usage.control), deliveries),
 		BytesPerDelivery:   ratio(float64(r.usage.bytes), deliveries),
-		OwnCPUSeconds:      r.own.Seconds(),
+		OwnCPUSeconds:      r.ownCPU.Seconds(),
 		PSSBytes:           r.usage.pssBytes,
 		Interrupted:        interrupted,
-		load:               r.plan.words(len(r.origins)),
+		load:               r.plan.describe(len(r.origins)),
 	}
 	result.Protocol, result.Params = r.network.Record().Settings()
 
 	if r.usage.cpu > 0 { // 0 means that the system does not report CPU times
-		totalCPU := r.own + r.usage.cpu
+		totalCPU := r.ownCPU + r.usage.cpu
 		result.CPUSecondsPer1000 = new(ratio(r.usage.cpu.Seconds()*1000, messages))
-		result.OwnCPUFractionOfAll = new(ratio(r.own.Seconds(), totalCPU.Seconds()))
+		result.OwnCPUFractionOfAll = new(ratio(r.ownCPU.Seconds(), totalCPU.Seconds()))
 	}
-	if r.plan.isRandom {
+	if r.plan.isRandom { // the texts are random exactly if the network compresses
 		sent := float64(r.usage.bytes)
 		uncompressed := sent + float64(r.usage.savedBytes)
 		result.Compression = &Compression{Entropy: r.plan.Entropy, Ratio: ratio(sent, uncompressed)}
@@ -137,7 +137,7 @@ func (r *run) result(interrupted bool) Result {
 	}
 	if r.plan.Rate > 0 {
 		result.Window = 0
-		result.LatencyFromPlanMS = new(newLatency(t.planned))
+		result.LatencyFromPlanMS = new(newLatency(t.latenciesFromPlan))
 	}
 	return result
 }
@@ -218,17 +218,20 @@ func (l Latency) text(measured string) string {
 		rounded(*l.P50), rounded(*l.P99), rounded(*l.Max), measured)
 }
 
-// shareText formats a fraction as a percentage. It rounds down to three decimals, so that only 1 becomes 100%.
+// shareText formats a fraction as a percentage with up to three decimals. It rounds down, so that an incomplete
+// delivery never shows as 100%.
 func shareText(share float64) string {
-	return text.Number(math.Floor(share*1e5)/1e3) + "%"
+	thousandthsOfPercent := math.Floor(share * 1e5)
+	return text.Number(thousandthsOfPercent/1e3) + "%"
 }
 
-// messageTable holds the accepted messages of a run.
+// messageTable holds the accepted messages of a run. The times in its keys are those of the origins' clocks.
 type messageTable map[gossip.Key]*message
 
 // message is an accepted message, and how far it spread. Times are Unix ns.
 type message struct {
-	gossip.Key
+	gossip.Key // the origin, and the time at which it accepted the message
+
 	planned int64 // when the message was to be published; 0 without a rate
 	last    int64 // the time of the latest delivery so far
 	reached int   // the number of nodes that have the message, besides the origin
@@ -265,17 +268,18 @@ type totals struct {
 	expected   int           // the number of deliveries if every live node had every message
 	span       time.Duration // the time from the first acceptance to the last delivery
 
-	// accepted and planned hold the latencies of the messages that reached all nodes, in ms and ascending. In
-	// accepted they count from the acceptance of the message, and in planned from its planned time.
-	accepted, planned []float64
+	// These are the latencies of the messages that reached all nodes, in ms and ascending.
+	latencies         []float64 // counted from the acceptance of each message
+	latenciesFromPlan []float64 // counted from the time at which each message was to be published
 }
 
+// totals sums up the messages. living holds the IDs of the live nodes.
 func (table messageTable) totals(living map[int]bool) (t totals) {
 	if len(table) == 0 {
 		return t
 	}
 
-	first, last := int64(math.MaxInt64), int64(0)
+	spanStart, spanEnd := int64(math.MaxInt64), int64(0)
 	for _, m := range table {
 		receivers := len(living)
 		if living[int(m.Origin)] {
@@ -284,21 +288,21 @@ func (table messageTable) totals(living map[int]bool) (t totals) {
 
 		t.expected += receivers
 		t.deliveries += m.reached
-		first = min(first, m.Time)
-		last = max(last, m.last, m.Time)
+		spanStart = min(spanStart, m.Time)
+		spanEnd = max(spanEnd, m.last, m.Time)
 		if m.reached < receivers {
 			continue
 		}
 
-		t.accepted = append(t.accepted, millisecondsBetween(m.Time, m.last))
+		t.latencies = append(t.latencies, millisecondsBetween(m.Time, m.last))
 		if m.planned != 0 {
-			t.planned = append(t.planned, millisecondsBetween(m.planned, m.last))
+			t.latenciesFromPlan = append(t.latenciesFromPlan, millisecondsBetween(m.planned, m.last))
 		}
 	}
 
-	t.span = time.Duration(last - first)
-	slices.Sort(t.accepted)
-	slices.Sort(t.planned)
+	t.span = time.Duration(spanEnd - spanStart)
+	slices.Sort(t.latencies)
+	slices.Sort(t.latenciesFromPlan)
 	return t
 }
 

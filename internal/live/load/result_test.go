@@ -73,12 +73,12 @@ func TestLedger(t *testing.T) {
 
 	all := l.totals(map[int]bool{1: true, 2: true, 3: true})
 	assert.Equal(t, totals{deliveries: 3, expected: 4, span: 160 * time.Millisecond,
-		accepted: []float64{50}, planned: []float64{60}}, all)
+		latencies: []float64{50}, latenciesFromPlan: []float64{60}}, all)
 	without := l.totals(map[int]bool{1: true, 3: true})
 	assert.Equal(t, 3, without.expected,
 		"node 2 has died: its message is expected at two nodes, the other at one")
-	assert.Equal(t, []float64{50}, without.accepted)
-	assert.Equal(t, []float64{50, 60}, l.totals(map[int]bool{1: true, 2: true}).accepted)
+	assert.Equal(t, []float64{50}, without.latencies)
+	assert.Equal(t, []float64{50, 60}, l.totals(map[int]bool{1: true, 2: true}).latencies)
 }
 
 func TestLedgerOfNothing(t *testing.T) {

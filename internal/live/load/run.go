@@ -30,11 +30,11 @@ type run struct {
 	nodes   []*target // the nodes that replied before the load, ascending by ID
 	origins []*target // the nodes at which messages are published
 
-	clocks    *cluster.Clocks
-	messages  messageTable
-	ownBefore time.Duration // the CPU time that this process had used before the load
-	own       time.Duration // the CPU time that this process used during the load
-	usage     usage
+	clocks       *cluster.Clocks
+	messages     messageTable
+	ownCPUBefore time.Duration // the CPU time that this process had used before the load
+	ownCPU       time.Duration // the CPU time that this process used during the load
+	usage        usage
 }
 
 // usage holds the state of the nodes, and the resources that they have used since the load began.
@@ -79,9 +79,9 @@ func (r *run) checkNodes(ctx context.Context) (room int, err error) {
 		r.note("note: messages that the nodes discard during the run (--retain) count as missing")
 	}
 
-	limit := cmp.Or(r.network.Record().NodeSettings().StoreLimit, gossip.DefaultStoreLimit)
-	bytesPerMessage := 700 + int64(r.plan.Size)*6/5 // an estimate for a stored message
-	minRoom := int64(math.MaxInt32)
+	storeLimit := cmp.Or(r.network.Record().NodeSettings().StoreLimit, gossip.DefaultStoreLimit)
+	bytesPerMessage := storedSize(r.plan.Size)
+	roomInStores := int64(math.MaxInt32) // the room in the fullest store
 	for _, info := range r.withoutByzantine(infos) {
 		if info.State != cluster.NodeRunning {
 			if info.ID == r.plan.From {
@@ -92,13 +92,13 @@ func (r *run) checkNodes(ctx context.Context) (room int, err error) {
 		}
 
 		n := &target{
-			id:      info.ID,
-			pid:     info.PID,
-			traffic: info.Status.Traffic,
-			fetched: info.Messages + info.Status.Forgotten,
+			id:            info.ID,
+			pid:           info.PID,
+			trafficBefore: info.Status.Traffic,
+			fetched:       info.Messages + info.Status.Forgotten,
 		}
-		freeBytes := max(limit-info.Status.StoredBytes, 0)
-		minRoom = min(minRoom, freeBytes/bytesPerMessage)
+		freeBytes := max(storeLimit-info.Status.StoredBytes, 0)
+		roomInStores = min(roomInStores, freeBytes/bytesPerMessage)
 		r.nodes = append(r.nodes, n)
 		if r.plan.From == 0 || r.plan.From == n.id {
 			r.origins = append(r.origins, n)
@@ -108,9 +108,16 @@ func (r *run) checkNodes(ctx context.Context) (room int, err error) {
 	if len(r.origins) == 0 {
 		return 0, &problem.Error{Kind: problem.TimedOut, Text: "no node responds", Hint: r.hint()}
 	}
+
 	bytesAtAllNodes := bytesPerMessage * int64(len(r.nodes))
 	roomInMemory := proc.MemoryAvailable() / bytesAtAllNodes
-	return int(min(minRoom, roomInMemory)), nil
+	return int(min(roomInStores, roomInMemory)), nil
+}
+
+// storedSize estimates how many bytes a message takes at one node: a fifth more than its text, and a fixed overhead.
+func storedSize(textSize int) int64 {
+	const overhead = 700 // the bookkeeping, and the paths by which the message came
+	return overhead + int64(textSize)*6/5
 }
 
 // withoutByzantine leaves out the Byzantine nodes, except for the node that the plan names as the origin. If no
@@ -130,7 +137,7 @@ func (r *run) hint() string { return "gossip list-nodes -N " + r.network.Record(
 // measure publishes the messages, waits for them, and counts their deliveries. If ctx ends, the messages that
 // were accepted until then still count.
 func (r *run) measure(ctx context.Context) error {
-	last, err := r.publishAll(ctx)
+	timeoutStart, err := r.publishAll(ctx)
 	if err != nil {
 		return err
 	}
@@ -142,9 +149,9 @@ func (r *run) measure(ctx context.Context) error {
 	warnByReason(r.note, "refusing messages", r.origins, func(n *target) error { return n.refusal })
 
 	if r.plan.Patient && r.network.Record().ProtocolInfo().Waits {
-		last = r.awaitTimers(ctx)
+		timeoutStart = r.awaitTimers(ctx)
 	}
-	if err := r.collect(ctx, last.Add(r.plan.Timeout)); err != nil {
+	if err := r.collect(ctx, timeoutStart.Add(r.plan.Timeout)); err != nil {
 		return err
 	}
 
@@ -161,7 +168,8 @@ func (r *run) measure(ctx context.Context) error {
 
 // awaitTimers waits until no node has messages pending, and returns the time at which the wait ended.
 func (r *run) awaitTimers(ctx context.Context) time.Time {
-	const calm = 2 * time.Second // an announcement may be on its way while no node has anything pending
+	// One moment without pending messages is not enough, because an announcement may be in flight at that moment.
+	const calm = 2 * time.Second
 	r.note("note: waiting for the timers of the protocol; --timeout sets a limit")
 
 	ctx, cancel := context.WithTimeout(ctx, observe.MaxPendingWait)
@@ -172,11 +180,11 @@ func (r *run) awaitTimers(ctx context.Context) time.Time {
 
 // publishAll publishes the messages at their origins. It returns the time of the last reply, or the end of the
 // plan's time limit if that is earlier.
-func (r *run) publishAll(ctx context.Context) (last time.Time, err error) {
+func (r *run) publishAll(ctx context.Context) (end time.Time, err error) {
 	clients := make([]Node, len(r.origins))
 	for i, n := range r.origins {
 		if clients[i], err = r.network.Dial(ctx, n.id); err != nil {
-			return last, err
+			return time.Time{}, err
 		}
 		defer clients[i].Close()
 	}
@@ -184,9 +192,9 @@ func (r *run) publishAll(ctx context.Context) (last time.Time, err error) {
 	r.clocks = r.network.Clocks(ctx)
 	used := r.network.ProcessorTimes()
 	for _, n := range r.nodes {
-		n.cpu = used[n.id]
+		n.cpuBefore = used[n.id]
 	}
-	r.ownBefore = proc.ProcessorTime(os.Getpid())
+	r.ownCPUBefore = proc.ProcessorTime(os.Getpid())
 
 	begin := time.Now()
 	if r.plan.limit > 0 {
@@ -202,6 +210,8 @@ func (r *run) publishAll(ctx context.Context) (last time.Time, err error) {
 	}
 	all.Wait()
 
+	// Deliveries name a message by the time on its origin's clock, so the table's key keeps that time. Only the
+	// message itself gets the time on this machine's clock.
 	for _, n := range r.origins {
 		for i := range n.accepted {
 			m := &n.accepted[i]
@@ -210,21 +220,22 @@ func (r *run) publishAll(ctx context.Context) (last time.Time, err error) {
 		}
 	}
 
-	last = time.Now()
+	end = time.Now()
 	limitEnd := begin.Add(r.plan.limit)
-	if r.plan.limit > 0 && last.After(limitEnd) {
-		last = limitEnd
+	if r.plan.limit > 0 && end.After(limitEnd) {
+		end = limitEnd
 	}
-	return last, nil
+	return end, nil
 }
 
-// warnByReason writes one warning for each group of nodes for which errorOf returns the same error.
+// warnByReason writes one warning for each group of nodes for which errorOf returns the same error. what says what
+// the nodes are doing, such as "refusing messages".
 func warnByReason(note func(string, ...any), what string, all []*target, errorOf func(*target) error) {
 	const maxReasons = 10   // in a large network, each node may have its own reason
-	const otherReasons = "" // the key in nodes for all reasons beyond maxReasons
+	const otherReasons = "" // stands for all reasons beyond the first maxReasons
 
-	var reasons []string
-	nodes := make(map[string][]int) // node IDs by reason
+	var reasons []string // in the order of first appearance
+	nodesByReason := make(map[string][]int)
 	for _, n := range all {
 		err := errorOf(n)
 		if err == nil {
@@ -232,20 +243,20 @@ func warnByReason(note func(string, ...any), what string, all []*target, errorOf
 		}
 
 		reason := err.Error()
-		if nodes[reason] == nil { // the reason is not listed yet
+		if nodesByReason[reason] == nil { // the reason is not listed yet
 			if len(reasons) < maxReasons {
 				reasons = append(reasons, reason)
 			} else {
 				reason = otherReasons
 			}
 		}
-		nodes[reason] = append(nodes[reason], n.id)
+		nodesByReason[reason] = append(nodesByReason[reason], n.id)
 	}
 
 	for _, reason := range reasons {
-		note("warning: %s %s: %s", text.NodesAre(nodes[reason]), what, text.Printable(reason))
+		note("warning: %s %s: %s", text.NodesAre(nodesByReason[reason]), what, text.Printable(reason))
 	}
-	if others := nodes[otherReasons]; others != nil {
+	if others := nodesByReason[otherReasons]; others != nil {
 		note("warning: %s %s, for other reasons", text.NodesAre(others), what)
 	}
 }
@@ -277,7 +288,7 @@ func (r *run) noneAccepted() error {
 // collect waits for the messages, measures the usage, and fetches the deliveries. A node can only wait for a
 // number of messages, so other clients' messages can end its wait too early. In that case collect waits again.
 func (r *run) collect(ctx context.Context, deadline time.Time) error {
-	fetching := context.WithoutCancel(ctx)
+	fetching := context.WithoutCancel(ctx) // an interrupted run still counts the deliveries
 	for _, n := range r.nodes {
 		n.missing = len(r.messages)
 	}
@@ -291,7 +302,7 @@ func (r *run) collect(ctx context.Context, deadline time.Time) error {
 		}
 		all.Wait()
 
-		r.own = proc.ProcessorTime(os.Getpid()) - r.ownBefore
+		r.ownCPU = proc.ProcessorTime(os.Getpid()) - r.ownCPUBefore
 		if err := r.waitForRelays(ctx); err != nil {
 			return err
 		}
@@ -311,10 +322,10 @@ func (r *run) collect(ctx context.Context, deadline time.Time) error {
 func (r *run) countDeliveries(ctx context.Context) {
 	r.fetchDeliveries(ctx)
 
-	hasEnded := func(n *target) bool {
+	countedProcessEnded := func(n *target) bool {
 		return n.countedPID != 0 && (!r.usage.living[n.id] || n.pid != n.countedPID)
 	}
-	if !slices.ContainsFunc(r.nodes, hasEnded) {
+	if !slices.ContainsFunc(r.nodes, countedProcessEnded) {
 		return
 	}
 
@@ -322,7 +333,7 @@ func (r *run) countDeliveries(ctx context.Context) {
 	for _, n := range r.nodes {
 		n.countedPID = 0
 		n.fetched = 0
-		n.lastNS = 0
+		n.lastFetchedNS = 0
 		n.missing = len(r.messages)
 	}
 	r.fetchDeliveries(ctx)
@@ -353,7 +364,8 @@ func (r *run) waitForRelays(ctx context.Context) (err error) {
 			return err
 		}
 		if current.relays == r.usage.relays {
-			r.usage.living = current.living // some nodes may have exited meanwhile
+			// Keep the usage from before this idle interval, but notice the nodes that have exited during it.
+			r.usage.living = current.living
 			return nil
 		}
 		r.usage = current
@@ -362,19 +374,19 @@ func (r *run) waitForRelays(ctx context.Context) (err error) {
 }
 
 // measureUsage asks the nodes for their state. It reads their CPU time first, because replying costs CPU time.
-func (r *run) measureUsage(ctx context.Context) (now usage, err error) {
+func (r *run) measureUsage(ctx context.Context) (u usage, err error) {
 	used := r.network.ProcessorTimes()
 	for _, n := range r.nodes {
-		now.cpu += max(used[n.id]-n.cpu, 0)
+		u.cpu += max(used[n.id]-n.cpuBefore, 0)
 	}
 
 	infos, err := r.network.Nodes(ctx)
 	if err != nil {
-		return now, err
+		return u, err
 	}
 
-	now.living = make(map[int]bool)
-	withPSS := int64(0) // the number of nodes whose memory is known
+	u.living = make(map[int]bool)
+	var totalPSS, nodesWithPSS int64
 	for _, info := range infos {
 		i, isTarget := slices.BinarySearchFunc(r.nodes, info.ID,
 			func(n *target, id int) int { return n.id - id })
@@ -382,20 +394,20 @@ func (r *run) measureUsage(ctx context.Context) (now usage, err error) {
 			continue
 		}
 
-		now.living[info.ID] = true
+		u.living[info.ID] = true
 		if info.PSSBytes > 0 {
-			now.pssBytes += info.PSSBytes
-			withPSS++
+			totalPSS += info.PSSBytes
+			nodesWithPSS++
 		}
 		if info.State == cluster.NodeRunning {
-			traffic, before := info.Status.Traffic, r.nodes[i].traffic
-			now.relays += traffic.RelaysSent - before.RelaysSent
-			now.control += traffic.ControlSent - before.ControlSent
-			now.bytes += traffic.BytesSent - before.BytesSent
-			now.savedBytes += traffic.BytesSaved - before.BytesSaved
+			traffic, before := info.Status.Traffic, r.nodes[i].trafficBefore
+			u.relays += traffic.RelaysSent - before.RelaysSent
+			u.control += traffic.ControlSent - before.ControlSent
+			u.bytes += traffic.BytesSent - before.BytesSent
+			u.savedBytes += traffic.BytesSaved - before.BytesSaved
 		}
 	}
 
-	now.pssBytes /= max(withPSS, 1)
-	return now, nil
+	u.pssBytes = totalPSS / max(nodesWithPSS, 1)
+	return u, nil
 }

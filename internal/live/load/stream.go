@@ -30,7 +30,7 @@ type Stream struct {
 	// Answered is called for each message, in order, with the node's reply.
 	Answered func(client.PublishRequest, wire.PostReply, error)
 
-	sent, answered atomic.Int64 // the numbers of messages sent and answered
+	numSent, numAnswered atomic.Int64 // the numbers of messages sent and answered
 }
 
 // Run publishes until there are no more messages or ctx ends. It returns nil when the node has replied to all
@@ -50,15 +50,16 @@ func (s *Stream) Run(ctx context.Context, node Node, next Source) error {
 	helpers.Go(func() { s.feed(feeding, next, messages) })
 	helpers.Go(func() { s.checkReplies(feeding, giveUp) })
 
-	answered := func(request client.PublishRequest, reply wire.PostReply, err error) {
-		s.answered.Add(1)
+	countReply := func(request client.PublishRequest, reply wire.PostReply, err error) {
+		s.numAnswered.Add(1)
 		s.Answered(request, reply, err)
 	}
-	err := node.PublishStream(answering, messages, s.Window, answered)
+	err := node.PublishStream(answering, messages, s.Window, countReply)
 	stopFeeding()
 	helpers.Wait()
 
-	s.sent.Add(-int64(len(messages))) // the connection broke before it took the messages left in the channel
+	// feed counts a message as sent when it enters the channel. If the connection broke, some never left the channel.
+	s.numSent.Add(-int64(len(messages)))
 	if err != nil {
 		return cmp.Or(context.Cause(answering), err)
 	}
@@ -66,7 +67,7 @@ func (s *Stream) Run(ctx context.Context, node Node, next Source) error {
 }
 
 // Unanswered returns the number of messages without a reply. The node may have accepted them.
-func (s *Stream) Unanswered() int { return int(s.sent.Load() - s.answered.Load()) }
+func (s *Stream) Unanswered() int { return int(s.numSent.Load() - s.numAnswered.Load()) }
 
 // feed passes the messages to the connection, each when it is due.
 func (s *Stream) feed(ctx context.Context, next Source, messages chan<- client.PublishRequest) {
@@ -74,7 +75,7 @@ func (s *Stream) feed(ctx context.Context, next Source, messages chan<- client.P
 	for message, more := next(ctx); more; message, more = next(ctx) {
 		select {
 		case messages <- message:
-			s.sent.Add(1)
+			s.numSent.Add(1)
 		case <-ctx.Done():
 			return
 		}
@@ -87,12 +88,12 @@ func (s *Stream) checkReplies(ctx context.Context, giveUp func()) {
 	interval := s.ReplyTimeout / 4
 	var silence time.Duration
 	for silence <= s.ReplyTimeout {
-		before := s.answered.Load()
+		before := s.numAnswered.Load()
 		if !wait.Sleep(ctx, interval) {
 			return
 		}
 
-		hasReplied := s.answered.Load() > before
+		hasReplied := s.numAnswered.Load() > before
 		if hasReplied || s.Unanswered() <= 0 {
 			silence = 0
 		} else {
