@@ -39,6 +39,7 @@ type Change struct {
 	Groups  []int   `json:"group_sizes"` // the number of nodes per answer, in the order that the answers appeared
 }
 
+// agreement implements Answers for the types that embed an Agreement.
 func (a *Agreement) agreement() *Agreement { return a }
 
 // askSome sends a request to the nodes with the given IDs, or to all nodes if ids is nil. It returns the replies,
@@ -64,9 +65,14 @@ func askSome[T any](ctx context.Context, network *cluster.Network, ids []int,
 		return nil, a, context.Cause(ctx)
 	case len(replies) > 0:
 		return replies, a, nil
-	case err == nil && len(nodes) == 0: // the nodes were removed during Await
+	case err != nil:
+		return nil, a, err
+	}
+
+	// There was no live node to ask.
+	if len(nodes) == 0 { // the nodes were removed during Await
 		err = network.CheckNode(ids[0])
-	case err == nil: // all nodes are dead; asking one yields an error that says how to restart it
+	} else { // all nodes are dead; asking one yields an error that says how to restart it
 		_, err = Ask(ctx, network, dead[0], request)
 	}
 	if err == nil {
@@ -111,6 +117,7 @@ func nodesWithLabels(p text.Page, nodes []int) string {
 	return "nodes " + p.NodeList(nodes)
 }
 
+// writeSentence writes a line of text, wrapped to the width of the page.
 func writeSentence(p text.Page, format string, args ...any) {
 	lines := text.Wrap(fmt.Sprintf(format, args...), text.Width)
 	p.Printf("%s\n", strings.Join(lines, "\n"))
@@ -118,31 +125,38 @@ func writeSentence(p text.Page, format string, args ...any) {
 
 // WriteText writes a change as one row of a timeline.
 func (c Change) WriteText(p text.Page) error {
-	const maxGroups = 5
-	groups := "all agree"
-	if len(c.Groups) > maxGroups {
-		groups = text.Amount(len(c.Groups), "answer")
-	} else if len(c.Groups) > 1 {
-		sizes := make([]string, len(c.Groups))
-		for i, size := range c.Groups {
-			sizes[i] = strconv.Itoa(size)
-		}
-		groups = "split " + strings.Join(sizes, ":")
-	}
-
-	line := groups
+	const timeWidth = 9
+	line := c.groupsText()
 	if len(c.Nodes) > 0 {
 		line += "; new answer from " + nodesWithLabels(p, c.Nodes)
 	}
 	elapsed := fmt.Sprintf("%5.1f s", c.AfterMS/1000)
-	p.Printf("%s", text.Columns{9, 0}.Line(elapsed, line))
+	p.Printf("%s", text.Columns{timeWidth, 0}.Line(elapsed, line))
 	return nil
+}
+
+// groupsText says how the nodes are divided: "all agree", "split 5:3", or "12 answers".
+func (c Change) groupsText() string {
+	const maxListed = 5
+	switch {
+	case len(c.Groups) <= 1:
+		return "all agree"
+	case len(c.Groups) > maxListed:
+		return text.Amount(len(c.Groups), "answer")
+	}
+
+	sizes := make([]string, len(c.Groups))
+	for i, size := range c.Groups {
+		sizes[i] = strconv.Itoa(size)
+	}
+	return "split " + strings.Join(sizes, ":")
 }
 
 // Answers holds the answers of the nodes to one question. It is a *Locations or a *Rings.
 type Answers interface {
-	// WriteGroups writes which nodes give which answer. WriteText may write more.
+	// WriteGroups writes which nodes give which answer.
 	WriteGroups(text.Page) error
+	// WriteText writes the same as WriteGroups, and any further details.
 	WriteText(text.Page) error
 	agreement() *Agreement
 }
@@ -173,14 +187,14 @@ func Await(ctx context.Context, network *cluster.Network, ask Question, o AwaitO
 	}
 
 	var changes []Change
-	order := withNewAnswers(nil, last.agreement())
+	order := withNewAnswers(nil, last.agreement()) // all answers so far, in the order of their first appearance
 	for !last.agreement().Agree && wait.Sleep(waiting, retryAfter) {
 		if network, err = network.Reload(); err != nil {
 			return nil, err
 		}
 		next, err := ask(waiting, network)
 		if waiting.Err() != nil {
-			break
+			break // the timeout may have cut this round short, so its answers do not count
 		}
 		if err != nil {
 			return nil, err

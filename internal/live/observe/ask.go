@@ -52,10 +52,11 @@ func askEach[T any](network *cluster.Network, nodes []record.Node,
 	return living, dead
 }
 
-// nodeClient is a live node with a client connected to it. The value is nil if the node does not reply.
+// nodeClient is a live node with a client connected to it. Its field value is the client, or nil if the node does not
+// reply.
 type nodeClient = reply[*client.Client]
 
-// openClients connects to the subscribers of a topic, or to all nodes if the topic is "".
+// openClients connects to the subscribers of a topic, or to all nodes if the topic is "". It fails only if ctx ends.
 func openClients(ctx context.Context, network *cluster.Network, topic string) (
 	clients []nodeClient, dead []int, _ error) {
 	nodes := slices.DeleteFunc(slices.Clone(network.Record().Nodes),
@@ -93,8 +94,8 @@ func Ask[T any](ctx context.Context, network *cluster.Network, node int,
 	return reply, nil
 }
 
-// Messages fetches messages from a node. The argument which selects all, unread or read messages. A topic other
-// than "" selects only the messages of that topic.
+// Messages fetches messages from a node. The argument "which" says whether to fetch all messages, the unread ones or
+// the read ones. A topic other than "" selects only the messages of that topic.
 func Messages(ctx context.Context, network *cluster.Network, node int, which, topic string) (*client.Reply, error) {
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
@@ -118,8 +119,9 @@ type PeerTree struct {
 	Name  string  `json:"node_name,omitempty"` // see nodename.Table.Name
 	Peers []*Peer `json:"peers"`
 
-	// showsDirections is only true in the topology "dial". In the other topologies, scripts rely on the lines
-	// of the Python program that preceded gossip, which have no directions.
+	// showsDirections adds the direction of each link to the text output. It is only true in the topology "dial". In
+	// the other topologies, scripts rely on the output of the Python program that preceded gossip, which has no
+	// directions.
 	showsDirections bool
 }
 
@@ -133,10 +135,10 @@ type Peer struct {
 	Direction wire.Direction `json:"direction,omitempty"`
 	// Peers lists this peer's own peers, except for its parent in the tree. It is empty at the greatest depth.
 	Peers []*Peer `json:"peers,omitempty"`
-	// Shown says that this peer's own peers are listed elsewhere in the tree.
+	// Shown says that Peers is empty because this node's peers are shown at another place in the tree.
 	Shown bool `json:"shown,omitempty"`
 
-	from int // the ID of the parent in the tree
+	parent int // the ID of the parent in the tree
 }
 
 // Peers asks a node for its peers. With a depth above 1 it adds their peers, and so on.
@@ -149,7 +151,7 @@ func Peers(ctx context.Context, network *cluster.Network, node, depth int) (Peer
 	tree := PeerTree{Node: node, Peers: make([]*Peer, len(peers))}
 	tree.showsDirections = network.Record().HasDialTopology()
 	for i, peer := range peers {
-		tree.Peers[i] = &Peer{ID: peer.ID, Addr: peer.Addr, Direction: peer.Direction, from: node}
+		tree.Peers[i] = &Peer{ID: peer.ID, Addr: peer.Addr, Direction: peer.Direction, parent: node}
 	}
 
 	if depth > 1 {
@@ -210,17 +212,17 @@ func (t *PeerTree) addLevels(nodes []cluster.NodeInfo, depth int) {
 		known[node.ID] = node
 	}
 
-	shown := map[int]bool{t.Node: true}
+	isExpanded := map[int]bool{t.Node: true} // the nodes whose peers are in the tree
 	level := t.Peers
-	for ; depth > 1 && len(level) > 0; depth-- {
+	for levels := 1; levels < depth && len(level) > 0; levels++ {
 		var next []*Peer
 		for _, peer := range level {
-			if shown[peer.ID] {
+			if isExpanded[peer.ID] {
 				peer.Shown = true
 				continue
 			}
-			shown[peer.ID] = true
 
+			isExpanded[peer.ID] = true
 			peer.addPeers(known)
 			next = append(next, peer.Peers...)
 		}
@@ -236,8 +238,8 @@ func (p *Peer) addPeers(known map[int]cluster.NodeInfo) {
 	}
 
 	for _, id := range known[p.ID].Peers {
-		if id != p.from {
-			p.Peers = append(p.Peers, &Peer{ID: id, Addr: known[id].Addr, Direction: directions[id], from: p.ID})
+		if id != p.parent {
+			p.Peers = append(p.Peers, &Peer{ID: id, Addr: known[id].Addr, Direction: directions[id], parent: p.ID})
 		}
 	}
 }

@@ -27,7 +27,7 @@ func TestDeepen(t *testing.T) {
 		4: "2(3(4… 5)) 4(3…)",
 		9: "2(3(4… 5)) 4(3…)",
 	} {
-		tree := PeerTree{Node: 1, Peers: []*Peer{{ID: 2, from: 1}, {ID: 4, from: 1}}}
+		tree := PeerTree{Node: 1, Peers: []*Peer{{ID: 2, parent: 1}, {ID: 4, parent: 1}}}
 		tree.addLevels(squareWithTail(), depth)
 		assert.Equal(t, want, sketch(tree.Peers), "depth %d", depth)
 	}

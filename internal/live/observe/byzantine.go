@@ -9,9 +9,11 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// This file holds the parts of a trace that concern Byzantine nodes and forged texts.
+// This file holds the parts of a trace that concern Byzantine nodes and the texts that they forge. The output calls
+// a forged text a changed text.
 
-// CountHonest recomputes the summary without the given Byzantine nodes. They stay in the tree.
+// CountHonest recomputes the summary without the given Byzantine nodes, which stay in the tree. It also lists the
+// remaining subscribers that hold a changed text.
 func (t *Traced) CountHonest(byzantine []int) {
 	t.Byzantine, t.Changed = nil, nil
 	for i := range t.Living {
@@ -38,15 +40,17 @@ func isSameMessage(a, b wire.TracedMessage) bool {
 	return hasSameKey && (isForged(a) || isForged(b))
 }
 
-// withOriginalText restores the ID and the text of a forged message from the ID or text that the user asked for.
-// This is needed because all nodes may hold the forged text.
+// withOriginalText restores the ID and the text of a forged message. All nodes may hold the forged text, so the
+// original is taken from asked, which is the ID or the text that the user asked for.
 func withOriginalText(m wire.TracedMessage, asked string) wire.TracedMessage {
 	if asked == "" || !isForged(m) {
 		return m
 	}
 
 	original := gossip.Message{Key: gossip.Key{Time: m.TimeNS}, Text: asked}
-	if text, ns, err := gossip.ParseID(asked); err == nil && ns == m.TimeNS {
+	text, acceptedNS, err := gossip.ParseID(asked)
+	askedByID := err == nil && acceptedNS == m.TimeNS
+	if askedByID {
 		original.Text = text
 	}
 	m.ID, m.Text = original.ID(), original.Text
@@ -54,9 +58,9 @@ func withOriginalText(m wire.TracedMessage, asked string) wire.TracedMessage {
 }
 
 // lacks reports whether a node has replied, but its reply does not contain the message.
-func lacks(r reply[[]wire.TracedMessage], meant wire.TracedMessage) bool {
+func lacks(r reply[[]wire.TracedMessage], message wire.TracedMessage) bool {
 	return r.err == nil &&
-		!slices.ContainsFunc(r.value, func(m wire.TracedMessage) bool { return isSameMessage(m, meant) })
+		!slices.ContainsFunc(r.value, func(m wire.TracedMessage) bool { return isSameMessage(m, message) })
 }
 
 // remarks returns the words that follow a node's delivery time in the tree.

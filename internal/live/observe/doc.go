@@ -11,7 +11,8 @@
 //
 // # The tree
 //
-// The tree of a trace consists of the paths of all deliveries. A node on such a path keeps its place even if it
-// has since exited, or was restarted and got another copy later. In these cases it is a branch without a delivery.
-// So the tree never has a cycle, and shows every node that has the message.
+// The tree of a trace consists of the paths of all deliveries. A node on such a path keeps its place in the tree even
+// if it has since exited, and that place is then shown without a delivery. The same applies to a node that was
+// restarted and got another copy later; it appears a second time, on the path of that copy. So the tree never has a
+// cycle, and shows every node that has the message.
 package observe

@@ -30,10 +30,10 @@ type KeyLocation struct {
 
 // KeyView is one answer for a key (see ring.Placement), with the nodes that give this answer.
 type KeyView struct {
-	Nodes    []gossip.NodeID `json:"preference_list"`
+	Nodes    []gossip.NodeID `json:"preference_list"` // the nodes that store the key
 	Down     []gossip.NodeID `json:"down"`
 	StandIns []gossip.NodeID `json:"stand_ins"`
-	SeenBy   []int           `json:"seen_by"`
+	SeenBy   []int           `json:"seen_by"` // the nodes that give this answer
 }
 
 // Locate returns a Question that asks the given nodes for the preference lists of keys. If nodes is nil, it asks
@@ -72,6 +72,7 @@ func newLocations(query wire.LocateRequest, replies []reply[[]wire.Placement], a
 			answers[r.node] = fmt.Sprint(r.value[k])
 		}
 
+		// The position of a key is the same in all replies.
 		location := KeyLocation{Key: key, Position: replies[0].value[k].Position}
 		for _, group := range groupByAnswer(answers) {
 			p := placements[group[0]][k]
@@ -88,8 +89,37 @@ func (l *Locations) WriteGroups(p text.Page) error { return l.WriteText(p) }
 
 // WriteText writes a table with one row for each key and answer.
 func (l *Locations) WriteText(p text.Page) error {
-	const keyLength = 24
+	l.writeHeading(p)
+	err := writeRows(p, l.rows(p))
+	l.writeMissing(p)
+	return err
+}
+
+// writeHeading says whether the nodes agree.
+func (l *Locations) writeHeading(p text.Page) {
 	var disputed int // the number of keys with more than one answer
+	for _, location := range l.Keys {
+		if len(location.Views) > 1 {
+			disputed++
+		}
+	}
+
+	switch {
+	case l.Answered == 1:
+		onlyNode := l.Keys[0].Views[0].SeenBy[0]
+		p.Printf("As %s sees it:\n", p.FullName(onlyNode))
+	case l.Agree:
+		p.Printf("All %d nodes%s agree:\n", l.Answered, l.whichNodes())
+	case len(l.Keys) == 1:
+		p.Printf("The %d nodes%s disagree:\n", l.Answered, l.whichNodes())
+	default:
+		p.Printf("The %d nodes%s disagree on %d of %d keys:\n", l.Answered, l.whichNodes(), disputed, len(l.Keys))
+	}
+}
+
+// rows returns the headings and the rows of the table, without the columns that would tell nothing.
+func (l *Locations) rows(p text.Page) [][]string {
+	const keyLength = 24
 	rows := [][]string{{"KEY", "PREFERENCE LIST", "STAND-INS", "NODES", "SEEN BY"}}
 	hasDown := false
 	for _, location := range l.Keys {
@@ -102,20 +132,6 @@ func (l *Locations) WriteText(p text.Page) error {
 				hasDown = true
 			}
 		}
-		if len(location.Views) > 1 {
-			disputed++
-		}
-	}
-
-	switch {
-	case l.Answered == 1:
-		p.Printf("As %s sees it:\n", p.FullName(l.Keys[0].Views[0].SeenBy[0]))
-	case l.Agree:
-		p.Printf("All %d nodes%s agree:\n", l.Answered, l.whichNodes())
-	case len(l.Keys) == 1:
-		p.Printf("The %d nodes%s disagree:\n", l.Answered, l.whichNodes())
-	default:
-		p.Printf("The %d nodes%s disagree on %d of %d keys:\n", l.Answered, l.whichNodes(), disputed, len(l.Keys))
 	}
 
 	if l.Agree {
@@ -124,10 +140,7 @@ func (l *Locations) WriteText(p text.Page) error {
 	if !hasDown {
 		rows = withoutColumns(rows, "STAND-INS")
 	}
-
-	err := writeRows(p, rows)
-	l.writeMissing(p)
-	return err
+	return rows
 }
 
 // whichNodes returns the words that follow "N nodes" in a sentence: " that answer" if some nodes did not answer.
@@ -201,7 +214,7 @@ func writeRows(p text.Page, rows [][]string) error {
 	var blocks text.Table
 	headings := rows[0]
 	for _, row := range rows[1:] {
-		blocks.Row()
+		blocks.Row() // a blank line precedes each block
 		for column, cell := range row {
 			if cell != "" {
 				blocks.Row(headings[column], cell)

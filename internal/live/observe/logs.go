@@ -47,16 +47,16 @@ var logField = sync.OnceValue(func() *regexp.Regexp {
 func (l LogLine) MarshalJSON() ([]byte, error) {
 	fields := map[string]any{"node": l.Node}
 	l.addDeprecatedFields(fields)
-	if !strings.HasPrefix(l.Text, "time=") {
+	if !strings.HasPrefix(l.Text, "time=") { // slog begins each of its lines with the time
 		fields["text"] = l.Text
 		return json.Marshal(fields)
 	}
 
 	for _, field := range logField().FindAllStringSubmatch(l.Text, -1) {
 		name, value := field[1], field[2]
-		if text, err := strconv.Unquote(value); err == nil && value[0] == '"' {
+		if text, err := strconv.Unquote(value); err == nil && value[0] == '"' { // Unquote also accepts ' and `
 			fields[name] = text
-		} else if json.Valid([]byte(value)) { // a number
+		} else if json.Valid([]byte(value)) { // such as a number or a boolean
 			fields[name] = json.RawMessage(value)
 		} else {
 			fields[name] = value
@@ -75,7 +75,7 @@ func OpenLogs(home cluster.StateDir, network string, node int) (*Logs, error) {
 			Hint: "gossip start-network -N " + network,
 		}
 	}
-	if len(l.files) == 0 {
+	if len(l.files) == 0 { // only other nodes have logs
 		return nil, &problem.Error{
 			Kind: problem.NoSuchNode,
 			Text: fmt.Sprintf("network %q has no log for node %d", network, node),
@@ -126,8 +126,8 @@ type logFile struct {
 	rotatedAt time.Time // the modification time of the rotated file when it was last read
 }
 
-// read returns the complete lines that were written since the last call. If the log was rotated meanwhile,
-// f.offset refers to the rotated file, so the rest of that file is read first.
+// read returns the complete lines that were written since the last call. A rotation moves the lines of a log to a
+// second file. If that has happened meanwhile, f.offset refers to the second file, so its rest is read first.
 func (f *logFile) read() ([]LogLine, error) {
 	var older []LogLine
 	rotated := f.path + statedir.RotatedSuffix
@@ -163,7 +163,7 @@ func (f *logFile) readFile(path string) ([]LogLine, error) {
 		return nil, err
 	}
 
-	complete := data[:bytes.LastIndexByte(data, '\n')+1]
+	complete := data[:bytes.LastIndexByte(data, '\n')+1] // without a last line that is still being written
 	f.offset += int64(len(complete))
 	var lines []LogLine
 	for text := range strings.Lines(string(complete)) {

@@ -9,7 +9,7 @@ import (
 	"gossip/internal/cluster"
 )
 
-// Opinion lists the nodes that consider a member to be suspect, to be dead, or to have left.
+// Opinion lists, for one member, the nodes that see it as suspect, as dead, and as having left.
 type Opinion struct {
 	Member  int   `json:"member"`
 	Suspect []int `json:"suspect_at,omitempty"`
@@ -17,7 +17,7 @@ type Opinion struct {
 	Left    []int `json:"left_at,omitempty"`
 }
 
-// Opinions are ascending by member.
+// Opinions holds one Opinion for each member that some node does not see as alive, ascending by member.
 type Opinions []*Opinion
 
 // OpinionsOf collects the opinions of the nodes that run a membership protocol.

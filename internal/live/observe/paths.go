@@ -17,7 +17,7 @@ import (
 type paths struct {
 	rec   record.Network
 	topic string        // the topic of the message; only its subscribers forward it
-	peers map[int][]int // the ascending peers of each node; nil with a membership, which can link any two nodes
+	peers map[int][]int // each node's peers, ascending; nil with a membership, which can link any two nodes
 	dead  []int         // the nodes whose process has ended
 }
 
@@ -50,13 +50,13 @@ func findPaths(ctx context.Context, network *cluster.Network, topic string) path
 	return p
 }
 
-// without returns the paths as they will be after the faults that ends selects have ended.
+// without returns the paths as they would be without the faults for which ends is true. The end of a crash fault
+// restarts its nodes.
 func (p paths) without(ends func(record.Fault) bool) paths {
 	after := p
 	after.rec.Faults = slices.DeleteFunc(slices.Clone(p.rec.Faults), ends)
-	after.dead = slices.DeleteFunc(slices.Clone(p.dead), func(id int) bool {
-		return p.rec.InFault(fault.Down, id) && !after.rec.InFault(fault.Down, id)
-	})
+	restarts := func(id int) bool { return p.rec.InFault(fault.Down, id) && !after.rec.InFault(fault.Down, id) }
+	after.dead = slices.DeleteFunc(slices.Clone(p.dead), restarts)
 	return after
 }
 
@@ -72,6 +72,7 @@ func (p paths) cutOff(holders, wanted []int) []int {
 		delete(isUnreached, id)
 	}
 
+	// Search breadth-first from the holders, over the links that let some packets pass.
 	model := p.rec.LinkModel()
 	for queue := slices.Clone(holders); len(queue) > 0; queue = queue[1:] {
 		from := queue[0]
@@ -79,7 +80,8 @@ func (p paths) cutOff(holders, wanted []int) []int {
 			if !p.areLinked(from, to) {
 				continue
 			}
-			if link := model.Wire(from-1, to-1); !link.Separated && link.Loss < 1 {
+			link := model.Wire(from-1, to-1) // the model counts nodes from 0
+			if !link.Separated && link.Loss < 1 {
 				delete(isUnreached, to)
 				queue = append(queue, to)
 			}
@@ -110,12 +112,13 @@ func noPathText(cutOff []int, origin int) string {
 func (p paths) hint(cutOff []int, origin int) string {
 	helps := func(changed paths) bool { return len(changed.cutOff([]int{origin}, cutOff)) < len(cutOff) }
 
-	healed := p.without(func(f record.Fault) bool { return f.Kind != 0 }) // link settings stay, as in gossip heal
+	// gossip heal ends all faults except link settings such as loss, which have no Kind.
+	healed := p.without(func(f record.Fault) bool { return f.Kind != 0 })
 	if helps(healed) {
 		return faultsHint(p.rec.Faults, func(f record.Fault) bool { return f.Blocks() || f.Kind == fault.Down })
 	}
 
-	lossless := healed.without(func(record.Fault) bool { return true })
+	lossless := healed.without(func(record.Fault) bool { return true }) // only link settings were left
 	if helps(lossless) {
 		return "the links lose every packet; gossip heal loss ends that"
 	}

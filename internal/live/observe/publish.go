@@ -38,7 +38,7 @@ type Published struct {
 	wire.PostReply
 	Topic    string `json:"topic,omitempty"`
 	IsUrgent bool   `json:"urgent,omitempty"`
-	*Spread         // nil if unknown
+	*Spread         // nil if there was no wait, or it was interrupted
 }
 
 // Publish publishes a text at a node. If too few nodes are reached, it returns both the message and an error.

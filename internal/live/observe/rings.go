@@ -42,8 +42,8 @@ type RingView struct {
 type Share struct {
 	Node   int     `json:"node"`
 	Tokens int     `json:"tokens"`
-	Owned  float64 `json:"owned"`
-	Stored float64 `json:"stored"`
+	Owned  float64 `json:"owned"`       // the fraction of the keys that the node owns
+	Stored float64 `json:"stored"`      // the fraction of the keys whose preference list includes the node
 	Key    string  `json:"example_key"` // a key that the node owns; "" if none was found
 }
 
@@ -66,12 +66,12 @@ func KeyOwnedBy(ctx context.Context, network *cluster.Network, node int) (string
 		return "", err
 	}
 
-	var members []ring.Member
-	isTaken := make(map[gossip.NodeID]bool)
+	var members []ring.Member // the members of all views together
+	isListed := make(map[gossip.NodeID]bool)
 	for _, view := range views {
 		for _, m := range view.ring.Members() {
-			if !isTaken[m.ID] {
-				isTaken[m.ID] = true
+			if !isListed[m.ID] {
+				isListed[m.ID] = true
 				members = append(members, m)
 			}
 		}
@@ -93,7 +93,8 @@ type ringCache map[wire.Position]ring.Ring
 // askForViews asks nodes for their digests, and then for the tokens of the rings that are not known yet.
 func (known ringCache) askForViews(ctx context.Context, network *cluster.Network, nodes []int) (
 	views []RingView, _ Agreement, _ error) {
-	replies, agreement, err := askSome(ctx, network, nodes, ringRequest(false))
+	const digestOnly, withTokens = false, true
+	replies, agreement, err := askSome(ctx, network, nodes, ringRequest(digestOnly))
 	if err != nil {
 		return nil, agreement, err
 	}
@@ -102,7 +103,8 @@ func (known ringCache) askForViews(ctx context.Context, network *cluster.Network
 	answers := make(map[int]string)
 	for _, r := range replies {
 		if _, isKnown := known[r.value.Digest]; !isKnown {
-			if r.value, err = Ask(ctx, network, r.node, ringRequest(true)); err != nil {
+			// The new reply replaces the first, because the node's ring may have changed in between.
+			if r.value, err = Ask(ctx, network, r.node, ringRequest(withTokens)); err != nil {
 				agreement.Silent = append(agreement.Silent, r.node)
 				continue
 			}
@@ -112,7 +114,7 @@ func (known ringCache) askForViews(ctx context.Context, network *cluster.Network
 		answers[r.node] = fmt.Sprint(r.value.Digest, r.value.Down)
 	}
 	if len(answers) == 0 || ctx.Err() != nil {
-		return nil, agreement, cmp.Or(context.Cause(ctx), err)
+		return nil, agreement, cmp.Or(context.Cause(ctx), err) // err is from the last request for tokens
 	}
 
 	slices.Sort(agreement.Silent)
@@ -182,6 +184,7 @@ func (r *Rings) WriteGroups(p text.Page) error {
 	return err
 }
 
+// writeViews says whether the nodes agree. If they do not, it adds a table of the views.
 func (r *Rings) writeViews(p text.Page) error {
 	switch {
 	case r.Answered == 1:
@@ -228,12 +231,11 @@ func (r *Rings) WriteText(p text.Page) error {
 		}
 		t.Row(p.Node(s.Node), state, strconv.Itoa(s.Tokens), percent(s.Owned), percent(s.Stored), cmp.Or(s.Key, "-"))
 	}
-
 	err := t.Write(p)
 
 	if len(r.Shares) > 1 {
 		largest := slices.MaxFunc(r.Shares, func(a, b Share) int { return cmp.Compare(a.Owned, b.Owned) })
-		timesMean := largest.Owned * float64(len(r.Shares))
+		timesMean := largest.Owned * float64(len(r.Shares)) // the mean share is 1 / len(r.Shares)
 		writeSentence(p, "Node %s owns the most keys, %.2f times the mean", p.Node(largest.Node), timesMean)
 	}
 	r.writeMissing(p)

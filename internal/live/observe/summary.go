@@ -18,8 +18,8 @@ type Node struct {
 
 	IsByzantine  bool // the node is Byzantine, so the summary leaves it out
 	IsOutsider   bool // the node does not subscribe to the topic, so the summary leaves it out
-	HoldsChanged bool // the node holds a forged text
-	GotChanged   bool // the node's text was already forged when it was delivered
+	HoldsChanged bool // the node holds a text that a Byzantine node has changed
+	GotChanged   bool // the text was already changed when it was delivered to the node
 }
 
 // Arrival is the arrival of one copy at a node.
@@ -100,9 +100,11 @@ func Summarize(origin int, living []Node) Summary {
 	slices.SortStableFunc(s.Deliveries, func(a, b Copy) int { return cmp.Compare(a.TimeNS, b.TimeNS) })
 	s.Reached = len(s.Deliveries)
 	s.Coverage = spread.Coverage(s.Reached, s.Nodes)
+
+	// Every arrival is a relay, except for the delivery at hop 0, which came from a client.
 	s.Relays = len(s.Redundant) + s.WithoutPath
 	for _, d := range s.Deliveries {
-		if d.Hop > 0 { // the origin got the message from a client
+		if d.Hop > 0 {
 			s.Relays++
 		}
 	}
@@ -111,7 +113,7 @@ func Summarize(origin int, living []Node) Summary {
 	s.RMR, _ = tally.Redundancy()
 	s.LDH = tally.LastHop()
 	s.Hops = text.OrEmpty(tally.Hops())
-	for _, m := range tally.Milestones(0) {
+	for _, m := range tally.Milestones(0) { // 0 is the tally's only message
 		s.Milestones = append(s.Milestones, Milestone{Percent: m.Percent, Nodes: m.Nodes, Moment: momentOf(m.Delay)})
 	}
 	return s

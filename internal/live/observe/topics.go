@@ -29,14 +29,14 @@ type Topic struct {
 // TopicsOf lists the topics to which at least one node subscribes.
 func TopicsOf(network *cluster.Network) Topics {
 	subscribers := network.Record().Subscribers()
-	isAlive := make(map[int]bool)
+	isLiveSubscriber := make(map[int]bool)
 	for _, node := range network.Record().Nodes {
-		isAlive[node.ID] = node.Topics != "" && network.Alive(node.ID)
+		isLiveSubscriber[node.ID] = node.Topics != "" && network.Alive(node.ID)
 	}
 
 	result := Topics{Topics: []Topic{}}
 	for _, name := range slices.Sorted(maps.Keys(subscribers)) {
-		dead := slices.DeleteFunc(slices.Clone(subscribers[name]), func(id int) bool { return isAlive[id] })
+		dead := slices.DeleteFunc(slices.Clone(subscribers[name]), func(id int) bool { return isLiveSubscriber[id] })
 		result.Topics = append(result.Topics, Topic{Name: name, Subscribers: subscribers[name], Dead: dead})
 	}
 	return result
@@ -76,7 +76,7 @@ func checkSubscribers(ctx context.Context, network *cluster.Network, origin *cli
 	live := liveSubscribers(network, o.Topic)
 	if len(live) == 0 && hasUnrecordedSubscriber(ctx, network, o.Topic) {
 		if o.Wait == nil {
-			return nil
+			return nil // without a warning, because topicWarning knows only the recorded subscriptions
 		}
 		return &problem.Error{
 			Kind: problem.Missed,
@@ -115,20 +115,20 @@ func hasUnrecordedSubscriber(ctx context.Context, network *cluster.Network, topi
 	return slices.ContainsFunc(replies, subscribes)
 }
 
-// topicWarning says which live subscribers a message from the origin cannot reach. It returns "" if the message
-// can reach all of them.
+// topicWarning says which live subscribers a message from the origin cannot reach. It returns "" if it finds no
+// obstacle. peers are the origin's peers, and live are the live subscribers.
 func topicWarning(rec record.Network, topic string, origin int, peers []wire.Peer, live []int) string {
 	subscribes := func(p wire.Peer) bool { return slices.Contains(live, p.ID) }
 	switch {
 	case len(live) == 0:
 		return fmt.Sprintf("no live node subscribes to topic %q; gossip list-topics shows the subscriptions", topic)
 	case slices.Equal(live, []int{origin}):
-		return ""
+		return "" // the message need not leave the origin
 	case !slices.ContainsFunc(peers, subscribes):
 		return fmt.Sprintf("no live peer of node %d subscribes to topic %q, and only subscribers forward its messages",
 			origin, topic)
 	case rec.HasMembership():
-		return ""
+		return "" // the links change, so the recorded links cannot show that a subscriber is cut off
 	}
 
 	if cutOff := rec.CutOff(origin, live); len(cutOff) > 0 {
@@ -161,9 +161,9 @@ func liveSubscribers(network *cluster.Network, topic string) []int {
 	return slices.DeleteFunc(network.Record().Subscribers()[topic], func(id int) bool { return !network.Alive(id) })
 }
 
-// markSubscribers marks the nodes that do not subscribe to the topic of the message, so that a summary leaves
-// them out. Such a node stays in the tree if it has the message, as the origin does.
-func (t *Traced) markSubscribers(rec record.Network) {
+// markOutsiders marks the nodes that do not subscribe to the topic of the message, so that a summary leaves
+// them out. Such a node stays in the tree if it has the message; for example, the origin need not subscribe.
+func (t *Traced) markOutsiders(rec record.Network) {
 	subscribes := func(id int) bool {
 		node, _ := rec.Node(id)
 		return node.Subscribes(t.Topic)
@@ -178,7 +178,8 @@ func (t *Traced) markSubscribers(rec record.Network) {
 		}
 	}
 
-	t.silent = slices.DeleteFunc(slices.Clone(t.Unanswered), subscribes)
+	// Keep only subscribers in the lists that are reported. The tree still needs the outsiders that do not reply.
+	t.silentOutsiders = slices.DeleteFunc(slices.Clone(t.Unanswered), subscribes)
 	t.Unanswered = slices.DeleteFunc(t.Unanswered, isOutsider)
 	t.Dead = slices.DeleteFunc(t.Dead, isOutsider)
 }

@@ -42,20 +42,21 @@ type Traced struct {
 
 	NodeNames map[int]string `json:"node_names,omitempty"` // the names by node ID; see nodename.Table.Name
 
-	Living    []Node `json:"-"` // what each live node knows
-	names     nodename.Table
-	outsiders []int // live nodes that have the message, but do not subscribe to its topic
-	silent    []int // live nodes that do not reply and are not counted
+	Living          []Node `json:"-"` // what each live node knows
+	names           nodename.Table
+	outsiders       []int // live nodes that have the message, but do not subscribe to its topic
+	silentOutsiders []int // live nodes that do not reply, and do not subscribe to the topic
 }
 
-// Trace asks every live node for the one message that has the given ID or text. "" selects the latest message.
-func Trace(ctx context.Context, network *cluster.Network, message string) (Traced, error) {
-	replies, dead := askAllForMessage(ctx, network, message)
+// Trace asks every live node for one message. The query is the ID or the text of the message; "" selects the latest
+// message.
+func Trace(ctx context.Context, network *cluster.Network, query string) (Traced, error) {
+	replies, dead := askAllForMessage(ctx, network, query)
 	if ctx.Err() != nil {
 		return Traced{}, ctx.Err()
 	}
 
-	t, err := newTraced(message, replies, dead, network.Clocks(ctx))
+	t, err := newTraced(query, replies, dead, network.Clocks(ctx))
 	rec := network.Record()
 	t.names = rec.Names()
 	t.NodeNames = t.names.ByID()
@@ -63,13 +64,13 @@ func Trace(ctx context.Context, network *cluster.Network, message string) (Trace
 		return t, err
 	}
 
-	t.markSubscribers(rec)
+	t.markOutsiders(rec)
 	t.CountHonest(rec.Byzantine())
 	if !rec.HasMembership() {
 		return t, nil
 	}
 
-	// Nodes modifies its receiver, which the caller may share with other goroutines, so it is called on a copy.
+	// Network.Nodes modifies its receiver. The caller may share the network with other goroutines, so open a copy.
 	reloaded, err := network.Reload()
 	if err != nil {
 		return t, err
@@ -79,32 +80,32 @@ func Trace(ctx context.Context, network *cluster.Network, message string) (Trace
 	return t, err
 }
 
-// askAllForMessage asks all nodes for the messages that have the given ID or text. Its results are as in askAll.
-func askAllForMessage(ctx context.Context, network *cluster.Network, message string) (
+// askAllForMessage asks all nodes for the messages that match a query of Trace. Its results are as in askAll.
+func askAllForMessage(ctx context.Context, network *cluster.Network, query string) (
 	replies []reply[[]wire.TracedMessage], dead []int) {
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
 
-	// share interns the texts, so that the replies of all nodes refer to one copy of each.
+	// With intern, the replies of all nodes share one copy of each text.
 	var texts sync.Map
-	share := func(text string) string {
+	intern := func(text string) string {
 		first, _ := texts.LoadOrStore(text, text)
 		return first.(string)
 	}
 	replies, dead = askAll(network, func(node int) ([]wire.TracedMessage, error) {
-		return askForMessage(ctx, network, node, message, share)
+		return askForMessage(ctx, network, node, query, intern)
 	})
 
-	meant, err := findMessage(message, replies)
-	wasFoundByText := err == nil && meant.Text == message
+	message, err := findMessage(query, replies)
+	wasFoundByText := err == nil && message.Text == query
 	if !wasFoundByText {
 		return replies, dead
 	}
 
 	// A node that lacks the text may hold the message with a changed text, which only the ID finds.
 	replies = parallel.Each(replies, func(r reply[[]wire.TracedMessage]) reply[[]wire.TracedMessage] {
-		if lacks(r, meant) {
-			r.value, r.err = askByID(ctx, network, r.node, meant.ID, share)
+		if lacks(r, message) {
+			r.value, r.err = askByID(ctx, network, r.node, message.ID, intern)
 		}
 		return r
 	})
@@ -127,52 +128,52 @@ func (t *Traced) Notes() (notes []string) {
 	return notes
 }
 
-// askForMessage asks one node for a message by its ID. If the argument is no ID, or the node has no message with
-// that ID, it asks for the message by its text.
+// askForMessage asks one node for the message whose ID is the query. If the query is no ID, or the node has no message
+// with that ID, it asks for the messages whose text is the query.
 func askForMessage(ctx context.Context, network *cluster.Network, node int,
-	message string, share func(string) string) ([]wire.TracedMessage, error) {
+	query string, intern func(string) string) ([]wire.TracedMessage, error) {
 	c, err := network.Dial(ctx, node)
 	if err != nil {
 		return nil, err
 	}
 	defer c.Close()
 
-	if _, _, err := gossip.ParseID(message); err == nil {
-		traced, err := c.TraceSharing(ctx, wire.TraceRequest{ID: message}, share)
+	if _, _, err := gossip.ParseID(query); err == nil {
+		traced, err := c.TraceSharing(ctx, wire.TraceRequest{ID: query}, intern)
 		if err != nil || len(traced) > 0 {
 			return traced, err
 		}
 	}
-	return c.TraceSharing(ctx, wire.TraceRequest{Text: message}, share)
+	return c.TraceSharing(ctx, wire.TraceRequest{Text: query}, intern)
 }
 
 func askByID(ctx context.Context, network *cluster.Network, node int,
-	id string, share func(string) string) ([]wire.TracedMessage, error) {
+	id string, intern func(string) string) ([]wire.TracedMessage, error) {
 	return Ask(ctx, network, node, func(c *client.Client, ctx context.Context) ([]wire.TracedMessage, error) {
-		return c.TraceSharing(ctx, wire.TraceRequest{ID: id}, share)
+		return c.TraceSharing(ctx, wire.TraceRequest{ID: id}, intern)
 	})
 }
 
 // newTraced finds the message in the replies, and summarizes how it spread.
-func newTraced(message string, replies []reply[[]wire.TracedMessage], dead []int,
+func newTraced(query string, replies []reply[[]wire.TracedMessage], dead []int,
 	clocks *cluster.Clocks) (Traced, error) {
-	meant, err := findMessage(message, replies)
+	message, err := findMessage(query, replies)
 	if err != nil {
 		return Traced{}, err
 	}
 
 	t := Traced{
-		ID:               meant.ID,
-		Text:             meant.Text,
-		Topic:            meant.Topic,
-		IsUrgent:         meant.IsUrgent,
-		AcceptedNS:       clocks.Convert(meant.Origin, meant.TimeNS),
+		ID:               message.ID,
+		Text:             message.Text,
+		Topic:            message.Topic,
+		IsUrgent:         message.IsUrgent,
+		AcceptedNS:       clocks.Convert(message.Origin, message.TimeNS),
 		Unanswered:       []int{},
 		Dead:             text.OrEmpty(dead),
-		FromFirstArrival: !clocks.Knows(meant.Origin),
+		FromFirstArrival: !clocks.Knows(message.Origin),
 	}
 	if t.FromFirstArrival {
-		t.AcceptedNS = firstArrival(meant, replies, clocks)
+		t.AcceptedNS = firstArrival(message, replies, clocks)
 	}
 
 	for _, r := range replies {
@@ -183,7 +184,7 @@ func newTraced(message string, replies []reply[[]wire.TracedMessage], dead []int
 		sinceAccepted := func(ns int64) int64 { return clocks.Convert(r.node, ns) - t.AcceptedNS }
 		node := Node{ID: r.node}
 		for _, m := range r.value {
-			if isSameMessage(m, meant) {
+			if isSameMessage(m, message) {
 				node.HoldsChanged = isForged(m)
 				node.GotChanged = isForged(m) && !m.Replaced
 				node.WithoutPath = m.WithoutPath
@@ -193,20 +194,20 @@ func newTraced(message string, replies []reply[[]wire.TracedMessage], dead []int
 		t.Living = append(t.Living, node)
 	}
 
-	if clocks.Uncertainty > 0 {
+	if clocks.Uncertainty > 0 { // the nodes run on several hosts
 		t.Clocks = clocks
-		keepOrder(t.Living)
+		restoreCausality(t.Living)
 	}
-	t.Summary = Summarize(meant.Origin, t.Living)
+	t.Summary = Summarize(message.Origin, t.Living)
 	return t, nil
 }
 
 // firstArrival returns the earliest time at which a message arrived at any node that has replied, in Unix ns.
-func firstArrival(meant wire.TracedMessage, replies []reply[[]wire.TracedMessage],
+func firstArrival(message wire.TracedMessage, replies []reply[[]wire.TracedMessage],
 	clocks *cluster.Clocks) (first int64) {
 	for _, r := range replies {
 		for _, m := range r.value {
-			if isSameMessage(m, meant) && len(m.Arrivals) > 0 {
+			if isSameMessage(m, message) && len(m.Arrivals) > 0 {
 				at := clocks.Convert(r.node, m.Arrivals[0].AtNS)
 				if first == 0 || at < first {
 					first = at
@@ -217,9 +218,9 @@ func firstArrival(meant wire.TracedMessage, replies []reply[[]wire.TracedMessage
 	return first
 }
 
-// keepOrder corrects the errors of the clocks: no copy can arrive before the message was delivered at its sender.
-// An arrival that seems earlier is moved to the time of that delivery.
-func keepOrder(living []Node) {
+// restoreCausality corrects the errors of the clocks: no copy can arrive before the message was delivered at its
+// sender. An arrival that seems earlier is moved to the time of that delivery.
+func restoreCausality(living []Node) {
 	deliveryAt := make(map[gossip.NodeID]*Arrival)
 	for _, node := range living {
 		if len(node.Arrivals) > 0 {
@@ -227,14 +228,16 @@ func keepOrder(living []Node) {
 		}
 	}
 
+	// Moving a delivery can make the arrivals that it caused too early, so repeat until nothing moves.
 	for moved := true; moved; {
 		moved = false
 		for _, node := range living {
 			for i, a := range node.Arrivals {
 				earliest := time.Duration(0)
-				// If the sender's path is not shorter, its delivery did not cause this arrival: the sender was
+				// The sender's delivery caused this arrival only if its path is shorter. Otherwise the sender was
 				// restarted, and got the message again by another path.
-				if cause := deliveryAt[a.Path.Before()]; cause != nil && cause.Path.Len() < a.Path.Len() {
+				sender := a.Path.Before()
+				if cause := deliveryAt[sender]; cause != nil && cause.Path.Len() < a.Path.Len() {
 					earliest = cause.At
 				}
 				if a.At < earliest {
@@ -258,9 +261,10 @@ func arrivals(m wire.TracedMessage, sinceAccepted func(unixNS int64) int64) []Ar
 	return all
 }
 
-// findMessage returns the message in the replies that has the given ID or text, or the latest message for "". A
+// findMessage returns the message in the replies whose ID or text is the query, or the latest message for "". A
 // match by ID has priority over a text that looks like an ID. It fails if no message matches, or several do.
-func findMessage(message string, replies []reply[[]wire.TracedMessage]) (wire.TracedMessage, error) {
+func findMessage(query string, replies []reply[[]wire.TracedMessage]) (wire.TracedMessage, error) {
+	// The nodes report only messages that match the query, so it remains to collect the distinct messages.
 	var found []wire.TracedMessage
 	var lastErr error
 	replied := 0
@@ -272,7 +276,7 @@ func findMessage(message string, replies []reply[[]wire.TracedMessage]) (wire.Tr
 
 		replied++
 		for _, m := range r.value {
-			if m.ID == message {
+			if m.ID == query {
 				return m, nil
 			}
 			i := slices.IndexFunc(found, func(f wire.TracedMessage) bool { return isSameMessage(f, m) })
@@ -286,28 +290,29 @@ func findMessage(message string, replies []reply[[]wire.TracedMessage]) (wire.Tr
 
 	switch {
 	case len(found) == 1:
-		return withOriginalText(found[0], message), nil
-	case len(found) > 1 && message == "":
+		return withOriginalText(found[0], query), nil
+	case len(found) > 1 && query == "":
 		return slices.MaxFunc(found, byAcceptance), nil
 	case len(found) > 1:
-		return wire.TracedMessage{}, ambiguousError(message, found)
+		return wire.TracedMessage{}, ambiguousError(query, found)
 	case replied == 0 && lastErr != nil:
 		return wire.TracedMessage{}, lastErr
 	}
-	return wire.TracedMessage{}, notFoundError(message, replied)
+	return wire.TracedMessage{}, notFoundError(query, replied)
 }
 
 func byAcceptance(a, b wire.TracedMessage) int { return cmp.Compare(a.TimeNS, b.TimeNS) }
 
 // notFoundError is the error for a message that no node has. replied is the number of nodes that replied.
-func notFoundError(message string, replied int) error {
-	nobody := fmt.Sprintf("none of the %d responding nodes has the", replied)
+func notFoundError(query string, replied int) error {
+	excerpt := text.Excerpt(query, 80)
+	sentence := fmt.Sprintf("none of the %d responding nodes has the message %q", replied, excerpt)
 	if replied == 1 {
-		nobody = "the only responding node does not have the"
+		sentence = fmt.Sprintf("the only responding node does not have the message %q", excerpt)
 	}
 	return &problem.Error{
-		Kind: problem.NoSuchNode,
-		Text: fmt.Sprintf("%s message %q", nobody, text.Excerpt(message, 80)),
+		Kind: problem.NoSuchNode, // this kind also stands for a message that does not exist
+		Text: sentence,
 		Hint: "gossip get-messages NODE lists a node's messages",
 	}
 }
@@ -322,7 +327,7 @@ func ambiguousError(messageText string, found []wire.TracedMessage) error {
 	}
 
 	number := fmt.Sprint(len(found))
-	if len(found) >= wire.MaxTraced {
+	if len(found) >= wire.MaxTraced { // a node reports no more messages than that
 		number += " or more"
 	}
 	err := fmt.Errorf("%s messages have the text %q", number, text.Excerpt(messageText, 80))

@@ -131,7 +131,7 @@ func TestArrivalsKeepTheirOrder(t *testing.T) {
 	living := []Node{{ID: 4, Arrivals: arrival(3, 1, 5, 3, 4)}, {ID: 3, Arrivals: arrival(4, 1, 5, 3)},
 		{ID: 1, Arrivals: arrival(0, 1)}, {ID: 2, Arrivals: arrival(-2, 1, 2)},
 		{ID: 5, Arrivals: arrival(7, 1, 5)}, {ID: 6, Arrivals: arrival(9, 1, 5, 6)}}
-	keepOrder(living)
+	restoreCausality(living)
 	var times []time.Duration
 	for _, node := range living {
 		times = append(times, node.Arrivals[0].At)

@@ -24,7 +24,7 @@ func (t Traced) WriteText(p text.Page) error {
 		if b.delivery != nil {
 			return fmt.Sprintf("%s  +%s%s", p.Node(b.node), text.ShortTime(b.delivery.At()), t.remarks(b.node))
 		}
-		return fmt.Sprintf("(%s)  %s", p.Node(b.node), t.carrierStatus(b.node))
+		return fmt.Sprintf("(%s)  %s", p.Node(b.node), t.whyNoDelivery(b.node))
 	})
 
 	p.Printf("\n")
@@ -33,12 +33,13 @@ func (t Traced) WriteText(p text.Page) error {
 	return errors.Join(summaryErr, opinionsErr)
 }
 
-// carrierStatus says why a node that relayed the message does not report the delivery that preceded the relay.
-func (t *Traced) carrierStatus(node int) string {
+// whyNoDelivery explains a branch without a delivery: other nodes got the message through this node, but the node
+// itself does not report how that copy reached it.
+func (t *Traced) whyNoDelivery(node int) string {
 	switch {
 	case slices.ContainsFunc(t.Deliveries, func(d Copy) bool { return d.Node == node }):
 		return "lost the message and received it again"
-	case slices.Contains(t.Unanswered, node), slices.Contains(t.silent, node):
+	case slices.Contains(t.Unanswered, node), slices.Contains(t.silentOutsiders, node):
 		return "not responding"
 	case slices.ContainsFunc(t.Living, func(n Node) bool { return n.ID == node }):
 		return "no longer has the message"
@@ -54,7 +55,7 @@ func (t Traced) WriteDuplicates(p text.Page) error {
 	p.Printf("\nDuplicates per node\n")
 	var table text.Table
 	for rest := t.Redundant; len(rest) > 0; {
-		// The copies are ordered by node, so the first n copies belong to the same node.
+		// The copies are ordered by node. Count those at the front that belong to the same node.
 		node := rest[0].Node
 		n := 1
 		for n < len(rest) && rest[n].Node == node {
@@ -72,7 +73,7 @@ func (t Traced) WriteDuplicates(p text.Page) error {
 
 // sendersText lists the senders and times of the duplicates at one node, up to shownCopies of them.
 func sendersText(p text.Page, copies []Copy) string {
-	plain := text.Page{Label: p.Label}
+	plain := text.Page{Label: p.Label} // names the nodes as p does, but without colors
 	var words []string
 	for _, c := range copies[:min(len(copies), shownCopies)] {
 		words = append(words, fmt.Sprintf("from %s +%s", plain.Node(c.From), text.ShortTime(c.At())))

@@ -17,8 +17,10 @@ import (
 
 // branch is a node in the tree of deliveries. Its children are the nodes that got the message from it.
 type branch struct {
-	node     int
-	delivery *Copy // nil if the node relayed the message, but reports another delivery or none
+	node int
+	// delivery is nil if the node relayed a copy that came by this path, but reports a delivery by another path or
+	// no delivery at all.
+	delivery *Copy
 	children []*branch
 
 	first time.Duration // the time of the earliest delivery in this subtree
@@ -27,8 +29,8 @@ type branch struct {
 // treeOf puts each node below the node that it got the message from. There is one root, the origin, unless
 // no node has the message or the nodes disagree about the origin.
 func treeOf(living []Node) (roots []*branch) {
-	var top branch
-	var path []gossip.NodeID
+	var top branch           // a dummy whose children are the roots
+	var path []gossip.NodeID // a buffer that is reused for each node
 	for _, node := range living {
 		if len(node.Arrivals) == 0 {
 			continue
@@ -114,15 +116,16 @@ func (t Traced) WriteDOT(w io.Writer, color func(node int) string) error {
 	out := bufio.NewWriter(w)
 	labels := text.Page{Label: t.names.Label}
 	written := make(map[int]bool, t.Nodes)
-	writeNode := func(id int, style string) {
+	// writeNode declares a node, unless that has been done. Each of the further attributes begins with a comma.
+	writeNode := func(id int, attributes string) {
 		if written[id] {
 			return
 		}
 		written[id] = true
 		if color != nil {
-			style = ", color=" + quote(color(id)) + style
+			attributes = ", color=" + quote(color(id)) + attributes
 		}
-		fmt.Fprintf(out, "  %d [label=%s%s];\n", id, quoteLabel(labels.Node(id)), style)
+		fmt.Fprintf(out, "  %d [label=%s%s];\n", id, quoteLabel(labels.Node(id)), attributes)
 	}
 
 	title := text.Printable(text.Excerpt(t.Text, 80))
@@ -146,10 +149,10 @@ func (t Traced) WriteDOT(w io.Writer, color func(node int) string) error {
 			fmt.Fprintf(out, "  %d -> %d [%s];\n", b.node, child.node, style)
 		}
 	}
-
 	for _, root := range treeOf(t.Living) {
 		writeSubtree(root)
 	}
+
 	writeRedundantEdges(out, t.Redundant)
 	fmt.Fprintln(out, "}")
 	return out.Flush()

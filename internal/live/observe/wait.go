@@ -28,7 +28,7 @@ type Spread struct {
 
 	Byzantine []int `json:"byzantine,omitempty"` // live nodes that misbehave; not counted
 
-	topic string
+	topic string // the topic of the message; "" if it has none
 }
 
 // WriteText writes how many nodes were reached. It writes nothing if too few nodes were reached.
@@ -50,7 +50,10 @@ type WaitOptions struct {
 	Coverage flags.Fraction // the fraction of the live nodes that must have the message
 	Timeout  time.Duration
 
-	// Patient makes Timeout count from the last time that a node had messages pending; see wire.Status.Pending.
+	// Patient says that Timeout is only a default, which the wait adapts to the protocol:
+	//   - If messages can wait for timers, Timeout counts from the last time that a node had messages pending; see
+	//     wire.Status.Pending.
+	//   - If the protocol repairs losses only at long intervals, Timeout is extended by one such interval.
 	Patient bool
 	// AwaitsHeal keeps the wait going while any fault leaves nodes without a path, since another command may heal
 	// the fault. Without AwaitsHeal, only a fault with an end time keeps the wait going.
@@ -70,6 +73,9 @@ type Waiter struct {
 	note    func(format string, args ...any) // see OriginOptions.Note
 
 	byzantine []int // the live Byzantine nodes, which are not among the clients
+
+	// awaitsTimers says that Timeout counts from the last time that a node had messages pending.
+	awaitsTimers bool
 }
 
 func newWaiter(ctx context.Context, network *cluster.Network, o OriginOptions) (*Waiter, error) {
@@ -83,12 +89,8 @@ func newWaiter(ctx context.Context, network *cluster.Network, o OriginOptions) (
 
 	w := &Waiter{WaitOptions: *o.Wait, topic: o.Topic, network: network, clocks: network.Clocks(ctx), note: o.Note}
 	rec := network.Record()
-	// A node that missed the message may have to wait a whole interval for its repair.
-	if repair := rec.RepairInterval(); w.Patient && repair > w.Timeout/2 {
-		w.Timeout += repair
-	}
-	if !rec.ProtocolInfo().Waits {
-		w.Patient = false
+	if w.Patient {
+		w.adaptTimeout(rec)
 	}
 
 	for _, c := range clients {
@@ -96,7 +98,7 @@ func newWaiter(ctx context.Context, network *cluster.Network, o OriginOptions) (
 			w.clients = append(w.clients, c)
 		} else {
 			w.byzantine = append(w.byzantine, c.node)
-			closeClients([]nodeClient{c})
+			closeClients([]nodeClient{c}) // the wait does not ask this node
 		}
 	}
 
@@ -116,6 +118,16 @@ func newWaiter(ctx context.Context, network *cluster.Network, o OriginOptions) (
 	return w, nil
 }
 
+// adaptTimeout adapts the default timeout to the protocol of a network; see WaitOptions.Patient.
+func (w *Waiter) adaptTimeout(rec record.Network) {
+	// A node that missed the message may have to wait a whole interval for its repair. The timeout already allows
+	// for that if it spans at least two intervals.
+	if interval := rec.RepairInterval(); interval > w.Timeout/2 {
+		w.Timeout += interval
+	}
+	w.awaitsTimers = rec.ProtocolInfo().Waits
+}
+
 // Close closes the connections. A nil Waiter has none.
 func (w *Waiter) Close() {
 	if w != nil {
@@ -130,9 +142,11 @@ var errNodeEnded = errors.New("the node has exited")
 var errUnreachable = errors.New("the node is unreachable")
 
 const (
-	// progressInterval is the time between two reports of progress. A wait that lasts this long also looks for nodes
-	// without a path; a shorter wait avoids the requests for that check.
+	// progressInterval is the time between two reports of progress.
 	progressInterval = 200 * time.Millisecond
+	// pathCheckDelay is how long a wait lasts before it looks for nodes without a path. So a short wait avoids the
+	// requests for that check.
+	pathCheckDelay = progressInterval
 	// countingTime is how long a wait continues after its goal has become unattainable, to count the nodes that
 	// still get the message.
 	countingTime = time.Second
@@ -141,7 +155,7 @@ const (
 // A tally is what a wait has found out so far.
 type tally struct {
 	live        int             // the number of live nodes that count
-	pending     []int           // the nodes that have not replied yet, ascending
+	awaited     []int           // the nodes whose result is not known yet, ascending
 	reached     []int           // the nodes that have the messages
 	times       []time.Duration // how long each of the reached nodes took
 	lacking     []int           // the nodes that lacked messages at the end of the wait
@@ -152,8 +166,9 @@ type tally struct {
 	hasTooFewPaths bool   // the goal cannot be met, because too many nodes will stay without a path
 }
 
+// add records the result of Waiter.await for one node.
 func (t *tally) add(r reply[time.Duration]) {
-	t.pending = slices.DeleteFunc(t.pending, func(id int) bool { return id == r.node })
+	t.awaited = slices.DeleteFunc(t.awaited, func(id int) bool { return id == r.node })
 	switch r.err {
 	case nil:
 		t.reached = append(t.reached, r.node)
@@ -162,7 +177,7 @@ func (t *tally) add(r reply[time.Duration]) {
 		t.live--
 	case errUnreachable:
 		t.unreachable = append(t.unreachable, r.node)
-	default:
+	default: // the wait has ended
 		t.lacking = append(t.lacking, r.node)
 	}
 }
@@ -184,7 +199,7 @@ func (w *Waiter) Wait(ctx context.Context, wanted wire.AwaitRequest) (*Spread, e
 	switch {
 	case t.live > 0 && reached >= enough:
 		slices.Sort(t.times)
-		result.TookMS = new(text.Milliseconds(t.times[enough-1]))
+		result.TookMS = new(text.Milliseconds(t.times[enough-1])) // the time of the node that completed the goal
 		return result, nil
 	case ctx.Err() != nil:
 		return nil, ctx.Err()
@@ -195,38 +210,39 @@ func (w *Waiter) Wait(ctx context.Context, wanted wire.AwaitRequest) (*Spread, e
 		}
 	case len(t.unreachable) > 0:
 		slices.Sort(t.unreachable)
-		return result, w.lostError(result, text.NodesAre(t.unreachable)+" unreachable",
+		return result, w.unattainableError(result, text.NodesAre(t.unreachable)+" unreachable",
 			"gossip list-nodes shows the hosts and, once they are reachable, each node's message count")
 	case t.hasTooFewPaths:
-		return result, w.lostError(result, noPathText(t.cutOff, wanted.Origin), t.cutOffHint)
+		return result, w.unattainableError(result, noPathText(t.cutOff, wanted.Origin), t.cutOffHint)
 	}
-	return result, w.missedError(result, t, wanted)
+	return result, w.timeoutError(result, t, wanted)
 }
 
 // collect gathers the replies of the nodes until enough nodes have the messages, the goal has become unattainable,
 // or the wait times out.
 func (w *Waiter) collect(ctx context.Context, wanted wire.AwaitRequest) *tally {
 	var tasks sync.WaitGroup
-	within, cancel := w.withTimeout(ctx, &tasks)
+	waiting, cancel := w.withTimeout(ctx, &tasks)
 	defer tasks.Wait()
 	defer cancel()
 
 	t := &tally{live: len(w.clients)}
 	replies := make(chan reply[time.Duration], len(w.clients)) // never full: sending does not block
 	for _, c := range w.clients {
-		t.pending = append(t.pending, c.node)
+		t.awaited = append(t.awaited, c.node)
 		tasks.Go(func() {
-			at, err := w.await(within, c.node, c.value, wanted)
-			replies <- reply[time.Duration]{c.node, at, err}
+			took, err := w.await(waiting, c.node, c.value, wanted)
+			replies <- reply[time.Duration]{c.node, took, err}
 		})
 	}
 
 	found := make(chan paths, 1)
-	tasks.Go(func() { w.findPathsLater(within, found) })
+	tasks.Go(func() { w.findPathsLater(waiting, found) })
 
-	giveUp := sync.OnceFunc(func() { time.AfterFunc(countingTime, cancel) })
+	// Canceling makes all remaining calls of await return, and their replies end the loop.
+	cancelAfterCounting := sync.OnceFunc(func() { time.AfterFunc(countingTime, cancel) })
 	tick := time.Tick(progressInterval)
-	for len(t.pending) > 0 && len(t.reached) < w.Coverage.Of(t.live) {
+	for len(t.awaited) > 0 && len(t.reached) < w.Coverage.Of(t.live) {
 		select {
 		case <-tick:
 			w.Progress(len(t.reached), t.live)
@@ -236,20 +252,25 @@ func (w *Waiter) collect(ctx context.Context, wanted wire.AwaitRequest) *tally {
 			w.checkPaths(t, p, wanted.Origin)
 		}
 
-		onlyCutOffRemain := len(t.pending) <= len(t.cutOff)
 		tooManyAreUnreachable := t.live-len(t.unreachable) < w.Coverage.Of(t.live)
-		if t.hasTooFewPaths && onlyCutOffRemain {
-			cancel()
-		} else if t.hasTooFewPaths || tooManyAreUnreachable {
-			giveUp()
+		isUnattainable := t.hasTooFewPaths || tooManyAreUnreachable
+		if !isUnattainable {
+			continue
+		}
+
+		onlyCutOffRemain := t.hasTooFewPaths && len(t.awaited) <= len(t.cutOff)
+		if onlyCutOffRemain {
+			cancel() // no further node can get the messages, so there is nothing left to count
+		} else {
+			cancelAfterCounting()
 		}
 	}
 	return t
 }
 
-// findPathsLater sends the paths of the network after progressInterval, unless the wait has ended by then.
+// findPathsLater sends the paths of the network after pathCheckDelay, unless the wait has ended by then.
 func (w *Waiter) findPathsLater(ctx context.Context, found chan<- paths) {
-	if !wait.Sleep(ctx, progressInterval) {
+	if !wait.Sleep(ctx, pathCheckDelay) {
 		return
 	}
 	network, err := w.network.Reload()
@@ -262,40 +283,47 @@ func (w *Waiter) findPathsLater(ctx context.Context, found chan<- paths) {
 	}
 }
 
-// checkPaths records the nodes that have no path, if they are too many for the goal to be met. If the end of a fault
-// may still give enough of them a path, it only warns.
+// checkPaths checks whether so many nodes have no path that the goal cannot be met. If so, it records these nodes
+// in t. If the end of a fault may still give enough of them a path, it warns, and the wait goes on. Otherwise it sets
+// t.hasTooFewPaths, which ends the wait.
 func (w *Waiter) checkPaths(t *tally, p paths, origin int) {
 	if slices.Contains(p.dead, origin) {
-		return // the origin's peers may have the message without having replied yet
+		// The search for paths starts at the known holders. The peers of a dead origin may hold the message without
+		// having replied yet, so the search could miss paths.
+		return
 	}
 
 	holders := append([]int{origin}, t.reached...)
 	areTooMany := func(cutOff []int) bool { return t.live-len(cutOff) < w.Coverage.Of(t.live) }
-	cutOff := p.cutOff(holders, t.pending)
+	cutOff := p.cutOff(holders, t.awaited)
 	if !areTooMany(cutOff) {
 		return
 	}
 
-	mayEnd := func(f record.Fault) bool { return f.IsTimed || w.AwaitsHeal }
 	t.cutOff = cutOff
 	t.cutOffHint = p.hint(cutOff, origin)
-	cutOffAfterFaults := p.without(mayEnd).cutOff(holders, t.pending)
+
+	mayEnd := func(f record.Fault) bool { return f.IsTimed || w.AwaitsHeal }
+	cutOffAfterFaults := p.without(mayEnd).cutOff(holders, t.awaited)
 	t.hasTooFewPaths = areTooMany(cutOffAfterFaults)
 	if !t.hasTooFewPaths {
 		w.note("warning: %s; waiting up to %v for a fault to end", noPathText(cutOff, origin), w.Timeout)
 	}
 }
 
-// withTimeout returns a context that ends with the wait. It may start a task that ends with the context.
+// withTimeout returns a context that ends when the wait times out. With w.awaitsTimers, that moment depends on the
+// nodes, so withTimeout adds a task that polls them until the context ends.
 func (w *Waiter) withTimeout(ctx context.Context, tasks *sync.WaitGroup) (context.Context, context.CancelFunc) {
-	if !w.Patient {
+	if !w.awaitsTimers {
 		return context.WithTimeout(ctx, w.Timeout)
 	}
 
 	ctx, cancel := context.WithTimeout(ctx, MaxPendingWait)
 	tasks.Go(func() {
 		defer cancel()
-		if network, err := w.network.Reload(); err == nil { // a copy, because a survey reloads the record
+		// AwaitNonePending calls Network.Nodes, which modifies its receiver. Other goroutines read w.network, so this
+		// one opens a copy.
+		if network, err := w.network.Reload(); err == nil {
 			AwaitNonePending(ctx, network, w.Timeout)
 		}
 	})
@@ -308,10 +336,12 @@ func (w *Waiter) await(ctx context.Context, id int, c *client.Client,
 	wanted wire.AwaitRequest) (time.Duration, error) {
 	const maxWait = 10 * time.Minute // the longest wait that a node accepts
 	deadline, _ := ctx.Deadline()
-	accepted := w.clocks.Convert(wanted.Origin, max(wanted.TimeNS, wanted.ToNS))
+	lastNS := max(wanted.TimeNS, wanted.ToNS) // a request sets only one of the two
+	accepted := w.clocks.Convert(wanted.Origin, lastNS)
 
 	for {
 		if c != nil {
+			// The extra millisecond makes up for the rounding down to whole milliseconds.
 			left := min(maxWait, time.Until(deadline)+time.Millisecond)
 			wanted.TimeoutMS = max(left.Milliseconds(), 1)
 			answer, err := c.Await(ctx, wanted)
@@ -332,6 +362,6 @@ func (w *Waiter) await(ctx context.Context, id int, c *client.Client,
 		if network.Unreachable(id) {
 			return 0, errUnreachable
 		}
-		c, _ = network.Dial(ctx, id)
+		c, _ = network.Dial(ctx, id) // after an error, c is nil and the loop tries again
 	}
 }

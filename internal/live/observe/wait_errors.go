@@ -13,8 +13,8 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// lostError is the error for a goal that became unattainable before the timeout.
-func (w *Waiter) lostError(s *Spread, reason, hint string) error {
+// unattainableError is the error for a goal that became unattainable before the timeout.
+func (w *Waiter) unattainableError(s *Spread, reason, hint string) error {
 	return &problem.Error{
 		Kind: problem.Missed,
 		Text: fmt.Sprintf("reached only %d of %s (%s), but the goal was %v: %s",
@@ -23,8 +23,8 @@ func (w *Waiter) lostError(s *Spread, reason, hint string) error {
 	}
 }
 
-// missedError is the error when too few nodes were reached in time.
-func (w *Waiter) missedError(s *Spread, t *tally, wanted wire.AwaitRequest) error {
+// timeoutError is the error when too few nodes were reached in time.
+func (w *Waiter) timeoutError(s *Spread, t *tally, wanted wire.AwaitRequest) error {
 	slices.Sort(t.lacking)
 	lack := "lack"
 	if len(t.lacking) == 1 {
@@ -38,7 +38,7 @@ func (w *Waiter) missedError(s *Spread, t *tally, wanted wire.AwaitRequest) erro
 	}
 
 	within := w.Timeout.String()
-	if w.Patient {
+	if w.awaitsTimers {
 		within += " after the protocol's timers"
 	}
 
@@ -62,18 +62,19 @@ func (w *Waiter) missedError(s *Spread, t *tally, wanted wire.AwaitRequest) erro
 	}
 }
 
-// faultsHint names the faults that blocks selects, one per line. It returns "" if there are none.
-func faultsHint(faults []record.Fault, blocks func(record.Fault) bool) string {
+// faultsHint names the faults for which isCause is true, one per line. It returns "" if there are none.
+func faultsHint(faults []record.Fault, isCause func(record.Fault) bool) string {
 	var lines []string
 	for _, f := range faults {
-		if blocks(f) {
+		if isCause(f) {
 			lines = append(lines, fmt.Sprintf("the fault %s is active; gossip heal %s clears it", f.Quoted(), f.Name))
 		}
 	}
 	return strings.Join(lines, "\n")
 }
 
-// missedHint says what happens to messages that did not reach enough nodes in time.
+// missedHint says what happens to messages that did not reach enough nodes in time. several says that the wait was
+// for more than one message.
 func missedHint(protocol gossip.ProtocolInfo, several bool) string {
 	mayDieOut := protocol.Name != "" && !protocol.Reliable
 	switch {

@@ -18,7 +18,7 @@ import (
 	"gossip/internal/real/client"
 )
 
-// Event is an event that a node reported, or a change of the node's own state.
+// Event is an event that a node reported, or a change of the node's own state, which the watch has noticed.
 type Event struct {
 	wire.Event
 	State string `json:"state,omitempty"` // the node's new state; only set in a nodeEvent
@@ -66,7 +66,7 @@ func (e Event) text(p text.Page) string {
 		return "has peers " + p.NodeList(e.Peers)
 	case wire.StateEvent:
 		entry := text.Printable(text.KeyValue(e.Key, e.Kind, e.Value))
-		if e.From == 0 {
+		if e.From == 0 { // a client wrote the value
 			return entry + ", written here"
 		}
 		return entry + ", from " + p.Node(e.From)
@@ -79,15 +79,19 @@ func (e Event) text(p text.Page) string {
 	case wire.MissedEvent:
 		return fmt.Sprintf("missed %s: the watcher could not keep up", text.Count(e.Missed, "event"))
 	case nodeEvent:
-		switch e.State {
-		case nodeBack:
-			return "is back"
-		case nodeEnded:
-			return "exited"
-		}
-		return e.State
+		return e.stateText()
 	}
 	return text.Printable(e.Event.Event)
+}
+
+func (e Event) stateText() string {
+	switch e.State {
+	case nodeBack:
+		return "is back"
+	case nodeEnded:
+		return "exited"
+	}
+	return e.State
 }
 
 func (e Event) deliveryText(p text.Page) string {
@@ -97,7 +101,7 @@ func (e Event) deliveryText(p text.Page) string {
 	}
 	excerpt := text.Printable(text.Excerpt(messageText, 24))
 	message := `"` + excerpt + `"` + MessageSuffix(e.Topic, e.Urgent)
-	if e.From == 0 {
+	if e.From == 0 { // a client sent the message
 		return "accepted " + message
 	}
 
@@ -117,13 +121,14 @@ func valueOrNaN(value *float64) float64 {
 
 // Why says in words why a node believes a member to be in its current state.
 func Why(node int, m wire.Member) string {
+	reportedItself := m.By == m.ID
 	switch {
 	case m.By == 0: // no node has reported the state
 		words := map[string]string{"contact": "initial contact", "itself": "this node"}
 		return cmp.Or(words[m.Cause], text.Printable(m.Cause))
-	case m.By == m.ID && m.State == gossip.Dead.String():
+	case reportedItself && m.State == gossip.Dead.String():
 		return "it has shut down"
-	case m.By == m.ID:
+	case reportedItself:
 		return "heard from it"
 	case m.By == node && m.State == gossip.Left.String():
 		return "evicted here"
@@ -147,7 +152,7 @@ type WatchOptions struct {
 func Watch(ctx context.Context, network *cluster.Network, o WatchOptions) error {
 	ctx, cancel := context.WithCancel(ctx)
 	w := &watcher{WatchOptions: o, events: make(chan Event, 1024)}
-	defer w.nodes.Wait()
+	defer w.tasks.Wait()
 	defer cancel()
 
 	clients, dead, err := openClients(ctx, network, "")
@@ -157,7 +162,7 @@ func Watch(ctx context.Context, network *cluster.Network, o WatchOptions) error 
 
 	w.network.Store(network)
 	w.clocks.Store(network.Clocks(ctx))
-	w.nodes.Go(func() {
+	w.tasks.Go(func() {
 		for wait.Sleep(ctx, 10*time.Second) { // clocks drift, and silent hosts come back
 			w.clocks.Store(w.network.Load().Clocks(ctx))
 		}
@@ -168,22 +173,22 @@ func Watch(ctx context.Context, network *cluster.Network, o WatchOptions) error 
 		if c.err != nil {
 			unreachable = append(unreachable, c.node)
 		}
-		w.nodes.Go(func() { w.follow(ctx, c.node, c.value, nodeBack) })
+		w.tasks.Go(func() { w.follow(ctx, c.node, c.value, nodeBack) })
 	}
-	for _, id := range dead {
-		w.nodes.Go(func() { w.follow(ctx, id, nil, nodeBack) })
+	for _, id := range dead { // a dead node may be restarted
+		w.tasks.Go(func() { w.follow(ctx, id, nil, nodeBack) })
 	}
 
 	o.Begun(len(clients)-len(unreachable), unreachable)
 	return w.run(ctx)
 }
 
-// watcher watches all nodes of a network. Each node has a goroutine, which does nothing but send to events.
+// watcher watches all nodes of a network. Each node has a goroutine, which sends the node's events to one channel.
 type watcher struct {
 	WatchOptions
 	network atomic.Pointer[cluster.Network] // reloaded every second, so that it includes new nodes
 	clocks  atomic.Pointer[cluster.Clocks]
-	nodes   sync.WaitGroup
+	tasks   sync.WaitGroup // the goroutines of the nodes, and the one that measures the clocks
 	events  chan Event
 }
 
@@ -238,18 +243,18 @@ func (w *watcher) refresh(ctx context.Context) (ended bool, err error) {
 	for _, node := range current.Record().Nodes {
 		isNew := before.CheckNode(node.ID) != nil
 		if isNew {
-			w.nodes.Go(func() { w.follow(ctx, node.ID, nil, nodeJoined) })
+			w.tasks.Go(func() { w.follow(ctx, node.ID, nil, nodeJoined) })
 		}
 	}
 	return false, nil
 }
 
-// follow forwards the events of one node until ctx ends, and reconnects whenever the connection ends. If c is nil,
-// it connects as soon as the node replies, and then reports stateOnConnect.
+// follow forwards the events of one node until ctx ends, and reconnects whenever the connection ends. c is nil if
+// the node is not connected yet. In that case, follow reports stateOnConnect as soon as the node replies.
 func (w *watcher) follow(ctx context.Context, id int, c *client.Client, stateOnConnect string) {
 	for {
 		if c != nil {
-			_ = c.Watch(ctx, w.Query, func(e wire.Event) { w.send(ctx, w.convert(e)) })
+			_ = c.Watch(ctx, w.Query, func(e wire.Event) { w.send(ctx, w.convert(e)) }) // until the connection ends
 			_ = c.Close()
 
 			state := nodeEnded
@@ -281,8 +286,8 @@ func (w *watcher) convert(e wire.Event) Event {
 	return converted
 }
 
-// send queues an event, unless the watch has ended. The end of the watch closes all connections, which must not be
-// reported as the exit of their nodes.
+// send queues an event, unless the watch has ended. The end of the watch closes all connections, and follow would
+// report each of them as the exit of a node. So ctx is checked before the select, which might pick either case.
 func (w *watcher) send(ctx context.Context, e Event) {
 	if ctx.Err() != nil {
 		return
@@ -293,8 +298,8 @@ func (w *watcher) send(ctx context.Context, e Event) {
 	}
 }
 
-// AwaitEnd waits until the network or ctx ends. It is an error if the network ended although nobody
-// stopped it.
+// AwaitEnd waits until the network or ctx ends, and reports whether the network has ended. If the network has ended
+// although nobody stopped it, AwaitEnd also returns an error.
 func AwaitEnd(ctx context.Context, network *cluster.Network) (ended bool, err error) {
 	for wait.Sleep(ctx, 500*time.Millisecond) {
 		_, openErr := network.Reload()
