@@ -12,7 +12,7 @@ import (
 // collector holds the replies of all nodes to one scrape.
 type collector struct {
 	nodes   []cluster.NodeInfo
-	durable bool // the nodes restore messages from journals
+	durable bool // the nodes restore messages from journals when they restart
 }
 
 // Describe implements prometheus.Collector. It describes no metric, which lets Collect report any set of metrics.
@@ -44,26 +44,29 @@ type series struct {
 
 func (s series) addDeliveries(status wire.Status, durable bool) {
 	traffic := status.Traffic
-	arrived := int64(0) // the number of messages delivered from peers
-	buckets := make(map[float64]uint64)
+	arrived := int64(0)                 // the number of messages delivered from peers
+	buckets := make(map[float64]uint64) // for each bound, the number of messages with at most that delay
 	for i, count := range traffic.Delays {
 		arrived += count
-		if i < len(wire.DelayBounds) {
+		if i < len(wire.DelayBounds) { // the last count has no upper bound
 			buckets[wire.DelayBounds[i].Seconds()] = uint64(arrived)
 		}
 	}
 
-	// A node of an older release reports no Counts. Its deliveries are the messages that it has ever stored,
-	// unless it restored some of them from a journal. The oldest releases report no Delays either: such a node
-	// has received relays, but counts no arrivals.
-	delivered := int64(status.Messages + status.Forgotten)
-	delaySeconds := traffic.DelaySum.Seconds()
-	knowsDelivered := !durable
-	knowsArrived := arrived > 0 || traffic.RelaysReceived == 0
+	var delivered int64
+	var delaySeconds float64
+	knowsDelivered, knowsArrived := true, true
 	if counts := status.Counts; counts != nil {
 		delivered = counts.Accepted + arrived
 		delaySeconds = counts.DelaySeconds
-		knowsDelivered, knowsArrived = true, true
+	} else {
+		// A node of an older release reports no Counts. Its deliveries are the messages that it has ever stored,
+		// unless it restored some of them from a journal.
+		delivered = int64(status.Messages + status.Forgotten)
+		delaySeconds = traffic.DelaySum.Seconds()
+		knowsDelivered = !durable
+		// The oldest releases report no Delays either. Such a node has received relays, but counts no arrivals.
+		knowsArrived = arrived > 0 || traffic.RelaysReceived == 0
 	}
 
 	if knowsDelivered {
@@ -105,7 +108,7 @@ func (s series) addTraffic(status wire.Status) {
 
 func (s series) addGauges(node cluster.NodeInfo) {
 	peers, down := int64(len(node.Peers)), int64(len(node.Down))
-	members := peers
+	members := peers // without a membership, a node knows only its peers
 	if m := node.Status.Members; m != nil {
 		members = int64(m.Alive + len(m.Suspect))
 	}

@@ -19,10 +19,10 @@ import (
 // Comparison describes an experiment that runs both in real processes and in the simulator.
 type Comparison struct {
 	// Setup must have a seed in its topology, and no faults other than permanent Byzantine faults. If its links have
-	// no latency, Run sets the latency that it measures.
+	// no latency, Run measures the latency of the real nodes, and sets it in Setup.
 	scenario.Setup
 	Graph   *topology.Graph
-	Timeout time.Duration // limits each wait for the messages to reach all nodes and for a quiet network
+	Timeout time.Duration // limits each wait: until a message has reached all nodes, and until the network is quiet
 	Patient bool          // Timeout does not count the time in which nodes have messages pending
 	Options NodeOptions
 
@@ -30,7 +30,7 @@ type Comparison struct {
 
 	byzantine, subscribers []int // the nodes that drawWorkload has chosen
 
-	crashSettle *time.Duration // the warm-up of the simulated runs with a crash; nil means the default
+	crashWarmup *time.Duration // the warm-up of the simulated runs with a crash; nil means the default
 }
 
 // Run starts real processes, then makes many simulated runs, and compares their metrics.
@@ -44,13 +44,13 @@ func (c *Comparison) Run(ctx context.Context) (Compared, error) {
 		return Compared{}, err
 	}
 
-	measured := c.chooseLatency(real.roundTrips)
+	measuredLatency := c.chooseLatency(real.roundTrips)
 	cfg := p.Config
-	cfg.Network = c.Links
+	cfg.Network = c.Links // includes the latency that was just chosen
 	if c.Protocol.DependsOnWarmup() {
 		// The simulated network must be as young as the real one: no warm-up, and the same age at the crash.
 		cfg.Settle = new(time.Duration)
-		c.crashSettle = &real.ageAtCrash
+		c.crashWarmup = &real.ageAtCrash
 	}
 
 	// The simulator publishes the messages at the same times as the real nodes did.
@@ -65,19 +65,19 @@ func (c *Comparison) Run(ctx context.Context) (Compared, error) {
 	if err != nil {
 		return report, err
 	}
-	err = report.addSingleRun(ctx, cfg, real, measured)
+	err = report.addSingleRun(ctx, cfg, real, measuredLatency)
 	return report, err
 }
 
 // realSide configures the run in real processes.
 func (c *Comparison) realSide() (*processes, error) {
 	p := &processes{
-		Config:    sim.Config{Graph: c.Graph, Protocol: c.Protocol, Network: c.Links, Error: meanTolerance},
-		spec:      c.Topology,
-		inTurn:    true,
-		timeout:   c.Timeout,
-		isPatient: c.Patient,
-		options:   c.Options,
+		Config:       sim.Config{Graph: c.Graph, Protocol: c.Protocol, Network: c.Links, Error: meanTolerance},
+		spec:         c.Topology,
+		isComparison: true,
+		timeout:      c.Timeout,
+		isPatient:    c.Patient,
+		options:      c.Options,
 	}
 	p.Zones = topology.ZonesOf(c.Topology, c.Graph)
 	p.Signed = c.Node.Signed
@@ -101,7 +101,7 @@ func (c *Comparison) realSide() (*processes, error) {
 func (c *Comparison) chooseLatency(roundTrips []time.Duration) (measured time.Duration) {
 	switch {
 	case c.Links.Table != nil:
-		c.latencyFrom = "where the table has no time"
+		c.latencyFrom = "where the table has no time" // the latency is only the fallback of the table
 	case c.Links.Latency != (link.Latency{}):
 		c.latencyFrom = "--latency, on both sides"
 	default:
@@ -130,9 +130,11 @@ func (c *Comparison) drawWorkload(cfg *sim.Config) error {
 // compare compares the real metrics with those of the simulator. If the real nodes did not converge, the
 // report has no metrics.
 func (c *Comparison) compare(ctx context.Context, cfg sim.Config, real sim.Result) (Compared, error) {
-	// The search for a median has converged when the nodes agree, even if their value is not exact.
+	// The search for a median has converged when the nodes agree, even if their value is not exact. The run then
+	// ends before its timeout.
 	hasAgreed := c.Protocol.Info().Statistic == gossip.Median && real.End != trace.Expired
-	if worst, _ := real.Value("relative_error"); worst > meanTolerance && !hasAgreed {
+	worst, _ := real.Value("relative_error") // 0 unless the protocol aggregates
+	if worst > meanTolerance && !hasAgreed {
 		r := newCompared(c, sim.Result{}, nil, nil)
 		r.Agree = false
 		r.Metrics = []comparedMetric{}
@@ -192,8 +194,8 @@ func (c *Comparison) simulate(ctx context.Context, cfg sim.Config) (map[string][
 			return nil, err
 		}
 
-		for m, value := range result.Values {
-			all[m.Name] = append(all[m.Name], value)
+		for metric, value := range result.Values {
+			all[metric.Name] = append(all[metric.Name], value)
 		}
 	}
 
@@ -203,8 +205,8 @@ func (c *Comparison) simulate(ctx context.Context, cfg sim.Config) (map[string][
 	return all, nil
 }
 
-// addDetection adds the metrics of failure detection to r. They come from a second simulated run, which has the
-// crash that the real processes suffer after their messages.
+// addDetection adds the metrics of failure detection to r. They come from a second simulated run, without messages.
+// In that run, the same nodes crash that were killed in the real network after its messages had spread.
 func (c *Comparison) addDetection(ctx context.Context, worker *sim.Worker, cfg sim.Config, r *sim.Result) error {
 	cfg.Faults = crashToDetect(cfg)
 	if cfg.Faults == nil {
@@ -212,11 +214,11 @@ func (c *Comparison) addDetection(ctx context.Context, worker *sim.Worker, cfg s
 	}
 
 	cfg.Messages = nil
-	cfg.Settle = c.crashSettle
+	cfg.Settle = c.crashWarmup
 	crashed, err := worker.Run(ctx, cfg)
-	for m, value := range crashed.Values {
-		if isOfDetection(m.Name) {
-			r.Set(m.Name, value)
+	for metric, value := range crashed.Values {
+		if isDetectionMetric(metric.Name) {
+			r.Set(metric.Name, value)
 		}
 	}
 	return err

@@ -48,8 +48,8 @@ type Compared struct {
 
 	Scenario map[string]string `json:"scenario"` // see settings.Network.Texts
 
-	links       []param.Setting
-	unconverged error // set if the real nodes did not compute the mean in time
+	links       []param.Setting // the link settings, for the text output
+	unconverged error           // set if the real nodes did not compute the mean in time
 }
 
 // comparedMetric holds the value of a metric in the real network and in the simulated runs. Simulated, Low and High
@@ -107,9 +107,9 @@ func newCompared(c *Comparison, real sim.Result, simulated, irregular map[string
 
 		m := comparedMetric{
 			Name:    metric.Name,
-			Unit:    strings.Replace(metric.Unit, "time", "s", 1),
+			Unit:    strings.Replace(metric.Unit, "time", "s", 1), // the simulator's unit of time is a second here
 			Real:    value,
-			Verdict: outside,
+			Verdict: outside, // unless one of the comparisons below changes it
 		}
 		m.compareWithRange(simulated[metric.Name])
 		if c.canBeDeterministic(metric.Name) {
@@ -140,7 +140,7 @@ func (m *comparedMetric) compareWithRange(runs []float64) {
 // compareExactly sets the verdict equal or different if the metric is deterministic. That is the case if it has the
 // same value in all simulated runs, with the usual and with irregular latencies.
 func (m *comparedMetric) compareExactly(runs []float64) {
-	isInAllRuns := len(runs) == 2*simulatedRuns
+	isInAllRuns := len(runs) == 2*simulatedRuns // with both kinds of latencies
 	if !isInAllRuns || !report.NearlyEqual(slices.Min(runs), slices.Max(runs)) {
 		return
 	}
@@ -151,7 +151,8 @@ func (m *comparedMetric) compareExactly(runs []float64) {
 	}
 }
 
-// canBeDeterministic reports whether real processes must reproduce a metric that is the same in all simulated runs.
+// canBeDeterministic reports whether a metric may count as deterministic. For some metrics, real processes can differ
+// even though all simulated runs have the same value.
 func (c *Comparison) canBeDeterministic(metric string) bool {
 	switch {
 	case c.Node.Compress && strings.HasSuffix(metric, "_bytes"):
@@ -202,26 +203,7 @@ func (r Compared) writeSettings(p text.Page) {
 		head.Row("membership", r.Membership)
 	}
 
-	latency := r.Latency
-	isLatencyGiven := slices.ContainsFunc(r.links, func(s param.Setting) bool { return s.Name == "latency" })
-	if isLatencyGiven {
-		latency = p.AsTyped("latency", latency)
-	}
-	if r.Table == "" || latency != "0s" {
-		head.Row("latency", latency+" ("+r.From+")")
-	}
-	if r.Table != "" {
-		head.Row("latency table", text.Printable(r.Table))
-	}
-
-	titles := strings.NewReplacer("latency-between", "between zones", "latency-", "", "-", " ")
-	for _, setting := range r.links {
-		if setting.Name != "latency" {
-			value := p.AsTyped(setting.Name, setting.Value)
-			head.Row(titles.Replace(setting.Name), text.Printable(value))
-		}
-	}
-
+	r.addLinkRows(&head, p)
 	if r.Byzantine != nil {
 		head.Row("Byzantine", text.Nodes(r.Byzantine)+", not counted")
 	}
@@ -235,6 +217,34 @@ func (r Compared) writeSettings(p text.Page) {
 		head.Row("", "for "+filler.Describe(*r.Entropy))
 	}
 	head.Write(p)
+}
+
+// addLinkRows adds the latency and the other link settings to the table of settings.
+func (r Compared) addLinkRows(head *text.Table, p text.Page) {
+	latency := r.Latency
+	isLatencyGiven := slices.ContainsFunc(r.links, func(s param.Setting) bool { return s.Name == "latency" })
+	if isLatencyGiven {
+		latency = p.AsTyped("latency", latency)
+	}
+	hasOnlyTable := r.Table != "" && latency == "0s"
+	if !hasOnlyTable {
+		head.Row("latency", latency+" ("+r.From+")")
+	}
+	if r.Table != "" {
+		head.Row("latency table", text.Printable(r.Table))
+	}
+
+	nameToTitle := strings.NewReplacer(
+		"latency-between", "between zones",
+		"latency-", "",
+		"-", " ",
+	)
+	for _, setting := range r.links {
+		if setting.Name != "latency" {
+			value := p.AsTyped(setting.Name, setting.Value)
+			head.Row(nameToTitle.Replace(setting.Name), text.Printable(value))
+		}
+	}
 }
 
 func (r Compared) writeMetrics(p text.Page) error {
@@ -262,7 +272,7 @@ func (r Compared) writeMetrics(p text.Page) error {
 func detectionFirst(metrics []comparedMetric) []comparedMetric {
 	var first, others []comparedMetric
 	for _, m := range metrics {
-		if isOfDetection(m.Name) {
+		if isDetectionMetric(m.Name) {
 			first = append(first, m)
 		} else {
 			others = append(others, m)
@@ -271,6 +281,6 @@ func detectionFirst(metrics []comparedMetric) []comparedMetric {
 	return append(first, others...)
 }
 
-func isOfDetection(metric string) bool {
+func isDetectionMetric(metric string) bool {
 	return strings.HasPrefix(metric, "detect_") || strings.HasPrefix(metric, "false_")
 }

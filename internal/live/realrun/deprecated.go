@@ -90,6 +90,7 @@ func (r *Compared) addSingleRun(ctx context.Context, cfg sim.Config, real outcom
 		return err
 	}
 
+	// Of all latencies, only a constant one has a text that parses as a duration.
 	if constant, err := time.ParseDuration(cfg.Network.Latency.String()); err == nil {
 		r.LatencyMS = new(text.Milliseconds(constant))
 	}
@@ -104,13 +105,14 @@ func (r *Compared) addSingleRun(ctx context.Context, cfg sim.Config, real outcom
 		})
 	}
 
-	if cfg.Protocol.Info().Aggregates() {
-		r.Must = []countCheck{checkEstimates(real, simulated)}
-		if cfg.Protocol.Info().Statistic == gossip.Median {
-			r.Must = []countCheck{} // the value that the nodes agree on depends on chance
+	switch info := cfg.Protocol.Info(); {
+	case info.Aggregates():
+		r.Must = []countCheck{} // the median that the nodes agree on depends on chance
+		if info.Statistic != gossip.Median {
+			r.Must = append(r.Must, checkEstimates(real, simulated))
 		}
 		r.May = []figurePair{pairOf("time to converge", "ms", real, simulated, timeToConverge)}
-	} else if cfg.Protocol.Info().SpreadsMessages() {
+	case info.SpreadsMessages():
 		r.Must = r.checkCounts(real, simulated)
 		r.May = spreadFigures(real, simulated)
 	}
@@ -130,7 +132,7 @@ func traceSimulation(ctx context.Context, cfg sim.Config) (o outcome, err error)
 		}
 
 		m := r.Packet.Message
-		if _, known := index[m.Key]; !known {
+		if _, known := index[m.Key]; !known { // the first record of a message is its delivery at the origin
 			index[m.Key] = len(o.messages)
 			o.messages = append(o.messages,
 				observe.Traced{AcceptedNS: int64(r.At), Living: make([]observe.Node, cfg.Graph.Len())})
@@ -146,6 +148,8 @@ func traceSimulation(ctx context.Context, cfg sim.Config) (o outcome, err error)
 	})
 
 	o.Result, err = sim.NewWorker().Run(ctx, cfg)
+
+	// Complete the traces with what the records do not tell.
 	for i, m := range o.messages {
 		for k := range m.Living {
 			id := k + 1
@@ -169,7 +173,8 @@ func spreadOf(m observe.Traced) messageSpread {
 	return s
 }
 
-// checkCounts checks the counts that the protocol guarantees, unless loss or a membership leaves them to chance.
+// checkCounts checks the counts that the protocol guarantees. It leaves out each count that depends on chance, for
+// example because of loss or a membership.
 func (r *Compared) checkCounts(real, simulated outcome) []countCheck {
 	isDeterministic := func(metric string) bool {
 		return slices.ContainsFunc(r.Metrics, func(m comparedMetric) bool {
@@ -254,7 +259,7 @@ func checkArrivals(messages []messagePair) countCheck {
 // error, so the simulated count is either the number of nodes or 0.
 func checkEstimates(real, simulated outcome) countCheck {
 	nodes := len(real.estimates)
-	mean := float64(nodes+1) / 2
+	mean := float64(nodes+1) / 2 // the mean of 1, 2, ..., nodes
 	c := checkCount(fmt.Sprintf("estimates within %g of the mean %g", meanTolerance, mean), nodes, nodes)
 	c.Of = &nodes
 
@@ -325,7 +330,8 @@ func spreadFigures(real, simulated outcome) (pairs []figurePair) {
 // meanOf returns the figure that is the mean of a value over all messages. A side has this figure only if all its
 // messages have the value.
 func meanOf(of func(observe.Traced) (float64, bool)) sideFigure {
-	return func(o outcome) (sum float64, ok bool) {
+	return func(o outcome) (float64, bool) {
+		sum := 0.0
 		for _, m := range o.messages {
 			value, ok := of(m)
 			if !ok {

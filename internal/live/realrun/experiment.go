@@ -17,8 +17,9 @@ import (
 // the first publication. Delivery times count from that publication. In the simulator the value is 0.
 const PublishedAt = "published_at"
 
-// Prepare makes an experiment run in real processes, one run after the other. Without --runs there is one run of
-// each point. The scenario must have been parsed for settings.Run, which refuses what real processes cannot do.
+// Prepare changes an experiment so that its runs take place in real processes, one after the other. runsGiven says
+// that the user has passed --runs; otherwise each point gets one run. The scenario must have been parsed for
+// settings.Run, which refuses what real processes cannot do.
 func Prepare(d *experiment.Design, runsGiven bool, o NodeOptions) {
 	d.Notes = append(d.Notes, warmupNotes(d)...)
 	d.Workers = 1
@@ -35,7 +36,7 @@ func Prepare(d *experiment.Design, runsGiven bool, o NodeOptions) {
 		}
 
 		p := newProcesses(cfg, o)
-		p.detects = true
+		p.measuresDetection = true
 		real, err := p.run(ctx)
 
 		run := experiment.Run{Result: real.Result}
@@ -94,6 +95,7 @@ func (p *processes) subscriptions() map[int][]string {
 func Trace(ctx context.Context, d *experiment.Design, o NodeOptions) (made sim.Config,
 	messages []observe.Traced, err error) {
 	Prepare(d, false, o)
+	// Keep the other settings of Prepare, but replace its function for a run with one that keeps the traces.
 	d.Make = func(ctx context.Context, _ *sim.Worker, cfg sim.Config) (experiment.Run, error) {
 		real, err := newProcesses(cfg, o).run(ctx)
 		made = cfg

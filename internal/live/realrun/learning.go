@@ -32,7 +32,7 @@ func (p *processes) learn(ctx context.Context) (real outcome, err error) {
 
 	curve := sim.NewLearningCurve(p.Dataset())
 	cycles := int(length / interval)
-	for cycle := 1; cycle < cycles && ctx.Err() == nil; cycle++ {
+	for cycle := 1; cycle < cycles && ctx.Err() == nil; cycle++ { // curve.Finish measures the last cycle
 		// A paused node delays the replies. A cycle that has ended meanwhile is skipped instead of measured late.
 		cycleEnd := start.Add(time.Duration(cycle) * interval)
 		if delay := time.Until(cycleEnd); delay > 0 && sim.IsMeasuredCycle(cycle) {
@@ -40,21 +40,22 @@ func (p *processes) learn(ctx context.Context) (real outcome, err error) {
 			curve.Add(cycle, p.testErrors(ctx))
 		}
 	}
+
 	end := start.Add(length)
 	wait.Sleep(ctx, time.Until(end))
 	curve.Finish(&real.Result, cycles, p.testErrors(ctx))
 
 	endFaults()
-	p.expired = true
+	p.expired = true // learning never becomes quiet, so the run always ends at its time limit
 	err = <-faultsEnded
 	if err == nil && len(p.Faults) > 0 {
-		err = p.connect(ctx)
+		err = p.connect(ctx) // the faults may have ended or restarted nodes
 	}
 	return real, cmp.Or(ctx.Err(), err)
 }
 
-// testErrors asks the audience for their test errors, concurrently. Crashed and paused nodes do not reply, and are
-// left out.
+// testErrors asks the audience (the nodes that the metrics count) for their test errors, concurrently. Crashed and
+// paused nodes do not reply, and are left out.
 func (p *processes) testErrors(ctx context.Context) (errs sim.TestErrors) {
 	const timeout = time.Second
 	ctx, cancel := context.WithTimeout(ctx, timeout)

@@ -27,18 +27,21 @@ type memberLog struct {
 	opinions []sim.Opinion
 	down     map[int]bool // whether a node is down, by node ID
 
-	// dead says for each pair {observer, member} whether the observer's latest opinion is that the member is dead
-	// or has left.
-	dead map[[2]int]bool
+	// seenAsGone says whether the observer's latest opinion is that the member is dead or has left.
+	seenAsGone map[observation]bool
 }
 
+// observation identifies what one node thinks of one member.
+type observation struct{ observer, member int }
+
 func newMemberLog() *memberLog {
-	return &memberLog{start: time.Now(), down: make(map[int]bool), dead: make(map[[2]int]bool)}
+	return &memberLog{start: time.Now(), down: make(map[int]bool), seenAsGone: make(map[observation]bool)}
 }
 
 // watchMembers starts a memberLog, and returns as soon as it watches all nodes. The caller must stop the log.
 func watchMembers(ctx context.Context, running *cluster.Network) (*memberLog, error) {
-	network, err := running.Reload() // a copy, because another goroutine uses running to apply faults
+	// Watch a copy of the network, because another goroutine modifies the original when it applies faults.
+	network, err := running.Reload()
 	if err != nil {
 		return nil, err
 	}
@@ -68,7 +71,8 @@ func watchMembers(ctx context.Context, running *cluster.Network) (*memberLog, er
 	}
 }
 
-func (l *memberLog) since(unixNS int64) time.Duration { return time.Unix(0, unixNS).Sub(l.start) }
+// sinceStart converts a Unix time to the time since the log was started.
+func (l *memberLog) sinceStart(unixNS int64) time.Duration { return time.Unix(0, unixNS).Sub(l.start) }
 
 func (l *memberLog) addEvents(events []observe.Event) error {
 	l.mu.Lock()
@@ -79,7 +83,7 @@ func (l *memberLog) addEvents(events []observe.Event) error {
 			continue
 		}
 
-		var state gossip.MemberState
+		state := gossip.Alive
 		switch e.Member {
 		case "suspect":
 			state = gossip.Suspect
@@ -89,13 +93,13 @@ func (l *memberLog) addEvents(events []observe.Event) error {
 			state = gossip.Left
 		}
 		l.opinions = append(l.opinions, sim.Opinion{
-			At:     l.since(e.TimeNS),
+			At:     l.sinceStart(e.TimeNS),
 			Node:   e.Node,
 			Member: e.Peer,
 			State:  state,
 			IsTold: e.From != 0,
 		})
-		l.dead[[2]int{e.Node, e.Peer}] = state.Gone()
+		l.seenAsGone[observation{observer: e.Node, member: e.Peer}] = state.Gone()
 	}
 	return nil
 }
@@ -110,13 +114,15 @@ func (l *memberLog) addFault(f record.Fault) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 
+	// The nodes restart if the fault is a restart, or if it is a crash that has ended.
 	crashes := f.Kind == fault.Down && !f.Over
 	change := fault.Change{At: time.Since(l.start), Kind: fault.Up}
 	if crashes {
-		change = fault.Change{At: l.since(f.SinceNS), Kind: fault.Down}
+		change = fault.Change{At: l.sinceStart(f.SinceNS), Kind: fault.Down}
 	}
+
 	for _, id := range f.Nodes {
-		if l.down[id] != crashes {
+		if l.down[id] != crashes { // leave out the nodes that are already in the new state
 			l.down[id] = crashes
 			change.Nodes = append(change.Nodes, id)
 		}
@@ -130,7 +136,9 @@ func (l *memberLog) allKnow(observers []int) bool {
 	defer l.mu.Unlock()
 
 	for member, isDown := range l.down {
-		isUnaware := func(id int) bool { return !l.down[id] && !l.dead[[2]int{id, member}] }
+		isUnaware := func(id int) bool {
+			return !l.down[id] && !l.seenAsGone[observation{observer: id, member: member}]
+		}
 		if isDown && slices.ContainsFunc(observers, isUnaware) {
 			return false
 		}
@@ -166,10 +174,10 @@ func (l *memberLog) setMetrics(r *sim.Result, cfg sim.Config) error {
 
 	toSeconds := func(ns float64) float64 { return ns / 1e9 }
 	detection.SetMetrics(r, toSeconds)
-	lived := cfg.NodeTime(l.outages, end)
-	detection.SetRate(r, lived)
+	nodeTime := cfg.NodeTime(l.outages, end) // the time for which the nodes were up, summed over all nodes
+	detection.SetRate(r, nodeTime)
 	if cfg.Protocol.Membership().FullView {
-		detection.SetAlarms(r, lived)
+		detection.SetAlarms(r, nodeTime)
 		detection.SetTimeline(r, end, time.Second)
 	}
 	return nil

@@ -62,7 +62,8 @@ func (p *processes) measureDetection(ctx context.Context, crash fault.Timeline, 
 }
 
 // detectionTimeout returns how long a run waits for crashes to be detected, unless the user has set a limit. As in
-// the simulator, that is 100 periods of the membership, or the longest time that its detector may need.
+// the simulator, that is 100 periods of the membership, or the longest time that its detector may need if that is
+// longer. It is never longer than the simulator's default limit for a run.
 func detectionTimeout(protocol *gossip.Protocol, nodes int) time.Duration {
 	const usualPeriods = 100
 	periods := max(usualPeriods, protocol.LongestDetection(nodes))
@@ -73,25 +74,12 @@ func detectionTimeout(protocol *gossip.Protocol, nodes int) time.Duration {
 // awaitDetection sets the metrics of failure detection. With a full view, it first waits until all responding nodes
 // have declared the crashed nodes dead, or until the timeout. A run without messages waits until p.Until instead.
 func (p *processes) awaitDetection(ctx context.Context, r *sim.Result) error {
-	var observers []int
-	for _, c := range p.clients {
-		observers = append(observers, c.Identity().Node)
-	}
-
 	if len(p.Messages) == 0 && p.Until > 0 {
 		wait.Sleep(ctx, p.Until-time.Since(p.members.start))
 		p.expired = true
 	} else if p.Protocol.Membership().FullView {
-		if p.isPatient {
-			p.timeout = max(p.timeout, detectionTimeout(p.Protocol, len(p.nodes)))
-		}
-		hadExpired := p.expired // poll resets p.expired
-		allKnow := func() (bool, error) { return p.members.allKnow(observers), nil }
-		if err := p.poll(ctx, allKnow); err != nil {
+		if err := p.waitUntilAllKnow(ctx); err != nil {
 			return err
-		}
-		if hadExpired {
-			p.expired = true
 		}
 	}
 
@@ -99,4 +87,26 @@ func (p *processes) awaitDetection(ctx context.Context, r *sim.Result) error {
 		return err
 	}
 	return ctx.Err()
+}
+
+// waitUntilAllKnow waits until all responding nodes have declared the crashed nodes dead, or until the timeout.
+func (p *processes) waitUntilAllKnow(ctx context.Context) error {
+	var observers []int
+	for _, c := range p.clients {
+		observers = append(observers, c.Identity().Node)
+	}
+	if p.isPatient {
+		p.timeout = max(p.timeout, detectionTimeout(p.Protocol, len(p.nodes)))
+	}
+
+	// poll resets p.expired, but a run counts as expired if an earlier wait has timed out.
+	hadExpired := p.expired
+	allKnow := func() (bool, error) { return p.members.allKnow(observers), nil }
+	if err := p.poll(ctx, allKnow); err != nil {
+		return err
+	}
+	if hadExpired {
+		p.expired = true
+	}
+	return nil
 }

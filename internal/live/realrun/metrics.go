@@ -41,7 +41,7 @@ func (o *outcome) setClassTimes(isUrgent map[string]bool) {
 	var times sim.ClassTimes
 	for _, m := range o.messages {
 		for _, d := range m.Deliveries {
-			if d.Hop > 0 {
+			if d.Hop > 0 { // leaves out the origin
 				times.Add(isUrgent[m.ID], d.At())
 			}
 		}
@@ -49,7 +49,7 @@ func (o *outcome) setClassTimes(isUrgent map[string]bool) {
 	times.SetMetrics(&o.Result, time.Second)
 }
 
-// setChangedTexts sets the metrics of changed texts.
+// setChangedTexts sets the metrics of the texts that Byzantine nodes have changed.
 func (o *outcome) setChangedTexts() {
 	var counts sim.ChangedTexts
 	for _, m := range o.messages {
@@ -64,8 +64,8 @@ func (o *outcome) setChangedTexts() {
 	counts.SetMetrics(&o.Result)
 }
 
-// setAudienceTraffic recomputes the metric "traffic" for the audience alone. It needs no counters from before the
-// run, because no relay precedes the messages.
+// setAudienceTraffic recomputes the metric "traffic" for the audience alone, that is, for the honest subscribers. It
+// need not subtract the counters from before the run, because no relay is sent before the first message.
 func (p *processes) setAudienceTraffic(ctx context.Context, o *outcome) error {
 	statuses, err := p.audienceStatuses(ctx)
 	relays := int64(0)
@@ -93,7 +93,7 @@ func (p *processes) countRejected(ctx context.Context, r *sim.Result) error {
 func (p *processes) audienceStatuses(ctx context.Context) (statuses []wire.Status, _ error) {
 	for _, c := range p.clients {
 		id := c.Identity().Node
-		if !p.counts(id) || !p.IsAmong(id) {
+		if !p.isInAudience(id) || !p.IsAmong(id) {
 			continue
 		}
 
@@ -106,8 +106,8 @@ func (p *processes) audienceStatuses(ctx context.Context) (statuses []wire.Statu
 	return statuses, nil
 }
 
-// counts reports whether a node belongs to the audience, which the metrics count.
-func (p *processes) counts(id int) bool {
+// isInAudience reports whether a node is an honest subscriber. The metrics of messages count only such nodes.
+func (p *processes) isInAudience(id int) bool {
 	_, found := slices.BinarySearch(p.audience, id)
 	return found
 }

@@ -29,7 +29,7 @@ type outcome struct {
 	sim.Result
 	accepted   []wire.PostReply // the replies of the origins
 	messages   []observe.Traced // the traces, in the order in which the messages were accepted
-	roundTrips []time.Duration  // the durations of status requests; only if inTurn is set
+	roundTrips []time.Duration  // the durations of status requests; only in a comparison
 	estimates  []float64        // the final estimates of node 1, 2, ... in an aggregation
 	ageAtCrash time.Duration    // the age of the network when measureDetection killed nodes
 }
@@ -45,21 +45,30 @@ type processes struct {
 	sim.Config
 	spec    topology.Spec // the description of the graph, for the state file and the zones
 	options NodeOptions
-	inTurn  bool          // publish each message only when the network is quiet after the previous one
 	timeout time.Duration // limits the wait for a quiet network after the last message and fault
 
-	isPatient bool // the timeout counts from the last time that a node had messages pending
-	detects   bool // measure how the membership detects the crashes among the faults
+	// isPatient says that the user has set no limit. The timeout then counts from the last time that a node had
+	// messages pending, and it is extended for the detection of crashes.
+	isPatient bool
+	// isComparison says that the run belongs to a Comparison. Each message is then published only when the network is
+	// quiet after the previous one. Afterward the run measures round trips, and crashes nodes; see crashToDetect.
+	isComparison bool
+	// measuresDetection makes the run measure how the membership detects the crashes in Config.Faults.
+	measuresDetection bool
 
 	members *memberLog // nil unless failure detection is being measured
 	running *cluster.Network
-	nodes   []record.Node    // a copy, because another goroutine uses running to apply faults
-	key     *keytls.Key      // the key of the network; nil without TLS
+
+	// nodes and key are taken from running, so that they can be read while another goroutine modifies running to
+	// apply faults.
+	nodes []record.Node
+	key   *keytls.Key // the key of the network; nil without TLS
+
 	clients []*client.Client // connections to the nodes that respond
 
 	pendingAt   time.Time // when a node last had messages pending; see wire.Status.Pending
-	faultsBegan time.Time // the times of the faults count from this time, or from a little later
-	audience    []int     // see sim.Config.Audience
+	faultsBegan time.Time // time 0 of Config.Faults, or a moment before it
+	audience    []int     // the honest subscribers, ascending; see sim.Config.Audience
 	expired     bool      // the timeout passed before the network was quiet
 
 	// isUrgent says for each message ID whether the message is urgent. The nodes cannot tell, because with
@@ -70,7 +79,9 @@ type processes struct {
 // run starts a network, measures it, and always stops it. The network's state is in a temporary directory. If this
 // process is killed, the nodes exit too; a paused node exits as soon as it resumes.
 func (p *processes) run(ctx context.Context) (outcome, error) {
-	if p.Protocol.Info().IsAdded { // the simulator explains mistakes that would only make real nodes time out
+	// A protocol that a user has added may have mistakes. The simulator explains them, whereas real nodes would only
+	// time out.
+	if p.Protocol.Info().IsAdded {
 		if err := sim.TryOnce(ctx, p.Protocol); err != nil {
 			return outcome{}, err
 		}
@@ -116,7 +127,8 @@ func (p *processes) startOptions() cluster.StartOptions {
 		Topics:        p.subscriptions(),
 		Data:          p.Dataset(),
 		DataSeed:      p.Seed,
-		// Without NoSpares, a spare copy would spread a message after a fault although the protocol has not sent it.
+		// Spare copies are turned off, because they would spread a message after a fault although the protocol has not
+		// sent it.
 		Node: settings.Node{Signed: p.Signed, Compress: p.Compress, NoSpares: true},
 	}
 }
@@ -141,7 +153,7 @@ func (p *processes) measure(ctx context.Context) (real outcome, err error) {
 		return real, err
 	}
 
-	if p.inTurn {
+	if p.isComparison {
 		if real.roundTrips, err = p.measureRoundTrips(ctx); err != nil {
 			return real, err
 		}
@@ -150,7 +162,7 @@ func (p *processes) measure(ctx context.Context) (real outcome, err error) {
 		return real, err
 	}
 
-	if crash := crashToDetect(p.Config); p.inTurn && crash != nil {
+	if crash := crashToDetect(p.Config); p.isComparison && crash != nil {
 		real.ageAtCrash = time.Since(readyAt)
 		err = p.measureDetection(ctx, crash, &real.Result)
 	}
@@ -199,7 +211,7 @@ func (p *processes) measureRoundTrips(ctx context.Context) (roundTrips []time.Du
 
 // collectMetrics queries the nodes after the workload, and adds the metrics and the traces to the outcome.
 func (p *processes) collectMetrics(ctx context.Context, real *outcome) (err error) {
-	if p.MeasuresRows() {
+	if p.MeasuresRows() { // the protocol or the membership has metrics of its own
 		err := p.collectMeasurements(ctx, &real.Result)
 		p.DropUnmeasured(&real.Result)
 		if err != nil {
@@ -220,7 +232,7 @@ func (p *processes) collectMetrics(ctx context.Context, real *outcome) (err erro
 		return nil
 	}
 
-	// Tracing must follow measureOverlay, because it resumes paused nodes.
+	// traceAll resumes paused nodes, so it must come after measureOverlay.
 	real.messages, err = p.traceAll(ctx, real.accepted)
 	real.setSpread()
 	if p.HasUrgent() {
@@ -272,7 +284,8 @@ func request[T any](ctx context.Context, node int, ask func(context.Context) (T,
 	return reply, err
 }
 
-// poll calls check repeatedly until check is done or fails. After the timeout, it sets p.expired and returns no error.
+// poll calls check repeatedly until check is done or fails, or until the timeout. The timeout is no error: poll sets
+// p.expired to whether the timeout has passed.
 func (p *processes) poll(ctx context.Context, check func() (done bool, err error)) error {
 	start := time.Now()
 	p.expired = false

@@ -10,15 +10,16 @@ import (
 	"gossip/internal/real/client"
 )
 
-// traffic sums the packet counters of all nodes. It stops early, with isSettled false, at a node that is busy or
-// that belongs to the audience and has fewer messages than given.
-func (p *processes) traffic(ctx context.Context, messages int) (sum wire.Traffic, isSettled bool, err error) {
+// sumCounters sums the packet counters of all nodes, if all nodes are settled. A node is settled if it is not busy
+// and, if it belongs to the audience, has at least the given number of messages. At the first node that is not
+// settled, sumCounters returns the incomplete sum and false.
+func (p *processes) sumCounters(ctx context.Context, messages int) (sum wire.Traffic, isSettled bool, err error) {
 	for _, c := range p.clients {
 		s, err := request(ctx, c.Identity().Node, c.Status)
 		if s.Pending {
 			p.pendingAt = time.Now()
 		}
-		lacksMessages := s.Messages < messages && p.counts(c.Identity().Node)
+		lacksMessages := s.Messages < messages && p.isInAudience(c.Identity().Node)
 		if err != nil || lacksMessages || p.isBusy(s) {
 			return sum, false, err
 		}
@@ -52,8 +53,8 @@ func (p *processes) isConnecting(link wire.PeerStatus) bool {
 	return slices.ContainsFunc(p.clients, isOtherEnd)
 }
 
-// waitQuiet waits until nodes send no more relays, and no control packets except those of cycles. If
-// delivery is guaranteed, it also waits until all nodes have the messages.
+// waitQuiet waits until nodes send no more relays, and no control packets except those of cycles. If delivery is
+// guaranteed, it also waits until all nodes have the given number of messages.
 func (p *processes) waitQuiet(ctx context.Context, messages int) error {
 	if p.Protocol.GivesUpAfter() > 0 {
 		if err := p.waitRepaired(ctx, messages); err != nil || p.expired {
@@ -72,15 +73,16 @@ func (p *processes) waitQuiet(ctx context.Context, messages int) error {
 	var last wire.Traffic
 	quietSince := time.Now()
 	return p.poll(ctx, func() (bool, error) {
-		askedAt := time.Now() // the answers say nothing about a later time
-		now, isSettled, err := p.traffic(ctx, awaited)
-		if err == nil && isSettled && awaited < messages {
+		askedAt := time.Now() // the quiet period is measured up to here, since the replies may take long
+		now, isSettled, err := p.sumCounters(ctx, awaited)
+		if err == nil && isSettled && awaited < messages { // delivery is not guaranteed
 			isSettled, err = p.hasStoppedSpreading(ctx, messages)
 		}
 		if err != nil {
 			return false, err
 		}
 
+		// Any activity starts the quiet period again.
 		hasUnreceived := now.RelaysSent > now.RelaysReceived // relays are in flight or lost
 		isRelaying := now.RelaysSent != last.RelaysSent || (isLossless && hasUnreceived)
 		sendsControl := !hasCycles && now.ControlSent != last.ControlSent
@@ -89,15 +91,17 @@ func (p *processes) waitQuiet(ctx context.Context, messages int) error {
 			quietSince = time.Now()
 		}
 
-		overdue := askedAt.Sub(quietSince) - p.quietTime()
-		if overdue < 0 {
+		extraQuiet := askedAt.Sub(quietSince) - p.quietTime() // by how much the quiet period exceeds what is needed
+		if extraQuiet < 0 {
 			return false, nil
 		}
 
-		// If a packet may only be late, the wait ends early only if no node lacks a message.
+		// With losses or faults, a packet that seems lost may only be late. So there is a grace period, during which
+		// the wait ends only if no node lacks a message.
 		mayBeLate := !isLossless && (!hasCycles || hasUnreceived)
-		if mayBeLate && overdue < min(maxLateness, p.timeout/4) {
-			_, isSettled, err = p.traffic(ctx, messages)
+		gracePeriod := min(maxLateness, p.timeout/4)
+		if mayBeLate && extraQuiet < gracePeriod {
+			_, isSettled, err = p.sumCounters(ctx, messages)
 		}
 		return isSettled, err
 	})
@@ -120,25 +124,27 @@ func (p *processes) hasStoppedSpreading(ctx context.Context, messages int) (bool
 		nodes = append(nodes, s)
 	}
 
-	lacksMessages := func(s wire.Status) bool { return s.Messages < messages && p.counts(s.Node) }
+	lacksMessages := func(s wire.Status) bool { return s.Messages < messages && p.isInAudience(s.Node) }
 	if !slices.ContainsFunc(nodes, lacksMessages) {
 		return true, nil
 	}
 
+	// Look for a node that has something to offer to another node, and can reach it.
 	network := p.running.Record()
 	links := network.LinkModel()
 	hasMembership := p.Protocol.HasMembership()
+	// After an outage, a membership restores links, and a reliable protocol then reconciles over them.
 	reconciles := hasMembership && p.Protocol.Info().Reliable && p.hasOutages()
 	for _, from := range nodes {
 		for _, to := range nodes {
-			isAhead := from.Messages > to.Messages && p.counts(from.Node) && p.counts(to.Node)
+			isAhead := from.Messages > to.Messages && p.isInAudience(from.Node) && p.isInAudience(to.Node)
 			offers := from.Spreading || (reconciles && isAhead)
 			if !offers || from.Node == to.Node {
 				continue
 			}
 
 			isPeer := slices.ContainsFunc(from.Peers, func(link wire.PeerStatus) bool { return link.ID == to.Node })
-			conditions := links.Conditions(from.Node-1, to.Node-1)
+			conditions := links.Conditions(from.Node-1, to.Node-1) // the model counts nodes from 0
 			letsPacketsPass := !conditions.Drops() && conditions.Loss < 1
 			if (isPeer || hasMembership) && letsPacketsPass {
 				return false, nil
@@ -157,13 +163,14 @@ func (p *processes) waitRepaired(ctx context.Context, messages int) error {
 	var relays int64
 	relayedAt := time.Now()
 	return p.poll(ctx, func() (bool, error) {
-		p.pendingAt = time.Now() // the default timeout must not end the repair
-		_, isSettled, err := p.traffic(ctx, messages)
-		if isSettled || err != nil {
-			return isSettled, err
+		p.pendingAt = time.Now() // counts as pending, so that poll does not apply a default timeout to the repair
+		_, isComplete, err := p.sumCounters(ctx, messages)
+		if isComplete || err != nil {
+			return isComplete, err
 		}
 
-		now, isIdle, err := p.traffic(ctx, 0)
+		// Some node is busy or lacks a message. The protocol has given up if nothing has happened for long enough.
+		now, isIdle, err := p.sumCounters(ctx, 0)
 		if !isIdle || now.RelaysReceived != relays {
 			relays = now.RelaysReceived
 			relayedAt = time.Now()
@@ -172,10 +179,11 @@ func (p *processes) waitRepaired(ctx context.Context, messages int) error {
 	})
 }
 
-// quietTime returns how long the nodes must send no relay before no further relay is expected. A packet may linger
-// or be in flight, and nodes may pause for their longest interval between cycles. That interval is left out if
-// delivery is guaranteed, because waitQuiet then counts the messages.
+// quietTime returns for how long the nodes must have sent no relay before the network counts as quiet. The time allows
+// for a packet that waits for its batch or is in flight, and for the longest interval between a node's cycles. That
+// interval is left out for a reliable protocol, because waitQuiet then counts the messages.
 func (p *processes) quietTime() time.Duration {
+	// Assume the worst of the faults that slow down or delay packets.
 	slowdown := 1.0
 	var lag time.Duration
 	for _, c := range p.Faults {
@@ -183,8 +191,9 @@ func (p *processes) quietTime() time.Duration {
 		lag = max(lag, c.Delay)
 	}
 
+	const minQuiet = 60 * time.Millisecond
 	longestFlight := time.Duration(slowdown * float64(p.Network.LongestLatency()))
-	quiet := 60*time.Millisecond + longestFlight + p.Protocol.Linger() + lag
+	quiet := minQuiet + longestFlight + p.Protocol.Linger() + lag
 	if rate := p.Network.Uploads.Slowest(); rate > 0 {
 		const controlBytes = 4 << 10 // announcements and requests that may wait for the upload
 		quiet += controlBytes * time.Second / time.Duration(rate)
@@ -195,7 +204,8 @@ func (p *processes) quietTime() time.Duration {
 		return quiet
 	}
 	maxInterval := p.Protocol.MaxInterval()
-	return quiet + maxInterval + maxInterval/5
+	margin := maxInterval / 5
+	return quiet + maxInterval + margin
 }
 
 // meanTolerance is the fraction of the mean by which an estimate may be off.

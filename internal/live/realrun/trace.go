@@ -25,7 +25,9 @@ func (p *processes) traceAll(ctx context.Context, accepted []wire.PostReply) ([]
 		return nil, err
 	}
 
-	uncounted := p.Byzantine() // includes the nodes whose Byzantine fault has ended
+	// The summaries leave out the nodes that were Byzantine at any time, and the nodes outside Config.Among.
+	// CountHonest treats both alike.
+	uncounted := p.Byzantine()
 	for _, node := range p.nodes {
 		if !p.IsAmong(node.ID) {
 			uncounted = append(uncounted, node.ID)
@@ -35,16 +37,16 @@ func (p *processes) traceAll(ctx context.Context, accepted []wire.PostReply) ([]
 	var messages []observe.Traced
 	for _, reply := range accepted {
 		message, err := observe.Trace(ctx, p.running, reply.ID)
-		if problem.KindOf(err) == problem.NoSuchNode && len(p.Faults) > 0 {
+		if problem.KindOf(err) == problem.NoSuchNode && len(p.Faults) > 0 { // no node has the message
 			message, err = p.traceOfLost(reply)
 		}
 		if err != nil {
 			return nil, err
 		}
 
-		lost := slices.Concat(message.Dead, message.Unanswered)
-		if len(lost) > 0 && len(p.Faults) == 0 {
-			return nil, fmt.Errorf("%s exited or stopped responding", text.Nodes(lost))
+		failed := slices.Concat(message.Dead, message.Unanswered)
+		if len(failed) > 0 && len(p.Faults) == 0 {
+			return nil, fmt.Errorf("%s exited or stopped responding", text.Nodes(failed))
 		}
 
 		if resumed {
@@ -106,7 +108,7 @@ func dropArrivalsAfter(message *observe.Traced, end time.Time) {
 		node.Arrivals = slices.DeleteFunc(node.Arrivals, isLate)
 		if len(node.Arrivals) == 0 {
 			node.HoldsChanged, node.GotChanged = false, false
-			node.WithoutPath = 0 // these arrivals have no times, but none precedes the delivery
+			node.WithoutPath = 0 // these arrivals have no times, but they came after the delivery, which was too late
 		}
 	}
 	message.Summary = observe.Summarize(message.Origin, message.Living)

@@ -27,7 +27,7 @@ func (p *processes) disseminate(ctx context.Context) (real outcome, err error) {
 		return real, err
 	}
 
-	if p.detects && p.Protocol.HasMembership() {
+	if p.measuresDetection && p.Protocol.HasMembership() {
 		if p.members, err = watchMembers(ctx, p.running); err != nil {
 			return real, err
 		}
@@ -37,7 +37,7 @@ func (p *processes) disseminate(ctx context.Context) (real outcome, err error) {
 	if real.accepted, err = p.publishAll(ctx); err != nil {
 		return real, err
 	}
-	if len(p.Faults) > 0 {
+	if len(p.Faults) > 0 { // the faults may have ended or restarted nodes
 		if err := p.connect(ctx); err != nil {
 			return real, err
 		}
@@ -50,6 +50,7 @@ func (p *processes) disseminate(ctx context.Context) (real outcome, err error) {
 	if err != nil {
 		return real, err
 	}
+
 	// The traffic is only known if all nodes report it. The counters of a crashed process are lost, and a paused
 	// process does not reply.
 	hasCrash := slices.ContainsFunc(p.Faults, func(c fault.Change) bool { return c.Kind == fault.Down })
@@ -85,6 +86,7 @@ func (p *processes) publishAll(ctx context.Context) ([]wire.PostReply, error) {
 			applied <- f
 		})
 	})
+	// Wait until the faults at time 0 are in force.
 	for _, c := range p.Faults {
 		if c.At == 0 {
 			<-applied
@@ -104,7 +106,7 @@ func (p *processes) publishAll(ctx context.Context) ([]wire.PostReply, error) {
 			}
 		})
 
-		if p.inTurn {
+		if p.isComparison { // let each message spread before the next one
 			working.Wait()
 			if errs[i] == nil {
 				errs[i] = p.waitQuiet(ctx, i+1)
@@ -120,6 +122,7 @@ func (p *processes) publishAll(ctx context.Context) ([]wire.PostReply, error) {
 	for i, reply := range accepted {
 		p.isUrgent[reply.ID] = p.Messages[i].IsUrgent
 	}
+	// A message that its origin did not accept has an empty reply.
 	accepted = slices.DeleteFunc(accepted, func(reply wire.PostReply) bool { return reply.ID == "" })
 	errs = append(errs, faultsErr)
 	return accepted, errors.Join(errs...)
@@ -149,11 +152,11 @@ func (p *processes) publish(ctx context.Context, index int) (wire.PostReply, err
 	return accepted, nil
 }
 
-// aggregate waits until the estimates of all nodes are close to the mean of the node IDs, or until the timeout. The
-// median of the IDs equals their mean, but for a median it is also enough that all nodes agree.
+// aggregate waits until the estimates of all nodes are close to the true result, or until the timeout. The input of
+// each node is its ID, so the mean and the median are the same. For a median, it is also enough that all nodes agree.
 func (p *processes) aggregate(ctx context.Context) (real outcome, err error) {
-	mean := float64(len(p.clients)+1) / 2
-	worst := 0.0 // the largest relative error in the latest poll
+	mean := float64(len(p.clients)+1) / 2 // the mean of the IDs 1, 2, ...
+	worst := 0.0                          // the largest relative error in the latest poll
 	err = p.poll(ctx, func() (bool, error) {
 		worst = 0
 		real.estimates = nil
