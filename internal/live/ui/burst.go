@@ -10,30 +10,31 @@ import (
 	"gossip/internal/live/observe"
 )
 
-// maxTraced is how many messages of a burst are shown. The user could not tell more messages apart.
+// maxTraced is how many messages of a burst, or keys of the shared state, are shown. The user could not tell more of
+// them apart.
 const maxTraced = 8
 
 // A burst holds the messages that are delivered at about the same time. They may be new messages, or old messages
 // that arrive late, as when a partition heals. A burst ends when the deliveries stop, so under a constant load it
 // never ends.
 type burst struct {
-	mu      sync.Mutex
-	start   int64          // a time just before the earliest delivery, in Unix ns
-	last    time.Time      // when the last delivery was reported
-	latest  []burstMessage // the latest messages, at most maxTraced
-	slowest time.Duration  // the longest time from acceptance to delivery since the last call of takeSlowest
+	mu         sync.Mutex
+	start      int64          // a time just before the earliest delivery, in Unix ns
+	lastReport time.Time      // when the last delivery was reported
+	latest     []burstMessage // the latest messages, at most maxTraced
+	slowest    time.Duration  // the longest time from acceptance to delivery since the last call of takeSlowest
 
 	subscribers map[string][]int // the IDs of the subscribers, by topic
 }
 
 type burstMessage struct {
-	id    string // "" stands for the latest message in the network
+	id    string // "" in the placeholder of newBurst; for observe.Trace, "" selects the latest message
 	topic string
 	nodes int // the number of nodes that got the message; with a topic, only its subscribers count
 }
 
 // newBurst returns a burst with a placeholder for the latest message, which may have arrived just before the page
-// was opened. The first reported delivery replaces the placeholder.
+// was opened. The placeholder counts as having reached all nodes. The first reported delivery replaces it.
 func newBurst() burst { return burst{latest: []burstMessage{{nodes: math.MaxInt}}} }
 
 // add records the deliveries among the events.
@@ -45,15 +46,16 @@ func (b *burst) add(events []observe.Event) error {
 			continue // the event is not a delivery
 		}
 
-		beginsBurst := len(b.latest) == 0 || b.latest[0].id == ""
-		if beginsBurst {
+		isFirstDelivery := len(b.latest) == 0 || b.latest[0].id == "" // there is no message, or only the placeholder
+		if isFirstDelivery {
 			b.latest = nil
 			b.start = math.MaxInt64
 		}
+
 		// Nodes report independently, so the earliest delivery need not be reported first. The burst starts a
 		// millisecond before that delivery, so that the page can show its packet arriving.
 		b.start = min(b.start, e.TimeNS-int64(time.Millisecond))
-		b.last = time.Now()
+		b.lastReport = time.Now()
 		b.slowest = max(b.slowest, e.SinceAccepted)
 
 		i := slices.IndexFunc(b.latest, func(m burstMessage) bool { return isSameMessage(m.id, e.ID) })
@@ -91,13 +93,14 @@ func (b *burst) setSubscribers(byTopic map[string][]int) {
 	b.subscribers = byTopic
 }
 
-// settled returns the latest messages and the start of the burst if the burst has ended; the next delivery then
+// takeIfEnded returns the latest messages and the start of the burst if the burst has ended; the next delivery then
 // begins a new burst. Otherwise it returns no messages. running is the number of running nodes.
-func (b *burst) settled(running int, latency time.Duration) (messages []burstMessage, start int64) {
+func (b *burst) takeIfEnded(running int, latency time.Duration) (messages []burstMessage, start int64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 
-	quiet := 200*time.Millisecond + 2*latency // further copies may be in flight
+	// The burst has ended after this time without a delivery. Until then, further copies may be in flight.
+	quiet := 200*time.Millisecond + 2*latency
 	isIncomplete := func(m burstMessage) bool {
 		reachedAll := m.nodes >= running
 		reachedSubscribers := m.topic != "" && m.nodes >= len(b.subscribers[m.topic])
@@ -107,7 +110,7 @@ func (b *burst) settled(running int, latency time.Duration) (messages []burstMes
 		quiet += 2 * time.Second // nodes may wait for their next cycle
 	}
 
-	if time.Since(b.last) >= quiet {
+	if time.Since(b.lastReport) >= quiet {
 		messages = b.latest
 		b.latest = nil
 	}

@@ -14,8 +14,8 @@ import (
 	"gossip/internal/base/problem"
 )
 
-// commands lists the commands of the gossip program that the page may run.
-var commands = []string{"send-message", "fault", "heal", "restart-node", "add-node", "remove-node", "bench",
+// allowedCommands lists the commands of the gossip program that the page may run.
+var allowedCommands = []string{"send-message", "fault", "heal", "restart-node", "add-node", "remove-node", "bench",
 	"set", "set-input"}
 
 // do runs the command line in the request with the gossip program, and returns its text output. So a click in the
@@ -23,7 +23,7 @@ var commands = []string{"send-message", "fault", "heal", "restart-node", "add-no
 func (o Options) do(r *http.Request) (string, error) {
 	var words []string
 	err := json.NewDecoder(r.Body).Decode(&words)
-	isAllowed := len(words) > 0 && slices.Contains(commands, words[0])
+	isAllowed := len(words) > 0 && slices.Contains(allowedCommands, words[0])
 	if err != nil || !isAllowed {
 		return "", problem.Usagef("the web UI cannot run the command %q", words)
 	}
@@ -52,8 +52,9 @@ func (o Options) runCommand(ctx context.Context, words []string) (string, error)
 
 	lines := bufio.NewReader(out)
 	firstLine, err := lines.ReadString('\n')
-	if isFault && err == nil && !strings.HasPrefix(firstLine, "error: ") {
-		go func() {
+	faultHasBegun := isFault && err == nil && !strings.HasPrefix(firstLine, "error: ")
+	if faultHasBegun {
+		go func() { // let the command run to its end in the background
 			_, _ = io.Copy(io.Discard, lines)
 			_ = command.Wait()
 		}()
@@ -63,6 +64,7 @@ func (o Options) runCommand(ctx context.Context, words []string) (string, error)
 	rest, _ := io.ReadAll(lines)
 	output := firstLine + string(rest)
 	if err := command.Wait(); err != nil {
+		// A command that fails writes "error: TEXT", and perhaps "hint: HINT".
 		text, hint, _ := strings.Cut(strings.TrimPrefix(output, "error: "), "hint: ")
 		return "", problem.Usagef("%s", strings.TrimSpace(text)).WithHint(strings.TrimSpace(hint))
 	}

@@ -10,15 +10,16 @@ import (
 	"gossip/internal/web/recording"
 )
 
-// addTraced adds to a recording how messages spread among real nodes. Time 0 is when the first message was accepted,
-// or since (in Unix ns) if that is later. A node that had a message before time 0 has it from the start.
-func addTraced(r *recording.Recording, messages []observe.Traced, since int64, latency time.Duration) {
+// addTraced adds to a recording how messages spread among real nodes. Time 0 of the recording is when the first
+// message was accepted, but not earlier than notBeforeNS (a Unix time). A node that had a message before time 0 has it
+// from the start.
+func addTraced(r *recording.Recording, messages []observe.Traced, notBeforeNS int64, latency time.Duration) {
 	slices.SortFunc(messages, func(a, b observe.Traced) int { return cmp.Compare(a.AcceptedNS, b.AcceptedNS) })
-	since = max(since, messages[0].AcceptedNS)
+	startNS := max(notBeforeNS, messages[0].AcceptedNS)
 
 	var copies []arrivedCopy
 	for i, m := range messages {
-		accepted := (m.AcceptedNS - since) / 1000 // in µs
+		accepted := (m.AcceptedNS - startNS) / 1000 // in µs; negative if the message is older than the recording
 		origin := slices.Index(r.IDs, m.Origin)
 		r.Messages = append(r.Messages, recording.Message{Text: m.Text, Origin: origin, At: accepted})
 		addChangedTexts(r, m, i, accepted)
@@ -32,6 +33,8 @@ func addTraced(r *recording.Recording, messages []observe.Traced, since int64, l
 
 	// index returns the position of a node in r.IDs, or -1 for a client or a removed node.
 	index := func(id gossip.NodeID) int { return slices.Index(r.IDs, int(id)) }
+
+	// Add the packets in the order in which they left.
 	slices.SortStableFunc(copies, func(a, b arrivedCopy) int { return cmp.Compare(a.start, b.start) })
 	for _, c := range copies {
 		from, to := index(c.path.Before()), index(c.path.Last())
@@ -40,11 +43,13 @@ func addTraced(r *recording.Recording, messages []observe.Traced, since int64, l
 		}
 	}
 
+	// Add the deliveries in the order in which they happened.
 	slices.SortStableFunc(copies, byEnd)
 	for _, c := range copies {
 		from, to := index(c.path.Before()), index(c.path.Last())
 		if to >= 0 && c.kind == recording.FirstCopy {
-			r.Deliveries.Add(to, from, c.end, c.path.Len()-1, c.message)
+			hop := c.path.Len() - 1
+			r.Deliveries.Add(to, from, c.end, hop, c.message)
 		}
 		r.End = max(r.End, c.end)
 	}
@@ -60,9 +65,9 @@ type arrivedCopy struct {
 
 func byEnd(a, b arrivedCopy) int { return cmp.Compare(a.end, b.end) }
 
-// copiesOf lists all copies of a message. Nodes do not report when they send, so the start of each copy is an
-// estimate: the copy leaves its sender when the message is delivered there, but no earlier than the latency of the
-// links can explain.
+// copiesOf lists all copies of a message, with times that count from its acceptance. Nodes do not report when they
+// send, so the start of each copy is an estimate: the copy leaves its sender when the message is delivered there. If
+// the hop would then take longer than the latency of the links can explain, the copy leaves later.
 func copiesOf(m observe.Traced, latency time.Duration) (copies []arrivedCopy) {
 	const forwardingTime = 10 * time.Millisecond // how long a node may need to forward a message
 	longestHop := (latency + forwardingTime).Microseconds()
@@ -79,8 +84,10 @@ func copiesOf(m observe.Traced, latency time.Duration) (copies []arrivedCopy) {
 		}
 	}
 
+	// Follow the path of each copy to find when it left its sender. Where a node on the path has no known delivery,
+	// append a copy for that delivery; the loop does not visit the appended copies.
 	slices.SortStableFunc(copies, byEnd)
-	for i, c := range copies { // the loop does not visit the copies that it appends
+	for i, c := range copies {
 		path := c.path.AppendIDs(nil)
 		hops := len(path) - 1
 		var sentAt int64 // when the copy left the previous node of the path

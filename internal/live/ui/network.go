@@ -35,7 +35,7 @@ func (o Options) follow(w http.ResponseWriter, r *http.Request, commands *atomic
 		_ = http.NewResponseController(w).Flush()
 	}
 
-	// Try to open the network once a second, and after each command.
+	// Try to open the network once a second, and after each command. The first attempt is made without a delay.
 	var nextAttempt time.Time
 	var seenCommands int64
 	for delay := time.Duration(0); wait.Sleep(r.Context(), delay); delay = pollInterval {
@@ -51,7 +51,7 @@ func (o Options) follow(w http.ResponseWriter, r *http.Request, commands *atomic
 			continue
 		}
 
-		clear(last)
+		clear(last) // report everything about the new network, even if it equals the previous one
 		f := follower{send: send, network: network, commands: commands, burst: newBurst()}
 		f.run(r.Context())
 	}
@@ -71,7 +71,7 @@ type follower struct {
 	estimates liveEstimates
 
 	surveyedAt time.Time           // when the last survey ended
-	resting    recording.Recording // the network at the last survey, without messages
+	resting    recording.Recording // the network at the last survey, without messages; recordings start as copies of it
 	running    int                 // the number of running nodes at the last survey
 	latency    time.Duration       // the longest latency of the links
 
@@ -81,6 +81,7 @@ type follower struct {
 
 // run reports the network until the network or ctx has ended.
 func (f *follower) run(ctx context.Context) {
+	// Watch a copy of the network, because each survey modifies f.network.
 	watched, err := f.network.Reload()
 	if err != nil {
 		return
@@ -99,14 +100,16 @@ func (f *follower) run(ctx context.Context) {
 				f.report(ctx)
 			})
 		},
-		Tell: f.note,
+		Tell: f.addEvents,
 		Over: func() {},
 	})
 }
 
-func (f *follower) note(events []observe.Event) error {
+// addEvents collects the events of the nodes for the next report.
+func (f *follower) addEvents(events []observe.Event) error {
 	isChange := func(e observe.Event) bool {
-		return e.Event.Event == wire.MemberEvent || e.Event.Event == wire.LinkEvent || e.State != ""
+		isOfProcess := e.State != "" // a node has joined, ended or come back
+		return e.Event.Event == wire.MemberEvent || e.Event.Event == wire.LinkEvent || isOfProcess
 	}
 	if slices.ContainsFunc(events, isChange) {
 		f.changed.Store(true)
@@ -117,14 +120,14 @@ func (f *follower) note(events []observe.Event) error {
 	return f.burst.add(events)
 }
 
-// report surveys the nodes repeatedly, but pauses for most of the time. It also sends how new messages and values
-// have spread. It returns when the network or ctx has ended.
+// report surveys the nodes repeatedly, and sends how new messages and values have spread. It returns when the network
+// or ctx has ended.
 func (f *follower) report(ctx context.Context) {
 	var seenCommands int64
 	nextSurvey := time.Now()
 	for wait.Sleep(ctx, pollInterval) {
-		// A change must not wait for nextSurvey: a paused node slows down each survey, and so makes the interval
-		// between surveys longer than a suspicion lasts.
+		// After a change, survey before nextSurvey. A paused node slows down each survey, and the pause grows with it.
+		// A suspicion could then begin and end between two surveys.
 		isOutdated := f.changed.Load() && time.Since(f.surveyedAt) > time.Second/2
 		hasNewCommand := f.commands.Load() != seenCommands
 		start := time.Now()
@@ -134,13 +137,13 @@ func (f *follower) report(ctx context.Context) {
 			if err := f.survey(ctx); errors.Is(err, problem.NotRunning) {
 				return
 			}
-			pause := max(time.Second, 3*time.Since(start))
+			pause := max(time.Second, 3*time.Since(start)) // regular surveys take at most a quarter of the time
 			nextSurvey = time.Now().Add(pause)
 		}
 
 		f.trace(ctx)
 		r := f.resting
-		if hasChanges := f.keys.record(&r, f.latency); hasChanges {
+		if hasChanges := f.keys.takeChanges(&r, f.latency); hasChanges {
 			f.send("recording", r)
 		}
 		if keys, ok := f.keys.current(); ok {
@@ -157,9 +160,8 @@ func (f *follower) trace(ctx context.Context) {
 	asking, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
 
-	messages, start := f.burst.settled(f.running, f.latency)
+	messages, start := f.burst.takeIfEnded(f.running, f.latency)
 	var all []observe.Traced
-
 	for _, m := range messages {
 		traced, err := observe.Trace(asking, f.network, m.id)
 		if err != nil {
@@ -173,10 +175,10 @@ func (f *follower) trace(ctx context.Context) {
 		}
 	}
 
-	for _, messages := range splitByTopic(all) {
+	for _, ofOneTopic := range splitByTopic(all) {
 		r := f.resting
-		setTopic(&r, messages[0].Topic, f.network.Record())
-		addTraced(&r, messages, start, f.latency)
+		setTopic(&r, ofOneTopic[0].Topic, f.network.Record())
+		addTraced(&r, ofOneTopic, start, f.latency)
 		f.send("recording", r)
 	}
 }

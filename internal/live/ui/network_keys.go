@@ -16,15 +16,17 @@ import (
 // maxChanges limits the number of changes that are kept for one key.
 const maxChanges = 10_000
 
-// liveKeys follows the shared state of real nodes: which values they hold, and how new values spread.
+// liveKeys follows the shared state of real nodes: which values they hold, and how new values spread. It collects the
+// changes that the nodes report. They are unrecorded until takeChanges moves them to a recording for the page.
 type liveKeys struct {
-	mu    sync.Mutex
-	keys  []*liveKey // at most maxTraced keys; the key that changed last is at the end
-	first time.Time  // when the first change that is not recorded yet was reported; zero if there is none
-	last  time.Time  // when a change was last reported
+	mu   sync.Mutex
+	keys []*liveKey // at most maxTraced keys; the key that changed last is at the end
 
-	reports map[int]int          // the number of changes that each node has reported, by node ID
-	known   map[int]stateVersion // the version of the state that was last read from each node, by node ID
+	firstChange time.Time // when the first unrecorded change was reported; zero if there is none
+	lastChange  time.Time // when a change was last reported
+
+	reports      map[int]int          // the number of changes that each node has reported, by node ID
+	readVersions map[int]stateVersion // the version of the state that was last read from each node, by node ID
 }
 
 // liveKey is a key of the shared state.
@@ -67,21 +69,23 @@ func (l *liveKeys) add(events []observe.Event) {
 }
 
 func (l *liveKeys) addChange(e observe.Event) {
-	l.last = time.Now()
-	if l.first.IsZero() {
-		l.first = l.last
+	l.lastChange = time.Now()
+	if l.firstChange.IsZero() {
+		l.firstChange = l.lastChange
 	}
 
 	k := l.moveToEnd(e.Key)
 	if k == nil {
-		return
+		return // there is no room to follow this key
 	}
 
 	if len(k.changes) == 0 {
 		k.before = maps.Clone(k.now)
 	}
 	if k.now[e.Node] == e.Value && k.before[e.Node] == e.Value {
-		delete(k.before, e.Node) // the new value was read from the node before this report arrived
+		// The new value was read from the node before this report arrived. It must not count as the earlier value,
+		// or the recording would show no change.
+		delete(k.before, e.Node)
 	}
 	if len(k.changes) >= maxChanges {
 		k.changes = k.changes[1:]
@@ -93,7 +97,7 @@ func (l *liveKeys) addChange(e observe.Event) {
 	} else {
 		k.now[e.Node] = e.Value
 	}
-	if e.From == 0 {
+	if e.From == 0 { // the value was written at this node
 		k.newest = e.Value
 	}
 }
@@ -113,7 +117,8 @@ func (l *liveKeys) moveToEnd(name string) *liveKey {
 	}
 
 	if len(k.now) == 0 {
-		clear(l.known) // other nodes may hold an earlier value that was not read
+		// Nodes may hold a value of this key that was never read or was dropped, so all nodes must be read again.
+		clear(l.readVersions)
 	}
 	l.keys = append(l.keys, k)
 	return k
@@ -128,7 +133,7 @@ func (l *liveKeys) index(name string) int {
 func (l *liveKeys) current() (keys []keyHolders, ok bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if !l.first.IsZero() && time.Since(l.first) < 2*time.Second {
+	if !l.firstChange.IsZero() && time.Since(l.firstChange) < 2*time.Second {
 		return nil, false
 	}
 
@@ -159,17 +164,19 @@ func (k *liveKey) holders() (values []valueHolders) {
 	return values
 }
 
-// record adds the changes of the keys to a recording, once the changes have stopped. It reports whether there is
-// something to show. Only a value whose write is among these changes has an origin; other values have the origin -1.
-func (l *liveKeys) record(r *recording.Recording, latency time.Duration) bool {
+// takeChanges moves the unrecorded changes to a recording, once the changes have stopped. It reports whether there is
+// something to show. Only a value whose write is among these changes has an origin.
+func (l *liveKeys) takeChanges(r *recording.Recording, latency time.Duration) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	quietTime := time.Second/2 + 4*latency // a hop takes three packets
-	if l.first.IsZero() || time.Since(l.last) < quietTime {
+
+	// A value needs three packets to get to the next node, so wait for more than three latencies.
+	quietTime := time.Second/2 + 4*latency
+	if l.firstChange.IsZero() || time.Since(l.lastChange) < quietTime {
 		return false
 	}
 
-	l.first = time.Time{}
+	l.firstChange = time.Time{}
 	held := make(recording.HeldValues)
 	var events []observe.Event
 	for _, k := range l.keys {
@@ -187,23 +194,30 @@ func (l *liveKeys) record(r *recording.Recording, latency time.Duration) bool {
 	return addValueChanges(r, held, events, latency)
 }
 
+// These stand for something that is missing in a recording.
+const (
+	noNode      = -1 // in place of the index of an origin, a sender or a peer
+	beforeStart = -1 // in place of the time of a write that precedes the recording
+)
+
 // addEarlierValues adds the values that the nodes had before a key changed, as held from the start of the recording.
 func addEarlierValues(r *recording.Recording, held recording.HeldValues, k *liveKey) {
 	for node, id := range r.IDs {
 		if value, has := k.before[id]; has {
-			message := r.AddValue(held, node, -1, 0, k.name, valueText(k.name, value))
-			r.Messages[message].Origin = -1
-			r.Messages[message].At = -1
+			message := r.AddValue(held, node, noNode, 0, k.name, valueText(k.name, value))
+			r.Messages[message].Origin = noNode
+			r.Messages[message].At = beforeStart
 		}
 	}
 }
 
 // addValueChanges adds the changes that nodes have reported, and reports whether any value has changed. The events
-// must be ordered by time. Time 0 is the first write or, if the first change came from a peer, when its packet was
-// sent.
+// must be ordered by time. If the first event is a write, it is time 0. Otherwise its value came from a peer, and
+// time 0 is when the peer's packet was sent.
 func addValueChanges(r *recording.Recording, held recording.HeldValues, events []observe.Event,
 	latency time.Duration) (changed bool) {
-	flightMicros := latency.Microseconds() + 100
+	const minFlightMicros = 100 // how long a packet is shown in flight if the links have no latency
+	flightMicros := latency.Microseconds() + minFlightMicros
 	startNS := events[0].TimeNS
 	if events[0].From != 0 {
 		startNS -= 1000 * flightMicros
@@ -224,16 +238,18 @@ func addValueChanges(r *recording.Recording, held recording.HeldValues, events [
 		changed = true
 		r.End = at
 
+		// AddValue takes the first node that has a value for its origin. Only a node that wrote the value is one.
 		m := &r.Messages[message]
 		isWrite := e.From == 0
-		isNewValue := message == messagesBefore
+		isNewValue := message == messagesBefore // AddValue has appended a message
 		switch {
-		case isWrite && m.Origin < 0:
+		case isWrite && m.Origin == noNode:
 			m.Origin = node
-			m.At = max(m.At, 0)
+			m.At = max(m.At, 0) // replaces beforeStart
 		case !isWrite && isNewValue:
-			m.Origin = -1 // the write has not been observed
+			m.Origin = noNode // the write has not been observed
 		}
+
 		if from >= 0 {
 			r.Packets.Add(from, node, max(at-flightMicros, 0), at, recording.FirstCopy, message)
 		}

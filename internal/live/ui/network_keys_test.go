@@ -27,9 +27,9 @@ func reportValue(l *liveKeys, node, from int, value string) {
 func recordKeys(t *testing.T, l *liveKeys) recording.Recording {
 	t.Helper()
 	r := recording.Recording{IDs: []int{1, 2, 3}}
-	require.False(t, l.record(&r, 0), "further changes may come")
+	require.False(t, l.takeChanges(&r, 0), "further changes may come")
 	time.Sleep(time.Second)
-	require.True(t, l.record(&r, 0))
+	require.True(t, l.takeChanges(&r, 0))
 	return r
 }
 
@@ -73,7 +73,7 @@ func TestOnlyANewWriteHasAnOrigin(t *testing.T) {
 			At: []int64{0, 0, 0, 100, 1100}, Hop: []int{0, 0, 0, 1, 2}, Message: []int{0, 0, 1, 1, 1}}, r.Deliveries)
 		assert.Equal(t, []string{"green[1 2 3]"}, holders(t, &l))
 
-		l.forgetOthers([]cluster.NodeInfo{{ID: 1, State: cluster.NodeStalled}, {ID: 2, State: cluster.NodeDead}})
+		l.forgetGoneNodes([]cluster.NodeInfo{{ID: 1, State: cluster.NodeStalled}, {ID: 2, State: cluster.NodeDead}})
 		assert.Equal(t, []string{"green[1]"}, holders(t, &l), "node 2 has crashed, and node 3 was removed")
 	})
 }

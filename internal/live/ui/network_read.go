@@ -22,7 +22,7 @@ type stateVersion struct {
 // read asks the nodes for the values that they have not reported: the values from before the page was opened, and
 // the values that a new process has fetched. It forgets the values of nodes that are dead or removed.
 func (l *liveKeys) read(ctx context.Context, network *cluster.Network, nodes []cluster.NodeInfo) {
-	unread, names, reports := l.beginRead(nodes)
+	unread, names, reportsBefore := l.beginRead(nodes)
 	values := make([]map[string]string, len(unread))
 	var reading sync.WaitGroup
 	for i, node := range unread {
@@ -34,7 +34,7 @@ func (l *liveKeys) read(ctx context.Context, network *cluster.Network, nodes []c
 	defer l.mu.Unlock()
 	for i, node := range unread {
 		// If the node has reported a change meanwhile, the values may be stale. The next survey reads them again.
-		hasChanged := l.reports[node.ID] != reports[node.ID]
+		hasChanged := l.reports[node.ID] != reportsBefore[node.ID]
 		if values[i] != nil && !hasChanged {
 			l.setValues(node, values[i])
 		}
@@ -47,13 +47,13 @@ func (l *liveKeys) beginRead(nodes []cluster.NodeInfo) (
 	unread []cluster.NodeInfo, names []string, reports map[int]int) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.forgetOthers(nodes)
-	if !l.first.IsZero() {
+	l.forgetGoneNodes(nodes)
+	if !l.firstChange.IsZero() {
 		return nil, nil, nil // the values are changing
 	}
 
 	for _, node := range nodes {
-		if node.State == cluster.NodeRunning && l.known[node.ID] != versionOf(node) {
+		if node.State == cluster.NodeRunning && l.readVersions[node.ID] != versionOf(node) {
 			unread = append(unread, node)
 		}
 	}
@@ -67,8 +67,8 @@ func versionOf(node cluster.NodeInfo) stateVersion {
 	return stateVersion{startedNS: node.Status.StartedNS, bytes: node.Status.StateBytes}
 }
 
-// forgetOthers drops the values of every node that is dead or is not among the given nodes.
-func (l *liveKeys) forgetOthers(nodes []cluster.NodeInfo) {
+// forgetGoneNodes drops the values of every node that is dead or is not among the given nodes.
+func (l *liveKeys) forgetGoneNodes(nodes []cluster.NodeInfo) {
 	isLive := make(map[int]bool)
 	for _, node := range nodes {
 		isLive[node.ID] = node.State != cluster.NodeDead
@@ -94,10 +94,10 @@ func (l *liveKeys) setValues(node cluster.NodeInfo, values map[string]string) {
 		}
 	}
 
-	if l.known == nil {
-		l.known = make(map[int]stateVersion)
+	if l.readVersions == nil {
+		l.readVersions = make(map[int]stateVersion)
 	}
-	l.known[node.ID] = versionOf(node)
+	l.readVersions[node.ID] = versionOf(node)
 }
 
 // readValues returns the values of a node by key, shortened as in its reports. It returns nil if the node does not
@@ -118,6 +118,7 @@ func readValues(ctx context.Context, network *cluster.Network, node cluster.Node
 		return nil
 	}
 	defer client.Close()
+
 	for _, name := range names {
 		reply, err := client.Read(ctx, name)
 		if err != nil {

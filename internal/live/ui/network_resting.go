@@ -19,6 +19,7 @@ func restingNetwork(rec record.Network, nodes []cluster.NodeInfo) recording.Reco
 
 	for _, node := range nodes {
 		r.IDs = append(r.IDs, node.ID)
+		// r.Groups stays nil if the topology has no groups. Otherwise it also covers the nodes that joined later.
 		if group := rec.Group(node.ID); group != record.NoGroup || r.Groups != nil {
 			r.Groups = append(r.Groups, group)
 		}
@@ -31,7 +32,7 @@ func restingNetwork(rec record.Network, nodes []cluster.NodeInfo) recording.Reco
 
 	for i, node := range nodes {
 		if node.State == cluster.NodeDead {
-			r.Changes.Add(i, -1, 0, false)
+			r.Changes.Add(i, noNode, 0, false) // the node itself is down from time 0
 		}
 		if conduct := rec.Conduct(node.ID); conduct != gossip.Honest {
 			r.Byzantine = append(r.Byzantine, i)
@@ -45,7 +46,7 @@ func restingNetwork(rec record.Network, nodes []cluster.NodeInfo) recording.Reco
 			}
 			isLinkDown := peer.Loss == 1 || slices.Contains(node.Down, peer.ID)
 			if isLinkDown && !rec.HasMembership() {
-				r.Changes.Add(i, peerIndex, 0, false)
+				r.Changes.Add(i, peerIndex, 0, false) // the link is down from time 0
 			}
 		}
 	}
@@ -53,7 +54,7 @@ func restingNetwork(rec record.Network, nodes []cluster.NodeInfo) recording.Reco
 	protocol, err := catalog.NewProtocolOver(rec.Membership, rec.Protocol, rec.Params)
 	if err == nil && protocol.HasMembership() {
 		r.SetMembership(protocol)
-		addRunning(r.Members, nodes)
+		addMemberViews(r.Members, nodes)
 	}
 	return r
 }
@@ -69,8 +70,8 @@ func addActivePartitions(r *recording.Recording, faults []record.Fault) {
 	r.Divide(0, active)
 }
 
-// addRunning adds the current peers and opinions of the running nodes.
-func addRunning(m *recording.Members, nodes []cluster.NodeInfo) {
+// addMemberViews adds the current peers and opinions of the running nodes, at time 0.
+func addMemberViews(m *recording.Members, nodes []cluster.NodeInfo) {
 	for i, node := range nodes {
 		if node.Members == nil {
 			continue

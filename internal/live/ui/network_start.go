@@ -30,7 +30,7 @@ type networkStatus struct {
 	Flags   []string `json:"flags"` // -N and --state-dir, unless they are the defaults
 
 	// The remaining fields describe the networks that the page may start.
-	Open            bool   `json:"open"`
+	Open            bool   `json:"open"` // see Options.OpenNodes
 	MinNodes        int    `json:"min_nodes"`
 	MaxNodes        int    `json:"max_nodes"`
 	DefaultNodes    int    `json:"default_nodes"`
@@ -67,8 +67,8 @@ type startChoices struct {
 	Membership string `json:"membership"`
 }
 
-// words validates the choices and returns their command line. The names of the protocol and the membership in it
-// come from the catalog, not from the request.
+// words validates the choices and returns their command line. No text of the request gets into the command line: the
+// names of the protocol and the membership are taken from the catalog.
 func (c startChoices) words(open bool) ([]string, error) {
 	nodes := defaultStartNodes
 	if c.Nodes != nil {
@@ -89,7 +89,7 @@ func (c startChoices) words(open bool) ([]string, error) {
 		"--num-nodes", strconv.Itoa(nodes),
 		"--protocol", protocol.Info().Name,
 		"--membership", cmp.Or(protocol.Membership().Name, catalog.Static),
-		"--ports-origin", "0",
+		"--ports-origin", "0", // any free ports
 		"--open=" + strconv.FormatBool(open),
 		"--quiet",
 	}, nil

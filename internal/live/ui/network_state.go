@@ -67,12 +67,16 @@ type load struct {
 	SlowestMS int64 `json:"slowest_ms"`
 }
 
+// add adds the counters of one node.
 func (l *load) add(node wire.Traffic) {
-	l.Duplicates += node.RelaysReceived - node.OtherTopics
+	var deliveries int64 // the histogram of delays counts each first arrival from a peer
 	for _, messages := range node.Delays {
-		l.Deliveries += messages
-		l.Duplicates -= messages
+		deliveries += messages
 	}
+	arrivals := node.RelaysReceived - node.OtherTopics // without the relays that were dropped for their topic
+
+	l.Deliveries += deliveries
+	l.Duplicates += arrivals - deliveries
 	l.Bytes += node.BytesSent
 }
 
@@ -80,7 +84,8 @@ func (l *load) add(node wire.Traffic) {
 func (f *follower) survey(ctx context.Context) error {
 	asking, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()
-	nodes, err := f.network.Nodes(asking) // a node that has not answered in time counts as stalled
+	// A node that has not answered in time counts as stalled. Nodes then returns an error, but also all nodes.
+	nodes, err := f.network.Nodes(asking)
 	if len(nodes) == 0 || ctx.Err() != nil {
 		return err
 	}

@@ -200,10 +200,10 @@ func TestTracedPathsBecomeCopies(t *testing.T) {
 func TestABurstIsOverWhenNoMoreDeliveriesCome(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		b := newBurst()
-		latest, _ := b.settled(2, 0)
+		latest, _ := b.takeIfEnded(2, 0)
 		assert.Equal(t, []burstMessage{{nodes: math.MaxInt}}, latest, "what came before the page")
 		settled := func(latency time.Duration) int {
-			messages, _ := b.settled(2, latency)
+			messages, _ := b.takeIfEnded(2, latency)
 			return len(messages)
 		}
 		deliver := func(node int, accepted time.Time) {
@@ -244,7 +244,7 @@ func TestABurstStartsWithItsEarliestDelivery(t *testing.T) {
 	} {
 		require.NoError(t, b.add([]observe.Event{{Event: e}}))
 	}
-	_, start := b.settled(2, 0)
+	_, start := b.takeIfEnded(2, 0)
 	r := recording.Recording{IDs: []int{1, 2}}
 	addTraced(&r, []observe.Traced{{Text: "m", AcceptedNS: accepted, Summary: observe.Summary{Origin: 1}}}, start, 0)
 	assert.Equal(t, []recording.Message{{Text: "m", Origin: 0, At: 0}}, r.Messages)

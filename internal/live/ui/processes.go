@@ -32,7 +32,7 @@ func (o Options) runProcesses(ctx context.Context, design *experiment.Design) (*
 	r := &recording.Recording{Title: "real processes", Protocol: cfg.Protocol.Info().Name, IsReal: true}
 	r.AddNotes(slices.Concat(design.PresetNotes, design.ParamNotes, design.CompressionNotes(), design.ModelNotes)...)
 	if cfg.Protocol.HasMembership() {
-		r.AddNotes("they record how messages spread, but no probes or suspicions")
+		r.AddNotes("they record how messages spread, but no probes or suspicions") // "they" are the real processes
 	}
 
 	spec := design.Points[0].Setup.Topology
@@ -50,7 +50,7 @@ func (o Options) runProcesses(ctx context.Context, design *experiment.Design) (*
 		if c.Kind == fault.Down || c.Kind == fault.Up {
 			at := max(c.At-start, 0).Microseconds()
 			for _, id := range c.Nodes {
-				r.Changes.Add(id-1, -1, at, c.Kind == fault.Up)
+				r.Changes.Add(id-1, noNode, at, c.Kind == fault.Up) // the node with index id-1 goes down or up
 			}
 			r.End = max(r.End, at)
 		}
