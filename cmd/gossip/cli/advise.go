@@ -56,7 +56,7 @@ time. If no setting helps, it exits with 3.
 
 `
 
-// adviseOptions are the flags of advise. It gives two kinds of advice: on a protocol, and on failure detection.
+// adviseOptions are the flags of advise. The command gives advice either on a protocol or on failure detection.
 type adviseOptions struct {
 	question   advise.Question  // the question for advice on a protocol
 	membership membershipAdvice // the question for advice on failure detection
@@ -149,8 +149,8 @@ func (o *adviseOptions) run(cmd *cobra.Command, c *cli) error {
 		return runAdvise(ctx, c, o.question, advise.Options{Seed: o.seed.Value, Theory: o.theory})
 	}
 
-	// Advice on failure detection has its own default size, so it gets only a number that the user gave. That number
-	// can also come from the hidden flag --nodes, which does not mark --num-nodes as changed.
+	// Advice on failure detection has its own default size, so pass the number of nodes on only if the user gave it.
+	// The hidden alias --nodes does not mark --num-nodes as changed, so compare the value with the default too.
 	hasNodeCount := cmd.Flags().Changed("num-nodes") || o.question.Nodes != defaultAdviceNodes
 	if hasNodeCount {
 		o.membership.question.Nodes = o.question.Nodes
@@ -162,9 +162,9 @@ func (o *adviseOptions) run(cmd *cobra.Command, c *cli) error {
 
 const defaultAdviceNodes = 1000
 
-// parseAdviceNodes parses --num-nodes before the kind of advice is known. So it accepts the wider of the two ranges,
-// that of advice on failure detection; runAdvise checks the narrower range of advice on a protocol. For a value
-// outside both ranges, the error names the narrower one.
+// parseAdviceNodes parses --num-nodes. The kind of advice is not known yet, so it accepts the wider range, which advice
+// on failure detection supports. runAdvise later checks the narrower range for advice on a protocol. If a value is
+// outside both ranges, the error states the narrower range.
 func parseAdviceNodes(arg string) (nodes int, err error) {
 	if err := flags.Int(&nodes, 0, tuning.MinNodes, advise.MaxNodes).Set(arg); err == nil {
 		return nodes, nil

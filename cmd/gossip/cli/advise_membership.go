@@ -124,8 +124,8 @@ func (m *membershipAdvice) isWanted(fs *pflag.FlagSet) (bool, error) {
 	return false, m.refuseDetectionFlags(fs)
 }
 
-// refuseDetectionFlags is for advice on a protocol, whose membership is static. It returns an error if a flag for
-// failure detection was given.
+// refuseDetectionFlags returns an error if a flag for failure detection was given. Call it only if the membership is
+// static, which means that the user wants advice on a protocol.
 func (m *membershipAdvice) refuseDetectionFlags(fs *pflag.FlagSet) error {
 	flag := firstChanged(fs, detectionGoalFlags+" "+latencyAdviceFlags)
 	if flag == "" {

@@ -18,8 +18,8 @@ const (
 	topologyAnnotation = "gossip_takes_topology"
 	// signedAnnotation holds the index of a command's argument that may be a negative number.
 	signedAnnotation = "gossip_signed_argument"
-	// exclusiveAnnotation is set on a flag, not on a command. It holds the groups of mutually exclusive flags in which
-	// that flag is listed first. Each group is a list of names, separated by spaces.
+	// exclusiveAnnotation holds groups of mutually exclusive flags, each as a list of names separated by spaces. A
+	// group is stored on its first flag, not on the command.
 	exclusiveAnnotation = "gossip_exclusive_flags"
 )
 
@@ -63,7 +63,12 @@ func checkExclusive(fs *pflag.FlagSet) error {
 	slices.Sort(groups)
 
 	for _, group := range groups {
-		given := slices.DeleteFunc(strings.Fields(group), func(name string) bool { return !fs.Changed(name) })
+		var given []string
+		for name := range strings.FieldsSeq(group) {
+			if fs.Changed(name) {
+				given = append(given, name)
+			}
+		}
 		if len(given) > 1 {
 			slices.Sort(given)
 			return problem.Usagef("--%s cannot be used together", strings.Join(given, " and --")).

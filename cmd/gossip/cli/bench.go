@@ -141,7 +141,8 @@ func setLoad(c *cli, plan *load.Plan, given *settings.Given, rec record.Network)
 	if given.IsGiven("messages") {
 		plan.Messages = n.Load.Count
 	} else {
-		// The benchmark sends as many messages as the time allows. Check must not assume the default of one message.
+		// Without --messages, the benchmark sends as many messages as the time allows. The default Count of 1 would
+		// make Check report that settings such as --rate have no effect.
 		n.Load.Count = math.MaxInt
 	}
 

@@ -35,7 +35,7 @@ func browserOpeners(system string, getenv func(string) string) (openers [][]stri
 	hasDisplay := getenv("DISPLAY") != "" || getenv("WAYLAND_DISPLAY") != ""
 
 	desktop := []string{"xdg-open"}
-	if hasChosenBrowser { // xdg-open reads BROWSER, so it comes first
+	if hasChosenBrowser { // try xdg-open first, because it reads BROWSER
 		openers = append(openers, desktop)
 	}
 	if isWSL { // WSL sets DISPLAY too, but the browser is a Windows program

@@ -178,8 +178,8 @@ func (c *cli) setGCPercent(percent int) {
 	}
 }
 
-// asksForJSON reports whether a command line has -o json, in any of its spellings. It replaces wantsJSON before the
-// flags are parsed, and if parsing them has failed.
+// asksForJSON reports whether a command line has -o json, in any of its spellings. Use it instead of wantsJSON when the
+// flags have not been parsed yet, or could not be parsed.
 func asksForJSON(args []string) bool {
 	for i, arg := range args {
 		format := ""

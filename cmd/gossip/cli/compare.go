@@ -122,7 +122,7 @@ func runCompare(ctx context.Context, c *cli, opts *compareOptions) (err error) {
 	}
 	c.noteEach(opts.Protocol.Notes(workload)...)
 
-	release := holdSignals() // the temporary network must be stopped
+	release := holdSignals() // a second Ctrl-C must not keep Run from stopping the temporary network
 	defer release()
 	report, err := opts.Run(ctx)
 	if err != nil {

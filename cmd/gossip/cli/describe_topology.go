@@ -72,7 +72,7 @@ and marked with "about", unless you pass --exact.
 			if err != nil {
 				return err
 			}
-			noteGraphFile(c, topology.FileInfo{Remark: r.FileNote})
+			noteGraphFile(c, topology.FileInfo{Remark: r.FileNote}) // a Remark alone is printed as it is
 			return c.print(r)
 		},
 		ValidArgsFunction: completeTopology,
@@ -182,7 +182,8 @@ func degreeText(d topology.DegreeSummary) string {
 	return summary + " (" + strings.Join(counts, ", ") + ")"
 }
 
-// figureText formats the value of a graph metric. It marks an estimate with "about", and says how it was found.
+// figureText formats the value of a graph metric. An estimate is marked with "about". The method that found the value
+// follows in parentheses, if the figure names a method.
 func figureText(f topology.Figure) string {
 	formatted := text.Number(f.Value)
 	if !f.Exact {

@@ -17,7 +17,7 @@ package cli
 //   - graph_file.go draws or exports a network.
 //   - help.go and topics.go write the help.
 //
-// The dependencies between the files have no cycles, so you can read from main.go down.
+// Start reading at main.go. The dependencies between the files have no cycles.
 //
 // Results go to stdout, everything else to stderr. A mistake on the command line is found before any network is
 // opened, and has the exit code 2.

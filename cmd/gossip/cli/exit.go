@@ -100,8 +100,8 @@ type errorReport struct {
 	Incomplete bool `json:"incomplete,omitempty"` // see incompleteError
 }
 
-// incompleteError marks an error whose cause may be that the node has not fetched the shared state from its peers, and
-// so lacks keys or tags that other nodes have.
+// incompleteError marks an error that may be due to missing state. The node has not fetched the shared state from its
+// peers, so it may lack keys or tags that other nodes have.
 type incompleteError struct{ error }
 
 func (e incompleteError) Unwrap() error { return e.error }
@@ -149,7 +149,9 @@ func wants(names ...string) cobra.PositionalArgs {
 		hint := fmt.Sprintf("%s --help", cmd.CommandPath())
 		switch {
 		case len(args) < needed:
-			if needed > 1 { // the user may have omitted an earlier argument than the one that the error names
+			// The error assumes that the last arguments are missing. If several are needed, an earlier one may be
+			// missing instead, so show them all.
+			if needed > 1 {
 				hint = "usage: " + cmd.UseLine() + "\n" + hint
 			}
 			return problem.Usagef("%s needs %s", cmd.Name(), names[len(args)]).WithHint(hint)
@@ -162,8 +164,8 @@ func wants(names ...string) cobra.PositionalArgs {
 
 // flagError rewrites an error of the flag parser for users.
 func (c *cli) flagError(cmd *cobra.Command, err error) error {
-	// The root command parses the flags only if no subcommand matched. Its first argument is then a mistyped command,
-	// as in gossip lst-nodes --metrics, and that mistake is the one to report.
+	// The root command parses the flags only if no subcommand matched. If it also got an argument, that argument is a
+	// mistyped command, as in gossip lst-nodes --metrics. Report the mistyped command instead of the flag.
 	if !cmd.HasParent() && cmd.Flags().NArg() > 0 {
 		return unknownCommand(cmd, cmd.Flags().Arg(0))
 	}

@@ -221,8 +221,8 @@ func faultNames(faults []record.Fault) (names []string) {
 	return names
 }
 
-// nothingHealed explains why heal without a name has cleared nothing. In that case, the only faults that can still be
-// active are link settings.
+// nothingHealed explains why a plain "gossip heal", without names, has cleared nothing. That command clears all faults
+// except link settings, so active holds only link settings.
 func nothingHealed(active []record.Fault) string {
 	if len(active) == 0 {
 		return "nothing to heal: no faults are active"
@@ -261,7 +261,7 @@ func runFault(ctx context.Context, c *cli, given *settings.Given, plan fault.Pla
 	}
 
 	return network.RunFaults(ctx, timeline, func(f record.Fault) {
-		// A write error is reported by the last flush.
+		// Ignore write errors here: the flush at the end of the command reports them.
 		_ = c.print(newFaultsResult(network.Record(), f))
 		_ = c.out.Flush()
 	})

@@ -117,7 +117,8 @@ func (o *figureOptions) savePlot(c *cli, chart render.Chart) error {
 	for _, note := range chart.FitLogAxes() {
 		chart.Caption += " " + text.Capitalized(note) + "."
 
-		// Also print the note if the user asked for a logarithmic axis, or if --caption is about to replace it.
+		// Also print the note if the user asked for a logarithmic axis, or if --caption will replace the caption that
+		// has the note.
 		if o.logX.isOn || o.logY.isOn || o.caption.given {
 			c.note("note: %s", note)
 		}
@@ -186,7 +187,7 @@ func (t *plotText) or(fallback string) string {
 	case !t.given:
 		return fallback
 	case t.text == "":
-		return " " // a blank omits the text; a drawing would replace "" by its default text
+		return " " // a space omits the text, whereas a drawing would replace "" by its default text
 	}
 	return t.text
 }

@@ -44,7 +44,7 @@ has no value, the exit code is 1.
 		key := ""
 		if len(args) > 0 {
 			key = args[0]
-			// Only writes can be checked. A deletion has nothing but a key, so its check is a check of the key.
+			// Package crdt checks a key only as part of a write. So check a deletion, which has nothing but a key.
 			deletion := crdt.Write{Op: crdt.Delete, Key: key}
 			if err := deletion.Check(); err != nil {
 				return problem.AsUsage(err)
@@ -80,7 +80,8 @@ func runGet(ctx context.Context, c *cli, node, key string) error {
 		err = writeKeys(ctx, c.page(network.Record()), reply)
 	}
 
-	// An error in JSON must be the only output on stderr, so its field "incomplete" replaces the warning.
+	// With -o json, an error must be the only output on stderr. The error's field "incomplete" then replaces the
+	// warning.
 	failsInJSON := err != nil && c.wantsJSON()
 	if !failsInJSON {
 		c.noteIncomplete(id, reply.Incomplete)
@@ -149,8 +150,8 @@ func (c *cli) printKeysAsJSON(ctx context.Context, reply *client.Reply) error {
 	return err
 }
 
-// printValueAsJSON prints object, which is withoutElements(v) or a struct that ends with it. If v is a set, object ends
-// with an empty list, and the elements of v are streamed into that list.
+// printValueAsJSON prints object, the JSON form of v. The object must be withoutElements(v), or a struct that embeds it
+// last. For a set, the object thus ends with an empty list, and the elements of v are streamed into that list.
 func printValueAsJSON(out *jsonStream, object any, v client.Value) {
 	if v.Scalar != nil {
 		out.value(object)

@@ -41,7 +41,8 @@ func setHelp(c *cli, root *cobra.Command) {
 
 	writeFullHelp := root.HelpFunc()
 	root.SetHelpFunc(func(cmd *cobra.Command, args []string) {
-		intro := introduction(cmd.Long) // this must precede reflow, which removes the marker that ends the introduction
+		// Find the introduction first, because reflow removes the marker at its end.
+		intro := introduction(cmd.Long)
 		cmd.Long = reflow(cmd.Long)
 
 		isHelpCommand := help.CalledAs() != "" // the user has typed gossip help, not --help

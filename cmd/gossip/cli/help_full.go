@@ -18,9 +18,9 @@ import (
 // flagGroup is a section of the flags in a command's help.
 type flagGroup struct {
 	title string
-	// flags lists the names of the group's flags, in order and separated by spaces. There are two shorthands, and both
-	// leave out the flags that any group lists by name. The name "*" stands for the flags whose settings.Section equals
-	// the title of this group. An empty list stands for all flags.
+	// flags lists the names of the group's flags, in order and separated by spaces. Two shorthands stand for the
+	// unlisted flags, which no group lists by name. An empty list means all unlisted flags. The name "*" means the
+	// unlisted flags whose settings.Section equals the title of this group.
 	flags string
 }
 

@@ -15,8 +15,8 @@ import (
 
 // This file writes the answer to --help.
 
-// describedGroups is the number of command groups, from the top of the table in root.go, for which gossip --help
-// describes each command. It only names the commands of the other groups.
+// describedGroups is the number of command groups that gossip --help shows with a description of each command. These
+// are the first groups of the table in root.go. For the other groups, the help lists only the names of the commands.
 const describedGroups = 2
 
 // writeOverview describes the commands that most users need, and names the others.
@@ -86,8 +86,8 @@ func splitFlags(cmd *cobra.Command) (everyday, others []string) {
 	return everyday, others
 }
 
-// helpHint returns the command line for a help that explains the flags in extraFlags and all flags that were given.
-// That is --help if all of them are everyday flags, and otherwise the full help.
+// helpHint returns the help command to suggest to the user. The help must explain the flags that the user gave, and
+// extraFlags. If all of these are everyday flags, --help is enough. Otherwise helpHint suggests the full help.
 func helpHint(cmd *cobra.Command, extraFlags ...string) string {
 	_, onlyInFullHelp := splitFlags(cmd)
 	needsExplaining := func(name string) bool { return cmd.Flags().Changed(name) || slices.Contains(extraFlags, name) }

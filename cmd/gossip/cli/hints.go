@@ -7,9 +7,10 @@ import (
 	"gossip/internal/base/lazyre"
 )
 
-// networkCommand matches a command that acts on a running network, where a hint suggests it. The match includes what
-// follows the name of the command. That is either a flag with which the command needs no added -N (-N itself, --help or
-// --all), or else a space, a punctuation mark or the end of the line.
+// networkCommand finds the commands in a hint that act on a running network. A match includes what follows the name of
+// the command, which is one of two things:
+//   - The flag -N, --help or --all. The command then needs no added -N.
+//   - A space, a comma, a semicolon or the end of the line.
 var networkCommand = lazyre.New(`gossip (list-(nodes|members|topics)|(add|remove|restart)-node|stop-network|` +
 	`send-message|get-messages|sample-peers|connect|subscribe|locate|trace|plot|logs|faults?|heal|get|set(-tag)?)` +
 	`(( --forget)? -N | --help| --all| |,|;|\n|$)`)

@@ -95,7 +95,8 @@ func joinSearchRuns(args []string) []string {
 func completeJudge(cmd *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	dash := cmd.ArgsLenAtDash()
 	hasArgsAfterDash := dash >= 0 && dash < len(args)
-	// Cobra appends a -- of its own while it completes, so only os.Args shows whether the user has just typed one.
+	// If no argument follows --, dash does not tell whether the user has typed the --, because Cobra appends one of its
+	// own while it completes. os.Args has only what the user has typed.
 	if hasArgsAfterDash || hasDash(os.Args) {
 		return nil, cobra.ShellCompDirectiveDefault
 	}

@@ -196,7 +196,8 @@ func (o *judgeOptions) complete(ctx context.Context, c *cli, args []string) erro
 			WithHint("add --search, or give --fault 'crash n1 at 5s for 2s'")
 	}
 
-	// The requests need a seed even if the topology does not. The seed of a scenario file replaces this one.
+	// Always choose a seed: the requests need one even if the topology does not. If a scenario file has a seed,
+	// that seed replaces the random one.
 	if !o.network.Seed.Given {
 		o.network.Seed = flags.Seed{Value: rand.Uint64N(randomSeedLimit), Given: true}
 	}

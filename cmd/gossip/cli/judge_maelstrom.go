@@ -168,7 +168,8 @@ func addIgnoredMaelstromFlags(fs *pflag.FlagSet) {
 	}
 }
 
-// maelstromTopologies maps Maelstrom's topologies, other than the default, to our arguments TOPOLOGY [PARAM].
+// maelstromTopologies maps the names of Maelstrom's topologies to our arguments TOPOLOGY [PARAM]. It omits the default,
+// grid, which has the same name in both programs.
 func maelstromTopologies() map[string]string {
 	return map[string]string{
 		"line":  "line",
@@ -258,7 +259,8 @@ func (m *maelstromTest) setJudgeFlags(fs *pflag.FlagSet) (err error) {
 	}
 
 	for _, t := range translations {
-		// Outside a search, Maelstrom's default applies, unless the flag of judge was given instead (--duration).
+		// A default is passed on only outside a search. It must not overwrite a flag of judge that the user has given,
+		// such as --duration.
 		passesDefault := m.searchRuns == 0 && !m.judgeFlags.Changed(t.judgeFlag)
 		if fs.Changed(t.maelstromFlag) || passesDefault {
 			setErr := m.judgeFlags.Set(t.judgeFlag, t.value)

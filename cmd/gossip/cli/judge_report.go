@@ -47,25 +47,26 @@ func (o *judgeOptions) conclude(ctx context.Context, c *cli, result *judge.Resul
 	return o.showValue(ctx, c, result, err)
 }
 
-// printJudgment prints a result, which may be nil, in the format of -o. err says why the program has not passed, and is
-// nil if it has. printJudgment returns err, unless printing fails.
-func (o *judgeOptions) printJudgment(c *cli, result judgment, err error) error {
-	hasNoVerdict := errors.Is(err, context.Canceled) || errors.Is(err, problem.Invalid) // Ctrl-C, or a usage error
-	if hasNoVerdict {
-		return err
+// printJudgment prints a result, which may be nil, in the format of -o. runErr says why the program has not passed, and
+// is nil if it has passed. printJudgment returns runErr, unless printing fails.
+func (o *judgeOptions) printJudgment(c *cli, result judgment, runErr error) error {
+	isInterrupted := errors.Is(runErr, context.Canceled)
+	isUsageError := errors.Is(runErr, problem.Invalid)
+	if isInterrupted || isUsageError { // there is no verdict to print
+		return runErr
 	}
 
 	var printErr error
 	switch {
 	case c.output == outputJUnit:
-		printErr = o.printJUnit(c, result, err)
+		printErr = o.printJUnit(c, result, runErr)
 	case result != nil:
 		printErr = c.print(result)
 	}
 	if printErr != nil {
 		return printErr
 	}
-	return err
+	return runErr
 }
 
 // junitSuite is a report in JUnit's XML format, with one test.
@@ -153,8 +154,9 @@ func newJUnitMessage(result judgment, runErr error) (*junitMessage, error) {
 	return message, nil
 }
 
-// showValue handles --trace and --ui, which show how one value spread. Unless that fails, it returns verdictErr, the
-// outcome of the run. It wraps verdictErr so that closing the web UI with Ctrl-C does not change the exit code.
+// showValue handles --trace and --ui, which show how one value spread. If showing succeeds, showValue returns
+// verdictErr, the outcome of the run, as a settledError. The wrapper keeps the exit code from changing when the user
+// closes the web UI with Ctrl-C.
 func (o *judgeOptions) showValue(ctx context.Context, c *cli, result *judge.Result, verdictErr error) error {
 	if o.trace != "" || o.ui {
 		if err := o.showTrace(ctx, c, result); err != nil {

@@ -60,7 +60,8 @@ func checkSearchFlags(fs *pflag.FlagSet) error {
 	return nil
 }
 
-// searchOptions returns the options of a search. Call complete first. The settings that the user gave stay fixed.
+// searchOptions returns the options of a search, which varies only the settings that the user did not give.
+// o.complete must have been called.
 func (o *judgeOptions) searchOptions(topology []string) (search.Options, error) {
 	isGiven := o.network.IsGiven
 	s := search.Options{

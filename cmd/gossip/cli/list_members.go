@@ -88,10 +88,11 @@ func runListMembers(ctx context.Context, c *cli, args []string) error {
 // runListTagged lists the members that have the given tags. Tags are part of the shared state, so it prefers a node
 // that has fetched that state.
 func runListTagged(ctx context.Context, c *cli, args []string, tags tag.Filter) error {
-	node := "" // an empty argument lets openNodeForState choose the node
+	node := "" // with "", openNodeForState chooses the node
 	if len(args) > 0 {
 		node = args[0]
-		if _, err := c.parseNode(node); err != nil { // this also refuses an empty argument
+		// Check the argument here, because openNodeForState would accept an empty one.
+		if _, err := c.parseNode(node); err != nil {
 			return err
 		}
 	}

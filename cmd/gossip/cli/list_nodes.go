@@ -43,8 +43,8 @@ type nodeResult struct {
 	Conduct  gossip.Conduct `json:"conduct,omitempty"` // the conduct under the active faults; absent if honest
 	UptimeMS int64          `json:"uptime_ms"`
 
-	// Estimate and TestError each hold a *float64 if the protocol computes such a number. They have the type any so
-	// that JSON omits them for other protocols, but has null for a nil pointer.
+	// Estimate and TestError each hold a *float64 if the protocol computes such a number, and are nil otherwise. The
+	// type any gives JSON two kinds of "no value": it omits a nil interface, but writes null for a nil *float64.
 	Estimate  any `json:"estimate,omitempty"`   // only if the protocol aggregates; null if the node has none
 	TestError any `json:"test_error,omitempty"` // only if the protocol learns; null if the node does not respond
 
@@ -271,15 +271,15 @@ func (r listNodesResult) writeRejected(p text.Page) {
 // caller as their owner. The user of a client that does not read replies has no other way to learn of them.
 func (r listNodesResult) writeRefusals(p text.Page) {
 	var total wire.Refused
-	var byOtherUsers, byUnidentified []int
+	var nodesRefusingOthers, nodesRefusingUnidentified []int
 	for _, n := range r.Nodes {
 		if n.Refused.OtherUsers > 0 {
 			total.OtherUsers += n.Refused.OtherUsers
-			byOtherUsers = append(byOtherUsers, n.ID)
+			nodesRefusingOthers = append(nodesRefusingOthers, n.ID)
 		}
 		if n.Refused.Unidentified > 0 {
 			total.Unidentified += n.Refused.Unidentified
-			byUnidentified = append(byUnidentified, n.ID)
+			nodesRefusingUnidentified = append(nodesRefusingUnidentified, n.ID)
 		}
 	}
 
@@ -295,9 +295,10 @@ func (r listNodesResult) writeRefusals(p text.Page) {
 		}
 	}
 
-	write(total.OtherUsers, "connection", "from other users", byOtherUsers)
+	write(total.OtherUsers, "connection", "from other users", nodesRefusingOthers)
 	write(total.Unidentified, "request",
-		"from callers that disconnected before they were identified, or are unknown to the kernel", byUnidentified)
+		"from callers that disconnected before they were identified, or are unknown to the kernel",
+		nodesRefusingUnidentified)
 	p.Printf("hint: start-network --open accepts any caller; gossip logs has the details\n")
 }
 

@@ -123,8 +123,8 @@ func runLocate(ctx context.Context, c *cli, opts locateOptions) error {
 	return c.print(answers, network.Record())
 }
 
-// openRing opens the network, which must have a membership with tokens. It also returns the IDs of the nodes in list,
-// which is the value of --node, or nil for all nodes.
+// openRing opens the network, which must have a membership with tokens. list is the value of --node. The result nodes
+// holds the IDs in that list, and is nil if all nodes are to be asked.
 func openRing(c *cli, list string) (network *cluster.Network, nodes []int, err error) {
 	if list != "" && list != "all" {
 		if nodes, err = c.parseNodeList(list); err != nil {

@@ -19,7 +19,7 @@ import (
 )
 
 // These are the defaults of the topology and of the parameter linger. In the topology hubs, a message takes two hops,
-// and either of the two hubs may fail. The linger is 80 ms and not 100 ms, so that the slowest message stays below
+// and still arrives if one of the two hubs fails. A linger of 80 ms, unlike 100 ms, keeps the slowest message below
 // 300 ms as Maelstrom measures it. BenchmarkMaelstrom measures the alternatives.
 const (
 	maelstromTopology = topology.Hubs
@@ -65,7 +65,9 @@ doc/reference/judge.md has the command line for Maelstrom.
 	fs.BoolVar(&o.counter, "counter", false,
 		"for the g-counter and pn-counter workloads: answer reads with 0 instead of [] before the first add")
 	o.network.addTo(cmd, settings.Maelstrom)
-	o.network.Seed.Given = true // never draw a seed: each node generates the graph itself, so all must use the same one
+	// Each node generates the graph itself, so all nodes need the same seed. Marking the seed as given keeps a node
+	// from drawing a random one.
+	o.network.Seed.Given = true
 	registerCompletions(cmd, map[string]completer{"protocol": completeProtocols, "param": completeParams})
 	return cmd
 }
@@ -157,7 +159,7 @@ func maelstromGraph(c *cli, spec topology.Spec, n int) (*topology.Graph, error) 
 	return graph, nil
 }
 
-// shapesGraph reports whether a setting is a parameter of a topology, or says how its file is read.
+// shapesGraph reports whether the named setting is a parameter of a topology or an option for reading a graph file.
 func (o *maelstromOptions) shapesGraph(name string) bool {
 	section := o.network.Flag(name).Section
 	return section == settings.TopologySection || section == settings.FileSection

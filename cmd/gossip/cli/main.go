@@ -17,9 +17,11 @@ import (
 	"gossip/protocol"
 )
 
-// Main runs the gossip program with additional protocols. It executes the command line of the process, and exits. Real
-// nodes are processes of the same program, so the caller should do nothing else. A protocol with the name of a built-in
-// protocol replaces it. If the declaration of a protocol is invalid, Main reports the error and exits with code 1.
+// Main runs the gossip program with additional protocols. It executes the command line of the process, and exits. The
+// caller should do nothing but call Main, because every real node runs the same program again.
+//
+// An additional protocol replaces a built-in protocol of the same name. If the declaration of a protocol is invalid,
+// Main reports the error and exits with code 1.
 func Main(protocols ...protocol.Protocol) {
 	if len(os.Args) > 1 && os.Args[1] == nomad.HelperArgument { // a command has started this process to talk to Nomad
 		os.Exit(nomad.RunHelper(os.Args[2:]))

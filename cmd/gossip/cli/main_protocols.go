@@ -21,7 +21,7 @@ func addProtocols(protocols []protocol.Protocol) (replaced []string, _ error) {
 		}
 
 		existing, err := catalog.LookupProtocol(p.Name)
-		if existing.IsAdded { // an earlier round of this loop has added it
+		if existing.IsAdded { // an earlier element of protocols has this name
 			return nil, fmt.Errorf("protocol %s is passed to cli.Main twice; give each one its own Name", p.Name)
 		}
 		if err == nil { // a built-in protocol has this name

@@ -83,8 +83,8 @@ gossip(1), gossip\-exit\-codes(1)
 `, roff(strings.ToUpper(name)), version.Number, roffFallbacks(text), roff(name), roff(cmd.Short), text)
 }
 
-// roffFallbacks returns roff requests (commands) that define an ASCII replacement for each special character in a text
-// that the function roff has escaped. Some output devices of groff lack these characters.
+// roffFallbacks returns roff requests (commands) that define ASCII replacements for special characters, which some
+// output devices of groff lack. It covers only the characters that occur in escaped, a result of the function roff.
 func roffFallbacks(escaped string) (requests string) {
 	fallbacks := []struct{ char, ascii string }{{"ő", "o"}, {"á", "a"}, {"ã", "a"}, {"é", "e"}, {"…", "..."}}
 	for _, f := range fallbacks {

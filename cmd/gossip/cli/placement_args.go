@@ -26,11 +26,11 @@ const slicePort = "7400"
 
 // placementArgs are the flags that put a network on other machines.
 type placementArgs struct {
-	slices   []string
-	keyFile  string
-	engine   string // the scheduler that --on names
-	job      record.Job
-	printJob bool
+	slices    []string
+	keyFile   string
+	scheduler string // the value of --on
+	job       record.Job
+	printJob  bool
 }
 
 func (p *placementArgs) addFlags(cmd *cobra.Command) {
@@ -42,7 +42,7 @@ func (p *placementArgs) addFlags(cmd *cobra.Command) {
 
 	fs.Func("on", "run the nodes on machines chosen by this `scheduler`; only nomad is supported, "+
 		"and it requires --hosts", func(name string) error {
-		p.engine = name
+		p.scheduler = name
 		if name != "nomad" {
 			return errors.New("it must be nomad; with another scheduler, run gossip slice and use --slices")
 		}
@@ -90,7 +90,7 @@ func (p *placementArgs) addSlices(list string) error {
 func (p *placementArgs) parse(c *cli, given func(flag string) bool) (cluster.Placement, error) {
 	none := cluster.Placement{}
 	for _, name := range []string{"hosts", "node-pool", "program", "host-memory", "print-job"} {
-		if given(name) && p.engine == "" {
+		if given(name) && p.scheduler == "" {
 			return none, problem.Usagef("--%s requires --on nomad", name).WithHint("gossip help slice")
 		}
 	}
@@ -99,9 +99,9 @@ func (p *placementArgs) parse(c *cli, given func(flag string) bool) (cluster.Pla
 	case given("key-file") && p.slices == nil:
 		return none, problem.Usagef("--key-file requires --slices").
 			WithHint("omit --key-file: without --slices, a new key is generated when one is needed")
-	case p.engine != "" && p.job.Hosts == 0:
+	case p.scheduler != "" && p.job.Hosts == 0:
 		return none, problem.Usagef("--on nomad requires the number of machines").WithHint("add --hosts 3")
-	case p.engine != "":
+	case p.scheduler != "":
 		return cluster.Placement{Job: &p.job}, nomad.CheckOptions(p.job)
 	case p.slices == nil:
 		return none, nil

@@ -21,8 +21,8 @@ func registerProtocolCompletions(cmd *cobra.Command) {
 	})
 }
 
-// noteAdaptations prints a note for each parameter that was adapted, so that it differs from its given or default
-// value. It also notes the values that the real system, which the protocol models, would refuse.
+// noteAdaptations prints a note for each parameter whose given or default value was changed. A protocol may model a
+// real system; noteAdaptations also prints a note for each value that this system would refuse.
 func (c *cli) noteAdaptations(protocol *gossip.Protocol) {
 	for _, a := range protocol.Adaptations() {
 		c.noteEach(a.String())

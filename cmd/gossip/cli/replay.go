@@ -148,8 +148,8 @@ func showTrace(ctx context.Context, c *cli, file *os.File, opts *replayOptions) 
 	return replayPlain(ctx, c, file, opts)
 }
 
-// wantsWebUI reports whether the flags and the terminal call for the web UI. A flag that only the text output
-// supports selects text.
+// wantsWebUI reports whether the flags and the terminal call for the web UI. The web UI supports neither the filters
+// nor --message, so these flags imply --plain.
 func (o *replayOptions) wantsWebUI(c *cli) bool {
 	hasFilter := o.from != "" || o.until != "" || len(o.nodes) > 0
 	if o.plain || hasFilter || o.message != 1 {
@@ -158,9 +158,9 @@ func (o *replayOptions) wantsWebUI(c *cli) bool {
 	return o.webUI.given() || (c.outTerminal && !c.wantsJSON())
 }
 
-// suitsWebUI reports whether the web UI has something to show for a trace: either messages, or the failure detection of
-// a membership. The view of failure detection would show nothing of an aggregation, so a trace without messages suits
-// only if its protocol is one that could spread them.
+// suitsWebUI reports whether the web UI has something to show for a trace. If the trace has no messages, the web UI can
+// show only the failure detection of a membership. That view omits what a protocol computes, so it does not suit the
+// trace of a protocol that aggregates or learns.
 func suitsWebUI(h trace.Header) bool {
 	if h.Messages > 0 {
 		return true
@@ -177,13 +177,26 @@ func checkTrace(ctx context.Context, file io.ReadSeeker) (trace.Header, error) {
 		return trace.Header{}, err
 	}
 
-	for err == nil && ctx.Err() == nil {
-		err = reader.Skip()
+	if err := skipAllRecords(ctx, reader); err != nil {
+		return trace.Header{}, err
 	}
-	if errors.Is(err, io.EOF) {
-		_, err = file.Seek(0, io.SeekStart)
-	}
+
+	_, err = file.Seek(0, io.SeekStart)
 	return reader.Header(), cmp.Or(ctx.Err(), err)
+}
+
+// skipAllRecords reads a trace to its end.
+func skipAllRecords(ctx context.Context, reader *trace.Reader) error {
+	for ctx.Err() == nil {
+		err := reader.Skip()
+		if errors.Is(err, io.EOF) {
+			return nil
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return ctx.Err()
 }
 
 // nodeIDs returns the nodes that the values of --node name.
@@ -196,7 +209,8 @@ func (o *replayOptions) nodeIDs(h *trace.Header) (nodes []gossip.NodeID, err err
 		}
 
 		ids, err := h.FindAll(list)
-		if problem.HintOf(err) == text.NodesHint { // that hint is about a running network, and a replay has none
+		// NodesHint is about a running network, and a replay has none, so replace the hint.
+		if problem.HintOf(err) == text.NodesHint {
 			err = problem.WithHint(err, fmt.Sprintf("the node IDs of this trace are 1 to %d", h.NumNodes))
 		}
 		if err != nil {

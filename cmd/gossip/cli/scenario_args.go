@@ -48,8 +48,8 @@ func (a *scenarioArgs) addFileFlag(cmd *cobra.Command) {
 	registerCompletions(cmd, map[string]completer{"scenario": completeFiles()})
 }
 
-// readSettings completes the flags. It reads the scenario file, and replaces the names that protocols have in textbooks
-// by our protocols and their parameters.
+// readSettings completes the flags. It reads the scenario file, and then replaces a textbook name, as in
+// --protocol push, with the protocol and the parameters that the name stands for.
 func (a *scenarioArgs) readSettings(ctx context.Context) error {
 	if err := a.readFile(ctx); err != nil {
 		return err
@@ -169,7 +169,8 @@ func notePreset(c *cli, preset *scenario.PresetUse, args []string) {
 	words := slices.Concat(args, preset.Words())
 	line := "preset " + preset.Name + ": " + text.Printable(strings.Join(words, " "))
 	wrapped := strings.Join(text.Wrap(line, text.Width), "\n")
-	// Words has joined each --param and its value with a no-break space, which a shell would not accept as a separator.
+	// preset.Words joins each --param to its value with a no-break space, which keeps the two on one line. Print a
+	// normal space instead, because a shell does not split words at a no-break space.
 	c.noteUnlessJSON("%s", strings.ReplaceAll(wrapped, text.NoBreak, " "))
 }
 

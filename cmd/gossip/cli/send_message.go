@@ -83,7 +83,8 @@ func newSendMessageCommand(c *cli) *cobra.Command {
 				return err
 			}
 			if waits {
-				// A timeout that the user gave is strict. It also lets the wait outlast a fault without an end time.
+				// An explicit --timeout has two effects: it is never extended, and the wait goes on even if a fault
+				// without an end time cuts nodes off.
 				hasTimeout := cmd.Flags().Changed("timeout")
 				wait.Patient = !hasTimeout
 				wait.AwaitsHeal = hasTimeout
@@ -160,7 +161,7 @@ func runSendMessage(ctx context.Context, c *cli, node int, text string, opts obs
 }
 
 // noteHolders warns if no peer has confirmed the data that a node has accepted. holders is the number of nodes that
-// are known to store the data, and what names the data, such as "the message".
+// are known to store the data. The argument what is the warning's name for the data, such as "the message".
 func (c *cli) noteHolders(rec record.Network, node, holders int, what string) {
 	isOnlyHolder := holders == 1
 	if !isOnlyHolder {
@@ -241,7 +242,8 @@ func (l *sendLines) finalError(refused int, streamErr error) error {
 	}
 	refusals := text.CountWere(refused, "line") + " refused"
 
-	// As text, the reasons have been printed already, so the count is only needed if there is no other error.
+	// In text output, reportRefusal has already printed the reasons. Only their count is left to report, and streamErr
+	// takes precedence over it.
 	if !l.c.wantsJSON() {
 		if streamErr != nil {
 			return streamErr

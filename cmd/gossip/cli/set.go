@@ -148,7 +148,8 @@ func runSetLines(ctx context.Context, c *cli, node string) error {
 
 	show := c.progress()
 	w := batchWriter{
-		// The first reply replaces Holders. If the input is empty, the 2 avoids the warning that no peer has confirmed.
+		// Each reply overwrites Holders. An empty input gets no reply, and must not cause the warning that no peer has
+		// confirmed the write. So Holders starts at 2: the node and a peer.
 		result: wire.WriteReply{Node: id, Holders: 2},
 		send: func(writes []crdt.Write) (wire.WriteReply, error) {
 			return sendWrites(ctx, network, id, writes)

@@ -45,7 +45,7 @@ func (w *batchWriter) writeAll(in io.Reader) error {
 
 // add puts a write into the batch. If the batch is full, it sends the batch first.
 func (w *batchWriter) add(line int, write crdt.Write) error {
-	for !w.batch.Add(write, w.maxSize) { // an empty batch accepts any write
+	for !w.batch.Add(write, w.maxSize) { // flushes at most once, because an empty batch accepts any write
 		if err := w.flush(); err != nil {
 			return err
 		}

@@ -334,8 +334,8 @@ func (o *simulateOptions) printNotes(c *cli, d *experiment.Design) {
 	c.noteEach(d.UnusedNotes...)
 }
 
-// noteTopology prints a note if the default topology differs from the usual one, and notes on how a preset and the
-// parameters were adapted. It does so with -o json, too, because these changes affect every result.
+// noteTopology prints a note if another topology has replaced the default. It also prints how a preset and the
+// parameters were adapted. These notes appear even with -o json, because the changes affect every result.
 func noteTopology(c *cli, d *experiment.Design) {
 	if d.TopologyNote != "" {
 		c.note("note: %s", d.TopologyNote)

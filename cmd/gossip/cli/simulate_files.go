@@ -102,10 +102,13 @@ func (o *simulateOptions) writeTrace(ctx context.Context, d *experiment.Design) 
 	}
 
 	err = saveFile(o.trace, func(out io.Writer) error { return runAndWrite(ctx, out) })
-	if err != nil && ctx.Err() == nil {
-		return fmt.Errorf("write the trace: %w", err)
+	if err == nil {
+		return nil
 	}
-	return err
+	if ctx.Err() != nil { // the run was interrupted
+		return err
+	}
+	return fmt.Errorf("write the trace: %w", err)
 }
 
 // checkFiles refuses an output file that is also an input file or another output file.

@@ -1,11 +1,11 @@
 package cli
 
 import (
-	"slices"
 	"strconv"
 
 	"gossip/internal/live/realrun"
 	"gossip/internal/model/settings"
+	"gossip/internal/sim"
 	"gossip/internal/study/experiment"
 	"gossip/internal/study/report"
 )
@@ -34,21 +34,27 @@ func (o *simulateOptions) useProcesses(c *cli, d *experiment.Design) error {
 	return nil
 }
 
-// noteUnmeasured names each chosen metric that real processes can measure, but for which these runs gave no value.
-// For example, the counters of a crashed process are lost.
+// noteUnmeasured names each chosen metric that has no value although real processes should have measured it. A value
+// can be missing because the counters of a crashed process are lost, for example.
 func (o *simulateOptions) noteUnmeasured(c *cli, r *report.Report) {
 	if o.Command != settings.Run {
 		return
 	}
 	for _, m := range o.Metrics {
-		hasValue := func(p report.Summary) bool { return p.Metrics[m.Name] != nil }
-		lacksValueByDesign := func(p report.Summary) bool { return !p.Expects(m) }
-		if m.IsSimulatedOnly() || slices.ContainsFunc(r.Points, hasValue) {
-			continue
-		}
-		if !slices.ContainsFunc(r.Points, lacksValueByDesign) {
+		if !m.IsSimulatedOnly() && isExpectedButUnmeasured(m, r.Points) {
 			c.noteUnlessJSON("note: real processes gave no value for %s with these settings; try gossip simulate",
 				m.Name)
 		}
 	}
+}
+
+// isExpectedButUnmeasured reports whether every point should have a value of the metric, but no point has a value.
+func isExpectedButUnmeasured(m sim.Metric, points []report.Summary) bool {
+	for _, p := range points {
+		hasValue := p.Metrics[m.Name] != nil
+		if hasValue || !p.Expects(m) {
+			return false
+		}
+	}
+	return true
 }

@@ -27,7 +27,7 @@ func (o *simulateOptions) addShardFlags(cmd *cobra.Command) {
 }
 
 // checkShard replaces simulateOptions.check when only one shard runs. It does not check that the plot can be written,
-// because the merge writes it.
+// because only --merge writes the plot.
 func (o *simulateOptions) checkShard(d *experiment.Design) error {
 	if !o.Seed.Given {
 		return problem.Usagef("--shard needs a seed: without one, each shard would use a different one").
@@ -35,18 +35,18 @@ func (o *simulateOptions) checkShard(d *experiment.Design) error {
 	}
 
 	if o.shard.Number > 1 {
-		o.trace = "" // the first run belongs to shard 1
+		o.trace = "" // only the first run is traced, and that run belongs to shard 1
 	}
 	if err := cmp.Or(o.checkFiles(d), d.CheckMetrics(), o.checkTrace(d)); err != nil {
 		return err
 	}
 
-	// Choosing a figure makes the runs record the data for it. Do so even without --plot, because the later merge may
-	// be asked for a plot. If no figure can be chosen, that is an error only if these flags already ask for one.
-	err := o.chooseFigure(d)
+	// Choose a figure even without --plot. The runs then record the figure's data, which --merge may need for a plot.
+	// A failure matters only if the flags of this command ask for a figure.
+	figureErr := o.chooseFigure(d)
 	wantsFigure := o.plot != "" || o.Metric != "" || o.Chart != ""
-	if wantsFigure {
-		return err
+	if figureErr != nil && wantsFigure {
+		return figureErr
 	}
 	return nil
 }

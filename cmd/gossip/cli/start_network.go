@@ -187,8 +187,8 @@ func (o *startNetworkOptions) parseHosts(c *cli) (err error) {
 	o.TLS = !node.IsLoopback(o.Host) && !o.Open
 
 	if o.Hosts() > 0 && !o.network.IsGiven("ports-origin") {
-		// Use free ports: the hosts are shared with other users, and with the default origin of 7000, node 400 would
-		// get port 7400, on which a slice listens.
+		// Use free ports, for two reasons. Other users share the hosts. And slices listen on port 7400, which the
+		// default origin of 7000 would give to node 400.
 		o.PortsOrigin = 0
 	}
 	return nil
@@ -214,7 +214,8 @@ func (o *startNetworkOptions) passSettings() {
 	}
 }
 
-// passTags adds the tags of --tag to the arguments of their nodes. A tag replaces an earlier tag of the same name.
+// passTags adds the tags of --tag to the arguments of their nodes. If a node gets two tags with the same name, the last
+// one wins.
 func (o *startNetworkOptions) passTags() error {
 	fileNames := nodename.FromFile(o.Graph.FileInfo())
 	tags := make(map[int][]string) // the tags of each node, by node ID

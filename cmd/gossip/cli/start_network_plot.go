@@ -12,7 +12,8 @@ import (
 	"gossip/topology"
 )
 
-// plotDefault is the value of --plot when no file name follows it. It is written as the help shows it.
+// plotDefault is the value of --plot when no file name follows the flag. The help shows this placeholder, and
+// plotFlag.graphFile replaces it by a file name.
 const plotDefault = "<network>.svg"
 
 // plotFlag is the value of --plot[=FILE]. It is empty if no plot is wanted.
@@ -38,7 +39,9 @@ func (f plotFlag) graphFile(network string) (graphFile, error) {
 // as its path, as in "start-network file --plot edges.txt".
 func joinPlotFile(root *cobra.Command, args []string) []string {
 	cmd, _, _ := root.Find(args)
-	if f := cmd.Flags().Lookup("plot"); f == nil || f.NoOptDefVal == "" {
+	plot := cmd.Flags().Lookup("plot")
+	hasOptionalValue := plot != nil && plot.NoOptDefVal != ""
+	if !hasOptionalValue {
 		return args
 	}
 

@@ -53,16 +53,23 @@ its JSON has "incomplete":true. Unless you name a node, it prefers one that has 
 func (c *cli) openNodeForState(ctx context.Context, arg string) (int, *cluster.Network, error) {
 	const searchTime = 10 * time.Second // a node that cannot reach its peers can take half of this time to reply
 	first, network, err := c.openNodeOrFirst(ctx, arg)
-	if err != nil || arg != "" {
+	if err != nil {
 		return first, network, err
+	}
+	if arg != "" { // the user has chosen the node
+		return first, network, nil
 	}
 
 	search, cancel := context.WithTimeout(ctx, searchTime)
 	defer cancel()
 	for _, node := range network.Record().Nodes {
-		if node.ID < first || search.Err() != nil { // the nodes before first did not respond
+		if node.ID < first { // openNodeOrFirst has tried this node, and got no connection
 			continue
 		}
+		if search.Err() != nil {
+			break
+		}
+
 		incomplete, err := observe.Ask(search, network, node.ID, (*client.Client).FetchState)
 		if err == nil && !incomplete {
 			return node.ID, network, nil
@@ -93,7 +100,7 @@ func allowNegative(root *cobra.Command, args []string) []string {
 	earliest := firstArgument + index // flags may push the signed argument further to the right
 	args = slices.Clone(args)
 	for i := earliest; i < len(args); i++ {
-		if slices.Contains(args[:i], "--") { // the parser takes nothing after -- for a flag
+		if slices.Contains(args[:i], "--") { // after --, the parser looks for no more flags
 			break
 		}
 		if negative.MatchString(args[i]) {

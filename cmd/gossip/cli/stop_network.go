@@ -83,11 +83,14 @@ func (c *cli) stopOne(ctx context.Context, forget bool) error {
 	}
 
 	machine, err := stateDir.Forget(ctx, c.network)
-	if err == nil && machine != "" { // machine is empty if the network was on this machine, and so was really stopped
+	if err != nil {
+		return err
+	}
+	if machine != "" { // Forget really stops a network of this machine, and then returns no name
 		c.noteUnlessJSON("note: the network is only recorded as stopped; no process on %s was ended",
 			text.Printable(machine))
 	}
-	return err
+	return nil
 }
 
 func (c *cli) stopAll(ctx context.Context) error {

@@ -38,7 +38,7 @@ func (c *cli) completeTags(*cobra.Command, []string, string) ([]cobra.Completion
 	return slices.Compact(tags), cobra.ShellCompDirectiveNoFileComp
 }
 
-// completeTagNames offers the names of the tags of completeTags.
+// completeTagNames is like completeTags, but offers the names without the values.
 func (c *cli) completeTagNames(cmd *cobra.Command, args []string, word string) (
 	[]cobra.Completion, cobra.ShellCompDirective) {
 	names, directive := c.completeTags(cmd, args, word)

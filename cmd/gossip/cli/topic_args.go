@@ -44,9 +44,9 @@ func (c *cli) completeTopics(_ *cobra.Command, args []string, _ string) (
 	return slices.Sorted(maps.Keys(subscribers)), cobra.ShellCompDirectiveNoFileComp
 }
 
-// chooseSubscribers parses the values of start-network --subscribe, and returns the topics of each node. Each topic
-// draws its nodes with a seed derived from its name, so that adding or removing another --subscribe does not change
-// them.
+// chooseSubscribers parses the values of start-network --subscribe, and returns the topics of each node. The random
+// subscribers of a topic are drawn with a seed derived from the topic's name. So they stay the same if the user adds
+// or removes a --subscribe for another topic.
 func chooseSubscribers(values []string, graph *topology.Graph, seed uint64) (map[int][]string, error) {
 	topics := make(map[int][]string)
 	names := nodename.FromFile(graph.FileInfo())

@@ -14,13 +14,13 @@ import (
 	"gossip/topology"
 )
 
-// newTopic returns a help topic: a command that cannot run. With -o json, it prints data instead of its text, unless
-// data is nil.
-func newTopic(c *cli, name, summary, text string, data any) *cobra.Command {
-	cmd := &cobra.Command{Use: name, Short: summary, Long: text}
+// newTopic returns a help topic: a command that cannot run. The topic prints the text help. With -o json, it prints
+// data instead, unless data is nil.
+func newTopic(c *cli, name, summary, help string, data any) *cobra.Command {
+	cmd := &cobra.Command{Use: name, Short: summary, Long: help}
 	cmd.SetHelpFunc(func(cmd *cobra.Command, args []string) {
 		if c.wantsJSON() && data != nil {
-			_ = c.printJSON(data) // flush returns the error again
+			_ = c.printJSON(data) // c.flush reports a failed write later
 			return
 		}
 		cmd.Parent().HelpFunc()(cmd, args)
@@ -85,12 +85,12 @@ func newTopologiesTopic(c *cli) *cobra.Command {
 }
 
 func newProtocolsTopic(c *cli) *cobra.Command {
-	text := "Select a protocol with --protocol NAME. The default is " + catalog.DefaultProtocol + ".\n\n"
+	help := "Select a protocol with --protocol NAME. The default is " + catalog.DefaultProtocol + ".\n\n"
 	for _, info := range catalog.Protocols() {
-		text += entry(info.Name, info.Summary)
+		help += entry(info.Name, info.Summary)
 	}
 	return newTopic(c, "protocols", "The protocols that spread messages or compute a mean",
-		text+"\nRun gossip describe-protocol NAME to read about a protocol and its parameters.", nil)
+		help+"\nRun gossip describe-protocol NAME to read about a protocol and its parameters.", nil)
 }
 
 func newNetworkModelTopic(c *cli) *cobra.Command {
@@ -217,7 +217,7 @@ func metricGroups() []metricGroup {
 }
 
 func newMetricsTopic(c *cli) *cobra.Command {
-	text := "The metrics that gossip simulate reports, with their units. Times are in seconds, or in rounds with " +
+	help := "The metrics that gossip simulate reports, with their units. Times are in seconds, or in rounds with " +
 		"--synchronous. Live nodes are those that are alive at the end of the run. With several messages, a " +
 		"per-message metric is the mean over the messages, but rmr, ldh and mean_hop take all deliveries " +
 		"together. A metric has no value in a run in which its event does not occur, such as t_100 if a " +
@@ -226,20 +226,20 @@ func newMetricsTopic(c *cli) *cobra.Command {
 		"false_alarm_rate under \"Runs with a membership other than static\".\n"
 
 	for _, group := range metricGroups() {
-		text += "\n" + group.title + ":\n\n"
+		help += "\n" + group.title + ":\n\n"
 		for _, m := range group.metrics {
-			text += entry(m.Name, fmt.Sprintf("%s [%s]", m.Doc, m.Unit))
+			help += entry(m.Name, fmt.Sprintf("%s [%s]", m.Doc, m.Unit))
 		}
 	}
-	return newTopic(c, "simulate-metrics", "The metrics that simulations report", text, sim.Metrics())
+	return newTopic(c, "simulate-metrics", "The metrics that simulations report", help, sim.Metrics())
 }
 
 func newExitCodesTopic(c *cli) *cobra.Command {
-	text := "Every command exits with one of these codes:\n\n"
+	help := "Every command exits with one of these codes:\n\n"
 	for _, e := range exitCodes() {
-		text += fmt.Sprintf("  %3d  %s\n", e.Code, e.Text)
+		help += fmt.Sprintf("  %3d  %s\n", e.Code, e.Text)
 	}
-	text += `
+	help += `
 The code is 130 for all three signals; SIGTERM does not give 143. Commands that run until they are
 interrupted, such as watch, ui, metrics and node, exit with 0.
 
@@ -250,5 +250,5 @@ With -o json, an error is one line of JSON on stderr that includes the exit code
 
   {"error":"no network named \"demo\" is running",
    "hint":"gossip start-network -N demo","code":10}`
-	return newTopic(c, "exit-codes", "The exit codes of all commands", text, exitCodes())
+	return newTopic(c, "exit-codes", "The exit codes of all commands", help, exitCodes())
 }

@@ -38,9 +38,9 @@ func (t *topologyArgs) spec(args []string) (topology.Spec, error) {
 	return spec, err
 }
 
-// chooseSeed returns the given seed. If none was given, it draws a seed, provided that the network needs one. That is
-// the case if the kind of topology is random, or if drawsCities says that --latency world puts the nodes into random
-// cities.
+// chooseSeed returns the seed of the network. It draws a seed if the user gave none and the network is random: either
+// the kind of topology is random, or drawsCities is true. drawsCities means that --latency world puts the nodes into
+// random cities.
 func (t *topologyArgs) chooseSeed(kindName string, drawsCities bool) uint64 {
 	kind, _ := topology.Lookup(kindName)
 	needsSeed := kind.Random || drawsCities
@@ -94,8 +94,8 @@ func kindNames() []string {
 	return names
 }
 
-// wantsTopology is like wants, for the arguments TOPOLOGY [PARAM]. topologyName describes the first argument, as for
-// wants. A topology in two words, such as power law, counts as one argument.
+// wantsTopology is like wants, for the arguments TOPOLOGY [PARAM]. topologyName is the description of TOPOLOGY that is
+// passed to wants. A topology in two words, such as "power law", counts as one argument.
 func wantsTopology(topologyName string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		return wants(topologyName, "[the parameter of the topology]")(cmd, scenario.JoinTopologyName(args))

@@ -65,7 +65,7 @@ at the origin. If the nodes have names from a graph file, "node_names" has them 
 	}
 
 	cmd.Flags().BoolVar(&duplicates, "duplicates", false, "also list the duplicates that each node received")
-	// This flag replaces the one that all commands share.
+	// This --output replaces the --output that all commands share.
 	format := flags.Choice(&c.output, outputTree, outputText, outputJSON, outputDOT)
 	cmd.Flags().VarP(format, "output", "o", "output format: tree, json or dot")
 	registerCompletions(cmd, map[string]completer{"output": completeWords("tree", "json", "dot")})

@@ -152,8 +152,8 @@ func readLessonChoice(arg string) (lessonChoice, error) {
 
 func (l lessonChoice) String() string { return cmp.Or(l.path, strconv.Itoa(l.number)) }
 
-// completeLessonArgument offers lesson files after --lesson and a space. The value of the flag is optional, so cobra
-// takes the word there for an argument of the command.
+// completeLessonArgument offers lesson files for the word after "--lesson ". Cobra treats that word as an argument of
+// the command, because the value of the flag is optional.
 func completeLessonArgument(cmd *cobra.Command, args []string, word string) (
 	[]cobra.Completion, cobra.ShellCompDirective) {
 	if !cmd.Flags().Changed("lesson") {

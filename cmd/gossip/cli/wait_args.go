@@ -9,7 +9,8 @@ import (
 	"gossip/internal/base/problem"
 )
 
-// checkWait checks --wait and the flags that need it. A command need not have all of these flags.
+// checkWait checks that --coverage and --timeout are given only with --wait, and that the timeout is positive. It also
+// works for a command that lacks some of these flags.
 func checkWait(given *pflag.FlagSet, waits bool, timeout time.Duration) error {
 	for _, name := range []string{"coverage", "timeout"} {
 		if !waits && given.Changed(name) {

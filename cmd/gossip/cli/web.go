@@ -89,8 +89,10 @@ func (f *webUIFlags) open(ctx context.Context, c *cli, page web.Options, query u
 	}
 
 	// Accept only connections of the user who runs this command. The token alone is not enough, because other users of
-	// the machine could obtain it: they can read the command line of a browser, and browsers send cookies to all ports
-	// of a host. Still, on a system that cannot identify callers, the token is the only protection.
+	// the machine have two ways to obtain it. They can read the URL in the browser's command line. They can also listen
+	// on another port, because a browser sends the cookie with the token to all ports of a host.
+	//
+	// On a system that cannot identify callers, the token is the only protection.
 	canIdentifyCallers := peercred.Check(listener) == nil
 	if canIdentifyCallers {
 		listener = peercred.OwnerListener{Listener: listener}
