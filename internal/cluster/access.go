@@ -32,9 +32,9 @@ func (n *Network) resumeAccess(o ResumeOptions) {
 		rec.KeyFile = "" // whether the nodes need a key is decided anew below
 	}
 
-	// CheckCallers fails if the setting relies on the kernel to identify callers, and this kernel cannot do that.
-	replacesSetting := o.SetAccess && rec.KeyFile == ""
-	if replacesSetting || host.CheckCallers(rec) != nil {
+	// CheckCallers fails if the saved setting relies on the kernel to identify callers, and this kernel cannot do that.
+	userReplacesSetting := o.SetAccess && rec.KeyFile == ""
+	if userReplacesSetting || host.CheckCallers(rec) != nil {
 		rec.SetOpen(o.Open)
 	}
 

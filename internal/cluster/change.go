@@ -48,8 +48,8 @@ func (n *Network) update(ctx context.Context, do func() error) error {
 	// The change may have brought back nodes that have missed changes of their tags.
 	_, _ = n.sendPendingTags(ctx, n.record.IDs()) // the next change tries again
 
-	// The next command has to complete the change if an interrupt has left healthy nodes without their peers, or if
-	// an unreachable host may have missed a part of the change.
+	// Changing stays set in two cases, so that the next command completes the change: an interrupt has left some nodes
+	// without their peers, or an unreachable host may have missed a part of the change.
 	wasCutShort := ctx.Err() != nil && len(n.notInformed()) > 0
 	n.record.Changing = wasCutShort || !n.allReachable()
 	_ = n.saveRecord(n.record) // if this fails, Changing stays set, and the next command only checks the change again
@@ -113,11 +113,11 @@ func (n *Network) changeOrRevert(ctx context.Context, do func() error) error {
 	return n.revert(ctx, before, cause)
 }
 
-// revert restores the record before, and sends the nodes their old peers and topics, even if ctx has ended. It returns
-// the error for the user, which says whether that has worked. cause is why the change has failed.
+// revert undoes a change that has failed with cause. It saves the old record, before, and sends the nodes their old
+// peers and topics, even if ctx has ended. The returned error tells the user whether the change was undone.
 func (n *Network) revert(ctx context.Context, before record.Network, cause error) error {
-	// The change may have raised the format by adding the first topics. inform sends topics only in the raised format,
-	// so that format has to stay until all nodes have their old topics back.
+	// A change that adds the first topics raises the format of the record. inform sends topics only if the record has
+	// the raised format, so keep the current format until all nodes have their old topics back.
 	oldFormat := before.Format
 	before.Format = n.record.Format
 
@@ -229,8 +229,8 @@ func (n *Network) notInformed() (ids []int) {
 	return ids
 }
 
-// inform sends each given node all its recorded peers and topics, and notes in the record which nodes got them. It
-// reports whether any node had different ones. A dead, paused or unreachable node is not an error.
+// inform sends each given node all its recorded peers and topics, and updates the node's NotInformed in the record. It
+// reports whether the peers or topics of any node changed. A dead, paused or unreachable node is not an error.
 //
 // The nodes are informed in parallel, because one end of a link may dial in vain until the other end knows of the link.
 func (n *Network) inform(ctx context.Context, ids []int) (changed bool, err error) {
@@ -258,7 +258,8 @@ func (n *Network) shouldReply(id int) bool {
 	return n.Alive(id) && !n.record.InFault(fault.Pause, id) && !n.Unreachable(id)
 }
 
-// informNode sends a node its recorded topics and the given peers, and reports whether the node had different ones.
+// informNode sends a node its recorded topics and the given peers. It reports whether the node's topics or peers
+// changed.
 func (n *Network) informNode(ctx context.Context, node record.Node, peers []wire.Peer) (changed bool, err error) {
 	c, err := n.dial(ctx, node)
 	if err != nil {

@@ -61,7 +61,7 @@ func (n *Network) Clocks(ctx context.Context) *Clocks {
 	first := c.offsets[addrs[0]]
 	fromFirst := n.sliceClient(record.Host{Addr: addrs[0]}).MeasureOffsets(ctx, addrs[1:])
 	aheads := []time.Duration{first.Ahead}
-	uncertainties := []time.Duration{0} // of each host relative to the first host, which itself therefore has none
+	uncertainties := []time.Duration{0} // each host's uncertainty relative to the first host; 0 for the first
 	for _, addr := range addrs[1:] {
 		// There are two ways to compare this host with the first one, and the more exact one is used. The way through
 		// this machine takes two measurements, so their uncertainties add up.

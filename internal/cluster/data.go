@@ -9,7 +9,7 @@ import (
 )
 
 // addDataArgs adds the arguments that tell the nodes how to divide the rows of the training data. Each node gets the
-// same share as in a simulation with the same seed: the share depends on its position in the graph, not on its ID.
+// same share as in a simulation with the same seed. The node's position in the graph, not its ID, selects the share.
 func addDataArgs(rec *record.Network, o StartOptions) {
 	rec.NodeArgs = append(slices.Clip(rec.NodeArgs), record.DataFlag, fmt.Sprintf("--data-seed=%d", o.DataSeed))
 
@@ -18,9 +18,9 @@ func addDataArgs(rec *record.Network, o StartOptions) {
 	for i, node := range rec.Nodes {
 		share := i + 1
 		if share == node.ID {
-			continue // without the flag, a node takes the share with the number of its ID
+			continue // by default, a node uses its ID as the number of its share
 		}
 		ownArgs[node.ID] = append(slices.Clip(ownArgs[node.ID]), fmt.Sprintf("--data-share=%d", share))
-		rec.OwnArgs = ownArgs
+		rec.OwnArgs = ownArgs // rec keeps the caller's map unless some node needs the flag
 	}
 }

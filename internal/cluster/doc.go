@@ -5,8 +5,8 @@
 //
 // Start takes the network's lock, binds the port of every node, and starts a process for each, with a session
 // and a log file of its own. When all nodes are ready, Start writes the state file, and the nodes run on without
-// the process that started them. If that process dies earlier, the nodes exit. With StartOptions.EndWithParent
-// they always end with that process.
+// the process that started them. If the starting process dies before it has written the file, the nodes exit. With
+// StartOptions.EndWithParent, the nodes always end with the starting process.
 //
 // Afterwards any process finds the network by its name: Open reads the state file, Dial connects to a
 // node. If some processes have died, the network runs on, and shows these nodes as dead. A network whose

@@ -17,7 +17,8 @@ import (
 // be enough, but it might crash before its next cycle.
 const evictors = 3
 
-// checkEviction fails if the nodes have tokens on a ring, and none of the remaining nodes could be told of a removal.
+// checkEviction checks that at least one of the remaining nodes answers, and so can be told to evict a removed node. A
+// network without tokens needs no such node.
 func (n *Network) checkEviction(ctx context.Context, remaining []int) error {
 	canBeTold := func(id int) bool {
 		node, _ := n.record.Node(id)
@@ -32,8 +33,8 @@ func (n *Network) checkEviction(ctx context.Context, remaining []int) error {
 		Hint: fmt.Sprintf("gossip list-nodes -N %s shows the state of each node", n.record.Network)})
 }
 
-// evict releases the tokens of a node whose process has ended. Usually the node has announced its own departure, but
-// it has not if it had crashed or was paused, and the announcement can get lost.
+// evict releases the tokens of a node whose process has ended. Usually the node has announced its own departure. But
+// a crashed or paused node announces nothing, and an announcement can get lost.
 func (n *Network) evict(ctx context.Context, id int) {
 	if !n.record.HasTokens() {
 		return
@@ -51,8 +52,8 @@ func (n *Network) evict(ctx context.Context, id int) {
 }
 
 // evictAgain tells the nodes in ids to release the tokens of the removed nodes, and reports whether any node in ids
-// still had such tokens. A restarted node must be told again, because it would otherwise learn these tokens anew from a
-// node that has missed the removal.
+// still had such tokens. A restarted node needs this reminder. Otherwise it could learn the tokens again from a node
+// that has missed the removal.
 func (n *Network) evictAgain(ctx context.Context, ids, removed []int) (changed bool) {
 	if len(removed) == 0 || !n.record.HasTokens() {
 		return false
@@ -60,7 +61,8 @@ func (n *Network) evictAgain(ctx context.Context, ids, removed []int) (changed b
 
 	changes := parallel.Each(ids, func(id int) bool {
 		node, _ := n.record.Node(id)
-		changed, _ := n.tellToEvict(ctx, node, removed...) // a node that does not answer learns it by gossip
+		// A node that does not answer learns of the eviction by gossip.
+		changed, _ := n.tellToEvict(ctx, node, removed...)
 		return changed
 	})
 	return slices.Contains(changes, true)

@@ -24,8 +24,9 @@ func (n *Network) Timeline(plan fault.Plan, seed uint64) (fault.Timeline, error)
 		return nil, err
 	}
 
-	// Package fault assumes that the nodes 1 to lastID all run and are honest. So the plan is preceded by faults that
-	// lead to the actual state. Each of them makes one change, and these changes are cut from the result.
+	// Package fault assumes that the nodes 1 to lastID all run and are honest. To tell it otherwise, put faults before
+	// the plan that lead to the actual state. Each such fault adds one change to the start of the timeline, and these
+	// changes are cut off at the end of this function.
 	lastID := n.record.Nodes[len(n.record.Nodes)-1].ID
 	existing := n.existingFaults(plan, lastID)
 	line, err := slices.Concat(existing, plan).DrawingLive().Timeline(lastID, seed)
@@ -41,8 +42,8 @@ func (n *Network) Timeline(plan fault.Plan, seed uint64) (fault.Timeline, error)
 	return line[len(existing):], nil
 }
 
-// existingFaults describes the current state of the nodes as faults that precede a plan. The dead and the removed
-// nodes are down. If the plan has a Byzantine fault, the nodes that misbehave already are Byzantine.
+// existingFaults describes the current state of the nodes as at most two faults. One crashes the nodes that are dead
+// or removed. The other marks the nodes that are already Byzantine, and is included only if plan has a Byzantine fault.
 func (n *Network) existingFaults(plan fault.Plan, lastID int) fault.Plan {
 	crashed := fault.Change{Kind: fault.Down}
 	misbehaving := fault.Change{Kind: fault.Drop}
@@ -54,7 +55,7 @@ func (n *Network) existingFaults(plan fault.Plan, lastID int) fault.Plan {
 		}
 	}
 
-	// A fault.Fault can be made only from its text. A change without nodes does not parse, and so is left out.
+	// A fault.Fault can be made only by parsing a text. Parse fails for a change without nodes, which is then skipped.
 	var existing fault.Plan
 	for _, c := range []fault.Change{crashed, misbehaving} {
 		if f, err := fault.Parse(c.String(), fault.Clock{}); err == nil {
@@ -100,7 +101,7 @@ func (n *Network) RunFaults(ctx context.Context, line fault.Timeline, onChange f
 		case <-time.After(time.Until(start.Add(c.At))):
 		}
 
-		// Each change ends what the previous change of the same fault has put on record, and may begin a new entry.
+		// A change ends the entry that its fault has in the record, if there is one. It may also begin a new entry.
 		begin, isFirst := faultsBegunBy(line, i, run)
 		isThisFault := func(f record.Fault) bool { return f.Run == run && f.Number == c.Number }
 		if err := changeAndReport(ctx, isThisFault, begin...); err != nil {
@@ -114,7 +115,8 @@ func (n *Network) RunFaults(ctx context.Context, line fault.Timeline, onChange f
 		if c.At == 0 {
 			start = time.Now()
 		}
-		if c.Kind == fault.Reset || c.Kind == fault.Up { // these faults end as soon as they have begun
+		// A reset or a restart has no duration, so its entry ends at once.
+		if c.Kind == fault.Reset || c.Kind == fault.Up {
 			if _, err := n.changeFaults(ctx, isThisFault); err != nil {
 				return err
 			}
@@ -137,7 +139,7 @@ func faultsBegunBy(line fault.Timeline, i int, run int64) (begin []record.Fault,
 	c := line[i]
 	isOfSameFault := func(other fault.Change) bool { return other.Number == c.Number }
 	isFirst = !slices.ContainsFunc(line[:i], isOfSameFault)
-	beginsOccurrence := c.Kind.End() != 0 // only a beginning has a kind of change that ends it
+	beginsOccurrence := c.Kind.End() != 0 // End is Up for Down, for example, but 0 for Up
 	if !isFirst && !beginsOccurrence {
 		return nil, false
 	}
@@ -175,8 +177,8 @@ func (n *Network) Heal(ctx context.Context, names ...string) ([]record.Fault, er
 	return healed, err
 }
 
-// healHint suggests the fault that the user probably meant by an unknown name. allNames are all the names that Heal
-// got. Users tend to repeat the text of a fault, as one argument or as several, instead of giving its name.
+// healHint suggests the fault that the user probably meant by an unknown name. Users tend to type the text of a fault
+// instead of its name. That text may be split over several arguments, so allNames has all names that Heal got.
 func (n *Network) healHint(name string, allNames []string) string {
 	compact := func(text string) string { return strings.Join(strings.Fields(text), "") }
 	joined := strings.Join(allNames, "")
@@ -262,15 +264,16 @@ func onlyIn(rec, other *record.Network, kind fault.ChangeKind) []int {
 	return slices.DeleteFunc(rec.NodesInFault(kind), func(id int) bool { return other.InFault(kind, id) })
 }
 
-// withCurrentNodes updates the nodes of faults that begin now. If a fault names "all" or "rest", these words may have
-// come to include more nodes since its timeline was made. A restart gains only nodes that are down. A crash, a pause
-// and a reset gain only nodes that are not down.
+// withCurrentNodes updates the nodes of faults that begin now. The timeline has resolved "all" and "rest" to lists of
+// nodes, but more nodes may qualify by now, and these are added. A restart gains only nodes that are down. A crash, a
+// pause and a reset gain only nodes that are not down.
 func (n *Network) withCurrentNodes(begin []record.Fault) (current []record.Fault) {
 	isDown := func(id int) bool { return n.record.InFault(fault.Down, id) || !n.Alive(id) }
 	for _, f := range begin {
 		ids := n.record.IDs()
 		switch {
-		case !f.NodesGrow: // f.Nodes gains nothing, so there is no need to filter ids, which inspects all processes
+		case !f.NodesGrow:
+			// f.Nodes gains nothing, so skip the filters below, which inspect every process.
 		case f.Kind == fault.Up:
 			ids = slices.DeleteFunc(ids, func(id int) bool { return !isDown(id) })
 		case f.Kind == fault.Down, f.Kind == fault.Pause, f.Kind == fault.Reset:

@@ -10,10 +10,12 @@ import (
 	"gossip/topology"
 )
 
-// Graph returns the graph of the live nodes, as they report it now. It also lists the stalled or unreachable nodes,
-// ascending. An edge exists if both ends report it. One report is enough if the other end is silent, or if the
-// network has a membership. The graph has the positions and edge values from the topology's file.
-func (n *Network) Graph(ctx context.Context) (g *topology.Graph, stalled []int, err error) {
+// Graph returns the graph of the live nodes, as they report it now. It also lists the silent nodes, ascending. A node
+// is silent if it is stalled or unreachable.
+//
+// An edge exists if both ends report it. One report is enough if the other end is silent, or if the network has a
+// membership. The graph has the positions and edge values from the topology's file.
+func (n *Network) Graph(ctx context.Context) (g *topology.Graph, silent []int, err error) {
 	if err := n.reloadRecord(); err != nil {
 		return nil, nil, err
 	}
@@ -24,14 +26,14 @@ func (n *Network) Graph(ctx context.Context) (g *topology.Graph, stalled []int, 
 
 	for _, node := range infos {
 		if node.State.isSilent() {
-			stalled = append(stalled, node.ID)
+			silent = append(silent, node.ID)
 		}
 	}
 
 	if g, err = graphOf(infos); err != nil {
 		return nil, nil, err
 	}
-	return layout.WithFile(g, n.record.File), stalled, nil
+	return layout.WithFile(g, n.record.File), silent, nil
 }
 
 // components returns the connected components of the live nodes (see topology.Components), and whether the given

@@ -75,7 +75,7 @@ func (n *Network) requestContext(ctx context.Context, node record.Node) (context
 	return host.RequestContext(ctx, n.hostOf(&n.record, node.ID), node)
 }
 
-// The values for the argument of usage.
+// The values for the argument withMemory of Network.usage.
 const cpuAndMemory, cpuOnly = true, false
 
 // usage returns the resources that the live nodes use, by node ID.
@@ -109,7 +109,7 @@ func (n *Network) checkReachable(ids ...int) error {
 	return nil
 }
 
-// reachableHosts returns the other hosts that are not silent. It asks all of them at once.
+// reachableHosts returns the other hosts that are reachable. It asks all hosts at once.
 func (n *Network) reachableHosts() (reachable []record.Host) {
 	for i, isReachable := range parallel.Each(n.sliceClients(), (*slice.Client).IsReachable) {
 		if isReachable {
@@ -132,8 +132,8 @@ func (n *Network) countProcesses() (live, unreachable int) {
 		return 0, 0
 	}
 
-	// Ask all hosts at once. Their clients remember the outcome, so the loop does not wait for each silent host in
-	// turn.
+	// Ask all hosts at once. Each client remembers whether its host is reachable, so the loop below does not wait for
+	// one unreachable host after the other.
 	_ = n.reachableHosts()
 	for _, node := range n.record.Nodes {
 		status := n.inspect(node)
@@ -147,7 +147,8 @@ func (n *Network) countProcesses() (live, unreachable int) {
 	return live, unreachable
 }
 
-// anyAlive reports whether countAlive is above 0. It does not wait for a silent host if another host has live nodes.
+// anyAlive reports whether countAlive is above 0. It returns as soon as one host has live nodes, without waiting for
+// the other hosts.
 func (n *Network) anyAlive() bool {
 	if !statedir.CanBeRunning(&n.record) {
 		return false

@@ -184,9 +184,12 @@ func (n *Network) add(ctx context.Context, peers []int, o AddOptions) (record.No
 	return n.record.Node(id)
 }
 
-// informInAdvance sends the existing nodes the link conditions that they have in the next record. A node with a
-// membership joins as soon as it starts, and nodes that do not know these conditions would answer it across a cut.
-// The nodes are marked as not informed, because the next record may never be saved.
+// informInAdvance sends the existing nodes their link conditions from next, before the new node starts. With a
+// membership, the new node contacts others as soon as it starts. A node that lacked the conditions would answer it even
+// across a cut.
+//
+// The existing nodes are marked as NotInformed, because next may never be saved. What they were sent would then differ
+// from the record.
 func (n *Network) informInAdvance(ctx context.Context, next *record.Network) {
 	for i := range n.record.Nodes {
 		n.record.Nodes[i].NotInformed = true
@@ -203,23 +206,23 @@ func (n *Network) informInAdvance(ctx context.Context, next *record.Network) {
 // bindNew adds a node to next, and binds its port.
 func (n *Network) bindNew(ctx context.Context, next *record.Network, o AddOptions) (*launch, error) {
 	id := next.NextID
-	wanted := next.PortsOrigin + id
+	port := next.PortsOrigin + id
 	if o.Port != nil {
-		wanted = *o.Port
+		port = *o.Port
 	} else if next.PortsOrigin == 0 { // each host has found its own block of ports, so there is no common origin
-		wanted = 0 // any free port
+		port = 0 // any free port
 	}
 
 	const hint = "use --port 0 to pick any free port"
-	if wanted < 0 || wanted > host.LastPort {
+	if port < 0 || port > host.LastPort {
 		return nil, problem.Usagef(
-			"node %d cannot listen on port %d: the highest port is %d", id, wanted, host.LastPort).
+			"node %d cannot listen on port %d: the highest port is %d", id, port, host.LastPort).
 			WithHint(hint)
 	}
 
 	next.NextID++
 	next.Nodes = append(next.Nodes,
-		record.Node{ID: id, Addr: ":" + strconv.Itoa(wanted), Group: record.NoGroup})
+		record.Node{ID: id, Addr: ":" + strconv.Itoa(port), Group: record.NoGroup})
 	next.IncludeInFaults(id)
 	if err := next.SetTopics(id, o.Topics); err != nil {
 		return nil, err
@@ -231,8 +234,8 @@ func (n *Network) bindNew(ctx context.Context, next *record.Network, o AddOption
 	n.placeNew(ctx, next, id)
 	l, err := n.bind(ctx, next, []int{id})
 	if errors.Is(err, problem.Busy) && o.Port == nil && next.AnyPorts {
-		// The user has left the choice of ports to gossip. The block of free ports that the start has found covers only
-		// the original nodes, so take any free port instead.
+		// The user has left the choice of ports to gossip. At the start, gossip looked for free ports only for the
+		// original nodes, so the port after that block may be taken. Use any free port instead.
 		next.Nodes[len(next.Nodes)-1].Addr = ":0"
 		l, err = n.bind(ctx, next, []int{id})
 	}

@@ -28,7 +28,7 @@ type launch struct {
 	journals map[int]int64 // the sizes of the journals in bytes, by node ID
 }
 
-// bind begins a launch of some nodes of next. It binds all their ports or none.
+// bind begins a launch of the nodes with the given IDs in the record next. It binds all their ports or none.
 func (n *Network) bind(ctx context.Context, next *record.Network, ids []int) (*launch, error) {
 	keys, err := n.readKeySource(next)
 	if err != nil {
@@ -48,9 +48,10 @@ func (n *Network) bind(ctx context.Context, next *record.Network, ids []int) (*l
 	})
 
 	l := &launch{next: next, dir: n.dir, total: len(ids), journals: make(map[int]int64)}
+	var firstErr error
 	for _, r := range results {
 		if r.err != nil {
-			err = cmp.Or(err, r.err)
+			firstErr = cmp.Or(firstErr, r.err)
 			continue
 		}
 
@@ -63,13 +64,13 @@ func (n *Network) bind(ctx context.Context, next *record.Network, ids []int) (*l
 			}
 		}
 	}
-	if err != nil {
-		return nil, l.close(err)
+	if firstErr != nil {
+		return nil, l.close(firstErr)
 	}
 	return l, nil
 }
 
-// spawn starts the processes, waits until all are ready, and notes them in next. progress may be nil.
+// spawn starts the processes, waits until all are ready, and notes them in l.next. progress may be nil.
 func (l *launch) spawn(ctx context.Context, o host.SpawnOptions, progress func(ready, total int)) (err error) {
 	if o.Data, err = l.dir.ReadData(l.next); err != nil {
 		return err

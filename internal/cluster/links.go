@@ -17,23 +17,26 @@ func (n *Network) SetLinks(ctx context.Context, links link.Settings, names ...st
 	namedFaults := func(s link.Settings) []record.Fault {
 		return slices.DeleteFunc(record.LinkFaults(s), func(f record.Fault) bool { return !isNamed(f) })
 	}
-	begin := namedFaults(links)
-	before := namedFaults(n.record.Links())
+	requested := namedFaults(links)
+	previous := namedFaults(n.record.Links())
 
-	changed, err := n.changeFaults(ctx, isNamed, begin...)
+	changed, err := n.changeFaults(ctx, isNamed, requested...)
 	if err != nil {
 		return changed, err
 	}
-	firstNewer := slices.IndexFunc(begin, record.Fault.NeedsNewerRelease)
-	if firstNewer < 0 || !n.hasOldNodes(ctx) {
+
+	// Old nodes can be detected only after the change, see hasOldNodes.
+	i := slices.IndexFunc(requested, record.Fault.NeedsNewerRelease)
+	needsNewerRelease := i >= 0
+	if !needsNewerRelease || !n.hasOldNodes(ctx) {
 		return changed, nil
 	}
 
 	// Some node is too old for the new settings, so restore the previous ones.
-	if _, err := n.changeFaults(ctx, isNamed, before...); err != nil {
+	if _, err := n.changeFaults(ctx, isNamed, previous...); err != nil {
 		return nil, err
 	}
-	return nil, oldNodesError("--" + begin[firstNewer].Name)
+	return nil, oldNodesError("--" + requested[i].Name)
 }
 
 func oldNodesError(what string) error {

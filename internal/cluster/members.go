@@ -18,8 +18,8 @@ func (n *Network) checkStatic() error {
 			"use gossip fault to break links; to set links manually, start a network without --membership")
 }
 
-// awaitJoined waits until the given nodes have found their peers. A timeout is not an error, because faults can keep
-// nodes from their peers, and the nodes keep trying.
+// awaitJoined waits until the given nodes have found their peers. It fails only if ctx ends. Its own timeout is not an
+// error, because faults can keep nodes from their peers, and the nodes keep trying.
 func (n *Network) awaitJoined(ctx context.Context, ids ...int) error {
 	waiting, cancel := context.WithTimeout(ctx, readyTimeout(len(ids), 0))
 	defer cancel()

@@ -88,8 +88,8 @@ func (d StateDir) Open(network string) (*Network, error) {
 // for the stop of a network on other hosts. It ignores all other failures, because the next command tries again.
 func (n *Network) finishInterrupted() error {
 	found := n.record // the record as it was found; update changes n.record
-	isUnfinished := found.Stopping || (found.Changing && n.allReachable())
-	if !isUnfinished || !n.anyAlive() || n.dir.IsLocked() {
+	needsFinishing := found.Stopping || (found.Changing && n.allReachable())
+	if !needsFinishing || !n.anyAlive() || n.dir.IsLocked() {
 		return nil
 	}
 
@@ -144,9 +144,10 @@ func (n *Network) Reload() (*Network, error) {
 	return now, err
 }
 
-// HasEnded reports whether the network has ended. It is for a caller whose Reload has failed with openErr. err is
-// openErr if the network has died without a stop, and nil in all other cases. A network counts as running while a
-// command is changing it, because its last node may be restarting.
+// HasEnded reports whether the network has ended. Call it after Reload has failed, and pass that failure as openErr.
+// If the network has died without being stopped, HasEnded also returns openErr; otherwise err is nil.
+//
+// A network counts as running while a command is changing it, because its last node may be restarting.
 func (n *Network) HasEnded(openErr error) (ended bool, err error) {
 	if n.dir.IsLocked() {
 		return false, nil

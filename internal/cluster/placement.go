@@ -36,8 +36,8 @@ func (d StateDir) DefaultKeyFile(network string) string {
 	return statedir.NetworkDir{Root: d.Path, Network: network}.SharedKeyPath()
 }
 
-// place finds the hosts of a new network, and gives each host a block of consecutive node IDs. The result is nil
-// unless Nomad starts the slices.
+// place finds the hosts of a new network, and gives each host a block of consecutive node IDs. If Nomad starts the
+// slices, place returns the Nomad job. Otherwise job is nil.
 func (n *Network) place(ctx context.Context, o StartOptions) (job *nomad.PendingJob, err error) {
 	rec := &n.record
 	for _, addr := range o.Slices {
@@ -59,16 +59,18 @@ func (n *Network) place(ctx context.Context, o StartOptions) (job *nomad.Pending
 	return job, nil
 }
 
-// checkAddresses refuses hosts whose nodes could not reach each other.
+// checkAddresses refuses a network in which some nodes have loopback addresses and others do not.
 func (n *Network) checkAddresses() error {
 	rec := &n.record
 	isLoopback := func(node record.Node) bool {
 		addr, _ := netip.ParseAddrPort(node.Addr)
 		return addr.Addr().IsLoopback()
 	}
+	isExternal := func(node record.Node) bool { return !isLoopback(node) }
+
 	firstOnLoopback := slices.IndexFunc(rec.Nodes, isLoopback)
-	allOnLoopback := !slices.ContainsFunc(rec.Nodes, func(node record.Node) bool { return !isLoopback(node) })
-	if firstOnLoopback < 0 || allOnLoopback {
+	isMixed := firstOnLoopback >= 0 && slices.ContainsFunc(rec.Nodes, isExternal)
+	if !isMixed {
 		return nil
 	}
 
@@ -76,8 +78,8 @@ func (n *Network) checkAddresses() error {
 		rec.HostName(rec.Nodes[firstOnLoopback].ID)).WithHint("list each slice by an address that all hosts can reach")
 }
 
-// placeNew assigns a new node of the next record to the host with the fewest live nodes. It avoids hosts whose slice
-// does not reply.
+// placeNew assigns a new node to the host with the fewest live nodes, and records the choice in next. It avoids hosts
+// whose slice does not reply.
 func (n *Network) placeNew(ctx context.Context, next *record.Network, id int) {
 	if len(next.Hosts) == 0 {
 		return

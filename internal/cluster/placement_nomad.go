@@ -30,8 +30,7 @@ func (d StateDir) PrintJob(ctx context.Context, o StartOptions) (json.RawMessage
 // recordJob completes the job that the user has chosen, puts it into the record, and returns the nomad.Helper that
 // talks to Nomad about it.
 func (n *Network) recordJob(job record.Job) (nomad.Helper, error) {
-	n.record.Job = &job // the record and the helper point to job, so they get the changes below
-	helper, err := n.nomadHelper()
+	n.record.Job = &job // the record points to job, so it gets the changes below
 
 	const spareMemory = 256 << 20 // bytes on each host for the slice, for messages, and for added nodes
 	cost := host.CostOf(&n.record, n.record.IDs())
@@ -44,6 +43,8 @@ func (n *Network) recordJob(job record.Job) (nomad.Helper, error) {
 	job.StartID = n.record.StartID
 	job.KeyFile = n.record.KeyFile
 	job.Env = append(job.Env, nomad.Environment()...)
+
+	helper, err := n.nomadHelper()
 	job.Program = cmp.Or(job.Program, helper.Program)
 	return helper, err
 }
@@ -62,8 +63,8 @@ func (n *Network) placeJob(ctx context.Context, job record.Job, timeout time.Dur
 		return nil, err
 	}
 
-	// Check before the job is recorded. A recorded job is forgotten only when Nomad confirms that nothing of it is
-	// left. With a Nomad token that fails the check, no command could get that confirmation.
+	// Check before RecordHosts records the job. A recorded job is forgotten only when Nomad confirms that the job is
+	// gone. If the Nomad token fails the check, no command could get that confirmation, so the record would stay.
 	if err := helper.Check(ctx); err != nil {
 		return nil, err
 	}
@@ -98,20 +99,24 @@ func (n *Network) saveLogsOfJob(ctx context.Context) {
 // removeJob removes the job, and waits until its slices have ended.
 func (n *Network) removeJob(ctx context.Context) error {
 	helper, err := n.nomadHelper()
-	if err == nil {
-		err = helper.Remove(ctx)
+	if err != nil {
+		return err
 	}
-	if err == nil && n.key != nil { // without the key, the slices cannot be asked
+	if err := helper.Remove(ctx); err != nil {
+		return err
+	}
+
+	if n.key != nil { // without the key, the slices cannot be asked
 		n.awaitSlices(ctx, untilEnded)
 	}
-	return err
+	return nil
 }
 
 // The values for the last argument of awaitSlices.
 const untilListening, untilEnded = true, false
 
 // awaitSlices waits up to slice.Timeout until the slices listen or, if listening is false, until they have ended. It
-// does not wait for silent hosts.
+// skips the hosts that are unreachable.
 func (n *Network) awaitSlices(ctx context.Context, listening bool) {
 	ctx, cancel := context.WithTimeout(ctx, slice.Timeout)
 	defer cancel()

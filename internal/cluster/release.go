@@ -49,8 +49,8 @@ func releaseError(dir statedir.NetworkDir, onNomad bool, err error) error {
 		WithHint(joinHints(problem.HintOf(err), abandon))
 }
 
-// withLeftovers combines the error of a failed start with the error from releasing its hosts. The result wraps neither
-// error, because an interrupted command would then print only that it was interrupted.
+// withLeftovers combines the error of a failed start with the error from releasing its hosts. The result has their
+// texts, but does not wrap them. If it wrapped context.Canceled, the command would print only "interrupted".
 func withLeftovers(startErr, releaseErr error) error {
 	return &problem.Error{
 		Kind: problem.KindOf(startErr),
@@ -82,8 +82,8 @@ func (n *Network) releaseHosts(ctx context.Context) error {
 	}
 
 	if n.record.Job != nil {
-		// err does not matter, because removing the job ends all slices. Nomad even ends the slice of a silent host,
-		// when that host is back.
+		// Ignore err, because removing the job ends all slices anyway. If a host is unreachable, Nomad ends its slice
+		// as soon as the host is back.
 		return n.removeJob(ctx)
 	}
 	return err
@@ -95,13 +95,15 @@ func (d StateDir) releaseEnded(network string) error {
 		return nil
 	}
 	lock, err := d.dirOf(network).TryLock()
-	if lock == nil {
+	if lock == nil { // err is nil if another command holds the lock
 		return err
 	}
 	defer lock.Close()
 
-	if n, err := d.read(network); err == nil && !n.record.HasEnded() && !n.record.Stopping {
-		return nil // it has been started meanwhile
+	n, err := d.read(network)
+	wasStartedMeanwhile := err == nil && !n.record.HasEnded() && !n.record.Stopping
+	if wasStartedMeanwhile {
+		return nil
 	}
 	defer d.dirOf(network).RemoveIfUnused()
 	return d.release(context.Background(), network)

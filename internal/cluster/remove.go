@@ -30,8 +30,8 @@ type RemoveReport struct {
 // accepted to a peer. With Rewire, the new edges exist before the node leaves, so the network stays connected. If a
 // neighbor does not reply, nothing is changed. Removing the last live node stops the network.
 //
-// Removing a node that was removed already succeeds if other nodes still have its tokens on their hash ring. They are
-// then told again to release these tokens. Otherwise it fails as for any unknown node.
+// If the node was already removed, RemoveNode tells the other nodes again to release its tokens from their hash ring.
+// It succeeds if some node still had such tokens. Otherwise it fails as for any unknown node.
 func (n *Network) RemoveNode(ctx context.Context, id int, o RemoveOptions) (RemoveReport, error) {
 	var report RemoveReport
 	err := n.update(ctx, func() error {
@@ -116,7 +116,7 @@ func (n *Network) remove(ctx context.Context, node record.Node, report *RemoveRe
 	return err
 }
 
-// finishRemoval ends the node that is being removed, and makes the record and its neighbors forget it.
+// finishRemoval ends the node that is being removed, deletes it from the record, and informs its neighbors.
 func (n *Network) finishRemoval(ctx context.Context) (messagesLost bool, err error) {
 	rec := &n.record
 	node, err := rec.Node(rec.Removing)

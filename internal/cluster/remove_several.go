@@ -28,7 +28,8 @@ type Removals struct {
 func (n *Network) RemoveNodes(ctx context.Context, ids []int, o RemoveOptions) (all Removals, err error) {
 	ids = sortedSet(ids)
 	for _, id := range ids {
-		mayHoldTokens := n.record.HasTokens() && id < n.record.NextID // RemoveNode may accept a node that is gone
+		// A node that is gone may still have tokens on the rings of other nodes. RemoveNode accepts such a node.
+		mayHoldTokens := n.record.HasTokens() && id < n.record.NextID
 		if err := n.CheckNode(id); err != nil && !mayHoldTokens {
 			return all, err
 		}
@@ -62,11 +63,12 @@ func (n *Network) removalOrder(ids []int) []int {
 	live := slices.DeleteFunc(n.record.IDs(), func(id int) bool { return !n.Alive(id) })
 	queue := slices.DeleteFunc(slices.Clone(live), isRemoved)
 	if len(queue) == 0 && len(live) > 0 {
-		queue = live[:1:1] // no live node remains, so start at one of them; it is removed last, and stops the network
+		// All live nodes are to be removed. Start the search at one of them, which will be removed last.
+		queue = live[:1:1]
 	}
 
-	// rank[id] is the position of a node in a breadth-first search from the remaining nodes. The search overwrites the
-	// ranks that are set here, which are above all positions.
+	// rank[id] is the position of a node in a breadth-first search from the remaining nodes. Each node to be removed
+	// starts with a rank above all positions, and keeps that rank if the search does not reach it.
 	unreachedRank := len(live) + 1
 	deadRank := len(live) + 2
 	rank := make(map[int]int)

@@ -79,8 +79,9 @@ func (n *Network) awaitSharedState(ctx context.Context, node record.Node) {
 	}
 }
 
-// awaitRestarted waits until the restarted nodes have their links and the shared state. A node was restarted if its
-// process differs from the one in before. Other faults may keep a node from its peers, so the wait for links is short.
+// awaitRestarted waits until the restarted nodes have their links and the shared state. A node counts as restarted if
+// the record "before" has another PID for it. The wait for links is short, because a fault may still keep a node from
+// its peers.
 func (n *Network) awaitRestarted(ctx context.Context, before record.Network) {
 	restarted := slices.DeleteFunc(slices.Clone(n.record.Nodes), func(node record.Node) bool {
 		old, err := before.Node(node.ID)
@@ -138,8 +139,8 @@ func (n *Network) restartHint(id int, err error) string {
 
 // startAgain starts new processes for dead nodes, all of them or none. It leaves live nodes alone.
 func (n *Network) startAgain(ctx context.Context, ids []int) error {
-	isGoneOrAlive := func(id int) bool { return n.CheckNode(id) != nil || n.Alive(id) }
-	dead := slices.DeleteFunc(slices.Clone(ids), isGoneOrAlive)
+	isRemovedOrAlive := func(id int) bool { return n.CheckNode(id) != nil || n.Alive(id) }
+	dead := slices.DeleteFunc(slices.Clone(ids), isRemovedOrAlive)
 	if len(dead) == 0 {
 		return nil
 	}
@@ -168,7 +169,8 @@ func (n *Network) rejoin(ctx context.Context, ids []int, readingTime time.Durati
 	defer cancel()
 	for _, id := range ids {
 		node, _ := n.record.Node(id)
-		_ = wait.Until(waiting, func() bool { // the next request reports a node that still does not answer
+		// A timeout is ignored here. If the node still does not answer, the next request to it reports that.
+		_ = wait.Until(waiting, func() bool {
 			if waiting.Err() != nil || !n.inspect(node).CanReply() {
 				return true
 			}

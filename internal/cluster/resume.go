@@ -25,8 +25,8 @@ type ResumeOptions struct {
 	// SetAccess says that the user has chosen a value for Open, which then replaces the saved setting. A network with
 	// TLS beyond loopback keeps its setting in any case.
 	//
-	// Without SetAccess, the saved setting stays, with one exception. If it requires the kernel to identify callers,
-	// and this system cannot do that, Open replaces it, too.
+	// Without SetAccess, the saved setting normally stays. Open replaces it only if that setting relies on the kernel
+	// to identify callers, and this kernel cannot identify them.
 	SetAccess bool
 }
 

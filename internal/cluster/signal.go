@@ -28,7 +28,8 @@ func (n *Network) checkSignals(ids []int) error {
 }
 
 // enforceOutages ends the nodes that a fault has crashed, and suspends the nodes that a fault has paused. It skips the
-// nodes of unreachable hosts; the record says Changing until these hosts are back.
+// nodes of unreachable hosts. While a host is unreachable, record.Changing stays true, so that a later command
+// completes the change.
 func (n *Network) enforceOutages() error {
 	reachableInFault := func(kind fault.ChangeKind) []int {
 		return slices.DeleteFunc(n.record.NodesInFault(kind), n.Unreachable)

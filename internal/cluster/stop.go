@@ -20,7 +20,7 @@ func (n *Network) Stop(ctx context.Context) error {
 	}
 	defer lock.Close()
 
-	now, err := n.stateDir.read(n.record.Network)
+	current, err := n.stateDir.read(n.record.Network)
 	if errors.Is(err, fs.ErrNotExist) {
 		n.dir.RemoveIfUnused()
 		return nil
@@ -29,15 +29,15 @@ func (n *Network) Stop(ctx context.Context) error {
 		return err
 	}
 
-	rec := &now.record
-	// A durable network that has died needs a stop, too: only then may a new network replace it.
+	rec := &current.record
+	// A durable network that has died needs a stop, too. Until it is stopped, no new network may replace it.
 	needsStop := !rec.HasEnded() || (rec.Durable && rec.Died)
 	isSameStart := rec.StartID == n.record.StartID
 	if needsStop && isSameStart {
-		if err := now.endNodes(ctx); err != nil {
+		if err := current.endNodes(ctx); err != nil {
 			return err
 		}
-		n.record = now.record
+		n.record = current.record
 	}
 	n.lifeline.Close()
 	return nil
@@ -55,10 +55,11 @@ func (d StateDir) Stop(ctx context.Context, network string) error {
 		}
 	}
 
-	heldHosts := d.dirOf(network).HoldsHosts()
+	// A failed start may still hold hosts. Open releases them, and then reports NotRunning. That counts as a stop.
+	heldHostsBefore := d.dirOf(network).HoldsHosts()
 	n, err := d.Open(network)
-	if heldHosts && errors.Is(err, problem.NotRunning) && !d.dirOf(network).HoldsHosts() {
-		return nil // Open has released what a failed start had left
+	if heldHostsBefore && errors.Is(err, problem.NotRunning) && !d.dirOf(network).HoldsHosts() {
+		return nil
 	}
 	if err != nil {
 		return err
@@ -126,13 +127,15 @@ func (n *Network) endNodes(ctx context.Context) error {
 		const isWholeNetwork = true
 		err = n.local().EndAll(ctx, n.record.Nodes, isWholeNetwork)
 	}
-	if err != nil && ctx.Err() != nil {
-		return problem.Wrap(context.Cause(ctx), "stop network %q: not all nodes have exited", n.record.Network)
+	if err != nil {
+		if ctx.Err() != nil {
+			return problem.Wrap(context.Cause(ctx), "stop network %q: not all nodes have exited", n.record.Network)
+		}
+		return err
 	}
-	if err == nil {
-		_ = n.dir.MarkEnded(&n.record)
-	}
-	return err
+
+	_ = n.dir.MarkEnded(&n.record)
+	return nil
 }
 
 // Forget records that a network on another machine has ended, without contacting that machine, and returns the name of
@@ -158,5 +161,5 @@ func (d StateDir) Forget(ctx context.Context, network string) (machine string, _
 		away.Record.Forgotten = true
 		return away.Record.Machine.Name, d.dirOf(network).MarkEnded(away.Record)
 	}
-	return "", cmp.Or(err, d.dirOf(network).LockedError()) // another command has changed it meanwhile
+	return "", cmp.Or(err, d.dirOf(network).LockedError()) // another command has changed the record meanwhile
 }

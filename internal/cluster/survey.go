@@ -23,7 +23,8 @@ func (n *Network) Survey(ctx context.Context) []NodeInfo {
 	for _, g := range groups {
 		go func() { usages <- g.host.Usage(g.nodes, cpuAndMemory) }()
 		go func() {
-			// If the host is silent, wait for its timeout here, where no slot is held. The requests then fail at once.
+			// Contact the host once before taking a slot. If the host is silent, this call waits out the timeout. The
+			// requests below then fail at once, and do not keep the slots from other hosts.
 			g.host.Inspect(g.nodes[0])
 
 			parallel.Each(g.nodes, func(node record.Node) error {

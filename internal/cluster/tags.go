@@ -31,8 +31,8 @@ type TagsReport struct {
 //
 // A change without a TTL is recorded for all of the nodes or for none. Dead and paused nodes get it later.
 //
-// Tags with a TTL are only in the shared state, so a renewal neither locks nor writes the record. Each node that
-// replies gets them, and the error names the others. The record changes only if such a tag replaces a recorded one.
+// Tags with a TTL are only in the shared state. Setting or renewing them neither locks nor writes the record, unless
+// one of them replaces a recorded tag. Each node that replies gets the tags, and the error names the other nodes.
 func (n *Network) ChangeTags(ctx context.Context, ids []int, c tag.Change) (TagsReport, error) {
 	report := TagsReport{Nodes: ids, Changed: []int{}, Pending: []int{}}
 	for _, id := range ids {
@@ -55,8 +55,8 @@ func (n *Network) ChangeTags(ctx context.Context, ids []int, c tag.Change) (Tags
 	return report, err
 }
 
-// recordsTag reports whether the record has a tag with one of the given names for a node, or the pending removal of
-// such a tag.
+// recordsTag reports whether the record of a node mentions one of the given tag names, either in a tag or in a pending
+// removal.
 func (n *Network) recordsTag(id int, names []string) bool {
 	node, _ := n.record.Node(id)
 	recorded := append(n.record.Tags(id), node.PendingTagNames()...)
@@ -71,10 +71,12 @@ func (n *Network) recordTags(ctx context.Context, c tag.Change, report *TagsRepo
 	if _, _, err := n.checkReplies(ctx, ids, allowDead); err != nil {
 		return err
 	}
+
 	refusals := parallel.Each(ids, func(id int) error { return n.checkRoomForTags(ctx, id, c) })
-	refusal := cmp.Or(refusals...)
-	changeErr := next.ChangeTags(ids, c)
-	if err := cmp.Or(refusal, changeErr); err != nil {
+	if err := cmp.Or(refusals...); err != nil {
+		return nothingChanged(ctx, err)
+	}
+	if err := next.ChangeTags(ids, c); err != nil {
 		return nothingChanged(ctx, err)
 	}
 
@@ -158,7 +160,8 @@ func (n *Network) setExpiringTags(ctx context.Context, c tag.Change, report *Tag
 	return problem.Wrap(err, "the tags were set at %s, but not at %s", text.Nodes(done), text.Nodes(failed))
 }
 
-// forgetTags removes the recorded tags of the given nodes that have the names of the tags in c, a change with a TTL.
+// forgetTags updates the record after the given nodes have got c, a change with a TTL. It removes their recorded tags
+// and pending changes that have a name in c.
 func (n *Network) forgetTags(ids []int, c tag.Change) error {
 	next := n.record.Clone()
 	if err := next.ChangeTags(ids, c); err != nil {
@@ -175,8 +178,8 @@ func (n *Network) forgetTags(ids []int, c tag.Change) error {
 // sendPendingTags sends live nodes the recorded changes of their tags that they may have missed, and returns the nodes
 // whose tags have changed as a result. The caller saves the record.
 //
-// Even a restarted node needs these changes. It has the recorded tags on its command line, but the shared state may
-// still have older values of these tags, which programs have set.
+// Even a restarted node needs these changes, although its command line has the recorded tags. A program may have set
+// the same tags earlier, and the shared state may still have those older values.
 func (n *Network) sendPendingTags(ctx context.Context, ids []int) (changed []int, err error) {
 	var nodes []record.Node
 	for _, id := range ids {

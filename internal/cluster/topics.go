@@ -17,8 +17,8 @@ type TopicsReport struct {
 	Dead    []int    `json:"dead"`    // the dead nodes, which get the change when they restart
 }
 
-// Subscribe subscribes the given nodes to topics: either all of the nodes, or none. Dead and paused nodes get the
-// change later.
+// Subscribe subscribes the given nodes to topics. If it fails for one node, it changes no node. Dead and paused nodes
+// get the change later.
 func (n *Network) Subscribe(ctx context.Context, ids []int, topics []string) (TopicsReport, error) {
 	return n.changeTopics(ctx, ids, topics, func(old []string) []string { return slices.Concat(old, topics) })
 }
@@ -67,8 +67,8 @@ func (n *Network) changeTopics(ctx context.Context, ids []int, topics []string,
 	return report, err
 }
 
-// informOfTopics sends a node its recorded topics, if the network has ever had any. It reports whether the node had
-// different topics.
+// informOfTopics sends a node its recorded topics, and reports whether that has changed the node's subscriptions. It
+// does nothing if the network has never had a topic.
 func (n *Network) informOfTopics(ctx context.Context, c *client.Client, node record.Node) (bool, error) {
 	if n.record.Format < record.TopicsFormat {
 		return false, nil

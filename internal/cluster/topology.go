@@ -51,8 +51,8 @@ type NewPeers struct {
 }
 
 // Restructure gives the live nodes a new topology without restarting them, and waits for the new links. Either all of
-// the nodes change, or none. Node k of the new graph is the live node with the k-th lowest ID, unless the graph has
-// the names of the nodes (see layout.AssignNodes). spec.N is ignored.
+// the nodes change, or none. Node k of the new graph is the live node with the k-th lowest ID, except that nodes with
+// matching names are paired first (see layout.AssignNodes). spec.N is ignored.
 func (n *Network) Restructure(ctx context.Context, spec topology.Spec) (RestructureReport, error) {
 	var report RestructureReport
 	if err := n.checkStatic(); err != nil {
@@ -91,10 +91,10 @@ func (n *Network) restructured(spec topology.Spec, living []int) (record.Network
 	}
 
 	g, err := generateGraph(spec, len(n.record.Hosts))
-	if err == nil {
-		err = layout.CheckWeights(&n.record, g)
-	}
 	if err != nil {
+		return record.Network{}, err
+	}
+	if err := layout.CheckWeights(&n.record, g); err != nil {
 		return record.Network{}, err
 	}
 	if g.Len() != len(living) {

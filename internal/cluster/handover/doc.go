@@ -1,5 +1,5 @@
-// Package handover defines what a spawned node inherits from its starter, the process that starts it. It also has the
-// node's side of the start, which is the only part of starting networks that the program of a node needs.
+// Package handover defines what a spawned node inherits from its starter, the process that starts it. The package also
+// implements the node's side of the start, so the program of a node needs no other code for starting networks.
 //
 // The starter runs `gossip-node --inherit ...`, or else `gossip node`, with the open Files and with an Info in
 // the environment. The node takes them over, and reports once whether it can run:

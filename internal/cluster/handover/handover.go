@@ -45,8 +45,8 @@ func TakeOver() (*Handover, error) {
 	return in, nil
 }
 
-// Contacts returns the peers of the node or, with a membership, its contacts. They include the conditions that faults
-// give their links. If the starter has passed no such list, Contacts returns the peers of the command line.
+// Contacts returns the peers of the node or, with a membership, its contacts. Each entry includes the conditions that
+// faults impose on the link. If the starter has passed no such list, Contacts returns commandLine.
 func (in *Handover) Contacts(commandLine []wire.Peer) (contacts []wire.Peer, _ error) {
 	if !in.info.HasContacts {
 		return commandLine, nil
@@ -68,8 +68,8 @@ func (in *Handover) Datagrams() (net.PacketConn, error) {
 }
 
 // AwaitOthers tells the starter that this process is ready, and waits until all processes are ready or the starter
-// has ended. Nodes with a membership must begin together. Otherwise the first nodes would declare the others dead
-// before these run.
+// has ended. Nodes with a membership must begin together. Otherwise the first nodes would declare dead the nodes that
+// are still starting.
 func (in *Handover) AwaitOthers() error {
 	if err := in.Ready(); err != nil {
 		return err
@@ -99,8 +99,8 @@ func (in *Handover) IsFounder() bool { return in.info.Founder }
 // HasHiddenNodes reports whether an active fault may keep some nodes out of reach when this process starts.
 func (in *Handover) HasHiddenNodes() bool { return in.info.HiddenNodes }
 
-// AwaitTurn tells the starter that this process is ready, and waits until this process is recorded and the old process
-// has ended. It returns the recorded peers, so that the node has them even if the starter dies.
+// AwaitTurn tells the starter that this process is ready. It then waits until the old process has ended and the state
+// file names this process. It returns the peers from that file, so that the node has them even if the starter dies.
 func (in *Handover) AwaitTurn(ctx context.Context) ([]wire.Peer, error) {
 	if err := in.Ready(); err != nil {
 		return nil, err
@@ -119,7 +119,7 @@ func (in *Handover) AwaitTurn(ctx context.Context) ([]wire.Peer, error) {
 	return rec.PeersAfterRestart(in.info.Before.ID), nil
 }
 
-// recordedIn returns the record of the network if this process is in it. Otherwise it returns nil.
+// recordedIn returns the record of the network if the record names this process as the node's process, or else nil.
 func (in *Handover) recordedIn() *record.Network {
 	return in.dir().RecordWith(in.info.Before.ID, os.Getpid())
 }
@@ -150,7 +150,7 @@ func (in *Handover) writeReport(verb, reason string) error {
 }
 
 // Released waits until the node may outlive its starter, and then closes the node's copy of the network's lock.
-// Normally the starter releases the node by writing to the lifeline. An error means that the node has to end.
+// Normally the starter releases the node by writing to the lifeline. If Released fails, the node has to end.
 func (in *Handover) Released() error {
 	lifeline := os.NewFile(lifelineFD, "lifeline")
 	defer lifeline.Close()
@@ -163,8 +163,9 @@ func (in *Handover) Released() error {
 	return syscall.Close(lockFD)
 }
 
-// survive decides whether this process stays, after the starter has died without releasing it. The process stays if it
-// is in the state file, and then ends the process that it replaces. readErr is the error from the lifeline.
+// survive handles the death of a starter that has not released this process. The process may go on only if the state
+// file names it and EndWithParent is not set. In that case, survive ends the node's old process, if there is one.
+// Otherwise it returns an error that wraps readErr, the error from the lifeline.
 func (in *Handover) survive(readErr error) error {
 	if in.recordedIn() == nil || in.info.EndWithParent {
 		return fmt.Errorf("the process that started this node exited before detaching it: %w", readErr)

@@ -17,8 +17,9 @@ import (
 // system would avoid the polling, but by default Linux allows them for only 128 processes of a user.
 const stateCheckInterval = 3 * time.Second
 
-// AwaitDeletedState returns an error as soon as the state of the network is deleted. No command could find or stop
-// the node after that. It returns nil when ctx ends. Call it after Released, when the node is recorded.
+// AwaitDeletedState returns an error as soon as the state of the network is deleted, because no command can find or
+// stop the node without that state. It returns nil when ctx ends. Call it after Released has returned: by then, the
+// node is in the state file.
 func (in *Handover) AwaitDeletedState(ctx context.Context) error {
 	// Keep the directory open, so that a rename does not look like a deletion. After a rename, commands can still reach
 	// the network with --state-dir. If the directory cannot be opened, dir is nil.
@@ -29,16 +30,20 @@ func (in *Handover) AwaitDeletedState(ctx context.Context) error {
 
 	for wait.Sleep(ctx, stateCheckInterval) {
 		isDeleted := isPresenceDeleted() || (dir != nil && lacksRecord(dir))
-		// The user may have replaced the state with a copy. The node stays if it is recorded in that copy.
-		if isDeleted && in.recordedIn() == nil {
+		if !isDeleted {
+			continue
+		}
+
+		// The user may have replaced the state with a copy. The node keeps running if it is recorded in that copy.
+		if isRecorded := in.recordedIn() != nil; !isRecorded {
 			return fmt.Errorf("the state of its network in %s was deleted", in.dir().Path())
 		}
 	}
 	return nil
 }
 
-// isPresenceDeleted reports whether the presence file that this node has inherited has been unlinked. That shows a
-// deletion even if a new network has taken the directory since.
+// isPresenceDeleted reports whether the presence file, which this node has inherited as an open file, is unlinked.
+// This detects the deletion of the state even if a new network has since been started in the same directory.
 func isPresenceDeleted() bool {
 	var info syscall.Stat_t
 	return syscall.Fstat(presenceFD, &info) == nil && info.Nlink == 0

@@ -34,7 +34,7 @@ type Files struct {
 	Listener *os.File // the bound TCP port: nobody else can take it, and peers can connect before the node runs
 	Report   *os.File // a pipe that all nodes share, into which each writes one Report
 	Lifeline *os.File // a pipe that all nodes share, from which each reads one byte, see Handover.Released
-	Lock     *os.File // the lock of the network, which the node holds until it knows that it stays
+	Lock     *os.File // the lock of the network, which the node holds until it may outlive its starter
 	Presence *os.File // the presence file, whose shared lock the node holds until it ends
 
 	Contacts  *os.File // nil unless Info.HasContacts is true
@@ -71,8 +71,8 @@ func (f Files) ByNumber() []*os.File {
 // infoVariable is the environment variable that has the Info, as JSON.
 const infoVariable = "GOSSIP_HANDOVER"
 
-// Info is what a node needs to know about the command that starts it. Its fields must not be renamed, because a
-// slice may start a program that was updated while the slice ran.
+// Info is what a node needs to know about the command that starts it. Its fields must not be renamed, because the
+// starter and the node can be of different releases: a running slice may start a node after the program was updated.
 type Info struct {
 	Dir     struct{ Path string } // the state directory
 	Network string

@@ -24,8 +24,8 @@ const (
 	// these lists is collected only when it has reached 8 MiB, which takes a few minutes.
 	memoryForLists = 8 << 20
 
-	filesPerNode = 24 // open files of a node besides its links: 11 of its own, and some for its clients
-	filesAtStart = 64 // open files of the starter besides one for each node
+	filesPerNode = 24 // the open files of a node besides its links: 11 of its own, and some for its clients
+	filesAtStart = 64 // the process that starts the nodes needs one open file per node, plus this many
 
 	// maxLinks limits the links of a network, which then take about 6 GiB. A complete graph reaches the limit at
 	// 447 nodes.

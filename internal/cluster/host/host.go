@@ -16,8 +16,9 @@ import (
 // and manages its files. A Host is either Local or a slice.Client, whose slice uses Local on the other machine. A Host
 // serves one start of one network.
 type Host interface {
-	// Bind begins a Launch by binding the ports of some nodes of next. Each node gets the port of its Addr. If the
-	// nodes have no addresses yet, they get a block of ports at PortsOrigin.
+	// Bind begins a Launch. next is the record that the network will have after the launch, and ids are the nodes to
+	// start. Bind binds the port in the Addr of each of these nodes. If the nodes have no addresses yet, they get a
+	// block of ports at next.PortsOrigin.
 	Bind(ctx context.Context, next *record.Network, ids []int) (Launch, Bound, error)
 
 	// Inspect returns the status of the process of a node. The status may be up to 100 ms old.
@@ -29,8 +30,7 @@ type Host interface {
 
 	// Signal sends a signal, and waits for its effect. It skips dead nodes.
 	Signal(nodes []record.Node, sig unix.Signal) error
-	// End ends a node, which first hands the messages that it has accepted to a peer. messagesLost is true if no peer
-	// took them.
+	// End ends a node. The node first hands its accepted messages to a peer. messagesLost is true if no peer took them.
 	End(ctx context.Context, node record.Node) (messagesLost bool, _ error)
 
 	// SyncJournal flushes the journal of a node to the disk.
@@ -39,8 +39,8 @@ type Host interface {
 	RemoveFiles(id int)
 }
 
-// A Launch is a set of processes that are being started on one host. It begins with Host.Bind, and its methods
-// are called in this order. After a failure, only Close follows.
+// A Launch is a set of processes that are being started on one host. It begins with Host.Bind. Its methods are called
+// in the order in which they are listed here. After a failure, only Close follows.
 type Launch interface {
 	// Spawn starts the processes, and returns when they are ready. It calls progress with the number of ready
 	// processes. It may also call progress with 0, only to show that it is still at work.
@@ -50,12 +50,12 @@ type Launch interface {
 	// handover.Handover.AwaitOthers.
 	OpenGate(ctx context.Context) error
 	// Commit tells the host to keep the new processes. It is called just before next is written to the state file.
-	// Before the commit, the nodes end if this process ends.
+	// Until the commit, the new nodes end when the calling process ends.
 	Commit(ctx context.Context, next *record.Network) error
 	// EndReplaced ends the processes that the new ones replace. A slice ends them at the commit already, so its client
 	// only returns the result here.
 	EndReplaced(ctx context.Context) (messagesLost bool, _ error)
-	// Close ends the launch. If the launch has failed and its processes are not recorded, Close kills them.
+	// Close ends the launch. If the launch has failed and its processes are not in the state file, Close kills them.
 	Close(hasFailed bool) error
 }
 

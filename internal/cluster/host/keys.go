@@ -16,9 +16,10 @@ type SigningKeys struct {
 // prepareKeys writes the file with the public keys, which all new nodes share. keys may be nil.
 func (l *localLaunch) prepareKeys(keys *SigningKeys) (err error) {
 	l.keys = keys
-	if keys != nil {
-		l.publicKeys, err = l.unnamedFile(keys.Public)
+	if keys == nil {
+		return nil
 	}
+	l.publicKeys, err = l.unnamedFile(keys.Public)
 	return statedir.WrapError(err, "write the public keys of the nodes")
 }
 

@@ -133,12 +133,13 @@ func (l *localLaunch) Spawn(ctx context.Context, next *record.Network, o SpawnOp
 		}
 
 		var peers []wire.Peer
-		if o.WithPeers {
+		isFounder := false // see handover.Handover.IsFounder
+		if o.WithPeers {   // all nodes of the network start together
 			peers = next.Peers(node.ID)
+			isFounder = !l.lacksJournal(node.ID)
 		}
+
 		node.Addr = l.ports[i].addr
-		startsWithAll := o.WithPeers // see SpawnOptions
-		isFounder := startsWithAll && !l.lacksJournal(node.ID)
 		if err := l.spawnNode(&node, l.ports[i], peers, isFounder); err != nil {
 			return nil, err
 		}
@@ -172,20 +173,25 @@ func (l *localLaunch) prepare(ctx context.Context) (err error) {
 		return err
 	}
 
-	l.null, err = os.Open(os.DevNull)
-	if err == nil {
-		l.gateRead, l.gate, err = os.Pipe()
-	}
-	if err == nil {
-		l.ready, l.readyWrite, err = os.Pipe()
-	}
-	if err != nil {
+	if err := l.openNullAndPipes(); err != nil {
 		return problem.Wrap(err, "prepare to spawn nodes")
 	}
 
 	if l.host.Lifeline == nil {
 		l.ownLifeline, err = NewLifeline()
 	}
+	return err
+}
+
+// openNullAndPipes opens the null device, the gate and the ready pipe.
+func (l *localLaunch) openNullAndPipes() (err error) {
+	if l.null, err = os.Open(os.DevNull); err != nil {
+		return err
+	}
+	if l.gateRead, l.gate, err = os.Pipe(); err != nil {
+		return err
+	}
+	l.ready, l.readyWrite, err = os.Pipe()
 	return err
 }
 

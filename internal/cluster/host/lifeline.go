@@ -30,8 +30,8 @@ func NewLifeline() (*Lifeline, error) {
 }
 
 // nonblockingCopy returns a duplicate of one end of a pipe. A child inherits the duplicate in non-blocking mode, and so
-// needs no thread to wait for it. The original would not do, because os.StartProcess switches a file from os.Pipe to
-// blocking mode. It leaves a file from os.NewFile as it is.
+// can wait for its byte without blocking a thread. The child would inherit the original in blocking mode:
+// os.StartProcess switches a file from os.Pipe to that mode, but does not touch a file from os.NewFile.
 func nonblockingCopy(pipe *os.File) (*os.File, error) {
 	fd, err := unix.FcntlInt(pipe.Fd(), unix.F_DUPFD_CLOEXEC, 0)
 	if err != nil {
@@ -43,7 +43,7 @@ func nonblockingCopy(pipe *os.File) (*os.File, error) {
 	return os.NewFile(uintptr(fd), pipe.Name()), nil
 }
 
-// Close closes the pipe, upon which the nodes that still wait for their byte act as if the starter had died. It does
+// Close closes the pipe. The nodes that still wait for their byte then act as if the starter had died. Close does
 // nothing if l is nil.
 func (l *Lifeline) Close() {
 	if l != nil {

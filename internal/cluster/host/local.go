@@ -90,7 +90,7 @@ func (l Local) EndAll(ctx context.Context, nodes []record.Node, isWholeNetwork b
 }
 
 func (l Local) end(ctx context.Context, node record.Node, isWholeNetwork bool) (messagesLost bool, _ error) {
-	c, err := Dial(ctx, l, l.Record, l.Key, node)
+	c, err := Dial(ctx, l, l.Record, l.Key, node) // if this fails, c is nil, and endProcess uses only signals
 	if err == nil {
 		defer c.Close()
 	}
@@ -101,8 +101,8 @@ func (l Local) end(ctx context.Context, node record.Node, isWholeNetwork bool) (
 // two seconds.
 const drainGrace = 4 * time.Second
 
-// endProcess ends the process of a node and waits until it has ended. Unless c is nil, it sends the stop request
-// before any signal. messagesLost is true if the node replies that no peer took the messages that it had accepted.
+// endProcess ends the process of a node and waits until it has ended. If c is not nil, endProcess first sends the stop
+// request over c, before any signal. messagesLost is true if the node replies that it could not hand its messages on.
 func endProcess(ctx context.Context, node record.Node, c *client.Client, request wire.StopRequest) (
 	messagesLost bool, err error) {
 	var o proc.EndOptions

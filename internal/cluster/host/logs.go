@@ -31,7 +31,7 @@ type LogCopy struct {
 // Save stores the copy in the directory of a network. It writes a temporary file and renames it, since other commands
 // may be reading the log, or copying it too.
 func (l *LogCopy) Save(d statedir.NetworkDir) error {
-	if isLog, _ := filepath.Match(logNames, l.Name); !isLog { // the name comes from another host
+	if isLog, _ := filepath.Match(logNames, l.Name); !isLog { // another host has sent the name, so check it
 		return fs.ErrInvalid
 	}
 

@@ -50,8 +50,8 @@ func (p port) close() {
 	p.udp.Close() // does nothing if it is nil
 }
 
-// bindPort binds the port of an address; port 0 takes any free port. With isShared, the old process of a node may
-// still be listening on the port. Only processes of the same user can share a port in this way.
+// bindPort binds the port of an address; port 0 takes any free port. If isShared is set, the bind succeeds even while
+// the node's old process still listens on the port. Only processes of the same user can share a port in this way.
 func bindPort(ctx context.Context, addr string, isShared, withUDP bool) (port, error) {
 	version := ""
 	if ip, err := netip.ParseAddrPort(addr); err == nil && ip.Addr().Is4() {
@@ -59,7 +59,7 @@ func bindPort(ctx context.Context, addr string, isShared, withUDP bool) (port, e
 	}
 
 	var config net.ListenConfig
-	config.SetMultipathTCP(false) // nodes dial plain TCP, and each accept would have to fall back to that
+	config.SetMultipathTCP(false) // nodes dial plain TCP, so each accept would have to fall back from Multipath TCP
 	if isShared {
 		config.Control = func(_, _ string, socket syscall.RawConn) error { return allowSharing(socket) }
 	}
@@ -71,19 +71,25 @@ func bindPort(ctx context.Context, addr string, isShared, withUDP bool) (port, e
 	defer listener.Close()
 	p := port{addr: listener.Addr().String()}
 	p.file, err = fileToShare(listener.(*net.TCPListener))
-	if err != nil || !withUDP {
-		return p, err
+	if err != nil {
+		return port{}, err
+	}
+	if !withUDP {
+		return p, nil
 	}
 
 	datagrams, err := config.ListenPacket(ctx, "udp"+version, p.addr)
-	if err == nil {
-		defer datagrams.Close()
-		p.udp, err = fileToShare(datagrams.(*net.UDPConn))
-	}
 	if err != nil {
 		p.close()
+		return port{}, err
 	}
-	return p, err
+	defer datagrams.Close()
+	p.udp, err = fileToShare(datagrams.(*net.UDPConn))
+	if err != nil {
+		p.close()
+		return port{}, err
+	}
+	return p, nil
 }
 
 // A boundSocket is a TCP listener or a UDP socket.
@@ -92,15 +98,16 @@ type boundSocket interface {
 	File() (*os.File, error)
 }
 
-// fileToShare returns a duplicate of a bound socket, which stays open when the socket is closed. It also allows other
-// sockets to share the port, as the successor of a restarted node has to. Sharing is allowed only now, after the bind,
-// so that the bind fails if a node of another network has the port.
+// fileToShare returns a duplicate of a bound socket. The duplicate stays open when the socket is closed.
+//
+// fileToShare also allows other sockets to share the port, because the new process of a restarted node needs the same
+// port. If sharing were allowed before the bind, the bind would succeed even if a node of another network had the port.
 func fileToShare(bound boundSocket) (*os.File, error) {
 	socket, err := bound.SyscallConn()
-	if err == nil {
-		err = allowSharing(socket)
-	}
 	if err != nil {
+		return nil, err
+	}
+	if err := allowSharing(socket); err != nil {
 		return nil, err
 	}
 	return bound.File()
@@ -143,15 +150,15 @@ func bindPorts(ctx context.Context, host string, origin int, ids []int, withUDP 
 	}
 
 	for try := 1; ; try++ {
-		origin = low + rand.IntN(high-low+1)
-		bound, failedID, err := bindBlock(ctx, host, origin, ids, withUDP)
+		candidate := low + rand.IntN(high-low+1)
+		bound, failedID, err := bindBlock(ctx, host, candidate, ids, withUDP)
 		if err == nil {
-			return bound, origin, nil
+			return bound, candidate, nil
 		}
 
 		canRetry := low != high && try < maxBlockTries && errors.Is(err, unix.EADDRINUSE)
 		if !canRetry {
-			return nil, 0, portError(ctx, err, address(host, origin+failedID), failedID)
+			return nil, 0, portError(ctx, err, address(host, candidate+failedID), failedID)
 		}
 	}
 }

@@ -18,7 +18,8 @@ import (
 const (
 	// versionTimeout bounds the wait for a program to print its version, which takes milliseconds.
 	versionTimeout = 5 * time.Second
-	// sameBuildWindow is how much older than gossip the file gossip-node may be, and still count as built with it.
+	// sameBuildWindow is how much older the file gossip-node may be than the file gossip, if both are to count as one
+	// build.
 	sameBuildWindow = time.Minute
 )
 
@@ -35,9 +36,9 @@ func Program(executable string) (string, error) {
 	return program, nil
 }
 
-// nodeCommand returns the program that runs a node, and its arguments before the flags. That is the gossip-node beside
-// gossip, if both are of the same build, and gossip has no user's protocol, which gossip-node would lack. Otherwise it
-// is `gossip node`.
+// nodeCommand returns the program that runs a node, and its arguments before the flags. It prefers the program
+// gossip-node in the directory of gossip. It falls back to `gossip node` if there is no gossip-node of the same build,
+// or if a user has added a protocol to gossip, because gossip-node lacks such protocols.
 func nodeCommand(ctx context.Context, executable string) ([]string, error) {
 	program, err := Program(executable)
 	if err != nil {
@@ -54,8 +55,9 @@ func nodeCommand(ctx context.Context, executable string) ([]string, error) {
 	return []string{program, "node"}, nil
 }
 
-// isSameBuild reports whether nodeProgram was built from the same source as the gossip program. In a directory such as
-// /tmp, anybody can leave a file of that name, so both programs must also have the same owner.
+// isSameBuild reports whether nodeProgram was built from the same source as the gossip program. Both files must also
+// have the same owner, because anybody can leave a file named gossip-node in a directory such as /tmp. isThisProgram
+// says that this process runs program.
 func isSameBuild(ctx context.Context, program, nodeProgram string, isThisProgram bool) bool {
 	nodeFile, err := os.Lstat(nodeProgram)
 	if err != nil || !nodeFile.Mode().IsRegular() {
@@ -78,7 +80,8 @@ func isSameBuild(ctx context.Context, program, nodeProgram string, isThisProgram
 		return true
 	}
 
-	// The version does not name an unmodified commit, so different sources may have it. Go by the ages of the files.
+	// The version does not name an unmodified commit, so builds of different sources may share this version. Compare
+	// the ages of the files instead.
 	nodeIsOlderBy := programFile.ModTime().Sub(nodeFile.ModTime())
 	return nodeIsOlderBy < sameBuildWindow
 }

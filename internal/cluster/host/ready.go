@@ -46,7 +46,7 @@ func (l *localLaunch) waitReady(ctx context.Context, timeout time.Duration, prog
 		case err == nil: // the line is complete
 			report := handover.ParseReport(line)
 			line = ""
-			switch report.Verb { // a node that reports anything else times out
+			switch report.Verb { // other verbs are ignored, so their node stays in waiting
 			case handover.ReportFailed:
 				return l.startError(report.Node, text.Printable(report.Reason))
 			case handover.ReportReady:
@@ -54,12 +54,12 @@ func (l *localLaunch) waitReady(ctx context.Context, timeout time.Duration, prog
 				progress(len(l.children) - len(waiting))
 			}
 		case endedID != 0:
-			// The previous round has found an ended process. The pipe has been read to its end since, and had no report
-			// from that process with a better reason.
+			// The previous pass found an ended process, and the pipe has no more reports. So that process has not
+			// reported why it failed, and only its exit status is known.
 			return l.startError(endedID, howEnded)
 		default:
-			// There is no report for now. If a process has ended, read once more, for a report that it has just
-			// written.
+			// There is no report for now. Look for an ended process, but do not fail yet: the process may have just
+			// written a report, which the next pass reads.
 			endedID, howEnded = l.firstEnded()
 			if err == io.EOF { // all nodes have closed the pipe, so reading does not wait anymore
 				time.Sleep(wait.Interval)
@@ -77,7 +77,8 @@ func (l *localLaunch) notReadyError(ids []int, timeout time.Duration) error {
 		Hint: "none of the new nodes was left running; on a busy machine, start fewer nodes"}
 }
 
-// startError is the error for a node that has failed to start. A panic in a user's protocol replaces the given reason.
+// startError is the error for a node that has failed to start. If a user's protocol has panicked in that node, the
+// error describes the panic instead of the given reason.
 func (l *localLaunch) startError(id int, reason string) error {
 	if err := ProtocolPanic(l.host.Dir, l.next, id); err != nil {
 		return err

@@ -20,10 +20,9 @@ import (
 	"gossip/internal/real/proc"
 )
 
-// spawnNode starts the process of one node on its bound port. It closes the port in this process, so that the port is
-// free when the node has died. The node has a session of its own, so that Ctrl-C in the starter's terminal does not
-// reach it. It inherits none of the starter's standard streams, so that a reader of these streams does not have to
-// wait for the node.
+// spawnNode starts the process of one node on the bound port p. It closes p in this process, so that the port becomes
+// free when the node dies. The node is detached from the starter's terminal, so Ctrl-C does not reach the node. The
+// node inherits none of the starter's standard streams, so a reader of these streams need not wait for the node to end.
 func (l *localLaunch) spawnNode(node *record.Node, p port, peers []wire.Peer, isFounder bool) error {
 	defer p.close()
 
@@ -76,8 +75,8 @@ func (l *localLaunch) spawnNode(node *record.Node, p port, peers []wire.Peer, is
 
 // handoverInfo returns what a new node is told about its start. peers are the peers on its command line.
 func (l *localLaunch) handoverInfo(node record.Node, peers []wire.Peer, isFounder bool) handover.Info {
-	// A command line cannot express faults, but they must apply even to the first packets of a node. So the node then
-	// gets its peers in the file of contacts, too.
+	// The faults of a link must apply even to its first packets, but a command line cannot express them. So while the
+	// network has faults, the node also gets its peers in the file of contacts, which can.
 	hasPeersWithFaults := len(peers) > 0 && len(l.next.Faults) > 0
 
 	info := handover.Info{
@@ -96,7 +95,7 @@ func (l *localLaunch) handoverInfo(node record.Node, peers []wire.Peer, isFounde
 }
 
 func startProcess(commandLine []string, info handover.Info, files handover.Files) (*proc.Handle, error) {
-	node := info.Before
+	node := info.Before // the node's record, still with its previous process
 	started, err := os.StartProcess(commandLine[0], commandLine, &os.ProcAttr{
 		Dir:   "/", // so that other file systems can be unmounted
 		Env:   append(environment(os.Environ()), info.EnvironmentEntry()),
@@ -125,9 +124,9 @@ func (l *localLaunch) commandLine(node record.Node, peers []wire.Peer) []string 
 	return line
 }
 
-// environment returns the environment of a node, given that of this process. The nodes run in parallel already, so
-// each uses one processor unless GOMAXPROCS is set. With one processor each, 16 nodes on two cores need a fifth less
-// memory, and messages reach all nodes sooner.
+// environment returns the environment of a node: own, the environment of this process, plus GOMAXPROCS=1 unless own
+// sets that variable. The nodes already run in parallel with each other. With one processor each, 16 nodes on two
+// cores need a fifth less memory, and messages reach all nodes sooner.
 func environment(own []string) []string {
 	const processors = "GOMAXPROCS="
 	if slices.ContainsFunc(own, func(entry string) bool { return strings.HasPrefix(entry, processors) }) {
@@ -187,7 +186,8 @@ func (l *localLaunch) contactsFile(id int) (*os.File, error) {
 
 // unnamedFile returns an open file with the given content. The file is already unlinked, so it needs no cleanup.
 func (l *localLaunch) unnamedFile(content []byte) (*os.File, error) {
-	file, err := os.CreateTemp(l.host.Dir.Path(), "contacts") // statedir cleans up this name after a kill
+	// If this process is killed before the Remove below, statedir recognizes the file by this prefix and deletes it.
+	file, err := os.CreateTemp(l.host.Dir.Path(), "contacts")
 	if err != nil {
 		return nil, err
 	}

@@ -14,8 +14,8 @@ import (
 )
 
 // AssignNodes maps the nodes of a new graph to the given node IDs: element i of the result is the ID for node i of the
-// graph. If the graph has a name that one of the given nodes has already, that node gets its place. The other nodes
-// fill the remaining places in order.
+// graph. A node of the graph gets the ID of the existing node with the same name, if ids has such a node. The other
+// nodes of the graph get the remaining IDs in order.
 func AssignNodes(r *record.Network, g *topology.Graph, ids []int) []int {
 	oldNames := nodename.Table{Names: r.File.Names}
 	byName := make(map[string][]int)
@@ -25,7 +25,7 @@ func AssignNodes(r *record.Network, g *topology.Graph, ids []int) []int {
 		}
 	}
 
-	assigned := make([]int, len(ids)) // 0 marks a place that is still free
+	assigned := make([]int, len(ids)) // 0 for a node that has no ID yet
 	isTaken := make(map[int]bool)
 	for i, name := range g.FileInfo().Names {
 		if candidates := byName[name]; len(candidates) > 0 {
@@ -46,8 +46,8 @@ func AssignNodes(r *record.Network, g *topology.Graph, ids []int) []int {
 	return assigned
 }
 
-// setFile records what the file of a graph says about its nodes, which get the given IDs. The nodes keep their old
-// names and positions unless the file has new ones.
+// setFile records what a graph file says about the nodes. ids[i] is the ID for node i of the graph. The nodes keep
+// their old names and positions unless the file has new ones.
 func setFile(r *record.Network, spec topology.Spec, g *topology.Graph, ids []int) {
 	r.File.Note = ""
 	r.File.EdgeValues = nil
@@ -63,7 +63,7 @@ func setFile(r *record.Network, spec topology.Spec, g *topology.Graph, ids []int
 	positions := positionsOf(g, ids)
 	hasNames := nodename.Table{Names: info.Names}.ByID() != nil
 	if hasNames {
-		// An old position belongs to an old name, so it is dropped unless the node keeps that name.
+		// An old position belongs to an old name. So drop the old positions, except where a node keeps its name.
 		maps.Copy(positions, positionsThatStay(r, info.Names, ids, positions))
 		r.File.Positions = nil
 
@@ -150,7 +150,8 @@ func edgeValuesOf(g *topology.Graph, ids []int) map[int]string {
 		for k := range g.Degree(i) {
 			peer := ids[g.Neighbors(i).At(k)]
 			value, hasValue := g.EdgeValue(i, k)
-			if hasValue && (peer > id || isDirected) {
+			isListedHere := id < peer || isDirected // an undirected value is listed only under the lower ID
+			if hasValue && isListedHere {
 				words = append(words, fmt.Sprintf("%d=%g", peer, value))
 			}
 		}

@@ -13,8 +13,8 @@ import (
 	"gossip/internal/real/peercred"
 )
 
-// readOpen decides whether the node serves all callers. A spawned node ignores GOSSIP_OPEN, so that it has the setting
-// of its network, whatever the environment of the command that restarts it.
+// readOpen decides whether the node serves all callers. GOSSIP_OPEN applies only to a node that is run by hand. A
+// spawned node must keep the setting of its network, even if a command with another environment restarts the node.
 func (o *Options) readOpen() (err error) {
 	o.Open = o.open.IsSet()
 	if o.isByHandOnPlainLoopback() {
@@ -23,9 +23,9 @@ func (o *Options) readOpen() (err error) {
 	return err
 }
 
-// useKeyIfCallersAreUnknown turns on TLS for a node that is run by hand, if the node would rely on the kernel to
-// identify its callers, and the kernel cannot do that. Without --key-file, the nodes of a network share a key in the
-// state directory. The note is for the user; it is empty if nothing has changed.
+// useKeyIfCallersAreUnknown turns on TLS if the node relies on the kernel to identify its callers, but the kernel
+// cannot do that. It applies only to a node that is run by hand. Without --key-file, the nodes of a network share a key
+// in the state directory. The note is for the user; it is empty if nothing has changed.
 func (o *Options) useKeyIfCallersAreUnknown() (note string, err error) {
 	asksKernel := o.isByHandOnPlainLoopback() && !o.Open
 	if !asksKernel || peercred.CheckSystem() == nil {

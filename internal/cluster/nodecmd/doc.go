@@ -1,5 +1,5 @@
-// Package nodecmd has the flags and the start of a node process, for both programs that run one: `gossip node`
-// and the smaller gossip-node. It also declares the flags that other commands share with a node.
+// Package nodecmd declares the flags of a node process, and runs the node. Two programs use it for that: `gossip node`
+// and the smaller gossip-node. The package also declares the flags that other commands share with a node.
 //
 //	o := nodecmd.NewOptions()
 //	o.AddFlags(flags)

@@ -8,9 +8,9 @@ import (
 	"gossip/internal/base/problem"
 )
 
-// openVariable is the environment variable with the default of --open, for nodes that would otherwise rely on the
-// kernel to identify their callers. It never applies beyond loopback, so that a line in a shell profile cannot turn
-// off TLS or expose a node to other machines.
+// openVariable is the environment variable that sets the default of --open. It applies only to nodes that listen on
+// loopback without TLS, which otherwise ask the kernel to identify their callers. So a line in a shell profile cannot
+// turn off TLS or expose a node to other machines.
 const openVariable = "GOSSIP_OPEN"
 
 // OpenFlag is the flag --open. If AddTo is not called, only GOSSIP_OPEN decides.

@@ -77,8 +77,8 @@ func (o *Options) Run(ctx context.Context, stderr io.Writer) error {
 	return o.runByHand(ctx, stderr, notes, keyNote)
 }
 
-// runByHand runs a node that the user has started directly. It prints the notes about the settings, and keyNote unless
-// that is empty.
+// runByHand runs a node that the user has started directly. It prints the notes about the settings, and also keyNote
+// if there is one.
 func (o *Options) runByHand(ctx context.Context, stderr io.Writer, notes []string, keyNote string) (err error) {
 	for _, note := range notes {
 		fmt.Fprintln(stderr, "note:", note)
@@ -130,7 +130,7 @@ func (o *Options) logTo(w io.Writer) {
 }
 
 // runSpawned runs a node for start-network or compare, and reports to the starter when the node is ready. The node
-// ends if the starter dies before recording it, or if the record is deleted, because no command could find it then.
+// ends when no command could find it: if the starter dies before it has recorded the node, or if the record is deleted.
 func (o *Options) runSpawned(ctx context.Context) error {
 	in, err := handover.TakeOver()
 	if err != nil {
@@ -175,11 +175,13 @@ func (o *Options) runSpawned(ctx context.Context) error {
 	o.JoinsLate = o.Protocol.HasMembership() && (in.IsSuccessor() || wasAdded)
 
 	n, err := node.New(o.Config)
-	if err == nil && o.Protocol.HasMembership() {
-		err = in.AwaitOthers()
-	}
 	if err != nil {
 		return in.Failed(err)
+	}
+	if o.Protocol.HasMembership() {
+		if err := in.AwaitOthers(); err != nil {
+			return in.Failed(err)
+		}
 	}
 
 	// Report to the starter when the node has its links. This does nothing if AwaitTurn or AwaitOthers has reported.
@@ -193,10 +195,10 @@ func (o *Options) runSpawned(ctx context.Context) error {
 	}()
 
 	err = n.Run(ctx)
-	if signalCtx.Err() == nil { // no signal has ended the node; if abandon has, the cause of ctx says why
-		err = errors.Join(context.Cause(ctx), err)
+	if signalCtx.Err() != nil {
+		return err // a signal has ended the node
 	}
-	return err
+	return errors.Join(context.Cause(ctx), err) // if abandon has ended the node, the cause of ctx says why
 }
 
 // inheritFrom takes the port, the log, the peers, the keys and the data of a spawned node from its starter. It returns

@@ -42,7 +42,8 @@ func newClient(config *api.Config) (*Client, error) {
 	}, nil
 }
 
-// Check fails if the job cannot be placed, or if the token could not remove its key. It changes nothing.
+// Check fails if the job cannot be placed, or if the Nomad token may not delete the variable with the job's key. It
+// changes nothing.
 func (c *Client) Check(ctx context.Context, j record.Job) error {
 	if _, err := Describe(j); err != nil {
 		return err
@@ -191,7 +192,7 @@ func ignoreNotFound(err error) error {
 	return err
 }
 
-// query and write return the options for a reading and a writing request that end with ctx.
+// query and write return the options for a reading and a writing request. The request is canceled when ctx ends.
 func query(ctx context.Context) *api.QueryOptions { return new(api.QueryOptions).WithContext(ctx) }
 
 func write(ctx context.Context) *api.WriteOptions { return new(api.WriteOptions).WithContext(ctx) }

@@ -82,8 +82,9 @@ func (h Helper) Remove(ctx context.Context) error {
 	return err
 }
 
-// A PendingJob is a job whose helper process still runs. If the input of the helper ends before Keep is called, the
-// helper removes the job. So a command that is killed leaves no job behind. The methods do nothing on nil.
+// A PendingJob is a job whose helper process still runs. If the helper's standard input is closed before Keep is
+// called, the helper removes the job. A killed command closes that input, and so leaves no job behind. The methods do
+// nothing on nil.
 type PendingJob struct {
 	Hosts []record.Host // the hosts on which the slices run
 
@@ -106,8 +107,8 @@ func (p *PendingJob) Close() {
 	}
 }
 
-// ask starts the helper process, and reads its reply. If lock is not nil, the process shares it. For every verb, the
-// PendingJob stands for the process, and the caller closes it, even after an error.
+// ask starts the helper process, and reads its reply. If lock is not nil, the process shares the lock. The returned
+// PendingJob is the handle of the process, even if the verb places no job. The caller closes it, also after an error.
 func (h Helper) ask(ctx context.Context, verb string, lock *os.File) (
 	_ *PendingJob, reply helperReply, _ error) {
 	p := &PendingJob{cmd: exec.Command(h.Program, HelperArgument, verb)}
@@ -117,13 +118,7 @@ func (h Helper) ask(ctx context.Context, verb string, lock *os.File) (
 		p.cmd.ExtraFiles = []*os.File{lock}
 	}
 
-	output, err := p.cmd.StdoutPipe()
-	if err == nil {
-		p.input, err = p.cmd.StdinPipe()
-	}
-	if err == nil {
-		err = p.cmd.Start()
-	}
+	output, err := p.startHelper()
 	if err != nil {
 		return nil, reply, problem.Wrap(err, "start %s", h.Program)
 	}
@@ -140,4 +135,16 @@ func (h Helper) ask(ctx context.Context, verb string, lock *os.File) (
 		return p, reply, cmp.Or(context.Cause(ctx), error(reply.Error))
 	}
 	return p, reply, nil
+}
+
+// startHelper starts p.cmd with pipes. It sets p.input to the helper's standard input, and returns its standard output.
+func (p *PendingJob) startHelper() (io.Reader, error) {
+	output, err := p.cmd.StdoutPipe()
+	if err != nil {
+		return nil, err
+	}
+	if p.input, err = p.cmd.StdinPipe(); err != nil {
+		return nil, err
+	}
+	return output, p.cmd.Start()
 }

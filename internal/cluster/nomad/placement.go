@@ -59,18 +59,18 @@ func (c *Client) explainWatchError(ctx context.Context, err error, p placement) 
 	}
 
 	timeout := p.timeoutError()
-	if errors.Is(err, context.Cause(ctx)) {
+	if errors.Is(err, context.Cause(ctx)) { // err only says that ctx has ended
 		return timeout
 	}
 
-	// The requests have been failing until the timeout, so add the reason.
+	// err is the failure of a request that was retried until the timeout. Report that failure too.
 	timeout.Text += "\n" + explained.Error()
 	return timeout.WithHint(problem.HintOf(explained))
 }
 
-// awaitChange waits until the placement changes. While allocations are missing, it waits for the evaluations, because
-// a failure to place an allocation does not change the list of allocations. It reads the allocations last, so that
-// they are never older than the evaluations.
+// awaitChange waits until the placement changes. Once every slice has an allocation, it watches the allocations. Until
+// then it watches the evaluations, because a failure to place a slice does not change the list of allocations. After a
+// change of the evaluations it rereads the allocations, so that they are never older than the evaluations.
 func (p placement) awaitChange(ctx context.Context) error {
 	if p.isPlaced() {
 		return p.allocations.awaitChange(ctx)
@@ -137,12 +137,12 @@ func (p placement) checkEvaluations() error {
 		return nil
 	}
 
-	evals = slices.DeleteFunc(evals, func(e *api.Evaluation) bool { return e.Status != api.EvalStatusComplete })
-	if len(evals) == 0 {
+	completed := slices.DeleteFunc(evals, func(e *api.Evaluation) bool { return e.Status != api.EvalStatusComplete })
+	if len(completed) == 0 {
 		return nil
 	}
 
-	last := slices.MaxFunc(evals, func(a, b *api.Evaluation) int {
+	last := slices.MaxFunc(completed, func(a, b *api.Evaluation) int {
 		return cmp.Compare(a.ModifyIndex, b.ModifyIndex)
 	})
 	if last.TriggeredBy == "job-deregister" {
@@ -164,7 +164,7 @@ func (p placement) placementError(m *api.AllocationMetric) error {
 			"the pool of each host, and --node-pool selects one", pool)
 	}
 
-	failed := m.CoalescedFailures + 1 // the metric describes the first failure, and counts only the further ones
+	failed := m.CoalescedFailures + 1 // CoalescedFailures does not count the first failure
 	return &problem.Error{
 		Text: fmt.Sprintf("Nomad failed to place %d of %s: %s", failed, text.Count(p.job.Hosts, "slice"), reasons(m)),
 		Hint: hint,

@@ -10,8 +10,8 @@ import (
 	"gossip/internal/cluster/record"
 )
 
-// Remove removes the job and the variable, if they exist and belong to this start. If one of the two cannot be
-// removed, Remove still removes the other. The error names each one that may be left.
+// Remove removes the job and the variable that holds the key, if they exist and carry j.StartID. If one removal fails,
+// Remove still tries the other. The error names each of the two that may be left.
 func (c *Client) Remove(ctx context.Context, j record.Job) error {
 	c.hasAnswered.Store(true) // Nomad has answered when the job was placed, possibly in another process
 
@@ -28,8 +28,8 @@ func (c *Client) Remove(ctx context.Context, j record.Job) error {
 }
 
 func (c *Client) removeKey(ctx context.Context, j record.Job) error {
-	// deleteKey returns nil after a success. If somebody has edited the variable meanwhile, it returns the new version,
-	// and the loop tries again.
+	// After a success, deleteKey returns a nil variable, which ends the loop. If somebody has edited the variable
+	// meanwhile, deleteKey returns the new version, and the loop tries again.
 	variable, err := c.findKey(ctx, j)
 	for err == nil && ownsKey(j, variable) {
 		variable, err = c.deleteKey(ctx, j, variable.ModifyIndex)
@@ -57,6 +57,7 @@ func (c *Client) removeJob(ctx context.Context, j record.Job) error {
 	if !ownsJob(j, job) {
 		return err // nil unless the lookup has failed
 	}
+
 	const stopOnly, purge = false, true
 	if err := c.deregister(ctx, j, stopOnly); err != nil {
 		return err

@@ -33,6 +33,9 @@ func (c *Client) retry(ctx context.Context, attempt func(context.Context) error)
 		if err == nil || status != 0 { // there was a reply
 			c.hasAnswered.Store(true)
 		}
+		if err == nil {
+			return nil
+		}
 
 		wasInterrupted := ctx.Err() != nil && (errors.Is(err, ctx.Err()) || errors.Is(err, context.Cause(ctx)))
 		if wasInterrupted {

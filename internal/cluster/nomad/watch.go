@@ -9,8 +9,8 @@ import (
 	"gossip/internal/cluster/record"
 )
 
-// blockingTime is how long Nomad may hold a blocking query, which it answers only when the result has changed. It must
-// be well below requestTimeout.
+// blockingTime is the longest time that Nomad may delay its answer to a blocking query while the result does not
+// change. blockingTime must be well below requestTimeout.
 const blockingTime = 5 * time.Second
 
 // A watch follows a list on Nomad with blocking queries.
@@ -37,8 +37,8 @@ func (c *Client) watchAllocations(j record.Job) *watch[*api.AllocationListStub] 
 	return &watch[*api.AllocationListStub]{client: c, fetch: fetch}
 }
 
-// awaitChange reads the list when it has changed, at the latest after blockingTime. The first call does not
-// wait.
+// awaitChange waits until the list changes or blockingTime has passed, and then updates w.list. The first call does
+// not wait.
 func (w *watch[T]) awaitChange(ctx context.Context) error {
 	return w.client.retry(ctx, func(ctx context.Context) error {
 		q := query(ctx)

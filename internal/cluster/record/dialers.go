@@ -20,12 +20,12 @@ func (t Topology) Outbound() int {
 	return int(outbound)
 }
 
-// AcceptsLinks reports whether a new node may dial the given node. If the topology has unreachable nodes, only a node
-// that others have dialed is known to be reachable.
+// AcceptsLinks reports whether a new node may dial the given node. Usually all nodes accept links. If the topology has
+// unreachable nodes, a node counts as reachable only if it already has an inbound link.
 func (r *Network) AcceptsLinks(id int) bool {
 	node, _ := r.Node(id)
 	reachable, hasParam := r.Topology.Params["reachable"].(float64)
-	allAccept := !hasParam || reachable == 1 // a value up to 1 is a fraction of the nodes
+	allAccept := !hasParam || reachable == 1 // 1 means 100 % of the nodes, not one node
 	return allAccept || node.Inbound != ""
 }
 

@@ -17,7 +17,7 @@ import (
 
 // Fault is an active fault. A link setting, such as the latency of all links, is stored as a Fault, too.
 type Fault struct {
-	Name    string `json:"name"`     // the kind of the fault, with a number if that name is taken
+	Name    string `json:"name"`     // the kind of the fault, plus a number if needed; see unusedFaultName
 	Text    string `json:"fault"`    // the fault as users write it, with the nodes that were drawn
 	SinceNS int64  `json:"since_ns"` // when the fault began, in Unix ns
 
@@ -25,11 +25,11 @@ type Fault struct {
 	fault.Change    // the change that began the fault; zero if the fault is a link setting
 
 	Run     int64 `json:"run,omitempty"`   // identifies the command that began the fault
-	IsTimed bool  `json:"timed,omitempty"` // the fault has an end time, at which that command clears it
+	IsTimed bool  `json:"timed,omitempty"` // the fault has an end time, when the command Run clears it
 	Over    bool  `json:"over,omitempty"`  // marks an ended fault in a list of changes; never true in a record
 
-	// The data of the link settings latency-table and upload. ReplaceFaults moves it to the Network, so that lists of
-	// faults do not show it.
+	// The data of the link settings latency-table and upload. ReplaceFaults moves the data from here to the Network, so
+	// that lists of faults do not show the data.
 	table   *link.Table
 	uploads *link.Uploads
 }
@@ -72,10 +72,13 @@ func (f Fault) Blocks() bool {
 func (r *Network) HidesNodes(starting []int) bool {
 	isNotStarting := func(id int) bool { return !slices.Contains(starting, id) }
 	return slices.ContainsFunc(r.Faults, func(f Fault) bool {
-		if f.Kind == fault.Down || f.Kind == fault.Pause {
+		switch f.Kind {
+		case fault.Down, fault.Pause:
 			return slices.ContainsFunc(f.Nodes, isNotStarting)
+		case fault.Split, fault.Cut, fault.Lose, fault.Lag, fault.Reset:
+			return true
 		}
-		return slices.Contains([]fault.ChangeKind{fault.Split, fault.Cut, fault.Lose, fault.Lag, fault.Reset}, f.Kind)
+		return false
 	})
 }
 

@@ -46,7 +46,7 @@ func (r *Network) HostName(id int) string {
 type Job struct {
 	// The user chooses these fields.
 	Hosts       int    `json:"hosts"`               // the number of hosts
-	Program     string `json:"program"`             // the path of gossip on the hosts; empty means the same as here
+	Program     string `json:"program"`             // the path of gossip on the hosts; empty means this machine's path
 	MemoryBytes int64  `json:"memory_bytes"`        // the memory to reserve on each host; 0 means an estimate
 	NodePool    string `json:"node_pool,omitempty"` // empty means Nomad's default
 

@@ -49,8 +49,8 @@ func LinkFaults(s link.Settings) (faults []Fault) {
 	return slices.Insert(faults, tableIndex, tableFault(s))
 }
 
-// tableFault returns the fault for the latency table and its jitter. The table itself has the latencies, so this fault
-// uses its field Latency to store the jitter.
+// tableFault returns the fault for the latency table and its jitter. The jitter is stored in the fault's field Latency.
+// That field is free, because the latencies are in the table.
 func tableFault(s link.Settings) Fault {
 	jitter := s.Jitter.TextOrEmpty()
 	f := Fault{Name: latencyTable, Text: s.Table.Source, table: s.Table}
@@ -61,7 +61,7 @@ func tableFault(s link.Settings) Fault {
 	return f
 }
 
-// setData stores the latency table or the upload rates of a fault in the network, if it is such a fault.
+// setData copies the latency table or the upload rates from a fault into the network. It ignores faults of other kinds.
 func (r *Network) setData(f Fault) {
 	switch f.Name {
 	case latencyTable:
@@ -156,7 +156,7 @@ func (f Fault) NeedsNewerRelease() bool {
 func (r *Network) adjustFormatToFaults() {
 	if slices.ContainsFunc(r.Faults, Fault.NeedsNewerRelease) {
 		r.Format = ConditionsFormat
-	} else {
-		r.Format = min(r.Format, TopicsFormat)
+	} else if r.Format > TopicsFormat {
+		r.Format = TopicsFormat
 	}
 }

@@ -11,18 +11,18 @@ import (
 	"gossip/internal/model/link"
 )
 
-// The values of Network.Format that this version writes. A network gets a higher format when older versions must not
-// change it.
+// The values of Network.Format that this version writes. A network gets a higher format to keep older versions of
+// gossip from changing it.
 const (
-	// PlainFormat is the format of a network that needs none of the following.
+	// PlainFormat is the format of a network that needs none of the higher formats.
 	PlainFormat = 4
-	// TLSFormat is the format of a network with a KeyFile, which older versions cannot reach.
+	// TLSFormat is the format of a network with a KeyFile. Older versions cannot connect to its nodes.
 	TLSFormat = 5
-	// TopicsFormat is the format of a network in which a node has or had a subscription, which older versions would
-	// drop.
+	// TopicsFormat is the format of a network in which a node has or had a subscription. Older versions would drop
+	// the subscriptions.
 	TopicsFormat = 6
 	// ConditionsFormat is the format of a network while it has a fault for which Fault.NeedsNewerRelease is true, such
-	// as one that sets wire.RecentConditions. If that struct gains a field after a release, a new format is needed.
+	// as a fault that sets wire.RecentConditions. If RecentConditions gains a field after a release, add a new format.
 	ConditionsFormat = 7
 
 	LatestFormat = ConditionsFormat
@@ -62,9 +62,9 @@ type Network struct {
 	Durable    bool `json:"durable,omitempty"`
 	Resumed    bool `json:"resumed,omitempty"`
 
-	// NodeArgs has further arguments of every node.
+	// NodeArgs has additional command-line arguments for every node.
 	NodeArgs []string `json:"node_args,omitempty"`
-	// OwnArgs has further arguments of individual nodes, by node ID. Clones of the record share the map, so
+	// OwnArgs has additional arguments for individual nodes, by node ID. Clones of the record share the map, so
 	// ChangeTags replaces it instead of changing it.
 	OwnArgs map[int][]string `json:"own_args,omitempty"`
 
@@ -99,7 +99,8 @@ type Node struct {
 	NotInformed bool   `json:"untold,omitempty"` // the node may not know its recorded peers and topics
 	Topics      string `json:"topics,omitempty"` // the subscribed topics, ascending and separated by commas
 
-	// PendingTags has the names of the tags whose recorded changes the node may not have received, separated by spaces.
+	// PendingTags lists tag names, separated by spaces. The record has a change of each of these tags that the node may
+	// not have received.
 	PendingTags string `json:"pending_tags,omitempty"`
 
 	// Outbound has the IDs of the peers that the node has dialed, and Inbound has the IDs of the peers that have
@@ -174,8 +175,8 @@ func (r *Network) Validate(network string) error {
 	return r.LatencyTable.Validate()
 }
 
-// WasStopped reports whether the network was stopped, or is being stopped. A network without processes for which
-// WasStopped is false has died.
+// WasStopped reports whether the network was stopped, or is being stopped. If it is false although the network has no
+// processes, the network has died.
 func (r *Network) WasStopped() bool { return (r.HasEnded() && !r.Died) || r.Stopping }
 
 // IDs returns the IDs of all nodes, ascending.

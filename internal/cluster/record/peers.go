@@ -57,15 +57,33 @@ func (r *Network) CheckPeers() error {
 		return errors.New("it was started by an older version of gossip")
 	}
 
-	// rewritten gets the peer lists as this program writes them. The recorded lists must be the same.
+	peerLists := make([][]wire.Peer, len(r.Nodes))
+	for i, node := range r.Nodes {
+		peerLists[i] = r.Peers(node.ID)
+	}
+	if err := r.checkPeerEdges(peerLists); err != nil {
+		return err
+	}
+
+	// Writing the parsed lists again must give exactly the recorded lists.
 	rewritten := r.Clone()
+	for i, node := range r.Nodes {
+		rewritten.SetPeers(node.ID, peerLists[i])
+	}
+	if !slices.Equal(rewritten.Nodes, r.Nodes) {
+		return errors.New("the peer lists are malformed")
+	}
+	return nil
+}
+
+// checkPeerEdges checks that each edge joins two different nodes, and that both list it with the same valid weight.
+// peerLists[i] holds the peers of r.Nodes[i].
+func (r *Network) checkPeerEdges(peerLists [][]wire.Peer) error {
 	weights := make(map[[2]int]float64) // weights[{a, b}] is set if node a has b as a peer
-	for _, node := range r.Nodes {
-		peers := r.Peers(node.ID)
-		for _, p := range peers {
+	for i, node := range r.Nodes {
+		for _, p := range peerLists[i] {
 			weights[[2]int{node.ID, p.ID}] = cmp.Or(p.Weight, 1)
 		}
-		rewritten.SetPeers(node.ID, peers)
 	}
 
 	for edge, weight := range weights {
@@ -75,10 +93,6 @@ func (r *Network) CheckPeers() error {
 		if a == b || reverseWeight != weight || !inRange {
 			return fmt.Errorf("the peer lists of nodes %d and %d are inconsistent", a, b)
 		}
-	}
-
-	if !slices.Equal(rewritten.Nodes, r.Nodes) {
-		return errors.New("the peer lists are malformed")
 	}
 	return nil
 }

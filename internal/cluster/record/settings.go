@@ -18,8 +18,8 @@ func (r Network) ProtocolInfo() gossip.ProtocolInfo {
 	return row
 }
 
-// SpreadsMessages returns nil if the protocol spreads messages. Otherwise it returns an error for the user: the nodes
-// of such a protocol compute something instead, and refuse messages.
+// SpreadsMessages returns nil if the protocol spreads messages. Any other protocol computes something, and its nodes
+// refuse messages. SpreadsMessages then returns an error that says so to the user.
 func (r Network) SpreadsMessages() error {
 	row := r.ProtocolInfo()
 	if row.SpreadsMessages() {
@@ -46,8 +46,8 @@ func (r Network) Settings() (protocol string, params map[string]string) {
 	return p.Info().Name, params
 }
 
-// RepairInterval returns the longest time between two cycles, if the protocol repairs losses in cycles. A node that
-// has missed a message may wait that long for it. For other protocols, the result is 0.
+// RepairInterval returns how long a node that has missed a message may wait for the repair: the longest time between
+// two cycles. It returns 0 if the protocol does not repair losses in cycles.
 func (r Network) RepairInterval() time.Duration {
 	p, err := catalog.NewProtocolOver(r.Membership, r.Protocol, r.Params)
 	if err != nil || !p.Info().RepairsLoss() {
@@ -91,9 +91,9 @@ func (r *Network) SetOpen(isOpen bool) {
 	}
 }
 
-// NodeSettings returns the settings that all nodes have. They are stored only in NodeArgs, which protects them from an
-// older version of gossip. That version would ignore an unknown field of the record, and add a node without the
-// setting. With an unknown argument, the node refuses to start.
+// NodeSettings returns the settings that all nodes have. The record stores them in NodeArgs instead of fields, in case
+// an older version of gossip adds a node. That version would ignore an unknown field, and start the node without the
+// setting. An unknown argument, in contrast, makes the node refuse to start.
 func (r Network) NodeSettings() settings.Node { return settings.ParseNode(r.NodeArgs) }
 
 // Scenario returns the settings of the nodes and the links, see settings.Network.Texts.

@@ -26,7 +26,7 @@ func (t Topology) HasZones() bool { return t.Kind == zonesKind || t.Params[ZoneS
 
 // MarshalJSON writes kind, seed and the parameters into one flat object.
 func (t Topology) MarshalJSON() ([]byte, error) {
-	flat := maps.Collect(maps.All(t.Params))
+	flat := maps.Collect(maps.All(t.Params)) // unlike maps.Clone, never returns nil
 	flat["kind"] = t.Kind
 	flat["seed"] = t.Seed
 	return json.Marshal(flat)

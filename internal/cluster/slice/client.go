@@ -122,15 +122,15 @@ func (c *Client) IsListening(ctx context.Context) bool {
 	return !HasEnded(err)
 }
 
-// query makes a request that changes nothing, on the idle connection if there is one. If the slice has closed that
-// connection, query repeats the request on a new one. Use call for a request that changes something, because such a
-// request must not be repeated.
+// query makes a request that changes nothing. It first tries the idle connection, if there is one. If the slice has
+// closed that connection, query repeats the request on a new connection. A request that changes something must not be
+// repeated, so use call for such a request.
 func (c *Client) query(ctx context.Context, q request, partial func(reply)) (reply, error) {
 	if conn := c.pool.takeIdle(c); conn != nil {
 		r, err := c.queryOn(ctx, conn, q, partial)
 		hasReply := err == nil || r.Error != nil
-		isFinal := hasReply || ctx.Err() != nil || problem.KindOf(err) == problem.TimedOut
-		if isFinal {
+		shouldRepeat := !hasReply && ctx.Err() == nil && problem.KindOf(err) != problem.TimedOut
+		if !shouldRepeat {
 			return r, err
 		}
 	}

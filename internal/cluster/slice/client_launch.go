@@ -41,8 +41,8 @@ func (l *clientLaunch) OpenGate(ctx context.Context) error {
 	return err
 }
 
-// Commit makes the slice do the rest of the launch now, because a slice cannot read the command's state file to find
-// out later whether the nodes were recorded.
+// Commit makes the slice record the new processes, and end the processes that they replace. Unlike local nodes, a slice
+// cannot read the command's state file to find out later whether the launch has succeeded.
 func (l *clientLaunch) Commit(ctx context.Context, next *record.Network) error {
 	reply, err := l.conn.call(ctx, request{Verb: verbCommit, Record: next}, nil)
 	l.messagesLost = reply.MessagesLost

@@ -14,8 +14,9 @@ import (
 // ClockOffset is how far a clock is ahead of another, give or take the uncertainty.
 type ClockOffset struct{ Ahead, Uncertainty time.Duration }
 
-// MeasureOffsets compares the clocks of some slices of a network with the reference clock now, which returns Unix ns.
-// The result maps the address of each slice to its offset, and leaves out the slices that do not reply.
+// MeasureOffsets compares the clocks of some slices of a network with a reference clock. The function now reads the
+// reference clock, in Unix nanoseconds. The result maps the address of each slice to its offset, and leaves out the
+// slices that do not reply.
 func MeasureOffsets(ctx context.Context, rec *record.Network, key *keytls.Key, addrs []string,
 	now func() int64) map[string]ClockOffset {
 	measured := parallel.Each(addrs, func(addr string) *ClockOffset {

@@ -49,7 +49,8 @@ func (e endpoint) dial(ctx context.Context) (*clientConn, error) {
 	defer cancel()
 
 	conn, err := e.key.Dial(ctx, e.addr)
-	if keytls.IsHangUp(err) { // the slice may just be ending; if so, the host refuses the second try
+	if keytls.IsHangUp(err) {
+		// The slice may be ending right now. A second try then gets "connection refused", which HasEnded recognizes.
 		conn, err = e.key.Dial(ctx, e.addr)
 	}
 	if err != nil {

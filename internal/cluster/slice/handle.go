@@ -17,7 +17,8 @@ import (
 
 // handle carries out one request.
 func (c *serverConn) handle(ctx context.Context, q request) (r reply, err error) {
-	if q.Protocol != q.version() { // a command of another release has computed another version for the request
+	// q.Protocol is the sender's result of q.version(). If this slice gets another result, the two releases differ.
+	if q.Protocol != q.version() {
 		return r, &problem.Error{Text: "its slice runs a different version of gossip",
 			Hint: "install the same version on all hosts"}
 	}
@@ -51,7 +52,8 @@ func (c *serverConn) handle(ctx context.Context, q request) (r reply, err error)
 			local.SyncJournal(node.ID)
 		}
 	case verbRemove:
-		err = local.EndAll(ctx, named, false)
+		const isWholeNetwork = false
+		err = local.EndAll(ctx, named, isWholeNetwork)
 		for _, node := range named {
 			local.RemoveFiles(node.ID)
 		}
@@ -78,8 +80,8 @@ func (c *serverConn) handle(ctx context.Context, q request) (r reply, err error)
 	return r, err
 }
 
-// checkServes fails with NotRunning if this is not the slice that the caller expects, but another one at the same
-// address. startID identifies the start that this slice serves.
+// checkServes fails with NotRunning if the caller expects a different slice at this address. startID identifies the
+// start of the network that this slice serves.
 func (s *server) checkServes(q request, startID string) error {
 	if q.Network != s.dir.Network {
 		return &problem.Error{Kind: problem.NotRunning,
@@ -87,8 +89,8 @@ func (s *server) checkServes(q request, startID string) error {
 			Hint: "start it with gossip slice -N " + q.Network}
 	}
 
-	// A request for another start usually sees a slice without processes. But a slice that runs the nodes of its own
-	// start is in use, and so is not the caller's slice.
+	// The caller asks for the processes of a start that this slice does not serve. Usually the answer is that there are
+	// none. But if this slice has live nodes, another start is using it, so it cannot be the caller's slice.
 	if q.Verb == verbProcesses && q.StartID != startID {
 		_, ownNodes := s.current(startID)
 		if len(liveProcesses(ownNodes)) > 0 {

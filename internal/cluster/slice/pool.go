@@ -20,8 +20,8 @@ const (
 )
 
 // A Pool owns the clients of a program, their idle connections, and the requests that they make in the
-// background. It has one Client for each slice and each start of a network, so a command waits for a silent host only
-// once, however often it opens the network.
+// background. It has one Client for each slice and each start of a network. A Client remembers that its host is
+// unreachable, so a command waits for a silent host only once, however often it opens the network.
 //
 // Several goroutines may use a Pool at once. The zero value keeps no idle connections, and so need not be
 // closed.
@@ -29,7 +29,7 @@ type Pool struct {
 	mu         sync.Mutex
 	clients    map[clientKey]*pooledClient
 	idle       map[*Client]idleConn         // the idle connection of each client; nil if the pool keeps none
-	cancels    map[*context.CancelFunc]bool // cancels the running background requests; a func itself cannot be a key
+	cancels    map[*context.CancelFunc]bool // one per background request; pointers, because a func cannot be a key
 	isClosed   bool
 	background sync.WaitGroup
 }

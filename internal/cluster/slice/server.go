@@ -27,15 +27,15 @@ import (
 // Options describe the slice of a host.
 type Options struct {
 	// Dir has the state directory of this machine and the name of the network. The slice keeps its files in a
-	// directory of its own below .slices.
+	// directory of its own below Dir.Root/.slices.
 	Dir      statedir.NetworkDir
 	Listener *net.TCPListener // Run closes it when the nodes have ended
 	KeyFile  string           // an absolute path
 	Log      *slog.Logger
 }
 
-// A server runs some nodes of a network for commands on another machine. The nodes end with the server. It keeps a
-// copy of the record in a directory of its own, where the nodes find it as they do in a local network.
+// A server runs some nodes of a network for commands on another machine. The nodes end with the server. The server
+// keeps a copy of the record in dir, where the nodes find the record just as in a local network.
 type server struct {
 	dir       statedir.NetworkDir
 	keyFile   string
@@ -60,7 +60,7 @@ func Run(ctx context.Context, o Options) error {
 	}
 
 	dir := o.Dir
-	machine, _ := os.Hostname() // hosts may share their home directories
+	machine, _ := os.Hostname() // part of the path, because hosts may share their home directories
 	dir.Root = filepath.Join(dir.Root, ".slices", machine+"-"+o.Listener.Addr().String())
 	s := &server{
 		dir:       dir,
@@ -148,7 +148,8 @@ func (s *server) localize(next *record.Network) *record.Network {
 	next.BootID = proc.BootID()
 	next.Machine = statedir.CurrentMachine()
 
-	// Each host has its own boot time. Within one start it is never lowered, even if the clock was set back.
+	// Each host has its own boot time. Within one start of the network, BootNS never falls, even if the clock was set
+	// back.
 	next.BootNS = 0
 	stored, err := s.dir.Read()
 	if err == nil && statedir.CanBeRunning(&stored.Record) && stored.Record.StartID == next.StartID {
@@ -163,8 +164,8 @@ func (s *server) localize(next *record.Network) *record.Network {
 			next.Nodes[i].PID = own.PID
 			next.Nodes[i].StartTime = own.StartTime
 		} else {
-			// The recorded PID belongs to another host, but an unrelated process may have it here. An impossible start
-			// time keeps that process from being taken for the node.
+			// The node runs on another host, and an unrelated process on this host may have the same PID. An impossible
+			// start time keeps that process from being taken for the node.
 			next.Nodes[i].StartTime = math.MaxUint64
 		}
 	}
@@ -206,7 +207,7 @@ func (c *serverConn) serve(ctx context.Context) {
 		for ctx.Err() == nil {
 			select {
 			case <-tick:
-				_ = c.send(reply{})
+				_ = c.send(reply{}) // an empty reply is a heartbeat
 			case <-ctx.Done():
 			}
 		}

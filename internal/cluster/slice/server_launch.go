@@ -44,8 +44,8 @@ func (c *serverConn) bind(ctx context.Context, q request) (bound host.Bound, err
 	return bound, err
 }
 
-// switchTo prepares the slice for next, if that is another start of the network. It fails if nodes of the previous
-// start still run.
+// switchTo prepares the slice for the start of the network that next describes. It does nothing if the slice already
+// serves that start. It fails if nodes of the previous start still run.
 func (s *server) switchTo(next *record.Network, ids []int) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -65,8 +65,8 @@ func (s *server) switchTo(next *record.Network, ids []int) error {
 		return err
 	}
 
-	// Remove the files of the previous start, except its journals. They stay until a command says that nobody will
-	// resume them.
+	// Remove the files of the previous start, except the journals. The journals stay until a command says that nobody
+	// will resume the network from them.
 	if !next.Resumed {
 		if err := s.dir.Empty(s.dir.JournalDirs()...); err != nil {
 			return err

@@ -29,7 +29,8 @@ func (d NetworkDir) ReadData(rec *record.Network) ([]byte, error) {
 	return encoded, nil
 }
 
-// RemoveOtherData removes the data of an earlier durable network of the same name.
+// RemoveOtherData removes all data files except that of rec. An earlier durable network of the same name may have
+// left such a file.
 func (d NetworkDir) RemoveOtherData(rec *record.Network) {
 	names, _ := fs.Glob(os.DirFS(d.Path()), "dataset-*") // only a malformed pattern is an error
 	for _, name := range names {

@@ -34,16 +34,24 @@ func (d NetworkDir) create() error {
 // Empty removes the files of a network from its directory, except the given names and the lock file. It never removes
 // the user's own files. The caller holds the lock.
 func (d NetworkDir) Empty(except ...string) error {
+	const action = "clean the state directory of network %q"
 	dir := d.Path()
 	entries, err := os.ReadDir(dir)
+	if err != nil {
+		return WrapError(err, action, d.Network)
+	}
+
 	for _, e := range entries {
 		name := e.Name()
-		isKept := !ownName().MatchString(name) || name == lockFile || slices.Contains(except, name)
-		if err == nil && !isKept {
-			err = os.RemoveAll(filepath.Join(dir, name))
+		isUsersFile := !ownName().MatchString(name)
+		if isUsersFile || name == lockFile || slices.Contains(except, name) {
+			continue
+		}
+		if err := os.RemoveAll(filepath.Join(dir, name)); err != nil {
+			return WrapError(err, action, d.Network)
 		}
 	}
-	return WrapError(err, "clean the state directory of network %q", d.Network)
+	return nil
 }
 
 // remove removes the directory of a network; the caller holds its lock. The lock file is removed last, and a command

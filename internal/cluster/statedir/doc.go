@@ -25,9 +25,10 @@
 //	loaded, err := dir.Read()
 //	err = dir.Write(&loaded.Record)
 //
-// Process IDs mean nothing on another machine or in another container. For a network that was started there,
-// Read returns an ElsewhereError, so that it is left alone.
+// Process IDs mean nothing on another machine or in another container. If a network was started on another machine or
+// in another container, Read returns an ElsewhereError, so that commands leave the network alone.
 //
-// A directory stays after the end of its network, so that the logs can be read until a network of the same name starts.
-// Only the directories of the 16 networks that ended last are kept, and those of all durable networks.
+// When a network ends, its directory stays, so that the logs can be read. The directory is kept until a network of the
+// same name starts, or until the network is no longer among the 16 that ended last. The limit of 16 does not apply to
+// durable networks.
 package statedir

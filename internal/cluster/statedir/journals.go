@@ -27,8 +27,8 @@ func (d NetworkDir) JournalDirs() []string {
 	return slices.DeleteFunc(names, func(name string) bool { return !ownName().MatchString(name) })
 }
 
-// RemoveOtherJournals removes the journals of earlier durable networks of the same name. Unless rec is durable itself,
-// it also removes their backup of the state file.
+// RemoveOtherJournals removes the journals of earlier durable networks of the same name. If rec is not durable, it also
+// removes the BackupFile, which only one of those networks can have written.
 func (d NetworkDir) RemoveOtherJournals(rec *record.Network) {
 	if !rec.Durable {
 		_ = os.Remove(filepath.Join(d.Path(), BackupFile))

@@ -8,7 +8,7 @@ import (
 	"gossip/internal/real/keytls"
 )
 
-// KeyFile is the file with the key that a start makes for a network: for TLS, or to sign datagrams.
+// KeyFile names the file with the key that is made when a network starts. The key serves for TLS, or to sign datagrams.
 const KeyFile = "key"
 
 // ReadKey reads the key of a network.
@@ -46,7 +46,8 @@ const SigningSecretFile = "signing-secret"
 
 func (d NetworkDir) signingSecretPath() string { return filepath.Join(d.Path(), SigningSecretFile) }
 
-// EnsureSigningSecret creates the secret unless it exists. An earlier durable network may still need the old secret.
+// EnsureSigningSecret creates the secret unless it exists. An existing secret is kept, because a durable network that
+// ran under the same name may still need it.
 func (d NetworkDir) EnsureSigningSecret() error {
 	if _, err := d.ReadSigningSecret(); err == nil {
 		return nil

@@ -26,8 +26,8 @@ const (
 	StopLockWait = 15 * time.Second
 )
 
-// Lock is the lock of a network. The nodes that a command starts share it. So if the command is killed, the next
-// command waits until each of these nodes has either decided to stay or has ended.
+// Lock is the lock of a network. A command shares the lock with the nodes that it starts. So if the command is killed,
+// the lock stays held until each of these nodes has either decided to keep running or has ended.
 type Lock struct{ *os.File }
 
 // Close releases the lock, also for the nodes that share it.
@@ -119,8 +119,8 @@ func (d NetworkDir) lockHolder() int {
 	return pid
 }
 
-// IsBeingChanged reports whether a running command holds the lock. After a command was killed, its nodes may share the
-// lock a little longer. IsBeingChanged waits for them to release it, and reports true if they have not after timeout.
+// IsBeingChanged reports whether a running command holds the lock. If the command was killed, its nodes may hold the
+// lock a little longer. IsBeingChanged then waits up to timeout, and reports true only if they still hold the lock.
 func (d NetworkDir) IsBeingChanged(timeout time.Duration) (locked bool) {
 	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()

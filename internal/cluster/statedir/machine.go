@@ -13,7 +13,7 @@ import (
 	"gossip/internal/real/proc"
 )
 
-// CurrentMachine describes this machine. It leaves empty what this system does not have.
+// CurrentMachine describes this machine. A field stays empty if this system does not provide its value.
 func CurrentMachine() (m record.Machine) {
 	m.Name, _ = os.Hostname()
 	if id, _ := os.ReadFile("/etc/machine-id"); len(id) > 0 {
@@ -63,15 +63,15 @@ const (
 // that the network was started on this one.
 func (d NetworkDir) vantageOf(rec *record.Network) vantage {
 	here, there := CurrentMachine(), rec.Machine
-	isNamed := there != record.Machine{}
+	namesMachine := there != record.Machine{}
 	isThisBoot := rec.BootID == proc.BootID() && rec.BootID != ""
 
 	switch {
-	case !isThisBoot && isNamed && !d.isSameMachine(here, there):
+	case !isThisBoot && namesMachine && !d.isSameMachine(here, there):
 		return anotherMachine
 	case !isThisBoot && rec.BootID != "":
 		return afterReboot
-	case isNamed && there.Namespaces == here.Namespaces:
+	case namesMachine && there.Namespaces == here.Namespaces:
 		return sameProcesses
 	}
 	return sameKernel
@@ -100,8 +100,8 @@ func (d NetworkDir) locate(rec *record.Network) error {
 		return nil
 	}
 
-	// The processes cannot be seen from here, but the presence file shows whether they run. The nodes of a record that
-	// names no machine hold no presence file, so they have to be dialed.
+	// The processes cannot be seen from here, but running nodes hold a lock on the presence file. If the record names
+	// no machine, its nodes hold no such lock, so they have to be dialed.
 	isAlive := d.hasPresence() || (mayBeHere && anyNodeAnswers(rec))
 	name := text.Printable(cmp.Or(rec.Machine.Name, "another machine"))
 	switch {
@@ -132,8 +132,8 @@ func (d NetworkDir) isSameMachine(here, there record.Machine) bool {
 		return true
 	}
 
-	// The names differ. A Mac can change its name, so a record on its own disk counts as its own; see isPrivateDisk.
-	// The exception is a record from Linux, because a Linux container on a Mac can share that disk.
+	// The names differ, but a Mac can change its name. So a record on this Mac's own disk is taken to come from this
+	// Mac; see isPrivateDisk. A record from Linux is the exception, because a Linux container can share the Mac's disk.
 	wasStartedOnLinux := there.Namespaces != ""
 	return !wasStartedOnLinux && isPrivateDisk(d.Root)
 }

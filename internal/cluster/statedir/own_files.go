@@ -25,7 +25,8 @@ var ownName = sync.OnceValue(func() *regexp.Regexp {
 func (d NetworkDir) isInUse() bool {
 	entries, err := os.ReadDir(d.Path())
 	if err != nil {
-		return !errors.Is(err, fs.ErrNotExist) // the caller reports why it cannot be read
+		// A directory that exists but cannot be read counts as in use. The caller then reports the error.
+		return !errors.Is(err, fs.ErrNotExist)
 	}
 	if len(entries) == 0 {
 		info, err := os.Stat(d.Path())
@@ -37,7 +38,8 @@ func (d NetworkDir) isInUse() bool {
 // showsNetwork reports whether a directory entry proves that a network has used the directory.
 func showsNetwork(e fs.DirEntry) bool { return e.Name() != KeyFile && ownName().MatchString(e.Name()) }
 
-// checkForeignKey refuses a directory that belongs to the user and has a file that a network would mistake for its key.
+// checkForeignKey fails if the directory has a file named key, but no other file of a network. That file is the user's
+// own, and a network would mistake it for its key.
 func (d NetworkDir) checkForeignKey() error {
 	entries, _ := os.ReadDir(d.Path()) // a directory that does not exist has no key
 	isKey := func(e fs.DirEntry) bool { return e.Name() == KeyFile }

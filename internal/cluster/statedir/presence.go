@@ -25,7 +25,7 @@ func (d NetworkDir) PresencePath() string {
 	return filepath.Join(d.Path(), presenceFile)
 }
 
-// LockPresence returns the presence file with its shared lock, which nodes inherit.
+// LockPresence opens the presence file and takes a shared lock on it. Nodes inherit the file, and with it the lock.
 func (d NetworkDir) LockPresence() (*os.File, error) {
 	file, err := os.OpenFile(d.PresencePath(), os.O_RDWR|os.O_CREATE, 0o600)
 	if err == nil {
@@ -37,8 +37,8 @@ func (d NetworkDir) LockPresence() (*os.File, error) {
 	return file, WrapError(err, "lock the presence file of network %q", d.Network)
 }
 
-// hasPresence reports whether a node holds a lock on the presence file. It tests that by trying to take the exclusive
-// lock. It keeps trying for a short time, because another command may hold that lock for the same test.
+// hasPresence reports whether a node holds a lock on the presence file. If so, an exclusive lock fails. But another
+// command may be making this test too, and hold the exclusive lock for a moment. So hasPresence retries for a while.
 func (d NetworkDir) hasPresence() bool {
 	file, err := os.OpenFile(d.PresencePath(), os.O_RDWR, 0) // NFS needs write access for this lock
 	if err != nil {

@@ -65,17 +65,21 @@ func (d NetworkDir) RecordWith(id, pid int) *record.Network {
 // Write replaces the state file; the caller holds the lock. A crash of the machine leaves the old or
 // the new record.
 func (d NetworkDir) Write(rec *record.Network) error {
+	wrap := func(err error) error { return WrapError(err, "write the state of network %q", rec.Network) }
 	data, err := json.MarshalIndent(rec, "", " ")
-	if err == nil {
-		data = append(data, '\n')
-		err = replaceFile(d.RecordPath(), data)
+	if err != nil {
+		return wrap(err)
+	}
+	data = append(data, '\n')
+	if err := replaceFile(d.RecordPath(), data); err != nil {
+		return wrap(err)
 	}
 
-	if err == nil && rec.Durable {
-		// Errors are ignored: other commands see the change already, so it cannot be taken back.
+	if rec.Durable {
+		// Other commands can already see the new record, so it is too late to fail. These steps ignore their errors.
 		d.backUp(rec, data)
 		_ = journal.SyncPath(d.Path())
 		_ = journal.SyncPath(d.Root)
 	}
-	return WrapError(err, "write the state of network %q", rec.Network)
+	return nil
 }

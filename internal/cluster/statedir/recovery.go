@@ -42,9 +42,9 @@ func (d NetworkDir) readCopy(name string) (c recordCopy) {
 	return c
 }
 
-// readSoundCopy reads the state file. If that file is damaged or missing, it reads the backup instead, unless a later
-// version has written the state file. A state file also counts as damaged if it is valid, but would make commands
-// overlook the journals of the network.
+// readSoundCopy reads the state file, or the backup if the state file is damaged or missing. A valid state file counts
+// as damaged too if it would make commands overlook the journals of the network. The backup never replaces a state file
+// that a later version of gossip has written.
 //
 // The error is fs.ErrNotExist only if the directory has no journals, because callers then treat the name as free.
 func (d NetworkDir) readSoundCopy() (recordCopy, error) {
@@ -59,7 +59,8 @@ func (d NetworkDir) readSoundCopy() (recordCopy, error) {
 	backup := d.readCopy(BackupFile)
 	isFromLaterVersion := primary.record.Format > record.LatestFormat
 	if backup.err == nil && !isFromLaterVersion {
-		// The state file leads to no journals. It is wrong if the backup of the same start does lead to them.
+		// The state file leads to no journals. If the backup is from the same start and does lead to journals, the
+		// state file is wrong.
 		isSameStart := primary.record.StartID == backup.record.StartID
 		if primary.err == nil && isSameStart && d.hasJournalDir(&backup.record) {
 			primary.err = errors.New("it does not name the journals of the network")
@@ -91,7 +92,8 @@ func (d NetworkDir) explainUnusable(primary recordCopy) error {
 		Hint: d.AbandonHint(stop)}
 }
 
-// wasJustRecorded reports whether a start has written the state file since it was found missing.
+// wasJustRecorded reports whether the state file was missing when primary was read, but exists by now. The file is then
+// not lost: a start has written it in the meantime.
 func (d NetworkDir) wasJustRecorded(primary recordCopy) bool {
 	return errors.Is(primary.err, fs.ErrNotExist) && exists(d.RecordPath())
 }
@@ -115,8 +117,8 @@ func describeDamage(err error) error {
 	return err
 }
 
-// backUp writes the backup, after each write of the state file of a durable network. It ignores errors, because the
-// change is visible already and cannot be taken back.
+// backUp writes the backup, and removes unrecordedFile. It runs after each write of the state file of a durable
+// network. It ignores errors, because the new state file is visible already and cannot be taken back.
 func (d NetworkDir) backUp(rec *record.Network, data []byte) {
 	_ = replaceFile(filepath.Join(d.Path(), BackupFile), data)
 	_ = os.Remove(filepath.Join(d.JournalDir(rec), unrecordedFile))

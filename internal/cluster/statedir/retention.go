@@ -24,8 +24,9 @@ func (d NetworkDir) MarkEnded(rec *record.Network) error {
 	return nil
 }
 
-// removeOldest removes the directories of killed starts, and of the oldest ended networks beyond MaxEndedKept. It never
-// removes d, which the caller has locked. It ignores errors, because it is called again when the next network ends.
+// removeOldest removes the directories of the oldest ended networks, so that MaxEndedKept remain. It also removes the
+// directories that killed start commands have left behind. It never removes d, which the caller has locked. It ignores
+// errors, because it is called again when the next network ends.
 func (d NetworkDir) removeOldest() {
 	sibling := func(name string) NetworkDir { return NetworkDir{Root: d.Root, Network: name, Warn: d.Warn} }
 
@@ -35,7 +36,9 @@ func (d NetworkDir) removeOldest() {
 		loaded, err := sibling(name).Read()
 		switch {
 		case name == d.Network: // d always stays
-		case errors.Is(err, fs.ErrNotExist): // no state file: the start was killed, or it still holds the lock
+		case errors.Is(err, fs.ErrNotExist):
+			// There is no state file, so the start command was killed or is still running. A running command holds the
+			// lock, and removeIfEnded then does nothing.
 			sibling(name).removeIfEnded()
 		case err == nil && isRemovable(&loaded.Record):
 			ended = append(ended, &loaded.Record)
@@ -61,8 +64,9 @@ func (d NetworkDir) removeIfEnded() {
 	defer lock.Close()
 
 	loaded, err := d.Read()
-	hasEnded := errors.Is(err, fs.ErrNotExist) || (err == nil && isRemovable(&loaded.Record))
-	if hasEnded && !d.HoldsHosts() {
+	neverStarted := errors.Is(err, fs.ErrNotExist)
+	hasEnded := err == nil && isRemovable(&loaded.Record)
+	if (neverStarted || hasEnded) && !d.HoldsHosts() {
 		_ = d.remove()
 	}
 }

@@ -9,7 +9,8 @@ import (
 // machine that tests keep busy, a healthy node or its client can wait seconds for a CPU.
 const StallVariable = "GOSSIP_TEST_STALL_TIMEOUT"
 
-// StallTimeout returns how long a node that uses no CPU time may take to reply. A healthy node takes milliseconds.
+// StallTimeout returns how long to wait for the reply of a node that is using no CPU time. A healthy node replies
+// within milliseconds.
 func StallTimeout() time.Duration {
 	raised, _ := time.ParseDuration(os.Getenv(StallVariable))
 	return max(raised, 2*time.Second)
