@@ -115,8 +115,8 @@ func (c *Client) Publish(ctx context.Context, text string, relays int) (wire.Pos
 	return reply, err
 }
 
-// Messages returns the node's messages in order of delivery. which is wire.All, wire.Unread or wire.Read. The node
-// marks the returned messages as read.
+// Messages returns the node's messages in order of delivery, and the node marks them as read. The argument which
+// selects the messages: wire.All, wire.Unread or wire.Read.
 func (c *Client) Messages(ctx context.Context, which string) ([]wire.StoredMessage, error) {
 	var reply wire.MessagesReply
 	err := c.send(ctx, messagesRequest(which, ""), &reply)
@@ -253,8 +253,10 @@ func (c *Client) exchange(ctx context.Context, request []byte, read func() error
 	}
 
 	err := read()
-	_, refused := errors.AsType[*RemoteError](err)
-	if err == nil || refused {
+	if err == nil {
+		return nil
+	}
+	if _, refused := errors.AsType[*RemoteError](err); refused {
 		return err
 	}
 	return c.explain(ctx, err)
@@ -262,7 +264,8 @@ func (c *Client) exchange(ctx context.Context, request []byte, read func() error
 
 // interruptWhenDone makes reads and writes fail once ctx ends, until release is called.
 func (c *Client) interruptWhenDone(ctx context.Context) (release func() bool) {
-	_ = c.conn.SetDeadline(time.Time{}) // if the connection is closed, its next use fails
+	// Clear any old deadline. This fails only on a closed connection, and the next read or write reports that.
+	_ = c.conn.SetDeadline(time.Time{})
 	return context.AfterFunc(ctx, func() {
 		_ = c.conn.SetDeadline(time.Unix(1, 0)) // a deadline in the past
 	})

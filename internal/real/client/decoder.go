@@ -104,13 +104,18 @@ func (d *decoder) sequence(opening, closing byte, element func() error) error {
 // because readRaw finds its end by the delimiter that follows it. The delimiter is left unread.
 func (d *decoder) readRaw() error {
 	d.raw = d.raw[:0]
-	_, err := d.peek()
+	if _, err := d.peek(); err != nil { // skips white space
+		return err
+	}
 
 	depth := 0
 	inString, isEscaped := false, false
-	for err == nil {
-		var c byte
-		c, err = d.readByte()
+	for {
+		c, err := d.readByte()
+		if err != nil {
+			return err
+		}
+
 		switch {
 		case isEscaped:
 			isEscaped = false
@@ -128,7 +133,6 @@ func (d *decoder) readRaw() error {
 		}
 		d.raw = append(d.raw, c)
 	}
-	return err
 }
 
 func (d *decoder) skip() error { return d.decode(new(json.RawMessage)) }

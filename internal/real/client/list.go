@@ -55,7 +55,7 @@ func (l List[T]) All() iter.Seq[T] {
 			var element T
 			err := d.decode(&element)
 			if err == nil && !yield(element) {
-				return io.EOF // stops the iteration
+				return io.EOF // stops d.list; not reported as a failure below
 			}
 			return err
 		})

@@ -55,7 +55,8 @@ func (c *Client) PublishStream(ctx context.Context, requests <-chan PublishReque
 		answered(request, reply, err)
 	}
 
-	// Return the error of the side that failed first. A failed read cancels ctx, and the writer then reports only that.
+	// Return the error of the side that failed first. A failed read cancels ctx, which makes the writer fail with
+	// context.Canceled.
 	writeErr := <-writerDone
 	readFailedFirst := readErr != nil && errors.Is(writeErr, context.Canceled)
 	if writeErr == nil || readFailedFirst {

@@ -26,7 +26,7 @@ func (c *Client) ChangeTags(ctx context.Context, change tag.Change) (reply wire.
 		request := wire.UntagRequest{Names: change.Remove, Recorded: change.Recorded}
 		err = c.call(ctx, wire.VerbUntag, request, &reply)
 	} else {
-		tags := append([]string{}, change.Set...) // never nil, so that no tags encode as [] instead of null
+		tags := append([]string{}, change.Set...) // an empty list must encode as [], but nil would encode as null
 		request := wire.TagRequest{Tags: tags, Recorded: change.Recorded}
 		if change.TTL != 0 {
 			request.TTLMS = new(change.TTL.Milliseconds())

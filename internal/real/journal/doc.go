@@ -4,9 +4,9 @@
 //	c74ab32a first
 //	060fc07e second
 //
-// The first line is the header. It has the format, the size of the file in hexadecimal, and its own CRC-32. The size
-// reveals a file that was truncated between two records. Each other line has the CRC-32 of a record, followed by the
-// record. So only the damaged records are lost.
+// The first line is the header. It has the version of the format, the size of the file in hexadecimal, and the CRC-32
+// of the header. The size reveals a file that was truncated between two records. Every other line has the CRC-32 of a
+// record, followed by the record. Each record is checked separately, so only the damaged records are lost.
 //
 // A node only appends, and reads all records once at its start, so it needs no database. Measured with records of
 // 128 bytes, bbolt 1.5.0 took 2.4 times as long to put a record or a group of 64 on the disk. bbolt recovered no

@@ -28,7 +28,9 @@ type Journal struct {
 	pending []byte   // the lines that are not written yet
 	broken  error    // the error that caused records to be lost; only Rewrite clears it
 
-	extendedTo int // the format that Extend has requested; it has an effect only if it is above Format
+	// extendedTo is the highest format that the file had at Open or that Extend has requested. The header gets this
+	// format or the constant Format, whichever is higher.
+	extendedTo int
 }
 
 const (
@@ -45,13 +47,15 @@ func Open(path string, read func(record []byte) error) (j *Journal, damage strin
 		noRecords := slices.Values([][]byte{})
 		return j, "", j.Rewrite(noRecords) // creates the file
 	}
-	if err == nil {
-		damage, err = j.load(read)
-	}
 	if err != nil {
-		_ = j.file.Close() // does nothing if it is nil
+		return j, "", err
 	}
-	return j, damage, err
+
+	if damage, err = j.load(read); err != nil {
+		_ = j.file.Close()
+		return j, damage, err
+	}
+	return j, damage, nil
 }
 
 // openLocked opens a file and locks it. It fails if another process holds the lock. If flock fails for any other
@@ -89,8 +93,8 @@ func (j *Journal) addPending(record []byte) {
 	j.pending = append(j.pending, record...)
 }
 
-// Extend raises the file to at least the given format before the next record is written. Call it before appending a
-// record that a reader of an earlier format would mistake for damage. Such a reader then refuses the whole file.
+// Extend raises the format in the file's header to at least the given one, before the next record is written. Call it
+// before appending a record that older readers would mistake for damage. They then refuse the whole file instead.
 func (j *Journal) Extend(format int) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -117,8 +121,11 @@ func (j *Journal) Flush() error {
 // flush implements Flush; j.mu must be held. If a failed write leaves more than maxPending bytes, flush drops them, and
 // the journal is broken.
 func (j *Journal) flush() error {
-	if j.broken != nil || len(j.pending) == 0 {
+	if j.broken != nil {
 		return j.broken
+	}
+	if len(j.pending) == 0 {
+		return nil
 	}
 
 	err := j.write()
@@ -143,7 +150,7 @@ func (j *Journal) write() error {
 		err = j.writeHeader()
 	}
 
-	// Strip the file name from the error, because it may be the temporary name from before Rewrite renamed the file.
+	// Strip the file name from the error. After a Rewrite, j.file still reports its temporary name.
 	return cmp.Or(errors.Unwrap(err), err)
 }
 
@@ -152,15 +159,18 @@ func (j *Journal) Sync() error {
 	j.syncing.Lock()
 	defer j.syncing.Unlock()
 
-	err := j.Flush()
-	size := j.Size()
-	if err != nil || size == j.synced {
+	if err := j.Flush(); err != nil {
 		return err
+	}
+	size := j.Size()
+	if size == j.synced {
+		return nil
 	}
 
 	// A failed fsync breaks the journal: the kernel drops the data that it could not write, so a retry would succeed
 	// without saving that data.
-	if err = j.file.Sync(); err != nil {
+	err := j.file.Sync()
+	if err != nil {
 		j.mu.Lock()
 		j.broken = err
 		j.mu.Unlock()

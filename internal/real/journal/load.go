@@ -54,12 +54,13 @@ func parseHeader(line []byte) (format int, size int64) {
 
 func appendSum(b, record []byte) []byte { return fmt.Appendf(b, "%08x ", crc32.ChecksumIEEE(record)) }
 
-// load reads all records, and sets the size of the journal to the end of the last line.
+// load passes all intact records to read, and sets j.size to the end of the last complete line. damage describes what
+// is wrong with the file, or is "" if nothing is.
 func (j *Journal) load(read func(record []byte) error) (damage string, err error) {
 	first := make([]byte, headerSize)
 	_, _ = j.file.ReadAt(first, 0) // a short read leaves zeros, which parseHeader refuses
 	format, recordedSize := parseHeader(first)
-	if format > UrgentFormat {
+	if format > UrgentFormat { // UrgentFormat is the latest format
 		return "", fmt.Errorf("%s has format %d, which only a later version of gossip can read", j.path, format)
 	}
 	j.format = format
@@ -155,8 +156,9 @@ func firstRecordLength(line []byte) int {
 	var sum uint32 // the CRC-32 of record[:summed]
 	summed := 0
 	for newlineAt := 0; newlineAt+sumSize < len(record); newlineAt++ {
-		if record[newlineAt+sumSize] != ' ' {
-			continue // the next record's checksum would end here, with a space
+		nextSumEnd := record[newlineAt+sumSize] // a space, if the next record's checksum follows newlineAt
+		if nextSumEnd != ' ' {
+			continue
 		}
 		sum = crc32.Update(sum, crc32.IEEETable, record[summed:newlineAt])
 		summed = newlineAt
@@ -197,8 +199,8 @@ func looksLikeSum(b []byte) bool {
 }
 
 // KeepCopy copies the journal to a new file beside it, and returns the path of the copy. If copying fails, as on a full
-// disk, KeepCopy makes a hard link instead. A link takes no space, but also gets the records that are appended until
-// Rewrite.
+// disk, KeepCopy makes a hard link instead, which takes no space. Unlike a copy, the link also shows the records that
+// are appended later, until Rewrite replaces the journal's file.
 func (j *Journal) KeepCopy() (path string, err error) {
 	for number := 1; ; number++ {
 		path = fmt.Sprintf("%s.damaged-%d", j.path, number)

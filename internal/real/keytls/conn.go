@@ -13,8 +13,8 @@ import (
 
 const (
 	// maxSilence is how long a connection survives while the other machine acknowledges nothing. Without this limit,
-	// TCP retries for a quarter of an hour. Its pauses get ever longer, so it is also slow to notice that the machine
-	// is back.
+	// TCP retries for a quarter of an hour. The pauses between retries keep growing, so TCP would also be slow to
+	// notice that the machine is back.
 	maxSilence = 4 * time.Second
 
 	// These limit the callers that have not yet proven the key: how long each may take, and how many there may be.

@@ -79,10 +79,13 @@ func CreateKey(path string) (created bool, err error) {
 	if err == nil {
 		err = os.Link(tempPath, path) // unlike a rename, this fails if another host was first
 	}
-	if errors.Is(err, fs.ErrExist) {
+	switch {
+	case errors.Is(err, fs.ErrExist):
 		return false, nil
+	case err != nil:
+		return false, err
 	}
-	return err == nil, err
+	return true, nil
 }
 
 // NewSecret returns the content for a new key file.

@@ -2,6 +2,6 @@
 
 package keytls
 
-// limitRetransmission does nothing on this system. So only an idle connection, through its keep-alive probes, notices
-// a silent machine within maxSilence.
+// limitRetransmission does nothing on this system. So a silent machine is noticed within maxSilence only if the
+// connection is idle, in which case the keep-alive probes go unanswered.
 func limitRetransmission(uintptr) {}

@@ -147,24 +147,26 @@ func (n *node) handle(line []byte) error {
 
 	var r request
 	m := message{Body: &r}
-	err := json.Unmarshal(line, &m)
-	if wrong, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
+	decodeErr := json.Unmarshal(line, &m)
+	if wrong, ok := errors.AsType[*json.UnmarshalTypeError](decodeErr); ok {
 		// Unmarshal has still decoded the other fields, so a client can get this error as its reply.
 		field := wrong.Field[strings.LastIndex(wrong.Field, ".")+1:] // the last name of a path such as body.type
-		err = fmt.Errorf("%s cannot be of type %s", cmp.Or(field, "a message"), wrong.Value)
+		decodeErr = fmt.Errorf("%s cannot be of type %s", cmp.Or(field, "a message"), wrong.Value)
 	}
 
-	if r.Type == batchType && err == nil {
+	if r.Type == batchType && decodeErr == nil {
 		if n.driver == nil {
-			return nil // this node has no peers yet; the sender's next batch will reveal that this one is missing
+			return nil // this node has no peers yet; it will notice the lost batch by a gap in the batch numbers
 		}
 		return n.driver.receive(n.id(m.Src), r.batch)
 	}
 
-	if m.Src == "" || r.ID == nil {
-		return cmp.Or(err, errNoRequest)
+	if m.Src == "" || r.ID == nil { // a reply needs both
+		return cmp.Or(decodeErr, errNoRequest)
 	}
+
 	answer := reply{Type: r.Type + "_ok", InReplyTo: r.ID}
+	err := decodeErr
 	if err == nil {
 		err = n.serve(r, &answer)
 	}

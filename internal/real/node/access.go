@@ -80,7 +80,9 @@ func (n *Node) admitWithKey(plain net.Conn) {
 // admit starts to serve a connection, unless there are too many. It never waits for the caller.
 func (n *Node) admit(c *connection) {
 	if err := n.conns.add(c, n.connectionLimit()); err != nil {
-		if c.unidentified { // it may be the owner, for whom the node would have tried to evict another connection
+		// An unidentified caller may be the owner. Had the node known that, it would have tried to make room by
+		// evicting another connection. So this refusal counts as a failure to identify the caller.
+		if c.unidentified {
 			n.refused.unidentified.Add(1)
 		}
 		n.refuse(c, err)

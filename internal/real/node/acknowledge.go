@@ -220,10 +220,11 @@ func (d *driver) askToKeep(p *peer, c *confirmation, request []byte) bool {
 // giveUpSilent stops waiting for the peers that have sent nothing for StallTime. If all is true, it stops waiting for
 // every peer.
 func (d *driver) giveUpSilent(c *confirmation, all bool) {
-	c.waiting = slices.DeleteFunc(c.waiting, func(l *link) bool {
-		l.givenUp = all || d.clock.now-l.heardAt >= d.cfg.StallTime
-		return l.givenUp
-	})
+	for _, l := range c.waiting {
+		isSilent := d.clock.now-l.heardAt >= d.cfg.StallTime
+		l.givenUp = all || isSilent
+	}
+	c.waiting = slices.DeleteFunc(c.waiting, func(l *link) bool { return l.givenUp })
 }
 
 // receiveKept handles a peer's answer to the oldest unanswered request of a class.
@@ -322,7 +323,7 @@ func (d *driver) replyKept(l *link, isUrgent bool) {
 	k.refusedKeep = false
 	answer := keptAnswer(isUrgent, hasKeptAll)
 
-	// The limit is higher than that of any packet, so that an outbox full of packets still takes the answer.
+	// The answer may fill the outbox further than any packet may, so it still fits if packets have filled the outbox.
 	out := l.out.ofClass(isUrgent)
 	limit := 2*d.cfg.OutboxLimit + 2*d.cfg.lineLimit()
 	isQueued := out.overtake([]byte(answer+"\n"), limit)

@@ -17,8 +17,8 @@ type storeWaiter struct {
 	text   string // the text of the wanted message, if the request names the message by ID
 	seen   int    // the store position up to which messages were checked; used only for a time range or an ID
 
-	// keys holds the keys (origin and time) of the messages that have the time of the wanted ID. It includes messages
-	// with a different text. If two texts have the same key, the store may still replace one with the other.
+	// keys holds the keys (origin and time) of the stored messages that have the time of the wanted ID. It also holds a
+	// key whose message has the wrong text, because the store may later replace that text with the wanted one.
 	keys []gossip.Key
 
 	wire.AwaitReply // the reply so far
@@ -157,7 +157,8 @@ func hasSpan(wanted wire.AwaitRequest) bool { return wanted.FromNS != 0 || wante
 func checkAwait(wanted wire.AwaitRequest) error {
 	hasNegative := min(wanted.TimeNS, wanted.FromNS, wanted.ToNS) < 0 || wanted.Messages < 0 || wanted.Origin < 0
 	isValidSpan := wanted.TimeNS == 0 && wanted.Origin > 0 && wanted.FromNS <= wanted.ToNS
-	if hasNegative || wanted.Origin > gossip.MaxNodeID || (hasSpan(wanted) && !isValidSpan) {
+	hasInvalidSpan := hasSpan(wanted) && !isValidSpan
+	if hasNegative || wanted.Origin > gossip.MaxNodeID || hasInvalidSpan {
 		return errors.New("/AWAIT takes origin and time_ns for one message, or messages for a count; " +
 			"origin, from_ns and to_ns restrict the count to a time range; no value may be negative; " +
 			"id, from_id and to_id can replace the times")
@@ -191,8 +192,8 @@ func waitContext(ctx context.Context, ms int64) (_ context.Context, cancel conte
 // connection is evicted. The connection counts as silent during the request, so it can be evicted. Call the returned
 // function before reading from the connection again.
 //
-// in is the reader of a persistent connection, on which the context also ends when the client hangs up. in is nil for a
-// one-shot connection, whose client may close its side and still wait for the reply.
+// On a persistent connection, in is the connection's reader, and the context also ends when the client hangs up. On a
+// one-shot connection, in is nil, because the client may close its side and still wait for the reply.
 func (n *Node) requestContext(c *connection, in *wire.Reader) (context.Context, func()) {
 	ctx, cancel := context.WithCancel(n.ctx)
 	c.cancelRequest.Store(&cancel)

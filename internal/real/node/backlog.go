@@ -18,9 +18,9 @@ const (
 	backlogLag = 125 * time.Millisecond
 	// backlogRepeat is the shortest interval between two backlogLines on one link.
 	backlogRepeat = backlogLag / 4
-	// busyTime is how long a peer counts as busy after it has sent a probe. Only busy peers get backlogLine. A peer
-	// that does not probe either sends little, or runs a release that does not know the line. This rule also stops the
-	// line from circling if the tree has a cycle.
+	// busyTime is how long a peer counts as busy after it has sent a probe. Only busy peers get backlogLine, because
+	// any other peer sends little, or runs a release that does not know the line. Skipping the other peers also stops
+	// the line from circling if the tree has a cycle.
 	busyTime = time.Second
 )
 
@@ -43,10 +43,10 @@ func (b *backlogNotices) isDue(now time.Duration) bool {
 	return now < b.peerBusyUntil && now >= b.nextAt
 }
 
-// noteBacklog is called when messages queue up at the peer of the link slow, or beyond that peer. It makes this node's
-// clients wait, and sends backlogLine on all other eager links, which are the links of the tree. slow itself need not
-// be eager, because a tree avoids slow links and may already have replaced it.
-func (d *driver) noteBacklog(slow *link) {
+// noteBacklog makes this node's clients wait, and sends backlogLine on the eager links (the links of the tree) other
+// than slowLink. It is called when messages queue up at the peer of slowLink, or beyond that peer. slowLink itself need
+// not be eager: a tree avoids slow links, and may already have replaced this one.
+func (d *driver) noteBacklog(slowLink *link) {
 	if !d.protocol.FormsTree {
 		return
 	}
@@ -55,7 +55,7 @@ func (d *driver) noteBacklog(slow *link) {
 	d.backlogUntil = now + backlogLag
 	for _, p := range d.peers {
 		l := p.link
-		if l == nil || l == slow || !l.backlog.isDue(now) || !d.isEager(l) {
+		if l == nil || l == slowLink || !l.backlog.isDue(now) || !d.isEager(l) {
 			continue
 		}
 		l.backlog.nextAt = now + backlogRepeat

@@ -15,8 +15,8 @@ const (
 	maxWaitStalls = 3
 )
 
-// keepsUp reports whether the network keeps up with the messages that clients have published. Urgent messages
-// ignore the lag of the links, because ordinary messages may have caused it.
+// keepsUp reports whether the network keeps up with the messages that clients have published. For an urgent message,
+// the backlog and the lag of the links do not count, because ordinary messages may have caused them.
 func (d *driver) keepsUp(isUrgent bool) bool {
 	now := d.clock.now
 
@@ -79,9 +79,11 @@ func (n *Node) doIfRoom(isUrgent bool, f func(*driver)) (hasRoom bool) {
 	return hasRoom
 }
 
-// doWhenRoom calls f under the lock, like do, as soon as a client may publish. After maxWaitStalls it calls f even
-// without room, with one exception. If packets are waiting for a limited upload rate, it first waits for the outboxes,
-// without a time limit: such an upload is slow on purpose, and must lose nothing.
+// doWhenRoom calls f under the lock, like do, as soon as a client may publish. If there is still no room after
+// maxWaitStalls times StallTime, it calls f anyway.
+//
+// That time limit has one exception. If packets are queued behind a limited upload rate, doWhenRoom goes on waiting for
+// the outboxes, however long it takes: such an upload is slow on purpose, and must lose nothing.
 func (n *Node) doWhenRoom(isUrgent bool, f func(*driver)) {
 	ctx, cancel := context.WithTimeout(n.ctx, maxWaitStalls*n.cfg.StallTime)
 	defer cancel()
@@ -105,8 +107,8 @@ func (n *Node) doWhenRoom(isUrgent bool, f func(*driver)) {
 	n.do(f)
 }
 
-// waitForOutboxes waits until no link is congested, or ctx ends. It marks a link as stalled if nothing was written
-// to it for StallTime.
+// waitForOutboxes waits until congested returns no links, or ctx ends. It marks a congested link as stalled if nothing
+// was written to the link for StallTime. Clients do not wait for a stalled link.
 func (n *Node) waitForOutboxes(ctx context.Context, isUrgent bool) {
 	for ctx.Err() == nil {
 		var full map[*link]int64

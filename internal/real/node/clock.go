@@ -21,6 +21,8 @@ func (c *clock) tick() time.Duration {
 	return c.now
 }
 
-// monotonicTime returns the next reading of a clock. now is its previous reading, passed is the time elapsed since
-// then, and wall is the machine's current time.
-func monotonicTime(now, passed, wall time.Duration) time.Duration { return max(now+passed, wall) }
+// monotonicTime returns the next reading of a clock. passed is the time since the previous reading, and wall is the
+// machine's current time.
+func monotonicTime(previous, passed, wall time.Duration) time.Duration {
+	return max(previous+passed, wall)
+}

@@ -11,10 +11,11 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// With Config.Compress, packets are collected in batches before they enter the outbox. The link's writer compresses
-// one batch at a time, without holding Node.mu. Only then are the batch's bytes counted, and only then do its upload
-// and its latency begin. So a batch holds the packets that the node sent together, and any packets that were added
-// while the writer was busy. Urgent packets have their own batches, in outbox.priority.
+// With Config.Compress, packets are collected in batches before they enter the outbox. A batch accepts packets until
+// the link's writer takes it, so it holds the packets that the node sent together, and any packets that were added
+// while the writer was busy. The writer compresses one batch at a time, without holding Node.mu. After the compression,
+// the batch's bytes are counted, and its upload and its latency begin. Urgent packets have their own batches, in
+// outbox.priority.
 
 // batch is a sequence of consecutive packets for one link. Node.mu guards it. Once a batch is complete, only its
 // delay changes.
@@ -226,9 +227,11 @@ var errNoFrames = errors.New(wire.VerbDeflate + " is not allowed on this link: b
 // receiveFrame handles the lines in a frame as if they had arrived one by one. It unpacks them without the lock.
 func (n *Node) receiveFrame(l *link, frame []byte) {
 	var lines []byte
-	err := errNoFrames
+	var err error
 	if l.compresses {
 		lines, err = wire.Unpack(frame, n.cfg.lineLimit())
+	} else {
+		err = errNoFrames
 	}
 
 	n.do(func(d *driver) {

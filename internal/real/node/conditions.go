@@ -150,7 +150,7 @@ func (p *peer) drawCopies(loss float64) int {
 
 func happens(probability float64) bool { return probability > 0 && rand.Float64() < probability }
 
-// checkConditions fails if a condition is malformed or out of range.
+// checkConditions fails if a condition is malformed or out of range. The negated comparisons also refuse NaN.
 func checkConditions(c wire.Conditions) error {
 	for _, loss := range []float64{c.Loss, c.DatagramLoss, c.ReturnLoss} {
 		if !(loss >= 0 && loss <= 1) {

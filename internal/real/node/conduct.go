@@ -58,7 +58,10 @@ func (d *driver) setConduct(conduct gossip.Conduct) {
 // checkLies refuses an invalid claim, and a lie that would have no effect.
 func (c Config) checkLies(peers []wire.Peer) error {
 	for _, p := range peers {
-		if _, err := fault.ParseValue(cmp.Or(p.Claim, "0")); err != nil {
+		if p.Claim == "" {
+			continue
+		}
+		if _, err := fault.ParseValue(p.Claim); err != nil {
 			return fmt.Errorf("peer %d: invalid claim: %w", p.ID, err)
 		}
 	}

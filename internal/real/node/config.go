@@ -60,9 +60,9 @@ type Config struct {
 	// Founder says that the node starts together with all other nodes, and still has its journal if it had one.
 	// Such a node has missed nothing of the shared state.
 	Founder bool
-	// HiddenNodes says that a fault may make some nodes unreachable, even nodes that are too far away for this node or
-	// its peers to notice. So the shared state of all peers together may still lack some writes; see state_fetch.go.
-	// The flag stays in effect until the node's peers or their conditions change.
+	// HiddenNodes says that an active fault may keep some nodes out of reach. These nodes can be so far away that
+	// neither this node nor its peers notice. They may have writes to the shared state that all of the peers lack; see
+	// state_fetch.go. The node clears the flag when its peers or their conditions change.
 	HiddenNodes bool
 	// NotBefore is the earliest time at which the node's clock starts, since the Unix epoch. If the machine's
 	// clock was set back, NotBefore keeps a restarted node from reusing the message times of its earlier process.
@@ -236,7 +236,7 @@ func (c Config) checkPeers(peers []wire.Peer) (map[gossip.NodeID]wire.Peer, erro
 		if err := CheckAddr(p.Addr); err != nil {
 			return nil, fmt.Errorf("peer %d: the address %.80q %w", p.ID, p.Addr, err)
 		}
-		if w := p.Weight; w != 0 && !(w >= wire.MinWeight && w <= wire.MaxWeight) {
+		if w := p.Weight; w != 0 && !(w >= wire.MinWeight && w <= wire.MaxWeight) { // negated, so that NaN fails too
 			return nil, fmt.Errorf("peer %d: the weight %g is not between %g and %g",
 				p.ID, w, wire.MinWeight, wire.MaxWeight)
 		}
@@ -270,6 +270,7 @@ func CheckAddr(addr string) error {
 
 func nameOf(id int) string { return fmt.Sprintf("Gossip-Node-%d", id) }
 
-// lineLimit returns the size of the longest line that the node reads. It has room for a text in which every byte is
-// escaped as six bytes, plus 2 MiB for the longest path that the largest relay limit allows among ten thousand nodes.
+// lineLimit returns the size of the longest line that the node reads. The line has room for a text in which every byte
+// is escaped as six bytes, plus 2 MiB for the path. That suffices for any path among ten thousand nodes, even with the
+// largest relay limit.
 func (c Config) lineLimit() int { return 6*c.TextLimit + (2 << 20) }

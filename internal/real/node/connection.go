@@ -23,8 +23,8 @@ type connection struct {
 	unidentified bool // the caller is foreign, or hung up before the node could identify it
 	foreign      bool // the caller's socket is in another kernel; see peercred.Foreign
 
-	// unblockAdmit lets Node.admit return, which waits until the first request has been read and counted. It may be
-	// called more than once.
+	// Node.admit waits until the first request has been read and counted. unblockAdmit ends that wait, and may be called
+	// more than once.
 	unblockAdmit func()
 
 	accepted []gossip.Packet // the published messages whose replies are pending
@@ -36,7 +36,7 @@ type connection struct {
 	cancelRequest atomic.Pointer[context.CancelFunc] // cancels the waiting request; nil if no request waits
 
 	mu            sync.Mutex // guards the write deadline
-	writeDeadline time.Time  // the final deadline for all writes; zero until finish is called
+	finalDeadline time.Time  // no write may last beyond this time; zero until finish is called
 }
 
 func newConnection(conn net.Conn) *connection {
@@ -62,8 +62,8 @@ func (c *connection) evict() {
 // finish ends the connection because the node stops. The client must read its reply within the grace period.
 func (c *connection) finish(grace time.Duration) {
 	c.mu.Lock()
-	c.writeDeadline = time.Now().Add(grace)
-	_ = c.SetWriteDeadline(c.writeDeadline)
+	c.finalDeadline = time.Now().Add(grace)
+	_ = c.SetWriteDeadline(c.finalDeadline)
 	c.mu.Unlock()
 	_ = c.SetReadDeadline(longAgo)
 }
@@ -72,8 +72,8 @@ func (c *connection) finish(grace time.Duration) {
 func (c *connection) allowWrite(until time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if !c.writeDeadline.IsZero() && c.writeDeadline.Before(until) {
-		until = c.writeDeadline
+	if !c.finalDeadline.IsZero() && c.finalDeadline.Before(until) {
+		until = c.finalDeadline
 	}
 	_ = c.SetWriteDeadline(until)
 }
@@ -85,8 +85,8 @@ type connections struct {
 	all   map[*connection]struct{}
 }
 
-// add adds a connection. At the limit, it evicts other connections to make room, and fails if none can be evicted. It
-// evicts nothing for an unidentified caller.
+// add adds a connection. At the limit, it evicts other connections to make room, and fails if none can be evicted. If
+// the new caller is unidentified, add fails at the limit without evicting anyone.
 func (cs *connections) add(c *connection, limit int) error {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()

@@ -20,7 +20,7 @@ func (d *driver) countReceived(p *gossip.Packet) {
 }
 
 // countNeedless counts copies of a message that the node did not need, because it already stores the message or does
-// not subscribe to the topic. For a copy that the core then rejects, a second call with -1 undoes the count.
+// not subscribe to the topic. copies is 1 when a copy arrives, and -1 to undo the count if the core rejects the copy.
 func (d *driver) countNeedless(m *gossip.Message, copies int64) {
 	if _, isStored := d.core.Store().Find(m.Key); isStored {
 		d.counts.Duplicates += copies

@@ -23,8 +23,8 @@ const (
 
 // postponement records when the timers of the protocol have waited for peers.
 type postponement struct {
-	since time.Duration // when the current wait began; 0 if there is none
-	ended time.Duration // the total length of all earlier waits
+	since     time.Duration // when the current wait began; 0 if there is none
+	pastTotal time.Duration // the total length of the waits that have ended
 
 	urgentUntil time.Duration // the time of the last new urgent message plus urgentTime
 }
@@ -32,9 +32,9 @@ type postponement struct {
 // total returns the length of all waits until now.
 func (p *postponement) total(now time.Duration) time.Duration {
 	if p.since == 0 {
-		return p.ended
+		return p.pastTotal
 	}
-	return p.ended + now - p.since
+	return p.pastTotal + now - p.since
 }
 
 func (d *driver) spreadsInCycles() bool {
@@ -56,7 +56,7 @@ func (d *driver) postpone(timer gossip.Timer) bool {
 
 	mustHurry := now < p.urgentUntil && waited >= maxUrgentWait
 	if d.draining || mustHurry || !d.awaitsPeers(p.since) {
-		p.ended = p.total(now)
+		p.pastTotal = p.total(now)
 		p.since = 0
 		return false
 	}
@@ -67,9 +67,9 @@ func (d *driver) postpone(timer gossip.Timer) bool {
 	return true
 }
 
-// awaitsPeers reports whether a cycle that was due at dueAt still has to wait. The cycle waits for any peer that lags
-// by at most StallTime. It waits for peers that lag by more only if they are at least half of the peers, since a few
-// slow peers would otherwise set the speed of the whole network.
+// awaitsPeers reports whether a cycle that was due at dueAt still has to wait. A single lagging peer holds up the
+// cycle, but only until its lag exceeds StallTime. Otherwise a few slow peers would set the speed of the whole network.
+// Beyond StallTime, the cycle keeps waiting only if at least half of the live peers lag that much.
 //
 // A peer lags while its answer to a probe is overdue; see probe.go. Probes sent after dueAt do not count, because new
 // probes could keep the cycle waiting forever.

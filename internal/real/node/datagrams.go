@@ -32,14 +32,14 @@ func (c Config) header(from, to gossip.NodeID, at time.Duration, body []byte) []
 	return fmt.Appendf(nil, "%s:%d,%d,%x\n", wire.VerbFrom, from, at, mac.Sum(nil))
 }
 
-// sendOfMembership sends a packet of the membership. On a link, the packet may exceed the usual limit of the outbox,
-// because a slow peer must not conclude that this node is dead.
+// sendOfMembership sends a packet of the membership. On a link, the outbox may grow to twice its usual limit for this
+// packet. If the packet were dropped, a slow peer could conclude that this node is dead.
 func (d *driver) sendOfMembership(to gossip.NodeID, p gossip.Packet) {
 	d.traffic.MemberSent++
 	d.traffic.MemberBytesSent += int64(wire.Size(p))
 	d.line = d.appendAddresses(d.line[:0], p.Control.Members.List)
 	d.line = wire.AppendPacket(d.line, p)
-	d.encoded = gossip.Packet{} // d.line has been overwritten, so send must not reuse it
+	d.encoded = gossip.Packet{} // d.line has been overwritten, so send must encode its next packet anew
 
 	if p.Datagram() {
 		if isSent := d.sendDatagram(to, d.line); isSent {
@@ -50,14 +50,14 @@ func (d *driver) sendOfMembership(to gossip.NodeID, p gossip.Packet) {
 	d.carry(remote, &p, p.Priority(), 2*d.cfg.OutboxLimit)
 }
 
-// sendDatagram sends the lines in body as a datagram. It reports false if they must be sent over a link instead.
+// sendDatagram sends the lines in body as a datagram. It reports false if they must be sent over a link instead. A
+// datagram that is lost counts as sent.
 func (d *driver) sendDatagram(to gossip.NodeID, body []byte) bool {
 	addrText := d.overlay.directory.addr(to)
 	if addrText == "" {
-		// An existing link can carry the packet without an address. If there is no link either, the packet is lost,
-		// which counts as sent.
-		hasLink := d.peer(to) != nil
-		return !hasLink
+		// An existing link can carry the packet without an address. Without a link, the packet is lost.
+		isLost := d.peer(to) == nil
+		return isLost
 	}
 
 	socket := d.cfg.Datagrams
@@ -94,8 +94,8 @@ func (d *driver) sendDatagram(to gossip.NodeID, body []byte) bool {
 	return true
 }
 
-// delayedDatagrams lists the datagrams that wait for their latency. A datagram stays in the list after it is written,
-// until add cleans up because the slice has reached its capacity. Node.mu guards the list.
+// delayedDatagrams lists the datagrams that wait for their latency. A datagram stays in the list after it is written;
+// add removes the written datagrams whenever the slice is full. Node.mu guards the list.
 type delayedDatagrams []delayedDatagram
 
 type delayedDatagram struct {

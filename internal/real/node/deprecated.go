@@ -8,10 +8,10 @@ import (
 )
 
 // This file lets a node exchange messages with a peer of release 7dd5df4, which refuses the fields and verbs that
-// were added later. That release has the same version number, so only its error messages identify it. The releases
-// without urgent messages are recognized in the same way.
+// were added later. That release reports the same version number as this one, so the node recognizes it by its error
+// messages. The node also recognizes the releases without urgent messages by their error messages.
 
-// noteOldPeer adapts a link to an older release if the peer's error line, complaint, comes from such a release.
+// noteOldPeer adapts a link to an older release if complaint, an error line from the peer, reveals such a release.
 func (d *driver) noteOldPeer(l *link, complaint []byte) {
 	says := func(text string) bool { return bytes.Contains(complaint, []byte(text)) }
 	// Release 7dd5df4 has these errors for an unknown field and for an unknown verb.

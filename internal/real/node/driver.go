@@ -185,7 +185,8 @@ func (d *driver) step(ev gossip.Event) (delivered *gossip.Message, err error) {
 		d.followPeers()
 	}
 	if hasStateFromPeer {
-		d.announceTags() // the peer may have sent the tags of an earlier process of this node
+		// The peer may have sent the tags of an earlier process of this node, which the current tags must replace.
+		d.announceTags()
 	}
 	if len(d.watchers) > 0 {
 		d.reportEstimate()

@@ -98,8 +98,8 @@ func (d *driver) otherAddrOf(id gossip.NodeID, claimant process) (addr string) {
 		addr = d.peer(id).Addr
 	}
 
-	// If the claimant was admitted before but cannot be dialed, its address was not recorded as the one to dial. So
-	// addr differs from the claimant's address, although no other process is known.
+	// If the claimant was admitted before but cannot be dialed, addr is still the address from before that admission.
+	// It then differs from the claimant's address, but is no sign of another process.
 	isUndialableHolder := holder == claimant && !d.cfg.mayDial(claimant.addr)
 	if addr == claimant.addr || isUndialableHolder {
 		return ""
@@ -135,9 +135,9 @@ func (n *Node) admitProcess(id gossip.NodeID, claimant process) (refusal error) 
 	return refusal
 }
 
-// endLinksTo ends the links to a duplicate ID. The later process then opens a new link, which is refused. Without a
-// membership there is nothing to do: a peer has only one link, so the link that the older process is opening replaces
-// that of the later process.
+// endLinksTo ends the links to a process that has turned out to be the later of two with the same ID. That process
+// then opens a new link, which is refused. Without a membership there is nothing to do: a peer has only one link, so
+// the link that the older process is opening replaces the link of the later process.
 func (d *driver) endLinksTo(id gossip.NodeID, why error) {
 	if d.overlay == nil {
 		return
@@ -206,8 +206,11 @@ func (n *Node) inquire(id int, addr string) (status wire.Status, lives bool) {
 	defer in.Release()
 	_, _ = io.WriteString(conn, wire.VerbOpen+":{}\n"+wire.VerbStatus+":\n") // if this fails, the next read fails too
 
-	// Skip the reply to /OPEN. The kernel can identify the other end only after it has answered.
-	if _, err := in.Line(); err != nil || n.callerOf(conn) != peercred.Owner {
+	if _, err := in.Line(); err != nil { // skip the reply to /OPEN
+		return status, false
+	}
+	// This check follows the first reply, because the kernel can identify only a process that has answered.
+	if n.callerOf(conn) != peercred.Owner {
 		return status, false
 	}
 
@@ -253,7 +256,9 @@ func (n *Node) awaitDialers(dialers []wire.Peer) {
 func (n *Node) checkDialer(dialer wire.Peer) (isDone bool) {
 	n.do(func(d *driver) {
 		p := d.peer(gossip.NodeID(dialer.ID))
-		isDone = p == nil || p.link != nil || dialer.ID > d.cfg.ID
+		isLinkedOrGone := p == nil || p.link != nil
+		isDialedByUs := dialer.ID > d.cfg.ID // the node with the lower ID dials
+		isDone = isLinkedOrGone || isDialedByUs
 	})
 	if isDone {
 		return true

@@ -2,7 +2,6 @@ package node
 
 import (
 	"bytes"
-	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -24,11 +23,14 @@ func (c Config) checkJournal() error {
 	}
 
 	file, err := os.OpenFile(journal.Path(c.DurableDir, c.ID), os.O_RDWR, 0)
-	if errors.Is(err, fs.ErrNotExist) {
+	if errors.Is(err, fs.ErrNotExist) { // a missing journal is fine if its directory exists
 		_, err = os.Stat(c.DurableDir)
 		return err
 	}
-	return cmp.Or(err, file.Close())
+	if err != nil {
+		return err
+	}
+	return file.Close()
 }
 
 // openJournal opens the journal of a durable node, and gives the core its messages and its state.
@@ -47,7 +49,8 @@ func (d *driver) openJournal() (err error) {
 		}
 	}
 
-	// restoreMessage has counted these messages. They are part of the damage, not rejected traffic from peers.
+	// restoreMessage counts the messages without a valid signature in Rejected. Report them as damage instead, because
+	// Rejected is meant for traffic from peers.
 	if d.counts.Rejected > 0 {
 		d.damage += fmt.Sprintf(" (messages without a valid signature: %d)", d.counts.Rejected)
 		d.counts.Rejected = 0
@@ -168,8 +171,8 @@ func (d *driver) flushJournal() {
 	size := d.journal.Size()
 	content := d.core.Store().Bytes() + d.stateUsage().Total
 
-	// Escapes can make a text larger in the file than in the store. Even a freshly rewritten file may then be twice as
-	// large as its content, so the file must also have doubled since the last rewrite.
+	// Escapes can make a text larger in the file than in the store, so even a freshly rewritten file may be twice as
+	// large as its content. A file therefore counts as bloated only if it has also doubled since the last rewrite.
 	isBloated := size > 2*max(content, d.rewrittenSize)+slack
 	if isBloated && d.clock.now >= d.nextRewrite {
 		d.rewriteJournal()
@@ -186,7 +189,8 @@ func (d *driver) flushJournal() {
 // node without a journal.
 func (d *driver) tryFlushJournal() bool { return d.journal == nil || d.journal.Flush() == nil }
 
-// rewriteJournal replaces the journal with one that holds only the current shared state, messages and spares.
+// rewriteJournal replaces the journal with one that holds only the current shared state, messages and spares (see
+// gossip.Node.KeepSpare).
 func (d *driver) rewriteJournal() {
 	err := d.journal.Rewrite(func(yield func([]byte) bool) {
 		if replica := d.core.State(); replica != nil {

@@ -80,7 +80,7 @@ func (r *format1Reader) parse(line []byte) (crdt.Delta, error) {
 		r.hasGap = true
 	}
 	r.number = record.Number
-	if r.hasGap && !record.Reset { // the ranges of a reset need no earlier record, because it has all versions
+	if r.hasGap && !record.Reset { // a reset has all versions, so its ranges do not depend on the missing record
 		record.Seen = nil // drops the ranges, and keeps the entries
 	}
 	return record.Delta, nil

@@ -9,7 +9,7 @@ import "gossip/internal/core/gossip"
 // that is not busy sends the same packets as in the simulator.
 const singleFeedbacks = 32
 
-// feedback collects the notices for a peer while the driver handles a run of lines from that peer.
+// feedback collects the notices for a peer while the driver handles consecutive lines from that peer.
 type feedback struct {
 	peer    gossip.NodeID      // the peer that gets the notices; 0 if nothing is being collected
 	packets int                // the number of feedback packets since beginFeedback

@@ -35,8 +35,8 @@ func (n *Node) withExample(h handler, err error) error {
 	return fmt.Errorf("%w%s%s", err, wire.BeforeExample, h.exampleRequest(n.placeholders()))
 }
 
-// notARequest returns the error for a line that does not begin with a known verb. The error shows an example of the
-// verb that differs from the line's first word by at most one typo, or of /NEW if there is no such verb.
+// notARequest returns the error for a line that does not begin with a known verb. If the line's first word is within
+// one typo of a verb, the error shows an example of that verb. Otherwise it shows an example of /NEW.
 func (n *Node) notARequest(line []byte, reason error) error {
 	word := strings.TrimLeft(firstWord(line), "/")
 	typed := "/" + strings.ToUpper(word)

@@ -68,8 +68,9 @@ const leaving = `{"leaving":true}`
 // abort ends the link at once.
 func (l *link) abort() { _ = l.conn.Close() }
 
-// closeWhenSent ends the link once the peer has read the waiting bytes and has closed its side. If that takes longer
-// than the grace period, this node stops reading. runLink then gives the peer Config.StopTimeout to read the rest.
+// closeWhenSent ends the link once the peer has read the bytes in the outbox and has closed its side. If that takes
+// longer than the grace period, this node stops reading. runLink then gives the peer Config.StopTimeout to read the
+// rest.
 func (l *link) closeWhenSent(grace time.Duration) {
 	l.ended = io.EOF
 	l.out.releaseAll()
@@ -117,7 +118,8 @@ func (n *Node) handshake(ctx context.Context, id gossip.NodeID, addr string) (*l
 	stop := context.AfterFunc(ctx, func() { _ = conn.SetDeadline(longAgo) })
 	l := newLink(id, conn, wire.NewReader(conn, n.cfg.lineLimit(), nil))
 	err = n.introduce(l)
-	isExpired := !stop() // stop fails if ctx has ended, in which case the deadline makes the connection unusable
+	// stop returns false if ctx has ended. The deadline longAgo then makes the connection unusable.
+	isExpired := !stop()
 	if isExpired && err == nil {
 		err = ctx.Err()
 	}
@@ -217,7 +219,8 @@ func (n *Node) runLink(ctx context.Context, l *link, greeting []byte, joined fun
 		refused = d.attach(l, greeting)
 		if refused == nil {
 			joined()
-			_ = l.conn.SetDeadline(time.Time{}) // under the lock, so as not to clear the deadline of closeWhenSent
+			// Clear the deadline under the lock. Otherwise this could erase a deadline that closeWhenSent has set.
+			_ = l.conn.SetDeadline(time.Time{})
 		}
 	})
 	if refused != nil {

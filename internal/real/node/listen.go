@@ -12,8 +12,8 @@ import (
 // maxQueueLength bounds the number of identified connections that wait to be admitted. Each uses a file descriptor.
 const maxQueueLength = 512
 
-// listen accepts connections until the node stops. The kernel soon forgets the identity of a caller that has hung up.
-// So listen only identifies callers, and leaves every step that may block to admitInOrder.
+// listen accepts connections until the node stops. It must identify each caller quickly, because the kernel soon
+// forgets the identity of a caller that has hung up. So listen leaves every step that may block to admitInOrder.
 func (n *Node) listen() error {
 	queue := make(chan *connection, n.queueLength)
 	defer close(queue)
@@ -22,16 +22,19 @@ func (n *Node) listen() error {
 	pause := time.Millisecond
 	for {
 		conn, err := n.cfg.Listener.Accept()
-		switch {
-		case err == nil:
+		if err == nil {
 			pause = time.Millisecond
 			if n.cfg.TLS != nil {
 				n.tasks.Go(func() { n.admitWithKey(conn) })
-				runtime.Gosched() // lets handshakes finish, so that a burst of callers does not fill their limit
+				// Let handshakes finish. Otherwise a burst of callers could exceed the limit on open handshakes.
+				runtime.Gosched()
 			} else if c := n.identify(conn); c != nil {
 				queue <- c
 			}
 			continue
+		}
+
+		switch {
 		case n.ctx.Err() != nil:
 			return nil
 		case errors.Is(err, net.ErrClosed):
@@ -64,8 +67,9 @@ func (n *Node) admitInOrder(queue <-chan *connection) {
 	}
 }
 
-// requestLoad counts the one-shot requests, each the only request of its connection, that have published a message or
-// are about to. They wait for the node's peers or its disk, and finish without further input from their clients.
+// requestLoad counts the one-shot requests that have published a message or are about to. A one-shot request is the
+// only request of its connection. The counted requests wait for the node's peers or its disk, but need no more input
+// from their clients.
 type requestLoad struct {
 	mu       sync.Mutex
 	changed  sync.Cond

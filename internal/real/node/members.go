@@ -10,7 +10,8 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// members returns the other nodes that this node knows, ascending by ID. A static peer without a link is suspect.
+// members returns the other nodes that this node knows, ascending by ID. Without a membership (d.overlay is nil), these
+// are the static peers, and a peer without a link counts as suspect.
 func (d *driver) members() (members []gossip.Member) {
 	if d.overlay != nil {
 		byID := func(a, b gossip.Member) int { return cmp.Compare(a.ID, b.ID) }

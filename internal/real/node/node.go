@@ -136,12 +136,14 @@ func (n *Node) Run(ctx context.Context) error {
 	var err error
 	select {
 	case <-ctx.Done():
+		// An abandoned node hands no messages on, just like a node whose whole network stops.
 		isAbandoned := errors.Is(context.Cause(ctx), ErrAbandoned)
 		n.drain(departure{wholeNetwork: isAbandoned, mayReturn: true})
 	case <-n.stopped:
 	case err = <-failed:
 	case err = <-n.displaced:
-		// Stop as if the whole network did, which announces no leave. Peers would attribute it to the older process.
+		// The node must not announce a leave, because its peers would think that the older process with this ID has
+		// left. wholeNetwork suppresses the announcement.
 		n.drain(departure{wholeNetwork: true})
 	}
 
@@ -158,7 +160,8 @@ func (n *Node) Run(ctx context.Context) error {
 		d.processing.waiting = nil
 		d.uplink.alarm.Stop()
 		d.uplink.Queue = uplink.Queue[upload]{}
-		d.timers = gossip.Timers{} // an alarm may already be waiting for the lock, and must not set itself again
+		// d.alarm may have fired already and be waiting for the lock. Without timers, it does not set itself again.
+		d.timers = gossip.Timers{}
 	})
 
 	if n.driver.journal != nil {
@@ -169,7 +172,7 @@ func (n *Node) Run(ctx context.Context) error {
 	return err
 }
 
-// start starts the core. The core assumes that all links are up, so start tells it that they are down.
+// start starts the core. A new core assumes that all links are up, so start reports each link as down.
 func (n *Node) start(d *driver) {
 	static := d.peers // taken before join, which may add the links of a membership to the list
 	d.followConduct(d.cfg.Peers)

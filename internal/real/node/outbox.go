@@ -32,8 +32,8 @@ type outbox struct {
 	// immediate has the lines of Immediate packets that a latency delays. They do not wait for the parts of held.
 	immediate []immediateLine
 
-	// priority is the outbox for urgent lines; see priority.go. Both outboxes have the same channel wake. In the outbox
-	// for urgent lines, priority is nil.
+	// priority is the second outbox, for urgent lines; see priority.go. It shares the channel wake with this outbox,
+	// and its own field priority is nil.
 	priority    *outbox
 	turns       turns
 	lastArrival time.Duration // the latest time until which a packet is held
@@ -86,7 +86,9 @@ func (o *outbox) hold(b []byte, limit int, now, delay time.Duration) bool {
 		time.AfterFunc(delay, o.signal) // the writer calls release
 		return true
 	}
-	return o.overtake(b, math.MaxInt) // nothing is held that could be overtaken, and the limit is checked
+
+	// Nothing is held, so overtake simply appends the bytes. It needs no limit, because lacksRoom has checked that.
+	return o.overtake(b, math.MaxInt)
 }
 
 // holdForUpload holds bytes until uploaded is called with the returned part number. Like hold, it reports false if
@@ -136,7 +138,8 @@ func (o *outbox) overtake(b []byte, limit int) bool {
 	if len(b) > cap(o.filling)-len(o.filling) { // double the buffer; append would grow a large one in small steps
 		o.filling = slices.Grow(o.filling, len(o.filling)+len(b))
 	}
-	if len(o.filling) == 0 { // with bytes in filling, the writer is already signaled, and goes on until all are sent
+	// If filling has bytes, the writer has been signaled already, and keeps writing until all bytes are sent.
+	if len(o.filling) == 0 {
 		o.signal()
 	}
 	o.filling = append(o.filling, b...)

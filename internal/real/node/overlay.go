@@ -148,7 +148,8 @@ func (o *overlay) linksTo(id gossip.NodeID) []*link {
 // attachToOverlay implements attach for a node with a membership. It accepts a link from any node of the network.
 func (d *driver) attachToOverlay(l *link, greeting []byte) error {
 	if hasDialed := greeting == nil; hasDialed {
-		return l.ended // reach has already added the link; the error is set if the link has ended during the dial
+		// This node dialed, so reach has already added the link. l.ended is nil unless the link ended meanwhile.
+		return l.ended
 	}
 	if err := d.checkNewLink(l.peer); err != nil {
 		return err
@@ -185,8 +186,8 @@ func (d *driver) endLink(l *link, why error) {
 		d.removeLink(l)
 		d.step(gossip.Event{Kind: gossip.LinkClosed, Peer: l.peer})
 		if d.isStandingPeer(l.peer) && !d.draining {
-			// The other end closed the link because it did not yet know that it is a peer. It may have missed packets,
-			// so open a new link, and tell the core that packets were dropped.
+			// The other node closed the link because it did not yet count this node as a peer. It may have missed
+			// packets, so open a new link, and tell the core that packets were dropped.
 			d.reach(l.peer)
 			d.step(gossip.Event{Kind: gossip.LinkDrained, Peer: l.peer})
 		}
@@ -270,8 +271,8 @@ func (d *driver) sweep() {
 	})
 }
 
-// keepers returns the peers that may be asked to hold a message. With a membership that has no standing links, it
-// returns only a few random peers, since each of them needs a new link.
+// keepers returns the peers that may be asked to hold a message. Usually these are all peers. But if the membership has
+// no standing links, each keeper needs a new link, so keepers returns only a few random honest peers.
 func (d *driver) keepers() (keepers []*peer) {
 	const few = 3
 	if d.overlay == nil {

@@ -24,8 +24,11 @@ type peer struct {
 	stopDialing context.CancelFunc // ends the dialer; nil if this node does not dial the peer
 	since       time.Duration      // when the link last came up or went down
 
-	isVolatile      bool  // the peer's last Offer or Delta said that the peer cannot write its journal
-	removalRequests int64 // the number of /REMOVE requests from unidentified callers that wait for the peer to die
+	isVolatile bool // the peer's last Offer or Delta said that the peer cannot write its journal
+
+	// removalRequests counts the /REMOVE requests for this peer that came from unidentified callers. These requests wait
+	// until the peer is dead.
+	removalRequests int64
 }
 
 // isReachable reports whether packets to the peer can arrive. p may be nil.
@@ -104,8 +107,9 @@ func (d *driver) isReady() bool {
 	return len(d.linksDown()) == 0
 }
 
-// attach makes l the link to its peer, and sends the greeting: the reply to the peer's /OPEN, or nil if this node has
-// dialed. The new link replaces an older one, because the peer would not open a second link if the first still worked.
+// attach makes l the link to its peer, and sends the greeting. The greeting is the reply to the peer's /OPEN, or nil if
+// this node has dialed. The new link replaces an older one, because the peer would not open a second link if the first
+// still worked.
 func (d *driver) attach(l *link, greeting []byte) error {
 	if d.overlay != nil {
 		return d.attachToOverlay(l, greeting)
@@ -130,7 +134,8 @@ func (d *driver) attach(l *link, greeting []byte) error {
 	}
 
 	d.step(gossip.Event{Kind: gossip.LinkUp, Peer: p.id, AreEmpty: l.beganEmpty})
-	if l.beganEmpty && !d.isEmpty() { // a message came during the handshake, and was not sent to this peer
+	if l.beganEmpty && !d.isEmpty() {
+		// A message came during the handshake, and was not sent to this peer. Report it as a dropped packet.
 		d.step(gossip.Event{Kind: gossip.LinkDrained, Peer: p.id})
 	}
 	d.catchUp(p.id)

@@ -8,10 +8,10 @@ import (
 	"gossip/internal/model/uplink"
 )
 
-// The lines that concern urgent messages wait in a second outbox, outbox.priority. Each outbox has its own
-// size limit, so an overflow of one class drops no lines of the other. The link's writer switches between the two
-// outboxes only at the end of a line. Urgent lines go first, but ordinary lines get a share of the link, so that they
-// do not starve. uplink.Share decides when it is their turn.
+// A link's outbox holds the ordinary lines. The lines that concern urgent messages wait in a second outbox, which is
+// the field priority of the first. Each outbox has its own size limit, so an overflow of one class drops no lines of
+// the other. The link's writer switches between the two outboxes only at the end of a line. Urgent lines go first, but
+// ordinary lines get a share of the link, so that they do not starve. uplink.Share decides when it is their turn.
 
 // turns records which of its two outboxes a link writes from.
 type turns struct {
@@ -49,8 +49,9 @@ func (o *outbox) holdsAny(now time.Duration) bool {
 	return max(o.lastArrival, o.priority.lastArrival) > now
 }
 
-// arrival records and returns the time at which a line may be written. at is the end of the line's latency. The result
-// is later if a line of the other class is still in transit, because only queued packets can be overtaken.
+// arrival records and returns the time at which a line may be written. That is normally at, the end of the line's
+// latency. If a line of the other class is in transit for longer, the new line waits for it: a line can overtake others
+// in a queue, but not in transit.
 func (o *outbox) arrival(isUrgent bool, at time.Duration) time.Duration {
 	own := o.ofClass(isUrgent)
 	at = max(at, o.ofClass(!isUrgent).lastArrival)
@@ -64,7 +65,7 @@ func (o *outbox) nextByPriority(written int) []byte {
 	t := &o.turns
 	o.ofClass(t.isUrgent).next(written) // counts the written bytes for the outbox that they came from
 
-	// With 0 bytes written, next only looks at what waits.
+	// next(0) records nothing, and just returns the chunk that waits.
 	urgent := o.priority.next(0)
 	ordinary := o.next(0)
 

@@ -32,7 +32,8 @@ func (d *driver) probe(l *link) {
 	addedAtOnce := len(out.filling) + len(out.priority.filling) // the bytes since the writer last took a buffer
 	isBurst := addedAtOnce >= probeBurst && unprobed >= probeBurst
 	isDue := unprobed >= probeInterval || (isBurst && d.spreadsInCycles())
-	if !isDue || l.isOld || l.isForgotten || len(p.sentAt) >= maxProbes {
+	canProbe := !l.isOld && !l.isForgotten && len(p.sentAt) < maxProbes
+	if !isDue || !canProbe {
 		return
 	}
 

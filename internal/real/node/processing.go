@@ -61,7 +61,7 @@ func (d *driver) startProcessing(l *link, line []byte, packet gossip.Packet) boo
 	d.processing.insert(arrivedLine{dueAt: dueAt, link: l, line: bytes.Clone(line), isRelay: kind.Payload()})
 	l.unprocessed++
 	l.processedAt = dueAt
-	d.finishProcessing()
+	d.finishProcessing() // also sets the alarm for the first waiting packet
 	return true
 }
 
@@ -81,13 +81,15 @@ func (p *processing) insert(a arrivedLine) {
 // arrivedLineBytes is the memory that an arrivedLine uses in addition to its line.
 const arrivedLineBytes = 64
 
+// finishProcessing passes the packets that are due by now to the core.
 func (d *driver) finishProcessing() { d.processUntil(d.clock.now) }
 
 // processAll ends all delays. A stopping node must process the waiting messages in order to hand them on.
 func (d *driver) processAll() { d.processUntil(math.MaxInt64) }
 
-// processRestOf ends the delays on a link that the peer closes on purpose. If only relays are waiting, it does nothing,
-// because they are processed even after their link has ended. Any other packet would be dropped with the link.
+// processRestOf ends the delays on a link that the peer closes on purpose, so that the waiting packets are not dropped
+// with the link. If only relays are waiting, they keep their delays, because relays are processed even after their link
+// has ended.
 func (d *driver) processRestOf(l *link) {
 	p := &d.processing
 	if !slices.ContainsFunc(p.waiting, func(a arrivedLine) bool { return a.link == l && !a.isRelay }) {
@@ -127,8 +129,8 @@ func (d *driver) processUntil(end time.Duration) {
 	}
 }
 
-// process passes a packet to the core. A message is delivered even if its link has ended, because it has
-// arrived. Other packets belong to the exchange on that link, and are dropped with it.
+// process passes a packet to the core. If the link has ended meanwhile, only a relay is passed on, because its message
+// has arrived all the same. Any other packet belongs to the exchange on that link, and is dropped.
 func (d *driver) process(a arrivedLine) {
 	if a.link.isForgotten && !a.isRelay {
 		return

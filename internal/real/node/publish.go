@@ -23,24 +23,27 @@ func withoutTopic(parse func([]byte) (relays uint8, text string, err error)) par
 // later.
 func (n *Node) publish(c *connection, parse parseText, payload []byte, out *bufio.Writer) error {
 	post, err := parse(payload)
-	if err == nil {
-		err = gossip.CheckPublished(post.Text, uint8(post.Relays))
-	}
 	if err != nil {
+		return invalid(err)
+	}
+	if err := gossip.CheckPublished(post.Text, uint8(post.Relays)); err != nil {
 		return invalid(err)
 	}
 
 	var m *gossip.Message
-	accept := func(d *driver) { m, err = d.publish(post) }
+	var refusal error
+	accept := func(d *driver) { m, refusal = d.publish(post) }
 	if hasRoom := n.doIfRoom(post.IsUrgent, accept); !hasRoom {
 		n.acknowledge(c, out) // send the replies to earlier requests first, so that they do not wait too
 		_ = out.Flush()
 		n.doWhenRoom(post.IsUrgent, accept)
 	}
-	if err == nil {
-		c.accepted = append(c.accepted, gossip.Packet{Message: m, Relays: uint8(post.Relays)})
+	if refusal != nil {
+		return refusal
 	}
-	return err
+
+	c.accepted = append(c.accepted, gossip.Packet{Message: m, Relays: uint8(post.Relays)})
+	return nil
 }
 
 func (d *driver) publish(post wire.PostRequest) (*gossip.Message, error) {

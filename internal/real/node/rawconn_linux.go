@@ -63,14 +63,16 @@ func (c *rawConn) Read(b []byte) (n int, err error) {
 // Write implements io.Writer.
 func (c *rawConn) Write(b []byte) (written int, err error) {
 	waitErr := c.conn.Write(func(fd uintptr) bool {
-		for written < len(b) && err == nil {
-			var n int
-			n, err = rawCall(syscall.SYS_WRITE, fd, b[written:])
+		for written < len(b) {
+			n, callErr := rawCall(syscall.SYS_WRITE, fd, b[written:])
+			if callErr == syscall.EAGAIN {
+				return false // wait until the socket is writable, and try again
+			}
+			if callErr != nil {
+				err = callErr
+				break
+			}
 			written += n
-		}
-		if err == syscall.EAGAIN {
-			err = nil
-			return false // wait until the socket is writable, and try again
 		}
 		return true
 	})

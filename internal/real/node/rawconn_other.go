@@ -4,6 +4,8 @@ package node
 
 import "net"
 
+// This build uses the connections of package net unchanged. rawconn_linux.go describes these functions.
+
 func newRawConn(conn net.Conn) net.Conn { return conn }
 
 func newRawDatagrams(conn net.PacketConn) net.PacketConn { return conn }

@@ -10,7 +10,7 @@ import (
 // instead of changing it.
 type readMarks struct {
 	all     int            // all messages before this store position are read
-	byTopic map[string]int // for some topics, a later position before which all messages of the topic are read
+	byTopic map[string]int // for some topics, a higher position; all messages of the topic before it are read
 }
 
 func (r readMarks) isUnread(position int, m *gossip.Message) bool {
@@ -24,7 +24,7 @@ func (r *readMarks) mark(store *gossip.Store, topic string) {
 		return
 	}
 
-	// A topic gets a mark only if it has an unread message, so there are no more marks than stored topics.
+	// Only a topic with an unread message gets a mark. This limits the number of marks to the number of stored topics.
 	if !r.hasUnread(store, topic) {
 		return
 	}

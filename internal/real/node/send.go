@@ -66,7 +66,7 @@ func (d *driver) send(a *gossip.Action) {
 // compressed.
 func (d *driver) countSent(l *link, kind *gossip.PacketKind) {
 	size := int64(len(d.line))
-	if isBatched := l.out.hasBatches(); isBatched { // while a batch waits, every packet joins one
+	if isBatched := l.out.hasBatches(); isBatched { // while any batch waits, every new packet is batched
 		size = 0
 	}
 
@@ -79,8 +79,8 @@ func (d *driver) countSent(l *link, kind *gossip.PacketKind) {
 	}
 }
 
-// resentNextCycle reports whether the protocol sends packets of this kind again in its next cycle. Such a packet may
-// be dropped.
+// resentNextCycle reports whether packets of this kind are relays of a periodic protocol, which usually sends them
+// again in its next cycle. send may skip such a packet; see repairSkipped.
 func (d *driver) resentNextCycle(kind *gossip.PacketKind) bool {
 	return d.protocol.Periodic && kind == gossip.Relay
 }

@@ -26,8 +26,8 @@ const (
 func (n *Node) serve(c *connection) {
 	defer c.Close()
 	out := bufio.NewWriterSize(newReplyWriter(c, n.cfg.RequestTimeout), replyBuffer)
-	stop := context.AfterFunc(n.ctx, func() { c.finish(n.cfg.StopTimeout) })
-	defer stop()
+	cancelFinish := context.AfterFunc(n.ctx, func() { c.finish(n.cfg.StopTimeout) })
+	defer cancelFinish()
 	defer n.conns.remove(c)
 	in := wire.NewReader(c, n.cfg.lineLimit(), n.budget)
 	defer in.Release()
@@ -39,7 +39,7 @@ func (n *Node) serve(c *connection) {
 		r, err = n.parseRequest(line)
 	}
 
-	// publishOneShot unblocks admit itself, after it has counted the request.
+	// A published message must be counted in Node.requests before c.unblockAdmit is called. publishOneShot does both.
 	if r.verb == wire.VerbNew || r.verb == wire.VerbPost {
 		err = n.publishOneShot(c, r, out)
 		n.hangUp(c, in, out, err)
@@ -54,7 +54,7 @@ func (n *Node) serve(c *connection) {
 		err = n.handle(c, r, nil, out)
 		n.hangUp(c, in, out, err)
 	case isTerminated:
-		n.keepOpen(c, in, out, r, stop)
+		n.keepOpen(c, in, out, r, cancelFinish)
 	default:
 		n.hangUp(c, in, out, fmt.Errorf("%s must end with a newline", wire.VerbOpen))
 	}
@@ -95,7 +95,9 @@ func (n *Node) nextLine(c *connection, in *wire.Reader, timeout time.Duration) (
 func (n *Node) expectInput(c *connection, timeout time.Duration) {
 	c.silentSince.Store(time.Now().UnixNano())
 	_ = c.SetReadDeadline(time.Now().Add(timeout))
-	if n.ctx.Err() != nil || c.evicted.Load() { // restore the deadline of finish or evict, if it was just overwritten
+
+	// c.finish and c.evict end a read by moving its deadline into the past. The call above may have undone that.
+	if n.ctx.Err() != nil || c.evicted.Load() {
 		_ = c.SetReadDeadline(longAgo)
 	}
 }
@@ -151,9 +153,9 @@ func (n *Node) handle(c *connection, r request, in *wire.Reader, out *bufio.Writ
 	return r.run(ctx, n, payload, out)
 }
 
-// keepOpen serves a connection that began with /OPEN: a client's persistent connection, or a link. stop unregisters
-// the call of c.finish at shutdown, which a link does not need.
-func (n *Node) keepOpen(c *connection, in *wire.Reader, out *bufio.Writer, r request, stop func() bool) {
+// keepOpen serves a connection that began with /OPEN: a client's persistent connection, or a link. cancelFinish
+// unregisters the call of c.finish at shutdown, because a link does not need that call.
+func (n *Node) keepOpen(c *connection, in *wire.Reader, out *bufio.Writer, r request, cancelFinish func() bool) {
 	var open wire.OpenRequest
 	if err := wire.ParseJSON(r.payload, &open); err != nil {
 		n.hangUp(c, in, out, n.withExample(r.handler, invalid(err)))
@@ -167,7 +169,7 @@ func (n *Node) keepOpen(c *connection, in *wire.Reader, out *bufio.Writer, r req
 
 	err := n.accept(c.Conn, in, open, func() {
 		n.conns.remove(c)
-		stop()
+		cancelFinish()
 	})
 	if refused, isRefused := errors.AsType[*refusedError](err); isRefused {
 		n.hangUp(c, in, out, refused.error)
@@ -235,8 +237,9 @@ func (n *Node) hangUp(c *connection, in *wire.Reader, out *bufio.Writer, err err
 		_ = half.CloseWrite()
 	}
 
+	// This deadline may overwrite one that c.finish or c.evict has just set, so check for both again before reading.
 	_ = c.SetReadDeadline(time.Now().Add(n.cfg.RequestTimeout))
-	if n.ctx.Err() == nil && !c.evicted.Load() { // checked again: the deadline of finish or evict may be overwritten
+	if n.ctx.Err() == nil && !c.evicted.Load() {
 		_, _ = io.Copy(io.Discard, c.Conn)
 	}
 }

@@ -17,8 +17,8 @@ import (
 	"gossip/internal/core/wire"
 )
 
-// awaitPeer waits until a condition holds that depends on a peer, or until no peer is reachable. It reports false if
-// the wait timed out.
+// awaitPeer waits for a condition that depends on a peer. It also stops waiting when no peer is reachable. It reports
+// false if the wait timed out.
 func (n *Node) awaitPeer(ctx context.Context, until func(*driver) bool) bool {
 	ctx, cancel := context.WithTimeout(ctx, maxConfirmRounds*n.cfg.StallTime)
 	defer cancel()
@@ -29,26 +29,27 @@ func (n *Node) awaitPeer(ctx context.Context, until func(*driver) bool) bool {
 
 // writeState applies the writes of a request, and stops at the first one that is refused. Like acknowledge, it replies
 // only when a peer and the journal hold the writes.
-func writeState(ctx context.Context, n *Node, payload json.RawMessage) (_ any, err error) {
+func writeState(ctx context.Context, n *Node, payload json.RawMessage) (any, error) {
 	var query wire.WriteRequest
 	if err := wire.ParseWrites(payload, &query); err != nil {
 		return nil, invalid(err)
 	}
 
 	incomplete := n.fetchState(ctx)
-	var version uint64
+	var version uint64 // the version of the last applied write
+	var refusal error  // why a write was refused; nil if all were applied
 	applied := 0
 	n.do(func(d *driver) {
 		for ; applied < len(query.Writes); applied++ {
-			if err = d.writeForClient(&query.Writes[applied]); err != nil {
-				err = &wire.RefusedWrite{Reason: err, Applied: applied}
+			if err := d.writeForClient(&query.Writes[applied]); err != nil {
+				refusal = &wire.RefusedWrite{Reason: err, Applied: applied}
 				return
 			}
 			version = d.core.State().Self().Version
 		}
 	})
 	if applied == 0 {
-		return nil, err
+		return nil, refusal
 	}
 
 	holders, diskErr := n.awaitHolders(ctx, version)
@@ -56,7 +57,7 @@ func writeState(ctx context.Context, n *Node, payload json.RawMessage) (_ any, e
 		return nil, diskErr
 	}
 	result := wire.WriteReply{Node: n.cfg.ID, Writes: len(query.Writes), Holders: holders, Incomplete: incomplete}
-	return result, err // if a write was refused, the client gets that error now that the earlier writes are replicated
+	return result, refusal // the client learns of a refusal only after the writes before it are replicated
 }
 
 // awaitHolders waits until the writes of this node up to a version are held by a peer, unless no peer can confirm
@@ -72,7 +73,7 @@ func (n *Node) awaitHolders(ctx context.Context, version uint64) (int, error) {
 		return !slices.ContainsFunc(d.peers, canConfirm)
 	})
 
-	// Node.mu is not needed here: the field never changes, and the journal has its own locks.
+	// Node.mu is not needed here: driver.journal never changes, and the journal has its own locks.
 	if disk := n.driver.journal; disk != nil {
 		if err := disk.Sync(); err != nil {
 			return holders, fmt.Errorf("%w; the write may still spread", errDisk(n.cfg.ID, err))
@@ -130,8 +131,8 @@ func (d *driver) stateUsage() crdt.Usage {
 	return d.core.State().Usage()
 }
 
-// noteStateSize calls Config.OnLargeState when the shared state has outgrown the messages, or the reverse. It makes no
-// call while both are small.
+// noteStateSize calls Config.OnLargeState when the shared state becomes larger than the stored messages, and when it
+// stops being larger. It makes no call while both are small.
 func (d *driver) noteStateSize() {
 	const smallBytes = 4 << 20
 	stateBytes := d.stateUsage().Total + d.core.PulledBytes()

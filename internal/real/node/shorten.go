@@ -13,7 +13,8 @@ import (
 // packet would be due. All packets of a link get the same deadline, so they keep their order, and new packets do not
 // wait behind the old delay.
 
-// shortenDelays applies such deadlines when the conditions of the link to another node change.
+// shortenDelays is called when the conditions of the link to another node change. If the latency or the processing time
+// has become shorter, it gives the affected packets their deadline.
 func (d *driver) shortenDelays(id gossip.NodeID, before, after wire.Conditions) {
 	if before == after {
 		return
@@ -67,8 +68,8 @@ func (d *driver) linksTo(id gossip.NodeID) []*link {
 	return nil
 }
 
-// shorten makes the held lines of both classes due by the deadline. It skips the lines that wait for the uplink,
-// because they have no latency yet.
+// shorten makes the held lines of the outbox and of its priority outbox due by the deadline. It skips the lines that
+// wait for the uplink, because they have no latency yet.
 func (o *outbox) shorten(now, deadline time.Duration) {
 	for _, class := range [...]*outbox{o, o.priority} {
 		class.lastArrival = min(class.lastArrival, deadline)

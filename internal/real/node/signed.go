@@ -21,8 +21,8 @@ func (d *driver) noteRejected(from gossip.NodeID, m *gossip.Message) {
 		"time_ns", m.Time, "has_signature", m.Signature != "")
 }
 
-// checkAuthentic verifies the signature of a relay that did not come over a link. Unlike a peer, the client that sent
-// the relay gets an error if it is rejected.
+// checkAuthentic verifies the signature of a relay that a client, and not a peer, has sent. If the relay is rejected,
+// the client gets an error, whereas a peer would get none.
 func (d *driver) checkAuthentic(p gossip.Packet) error {
 	if d.core.IsAuthentic(p.Message) {
 		return nil

@@ -15,15 +15,15 @@ type stateFetch struct {
 	hadPeers       bool // the node knew of another node during at least one request of a client
 	gaveUp         bool // a wait for the shared state has failed, so later requests do not wait
 
-	// confirms has an entry for each peer that was asked in the latest round. The value is true if the peer has sent
-	// its state and is not cut off, which means that the peer can reach all nodes that it should; see isCutOff.
+	// confirms has an entry for each peer that was asked in the latest round. The value is true if the peer has
+	// confirmed: it has sent its state, and is not cut off from any other node (see isCutOff).
 	confirms map[gossip.NodeID]bool
 }
 
 // fetchState gets the shared state from peers before a client sees it, because the node may have been restarted. It
 // asks a few peers first. If that does not make the node complete, a second round asks all peers that driver.keepers
 // returns. If the peers cannot be reached, fetchState returns anyway, and the node serves the state that it has.
-// fetchState reports whether the node is still incomplete.
+// fetchState reports whether the node may still lack some of the state: it is not complete, or has no room for it all.
 func (n *Node) fetchState(ctx context.Context) (incomplete bool) {
 	const few = 3 // one peer is not enough, because the first to answer may lack the latest writes
 	n.do(func(d *driver) {
@@ -89,9 +89,11 @@ func (n *Node) awaitFetch(ctx context.Context) {
 	}
 }
 
-// updateComplete checks whether the node has become complete, and reports whether it is complete now. Even if no peer
-// is complete, the node becomes complete when there is nobody else to ask, as in a network of one node, or after all
-// nodes were restarted.
+// updateComplete checks whether the node has become complete, and reports whether it is complete now. The usual way to
+// become complete is to get the state of a complete peer; see receiveState. updateComplete handles the two cases in
+// which there is nobody else to ask:
+//   - The node has never known another node.
+//   - All peers have confirmed, although none of them is complete, as after a restart of all nodes.
 func (d *driver) updateComplete() bool {
 	f := &d.fetch
 	if f.isComplete {
@@ -114,7 +116,7 @@ func (d *driver) knowsOtherNodes() bool {
 }
 
 // allPeersConfirm reports whether all peers that were asked have sent their state, and neither they nor this node are
-// cut off. A node without a membership must have asked all its peers.
+// cut off. A node without a membership must also have asked all its peers, and Config.HiddenNodes must be false.
 func (d *driver) allPeersConfirm() bool {
 	confirms := d.fetch.confirms
 	if len(confirms) == 0 || d.isCutOff() {
@@ -129,8 +131,8 @@ func (d *driver) allPeersConfirm() bool {
 		return true
 	}
 
-	isUnconfirmed := func(p *peer) bool { return !confirms[p.id] }
-	return !d.cfg.HiddenNodes && !slices.ContainsFunc(d.peers, isUnconfirmed)
+	hasUnaskedPeer := slices.ContainsFunc(d.peers, func(p *peer) bool { return !confirms[p.id] })
+	return !hasUnaskedPeer && !d.cfg.HiddenNodes
 }
 
 // isCutOff reports whether this node knows of another node that it should be able to reach but cannot.

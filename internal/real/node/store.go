@@ -49,7 +49,7 @@ func (n *Node) selectAndMarkRead(which, topic string) (wanted span, before readM
 // a slow reader.
 func (n *Node) writeRecords(w *wire.RecordWriter, wanted span, delimiter string, write func(int, gossip.Record)) {
 	const pageSize = 32
-	separator := ""
+	separator := "" // empty before the first message, then the delimiter
 	for ; wanted.from < wanted.to; wanted.from += pageSize {
 		var page [pageSize]gossip.Record
 		n.do(func(d *driver) {
@@ -98,10 +98,10 @@ func handleMessages(_ context.Context, n *Node, payload []byte, out *bufio.Write
 		return invalid(err)
 	}
 
-	wanted, read := n.selectAndMarkRead(which, topic)
+	wanted, marksBefore := n.selectAndMarkRead(which, topic)
 	w := &wire.RecordWriter{Writer: out}
 	fmt.Fprintf(w, `{"node":%d,"messages":[`, n.cfg.ID)
-	n.writeRecords(w, wanted, ",", func(i int, r gossip.Record) { w.Stored(r, read.isUnread(i, r.Message)) })
+	n.writeRecords(w, wanted, ",", func(i int, r gossip.Record) { w.Stored(r, marksBefore.isUnread(i, r.Message)) })
 	fmt.Fprintln(w, "]}")
 	return nil
 }
@@ -132,8 +132,9 @@ func handleTrace(_ context.Context, n *Node, payload []byte, out *bufio.Writer) 
 // tracedRecords returns the latest messages that match a text and a time (Unix ns), oldest first. If both are zero, all
 // messages match.
 //
-// A Byzantine node can replace the text of a message with a forged one. Without a time, a forged message also matches
-// its original text. With a time, the texts need not be equal if either of them is forged.
+// A Byzantine node can replace the text of a message with a forged one. If ns is 0, a search for the original text also
+// finds the forged message. If ns is given, a message with that time matches if the texts are equal, or if either text
+// is forged.
 func (n *Node) tracedRecords(text string, ns int64) []gossip.Record {
 	var found []gossip.Record
 	wantsForged := gossip.IsForged(text)

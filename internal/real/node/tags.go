@@ -54,11 +54,11 @@ func changesTags(parse func([]byte) (tag.Change, error)) run {
 
 		result := wire.TagsReply{ChangeReply: wire.ChangeReply{Node: n.cfg.ID}}
 		result.Incomplete = n.fetchState(ctx)
-		var version uint64
+		var version uint64 // the version of this node's last write; 0 if there is none
 		n.do(func(d *driver) {
 			before := d.tagsOf(d.cfg.ID)
 			err = d.changeTags(change, !result.Incomplete)
-			result.Changed = !slices.EqualFunc(before, d.tagsOf(d.cfg.ID), isSameButRenewed)
+			result.Changed = !slices.EqualFunc(before, d.tagsOf(d.cfg.ID), isSameTagIgnoringRenewal)
 			result.NodeTags = d.describeTags(d.cfg.ID)
 			if d.core.State() != nil {
 				version = d.core.State().Self().Version
@@ -73,8 +73,8 @@ func changesTags(parse func([]byte) (tag.Change, error)) run {
 	})
 }
 
-// isSameButRenewed reports whether two tags are equal, apart from a renewal that has moved the expiry time.
-func isSameButRenewed(a, b tag.Tag) bool {
+// isSameTagIgnoringRenewal reports whether two tags are equal, apart from a renewal that has moved the expiry time.
+func isSameTagIgnoringRenewal(a, b tag.Tag) bool {
 	aExpires, bExpires := a.Expires != 0, b.Expires != 0
 	return a.Text == b.Text && aExpires == bExpires
 }

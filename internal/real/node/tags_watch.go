@@ -12,7 +12,7 @@ import (
 type tagWatch struct {
 	reported map[int][]tag.Tag // the tags of each node as last reported to the watchers, by node ID
 	changed  []int             // the nodes whose tags may have changed since the last report
-	alarm    *time.Timer       // calls noteExpiredTags when the first reported tag expires
+	alarm    *time.Timer       // calls noteExpiredTags when the next of the reported tags expires
 }
 
 func wantsTags(q wire.WatchRequest) bool { return q.Tags }
@@ -40,7 +40,8 @@ func (d *driver) stopTagWatchIfUnused() {
 	}
 }
 
-// noteKeys records the nodes whose tags are stored under the given keys, which have changed.
+// noteKeys takes keys of the shared state that have changed. For each key that stores tags, it adds the node of these
+// tags to w.changed.
 func (w *tagWatch) noteKeys(keys []string) {
 	if w.reported == nil {
 		return
@@ -64,8 +65,8 @@ func (d *driver) noteExpiredTags() {
 	}
 }
 
-// reportTags tells the watchers which tags have changed since the last call. Node.do calls it at its end, because one
-// change can take several writes.
+// reportTags tells the watchers which tags have changed since the last call. One change of tags can take several
+// writes, so reportTags runs at the end of Node.do, and not after each write.
 func (d *driver) reportTags() {
 	w := &d.tagWatch
 	if len(w.changed) == 0 {
@@ -107,7 +108,7 @@ func (d *driver) reportTagChanges(id int, before, after []tag.Tag) {
 	}
 }
 
-// setTagAlarm sets the alarm to the time at which the first reported tag expires.
+// setTagAlarm sets the alarm to the earliest time at which a reported tag expires.
 func (d *driver) setTagAlarm() {
 	var first time.Duration
 	for _, tags := range d.tagWatch.reported {

@@ -21,15 +21,16 @@ const (
 	maxUnidentifiedInput = 8 << 20
 	// messageOverhead is roughly how many bytes a stored message uses, apart from its text and its additional paths.
 	messageOverhead = 256
-	// maxRepairAge is how long before a node's start a message may have been published and still reach the node.
+	// maxRepairAge says how old a message may be at the node's start, and still reach the node later.
 	maxRepairAge = 24 * time.Hour
 	// deathProbeInterval is the initial pause between attempts to connect to a peer that is expected to die.
 	deathProbeInterval = 20 * time.Millisecond
 )
 
-// unidentifiedBurst returns the limiter for the bytes that the node accepts from unidentified callers at once. The
-// quota of an eighth of the store is not enough: each node could accept its whole quota before it hears of the other
-// nodes' messages, so eight nodes would fill every store. With this limiter, all nodes together accept half a store.
+// unidentifiedBurst returns the limiter for the bytes that the node accepts from unidentified callers at once. With
+// this limiter, all nodes together accept half a store. The quota of an eighth of the store would not be enough: each
+// node could accept its whole quota before it hears of the other nodes' messages, so eight nodes would fill every
+// store.
 func (c Config) unidentifiedBurst() *rate.Limiter {
 	shareOfNode := c.StoreLimit / 2 / int64(c.Nodes)
 	burst := max(shareOfNode, 16*messageOverhead) // at least about 16 short messages
@@ -43,10 +44,12 @@ type needsOwnerError struct{ error }
 var errUnidentified = errors.New("permission denied: the kernel cannot identify this caller, as for a " +
 	"Windows program that calls into WSL 2; start the network with --open or GOSSIP_OPEN=1 to serve it")
 
-// serveUnidentified handles the request of an unidentified caller. Most such callers have hung up and cannot see an
-// error, so the node logs each refusal. If it would have served its owner, it also counts the refusal for /STATUS. It
-// sends the error as well, because a foreign caller (see peercred.Foreign) may be waiting for the reply, even after it
-// has closed its half of the connection.
+// serveUnidentified handles the request of an unidentified caller. It reports a refusal in up to three ways:
+//
+//   - It counts the refusal for /STATUS, if the node would have served its owner.
+//   - It sends the error, because a foreign caller (see peercred.Foreign) may be waiting for the reply, even after
+//     closing its half of the connection.
+//   - It logs the refusal, because most unidentified callers have hung up and cannot see the error.
 func (n *Node) serveUnidentified(c *connection) {
 	defer c.Close()
 	defer n.conns.remove(c)
@@ -104,15 +107,16 @@ func (n *Node) handleUnidentified(c *connection, line []byte, rest *wire.Reader)
 	return err
 }
 
-// hasGivenUp reports whether an /OPEN, whose caller has hung up, can be ignored instead of refused. That is so if it
-// comes from a peer, or from a client that has sent no request after it. Such callers hang up if a stalled node does
-// not reply, and lose nothing by that.
+// hasGivenUp reports whether the node can ignore an /OPEN whose caller has hung up, instead of refusing it. It can if
+// the caller is a peer, or a client that has sent no request after the /OPEN. Such callers hang up if a stalled node
+// does not reply, and no request of theirs is lost.
 func hasGivenUp(payload []byte, rest *wire.Reader) bool {
 	var open wire.OpenRequest
 	if err := wire.ParseJSON(payload, &open); err == nil && open.Peer != 0 {
 		return true
 	}
-	return rest.Wait() != nil
+	hasNoRequest := rest.Wait() != nil // Wait fails at the end of the input
+	return hasNoRequest
 }
 
 func (n *Node) publishUnidentified(d *driver, payload []byte) error {
@@ -155,8 +159,9 @@ func (n *Node) relayUnidentified(d *driver, payload []byte) error {
 func (n *Node) reserveUnidentified(d *driver, size int) error {
 	size += messageOverhead
 
-	// With a high relay limit, the paths of a few hundred messages can use the whole quota, and the node would then
-	// refuse messages that the owner sent. So the additional paths count only toward a second, larger bound.
+	// The quota does not count the additional paths of a message. With a high relay limit, the paths of a few hundred
+	// messages could use it up, and the node would then refuse messages that the owner sent. A second, larger bound
+	// counts the paths too.
 	store := d.core.Store()
 	quota := d.cfg.StoreLimit / 8
 	exceedsQuota := store.BytesWithoutRepeats()+int64(size) > quota
@@ -172,8 +177,8 @@ func (n *Node) reserveUnidentified(d *driver, size int) error {
 }
 
 // removeUnidentified removes a peer as soon as it is found dead. The Python program signals a node and immediately
-// asks the node's peers to remove it, so the node may die only a moment later. Until then the request counts as
-// refused. The wait keeps no connection open, and uses one goroutine per peer.
+// asks the node's peers to remove it, so the request may arrive a moment before that node dies. The request counts as
+// refused until the peer is removed. The wait keeps no connection open, and uses one goroutine per peer.
 func (n *Node) removeUnidentified(d *driver, payload []byte) error {
 	id, err := wire.ParseNodeID(payload)
 	if err != nil {

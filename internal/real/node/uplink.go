@@ -100,8 +100,9 @@ func (d *driver) finishUploads() {
 // uploadingLine tells a peer that a packet for it is on its way.
 const uploadingLine = `{"uploading":true}`
 
-// announceUploads sends uploadingLine, which keeps the peers of a node with a membership from closing links as idle.
-// On a real slow link they would see bytes arrive, but here a packet is written only when all of it is uploaded.
+// announceUploads sends uploadingLine on each link whose packets wait in the uplink. With a membership, the peer might
+// otherwise close the link as idle. On a real slow link the peer would see bytes arrive, but here a packet is written
+// only when all of it is uploaded.
 func (d *driver) announceUploads() {
 	if d.overlay == nil || d.clock.now-d.uplink.announcedAt < idleTime/4 {
 		return

@@ -149,7 +149,7 @@ func misplaced(why string) run {
 	return func(context.Context, *Node, []byte, *bufio.Writer) error { return errors.New(why) }
 }
 
-// reply writes v as a line of JSON. It always returns nil, because the later Flush of out reports a write error.
+// reply writes v as a line of JSON. It always returns nil: if the write fails, the later Flush of out reports that.
 func reply(out *bufio.Writer, v any) error {
 	_, _ = out.Write(wire.AppendReply(nil, v))
 	return nil
@@ -247,7 +247,7 @@ func (n *Node) change(apply func(*driver) (changed bool, err error)) (_ any, err
 		}
 		result.Changed, err = apply(d)
 		if result.Changed {
-			d.cfg.HiddenNodes = false // the flag described the peers and conditions with which the node started
+			d.cfg.HiddenNodes = false // the flag is valid only for the peers and conditions that the node started with
 		}
 	})
 	return result, err
@@ -269,7 +269,7 @@ func ready(ctx context.Context, n *Node, wait wire.ReadyRequest) (any, error) {
 	}
 	defer cancel()
 
-	n.Ready(ctx) // only waits; both fields of the reply are then read together
+	n.Ready(ctx) // the result is ignored, so that Ready and Down are read under one lock below
 	var r wire.ReadyReply
 	n.do(func(d *driver) {
 		r.Ready = d.isReady()

@@ -23,14 +23,14 @@ type watcher struct {
 	query wire.WatchRequest
 	wake  chan struct{} // signals that events wait; has capacity 1, and is closed when no more events will come
 
-	estimate *float64 // the last estimate or test error that the client was sent; Node.mu guards it
+	lastSent *float64 // the last estimate or test error that the client was sent; Node.mu guards it
 
 	mu     sync.Mutex // guards lines and missed
 	lines  []byte     // the encoded events that wait
 	missed wire.Event // the MissedEvent that counts the events which did not fit after lines
 }
 
-// add queues an event. Once an event does not fit, add only counts it and all later events, until the next take.
+// add queues an event. Once an event does not fit, add drops and counts all events until the next call of take.
 func (w *watcher) add(e wire.Event) {
 	line := wire.AppendReply(nil, e)
 	w.mu.Lock()
@@ -94,14 +94,14 @@ func (d *driver) reportEstimate() {
 	estimate, exists := d.core.Estimate()
 	tolerance := 1e-6*math.Abs(estimate) + 1e-12 // the second term is for an estimate near 0
 	for _, w := range d.watchers {
-		isNew := w.estimate == nil || math.Abs(estimate-*w.estimate) > tolerance
+		isNew := w.lastSent == nil || math.Abs(estimate-*w.lastSent) > tolerance
 		if exists && isNew && w.query.Estimates {
-			w.estimate = new(estimate)
+			w.lastSent = new(estimate)
 			w.add(wire.Event{
 				Event:    wire.EstimateEvent,
 				Node:     d.cfg.ID,
 				TimeNS:   int64(d.clock.now),
-				Estimate: w.estimate,
+				Estimate: w.lastSent,
 			})
 		}
 	}
@@ -116,14 +116,14 @@ func (d *driver) reportTestError() {
 		}
 
 		testError, exists := d.core.TestError()
-		isNew := w.estimate == nil || testError != *w.estimate
+		isNew := w.lastSent == nil || testError != *w.lastSent
 		if exists && isNew {
-			w.estimate = new(testError)
+			w.lastSent = new(testError)
 			w.add(wire.Event{
 				Event:     wire.ModelEvent,
 				Node:      d.cfg.ID,
 				TimeNS:    int64(d.clock.now),
-				TestError: w.estimate,
+				TestError: w.lastSent,
 			})
 		}
 	}
@@ -165,7 +165,8 @@ func (n *Node) watch(c *connection, in *wire.Reader, out *bufio.Writer, payload 
 		return refused
 	}
 
-	// A watcher may stay silent forever. If the node is stopping, restore the deadline that c.finish has set.
+	// Clear the read deadline, because a watcher may stay silent forever. If the node is stopping, this may also clear
+	// the deadline with which c.finish ends the read, so set that deadline again.
 	_ = c.SetReadDeadline(time.Time{})
 	if n.ctx.Err() != nil {
 		_ = c.SetReadDeadline(longAgo)

@@ -101,8 +101,8 @@ func userOn(index int, local, remote netip.AddrPort) (int, error) {
 	return int(r.User), nil
 }
 
-// mayBeForeign reports whether a connection can come from another kernel. That requires that the connection is open at
-// both ends, and that an interface admits packets with loopback addresses, which Linux drops by default.
+// mayBeForeign reports whether a connection can come from another kernel. Two conditions must hold: the connection is
+// open at both ends, and some interface admits packets with loopback addresses. By default, Linux drops such packets.
 func mayBeForeign(conn net.Conn) bool {
 	if !isEstablished(conn) {
 		return false
@@ -130,8 +130,8 @@ func isEstablished(conn net.Conn) bool {
 const finWait1 = 4
 
 // hasUser reports whether the field User is valid. This check matters because an invalid User is 0, which looks like
-// root. The field is valid if the socket has an inode, which it lacks before it is accepted and after it is closed. If
-// keptAfterClose is true, the kernel also reports the user of a closed socket, while that socket is in finWait1.
+// root. The field is valid if the socket has an inode. A socket has no inode before it is accepted and after it is
+// closed. If keptAfterClose is true, the field is also valid for a closed socket that is still in finWait1.
 func (r response) hasUser(keptAfterClose bool) bool {
 	return r.Inode != 0 || (keptAfterClose && r.State == finWait1)
 }

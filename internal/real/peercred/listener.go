@@ -9,8 +9,8 @@ import (
 // Foreign callers, since nothing is known about them. So the server still needs a secret of its own.
 type OwnerListener struct{ net.Listener }
 
-// resetDelay is far longer than a TCP reset takes on loopback. A local socket that was closed with a reset looks
-// Foreign until the reset arrives.
+// resetDelay is how long Accept waits before it checks a Foreign caller again. A local socket that was closed with a
+// TCP reset looks Foreign until the reset arrives. The delay is far longer than a reset takes on loopback.
 const resetDelay = 20 * time.Millisecond
 
 // Accept implements net.Listener.

@@ -8,8 +8,8 @@ import (
 	"sync"
 )
 
-// isAmbiguous reports whether a user ID, which must be root's or this process's, can stand for several users. A user
-// namespace shows all users that it does not map under one ID, the overflow ID; see user_namespaces(7).
+// isAmbiguous reports whether a user ID can stand for several users. A user namespace shows all users that it does not
+// map under one ID, the overflow ID; see user_namespaces(7). The argument must be the ID of root or of this process.
 func isAmbiguous(user int) bool {
 	overflow, isRisky := overflowUser()
 	return isRisky && user == overflow
@@ -22,7 +22,7 @@ var overflowUser = sync.OnceValues(func() (user int, isRisky bool) {
 	text, _ := os.ReadFile("/proc/sys/kernel/overflowuid")
 	_, _ = fmt.Sscan(string(text), &user) // on failure the default stays
 	if user != 0 && user != os.Geteuid() {
-		return user, false // callers with that ID are refused anyway
+		return user, false // a caller with the overflow ID is refused, like any other stranger
 	}
 
 	mapping, err := os.ReadFile("/proc/self/uid_map")

@@ -51,8 +51,8 @@ func Of(conn net.Conn) Kind {
 	case isAmbiguous(user):
 		return Stranger
 	case !isConnected(conn):
-		// The caller has reset the connection, which frees its address. So the socket that the kernel has found may
-		// belong to a newer connection of the owner, and says nothing about this caller.
+		// The caller has reset the connection, which frees the caller's address. The socket that the kernel has found
+		// there may therefore belong to a newer connection, and its user says nothing about this caller.
 		return HungUp
 	}
 	return Owner

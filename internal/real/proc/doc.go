@@ -10,6 +10,6 @@
 //	}
 //
 // Linux, macOS and other Unix systems each have their own source files. On Linux, the build tag "portable" selects the
-// code for the other systems, so that it can be tested. That build reads processes from /proc, and only one test runs
-// ps.
+// code for the other systems, so that it can be tested. The other Unix systems inspect a process by running ps. The
+// portable build on Linux reads /proc instead, except in the test of the code that runs ps.
 package proc

@@ -18,7 +18,7 @@ type Handle struct {
 	system *os.Process
 }
 
-// Find returns a handle on the process, provided that the process which now has its ID is provably the same one. The
+// Find returns a handle on the process. Process IDs are reused, so Find needs proof that p.PID still belongs to p. The
 // proof is the start time. If the start time is unknown, hasIdentifiedItself serves as the proof: it says that the node
 // has just reported this process ID over its port. If the process has ended, the error is ErrEnded.
 func (p Process) Find(hasIdentifiedItself bool) (*Handle, error) {

@@ -18,7 +18,7 @@ func BootID() string {
 // does not change it.
 func readProcess(pid int) (processInfo, error) {
 	const stopped, zombie = 4, 5 // SSTOP and SZOMB of <sys/proc.h>
-	// SysctlKinfoProc would return EIO for a process that does not exist.
+	// Use the variant that returns a slice, because SysctlKinfoProc returns EIO for a process that does not exist.
 	found, err := unix.SysctlKinfoProcSlice("kern.proc.pid", pid)
 	if err != nil {
 		return processInfo{}, fmt.Errorf("read the status of process %d: %w", pid, err)

@@ -56,7 +56,7 @@ func MemoryAvailable() int64 {
 }
 
 // LimitHeap returns how many more bytes this process can allocate: MemoryAvailable, or less under ulimit -v or -d.
-// Exceeding either ulimit is fatal, so LimitHeap also makes the garbage collector stay below them.
+// Exceeding either ulimit is fatal, so LimitHeap also sets Go's memory limit below the ulimits.
 func LimitHeap() int64 {
 	unmapped := bytesBelowUlimits()
 	if unmapped == math.MaxInt64 {

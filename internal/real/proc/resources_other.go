@@ -14,9 +14,10 @@ import (
 // TasksPerNode is how much one node counts against the limit on processes. This system does not count threads.
 const TasksPerNode = 1
 
-// NodeAttributes returns the attributes with which to start a node's process. With endWithParent, even a suspended
-// node ends when its parent dies: POSIX sends SIGHUP and SIGCONT to a process group that loses the last parent in its
-// session.
+// NodeAttributes returns the attributes with which to start a node's process. Normally the node gets a session of its
+// own. With endWithParent, it stays in its parent's session and gets only a process group of its own. Then even a
+// suspended node ends when its parent dies, because POSIX sends SIGHUP and SIGCONT to an orphaned process group that
+// has a suspended member.
 func NodeAttributes(endWithParent bool) *syscall.SysProcAttr {
 	return &syscall.SysProcAttr{Setpgid: endWithParent, Setsid: !endWithParent}
 }

@@ -106,15 +106,25 @@ func (p Process) End(ctx context.Context, o EndOptions) error {
 	}
 
 	if !isAccepted && !p.Inspect().Suspended {
-		if hasEnded, err := h.endBy(ctx, unix.SIGTERM, termGrace); hasEnded || err != nil {
+		hasEnded, err := h.endBy(ctx, unix.SIGTERM, termGrace)
+		if err != nil {
 			return err
 		}
+		if hasEnded {
+			return nil
+		}
 	}
+
 	if ctx.Err() == nil {
-		if hasEnded, err := h.endBy(ctx, unix.SIGKILL, KillWait); hasEnded || err != nil {
+		hasEnded, err := h.endBy(ctx, unix.SIGKILL, KillWait)
+		if err != nil {
 			return err
 		}
+		if hasEnded {
+			return nil
+		}
 	}
+
 	return &problem.Error{
 		Kind: problem.TimedOut,
 		Text: fmt.Sprintf("node %d (process %d) did not exit", p.Node, p.PID),
@@ -127,8 +137,12 @@ func (p Process) End(ctx context.Context, o EndOptions) error {
 func (h *Handle) endBy(ctx context.Context, sig unix.Signal, grace time.Duration) (hasEnded bool, _ error) {
 	waiting, cancel := context.WithTimeout(ctx, grace)
 	defer cancel()
-	if err := h.Signal(sig); err != nil {
-		return errors.Is(err, ErrEnded), h.signalError(err)
+	err := h.Signal(sig)
+	if errors.Is(err, ErrEnded) {
+		return true, nil
+	}
+	if err != nil {
+		return false, h.signalError(err)
 	}
 	return h.Wait(waiting) == nil, nil
 }
