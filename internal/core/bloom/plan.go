@@ -90,8 +90,8 @@ func (p *Plan) sizeFor(items int) int {
 
 	best, leastMismatch := first, math.Inf(1)
 	for size := first; size <= last && leastMismatch > tolerance; size++ {
-		// The items set at most one bit per hash function, and a filter with all bits set would contain everything.
 		plannedOnes := int(math.Round(float64(size) * p.fill))
+		// Each item sets at most one bit per hash function. One bit must stay clear, or the filter contains everything.
 		ones := min(plannedOnes, items*p.hashes, size-1)
 		if mismatch := p.mismatch(rateOf(ones, size, p.hashes)); mismatch < leastMismatch {
 			best, leastMismatch = size, mismatch

@@ -18,8 +18,8 @@ import (
 //   - An owner that has added more before it learns of a deletion writes an Undo for those of its additions that are
 //     older than the deletion.
 //   - An Undo does not expire while its running total may have later additions, however long the owner of that total
-//     is unreachable. Once that owner knows that there are none, it rewrites the Undo as Final, which makes the Undo a
-//     tombstone.
+//     is unreachable. Once the owner knows that the total has no later additions, it rewrites the Undo as Final. A
+//     Final Undo is a tombstone.
 
 // lastAddition returns the last addition in the running total of an Add or an Undo.
 func (e *Entry) lastAddition() ID {
@@ -163,9 +163,9 @@ func (r *Replica) noteReplaced(old, by *Entry) {
 	}
 }
 
-// FollowUp returns the Undo entries that this replica has to write right after a Merge. merged is the argument of that
-// Merge, and changed is its result. There are nearly always no such entries. The caller merges them like a delta from
-// Prepare.
+// FollowUp returns the Undo entries that this replica has to write right after a Merge; usually there are none. merged
+// is the argument of that Merge, and changed is the result of that Merge. The caller merges the returned entries like
+// a delta from Prepare.
 func (r *Replica) FollowUp(now int64, merged Delta, changed []string) Delta {
 	// Undo the additions of other owners that a deletion has removed.
 	var undos []*Entry
@@ -277,8 +277,8 @@ func (h *history) add(e *Entry) {
 // lastBefore looks at the additions in the running total of an Add entry, and returns the last one that is older than
 // a deletion. The version of the result is 0 if there is no such addition.
 func (h *history) lastBefore(deletion, add *Entry) (last addition) {
-	total := add.firstAddition()
-	for _, additions := range [][]addition{h.older[total], h.newer[total]} {
+	totalID := add.firstAddition()
+	for _, additions := range [][]addition{h.older[totalID], h.newer[totalID]} {
 		survives := func(i int) bool { return !deletion.isLater(additions[i].time, add.Owner) }
 		if firstSurvivor := sort.Search(len(additions), survives); firstSurvivor > 0 {
 			last = additions[firstSurvivor-1]

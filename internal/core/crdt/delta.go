@@ -51,7 +51,7 @@ func escapeBytes(s string) (extra int) {
 		case c < ' ' || c == '<' || c == '>' || c == '&':
 			extra += len(`\u0000`) - 1
 		case c >= utf8.RuneSelf:
-			extra += 2 // for each byte, since an escape is at most three times as long as the UTF-8
+			extra += 2 // the escape of a character is at most three times as long as its UTF-8
 		case c == '"' || c == '\\':
 			extra++
 		}
@@ -89,7 +89,7 @@ func (d Delta) Split() iter.Seq2[Seen, *Entry] {
 		slices.SortFunc(entries, func(a, b *Entry) int { return compareIDs(a.ID, b.ID) })
 
 		for _, row := range d.covered() {
-			// Each entry of the row ends a piece. row.After moves up, so that row is always what remains.
+			// Each entry of the row ends a piece. row.After then advances, so row holds the remaining versions.
 			for len(entries) > 0 && compareIDs(entries[0].ID, row.ID) <= 0 {
 				e := entries[0]
 				entries = entries[1:]
@@ -122,8 +122,9 @@ func (d Delta) covered() ranges {
 	return unionOf(all)
 }
 
-// maxGaps bounds the rows of a digest that follow a gap in the versions, so that the digest fits into a packet. Only a
-// damaged journal causes gaps. Omitting a row is safe: the peer then merely sends entries that the replica already has.
+// maxGaps limits how many rows of a digest may follow a gap in the versions, so that the digest fits into a packet.
+// Only a damaged journal causes gaps. Omitting a row is safe: the peer merely sends entries that the replica already
+// has.
 const maxGaps = 1 << 12
 
 // Digest returns the versions that a peer need not send: those that the replica has seen, and those in got. got holds
@@ -149,19 +150,19 @@ func (r *Replica) Digest(got Delta) []Seen {
 	return unionOf(digest)
 }
 
-// DigestOf returns one row for each Owner that a node has been. The row ends at the version up to which the replica
-// has seen all writes of that owner.
-func (r *Replica) DigestOf(node uint32) (lives []Seen) {
+// DigestOf returns the part of the digest about one node. It has one row for each Owner that the node has been. The row
+// ends at the version up to which the replica has seen all writes of that owner.
+func (r *Replica) DigestOf(node uint32) (rows []Seen) {
 	start := r.seen.search(ID{Owner: Owner{Node: node}})
 	for _, row := range r.seen[start:] {
 		if row.Node != node {
 			break
 		}
 		if row.After == 0 {
-			lives = append(lives, row)
+			rows = append(rows, row)
 		}
 	}
-	return lives
+	return rows
 }
 
 // Delta returns what a replica with the given digest lacks. The result is cut off at a budget in bytes, but the first
@@ -210,12 +211,12 @@ func compareLacking(a, b Seen) int {
 // NeedsReset reports whether the sender of a delta may have forgotten a tombstone that this replica has never seen.
 // Such a delta must not be merged, because it does not tell what was deleted. The replica has to ask for a Reset.
 func (r *Replica) NeedsReset(d Delta) bool {
-	// The sender's expired tombstones have versions up to s.Forgotten. The replica must have seen this part of a row.
-	isMissed := func(s Seen) bool {
-		s.Version = min(s.Version, s.Forgotten)
-		return !r.seen.covers(s)
+	// The sender's expired tombstones have versions up to row.Forgotten. The replica must have seen the row that far.
+	mayMissTombstone := func(row Seen) bool {
+		row.Version = min(row.Version, row.Forgotten)
+		return !r.seen.covers(row)
 	}
-	return !d.Reset && slices.ContainsFunc(d.Seen, isMissed)
+	return !d.Reset && slices.ContainsFunc(d.Seen, mayMissTombstone)
 }
 
 // Fits reports whether merging a delta leaves the replica within a limit in bytes, or at least no larger.
@@ -257,8 +258,8 @@ func (r *Replica) Merge(d Delta) (changed []string) {
 	return slices.Compact(changed)
 }
 
-// removeMissing removes the entries that the sender of a reset has seen but does not list, and so knows to be deleted.
-// It returns their keys.
+// removeMissing removes the entries that the sender of a reset has deleted, and returns their keys. An entry was
+// deleted if the reset covers its version, but does not list it.
 func (r *Replica) removeMissing(covered ranges, listed []*Entry) (keys []string) {
 	var held []*Entry
 	for _, row := range covered {

@@ -17,16 +17,17 @@
 //	changed := ours.Merge(all)
 //	ours.Merge(ours.FollowUp(now, all, changed))
 //
-// Only a complete delta may be merged. A single part can cover the version of a replaced entry, and so make that entry
-// look deleted, while the entry that has replaced it is in a later part.
+// A delta that exceeds the budget comes in several parts, and only the complete delta may be merged. Suppose that entry
+// B has replaced entry A. The first part may list the version of A as seen, while B comes in the second part. Merged
+// alone, the first part would make A look deleted.
 //
 // A replica forgets old deletions. A replica that has missed a forgotten deletion needs a reset, see
 // Replica.NeedsReset.
 //
-// Four rules differ from that paper, so that no acknowledged write is lost:
+// Four rules differ from the scuttlebutt paper, so that no acknowledged write is lost:
 //
-//   - A restarted node is a new owner. If it continued its old versions it could reuse one, because the only
-//     peer that has its last write may be unreachable.
+//   - A restarted node is a new owner. The node may be unable to learn its last version, because the only peer that
+//     has its last write may be unreachable. If the node continued the old numbering, it could use a version twice.
 //   - The parts of a delta are merged together. If the sender crashed between two parts, an entry that the
 //     second part replaces would otherwise look deleted.
 //   - A reset covers all owners, because one node can delete what another node has written.

@@ -102,8 +102,8 @@ func (w Write) Check() error {
 	return nil
 }
 
-// Owner is one life of a node: the time from a start to the next stop. A restarted node is a new owner. It cannot know
-// which versions it has used before, since the only peer that has its last write may be unreachable.
+// Owner is one life of a node: the time from a start to the next stop. A restarted node is a new owner, because it
+// cannot know which versions it has already used: the only peer that has its last write may be unreachable.
 type Owner struct {
 	Node uint32 `json:"node"`
 	Born int64  `json:"born"` // Unix ns
@@ -145,12 +145,13 @@ type Entry struct {
 	Write
 	Time int64 `json:"time"` // in Unix ns; later than the time of every entry that the owner had seen
 
-	// Saw lists the earlier writes to the same set element that the writer had seen, only the last one of each owner.
-	// In an Undo, it instead names the last addition that is deleted.
+	// Saw names, for a write to a set element, the writes to that element that the writer had seen. It has only the
+	// last such write of each owner. In an Undo, Saw instead names the last addition that is deleted.
 	Saw []ID `json:"saw,omitempty"`
-	// First is the version of the first addition in the total of an Add or an Undo; 0 if the total has one addition.
+	// First is the version of the first addition in the running total of an Add or an Undo; see counter.go. It is 0 if
+	// the total consists of one addition.
 	First uint64 `json:"first,omitempty"`
-	// Final marks an Undo whose total has no later additions, so that it can expire like a tombstone.
+	// Final marks an Undo whose running total has no additions after the deleted ones. Such an Undo is a tombstone.
 	Final bool `json:"final,omitempty"`
 }
 
@@ -166,8 +167,8 @@ func (e *Entry) check() error {
 	return w.Check()
 }
 
-// replaces reports whether e makes another entry of the same key obsolete. The relation is transitive, so a
-// replica ends up with the same entries in whatever order they arrive.
+// replaces reports whether e makes another entry of the same key obsolete. The relation is transitive, so the entries
+// that a replica ends up with do not depend on the order of arrival.
 func (e *Entry) replaces(old *Entry) bool {
 	switch e.class() {
 	case registerClass:
@@ -213,7 +214,7 @@ func (e *Entry) class() class {
 
 // element returns the set element that the entry adds or removes, and "" for all other entries.
 func (e *Entry) element() string {
-	if e.class() >= elementClass {
+	if e.Op == AddElement || e.Op == RemoveElement {
 		return e.Value
 	}
 	return ""

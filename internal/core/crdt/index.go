@@ -35,7 +35,7 @@ func lessByKey(a, b *Entry) bool {
 	switch {
 	case classA != classB:
 		return classA < classB
-	case classA >= elementClass && a.Value != b.Value:
+	case classA >= elementClass && a.Value != b.Value: // in elementClass and removalClass, Value is the element
 		return a.Value < b.Value
 	}
 	return lessByID(a, b)
@@ -70,9 +70,9 @@ func (x index) remove(e *Entry) {
 	}
 }
 
-// from yields the entries in the order of byKey. It starts at the key, class and element of the given write, and
-// continues to the last key. Set has the lowest class, so a write with the operation Set starts at the first entry of
-// its key. The index must not change during the iteration.
+// from yields the entries in the order of byKey, from the key, class and element of w to the end of the index. To start
+// at the first entry of a key, pass the operation Set, which has the lowest class. The index must not change during
+// the iteration.
 func (x index) from(w Write) iter.Seq[*Entry] {
 	return func(yield func(*Entry) bool) {
 		lowestID := ID{Owner: Owner{Born: -1 << 63}}
@@ -117,7 +117,8 @@ func (x index) related(e *Entry) []*Entry {
 	}
 }
 
-// within yields the entries of a range, ascending by version. The index must not change during the iteration.
+// within yields the entries whose versions are in the range s, ascending by version. The index must not change during
+// the iteration.
 func (x index) within(s Seen) iter.Seq[*Entry] {
 	return func(yield func(*Entry) bool) {
 		first := &Entry{ID: ID{s.Owner, s.After + 1}}

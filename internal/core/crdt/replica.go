@@ -20,8 +20,8 @@ type Replica struct {
 	// For counters, see counter.go.
 	undoCount       int // the number of Undo entries
 	history         history
-	deleted         []*Entry // the additions of other owners that a deletion has replaced in the last Merge
-	hasEarlierLives bool     // see MarkOwnWritesComplete
+	deleted         []*Entry // other owners' Add entries that a deletion replaced during the last Merge
+	hasEarlierLives bool     // the replica has all writes of its node's earlier lives; see MarkOwnWritesComplete
 }
 
 // Hash summarizes a replica. Two replicas that have nothing to tell each other have the same Hash.
@@ -35,8 +35,8 @@ type Usage struct {
 	Total      int64
 	Tombstones int64 // the part of Total that the tombstones take
 
-	// Removed is the size of all entries that the replica has ever dropped. A clone keeps in memory the entries that
-	// the replica drops after the clone was made.
+	// Removed is the size of all entries that the replica has ever dropped. A clone keeps its entries in memory even if
+	// the replica drops them, so the growth of Removed since the Clone bounds that extra memory.
 	Removed int64
 }
 
@@ -141,8 +141,8 @@ func (r *Replica) Holds(w Write) bool {
 	return r.kindOf(w.Key) != ""
 }
 
-// insert adds an entry, unless a stored entry replaces it, and removes the stored entries that it replaces. It reports
-// whether the value of the key may have changed.
+// insert adds e, and removes the stored entries that e replaces. If a stored entry replaces e, then e is not added.
+// insert reports whether the value of the key may have changed.
 func (r *Replica) insert(e *Entry) bool {
 	related := r.entries.related(e)
 	if i := slices.IndexFunc(related, func(other *Entry) bool { return other.replaces(e) }); i >= 0 {
@@ -183,9 +183,10 @@ func (r *Replica) account(e *Entry, sign int) {
 	}
 }
 
-// Forget discards the tombstones from before a time in Unix ns. It returns a delta for the journal, which has the same
-// effect when it is merged after a restart: a Reset that covers the versions of these tombstones, but does not list
-// them. If no tombstone has expired, that delta has no rows.
+// Forget discards the tombstones from before a time in Unix ns. It returns a delta for the journal: merging the delta
+// after a restart discards these tombstones again. The delta is a Reset whose rows cover the versions of the
+// tombstones. It lists no entries, and a Reset deletes what it covers but does not list. If no tombstone has expired,
+// the delta has no rows.
 func (r *Replica) Forget(before int64) Delta {
 	d := Delta{Reset: true}
 	for {
@@ -210,9 +211,11 @@ func (r *Replica) noteForgotten(owner Owner, version uint64) {
 	r.forgotten[owner] = version
 }
 
-// TrimDigest repairs a replica whose journal has lost records. A lost record may have replaced an entry that a peer
-// still holds, and that entry would then wrongly count as deleted. So the replica removes from its digest the versions
-// that it does not hold, and peers send these versions again if they have them.
+// TrimDigest repairs a replica whose journal has lost records. It removes from the digest all versions whose entries
+// the replica does not hold, so that peers send these entries again if they have them.
+//
+// A version that is in the digest but has no entry counts as deleted. After a loss this can be wrong: the write that
+// replaced the entry may be among the lost records, while a peer still holds the entry.
 //
 // If any tombstone has expired, TrimDigest does nothing, since trimming could then bring back what was deleted.
 func (r *Replica) TrimDigest() {

@@ -5,9 +5,9 @@ import (
 	"sort"
 )
 
-// Seen is a range of the versions of one owner: the versions above After, up to and including Version. In a digest or
-// a delta, such a range is called a row. A replica normally has one row per owner, which starts at 0. It has several
-// only if a damaged journal has lost some versions.
+// Seen is a range of the versions of one owner: the versions above After, up to and including Version. So the embedded
+// ID is the end of the range. In a digest or a delta, such a range is called a row. A replica normally has one row per
+// owner, which starts at 0. An owner has several rows only if a damaged journal has lost some versions.
 type Seen struct {
 	ID
 	After     uint64 `json:"after,omitempty"`
@@ -110,7 +110,7 @@ func (rs ranges) without(other ranges) (rest ranges) {
 				row.After = cut.Version
 			}
 
-			// A cut that extends beyond this row stays, because it may reach into the next row.
+			// Drop the cut, unless it ends after this row. In that case it may reach into the next row.
 			if compareIDs(cut.ID, row.ID) <= 0 {
 				other = other[1:]
 			}

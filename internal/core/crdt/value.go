@@ -53,12 +53,12 @@ func (r *Replica) kindOf(key string) string {
 // read returns the value of a key. For a set, it returns at most maxElements elements.
 //
 // Nodes that did not know of each other's writes may have written different kinds of values to one key. Then a set
-// hides a counter, and both hide a register. The register is then the oldest of these values, because a newer Set would
-// have replaced the others.
+// hides a counter, and both hide a register. A hidden register is always older than the value that hides it, because
+// a newer Set would have replaced that value.
 func (r *Replica) read(key string, maxElements int) Value {
 	var scalars []*Entry // the entries of the register and of the counter
 	for e := range r.entries.from(Write{Op: Set, Key: key}) {
-		if e.Key != key || e.class() > elementClass {
+		if e.Key != key || e.class() > elementClass { // only the removals of elements sort after elementClass
 			break
 		}
 		if e.Op == AddElement {
@@ -104,9 +104,9 @@ type Cursor struct {
 // Done reports whether all pages were read.
 func (c *Cursor) Done() bool { return c.done }
 
-// Next returns the next page. size limits the number of keys that it reads, where each element of a set counts as one
-// key. The page can be empty, because keys without a value count too. A large set is continued in the first value of
-// the following page. The pages are consistent with each other if they all come from the same Clone.
+// Next returns the next page. It reads at most size keys, and each element of a set counts as one key. A key without a
+// value counts too, but is left out of the page, so a page can be empty. A set that does not fit continues in the first
+// value of the following page. The pages are consistent with each other if they all come from the same Clone.
 func (c *Cursor) Next(r *Replica, size int) (page []Value) {
 	for size > 0 && !c.done {
 		v := c.readNext(r, size)

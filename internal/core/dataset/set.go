@@ -120,7 +120,8 @@ func (s *Set) hasTypicalTest() bool {
 	return true
 }
 
-// maxDeviations bounds a standardized value. Only a test row can exceed it, in a column that hardly varies.
+// maxDeviations bounds the magnitude of a standardized value. Only a test row can reach the bound, in a column that
+// hardly varies among the training rows.
 const maxDeviations = 1e6
 
 // standardize gives a feature the mean 0 and the standard deviation 1 over the training rows. A feature that is

@@ -36,7 +36,7 @@ var synthetic = sync.OnceValue(func() *Set {
 		}
 	}
 
-	set, _ := New(all) // both classes have many rows
+	set, _ := New(all) // New cannot fail, because both classes have many rows
 	return set
 })
 
@@ -48,5 +48,6 @@ func nearlyNormal(draws *rand.Rand) float64 {
 	for range terms {
 		sum += draws.IntN(steps)
 	}
-	return float64(sum-terms*steps/2) / steps // each term/steps has about the mean 1/2 and the variance 1/12
+	// Each term, divided by steps, is uniform from 0 to 1, with the mean 1/2 and the variance 1/12.
+	return float64(sum-terms*steps/2) / steps
 }

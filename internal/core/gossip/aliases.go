@@ -14,5 +14,5 @@ type (
 	Alarm  = protocol.Alarm
 )
 
-// noNode is the ID that no node has. As the argument except, it excludes no peer.
+// noNode is the ID that no node has. Pass it for a parameter named except to exclude no peer.
 const noNode NodeID = 0

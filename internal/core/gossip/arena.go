@@ -63,8 +63,8 @@ type ArenaConfig struct {
 	// Rand is the only source of randomness.
 	Rand *rand.Rand
 
-	// PathsKept is the number of paths that a node keeps for each message. 0 means 64 paths, or one more than the
-	// node has peers if that is more. The limit does not apply to InnerEnv.AcceptCopy, which keeps all paths.
+	// PathsKept is the number of paths that a node keeps for each message. 0 means max(64, the node's peers + 1).
+	// The limit does not apply to InnerEnv.AcceptCopy, which keeps all paths.
 	PathsKept int
 
 	// AcceptsContact reports whether a peer accepts being contacted; nil means that every peer accepts. If a peer

@@ -77,7 +77,7 @@ func (n *Node) checkMessage(from NodeID, p *Packet) error {
 	return nil
 }
 
-// checkMembers refuses IDs that no node of the network can have, which bounds the size of every list of members.
+// checkMembers refuses IDs that no node of the network can have. So no list of members can outgrow MaxNodes.
 func (n *Node) checkMembers(from NodeID, p *MemberPacket) error {
 	largest := NodeID(n.arena.cfg.MaxNodes)
 	switch {

@@ -85,8 +85,9 @@ func (n *Node) Conduct() Conduct {
 	return n.extras.conduct
 }
 
-// setConduct handles a SetConduct event. claim is the value that a Liar reports. If the node has withheld something and
-// now stops doing so, it prompts its peers to fetch the shared state and, with a Reliable protocol, the messages.
+// setConduct handles a SetConduct event. claim is the value that a Liar reports. A node that stops dropping prompts its
+// peers to fetch the shared state. With a Reliable protocol, a node that begins to forward more also prompts them to
+// fetch its messages.
 func (n *Node) setConduct(c Conduct, claim float64) error {
 	if c.Forwarding() > Drops {
 		return fmt.Errorf("unknown conduct %d", c)
@@ -124,8 +125,7 @@ func (n *Node) misbehave(first int) {
 	kept := arena.actions[:first]
 	for _, a := range arena.actions[first:] {
 		switch {
-		case a.Kind != Send:
-		// The action has no packet to change.
+		case a.Kind != Send: // the action has no packet to change
 		case corrupts:
 			n.corrupt(&a.Packet)
 		default: // the conduct is Drops
@@ -141,8 +141,8 @@ func (n *Node) misbehave(first int) {
 	arena.actions = kept
 }
 
-// keepOwn is for a node with the conduct Drops. It removes from a packet all that concerns messages which other nodes
-// have published, and reports whether the packet is still to be sent.
+// keepOwn applies the conduct Drops to an outgoing packet, and reports whether the packet is still to be sent. From a
+// list of notices, it removes those about the messages of other origins.
 func (n *Node) keepOwn(p *Packet) bool {
 	switch kind := p.Kind; {
 	case kind.Payload():
@@ -180,8 +180,9 @@ func (n *Node) corrupt(p *Packet) {
 	}
 }
 
-// forgedWord is repeated to make a forged text. In a conflict the shorter text wins, and then the first in byte order.
-// An original of one byte cannot be shortened, so the word begins with "!", the first visible character.
+// forgedWord is repeated to make a forged text, which must beat the original in a conflict. The shorter text wins a
+// conflict, and at equal length the first in byte order. An original of one byte cannot be shortened, so its forgery
+// must win by byte order. That is why the word begins with "!", the first visible character.
 const forgedWord = "!forged"
 
 // IsForged reports whether a text is one that a node with the conduct Corrupts sends: a prefix of "!forged!forged...".
@@ -229,12 +230,12 @@ func (f *forger) forge(m *Message) *Message {
 // mayStillSpread.
 const maxActiveCycles = 64
 
-// mayStillSpread reports whether Node.Active may be true. It is false only for some Byzantine nodes. Such a node gets
-// no feedback for the messages that it withholds, so its protocol would stay active forever.
+// mayStillSpread keeps Node.Active from staying true forever at a Byzantine node. Such a node gets no feedback for the
+// messages that it withholds, so its protocol would never become inactive.
 //
-// The node counts as active only while it has a message that it does pass on, and that was delivered within the last
-// maxActiveCycles. If the protocol sets Waits, the age of the message does not matter, since its timers may take
-// longer.
+// For a node that passes on all messages, the result is always true. Any other node usually needs a message that it
+// does pass on, and that was delivered within the last maxActiveCycles. If the protocol sets Waits, a message of any
+// age will do, because the timers of such a protocol may take longer than maxActiveCycles.
 func (n *Node) mayStillSpread() bool {
 	p, conduct := n.Protocol(), n.Conduct().Forwarding()
 	passesAllOn := conduct == Honest || (conduct == Corrupts && n.arena.cfg.Signer == nil)

@@ -67,13 +67,15 @@ func (r *Record) WasForgedFrom(text string) bool {
 var ErrConflict = errors.New("a stored message has the same origin and time")
 
 // Unverified makes a relay from an untrusted sender safe, and returns the packet to receive in its place. The relay
-// must have passed Check. Safe means that the packet cannot win a conflict against an existing text: against none at
-// this node, and at other nodes against none that was published after the time since (Unix ns).
+// must have passed Check. The returned packet cannot replace any text at this node. At other nodes, it cannot replace a
+// text that was published after the time since (Unix ns).
 //
-// If this node has another text under the same key, Unverified returns ErrConflict. If it lacks the key, another node
-// may still have it, provided that the claimed origin could have issued the key. The message then gets another origin,
-// and so another key. The new origin is the sender, or this node if the sender is the claimed origin. The message ID
-// stays the same. Of messages with arbitrary times, at most one in ArenaConfig.MaxNodes gets a new origin.
+// If this node has another text under the same key, Unverified returns ErrConflict.
+//
+// If this node lacks the key, another node may still have it, provided that the claimed origin could have issued the
+// key. Unverified then gives the message another origin, and so another key; the message ID stays the same. The new
+// origin is the sender, or this node if the sender is the claimed origin. A message with an arbitrary time rarely gets
+// a new origin: the chance that its origin could have issued that time is at most 1/ArenaConfig.MaxNodes.
 //
 // With a Signer, the signature proves the origin, so the packet is returned unchanged.
 func (n *Node) Unverified(p Packet, since int64) (Packet, error) {

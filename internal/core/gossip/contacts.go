@@ -132,9 +132,10 @@ func (r *Rotation) shuffle(e *Env) {
 	e.Rand().Shuffle(len(r.order), func(i, j int) { r.order[i], r.order[j] = r.order[j], r.order[i] })
 }
 
-// Contact chooses a peer that accepts a contact, and reports whether it found one. own matters only for
-// peers=roundrobin. With nil, Contact shares one Rotation with Env.Contacts. A cycle that must visit all peers, however
-// often Env.Contacts is called in between, passes a Rotation of its own.
+// Contact chooses a peer that accepts a contact, and reports whether it found one.
+//
+// The Rotation own matters only for peers=roundrobin. If own is nil, Contact uses the node's default Rotation, which
+// Env.Contacts advances too. So a caller that must visit every peer in turn passes its own Rotation.
 func (e InnerEnv) Contact(own *Rotation) (NodeID, bool) {
 	count := e.peers.Len()
 	if count == 0 {
@@ -148,8 +149,8 @@ func (e InnerEnv) Contact(own *Rotation) (NodeID, bool) {
 	return e.hunt(peer, own)
 }
 
-// triesPerContact bounds the draws of Env.Contacts for each peer that it is asked for. With very unequal weights, the
-// same peers are drawn repeatedly.
+// triesPerContact limits Env.Contacts(count) to count*triesPerContact draws. The limit matters if the weights are very
+// unequal, because most draws then return a peer that is already chosen.
 const triesPerContact = 16
 
 // Contacts implements protocol.Env. It may return fewer than count peers, see triesPerContact.

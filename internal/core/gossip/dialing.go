@@ -10,8 +10,8 @@ type Dialer interface {
 // Dialed reports whether this node opened the link to a peer, which is then an outbound peer. Otherwise the peer
 // opened it, and is an inbound peer.
 //
-// If the node's Peers are no Dialer, or do not know the answer, a hash of the two IDs decides. So both ends agree, and
-// a node has dialed about half of its peers.
+// If the node's Peers do not implement Dialer, or do not know the answer, a hash of the two IDs decides. Both ends
+// compute the same hash, so they agree. Each node then has dialed about half of its peers.
 func (e *Env) Dialed(peer NodeID) bool {
 	if d, ok := e.peers.(Dialer); ok {
 		if dialed, known := d.Dialed(peer); known {

@@ -10,7 +10,8 @@ import "iter"
 type Exchange struct {
 	Push bool // the node sends what the peer lacks
 	Pull bool // the node gets what it lacks
-	// TracksPeer makes the node remember if the peer turns out to have all its messages, see InnerEnv.PeersComplete.
+	// TracksPeer makes the node record the outcome for InnerEnv.PeersComplete: whether the peer had all of the node's
+	// messages.
 	TracksPeer bool
 }
 
@@ -33,7 +34,9 @@ func (e InnerEnv) PeersComplete() bool {
 type Hashed struct {
 	Position int    // the position of the message in the store
 	OfKey    uint64 // the hash of the key
-	OfAll    uint64 // the hash of the key, text and topic; a peer with a conflicting text seems to lack the message
+	// OfAll is the hash of the key, text and topic. By this hash, a peer that has another text for the same key seems
+	// to lack the message.
+	OfAll uint64
 }
 
 // Window is the range of keys between From (inclusive) and To (exclusive).
@@ -61,8 +64,8 @@ func (e InnerEnv) Held() iter.Seq[Hashed] {
 	return e.hashed(takesAll, Window{To: LastBound()})
 }
 
-// SharedWith is like Held, but yields only the messages in a window that a peer with the given topics accepts too.
-// The topics must be in ascending order.
+// SharedWith is like Held, but yields only the messages that lie in the window and that the peer accepts too. topics
+// are the topics of the peer, in ascending order.
 func (e InnerEnv) SharedWith(peer NodeID, topics []string, w Window) iter.Seq[Hashed] {
 	other := party{id: peer}
 	if len(topics) > 0 {
@@ -107,8 +110,9 @@ func (e InnerEnv) SendRepairs(peer NodeID, positions iter.Seq[int]) (hasSent boo
 	return len(r.send) > 0 && passesOn, rest
 }
 
-// EndRepairs must be called when the packet arrives that a peer has sent after its repairs. The node then forgets
-// whether any of these repairs were forged, so that they do not affect later reconciliations; see forgers.
+// EndRepairs tells the node that a peer has finished sending repairs. The protocol must call it when it receives the
+// packet that follows these repairs. If any repair was forged, the node has listed the peer in forgers. EndRepairs
+// removes the peer from that list, so that the forgery does not affect later reconciliations.
 func (e InnerEnv) EndRepairs(peer NodeID) {
 	if e.extras != nil {
 		e.extras.sessions.forgers.remove(peer)

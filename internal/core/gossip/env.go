@@ -33,7 +33,8 @@ func (e *Env) Declines(key Key) bool           { return e.store.declines(key) ||
 // record returns the record at position i, and panics if the node has no message there.
 func (e *Env) record(i int) *Record {
 	s := &e.store
-	if i < s.end && (i == 0 || i >= s.Start()) { // the record at position 0 is never freed, so it is safe to read
+	// Records below Start may have been freed. Record 0 is a field of the store itself, so it is always safe to read.
+	if i < s.end && (i == 0 || i >= s.Start()) {
 		if r := s.record(i); r.Message != nil {
 			return r
 		}

@@ -24,7 +24,7 @@ type Extension struct {
 	PrepareInner func(protocol.Values) InnerSetup
 
 	// WarmupNote, unless empty, says how the first message of a run spreads differently from later messages. A
-	// simulation prints the note if it has no later messages.
+	// simulation prints the note if a run has only one message, or publishes all its messages at once.
 	WarmupNote string
 
 	// Notes, unless nil, returns remarks on what may be surprising in a run, or differs from the real system. Commands
@@ -60,8 +60,8 @@ type InnerSetup struct {
 	Pairing Pairing
 }
 
-// Pusher is a Behavior that is always Active, but only at times sends messages without being asked. The method Pushes
-// reports whether the node does so now, and so takes the place of the fixed value protocol.Setup.Pushes.
+// Pusher is a Behavior that is always Active, but does not always send messages without being asked. The fixed value
+// protocol.Setup.Pushes cannot express that, so the method Pushes reports whether the node pushes at the moment.
 type Pusher interface {
 	Pushes(e protocol.Env) bool
 }

@@ -7,8 +7,9 @@ import (
 // InnerEnv is an Env with the methods that package protocol does not publish.
 type InnerEnv struct{ *Env }
 
-// Inner gives a built-in protocol access to more of the core than package protocol offers; there is no other way. A
-// protocol that calls Inner cannot be copied to another module. Its row in package catalog may have an Extension.
+// Inner gives a built-in protocol access to more of the core than package protocol offers. It is the only way to get
+// that access. A protocol that calls Inner cannot be copied to another module. The row of such a protocol in package
+// catalog may have an Extension.
 func Inner(e protocol.Env) InnerEnv { return InnerEnv{e.(*Env)} }
 
 func (n *Node) inner() InnerEnv { return InnerEnv{n.env()} }
@@ -16,8 +17,8 @@ func (n *Node) inner() InnerEnv { return InnerEnv{n.env()} }
 // Store returns the messages of the node.
 func (e InnerEnv) Store() *Store { return &e.store }
 
-// Received returns the packet of the current call of Behavior.Receive. It is for packets that have no protocol.Kind:
-// those of Extension.InnerKinds, and each Relay if the protocol RelaysDuplicates.
+// Received returns the packet of the current call of Behavior.Receive. A protocol needs it for the packets that have no
+// protocol.Kind: the packets of Extension.InnerKinds and, if RelaysDuplicates is set, each Relay.
 func (e InnerEnv) Received() *Packet { return e.arena.received }
 
 // SendPacket sends a packet of any kind.

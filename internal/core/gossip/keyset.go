@@ -35,7 +35,7 @@ func (f Fingerprint) minus(g Fingerprint) Fingerprint {
 	return Fingerprint{f[0] - g[0], f[1] - g[1]}
 }
 
-// textHash returns a hash of the text and the topic. It tells conflicting messages, which have the same key, apart.
+// textHash returns a hash of the text and the topic. It distinguishes conflicting messages, which share one key.
 func (m *Message) textHash() uint32 {
 	hash := xxhash.Sum64String(m.Text)
 	if m.Topic != "" {
@@ -122,7 +122,8 @@ func (s keySet) fingerprint() Fingerprint {
 		return Fingerprint{}
 	}
 
-	// The sums also include the entries before the slice, so subtract them.
+	// Both sums include the entries before the slice, and its first entry. The difference cancels all of these, so the
+	// first entry has to be added again.
 	first, last := &s[0], &s[len(s)-1]
 	afterFirst := last.sum.minus(first.sum)
 	return afterFirst.plus(first.fingerprint())

@@ -17,7 +17,7 @@ type ModelBody interface {
 	Corrupted() any
 }
 
-// TestError returns the test error of the node's model, and whether the node has one. Only a Learner has test errors.
+// TestError returns the test error of the node's model, and whether there is a test error. Only a Learner has one.
 func (n *Node) TestError() (float64, bool) {
 	if l, ok := n.behavior.(Learner); ok {
 		return l.TestError()

@@ -15,8 +15,9 @@ func (s *sessions) handOn(n *Node, peer NodeID) {
 	s.start(n, session{peer: peer, push: true, isLeave: true})
 }
 
-// addTaker records a taker: a peer that has those messages of this leaving node whose topics it subscribes to. It then
-// updates s.handedOn. If no message has a topic, one taker has them all.
+// addTaker records a taker, and updates s.handedOn. A taker is a peer to which this leaving node has finished pushing
+// its messages. A taker has only the messages that it takes (see party.takes), so with topics, the node may need
+// several takers.
 func (s *sessions) addTaker(n *Node, peer party) {
 	if s.handedOn {
 		return
@@ -32,7 +33,7 @@ func (s *sessions) addTaker(n *Node, peer party) {
 
 // leaving reports whether a Leave is still in progress. This is so in two cases:
 //
-//   - Some message is not known to be at any peer, and a peer that has not answered yet may still take it.
+//   - Some message is not known to be at any peer, and some peer is not a taker yet, so it may still take the message.
 //   - A session is still pushing messages.
 func (s *sessions) leaving(n *Node) bool {
 	takerCount := 0
@@ -41,7 +42,7 @@ func (s *sessions) leaving(n *Node) bool {
 	}
 
 	needsTaker := s.leaveRequested && !s.handedOn && n.store.Len() > 0
-	if needsTaker && takerCount < n.peers.Len() { // some peer has not answered yet
+	if needsTaker && takerCount < n.peers.Len() {
 		return true
 	}
 	return slices.ContainsFunc(s.active, func(a session) bool { return a.isLeave })

@@ -13,7 +13,7 @@ type Liar interface {
 }
 
 // Liars returns the nodes that are currently lying, in ascending order. The list may omit the calling node. Only a
-// Liar may call it, and only while it lies.
+// Liar that is currently lying may call this method.
 func (e InnerEnv) Liars() *PeerList {
 	if liars := e.arena.cfg.Liars; liars != nil {
 		return liars
@@ -21,11 +21,11 @@ func (e InnerEnv) Liars() *PeerList {
 	return new(PeerList)
 }
 
-// IsLiar reports whether a fault makes a node lie. Only protocol.Measurer.Measure may call it, because a real protocol
-// could not know the answer.
+// IsLiar reports whether a fault makes a node lie. Only protocol.Measurer.Measure may call this method, because a real
+// protocol could not know the answer.
 func (e InnerEnv) IsLiar(id NodeID) bool { return e.arena.cfg.IsLiar != nil && e.arena.cfg.IsLiar(id) }
 
-// setLying calls SetLying of the protocol and of the membership, as far as they are Liars.
+// setLying calls SetLying of the protocol if it is a Liar, and likewise of the membership.
 func (n *Node) setLying(isLying bool, claim float64) error {
 	if err := checkValue(claim); err != nil {
 		return err

@@ -34,9 +34,9 @@ type admission struct {
 // on such a time, as for Limits.Retain: without this limit, a message from the far future would never be forgotten.
 const MaxClockLead = time.Minute
 
-// MaxPath returns the largest number of nodes that the path of a relay with the given relay limit can have. With
-// RelaysDuplicates, a copy can visit each node up to 2*relays times. Drivers refuse longer paths before they allocate
-// them.
+// MaxPath returns the largest number of nodes on the path of a packet whose relay limit is relays. A path can be longer
+// than the network is large: with RelaysDuplicates, a copy can visit each node up to 2*relays times. Drivers refuse a
+// path that exceeds MaxPath before they allocate it.
 func (n *Node) MaxPath(relays uint8) int {
 	arena := n.arena
 	if arena.admission.Nodes == 0 {
@@ -60,7 +60,8 @@ func (n *Node) MaxPath(relays uint8) int {
 func (n *Node) screen(from NodeID, p *Packet) bool {
 	m := p.Message
 
-	// Peers would refuse the path once this node has extended it, and so never get the message. Keep only its ends.
+	// If the path has no room for this node, peers would refuse the relay and never get the message. So shorten the
+	// path to its two ends.
 	if p.Path.Len() >= n.MaxPath(p.Relays) {
 		ends := slices.Compact([]NodeID{m.Origin, from}) // one node, if the sender is the origin
 		p.Path = n.Paths().New(ends)
@@ -83,7 +84,8 @@ func (n *Node) screen(from NodeID, p *Packet) bool {
 
 	// The message is new, so it needs room.
 	if sparePath, hadSpare := n.store.releaseSpare(m); hadSpare {
-		// The spare has reserved room for the message, but only with the spare's own path.
+		// The spare has reserved room for the message with the spare's path. The path of this copy may need more room.
+		// If the copy does not fit, it takes the spare's path.
 		if !n.store.tryRoom(m.size()) {
 			p.Path = sparePath
 			n.Paths().dropUncharged()
@@ -98,7 +100,7 @@ func (n *Node) screen(from NodeID, p *Packet) bool {
 }
 
 // relayUnstored relays a message for which the store has no room, but only on its first arrival. The relay goes to all
-// peers, whatever the protocol is, because they cannot ask this node for the message later.
+// peers, whatever the protocol is, because a peer cannot ask later for a message that this node has not stored.
 func (n *Node) relayUnstored(from NodeID, p *Packet) {
 	limits := &n.arena.admission
 	limits.missed = true
@@ -111,8 +113,8 @@ func (n *Node) relayUnstored(from NodeID, p *Packet) {
 	n.sendToPeers(Packet{Kind: Relay, Message: p.Message, Path: path, Relays: p.Relays}, from)
 }
 
-// Full reports whether the last new message found no room, and no message was forgotten since. A store that is at
-// least half empty does not count as full, because then that one text was just too large.
+// Full reports whether the last new message found no room, and no message was forgotten since. If at least half of the
+// store was free, Full is false: that one message was merely too large.
 func (s *Store) Full() bool { return s.arena.admission.full }
 
 // tryRoom reports whether there is room for a new message with the given Message.size, and notes the result for Full.
@@ -150,9 +152,9 @@ func (s *Store) declines(key Key) bool {
 	return !s.retains(key) || (s.Full() && s.arena.admission.passed.has(key))
 }
 
-// forgetOld forgets the messages that are too old, and sets the timer for its next run. If it has freed memory, it
-// fetches the messages for which there was no room. It runs at multiples of a fixed period, so that all nodes forget
-// the same messages at the same moment.
+// forgetOld forgets the messages that are too old, and sets the timer for its next run. If that frees memory, the node
+// fetches from its peers the messages for which it had no room. forgetOld runs at multiples of a fixed period, so that
+// all nodes forget the same messages at the same moment.
 func (n *Node) forgetOld() {
 	limits := &n.arena.admission
 	if limits.Retain == 0 {

@@ -12,9 +12,9 @@ import (
 //
 //   - A node that has sent nothing for the linger time sends at once.
 //   - Otherwise a packet waits for the linger time, and all packets that follow meanwhile leave with it.
-//   - A waiting relay is dropped if the peer that it is meant for sends the same message to this node. To give peers
-//     time for that, the first packet waits the whole linger time. In Nagle's algorithm (RFC 896) it would wait only
-//     for the rest of that time.
+//   - A waiting relay is dropped if its receiver sends the same message to this node. To give peers time for that,
+//     the linger time counts from when the first packet begins to wait, and not from the last send. This differs
+//     from Nagle's algorithm (RFC 896).
 //   - A message from a client leaves at once, since no peer can have it yet. But if such a message has already left
 //     at once within the linger time, the next one waits.
 //
@@ -43,8 +43,8 @@ type peerMessage struct {
 	key  Key
 }
 
-// A node sends its batch early when the waiting packets reach one of these limits, multiplied by the number of its
-// peers. Larger batches save next to nothing, and would fill outboxes.
+// These limits are per peer: a node with 4 peers sends its batch early once 4 × maxBatchPackets packets wait. Larger
+// batches save next to nothing, and would fill outboxes.
 const (
 	maxBatchPackets = 256
 	maxBatchBytes   = 64 << 10

@@ -23,7 +23,7 @@ type Cause uint8
 
 // The causes.
 const (
-	Contact     Cause = iota // the node was given this member when it joined
+	Contact     Cause = iota // the member is one of the contacts that the node was given for joining
 	Told                     // another node, or the member itself, reported the state
 	NoAnswer                 // the member did not answer a probe, a request or a suspicion
 	LinkLost                 // the link broke, or could not be opened
@@ -42,7 +42,7 @@ func (c Cause) String() string {
 // Member is what a node knows about another node.
 type Member struct {
 	ID          NodeID
-	Incarnation uint32        // a version that the member raises to refute a suspicion; 0 if there is none
+	Incarnation uint32        // the member raises it to refute a suspicion; 0 if the membership does not use it
 	Since       time.Duration // when the member got this state or was added to the list, since the Unix epoch
 	By          NodeID        // the node that reported the state; 0 if none did
 	State       MemberState

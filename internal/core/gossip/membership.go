@@ -304,7 +304,8 @@ func (n *Node) handleAsMember(ev *Event) bool {
 		m.LinkFailed(e, ev.Peer)
 		e.ResetLink(ev.Peer)
 	case ev.Kind == LinkClosed:
-		// Without a link, this node would not notice the death of the peer, and so would never deliver its spares.
+		// Without a link, this node would not notice if the peer died, and would never deliver the peer's spares. So
+		// it delivers them now.
 		n.deliverSpares(ev.Peer)
 	case ev.Kind != Receive || ev.Packet == nil:
 		return false

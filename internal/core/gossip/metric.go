@@ -6,9 +6,9 @@ import (
 	"gossip/protocol"
 )
 
-// Metric is like protocol.Metric, but for a protocol or a membership, and with full names such as "gossipsub_mesh". A
-// Behavior or Membership that has metrics must be a protocol.Measurer. Its Measure method gets an InnerEnv as the
-// Oracle.
+// Metric is like protocol.Metric, but it may also belong to a membership, and its names are full names such as
+// "gossipsub_mesh". A Behavior or Membership that has metrics must be a protocol.Measurer. Its Measure method gets an
+// InnerEnv as the Oracle.
 type Metric struct {
 	Name, Unit, Doc string
 	Ratio           [2]string

@@ -135,9 +135,9 @@ func (n *Node) Behavior() protocol.Behavior { return n.behavior }
 
 // Leaving reports whether the node is still handing its messages and its shared state to its peers after a Leave.
 //
-// The messages count as handed on when every peer with a link, and at least one peer, has those messages whose topics
-// it subscribes to. For the shared state, one peer is enough. A driver that cannot wait that long may stop the node,
-// but messages that only this node has are then lost.
+// The node is done with its messages when every peer with a link has all messages of the topics that it subscribes to.
+// There must be at least one such peer. The node is done with its shared state when one peer has that state. A driver
+// that cannot wait that long may stop the node, but messages that only this node has are then lost.
 func (n *Node) Leaving() bool {
 	if !n.leaveRequested() {
 		return false
@@ -180,9 +180,9 @@ func (n *Node) ensureExtras() *extras {
 
 func (n *Node) ensureSessions() *sessions { return &n.ensureExtras().sessions }
 
-// Restore stores a message that an earlier process of this node had, with its first arrival. If the key was restored
-// before, the text that wins the conflict stays. Restore must be called before Start. It does not check the limits,
-// because the message was within them when it first arrived.
+// Restore stores a message that an earlier process of this node had, and the message's first arrival. If the key was
+// restored before, the node keeps the text that wins the conflict. Restore must be called before Start. It does not
+// check the limits, because the message was within them when it first arrived.
 func (n *Node) Restore(m *Message, relays uint8, first Arrival) {
 	i, known := n.store.Find(m.Key)
 	if !known {

@@ -35,7 +35,7 @@ func (n *Node) contentOf(notice Notice) *Control {
 		return &cached.control
 	}
 
-	// Reuse the memory of the cached content. If a packet may still refer to that content, allocate a new one.
+	// Overwrite the cached content, unless there is none or a packet may still refer to it.
 	if cached == nil || n.mayBeInUse(&cached.control) {
 		cached = new(singleNotice)
 		cached.control.Notices = cached.notices[:]

@@ -17,8 +17,8 @@ func (p *Protocol) Overlay() string {
 	return "mesh"
 }
 
-// SplitPeers calls the method of a protocol.Splitter. With any other protocol, it reports that no peer is lazy. It may
-// be called between two Steps.
+// SplitPeers calls the Behavior's SplitPeers if the Behavior is a protocol.Splitter. Otherwise it returns an empty list
+// of lazy peers, which means that all peers are eager. It may be called between two Steps.
 func (n *Node) SplitPeers(topic string) (listed []NodeID, areEager bool) {
 	if s, ok := n.behavior.(protocol.Splitter); ok {
 		return s.SplitPeers(topic)
@@ -32,8 +32,8 @@ func (p *Protocol) DescribesNodes() bool {
 	return describes
 }
 
-// Describe calls the method of a protocol.Describer. With any other protocol, it returns the zero State. It may be
-// called between two Steps.
+// Describe calls the Behavior's Describe if the Behavior is a protocol.Describer. Otherwise it returns the zero State.
+// It may be called between two Steps.
 func (n *Node) Describe() protocol.State {
 	if d, ok := n.behavior.(protocol.Describer); ok {
 		return d.Describe(n.env())
@@ -41,8 +41,8 @@ func (n *Node) Describe() protocol.State {
 	return protocol.State{}
 }
 
-// KeepsMesh reports whether the Behavior is a protocol.Settler. The name comes from the usual case: a protocol that
-// needs time to add a new peer to its mesh, which is called grafting.
+// KeepsMesh reports whether the Behavior is a protocol.Settler. The usual Settler keeps a mesh, and needs time to graft
+// (add) a new peer to that mesh. KeepsMesh and IsGrafting are named after this case.
 func (p *Protocol) KeepsMesh() bool {
 	_, keeps := p.setup.New().(protocol.Settler)
 	return keeps
@@ -51,6 +51,6 @@ func (p *Protocol) KeepsMesh() bool {
 // IsGrafting reports whether the Behavior is a protocol.Settler that is still settling. It may be called between two
 // Steps.
 func (n *Node) IsGrafting() bool {
-	m, keeps := n.behavior.(protocol.Settler)
-	return keeps && m.IsSettling(n.env())
+	settler, ok := n.behavior.(protocol.Settler)
+	return ok && settler.IsSettling(n.env())
 }

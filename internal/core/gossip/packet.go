@@ -20,9 +20,8 @@ type Packet struct {
 	Number          uint16   // with ValueContent, it matches a reply to its request; in a Poke, it is Dropped or 0
 }
 
-// Set copies q to p, field by field. That is faster than an assignment if q was written only a moment ago. An
-// assignment reads in wide loads, and a processor stalls if such a load covers several narrow stores that it has just
-// made.
+// Set copies q to p, field by field. That is faster than *p = *q if the fields of q were written only a moment ago:
+// *p = *q reads q in wide loads, and a processor stalls if one load covers several recent, narrow stores.
 func (p *Packet) Set(q *Packet) {
 	p.Kind = q.Kind
 	p.Relays = q.Relays
@@ -35,7 +34,8 @@ func (p *Packet) Set(q *Packet) {
 	p.SumWeight.Weight = q.SumWeight.Weight
 }
 
-// Dropped is the Number of a Poke that reports that earlier packets were dropped because their outbox was full.
+// Dropped is a value for the Number of a Poke. It tells the receiver that the sender has dropped packets because the
+// outbox was full.
 const Dropped = 1
 
 // SumWeight is an amount of mass in an aggregation, see MassHolder. It is stored in the Packet itself, so that an

@@ -33,8 +33,9 @@ type PacketKind struct {
 	CarriesMass bool
 	// CarriesModel says that the body is a ModelBody. Byzantine nodes withhold or corrupt it.
 	CarriesModel bool
-	// Urgent gives the packet the priority Immediate, which is above the priority Urgent of urgent messages. Such a
-	// packet does not wait for a batch (see lingering), and overtakes all packets in the upload queue of its sender.
+	// Urgent gives the packet the priority Immediate. Such a packet does not wait for a batch (see lingering), and
+	// overtakes all packets in the upload queue of its sender. The priority named Urgent is a different, lower one,
+	// which urgent messages have.
 	Urgent bool
 }
 

@@ -22,8 +22,8 @@ func (p *Path) Append(node NodeID) *Path { return new(PathAllocator).Append(p, n
 // PathAllocator allocates the elements of paths, in one of two ways:
 //
 //   - Without a cache, it allocates them in blocks. A block stays in memory as long as any of its paths does.
-//   - With a cache, it allocates each element separately. Blocks would never be freed, because new paths extend cached
-//     paths, so that each block would point to an older block.
+//   - With a cache, it allocates each element separately. New paths extend cached paths, so with blocks, each block
+//     would point to an older block, and no block would ever be freed.
 type PathAllocator struct {
 	blocks slab.Allocator[Path]
 
@@ -32,8 +32,8 @@ type PathAllocator struct {
 	recent []*Path
 	newest *Path // the element that was added to the cache last
 
-	// bytes is the memory of the uncharged elements: those that were allocated, but that no message counts in its
-	// share of Store.Bytes yet. See takeBytes.
+	// bytes is the memory of the uncharged elements. An element is uncharged from its allocation until a message adds
+	// its size to Store.Bytes; see takeBytes.
 	bytes int64
 }
 
@@ -54,8 +54,8 @@ func (a *PathAllocator) New(ids []NodeID) (p *Path) {
 	return p
 }
 
-// Reuse saves the caller a call of New with the nodes of p. If p is in the cache, New would return p itself. Reuse then
-// returns true, and the caller can use p as if New had returned it. Otherwise the caller has to call New.
+// Reuse reports whether the caller can use p instead of calling New with the nodes of p. This is the case if p is in
+// the cache, because New would then return p itself. Like New, Reuse first drops the uncharged elements.
 func (a *PathAllocator) Reuse(p *Path) bool {
 	a.dropUncharged()
 	return a.recent != nil && a.recent[p.hash%recentPaths] == p
@@ -102,8 +102,9 @@ func (a *PathAllocator) takeBytes() int64 {
 	return bytes
 }
 
-// dropUncharged removes the uncharged elements from the cache. Otherwise a later path could get them from the cache,
-// and no message would ever be charged for their memory. They are the last elements of the path that ends at newest.
+// dropUncharged removes the uncharged elements from the cache. Otherwise a later path could reuse them, and no message
+// would ever be charged for their memory. The uncharged elements are a.newest and the elements right before it on its
+// path.
 func (a *PathAllocator) dropUncharged() {
 	uncharged := a.takeBytes()
 	for p := a.newest; p != nil && uncharged > 0; p = p.before {

@@ -8,14 +8,16 @@ type pendingPoke struct {
 	at     time.Duration // when to send the Poke; 0 if none is planned
 }
 
-// pokeDelay lets one Poke announce many messages. Each Poke makes a peer start a session.
+// pokeDelay is how long a planned Poke waits, so that it covers many messages. That saves sessions, because each Poke
+// makes a peer start one.
 const pokeDelay = 20 * time.Millisecond
 
 // poke tells all peers but except to reconcile with this node.
 func (n *Node) poke(except NodeID) { n.sendToPeers(Packet{Kind: Poke}, except) }
 
-// schedulePoke makes sure that the node's other peers learn of a message that a repair from peer has brought. If a
-// session is pulling from that peer, they get a Poke when the session ends. Otherwise they get it after pokeDelay.
+// schedulePoke plans a Poke for the node's other peers, after a repair from peer has brought a message. If a catch-up
+// session with peer is active, the Poke is sent when that session ends. Otherwise it is sent after pokeDelay. If peer
+// is noNode, all peers get the Poke.
 func (s *sessions) schedulePoke(n *Node, peer NodeID) {
 	for i := range s.active {
 		if s.active[i].peer == peer && s.active[i].isCatchUp {

@@ -11,8 +11,8 @@ func (n *Node) Previews(kind *PacketKind) bool {
 	return isPreviewer && kind == Relay
 }
 
-// preview shows the protocol a message whose Receive event is delayed. It does so only if that event would deliver the
-// message.
+// preview shows a message to the protocol ahead of its delayed Receive event. It skips a message that the Receive event
+// would not deliver.
 func (n *Node) preview(from NodeID, p *Packet) {
 	if !n.Previews(p.Kind) {
 		return

@@ -3,7 +3,7 @@ package gossip
 import "slices"
 
 // Priority decides in which order packets leave when they wait for a link. Packets of the same priority keep their
-// order, and so do Ordinary and AfterUrgent packets among each other. Package uplink has the queue.
+// order. Ordinary and AfterUrgent packets never overtake each other either. Package uplink has the queue.
 type Priority uint8
 
 // The priorities, ascending.
@@ -14,7 +14,8 @@ const (
 	// Urgent packets carry, announce or request an urgent message. They overtake Ordinary packets, but Ordinary packets
 	// still get a share of the link.
 	Urgent
-	// Immediate is the priority of the kinds with PacketKind.Urgent. Such packets overtake all others.
+	// Immediate packets overtake all others. A packet is Immediate if its kind has the flag PacketKind.Urgent, which
+	// despite its name has nothing to do with urgent messages.
 	Immediate
 )
 
@@ -29,8 +30,8 @@ func (p *Packet) Priority() Priority {
 	return p.ControlPriority
 }
 
-// prioritize sets the priority of the control packets that concern urgent messages, in the actions from index first
-// on. So no protocol has to know about priorities.
+// prioritize sets the priority of the control packets that concern urgent messages, so that no protocol has to know
+// about priorities. It looks only at the actions from the index first onward.
 func (n *Node) prioritize(first int) {
 	arena := n.arena
 	end := len(arena.actions) // the actions that prioritizeNotices appends already have their priority
@@ -56,8 +57,8 @@ func (n *Node) prioritize(first int) {
 	}
 }
 
-// prioritizeNotices moves the notices of urgent messages to an Urgent packet. The other notices must stay Ordinary. If
-// they overtook the queue too, the peer would request messages that are already queued for it.
+// prioritizeNotices moves the notices of urgent messages to an Urgent packet. The notices of ordinary messages stay
+// Ordinary: if they overtook the queue too, the peer would request messages that are already queued for it.
 func (n *Node) prioritizeNotices(peer NodeID, p *Packet) {
 	isUrgent := func(notice Notice) bool { return n.isUrgent(notice.Key) }
 	if !slices.ContainsFunc(p.Control.Notices, isUrgent) {

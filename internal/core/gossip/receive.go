@@ -16,7 +16,8 @@ func (n *Node) receive(from NodeID, p *Packet) {
 			n.receiveContent(from, p)
 			return
 		}
-		// The packet is a signal, or has one of the Extension.InnerKinds, whose content is in InnerEnv.Received.
+		// A packet without Control is a signal, or its kind is one of Extension.InnerKinds. The protocol reads the
+		// content of an inner kind from InnerEnv.Received.
 		n.arena.received = p
 		n.behavior.Receive(n.env(), from, protocol.Packet{Kind: kind.Declared})
 	case kind == Sync:
@@ -24,7 +25,7 @@ func (n *Node) receive(from NodeID, p *Packet) {
 	case kind.Content == StateContent:
 		n.ensureSharedState().receive(n, from, kind, p.Control.State)
 	case kind == Poke && n.isReliable():
-		if p.Number == Dropped { // the peer has had a LinkDrained event
+		if p.Number == Dropped { // the peer has dropped packets for this node, because its outbox was full
 			n.ensureSessions().restart(n, from)
 		} else {
 			n.ensureSessions().pullFrom(n, from)

@@ -81,8 +81,8 @@ func newReconciliation(store *Store, sc scope, push, pull bool) *reconciliation 
 // startWithAll builds the first packet of a session, which describes all keys.
 func (r *reconciliation) startWithAll() { r.describe(Bound{}, LastBound()) }
 
-// answer builds the reply to a packet of the other node. The messages that the other node asks for come first. If
-// they do not all fit, the reply has only one fingerprint for all that remains, so that the other node asks again.
+// answer builds the reply to a packet of the other node. It first adds the messages that the other node asks for, and
+// then compares the ranges. If those messages do not all fit, it postpones the rest of them and all the ranges.
 func (r *reconciliation) answer(p *SyncPacket) {
 	r.peerFull = p.Full
 	if r.push {
@@ -113,8 +113,8 @@ func (r *reconciliation) answer(p *SyncPacket) {
 	}
 }
 
-// postpone puts off keys and ranges until the other node asks again. For that, it adds the fingerprint of the smallest
-// range that includes them all.
+// postpone puts off keys and ranges. It adds one fingerprint, of the smallest range that includes them all. The
+// mismatch of this fingerprint makes the other node ask again.
 func (r *reconciliation) postpone(keys []Key, ranges []Range) {
 	var bounds []Bound
 	for _, k := range keys {
@@ -159,8 +159,10 @@ func (r *reconciliation) compareFingerprint(theirs *Range) {
 	switch {
 	case len(mine) == theirs.Count && mine.fingerprint() == theirs.Fingerprint:
 		// Both nodes have the same messages in this range.
-	case len(mine) == 0 && !r.pull, theirs.Count == 0 && !r.push:
-		// Messages are missing only in a direction in which this session moves none.
+	case len(mine) == 0 && !r.pull:
+	// Only this node lacks messages, and it does not ask for any.
+	case theirs.Count == 0 && !r.push:
+		// Only the other node lacks messages, and this node does not send any.
 	default:
 		r.describe(theirs.From, theirs.To)
 	}
@@ -225,7 +227,7 @@ func (r *reconciliation) compareList(theirs *Range) Bound {
 		}
 
 		// A peer whose store is full gets this node's keys instead of messages, so that it can choose what to ask for.
-		// If this node is full too, it sends nothing, because the two would exchange keys forever.
+		// If this node is full too, it sends no keys either, because the two nodes would exchange keys forever.
 		if r.peerFull {
 			if !r.store.Full() {
 				r.describe(theirs.From, theirs.To)
@@ -241,8 +243,8 @@ func (r *reconciliation) compareList(theirs *Range) Bound {
 	return theirs.To
 }
 
-// lists reports whether the range has the key of the entry at index k, with the same text. If the range has no
-// TextHashes, any text counts as the same.
+// lists reports whether r.Keys[k] exists and stands for the message of e: both the key and the hash of the text must
+// match. If the range has no TextHashes, the key alone decides.
 func (r *Range) lists(k int, e *entry) bool {
 	if k >= len(r.Keys) || r.Keys[k] != e.Key {
 		return false

@@ -81,7 +81,8 @@ type view struct {
 }
 
 // maxViews bounds the memory of the views. A session needs two views: one for its first packet, and one for the later
-// packets (see scope). If more than maxViews scopes are used in turn, the store is scanned once per session.
+// packets (see scope). If sessions take turns with more than maxViews scopes, their views are evicted before they can
+// be reused, and each session has to scan the store.
 const maxViews = 4
 
 // countTopic notes that a message with a topic entered (1) or left (-1) the sorted keys.
@@ -132,13 +133,13 @@ func (s *Store) keysIn(sc scope) keySet {
 	return v.keys
 }
 
-// useView returns the view of a scope, and moves it to the front of the cache. It creates the view if necessary, in
-// place of the least recently used view if the cache is full.
+// useView returns the view of a scope, and moves it to the front of the cache. It creates the view if necessary. If
+// the cache is full, a new view evicts the least recently used view.
 func (s *Store) useView(sc scope) *view {
 	topics := s.more.topics
 	at := slices.IndexFunc(topics.views, func(v *view) bool { return v.scope.equal(sc) })
 	if at < 0 {
-		at = min(len(topics.views), maxViews-1)
+		at = min(len(topics.views), maxViews-1) // after the last view, or in its place if the cache is full
 		topics.views = append(topics.views[:at], s.newView(sc))
 	}
 

@@ -91,8 +91,8 @@ func (s *sessions) pullFrom(n *Node, peer NodeID) {
 	s.startNextPull(n)
 }
 
-// restart is called after packets between this node and a peer were dropped. They may include the packets of a
-// session, so the catch-up and the leave with this peer start again at once. If there was no catch-up, it plans one.
+// restart is called after packets between this node and a peer were dropped. A session may have lost packets too, so
+// restart starts any active catch-up or leave with this peer again at once. If no catch-up is active, it plans one.
 func (s *sessions) restart(n *Node, peer NodeID) {
 	hasCatchUp := false
 	for _, a := range slices.Clone(s.active) { // a copy, because start changes s.active
@@ -110,12 +110,13 @@ func (s *sessions) restart(n *Node, peer NodeID) {
 	}
 }
 
-// startForProtocol starts a session for InnerEnv.Reconcile, unless an earlier such session with the same peer still
-// waits for a reply. If each cycle of the protocol restarted the session, the session might never end.
+// startForProtocol starts a session for InnerEnv.Reconcile. It does nothing if the protocol already has a session with
+// this peer, and the last request of that session is younger than replyTimeout. Otherwise each cycle of the protocol
+// would restart the session, which might then never end.
 func (s *sessions) startForProtocol(n *Node, begun session) {
 	for _, a := range s.active {
-		isSameKind := a.peer == begun.peer && !a.isCatchUp && !a.isLeave
-		if isSameKind && n.now() < a.requestedAt+s.replyTimeout() {
+		isProtocolSession := !a.isCatchUp && !a.isLeave
+		if a.peer == begun.peer && isProtocolSession && n.now() < a.requestedAt+s.replyTimeout() {
 			return
 		}
 	}
@@ -140,10 +141,12 @@ func (s *sessions) startNextPull(n *Node) {
 	}
 }
 
-// shortenQueue starts several planned catch-ups at once, if the queue is long. It is called when a catch-up is
-// complete, at which point the node probably has most of what it lacked. It starts one catch-up for each second that
-// the waiting peers would take to reply one by one. Without this, a hub with slow links needs many times as long to
-// recover as its peers.
+// shortenQueue starts several planned catch-ups at once, if the queue is long. Without this, a hub with slow links
+// needs many times as long to recover as its peers. It is called when a catch-up is complete, because the node then
+// probably has most of the messages that it lacked.
+//
+// It starts one catch-up for each second that the waiting peers would take to reply one by one. For example, with 30
+// waiting peers and a reply time of 100 ms, it starts 3.
 func (s *sessions) shortenQueue(n *Node) {
 	waiting := len(s.pullQueue)
 	sequentialTime := time.Duration(waiting) * s.replyTime
@@ -196,7 +199,8 @@ const (
 
 // sendSync sends the ranges and keys that r has collected, as a packet of a session.
 func (n *Node) sendSync(s session, reply bool, r *reconciliation) {
-	// If nodes keep their first text, the peer must not notice a conflicting text. So leave out the hashes.
+	// With KeepsFirstText, the peer must not notice that its text of a message differs from this node's text. The
+	// hashes of the texts would show the difference, so leave them out.
 	if n.Protocol().info.KeepsFirstText {
 		for i := range r.ranges {
 			r.ranges[i].TextHashes = nil
@@ -226,7 +230,8 @@ func (s *sessions) receive(n *Node, from NodeID, p *SyncPacket) {
 
 	i := slices.IndexFunc(s.active, func(a session) bool { return a.peer == from && a.number == p.Session })
 	if i < 0 {
-		// The session is over, so the reply came too late. Double the estimate, to give later replies more time.
+		// The session is over, so the reply came too late. Give future replies more time: raise the estimate to
+		// replyTimeout, which normally doubles it.
 		s.replyTime = min(s.replyTimeout(), maxSessionTimeout)
 		return
 	}
@@ -279,7 +284,8 @@ func (s *sessions) handleReply(n *Node, i int, p *SyncPacket) {
 	if a.isLeave && !p.Full { // a full peer may not have stored the messages
 		s.addTaker(n, r.scope.peer)
 	}
-	if a.endAtStart > 0 && !a.peerLacked {
+	tracksPeer := a.endAtStart > 0
+	if tracksPeer && !a.peerLacked {
 		s.peerProgress.set(a.peer, a.endAtStart)
 	}
 	if a.isCatchUp && n.store.Len() > 0 {

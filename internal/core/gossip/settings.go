@@ -13,8 +13,11 @@ import (
 // Selection is a protocol and its membership, with the parameters that a user gave.
 type Selection struct {
 	Protocol   ProtocolInfo
-	Membership MembershipInfo    // the zero value means fixed peers
-	Params     map[string]string // the values by name, with full names for the membership; unknown names are ignored
+	Membership MembershipInfo // the zero value means fixed peers
+
+	// Params holds the values by parameter name. A parameter of the membership has its full name here; see
+	// MembershipInfo.FullName. Unknown names are ignored.
+	Params map[string]string
 
 	// OtherKinds are the packet kinds of other protocols and memberships. A node ignores them instead of
 	// refusing them, so nodes with different protocols can be peers.
@@ -78,8 +81,8 @@ func NewProtocol(s Selection) (_ *Protocol, err error) {
 	return p, nil
 }
 
-// withFollowed returns the given parameters, plus defaults from the membership: a parameter of the protocol that is not
-// given gets the value of the membership's parameter that it follows. See param.Param.Follows.
+// withFollowed returns the given parameters, plus defaults from the membership. A parameter of the protocol can follow
+// a parameter of the membership (see param.Param.Follows), and then has the same value unless the user gave another.
 func (p *Protocol) withFollowed(given map[string]string) map[string]string {
 	all := make(map[string]string)
 	ofMembership := param.ByName(p.membershipValues.Settings())
@@ -92,10 +95,10 @@ func (p *Protocol) withFollowed(given map[string]string) map[string]string {
 	return all
 }
 
-// Info returns the row of the protocol.
+// Info returns the description of the protocol.
 func (p *Protocol) Info() ProtocolInfo { return p.info }
 
-// Membership returns the row of the membership.
+// Membership returns the description of the membership.
 func (p *Protocol) Membership() MembershipInfo { return p.membership }
 
 // Params returns the parameters of the protocol, and then those of the membership with their full names.
@@ -209,8 +212,8 @@ func (p *Protocol) LongestDetection(nodes int) (periods float64) {
 	return 0
 }
 
-// PairCost returns the memory and the computing time that a simulation with a membership needs for each ordered pair
-// of nodes, if packets have the given latency.
+// PairCost returns what a simulation with a membership costs for each ordered pair of nodes: the memory, and the
+// computing time per period. The memory includes the packets in flight, and so grows with their latency.
 func (p *Protocol) PairCost(latency time.Duration) (bytes float64, perPeriod time.Duration) {
 	s := &p.membershipSetup
 	inFlight := float64(s.PairBytesSent) * float64(latency) / float64(s.Period)

@@ -28,12 +28,12 @@ type sharedState struct {
 	cycleTimer protocol.Cycle
 	retry      Alarm // fires when the answer to a Pull is overdue
 
-	// offeredAt is when the node last offered news. It is reset to 0 whenever a StatePacket arrives, so that later news
-	// at the same time gets an Offer of its own.
+	// offeredAt is when the node last offered news. The node offers news only once at the same instant. An arriving
+	// StatePacket resets offeredAt to 0, which allows another Offer at that instant.
 	offeredAt time.Duration
 
-	hasNews    bool          // the next cycle has to send an Offer to all peers, see manyPeers
-	pacedUntil time.Duration // before this time, a node with many peers postpones its offers to the next cycle
+	hasPostponedOffers bool          // the next cycle has to send an Offer to all peers, see manyPeers
+	pacedUntil         time.Duration // before this time, a node with many peers postpones its offers to the next cycle
 
 	confirmed uint64 // some peer has this node's writes up to this version
 	hasPulled bool   // some pull was completed
@@ -87,9 +87,9 @@ const (
 	// A node normally offers news to all its peers, since a peer may have no other link. With more than manyPeers
 	// peers, it does so at most once per cycle.
 	//
-	// In two cases it offers news to only fewOffers random peers: if each Offer would need a new link, or if it has
-	// more than manyPeers peers in a dense graph. The offers then miss about one node in 400, until a cycle reaches
-	// that node.
+	// A node offers news to only fewOffers random peers if each Offer would need a new link, or if the node has more
+	// than manyPeers peers in a dense graph. The offers then miss about one node in 400. That node gets the news
+	// from the Offer of a later cycle.
 	manyPeers = 1024
 	fewOffers = 6
 
@@ -122,7 +122,7 @@ func (n *Node) State() *crdt.Replica {
 func (n *Node) HasState() bool { return n.State() != nil && n.State().Hash() != crdt.Hash{} }
 
 // HasFetchedState reports whether the node has pulled the state of at least one peer, and of every peer that a
-// FetchState event has named. It does not wait for a peer that is overdue, or whose state does not fit.
+// FetchState event has named. A named peer is left out if its answer is overdue, or if its state does not fit.
 func (n *Node) HasFetchedState() bool {
 	s := n.sharedState()
 	isAwaited := func(pl *pull) bool { return pl.isFetch && !pl.isOverdue() && !pl.isBlocked() }
@@ -250,7 +250,8 @@ func (s *sharedState) merge(n *Node, from NodeID, d crdt.Delta) {
 	}
 }
 
-// offerNews tells peers that the state has changed. The peer except gets no Offer. See manyPeers for who gets one.
+// offerNews tells peers that the state has changed. It skips the peer whose ID is except. The comment of manyPeers
+// says which other peers get an Offer.
 func (s *sharedState) offerNews(n *Node, except NodeID) {
 	s.cycleTimer.Hurry(n.inner())
 	if s.offeredAt == n.now() {
@@ -266,14 +267,14 @@ func (s *sharedState) offerNews(n *Node, except NodeID) {
 			s.offer(n, peer)
 		}
 	case hasMany && n.now() < s.pacedUntil:
-		s.hasNews = true
+		s.hasPostponedOffers = true
 	default:
 		s.offerToAll(n, except)
 	}
 }
 
 func (s *sharedState) offerToAll(n *Node, except NodeID) {
-	s.hasNews = false
+	s.hasPostponedOffers = false
 	s.pacedUntil = n.now() + stateInterval
 
 	for k := range n.peers.Len() {
@@ -379,7 +380,7 @@ func (s *sharedState) timerFired(n *Node, timer Timer) {
 
 	if s.cycleTimer.Due(n.inner(), timer) {
 		s.expire(n)
-		if s.hasNews {
+		if s.hasPostponedOffers {
 			s.offerToAll(n, noNode)
 		} else if n.peers.Len() > 0 {
 			s.offer(n, n.inner().DrawOne(n.peers))
@@ -401,7 +402,7 @@ func (s *sharedState) expire(n *Node) {
 		n.addAction(StateExpired, 0).Packet.Control = &Control{State: &StatePacket{Delta: expired}}
 	}
 
-	since := n.now() - maxSilence
-	s.transfers = slices.DeleteFunc(s.transfers, func(tr *transfer) bool { return tr.usedAt < since })
-	s.pulls = slices.DeleteFunc(s.pulls, func(pl *pull) bool { return pl.refused != nil && pl.heardAt < since })
+	cutoff := n.now() - maxSilence
+	s.transfers = slices.DeleteFunc(s.transfers, func(tr *transfer) bool { return tr.usedAt < cutoff })
+	s.pulls = slices.DeleteFunc(s.pulls, func(pl *pull) bool { return pl.refused != nil && pl.heardAt < cutoff })
 }

@@ -8,14 +8,14 @@ import (
 	"gossip/internal/core/crdt"
 )
 
-// transfer is an outgoing delta for which a peer needs several requests. All its parts come from one snapshot, so that
-// the transfer ends however fast the state changes. The snapshot may be dropped at any time, because the parts from a
-// later snapshot are consistent with the parts that were already sent.
+// transfer is an outgoing delta for which a peer needs several requests. All its parts come from one snapshot, so the
+// transfer ends even if the state keeps changing. It is safe to drop the snapshot at any time: the transfer continues
+// from a later snapshot, whose parts are consistent with the parts that were already sent.
 type transfer struct {
 	peer     NodeID
 	snapshot *crdt.Replica
 	usedAt   time.Duration // when the peer last sent a request
-	isSent   bool          // the last part has been sent; the snapshot stays in case that part gets lost
+	isSent   bool          // the whole delta has been sent; the snapshot stays in case the last part gets lost
 }
 
 // The window is the size of the answer to one Pull, as a multiple of ArenaConfig.Budget. The answer consists of parts,
@@ -33,7 +33,7 @@ func (s *sharedState) answer(n *Node, peer NodeID, request *StatePacket) {
 
 	i := slices.IndexFunc(s.transfers, func(t *transfer) bool { return t.peer == peer })
 	if i < 0 {
-		// A snapshot is needed only if the delta does not fit into the first window.
+		// There is no transfer yet, so answer from the current state. Take a snapshot only if more parts remain.
 		hasMore := s.sendWindow(n, peer, s.replica, request)
 		if hasMore {
 			t := &transfer{peer: peer, snapshot: s.replica.Clone(), usedAt: n.now()}
@@ -58,7 +58,7 @@ func (s *sharedState) sendWindow(n *Node, peer NodeID, source *crdt.Replica, req
 	window := cmp.Or(request.Window, firstWindow)
 	window = min(max(window, 1), maxWindow)
 
-	// The last part may take a whole budget. room is what remains of the window for the parts before it.
+	// One budget is reserved for the last part of the window. room is the number of bytes left for the other parts.
 	room := (window - 1) * budget
 
 	part := StatePacket{Number: request.Number, Hash: source.Hash(), From: source.Self().Owner}
@@ -90,18 +90,19 @@ func (s *sharedState) endSentTransfer(peer NodeID) {
 	s.transfers = slices.DeleteFunc(s.transfers, func(t *transfer) bool { return t.peer == peer && t.isSent })
 }
 
-// limitSnapshots drops the snapshots that keep too many replaced entries in memory, see IsStale. It never drops the
-// oldest snapshot, transfers[0], so that every transfer eventually completes.
+// limitSnapshots drops the stale snapshots; see IsStale. It never drops the oldest snapshot, transfers[0], so that
+// every transfer eventually completes.
 func (s *sharedState) limitSnapshots(n *Node) {
 	if len(s.transfers) > 1 {
-		others := slices.DeleteFunc(s.transfers[1:], func(t *transfer) bool { return n.IsStale(t.snapshot) })
-		s.transfers = s.transfers[:1+len(others)]
+		// DeleteFunc works in place, so the transfers that it keeps follow transfers[0].
+		kept := slices.DeleteFunc(s.transfers[1:], func(t *transfer) bool { return n.IsStale(t.snapshot) })
+		s.transfers = s.transfers[:1+len(kept)]
 	}
 }
 
-// IsStale reports whether a clone of the shared state should be dropped, because it may keep too many entries in memory
-// that the state has replaced since. The allowed amount is half the size of the state or 32 MiB, whichever is more, but
-// at most half of the store limit. Without a store limit, no clone is stale.
+// IsStale reports whether a snapshot of the shared state may hold too much memory, and should be dropped. A snapshot
+// keeps entries in memory after the state has replaced them. These entries may take half the size of the state or
+// 32 MiB, whichever is more, but at most half of the store limit. Without a store limit, no snapshot is stale.
 func (n *Node) IsStale(snapshot *crdt.Replica) bool {
 	usage := n.State().Usage()
 	limit := n.arena.admission.Store

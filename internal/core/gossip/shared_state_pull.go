@@ -55,9 +55,9 @@ func (pl *pull) isOverdue() bool { return pl.tries > 1 }
 // isBlocked reports whether the pull waits after a refusal.
 func (pl *pull) isBlocked() bool { return pl.refused != nil && pl.isQueued() }
 
-// mayStart reports whether a queued pull has a chance to succeed, which is in doubt only after a refusal. Then the
-// peer's state must have changed, or this node's state must have shrunk. The peer's state can also shrink without a
-// change of its hash, when tombstones expire. So after a long time the pull may start in any case.
+// mayStart reports whether a queued pull has a chance to succeed. Without a refusal, it always has. After a refusal,
+// the pull waits for refusalPause, and then until the peer's hash has changed or this node's state has shrunk. It waits
+// at most maxSilence for such a change, because expiring tombstones shrink the peer's state without changing its hash.
 func (s *sharedState) mayStart(n *Node, pl *pull) bool {
 	r := pl.refused
 	if r == nil || n.now() >= r.until+maxSilence {
@@ -136,7 +136,7 @@ func (s *sharedState) requestNext(n *Node, pl *pull, window int) {
 }
 
 // repeat sends the last request again. It keeps the number, so that an answer counts however late it is. It asks for
-// a window of only one part, because on a slow link the first answer is still in flight.
+// a window of only one part, because on a slow link the answer to the first request may still be in flight.
 func (s *sharedState) repeat(n *Node, pl *pull) { s.request(n, pl, 1) }
 
 // request sends a Pull. Each try waits one sessionTimeout longer for the answer than the try before it.

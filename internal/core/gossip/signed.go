@@ -42,8 +42,8 @@ func (n *Node) reject(from NodeID, p *Packet) {
 	n.behavior.Refused(n.env(), from, p.Message.Key, protocol.BadSignature)
 }
 
-// forgers lists the peers that have sent a forged repair since their last Sync packet. The node still lacks those
-// messages, so without this list a reconciliation would ask the same peer for them again and again.
+// forgers lists the peers that have sent a forged repair since their last Sync packet. The node rejects such a repair,
+// and so still lacks the message. Without this list, a reconciliation would ask the forger for it again and again.
 type forgers []NodeID
 
 // maxForgers bounds the list of forgers, in case they never send another Sync packet.

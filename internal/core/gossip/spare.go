@@ -40,7 +40,7 @@ func (n *Node) KeepSpare(p Packet) (kept, isNew bool) {
 	if limits.spares == nil {
 		limits.spares = make(map[Key]Packet)
 	}
-	p.Kind = Repair // see deliverSpares
+	p.Kind = Repair // a spare is delivered as if a reconciliation had brought it
 	limits.spares[m.Key] = p
 	s.ensureMore().bytes += spareSize(m)
 	return true, true
@@ -53,12 +53,12 @@ func (n *Node) Spares() iter.Seq[Packet] { return maps.Values(n.arena.admission.
 func spareSize(m *Message) int64 { return recordBytes + m.size() + arrivalBytes + pathBytes }
 
 // releaseSpare removes the spare of a message, if there is one, and returns its path.
-func (s *Store) releaseSpare(m *Message) (path *Path, kept bool) {
+func (s *Store) releaseSpare(m *Message) (path *Path, found bool) {
 	if len(s.arena.admission.spares) == 0 {
 		return nil, false
 	}
-	spare, kept := s.arena.admission.spares[m.Key]
-	if !kept || !spare.Message.sameAs(m) {
+	spare, found := s.arena.admission.spares[m.Key]
+	if !found || !spare.Message.sameAs(m) {
 		return nil, false
 	}
 

@@ -41,7 +41,7 @@ func (n *Node) Step(now time.Duration, ev Event, actions []Action) ([]Action, er
 	case ev.Kind == TimerFired:
 		n.timerFired(ev.Timer)
 	default:
-		err = n.handle(&ev)
+		err = n.handleRareEvent(&ev)
 	}
 
 	// Post-process the packets that the event has caused.
@@ -78,8 +78,8 @@ func (n *Node) addAction(kind ActionKind, peer NodeID) *Action {
 
 func (n *Node) send(peer NodeID, p Packet) { n.addAction(Send, peer).Packet.Set(&p) }
 
-// handle handles the events that are rare compared with packets and timers.
-func (n *Node) handle(ev *Event) error {
+// handleRareEvent handles the events that are rare compared with packets and timers.
+func (n *Node) handleRareEvent(ev *Event) error {
 	switch ev.Kind {
 	case Start:
 		n.behavior.Start(n.env())
@@ -185,7 +185,7 @@ func (n *Node) linkDown(peer NodeID, change protocol.LinkChange) {
 }
 
 // linkDrained recovers from the loss of packets on a link that is still up. With a Reliable protocol, both ends fetch
-// what they lack: this node by restarting its sessions, and the peer because of a Poke.
+// what they lack: this node sends a Poke that makes the peer fetch, and restarts its own sessions.
 func (n *Node) linkDrained(peer NodeID) {
 	if s := n.sharedState(); s != nil {
 		s.linkChanged(n, LinkDrained, peer)
@@ -235,8 +235,8 @@ func (n *Node) publish(ev *Event) error {
 	return nil
 }
 
-// newKey returns a key that no stored message has. If the clock was set back before a restart, older messages may
-// already occupy the next times.
+// newKey returns a key that no stored message has. It skips the times that are taken: if the clock was set back before
+// a restart, stored messages may have times that the clock has yet to reach.
 func (n *Node) newKey() Key {
 	clock := &n.ensureExtras().clock
 	for {

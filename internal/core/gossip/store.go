@@ -18,7 +18,7 @@ type Arrival struct {
 type Record struct {
 	Message     *Message
 	Arrivals    []Arrival
-	WithoutPath uint32 // the number of further arrivals, whose paths are not kept
+	WithoutPath uint32 // the number of arrivals that are only counted, and are not in Arrivals
 	Relays      uint8  // relay limit
 	IsReplaced  bool   // a conflicting text has replaced the delivered text, see Replace
 	firstHash   uint16 // the hash of the text that was first delivered; only set if IsReplaced
@@ -31,7 +31,7 @@ type Store struct {
 	arena *Arena
 	first Record       // the record at position 0; it is inline because most simulated nodes have only one message
 	end   int          // see End
-	more  *storeExtras // nil until the store has a second message, a spare, or sorted keys
+	more  *storeExtras // nil until the store has a second message, a spare (see KeepSpare), or sorted keys
 }
 
 // storeExtras is the part of a Store that most simulated nodes, which have only one message, never need.
@@ -211,7 +211,7 @@ func (s *Store) find(key Key) (int, bool) {
 			if more.lastKeys[i%len(more.lastKeys)] != key {
 				continue
 			}
-			if more.forgotten == 0 || s.Has(i) { // the first test saves reading the record
+			if more.forgotten == 0 || s.Has(i) { // without gaps, Has need not read the record
 				return i, true
 			}
 		}
@@ -268,13 +268,12 @@ func (s *Store) add(m *Message, relays uint8) int {
 	more.rest.Add(r)
 	more.bytes += r.bytes
 
-	if i == scanLimit {
+	if i == scanLimit { // the store has just outgrown the scan
 		more.index = newIndex()
 		for j := range s.From(0) {
 			more.index.add(s, j)
 		}
-	}
-	if i > scanLimit {
+	} else if i > scanLimit {
 		more.index.add(s, i)
 	}
 	return i
@@ -286,9 +285,11 @@ const (
 	keepAllPaths = true
 )
 
-// addArrival adds an arrival whose path ends at the sender, and returns the path extended to this node. If the message
-// has enough paths or the store has no room, it only counts the arrival, and returns nil. With keepAllPaths, a message
-// never has enough paths.
+// addArrival adds an arrival whose path ends at the sender, and returns the path extended to this node. It only counts
+// the arrival, and returns nil, in two cases:
+//
+//   - The message has enough paths (see pathsFull), and keepsAll is false.
+//   - The arrival is a duplicate, and the store has no room for its path.
 func (s *Store) addArrival(n *Node, i int, path *Path, keepsAll bool) *Path {
 	r := s.record(i)
 	hasEnough := !keepsAll && n.pathsFull(len(r.Arrivals))
@@ -327,24 +328,25 @@ func (s *Store) addArrivalHere(n *Node, i int, path *Path, at time.Duration) {
 // store that is never reconciled pays nothing for it.
 func (s *Store) sortedKeys() keySet {
 	more := s.ensureMore()
-	// The positions below known were sorted before. This includes the gaps, since forgetBefore sorts first.
-	known := len(more.sorted) + more.forgotten
-	if known == s.end {
+	// Each position that an earlier call has sorted is either still in more.sorted, or forgotten. All forgotten
+	// positions were sorted, because forgetBefore begins by calling sortedKeys.
+	firstUnsorted := len(more.sorted) + more.forgotten
+	if firstUnsorted == s.end {
 		return more.sorted
 	}
 
-	added := make([]entry, s.end-known)
+	added := make([]entry, s.end-firstUnsorted)
 	for i := range added {
-		m := s.record(known + i).Message
-		added[i] = entry{Key: m.Key, textHash: m.textHash(), position: known + i}
+		m := s.record(firstUnsorted + i).Message
+		added[i] = entry{Key: m.Key, textHash: m.textHash(), position: firstUnsorted + i}
 		more.countTopic(m.Topic, 1)
 	}
 	more.sorted.add(added)
 	return more.sorted
 }
 
-// minPathsKept is the number of paths that a node keeps for each message. A node with at least as many peers keeps one
-// path more than it has peers. Without a limit, protocols that send a message again and again could fill the memory.
+// minPathsKept sets the default limit on the paths of one message, which is max(minPathsKept, number of peers + 1).
+// Without a limit, protocols that send a message again and again could fill the memory.
 const minPathsKept = 64
 
 // pathsFull reports whether a message with the given number of arrivals gets no more paths.

@@ -5,8 +5,8 @@ import "time"
 // FirstMembershipTimer is the first number of the membership's timers. The protocol's timers have lower numbers, and
 // the core's timers begin at firstCoreTimer.
 //
-// Drivers need not interpret a Timer, but only hand it back. Each SetTimer action fires once. A driver never has to
-// cancel one, because it does no harm if a timer fires that is no longer needed.
+// A driver need not interpret a Timer; it only hands the Timer back. Each SetTimer action fires once. A driver never
+// has to cancel a timer, because an obsolete timer does no harm when it fires.
 const FirstMembershipTimer Timer = 64
 
 const firstCoreTimer Timer = 128
@@ -45,8 +45,8 @@ func (e InnerEnv) SetTimer(t Timer, at time.Duration) {
 // DropTimer is like Env.DropTimer, but also accepts the timers of the membership and the core.
 func (e InnerEnv) DropTimer(t Timer) { e.node().addAction(DropTimer, 0).Timer = t }
 
-// Within returns a random time after now, and at most interval later. With it, nodes that start together do not act
-// together.
+// Within returns a random time after now, and at most interval later. This jitter keeps nodes that start together from
+// acting together.
 func (e InnerEnv) Within(interval time.Duration) time.Duration {
 	wait := 1 + e.Rand().Int64N(int64(interval)) // 1 ns to interval
 	return e.Now() + time.Duration(wait)

@@ -60,9 +60,9 @@ func (n *Node) Topics() []string {
 // Subscribes reports whether the node takes the messages of a topic. Every node takes messages without a topic.
 func (n *Node) Subscribes(topic string) bool { return topic == "" || n.interest().includes(topic) }
 
-// takes reports whether the node handles a copy of a message, as far as its topic is concerned. Without a subscription,
-// a node handles only copies of its own messages: an origin keeps these whatever their topic is, and gets them back as
-// repairs after a restart.
+// takes reports whether the topic of a message lets the node handle a copy of that message. It does if the node
+// subscribes to the topic. Otherwise the node handles only copies of its own messages. An origin stores its messages
+// whatever their topic is, and after a restart it gets them back as repairs.
 func (n *Node) takes(p *Packet, isStored bool) bool {
 	if n.Subscribes(p.Message.Topic) {
 		return true
@@ -106,8 +106,8 @@ func (n *Node) setFirstTopics(topics []string) error {
 }
 
 // setSubscriptions subscribes to topics, or unsubscribes from them. It applies all changes before it tells the
-// protocol of the first change. A protocol's packets carry the whole list of topics, so if the protocol saw each
-// intermediate list, it would send them all, which takes quadratic time.
+// protocol of the first change. A protocol's packets carry the whole list of topics, so the protocol would otherwise
+// send one list for each change, which takes quadratic time.
 func (n *Node) setSubscriptions(topics []string, subscribes bool) error {
 	changed, err := n.topicsToChange(topics, subscribes)
 	if err != nil {
@@ -128,7 +128,8 @@ func (n *Node) setSubscriptions(topics []string, subscribes bool) error {
 	} else {
 		all = slices.DeleteFunc(slices.Clone(n.Topics()), isChanged)
 
-		// The origins rely on the spares of these topics. Deliver them now, while the node still takes these topics.
+		// Origins rely on this node's spare copies of their messages; see KeepSpare. Deliver the spares of the changed
+		// topics now, while the node still subscribes to them.
 		n.deliverSparesIf(func(m *Message) bool { return isChanged(m.Topic) })
 	}
 

@@ -24,7 +24,8 @@ const (
 	Choice   Type = "choice" // one of Param.Choices
 )
 
-// Param declares one parameter of a protocol or a membership.
+// Param declares one parameter of a protocol or a membership. An "earlier" parameter is one that precedes this
+// parameter in the list of declarations.
 type Param struct {
 	Name string
 	Type Type
@@ -45,7 +46,7 @@ type Param struct {
 	Advice string
 
 	// NotAbove and NotBelow name an earlier parameter whose value bounds this parameter. A default that violates the
-	// bound is moved to the bound, so that the other parameter can be swept alone.
+	// bound is moved to the bound. So a user can sweep the earlier parameter without setting this parameter too.
 	NotAbove, NotBelow string
 
 	// Needs, unless zero, names an earlier parameter and a value. This parameter applies only if the earlier parameter
@@ -70,7 +71,7 @@ type Param struct {
 // RoundRule says what becomes of a parameter in a simulation in synchronous rounds.
 type RoundRule uint8
 
-// The rules. ZeroByDefault and AlwaysZero are for parameters that would keep nodes from acting in every round.
+// The rules. ZeroByDefault and AlwaysZero are for parameters that slow down the cycles or vary their length.
 const (
 	Unchanged     RoundRule = iota // the parameter has its usual default and values
 	ZeroByDefault                  // the default is 0, but users may give another value

@@ -35,7 +35,8 @@ func (r Ring) OwnedKeys() map[gossip.NodeID]string {
 	return keys
 }
 
-// DisputedKey returns the first of the ExampleKeys whose preference list is not the same in all rings, or "".
+// DisputedKey returns the first of the ExampleKeys whose preference list differs between the rings. It returns "" if
+// the rings agree on all these keys.
 func DisputedKey(replicas int, rings ...Ring) string {
 	for key, position := range ExampleKeys {
 		if ListsDiffer(position, replicas, rings...) {

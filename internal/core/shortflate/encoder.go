@@ -71,7 +71,7 @@ func (e *Encoder) Plan(text []byte) (size int, ok bool) {
 
 	extraBits := e.findMatches(text)
 
-	// The text is ASCII if the counts of the ASCII symbols add up to the number of all literals.
+	// The text is ASCII if all its literals are, that is, if the counts of the ASCII symbols add up to literalCount.
 	e.literals.findUsed(0, utf8.RuneSelf)
 	isASCII := e.literals.total() == e.literalCount
 	if !isASCII {
@@ -88,7 +88,8 @@ func (e *Encoder) Plan(text []byte) (size int, ok bool) {
 		return 0, false
 	}
 
-	// The block with the data is followed by the type of the empty last block, and then by padding to a whole byte.
+	// The result consists of the block with the data, the type of the empty last block, padding to a whole byte, and
+	// emptyBlockLengths.
 	blockBits := blockTypeBits + e.chooseCodes(headerBits) + extraBits
 	e.size = (blockBits+blockTypeBits+7)/8 + len(emptyBlockLengths)
 	return e.size, true
@@ -153,7 +154,7 @@ func (e *Encoder) Append(out []byte) []byte {
 		w = e.writeHeader(w)
 		w = e.writeData(w, &e.literals, &e.distances)
 	}
-	w.write(lastStoredBlock, blockTypeBits) // the bits are in e.buffer, and Plan has computed their size
+	w.write(lastStoredBlock, blockTypeBits) // the advanced writer is not needed, because Plan has computed the size
 
 	out = append(out, e.buffer[:e.size-len(emptyBlockLengths)]...)
 	return append(out, emptyBlockLengths...)
@@ -203,7 +204,8 @@ func (e *Encoder) findRuns() (extraBits int) {
 	runs := e.runs[:0]
 	for rest := e.lengths; len(rest) > 0; {
 		length := uint16(rest[0])
-		// A run needs at least three equal lengths. The XORs test with a single branch whether the next three differ.
+		// A run needs at least three equal lengths. The XORs mean "rest[0] != rest[1] || rest[0] != rest[2]", but need
+		// only one branch.
 		if len(rest) < 3 || ((rest[0]^rest[1])|(rest[0]^rest[2])) != 0 {
 			runs = append(runs, symbol{number: length})
 			rest = rest[1:]
@@ -308,6 +310,6 @@ func (w bitWriter) write(value uint32, bits uint8) bitWriter {
 	end := w.count + uint(bits)
 	completed := (end &^ 7) - (w.count &^ 7) // 8 times the number of bytes that this write has completed
 
-	// The remainder changes no value, but lets the compiler omit its check of the shift.
+	// completed is always below 64. The "% 64" shows that to the compiler, which then omits its check of the shift.
 	return bitWriter{out: w.out, count: end, last: pending >> (completed % 64)}
 }

@@ -35,8 +35,8 @@ func (a *alphabet) reset(symbols int) {
 func (a *alphabet) findUsed(first, end int) {
 	count := len(a.used)
 	for i, occurrences := range a.counts[first:end] {
-		// Each symbol is written after the end of the list, but the list grows only if the symbol occurs: negating a
-		// positive count sets the highest bit. That avoids a branch, which the processor could not predict.
+		// This loop avoids a branch, which the processor could not predict. It writes every symbol after the end of the
+		// list, and then adds 1 to count only if the symbol occurs. The 1 is the sign bit of -occurrences.
 		a.space[count] = uint16(first + i)
 		count += int(-uint32(occurrences) >> 31)
 	}
@@ -51,7 +51,7 @@ func (a *alphabet) total() (sum int) {
 	return sum
 }
 
-// setLengths computes the lengths of a Huffman code for the used symbols. It reports false if one exceeds the limit.
+// setLengths computes the lengths of a Huffman code for the used symbols. It reports false if a length exceeds limit.
 func (a *alphabet) setLengths(limit uint8) bool {
 	count := len(a.used)
 	if count <= 2 {
@@ -79,8 +79,8 @@ func (a *alphabet) setLengths(limit uint8) bool {
 func (a *alphabet) sortByCount(sorted []uint16) {
 	const largeCount = 31
 
-	// places[b] becomes the next free index of sorted for bucket b. The first loop counts each bucket one element
-	// further on, so that the running sums of the second loop give the index at which each bucket begins.
+	// places[b] is to hold the next free index of sorted for bucket b. The first loop stores the size of bucket b in
+	// places[b+1]. The second loop forms running sums, after which places[b] is the index at which bucket b begins.
 	var places [largeCount + 2]uint16
 	for _, s := range a.used {
 		places[min(a.counts[s], largeCount)+1]++
@@ -95,7 +95,7 @@ func (a *alphabet) sortByCount(sorted []uint16) {
 		i := int(places[bucket])
 		places[bucket]++
 
-		// Only in the last bucket can a symbol have to move before earlier ones.
+		// The insertion sort of the last bucket. For the other buckets, i is below firstLarge.
 		for i > firstLarge && a.counts[sorted[i-1]] > a.counts[s] {
 			sorted[i] = sorted[i-1]
 			i--
@@ -171,7 +171,7 @@ func (a *alphabet) setCodes() {
 // bitsOf returns the code of a symbol followed by its extra bits, and the total number of these bits.
 func (a *alphabet) bitsOf(s symbol) (uint32, uint8) {
 	length := a.lengths[s.number]
-	// The remainder changes no value, but lets the compiler omit its check of the shift.
+	// The "% 32" does not change length, but lets the compiler omit its check of the shift.
 	return uint32(a.codes[s.number]) | (uint32(s.extra) << (length % 32)), length + s.extraBits
 }
 

@@ -14,8 +14,8 @@ const (
 )
 
 const (
-	hashBits  = 17 // the size of a hash
-	tableBits = 12 // the leading bits of a hash select its bucket, and this is their maximum number
+	hashBits  = 17 // the number of bits in a hash
+	tableBits = 12 // at most this many leading bits of a hash select its bucket
 )
 
 // matcher finds repetitions in the data. It puts each position into a bucket, by the hash of the four bytes that begin
@@ -35,7 +35,8 @@ func hashOf(data []byte) uint32 {
 func (m *matcher) index(data []byte) {
 	m.data = data
 
-	// Short data uses fewer buckets, so that there is less to clear: 8 to 16 for each byte, as far as the table allows.
+	// Short data uses fewer buckets, so that there is less to clear. There are 8 to 16 buckets for each byte of data,
+	// up to the size of the table.
 	lengthBits := uint(bits.Len(uint(len(data))))
 	bucketBits := min(lengthBits+3, tableBits)
 	clear(m.last[:1<<bucketBits])
@@ -44,7 +45,7 @@ func (m *matcher) index(data []byte) {
 
 	shift := hashBits - bucketBits
 	for i := 0; len(data) >= minMatch; i++ {
-		// The remainders change no value, but let the compiler omit its checks of the shift and the index.
+		// The two % operations change no value, but let the compiler omit its checks of the shift and the index.
 		bucket := (hashOf(data) >> (shift % 32)) % (1 << tableBits)
 		previous[i] = m.last[bucket]
 		m.last[bucket] = uint16(i + 1)

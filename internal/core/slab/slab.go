@@ -7,7 +7,7 @@ import "slices"
 // ready to use.
 type Allocator[T any] struct {
 	free []T   // the unused rest of the current block
-	size int32 // the number of elements in the current block, unless one large Take has made that block larger
+	size int32 // the regular size of the current block, in elements; a Take of more elements makes a larger block
 }
 
 // slabSize is the number of elements at which the blocks stop growing. Go adds a header of 8 bytes to objects above
@@ -52,7 +52,8 @@ func (c *Chunks[T]) Held() int { return len(c.list) }
 // Add appends an element.
 func (c *Chunks[T]) Add(element T) {
 	if c.len%ChunkSize == 0 {
-		// The first chunk starts without capacity and grows as needed, because many lists are short.
+		// The capacity is 0 for the first chunk, and ChunkSize for all others. The first chunk grows as needed, because
+		// many lists are short.
 		c.list = append(c.list, make([]T, 0, min(c.len, ChunkSize)))
 	}
 	last := &c.list[len(c.list)-1]
@@ -60,8 +61,10 @@ func (c *Chunks[T]) Add(element T) {
 	c.len++
 }
 
-// DropBefore frees the chunks that precede the chunk of the i-th element. The other elements keep their indexes. If
-// that chunk lies beyond the end of the list, the next Add appends the first element of that chunk.
+// DropBefore frees the chunks that precede the chunk of the i-th element. The other elements keep their indexes.
+//
+// i may lie beyond the end of the list. If the list ends before the chunk of i begins, Len jumps forward to the start
+// of that chunk.
 func (c *Chunks[T]) DropBefore(i int) {
 	firstKept := i / ChunkSize
 	c.list = slices.Delete(c.list, 0, min(firstKept-c.dropped, len(c.list)))

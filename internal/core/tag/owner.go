@@ -62,8 +62,9 @@ func (o Owner) Tags(state *crdt.Replica, now time.Duration) []Tag {
 	return apply(o.Start, current, now)
 }
 
-// Announce returns the writes that make other nodes see what Tags returns: they delete outdated overrides, and update
-// the list. They are needed after a start, and when registers that an earlier process of the node wrote have arrived.
+// Announce returns the writes that make other nodes see what Tags returns. The writes delete outdated overrides, and
+// update the list (see listUpdate). A node needs them after it starts, and whenever it receives registers that it wrote
+// before a restart.
 func (o Owner) Announce(state *crdt.Replica) (writes []crdt.Write) {
 	all := overrides(state, o.Node)
 	for _, old := range all {
@@ -101,8 +102,8 @@ func (o Owner) Prepare(state *crdt.Replica, now time.Duration, c Change, isCompl
 		if slices.Contains(names, old.name) {
 			continue
 		}
-		// An override that is not in force is useless, with two exceptions: it may still hide a start tag, and if the
-		// state is incomplete, it may have been renewed.
+		// An override that is not in force has removed its tag, or has expired. It is still needed if it hides a start
+		// tag. It also stays if the state is incomplete, because a write that has not arrived may have renewed it.
 		hasNoEffect := isComplete && old.Over == "" && !old.isInForce(now)
 		if hasNoEffect || next.isOutdated(old) {
 			writes = append(writes, o.deletion(old.name))
@@ -111,8 +112,8 @@ func (o Owner) Prepare(state *crdt.Replica, now time.Duration, c Change, isCompl
 		}
 	}
 
-	// A changed name needs an override unless its start tag already says the same. A write is left out only if a
-	// complete state shows that it would change nothing.
+	// A changed name needs an override, unless its start tag already has the new value. So each name gets either an
+	// assignment or a deletion. That write is left out only if a complete state shows that it would change nothing.
 	for _, name := range names {
 		changed := override{name: name, Tag: Find(c.Set, name), Over: Find(next.Start, name)}
 		if changed.Tag != "" && c.TTL != 0 {

@@ -66,8 +66,8 @@ type override struct {
 	Tag     string        `json:"tag,omitempty"`        // the new NAME=VALUE; "" if the tag is removed
 	Expires time.Duration `json:"expires_ns,omitempty"` // see Tag.Expires
 
-	// Over is the start tag that this change overrides: the one that the node had for this name when the change was
-	// made, or "" if it had none. If the node later starts with a different start tag, the override is outdated.
+	// Over is the start tag with this name that the node had when the change was made, or "" if it had none. If the
+	// node later starts with a different start tag, the override is outdated.
 	Over string `json:"over,omitempty"`
 }
 
@@ -110,7 +110,7 @@ func overrides(state *crdt.Replica, node int) (all []override) {
 	return all
 }
 
-// registers yields the keys and values of the registers that have a prefix. It yields nothing if the state is nil.
+// registers yields the key and value of each register whose key begins with prefix. It yields nothing for a nil state.
 func registers(state *crdt.Replica, prefix string) iter.Seq2[string, string] {
 	if state == nil {
 		return func(func(string, string) bool) {}

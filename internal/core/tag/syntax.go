@@ -69,8 +69,8 @@ func DistinctNames(names []string) ([]string, error) {
 	return names, nil
 }
 
-// Add checks the tags in more, and returns them together with tags, ascending. Each new tag replaces an earlier tag of
-// the same name.
+// Add checks the tags in more, and returns a sorted copy of tags with these tags added. An added tag replaces any tag
+// of the same name.
 func Add(tags []string, more ...string) ([]string, error) {
 	for _, tag := range more {
 		if err := Check(tag); err != nil {

@@ -58,7 +58,8 @@ func appendAttributes(b []byte, m *gossip.Message) []byte {
 
 // attributesSize returns the length of what appendAttributes writes.
 func attributesSize(m *gossip.Message) (n int) {
-	// Each attribute is counted with the comma before it. For the first one, that is the comma before the object.
+	// Each attribute is counted with a leading comma. The first attribute has none, so its comma stands for the one
+	// before the object.
 	if m.Topic != "" {
 		n += len(`, "topic": ""`) + stringSize(m.Topic)
 	}

@@ -12,8 +12,8 @@ type Batch struct {
 
 	size int // the estimated size of Writes in bytes, including entryOverhead
 
-	// lists and commas count what ParseLists limits. lists is the number of opening brackets and braces in the JSON of
-	// Writes. commas is the number of commas in that JSON, including a separating comma after each write.
+	// ParseLists limits the number of lists and of commas in a request. lists counts the opening brackets and braces in
+	// the JSON of Writes. commas counts the commas in that JSON, including a separating comma after each write.
 	lists, commas int
 }
 

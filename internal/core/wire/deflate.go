@@ -44,8 +44,8 @@ const (
 // FitsBatch reports whether a line of lineSize bytes may join a batch that has batchSize bytes so far.
 func FitsBatch(batchSize, lineSize int) bool { return batchSize+lineSize <= MaxBatch }
 
-// PartOfFrame returns how many bytes of a frame are attributed to some of its lines, in proportion to their size. The
-// frame has frameSize bytes and unpacks to unpackedSize bytes, of which these lines have partSize.
+// PartOfFrame returns the share of a frame's bytes that is attributed to some of its lines. frameSize is the size of
+// the frame, unpackedSize the size of all its lines, and partSize the size of the lines in question.
 func PartOfFrame(frameSize, partSize, unpackedSize int) int {
 	return int(int64(frameSize) * int64(partSize) / int64(unpackedSize))
 }
@@ -160,7 +160,8 @@ func Unpack(frame []byte, lineLimit int) ([]byte, error) {
 func unpack(payload []byte, limit int) ([]byte, error) {
 	digits, data, found := bytes.Cut(payload, []byte("|"))
 
-	// Overlong digits are cut off before they are copied. What remains is too long for a uint64, and still fails.
+	// Cut off an overlong number, so that little is copied into the string. The 21 digits that remain are too many for
+	// a uint64, so the number is still refused.
 	const maxDigits = 21
 	digits = digits[:min(len(digits), maxDigits)]
 	size, err := strconv.ParseUint(string(digits), 10, 64)
@@ -205,14 +206,15 @@ func inflate(lines, escaped []byte) error {
 	_ = reader.(flate.Resetter).Reset(in, nil) // it never fails
 
 	_, err := io.ReadFull(reader, lines)
-	if err == io.EOF || err == io.ErrUnexpectedEOF {
+	switch {
+	case err == io.EOF || err == io.ErrUnexpectedEOF:
 		return fmt.Errorf("the data ends before the declared %d bytes", len(lines))
+	case err != nil:
+		return fmt.Errorf("the data is damaged: %w", err)
 	}
 
 	// The data must end here, so reading one more byte must return io.EOF.
-	if err == nil {
-		_, err = io.ReadFull(reader, make([]byte, 1))
-	}
+	_, err = io.ReadFull(reader, make([]byte, 1))
 	switch {
 	case err == nil:
 		return fmt.Errorf("the data unpacks to more than the declared %d bytes", len(lines))

@@ -19,7 +19,7 @@ func AppendString(b []byte, s string) []byte {
 // appendEscaped is AppendString without the quotes.
 func appendEscaped(b []byte, s string) []byte {
 	start := 0                // s[start:i] needs no escapes, and has not been appended yet
-	i := plainStringPrefix(s) // skips most of a text without escapes quickly
+	i := plainStringPrefix(s) // a fast path: if s needs no escapes, the loop sees at most its last 7 bytes
 	for i < len(s) {
 		c := s[i]
 		if isPlain(c) {
@@ -112,7 +112,7 @@ func appendASCII(b, json []byte) []byte {
 var errLoneSurrogate = errors.New(`not valid UTF-8: it contains an unpaired surrogate such as \ud800`)
 
 // lostSurrogate reports whether the JSON decoder met half of a surrogate pair when it decoded text from json. The
-// decoder silently replaces such a half by U+FFFD, so that character then occurs more often in text than in json.
+// decoder silently replaces such a half by U+FFFD. In that case, text has more U+FFFD characters than json.
 func lostSurrogate(text string, json []byte) bool {
 	const replacement = string(utf8.RuneError)
 	inText := strings.Count(text, replacement)

@@ -19,9 +19,9 @@ const (
 	// minBuffer is the initial size. The buffer of a connection that sends nothing keeps this size.
 	minBuffer = 512
 
-	// maxIdleBuffer is the largest empty buffer that the Reader of a client keeps while no input waits. It is large
-	// enough for the requests that a client usually sends before it waits for replies, because a node acknowledges
-	// the messages of one read together.
+	// maxIdleBuffer is the largest empty buffer that the Reader of a client keeps while no input waits. A node
+	// acknowledges the messages of one read together. So this size lets one read take all the requests that a client
+	// usually sends before it waits for replies.
 	maxIdleBuffer = 16 << 10
 
 	// maxKeptBuffer is the largest empty buffer that any Reader keeps.
@@ -131,7 +131,7 @@ func (r *Reader) Wait() error {
 	return r.fill()
 }
 
-// Exempt removes the Reader from its budget, so that a link still works when clients have used up the budget.
+// Exempt removes the Reader from its budget, so that a link to a peer still works when clients have used up the budget.
 func (r *Reader) Exempt() {
 	r.releaseBudget()
 	r.budget = nil

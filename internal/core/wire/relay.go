@@ -49,7 +49,7 @@ type Parser struct {
 	// MaxPath returns the length of the longest path for a relay limit; see gossip.Node.MaxPath.
 	MaxPath func(relays uint8) int
 
-	// scanMessage leaves two further results in these fields.
+	// scanMessage sets these two fields, in addition to the results that it returns.
 	ids      []gossip.NodeID // the nodes of the path
 	tailSize int             // the number of bytes from the closing quote of the ID to the end of the relay
 
@@ -85,6 +85,8 @@ func (parser *Parser) Relay(payload []byte) (gossip.Packet, error) {
 	return p, err
 }
 
+// parseRelay parses the payload of a relay in full, without the fast path. The unused parameter gives it the signature
+// that the table in packets.go needs.
 func (parser *Parser) parseRelay(_ *gossip.PacketKind, payload []byte) (p gossip.Packet, err error) {
 	s := scanner{rest: payload}
 	digits := s.until('|')

@@ -12,8 +12,8 @@ import (
 	"gossip/internal/core/ring"
 )
 
-// MaxLocateKeys is the maximum number of keys in one /LOCATE. Such a request fits into a line, whatever the keys
-// contain.
+// MaxLocateKeys is the maximum number of keys in one /LOCATE. A request with this many keys fits into a line, whatever
+// the keys contain.
 const MaxLocateKeys = 256
 
 // Position is the position of a token or a key on the ring. RingReply also uses the type for a 64-bit hash. In JSON it

@@ -27,8 +27,8 @@ func (s *scanner) until(c byte) []byte {
 	return before
 }
 
-// peek skips white space and returns the next byte without consuming it. It returns 0 only at the end of the input. For
-// a NUL byte it returns 1, which is just as invalid in JSON.
+// peek skips white space and returns the next byte without consuming it. The result 0 means the end of the input. To
+// keep that unambiguous, peek returns 1 for a NUL byte; both bytes are invalid in JSON.
 func (s *scanner) peek() byte {
 	for len(s.rest) > 0 {
 		switch c := s.rest[0]; c {
@@ -49,7 +49,7 @@ func (s *scanner) skipSpace() { s.peek() }
 // isAtEnd skips white space, and reports whether the input ends there.
 func (s *scanner) isAtEnd() bool { return s.peek() == 0 }
 
-// take skips white space, and consumes the next byte if it is c. It reports whether it was.
+// take skips white space, and consumes the next byte if it is c. It reports whether it has consumed c.
 func (s *scanner) take(c byte) bool {
 	if s.peek() != c {
 		return false
@@ -126,11 +126,16 @@ func plainPrefix(b []byte) int {
 // specialBytes returns 0 if none of the eight bytes in w needs an escape. Otherwise the lowest set bit of the result is
 // in the first byte that needs one.
 //
-// Each of the four terms sets the high bit of the bytes that need an escape for one reason. A carry or a borrow may
-// also mark a later byte, but it can only start at a byte that needs an escape.
+// Each of the four terms computes on all eight bytes at once, and marks some bytes that need an escape by setting their
+// high bits. A carry or a borrow may wrongly mark a later byte. That does not change the lowest set bit, because a
+// carry or a borrow can only start at a byte that needs an escape.
 func specialBytes(w uint64) uint64 {
 	const ones, highBits = 0x0101010101010101, 0x8080808080808080
-	aboveTilde := w + ones // 0x7f to 0xfe; the next term marks 0xff
+
+	// Adding 1 marks the bytes from 0x7f to 0xfe.
+	aboveTilde := w + ones
+
+	// Subtracting 0x20 marks the control characters, which are below 0x20 and wrap around. It also marks 0xff.
 	control := w - ones*0x20
 
 	// The XOR turns the wanted character into 0, and subtracting 1 from 0 sets the high bit.
@@ -160,13 +165,16 @@ func (s *scanner) nodeID() (int64, bool) {
 		size++
 	}
 
-	// Unusual input is left to s.number, which either reads or refuses it. After maxDigits, more digits may follow.
-	if size == 0 || size == maxDigits || s.rest[0] == '0' || id > gossip.MaxNodeID {
-		n, ok := s.number(gossip.MaxNodeID)
-		return n, ok && n > 0
+	startsWithNonzeroDigit := size > 0 && s.rest[0] != '0'
+	hasAllDigits := size < maxDigits // otherwise the loop may have stopped in the middle of the number
+	if startsWithNonzeroDigit && hasAllDigits && id <= gossip.MaxNodeID {
+		s.rest = s.rest[size:]
+		return id, true
 	}
-	s.rest = s.rest[size:]
-	return id, true
+
+	// Any other input is left to s.number, which either reads or refuses it.
+	n, ok := s.number(gossip.MaxNodeID)
+	return n, ok && n > 0
 }
 
 // numberAfter reads the byte c, and then a number from 0 to maxValue.

@@ -37,7 +37,8 @@ func ParseWrites(payload []byte, r *WriteRequest) error {
 		return errors.New(`the request has no "writes"`)
 	}
 
-	// texts collects the keys and values that have U+FFFD, which the decoder may have put there; see lostSurrogate.
+	// The JSON decoder silently replaces an unpaired surrogate by U+FFFD. texts collects the keys and values of the
+	// writes that contain this character, so that lostSurrogate can tell whether the payload had it too.
 	var texts strings.Builder
 	for _, w := range r.Writes {
 		if err := w.Check(); err != nil {

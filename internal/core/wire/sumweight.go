@@ -19,8 +19,8 @@ func parseSumWeight(_ *Parser, _ *gossip.PacketKind, payload []byte) (p gossip.P
 	return p, err
 }
 
-// appendValue appends [value,exchange number]. A packet holds its value in SumWeight.Sum, and the exchange number
-// matches a reply to its request.
+// appendValue appends [value,exchange number]. The value is stored in p.SumWeight.Sum. The exchange number is p.Number,
+// which pairs a reply with its request.
 func appendValue(b []byte, p gossip.Packet) []byte {
 	b = appendFloat(append(b, '['), p.SumWeight.Sum)
 	b = strconv.AppendUint(append(b, ','), uint64(p.Number), 10)
@@ -29,13 +29,16 @@ func appendValue(b []byte, p gossip.Packet) []byte {
 
 func parseValue(_ *Parser, _ *gossip.PacketKind, payload []byte) (p gossip.Packet, err error) {
 	value, number, err := parsePair(payload)
+	if err != nil {
+		return p, err
+	}
+
 	p.SumWeight.Sum = value
 	p.Number = uint16(number)
-	survivesConversion := float64(p.Number) == number
-	if err == nil && !survivesConversion {
-		err = fmt.Errorf("exchange number %v in %s is not an integer between 0 and 65535", number, excerpt(payload))
+	if float64(p.Number) != number { // the conversion has changed the number
+		return p, fmt.Errorf("exchange number %v in %s is not an integer between 0 and 65535", number, excerpt(payload))
 	}
-	return p, err
+	return p, nil
 }
 
 // appendFloat appends a finite number as JSON, with enough digits that parsing restores the same bits.

@@ -10,7 +10,8 @@ import (
 	"gossip/internal/core/gossip"
 )
 
-// syncJSON is the payload of /SYNC, and the JSON form of a gossip.SyncPacket. Give and Take are its Push and Pull.
+// syncJSON is the payload of /SYNC, and the JSON form of a gossip.SyncPacket. Give is SyncPacket.Push, and Take is
+// SyncPacket.Pull.
 type syncJSON struct {
 	Session uint32      `json:"session"`
 	Reply   bool        `json:"reply,omitempty"`
@@ -30,8 +31,9 @@ const (
 	fingerprintSize = 16
 )
 
-// rangeJSON is one range of keys. Without From, it begins where the previous range ends, or at the first key if it is
-// the first range. Without To, it ends with the last key. It has either Keys, or Count and Fingerprint.
+// rangeJSON is one range of keys. It has either Keys, or Count and Fingerprint. From is omitted if the range begins
+// where the previous range ends; for the first range, that is the lowest possible key. To is omitted if the range
+// extends to gossip.LastBound.
 type rangeJSON struct {
 	From        *keyJSON   `json:"from,omitempty"`
 	To          *keyJSON   `json:"to,omitempty"`

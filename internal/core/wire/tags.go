@@ -38,8 +38,8 @@ type NodeTags struct {
 	TTLMS map[string]int64 `json:"tag_ttl_ms,omitempty"` // the remaining time of each tag that expires, by name
 }
 
-// NewNodeTags describes tags at the time now. The caller passes only tags that have not expired, so a remaining time
-// is reported as at least 1 ms.
+// NewNodeTags describes tags at the time now. The caller passes only tags that have not expired. A remaining time below
+// 1 ms is therefore reported as 1 ms, not as 0.
 func NewNodeTags(tags []tag.Tag, now time.Duration) NodeTags {
 	result := NodeTags{Tags: tag.Texts(tags)}
 	for _, t := range tags {

@@ -6,8 +6,8 @@ import (
 	"math"
 )
 
-// TraceRequest is the payload of /TRACE. It selects one message by its ID, or the messages that have a text. If both
-// fields are empty, it selects the latest messages.
+// TraceRequest is the payload of /TRACE. It selects one message by its ID, or all messages whose text equals Text. If
+// both fields are empty, it selects the latest messages.
 type TraceRequest struct {
 	ID   string `json:"id,omitempty"`
 	Text string `json:"text,omitempty"`
@@ -31,8 +31,8 @@ type TracedMessage struct {
 	TimeNS      int64     `json:"time_ns"`
 	IsUrgent    bool      `json:"urgent,omitempty"`
 	Arrivals    []Arrival `json:"arrivals"`           // the first arrival is the delivery
-	WithoutPath int       `json:"unkept"`             // the number of further arrivals, whose paths were not kept
-	Replaced    bool      `json:"replaced,omitempty"` // the node delivered another text, which Text has replaced since
+	WithoutPath int       `json:"unkept"`             // the number of arrivals whose paths were not kept in Arrivals
+	Replaced    bool      `json:"replaced,omitempty"` // the node delivered another text, then replaced it with Text
 }
 
 // Arrival is the arrival of one copy of a message.
@@ -61,8 +61,9 @@ const MaxDeliveries = 50_000
 // Delivery is [origin, origination time, time of the first arrival, number of arrivals]. Times are Unix ns.
 type Delivery [4]int64
 
-// ParseDeliveriesReply parses a reply to /DELIVERIES that is not an ErrorReply. A benchmark fetches millions of
-// deliveries, so it uses a scanner for the exact form that nodes write, and encoding/json only for other forms.
+// ParseDeliveriesReply parses a reply to /DELIVERIES that is not an ErrorReply. It must be fast, because a benchmark
+// fetches millions of deliveries. So a scanner reads the exact form that nodes write, and only other forms go to
+// encoding/json.
 func ParseDeliveriesReply(line []byte) (DeliveriesReply, error) {
 	s := scanner{rest: line}
 	if reply, ok := s.deliveriesReply(); ok {

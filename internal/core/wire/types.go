@@ -30,8 +30,8 @@ type VerbHelpEntry struct {
 	Summary string `json:"summary"` // what the example does
 }
 
-// OpenRequest is the payload of /OPEN. A node that opens a link fills it in, and is called the peer here. A client
-// leaves it empty.
+// OpenRequest is the payload of /OPEN. A client leaves it empty. A node that opens a link fills it in; the comments on
+// the fields call that node the peer.
 type OpenRequest struct {
 	Peer    int    `json:"peer,omitempty"`
 	Network string `json:"network,omitempty"`
@@ -93,8 +93,8 @@ type Conditions struct {
 	ReturnLoss float64 `json:"return_loss,omitempty"`
 	// Processing is how long the node takes to process a packet with data from the peer, in the syntax of Latency.
 	Processing string `json:"processing,omitempty"`
-	// Upload is the node's upload rate in bytes per second; 0 means unlimited. It limits the total that the node sends
-	// to all peers whose Upload is not 0, so these peers must have the same value.
+	// Upload is the node's upload rate in bytes per second; 0 means unlimited. All peers whose Upload is not 0 share
+	// this one rate, so their entries must have the same value.
 	Upload int64 `json:"upload,omitempty"`
 
 	// Conduct is how the node itself behaves toward its peers. The entries of all its peers must have the same value.
@@ -188,7 +188,8 @@ type ReadyReply struct {
 // OptionalID is a message ID in a request, or "" if the request has none.
 type OptionalID string
 
-// UnmarshalJSON refuses an empty ID and null, because a request with either would wait for nothing.
+// UnmarshalJSON refuses an empty ID and null. Either would be mistaken for an omitted ID, and leave the request with
+// nothing to wait for.
 func (id *OptionalID) UnmarshalJSON(data []byte) error {
 	if json.Unmarshal(data, (*string)(id)) != nil || *id == "" {
 		return errors.New("a message ID must be a string that is not empty")
@@ -196,14 +197,14 @@ func (id *OptionalID) UnmarshalJSON(data []byte) error {
 	return nil
 }
 
-// AwaitRequest is the payload of /AWAIT. It waits for one of the following:
+// AwaitRequest is the payload of /AWAIT. The request waits for one of the following:
 //
 //   - One message, which is given by ID, or by Origin and TimeNS.
 //   - A number of messages, which is given by Messages.
-//   - A number of messages, given by Messages, among those that have the given Topic and that Origin accepted from
-//     FromNS to ToNS, inclusive.
+//   - A number of matching messages, which is also given by Messages. A message matches if it has the given Topic, and
+//     Origin accepted it in the time range from FromNS to ToNS, inclusive.
 type AwaitRequest struct {
-	// These message IDs can replace TimeNS, FromNS and ToNS, which clients without 64-bit integers would round.
+	// A client without 64-bit integers would round TimeNS, FromNS and ToNS. It can send these message IDs instead.
 	ID     OptionalID `json:"id,omitempty"`
 	FromID OptionalID `json:"from_id,omitempty"`
 	ToID   OptionalID `json:"to_id,omitempty"`

@@ -107,18 +107,21 @@ func ParseNew(payload []byte) (relays uint8, text string, err error) {
 	return relays, string(rest), nil
 }
 
-// ParsePost parses the payload of /POST. The relay limit is 1 by default. The caller must check that limit: ParsePost
-// accepts any integer, and returns the invalid limit 0 for one that does not fit into a uint8.
+// ParsePost parses the payload of /POST. The relay limit is 1 by default. ParsePost accepts any integer as the limit,
+// so the caller must check it. A limit that does not fit into a uint8 is returned as 0, which is invalid too.
 func ParsePost(payload []byte) (relays uint8, text string, err error) {
 	if relays, text, ok := parsePlainPost(payload); ok {
 		return relays, text, nil
 	}
 
 	post, err := parsePostRequest(payload)
-	if err == nil && post.Topic != "" {
+	if err != nil {
+		return 0, "", err
+	}
+	if post.Topic != "" {
 		return 0, "", fmt.Errorf("%s takes no topic; use %s", VerbPost, VerbPublish)
 	}
-	return uint8(post.Relays), post.Text, err
+	return uint8(post.Relays), post.Text, nil
 }
 
 // Verb returns the verb that publishes the message.
@@ -152,7 +155,8 @@ func parsePostRequest(payload []byte) (PostRequest, error) {
 		return PostRequest{}, fmt.Errorf("the text is %w", errLoneSurrogate)
 	}
 	if post.Relays < 0 || post.Relays > 255 {
-		// The limit is checked after its conversion to uint8, which would turn 257 into a valid 1. 0 stays invalid.
+		// The limit is checked only after its conversion to uint8, which would turn 257 into a valid 1. Replace it with
+		// 0, which fails that check.
 		post.Relays = 0
 	}
 	return post, nil
@@ -256,7 +260,7 @@ func ParseJSON(payload []byte, v any) error {
 }
 
 // The limits of a payload that ParseLists accepts. They are needed because a decoded element, even an invalid one,
-// takes more memory than its text. Our own nodes send at most half as many.
+// takes more memory than its text. The payloads of our own nodes reach at most half of these limits.
 const (
 	maxLists  = 1 << 17 // the number of lists and objects
 	maxCommas = 2 * maxLists
