@@ -43,8 +43,8 @@ var protocols = []gossip.ProtocolInfo{
 	learning.Protocol,
 }
 
-// Add adds a user's protocol. It must be called before the program does anything else. The row replaces any protocol
-// with the same name, so that a user's program keeps working if a later release has a built-in protocol of that name.
+// Add adds a user's protocol. It must be called before the program does anything else. The new protocol replaces any
+// protocol of the same name. So a user's program keeps working if a later release has a built-in protocol of that name.
 func Add(row gossip.ProtocolInfo) {
 	i := slices.IndexFunc(protocols, func(p gossip.ProtocolInfo) bool { return p.Name == row.Name })
 	if i >= 0 {

@@ -9,8 +9,8 @@ import (
 )
 
 // This file has the gossip.Extension.Notes functions of some built-in protocols. A note tells the user where a run
-// differs from the real system. These protocols import only the public package protocol, like a user's protocol, and
-// the notes are kept apart from them because they would not be true of a user's variant.
+// differs from the real system. The notes are not in the packages of these protocols, because they would not be true
+// of a user's variant of a protocol. Like a user's protocol, those packages import only the public package protocol.
 
 func rumorNotes(v protocol.Values, w gossip.Workload) []string {
 	if v.Bool("feedback") && w.LosesPackets {

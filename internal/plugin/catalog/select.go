@@ -59,9 +59,10 @@ func NewProtocolOver(membership, protocol string, given map[string]string) (_ *g
 	return p, nil
 }
 
-// FullParamName returns the full name of a parameter that a user has named. A parameter of the protocol has only one
-// name, and takes precedence. A parameter of the membership has a full name, such as swim_interval, but may also be
-// given by its short name, such as interval, or by its name in a real system. An unknown name is returned unchanged.
+// FullParamName returns the full name of a parameter that a user has named. If the protocol has a parameter with that
+// name, the name is returned unchanged. A parameter of the membership has a full name, such as swim_interval, but may
+// also be given by its short name, such as interval, or by its name in a real system. An unknown name is returned
+// unchanged too.
 func FullParamName(membership gossip.MembershipInfo, protocol, paramName string) string {
 	info, _ := LookupProtocol(protocol) // an unknown protocol has no parameters of its own
 	if info.HasParam(paramName) {

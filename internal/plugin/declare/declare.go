@@ -83,8 +83,8 @@ func newRow(p protocol.Protocol, x gossip.Extension) (row gossip.ProtocolInfo, e
 type prepareFunc = func(protocol.Values) (protocol.Setup, error)
 
 // prepareWithDefaults returns the Prepare function of a row. That function checks the interval parameters, and gets a
-// Setup from the protocol's own Prepare or New. For a periodic protocol, Setup.Interval defaults to the parameter
-// interval.
+// Setup from the protocol's own Prepare or New. For a periodic protocol, Setup.Interval defaults to the value of the
+// parameter "interval".
 func prepareWithDefaults(p protocol.Protocol, params []param.Param) prepareFunc {
 	return func(v protocol.Values) (setup protocol.Setup, err error) {
 		if err := checkIntervals(params, v); err != nil {

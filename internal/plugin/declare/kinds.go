@@ -62,8 +62,8 @@ func newKind(d *protocol.Kind) (kind *gossip.PacketKind, err error) {
 	return kind, err
 }
 
-// CheckKind checks that the name and the verb of a kind are well formed, and that neither a kind of the core nor one of
-// the others uses them.
+// CheckKind checks that the name and the verb of a kind are well formed. It also checks that no kind of the core and no
+// kind in others has the same name or verb.
 func CheckKind(kind *gossip.PacketKind, others []*gossip.PacketKind) error {
 	if err := checkName(kind.Name); err != nil {
 		return err

@@ -109,8 +109,8 @@ func setTypeAndBounds(p *param.Param, d protocol.Param) error {
 		return fmt.Errorf("its Min and Max must be a range of %T, the type of its Default", d.Default)
 	}
 
-	// A Number that cannot leave the range from 0 to 1 is a Fraction. Its bounds are fixed-point values, in which the
-	// number 1 is not the integer 1.
+	// A Number that cannot leave the range from 0 to 1 is a Fraction. Min and Max are fixed-point values, so the
+	// comparison needs 1 as a fixed-point value too.
 	one, _ := unbounded.Parse("1")
 	if p.Type == param.Number && p.Min >= 0 && p.Max <= one {
 		p.Type = param.Fraction
@@ -118,7 +118,8 @@ func setTypeAndBounds(p *param.Param, d protocol.Param) error {
 	return nil
 }
 
-// checkWithEarlier checks that the name of a parameter is new, and that its bounds name earlier parameters.
+// checkWithEarlier checks p against the parameters that are declared before it. The name of p must be new, and its
+// NotBelow and NotAbove may name only these parameters.
 func checkWithEarlier(p param.Param, earlier []param.Param) error {
 	var emptyProtocol gossip.ProtocolInfo // has only the parameters that all protocols have
 	switch {

@@ -10,7 +10,7 @@ import (
 // This file has the steps by which members enter and leave the active view.
 
 // receiveNeighbor accepts or refuses a request to become a peer. If the sender is joining the network, the node also
-// announces it to the other peers.
+// announces the sender to its other peers.
 func (h *hyParView) receiveNeighbor(e gossip.MemberEnv, from gossip.NodeID, priority uint32) {
 	if !h.makeRoom(e, from, priority) {
 		e.Signal(from, view.Disconnect)
@@ -108,8 +108,8 @@ func (h *hyParView) unlink(e gossip.MemberEnv, id gossip.NodeID) bool {
 	return h.active.Unlink(e, id)
 }
 
-// LinkFailed declares a member dead and looks for a replacement. It ignores an ID that is in none of the lists: the
-// link to such a node has served only for a probe or a reply.
+// LinkFailed declares a member dead and looks for a replacement. It ignores a node that this node neither knows nor has
+// asked to become a peer: the link to such a node has served only for a probe or a reply.
 func (h *hyParView) LinkFailed(e gossip.MemberEnv, id gossip.NodeID) {
 	if h.knows(id) || h.asked.Has(id) {
 		h.drop(e, id, gossip.Dead, gossip.LinkLost)

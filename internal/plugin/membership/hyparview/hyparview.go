@@ -8,18 +8,18 @@ import (
 	"gossip/internal/plugin/membership/view"
 )
 
-// hyParView is HyParView (Leitão, Pereira, Rodrigues, DSN 2007). The peers are a small active view, which is symmetric:
-// the two ends of a link have each other in it. Shuffles refresh a larger passive view, whose members replace lost
-// peers.
+// hyParView is HyParView (Leitão, Pereira, Rodrigues, DSN 2007). The peers of a node form its small active view. Active
+// views are symmetric: the two ends of a link list each other. Shuffles refresh a larger passive view, whose members
+// replace lost peers.
 //
 // Four rules go beyond the paper:
 //
 //   - No member enters the active view before it has answered, so forged entries displace no peer.
 //   - A node repeats its Accept to all peers in each cycle, as a heartbeat. That reveals unresponsive peers, and links
 //     that only one end knows about because a packet was lost.
-//   - An urgent request makes a receiver with a full view drop a peer. In the paper, only a node without peers sends
-//     one. Here a node also sends one to a lost peer that is back, or if two places of its active view stay empty.
-//     That mixes the parts of a network after a partition, even if their views are full.
+//   - A node sends an urgent request to a lost peer that is back, and also if two places of its active view stay
+//     empty. In the paper, only a node without peers sends urgent requests. The receiver of an urgent request drops
+//     a peer if its view is full, so these requests mix the parts of a network after a partition.
 //   - Nodes find out whether the overlay is split, and then join its parts with a bridge: a link that no
 //     request displaces. See split.go.
 type hyParView struct {
@@ -67,9 +67,9 @@ type request struct {
 // are full would keep opening links for requests that are then refused.
 const maxTries = 12
 
-// Nodes that lack peers and can all reach only the same member push each other out of that member's view. So that the
-// overlay becomes stable, a node sends at most maxUrgent urgent requests in a cycle, and none after maxEvictions
-// evictions.
+// An urgent request can evict another node from the receiver's view. Nodes that lack peers and can reach only one
+// member would keep evicting each other there. Two limits end this: a node sends at most maxUrgent urgent requests in a
+// cycle, and none after it has been evicted maxEvictions times.
 const (
 	maxUrgent    = 3
 	maxEvictions = 6
@@ -102,9 +102,9 @@ func (h *hyParView) knows(id gossip.NodeID) bool {
 	return h.active.Has(id) || h.passive.Has(id) || h.Lost.Has(id)
 }
 
-// Join starts the quick cycles, which fill the passive view before the node asks for its first peer. Without them, a
-// node would know only its contacts. If all nodes of a line topology joined through these at once, the overlay would
-// fall into disconnected parts.
+// Join starts the quick cycles, which fill the passive view before the node asks for its first peer. Without quick
+// cycles, a node could ask only its contacts. If all nodes of a line topology did so at once, the overlay would fall
+// into disconnected parts.
 func (h *hyParView) Join(e gossip.MemberEnv, _ bool) {
 	h.root.claim(e, h.cfg)
 	h.addContacts(e)
@@ -312,9 +312,9 @@ func (h *hyParView) Receive(e gossip.MemberEnv, from gossip.NodeID, packet *goss
 	h.fill(e)
 }
 
-// readmit returns a lost member that has sent a packet to the passive view. Only a former peer also gets an urgent
-// request, which may displace a current peer. A member also becomes lost by missing a single request, so urgent
-// requests to all returning members would let every lost packet change the overlay.
+// readmit handles a lost member that has sent a packet, and puts it back into the passive view. If the member was a
+// peer, it also gets an urgent request, which may displace a current peer. Other members get none: one unanswered
+// request is enough to make them lost, so every lost packet could otherwise change the overlay.
 func (h *hyParView) readmit(e gossip.MemberEnv, m view.Entry[view.Loss]) {
 	h.addPassive(e, m.ID, view.Descriptors(m.ID), nil)
 	if m.Data.WasPeer {

@@ -12,8 +12,8 @@ func (h *hyParView) PrefetchFields() int {
 	return h.Prefetch() + len(h.active) + len(h.asked) + h.triesLeft + int(h.root.current.ID)
 }
 
-// PrefetchLists reads the lists that a packet, or a timer if p is nil, will need; see sim/members_prefetch.go.
-// Heartbeats and most steps of a walk do not need the passive view.
+// PrefetchLists reads into the cache the lists that the next event will need; see sim/members_prefetch.go. The event is
+// the packet p, or a timer if p is nil. Heartbeats and most steps of a walk do not need the passive view.
 func (h *hyParView) PrefetchLists(p *gossip.Packet, at time.Duration) int {
 	switch {
 	case p == nil && !h.IsCycleDue(at):

@@ -62,7 +62,8 @@ func (h *hyParView) walk(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.Pa
 	case kind == ForwardJoin:
 		h.ask(e, origin, view.Urgent)
 	case kind == view.Shuffle && origin != e.ID():
-		// The reply has as many members as the offer. Its Number tells the origin whether this node has joined.
+		// The reply has up to as many members as the offer. Its Number is 0 if this node has joined, because the node
+		// then has no quick cycles left.
 		reply := appendDrawn(e, nil, &h.passive, len(p.List), origin)
 		e.SendMembers(origin, view.Shuffled,
 			gossip.MemberPacket{List: reply, Number: uint32(h.QuickCycles), Datagram: true})
@@ -70,8 +71,9 @@ func (h *hyParView) walk(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.Pa
 	}
 }
 
-// addPassive adds the unknown members of a list, which the node by has named, to the passive view. If the view is full,
-// it makes room by dropping the members in sent, which this node has sent in the same shuffle, and then random members.
+// addPassive adds the unknown members of a list to the passive view. The argument by is the node that has named them,
+// and sent lists the members that this node has sent in the same shuffle. If the view is full, addPassive makes room by
+// dropping the members in sent first, and then random members.
 func (h *hyParView) addPassive(e gossip.MemberEnv, by gossip.NodeID, list, sent []gossip.Descriptor) {
 	var known view.Filter
 	h.active.AddTo(&known)

@@ -11,8 +11,8 @@ import (
 // This file finds and repairs a split overlay.
 //
 // Each connected part of the overlay elects the node with the lowest ID as its root, using the heartbeats that peers
-// send each other anyway. A heartbeat names the sender's root with a beat: a number that the root raises in each cycle,
-// to show that it is still reachable.
+// send each other anyway. A heartbeat names the sender's root and the latest beat of that root. The beat is a number
+// that the root raises in each cycle, to show that it is still reachable.
 //
 // Periodically, a node probes a member that is not its peer. If that member has a different root, the two nodes are in
 // different parts, and they open a link. In a connected overlay all nodes have the same root, so probes change no view.
@@ -28,16 +28,16 @@ const (
 	// probesIfLacking is the number of members of the reserve that a node probes at once if it lacks peers.
 	probesIfLacking = 4
 
-	// settledCycles is the number of cycles for which a node's root must stay the same before the node compares it
-	// with the roots of other nodes.
+	// settledCycles is the number of cycles for which a node's root must stay the same before the node compares its
+	// root with the roots of other nodes.
 	settledCycles = 2
 
 	// maxAnnouncements bounds the changes of the root that a node announces between two heartbeats.
 	maxAnnouncements = 8
 
 	// A node remembers up to maxExpired roots that fell silent, so that it does not adopt them again from old
-	// heartbeats. It keeps each for expiredCycles plus the parameter silence, which is long enough for their last beats
-	// to cross any overlay.
+	// heartbeats. It keeps each root for expiredCycles + config.silence cycles, which is long enough for the last beat
+	// of that root to cross any overlay.
 	maxExpired    = 8
 	expiredCycles = 32
 )
@@ -105,8 +105,9 @@ func (r *rootElection) expireCurrent(e gossip.MemberEnv) {
 	})
 }
 
-// hear adopts the root that a peer reports if it has a lower ID, or is the same root with a later beat. It
-// reports whether the root has changed.
+// hear handles the root that a peer reports. The node adopts a root with a lower ID than its current root, and a later
+// beat of its current root. It ignores stale reports, and reports that name the node itself. hear returns true if the
+// root is now a different node.
 func (r *rootElection) hear(e gossip.MemberEnv, root gossip.Descriptor) bool {
 	isBetter := root.ID < r.current.ID || (root.ID == r.current.ID && isLaterBeat(root.Number, r.current.Number))
 	if !isBetter || root.ID == e.ID() || r.hasExpired(root) {
@@ -137,7 +138,8 @@ func (r *rootElection) differsFrom(list []gossip.Descriptor) bool {
 
 func (r *rootElection) isSettled() bool { return r.stableCycles == settledCycles }
 
-// sendHeartbeats repeats the Accept, with the node's root, to all peers other than except, which may be 0.
+// sendHeartbeats sends a heartbeat to all peers other than except, which may be 0. A heartbeat is an Accept packet
+// that lists the node's root.
 func (h *hyParView) sendHeartbeats(e gossip.MemberEnv, except gossip.NodeID) {
 	// The three parts of the packet point to each other, and share one allocation.
 	heartbeat := new(struct {
@@ -152,9 +154,9 @@ func (h *hyParView) sendHeartbeats(e gossip.MemberEnv, except gossip.NodeID) {
 	e.SendToPeers(gossip.Packet{Kind: view.Accept, Control: &heartbeat.control}, except)
 }
 
-// receiveHeartbeat handles the root that a peer reports, and announces a new root at once. So the nodes of a part agree
-// on their root long before settledCycles have passed. After a bridge has joined two parts, their nodes thus have the
-// same root before they could ask for a second bridge.
+// receiveHeartbeat handles the root that a peer reports. If the node's root changes, the node tells its other peers at
+// once, so that the nodes of a part agree on their root long before settledCycles have passed. This matters after a
+// bridge has joined two parts: their nodes have the same root before they could ask for a second bridge.
 func (h *hyParView) receiveHeartbeat(e gossip.MemberEnv, from gossip.NodeID, list []gossip.Descriptor) {
 	if len(list) != 1 || !h.active.Has(from) {
 		return
@@ -167,8 +169,8 @@ func (h *hyParView) receiveHeartbeat(e gossip.MemberEnv, from gossip.NodeID, lis
 	}
 }
 
-// probe asks a member whether it has a different root. A node that lacks peers asks several members, because it is more
-// likely to be cut off. probe returns the first of these members, or 0.
+// probe asks a member whether that member has a different root. A node that lacks peers is more likely to be cut off,
+// so it asks several members. probe returns the first of these members, or 0.
 func (h *hyParView) probe(e gossip.MemberEnv) gossip.NodeID {
 	if !h.root.isSettled() {
 		return 0

@@ -30,8 +30,8 @@ type extra struct {
 	tokens  *tokens // nil if the receiver knows this generation of the member, and so has its tokens
 }
 
-// takeExtra returns the extra of the state with the given ID, or an empty extra if the state has none, and the extras
-// that remain. The caller visits the states of a body in order, so only the first of the extras can match.
+// takeExtra returns the extra of the state with the given ID, and the extras that remain. If the state has no extra,
+// the first result is empty. The caller visits the states in ascending order, so only extras[0] can match.
 func takeExtra(extras []extra, id gossip.NodeID) (extra, []extra) {
 	if len(extras) > 0 && extras[0].id == id {
 		return extras[0], extras[1:]

@@ -65,8 +65,9 @@ func (p *phi) notePause(now, delay time.Duration) {
 
 // convict declares dead the members whose phi exceeds the threshold.
 //
-// No member that can be convicted has a higher phi than p.worst, so in most cycles convict does not have to look at the
-// members. When it does, it computes p.worst anew from the members that remain.
+// The phi of p.worst is an upper bound for all members that can be convicted (see updateWorst). In most cycles that
+// bound is within the threshold, and convict returns at once. Otherwise it checks each member, and computes p.worst
+// anew from the members that it has not convicted.
 func (p *phi) convict(e gossip.MemberEnv) {
 	now := e.Now()
 	if now < p.quietUntil || p.cfg.phiOf(&p.worst, now) <= p.cfg.threshold {
@@ -77,7 +78,7 @@ func (p *phi) convict(e gossip.MemberEnv) {
 	for i := range p.list.statuses {
 		s := &p.list.statuses[i]
 
-		// An unconfirmed member is listed as dead only until there is proof that it is alive.
+		// An unconfirmed member is listed as dead, but may be alive (see requestEcho). So it can be convicted, too.
 		canBeConvicted := s.state == gossip.Alive || s.cause == gossip.Unconfirmed
 		if !canBeConvicted || p.list.ids[i] == p.self {
 			continue
@@ -105,7 +106,7 @@ func (s *status) lowerTo(other *status) {
 	s.meanGap = min(s.meanGap, other.meanGap)
 }
 
-// noteRise updates the state of a member after the node from has reported a newer version of it.
+// noteRise updates the state of the member m after another node, from, has reported a newer version of m.
 func (p *phi) noteRise(e gossip.MemberEnv, from gossip.NodeID, m member, hasLeft bool) {
 	hasShutDown := m.heartbeat() == lastHeartbeat
 	switch {
@@ -131,7 +132,8 @@ func (p *phi) noteRise(e gossip.MemberEnv, from gossip.NodeID, m member, hasLeft
 // requestEcho sends an Echo to a member that is not alive, but whose heartbeat has risen. The member counts as dead
 // until it answers.
 func (p *phi) requestEcho(e gossip.MemberEnv, m member) {
-	if m.state == gossip.Left { // the member has started again; unlike a member that has left, a dead one owns tokens
+	if m.state == gossip.Left {
+		// The member has started again. List it as dead, because a dead member owns tokens and one that left does not.
 		m.state = gossip.Dead
 		m.since = e.Now()
 		m.by = 0

@@ -34,8 +34,8 @@ func (p *phi) sendSyn(e gossip.MemberEnv, to ...gossip.NodeID) {
 	l := &p.list
 	body := new(Body)
 
-	// The digest omits unknown members, which have the version 0. Each of them is in p.dead, so the search for them is
-	// needed only if that list is not empty.
+	// The digest omits unknown members, which have the version 0. Every unknown member is in p.dead, so if p.dead is
+	// empty, the versions need not be searched.
 	hasUnknown := len(p.dead) > 0 && slices.Contains(l.versions, 0)
 	if !hasUnknown {
 		body.digest = versionList{ids: l.ids, versions: slices.Clone(l.versions)}
@@ -131,8 +131,8 @@ func (l *memberList) align(digest versionList, space []version) (theirs []versio
 // the memory of newer and older.
 //
 // Both cases are equally likely, so the loop avoids branches, which the processor could not predict. It writes each
-// position to the end of both results, where the next position overwrites it unless the count has advanced. The second
-// result of bits.Sub64(a, b, 0), the borrow, is 1 if a < b, and otherwise 0.
+// position after the end of both results, and then adds 1 to the count of a result only if the position belongs there.
+// The 1 is the borrow of bits.Sub64(a, b, 0), which is 1 if a < b, and otherwise 0.
 func compare(ours, theirs []version, newer, older []int32) (_, _ []int32) {
 	var newerCount, olderCount uint64
 	for i, v := range theirs[:len(ours)] {
@@ -161,7 +161,7 @@ func (l *memberList) pick(positions []int32) versionList {
 func (p *phi) statesAt(positions []int32, theirs []version) *reply {
 	l := &p.list
 	ours := l.versions
-	// The list consists of the live and the dead members, the node itself, and the members that have left.
+	// Besides the members that have left, the list holds only the live members, the dead members and the node itself.
 	hasAnyLeft := len(p.live)+len(p.dead)+1 < len(l.ids)
 
 	r := new(reply)
@@ -184,8 +184,8 @@ func (p *phi) statesAt(positions []int32, theirs []version) *reply {
 // maxTokensPerPacket keeps the text of a packet well below 1 MiB. The states that do not fit follow in later exchanges.
 const maxTokensPerPacket = 1 << 15
 
-// addExtra adds the extra of a member to a reply, for a node that has the older version theirs. If the member's tokens
-// do not fit into the packet, it adds nothing and returns false.
+// addExtra adds the extra of the member at a position to a reply. theirs is the older version of that member which the
+// receiver has. If the member's tokens do not fit into the packet, addExtra adds nothing and returns false.
 func (p *phi) addExtra(r *reply, position int, theirs version) (fits bool) {
 	m := p.list.at(position)
 	x := extra{id: m.id, hasLeft: m.state == gossip.Left}

@@ -11,8 +11,8 @@ type joining struct {
 	cycles      int // the number of cycles since the node last sent a request
 }
 
-// answerCycles is the number of cycles that must begin before the node gives up on its requests. The first of them may
-// begin just after a request, so it takes two to wait for a full interval.
+// answerCycles is the number of cycles that must begin before the node gives up on its requests. The first cycle may
+// begin just after a request, so only the second cycle ensures that the node has waited for a full interval.
 const answerCycles = 2
 
 func (p *phi) Joined() bool { return p.joining == nil }

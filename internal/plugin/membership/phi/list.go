@@ -31,7 +31,7 @@ type status struct {
 	state gossip.MemberState // never Suspect
 	cause gossip.Cause
 
-	mayBeBack bool // the member is dead, but its heartbeat has risen since, and it was sent an Echo
+	mayBeBack bool // the heartbeat of this dead member has risen, and the node has sent it an Echo
 	isAwaited bool // the node needs an answer from the member to finish joining; see join.go
 }
 
@@ -49,7 +49,8 @@ type member struct {
 	*history
 }
 
-// isKnown reports whether the node has any state of the member. A late node has entries for its contacts before that.
+// isKnown reports whether the node has any state of the member. A node that joins late has entries for its contacts
+// before it learns their state.
 func (m member) isKnown() bool { return *m.version != 0 }
 
 func (m member) exported() gossip.Member {

@@ -44,7 +44,10 @@ func findNextExtra(ids []gossip.NodeID, start int, extras []extra) int {
 // live member. It stops at the first state of another sort, and returns the number of states that it has handled.
 func (p *phi) mergeHeartbeats(ids []gossip.NodeID, versions []version, now time.Duration) int {
 	cfg, self := p.cfg, p.self
-	minGap := p.worst.meanGap // the loop does the work of updateWorst, for which only the mean gaps can matter here
+
+	// The loop does the work of updateWorst. An arrival at the time now cannot lower p.worst.heardAt, so the loop
+	// tracks only the smallest mean gap.
+	minGap := p.worst.meanGap
 
 	// This path covers only the members whose position is their ID minus 1; see memberList.consecutive. Slices of equal
 	// length save bounds checks.
@@ -111,8 +114,8 @@ func hasDescriptor(list []gossip.Descriptor, id gossip.NodeID) bool {
 }
 
 // isForged reports whether the generation of a version is higher than any that a process can have. A generation is the
-// Unix time at which a process started, so it cannot be far in the future. If nodes accepted the largest possible
-// generation for a member, that member could never supersede it.
+// Unix time at which a process started, so it cannot be far in the future. Without this check, a forger could give a
+// member the largest possible generation, which the member could never supersede.
 func isForged(v version, now time.Duration) bool {
 	maxGeneration := int64((now + gossip.MaxClockLead) / time.Second)
 	return int64(v.generation()) > maxGeneration
@@ -139,8 +142,9 @@ func (p *phi) adoptGeneration(e gossip.MemberEnv, from gossip.NodeID, v version,
 		m.by = 0
 		m.cause = gossip.Unconfirmed
 
-		// The state may be of a member that died long ago. Unless the member has sent the state itself, or will be
-		// sent an Echo, it counts as alive only when its heartbeat rises again.
+		// The state may be of a member that died long ago. So the member normally counts as alive only when its
+		// heartbeat rises again. There is no such wait if the member has sent the state itself, will be sent an Echo,
+		// or has left.
 		isSecondHand := from != m.id
 		if isSecondHand && !p.cfg.echo && !x.hasLeft {
 			return
@@ -156,8 +160,9 @@ func (p *phi) adoptGeneration(e gossip.MemberEnv, from gossip.NodeID, v version,
 	}
 }
 
-// supersede raises the node's own generation if another node has a newer version of this node. Such a version is from
-// an earlier process, which started in the same second or before the clock was set back.
+// supersede raises the node's own generation if a peer reports a version of this node that is newer than the node's
+// own. Such a version comes from a previous process of this node. Either that process started in the same second as
+// this one, or the clock has been set back since.
 func (p *phi) supersede(e gossip.MemberEnv, theirs version) {
 	own := p.own()
 	if theirs > *own.version && !isForged(theirs, e.Now()) {

@@ -61,7 +61,8 @@ other, regardless of the topology. All live members are peers.`[1:],
 const warmupCycles = 100
 
 func prepare(v param.Values) (gossip.MembershipSetup, error) {
-	// The measured cost of a simulation, for each ordered pair of nodes.
+	// The measured cost of a simulation, for each ordered pair of nodes. The last two costs arise in each cycle, once
+	// for each member that a node contacts (its partners).
 	const (
 		pairBytes       = 140
 		bytesPerPartner = 60

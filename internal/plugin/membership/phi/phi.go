@@ -20,7 +20,7 @@ type phi struct {
 	dead    gossip.PeerList // the dead members and the contacts of which nothing is known, ascending
 	joining *joining        // nil once the node has joined
 
-	otherTokens map[gossip.NodeID]*tokens // the tokens of the members for which usualTokensOf is wrong
+	otherTokens map[gossip.NodeID]*tokens // the tokens of a member, if they differ from what usualTokensOf returns
 
 	cycle      gossip.Alarm
 	quietUntil time.Duration // the time before which no member is declared dead; see notePause
@@ -37,6 +37,7 @@ func (p *phi) Join(e gossip.MemberEnv, isLate bool) {
 	setListed(&all, p.self, true)
 	p.initList(e, all, isLate)
 
+	// The seed nodes are the nodes with the lowest IDs.
 	for _, id := range all[:min(p.cfg.seeds, len(all))] {
 		if id != p.self {
 			p.seeds = append(p.seeds, id)
@@ -79,8 +80,8 @@ func (p *phi) initList(e gossip.MemberEnv, ids []gossip.NodeID, isLate bool) {
 	}
 }
 
-// departureFanout is the number of members that a leaving node tells. Unlike a decommissioned Cassandra node, the node
-// cannot keep gossiping for a while afterwards.
+// departureFanout is the number of members that a leaving node tells. A decommissioned Cassandra node keeps gossiping
+// for a while after it has left, but our node cannot do that.
 const departureFanout = 8
 
 // Quit tells some members that the node is leaving. Their gossip tells the others.
@@ -101,8 +102,8 @@ func (p *phi) sendLastHeartbeat(e gossip.MemberEnv, to []gossip.NodeID) {
 	own := p.own()
 	*own.version = newVersion(own.generation(), lastHeartbeat)
 
-	// statesAt looks up the receiver's version at the node's own position. The version 0 there makes it include the
-	// tokens, which a receiver needs if it does not know this node.
+	// A receiver that does not know this node needs the node's tokens. statesAt includes them if the receiver's version
+	// is of an older generation. So pretend that the receiver has version 0 at this node's position.
 	position, _ := p.list.index(p.self)
 	theirs := make([]version, position+1)
 	r := p.statesAt([]int32{int32(position)}, theirs)

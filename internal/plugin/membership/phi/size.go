@@ -2,7 +2,7 @@ package phi
 
 import "gossip/internal/core/gossip"
 
-// The sizes in this file follow the serializers of the two systems, for IPv4 and an MTU of 1,500 bytes. They
+// The sizes in this file follow the serializers of Cassandra and chitchat, for IPv4 and an MTU of 1,500 bytes. They
 // leave out compression, encryption, TCP's own acknowledgements, and all application state except the tokens.
 
 const mtu = 1500

@@ -40,8 +40,8 @@ func (p *phi) setTokens(id gossip.NodeID, t *tokens) {
 	p.otherTokens[id] = t
 }
 
-// usualTokensOf returns the tokens that a member has if it uses the same parameters as this node, as the nodes of a
-// network do. So a node can compute the tokens of a contact that it has not heard from yet.
+// usualTokensOf returns the tokens that a member has if it uses the same parameters as this node. The nodes of a
+// network do use the same parameters, so a node can compute the tokens of a contact that it has not heard from yet.
 func (c *config) usualTokensOf(id gossip.NodeID) *tokens {
 	t := c.usualTokens[id]
 	if t == nil {
@@ -66,8 +66,8 @@ func (p *phi) TokenOwners(yield func(gossip.NodeID) bool) {
 }
 
 // Evict implements gossip.TokenKeeper. Like nodetool removenode, it gossips a new generation of the member, in which
-// the member has left. Other nodes may know a later generation than this node does. A generation is the Unix time of a
-// start, so one above the current time exceeds that of any process that has started so far.
+// the member has left. The new generation must also exceed generations that only other nodes know. A generation is the
+// Unix time at which a process started, so Evict chooses a generation above the current time.
 func (p *phi) Evict(e gossip.MemberEnv, id gossip.NodeID) {
 	m := p.ensure(id)
 	if id == p.self || m.state == gossip.Left {

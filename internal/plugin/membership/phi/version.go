@@ -24,7 +24,7 @@ func (v version) heartbeat() uint32  { return uint32(v) }
 // The generation of a process is the Unix time of its start, in seconds. These two generations are placeholders, which
 // no process has.
 const (
-	// unknownGeneration is the generation that a late node gives a contact until it hears of that contact.
+	// A node that joins late gives each contact unknownGeneration until it hears of that contact.
 	unknownGeneration = 0
 	// founderGeneration is the generation that the nodes which start a network assume for each other.
 	founderGeneration = 1
@@ -40,7 +40,7 @@ func (v version) continues(older version) bool {
 	return v.generation() == older.generation() && v.heartbeat() != lastHeartbeat
 }
 
-// versionList has the versions of some members. The IDs are ascending, and lists may share them.
+// versionList has the versions of some members. The IDs are ascending. Several lists may share one slice of IDs.
 type versionList struct {
 	ids      []gossip.NodeID
 	versions []version

@@ -13,11 +13,12 @@ import (
 type config struct {
 	size, heal, swap, fanout, quickStart int
 	order                                sample.Order // the order in which members are chosen as exchange partners
-	push, pull, movesRefreshed           bool
+	push, pull                           bool
+	movesRefreshed                       bool // refresh=append: a member with a younger entry counts as newly received
 	interval, timeout, reconnect         time.Duration
 
-	// The nodes of an arena run on one goroutine, so they can share these buffers, which they need only within an
-	// event.
+	// A node needs these buffers only while it handles one event. The nodes of an arena run on one goroutine, so they
+	// can share the buffers.
 	merged   view.List[aged] // holds a view during a merge, when the view may exceed its size
 	shuffled view.List[aged] // receives a shuffled view, and is then swapped with the old view
 }

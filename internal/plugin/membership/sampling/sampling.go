@@ -122,7 +122,6 @@ func (s *sampling) startExchanges(e gossip.MemberEnv) {
 }
 
 // reconnect begins exchanges with members outside the view. One exchange is enough to join two parts of an overlay.
-// The node also begins an exchange with a contact if its view is empty, or if it cannot detect lost members.
 func (s *sampling) reconnect(e gossip.MemberEnv) {
 	lost := s.NextLost()
 	probed := s.NextToProbe(e, s.IsPeer)
@@ -136,7 +135,9 @@ func (s *sampling) reconnect(e gossip.MemberEnv) {
 	}
 	s.timedOut = false
 
-	if s.Contacts.Len() > 0 && (len(s.view) == 0 || !s.cfg.noticesSilence()) {
+	// The node also turns to a contact if its view is empty, or if it cannot detect lost members.
+	needsContact := len(s.view) == 0 || !s.cfg.noticesSilence()
+	if needsContact && s.Contacts.Len() > 0 {
 		s.request(e, e.DrawOne(s.Contacts))
 	}
 }
@@ -155,8 +156,8 @@ func (s *sampling) request(e gossip.MemberEnv, partner gossip.NodeID) {
 }
 
 // offer returns the list that a node sends in an exchange: the node itself and random members, up to offerSize entries.
-// It offers the cfg.heal oldest members only if there are too few others. Afterwards the offered members are at the
-// head of the view.
+// The oldest members (cfg.heal of them) are chosen last, so they are offered only if there are too few others. offer
+// leaves the offered members at the head of the view.
 func (s *sampling) offer(e gossip.MemberEnv) []gossip.Descriptor {
 	s.shuffleView(e)
 	if s.isLying {
@@ -342,7 +343,8 @@ func (s *sampling) removeOldest(count int) {
 	s.view = s.view[:len(s.view)-count]
 }
 
-// removeHead is the swapping step of merge: offer has left the members that it sent at the head of the view.
+// removeHead is the swapping step of merge: it removes members that the node has sent to its partner. offer has left
+// these members at the head of the view.
 func (s *sampling) removeHead(count int) { s.view = s.view[count:] }
 
 func (s *sampling) removeAtRandom(e gossip.MemberEnv, count int) {
@@ -358,7 +360,7 @@ func (s *sampling) raiseAges() {
 }
 
 func (s *sampling) LinkFailed(e gossip.MemberEnv, id gossip.NodeID) {
-	// A node that expects no replies keeps the member, because nothing would show that the member is back.
+	// A node that expects no replies never drops a member for a failed link. It could not tell when the member is back.
 	if s.cfg.noticesSilence() && (s.view.Has(id) || s.asked.Has(id)) {
 		s.drop(e, id, gossip.Dead, gossip.LinkLost)
 	}

@@ -19,13 +19,13 @@ import (
 // So if two nodes can reach each other, either they are peers, or one of them has a peer that is nearer to the other
 // node and can reach it. The same then holds for that nearer pair, and so on, so the overlay connects the two nodes.
 
-// bridge is a possible link to a member whose witness the node may be unable to reach. It is removed when the
-// witness answers.
+// bridge is a possible link to a member. The node notes a bridge when it may be unable to reach the witness that the
+// member has named, and removes the bridge when that witness answers.
 type bridge struct {
 	id       gossip.NodeID // the member at the other end
 	asked    bool          // a Neighbor request was sent in this period
 	witness  gossip.NodeID // the witness that the member has named last
-	isNeeded bool          // the member's current witness is silent, or an earlier witness was
+	isNeeded bool          // this witness, or one that the member named before, was found silent
 	nextAsk  time.Duration // the earliest time of the next request after a refusal
 }
 
@@ -75,7 +75,7 @@ func (r *rings) noteWitness(e gossip.MemberEnv, from, witness gossip.NodeID, isR
 	isSilent := r.reach.isSilent(witness)
 	i := r.findBridge(from)
 	if i < 0 {
-		// Unless there is a reason for doubt, a live witness is assumed to be reachable.
+		// Assume that a live witness is reachable, unless it is known to be silent or the member asks for a bridge.
 		if !isSilent && !isRequest && r.members.lives(witness) {
 			return
 		}
@@ -99,7 +99,7 @@ func (r *rings) askForBridges(e gossip.MemberEnv) {
 		if !isDue || r.peers.Has(b.id) {
 			continue
 		}
-		if !r.isUsable(b.id) || r.isNearest(b.id) { // relink asks the ring neighbors
+		if !r.isUsable(b.id) || r.isNearest(b.id) { // a ring neighbor gets its request from relink
 			continue
 		}
 

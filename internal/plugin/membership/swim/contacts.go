@@ -25,8 +25,8 @@ func (s *swim) markConfirmed(id gossip.NodeID) {
 	}
 }
 
-// confirmContacts confirms the sender of a packet, and the live members in a MemberList. Other kinds confirm
-// only their sender, because the list of a PingFor names a member that may be dead.
+// confirmContacts confirms the sender of a packet. If the packet is a MemberList, it also confirms the live members in
+// the list. It ignores the lists of other kinds, because a PingFor names a member that may be dead.
 func (s *swim) confirmContacts(from gossip.NodeID, kind *gossip.PacketKind, p *gossip.MemberPacket) {
 	s.markConfirmed(from)
 	if kind != MemberList {
@@ -39,8 +39,9 @@ func (s *swim) confirmContacts(from gossip.NodeID, kind *gossip.PacketKind, p *g
 	}
 }
 
-// askContacts pings some of the contacts that are still unconfirmed after a MemberList, which can be incomplete because
-// its sender may have joined late, too. It skips suspected contacts, and reports whether it has pinged all the others.
+// askContacts pings up to maxAskedContacts of the contacts that are unconfirmed and not suspected. It reports whether
+// it has pinged all such contacts. A live contact can still be unconfirmed after a MemberList: if the sender of the
+// list has joined late, too, the list may be incomplete.
 func (s *swim) askContacts(e gossip.MemberEnv) bool {
 	if s.unconfirmed == nil {
 		return true

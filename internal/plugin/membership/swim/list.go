@@ -77,16 +77,16 @@ func (l *memberList) isInRoster(id gossip.NodeID) bool {
 	return l.roster != nil && id != 0 && id != l.self && int(id) <= l.roster.size
 }
 
-// findContact returns the position of a contact. It searches only the positions that the ID can have, which
-// are few if the contacts are nearly all IDs.
+// findContact returns the position of a contact. It searches only the positions that the ID can have. The fewer IDs
+// are missing from the contacts, the shorter that search is.
 func (l *memberList) findContact(id gossip.NodeID) (position int, found bool) {
 	count := l.contactCount
 	if count == 0 {
 		return 0, false
 	}
 
-	// With a roster, the contacts are all IDs from 1 on, except the node's own. So ID 1 has the position 0, and the IDs
-	// above the node's own are one position further down.
+	// With a roster, the contacts are all IDs from 1 on, except the node's own. For example, node 3 has the contacts
+	// 1, 2, 4 and 5 at the positions 0, 1, 2 and 3.
 	if l.roster != nil {
 		if id < l.self {
 			return int(id) - 1, l.isInRoster(id)
@@ -245,7 +245,9 @@ func (l *memberList) beginPass(random *rand.Rand) {
 	l.passLeft = l.passSize
 
 	l.position = random.IntN(l.passSize)
-	l.stride = 0 // coprime only to a size of 1, so any longer list draws a stride
+
+	// Draw strides until one is coprime to passSize. A list of one member needs no draw, since gcd(0, 1) is 1.
+	l.stride = 0
 	for gcd(l.stride, l.passSize) != 1 {
 		l.stride = random.IntN(l.passSize)
 	}

@@ -15,18 +15,18 @@ import (
 // that is answered in time delays nothing.
 //
 // A node also learns less from packets than with the rules of the papers. It learns of a member only from updates and
-// full lists, and not from the mere fact that the member has sent a packet. A suspected member is told of the suspicion
-// on purpose only in the Ping of a probe, and not in every packet.
+// full lists, and not from the mere fact that the member has sent a packet. A node tells a suspect of the suspicion in
+// the Ping of a probe. Its other packets to the suspect carry the suspicion only by chance, like any other news.
 
 // maxAwareness is the highest health penalty: memberlist's AwarenessMaxMultiplier minus 1.
 const maxAwareness = 7
 
 // nextTick returns when a ticker with the given interval fires next.
 //
-// memberlist starts its probe ticker and its gossip ticker together, and the model keeps them aligned because that
-// affects the results. A suspicion begins on a tick, so its news just misses a round of gossip and waits a whole gossip
-// interval. The later news of the member's death waits less, unless the suspicion timeout is a multiple of the gossip
-// interval. The news of the death thus reaches more nodes before their own suspicion timeouts end.
+// memberlist starts its probe ticker and its gossip ticker together. The model keeps them aligned, because that affects
+// the results. A suspicion begins on a tick, so the news of it just misses a round of gossip and waits a whole gossip
+// interval. The news of the death follows one suspicion timeout later. It waits less, unless that timeout is a multiple
+// of the gossip interval. So it reaches more nodes before their own suspicion timeouts end.
 func (s *swim) nextTick(e gossip.MemberEnv, interval time.Duration) time.Duration {
 	sinceLastTick := (e.Now() - s.tickersBegan) % interval
 	return e.Now() + interval - sinceLastTick
@@ -155,22 +155,23 @@ func (s *swim) noteRecentDead(m gossip.Member) {
 	}
 }
 
-// isForgotten reports whether memberlist would have removed a dead member. After each pass of probes, memberlist
-// removes the members that have been dead for its GossipToTheDeadTime. Any report that such a member is alive counts as
-// news. The node still lists the member as dead and tries to reconnect, as Serf does.
+// isForgotten reports whether memberlist would have removed a dead member from its list. After each pass of probes,
+// memberlist removes the members that have been dead for its GossipToTheDeadTime. A report that a forgotten member is
+// alive counts as news, whatever its incarnation. Our node still lists the member as dead and tries to reconnect, as
+// Serf does.
 func (s *swim) isForgotten(dead gossip.NodeID) bool {
 	m, _ := s.list.get(dead)
 	return m.Since < s.forgetBefore
 }
 
-// isForgottenBySender reports whether memberlist would have omitted an entry from a MemberList, because the sender had
-// forgotten that dead member. Here the entry is sent anyway, and describeAll marks it with an Accuser. Only a node that
-// joins late uses such entries, because it needs to know which of its contacts are dead.
+// isForgottenBySender reports whether an entry of a MemberList is about a dead member that the sender has forgotten;
+// see isForgotten. memberlist omits such entries. Our nodes send them, marked with an Accuser by describeAll, because a
+// node that joins late needs to know which of its contacts are dead. All other nodes ignore these entries.
 func isForgottenBySender(d gossip.Descriptor) bool { return d.State == gossip.Dead && d.Accuser != 0 }
 
-// resumeReconnecting moves the next attempt to reconnect to a random time if it is overdue by more than a period, as
-// happens while no member is gone. Otherwise all nodes would make an attempt as soon as they learn of a death. Serf's
-// nodes do not, because their reconnect timers run all the time.
+// resumeReconnecting moves the next attempt to reconnect to a random time if the attempt is overdue by more than a
+// period. It becomes overdue while no member is gone. Without the move, all nodes would make an attempt as soon as they
+// learn of a death. Serf's nodes do not, because their reconnect timers run all the time.
 func (s *swim) resumeReconnecting(e gossip.MemberEnv) {
 	overdue := e.Now() - s.nextReconnect
 	if s.cfg.reconnect > 0 && overdue > s.cfg.interval {
@@ -179,8 +180,9 @@ func (s *swim) resumeReconnecting(e gossip.MemberEnv) {
 }
 
 // isReconnect reports whether a packet belongs to a comparison of lists with a member that the node has declared
-// dead. Serf exchanges its recent events on that connection. To model this, the node reports such a packet as a new
-// link, which makes it fetch the messages that it lacks. With rings that is not needed, because new links open anyway.
+// dead. Serf exchanges its recent events on that connection. To model this, the membership reports a new link when
+// such a packet arrives, and the node then fetches the messages that it lacks. With the parameter rings, isReconnect
+// is always false, because new links open anyway.
 func (s *swim) isReconnect(from gossip.NodeID, kind *gossip.PacketKind) bool {
 	comparesLists := kind == Digest || kind == MemberList
 	if !s.cfg.likeMemberlist || s.cfg.rings > 0 || !comparesLists {

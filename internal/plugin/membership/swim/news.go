@@ -11,8 +11,9 @@ import (
 
 // isForged reports whether the incarnation in a report is higher than any that a member can have.
 //
-// The bound is the Unix time in seconds, and a little higher for a report that the member is alive. So a member can
-// refute even an accusation with the highest allowed incarnation. With a fixed bound, it could not.
+// The bound is the Unix time in seconds, and a little higher for a report that the member is alive. A member refutes an
+// accusation by announcing a higher incarnation, and the higher bound always leaves room for that. With a fixed bound,
+// an accusation exactly at the bound could not be refuted.
 func isForged(d gossip.Descriptor, now time.Duration) bool {
 	bound := now
 	if d.State == gossip.Alive {
@@ -21,7 +22,7 @@ func isForged(d gossip.Descriptor, now time.Duration) bool {
 	return int64(d.Number) > int64(bound/time.Second)
 }
 
-// learn handles what the node from says about a member.
+// learn handles a report d about a member. from is the node that sent the report.
 func (s *swim) learn(e gossip.MemberEnv, from gossip.NodeID, d gossip.Descriptor) {
 	if isForged(d, e.Now()) {
 		return
@@ -75,7 +76,8 @@ func (s *swim) trusts(from gossip.NodeID, d gossip.Descriptor) bool {
 }
 
 // refute handles a report d about the node itself. If d accuses the node's current incarnation, or has a higher
-// incarnation, the node announces an incarnation above that of d. A higher one is from an earlier process of this node.
+// incarnation, the node announces an incarnation above that of d. d can have a higher incarnation if it is about an
+// earlier process of this node.
 func (s *swim) refute(e gossip.MemberEnv, d gossip.Descriptor) {
 	isAccused := d.Number == s.self.Number && d.State != gossip.Alive
 	if isAccused || d.Number > s.self.Number {
@@ -111,7 +113,7 @@ func (s *swim) believe(e gossip.MemberEnv, by gossip.NodeID, d gossip.Descriptor
 		s.noteRecentDead(m)
 	}
 	s.announce(e, d.ID)
-	// The direct peers depend only on whether the member is gone, but the rings are updated after any change.
+	// With rings, any change updates the peers. Without rings, the peers depend only on whether the member is gone.
 	if s.cfg.rings > 0 || !remainsLive {
 		s.updatePeers(e, d.ID)
 	}
@@ -120,14 +122,14 @@ func (s *swim) believe(e gossip.MemberEnv, by gossip.NodeID, d gossip.Descriptor
 	}
 }
 
-// send sends a packet after adding the node's own entry and updates to its list.
+// send completes a packet and sends it.
 func (s *swim) send(e gossip.MemberEnv, kind *gossip.PacketKind, to gossip.NodeID, p gossip.MemberPacket) {
 	s.complete(e, kind, to, &p)
 	e.SendMembers(to, kind, p)
 }
 
-// complete appends the node's own entry and updates to the list of a packet. With memberlist's rules, it also chooses
-// the packet's stream.
+// complete appends the node's own entry to the list of a packet, and then the queued updates. With memberlist's rules,
+// it also chooses the packet's stream.
 func (s *swim) complete(e gossip.MemberEnv, kind *gossip.PacketKind, to gossip.NodeID, p *gossip.MemberPacket) {
 	self := s.self
 	self.Accuser = s.rings.witnessFor(e, to) // in the sender's own entry, this field is the witness; see bridges.go
@@ -145,7 +147,7 @@ func (s *swim) complete(e gossip.MemberEnv, kind *gossip.PacketKind, to gossip.N
 }
 
 // appendUpdates appends any accusation against the receiver, and then the queued updates. So a member that was declared
-// dead learns of that with the first reply that it gets.
+// dead finds out from the first reply that it gets.
 func (s *swim) appendUpdates(list []gossip.Descriptor, to gossip.NodeID) []gossip.Descriptor {
 	d := s.describe(to)
 	if d.State.Gone() || (d.State == gossip.Suspect && s.cfg.buddy) {

@@ -40,7 +40,7 @@ func (c *config) minSuspicion(nodes int) float64 {
 	return float64(c.suspicion) * max(1, math.Log10(float64(nodes)))
 }
 
-// Membership is the row of the membership swim.
+// Membership describes the membership swim.
 var Membership = gossip.MembershipInfo{
 	Name:    "swim",
 	Summary: "every node knows all members and detects failures by probing",

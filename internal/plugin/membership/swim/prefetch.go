@@ -13,7 +13,8 @@ func (s *swim) PrefetchFields() int {
 		int(s.probe.target) + len(s.forOthers) + s.healthPenalty + len(s.news) + int(s.period.At()) + int(s.nextSync)
 }
 
-// PrefetchLists reads the lists that a packet, or a timer if p is nil, will need; see sim/members_prefetch.go.
+// PrefetchLists reads the lists that the next event will need; see sim/members_prefetch.go. The event is the packet p,
+// or a timer if p is nil. at is the time of the event.
 func (s *swim) PrefetchLists(p *gossip.Packet, at time.Duration) int {
 	if p == nil && at < s.period.At() && len(s.news) == 0 {
 		return 0 // most likely the timer of a probe that was answered

@@ -21,7 +21,7 @@ type probe struct {
 	deadline    time.Duration
 	triesTCP    bool // a Ping was sent on a link
 	hasTCPAck   bool // an Ack has arrived on a link before the deadline
-	isNextDue   bool // a new period has begun, whose probe waits for this one to end
+	isNextDue   bool // a new period has begun, and its probe starts when this probe ends
 }
 
 // indirectProbe is a Ping that the node has sent on behalf of another node.
@@ -63,7 +63,8 @@ func (s *swim) ping(e gossip.MemberEnv, id gossip.NodeID, list ...gossip.Descrip
 }
 
 // askForHelp starts the indirect probes for a target that has not answered in time, and retries the probe over TCP.
-// With the parameter verify, it may set the probe's timer again. The second call then only asks more helpers.
+// With the parameter verify, it may set the probe's timer again. That timer leads to a second call, which only asks
+// more helpers.
 func (s *swim) askForHelp(e gossip.MemberEnv) {
 	p := &s.probe
 	if p.askedHelpers {
@@ -114,7 +115,7 @@ func (s *swim) endProbe(e gossip.MemberEnv) {
 	}
 
 	m, _ := s.list.get(s.probe.target)
-	s.reach.noteHelper(m.ID, 0)
+	s.reach.noteHelper(m.ID, 0) // no helper has forwarded an Ack
 	hasAllNacks := s.probe.askedHelpers && len(s.probe.pendingHelpers) == 0
 	if !hasAllNacks {
 		s.addHealthPenalty(+1)
@@ -181,8 +182,8 @@ func (s *swim) probeFor(e gossip.MemberEnv, asker gossip.NodeID, p *gossip.Membe
 		return
 	}
 
-	// This entry tells the target that it has missed a probe of the asker; see receiveForPeers. Its state is Alive, so
-	// the target does not take it for a suspicion.
+	// The Ping carries an entry that tells the target that it has missed a probe of the asker; see receiveForPeers. The
+	// entry's State is the zero value, Alive, so the target does not take the entry for a suspicion.
 	missed := gossip.Descriptor{ID: p.List[0].ID, Accuser: asker}
 	number := s.ping(e, missed.ID, missed)
 	o := indirectProbe{asker: asker, number: number, askerNumber: p.Number}
@@ -212,8 +213,8 @@ func (s *swim) sendNacks(e gossip.MemberEnv) {
 }
 
 // nackDelay returns how long a helper waits for an Ack before it sends a Nack. With Lifeguard's rules, the Nack arrives
-// before the end of the asker's period. With memberlist's defaults, it is in time only if the asker's health penalty
-// has extended the deadline of its probe.
+// before the end of the asker's period. With memberlist's defaults, the Nack arrives in time only if the asker's health
+// penalty has extended the deadline of the probe.
 func (c *config) nackDelay() time.Duration {
 	if c.likeMemberlist {
 		return c.timeout

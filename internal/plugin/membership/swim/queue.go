@@ -44,8 +44,8 @@ func (q newsQueue) index(id gossip.NodeID) int {
 	return i
 }
 
-// take appends to a list up to maxNews of the updates that were sent least often, and counts one more transmission for
-// each. It removes the updates that reach limit transmissions.
+// take appends updates to list: those that were sent least often, and at most maxNews. It counts one more transmission
+// for each, and removes from the queue the updates that have now been sent limit times.
 func (q *newsQueue) take(list []gossip.Descriptor, limit int) []gossip.Descriptor {
 	all := *q
 	lowest := max(len(all)-maxNews, 0) // the updates before this position do not fit
@@ -67,8 +67,9 @@ func (q *newsQueue) take(list []gossip.Descriptor, limit int) []gossip.Descripto
 		}
 	}
 
-	// The counts have all risen by 1, so the groups are still in order among themselves. Only the group that was taken
-	// last can have reached the limit, or have overtaken the updates before it, if some of its own did not fit.
+	// Every taken update has gained one transmission, so the taken groups are still in order among themselves. Only the
+	// last group, which has the highest count, needs attention. It may have reached the limit. Or maxNews may have
+	// split it: the taken part then has a higher count than the part before it, and must move in front of that part.
 	if first < end {
 		if int(all[first].sent) == limit {
 			all = slices.Delete(all, first, end)
@@ -85,7 +86,7 @@ func (q *newsQueue) take(list []gossip.Descriptor, limit int) []gossip.Descripto
 	return list
 }
 
-// moveForward moves the updates q[first:end] in front of the preceding updates that were sent less often.
+// moveForward moves the updates q[first:end] toward the start of the queue, past all updates that were sent less often.
 func (q newsQueue) moveForward(first, end int) {
 	to := first
 	for to > 0 && q[to-1].sent < q[first].sent {

@@ -102,7 +102,7 @@ func (s *swim) runChecks(e gossip.MemberEnv) {
 	var failed []gossip.NodeID
 	for i := range r.checks {
 		id, missed := r.checks[i].id, r.checks[i].pings
-		r.checks[i].pings++ // a failed check thus exceeds checkPings, and is removed below
+		r.checks[i].pings++ // also for a failed check: a count above checkPings marks it for removal below
 		if missed == checkPings {
 			failed = append(failed, id)
 			continue
@@ -136,7 +136,7 @@ func (s *swim) sendCheck(e gossip.MemberEnv, id gossip.NodeID, asDatagram bool) 
 }
 
 // noteSilent records a failed check. If the member is a peer, it may not know yet that the link is useless, so the node
-// tells it through helpers; see probeFor. The node then checks its other peers, whose links may be cut, too.
+// tells the member through helpers; see probeFor. The node then checks its other peers, whose links may be cut, too.
 func (s *swim) noteSilent(e gossip.MemberEnv, id gossip.NodeID) {
 	i, _ := s.reach.findSilent(id)
 	s.reach.silent = slices.Insert(s.reach.silent, i, silentMember{id: id})
@@ -157,9 +157,9 @@ func (s *swim) noteSilent(e gossip.MemberEnv, id gossip.NodeID) {
 	}
 }
 
-// survey starts checks of the next few members of the list, if links seem to be cut. A silent member that is alive is
-// the sign of such a cut. Each round checks one member for each such sign, up to maxSurveyed. The probes alone would
-// take too long to find the few members that the node can still reach.
+// survey starts checks of the next few members of the list if links seem to be cut, that is, if some members are silent
+// but alive. It visits as many members as are silent but alive, and at most maxSurveyed. Without surveys, the probes
+// would take too long to find the few members that the node can still reach.
 func (s *swim) survey(e gossip.MemberEnv) {
 	r := &s.reach
 	count := 0
@@ -226,8 +226,8 @@ func (s *swim) noteAnswer(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.P
 
 // drawHelpers returns count members for an indirect probe, or fewer if it finds too few. It skips silent members.
 //
-// If the target is silent, few members may be able to reach it. The result then begins with the helper that reached the
-// target last. If there is no such helper, count is raised to manyHelpers, unless it is 0.
+// If the target is silent, only a few members may be able to reach it. The result then begins with the helper that last
+// reached the target. If there is no such helper, drawHelpers raises a positive count to at least manyHelpers.
 func (s *swim) drawHelpers(e gossip.MemberEnv, target gossip.NodeID, count int) []gossip.NodeID {
 	r := &s.reach
 	var lastHelper gossip.NodeID

@@ -12,7 +12,7 @@ import (
 type record struct {
 	id               gossip.NodeID // 0 in a free slot
 	incarnation      uint32
-	accuser          gossip.NodeID // while the member is suspected, the latest node whose probe it has missed; or 0
+	accuser          gossip.NodeID // the latest node whose probe the suspected member has missed; or 0
 	state            gossip.MemberState
 	cause            gossip.Cause
 	isFullyConfirmed bool // the member's suspicion has all confirmations that the parameters ask for
@@ -20,18 +20,18 @@ type record struct {
 
 // details is the rest of a member's state, besides its record.
 type details struct {
-	since     time.Duration
-	by        gossip.NodeID
-	review    uint32     // the number of the member's current entry in swim.reviews; its other entries are stale
-	suspicion *suspicion // nil if there is none
+	since     time.Duration // when the member got its state, since the Unix epoch
+	by        gossip.NodeID // the node that reported the state; 0 if none did
+	review    uint32        // the number of the member's current entry in swim.reviews; its other entries are stale
+	suspicion *suspicion    // nil if there is none
 }
 
 func (r *record) descriptor() gossip.Descriptor {
 	return gossip.Descriptor{ID: r.id, Number: r.incarnation, State: r.state, Accuser: r.accuser}
 }
 
-// covers reports whether an update says nothing new about the member, as is true of most updates. It is only a quick
-// filter: true is always right, but false may also be returned for an update that is not new.
+// covers reports whether an update certainly says nothing new about the member. Most updates say nothing new. covers is
+// only a quick filter: if it returns false, the update may or may not be new.
 func (r *record) covers(d gossip.Descriptor) bool {
 	if r.id != d.ID {
 		return false
@@ -63,7 +63,7 @@ func (t *records) find(id gossip.NodeID) (*record, *details) {
 
 // countCovered returns how many updates at the start of a list can be skipped, because their records cover them and
 // they are not about the sender. It looks only at the home slot of each member, and stops if the record is elsewhere.
-// Without a search, the processor can fetch many records at once.
+// Leaving out the search of slotOf lets the processor fetch many records at once.
 func (t *records) countCovered(updates []gossip.Descriptor, sender gossip.NodeID) int {
 	for k, d := range updates {
 		i := t.home(d.ID)

@@ -34,8 +34,8 @@ type ringNeighbor struct {
 	distance uint64        // the difference between the ring positions of the neighbor and the node
 }
 
-// ringPosition returns the position of a member on a ring, which is a hash of the two. The upper half of the key only
-// tells the rings apart, but all nodes must compute it alike.
+// ringPosition returns the position of a member on a ring, which is a hash of the ring's number and the member's ID.
+// The factor 2 has no meaning, but all nodes must use the same formula.
 func ringPosition(ring int, id gossip.NodeID) uint64 {
 	key := (uint64(2*ring) << 32) | uint64(id)
 	return gossip.Scramble(key)
@@ -85,7 +85,8 @@ func (r *rings) isUsable(id gossip.NodeID) bool {
 	return r.members.lives(id) && !r.unreachable.has(id) && !r.reach.isSilent(id)
 }
 
-// join chooses the first ring neighbors, and requests their links. Without a roster, rebuild finds all of them.
+// join chooses the first ring neighbors, and requests their links. If the node has no roster, the neighbors are still
+// unset when rebuild is called, and rebuild chooses them.
 func (r *rings) join(e gossip.MemberEnv) {
 	if r.members.roster != nil {
 		for i := range r.nearest {
@@ -117,9 +118,10 @@ func (r *rings) rebuild(e gossip.MemberEnv) {
 
 // nextInRoster returns the nearest usable contact in the roster for nearest[i], or the zero value if there is none.
 //
-// previous is the neighbor to be replaced, and the search starts after it. No nearer contact can be usable: consider is
-// called for each member that becomes usable, and would have made it the neighbor. For the same reason, no contact at
-// all is usable if previous is 0. If previous is not in the roster, the search starts at the node itself.
+// previous is the neighbor to be replaced. The search starts after previous, or at the node itself if previous is not
+// in the roster. It can skip the contacts that are nearer than previous, because none of them is usable: consider is
+// called for each member that becomes usable, and would have made such a contact the neighbor. Likewise, if previous is
+// 0, no contact at all is usable.
 func (r *rings) nextInRoster(i int, previous gossip.NodeID) ringNeighbor {
 	list := r.members
 	if list.roster == nil || previous == 0 {

@@ -2,8 +2,8 @@ package swim
 
 import "gossip/internal/core/gossip"
 
-// orderedSet is a set of members in the order in which they were added. It can be large: for a node that is cut off,
-// all members are unreachable. The zero value is empty.
+// orderedSet is a set of members in the order in which they were added. It holds the unreachable members, so it can be
+// large: a node that is cut off cannot reach any member. The zero value is empty.
 type orderedSet struct {
 	ids      []gossip.NodeID
 	contains map[gossip.NodeID]bool

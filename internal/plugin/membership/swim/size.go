@@ -25,8 +25,8 @@ const (
 
 	segmentBytes = 1448 // the payload of a TCP segment
 
-	// connectionBytes covers the three segments that open a connection, two of which have 8 bytes of further options,
-	// and the three segments that close it.
+	// connectionBytes covers the three segments that open a connection and the three that close it. Two of the opening
+	// segments have 8 extra bytes of TCP options.
 	connectionBytes = 6*gossip.TCPHeaders + 2*8
 )
 
@@ -88,7 +88,7 @@ func memberlistSize(packet *gossip.Packet, nodes int) int {
 }
 
 // isForOther reports whether a Ping was sent on behalf of another node. The list of such a Ping begins with the entry
-// that probeFor adds, followed by the sender's own entry.
+// that probeFor adds: it has the state Alive, and the asker as its Accuser. The sender's own entry follows.
 func isForOther(list []gossip.Descriptor) bool {
 	if len(list) < 2 {
 		return false
@@ -121,7 +121,7 @@ func datagramSize(messageBytes int, list []gossip.Descriptor) int {
 	}
 
 	switch {
-	case parts == 0: // the skipped entry was the only content, so it stands for an update about the sender
+	case parts == 0: // the datagram has only the sender's entry, so that entry counts as an update after all
 		size = aliveBytes
 	case parts > 1:
 		size = compressedBytes.at(size + compoundBytes + parts*partBytes)

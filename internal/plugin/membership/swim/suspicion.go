@@ -21,15 +21,15 @@ type suspicion struct {
 	confirmers []gossip.NodeID
 }
 
-// suspect handles a report d that a member is suspected. It begins a suspicion, or counts a confirmation of the current
-// one. by is the node that sent the report, or 0 if this node suspects the member itself.
+// suspect handles a report d that a member is suspected. It begins a suspicion, or counts the report as a confirmation
+// of the current suspicion. by is the node that sent the report, or 0 if the report is this node's own.
 func (s *swim) suspect(e gossip.MemberEnv, by gossip.NodeID, d gossip.Descriptor) {
 	r, info := s.list.ensureRecord(d.ID)
 	if r.state.Gone() {
 		return
 	}
 
-	// A higher incarnation restarts the suspicion, except that memberlist keeps its timer.
+	// A higher incarnation number restarts the suspicion. With likeMemberlist, the old timer keeps running instead.
 	x := info.suspicion
 	isNew := x == nil || (d.Number > x.outcome.Number && !s.cfg.likeMemberlist)
 	switch {
@@ -80,8 +80,9 @@ func (s *swim) setSuspicion(id gossip.NodeID, x *suspicion) {
 	r.isFullyConfirmed = false
 }
 
-// confirmations returns the number of confirmations that reduce a suspicion to its shortest timeout. It is 0, so that
-// the shortest timeout applies at once, if confirmations are turned off or the network is too small to supply them.
+// confirmations returns the number of confirmations that reduce a suspicion to its shortest timeout. This is normally
+// cfg.confirmations. It is 0 if confirmations are turned off, or if the network is too small to supply that many. The
+// shortest timeout then applies at once.
 func (s *swim) confirmations() int {
 	possibleConfirmers := s.clusterSize() - 2 // all members except this node and the suspect
 	if !s.cfg.confirm || possibleConfirmers < s.cfg.confirmations {
@@ -90,8 +91,8 @@ func (s *swim) confirmations() int {
 	return s.cfg.confirmations
 }
 
-// suspicionTime returns the timeout of a suspicion with some confirmations, by Lifeguard's formula. The timeout is
-// rounded, because logarithms differ between machines in their last bit.
+// suspicionTime returns the timeout of a suspicion by Lifeguard's formula. confirmed is the number of confirmations so
+// far. The timeout is rounded, because logarithms differ between machines in their last bit.
 func (s *swim) suspicionTime(confirmed int) time.Duration {
 	key := timeoutKey{members: int32(s.clusterSize()), confirmed: int32(confirmed)}
 	if timeout, isKnown := s.cfg.timeouts[key]; isKnown {
@@ -132,21 +133,22 @@ func (s *swim) doubt(e gossip.MemberEnv, by gossip.NodeID, outcome gossip.Descri
 }
 
 // askDirectly pings a member with a report about that member. The Ack carries the member's own entry. The Ping
-// carries no updates, because the member is often dead, and their retransmissions would be wasted.
+// carries no other updates: the member is often dead, so the Ping would waste one retransmission of each update.
 func (s *swim) askDirectly(e gossip.MemberEnv, d gossip.Descriptor) {
 	e.SendMembers(d.ID, view.Ping,
 		gossip.MemberPacket{List: []gossip.Descriptor{s.self, d}, Datagram: s.usesDatagrams()})
 }
 
-// scheduleReview sets the time at which reviewSuspicions looks at a suspicion, in place of any earlier setting. With
-// the parameter verify, the review comes one probe timeout before the deadline, which leaves time to ping the member.
+// scheduleReview sets or changes the time at which reviewSuspicions looks at a suspicion. That time is the deadline.
+// With the parameter verify, a member that was not yet pinged is reviewed one probe timeout sooner, which leaves time
+// for the ping.
 func (s *swim) scheduleReview(e gossip.MemberEnv, x *suspicion, deadline time.Duration) {
 	at := deadline
 	if s.cfg.verify && !x.wasPinged {
 		at -= s.cfg.timeout
 	}
 
-	// The member's earlier review stays in the heap, and is recognized as stale by its number.
+	// The member's previous review stays in the heap. It is stale from now on, because its number is not info.review.
 	s.lastReview++
 	_, info := s.list.changed.find(x.outcome.ID)
 	info.review = s.lastReview

@@ -45,7 +45,7 @@ type swim struct {
 
 	nextSync      time.Duration // the time of the next comparison of member lists
 	nextReconnect time.Duration // the time of the next attempt to reconnect
-	reconnectTurn int           // counts through list.gone, modulo its length; 0 before the first attempt to reconnect
+	reconnectTurn int           // modulo len(list.gone), it selects the member to reconnect to; 0 at first
 	synced        bool          // a MemberList has arrived, and all unconfirmed contacts have been pinged
 }
 
@@ -237,7 +237,8 @@ func (s *swim) learnAll(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.Pac
 
 // learnUpdates is learnAll for a packet other than a MemberList. Its list has the sender's own entry, and updates.
 func (s *swim) learnUpdates(e gossip.MemberEnv, from gossip.NodeID, list []gossip.Descriptor) {
-	// memberlist's packets lack the sender's own entry, so with its rules that entry is skipped for a known sender.
+	// A list has an entry for the sender itself, which memberlist's packets lack. To imitate memberlist, the loop skips
+	// that entry, unless the sender is unknown.
 	skipsOwnEntry := s.cfg.likeMemberlist && !s.cfg.verify
 
 	for k := 0; k < len(list); k++ {
@@ -267,7 +268,7 @@ func (s *swim) learnFromFullList(e gossip.MemberEnv, from gossip.NodeID, d gossi
 	}
 
 	if d.State == gossip.Dead && !s.cfg.verify {
-		// After a partition, each side lists the other side as dead. As suspects, these members can still refute that.
+		// After a partition, each side lists the other side as dead. Only suspect such a member, so that it can refute.
 		d.State = gossip.Suspect
 	}
 	if d.State == gossip.Suspect && s.cfg.likeMemberlist {
@@ -304,7 +305,7 @@ func (s *swim) receiveForPeers(e gossip.MemberEnv, from gossip.NodeID, kind *gos
 		switch {
 		case d.ID == from: // the Accuser is the sender's witness
 			r.noteWitness(e, from, d.Accuser, kind == view.Neighbor)
-		case d.ID == e.ID() && r.peers.Has(d.Accuser): // this node has missed a probe of that peer
+		case d.ID == e.ID() && r.peers.Has(d.Accuser): // this node has missed a probe from the Accuser
 			s.reach.check(e, d.Accuser)
 		}
 	}

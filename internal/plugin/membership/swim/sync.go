@@ -30,8 +30,8 @@ func (s *swim) reconnect(e gossip.MemberEnv) {
 		return
 	}
 
-	// The probability of an attempt is the number of gone members divided by the number of live ones, at most 1. So all
-	// nodes together contact each gone member about once.
+	// The probability of an attempt is the number of gone members divided by the number of live ones, at most 1. So in
+	// each interval, all nodes together contact each gone member about once.
 	gone := s.list.gone
 	drawn := e.Rand().IntN(max(len(gone), s.list.Len()))
 	if drawn >= len(gone) {
@@ -48,15 +48,16 @@ func (s *swim) reconnect(e gossip.MemberEnv) {
 	s.compareLists(e, s.list.idAt(int(position)))
 }
 
-// syncInterval returns the time between two comparisons of lists. It is the parameter sync, twice that from 32 other
-// members, three times that from 64, and so on.
+// syncInterval returns the time between two comparisons of lists. It is the parameter sync if the node knows fewer than
+// 32 other members, 2×sync if it knows 32 to 63, 3×sync if it knows 64 to 127, and so on.
 func (s *swim) syncInterval() time.Duration {
 	factor := 1 + bits.Len(uint(s.list.Len()/32)) // bits.Len is 0 for 0, and grows by 1 with each doubling
 	return s.cfg.sync * time.Duration(factor)
 }
 
 // digest returns a hash of the live members, including the node itself. Two nodes with the same hash skip the exchange
-// of their lists. In two cases the exchange is needed even if they agree on the live members:
+// of their lists. In two cases the node needs the exchange even if both agree on the live members, and so returns a
+// hash that matches no other:
 //
 //   - The node has unconfirmed contacts.
 //   - The node has a suspect, and follows memberlist's rules. memberlist always exchanges the lists, and each suspect
@@ -76,9 +77,10 @@ func (s *swim) sync(e gossip.MemberEnv) {
 	}
 }
 
-// compareLists begins a comparison of member lists by sending a Digest. With memberlist's rules, a node with a suspect
-// knows that the digests would differ, and sends its list at once, as memberlist always does. The list then arrives
-// even if no reply does.
+// compareLists begins a comparison of member lists by sending a Digest.
+//
+// A node that has a suspect and follows memberlist's rules knows that the digests would differ. It sends its whole list
+// at once, as memberlist always does. The other node then gets the list even if its own replies are lost.
 func (s *swim) compareLists(e gossip.MemberEnv, id gossip.NodeID) {
 	if s.cfg.likeMemberlist && s.suspects > 0 {
 		p := gossip.MemberPacket{List: s.describeAll(), Number: wantsList, Stream: gossip.NewStream}
@@ -101,7 +103,7 @@ func (s *swim) receiveSync(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.
 	}
 
 	switch {
-	case kind == Digest && p.Number == s.digest():
+	case kind == Digest && p.Number == s.digest(): // the lists agree, which an empty MemberList says
 		s.send(e, MemberList, from, gossip.MemberPacket{})
 	case kind == Digest:
 		s.send(e, MemberList, from, gossip.MemberPacket{List: s.describeAll(), Number: wantsList})

@@ -20,8 +20,8 @@ type watch struct {
 	isInbound bool          // only the peer wants the link
 	heardAt   time.Duration // when the peer last sent an answer, or a packet of the protocol or the core
 
-	// sentAt is when the node first sent the peer a packet of the protocol or the core after heardAt, or else when the
-	// link was added. It is 0 if the peer has been heard since.
+	// sentAt is when the node began to wait for the peer, or 0 if it is not waiting. The wait begins when the link is
+	// added, or when the node sends the peer a packet of the protocol or the core. It ends when the peer is heard.
 	sentAt time.Duration
 }
 

@@ -7,11 +7,12 @@ import (
 )
 
 // A node that leaves cannot know which other nodes have it in their views. So it sends a Goodbye to its peers, and they
-// flood the news through the overlay. Otherwise the other nodes would declare it dead when they next contact it.
+// flood the news through the overlay. Without the news, other nodes would declare it dead at their next contact.
 //
-// Any node can forge such news. So it removes the member only from the lists that are random samples of the network,
-// such as a passive view, and the member may enter them again when it answers a Ping. A node lists the member as Left
-// only if it has received the Goodbye from the member itself, or has also failed to reach the member.
+// Any node can forge such news. So the news only removes the member from the lists that are random samples of the
+// network, such as a passive view. The member may enter these lists again when it answers a Ping. A node lists the
+// member as Left in only two cases: the node has received the Goodbye from the member itself, or it has heard the news
+// and has also failed to reach the member.
 const (
 	// departureHops is the maximum number of hops that the news travels. An overlay of a million nodes with 3 peers
 	// each needs about 25.
@@ -21,7 +22,7 @@ const (
 	// misses one node in e^departureFanout.
 	departureFanout = 12
 
-	// duplicateWindow is how long further news of a member counts as a duplicate, not as another departure.
+	// duplicateWindow is the time after the news of a departure in which news of the same member counts as a duplicate.
 	duplicateWindow = 5 * time.Second
 )
 
@@ -41,8 +42,8 @@ func DepartureIn(e gossip.MemberEnv, from gossip.NodeID, kind *gossip.PacketKind
 	return 0, 0
 }
 
-// NoteDeparture records that the member id has left, as reported by the node by. It forwards the news unless that is a
-// duplicate or has no hops left.
+// NoteDeparture records that the member id has left. by is the node that has reported the departure. NoteDeparture
+// forwards the news, unless the news is a duplicate or has no hops left.
 func (v *Partial) NoteDeparture(e gossip.MemberEnv, by, id gossip.NodeID, hops uint32, asDatagram bool) {
 	// If the node has declared the member dead, the news corrects that state.
 	if i := v.Lost.Index(id); i >= 0 && v.Lost[i].State == gossip.Dead {

@@ -20,8 +20,8 @@ type Entry[T any] struct {
 // NoData is the Data of a list that needs none.
 type NoData struct{}
 
-// NewEntry returns an entry for the live member id, which the node by has just reported. If by is 0, the member comes
-// from the list of contacts.
+// NewEntry returns an entry for a live member. by is the node that has just reported the member, or 0 if the member
+// comes from the list of contacts.
 func NewEntry[T any](e gossip.MemberEnv, by, id gossip.NodeID) Entry[T] {
 	return Entry[T]{ID: id, Since: e.Now(), By: by, Cause: causeOf(by)}
 }

@@ -82,8 +82,9 @@ func (v *Partial) Hurry(e gossip.MemberEnv) {
 	}
 }
 
-// NoteLost remembers a member that is gone. If there was news that the member has left, it is listed as Left whatever
-// the given state. If the list is full, NoteLost drops a random entry, so that both old and recent losses remain.
+// NoteLost remembers a member that is gone. If there was news that the member has left, NoteLost ignores state and
+// cause, and lists the member as Left. If the list is full, NoteLost drops a random entry, so that both old and recent
+// losses remain.
 func (v *Partial) NoteLost(e gossip.MemberEnv, id gossip.NodeID, state gossip.MemberState, cause gossip.Cause) {
 	if v.Lost.Has(id) {
 		return
@@ -124,11 +125,11 @@ func (v *Partial) NoteHeard(e gossip.MemberEnv, id gossip.NodeID) bool {
 	return wasLost
 }
 
-// Verify reports whether the member id, which the node by has named, is known to exist. If so, it adds the member to
-// the reserve. If not, it pings the member, which enters the view when its Ack arrives. So neither forged entries nor
-// members that have left can displace another member. by is 0 for a contact, which is trusted.
-func (v *Partial) Verify(e gossip.MemberEnv, by, id gossip.NodeID) bool {
-	isContact := by == 0
+// Verify reports whether the member id is known to exist. If so, it adds the member to the reserve. If not, it pings
+// the member, which enters the view only when its Ack arrives. So neither forged entries nor members that have left can
+// displace another member. namedBy is the node that has named the member, or 0 for a contact, which is trusted.
+func (v *Partial) Verify(e gossip.MemberEnv, namedBy, id gossip.NodeID) bool {
+	isContact := namedBy == 0
 	exists := !v.hasLeft(id) && (isContact || e.IsFounder(id) || v.met[id])
 	if exists {
 		v.reserve.add(id)
@@ -188,8 +189,8 @@ func (v *Partial) Reserve(id gossip.NodeID) { v.reserve.add(id) }
 // InReserve implements gossip.ReserveKeeper.
 func (v *Partial) InReserve(id gossip.NodeID) bool { return v.reserve.slots[id%reserveSize] == id }
 
-// NextToProbe returns the member of the reserve whose turn it is, or once in each round a random contact. It
-// skips peers and lost members, which are contacted anyway, and returns 0 if there is no other member.
+// NextToProbe returns the member of the reserve whose turn it is. Once in each round, it returns a random contact
+// instead. It skips peers and lost members, which the node contacts anyway. It returns 0 if that leaves no member.
 func (v *Partial) NextToProbe(e gossip.MemberEnv, isPeer func(gossip.NodeID) bool) gossip.NodeID {
 	const turns = reserveSize + 1 // one for each slot, and one for the contacts
 	r := &v.reserve
@@ -213,9 +214,9 @@ func (v *Partial) NextToProbe(e gossip.MemberEnv, isPeer func(gossip.NodeID) boo
 	return 0
 }
 
-// ReferMembers tells a random peer about the two members that the node has just tried to contact: lost, from NextLost,
-// and probed, from NextToProbe. After links were cut, that peer may be the only node that can reach the two members,
-// and may never have heard of them. If lost is 0, nothing is sent. If probed is 0, it is left out.
+// ReferMembers tells a random peer about two members that the node has just tried to contact. lost is the result of
+// NextLost, and probed is the result of NextToProbe. After links were cut, the peer may be the only node that can reach
+// the two members, but may never have heard of them. If lost is 0, nothing is sent. If probed is 0, only lost is sent.
 func (v *Partial) ReferMembers(e gossip.MemberEnv, lost, probed gossip.NodeID) {
 	if lost == 0 || e.Peers().Len() == 0 {
 		return

@@ -99,7 +99,7 @@ func (a *aggregation) startsCycle(e protocol.Env, timer protocol.Timer, estimate
 	}
 
 	if e.Peers().Len() == 0 {
-		a.hasHeard = true // count the cycle although nothing can arrive, because the estimate is final
+		a.hasHeard = true // a node without peers hears nothing, but its estimate is final, so the cycle counts
 	}
 	a.endCycle(estimate)
 	a.cycle++

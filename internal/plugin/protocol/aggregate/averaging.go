@@ -30,7 +30,8 @@ type averaging struct {
 	replyCycles   uint16          // the number of cycles that the node waits for a reply
 }
 
-// maxReplyCycles is the longest time, in cycles, that a reply counts as having taken. So it also bounds replyCycles.
+// maxReplyCycles caps the measured time of a reply, in cycles. replyCycles is computed from that time, so it is bounded
+// too.
 const maxReplyCycles = 1 << 10
 
 // replyCyclesAfter returns how many cycles to wait for the next reply, after a timely reply that took the given number
@@ -166,8 +167,8 @@ func (a *averaging) Receive(e protocol.Env, from protocol.NodeID, _ protocol.Pac
 	}
 }
 
-// replyReceived adapts replyCycles to the time that a reply took. A late reply raises replyCycles to a value that would
-// have been enough. A timely reply also ends the wait.
+// replyReceived adapts replyCycles to the time that a reply took. A timely reply ends the wait, and sets replyCycles
+// anew. A late reply raises replyCycles to a value with which the reply would have been in time.
 func (a *averaging) replyReceived(requestCycle uint16) {
 	took := min(a.cycle-requestCycle, maxReplyCycles)
 	switch {

@@ -2,6 +2,6 @@
 // mean or the sum, and Median approximates the median. All implement gossip.Aggregator and gossip.Liar.
 //
 // The same exchanges must give bit-identical results on every machine. But some processors compute x*y + z with a
-// single rounding (fused multiply-add), and a compiler may turn a division by 2 into a multiplication. So each halved
-// value is explicitly converted to float64 before it is added to anything, which forces the rounding.
+// single rounding (fused multiply-add). This also affects x/2 + z, because a compiler may turn x/2 into x*0.5. So the
+// code converts each halved value to float64 before it adds the value to anything. The conversion forces a rounding.
 package aggregate

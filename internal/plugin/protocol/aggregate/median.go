@@ -14,8 +14,9 @@ import (
 // The two peers are drawn independently, so they can be the same. If they had to differ, two groups of nodes in a
 // sparse graph could keep different values forever.
 //
-// A node accepts only the replies to its own polls, so a liar gains nothing by sending more. If one of the two replies
-// is lost, the node keeps the other value and polls one more peer. It times out replies in the same way as averaging.
+// A node accepts only the replies to its own polls, so a liar gains nothing by sending extra replies. If one of the two
+// replies is lost, the node keeps the value of the other reply, and polls one more peer. The timeout for replies works
+// as in the type averaging.
 type median struct {
 	aggregation
 	value       float64

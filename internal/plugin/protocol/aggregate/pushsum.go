@@ -122,7 +122,7 @@ func (p *pushSum) AddMass(e protocol.Env, s gossip.SumWeight) {
 
 	held := gossip.SumWeight{Sum: p.held.Sum + s.Sum, Weight: p.held.Weight + s.Weight}
 	if held.Check() != nil {
-		return // ignore s, because valid values never add up to such a result
+		return // the total is NaN or out of range, so s cannot come from valid values
 	}
 
 	p.held = held

@@ -43,7 +43,7 @@ func (b *bimodal) Start(e protocol.Env) {
 }
 
 func (b *bimodal) Delivered(e protocol.Env, from protocol.NodeID, i int) {
-	if from == 0 {
+	if from == 0 { // this node has published the message
 		e.Flood(0, i)
 	}
 	b.addRecent(e, i)
@@ -87,8 +87,8 @@ func (b *bimodal) Receive(e protocol.Env, from protocol.NodeID, p protocol.Packe
 func (b *bimodal) solicit(e protocol.Env, peer protocol.NodeID, offered []protocol.Notice) {
 	var lacking []protocol.Notice
 	for k, n := range offered {
-		// The node has every message in its own digest. Most nodes deliver in the same order, so the message is
-		// usually at the same index there, which saves the lookup.
+		// Shortcut: if the node's own digest lists the message, the node has it, and needs no Find. Comparing the
+		// entries at index k is usually enough, because most nodes deliver in the same order.
 		if k < len(b.digest) && b.digest[k] == n {
 			continue
 		}
@@ -185,7 +185,8 @@ func (b *bimodal) expire(e protocol.Env) {
 // nextDigest returns the notices of a Recent packet, or nil if there is no recent message.
 //
 // If the recent messages are too many for one digest, half of the digest lists the newest messages, and the other half
-// lists a random range of the older ones. The newest messages alone would never repair the beginning of a burst.
+// lists a random range of the older ones. A digest of only the newest messages would never offer the beginning of a
+// burst.
 func (b *bimodal) nextDigest(e protocol.Env) []protocol.Notice {
 	if b.digest != nil {
 		return b.digest

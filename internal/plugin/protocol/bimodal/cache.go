@@ -12,8 +12,9 @@ type cache struct {
 	cyclesWaited int   // the number of cycles that have ended since missedPurges became positive
 }
 
-// graceCycles is the number of cycles that must end before a missed purge causes a flush. The purge may yet arrive.
-// If the node was paused, the purge may still be unread on one link when another link reports that it has expired.
+// graceCycles is the number of cycles that must end before a missed purge causes a flush. The node waits because the
+// purge may yet arrive. For example, after a pause the node may learn on one link that a purge has expired, while the
+// purge itself is still unread on another link.
 const graceCycles = 2
 
 // missed records that the node has missed count purges, all published at or before upTo. Purges from before the last

@@ -14,7 +14,7 @@ import (
 var (
 	// Recent is a digest: the IDs of messages that the sender offers, in the order of their delivery.
 	Recent = &protocol.Kind{Name: "recent", Verb: "/RECENT", Notices: true, Role: protocol.Announcement}
-	// Solicit requests messages of a digest, in the order of the digest.
+	// Solicit requests some of the messages that a digest has offered, in the order of that digest.
 	Solicit = &protocol.Kind{Name: "solicit", Verb: "/SOLICIT", Notices: true, Role: protocol.Request}
 	// Expired reports, for each origin and topic, how many messages the sender has stopped offering.
 	Expired = &protocol.Kind{Name: "expired", Verb: "/EXPIRED", Body: tallies{}}

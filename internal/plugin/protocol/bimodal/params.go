@@ -19,7 +19,7 @@ type config struct {
 // less than 1 MiB.
 const maxIDsPerPacket = 4096
 
-// detectionCycles is the number of cycles that it may take until a node hears of a message that it has missed.
+// detectionCycles is the number of cycles within which a node is assumed to hear of a message that it has missed.
 // Without packet loss, the probability that no peer contacts a node for this many cycles is about e^-32.
 const detectionCycles = 32
 

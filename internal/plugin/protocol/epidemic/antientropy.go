@@ -145,9 +145,10 @@ func (a *antiEntropy) Repaired(e protocol.Env, _ int) bool {
 	return true
 }
 
-// LinkChanged resets what the node knows about the peer. A node that only pushes slows down once its peers have all its
-// messages. A peer whose link is down counts as having all messages, because otherwise the node could never slow down.
-// The two nodes reconcile when the link comes back up.
+// LinkChanged resets what the node knows about the peer.
+//
+// A node that only pushes slows down once all peers have its messages. A peer whose link is down would prevent that, so
+// it counts as having all messages. The two nodes reconcile when the link comes back up.
 func (a *antiEntropy) LinkChanged(e protocol.Env, peer protocol.NodeID, change protocol.LinkChange) {
 	if !a.cfg.pull {
 		peerHas := 0 // the number of this node's messages that the peer is known to have

@@ -122,8 +122,8 @@ func (b *bloomExchanges) request(e gossip.InnerEnv, x bloomExchange, own, theirs
 func (b *bloomExchanges) receiveReply(e gossip.InnerEnv, from protocol.NodeID, p *bloomPacket) {
 	i := b.indexOf(from)
 	if i < 0 || b.active[i].number != p.Number {
-		// The node does not wait for this reply. If it may belong to an abandoned request, then the timeout was too
-		// short. Taking the timeout as the reply time doubles the next timeout.
+		// The node does not wait for this reply. If the reply may belong to an abandoned request, then the timeout was
+		// too short. The timeout is twice replyTime, so the assignment below doubles it.
 		if p.Number <= b.lastAbandoned {
 			b.replyTime = b.timeout()
 		}
@@ -151,7 +151,7 @@ func (b *bloomExchanges) receiveReply(e gossip.InnerEnv, from protocol.NodeID, p
 
 	var own, theirs *cursor
 	if b.cfg.pull {
-		own = p.Ask
+		own = p.Ask // the peer asks for the node's next filter; nil after the last filter
 	}
 	if b.cfg.push && p.Filter != nil {
 		theirs = b.push(e, &x, p.Filter)
@@ -174,7 +174,8 @@ func (b *bloomExchanges) push(e gossip.InnerEnv, x *bloomExchange, f *partFilter
 
 	switch {
 	case x.peerLacked:
-		// Forget what the peer was known to have. False positives may have made it seem complete earlier.
+		// Forget what the peer was known to have. In a previous exchange, false positives of the filter may have
+		// hidden that the peer lacked a message.
 		e.NotePeerHas(x.peer, 0)
 	case next == nil: // all parts were tested, and the peer lacked nothing
 		e.NotePeerHas(x.peer, x.offered)

@@ -96,8 +96,9 @@ func (c *cursor) partAfter(part uint16) uint16 {
 // newPartFilter returns a filter of the node's messages in the current part of a cursor. Each filter has new random
 // hash functions.
 //
-// If the peer's last reply was full, at.From says where the peer continues to test. The filter still includes the
-// messages before at.From, so that the rate of false positives does not depend on where a reply was cut off.
+// If the peer's last reply was full, at.From is the key at which the peer resumes testing its messages against the
+// filter. The filter still includes the messages before at.From, so that the rate of false positives does not depend on
+// where a reply was cut off.
 func newPartFilter(e gossip.InnerEnv, plan *bloom.Plan, at cursor) *partFilter {
 	if at == (cursor{}) {
 		at = firstCursor(e, plan)
@@ -105,7 +106,8 @@ func newPartFilter(e gossip.InnerEnv, plan *bloom.Plan, at cursor) *partFilter {
 
 	f := &partFilter{cursor: at, Topics: e.Topics()}
 
-	// Ask only for messages that the node would store now, or the peer would send the others again and again.
+	// Ask only for messages that the node would store now. Any other message would never get into the filter, so the
+	// peer would send it again and again.
 	retained := e.Retained()
 	if retained.From.Time > at.From.bound().Time {
 		f.From = wireKeyOf(retained.From)
@@ -133,9 +135,9 @@ func (f *partFilter) window() gossip.Window {
 	return gossip.Window{From: f.From.bound(), To: gossip.Bound{Time: f.Before}}
 }
 
-// serve sends a peer the messages that are not in its filter, as many as fit into one reply. hasSent says whether
-// there were any. next is the cursor of the filter that the peer should send next, or nil after the last part. That
-// cursor continues where the reply ended, so an exchange tests each message only once.
+// serve sends a peer the messages that are not in the peer's filter, as many as fit into one reply. hasSent says
+// whether there were any. next is the cursor of the filter that the peer should send next, or nil after the last part.
+// That cursor continues where the reply ended, so an exchange tests each message only once.
 func (f *partFilter) serve(e gossip.InnerEnv, peer protocol.NodeID) (hasSent bool, next *cursor) {
 	missing := func(yield func(int) bool) {
 		for m := range e.SharedWith(peer, f.Topics, f.window()) {

@@ -29,13 +29,13 @@ type bloomPacket struct {
 }
 
 // cursor is a position in the sequence of filters that one node sends during an exchange. The node splits its messages
-// into 2^Split parts by the hashes of their keys, and sends a filter for each part. The receiver tests its own messages
+// into 2^Split parts by the hashes of their keys, and sends a filter for each part. Its peer tests its own messages
 // against the filter. The zero cursor asks the node to begin: to choose the split and the first part.
 type cursor struct {
 	Split uint8   `json:"split"` // the number of leading bits of a key's hash that select its part
 	Part  uint16  `json:"part"`  // the current part
 	Last  uint16  `json:"last"`  // the part at which the exchange ends; part 0 follows the highest part
-	From  wireKey `json:"from"`  // the first key of the current part that the receiver has yet to test
+	From  wireKey `json:"from"`  // the first key of the current part that the peer has yet to test
 }
 
 // maxSplit is the largest cursor.Split.
@@ -138,7 +138,7 @@ func (f *partFilter) check() error {
 	if err := protocol.CheckTopics(f.Topics...); err != nil {
 		return err
 	}
-	return f.Check()
+	return f.Filter.Check()
 }
 
 // AppendText appends the packet as JSON, without the fields that are false, 0 or empty.

@@ -21,8 +21,8 @@ type direction struct{ push, pull bool }
 
 func directionOf(mode string) direction { return direction{push: mode != "pull", pull: mode != "push"} }
 
-// fixedIntervalForPull changes params so that max_interval defaults to 0 with mode=pull, which keeps idle nodes from
-// slowing down. The idle nodes are the ones that lack a message, so it would spread slowly if they pulled less often.
+// fixedIntervalForPull changes params so that max_interval defaults to 0 with mode=pull. Idle nodes then do not slow
+// down. The nodes that lack a message are idle, and the message would spread slowly if they pulled less often.
 func fixedIntervalForPull(params []protocol.Param) []protocol.Param {
 	at := slices.IndexFunc(params, func(p protocol.Param) bool { return p.Name == "max_interval" })
 	p := &params[at]

@@ -173,8 +173,8 @@ func (s *serf) Delivered(e protocol.Env, _ protocol.NodeID, i int) {
 	s.planSending(e)
 }
 
-// Repaired does not queue the message, and neither does Serf. It still returns true, because otherwise the node would
-// make its other peers fetch the message at once.
+// Repaired leaves a repaired message out of the queue, as Serf does. It still returns true, because otherwise the node
+// would make its other peers fetch the message at once.
 func (*serf) Repaired(protocol.Env, int) bool { return true }
 
 func (s *serf) Forgot(e protocol.Env) {

@@ -35,8 +35,9 @@ type linkCounts struct {
 	// peers that were added later are at the end.
 	counts []linkCount
 
-	// exhaustedIn is the epoch in which relay found that every peer had been sent as many copies as the relay limit
-	// allows, or 0 if that has not happened. For the rest of that epoch, relay has nothing to send.
+	// exhaustedIn is the epoch in which relay found the message exhausted, or 0 if that has not happened. A message is
+	// exhausted when every peer has been sent as many copies as the relay limit allows. For the rest of that epoch,
+	// relay has nothing to send.
 	exhaustedIn uint32
 }
 
@@ -173,7 +174,7 @@ func (f *flood) Receive(env protocol.Env, from protocol.NodeID, _ protocol.Packe
 	e := gossip.Inner(env)
 	p := e.Received()
 
-	// A new message gets the next position and the packet's relay limit. A known message keeps its own.
+	// A new message gets the next position and the packet's relay limit. A known message keeps its position and limit.
 	i := e.Store().End()
 	limit := p.Relays
 	if stored, known := e.Find(p.Message.Key); known {

@@ -102,8 +102,8 @@ func (r *router) announce(e protocol.Env, m *mesh, recent []protocol.Notice) {
 	}
 }
 
-// receiveIHave requests the announced messages that the node lacks, up to the peer's quota. It does so even if it has
-// already asked another peer for them, because that peer may not answer.
+// receiveIHave requests the announced messages that the node lacks, up to the sender's quota. It also requests a
+// message that the node has already requested from another peer, because that peer may not answer.
 func (r *router) receiveIHave(e protocol.Env, from protocol.NodeID, notices []protocol.Notice) {
 	var lacking []protocol.Notice
 	for _, n := range notices {

@@ -136,7 +136,9 @@ func (r *router) Delivered(e protocol.Env, from protocol.NodeID, i int) {
 	message := e.Message(i)
 	m := r.joinedMesh(message.Topic)
 	if m == nil {
-		return // peers deliver only subscribed topics, so Start has not yet joined the mesh
+		// Peers deliver only messages whose topic the node subscribes to. So a mesh is missing only if the message has
+		// arrived before Start, which joins the meshes.
+		return
 	}
 
 	// If the message had a processing delay, Preview has already sent the IDONTWANT.
@@ -194,7 +196,7 @@ func (r *router) forward(e protocol.Env, i int, key protocol.Key, peers []protoc
 	r.unwanted.refusals = slices.Delete(r.unwanted.refusals, first, end)
 }
 
-// Repaired receives the messages of an origin that has left or crashed. The peers may already have most of these
+// Repaired is called for the messages of an origin that has left or crashed. The peers may already have most of these
 // messages, so the node does not forward them. It only caches them, and the next heartbeats announce them.
 func (r *router) Repaired(e protocol.Env, i int) bool {
 	r.cache.add(i, e.Message(i), r.beats)

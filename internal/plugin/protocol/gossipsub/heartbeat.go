@@ -87,7 +87,7 @@ func (r *router) maintain(e protocol.Env, m *mesh) {
 // IsSettling implements protocol.Settler. The node is settling if a peer has not confirmed its current topics, or if
 // the next heartbeat would graft a peer.
 func (r *router) IsSettling(e protocol.Env) bool {
-	isUnconfirmed := func(id protocol.NodeID) bool {
+	isUnconfirmed := func(id protocol.NodeID) bool { // r.version is the version of this node's topic list
 		return r.peers[id] != nil && r.peers[id].confirmed != r.version
 	}
 	const noTopic = "" // every peer whose link is up takes the messages without a topic
@@ -111,14 +111,13 @@ func (r *router) wouldGraft(e protocol.Env, m *mesh) bool {
 // reduce prunes all but d peers. It keeps the d_score peers with the best scores, and fills the other places at random.
 // If fewer than d_out of the kept peers are outbound, outbound peers replace the last inbound ones.
 func (r *router) reduce(e protocol.Env, m *mesh) {
-	// Sort by score, best first and with ties in random order. Then shuffle all but the d_score best peers. Drawing
-	// all elements of a list shuffles it in place.
-	peers := draw(e, slices.Clone(m.peers), len(m.peers))
+	// Shuffle before the stable sort, so that peers with equal scores end up in random order.
+	peers := slices.Clone(m.peers)
+	shufflePeerIDs(e, peers)
 	slices.SortStableFunc(peers, func(a, b protocol.NodeID) int {
-		return cmp.Compare(r.scores.of(b), r.scores.of(a))
+		return cmp.Compare(r.scores.of(b), r.scores.of(a)) // best first
 	})
-	others := peers[r.cfg.dScore:]
-	draw(e, others, len(others))
+	shufflePeerIDs(e, peers[r.cfg.dScore:])
 
 	kept, surplus := peers[:r.cfg.d], peers[r.cfg.d:]
 	for k := len(kept) - 1; k >= 0 && countOutbound(e, kept) < r.cfg.dOut; k-- {
@@ -132,6 +131,9 @@ func (r *router) reduce(e protocol.Env, m *mesh) {
 		r.prune(e, m, peer, r.cfg.pruneBackoff)
 	}
 }
+
+// shufflePeerIDs puts a list of peers in random order, in place.
+func shufflePeerIDs(e protocol.Env, peers []protocol.NodeID) { draw(e, peers, len(peers)) }
 
 func countOutbound(e protocol.Env, peers []protocol.NodeID) (count int) {
 	for _, peer := range peers {

@@ -85,8 +85,8 @@ func (r *router) leave(e protocol.Env, m *mesh) {
 	m.isJoined = false
 }
 
-// mayGraft reports whether the node may add a peer to a mesh. Even a backoff that has ended prevents this, until
-// cleanUp drops the backoff.
+// mayGraft reports whether the node may add a peer to a mesh. A backoff blocks the peer until cleanUp drops the
+// backoff, which is some time after its end.
 func (r *router) mayGraft(e protocol.Env, m *mesh, peer protocol.NodeID) bool {
 	_, hasBackoff := m.backoffs[peer]
 	return !m.has(peer) && !hasBackoff && r.scores.of(peer) >= 0
@@ -147,7 +147,8 @@ func (r *router) receiveGraft(e protocol.Env, from protocol.NodeID, topic string
 	m := r.joinedMesh(topic)
 	if m == nil { // the peer has an outdated list of this node's topics, perhaps from before a restart
 		if r.version == 0 {
-			r.version = int64(e.Now()) // the peer would take a list with version 0 for a mere confirmation
+			// Version 0 marks a packet as a mere confirmation, whose topics the peer ignores. So use a real version.
+			r.version = int64(e.Now())
 		}
 		r.sendTopics(e, from)
 		return

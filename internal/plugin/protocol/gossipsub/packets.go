@@ -10,7 +10,7 @@ import (
 	"gossip/protocol"
 )
 
-// The packets of GossipSub. Notices have the value 0.
+// The packets of GossipSub. In the packets that carry notices, Notice.Value is always 0.
 var (
 	// Topics lists the subscriptions of the sender, and confirms the receiver's latest list.
 	Topics = &protocol.Kind{Name: "topics", Verb: "/GSTOPICS", Label: "SUBSCRIBE", Body: &topicList{}}

@@ -49,10 +49,9 @@ func params() []protocol.Param {
 	return all
 }
 
-// The upper bound of the numbers of peers, and the lower bound of most durations.
 const (
-	maxPeers = 10_000
-	shortest = 10 * time.Millisecond
+	maxPeers = 10_000                // the upper bound of each parameter that counts peers
+	shortest = 10 * time.Millisecond // the lower bound of most durations
 )
 
 func meshParams() []protocol.Param {

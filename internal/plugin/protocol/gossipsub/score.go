@@ -21,8 +21,8 @@ type scoreConfig struct {
 	firstCap, firstDecay   float64       // the limit and the decay factor of counters.first
 	timelyCap, timelyDecay float64       // the limit and the decay factor of counters.timely
 	threshold              float64       // the count of timely copies below which P3 is a penalty
-	window                 time.Duration // the time after the first copy of a message in which other copies are timely
-	activation             time.Duration // the time after a graft from which P3 applies
+	window                 time.Duration // how long after the first copy of a message another copy is timely
+	activation             time.Duration // how long a peer must be in the mesh before P3 applies
 	failureDecay           float64       // the decay factor of counters.failure
 }
 
@@ -52,8 +52,8 @@ type counters struct {
 	failure float64 // P3b: the sum of the P3 penalties that the peer had each time it left the mesh
 	inMesh  bool
 
-	// hasP3 says that P3 applies to the peer. As in go-libp2p-pubsub, the first decay sets it once the peer has been in
-	// the mesh for scoreConfig.activation, and a prune does not clear it.
+	// hasP3 says that P3 applies to the peer. scores.decay sets the flag when it finds that the peer has been in the
+	// mesh for longer than scoreConfig.activation. A prune does not clear the flag. Both rules follow go-libp2p-pubsub.
 	hasP3 bool
 
 	graftedAt time.Duration // when the peer last joined the mesh
@@ -151,8 +151,9 @@ func (s *scores) disconnected(peer protocol.NodeID) {
 	}
 }
 
-// decay shrinks the counters once for each decay interval that has passed. It drops the counters of a peer outside the
-// mesh once they are all 0. The intervals count from the start of the node, and are independent of its heartbeats.
+// decay shrinks the counters once for each decay interval that has passed. The intervals count from the start of the
+// node, and are independent of its heartbeats. decay also sets hasP3, and forgets a peer's counters in a topic once
+// they are all 0 and the peer is outside the mesh.
 func (s *scores) decay(e protocol.Env) {
 	if s.cfg == nil || e.Now()-s.decayedAt < s.cfg.decayInterval {
 		return

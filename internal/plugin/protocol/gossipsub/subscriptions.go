@@ -8,10 +8,14 @@ import (
 
 // A node sends each peer the whole list of its topics, and repeats the list at each heartbeat until the peer confirms
 // it. So a lost packet does not hide a subscriber permanently.
+//
+// Each list has a version. r.version is the version of this node's list, and peerState.version is that of a peer's
+// list. A topicList packet is written from its sender's view: version belongs to the sender's list, and confirmed to
+// the receiver's.
 
 func (r *router) SubscriptionChanged(e protocol.Env, topic string, subscribes bool) {
-	// If a client changes several topics at once, this method is called for each of them, but e.Topics already has all
-	// changes in the first call. So the count differs only in that call, and the list is sent only once.
+	// Send the list only once if a client changes several topics at once. This method is then called for each topic,
+	// but e.Topics has all changes from the first call on. So only the first call sees a new number of topics.
 	if len(e.Topics()) != r.topicCount {
 		r.topicsChanged(e)
 	}
@@ -31,7 +35,7 @@ func (r *router) topicsChanged(e protocol.Env) {
 	r.repeatTopics(e)
 }
 
-// repeatTopics sends the topic list to each connected peer that has not confirmed its current version.
+// repeatTopics sends the topic list to each connected peer that has not confirmed the current version.
 func (r *router) repeatTopics(e protocol.Env) {
 	if r.version == 0 {
 		return // the node has never had a list to send
@@ -47,22 +51,25 @@ func (r *router) repeatTopics(e protocol.Env) {
 }
 
 func (r *router) sendTopics(e protocol.Env, to protocol.NodeID) {
-	list := &topicList{version: r.version, confirmed: r.peer(to).version, topics: e.Topics()}
+	ourVersion, theirVersion := r.version, r.peer(to).version
+	list := &topicList{version: ourVersion, confirmed: theirVersion, topics: e.Topics()}
 	e.Send(to, protocol.Packet{Kind: Topics, Body: list})
 }
 
 func (r *router) receiveTopics(e protocol.Env, from protocol.NodeID, list *topicList) {
 	p := r.peer(from)
-	if list.confirmed == r.version {
-		p.confirmed = list.confirmed
+	confirmsOurList := list.confirmed == r.version
+	if confirmsOurList {
+		p.confirmed = r.version
 	}
 
-	if list.version == 0 {
+	theirVersion := list.version
+	if theirVersion == 0 {
 		return // the packet is only a confirmation
 	}
 
-	if list.version > p.version {
-		p.version = list.version
+	if theirVersion > p.version {
+		p.version = theirVersion
 		p.topics = list.topics
 		for _, m := range r.meshes {
 			if !p.takes(m.topic) {

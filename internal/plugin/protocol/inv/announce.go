@@ -239,7 +239,9 @@ func (n *node) Forgot(e protocol.Env) {
 	for at := range n.queues {
 		q := &n.queues[at]
 		if !slices.ContainsFunc(q.positions, e.Has) {
-			n.clearQueue(q) // no message is left; DeleteFunc would overwrite a slice that may be shared
+			// All messages of the queue are forgotten. Do not use DeleteFunc here: it would zero the element of a
+			// one-element slice that other queues may share.
+			n.clearQueue(q)
 			continue
 		}
 

@@ -109,9 +109,9 @@ func (n *node) arrived(e protocol.Env, i int, from protocol.NodeID) {
 	n.announce(e, i, holders)
 }
 
-// Refused ends the requests for a message whose topic the node does not subscribe to. The other reason for a
-// refusal is a forged copy. If that copy is from the peer whose reply the node awaits, it asks the next announcer at
-// once.
+// Refused handles a copy that the node has not stored. If the node does not subscribe to the topic, it stops requesting
+// the message. Otherwise the copy is forged. If the node was waiting for the sender's reply, it asks the next announcer
+// at once.
 func (n *node) Refused(e protocol.Env, from protocol.NodeID, key protocol.Key, why protocol.Refusal) {
 	m := n.wanted[key]
 	if m == nil {
@@ -137,8 +137,8 @@ func (n *node) TimerFired(e protocol.Env, timer protocol.Timer) {
 	}
 }
 
-// LinkChanged forgets a peer whose link has ended, as Bitcoin Core does. After any change, even if the link went up, a
-// request to the peer may have been lost. So the node asks again at once, instead of waiting for the timeout.
+// LinkChanged forgets a peer whose link has ended, as Bitcoin Core does. A request to the peer may have been lost in
+// any change, even if the link went up. So the node requests these messages again at once, and not after the timeout.
 func (n *node) LinkChanged(e protocol.Env, peer protocol.NodeID, change protocol.LinkChange) {
 	if n.down == nil {
 		n.down = make(map[protocol.NodeID]bool)

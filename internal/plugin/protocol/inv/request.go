@@ -70,8 +70,8 @@ func (m *wantedMessage) indexOf(peer protocol.NodeID) int {
 	return slices.IndexFunc(m.announcers, func(a announcer) bool { return a.peer == peer })
 }
 
-// requestDue requests each message whose deadline has come from its next announcer. It gives up on a message once all
-// its announcers have been asked. The requests to one peer are sent together.
+// requestDue handles the messages whose deadline has come. It requests each from the next announcer, or gives up on the
+// message if all announcers have been asked. The requests to one peer are sent together.
 func (n *node) requestDue(e protocol.Env) {
 	var asked []protocol.NodeID
 	var notices [][]protocol.Notice // notices[k] lists the messages to request from asked[k]
@@ -141,8 +141,8 @@ func (m *wantedMessage) nextAnnouncer(e protocol.Env) (best *announcer) {
 	return best
 }
 
-// precedes reports whether a should be asked before other: it is ready sooner, or it is ready equally soon and only a
-// is preferred.
+// precedes reports whether announcer a should be asked before other. The announcer that is ready sooner comes first. In
+// a tie, a preferred announcer comes first.
 func (a *announcer) precedes(other *announcer, now time.Duration) bool {
 	at, otherAt := max(a.readyAt, now), max(other.readyAt, now) // all announcers that are ready now count as equal
 	if at != otherAt {

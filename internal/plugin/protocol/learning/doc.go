@@ -4,6 +4,6 @@
 // The receiver merges that model with its own, and trains the result on its own rows. The other modes are baselines
 // for comparison: no merging, federated learning with a server, and learning alone.
 //
-// Every product is rounded before it is added, and the package has its own exponential function, so that a seed
-// gives the same models on all machines.
+// A seed gives the same models on all machines. To ensure that, the package has its own exponential function, and
+// rounds every product before adding it, which keeps the compiler from using a fused multiply-add.
 package learning

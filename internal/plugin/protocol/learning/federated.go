@@ -57,8 +57,8 @@ func (f *federated) sendGlobal(e protocol.Env) {
 
 	global := body{model: f.model, version: e.Now()}
 	if !f.reachesAll {
-		// A path has fewer hops than there are nodes. Allow twice the original number of nodes, because nodes may have
-		// been added.
+		// hops limits how far a result travels back to the server. A path has fewer hops than there are nodes. Allow
+		// twice the original number of nodes, because nodes may have been added.
 		global.hops = min(2*f.share.Count, maxHops)
 	}
 	floodGlobal(e, global, 0)

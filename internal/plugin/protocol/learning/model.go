@@ -7,6 +7,9 @@ import (
 	"gossip/internal/core/dataset"
 )
 
+// This file converts each product to float64 before it adds the product to anything. The conversion prevents a fused
+// multiply-add, which would change the last bits on some processors.
+
 // model is a logistic regression. It never changes once it is made, so nodes and packets share it.
 type model struct {
 	weights []float64 // one for each feature, and then the bias
@@ -107,7 +110,7 @@ func (m *model) trainedOn(rows *dataset.Table, t training) *model {
 // in parallel. With a single sum, each addition would wait for the previous one.
 func (m *model) score(row []float64) float64 {
 	w := m.weights[:len(row)]
-	a := m.weights[len(row)] // the bias
+	a := m.weights[len(row)] // the first sum starts with the bias
 	var b, c, d float64
 
 	// row and w have the same length. Testing both lets the compiler omit the bounds checks.

@@ -33,9 +33,9 @@ type body struct {
 	// Only federated learning uses the remaining fields.
 	version time.Duration // the version of the global model
 
-	// hops limits the forwarding. In a result, it is the number of times that the result may still be forwarded. In a
-	// global model, it is the limit with which the results start. There, 0 means that the server reaches all nodes
-	// itself, so nodes forward neither the global model nor the results.
+	// hops limits the forwarding of results. In a result, hops is the number of times that the result may still be
+	// forwarded. In a global model, hops is the initial value for the results that nodes train from the model. A global
+	// model with hops 0 means that the server reaches all nodes itself, so nodes forward neither the model nor results.
 	hops int
 }
 

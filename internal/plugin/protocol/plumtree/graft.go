@@ -34,7 +34,7 @@ const (
 	// missingPerTimeout missing messages. See firstRequestAt.
 	missingPerTimeout = 256
 
-	// lookBackFactor, times graft_timeout, is how far before an announcement isMerelyDelayed looks for deliveries.
+	// lookBackFactor says how far isMerelyDelayed looks back from an announcement, as a multiple of graft_timeout.
 	lookBackFactor = 2
 )
 
@@ -146,8 +146,8 @@ func (t *plumtree) messageOf(due graftDue) *missingMessage {
 	return nil
 }
 
-// graftOverdue asks for the messages that are overdue. A GRAFT makes the link eager at the peer, so the node sends a
-// PRUNE right after it if the link is to stay lazy.
+// graftOverdue asks for the messages that are overdue. A GRAFT always makes the link eager at the peer. If the link is
+// to stay lazy, the node sends a PRUNE right after the GRAFT.
 func (t *plumtree) graftOverdue(e protocol.Env) {
 	requests := t.takeOverdue(e)
 	if len(requests) > 0 {
@@ -193,9 +193,9 @@ func (t *plumtree) takeOverdue(e protocol.Env) (requests []request) {
 			continue
 		}
 
-		ready := t.firstRequestAt(e.Now(), m)
-		if m.timesAsked == 0 && ready > e.Now() {
-			t.scheduleGraft(key, m, ready)
+		earliest := t.firstRequestAt(e.Now(), m)
+		if m.timesAsked == 0 && earliest > e.Now() {
+			t.scheduleGraft(key, m, earliest)
 			continue
 		}
 
@@ -249,7 +249,7 @@ func (t *plumtree) shouldAddLink(now time.Duration, key protocol.Key, m *missing
 }
 
 // askForMore extends each request with the other missing messages that its peer has announced, unless they were already
-// requested. The peer did not push those messages when it received them, so it will not push them later.
+// requested. A peer pushes a message only when it receives the message, so it will not push these messages later.
 func (t *plumtree) askForMore(requests []request) {
 	checks := min(len(t.graftQueue), maxExtraChecks)
 	for _, due := range t.graftQueue[:checks] {

@@ -40,8 +40,8 @@ func (m *missingMessage) add(a announcer) bool {
 	return true
 }
 
-// indexOfAddressee returns the index of the first announcer to which one of the requests is addressed, or -1. If the
-// node asks that announcer for this message too, no further link joins the tree.
+// indexOfAddressee returns the index of the first announcer to which one of the requests is addressed, or -1. The
+// request already adds the link to that announcer to the tree, so asking it for this message too adds no other link.
 func (m *missingMessage) indexOfAddressee(requests []request) int {
 	return slices.IndexFunc(m.announcers, func(a announcer) bool { return requestTo(requests, a.peer) != nil })
 }

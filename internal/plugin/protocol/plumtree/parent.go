@@ -4,13 +4,13 @@ import (
 	"gossip/protocol"
 )
 
-// parent is the peer that delivered the first copy of the root's newest message. That peer either received the message
-// before this node did, or has a newer message. So the links to the parents form no cycle, and connect all nodes to the
-// root.
+// parent is the peer that delivered the first copy of the root's newest message. A parent is always ahead of its child:
+// it received that message earlier, or has a newer message by now. So the links to the parents form no cycle, and
+// connect all nodes to the root.
 //
-// If many messages of the root spread at once, their duplicates can prune several links of one cycle, and late
-// duplicates can also prune a link that was just grafted as a repair. The tree then has a gap. So while there are
-// several origins, a node keeps the link to its parent eager at both ends.
+// While there are several origins, a node keeps the link to its parent eager at both ends. This prevents two kinds of
+// gaps in the tree. If many messages of the root spread at once, their duplicates can prune several links of one cycle.
+// And late duplicates can prune a link that was just grafted as a repair.
 type parent struct {
 	peer   protocol.NodeID // 0 at the root
 	newest protocol.Key    // the root's newest message

@@ -81,9 +81,9 @@ func (a announcement) isFor(peer protocol.NodeID) bool {
 	return peer != a.from && !includes(a.holders, peer)
 }
 
-// maxAnnounceAge is the age up to which a node announces a message that arrived through a reconciliation. After an
-// interruption there can be many older messages, and most peers have them already. For an older message, Repaired
-// returns false, which makes the node tell its peers to reconcile instead.
+// maxAnnounceAge is the age up to which a node announces a message that arrived through a reconciliation. Older
+// messages are not announced, because there can be many after an interruption, and most peers have them already. For
+// such a message, Repaired returns false, which makes the node tell its peers to reconcile instead.
 const maxAnnounceAge = 10 * time.Second
 
 // Delivered forwards a new message. If the message is from the root, the link that delivered it joins the tree.
@@ -185,8 +185,8 @@ func (t *plumtree) Receive(e protocol.Env, from protocol.NodeID, p protocol.Pack
 // If a node pruned both links, it would get every later message only by requesting it after a timeout. Duplicate and
 // receivePrune have rules that prevent most of these cases. With a single origin, the rules have no effect.
 
-// Duplicate prunes the link that delivered a duplicate of a message of the root. There are two exceptions: the link
-// that delivered the first copy has already been pruned, or keepsEager protects the link of the duplicate.
+// Duplicate prunes the link that delivered a duplicate of a message of the root. It keeps that link if the link of the
+// first copy has already been pruned, or if keepsEager requires it.
 func (t *plumtree) Duplicate(e protocol.Env, peer protocol.NodeID, i int) {
 	if !t.election.isRoot(e.Now(), e.Message(i).Origin) {
 		return
@@ -321,8 +321,8 @@ func (t *plumtree) Forgot(e protocol.Env) {
 	t.announcements = slices.DeleteFunc(t.announcements, isForgotten)
 }
 
-// LinkChanged makes the link eager after any change, because in the paper a new link starts as part of the tree. If the
-// link has ended, the node also stops asking the peer for missing messages.
+// LinkChanged makes the link eager, because in the paper a new link starts as part of the tree. It does so even for a
+// link that has ended. In that case, the node also stops asking the peer for missing messages.
 func (t *plumtree) LinkChanged(e protocol.Env, peer protocol.NodeID, change protocol.LinkChange) {
 	if change != protocol.WentUp {
 		_, delivered := e.Stored()

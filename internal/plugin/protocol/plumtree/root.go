@@ -14,8 +14,8 @@ import (
 // from which the node got a message within root_timeout. All nodes get the same messages, so they agree on the root
 // without any extra packets. If they disagree for a while, the tree can get cycles or gaps, but no message is lost.
 type election struct {
-	// candidates lists the root first, and then the origins that succeed it if it stays silent. The ranks and the
-	// expiry times both ascend along the list.
+	// candidates lists the root first. Each later candidate becomes the root once those before it have expired. The
+	// ranks and the expiry times both ascend along the list.
 	candidates []candidate
 
 	contestedUntil time.Duration // see isContested
@@ -48,7 +48,7 @@ func (el *election) observe(now, timeout time.Duration, origin protocol.NodeID) 
 		list = slices.Delete(list, 0, 1)
 	}
 
-	// If the previous message was from another origin, there are several origins until that candidate expires.
+	// If the previous message was from another origin, the root is contested until that origin's candidate expires.
 	newest := candidate{rank: rank(origin), until: now + timeout}
 	if len(list) > 0 {
 		if previous := list[len(list)-1]; previous.rank != newest.rank {

@@ -51,8 +51,8 @@ const (
 type hotMessage struct {
 	position int // the position of the message in the store
 
-	// count is the counter of the stop rule: the node loses interest when it reaches k. With stop=counter, it counts
-	// consecutive useless cycles. With stop=heard, it counts the copies received. The other rules leave it at 0.
+	// count is the counter of the stop rule: the node loses interest when count reaches k. stop=counter counts
+	// consecutive useless cycles, and stop=heard counts the copies received. The other rules leave count at 0.
 	count uint32
 
 	cyclesWaited uint16 // the number of cycles that the node has waited for feedback; 0 if it is not waiting
@@ -166,8 +166,8 @@ func (r *rumor) Duplicate(e protocol.Env, from protocol.NodeID, i int) {
 	e.SendNotice(from, Feedback, notice)
 }
 
-// Refused tells the sender that a copy was not needed, if the node does not subscribe to its topic. Otherwise the
-// message would stay hot at the sender.
+// Refused handles a copy whose topic the node does not subscribe to: it tells the sender that the copy was not needed.
+// Without this feedback, the message would stay hot at the sender.
 func (r *rumor) Refused(e protocol.Env, from protocol.NodeID, key protocol.Key, why protocol.Refusal) {
 	if why == protocol.OtherTopic && r.cfg.usesFeedback() {
 		e.SendNotice(from, Feedback, protocol.Notice{Key: key, Value: notNeeded})
@@ -222,7 +222,7 @@ func (r *rumor) send(e protocol.Env, peer protocol.NodeID) {
 		if r.cfg.usesFeedback() {
 			h.cyclesWaited = max(h.cyclesWaited, 1) // start waiting for feedback, unless the node already waits
 		}
-		if !r.cfg.feedback {
+		if !r.cfg.feedback { // not the opposite of usesFeedback, which also depends on the stop rule
 			h.contacted = true
 			if r.cfg.stop == stopCoin && e.Rand().Uint32N(r.cfg.k) == 0 {
 				continue // with probability 1/k, the node loses interest
