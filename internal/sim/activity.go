@@ -52,7 +52,7 @@ func (a *activeNodes) note(i uint32, active bool) {
 }
 
 // idleRounds is the number of rounds without a delivery after which we check whether a delivery is still possible. A
-// check visits all links, so each further check waits until the idle time has doubled.
+// check is expensive, because it visits all links. So the next check waits until the idle time has doubled.
 const idleRounds = 64
 
 // isCheckDue reports whether it is time to check again whether the run is stuck.
@@ -77,7 +77,8 @@ func (s *simulation) stuck() bool {
 // canSpread reports whether an active node can reach a live peer that lacks one of its messages. If the node does not
 // push, the peer must also be able to reach the node.
 func (s *simulation) canSpread(peersOf func(i int) gossip.Peers) bool {
-	// If an endless user's protocol does not seem to implement Active, all its nodes count as active.
+	// A user's protocol may not implement Active. If it is endless and no node has been seen active, all nodes count
+	// as active.
 	areAllActive := s.guard != nil && s.active.endless && !s.guard.hasSeenActive
 
 	for i := range s.nodes {
@@ -98,7 +99,8 @@ func (s *simulation) canSpread(peersOf func(i int) gossip.Peers) bool {
 	return false
 }
 
-// scheduleCheck sets the next check to when the time without a delivery has doubled, and is at least idleRounds long.
+// scheduleCheck schedules the next check for the moment when the time since the last delivery has doubled. The check
+// is at least idleRounds after that delivery.
 func (s *simulation) scheduleCheck() {
 	lastDelivery := int64(0)
 	if n := len(s.tally.deliveries); n > 0 {

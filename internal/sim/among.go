@@ -25,7 +25,7 @@ func (c Config) measuredNodes() int {
 	return len(c.Among)
 }
 
-// NodeTime returns the total time for which the measured nodes have been live between the start and end, in ns.
+// NodeTime returns how long the measured nodes were live from time 0 until end. It is the sum over these nodes, in ns.
 func (c Config) NodeTime(applied fault.Timeline, end time.Duration) float64 {
 	lived := float64(c.measuredNodes()) * float64(end) // as if no node ever crashed
 	for _, change := range applied {

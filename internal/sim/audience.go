@@ -30,7 +30,7 @@ func (a *audience) prepare(cfg Config) {
 	*a = audience{size: n, living: n, liveHonest: n}
 
 	if ids := cfg.Byzantine(); len(ids) > 0 {
-		a.byzantine = membersOf(ids, n)
+		a.byzantine = nodeMask(ids, n)
 		a.conducts = make([]gossip.Conduct, n)
 		a.atEnd = cfg.faultsInTime().Conducts(n)
 		a.liveHonest -= len(ids)
@@ -40,10 +40,10 @@ func (a *audience) prepare(cfg Config) {
 		a.topics = []string{cfg.Topic}
 	}
 	if cfg.Among != nil {
-		a.among = membersOf(cfg.Among, n)
+		a.among = nodeMask(cfg.Among, n)
 	}
 	if cfg.Subscribers != nil {
-		a.subscribes = membersOf(cfg.Subscribers, n)
+		a.subscribes = nodeMask(cfg.Subscribers, n)
 	}
 
 	a.isPartial = a.byzantine != nil || a.subscribes != nil
@@ -68,7 +68,7 @@ func (c Config) Byzantine() []int { return c.faultsInTime().Byzantine() }
 func (c Config) Audience() (ids []int) {
 	n := c.Graph.Len()
 	uncounted := trace.Uncounted(n, c.Byzantine(), c.Subscribers)
-	for i, isLeftOut := range membersOf(uncounted, n) {
+	for i, isLeftOut := range nodeMask(uncounted, n) {
 		if !isLeftOut {
 			ids = append(ids, i+1)
 		}
@@ -87,13 +87,13 @@ func (c Config) MeasuresChangedTexts() bool {
 	return c.CountChanged || slices.ContainsFunc(c.Faults, isCorrupt)
 }
 
-// membersOf returns a slice that says, for each of n node indexes, whether the node's ID is in ids.
-func membersOf(ids []int, n int) []bool {
-	isMember := make([]bool, n)
+// nodeMask returns a slice that says, for each of n node indexes, whether the node's ID is in ids.
+func nodeMask(ids []int, n int) []bool {
+	mask := make([]bool, n)
 	for _, id := range ids {
-		isMember[id-1] = true
+		mask[id-1] = true
 	}
-	return isMember
+	return mask
 }
 
 func (a *audience) isHonest(i uint32) bool { return a.byzantine == nil || !a.byzantine[i] }

@@ -45,8 +45,8 @@ type batchedPacket struct {
 	isHeld bool
 }
 
-// class is 1 for urgent packets and 0 for the others. The two cannot share a frame, so flush sorts by class. Otherwise
-// an urgent packet between two ordinary ones would split their batch, and vice versa.
+// class is 1 for urgent packets and 0 for the others. Packets of different classes cannot share a frame. flush sorts by
+// class, so that a packet of one class does not split a batch of the other class in two.
 func (p *batchedPacket) class() int {
 	if p.packet.Priority() == gossip.Urgent {
 		return 1
@@ -101,7 +101,7 @@ func (b *batches) flush() {
 		rest = rest[count:]
 	}
 
-	b.sim.packets.startStep() // these packets share no place in the pool with earlier ones
+	b.sim.packets.startStep() // a held packet must not share its place in the pool with a packet of an earlier step
 	for i := range b.packets {
 		if p := &b.packets[i]; p.isHeld {
 			b.sim.transmit(p.from, p.to, &p.packet, p.size)
@@ -133,7 +133,7 @@ func mayShareFrame(p, q *gossip.Packet) bool {
 }
 
 // compress replaces the sizes of a batch's packets by the size of its frame, and subtracts the saving from the tally.
-// plain is the uncompressed size of the batch. It does nothing if compression saves nothing.
+// plain is the uncompressed size of the batch. The sizes stay as they are if compression saves nothing.
 func (b *batches) compress(batch []*batchedPacket, plain int) {
 	first := batch[0]
 	if plain < wire.MinBatch || first.packet.Kind.OfMembership() {

@@ -40,16 +40,16 @@ type Config struct {
 	// EndsAtHealthyAlarm ends the run soon after the first false alarm about a healthy node.
 	EndsAtHealthyAlarm bool
 
-	// CountChanged measures changed texts even if no fault changes one. A sweep over the number of corrupt nodes
-	// needs this for its runs with none.
+	// CountChanged measures changed texts even if no fault changes a text. A sweep over the number of corrupt nodes
+	// needs this for the runs in which that number is 0.
 	CountChanged bool
 	// CountLiars adds the metrics of liars even if no node lies.
 	CountLiars bool
 
-	// SplitTimes measures urgent and ordinary messages separately even if none is urgent. A sweep over the share of
-	// urgent messages needs this for its runs with none.
+	// SplitTimes measures urgent and ordinary messages separately even if no message is urgent. A sweep over the share
+	// of urgent messages needs this for the runs in which that share is 0.
 	SplitTimes bool
-	// NoPriority publishes urgent messages as ordinary ones. They still have a metric of their own.
+	// NoPriority publishes urgent messages as ordinary ones. The urgent messages are still measured separately.
 	NoPriority bool
 
 	Writes []Write       // the writes to the shared state, in any order
@@ -57,8 +57,8 @@ type Config struct {
 	Budget int           // see gossip.ArenaConfig
 
 	// Warmup is the number of warm-up messages: the first messages, which are left out of all metrics except end_time
-	// and events. Plumtree builds its tree with them. Control packets count only from when the next message is
-	// published. Warm-up messages are part of the run, unlike the settle time; see Settle.
+	// and events. Plumtree builds its tree with them. Control packets count only once the first message after the
+	// warm-up is published. Warm-up messages are part of the run, unlike the settle time; see Settle.
 	Warmup int
 
 	// Values are the inputs of an aggregation, by node index; nil means that each node's input is its ID.
@@ -81,9 +81,9 @@ type Config struct {
 	// needs to settle. nil means Protocol.SettlePeriods periods of the membership plus Protocol.Settle.
 	Settle *time.Duration
 
-	// Newcomers is the number of nodes that the others, the founders, do not know at the start. The newcomers have the
-	// highest IDs. It applies to a membership with a full view. To simulate a join, set Settle to 0, crash a newcomer
-	// at the start, and restart it later.
+	// Newcomers is the number of nodes that are unknown to the other nodes at the start. The newcomers have the highest
+	// IDs, and the other nodes are called founders. The field applies to a membership with a full view. To simulate a
+	// join, set Settle to 0, crash a newcomer at the start, and restart it later.
 	Newcomers int
 	Evictions []Eviction // in any order
 

@@ -19,26 +19,27 @@ func CoverageCurve(delays []time.Duration, fullCoverage int, unit time.Duration)
 	}
 
 	slices.Sort(delays)
-	isLastOfItsTime := func(i int) bool { return i+1 == len(delays) || delays[i+1] != delays[i] }
-	different := 0
+	isLastOfEqualDelays := func(i int) bool { return i+1 == len(delays) || delays[i+1] != delays[i] }
+	differentDelays := 0
 	for i := range delays {
-		if isLastOfItsTime(i) {
-			different++
+		if isLastOfEqualDelays(i) {
+			differentDelays++
 		}
 	}
 
 	stride := 1 // the least number of deliveries between two points
-	if different > 2*curvePoints {
+	if differentDelays > 2*curvePoints {
 		stride = len(delays) / curvePoints
 	}
 
 	const exactAtStart = 8 // the number of first deliveries that are never left out
 	lastRecorded := 0
 	for i, delay := range delays {
-		if !isLastOfItsTime(i) {
+		if !isLastOfEqualDelays(i) {
 			continue
 		}
-		if i-lastRecorded >= stride || i < exactAtStart || i+1 == len(delays) {
+		isAtStartOrEnd := i < exactAtStart || i+1 == len(delays)
+		if isAtStartOrEnd || i-lastRecorded >= stride {
 			coverage := float64(i+1) / float64(fullCoverage)
 			points = append(points, Point{Time: float64(delay) / float64(unit), Value: coverage})
 			lastRecorded = i

@@ -19,7 +19,7 @@ type Detection struct {
 	listings        *listings // nil without Config.Timeline
 
 	crashedAt  map[int]time.Duration   // when each node that is down crashed, by ID
-	latest     map[int]*detectionTimes // the detection of each node's latest crash, by ID; nil until it is noticed
+	latest     map[int]*detectionTimes // the times of each node's latest crash, by ID; nil for an unnoticed crash
 	detections []*detectionTimes       // the detections of all crashes that were noticed
 
 	// ownVerdicts counts, by state, how often a node gave a live member that state without being told by another node.
@@ -52,8 +52,8 @@ type alarm struct {
 }
 
 // alarmGap is the longest interruption of an alarm: a false positive within this time after an alarm has ended
-// continues that alarm, instead of raising a new one. If each node judges by itself, some nodes already list a member
-// as alive again before others declare it dead for the same silence.
+// continues that alarm, instead of raising a new one. The gap is needed where each node judges by itself. One silence
+// of a member can then lead to verdicts that do not overlap: early accusers withdraw before late accusers begin.
 const alarmGap = 10 * time.Second
 
 // detectionTimes says how long after one crash the other nodes noticed it.
@@ -86,13 +86,14 @@ func (d *Detection) Crashed(at time.Duration, id int) {
 // before they hear of the restart. These declarations raise no false alarm.
 func (d *Detection) Restarted(at time.Duration, id int) {
 	if t := d.latest[id]; t != nil && t.count > 0 {
-		d.setAlarm(id, &alarm{endedAt: at}) // declarations within alarmGap continue this alarm, which is not counted
+		// Pretend that an alarm has just ended, without counting it. Declarations within alarmGap then continue it.
+		d.setAlarm(id, &alarm{endedAt: at})
 	}
 	delete(d.crashedAt, id)
 }
 
-// endSettling forgets what has happened in the settle time, except for the alarms that continue. If these were
-// forgotten too, a network whose nodes have already declared each other dead would seem to have no false alarms.
+// endSettling forgets what has happened in the settle time, but keeps the alarms that are still active, and counts each
+// once. Otherwise a network whose nodes have already declared each other dead would seem to have no false alarms.
 func (d *Detection) endSettling() {
 	maps.DeleteFunc(d.alarms, func(_ int, a *alarm) bool { return a.accusers.len == 0 })
 	clear(d.ownVerdicts[:])
@@ -103,7 +104,7 @@ func (d *Detection) endSettling() {
 	d.listings.endSettling()
 }
 
-// hasHealthyAlarm reports whether there has been an alarm about a node that no fault names.
+// hasHealthyAlarm reports whether there has been an alarm about a healthy node: a node that is not in Config.Affected.
 func (d *Detection) hasHealthyAlarm() bool {
 	for id := range d.alarmCounts {
 		if !isListed(d.affected, id) {

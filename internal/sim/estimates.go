@@ -51,7 +51,7 @@ func (e *estimates) prepare(s *simulation) {
 		e.ranks = s.honestRanks()
 		if n := len(e.ranks); n > 0 {
 			e.truth = e.ranks.Median()
-			largest = max(-e.ranks[0], e.ranks[n-1]) // the inputs are sorted, so it is at one of the ends
+			largest = max(-e.ranks[0], e.ranks[n-1]) // the ranks are sorted, so the extremes are at the ends
 		}
 	}
 
@@ -120,7 +120,8 @@ func (e *estimates) endRound(s *simulation) trace.End {
 	return ""
 }
 
-// noteVariance updates lastVariance, unless that is already dominated by rounding errors.
+// noteVariance updates lastVariance, at most once per round. The updates end once lastVariance is so small that
+// rounding errors dominate.
 func (e *estimates) noteVariance(s *simulation) {
 	if e.lastVarianceRound == e.rounds || e.lastVariance <= minVarianceFactor*e.firstVariance {
 		return
@@ -180,9 +181,9 @@ func (e *estimates) withinError(s *simulation) bool {
 	return true
 }
 
-// variance returns the variance of the estimates of the live honest nodes. It computes the variance of their distances
-// from the truth, which is the same. The conversions to float64 round each product before it is added, so that every
-// machine gets the same result.
+// variance returns the variance of the estimates of the live honest nodes. It works on their distances from the truth,
+// which have the same variance as the estimates. The conversions to float64 round each product before it is added, so
+// that every machine gets the same result.
 func (e *estimates) variance(s *simulation) float64 {
 	var sum, squares, count float64
 	for i := range s.nodes {

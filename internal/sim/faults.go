@@ -30,8 +30,9 @@ type faults struct {
 	standingLinks bool // nodes keep their links open, and learn when a link goes up or down
 }
 
-// onDemandFrom is the smallest number of nodes for which a complete graph is too large for standing links. Its nodes
-// connect for each contact instead. They do not learn of links that go down, and learn of only a few that come up.
+// onDemandFrom is the smallest number of nodes for which a complete graph is too large for standing links. In such a
+// graph, nodes connect for each contact instead. They are not told when a link goes down, and are told of only a few of
+// the links that come up; see linksToRestore.
 const onDemandFrom = 2049
 
 // linkBreak is a change that loses the packets in flight on certain links, in one or both directions: a crash, a
@@ -48,7 +49,7 @@ type linkBreak struct {
 type linkEnd struct{ node, peer uint32 }
 
 func (f *faults) prepare(s *simulation) {
-	*f = faults{sim: s, living: s.n, dead: f.dead, startedAt: f.startedAt}
+	*f = faults{sim: s, living: s.n, dead: f.dead, startedAt: f.startedAt} // keeps the slices, to reuse their memory
 
 	first, _ := s.cfg.Graph.Adjacency()
 	isComplete := first == nil
@@ -111,9 +112,9 @@ func (f *faults) isEitherSilent(a, b uint32) bool {
 }
 
 // hasBrokenSince reports whether a link has broken since faults.breakCount had the given value. A packet that was sent
-// before the break is lost.
+// before the break is lost. The breaks since then are f.log[breakCount:].
 func (f *faults) hasBrokenSince(from, to uint32, breakCount uint32) bool {
-	return f.breakCount != breakCount && // the first breakCount entries of the log are older than the packet
+	return f.breakCount != breakCount &&
 		slices.ContainsFunc(f.log[breakCount:], func(b *linkBreak) bool { return b.breaks(from, to) })
 }
 
@@ -131,8 +132,8 @@ func (b *linkBreak) breaks(from, to uint32) bool {
 // breaksEitherWay reports whether packets between two nodes are lost in at least one direction.
 func (b *linkBreak) breaksEitherWay(x, y uint32) bool { return b.breaks(x, y) || b.breaks(y, x) }
 
-// breakLinks records a change as a break, and returns the break. The packets in flight on its links are dropped when
-// they arrive, see hasBrokenSince, and the packets that wait in uplinks are dropped at once.
+// breakLinks records a change as a break, and returns the break. Packets for the broken links that still wait in an
+// uplink are dropped at once. Packets in flight are dropped when they arrive; see hasBrokenSince.
 func (f *faults) breakLinks(c *fault.Change) *linkBreak {
 	b := &linkBreak{kind: c.Kind, number: c.Number, links: c.Links()}
 	f.log = append(f.log, b)
@@ -339,7 +340,7 @@ func (f *faults) linksToRestore(b *linkBreak) []linkEnd {
 	return links
 }
 
-// names reports whether the change lists a node. For a cut, only the nodes before the arrow count.
+// names reports whether the change that made the break lists a node. For a cut, only the nodes before the arrow count.
 func (b *linkBreak) names(i uint32) bool { return b.links.Names(int(i)) }
 
 // linkDown reports whether a link is down. A cut does not bring a link down, because no node notices a cut.

@@ -20,13 +20,13 @@ func (s *simulation) setMetrics(r *Result) {
 	r.Set("payload_messages", float64(t.payload.packets))
 	r.Set("control_messages", float64(t.control.packets))
 	r.Set("payload_bytes", float64(t.payload.bytes))
-	hasAllBytes := !t.skipBytes || !s.estimates.aggregates
-	if hasAllBytes {
+	skippedBytes := t.skipBytes && s.estimates.aggregates // large runs do not count the bytes of aggregation packets
+	if !skippedBytes {
 		r.Set("control_bytes", float64(t.control.bytes))
 	}
 	if s.cfg.Zones != nil {
 		r.Set("between_messages", float64(t.between.packets))
-		if hasAllBytes {
+		if !skippedBytes {
 			r.Set("between_bytes", float64(t.between.bytes))
 		}
 	}
@@ -120,8 +120,11 @@ func (s *simulation) addArrivals(measured *spread.Tally, numbers []int) (delays 
 
 	for k, d := range t.deliveries {
 		index := t.messageOf(k)
+		if numbers[index] == notMeasured || !s.audience.measures(d.node) {
+			continue
+		}
+
 		switch {
-		case numbers[index] == notMeasured, !s.audience.measures(d.node): // the metrics leave this delivery out
 		case t.stillHeld(k, d):
 			delay := time.Duration(d.at - t.messages[index].at)
 			measured.AddDelivery(numbers[index], int(d.hop), delay)
@@ -176,11 +179,12 @@ func (s *simulation) setChangedMetrics(r *Result, numbers []int) {
 	counts.SetMetrics(r)
 }
 
-// ChangedTexts counts the deliveries at live, measured nodes whose text differs from the one that the origin published.
+// ChangedTexts counts the deliveries at live, measured nodes, and how many of them have a changed text. A text is
+// changed if it differs from the text that the origin published.
 type ChangedTexts struct {
 	Deliveries int // all deliveries
-	Delivered  int // the deliveries whose text was changed when it arrived
-	Held       int // the deliveries whose text is changed at the end of the run
+	Delivered  int // the deliveries that brought a changed text
+	Held       int // the deliveries whose node holds a changed text at the end of the run
 }
 
 // SetMetrics sets changed_delivered and changed_held. Without a delivery both are NaN, which Result.Set ignores.

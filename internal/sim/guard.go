@@ -24,10 +24,10 @@ type guard struct {
 	hasSeenActive bool // a node was active after a delivery, which shows that the protocol implements Active
 
 	// A step counts as one unit of work, and so does each of its actions. maxWork limits the work at one instant, the
-	// work between two deliveries, and the length of the queue. A correct protocol stays far below it.
+	// work between two deliveries, and the length of the queue. A correct protocol stays far below this limit.
 	maxWork     float64
 	instantWork float64 // the work of the steps at lastStepAt
-	idleWork    float64 // the work since the last delivery, while awaitsEnd was true
+	idleWork    float64 // the work since the last delivery, while awaitsRest was true
 	lastStepAt  int64   // the time of the latest step, in ns
 }
 
@@ -95,7 +95,7 @@ func (g *guard) afterStep(i uint32, actions []gossip.Action) {
 
 // checkAction checks one action of the node with index i, and notes it if it is a delivery.
 func (g *guard) checkAction(i uint32, a *gossip.Action) error {
-	// A timer that is set to a time before longAgo was given a delay by mistake.
+	// A timer takes a time since the Unix epoch. A time before longAgo must be a delay that was passed by mistake.
 	const longAgo = epochStart / 2
 
 	switch {
@@ -116,8 +116,8 @@ func (g *guard) checkAction(i uint32, a *gossip.Action) error {
 
 // checkWork counts the work of one step, and returns an error if the work shows that the run would never end.
 func (g *guard) checkWork(work float64) error {
-	// patience is the additional work that is allowed between two deliveries, because nodes that back off can stay
-	// active for many minutes. Simulating it takes a few seconds.
+	// patience is the work that is allowed between two deliveries in addition to maxWork, because nodes that back off
+	// can stay active for many minutes. Simulating this much work takes a few seconds.
 	const patience = 2e7
 
 	s := g.sim
@@ -126,7 +126,7 @@ func (g *guard) checkWork(work float64) error {
 		g.instantWork = 0
 	}
 	g.instantWork += work
-	if g.awaitsEnd() {
+	if g.awaitsRest() {
 		g.idleWork += work
 	}
 
@@ -143,17 +143,17 @@ func (g *guard) checkWork(work float64) error {
 	return nil
 }
 
-// awaitsEnd reports whether the run goes on only until the protocol comes to rest.
-func (g *guard) awaitsEnd() bool {
+// awaitsRest reports whether the run goes on only until the protocol comes to rest.
+func (g *guard) awaitsRest() bool {
 	s := g.sim
 	neverRests := s.members.on || s.active.endless || len(s.cfg.Writes) > 0
 	return s.cfg.Until == 0 && !neverRests && !s.hasPendingInput()
 }
 
-// checkEnd returns an error if the run has reached the default time limit, and its nodes acted in its second half
-// although that half had no delivery or fault.
+// checkEnd returns an error if the run has reached the default time limit because the protocol never comes to rest.
+// The sign of that is the second half of the run: nodes still acted in it, although it had no delivery and no fault.
 func (g *guard) checkEnd(end trace.End) error {
-	if end != trace.Expired || !g.awaitsEnd() {
+	if end != trace.Expired || !g.awaitsRest() {
 		return nil
 	}
 

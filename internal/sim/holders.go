@@ -49,7 +49,7 @@ func (t *tally) indexOf(m *gossip.Message) int32 {
 	return t.indexes[m.Key]
 }
 
-// isChanged reports whether a message has another text than its origin gave it.
+// isChanged reports whether the text of m differs from the text that its origin published.
 func (t *tally) isChanged(m *gossip.Message) bool {
 	original := t.messages[t.indexOf(m)].original
 	return m != original && m.Text != original.Text
@@ -93,8 +93,8 @@ func (t *tally) addHolder(i uint32, state *messageState, m *gossip.Message, sign
 	t.unfinished.add(state, audience.living, 1)
 }
 
-// textReplaced notes that a node has replaced its text of a message by that of m. A message has only two texts, the
-// original and the changed one, so the node had the other one before.
+// textReplaced notes that a node has replaced its text of a message with m.Text. A message has only two texts, the
+// original and the changed one. So if m.Text is the changed text, the node had the original before, and vice versa.
 func (t *tally) textReplaced(i uint32, m *gossip.Message) {
 	audience := &t.sim.audience
 	state := &t.messages[t.indexOf(m)]
@@ -133,8 +133,8 @@ func (t *tally) recount() {
 	}
 }
 
-// covered reports whether every live node in the audience has all messages that it can still get, and whether
-// the texts are final.
+// covered reports whether spreading is complete: every live node in the audience has all messages that it can still
+// get, and no text will change any more.
 func (t *tally) covered() bool {
 	willReplace := t.disputed > 0 && !t.sim.cfg.Protocol.Info().KeepsFirstText
 	if willReplace {
@@ -148,11 +148,12 @@ func (t *tally) covered() bool {
 	return t.incomplete == 0 || (t.copiesInFlight == 0 && t.incomplete == t.sourceless)
 }
 
-// stillHeld reports whether the node of the k-th delivery is alive and has not restarted since.
+// stillHeld reports whether the node of the delivery d is alive and has not restarted since d. k is the index of d in
+// t.deliveries.
 func (t *tally) stillHeld(k int, d delivery) bool {
 	if len(t.deliveriesAtCrash) == 0 {
 		return true // no node has crashed
 	}
-	beforeCrash, hasCrashed := t.deliveriesAtCrash[d.node]
-	return !t.sim.faults.down(d.node) && (!hasCrashed || int32(k) >= beforeCrash)
+	firstAfterCrash, hasCrashed := t.deliveriesAtCrash[d.node] // an index in t.deliveries
+	return !t.sim.faults.down(d.node) && (!hasCrashed || int32(k) >= firstAfterCrash)
 }

@@ -43,7 +43,8 @@ func (l *learning) shareOf(i int) *dataset.Share {
 	return l.deal.Share(i + 1)
 }
 
-// endCycle is called after each cycle.
+// endCycle counts a cycle as over, and measures the test errors if IsMeasuredCycle says so. Unless the run has
+// synchronous rounds, it also schedules the end of the next cycle.
 func (l *learning) endCycle(s *simulation) {
 	l.cycles++
 	if !s.cfg.Rounds.Synchronous {

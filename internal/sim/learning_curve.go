@@ -26,8 +26,8 @@ func NewLearningCurve(data *dataset.Set) LearningCurve {
 }
 
 // IsMeasuredCycle reports whether a curve gets a point for a cycle. Testing all models takes longer than training
-// them, so the points are spaced for a logarithmic axis: each cycle up to 20, every second up to 50, every fifth up to
-// 100, every tenth up to 200, and so on.
+// them, so the points are spaced for a logarithmic axis. The step is 1 up to cycle 20, 2 up to cycle 50, 5 up to cycle
+// 100, 10 up to cycle 200, and so on.
 func IsMeasuredCycle(cycle int) bool {
 	scale := 1
 	for cycle > 100*scale {

@@ -8,8 +8,8 @@ import (
 	"gossip/internal/model/fault"
 )
 
-// LiarRounds is the number of rounds after the last fault at which an aggregation ends, if Byzantine nodes keep the
-// estimates from ever settling on the true result. It applies only if Config.Until is 0.
+// LiarRounds limits an aggregation in which Byzantine nodes keep the estimates from settling on the true result. Such a
+// run ends LiarRounds rounds after the last fault. The limit applies only if Config.Until is 0.
 const LiarRounds = 100
 
 // liars says which nodes lie.

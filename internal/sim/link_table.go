@@ -21,7 +21,7 @@ func newLinkTable() *linkTable { return &linkTable{slots: make([]linkSlot, minLi
 
 // find returns the slot of a direction or, if there is none, the free slot where the direction belongs.
 func (t *linkTable) find(direction int64) *linkSlot {
-	// This is Fibonacci hashing: the search starts at the high bits of the product, as many as the mask has.
+	// This is Fibonacci hashing: in a table of 2^k slots, the search starts at the top k bits of the product.
 	const goldenRatio = 0x9e3779b97f4a7c15
 	mask := uint64(len(t.slots) - 1)
 	for i := (uint64(direction) * goldenRatio) >> bits.LeadingZeros64(mask); ; i = (i + 1) & mask {

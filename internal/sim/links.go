@@ -24,9 +24,11 @@ type links struct {
 	stream       stream          // what TCP does to the packet
 	priority     gossip.Priority // the priority of the packet; set only if it goes into an uplink
 
-	// These fields give each direction of a link its index in linkTimes; see directionIndex. It is normally the
-	// position in the graph's adjacency list, first and adj. A complete graph has no such list, and a membership
-	// ignores it. The times are then in a matrix, or in a hash table if there is a membership or too many nodes.
+	// These fields give each direction of a link its index in linkTimes; see directionIndex. There are three cases:
+	//
+	//   - Normally, the index is the position of the link in the graph's adjacency list, which is first and adj.
+	//   - A complete graph has no adjacency list. The index is then a cell of a matrix.
+	//   - With a membership, or if the matrix would be too large, the index is a key in a hash table.
 	first      []int
 	adj        []int32
 	matrixSize int // the number of nodes; 0 if there is no matrix
@@ -36,7 +38,7 @@ type links struct {
 
 	lastArrival linkTimes // when the last packet arrives; only if keepOrder
 	busyUntil   linkTimes // when all packets so far will have been sent; only with a bandwidth
-	lastBatch   linkTimes // 1 ns after packets last left, so that 0 can mean that none has; only if lingers
+	lastBatch   linkTimes // when packets last left, plus 1 ns, or 0 if none has left; only if lingers
 	lingers     bool      // the protocol holds packets back to send them in batches
 }
 
@@ -46,7 +48,7 @@ type linkTimes struct {
 	table *linkTable // if not nil, it is used instead of list
 }
 
-// tooManyDirections takes the place of the number of directions, to make linkTimes use a hash table instead of a list.
+// tooManyDirections is a special argument of linkTimes.prepare, which selects a hash table instead of a list.
 const tooManyDirections = -1
 
 func (t *linkTimes) prepare(directions int) {
@@ -107,7 +109,7 @@ func (l *links) prepare(s *simulation) {
 		lingers:     cfg.Protocol.Linger() > 0,
 	}
 	if !l.Datagrams && !cfg.Rounds.Synchronous {
-		// The order needs no tracking unless something can make the delays of a link differ.
+		// Track the order only if the packets of one link can have different delays.
 		l.keepOrder = l.CanReorder() || len(cfg.Faults) > 0 || (l.retransmits && l.LosesPackets())
 	}
 
@@ -184,7 +186,7 @@ func (l *links) arrivalTime(from, to uint32, now int64) int64 {
 		delay = slowed(delay, c) + int64(c.Lag)
 	}
 	delay += l.stream.delay
-	if delay > never-leaves { // the packet would arrive after never; the sum itself could overflow
+	if delay > never-leaves { // this tests leaves+delay > never, without a sum that could overflow
 		delay = never - leaves
 	}
 

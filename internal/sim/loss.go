@@ -28,15 +28,15 @@ func (l *links) loses(from, to uint32, p *gossip.Packet) bool {
 	}
 }
 
-// usesTCP reports whether a loss delays the packet, because TCP sends it again.
+// usesTCP reports whether TCP is modeled for the packet. TCP sends a lost packet again, so a loss becomes a delay.
 func (l *links) usesTCP(p *gossip.Packet) bool {
 	return l.retransmits && !l.datagram && p.Kind.OfMembership()
 }
 
 // drawStream draws what TCP does to a packet, and stores it in l.stream. It reports whether the packet arrives.
 func (l *links) drawStream(from, to uint32, p *gossip.Packet) bool {
-	kind := p.Control.Members.Stream
-	tcp := link.TCP{Loss: l.Conditions(int(from), int(to)).Loss, Dials: kind == gossip.NewStream}
+	connection := p.Control.Members.Stream
+	tcp := link.TCP{Loss: l.Conditions(int(from), int(to)).Loss, Dials: connection == gossip.NewStream}
 	if tcp.Dials || tcp.Loss > 0 { // only a handshake or a retransmission depends on the way back
 		back := l.Conditions(int(to), int(from))
 		tcp.ReturnLoss = back.Loss
@@ -49,6 +49,6 @@ func (l *links) drawStream(from, to uint32, p *gossip.Packet) bool {
 	tcp.Timeout = l.protocol.TCPTimeout(p.Kind)
 
 	delay, arrives := tcp.Delay(l.draw)
-	l.stream = stream{delay: int64(delay), isOwn: kind != gossip.SharedStream}
+	l.stream = stream{delay: int64(delay), isOwn: connection != gossip.SharedStream}
 	return arrives
 }

@@ -48,12 +48,14 @@ func newMembers(cfg Config) members {
 	}
 }
 
-// contactsOf returns the contacts that the node with index i gets when it starts. These are its neighbors in the graph,
-// except with a membership that has a full view, or with any membership after a restart. A restarted node needs more
-// contacts, as a real process does, because its neighbors may be dead. In these two cases a founder gets all founders,
-// and a newcomer gets all nodes; see Config.Newcomers.
+// contactsOf returns the contacts that the node with index i gets when it starts. Usually these are its neighbors in
+// the graph. In two cases, a founder gets all founders instead, and a newcomer gets all nodes (see Config.Newcomers):
+//
+//   - The membership has a full view.
+//   - The node has a membership and restarts. Its neighbors may be dead, so it gets more contacts, as a real process
+//     does.
 func (s *simulation) contactsOf(i int) gossip.Peers {
-	isRestart := s.faults.breakCount > 0 // all nodes are first created before any break
+	isRestart := s.faults.breakCount > 0 // the first start of every node precedes the first break
 	needsAll := s.members.on && (s.cfg.Protocol.Membership().FullView || isRestart)
 	if !needsAll {
 		return s.peers.of(i)
@@ -72,8 +74,8 @@ func (s *simulation) reportFailedLinks() {
 	s.faults.notify(gossip.LinkDown, failed)
 }
 
-// linksOfMembers does the work of workingLinks if the nodes have a membership, so that their links lead to their
-// current peers.
+// linksOfMembers does the work of workingLinks if the nodes have a membership. The links of a node then lead to its
+// current peers instead of its neighbors in the graph.
 func (f *faults) linksOfMembers(b *linkBreak) (up []linkEnd) {
 	for i := range uint32(f.sim.n) {
 		peers := f.sim.nodes[i].Peers()
@@ -125,8 +127,9 @@ func (s *simulation) observeView(i uint32) {
 	}
 }
 
-// membersAreDone does the work of isOver if the nodes have a membership, and so never rest. It checks once per period.
-// Without Config.Until, the run ends as soon as the messages have spread and the membership has recovered.
+// membersAreDone does the work of isOver if the nodes have a membership. Such nodes never rest, so it checks once per
+// period whether the run can end. Without Config.Until, the run ends as soon as the messages have spread and the
+// membership has recovered.
 func (s *simulation) membersAreDone() bool {
 	if s.now < s.members.nextCheck {
 		return false
@@ -163,7 +166,7 @@ func (s *simulation) membersAreDone() bool {
 	return !awaitsRepair
 }
 
-// willDetect reports whether some node has not yet declared an unreachable member dead, and may still do so.
+// willDetect reports whether some node has an unreachable member that it has not yet declared dead, but still may.
 func (s *simulation) willDetect() bool {
 	protocol := s.cfg.Protocol
 	longestDetection := protocol.LongestDetection(s.n) * float64(protocol.Period())
@@ -173,7 +176,7 @@ func (s *simulation) willDetect() bool {
 	return s.anyMember(func(i uint32, m gossip.Member) bool { return s.isAway(i, m.ID) && !m.State.Gone() })
 }
 
-// willRepair reports whether a slow protocol has yet to bring a node a message that one of its peers has.
+// willRepair reports whether the protocol repairs slowly, and some node still lacks a message that a peer can give it.
 func (s *simulation) willRepair() bool {
 	return s.cfg.Protocol.RepairsSlowly() && s.canSpread(func(i int) gossip.Peers { return s.nodes[i].Peers() })
 }
@@ -198,7 +201,8 @@ func (s *simulation) hasRecovered() bool {
 		if isAway && s.nodes[i].IsPeer(m.ID) {
 			return true
 		}
-		return fullView && isAway != m.State.Gone() // a full view must list exactly the members that are away as gone
+		// A full view must list a member as gone if and only if the member is away.
+		return fullView && isAway != m.State.Gone()
 	}
 	if s.anyMember(isWrong) {
 		return false

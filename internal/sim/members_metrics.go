@@ -31,7 +31,7 @@ func (o Overlay) SetMetrics(r *Result, applied fault.Timeline) {
 	graph := links.graph()
 	r.Set("clustering", topology.Clustering(graph))
 
-	// Unlike the metrics above, components leaves out the links that a fault blocks.
+	// The metric "components" leaves out the links that a fault blocks. The metrics above include them.
 	if working, hasFault := o.working(applied); hasFault {
 		graph = working.links().graph()
 	}
@@ -40,8 +40,8 @@ func (o Overlay) SetMetrics(r *Result, applied fault.Timeline) {
 
 func (o Overlay) components() int { return len(topology.Components(o.links().graph())) }
 
-// working returns the overlay without the links on which a cut or a partition drops packets, in either
-// direction, after the given changes. It reports whether there is such a fault.
+// working returns the overlay without the links that a cut or a partition blocks in either direction. hasFault reports
+// whether any cut or partition is active after the applied changes.
 func (o Overlay) working(applied fault.Timeline) (_ Overlay, hasFault bool) {
 	var active fault.Timeline
 	for _, c := range applied {
@@ -128,7 +128,7 @@ func (o Overlay) links() *overlayLinks {
 func (l *overlayLinks) graph() *topology.Graph {
 	graph, err := topology.NewGraphWithIDs(l.ids, l.edges)
 	if err != nil {
-		panic("sim: " + err.Error()) // no node has itself as a peer, or the same peer twice
+		panic("sim: " + err.Error()) // impossible: no node has itself as a peer, or the same peer twice
 	}
 	return graph
 }

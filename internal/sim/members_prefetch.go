@@ -27,7 +27,8 @@ type memberEvent struct {
 // is about a kilobyte.
 const memberLookahead = 48
 
-// memberships prefetches what the given events need, in a run whose nodes have an overlay.
+// memberships prefetches what the given events need, in a run whose nodes have an overlay. Each of its three loops
+// follows the pointers one step further: to the nodes and packets, to the memberships, and to their lists.
 func (p *prefetcher) memberships(events []event) {
 	s := p.sim
 	sum := 0
@@ -47,7 +48,7 @@ func (p *prefetcher) memberships(events []event) {
 		e := &p.memberEvents[i]
 		sum += e.membership.PrefetchFields()
 		if e.packet != nil && e.packet.Control != nil && e.packet.Control.Members != nil {
-			sum++ // the condition has read the packet
+			sum++ // the count means nothing; the purpose is to read Control.Members
 		}
 	}
 

@@ -9,8 +9,8 @@ import (
 
 // anyMember reports whether matches(i, m) is true for any running node with index i and any of its members m.
 //
-// matches may be true only for members that are away (see isAway) or listed as gone. Few members are, so most nodes
-// with a full view need to be asked about only these candidates, instead of all their members.
+// matches must be false for a member that is neither away (see isAway) nor listed as gone. With a full view, this saves
+// most of the search: only a few candidates can be away or gone, so most nodes are asked only about these candidates.
 func (s *simulation) anyMember(matches func(i uint32, m gossip.Member) bool) bool {
 	fullView := s.cfg.Protocol.Membership().FullView
 	var candidates []gossip.NodeID
@@ -42,9 +42,10 @@ func (s *simulation) anyMember(matches func(i uint32, m gossip.Member) bool) boo
 	return false
 }
 
-// possiblyAwayOrGone returns the candidates of anyMember: the members that may be away from a node, or that it may list
-// as gone. The list is complete only for a node that has neither restarted nor been split off. Such a node started with
-// all founders listed as alive, so a founder that it lists as gone is in members.declaredGone.
+// possiblyAwayOrGone returns the candidates of anyMember: the members that may be away from a node, or that the node
+// may list as gone. The list is complete only for a node that has neither restarted nor been split off. Such a node
+// started with all founders listed as alive. If it lists a founder as gone, some node has declared that founder gone,
+// and so the founder is in members.declaredGone.
 func (s *simulation) possiblyAwayOrGone() (ids []gossip.NodeID) {
 	for i := range uint32(s.n) {
 		isNewcomer := int(i) >= s.n-s.cfg.Newcomers

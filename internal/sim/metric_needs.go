@@ -12,8 +12,8 @@ import (
 
 // scope says which runs have a metric.
 type scope struct {
-	needs, wants []*settings.Need // the conditions of the metric; see Metric.Needs and Metric.Wants
-	isSimulated  bool             // real processes do not measure the metric
+	needs, wants    []*settings.Need // the conditions of the metric; see Metric.Needs and Metric.Wants
+	isSimulatedOnly bool             // real processes do not measure the metric
 }
 
 // The scopes of the built-in metrics.
@@ -51,7 +51,7 @@ func (s scope) with(need *settings.Need) *scope {
 
 // simulated returns a copy of the scope that is limited to simulated runs.
 func (s scope) simulated() *scope {
-	s.isSimulated = true
+	s.isSimulatedOnly = true
 	return &s
 }
 
@@ -93,4 +93,4 @@ func (m Metric) Wants() []*settings.Need { return cmp.Or(m.scope, always).wants 
 func (m Metric) HasNeed(need *settings.Need) bool { return slices.Contains(m.Needs(), need) }
 
 // IsSimulatedOnly reports whether real processes never measure the metric.
-func (m Metric) IsSimulatedOnly() bool { return cmp.Or(m.scope, always).isSimulated }
+func (m Metric) IsSimulatedOnly() bool { return cmp.Or(m.scope, always).isSimulatedOnly }

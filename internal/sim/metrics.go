@@ -294,8 +294,8 @@ func (r *Result) Set(name string, value float64) {
 	r.setOfPlugin(name, value)
 }
 
-// setOfPlugin sets a metric that a protocol or a membership defines. It does not check the name, because the catalog
-// may lack the metrics of a user's protocol.
+// setOfPlugin sets a metric that a protocol or a membership defines. Unlike Set, it accepts any name, because the
+// metrics of a user's protocol may be missing from pluginMetrics.
 func (r *Result) setOfPlugin(name string, value float64) {
 	if r.ofPlugins == nil {
 		r.ofPlugins = make(map[string]float64)

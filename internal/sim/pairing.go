@@ -10,7 +10,7 @@ func (r *rounds) drawPairs() {
 		for range r.sim.n {
 			a := uint32(r.sim.networkRandom.IntN(r.sim.n))
 			b := r.sim.peers.random(a, r.sim.networkRandom)
-			if b != a { // a has a peer
+			if b != a { // b equals a only if node a has no peer
 				r.exchange(a, b)
 			}
 		}

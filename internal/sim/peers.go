@@ -83,7 +83,8 @@ func (s *peerSet) of(i int) gossip.Peers {
 	return s.sim.arena.PeersOf(&s.sim.nodes[i])
 }
 
-// random draws a peer of the node with index i, without reading the node. It returns i if there is none.
+// random draws a peer of the node with index i, or returns i if the node has no peer. It reads only the graph, not the
+// state of the node.
 func (s *peerSet) random(i uint32, random *rand.Rand) uint32 {
 	if s.isComplete {
 		others := s.sim.n - 1

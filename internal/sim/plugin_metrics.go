@@ -104,8 +104,8 @@ func declaredMetrics(isWanted func(gossip.Metric) bool) func() []gossip.Metric {
 	})
 }
 
-// MeasuresRows reports whether the result has a metric that the protocol or the membership defines. The name refers to
-// their rows in the catalog.
+// MeasuresRows reports whether the result has a metric that the protocol or the membership defines. "Rows" means the
+// rows of the catalog, where protocols and memberships declare their metrics.
 func (c Config) MeasuresRows() bool {
 	return slices.ContainsFunc(c.Protocol.Metrics(), func(m gossip.Metric) bool {
 		return !m.OfLiars || c.MeasuresLiars()
@@ -114,10 +114,11 @@ func (c Config) MeasuresRows() bool {
 
 // DropUnmeasured removes the metrics of liars from a result, unless the run measures them.
 func (c Config) DropUnmeasured(r *Result) {
+	if c.MeasuresLiars() {
+		return
+	}
 	for _, m := range liarMetrics() {
-		if !c.MeasuresLiars() {
-			delete(r.ofPlugins, m.Name)
-		}
+		delete(r.ofPlugins, m.Name)
 	}
 }
 

@@ -97,8 +97,8 @@ func (p *prefetcher) protocols(nodes []uint32) {
 	p.sum += sum
 }
 
-// relaying returns the receivers that will probably relay a message. Unless the protocol relays duplicates, these are
-// the receivers that have no message yet. It overwrites its argument.
+// relaying returns the receivers that will probably relay a message: all of them if the protocol relays duplicates, and
+// otherwise those that have no message yet. The result overwrites the slice receivers.
 func (p *prefetcher) relaying(receivers []uint32) []uint32 {
 	if p.relaysDuplicates {
 		return receivers
@@ -106,7 +106,7 @@ func (p *prefetcher) relaying(receivers []uint32) []uint32 {
 
 	count := 0
 	for _, i := range receivers {
-		receivers[count] = i // the next iteration overwrites it, unless count grows
+		receivers[count] = i // i stays in the result only if count grows below
 		if p.sim.nodes[i].Store().End() == 0 {
 			count++
 		}

@@ -47,14 +47,14 @@ func newStateReader(example protocol.Behavior) stateReader {
 	for offset := uintptr(0); offset < size; offset += cacheLine {
 		r.offsets = append(r.offsets, offset)
 	}
-	if size > cacheLine { // if the struct begins in the middle of a cache line, its last byte is in a further one
+	if size > cacheLine { // a struct that begins in the middle of a cache line can reach into one more line
 		r.offsets = append(r.offsets, size-1)
 	}
 	_, r.isDeep = example.(deepPrefetcher)
 	return r
 }
 
-// read reads the state of the nodes with the given indexes. The result means nothing.
+// read prefetches the state of the nodes with the given indexes. The value of the returned sum has no meaning.
 func (r *stateReader) read(all []gossip.Node, nodes []uint32) (sum int) {
 	if r.offsets == nil {
 		return 0

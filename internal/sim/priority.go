@@ -25,13 +25,14 @@ func (c *ClassTimes) Add(isUrgent bool, delay time.Duration) {
 	sum.deliveries++
 }
 
-// SetMetrics sets t_urgent and t_ordinary. It omits the metric of a class that has no delivery.
+// SetMetrics sets t_urgent and t_ordinary. For a class without deliveries the mean is NaN, which Result.Set ignores.
 func (c ClassTimes) SetMetrics(r *Result, unit time.Duration) {
 	r.Set("t_urgent", c.urgent.ns/c.urgent.deliveries/float64(unit))
 	r.Set("t_ordinary", c.ordinary.ns/c.ordinary.deliveries/float64(unit))
 }
 
 // setPriorityMetrics sets t_urgent and t_ordinary. They cover the same deliveries as t_avg, separated by urgency.
+// numbers[i] is notMeasured if the metrics leave out Config.Messages[i].
 func (s *simulation) setPriorityMetrics(r *Result, numbers []int) {
 	t := &s.tally
 	var times ClassTimes

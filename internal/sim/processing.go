@@ -84,8 +84,9 @@ func (s *simulation) startProcessing(e *event, packet *gossip.Packet) bool {
 	return true
 }
 
-// finishProcessing passes a processed packet to its receiver. A message is delivered even if its link has broken,
-// because it has already arrived. Other packets belong to the exchange on the link, and are lost if the link breaks.
+// finishProcessing passes a processed packet to its receiver. If the link has broken meanwhile, a packet with a message
+// is still delivered, because it has already arrived. Any other packet belongs to the exchange on that link, and is
+// lost with the link.
 func (s *simulation) finishProcessing(index int32) {
 	p, f := &s.processing, &s.faults
 	e := p.arrivals[index]

@@ -47,8 +47,8 @@ func (e *event) timer() nodeTimer {
 // The value of that byte, called the digit, selects the slot. When the clock reaches a slot, its events move to lower
 // levels. So an event moves at most once for each byte of its delay, however many other events there are.
 //
-// If the clock reaches a slot that is in a low level and has few events, they are sorted instead of moved; see
-// sortedSlot. They then come out of queue.sorted, and meanwhile the levels below their slot are empty.
+// If the clock reaches a slot that is in a low level and has few events, these events are sorted instead of moved; see
+// sortedSlot. They then come out of queue.sorted. Until the last has come out, the levels below their slot are empty.
 type queue struct {
 	now    int64 // the clock, in ns
 	len    int   // the number of events
@@ -71,8 +71,9 @@ type queue struct {
 const (
 	// prefetchCount is how many events we prefetch at a time: the memory that they need fits the caches.
 	prefetchCount = chunkSize
-	// maxPrefetchedSlot is the most events that a slot of a high level may have to be prefetched as a whole. So few
-	// events are spread thinly over the lower slots, where too few of them could be prefetched together.
+	// maxPrefetchedSlot is the number of events up to which a slot of a high level is prefetched as a whole. The
+	// events of such a small slot spread thinly over the lower slots, so each lower slot would have too few events to
+	// prefetch together.
 	maxPrefetchedSlot = 1024
 )
 

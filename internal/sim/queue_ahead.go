@@ -1,14 +1,14 @@
 package sim
 
-// prefetchAhead prefetches the events of the slot of level l that begins now, together with those of the next
-// slots, up to q.lookahead events. A short slot alone has too few events for their reads to overlap.
+// prefetchAhead prefetches up to q.lookahead events from consecutive slots of level l. The first slot is s, which
+// begins now. A single slot may have too few events for their memory reads to overlap.
 func (q *queue) prefetchAhead(s *slot, l int) {
 	level := &q.levels[l]
 	digit := digitOf(q.now, l)
 	slotLength := int64(1) << (8 * l) // in ns
 
 	events := q.ahead[:0]
-	// Add one slot after another, while it has only one chunk and its events fit.
+	// Add whole slots. Stop at the first slot that has several chunks, or whose events would exceed q.lookahead.
 	for s.chunks == 1 && len(events)+s.head.len <= q.lookahead {
 		events = append(events, s.head.events[:s.head.len]...)
 		q.prefetchedUntil = q.slotBegin(l, digit) + slotLength

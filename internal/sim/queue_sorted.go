@@ -2,8 +2,8 @@ package sim
 
 import "slices"
 
-// sortedSlot holds the events of one slot of a low level, in the order in which they come out. Sorting
-// them at once takes less time than moving each one through the remaining levels.
+// sortedSlot holds the events of one slot in a low level of the queue's timing wheel, in the order in which they come
+// out. Sorting them at once takes less time than moving each event down through the remaining levels.
 type sortedSlot struct {
 	events []event
 	read   int     // the number of events that have already come out
@@ -47,8 +47,8 @@ func (s *sortedSlot) fill(list *chunk, until int64) {
 	}
 }
 
-// insert adds an event after those of the same time. If more than maxMovedEvents events are left, which might all have
-// to move, it does nothing and returns false.
+// insert adds an event after those of the same time, and returns true. It refuses and returns false if the slot has
+// more than maxMovedEvents unread events, because all of them might have to move.
 func (s *sortedSlot) insert(e event) bool {
 	place := len(s.events)
 	if place-s.read > maxMovedEvents {

@@ -27,8 +27,9 @@ func (r Ranks) Median() float64 {
 	return (lower + upper) / 2
 }
 
-// Offset returns by which fraction of the inputs a value misses the median in rank, from 0 to 0.5. It is 0 if at
-// most half of the inputs are on either side of the value.
+// Offset returns how far the rank of a value is from the median, as a fraction of all inputs, from 0 to 0.5. For
+// example, it is 0.2 if 70% of the inputs are below the value. It is 0 if neither side of the value has more than half
+// of the inputs.
 func (r Ranks) Offset(value float64) float64 {
 	below := sort.SearchFloat64s(r, value)
 	above := len(r) - sort.Search(len(r), func(i int) bool { return r[i] > value })

@@ -129,9 +129,10 @@ func (r *rounds) listFor(kind *gossip.PacketKind) *blocks[packetInFlight] {
 	return &r.nextRound
 }
 
-// cancelled reports whether the context has ended. It is called within a round, because a single round can take
-// minutes if there are many nodes, or if they hunt for long: try peer after peer until one accepts their contact. Only
-// some of the calls look at the context.
+// cancelled reports whether the context has ended, but looks at the context only once in contextCheckEvery calls.
+//
+// It is called within a round, because a single round can take minutes if there are many nodes, or if they hunt for
+// long. A node hunts by trying peer after peer, until a peer accepts its contact.
 func (r *rounds) cancelled() bool {
 	r.cancelChecks++
 	if r.cancelChecks%contextCheckEvery == 0 {
@@ -246,8 +247,8 @@ func (r *rounds) runRound() {
 	r.requests = r.requests[:0]
 }
 
-// shuffle gives the same order as rand.Shuffle. It draws a batch of places before it swaps, so that the
-// processor fetches the timers at these places in parallel.
+// shuffle gives the same order as rand.Shuffle. It first draws the positions for a batch of swaps, and then makes these
+// swaps, so that the processor can fetch the timers of the batch in parallel.
 func shuffle(timers []nodeTimer, random *rand.Rand) {
 	var places [128]int
 	for last := len(timers) - 1; last > 0; last -= len(places) {

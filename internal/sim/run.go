@@ -137,7 +137,8 @@ func (s *simulation) runQueue(ctx context.Context) (trace.End, error) {
 	return s.endReason(), nil
 }
 
-// handleNodeEvent handles a timer, or the next stage of a packet.
+// handleNodeEvent handles a node's timer, or an event that moves packets on: through an uplink, compression or
+// processing, or to their receiver.
 func (s *simulation) handleNodeEvent(e *event) {
 	switch {
 	case e.from == fromUplink:
@@ -211,8 +212,8 @@ func (s *simulation) isOver() bool {
 	return (s.tally.covered() || s.isCutOff()) && !s.copiesLinger()
 }
 
-// isCutOff reports whether the messages have stopped spreading for a long time, because the nodes that lack one could
-// get it only through nodes outside the audience, which do not forward it.
+// isCutOff reports whether the messages have long stopped spreading in a run whose audience is only a part of the
+// nodes. Nodes outside the audience do not forward messages, so they can cut the other nodes off from each other.
 func (s *simulation) isCutOff() bool {
 	return s.audience.isPartial && s.isCheckDue() && s.stuck()
 }

@@ -11,8 +11,8 @@ import (
 )
 
 // settle runs the settle time before the start: it lets the membership run, and the protocol too if the protocol needs
-// to settle. It then sets the clock back to 0. Only two things from this time reach the metrics: the idle load of the
-// membership, and the false alarms that continue. The observer gets only the peers that the nodes have at its end.
+// to settle. It then sets the clock back to 0. Only two things from the settle time reach the metrics: the idle load of
+// the membership, and the false alarms that last beyond its end. The observer gets only each node's final peers.
 func (s *simulation) settle(ctx context.Context) error {
 	protocol := s.cfg.Protocol
 	usual := time.Duration(protocol.SettlePeriods())*protocol.Period() + protocol.Settle()
@@ -25,10 +25,10 @@ func (s *simulation) settle(ctx context.Context) error {
 	s.cfg.Faults = nil
 	s.carrier = (*asyncCarrier)(s)
 	s.isDirect = sendsDirectly(s.cfg)
-	s.epoch -= time.Duration(length)
+	s.epoch -= time.Duration(length) // setClockBack adds the length again
 
-	// The packets of the first half do not matter for the metrics. If they are sent directly, their sizes do not matter
-	// for their delays either, so they need not be measured at all.
+	// The packets of the first half do not count in the metrics. If packets are sent directly, their delays do not
+	// depend on their sizes either. Nothing then needs the sizes, so the tally skips these packets.
 	s.tally.skipSent = s.isDirect
 	if s.members.on {
 		s.stepAll(ctx, gossip.Join)
@@ -79,13 +79,13 @@ func (s *simulation) runNodesUntil(ctx context.Context, end int64) {
 // setClockBack subtracts a number of ns from all times of the run. The clocks of the nodes do not jump, because the
 // epoch advances by the same amount.
 func (s *simulation) setClockBack(by int64) {
-	var later []event
+	var pending []event
 	for s.queue.due(math.MaxInt64) {
-		later = append(later, *s.queue.pop())
+		pending = append(pending, *s.queue.pop())
 	}
 
 	s.queue.reset()
-	for _, e := range later {
+	for _, e := range pending {
 		e.at -= by
 		s.queue.push(e)
 	}

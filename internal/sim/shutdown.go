@@ -32,7 +32,7 @@ func (s *simulation) shutDown(ids []int) {
 
 	for _, id := range ids {
 		node := &s.nodes[id-1]
-		mayHaveNews := s.tally.incomplete > 0 && node.Store().Len() > 0 // a message that another node lacks
+		mayHaveNews := s.tally.incomplete > 0 && node.Store().Len() > 0 // it may hold a message that others lack
 		if mayHaveNews || node.HasState() {
 			s.step(uint32(id-1), gossip.Event{Kind: gossip.Leave})
 			d.exchange()

@@ -178,9 +178,9 @@ func (s *simulation) prepareNodes(ctx context.Context) (err error) {
 // onePathFrom is the smallest number of nodes for which pathsKept may return 1.
 const onePathFrom = 20_000
 
-// pathsKept returns how many paths a node keeps for each message; 0 means the core's default. The paths of
-// duplicates would take much of the memory at a million nodes, and results need only their number.
-// Repeated flooding relays duplicates, so it needs their paths.
+// pathsKept returns how many paths a node keeps for each message; 0 means the core's default. In a large network a node
+// keeps only one path, because the paths of duplicates would take much of the memory, and results need only the number
+// of duplicates. The exception is a protocol that relays duplicates, such as repeated flooding: it needs their paths.
 func pathsKept(cfg Config, nodes int) int {
 	if nodes >= onePathFrom && !cfg.Protocol.Info().RelaysDuplicates {
 		return 1
@@ -188,8 +188,8 @@ func pathsKept(cfg Config, nodes int) int {
 	return 0
 }
 
-// The second halves of the seeds of a run's two random generators. They differ from each other, and from those that the
-// graph and the experiment use, so that one Config.Seed gives independent streams.
+// A run has two random generators. Each is seeded with Config.Seed and one of these constants. The constants differ
+// from each other, and from those of the graph and the experiment, so that one Config.Seed gives independent streams.
 const (
 	streamNodes = 0x6e6f646573 + (iota << 40) // "nodes" in ASCII
 	streamNetwork
@@ -214,8 +214,8 @@ func (s *simulation) create(i int) error {
 	})
 }
 
-// start runs the settle time, if there is one. It then schedules the faults and the requests of the clients, and starts
-// the protocol on all nodes, unless the settle time has done so.
+// start runs the settle time, if there is one, and then schedules the faults and the requests of the clients. Finally
+// it starts the protocol on all nodes, except for a protocol that needs to settle: settle has started such a protocol.
 func (s *simulation) start(ctx context.Context) error {
 	startsEarly := s.cfg.Protocol.Settle() > 0
 	if s.members.on || startsEarly {
@@ -248,7 +248,8 @@ func (s *simulation) start(ctx context.Context) error {
 // serveClient passes a client's message, write or eviction to the node with index i. For the meaning of index, see
 // fromClient. A dead node does not accept the request, and a paused node gets it when it resumes.
 func (s *simulation) serveClient(i uint32, index int) {
-	if s.faults.isPaused(i) && !s.faults.silent(i) {
+	mayResume := s.faults.isPaused(i) && !s.faults.silent(i) // a silent node is dead, or paused forever
+	if mayResume {
 		s.faults.wait(event{from: fromClient, to: i, index: int32(index)})
 		return
 	}

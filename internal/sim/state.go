@@ -30,11 +30,11 @@ func (w Write) Check(n int) error {
 
 // sharing tracks the shared state in a run that has writes. Times are in ns since the start.
 type sharing struct {
-	submitted   int   // the number of writes from clients, including refused ones
-	lastWrite   int64 // when a client last changed the state of a node
-	lastChange  int64 // when the state of any node last changed
-	nextCheck   int64 // when stateSpreads next compares the states
-	couldSpread int64 // when peersDisagree was last true
+	submitted        int   // the number of writes from clients, including refused ones
+	lastWrite        int64 // when a client last changed the state of a node
+	lastChange       int64 // when the state of any node last changed
+	nextCheck        int64 // when stateSpreads next compares the states
+	lastDisagreement int64 // when peersDisagree was last true
 }
 
 func (s *simulation) write(i uint32, w *Write) {
@@ -72,9 +72,9 @@ func isDense(g *topology.Graph) bool {
 	return true
 }
 
-// stateSpreads reports whether a run must continue because of its shared state. Nodes with state never rest, so we
-// check every 100 ms whether they agree. If they do not, and nothing has happened for as many seconds as maxIdlePeriods
-// says, we check whether they can still come to agree.
+// stateSpreads reports whether a run must continue because of its shared state. Nodes with state never stop sending, so
+// we check every 100 ms whether they agree. If they disagree and nothing has happened for maxIdlePeriods seconds, the
+// run continues only if they can still come to agree; see peersDisagree.
 func (s *simulation) stateSpreads() bool {
 	if len(s.cfg.Writes) == 0 {
 		return false
@@ -88,7 +88,7 @@ func (s *simulation) stateSpreads() bool {
 		return false
 	}
 
-	lastActivity := max(s.sharing.lastChange, s.sharing.couldSpread)
+	lastActivity := max(s.sharing.lastChange, s.sharing.lastDisagreement)
 	if n := len(s.cfg.Faults); n > 0 {
 		lastActivity = max(lastActivity, int64(s.cfg.Faults[n-1].At))
 	}
@@ -99,7 +99,7 @@ func (s *simulation) stateSpreads() bool {
 	if !s.peersDisagree() {
 		return false
 	}
-	s.sharing.couldSpread = s.now
+	s.sharing.lastDisagreement = s.now
 	return true
 }
 

@@ -159,7 +159,7 @@ func (s *simulation) transmit(from, to uint32, p *gossip.Packet, size int) {
 
 	if s.faults.isEitherSilent(from, to) || s.links.loses(from, to, p) {
 		if usesUplink {
-			s.uplinks.enqueue(from, to, noPacket) // it uses the upload before it is lost
+			s.uplinks.enqueue(from, to, noPacket) // a lost packet still uses upload capacity
 		} else {
 			s.links.useBandwidth(from, to, s.now)
 		}

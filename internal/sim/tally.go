@@ -60,8 +60,8 @@ type tally struct {
 	massInFlight float64 // the mass that the packets in flight carry
 	lostMass     float64 // the lost mass, minus the mass that duplicates and restarted nodes added
 
-	// awaitsRequests makes offersInFlight include requests. It is set for a user's protocol, whose nodes need not be
-	// active while a request is in flight.
+	// awaitsRequests makes offersInFlight include requests. It is set for a user's protocol, whose nodes may all be
+	// inactive while a request is in flight.
 	awaitsRequests bool
 }
 
@@ -77,8 +77,8 @@ type delivery struct {
 	hop  int32
 }
 
-// skipBytesFrom is the smallest number of nodes for which we do not count the bytes of aggregation packets:
-// formatting their numbers would take longer than everything else.
+// skipBytesFrom is a number of nodes. In a network of this size or larger, the bytes of aggregation packets are not
+// counted, because formatting the numbers in these packets would take longer than everything else.
 const skipBytesFrom = 10_001
 
 func (t *tally) prepare(s *simulation) {
@@ -158,7 +158,7 @@ func (t *tally) countSent(from, to uint32, p *gossip.Packet) int {
 }
 
 // size returns the bytes of a packet on the wire. Most payload packets differ from the previous one only in the path,
-// so the size of the rest is cached.
+// so the size without the path is cached.
 func (t *tally) size(p *gossip.Packet) int {
 	if !p.Kind.Payload() {
 		return t.controlSize(p)

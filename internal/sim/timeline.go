@@ -57,10 +57,10 @@ func (l *listings) note(o Opinion) {
 	l.update(o, gossip.Dead, &listed.asDead, &l.Dead)
 }
 
-// update applies an opinion to the set of the nodes that list its member in the given state. It adds a point to counts
-// if the set gains its first node or loses its last one.
+// update applies an opinion to nodes, the set of the nodes that list o.Member in the given state. It adds a point to
+// counts if the set gains its first node or loses its last one.
 func (l *listings) update(o Opinion, state gossip.MemberState, nodes *idSet, counts *MemberCounts) {
-	wasListed := nodes.len > 0
+	wasEmpty := nodes.len == 0
 	if o.State == state {
 		nodes.add(o.Node)
 	} else {
@@ -68,9 +68,9 @@ func (l *listings) update(o Opinion, state gossip.MemberState, nodes *idSet, cou
 	}
 
 	switch {
-	case !wasListed && nodes.len > 0:
+	case wasEmpty && nodes.len > 0:
 		counts.add(isListed(l.affected, o.Member), o.At, 1)
-	case wasListed && nodes.len == 0:
+	case !wasEmpty && nodes.len == 0:
 		counts.add(isListed(l.affected, o.Member), o.At, -1)
 	}
 }

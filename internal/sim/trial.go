@@ -151,11 +151,11 @@ func (s *simulation) checkIsDone(ctx context.Context) error {
 // trials maps the name and the settings of a user's protocol to a func() error that calls Try only once.
 var trials sync.Map
 
-// TryOnce calls Try the first time that it sees a protocol with certain settings, and afterward reuses the result.
+// TryOnce calls Try once for each combination of a protocol and its settings. Later calls reuse the result.
 //
-// It ignores mistakes that may depend on the network, such as a panic or a packet to a node that is no peer. The
-// protocol may not be meant for the network of the trial. If such a mistake also occurs in the actual run, the guard of
-// that run finds it.
+// TryOnce ignores mistakes that may depend on the network, such as a panic or a packet to a node that is no peer,
+// because the protocol may not be meant for the network of the trial. If such a mistake also occurs in the actual run,
+// the guard of that run finds it.
 func TryOnce(ctx context.Context, p *gossip.Protocol) error {
 	key := fmt.Sprint(p.Info().Name, p.Settings())
 	stored, _ := trials.LoadOrStore(key, sync.OnceValue(func() error { return Try(p) }))

@@ -20,8 +20,8 @@ type uplinks struct {
 	waitingCopies int           // the number of copies of messages in all uplinks
 
 	// defaultRate is the upload rate of the nodes without an upload limit. It is normally 0, which means that they
-	// have no uplink. A run with a bandwidth and urgent messages gives them an unlimited rate instead, because urgent
-	// packets can overtake others only inside an uplink.
+	// have no uplink. But urgent packets can overtake others only inside an uplink. So if a run has urgent messages and
+	// links of limited bandwidth, these nodes get an uplink with an unlimited rate.
 	defaultRate int64
 }
 
@@ -42,8 +42,9 @@ type departure struct {
 // noPacket is the index of a departure whose packet is lost, but still takes its share of the upload.
 const noPacket = -1
 
-// datagramFlow is a bit in the number of a flow. An uplink has one flow of packets for each receiver, whose number is
-// the receiver's index. Datagrams have a second flow with this bit set, so that they do not wait for the other packets.
+// datagramFlow is the bit that marks a flow of datagrams. An uplink has one flow of packets for each receiver, and the
+// number of that flow is the receiver's index. The datagrams for a receiver form a second flow, whose number also has
+// this bit. So datagrams do not wait for the other packets.
 const datagramFlow = 1 << 32
 
 func (u *uplinks) prepare(s *simulation) {
@@ -158,7 +159,7 @@ func (u *uplinks) take(d departure) *gossip.Packet {
 	return p
 }
 
-// drop discards the packets that wait for a link that b breaks, so that the other links get their share of the upload.
+// drop discards the waiting packets of the links that b breaks. The other links then share the upload that is freed.
 func (u *uplinks) drop(b *linkBreak) {
 	for i, up := range u.busy {
 		if up == nil {
@@ -195,7 +196,7 @@ func (u *uplinks) followPauses() {
 		from := uint32(i)
 		isPaused := u.sim.faults.isPaused(from)
 		switch {
-		case u.sim.faults.silent(from):
+		case u.sim.faults.silent(from): // the node is dead, or will never resume
 			u.dropFlows(from, func(uint64) bool { return true })
 		case isPaused && up.pausedAt == 0:
 			up.pausedAt = u.now()
