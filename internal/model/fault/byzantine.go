@@ -36,10 +36,10 @@ func corrupt(f Fault, net *network) ([]Change, error) {
 	return f.beginAndEnd(Change{Kind: Corrupt, Nodes: net.pickHonest(f)}), nil
 }
 
-// pickHonest chooses the nodes of a Byzantine fault. A draw avoids the nodes that misbehave already.
+// pickHonest chooses the nodes of a Byzantine fault. A random draw avoids the nodes that misbehave already.
 //
-// Unlike the draws of other faults, it may choose crashed nodes (but see Plan.DrawingLive). The result therefore does
-// not depend on which nodes have crashed, and Plan.Byzantine relies on this.
+// Unlike the draws of other faults, this draw may choose crashed nodes, unless the plan comes from Plan.DrawingLive.
+// The result therefore does not depend on which nodes have crashed. Plan.Byzantine relies on that independence.
 func (net *network) pickHonest(f Fault) []int {
 	for _, c := range net.applied.Misbehaving() {
 		net.exclude(c.Nodes)
@@ -96,8 +96,9 @@ func (t Timeline) Byzantine() (ids []int) {
 
 // Byzantine returns the nodes that misbehave at any time in the result of Plan.Timeline with the same arguments.
 //
-// A run needs these nodes first, in order to draw its origins among the honest nodes. It then makes its timeline with
-// the origins spared. Sparing honest nodes does not change which nodes are Byzantine.
+// A run calls Byzantine first, so that it can draw its origins among the honest nodes. The run then makes its timeline,
+// with the origins among the spared nodes. That timeline still has the same Byzantine nodes, because sparing honest
+// nodes does not change which nodes are Byzantine.
 func (p Plan) Byzantine(n int, seed uint64, spared ...int) ([]int, error) {
 	if !slices.ContainsFunc(p, Fault.IsByzantine) {
 		return nil, nil
@@ -106,8 +107,8 @@ func (p Plan) Byzantine(n int, seed uint64, spared ...int) ([]int, error) {
 	return line.Byzantine(), err
 }
 
-// LeavesHonest reports whether a network of n nodes has a node that no Byzantine fault names. It ignores the nodes that
-// faults draw.
+// LeavesHonest reports whether a network of n nodes has a node that no Byzantine fault names explicitly. A node that a
+// fault may draw at random still counts as honest.
 func (p Plan) LeavesHonest(n int) bool {
 	var named Nodes
 	for _, f := range p {

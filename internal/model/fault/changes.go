@@ -26,8 +26,8 @@ func leave(f Fault, net *network) ([]Change, error) {
 	return changes, err
 }
 
-// restart refuses a fault that names a node which has never crashed. If an earlier crash drew its nodes, it may have
-// hit any node, depending on the seed, so restart then accepts all nodes.
+// restart brings crashed nodes back, and refuses a fault that names a node which has never crashed. It skips this
+// check if an earlier crash drew its nodes at random, because that crash can hit any node, depending on the seed.
 func restart(f Fault, net *network) ([]Change, error) {
 	const hint = "restart applies only to nodes that crashed earlier"
 	if !net.anyCrash {
@@ -50,11 +50,11 @@ func pause(f Fault, net *network) ([]Change, error) {
 	return f.beginAndEnd(Change{Kind: Pause, Nodes: net.pick(f.targets[0], living)}), nil
 }
 
-// partition draws the groups. As in any draw, the spared nodes are avoided, so they end up among the unlisted nodes,
-// which form one more group.
+// partition draws the groups that the fault lists. The unlisted nodes form one more group. Draws avoid the spared nodes
+// (see Plan.Timeline), so these normally end up among the unlisted nodes.
 //
-// If several groups need all other nodes, as in 50% | 50%, the spared nodes would be alone in that group, and cut off
-// from the whole network. In this case, partition draws as if no node were spared.
+// With a fault such as 50% | 50%, the listed groups leave no other node unlisted. The spared nodes would then be cut
+// off from the whole network. In this case, partition draws as if no node were spared.
 func partition(f Fault, net *network) ([]Change, error) {
 	unlisted := net.alive
 	for _, group := range f.targets {

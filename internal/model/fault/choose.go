@@ -8,8 +8,8 @@ import (
 )
 
 // ChooseNodes reads nodes in the syntax of a fault: IDs, ranges, names, a percentage, a count, or all. It returns the
-// nodes in ascending order, and whether the seed drew them. ids lists the nodes of the network, ascending. A range
-// skips the IDs that the network does not have.
+// nodes in ascending order, and whether they were drawn at random. ids lists the nodes of the network, ascending. A
+// range skips the IDs that the network does not have.
 func ChooseNodes(text string, names nodename.Table, ids []int, seed uint64) (_ []int, isDrawn bool, err error) {
 	// In a count such as "5 nodes", the word "nodes" must not be taken for a name.
 	if _, isCount := parseCount(strings.TrimSpace(text)); !isCount {

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// intBits is the size of an unsigned number that fits into an int on every machine.
+// intBits is the number of bits that an unsigned number may have, so that it fits into an int on every machine.
 const intBits = 31
 
 // isCountUnit reports whether a word turns the number before it into a count of nodes.

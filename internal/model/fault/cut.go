@@ -2,7 +2,8 @@ package fault
 
 import "slices"
 
-// cut begins a Cut if the fault drops all packets, and otherwise a Lose.
+// cut returns the changes that begin and end a cut. Their kind is Cut if the fault drops all packets, and otherwise
+// Lose.
 func cut(f Fault, net *network) ([]Change, error) {
 	c := Change{Kind: Cut, IsBothWays: f.isBothWays}
 	from, to := f.targets[0], f.targets[1]
@@ -40,8 +41,8 @@ func checkCut(f Fault, n int) error {
 	from, to := f.targets[0], f.targets[1]
 	isDrawn := from.isDrawn() || to.isDrawn()
 
-	// "rest" and "all" never need more nodes than there are. But "all" before the arrow is picked first, and so would
-	// leave no node for a draw after the arrow.
+	// "rest" on either side, and "all" after the arrow, adapt to the other side. "all" before the arrow does not: it is
+	// picked first, and leaves no node for a draw after the arrow.
 	adaptsToOtherSide := from.Which == Rest || to.Which == Rest || to.Which == All
 	if !isDrawn || adaptsToOtherSide || from.Count(n)+to.Count(n) <= n {
 		return nil

@@ -114,8 +114,8 @@ func (k Kind) targetsOfTable(table map[string]any) (string, error) {
 	return k.checkTargetsText(strings.Join(parts, " "+k.separator+" "), hint)
 }
 
-// checkTargetsText returns a text if it selects nodes and does nothing else. The check comes before the times are
-// appended, because Parse would accept a keyword and its value among the nodes, as in nodes = "3 at 2s".
+// checkTargetsText checks that a text only selects nodes, and returns the text. Parse cannot do this check: it sees the
+// text with the times appended, so it would take the "at 2s" in nodes = "3 at 2s" for the time of the fault.
 func (k Kind) checkTargetsText(text, hint string) (string, error) {
 	template := NewTemplate(k.Name + " " + text)
 	for _, sweep := range template.Sweeps {

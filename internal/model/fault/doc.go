@@ -11,8 +11,8 @@
 //	// {At: 2s, Kind: Down, Nodes: [3 8 9 ...]}, {At: 7s, Kind: Up, Nodes: [3 8 9 ...]}
 //
 // Kinds lists the grammar of each kind of fault, and Help explains it. A Template is a fault with lists or
-// ranges in place of numbers. Package scenario reads their values, and makes one Fault for each combination of
-// values, which is called a point of the sweep.
+// ranges in place of numbers. Package scenario expands the lists and ranges, and makes one Fault for each combination
+// of values. Such a combination is called a point of the sweep.
 //
 // The faults drop, corrupt and lie make nodes Byzantine, see gossip.Conduct. Timeline.Byzantine lists these nodes.
 //

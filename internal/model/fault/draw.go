@@ -109,8 +109,8 @@ const (
 // seedSalt separates the random numbers of faults from others that are derived from the same seed.
 const seedSalt = 0x6661756c74 << 16
 
-// reseed prepares the draws of the fault with the given number. Each fault has its own random numbers, so other faults
-// affect its draws only by changing the candidates.
+// reseed prepares the draws of the fault with the given number: it clears the excluded nodes, and seeds the generator.
+// Each fault has its own random numbers, so other faults affect its draws only by changing the candidates.
 func (net *network) reseed(seed uint64, number int) {
 	net.excluded = make([]bool, net.size)
 	saltedSeed := gossip.Scramble(seed + seedSalt)
@@ -145,7 +145,7 @@ func (net *network) pick(choice Nodes, from candidates) []int {
 	}
 
 	ids = slices.DeleteFunc(ids, func(id int) bool {
-		isCandidate := from == liveIfDrawn || net.isAmong(id, from)
+		isCandidate := from == liveIfDrawn || net.isAmong(id, from) // with liveIfDrawn, only draw skips crashed nodes
 		isOnOtherSide := choice.Which == Rest && net.excluded[id-1] // pickApart has picked the other side already
 		return !isCandidate || isOnOtherSide
 	})
@@ -174,7 +174,7 @@ func (net *network) exclude(ids []int) {
 }
 
 // draw chooses some of the candidates at random, but none that are excluded. The order in which it draws does not
-// depend on how many nodes it needs, so a larger draw contains a smaller one.
+// depend on how many nodes it needs. So with the same seed, "crash 20%" includes the nodes of "crash 10%".
 func (net *network) draw(choice Nodes, from candidates) []int {
 	total := net.alive // the number of nodes to which a percentage refers
 	switch from {
@@ -217,9 +217,9 @@ func (net *network) draw(choice Nodes, from candidates) []int {
 	return drawn
 }
 
-// excludeSoleSpared removes the spared node from the candidates, if there is exactly one. Without this call, draw would
-// skip that node too. But it would shuffle a longer list, so each seed would select other nodes, and the published
-// results of crashes and pauses could not be reproduced.
+// excludeSoleSpared removes the spared node from the candidates, if there is exactly one. The call looks redundant,
+// because draw skips that node anyway. But draw would then shuffle a longer list, and each seed would select other
+// nodes. The published results of crashes and pauses could then not be reproduced.
 func (net *network) excludeSoleSpared() {
 	if len(net.spared) == 1 {
 		net.exclude(net.spared)

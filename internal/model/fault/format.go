@@ -7,7 +7,7 @@ import (
 	"gossip/internal/base/text"
 )
 
-// String writes the fault as Parse with the same Clock reads it.
+// String formats the fault so that Parse, given the same Clock, reads it back.
 func (f Fault) String() string {
 	kind := f.kind()
 	repeats := f.every != 0
@@ -20,7 +20,7 @@ func (f Fault) String() string {
 		words = append(words, keyEvery, f.clock.Format(f.every))
 	}
 
-	// A repeating fault has used "for" for the length of an occurrence, so it writes its end with "to".
+	// In a repeating fault, "for" gives the length of an occurrence, so the end needs "to".
 	if kind.end == keyTo || repeats {
 		words = append(words, keyFrom, f.clock.Format(f.from))
 		if f.to != 0 {
@@ -68,7 +68,7 @@ func (f Fault) phrase(sides []string) string {
 	return strings.Join(words, " ")
 }
 
-// String writes a change that begins a fault in the syntax of that fault, with the drawn nodes and without times.
+// String formats a change like the fault that it begins, but with the IDs of the drawn nodes and without times.
 func (c Change) String() string { return c.phrase(idList) }
 
 func idList(ids []int) string { return strings.ReplaceAll(text.Ranges(ids), " ", "") }

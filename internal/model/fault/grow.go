@@ -2,8 +2,8 @@ package fault
 
 import "slices"
 
-// A timeline replaces the words "all" and "rest" by lists of the nodes that exist when it is made. Only a running
-// network can get more nodes afterwards. It then adds the new nodes to these lists, so the lists are said to grow.
+// A timeline replaces the words "all" and "rest" by lists of the nodes that exist when the timeline is made. Only a
+// running network can get more nodes afterwards. The network adds its new nodes to these lists, which are said to grow.
 
 // The indexes in Fault.targets of the choices that become Change.Nodes and Change.Others.
 const (

@@ -49,8 +49,8 @@ type Kind struct {
 
 	// check refuses a fault that is impossible in a network of n nodes. It may be nil.
 	check func(f Fault, n int) error
-	// changes returns the changes of the fault, ascending by time. It is called with the state of the network at the
-	// beginning of the fault, which is also the time of the first change.
+	// changes returns the changes of the fault, ascending by time. The first change is at the beginning of the fault,
+	// and net is the state of the network at that time.
 	changes func(f Fault, net *network) ([]Change, error)
 }
 

@@ -22,7 +22,8 @@ func (p Plan) HasValue() bool {
 // HasEndlessLie reports whether a lie of the plan has no end.
 func (p Plan) HasEndlessLie() bool {
 	return slices.ContainsFunc(p, func(f Fault) bool {
-		return f.Kind == Lie.Fault() && f.to == 0 && f.every == 0 && !f.isEmpty
+		isEndless := f.to == 0 && f.every == 0 && !f.isEmpty
+		return f.Kind == Lie.Fault() && isEndless
 	})
 }
 

@@ -13,7 +13,7 @@ func (c Change) Links() link.Set {
 		return link.Toward(c.Nodes)
 	case c.IsBothWays:
 		return link.Mutual(c.Nodes, c.Others)
-	case c.Kind == Cut, c.Kind == CutEnd, c.hasTwoSides(): // the last case is a Lose or its RuleEnd
+	case c.Kind == Cut, c.Kind == CutEnd, c.hasTwoSides(): // a Lose and its RuleEnd can have two sides too
 		return link.Directed(c.Nodes, c.Others)
 	}
 	return link.Touching(c.Nodes)
@@ -47,8 +47,9 @@ func (c Change) Rule() (link.Rule, bool) {
 	return r, true
 }
 
-// ApplyTo updates a model for a change: it adds the rule that the change begins, or removes the rule of the fault that
-// the change ends. A Reset adds no rule, because it takes no time in a timeline, and no change would end its rule.
+// ApplyTo updates a model for a change. If the change begins a fault, ApplyTo adds the fault's rule. If the change ends
+// a fault, ApplyTo removes the fault's rule. A Reset adds no rule: it takes no time in a timeline, so no later change
+// would remove the rule.
 //
 // If the change ends a Slow or a Lag, ApplyTo returns the links that have become faster. Otherwise it returns nil.
 func (c Change) ApplyTo(m *link.Model) (faster link.Filter) {

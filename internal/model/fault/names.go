@@ -9,7 +9,7 @@ import (
 	"gossip/internal/files/nodename"
 )
 
-// maxSpelled is the largest number of nodes in one list that are written by name.
+// maxSpelled is the length of the longest list of nodes that is written with names. A longer list is written with IDs.
 const maxSpelled = 12
 
 // ParseWithNames is Parse for a network whose nodes may have names, as in `cut "New York" -> all`. If the text
@@ -26,12 +26,14 @@ func (t Template) WithNames(names nodename.Table) Template {
 
 // parseWithNames is parse for a text that may have names of nodes.
 func parseWithNames(text string, f Fault, names nodename.Table) (Fault, error) {
+	faultError := func(err error) error { return problem.Wrap(problem.AsUsage(err), "fault %q", text) }
+
 	withIDs, err := replaceNames(text, names)
-	if err == nil {
-		f, err = parse(withIDs, f)
-	}
 	if err != nil {
-		return Fault{}, problem.Wrap(problem.AsUsage(err), "fault %q", text)
+		return Fault{}, faultError(err)
+	}
+	if f, err = parse(withIDs, f); err != nil {
+		return Fault{}, faultError(err)
 	}
 
 	usesNames := withIDs != text
@@ -43,7 +45,8 @@ func parseWithNames(text string, f Fault, names nodename.Table) (Fault, error) {
 	return f, nil
 }
 
-// replaceNames replaces the names between the kind of a fault and its first keyword by IDs.
+// replaceNames replaces the names of nodes in a fault with their IDs. It looks for names only between the kind of the
+// fault and the first keyword.
 func replaceNames(text string, names nodename.Table) (string, error) {
 	trimmed := strings.TrimLeftFunc(text, unicode.IsSpace)
 	kindLength := strings.IndexFunc(trimmed, unicode.IsSpace)
@@ -61,7 +64,7 @@ func replaceNames(text string, names nodename.Table) (string, error) {
 
 	hasSeveralFaults := strings.ContainsAny(nodename.Mask(targets), ";\n")
 	if hasSeveralFaults || refuseSweeps(text) != nil {
-		return text, nil // the parser refuses several faults, and sweeps
+		return text, nil // the parser reports both mistakes
 	}
 
 	groups := nodename.Split(targets, bar)
@@ -73,7 +76,8 @@ func replaceNames(text string, names nodename.Table) (string, error) {
 	return text[:kindEnd] + strings.Join(groups, bar) + rest, nil
 }
 
-// replaceNamesInGroup replaces the names by IDs in one choice of nodes, or in the two sides of an arrow.
+// replaceNamesInGroup replaces the names in a group with IDs. A group is one choice of nodes, or two choices with an
+// arrow between them.
 func replaceNamesInGroup(group string, names nodename.Table) (_ string, err error) {
 	separator := arrow
 	if strings.Contains(nodename.Mask(group), bothWays) {

@@ -19,7 +19,7 @@ const (
 	Named      Selection = iota // the nodes with the listed IDs
 	Percentage                  // a share of the live nodes, drawn by the seed
 	All
-	Rest    // all nodes that are not on the other side of the arrow
+	Rest    // in a fault with an arrow between two lists of nodes: all nodes that the other list lacks
 	Counted // a number of the live nodes, drawn by the seed
 )
 
@@ -206,7 +206,8 @@ func (nodes Nodes) checkSize(n int) error {
 		return refuse("write a smaller number", "a network of %s does not have %s", text.Amount(n, "node"), nodes)
 	}
 	if nodes.Which == Percentage && nodes.Percent > 0 && nodes.Count(n) == 0 {
-		// A percentage must amount to half a node, which is 50/n percent. The hint rounds that up to hundredths.
+		// A percentage must amount to at least half a node, which is 50/n percent. The hint rounds that minimum up to
+		// hundredths of a percent.
 		hundredths := math.Ceil(50 * 100 / float64(n))
 		least := formatFloat(hundredths / 100)
 		return refuse("write at least "+least+"%, or node IDs",

@@ -21,8 +21,8 @@ const (
 	keyWith  = "with"  // before the value of a lie
 )
 
-// The keywords for the beginning and the end of a fault. String writes each kind with only some of them, but the
-// parser accepts all of them for a kind that has a duration.
+// The keywords for the beginning and the end of a fault. The parser accepts all four for any kind of fault that has a
+// duration. String writes only some of them, depending on the kind.
 const (
 	keyAt   = "at"
 	keyFrom = "from" // the same as "at"
@@ -215,7 +215,8 @@ func (k Kind) parseTargets(text string) ([]Nodes, error) {
 		targets = append(targets, nodes)
 	}
 
-	// "rest" needs other nodes to refer to. Without an arrow, the first target is also the last.
+	// "rest" means the nodes that are not on the other side of the arrow. So it needs an arrow, and other
+	// nodes on that side. Without an arrow, the first target is also the last.
 	isOnlyRest := targets[0].Which == Rest && targets[len(targets)-1].Which == Rest
 	if isOnlyRest {
 		return nil, refuse(nodesHint, "%q is allowed only on one side of the arrow of a cut", "rest")

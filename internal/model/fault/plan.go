@@ -56,7 +56,7 @@ type Change struct {
 func (c Change) hasTwoSides() bool { return c.Others != nil }
 
 // Validate checks the plan for a network of n nodes. If it returns nil, Timeline succeeds with every seed. Validate
-// also refuses a plan that leaves no node alive. For this check, it assumes that no node is spared.
+// also refuses a plan that leaves no node alive; it checks this on timelines without spared nodes.
 func (p Plan) Validate(n int) error {
 	// If some crashes name nodes and others draw them, a few seeds may leave no node alive by chance. So the plan is
 	// refused only if every seed that is tried leaves no node alive.
@@ -88,7 +88,8 @@ func (t Timeline) lastCrash() Change {
 	return Change{}
 }
 
-// seedsToTry returns how many seeds Validate tries in a network of n nodes. It is lower if a timeline takes more work.
+// seedsToTry returns how many seeds Validate tries in a network of n nodes. The more work a timeline takes, the fewer
+// seeds are tried.
 func (p Plan) seedsToTry(n int) uint64 {
 	const (
 		minSeeds = 10
@@ -109,9 +110,10 @@ func (p Plan) seedsToTry(n int) uint64 {
 // Timeline lists the changes of a network of n nodes. A seed draws the same nodes on every machine. Timeline
 // does not fail if Validate accepts the plan.
 //
-// The spared nodes, ascending, are the origins of the run. If a fault hit an origin, the results would describe that
-// accident and not the network. If only one node is spared, no draw takes it, not even a draw of 100%. If several are
-// spared, a draw takes them only when no other node is left. A restart harms no node, and so spares none.
+// The spared nodes are the origins of the run, in ascending order. Draws avoid them, because the results of a run with
+// a faulty origin would describe that accident and not the network. If only one node is spared, no draw takes it, not
+// even a draw of 100%. If several are spared, a draw takes them only when no other node is left. The draw of a restart
+// treats spared nodes like all others, because a restart does no harm.
 func (p Plan) Timeline(n int, seed uint64, spared ...int) (Timeline, error) {
 	line, _, err := p.build(n, seed, spared...)
 	return line, err
@@ -220,8 +222,8 @@ func (p Plan) build(n int, seed uint64, spared ...int) (line Timeline, alive int
 
 	net := &network{size: n, state: make([]int32, n), alive: n, spared: spared, firstChange: make(map[int]Change)}
 
-	// A sweep can shrink a crash to no duration, so that it never happens. A later restart of its nodes must stay
-	// valid then. These two flags make restart accept any node.
+	// A sweep can shrink the duration of a crash to 0, and that crash then never happens. A later restart would be
+	// refused, because its nodes have not crashed. Setting these two flags makes restart accept any node.
 	hasEmptyCrash := slices.ContainsFunc(p, func(f Fault) bool { return f.isEmpty && f.kind().crashes })
 	net.anyCrash = hasEmptyCrash
 	net.anyDrawnCrash = hasEmptyCrash

@@ -21,10 +21,10 @@ const (
 
 // parseRepetition is parseTimes for a fault with "every". Such a fault has two forms:
 //
-//   - With "for", that keyword gives the length of each occurrence, and "to" ends the whole repetition.
+//   - With "for", each occurrence has the length after "for", and the time after "to" ends the whole repetition.
 //   - Without "for", the start and end times are those of the first occurrence, and the repetition has no end.
 //
-// Churn is different: each occurrence lasts until the next, and all its times are those of the whole repetition.
+// Churn is different: each occurrence lasts until the next, so the times of churn always describe the whole repetition.
 func (k Kind) parseRepetition(f *Fault, values map[string]string) (err error) {
 	interval, given := values[keyEvery]
 	switch {
@@ -133,8 +133,8 @@ func (f Fault) occurrences() (count int64, end time.Duration) {
 
 // occurrencesBefore returns how many occurrences of a repeating fault begin before a time, but at least 1.
 func (f Fault) occurrencesBefore(end time.Duration) int64 {
-	// The first occurrence begins at f.from, and another begins after each full interval. The last moment before
-	// the end is one nanosecond earlier than the end.
+	// The first occurrence begins at f.from, and another begins after each full interval. Subtracting a nanosecond
+	// excludes an occurrence that would begin exactly at end.
 	latestOffset := max(end-f.from-time.Nanosecond, 0)
 	return 1 + int64(latestOffset/f.every)
 }
@@ -154,8 +154,8 @@ func (f Fault) occurrence(i int64) Fault {
 	return f
 }
 
-// changesOf returns the changes of an occurrence. Later occurrences hit the nodes that the first occurrence drew,
-// except in churn.
+// changesOf returns the changes of the occurrence f. number identifies the fault to which f belongs. Later occurrences
+// hit the nodes that the first occurrence drew, except in churn.
 func (net *network) changesOf(f Fault, number int) ([]Change, error) {
 	kind := f.kind()
 	begin, hasOccurred := net.firstChange[number]

@@ -64,8 +64,8 @@ var (
 	steppedPattern = lazyre.New(`^[0-9]+\.\.[0-9]+:[0-9]+$`)
 )
 
-// NewTemplate finds the lists and ranges in the text of a fault. 3,7 and 3..7 select nodes, so node IDs are
-// swept only by a range with a step. Other errors in the text are left to ParsePoint.
+// NewTemplate finds the lists and ranges in the text of a fault. Among node IDs, only a range with a step, such as
+// 3..7:1, is a sweep, because 3,7 and 3..7 select several nodes at once. ParsePoint reports any errors in the text.
 func NewTemplate(text string) Template {
 	t := Template{text: text}
 	spans := wordPattern().FindAllStringIndex(nodename.Mask(text), -1)
@@ -152,8 +152,9 @@ func (t Template) Fill(values []string) string {
 	return filled
 }
 
-// ParsePoint reads the fault at one point of the sweeps, that is, with one value for each sweep. Unlike Parse, it lets
-// a swept time shrink the fault to no duration, so that a sweep can begin without the fault; see Fault.IsEmpty.
+// ParsePoint reads the fault at one point of the sweeps, that is, with one value for each sweep. If a time is swept,
+// ParsePoint accepts a fault that ends when it begins, which Parse refuses. This lets a sweep begin without the fault;
+// see Fault.IsEmpty.
 func (t Template) ParsePoint(values []string, clock Clock) (Fault, error) {
 	text := t.Fill(values)
 	sweepsTime := slices.ContainsFunc(t.Sweeps, func(s Sweep) bool { return s.Quantity.IsTime() })

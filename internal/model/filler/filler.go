@@ -17,7 +17,7 @@ const alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789
 const (
 	// MaxEntropy is the entropy of random base64, which is how a text carries encrypted or compressed data.
 	MaxEntropy = 6
-	// DefaultEntropy is the most conservative assumption: compression saves the least.
+	// DefaultEntropy is the most conservative assumption, because compression saves the least at this entropy.
 	DefaultEntropy = MaxEntropy
 )
 
@@ -27,7 +27,7 @@ const stream = 0x74657874 << 32
 // Text returns size characters, each drawn independently and uniformly from an alphabet of 2^entropy characters. The
 // entropy is 0 to MaxEntropy. Texts with different seeds or numbers are independent.
 func Text(seed uint64, number, size, entropy int) string {
-	// Each character uses up MaxEntropy random bits, of which the mask keeps the lowest entropy bits.
+	// Each character uses up MaxEntropy random bits. With a lower entropy, the mask discards the highest of these bits.
 	const charsPerDraw = 64 / MaxEntropy
 	random := rand.NewPCG(seed, stream+uint64(number))
 	mask := (uint64(1) << entropy) - 1

@@ -1,6 +1,7 @@
 // Package link models the links between nodes. The simulator, the judge and real nodes all use this model.
 //
-// Settings apply to all links. A fault adds a Rule for some links while it lasts. The Model combines both:
+// Settings apply to all links. A fault adds a Rule for some links while it lasts. The Model combines both. In its
+// methods, a list of nodes contains node IDs, but a single node is given by its index, which is the ID minus 1:
 //
 //	m := link.NewModel(settings, zones)
 //	m.Begin(link.Rule{Links: link.Touching([]int{7}), Effect: link.Slow, Amount: 10})
@@ -14,6 +15,4 @@
 //
 // When the delay of a link gets shorter, the packets in flight keep their order, and arrive no later than a packet
 // that is sent at that moment. Each driver implements this rule in its file shorten.go.
-//
-// A list of nodes contains node IDs. A single node is given by its index, which is the ID minus 1.
 package link

@@ -45,7 +45,7 @@ func (e *EdgeTimes) between(a, b int) time.Duration {
 // LongestRoute returns an upper bound for the latency of all shortest routes: the highest latency to the first node
 // plus the highest latency from the first node.
 func (e *EdgeTimes) LongestRoute() time.Duration {
-	// With the two directions of each edge swapped, the routes from the first node are the original routes to it.
+	// reversed swaps the two latencies of each edge. Its routes from the first node are e's routes to the first node.
 	reversed := &EdgeTimes{First: e.First, Neighbors: e.Neighbors, Times: make([]time.Duration, len(e.Times))}
 	for from := range e.nodes() {
 		for at := e.First[from]; at < e.First[from+1]; at++ {

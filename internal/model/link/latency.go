@@ -212,11 +212,11 @@ func (s *Sampler) Draw(random uint64) int64 {
 		aboveLow, _ := bits.Mul64(random, width)
 		return int64(s.base+s.a) + int64(aboveLow)
 	case exponential:
-		units := s.table.draw(random >> 1) // the table covers the chances below 2^63
+		units := s.table.draw(random >> 1) // draw needs a number below the table's first value, 2^63
 		return int64(s.base) + timesUnits(int64(s.a), units)
 	case normal:
-		// The table has only the upper half of the distribution, and so covers the chances below 2^62. The lowest
-		// random bit chooses the half.
+		// The table has only the upper half of the distribution, so its first value is 2^62, and draw needs a number
+		// below that. The lowest random bit chooses between the upper and the lower half.
 		units := s.table.draw(random >> 2)
 		deviation := timesUnits(int64(s.b), units)
 		if random&1 == 1 {
@@ -262,7 +262,7 @@ func (t *delayTable) draw(chance uint64) int64 {
 	}
 
 	above, below := t.values[i-1], t.values[i] // above > chance >= below
-	if chance == below {                       // the fraction below would be 1, which Div64 cannot return
+	if chance == below {                       // fraction would be a whole step, which overflows Div64
 		return (int64(i) << unitBits) / t.steps
 	}
 

@@ -26,8 +26,8 @@ func (p Points) Between(a, b int) time.Duration {
 	return time.Duration(microseconds) * time.Microsecond
 }
 
-// LongestDistance returns an upper bound for the latency between any two nodes. No path is longer than a detour
-// through the first node, so the bound is twice the highest latency from that node.
+// LongestDistance returns an upper bound for the latency between any two nodes. The direct route between two nodes is
+// never longer than a detour through the first node, so the bound is twice the highest latency from the first node.
 func (p Points) LongestDistance() (longest time.Duration) {
 	for i := range p {
 		longest = max(longest, p.Between(0, i))

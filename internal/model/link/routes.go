@@ -10,8 +10,8 @@ import (
 // The row has the latencies from the place with index self, where all routes begin. row[self] and the entries that are
 // not gaps stay as they are, even if a detour is shorter.
 //
-// links describes the graph. It must call visit for each place to which a latency from the given place is known. It may
-// skip a destination whose entry in the row is not a gap.
+// links describes the graph. It must call visit for each link that begins at the place from and has a known latency. It
+// may skip a link to a place whose entry in the row is not a gap.
 func FillGaps(row []time.Duration, self int, links func(from int, visit func(to int, takes time.Duration))) {
 	isGap := make([]bool, len(row))
 	for i, latency := range row {

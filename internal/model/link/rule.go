@@ -102,7 +102,8 @@ func Across(groups [][]int) Set {
 	return s
 }
 
-// Has reports whether the direction from one node to another is in the set.
+// Has reports whether the direction from one node to another is in the set. Like Names and Group, it takes node indexes
+// (ID - 1), whereas the functions that make a Set take IDs.
 func (s *Set) Has(from, to int) bool {
 	switch s.shape {
 	case directed:
@@ -117,8 +118,8 @@ func (s *Set) Has(from, to int) bool {
 	return s.nodes.has(from) || s.nodes.has(to)
 }
 
-// Names reports whether the set was made from a list that has the node with the given index. For Directed and Mutual,
-// only the first list counts.
+// Names reports whether a node, given by its index, was listed when the set was made. For Directed and Mutual, only the
+// first list counts.
 func (s *Set) Names(node int) bool { return s.nodes.has(node) }
 
 // Group returns the number of a node's group, counted from 1, or 0 if the node is in no group.

@@ -47,7 +47,8 @@ func (s Settings) LongestLatency() time.Duration {
 }
 
 // IsPlain reports whether the links only add latency: nothing loses, duplicates or queues a packet. The simulator
-// then takes a faster path. The function lists the settings that plain links may have, and all others must be zero.
+// then takes a faster path. The literal below lists the settings that plain links may have. All other settings must be
+// zero.
 func (s Settings) IsPlain() bool {
 	return s == Settings{
 		Latency:    s.Latency,
@@ -83,7 +84,7 @@ func (s Settings) HasDelays() bool {
 type Conditions struct {
 	Loss, Duplicate float64       // the probabilities that the packet is lost, and that it arrives twice
 	Factor          float64       // multiplies the latency; 1 unless a node is slow
-	DatagramLoss    float64       // a further probability of loss, for datagrams only
+	DatagramLoss    float64       // a probability of loss that datagrams have in addition to Loss
 	Lag             time.Duration // a delay that is added to the latency
 
 	IsCut       bool // the packet is dropped, and no node notices

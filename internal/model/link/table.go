@@ -114,5 +114,10 @@ func (r *RegionTimes) isValid() bool {
 
 // allBelow reports whether all indexes are from 0 to limit-1.
 func allBelow(indexes []int32, limit int) bool {
-	return !slices.ContainsFunc(indexes, func(i int32) bool { return i < 0 || int(i) >= limit })
+	for _, i := range indexes {
+		if i < 0 || int(i) >= limit {
+			return false
+		}
+	}
+	return true
 }

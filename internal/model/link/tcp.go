@@ -67,7 +67,8 @@ func (t TCP) Answered(within time.Duration) float64 {
 }
 
 // succeeds returns the probability that one step of an exchange and all later steps succeed in the time that is left.
-// rto is the initial retransmission timeout of the step. laterSteps returns the same probability for the next step.
+// rto is the initial retransmission timeout of the step. laterSteps returns the probability that the later steps
+// succeed in the time that this step leaves them.
 func (t TCP) succeeds(loss float64, rto, left time.Duration, laterSteps func(left time.Duration) float64) float64 {
 	sum := 0.0
 	allLost := 1.0 // the probability that all earlier transmissions were lost

@@ -25,7 +25,8 @@ const (
 
 // matrixDialect returns how the tables of times are written.
 func matrixDialect() table.Dialect {
-	// A header has no times. It has a label after its first cell, which may be the corner of a matrix.
+	// A header has no times, and at least one label. The first cell does not count as that label, because it may be the
+	// corner of a matrix.
 	isHeader := func(cells []string) bool {
 		return len(cells) > 1 && slices.ContainsFunc(cells[1:], isLabel) && !slices.ContainsFunc(cells, isTime)
 	}
@@ -51,13 +52,22 @@ func readLines(t *table.Table) (lines []table.Row, _ error) {
 	}
 
 	// If a bar closes each line, as in Markdown, then each row ends with an empty cell that is not part of the table.
-	lacksClosingBar := func(r table.Row) bool { return len(r.Cells) == 1 || r.Width() == len(r.Cells) }
-	if t.Separator == '|' && !slices.ContainsFunc(lines, lacksClosingBar) {
+	if t.Separator == '|' && allRowsEndWithBar(lines) {
 		for i, r := range lines {
 			lines[i].Cells = r.Cells[:len(r.Cells)-1]
 		}
 	}
 	return lines, nil
+}
+
+// allRowsEndWithBar reports whether each row has several cells, of which the last is empty.
+func allRowsEndWithBar(rows []table.Row) bool {
+	for _, r := range rows {
+		if len(r.Cells) == 1 || r.Width() == len(r.Cells) {
+			return false
+		}
+	}
+	return true
 }
 
 // isComment reports whether a line is a comment, a spreadsheet's "sep=" line, or a horizontal rule such as |---|---|.

@@ -94,7 +94,7 @@ func placeAmongNeighbors(positions []r3.Vec, g *topology.Graph, missing []int) {
 	}
 }
 
-// centerOfNeighbors returns the center of those neighbors of node i that have a position, and whether it has any.
+// centerOfNeighbors returns the center of those neighbors of node i that have a position. ok is false if none has one.
 func centerOfNeighbors(positions []r3.Vec, g *topology.Graph, i int) (center r3.Vec, ok bool) {
 	var sum, last r3.Vec
 	for j := range g.Neighbors(i).All() {
@@ -108,6 +108,6 @@ func centerOfNeighbors(positions []r3.Vec, g *topology.Graph, i int) (center r3.
 	if r3.Norm(sum) > 1e-9 {
 		return r3.Unit(sum), true
 	}
-	// Points on opposite sides of the Earth cancel out, and have no center. The last of them takes its place.
+	// Points on opposite sides of the Earth cancel out, and have no center. Use the last neighbor's position instead.
 	return last, ok
 }

@@ -97,23 +97,32 @@ func (g *grid) isAmbiguousTriangle(width int) bool {
 		return false
 	}
 
-	// A plain 0 is a gap (see timeFormat.parse), and marks the diagonal.
+	// A 0 without a unit is not a measured time: it is a gap (see timeFormat.parse), and marks the diagonal.
 	x, unit, ok := splitTime(firstLine[0])
-	return ok && (x > 0 || (x == 0 && unit > 0))
+	isZeroWithUnit := x == 0 && unit > 0
+	return ok && (x > 0 || isZeroWithUnit)
 }
 
 // withoutFinalSeparators removes the empty last cells of a table whose lines all end with a separator. It stops when
 // the table is square, because the remaining empty cells are gaps.
 func withoutFinalSeparators(lines []table.Row) []table.Row {
 	side := len(lines) // the width at which the table is square
-	needsLastCell := func(l table.Row) bool { return len(l.Cells) < side || l.Cells[len(l.Cells)-1] != "" }
-
-	for len(lines[0].Cells) > side && !slices.ContainsFunc(lines, needsLastCell) {
+	for len(lines[0].Cells) > side && allEndWithEmptyCell(lines, side) {
 		for i := range lines {
 			lines[i].Cells = lines[i].Cells[:len(lines[i].Cells)-1]
 		}
 	}
 	return lines
+}
+
+// allEndWithEmptyCell reports whether every line has at least minWidth cells, of which the last is empty.
+func allEndWithEmptyCell(lines []table.Row, minWidth int) bool {
+	for _, l := range lines {
+		if len(l.Cells) < minWidth || l.Cells[len(l.Cells)-1] != "" {
+			return false
+		}
+	}
+	return true
 }
 
 // hasHeader reports whether the first line has the labels of the columns.
@@ -131,8 +140,8 @@ func hasHeader(lines []table.Row) bool {
 		return false
 	}
 
-	// From here on, the labels can only be numbers. If the other lines form a square, a header has no corner, and
-	// must count the columns.
+	// From here on, the labels can only be numbers. If the other lines form a square, they have no labels. A header
+	// then has no corner, and must number the columns, as in 1, 2, 3.
 	othersAreSquare := len(lines)-1 == len(firstLine)
 	if othersAreSquare {
 		return isSequence(firstLine)
@@ -144,8 +153,8 @@ func hasHeader(lines []table.Row) bool {
 	}
 
 	// A symmetric matrix without labels and with an empty diagonal also passes these tests, because its first row
-	// equals its first column. In such a matrix, the second cell of the diagonal is the same as the first. So the line
-	// is a header only if these cells differ, or if its integers count the columns.
+	// equals its first column. In such a matrix, the first two cells of the diagonal are equal. So the line is a header
+	// only if these cells differ, or if its integers number the columns.
 	diagonalDiffers := len(lines[1].Cells) > 1 && lines[1].Cells[1] != corner
 	return diagonalDiffers || isSequence(rest)
 }
@@ -188,7 +197,8 @@ func (g *grid) hasRowLabels(width int) bool {
 		return true
 	}
 
-	// Numbers are labels only if the body has one column too many, and they match the header or count the rows.
+	// Numbers are labels only if the body has one column more than it has rows. They must also match the header or,
+	// without a header, number the rows.
 	if width != rows+1 {
 		return false
 	}

@@ -213,7 +213,7 @@ func unusedUnitError() error {
 }
 
 // graphTable takes the latencies from the graph file. With a membership, nodes without an edge between them can become
-// peers, so the Longest of the table must cover all pairs of nodes.
+// peers. So Table.Longest must then be an upper bound for all pairs of nodes, not only for the edges.
 func (in *Inputs) graphTable(r Request) (table *link.Table, note string, err error) {
 	switch {
 	case r.Graph == nil:

@@ -16,8 +16,8 @@ var (
 	toTitle   = lazyre.New(`(?i)^(to|target|dst|dest|destination|receiver)(\PL|$)`)
 	timeTitle = lazyre.New(`(?i)^(rtt|latency|delay|time|ping|weight|value|avg|mean|median|ms)(\PL|$)`)
 
-	// sideTitle matches a title that timeTitle may match too, but whose column has a statistic or a timestamp, such as
-	// rtt_max. If several columns could have the times, these columns are ruled out.
+	// sideTitle matches the title of a column with a statistic or a timestamp, such as rtt_max. If timeTitle matches
+	// several columns, those that sideTitle matches too are ruled out.
 	sideTitle = lazyre.New(`(?i)^time$|min|max|std|dev|jitter|count|loss|sent|received|stamp`)
 )
 
@@ -61,7 +61,7 @@ func hasListHeader(first table.Row) bool {
 }
 
 // isList returns true if a table is a list, and false if it is a matrix. It returns an error if the table could be
-// either, or if it is a list with further columns that keepListColumns could not remove.
+// either. A list with more than three columns is an error too: keepListColumns has failed to reduce it.
 func isList(lines []table.Row) (bool, error) {
 	header := lines[0].Cells
 	last := lines[len(lines)-1].Cells
@@ -76,7 +76,7 @@ func isList(lines []table.Row) (bool, error) {
 		return hasListHeader(lines[0]), nil // a malformed list stays a list, so that readPairs reports the bad line
 	}
 
-	isTooLongForMatrix := len(lines) > 4 // three rows and a header
+	isTooLongForMatrix := len(lines) > 4 // a matrix with three columns has at most three rows and a header
 	if hasListHeader(lines[0]) || isTooLongForMatrix || slices.ContainsFunc(lines, isNamedPair) {
 		return true, nil
 	}
@@ -107,7 +107,7 @@ func isNamedPair(l table.Row) bool {
 // three places, or a list whose places are integers.
 func isShortList(lines []table.Row) (bool, error) {
 	if len(lines) == 4 && !slices.ContainsFunc(lines[0].Cells, isNumber) {
-		lines = lines[1:] // the header has the names of three places, or unknown titles
+		lines = lines[1:] // skip a header: the three places of a matrix, or unknown titles of a list
 	}
 
 	// In a list, the first two cells of each line are places.

@@ -139,8 +139,8 @@ func (m *Matrix) row(label string) (row int32, found bool) {
 	return row, found
 }
 
-// withoutEmptyLines removes the lines that have only separators, which spreadsheets write. It keeps them if they make
-// a matrix without labels square, because they are then rows without any time.
+// withoutEmptyLines removes the lines that have only separators, which spreadsheets write. There is one exception: a
+// matrix without labels that has as many lines as columns. Its empty lines are rows without any time, so they stay.
 func withoutEmptyLines(lines []table.Row) []table.Row {
 	isEmpty := func(l table.Row) bool { return l.Width() == 0 }
 	kept := slices.DeleteFunc(slices.Clone(lines), isEmpty)
@@ -168,10 +168,12 @@ func (m *Matrix) label(row int) string {
 }
 
 func allIntegers(words []string) bool {
-	return !slices.ContainsFunc(words, func(word string) bool {
-		_, err := strconv.ParseUint(word, 10, 64)
-		return err != nil
-	})
+	for _, word := range words {
+		if _, err := strconv.ParseUint(word, 10, 64); err != nil {
+			return false
+		}
+	}
+	return true
 }
 
 // sizeText describes the size of the matrix for a message.

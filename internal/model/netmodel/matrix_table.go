@@ -10,9 +10,10 @@ import (
 	"gossip/internal/model/link"
 )
 
-// matrixTable makes the table from the rows of the matrix that have nodes. It also returns a note for the user.
+// matrixTable makes the table from those rows of the matrix in which nodes are placed. It also returns a note for the
+// user.
 //
-// A gap takes the first of these that exists:
+// A gap is a pair of rows for which the matrix has no time. A gap takes the first of these that exists:
 //
 //  1. the time of the opposite direction,
 //  2. --latency-between, if it is given,

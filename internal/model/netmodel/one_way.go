@@ -7,7 +7,8 @@ import (
 	"gossip/internal/model/link"
 )
 
-// oneWayTimes are the one-way latencies that follow from a matrix. A gap takes the time of the opposite direction.
+// oneWayTimes are the one-way latencies that follow from a matrix. Where the matrix has a gap, the time of the opposite
+// direction is used.
 type oneWayTimes struct {
 	times       [][]time.Duration // the times of the matrix
 	isRoundTrip bool              // the matrix has round-trip times
@@ -22,7 +23,7 @@ func newOneWayTimes(m *Matrix, isRoundTrip bool) *oneWayTimes {
 				continue
 			}
 			t.measuredTo[from] = append(t.measuredTo[from], int32(to))
-			if m.times[to][from] == gap { // otherwise the loop adds the opposite direction when it comes to it
+			if m.times[to][from] == gap { // otherwise the loop adds this entry when it visits the row m.times[to]
 				t.measuredTo[to] = append(t.measuredTo[to], int32(from))
 			}
 		}
@@ -41,8 +42,8 @@ func (t *oneWayTimes) between(from, to int) time.Duration {
 	return latency
 }
 
-// among returns the table that has only the used rows and their columns. used is ascending. rowOf has the row of each
-// node in the matrix.
+// among returns a table with only the used rows of the matrix, and the columns with the same indexes. used is
+// ascending. rowOf maps each node to its row in the matrix.
 func (t *oneWayTimes) among(used, rowOf []int32) *link.RegionTimes {
 	newRow := slices.Repeat([]int32{-1}, len(t.times)) // the index of each row in the result; -1 if it is not used
 	for i, row := range used {
@@ -66,8 +67,8 @@ func (t *oneWayTimes) among(used, rowOf []int32) *link.RegionTimes {
 	return kept
 }
 
-// routesFrom returns the row with index self, with its gaps filled by the shortest routes. takes returns the time
-// between two rows, or gap.
+// routesFrom returns the row with index self, with its gaps filled by the shortest routes. The function takes must
+// return the time from one row to another, or gap.
 func (t *oneWayTimes) routesFrom(self int, takes func(from, to int) time.Duration) []time.Duration {
 	row := slices.Repeat([]time.Duration{gap}, len(t.times))
 	for _, to := range t.measuredTo[self] {
@@ -82,8 +83,8 @@ func (t *oneWayTimes) routesFrom(self int, takes func(from, to int) time.Duratio
 	}
 
 	link.FillGaps(row, self, func(from int, visit func(int, time.Duration)) {
-		// Only a destination that is measured from here, and is also a gap in the row, can change the row. So it is
-		// enough to scan the shorter of these two lists. That is fast even for a large matrix with few gaps.
+		// A destination can change the row only if it is both in t.measuredTo[from] and in gaps. So it is enough to
+		// scan the shorter of these two lists. That is fast even for a large matrix with few gaps.
 		candidates := t.measuredTo[from]
 		if len(gaps) < len(candidates) {
 			candidates = gaps
@@ -100,8 +101,8 @@ func (t *oneWayTimes) routesFrom(self int, takes func(from, to int) time.Duratio
 // boundOfRoutes returns an upper bound for the routes between the used rows. Any two of these rows are connected
 // through the first used row, and this detour takes at most twice the longest route from that row.
 //
-// But link.FillGaps keeps the measured times from the start of a route, even where a detour would be shorter. To allow
-// for this, the bound adds the longest measured time.
+// But link.FillGaps never replaces a measured time, even if a detour is shorter. To allow for this, the bound adds the
+// longest measured time.
 func (t *oneWayTimes) boundOfRoutes(used []int32) time.Duration {
 	slower := func(a, b int) time.Duration { return max(t.between(a, b), t.between(b, a)) }
 	fromFirst := t.routesFrom(int(used[0]), slower)

@@ -167,7 +167,8 @@ func (in *Inputs) placeByLabel(n int, file topology.FileInfo, labelOf func(id in
 func (in *Inputs) placeNumbered(n int, file topology.FileInfo) (Placement, error) {
 	m := in.Matrix
 
-	// Numeric labels are sorted. If they begin at 0, they can only be the IDs of a graph file, since ours begin at 1.
+	// Our node IDs begin at 1, while the IDs in a graph file may begin at 0. So the label 0 can be an ID only if the
+	// nodes have IDs from a file. Numeric labels are sorted, so a 0 would be the first label.
 	hasNumericLabels := m.Labels != nil && !m.hasNames()
 	labelsMayBeIDs := hasNumericLabels && (file.IDs != nil || m.Labels[0] != "0")
 	if labelsMayBeIDs {

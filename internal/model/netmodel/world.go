@@ -28,7 +28,7 @@ func (in *Inputs) worldTable(r Request) (*link.Table, string, error) {
 		return nil, "", problem.Usagef("--latency world cannot be used with --latency-between").
 			WithHint("the cities of the nodes give the latency of every link; omit one of the two")
 	case in.unit != 0 && r.Graph == nil:
-		// With a graph file, the unit is accepted, because a sweep such as --latency world,edges may need it.
+		// The unit is refused only without a graph file. With one, a sweep such as --latency world,edges may need it.
 		return nil, "", unusedUnitError()
 	}
 
@@ -72,7 +72,7 @@ func PlaceInCities(table *link.Table, n int, seed uint64) *link.Table {
 		return table
 	}
 
-	// Each city appears once for each percent of the nodes that it has, so a uniform draw follows the percentages.
+	// A city with 3% of the nodes appears three times in rowByPercent, so a uniform draw follows the percentages.
 	var rowByPercent []int32
 	for row, c := range cities() {
 		rowByPercent = append(rowByPercent, slices.Repeat([]int32{int32(row)}, c.percent)...)

@@ -33,7 +33,7 @@ func CountUnmet(needs []*Need, subject string, points []*Network) (count int, fi
 	return count, first
 }
 
-// CheckCommand refuses the given settings that the command does not support. It is for the commands of AllDrivers.
+// CheckCommand refuses the given settings that g.Command does not support. g.Command should be one of AllDrivers.
 func (g *Given) CheckCommand() error {
 	for _, f := range g.All {
 		isUnsupported := f.isGiven() && !f.For.Has(g.Command)
@@ -51,12 +51,12 @@ func CheckFaultNames(faults ...string) error {
 	for _, f := range faults {
 		words := strings.Fields(f)
 
-		// A text such as "latency 7 by 3" means the fault slow, which the parser of faults suggests.
+		// In a text such as "latency 7 by 3", the user means the fault "slow". The parser of faults suggests that kind.
 		if len(words) == 0 || slices.Contains(words, "by") {
 			continue
 		}
 
-		// The link settings in question are those that the command gossip fault can change.
+		// Only a link setting that the command gossip fault can change is refused here.
 		row, ok := storedRow(strings.ToLower(words[0]))
 		if !ok || !row.For.Has(Fault) {
 			continue
@@ -102,14 +102,14 @@ func (g *Given) Check(points ...*Network) (notes []string, _ error) {
 	return notes, nil
 }
 
-// Skips reports whether the command skips a setting of a scenario file or a preset, with a note. A command skips most
-// settings that it does not support. This lets one file serve all commands, although some of them have no workload or
-// no protocol.
+// Skips reports whether the command skips a setting of a scenario file or a preset. The user gets a note about
+// skipped settings. A command skips most settings that it does not support. This lets one file serve all commands,
+// although some commands have no workload or no protocol.
 //
 // Two kinds of unsupported settings are not skipped, so that CheckCommand refuses them:
 //
 //   - the link settings that only the simulator has;
-//   - in gossip run, all settings of the simulator, because its experiment would differ from the simulated one.
+//   - in gossip run, all settings of the simulator, because skipping one would change the experiment.
 func (g *Given) Skips(name string) bool {
 	f := g.Flag(name)
 	if f == nil {

@@ -250,8 +250,8 @@ func (d Domain) parseRange(text, low, rest string) ([]Value, error) {
 	}
 	length := to.Number - from.Number
 
-	// Without a step in the text, a range of whole numbers has the step 1. So has a range of decimals that is written
-	// like 1..5, but not 0..1.
+	// The default step is 1 for whole numbers. It is also 1 for decimals, if the ends have no decimal point and are
+	// more than 1 apart: 1..5 has a default step, but 0..1 has none.
 	step := 0.0 // 0 means that the range has no step
 	looksWhole := length > 1 && !strings.Contains(low+high, ".")
 	if d.kind == Whole || (d.kind == Decimal && looksWhole) {
@@ -296,8 +296,8 @@ func (d Domain) parseRange(text, low, rest string) ([]Value, error) {
 	return values, nil
 }
 
-// valueInRange returns the Value for the number x of a range. It is shown in the unit in which the user typed the end
-// of the range, or for a size, the step.
+// valueInRange returns the Value for the number x of a range. The value is shown in the unit of high, which is the end
+// of the range as the user typed it. A size is shown in the unit of stepText instead.
 func (d Domain) valueInRange(x float64, high, stepText string) (Value, error) {
 	plain := d.kind.Format(x)
 	typed := d.kind.formatLike(x, high)

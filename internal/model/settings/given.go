@@ -44,8 +44,9 @@ func Bind(fs *pflag.FlagSet, c Command, more ...Row) *Given {
 
 	for _, section := range Sections() {
 		for _, row := range g.rows {
-			isSharedByDrivers := AllDrivers.Has(c) && row.For.Has(AllDrivers)
-			getsFlag := row.For.Has(c) || isSharedByDrivers
+			// Has is true if the two sets of commands overlap.
+			isRowOfAnyDriver := row.For.Has(AllDrivers)
+			getsFlag := row.For.Has(c) || (AllDrivers.Has(c) && isRowOfAnyDriver)
 			if row.Section == section && getsFlag && fs.Lookup(row.Name) == nil {
 				g.All = append(g.All, g.declare(row))
 			}
@@ -91,7 +92,7 @@ func (g *Given) configureHelp(f *Flag) {
 		MarkEveryday(g.FlagSet, f.Name)
 	}
 
-	// A flag that takes one value and states no default has its neutral value as the default in the help.
+	// If a flag states no default and takes only one value, the help shows its neutral value as the default.
 	statesDefault := f.Default != "" || strings.Contains(f.Help, "(default")
 	if f.Neutral != "" && !statesDefault && !f.IsList() {
 		f.declared.DefValue = f.Neutral
@@ -183,8 +184,8 @@ func (n *Network) chooseEntropy() {
 	}
 }
 
-// Protocol returns the protocol for a command that runs real nodes, and so takes only one. It also replaces the
-// names and values in g.Params by their standard spellings.
+// Protocol returns the chosen protocol. It is for the commands that run real nodes, which take only one protocol and
+// one membership. It also replaces the names and values in g.Params by their standard spellings.
 func (g *Given) Protocol() (*gossip.Protocol, error) {
 	for _, name := range []string{"protocol", "membership"} {
 		if list := g.Text(name); strings.Contains(list, ",") {

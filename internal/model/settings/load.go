@@ -13,18 +13,19 @@ type Load struct {
 	Node int // the ID of the origin
 
 	Rate float64 // messages per second or per round; 0 means all at once
-	// Interval is the time between messages in nanoseconds. A Duration could not hold exactly a third of a second.
+	// Interval is the time between messages in nanoseconds. It is a float, because a Duration would round a third of
+	// a second to whole nanoseconds.
 	Interval float64
 	Round    time.Duration // messages are published only at multiples of Round; 0 means at any time
 
 	Size   int // the size of each text in bytes; 0 means as short as possible
-	Relays int // the relay limit; 0 means 1
+	Relays int // how many times flood may forward a message to each peer; 0 means 1
 
 	Topic       string  // the topic of the messages; "" means none
 	Subscribers float64 // the fraction of the nodes that subscribe to Topic; 0 means all
 
-	// Entropy is in bits per byte. Unless it is nil, the texts that have a Size or an UrgentSize are random, with this
-	// entropy. Without compression it is nil, because the content of the texts does not matter.
+	// Entropy is in bits per byte. If it is set, the texts that have a Size or an UrgentSize are random, with this
+	// entropy. It is nil in a run without compression, where the content of the texts does not matter.
 	Entropy *int
 
 	IsPoisson  bool     // the times between messages are exponential, with the mean Interval
@@ -36,7 +37,7 @@ type Load struct {
 // DefaultTopic is the topic of the messages if only some nodes subscribe.
 const DefaultTopic = "news"
 
-// DrawsOrigins reports whether the messages come from many nodes, and not from Load.Node.
+// DrawsOrigins reports whether the messages come from many nodes, in turn or at random, and not from Load.Node.
 func (l Load) DrawsOrigins() bool { return l.From == "all" || l.From == "random" }
 
 // MeanSize returns the mean size of the texts. A text that is as short as possible counts as 0 bytes.

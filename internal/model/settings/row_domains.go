@@ -49,7 +49,7 @@ func isDistribution(item string) bool {
 // parseUploads reads the values of --upload. Commas separate plain rates. Values with classes contain commas
 // themselves, so semicolons separate them.
 func parseUploads(arg string) ([]Value, error) {
-	// Plain rates are numbers. But classes and "unlimited" are not, so a list with one of these is a list of words.
+	// A list of plain rates is read as numbers. A list with classes or with "unlimited" is read as words.
 	hasClasses := HasClasses(arg)
 	if !hasClasses && !slices.ContainsFunc(SplitList(arg), IsUnlimited) {
 		return rates().Parse(arg)
@@ -79,8 +79,8 @@ func canonicalLatency(text string) (string, error) {
 
 func canonicalTopic(name string) (string, error) { return name, gossip.CheckTopic(name) }
 
-// canonicalMembership returns the standard name of a membership. For an unknown name, the error is only the hint of the
-// catalog's error.
+// canonicalMembership returns the standard name of a membership. For an unknown name, it takes the hint from the
+// catalog's error, and returns that hint as the error.
 func canonicalMembership(text string) (string, error) {
 	info, err := catalog.LookupMembership(text)
 	if err != nil {
@@ -102,8 +102,8 @@ func canonicalOrigin(arg string) (string, error) {
 	return strconv.Itoa(node), nil
 }
 
-// MayNameOrigins reports whether the text of --from can be read, or its error explained, only when the graph is known.
-// That is so if the text has a name, or if it has the ID 0, which only a node of a graph file can have.
+// MayNameOrigins reports whether the text of --from may refer to nodes as a graph file names them: by a name, or by the
+// ID 0, which only a graph file can have. Such a text can be checked only after the graph has been read.
 func MayNameOrigins(list string) bool {
 	return nodename.HasNames(list, "all", "random") || slices.Contains(strings.Split(list, ","), "0")
 }
@@ -116,8 +116,8 @@ func fraction() Domain { return Between(Share, "0", "1") }
 // Text returns the domain of all nonempty texts.
 func Text(noun string) Domain { return Words(noun + " (is a shell variable unset?)") }
 
-// File returns the domain of the paths of input files, and of some keywords. A keyword that ends with a colon stands
-// for all values that begin with it.
+// File returns the domain of the paths of input files. The keywords are values that are not paths. A keyword that ends
+// with a colon stands for all values that begin with that keyword.
 func File(noun string, keywords ...string) Domain {
 	d := Text(noun)
 	d.isFile = true

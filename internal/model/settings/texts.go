@@ -26,7 +26,8 @@ func (n *Network) texts() (texts []param.Setting) {
 	return texts
 }
 
-// storedRow returns the row with a name, and whether state files store that setting. They store the rows with a Get.
+// storedRow returns the row with the given name. It reports true if the row has a Get function, which means that state
+// files store the setting.
 func storedRow(name string) (*Row, bool) {
 	for _, row := range table() {
 		if row.Name == name {

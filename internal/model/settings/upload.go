@@ -174,7 +174,8 @@ func (u UploadClasses) ResolveNames(names nodename.Table) (_ UploadClasses, err 
 	return u, nil
 }
 
-// uploadDraws selects the random stream for the classes, so that they change nothing else in a run.
+// uploadDraws selects a separate random stream for drawing the nodes of the classes, so that these draws do not affect
+// the other draws of a run.
 const uploadDraws = 0x75706c6f6164
 
 // Assign gives each of n nodes its rate. It first assigns the listed nodes. The seed then draws the nodes for the

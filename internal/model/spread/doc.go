@@ -18,6 +18,6 @@
 //
 // The redundancy is the relative message redundancy (RMR) of Leitão, Pereira and Rodrigues (2007): the copies
 // per delivery from a peer, minus 1. It ignores the nodes that the message did not reach, so it is never
-// negative. A tree has a redundancy of 0, and flooding has about the mean degree minus 2. The redundancy is the only
-// metric that also covers nodes that have crashed since, if the caller knows what they had received.
+// negative. A tree has a redundancy of 0, and flooding has about the mean degree minus 2. Unlike the other metrics, the
+// redundancy also covers nodes that have crashed by the end, if the caller knows what they had received.
 package spread

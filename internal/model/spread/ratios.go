@@ -3,8 +3,8 @@ package spread
 // Coverage returns the fraction of the live nodes that have a message. It is 0 if no node is live.
 func Coverage(reached, live int) float64 { return float64(reached) / float64(max(live, 1)) }
 
-// Redundancy returns the copies per delivery from a peer, minus 1. The number of copies includes the
-// deliveries. Without a delivery the redundancy is not defined, and the result is 0.
+// Redundancy returns copies/deliveries - 1. deliveries counts only the deliveries from a peer, and copies includes
+// these deliveries. Without a delivery the redundancy is not defined, and the result is 0.
 func Redundancy(copies, deliveries int) (rmr float64, defined bool) {
 	if deliveries == 0 {
 		return 0, false

@@ -115,8 +115,8 @@ func (t *Tally) Milestones(message int) (reached []Milestone) {
 // Metrics iterates over the metrics that are defined, by their names in results. Times are multiples of unit.
 //
 // Coverage, residue and the times are means over the messages. Such a mean is defined only if every message has a
-// value. The exception is t_avg, which is the mean over those messages that have a value. The other metrics pool the
-// deliveries of all messages.
+// value, except that t_avg skips the messages without a value. Duplicates, the hops and rmr pool the deliveries of all
+// messages.
 func (t *Tally) Metrics(unit time.Duration) iter.Seq2[string, float64] {
 	return func(yield func(string, float64) bool) {
 		if len(t.messages) == 0 || t.live == 0 {

@@ -17,8 +17,8 @@ import (
 // traceFormat is the version of the format.
 const traceFormat = "gossip-simulation-2"
 
-// maxHeaderNames is the most bytes that the names of the nodes may take in a header. Of the longest line that readers
-// accept, it leaves 1 MiB for the other fields.
+// maxHeaderNames is the most bytes that the names of the nodes may take in a header. The whole header must fit into the
+// longest line that readers accept, and 1 MiB of that line is left for the other fields.
 const maxHeaderNames = maxTraceLine - (1 << 20)
 
 // Header is the first line of a trace.

@@ -89,12 +89,12 @@ type Reader struct {
 	end         Footer
 }
 
-// maxTraceLine is the length of the longest line that a reader accepts, in bytes, which limits its memory. A path
-// through a million nodes takes half of this length.
+// maxTraceLine limits the memory of a reader: it is the length of the longest accepted line, in bytes. A path through a
+// million nodes takes half of this length.
 const maxTraceLine = 16 << 20
 
-// NewReader returns a Reader that has read the header. It undoes a conversion of the text encoding or of the line ends,
-// so the hashes of a converted trace still match.
+// NewReader returns a Reader that has read the header. If another program has converted the text encoding or the line
+// ends of the trace, the Reader undoes the conversion, so that the hashes still match.
 func NewReader(in io.Reader) (*Reader, error) {
 	r := &Reader{lines: bufio.NewScanner(textfile.NewReader(in)), recordsHash: sha256.New()}
 	r.lines.Buffer(make([]byte, traceBuffer), maxTraceLine)
@@ -287,9 +287,9 @@ func (r *Reader) checkEnd(line []byte) error {
 		return &Error{r.line, err}
 	}
 
-	// Nothing may follow the footer, so the expected result of reading on is io.EOF.
+	// Nothing may follow the footer.
 	if _, err := r.nextLine(); err != nil {
-		return err
+		return err // io.EOF if the trace is intact
 	}
 	return &Error{r.line, errors.New("unexpected data after the end record")}
 }

@@ -53,7 +53,7 @@ type Record struct {
 	Value  *KeyValue
 
 	Conduct   gossip.Conduct
-	IsChanged bool // the message of Packet has another text than its origin gave it
+	IsChanged bool // the text of the message in Packet differs from the text that its origin published
 }
 
 // KeyValue is a key of the shared state, with the kind and an excerpt of its value; see crdt.Replica.Excerpt.

@@ -7,8 +7,8 @@ import (
 )
 
 // flowTable has the busy flows of a queue by their IDs. A flow is busy while it sends a packet. That packet is in
-// Queue.sending, so the table has a nil *flow for the ID until another packet has to wait. The zero value is an empty
-// table.
+// Queue.sending, and a *flow holds only the packets that wait behind it. So the *flow of a busy ID is nil until a
+// packet has to wait. The zero value is an empty table.
 type flowTable[T any] struct {
 	// few has up to maxFewFlows flows. Most nodes have few links, which a scan finds faster than a map.
 	few  []flowEntry[T]
@@ -62,8 +62,8 @@ func (t *flowTable[T]) set(id uint64, f *flow[T]) {
 	}
 }
 
-// remove removes a flow. In t.few, the last entry takes its place. The assignments are paired because Queue.endFlow,
-// which calls remove, would otherwise be too large to inline.
+// remove removes a flow. In t.few, the last entry fills the gap. Each assignment sets two values at once: with separate
+// statements, the caller Queue.endFlow would be too large to inline.
 func (t *flowTable[T]) remove(id uint64) {
 	i, last := t.index(id), len(t.few)-1
 	if i >= 0 {
@@ -178,7 +178,11 @@ func (f *flow[T]) take() (queuedPacket[T], bool) {
 	if ordinary != nil && ordinary.size == 0 {
 		return f.ordinary.take()
 	}
-	if ordinary == nil || (urgent != nil && urgent.size == 0) {
+	if urgent != nil && urgent.size == 0 {
+		return f.ahead.urgent.take()
+	}
+
+	if ordinary == nil {
 		return f.ahead.urgent.take()
 	}
 

@@ -71,13 +71,14 @@ func (q *Queue[T]) AddWith(priority gossip.Priority, now time.Duration, flowID u
 	})
 }
 
-// startIfIdle begins to send a packet if its flow is idle, and returns nil. Otherwise it returns the busy flow.
+// startIfIdle begins to send the packet and returns nil if the flow is idle. If the flow is busy, it returns the flow,
+// and the caller must queue the packet there.
 func (q *Queue[T]) startIfIdle(now time.Duration, flowID uint64, size int, item T) (busy *flow[T]) {
 	q.advance(now)
 	q.added++
 
 	if f, isBusy := q.flows.get(flowID); isBusy {
-		if f == nil {
+		if f == nil { // a busy flow gets its struct only when a packet has to wait
 			f = q.newFlow()
 			q.flows.set(flowID, f)
 		}
@@ -137,8 +138,8 @@ func (q *Queue[T]) Pop(now time.Duration) (item T, leftAt time.Duration, ok bool
 	q.served = first.Key
 	q.servedAt = leftAt
 
-	// The next packet of the same flow, if there is one, takes the place of this packet in the heap. Its mark is later
-	// by its size.
+	// The next packet of the same flow, if there is one, takes the place of this packet in the heap. The new mark is
+	// the old mark plus the size of the next packet.
 	f, _ := q.flows.get(first.Value.flow)
 	if next, ok := f.take(); ok {
 		first.Key += float64(next.size)

@@ -5,9 +5,9 @@ const (
 	// urgentWeight is how many urgent bytes leave for each ordinary byte while both wait, so ordinary packets
 	// keep a tenth of the link.
 	urgentWeight = 9
-	// minOvertakes is how many urgent packets may overtake an ordinary packet, whatever their size. Even if urgent
-	// packets use a link half of the time, a run of this length is rare. At such a load, urgent packets therefore
-	// almost always go first.
+	// minOvertakes is how many urgent packets may always overtake an ordinary packet, however large they are. Even if
+	// urgent packets use a link half of the time, 32 of them rarely come in a row. At such a load, they therefore
+	// almost never have to yield to an ordinary packet.
 	minOvertakes = 32
 )
 
