@@ -62,8 +62,8 @@ func findLayout(rows *records, labelFlag string) (l layout, err error) {
 		dataRows = rest
 	}
 
-	// At first, every column but the labels counts as a feature. Leaving out the keys can bring a table within the
-	// limit, but a table with more than twice the limit is refused without examining each column.
+	// Key columns are not features, so the number of features is known only after assignRoles has examined each column.
+	// A table with more than twice the limit is refused without that work, and all its columns but the labels count.
 	features := l.width - 1
 	if features <= 2*dataset.MaxFeatures {
 		l.assignRoles(dataRows)
@@ -186,7 +186,8 @@ func (l layout) isHeader(first table.Row, rest []table.Row, rows *records) bool 
 		return true
 	}
 
-	// Search the whole file for the label. If it recurs, the first row is data, unless the file repeats its header.
+	// Search the whole file for another row with the same label. Such a row shows that the first row is data, unless
+	// that row is a second copy of the header.
 	for row, err := range rows.all {
 		if err != nil || row.Line == first.Line { // Read reports the error
 			continue

@@ -78,7 +78,8 @@ type builder struct {
 
 func (b *builder) add(row table.Row) error {
 	count := len(row.Cells)
-	if count > b.width { // tolerate empty cells beyond the last column; Width does not count them
+	if count > b.width {
+		// Ignore empty cells beyond the table's last column. row.Width leaves out all empty cells at the end.
 		count = max(row.Width(), b.width)
 	}
 	if count != b.width {
@@ -97,14 +98,14 @@ func (b *builder) add(row table.Row) error {
 			b.table.Values = append(b.table.Values, float64(category))
 			continue
 		}
-		if err := b.addFeature(row.Line, column, cell); err != nil {
+		if err := b.addNumericFeature(row.Line, column, cell); err != nil {
 			return err
 		}
 	}
 	return b.addLabel(row.Line, row.Cells[b.label])
 }
 
-func (b *builder) addFeature(line, column int, cell string) error {
+func (b *builder) addNumericFeature(line, column int, cell string) error {
 	x, isNumeric := parseFeature(cell)
 	switch {
 	case isNumeric && math.Abs(x) <= dataset.MaxValue:
@@ -162,14 +163,14 @@ func (b *builder) finish(p table.Preamble) (File, error) {
 	if err := encodeCategories(&b.table, b.categories); err != nil {
 		return File{}, err
 	}
-	set, err := dataset.New(&b.table)
-	if err != nil {
-		err = problem.Usagef("the classes are %s and %s: %v", quote(b.labels[0]), quote(b.labels[1]), err).
-			WithHint("add rows, or correct the label if it is mistyped")
+	set, classesErr := dataset.New(&b.table)
+	if classesErr != nil {
+		classesErr = problem.Usagef("the classes are %s and %s: %v", quote(b.labels[0]), quote(b.labels[1]),
+			classesErr).WithHint("add rows, or correct the label if it is mistyped")
 	}
 
 	marksErr := problem.AsUsage(b.marks.Check(p.Separator))
-	return File{Set: set, Description: b.describe(p)}, cmp.Or(marksErr, err)
+	return File{Set: set, Description: b.describe(p)}, cmp.Or(marksErr, classesErr)
 }
 
 // describe returns the text of File.Description.

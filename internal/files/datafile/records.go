@@ -28,7 +28,8 @@ func readRecords(in io.Reader) (*records, error) {
 	return &records{t}, problem.AsUsage(err)
 }
 
-// isComment reports whether a line is a comment. A row that begins with a cell such as #N/A, #id or #### is not.
+// isComment reports whether a line is a comment. A comment begins with one or more #. Then either a space follows, or
+// the line has no separator. So a row of several cells can begin with a cell such as #N/A, #id or ####.
 func isComment(line string) bool {
 	if !strings.HasPrefix(line, "#") {
 		return false

@@ -187,16 +187,16 @@ func (b *builder) removeGroups() {
 		return
 	}
 
-	isContainer := make([]bool, b.nodes.len())
+	isEdgelessGroup := make([]bool, b.nodes.len())
 	for _, node := range b.groups {
-		isContainer[node] = true
+		isEdgelessGroup[node] = true
 	}
 	for _, e := range b.edges {
-		isContainer[e[0]], isContainer[e[1]] = false, false
+		isEdgelessGroup[e[0]], isEdgelessGroup[e[1]] = false, false
 	}
 
 	before := b.nodes.len()
-	b.removeNodes(func(node int32) bool { return isContainer[node] })
+	b.removeNodes(func(node int32) bool { return isEdgelessGroup[node] })
 	if removed := before - b.nodes.len(); removed > 0 {
 		b.remark("left out %s without edges", amount(removed, "group"))
 	}
@@ -212,14 +212,14 @@ func (b *builder) removeNodes(isRemoved func(node int32) bool) {
 }
 
 // checkDeclared refuses a node that occurs in an edge but is missing from the file's list of nodes, if the file has
-// such a list. In GraphML and GEXF, such a node causes only a remark, because networkx accepts it too. indexes maps
-// each handle to the index of its node.
-func (b *builder) checkDeclared(indexes []int32, nodes int) error {
+// such a list. In GraphML and GEXF, a missing node causes only a remark, because networkx accepts such files too.
+// indexes maps each handle to the index of its node.
+func (b *builder) checkDeclared(indexes []int32, nodeCount int) error {
 	if !slices.Contains(b.nodes.declared, true) {
 		return nil
 	}
 
-	declared := make([]bool, nodes) // by index, because a node may have several spellings, and thus several handles
+	declared := make([]bool, nodeCount) // by index, because a node may have several spellings, each with a handle
 	for node, i := range indexes {
 		if b.nodes.declared[node] {
 			declared[i] = true

@@ -58,7 +58,8 @@ func (l *edgeList) planUntitled(rows []record) error {
 
 	decided := knowsEnds || l.opts.EdgeColumn != ""
 	if !decided {
-		// A line may have two nodes and a number. More fields are accepted only if they are clearly further columns.
+		// Without other evidence, a line may have two nodes and a number. It may have more fields if all rows are
+		// equally wide, and if the extra fields cannot be parts of names with spaces.
 		l.maxFields = 3
 		if least == most && !l.mayHaveSpacesInNames(rows) {
 			l.maxFields = max(most, 3)
@@ -79,8 +80,8 @@ func (l *edgeList) planNumberColumn(rows []record, decided bool) error {
 		return nil
 	}
 
-	// A column of text after the nodes is ignored if the text cannot be a further node. That is the case if the
-	// layout is decided, or if the nodes have IDs instead of names.
+	// The column after the nodes usually has the numbers. If it has text instead, it is ignored, unless the text may
+	// name a third node. The text cannot name a node if the layout is decided, or if the nodes have IDs, not names.
 	afterNodes := slices.Max(l.plan.ends[:]) + 1
 	isText := columnHas(rows, afterNodes, isWord) && !columnHas(rows, afterNodes, isAnyNumber)
 	nodesHaveNames := columnHas(rows, 0, isWord) || columnHas(rows, 1, isWord)
@@ -103,9 +104,11 @@ func hasConnectorColumn(rows []record) bool {
 	return !columnHas(rows, 1, isOther)
 }
 
-// hasRelationColumn reports whether the second column has kinds of edges instead of nodes, such as pp in "1 pp 2". The
-// sign is either that the word is always the same, or that the first and third columns share nodes with each other
-// but none with the second column.
+// hasRelationColumn reports whether the second column has kinds of edges instead of nodes, such as pp in "1 pp 2". It
+// looks for one of two signs:
+//
+//   - The second column has the same word in every row.
+//   - The first and third columns share nodes with each other, but share none with the second column.
 func hasRelationColumn(rows []record) bool {
 	rows = slices.DeleteFunc(slices.Clone(rows), func(r record) bool { return len(r.fields) == 1 })
 	least, _ := widths(rows)
@@ -130,8 +133,8 @@ func hasRelationColumn(rows []record) bool {
 func errRelationColumn(rows []record) error {
 	least, most := widths(rows)
 
-	// The simulator called "The ONE" writes a contact as a time, a kind of event and two nodes. Then the nodes recur
-	// between the third and fourth columns, more than between the first and third.
+	// The simulator called "The ONE" writes a contact as a time, a kind of event and two nodes. In such a file, the
+	// third column shares more fields with the fourth column than with the first.
 	overlapAsEvents := overlap(rows, 2, 3)
 	overlapAsRelations := overlap(rows, 0, 2)
 	hasEvents := least >= 4 && overlapAsEvents > 1.0/3 && overlapAsEvents > overlapAsRelations

@@ -62,18 +62,25 @@ func errContactsOrEdges() error {
 // countTimestampColumns returns the number of leading columns of timestamps. It returns 0 unless two columns that
 // could be nodes follow them.
 func countTimestampColumns(rows []record) (count int) {
-	isOther := func(field string) bool { return !timestamp().MatchString(field) }
+	isNoTimestamp := func(field string) bool { return !timestamp().MatchString(field) }
 	least, _ := widths(rows)
-	for count < least && !columnHas(rows, count, isOther) {
+	for count < least {
+		if columnHas(rows, count, isNoTimestamp) {
+			break
+		}
 		count++
 	}
+
 	twoColumnsFollow := count+2 <= least
-	if count == 0 || !twoColumnsFollow || columnHas(rows, count, timestamp().MatchString) {
+	if count == 0 || !twoColumnsFollow {
 		return 0
 	}
+	if columnHas(rows, count, timestamp().MatchString) {
+		return 0 // the next column has some timestamps too, so it is not a column of nodes
+	}
 
-	// Long node IDs look like Unix times, so two leading columns of them may be the nodes. That is assumed if the two
-	// columns after them share no value, because two columns of nodes would share some.
+	// Long node IDs look like Unix times, so the leading columns may hold the nodes after all. In a contact list, the
+	// two columns after the times share some values. If they share none, the leading columns are taken as IDs.
 	areLongIDs := count > 1 && isID(rows[0].fields[0]) && overlap(rows, count, count+1) == 0
 	if areLongIDs {
 		return 0
@@ -121,7 +128,8 @@ func likelihoodOfTimes(rows []record) likelihood {
 		}
 
 	case differsFromNodes:
-		// With few contacts among many nodes, the two columns share hardly any node, but their ranges are similar.
+		// With few contacts among many nodes, the second and third columns share hardly any node, but their ranges are
+		// similar.
 		second, third := columnNumbers(rows, 1), columnNumbers(rows, 2)
 		if first.isSeries && haveSimilarRanges(second, third) {
 			return possible

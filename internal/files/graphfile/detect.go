@@ -19,7 +19,7 @@ func detect(beginning, path string) Format {
 	case isMatrixMarketBanner(beginning), hasMatrixSize:
 		return MatrixMarket
 	case leadingDigits(text) > 0 && byExtension != AdjacencyList && byExtension != SIF:
-		return "" // only a table begins with a number
+		return "" // of the remaining formats, only a table begins with a number
 	case matches(`^(?i)<(\?xml|!--|!doctype|html|(\w+:)?(graphml|gexf)\b)`):
 		return GraphML // parseXML changes the format to GEXF if the root element says so
 	case matches(`^(\{|\[\s*[\[{])`):
@@ -29,7 +29,8 @@ func detect(beginning, path string) Format {
 	case matches(`^(?i)(\w+\s+("[^"]*"|[\d.]+)\s+)*graph\s*\[`):
 		return GML
 	case matches(`^(?i)(strict\s+)?(di)?graph(\s*"(\\.|[^"\\])*"|\s+[^\s{]+)?\s*\{[^}']`):
-		// The end of the pattern excludes an edge list in which a Python dictionary follows a node named graph.
+		// The final [^}'] excludes a line of an edge list such as "graph b {'weight': 1}" or "graph b {}". There,
+		// graph is the name of a node, and the braces are a Python dictionary.
 		return DOT
 	}
 	return byExtension

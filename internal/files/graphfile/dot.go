@@ -74,7 +74,7 @@ func (p *dotParser) file() error {
 	switch {
 	case p.ahead.is("strict") || p.ahead.is("graph") || p.ahead.is("digraph"):
 		return errSeveralGraphs()
-	case p.ahead.kind != 0:
+	case p.ahead.kind != 0: // 0 is the end of the text
 		return p.ahead.unexpected("the end of the file")
 	}
 	return nil
@@ -246,7 +246,7 @@ func (p *dotParser) nodeWithDefaults(id token, defaults []attribute) (int32, err
 func (p *dotParser) setNodeAttributes(node int32, attributes []attribute) {
 	for _, a := range attributes {
 		if a.name == "label" {
-			// Replace the placeholder of \N by the ID of the node. An empty label stands for the ID too.
+			// The placeholder ownID marks the escape \N, which stands for the ID of the node. An empty label means \N.
 			label := cmp.Or(a.text, ownID)
 			a.text = strings.Replace(label, ownID, p.nodes.text(node), 1)
 		}
@@ -284,8 +284,8 @@ func (p *dotParser) joinAll(left, right *subgraph, defaults, attributes []attrib
 	return nil
 }
 
-// addEdge adds an edge with the attributes withDefaults. If a strict graph already has the edge, the existing edge
-// instead gets the attributes that the statement lists explicitly.
+// addEdge adds an edge. explicit holds the attributes that the statement lists, and withDefaults holds these plus the
+// defaults. A new edge gets withDefaults. If a strict graph already has the edge, that edge gets only explicit.
 func (p *dotParser) addEdge(from, to int32, withDefaults, explicit []attribute) error {
 	if p.strictEdges != nil {
 		ends := [2]int32{from, to}

@@ -75,11 +75,14 @@ func isDOTLetter(c int) bool {
 func (p *dotParser) quoted() string {
 	var text strings.Builder
 	for p.peek(0) == '"' {
-		escaped := false
+		isEscaped := false // a backslash escapes the byte c
 		raw := p.takeEnclosed(func(c int) bool {
-			belongs := escaped || c != '"'
-			escaped = !escaped && c == '\\'
-			return belongs
+			if isEscaped {
+				isEscaped = false
+				return true
+			}
+			isEscaped = c == '\\'
+			return c != '"'
 		})
 		text.WriteString(stringEscapes().Replace(raw))
 
@@ -93,17 +96,17 @@ func (p *dotParser) quoted() string {
 	return text.String()
 }
 
-// markup reads a string in angle brackets.
+// markup reads a string in angle brackets, which may contain nested pairs of angle brackets.
 func (p *dotParser) markup() string {
-	open := 1
+	depth := 1
 	return p.takeEnclosed(func(c int) bool {
 		switch c {
 		case '<':
-			open++
+			depth++
 		case '>':
-			open--
+			depth--
 		}
-		return open > 0
+		return depth > 0
 	})
 }
 

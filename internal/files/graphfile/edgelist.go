@@ -13,7 +13,7 @@ import (
 //	1 2
 //	3,4
 //	7          a line with one ID is a node, which may have no neighbors
-//	1 5 0.25   a third column is the number of the edge
+//	1 5 0.25   a third column is a number that belongs to the edge, such as its weight
 //	1 6 {'weight': 0.25, 'color': 'red'}   the attributes may be a dictionary, as networkx writes it
 //
 // Nodes may have names instead of IDs, such as Berlin, "New York" or (0, 1).
@@ -162,7 +162,8 @@ func (l *edgeList) addLoneNode(r record) error {
 			table.Quote(r.fields[0]))
 	}
 
-	// In CSV with a header, exports write a node without edges as an ID with empty cells after it, such as "7,,".
+	// In CSV with a header, exports write a node without edges as an ID with empty cells after it, such as "7,,". So a
+	// single cell is suspect if no empty cells follow it, or if it is a name.
 	hasCSVHeader := l.header != nil && l.splitter.separator != ' '
 	isStrayCell := len(r.fields) == 1 && (r.unpadded || isName)
 	if hasCSVHeader && isChecked && isStrayCell {

@@ -9,11 +9,12 @@ import (
 	"unicode/utf8"
 )
 
-// A splitter splits the lines of a table into fields. Unlike encoding/csv, it knows spaces as separators,
-// comments, and the tuples and dictionaries of Python.
+// A splitter splits the lines of a table into fields. Unlike encoding/csv, it handles comments, the tuples and
+// dictionaries of Python, and fields that are separated by spaces.
 //
-// As long as the lines begin with integers, spaces, commas and semicolons all separate fields. Names may contain
-// these characters, so the first line of any other form fixes one separator for the rest of the file.
+// As long as the nodes are integers, a line is split at all spaces, commas and semicolons. That would break up names,
+// which may contain these characters. So at the first line of any other form, the splitter chooses one separator for
+// the rest of the file.
 type splitter struct {
 	separator rune     // a tab, a semicolon, a comma, a bar, or a space for any white space; 0 until one is chosen
 	columns   int      // the number of columns in the header; 0 unless the first line is certainly a header
@@ -166,11 +167,12 @@ func (s *splitter) splitAt(fields []string, line string) (_ []string, dictionary
 
 // trailerTest returns a test for whether the rest of a line, in the given column, is a trailer: a comment or a
 // dictionary after the fields. If spaces separate the fields, every #, % or { begins a trailer. With other separators,
-// the test needs further signs, because #N/A, Room #1 and {x} are values in CSV.
+// that character alone is not enough, because #N/A, Room #1 and {x} are values in CSV.
 func (s *splitter) trailerTest(column int) func(rest string) bool {
 	return func(rest string) bool {
+		mayBeTrailer := beginsComment(rest) || rest[0] == '{'
 		switch {
-		case s.plainCSV, !beginsComment(rest) && rest[0] != '{':
+		case s.plainCSV || !mayBeTrailer:
 			return false
 		case s.separator == ' ':
 			return true

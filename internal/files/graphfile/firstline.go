@@ -1,7 +1,6 @@
 package graphfile
 
 import (
-	"slices"
 	"strconv"
 
 	"gossip/internal/files/table"
@@ -11,8 +10,15 @@ import (
 // are held back until the rest of the file shows what they are.
 func (l *edgeList) countHeldRecords() int {
 	hasIntegers := func(r record, count int) bool {
-		isOther := func(field string) bool { return !isInteger(field) }
-		return len(r.fields) == count && r.dictionary == "" && !slices.ContainsFunc(r.fields, isOther)
+		if len(r.fields) != count || r.dictionary != "" {
+			return false
+		}
+		for _, field := range r.fields {
+			if !isInteger(field) {
+				return false
+			}
+		}
+		return true
 	}
 
 	first := l.sample[0]
@@ -32,19 +38,27 @@ func (l *edgeList) countHeldRecords() int {
 }
 
 // resolveHeld adds the held records if they turn out to be edges or nodes.
-func (l *edgeList) resolveHeld(held []record) (err error) {
-	isData := false
+func (l *edgeList) resolveHeld(held []record) error {
 	switch {
-	case len(held) == 0 || l.plan.titles != nil: // nothing is held, or the held record is certainly a header
+	case len(held) == 0:
+		return nil
+	case l.plan.titles != nil: // the held record is certainly a header
+		return nil
 	case l.opts.Header == HeaderYes:
 		l.remark("line %d was read as a header", held[0].line)
+		return nil
 	case l.header != nil:
-		isData, err = l.resolveHeader()
+		isEdge, err := l.resolveHeader()
+		if err != nil {
+			return err
+		}
+		if !isEdge {
+			return nil
+		}
 	default:
-		isData = l.resolveCounts(held)
-	}
-	if err != nil || !isData {
-		return err
+		if isData := l.resolveCounts(held); !isData {
+			return nil
+		}
 	}
 	return l.addAll(held, l.add)
 }
@@ -52,8 +66,8 @@ func (l *edgeList) resolveHeld(held []record) (err error) {
 // resolveHeader reports whether a first line of names is an edge. The line is an edge if one of its names occurs
 // again, or if it is the only line and has no known titles.
 //
-// Otherwise the edge would be disconnected from the rest of the graph. The line is then a header if it has known titles
-// or if all other nodes have IDs. In the remaining case it is ambiguous, which is an error.
+// Any other such line would be an edge that is disconnected from the rest of the graph. That line is a header if it has
+// known titles, or if all other nodes have IDs. Otherwise it is ambiguous, which is an error.
 func (l *edgeList) resolveHeader() (isEdge bool, err error) {
 	h := l.header
 	first := l.sample[0]
@@ -61,7 +75,7 @@ func (l *edgeList) resolveHeader() (isEdge bool, err error) {
 	_, hasSource := l.nodes.find(source)
 	_, hasTarget := l.nodes.find(target)
 	isOnlyLine := l.nodes.len() == 0
-	_, most := widths(l.sample)
+	_, mostFields := widths(l.sample)
 
 	switch {
 	case hasSource, hasTarget, isOnlyLine && !h.recognized:
@@ -69,9 +83,9 @@ func (l *edgeList) resolveHeader() (isEdge bool, err error) {
 	case !h.recognized && l.spellings.hasNames():
 		err = table.Hinted(headerHint, "%s and %s occur in no other line, so this is either a header or an edge that "+
 			"is not connected to the rest", table.Quote(source), table.Quote(target))
-	case most > len(h.titles):
+	case mostFields > len(h.titles):
 		err = table.Hinted("give every column a title, such as source, target and weight",
-			"the header has %d fields, but other lines have %d", len(h.titles), most)
+			"the header has %d fields, but other lines have %d", len(h.titles), mostFields)
 	}
 
 	l.remark("line %d was read as a header", h.line)
@@ -104,8 +118,8 @@ func (l *edgeList) resolveCounts(held []record) (isData bool) {
 
 	var areCounts, couldBeCounts bool
 	if len(last.fields) == 1 {
-		// A line with the single number n can be the last of the nodes 1 to n. It is unlike the other nodes only if
-		// those have names, or the IDs 0 to n-1.
+		// A line with the single number n could also be the node n, the last of the nodes 1 to n. So the number is
+		// taken as a count only if it does not look like the other nodes: they have names, or the IDs 0 to n-1.
 		isUnlikeNodes := !nodeCountIsID && (hasZero || l.spellings.hasNames())
 		areCounts = nodesMatch && isUnlikeNodes && (len(held) == 1 || edgesMatch)
 	} else {

@@ -55,7 +55,7 @@ func (t *textTable) isMETIS() bool {
 		entries += len(r.fields)
 	}
 
-	// The reverse of an edge may be missing only if the line of the neighbor is beyond the sample.
+	// Each edge must be listed in the other direction too, unless the line of the neighbor lies beyond the sample.
 	lastNode := rows[len(rows)-1].line - counts.line
 	hasMutualEdge := false
 	for pair := range isListed {

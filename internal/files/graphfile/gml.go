@@ -31,7 +31,7 @@ func parseGML(src *source, b *builder) error {
 	})
 
 	if !p.directed {
-		p.markUndirected(0)
+		p.markUndirected(0) // marks all edges
 	}
 	return p.finalError(err)
 }
@@ -60,9 +60,9 @@ func (p *gmlParser) next() token {
 	return token{wordToken, word}
 }
 
-// list reads the rest of a list. It passes each number or string to visit, unless visit is nil. After the opening
-// bracket of an inner list, it calls enter with the key in lower case, and enter must read that list. If enter is nil,
-// the inner lists are skipped.
+// list reads the rest of a list, whose opening bracket has been read. For each number or string, it calls visit. For
+// each inner list, it reads the opening bracket and calls enter with the key in lower case; enter must read the rest of
+// the inner list. If visit or enter is nil, list skips the corresponding values.
 func (p *gmlParser) list(visit func(attribute), enter func(key string) error) error {
 	p.depth++
 	if p.depth > maxDepth {
@@ -72,7 +72,7 @@ func (p *gmlParser) list(visit func(attribute), enter func(key string) error) er
 	for {
 		key := p.next()
 		endsInnerList := key.kind == ']' && p.depth > 1
-		endsFile := key.kind == 0 && p.depth == 1
+		endsFile := key.kind == 0 && p.depth == 1 // the kind 0 is the end of the text
 		if endsInnerList || endsFile {
 			p.depth--
 			return nil

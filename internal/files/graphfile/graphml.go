@@ -61,8 +61,8 @@ func (p *xmlParser) graphMLNode(element xml.StartElement) error {
 		return err
 	}
 
-	// yEd nests the label within the description of the shape. It is stored as "name", so an attribute "label" takes
-	// precedence.
+	// yEd nests the label of a node within the description of its shape. findLabel stores that text as the attribute
+	// "name", because an explicit attribute "label" should win, and "label" takes precedence over "name".
 	var findLabel func(xml.StartElement) error
 	findLabel = func(e xml.StartElement) error {
 		text, err := p.readContent(findLabel)

@@ -10,8 +10,8 @@ import (
 	"gossip/internal/files/table"
 )
 
-// A header is a first record of an edge list that may have the titles of the columns. The record may also be an edge
-// between two names, and often only the rest of the file shows which it is.
+// A header is the first record of an edge list, if that record may hold the titles of the columns. Such a record may
+// also be an edge between two named nodes. Often only the rest of the file shows whether it is a header or an edge.
 type header struct {
 	line       int
 	titles     []string
@@ -28,9 +28,10 @@ func newHeader(r record, opts Options) *header {
 	_, _, h.recognized = findNodeTitles(r.fields)
 
 	if opts.Header == HeaderYes {
+		// A header of numbers alone holds counts, or the column numbers of pandas. It is skipped, but gives no titles.
 		hasText := slices.ContainsFunc(r.fields, func(field string) bool { return !isPlainNumber(field) })
 		if !hasText {
-			return nil // the line is skipped, but has no titles: it has counts, or the column numbers of pandas
+			return nil
 		}
 		h.certain = true
 		return h
@@ -136,8 +137,8 @@ func (h *header) confirm(rows []record) {
 
 	// A word above a column of numbers shows that the record is a header. But if one of the first two fields recurs as
 	// a node, the record looks like an edge, and only a known title such as "weight" outweighs that.
-	isTitle := func(field string) bool { return slices.Contains(h.titles[:2], field) }
-	recursAsNode := columnHas(rows, 0, isTitle) || columnHas(rows, 1, isTitle)
+	isLeadingTitle := func(field string) bool { return slices.Contains(h.titles[:2], field) }
+	recursAsNode := columnHas(rows, 0, isLeadingTitle) || columnHas(rows, 1, isLeadingTitle)
 	for i := 2; i < len(h.titles); i++ {
 		title := h.titles[i]
 		isWordAboveNumbers := isWord(title) && columnHas(rows, i, isAnyNumber) && !columnHas(rows, i, isWord)
@@ -221,8 +222,8 @@ func (p *columnPlan) findEnds(chosen string) (err error) {
 	return nil
 }
 
-// planOtherColumns decides by their titles what the columns other than the nodes hold. It returns a remark on the
-// header, which is in the given line.
+// planOtherColumns uses the titles to decide what each column holds, apart from the two columns of the nodes. It
+// returns a remark that tells the user how the header was read. line is the line number of the header.
 func (p *columnPlan) planOtherColumns(numbers *edgeNumbers, line int) (remark string, err error) {
 	chosen := -1 // the index of the column that --edge-column names; -1 if it names none
 	if numbers.chosen != "" && numbers.chosen != NoColumn {

@@ -41,8 +41,8 @@ func decodeNodeLink(src *source) (file nodeLinkFile, err error) {
 	return file, err
 }
 
-// readJSON reads a text in blocks, and checks its size and nesting while reading. If more text follows the first value,
-// it stops after that block, which is enough for the decoder to report the syntax error.
+// readJSON reads a text in blocks, and checks its size and nesting while reading. It stops early at a block that has
+// more text after the top-level value. The blocks so far are then enough for the decoder to report the syntax error.
 func readJSON(src *source) ([]byte, error) {
 	var blocks [][]byte // unlike one growing slice, the blocks take no more memory than the text
 	filter := jsonFilter{src: src}
@@ -50,7 +50,8 @@ func readJSON(src *source) ([]byte, error) {
 
 	for size := 0; size <= maxJSON; {
 		n, readErr := src.Read(buffer)
-		if readErr != nil && !errors.Is(readErr, io.EOF) {
+		isAtEnd := errors.Is(readErr, io.EOF)
+		if readErr != nil && !isAtEnd {
 			return nil, readErr
 		}
 		block, err := filter.convert(buffer[:n])
@@ -60,7 +61,7 @@ func readJSON(src *source) ([]byte, error) {
 
 		blocks = append(blocks, block)
 		size += n
-		if readErr != nil || filter.hasExcess {
+		if isAtEnd || filter.hasExcess {
 			return bytes.Join(blocks, nil), nil
 		}
 	}
@@ -76,8 +77,8 @@ type jsonFilter struct {
 	inString  bool
 	escaped   bool // the last byte was a backslash that escapes the next byte
 	inWord    bool // the filter is in NaN or Infinity, and has inserted the opening quote
-	hasEnded  bool // the first value is complete
-	hasExcess bool // something other than white space follows the first value
+	hasEnded  bool // the top-level value is complete
+	hasExcess bool // something other than white space follows the top-level value
 
 	// These hashes let close detect a file that repeats one node or edge endlessly.
 	hash         uint64 // the hash of the text of the current node or edge

@@ -14,8 +14,9 @@ import (
 
 // This file finds the edges, their ends and the IDs of the nodes in JSON that uses other keys than networkx does.
 
-// findLists looks for the edges of a file that has neither "links" nor "edges". Cytoscape has the lists in the object
-// "elements". Without such an object, the edges are in the only array of objects besides the nodes, such as "channels".
+// findLists looks for the edges of a file that has neither "links" nor "edges". Cytoscape keeps the nodes and the edges
+// in the object "elements". In other files, findLists looks for arrays of objects besides the nodes. If there is
+// exactly one, such as "channels", that array holds the edges.
 func (f *nodeLinkFile) findLists(text []byte) error {
 	if f.Links != nil || f.Edges != nil {
 		return nil
@@ -53,8 +54,8 @@ func firstElement(list json.RawMessage) (first json.RawMessage) {
 	return first
 }
 
-// ends returns the values of the two ends of an edge. It looks under the keys that --node-columns names, or else
-// under known titles.
+// ends returns the values of the two ends of an edge. It uses the keys that --node-columns names. Without that flag, it
+// tries "source" or "from" and "target" or "to", and then the pairs of keys that findNodeTitles knows.
 func (p *nodeLinkParser) ends(edge jsonObject) (source, target json.RawMessage, err error) {
 	sourceKey, targetKey, isChosen := strings.Cut(p.opts.NodeColumns, ",")
 	if isChosen {
@@ -92,13 +93,13 @@ func (p *nodeLinkParser) findIDKey(nodes, edges json.RawMessage) string {
 		return ""
 	}
 
-	// If several keys have the source as their value, the alphabetically last key wins.
-	anyKey := ""
-	idLikeKey := "" // a key such as "node_id"
+	// Search the nodes for the source. If several keys have it as their value, the alphabetically last key wins.
+	anyKey := ""    // a key whose value is the source
+	idLikeKey := "" // like anyKey, but only a key such as "node_id"
 	sourceIsName := false
-	count := 0
+	nodeCount := 0
 	_ = eachElement("", nodes, func(element json.RawMessage) error {
-		count++
+		nodeCount++
 		fields, _ := jsonFields(element, "id")
 		if !sourceIsName {
 			sourceIsName = bytes.Equal(fields.first("name", "label"), source)
@@ -120,7 +121,7 @@ func (p *nodeLinkParser) findIDKey(nodes, edges json.RawMessage) string {
 	switch {
 	case sourceIsName: // resolveEnds finds the nodes by their names
 		return ""
-	case isNumeric && position < count: // the source may be a position in the list, so only an ID-like key counts
+	case isNumeric && position < nodeCount: // the source may be a position in the list, so only an ID-like key counts
 		return idLikeKey
 	}
 	return cmp.Or(idLikeKey, anyKey)

@@ -17,7 +17,7 @@ func (t *textTable) chooseLayout() error {
 	}
 
 	hasNodeTitles := t.header != nil && t.header.recognized
-	hasChosenNumbers := t.opts.EdgeColumn != "" && t.opts.EdgeColumn != NoColumn
+	hasEdgeColumnOption := t.opts.EdgeColumn != "" && t.opts.EdgeColumn != NoColumn
 	switch {
 	case t.hints.konect, t.opts.NodeColumns != "", hasNodeTitles:
 		t.format = EdgeList
@@ -25,7 +25,7 @@ func (t *textTable) chooseLayout() error {
 		t.format = EdgeList // without a header, planUntitled then asks whether the first column has times
 	case t.hints.adjacency, t.hasColons, t.isMultiline():
 		t.format = AdjacencyList
-	case hasChosenNumbers:
+	case hasEdgeColumnOption:
 		t.format = EdgeList
 	case t.isMatrix():
 		t.format = Matrix
@@ -55,8 +55,8 @@ func widths(records []record) (least, most int) {
 	return least, most
 }
 
-// detectAdjacencyList decides between an edge list with further columns, which t.format says so far, and an adjacency
-// list. It changes t.format if the table is an adjacency list, and returns an error if the table can be either.
+// detectAdjacencyList checks whether a table that t.format calls an edge list is really an adjacency list. If so, it
+// changes t.format. It returns an error if the table can be read both ways.
 func (t *textTable) detectAdjacencyList() error {
 	records := t.sample
 	if t.opts.Header == HeaderYes {
@@ -96,19 +96,23 @@ type adjacencySigns struct {
 // chooseWideLayout is detectAdjacencyList for a table in which some line has more than three fields.
 func (t *textTable) chooseWideLayout(records []record, signs adjacencySigns) error {
 	isLongRaggedListOfIDs := signs.ragged && signs.hasIDs && !t.sampleIsWholeFile
+	isAdjacencyList := signs.symmetric || (signs.ragged && signs.closed) || isLongRaggedListOfIDs
+	mayBeAdjacencyList := signs.ragged || signs.closed || !t.sampleIsWholeFile
+
 	switch {
-	case signs.symmetric, signs.ragged && signs.closed, isLongRaggedListOfIDs:
+	case isAdjacencyList:
 		t.format = AdjacencyList
 		t.remark("each line has a node and its neighbors (if it has one edge, add --graph-format edgelist)")
 	case !signs.ragged && hasCommonThirdField(records): // the table stays an edge list, with weights
-	case signs.ragged, signs.closed, !t.sampleIsWholeFile:
+	case mayBeAdjacencyList:
 		return errAdjacencyOrEdges()
 	}
 	return nil
 }
 
-// checkThreeColumns is detectAdjacencyList for a table whose longest lines have three fields. Such a table stays an
-// edge list with weights. If it could also be an adjacency list, the result is a remark, or an error for strong signs.
+// checkThreeColumns is detectAdjacencyList for a table whose longest lines have three fields. It never changes
+// t.format, so the table stays an edge list with weights. If the table could also be an adjacency list, it adds a
+// remark. If the signs of that are strong, it returns an error instead, unless the table is a simple edge list.
 func (t *textTable) checkThreeColumns(records []record, signs adjacencySigns) error {
 	hasStrongSigns := (signs.closed && signs.hasLoneNode) || (signs.symmetric && len(records) > 3)
 	if hasStrongSigns && !isSimpleEdgeList(records) {
@@ -171,7 +175,7 @@ func neighborSets(records []record) map[string]map[string]bool {
 }
 
 // isSimpleEdgeList reports whether records of up to three fields are a simple graph with positive IDs and
-// weights. Exported graphs have this form, so it is never refused.
+// weights. Exported graphs have this form, so checkThreeColumns never refuses such records.
 func isSimpleEdgeList(records []record) bool {
 	weights := make(map[[2]int]int)
 	for _, r := range records {
@@ -195,8 +199,10 @@ func isSimpleEdgeList(records []record) bool {
 }
 
 // hasCommonThirdField reports whether most records have the same third field, as is common with ratings and weights.
-// The records must be equally long. The field must also occur more often than a record has fields, which rules out an
-// adjacency list: there, a node occurs as a neighbor only as often as it has neighbors itself.
+// The records must be equally long.
+//
+// The common field must also occur more often than a record has fields. This rules out an adjacency list: there, each
+// node has fewer neighbors than a record has fields, and occurs only in the lines of these neighbors.
 func hasCommonThirdField(records []record) bool {
 	counts := make(map[string]int)
 	for _, r := range records {

@@ -26,7 +26,8 @@ func (t *textTable) matrixShape() (m matrixShape) {
 		second = t.sample[1].fields
 	}
 
-	// A word is a corner if the title after it is the label of the next row, as in "rtt,fra,iad" above "fra,2,90".
+	// The first cell is a named corner if it is a word, and the second cell equals the label of the next row. An
+	// example is "rtt" in the row "rtt,fra,iad" above "fra,2,90".
 	hasNamedCorner := isWord(first[0]) && len(first) > 1 && first[1] == second[0]
 	hasCorner := first[0] == "" || hasNamedCorner
 	hasTitles := hasCorner || slices.ContainsFunc(first[1:], isWord)
@@ -37,8 +38,8 @@ func (t *textTable) matrixShape() (m matrixShape) {
 
 	// The rows have labels if they begin with words, or if the first column has no title above it.
 	_, width := widths(t.sample[m.titleRows:])
-	titlesLeaveRoom := m.titleRows == 1 && (hasCorner || width > len(first))
-	if isWord(second[0]) || titlesLeaveRoom {
+	firstColumnLacksTitle := m.titleRows == 1 && (hasCorner || width > len(first))
+	if isWord(second[0]) || firstColumnLacksTitle {
 		m.labelColumns = 1
 	}
 
@@ -84,7 +85,7 @@ func (t *textTable) isMatrix() bool {
 // fitsDiagonal reports whether cells could be the given row of a matrix of distances. The cell on the diagonal is the
 // distance from a node to itself, so it must be missing, not positive, or the smallest positive number of the row.
 func fitsDiagonal(cells []string, row, size int) bool {
-	isFullRow := len(cells) >= size-1 // an empty cell at the end of the line is cut off
+	isFullRow := len(cells) >= size-1 // one cell may be missing, because split drops an empty cell at the end
 	if row >= len(cells) {            // the cell on the diagonal is missing
 		return isFullRow
 	}
@@ -97,7 +98,7 @@ func fitsDiagonal(cells []string, row, size int) bool {
 	if diagonal <= 0 || math.IsNaN(diagonal) {
 		return true
 	}
-	if size <= 3 { // the row could be an edge with a weight
+	if size <= 3 { // so short a row could be a line of an edge list: two nodes and a weight
 		return false
 	}
 	isSmaller := func(cell string) bool {
@@ -157,12 +158,15 @@ func (t *textTable) readMatrix() error {
 		}
 		return t.addMatrixRow(from, columns, cells)
 	})
+	if err != nil {
+		return err
+	}
 
-	if err == nil && !byLabel && rows != len(columns) {
+	if !byLabel && rows != len(columns) {
 		return table.Hinted("if the first line has titles, add --graph-header yes", "the matrix has %s, but %s",
 			amount(rows, "row"), amount(len(columns), "column"))
 	}
-	return err
+	return nil
 }
 
 // addMatrixRow adds the edges of the node from. columns holds the node of each cell.

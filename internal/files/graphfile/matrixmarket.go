@@ -25,7 +25,7 @@ type matrixMarketParser struct {
 
 	sized         bool // the size of the matrix has been read
 	rows, columns int
-	offset        int32 // the handle of the node of the first column; 0 if the matrix is square
+	offset        int32 // added to the index of a column to get its node: rows, or 0 if the matrix is square
 	entries       int64 // the number of entries that the file declares
 	read          int64 // the number of entries that have been read
 
@@ -140,7 +140,8 @@ func (p *matrixMarketParser) setSize() (err error) {
 	return p.addNumberedNodes(int(p.offset) + p.columns)
 }
 
-// setEntries sets the number of entries that must follow. An array implies it, and any other matrix declares it.
+// setEntries sets the number of entries that must follow. For an array, that number follows from the rows and the
+// columns. Any other matrix declares the number.
 func (p *matrixMarketParser) setEntries() (err error) {
 	n := int64(p.rows)
 	switch {

@@ -69,17 +69,21 @@ func addLists(b *builder, file nodeLinkFile) error {
 			`the JSON has neither "links" nor "edges"`)
 	case !hasEdges:
 		return addNodeLink(b, file.Nodes, "links", file.Links)
-	case hasLinks && !bytes.Equal(file.Links, file.Edges):
-		areDisjoint, err := compareLists(b, file)
-		if err != nil {
-			return err
-		}
-		if areDisjoint {
-			b.remark(`took the edges of both "links" and "edges", which have none in common`)
-			openLinks := file.Links[:len(file.Links)-1] // without the closing bracket
-			restOfEdges := file.Edges[1:]               // without the opening bracket
-			file.Edges = slices.Concat(openLinks, []byte(","), restOfEdges)
-		}
+	case !hasLinks || bytes.Equal(file.Links, file.Edges):
+		return addNodeLink(b, file.Nodes, "edges", file.Edges)
+	}
+
+	// Both lists have elements. Join them if they are disjoint. Otherwise they describe the same graph, and "edges"
+	// alone is enough.
+	areDisjoint, err := compareLists(b, file)
+	if err != nil {
+		return err
+	}
+	if areDisjoint {
+		b.remark(`took the edges of both "links" and "edges", which have none in common`)
+		openLinks := file.Links[:len(file.Links)-1] // without the closing bracket
+		restOfEdges := file.Edges[1:]               // without the opening bracket
+		file.Edges = slices.Concat(openLinks, []byte(","), restOfEdges)
 	}
 	return addNodeLink(b, file.Nodes, "edges", file.Edges)
 }
@@ -198,8 +202,8 @@ func (p *nodeLinkParser) addLink(element json.RawMessage) error {
 	return nil
 }
 
-// idOfEnd returns the ID at one end of an edge, and updates p.indexesOnly. The value may be the whole node, because a
-// d3 simulation replaces the ID with the node.
+// idOfEnd returns the ID at one end of an edge, and updates p.indexesOnly. value is either the ID or a whole node
+// object, because a d3 simulation replaces the IDs in its edges with the nodes.
 func (p *nodeLinkParser) idOfEnd(value json.RawMessage) string {
 	if len(value) > 0 && value[0] == '{' {
 		node, _ := jsonFields(value) // the text is valid
@@ -214,10 +218,10 @@ func (p *nodeLinkParser) idOfEnd(value json.RawMessage) string {
 }
 
 // resolveEnds corrects the edges if their ends are the indexes or the names of the listed nodes, instead of their IDs.
-// addLink has taken such ends for the IDs of further nodes, which resolveEnds removes.
+// addLink has mistaken such ends for IDs, and has created unlisted nodes for them. resolveEnds removes these nodes.
 func (p *nodeLinkParser) resolveEnds() error {
-	hasFurtherNodes := p.nodes.len() > p.listed
-	if p.listed == 0 || !hasFurtherNodes {
+	hasUnlistedNodes := p.nodes.len() > p.listed
+	if p.listed == 0 || !hasUnlistedNodes {
 		return nil
 	}
 
@@ -311,7 +315,7 @@ func (o jsonObject) liftAttributes() {
 	}
 }
 
-// first returns the value of the first of the keys that the object has, ignoring case. It returns nil if it has none.
+// first tries the keys in order, ignoring case, and returns the first value that it finds in o, or nil.
 func (o jsonObject) first(keys ...string) json.RawMessage {
 	for _, key := range keys {
 		if value, found := o[key]; found {

@@ -180,8 +180,8 @@ func (t *nodeTable) setAttribute(node int32, name, text string) {
 // setLabel keeps a label, unless it is empty, repeats the ID of the node, or is the default label of an export.
 func (t *nodeTable) setLabel(node int32, l label) {
 	repeatsID := l.text == t.text(node)
-	hasLabel := int(node) < len(t.labels) && t.labels[node].isLabel
-	if repeatsID && l.isLabel && hasLabel {
+	hasLabelAttribute := int(node) < len(t.labels) && t.labels[node].isLabel
+	if repeatsID && l.isLabel && hasLabelAttribute {
 		// The new label is not kept, but it still cancels an earlier label, such as a default of the file.
 		t.labels[node] = label{}
 	}
@@ -189,7 +189,7 @@ func (t *nodeTable) setLabel(node int32, l label) {
 		return
 	}
 
-	if l.isLabel || !hasLabel { // the attribute "name" does not replace the attribute "label"
+	if l.isLabel || !hasLabelAttribute { // the attribute "name" does not replace the attribute "label"
 		l.text = strings.Clone(l.text)
 		t.labels = extended(t.labels, int(node)+1, label{})
 		t.labels[node] = l

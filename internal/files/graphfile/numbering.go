@@ -9,12 +9,12 @@ import (
 	"strings"
 )
 
-// A sortKey determines the position of a handle among the nodes.
+// A sortKey determines where a handle comes in the order of the nodes. See nodeTable for handles.
 type sortKey struct {
-	node  int32
-	class keyClass
-	id    int    // the ID, if the class is fitsInt
-	text  string // the digits of a huge ID, or the name
+	handle int32
+	class  keyClass
+	id     int    // the ID, if the class is fitsInt
+	text   string // the digits of a huge ID, or the name
 
 	prefix [24]byte // the result of namePrefix, if the class is named
 }
@@ -44,29 +44,29 @@ func (t *nodeTable) assignIndexes(g *Graph) (indexes []int32) {
 		if len(distinct) == 0 || compareKeys(distinct[len(distinct)-1], key) != 0 {
 			distinct = append(distinct, key)
 		}
-		indexes[key.node] = int32(len(distinct) - 1)
+		indexes[key.handle] = int32(len(distinct) - 1)
 	}
 
 	g.Nodes = len(distinct)
 	g.setIDs(distinct)
-	for node, label := range t.labels {
+	for handle, label := range t.labels {
 		if label.text != "" {
 			g.Names = extended(g.Names, g.Nodes, "")
-			g.Names[indexes[node]] = label.text
+			g.Names[indexes[handle]] = label.text
 		}
 	}
 	g.dropCountingLabels()
 	return indexes
 }
 
-// distinguishesSpellings reports whether the file uses two spellings of the same integer for different nodes: either it
-// defines both, or its IDs are strings. The keys must be sorted.
+// distinguishesSpellings reports whether two spellings of the same integer stand for different nodes. They do if the
+// file defines a node for each spelling, or if the file's IDs are strings. The keys must be sorted.
 func (t *nodeTable) distinguishesSpellings(keys []sortKey) bool {
 	for i := 1; i < len(keys); i++ {
 		if compareKeys(keys[i-1], keys[i]) != 0 {
 			continue
 		}
-		definesBoth := t.declared[keys[i-1].node] && t.declared[keys[i].node]
+		definesBoth := t.declared[keys[i-1].handle] && t.declared[keys[i].handle]
 		if definesBoth || t.idsAreStrings {
 			return true
 		}
@@ -80,7 +80,7 @@ func (t *nodeTable) sortKeys(anySpelling bool) []sortKey {
 	keys := make([]sortKey, 0, t.len())
 	for id, handlePlusOne := range t.bySmallID {
 		if handlePlusOne > 0 {
-			keys = append(keys, sortKey{node: handlePlusOne - 1, class: fitsInt, id: id})
+			keys = append(keys, sortKey{handle: handlePlusOne - 1, class: fitsInt, id: id})
 		}
 	}
 	for _, entry := range t.byText.entries {
@@ -93,19 +93,19 @@ func (t *nodeTable) sortKeys(anySpelling bool) []sortKey {
 	return keys
 }
 
-func newSortKey(node int32, text string, anySpelling bool) sortKey {
+func newSortKey(handle int32, text string, anySpelling bool) sortKey {
 	digits, isID := integerDigits(text)
 	if !isID || (!anySpelling && digits != text) {
-		return sortKey{node: node, class: named, text: text, prefix: namePrefix(text)}
+		return sortKey{handle: handle, class: named, text: text, prefix: namePrefix(text)}
 	}
 
 	if id, err := strconv.Atoi(digits); err == nil {
-		return sortKey{node: node, class: fitsInt, id: id}
+		return sortKey{handle: handle, class: fitsInt, id: id}
 	}
 	if digits[0] == '-' {
-		return sortKey{node: node, class: hugeNegative, text: digits}
+		return sortKey{handle: handle, class: hugeNegative, text: digits}
 	}
-	return sortKey{node: node, class: hugePositive, text: digits}
+	return sortKey{handle: handle, class: hugePositive, text: digits}
 }
 
 func compareKeys(a, b sortKey) int {

@@ -39,7 +39,7 @@ type edgeNumbers struct {
 type column struct {
 	name    string    // one of valueNames
 	title   string    // the title as the file spells it
-	numbers []float64 // the number of each edge, or NaN; the elements of the last edges may be missing
+	numbers []float64 // the number of each edge, or NaN; can be shorter than the list of edges
 	badCell string    // describes the first value that is not a number; if it is set, the column is not used
 }
 
@@ -47,8 +47,11 @@ type column struct {
 // which shows whether an ignored attribute has numbers.
 func (n *edgeNumbers) column(title, text string) *column {
 	const maxTitles = 1000 // limits n.byTitle and n.ignored
+	if n.chosen == NoColumn {
+		return nil
+	}
 	c, known := n.byTitle[title]
-	if known || n.chosen == NoColumn {
+	if known {
 		return c
 	}
 

@@ -44,7 +44,7 @@ func (p *pajekParser) addLine(line string) error {
 	}
 
 	switch p.section {
-	case "", "*network": // before *Vertices, only comments may occur, which may also begin with # or /
+	case "", "*network": // only comments may precede *Vertices; here a comment may also begin with # or /
 		if beginsComment(p.fields[0]) || strings.HasPrefix(p.fields[0], "/") {
 			return nil
 		}
@@ -93,7 +93,7 @@ func (p *pajekParser) beginSection(name string) error {
 		p.section = name
 		return p.declareVertices()
 	case "*partition", "*vector", "*permutation", "*cluster", "*hierarchy":
-		name = "*partition" // these further parts of a project file are all skipped in the same way
+		name = "*partition" // this name stands for all these sections of a project file, whose lines addLine skips
 	case "*description":
 		return nil
 	case "*network", "*edges", "*arcs", "*edgeslist", "*arcslist", "*matrix": // addLine reads these sections
@@ -142,8 +142,11 @@ func (p *pajekParser) vertex(text string) (int32, error) { return parseIndex(tex
 // fields of the layout, as pairs of a name and a value.
 func (p *pajekParser) addVertex() error {
 	node, err := p.vertex(p.fields[0])
-	if err != nil || len(p.fields) == 1 {
+	if err != nil {
 		return err
+	}
+	if len(p.fields) == 1 { // the line has only the number
+		return nil
 	}
 
 	p.countMention()

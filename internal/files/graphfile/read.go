@@ -75,8 +75,8 @@ type Options struct {
 	// Header says whether the first line of a table has titles or counts: HeaderYes or HeaderNo.
 	Header string
 
-	// NodeColumns names the two ends of the edges. In an edge list, these are two titles or two column numbers from
-	// 1, such as "2,3". In JSON, they are two keys.
+	// NodeColumns names the two columns that hold the ends of the edges. In an edge list, these are two titles, or two
+	// column numbers counted from 1, such as "2,3". In JSON, they are two keys.
 	NodeColumns string
 
 	// EdgeColumn names the column or attribute that has the weights and values of the edges, by its title or its
@@ -102,9 +102,9 @@ type Graph struct {
 	// nil if no edge has a weight.
 	Weights []float64
 
-	// Values holds the number that each edge has for --latency edges, with NaN and nil as in Weights. The numbers come
-	// from the first attribute of valueNames that the file has. If that attribute is the weight, Values is the same
-	// slice as Weights.
+	// Values holds the number that each edge has for --latency edges, or NaN if the edge has none. The slice is nil if
+	// no edge has such a number. The numbers come from the first attribute of valueNames that the file has. If that
+	// attribute also gives the weights, Values is the same slice as Weights.
 	Values []float64
 
 	// Reverse is nil unless some edge has different values in its two directions. Then Reverse holds the values from

@@ -106,7 +106,7 @@ func (s *scanner) takeEnclosed(belongs func(c int) bool) string {
 func (s *scanner) skipBlanks() {
 	for {
 		switch c := s.peek(0); {
-		case c >= 0 && c <= ' ':
+		case c != endOfText && c <= ' ':
 			s.take()
 		case c == '#', c == '/' && s.peek(1) == '/':
 			for c != '\n' && c != endOfText {

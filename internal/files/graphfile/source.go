@@ -11,7 +11,7 @@ import (
 
 const (
 	// maxIdleBytes is how much text may be read without progress, that is, without a node or an edge for the builder.
-	// It stops the reading of endless comments and blank lines, and bounds the tokens of encoding/xml.
+	// It stops the reading of endless comments and blank lines, and limits the size of a token of encoding/xml.
 	maxIdleBytes = 2 * maxLine
 
 	// beginningSize is the number of bytes from which the format is detected.

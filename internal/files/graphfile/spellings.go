@@ -16,8 +16,8 @@ const forceHint = "correct it, or add --graph-format edgelist to accept every fi
 type spellings struct {
 	unchecked bool // the user has said that the file is an edge list, so every name is accepted
 
-	// nextToCheck is the handle after that of the last name that was checked. Handles are given out in ascending order,
-	// so a name with a smaller handle has occurred before.
+	// nextToCheck lets add check each name only once. It is one more than the handle of the last name that was checked.
+	// New nodes get ascending handles, so a name with a smaller handle has already been checked.
 	nextToCheck int32
 
 	names     [2]int // how many sources and how many targets were names
@@ -26,7 +26,7 @@ type spellings struct {
 	stray     error // the error about the first name, which check returns if the file has mostly IDs
 }
 
-// add counts the source (0) or the target (1) of a record.
+// add counts one node of a record, and checks it if it is a new name. end is 0 for the source, and 1 for the target.
 func (s *spellings) add(node int32, text string, end int, r record) error {
 	id, isID := smallID(text) // the fast path
 	if !isID {
@@ -98,8 +98,8 @@ func (s *spellings) check(nodes *nodeTable, hasSeparator bool) error {
 }
 
 // checkLeadingZeros refuses a file that has both 01 and 1, or both 01 and 001, because these may be the codes of two
-// different nodes. The exception is a plain list of IDs from 1: a file without the ID 0, for which the splitter has not
-// had to choose a separator (hasSeparator is false).
+// different nodes. It makes an exception for a plain list of IDs that count from 1. hasSeparator says whether the
+// splitter had to choose a separator, which it does not for a plain list.
 func checkLeadingZeros(nodes *nodeTable, hasSeparator bool) error {
 	var conflict error
 	padded := make(map[string]bool) // the IDs that have occurred with leading zeros
@@ -119,8 +119,9 @@ func checkLeadingZeros(nodes *nodeTable, hasSeparator bool) error {
 	}
 
 	_, hasZero := nodes.find("0")
-	if hasSeparator || hasZero || padded["0"] {
-		return conflict
+	countsFromOne := !hasZero && !padded["0"]
+	if countsFromOne && !hasSeparator {
+		return nil
 	}
-	return nil
+	return conflict
 }

@@ -61,8 +61,11 @@ func parseTable(src *source, b *builder) error {
 	if t.format == SIF && strings.Contains(src.beginning, "\t") {
 		t.splitter.separator = '\t'
 	}
-	if err := t.readSample(); err != nil || len(t.sample) == 0 {
+	if err := t.readSample(); err != nil {
 		return err
+	}
+	if len(t.sample) == 0 {
+		return nil
 	}
 
 	if t.opts.Format == "" {
@@ -139,7 +142,8 @@ func (t *textTable) readSample() error {
 	const minRecords, maxRecords, maxFields = 3, 1000, 100_000
 	fields := 0
 
-	// The builder gets no node or edge meanwhile, so all the text of the sample counts toward maxIdleBytes.
+	// The source fails after maxIdleBytes of text without a node or an edge for the builder. The builder gets nothing
+	// while the sample is read, so the sample must end well before that limit.
 	for len(t.sample) < maxRecords && t.src.idleBytes < maxLine {
 		if fields >= maxFields && len(t.sample) >= minRecords {
 			break
@@ -176,8 +180,8 @@ func (t *textTable) setHeader(first record) {
 	}
 }
 
-// eachRecord calls add for each record of the file but the first skip records, which must be part of the sample. The
-// fields of a record are valid only during the call.
+// eachRecord skips the first skip records of the file, and calls add for each of the others. The skipped records must
+// be part of the sample. The fields of a record are valid only during the call.
 func (t *textTable) eachRecord(skip int, add func(record) error) error {
 	if err := t.addAll(t.sample[skip:], add); err != nil {
 		return err
@@ -232,7 +236,7 @@ func (t *textTable) readBatch(batch []record, fields []string) ([]record, []stri
 		r.fields = fields[start:]
 		batch = append(batch, r)
 
-		// The text of a batch counts toward maxIdleBytes until its records are added, so long lines end a batch early.
+		// Long lines end a batch early, because its text counts toward maxIdleBytes until its records are added.
 		if len(fields) >= batchFields || t.src.idleBytes >= maxLine/2 {
 			return batch, fields, nil
 		}
@@ -348,7 +352,7 @@ func (t *textTable) readHint(line string) {
 		t.hints.konect = true
 		t.hints.bipartite = words[0] == "bip"
 		t.directed = words[0] == "asym"
-	case t.hints.konect && len(words) == 3 && isInteger(words[0]): // KONECT's counts, of which the first is the edges
+	case t.hints.konect && len(words) == 3 && isInteger(words[0]): // KONECT's counts begin with the number of edges
 		t.hints.edges, _ = strconv.Atoi(words[0])
 	case len(words) == 4 && words[0] == "Nodes:" && words[2] == "Edges:": // SNAP
 		t.hints.edges, _ = strconv.Atoi(words[3])

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// A textSet is a hash table from texts to handles. Unlike a map, it can prefetch the memory for many lookups at once.
-// With a million nodes, waiting for memory would otherwise take most of the time of reading a file.
+// A textSet is a hash table from texts to node handles (see nodeTable). Unlike a map, it can prefetch the memory for
+// many lookups at once. Without that, reading a file with a million nodes would mostly consist of waiting for memory.
 type textSet struct {
 	seed    maphash.Seed
 	slots   []textSlot // uses open addressing; the length is a power of two, and at most half of the slots are used
@@ -88,23 +88,23 @@ func (s *textSet) prefetch(hashes []uint32) (sum int) {
 		sum += int(s.slot(hash).entry)
 	}
 
-	// Replace each hash by the index of its entry. A text that is not in the set gets entry 0, which is harmless to
-	// load.
-	entries := hashes
+	// Replace each hash by the index of its entry in s.entries. A text that is not in the set gets index 0, which is
+	// harmless to load.
+	indexes := hashes
 	for i, hash := range hashes {
 		at := hash
 		for s.slot(at).entry != 0 && s.slot(at).hash != hash {
 			at++
 		}
 		index := s.slot(at).entry - 1 // -1 for an empty slot
-		entries[i] = uint32(max(index, 0))
+		indexes[i] = uint32(max(index, 0))
 	}
 
-	for _, entry := range entries {
-		sum += int(s.entries[entry].node)
+	for _, index := range indexes {
+		sum += int(s.entries[index].node)
 	}
-	for _, entry := range entries {
-		sum += int(s.entries[entry].text[0])
+	for _, index := range indexes {
+		sum += int(s.entries[index].text[0])
 	}
 	return sum
 }

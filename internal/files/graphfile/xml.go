@@ -135,15 +135,20 @@ func (p *xmlParser) declareKey(id, title string, owners ...*xmlKeys) error {
 
 	return p.eachChild(func(e xml.StartElement) error {
 		text, err := p.readContent(nil)
+		if err != nil {
+			return err
+		}
+		if e.Name.Local != "default" || text == "" {
+			return nil
+		}
+
 		for _, keys := range owners {
-			if e.Name.Local == "default" && text != "" {
-				keys.defaults = append(keys.defaults, attribute{title, text})
-			}
+			keys.defaults = append(keys.defaults, attribute{title, text})
 			if len(keys.defaults) > maxDefaults {
 				return fmt.Errorf("the file exceeds the limit of %d attributes with defaults", maxDefaults)
 			}
 		}
-		return err
+		return nil
 	})
 }
 

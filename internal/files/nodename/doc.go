@@ -1,7 +1,8 @@
 // Package nodename translates between node IDs and the names that a graph file gives to its nodes.
 //
-// A number always means a node ID. Any other word is a name, and so is everything after "name:". This prefix
-// lets users refer to a name that is a number or a keyword, and to the ID that a node has in the file.
+// A plain number always means a node ID, and any other word is a name. The prefix "name:" marks a name that would
+// otherwise be read as a number or a keyword. If no node has the name 0, then name:0 means the node that has the ID 0
+// in the file.
 //
 //	names := nodename.FromFile(graph.FileInfo())
 //	id, err := names.Find("Berlin")                      // 1

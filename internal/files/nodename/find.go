@@ -61,8 +61,8 @@ func (t Table) lookup(name string) []int {
 		return ids
 	}
 
-	// t.IDs is nil if the nodes were not renumbered. The IDs in the file are then the node IDs, so the number itself
-	// is the result, provided that this node has no name.
+	// t.IDs is nil if the nodes were not renumbered, so that their IDs in the file are their node IDs. In that case the
+	// number means the node with that ID, unless the node has a name.
 	id, err := text.ParseNode(name)
 	if err != nil {
 		return nil

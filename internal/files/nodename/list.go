@@ -17,7 +17,7 @@ const maxCommas = 7
 // numbers and the keywords unchanged for the caller to parse; the case of a keyword does not matter. If the table has
 // no names, it changes only the words that begin with Prefix.
 //
-// A comma does not separate two items if the text around it is a name, such as (0, 1).
+// A name may contain commas. For example, "(0, 1)" is one item if a node has that name.
 func (t Table) ReplaceNames(list string, keywords ...string) (string, error) {
 	var items []string
 	pieces := Split(list, ",")
@@ -40,8 +40,8 @@ func (t Table) ReplaceNames(list string, keywords ...string) (string, error) {
 	return strings.Join(items, ","), nil
 }
 
-// piecesOfName returns how many of the first pieces make one item of a list that has been split at its commas. That is
-// more than one piece only for a name with commas. The longest such name wins.
+// piecesOfName takes a list that has been split at its commas, and returns how many pieces make up its first item. The
+// result is 1 unless that item is a name with commas. The longest such name wins.
 func (t Table) piecesOfName(pieces []string) int {
 	if isNumeric(strings.TrimSpace(pieces[0])) {
 		return 1
@@ -111,11 +111,15 @@ func (t Table) replaceRange(from, to string) (string, error) {
 		return "", err
 	}
 	last, err := t.Find(to)
-	if err == nil && last < first {
-		err = problem.Usagef("the range %q ends before it begins: it is %d..%d", from+".."+to, first, last).
+	if err != nil {
+		return "", err
+	}
+
+	if last < first {
+		return "", problem.Usagef("the range %q ends before it begins: it is %d..%d", from+".."+to, first, last).
 			WithHint("write " + to + ".." + from)
 	}
-	return strconv.Itoa(first) + ".." + strconv.Itoa(last), err
+	return strconv.Itoa(first) + ".." + strconv.Itoa(last), nil
 }
 
 // FindAll returns the nodes of a comma-separated list of nodes and ranges, in the order of the list.

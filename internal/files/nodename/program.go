@@ -19,7 +19,7 @@ func (p InProgram) Name(id int) string {
 	return p[id-1]
 }
 
-// List returns the names of the nodes, which must be in ascending order, as in "n0..n2, n6".
+// List returns the names of the nodes, as in "n0..n2, n6". The IDs must be in ascending order.
 func (p InProgram) List(ids ...int) string {
 	// Format the IDs first, as in "1..3, 7", and then replace each ID by its name.
 	items := strings.Split(text.Ranges(ids), ", ")

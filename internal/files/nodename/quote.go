@@ -9,7 +9,7 @@ const (
 	afterName  = " \t,|-.:"
 )
 
-// Mask returns a text of the same length as s, in which quoted names and the Prefix of names are replaced by
+// Mask returns a text of the same length as s. It replaces each quoted name, and each Prefix before a name, with
 // underscores. A search in the result finds only the separators and keywords that are not part of a name.
 func Mask(s string) string {
 	masked := []byte(s)
@@ -66,8 +66,8 @@ func Split(s, separator string) []string {
 	return parts
 }
 
-// CutAtKeyword splits s before the first word that is one of the keywords. It ignores case, and the words within
-// quoted names. If s has no keyword, rest is "".
+// CutAtKeyword splits s before the first word that is one of the keywords, in any letter case. Words within quoted
+// names do not count. If s has no keyword, rest is "".
 func CutAtKeyword(s string, keywords ...string) (before, rest string) {
 	masked := Mask(s)
 	at := 0

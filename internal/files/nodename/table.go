@@ -18,8 +18,8 @@ const NoID = -1
 // maxLabel is the maximum number of characters of a name that a label shows.
 const maxLabel = 40
 
-// Table holds the names and IDs that the nodes have in a graph file. Names and IDs are indexed by node ID - 1, and
-// may have fewer elements than the network has nodes. The zero value has no names.
+// Table holds the names and IDs that the nodes have in a graph file. Both slices are indexed by node ID - 1, and may
+// have fewer elements than the network has nodes. The zero value has no names.
 type Table struct {
 	// Names holds the names of the nodes; "" for a node without a name.
 	Names []string `json:"file_names,omitempty"`
@@ -160,8 +160,8 @@ func (t Table) Ambiguous() map[string]bool {
 var needsNoQuotes = lazyre.New(
 	`^(name:)?(\pL([-./ ]?[\pL\pM\pN_])*|[\pN_]([-./]?[\pL\pM\pN_])*)$`)
 
-// Spell returns a printable word for a node that ReplaceNames can read, even within a fault. The word is the node's
-// name, in quotes if necessary. If the node has no printable name of its own, the word is its ID.
+// Spell returns a printable word for a node. ReplaceNames can read the word, even within a fault. The word is the
+// node's name, in quotes if necessary. If the node has no printable name, or shares its name, the word is its ID.
 func (t Table) Spell(id int) string {
 	word := t.Argument(id)
 	if word == "" || len(t.lookup(t.Name(id))) > 1 {

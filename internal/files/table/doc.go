@@ -7,7 +7,7 @@
 //	}
 //
 // Decode decompresses gzip and converts the encoding. Lines numbers the lines, and skips what spreadsheets put above
-// a table. Read chooses the separator and splits the cells. Graph files also use Lines, but split the cells
-// themselves, because they may contain Python's tuples and dictionaries. ParseNumber and Marks read numbers, and
-// refuse ambiguous ones. Headers, units and the meaning of a missing value are left to the callers.
+// a table. Read chooses the separator and splits the cells. The readers of graph files also use Lines, but split the
+// cells themselves, because a line may contain Python's tuples and dictionaries. ParseNumber and Marks read numbers,
+// and refuse ambiguous ones. Headers, units and the meaning of a missing value are left to the callers.
 package table

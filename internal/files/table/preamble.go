@@ -106,15 +106,24 @@ func isMarkdownRule(line string) bool {
 	return strings.Contains(line, "--") && markdownRule().MatchString(line)
 }
 
-// isMarkdown reports whether the first lines have the rule of a Markdown table, or all begin with a bar.
+// isMarkdown reports whether the lines belong to a Markdown table. They do if one of them is the rule below a header,
+// or if every row begins with a bar.
 func (d Dialect) isMarkdown(lines []string) bool {
 	if slices.ContainsFunc(lines, isMarkdownRule) {
 		return true
 	}
 
-	isRow := func(line string) bool { return !d.isBlankOrComment(line) }
-	lacksBar := func(line string) bool { return isRow(line) && strings.TrimSpace(line)[0] != '|' }
-	return slices.ContainsFunc(lines, isRow) && !slices.ContainsFunc(lines, lacksBar)
+	hasRow := false
+	for _, line := range lines {
+		if d.isBlankOrComment(line) {
+			continue
+		}
+		if strings.TrimSpace(line)[0] != '|' {
+			return false
+		}
+		hasRow = true
+	}
+	return hasRow
 }
 
 // withoutMarkdown removes the outer bars from a row of a Markdown table. It returns "" for the rule.

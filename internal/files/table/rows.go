@@ -80,10 +80,10 @@ func (t *Table) lines() *Lines {
 var quotedText = lazyre.New(`"[^"]*"`)
 
 // chooseSeparator returns the separator of the first line that has several cells, or a comma if there is no such line.
-// The declared separator takes precedence if that line contains it.
+// The declared separator takes precedence if that line contains it. declared is 0 if the file declares no separator.
 func (d Dialect) chooseSeparator(lines *Lines, declared rune) rune {
-	// A line can have tabs only at its ends, and another separator within. The tabs may be mere white space, or may
-	// delimit empty cells. The other separator is then tentative, and the next line decides.
+	// A line such as "\ta,b" is ambiguous. Its tab may be white space, or may be the separator after an empty cell. The
+	// comma then becomes the tentative separator, and the next line decides.
 	var tentative rune
 	for {
 		line, err := lines.Next()
@@ -146,7 +146,11 @@ func (t *Table) Rows(yield func(Row, error) bool) {
 			line += "\n" + more
 		}
 		row.Cells, err = split(line, t.Separator)
-		if !yield(row, AtLine(row.Line, err)) || err != nil {
+		if err != nil {
+			yield(row, AtLine(row.Line, err))
+			return
+		}
+		if !yield(row, nil) {
 			return
 		}
 	}

@@ -30,7 +30,8 @@ func (w *CSVWriter) Flush() error {
 }
 
 // EscapeCell returns text as a cell of a CSV file. It prepends an apostrophe if a spreadsheet would take the text
-// for a formula, or if UnescapeCell would otherwise change the text. Numbers stay as they are.
+// for a formula: =A1 becomes '=A1. A text that already looks escaped gets another apostrophe, because UnescapeCell
+// removes one. Numbers stay as they are.
 func EscapeCell(text string) string {
 	if needsEscape(text) {
 		return "'" + text

@@ -45,8 +45,8 @@ func (d *decoder) Read(p []byte) (int, error) {
 	if d.decoded == nil {
 		head, err := readHead(d.source)
 		if err != nil {
-			// Return the error after head. Reading the source again would not reproduce it, because a terminal reports
-			// the end of the input only once.
+			// Save the error, so that the caller gets it after the bytes of head. The source may not repeat the error:
+			// a terminal reports the end of the input only once.
 			d.source = failedReader{err}
 		}
 		d.decoded = decode(head, d.source)
@@ -125,7 +125,9 @@ func (e wideEncoding) fits(head []byte) bool {
 		switch {
 		case unit == '\n', unit == '\r':
 			return true
-		case unit < ' ' && unit != '\t', unit > utf8.MaxRune:
+		case unit < ' ' && unit != '\t': // a control character
+			return false
+		case unit > utf8.MaxRune:
 			return false
 		case unit < utf8.RuneSelf:
 			ascii++

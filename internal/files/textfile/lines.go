@@ -18,9 +18,9 @@ var (
 	ErrEndlessLine = fmt.Errorf("the line has no end within %d MiB", maxSkipped>>20)
 )
 
-// Lines reads lines of free text, such as messages, in the encodings that NewReader accepts. Unlike NewReader,
-// it keeps a CR within a line. Lines end with LF or CR LF. They end with a single CR only if the start of the
-// input has no LF.
+// Lines reads lines of free text, such as messages, in the encodings that NewReader accepts. Lines end with LF or
+// CR LF. Unlike NewReader, Lines keeps a single CR as part of the line. The exception is an input that has a CR but no
+// LF in its first buffer: there, each CR ends a line.
 type Lines struct {
 	in        *bufio.Reader
 	maxLength int // the limit of a line, in bytes
@@ -40,8 +40,8 @@ func NewLines(r io.Reader, maxLength int) *Lines {
 // Number returns the number of the last line that Next returned or refused, counting from 1. Blank lines count.
 func (l *Lines) Number() int { return l.number }
 
-// Next returns the next line that is not blank, without its end, or io.EOF. It returns ErrLineTooLong as
-// soon as a line exceeds the limit. Any other error is final.
+// Next returns the next line that is not blank, without its line end. After the last line, it returns io.EOF. It
+// returns ErrLineTooLong as soon as a line exceeds the limit. Any other error is final.
 func (l *Lines) Next() (string, error) {
 	if l.end == 0 {
 		l.chooseEnd()
